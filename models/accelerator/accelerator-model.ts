@@ -1,8 +1,7 @@
 /** Builds an accelerator's catalogue entry and settings from published figures. */
 
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { BITS_PER_BYTE } from "../base/units.ts";
-import { quantity } from "../setting-constructors.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 
 /**

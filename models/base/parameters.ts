@@ -209,3 +209,29 @@ export function defineModel<const G extends Parameters, Context, Made>(
 export function setting<const P extends Parameter>(parameter: P): P {
   return parameter;
 }
+
+/** Describes a number with a unit. */
+export function quantity<const D extends Omit<Quantity, "type" | "dimension">>(dimension: Dimension, details: D) {
+  return { type: "quantity" as const, dimension, ...details };
+}
+
+/** Describes a whole number. */
+export function integer<const D extends Omit<Numeric, "type">>(details: D) {
+  return { type: "integer" as const, ...details };
+}
+
+/** Describes an enumeration. */
+export function choice<const W extends string, const D extends Omit<Choice, "type" | "options">>(
+  options: readonly W[],
+  details: D,
+) {
+  return { type: "choice" as const, options, ...details };
+}
+
+/** Describes a group whose members depend on its `kind`. */
+export function variant<C extends VariantCatalogue, const D extends Omit<Variant, "type" | "catalogue">>(
+  catalogue: C,
+  details: D,
+) {
+  return { type: "variant" as const, catalogue, ...details };
+}

@@ -3,9 +3,8 @@
  * caller, so a snapshot is a copy and no per-battery object is needed.
  */
 
-import { describe, type Values } from "../base/parameters.ts";
+import { describe, quantity, type Values } from "../base/parameters.ts";
 import { S_PER_DAY } from "../base/units.ts";
-import { quantity } from "../setting-constructors.ts";
 
 const S_PER_YEAR = 365 * S_PER_DAY;
 

@@ -4,9 +4,8 @@
  * temperature. Voltage drops in the cold, so the model slightly overestimates the charge at a high cut-off.
  */
 
-import { defineModel, describe, type Values } from "../base/parameters.ts";
+import { defineModel, describe, quantity, type Values } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
-import { quantity } from "../setting-constructors.ts";
 import { solar } from "../solar/panel.ts";
 import { type BatteryModel, computeAgeing, describeAgeing, type SourcedValue } from "./battery.ts";
 import { createLinearBattery } from "./linear.ts";

@@ -10,8 +10,7 @@
  */
 
 import { exp, expm1, ln } from "../base/maths.ts";
-import { defineModel, describe } from "../base/parameters.ts";
-import { quantity } from "../setting-constructors.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { solar } from "../solar/panel.ts";
 import {
   type Ageing,

@@ -1,7 +1,6 @@
 /** Ideal battery: its capacity is independent of the load. */
 
-import { defineModel, describe } from "../base/parameters.ts";
-import { quantity } from "../setting-constructors.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { solar } from "../solar/panel.ts";
 import {
   type Ageing,

@@ -7,11 +7,10 @@
  */
 
 import { cos, exp, fromDecibel, ln, PI, TWO_PI } from "../base/maths.ts";
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import type { RngKeyArray } from "../base/random.ts";
 import { threefryEach } from "../base/threefry.ts";
 import { TWO_POW_32 } from "../base/units.ts";
-import { quantity } from "../setting-constructors.ts";
 
 /** Fading per frame: Rician with a linear K factor, or else log-normal. */
 export interface FrameFading {

@@ -6,9 +6,8 @@
  */
 
 import { log10, PI } from "../base/maths.ts";
-import { defineModel } from "../base/parameters.ts";
+import { defineModel, quantity } from "../base/parameters.ts";
 import { deriveKeyFrom, keyPrecedes, normal, type RngKey } from "../base/random.ts";
-import { quantity } from "../setting-constructors.ts";
 import { memoiseByDistance } from "./distance-cache.ts";
 
 /** Each node's RNG key for the "shadowing" stream. */

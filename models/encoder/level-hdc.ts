@@ -4,9 +4,8 @@
  */
 
 import type { Codeword, Encoder } from "../base/encoder.ts";
-import { defineModel, describe, type Values } from "../base/parameters.ts";
+import { choice, defineModel, describe, integer, quantity, type Values } from "../base/parameters.ts";
 import type { Work } from "../base/work.ts";
-import { choice, integer, quantity } from "../setting-constructors.ts";
 import { type EncoderContext, EncoderError, requireReadings } from "./encoder-model.ts";
 import { encodeAndCompare, WorkCounter } from "./kernels/counted-kernels.ts";
 import { LevelCodebook } from "./level-codebook.ts";

@@ -17,11 +17,10 @@
  */
 
 import { exp, expm1 } from "../base/maths.ts";
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { type RngKey, wordsToUniform } from "../base/random.ts";
 import { threefryEach } from "../base/threefry.ts";
 import { TWO_POW_32 } from "../base/units.ts";
-import { quantity } from "../setting-constructors.ts";
 import type { LossModel } from "./loss-model.ts";
 
 /** e^-37 < 2^-53: a state's remaining influence is below double precision. */

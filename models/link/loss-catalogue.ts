@@ -1,8 +1,7 @@
 /** Loss models available to a scenario, by kind. */
 
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { uniformAt } from "../base/random.ts";
-import { quantity } from "../setting-constructors.ts";
 import { gilbertElliott } from "./gilbert-elliott.ts";
 import type { LossModel } from "./loss-model.ts";
 

@@ -1,8 +1,7 @@
 /** Node placements available to a scenario. */
 
-import { defineModel, describe, type Quantity } from "../base/parameters.ts";
+import { choice, defineModel, describe, integer, type Quantity, quantity } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
-import { choice, integer, quantity } from "../setting-constructors.ts";
 import { file } from "./file-placement.ts";
 import type { Placement, PlacementContext, Position } from "./placement.ts";
 import { centredGateways, gatewaysForLattice } from "./placement.ts";

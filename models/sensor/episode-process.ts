@@ -1,11 +1,10 @@
 /** Anomaly episodes of one node: start, end and offset, drawn from an alternating renewal process. */
 
 import { exp, exponentialFromUniform } from "../base/maths.ts";
-import { describe } from "../base/parameters.ts";
+import { describe, quantity } from "../base/parameters.ts";
 import { deriveKey, type RngKey, uniform } from "../base/random.ts";
 import { SettingError } from "../base/setting-error.ts";
 import type { TimeWindow } from "../base/time-window.ts";
-import { quantity } from "../setting-constructors.ts";
 
 /** Means in µs, magnitudes in sensor units. */
 export interface EpisodeProcess {

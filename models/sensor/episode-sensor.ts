@@ -1,9 +1,8 @@
 /** Sensor with anomaly episodes in continuous time, independent of the sampling. */
 
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { deriveKey, normal, type RngKey } from "../base/random.ts";
 import type { TimeWindow } from "../base/time-window.ts";
-import { quantity } from "../setting-constructors.ts";
 import { clipWindows } from "./alarm-windows.ts";
 import type { EpisodeProcess, Episodes } from "./episode-process.ts";
 import { drawEpisodes, firstEndingAfter, missedEpisodeWarnings } from "./episode-process.ts";

@@ -1,8 +1,7 @@
 /** The exact data of the published benchmark. */
 
-import { defineModel } from "../base/parameters.ts";
+import { defineModel, integer, quantity } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
-import { integer, quantity } from "../setting-constructors.ts";
 import { labelledSeries } from "./alarm-windows.ts";
 import { Mt19937 } from "./mt19937.ts";
 import { periodicTimes } from "./periodic-times.ts";

@@ -1,8 +1,7 @@
 /** Vibration with independent single-sample anomalies: the published benchmark's process with any seed. */
 
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { deriveKey, uniform } from "../base/random.ts";
-import { quantity } from "../setting-constructors.ts";
 import { labelledSeries } from "./alarm-windows.ts";
 import { periodicTimes } from "./periodic-times.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";

@@ -1,10 +1,9 @@
 /** Solar panel that charges a node's battery: settings and charging current per time step. */
 
 import { cos, erfc, exp, expm1, ln, PI, sin } from "../base/maths.ts";
-import { describe, setting, type Values } from "../base/parameters.ts";
+import { describe, quantity, setting, type Values } from "../base/parameters.ts";
 import { normal, type RngKey } from "../base/random.ts";
 import { MS_PER_DAY, US_PER_MIN } from "../base/units.ts";
-import { quantity } from "../setting-constructors.ts";
 
 // Daily clearness index: the fraction of extraterrestrial irradiation that reaches the ground, common to all nodes.
 // Its distribution depends only on its mean (B. Liu, R. Jordan, Solar Energy 4, 1960) and is exponential between an overcast and a clear

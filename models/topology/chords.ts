@@ -4,8 +4,7 @@
  * that probability, a link to a uniformly drawn node; self-loops and duplicates are dropped.
  */
 
-import { defineModel, describe } from "../base/parameters.ts";
-import { quantity } from "../setting-constructors.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { linkInLine } from "./deterministic-topologies.ts";
 import type { Graph, TopologyContext } from "./topology.ts";
 

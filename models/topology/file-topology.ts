@@ -6,14 +6,13 @@
  */
 
 import { medianOf } from "../base/median.ts";
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { setAndReturn } from "../base/set-and-return.ts";
 import { parseQuality, type QualityKind } from "../data/site/link-quality.ts";
 import type { MeshLink } from "../data/site/mesh.ts";
 import { parseMeshHeader, usableLinks } from "../data/site/mesh-table.ts";
 import { neighbourTable } from "../data/site/neighbour-table.ts";
 import { shortList } from "../data/table/name-text.ts";
-import { quantity } from "../setting-constructors.ts";
 import { EdgeCollection } from "./graph.ts";
 import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
 

@@ -5,8 +5,7 @@
  * edge count stays n·k/2; the result may be disconnected.
  */
 
-import { defineModel, describe } from "../base/parameters.ts";
-import { integer, quantity } from "../setting-constructors.ts";
+import { defineModel, describe, integer, quantity } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 

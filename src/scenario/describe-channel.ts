@@ -1,11 +1,10 @@
 /** The `channel` section: propagation, fading and loss between radios. */
 
-import { setting } from "../../models/base/parameters.ts";
+import { choice, quantity, setting, variant } from "../../models/base/parameters.ts";
 import { type EnvironmentName, environments } from "../../models/channel/environments.ts";
 import { fadings, slowFading } from "../../models/channel/fading.ts";
 import { pathLosses } from "../../models/channel/path-loss.ts";
 import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
-import { choice, quantity, variant } from "../../models/setting-constructors.ts";
 import { file } from "../../models/topology/file-topology.ts";
 
 /** Own choice: more than any wall or antenna, so that a power in place of a gain is noticed. */

@@ -1,7 +1,6 @@
 /** The `faults` section: kinds of injected fault, their targets and timing. They apply to all protocols alike. */
 
-import { describe, setting } from "../../models/base/parameters.ts";
-import { choice, integer, quantity, variant } from "../../models/setting-constructors.ts";
+import { choice, describe, integer, quantity, setting, variant } from "../../models/base/parameters.ts";
 import { withSharedSettings } from "./catalogues.ts";
 
 // Target and timing settings, shared by all kinds of fault.

@@ -1,8 +1,7 @@
 /** The `nodes` section: number, hardware, power supply, groups and placement. */
 
-import { setting } from "../../models/base/parameters.ts";
+import { choice, integer, quantity, setting, variant } from "../../models/base/parameters.ts";
 import { partCatalogue } from "../../models/part/catalogue.ts";
-import { choice, integer, quantity, variant } from "../../models/setting-constructors.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { catalogueNames } from "./catalogues.ts";
 

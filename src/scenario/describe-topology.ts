@@ -1,8 +1,15 @@
 /** The `topology` section: graph kinds and link models. */
 
-import { describe, setting, type VariantCatalogue } from "../../models/base/parameters.ts";
+import {
+  choice,
+  describe,
+  integer,
+  quantity,
+  setting,
+  type VariantCatalogue,
+  variant,
+} from "../../models/base/parameters.ts";
 import { localNetworks } from "../../models/link/local-networks.ts";
-import { choice, integer, quantity, variant } from "../../models/setting-constructors.ts";
 import { withSharedSettings } from "./catalogues.ts";
 
 const LATENCY_SOURCE =

@@ -1,7 +1,16 @@
 /** Declarative description of a scenario file, from which validation, defaults, error messages and the JSON Schema are derived. */
 
-import { describe, setting, type Value, type Values, type Variant } from "../../models/base/parameters.ts";
-import { choice, integer, quantity, variant } from "../../models/setting-constructors.ts";
+import {
+  choice,
+  describe,
+  integer,
+  quantity,
+  setting,
+  type Value,
+  type Values,
+  type Variant,
+  variant,
+} from "../../models/base/parameters.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { withSharedSettings } from "./catalogues.ts";

@@ -2,9 +2,8 @@
 
 import { cosineDistance } from "../../base/cosine-distance.ts";
 import type { Codeword, Encoder } from "../../base/encoder.ts";
-import { defineModel, setting, type Values } from "../../base/parameters.ts";
+import { choice, defineModel, integer, setting, type Values } from "../../base/parameters.ts";
 import type { Work } from "../../base/work.ts";
-import { choice, integer } from "../../setting-constructors.ts";
 import { type EncoderContext, EncoderError, requireTexts } from "../encoder-model.ts";
 import { comparisonWork } from "../kernels/counted-kernels.ts";
 import { LetterGrams } from "./letter-grams.ts";

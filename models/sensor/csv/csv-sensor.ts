@@ -1,13 +1,12 @@
 /** Sensor that replays a CSV file. Ground truth comes from labelled windows or a state-change rule. */
 
-import { defineModel, describe } from "../../base/parameters.ts";
+import { defineModel, describe, quantity } from "../../base/parameters.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import type { TimeWindow } from "../../base/time-window.ts";
 import { type Recording, toRecordings } from "../../data/recording/recording.ts";
 import { readRows } from "../../data/recording/rows.ts";
 import { baseName, readWindows } from "../../data/recording/windows-file.ts";
 import { formatParameters } from "../../data/table/format.ts";
-import { quantity } from "../../setting-constructors.ts";
 import { mergeWindows } from "../alarm-windows.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
 import { partsParameter } from "./log-excerpts.ts";

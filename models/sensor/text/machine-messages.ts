@@ -1,9 +1,8 @@
 /** Synthetic machine log messages: mostly routine status in varying wording, with occasional machine faults. */
 
-import { describe, type Values } from "../../base/parameters.ts";
+import { describe, quantity, type Values } from "../../base/parameters.ts";
 import { deriveKey, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
 import { TextTable } from "../../base/text-table.ts";
-import { quantity } from "../../setting-constructors.ts";
 import { clipWindows } from "../alarm-windows.ts";
 import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";

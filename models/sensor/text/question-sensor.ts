@@ -1,11 +1,10 @@
 /** Sensor that produces people's questions. Each question is one event, detected once it is answered correctly. */
 
-import { describe, type Values } from "../../base/parameters.ts";
+import { choice, describe, quantity, type Values } from "../../base/parameters.ts";
 import { deriveKey, type RngKey, uniformBelow } from "../../base/random.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { TextTable } from "../../base/text-table.ts";
 import { type ColumnAliases, readNamedTable } from "../../data/site/named-columns.ts";
-import { choice, quantity } from "../../setting-constructors.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorContext, SensorSeries, Subjects } from "../sensor.ts";
 

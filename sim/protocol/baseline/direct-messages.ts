@@ -1,6 +1,6 @@
 /** Direct text messages from users to one node: settings, traffic source and counters. */
 
-import { describe, setting, type Values } from "../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, setting, type Values } from "../../../models/base/parameters.ts";
 import type { RngKey } from "../../../models/base/random.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData } from "../../host.ts";
@@ -18,20 +18,19 @@ export const MESSAGE_PARAMETERS = describe({
     type: "one-of",
     doc: "Message interval per source node.",
     options: [
-      { type: "choice", doc: "Never.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "Mean interval (Poisson arrivals).", exclusiveMinimum: 0 },
+      choice(["off"], { doc: "Never." }),
+      quantity("time", { doc: "Mean interval (Poisson arrivals).", exclusiveMinimum: 0 }),
     ],
     default: "off",
     source: DEFAULT_SOURCE,
   }),
-  bytes: {
-    type: "integer",
+  bytes: integer({
     doc: "Text length in bytes.",
     minimum: 12,
     maximum: 140,
     default: 30,
     source: "own choice: a short sentence",
-  },
+  }),
 });
 
 export type MessageSettings = Values<typeof MESSAGE_PARAMETERS>;

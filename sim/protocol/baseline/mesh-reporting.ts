@@ -1,7 +1,7 @@
 /** Sensor reporting shared by the Meshtastic, MeshCore and Bluetooth mesh models: the `report` setting, reading selection and timing. */
+
 import type { Codeword } from "../../../models/base/encoder.ts";
-import type { Quantity, Values } from "../../../models/base/parameters.ts";
-import { describe } from "../../../models/base/parameters.ts";
+import { describe, type Quantity, quantity, type Values } from "../../../models/base/parameters.ts";
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
@@ -77,13 +77,7 @@ export function reportCatalogue<const U extends Partial<Quantity>>(intervalDefau
     clock: {
       summary: "The newest reading is sent periodically, whatever its value, as the firmware does.",
       parameters: describe({
-        interval: {
-          type: "quantity",
-          dimension: "time",
-          doc: "Reporting interval.",
-          exclusiveMinimum: 0,
-          ...intervalDefault,
-        },
+        interval: quantity("time", { doc: "Reporting interval.", exclusiveMinimum: 0, ...intervalDefault }),
       }),
     },
     change: {

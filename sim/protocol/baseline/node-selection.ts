@@ -1,6 +1,6 @@
 /** A setting that selects nodes for a role: by name, or as a random fraction of all nodes. */
 
-import { setting, type Value } from "../../../models/base/parameters.ts";
+import { quantity, setting, type Value } from "../../../models/base/parameters.ts";
 import { deriveKey, type RngKey, streamKey, uniform } from "../../../models/base/random.ts";
 
 export function nodeSelectionSetting<const D extends string>(doc: string, defaultValue: D, source: string) {
@@ -8,13 +8,7 @@ export function nodeSelectionSetting<const D extends string>(doc: string, defaul
     type: "one-of",
     doc,
     options: [
-      {
-        type: "quantity",
-        dimension: "fraction",
-        doc: "A random fraction of all nodes.",
-        minimum: 0,
-        maximum: 1,
-      },
+      quantity("fraction", { doc: "A random fraction of all nodes.", minimum: 0, maximum: 1 }),
       {
         type: "list",
         of: { type: "text", names: "node", doc: "A node's name." },

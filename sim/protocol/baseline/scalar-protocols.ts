@@ -1,7 +1,6 @@
 /** The `send-all` and `deadband` baselines, and the settings and builder shared by all protocols that send plain values. */
 
-import type { Values } from "../../../models/base/parameters.ts";
-import { describe } from "../../../models/base/parameters.ts";
+import { describe, quantity, type Values } from "../../../models/base/parameters.ts";
 import type { PlainData, Protocol, Work } from "../../host.ts";
 import { FORWARDING_COUNTERS } from "../mesh/counters.ts";
 import {
@@ -93,12 +92,7 @@ export const deadband = defineProtocol({
   summary: "Sends a sample as a binary value when it differs from the last one sent by more than delta.",
   source: "report by exception (send on delta): M. Miskowicz, Sensors 6(1), 2006",
   parameters: describe({
-    delta: {
-      type: "quantity",
-      dimension: "sensor",
-      doc: "Deadband: the change that a sample must exceed to be sent.",
-      minimum: 0,
-    },
+    delta: quantity("sensor", { doc: "Deadband: the change that a sample must exceed to be sent.", minimum: 0 }),
     batch: MQTT_PARAMETERS.batch,
     ...scalarParameters,
   }),

@@ -1,7 +1,14 @@
 /** Settings of the multi-hop forwarding protocols, and the relay factory. */
 
-import type { Value, Values } from "../../../models/base/parameters.ts";
-import { describe, setting } from "../../../models/base/parameters.ts";
+import {
+  choice,
+  describe,
+  integer,
+  quantity,
+  type Value,
+  type Values,
+  variant,
+} from "../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../host.ts";
 import type { CountedForward, ForwardingStrategy } from "./gossip.ts";
 import { CounterGossip, fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "./gossip.ts";
@@ -33,63 +40,54 @@ const forwardCatalogue = {
   counter: {
     summary: "A node waits, and cancels forwarding if it hears enough copies meanwhile.",
     parameters: describe({
-      threshold: {
-        type: "integer",
+      threshold: integer({
         doc: "Copies heard, the first included, at which a node cancels forwarding.",
         minimum: 2,
         default: 3,
         source: "S.-Y. Ni et al., The broadcast storm problem in a mobile ad hoc network, MobiCom 1999: 3 or 4",
-      },
-      backoff: {
-        type: "quantity",
-        dimension: "time",
+      }),
+      backoff: quantity("time", {
         doc: "Maximum random back-off before a node decides; replaces the jitter.",
         exclusiveMinimum: 0,
         default: "100 ms",
         source: "own choice: room for some 20 of the longest IEEE 802.15.4 frames (4.3 ms)",
-      },
+      }),
     }),
   },
   fanout: {
     summary: "Every node forwards to a few neighbours, drawn anew for each message. Over links only.",
     parameters: describe({
-      peers: {
-        type: "integer",
+      peers: integer({
         doc: "Neighbours that a message is sent to, other than the one it came from.",
         minimum: 1,
         default: 4,
         source: "J. Leitao et al., HyParView, DSN 2007: a fan-out of 4",
-      },
+      }),
     }),
   },
   plumtree: {
     summary:
       "Messages are pushed along a self-repairing spanning tree; other links carry IHAVE announcements. Over links only.",
     parameters: describe({
-      graftAfter: {
-        type: "quantity",
-        dimension: "time",
+      graftAfter: quantity("time", {
         doc: "Timeout from the first IHAVE until a missing message is requested with GRAFT.",
         exclusiveMinimum: 0,
         default: "500 ms",
         source: "own choice: some 20 hops with the default jitter and short links",
-      },
-      graftRetry: {
-        type: "quantity",
-        dimension: "time",
+      }),
+      graftRetry: quantity("time", {
         doc: "Timeout before a GRAFT is sent to the next announcer.",
         exclusiveMinimum: 0,
         default: "100 ms",
         source: "own choice: a few round trips",
-      },
-      keep: {
-        type: "integer",
+      }),
+      keep: integer({
         doc: "Recent messages cached to answer GRAFT requests.",
         minimum: 1,
         maximum: 4096,
         default: 64,
         source: "own choice: far above the messages that travel at one time",
-      },
+      }),
     }),
   },
 } as const;
@@ -98,41 +96,35 @@ const forwardCatalogue = {
 const UNICAST_STRATEGIES: readonly string[] = ["fanout", "plumtree"];
 
 export const floodParameters = describe({
-  ttl: {
-    type: "integer",
+  ttl: integer({
     doc: "Hop limit for gossip. Tree routing uses 64 instead.",
     minimum: 1,
     maximum: 255,
     default: 3,
     source: "nick-yudin/resonance-protocol, reference_impl/python/basic/gossip.py (TTL_LIMIT)",
-  },
-  forward: {
-    type: "variant",
+  }),
+  forward: variant(forwardCatalogue, {
     doc: "Gossip forwarding strategy; no effect with tree routing.",
-    catalogue: forwardCatalogue,
     default: "flood",
-  },
-  jitter: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  jitter: quantity("time", {
     doc: "Maximum random forwarding delay in gossip.",
     minimum: 0,
     default: "20 ms",
     source: "own choice: a few airtimes of the longest IEEE 802.15.4 frame (4.3 ms)",
-  },
-  seenCache: {
-    type: "integer",
+  }),
+  seenCache: integer({
     doc: "Size of the duplicate-detection cache (LRU), in messages.",
     minimum: 1,
     default: 4096,
     source: "own choice: far above the messages that travel at one time",
-  },
+  }),
   heartbeat: {
     type: "one-of",
     doc: "Whether a node repeats its last state as a heartbeat after this long without a message. Left out: after reporting.silence.",
     options: [
-      { type: "choice", doc: "No heartbeat.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "The heartbeat interval.", exclusiveMinimum: 0 },
+      choice(["off"], { doc: "No heartbeat." }),
+      quantity("time", { doc: "The heartbeat interval.", exclusiveMinimum: 0 }),
     ],
     optional: true,
   },
@@ -212,10 +204,8 @@ function selectForwarding(
 
 export type Route = "flood" | "tree";
 
-export const ROUTE_PARAMETER = setting({
-  type: "choice",
+export const ROUTE_PARAMETER = choice(["tree", "flood"], {
   doc: "tree: hop by hop to the gateway; flood: gossip to all nodes. Default: tree if the gateway is the only subscriber.",
-  options: ["tree", "flood"],
   optional: true,
 });
 

@@ -5,7 +5,7 @@
 
 import type { Encoder } from "../../../models/base/encoder.ts";
 import { xxh3Hex } from "../../../models/base/hashes.ts";
-import { describe, type Values } from "../../../models/base/parameters.ts";
+import { choice, describe, integer, type Values } from "../../../models/base/parameters.ts";
 import type { Protocol } from "../../host.ts";
 import { type Facts, FORWARDING_COUNTERS } from "../mesh/counters.ts";
 import { EVENT_BYTES_MAX } from "../mesh/event-error.ts";
@@ -66,42 +66,37 @@ const parameters = describe({
     type: "group",
     doc: "The semantic filter.",
     members: {
-      scope: {
-        type: "choice",
+      scope: choice(["own", "mesh"], {
         doc: "Reference state of the filter. `own`: the last state transmitted. `mesh`: received states too, and those within θ are dropped.",
-        options: ["own", "mesh"],
         default: "own",
         source: "own choice: each node reports its own sensor; the reference implementation uses `mesh`",
-      },
+      }),
     },
   },
-  semanticDedup: {
-    type: "integer",
+  semanticDedup: integer({
     doc: "Semantic dedup depth N: drop received states within θ of any of the last N accepted; 0 is off.",
     minimum: 0,
     maximum: 1024,
     default: 0,
     source: "SEP Level 1: optional",
-  },
+  }),
   ...floodParameters,
-  framing: {
-    type: "choice",
+  framing: choice(["protobuf", "v-frame"], {
     doc: "An event is sent as a bare protobuf message, or inside a V-Frame, which adds a CRC and the hash of its embedding space in 43 bytes.",
-    options: ["protobuf", "v-frame"],
     default: "protobuf",
     source: "nick-yudin/resonance-protocol, SEP Level 1; ryssroad/resonant.layer-chan.tun",
-  },
+  }),
   alignment: {
     type: "one-of",
     doc: alignment.doc,
-    options: [{ type: "choice", doc: "All nodes have the same encoder.", options: ["off"] }, alignment],
+    options: [choice(["off"], { doc: "All nodes have the same encoder." }), alignment],
     default: "off",
     source: "SEP Level 1: optional",
   },
   phase: {
     type: "one-of",
     doc: phase.doc,
-    options: [{ type: "choice", doc: "No beacons.", options: ["off"] }, phase],
+    options: [choice(["off"], { doc: "No beacons." }), phase],
     default: "off",
     source: "own choice: not part of SEP Level 1",
   },

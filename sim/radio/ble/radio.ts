@@ -1,7 +1,6 @@
 /** The Bluetooth LE radio model: its scenario settings and catalogue entry. */
 
-import type { Values } from "../../../models/base/parameters.ts";
-import { describe } from "../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../models/base/parameters.ts";
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
 import { boardRadio } from "../../../models/board/board.ts";
@@ -74,63 +73,51 @@ function wakeC(board: Board, transmitPowerDbm: number): number {
 
 /** Scenario settings under `radio`. */
 const parameters = describe({
-  txPower: {
-    type: "quantity",
-    dimension: "power",
+  txPower: quantity("power", {
     doc: "transmit power of every node",
     default: "0 dBm",
     source: "Nordic's SoftDevices and Zephyr: the default",
-  },
-  events: {
-    type: "integer",
+  }),
+  events: integer({
     doc: "advertising events per message, each on all three channels; a newer message replaces it. Bluetooth mesh has its own settings",
     default: 3,
     minimum: 1,
     maximum: 255,
     source: "own choice: beacons are not acknowledged, and Bluetooth mesh sends three times too",
-  },
-  interval: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  interval: quantity("time", {
     doc: "advertising interval; each event adds a random delay of up to 10 ms",
     default: "100 ms",
     minimum: 20_000,
     maximum: 10_240_000,
     source:
       "Bluetooth Core Specification 4.2, volume 6, part B, 4.4.2.2: the minimum for beacons; since 5.0 it is 20 ms",
-  },
-  scan: {
-    type: "choice",
-    options: ["gateways", "relays", "mesh"],
+  }),
+  scan: choice(["gateways", "relays", "mesh"], {
     doc: "which nodes scan. gateways: only gateways, as for beacons; relays: every node that may forward messages, as in a mesh; mesh: relays for bluetooth-mesh, gateways for other protocols. Left out: relays where some nodes are mains-powered, otherwise mesh with bluetooth-mesh",
     default: "gateways",
     source: "own choice: as thermometers and other beacons do",
-  },
-  scanInterval: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  scanInterval: quantity("time", {
     doc: "the time after which a scanner moves to the next of the three channels",
     default: "30 ms",
     minimum: 2500,
     maximum: 10_240_000,
     source: "zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/adv.h, BT_MESH_SCAN_INTERVAL_MS",
-  },
-  scanWindow: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  scanWindow: quantity("time", {
     doc: "listening time per scan interval; default: the whole interval. An ESP32 that also has Wi-Fi listens for 30 ms of 320 ms with ESPHome's usual settings",
     optional: true,
     minimum: 2500,
     maximum: 10_240_000,
-  },
-  queue: {
-    type: "integer",
+  }),
+  queue: integer({
     doc: "transmit queue capacity, in messages",
     default: 16,
     minimum: 1,
     maximum: 1024,
     source: "own choice",
-  },
+  }),
 });
 
 /** Nodes transmit for a few ms per second at most, so links 10 dB below the noise floor count as noise. */

@@ -1,5 +1,5 @@
 /** Scenario settings of LoRa radios. Most default to values from the preset and the region. */
-import { describe } from "../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity } from "../../../models/base/parameters.ts";
 import { SPREADING_FACTORS } from "./modulation.ts";
 import { PRESET_NAMES } from "./presets.ts";
 
@@ -12,126 +12,99 @@ export const GATEWAY_DEMODULATORS = 8;
 
 /** Scenario settings under `radio`. */
 export const parameters = describe({
-  preset: {
-    type: "choice",
-    options: PRESET_NAMES,
+  preset: choice(PRESET_NAMES, {
     doc: "named set of spreading factor, bandwidth, coding rate and preamble: Meshtastic's and MeshCore's for meshes, the data rates DR0 to DR5 for LoRaWAN, whose devices talk to gateways only; default with MQTT or LoRaWAN, unless links are given or a protocol needs a mesh: LoRaWAN's fastest (DR5, in us915 DR3), with ADR",
     default: "LongFast",
     source: "Meshtastic: the default preset",
-  },
-  region: {
-    type: "choice",
-    options: ["eu868", "us915", "none"],
+  }),
+  region: choice(["eu868", "us915", "none"], {
     // The other plans of LoRaMac-node, src/mac/region. Their data rates and limits differ.
     notModelled: ["as923", "au915", "cn470", "cn779", "eu433", "in865", "kr920", "ru864"],
     doc: "regulatory region, which limits power and duty cycle: Europe at 868 MHz, the United States at 915 MHz, or none at 868 MHz",
     default: "eu868",
     source: "own choice: the stricter one",
-  },
-  txPower: {
-    type: "quantity",
-    dimension: "power",
+  }),
+  txPower: quantity("power", {
     doc: "transmit power of every node; default: in meshes the maximum that region and boards allow, as in their firmware, and 14 dBm in LoRaWAN",
     optional: true,
     minimum: -9,
     maximum: 30,
-  },
-  spreadingFactor: {
-    type: "integer",
+  }),
+  spreadingFactor: integer({
     doc: "spreading factor (bits per symbol); in LoRaWAN it fixes the data rate, or with adaptive the fastest one; default: the preset's",
     optional: true,
     minimum: SPREADING_FACTORS.least,
     maximum: SPREADING_FACTORS.most,
-  },
-  bandwidth: {
-    type: "quantity",
-    dimension: "frequency",
+  }),
+  bandwidth: quantity("frequency", {
     doc: "channel bandwidth: 31.25, 62.5, 125, 250 or 500 kHz; default: the preset's",
     optional: true,
     exclusiveMinimum: 0,
-  },
-  codingRate: {
-    type: "integer",
+  }),
+  codingRate: integer({
     doc: "coding rate denominator: 5 means 4/5. It changes airtime, not sensitivity; default: the preset's",
     optional: true,
     minimum: 5,
     maximum: 8,
-  },
-  preamble: {
-    type: "integer",
+  }),
+  preamble: integer({
     doc: "preamble length in symbols; default: the preset's",
     optional: true,
     minimum: 6,
     maximum: 65535,
-  },
-  frequency: {
-    type: "quantity",
-    dimension: "frequency",
+  }),
+  frequency: quantity("frequency", {
     doc: "single channel for all nodes; default: the region's (several in LoRaWAN)",
     optional: true,
     minimum: 150e6,
     maximum: 960e6,
-  },
+  }),
   adaptive: {
     type: "boolean",
     doc: "adaptive data rate (ADR), up to the preset's: devices start at the slowest rate and full power, and the LoRaWAN network server adjusts them by SNR; protocols without a server start at the fastest data rate that leaves a 15 dB margin at a gateway, as The Things Stack would set it",
     default: false,
     source: "own choice: the same rate for all nodes",
   },
-  access: {
-    type: "choice",
-    options: ["cad", "aloha"],
+  access: choice(["cad", "aloha"], {
     doc: "channel access: channel activity detection with random back-off, or ALOHA; default: cad in meshes, aloha in LoRaWAN; MeshCore nodes defer only while receiving a frame",
     optional: true,
-  },
-  retries: {
-    type: "integer",
+  }),
+  retries: integer({
     doc: "unicast retransmission limit; 0: no link-layer ACKs. Not for LoRaWAN or protocols that drive the radio, which have their own ACKs",
     default: 0,
     minimum: 0,
     maximum: 15,
     source: "Meshtastic and MeshCore, which have no link-layer ACKs",
-  },
-  listening: {
-    type: "choice",
-    options: ["always-on", "windows"],
+  }),
+  listening: choice(["always-on", "windows"], {
     doc: "receiver always on or, in LoRaWAN, on only in RX1 and RX2 after each uplink (class A); gateways are always on; default: windows in LoRaWAN",
     optional: true,
-  },
-  dutyCycle: {
-    type: "choice",
-    options: ["hour", "allowance", "silence", "none"],
+  }),
+  dutyCycle: choice(["hour", "allowance", "silence", "none"], {
     doc: "how nodes enforce the region's duty-cycle limit: a sliding hour, an hourly allowance that may be spent at once, an off-time after each frame, or not at all; default: hour in meshes, allowance in LoRaWAN, as in LoRaMac-node 4.7",
     optional: true,
-  },
-  overLimit: {
-    type: "choice",
-    options: ["wait", "drop"],
+  }),
+  overLimit: choice(["wait", "drop"], {
     doc: "handling of a frame over the duty-cycle limit; default: drop in meshes, wait in LoRaWAN",
     optional: true,
-  },
-  capture: {
-    type: "choice",
-    options: ["goursaud", "croce", "lorasim", "none"],
+  }),
+  capture: choice(["goursaud", "croce", "lorasim", "none"], {
     doc: "capture model (published SIR thresholds): analytical, measured, LoRaSim's, or no capture as in pure ALOHA",
     default: "goursaud",
     source: "ns-3, module lorawan",
-  },
-  noiseFigure: {
-    type: "quantity",
-    dimension: "decibel",
+  }),
+  noiseFigure: quantity("decibel", {
     doc: "receiver noise figure",
     default: "6 dB",
     minimum: 0,
     maximum: 30,
     source: "Semtech AN1200.22, 3.4",
-  },
-  queue: {
-    type: "integer",
+  }),
+  queue: integer({
     doc: "transmit queue capacity, in frames",
     default: 16,
     minimum: 1,
     maximum: 1024,
     source: "Meshtastic, RadioInterface.h: MAX_TX_QUEUE",
-  },
+  }),
 });

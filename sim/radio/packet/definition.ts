@@ -1,6 +1,6 @@
 /** Definition of a user-defined packet radio, and the settings common to all such radios. */
 
-import { describe, type Parameters, type Values } from "../../../models/base/parameters.ts";
+import { choice, describe, integer, type Parameters, quantity, type Values } from "../../../models/base/parameters.ts";
 import type { BySettings, WithSettings } from "../../../models/custom/validation.ts";
 import * as is from "../../../models/custom/validation.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
@@ -79,28 +79,23 @@ export const VARYING_FIGURE_RULES = {
 const time = { type: "quantity", dimension: "time", maximum: 1e9 } as const;
 
 export const PACKET_RADIO_SETTINGS = describe({
-  txPower: { type: "quantity", dimension: "power", doc: "Transmit power. Default: the highest.", optional: true },
-  frequency: {
-    type: "quantity",
-    dimension: "frequency",
+  txPower: quantity("power", { doc: "Transmit power. Default: the highest.", optional: true }),
+  frequency: quantity("frequency", {
     doc: "Carrier frequency; sets the path loss at 1 m. Default: the radio's own.",
     minimum: 1e5,
     optional: true,
-  },
-  queue: {
-    type: "integer",
+  }),
+  queue: integer({
     doc: "Transmit queue capacity, in frames; must hold all fragments of a packet.",
     default: 64,
     minimum: 8,
     source: "own choice: the longest packet, in frames with 32 bytes of payload",
-  },
-  leaves: {
-    type: "choice",
-    options: ["sleep", "listen"],
+  }),
+  leaves: choice(["sleep", "listen"], {
     doc: "Behaviour of leaves, which do not relay (nodes.mains, nodes.relays). All others listen all the time.",
     default: "sleep",
     source: "own choice",
-  },
+  }),
   linger: { ...time, doc: "How long a leaf listens after its last frame.", default: "0 s", source: "own choice" },
   answerWait: {
     ...time,

@@ -1,7 +1,6 @@
 /** The 2.4 GHz Wi-Fi radio model, including ESP-NOW: its scenario settings, network spec and catalogue entry. */
 
-import type { Values } from "../../../models/base/parameters.ts";
-import { describe } from "../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../models/base/parameters.ts";
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import { type Board, boardRadio } from "../../../models/board/board.ts";
 import type { SampleDraw } from "../../../models/part/peripheral.ts";
@@ -108,90 +107,70 @@ const RATES = Object.keys(wifiRates) as [WifiRateName, ...WifiRateName[]];
 
 /** Scenario settings under `radio`. */
 const parameters = describe({
-  rate: {
-    type: "choice",
-    options: RATES,
+  rate: choice(RATES, {
     doc: "the data rate of all frames: DSSS up to 11 Mbit/s, or one of 802.11n's in a channel of 20 MHz (MCS0: 6.5 Mbit/s, MCS7: 65)",
     default: "1 Mbit/s",
     source: "ESP-IDF Programming Guide, ESP-NOW: the default; longest range",
-  },
-  txPower: {
-    type: "quantity",
-    dimension: "power",
+  }),
+  txPower: quantity("power", {
     doc: "transmit power of every node; default: the maximum that all boards support, as firmware uses",
     optional: true,
     minimum: 2,
     maximum: 20,
-  },
-  sleep: {
-    type: "choice",
-    options: ["deep", "light", "off"],
+  }),
+  sleep: choice(["deep", "light", "off"], {
     doc: "sleep mode of battery-powered devices between messages. deep: only a clock runs, so a device boots for each sample and reassociates before sending an IP packet; light: it stays associated and wakes for the access point's beacons; off: its receiver stays on",
     default: "deep",
     source: "own choice: usual for battery-powered devices",
-  },
-  boot: {
-    type: "choice",
-    options: ["standard", "tuned", "micropython"],
+  }),
+  boot: choice(["standard", "tuned", "micropython"], {
     doc: "firmware that an ESP32 boots from deep sleep. standard: verifies its image, 287 ms; tuned: skips that, 70 ms; micropython: the stock build, 637 ms",
     default: "standard",
     source: "ESP-IDF, Kconfig: BOOTLOADER_SKIP_VALIDATE_IN_DEEP_SLEEP is off",
-  },
-  address: {
-    type: "choice",
-    options: ["dhcp", "fixed", "cached"],
+  }),
+  address: choice(["dhcp", "fixed", "cached"], {
     doc: "address assignment on association: DHCP, static IP, or static IP with cached channel and access point",
     default: "dhcp",
     source: "the default of ESP-IDF, Arduino and MicroPython",
-  },
-  joinTimeout: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  joinTimeout: quantity("time", {
     doc: "how long a device searches for an access point that is down, jammed or out of range; it then drops its packets and sleeps, in deep sleep until its next sample",
     default: "1.56 s",
     exclusiveMinimum: 0,
     source: "one scan of 13 channels at ESP-IDF's 120 ms, after which waitForConnectResult of the Arduino core returns",
-  },
-  tlsHandshake: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  tlsHandshake: quantity("time", {
     doc: "how long a device computes in a handshake of security: tls, with its receiver on; 0 s for a pre-shared key. Default: the board's time with certificates, 1.2 s",
     optional: true,
     minimum: 0,
-  },
-  linger: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  linger: quantity("time", {
     doc: "how long a device stays awake after its last IP packet, to receive replies; after ESP-NOW it sleeps at once",
     default: "20 ms",
     minimum: 1000,
     source: "own choice: several round trips in a local network",
-  },
-  retries: {
-    type: "integer",
+  }),
+  retries: integer({
     doc: "ESP-NOW retransmission limit; IP packets get 7 retries with exponential back-off",
     default: 20,
     minimum: 0,
     maximum: 31,
     source:
       "fitted to the time that an unacknowledged message took on an ESP32, 26 ms (glenn20/upy-esp32-experiments, ESPNowvsWifiEnergyUsage)",
-  },
-  beacons: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  beacons: quantity("time", {
     doc: "beacon listen interval in light sleep; the access point buffers packets until the next wake-up, and each wake-up draws charge",
     default: "307.2 ms",
     exclusiveMinimum: 0,
     source: "beacons come every 102.4 ms, and devices wake for each third (DTIM 3)",
-  },
-  queue: {
-    type: "integer",
+  }),
+  queue: integer({
     doc: "transmit queue capacity, in frames",
     default: 32,
     minimum: 1,
     maximum: 1024,
     source: "ESP-IDF, Kconfig: ESP_WIFI_DYNAMIC_TX_BUFFER_NUM",
-  },
+  }),
 });
 
 /** Devices transmit for a few ms per minute, so links 10 dB below the noise floor count as noise. */

@@ -1,5 +1,5 @@
 /** Bluetooth mesh protocol definition and settings: managed flooding over advertisements. */
-import { describe, setting, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, setting, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
@@ -24,16 +24,14 @@ function transmit(doc: string, source: string) {
     type: "group",
     doc,
     members: {
-      times: { type: "integer", minimum: 1, maximum: 8, default: 3, doc: "Total number of transmissions.", source },
-      interval: {
-        type: "quantity",
-        dimension: "time",
+      times: integer({ minimum: 1, maximum: 8, default: 3, doc: "Total number of transmissions.", source }),
+      interval: quantity("time", {
         minimum: 10_000,
         maximum: 330_000,
         default: "20 ms",
         doc: "Interval between transmissions: at least 20 ms, plus a random advDelay of up to 10 ms.",
         source,
-      },
+      }),
     },
   });
 }
@@ -50,58 +48,46 @@ const parameters = describe({
     "100 %",
     "own choice: any node that need not sleep can relay; relays are chosen at installation",
   ),
-  ttl: {
-    type: "integer",
+  ttl: integer({
     minimum: 1,
     maximum: TTL_MAX,
     default: 7,
     doc: "Initial TTL (hop limit).",
     source: `${ZEPHYR}, BT_MESH_DEFAULT_TTL`,
-  },
+  }),
   transmit: transmit("How a node sends its own messages.", `${ZEPHYR}, BT_MESH_NETWORK_TRANSMIT_COUNT and _INTERVAL`),
   relayTransmit: transmit(
     "How it forwards other nodes' messages.",
     `${ZEPHYR}, BT_MESH_RELAY_RETRANSMIT_COUNT and _INTERVAL`,
   ),
-  seenCache: {
-    type: "integer",
+  seenCache: integer({
     minimum: 2,
     maximum: 65_535,
     default: 32,
     doc: "Size of the network message cache (LRU), which drops duplicates. An evicted message is relayed again.",
     source: `${ZEPHYR}, BT_MESH_MSG_CACHE_SIZE`,
-  },
+  }),
   poll: {
     type: "one-of",
     doc: "Interval at which Low Power nodes poll their Friend, the always-on neighbour with the strongest link. Default: 30 s if they are subscribers, off if they only send.",
     options: [
-      { type: "choice", doc: "Never.", options: ["off"] },
-      {
-        type: "quantity",
-        dimension: "time",
-        doc: "The poll interval.",
-        minimum: 1_000_000,
-        maximum: MAX_POLL_US,
-      },
+      choice(["off"], { doc: "Never." }),
+      quantity("time", { doc: "The poll interval.", minimum: 1_000_000, maximum: MAX_POLL_US }),
     ],
     optional: true,
   },
-  buffers: {
-    type: "integer",
+  buffers: integer({
     minimum: 1,
     maximum: 256,
     doc: `Capacity of one advertising queue for all messages, as in older Zephyr; further ones are dropped. Default: as in Zephyr today, ${LOCAL_BUFFERS} buffers for a node's own messages, which go first, and ${RELAY_BUFFERS} for relayed ones (BT_MESH_ADV_BUF_COUNT, BT_MESH_RELAY_BUF_COUNT).`,
     optional: true,
-  },
-  processing: {
-    type: "quantity",
-    dimension: "time",
-    minimum: 0,
-    // Keeps a Friend's response within the receive window.
+  }),
+  processing: quantity("time", {
+    minimum: 0, // Keeps a Friend's response within the receive window.
     maximum: 100_000,
     doc: "Per-hop processing delay before a message is advertised. Default: none, since no source states it. 23 ms is fitted to the delays that TI measured (SWRA732, table 6-2).",
     optional: true,
-  },
+  }),
 });
 
 type Settings = Values<typeof parameters>;

@@ -1,7 +1,6 @@
 /** CoAP protocol definition and settings: nodes are servers, and the gateway observes their readings. */
 
-import type { Values } from "../../../../models/base/parameters.ts";
-import { describe } from "../../../../models/base/parameters.ts";
+import { describe, quantity, type Values } from "../../../../models/base/parameters.ts";
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
@@ -160,14 +159,12 @@ const COAP_PARAMETERS = describe({
       "off by default in Contiki-NG and libcoap, which confirm every 20th and every 5th; one a day: RFC 7641 §4.5",
   },
   delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
-  maxAge: {
-    type: "quantity",
-    dimension: "time",
+  maxAge: quantity("time", {
     minimum: 1_000_000,
     maximum: 86_400_000_000,
     doc: "Max-Age of a reading, in whole seconds; at least twice the batching delay. After this long without a report, a node repeats its last one; if that is lost too, the gateway requests it. Default: reporting.silence, at most a day (RFC 7641 §4.5).",
     optional: true,
-  },
+  }),
   path: {
     type: "text",
     default: "reading",

@@ -1,7 +1,6 @@
 /** LoRaWAN settings and network configuration. Settings shared with MQTT have the same meaning. */
 
-import type { Values } from "../../../../models/base/parameters.ts";
-import { describe } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, type Values } from "../../../../models/base/parameters.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
@@ -20,57 +19,49 @@ export const LORAWAN_PARAMETERS = describe({
     doc: "Use confirmed uplinks. Unacknowledged uplinks are retransmitted, up to `transmissions`.",
     source: "LoRaMac-node v4.7, LmHandler.c: applications send unconfirmed messages",
   },
-  transmissions: {
-    type: "integer",
+  transmissions: integer({
     minimum: 1,
     maximum: 15,
     optional: true,
     doc: "Maximum transmissions per uplink (NbTrans); a confirmed uplink stops at its ACK. Default: 1, or as set by the network server.",
     source:
       "LoRaMac-node v4.7, LoRaMac.c: ChannelsNbTrans and CheckRetransConfirmedUplink, the same for confirmed messages",
-  },
-  networkServer: {
-    type: "choice",
-    options: Object.keys(networkServers) as NetworkServerName[],
+  }),
+  networkServer: choice(Object.keys(networkServers) as NetworkServerName[], {
     default: "the-things-stack",
     doc: "Network server whose ADR sets data rate, power and NbTrans if `radio.adaptive` is on. The margin is 15 dB in The Things Stack 3 and 10 dB in ChirpStack 4. In Europe, RX2 downlinks to sleeping devices use SF9 and SF12 respectively.",
     source: "own choice: the stricter one",
-  },
+  }),
   joins: {
     type: "boolean",
     optional: true,
     doc: "Join over the air (OTAA) at every boot. Default: devices start joined and rejoin after a power loss. `false`: no joins (ABP).",
     source: "LoRaMac-node v4.7, main.c of periodic-uplink-lpp: LmHandlerJoin follows each boot",
   },
-  deviceStack: {
-    type: "choice",
-    options: Object.keys(deviceStacks) as DeviceStackName[],
+  deviceStack: choice(Object.keys(deviceStacks) as DeviceStackName[], {
     default: "lora-basics-modem",
     doc: "End-device stack; sets the join data rates and retry back-off, and so the recovery time after a power cut. The example application of LoRaMac-node 4.7 joins at the slowest data rate and retries at once; LoRa Basics Modem 4.8 mostly uses faster rates, with back-off.",
     source: "own choice: this stack has a built-in join strategy, while LoRaMac-node leaves it to applications",
-  },
+  }),
   delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
-  payload: {
-    type: "choice",
-    options: ["float", "binary", "value", "compact", "json", "code"],
+  payload: choice(["float", "binary", "value", "compact", "json", "code"], {
     default: "float",
     doc: "Payload format. float: a 4-byte value, timestamped on arrival; the others are as in MQTT. The network server converts it to JSON for subscribers, which costs no airtime.",
     source: "own choice: data rates are low, and devices therefore send a few bytes",
-  },
+  }),
   unit,
   decimals,
   batch: {
     ...batch,
     doc: "Whether readings are batched. A batch is sent when its oldest reading is this old, when a frame is full, or at once with a reading that enters or leaves an alarm (audience.alarm): fewer messages, but higher latency for other readings.",
   },
-  queueMessages: {
-    type: "integer",
+  queueMessages: integer({
     minimum: 1,
     maximum: 65_535,
     default: 1,
     doc: "Uplink queue capacity, excluding the message in flight; further ones are dropped and counted.",
     source: "own choice: after a duty-cycle pause, the newest readings matter",
-  },
+  }),
 });
 
 export type LorawanValues = Values<typeof LORAWAN_PARAMETERS>;

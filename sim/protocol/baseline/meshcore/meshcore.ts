@@ -1,5 +1,5 @@
 /** MeshCore protocol definition and settings: a LoRa mesh in which only repeaters forward. */
-import { describe, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
@@ -24,10 +24,7 @@ function interval<const D extends string>(doc: string, defaultValue: D, source: 
   return {
     type: "one-of",
     doc,
-    options: [
-      { type: "choice", doc: "Never.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "The interval.", exclusiveMinimum: 0 },
-    ],
+    options: [choice(["off"], { doc: "Never." }), quantity("time", { doc: "The interval.", exclusiveMinimum: 0 })],
     default: defaultValue,
     source,
   } as const;
@@ -43,12 +40,10 @@ const parameters = describe({
     }),
     default: "clock",
   },
-  to: {
-    type: "choice",
+  to: choice(["gateway", "channel"], {
     doc: "Destination of readings: the gateway (acknowledged, source-routed on the returned path) or a channel (flooded). Default: the gateway if it is the only subscriber.",
-    options: ["gateway", "channel"],
     optional: true,
-  },
+  }),
   repeaters: nodeSelectionSetting(
     "Nodes that forward messages. All others do not.",
     "20 %",
@@ -60,21 +55,19 @@ const parameters = describe({
     doc: "Whether repeater CPUs sleep between packets. The CPUs of other nodes never sleep.",
     source: `${FIRMWARE}, docs/cli_commands.md, powersaving: off; examples/simple_sensor/main.cpp`,
   },
-  floodMax: {
-    type: "integer",
+  floodMax: integer({
     minimum: 0,
     maximum: PATH_MAX,
     default: PATH_MAX,
     doc: "Hop limit of floods, in repeaters. Adverts are limited to 8.",
     source: `${FIRMWARE}, examples/simple_repeater/MyMesh.cpp, flood_max: 64, of which a path holds 63`,
-  },
-  seenCache: {
-    type: "integer",
+  }),
+  seenCache: integer({
     minimum: 1,
     default: 160,
     doc: "Size of the duplicate-detection cache (LRU), in packets.",
     source: `${FIRMWARE}, src/helpers/SimpleMeshTables.h, MAX_PACKET_HASHES`,
-  },
+  }),
   advert: interval(
     "How often a node floods its name, position and key.",
     "47 h",
@@ -90,14 +83,13 @@ const parameters = describe({
     "off",
     "own choice: user messages are not part of a comparison unless requested",
   ),
-  textBytes: {
-    type: "integer",
+  textBytes: integer({
     minimum: 0,
     maximum: 150,
     default: 30,
     doc: "Text length in bytes.",
     source: "own choice: a short sentence",
-  },
+  }),
   messages: {
     type: "group",
     doc: "Direct messages to one node, which acknowledges them and returns the path for later ones.",

@@ -1,5 +1,5 @@
 /** Meshtastic background traffic: node info, position, device metrics and users' texts. */
-import { describe, setting, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, setting, type Values } from "../../../../models/base/parameters.ts";
 import type { Host, PlainData } from "../../../host.ts";
 import { exponentialGap, PeriodicTimer } from "../periodic-timer.ts";
 import { PAYLOAD_BYTES_MAX, PORT } from "./packet.ts";
@@ -16,8 +16,8 @@ function interval<const U extends { readonly default: string } | { readonly opti
     type: "one-of",
     doc: `How often a node sends ${what}.`,
     options: [
-      { type: "choice", doc: "Never, or once after boot.", options: ["off", "once"] },
-      { type: "quantity", dimension: "time", doc: "The interval.", exclusiveMinimum: 0 },
+      choice(["off", "once"], { doc: "Never, or once after boot." }),
+      quantity("time", { doc: "The interval.", exclusiveMinimum: 0 }),
     ],
     source,
     ...defaults,
@@ -25,8 +25,7 @@ function interval<const U extends { readonly default: string } | { readonly opti
 }
 
 function size(what: string, bytes: number, source: string) {
-  return setting({
-    type: "integer",
+  return integer({
     doc: `Bytes of the message that holds ${what}, without 22 bytes around it.`,
     minimum: 0,
     maximum: PAYLOAD_BYTES_MAX,
@@ -53,8 +52,8 @@ export const BACKGROUND_PARAMETERS = describe({
     type: "one-of",
     doc: "How often a user writes a text at a node. Texts are retransmitted up to twice until a neighbour relays them (implicit ACK).",
     options: [
-      { type: "choice", doc: "Never.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "Mean interval (Poisson arrivals).", exclusiveMinimum: 0 },
+      choice(["off"], { doc: "Never." }),
+      quantity("time", { doc: "Mean interval (Poisson arrivals).", exclusiveMinimum: 0 }),
     ],
     default: "off",
     source: "own choice: user messages are not part of a comparison unless requested",

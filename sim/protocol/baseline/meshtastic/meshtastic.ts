@@ -1,5 +1,5 @@
 /** Meshtastic protocol definition and settings: a LoRa mesh with managed flooding. */
-import { describe, type Values } from "../../../../models/base/parameters.ts";
+import { describe, integer, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
@@ -41,14 +41,13 @@ const parameters = describe({
     doc: "Retransmit a reading up to twice until a neighbour is heard relaying it (implicit ACK). Always on for texts.",
     source: `${FIRMWARE}, src/modules/Telemetry/EnvironmentTelemetry.cpp: telemetry asks for no acknowledgement`,
   },
-  hopLimit: {
-    type: "integer",
+  hopLimit: integer({
     minimum: 0,
     maximum: HOPS_MAX,
     default: 3,
     doc: "Hop limit: maximum number of rebroadcasts of a packet.",
     source: `${FIRMWARE}, src/mesh/MeshTypes.h, HOP_RELIABLE`,
-  },
+  }),
   roles: { type: "group", doc: "Device roles; unlisted nodes are clients.", members: ROLE_PARAMETERS },
   favourites: {
     type: "list",
@@ -75,21 +74,19 @@ const parameters = describe({
     doc: "Whether nodes lengthen their periodic intervals when they have heard more than 40 others within two hours.",
     source: `${FIRMWARE}, src/mesh/Default.h, congestionScalingCoefficient`,
   },
-  nodeDatabase: {
-    type: "integer",
+  nodeDatabase: integer({
     minimum: 1,
     maximum: 10_000,
     default: 80,
     doc: "Size of the node database, which caps the count of online nodes.",
     source: `${FIRMWARE}, src/mesh/mesh-pb-constants.h, MAX_NUM_NODES: 80 on an nRF52, 100 to 250 on an ESP32`,
-  },
-  seenCache: {
-    type: "integer",
+  }),
+  seenCache: integer({
     minimum: 1,
     default: 160,
     doc: "Size of the duplicate-detection cache (LRU), in packets.",
     source: `${FIRMWARE}, src/mesh/PacketHistory.cpp: twice the nodes, at least 100`,
-  },
+  }),
   background: {
     type: "group",
     doc: "Background traffic. All but texts is deferred at high channel utilisation.",

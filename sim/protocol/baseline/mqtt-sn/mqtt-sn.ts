@@ -1,7 +1,6 @@
 /** MQTT-SN protocol definition and settings: MQTT for sensors, over UDP. */
 
-import type { Values } from "../../../../models/base/parameters.ts";
-import { describe } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import type { Address, Host, PlainData, Protocol } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
@@ -173,21 +172,20 @@ class SnGatewayNode extends SnNode {
 const { keepAlive, topic, payload, unit, decimals, batch, queueMessages, reconnectMin, reconnectMax } = MQTT_PARAMETERS;
 
 const MQTT_SN_PARAMETERS = describe({
-  qos: {
-    type: "integer",
+  qos: integer({
     minimum: -1,
     maximum: 1,
     default: 0,
     doc: "Quality of service: −1 connectionless, with predefined topic IDs; 0 at most once; 1 at least once.",
     source: "same as the MQTT model",
-  },
+  }),
   delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
   sleep: {
     type: "one-of",
     doc: "Sleeping-client mode: an idle client sleeps for this duration, and the gateway buffers its messages until it polls.",
     options: [
-      { type: "choice", doc: "A client stays awake; its radio may sleep all the same.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "Sleep duration.", minimum: 1_000_000, maximum: 65_000_000_000 },
+      choice(["off"], { doc: "A client stays awake; its radio may sleep all the same." }),
+      quantity("time", { doc: "Sleep duration.", minimum: 1_000_000, maximum: 65_000_000_000 }),
     ],
     default: "off",
     source: "own choice: a duty-cycled radio is always reachable",
@@ -199,22 +197,19 @@ const MQTT_SN_PARAMETERS = describe({
   decimals,
   batch,
   queueMessages,
-  retryAfter: {
-    type: "quantity",
-    dimension: "time",
+  retryAfter: quantity("time", {
     exclusiveMinimum: 0,
     default: "10 s",
     doc: "Retransmission timeout (T_retry).",
     source: "MQTT-SN 1.2 §7.2: T_retry of 10 to 15 s",
-  },
-  retries: {
-    type: "integer",
+  }),
+  retries: integer({
     minimum: 0,
     maximum: 100,
     default: 3,
     doc: "Retransmissions of a request before the connection counts as lost (N_retry).",
     source: "MQTT-SN 1.2 §7.2: N_retry of 3 to 5",
-  },
+  }),
   reconnectMin,
   reconnectMax,
 });

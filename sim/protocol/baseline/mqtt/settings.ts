@@ -1,36 +1,31 @@
 /** Scenario settings of the MQTT baseline. */
-import { describe, setting, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 
 /** Settings that every MQTT variant has. */
 export const MQTT_PARAMETERS = describe({
-  qos: {
-    type: "integer",
+  qos: integer({
     minimum: 0,
     maximum: 2,
     default: 0,
     doc: "Quality of service: 0 at most once, 1 at least once (PUBACK), 2 exactly once (PUBREC, PUBREL, PUBCOMP; across reconnects only with cleanSession: false).",
     source: "default of mosquitto_pub(1) and Eclipse Paho",
-  },
-  keepAlive: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  keepAlive: quantity("time", {
     minimum: 0,
     maximum: 65_535_000_000,
     optional: true,
     doc: "After this idle time the client sends PINGREQ; the broker closes the connection after 1.5 times as long. 0 s: off. Default: reporting.silence. A NAT on the path may drop idle TCP mappings after 2 h 4 min (RFC 5382, REQ-5).",
-  },
+  }),
   cleanSession: {
     type: "boolean",
     default: true,
     doc: "Clean Session flag: the broker discards the session when the connection ends.",
     source: "default of MQTT.js, Eclipse Paho and mosquitto_sub(1)",
   },
-  connection: {
-    type: "choice",
-    options: ["kept", "brief"],
+  connection: choice(["kept", "brief"], {
     optional: true,
     doc: "kept: a persistent connection; brief: one connection per message, with no reconnect back-off on failure. Default: brief if nodes lose connections while asleep, as in Wi-Fi deep sleep; otherwise kept.",
-  },
+  }),
   topic: {
     type: "text",
     default: "sensors/{node}",
@@ -47,7 +42,7 @@ export const MQTT_PARAMETERS = describe({
     type: "one-of",
     doc: "Last will, which notifies subscribers that a node is lost: when its connection breaks, or after 1.5 times its keep-alive.",
     options: [
-      { type: "choice", doc: "No last will.", options: ["off"] },
+      choice(["off"], { doc: "No last will." }),
       {
         type: "text",
         doc: "The topic of a node's status, such as sensors/{node}/status: online when it connects, offline as its last will.",
@@ -56,105 +51,83 @@ export const MQTT_PARAMETERS = describe({
     default: "off",
     source: "default of mosquitto_pub(1), Eclipse Paho and MQTT.js; payloads from Home Assistant, payload_available",
   },
-  payload: {
-    type: "choice",
-    options: ["json", "compact", "value", "binary", "code"],
+  payload: choice(["json", "compact", "value", "binary", "code"], {
     default: "json",
     doc: "json: sensor_id, timestamp, value, unit; compact: t and v; value: the bare number, without a time; binary: 6 bytes of time, 4 of value; code (texts only): 6 bytes of time and an index into a shared text table, 1 byte for up to 256 texts, otherwise 2.",
     source: "own choice: JSON is what most deployments publish",
-  },
+  }),
   unit: {
     type: "text",
     optional: true,
     doc: "Unit field of the JSON payload. Default: the sensor's.",
   },
-  decimals: {
-    type: "integer",
+  decimals: integer({
     minimum: 0,
     maximum: 15,
     optional: true,
     doc: "Decimal places in text payloads. Default: enough for seven significant digits, as in 50.23187 or 0.1004, and at least two.",
     source:
       "seven: a single-precision number, as sensors' firmware has it, and ArduinoJson writes it (its manual, use_double)",
-  },
+  }),
   batch: {
     type: "one-of",
     doc: "Whether readings are batched. A batch is sent when its oldest reading is this old, when it is 512 bytes long, or at once with a reading that enters or leaves an alarm (audience.alarm): fewer messages, but higher latency for other readings.",
     options: [
-      { type: "choice", doc: "Each reading is sent at once.", options: ["off"] },
-      {
-        type: "quantity",
-        dimension: "time",
-        doc: "Maximum batching delay.",
-        exclusiveMinimum: 0,
-        maximum: 2_592_000_000_000,
-      },
+      choice(["off"], { doc: "Each reading is sent at once." }),
+      quantity("time", { doc: "Maximum batching delay.", exclusiveMinimum: 0, maximum: 2_592_000_000_000 }),
     ],
     default: "off",
     source: "own choice: no batching unless requested",
   },
-  queueMessages: {
-    type: "integer",
+  queueMessages: integer({
     minimum: 1,
     maximum: 65_535,
     default: 32,
     doc: "Queue capacity per node, including unacknowledged messages; further ones are dropped and counted.",
     source: "own choice: about 4 KB of RAM",
-  },
-  inflightMessages: {
-    type: "integer",
+  }),
+  inflightMessages: integer({
     minimum: 1,
     maximum: 65_000,
     default: 20,
     doc: "Maximum QoS 1 or 2 messages in flight (awaiting PUBACK or PUBCOMP).",
     source: "default of max_inflight_messages in mosquitto.conf(5)",
-  },
-  responseTimeout: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  responseTimeout: quantity("time", {
     exclusiveMinimum: 0,
     default: "30 s",
     doc: "CONNACK timeout. PINGRESP has until the next keep-alive, if that is later.",
     source: "default of connectTimeout in MQTT.js; Contiki-NG, mqtt.c, for PINGRESP",
-  },
-  reconnectMin: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  reconnectMin: quantity("time", {
     exclusiveMinimum: 0,
     default: "1 s",
     doc: "Initial reconnect back-off; doubles with each failure. Half of it is random jitter.",
     source: "default of reconnect_delay_set in Eclipse Paho for Python",
-  },
-  reconnectMax: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  reconnectMax: quantity("time", {
     exclusiveMinimum: 0,
     default: "120 s",
     doc: "Maximum reconnect back-off.",
     source: "default of reconnect_delay_set in Eclipse Paho for Python",
-  },
-  port: {
-    type: "integer",
+  }),
+  port: integer({
     minimum: 1,
     maximum: 65_535,
     default: 1883,
     doc: "TCP port of the broker.",
     source: "IANA service name and port number registry: mqtt",
-  },
+  }),
 });
 
 /** Filters texts by priority. */
-export const ONLY_PARAMETER = setting({
-  type: "choice",
-  options: ["urgent"],
+export const ONLY_PARAMETER = choice(["urgent"], {
   optional: true,
   doc: "urgent: publish only texts whose priority is in sensor.eventValues. Default: every sample is published.",
 });
 
 /** The deadband. */
-export const DELTA_PARAMETER = setting({
-  type: "quantity",
-  dimension: "sensor",
+export const DELTA_PARAMETER = quantity("sensor", {
   minimum: 0,
   doc: "Deadband: a sample is published when it differs from the last one published by more than this. For texts, 0 suppresses exact repeats.",
 });

@@ -3,7 +3,7 @@
  * fit it.
  */
 
-import { describe } from "../../../../models/base/parameters.ts";
+import { describe, integer, quantity } from "../../../../models/base/parameters.ts";
 import { shortestFloat32Decimal } from "../../../../models/base/reading-precision.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
 import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";
@@ -104,36 +104,31 @@ export const prediction = defineProtocol({
   source:
     "derivative-based prediction: U. Raza, A. Camerra, A. L. Murphy, T. Palpanas, G. P. Picco, IEEE TKDE 27(8), 2015",
   parameters: describe({
-    delta: {
-      type: "quantity",
-      dimension: "sensor",
+    delta: quantity("sensor", {
       doc: "Error tolerance: maximum deviation of a sample from the last linear model sent.",
       minimum: 0,
-    },
-    patience: {
-      type: "integer",
+    }),
+    patience: integer({
       minimum: 1,
       maximum: 1000,
       default: 1,
       doc: "Consecutive out-of-tolerance samples before a new model is sent. Higher values save messages but delay alarms.",
       source: "own choice: an alarm is reported at once, as by the other protocols",
-    },
-    window: {
-      type: "integer",
+    }),
+    window: integer({
       minimum: 2,
       maximum: 10_000,
       default: 20,
       doc: "Window length for estimating the slope, in samples.",
       source: "own choice",
-    },
-    edge: {
-      type: "integer",
+    }),
+    edge: integer({
       minimum: 1,
       maximum: 5000,
       default: 6,
       doc: "Samples averaged at each end of the window for the slope; at most half the window.",
       source: "own choice: a third of the window evens out noise",
-    },
+    }),
     ...scalarParameters,
   }),
   build: (settings, context) => {

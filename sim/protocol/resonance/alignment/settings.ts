@@ -1,6 +1,6 @@
 /** Settings, validation and node factory for Resonance's embedding-space alignment. */
 
-import { describe, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import { deriveKey, streamKey } from "../../../../models/base/random.ts";
 import { US_PER_MS } from "../../../../models/base/units.ts";
 import type { Protocol } from "../../../host.ts";
@@ -36,34 +36,28 @@ const FRAME_BYTES_MAX = 1152;
 const UNICAST_FRAME_BYTES = 384;
 
 export const alignmentParameters = describe({
-  with: {
-    type: "choice",
+  with: choice(["neighbour", "gateway"], {
     doc: "Which node solves the Procrustes problem. `neighbour`: each node, using a neighbour's anchors; all send in a common space. `gateway`: the gateway, for each sensor, and it alone can read events.",
-    options: ["neighbour", "gateway"],
     default: "neighbour",
     source: "own choice: works for any set of subscribers, and one anchor broadcast serves many nodes",
-  },
-  encoders: {
-    type: "integer",
+  }),
+  encoders: integer({
     doc: "Number of distinct sensor embedding spaces, excluding the gateways'. Default: one per sensor.",
     minimum: 1,
     optional: true,
-  },
-  anchors: {
-    type: "integer",
+  }),
+  anchors: integer({
     doc: "Number of anchors for the Procrustes fit; at least the encoder's dimension count.",
     minimum: 2,
     default: 1000,
     source: "nick-yudin/resonance-protocol, SEP Level 1: 1000 anchors for 384 dimensions",
-  },
-  frame: {
-    type: "quantity",
-    dimension: "size",
+  }),
+  frame: quantity("size", {
     doc: "Maximum anchor V-Frame size; must fit an IPv6 packet and a node's queue. Default: one link-layer frame with `neighbour`, 384 B with `gateway`.",
     minimum: FRAME_BYTES_MIN,
     maximum: FRAME_BYTES_MAX,
     optional: true,
-  },
+  }),
   noise: {
     type: "number",
     doc: "Encoder noise on anchors, relative to a component's standard deviation.",
@@ -84,8 +78,8 @@ export const alignmentParameters = describe({
     type: "one-of",
     doc: "Drift probe interval; each probe rechecks one anchor. With `gateway`, the anchor is transmitted.",
     options: [
-      { type: "choice", doc: "No drift detection.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "Probe interval.", minimum: 1_000_000 },
+      choice(["off"], { doc: "No drift detection." }),
+      quantity("time", { doc: "Probe interval.", minimum: 1_000_000 }),
     ],
     default: "1 h",
     source: "own choice: one anchor an hour is a fortieth of a set a day",
@@ -94,8 +88,8 @@ export const alignmentParameters = describe({
     type: "one-of",
     doc: "When the encoders of all sensors are replaced without notice.",
     options: [
-      { type: "choice", doc: "They are not replaced.", options: ["never"] },
-      { type: "quantity", dimension: "time", doc: "Time from the start of the run.", exclusiveMinimum: 0 },
+      choice(["never"], { doc: "They are not replaced." }),
+      quantity("time", { doc: "Time from the start of the run.", exclusiveMinimum: 0 }),
     ],
     default: "never",
     source: "own choice",

@@ -1,7 +1,6 @@
 /** The `asking` protocol definition: nodes send free-text questions, which the gateway answers or routes to specialists. */
 
-import type { Values } from "../../../../models/base/parameters.ts";
-import { describe } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import type { TrainingExample } from "../../../../models/base/text-table.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode, SampleBlock } from "../../../host.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
@@ -123,14 +122,12 @@ class LearningNode extends BaseNode {
 }
 
 const parameters = describe({
-  who: {
-    type: "choice",
-    options: ["most-alike", "keywords", "all", "gateway"],
+  who: choice(["most-alike", "keywords", "all", "gateway"], {
     default: "most-alike",
     doc: "Which model answers a question: the specialist whose training examples are nearest to its vector; the best keyword match (text is sent instead of vectors); a sequential majority vote of all specialists, each trained on all topics; or one gateway model trained on all topics.",
     source:
       "ryssroad/resonant.layer-chan.tun: an ensemble of specialists behind a semantic router; the baselines are our own",
-  },
+  }),
   specialists: {
     type: "list",
     of: { type: "text", names: "node", doc: "The name of a node." },
@@ -144,49 +141,43 @@ const parameters = describe({
     default: "binary",
     source: "own choice: the shortest",
   },
-  weights: {
-    type: "integer",
+  weights: integer({
     minimum: 1,
     default: 2048,
     doc: "Weights per model: one per answer class and vector component. With fewer, it uses a subset of components. With `most-alike`, the gateway's topic classifier is additional and uses all components.",
     source: "own choice: 512 components for each of a specialist's four answers",
-  },
+  }),
   learns: {
     type: "one-of",
     doc: "Whether nodes learn from the gateway's answers until they answer by themselves, with `who: gateway`.",
     options: [
-      { type: "choice", doc: "Nodes always query the gateway.", options: ["off"] },
+      choice(["off"], { doc: "Nodes always query the gateway." }),
       {
         type: "group",
         doc: "Online learning.",
         members: {
-          from: {
-            type: "choice",
-            options: ["labels", "critiques", "model"],
+          from: choice(["labels", "critiques", "model"], {
             doc: "Training signal: answer labels only; labels plus each question's offset from its class centroid, which reveals that centroid; or the gateway's whole model, one centroid per answer.",
-          },
-          answers: {
-            type: "integer",
+          }),
+          answers: integer({
             minimum: 1,
             default: 30,
             doc: "Answers needed to finish training. A whole model needs one per answer class.",
             source: "own choice: about two per answer class",
-          },
+          }),
         },
       },
     ],
     default: "off",
     source: "own choice; critiques: ryssroad/resonant.layer-chan.tun, continual learning by Critique frames",
   },
-  answer: {
-    type: "quantity",
-    dimension: "size",
+  answer: quantity("size", {
     minimum: 2,
     maximum: 1024,
     default: "100 B",
     doc: "Answer size.",
     source: "own choice: a sentence or two",
-  },
+  }),
 });
 
 type Settings = Values<typeof parameters>;

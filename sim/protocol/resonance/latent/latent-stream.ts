@@ -5,7 +5,7 @@
  * a HEAD, data frames and a TAIL, protected by retransmission, Reed–Solomon parity or both.
  */
 
-import { describe, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import { streamKey } from "../../../../models/base/random.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
@@ -20,107 +20,91 @@ import { GROUP_BYTES, GROUP_ELEMENTS, PRECISIONS } from "./quantisation.ts";
 import { type LatentNetwork, latentCapabilities, looksLikeHandshake } from "./session.ts";
 
 const parameters = describe({
-  state: {
-    type: "choice",
+  state: choice(["think", "cache"], {
     doc: "Payload: hidden states (Think frames), or keys and values (Cache frames).",
-    options: ["think", "cache"],
     default: "think",
     source: "ryssroad/resonant.layer-chan.tun: pipeline inference sends Think frames",
-  },
-  dimensions: {
-    type: "integer",
+  }),
+  dimensions: integer({
     doc: "Hidden state dimension.",
     minimum: 2,
     maximum: 65_536,
     default: 2048,
     source: "ryssroad/resonant.layer-chan.tun, python/send_think.py: a hidden state of 2048",
-  },
-  precision: {
-    type: "choice",
+  }),
+  precision: choice([...PRECISIONS, "adaptive"], {
     doc: "Precision of transmitted elements: 16 bits, 8, or 4 with a scale for each 32. adaptive: the finest precision whose measured transfer time keeps up with the state rate.",
-    options: [...PRECISIONS, "adaptive"],
     default: "f16",
     source: "ryssroad/resonant.layer-chan.tun: Think frames are F16; it plans to choose by the link's quality",
-  },
-  tokens: {
-    type: "integer",
+  }),
+  tokens: integer({
     doc: "Tokens per state; each adds one vector of `dimensions` elements.",
     minimum: 1,
     maximum: 4096,
     default: 8,
     source: "own choice: about 30 frames per state",
-  },
-  frame: {
-    type: "quantity",
-    dimension: "size",
+  }),
+  frame: quantity("size", {
     doc: "Maximum frame size; must fit one datagram, and its fragments must fit a node's queue.",
     minimum: 640,
     maximum: 65_536,
     default: "1232 B",
     source: "RFC 8200, clause 5: a packet of 1280 B passes everywhere; IPv6 and UDP headers take 48 B",
-  },
+  }),
   parity: {
     type: "one-of",
     doc: "Reed–Solomon parity over frames.",
     options: [
-      { type: "choice", doc: "No parity.", options: ["none"] },
+      choice(["none"], { doc: "No parity." }),
       {
         type: "group",
         doc: "FEC blocks of data frames followed by parity frames.",
         members: {
-          data: { type: "integer", doc: "Data frames per block.", minimum: 1, maximum: 255 },
-          parity: { type: "integer", doc: "Parity frames per block.", minimum: 1, maximum: 255 },
+          data: integer({ doc: "Data frames per block.", minimum: 1, maximum: 255 }),
+          parity: integer({ doc: "Parity frames per block.", minimum: 1, maximum: 255 }),
         },
       },
     ],
     default: "none",
     source: "ryssroad/resonant.layer-chan.tun: forward error correction is on its road map, not in use",
   },
-  transport: {
-    type: "choice",
+  transport: choice(["udp", "tcp", "quic"], {
     doc: "Per-hop transport. udp: one datagram per frame, with NACKs. tcp, quic: acknowledged packets, retransmitted on loss detection; head-of-line blocking affects all streams with tcp, one stream with quic.",
-    options: ["udp", "tcp", "quic"],
     default: "udp",
     source: "RFC 9002 and RFC 8985 (losses, the same for both), RFC 9293 and RFC 9000 (order)",
-  },
+  }),
   retransmit: {
     type: "boolean",
     doc: "Whether receivers NACK missing frames and ACK complete streams; otherwise fire and forget.",
     default: true,
     source: "own choice: what senders of streams usually do",
   },
-  answerAfter: {
-    type: "quantity",
-    dimension: "time",
+  answerAfter: quantity("time", {
     doc: "Idle time in a stream after which its receiver reports missing frames.",
     minimum: 1,
     default: "200 ms",
     source: "own choice: a few of the longest frames at 250 kbit/s (41 ms)",
-  },
-  retryAfter: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  retryAfter: quantity("time", {
     doc: "Timeout before the sender probes for an ACK; doubles each time.",
     minimum: 1,
     default: "1 s",
     source: "RFC 6298, clause 2: TCP's initial RTO",
-  },
-  attempts: {
-    type: "integer",
+  }),
+  attempts: integer({
     doc: "Probes before a stream is abandoned.",
     minimum: 1,
     maximum: 16,
     default: 6,
     source: "own choice: 127 s with the default wait",
-  },
-  streams: {
-    type: "integer",
+  }),
+  streams: integer({
     doc: "Concurrent streams per node, interleaved round-robin.",
     minimum: 1,
     maximum: 64,
     default: 2,
     source: "own choice: avoids head-of-line blocking between states",
-  },
+  }),
   compress: {
     type: "boolean",
     doc: "Whether bodies are compressed with zstd where that makes them smaller.",

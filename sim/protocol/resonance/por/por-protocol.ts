@@ -1,7 +1,6 @@
 /** Settings of Proof-of-Resonance phase locking, and the stand-alone `por` protocol. */
 
-import type { Values } from "../../../../models/base/parameters.ts";
-import { describe } from "../../../../models/base/parameters.ts";
+import { choice, describe, quantity, type Values } from "../../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../../host.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
 import type { Facts } from "../../mesh/counters.ts";
@@ -12,13 +11,11 @@ import type { PhaseNetwork } from "./phase-lock.ts";
 import { withPhaseLock } from "./phase-locked-node.ts";
 
 export const phaseParameters = describe({
-  coupling: {
-    type: "choice",
+  coupling: choice(["mean", "kuramoto", "pulse", "root"], {
     doc: "Oscillator coupling rule: towards their mean, by the sine of each difference (Kuramoto), with each pulse (Mirollo and Strogatz), or to the gateway's clock alone, which is flooded (FTSP).",
-    options: ["mean", "kuramoto", "pulse", "root"],
     default: "mean",
     source: "SemeAIPletinnya/proof-of-resonance-online, por_core/phase_lock.py: towards the local mean",
-  },
+  }),
   strength: {
     type: "number",
     doc: "Coupling strength: the fraction of the distance to the mean, Kuramoto's K per round, or a pulse's ε.",
@@ -27,39 +24,31 @@ export const phaseParameters = describe({
     default: 0.5,
     source: "own choice: halfway; the published chain takes 0.15 of the way, in steps that cost nothing",
   },
-  beacon: {
-    type: "quantity",
-    dimension: "time",
+  beacon: quantity("time", {
     doc: "Beacon interval when phase-locked; a beacon is suppressed after three consistent ones from neighbours.",
     minimum: 1_000,
     default: "2 min",
     source:
       "own choice: clocks of ±20 ppm then diverge by less than the guard, even before a node has estimated its drift",
-  },
-  search: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  search: quantity("time", {
     doc: "Beacon interval when not phase-locked.",
     minimum: 1_000,
     default: "5 s",
     source: "own choice: a strobe of 125 ms then takes a fortieth of a node's time",
-  },
-  guard: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  guard: quantity("time", {
     doc: "Guard time: the largest neighbour offset that counts as phase-locked; frames are strobed for this long around a wake-up.",
     exclusiveMinimum: 0,
     default: "5 ms",
     source: "own choice: twice what clocks of ±20 ppm diverge by in a beacon interval, plus margin",
-  },
-  period: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  period: quantity("time", {
     doc: "Oscillator period; a radio that follows the node's phase uses its channel check interval instead.",
     minimum: 1_000,
     default: "125 ms",
     source: "A. Dunkels, SICS T2011:13: 8 channel checks a second",
-  },
+  }),
 });
 
 export const PHASE_COUNTERS = {

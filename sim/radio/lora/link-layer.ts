@@ -39,13 +39,10 @@ function txParameters(
   bytes: number,
 ): LoraTxParameters {
   const { downlink, isDevice, spreadingFactors, modulation } = spec;
-  if (downlink !== undefined && isDevice?.[node] === 0)
-    return {
-      spreadingFactor: downlink.second.spreadingFactor,
-      bandwidthHz: downlink.second.bandwidthHz,
-      channel: RX2_CHANNEL,
-      isDownlink: true,
-    };
+  if (downlink !== undefined && isDevice?.[node] === 0) {
+    const { spreadingFactor, bandwidthHz } = downlink.second;
+    return { spreadingFactor, bandwidthHz, channel: RX2_CHANNEL, isDownlink: true };
+  }
   const { bandwidthHz } = modulation;
   if (adr === undefined) return { spreadingFactor: spreadingFactors[node], bandwidthHz, channel, isDownlink: false };
   const spreadingFactor = adr.factorFor(node, bytes);

@@ -15,7 +15,6 @@ import type { LoraAir } from "./air.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
 import { LOCKING_SYMBOLS } from "./capture.ts";
 import { createDutyCycle } from "./duty-cycle.ts";
-import type { Modulation } from "./modulation.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
@@ -34,16 +33,6 @@ export const DETECTION_SYMBOLS = 2.5;
  */
 export const REACTION_US = 7600;
 
-/** Duration of one CAD. */
-function detectionUs(modulation: Modulation): number {
-  return DETECTION_SYMBOLS * symbolUs(modulation);
-}
-
-/** Back-off slot: the time that others need to detect a new frame. */
-function slotUs(modulation: Modulation): number {
-  return detectionUs(modulation) + REACTION_US;
-}
-
 /** Sizes of the contention window, as powers of two slots (Meshtastic, RadioInterface.h: `CWmin`, `CWmax`). */
 const CW_EXPONENT = { least: 3, most: 8 } as const;
 
@@ -57,23 +46,16 @@ function backoffExponentByUtilisation(channelUtilisation: number): number {
  * collisions with little delay.
  */
 function backoffExponentByNodes(nodes: number): number {
-  return Math.min(CW_EXPONENT.most, Math.max(CW_EXPONENT.least, Math.ceil(log2(nodes))));
-}
-
-function log2(count: number): number {
-  return 32 - Math.clz32(Math.max(0, count - 1));
-}
-
-/** A channel, with the band whose duty-cycle limit applies. */
-export interface Channel {
-  readonly band: number;
+  const log2 = 32 - Math.clz32(Math.max(0, nodes - 1));
+  return Math.min(CW_EXPONENT.most, Math.max(CW_EXPONENT.least, log2));
 }
 
 export interface LoraMacOptions
   extends Pick<LoraSpec, "modulation" | "access" | "shares" | "dutyRule" | "isPatient" | "queueFrames"> {
   readonly kernel: Kernel;
   readonly air: LoraAir;
-  readonly channels: readonly Channel[];
+  /** Each channel's band, whose duty-cycle limit applies. */
+  readonly channels: readonly { readonly band: number }[];
   /** Retransmission limit. */
   readonly retries: number;
   /** Bytes that the link layer adds to each frame. */
@@ -122,6 +104,7 @@ export class LoraMac {
   private readonly detectionUs: number;
   /** From the start of a frame until its preamble is detected. */
   private readonly preambleDetectUs: number;
+  /** Back-off slot: the time that others need to detect a new frame. */
   private readonly slotUs: number;
   private backoffKeys: RngKeyArray;
   /** Per node: the frame awaiting an ACK. */
@@ -144,9 +127,9 @@ export class LoraMac {
     this.serial = new Int32Array(nodes);
     this.draws = new Uint32Array(nodes);
     this.backoffKeys = options.backoffKeys;
-    this.detectionUs = Math.ceil(detectionUs(modulation));
+    this.detectionUs = Math.ceil(DETECTION_SYMBOLS * symbolUs(modulation));
     this.preambleDetectUs = Math.ceil(LOCKING_SYMBOLS * symbolUs(modulation));
-    this.slotUs = Math.ceil(slotUs(modulation));
+    this.slotUs = Math.ceil(DETECTION_SYMBOLS * symbolUs(modulation) + REACTION_US);
     this.unacknowledged = new Int32Array(nodes).fill(NO_TRANSMISSION);
     this.ackSerial = new Int32Array(nodes);
     this.attemptKind = kernel.registerTimer("attempt to send", this.serial, (node) => this.attempt(node));

@@ -118,17 +118,12 @@ function slowRadio(spec: LoraSpec): SlowRadio {
   };
 }
 
-function hourlyAirtime({
-  dutyRule,
-  channels,
-  shares: dutyCycles,
-  downlink,
-}: LoraSpec): Pick<Medium, "hourlyAirtimeUs"> {
+function hourlyAirtime({ dutyRule, channels, shares, downlink }: LoraSpec): Pick<Medium, "hourlyAirtimeUs"> {
   const bands = new Set(channels.map(({ band }) => band));
   if (downlink !== undefined) bands.add(downlink.second.band);
   // One hour can span two allowances.
   const allowances = dutyRule === "allowance" ? 2 : 1;
-  const share = [...bands].reduce((sum, band) => sum + dutyCycles[band], 0);
+  const share = [...bands].reduce((sum, band) => sum + shares[band], 0);
   return dutyRule === "none" || share >= 1 ? {} : { hourlyAirtimeUs: allowances * share * OBSERVATION_US };
 }
 

@@ -31,12 +31,9 @@ function meshcore(spreadingFactor: number, codingRate: number): Preset {
 }
 
 function lorawan(spreadingFactor: number, bandwidthKhz: number, payloadBytes: number): Preset {
-  const bandwidthHz = bandwidthKhz * KHZ;
   return {
+    ...mesh(spreadingFactor, bandwidthKhz, 5),
     network: "lorawan",
-    spreadingFactor,
-    bandwidthHz,
-    codingRate: 5,
     preambleSymbols: LORAWAN_PREAMBLE,
     payloadBytes,
   };

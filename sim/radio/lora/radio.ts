@@ -103,7 +103,9 @@ function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSp
   return {
     kind: "lora",
     rows,
-    ...nodeRoles(config, vertices),
+    // In LoRaWAN gateways receive several frames at once, and devices hear only gateways.
+    demodulators: Uint8Array.from(vertices, ({ isGateway }) => (isGateway ? config.gatewayDemodulators : 1)),
+    isDevice: isLorawan ? Uint8Array.from(vertices, ({ isGateway }) => (isGateway ? 0 : 1)) : undefined,
     modulation,
     downlink: config.downlink,
     spreadingFactors,
@@ -160,17 +162,6 @@ function adaptedFactors(
     while (factor < slowest && best < fromDecibel(demodulationThresholdDb(factor) + ADR_MARGIN_DB)) factor++;
     return factor;
   });
-}
-
-/** In LoRaWAN gateways receive several frames at once, and devices hear only gateways. */
-function nodeRoles(
-  { network, gatewayDemodulators }: LoraConfig,
-  vertices: RadioSite["vertices"],
-): Pick<LoraSpec, "demodulators" | "isDevice"> {
-  return {
-    demodulators: Uint8Array.from(vertices, ({ isGateway }) => (isGateway ? gatewayDemodulators : 1)),
-    isDevice: network === "mesh" ? undefined : Uint8Array.from(vertices, ({ isGateway }) => (isGateway ? 0 : 1)),
-  };
 }
 
 function inactiveSettings(radio: Settings, { viaServer, areAllDriving }: RadioUse): InactiveRule[] {

@@ -102,11 +102,8 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
     },
     plan(settings, site) {
       const transmitPowerDbm = settings.txPower ?? transmitA[transmitA.length - 1][0];
-      return buildSpec(
-        { ...figuresAt<PacketFigures>(settings), transmitPowerDbm, layer: build(settings) },
-        settings,
-        site,
-      );
+      const radio = { ...figuresAt<PacketFigures>(settings), transmitPowerDbm, layer: build(settings) };
+      return buildSpec(radio, settings, site);
     },
     medium: packetMedium,
     carriesStreams: true,
@@ -126,11 +123,8 @@ function createPhy(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: 
   const { headerBytes, longestFrameBytes, sensitivityDbm, bitErrors, captureDb } = figures;
   const minBytes = headerBytes + MIN_PAYLOAD_BYTES;
   const expected = `at least ${minBytes}: packet fragments need ${MIN_PAYLOAD_BYTES} bytes on top of headerBytes`;
-  check(
-    is.rule(expected, (bytes) => bytes >= minBytes),
-    longestFrameBytes,
-    "longestFrameBytes",
-  );
+  const lengthRule = is.rule(expected, (bytes) => bytes >= minBytes);
+  check(lengthRule, longestFrameBytes, "longestFrameBytes");
   const isExactlyOne = () => (sensitivityDbm === undefined) !== (bitErrors === undefined);
   check(is.rule("either that or bitErrors", isExactlyOne), sensitivityDbm, "sensitivityDbm");
   const airtimeRule = is.between(1, 6e7, " µs");
@@ -144,11 +138,8 @@ function createPhy(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: 
   if (bitErrors !== undefined) {
     const rateAt = (db: number) => check(is.between(0, 0.5), bitErrors.rateAt(db), `bitErrors.rateAt(${db})`);
     while (certainDb < captureDb + CURVE_DB && rateAt(certainDb) > NO_ERRORS) certainDb++;
-    check(
-      is.between(0, NO_ERRORS, `, ${CURVE_DB} dB above captureDb`),
-      rateAt(certainDb),
-      `bitErrors.rateAt(${certainDb})`,
-    );
+    const errorFreeRule = is.between(0, NO_ERRORS, `, ${CURVE_DB} dB above captureDb`);
+    check(errorFreeRule, rateAt(certainDb), `bitErrors.rateAt(${certainDb})`);
     const growthRule = is.rule("more than for the shortest frame: it determines the bit rate", (us) => us > times[0]);
     const longestUs = check(growthRule, airtimeUs(longestFrameBytes), `airtimeUs(${longestFrameBytes})`);
     const bitsPerUs = (8 * (times.length - 1)) / (longestUs - times[0]);

@@ -127,10 +127,8 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
     if (this.air.mode[node] === RADIO_MODE.down) return;
     station.isBusy = first !== undefined;
     if (first === undefined) {
-      const listensUs = Math.max(
-        settings.linger,
-        station.expectsAnswer || station.framePending ? settings.answerWait : 0,
-      );
+      const awaitsFrame = station.expectsAnswer || station.framePending;
+      const listensUs = Math.max(settings.linger, awaitsFrame ? settings.answerWait : 0);
       if (sleeps?.[node] === 1 && !isAsleep) this.schedule(node, listensUs, () => this.sleep(node));
     } else if (isAsleep)
       this.schedule(node, wakeUs, () => this.setMode(node, RADIO_MODE.listening) && this.serveQueue(node));
@@ -253,15 +251,10 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
   private setMode(node: number, mode: RadioMode): boolean {
     const wakes = this.air.mode[node] === RADIO_MODE.asleep && mode === RADIO_MODE.listening;
     // `WirelessChannel` sets the transmitting mode itself when the frame starts.
-    const state =
-      mode === RADIO_MODE.turning
-        ? POWER_STATE.transmit
-        : mode === RADIO_MODE.listening
-          ? POWER_STATE.listen
-          : POWER_STATE.off;
+    const whenNotSending = mode === RADIO_MODE.listening ? POWER_STATE.listen : POWER_STATE.off;
     this.air.mode[node] = mode;
     if (wakes) this.stations[node].framePending = false;
-    this.setRadioState(node, state, wakes);
+    this.setRadioState(node, mode === RADIO_MODE.turning ? POWER_STATE.transmit : whenNotSending, wakes);
     return this.parts.ledger.isUp(node);
   }
 }

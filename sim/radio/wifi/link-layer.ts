@@ -163,7 +163,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.handshakeEndUs[node] = 0;
     this.failedSearches.delete(node);
     this.expectsReply[node] = 0;
-    if (this.spec.isAlwaysOn[node]) this.startListening(node, STAGE.awake);
+    if (this.spec.isAlwaysOn[node]) this.startListening(node);
     else this.sleep(node);
   }
 
@@ -230,18 +230,15 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   private onRadioStarted(node: number): void {
     const { spec, parts } = this;
     const first = this.mac.first(node);
-    if (first === undefined) {
-      this.sleep(node);
-      return;
-    }
-    if (spec.isAccessPoint[node] || this.accessPoint[node] === first.to || !isIpPacket(first.to, first.frame)) {
+    if (first === undefined) this.sleep(node);
+    else if (spec.isAccessPoint[node] || this.accessPoint[node] === first.to || !isIpPacket(first.to, first.frame))
       this.proceed(node);
-      return;
+    else {
+      this.searchEndUs[node] = parts.kernel.nowUs + spec.joinTimeoutUs;
+      const failure = this.recentFailure(node);
+      if (failure === undefined) this.search(node);
+      else this.onJoinFailed(node, first.to, failure);
     }
-    this.searchEndUs[node] = parts.kernel.nowUs + spec.joinTimeoutUs;
-    const failure = this.recentFailure(node);
-    if (failure === undefined) this.search(node);
-    else this.onJoinFailed(node, first.to, failure);
   }
 
   /** Joins the next hop of the first packet if it answers; otherwise scans again, until the timeout. */
@@ -293,19 +290,18 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
       if (first.to !== to || !isIpPacket(to, first.frame)) break;
       this.mac.drop(node, why);
     }
-    this.startListening(node, STAGE.awake);
+    this.startListening(node);
     this.onReady(node);
   }
 
   /** Called once the radio is on and, if necessary, associated. */
   private proceed(node: number): void {
-    this.startListening(node, STAGE.awake);
+    this.startListening(node);
     this.mac.proceed(node);
   }
 
   private linger(node: number): void {
-    const wasAsleep = this.stage[node] === STAGE.asleep;
-    if (wasAsleep) this.startListening(node, STAGE.awake);
+    if (this.stage[node] === STAGE.asleep) this.startListening(node);
     this.scheduleStage(node, STAGE.lingering, this.sleepKind, this.spec.lingerUs);
   }
 
@@ -314,9 +310,9 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.parts.kernel.after(afterUs, node, kind, ++this.serial[node]);
   }
 
-  private startListening(node: number, stage: number): void {
+  private startListening(node: number): void {
     this.serial[node]++;
-    this.stage[node] = stage;
+    this.stage[node] = STAGE.awake;
     this.mac.switchOn(node);
     if (this.parts.ledger.radio(node) !== POWER_STATE.transmit) this.setRadioState(node, POWER_STATE.listen);
   }

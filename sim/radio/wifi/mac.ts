@@ -90,7 +90,10 @@ export class WifiMac {
       { ...air, layer: rate.layer, clock: kernel, errorRule: "physical" },
       {
         ended: (from, finished, at, to) => this.onFramesDecoded(from, finished, at, to),
-        missed: (node, from, why) => this.reportMiss(node, from, why),
+        // Missed ACKs are not reported; they show in the data frame's outcome.
+        missed: (node, from, why) => {
+          if (this.ackDestination[from] === NO_NODE) listener.outcome(node, from, why);
+        },
       },
     );
     this.queues = new TransmissionQueues(nodes, this.pool);
@@ -191,8 +194,7 @@ export class WifiMac {
   }
 
   private performCca(node: number): void {
-    const isChannelBusy = this.air.endCca(node) || this.ackDestination[node] !== NO_NODE;
-    if (isChannelBusy) this.backOff(node);
+    if (this.air.endCca(node) || this.ackDestination[node] !== NO_NODE) this.backOff(node);
     else this.transmit(node);
   }
 
@@ -250,11 +252,6 @@ export class WifiMac {
       } else if (outcomes[i] === RECEIVED) this.received(node, from);
       else this.listener.outcome(node, from, FRAME_OUTCOMES[outcomes[i]]);
     }
-  }
-
-  /** Missed ACKs are not reported; they show in the data frame's outcome. */
-  private reportMiss(node: number, from: number, why: FrameOutcome): void {
-    if (this.ackDestination[from] === NO_NODE) this.listener.outcome(node, from, why);
   }
 
   private received(node: number, from: number): void {

@@ -49,11 +49,6 @@ function marginDb({ current, history }: LinkRecord, { thresholdsDb }: DataRates)
   return best - thresholdsDb[current.dataRate];
 }
 
-/** Uplinks lost between the first and last received. */
-function countLost(history: readonly UplinkRecord[]): number {
-  return counterSpan(history) - history.length;
-}
-
 function counterSpan(history: readonly UplinkRecord[]): number {
   const [[first], [last]] = [history[0], history[history.length - 1]];
   return ((last - first + FCNT_MODULUS) % FCNT_MODULUS) + 1;
@@ -88,7 +83,7 @@ function choosePower(previous: number, spareDb: number, maxIndex: number, hasFul
 
 function theThingsNbTrans(previous: number, history: readonly UplinkRecord[]): number {
   if (history.length < ADR_HISTORY_LENGTH / 2) return previous;
-  const lossRatio = countLost(history) / counterSpan(history);
+  const lossRatio = (counterSpan(history) - history.length) / counterSpan(history);
   if (lossRatio < 0.05) return 1 + Math.trunc(previous / 3);
   if (lossRatio < 0.1) return previous;
   return lossRatio < 0.3 ? 2 + Math.trunc(previous / 2) : NB_TRANS_MAX;
@@ -104,7 +99,7 @@ const CHIRPSTACK_NB_TRANS = [
 
 function chirpstack(link: LinkRecord, rates: DataRates): LinkSettings {
   const { current, history } = link;
-  const lossRatio = history.length < ADR_HISTORY_LENGTH ? 0 : countLost(history) / history.length;
+  const lossRatio = history.length < ADR_HISTORY_LENGTH ? 0 : (counterSpan(history) - history.length) / history.length;
   const [, nextNbTrans] = CHIRPSTACK_NB_TRANS.find(([below]) => lossRatio < below)!;
   const transmissions = nextNbTrans[Math.min(NB_TRANS_MAX, current.transmissions) - 1];
   const steps = Math.trunc((marginDb(link, rates) - 10) / 3);

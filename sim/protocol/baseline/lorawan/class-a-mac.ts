@@ -5,7 +5,7 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
-import type { LorawanHost, LorawanRadio } from "../../../lorawan-host.ts";
+import type { LorawanHost } from "../../../lorawan-host.ts";
 import type { DataFrame } from "./frame.ts";
 import { encodeFrame, FCNT_MODULUS } from "./frame.ts";
 import type { LinkSettings } from "./link-adr-commands.ts";
@@ -23,73 +23,6 @@ type DeviceAdrState = {
   adrAckCount: number;
   isAdrAnsDue: boolean;
 };
-
-class DeviceAdr {
-  /** `undefined` if ADR is off. */
-  readonly #radio: LorawanRadio | undefined;
-  readonly #state: DeviceAdrState;
-
-  constructor({ lorawan }: LorawanHost, saved?: DeviceAdrState) {
-    this.#radio = lorawan;
-    this.#state = { settings: DEFAULT_LINK_SETTINGS, adrAckCount: 0, isAdrAnsDue: false, ...saved };
-  }
-
-  /** NbTrans as set by the server. */
-  get transmissions(): number {
-    return this.#state.settings.transmissions;
-  }
-
-  /**
-   * Applies the settings at boot or after joining.
-   * @param dataRate defaults to the previous one
-   */
-  start(dataRate = this.#state.settings.dataRate): void {
-    this.#apply({ ...this.#state.settings, dataRate });
-  }
-
-  /**
-   * ADR fields of the next uplink.
-   * @param hasRoom whether a LinkADRAns fits
-   */
-  nextUplinkFields(hasRoom: boolean): Pick<DataFrame, "isAdaptive" | "asksForAnswer" | "options"> {
-    if (this.#radio === undefined) return {};
-    this.#backOff();
-    const asksForAnswer = this.#state.adrAckCount >= ADR_ACK.limit || undefined;
-    this.#state.adrAckCount++;
-    if (!this.#state.isAdrAnsDue || !hasRoom) return { isAdaptive: true, asksForAnswer };
-    this.#state.isAdrAnsDue = false;
-    return { isAdaptive: true, asksForAnswer, options: LINK_ADR_ANS_OK };
-  }
-
-  onDownlink({ options }: DataFrame): void {
-    this.#state.adrAckCount = 0;
-    const requested = decodeLinkAdrReq(options);
-    if (requested === undefined || this.#radio === undefined) return;
-    this.#state.isAdrAnsDue = true;
-    this.#apply(requested);
-  }
-
-  snapshot(): DeviceAdrState {
-    return { ...this.#state };
-  }
-
-  #backOff(): void {
-    const overLimit = this.#state.adrAckCount - ADR_ACK.limit;
-    if (overLimit < ADR_ACK.delay || overLimit % ADR_ACK.delay !== 0) return;
-    const { dataRate, transmissions } = this.#state.settings;
-    const lowersRate = overLimit >= 2 * ADR_ACK.delay;
-    this.#apply({
-      dataRate: lowersRate ? Math.max(0, dataRate - 1) : dataRate,
-      power: 0,
-      transmissions: lowersRate && dataRate === 0 ? 1 : transmissions,
-    });
-  }
-
-  #apply(settings: LinkSettings): void {
-    this.#state.settings = settings;
-    this.#radio?.set(settings.dataRate, settings.power);
-  }
-}
 
 export interface UplinkSettings {
   readonly isConfirmed: boolean;
@@ -136,7 +69,7 @@ export class ClassAMac {
   readonly #host: LorawanHost;
   readonly #settings: UplinkSettings;
   readonly #devAddr: number;
-  readonly #adr: DeviceAdr;
+  readonly #adr: DeviceAdrState;
   readonly #state: Omit<UplinkState, "link">;
 
   constructor(host: LorawanHost, settings: UplinkSettings, device: number, state?: PlainData) {
@@ -144,7 +77,7 @@ export class ClassAMac {
     this.#host = host;
     this.#settings = settings;
     this.#devAddr = device;
-    this.#adr = new DeviceAdr(host, saved?.link);
+    this.#adr = { settings: DEFAULT_LINK_SETTINGS, adrAckCount: 0, isAdrAnsDue: false, ...saved?.link };
     this.#state = { current: null, sent: 0, counter: 0, token: 0, ...saved, waiting: [...(saved?.waiting ?? [])] };
   }
 
@@ -156,8 +89,8 @@ export class ClassAMac {
    * Resumes sending after a boot or join.
    * @param dataRate defaults to the previous one
    */
-  start(dataRate?: number): void {
-    this.#adr.start(dataRate);
+  start(dataRate = this.#adr.settings.dataRate): void {
+    this.#applyLink({ ...this.#adr.settings, dataRate });
     if (this.#state.current === null) this.#sendNext();
     else this.#transmit();
   }
@@ -176,9 +109,13 @@ export class ClassAMac {
     this.#host.setTimer(UPLINK_TIMER, delayUs, "LoRaWAN receive windows");
   }
 
-  onDownlink(frame: DataFrame): void {
-    this.#adr.onDownlink(frame);
-    const { acknowledges } = frame;
+  onDownlink({ options, acknowledges }: DataFrame): void {
+    this.#adr.adrAckCount = 0;
+    const requested = decodeLinkAdrReq(options);
+    if (requested !== undefined && this.#host.lorawan !== undefined) {
+      this.#adr.isAdrAnsDue = true;
+      this.#applyLink(requested);
+    }
     if (this.#state.current === null || (this.#settings.isConfirmed && !acknowledges)) return;
     this.#host.cancelTimer(UPLINK_TIMER);
     this.#finish();
@@ -187,7 +124,7 @@ export class ClassAMac {
   /** The receive windows have closed. */
   onTimer(): void {
     if (this.#state.current === null) return;
-    if (this.#state.sent < (this.#settings.transmissions ?? this.#adr.transmissions)) {
+    if (this.#state.sent < (this.#settings.transmissions ?? this.#adr.settings.transmissions)) {
       this.#host.note("repeated");
       this.#transmit();
       return;
@@ -197,7 +134,7 @@ export class ClassAMac {
   }
 
   snapshot(): PlainData {
-    return { ...this.#state, waiting: [...this.#state.waiting], link: this.#adr.snapshot() } satisfies UplinkState;
+    return { ...this.#state, waiting: [...this.#state.waiting], link: { ...this.#adr } } satisfies UplinkState;
   }
 
   #finish(): void {
@@ -210,7 +147,7 @@ export class ClassAMac {
     if (payload === undefined) return;
     const { isConfirmed, payloadBytes = Number.POSITIVE_INFINITY } = this.#settings;
     this.#state.current = encodeFrame({
-      ...this.#adr.nextUplinkFields(payload.length + LINK_ADR_ANS_OK.length <= payloadBytes),
+      ...this.#nextAdrFields(payload.length + LINK_ADR_ANS_OK.length <= payloadBytes),
       direction: "up",
       isConfirmed,
       device: this.#devAddr,
@@ -227,5 +164,35 @@ export class ClassAMac {
   #transmit(): void {
     this.#state.sent++;
     this.#host.broadcast(this.#state.current!, ++this.#state.token);
+  }
+
+  /**
+   * ADR fields of the next uplink.
+   * @param hasRoom whether a LinkADRAns fits
+   */
+  #nextAdrFields(hasRoom: boolean): Pick<DataFrame, "isAdaptive" | "asksForAnswer" | "options"> {
+    if (this.#host.lorawan === undefined) return {};
+    this.#backOff();
+    const asksForAnswer = this.#adr.adrAckCount++ >= ADR_ACK.limit || undefined;
+    if (!this.#adr.isAdrAnsDue || !hasRoom) return { isAdaptive: true, asksForAnswer };
+    this.#adr.isAdrAnsDue = false;
+    return { isAdaptive: true, asksForAnswer, options: LINK_ADR_ANS_OK };
+  }
+
+  #backOff(): void {
+    const overLimit = this.#adr.adrAckCount - ADR_ACK.limit;
+    if (overLimit < ADR_ACK.delay || overLimit % ADR_ACK.delay !== 0) return;
+    const { dataRate, transmissions } = this.#adr.settings;
+    const lowersRate = overLimit >= 2 * ADR_ACK.delay;
+    this.#applyLink({
+      dataRate: lowersRate ? Math.max(0, dataRate - 1) : dataRate,
+      power: 0,
+      transmissions: lowersRate && dataRate === 0 ? 1 : transmissions,
+    });
+  }
+
+  #applyLink(settings: LinkSettings): void {
+    this.#adr.settings = settings;
+    this.#host.lorawan?.set(settings.dataRate, settings.power);
   }
 }

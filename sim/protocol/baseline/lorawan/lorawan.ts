@@ -9,7 +9,6 @@ import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { NumericIds } from "../numeric-ids.ts";
-import type { Reading } from "../payload.ts";
 import { BATCH_BYTES_MAX, encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
 import type { PayloadSink } from "../sample-reporter.ts";
@@ -230,9 +229,9 @@ function requireGatewaySink({ audience, gateways }: ProtocolContext): void {
 function payloadLimit(values: LorawanValues, context: ProtocolContext): number | undefined {
   const frameBytes = context.lorawanFrameBytes?.();
   if (frameBytes === undefined) return undefined;
-  const lengths = representativeReadings(context).map(
-    (one) => encodeReadings([one], resolvePayloadFormat(values, context)).length,
-  );
+  const typical = typicalReading(context);
+  const readings = context.texts?.texts.map((_, value) => ({ ...typical, value })) ?? [typical];
+  const lengths = readings.map((one) => encodeReadings([one], resolvePayloadFormat(values, context)).length);
   const [neededBytes, maxBytes] = [Math.max(...lengths), frameBytes - OVERHEAD_BYTES];
   if (neededBytes <= maxBytes) return maxBytes;
   const isText = context.texts !== undefined;
@@ -251,12 +250,6 @@ function payloadLimit(values: LorawanValues, context: ProtocolContext): number |
     ["payload"],
     remedies.join(", or "),
   );
-}
-
-/** All texts, or one typical reading. */
-function representativeReadings(context: ProtocolContext): readonly Reading[] {
-  const typical = typicalReading(context);
-  return context.texts === undefined ? [typical] : context.texts.texts.map((_, value) => ({ ...typical, value }));
 }
 
 function buildNetworkConfig(values: LorawanValues, context: ProtocolContext): LorawanNetwork {

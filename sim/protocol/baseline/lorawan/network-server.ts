@@ -4,7 +4,7 @@
  */
 import { isSameBytes } from "../../../../models/base/bytes.ts";
 import type { Address, PlainData } from "../../../host.ts";
-import type { LorawanHost, LorawanRadio } from "../../../lorawan-host.ts";
+import type { LorawanHost } from "../../../lorawan-host.ts";
 import { decodeReadings } from "../payload.ts";
 import { recoverTimestamp } from "../reading-timestamps.ts";
 import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers, type UplinkRecord } from "./adr-algorithms.ts";
@@ -65,7 +65,6 @@ const NEW_DEVICE: DeviceRecord = { fCntUp: -1, newestMs: 0, fCntDown: 0, link: n
 
 export class NetworkServer {
   readonly #host: LorawanHost;
-  readonly #radio: LorawanRadio | undefined;
   readonly #network: LorawanNetwork;
   #pending: readonly PendingUplink[];
   /** By address. */
@@ -75,7 +74,6 @@ export class NetworkServer {
   constructor(host: LorawanHost, network: LorawanNetwork, state?: PlainData) {
     const saved = state as ServerState | undefined;
     this.#host = host;
-    this.#radio = host.lorawan;
     this.#network = network;
     this.#pending = saved?.pending ?? [];
     this.#devices = new Map(saved?.devices);
@@ -114,8 +112,7 @@ export class NetworkServer {
   }
 
   snapshot(): PlainData {
-    const state: ServerState = { pending: this.#pending, devices: [...this.#devices] };
-    return state;
+    return { pending: this.#pending, devices: [...this.#devices] } satisfies ServerState;
   }
 
   #processUplink({ best, from }: PendingUplink): void {
@@ -123,8 +120,8 @@ export class NetworkServer {
     const frame = decodeFrame(best.bytes);
     const name = this.#network.addresses.nameOf((join ?? frame)!.device);
     if (name === undefined) return; // a device of another network
-    if (join !== undefined) this.#acceptJoin(join.device, best, from);
-    else this.#handleDataFrame(name, frame!, best, from);
+    if (join === undefined) this.#handleDataFrame(name, frame!, best, from);
+    else this.#acceptJoin(join.device, best, from);
   }
 
   /** Resets the device's frame counters and sends a Join-Accept. */
@@ -147,7 +144,15 @@ export class NetworkServer {
       fCntDown: (previous.fCntDown + (needsDownlink ? 1 : 0)) % FCNT_MODULUS,
       link,
     });
-    if (needsDownlink && isBestHere && from !== null) this.#sendDownlink(frame, previous.fCntDown, newSettings, from);
+    if (!needsDownlink || !isBestHere || from === null) return;
+    // An ACK or LinkADRReq, for the device's next receive window.
+    const empty = { direction: "down", isConfirmed: false, port: undefined, payload: EMPTY_PAYLOAD } as const;
+    const header = { device: frame.device, counter: previous.fCntDown, acknowledges: frame.isConfirmed };
+    this.#host.send(
+      from,
+      encodeFrame({ ...empty, ...header, options: newSettings && encodeLinkAdrReq(newSettings) }),
+      0,
+    );
   }
 
   #updateAdr(
@@ -155,7 +160,8 @@ export class NetworkServer {
     { counter, options }: DataFrame,
     best: Reception,
   ): ServerLinkState | null {
-    if (this.#radio === undefined) return null;
+    const radio = this.#host.lorawan;
+    if (radio === undefined) return null;
     const { signalToNoiseDb, dataRate } = best;
     let current = previous?.current ?? DEFAULT_LINK_SETTINGS;
     if (previous !== null && isLinkAdrAnsOk(options)) current = previous.requested;
@@ -165,7 +171,7 @@ export class NetworkServer {
     const isChanged = previous === null || !linkSettingsEqual(current, previous.current);
     const newest: UplinkRecord = [counter, signalToNoiseDb];
     const history = [...(isChanged ? [] : previous.history), newest].slice(-ADR_HISTORY_LENGTH);
-    const requested = networkServers[this.#network.server].choose({ current, history }, this.#radio.dataRates);
+    const requested = networkServers[this.#network.server].choose({ current, history }, radio.dataRates);
     return { current, history, requested };
   }
 
@@ -182,18 +188,6 @@ export class NetworkServer {
     if (isResponsible)
       for (const { origin, timestampMs, value } of readings) this.#host.deliver(origin, timestampMs, value, HOPS);
     return readings.reduce((newest, { timestampMs }) => Math.max(newest, timestampMs), newestMs);
-  }
-
-  /** Sends an ACK or LinkADRReq for the device's next receive window. */
-  #sendDownlink(
-    { device, isConfirmed }: DataFrame,
-    counter: number,
-    newSettings: LinkSettings | undefined,
-    to: Address,
-  ): void {
-    const options = newSettings && encodeLinkAdrReq(newSettings);
-    const frame = { direction: "down", isConfirmed: false, port: undefined, payload: EMPTY_PAYLOAD } as const;
-    this.#host.send(to, encodeFrame({ ...frame, device, counter, options, acknowledges: isConfirmed }), 0);
   }
 }
 

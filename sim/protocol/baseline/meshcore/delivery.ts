@@ -97,13 +97,14 @@ export function persistentPaths(state: PlainData): PlainData {
   return { path, paths };
 }
 
+/** What a delivery needs of its node. */
+type SendingNode = { readonly number: number; readonly send: SendPacket; airtimeUs(bytes: number): number };
+
 export class Delivery {
   readonly #host: Host;
   readonly #network: DeliveryNetwork;
   readonly #flow: Flow;
-  readonly #nodeId: number;
-  readonly #send: SendPacket;
-  readonly #airtimeUs: (bytes: number) => number;
+  readonly #node: SendingNode;
   /** Deduplicates readings, since each attempt is a distinct packet. */
   readonly #delivered: SeenCache;
   #pending: readonly PendingAck[];
@@ -112,20 +113,12 @@ export class Delivery {
   /** At the destination: the return path to each node. */
   readonly #paths: Map<number, readonly number[]>;
 
-  constructor(
-    host: Host,
-    network: DeliveryNetwork,
-    flow: Flow,
-    node: { readonly number: number; readonly send: SendPacket; airtimeUs(bytes: number): number },
-    state?: PlainData,
-  ) {
+  constructor(host: Host, network: DeliveryNetwork, flow: Flow, node: SendingNode, state?: PlainData) {
     const saved = state as unknown as DeliveryState | undefined;
     this.#host = host;
     this.#network = network;
     this.#flow = flow;
-    this.#nodeId = node.number;
-    this.#send = node.send;
-    this.#airtimeUs = node.airtimeUs;
+    this.#node = node;
     this.#delivered = new SeenCache(network, saved?.taken);
     this.#pending = saved?.awaited ?? [];
     this.#path = saved?.path ?? undefined;
@@ -144,15 +137,15 @@ export class Delivery {
   send(reading: MeshCoreReading): void {
     if (!this.#network.isDirect && reading.text === undefined) {
       const content = { type: TYPE.groupData, payload: encodeReading(reading, undefined) };
-      this.#send({ content, priority: PRIORITY.flood });
+      this.#node.send({ content, priority: PRIORITY.flood });
       return;
     }
     const path = this.#path;
     const content = { type: TYPE.text, payload: encodeReading(reading, this.#flow.to) };
-    const sent = this.#send({ content, path, priority: path === undefined ? PRIORITY.flood : PRIORITY.direct });
+    const sent = this.#node.send({ content, path, priority: path === undefined ? PRIORITY.flood : PRIORITY.direct });
     const isSame = (one: PendingAck) => one.reading.timeS === reading.timeS;
     const acks = [...(this.#pending.find(isSame)?.acks ?? []), ackCode(sent.identity)];
-    const dueUs = this.#host.clockUs() + ackTimeoutUs(this.#airtimeUs(sent.bytes), path?.length);
+    const dueUs = this.#host.clockUs() + ackTimeoutUs(this.#node.airtimeUs(sent.bytes), path?.length);
     this.#pending = [...this.#pending.filter((one) => !isSame(one)), { reading, acks, dueUs }].slice(-PENDING_ACKS_MAX);
     this.start();
   }
@@ -180,7 +173,7 @@ export class Delivery {
     if (reading !== undefined) return this.#receiveReading(packet, reading);
     if (packet.type === TYPE.ack) return this.overhear(packet);
     const { to, isReceiver } = this.#flow;
-    const isForUs = packet.payload[0] === (isReceiver ? to : nodeHash(this.#nodeId));
+    const isForUs = packet.payload[0] === (isReceiver ? to : nodeHash(this.#node.number));
     const pathReturn = isForUs ? decodePathReturn(packet) : undefined;
     return pathReturn !== undefined && this.#receivePath(packet, pathReturn);
   }
@@ -225,13 +218,13 @@ export class Delivery {
     const ack = ackCode(identity);
     if (route === "flood") {
       const payload = encodePathReturn({ path, extra: { ack } }, nodeHash(from));
-      this.#send({ content: { type: TYPE.path, payload }, priority: PRIORITY.path, delayUs: ACK_DELAY_US });
+      this.#node.send({ content: { type: TYPE.path, payload }, priority: PRIORITY.path, delayUs: ACK_DELAY_US });
       return;
     }
     const returnPath = this.#paths.get(from);
     const priority = returnPath === undefined ? PRIORITY.flood : PRIORITY.direct;
     const content = { type: TYPE.ack, payload: encodeAck(ack) };
-    this.#send({ content, path: returnPath, priority, delayUs: ACK_DELAY_US });
+    this.#node.send({ content, path: returnPath, priority, delayUs: ACK_DELAY_US });
   }
 
   #receivePath({ route, path: returnPath }: MeshCorePacket, { path, extra }: PathReturn): boolean {
@@ -242,9 +235,9 @@ export class Delivery {
     if (!this.#processAck(extra.ack)) return false;
     this.#path = path;
     if (route === "flood") {
-      const payload = encodePathReturn({ path: returnPath, extra: { from: this.#nodeId } }, this.#flow.to);
+      const payload = encodePathReturn({ path: returnPath, extra: { from: this.#node.number } }, this.#flow.to);
       const content = { type: TYPE.path, payload };
-      this.#send({ content, path, priority: PRIORITY.flood, delayUs: PATH_RETURN_DELAY_US });
+      this.#node.send({ content, path, priority: PRIORITY.flood, delayUs: PATH_RETURN_DELAY_US });
     }
     return true;
   }

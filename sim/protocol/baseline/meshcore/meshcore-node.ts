@@ -32,11 +32,6 @@ interface BackgroundTrafficSettings {
   readonly textBytes: number;
 }
 
-interface BackgroundTrafficState {
-  readonly serial: number;
-  readonly recurrences: readonly PlainData[];
-}
-
 /** Timers of the flooded advert, the zero-hop advert and the text. */
 const TIMERS = [4, 5, 6];
 
@@ -49,7 +44,7 @@ class BackgroundTraffic {
   #serial: number;
 
   constructor(host: Host, number: number, settings: BackgroundTrafficSettings, state?: PlainData) {
-    const saved = state as unknown as BackgroundTrafficState | undefined;
+    const saved = state as { serial: number; recurrences: readonly PlainData[] } | undefined;
     this.#host = host;
     this.#nodeId = number;
     this.#textBytes = settings.textBytes;
@@ -157,9 +152,9 @@ export class MeshCoreNode extends BaseNode {
     const { numbers: nodeIds, directMessages } = network;
     this.#delivery = new Delivery(host, network, createReadingFlow(host, nodeIds), node, saved?.delivery);
     if (directMessages !== undefined) {
-      const { to, intervalUs: everyUs, bytes, isSender } = directMessages;
+      const { to, intervalUs, bytes, isSender } = directMessages;
       if (isSender(host.name))
-        this.#messages = new DirectMessageSource(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
+        this.#messages = new DirectMessageSource(host, MESSAGE_TIMER, intervalUs, bytes, saved?.messages);
       this.#texts = new Delivery(host, network, createTextFlow(to, host, nodeIds, this.#messages), node, saved?.texts);
     }
   }

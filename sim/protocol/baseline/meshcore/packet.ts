@@ -20,7 +20,8 @@ export const PAYLOAD_BYTES_MAX = 184;
 export const PATH_MAX = 63;
 
 export type Route = "flood" | "direct";
-const ROUTES = { flood: 1, direct: 2 } as const;
+/** By route type; the others carry transport codes. */
+const ROUTE_NAMES: readonly (Route | undefined)[] = [undefined, "flood", "direct"];
 
 /** Payload types. */
 export const TYPE = { text: 2, ack: 3, advert: 4, groupText: 5, groupData: 6, path: 8 } as const;
@@ -44,7 +45,7 @@ export function encodePacket({ route, type, path, payload }: Omit<MeshCorePacket
   if (path.length > PATH_MAX || payload.length > PAYLOAD_BYTES_MAX)
     throw new RangeError(`A packet holds at most ${PATH_MAX} hops and ${PAYLOAD_BYTES_MAX} bytes.`);
   const bytes = new Uint8Array(frameBytes({ path, payload }));
-  bytes[0] = ROUTES[route] | (type << 2);
+  bytes[0] = ROUTE_NAMES.indexOf(route) | (type << 2);
   bytes[1] = path.length;
   bytes.set(path, 2);
   bytes.set(payload, 2 + path.length);
@@ -52,7 +53,7 @@ export function encodePacket({ route, type, path, payload }: Omit<MeshCorePacket
 }
 
 function decode(frame: Uint8Array): MeshCorePacket {
-  const route = frame.length < 2 ? undefined : decodeRoute(frame[0]);
+  const route = frame.length < 2 || frame[0] >> 6 !== 0 ? undefined : ROUTE_NAMES[frame[0] & 3];
   if (route === undefined)
     throw new EventError("malformed", "The frame is neither a flood nor a direct packet of this version.");
   const pathBytes = frame[1];
@@ -62,11 +63,6 @@ function decode(frame: Uint8Array): MeshCorePacket {
   const type = (frame[0] >> 2) & 15;
   const identity = String.fromCharCode(type, ...payload);
   return { route, type, path: [...frame.subarray(2, 2 + pathBytes)], payload, identity };
-}
-
-function decodeRoute(header: number): Route | undefined {
-  if (header >> 6 !== 0) return undefined;
-  return (header & 3) === ROUTES.flood ? "flood" : (header & 3) === ROUTES.direct ? "direct" : undefined;
 }
 
 const memo = new DecodeCache(decode, EventError);

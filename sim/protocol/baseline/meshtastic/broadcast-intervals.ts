@@ -16,12 +16,7 @@ const MINUTE_US = 60e6;
 const HOUR_US = 60 * MINUTE_US;
 
 type Interval = number | "off" | "once";
-interface BroadcastIntervals {
-  readonly reading: Interval;
-  readonly nodeInfo: Interval;
-  readonly position: Interval;
-  readonly deviceMetrics: Interval;
-}
+type BroadcastIntervals = { readonly [kind in keyof typeof LABELS]: Interval };
 
 const CLIENT_INTERVALS: BroadcastIntervals = {
   reading: HOUR_US,
@@ -75,9 +70,7 @@ function defaultIntervals({ isInfrastructure, isLate, isSensor }: Role): Broadca
 const minimumIntervals = ({ isInfrastructure }: Role) =>
   isInfrastructure ? ROUTER_MIN_INTERVALS_US : MIN_INTERVALS_US;
 
-function configuredIntervals({ report, background }: IntervalSettings): {
-  readonly [kind in keyof BroadcastIntervals]: Interval | undefined;
-} {
+function configuredIntervals({ report, background }: IntervalSettings) {
   return { ...background, reading: report.kind === "clock" ? report.interval : "off" };
 }
 

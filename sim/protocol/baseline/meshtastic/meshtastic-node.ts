@@ -145,8 +145,7 @@ export class MeshtasticNode extends BaseNode {
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
-    if (this.#isAsleep === true) return;
-    this.#router.onFrame(frame, from);
+    if (this.#isAsleep !== true) this.#router.onFrame(frame, from);
   }
 
   override onSendOutcome(_token: number, outcome: SendOutcome): void {
@@ -215,7 +214,8 @@ export class MeshtasticNode extends BaseNode {
     if (to === this.#nodeId && port === PORT.text) countDirectMessageArrival(this.#host, payload);
     else if (to === this.#nodeId) this.#messages?.onAck(requestId);
     if (reading === undefined) return;
-    const origin = this.#network.numbers.nameOf(from) ?? formatNodeId(from);
+    // A node of unknown name gets Meshtastic's display ID.
+    const origin = this.#network.numbers.nameOf(from) ?? `!${from.toString(16).padStart(8, "0")}`;
     this.#host.deliver(origin, reading.timeS * MS_PER_S, reading.value, Math.max(0, hopStart - hopLimit + 1));
   }
 
@@ -240,9 +240,4 @@ export class MeshtasticNode extends BaseNode {
 function withNodeInfoAtWake(settings: BackgroundSettings): BackgroundSettings {
   const { nodeInfo } = settings;
   return typeof nodeInfo === "number" ? { ...settings, nodeInfo: Math.min(nodeInfo, NODE_INFO_MIN_GAP_US) } : settings;
-}
-
-/** Meshtastic's display ID, for a node of unknown name. */
-function formatNodeId(number: number): string {
-  return `!${number.toString(16).padStart(8, "0")}`;
 }

@@ -102,7 +102,9 @@ const parameters = describe({
 type Settings = Values<typeof parameters>;
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
-  checkRoles(settings);
+  const shares = Object.values(settings.roles).filter((share) => typeof share === "number");
+  if (shares.reduce((sum, share) => sum + share, 0) > 1)
+    throw new ProtocolSettingError("the role shares add up to more than 100 %", ["roles"], "make them smaller");
   const reporting = resolveReportingPolicy(settings.report, context);
   const symbolUs = context.symbolUs ?? LONG_FAST_SYMBOL_US;
   const roleOf = assignRoles(settings.roles, context.networkKey);
@@ -138,13 +140,6 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   };
 }
 
-/** @throws ProtocolSettingError if the role fractions exceed 100 % */
-function checkRoles({ roles }: Settings): void {
-  const shares = Object.values(roles).filter((share) => typeof share === "number");
-  if (shares.reduce((sum, share) => sum + share, 0) > 1)
-    throw new ProtocolSettingError("the role shares add up to more than 100 %", ["roles"], "make them smaller");
-}
-
 const LISTENING_NOTE =
   "Listening current is that of this firmware, which keeps processors and Bluetooth on except in power-saving mode (powerSaving). Protocols without their own firmware draw the same.";
 
@@ -163,22 +158,19 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
 }
 
 function warnings(settings: Settings, context: ProtocolContext): string[] {
+  const { clientBase, router, routerLate } = settings.roles;
   return [
     ...raisedIntervalWarnings(settings),
     ...slowSensorWarnings(settings, context),
-    ...(settings.roles.clientBase !== 0 && settings.favourites.length === 0
+    ...(clientBase !== 0 && settings.favourites.length === 0
       ? ["a base without favourites relays like any client: list some (favourites)."]
       : []),
-    ...unusedFavouriteWarnings(settings),
+    ...(settings.favourites.length > 0 && [clientBase, router, routerLate].every((selection) => selection === 0)
+      ? ["favourites have no effect without a base or a router (roles.clientBase, roles.router)."]
+      : []),
     ...duplicateRoleWarnings(settings),
     ...largeMeshWarnings(settings, context),
   ];
-}
-
-/** Only bases and routers use favourites. */
-function unusedFavouriteWarnings({ roles: { clientBase, router, routerLate }, favourites }: Settings): string[] {
-  if (favourites.length === 0 || [clientBase, router, routerLate].some((selection) => selection !== 0)) return [];
-  return ["favourites have no effect without a base or a router (roles.clientBase, roles.router)."];
 }
 
 /** A node has one role, and the precedence is not obvious. */

@@ -206,10 +206,7 @@ export class Router {
     const { hopLimit } = this.#network;
     const { port, payload } = content;
     const draft = { from: this.#nodeId, id: this.#nextId(), hopLimit, hopStart: hopLimit, port, payload };
-    const frame = encodePacket(draft);
-    const { identity } = decodePacket(frame)!;
-    this.#send({ frame, identity, priority });
-    if (isReliable) this.#retransmissions.add({ frame, identity, priority });
+    this.#originate(encodePacket(draft), priority, isReliable);
   }
 
   /** Sends a text to one node, which acknowledges it. Returns the packet's id. */
@@ -224,9 +221,13 @@ export class Router {
   #sendDirect(content: Omit<PacketDraft, "from" | "id" | "hopStart"> & { to: number }, priority: number): void {
     const draft = { ...content, from: this.#nodeId, id: this.#nextId(), hopStart: content.hopLimit };
     const frame = this.#nextHops.encodeAndRecord(draft, this.#nextHops.nextHopFor(content.to));
+    this.#originate(frame, priority, content.wantsAck === true);
+  }
+
+  #originate(frame: Uint8Array, priority: number, isReliable: boolean): void {
     const { identity } = decodePacket(frame)!;
     this.#send({ frame, identity, priority });
-    if (content.wantsAck) this.#retransmissions.add({ frame, identity, priority });
+    if (isReliable) this.#retransmissions.add({ frame, identity, priority });
   }
 
   #nextId(): number {
@@ -246,12 +247,11 @@ export class Router {
     const decoded = decodePacket(packet.frame)!;
     if (decoded.from === this.#nodeId)
       this.#host.note(decoded.to !== BROADCAST && decoded.port === PORT.text ? "message-repeated" : "repeated");
-    if (decoded.to === BROADCAST) {
-      this.#send(packet);
-      return;
+    if (decoded.to === BROADCAST) this.#send(packet);
+    else {
+      if (isLast) this.#nextHops.forget(decoded.to);
+      this.#send({ ...packet, frame: this.#nextHops.encodeAndRecord(decoded, this.#nextHops.nextHopFor(decoded.to)) });
     }
-    if (isLast) this.#nextHops.forget(decoded.to);
-    this.#send({ ...packet, frame: this.#nextHops.encodeAndRecord(decoded, this.#nextHops.nextHopFor(decoded.to)) });
   }
 
   /** Learns routes from replies, cancels answered packets, and sends an ACK if this node is the destination. */

@@ -77,12 +77,11 @@ export interface SnGatewaySettings {
   readonly queueMessages: number;
 }
 
+type SessionSnapshot = Omit<Session, "registeredIds"> & { readonly registeredIds: readonly number[] };
+
 interface GatewaySnapshot {
   readonly topics: readonly string[];
-  readonly sessions: readonly (readonly [
-    Address,
-    Omit<Session, "registeredIds"> & { readonly registeredIds: readonly number[] },
-  ])[];
+  readonly sessions: readonly (readonly [Address, SessionSnapshot])[];
   readonly isTimerRunning: boolean;
 }
 
@@ -225,13 +224,7 @@ export class SnGateway {
       case "subscribe":
         session.subscription = { filter: packet.topic, qos: packet.qos };
         // Topics matching a wildcard filter are registered as messages arrive (§6.10).
-        this.#port.send(from, {
-          cmd: "suback",
-          qos: packet.qos,
-          topicId: 0,
-          messageId: packet.messageId,
-          returnCode: accepted,
-        });
+        this.#port.send(from, { ...packet, cmd: "suback", topicId: 0, returnCode: accepted });
         break;
       case "pingreq":
         if (session.isAsleep) session.isPolling = true;

@@ -225,10 +225,19 @@ function build(values: MqttSnValues, context: ProtocolContext): Protocol {
   checkGateways("MQTT-SN", context);
   const isSubscriber = subscriberPredicate("MQTT-SN", context);
   const network = buildNetworkConfig(values, context);
-  const { filter } = network.reporter.topic;
   const { keepAliveUs } = planSnKeepAlive(values, context);
-  const publisher = clientSettings(values, keepAliveUs, undefined);
-  const subscriber = clientSettings(values, keepAliveUs, filter);
+  const clientSettings = (filter: string | undefined): SnClientSettings => ({
+    qos: values.qos as SnQos,
+    keepAliveUs,
+    sleepUs: values.sleep === "off" ? undefined : values.sleep,
+    queueMessages: values.queueMessages,
+    retryAfterUs: values.retryAfter,
+    retries: values.retries,
+    reconnectMinUs: values.reconnectMin,
+    reconnectMaxUs: Math.max(values.reconnectMin, values.reconnectMax),
+    filter,
+  });
+  const [publisher, subscriber] = [clientSettings(undefined), clientSettings(network.reporter.topic.filter)];
   const createNode = (host: Host, state?: PlainData): SnNode =>
     host.isGateway
       ? new SnGatewayNode(host, network, state)
@@ -262,20 +271,6 @@ function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnN
 function planSnKeepAlive({ qos, keepAlive }: MqttSnValues, context: ProtocolContext): KeepAlivePlan {
   const plan = planKeepAlive({ keepAlive, connection: "kept" }, context);
   return qos < 0 ? { ...plan, silenceUs: defaultHeartbeatUs(context) } : plan;
-}
-
-function clientSettings(values: MqttSnValues, keepAliveUs: number, filter: string | undefined): SnClientSettings {
-  return {
-    qos: values.qos as SnQos,
-    keepAliveUs,
-    sleepUs: values.sleep === "off" ? undefined : values.sleep,
-    queueMessages: values.queueMessages,
-    retryAfterUs: values.retryAfter,
-    retries: values.retries,
-    reconnectMinUs: values.reconnectMin,
-    reconnectMaxUs: Math.max(values.reconnectMin, values.reconnectMax),
-    filter,
-  };
 }
 
 function notes(values: MqttSnValues, context: ProtocolContext): string[] {

@@ -10,25 +10,16 @@ export type TopicKind = "registered" | "predefined";
 
 export const RETURN_CODE = { accepted: 0, congestion: 1, unknownTopic: 2 } as const;
 
+type Acknowledgement = { readonly topicId: number; readonly messageId: number; readonly returnCode: number };
+
 export type SnPacket =
   | { readonly cmd: "connect"; readonly clientId: string; readonly durationS: number; readonly cleanSession: boolean }
   | { readonly cmd: "connack"; readonly returnCode: number }
   | { readonly cmd: "register"; readonly topicId: number; readonly messageId: number; readonly topic: string }
-  | {
-      readonly cmd: "regack" | "puback";
-      readonly topicId: number;
-      readonly messageId: number;
-      readonly returnCode: number;
-    }
+  | ({ readonly cmd: "regack" | "puback" } & Acknowledgement)
   | PublishPacket
   | { readonly cmd: "subscribe"; readonly messageId: number; readonly qos: SnQos; readonly topic: string }
-  | {
-      readonly cmd: "suback";
-      readonly qos: SnQos;
-      readonly topicId: number;
-      readonly messageId: number;
-      readonly returnCode: number;
-    }
+  | ({ readonly cmd: "suback"; readonly qos: SnQos } & Acknowledgement)
   /** With a client ID: a sleeping client polls for buffered messages. */
   | { readonly cmd: "pingreq"; readonly clientId: string }
   | { readonly cmd: "pingresp" }
@@ -182,8 +173,11 @@ function decodeBody(cmd: SnPacket["cmd"], fields: FieldReader): SnPacket | undef
   const { minBytes, exactly } = LENGTHS[cmd];
   if (fields.remaining < minBytes || (exactly && fields.remaining > minBytes)) return undefined;
   switch (cmd) {
-    case "connect":
-      return decodeConnect(fields);
+    case "connect": {
+      const [flags, protocolId, durationS, clientId] = [fields.byte(), fields.byte(), fields.word(), fields.text()];
+      if (protocolId !== PROTOCOL_ID || clientId === undefined) return undefined;
+      return { cmd: "connect", clientId, durationS, cleanSession: (flags & CLEAN_SESSION) !== 0 };
+    }
     case "connack":
       return { cmd, returnCode: fields.byte() };
     case "register": {
@@ -193,8 +187,13 @@ function decodeBody(cmd: SnPacket["cmd"], fields: FieldReader): SnPacket | undef
     case "regack":
     case "puback":
       return { cmd, topicId: fields.word(), messageId: fields.word(), returnCode: fields.byte() };
-    case "publish":
-      return decodePublish(fields);
+    case "publish": {
+      const flags = fields.byte();
+      const [qos, topicKind] = [decodeQos(flags), TOPIC_KINDS[flags & 3]];
+      if (qos === undefined || topicKind === undefined) return undefined;
+      const [topicId, messageId] = [fields.word(), fields.word()];
+      return { cmd: "publish", topicKind, topicId, messageId, qos, dup: (flags & DUP) !== 0, payload: fields.rest() };
+    }
     case "subscribe": {
       const [flags, messageId, topic] = [fields.byte(), fields.word(), fields.text()];
       const qos = decodeQos(flags);
@@ -215,20 +214,6 @@ function decodeBody(cmd: SnPacket["cmd"], fields: FieldReader): SnPacket | undef
       if (fields.remaining !== 0 && fields.remaining !== 2) return undefined;
       return { cmd, durationS: fields.remaining === 0 ? undefined : fields.word() };
   }
-}
-
-function decodeConnect(fields: FieldReader): SnPacket | undefined {
-  const [flags, protocolId, durationS, clientId] = [fields.byte(), fields.byte(), fields.word(), fields.text()];
-  if (protocolId !== PROTOCOL_ID || clientId === undefined) return undefined;
-  return { cmd: "connect", clientId, durationS, cleanSession: (flags & CLEAN_SESSION) !== 0 };
-}
-
-function decodePublish(fields: FieldReader): PublishPacket | undefined {
-  const flags = fields.byte();
-  const [qos, topicKind] = [decodeQos(flags), TOPIC_KINDS[flags & 3]];
-  if (qos === undefined || topicKind === undefined) return undefined;
-  const [topicId, messageId] = [fields.word(), fields.word()];
-  return { cmd: "publish", topicKind, topicId, messageId, qos, dup: (flags & DUP) !== 0, payload: fields.rest() };
 }
 
 /** QoS 2 is unsupported. */

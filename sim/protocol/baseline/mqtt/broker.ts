@@ -83,6 +83,8 @@ interface SessionState {
   readonly received: readonly number[];
 }
 
+type NewSession = Pick<SessionState, "clientId" | "cleanSession" | "stream"> & Partial<SessionState>;
+
 /** Our choice: bounds the memory that corrupt or forged client IDs can use. */
 const SESSIONS_MAX = 65_536;
 const NO_STREAM = -1;
@@ -97,19 +99,13 @@ class BrokerSession {
   /** IDs of QoS 2 messages awaiting PUBREL. */
   readonly received = new Set<number>();
 
-  constructor(clientId: string, cleanSession: boolean, stream: number, limits: OutboxLimits, outbox?: PlainData) {
+  constructor({ clientId, cleanSession, stream, ...saved }: NewSession, limits: OutboxLimits) {
     this.clientId = clientId;
     this.cleanSession = cleanSession;
     this.stream = stream;
-    this.outbox = new Outbox(limits, outbox);
-  }
-
-  static restore(state: PlainData, limits: OutboxLimits): BrokerSession {
-    const saved = state as unknown as SessionState;
-    const session = new BrokerSession(saved.clientId, saved.cleanSession, saved.stream, limits, saved.outbox);
-    for (const { filter, qos } of saved.subscriptions) session.subscriptions.set(filter, qos as Qos);
-    for (const messageId of saved.received) session.received.add(messageId);
-    return session;
+    this.outbox = new Outbox(limits, saved.outbox);
+    for (const { filter, qos } of saved.subscriptions ?? []) this.subscriptions.set(filter, qos as Qos);
+    for (const messageId of saved.received ?? []) this.received.add(messageId);
   }
 
   /** Highest QoS among the filters matching a topic, or `undefined`. */
@@ -120,13 +116,17 @@ class BrokerSession {
     return best;
   }
 
-  snapshot(): PlainData {
+  snapshot(): SessionState {
     const subscriptions = Array.from(this.subscriptions, ([filter, qos]) => ({ filter, qos }));
     const { clientId, cleanSession, stream } = this;
-    const received = [...this.received];
-    const outbox = this.outbox.snapshot();
-    const state: SessionState = { clientId, cleanSession, stream, subscriptions, outbox, received };
-    return state as unknown as PlainData;
+    return {
+      clientId,
+      cleanSession,
+      stream,
+      subscriptions,
+      outbox: this.outbox.snapshot(),
+      received: [...this.received],
+    };
   }
 }
 
@@ -193,7 +193,7 @@ function connackReturnCode(packet: ConnectPacket): number {
 
 type BrokerState = {
   readonly connections: readonly { readonly stream: number; readonly connection: ConnectionState }[];
-  readonly sessions: readonly PlainData[];
+  readonly sessions: readonly SessionState[];
   readonly retained: PlainData;
   /** −1: the timer is off. */
   readonly timerAtUs: number;
@@ -221,10 +221,7 @@ export class Broker {
     this.#retained = new RetainedMessages(saved?.retained);
     if (saved === undefined) return;
     for (const { stream, connection } of saved.connections) this.#connections.set(stream, createConnection(connection));
-    for (const session of saved.sessions) {
-      const restored = BrokerSession.restore(session, settings);
-      this.#sessions.set(restored.clientId, restored);
-    }
+    for (const session of saved.sessions) this.#sessions.set(session.clientId, new BrokerSession(session, settings));
     this.#timerAtUs = fromSavedUs(saved.timerAtUs);
   }
 
@@ -366,7 +363,8 @@ export class Broker {
     // Clause 3.1.4: a client's new connection replaces its old one.
     if (previous !== undefined && previous.stream !== NO_STREAM) this.#drop(previous.stream);
     const stored = packet.cleanSession ? undefined : this.#sessions.get(clientId);
-    const session = stored ?? new BrokerSession(clientId, packet.cleanSession, stream, this.#settings);
+    const session =
+      stored ?? new BrokerSession({ clientId, cleanSession: packet.cleanSession, stream }, this.#settings);
     session.stream = stream;
     session.cleanSession = packet.cleanSession;
     this.#sessions.set(clientId, session);

@@ -61,25 +61,20 @@ type ReportValues = Pick<MqttValues, "topic" | "payload" | "decimals" | "unit" |
 
 /** Describes the PUBLISH that carries one reading. */
 function reportSizeNote(values: ReportValues, context: ProtocolContext): string {
-  const { topic, payload, header } = publishSizes(values, context);
-  const bytes = topic + payload + header;
+  const reading = typicalReading(context);
+  const template = TopicTemplate.parse(values.topic);
+  const name = typeof template === "string" ? values.topic : template.topicFor(reading.origin);
+  const body = encodeReadings([reading], resolvePayloadFormat(values, context));
+  const qos = values.qos === 0 ? 0 : 1;
+  const bytes = encodePacket({ cmd: "publish", topic: name, payload: body, qos, dup: false, messageId: qos }).length;
+  const [topic, payload] = [new TextEncoder().encode(name).length, body.length];
+  const header = bytes - topic - payload;
   const sentence = `A report of one ${context.texts === undefined ? "reading" : "text"} is a PUBLISH of about ${bytes} bytes: ${topic} of topic, ${payload} of payload and ${header} of header`;
   if (context.streamCarriage === undefined) return `${sentence}.`;
   const { segments, frames } = context.streamCarriage(bytes);
   const segmentsText =
     segments === 1 ? "one TCP segment" : `${segments} TCP segments, each acknowledged before the next,`;
   return `${sentence}. It travels as ${segmentsText} in ${formatFrames(frames)}${formatFrameBoundary(bytes, context.streamCarriage)}.`;
-}
-
-function publishSizes(values: ReportValues, context: ProtocolContext) {
-  const reading = typicalReading(context);
-  const template = TopicTemplate.parse(values.topic);
-  const topic = typeof template === "string" ? values.topic : template.topicFor(reading.origin);
-  const payload = encodeReadings([reading], resolvePayloadFormat(values, context));
-  const qos = values.qos === 0 ? 0 : 1;
-  const packet = encodePacket({ cmd: "publish", topic, payload, qos, dup: false, messageId: qos });
-  const topicBytes = new TextEncoder().encode(topic).length;
-  return { topic: topicBytes, payload: payload.length, header: packet.length - topicBytes - payload.length };
 }
 
 /** Describes the frames that a few bytes less would save, or a few more would cost. */

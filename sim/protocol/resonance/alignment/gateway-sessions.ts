@@ -6,7 +6,6 @@
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host } from "../../../host.ts";
 import type { FramedEvent } from "../event-framing.ts";
-import type { Agreement } from "../handshake/agreement.ts";
 import { admitFrame } from "../handshake/agreement.ts";
 import type { ResponderState } from "../handshake/responder.ts";
 import { HandshakeResponder } from "../handshake/responder.ts";
@@ -78,10 +77,6 @@ class GatewaySession {
   /** The agreed session, if any. */
   get session(): string | undefined {
     return this.responder.agreement?.session ?? undefined;
-  }
-
-  get agreement(): Agreement | undefined {
-    return this.responder.agreement;
   }
 
   /** The rotation for the sensor's vectors; `undefined` until aligned in this session. */
@@ -214,9 +209,8 @@ export class GatewaySessions {
   /** The alignment for an event; `undefined` if its sender or space is not aligned. */
   alignmentFor({ nodeId, meta, spaceHash32 }: FramedEvent): Alignment | undefined {
     const session = this.#sessions.get(nodeId);
-    const { agreement } = session ?? {};
     const space = meta.find(([key]) => key === SPACE_KEY)?.[1];
-    const agreedHash = agreement?.peer.spaceHash32;
+    const agreedHash = session?.responder.agreement?.peer.spaceHash32;
     const isAgreed =
       agreedHash !== undefined && space === formatSpaceHash(agreedHash) && (spaceHash32 ?? agreedHash) === agreedHash;
     return isAgreed ? session?.alignment : undefined;
@@ -232,7 +226,7 @@ export class GatewaySessions {
     const session = this.#touchSession(name);
     if (frame.type === TYPE.sync) this.#onControl(name, session, readControl(frame));
     else {
-      const admission = admitFrame(frame, session.agreement);
+      const admission = admitFrame(frame, session.responder.agreement);
       const anchors = readAnchors(frame);
       if (admission === "no-session") session.responder.onDataWithoutSession();
       else if (admission !== "data") this.#host.note("not-aligned");

@@ -184,8 +184,8 @@ export class SensorSession {
     const { session, isAligned } = this.#state;
     if (session === null) this.#begin();
     else {
-      if (isAligned && this.#state.queue.length === 0) this.#sendProbe();
-      else if (!isAligned && this.#state.queue.length === 0) this.#sendControl(readyDocument(session));
+      if (this.#state.queue.length === 0 && isAligned) this.#sendProbe();
+      else if (this.#state.queue.length === 0) this.#sendControl(readyDocument(session));
       this.#armSessionTimer();
     }
   }

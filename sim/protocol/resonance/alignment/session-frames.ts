@@ -81,12 +81,6 @@ export function alignedDocument({ session, residual }: AlignedNotice): JsonObjec
   return { method: "aligned", session, residual };
 }
 
-/** Parses the notice; `undefined` for any other or malformed document. */
-function readAligned({ method, session, residual }: JsonObject): AlignedNotice | undefined {
-  if (method !== "aligned" || typeof session !== "string" || typeof residual !== "number") return undefined;
-  return { session, residual };
-}
-
 export type SessionControl =
   | { readonly kind: "handshake"; readonly document: HandshakeDocument }
   | { readonly kind: "request"; readonly request: AnchorRequest }
@@ -108,7 +102,8 @@ export function readControl(received: Uint8Array | Frame): SessionControl | unde
     if (document !== undefined) return { kind: "handshake", document };
     const request = readRequest(message.document);
     if (request !== undefined) return { kind: "request", request };
-    const notice = readAligned(message.document);
-    return notice && { kind: "aligned", notice };
+    const { method, session, residual } = message.document;
+    if (method !== "aligned" || typeof session !== "string" || typeof residual !== "number") return undefined;
+    return { kind: "aligned", notice: { session, residual } };
   });
 }

@@ -87,7 +87,7 @@ export function readAnswer({ slices: [{ payload }] }: DecodedFrame): number {
 /** Reassembles questions. An incomplete one is discarded when its sender starts another. */
 export class QuestionReassembler {
   /** Remaining frame count and partial question, by sender. */
-  readonly #partial: Map<Address, { readonly remaining: number; readonly question: Question }>;
+  readonly #partial: Map<Address, PartialQuestion>;
 
   constructor(state: QuestionReassemblerState = []) {
     this.#partial = new Map(state);
@@ -111,7 +111,5 @@ export class QuestionReassembler {
   }
 }
 
-export type QuestionReassemblerState = readonly (readonly [
-  Address,
-  { readonly remaining: number; readonly question: Question },
-])[];
+type PartialQuestion = { readonly remaining: number; readonly question: Question };
+export type QuestionReassemblerState = readonly (readonly [Address, PartialQuestion])[];

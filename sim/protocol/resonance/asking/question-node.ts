@@ -70,23 +70,17 @@ export class QuestionNode extends BaseNode {
 
   onDatagram(datagram: Uint8Array, from: Address): void {
     const decoded = readDatagram(datagram);
-    switch (decoded?.message.kind) {
-      case "ask": {
-        const question = this.#reassembler.add(decoded.frame, from);
-        if (question !== undefined) this.#queue.add(question);
-        return;
-      }
-      case "think":
-        this.#host.expectAnswer?.(false);
-        this.#host.note("answered");
-        return;
-      case "heart":
-        this.#isRegistered = true;
-        this.#host.cancelTimer(ANNOUNCE_TIMER);
-        return;
-      default:
-        this.#host.note("malformed");
-    }
+    const kind = decoded?.message.kind;
+    if (kind === "ask") {
+      const question = this.#reassembler.add(decoded!.frame, from);
+      if (question !== undefined) this.#queue.add(question);
+    } else if (kind === "think") {
+      this.#host.expectAnswer?.(false);
+      this.#host.note("answered");
+    } else if (kind === "heart") {
+      this.#isRegistered = true;
+      this.#host.cancelTimer(ANNOUNCE_TIMER);
+    } else this.#host.note("malformed");
   }
 
   override onTimer(): void {

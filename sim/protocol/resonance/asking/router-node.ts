@@ -72,21 +72,12 @@ export class RouterNode extends BaseNode {
 
   onDatagram(datagram: Uint8Array, from: Address): void {
     const decoded = readDatagram(datagram);
-    switch (decoded?.message.kind) {
-      case "ask": {
-        const question = this.#reassembler.add(decoded.frame, from);
-        if (question !== undefined && this.#isNew(question.id)) this.#queue.add(question);
-        return;
-      }
-      case "think":
-        this.#onAnswer(decoded.frame.streamId, readAnswer(decoded.frame));
-        return;
-      case "sync":
-        this.#onSync(decoded.message.document, from);
-        return;
-      default:
-        this.#host.note("malformed");
-    }
+    if (decoded?.message.kind === "ask") {
+      const question = this.#reassembler.add(decoded.frame, from);
+      if (question !== undefined && this.#isNew(question.id)) this.#queue.add(question);
+    } else if (decoded?.message.kind === "think") this.#onAnswer(decoded.frame.streamId, readAnswer(decoded.frame));
+    else if (decoded?.message.kind === "sync") this.#onSync(decoded.message.document, from);
+    else this.#host.note("malformed");
   }
 
   override onWorkDone(): void {

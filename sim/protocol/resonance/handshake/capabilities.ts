@@ -84,7 +84,14 @@ export function negotiate(local: Capabilities, peer: Capabilities, isSalted: boo
   const isSameSpace = local.spaceHash32 === peer.spaceHash32 && local.dModel === peer.dModel;
   if (!isSameSpace && !(local.align && peer.align && local.dModel === peer.dModel)) return spaceMismatch(local, peer);
   const crypto = isSalted ? firstCommon(CIPHERS, local.crypto, peer.crypto) : "none";
-  if (local.sealedOnly === true && crypto === "none") return sealRequired(local, peer);
+  // Prevents a downgrade by an attacker who strips the ciphers from an offer.
+  if (local.sealedOnly === true && crypto === "none")
+    return {
+      code: "SEAL_REQUIRED",
+      message: "Plaintext is not allowed here; encryption needs a common cipher and a salt from each side.",
+      expected: local.crypto.join(", "),
+      got: peer.crypto.join(", "),
+    };
   return {
     protocol: common.reduce((best, version) => Math.max(best, version)),
     compress: firstCommon(COMPRESSIONS, local.compress, peer.compress),
@@ -102,16 +109,6 @@ export function spaceMismatch(local: Capabilities, peer: Capabilities): Refusal 
     message: "The embedding spaces differ, and cannot be aligned.",
     expected: formatSpace(local),
     got: formatSpace(peer),
-  };
-}
-
-/** Prevents a downgrade by an attacker who strips the ciphers from an offer. */
-function sealRequired(local: Capabilities, peer: Capabilities): Refusal {
-  return {
-    code: "SEAL_REQUIRED",
-    message: "Plaintext is not allowed here; encryption needs a common cipher and a salt from each side.",
-    expected: local.crypto.join(", "),
-    got: peer.crypto.join(", "),
   };
 }
 

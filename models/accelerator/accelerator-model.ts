@@ -1,6 +1,6 @@
 /** Builds an accelerator's catalogue entry and settings from published figures. */
 
-import { defineModel, describe, quantity } from "../base/parameters.ts";
+import { defineModel, describe, quantity, real } from "../base/parameters.ts";
 import { BITS_PER_BYTE } from "../base/units.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 
@@ -90,12 +90,11 @@ interface Roofline {
 export function describeRoofline(figures: Roofline, scope: string) {
   return describe({
     wakeUp: quantity("time", { minimum: 0, maximum: 60_000_000, doc: "Wake-up latency per call.", ...figures.wakeUp }),
-    operationsPerSecond: {
-      type: "number",
+    operationsPerSecond: real({
       minimum: 1,
       doc: "Sustained operations per second; a multiply-accumulate is two.",
       ...figures.operationsPerSecond,
-    },
+    }),
     memory: quantity("data-rate", { minimum: 8, doc: "Memory bandwidth.", ...figures.memory }),
     current: quantity("current", {
       exclusiveMinimum: 0,

@@ -235,3 +235,21 @@ export function variant<C extends VariantCatalogue, const D extends Omit<Variant
 ) {
   return { type: "variant" as const, catalogue, ...details };
 }
+
+/** Describes a dimensionless number. */
+export function real<const D extends Omit<Numeric, "type">>(details: D) {
+  return { type: "number" as const, ...details };
+}
+
+/** Describes a setting that is true or false. */
+export function flag<const D extends Omit<Flag, "type">>(details: D) {
+  return { type: "boolean" as const, ...details };
+}
+
+/** Describes a nested group of settings. */
+export function group<const G extends Parameters, const D extends Omit<Group, "type" | "members">>(
+  details: D,
+  members: G,
+) {
+  return { type: "group" as const, ...details, members };
+}

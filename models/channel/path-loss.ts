@@ -6,7 +6,7 @@
  */
 
 import { log10, PI } from "../base/maths.ts";
-import { defineModel, quantity } from "../base/parameters.ts";
+import { defineModel, quantity, real } from "../base/parameters.ts";
 import { deriveKeyFrom, keyPrecedes, normal, type RngKey } from "../base/random.ts";
 import { memoiseByDistance } from "./distance-cache.ts";
 
@@ -54,13 +54,12 @@ export const logDistance = defineModel({
   summary: "log-distance path loss (10 n dB per decade) with log-normal shadowing per link",
   source: "T. S. Rappaport, Wireless Communications, 2nd ed., 4.9; asymmetry as in Castalia 3.3 (WirelessChannel)",
   parameters: {
-    exponent: {
-      type: "number",
+    exponent: real({
       doc: "path-loss exponent n (2 in free space, 3 to 4 among buildings)",
       default: 3,
       exclusiveMinimum: 0,
       source: "ns-3 3.37, LogDistancePropagationLossModel",
-    },
+    }),
     referenceLoss: quantity("decibel", {
       doc: "loss at the reference distance; default: free-space loss over that distance, at the radio's frequency",
       default: defaultReferenceLoss(1),

@@ -1,7 +1,7 @@
 /** Solar panel that charges a node's battery: settings and charging current per time step. */
 
 import { cos, erfc, exp, expm1, ln, PI, sin } from "../base/maths.ts";
-import { describe, quantity, setting, type Values } from "../base/parameters.ts";
+import { describe, quantity, real, setting, type Values } from "../base/parameters.ts";
 import { normal, type RngKey } from "../base/random.ts";
 import { MS_PER_DAY, US_PER_MIN } from "../base/units.ts";
 
@@ -166,20 +166,18 @@ export const solarSettings = describe({
     doc: "Rated peak power of the panel; about 2 W per square decimetre.",
     exclusiveMinimum: 0,
   }),
-  latitude: {
-    type: "number",
+  latitude: real({
     doc: "Degrees north of the equator; south is negative. Day and hour are those of the scenario's epoch, taken as solar time.",
     minimum: -90,
     maximum: 90,
-  },
-  tilt: {
-    type: "number",
+  }),
+  tilt: real({
     doc: "Panel tilt from the horizontal, in degrees, towards the equator; 0 lies flat.",
     default: 0,
     minimum: 0,
     maximum: 90,
     source: "own choice: flat needs no direction; in winter a steep panel gets up to twice as much",
-  },
+  }),
   clearness: {
     type: "one-of",
     doc: `Mean clearness index: the fraction of extraterrestrial irradiation that reaches the ground (as in NASA POWER); or a list of twelve, one a month. ${DEFAULT_CLEARNESS_NOTE}`,

@@ -1,5 +1,5 @@
 /** Deterministic topologies: line, ring, grid and complete graph. */
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, flag } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
@@ -45,12 +45,11 @@ export const grid = defineModel({
       optional: true,
       doc: "Nodes per row. Default: a nearly square grid. The last row may be shorter.",
     },
-    wrap: {
-      type: "boolean",
+    wrap: flag({
       default: false,
       doc: "Whether the last column is linked with the first, and the last row with the first.",
       source: "own definition",
-    },
+    }),
   }),
   build({ columns: columnSetting, wrap }, { order }: TopologyContext): Graph {
     const columns = columnSetting ?? Math.ceil(Math.sqrt(order));

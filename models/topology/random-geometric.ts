@@ -3,7 +3,7 @@
  * Source: E. Gilbert, "Random plane networks", J. SIAM 9 (1961).
  */
 import { PI } from "../base/maths.ts";
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, real } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
@@ -19,19 +19,17 @@ export const randomGeometric = defineModel({
   summary: "Nodes scattered over a square, linked within a radius.",
   source: "E. Gilbert, Random plane networks, Journal of SIAM 9, 1961",
   parameters: describe({
-    radius: {
-      type: "number",
+    radius: real({
       exclusiveMinimum: 0,
       maximum: MAX_RADIUS,
       optional: true,
       doc: "Connection radius, as a fraction of the square's side (or give meanDegree).",
-    },
-    meanDegree: {
-      type: "number",
+    }),
+    meanDegree: real({
       exclusiveMinimum: 0,
       optional: true,
       doc: "Expected node degree, including border effects (or give radius).",
-    },
+    }),
   }),
   build({ radius: givenRadius, meanDegree }, { order, random }: TopologyContext): Graph {
     if ((givenRadius === undefined) === (meanDegree === undefined)) {

@@ -2,7 +2,7 @@
 
 import { cosineDistance } from "../../base/cosine-distance.ts";
 import type { Codeword, Encoder } from "../../base/encoder.ts";
-import { choice, defineModel, integer, setting, type Values } from "../../base/parameters.ts";
+import { choice, defineModel, flag, integer, type Values } from "../../base/parameters.ts";
 import type { Work } from "../../base/work.ts";
 import { type EncoderContext, EncoderError, requireTexts } from "../encoder-model.ts";
 import { comparisonWork } from "../kernels/counted-kernels.ts";
@@ -117,8 +117,7 @@ const projection = integer({
   doc: "Output dimension of a sparse random projection (additions only). Default: no projection.",
 });
 
-const numbers = setting({
-  type: "boolean",
+const numbers = flag({
   optional: true,
   doc: "Whether numbers in a text are encoded. false: texts that differ in numbers alone are the same, so that neither a new reading nor the number of a machine counts as a change; codes such as E218 are kept. Default: true.",
 });

@@ -1,6 +1,6 @@
 /** Sensor that replays a CSV file. Ground truth comes from labelled windows or a state-change rule. */
 
-import { defineModel, describe, quantity } from "../../base/parameters.ts";
+import { defineModel, describe, quantity, real } from "../../base/parameters.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import type { TimeWindow } from "../../base/time-window.ts";
 import { type Recording, toRecordings } from "../../data/recording/recording.ts";
@@ -102,13 +102,12 @@ export const csvParameters = describe({
       }),
     },
   },
-  speedup: {
-    type: "number",
+  speedup: real({
     exclusiveMinimum: 0,
     default: 1,
     doc: "Divides the file's time: 60 turns an hour of readings into a minute of the run.",
     source: "own definition: time as recorded",
-  },
+  }),
   parts: partsParameter,
 });
 

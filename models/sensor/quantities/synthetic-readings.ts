@@ -1,7 +1,7 @@
 /** Synthetic machines with several measured quantities: Gaussian noise, plus anomalies that shift one quantity or all of them. */
 
 import { PackedQuantities } from "../../base/packed-quantities.ts";
-import { describe, type Values } from "../../base/parameters.ts";
+import { describe, group, real, type Values } from "../../base/parameters.ts";
 import { deriveKey, normal, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
 import { clipWindows } from "../alarm-windows.ts";
 import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
@@ -11,18 +11,16 @@ import { finestSteps } from "./quantisation-steps.ts";
 
 export const syntheticReadingParameters = describe({
   every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between samples." },
-  noise: {
-    type: "number",
+  noise: real({
     minimum: 0,
     maximum: 1,
     default: 0.02,
     doc: "Standard deviation of the Gaussian noise of each quantity, as a share of its range; healthy readings are centred in the range.",
     source: "own choice: 2 % of the range",
-  },
-  fault: {
-    type: "group",
-    doc: "When faults begin, how long they last, and what they shift.",
-    members: {
+  }),
+  fault: group(
+    { doc: "When faults begin, how long they last, and what they shift." },
+    {
       ...episodeTimingSettings,
       shift: {
         type: "interval",
@@ -31,16 +29,15 @@ export const syntheticReadingParameters = describe({
         doc: "How far a fault shifts a quantity, with random sign, as a share of its range: one uniform draw for each fault.",
         source: "own choice: 3 to 6 times the noise",
       },
-      together: {
-        type: "number",
+      together: real({
         minimum: 0,
         maximum: 1,
         default: 0.5,
         doc: "Share of the faults that shift all quantities together; the others shift a single one.",
         source: "own choice: half, which favours neither vectors nor deadbands",
-      },
+      }),
     },
-  },
+  ),
 });
 
 type MachineSettings = Values<typeof syntheticReadingParameters>;

@@ -1,6 +1,6 @@
 /** Synthetic machine log messages: mostly routine status in varying wording, with occasional machine faults. */
 
-import { describe, quantity, type Values } from "../../base/parameters.ts";
+import { describe, quantity, real, type Values } from "../../base/parameters.ts";
 import { deriveKey, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
 import { TextTable } from "../../base/text-table.ts";
 import { clipWindows } from "../alarm-windows.ts";
@@ -94,14 +94,13 @@ export const machineMessageParameters = describe({
     doc: "Time that a healthy machine stays on one routine topic, such as its coolant.",
     source: "own choice",
   }),
-  reworded: {
-    type: "number",
+  reworded: real({
     minimum: 0,
     maximum: 1,
     default: 0.5,
     doc: "Probability that a message is a paraphrase. Otherwise it repeats the wording of the topic's first message.",
     source: "own choice: half of the messages; 0 is a machine with fixed texts, 1 a person who never repeats a phrase",
-  },
+  }),
 });
 
 type MachineSettings = Values<typeof machineMessageParameters>;

@@ -139,13 +139,10 @@ export class QuantitiesCodec implements SampleCodec {
     return isText ? utf8.encode(this.#rounded(value).join()) : this.bytes(value);
   }
   decodeBare(bytes: Uint8Array, isText: boolean): number | undefined {
-    if (isText)
-      return this.#numberOf(
-        exactUtf8
-          .decode(bytes)
-          .split(",")
-          .map((part) => (part === "" ? undefined : Number(part))),
-      );
+    if (isText) {
+      const parts = exactUtf8.decode(bytes).split(",");
+      return this.#numberOf(parts.map((part) => (part === "" ? undefined : Number(part))));
+    }
     const decoded = this.fromBytes(bytes);
     return decoded?.length === bytes.length ? decoded.value : undefined;
   }
@@ -257,22 +254,20 @@ export function decodeReadings(
   sender: string | undefined,
   stampOf: TimestampLookup,
 ): readonly Reading[] | undefined {
-  const parsed = parseReadings(payload, format, sender, stampOf);
+  const { form, samples } = format;
+  if (!hasTimestamp(form)) {
+    const isText = form === "value";
+    const value = samples === undefined ? parseNumber(payload, isText) : samples.decodeBare(payload, isText);
+    const only =
+      sender === undefined || value === undefined ? undefined : reading(sender, stampOf(sender, value), value);
+    return only && [only];
+  }
+  const parsed =
+    form === "binary"
+      ? parseBinaryReadings(payload, sender, samples)
+      : parseJsonReadings(payload, form, sender, samples);
   const readings = parsed.filter((one) => one !== undefined);
   return parsed.length === 0 || readings.length < parsed.length ? undefined : readings;
-}
-
-function parseReadings(
-  payload: Uint8Array,
-  { form, samples }: Pick<PayloadFormat, "form" | "samples">,
-  sender: string | undefined,
-  stampOf: TimestampLookup,
-): readonly (Reading | undefined)[] {
-  if (form === "binary") return parseBinaryReadings(payload, sender, samples);
-  if (hasTimestamp(form)) return parseJsonReadings(payload, form, sender, samples);
-  const isText = form === "value";
-  const value = samples === undefined ? parseNumber(payload, isText) : samples.decodeBare(payload, isText);
-  return [sender === undefined || value === undefined ? undefined : reading(sender, stampOf(sender, value), value)];
 }
 
 function encodeBinary(readings: readonly Reading[], samples: SampleCodec | undefined): Uint8Array {
@@ -335,14 +330,10 @@ function parseJsonReadings(
     (payload as BytesWithJson)[JSON_SOURCE] ?? catchExpected([SyntaxError], () => JSON.parse(fromUtf8.decode(payload)));
   const parseSample = (encoded: unknown) => (samples === undefined ? encoded : samples.fromJson(encoded));
   return (Array.isArray(parsed) ? parsed : [parsed]).map((one) => {
-    if (!isObject(one)) return undefined;
+    if (typeof one !== "object" || one === null) return undefined;
     if (form !== "json") return reading(sender, one.t, parseSample(one.v));
     return reading(one.sensor_id, one.timestamp, parseSample(one[samples?.member ?? "value"]));
   });
-}
-
-function isObject(parsed: unknown): parsed is { readonly [key: string]: unknown } {
-  return typeof parsed === "object" && parsed !== null;
 }
 
 function reading(origin: unknown, timestampMs: unknown, value: unknown): Reading | undefined {

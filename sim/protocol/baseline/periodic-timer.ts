@@ -2,11 +2,6 @@
 import { exponentialFromUniform } from "../../../models/base/maths.ts";
 import type { Host, PlainData } from "../../host.ts";
 
-type PeriodicTimerState = {
-  readonly sinceUs: number;
-  readonly fraction: number;
-};
-
 /**
  * Exponential inter-arrival time with mean 1.
  * @param draw in [0, 1)
@@ -26,7 +21,7 @@ export class PeriodicTimer {
 
   /** @param timer ID of the node timer to use, which traces show as `name` */
   constructor(host: Host, timer: number, name: string, intervalUs: () => number, state?: PlainData) {
-    const saved = state as PeriodicTimerState | undefined;
+    const saved = state as { sinceUs: number; fraction: number } | undefined;
     this.#host = host;
     this.#timer = timer;
     this.#name = name;
@@ -75,7 +70,7 @@ export class PeriodicTimer {
   }
 
   snapshot(): PlainData {
-    return { sinceUs: this.#sinceUs, fraction: this.#fraction } satisfies PeriodicTimerState;
+    return { sinceUs: this.#sinceUs, fraction: this.#fraction };
   }
 
   #remainingUs(): number {

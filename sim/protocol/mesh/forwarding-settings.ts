@@ -5,6 +5,7 @@ import {
   describe,
   integer,
   quantity,
+  real,
   type Value,
   type Values,
   variant,
@@ -27,14 +28,13 @@ const forwardCatalogue = {
   probabilistic: {
     summary: "Every node forwards with a probability.",
     parameters: describe({
-      probability: {
-        type: "number",
+      probability: real({
         doc: "Probability that a received message is forwarded; a node's own messages are always sent.",
         minimum: 0,
         maximum: 1,
         default: 0.6,
         source: "Z. Haas, J. Halpern, L. Li, Gossip-based ad hoc routing, INFOCOM 2002: 0.6 to 0.8 reach nearly all",
-      },
+      }),
     }),
   },
   counter: {

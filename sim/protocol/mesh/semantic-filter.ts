@@ -1,6 +1,6 @@
 /** The semantic filter, which transmits a state only when its embedding has moved by more than θ, and its threshold setting. */
 import type { Codeword, Encoder } from "../../../models/base/encoder.ts";
-import { setting } from "../../../models/base/parameters.ts";
+import { real } from "../../../models/base/parameters.ts";
 import type { SampleBlock } from "../../host.ts";
 import type { ProtocolContext } from "./protocol-model.ts";
 import { ProtocolSettingError } from "./protocol-model.ts";
@@ -46,8 +46,7 @@ export function findFirstChange(
 
 // The `threshold` setting.
 
-export const THRESHOLD_PARAMETER = setting({
-  type: "number",
+export const THRESHOLD_PARAMETER = real({
   doc: "Cosine distance θ that a state must exceed, measured from the last one transmitted, to be transmitted.",
   minimum: 0,
   maximum: 2,

@@ -7,11 +7,8 @@ import { type BleSpec, SCAN } from "./spec.ts";
  * Computes the connectivity graph.
  * @param scans if omitted, all nodes scan
  */
-export function bleReachability({
-  rows,
-  loss,
-  scans,
-}: Pick<BleSpec, "rows" | "loss"> & Partial<BleSpec>): Reachability {
+export function bleReachability(spec: Pick<BleSpec, "rows" | "loss"> & Partial<BleSpec>): Reachability {
+  const { rows, loss, scans } = spec;
   const { graph, meanLoss } = radioReachability({ layer, rows }, loss);
   if (scans === undefined) return { graph, meanLoss };
   const neighbours = graph.neighbours.map((others, node) => withScanningEnd(scans, node, others));

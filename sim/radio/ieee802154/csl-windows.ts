@@ -7,38 +7,29 @@
  */
 
 import type { SendOutcome } from "../../host.ts";
-import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";
-import type { DataListener, RadioListener } from "../../net/air/radio-listener.ts";
-import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
+import type { DataListener } from "../../net/air/radio-listener.ts";
 import * as csl from "./csl-timing.ts";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
 import type { LeafOptions } from "./polling.ts";
 import { dataRequest, FRAME_WAIT_US } from "./polling.ts";
 import * as phy from "./standard.ts";
-import type { ListeningPolicy, WakeSchedule } from "./wake-schedule.ts";
+import type { ListeningPolicy } from "./wake-schedule.ts";
 
 // Energy accounting for windows widened by clock drift. Charged at each resynchronisation, because empty windows have no events.
 
-type CslLeafPolicy = Extract<ListeningPolicy, { readonly kind: "csl" }>;
-
-interface WindowWideningOptions {
-  readonly kernel: Pick<Kernel, "nowUs">;
-  readonly air: Pick<WirelessChannel, "mode">;
-  readonly listening: WakeSchedule;
-  readonly listener: Pick<RadioListener, "book">;
-}
+type CslPolicy = Extract<ListeningPolicy, { readonly kind: "csl" }>;
 
 class WindowWidening {
   /** Per leaf: total window time beyond the shortest window. */
   readonly widenedUs: Float64Array;
-  private readonly parts: WindowWideningOptions;
+  private readonly parts: CslWindowsOptions;
   private readonly lastSyncUs: Float64Array;
   /** Per leaf: window time cut off by frames since the last synchronisation. */
   private readonly unspentUs: Float64Array;
 
-  constructor(parts: WindowWideningOptions) {
+  constructor(parts: CslWindowsOptions) {
     const { length } = parts.listening.policies;
     this.parts = parts;
     this.widenedUs = new Float64Array(length);
@@ -91,8 +82,8 @@ class WindowWidening {
     return Math.min(drift, (periodUs - csl.SHORTEST_WINDOW_US) / 2);
   }
 
-  private policyOf(leaf: number): CslLeafPolicy {
-    return this.parts.listening.policies[leaf] as CslLeafPolicy;
+  policyOf(leaf: number): CslPolicy {
+    return this.parts.listening.policies[leaf] as CslPolicy;
   }
 }
 
@@ -105,8 +96,6 @@ const CLOSED = -1;
 const CCA_LEAD_US = phy.CCA_US + phy.TURNAROUND_US;
 /** From the end of the CCA to the frame header, the reference point of a window. */
 const UNTIL_HEADER_US = phy.TURNAROUND_US + phy.PHY_OVERHEAD_BYTES * phy.BYTE_US;
-
-type CslPolicy = Extract<ListeningPolicy, { readonly kind: "csl" }>;
 
 export interface CslWindowsOptions extends LeafOptions {
   /** Gets all frames and outcomes but those of CSL polls. */
@@ -326,10 +315,6 @@ export class CslWindows implements DataListener {
 
   /** Longest time that a leaf may go without sending. */
   private keepAliveUs(leaf: number): number {
-    return this.policyOf(leaf).timeoutUs - csl.POLL_RETRY_US;
-  }
-
-  private policyOf(leaf: number): CslPolicy {
-    return this.parts.listening.policies[leaf] as CslPolicy;
+    return this.widening.policyOf(leaf).timeoutUs - csl.POLL_RETRY_US;
   }
 }

@@ -153,23 +153,20 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
 
 /**
  * Fills in the parents of sleeping leaves; copies the list only if there are any.
- * @throws RangeError if one has no parent
+ * @throws RangeError for one without a parent, which scenario validation should have rejected
  */
 function resolvePolicies(listening: readonly ListeningSpec[], routes: Routes): readonly ListeningPolicy[] {
   if (listening.every(isComplete)) return listening;
-  return listening.map((policy, node) => resolvePolicy(policy, node, routes));
+  return listening.map((policy, node) => {
+    if (isComplete(policy)) return policy;
+    const parent = routes.nextHopToGateway(node);
+    if (parent === undefined) throw new RangeError(`the sleeping leaf ${node} has no parent`);
+    return { ...policy, parent };
+  });
 }
 
 function isComplete(policy: ListeningSpec): policy is Exclude<ListeningSpec, { readonly kind: "sleepy-leaf" | "csl" }> {
   return policy.kind !== "sleepy-leaf" && policy.kind !== "csl";
-}
-
-/** @throws RangeError for a leaf without a parent, which scenario validation should have rejected */
-function resolvePolicy(policy: ListeningSpec, node: number, routes: Routes): ListeningPolicy {
-  if (isComplete(policy)) return policy;
-  const parent = routes.nextHopToGateway(node);
-  if (parent === undefined) throw new RangeError(`the sleeping leaf ${node} has no parent`);
-  return { ...policy, parent };
 }
 
 /** Hot path: comparisons are faster than a table lookup by name. */

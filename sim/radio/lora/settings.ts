@@ -1,5 +1,5 @@
 /** Scenario settings of LoRa radios. Most default to values from the preset and the region. */
-import { choice, describe, integer, quantity } from "../../../models/base/parameters.ts";
+import { choice, describe, flag, integer, quantity } from "../../../models/base/parameters.ts";
 import { SPREADING_FACTORS } from "./modulation.ts";
 import { PRESET_NAMES } from "./presets.ts";
 
@@ -59,12 +59,11 @@ export const parameters = describe({
     minimum: 150e6,
     maximum: 960e6,
   }),
-  adaptive: {
-    type: "boolean",
+  adaptive: flag({
     doc: "adaptive data rate (ADR), up to the preset's: devices start at the slowest rate and full power, and the LoRaWAN network server adjusts them by SNR; protocols without a server start at the fastest data rate that leaves a 15 dB margin at a gateway, as The Things Stack would set it",
     default: false,
     source: "own choice: the same rate for all nodes",
-  },
+  }),
   access: choice(["cad", "aloha"], {
     doc: "channel access: channel activity detection with random back-off, or ALOHA; default: cad in meshes, aloha in LoRaWAN; MeshCore nodes defer only while receiving a frame",
     optional: true,

@@ -1,6 +1,6 @@
 /** CoAP protocol definition and settings: nodes are servers, and the gateway observes their readings. */
 
-import { describe, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { describe, flag, quantity, type Values } from "../../../../models/base/parameters.ts";
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
@@ -151,13 +151,12 @@ class CoapGatewayNode extends ReportingNode {
 const { payload, unit, decimals, batch, queueMessages } = MQTT_PARAMETERS;
 
 const COAP_PARAMETERS = describe({
-  confirmable: {
-    type: "boolean",
+  confirmable: flag({
     default: false,
     doc: "Send every notification as confirmable (CON), retransmitted until acknowledged. Otherwise one a day is, and those that measure the round-trip time when readings queue up.",
     source:
       "off by default in Contiki-NG and libcoap, which confirm every 20th and every 5th; one a day: RFC 7641 §4.5",
-  },
+  }),
   delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
   maxAge: quantity("time", {
     minimum: 1_000_000,

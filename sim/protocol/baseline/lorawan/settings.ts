@@ -1,6 +1,6 @@
 /** LoRaWAN settings and network configuration. Settings shared with MQTT have the same meaning. */
 
-import { choice, describe, integer, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, flag, integer, type Values } from "../../../../models/base/parameters.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
@@ -13,12 +13,11 @@ import { deviceStacks } from "./join-strategies.ts";
 const { unit, decimals, batch } = MQTT_PARAMETERS;
 
 export const LORAWAN_PARAMETERS = describe({
-  confirmed: {
-    type: "boolean",
+  confirmed: flag({
     default: false,
     doc: "Use confirmed uplinks. Unacknowledged uplinks are retransmitted, up to `transmissions`.",
     source: "LoRaMac-node v4.7, LmHandler.c: applications send unconfirmed messages",
-  },
+  }),
   transmissions: integer({
     minimum: 1,
     maximum: 15,
@@ -32,12 +31,11 @@ export const LORAWAN_PARAMETERS = describe({
     doc: "Network server whose ADR sets data rate, power and NbTrans if `radio.adaptive` is on. The margin is 15 dB in The Things Stack 3 and 10 dB in ChirpStack 4. In Europe, RX2 downlinks to sleeping devices use SF9 and SF12 respectively.",
     source: "own choice: the stricter one",
   }),
-  joins: {
-    type: "boolean",
+  joins: flag({
     optional: true,
     doc: "Join over the air (OTAA) at every boot. Default: devices start joined and rejoin after a power loss. `false`: no joins (ABP).",
     source: "LoRaMac-node v4.7, main.c of periodic-uplink-lpp: LmHandlerJoin follows each boot",
-  },
+  }),
   deviceStack: choice(Object.keys(deviceStacks) as DeviceStackName[], {
     default: "lora-basics-modem",
     doc: "End-device stack; sets the join data rates and retry back-off, and so the recovery time after a power cut. The example application of LoRaMac-node 4.7 joins at the slowest data rate and retries at once; LoRa Basics Modem 4.8 mostly uses faster rates, with back-off.",

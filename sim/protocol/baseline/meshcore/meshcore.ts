@@ -1,5 +1,5 @@
 /** MeshCore protocol definition and settings: a LoRa mesh in which only repeaters forward. */
-import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, flag, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
@@ -49,12 +49,11 @@ const parameters = describe({
     "20 %",
     "own choice: the firmware leaves it to the installer, and recommends a few at high sites",
   ),
-  powerSaving: {
-    type: "boolean",
+  powerSaving: flag({
     default: false,
     doc: "Whether repeater CPUs sleep between packets. The CPUs of other nodes never sleep.",
     source: `${FIRMWARE}, docs/cli_commands.md, powersaving: off; examples/simple_sensor/main.cpp`,
-  },
+  }),
   floodMax: integer({
     minimum: 0,
     maximum: PATH_MAX,

@@ -1,5 +1,5 @@
 /** Meshtastic protocol definition and settings: a LoRa mesh with managed flooding. */
-import { describe, integer, type Values } from "../../../../models/base/parameters.ts";
+import { describe, flag, integer, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
@@ -35,12 +35,11 @@ const parameters = describe({
     }),
     default: "clock",
   },
-  repeatReadings: {
-    type: "boolean",
+  repeatReadings: flag({
     default: false,
     doc: "Retransmit a reading up to twice until a neighbour is heard relaying it (implicit ACK). Always on for texts.",
     source: `${FIRMWARE}, src/modules/Telemetry/EnvironmentTelemetry.cpp: telemetry asks for no acknowledgement`,
-  },
+  }),
   hopLimit: integer({
     minimum: 0,
     maximum: HOPS_MAX,
@@ -56,24 +55,21 @@ const parameters = describe({
     doc: "Favourite nodes of all bases and routers (roles). These do not decrement the hop limit of a packet relayed by a favourite base or router.",
     source: "own choice: no node has favourites until they are chosen",
   },
-  powerSaving: {
-    type: "boolean",
+  powerSaving: flag({
     default: false,
     doc: "Power-saving mode. Sensors sleep between readings with the radio off. In other roles an ESP32 sleeps between packets, as it always does in routers. An nRF52 waits for events either way.",
     source: `${FIRMWARE}, src/PowerFSM.cpp: is_power_saving, which is off unless the role is that of a router`,
-  },
-  publicChannel: {
-    type: "boolean",
+  }),
+  publicChannel: flag({
     default: true,
     doc: "Use the default public channel, on which the firmware enforces minimum intervals: 30 min for readings and device metrics, 1 h for position and node info; on routers, 12 h for all but node info.",
     source: `${FIRMWARE}, src/mesh/NodeDB.cpp, getConfiguredOrMinimumValue`,
-  },
-  scaleIntervals: {
-    type: "boolean",
+  }),
+  scaleIntervals: flag({
     default: true,
     doc: "Whether nodes lengthen their periodic intervals when they have heard more than 40 others within two hours.",
     source: `${FIRMWARE}, src/mesh/Default.h, congestionScalingCoefficient`,
-  },
+  }),
   nodeDatabase: integer({
     minimum: 1,
     maximum: 10_000,

@@ -193,12 +193,9 @@ function fromLibraryPacket(packet: Packet): MqttPacket {
   }
 }
 
-function requireLength(packet: Packet, length: number): void {
-  if (packet.length !== length)
-    throw new MqttError(
-      "malformed",
-      `A ${packet.cmd} packet has ${packet.length} bytes after its header, not ${length}.`,
-    );
+function requireLength({ cmd, length }: Packet, expected: number): void {
+  if (length !== expected)
+    throw new MqttError("malformed", `A ${cmd} packet has ${length} bytes after its header, not ${expected}.`);
 }
 
 function requireMessageId(packet: Packet): number {
@@ -299,13 +296,11 @@ export class PacketDecoder {
     const bytes = this.#pending.length === 0 ? chunk : concatBytes([this.#pending, chunk]);
     let offset = 0;
     try {
-      for (
-        let end = packetEnd(bytes, offset);
-        end !== undefined && end <= bytes.length;
-        end = packetEnd(bytes, offset)
-      ) {
+      let end = packetEnd(bytes, offset);
+      while (end !== undefined && end <= bytes.length) {
         packets.push(decodePacket(bytes.subarray(offset, end)));
         offset = end;
+        end = packetEnd(bytes, offset);
       }
     } catch (error) {
       this.#failure = error instanceof MqttError ? error : new MqttError("malformed", String(error));

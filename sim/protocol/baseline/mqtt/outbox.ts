@@ -31,17 +31,16 @@ type OutboxState = {
 
 export class Outbox {
   readonly #limits: OutboxLimits;
-  #queue: Message[] = [];
-  #unacknowledged: InFlightMessage[] = [];
-  #lastMessageId = 0;
+  readonly #queue: Message[];
+  #unacknowledged: InFlightMessage[];
+  #lastMessageId: number;
 
   constructor(limits: OutboxLimits, state?: PlainData) {
     this.#limits = limits;
-    if (state === undefined) return;
-    const saved = state as unknown as OutboxState;
-    this.#queue = [...saved.queue];
-    this.#unacknowledged = [...saved.unacknowledged];
-    this.#lastMessageId = saved.lastMessageId;
+    const saved = state as unknown as OutboxState | undefined;
+    this.#queue = [...(saved?.queue ?? [])];
+    this.#unacknowledged = [...(saved?.unacknowledged ?? [])];
+    this.#lastMessageId = saved?.lastMessageId ?? 0;
   }
 
   get size(): number {

@@ -65,33 +65,17 @@ export interface SubscribePacket {
   readonly subscriptions: readonly Subscription[];
 }
 
-export interface SubackPacket {
-  readonly cmd: "suback";
-  readonly messageId: number;
-  /** Per filter the granted quality of service, or 128 for failure. */
-  readonly granted: readonly number[];
-}
-
-export interface UnsubscribePacket {
-  readonly cmd: "unsubscribe";
-  readonly messageId: number;
-  readonly filters: readonly string[];
-}
-
-/** A packet that is its fixed header only. */
-export interface EmptyPacket {
-  readonly cmd: "pingreq" | "pingresp" | "disconnect";
-}
-
 export type MqttPacket =
   | ConnectPacket
   | ConnackPacket
   | PublishPacket
   | AckPacket
   | SubscribePacket
-  | SubackPacket
-  | UnsubscribePacket
-  | EmptyPacket;
+  /** Per filter the granted quality of service, or 128 for failure. */
+  | { readonly cmd: "suback"; readonly messageId: number; readonly granted: readonly number[] }
+  | { readonly cmd: "unsubscribe"; readonly messageId: number; readonly filters: readonly string[] }
+  /** These are a fixed header only. */
+  | { readonly cmd: "pingreq" | "pingresp" | "disconnect" };
 
 /** The protocol level of MQTT 3.1.1 (clause 3.1.2.2). */
 export const PROTOCOL_LEVEL = 4;

@@ -1,5 +1,5 @@
 /** Scenario settings of the MQTT baseline. */
-import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, flag, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 
 /** Settings that every MQTT variant has. */
 export const MQTT_PARAMETERS = describe({
@@ -16,12 +16,11 @@ export const MQTT_PARAMETERS = describe({
     optional: true,
     doc: "After this idle time the client sends PINGREQ; the broker closes the connection after 1.5 times as long. 0 s: off. Default: reporting.silence. A NAT on the path may drop idle TCP mappings after 2 h 4 min (RFC 5382, REQ-5).",
   }),
-  cleanSession: {
-    type: "boolean",
+  cleanSession: flag({
     default: true,
     doc: "Clean Session flag: the broker discards the session when the connection ends.",
     source: "default of MQTT.js, Eclipse Paho and mosquitto_sub(1)",
-  },
+  }),
   connection: choice(["kept", "brief"], {
     optional: true,
     doc: "kept: a persistent connection; brief: one connection per message, with no reconnect back-off on failure. Default: brief if nodes lose connections while asleep, as in Wi-Fi deep sleep; otherwise kept.",
@@ -32,12 +31,11 @@ export const MQTT_PARAMETERS = describe({
     doc: "Topic template for publishing; the topic level {node} is replaced by the node name.",
     source: "own choice: a common form",
   },
-  retain: {
-    type: "boolean",
+  retain: flag({
     default: false,
     doc: "RETAIN flag: the broker keeps the last message and status of each node for later subscribers.",
     source: "default of mosquitto_pub(1), Eclipse Paho and MQTT.js",
-  },
+  }),
   will: {
     type: "one-of",
     doc: "Last will, which notifies subscribers that a node is lost: when its connection breaks, or after 1.5 times its keep-alive.",

@@ -1,6 +1,6 @@
 /** Settings, validation and node factory for Resonance's embedding-space alignment. */
 
-import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, real, type Values } from "../../../../models/base/parameters.ts";
 import { deriveKey, streamKey } from "../../../../models/base/random.ts";
 import { US_PER_MS } from "../../../../models/base/units.ts";
 import type { Protocol } from "../../../host.ts";
@@ -58,22 +58,20 @@ export const alignmentParameters = describe({
     maximum: FRAME_BYTES_MAX,
     optional: true,
   }),
-  noise: {
-    type: "number",
+  noise: real({
     doc: "Encoder noise on anchors, relative to a component's standard deviation.",
     minimum: 0,
     maximum: 1,
     default: 0.01,
     source: "own choice: encoders of one architecture, trained separately",
-  },
-  residual: {
-    type: "number",
+  }),
+  residual: real({
     doc: "Anchor residual above which an alignment is rejected: 0 is perfect, about 1.4 is random.",
     exclusiveMinimum: 0,
     maximum: 2,
     default: 0.1,
     source: "own choice: ten times the noise, and a fourteenth of the residual of random spaces",
-  },
+  }),
   probe: {
     type: "one-of",
     doc: "Drift probe interval; each probe rechecks one anchor. With `gateway`, the anchor is transmitted.",

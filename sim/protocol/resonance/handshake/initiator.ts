@@ -130,14 +130,11 @@ export class HandshakeInitiator {
       const why = refusal.code === "SPACE_MISMATCH" ? "space-mismatch" : "refused";
       if (why === "space-mismatch") this.#port.spacesDiffer?.(`${refusal.expected}`, formatSpace(this.#capabilities));
       this.#state = { phase: "failed", why, code: refusal.code };
-    } else if (refusal.code === UNKNOWN_SESSION.code) this.#onNoSession(echo);
-  }
-
-  /** An error without echo may be stale: resend `ready` to get one for this session. */
-  #onNoSession(echo: string | undefined): void {
-    if (this.#state.phase !== "agreed") return;
-    if (echo === undefined && this.#state.agreement.session !== null) this.#sendReady();
-    else this.#state = { phase: "failed", why: "session-lost", code: UNKNOWN_SESSION.code };
+    } else if (refusal.code === UNKNOWN_SESSION.code) {
+      // An error without echo may be stale: resend `ready` to get one for this session.
+      if (echo === undefined && this.agreement!.session !== null) this.#sendReady();
+      else this.#state = { phase: "failed", why: "session-lost", code: UNKNOWN_SESSION.code };
+    }
   }
 
   #decline(why: "space-mismatch" | "bad-offer", offer: Capabilities): void {

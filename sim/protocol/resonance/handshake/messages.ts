@@ -63,14 +63,8 @@ export function capabilityDocument(
   salts?: { readonly echo: string; readonly salt: string },
 ): JsonObject {
   const { protocol, compress, crypto, critique, dtypes, align } = terms;
-  const agreed = {
-    ...local,
-    compress: compress === "none" ? [] : [compress],
-    crypto: crypto === "none" ? [] : [crypto],
-    critique,
-    dtypes,
-    align,
-  };
+  const asList = (algorithm: string) => (algorithm === "none" ? [] : [algorithm]);
+  const agreed = { ...local, compress: asList(compress), crypto: asList(crypto), critique, dtypes, align };
   return { method: "capability", v: 1, agreed_proto: protocol, ...offerFields(agreed), ...salts };
 }
 
@@ -136,13 +130,8 @@ function readCapability(document: JsonObject): HandshakeDocument {
   const compress = offer.compress.includes("zstd") ? "zstd" : "none";
   const crypto = offer.crypto.includes("xchacha20poly1305") ? "xchacha20poly1305" : "none";
   const terms: Terms = { protocol, compress, crypto, critique, dtypes, align };
-  return {
-    kind: "capability",
-    offer,
-    terms,
-    echo: optionalSalt(document, "echo"),
-    salt: optionalSalt(document, "salt"),
-  };
+  const [echo, salt] = [optionalSalt(document, "echo"), optionalSalt(document, "salt")];
+  return { kind: "capability", offer, terms, echo, salt };
 }
 
 function readOffer(document: JsonObject, protocols: readonly number[]): Capabilities {

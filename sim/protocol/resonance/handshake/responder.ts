@@ -75,12 +75,10 @@ export class HandshakeResponder {
         if (terms.code === "SPACE_MISMATCH")
           this.#port.spacesDiffer?.(formatSpace(peer), formatSpace(this.#capabilities));
         this.#port.send(errorDocument(terms, peerSalt));
-      } else
-        this.#renew({
-          terms,
-          peer,
-          session: peerSalt === undefined ? null : `${peerSalt}${drawSalt(() => this.#port.random())}`,
-        });
+      } else {
+        const session = peerSalt === undefined ? null : `${peerSalt}${drawSalt(() => this.#port.random())}`;
+        this.#renew({ terms, peer, session });
+      }
     }
   }
 

@@ -71,7 +71,7 @@ class PipelineNode extends BaseNode {
     const step = this.#computing.get(token);
     if (step === undefined) return;
     this.#computing.delete(token);
-    if (this.#isLast) this.#returnToken(step);
+    if (this.#stage === this.#network.machines.length - 1) this.#returnToken(step);
     else if (this.#network.handlingUs === 0) this.#sendState(step);
     else {
       this.#handovers.set(step.group, step);
@@ -96,10 +96,6 @@ class PipelineNode extends BaseNode {
       leaving: [...this.#handovers.values()],
       jobs: this.#nextJobId,
     };
-  }
-
-  get #isLast(): boolean {
-    return this.#stage === this.#network.machines.length - 1;
   }
 
   #begin(step: InferenceStep): void {
@@ -136,14 +132,10 @@ class PipelineNode extends BaseNode {
 }
 
 /** Each group has two timers. */
-function handoverTimer(group: number): number {
-  return 2 * group;
-}
-function timeoutTimer(group: number): number {
-  return 2 * group + 1;
-}
+const handoverTimer = (group: number) => 2 * group;
+const timeoutTimer = (group: number) => 2 * group + 1;
 
-const BYTES_PER_GB = 1e9;
+const formatGigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(1)} GB`;
 
 function build(settings: InferenceSettings, context: ProtocolContext): Protocol {
   const network = buildInferenceNetwork(settings, context);
@@ -182,10 +174,6 @@ function warnings(settings: InferenceSettings, context: ProtocolContext): string
       `${machine.name} has ${formatGigabytes(memoryBytes)} of memory, but its part of ${network.model.name} needs ${formatGigabytes(requiredBytes)}, so it reads from disk for every token.`,
     ];
   });
-}
-
-function formatGigabytes(bytes: number): string {
-  return `${(bytes / BYTES_PER_GB).toFixed(1)} GB`;
 }
 
 const INFERENCE_COUNTERS = {

@@ -12,25 +12,15 @@ const MXFP4 = { weightBits: 8.5, expertBits: 4.25, outputBits: 8.5 } as const;
 /** Source string for shapes taken from Lightning-AI's litgpt. */
 const litgpt = (configuration: string) => `${configuration}, config.json, by Lightning-AI/litgpt, config.py`;
 
-const LLAMA_2_VOCABULARY = 32_000;
 const LLAMA_3_VOCABULARY = 128_256;
-const LLAMA_4_VOCABULARY = 202_048;
-const GEMMA_VOCABULARY = 262_144;
-const GPT_OSS_VOCABULARY = 201_088;
 
-const llama2 = { ...Q4_K_M, vocabulary: LLAMA_2_VOCABULARY } as const;
+const llama2 = { ...Q4_K_M, vocabulary: 32_000 } as const;
 const llama3 = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8, vocabulary: LLAMA_3_VOCABULARY } as const;
-const llama4 = {
-  ...Q4_K_M,
-  layers: 48,
-  width: 5120,
-  keyWidth: 1024,
-  keyHeads: 8,
-  vocabulary: LLAMA_4_VOCABULARY,
-} as const;
-const qwen = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8 } as const;
+const llama4 = { ...llama3, layers: 48, width: 5120, vocabulary: 202_048 } as const;
+const qwen2 = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8, vocabulary: 152_064 } as const;
+const qwen3 = { ...qwen2, vocabulary: 151_936 } as const;
 /** Five of six layers use a 1024-token sliding window, so memory for long contexts is overestimated. */
-const gemma3 = { ...Q4_K_M, vocabulary: GEMMA_VOCABULARY, tables: 1 } as const;
+const gemma3 = { ...Q4_K_M, vocabulary: 262_144, tables: 1 } as const;
 /** Every second layer uses a 128-token sliding window, so memory for long contexts is overestimated. */
 const gptOss = {
   ...MXFP4,
@@ -39,7 +29,7 @@ const gptOss = {
   keyWidth: 512,
   keyHeads: 8,
   hidden: 2880,
-  vocabulary: GPT_OSS_VOCABULARY,
+  vocabulary: 201_088,
 } as const;
 
 const model = (name: string, source: string, shape: Omit<LanguageModel, "name" | "source">): LanguageModel => ({
@@ -84,12 +74,7 @@ export const languageModels = {
   "llama-3-8b": model(
     "Llama 3 8B",
     `${litgpt("meta-llama/Meta-Llama-3-8B")}; 3.1 and the R1 distillation have the same shape`,
-    {
-      ...llama3,
-      layers: 32,
-      width: 4096,
-      hidden: 14_336,
-    },
+    { ...llama3, layers: 32, width: 4096, hidden: 14_336 },
   ),
   "llama-3-70b": model("Llama 3 70B", `${litgpt("meta-llama/Meta-Llama-3-70B")}; 3.1 and 3.3 have its shape`, {
     ...llama3,
@@ -149,52 +134,46 @@ export const languageModels = {
     experts: { all: 8, active: 2 },
   }),
   "qwen-2.5-7b": model("Qwen 2.5 7B", litgpt("Qwen/Qwen2.5-7B"), {
-    ...qwen,
+    ...qwen2,
     layers: 28,
     width: 3584,
     keyWidth: 512,
     keyHeads: 4,
     hidden: 18_944,
-    vocabulary: 152_064,
   }),
   "qwen-2.5-14b": model("Qwen 2.5 14B", `${litgpt("Qwen/Qwen2.5-14B")}; R1's copy has its shape`, {
-    ...qwen,
+    ...qwen2,
     layers: 48,
     width: 5120,
     hidden: 13_824,
-    vocabulary: 152_064,
   }),
   "qwen-2.5-32b": model("Qwen 2.5 32B", `${litgpt("Qwen/Qwen2.5-32B")}; R1's copy has its shape`, {
-    ...qwen,
+    ...qwen2,
     layers: 64,
     width: 5120,
     hidden: 27_648,
-    vocabulary: 152_064,
   }),
   "qwen-2.5-72b": model("Qwen 2.5 72B", litgpt("Qwen/Qwen2.5-72B"), {
-    ...qwen,
+    ...qwen2,
     layers: 80,
     width: 8192,
     hidden: 29_568,
-    vocabulary: 152_064,
   }),
   "qwen-3-8b": model("Qwen 3 8B", litgpt("Qwen/Qwen3-8B"), {
-    ...qwen,
+    ...qwen3,
     layers: 36,
     width: 4096,
     hidden: 12_288,
-    vocabulary: 151_936,
   }),
   "qwen-3-32b": model("Qwen 3 32B", litgpt("Qwen/Qwen3-32B"), {
-    ...qwen,
+    ...qwen3,
     layers: 64,
     width: 5120,
     queryWidth: 8192,
     hidden: 25_600,
-    vocabulary: 151_936,
   }),
   "qwen-3-30b-a3b": model("Qwen 3 30B-A3B", litgpt("Qwen/Qwen3-30B-A3B"), {
-    ...qwen,
+    ...qwen3,
     layers: 48,
     width: 2048,
     queryWidth: 4096,
@@ -202,10 +181,9 @@ export const languageModels = {
     keyHeads: 4,
     hidden: 768,
     experts: { all: 128, active: 8 },
-    vocabulary: 151_936,
   }),
   "qwen-3-235b-a22b": model("Qwen 3 235B-A22B", litgpt("Qwen/Qwen3-235B-A22B"), {
-    ...qwen,
+    ...qwen3,
     layers: 94,
     width: 4096,
     queryWidth: 8192,
@@ -213,7 +191,6 @@ export const languageModels = {
     keyHeads: 4,
     hidden: 1536,
     experts: { all: 128, active: 8 },
-    vocabulary: 151_936,
   }),
   "gemma-3-4b": model("Gemma 3 4B", litgpt("google/gemma-3-4b-it"), {
     ...gemma3,

@@ -1,5 +1,5 @@
 /** Settings of `inference`: model, machines, partition and transfer format. */
-import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, group, integer, quantity, real, type Values } from "../../../../models/base/parameters.ts";
 import { PRECISIONS } from "../latent/quantisation.ts";
 import { languageModels } from "./model-catalogue.ts";
 import { FORMATS } from "./state-message-size.ts";
@@ -29,14 +29,13 @@ const CUSTOM_SHAPE = describe({
     maximum: 2,
     optional: true,
   }),
-  weightBits: {
-    type: "number",
+  weightBits: real({
     doc: "Bits per weight, including scales.",
     exclusiveMinimum: 0,
     maximum: 64,
     default: 4.5,
     source: "ggml, Q4_0: 4 bits, and a scale of 16 bits for each 32 weights",
-  },
+  }),
   expertBits: { ...OTHER_BITS, doc: "Bits per expert weight. Default: weightBits." },
   outputBits: { ...OTHER_BITS, doc: "Bits per embedding table weight. Default: weightBits." },
 });
@@ -46,11 +45,7 @@ export const inferenceSettings = describe({
     type: "one-of",
     doc: "The language model: a name, or its shape.",
     options: [
-      {
-        type: "choice",
-        doc: "A built-in model.",
-        options: Object.keys(languageModels) as (keyof typeof languageModels)[],
-      },
+      choice(Object.keys(languageModels) as (keyof typeof languageModels)[], { doc: "A built-in model." }),
       { type: "group", doc: "A custom model, with figures from its configuration.", members: CUSTOM_SHAPE },
     ],
     default: "llama-3-8b",
@@ -125,10 +120,9 @@ export const inferenceSettings = describe({
     default: "1.8 ms",
     source: "fitted to four published pipelines of exo (exo-explore/exo, pull 1781)",
   }),
-  sums: {
-    type: "group",
-    doc: "All-reduce settings for tensor parallelism.",
-    members: {
+  sums: group(
+    { doc: "All-reduce settings for tensor parallelism." },
+    {
       perLayer: integer({
         doc: "All-reduces per layer.",
         minimum: 1,
@@ -143,7 +137,7 @@ export const inferenceSettings = describe({
         source: "b4rtaz/distributed-llama from 0.12 on",
       }),
     },
-  },
+  ),
 });
 
 export type InferenceSettings = Values<typeof inferenceSettings>;

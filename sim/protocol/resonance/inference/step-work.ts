@@ -21,13 +21,9 @@ export interface TokenBatch {
 }
 
 /** Memory of a share, including the KV cache for `contextTokens`. */
-export function shareBytes(
-  model: LanguageModel,
-  { layers, part: fraction, output }: ModelShare,
-  contextTokens: number,
-): number {
+export function shareBytes(model: LanguageModel, { layers, part, output }: ModelShare, contextTokens: number): number {
   const layer = layerCost(model).residentBytes + contextTokens * kvCacheBytes(model);
-  return layers * fraction * layer + output * outputCost(model).residentBytes;
+  return layers * part * layer + output * outputCost(model).residentBytes;
 }
 
 /**

@@ -98,16 +98,16 @@ export class TensorNode extends BaseNode {
     this.#host.setTimer(group, this.#network.tokenTimeoutUs, "token timeout");
     const { users, tokens } = batchForStep(this.#network, step);
     this.#sendToAll({ ...step, kind: "begin", sum: 0 }, tokenMessageBytes(users * tokens));
-    this.#progress[group] = { ...INITIAL_PROGRESS, ...stepPosition(step) };
+    this.#progress[group] = { ...INITIAL_PROGRESS, question: step.question, written: step.written };
     this.#compute(group);
   }
 
   /** Whether a message is current; a message of a later step advances this machine to it. */
-  #catchUp(message: InferenceMessage): boolean {
-    const { question, written } = this.#progress[message.group]!;
-    if (message.question === question && message.written === written) return true;
-    const isLater = message.question > question || (message.question === question && message.written > written);
-    if (isLater) this.#progress[message.group] = { ...INITIAL_PROGRESS, ...stepPosition(message) };
+  #catchUp({ group, question, written }: InferenceMessage): boolean {
+    const current = this.#progress[group]!;
+    if (question === current.question && written === current.written) return true;
+    const isLater = question > current.question || (question === current.question && written > current.written);
+    if (isLater) this.#progress[group] = { ...INITIAL_PROGRESS, question, written };
     return isLater;
   }
 
@@ -148,12 +148,10 @@ export class TensorNode extends BaseNode {
   #compute(group: number): void {
     const { model, shares, sums } = this.#network;
     const { question, written, sum } = this.#progress[group]!;
-    const { part: fraction, output } = shares[this.#rank]!;
-    if (sum === this.#allReduceCount && output === 0) return;
-    const share =
-      sum === this.#allReduceCount
-        ? { layers: 0, part: 0, output }
-        : { layers: 1 / sums.perLayer, part: fraction, output: 0 };
+    const { part, output } = shares[this.#rank]!;
+    const isOutput = sum === this.#allReduceCount;
+    if (isOutput && output === 0) return;
+    const share = isOutput ? { layers: 0, part: 0, output } : { layers: 1 / sums.perLayer, part, output: 0 };
     const work = stepWork(model, share, batchForStep(this.#network, { group, question, written }), 0);
     this.#jobs[group]!++;
     this.#host.work(work, this.#workToken(group));
@@ -189,8 +187,4 @@ export class TensorNode extends BaseNode {
     if (hasAllNodes) this.#host.broadcast(frame, 0);
     else for (const { name, address } of machines) if (name !== this.#host.name) this.#host.send(address, frame, 0);
   }
-}
-
-function stepPosition({ question, written }: InferenceStep): Pick<StepProgress, "question" | "written"> {
-  return { question, written };
 }

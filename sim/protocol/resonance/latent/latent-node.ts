@@ -3,7 +3,7 @@ import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../.
 import { BaseNode } from "../../mesh/base-node.ts";
 import { TimestampGenerator } from "../../mesh/timestamp-generator.ts";
 import { TREE_HOPS_MAX } from "../../mesh/tree-route.ts";
-import { type HandshakeDocument, HandshakeError, readHandshake } from "../handshake/messages.ts";
+import { HandshakeError, readHandshake } from "../handshake/messages.ts";
 import { decodeFrame, readHeader } from "../vframe/decode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import type { FrameHeader } from "../vframe/frame-format.ts";
@@ -140,7 +140,9 @@ export class LatentNode extends BaseNode {
     if (frame.type !== TYPE.sync || frame.slices.length === 0) throw unexpectedFrame("no document");
     const document = readHandshake(readJson(frame.slices[0]));
     if (document === undefined) throw unexpectedFrame("another document");
-    if (isForUplink(document) && from === this.#host.nextHopToGateway()) this.#uplink.onHandshake(document);
+    // Offers go to the initiator. So do errors, which may concern either side, since it must learn of lost sessions.
+    const isForUplink = document.kind === "capability" || document.kind === "error";
+    if (isForUplink && from === this.#host.nextHopToGateway()) this.#uplink.onHandshake(document);
     else this.#receiverFor(from).onHandshake(document);
   }
 
@@ -193,11 +195,6 @@ export class LatentNode extends BaseNode {
       this.#host.setTimer(NACK_TIMER, Math.max(0, Math.min(...due) - this.#host.clockUs()), "NACK delay");
     else this.#host.cancelTimer(NACK_TIMER);
   }
-}
-
-/** Offers go to the initiator. So do errors, which may concern either side, since it must learn of lost sessions. */
-function isForUplink({ kind }: HandshakeDocument): boolean {
-  return kind === "capability" || kind === "error";
 }
 
 function unexpectedFrame(found: string): FrameError {

@@ -46,15 +46,8 @@ export function chunkElements({ frameBytes, kind, parity, seal }: ChunkPlan, pre
   return elements - (elements % (precision === "q4" ? tensors * GROUP_ELEMENTS : tensors));
 }
 
-export interface FrameCounts {
-  readonly data: number;
-  readonly parity: number;
-  /** Upper bound for all frames, including HEAD and TAIL. */
-  readonly bytesMax: number;
-}
-
-/** Frames needed for a state of this many elements. */
-export function frameCounts(plan: ChunkPlan, elements: number, precision: Precision): FrameCounts {
+/** Frames needed for a state of this many elements, and an upper bound for the bytes of all, including HEAD and TAIL. */
+export function frameCounts(plan: ChunkPlan, elements: number, precision: Precision) {
   const data = Math.ceil(elements / chunkElements(plan, precision));
   const parity = plan.parity === undefined ? 0 : Math.ceil((data + 2) / plan.parity.data) * plan.parity.parity;
   return { data, parity, bytesMax: (data + 2 + parity) * plan.frameBytes };

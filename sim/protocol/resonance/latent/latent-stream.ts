@@ -5,7 +5,7 @@
  * a HEAD, data frames and a TAIL, protected by retransmission, Reed–Solomon parity or both.
  */
 
-import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, flag, group, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import { streamKey } from "../../../../models/base/random.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
@@ -56,14 +56,13 @@ const parameters = describe({
     doc: "Reed–Solomon parity over frames.",
     options: [
       choice(["none"], { doc: "No parity." }),
-      {
-        type: "group",
-        doc: "FEC blocks of data frames followed by parity frames.",
-        members: {
+      group(
+        { doc: "FEC blocks of data frames followed by parity frames." },
+        {
           data: integer({ doc: "Data frames per block.", minimum: 1, maximum: 255 }),
           parity: integer({ doc: "Parity frames per block.", minimum: 1, maximum: 255 }),
         },
-      },
+      ),
     ],
     default: "none",
     source: "ryssroad/resonant.layer-chan.tun: forward error correction is on its road map, not in use",
@@ -73,12 +72,11 @@ const parameters = describe({
     default: "udp",
     source: "RFC 9002 and RFC 8985 (losses, the same for both), RFC 9293 and RFC 9000 (order)",
   }),
-  retransmit: {
-    type: "boolean",
+  retransmit: flag({
     doc: "Whether receivers NACK missing frames and ACK complete streams; otherwise fire and forget.",
     default: true,
     source: "own choice: what senders of streams usually do",
-  },
+  }),
   answerAfter: quantity("time", {
     doc: "Idle time in a stream after which its receiver reports missing frames.",
     minimum: 1,
@@ -105,37 +103,19 @@ const parameters = describe({
     default: 2,
     source: "own choice: avoids head-of-line blocking between states",
   }),
-  compress: {
-    type: "boolean",
+  compress: flag({
     doc: "Whether bodies are compressed with zstd where that makes them smaller.",
     default: false,
     source: "own choice: float16 hidden states hardly compress",
-  },
-  seal: {
-    type: "boolean",
+  }),
+  seal: flag({
     doc: "Whether frames are sealed with XChaCha20-Poly1305, 16 bytes a frame; then no plaintext is sent or accepted. The key is derived from the seed, so it is only as secret as the seed.",
     default: false,
     source: "own choice: as the published examples",
-  },
+  }),
 });
 
 type Settings = Values<typeof parameters>;
-
-/** Rejects parity blocks that Reed–Solomon cannot encode, and states that overflow a receiver's buffer. */
-function checkLimits({ parity, streams }: Settings, bufferBytes: number): void {
-  if (parity !== "none" && parity.data + parity.parity > SHARDS_MAX)
-    throw new ProtocolSettingError(
-      `${parity.data} data and ${parity.parity} parity frames exceed the code's limit of ${SHARDS_MAX}`,
-      ["parity"],
-      "make blocks smaller",
-    );
-  if (bufferBytes > LINK_LIMITS.bytesMax)
-    throw new ProtocolSettingError(
-      `${streams} concurrent states need ${bufferBytes} bytes of frames; a receiver holds ${LINK_LIMITS.bytesMax}`,
-      ["tokens"],
-      "make states smaller, or send fewer streams at a time",
-    );
-}
 
 /** How states are split into frames, and the size of the largest state: with `adaptive` precision, that is a float16 one. */
 function planFrames(settings: Settings) {
@@ -158,7 +138,20 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   const { dimensions, precision, compress, seal, streams } = settings;
   const { plan, elements, frames } = planFrames(settings);
   const bufferBytes = streams * frames.bytesMax;
-  checkLimits(settings, bufferBytes);
+  // Reed–Solomon must be able to encode a parity block, and the states must fit a receiver's buffer.
+  const { parity } = settings;
+  if (parity !== "none" && parity.data + parity.parity > SHARDS_MAX)
+    throw new ProtocolSettingError(
+      `${parity.data} data and ${parity.parity} parity frames exceed the code's limit of ${SHARDS_MAX}`,
+      ["parity"],
+      "make blocks smaller",
+    );
+  if (bufferBytes > LINK_LIMITS.bytesMax)
+    throw new ProtocolSettingError(
+      `${streams} concurrent states need ${bufferBytes} bytes of frames; a receiver holds ${LINK_LIMITS.bytesMax}`,
+      ["tokens"],
+      "make states smaller, or send fewer streams at a time",
+    );
   const key = context.networkKey ?? streamKey("latent-stream", "encoder");
   const network: LatentNetwork = {
     ...plan,

@@ -97,17 +97,11 @@ export class SessionReceiver {
     }
     const agreement = this.#responder.agreement!;
     this.#adopt(agreement);
-    const admission = admitFrame(header, agreement);
-    if (admission === "wrong-space" || !meetsSealRequirement(header, agreement)) {
+    if (admitFrame(header, agreement) === "wrong-space" || !meetsSealRequirement(header, agreement))
       this.#host.note("malformed");
-      return undefined;
-    }
-    const { streamId } = header;
-    if (this.#hasEnded(streamId)) {
-      this.#onLateFrame(header);
-      return undefined;
-    }
-    return this.#process(wire, streamId);
+    else if (this.#hasEnded(header.streamId)) this.#onLateFrame(header);
+    else return this.#process(wire, header.streamId);
+    return undefined;
   }
 
   /** Sends NACKs for streams that have timed out. */
@@ -249,9 +243,8 @@ export class SessionReceiver {
       random: () => this.#host.random(),
       spacesDiffer: (peerSpace: string, localSpace: string) =>
         reportSpaceMismatch(this.#host, this.#peer, peerSpace, localSpace),
-      send: (document: JsonObject) => {
-        this.#host.send(this.#peer, handshakeFrame(document, this.#handshakeSeq++, this.#network), 0);
-      },
+      send: (document: JsonObject) =>
+        this.#host.send(this.#peer, handshakeFrame(document, this.#handshakeSeq++, this.#network), 0),
     };
   }
 }

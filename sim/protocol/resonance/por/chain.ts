@@ -32,10 +32,8 @@ export function lockChain(chain: Float64Array, strength: number): Float64Array {
 export function stepChain(chain: Float64Array, noise: ArrayLike<number>, strength: number): Float64Array {
   if (noise.length !== chain.length)
     throw new RangeError(`${noise.length} noise values for a chain of ${chain.length}`);
-  return lockChain(
-    chain.map((value, i) => value + noise[i]),
-    strength,
-  );
+  const perturbed = chain.map((value, i) => value + noise[i]);
+  return lockChain(perturbed, strength);
 }
 
 /** A chain with its own noise source. */
@@ -65,11 +63,8 @@ export class ResonanceChain {
     uniform: () => number,
     normal: () => number,
   ): ResonanceChain {
-    return new ResonanceChain(
-      settings,
-      normal,
-      Float64Array.from({ length }, () => 2 * uniform() - 1),
-    );
+    const values = Float64Array.from({ length }, () => 2 * uniform() - 1);
+    return new ResonanceChain(settings, normal, values);
   }
 
   /** The current values; do not modify. */

@@ -62,9 +62,8 @@ export class FtspLock {
     const wasLocked = this.#isLocked;
     const atUs = this.#host.clockUs() - ageUs;
     this.#state.ordinal = beacon.ordinal;
-    this.#state.points = [...this.#state.points, { atUs, originUs: atUs - beacon.cycles * this.#periodUs }].slice(
-      -POINTS_MAX,
-    );
+    const point = { atUs, originUs: atUs - beacon.cycles * this.#periodUs };
+    this.#state.points = [...this.#state.points, point].slice(-POINTS_MAX);
     if (!wasLocked && this.#isLocked) this.#host.note("in-step");
     this.#updateWakeSchedule();
   }

@@ -1,6 +1,6 @@
 /** Settings of Proof-of-Resonance phase locking, and the stand-alone `por` protocol. */
 
-import { choice, describe, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, quantity, real, type Values } from "../../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../../host.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
 import type { Facts } from "../../mesh/counters.ts";
@@ -16,14 +16,13 @@ export const phaseParameters = describe({
     default: "mean",
     source: "SemeAIPletinnya/proof-of-resonance-online, por_core/phase_lock.py: towards the local mean",
   }),
-  strength: {
-    type: "number",
+  strength: real({
     doc: "Coupling strength: the fraction of the distance to the mean, Kuramoto's K per round, or a pulse's ε.",
     exclusiveMinimum: 0,
     maximum: 2,
     default: 0.5,
     source: "own choice: halfway; the published chain takes 0.15 of the way, in steps that cost nothing",
-  },
+  }),
   beacon: quantity("time", {
     doc: "Beacon interval when phase-locked; a beacon is suppressed after three consistent ones from neighbours.",
     minimum: 1_000,
@@ -60,15 +59,8 @@ export const PHASE_COUNTERS = {
 /** Builds the configuration shared by all nodes. */
 export function buildPhaseNetwork(settings: Values<typeof phaseParameters>): PhaseNetwork {
   const { coupling, strength, beacon, search, guard, period } = settings;
-  return {
-    rule: coupling,
-    strength,
-    beaconUs: beacon,
-    searchUs: search,
-    guardUs: guard,
-    periodUs: period,
-    codecs: new BeaconCodecs(),
-  };
+  const times = { beaconUs: beacon, searchUs: search, guardUs: guard, periodUs: period };
+  return { rule: coupling, strength, ...times, codecs: new BeaconCodecs() };
 }
 
 /** Describes the phase locking for the user. */

@@ -245,11 +245,3 @@ export function real<const D extends Omit<Numeric, "type">>(details: D) {
 export function flag<const D extends Omit<Flag, "type">>(details: D) {
   return { type: "boolean" as const, ...details };
 }
-
-/** Describes a nested group of settings. */
-export function group<const G extends Parameters, const D extends Omit<Group, "type" | "members">>(
-  details: D,
-  members: G,
-) {
-  return { type: "group" as const, ...details, members };
-}

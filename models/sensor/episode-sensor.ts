@@ -1,6 +1,6 @@
 /** Sensor with anomaly episodes in continuous time, independent of the sampling. */
 
-import { defineModel, describe, group, quantity } from "../base/parameters.ts";
+import { defineModel, describe, quantity } from "../base/parameters.ts";
 import { deriveKey, normal, type RngKey } from "../base/random.ts";
 import type { TimeWindow } from "../base/time-window.ts";
 import { clipWindows } from "./alarm-windows.ts";
@@ -68,9 +68,10 @@ export const episodesParameters = describe({
     doc: "Standard deviation of the Gaussian noise on every sample.",
     source: `${PUBLISHED_PROCESS}; its ± 2 Hz taken as a standard deviation`,
   }),
-  episode: group(
-    { doc: "When episodes begin, how long they last and how far they shift the value." },
-    {
+  episode: {
+    type: "group",
+    doc: "When episodes begin, how long they last and how far they shift the value.",
+    members: {
       every: quantity("time", {
         minimum: 1,
         doc: "Mean of the exponential time from the end of an episode (or the start of the run) to the next one's start.",
@@ -84,7 +85,7 @@ export const episodesParameters = describe({
         source: PUBLISHED_PROCESS,
       },
     },
-  ),
+  },
 });
 
 /**

@@ -6,10 +6,8 @@
 import { US_PER_S } from "../../models/base/units.ts";
 import type { SampleDraw } from "../../models/part/peripheral.ts";
 
-interface AwakeNode {
-  /** Draw per message, if any. */
-  readonly awake?: SampleDraw | undefined;
-}
+/** A node's draw per message, if any. */
+type AwakeNode = { readonly awake?: SampleDraw | undefined };
 
 export class AwakeOverhead {
   private readonly nodes: readonly AwakeNode[];

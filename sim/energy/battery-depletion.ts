@@ -303,12 +303,8 @@ export class BatteryDepletion {
       const charger = this.chargerOf(node);
       if (charger === undefined || durationUs <= 0) battery.draw(states, at, load);
       else {
-        states[at + this.harvestedOffset] += charger.draw(
-          states,
-          at,
-          load,
-          isChanging ? lines[line + SETTLED] : changedUs,
-        );
+        const fromUs = isChanging ? lines[line + SETTLED] : changedUs;
+        states[at + this.harvestedOffset] += charger.draw(states, at, load, fromUs);
         states[at + this.lowestOffset] = Math.min(states[at + this.lowestOffset], charger.lowestC);
       }
     }

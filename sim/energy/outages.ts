@@ -30,9 +30,8 @@ export class OutageLog {
 
   /** A node's total downtime before `untilUs`. */
   downtimeUs(node: number, untilUs: number): number {
-    return this.of(node).reduce(
-      (sum, { fromUs, toUs }) => sum + Math.min(toUs, untilUs) - Math.min(fromUs, untilUs),
-      0,
-    );
+    const lastedUs = (sum: number, { fromUs, toUs }: Outage) =>
+      sum + Math.min(toUs, untilUs) - Math.min(fromUs, untilUs);
+    return this.of(node).reduce(lastedUs, 0);
   }
 }

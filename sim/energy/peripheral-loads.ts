@@ -60,9 +60,8 @@ export class PeripheralLoads {
   bootsC(node: number, atUs: number): number {
     const { boot, sensor } = this.nodes[node];
     const sampleCount = boot === undefined ? 0 : (sensor?.countBefore(atUs) ?? 0) - this.firstOrdinal[node];
-    return (
-      this.earlierBootsC[node] + (sampleCount > 0 ? pulsesC(boot!, sampleCount, this.sinceSampleUs(node, atUs)) : 0)
-    );
+    const sinceBootC = sampleCount > 0 ? pulsesC(boot!, sampleCount, this.sinceSampleUs(node, atUs)) : 0;
+    return this.earlierBootsC[node] + sinceBootC;
   }
 
   /** The current at `atUs`, including a sample taken then. Pure. */

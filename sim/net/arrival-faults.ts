@@ -1,25 +1,14 @@
 /** Injects the faults that duplicate or delay received frames. A fault with `delayUs` 0 duplicates; any other delays. */
 
-import type { RngKeyArray } from "../../models/base/random.ts";
 import { deriveKeyFrom, uniformAt } from "../../models/base/random.ts";
-import type { EnergyLedger } from "../energy/ledger.ts";
-import { type ActiveFault, ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
-import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
+import { ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
 import { type ArrivalFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Address, SendOutcome } from "../host.ts";
-import type { Kernel } from "../kernel/kernel.ts";
 import { LinkFrameCounter } from "./link-frame-counter.ts";
 import type { LinkKeys } from "./link-keys.ts";
 import type { FrameReceiver } from "./link-layer.ts";
-import type { LinkFaultsParts } from "./loss-faults.ts";
+import type { FaultParts } from "./loss-faults.ts";
 import { copyFrame } from "./packet-cache.ts";
-
-export interface ArrivalParts extends Pick<LinkFaultsParts, "effectiveFaults"> {
-  readonly copies: DuplicateMonitor | undefined;
-  readonly kernel: Kernel;
-  readonly ledger: Pick<EnergyLedger, "isUp">;
-  readonly nodeKeys: RngKeyArray;
-}
 
 interface Arrival {
   readonly frame: Uint8Array;
@@ -33,17 +22,16 @@ export function withArrivalFaults(
   upper: FrameReceiver,
   faults: readonly WorldFault[] | undefined,
   links: LinkKeys | undefined,
-  parts: ArrivalParts,
+  parts: FaultParts,
 ): FrameReceiver {
   const arrivalFaults = faultsOfKind(faults, "arrivals");
-  return links === undefined || arrivalFaults.length === 0
-    ? upper
-    : new FaultyReceiver(upper, arrivalFaults, links, parts);
+  if (links === undefined || arrivalFaults.length === 0) return upper;
+  return new FaultyReceiver(upper, arrivalFaults, links, parts);
 }
 
 class FaultyReceiver implements FrameReceiver {
   private readonly upper: FrameReceiver;
-  private readonly parts: ArrivalParts;
+  private readonly parts: FaultParts;
   private readonly links: LinkKeys;
   private readonly activeFaults: ActiveFaults<ArrivalFault>;
   private readonly delayed = new Map<number, Arrival>();
@@ -51,7 +39,7 @@ class FaultyReceiver implements FrameReceiver {
   private readonly delayedKind: number;
   private readonly counts: LinkFrameCounter;
 
-  constructor(upper: FrameReceiver, faults: readonly ArrivalFault[], links: LinkKeys, parts: ArrivalParts) {
+  constructor(upper: FrameReceiver, faults: readonly ArrivalFault[], links: LinkKeys, parts: FaultParts) {
     this.upper = upper;
     this.parts = parts;
     this.links = links;
@@ -68,16 +56,10 @@ class FaultyReceiver implements FrameReceiver {
 
   frameArrived(node: number, frame: Uint8Array, from: Address): void {
     const current = this.activeFaults.at(node);
-    if (current.length === 0) this.upper.frameArrived(node, frame, from);
-    else this.applyFaults(node, frame, from, current);
-  }
-
-  private applyFaults(
-    node: number,
-    frame: Uint8Array,
-    from: Address,
-    current: readonly ActiveFault<ArrivalFault>[],
-  ): void {
+    if (current.length === 0) {
+      this.upper.frameArrived(node, frame, from);
+      return;
+    }
     const { effectiveFaults, ledger } = this.parts;
     const repeat = this.counts.add(from, node);
     const applicable = current.filter(({ fault }) => this.isAffected(fault, from, node, repeat));

@@ -1,26 +1,19 @@
 /** Babbling-node fault: a node keeps broadcasting garbage frames alongside its normal traffic. */
-import type { EnergyLedger } from "../energy/ledger.ts";
+
 import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
-import type { Kernel } from "../kernel/kernel.ts";
 import type { FrameReceiver, LinkLayer } from "./link-layer.ts";
 import { UNTRACKED_TOKEN } from "./link-layer.ts";
+import type { FaultParts } from "./loss-faults.ts";
 
 /** Starts with the "not a LoWPAN frame" dispatch (RFC 4944, 5.1). Our choice: the length of a short message. */
 const NOISE = new Uint8Array(64);
-
-interface BabbleParts {
-  readonly kernel: Kernel;
-  readonly ledger: Pick<EnergyLedger, "isUp">;
-  /** Collects the faults that had an effect. */
-  readonly effectiveFaults: Set<WorldFault>;
-}
 
 /** Schedules the garbage frames. Returns a receiver that hides their send outcomes from `upper`. */
 export function startBabbling(
   upper: FrameReceiver,
   faults: readonly WorldFault[] | undefined,
   linkLayer: LinkLayer,
-  parts: BabbleParts,
+  parts: FaultParts,
 ): FrameReceiver {
   const babbling = faultsOfKind(faults, "babble");
   if (babbling.length === 0) return upper;

@@ -2,13 +2,14 @@
  * Corruption fault: bit errors that pass all lower-layer checksums and reach the protocol.
  * Network headers stay intact, since corrupting them would only lose the packet or misroute it to where a checksum fails.
  */
+
 import { deriveKeyFrom, uniformAt } from "../../models/base/random.ts";
 import { ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
 import { type CorruptionFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Address } from "../host.ts";
-import type { Kernel } from "../kernel/kernel.ts";
 import { LinkFrameCounter } from "./link-frame-counter.ts";
 import type { LinkKeys } from "./link-keys.ts";
+import type { FaultParts } from "./loss-faults.ts";
 import type { NetworkListener } from "./network.ts";
 
 /**
@@ -19,13 +20,7 @@ const CHANGED_BITS = 4;
 /** Draws per message: whether it is affected, and which bits. */
 const DRAWS = 1 + CHANGED_BITS;
 
-interface CorruptionParts {
-  readonly kernel: Pick<Kernel, "nowUs">;
-  readonly nodeKeys: { readonly length: number };
-  readonly detectsCorruption: () => boolean;
-  /** Collects the faults that had an effect. */
-  readonly effectiveFaults: Set<WorldFault>;
-}
+type CorruptionParts = FaultParts & { readonly detectsCorruption: () => boolean };
 
 /** Wraps a network listener with the corruption faults, if there are any. */
 export function withCorruptionFaults(

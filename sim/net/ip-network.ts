@@ -137,13 +137,12 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     this.parts = parts;
     this.datagrams = new DatagramTracker((node, token, outcome) => parts.listener.sendEnded(node, token, outcome));
     this.streams = new TcpStreams({
-      kernel: parts.kernel,
-      routes: parts.routes,
-      segmentSizes: parts.segmentSizes,
-      listener: parts.listener,
-      isGateway: parts.isGateway,
+      ...parts,
       labels: parts.frameTrace?.packets,
-      send: (node, to, segment) => this.route(node, this.tcpPacket(node, to, segment)),
+      send: (node, destination, payload) => {
+        const source = parts.routes.addressOf(node);
+        this.route(node, { kind: "tcp", source, destination, hopLimit: INITIAL_HOP_LIMIT, payload });
+      },
       expectAnswer: (node, isExpected) => this.expectAnswer(node, isExpected),
     });
   }
@@ -272,16 +271,6 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     packet.destination = destination;
     packet.payload = payload;
     return packet;
-  }
-
-  private tcpPacket(node: number, destination: number, payload: Uint8Array): Packet {
-    return {
-      kind: "tcp",
-      source: this.parts.routes.addressOf(node),
-      destination,
-      hopLimit: INITIAL_HOP_LIMIT,
-      payload,
-    };
   }
 
   /** Forwards a packet towards its destination, or drops it if there is no route. */

@@ -2,7 +2,9 @@
 
 import type { RngKeyArray } from "../../models/base/random.ts";
 import { uniformAt } from "../../models/base/random.ts";
+import type { EnergyLedger } from "../energy/ledger.ts";
 import { type ActiveFault, ActiveFaults } from "../faults/active-faults.ts";
+import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
 import { type FrameLossFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { LinkKeys } from "./link-keys.ts";
@@ -13,13 +15,18 @@ const LONGEST_FRAME_US = 60_000_000;
 const AFFECTED = 1;
 const FAR_END = 2;
 
-export interface LinkFaultsParts {
-  readonly kernel: Pick<Kernel, "nowUs">;
+/** Dependencies of the faults in a network stack. */
+export interface FaultParts {
+  readonly kernel: Kernel;
+  readonly ledger: EnergyLedger;
   readonly nodeKeys: RngKeyArray;
-  readonly seed: string;
   /** Collects the faults that had an effect. */
   readonly effectiveFaults: Set<WorldFault>;
+  /** Set if faults duplicate frames. */
+  readonly copies: DuplicateMonitor | undefined;
 }
+
+type LinkFaultsParts = Pick<FaultParts, "kernel" | "nodeKeys" | "effectiveFaults"> & { readonly seed: string };
 
 export class LinkFaults {
   private readonly effectiveFaults: Set<WorldFault>;

@@ -1,9 +1,4 @@
-/** Assembles a world's network stack: routes, link layer, fault injection, security and IP. */
-import type { RngKeyArray } from "../../models/base/random.ts";
-import type { EnergyLedger } from "../energy/ledger.ts";
-import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
-import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
-import type { Kernel } from "../kernel/kernel.ts";
+import { faultsOfKind } from "../faults/fault.ts";
 import { FrameTrace } from "../trace/frame-trace.ts";
 import { PacketLabels } from "../trace/packet-labels.ts";
 import type { NodeSpec, WorldSpec } from "../world-spec.ts";
@@ -12,26 +7,23 @@ import { withArrivalFaults } from "./arrival-faults.ts";
 import { startBabbling } from "./babble-faults.ts";
 import { withCorruptionFaults } from "./corruption-faults.ts";
 import type { DuplicateFilter } from "./duplicate-filter.ts";
-import { expectedTransmissions, type LinkLoss } from "./etx-tree.ts";
+import { expectedTransmissions } from "./etx-tree.ts";
 import { IpNetwork, type IpNetworkParts } from "./ip-network.ts";
 import { JoiningRoutes } from "./joining-routes.ts";
 import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
-import { LinkFaults } from "./loss-faults.ts";
+import { type FaultParts, LinkFaults } from "./loss-faults.ts";
 import type { Medium } from "./medium.ts";
 import type { Network, NetworkListener } from "./network.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
 import { createReplayLayer } from "./replay-faults.ts";
-import { buildRoutes, type Routes } from "./routes.ts";
+import { buildRoutes } from "./routes.ts";
 import { Rpl } from "./rpl/rpl.ts";
 import { SecureLinkLayer, SecureReceiver } from "./security/secure-link-layer.ts";
 import { TlsNetwork } from "./security/tls-network.ts";
 import { computeSegmentSizes } from "./tcp/segment-sizes.ts";
 
 /** Dependencies and listeners of the stack. */
-export interface NetworkParts {
-  readonly kernel: Kernel;
-  readonly ledger: EnergyLedger;
-  readonly nodeKeys: RngKeyArray;
+export interface NetworkParts extends FaultParts {
   readonly echoes: DuplicateFilter;
   readonly linkListener: LinkLayerListener;
   readonly networkListener: NetworkListener;
@@ -40,10 +32,6 @@ export interface NetworkParts {
   readonly detectsCorruption: () => boolean;
   /** The protocol's name for bytes that a node sends; for traces. */
   readonly frameName: (bytes: Uint8Array) => string | undefined;
-  /** Collects the faults that had an effect. */
-  readonly effectiveFaults: Set<WorldFault>;
-  /** Set if faults duplicate frames. */
-  readonly copies: DuplicateMonitor | undefined;
 }
 
 export interface NetworkStack {
@@ -59,6 +47,7 @@ export interface NetworkStack {
 
 export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: NetworkParts): NetworkStack {
   const { nodes, seed, security, durationUs: endUs } = spec;
+  const { kernel } = baseParts;
   const faults = LinkFaults.of(spec.faults, { ...baseParts, seed });
   const networkListener = withCorruptionFaults(baseParts.networkListener, spec.faults, faults?.links, baseParts);
   const parts = { ...baseParts, networkListener };
@@ -68,32 +57,32 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const routes = buildRoutes(nodes, reachability, usesRpl || hasJoins);
   const joining = spec.usesAccessPoints ? undefined : JoiningRoutes.of(spec.faults, { nodes, medium, routes });
   const clockDriftPpm = (node: number) => nodes[node].clockDriftPpm;
-  const nextSampleUs = (node: number) => firstSampleAfterUs(nodes[node].sensor, parts.kernel.nowUs);
+  const nextSampleUs = (node: number) => firstSampleAfterUs(nodes[node].sensor, kernel.nowUs);
   const frameTrace =
     spec.trace &&
-    new FrameTrace(spec.trace, parts.kernel, nodes.length, new PacketLabels(parts.frameName, security === "tls"));
+    new FrameTrace(spec.trace, kernel, nodes.length, new PacketLabels(parts.frameName, security === "tls"));
   const listener = frameTrace?.listener(parts.linkListener) ?? parts.linkListener;
   const isSecured = security === "link";
-  const linkLayer = medium.carrier({
-    ...parts,
-    listener,
-    seed,
-    routes,
-    clockDriftPpm,
-    nextSampleUs,
-    endUs,
-    isSecured,
-    faults,
-  });
+  const nodeParts = { seed, clockDriftPpm, nextSampleUs, endUs };
+  const linkLayer = medium.carrier({ ...parts, ...nodeParts, listener, routes, isSecured, faults });
   const rpl = usesRpl
-    ? createRpl(spec, medium, reachability.meanLoss, { ...parts, routes, carrier: linkLayer })
+    ? new Rpl({
+        kernel,
+        routes,
+        keys: deriveNodeKeys(parts, seed, "routing"),
+        linkEtx: (from, to) => expectedTransmissions(from, to, reachability.meanLoss),
+        isGateway: (node) => nodes[node].isGateway,
+        isLeaf: (node) => nodes[node].isLeaf === true || (spec.usesAccessPoints === true && !nodes[node].isGateway),
+        hearsBroadcasts: (node) => medium.hearsBroadcasts?.(node) !== false,
+        radio: linkLayer,
+      })
     : undefined;
   const traced = frameTrace?.wrapLinkLayer(linkLayer) ?? linkLayer;
   const replaying = createReplayLayer(traced, spec.faults, parts);
   const recorded = replaying?.linkLayer ?? traced;
-  const tls = security === "tls" ? new TlsNetwork(parts.kernel, parts.networkListener, linkLayer) : undefined;
+  const tls = security === "tls" ? new TlsNetwork(kernel, parts.networkListener, linkLayer) : undefined;
   const ip = new IpNetwork({
-    kernel: parts.kernel,
+    kernel: kernel,
     linkLayer: isSecured ? new SecureLinkLayer(recorded) : recorded,
     routes,
     listener: tls ?? parts.networkListener,
@@ -107,14 +96,10 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   if (rpl !== undefined) rpl.transport = ip;
   if (tls !== undefined) tls.inner = ip;
   const faultyReceiver = withArrivalFaults(isSecured ? new SecureReceiver(ip) : ip, spec.faults, faults?.links, parts);
-  const receiver = startBabbling(
-    replaying?.wrapReceiver(faultyReceiver) ?? faultyReceiver,
-    spec.faults,
-    linkLayer,
-    parts,
-  );
+  const recordingReceiver = replaying?.wrapReceiver(faultyReceiver) ?? faultyReceiver;
+  const receiver = startBabbling(recordingReceiver, spec.faults, linkLayer, parts);
   const joined = () => {
-    if (!usesRpl) joining?.joined(parts.kernel.nowUs, linkLayer);
+    if (!usesRpl) joining?.joined(kernel.nowUs, linkLayer);
   };
   return { network: tls ?? ip, linkLayer, receiver, joined };
 }
@@ -129,23 +114,4 @@ function firstSampleAfterUs(series: NodeSpec["sensor"], nowUs: number): number |
     else low = middle + 1;
   }
   return low < series.count ? series.timeUs(low) : undefined;
-}
-
-function createRpl(
-  { nodes, seed, usesAccessPoints }: WorldSpec,
-  medium: Medium,
-  meanLoss: LinkLoss,
-  parts: NetworkParts & { readonly routes: Routes; readonly carrier: StochasticLinkLayer },
-): Rpl {
-  const { kernel, routes, carrier: linkLayer } = parts;
-  return new Rpl({
-    kernel,
-    routes,
-    keys: deriveNodeKeys(parts, seed, "routing"),
-    linkEtx: (from, to) => expectedTransmissions(from, to, meanLoss),
-    isGateway: (node) => nodes[node].isGateway,
-    isLeaf: (node) => nodes[node].isLeaf === true || (usesAccessPoints === true && !nodes[node].isGateway),
-    hearsBroadcasts: (node) => medium.hearsBroadcasts?.(node) !== false,
-    radio: linkLayer,
-  });
 }

@@ -208,11 +208,8 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     const received = isUp && !isLost && !isAborted;
     if (isUp && !isAborted) this.bookReception(node, transmission.endUs - transmission.startUs);
     this.reportedSlot = index;
-    listener.frameOutcome(
-      node,
-      sender,
-      received ? "received" : isAborted ? "sender-died" : isUp ? "link-loss" : "receiver-down",
-    );
+    const outcome = received ? "received" : isAborted ? "sender-died" : isUp ? "link-loss" : "receiver-down";
+    listener.frameOutcome(node, sender, outcome);
     if (transmission.to !== TO_ALL && this.spec.retries > 0) {
       this.pool.retain(index);
       const isAcknowledged = received && !this.random.isAckLost(node, sender);

@@ -3,24 +3,14 @@
  * if it was overheard. It carries the replaying node's address and a new link-layer sequence number.
  */
 
-import type { EnergyLedger } from "../energy/ledger.ts";
-import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
 import { faultsOfKind, type ReplayFault, type WorldFault } from "../faults/fault.ts";
 import type { Address } from "../host.ts";
-import type { Kernel } from "../kernel/kernel.ts";
 import { decorateLinkLayer, type FrameReceiver, type LinkLayer, UNTRACKED_TOKEN } from "./link-layer.ts";
+import type { FaultParts } from "./loss-faults.ts";
 import { copyFrame } from "./packet-cache.ts";
 
 /** The fault behind each replayed frame, keyed by the frame's private copy. */
 const REPEATED_BY = new WeakMap<Uint8Array, WorldFault>();
-
-interface ReplayParts {
-  readonly kernel: Kernel;
-  readonly ledger: Pick<EnergyLedger, "isUp">;
-  /** Collects the faults that had an effect. */
-  readonly effectiveFaults: Set<WorldFault>;
-  readonly copies: DuplicateMonitor | undefined;
-}
 
 /** A frame that the node sent or received. */
 interface RecordedFrame {
@@ -43,15 +33,14 @@ export interface ReplayLayer {
 export function createReplayLayer(
   linkLayer: LinkLayer,
   faults: readonly WorldFault[] | undefined,
-  parts: ReplayParts,
+  parts: FaultParts,
 ): ReplayLayer | undefined {
   const replays = faultsOfKind(faults, "replay");
   if (replays.length === 0) return undefined;
   const buffers = replays.flatMap((fault) =>
     fault.nodes.map((node) => new ReplayBuffer(fault, node, linkLayer, parts)),
   );
-  const buffersByNode = new Map<number, readonly ReplayBuffer[]>();
-  for (const buffer of buffers) buffersByNode.set(buffer.node, [...(buffersByNode.get(buffer.node) ?? []), buffer]);
+  const buffersByNode = Map.groupBy(buffers, ({ node }) => node);
   const kind = parts.kernel.register("replay", (_, bufferIndex, repetition) =>
     buffers[bufferIndex].repeat(repetition, kind, bufferIndex),
   );
@@ -61,8 +50,35 @@ export function createReplayLayer(
   /** Marks broadcast frames, so that receivers can recognise them. */
   const broadcasts = new WeakSet<Uint8Array>();
   return {
-    linkLayer: recordingLinkLayer(linkLayer, buffersByNode, broadcasts),
-    wrapReceiver: (upper) => recordingReceiver(upper, buffersByNode, broadcasts, parts.copies!),
+    linkLayer: decorateLinkLayer(linkLayer, {
+      send(node, to, frame, token) {
+        broadcasts.delete(frame);
+        for (const buffer of buffersByNode.get(node) ?? []) buffer.record(frame, to, undefined);
+        linkLayer.send(node, to, frame, token);
+      },
+      broadcast(node, frame, token, except) {
+        broadcasts.add(frame);
+        for (const buffer of buffersByNode.get(node) ?? []) buffer.record(frame, undefined, except);
+        linkLayer.broadcast(node, frame, token, except);
+      },
+      nodeDown(node) {
+        for (const buffer of buffersByNode.get(node) ?? []) buffer.clear();
+        linkLayer.nodeDown(node);
+      },
+    }),
+    // Records the broadcasts that nodes receive.
+    wrapReceiver: (upper) => ({
+      frameArrived(node, frame, from) {
+        if (broadcasts.has(frame))
+          for (const buffer of buffersByNode.get(node) ?? []) buffer.record(frame, undefined, undefined);
+        const repeatedBy = REPEATED_BY.get(frame);
+        if (repeatedBy === undefined) upper.frameArrived(node, frame, from);
+        else parts.copies!.deliverCopy(repeatedBy, () => upper.frameArrived(node, frame, from));
+      },
+      sendEnded(node, token, outcome, transmissions) {
+        if (token !== UNTRACKED_TOKEN) upper.sendEnded(node, token, outcome, transmissions);
+      },
+    }),
   };
 }
 
@@ -71,10 +87,10 @@ class ReplayBuffer {
   readonly fault: ReplayFault;
   readonly node: number;
   private readonly linkLayer: LinkLayer;
-  private readonly parts: ReplayParts;
+  private readonly parts: FaultParts;
   private frames: RecordedFrame[] = [];
 
-  constructor(fault: ReplayFault, node: number, linkLayer: LinkLayer, parts: ReplayParts) {
+  constructor(fault: ReplayFault, node: number, linkLayer: LinkLayer, parts: FaultParts) {
     this.fault = fault;
     this.node = node;
     this.linkLayer = linkLayer;
@@ -108,52 +124,4 @@ class ReplayBuffer {
     if (recorded.to === undefined) this.linkLayer.broadcast(node, recorded.frame, UNTRACKED_TOKEN, recorded.except);
     else this.linkLayer.send(node, recorded.to, recorded.frame, UNTRACKED_TOKEN);
   }
-}
-
-type BuffersByNode = ReadonlyMap<number, readonly ReplayBuffer[]>;
-
-/** Records the frames that nodes send. */
-function recordingLinkLayer(
-  inner: LinkLayer,
-  buffersByNode: BuffersByNode,
-  broadcasts: WeakSet<Uint8Array>,
-): LinkLayer {
-  return decorateLinkLayer(inner, {
-    send(node, to, frame, token) {
-      broadcasts.delete(frame);
-      for (const buffer of buffersByNode.get(node) ?? []) buffer.record(frame, to, undefined);
-      inner.send(node, to, frame, token);
-    },
-    broadcast(node, frame, token, except) {
-      broadcasts.add(frame);
-      for (const buffer of buffersByNode.get(node) ?? []) buffer.record(frame, undefined, except);
-      inner.broadcast(node, frame, token, except);
-    },
-    nodeDown(node) {
-      for (const buffer of buffersByNode.get(node) ?? []) buffer.clear();
-      inner.nodeDown(node);
-    },
-  });
-}
-
-/** Records the broadcasts that nodes receive. */
-function recordingReceiver(
-  upper: FrameReceiver,
-  buffersByNode: BuffersByNode,
-  broadcasts: WeakSet<Uint8Array>,
-  copies: DuplicateMonitor,
-): FrameReceiver {
-  return {
-    frameArrived(node, frame, from) {
-      const buffers = buffersByNode.get(node);
-      if (buffers !== undefined && broadcasts.has(frame))
-        for (const buffer of buffers) buffer.record(frame, undefined, undefined);
-      const repeatedBy = REPEATED_BY.get(frame);
-      if (repeatedBy === undefined) upper.frameArrived(node, frame, from);
-      else copies.deliverCopy(repeatedBy, () => upper.frameArrived(node, frame, from));
-    },
-    sendEnded(node, token, outcome, transmissions) {
-      if (token !== UNTRACKED_TOKEN) upper.sendEnded(node, token, outcome, transmissions);
-    },
-  };
 }

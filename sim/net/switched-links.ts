@@ -302,15 +302,13 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
   /** Delivers arrived messages in order, up to the first gap. A node that is down gets nothing. */
   private deliver(edge: number): void {
     const { ledger, listener } = this.parts;
-    for (
-      let index = this.connections.first(edge);
-      index !== NO_TRANSMISSION && this.states[index] === ARRIVED;
-      index = this.connections.first(edge)
-    ) {
+    let index = this.connections.first(edge);
+    while (index !== NO_TRANSMISSION && this.states[index] === ARRIVED) {
       const { sender, to, frame } = this.pool.at(index);
       this.connections.remove(edge, index);
       if (ledger.isUp(to)) listener.frameArrived(to, frame, sender);
       this.pool.release(index);
+      index = this.connections.first(edge);
     }
   }
 

@@ -45,7 +45,26 @@ export class TcpStreams {
     this.refusedKind = parts.kernel.register("stream refused", (node) =>
       parts.listener.streamClosed(node, NO_STREAM, "refused"),
     );
-    this.environment = this.createEnvironment(parts);
+    const { kernel, listener, send, expectAnswer, labels } = parts;
+    this.environment = {
+      clockUs: () => kernel.nowUs,
+      random: (node) => listener.random(node),
+      sendDatagram: (node, to, bytes, id) => {
+        labels?.onSegment(node, id, bytes);
+        send(node, to, bytes);
+      },
+      expectAnswer,
+      setTimer: (node, id, delayUs, timer, name) => {
+        kernel.nameNextEvent(name);
+        kernel.cancel(timer);
+        return kernel.schedule(kernel.nowUs + Math.max(1, Math.round(delayUs)), node, this.timerKind, id);
+      },
+      cancelTimer: (_node, _id, timer) => kernel.cancel(timer),
+      opened: (node, id, incoming) => listener.streamOpened(node, id, incoming),
+      data: (node, id, bytes) => listener.streamData(node, id, bytes),
+      writable: (node, id) => listener.streamWritable(node, id),
+      closed: (node, id, why) => listener.streamClosed(node, id, why),
+    };
   }
 
   /** Opens a stream to the node's gateway. If no connection is free, it is refused asynchronously. */
@@ -91,36 +110,10 @@ export class TcpStreams {
   private makeStack(node: number): TcpStack {
     const { routes, segmentSizes, isGateway } = this.parts;
     const isServer = isGateway(node);
-    const options = {
-      node,
-      address: routes.addressOf(node),
-      sizes: segmentSizes,
-      connectionsMax: isServer ? GATEWAY_CONNECTIONS : NODE_CONNECTIONS,
-    };
+    const connectionsMax = isServer ? GATEWAY_CONNECTIONS : NODE_CONNECTIONS;
+    const options = { node, address: routes.addressOf(node), sizes: segmentSizes, connectionsMax };
     const stack = new TcpStack(options, this.environment);
     if (isServer) for (const port of this.ports) stack.listen(port);
     return stack;
-  }
-
-  private createEnvironment({ kernel, listener, send, expectAnswer, labels }: TcpStreamsParts): TcpEnvironment {
-    return {
-      clockUs: () => kernel.nowUs,
-      random: (node) => listener.random(node),
-      sendDatagram: (node, to, bytes, id) => {
-        labels?.onSegment(node, id, bytes);
-        send(node, to, bytes);
-      },
-      expectAnswer,
-      setTimer: (node, id, delayUs, timer, name) => {
-        kernel.nameNextEvent(name);
-        kernel.cancel(timer);
-        return kernel.schedule(kernel.nowUs + Math.max(1, Math.round(delayUs)), node, this.timerKind, id);
-      },
-      cancelTimer: (_node, _id, timer) => kernel.cancel(timer),
-      opened: (node, id, incoming) => listener.streamOpened(node, id, incoming),
-      data: (node, id, bytes) => listener.streamData(node, id, bytes),
-      writable: (node, id) => listener.streamWritable(node, id),
-      closed: (node, id, why) => listener.streamClosed(node, id, why),
-    };
   }
 }

@@ -1,7 +1,7 @@
 /** Sensor of several quantities at once, such as temperature, humidity and vibration bands. */
 
 import { maxStepsPerQuantity, PackedQuantities } from "../../base/packed-quantities.ts";
-import { defineModel, describe, group, type Values } from "../../base/parameters.ts";
+import { defineModel, describe, type Values } from "../../base/parameters.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { EventColumn, eventWindows } from "../../data/recording/event-column.ts";
 import { type Recording, toRecordings } from "../../data/recording/recording.ts";
@@ -25,9 +25,10 @@ const parameters = describe({
     minimumLength: 2,
     maximumLength: MAX_QUANTITIES,
     doc: "What is measured: [{ name: temperature, unit: °C, range: [20, 100] }, …].",
-    of: group(
-      { doc: "A quantity." },
-      {
+    of: {
+      type: "group",
+      doc: "A quantity.",
+      members: {
         name: { type: "text", doc: "Quantity name, which is also its column in a log." },
         unit: { type: "text", optional: true, doc: "Unit, for display." },
         range: {
@@ -37,7 +38,7 @@ const parameters = describe({
           doc: "Operating range; changes are measured as fractions of it.",
         },
       },
-    ),
+    },
   },
   file: { type: "file", optional: true, doc: "Table of readings with a column for each quantity, such as CSV." },
   timestamp: csvParameters.timestamp,

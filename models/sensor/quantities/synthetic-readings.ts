@@ -1,7 +1,7 @@
 /** Synthetic machines with several measured quantities: Gaussian noise, plus anomalies that shift one quantity or all of them. */
 
 import { PackedQuantities } from "../../base/packed-quantities.ts";
-import { describe, group, real, type Values } from "../../base/parameters.ts";
+import { describe, real, type Values } from "../../base/parameters.ts";
 import { deriveKey, normal, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
 import { clipWindows } from "../alarm-windows.ts";
 import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
@@ -18,9 +18,10 @@ export const syntheticReadingParameters = describe({
     doc: "Standard deviation of the Gaussian noise of each quantity, as a share of its range; healthy readings are centred in the range.",
     source: "own choice: 2 % of the range",
   }),
-  fault: group(
-    { doc: "When faults begin, how long they last, and what they shift." },
-    {
+  fault: {
+    type: "group",
+    doc: "When faults begin, how long they last, and what they shift.",
+    members: {
       ...episodeTimingSettings,
       shift: {
         type: "interval",
@@ -37,7 +38,7 @@ export const syntheticReadingParameters = describe({
         source: "own choice: half, which favours neither vectors nor deadbands",
       }),
     },
-  ),
+  },
 });
 
 type MachineSettings = Values<typeof syntheticReadingParameters>;

@@ -172,8 +172,8 @@ export function receivedDbm(rows: RadioRows, edge: number): number {
   return rows.noiseDbm[rows.receiver[edge]] + toDecibel(rows.power[edge] / NOISE_UNITS);
 }
 
-/** Implements a medium's receiver queries on the rows. */
-export function receiverQueries(rows: RadioRows) {
+/** The part of a medium that all radios share: it is shared air, and the rows answer its receiver queries. */
+export function radioMediumBase(rows: RadioRows) {
   const { start, split, receiver, power, lockRatio, usesWeakLinks } = rows;
   const eachHearer = (node: number, visit: (hearer: number, link: number) => void) => {
     for (let link = start[node]; link < split[node]; link++) {
@@ -183,6 +183,9 @@ export function receiverQueries(rows: RadioRows) {
     }
   };
   return {
+    isShared: true,
+    takesTime: true,
+    isInstant: false,
     eachHearer,
     hearerCount(node: number): number {
       let count = 0;

@@ -127,7 +127,7 @@ export function buildRowsFromPositions(field: PositionedField): RadioRows {
   const meanMw = memoiseByDistance((distance) => fromDecibel(transmitPowerDbm - pathLoss.meanLossDb(distance)));
   return buildRows({
     ...common,
-    pairsOf: pairsNearby(field, belowNoiseDb, { cells, meanMw, farMw }),
+    pairsOf: pairsNearby(field, belowNoiseDb, cells, meanMw, farMw),
     farFieldMw: (node) => culling.activity * (farMw[node] + cells.farFieldMw(node, meanMw)),
   });
 }
@@ -143,18 +143,13 @@ function everyPair({ positions, pathLoss, transmitPowerDbm }: PositionedField): 
   };
 }
 
-/** The grid, the mean power by distance, and each node's sum of omitted power. */
-interface CullingState {
-  readonly cells: SpatialGrid;
-  readonly meanMw: (distanceM: number) => number;
-  readonly farMw: Float64Array;
-}
-
 /** Enumerates pairs in adjacent cells. Omitted power is added to each node's `farMw` in ascending order of the other node. */
 function pairsNearby(
   field: PositionedField,
   belowNoiseDb: number,
-  { cells, meanMw, farMw }: CullingState,
+  cells: SpatialGrid,
+  meanMw: (distanceM: number) => number,
+  farMw: Float64Array,
 ): RowSource["pairsOf"] {
   const { positions, pathLoss, transmitPowerDbm, noiseDbm } = field;
   return (node, add) => {

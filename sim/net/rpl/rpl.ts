@@ -399,11 +399,8 @@ export class Rpl {
   /** Probes a stale link, if there is one. */
   private probe(node: number, { candidates, rank }: RplNodeState): void {
     const { routes, kernel, isLeaf } = this.parts;
-    const to = candidates.probingTarget(
-      routes.nextHopToGateway(node),
-      kernel.nowUs,
-      this.random(node) < PROBE_BEST_FRACTION,
-    );
+    const isForBest = this.random(node) < PROBE_BEST_FRACTION;
+    const to = candidates.probingTarget(routes.nextHopToGateway(node), kernel.nowUs, isForBest);
     if (to !== undefined) this.sendToNeighbour(node, to, createDio(isLeaf(node) ? INFINITE_RANK : rank));
     this.startTimer(node, PROBE_TIMER);
   }

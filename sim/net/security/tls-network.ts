@@ -141,11 +141,9 @@ export class TlsNetwork implements Network, NetworkListener {
       write: (bytes: Uint8Array) => this.inner.writeStream(node, stream, bytes),
       startComputing: () => {
         const workUs = this.radio.startTlsHandshake?.(node) ?? 0;
+        const { kernel } = this;
         if (workUs > 0)
-          this.computations.set(
-            node,
-            this.kernel.schedule(this.kernel.nowUs + workUs, node, this.computedKind, stream),
-          );
+          this.computations.set(node, kernel.schedule(kernel.nowUs + workUs, node, this.computedKind, stream));
         return workUs > 0;
       },
       opened: () => this.listener.streamOpened(node, stream, incoming),
@@ -179,12 +177,8 @@ export class TlsNetwork implements Network, NetworkListener {
   // DTLS.
 
   sendDatagram(node: number, to: Address | undefined, datagram: Uint8Array): void {
-    if (to !== undefined) {
-      this.inner.sendDatagram(node, to, createRecord(datagram));
-      return;
-    }
-    const association = this.associationOf(node);
-    if (association.phase === "done" || association.phase === "finishing")
+    const association = to === undefined ? this.associationOf(node) : undefined;
+    if (association === undefined || association.phase === "done" || association.phase === "finishing")
       this.inner.sendDatagram(node, to, createRecord(datagram));
     else {
       association.queue.push(datagram);
@@ -194,23 +188,14 @@ export class TlsNetwork implements Network, NetworkListener {
   }
 
   datagramArrived(node: number, datagram: Uint8Array, from: Address): void {
-    switch (datagram[0]) {
-      case 0:
-        this.inner.sendDatagram(node, from, createFlight(1));
-        break;
-      case 1:
-        this.onServerFlight(node);
-        break;
-      case 2:
-        this.authenticatedNodes.add(from);
-        this.inner.sendDatagram(node, from, createTaggedDatagram(ACKNOWLEDGEMENT, DTLS.acknowledgementBytes));
-        break;
-      case ACKNOWLEDGEMENT:
-        this.completeHandshake(node);
-        break;
-      default:
-        this.receiveRecord(node, datagram, from);
-    }
+    const type = datagram[0];
+    if (type === 0) this.inner.sendDatagram(node, from, createFlight(1));
+    else if (type === 1) this.onServerFlight(node);
+    else if (type === 2) {
+      this.authenticatedNodes.add(from);
+      this.inner.sendDatagram(node, from, createTaggedDatagram(ACKNOWLEDGEMENT, DTLS.acknowledgementBytes));
+    } else if (type === ACKNOWLEDGEMENT) this.completeHandshake(node);
+    else this.receiveRecord(node, datagram, from);
   }
 
   private associationOf(node: number): Association {

@@ -47,11 +47,6 @@ export function fragment(packet: Uint8Array, maxBytes: number, tag: number): rea
   return frames;
 }
 
-/** Returns the packet from which {@link fragment} created this frame; `undefined` for other frames, including copies. */
-function sourcePacket(frame: Uint8Array): Uint8Array | undefined {
-  return (frame as FragmentFrame)[SOURCE_PACKET];
-}
-
 /** A parsed fragment. */
 interface Fragment {
   /** Bytes of the whole uncompressed packet. */
@@ -164,7 +159,8 @@ export class Reassembler {
     if (frame.length === 0) throw new SixlowpanError("truncated", "A frame is empty.");
     const fragment = parseFragment(frame);
     if (fragment === undefined) return frame;
-    const source = sourcePacket(frame);
+    // Only a frame straight from `fragment` knows its packet; a copy does not.
+    const source = (frame as FragmentFrame)[SOURCE_PACKET];
     // Frame buffers are reused, so copy the data unless the frame came directly from `fragment`.
     const piece = toPiece(fragment, source === undefined);
     const partial = this.#partialOf(from, fragment, nowUs, source);
@@ -178,7 +174,10 @@ export class Reassembler {
     }
     if (partial.received < partial.size) return undefined;
     this.#remove(partial);
-    return assemblePacket(partial);
+    if (partial.source !== undefined) return partial.source;
+    // The first piece starts with the compressed header, so concatenation gives the packet.
+    const inOrder = partial.pieces.sort((a, b) => a.start - b.start).map(({ data }) => data);
+    return concatBytes(inOrder, arenaBytes);
   }
 
   /** Discards packets that have timed out. */
@@ -227,11 +226,4 @@ function addPiece(partial: PartialPacket, piece: Piece, source: Uint8Array | und
   partial.received += end - start;
   if (partial.source !== source) partial.source = undefined;
   return true;
-}
-
-/** The first piece starts with the compressed header, so concatenation gives the packet. */
-function assemblePacket({ pieces, source }: PartialPacket): Uint8Array {
-  if (source !== undefined) return source;
-  const inOrder = pieces.sort((a, b) => a.start - b.start).map(({ data }) => data);
-  return concatBytes(inOrder, arenaBytes);
 }

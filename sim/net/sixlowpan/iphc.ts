@@ -169,15 +169,7 @@ export function decompress(bytes: Uint8Array, from = UNKNOWN, to = UNKNOWN): Pac
   const payload = bytes.subarray(compressed);
   if (!isUdp) return { kind: "tcp", source, destination, hopLimit, payload };
   const { sourcePort, destinationPort } = portsIn(bytes[compressed - 3]);
-  const packet: UdpPacket = {
-    kind: "udp",
-    source,
-    destination,
-    hopLimit,
-    sourcePort,
-    destinationPort,
-    payload,
-  };
+  const packet: UdpPacket = { kind: "udp", source, destination, hopLimit, sourcePort, destinationPort, payload };
   if (((bytes[compressed - 2] << 8) | bytes[compressed - 1]) !== udpChecksum(packet))
     throw new SixlowpanError("bad-checksum", "The UDP checksum of a packet is wrong.");
   return packet;

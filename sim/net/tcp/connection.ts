@@ -72,12 +72,8 @@ export function updateRto({ smoothedUs: srttUs, variationUs: rttvarUs }: RtoStat
   const isFirst = srttUs < 0;
   const variation = isFirst ? rttUs / 2 : (1 - BETA) * rttvarUs + BETA * Math.abs(srttUs - rttUs);
   const smoothed = isFirst ? rttUs : (1 - ALPHA) * srttUs + ALPHA * rttUs;
-  const timeoutUs = Math.ceil(smoothed + Math.max(GRANULARITY_US, K * variation));
-  return {
-    smoothedUs: smoothed,
-    variationUs: variation,
-    timeoutUs: Math.min(RTO_MAX_US, Math.max(RTO_MIN_US, timeoutUs)),
-  };
+  const timeoutUs = Math.max(RTO_MIN_US, Math.ceil(smoothed + Math.max(GRANULARITY_US, K * variation)));
+  return { smoothedUs: smoothed, variationUs: variation, timeoutUs: Math.min(RTO_MAX_US, timeoutUs) };
 }
 
 /** §5.5: doubles the RTO after a timeout, until the next RTT sample. */
@@ -129,26 +125,6 @@ export interface ConnectionState {
   isWaiting: boolean;
 }
 
-function initialConnectionState(phase: TcpPhase, initialSequence: number, mss: number): ConnectionState {
-  return {
-    phase,
-    sendUnacknowledged: initialSequence,
-    receiveNext: 0,
-    peerWindow: mss,
-    peerMss: mss,
-    unsent: [],
-    inFlight: undefined,
-    rto: INITIAL_RTO,
-    isClosing: false,
-    hadShortWrite: false,
-    finSent: false,
-    finAcknowledged: false,
-    finReceived: false,
-    closedFirst: false,
-    isWaiting: false,
-  };
-}
-
 /** Retransmissions of one segment before the connection is reset: UIP_MAXRTX (Contiki-NG, uipopt.h). */
 export const RETRIES_MAX = 8;
 /** Retransmission limit for SYN and SYN-ACK: UIP_MAXSYNRTX. */
@@ -170,21 +146,38 @@ export class TcpConnection {
   /** True during an application callback; output is deferred until it returns. */
   #inCallback = false;
 
-  private constructor(sizes: SegmentSizes, peer: TcpPeer, port: ConnectionPort, state: ConnectionState) {
+  private constructor(
+    phase: TcpPhase,
+    sizes: SegmentSizes,
+    initialSequence: number,
+    peer: TcpPeer,
+    port: ConnectionPort,
+  ) {
     this.#sizes = sizes;
     this.#peer = peer;
     this.#port = port;
-    this.#s = state;
+    this.#s = {
+      phase,
+      sendUnacknowledged: initialSequence,
+      receiveNext: 0,
+      peerWindow: sizes.longest,
+      peerMss: sizes.longest,
+      unsent: [],
+      inFlight: undefined,
+      rto: INITIAL_RTO,
+      isClosing: false,
+      hadShortWrite: false,
+      finSent: false,
+      finAcknowledged: false,
+      finReceived: false,
+      closedFirst: false,
+      isWaiting: false,
+    };
   }
 
   /** Active open: sends SYN. */
   static open(sizes: SegmentSizes, initialSequence: number, peer: TcpPeer, port: ConnectionPort): TcpConnection {
-    const connection = new TcpConnection(
-      sizes,
-      peer,
-      port,
-      initialConnectionState("syn-sent", initialSequence, sizes.longest),
-    );
+    const connection = new TcpConnection("syn-sent", sizes, initialSequence, peer, port);
     connection.#sendReliably(FLAG.syn, EMPTY_PAYLOAD);
     return connection;
   }
@@ -197,12 +190,7 @@ export class TcpConnection {
     peer: TcpPeer,
     port: ConnectionPort,
   ): TcpConnection {
-    const connection = new TcpConnection(
-      sizes,
-      peer,
-      port,
-      initialConnectionState("syn-received", initialSequence, sizes.longest),
-    );
+    const connection = new TcpConnection("syn-received", sizes, initialSequence, peer, port);
     connection.#processSyn(syn);
     connection.#sendReliably(FLAG.syn | FLAG.ack, EMPTY_PAYLOAD);
     return connection;

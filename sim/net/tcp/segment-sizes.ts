@@ -44,10 +44,8 @@ export interface TcpWriteCost {
 export function tcpWriteCost(bytes: number, { longest: mss, framed: unfragmented }: SegmentSizes): TcpWriteCost {
   const segments = Math.ceil(bytes / mss);
   const last = bytes - (segments - 1) * mss;
-  return {
-    segments,
-    frames: (segments - 1) * framesPerSegment(mss, unfragmented) + framesPerSegment(last, unfragmented),
-  };
+  const frames = (segments - 1) * framesPerSegment(mss, unfragmented) + framesPerSegment(last, unfragmented);
+  return { segments, frames };
 }
 
 function framesPerSegment(bytes: number, unfragmented: number): number {

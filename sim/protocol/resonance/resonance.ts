@@ -5,7 +5,7 @@
 
 import type { Encoder } from "../../../models/base/encoder.ts";
 import { xxh3Hex } from "../../../models/base/hashes.ts";
-import { choice, describe, group, integer, type Values } from "../../../models/base/parameters.ts";
+import { choice, describe, integer, type Values } from "../../../models/base/parameters.ts";
 import type { Protocol } from "../../host.ts";
 import { type Facts, FORWARDING_COUNTERS } from "../mesh/counters.ts";
 import { EVENT_BYTES_MAX } from "../mesh/event-error.ts";
@@ -62,16 +62,17 @@ const parameters = describe({
     source: "own choice: the densest packing of fixed length; 384 trits fit one IEEE 802.15.4 frame",
   },
   route: ROUTE_PARAMETER,
-  filter: group(
-    { doc: "The semantic filter." },
-    {
+  filter: {
+    type: "group",
+    doc: "The semantic filter.",
+    members: {
       scope: choice(["own", "mesh"], {
         doc: "Reference state of the filter. `own`: the last state transmitted. `mesh`: received states too, and those within θ are dropped.",
         default: "own",
         source: "own choice: each node reports its own sensor; the reference implementation uses `mesh`",
       }),
     },
-  ),
+  },
   semanticDedup: integer({
     doc: "Semantic dedup depth N: drop received states within θ of any of the last N accepted; 0 is off.",
     minimum: 0,

@@ -6,7 +6,7 @@ import type { Board } from "../../../models/board/board.ts";
 import { boardRadio } from "../../../models/board/board.ts";
 import { transmitCurrentA } from "../../energy/ledger.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
-import { receiverQueries } from "../../net/air/power-rows.ts";
+import { radioMediumBase } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import { withWeakLinks } from "../../net/reachability.ts";
 import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
@@ -43,14 +43,11 @@ function bleMedium(spec: BleSpec): Medium {
   const { rows, scans, scanWindowUs, scanIntervalUs } = spec;
   const isAlwaysOn = (node: number) => scans[node] === SCAN.always;
   return {
-    isShared: true,
-    takesTime: true,
-    isInstant: false,
     payloadBytes: BEACON_BYTES,
     carriesPackets: false,
     queueFrames: spec.queueFrames,
     reachability: () => bleReachability(spec),
-    ...receiverQueries(rows),
+    ...radioMediumBase(rows),
     isAlwaysOn,
     hearsBroadcasts: isAlwaysOn,
     sleepsUnasked: (node) => !isAlwaysOn(node),

@@ -3,7 +3,7 @@
 import { fromDecibel } from "../../../models/base/maths.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
-import { NOISE_UNITS, receiverQueries } from "../../net/air/power-rows.ts";
+import { NOISE_UNITS, radioMediumBase } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import type { RadioField } from "../../net/reachability.ts";
 import { radioReachability } from "../../net/reachability.ts";
@@ -86,13 +86,10 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
   const { rows, listening, loss } = spec;
   const field = radioField(spec);
   return {
-    isShared: true,
-    takesTime: true,
-    isInstant: false,
     payloadBytes: MAX_PAYLOAD_BYTES,
     queueFrames: spec.queueFrames,
     reachability: () => radioReachability(field, loss),
-    ...receiverQueries(rows),
+    ...radioMediumBase(rows),
     isAlwaysOn: (node) => listening[node].kind === "always-on",
     hearsBroadcasts: (node) => listening[node].kind === "always-on" || listening[node].kind === "lpl",
     wakeC: (node, board) => wakeC(listening[node], board),

@@ -336,11 +336,6 @@ export class LoraLinkLayer
   }
 
   private radioState(node: number, state: PowerState): void {
-    const { kernel, ledger, listener } = this.parts;
-    if (!ledger.isUp(node)) return;
-    listener.beforeLoadChange(node);
-    if (ledger.radio(node) === POWER_STATE.off && state !== POWER_STATE.off) ledger.bookWakeUp(node);
-    ledger.setRadio(node, state, kernel.nowUs);
-    listener.afterLoadChange(node);
+    this.setRadioState(node, state, this.parts.ledger.radio(node) === POWER_STATE.off && state !== POWER_STATE.off);
   }
 }

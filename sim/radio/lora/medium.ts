@@ -3,7 +3,7 @@
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
 import { boardRadio } from "../../../models/board/board.ts";
-import { receiverQueries } from "../../net/air/power-rows.ts";
+import { radioMediumBase } from "../../net/air/power-rows.ts";
 import type { Medium, SlowRadio } from "../../net/medium.ts";
 import { airtimeUs } from "./airtime.ts";
 import { captureRules } from "./capture.ts";
@@ -88,15 +88,12 @@ export function loraMedium(spec: LoraSpec): Medium {
   const { rows } = spec;
   const isClassADevice = (node: number) => spec.isDevice?.[node] === 1 && spec.downlink?.deviceClass === "A";
   return {
-    isShared: true,
-    takesTime: true,
-    isInstant: false,
     payloadBytes: spec.longestFrameBytes - spec.headerBytes,
     slow: slowRadio(spec),
     ...hourlyAirtime(spec),
     queueFrames: spec.queueFrames,
     reachability: () => loraReachability(spec),
-    ...receiverQueries(rows),
+    ...radioMediumBase(rows),
     // Empty receive windows count as idle listening too.
     isAlwaysOn: () => true,
     hearsBroadcasts: (node) => !isClassADevice(node),

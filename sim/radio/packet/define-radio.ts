@@ -7,7 +7,7 @@ import type { Board } from "../../../models/board/board.ts";
 import type { OwnPart } from "../../../models/custom/validation.ts";
 import * as is from "../../../models/custom/validation.ts";
 import type { SinrPhy } from "../../net/air/physical-layer.ts";
-import { receiverQueries } from "../../net/air/power-rows.ts";
+import { radioMediumBase } from "../../net/air/power-rows.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import type { Medium } from "../../net/medium.ts";
 import { radioReachability, withWeakLinks } from "../../net/reachability.ts";
@@ -23,13 +23,10 @@ function packetMedium(spec: PacketSpec): Medium {
   const field = { layer, rows };
   const isAlwaysOn = (node: number) => sleeps?.[node] !== 1;
   return {
-    isShared: true,
-    takesTime: true,
-    isInstant: false,
     payloadBytes: spec.longestFrameBytes - spec.headerBytes,
     queueFrames: spec.settings.queue,
     reachability: () => radioReachability(field, spec.loss),
-    ...receiverQueries(rows),
+    ...radioMediumBase(rows),
     isAlwaysOn,
     hearsBroadcasts: isAlwaysOn,
     sleepsUnasked: (node) => !isAlwaysOn(node),

@@ -7,7 +7,7 @@ import type { SampleDraw } from "../../../models/part/peripheral.ts";
 import type { Security } from "../../../models/security/security-overhead.ts";
 import type { Protocol } from "../../host.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
-import { receiverQueries } from "../../net/air/power-rows.ts";
+import { radioMediumBase } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import type { RadioField, Reachability } from "../../net/reachability.ts";
 import { radioReachability, withWeakLinks } from "../../net/reachability.ts";
@@ -86,13 +86,10 @@ function wifiMedium(spec: WifiSpec): Medium {
   const { rows, sleep } = spec;
   const isAlwaysOn = (node: number) => spec.isAlwaysOn[node];
   return {
-    isShared: true,
-    takesTime: true,
-    isInstant: false,
     payloadBytes: MTU_BYTES,
     queueFrames: spec.queueFrames,
     reachability: () => wifiReachability(spec),
-    ...receiverQueries(rows),
+    ...radioMediumBase(rows),
     isAlwaysOn,
     hearsBroadcasts: isAlwaysOn,
     sleepsUnasked: (node) => !isAlwaysOn(node),

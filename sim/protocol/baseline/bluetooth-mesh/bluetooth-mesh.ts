@@ -1,5 +1,5 @@
 /** Bluetooth mesh protocol definition and settings: managed flooding over advertisements. */
-import { choice, describe, group, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
@@ -20,9 +20,10 @@ const DEFAULT_POLL_US = 30_000_000;
 const MAX_POLL_US = 345_599_900_000;
 
 function transmit(doc: string, source: string) {
-  return group(
-    { doc },
-    {
+  return {
+    type: "group",
+    doc,
+    members: {
       times: integer({ minimum: 1, maximum: 8, default: 3, doc: "Total number of transmissions.", source }),
       interval: quantity("time", {
         minimum: 10_000,
@@ -32,7 +33,7 @@ function transmit(doc: string, source: string) {
         source,
       }),
     },
-  );
+  };
 }
 
 const parameters = describe({

@@ -1,6 +1,6 @@
 /** The `asking` protocol definition: nodes send free-text questions, which the gateway answers or routes to specialists. */
 
-import { choice, describe, group, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import type { TrainingExample } from "../../../../models/base/text-table.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode, SampleBlock } from "../../../host.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
@@ -152,9 +152,10 @@ const parameters = describe({
     doc: "Whether nodes learn from the gateway's answers until they answer by themselves, with `who: gateway`.",
     options: [
       choice(["off"], { doc: "Nodes always query the gateway." }),
-      group(
-        { doc: "Online learning." },
-        {
+      {
+        type: "group",
+        doc: "Online learning.",
+        members: {
           from: choice(["labels", "critiques", "model"], {
             doc: "Training signal: answer labels only; labels plus each question's offset from its class centroid, which reveals that centroid; or the gateway's whole model, one centroid per answer.",
           }),
@@ -165,7 +166,7 @@ const parameters = describe({
             source: "own choice: about two per answer class",
           }),
         },
-      ),
+      },
     ],
     default: "off",
     source: "own choice; critiques: ryssroad/resonant.layer-chan.tun, continual learning by Critique frames",

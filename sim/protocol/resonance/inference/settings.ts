@@ -1,5 +1,5 @@
 /** Settings of `inference`: model, machines, partition and transfer format. */
-import { choice, describe, group, integer, quantity, real, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, real, type Values } from "../../../../models/base/parameters.ts";
 import { PRECISIONS } from "../latent/quantisation.ts";
 import { languageModels } from "./model-catalogue.ts";
 import { FORMATS } from "./state-message-size.ts";
@@ -120,9 +120,10 @@ export const inferenceSettings = describe({
     default: "1.8 ms",
     source: "fitted to four published pipelines of exo (exo-explore/exo, pull 1781)",
   }),
-  sums: group(
-    { doc: "All-reduce settings for tensor parallelism." },
-    {
+  sums: {
+    type: "group",
+    doc: "All-reduce settings for tensor parallelism.",
+    members: {
       perLayer: integer({
         doc: "All-reduces per layer.",
         minimum: 1,
@@ -137,7 +138,7 @@ export const inferenceSettings = describe({
         source: "b4rtaz/distributed-llama from 0.12 on",
       }),
     },
-  ),
+  },
 });
 
 export type InferenceSettings = Values<typeof inferenceSettings>;

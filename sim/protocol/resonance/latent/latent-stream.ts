@@ -5,7 +5,7 @@
  * a HEAD, data frames and a TAIL, protected by retransmission, Reed–Solomon parity or both.
  */
 
-import { choice, describe, flag, group, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, flag, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
 import { streamKey } from "../../../../models/base/random.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
@@ -56,13 +56,14 @@ const parameters = describe({
     doc: "Reed–Solomon parity over frames.",
     options: [
       choice(["none"], { doc: "No parity." }),
-      group(
-        { doc: "FEC blocks of data frames followed by parity frames." },
-        {
+      {
+        type: "group",
+        doc: "FEC blocks of data frames followed by parity frames.",
+        members: {
           data: integer({ doc: "Data frames per block.", minimum: 1, maximum: 255 }),
           parity: integer({ doc: "Parity frames per block.", minimum: 1, maximum: 255 }),
         },
-      ),
+      },
     ],
     default: "none",
     source: "ryssroad/resonant.layer-chan.tun: forward error correction is on its road map, not in use",

@@ -35,7 +35,7 @@ import { buildPhaseNetwork, PHASE_COUNTERS, phaseNotes, phaseParameters } from "
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "./resonance-node.ts";
 import { encodeEvent } from "./semantic-event.ts";
 import { SharedSpaceCodec } from "./state-codec.ts";
-import { packings } from "./vector/packings.ts";
+import { PACKING_NAMES, packings } from "./vector/packings.ts";
 import { UINT32_MAX } from "./vframe/frame-format.ts";
 import { vFrameName } from "./vframe/frame-name.ts";
 import { spaceHash32 } from "./vframe/space-hash.ts";
@@ -54,13 +54,11 @@ const phase = {
 
 const parameters = describe({
   threshold: THRESHOLD_PARAMETER,
-  vector: {
-    type: "choice",
+  vector: choice(PACKING_NAMES, {
     doc: "How an event's vector is packed, the same in the whole network. `trit5`, `ternary2` and `sparse` carry ternary vectors.",
-    options: ["trit5", "ternary2", "sparse", "binary", "i8", "f16", "float32"],
     default: "trit5",
     source: "own choice: the densest packing of fixed length; 384 trits fit one IEEE 802.15.4 frame",
-  },
+  }),
   route: ROUTE_PARAMETER,
   filter: {
     type: "group",
@@ -142,6 +140,8 @@ export function buildResonanceNetwork(settings: Settings, context: ProtocolConte
     );
   const route = resolveRoute(settings.route, context);
   checkForward(route, settings, context);
+  // Bare events carry no space hash.
+  const spaceHash = settings.framing === "v-frame" ? computeSpaceHash(encoder, vector) : 0;
   return {
     ttl: settings.ttl,
     forward: settings.forward,
@@ -151,12 +151,7 @@ export function buildResonanceNetwork(settings: Settings, context: ProtocolConte
     // The two alarm comparisons are negligible beside encoding and are not charged.
     rateLimit: rateLimitSettings(context, "changes"),
     encoder,
-    // Bare events carry no space hash.
-    vectors: new SharedSpaceCodec(
-      encoder,
-      packing,
-      settings.framing === "v-frame" ? computeSpaceHash(encoder, vector) : 0,
-    ),
+    vectors: new SharedSpaceCodec(encoder, packing, spaceHash),
     framing: framings[settings.framing],
     identities: new MessageIdTable(),
     threshold: settings.threshold,

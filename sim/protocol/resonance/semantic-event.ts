@@ -18,7 +18,6 @@ import {
   requireUint32,
   requireWellFormed,
   VARINT,
-  type Writer,
   writeMessage,
 } from "../mesh/protobuf-fields.ts";
 import { messageIdentity } from "../mesh/relay.ts";
@@ -71,16 +70,14 @@ export function encodeEvent(event: EventContent): Uint8Array {
     if (event.dimensions !== 0) writer.uint32(DIMENSIONS).uint32(requireUint32(event.dimensions));
     if (event.ttl !== 0) writer.uint32(TTL).uint32(requireUint32(event.ttl));
     if (event.label !== undefined && event.label !== "") writer.uint32(LABEL).string(requireWellFormed(event.label));
-    for (const [key, value] of meta) writeMetaEntry(writer, key, value);
+    // A map entry is a message of its own; its key and value are always written.
+    for (const [key, value] of meta) {
+      writer.uint32(META).fork();
+      writer.uint32(META_KEY).string(requireWellFormed(key));
+      writer.uint32(META_VALUE).string(requireWellFormed(value));
+      writer.ldelim();
+    }
   });
-}
-
-/** A map entry is a message of its own; its key and value are always written. */
-function writeMetaEntry(writer: Writer, key: string, value: string): void {
-  writer.uint32(META).fork();
-  writer.uint32(META_KEY).string(requireWellFormed(key));
-  writer.uint32(META_VALUE).string(requireWellFormed(value));
-  writer.ldelim();
 }
 
 type Meta = readonly (readonly [key: string, value: string])[];

@@ -1,5 +1,5 @@
 /** Bluetooth mesh protocol definition and settings: managed flooding over advertisements. */
-import { choice, describe, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import { choice, describe, integer, quantity, setting, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
@@ -20,7 +20,7 @@ const DEFAULT_POLL_US = 30_000_000;
 const MAX_POLL_US = 345_599_900_000;
 
 function transmit(doc: string, source: string) {
-  return {
+  return setting({
     type: "group",
     doc,
     members: {
@@ -33,7 +33,7 @@ function transmit(doc: string, source: string) {
         source,
       }),
     },
-  };
+  });
 }
 
 const parameters = describe({

@@ -12,7 +12,7 @@ import { messageIdentity } from "../../mesh/relay.ts";
 import { requireEncoder } from "../../mesh/semantic-filter.ts";
 import { TimestampGenerator } from "../../mesh/timestamp-generator.ts";
 import { VectorError } from "../vector/packing.ts";
-import { packings } from "../vector/packings.ts";
+import { PACKING_NAMES, packings } from "../vector/packings.ts";
 import { vFrameName } from "../vframe/frame-name.ts";
 import { sync } from "../vframe/message.ts";
 import type { LearnerState, LearningSettings } from "./online-learner.ts";
@@ -134,13 +134,11 @@ const parameters = describe({
     optional: true,
     doc: "Specialist nodes, one per topic, in topic order. Omit with `gateway`.",
   },
-  vector: {
-    type: "choice",
+  vector: choice(PACKING_NAMES, {
     doc: "How a question's vector is packed. The encoder's form must fit: `steps` goes with binary, i8, f16 and float32.",
-    options: ["trit5", "ternary2", "sparse", "binary", "i8", "f16", "float32"],
     default: "binary",
     source: "own choice: the shortest",
-  },
+  }),
   weights: integer({
     minimum: 1,
     default: 2048,

@@ -7,9 +7,7 @@ import { requireLength, requireTrit, VectorError } from "./packing.ts";
 // `binary`: one sign bit per component, LSB first; 1 means positive (the reference encoder's `vectors > 0`). Lossless only for bipolar
 // vectors. Unused bits are 0.
 
-function binaryByteLength(dimensions: number): number {
-  return Math.ceil(dimensions / 8);
-}
+const binaryByteLength = (dimensions: number) => Math.ceil(dimensions / 8);
 
 export const binary: Packing = {
   summary: "Sign bits, 8 a byte.",
@@ -93,10 +91,7 @@ function floatPacking(summary: string, float: FloatFormat): Packing {
 
 const SCALE_BYTES = 4;
 const I8_MAX = 127;
-
-function i8ByteLength(dimensions: number): number {
-  return SCALE_BYTES + dimensions;
-}
+const i8ByteLength = (dimensions: number) => SCALE_BYTES + dimensions;
 
 function i8Scale(components: ArrayLike<number>): number {
   let largest = 0;
@@ -147,9 +142,7 @@ const SPARSE_DIMENSIONS_MAX = 65_536;
 /** Eight non-zeros take 8 indices and one byte of signs. */
 const BYTES_OF_EIGHT = 8 * INDEX_BYTES + 1;
 
-function sparseByteLength(_dimensions: number, nonZeros: number): number {
-  return nonZeros * INDEX_BYTES + Math.ceil(nonZeros / 8);
-}
+const sparseByteLength = (_dimensions: number, nonZeros: number) => nonZeros * INDEX_BYTES + Math.ceil(nonZeros / 8);
 
 /** Inverse of the size formula. */
 function countNonZeros(length: number): number {
@@ -209,10 +202,7 @@ export const sparse: Packing = {
 const TERNARY2_TRITS_PER_BYTE = 4;
 const CODE_OF_MINUS_ONE = 2;
 const UNUSED_CODE = 3;
-
-function ternary2ByteLength(dimensions: number): number {
-  return Math.ceil(dimensions / TERNARY2_TRITS_PER_BYTE);
-}
+const ternary2ByteLength = (dimensions: number) => Math.ceil(dimensions / TERNARY2_TRITS_PER_BYTE);
 
 export const ternary2: Packing = {
   summary: "Trits, 4 a byte.",
@@ -245,10 +235,7 @@ export const ternary2: Packing = {
 const TRIT5_TRITS_PER_BYTE = 5;
 const TRIT5_CODES = 243;
 const TRIT5_WEIGHTS = [1, 3, 9, 27, 81];
-
-function trit5ByteLength(dimensions: number): number {
-  return Math.ceil(dimensions / TRIT5_TRITS_PER_BYTE);
-}
+const trit5ByteLength = (dimensions: number) => Math.ceil(dimensions / TRIT5_TRITS_PER_BYTE);
 
 export const trit5: Packing = {
   summary: "Trits, 5 a byte.",
@@ -281,3 +268,4 @@ export const trit5: Packing = {
 export const packings = { trit5, ternary2, sparse, binary, i8, f16, float32 } as const;
 
 export type PackingName = keyof typeof packings;
+export const PACKING_NAMES = Object.keys(packings) as PackingName[];

@@ -31,7 +31,10 @@ import { beginsAsZstd, decompress } from "./zstd.ts";
 export function readHeader(bytes: Uint8Array): FrameHeader {
   if (bytes.length > FRAME_BYTES_MAX)
     throw new FrameError("too-long", { found: `${bytes.length} bytes`, expected: `at most ${FRAME_BYTES_MAX}` });
-  if (bytes.length < FRAME_BYTES_MIN) throw tooShort(bytes.length, FRAME_BYTES_MIN);
+  if (bytes.length < FRAME_BYTES_MIN) {
+    const found = `${bytes.length} bytes`;
+    throw new FrameError("too-short", { offset: bytes.length, found, expected: `at least ${FRAME_BYTES_MIN}` });
+  }
   const version = bytes[HEADER_OFFSET.version];
   if (version !== VERSION)
     throw new FrameError("bad-version", {
@@ -56,23 +59,22 @@ export function readHeader(bytes: Uint8Array): FrameHeader {
   const modality = bytes[bodyStart - 1];
   if (!isModality(modality))
     throw new FrameError("unknown-modality", { offset: bodyStart - 1, found: `${modality}`, expected: "0 to 4" });
+  const sliceLengths: number[] = [];
+  for (let n = 0; n < slices; n++)
+    sliceLengths.push(view.getUint32(HEADER_OFFSET.sliceLen + n * SLICE_LEN_BYTES, true));
   return {
     version,
     type,
     flags,
     streamId: view.getUint32(HEADER_OFFSET.streamId, true),
     frameSeq: view.getBigUint64(HEADER_OFFSET.frameSeq, true),
-    sliceLengths: readLengths(view, slices),
+    sliceLengths,
     spaceHash32: view.getUint32(bodyStart - 5, true),
     modality,
     crc32: crc,
     bodyStart,
     bodyEnd: bytes.length - CRC_BYTES,
   };
-}
-
-function tooShort(found: number, expected: number): FrameError {
-  return new FrameError("too-short", { offset: found, found: `${found} bytes`, expected: `at least ${expected}` });
 }
 
 function requireCrc(bytes: Uint8Array, view: DataView): number {
@@ -99,12 +101,6 @@ function requireSliceCount(view: DataView): number {
     found: `${declared} slices in ${view.byteLength} bytes`,
     expected: `at most ${maxSlices}`,
   });
-}
-
-function readLengths(view: DataView, slices: number): readonly number[] {
-  const lengths: number[] = [];
-  for (let n = 0; n < slices; n++) lengths.push(view.getUint32(HEADER_OFFSET.sliceLen + n * SLICE_LEN_BYTES, true));
-  return lengths;
 }
 
 export interface DecodeOptions {

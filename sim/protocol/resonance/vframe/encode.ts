@@ -38,7 +38,9 @@ export interface EncodeOptions {
 export function encodeFrame(frame: Frame, options: EncodeOptions = {}): Uint8Array {
   requireFields(frame);
   const bodyStart = headerBytes(frame.slices.length);
-  const plainBytes = bodyStart + bodyBytes(frame.slices) + CRC_BYTES;
+  let plainBytes = bodyStart + CRC_BYTES;
+  for (const { shape, payload } of frame.slices)
+    plainBytes += SLICE_HEAD_BYTES + shape.length * DIMENSION_BYTES + payload.length;
   requireFits(plainBytes);
   const bytes = new Uint8Array(plainBytes);
   const view = new DataView(bytes.buffer);
@@ -46,7 +48,7 @@ export function encodeFrame(frame: Frame, options: EncodeOptions = {}): Uint8Arr
   writeHeader(view, frame, flags);
   writeBody(bytes, view, bodyStart, frame.slices);
   if (options.sealer === undefined && (options.zstd ?? "never") === "never") return withCrc(bytes, view);
-  return compressAndSeal(bytes, bodyStart, flags, frame, options);
+  return compressAndSeal(bytes, flags, frame, options);
 }
 
 function requireFields(frame: Frame): void {
@@ -72,12 +74,6 @@ function requireSlice({ dtype, shape, payload }: Slice): void {
 function requireUint32(name: string, value: number): void {
   if (!(Number.isInteger(value) && value >= 0 && value <= UINT32_MAX))
     throw new FrameError("out-of-range", { found: `${name} of ${value}`, expected: "a whole number of 32 bits" });
-}
-
-function bodyBytes(slices: readonly Slice[]): number {
-  let bytes = 0;
-  for (const { shape, payload } of slices) bytes += SLICE_HEAD_BYTES + shape.length * DIMENSION_BYTES + payload.length;
-  return bytes;
 }
 
 function writeHeader(view: DataView, frame: Frame, flags: number): void {
@@ -113,14 +109,9 @@ function writeBody(bytes: Uint8Array, view: DataView, start: number, slices: rea
 }
 
 /** Rebuilds the frame with its body compressed and/or encrypted. The flags are authenticated. */
-function compressAndSeal(
-  plain: Uint8Array,
-  bodyStart: number,
-  flags: number,
-  frame: Frame,
-  options: EncodeOptions,
-): Uint8Array {
+function compressAndSeal(plain: Uint8Array, flags: number, frame: Frame, options: EncodeOptions): Uint8Array {
   const { zstd = "never", sealer } = options;
+  const bodyStart = headerBytes(frame.slices.length);
   let body = plain.subarray(bodyStart, plain.length - CRC_BYTES);
   let allFlags = flags;
   if (zstd !== "never" && frame.slices.length > 0) {

@@ -75,11 +75,7 @@ export class Sealer {
 
   /** @throws FrameError `sequence-reused` unless the number is above all before it */
   seal(identity: FrameIdentity, header: Uint8Array, body: Uint8Array): Uint8Array {
-    this.#claim(identity);
-    return xchacha20poly1305(this.#key, buildNonce(this.#salt, identity), header).encrypt(body);
-  }
-
-  #claim({ streamId, frameSeq }: FrameIdentity): void {
+    const { streamId, frameSeq } = identity;
     const counter = `${streamId}:${frameSeq >> 62n}`;
     const highest = this.#highest.get(counter);
     if (highest !== undefined && frameSeq <= highest)
@@ -95,6 +91,7 @@ export class Sealer {
         hint: "Begin a session with a new salt.",
       });
     this.#highest.set(counter, frameSeq);
+    return xchacha20poly1305(this.#key, buildNonce(this.#salt, identity), header).encrypt(body);
   }
 }
 

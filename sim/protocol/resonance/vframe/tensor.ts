@@ -56,12 +56,12 @@ export function requirePayload(
   dtype: Dtype,
   shape: readonly number[],
   payload: Uint8Array,
-  location: ErrorLocation = {},
+  at: ErrorLocation = {},
 ): void {
-  const elements = elementCount(shape, location);
+  const elements = elementCount(shape, at);
   const expected = denseBytes(dtype, elements);
-  if (expected === undefined) requireSparse(elements, shape, payload, location);
-  else requireBytes({ dtype, shape, payload }, expected, location);
+  if (expected === undefined) requireSparse(elements, shape, payload, at);
+  else requireBytes({ dtype, shape, payload }, expected, at);
 }
 
 function requireBytes({ dtype, shape, payload }: Slice, expected: number, location: ErrorLocation): void {

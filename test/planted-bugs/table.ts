@@ -62,7 +62,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     "sim/radio/lora/backoff",
     ["LoRa: no back-off", "this.draw(node, this.contentionSlots(node))", "0"],
     ["LoRa: the window ignores utilisation", "Math.min(1, channelUtilisation)", "0"],
-    ["LoRa: the window ignores neighbours", "Math.ceil(log2(nodes))", "0"],
+    ["LoRa: the window ignores neighbours", "32 - Math.clz32(Math.max(0, nodes - 1))", "0"],
     ["LoRa: no jitter in the ACK timeout", "this.draw(node, minUs)", "0"],
   ),
   bugsIn(
@@ -110,7 +110,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     `${BASELINE}/lorawan/class-a-mac.ts`,
     `${BASELINE}/lorawan/backoff`,
     ["LoRaWAN: no ADR back-off", "this.#backOff();", ""],
-    ["LoRaWAN: ADR backs off despite downlinks", "this.#state.adrAckCount = 0;", ""],
+    ["LoRaWAN: ADR backs off despite downlinks", "this.#adr.adrAckCount = 0;", ""],
   ),
   bugsIn(
     `${BASELINE}/lorawan/adr-algorithms.ts`,

@@ -90,7 +90,7 @@ export class ProtocolPanel {
   #recording: Recording;
   /** Identifies the explanation on display, which is rebuilt only when it changes. */
   #shown: unknown;
-  #nextMissed: RecordedAlarm | undefined;
+  #nextAlarm: RecordedAlarm | undefined;
 
   constructor(site: SiteLayout, protocol: string, recording: Recording, callbacks: PanelCallbacks) {
     this.#site = site;
@@ -101,7 +101,7 @@ export class ProtocolPanel {
     this.#protocolSelect.addEventListener("change", callbacks.protocol);
     this.map = new NodeMap(site, recording, callbacks);
     this.#counters = new CounterBars(site);
-    this.#missedButton.addEventListener("click", () => callbacks.alarm(this.#nextMissed!));
+    this.#missedButton.addEventListener("click", () => callbacks.alarm(this.#nextAlarm!));
     const heading = make("h3", {}, this.#protocolSelect);
     this.element = make("section", { class: "film-panel" }, heading, this.#counters.element, this.map.element);
     this.element.append(this.#note, this.#outcomeLine, this.#explanation, this.#missedButton);
@@ -171,14 +171,17 @@ export class ProtocolPanel {
     details.insertAdjacentHTML("beforeend", sequenceHtml(diagram).markup);
   }
 
-  /** The button cycles through the missed alarms, starting after the focused one. */
+  /** The button cycles through the missed alarms, or all if the run misses none, starting after the focused one. */
   #updateMissedButton(focused: RecordedAlarm | undefined): void {
-    const missed = this.#recording.alarms.list.filter(({ missedUs }) => missedUs < Infinity);
-    const current = focused === undefined ? -1 : missed.indexOf(focused);
-    const next = current + 1 < missed.length ? current + 1 : 0;
-    this.#nextMissed = missed[next];
-    this.#missedButton.hidden = missed.length === 0 || (missed.length === 1 && current === 0);
-    const label = missed.length === 1 ? "See the missed alarm" : `See missed alarm ${next + 1} of ${missed.length}`;
+    const { alarms, untilUs } = this.#recording;
+    const missed = alarms.list.filter(({ missedUs }) => missedUs < Infinity);
+    const missesNone = missed.length === 0 && untilUs >= this.#site.durationUs;
+    const [offered, noun] = missesNone ? [alarms.list, "alarm"] : [missed, "missed alarm"];
+    const current = focused === undefined ? -1 : offered.indexOf(focused);
+    const next = current + 1 < offered.length ? current + 1 : 0;
+    this.#nextAlarm = offered[next];
+    this.#missedButton.hidden = offered.length === 0 || (offered.length === 1 && current === 0);
+    const label = offered.length === 1 ? `See the ${noun}` : `See ${noun} ${next + 1} of ${offered.length}`;
     setText(this.#missedButton, label);
   }
 }

@@ -98,6 +98,10 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     expect(await became.textContent()).toContain(alarm);
     expect([await became.getAttribute("data-now"), await story.getAttribute("data-now")]).toEqual(["heard", "heard"]);
     expect(await story.textContent()).toMatch(/^How it was detected/);
+    // With none missed, the button leads to the detected ones.
+    const detected = await became.textContent();
+    await page.locator(".film-panel").first().locator(".film-missed").click();
+    await eventually(() => became.textContent()).not.toBe(detected);
   });
 
   it("lets a node be moved by keys, and dragged", async () => {

@@ -133,7 +133,7 @@ function findFlagError(flags: RunFlagValues): string | undefined {
 const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: RunJob["resume"]) {
   const error = findFlagError(flags);
   if (error !== undefined) return yield* wrongInput(error);
-  const fromUs = yield* parseTimeFlag("--trace-from", flags.traceFrom, true);
+  const fromUs = yield* parseTimeFlag("--trace-from", flags.traceFrom);
   const selection = yield* parseCaptureFlags(flags);
   const isCell = resume === undefined && (flags.cell !== undefined || existsSync(join(flags.file, RESULTS_FILE)));
   const stored = yield* attempt(async () => {

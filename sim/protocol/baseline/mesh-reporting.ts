@@ -1,7 +1,7 @@
 /** Sensor reporting shared by the Meshtastic, MeshCore and Bluetooth mesh models: the `report` setting, reading selection and timing. */
 
 import type { Codeword } from "../../../models/base/encoder.ts";
-import { describe, type Quantity, quantity, type Values } from "../../../models/base/parameters.ts";
+import { describe, type Quantity, quantity, type Values, variant } from "../../../models/base/parameters.ts";
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
@@ -69,11 +69,11 @@ const heartbeat = {
 } as const;
 
 /**
- * Variants of the `report` setting.
+ * The `report` setting.
  * @param intervalDefault the firmware's default interval and its source
  */
-export function reportCatalogue<const U extends Partial<Quantity>>(intervalDefault: U) {
-  return {
+export function reportSetting<const U extends Partial<Quantity>>(intervalDefault: U) {
+  const catalogue = {
     clock: {
       summary: "The newest reading is sent periodically, whatever its value, as the firmware does.",
       parameters: describe({
@@ -89,9 +89,10 @@ export function reportCatalogue<const U extends Partial<Quantity>>(intervalDefau
       parameters: describe({ threshold: THRESHOLD_PARAMETER, heartbeat }),
     },
   } as const;
+  return variant(catalogue, { doc: "Which readings a node sends.", default: "clock" });
 }
 
-type Catalogue = ReturnType<typeof reportCatalogue>;
+type Catalogue = ReturnType<typeof reportSetting>["catalogue"];
 
 /** The parsed `report` setting. */
 export type ReportSetting =

@@ -4,7 +4,7 @@ import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
-import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../mesh-reporting.ts";
+import { reportHeartbeats, reportNotes, reportSetting, resolveReportingPolicy } from "../mesh-reporting.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
 import { NumericIds } from "../numeric-ids.ts";
 import { LOCAL_BUFFERS, RELAY_BUFFERS } from "./advertising-bearer.ts";
@@ -37,12 +37,7 @@ function transmit(doc: string, source: string) {
 }
 
 const parameters = describe({
-  report: {
-    type: "variant",
-    doc: "Which readings a node sends.",
-    catalogue: reportCatalogue({ default: "1 min", source: "own choice: the standard leaves it to the installer" }),
-    default: "clock",
-  },
+  report: reportSetting({ default: "1 min", source: "own choice: the standard leaves it to the installer" }),
   relays: nodeSelectionSetting(
     "Nodes that forward messages, and therefore always listen.",
     "100 %",

@@ -6,10 +6,10 @@ import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../.
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
 import {
-  reportCatalogue,
   reportHeartbeats,
   reportIntervalWarnings,
   reportNotes,
+  reportSetting,
   resolveReportingPolicy,
 } from "../mesh-reporting.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
@@ -31,15 +31,10 @@ function interval<const D extends string>(doc: string, defaultValue: D, source: 
 }
 
 const parameters = describe({
-  report: {
-    type: "variant",
-    doc: "Which readings a node sends.",
-    catalogue: reportCatalogue({
-      default: "1 h",
-      source: "own choice: as with Meshtastic. MeshCore's sensors respond to requests and send alerts",
-    }),
-    default: "clock",
-  },
+  report: reportSetting({
+    default: "1 h",
+    source: "own choice: as with Meshtastic. MeshCore's sensors respond to requests and send alerts",
+  }),
   to: choice(["gateway", "channel"], {
     doc: "Destination of readings: the gateway (acknowledged, source-routed on the returned path) or a channel (flooded). Default: the gateway if it is the only subscriber.",
     optional: true,

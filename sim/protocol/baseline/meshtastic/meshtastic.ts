@@ -5,7 +5,7 @@ import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
-import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../mesh-reporting.ts";
+import { reportHeartbeats, reportNotes, reportSetting, resolveReportingPolicy } from "../mesh-reporting.ts";
 import { NumericIds } from "../numeric-ids.ts";
 import { BACKGROUND_PARAMETERS } from "./background-traffic.ts";
 import {
@@ -25,16 +25,11 @@ const FIRMWARE = "meshtastic/firmware v2.7.26 (commit 54e0d8d)";
 const NODE_NUMBER_MAX = 4_294_967_294;
 
 const parameters = describe({
-  report: {
-    type: "variant",
-    doc: "Which readings a node sends.",
-    catalogue: reportCatalogue({
-      optional: true,
-      doc: "Reporting interval. Default: 1 h; sensors 5 min, routers 12 h.",
-      source: `${FIRMWARE}, src/mesh/Default.h, default_telemetry_broadcast_interval_secs; src/mesh/NodeDB.cpp, installRoleDefaults`,
-    }),
-    default: "clock",
-  },
+  report: reportSetting({
+    optional: true,
+    doc: "Reporting interval. Default: 1 h; sensors 5 min, routers 12 h.",
+    source: `${FIRMWARE}, src/mesh/Default.h, default_telemetry_broadcast_interval_secs; src/mesh/NodeDB.cpp, installRoleDefaults`,
+  }),
   repeatReadings: flag({
     default: false,
     doc: "Retransmit a reading up to twice until a neighbour is heard relaying it (implicit ACK). Always on for texts.",

@@ -13,7 +13,7 @@ import { heartbeatGuarantees, planKeepAlive } from "../mqtt/keep-alive.ts";
 import { ReadingReceiver } from "../mqtt/reading-receiver.ts";
 import type { MqttReporterSettings } from "../mqtt/report-message.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
-import { checkGateways, subscriberPredicate } from "../mqtt/subscribers.ts";
+import { subscriberPredicate } from "../mqtt/subscribers.ts";
 import { TopicTemplate } from "../mqtt/topic.ts";
 import { NumericIds } from "../numeric-ids.ts";
 import { datagramNote, encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
@@ -222,7 +222,6 @@ const GATEWAY_QUEUE_MESSAGES = 1000;
 const TOPIC_ID_MAX = 65_534;
 
 function build(values: MqttSnValues, context: ProtocolContext): Protocol {
-  checkGateways("MQTT-SN", context);
   const isSubscriber = subscriberPredicate("MQTT-SN", context);
   const network = buildNetworkConfig(values, context);
   const { keepAliveUs } = planSnKeepAlive(values, context);

@@ -22,7 +22,7 @@ import type { MqttReporterSettings } from "./report-message.ts";
 import { buildReportMessage } from "./report-message.ts";
 import type { MqttValues } from "./settings.ts";
 import { StatusMessages } from "./status-messages.ts";
-import { checkGateways, subscriberPredicate } from "./subscribers.ts";
+import { subscriberPredicate } from "./subscribers.ts";
 import { TopicTemplate } from "./topic.ts";
 
 // An MQTT sensor node: publishes its samples and, if it is a subscriber, subscribes to all nodes' topics.
@@ -280,7 +280,6 @@ export function buildMqttProtocol(
 ): Protocol {
   const topic = TopicTemplate.parse(values.topic);
   if (typeof topic === "string") throw new ProtocolSettingError(topic, ["topic"], "write sensors/{node}");
-  checkGateways("MQTT", context);
   const isSubscriber = subscriberPredicate("MQTT", context);
   const qos = values.qos as Qos;
   const retain = values.retain ? { retain: true as const } : {};

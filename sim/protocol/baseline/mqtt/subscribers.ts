@@ -2,11 +2,12 @@
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 
 /**
- * Checks that brokers can serve all subscribers. Each gateway has its own broker, and brokers are not bridged.
+ * Returns a test for whether a node subscribes. Each gateway has its own broker, and brokers are not bridged.
  * @param name the protocol's name, for error messages
- * @throws ProtocolSettingError if subscribers would miss messages
+ * @throws ProtocolSettingError if subscribers are unknown or would miss messages
  */
-export function checkGateways(name: string, { gateways, audience }: ProtocolContext): void {
+export function subscriberPredicate(name: string, context: ProtocolContext): (node: string) => boolean {
+  const { gateways, audience, isAudienceMember } = context;
   if (gateways === 0) {
     throw new ProtocolSettingError(
       `${name} needs a gateway with a broker, and there is none`,
@@ -21,16 +22,6 @@ export function checkGateways(name: string, { gateways, audience }: ProtocolCont
       "use one gateway, or audience: sink",
     );
   }
-}
-
-/**
- * Returns a test for whether a node subscribes.
- * @throws ProtocolSettingError if the subscribers are unknown
- */
-export function subscriberPredicate(
-  name: string,
-  { audience, isAudienceMember }: ProtocolContext,
-): (node: string) => boolean {
   if (audience === "sink") return () => false;
   if (audience === "all") return () => true;
   if (isAudienceMember !== undefined) return isAudienceMember;

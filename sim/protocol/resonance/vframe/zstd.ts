@@ -116,12 +116,10 @@ function readHeader(bytes: Uint8Array, locate: OffsetLocator): ZstdHeader {
   const start = sizeField + sizeBytes;
   requireBytes(bytes, start, locate);
   const windowAt = isSingleSegment ? undefined : MAGIC_BYTES + 1;
-  if (windowAt !== undefined && windowLog(bytes[windowAt]) > WINDOW_LOG_MAX)
-    throw compressionError(
-      `a window of 2^${windowLog(bytes[windowAt])} bytes`,
-      `at most 2^${WINDOW_LOG_MAX}`,
-      locate(windowAt),
-    );
+  if (windowAt !== undefined && windowLog(bytes[windowAt]) > WINDOW_LOG_MAX) {
+    const found = `a window of 2^${windowLog(bytes[windowAt])} bytes`;
+    throw compressionError(found, `at most 2^${WINDOW_LOG_MAX}`, locate(windowAt));
+  }
   const contentSize = declaredSize(viewOf(bytes), sizeField, sizeBytes);
   return { start, contentSize, windowAt, hasChecksum: (descriptor & 0x04) !== 0 };
 }
@@ -135,26 +133,17 @@ function declaredSize(view: DataView, position: number, bytes: number): number |
 }
 
 function requireBytes(bytes: Uint8Array, end: number, locate: OffsetLocator): void {
-  if (bytes.length < end)
-    throw compressionError(
-      `${bytes.length} bytes of zstd`,
-      `at least ${end}`,
-      locate(bytes.length),
-      "The body is truncated.",
-    );
+  if (bytes.length >= end) return;
+  const where = { ...locate(bytes.length), hint: "The body is truncated." };
+  throw compressionError(`${bytes.length} bytes of zstd`, `at least ${end}`, where);
 }
 
 function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-function compressionError(
-  found: string,
-  expected: string,
-  where: { readonly offset?: number },
-  hint?: string,
-): FrameError {
-  return new FrameError("bad-compression", { ...where, found, expected, ...(hint !== undefined && { hint }) });
+function compressionError(found: string, expected: string, details: { readonly offset?: number }): FrameError {
+  return new FrameError("bad-compression", { ...details, found, expected });
 }
 
 function bombError(found: string, bytesMax: number, where: { readonly offset?: number }): FrameError {

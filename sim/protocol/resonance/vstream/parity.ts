@@ -43,11 +43,11 @@ export function requireParity({ first, count, index, shard }: Parity, block: Par
   const length = block && [...block.shards.values()][0]?.length;
   const isConsistent =
     block === undefined || (block.count === count && (length === undefined || length === shard.length));
-  if (!fits || !isConsistent)
-    throw new StreamError(
-      "bad-control",
-      `Parity ${index} of ${count} frames starting at ${first} does not match the others.`,
-    );
+  if (fits && isConsistent) return;
+  throw new StreamError(
+    "bad-control",
+    `Parity ${index} of ${count} frames starting at ${first} does not match the others.`,
+  );
 }
 
 /**
@@ -63,11 +63,8 @@ export function recoverFrames(
   if (lost === 0 || lost > block.shards.size) return [];
   const [firstShard] = block.shards.values();
   if (wires.some((wire) => wire !== undefined && LENGTH_BYTES + wire.length > firstShard.length)) return [];
-  const shards = recoverShards(
-    wires.map((wire) => wire && toShard(wire)),
-    block.shards,
-  );
-  return [...shards.values()].flatMap((shard) => {
+  const data = wires.map((wire) => wire && toShard(wire));
+  return [...recoverShards(data, block.shards).values()].flatMap((shard) => {
     const length = new DataView(shard.buffer).getUint32(0, true);
     return length <= shard.length - LENGTH_BYTES ? [shard.slice(LENGTH_BYTES, LENGTH_BYTES + length)] : [];
   });

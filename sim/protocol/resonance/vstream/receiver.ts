@@ -206,7 +206,8 @@ export class StreamReceiver {
 
   /** Verifies the complete stream against HEAD and TAIL. */
   #finish(): void {
-    this.#isIntact = this.#manifest.matches(payloadsOf(this.#dataFrames()));
+    const payloads = this.#dataFrames().flatMap(({ slices }) => slices.map(({ payload }) => payload));
+    this.#isIntact = this.#manifest.matches(payloads);
     this.#blocks.clear();
     for (const wire of this.#parity) this.#bytes -= wire.length;
     this.#parity = [];
@@ -220,8 +221,4 @@ export function parseControl({ type, slices, strongTail }: DecodedFrame): Stream
   if (control?.kind === "tail" && strongTail && control.tail.xxh3 === undefined)
     throw new StreamError("bad-control", "A TAIL has the STRONG_TAIL flag, but no xxh3_64.");
   return control;
-}
-
-function payloadsOf(frames: readonly DecodedFrame[]): readonly Uint8Array[] {
-  return frames.flatMap(({ slices }) => slices.map(({ payload }) => payload));
 }

@@ -101,7 +101,7 @@ export class StreamSender {
 }
 
 function encodeStream(messages: readonly Message[], options: StreamOptions): SenderState["frames"] {
-  const { direction, parity, extensions } = options;
+  const { streamId, spaceHash32, modality, direction, parity: plan, extensions } = options;
   const pieces = messages.flatMap(({ slices }) => slices.map(({ payload }) => payload));
   const totalBytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
   const frames = messages.length;
@@ -109,36 +109,19 @@ function encodeStream(messages: readonly Message[], options: StreamOptions): Sen
   const announced = { totalBytes, frames, xxh3, md5: md5Hex(pieces), direction };
   const head = sync(headDocument({ ...announced, ...(extensions !== undefined && { extensions }) }));
   const tail = sync(tailDocument({ frames, xxh3 }));
-  const wires = [head, ...messages, tail].map((message, seq) =>
-    encodeStreamFrame(message, BigInt(seq), seq === 0 || seq === frames + 1, options),
-  );
-  if (parity === undefined) return wires.map((wire, seq) => [seq, wire]);
-  return withParity(wires, parity, options);
-}
-
-/** Appends parity frames to each block of frames. */
-function withParity(wires: readonly Uint8Array[], plan: ParityPlan, options: StreamOptions): SenderState["frames"] {
+  const encode = (message: Message, frameSeq: bigint, strongTail: boolean) =>
+    encodeFrame({ ...message, streamId, frameSeq, spaceHash32, modality, strongTail }, options);
+  const wires = [head, ...messages, tail].map((one, seq) => encode(one, BigInt(seq), seq === 0 || seq === frames + 1));
+  if (plan === undefined) return wires.map((wire, seq) => [seq, wire]);
   if (!(plan.data >= 1)) throw new StreamError("bad-control", `Parity of ${plan.data} frames.`);
-  const frames: (readonly [number | null, Uint8Array])[] = [];
+  // Parity frames follow each block of frames.
+  const all: (readonly [number | null, Uint8Array])[] = [];
   let number = PARITY_BASE;
   for (let first = 0; first < wires.length; first += plan.data) {
     const block = wires.slice(first, first + plan.data);
-    for (const [i, wire] of block.entries()) frames.push([first + i, wire]);
+    for (const [i, wire] of block.entries()) all.push([first + i, wire]);
     for (const { shard, ...parity } of computeParity(first, block, plan.parity))
-      frames.push([
-        null,
-        encodeStreamFrame(sync(parityDocument(parity), [byteSlice(shard)]), number++, false, options),
-      ]);
+      all.push([null, encode(sync(parityDocument(parity), [byteSlice(shard)]), number++, false)]);
   }
-  return frames;
-}
-
-function encodeStreamFrame(
-  message: Message,
-  frameSeq: bigint,
-  strongTail: boolean,
-  options: StreamOptions,
-): Uint8Array {
-  const { streamId, spaceHash32, modality } = options;
-  return encodeFrame({ ...message, streamId, frameSeq, spaceHash32, modality, strongTail }, options);
+  return all;
 }

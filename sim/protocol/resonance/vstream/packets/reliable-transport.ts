@@ -280,17 +280,12 @@ export class ReliableTransport {
    * @param isOrdered whether a lost frame blocks later ones, as in TCP
    * @param state a saved {@link snapshot}
    */
-  constructor(
-    host: Host,
-    timer: number,
-    isOrdered: boolean,
-    state: ReliableTransportState = { outbound: [], inbound: [] },
-  ) {
+  constructor(host: Host, timer: number, isOrdered: boolean, state?: ReliableTransportState) {
     this.#host = host;
     this.#timer = timer;
     this.#isOrdered = isOrdered;
-    this.#outbound = new Map(state.outbound.map(([to, one]) => [to, this.#outboundTo(to, one)]));
-    this.#inbound = new Map(state.inbound.map(([from, one]) => [from, this.#inboundFrom(from, one)]));
+    this.#outbound = new Map(state?.outbound.map(([to, one]) => [to, this.#outboundTo(to, one)]));
+    this.#inbound = new Map(state?.inbound.map(([from, one]) => [from, this.#inboundFrom(from, one)]));
   }
 
   /** Like the host's `send`; the outcome is reported once the window has room. */
@@ -329,11 +324,8 @@ export class ReliableTransport {
 
   /** Arms the timer for the earliest deadline; also call it after a restart. */
   setTimer(): void {
-    const due = [
-      ...[...this.#inbound.values()].map(({ state }) => state.dueUs ?? Number.POSITIVE_INFINITY),
-      ...[...this.#outbound.values()].map(({ dueUs }) => dueUs ?? Number.POSITIVE_INFINITY),
-    ];
-    const firstUs = Math.min(...due);
+    const deadlines = [...[...this.#inbound.values()].map(({ state }) => state), ...this.#outbound.values()];
+    const firstUs = Math.min(...deadlines.map(({ dueUs }) => dueUs ?? Number.POSITIVE_INFINITY));
     if (firstUs === Number.POSITIVE_INFINITY) this.#host.cancelTimer(this.#timer);
     else this.#host.setTimer(this.#timer, Math.max(0, firstUs - this.#host.clockUs()), "packet ACK or loss timer");
   }

@@ -89,12 +89,8 @@ function nodeRoles({ nodes, others: peers }: FrameLossFault, count: number): Uin
   return roles;
 }
 
-function affectsLink(
-  { fault, roles }: ActiveFault<FrameLossFault>,
-  from: number,
-  to: number,
-  startUs: number,
-): boolean {
+function affectsLink(active: ActiveFault<FrameLossFault>, from: number, to: number, startUs: number): boolean {
+  const { fault, roles } = active;
   if (startUs >= fault.untilUs) return false;
   const isInbound = fault.isInwards && (roles[to] & AFFECTED) > 0 && (roles[from] & FAR_END) > 0;
   return isInbound || (fault.isOutwards && (roles[from] & AFFECTED) > 0 && (roles[to] & FAR_END) > 0);

@@ -18,14 +18,10 @@ export interface RoutingRole {
  * Builds a network's routes.
  * @throws RangeError as the {@link Routes} constructor does
  */
-export function buildRoutes(
-  nodes: readonly RoutingRole[],
-  { graph, meanLoss }: Reachability,
-  isOneNetwork = false,
-): Routes {
+export function buildRoutes(nodes: readonly RoutingRole[], links: Reachability, isOneNetwork = false): Routes {
   const gateways = nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
   const isLeaf = Uint8Array.from(nodes, (node) => (node.isLeaf === true ? 1 : 0));
-  return new Routes(graph, gateways, meanLoss, isLeaf, isOneNetwork);
+  return new Routes(links.graph, gateways, links.meanLoss, isLeaf, isOneNetwork);
 }
 
 export class Routes {

@@ -147,11 +147,8 @@ function sleepingParentError(leaf: string, parent: string, { listening }: RadioS
 }
 
 /** @throws RadioError if windows would overlap before the leaf polls */
-function cslSpec(
-  { period, timeout }: CslSettings,
-  role: "listening" | "leaves",
-  { clockTolerancePpm }: RadioSite,
-): ListeningSpec {
+function cslSpec({ period, timeout }: CslSettings, role: "listening" | "leaves", site: RadioSite): ListeningSpec {
+  const { clockTolerancePpm } = site;
   const longestUs = SHORTEST_WINDOW_US + 2 * driftUs(clockTolerancePpm, timeout);
   if (longestUs > period) {
     throw new RadioError(
@@ -166,11 +163,8 @@ function cslSpec(
 
 type LplSettings = Extract<RadioSettings["listening"], { readonly kind: "lpl" }>;
 
-function lplSpec(
-  { interval, check, guard, phase, spread }: LplSettings,
-  { clockTolerancePpm }: RadioSite,
-  board: Board,
-): ListeningSpec {
+function lplSpec(settings: LplSettings, { clockTolerancePpm }: RadioSite, board: Board): ListeningSpec {
+  const { interval, check, guard, phase, spread } = settings;
   const boardCheckUs = checkOnUs(board);
   return {
     kind: "lpl",

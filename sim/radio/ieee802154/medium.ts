@@ -16,14 +16,8 @@ import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES, MIN_BACKOFF_EXPONENT, UNIT_BACKOF
 import { checkC, emptyWindowC, frameWakeC } from "./wake-up-charge.ts";
 
 /** Lists the IEEE 802.15.4 modelling assumptions that affect all protocols. */
-function describeIeee802154Assumptions({
-  access,
-  errorRule,
-  listening,
-  loss,
-  retries = MAX_FRAME_RETRIES,
-  transmitPowerDbm,
-}: Ieee802154Spec): string[] {
+function describeIeee802154Assumptions(spec: Ieee802154Spec): string[] {
+  const { access, errorRule, listening, loss, retries = MAX_FRAME_RETRIES, transmitPowerDbm } = spec;
   return [
     `IEEE 802.15.4 at 2.4 GHz, ${transmitPowerDbm} dBm, ${access === "csma-ca" ? "unslotted CSMA-CA" : "pure ALOHA"}; unicast frames are acknowledged on the air and repeated up to ${retries} times, broadcasts are not.`,
     ...describeListening(listening),

@@ -69,14 +69,11 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
   }
   if (!isMesh && settings.retries > 0) {
     const hint = "set confirmed: true on the lorawan protocol";
-    throw new RadioError(
-      ["retries"],
-      `${settings.retries} in LoRaWAN`,
-      "0, since its network server acknowledges",
-      hint,
-    );
+    const found = `${settings.retries} in LoRaWAN`;
+    throw new RadioError(["retries"], found, "0, since its network server acknowledges", hint);
   }
-  const channelsHz = resolveChannels(settings, region, isMesh);
+  const usualHz = isMesh ? [region.meshHz] : region.lorawanHz;
+  const channelsHz = settings.frequency === undefined ? usualHz : [settings.frequency];
   const bands = channelsHz.map((hertz) =>
     name === "none" ? NO_LIMIT : requireBand(region, hertz, modulation, settings),
   );
@@ -137,11 +134,6 @@ function resolveModulation(settings: Settings, preset: Preset): Modulation {
     codingRate: codingRate ?? preset.codingRate,
     preambleSymbols: preamble ?? preset.preambleSymbols,
   };
-}
-
-function resolveChannels({ frequency }: Settings, region: Region, isMesh: boolean): readonly number[] {
-  if (frequency !== undefined) return [frequency];
-  return isMesh ? [region.meshHz] : region.lorawanHz;
 }
 
 function requireBand(region: Region, hertz: number, { bandwidthHz }: Modulation, settings: Settings): SubBand {

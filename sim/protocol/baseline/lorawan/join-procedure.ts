@@ -125,8 +125,7 @@ export class JoinProcedure {
 
   /** Schedules the retry after a request's receive windows. */
   onTransmitted(): void {
-    const { againAfterUs: retryDelayUs } = deviceStacks[this.#stack];
-    const retryUs = retryDelayUs(this.#host.random(), this.#requestAirtimeUs, this.#uptimeUs);
+    const retryUs = deviceStacks[this.#stack].againAfterUs(this.#host.random(), this.#requestAirtimeUs, this.#uptimeUs);
     this.#host.setTimer(UPLINK_TIMER, JOIN_ACCEPT_DELAY2_US + retryUs, "LoRaWAN join back-off");
   }
 

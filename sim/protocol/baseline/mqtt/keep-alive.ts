@@ -27,10 +27,8 @@ interface KeepAliveSettings {
 }
 
 /** Uses the configured keep-alive, or else `reporting.silence`. Without a will, remote subscribers need a repeated reading as heartbeat. */
-export function planKeepAlive(
-  { keepAlive, will = "off", connection }: KeepAliveSettings,
-  context: ProtocolContext,
-): KeepAlivePlan {
+export function planKeepAlive(settings: KeepAliveSettings, context: ProtocolContext): KeepAlivePlan {
+  const { keepAlive, will = "off", connection } = settings;
   if (connectsPerMessage(connection, context)) return { keepAliveUs: 0, silenceUs: defaultHeartbeatUs(context) };
   if (keepAlive !== undefined) return { keepAliveUs: keepAlive, silenceUs: undefined };
   const silenceUs = defaultHeartbeatUs(context);

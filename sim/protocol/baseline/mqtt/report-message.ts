@@ -11,10 +11,7 @@ export interface MqttReporterSettings extends SampleReporterSettings {
 }
 
 /** Builds the message in which a node publishes a payload. */
-export function buildReportMessage(
-  { qos, topic, retain }: MqttReporterSettings,
-  origin: string,
-  payload: Uint8Array,
-): Message {
+export function buildReportMessage(settings: MqttReporterSettings, origin: string, payload: Uint8Array): Message {
+  const { qos, topic, retain } = settings;
   return { topic: topic.topicFor(origin), qos, payload, ...(retain && { retain }) };
 }

@@ -136,10 +136,8 @@ export class AnchorCollection {
   }
 
   missing(): readonly Range[] {
-    return missingRanges(
-      [...this.#received.keys()].filter((chunk) => this.#received[chunk] === 1),
-      this.#plan.chunks,
-    );
+    const held = [...this.#received.keys()].filter((chunk) => this.#received[chunk] === 1);
+    return missingRanges(held, this.#plan.chunks);
   }
 
   /** The chunks of {@link missing}, one by one. */

@@ -410,12 +410,9 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   #onRequest({ chunks, isUnicast }: AnchorMessage & { kind: "request" }, from: Address): void {
     if (this.#host.isLeaf === true) return;
     const { plan } = this.#network.settings;
+    const wanted = chunks.filter((chunk) => chunk < plan.chunks);
     if (!this.#host.isGateway && this.#progress.generation === null) this.#progress.wasAsked = true;
-    else
-      this.#enqueue(
-        isUnicast ? from : BROADCAST,
-        chunks.filter((chunk) => chunk < plan.chunks),
-      );
+    else this.#enqueue(isUnicast ? from : BROADCAST, wanted);
   }
 
   #enqueue(to: Address, chunks: readonly number[]): void {

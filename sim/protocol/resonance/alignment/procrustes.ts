@@ -137,10 +137,8 @@ export function alignmentResidual(alignment: Alignment, source: PointSet, target
   let squaredError = 0;
   let size = 0;
   for (let row = 0; row < source.count; row++) {
-    const mapped = applyAlignment(
-      alignment,
-      Array.from({ length: dimensions }, (_, i) => source.values[row * dimensions + i]),
-    );
+    const point = Array.from({ length: dimensions }, (_, i) => source.values[row * dimensions + i]);
+    const mapped = applyAlignment(alignment, point);
     for (let i = 0; i < dimensions; i++) {
       const expected = target.values[row * dimensions + i];
       squaredError += (mapped[i] - expected) * (mapped[i] - expected);

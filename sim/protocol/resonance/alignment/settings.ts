@@ -96,11 +96,8 @@ export const alignmentParameters = describe({
 
 export type AlignmentValues = Values<typeof alignmentParameters>;
 
-function checkReaders(
-  settings: AlignmentValues,
-  resonance: ResonanceNetwork,
-  { audience, gateways }: ProtocolContext,
-): void {
+function checkReaders(settings: AlignmentValues, resonance: ResonanceNetwork, context: ProtocolContext): void {
+  const { audience, gateways } = context;
   if (settings.with === "gateway" && audience !== "sink")
     throw new ProtocolSettingError(
       "Sensors align only with the gateway, but other nodes subscribe too.",
@@ -144,15 +141,11 @@ function checkAnchors(settings: AlignmentValues, dimensions: number): void {
 }
 
 /** Neighbour chunks are unfragmented: broadcasts are not acknowledged, and one lost fragment loses the chunk. */
-function chooseAnchorPlan(
-  settings: AlignmentValues,
-  dimensions: number,
-  { datagramFrames }: ProtocolContext,
-): AnchorPlan {
+function chooseAnchorPlan(settings: AlignmentValues, dimensions: number, context: ProtocolContext): AnchorPlan {
   if (settings.with === "gateway")
     return anchorPlan(settings.anchors, dimensions, settings.frame ?? UNICAST_FRAME_BYTES);
   let frameBytes = FRAME_BYTES_MAX;
-  while (frameBytes > FRAME_BYTES_MIN && (datagramFrames?.(frameBytes) ?? 1) > 1) frameBytes--;
+  while (frameBytes > FRAME_BYTES_MIN && (context.datagramFrames?.(frameBytes) ?? 1) > 1) frameBytes--;
   return storedAnchorPlan(settings.anchors, dimensions, settings.frame ?? frameBytes);
 }
 
@@ -172,16 +165,11 @@ export function alignedNodeFactory(
   checkReaders(settings, resonance, context);
   checkAnchors(settings, encoder.dimensions);
   const networkKey = deriveKey(context.networkKey ?? streamKey("alignment", "encoder"), "alignment");
+  const isGatewayUnrotated = settings.with === "neighbour";
   const network = new AlignmentNetwork({
     plan: chooseAnchorPlan(settings, encoder.dimensions, context),
     probePlan: anchorPlan(1, encoder.dimensions, frame ?? UNICAST_FRAME_BYTES),
-    spaces: new NodeEmbeddingSpaces({
-      encoder,
-      networkKey,
-      noise,
-      encoders,
-      isGatewayUnrotated: settings.with === "neighbour",
-    }),
+    spaces: new NodeEmbeddingSpaces({ encoder, networkKey, noise, encoders, isGatewayUnrotated }),
     residualMax: residual,
     probeEveryUs: probe === "off" ? undefined : probe,
     replacedAtUs: replaced === "never" ? undefined : context.epochMs * US_PER_MS + replaced,

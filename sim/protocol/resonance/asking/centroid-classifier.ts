@@ -32,10 +32,8 @@ export class CentroidClassifier {
     const dimensions = examples[0]?.vector.length ?? 0;
     const componentCount = Math.min(dimensions, Math.floor(weights / classes.length));
     if (!(componentCount >= 1)) throw new RangeError(`${weights} weights are too few for ${classes.length} classes.`);
-    this.#components = Array.from(
-      { length: componentCount },
-      (_, i) => (subsetIndex * componentCount + i) % dimensions,
-    );
+    const first = subsetIndex * componentCount;
+    this.#components = Array.from({ length: componentCount }, (_, i) => (first + i) % dimensions);
     this.centroids = classes.map((label) => [
       label,
       normalise(sumVectors(examples.filter((one) => one.class === label).map(({ vector }) => this.#project(vector)))),

@@ -1,6 +1,6 @@
 /** Trains a node's local classifier from the gateway's answers. */
 import { decodeFloat16 } from "../vframe/float16-array.ts";
-import { critique, type Message, type MessageView } from "../vframe/message.ts";
+import { type CritiqueView, critique, type Message } from "../vframe/message.ts";
 import { f16Slice, sliceValues } from "../vframe/tensor.ts";
 import { CentroidClassifier, normalise } from "./centroid-classifier.ts";
 
@@ -45,19 +45,14 @@ export class OnlineLearner {
   }
 
   /** Learns a class centroid from the correction to a question's vector. */
-  onCritique(
-    vector: ArrayLike<number>,
-    { divergence, explanation }: MessageView & { readonly kind: "critique" },
-  ): void {
+  onCritique(vector: ArrayLike<number>, { divergence, explanation }: CritiqueView): void {
     const delta = sliceValues(divergence.slice);
     const unit = normalise(Float64Array.from(vector));
     const answer = Number(explanation?.answer);
     // Earlier critiques of this class gave the same centroid.
     this.#examples = this.#examples.filter((one) => one.class !== answer);
-    this.#learn(
-      unit.map((component, i) => component + delta[i]),
-      answer,
-    );
+    const centroid = unit.map((component, i) => component + delta[i]);
+    this.#learn(centroid, answer);
   }
 
   classify(vector: ArrayLike<number>): number {

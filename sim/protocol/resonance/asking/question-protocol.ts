@@ -205,10 +205,8 @@ function resolveTrainingSetup(settings: Settings, context: ProtocolContext): Tra
   };
 }
 
-function requireSpecialists(
-  { who, specialists = [] }: Settings,
-  lessons: readonly TrainingExample[],
-): readonly string[] {
+function requireSpecialists(settings: Settings, lessons: readonly TrainingExample[]): readonly string[] {
+  const { who, specialists = [] } = settings;
   const topics = new Set(lessons.map(({ topic }) => topic)).size;
   const required = who === "gateway" ? 0 : topics;
   if (new Set(specialists).size === required && specialists.length === required) return specialists;
@@ -222,10 +220,8 @@ function requireSpecialists(
 }
 
 /** @throws ProtocolSettingError if nodes learn but the gateway does not answer */
-function resolveLearning(
-  { who, learns, weights }: Settings,
-  lessons: readonly TrainingExample[],
-): LearningSettings | undefined {
+function resolveLearning(settings: Settings, lessons: readonly TrainingExample[]): LearningSettings | undefined {
+  const { who, learns, weights } = settings;
   if (learns === "off") return undefined;
   if (who !== "gateway")
     throw new ProtocolSettingError(

@@ -36,10 +36,10 @@ export interface InferenceNetwork {
 
 /** The batch that a step computes: the whole prompt first, then one token. */
 export function batchForStep(
-  { groups: batchSizes, promptTokens }: InferenceNetwork,
+  { groups, promptTokens }: InferenceNetwork,
   { group, written }: InferenceStep,
 ): TokenBatch {
-  const users = batchSizes[group]!;
+  const users = groups[group]!;
   if (written === 0) return { users, tokens: promptTokens, before: 0 };
   return { users, tokens: 1, before: promptTokens + written - 1 };
 }

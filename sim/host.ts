@@ -50,8 +50,29 @@ export interface Timing {
   broadcastTimed(frame: Uint8Array, token: number): void;
 }
 
+/** A protocol's own properties. They are evaluated in checked runs, and never affect a run. A name must not contain values. */
+export interface Assert {
+  /** A false condition is a violation. The node carries on. */
+  always(name: string, condition: boolean): void;
+  /** Marks a situation that tests should reach. It is reported if its condition was never true. */
+  sometimes(name: string, condition: boolean): void;
+}
+
+export interface NetworkAssert extends Assert {
+  /** It is a violation if the condition stays false for `withinUs`. The time restarts when a fault ends or a node fails. */
+  eventually(name: string, condition: boolean, withinUs: number): void;
+}
+
+/** A node that is up, with a copy of its {@link ProtocolNode.snapshot}. */
+export interface NodeState<State = PlainData> extends Pick<Host, "name" | "isGateway"> {
+  readonly address: Address;
+  readonly state: State;
+}
+
+export type NetworkCheck = (nodes: readonly NodeState[], assert: NetworkAssert) => void;
+
 /** The services available to a protocol node. */
-export interface Host {
+export interface Host extends Assert {
   /** The node's stable name, as used in messages. */
   readonly name: string;
   /** Whether this node is the mains-powered gateway. */
@@ -69,6 +90,8 @@ export interface Host {
   clockUs(): number;
   /** Converts a {@link clockUs} value to the settable time of day used in messages. Default: identity. */
   timeOfDayUs?(clockUs: number): number;
+  /** ms on the local clock since the latest boot, as an unsigned 32-bit counter: it wraps after 49.7 days, or at an `uptime-wrap` fault. */
+  uptimeMs(): number;
   /** A uniform draw in [0, 1) from the node's RNG stream. */
   random(): number;
 
@@ -159,6 +182,9 @@ export interface Host {
    * then count each as `duplicate` instead of delivering it. This is an optional optimisation and must not change behaviour.
    */
   ignoreCopiesOf?(identity: string): void;
+
+  /** Checks the states of all nodes. `defineProtocol` calls it after each callback. Absent on real sockets. */
+  checkNetwork?(check: NetworkCheck): void;
 
   /** Rescans upcoming samples. Call it when anything other than a sample changes the result of {@link ProtocolNode.scanSamples}. */
   rescanSamples(): void;

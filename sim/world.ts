@@ -25,6 +25,7 @@ import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./ne
 import type { Medium } from "./net/medium.ts";
 import type { Network } from "./net/network.ts";
 import { buildNetworkStack } from "./net/network-stack.ts";
+import type { Assertions } from "./node/assertions.ts";
 import { Backhaul } from "./node/backhaul.ts";
 import type { Clocks } from "./node/clocks.ts";
 import { createClocks } from "./node/clocks.ts";
@@ -33,6 +34,7 @@ import { deriveNodeKeys, NodeRng } from "./node/node-rng.ts";
 import { Processors, selectProcessors } from "./node/processor.ts";
 import { SampleScheduler } from "./node/sample-scheduler.ts";
 import { Timers } from "./node/timers.ts";
+import { Uptimes } from "./node/uptimes.ts";
 import type { HostDependencies } from "./node/virtual-host.ts";
 import { VirtualHost } from "./node/virtual-host.ts";
 import { WakeSchedules } from "./node/wake-schedules.ts";
@@ -136,6 +138,9 @@ export class World implements HostDependencies {
   readonly linkLayer: StochasticLinkLayer;
   readonly backhaul: Backhaul;
   readonly clocks: Clocks;
+  readonly uptimes: Uptimes;
+  /** Set before the first event to evaluate the protocol's own assertions. */
+  assertions: Assertions | undefined = undefined;
   readonly wakeSchedules: WakeSchedules;
   readonly sampling: SampleScheduler;
   private protocol: Protocol;
@@ -193,6 +198,7 @@ export class World implements HostDependencies {
       },
     });
     this.clocks = createClocks(spec, this.kernel, this.failures.effectiveFaults);
+    this.uptimes = new Uptimes(this);
     const linkListener = new LinkEventDispatcher(this.observers, load, (node) =>
       this.sampling.isLookaheadDisabled(node),
     );
@@ -335,6 +341,7 @@ export class World implements HostDependencies {
   private boot(node: number, memory?: PlainData): void {
     this.ledger.powerUp(node, this.kernel.nowUs);
     this.processors.powerUp(node);
+    this.uptimes.powerUp(node);
     this.parts?.powerUp(node, this.kernel.nowUs);
     this.network.nodeUp(node);
     this.duplicates.heed(node);
@@ -388,5 +395,6 @@ export class World implements HostDependencies {
     this.parts?.powerDown(node, this.kernel.nowUs);
     this.ledger.powerDown(node, this.kernel.nowUs);
     this.observers.died(node);
+    this.assertions?.update(node);
   }
 }

@@ -23,6 +23,8 @@ export type {
   Address,
   Fact,
   Host,
+  NetworkAssert,
+  NodeState,
   PlainData,
   Protocol,
   ProtocolNode,

@@ -32,7 +32,8 @@ export function buildFaultEvents(
     const start = { atUs: fault.atUs, fault, isOver: fault.kind === "up" };
     if (isPowerFault(fault) || fault.kind === "join") return [start];
     if (!isTraced) return [];
-    return fault.untilUs === Number.POSITIVE_INFINITY ? [start] : [start, { atUs: fault.untilUs, fault, isOver: true }];
+    const hasEnd = fault.kind !== "uptime-wrap" && fault.untilUs !== Number.POSITIVE_INFINITY;
+    return hasEnd ? [start, { atUs: fault.untilUs, fault, isOver: true }] : [start];
   });
 }
 

@@ -100,6 +100,11 @@ export interface JoinFault extends IntervalFault {
   readonly kind: "join";
 }
 
+/** Uptime counters wrap at this instant: nodes that boot before it start them accordingly. */
+export interface UptimeWrapFault extends IntervalFault {
+  readonly kind: "uptime-wrap";
+}
+
 export type PowerFault = NodeDownFault | NodeUpFault;
 export type WorldFault =
   | PowerFault
@@ -109,6 +114,7 @@ export type WorldFault =
   | CorruptionFault
   | SensorFault
   | ClockFault
+  | UptimeWrapFault
   | BabbleFault
   | ReplayFault;
 

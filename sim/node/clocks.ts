@@ -24,8 +24,11 @@ export class Clocks {
     return this.driftsPpm[node];
   }
 
-  /** Converts simulation time to a node's local time, integer µs since the Unix epoch. Monotonic. */
-  localUs(node: number, atUs: number): number {
+  /**
+   * Converts simulation time to a node's local time, integer µs since the Unix epoch. Monotonic.
+   * @param _isRead whether the node sees the result, so that a fault has an effect
+   */
+  localUs(node: number, atUs: number, _isRead?: boolean): number {
     return this.epochUs + atUs + Math.floor((atUs * this.driftsPpm[node]) / PER_MILLION);
   }
 
@@ -92,11 +95,11 @@ class FaultyClocks extends Clocks {
     return this.activeFaults.at(node).reduce((sum, { fault }) => sum + fault.driftPpm, super.driftPpm(node));
   }
 
-  override localUs(node: number, atUs: number): number {
+  override localUs(node: number, atUs: number, isRead = true): number {
     let aheadUs = (atUs * super.driftPpm(node)) / PPM_DIVISOR;
     for (const { fault } of this.activeFaults.at(node)) {
       aheadUs += driftOffsetUs(fault, atUs);
-      if (fault.driftPpm !== 0) this.effectiveFaults.add(fault);
+      if (isRead && fault.driftPpm !== 0) this.effectiveFaults.add(fault);
     }
     return this.epochUs + atUs + Math.floor(aheadUs + this.gainedUs[node]);
   }

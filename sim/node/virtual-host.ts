@@ -1,7 +1,7 @@
 /** The `Host` API of a simulated node: a small per-node object that delegates to the world's components. */
 
 import type { EnergyLedger } from "../energy/ledger.ts";
-import type { Address, Fact, PlainData, StreamId, Timing, Work } from "../host.ts";
+import type { Address, Fact, NetworkCheck, PlainData, StreamId, Timing, Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { LorawanHost, LorawanRadio } from "../lorawan-host.ts";
 import type { DuplicateFilter } from "../net/duplicate-filter.ts";
@@ -9,12 +9,14 @@ import type { StochasticLinkLayer } from "../net/link-layer.ts";
 import type { Network } from "../net/network.ts";
 import type { ObserverHub } from "../observer-hub.ts";
 import type { WorldSpec } from "../world-spec.ts";
+import type { Assertions } from "./assertions.ts";
 import type { Backhaul } from "./backhaul.ts";
 import type { Clocks } from "./clocks.ts";
 import type { NodeRng } from "./node-rng.ts";
 import type { Processors } from "./processor.ts";
 import type { SampleScheduler } from "./sample-scheduler.ts";
 import type { Timers } from "./timers.ts";
+import type { Uptimes } from "./uptimes.ts";
 import type { WakeSchedules } from "./wake-schedules.ts";
 
 export interface HostDependencies {
@@ -22,6 +24,8 @@ export interface HostDependencies {
   readonly kernel: Kernel;
   readonly ledger: EnergyLedger;
   readonly clocks: Clocks;
+  readonly uptimes: Uptimes;
+  readonly assertions: Assertions | undefined;
   readonly draws: NodeRng;
   readonly linkLayer: StochasticLinkLayer;
   readonly network: Network;
@@ -67,6 +71,9 @@ export class VirtualHost implements LorawanHost, Timing {
   }
   timeOfDayUs(clockUs: number): number {
     return this.deps.clocks.timeOfDayUs(this.node, clockUs);
+  }
+  uptimeMs(): number {
+    return this.deps.uptimes.readMs(this.node);
   }
   random(): number {
     return this.deps.draws.next(this.node);
@@ -153,6 +160,15 @@ export class VirtualHost implements LorawanHost, Timing {
   }
   note(fact: Fact, amount?: number, limit?: number): void {
     this.deps.observers.noted(this.node, fact, amount, limit);
+  }
+  always(name: string, condition: boolean): void {
+    if (this.isUp) this.deps.assertions?.always(this.node, name, condition);
+  }
+  sometimes(name: string, condition: boolean): void {
+    if (this.isUp) this.deps.assertions?.sometimes(name, condition);
+  }
+  checkNetwork(check: NetworkCheck): void {
+    if (this.isUp) this.deps.assertions?.update(this.node, check);
   }
   ignoreCopiesOf(identity: string): void {
     this.deps.duplicates.ignore(this.node, identity);

@@ -81,7 +81,7 @@ const MAX_FAULTS = 10_000;
 /** Our choice: the time a microcontroller takes to boot and join its network. */
 const MIN_DOWNTIME_US = 1_000_000;
 
-/** Shared by all kinds except `down` and `added`. */
+/** Shared by all kinds except `down`, `added` and `uptime-wrap`. */
 const faultDuration = quantity("time", {
   doc: "Duration. Left out: until the end of the run.",
   exclusiveMinimum: 0,
@@ -241,6 +241,10 @@ const faultKinds = {
         source: "own choice: none",
       }),
     }),
+  },
+  "uptime-wrap": {
+    summary: "The 32-bit counters of `host.uptimeMs()` wrap, as after 49.7 days. No built-in protocol reads them.",
+    parameters: {},
   },
 } as const;
 

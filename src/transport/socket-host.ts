@@ -2,6 +2,7 @@
  * Runs the simulation's protocol nodes on real sockets. Frames use UDP or TCP links to neighbours, byte streams use TCP, and time comes
  * from a {@link Clock}.
  */
+import { US_PER_MS } from "../../models/base/units.ts";
 import type { Address, Fact, ProtocolNode, StreamId, Work } from "../../sim/host.ts";
 import type { MqttHost } from "../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import type { ReportingHost } from "../../sim/protocol/resonance/handshake/handshake-port.ts";
@@ -66,6 +67,7 @@ export class SocketHost implements ReportingHost, MqttHost {
   readonly #options: SocketHostOptions;
   readonly #timers = new Map<number, ClockTimer>();
   #node: ProtocolNode | undefined;
+  #bootUs: number | undefined;
 
   constructor(options: SocketHostOptions) {
     this.#options = options;
@@ -88,6 +90,7 @@ export class SocketHost implements ReportingHost, MqttHost {
   /** Attaches and starts a node. */
   run(node: ProtocolNode): void {
     this.#node = node;
+    this.#bootUs = this.clockUs();
     this.dispatch(() => node.start());
     this.streams.serve();
   }
@@ -113,6 +116,10 @@ export class SocketHost implements ReportingHost, MqttHost {
 
   clockUs(): number {
     return this.#options.clock.localUs();
+  }
+
+  uptimeMs(): number {
+    return this.#bootUs === undefined ? 0 : Math.floor((this.clockUs() - this.#bootUs) / US_PER_MS) >>> 0;
   }
 
   random(): number {
@@ -182,6 +189,13 @@ export class SocketHost implements ReportingHost, MqttHost {
   note(fact: Fact): void {
     this.#options.observer?.noted?.(fact);
   }
+
+  /** A real node carries on, and counts its violations. */
+  always(name: string, condition: boolean): void {
+    if (!condition) this.note(`broke ${JSON.stringify(name)}`);
+  }
+
+  sometimes(): void {}
 
   tell(about: Address, message: string): void {
     this.#options.observer?.told?.(this.#options.nameOf?.(about) ?? `node ${about}`, message);

@@ -79,6 +79,16 @@ export class FakeHost implements Host {
     return this.nowUs;
   }
 
+  uptimeMs(): number {
+    return Math.floor((this.nowUs - EPOCH_US) / 1000) >>> 0;
+  }
+
+  always(name: string, condition: boolean): void {
+    if (!condition) throw new Error(`broke ${name}`);
+  }
+
+  sometimes(): void {}
+
   random(): number {
     return this.#draws[this.#drawn++ % this.#draws.length];
   }

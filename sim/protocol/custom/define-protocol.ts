@@ -1,7 +1,16 @@
 /** `defineProtocol` for user-defined protocols: validates them and fills in defaults. */
 
 import type { Parameters, Values } from "../../../models/base/parameters.ts";
-import type { Host, PlainData, Protocol, ProtocolNode, Work } from "../../host.ts";
+import type {
+  Host,
+  NetworkAssert,
+  NetworkCheck,
+  NodeState,
+  PlainData,
+  Protocol,
+  ProtocolNode,
+  Work,
+} from "../../host.ts";
 import type { ProtocolContext, ProtocolModel } from "../mesh/protocol-model.ts";
 import * as model from "../mesh/protocol-model.ts";
 import type { CustomKind } from "./custom-kind.ts";
@@ -168,7 +177,8 @@ function requireArgument(isValid: boolean, call: string, expected: string, actua
 }
 
 /** A node's event handlers. Omitted ones do nothing; without `scanSamples`, every sample is passed to `onSample`. */
-export interface NodeReactions extends Partial<ProtocolNode> {
+export interface NodeReactions<State extends PlainData = PlainData> extends Partial<ProtocolNode> {
+  snapshot?(): State;
   /** Restores a `snapshot`, after a mid-run change of settings or a fault that preserves memory. */
   restore?(state: PlainData): void;
   /** For `explain`: this reading's change, and the threshold for sending it. Must have no side effects. */
@@ -176,13 +186,15 @@ export interface NodeReactions extends Partial<ProtocolNode> {
 }
 
 /** A user-defined protocol: its settings and node behaviour. */
-export interface ProtocolDefinition<G extends Parameters>
+export interface ProtocolDefinition<G extends Parameters, State extends PlainData = PlainData>
   extends Partial<Pick<ProtocolModel<G>, "source" | "notes" | "warnings" | "signsOfLife" | "facts">>,
     Pick<ProtocolModel<G>, "summary" | "carriesTexts" | "needsNoSensor"> {
   /** Its settings, with units, bounds and defaults; none by default. */
   readonly parameters?: G;
   /** Creates a node. Keep all state in here, since one process runs many nodes and runs. */
-  node(host: Host, settings: Values<G>, context: ProtocolContext): NodeReactions;
+  node(host: Host, settings: Values<G>, context: ProtocolContext): NodeReactions<State>;
+  /** Asserts properties of all nodes that are up. Checked runs call it between callbacks; it must keep no state. */
+  check?(nodes: readonly NodeState<State>[], assert: NetworkAssert, settings: Values<G>): void;
   /** Properties of all nodes: work per sample (none by default), use of datagrams or streams, and names of frames. */
   traits?(settings: Values<G>, context: ProtocolContext): Partial<Omit<Protocol, "create" | "restore">>;
 }
@@ -194,14 +206,14 @@ export interface OwnProtocol<G extends Parameters = Parameters> extends Protocol
 }
 
 const MEMBERS =
-  "summary source parameters node traits notes warnings signsOfLife facts carriesTexts needsNoSensor".split(" ");
+  "summary source parameters node check traits notes warnings signsOfLife facts carriesTexts needsNoSensor".split(" ");
 
 /**
  * Defines a custom protocol, to be its file's default export.
  * @throws Error if `node` is missing or a member is unknown
  */
-export function defineProtocol<const G extends Parameters = Record<never, never>>(
-  protocol: ProtocolDefinition<G>,
+export function defineProtocol<const G extends Parameters = Record<never, never>, State extends PlainData = PlainData>(
+  protocol: ProtocolDefinition<G, State>,
 ): OwnProtocol<G> {
   if (typeof protocol?.node !== "function") throw new Error("defineProtocol() takes { summary, node(host) { … } }");
   const unknown = Object.keys(protocol).find((name) => !MEMBERS.includes(name));
@@ -209,13 +221,15 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
   const { source = "own definition", notes = () => [], signsOfLife = () => [], facts = {} } = protocol;
   const definedAt = new Error().stack ?? "";
   const build = (settings: Values<G>, context: ProtocolContext): Protocol => {
+    const check: NetworkCheck = (nodes, assert) => protocol.check!(nodes as NodeState<State>[], assert, settings);
     const createNode = (host: Host, state?: PlainData) => {
       const bounds = { nodes: context.nodes ?? Infinity, lastOrdinal: state === undefined ? -1 : Infinity };
       const node = protocol.node(createCheckedHost(host, bounds), settings, context);
-      const problem = validateHandlers(node, state !== undefined);
+      const problem = validateHandlers(node, state !== undefined, protocol.check !== undefined);
       if (problem !== undefined) throw definitionError(problem, definedAt);
       if (state !== undefined) node.restore!(state);
-      return withDefaultHandlers(node, bounds, definedAt);
+      const handlers = withDefaultHandlers(node, bounds, definedAt);
+      return protocol.check ? afterEachCallback(handlers, () => host.checkNetwork?.(check)) : handlers;
     };
     const traits = { sampleWork: { operations: 0, bytes: 0 }, ...protocol.traits?.(settings, context) };
     if (!isWork(traits.sampleWork))
@@ -258,7 +272,7 @@ const DEFAULT_HANDLERS: Required<ProtocolNode> = {
 const HANDLER_NAMES = Object.keys(DEFAULT_HANDLERS) as (keyof ProtocolNode)[];
 
 /** Run-time type check of a node's handlers; returns the problem, if any. */
-function validateHandlers(node: NodeReactions, isRestored: boolean): string | undefined {
+function validateHandlers(node: NodeReactions, isRestored: boolean, isChecked: boolean): string | undefined {
   if (typeof node !== "object" || node === null || "then" in node)
     return "node() must return its handlers synchronously: { onSample, onFrame, … }";
   const unknown = Object.keys(node).find((name) => /^on[A-Z]/.test(name) && !(name in DEFAULT_HANDLERS));
@@ -267,6 +281,7 @@ function validateHandlers(node: NodeReactions, isRestored: boolean): string | un
   if (asyncName !== undefined) return `${asyncName} is async, but nodes can only wait with host.setTimer()`;
   if (isRestored && (node.snapshot === undefined || node.restore === undefined))
     return "a node needs snapshot() and restore(state) to keep its state across a fault or a change of settings";
+  if (isChecked && node.snapshot === undefined) return "a node needs snapshot() to show its state to check()";
   return undefined;
 }
 
@@ -295,6 +310,24 @@ function explainOverflow(onSendOutcome: ProtocolNode["onSendOutcome"]): Protocol
       depth--;
     }
   };
+}
+
+/** Calls `after` when a callback returns, unless it ran within another, whose changes may be incomplete. */
+function afterEachCallback(node: ProtocolNode, after: () => void): ProtocolNode {
+  let depth = 0;
+  const callbacks = HANDLER_NAMES.filter((name) => name !== "scanSamples" && name !== "snapshot").map((name) => {
+    const callback = (...args: unknown[]) => {
+      depth++;
+      try {
+        Reflect.apply(node[name]!, node, args);
+      } finally {
+        depth--;
+      }
+      if (depth === 0) after();
+    };
+    return [name, callback];
+  });
+  return { ...node, ...Object.fromEntries(callbacks) };
 }
 
 /** Fills in missing handlers. Frames are copied, since the engine reuses its buffers. */

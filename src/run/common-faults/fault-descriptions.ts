@@ -22,6 +22,7 @@ const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, s
   babbling: ["transmitted continuously", "transmitted continuously"],
   replaying: ["replayed old frames", "replayed old frames"],
   clock: ["had a wrong clock", "had wrong clocks"],
+  "uptime-wrap": ["had its uptime counter wrap", "had their uptime counters wrap"],
 };
 
 /** Describes the first few faults in time order: "The gateway was down from 2:00:00 to 3:00:00 of the run." */
@@ -36,7 +37,7 @@ export function describeFaults(faults: readonly DrawnFault[], durationS: number)
 function describeFault({ kind, who, for: lasts }: DrawnFault, atUs: number, durationUs: number): string {
   const subject = who.length === 1 && who[0] === "gateway" ? "The gateway" : formatNameList(who);
   const effect = EFFECTS[kind][who.length === 1 ? 0 : 1];
-  if (kind === "added") return `${subject} ${effect} at ${formatClock(atUs)} of the run.`;
+  if (kind === "added" || kind === "uptime-wrap") return `${subject} ${effect} at ${formatClock(atUs)} of the run.`;
   const endUs = lasts === undefined ? durationUs : Math.min(durationUs, atUs + parseTimeUs(lasts));
   return `${subject} ${effect} from ${formatClock(atUs)} to ${endUs === durationUs ? "the end" : formatClock(endUs)} of the run.`;
 }

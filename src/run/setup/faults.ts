@@ -120,6 +120,7 @@ const HEALTHY_SENSOR = { isStuck: false, gain: 1, offset: 0, withinUs: 0, noise:
 function toWorldFaults(settings: FaultSettings, occurrence: FaultOccurrence): readonly WorldFault[] {
   const { nodes, atUs, world } = occurrence;
   if (settings.kind === "added") return [{ kind: "join", nodes, atUs, untilUs: atUs }];
+  if (settings.kind === "uptime-wrap") return [{ kind: "uptime-wrap", nodes, atUs, untilUs: atUs }];
   const span = { nodes, atUs, untilUs: atUs + (settings.for ?? Number.POSITIVE_INFINITY) };
   switch (settings.kind) {
     case "down":

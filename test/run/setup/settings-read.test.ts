@@ -52,6 +52,7 @@ const FAULTS = [
   "babbling",
   "replaying",
   "clock",
+  "uptime-wrap",
 ]
   .map((kind) => `{ kind: ${kind}, who: [node-1], at: 9 s }`)
   .concat(

@@ -165,7 +165,7 @@ function phaseAt(atUs: number, rhythm: Rhythm | undefined): number {
 }
 
 const NO_ORIGIN = -1;
-/** 30 bytes each. Our choice: an hour of the chattiest protocol in a hall of 50 nodes takes a million. */
+/** 38 bytes each. Our choice: an hour of the chattiest protocol in a hall of 50 nodes takes a million. */
 const MAX_TRACE_ROWS = 4_000_000;
 /** Our choice: a hop has four or five causes. */
 const MAX_CAUSE_DEPTH = 100;

@@ -38,7 +38,8 @@ describe("the chain of a retransmitted message", () => {
   it("has a named loss behind each RTO", () => {
     expect(timeouts.length).toBeGreaterThan(0);
     for (const { row, cause } of timeouts) expect(losses.some((loss) => loss.row > cause && loss.row < row)).toBe(true);
-    for (const { kind, label } of losses) expect(`${kind} ${label}`).toMatch(/^(link-loss|receiver-down) .*(TCP|MQTT) /);
+    for (const { kind, label } of losses)
+      expect(`${kind} ${label}`).toMatch(/^(link-loss|receiver-down) .*(TCP|MQTT) /);
   });
 
   it("is shortened around its waits, and whole with `all`", async () => {

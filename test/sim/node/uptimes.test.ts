@@ -1,0 +1,86 @@
+import { expect, it } from "vitest";
+import { World } from "../../../sim/world.ts";
+import { SteppedClock } from "../../../src/transport/clock/stepped-clock.ts";
+import { SocketHost } from "../../../src/transport/socket-host.ts";
+import { silent, toyProtocol } from "../../support/toy-protocols.ts";
+import { PLAIN, worldOf } from "../../support/worlds.ts";
+
+const S = 1e6;
+const WRAP = 2 ** 32;
+const base = { ...worldOf(PLAIN), durationUs: 5.5 * S };
+const wrapAt = (atUs) => ({ kind: "uptime-wrap", nodes: [1], atUs, untilUs: atUs });
+const outage = (keepsMemory) => [
+  { kind: "down", node: 1, atUs: 1.5 * S, untilUs: 3 * S, isForGood: false },
+  { kind: "up", node: 1, atUs: 3 * S, keepsMemory },
+];
+
+/** Each node's counter at its boots and every second after. */
+function readings(faults, { nodes = base.nodes, changeAtUs = undefined } = {}) {
+  const read = { "node-0": [], "node-1": [] };
+  const protocol = toyProtocol((host) => {
+    const tick = () => {
+      read[host.name].push(host.uptimeMs());
+      host.setTimer(0, S);
+    };
+    return { start: tick, onTimer: tick };
+  });
+  const changes = changeAtUs ? [{ atUs: changeAtUs, protocol: { ...protocol } }] : [];
+  const world = new World({ ...base, nodes, faults }, protocol, [], changes);
+  world.run();
+  return { gateway: read["node-0"], node: read["node-1"], effective: [...world.failures.effectiveFaults] };
+}
+
+it.each([true, false])("restarts at each boot (memory kept: %s), but not when settings change", (keepsMemory) => {
+  const { gateway, node } = readings(outage(keepsMemory), { changeAtUs: 4.5 * S });
+  expect(gateway).toEqual([0, 1000, 2000, 3000, 4000, 5000]);
+  expect(node).toEqual([0, 1000, 0, 1000, 2000]);
+});
+
+it("wraps at the fault's time without a jump, at its nodes only", () => {
+  const { gateway, node, effective } = readings([wrapAt(2 * S), wrapAt(4 * S)]);
+  expect(node).toEqual([WRAP - 2000, WRAP - 1000, 0, 1000, 2000, 3000]);
+  expect(gateway[0]).toBe(0);
+  expect(effective).toEqual([wrapAt(2 * S)]);
+});
+
+it("takes the first wrap after each boot", () => {
+  expect(readings([wrapAt(S), ...outage(false), wrapAt(4 * S)]).node).toEqual([WRAP - 1000, 0, WRAP - 1000, 0, 1000]);
+  expect(readings([wrapAt(S), ...outage(false)]).node).toEqual([WRAP - 1000, 0, 0, 1000, 2000]);
+});
+
+it("follows the local clock, and no jump of the time of day", () => {
+  const nodes = base.nodes.map((node) => ({ ...node, clockDriftPpm: 250_000 }));
+  const jump = { kind: "clock", nodes: [1], atUs: S, untilUs: 3 * S, aheadUs: 3600 * S, driftPpm: 0 };
+  const { node } = readings([jump, wrapAt(1.6 * S)], { nodes });
+  expect(node).toEqual([WRAP - 2000, WRAP - 1000, 0, 1000, 2000, 3000, 4000]);
+});
+
+it("wraps by itself after 49.7 days", () => {
+  const read = [];
+  const protocol = toyProtocol((host) => ({
+    start: () => host.isGateway && host.setTimer(0, (WRAP + 7) * 1000),
+    onTimer: () => read.push(host.uptimeMs()),
+  }));
+  new World({ ...base, durationUs: 50 * 86_400 * S }, protocol).run();
+  expect(read).toEqual([7]);
+});
+
+it("has no effect, nor lends a clock fault one, unless it is read", () => {
+  const drift = { kind: "clock", nodes: [0], atUs: 0, untilUs: S, aheadUs: 0, driftPpm: 50 };
+  const worlds = [[], [drift, wrapAt(S)]].map((faults) => new World({ ...base, faults }, silent(0)));
+  for (const world of worlds) world.run();
+  expect(worlds[1].failures.effectiveFaults.size).toBe(0);
+  expect(worlds[1].digest.total()).toBe(worlds[0].digest.total());
+});
+
+it("counts from the boot on real sockets too, where broken assertions are counters", () => {
+  const clock = new SteppedClock({ epochMs: 5, driftPpm: 0 });
+  const counters = [];
+  const host = new SocketHost({ name: "a", clock, random: () => 0, observer: { noted: (one) => counters.push(one) } });
+  clock.stepTo(S);
+  host.run(silent(0).create(host));
+  clock.stepTo(S + (WRAP + 7) * 1000);
+  host.always("kept", true);
+  host.always("lost", false);
+  expect([host.uptimeMs(), counters]).toEqual([7, [expect.stringContaining("lost")]]);
+});

@@ -1,13 +1,20 @@
 /** Evaluates a protocol's own assertions in a checked run, without affecting it. */
 import { US_PER_S } from "../../models/base/units.ts";
 import { isPowerFault } from "../faults/fault.ts";
-import type { NetworkCheck, NodeState } from "../host.ts";
-import type { World } from "../world.ts";
+import type { NetworkCheck, NodeState, ProtocolNode } from "../host.ts";
+import type { WorldSpec } from "../world-spec.ts";
 
 /** Larger networks are checked less often, so that the cost per callback does not grow with them. Own choice: above hunted networks. */
 const NODES_PER_CALLBACK = 32;
 /** Own choice: more names than this contain data. */
 const NAMES_MAX = 1000;
+
+interface CheckedWorld {
+  readonly spec: WorldSpec;
+  readonly kernel: { readonly nowUs: number };
+  readonly ledger: { isUp(node: number): boolean };
+  protocolNode(node: number): ProtocolNode | undefined;
+}
 
 /** Receives a failed assertion. `describe` returns a phrase whose subject is the node. */
 type Report = (kind: "always" | "eventually", name: string, node: number, atUs: number, describe: () => string) => void;
@@ -15,7 +22,7 @@ type Report = (kind: "always" | "eventually", name: string, node: number, atUs: 
 export class Assertions {
   /** How often each `sometimes` that was reached was true. */
   readonly timesTrue = new Map<string, number>();
-  readonly #world: World;
+  readonly #world: CheckedWorld;
   readonly #report: Report;
   readonly #names = new Set<string>();
   /** By address; `undefined` while a node is down. */
@@ -26,7 +33,7 @@ export class Assertions {
   #lastNode = 0;
   #updates = 0;
 
-  constructor(world: World, report: Report) {
+  constructor(world: CheckedWorld, report: Report) {
     this.#world = world;
     this.#report = report;
   }

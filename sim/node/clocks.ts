@@ -55,8 +55,6 @@ export class Clocks {
 
 // Clock faults. Durations come from the oscillator, which may drift but is never set; the wall-clock time can jump.
 
-const PPM_DIVISOR = 1e6;
-
 /**
  * Creates the clocks of a world.
  * @param effectiveFaults collects the faults that altered a time read by a node
@@ -96,7 +94,7 @@ class FaultyClocks extends Clocks {
   }
 
   override localUs(node: number, atUs: number, isRead = true): number {
-    let aheadUs = (atUs * super.driftPpm(node)) / PPM_DIVISOR;
+    let aheadUs = (atUs * super.driftPpm(node)) / PER_MILLION;
     for (const { fault } of this.activeFaults.at(node)) {
       aheadUs += driftOffsetUs(fault, atUs);
       if (isRead && fault.driftPpm !== 0) this.effectiveFaults.add(fault);
@@ -122,5 +120,5 @@ class FaultyClocks extends Clocks {
 
 /** Oscillator offset caused by a fault up to `untilUs`, fractional µs. */
 function driftOffsetUs({ atUs, driftPpm }: ClockFault, untilUs: number): number {
-  return (Math.max(0, untilUs - atUs) * driftPpm) / PPM_DIVISOR;
+  return (Math.max(0, untilUs - atUs) * driftPpm) / PER_MILLION;
 }

@@ -1,10 +1,13 @@
 /** The nodes' 32-bit uptime counters, and the fault that starts them shortly before they wrap. */
 import { US_PER_MS } from "../../models/base/units.ts";
 import { faultsOfKind, type UptimeWrapFault } from "../faults/fault.ts";
-import type { World } from "../world.ts";
+import type { NodeFailures } from "../faults/node-failures.ts";
+import type { Kernel } from "../kernel/kernel.ts";
+import type { WorldSpec } from "../world-spec.ts";
+import type { Clocks } from "./clocks.ts";
 
 export class Uptimes {
-  private readonly world: Pick<World, "spec" | "kernel" | "clocks" | "failures">;
+  private readonly world: Readonly<{ spec: WorldSpec; kernel: Kernel; clocks: Clocks; failures: NodeFailures }>;
   /** The local time at which each counter reads 0: that of the boot, or of the injected wrap. */
   private readonly zeroUs: Float64Array;
   /** Per node, the wraps after its latest boot, latest first. Only the earliest applies. */

@@ -6,6 +6,7 @@
  * phase per link. It is exactly Gaussian at every instant. At a lag of s ≤ 2 knots its correlation is (1 − s/2) cos(πs/2) + sin(πs/2)/π.
  */
 
+import { BoundedCache } from "../base/bounded-cache.ts";
 import { cos, exp, fromDecibel, ln, PI, TWO_PI } from "../base/maths.ts";
 import { defineModel, describe, quantity } from "../base/parameters.ts";
 import type { RngKeyArray } from "../base/random.ts";
@@ -115,18 +116,25 @@ const MAX_STEP = 200 * STEPS_PER_DB;
 /** Own choice: each further dB of margin adds links to every transmission. */
 const MARGIN_TAIL = 0.01;
 
+/** Shared by all sites, since filling them takes as long as a small run. */
+let tables: ReturnType<typeof createTables> | undefined;
+
+function createTables() {
+  return {
+    cosines: Float64Array.from({ length: 4 * QUARTER_TURN }, (_, i) => cos((TWO_PI * i) / (4 * QUARTER_TURN))),
+    logs: Float64Array.from({ length: CELLS + 1 }, (_, cell) => ln(cell / CELLS)),
+    gains: Float64Array.from({ length: 2 * MAX_STEP + 1 }, (_, step) => fromDecibel((step - MAX_STEP) / STEPS_PER_DB)),
+  };
+}
+
 class KeyedFading implements Fading {
   readonly marginDb: number;
   private readonly options: FadingOptions;
   private readonly slowDb: number;
   private readonly knotsPerUs: number;
-  private readonly cosines = Float64Array.from({ length: 4 * QUARTER_TURN }, (_, i) =>
-    cos((TWO_PI * i) / (4 * QUARTER_TURN)),
-  );
-  private readonly logs = Float64Array.from({ length: CELLS + 1 }, (_, cell) => ln(cell / CELLS));
-  private readonly gains = Float64Array.from({ length: 2 * MAX_STEP + 1 }, (_, step) =>
-    fromDecibel((step - MAX_STEP) / STEPS_PER_DB),
-  );
+  private readonly cosines: Float64Array;
+  private readonly logs: Float64Array;
+  private readonly gains: Float64Array;
   /** Four Threefry words each for the frame and the two knots. */
   private readonly words = new Int32Array(12);
   /** The time and then the gain of a draw; as an argument or result, a double would be boxed. */
@@ -134,6 +142,8 @@ class KeyedFading implements Fading {
 
   constructor(options: FadingOptions, mostLinkDb: number) {
     const { frame, slow } = options;
+    tables ??= createTables();
+    ({ cosines: this.cosines, logs: this.logs, gains: this.gains } = tables);
     this.options = options;
     this.slowDb = slow?.deviationDb ?? 0;
     this.knotsPerUs = slow === undefined ? 0 : CORRELATION_KNOTS / slow.correlationUs;
@@ -221,8 +231,15 @@ interface Distribution {
   readonly weights: Float64Array;
 }
 
+/** Own choice: more than the values in most sweeps. */
+const distributions = new BoundedCache<Distribution>(64);
+
 /** The distribution of a frame's fade and the slow one together. Tails below 10⁻⁶ are cut. */
-function distributionOf({ kFactor, deviationDb }: FrameFading, slowDb: number): Distribution {
+function distributionOf(frame: FrameFading, slowDb: number): Distribution {
+  return distributions.get(`${frame.kFactor} ${frame.deviationDb} ${slowDb}`, () => convolve(frame, slowDb));
+}
+
+function convolve({ kFactor, deviationDb }: FrameFading, slowDb: number): Distribution {
   const steps = Math.sqrt(deviationDb * deviationDb + slowDb * slowDb) * STEPS_PER_DB;
   const reach = Math.ceil(5 * steps);
   const normal = sampled(-reach, reach, (step) => (step === 0 ? 1 : exp(-(step * step) / (2 * steps * steps))));

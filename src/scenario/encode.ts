@@ -1,7 +1,7 @@
 /** Converts decoded settings back to file form ("125 ms" for 125000), with every default included. */
 
+import { BoundedCache } from "../../models/base/bounded-cache.ts";
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
-import { BoundedCache } from "./bounded-cache.ts";
 import { type DecodedScenario, type FreeSettings, scenarioDescription } from "./description.ts";
 import { printQuantity } from "./quantity.ts";
 import { acceptsDecoded } from "./shape.ts";

@@ -2,9 +2,9 @@
 
 import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
+import { BoundedCache } from "../../models/base/bounded-cache.ts";
 import type { Parameter } from "../../models/base/parameters.ts";
 import { shellCommand } from "../../models/base/shell-command.ts";
-import { BoundedCache } from "./bounded-cache.ts";
 import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./cross-checks.ts";
 import { loadCustomModules } from "./custom-modules.ts";
 import { SettingsDecoder } from "./decode.ts";

@@ -3,6 +3,7 @@
  * comes first.
  */
 
+import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { writeConclusion } from "../../features/compare/conclusion.ts";
@@ -10,7 +11,6 @@ import { planStudyFromText, type StudyPlan } from "../../features/sweep/study-pl
 import { buildWorld } from "../../run/setup/world.ts";
 import { wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { formatRoundedDuration } from "../../run/text/time-format.ts";
-import { BoundedCache } from "../../scenario/bounded-cache.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";

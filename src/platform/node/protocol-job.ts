@@ -1,10 +1,11 @@
 /** Simulates one protocol of a run inside a worker. */
+
+import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { runProtocol } from "../../run/protocol-run.ts";
 import type { DelegatedOutcome } from "../../run/run.ts";
 import { type BuiltScenario, build } from "../../run/setup/build.ts";
 import { SLICES } from "../../run/slices.ts";
 import { Tabulation } from "../../run/tables/run-tables.ts";
-import { BoundedCache } from "../../scenario/bounded-cache.ts";
 import type { Request } from "./command.ts";
 import { openScenario } from "./scenario-file.ts";
 

@@ -1,11 +1,11 @@
 /** Runs one job of a sweep inside a worker. */
 import { join, sep } from "node:path";
+import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { MS_PER_S } from "../../../models/base/units.ts";
 import { idleListeningWarnings } from "../../run/metrics/idle-listening-warning.ts";
 import { runStepwise } from "../../run/run.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { unusedSettingWarnings } from "../../run/setup/unused-settings.ts";
-import { BoundedCache } from "../../scenario/bounded-cache.ts";
 import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
 import { failedJob, type JobArm, type JobResult, type SimulationOutcome, type SweepJob } from "../../study/job.ts";

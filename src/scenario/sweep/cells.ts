@@ -59,14 +59,20 @@ export function indexAxisColumns(axes: readonly SweptAxis[]): AxisColumns {
   return new Map(columns);
 }
 
-/** Yields the step index on each axis, reusing one array. */
-function* combinations(axes: readonly SweptAxis[], except: readonly Exclusion[]): Generator<readonly number[]> {
+/** Returns a test for whether `except` excludes a cell. */
+export function compileExclusions(axes: readonly SweptAxis[], except: readonly Exclusion[]): StepPredicate {
   const columns = indexAxisColumns(axes);
   const exclusions = except.map((all) => all.map((one) => compileComparison(one, columns)));
+  return (steps) => exclusions.some((tests) => tests.every((test) => test(steps)));
+}
+
+/** Yields the step index on each axis, reusing one array. */
+function* combinations(axes: readonly SweptAxis[], except: readonly Exclusion[]): Generator<readonly number[]> {
+  const isExcluded = compileExclusions(axes, except);
   if (axes.some(({ steps }) => steps.length === 0)) return;
   const steps: number[] = axes.map(() => 0);
   do {
-    if (!exclusions.some((tests) => tests.every((test) => test(steps)))) yield steps;
+    if (!isExcluded(steps)) yield steps;
   } while (advance(steps, axes));
 }
 
@@ -80,7 +86,8 @@ function advance(steps: number[], axes: readonly SweptAxis[]): boolean {
   return false;
 }
 
-function parametersAt(axes: readonly SweptAxis[], steps: readonly number[]): Parameters {
+/** The swept values at a step index on each axis. */
+export function parametersAt(axes: readonly SweptAxis[], steps: readonly number[]): Parameters {
   const parameters: { [path: string]: Parameters[string] } = {};
   for (const [axis, { paths, steps: values }] of axes.entries()) {
     const step = values[steps[axis]!]!;

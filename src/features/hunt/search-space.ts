@@ -1,0 +1,147 @@
+/** The fault-free scenarios that a hunt may try: each cell of the scenario's `sweep`, with one protocol and few nodes. */
+import { dirname, resolve } from "node:path";
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import { type LoadedScenario, requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
+import { openLoaded, type ReadFile, readInputFile } from "../../platform/node/scenario-file.ts";
+import { parseExpectations } from "../../run/expect/parse-expectation.ts";
+import { type BuiltScenario, build } from "../../run/setup/build.ts";
+import { networkConnectivity } from "../../run/setup/connectivity.ts";
+import { BoundedCache } from "../../scenario/bounded-cache.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
+import { parseScenario } from "../../scenario/load.ts";
+import { applyOverride, readOverrides } from "../../scenario/overrides.ts";
+import { quantityText } from "../../scenario/quantity.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import type { Parameters } from "../../scenario/sweep/axis.ts";
+import { cellOverrides } from "../../scenario/sweep/cells.ts";
+import { type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
+import type { FaultSite } from "./fault-schedule.ts";
+
+/** A scenario as a user would write it, with one protocol. Its paths are relative to the hunted scenario's folder. */
+export interface Trial extends FreeSettings {
+  readonly nodes?: FreeSettings & { readonly count?: number; readonly placement?: FreeSettings };
+  readonly faults?: readonly FreeSettings[];
+}
+
+/** A trial before its seed and faults are drawn; `site` is absent if it cannot be built. */
+export interface Setup {
+  readonly trial: Trial;
+  readonly site?: FaultSite;
+}
+
+/** Our choice: enough for several hops, cycles and hidden nodes, and still a hundred runs a second. */
+export const MAX_NODES = 8;
+/** A random graph or field may be disconnected with one seed, so a size is given up only after these. */
+const PROBE_SEEDS = ["1", "2", "3"];
+const MAX_CACHED = 4096;
+
+/** Loads and builds the variants of a scenario, each once. */
+export class SearchSpace {
+  readonly sweep: LoadedSweep;
+  readonly #base: LoadedScenario;
+  readonly #cells = new BoundedCache<ReturnType<LoadedSweep["scenario"]>>(MAX_CACHED);
+  readonly #setups = new BoundedCache<Setup>(MAX_CACHED);
+  readonly #files = new BoundedCache<ReturnType<ReadFile>>(MAX_CACHED);
+
+  /** @throws ScenarioError for an invalid `sweep` */
+  constructor(base: LoadedScenario) {
+    const sweep = loadSweep(base.scenario.text, { file: base.request.file, set: base.request.set });
+    if (!sweep.ok) throw new ScenarioError(sweep.problems);
+    this.sweep = sweep;
+    this.#base = base;
+  }
+
+  /**
+   * Sets up a cell with the first size from `size` on that can be built, or else with its own number of nodes.
+   * @param turn selects the protocol, modulo their number
+   */
+  setup(parameters: Parameters, turn: number, size: number): Setup {
+    const key = JSON.stringify(parameters);
+    const cell = this.#cells.get(key, () => this.sweep.scenario(parameters));
+    // Values that do not go together are written out, so that the judge gives the reason.
+    if (!cell.ok) return { trial: withValues(this.#base.scenario.written, { ...this.sweep.fixed, ...parameters }) };
+    const { protocols, nodes } = cell.scenario.settings;
+    const protocol = Object.keys(protocols)[turn % Object.keys(protocols).length];
+    const withSize = (count?: number) =>
+      this.#setups.get(`${key} ${protocol} ${count}`, () =>
+        this.#probe(reduceScenario(cell.scenario, protocol, count, resolve(dirname(this.#base.request.file)))),
+      );
+    const ownCount = "nodes.count" in parameters ? 0 : (nodes.count ?? 0);
+    for (let count = size; count < ownCount && count <= MAX_NODES; count++)
+      if (withSize(count).site !== undefined) return withSize(count);
+    return withSize();
+  }
+
+  /** Builds a trial's network; `undefined` if its settings are refused. */
+  build(trial: Trial): BuiltScenario | undefined {
+    const request = { file: this.#base.request.file, set: [], seed: undefined };
+    const read: ReadFile = (path) => this.#files.get(path, () => readInputFile(path));
+    try {
+      const loaded = parseScenario(JSON.stringify(trial), { file: request.file });
+      const { scenario, text } = requireOpened(openLoaded(loaded, request, read));
+      return build(scenario, text);
+    } catch {
+      return undefined; // the judge reports the cause
+    }
+  }
+
+  /** Builds a trial to learn its nodes, and writes out its duration and recovery phase. */
+  #probe(trial: Trial): Setup {
+    const built = PROBE_SEEDS.values()
+      .map((seed) => this.build({ ...trial, seed }))
+      .find(Boolean);
+    if (built === undefined) return { trial };
+    const { nodes, durationUs } = built.world;
+    const recoveryUs = built.scenario.settings.check?.recovery ?? Math.ceil(durationUs / 2);
+    const site = {
+      ...networkConnectivity(built),
+      hasSensors: nodes.some(({ sensor }) => sensor !== undefined && sensor.count > 0),
+      hasReadings: nodes.every(({ sensor }) => sensor === undefined || !isSymbolic(sensor)),
+      phaseS: Math.floor((durationUs - recoveryUs) / US_PER_S),
+    };
+    const check = { ...(trial.check as FreeSettings), recovery: quantityText("time", recoveryUs) };
+    return { trial: { ...trial, duration: quantityText("time", durationUs), check }, site };
+  }
+}
+
+/** The scenario with one protocol and `count` nodes, without the sections that describe a study. */
+function reduceScenario(scenario: Scenario, protocol: string, count: number | undefined, directory: string): Trial {
+  const { settings } = scenario;
+  // Paths from --set are written relative to the working directory.
+  const files = collectFiles(settings, directory).map(({ path, written }) => ({ path, place: written }));
+  const { description, sweep, repeat, verdict, references, expect, ...kept } = withFilePaths(scenario.written, files);
+  const claims = parseExpectations(settings.expect).flatMap(({ about = [protocol], claim }) =>
+    about.includes(protocol) ? [claim] : [],
+  );
+  const protocols = { [protocol]: (kept.protocols as FreeSettings)[protocol] };
+  const trial: Trial = { ...kept, protocols, ...(claims.length > 0 && { expect: claims }) };
+  if (count === undefined) return trial;
+  const { placement } = settings.nodes;
+  if (placement?.kind !== "random") return withCount(trial, count);
+  // At the same density, fewer nodes still reach each other.
+  const side = (lengthM: number) =>
+    quantityText("length", Math.ceil(lengthM * Math.sqrt(count / settings.nodes.count!)));
+  const field = { kind: "random", width: side(placement.width), height: side(placement.height) };
+  return { ...trial, nodes: { ...trial.nodes, count, placement: field } };
+}
+
+/** The trial with its first `count` nodes. */
+export function withCount(trial: Trial, count: number): Trial {
+  const { placement } = trial.nodes ?? {};
+  const points = Array.isArray(placement?.nodes) && {
+    placement: { ...placement, nodes: placement.nodes.slice(0, count) },
+  };
+  const { columns, ...topology } = (trial.topology ?? {}) as FreeSettings;
+  // A grid of links needs one full row; without `columns` it is square.
+  return { ...trial, nodes: { ...trial.nodes, count, ...points }, ...(Number(columns) > count && { topology }) };
+}
+
+/** The trial with swept values; those of other protocols do not apply. `null` leaves a setting out. */
+export function withValues(trial: Trial, parameters: Parameters): Trial {
+  const copy = structuredClone(trial);
+  for (const one of readOverrides(cellOverrides(parameters), undefined).overrides)
+    if (one.path[0] !== "protocols" || Object.hasOwn(trial.protocols as object, one.path[1])) applyOverride(copy, one);
+  return copy;
+}

@@ -5,6 +5,7 @@
  * data, losses and boot times.
  */
 import seedrandom from "seedrandom";
+import { BoundedCache } from "./bounded-cache.ts";
 import { normalFromUniforms } from "./maths.ts";
 import { lanes, threefry, threefryEach } from "./threefry.ts";
 import { TWO_POW_32 } from "./units.ts";
@@ -49,10 +50,16 @@ function seededGenerator(text: string): seedrandom.PRNG {
   return seedrandom(Array.from(encoder.encode(text), (byte) => String.fromCharCode(byte)).join(""));
 }
 
+/** Seeding is slow, and a run asks for the same keys repeatedly. Own choice: the keys of a few seeds. */
+const streamKeys = new BoundedCache<RngKey>(64);
+
 /** Derives a stream's key from the scenario's seed. */
 export function streamKey(seed: string, purpose: RngPurpose): RngKey {
-  const generator = seededGenerator(`resonance-sim/${seed}/${purpose}`);
-  return { k0: generator.int32(), k1: generator.int32() };
+  const text = `resonance-sim/${seed}/${purpose}`;
+  return streamKeys.get(text, () => {
+    const generator = seededGenerator(text);
+    return { k0: generator.int32(), k1: generator.int32() };
+  });
 }
 
 /** Creates a sequential generator, only for set-up work (placement, topology). */

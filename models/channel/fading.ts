@@ -159,12 +159,21 @@ class KeyedFading implements Fading {
 
   average(curve: (snrDb: number) => number): ReturnType<Fading["average"]> {
     const { frame, linkDeviationsDb, nodeKeys } = this.options;
-    const valueAt = tabulate((step) => curve(step / STEPS_PER_DB));
+    // Read in place: a call for each of a thousand weights would box its result.
+    const values = new Float64Array(2 * MAX_STEP + 1).fill(Number.NaN);
     /** By a link's own deviation in steps, or −1. */
     const means = new Map<number, (step: number) => number>();
     const meansFor = (own: number) => {
       const { first, weights } = distributionOf(own < 0 ? frame : { deviationDb: own / STEPS_PER_DB }, this.slowDb);
-      return tabulate((step) => weights.reduce((sum, weight, i) => sum + weight * valueAt(step + first + i), 0));
+      return tabulate((step) => {
+        let sum = 0;
+        for (let i = 0; i < weights.length; i++) {
+          const at = clampStep(step + first + i);
+          if (Number.isNaN(values[at + MAX_STEP])) values[at + MAX_STEP] = curve(at / STEPS_PER_DB);
+          sum += weights[i] * values[at + MAX_STEP];
+        }
+        return sum;
+      });
     };
     return (from, to, meanSnrDb) => {
       const ownDb = linkDeviationsDb?.get(from * nodeKeys.length + to);

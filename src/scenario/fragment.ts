@@ -13,6 +13,7 @@ import { problemAt, type ScenarioProblem } from "./problem.ts";
 import type { Settings } from "./resolved.ts";
 import { isSettings } from "./shape.ts";
 import { expandScenario } from "./short-forms.ts";
+import { decodeUnicode } from "./unicode-text.ts";
 import { YamlLocator } from "./yaml-locator.ts";
 
 const SECTIONS = ["channel", "topology"] as const;
@@ -26,6 +27,8 @@ export function inlineFragment(
   file: string,
   read: (path: string) => { readonly bytes: Uint8Array } | { readonly reason: string },
 ): string | ScenarioProblem[] | undefined {
+  // Saves parsing twice. A quoted key may have escapes.
+  if (!/include|\\/.test(typeof input === "string" ? input : (decodeUnicode(input) ?? ""))) return undefined;
   const yaml = parseYaml(input, file);
   if (!yaml.ok || !isSettings(yaml.value) || typeof yaml.value.include !== "string") return undefined;
   const [root, include, map] = [yaml.value, yaml.value.include, yaml.document.contents];

@@ -89,6 +89,7 @@ export class CoherenceRecord implements Observer {
   }
 
   private takeSnapshot(nowUs: number, isPeriodic: boolean): void {
+    if (this.nextEarlyUs === 0) return; // no oscillator has started
     const oscillating = [...this.periodUs.keys()].filter((node) => this.periodUs[node] > 0);
     if (oscillating.length === 0) return;
     const phases = Float64Array.from(oscillating, (node) => this.phase(node, nowUs));

@@ -16,6 +16,9 @@ export class Kernel {
   nowUs = 0.5; // fractional, so that V8 stores the field as a double from the start
   /** Number of events fired, including those replaced by {@link advance}. */
   fired = 0;
+  /** Called before the event that brings `fired` to `watchAt`; returns the next such count, or throws to end the run. */
+  watchdog: ((node: number, kind: number) => number) | undefined = undefined;
+  watchAt = Number.POSITIVE_INFINITY;
   /** The registered name of each event kind. */
   readonly kindNames: string[] = [];
   /** End time of the current {@link runUntil} call. */
@@ -157,8 +160,8 @@ export class Kernel {
   protected fire(slot: number): void {
     const { queue } = this;
     this.nowUs = queue.timeOf(slot);
+    if (++this.fired >= this.watchAt) this.watchAt = this.watchdog!(queue.nodeOf(slot), queue.kindOf(slot));
     queue.pop(slot);
-    this.fired++;
     queue.dispatch(slot, this.handlers);
   }
 }

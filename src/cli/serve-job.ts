@@ -2,10 +2,11 @@
 import { once } from "node:events";
 import { parentPort } from "node:worker_threads";
 import type { JobStage, OnStage } from "../features/command-result.ts";
+import { displayPath } from "../platform/node/display-path.ts";
 import { setLoading } from "../platform/node/thread.ts";
-import { userCodeProblem } from "../platform/node/user-modules/error-location.ts";
+import { locateException, userCodeProblem } from "../platform/node/user-modules/error-location.ts";
 import { CheckpointError } from "../run/checkpoint/checkpoint.ts";
-import { inputErrorLines } from "../run/input-error.ts";
+import { AbortedRunError, inputErrorLines } from "../run/input-error.ts";
 import { formatProblem } from "../scenario/problem.ts";
 
 type Jobs = { readonly [name: string]: (input: never, onStage: OnStage) => unknown };
@@ -18,8 +19,8 @@ export interface JobMessage {
 
 export type WorkerMessage =
   | { readonly kind: "progress"; readonly stage: JobStage }
-  /** Bad input, or a repeated run that gave a different result. */
-  | { readonly kind: "rejected" | "drifted"; readonly sentences: readonly string[] }
+  /** Bad input; or a checked run that had to end, or a repeated one that gave a different result. */
+  | { readonly kind: "rejected" | "failed"; readonly sentences: readonly string[] }
   | { readonly kind: "done"; readonly result: unknown };
 
 /** Does one job. Errors other than bad input are thrown. */
@@ -27,10 +28,15 @@ export async function doJob(jobs: Jobs, { name, input }: JobMessage, post: (mess
   try {
     post({ kind: "done", result: await jobs[name](input as never, (stage) => post({ kind: "progress", stage })) });
   } catch (error) {
+    if (error instanceof AbortedRunError) {
+      const place = locateException(error.cause);
+      const where = place ? [`It was thrown at ${displayPath(place.file)}:${place.line}:${place.column}.`] : [];
+      return post({ kind: "failed", sentences: [error.message, ...where] });
+    }
     const problem = userCodeProblem(error);
     const sentences = inputErrorLines(error) ?? (problem && [formatProblem(problem)]);
     if (sentences === undefined) throw error;
-    post({ kind: error instanceof CheckpointError && error.isDrift ? "drifted" : "rejected", sentences });
+    post({ kind: error instanceof CheckpointError && error.isDrift ? "failed" : "rejected", sentences });
   }
 }
 

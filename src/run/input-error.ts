@@ -58,3 +58,13 @@ export class ObserverError extends Error {
     super(`An observer failed: ${String(cause)}`, { cause });
   }
 }
+
+/** Ends a checked run that exceeded a limit of events or, with a `cause`, threw an exception. */
+export class AbortedRunError extends Error {
+  override readonly name = "AbortedRunError";
+  readonly facts: { readonly atUs: number; readonly limit?: string; readonly node?: string };
+  constructor(message: string, facts: AbortedRunError["facts"], cause?: unknown) {
+    super(message, { cause });
+    this.facts = facts;
+  }
+}

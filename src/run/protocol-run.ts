@@ -30,7 +30,6 @@ import { StartupRecord, startupWarnings } from "./metrics/startup-cost.ts";
 import type { DeliveryEvent } from "./observer-events.ts";
 import type { ObservedMetrics, ProtocolResult } from "./result.ts";
 import type { BuiltProtocol } from "./setup/protocol.ts";
-import { NOT_A_SUBSCRIBER } from "./setup/subscribers.ts";
 import type { BuiltWorld } from "./setup/world.ts";
 import { runInSlices, SLICES, type TimedCallback } from "./slices.ts";
 import type { Tabulation } from "./tables/run-tables.ts";
@@ -87,7 +86,7 @@ export function* runProtocol(
   options: ProtocolRunOptions = {},
 ): Generator<number, ProtocolOutcome> {
   const { observers = [], observe, tabulation, instruments, marks = [], isChecked, instants = [], sliceEnds } = options;
-  const { world: spec, members, audience } = built;
+  const { world: spec, members, audience, check } = built;
   const { nodes, durationUs, warmupUs } = spec;
   const collector = tabulation?.createCollector();
   const names = nodes.map(({ name }) => name);
@@ -103,8 +102,7 @@ export function* runProtocol(
   }));
   const recovery = built.faults && new RecoveryRecord(built.faults, spec, members);
 
-  const isSubscriber = (node: number) => members[node] !== NOT_A_SUBSCRIBER;
-  const invariants = isChecked === true ? new Invariants(spec, one.protocol, isSubscriber, one.changes) : undefined;
+  const invariants = isChecked === true ? new Invariants(spec, one.protocol, { ...one, members, check }) : undefined;
   const observation = observe?.(spec, one);
   const recorders = [record, estimates, coherence, setUp, alignment, startup, collector, recovery, observation];
   const allObservers = [
@@ -135,9 +133,11 @@ export function* runProtocol(
   const meterCallbacks = [
     ...(warmupUs === undefined ? [] : [{ atUs: warmupUs, reached: endWarmup }]),
     ...record.energyTimeline.instants(spec),
+    ...(invariants?.instants ?? []),
   ];
   const callbacks = [...meterCallbacks, ...digestCallbacks, ...instants].sort((a, b) => a.atUs - b.atUs);
-  for (const slice of runInSlices(world, spec.durationUs, callbacks)) {
+  const slices = runInSlices(world, spec.durationUs, callbacks);
+  for (const slice of invariants?.guard(slices) ?? slices) {
     coherence.sample(world.kernel.nowUs);
     collector?.sliceEnds(slice, world);
     if (slice === SLICES / 2) {
@@ -177,14 +177,14 @@ export function* runProtocol(
       },
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
-      ...(invariants && { violations: invariants.end(world) }),
+      ...invariants?.end(world),
       ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
     warnings: [
       ...startupWarnings(one.name, startup, spec),
       ...collectRunWarnings(one.name, world, record),
-      ...(invariants?.warnings(one.name, spec) ?? []),
+      ...(invariants?.warnings ?? []),
       ...diagnosisWarnings(one.name, found),
     ],
   };

@@ -4,7 +4,7 @@ import type { UnspecifiedInput } from "../scenario/unspecified.ts";
 import type { FaultImpactReport } from "./common-faults/fault-impact.ts";
 import type { Diagnosis } from "./diagnoses/diagnosis.ts";
 import type { DrawnFault } from "./drawn-fault.ts";
-import type { Violation } from "./invariants/violation.ts";
+import type { InvariantName, Violation } from "./invariants/violation.ts";
 import type { DECLARED_METRICS, OBSERVED_METRICS } from "./metrics/catalogue.ts";
 import type { ESTIMATION_METRICS } from "./metrics/declared/estimation-metrics.ts";
 import type { FirstBattery } from "./metrics/first-depleted-node.ts";
@@ -66,6 +66,10 @@ export interface ProtocolResult {
   readonly firstBattery?: FirstBattery;
   /** The first violation of each invariant; omitted unless checked. */
   readonly violations?: readonly Violation[];
+  /** The invariants that a checked run could not judge, for example for lack of faults. */
+  readonly unchecked?: readonly InvariantName[];
+  /** In a checked run, how often each `host.sometimes` that was reached was true. */
+  readonly sometimes?: { readonly [name: string]: number };
   /** Silent nodes, and defaults or limits that decide the result, as in the warnings. Omitted if there are none. */
   readonly diagnoses?: readonly Diagnosis[];
   /** Notes on what the settings mean here ("θ = 0.35 is 21 Hz here"). */

@@ -30,7 +30,7 @@ import { VERSION } from "./version.ts";
 
 /**
  * Rebuilds the scenario and repeats every run that involves user code, which might read a clock or keep state between runs.
- * @param isChecked whether the second run checks invariants
+ * @param isChecked whether the second run checks invariants, unless the first did
  * @returns the result, with the second run's warnings
  * @throws SetupError if the runs differ
  */
@@ -45,21 +45,21 @@ function* checkDeterminism(
     ({ model }) => !["board", "battery"].includes(model.ownKind),
   );
   if (uses.length === 0) return result;
-  const built = build();
+  const built = { ...build(), check: undefined };
   const warnings: string[] = [];
   for (const one of built.protocols) {
     const protocolUses = uses.filter(({ path }) => path[0] !== "protocols" || path[1] === one.name);
     if (protocolUses.length === 0) continue;
-    const secondRun = yield* mapYields(runProtocol(built, one, { isChecked }), () => ({ protocol: one.name, done: 1 }));
-    const { digest, metrics, violations = [] } = secondRun.result;
     const firstRun = result.protocols[one.name]!;
+    const steps = runProtocol(built, one, { isChecked: isChecked && firstRun.violations === undefined });
+    const secondRun = yield* mapYields(steps, () => ({ protocol: one.name, done: 1 }));
+    const { digest, metrics, violations = [] } = secondRun.result;
     if (digest !== firstRun.digest)
       throw nondeterminismError(protocolUses, `two digests (${firstRun.digest}, ${digest})`);
     // Digests do not cover energy.
     if (JSON.stringify(metrics) !== JSON.stringify(firstRun.metrics))
       throw nondeterminismError(protocolUses, "different metrics");
-    if (firstRun.violations === undefined)
-      for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check gives details.`);
+    for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check gives details.`);
   }
   return { ...result, warnings: [...result.warnings, ...warnings] };
 }

@@ -244,6 +244,24 @@ const verdictSetting = setting({
   },
 });
 
+const checkSetting = setting({
+  type: "group",
+  doc: "Limits for `run --check` and `hunt`. They change no simulation.",
+  optional: true,
+  members: {
+    recovery: quantity("time", {
+      doc: "Time from the last start or end of a fault to the end of the run, at least. In its second half, deliveries, currents and traffic must be normal again. Left out: 10 min, for deliveries only.",
+      minimum: 1_000_000,
+      optional: true,
+    }),
+    eventBudget: integer({
+      doc: "A run with more events fails. Left out: 2 million, plus 1000 per node and simulated second.",
+      minimum: 1,
+      optional: true,
+    }),
+  },
+});
+
 const encoderSetting = variant(builtInCatalogues.encoders, {
   doc: "Encodes samples as vectors whose distance is semantic; required by protocols that compare semantic distance.",
   optional: true,
@@ -318,6 +336,7 @@ const settings = describe({
   reporting: reportingSetting,
   faults: faultsSetting,
   expect: expectSetting,
+  check: checkSetting,
   verdict: verdictSetting,
   references: referencesSetting,
 });

@@ -30,7 +30,7 @@ export function violationsOf(spec: WorldSpec, protocol: Protocol, meddle: (world
   world.run();
   return [
     ...time.violations,
-    ...invariants.end(world).map(({ invariant, node, what }) => `${invariant}: ${node} ${what}`),
+    ...invariants.end(world).violations.map(({ invariant, node, what }) => `${invariant}: ${node} ${what}`),
   ];
 }
 

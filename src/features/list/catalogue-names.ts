@@ -34,6 +34,7 @@ export const SINGULARS = {
   reporting: "reporting",
   faults: "fault",
   protocols: "protocol",
+  check: "check",
   verdict: "verdict",
   studies: "study",
   units: "unit",

@@ -87,6 +87,7 @@ export const CATALOGUES: { readonly [name in CatalogueName]: Catalogue } = {
   reporting: settings.reporting.catalogue,
   faults: faults(),
   protocols: builtInCatalogues.protocols,
+  check: groupCatalogue("check", settings.check),
   verdict: groupCatalogue("verdict", settings.verdict),
   studies: {
     sweep: { summary: STUDY_SECTION_DOCS.sweep, ...STUDY_SYNTAX_EXAMPLES.sweep },

@@ -2,7 +2,7 @@
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { formatCommand, type Request } from "../../platform/node/command.ts";
-import { INVARIANTS, type Violation } from "../../run/invariants/violation.ts";
+import { checkedInvariants, INVARIANTS, type Violation } from "../../run/invariants/violation.ts";
 import type { RunResult } from "../../run/result.ts";
 import { formatClock } from "../../run/text/time-format.ts";
 import type { CommandResult } from "../command-result.ts";
@@ -31,7 +31,8 @@ export function reportInvariants(
         ],
   );
   if (sentences.length > 0) return { failure: sentences };
-  return { notes: [`Checked: ${Object.values(INVARIANTS).join("; ")}. ${NOT_CHECKED}`] };
+  const judged = checkedInvariants({ unchecked: Object.values(protocols).flatMap((one) => one.unchecked ?? []) });
+  return { notes: [`Checked: ${judged.map((name) => INVARIANTS[name]).join("; ")}. ${NOT_CHECKED}`] };
 }
 
 function formatViolation(protocol: string, { invariant, atS, node, what, times }: Violation): string {

@@ -3,6 +3,7 @@
 import { US_PER_S } from "../../../models/base/units.ts";
 import { count } from "../../../reports/number-format.ts";
 import type { Request } from "../../platform/node/command.ts";
+import { AbortedRunError } from "../../run/input-error.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { FolderFiles } from "../../run/store/result-folder.ts";
 import { Instruments, type TraceFile } from "../../run/trace/instruments.ts";
@@ -54,6 +55,7 @@ export interface RunOutcome {
 }
 
 const NS_PER_MS = 1e6;
+const CHECK_IGNORED = "Without --check, a run ignores check in the scenario.";
 
 /** Simulates a scenario. */
 export async function runScenarioJob(job: RunJob, onStage: OnStage): Promise<RunOutcome> {
@@ -73,12 +75,17 @@ export async function runScenarioJob(job: RunJob, onStage: OnStage): Promise<Run
     const repeat = async (other: OpenedRun) => (await simulateInParallel(other, {}, onStage, threads)).result;
     return { ...output, result: { ...output.result, broken: await runWithFaults(run, output.result, repeat) } };
   };
-  const simulated = await simulate().catch((error) => throwRunError(run, error));
+  const simulated = await simulate().catch((error) => {
+    // With --check, an exception is a finding like any other.
+    if (isChecked && error instanceof AbortedRunError) throw error;
+    return throwRunError(run, error);
+  });
   const profile = job.isProfiled ? [profileText(instruments.profiles)] : [];
+  const { scenario } = run.parts[0].opened;
   const files = await buildFiles?.(run, simulated);
   return {
     result: simulated.result,
-    ignored: ignoredSectionNotes(run.parts[0].opened.scenario),
+    ignored: [...ignoredSectionNotes(scenario), ...(scenario.settings.check && !isChecked ? [CHECK_IGNORED] : [])],
     notes: [...(run.notes ?? []), ...logSummaries(run)],
     diagnostics: [...traceNotes(simulated.traces), ...profile, ...(captures?.finish() ?? [])],
     files,

@@ -10,7 +10,7 @@ import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { LogError } from "../../input/log/log-error.ts";
 import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { expectationErrors } from "../../run/expect/parse-expectation.ts";
-import { ObserverError } from "../../run/input-error.ts";
+import { AbortedRunError, ObserverError } from "../../run/input-error.ts";
 import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
@@ -211,6 +211,10 @@ export function checkScenario(request: Request, warnEarly?: (warning: string) =>
 export function setupProblem(request: Request, scenario: Scenario, error: unknown): ScenarioProblem {
   if (error instanceof SetupError) return locateProblem(request, scenario, error.path, error);
   if (error instanceof ObserverError) throw error.cause;
+  if (error instanceof AbortedRunError) {
+    if (error.facts.limit !== undefined) throw error;
+    return setupProblem(request, scenario, error.cause);
+  }
   const uses = findCustomKindUses(scenario.settings);
   const [first] = uses;
   if (first === undefined) throw error;

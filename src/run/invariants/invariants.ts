@@ -1,21 +1,23 @@
 /** Checks the invariants of a run (messages, energy, duty cycle, memory, recovery) without affecting it. */
-import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { createFullState } from "../../../models/battery/battery.ts";
 import type { PowerState } from "../../../sim/energy/ledger.ts";
 import { nodeCurrents, POWER_STATE, transmitCurrentA } from "../../../sim/energy/ledger.ts";
-import type { WorldFault } from "../../../sim/faults/fault.ts";
-import { faultsOfKind, isPowerFault } from "../../../sim/faults/fault.ts";
+import { faultsOfKind } from "../../../sim/faults/fault.ts";
 import type { Protocol } from "../../../sim/host.ts";
-import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
+import { Assertions } from "../../../sim/node/assertions.ts";
 import { selectProcessors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { runInSlices } from "../slices.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import type { ProtocolResult } from "../result.ts";
+import type { TimedCallback } from "../slices.ts";
 import { formatClock } from "../text/time-format.ts";
-import type { Violation } from "./violation.ts";
-import { Violations } from "./violation.ts";
+import { RecoveryChecker } from "./recovery.ts";
+import { RECOVERY_INVARIANTS, type Violation, Violations } from "./violation.ts";
+import { Watchdog } from "./watchdog.ts";
 
 // Duty-cycle invariant: no node exceeds its band's airtime limit in any hour, however the radio enforces it. Firmware loses its record of
 // airtime at a reboot, so an excess that spans one is real but no defect: it gets a warning.
@@ -395,157 +397,99 @@ function formatTimestamp(timestampMs: number): string {
   return Number.isNaN(date.getTime()) ? `${timestampMs} ms` : date.toISOString();
 }
 
-// Recovery invariant: nodes reach the subscribers again after the last fault. A silent node may also be out of range, filtered by its
-// gateway or drowned in congestion, so it counts only if it is heard in a control run without the faults.
-
-/** Deadline after a node's first message. Our choice: five times MQTT's longest reconnect delay (reconnectMax). */
-const RECOVERY_DEADLINE_US = 10 * US_PER_MIN;
-/** Added if a duty-cycle limit held frames back: retries during a fault may have spent the hour's airtime. */
-const AIRTIME_RENEWAL_US = 60 * US_PER_MIN;
-/** This many messages are unlikely to all be lost at random. Our choice. */
-const MIN_MESSAGES = 10;
-
-interface RecoveryState {
-  /** Since the last fault ended: messages sent, time of the first, and the timestamps of the first few that arrived. */
-  messages: number;
-  sinceUs: number;
-  readonly arrivedMs: Set<number>;
-}
-
-class RecoveryChecker implements Observer {
-  readonly #violations: Violations;
-  readonly #isSubscriber: (node: number) => boolean;
-  readonly #indexByName: ReadonlyMap<string, number>;
-  readonly #states: readonly RecoveryState[];
-  /** End of the last fault, µs; `undefined` without faults or with a permanent one, which may partition the network. */
-  readonly #lastFaultEndUs: number | undefined;
-  #hasDroppedFrames = false;
-
-  /** @param isSubscriber whether a node is a subscriber */
-  constructor({ nodes, faults = [] }: WorldSpec, isSubscriber: (node: number) => boolean, violations: Violations) {
-    this.#violations = violations;
-    this.#isSubscriber = isSubscriber;
-    this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
-    this.#states = nodes.map(() => ({ messages: 0, sinceUs: 0, arrivedMs: new Set() }));
-    const overUs = Math.max(...faults.map(faultEndUs));
-    this.#lastFaultEndUs = Number.isFinite(overUs) ? overUs : undefined;
-  }
-
-  published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
-    if (this.#lastFaultEndUs === undefined || atUs < this.#lastFaultEndUs) return;
-    const state = this.#states[node];
-    if (state.messages++ === 0) state.sinceUs = atUs;
-  }
-
-  delivered(node: number, origin: string, timestampMs: number, _value: number, _hops: number, atUs: number): void {
-    const from = this.#indexByName.get(origin);
-    if (this.#lastFaultEndUs === undefined || from === undefined || from === node || !this.#isSubscriber(node)) return;
-    const { arrivedMs } = this.#states[from];
-    if (atUs >= this.#lastFaultEndUs && arrivedMs.size < MIN_MESSAGES) arrivedMs.add(timestampMs);
-  }
-
-  frameOutcome(_receiver: number, _transmitter: number, _atUs: number, outcome: FrameOutcome): void {
-    if (outcome === "duty-cycle" || outcome === "queue-full") this.#hasDroppedFrames = true;
-  }
-
-  /** Whether too many of a node's messages arrived for none to arrive by chance. */
-  isOftenHeard(node: number): boolean {
-    return this.#states[node].arrivedMs.size === MIN_MESSAGES;
-  }
-
-  /** @param heardInControl returns those of the given nodes that are often heard without the faults */
-  end({ ledger, kernel, medium }: World, heardInControl: (nodes: readonly number[]) => readonly number[]): void {
-    const atUs = kernel.nowUs;
-    const isThrottled = medium.hourlyAirtimeUs !== undefined && this.#hasDroppedFrames;
-    const deadlineUs = RECOVERY_DEADLINE_US + (isThrottled ? AIRTIME_RENEWAL_US : 0);
-    const silent = this.#states.flatMap(({ messages, sinceUs, arrivedMs }, node) =>
-      arrivedMs.size === 0 && messages >= MIN_MESSAGES && ledger.isUp(node) && atUs - sinceUs >= deadlineUs
-        ? [node]
-        : [],
-    );
-    if (silent.length === 0) return;
-    const minutes = Math.round((atUs - this.#lastFaultEndUs!) / US_PER_MIN);
-    for (const node of heardInControl(silent)) {
-      const describe = () =>
-        `published ${this.#states[node].messages} messages since the last fault ended ${minutes} min ago; none arrived, although they do without the faults`;
-      this.#violations.add("recovery", node, atUs, describe);
-    }
-  }
-}
-
-/** The control run keeps these faults: they decide which nodes exist and what they report. */
-const CONTROL_FAULTS: readonly WorldFault["kind"][] = ["sensor", "join"];
-
-/** Sensor, clock and late-join faults disconnect no node. */
-const NON_DISCONNECTING_FAULTS: readonly WorldFault["kind"][] = ["sensor", "clock", "join"];
-
-function faultEndUs(fault: WorldFault): number {
-  if (!isPowerFault(fault)) return NON_DISCONNECTING_FAULTS.includes(fault.kind) ? fault.atUs : fault.untilUs;
-  return fault.kind === "down" && fault.isForGood ? Number.POSITIVE_INFINITY : fault.atUs;
+/** The checked protocol's place in its scenario. */
+interface CheckContext {
+  readonly name?: string;
+  /** Each node's subscriber index, or −1. Default: all nodes subscribe. */
+  readonly members?: ArrayLike<number>;
+  /** Those of the checked world. */
+  readonly changes?: readonly WorldChange[];
+  readonly check?: Settings["check"];
 }
 
 export class Invariants {
   /** To be registered with the World. */
   readonly observers: readonly Observer[];
+  /** To be called at their times. */
+  readonly instants: readonly TimedCallback[];
+  /** What was found that is no defect of the protocol; complete after {@link end}. */
+  readonly warnings: string[] = [];
+  readonly #name: string;
+  readonly #hasRecoveryPhase: boolean;
   readonly #violations: Violations;
   readonly #energy: EnergyChecker;
   readonly #dutyCycle: DutyCycleChecker;
   readonly #memory: MemoryChecker;
   readonly #recovery: RecoveryChecker;
-  readonly #heardInControl: (nodes: readonly number[]) => readonly number[];
+  readonly #watchdog: Watchdog;
 
-  /**
-   * @param isSubscriber whether a node is a subscriber
-   * @param changes those of the checked world
-   */
-  constructor(
-    spec: WorldSpec,
-    protocol: Protocol,
-    isSubscriber: (node: number) => boolean = () => true,
-    changes: readonly WorldChange[] = [],
-  ) {
+  constructor(spec: WorldSpec, protocol: Protocol, context: CheckContext = {}) {
+    const { name = "", members = [...spec.nodes.keys()], changes = [], check } = context;
     const violations = new Violations(spec.nodes.map(({ name }) => name));
+    this.#name = name;
+    this.#hasRecoveryPhase = check?.recovery !== undefined;
     this.#violations = violations;
     this.#energy = new EnergyChecker(protocol, violations);
     this.#dutyCycle = new DutyCycleChecker(violations);
     this.#memory = new MemoryChecker(violations);
-    this.#recovery = new RecoveryChecker(spec, isSubscriber, violations);
-    this.observers = [new MessageChecker(spec, violations), this.#energy, this.#dutyCycle, this.#recovery];
-    this.#heardInControl = (nodes) => {
-      const control = new RecoveryChecker(spec, isSubscriber, violations);
-      const faults = (spec.faults ?? []).filter(({ kind }) => CONTROL_FAULTS.includes(kind));
-      const world = new World({ ...spec, faults }, protocol, [control], changes);
-      const heard = () => nodes.filter((node) => control.isOftenHeard(node));
-      for (const _ of runInSlices(world, spec.durationUs)) if (heard().length === nodes.length) break;
-      return heard();
-    };
+    this.#watchdog = new Watchdog(name, spec, check);
+    this.#recovery = new RecoveryChecker(spec, members, check?.recovery, (faults, observer, reseed) => {
+      const all = reseed === undefined ? changes : [...changes, reseed].sort((a, b) => a.atUs - b.atUs);
+      const world = new World({ ...spec, faults }, protocol, [observer], all);
+      this.#watchdog.watch(world);
+      return world;
+    });
+    this.observers = [new MessageChecker(spec, violations), this.#energy, this.#dutyCycle, this.#recovery.window];
+    this.instants = this.#recovery.window.instants;
   }
 
   /** Call before the first event. */
   begin(world: World): void {
     this.#energy.begin(world);
     this.#dutyCycle.begin(world);
+    this.#watchdog.watch(world);
+    world.assertions = new Assertions(world, (kind, property, node, atUs, describe) =>
+      this.#violations.add(kind, node, atUs, describe, property),
+    );
+  }
+
+  /**
+   * Takes the steps of a run.
+   * @throws AbortedRunError if it throws or exceeds a limit of events
+   */
+  *guard(slices: Generator<number, void>): Generator<number, void> {
+    const next = () => this.#watchdog.guard(() => slices.next());
+    for (let step = next(); !step.done; step = next()) yield step.value;
   }
 
   atMidpoint(world: World): void {
     this.#energy.checkAll(world);
-    this.#memory.atMidpoint(world);
+    this.#watchdog.guard(() => this.#memory.atMidpoint(world));
   }
 
-  /** Runs the final checks and returns the first violation of each kind. */
-  end(world: World): readonly Violation[] {
-    this.#energy.checkAll(world);
-    this.#memory.end(world);
-    this.#recovery.end(world, this.#heardInControl);
-    return this.#violations.all();
-  }
-
-  /** Findings that are no defect of the protocol. */
-  warnings(protocol: string, { nodes }: WorldSpec): readonly string[] {
-    if (this.#dutyCycle.rebootExcess === undefined) return [];
-    const { node, bootUs, excessUs } = this.#dutyCycle.rebootExcess;
-    return [
-      `${protocol}: ${nodes[node].name} exceeded its hourly airtime limit by ${formatSeconds(excessUs)}, because its reboot at ${formatClock(bootUs)} erased its record of used airtime, as in real firmware.`,
-    ];
+  /** Runs the final checks. Returns the first violation of each kind, and what was covered. */
+  end(world: World): Pick<ProtocolResult, "unchecked" | "sometimes"> & { readonly violations: readonly Violation[] } {
+    const warn = (text: string) => this.warnings.push(`${this.#name}: ${text}`);
+    const obstacle = this.#watchdog.guard(() => {
+      world.assertions!.end();
+      this.#energy.checkAll(world);
+      this.#memory.end(world);
+      return this.#recovery.end(world, this.#violations);
+    });
+    if (obstacle !== undefined && this.#hasRecoveryPhase) warn(`recovery was not checked: ${obstacle}.`);
+    if (this.#dutyCycle.rebootExcess !== undefined) {
+      const { node, bootUs, excessUs } = this.#dutyCycle.rebootExcess;
+      warn(
+        `${world.spec.nodes[node].name} exceeded its hourly airtime limit by ${formatSeconds(excessUs)}, because its reboot at ${formatClock(bootUs)} erased its record of used airtime, as in real firmware.`,
+      );
+    }
+    const { timesTrue } = world.assertions!;
+    for (const [name, times] of timesTrue)
+      if (times === 0) warn(`sometimes(${JSON.stringify(name)}) was never true in this run.`);
+    return {
+      violations: this.#violations.all(),
+      unchecked: RECOVERY_INVARIANTS.filter((name) => !this.#recovery.checked.has(name)),
+      ...(timesTrue.size > 0 && { sometimes: Object.fromEntries(timesTrue) }),
+    };
   }
 }

@@ -10,13 +10,27 @@ export const INVARIANTS = {
   "duty-cycle": "no node exceeds its band's duty-cycle limit",
   memory: "node memory is bounded",
   recovery: "nodes are heard again after the last fault",
+  current: "each node's current returns to normal after the last fault",
+  traffic: "traffic does not feed itself",
+  always: "the protocol's own assertions hold",
+  eventually: "the protocol's own conditions are met in time",
 } as const;
 
 export type InvariantName = keyof typeof INVARIANTS;
 
+/** The invariants that need a recovery phase after the faults. */
+export const RECOVERY_INVARIANTS: readonly InvariantName[] = ["recovery", "current", "traffic"];
+
+/** The invariants that a checked run could judge. */
+export function checkedInvariants({ unchecked = [] }: { readonly unchecked?: readonly InvariantName[] }) {
+  return (Object.keys(INVARIANTS) as InvariantName[]).filter((name) => !unchecked.includes(name));
+}
+
 /** The first violation of an invariant. */
 export interface Violation {
   readonly invariant: InvariantName;
+  /** The name of the protocol's own assertion. */
+  readonly property?: string;
   /** Simulation time. */
   readonly atS: number;
   readonly node: string;
@@ -29,19 +43,20 @@ export interface Violation {
 /** Keeps the first violation of each invariant, and counts the others. */
 export class Violations {
   readonly #names: readonly string[];
-  readonly #byInvariant = new Map<InvariantName, { first: Omit<Violation, "times">; times: number }>();
+  readonly #byInvariant = new Map<string, { first: Omit<Violation, "times">; times: number }>();
 
   /** @param names node names */
   constructor(names: readonly string[]) {
     this.#names = names;
   }
 
-  add(invariant: InvariantName, node: number, atUs: number, describe: () => string): void {
-    const entry = this.#byInvariant.get(invariant);
+  add(invariant: InvariantName, node: number, atUs: number, describe: () => string, property?: string): void {
+    const key = `${invariant} ${property}`;
+    const entry = this.#byInvariant.get(key);
     if (entry !== undefined) entry.times++;
     else {
       const first = { invariant, atS: atUs / US_PER_S, node: this.#names[node], what: describe() };
-      this.#byInvariant.set(invariant, { first, times: 1 });
+      this.#byInvariant.set(key, { first: property === undefined ? first : { ...first, property }, times: 1 });
     }
   }
 

@@ -115,7 +115,8 @@ export interface FaultOccurrence {
   readonly world: FaultTargetWorld;
 }
 
-const HEALTHY_SENSOR = { isStuck: false, gain: 1, offset: 0, withinUs: 0, noise: 0 } as const;
+/** The fields of a sensor fault that change no reading. */
+export const HEALTHY_SENSOR = { isStuck: false, gain: 1, offset: 0, withinUs: 0, noise: 0 } as const;
 
 function toWorldFaults(settings: FaultSettings, occurrence: FaultOccurrence): readonly WorldFault[] {
   const { nodes, atUs, world } = occurrence;

@@ -66,6 +66,8 @@ export interface BuiltWorld {
   readonly world: WorldSpec;
   /** The injected faults as drawn, if any. */
   readonly faults?: readonly DrawnFault[];
+  /** Limits for checked runs. */
+  readonly check?: Settings["check"];
   /** Each node's subscriber index, or −1. */
   readonly members: Int32Array;
   /** Evaluation rules and the subscribers evaluated. */
@@ -144,6 +146,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   return {
     world,
     ...(drawn.length > 0 && { faults: drawn }),
+    check: settings.check,
     members,
     audience,
     roles: rolesInGroups(settings.nodes, plan.vertices),

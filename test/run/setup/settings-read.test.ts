@@ -159,6 +159,8 @@ const READ_ELSEWHERE = [
   "encoder.use-lite.backend",
   "encoder.network.model",
   "faults.down.recovery",
+  "check.recovery",
+  "check.eventBudget",
   "verdict",
 ];
 

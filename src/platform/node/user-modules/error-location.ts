@@ -30,6 +30,11 @@ export function locateUserError(error: unknown): SourceLocation | undefined {
   return parseStackLocations((error as Error | undefined)?.stack ?? "").find(({ file }) => loadedUserFiles.has(file));
 }
 
+/** Returns the innermost frame in user code or, if there is none, the innermost of all. */
+export function locateException(error: unknown): SourceLocation | undefined {
+  return locateUserError(error) ?? parseStackLocations((error as Error | undefined)?.stack ?? "")[0];
+}
+
 /** The remedy for a file that user code cannot find, as happens when a result folder is replayed. */
 export const MISSING_FILE_HINT =
   'a result folder holds only the files that a module imports or names as new URL("./file", import.meta.url); restore the file, or name it that way and run again';

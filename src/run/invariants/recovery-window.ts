@@ -1,0 +1,88 @@
+/** Records what a network does at the end of a run: which messages arrive, and each node's frames and charge. */
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import type { TimedCallback } from "../slices.ts";
+
+/** A condition counts as lasting if it holds in each of so many parts of the window. Own choice: more than one exchange spans. */
+const PARTS = [0, 1, 2, 3];
+export const EVERY_PART = 2 ** PARTS.length - 1;
+
+export class RecoveryWindow implements Observer {
+  /** A bit for each part with a delivery, by subscriber × nodes + origin. */
+  readonly arrivals = new Map<number, number>();
+  /** Messages per node. */
+  readonly messages: Uint32Array;
+  /** Whether a battery ran out, or a frame was dropped before it was sent, at any time of the run. */
+  hasEmptyBattery = false;
+  hasDroppedFrames = false;
+  /** Must be called for {@link currentsA}. */
+  readonly instants: readonly TimedCallback[];
+  readonly #spec: WorldSpec;
+  readonly #members: ArrayLike<number>;
+  readonly #indexByName: ReadonlyMap<string, number>;
+  readonly #fromUs: number;
+  readonly #partUs: number;
+  readonly #frames: readonly Uint32Array[];
+  readonly #chargesC: number[][] = [];
+
+  /** @param members each node's subscriber index, or −1 */
+  constructor(spec: WorldSpec, members: ArrayLike<number>, fromUs: number) {
+    const { nodes, durationUs } = spec;
+    this.#spec = spec;
+    this.#members = members;
+    this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
+    this.#fromUs = fromUs;
+    this.#partUs = (durationUs - fromUs) / PARTS.length;
+    this.#frames = PARTS.map(() => new Uint32Array(nodes.length));
+    this.messages = new Uint32Array(nodes.length);
+    this.instants = [...PARTS.map((part) => Math.floor(fromUs + part * this.#partUs)), durationUs].map((atUs) => ({
+      atUs,
+      reached: (world) => this.#chargesC.push(nodes.map((_, node) => world.chargeC(node, atUs))),
+    }));
+  }
+
+  died(node: number, atUs: number): void {
+    this.hasEmptyBattery ||= !this.#spec.faults?.some(
+      (one) => one.kind === "down" && one.node === node && one.atUs === atUs,
+    );
+  }
+
+  frameOnAir(node: number, startUs: number): void {
+    if (startUs >= this.#fromUs) this.#frames[this.#partAt(startUs)][node]++;
+  }
+
+  frameOutcome(_receiver: number, _transmitter: number, _atUs: number, outcome: FrameOutcome): void {
+    this.hasDroppedFrames ||= outcome === "duty-cycle" || outcome === "queue-full";
+  }
+
+  published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
+    if (atUs >= this.#fromUs) this.messages[node]++;
+  }
+
+  delivered(node: number, origin: string, _timestampMs: number, _value: number, _hops: number, atUs: number): void {
+    if (atUs < this.#fromUs || this.#members[node] === NOT_A_SUBSCRIBER) return;
+    const from = this.#indexByName.get(origin);
+    if (from === undefined || from === node) return;
+    const pair = this.#members[node] * this.messages.length + from;
+    this.arrivals.set(pair, (this.arrivals.get(pair) ?? 0) | (1 << this.#partAt(atUs)));
+  }
+
+  /** A node's mean current in each part. */
+  currentsA(node: number): readonly number[] {
+    return PARTS.map(
+      (part) => ((this.#chargesC[part + 1][node] - this.#chargesC[part][node]) * US_PER_S) / this.#partUs,
+    );
+  }
+
+  /** The frames of one node or of all in each part. */
+  frames(node?: number): readonly number[] {
+    return this.#frames.map((counts) => (node === undefined ? counts.reduce((a, b) => a + b) : counts[node]));
+  }
+
+  #partAt(atUs: number): number {
+    return Math.min(PARTS.length - 1, Math.floor((atUs - this.#fromUs) / this.#partUs));
+  }
+}

@@ -1,0 +1,185 @@
+/**
+ * Checks that a network recovers from faults: its messages arrive, and its currents and traffic return to normal.
+ * The second half of the time after the last fault began or ended is compared with control runs, since a node may also be out of range,
+ * filtered or drowned in congestion. They keep the faults that stay in force, which explain silence and retries too.
+ */
+import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
+import type { WorldFault } from "../../../sim/faults/fault.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import type { World } from "../../../sim/world.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { HEALTHY_SENSOR } from "../setup/faults.ts";
+import { meanOf, sumOf } from "../statistics/averages.ts";
+import { formatClock } from "../text/time-format.ts";
+import { EVERY_PART, RecoveryWindow } from "./recovery-window.ts";
+import type { InvariantName, Violations } from "./violation.ts";
+
+/** Own choice: five times MQTT's longest reconnect delay (reconnectMax). */
+const DEFAULT_RECOVERY_US = 10 * US_PER_MIN;
+/** Added if a duty-cycle limit held frames back: retries during a fault may have spent the hour's airtime. */
+const AIRTIME_RENEWAL_US = 60 * US_PER_MIN;
+/** Own choice: the fewest messages that show a period shorter than the window, with a margin for jitter. */
+const MIN_MESSAGES = 3;
+/** Own choices: above what other routes and phases explain. Traffic may also exceed its limit by a few frames per node. */
+const EXCESS = { current: 1.5, traffic: 3, frames: 3 } as const;
+/** Faults in force explain retries, but not this multiple of the normal traffic at this rate per node. Own choices. */
+const STORM = { factor: 30, framesPerS: 1 } as const;
+/** A finding must recur in so many runs that get another seed after the last fault: bad luck ends there, a stuck state does not. Own choice. */
+const CONFIRMATIONS = 3;
+
+/** Creates a world like the checked one. With a seed, it is reseeded at that time. */
+export type WorldFactory = (faults: readonly WorldFault[], observer: Observer, reseed?: Reseed) => World;
+type Reseed = { readonly atUs: number; readonly seed: string };
+
+interface Finding {
+  readonly invariant: InvariantName;
+  /** Identifies it across seeds. */
+  readonly key: number;
+  readonly node: number;
+  readonly what: string;
+}
+
+export class RecoveryChecker {
+  /** To be registered with the checked world. */
+  readonly window: RecoveryWindow;
+  /** The invariants that could be judged. */
+  readonly checked = new Set<InvariantName>();
+  readonly #spec: WorldSpec;
+  readonly #members: ArrayLike<number>;
+  readonly #recoveryUs: number | undefined;
+  readonly #createWorld: WorldFactory;
+  /** When the last fault began or ended, and the start of the window. */
+  readonly #calmUs: number;
+  readonly #fromUs: number;
+  /** The faults that decide which nodes exist and what they measure, and the others that stay in force. */
+  readonly #given: readonly WorldFault[];
+  readonly #lasting: readonly WorldFault[];
+
+  /** @param recoveryUs `check.recovery`; without it, only arrivals are checked */
+  constructor(spec: WorldSpec, members: ArrayLike<number>, recoveryUs: number | undefined, createWorld: WorldFactory) {
+    const { faults = [], durationUs } = spec;
+    const endUs = (fault: WorldFault) => (fault.kind === "up" ? fault.atUs : (fault.untilUs ?? durationUs));
+    const lastChangeUs = (fault: WorldFault) => (endUs(fault) < durationUs ? endUs(fault) : fault.atUs);
+    this.#spec = spec;
+    this.#members = members;
+    this.#recoveryUs = recoveryUs;
+    this.#createWorld = createWorld;
+    this.#given = faults.filter(({ kind }) => kind === "sensor" || kind === "join");
+    this.#lasting = faults.filter((fault) => fault.kind !== "sensor" && endUs(fault) >= durationUs);
+    this.#calmUs = faults.reduce((us, fault) => (fault.kind === "sensor" ? us : Math.max(us, lastChangeUs(fault))), 0);
+    this.#fromUs = Math.floor((this.#calmUs + durationUs) / 2);
+    this.window = new RecoveryWindow(spec, members, this.#fromUs);
+  }
+
+  /** Judges the finished run. Returns why it could not, if it has faults to recover from. */
+  end(world: World, violations: Violations): string | undefined {
+    const { faults = [], durationUs, seed } = this.#spec;
+    if (faults.length === this.#given.length) return undefined;
+    if (this.window.hasEmptyBattery) return "a battery ran out";
+    const isThrottled = world.medium.hourlyAirtimeUs !== undefined && this.window.hasDroppedFrames;
+    const dueUs = this.#calmUs + (this.#recoveryUs ?? DEFAULT_RECOVERY_US) + (isThrottled ? AIRTIME_RENEWAL_US : 0);
+    if (dueUs > durationUs)
+      return `the run ends before ${formatClock(dueUs)}, when ${isThrottled ? "spent airtime and " : ""}the last fault's recovery phase would be over`;
+    let findings = this.#compare(world, this.window);
+    for (let i = 0; i < CONFIRMATIONS && findings.length > 0; i++) {
+      const reseed = { atUs: this.#calmUs, seed: `${seed}/${i}` };
+      const again = this.#compare(world, this.#observe(faults, reseed), reseed);
+      const keys = new Set(again.map(({ invariant, key }) => invariant + key));
+      findings = findings.filter(({ invariant, key }) => keys.has(invariant + key));
+    }
+    for (const { invariant, node, what } of findings) violations.add(invariant, node, durationUs, () => what);
+    return this.checked.has("recovery") ? undefined : "too few messages arrive even in the control run";
+  }
+
+  #observe(faults: readonly WorldFault[], reseed: Reseed | undefined): RecoveryWindow {
+    const sorted = faults.toSorted((a, b) => a.atUs - b.atUs);
+    const window = new RecoveryWindow({ ...this.#spec, faults: sorted }, this.#members, this.#fromUs);
+    const world = this.#createWorld(sorted, window, reseed);
+    for (const { atUs, reached } of window.instants) {
+      world.runUntil(atUs);
+      reached(world);
+    }
+    return window;
+  }
+
+  #compare(world: World, run: RecoveryWindow, reseed?: Reseed): readonly Finding[] {
+    const observe = (faults: readonly WorldFault[]) => this.#observe([...this.#given, ...faults], reseed);
+    // From the start: a session that predates such a fault may outlive it, but a rebooted node cannot be expected to set one up.
+    const lasting = this.#lasting.map((fault) => ({ ...fault, atUs: 0 }));
+    const control = observe(lasting);
+    if (control.hasEmptyBattery) return [];
+    const starved = this.#starved(run, control, () => observe([...lasting, this.#stuckSensors()]));
+    if (this.#recoveryUs === undefined) return starved;
+    this.checked.add("current").add("traffic");
+    let excess = this.#excess(world, run, [control]);
+    if (lasting.length === 0) return [...starved, ...excess];
+    // Such a session also costs energy, so the higher level of the two controls applies.
+    if (excess.length > 0) excess = this.#excess(world, run, [control, observe(this.#lasting)]);
+    const { nodes, durationUs } = this.#spec;
+    const isInjected = lasting.some(({ kind }) => kind === "babble" || kind === "replay");
+    const stormFrames = (STORM.framesPerS * nodes.length * (durationUs - this.#fromUs)) / US_PER_S;
+    const isBusy = !isInjected && Math.min(...run.frames()) * run.frames().length > stormFrames;
+    return [...starved, ...excess, ...(isBusy ? this.#traffic(run, [observe([])], STORM.factor) : [])];
+  }
+
+  #stuckSensors(): WorldFault {
+    const span = { nodes: [...this.#spec.nodes.keys()], atUs: this.#calmUs, untilUs: Number.POSITIVE_INFINITY };
+    return { kind: "sensor", ...span, ...HEALTHY_SENSOR, isStuck: true };
+  }
+
+  /** @param observeStuck a control with stuck sensors. Send-on-delta may rightly be silent after a reboot; only what it sends there is due. */
+  #starved(run: RecoveryWindow, control: RecoveryWindow, observeStuck: () => RecoveryWindow): readonly Finding[] {
+    const { nodes } = this.#spec;
+    let stuck: RecoveryWindow | undefined;
+    return [...control.arrivals].flatMap(([key, parts]) => {
+      if (parts !== EVERY_PART) return [];
+      this.checked.add("recovery");
+      if (run.arrivals.has(key)) return [];
+      const node = key % nodes.length;
+      if (run.messages[node] < MIN_MESSAGES) stuck ??= observeStuck();
+      if (run.messages[node] < MIN_MESSAGES && stuck!.messages[node] < MIN_MESSAGES) return [];
+      const subscriber = nodes.find((_, other) => this.#members[other] === Math.floor(key / nodes.length))!;
+      const what = `published ${run.messages[node]} messages ${this.#since()}; none arrived at ${subscriber.name}, although they do in a control run`;
+      return [{ invariant: "recovery", key, node, what } as const];
+    });
+  }
+
+  #excess({ spec: { nodes }, medium }: World, run: RecoveryWindow, controls: readonly RecoveryWindow[]): Finding[] {
+    const levelsA = nodes.map((_, node) => Math.max(...controls.map((control) => meanOf(control.currentsA(node)))));
+    const factor = EXCESS.current * workload(run, controls);
+    const currents = nodes.flatMap(({ battery, board, isLeaf }, node) => {
+      const lowestA = Math.min(...run.currentsA(node));
+      if (battery === undefined || lowestA <= factor * levelsA[node]) return [];
+      // Routes may have changed for good, so a relay may have taken over the load of any other like it.
+      const isPeer = (other: number) =>
+        nodes[other].board === board && medium.isAlwaysOn(other) === medium.isAlwaysOn(node);
+      if (!isLeaf && levelsA.some((levelA, other) => isPeer(other) && lowestA <= factor * levelA)) return [];
+      const [found, normal] = [meanOf(run.currentsA(node)), levelsA[node]].map((a) =>
+        Number((a * 1000).toPrecision(3)),
+      );
+      const what = `drew ${found} mA ${this.#since()}, but ${normal} mA in a control run`;
+      return [{ invariant: "current", key: node, node, what } as const];
+    });
+    return [...currents, ...this.#traffic(run, controls, EXCESS.traffic)];
+  }
+
+  #traffic(run: RecoveryWindow, controls: readonly RecoveryWindow[], factor: number): Finding[] {
+    const { nodes } = this.#spec;
+    const level = Math.max(...controls.map((control) => meanOf(control.frames())));
+    if (Math.min(...run.frames()) <= factor * workload(run, controls) * level + EXCESS.frames * nodes.length) return [];
+    const sent = nodes.map((_, node) => sumOf(run.frames(node)));
+    const node = sent.reduce((most, count, other) => (count > sent[most] ? other : most), 0);
+    const what = `sent ${sent[node]} of the network's ${sumOf(sent)} frames ${this.#since()}, against ${level * run.frames().length} in all in a control run`;
+    return [{ invariant: "traffic", key: 0, node, what }];
+  }
+
+  #since(): string {
+    return `from ${formatClock(this.#fromUs)} on (faults last changed at ${formatClock(this.#calmUs)})`;
+  }
+}
+
+/** How many times as many messages as a control the run published, at least 1: a reboot moves the reference of send-on-delta. */
+function workload(run: RecoveryWindow, controls: readonly RecoveryWindow[]): number {
+  const [own, ...others] = [run, ...controls].map(({ messages }) => MIN_MESSAGES + sumOf([...messages]));
+  return Math.max(1, own / Math.max(...others));
+}

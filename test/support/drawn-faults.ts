@@ -27,7 +27,12 @@ export function withOutages(spec: WorldSpec, drawn: readonly Outage[]): WorldSpe
     const atUs = Math.floor(from * spec.durationUs);
     const untilUs = atUs + 1 + Math.floor(lasts * spec.durationUs);
     const down = { kind: "down", atUs, node, isForGood: untilUs >= spec.durationUs } as const;
-    return down.isForGood ? [down] : [down, { kind: "up", atUs: untilUs, node, keepsMemory }];
+    return down.isForGood
+      ? [down]
+      : [
+          { ...down, untilUs },
+          { kind: "up", atUs: untilUs, node, keepsMemory },
+        ];
   });
   return { ...spec, faults: faults.sort((a, b) => a.atUs - b.atUs) };
 }

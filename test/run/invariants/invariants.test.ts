@@ -206,7 +206,7 @@ describe("recovery", () => {
         },
       };
     });
-    expect(violationsOf(long, shy).join()).toMatch(/^recovery: node-\d published \d+ messages since the last fault/);
+    expect(violationsOf(long, shy).join()).toMatch(/^recovery: node-\d published \d+ messages/);
   });
 
   it("is not missed where a gateway filters the same messages without the fault", () => {

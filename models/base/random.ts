@@ -6,6 +6,7 @@
  */
 import seedrandom from "seedrandom";
 import { BoundedCache } from "./bounded-cache.ts";
+import { utf8Bytes } from "./bytes.ts";
 import { normalFromUniforms } from "./maths.ts";
 import { lanes, threefry, threefryEach } from "./threefry.ts";
 import { TWO_POW_32 } from "./units.ts";
@@ -43,11 +44,9 @@ const TWO_POW_53 = 9007199254740992;
 /** Exceeds the high word of any time below 2^53, so the counters of repeats and first draws never collide. */
 const REPEAT_COUNTER_TAG = 0x72707400;
 
-const encoder = new TextEncoder();
-
 /** `seedrandom` keeps only the low byte of each character, so it gets one character per UTF-8 byte. */
 function seededGenerator(text: string): seedrandom.PRNG {
-  return seedrandom(Array.from(encoder.encode(text), (byte) => String.fromCharCode(byte)).join(""));
+  return seedrandom(Array.from(utf8Bytes(text), (byte) => String.fromCharCode(byte)).join(""));
 }
 
 /** Seeding is slow, and a run asks for the same keys repeatedly. Own choice: the keys of a few seeds. */
@@ -69,11 +68,11 @@ export function setupStream(seed: string, purpose: RngPurpose): () => number {
 }
 
 /** Caches the last encoded name, which sensors request repeatedly. */
-let encoded = { name: "", bytes: encoder.encode("") };
+let encoded = { name: "", bytes: utf8Bytes("") };
 
 /** Derives the subkey for `name` (a node, a link …) by absorbing its UTF-8 bytes eight at a time, then its length. */
 export function deriveKey(key: RngKey, name: string): RngKey {
-  if (name !== encoded.name) encoded = { name, bytes: encoder.encode(name) };
+  if (name !== encoded.name) encoded = { name, bytes: utf8Bytes(name) };
   const { bytes } = encoded;
   let { k0, k1 } = key;
   for (let offset = 0; offset < bytes.length; offset += 8) {

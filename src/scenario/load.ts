@@ -49,8 +49,11 @@ export type LoadResult =
   | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
+/** YAML text, or plain data that the program made, which is not parsed and whose problems have no line. */
+type ScenarioInput = string | Uint8Array | { readonly data: object };
+
 /** Validates scenario text and fills in defaults. Reads no files and never throws. */
-export function parseScenario(input: string | Uint8Array, options: LoadOptions): LoadResult {
+export function parseScenario(input: ScenarioInput, options: LoadOptions): LoadResult {
   return new ScenarioLoader(input, options).load();
 }
 
@@ -68,12 +71,13 @@ export function builtInScenario(text: string, set: readonly string[] = []): Scen
 /** Parses scenario text once, so that it can be loaded quickly with many different overrides. */
 export class ScenarioLoader {
   readonly #options: LoadOptions;
-  readonly #parsed: ReturnType<typeof parseText>;
+  readonly #parsed: ReturnType<typeof parseText | typeof adoptData>;
   readonly #overrides = new BoundedCache<ParsedOverrides>(MAX_CACHED_OVERRIDES);
 
-  constructor(input: string | Uint8Array, options: LoadOptions) {
+  constructor(input: ScenarioInput, options: LoadOptions) {
     this.#options = options;
-    this.#parsed = parseText(input, options.file);
+    this.#parsed =
+      typeof input === "object" && "data" in input ? adoptData(input.data) : parseText(input, options.file);
   }
 
   /**
@@ -183,13 +187,21 @@ function parseText(input: string | Uint8Array, file: string) {
   return { ok: true as const, text, sha256: createHash("sha256").update(text, "utf8").digest("hex"), root, locator };
 }
 
+function adoptData(data: object) {
+  const text = JSON.stringify(data);
+  const root: MutableSettings = JSON.parse(text);
+  if (typeof root.seed === "number") root.seed = String(root.seed);
+  const locator = { locate: () => ({ line: 1, column: 1, isExact: false, source: undefined }) };
+  return { ok: true as const, text, sha256: createHash("sha256").update(text, "utf8").digest("hex"), root, locator };
+}
+
 function failure(problems: readonly ScenarioProblem[]): LoadResult {
   return { ok: false, problems: sortProblems(problems).slice(0, MAXIMUM_PROBLEMS) };
 }
 
 interface OriginContext {
   readonly file: string;
-  readonly locator: YamlLocator;
+  readonly locator: Pick<YamlLocator, "locate">;
   readonly overrides: readonly Override[];
 }
 

@@ -17,8 +17,8 @@ type AlarmedUntil = (atUs: number, value: number) => number;
 /** The alarm intervals of one piecewise constant series. */
 export class AlarmIntervals {
   /** Maximal, non-empty intervals in time order. */
-  readonly startUs = new NumberColumn(8);
-  readonly endUs = new NumberColumn(8);
+  readonly startUs = new NumberColumn();
+  readonly endUs = new NumberColumn();
   readonly #alarmedUntil: AlarmedUntil;
   #sinceUs = Number.NaN;
   #untilUs = Number.NEGATIVE_INFINITY;
@@ -90,9 +90,9 @@ export function alarmBounds({ outside, above, below }: Partial<AlarmRule> = {}) 
 /** The alarm intervals of one estimate, and the updates that left it in alarm. */
 export class EstimateAlarms {
   readonly intervals: AlarmIntervals;
-  readonly #atUs = new NumberColumn(8);
-  readonly #takenUs = new NumberColumn(8);
-  readonly #values = new NumberColumn(8);
+  readonly #atUs = new NumberColumn();
+  readonly #takenUs = new NumberColumn();
+  readonly #values = new NumberColumn();
 
   constructor(rule: AlarmRule) {
     this.intervals = new AlarmIntervals(rule);

@@ -70,7 +70,7 @@ export class ErrorTotals {
   /** How often an estimate left the tolerance. */
   changes = 0;
   /** Time until an update corrected each; the others ended without an update or not at all. */
-  readonly correctionsUs = new NumberColumn(8);
+  readonly correctionsUs = new NumberColumn();
 }
 
 /**

@@ -106,7 +106,7 @@ export class EstimateRecord implements Observer {
   }
 
   published(node: number, _ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
-    this.#published[node] ??= { stampMs: new NumberColumn(8), takenUs: new NumberColumn(8), atUs: new NumberColumn(8) };
+    this.#published[node] ??= { stampMs: new NumberColumn(), takenUs: new NumberColumn(), atUs: new NumberColumn() };
     const published = this.#published[node];
     published.stampMs.push(timestampMs);
     published.takenUs.push(takenAtUs);

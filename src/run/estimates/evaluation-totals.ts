@@ -11,9 +11,9 @@ export class EvaluationTotals {
   readonly isDeliveryOnly: boolean;
   readonly errors = new ErrorTotals();
   readonly failures: FailureDetections;
-  readonly detectionsUs = new NumberColumn(8);
+  readonly detectionsUs = new NumberColumn();
   /** How long estimates stayed in alarm after detected events ended. */
-  readonly staleUs = new NumberColumn(8);
+  readonly staleUs = new NumberColumn();
   /** Per node, summed over subscribers; NaN if events are undefined. */
   readonly events: Float64Array;
   readonly detected: Float64Array;

@@ -35,7 +35,7 @@ export function heartbeatGuarantee(
 
 /** Failure detection statistics over all pairs of a node and an evaluated subscriber. */
 export class FailureDetections {
-  readonly delaysUs = new NumberColumn(8);
+  readonly delaysUs = new NumberColumn();
   /** Pairs in which a death went undetected. */
   undetected = 0;
   /** False positives; counted only with guaranteed messages or broker reports. */

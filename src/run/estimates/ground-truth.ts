@@ -51,8 +51,8 @@ export class GroundTruth {
     const { sensor, bootUs } = this.#node;
     if (sensor?.subjects !== undefined) return subjectEvents(sensor, this.#first, this.endUs, this.#periodUs);
     if (sensor?.windows === undefined) return undefined;
-    const starts = new NumberColumn(8);
-    const ends = new NumberColumn(8);
+    const starts = new NumberColumn();
+    const ends = new NumberColumn();
     for (const [from, to] of sensor.windows) {
       const startUs = Math.max(from, bootUs);
       const endUs = Math.min(to, this.endUs);
@@ -101,7 +101,7 @@ export class EventFinder {
   readonly #truth: GroundTruth;
   readonly #labelled: EventIntervals | undefined;
   readonly #intervals: AlarmIntervals | undefined;
-  readonly #before = new NumberColumn(8);
+  readonly #before = new NumberColumn();
   /** The last reading, and the one before the current alarm. */
   #last = Number.NaN;
   #preAlarmValue = Number.NaN;

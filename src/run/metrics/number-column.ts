@@ -5,8 +5,8 @@ export class NumberColumn {
   private data: Float64Array;
   length = 0;
 
-  /** @param capacity initial capacity, at least 1 */
-  constructor(capacity = 256) {
+  /** @param capacity initial capacity, at least 1. Up to 8 values, V8 needs no separate buffer. */
+  constructor(capacity = 8) {
     this.data = new Float64Array(capacity);
   }
 

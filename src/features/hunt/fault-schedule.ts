@@ -54,7 +54,6 @@ const logSeconds = (draw: number, maxS: number): number => Math.round(maxS ** dr
 
 /** Faults by node name that begin, and unless they stay in force end, within the fault phase. */
 export function scheduleArbitrary(site: FaultSite): fc.Arbitrary<DrawnFault[]> {
-  if (site.phaseS < 2) return fc.constant([]);
   const kinds = (Object.keys(STRENGTHS) as Kind[]).filter(
     (kind) => !kind.startsWith("sensor") || (site.hasSensors && (site.hasReadings || kind === "sensor-stuck")),
   );

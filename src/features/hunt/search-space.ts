@@ -1,13 +1,19 @@
 /** The fault-free scenarios that a hunt may try: each cell of the scenario's `sweep`, with one protocol and few nodes. */
 import { dirname, resolve } from "node:path";
+import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import { type LoadedScenario, requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
+import {
+  type LoadedScenario,
+  requireOpened,
+  ScenarioError,
+  withSetupErrors,
+} from "../../platform/node/load-scenario.ts";
 import { openLoaded, type ReadFile, readInputFile } from "../../platform/node/scenario-file.ts";
 import { parseExpectations } from "../../run/expect/parse-expectation.ts";
 import { type BuiltScenario, build } from "../../run/setup/build.ts";
 import { networkConnectivity } from "../../run/setup/connectivity.ts";
-import { BoundedCache } from "../../scenario/bounded-cache.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";
@@ -35,6 +41,8 @@ export interface Setup {
 export const MAX_NODES = 8;
 /** A random graph or field may be disconnected with one seed, so a size is given up only after these. */
 const PROBE_SEEDS = ["1", "2", "3"];
+/** The shortest outage lasts a second, and must end within the fault phase. */
+const MIN_PHASE_US = 2 * US_PER_S;
 const MAX_CACHED = 4096;
 
 /** Loads and builds the variants of a scenario, each once. */
@@ -56,6 +64,7 @@ export class SearchSpace {
   /**
    * Sets up a cell with the first size from `size` on that can be built, or else with its own number of nodes.
    * @param turn selects the protocol, modulo their number
+   * @throws ScenarioError if the recovery phase leaves no time for faults
    */
   setup(parameters: Parameters, turn: number, size: number): Setup {
     const key = JSON.stringify(parameters);
@@ -79,7 +88,7 @@ export class SearchSpace {
     const request = { file: this.#base.request.file, set: [], seed: undefined };
     const read: ReadFile = (path) => this.#files.get(path, () => readInputFile(path));
     try {
-      const loaded = parseScenario(JSON.stringify(trial), { file: request.file });
+      const loaded = parseScenario({ data: trial }, { file: request.file });
       const { scenario, text } = requireOpened(openLoaded(loaded, request, read));
       return build(scenario, text);
     } catch {
@@ -95,6 +104,11 @@ export class SearchSpace {
     if (built === undefined) return { trial };
     const { nodes, durationUs } = built.world;
     const recoveryUs = built.scenario.settings.check?.recovery ?? Math.ceil(durationUs / 2);
+    if (durationUs - recoveryUs < MIN_PHASE_US)
+      withSetupErrors(this.#base.request, this.#base.scenario, () => {
+        const found = `${quantityText("time", durationUs)}, of which ${quantityText("time", recoveryUs)} are for recovery`;
+        throw new SetupError(["duration"], found, "at least 2 s for faults", "lengthen it, or shorten check.recovery");
+      });
     const site = {
       ...networkConnectivity(built),
       hasSensors: nodes.some(({ sensor }) => sensor !== undefined && sensor.count > 0),

@@ -5,7 +5,7 @@ import { S_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { DrawnFault } from "../../run/drawn-fault.ts";
 import { RECOVERY_INVARIANTS } from "../../run/invariants/violation.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { parseTimeUs } from "../../scenario/quantity.ts";
+import { parseQuantity, parseTimeUs } from "../../scenario/quantity.ts";
 import { isSettings } from "../../scenario/shape.ts";
 import { compileExclusions, parametersAt } from "../../scenario/sweep/cells.ts";
 import { STRENGTHS, secondsText } from "./fault-schedule.ts";
@@ -49,7 +49,8 @@ export function shrinkTrial(
   /** Takes the first candidate that fails. One that needs a lucky seed would not survive unrelated changes of the code. */
   const step = (pass: Pass, keepsRobustness: boolean): boolean => {
     for (const candidate of pass(best.trial, best.failure)) {
-      const found = failureOf(candidate);
+      // Nothing is tried twice, so passes cannot undo each other forever.
+      const found = judged.has(JSON.stringify(candidate)) ? undefined : failureOf(candidate);
       if (found === undefined) continue;
       if (keepsRobustness && failureOf(reseeded(best.trial)) && !failureOf(reseeded(candidate))) continue;
       best = { trial: candidate, failure: found };
@@ -59,7 +60,7 @@ export function shrinkTrial(
   };
   const built = space.build(trial);
   // The scenario's own faults may be random or strike a role; from here on each has its nodes and time.
-  step((one) => [withFaults(one, built?.faults ?? [])], false);
+  if (!faultsOf(trial).every(isExplicit)) step((one) => [withFaults(one, built?.faults ?? [])], false);
   const prefix = built?.scenario.settings.nodes.prefix ?? "node";
   const structure: Pass[] = [shorterRun, fewerFaults, (one) => fewerNodes(one, prefix), fewerTargets];
   const details: Pass[] = [fewerSettings, (one) => earlierValues(one, space.sweep), earlierFaults, weakerFaults];
@@ -72,7 +73,8 @@ export function shrinkTrial(
 
 const faultsOf = (trial: Trial) => (trial.faults ?? []) as readonly DrawnFault[];
 /** Only explicit faults can be changed; the scenario's own stay as written if the failure needs that. */
-const isExplicit = ({ who, at, pick }: DrawnFault) => Array.isArray(who) && /^[\d.]+ \S+$/u.test(at) && !pick;
+const isExplicit = ({ kind, who, at, pick }: DrawnFault) =>
+  kind in STRENGTHS && Array.isArray(who) && pick === undefined && parseQuantity("time", at ?? "").ok;
 const seconds = (text: unknown = "0 s"): number => parseTimeUs(String(text)) / US_PER_S;
 /** Whether the failure is judged over a period that the scenario defines, with its timers: a shorter run would fail for no reason. */
 const needsTime = ({ kind }: Failure) => kind === "expect" || (RECOVERY_INVARIANTS as readonly string[]).includes(kind);
@@ -170,7 +172,8 @@ function* earlierValues(trial: Trial, { axes, except }: SearchSpace["sweep"]): I
   const current = variants.map((all) => all.findIndex((one) => isDeepStrictEqual(one, trial)));
   const isExcluded = compileExclusions(axes, except);
   for (const [axis, all] of variants.entries())
-    for (const step of smaller(current[axis], 0)) if (!isExcluded(current.with(axis, step))) yield all[step];
+    if (!axes[axis].paths.some((path) => /^(nodes|nodes\.count|duration|faults)$/u.test(path)))
+      for (const step of smaller(current[axis], 0)) if (!isExcluded(current.with(axis, step))) yield all[step];
 }
 
 /** Settings that other passes shrink, or that select what is run and checked. */

@@ -226,3 +226,16 @@ faults: [{ kind: jammed, who: node-1, at: 10 min, for: 1 s }]`);
     expect(violationsOf(long, talker)).toEqual([]);
   });
 });
+
+it("a run whose time stands still is ended", () => {
+  const spinner = (delayUs: number) =>
+    toyProtocol((host) => {
+      let turns = 0;
+      return { start: () => host.setTimer(0, 0), onTimer: () => ++turns < 1_020_000 && host.setTimer(0, delayUs) };
+    });
+  const alone = worldOf({ ...PLAIN, nodes: 2, samples: 1, bootSpreadUs: 1_000_000 });
+  expect(() => violationsOf(alone, spinner(0))).toThrow(
+    expect.objectContaining({ facts: expect.objectContaining({ limit: "events at one instant" }) }),
+  );
+  expect(violationsOf(alone, spinner(1))).toEqual([]);
+});

@@ -1,0 +1,214 @@
+/** Each property of a trial with a protocol that breaks it, and with sound twins in the situations that look alike. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { judgeTrial } from "../../../src/features/hunt/judge.ts";
+import { loadScenario, run } from "../../../src/index.ts";
+import { calledIn } from "../../cli/call.ts";
+import { lineOf, projects } from "../../platform/node/user-modules/project.ts";
+
+/** Floods each sample. Most of its bugs begin once a node has not heard anything for a minute. */
+const FLOOD = `import { decodeReading, defineProtocol, encodeReading } from "resonance-sim/protocol";
+export default defineProtocol({
+  summary: "Floods readings.",
+  parameters: { bug: { type: "text", doc: "What is wrong with it.", default: "none" } },
+  node(host, { bug }) {
+    const newestMs = new Map();
+    let heardUs;
+    let isUpset = false;
+    let attempts = 0;
+    const has = (name) => isUpset && bug === name;
+    return {
+      onSample(block, index, takenAtUs) {
+        if (has("mute") || (bug === "wrap" && host.uptimeMs() < attempts)) return;
+        if (bug === "wrap") attempts = host.uptimeMs();
+        if (has("throw")) throw new TypeError("no state at " + host.name);
+        if (has("busy")) host.work({ operations: 5e8, bytes: 0 });
+        if (has("chatter") || (bug === "orphan" && host.clockUs() - heardUs > 60e6)) host.setTimer(0, 1e5);
+        if (has("spin")) host.setTimer(1, 1);
+        host.always("calm", !has("assert"));
+        host.sometimes("upset", isUpset);
+        const reading = { node: host.name, timestampMs: Math.floor(takenAtUs / 1000), value: 1, hopsLeft: 0 };
+        newestMs.set(host.name, reading.timestampMs);
+        host.published(block.firstOrdinal + index, reading.timestampMs);
+        host.broadcast(encodeReading(reading));
+      },
+      onTimer(timer) {
+        if (timer === 0) host.broadcast(Uint8Array.of(0));
+        host.setTimer(timer, timer === 0 ? (bug === "orphan" ? 5e4 : 5e5) : 1);
+      },
+      onFrame(frame) {
+        isUpset ||= host.clockUs() - heardUs > 60e6;
+        heardUs = host.clockUs();
+        const reading = decodeReading(frame);
+        if (has("deaf") || !reading || reading.timestampMs <= (newestMs.get(reading.node) ?? 0)) return;
+        newestMs.set(reading.node, reading.timestampMs);
+        host.deliver(reading.node, reading.timestampMs, reading.value);
+        host.broadcast(frame);
+      },
+    };
+  },
+});
+`;
+
+const folder = projects()({ "flood.ts": FLOOD });
+const JAM = { kind: "jammed", who: ["node-2"], at: "1 min", for: "90 s" };
+const SLEEPING = { radio: { kind: "ieee802154", listening: "lpl" } };
+
+const trialOf = (bug, changes = {}) => ({
+  title: "judged",
+  duration: "7 min",
+  nodes: { count: 3 },
+  topology: "line",
+  sensor: { kind: "vibration", every: "20 s" },
+  protocols: { p: { from: "./flood.ts", bug } },
+  faults: [JAM],
+  check: { recovery: "4 min" },
+  ...changes,
+});
+const judge = (bug, changes) => {
+  const judgement = judgeTrial(trialOf(bug, changes), { file: join(folder, "s.yaml"), set: [] });
+  expect(judgement.refused).toBeUndefined();
+  return judgement;
+};
+const kindsOf = (bug, changes) => judge(bug, changes).failures.map(({ kind }) => kind);
+const runChecked = (trial, flags = ["--check"]) => {
+  writeFileSync(join(folder, "trial.yaml"), JSON.stringify(trial));
+  return calledIn(folder, "run", "./trial.yaml", "--json", ...flags);
+};
+
+describe("a sound trial", () => {
+  it("has no failure, and reports what it covered", () => {
+    const { failures, coverage } = judge("none", { faults: [JAM, { kind: "sensor-stuck", at: "7 min" }] });
+    expect(failures).toEqual([]);
+    expect(coverage).toMatchObject({ simulatedS: 420, faults: ["jammed"] });
+    expect(coverage.checked).toEqual(expect.arrayContaining(["twice", "recovery", "current", "traffic"]));
+    expect(coverage.sometimes.upset).toBeGreaterThan(0);
+  });
+
+  it("does not claim recovery without faults, or without time for it", async () => {
+    expect(judge("none", { faults: [] }).coverage).toMatchObject({ sometimes: { upset: 0 } });
+    for (const changes of [{ faults: [] }, { duration: "6 min" }])
+      expect(judge("mute", changes).coverage.checked).not.toContain("recovery");
+    const { code, stdout } = await runChecked(trialOf("mute", { duration: "6 min" }));
+    const { protocols, warnings } = JSON.parse(stdout);
+    expect([code, protocols.p.unchecked]).toEqual([0, ["recovery", "current", "traffic"]]);
+    expect(warnings.filter((one) => one.includes("06:30"))).toHaveLength(1);
+  });
+
+  it("keeps its digest and metrics when it is checked", () => {
+    const scenario = loadScenario(trialOf("none", SLEEPING), { directory: folder });
+    const [plain, checked] = [false, true].map((isChecked) => run(scenario, { isChecked }).result.protocols.p);
+    expect([checked.digest, checked.metrics]).toEqual([plain.digest, plain.metrics]);
+  });
+
+  it.each([{ duration: "never" }, { warmup: "1 h" }])("is told apart from a refused one: %o", (changes) => {
+    const judgement = judgeTrial(trialOf("none", changes), { file: join(folder, "s.yaml"), set: [] });
+    expect(judgement).toMatchObject({ failures: [], refused: expect.stringContaining(Object.keys(changes)[0]) });
+  });
+});
+
+describe("liveness", () => {
+  it("fails if a node stops publishing", () => {
+    expect(judge("mute").failures).toMatchObject([{ kind: "recovery", protocol: "p", node: "node-2" }]);
+    expect(kindsOf("wrap", { faults: [{ kind: "uptime-wrap", who: ["node-3"], at: "1 min" }] })).toEqual(["recovery"]);
+  });
+
+  it("fails if one subscriber starves while the others hear everything", () => {
+    const changes = { topology: "complete", audience: "all" };
+    expect(kindsOf("deaf", changes)).toEqual(["recovery"]);
+    expect(kindsOf("deaf", { ...changes, audience: "sink" })).toEqual([]);
+  });
+
+  it.each([
+    { kind: "down", who: ["node-3"], at: "2 min" },
+    { kind: "partition", who: ["node-3"], at: "2 min" },
+    { kind: "partition", who: ["node-3"], way: "out", at: "2 min" },
+    { kind: "babbling", who: ["node-3"], interval: "10 s", at: "2 min" },
+  ])("is judged beside a fault that stays: %o", (lasting) => {
+    const changes = { topology: "complete", faults: [JAM, lasting] };
+    expect([kindsOf("none", changes), kindsOf("mute", changes)]).toEqual([[], ["recovery"]]);
+  });
+
+  it("does not expect a way through a dead relay, or a session that needs a lost direction", () => {
+    expect(kindsOf("none", { faults: [JAM, { kind: "down", who: "main-relay", at: "2 min" }] })).toEqual([]);
+    const deafened = { kind: "jammed", who: ["node-3"], at: "1 min" };
+    const faults = [deafened, { kind: "down", who: ["node-3"], at: "2 min", for: "5 s" }];
+    expect(kindsOf("none", { protocols: { p: { kind: "mqtt-sn", qos: 0 } }, faults })).toEqual([]);
+  });
+
+  it("is not judged once a battery is empty", () => {
+    const faults = [{ kind: "babbling", who: "main-relay", interval: "1 s", at: "1 min", for: "90 s" }];
+    const changes = { ...SLEEPING, faults, protocols: { p: "send-all" }, battery: { capacity: "0.02 mAh" } };
+    const { failures, coverage } = judge("none", changes);
+    expect([failures, coverage.checked.includes("recovery")]).toEqual([[], false]);
+    expect(judge("none", { ...changes, faults: [{ ...faults[0], for: "1 s" }] }).coverage.checked).toContain(
+      "recovery",
+    );
+  });
+
+  it("holds under loss so heavy that silence is mere chance", () => {
+    const faults = [{ kind: "jammed", who: "gateways", share: "70 %", at: "1 min" }];
+    const changes = { faults, topology: "line", nodes: { count: 8 }, duration: "5 min" };
+    const protocols = { p: { from: "./flood.ts" } };
+    for (let seed = 0; seed < 15; seed++) expect(kindsOf("none", { ...changes, protocols, seed })).toEqual([]);
+  });
+});
+
+describe("energy", () => {
+  it("fails if a node's current stays high", () => {
+    expect(judge("busy", SLEEPING).failures).toMatchObject([{ kind: "current", node: "node-2" }]);
+    expect(kindsOf("none", SLEEPING)).toEqual([]);
+  });
+
+  it("fails if traffic stays high, but only with a recovery phase", () => {
+    expect(judge("chatter").failures).toMatchObject([{ kind: "traffic", node: "node-2" }]);
+    expect(kindsOf("chatter", { check: undefined, duration: "13 min" })).toEqual([]);
+  });
+
+  it("fails if a fault that stays causes a storm, but not if it causes retries", () => {
+    const faults = [{ ...JAM, for: undefined }];
+    expect(kindsOf("orphan", { faults, nodes: { count: 2 }, duration: "5 min" })).toEqual(["traffic"]);
+    expect(kindsOf("none", { ...SLEEPING, faults, protocols: { p: { kind: "coap", confirmable: true } } })).toEqual([]);
+  });
+});
+
+describe("expectations", () => {
+  it("fail if they are missed, but not if the trial lacks their metric", () => {
+    expect(judge("none", { expect: ["p: deliveries > 1000", "deliveries > 1"] }).failures).toMatchObject([
+      { kind: "expect", property: "deliveries > 1000" },
+    ]);
+    expect(kindsOf("none", { faults: [], expect: ["recovers within 1 min"] })).toEqual([]);
+    const faults = [{ kind: "partition", who: ["node-3"], at: "1 min" }];
+    expect(kindsOf("none", { faults, expect: ["recovers within 1 min"] })).toEqual(["expect"]);
+  });
+});
+
+describe("a failure", () => {
+  const budget = { check: { eventBudget: 20_000 } };
+
+  it.each([
+    ["assert", {}, { kind: "always", property: "calm", node: "node-2" }],
+    ["throw", {}, { kind: "exception", property: `TypeError at flood.ts:${lineOf(FLOOD, "new TypeError")}` }],
+    ["spin", budget, { kind: "budget", property: "events per run", node: "node-2" }],
+    ["mute", {}, { kind: "recovery" }],
+  ])("is also one of run --check: %s", async (bug, changes, failure) => {
+    const { failures } = judge(bug, changes);
+    expect(failures).toMatchObject([failure]);
+    expect(failures[0].atUs).toBeGreaterThan(150e6);
+    expect((await runChecked(trialOf(bug, changes))).code).toBe(1);
+    expect((await runChecked(trialOf("none", changes))).code).toBe(0);
+  });
+
+  it("stays bad input without --check, and in the library", async () => {
+    expect((await runChecked(trialOf("throw"), [])).code).toBe(2);
+    const scenario = loadScenario(trialOf("throw"), { directory: folder });
+    expect(() => run(scenario, { isChecked: true })).toThrow(expect.objectContaining({ name: "ScenarioError" }));
+  });
+
+  it("needs exactly one event more than the budget", () => {
+    const { events } = judge("none", { faults: [] }).coverage;
+    const found = (eventBudget) => kindsOf("none", { faults: [], check: { eventBudget } });
+    expect([found(events), found(events - 1)]).toEqual([[], ["budget"]]);
+  });
+});

@@ -17,3 +17,4 @@ protocols:
   resonance: { threshold: 0.1 }
 sweep:
   radio.scan: [gateways, relays]
+  nodes.placement.spacing: [8 m, 20 m]

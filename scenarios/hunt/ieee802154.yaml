@@ -25,5 +25,6 @@ protocols:
   por:
 sweep:
   radio.listening: [lpl, { kind: lpl, phase: steered }, always-on]
+  nodes.placement: [{ kind: grid, spacing: 25 m }, { kind: line, spacing: 40 m }]
   routing: [known, rpl]
   security: [none, link, tls]

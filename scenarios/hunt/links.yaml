@@ -19,13 +19,15 @@ protocols:
   deadband: { delta: 6 }
   prediction: { delta: 6 }
   resonance: { threshold: 0.1 }
-  flood: { kind: resonance, threshold: 0.1, route: flood, ttl: 8 }
-  plumtree: { kind: resonance, threshold: 0.1, route: flood, ttl: 8, forward: plumtree }
   resonance-aligned: { threshold: 0.1, alignment: { anchors: 32 } }
   latent-stream: { dimensions: 64, tokens: 2 }
+  latent-tcp: { kind: latent-stream, dimensions: 64, tokens: 2, transport: tcp, seal: true }
+  latent-quic: { kind: latent-stream, dimensions: 64, tokens: 2, transport: quic, parity: { data: 4, parity: 1 } }
+  aligned-by-neighbour: { kind: resonance-aligned, threshold: 0.1, alignment: { anchors: 32, with: neighbour } }
+  mqtt-brief: { kind: mqtt, qos: 1, connection: brief, batch: 1 min, retain: true, payload: compact }
+  mqtt-sn-qos0: { kind: mqtt-sn, qos: 0, delta: 6 }
 sweep:
   topology.kind: [line, ring, complete]
+  topology.medium: [point-to-point, broadcast]
   routing: [known, rpl]
   security: [none, link, tls]
-  protocols.latent-stream.transport: [udp, tcp, quic]
-  protocols.resonance-aligned.alignment.with: [gateway, neighbour]

@@ -23,4 +23,6 @@ protocols:
   mqtt-sn-sleeping: { kind: mqtt-sn, qos: 1, sleep: 2 min }
 sweep:
   radio.leaves: [sleepy-leaf, csl]
+  nodes.placement: [{ kind: grid, spacing: 25 m }, { kind: line, spacing: 40 m }]
+  routing: [known, rpl]
   security: [none, link, tls]

@@ -13,6 +13,8 @@ export const {
   calibrate,
   explain,
   FolderError,
+  HuntError,
+  hunt,
   loadScenario,
   openResults,
   QuestionError,

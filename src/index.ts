@@ -11,6 +11,15 @@ export { type CalibrateOptions, type Calibration, calibrate } from "./features/c
 export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/index.ts";
 export { type Explained, type ExplainOptions, explain, type Finding, type Survey } from "./features/explain/index.ts";
 export {
+  type HuntCoverage,
+  HuntError,
+  type HuntFinding,
+  type HuntOptions,
+  type HuntProgress,
+  type HuntResult,
+  hunt,
+} from "./features/hunt/index.ts";
+export {
   type ChainQuestion,
   type ChainStudy,
   type GainStudy,

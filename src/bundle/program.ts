@@ -14,6 +14,7 @@ const PROGRAMS = [
   "../cli/run-worker.ts",
   "../cli/rerun-worker.ts",
   "../cli/page-worker.ts",
+  "../features/hunt/hunt-worker.ts",
   "../platform/node/encoder/encode-worker.ts",
   "../platform/node/packed/unpack-worker.ts",
   "../platform/node/sweep-worker.ts",

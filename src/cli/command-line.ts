@@ -20,6 +20,7 @@ import { encoders } from "./encoders.ts";
 import { explain } from "./explain.ts";
 import { type Failure, toFailure, wrongInput } from "./failure.ts";
 import { frame } from "./frame.ts";
+import { hunt } from "./hunt.ts";
 import { init } from "./init.ts";
 import { inspect } from "./inspect.ts";
 import { list } from "./list.ts";
@@ -51,6 +52,7 @@ const app = Command.make("resonance").pipe(
     create,
     run,
     sweep,
+    hunt,
     breakEven,
     results,
     merge,

@@ -90,3 +90,11 @@ export const parseTimeFlag = Effect.fnUntraced(function* (flag: string, text: st
   const hint = parsed.ok || parsed.fault.hint === undefined ? "" : ` (${parsed.fault.hint})`;
   return yield* wrongInput(`${flag} ${text}: expected ${expected}${hint}.`);
 });
+
+/** Parses "3/16". */
+export function parseShard(text: string | undefined): Effect.Effect<{ part: number; of: number } | undefined, Failure> {
+  if (text === undefined) return Effect.succeed(undefined);
+  const [, part = 0, of = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
+  if (part >= 1 && part <= of) return Effect.succeed({ part, of });
+  return Effect.fail(wrongInput(`--shard: found "${text}", expected PART/TOTAL, such as 3/16.`));
+}

@@ -8,13 +8,12 @@ import * as Effect from "effect/Effect";
 import { shellCommand } from "../../models/base/shell-command.ts";
 import { count } from "../../reports/number-format.ts";
 import { displayWidth, truncate } from "../../reports/terminal-text.ts";
-import type { FolderSweepOptions } from "../features/sweep/index.ts";
 import type { SweepProgress } from "../study/progress.ts";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { beginSweepThread } from "./early-thread.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
-import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
-import { backend, changesOf, file, intFlag, json, listFlag, optional, switchFlag, textFlag, withLog } from "./flags.ts";
+import { attempt, wrongInput, wrongResult } from "./failure.ts";
+import { backend, changesOf, file, intFlag, json, listFlag, optional, parseShard, switchFlag, textFlag, withLog } from "./flags.ts";
 import { checkOutput, isFigure, outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
 import { progressLine } from "./progress.ts";
 import { printConclusion, printStudyJson, writeReportPage } from "./study-output.ts";
@@ -140,14 +139,6 @@ export const sweep = Command.make(
     "Run a scenario over many settings and seeds, and print the results with confidence intervals",
   ),
 );
-
-/** Parses "3/16". */
-function parseShard(text: string | undefined): Effect.Effect<FolderSweepOptions["shard"], Failure> {
-  if (text === undefined) return Effect.succeed(undefined);
-  const [, part = 0, of = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
-  if (part >= 1 && part <= of) return Effect.succeed({ part, of });
-  return Effect.fail(wrongInput(`--shard: found "${text}", expected PART/TOTAL, such as 3/16.`));
-}
 
 /**
  * "3 of 20 seeds over 5 combinations, 47 of 220 simulations, about 2 min left; Resonance leads in 4 of 5". Parts are

@@ -28,17 +28,17 @@ export interface SequenceScope {
 type TracedStep = SequenceStep & { readonly from: string; readonly row: number };
 
 /** Draws the part of a trace within a scope. */
-export function drawSequence(trace: Trace, names: readonly string[], scope: SequenceScope): SequenceDiagram {
+export function drawSequence(trace: Trace, names: readonly string[], scope: SequenceScope, maxSteps = MAX_STEPS): SequenceDiagram {
   const { all, path } = collectSteps(trace, names, scope);
   const source = scope.source === undefined ? [] : [names[scope.source]];
   const nodesOf = (some: readonly TracedStep[]) => [...source, ...some.flatMap(({ from, to }) => [from, to ?? from])];
   const nodes = [...new Set(nodesOf(all))];
-  const kept = all.length > MAX_STEPS || nodes.length > MAX_PARTICIPANTS ? mergeHops(trace, all) : all;
+  const kept = all.length > maxSteps || nodes.length > MAX_PARTICIPANTS ? mergeHops(trace, all) : all;
   const ends = new Set(nodesOf(kept.filter(({ to }) => to !== undefined || nodes.length <= MAX_PARTICIPANTS)));
   const shown = new Set([...new Set([...path, ...ends])].filter((one) => ends.has(one)).slice(0, MAX_PARTICIPANTS));
   const visible = kept.filter(({ from, to }) => shown.has(from) && shown.has(to ?? from));
   const steps: SequenceStep[] = visible.map(({ row, ...step }) => step);
-  const [gap, excess] = [MAX_STEPS / 2, steps.length - MAX_STEPS + 1];
+  const [gap, excess] = [maxSteps / 2, steps.length - maxSteps + 1];
   if (excess > 1) steps.splice(gap, excess, { atUs: steps[gap].atUs, label: `${excess} steps omitted` });
   const notes = [
     kept.length < all.length && "Hops without loss are merged; link ACKs and polls are shown only if lost.",

@@ -13,7 +13,7 @@ import { MAX_TRACE_ROWS } from "./run-recorder.ts";
 import { drawSequence, LEAD_US } from "./sequence-steps.ts";
 
 /** `node` is a message's receiver (default: the sink), or the node whose frames a window shows (default: all). */
-export type SequenceQuery = { readonly node?: string | undefined } & (
+export type SequenceQuery = { readonly node?: string | undefined; readonly maxSteps?: number } & (
   | { readonly message: TracedMessage }
   | { readonly fromUs: number; readonly untilUs: number }
 );
@@ -69,5 +69,5 @@ export function* buildSequenceDiagram(
   const window = `${query.node ?? "all nodes"} from ${fromUs / 1e6} s to ${untilUs / 1e6} s`;
   const title = `${name}, ${message ? `message ${messageName(message.origin, message.timestampMs)}` : window}`;
   const scope = { title, fromUs, untilUs, source, sinks, timestampMs: message?.timestampMs, hasRelayed: !message };
-  return drawSequence(trace, names, scope);
+  return drawSequence(trace, names, scope, query.maxSteps);
 }

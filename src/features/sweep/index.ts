@@ -1,5 +1,6 @@
 /** Parameter sweeps: the entry for the library and for `resonance sweep` and `resonance merge`. */
 
+import type { Request } from "../../platform/node/command.ts";
 import { type LoadedScenario, resolveSource, type ScenarioSource } from "../../platform/node/load-scenario.ts";
 import { withOutputFolder } from "../../platform/node/output-folder.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
@@ -56,15 +57,13 @@ export async function sweep(
   scenario: ScenarioSource | LoadedScenario,
   options: SweepOptions = {},
 ): Promise<StudyResult> {
-  const { set = [], seed, seeds, flip = false, faults, out, withLog, signal } = options;
+  const { seeds, flip = false, faults, out, withLog, signal } = options;
   for (const name of ["seeds", "workers"] as const) {
     const { [name]: value = 1 } = options;
     if (!(Number.isInteger(value) && value >= 1))
       throw new QuestionError(`${name} must be a whole number of at least 1.`);
   }
-  const base = isLoaded(scenario) ? scenario.request : { ...resolveSource(scenario, options.directory), seed, set: [] };
-  const overrides = [...base.set, ...changesOf(options.protocols, true), ...set];
-  const request = { ...base, seed: seed ?? base.seed, set: overrides, seeds, flip };
+  const request = { ...toThreadRequest(scenario, options), seeds, flip };
   return await withOutputFolder({ out, signal }, async (folder) => {
     const { report, study } = await sweepInFolder(request, folder, options);
     if (out !== undefined) {
@@ -74,6 +73,15 @@ export async function sweep(
     }
     return (await import("./study-report.ts")).toStudyResult(report!, study);
   });
+}
+
+/** A scenario with the overrides of the options, in the form from which worker threads load it. */
+export function toThreadRequest(
+  scenario: ScenarioSource | LoadedScenario,
+  { directory, seed, protocols, set = [] }: Pick<SweepOptions, "directory" | "seed" | "protocols" | "set">,
+): Request {
+  const base = isLoaded(scenario) ? scenario.request : { ...resolveSource(scenario, directory), seed, set: [] };
+  return { ...base, seed: seed ?? base.seed, set: [...base.set, ...changesOf(protocols, true), ...set] };
 }
 
 function isLoaded(scenario: ScenarioSource | LoadedScenario): scenario is LoadedScenario {

@@ -2,7 +2,6 @@
 import type { Worker } from "node:worker_threads";
 import { MS_PER_S } from "../../../models/base/units.ts";
 import { failedJob, type JobResult, type SweepJob } from "../../study/job.ts";
-import type { ProtocolJob } from "./protocol-job.ts";
 import { SWEEP_WORKER, startThread } from "./thread.ts";
 import { threadDeathError } from "./thread-death.ts";
 import { EndlessLoopError } from "./user-modules/watchdog.ts";
@@ -14,6 +13,12 @@ export const poolThreads = { begin: (): PoolThread => startThread(SWEEP_WORKER) 
 
 export class ThreadPool {
   #idle: PoolThread[] = [];
+  readonly #start: () => PoolThread;
+
+  /** @param start starts a thread; by default, one for sweeps and protocols */
+  constructor(start = () => poolThreads.begin()) {
+    this.#start = start;
+  }
 
   /**
    * Runs a study's job. If its thread dies, its simulations fail; if it is aborted, it has no results.
@@ -30,7 +35,7 @@ export class ThreadPool {
   }
 
   /** Runs a job in an idle or new thread. Resolves to an error if the thread dies; an abort terminates it. */
-  call<Answer>(job: SweepJob | ProtocolJob, signal: AbortSignal): Promise<Answer | Error> {
+  call<Answer>(job: object, signal: AbortSignal): Promise<Answer | Error> {
     const thread = this.#idle.pop() ?? this.#begin();
     return new Promise((resolve) => {
       const terminate = (): void => void thread.terminate();
@@ -53,7 +58,7 @@ export class ThreadPool {
 
   /** A thread that dies while idle is dropped, since it would never answer its next job. */
   #begin(): PoolThread {
-    const thread = poolThreads.begin();
+    const thread = this.#start();
     const drop = (): void => {
       this.#idle = this.#idle.filter((other) => other !== thread);
     };

@@ -38,7 +38,7 @@ export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): r
       return replaceSetting("kind", `from=${JSON.stringify(relative(".", file).split(sep).join("/"))}`);
     if (needsFiles)
       throw new QuestionError(
-        `A sweep runs ${name} in threads, which load it from its file. Make it the default export of its own file; if it already is, specify that file: set: ["protocols.${name}.from=./${name}.ts"].`,
+        `A sweep or hunt runs ${name} in threads, which load it from its file. Make it the default export of its own file; if it already is, specify that file: set: ["protocols.${name}.from=./${name}.ts"].`,
       );
     if (callers[0] !== undefined) loadedUserFiles.add(callers[0]);
     return replaceSetting("from", `kind=${JSON.stringify(registerCustomKind({ model, name }))}`);

@@ -1,0 +1,85 @@
+/** Adds up the outcomes of trials, and groups their failures. */
+import type { HuntCoverage, HuntFailure, HuntResult } from "./findings.ts";
+import type { Judgement } from "./judge.ts";
+
+/** Assertions whose names vary would be shrunk without end. Our choice. */
+const MAX_GROUPS = 20;
+
+export type TrialOutcome = Judgement & { readonly protocol: string };
+
+/** The failures of one protocol, kind and property: the first, its trial, and the number of trials. */
+export interface FailureGroup {
+  readonly index: number;
+  readonly failure: HuntFailure;
+  count: number;
+}
+
+export class Tally {
+  runs = 0;
+  /** Set if no further trial is to be added. */
+  stoppedBy: "crash" | "findings" | undefined;
+  readonly groups: FailureGroup[] = [];
+  #refused = 0;
+  #firstRefusal: string | undefined;
+  readonly #coverage: HuntCoverage = {
+    ...{ events: 0, simulatedS: 0, deliveries: 0 },
+    ...{ protocols: {}, faults: {}, checked: { recovery: 0, current: 0, traffic: 0 }, sometimes: {} },
+  };
+
+  /**
+   * @param outcome an error if the trial ended its thread
+   * @returns the new groups
+   */
+  add(index: number, outcome: TrialOutcome | Error): readonly FailureGroup[] {
+    const known = this.groups.length;
+    this.runs++;
+    if (outcome instanceof Error) {
+      this.stoppedBy = "crash";
+      this.#group(index, { kind: "crash", protocol: "", property: "the run ends", detail: outcome.message });
+    } else if (outcome.refused !== undefined) {
+      this.#refused++;
+      this.#firstRefusal ??= outcome.refused;
+    } else {
+      this.#cover(outcome);
+      for (const failure of outcome.failures) this.#group(index, failure);
+    }
+    return this.groups.slice(known);
+  }
+
+  /** @param hazards possible causes of nondeterminism in users' code */
+  summarise(hazards: readonly string[]): Pick<HuntResult, "runs" | "refused" | "coverage" | "neverTrue" | "warnings"> {
+    const { runs } = this;
+    const [refused, coverage] = [this.#refused, this.#coverage];
+    const zeros = (counts: HuntCoverage["checked"]) => Object.keys(counts).filter((name) => counts[name] === 0);
+    const [neverTrue, unjudged] = [zeros(coverage.sometimes), zeros(coverage.checked)];
+    const warnings = [
+      refused > 0 && `${refused} of ${runs} drawn scenarios were invalid. The first: ${this.#firstRefusal}`,
+      runs > refused && coverage.deliveries === 0 && "No run delivered a reading, so little was checked.",
+      unjudged.length > 0 && `Judged in no run: ${unjudged.join(", ")}. Try a longer duration or check.recovery.`,
+      ...neverTrue.map((name) => `${name}: this \`sometimes\` was never true.`),
+      ...hazards.map((hazard) => `${hazard}: if this affects the simulation, findings are not reproducible.`),
+    ];
+    return { runs, refused, neverTrue, coverage, warnings: warnings.filter((one) => one !== false) };
+  }
+
+  #group(index: number, failure: HuntFailure): void {
+    const isSame = (other: HuntFailure) =>
+      other.protocol === failure.protocol && other.kind === failure.kind && other.property === failure.property;
+    const group = this.groups.find((one) => isSame(one.failure));
+    if (group !== undefined) group.count++;
+    else if (this.groups.length < MAX_GROUPS) this.groups.push({ index, failure, count: 1 });
+    if (this.groups.length === MAX_GROUPS) this.stoppedBy ??= "findings";
+  }
+
+  #cover({ protocol, coverage }: TrialOutcome): void {
+    const sum = this.#coverage;
+    const count = (counts: HuntCoverage["checked"], name: string, by = 1) => {
+      counts[name] = (Object.hasOwn(counts, name) ? counts[name] : 0) + by;
+    };
+    for (const key of ["events", "simulatedS", "deliveries"] as const) sum[key] += coverage[key];
+    count(sum.protocols, protocol);
+    for (const key of ["faults", "checked"] as const) for (const name of coverage[key]) count(sum[key], name);
+    for (const [name, times] of Object.entries(coverage.sometimes))
+      count(sum.sometimes, `${protocol}: ${name}`, Math.min(times, 1));
+  }
+}

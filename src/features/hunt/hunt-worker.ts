@@ -1,71 +1,8 @@
-/** Worker thread of a hunt: draws, judges and shrinks trials. It serves one hunt, so it loads the scenario once. */
+/** Worker thread of a hunt. */
 import { parentPort } from "node:worker_threads";
-import type { Request } from "../../platform/node/command.ts";
-import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
-import { openScenario, type ReadFile, readInputFile } from "../../platform/node/scenario-file.ts";
 import { setLoading } from "../../platform/node/thread.ts";
-import { BoundedCache } from "../../scenario/bounded-cache.ts";
-import { findCustomKindUses } from "../../scenario/custom-modules.ts";
-import { toCounterexample } from "./counterexample.ts";
-import type { HuntFailure } from "./findings.ts";
-import { type Failure, judgeTrial } from "./judge.ts";
-import { SearchSpace, type Trial } from "./search-space.ts";
-import { shrinkTrial } from "./shrink.ts";
-import { drawTrial } from "./trials.ts";
+import { createTaskServer } from "./trial-tasks.ts";
 
-/** More than the files of most scenarios. */
-const files = new BoundedCache<ReturnType<ReadFile>>(64);
-const read: ReadFile = (absolute) => files.get(absolute, () => readInputFile(absolute));
-
-function createTasks(request: Request, folder: string) {
-  const open = () => ({ ...requireOpened(openScenario(request)), request });
-  const base = open();
-  const { text, settings } = base.scenario;
-  const space = new SearchSpace(base);
-  const draw = (index: number) => drawTrial(space, settings.seed, index);
-  const judge = (trial: Trial) => judgeTrial(trial, { file: request.file, set: [] }, read);
-  const origin = { file: request.file, folder };
-  const hazards = findCustomKindUses(settings).flatMap(({ unsteady }) => unsteady ?? []);
-  return {
-    open: () => ({ text, scenario: settings.title, seed: settings.seed, hazards }),
-    judge(index: number) {
-      const trial = draw(index);
-      const judgement = judge(trial);
-      // A module that was edited meanwhile would have every further trial refused.
-      if (judgement.refused !== undefined && findCustomKindUses(settings).length > 0) open();
-      return { ...judgement, protocol: Object.keys(trial.protocols as object)[0] };
-    },
-    async shrink(index: number, failure: Failure) {
-      const small = await shrinkTrial(space, draw(index), failure, (trial) => judge(trial).failures);
-      return toCounterexample(small.trial, small.failure, origin, true);
-    },
-    /** Runs nothing. The protocol of a crash is known only here. */
-    describe(index: number, failure: HuntFailure) {
-      const trial = draw(index);
-      return toCounterexample(trial, { ...failure, protocol: Object.keys(trial.protocols as object)[0] }, origin, false);
-    },
-  };
-}
-
-export type HuntTasks = ReturnType<typeof createTasks>;
-
-interface HuntJob {
-  readonly request: Request;
-  /** Anchors the paths of counterexamples. */
-  readonly folder: string;
-  readonly task: keyof HuntTasks;
-  readonly input: [never, never];
-}
-
-let tasks: HuntTasks | undefined;
+const serve = createTaskServer();
 setLoading(false);
-
-parentPort?.on("message", async ({ request, folder, task, input }: HuntJob) => {
-  try {
-    tasks ??= createTasks(request, folder);
-    parentPort?.postMessage({ value: await tasks[task](...input) });
-  } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error;
-    parentPort?.postMessage({ problems: error.problems });
-  }
-});
+parentPort?.on("message", async (job) => parentPort?.postMessage(await serve(job)));

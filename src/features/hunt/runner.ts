@@ -8,7 +8,7 @@ import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import type { ScenarioProblem } from "../../scenario/problem.ts";
 import { prepareFolder, saveFinding } from "./finding-files.ts";
 import type { HuntFinding, HuntResult } from "./findings.ts";
-import type { HuntTasks } from "./hunt-worker.ts";
+import type { HuntTasks } from "./trial-tasks.ts";
 import type { Failure } from "./judge.ts";
 import { type FailureGroup, Tally, type TrialOutcome } from "./tally.ts";
 

@@ -1,0 +1,184 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import threads from "node:worker_threads";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { HuntError, hunt } from "../../../src/features/hunt/index.ts";
+import { createTaskServer } from "../../../src/features/hunt/trial-tasks.ts";
+import { called } from "../../cli/call.ts";
+import { temporaryFolder } from "../../cli/temporary.ts";
+import { threadHere } from "../../support/threads-here.ts";
+
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
+
+const PROTOCOL = `import { decodeReading, defineProtocol, encodeReading } from "resonance-sim/protocol";
+export default defineProtocol({
+  summary: "Sends each reading to the gateway.",
+  parameters: { bug: { type: "text", doc: "What goes wrong after a reboot.", default: "none" } },
+  node(host, { bug }) {
+    const newest = new Map();
+    return {
+      onSample(block, index, atUs) {
+        const timestampMs = Math.floor(atUs / 1000);
+        const hasRebooted = timestampMs > 60_000 && host.uptimeMs() < 15_000;
+        host.sometimes("reboots", hasRebooted);
+        host.sometimes("is hot", false);
+        host.always("stays up", !(hasRebooted && bug === "always"));
+        if (bug === "names") host.always("sample " + timestampMs, false);
+        if (hasRebooted && bug === "throws") throw new RangeError("no state");
+        while (hasRebooted && bug === "loops");
+        host.published(block.firstOrdinal + index, timestampMs);
+        const next = host.nextHopToGateway();
+        if (next !== undefined) host.send(next, encodeReading({ node: host.name, timestampMs, value: 1, hopsLeft: 0 }), 0);
+      },
+      onFrame(frame) {
+        const reading = decodeReading(frame);
+        if (reading === undefined || reading.timestampMs <= (newest.get(reading.node) ?? 0)) return;
+        newest.set(reading.node, reading.timestampMs);
+        host.deliver(reading.node, reading.timestampMs, reading.value, 1);
+      },
+    };
+  },
+});
+`;
+mkdirSync(join(temporary.folder, "my code"));
+temporary.write("my code/direct.ts", PROTOCOL);
+const file = temporary.write(
+  "star.yaml",
+  `title: Star
+duration: 5 min
+nodes: { count: 4 }
+topology: { kind: star }
+sensor: { kind: vibration, every: 10 s }
+protocols: { direct: { from: ./my code/direct.ts } }
+`,
+);
+const withBug = (bug: string) => ({ set: [`protocols.direct.bug=${bug}`], runs: 24, throws: false });
+const inFolder = (name: string) => join(temporary.folder, name);
+const stable = (result: object) => ({ ...result, tookS: 0 });
+
+describe("a hunt whose threads are simulated here", () => {
+  const { Worker } = threads;
+  /** Called before each job. */
+  const beforeJob = vi.fn();
+  const useAsWorker = (made: unknown) => {
+    Object.assign(threads, { Worker: made });
+    syncBuiltinESMExports();
+  };
+  function workerHere() {
+    const serve = createTaskServer();
+    return threadHere(async (job, tell) => {
+      await beforeJob(job);
+      tell(await serve(job));
+    });
+  }
+  beforeAll(() => useAsWorker(workerHere));
+  afterAll(() => useAsWorker(Worker));
+
+  it("says what it covered, and which `sometimes` was never true", async () => {
+    const result = await hunt(file, { runs: 24, workers: 1 });
+    expect(result).toMatchObject({ runs: 24, refused: 0, stoppedBy: "runs", findings: [] });
+    expect(result.neverTrue).toEqual(["direct: is hot"]);
+    expect(result.coverage).toMatchObject({ simulatedS: 24 * 300, protocols: { direct: 24 } });
+    expect(result.coverage.sometimes["direct: reboots"]).toBeGreaterThan(0);
+    expect(result.coverage.faults.down).toBeGreaterThanOrEqual(result.coverage.sometimes["direct: reboots"]);
+  });
+
+  it("finds the same whatever the number and speed of its workers, but not with another seed", async () => {
+    const alone = await hunt(file, { ...withBug("always"), workers: 1 });
+    const first = alone.findings[0].run - 1;
+    beforeJob.mockImplementation(({ task, input }) => task === "judge" && input[0] === first && sleep(200));
+    const together = await hunt(file, { ...withBug("always"), workers: 3 }).finally(() => beforeJob.mockReset());
+    expect(alone.findings).toMatchObject([{ kind: "always", property: "stays up", faults: 1, isRepeatable: true }]);
+    expect(alone.findings[0].count).toBeGreaterThan(1);
+    expect(stable(together)).toEqual(stable(alone));
+    expect((await hunt(file, { runs: 24, seed: "other" })).coverage).not.toEqual(alone.coverage);
+  });
+
+  it("is split into shards without gap or overlap", async () => {
+    const whole = await hunt(file, { runs: 7 });
+    const parts = await Promise.all([1, 2].map((part) => hunt(file, { runs: 7, shard: { part, of: 2 } })));
+    expect(parts.map(({ runs }) => runs)).toEqual([4, 3]);
+    expect(parts[0].coverage.events + parts[1].coverage.events).toBe(whole.coverage.events);
+  });
+
+  it("does the first runs of its seed within a time limit", async () => {
+    const timed = await hunt(file, { timeS: 0.05, workers: 2 });
+    expect(timed.stoppedBy).toBe("time");
+    expect(timed.coverage).toEqual((await hunt(file, { runs: timed.runs })).coverage);
+  });
+
+  it("throws its findings, with their scenarios", async () => {
+    const error = await hunt(file, { ...withBug("throws"), throws: undefined }).catch((cause) => cause);
+    expect(error).toBeInstanceOf(HuntError);
+    const [{ kind, text, diagram }] = error.result.findings;
+    expect(kind).toBe("exception");
+    expect(error.message).toContain(text.trimEnd().split("\n").at(-1));
+    expect(diagram.steps.length).toBeGreaterThan(0);
+  });
+
+  it("writes scenarios that fail from another folder, and replaces no file", async () => {
+    const out = inFolder("far/away");
+    const words = ["hunt", file, "--runs", "24", "--set", "protocols.direct.bug=always", "--out", out, "--json"];
+    const { code, stdout } = await called(...words);
+    const [finding] = JSON.parse(stdout).findings;
+    expect(code).toBe(1);
+    expect((await called("run", finding.file, "--check")).code).toBe(1);
+    expect((await called("run", finding.file, "--check", "--set", "protocols.direct.bug=none")).code).toBe(0);
+    writeFileSync(finding.file, "edited");
+    await called(...words);
+    await called(...words);
+    expect(readFileSync(finding.file, "utf8")).toBe("edited");
+    expect(readdirSync(out)).toHaveLength(2);
+  });
+
+  it("keeps a finding when it is interrupted while shrinking", async () => {
+    const controller = new AbortController();
+    beforeJob.mockImplementation(({ task }) => task === "shrink" && controller.abort());
+    const options = { ...withBug("always"), out: inFolder("cut"), signal: controller.signal };
+    const result = await hunt(file, options).finally(() => beforeJob.mockReset());
+    expect(result).toMatchObject({ stoppedBy: "signal", findings: [{ isShrunk: false }] });
+    expect((await called("run", result.findings[0].file!, "--check")).code).toBe(1);
+    await expect(hunt(file, options)).rejects.toBe(controller.signal.reason);
+  });
+
+  it("stops at its limit of findings", async () => {
+    const controller = new AbortController();
+    const onProgress = ({ findings }: { findings: number }) => findings > 0 && controller.abort();
+    const result = await hunt(file, { ...withBug("names"), workers: 1, signal: controller.signal, onProgress });
+    expect([result.runs, result.findings.length]).toEqual([1, 20]);
+  });
+
+  it("stops if a module is edited meanwhile", async () => {
+    const module = temporary.write("edited.ts", PROTOCOL);
+    const onProgress = () => writeFileSync(module, `${PROTOCOL}// edited\n`);
+    const set = [`protocols.direct.from=${module}`];
+    await expect(hunt(file, { runs: 9, set, workers: 1, onProgress })).rejects.toMatchObject({ name: "ScenarioError" });
+  });
+
+  it.each([
+    ["--runs", "0"],
+    ["--workers", "0"],
+    ["--time", "0 s"],
+    ["--shard", "3/2"],
+    ["--set", "nodes.cuont=3"],
+    ["--no-code"],
+  ])("refuses %s %s, and writes nothing", async (...words) => {
+    expect((await called("hunt", file, ...words, "--out", inFolder("refused"))).code).toBe(2);
+    expect(existsSync(inFolder("refused"))).toBe(false);
+  });
+
+  it("refuses a file as its folder, and ends with 0 if nothing fails", async () => {
+    expect((await called("hunt", file, "--runs", "1", "--out", file)).code).toBe(2);
+    expect((await called("hunt", file, "--runs", "1", "--out", inFolder("clean"))).code).toBe(0);
+  });
+});
+
+it("reports an endless loop in a real thread, and stops there", async () => {
+  vi.stubEnv("RESONANCE_CALLBACK_LIMIT_S", "0.2");
+  const result = await hunt(file, { ...withBug("loops"), workers: 1 }).finally(() => vi.unstubAllEnvs());
+  const findings = [{ kind: "crash", protocol: "direct", isShrunk: false, run: result.runs }];
+  expect(result).toMatchObject({ stoppedBy: "crash", findings });
+});

@@ -51,7 +51,9 @@ export const hunt = Command.make(
     );
   }),
 ).pipe(
-  Command.withDescription("Search for seeds, networks and faults with which a protocol fails, and shrink them to small scenarios"),
+  Command.withDescription(
+    "Search for seeds, networks and faults with which a protocol fails, and shrink them to small scenarios",
+  ),
 );
 
 /** "1,200 runs in 12 s, 2 findings, shrinking 1". */

@@ -13,7 +13,19 @@ import { approveCode, codeFlags } from "./code-gate.ts";
 import { beginSweepThread } from "./early-thread.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, wrongInput, wrongResult } from "./failure.ts";
-import { backend, changesOf, file, intFlag, json, listFlag, optional, parseShard, switchFlag, textFlag, withLog } from "./flags.ts";
+import {
+  backend,
+  changesOf,
+  file,
+  intFlag,
+  json,
+  listFlag,
+  optional,
+  parseShard,
+  switchFlag,
+  textFlag,
+  withLog,
+} from "./flags.ts";
 import { checkOutput, isFigure, outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
 import { progressLine } from "./progress.ts";
 import { printConclusion, printStudyJson, writeReportPage } from "./study-output.ts";

@@ -51,8 +51,8 @@ const LINES = [
   "frame decode ./frame.bin",
   "frame inspect ./frame.bin",
 ];
-/** Run in their own tests: two take seconds, and `node` prints a document per event. */
-const RUN_ELSEWHERE = ["advise", "cluster", "node"];
+/** Run in their own tests: three take seconds, and `node` prints a document per event. */
+const RUN_ELSEWHERE = ["advise", "cluster", "hunt", "node"];
 
 /** The help of every command that has no subcommands, by its words. */
 async function helpTexts(...words: readonly string[]): Promise<readonly (readonly [string, string])[]> {

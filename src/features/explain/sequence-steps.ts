@@ -28,7 +28,12 @@ export interface SequenceScope {
 type TracedStep = SequenceStep & { readonly from: string; readonly row: number };
 
 /** Draws the part of a trace within a scope. */
-export function drawSequence(trace: Trace, names: readonly string[], scope: SequenceScope, maxSteps = MAX_STEPS): SequenceDiagram {
+export function drawSequence(
+  trace: Trace,
+  names: readonly string[],
+  scope: SequenceScope,
+  maxSteps = MAX_STEPS,
+): SequenceDiagram {
   const { all, path } = collectSteps(trace, names, scope);
   const source = scope.source === undefined ? [] : [names[scope.source]];
   const nodesOf = (some: readonly TracedStep[]) => [...source, ...some.flatMap(({ from, to }) => [from, to ?? from])];

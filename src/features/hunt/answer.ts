@@ -1,6 +1,6 @@
 /** Presents a hunt: each finding with its command and diagram, or else what was covered. */
 import { type Answer, createAnswer, diagramSection, listing, simpleTable } from "../../../reports/answer/answer.ts";
-import { count, duration, formatCountWithNoun as counted } from "../../../reports/number-format.ts";
+import { count, formatCountWithNoun as counted, duration } from "../../../reports/number-format.ts";
 import type { HuntFinding, HuntResult } from "./findings.ts";
 
 const STOP_TEXTS: { readonly [reason in HuntResult["stoppedBy"]]?: string } = {
@@ -32,9 +32,16 @@ export function huntAnswer(result: HuntResult): Answer {
   return createAnswer({
     title: result.scenario,
     facts: [`${counted(runs, "run")} in ${duration(Number(result.tookS.toFixed(1)))}`, `seed ${result.seed}`],
-    tables: isClean ? [] : [simpleTable("findings", ["", "first run", "failed runs", "nodes", "faults", "duration"], rows)],
-    headline: [isClean ? "No run failed." : `${counted(findings.length, "finding")}.`, STOP_TEXTS[result.stoppedBy] ?? []].flat(),
-    sections: isClean ? [{ id: "coverage", title: "Covered", lines: [totals, ...covered] }] : findings.flatMap(findingSections),
+    tables: isClean
+      ? []
+      : [simpleTable("findings", ["", "first run", "failed runs", "nodes", "faults", "duration"], rows)],
+    headline: [
+      isClean ? "No run failed." : `${counted(findings.length, "finding")}.`,
+      STOP_TEXTS[result.stoppedBy] ?? [],
+    ].flat(),
+    sections: isClean
+      ? [{ id: "coverage", title: "Covered", lines: [totals, ...covered] }]
+      : findings.flatMap(findingSections),
     warnings: result.warnings,
   });
 }

@@ -60,9 +60,12 @@ export class HuntError extends Error {
 export async function hunt(scenario: ScenarioSource | LoadedScenario, options: HuntOptions = {}): Promise<HuntResult> {
   const { runs = Number.MAX_SAFE_INTEGER, workers = availableParallelism(), shard = { part: 1, of: 1 } } = options;
   const { timeS = options.runs === undefined ? DEFAULT_TIME_S : Infinity, throws = true } = options;
-  const isWithin = (value: number, low: number, high = Infinity) => Number.isInteger(value) && value >= low && value <= high;
+  const isWithin = (value: number, low: number, high = Infinity) =>
+    Number.isInteger(value) && value >= low && value <= high;
   const problem = [
-    !isWithin(shard.part, 1, shard.of) || !Number.isInteger(shard.of) ? "shard must be a part from 1 to its number of parts" : false,
+    !isWithin(shard.part, 1, shard.of) || !Number.isInteger(shard.of)
+      ? "shard must be a part from 1 to its number of parts"
+      : false,
     !isWithin(runs, shard.of) && `runs must be a whole number of at least ${shard.of}`,
     !isWithin(workers, 1, MAX_WORKERS) && `workers must be a whole number from 1 to ${MAX_WORKERS}`,
     !(timeS > 0) && "timeS must be above 0",

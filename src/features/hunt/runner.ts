@@ -8,9 +8,9 @@ import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import type { ScenarioProblem } from "../../scenario/problem.ts";
 import { prepareFolder, saveFinding } from "./finding-files.ts";
 import type { HuntFinding, HuntResult } from "./findings.ts";
-import type { HuntTasks } from "./trial-tasks.ts";
 import type { Failure } from "./judge.ts";
 import { type FailureGroup, Tally, type TrialOutcome } from "./tally.ts";
+import type { HuntTasks } from "./trial-tasks.ts";
 
 /** TypeScript in a clone and JavaScript in a bundle, like this file. */
 const WORKER = new URL(import.meta.url.endsWith(".ts") ? "./hunt-worker.ts" : "./hunt-worker.js", import.meta.url);

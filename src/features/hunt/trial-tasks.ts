@@ -12,7 +12,8 @@ import { drawTrial } from "./trials.ts";
 
 function createTasks(request: Request, folder: string) {
   const files = new Map<string, ReturnType<ReadFile>>();
-  const read: ReadFile = (absolute) => files.get(absolute) ?? files.set(absolute, readInputFile(absolute)).get(absolute)!;
+  const read: ReadFile = (absolute) =>
+    files.get(absolute) ?? files.set(absolute, readInputFile(absolute)).get(absolute)!;
   const open = () => ({ ...requireOpened(openScenario(request)), request });
   const base = open();
   const { text, settings } = base.scenario;
@@ -37,7 +38,12 @@ function createTasks(request: Request, folder: string) {
     /** Runs nothing. The protocol of a crash is known only here. */
     describe(index: number, failure: HuntFailure) {
       const trial = draw(index);
-      return toCounterexample(trial, { ...failure, protocol: Object.keys(trial.protocols as object)[0] }, origin, false);
+      return toCounterexample(
+        trial,
+        { ...failure, protocol: Object.keys(trial.protocols as object)[0] },
+        origin,
+        false,
+      );
     },
   };
 }

@@ -5,4 +5,4 @@ import { createTaskServer } from "./trial-tasks.ts";
 
 const serve = createTaskServer();
 setLoading(false);
-parentPort?.on("message", async (job) => parentPort?.postMessage(await serve(job)));
+parentPort?.on("message", (job) => parentPort?.postMessage(serve(job)));

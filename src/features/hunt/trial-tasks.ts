@@ -31,8 +31,8 @@ function createTasks(request: Request, folder: string) {
       if (judgement.refused !== undefined && findCustomKindUses(settings).length > 0) open();
       return { ...judgement, protocol: Object.keys(trial.protocols as object)[0] };
     },
-    async shrink(index: number, failure: Failure) {
-      const small = await shrinkTrial(space, draw(index), failure, (trial) => judge(trial).failures);
+    shrink(index: number, failure: Failure) {
+      const small = shrinkTrial(space, draw(index), failure, (trial) => judge(trial).failures);
       return toCounterexample(small.trial, small.failure, origin, true);
     },
     /** Runs nothing. The protocol of a crash is known only here. */
@@ -59,12 +59,12 @@ interface HuntJob {
 }
 
 /** Creates the function that answers a thread's jobs. It serves one hunt, so it loads the scenario once. */
-export function createTaskServer(): (job: HuntJob) => Promise<object> {
+export function createTaskServer(): (job: HuntJob) => object {
   let tasks: HuntTasks | undefined;
-  return async ({ request, folder, task, input }) => {
+  return ({ request, folder, task, input }) => {
     try {
       tasks ??= createTasks(request, folder);
-      return { value: await tasks[task](...input) };
+      return { value: tasks[task](...input) };
     } catch (error) {
       if (error instanceof ScenarioError) return { problems: error.problems };
       throw error;

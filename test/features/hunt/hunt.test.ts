@@ -71,7 +71,7 @@ describe("a hunt whose threads are simulated here", () => {
     const serve = createTaskServer();
     return threadHere(async (job, tell) => {
       await beforeJob(job);
-      tell(await serve(job));
+      tell(serve(job));
     });
   }
   beforeAll(() => useAsWorker(workerHere));

@@ -46,11 +46,11 @@ export default defineProtocol({
 mkdirSync(join(temporary.folder, "my code"));
 temporary.write("my code/direct.ts", PROTOCOL);
 const file = temporary.write(
-  "star.yaml",
-  `title: Star
+  "direct.yaml",
+  `title: Direct
 duration: 5 min
 nodes: { count: 4 }
-topology: { kind: star }
+topology: { kind: complete }
 sensor: { kind: vibration, every: 10 s }
 protocols: { direct: { from: ./my code/direct.ts } }
 `,

@@ -33,6 +33,8 @@ export default defineProtocol({
         const next = host.nextHopToGateway();
         if (next !== undefined) host.send(next, encodeReading({ node: host.name, timestampMs, value: 1, hopsLeft: 0 }), 0);
       },
+      snapshot: () => [...newest],
+      restore: (state) => state.forEach(([node, ms]) => newest.set(node, ms)),
       onFrame(frame) {
         const reading = decodeReading(frame);
         if (reading === undefined || reading.timestampMs <= (newest.get(reading.node) ?? 0)) return;
@@ -67,7 +69,8 @@ describe("a hunt whose threads are simulated here", () => {
     Object.assign(threads, { Worker: made });
     syncBuiltinESMExports();
   };
-  function workerHere() {
+  function workerHere(_: URL, { workerData }: { workerData: { state: Int32Array } }) {
+    workerData.state[0] = 1; // its code is loaded
     const serve = createTaskServer();
     return threadHere(async (job, tell) => {
       await beforeJob(job);

@@ -45,79 +45,49 @@ const MAX_BABBLING_S = 30;
 /** Most bugs need one or two faults, and a later reboot often heals them. */
 const FAULT_COUNTS = [0, 1, 1, 1, 2, 2, 2, 3, 3, 3, 4, 6];
 
-/** True once in `times`. */
-export const oneIn = (times: number): fc.Arbitrary<boolean> => fc.nat(times - 1).map((draw) => draw === times - 1);
-/** Uniform in [0, 1); `fc.double` is uniform over bit patterns instead. */
-const fraction = fc.nat(2 ** 20 - 1).map((draw) => draw / 2 ** 20);
-/** Whole seconds from 1 to `maxS`, with equal weight for each order of magnitude. */
-const logSeconds = (draw: number, maxS: number): number => Math.round(maxS ** draw);
+/** Uniform draws from fast-check's generator. */
+export function createDice(generate: fc.GeneratorValue) {
+  const below = (bound: number) => generate(fc.nat, bound - 1);
+  const pick = <A>(values: readonly A[]) => values[below(values.length)];
+  // Each order of magnitude has the same weight.
+  const logUpTo = (max: number) => Math.round(max ** (below(1001) / 1000));
+  return { below, pick, logUpTo, oneIn: (times: number) => below(times) === 0 };
+}
+
+export type Dice = ReturnType<typeof createDice>;
 
 /** Faults by node name that begin, and unless they stay in force end, within the fault phase. */
-export function scheduleArbitrary(site: FaultSite): fc.Arbitrary<DrawnFault[]> {
-  const kinds = (Object.keys(STRENGTHS) as Kind[]).filter(
-    (kind) => !kind.startsWith("sensor") || (site.hasSensors && (site.hasReadings || kind === "sensor-stuck")),
-  );
-  // Swarm testing: each schedule leaves out most kinds, so that the others occur together and repeatedly.
-  const swarm = fc
-    .tuple(...kinds.map((kind) => oneIn(COMMON.includes(kind) ? 2 : 5)))
-    .map((isOn) => kinds.filter((_, at) => isOn[at]))
-    .filter(({ length }) => length > 0);
-  return fc.tuple(swarm, fc.constantFrom(...FAULT_COUNTS), oneIn(2)).chain(([enabled, count, healsAll]) => {
-    const draws = fc.constantFrom(...enabled).chain((kind) => faultDraws(kind, site));
-    return fc.array(draws, { minLength: count, maxLength: count }).map((all) => placeFaults(all, site, healsAll));
-  });
-}
-
-/** The independent draws of one fault. */
-function faultDraws(kind: Kind, { names, gateways }: FaultSite) {
+export function drawFaults({ below, pick, logUpTo, oneIn }: Dice, site: FaultSite): DrawnFault[] {
+  const { names, gateways, graph, phaseS } = site;
   const sensing = [...names.keys()].filter((node) => !gateways.includes(node));
-  const hitsGateways = gateways.length > 0 && kind !== "added" && !kind.startsWith("sensor");
-  const eligible = hitsGateways ? [...names.keys()] : sensing;
-  const strengths = Object.entries(STRENGTHS[kind]).map(([name, values]) => [name, fc.constantFrom(...values)]);
-  return fc.record({
-    kind: fc.constant(kind),
-    nodes: fc.oneof(
-      { weight: 5, arbitrary: fc.subarray(sensing, { minLength: 1, maxLength: 1 }) },
-      { weight: hitsGateways ? 2 : 0, arbitrary: fc.constant(gateways) },
-      { weight: 2, arbitrary: fc.subarray(eligible, { minLength: 1 }) },
-    ),
-    strength: fc.record(Object.fromEntries(strengths)),
-    start: fraction,
-    length: fraction,
-    neighbour: fraction,
-    isEarly: oneIn(8),
-    isLong: oneIn(2),
-    follows: oneIn(2),
-    sharesNodes: oneIn(3).map((shares) => shares && hitsGateways),
-    cutsLink: oneIn(2),
-    stays: oneIn(2),
-  });
-}
-
-type FaultDraws = ReturnType<typeof faultDraws> extends fc.Arbitrary<infer Draws> ? Draws : never;
-
-/** Turns draws into faults. One may strike the nodes of the one before, while that lasts or as they recover from it. */
-function placeFaults(all: readonly FaultDraws[], { names, graph, phaseS }: FaultSite, healsAll: boolean): DrawnFault[] {
+  // Swarm testing: each schedule leaves out most kinds, so that the others occur together and repeatedly.
+  const enabled = (Object.keys(STRENGTHS) as Kind[])
+    .filter((kind) => !kind.startsWith("sensor") || (site.hasSensors && (site.hasReadings || kind === "sensor-stuck")))
+    .filter((kind) => oneIn(COMMON.includes(kind) ? 2 : 5));
+  const healsAll = oneIn(2);
   let before: { readonly nodes: readonly number[]; readonly atS: number; readonly forS: number } | undefined;
-  const faults = all.map((draws) => {
-    const { kind, start, length } = draws;
-    const nodes = before && draws.sharesNodes ? before.nodes : draws.nodes;
-    const aloneS = draws.isEarly ? logSeconds(start, phaseS) - 1 : start * phaseS;
-    const startS = before && draws.follows ? before.atS + start * (before.forS + 10) : aloneS;
-    const atS = Math.min(Math.floor(startS), phaseS - 2);
+  const faults = Array.from({ length: pick(FAULT_COUNTS) }, () => {
+    const kind = pick(enabled.length > 0 ? enabled : COMMON);
+    const eligible = kind === "added" || kind.startsWith("sensor") ? sensing : [...names.keys()];
+    const one = [pick(sensing)];
+    // A fault may strike the nodes of the one before, while that lasts or as they recover from it.
+    const group = before && oneIn(3) ? before.nodes : pick([one, one, one, gateways, eligible.filter(() => !oneIn(3))]);
+    const nodes = group.length > 0 && group.every((node) => eligible.includes(node)) ? group : one;
+    const aloneS = oneIn(8) ? logUpTo(phaseS) - 1 : below(phaseS);
+    const atS = Math.min(before && oneIn(2) ? before.atS + below(before.forS + 10) : aloneS, phaseS - 2);
     const maxS = Math.min(phaseS - 1 - atS, kind === "babbling" ? MAX_BABBLING_S : phaseS);
-    const forS = draws.isLong ? Math.ceil((1 - length) * maxS) : logSeconds(length, maxS);
+    const forS = oneIn(2) ? 1 + below(maxS) : logUpTo(maxS);
     before = { nodes, atS, forS };
     // Healing everything hides livelocks, but a fault that stays on many nodes leaves none to judge.
-    const stays = !healsAll && draws.stays && nodes.length === 1 && kind !== "babbling";
-    const far = kind === "partition" && draws.cutsLink && nodes.length === 1 ? graph.neighbours[nodes[0]] : [];
+    const stays = !healsAll && nodes.length === 1 && kind !== "babbling" && oneIn(2);
+    const far = kind === "partition" && nodes.length === 1 && oneIn(2) ? graph.neighbours[nodes[0]] : [];
     const fault = {
       kind,
       who: nodes.map((node) => names[node]),
-      ...(far.length > 0 && { from: [names[far[Math.floor(draws.neighbour * far.length)]]] }),
+      ...(far.length > 0 && { from: [names[pick(far)]] }),
       at: secondsText(atS),
       ...(!stays && !INSTANT.includes(kind) && { for: secondsText(forS) }),
-      ...(draws.strength as object),
+      ...Object.fromEntries(Object.entries(STRENGTHS[kind]).map(([name, values]) => [name, pick(values)])),
     };
     return { atS, fault };
   });

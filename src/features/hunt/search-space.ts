@@ -1,5 +1,4 @@
 /** The fault-free scenarios that a hunt may try: each cell of the scenario's `sweep`, with one protocol and few nodes. */
-import { dirname, resolve } from "node:path";
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
@@ -39,8 +38,8 @@ export interface Setup {
 
 /** Our choice: enough for several hops, cycles and hidden nodes, and still a hundred runs a second. */
 export const MAX_NODES = 8;
-/** A random graph or field may be disconnected with one seed, so a size is given up only after these. */
-const PROBE_SEEDS = ["1", "2", "3"];
+/** Scattered nodes may be disconnected with some seeds, so a smaller network of them must be built with this many. */
+const PROBE_SEEDS = 6;
 /** The shortest outage lasts a second, and must end within the fault phase. */
 const MIN_PHASE_US = 2 * US_PER_S;
 const MAX_CACHED = 4096;
@@ -67,18 +66,23 @@ export class SearchSpace {
    * @throws ScenarioError if the recovery phase leaves no time for faults
    */
   setup(parameters: Parameters, turn: number, size: number): Setup {
-    const key = JSON.stringify(parameters);
-    const cell = this.#cells.get(key, () => this.sweep.scenario(parameters));
+    const cell = this.#cells.get(JSON.stringify(parameters), () => this.sweep.scenario(parameters));
     // Values that do not go together are written out, so that the judge gives the reason.
     if (!cell.ok) return { trial: withValues(this.#base.scenario.written, { ...this.sweep.fixed, ...parameters }) };
-    const { protocols, nodes } = cell.scenario.settings;
+    const { protocols, nodes, topology } = cell.scenario.settings;
     const protocol = Object.keys(protocols)[turn % Object.keys(protocols).length];
+    const applies = (path: string) => !path.startsWith("protocols.") || path.split(".")[1] === protocol;
+    const key = JSON.stringify([protocol, Object.entries(parameters).filter(([path]) => applies(path))]);
+    const seeds = nodes.placement?.kind === "random" || topology?.kind === "random-geometric" ? PROBE_SEEDS : 1;
     const withSize = (count?: number) =>
-      this.#setups.get(`${key} ${protocol} ${count}`, () =>
-        this.#probe(reduceScenario(cell.scenario, protocol, count, resolve(dirname(this.#base.request.file)))),
-      );
+      this.#setups.get(`${key} ${count}`, () => {
+        const trial = reduceScenario(cell.scenario, protocol, count);
+        const builds = Array.from({ length: seeds }, (_, seed) => this.build({ ...trial, seed: `s${seed}` }));
+        const built = count === undefined || builds.every(Boolean) ? builds.find(Boolean) : undefined;
+        return built === undefined ? { trial } : this.#withPhases(trial, built);
+      });
     const ownCount = "nodes.count" in parameters ? 0 : (nodes.count ?? 0);
-    for (let count = size; count < ownCount && count <= MAX_NODES; count++)
+    for (let count = size; count < ownCount; count = count < MAX_NODES ? count + 1 : 2 * count)
       if (withSize(count).site !== undefined) return withSize(count);
     return withSize();
   }
@@ -96,12 +100,8 @@ export class SearchSpace {
     }
   }
 
-  /** Builds a trial to learn its nodes, and writes out its duration and recovery phase. */
-  #probe(trial: Trial): Setup {
-    const built = PROBE_SEEDS.values()
-      .map((seed) => this.build({ ...trial, seed }))
-      .find(Boolean);
-    if (built === undefined) return { trial };
+  /** Writes out a trial's duration and recovery phase. */
+  #withPhases(trial: Trial, built: BuiltScenario): Setup {
     const { nodes, durationUs } = built.world;
     const recoveryUs = built.scenario.settings.check?.recovery ?? Math.ceil(durationUs / 2);
     if (durationUs - recoveryUs < MIN_PHASE_US)
@@ -121,10 +121,10 @@ export class SearchSpace {
 }
 
 /** The scenario with one protocol and `count` nodes, without the sections that describe a study. */
-function reduceScenario(scenario: Scenario, protocol: string, count: number | undefined, directory: string): Trial {
+function reduceScenario(scenario: Scenario, protocol: string, count: number | undefined): Trial {
   const { settings } = scenario;
   // Paths from --set are written relative to the working directory.
-  const files = collectFiles(settings, directory).map(({ path, written }) => ({ path, place: written }));
+  const files = collectFiles(settings, "").map(({ path, written }) => ({ path, place: written }));
   const { description, sweep, repeat, verdict, references, expect, ...kept } = withFilePaths(scenario.written, files);
   const claims = parseExpectations(settings.expect).flatMap(({ about = [protocol], claim }) =>
     about.includes(protocol) ? [claim] : [],
@@ -132,13 +132,17 @@ function reduceScenario(scenario: Scenario, protocol: string, count: number | un
   const protocols = { [protocol]: (kept.protocols as FreeSettings)[protocol] };
   const trial: Trial = { ...kept, protocols, ...(claims.length > 0 && { expect: claims }) };
   if (count === undefined) return trial;
-  const { placement } = settings.nodes;
-  if (placement?.kind !== "random") return withCount(trial, count);
-  // At the same density, fewer nodes still reach each other.
-  const side = (lengthM: number) =>
-    quantityText("length", Math.ceil(lengthM * Math.sqrt(count / settings.nodes.count!)));
-  const field = { kind: "random", width: side(placement.width), height: side(placement.height) };
-  return { ...trial, nodes: { ...trial.nodes, count, placement: field } };
+  // At the same density, fewer scattered nodes still reach each other.
+  const [{ placement }, { topology }, scale] = [settings.nodes, settings, Math.sqrt(count / settings.nodes.count!)];
+  const side = (lengthM: number) => `${Math.ceil(lengthM * scale)} m`;
+  return withValues(withCount(trial, count), {
+    ...(placement?.kind === "random" && {
+      "nodes.placement.width": side(placement.width),
+      "nodes.placement.height": side(placement.height),
+    }),
+    ...(topology?.kind === "random-geometric" &&
+      topology.radius && { "topology.radius": Math.min(topology.radius / scale, 1) }),
+  });
 }
 
 /** The trial with its first `count` nodes. */

@@ -1,6 +1,6 @@
 /** Enumerates a sweep's parameter combinations lazily, in constant memory. */
 import type { Parameters, SweptAxis } from "./axis.ts";
-import { type AxisColumns, compileComparison, type Exclusion } from "./exclusion.ts";
+import { type AxisColumns, compileComparison, type Exclusion, type StepPredicate } from "./exclusion.ts";
 import { formatAssignment } from "./format-value.ts";
 
 /** One combination of swept values. */

@@ -91,7 +91,7 @@ export interface AxisColumn {
 export type AxisColumns = ReadonlyMap<string, AxisColumn>;
 
 /** Tests a cell, given as the step index on each axis. */
-type StepPredicate = (steps: readonly number[]) => boolean;
+export type StepPredicate = (steps: readonly number[]) => boolean;
 
 /** Compiles a comparison into a predicate over step indices. */
 export function compileComparison({ left, relation, right }: Comparison, columns: AxisColumns): StepPredicate {

@@ -1,0 +1,114 @@
+import { describe, expect, it } from "vitest";
+import { judgeTrial } from "../../../src/features/hunt/judge.ts";
+import { SearchSpace } from "../../../src/features/hunt/search-space.ts";
+import { shrinkTrial } from "../../../src/features/hunt/shrink.ts";
+import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
+import { parseTimeUs } from "../../../src/scenario/quantity.ts";
+
+const TRIAL = {
+  title: "base",
+  seed: "s1",
+  duration: "20 min",
+  nodes: { count: 8 },
+  topology: { kind: "line" },
+  sensor: { kind: "vibration", every: "30 s" },
+  reporting: { silence: "1 min" },
+  protocols: { mqtt: { qos: 2 } },
+  check: { recovery: "10 min" },
+  faults: [
+    { kind: "duplicated", who: ["node-1"], at: "20 s", for: "10 s", share: "100 %" },
+    { kind: "jammed", who: ["node-2", "node-6", "gateway"], at: "400 s", for: "150 s", share: "100 %" },
+    { kind: "down", who: ["node-6"], at: "410 s", for: "90 s", memory: "lost" },
+    { kind: "sensor-stuck", who: ["node-8"], at: "500 s" },
+  ],
+};
+
+const seconds = (text = "1 d") => parseTimeUs(text) / 1e6;
+
+/** Shrinks against a condition in place of a simulation. */
+function shrink(kind, fails, { trial = TRIAL, sweep = {}, shouldStop = () => false } = {}) {
+  const failure = { kind, protocol: "mqtt", property: "p", detail: "", atUs: 450e6 };
+  const other = { ...failure, property: "another" };
+  const space = new SearchSpace(loadScenario({ ...TRIAL, sweep }));
+  return shrinkTrial(space, trial, failure, (one) => (fails(one) ? [other, failure] : [other]), shouldStop);
+}
+
+/** A node reboots while most frames to it are lost. */
+function rebootsWhileJammed({ faults = [], nodes }) {
+  const [jammed, down] = ["jammed", "down"].map((kind) => faults.find((one) => one.kind === kind));
+  if (!jammed || !down || nodes.count < 3 || !jammed.who.includes(down.who[0])) return false;
+  const sinceS = seconds(down.at) - seconds(jammed.at);
+  return (
+    Number.parseInt(jammed.share, 10) > 50 && down.memory === "lost" && sinceS >= 0 && sinceS < seconds(jammed.for)
+  );
+}
+
+describe("shrinking", () => {
+  it("reduces nodes, faults, their strength and the duration, and keeps the recovery phase and its timers", () => {
+    const { trial, failure, runs } = shrink("recovery", rebootsWhileJammed);
+    expect(trial).toEqual({
+      ...TRIAL,
+      duration: "11 min",
+      nodes: { count: 3 },
+      faults: [
+        { kind: "jammed", who: ["node-3"], at: "0 s", for: "1 s", share: "70 %" },
+        { kind: "down", who: ["node-3"], at: "0 s", for: "1 s", memory: "lost" },
+      ],
+    });
+    expect(failure.property).toBe("p");
+    expect(runs).toBeLessThan(150);
+  });
+
+  it("ends the run after a safety failure, and leaves out what it does not need", () => {
+    const { trial } = shrink("twice", (one) => one.topology && one.sensor && one.protocols.mqtt.qos === 2);
+    const { faults, reporting, ...rest } = TRIAL;
+    expect(trial).toEqual({
+      ...rest,
+      duration: "8 min",
+      nodes: { count: 1 },
+      sensor: { kind: "vibration" },
+      check: {},
+    });
+  });
+
+  it("keeps the duration for which an expectation is stated", () => {
+    const trial = { ...TRIAL, expect: ["transmissions > 0", "deliveryRatio > 99 %"] };
+    const small = shrink("expect", (one) => one.expect?.includes(trial.expect[1]), { trial }).trial;
+    expect(small).toMatchObject({ duration: TRIAL.duration, expect: [trial.expect[1]] });
+  });
+
+  it("returns swept settings to earlier values that the sweep allows", () => {
+    const sweep = { "protocols.mqtt.qos": [0, 1, 2], "nodes.count": [8, 1], security: ["none", "link"] };
+    const qos = (more) =>
+      shrink("recovery", () => true, { trial: { ...TRIAL, security: "none" }, sweep: { ...sweep, ...more } }).trial
+        .protocols.mqtt.qos;
+    expect(qos({})).toBe(0);
+    expect(qos({ except: "protocols.mqtt.qos = 0 and security = none" })).toBe(1);
+  });
+
+  it("writes out random faults", () => {
+    const trial = { ...TRIAL, faults: [{ who: "all", pick: 1, every: "1 min", for: "5 s" }] };
+    const { faults } = shrink("recovery", (one) => one.faults, { trial }).trial;
+    expect(faults).toEqual([{ kind: "down", who: ["node-1"], at: "0 s", for: "1 s", memory: "kept" }]);
+  });
+
+  it("does not weaken a fault until it fails with one seed only", () => {
+    const shareOf = (one) => Number.parseInt(one.faults?.find(({ kind }) => kind === "jammed")?.share, 10);
+    expect(shareOf(shrink("recovery", (one) => shareOf(one) >= (one.seed === "s1" ? 10 : 70)).trial)).toBe(70);
+    expect(shareOf(shrink("recovery", (one) => shareOf(one) >= 10 && one.seed === "s1").trial)).toBe(10);
+  });
+
+  it("returns the trial itself if nothing smaller fails, or if it is stopped", () => {
+    expect(shrink("twice", () => false).trial).toBe(TRIAL);
+    expect(shrink("twice", () => true, { shouldStop: () => true })).toMatchObject({ trial: TRIAL, runs: 0 });
+  });
+
+  it("gives a scenario that still fails when simulated", () => {
+    const trial = { ...TRIAL, duration: "12 min", check: { recovery: "3 min" }, expect: ["deliveryRatio > 90 %"] };
+    Object.assign(trial, { nodes: { count: 6 }, protocols: { "send-all": null }, faults: TRIAL.faults.slice(0, 3) });
+    const failures = (one) => judgeTrial(one).failures;
+    const small = shrinkTrial(new SearchSpace(loadScenario(trial)), trial, failures(trial)[0], failures);
+    expect(failures(small.trial)).toEqual([small.failure]);
+    expect(small.trial).toMatchObject({ nodes: { count: 1 }, faults: [{ who: [expect.any(String)] }] });
+  });
+});

@@ -1,0 +1,153 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, relative } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { STRENGTHS } from "../../../src/features/hunt/fault-schedule.ts";
+import { judgeTrial } from "../../../src/features/hunt/judge.ts";
+import { SearchSpace } from "../../../src/features/hunt/search-space.ts";
+import { drawTrial } from "../../../src/features/hunt/trials.ts";
+import { loadScenario, ScenarioError } from "../../../src/platform/node/load-scenario.ts";
+import { faultsSetting } from "../../../src/scenario/describe-faults.ts";
+import { parseTimeUs } from "../../../src/scenario/quantity.ts";
+
+const BASE = {
+  title: "base",
+  duration: "10 min",
+  nodes: { count: 30 },
+  topology: { kind: "ring" },
+  sensor: { kind: "vibration", every: "30 s" },
+  protocols: { "send-all": null },
+};
+
+function draw(changes: object, count: number, options = {}) {
+  const space = new SearchSpace(loadScenario(JSON.parse(JSON.stringify({ ...BASE, ...changes })), options));
+  const trials = Array.from({ length: count }, (_, index) => drawTrial(space, "1", index));
+  return { space, trials, refused: () => trials.filter((trial) => space.build(trial) === undefined).length };
+}
+
+const distinct = (values: unknown[]) => [...new Set(values)].sort();
+const endUs = (fault) => parseTimeUs(fault.at) + parseTimeUs(fault.for ?? "0 s");
+
+describe("trials", () => {
+  const { space, trials } = draw({}, 200);
+  const faults = trials.flatMap((trial) => trial.faults ?? []);
+
+  it("depend only on the seed and their index", () => {
+    const fresh = draw({}, 0).space;
+    for (const index of [150, 7, 0]) expect(drawTrial(fresh, "1", index)).toEqual(trials[index]);
+    expect(drawTrial(space, "2", 0)).not.toEqual(trials[0]);
+    expect(distinct(trials.map(({ seed }) => seed))).toHaveLength(trials.length);
+  });
+
+  it("are small and valid", () => {
+    expect(distinct(trials.map(({ nodes }) => nodes.count))).toEqual([2, 3, 4, 5, 6, 8]); // a ring needs two and the gateway
+    expect(trials.slice(0, 50).every((trial) => space.build(trial))).toBe(true);
+  });
+
+  it("have every kind of fault, but few kinds each", () => {
+    expect(distinct(faults.map(({ kind }) => kind))).toEqual(Object.keys(faultsSetting.of.catalogue).sort());
+    const long = trials.filter((trial) => trial.faults?.length === 6);
+    const kinds = long.map((trial) => distinct(trial.faults.map(({ kind }) => kind)).length);
+    // Six draws from all kinds would give five different ones.
+    expect(kinds.reduce((a, b) => a + b) / long.length).toBeLessThan(3.5);
+    expect(trials.some((trial) => trial.faults === undefined)).toBe(true);
+  });
+
+  it("end with a recovery phase, in which some faults stay", () => {
+    expect(distinct(trials.map(({ check }) => check.recovery))).toEqual(["5 min"]);
+    expect(Math.max(...faults.map(endUs))).toBeLessThan(300e6);
+    const staying = faults.filter((fault) => fault.for === undefined && !["added", "uptime-wrap"].includes(fault.kind));
+    expect(distinct(staying.map(({ kind }) => kind))).toEqual(expect.arrayContaining(["down", "jammed", "partition"]));
+    expect(distinct(staying.map(({ who }) => who.length))).toEqual([1]);
+  });
+
+  it("keep the scenario's recovery phase, unless it leaves no time for faults", () => {
+    const own = draw({ check: { recovery: "598 s", eventBudget: 9000 } }, 30);
+    expect(own.trials[0].check).toEqual({ recovery: "598 s", eventBudget: 9000 });
+    expect(Math.max(...own.trials.flatMap((trial) => trial.faults ?? []).map(endUs))).toBeLessThan(2e6);
+    expect(own.refused()).toBe(0);
+    expect(() => draw({ check: { recovery: "10 min" } }, 1)).toThrow(ScenarioError);
+  });
+
+  it("draw only valid strengths", () => {
+    const all = Object.entries(STRENGTHS).flatMap(([kind, settings]) =>
+      Object.entries(settings).flatMap(([name, values]) => values.map((value) => ({ kind, at: "1 s", [name]: value }))),
+    );
+    expect(space.build({ ...trials[0], faults: all })).toBeDefined();
+  });
+
+  it("take settings from the sweep, without its exceptions, and one protocol each", () => {
+    const { trials } = draw(
+      {
+        protocols: { "send-all": null, mqtt: null },
+        expect: ["mqtt: deliveryRatio > 1 %", "transmissions > 0"],
+        sweep: {
+          "nodes.count": [3, 12],
+          "protocols.mqtt.qos": "0..1",
+          except: "nodes.count = 12 and protocols.mqtt.qos = 1",
+        },
+      },
+      40,
+    );
+    const cells = trials.map(
+      ({ nodes, protocols, expect }) => `${nodes.count} ${JSON.stringify(protocols)} ${expect.length}`,
+    );
+    expect(distinct(cells)).toEqual([
+      '12 {"mqtt":{"qos":0}} 2',
+      '12 {"send-all":null} 1',
+      '3 {"mqtt":{"qos":0}} 2',
+      '3 {"mqtt":{"qos":1}} 2',
+      '3 {"send-all":null} 1',
+    ]);
+    expect(trials.some((trial) => "sweep" in trial)).toBe(false);
+  });
+
+  it("avoid cells that are refused, and otherwise leave the reason to the judge", () => {
+    expect(draw({ sweep: { "radio.txPower": ["0 dBm", "30 dBm"] } }, 20).refused()).toBeLessThan(3);
+    expect(judgeTrial(draw({ radio: { txPower: "30 dBm" } }, 1).trials[0]).refused).toContain("radio.txPower");
+  });
+
+  it("include the scenario's own faults in some, and keep the nodes that it names", () => {
+    const own = { who: "node-7", every: "1 min", for: "5 s" };
+    const { trials, refused } = draw({ faults: [own] }, 12);
+    expect(distinct(trials.map((trial) => trial.faults?.[0].every === own.every))).toEqual([false, true]);
+    expect(Math.min(...trials.map(({ nodes }) => nodes.count))).toBe(7);
+    expect(refused()).toBe(0);
+  });
+
+  const placed = (placement, count = 30) => ({ topology: undefined, nodes: { count, placement } });
+  it.each([
+    ["a grid with long rows", { topology: { kind: "grid", columns: 10 } }],
+    ["a regular graph", { topology: { kind: "random-regular", degree: 3 }, nodes: { count: 29 } }],
+    ["a random field", placed({ kind: "random", width: "300 m", height: "300 m" })],
+    ["points", placed({ kind: "points", nodes: Array.from({ length: 9 }, (_, i) => [`${20 * i} m`, "0 m"]) }, 9)],
+    ["no gateway", { audience: "all" }],
+    [
+      "texts",
+      {
+        sensor: { kind: "text", questions: { every: "5 min" } },
+        encoder: "letter-grams",
+        protocols: { asking: { who: "gateway", weights: 256 } },
+      },
+    ],
+  ])("are small and valid with %s", (_, changes) => {
+    const { trials, refused } = draw(changes, 10);
+    expect(Math.max(...trials.map(({ nodes }) => nodes.count))).toBeLessThan(30);
+    expect(refused()).toBe(0);
+  });
+
+  it("keep a network from a file, also one named in an override", () => {
+    const directory = mkdtempSync(join(tmpdir(), "trials-"));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    writeFileSync(join(directory, "links.txt"), "gateway pump\npump fan\n");
+    const set = [`topology={ kind: file, path: ${JSON.stringify(relative(".", join(directory, "links.txt")))} }`];
+    const { trials, refused } = draw({ nodes: {} }, 15, { directory, set });
+    expect(trials[0].topology.path).toBe("links.txt");
+    expect(distinct(trials.flatMap((trial) => trial.faults ?? []).flatMap(({ who }) => who))).toEqual([
+      "fan",
+      "gateway",
+      "pump",
+    ]);
+    expect(refused()).toBe(0);
+  });
+});

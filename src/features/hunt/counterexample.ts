@@ -35,21 +35,24 @@ export function toCounterexample(
     trial,
     loaded.files.map(({ path, absolute }) => ({ path, place: place(absolute) })),
   );
-  const { nodes, faults = [], duration } = loaded.scenario.settings;
-  const size = { nodes: nodes.count!, faults: faults.length, durationS: duration! / US_PER_S };
+  // The failure may be an exception during set-up.
+  const built = tryRead(() => build(loaded.scenario, loaded.text));
+  const { world, faults = [] } = built ?? {};
+  const { nodes, duration = 0 } = loaded.scenario.settings;
+  const durationUs = world?.durationUs ?? duration;
+  const sensing = world?.nodes.filter(({ isGateway }) => !isGateway).length ?? nodes.count ?? 0;
+  const size = { nodes: sensing, faults: trial.faults?.length ?? 0, durationS: durationUs / US_PER_S };
   const example = { ...failure, ...size, text: toYaml(moved, failure), isShrunk };
   if (!isShrunk) return example;
   const { failures } = judgeTrial(moved, { file: join(folder, "<finding>"), set: [] });
   const isRepeatable = failures.some(({ kind, property }) => kind === failure.kind && property === failure.property);
   // Without the checks, nothing would stop a run at its event budget.
   const ends = failures.flatMap(({ kind, atUs = 0 }) => (kind === "exception" || kind === "budget" ? [atUs] : []));
-  const untilUs = Math.min(duration!, (failure.atUs ?? Infinity) + 1, ...ends);
-  const built = tryRead(() => build(loaded.scenario, loaded.text));
-  const drawn = built?.faults ?? [];
-  const fromUs = Math.max(0, Math.min(untilUs - LEAD_US, ...drawn.map(({ at }) => parseTimeUs(at))));
+  const untilUs = Math.min(durationUs, (failure.atUs ?? Infinity) + 1, ...ends);
+  const fromUs = Math.max(0, Math.min(untilUs - LEAD_US, ...faults.map(({ at }) => parseTimeUs(at))));
   const query = { fromUs, untilUs, maxSteps: DIAGRAM_STEPS };
   const diagram = built && tryRead(() => runToEnd(buildSequenceDiagram(built, built.protocols[0], query), () => {}));
-  return { ...example, isRepeatable, happened: describeFaults(drawn, size.durationS), diagram };
+  return { ...example, isRepeatable, happened: describeFaults(faults, size.durationS), diagram };
 }
 
 /** One line for each section, fault and protocol. */

@@ -63,9 +63,8 @@ export async function hunt(scenario: ScenarioSource | LoadedScenario, options: H
   const isWithin = (value: number, low: number, high = Infinity) =>
     Number.isInteger(value) && value >= low && value <= high;
   const problem = [
-    !isWithin(shard.part, 1, shard.of) || !Number.isInteger(shard.of)
-      ? "shard must be a part from 1 to its number of parts"
-      : false,
+    !isWithin(shard.of, 1) && "shard must have a whole number of parts",
+    !isWithin(shard.part, 1, shard.of) && `shard must be a part from 1 to ${shard.of}`,
     !isWithin(runs, shard.of) && `runs must be a whole number of at least ${shard.of}`,
     !isWithin(workers, 1, MAX_WORKERS) && `workers must be a whole number from 1 to ${MAX_WORKERS}`,
     !(timeS > 0) && "timeS must be above 0",

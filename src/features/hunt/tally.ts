@@ -4,6 +4,8 @@ import type { Judgement } from "./judge.ts";
 
 /** Assertions whose names vary would be shrunk without end. Our choice. */
 const MAX_GROUPS = 20;
+/** A scenario is given up if all these first trials are refused. Our choice. */
+const MAX_REFUSALS = 200;
 
 export type TrialOutcome = Judgement & { readonly protocol: string };
 
@@ -17,7 +19,7 @@ export interface FailureGroup {
 export class Tally {
   runs = 0;
   /** Set if no further trial is to be added. */
-  stoppedBy: "crash" | "findings" | undefined;
+  stoppedBy: HuntResult["stoppedBy"] | undefined;
   readonly groups: FailureGroup[] = [];
   #refused = 0;
   #firstRefusal: string | undefined;
@@ -37,7 +39,7 @@ export class Tally {
       this.stoppedBy = "crash";
       this.#group(index, { kind: "crash", protocol: "", property: "the run ends", detail: outcome.message });
     } else if (outcome.refused !== undefined) {
-      this.#refused++;
+      if (++this.#refused === this.runs && this.runs === MAX_REFUSALS) this.stoppedBy = "runs";
       this.#firstRefusal ??= outcome.refused;
     } else {
       this.#cover(outcome);
@@ -51,15 +53,15 @@ export class Tally {
     const { runs } = this;
     const [refused, coverage] = [this.#refused, this.#coverage];
     const zeros = (counts: HuntCoverage["checked"]) => Object.keys(counts).filter((name) => counts[name] === 0);
-    const [neverTrue, unjudged] = [zeros(coverage.sometimes), zeros(coverage.checked)];
+    const [neverTrue, unjudged] = [zeros(coverage.sometimes), zeros(coverage.checked).join(", ")];
     const warnings = [
       refused > 0 && `${refused} of ${runs} drawn scenarios were invalid. The first: ${this.#firstRefusal}`,
-      runs > refused && coverage.deliveries === 0 && "No run delivered a reading, so little was checked.",
-      unjudged.length > 0 && `Judged in no run: ${unjudged.join(", ")}. Try a longer duration or check.recovery.`,
+      coverage.events > 0 && coverage.deliveries === 0 && "No run delivered a reading, so little was checked.",
+      coverage.events > 0 && unjudged && `No run could be judged for: ${unjudged}.`,
       ...neverTrue.map((name) => `${name}: this \`sometimes\` was never true.`),
       ...hazards.map((hazard) => `${hazard}: if this affects the simulation, findings are not reproducible.`),
     ];
-    return { runs, refused, neverTrue, coverage, warnings: warnings.filter((one) => one !== false) };
+    return { runs, refused, neverTrue, coverage, warnings: warnings.flatMap((one) => one || []) };
   }
 
   #group(index: number, failure: HuntFailure): void {

@@ -22,7 +22,7 @@ export default defineProtocol({
     return {
       onSample(block, index, atUs) {
         const timestampMs = Math.floor(atUs / 1000);
-        const hasRebooted = timestampMs > 60_000 && host.uptimeMs() < 15_000;
+        const hasRebooted = timestampMs % 3_600_000 > 60_000 && host.uptimeMs() < 15_000;
         host.sometimes("reboots", hasRebooted);
         host.sometimes("is hot", false);
         host.always("stays up", !(hasRebooted && bug === "always"));
@@ -152,6 +152,11 @@ describe("a hunt whose threads are simulated here", () => {
     const onProgress = ({ findings }: { findings: number }) => findings > 0 && controller.abort();
     const result = await hunt(file, { ...withBug("names"), workers: 1, signal: controller.signal, onProgress });
     expect([result.runs, result.findings.length]).toEqual([1, 20]);
+  });
+
+  it("gives up soon if every drawn scenario is invalid", async () => {
+    const set = ["faults=[{ kind: down, who: nobody, at: 1 min }]"];
+    await expect(hunt(file, { runs: 1e6, set, workers: 1 })).rejects.toMatchObject({ name: "QuestionError" });
   });
 
   it("stops if a module is edited meanwhile", async () => {

@@ -7,6 +7,7 @@ import { RECOVERY_INVARIANTS } from "../../run/invariants/violation.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity, parseTimeUs } from "../../scenario/quantity.ts";
 import { isSettings } from "../../scenario/shape.ts";
+import { expandScenario } from "../../scenario/short-forms.ts";
 import { compileExclusions, parametersAt } from "../../scenario/sweep/cells.ts";
 import { STRENGTHS, secondsText } from "./fault-schedule.ts";
 import type { Failure } from "./judge.ts";
@@ -110,12 +111,15 @@ function* shorterRun(trial: Trial, failure: Failure): Iterable<Trial> {
     yield { ...trial, duration: `${minutes} min`, ...(!needsTime(failure) && { check }) };
 }
 
-/** Leaves out all faults, then halves, quarters and so on. */
-function* fewerFaults(trial: Trial): Iterable<Trial> {
-  const faults = faultsOf(trial);
-  for (let length = faults.length; length > 0; length >>= 1)
-    for (let at = 0; at < faults.length; at += length) yield withFaults(trial, faults.toSpliced(at, length));
+/** The list without all its entries, then without each half, each quarter and so on. */
+function* sublists<A>(list: readonly A[]): Iterable<A[]> {
+  for (let length = list.length; length > 0; length >>= 1)
+    for (let at = 0; at < list.length; at += length) yield list.toSpliced(at, length);
 }
+
+const fewerFaults: Pass = (trial) => Array.from(sublists(faultsOf(trial)), (fewer) => withFaults(trial, fewer));
+const fewerTargets: Pass = (trial) =>
+  changeEachFault(trial, (fault) => Array.from(sublists(fault.who), (who) => ({ who })).slice(1));
 
 /** Keeps a range of the numbered nodes. Faults on the others move to its ends. */
 function* fewerNodes(trial: Trial, prefix: string): Iterable<Trial> {
@@ -135,13 +139,6 @@ function* fewerNodes(trial: Trial, prefix: string): Iterable<Trial> {
       }));
       yield withFaults(withCount(trial, fewer), moved as DrawnFault[]);
     }
-}
-
-function fewerTargets(trial: Trial): Iterable<Trial> {
-  return changeEachFault(trial, ({ who }) => {
-    const subsets = [...who.map((name) => [name]), ...who.map((_, at) => who.toSpliced(at, 1))];
-    return who.length > 1 ? subsets.map((fewer) => ({ who: fewer })) : [];
-  });
 }
 
 /** Moves all faults towards the start, which keeps their overlaps, and then each alone. */
@@ -169,7 +166,13 @@ function* earlierValues(trial: Trial, { axes, except }: SearchSpace["sweep"]): I
   const variants = axes.map((axis) =>
     axis.steps.slice(0, MAX_RUNS).map((_, step) => withValues(trial, parametersAt([axis], [step]))),
   );
-  const current = variants.map((all) => all.findIndex((one) => isDeepStrictEqual(one, trial)));
+  // A trial may have a value in its long form.
+  const expanded = (one: Trial) => {
+    const copy = structuredClone(one);
+    expandScenario(copy);
+    return copy;
+  };
+  const current = variants.map((all) => all.findIndex((one) => isDeepStrictEqual(expanded(one), expanded(trial))));
   const isExcluded = compileExclusions(axes, except);
   for (const [axis, all] of variants.entries())
     if (!axes[axis].paths.some((path) => /^(nodes|nodes\.count|duration|faults)$/u.test(path)))

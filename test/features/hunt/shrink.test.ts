@@ -86,6 +86,15 @@ describe("shrinking", () => {
     expect(qos({ except: "protocols.mqtt.qos = 0 and security = none" })).toBe(1);
   });
 
+  it("recognises a swept value in its long form", () => {
+    const trial = {
+      ...TRIAL,
+      topology: { kind: "line", link: { kind: "lossy", loss: { kind: "bernoulli", rate: "9 %" } } },
+    };
+    const sweep = { "topology.link.loss": ["1 %", "9 %"] };
+    expect(shrink("recovery", () => true, { trial, sweep }).trial.topology.link.loss).toBe("1 %");
+  });
+
   it("writes out random faults", () => {
     const trial = { ...TRIAL, faults: [{ who: "all", pick: 1, every: "1 min", for: "5 s" }] };
     const { faults } = shrink("recovery", (one) => one.faults, { trial }).trial;

@@ -63,7 +63,7 @@ export function judgeTrial(
   { file, set }: Pick<Request, "file" | "set"> = { file: "<scenario>", set: [] },
   read?: ReadFile,
 ): Judgement {
-  const opened = openLoaded(parseScenario(JSON.stringify(trial), { file, set }), { file, set, seed: undefined }, read);
+  const opened = openLoaded(parseScenario({ data: trial }, { file, set }), { file, set, seed: undefined }, read);
   if (!opened.ok) return { failures: [], coverage: NOTHING, refused: problemLines(opened.problems)[0] };
   const { protocols, expect } = opened.scenario.settings;
   const [protocol] = Object.keys(protocols);

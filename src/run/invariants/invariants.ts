@@ -433,9 +433,9 @@ export class Invariants {
     this.#dutyCycle = new DutyCycleChecker(violations);
     this.#memory = new MemoryChecker(violations);
     this.#watchdog = new Watchdog(name, spec, check);
-    this.#recovery = new RecoveryChecker(spec, members, check?.recovery, (faults, observer, reseed) => {
+    this.#recovery = new RecoveryChecker(spec, members, check?.recovery, (control, observer, reseed) => {
       const all = reseed === undefined ? changes : [...changes, reseed].sort((a, b) => a.atUs - b.atUs);
-      const world = new World({ ...spec, faults }, protocol, [observer], all);
+      const world = new World(control, protocol, [observer], all);
       this.#watchdog.watch(world);
       return world;
     });

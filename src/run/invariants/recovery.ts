@@ -7,6 +7,7 @@ import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
+import type { WorldChange } from "../../../sim/world-change.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { HEALTHY_SENSOR } from "../setup/faults.ts";
 import { meanOf, sumOf } from "../statistics/averages.ts";
@@ -27,9 +28,8 @@ const STORM = { factor: 30, framesPerS: 1 } as const;
 /** A finding must recur in so many runs that get another seed after the last fault: bad luck ends there, a stuck state does not. Own choice. */
 const CONFIRMATIONS = 3;
 
-/** Creates a world like the checked one. With a seed, it is reseeded at that time. */
-export type WorldFactory = (faults: readonly WorldFault[], observer: Observer, reseed?: Reseed) => World;
-type Reseed = { readonly atUs: number; readonly seed: string };
+/** Creates a world with the checked protocol and changes. */
+type WorldFactory = (spec: WorldSpec, observer: Observer, reseed?: WorldChange) => World;
 
 interface Finding {
   readonly invariant: InvariantName;
@@ -91,10 +91,10 @@ export class RecoveryChecker {
     return this.checked.has("recovery") ? undefined : "too few messages arrive even in the control run";
   }
 
-  #observe(faults: readonly WorldFault[], reseed: Reseed | undefined): RecoveryWindow {
-    const sorted = faults.toSorted((a, b) => a.atUs - b.atUs);
-    const window = new RecoveryWindow({ ...this.#spec, faults: sorted }, this.#members, this.#fromUs);
-    const world = this.#createWorld(sorted, window, reseed);
+  #observe(faults: readonly WorldFault[], reseed: WorldChange | undefined): RecoveryWindow {
+    const spec = { ...this.#spec, faults: faults.toSorted((a, b) => a.atUs - b.atUs) };
+    const window = new RecoveryWindow(spec, this.#members, this.#fromUs);
+    const world = this.#createWorld(spec, window, reseed);
     for (const { atUs, reached } of window.instants) {
       world.runUntil(atUs);
       reached(world);
@@ -102,7 +102,7 @@ export class RecoveryChecker {
     return window;
   }
 
-  #compare(world: World, run: RecoveryWindow, reseed?: Reseed): readonly Finding[] {
+  #compare(world: World, run: RecoveryWindow, reseed?: WorldChange): readonly Finding[] {
     const observe = (faults: readonly WorldFault[]) => this.#observe([...this.#given, ...faults], reseed);
     // From the start: a session that predates such a fault may outlive it, but a rebooted node cannot be expected to set one up.
     const lasting = this.#lasting.map((fault) => ({ ...fault, atUs: 0 }));
@@ -151,13 +151,11 @@ export class RecoveryChecker {
       const lowestA = Math.min(...run.currentsA(node));
       if (battery === undefined || lowestA <= factor * levelsA[node]) return [];
       // Routes may have changed for good, so a relay may have taken over the load of any other like it.
-      const isPeer = (other: number) =>
-        nodes[other].board === board && medium.isAlwaysOn(other) === medium.isAlwaysOn(node);
+      const isAlike = (other: number) => nodes[other].battery !== undefined && nodes[other].board === board;
+      const isPeer = (other: number) => isAlike(other) && medium.isAlwaysOn(other) === medium.isAlwaysOn(node);
       if (!isLeaf && levelsA.some((levelA, other) => isPeer(other) && lowestA <= factor * levelA)) return [];
-      const [found, normal] = [meanOf(run.currentsA(node)), levelsA[node]].map((a) =>
-        Number((a * 1000).toPrecision(3)),
-      );
-      const what = `drew ${found} mA ${this.#since()}, but ${normal} mA in a control run`;
+      const format = (currentA: number) => `${Number((currentA * 1000).toPrecision(3))} mA`;
+      const what = `drew ${format(meanOf(run.currentsA(node)))} ${this.#since()}, but ${format(levelsA[node])} in a control run`;
       return [{ invariant: "current", key: node, node, what } as const];
     });
     return [...currents, ...this.#traffic(run, controls, EXCESS.traffic)];

@@ -16,14 +16,16 @@ export default defineProtocol({
     const newestMs = new Map();
     let heardUs;
     let isUpset = false;
-    let attempts = 0;
+    let luck;
+    let lastUptimeMs = 0;
     const has = (name) => isUpset && bug === name;
     return {
       onSample(block, index, takenAtUs) {
-        if (has("mute") || (bug === "wrap" && host.uptimeMs() < attempts)) return;
-        if (bug === "wrap") attempts = host.uptimeMs();
+        if (has("mute") || (bug === "wrap" && host.uptimeMs() < lastUptimeMs)) return;
+        if (bug === "wrap") lastUptimeMs = host.uptimeMs();
         if (has("throw")) throw new TypeError("no state at " + host.name);
-        if (has("busy")) host.work({ operations: 5e8, bytes: 0 });
+        if (has("unlucky") && (luck ??= host.random()) < 0.3) return;
+        if (has("busy") || (bug === "session" && heardUs && host.name === "node-2")) host.work({ operations: 5e8, bytes: 0 });
         if (has("chatter") || (bug === "orphan" && host.clockUs() - heardUs > 60e6)) host.setTimer(0, 1e5);
         if (has("spin")) host.setTimer(1, 1);
         host.always("calm", !has("assert"));
@@ -137,6 +139,22 @@ describe("liveness", () => {
     expect(kindsOf("none", { protocols: { p: { kind: "mqtt-sn", qos: 0 } }, faults })).toEqual([]);
   });
 
+  it("does not expect messages from send-on-delta whose reboot left it a central reference", () => {
+    const rows = Array.from(
+      { length: 43 },
+      (_, i) => `${new Date(i * 1e4).toISOString()},${i > 5 && i < 16 ? 5 : 10 * (i % 2)}`,
+    );
+    writeFileSync(join(folder, "swing.csv"), ["timestamp,value", ...rows].join("\n"));
+    const { failures, coverage } = judge("none", {
+      nodes: { count: 1, bootSpread: "0 s" },
+      sensor: { kind: "csv", file: "swing.csv" },
+      protocols: { p: { kind: "deadband", delta: 6 } },
+      faults: [{ kind: "down", at: "90 s", for: "5 s" }],
+    });
+    expect([failures, coverage.checked.includes("recovery")]).toEqual([[], true]);
+    expect(coverage.deliveries).toBeLessThan(10);
+  });
+
   it("is not judged once a battery is empty", () => {
     const faults = [{ kind: "babbling", who: "main-relay", interval: "1 s", at: "1 min", for: "90 s" }];
     const changes = { ...SLEEPING, faults, protocols: { p: "send-all" }, battery: { capacity: "0.02 mAh" } };
@@ -147,11 +165,11 @@ describe("liveness", () => {
     );
   });
 
-  it("holds under loss so heavy that silence is mere chance", () => {
-    const faults = [{ kind: "jammed", who: "gateways", share: "70 %", at: "1 min" }];
-    const changes = { faults, topology: "line", nodes: { count: 8 }, duration: "5 min" };
-    const protocols = { p: { from: "./flood.ts" } };
-    for (let seed = 0; seed < 15; seed++) expect(kindsOf("none", { ...changes, protocols, seed })).toEqual([]);
+  it("holds if silence is bad luck, which another seed ends", () => {
+    const judgements = [1, 2, 3, 4, 5, 6].map((seed) => judge("unlucky", { seed }));
+    const deliveries = judgements.map(({ coverage }) => coverage.deliveries);
+    expect(Math.min(...deliveries)).toBeLessThan(Math.max(...deliveries) - 10);
+    expect(judgements.flatMap(({ failures }) => failures)).toEqual([]);
   });
 });
 
@@ -164,6 +182,10 @@ describe("energy", () => {
   it("fails if traffic stays high, but only with a recovery phase", () => {
     expect(judge("chatter").failures).toMatchObject([{ kind: "traffic", node: "node-2" }]);
     expect(kindsOf("chatter", { check: undefined, duration: "13 min" })).toEqual([]);
+  });
+
+  it("does not blame a session that outlives a lost direction", () => {
+    expect(kindsOf("session", { ...SLEEPING, faults: [{ ...JAM, for: undefined }] })).toEqual([]);
   });
 
   it("fails if a fault that stays causes a storm, but not if it causes retries", () => {

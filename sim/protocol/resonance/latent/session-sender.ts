@@ -3,7 +3,7 @@
  * the link at a time, so that no queue overflows. A stream ends when acknowledged or, without retransmission, when fully sent.
  */
 
-import type { Host, PlainData, SendOutcome } from "../../../host.ts";
+import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
 import type { Agreement } from "../handshake/agreement.ts";
 import { reportSpaceMismatch } from "../handshake/handshake-port.ts";
 import type { InitiatorState } from "../handshake/initiator.ts";
@@ -83,6 +83,8 @@ export type SessionSenderState = {
   readonly initiator: InitiatorState;
   /** The streams' session; null before the first. */
   readonly agreement: Agreement | null;
+  /** The latest next hop. */
+  readonly nextHop: Address | null;
   readonly queue: readonly LatentState[];
   readonly outgoing: OutgoingStreamsState;
   /** Not reset between sessions, so that late frames match no new stream. */
@@ -101,6 +103,7 @@ export class SessionSender {
   readonly #initiator: HandshakeInitiator;
   /** The session that {@link #outgoing} belongs to. */
   #agreement: Agreement | undefined;
+  #nextHop: Address | null;
   #sealer: Sealer | undefined;
   #outgoing: OutgoingStreams;
   #queue: LatentState[];
@@ -121,6 +124,7 @@ export class SessionSender {
     this.#network = network;
     this.#initiator = new HandshakeInitiator(this.#port(), network.capabilities, state?.initiator);
     this.#agreement = state?.agreement ?? undefined;
+    this.#nextHop = state?.nextHop ?? null;
     this.#sealer = this.#agreement && createSealer(this.#agreement, "initiator", network.key, state?.sealer);
     this.#adaptive = state?.adaptive ?? INITIAL_ADAPTIVE_PRECISION;
     this.#outgoing = new OutgoingStreams(host, network, this.#sealer, this.#onStreamEnded, state?.outgoing);
@@ -189,6 +193,7 @@ export class SessionSender {
     return {
       initiator: this.#initiator.state,
       agreement: this.#agreement ?? null,
+      nextHop: this.#nextHop,
       queue: [...this.#queue],
       outgoing: this.#outgoing.snapshot(),
       nextStream: this.#nextStream,
@@ -217,6 +222,7 @@ export class SessionSender {
 
   /** Sends the next frame if the link is idle. */
   #pump(): void {
+    this.#followNextHop();
     const { agreement } = this;
     if (agreement === undefined) this.#startHandshakeIfNeeded();
     else {
@@ -226,6 +232,15 @@ export class SessionSender {
     const { dueUs } = this.#outgoing;
     if (dueUs === undefined) this.#host.cancelTimer(RETRY_TIMER);
     else this.#host.setTimer(RETRY_TIMER, Math.max(0, dueUs - this.#host.clockUs()), "stream retry");
+  }
+
+  /** A former next hop may still hold an older session, and would drop sealed frames without an answer. */
+  #followNextHop(): void {
+    const before = this.#nextHop;
+    this.#nextHop = this.#host.nextHopToGateway() ?? before;
+    if (before === null || before === this.#nextHop) return;
+    this.#isBusy = false; // its frame may wait for ever in the window to the former hop
+    if (this.agreement !== undefined) this.#initiator.begin();
   }
 
   #startHandshakeIfNeeded(): void {

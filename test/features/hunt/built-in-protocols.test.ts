@@ -1,0 +1,38 @@
+/** A short seeded hunt over all built-in protocols and radios, and the trials with which longer hunts found defects. */
+import { readdirSync, readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
+import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
+import { judgeTrial } from "../../../src/features/hunt/judge.ts";
+import { SearchSpace } from "../../../src/features/hunt/search-space.ts";
+import { drawTrial } from "../../../src/features/hunt/trials.ts";
+import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
+import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
+
+const FOLDER = resolve(import.meta.dirname, "../../../scenarios/hunt");
+const REGRESSIONS = resolve(import.meta.dirname, "regressions");
+const load = (file) => loadScenario(resolve(FOLDER, file));
+
+describe("the scenarios in scenarios/hunt", () => {
+  it("cover all built-in protocols and radios", () => {
+    const all = readdirSync(FOLDER).map((file) => load(file).scenario.settings);
+    const protocols = all.flatMap((one) => Object.values(one.protocols).map(({ kind }) => kind));
+    expect(new Set(protocols)).toEqual(new Set(Object.keys(builtInCatalogues.protocols)));
+    expect(new Set(all.map(({ radio }) => radio.kind))).toEqual(new Set(["link", ...Object.keys(radioCatalogue)]));
+  });
+
+  it.each(readdirSync(FOLDER))("%s: a trial of each protocol finds nothing", (file) => {
+    const base = load(file);
+    const space = new SearchSpace(base);
+    const judged = Object.keys(base.scenario.settings.protocols).map((_, i) => judgeTrial(drawTrial(space, "ci", i)));
+    expect(judged.flatMap(({ failures, refused }) => refused ?? failures)).toEqual([]);
+    expect(judged.every(({ coverage }) => coverage.events > 0)).toBe(true);
+  });
+});
+
+it.each(readdirSync(REGRESSIONS))("the defect in %s stays fixed", (file) => {
+  const { failures, coverage } = judgeTrial(parse(readFileSync(resolve(REGRESSIONS, file), "utf8")));
+  expect(failures).toEqual([]);
+  expect(coverage.checked).toContain("recovery");
+});

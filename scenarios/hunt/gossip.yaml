@@ -9,7 +9,7 @@ audience: { who: all, tolerance: 6, alarm: { outside: [40, 60] }, grace: 1 min }
 reporting: { silence: 1 min }
 protocols:
   flood: { kind: resonance, threshold: 0.1, route: flood, ttl: 8 }
-  plumtree: { kind: resonance, threshold: 0.1, route: flood, ttl: 8, forward: plumtree }
+  plumtree: { kind: resonance, threshold: 0.1, route: flood, ttl: 8, forward: plumtree } # point-to-point only
   counter: { kind: resonance, threshold: 0.1, route: flood, ttl: 8, forward: counter, framing: v-frame }
   send-all:
   prediction: { delta: 6 }

@@ -1,41 +1,38 @@
 /**
  * Throughput of small runs, as `resonance hunt` makes them: each protocol of the scenarios in scenarios/hunt on five nodes for ten
  * minutes, with one reboot, loaded from an object and checked.
- * Usage: node test/bench/start.ts trials [--scenario links] [--rounds 10]
- * One line of JSON per scenario, with processor time after as many rounds of warm-up; `digest` sums the digests of all its runs.
+ * Usage: node test/bench/start.ts trials [--scenario links] [--runs 500]
+ * One line of JSON per scenario, after as many runs of warm-up: runs per second of processor time, without and with a control run.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parse } from "yaml";
-import { loadScenario } from "../../src/platform/node/load-scenario.ts";
-import { run } from "../../src/run/run.ts";
+import { judgeTrial } from "../../src/features/hunt/judge.ts";
 import { cpuSeconds } from "./measure.ts";
 import { choiceOf, numberOf, optionsOf } from "./options.ts";
 
 const FOLDER = resolve(import.meta.dirname, "../../scenarios/hunt");
 const REBOOT = { kind: "down", who: "node-2", at: "2 min", for: "30 s" };
 
-const values = optionsOf({ scenario: { type: "string" }, rounds: { type: "string", default: "10" } });
-const rounds = numberOf("rounds", values.rounds, { least: 1, isWhole: true });
+const values = optionsOf({ scenario: { type: "string" }, runs: { type: "string", default: "500" } });
+const runs = numberOf("runs", values.runs, { least: 1, isWhole: true });
 // Sensing nodes only: computers that run a language model are no small run.
 const names = readdirSync(FOLDER).flatMap((file) => (file === "inference.yaml" ? [] : [file.replace(".yaml", "")]));
 
 for (const name of values.scenario === undefined ? names : [choiceOf("scenario", values.scenario, names)]) {
   const { protocols, sweep: _, ...base } = parse(readFileSync(resolve(FOLDER, `${name}.yaml`), "utf8"));
-  let digest = 0n;
-  const runRounds = (first: number) => {
+  const entries = Object.entries(protocols);
+  const rate = (seed: string, check?: object) => {
     const startS = cpuSeconds();
-    for (let seed = first; seed < first + rounds; seed++) {
-      for (const [protocol, settings] of Object.entries(protocols)) {
-        const trial = { ...base, seed, duration: "10 min", faults: [REBOOT], protocols: { [protocol]: settings } };
-        const { scenario, text } = loadScenario(trial);
-        const { result } = run(scenario, text, { isChecked: true });
-        digest += BigInt(`0x${result.protocols[protocol].digest}`);
-      }
+    for (let run = 0; run < runs; run++) {
+      const protocols = Object.fromEntries([entries[run % entries.length]]);
+      const trial = { ...base, seed: `${seed}-${run}`, duration: "10 min", faults: [REBOOT], protocols, check };
+      const { refused } = judgeTrial(trial);
+      if (refused !== undefined) throw new Error(refused);
     }
-    return cpuSeconds() - startS;
+    return Math.round(runs / (cpuSeconds() - startS));
   };
-  runRounds(0);
-  const perSecond = Math.round((rounds * Object.keys(protocols).length) / runRounds(rounds));
-  console.log(JSON.stringify({ scenario: name, perSecond, digest: BigInt.asUintN(64, digest).toString(16) }));
+  rate("warm-up");
+  const rates = { perSecond: rate("plain"), withControlPerSecond: rate("control", { recovery: "5 min" }) };
+  console.log(JSON.stringify({ scenario: name, ...rates }));
 }

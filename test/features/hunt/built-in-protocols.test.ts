@@ -1,4 +1,4 @@
-/** A short seeded hunt over all built-in protocols and radios, and the trials with which longer hunts found defects. */
+/** A few trials on each radio, and those with which hunts found defects. `npm run test:hunt` searches all protocols. */
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -22,10 +22,9 @@ describe("the scenarios in scenarios/hunt", () => {
     expect(new Set(all.map(({ radio }) => radio.kind))).toEqual(new Set(["link", ...Object.keys(radioCatalogue)]));
   });
 
-  it.each(readdirSync(FOLDER))("%s: a trial of each protocol finds nothing", (file) => {
-    const base = load(file);
-    const space = new SearchSpace(base);
-    const judged = Object.keys(base.scenario.settings.protocols).map((_, i) => judgeTrial(drawTrial(space, "ci", i)));
+  it.each(readdirSync(FOLDER))("%s: two seeded trials find nothing", (file) => {
+    const space = new SearchSpace(load(file));
+    const judged = [0, 1].map((index) => judgeTrial(drawTrial(space, "ci", index)));
     expect(judged.flatMap(({ failures, refused }) => refused ?? failures)).toEqual([]);
     expect(judged.every(({ coverage }) => coverage.events > 0)).toBe(true);
   });

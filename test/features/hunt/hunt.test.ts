@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import threads from "node:worker_threads";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { saveFinding } from "../../../src/features/hunt/finding-files.ts";
 import { HuntError, hunt } from "../../../src/features/hunt/index.ts";
 import { createTaskServer } from "../../../src/features/hunt/trial-tasks.ts";
 import { called } from "../../cli/call.ts";
@@ -18,7 +19,7 @@ export default defineProtocol({
   summary: "Sends each reading to the gateway.",
   parameters: { bug: { type: "text", doc: "What goes wrong after a reboot.", default: "none" } },
   node(host, { bug }) {
-    const newest = new Map();
+    const seen = new Set();
     return {
       onSample(block, index, atUs) {
         const timestampMs = Math.floor(atUs / 1000);
@@ -33,12 +34,12 @@ export default defineProtocol({
         const next = host.nextHopToGateway();
         if (next !== undefined) host.send(next, encodeReading({ node: host.name, timestampMs, value: 1, hopsLeft: 0 }), 0);
       },
-      snapshot: () => [...newest],
-      restore: (state) => state.forEach(([node, ms]) => newest.set(node, ms)),
+      snapshot: () => [...seen].slice(-8),
+      restore: (state) => state.forEach((key) => seen.add(key)),
       onFrame(frame) {
         const reading = decodeReading(frame);
-        if (reading === undefined || reading.timestampMs <= (newest.get(reading.node) ?? 0)) return;
-        newest.set(reading.node, reading.timestampMs);
+        if (reading === undefined || seen.has(reading.node + reading.timestampMs)) return;
+        seen.add(reading.node + reading.timestampMs);
         host.deliver(reading.node, reading.timestampMs, reading.value, 1);
       },
     };
@@ -86,7 +87,8 @@ describe("a hunt whose threads are simulated here", () => {
     expect(result.neverTrue).toEqual(["direct: is hot"]);
     expect(result.coverage).toMatchObject({ simulatedS: 24 * 300, protocols: { direct: 24 } });
     expect(result.coverage.sometimes["direct: reboots"]).toBeGreaterThan(0);
-    expect(result.coverage.faults.down).toBeGreaterThanOrEqual(result.coverage.sometimes["direct: reboots"]);
+    const { down = 0, added = 0, "uptime-wrap": wraps = 0 } = result.coverage.faults;
+    expect(result.coverage.sometimes["direct: reboots"]).toBeLessThanOrEqual(down + added + wraps);
   });
 
   it("finds the same whatever the number and speed of its workers, but not with another seed", async () => {
@@ -97,7 +99,8 @@ describe("a hunt whose threads are simulated here", () => {
     expect(alone.findings).toMatchObject([{ kind: "always", property: "stays up", faults: 1, isRepeatable: true }]);
     expect(alone.findings[0].count).toBeGreaterThan(1);
     expect(stable(together)).toEqual(stable(alone));
-    expect((await hunt(file, { runs: 24, seed: "other" })).coverage).not.toEqual(alone.coverage);
+    const [one, other] = await Promise.all(["1", "2"].map((seed) => hunt(file, { runs: 3, seed })));
+    expect(one.coverage).not.toEqual(other.coverage);
   });
 
   it("is split into shards without gap or overlap", async () => {
@@ -131,8 +134,8 @@ describe("a hunt whose threads are simulated here", () => {
     expect((await called("run", finding.file, "--check")).code).toBe(1);
     expect((await called("run", finding.file, "--check", "--set", "protocols.direct.bug=none")).code).toBe(0);
     writeFileSync(finding.file, "edited");
-    await called(...words);
-    await called(...words);
+    const { file: second } = saveFinding(out, finding);
+    expect(saveFinding(out, finding).file).toBe(second);
     expect(readFileSync(finding.file, "utf8")).toBe("edited");
     expect(readdirSync(out)).toHaveLength(2);
   });

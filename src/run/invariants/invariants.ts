@@ -415,6 +415,7 @@ export class Invariants {
   /** What was found that is no defect of the protocol; complete after {@link end}. */
   readonly warnings: string[] = [];
   readonly #name: string;
+  readonly #protocol: Protocol;
   readonly #hasRecoveryPhase: boolean;
   readonly #violations: Violations;
   readonly #energy: EnergyChecker;
@@ -427,6 +428,7 @@ export class Invariants {
     const { name = "", members = [...spec.nodes.keys()], changes = [], check } = context;
     const violations = new Violations(spec.nodes.map(({ name }) => name));
     this.#name = name;
+    this.#protocol = protocol;
     this.#hasRecoveryPhase = check?.recovery !== undefined;
     this.#violations = violations;
     this.#energy = new EnergyChecker(protocol, violations);
@@ -474,7 +476,7 @@ export class Invariants {
       world.assertions!.end();
       this.#energy.checkAll(world);
       this.#memory.end(world);
-      return this.#recovery.end(world, this.#violations);
+      return this.#recovery.end(world, this.#protocol, this.#violations);
     });
     if (obstacle !== undefined && this.#hasRecoveryPhase) warn(`recovery was not checked: ${obstacle}.`);
     if (this.#dutyCycle.rebootExcess !== undefined) {

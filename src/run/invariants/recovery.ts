@@ -5,6 +5,7 @@
  */
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
+import type { Protocol } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
@@ -54,6 +55,7 @@ export class RecoveryChecker {
   /** The faults that decide which nodes exist and what they measure, and the others that stay in force. */
   readonly #given: readonly WorldFault[];
   readonly #lasting: readonly WorldFault[];
+  #isCorrupted = false;
 
   /** @param recoveryUs `check.recovery`; without it, only arrivals are checked */
   constructor(spec: WorldSpec, members: ArrayLike<number>, recoveryUs: number | undefined, createWorld: WorldFactory) {
@@ -72,7 +74,7 @@ export class RecoveryChecker {
   }
 
   /** Judges the finished run. Returns why it could not, if it has faults to recover from. */
-  end(world: World, violations: Violations): string | undefined {
+  end(world: World, { hasIntegrityCode }: Protocol, violations: Violations): string | undefined {
     const { faults = [], durationUs, seed } = this.#spec;
     if (faults.length === this.#given.length) return undefined;
     if (this.window.hasEmptyBattery) return "a battery ran out";
@@ -80,6 +82,8 @@ export class RecoveryChecker {
     const dueUs = this.#calmUs + (this.#recoveryUs ?? DEFAULT_RECOVERY_US) + (isThrottled ? AIRTIME_RENEWAL_US : 0);
     if (dueUs > durationUs)
       return `the run ends before ${formatClock(dueUs)}, when ${isThrottled ? "spent airtime and " : ""}the last fault's recovery phase would be over`;
+    // A garbled name or time stamp can spoil a session for good, and the protocol cannot know.
+    this.#isCorrupted = !hasIntegrityCode && [...world.failures.effectiveFaults].some(({ kind }) => kind === "corrupt");
     let findings = this.#compare(world, this.window);
     for (let i = 0; i < CONFIRMATIONS && findings.length > 0; i++) {
       const reseed = { atUs: this.#calmUs, seed: `${seed}/${i}` };
@@ -88,6 +92,7 @@ export class RecoveryChecker {
       findings = findings.filter(({ invariant, key }) => keys.has(invariant + key));
     }
     for (const { invariant, node, what } of findings) violations.add(invariant, node, durationUs, () => what);
+    if (this.#isCorrupted) return "without an integrity code, corrupted messages may stop deliveries for good";
     return this.checked.has("recovery") ? undefined : "too few messages arrive even in the control run";
   }
 
@@ -132,7 +137,7 @@ export class RecoveryChecker {
     const { nodes } = this.#spec;
     let stuck: RecoveryWindow | undefined;
     return [...control.arrivals].flatMap(([key, parts]) => {
-      if (parts !== EVERY_PART) return [];
+      if (parts !== EVERY_PART || this.#isCorrupted) return [];
       this.checked.add("recovery");
       if (run.arrivals.has(key)) return [];
       const node = key % nodes.length;

@@ -155,6 +155,12 @@ describe("liveness", () => {
     expect(coverage.deliveries).toBeLessThan(10);
   });
 
+  it("is not judged after corruption that the protocol cannot detect", () => {
+    const { failures, coverage } = judge("mute", { faults: [JAM, { ...JAM, kind: "corrupted", who: "gateways" }] });
+    expect(failures).toEqual([]);
+    expect(["recovery", "traffic"].map((name) => coverage.checked.includes(name))).toEqual([false, true]);
+  });
+
   it("is not judged once a battery is empty", () => {
     const faults = [{ kind: "babbling", who: "main-relay", interval: "1 s", at: "1 min", for: "90 s" }];
     const changes = { ...SLEEPING, faults, protocols: { p: "send-all" }, battery: { capacity: "0.02 mAh" } };

@@ -11,7 +11,7 @@ import { attempt } from "./failure.ts";
 import { file, intFlag, json, parseShard, parseTimeFlag, seed, set, textFlag } from "./flags.ts";
 import { withAbortSignal } from "./interruption.ts";
 import { progressLine } from "./progress.ts";
-import { printResult, stderrColumns } from "./terminal.ts";
+import { printResult, printToStderr, stderrColumns } from "./terminal.ts";
 
 const flags = {
   time: textFlag("time", "time", 'Begin no run after this time, such as "10 min" (default: 1 min, without --runs)'),
@@ -43,7 +43,7 @@ export const hunt = Command.make(
     ).pipe(
       Effect.ensuring(Effect.sync(line.clear)),
       Effect.flatMap((data) => {
-        if (data === undefined) return Effect.void;
+        if (data === undefined) return printToStderr("Interrupted; nothing was written.");
         const hasFailed = data.findings.length > 0 && data.stoppedBy !== "signal";
         return printResult(flags.json, { data, answer: huntAnswer(data), failure: hasFailed ? [] : undefined });
       }),

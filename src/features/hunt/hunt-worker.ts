@@ -4,5 +4,9 @@ import { setLoading } from "../../platform/node/thread.ts";
 import { createTaskServer } from "./trial-tasks.ts";
 
 const serve = createTaskServer();
-setLoading(false);
-parentPort?.on("message", (job) => parentPort?.postMessage(serve(job)));
+
+parentPort?.on("message", (job) => {
+  const answer = serve(job);
+  setLoading(false); // only now, since the first job loads users' modules
+  parentPort?.postMessage(answer);
+});

@@ -10,6 +10,8 @@ export interface FaultSite extends NetworkConnectivity {
   readonly hasSensors: boolean;
   /** Whether samples are numbers, to which noise can be added. */
   readonly hasReadings: boolean;
+  /** Whether the protocol can resume with its state after an outage. */
+  readonly keepsMemory: boolean;
   /** The length of the fault phase, which the recovery phase follows. */
   readonly phaseS: number;
 }
@@ -88,6 +90,7 @@ export function drawFaults({ below, pick, logUpTo, oneIn }: Dice, site: FaultSit
       at: secondsText(atS),
       ...(!stays && !INSTANT.includes(kind) && { for: secondsText(forS) }),
       ...Object.fromEntries(Object.entries(STRENGTHS[kind]).map(([name, values]) => [name, pick(values)])),
+      ...(kind === "down" && !site.keepsMemory && { memory: "lost" }),
     };
     return { atS, fault };
   });

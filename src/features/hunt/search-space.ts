@@ -2,6 +2,8 @@
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
+import type { Host } from "../../../sim/host.ts";
+import type { OwnProtocol } from "../../../sim/protocol/custom/define-protocol.ts";
 import {
   type LoadedScenario,
   requireOpened,
@@ -10,9 +12,11 @@ import {
 } from "../../platform/node/load-scenario.ts";
 import { openLoaded, type ReadFile, readInputFile } from "../../platform/node/scenario-file.ts";
 import { parseExpectations } from "../../run/expect/parse-expectation.ts";
+import { runProtocol } from "../../run/protocol-run.ts";
 import { type BuiltScenario, build } from "../../run/setup/build.ts";
 import { networkConnectivity } from "../../run/setup/connectivity.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
+import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";
@@ -113,10 +117,28 @@ export class SearchSpace {
       ...networkConnectivity(built),
       hasSensors: nodes.some(({ sensor }) => sensor !== undefined && sensor.count > 0),
       hasReadings: nodes.every(({ sensor }) => sensor === undefined || !isSymbolic(sensor)),
+      keepsMemory: keepsMemory(built),
       phaseS: Math.floor((durationUs - recoveryUs) / US_PER_S),
     };
     const check = { ...(trial.check as FreeSettings), recovery: quantityText("time", recoveryUs) };
     return { trial: { ...trial, duration: quantityText("time", durationUs), check }, site };
+  }
+}
+
+/** A user's nodes need not have `snapshot` and `restore`, which shows only when one resumes. This runs none of its handlers for events. */
+function keepsMemory(built: BuiltScenario): boolean {
+  const own = findCustomKindUses(built.scenario.settings).find(({ model }) => model.ownKind === "protocol");
+  const [one] = built.protocols;
+  const create = (host: Host) => {
+    one.protocol.restore(host, null);
+    throw new Error("The first node has resumed.");
+  };
+  try {
+    if (own !== undefined) Array.from(runProtocol(built, { ...one, protocol: { ...one.protocol, create } }, {}));
+    return true;
+  } catch (error) {
+    // Only an error in the definition has its stack.
+    return (error as Error)?.stack !== (own!.model as OwnProtocol).definedAt;
   }
 }
 

@@ -7,6 +7,7 @@ import { judgeTrial } from "../../../src/features/hunt/judge.ts";
 import { SearchSpace } from "../../../src/features/hunt/search-space.ts";
 import { drawTrial } from "../../../src/features/hunt/trials.ts";
 import { loadScenario, ScenarioError } from "../../../src/platform/node/load-scenario.ts";
+import { defineProtocol } from "../../../src/protocol.ts";
 import { faultsSetting } from "../../../src/scenario/describe-faults.ts";
 import { parseTimeUs } from "../../../src/scenario/quantity.ts";
 
@@ -113,6 +114,21 @@ describe("trials", () => {
     expect(distinct(trials.map((trial) => trial.faults?.[0].every === own.every))).toEqual([false, true]);
     expect(Math.min(...trials.map(({ nodes }) => nodes.count))).toBe(7);
     expect(refused()).toBe(0);
+  });
+
+  const failing = () => {
+    throw new Error("a bug in restore");
+  };
+  it.each([
+    ["no snapshots", {}, ["lost"]],
+    ["snapshots", { snapshot: () => 0, restore() {} }, ["kept", "lost"]],
+    ["a broken restore", { snapshot: () => 0, restore: failing }, ["kept", "lost"]],
+  ])("keep the memory of a user's nodes only if they can: %s", (_, handlers, memories) => {
+    const mine = defineProtocol({ summary: "Does nothing.", node: () => handlers });
+    const { trials } = draw({ nodes: { count: 2 }, protocols: {} }, 40, { protocols: { mine } });
+    expect(distinct(trials.flatMap((trial) => trial.faults ?? []).flatMap(({ memory }) => memory ?? []))).toEqual(
+      memories,
+    );
   });
 
   const placed = (placement, count = 30) => ({ topology: undefined, nodes: { count, placement } });

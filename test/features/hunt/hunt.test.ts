@@ -30,10 +30,12 @@ export default defineProtocol({
         if (bug === "names") host.always("sample " + timestampMs, false);
         if (hasRebooted && bug === "throws") throw new RangeError("no state");
         while (hasRebooted && bug === "loops");
+        if (bug === "spins") host.setTimer(1, 0);
         host.published(block.firstOrdinal + index, timestampMs);
         const next = host.nextHopToGateway();
         if (next !== undefined) host.send(next, encodeReading({ node: host.name, timestampMs, value: 1, hopsLeft: 0 }), 0);
       },
+      onTimer: () => host.setTimer(1, 0),
       snapshot: () => [...seen].slice(-8),
       restore: (state) => state.forEach((key) => seen.add(key)),
       onFrame(frame) {
@@ -138,6 +140,31 @@ describe("a hunt whose threads are simulated here", () => {
     expect(saveFinding(out, finding).file).toBe(second);
     expect(readFileSync(finding.file, "utf8")).toBe("edited");
     expect(readdirSync(out)).toHaveLength(2);
+  });
+
+  it("keeps the paths of data valid", async () => {
+    const rows = Array.from({ length: 30 }, (_, i) => `${new Date(i * 10_000).toISOString()},${i % 7}`);
+    temporary.write("log.csv", `time,value\n${rows.join("\n")}\n`);
+    const sensor = { kind: "csv", file: "log.csv", timestamp: "time", value: "value" };
+    const scenario = {
+      title: "Log",
+      nodes: { count: 1 },
+      topology: { kind: "line" },
+      sensor,
+      protocols: { "send-all": {} },
+      expect: ["deliveries < 1"],
+    };
+    const options = { directory: temporary.folder, runs: 1, out: inFolder("deep/down"), throws: false };
+    const [finding] = (await hunt(scenario, options)).findings;
+    expect(finding).toMatchObject({ kind: "expect", isRepeatable: true });
+    expect((await called("run", finding.file!, "--check")).code).toBe(1);
+  });
+
+  it("draws a run that never ends only up to that instant", async () => {
+    const set = ["protocols.direct.bug=spins", "check.eventBudget=1000"];
+    const [finding] = (await hunt(file, { set, runs: 1, throws: false })).findings;
+    expect(finding.kind).toBe("budget");
+    expect(finding.diagram!.steps.at(-1)!.atUs).toBeLessThan(finding.atUs!);
   });
 
   it("keeps a finding when it is interrupted while shrinking", async () => {

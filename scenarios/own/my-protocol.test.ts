@@ -1,20 +1,35 @@
-import assert from "node:assert/strict";
-import { test } from "node:test";
-import { loadScenario, run } from "resonance-sim";
+import { hunt, loadScenario, run } from "resonance-sim";
+import { expect, test } from "vitest";
+
+const SCENARIO = `${import.meta.dirname}/my-protocol.yaml`;
 
 /** What the protocol does in ten minutes of the scenario, with these changes. */
 function resultWith(...changes: string[]) {
-  const scenario = loadScenario(`${import.meta.dirname}/my-protocol.yaml`, { set: ["duration=10 min", ...changes] });
+  const scenario = loadScenario(SCENARIO, { set: ["duration=10 min", ...changes] });
   return run(scenario, { isChecked: true }).result.protocols["my-protocol"]!;
 }
 
 test("readings reach the gateway, and no rule of the network is broken", () => {
   const { metrics, violations } = resultWith();
-  assert.deepEqual(violations, []);
-  assert.ok(metrics.deliveryRatio! > 0.9, `only ${metrics.deliveryRatio} of the messages arrive`);
+  expect(violations).toEqual([]);
+  expect(metrics.deliveryRatio).toBeGreaterThan(0.9);
 });
 
 test("a larger delta means fewer messages", () => {
   const sentWith = (delta: string) => resultWith(`protocols.my-protocol.delta=${delta}`).metrics.transmissions;
-  assert.ok(sentWith("10 Hz") < sentWith("2 Hz"));
+  expect(sentWith("10 Hz")).toBeLessThan(sentWith("2 Hz"));
+});
+
+// If a run fails, hunt throws with a report, and saves a minimal scenario in out/hunt.
+test("no small network with random faults breaks it", async () => {
+  const scenario = {
+    title: "my-protocol with faults",
+    duration: "10 min",
+    nodes: { count: 5, mains: "relays", placement: { kind: "grid", spacing: "40 m", columns: 1 } },
+    channel: { environment: "factory" },
+    sensor: { kind: "vibration", every: "10 s" },
+    protocols: { "my-protocol": { from: "./my-protocol.ts", delta: "1 Hz" } },
+  };
+  const { neverTrue } = await hunt(scenario, { runs: 200, directory: import.meta.dirname, out: "out/hunt" });
+  expect(neverTrue).toEqual([]);
 });

@@ -226,7 +226,8 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
       const bounds = { nodes: context.nodes ?? Infinity, lastOrdinal: state === undefined ? -1 : Infinity };
       const node = protocol.node(createCheckedHost(host, bounds), settings, context);
       const problem = validateHandlers(node, state !== undefined, protocol.check !== undefined);
-      if (problem !== undefined) throw definitionError(problem, definedAt);
+      // By this name, a hunt counts the run as refused and not as a failure of the protocol.
+      if (problem !== undefined) throw Object.assign(definitionError(problem, definedAt), { name: "InputError" });
       if (state !== undefined) node.restore!(state);
       const handlers = withDefaultHandlers(node, bounds, definedAt);
       return protocol.check ? afterEachCallback(handlers, () => host.checkNetwork?.(check)) : handlers;

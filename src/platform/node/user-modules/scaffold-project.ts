@@ -21,6 +21,9 @@ const COMPILER_OPTIONS = {
   types: ["node"],
 };
 
+/** Simulations outlast the default timeout, and Vite would transform the whole linked simulator. */
+const VITEST_CONFIG = "export default { test: { testTimeout: 600_000, experimental: { viteModuleRunner: false } } };\n";
+
 /**
  * Writes the project folder atomically.
  * @param folder its base name names the new kind
@@ -46,10 +49,11 @@ export function scaffoldProject(family: CustomFamily, folder: string): readonly 
   };
   const files = new Map([
     ...[".ts", ".yaml", ".test.ts"].map(example),
-    ["package.json", `${JSON.stringify(createPackageJson(name, absolute), undefined, 2)}\n`],
+    ["package.json", `${JSON.stringify(createPackageJson(family, name, absolute), undefined, 2)}\n`],
     ["tsconfig.json", `${JSON.stringify({ compilerOptions: COMPILER_OPTIONS, exclude: ["out"] }, undefined, 2)}\n`],
     [".gitignore", "node_modules/\nout/\n"],
   ]);
+  if (family === "protocol") files.set("vitest.config.js", VITEST_CONFIG);
   const tempFolder = `${absolute}.${process.pid}.part`;
   try {
     mkdirSync(tempFolder, { recursive: true });
@@ -61,20 +65,21 @@ export function scaffoldProject(family: CustomFamily, folder: string): readonly 
   return [...files.keys()];
 }
 
-/** Depends on this installation, and on the Node types and compiler that it is tested with. */
-function createPackageJson(name: string, absolute: string): object {
+/** Depends on this installation, and on the Node types, compiler and test runner that it is tested with. */
+function createPackageJson(family: CustomFamily, name: string, absolute: string): object {
   const manifest = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
-  const { typescript, "@types/node": nodeTypes } = manifest.devDependencies ?? {};
+  const { typescript, vitest, "@types/node": nodeTypes } = manifest.devDependencies ?? {};
+  const hunts = family === "protocol";
   return {
     name,
     private: true,
     type: "module",
     scripts: {
       start: `resonance sweep ${name}.yaml --seeds 20 --until certain --out out`,
-      test: `tsc && node --test ${name}.test.ts`,
+      test: `tsc && ${hunts ? "vitest run" : "node --test"} ${name}.test.ts`,
     },
     dependencies: { "resonance-sim": `file:${relative(absolute, PACKAGE_ROOT).split(sep).join("/")}` },
-    devDependencies: { "@types/node": nodeTypes, typescript },
+    devDependencies: { "@types/node": nodeTypes, typescript, ...(hunts && { vitest }) },
     optionalDependencies: manifest.optionalDependencies,
   };
 }

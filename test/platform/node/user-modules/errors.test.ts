@@ -22,7 +22,7 @@ describe("an error in a module of one's own", () => {
       "through a computed path",
     ],
     ["lastSent = value;", "host.work({ operations: -1, bytes: 0 }, 0);", "each 0 or more"],
-    ["encodeReading(reading), 0", '"hello", 0', "host.send() takes a frame"],
+    ["Uint8Array.of(...bytes, ...checksumOf(bytes)), 0", '"hello", 0', "host.send() takes a frame"],
     ["host.send(neighbour", "host.send(5", "the address of a neighbour, not 5"],
     ["block.firstOrdinal + index", "99999", "the sample's ordinal"],
     ["lastSent = value;", "host.broadcast(new Uint8Array(2 ** 24 + 1), 0);", "at most 16777216 bytes"],

@@ -11,6 +11,8 @@ const [MODULE, PROGRAM] = ["custom-protocols", "library"].map(
   (guide) => /^```ts\n([\s\S]*?)^```/m.exec(read(`docs/guides/${guide}.md`))![1]!,
 );
 
+const ASSERTING = /^## Assertions[\s\S]*?^```ts\n([\s\S]*?)^```/m.exec(read("docs/guides/custom-protocols.md"))![1]!;
+
 describe("resonance new", () => {
   it("writes a protocol whose types, tests and scenario work, as does the manual's code beside it", async () => {
     const outer = project();
@@ -24,7 +26,9 @@ describe("resonance new", () => {
       join(cwd, "node_modules/resonance-sim"),
       "junction",
     );
-    symlinkSync(join(root, "node_modules/@types"), join(cwd, "node_modules/@types"), "junction");
+    for (const name of ["@types", "vitest"])
+      symlinkSync(join(root, "node_modules", name), join(cwd, "node_modules", name), "junction");
+    writeFileSync(join(cwd, "asserting.ts"), ASSERTING);
     writeFileSync(join(cwd, "manual.ts"), MODULE!);
     writeFileSync(join(cwd, "program.ts"), PROGRAM!);
     const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
@@ -35,7 +39,23 @@ describe("resonance new", () => {
     writeFileSync(scenario, readFileSync(scenario, "utf8").replace("duration: 1 h", "duration: 1 min"));
     const program = node("program.ts");
     expect([program.stderr, program.stdout.includes("circumstances")]).toEqual(["", true]);
-    expect(node("--test-reporter=tap", "my-gossip.test.ts").stdout).toMatch(/# pass 2\n# fail 0/);
+    const tests = join(cwd, "my-gossip.test.ts");
+    writeFileSync(tests, readFileSync(tests, "utf8").replace("runs: 200", "runs: 4, workers: 1"));
+    const report = node(join(root, "node_modules/vitest/vitest.mjs"), "run", "--reporter=tap-flat").stdout;
+    expect(report.match(/^(not )?ok/gm), report).toEqual(["ok", "ok", "ok"]);
+  });
+
+  it.each([
+    ["best < 256", "best < 256", []],
+    ["best < 256", "best < 1", [["always", "the draw fits a byte"]]],
+    ["Math.max(best, frame[0]!)", "best", [["eventually", "all agree"]]],
+  ])("has a manual whose assertions --check evaluates: %s as %s", async (passage, instead, expected) => {
+    const scenario = SCENARIO.replace(", delta: 2 Hz, fanout: 1", "").replace(/ {2}deadband.*\n/, "");
+    const folder = project({ "gossip.ts": ASSERTING.replace(passage, instead), "s.yaml": scenario });
+    const { code, stdout } = await calledIn(folder, "run", "./s.yaml", "--json", "--check");
+    const { violations, sometimes } = JSON.parse(stdout).protocols.mine;
+    expect(violations.map(({ invariant, property }) => [invariant, property])).toEqual(expected);
+    expect([code, sometimes["a larger draw arrives"] > 0]).toEqual([expected.length, true]);
   });
 
   it("has a manual whose protocol delivers what send-all does", async () => {

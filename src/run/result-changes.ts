@@ -100,6 +100,8 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "Cooja's edges and K7 links are directed, and Cooja's unit disk gives links. K7 bursts without a row count as lost, and losses refer to the trace's frame length.",
     "In mesh files, an SNR of -32 dB is no link, units in the headings of positions apply, and degrees under x and y are not read as metres.",
     "A `latent-stream` node starts a new session when its next hop changes; before, sealed streams to a former parent were lost for good.",
+    "A `latent-stream` gateway delivers a state once if it arrives through two neighbours.",
+    "A corrupted direct message that lacks its send time counts as malformed instead of ending the run.",
   ],
 };
 

@@ -101,8 +101,10 @@ export class DirectMessageSource {
 
 /** Records the arrival and latency of a text at its destination. */
 export function countDirectMessageArrival(host: Host, text: Uint8Array): void {
-  const sentUs = new DataView(text.buffer, text.byteOffset, text.length).getFloat64(0);
-  host.note("message-arrived", Math.max(0, host.clockUs() - sentUs) / US_PER_S);
+  const hasTime = text.length >= Float64Array.BYTES_PER_ELEMENT; // a corrupted packet may be shorter
+  const sentUs = hasTime ? new DataView(text.buffer, text.byteOffset).getFloat64(0) : Number.NaN;
+  if (!Number.isFinite(sentUs)) host.note("malformed");
+  else host.note("message-arrived", Math.max(0, host.clockUs() - sentUs) / US_PER_S);
 }
 
 /** Direct-message traffic of a network. */

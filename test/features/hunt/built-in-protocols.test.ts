@@ -33,5 +33,5 @@ describe("the scenarios in scenarios/hunt", () => {
 it.each(readdirSync(REGRESSIONS))("the defect in %s stays fixed", (file) => {
   const { failures, coverage } = judgeTrial(parse(readFileSync(resolve(REGRESSIONS, file), "utf8")));
   expect(failures).toEqual([]);
-  expect(coverage.checked).toContain("recovery");
+  expect(coverage.deliveries).toBeGreaterThan(0);
 });

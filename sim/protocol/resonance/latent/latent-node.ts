@@ -160,7 +160,10 @@ export class LatentNode extends BaseNode {
     const latent = this.#receiverFor(from).onStreamFrame(wire, header);
     if (latent === undefined) return;
     const hops = latent.hops + 1;
-    if (this.#host.isGateway) this.#deliver(latent, hops);
+    // After a change of route, a state that was not acknowledged arrives through a second neighbour.
+    const isCopy = () => [...this.#downlinks].some(([peer, one]) => peer !== from && one.hasReceived(latent));
+    if (this.#host.isGateway && isCopy()) this.#host.note("duplicate");
+    else if (this.#host.isGateway) this.#deliver(latent, hops);
     else if (hops >= TREE_HOPS_MAX) this.#host.note("ttl-expired");
     else {
       this.#host.note("forwarded");

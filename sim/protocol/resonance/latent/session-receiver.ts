@@ -24,6 +24,7 @@ import { createOpener, createSealer, handshakeFrame, type LatentNetwork, meetsSe
 const ENDED_MAX = 64;
 /** Our choice: recent states remembered, to detect duplicates across sessions. */
 const DELIVERED_MAX = 64;
+const identityOf = ({ timestampMs, origin }: LatentState) => `${timestampMs}/${origin}`;
 
 export type SessionReceiverState = {
   readonly responder: ResponderState;
@@ -201,11 +202,15 @@ export class SessionReceiver {
     return undefined;
   }
 
-  #checkDuplicate({ timestampMs, origin }: LatentState): boolean {
-    const identity = `${timestampMs}/${origin}`;
-    if (this.#delivered.includes(identity)) return true;
+  /** Whether this peer has sent a state recently. */
+  hasReceived(latent: LatentState): boolean {
+    return this.#delivered.includes(identityOf(latent));
+  }
+
+  #checkDuplicate(latent: LatentState): boolean {
+    if (this.hasReceived(latent)) return true;
     if (this.#delivered.length === DELIVERED_MAX) this.#delivered.shift();
-    this.#delivered.push(identity);
+    this.#delivered.push(identityOf(latent));
     return false;
   }
 

@@ -102,6 +102,8 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "A `latent-stream` node starts a new session when its next hop changes; before, sealed streams to a former parent were lost for good.",
     "A `latent-stream` gateway delivers a state once if it arrives through two neighbours.",
     "A corrupted direct message that lacks its send time counts as malformed instead of ending the run.",
+    "A LoRaWAN network server ignores a Join-Request with an old DevNonce, so a replay no longer resets the frame counters.",
+    "Only frames to its parent decide whether a sleeping leaf detaches or ends its search.",
   ],
 };
 

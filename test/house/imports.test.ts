@@ -107,6 +107,7 @@ describe("files", () => {
     "test/fuzz/child.ts",
     "test/fuzz/broken-targets.ts",
     "test/planted-bugs/main.ts",
+    "test/features/hunt/built-in-hunt.ts",
     "test/planted-bugs/plant.ts",
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",

@@ -231,7 +231,8 @@ export class CslWindows implements DataListener {
   sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void {
     if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
     else {
-      if (this.isLeaf(node) && this.search.recordOutcome(node, outcome)) this.scheduleNextPoll(node, outcome);
+      const isToParent = this.isLeaf(node) && this.parts.air.destination[node] === this.parentOf[node];
+      if (isToParent && this.search.recordOutcome(node, outcome)) this.scheduleNextPoll(node, outcome);
       this.parts.upper.sendEnded(node, token, outcome, transmissions);
     }
   }

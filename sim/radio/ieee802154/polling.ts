@@ -196,7 +196,8 @@ export class Polling implements DataListener {
     if (isIndirectToken(token)) this.indirect.onSendEnded(node, token, outcome);
     else if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
     else {
-      if (this.parentOf[node] !== NO_PARENT && this.search.recordOutcome(node, outcome)) this.schedulePoll(node);
+      const isToParent = this.parentOf[node] !== NO_PARENT && this.parts.air.destination[node] === this.parentOf[node];
+      if (isToParent && this.search.recordOutcome(node, outcome)) this.schedulePoll(node);
       if (outcome === "acknowledged" && this.framePending[node] === 1) this.sendPoll(node);
       this.parts.listener.sendEnded(node, token, outcome, transmissions);
     }

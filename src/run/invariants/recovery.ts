@@ -155,6 +155,9 @@ export class RecoveryChecker {
     const currents = nodes.flatMap(({ battery, board, isLeaf }, node) => {
       const lowestA = Math.min(...run.currentsA(node));
       if (battery === undefined || lowestA <= factor * levelsA[node]) return [];
+      // Where nothing can arrive, a reboot rightly restarts a back-off that may last for hours.
+      const hasRebooted = this.#spec.faults!.some((one) => one.kind === "up" && one.node === node);
+      if (hasRebooted && this.#lasting.length > 0 && controls[0].arrivals.size === 0) return [];
       // Routes may have changed for good, so a relay may have taken over the load of any other like it.
       const isAlike = (other: number) => nodes[other].battery !== undefined && nodes[other].board === board;
       const isPeer = (other: number) => isAlike(other) && medium.isAlwaysOn(other) === medium.isAlwaysOn(node);

@@ -136,6 +136,9 @@ export function encodeJoinRequest(devAddr: number, requestCount: number): Uint8A
   return bytes;
 }
 
+/** The DevNonce of a Join-Request. */
+export const devNonceOf = (request: Uint8Array): number => request[NONCE_OFFSET] | (request[NONCE_OFFSET + 1] << 8);
+
 export function encodeJoinAccept(devAddr: number): Uint8Array {
   return encodeJoin("accept", devAddr);
 }

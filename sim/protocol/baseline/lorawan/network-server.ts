@@ -8,7 +8,15 @@ import type { LorawanHost } from "../../../lorawan-host.ts";
 import { decodeReadings } from "../payload.ts";
 import { recoverTimestamp } from "../reading-timestamps.ts";
 import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers, type UplinkRecord } from "./adr-algorithms.ts";
-import { type DataFrame, decodeFrame, decodeJoin, encodeFrame, encodeJoinAccept, FCNT_MODULUS } from "./frame.ts";
+import {
+  type DataFrame,
+  decodeFrame,
+  decodeJoin,
+  devNonceOf,
+  encodeFrame,
+  encodeJoinAccept,
+  FCNT_MODULUS,
+} from "./frame.ts";
 import {
   DEFAULT_LINK_SETTINGS,
   encodeLinkAdrReq,
@@ -42,6 +50,8 @@ type DeviceRecord = {
   readonly fCntDown: number;
   /** `null` if ADR is off. */
   readonly link: ServerLinkState | null;
+  /** DevNonce of the newest Join-Request. */
+  readonly devNonce?: number;
 };
 
 type ServerLinkState = LinkRecord & {
@@ -124,9 +134,11 @@ export class NetworkServer {
     else this.#acceptJoin(join.device, best, from);
   }
 
-  /** Resets the device's frame counters and sends a Join-Accept. */
-  #acceptJoin(device: number, { gateway }: Reception, from: Address | null): void {
-    this.#devices.set(device, { ...NEW_DEVICE, newestMs: this.#devices.get(device)?.newestMs ?? 0 });
+  /** Resets the device's frame counters and sends a Join-Accept, unless the request is a replay: DevNonce counts up. */
+  #acceptJoin(device: number, { gateway, bytes }: Reception, from: Address | null): void {
+    const { newestMs, devNonce } = this.#devices.get(device) ?? NEW_DEVICE;
+    if (devNonce !== undefined && !isLater(devNonceOf(bytes), devNonce)) return;
+    this.#devices.set(device, { ...NEW_DEVICE, newestMs, devNonce: devNonceOf(bytes) });
     if (from !== null && gateway === this.#host.name) this.#host.send(from, encodeJoinAccept(device), 0);
   }
 
@@ -139,6 +151,7 @@ export class NetworkServer {
     const newSettings = link === null || linkSettingsEqual(link.requested, link.current) ? undefined : link.requested;
     const needsDownlink = frame.isConfirmed || frame.asksForAnswer === true || newSettings !== undefined;
     this.#devices.set(frame.device, {
+      ...previous,
       fCntUp: isNew ? frame.counter : previous.fCntUp,
       newestMs: isNew ? this.#publish(name, frame, previous.newestMs, isBestHere) : previous.newestMs,
       fCntDown: (previous.fCntDown + (needsDownlink ? 1 : 0)) % FCNT_MODULUS,

@@ -31,7 +31,8 @@ describe("the scenarios in scenarios/hunt", () => {
 });
 
 it.each(readdirSync(REGRESSIONS))("the defect in %s stays fixed", (file) => {
-  const { failures, coverage } = judgeTrial(parse(readFileSync(resolve(REGRESSIONS, file), "utf8")));
+  const path = resolve(REGRESSIONS, file);
+  const { failures, coverage } = judgeTrial(parse(readFileSync(path, "utf8")), { file: path, set: [] });
   expect(failures).toEqual([]);
   expect(coverage.deliveries).toBeGreaterThan(0);
 });

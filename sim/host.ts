@@ -71,8 +71,8 @@ export interface NodeState<State = PlainData> extends Pick<Host, "name" | "isGat
 
 export type NetworkCheck = (nodes: readonly NodeState[], assert: NetworkAssert) => void;
 
-/** The services available to a protocol node. */
-export interface Host extends Assert {
+/** The services available to a protocol node. A test's own host may omit the optional ones. */
+export interface Host extends Partial<Assert> {
   /** The node's stable name, as used in messages. */
   readonly name: string;
   /** Whether this node is the mains-powered gateway. */
@@ -91,7 +91,7 @@ export interface Host extends Assert {
   /** Converts a {@link clockUs} value to the settable time of day used in messages. Default: identity. */
   timeOfDayUs?(clockUs: number): number;
   /** ms on the local clock since the latest boot, as an unsigned 32-bit counter: it wraps after 49.7 days, or at an `uptime-wrap` fault. */
-  uptimeMs(): number;
+  uptimeMs?(): number;
   /** A uniform draw in [0, 1) from the node's RNG stream. */
   random(): number;
 
@@ -189,6 +189,9 @@ export interface Host extends Assert {
   /** Rescans upcoming samples. Call it when anything other than a sample changes the result of {@link ProtocolNode.scanSamples}. */
   rescanSamples(): void;
 }
+
+/** The host that `defineProtocol` gives a node: it always has the uptime and assertions. */
+export type NodeHost = Host & Required<Pick<Host, "uptimeMs" | keyof Assert>>;
 
 /** Data that survives `JSON.stringify` and `structuredClone` unchanged, including typed arrays. */
 export type PlainData =

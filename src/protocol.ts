@@ -24,6 +24,7 @@ export type {
   Fact,
   Host,
   NetworkAssert,
+  NodeHost,
   NodeState,
   PlainData,
   Protocol,

@@ -1,10 +1,12 @@
 /** `defineProtocol` for user-defined protocols: validates them and fills in defaults. */
 
 import type { Parameters, Values } from "../../../models/base/parameters.ts";
+import { US_PER_MS } from "../../../models/base/units.ts";
 import type {
   Host,
   NetworkAssert,
   NetworkCheck,
+  NodeHost,
   NodeState,
   PlainData,
   Protocol,
@@ -39,7 +41,7 @@ interface HostBounds {
 }
 
 /** Wraps a host with argument checks. Frames are copied, so the caller may reuse its buffers. */
-function createCheckedHost(host: Host, bounds: HostBounds): Host {
+function createCheckedHost(host: Host, bounds: HostBounds): NodeHost {
   const { base, perNode } = SAME_INSTANT_ACTIONS;
   const actionsMax = base + (Number.isFinite(bounds.nodes) ? perNode * bounds.nodes : 0);
   const countAction = createInstantCounter(host);
@@ -49,11 +51,22 @@ function createCheckedHost(host: Host, bounds: HostBounds): Host {
       `host.${call}() is in a loop that never lets time pass: ${host.name} made over ${actionsMax} such calls at one instant. Wait with host.setTimer()`,
     );
   };
-  return withOverrides(host, {
+  return withOverrides(host as NodeHost, {
+    ...missingCalls(host),
     ...checkedSendCalls(host, bounds, checkAction),
     ...checkedTimerCalls(host, checkAction),
     ...checkedRecordCalls(host, bounds),
   });
+}
+
+/** Stands in for what a test's own host may lack: the uptime counts from now, and assertions are not evaluated. */
+function missingCalls(host: Host): Partial<NodeHost> {
+  const bootUs = host.uptimeMs ? 0 : host.clockUs();
+  return {
+    ...(!host.uptimeMs && { uptimeMs: () => Math.floor((host.clockUs() - bootUs) / US_PER_MS) >>> 0 }),
+    ...(!host.always && { always: noop }),
+    ...(!host.sometimes && { sometimes: noop }),
+  };
 }
 
 /** Returns a function that counts its calls at the current instant. */
@@ -185,14 +198,14 @@ export interface NodeReactions<State extends PlainData = PlainData> extends Part
   compare?(value: number): { readonly found: number; readonly limit: number } | undefined;
 }
 
-/** A user-defined protocol: its settings and node behaviour. */
-export interface ProtocolDefinition<G extends Parameters, State extends PlainData = PlainData>
+/** A user-defined protocol: its settings and node behaviour. `H` is the host that its nodes need, at most {@link NodeHost}. */
+export interface ProtocolDefinition<G extends Parameters, State extends PlainData = PlainData, H extends Host = Host>
   extends Partial<Pick<ProtocolModel<G>, "source" | "notes" | "warnings" | "signsOfLife" | "facts">>,
     Pick<ProtocolModel<G>, "summary" | "carriesTexts" | "needsNoSensor"> {
   /** Its settings, with units, bounds and defaults; none by default. */
   readonly parameters?: G;
   /** Creates a node. Keep all state in here, since one process runs many nodes and runs. */
-  node(host: Host, settings: Values<G>, context: ProtocolContext): NodeReactions<State>;
+  node(host: H, settings: Values<G>, context: ProtocolContext): NodeReactions<State>;
   /** Asserts properties of all nodes that are up. Checked runs call it between callbacks; it must keep no state. */
   check?(nodes: readonly NodeState<State>[], assert: NetworkAssert, settings: Values<G>): void;
   /** Properties of all nodes: work per sample (none by default), use of datagrams or streams, and names of frames. */
@@ -213,7 +226,7 @@ const MEMBERS =
  * @throws Error if `node` is missing or a member is unknown
  */
 export function defineProtocol<const G extends Parameters = Record<never, never>, State extends PlainData = PlainData>(
-  protocol: ProtocolDefinition<G, State>,
+  protocol: ProtocolDefinition<G, State, NodeHost>,
 ): OwnProtocol<G> {
   if (typeof protocol?.node !== "function") throw new Error("defineProtocol() takes { summary, node(host) { … } }");
   const unknown = Object.keys(protocol).find((name) => !MEMBERS.includes(name));

@@ -64,6 +64,8 @@ export interface HuntResult {
   readonly findings: readonly HuntFinding[];
   /** The keys of `coverage.sometimes` that no run made true. */
   readonly neverTrue: readonly string[];
+  /** The scenario's protocols that had no valid run. */
+  readonly untried: readonly string[];
   readonly coverage: HuntCoverage;
   readonly warnings: readonly string[];
 }

@@ -65,7 +65,8 @@ export async function hunt(scenario: ScenarioSource | LoadedScenario, options: H
   const problem = [
     !isWithin(shard.of, 1) && "shard must have a whole number of parts",
     !isWithin(shard.part, 1, shard.of) && `shard must be a part from 1 to ${shard.of}`,
-    !isWithin(runs, shard.of) && `runs must be a whole number of at least ${shard.of}`,
+    !isWithin(runs, 1) && "runs must be a whole number of at least 1",
+    runs < shard.of && `runs counts all shards, so it must be at least ${shard.of}`,
     !isWithin(workers, 1, MAX_WORKERS) && `workers must be a whole number from 1 to ${MAX_WORKERS}`,
     !(timeS > 0) && "timeS must be above 0",
     options.out === "" && "out must name a folder",

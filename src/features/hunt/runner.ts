@@ -99,14 +99,16 @@ export async function runHunt(request: Request, plan: HuntPlan): Promise<HuntRes
   await pool.end();
   failed.signal.throwIfAborted();
   if (opened === undefined) throw signal.reason;
-  const { scenario, seed, hazards } = opened;
+  const { scenario, seed, protocols, hazards } = opened;
   const limit = trialIndex(tally.runs) >= runs ? "runs" : "time";
+  // A run that crashed adds no coverage, but its protocol was tried.
+  const unbroken = protocols.filter((name) => ![...findings.values()].some(({ protocol }) => protocol === name));
   return {
     scenario,
     seed,
     tookS: elapsedS(),
     stoppedBy: signal.aborted ? "signal" : (tally.stoppedBy ?? limit),
     findings: tally.groups.map((group) => ({ ...findings.get(group)!, count: group.count })),
-    ...tally.summarise(hazards),
+    ...tally.summarise(unbroken, hazards),
   };
 }

@@ -16,6 +16,8 @@ export interface FailureGroup {
   count: number;
 }
 
+type Summary = Pick<HuntResult, "runs" | "refused" | "coverage" | "neverTrue" | "untried" | "warnings">;
+
 export class Tally {
   runs = 0;
   /** Set if no further trial is to be added. */
@@ -49,19 +51,21 @@ export class Tally {
   }
 
   /** @param hazards possible causes of nondeterminism in users' code */
-  summarise(hazards: readonly string[]): Pick<HuntResult, "runs" | "refused" | "coverage" | "neverTrue" | "warnings"> {
+  summarise(protocols: readonly string[], hazards: readonly string[]): Summary {
     const { runs } = this;
     const [refused, coverage] = [this.#refused, this.#coverage];
     const zeros = (counts: HuntCoverage["checked"]) => Object.keys(counts).filter((name) => counts[name] === 0);
     const [neverTrue, unjudged] = [zeros(coverage.sometimes), zeros(coverage.checked).join(", ")];
+    const untried = protocols.filter((name) => !Object.hasOwn(coverage.protocols, name));
     const warnings = [
       refused > 0 && `${refused} of ${runs} drawn scenarios were invalid. The first: ${this.#firstRefusal}`,
+      untried.length > 0 && `Not tested, since no valid run of this hunt or shard had them: ${untried.join(", ")}.`,
       coverage.events > 0 && coverage.deliveries === 0 && "No run delivered a reading, so little was checked.",
       coverage.events > 0 && unjudged && `No run could be judged for: ${unjudged}.`,
       ...neverTrue.map((name) => `${name}: this \`sometimes\` was never true.`),
       ...hazards.map((hazard) => `${hazard}: if this affects the simulation, findings are not reproducible.`),
     ];
-    return { runs, refused, neverTrue, coverage, warnings: warnings.flatMap((one) => one || []) };
+    return { runs, refused, neverTrue, untried, coverage, warnings: warnings.flatMap((one) => one || []) };
   }
 
   #group(index: number, failure: HuntFailure): void {

@@ -21,9 +21,10 @@ function createTasks(request: Request, folder: string) {
   const draw = (index: number) => drawTrial(space, settings.seed, index);
   const judge = (trial: Trial) => judgeTrial(trial, { file: request.file, set: [] }, read);
   const origin = { file: request.file, folder };
+  const protocols = Object.keys(settings.protocols);
   const hazards = findCustomKindUses(settings).flatMap(({ unsteady }) => unsteady ?? []);
   return {
-    open: () => ({ text, scenario: settings.title, seed: settings.seed, hazards }),
+    open: () => ({ text, scenario: settings.title, seed: settings.seed, protocols, hazards }),
     judge(index: number) {
       const trial = draw(index);
       const judgement = judge(trial);

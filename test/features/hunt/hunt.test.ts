@@ -105,6 +105,13 @@ describe("a hunt whose threads are simulated here", () => {
     expect(one.coverage).not.toEqual(other.coverage);
   });
 
+  it("names the protocols that it did not reach", async () => {
+    const set = ["protocols.send-all={}"];
+    const [short, long] = [await hunt(file, { set, runs: 1 }), await hunt(file, { set, runs: 2, throws: false })];
+    expect([short.untried, long.untried]).toEqual([["send-all"], []]);
+    expect(short.warnings.filter((one) => one.includes("send-all"))).toHaveLength(1);
+  });
+
   it("is split into shards without gap or overlap", async () => {
     const whole = await hunt(file, { runs: 7 });
     const parts = await Promise.all([1, 2].map((part) => hunt(file, { runs: 7, shard: { part, of: 2 } })));
@@ -201,6 +208,7 @@ describe("a hunt whose threads are simulated here", () => {
     ["--workers", "0"],
     ["--time", "0 s"],
     ["--shard", "3/2"],
+    ["--shard", "5/8", "--runs", "3"],
     ["--set", "nodes.cuont=3"],
     ["--no-code"],
   ])("refuses %s %s, and writes nothing", async (...words) => {

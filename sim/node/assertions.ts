@@ -22,6 +22,8 @@ type Report = (kind: "always" | "eventually", name: string, node: number, atUs: 
 export class Assertions {
   /** How often each `sometimes` that was reached was true. */
   readonly timesTrue = new Map<string, number>();
+  /** Whether any `always` or `eventually` was evaluated. */
+  hasJudged = false;
   readonly #world: CheckedWorld;
   readonly #report: Report;
   readonly #names = new Set<string>();
@@ -100,6 +102,7 @@ export class Assertions {
       throw new Error(`${call}() takes a name and true or false, not ${typeof name} and ${typeof condition}`);
     if (this.#names.add(name).size > NAMES_MAX)
       throw new Error(`${call}() takes at most ${NAMES_MAX} different names. Keep values out of them`);
+    this.hasJudged ||= call !== "sometimes";
     return condition;
   }
 }

@@ -105,10 +105,12 @@ describe("a hunt whose threads are simulated here", () => {
     expect(one.coverage).not.toEqual(other.coverage);
   });
 
-  it("names the protocols that it did not reach", async () => {
+  it("names the protocols that it did not reach, and claims only assertions that exist", async () => {
     const set = ["protocols.send-all={}"];
     const [short, long] = [await hunt(file, { set, runs: 1 }), await hunt(file, { set, runs: 2, throws: false })];
     expect([short.untried, long.untried]).toEqual([["send-all"], []]);
+    // Only the first of the two has assertions.
+    expect(long.coverage.checked).toMatchObject({ twice: 2, always: 1 });
     expect(short.warnings.filter((one) => one.includes("send-all"))).toHaveLength(1);
   });
 

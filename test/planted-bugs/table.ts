@@ -1,11 +1,8 @@
 /** Bugs that a behavioural test must catch. `npm run test:planted` plants each in turn. Pinned digests do not count: they catch any change. */
+import type { SourceEdit } from "./patch-sources.ts";
 
-export interface PlantedBug {
+export interface PlantedBug extends SourceEdit {
   readonly name: string;
-  readonly file: string;
-  /** Occurs exactly once in the file. */
-  readonly text: string;
-  readonly replacement: string;
   /** The test file that must fail. */
   readonly test: string;
 }

@@ -1,0 +1,20 @@
+title: Four protocols on small networks
+description: The one scenario from which hunt has to find each planted bug. It names no fault and no expectation.
+duration: 20 min
+nodes: { count: 6, gateways: 1 }
+topology: { kind: grid }
+sensor: { kind: vibration, every: 15 s }
+audience: { who: sink }
+reporting: { silence: 1 min }
+protocols:
+  mqtt-deadband: { delta: 2 Hz, keepAlive: 30 s, cleanSession: false }
+  send-all: { forward: plumtree, ttl: 8, seenCache: 256 }
+  meshtastic: { report: { kind: clock, interval: 1 min }, publicChannel: false, repeatReadings: true }
+  meshcore: { report: { kind: clock, interval: 1 min }, repeaters: 100 % }
+sweep:
+  topology.kind: [grid, complete]
+  together: { radio: [null, ieee802154], nodes.mains: [null, relays] }
+  routing: [known, rpl]
+  audience.who: [sink, all]
+  protocols.mqtt-deadband.qos: [0, 1, 2]
+  protocols.mqtt-deadband.inflightMessages: [1, 20]

@@ -6,6 +6,7 @@ topology: { kind: grid }
 sensor: { kind: vibration, every: 15 s }
 audience: { who: sink }
 reporting: { silence: 1 min }
+check: { eventBudget: 500000 }
 protocols:
   mqtt-deadband: { delta: 2 Hz, keepAlive: 30 s, cleanSession: false }
   send-all: { forward: plumtree, ttl: 8, seenCache: 256 }

@@ -9,13 +9,16 @@ reporting: { silence: 1 min }
 check: { eventBudget: 500000 }
 protocols:
   mqtt-deadband: { delta: 2 Hz, keepAlive: 30 s, cleanSession: false }
-  send-all: { forward: plumtree, ttl: 8, seenCache: 256 }
+  send-all: { route: flood, forward: plumtree, ttl: 8, seenCache: 256 }
   meshtastic: { report: { kind: clock, interval: 1 min }, publicChannel: false, repeatReadings: true }
   meshcore: { report: { kind: clock, interval: 1 min }, repeaters: 100 % }
 sweep:
   topology.kind: [grid, complete]
-  together: { radio: [null, ieee802154], nodes.mains: [null, relays] }
+  together: # ideal links, slow lossy links, or a radio with sleeping leaves
+    topology.link: [null, { kind: lossy, loss: 5 %, retries: 0, latency: [10 ms, 1 s] }, null]
+    radio: [null, null, ieee802154]
+    nodes.mains: [null, null, relays]
   routing: [known, rpl]
   audience.who: [sink, all]
-  protocols.mqtt-deadband.qos: [0, 1, 2]
+  protocols.mqtt-deadband.qos: [1, 2]
   protocols.mqtt-deadband.inflightMessages: [1, 20]

@@ -56,7 +56,7 @@ function measure(name: string, seeds: readonly number[]): string[] {
 }
 
 const { values, positionals } = parseArgs({
-  options: { seeds: { type: "string", default: "3" } },
+  options: { seeds: { type: "string", default: "1" } },
   allowPositionals: true,
 });
 const seeds = Array.from({ length: Number(values.seeds) }, (_, i) => i + 1);
@@ -72,4 +72,5 @@ const HEADER = ["Bug", "Source", "Found by", "Runs needed", "CPU (s)", "Nodes", 
 printRow(HEADER);
 printRow(HEADER.map(() => "---"));
 for (const name of names.filter((one) => one !== "sound")) printRow(measure(name, seeds));
-if (names.includes("sound")) console.log(`\nRuns of the sound copies: ${seeds.map((seed) => search([], seed).runs).join(", ")}`);
+if (names.includes("sound"))
+  console.log(`\nRuns of the sound copies: ${seeds.map((seed) => search([], seed).runs).join(", ")}`);

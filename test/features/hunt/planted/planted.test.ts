@@ -1,0 +1,40 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import type { HuntResult } from "../../../../src/features/hunt/index.ts";
+import { read } from "../../../house/project.ts";
+import { applyEdits, type SourceEdit } from "../../../planted-bugs/patch-sources.ts";
+import { BUGS, editsFor } from "./bugs.ts";
+import { CLI, GENERAL_SCENARIO, runPlanted } from "./run-planted.ts";
+
+function applyAll(edits: readonly SourceEdit[]): void {
+  for (const [file, own] of Map.groupBy(edits, (edit) => edit.file)) applyEdits(read(file), own);
+}
+
+it("each bug can be planted in the present sources, and has its row in the manual", () => {
+  const manual = read("docs/guides/hunt.md");
+  for (const [name, { title, source }] of Object.entries(BUGS)) {
+    applyAll(editsFor([name]));
+    expect(manual).toContain(`| ${title} | ${source} |`);
+  }
+  const [edit] = BUGS["ids-kept"].edits;
+  for (const text of ["no such text", "const"]) expect(() => applyAll([{ ...edit, text }])).toThrow();
+});
+
+// `npm run test:hunt` plants all bugs, and also hunts the sound copies.
+it("hunt finds a planted bug, and its small scenario fails only with that bug", () => {
+  const out = mkdtempSync(join(tmpdir(), "resonance-planted-"));
+  onTestFinished(() => rmSync(out, { recursive: true }));
+  const bugs = ["repeat-delivered"];
+  const options = ["--runs", "8", "--seed", "1", "--workers", "1", "--out", out, "--json"];
+  const { status, output } = runPlanted<HuntResult>(bugs, CLI, "hunt", GENERAL_SCENARIO, ...options);
+  expect(status).toBe(1);
+  expect(output.findings).toMatchObject([
+    { protocol: "meshtastic", kind: "twice", isShrunk: true, isRepeatable: true },
+  ]);
+  const [{ nodes, faults, file }] = output.findings;
+  expect(nodes).toBeLessThan(5);
+  expect(faults).toBeLessThanOrEqual(3);
+  expect(runPlanted([], CLI, "run", file!, "--check", "--json").status).toBe(0);
+});

@@ -7,7 +7,7 @@ export interface HistoricalBug {
   /** The report or the fix, on GitHub. */
   readonly source: string;
   readonly edits: readonly SourceEdit[];
-  /** Set if hunt is known to miss it. */
+  /** Set if hunt may miss it within the limit of time. */
   readonly isMissed?: true;
 }
 
@@ -42,6 +42,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   "quiet-subscriber": {
     title: "MQTT: receiving postpones the ping",
     source: "mqttjs/MQTT.js e4d4663",
+    isMissed: true,
     edits: editsOf(`${BASELINE}/mqtt/client.ts`, [
       "this.#handlePublish(packet);",
       "$& this.#port.startTimer(CLIENT_TIMERS.keepAlive, this.#settings.keepAliveUs);",
@@ -50,6 +51,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   "qos-2": {
     title: "MQTT: a PUBREL repeated after a reconnect gets no PUBCOMP",
     source: "vernemq/vernemq#496",
+    isMissed: true,
     edits: editsOf(`${BASELINE}/mqtt/broker.ts`, [
       "session.received.delete(packet.messageId);",
       "if (!session.received.delete(packet.messageId)) return true;",

@@ -31,6 +31,7 @@ export type Fact = string;
 /** A byte stream to a peer: TCP over real sockets, or embedded TCP in the simulation. */
 export type StreamId = number;
 export type StreamClosure = "closed" | "reset" | "timed-out" | "refused";
+export type UdpPorts = { readonly sourcePort: number; readonly destinationPort: number };
 
 /** Timing services of the link layer. For frames that carry their age, see TinyOS TEP 133. */
 export interface Timing {
@@ -226,8 +227,9 @@ export interface ProtocolNode {
   /**
    * Handles a datagram from {@link Host.sendDatagram}. The bytes must not be modified.
    * @param from the reply address, at a gateway
+   * @param ports only for guests, which choose their own
    */
-  onDatagram?(datagram: Uint8Array, from: Address): void;
+  onDatagram?(datagram: Uint8Array, from: Address, ports?: UdpPorts): void;
   /** Handles another gateway's {@link Host.sendBackhaul}. The message must not be modified. */
   onBackhaul?(message: PlainData): void;
   onSendOutcome(token: number, outcome: SendOutcome): void;

@@ -2,6 +2,7 @@
 import type { Processor } from "../models/accelerator/processor.ts";
 import type { Board } from "../models/board/board.ts";
 import { type ProcessorSleep, withFirmwareCurrents } from "../models/board/mesh-firmware.ts";
+import type { GuestRecord } from "./guest/guest-record.ts";
 import type { Protocol } from "./host.ts";
 import { findRadio, type MediumSpec } from "./radio/medium-factory.ts";
 import type { NodeSpec, WorldSpec } from "./world-spec.ts";
@@ -10,6 +11,10 @@ import type { NodeSpec, WorldSpec } from "./world-spec.ts";
 export interface EquippedProtocol extends Protocol {
   /** Returns the accelerator for sensing nodes with this board, replacing the world's. */
   readonly acceleratorOn?: ((board: Board) => Processor | undefined) | undefined;
+  /** Its state cannot be copied, so its settings cannot change mid-run. */
+  readonly hasNoSnapshots?: true;
+  /** For guests: called with each new `World`. */
+  guestsIn?(world: object): GuestRecord;
 }
 
 /** Returns the nodes with a protocol's own accelerator, if it has one. Gateways get none. */

@@ -16,6 +16,7 @@ import { DuplicateMonitor } from "./faults/duplicate-monitor.ts";
 import { applyFaultEvent } from "./faults/fault-events.ts";
 import { NodeFailures } from "./faults/node-failures.ts";
 import { applySensorFaults } from "./faults/sensor-faults.ts";
+import type { GuestRecord } from "./guest/guest-record.ts";
 import type { Address, PlainData, Protocol, ProtocolNode, SendOutcome } from "./host.ts";
 import type { Kernel } from "./kernel/kernel.ts";
 import type { DuplicateFilter } from "./net/duplicate-filter.ts";
@@ -25,6 +26,7 @@ import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./ne
 import type { Medium } from "./net/medium.ts";
 import type { Network } from "./net/network.ts";
 import { buildNetworkStack } from "./net/network-stack.ts";
+import type { Routes } from "./net/routes.ts";
 import type { Assertions } from "./node/assertions.ts";
 import { Backhaul } from "./node/backhaul.ts";
 import type { Clocks } from "./node/clocks.ts";
@@ -135,6 +137,9 @@ export class World implements HostDependencies {
   private readonly awake: AwakeOverhead | undefined;
   readonly duplicates: DuplicateFilter;
   readonly network: Network;
+  readonly routes: Routes;
+  readonly indexByName: NameIndex;
+  readonly guests: GuestRecord | undefined;
   readonly linkLayer: StochasticLinkLayer;
   readonly backhaul: Backhaul;
   readonly clocks: Clocks;
@@ -146,7 +151,7 @@ export class World implements HostDependencies {
   private protocol: Protocol;
   /** Pending changes, in time order. */
   private readonly changes: WorldChange[];
-  private readonly protocolNodes: ProtocolNode[];
+  readonly protocolNodes: ProtocolNode[];
   readonly joined: () => void;
   readonly copies: DuplicateMonitor | undefined;
   readonly draws: NodeRng;
@@ -176,13 +181,13 @@ export class World implements HostDependencies {
     this.protocolNodes = new Array<ProtocolNode>(nodes);
     this.diedUs = new Float64Array(nodes).fill(Number.POSITIVE_INFINITY);
     this.digest = new Digest(nodeKeys, spec.digestWindowUs, spec.durationUs);
-    const byName = NameIndex.of(nodes, (node) => spec.nodes[node].name);
+    this.indexByName = NameIndex.of(nodes, (node) => spec.nodes[node].name);
     this.copies = DuplicateMonitor.of(spec.faults);
     this.observers = new ObserverHub(
       this.kernel,
       this.digest,
       nodeKeys,
-      byName,
+      this.indexByName,
       collectObservers(spec, observers, this.copies),
     );
     this.ledger = createEnergyLedger(spec, this.medium, processors);
@@ -202,7 +207,7 @@ export class World implements HostDependencies {
     const linkListener = new LinkEventDispatcher(this.observers, load, (node) =>
       this.sampling.isLookaheadDisabled(node),
     );
-    const { network, linkLayer, receiver, joined } = buildNetworkStack(spec, this.medium, {
+    const { network, linkLayer, receiver, routes, joined } = buildNetworkStack(spec, this.medium, {
       effectiveFaults: this.failures.effectiveFaults,
       copies: this.copies,
       frameName: (bytes) => this.protocol.frameName?.(bytes),
@@ -224,6 +229,7 @@ export class World implements HostDependencies {
     });
     linkListener.network = receiver;
     this.network = network;
+    this.routes = routes;
     this.joined = joined;
     this.linkLayer = linkLayer;
     this.setRadioDriven(protocol);
@@ -271,6 +277,7 @@ export class World implements HostDependencies {
       spec.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])),
       (node) => (this.ledger.isUp(node) ? this.protocolNodes[node] : undefined),
     );
+    this.guests = protocol.guestsIn?.(this);
     const bootKind = this.kernel.register("boot", (node) => this.bootUnlessFailed(node));
     for (const [node, { bootUs }] of spec.nodes.entries()) this.kernel.schedule(bootUs, node, bootKind);
   }
@@ -357,6 +364,7 @@ export class World implements HostDependencies {
     if (event !== undefined) applyFaultEvent(event, atUs, this);
     if (seed !== undefined) {
       this.draws.reseed(seed);
+      this.guests?.reseed(seed);
       this.linkLayer.reseed(seed);
     }
     if (protocol === this.protocol) return;

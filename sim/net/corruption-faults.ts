@@ -38,9 +38,9 @@ export function withCorruptionFaults(
       if (bytes === frame || !parts.detectsCorruption()) listener.frameArrived(node, bytes, from, sentUs);
       else listener.malformed(node);
     },
-    datagramArrived(node, datagram, from) {
+    datagramArrived(node, datagram, from, ports) {
       const bytes = corrupt(node, datagram, from);
-      if (bytes === datagram || !parts.detectsCorruption()) listener.datagramArrived(node, bytes, from);
+      if (bytes === datagram || !parts.detectsCorruption()) listener.datagramArrived(node, bytes, from, ports);
       else listener.malformed(node);
     },
     // Each chunk of a stream counts as a message, and uses the RNG key of the node's link to itself.

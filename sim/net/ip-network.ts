@@ -1,5 +1,5 @@
 /**
- * The 6LoWPAN network layer of all nodes: UDP to neighbours and to and from the gateway, and TCP to the gateway.
+ * The 6LoWPAN network layer of all nodes: UDP to neighbours, and routed UDP and TCP within a gateway's network.
  * Large packets are fragmented and reassembled at every hop (route-over). Losing a fragment loses the packet; packets above the IPv6 MTU
  * are dropped.
  */
@@ -118,7 +118,7 @@ export interface IpNetworkParts {
 
 export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener, "frameArrived" | "sendEnded"> {
   private readonly parts: IpNetworkParts;
-  private readonly streams: TcpStreams;
+  readonly streams: TcpStreams;
   private readonly datagrams: DatagramTracker;
   private readonly reassemblers: (Reassembler | undefined)[] = [];
   private readonly tags: (number | undefined)[] = [];
@@ -226,7 +226,10 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     const packet = cachedPacket(frame) ?? this.reassemble(node, frame, from);
     if (packet === undefined) return;
     if (isSingleHop(packet)) listener.frameArrived(node, packet.payload, from);
-    else if (this.parts.rpl?.handlePacket(node, packet) !== true) this.routedArrived(node, packet);
+    else if (this.parts.rpl?.handlePacket(node, packet) === true) return;
+    else if (packet.kind === "udp" && packet.destination === ALL_NODES)
+      listener.datagramArrived(node, packet.payload, from, packet);
+    else this.routedArrived(node, packet);
   }
 
   /** Returns the packet that a frame contains or completes; `undefined` while fragments are missing. */
@@ -249,19 +252,14 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
   private routedArrived(node: number, packet: Packet): void {
     const { routes, listener } = this.parts;
     const destination = routes.nodeWith(packet.destination, node);
-    if (destination === node) this.parts.packetArrived?.(node, routes.nodeWith(packet.source, node));
+    const from = routes.nodeWith(packet.source, node);
+    if (destination === node) this.parts.packetArrived?.(node, from);
     if (destination !== undefined && destination !== node && packet.hopLimit > 1)
       this.route(node, { ...packet, hopLimit: packet.hopLimit - 1 });
     else if (destination !== node) listener.malformed(node);
     else if (packet.kind === "tcp") this.streams.onSegment(node, packet.source, packet.payload);
-    else this.datagramArrived(node, packet);
-  }
-
-  private datagramArrived(node: number, { source, payload }: UdpPacket): void {
-    const { routes, listener } = this.parts;
-    const from = routes.nodeWith(source, node);
-    if (from === undefined) listener.malformed(node);
-    else listener.datagramArrived(node, payload, from);
+    else if (from === undefined) listener.malformed(node);
+    else listener.datagramArrived(node, packet.payload, from, packet);
   }
 
   /** Fills in a shared packet object, which is valid until the next call. */

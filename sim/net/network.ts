@@ -1,5 +1,5 @@
 /** Network-layer interface used by hosts: datagrams, and byte streams to the gateway. */
-import type { Address, SendOutcome, StreamClosure, StreamId } from "../host.ts";
+import type { Address, SendOutcome, StreamClosure, StreamId, UdpPorts } from "../host.ts";
 
 /** One instance serves all nodes of a world. */
 export interface Network {
@@ -26,7 +26,7 @@ export interface NetworkListener {
   /** @param sentUs simulation time of the send call, for timed broadcasts */
   frameArrived(node: number, frame: Uint8Array, from: Address, sentUs?: number): void;
   /** A routed datagram reached its destination. */
-  datagramArrived(node: number, datagram: Uint8Array, from: Address): void;
+  datagramArrived(node: number, datagram: Uint8Array, from: Address, ports?: UdpPorts): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
   /** A frame could not be decoded as a packet. */
   malformed(node: number): void;

@@ -102,7 +102,7 @@ export class TcpStreams {
     this.stacks[node] = undefined;
   }
 
-  private stackOf(node: number): TcpStack {
+  stackOf(node: number): TcpStack {
     this.stacks[node] ??= this.makeStack(node);
     return this.stacks[node];
   }

@@ -17,15 +17,16 @@ interface CheckedWorld {
 }
 
 /** Receives a failed assertion. `describe` returns a phrase whose subject is the node. */
-type Report = (kind: "always" | "eventually", name: string, node: number, atUs: number, describe: () => string) => void;
+type Report = (kind: Failure, name: string, node: number, atUs: number, describe: () => string) => void;
+type Failure = "always" | "eventually" | "crash";
 
 export class Assertions {
   /** How often each `sometimes` that was reached was true. */
   readonly timesTrue = new Map<string, number>();
   /** Whether any `always` or `eventually` was evaluated. */
   hasJudged = false;
+  readonly report: Report;
   readonly #world: CheckedWorld;
-  readonly #report: Report;
   readonly #names = new Set<string>();
   /** By address; `undefined` while a node is down. */
   readonly #states: (NodeState | undefined)[] = [];
@@ -37,12 +38,12 @@ export class Assertions {
 
   constructor(world: CheckedWorld, report: Report) {
     this.#world = world;
-    this.#report = report;
+    this.report = report;
   }
 
   always(node: number, name: string, condition: boolean): void {
     if (!this.#holds("always", name, condition))
-      this.#report("always", name, node, this.#world.kernel.nowUs, () => `broke ${JSON.stringify(name)}`);
+      this.report("always", name, node, this.#world.kernel.nowUs, () => `broke ${JSON.stringify(name)}`);
   }
 
   sometimes(name: string, condition: boolean): void {
@@ -79,7 +80,7 @@ export class Assertions {
       const isLate = dueUs < this.#world.kernel.nowUs;
       this.#unmet.set(name, { node, dueUs: isLate ? Number.POSITIVE_INFINITY : dueUs });
       const describe = () => `made ${JSON.stringify(name)} false, and it stayed so for over ${withinUs / US_PER_S} s`;
-      if (isLate) this.#report("eventually", name, node, dueUs, describe);
+      if (isLate) this.report("eventually", name, node, dueUs, describe);
     };
     const always = this.always.bind(this, this.#lastNode);
     const nodes = this.#states.filter((state) => state !== undefined);

@@ -1,7 +1,7 @@
 /** Dispatches network events to each node's protocol instance. */
 
 import type { EnergyLedger } from "../energy/ledger.ts";
-import type { Address, Fact, ProtocolNode, SendOutcome, StreamClosure, StreamId } from "../host.ts";
+import type { Address, Fact, ProtocolNode, SendOutcome, StreamClosure, StreamId, UdpPorts } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { NetworkListener } from "../net/network.ts";
 import type { Clocks } from "./clocks.ts";
@@ -30,10 +30,10 @@ export class NetworkEventDispatcher implements NetworkListener {
     this.protocolNodes[node].onFrame(frame, from, ageUs);
   }
 
-  datagramArrived(node: number, datagram: Uint8Array, from: Address): void {
+  datagramArrived(node: number, datagram: Uint8Array, from: Address, ports?: UdpPorts): void {
     const { onDatagram } = this.protocolNodes[node];
     if (onDatagram === undefined) this.malformed(node);
-    else this.protocolNodes[node].onDatagram!(datagram, from);
+    else this.protocolNodes[node].onDatagram!(datagram, from, ports);
   }
 
   sendEnded(node: number, token: number, outcome: SendOutcome): void {

@@ -41,15 +41,15 @@ export interface HostDependencies {
 
 /** A node that is down may still call its host while pending operations complete, but the calls have no effect. */
 export class VirtualHost implements LorawanHost, Timing {
-  private readonly deps: HostDependencies;
-  private readonly node: number;
+  readonly deps: HostDependencies;
+  readonly node: number;
 
   constructor(deps: HostDependencies, node: number) {
     this.deps = deps;
     this.node = node;
   }
 
-  private get isUp(): boolean {
+  protected get isUp(): boolean {
     return this.deps.ledger.isUp(this.node);
   }
 

@@ -177,11 +177,13 @@ export function* runProtocol(
       },
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
+      ...world.guests?.result(),
       ...invariants?.end(world),
       ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
     warnings: [
+      ...(world.guests?.warnings(one.name) ?? []),
       ...startupWarnings(one.name, startup, spec),
       ...collectRunWarnings(one.name, world, record),
       ...(invariants?.warnings ?? []),

@@ -1,5 +1,6 @@
 /** The result of a run as plain data, for tables, JSON and pages. Undefined quantities are `null`, never zero. */
 
+import type { Crash } from "../../sim/guest/guest-record.ts";
 import type { UnspecifiedInput } from "../scenario/unspecified.ts";
 import type { FaultImpactReport } from "./common-faults/fault-impact.ts";
 import type { Diagnosis } from "./diagnoses/diagnosis.ts";
@@ -64,6 +65,8 @@ export interface ProtocolResult {
   readonly alarms?: readonly AlarmFate[];
   /** The first battery to run out; omitted without `nodes.groups` or if no node stands out. */
   readonly firstBattery?: FirstBattery;
+  /** The first crash at each place of a program or firmware; omitted if there was none. */
+  readonly crashes?: readonly Crash[];
   /** The first violation of each invariant; omitted unless checked. */
   readonly violations?: readonly Violation[];
   /** The invariants that a checked run could not judge, for example for lack of faults. */

@@ -38,6 +38,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "models/",
   ],
   "sim/radio/": ["sim/radio/", "sim/net/", "sim/kernel/", "sim/energy/", "sim/cache-lines.ts", ...HOST, "models/"],
+  "sim/guest/": ["sim/protocol/custom/", ...ENGINE],
   "sim/": ENGINE,
 
   "reports/": ["reports/", "models/base/units.ts"],

@@ -24,7 +24,7 @@ import { Trickle } from "./trickle.ts";
 // of ICMPv6; a one-byte type field makes the packets equally long.
 
 /** A port that compresses to four bits. */
-const RPL_PORT = UDP_PORT_BASE + 2;
+export const RPL_PORT = UDP_PORT_BASE + 2;
 
 /** ICMPv6 codes. */
 const RPL_CODE = {

@@ -37,7 +37,7 @@ interface IpHeader {
 
 export interface UdpPacket extends IpHeader {
   readonly kind: "udp";
-  /** 61616…61631, which compress to four bits (RFC 6282 §4.3.1). */
+  /** 61616…61631 compress to four bits (RFC 6282 §4.3.1). If either port is another, both are inline, in 3 more bytes. */
   readonly sourcePort: number;
   readonly destinationPort: number;
   readonly payload: Uint8Array;
@@ -82,6 +82,9 @@ const UNKNOWN = -1;
 const ALL_NODES_GROUP = 0x01;
 /** UDP NHC with an inline checksum (C = 0) and two 4-bit ports (P = 11). */
 const NHC_UDP = 0xf3;
+/** The same with two 16-bit ports (P = 00), and the bytes that they add. */
+const NHC_UDP_INLINE = 0xf0;
+const INLINE_PORT_BYTES = 3;
 
 const IPV6_HEADER_BYTES = 40;
 const UDP_HEADER_BYTES = 8;
@@ -120,27 +123,22 @@ export function compress(
   const addressing =
     (isMulticast ? MULTICAST : destination === to ? UNICAST | DESTINATION_ELIDED : UNICAST) |
     (source === from ? SOURCE_ELIDED : 0);
-  const bytes = buffer(compressedLength(isUdp, addressing, hopLimitCode) + payload.length);
+  const hasInlinePorts = isUdp && ((packet.sourcePort ^ UDP_PORT_BASE) | (packet.destinationPort ^ UDP_PORT_BASE)) > 15;
+  const portBytes = hasInlinePorts ? INLINE_PORT_BYTES : 0;
+  const bytes = buffer(compressedLength(isUdp, addressing, hopLimitCode) + portBytes + payload.length);
   bytes[0] = DISPATCH | TF_ELIDED | (isUdp ? NH_COMPRESSED : 0) | hopLimitCode;
   bytes[1] = addressing;
   let at = 2;
   if (!isUdp) bytes[at++] = NEXT_HEADER.tcp;
   if (hopLimitCode === 0) bytes[at++] = hopLimit;
-  if (source !== from) {
-    bytes[at++] = source >>> 8;
-    bytes[at++] = source;
-  }
+  if (source !== from) at = writeWord(bytes, at, source);
   if (isMulticast) bytes[at++] = ALL_NODES_GROUP;
-  else if (destination !== to) {
-    bytes[at++] = destination >>> 8;
-    bytes[at++] = destination;
-  }
+  else if (destination !== to) at = writeWord(bytes, at, destination);
   if (isUdp) {
-    const checksum = udpChecksum(packet);
-    bytes[at++] = NHC_UDP;
-    bytes[at++] = portBits(packet.sourcePort) * 16 + portBits(packet.destinationPort);
-    bytes[at++] = checksum >>> 8;
-    bytes[at++] = checksum;
+    bytes[at++] = hasInlinePorts ? NHC_UDP_INLINE : NHC_UDP;
+    if (hasInlinePorts) at = writeWord(bytes, writeWord(bytes, at, packet.sourcePort), packet.destinationPort);
+    else bytes[at++] = (packet.sourcePort << 4) | (packet.destinationPort & 15);
+    at = writeWord(bytes, at, udpChecksum(packet));
   }
   bytes.set(payload, at);
   return bytes;
@@ -153,24 +151,24 @@ export function compress(
  * @throws SixlowpanError only
  */
 export function decompress(bytes: Uint8Array, from = UNKNOWN, to = UNKNOWN): Packet {
-  const { isUdp, addressing, hopLimitCode, compressed } = parseIphcHeader(bytes);
+  const { isUdp, addressing, hopLimitCode, compressed, addressEnd } = parseIphcHeader(bytes);
   let at = isUdp ? 2 : 3;
   const hopLimit = hopLimitCode === 0 ? bytes[at++] : HOP_LIMITS[hopLimitCode];
   let source = from;
   if ((addressing & SOURCE_ELIDED) === 0) {
-    source = (bytes[at] << 8) | bytes[at + 1];
+    source = readWord(bytes, at);
     at += 2;
   }
   let destination = to;
   if ((addressing & MULTICAST) === MULTICAST) destination = ALL_NODES;
-  else if ((addressing & DESTINATION_ELIDED) === 0) destination = (bytes[at] << 8) | bytes[at + 1];
+  else if ((addressing & DESTINATION_ELIDED) === 0) destination = readWord(bytes, at);
   if (source === UNKNOWN || destination === UNKNOWN)
     throw new SixlowpanError("unsupported", "A packet elides its addresses, but there is no MAC header.");
   const payload = bytes.subarray(compressed);
   if (!isUdp) return { kind: "tcp", source, destination, hopLimit, payload };
-  const { sourcePort, destinationPort } = portsIn(bytes[compressed - 3]);
+  const { sourcePort, destinationPort } = portsIn(bytes, addressEnd);
   const packet: UdpPacket = { kind: "udp", source, destination, hopLimit, sourcePort, destinationPort, payload };
-  if (((bytes[compressed - 2] << 8) | bytes[compressed - 1]) !== udpChecksum(packet))
+  if (readWord(bytes, compressed - 2) !== udpChecksum(packet))
     throw new SixlowpanError("bad-checksum", "The UDP checksum of a packet is wrong.");
   return packet;
 }
@@ -182,9 +180,9 @@ export function decompress(bytes: Uint8Array, from = UNKNOWN, to = UNKNOWN): Pac
 export function decompressWithoutAddresses(
   bytes: Uint8Array,
 ): Omit<UdpPacket, keyof IpHeader> | Omit<TcpPacket, keyof IpHeader> {
-  const { isUdp, compressed } = parseIphcHeader(bytes);
+  const { isUdp, compressed, addressEnd } = parseIphcHeader(bytes);
   const payload = bytes.subarray(compressed);
-  return isUdp ? { kind: "udp", ...portsIn(bytes[compressed - 3]), payload } : { kind: "tcp", payload };
+  return isUdp ? { kind: "udp", ...portsIn(bytes, addressEnd), payload } : { kind: "tcp", payload };
 }
 
 /**
@@ -218,14 +216,16 @@ function parseIphcHeader(bytes: Uint8Array) {
     throw new SixlowpanError("unsupported", `Address mode ${second} is not supported.`);
   const isUdp = (first & NH_COMPRESSED) !== 0;
   const hopLimitCode = first & HLIM_MASK;
-  const compressed = compressedLength(isUdp, second, hopLimitCode);
-  const addressEnd = isUdp ? compressed - NHC_UDP_BYTES : compressed;
+  const shortest = compressedLength(isUdp, second, hopLimitCode);
+  const addressEnd = isUdp ? shortest - NHC_UDP_BYTES : shortest;
+  const hasInlinePorts = isUdp && bytes[addressEnd] === NHC_UDP_INLINE;
+  const compressed = hasInlinePorts ? shortest + INLINE_PORT_BYTES : shortest;
   if (bytes.length < compressed) throw new SixlowpanError("truncated", "A packet's header is truncated.");
-  if (isUdp ? bytes[addressEnd] !== NHC_UDP : bytes[2] !== NEXT_HEADER.tcp)
+  if (isUdp ? !hasInlinePorts && bytes[addressEnd] !== NHC_UDP : bytes[2] !== NEXT_HEADER.tcp)
     throw new SixlowpanError("unsupported", "A packet carries neither TCP nor UDP in the supported compressed form.");
   if (isMulticast && bytes[addressEnd - 1] !== ALL_NODES_GROUP)
     throw new SixlowpanError("unsupported", "A packet goes to a group that is not in use.");
-  return { isUdp, addressing: second, hopLimitCode, compressed };
+  return { isUdp, addressing: second, hopLimitCode, compressed, addressEnd };
 }
 
 /** Sums IPHC, inline next header or UDP NHC, inline hop limit and addresses. */
@@ -235,14 +235,20 @@ function compressedLength(isUdp: boolean, addressing: number, hopLimitCode: numb
   return 2 + (isUdp ? NHC_UDP_BYTES : 1) + (hopLimitCode === 0 ? 1 : 0) + sourceBytes + destinationBytes;
 }
 
-function portsIn(bits: number): Pick<UdpPacket, "sourcePort" | "destinationPort"> {
+/** @param at position of the UDP NHC */
+function portsIn(bytes: Uint8Array, at: number): Pick<UdpPacket, "sourcePort" | "destinationPort"> {
+  if (bytes[at] !== NHC_UDP) return { sourcePort: readWord(bytes, at + 1), destinationPort: readWord(bytes, at + 3) };
+  const bits = bytes[at + 1];
   return { sourcePort: UDP_PORT_BASE + (bits >>> 4), destinationPort: UDP_PORT_BASE + (bits & 15) };
 }
 
-function portBits(port: number): number {
-  const bits = port - UDP_PORT_BASE;
-  if (!(bits >= 0 && bits < 16)) throw new SixlowpanError("unsupported", `UDP port ${port} does not fit in four bits.`);
-  return bits;
+const readWord = (bytes: Uint8Array, at: number): number => (bytes[at] << 8) | bytes[at + 1];
+
+/** Returns the position after the word. */
+function writeWord(bytes: Uint8Array, at: number, word: number): number {
+  bytes[at] = word >>> 8;
+  bytes[at + 1] = word;
+  return at + 2;
 }
 
 /** Maximum UDP length (RFC 768). Only LAN messages, which stand for streams, are longer; a prefix suffices for them. */

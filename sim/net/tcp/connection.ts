@@ -29,6 +29,8 @@ export interface TcpPeer {
 
 /** A connection's interface to its stack, shared by all of the stack's connections. */
 export interface ConnectionPort {
+  /** Whether the application may still write after the peer's FIN. Otherwise that closes both directions, as in uIP. */
+  readonly allowsHalfClose: boolean;
   clockUs(): number;
   emit(peer: TcpPeer, segment: Segment): void;
   /** (Re)starts the connection's only timer, with its name in traces. */
@@ -38,7 +40,7 @@ export interface ConnectionPort {
   data(peer: TcpPeer, bytes: Uint8Array): void;
   /** The buffer has space again after a short write. */
   writable(peer: TcpPeer): void;
-  /** The peer or the network ended the connection. Called once, and never after a local close. */
+  /** The peer or the network ended the connection. Never called after a local close; a half-closed one may still fail. */
   closed(peer: TcpPeer, reason: TcpCloseReason): void;
 }
 
@@ -112,8 +114,10 @@ export interface ConnectionState {
   unsent: SendBuffer;
   inFlight: InFlight | undefined;
   rto: RtoState;
-  /** The application closed its side. */
+  /** The application writes no more. */
   isClosing: boolean;
+  /** The application gets no more callbacks. */
+  isDetached: boolean;
   /** A write found the buffer full. */
   hadShortWrite: boolean;
   finSent: boolean;
@@ -166,6 +170,7 @@ export class TcpConnection {
       inFlight: undefined,
       rto: INITIAL_RTO,
       isClosing: false,
+      isDetached: false,
       hadShortWrite: false,
       finSent: false,
       finAcknowledged: false,
@@ -203,7 +208,7 @@ export class TcpConnection {
   /** Queues bytes and returns how many were accepted. The caller must not modify them. */
   write(bytes: Uint8Array): number {
     const s = this.#s;
-    if (s.phase === "closed" || s.isClosing || s.finReceived) return 0;
+    if (s.phase === "closed" || s.isClosing) return 0;
     const bufferedBytes = unsentBytes(s.unsent) + (s.inFlight?.payload.length ?? 0);
     const accepted = Math.min(bytes.length, SOCKET_BUFFER_BYTES - bufferedBytes);
     if (accepted < bytes.length) s.hadShortWrite = true;
@@ -212,12 +217,24 @@ export class TcpConnection {
     return accepted;
   }
 
-  /** Ends this side once everything written is acknowledged; an unfinished handshake is dropped. */
+  /** Sends FIN once everything written is acknowledged, and goes on receiving. */
+  end(): void {
+    this.#s.isClosing = true;
+    this.#output(false);
+  }
+
+  /** Like {@link end}, but no callback follows, and an unfinished handshake is dropped. */
   close(): void {
-    const s = this.#s;
-    s.isClosing = true;
-    if (s.phase === "syn-sent") this.#end();
-    else this.#output(false);
+    this.#s.isDetached = true;
+    if (this.#s.phase === "syn-sent") this.#end();
+    else this.end();
+  }
+
+  /** Drops unsent data and sends RST. No callback follows. */
+  reset(): void {
+    if (this.#s.phase === "open") this.#emit(FLAG.rst | FLAG.ack, EMPTY_PAYLOAD);
+    this.#end();
+    this.close();
   }
 
   onTimer(): void {
@@ -229,8 +246,7 @@ export class TcpConnection {
     const pending = s.inFlight;
     if (pending === undefined) return;
     if (pending.retries >= ((pending.flags & FLAG.syn) === 0 ? RETRIES_MAX : SYN_RETRIES_MAX)) {
-      // This sequence number is in the peer's window whether or not the pending segment arrived.
-      this.#emit(FLAG.rst | FLAG.ack, EMPTY_PAYLOAD, seqAdd(s.sendUnacknowledged, inFlightLength(pending)));
+      this.#emit(FLAG.rst | FLAG.ack, EMPTY_PAYLOAD);
       this.#fail("timed-out");
       return;
     }
@@ -289,7 +305,7 @@ export class TcpConnection {
     }
     const hasSequence = sequenceLength(segment) > 0;
     if (hasSequence) this.#acceptData(segment, -distance);
-    if (s.hadShortWrite && isNewAck && !s.isClosing && !s.finReceived) {
+    if (s.hadShortWrite && isNewAck && !s.isClosing) {
       s.hadShortWrite = false;
       this.#inCallback = true;
       this.#port.writable(this.#peer);
@@ -307,15 +323,17 @@ export class TcpConnection {
     s.receiveNext = seqAdd(s.receiveNext, bytes.length + (isLast ? 1 : 0));
     // After a local close, incoming data is acknowledged and discarded.
     this.#inCallback = true;
-    if (bytes.length > 0 && !s.isClosing) this.#port.data(this.#peer, bytes);
+    if (bytes.length > 0 && !s.isDetached) this.#port.data(this.#peer, bytes);
     this.#inCallback = false;
     if (!isLast) return;
     s.finReceived = true;
-    // There is no half-close: the peer has stopped reading, so drop unsent data.
-    s.unsent = [];
-    if (s.isClosing) return;
     this.#inCallback = true;
-    this.#port.closed(this.#peer, "closed");
+    const shouldNotify = !s.isDetached;
+    if (!this.#port.allowsHalfClose) {
+      s.unsent = [];
+      this.close();
+    }
+    if (shouldNotify) this.#port.closed(this.#peer, "closed");
     this.#inCallback = false;
   }
 
@@ -353,7 +371,7 @@ export class TcpConnection {
         s.unsent = remaining;
         this.#sendReliably(FLAG.psh | FLAG.ack, payload);
         isAckDue = false;
-      } else if (s.isClosing || s.finReceived) {
+      } else if (s.isClosing) {
         s.finSent = true;
         s.closedFirst = !s.finReceived;
         this.#sendReliably(FLAG.fin | FLAG.ack, EMPTY_PAYLOAD);
@@ -364,12 +382,12 @@ export class TcpConnection {
     this.#finishClose();
   }
 
-  /** The side that closed first enters TIME-WAIT in case its last ACK is lost. */
+  /** The side that closed first enters TIME-WAIT in case its last ACK is lost. FIN-WAIT-2 times out only if nobody reads. */
   #finishClose(): void {
     const s = this.#s;
     if (s.phase !== "open" || !s.finAcknowledged) return;
     if (s.finReceived && !s.closedFirst) this.#end();
-    else if (s.finReceived || !s.isWaiting) {
+    else if (s.finReceived || (s.isDetached && !s.isWaiting)) {
       if (s.finReceived) s.phase = "time-wait";
       s.isWaiting = true;
       this.#port.setTimer(this.#peer, TIME_WAIT_US, s.finReceived ? "TCP TIME-WAIT" : "TCP FIN-WAIT-2");
@@ -383,11 +401,11 @@ export class TcpConnection {
     this.#port.setTimer(this.#peer, this.#s.rto.timeoutUs, "TCP RTO");
   }
 
-  /** @param seq defaults to that of the segment in flight or, for a pure ACK, the next one */
+  /** @param seq defaults to that of the segment in flight or, for a pure ACK or RST, the next one, which is in the peer's window */
   #emit(flags: number, payload: Uint8Array, seq?: number): void {
     const s = this.#s;
-    const isPureAck = payload.length === 0 && (flags & (FLAG.syn | FLAG.fin | FLAG.rst)) === 0;
-    const next = isPureAck && s.inFlight !== undefined ? inFlightLength(s.inFlight) : 0;
+    const isEmpty = payload.length === 0 && (flags & (FLAG.syn | FLAG.fin)) === 0;
+    const next = isEmpty && s.inFlight !== undefined ? inFlightLength(s.inFlight) : 0;
     this.#port.emit(this.#peer, {
       sourcePort: this.#peer.localPort,
       destinationPort: this.#peer.port,
@@ -403,7 +421,7 @@ export class TcpConnection {
   #fail(reason: TcpCloseReason): void {
     const s = this.#s;
     const isKnown = s.phase === "open" || s.phase === "syn-sent";
-    const shouldNotify = isKnown && !s.isClosing && !s.finReceived;
+    const shouldNotify = isKnown && !s.isDetached;
     this.#end();
     if (shouldNotify) this.#port.closed(this.#peer, reason);
   }

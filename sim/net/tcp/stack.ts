@@ -115,8 +115,9 @@ type BytesWithSegment = Uint8Array & { [SEGMENT]?: Segment };
 export class TcpStack implements ConnectionPort {
   readonly #options: TcpOptions;
   readonly #environment: TcpEnvironment;
-  readonly #listening: number[] = [];
-  readonly #connections = new ConnectionTable();
+  readonly listening = new Set<number>();
+  readonly connections = new ConnectionTable();
+  allowsHalfClose = false;
   #lastId = 0;
   /** −1: not drawn yet. */
   #nextPort = -1;
@@ -128,34 +129,34 @@ export class TcpStack implements ConnectionPort {
 
   /** Number of connections not yet closed. */
   get size(): number {
-    return this.#connections.size;
+    return this.connections.size;
   }
 
   /** Accepts connections on a port. */
   listen(port: number): void {
-    if (!this.#listening.includes(port)) this.#listening.push(port);
+    this.listening.add(port);
   }
 
   /** Opens a connection and returns its ID, or `undefined` at the connection limit. */
   open(toAddress: number, port: number): number | undefined {
-    if (this.#connections.size >= this.#options.connectionsMax) return undefined;
+    if (this.connections.size >= this.#options.connectionsMax) return undefined;
     const localPort = this.#ephemeralPort(toAddress, port);
     const peer = { id: ++this.#lastId, address: toAddress, port, localPort, isIncoming: false, timer: NO_TIMER };
     const connection = TcpConnection.open(this.#options.sizes, this.#initialSequence(), peer, this);
-    this.#connections.add({ peer, connection });
+    this.connections.add({ peer, connection });
     return peer.id;
   }
 
   /** Queues bytes, which must not be modified, and returns how many were accepted; `writable` follows a short write. */
   write(id: number, bytes: Uint8Array): number {
-    return this.#connections.byId(id)?.connection.write(bytes) ?? 0;
+    return this.connections.byId(id)?.connection.write(bytes) ?? 0;
   }
 
-  /** Closes both directions once all data is acknowledged. No further callbacks follow. */
-  close(id: number): void {
-    const entry = this.#connections.byId(id);
+  /** Ends a connection with one of {@link TcpConnection}'s methods. */
+  close(id: number, how: "close" | "end" | "reset" = "close"): void {
+    const entry = this.connections.byId(id);
     if (entry === undefined) return;
-    entry.connection.close();
+    entry.connection[how]();
     this.#removeIfAbandoned(entry);
   }
 
@@ -165,7 +166,7 @@ export class TcpStack implements ConnectionPort {
       (bytes as BytesWithSegment)[SEGMENT] ??
       catchExpected([TcpError], () => decodeSegment(bytes, from, this.#options.address));
     if (segment === undefined) return;
-    const entry = this.#connections.byEndpoints(from, segment.sourcePort, segment.destinationPort);
+    const entry = this.connections.byEndpoints(from, segment.sourcePort, segment.destinationPort);
     if (entry !== undefined && !reopensFromTimeWait(entry.connection.state, segment)) {
       entry.connection.onSegment(segment);
       if (entry.connection.state.inFlight === undefined) this.#environment.expectAnswer(this.#options.node, false);
@@ -177,7 +178,7 @@ export class TcpStack implements ConnectionPort {
   }
 
   onTimer(id: number): void {
-    const entry = this.#connections.byId(id);
+    const entry = this.connections.byId(id);
     if (entry === undefined) return;
     entry.peer.timer = NO_TIMER;
     entry.connection.onTimer();
@@ -186,7 +187,7 @@ export class TcpStack implements ConnectionPort {
 
   /** Cancels all connection timers when the node goes down. */
   stopTimers(): void {
-    for (const { peer } of this.#connections.entries) this.cancelTimer(peer);
+    for (const { peer } of this.connections.entries) this.cancelTimer(peer);
   }
 
   /** {@link ConnectionPort} implementation. */
@@ -228,8 +229,8 @@ export class TcpStack implements ConnectionPort {
   #handleUnmatched(from: number, segment: Segment): void {
     if ((segment.flags & FLAG.rst) !== 0) return;
     const isSyn = (segment.flags & (FLAG.syn | FLAG.ack)) === FLAG.syn;
-    const hasRoom = this.#connections.size < this.#options.connectionsMax;
-    if (!isSyn || !this.#listening.includes(segment.destinationPort) || !hasRoom) {
+    const hasRoom = this.connections.size < this.#options.connectionsMax;
+    if (!isSyn || !this.listening.has(segment.destinationPort) || !hasRoom) {
       this.#reset(from, segment);
       return;
     }
@@ -242,7 +243,7 @@ export class TcpStack implements ConnectionPort {
       timer: NO_TIMER,
     };
     const connection = TcpConnection.accept(this.#options.sizes, this.#initialSequence(), segment, peer, this);
-    this.#connections.add({ peer, connection });
+    this.connections.add({ peer, connection });
   }
 
   #reset(to: number, segment: Segment): void {
@@ -271,7 +272,7 @@ export class TcpStack implements ConnectionPort {
     if (phase !== "closed") return;
     this.#remove(entry);
     if (finAcknowledged || entry.peer.isIncoming) return;
-    const isWaiting = this.#connections.entries.some(({ connection }) => connection.state.inFlight !== undefined);
+    const isWaiting = this.connections.entries.some(({ connection }) => connection.state.inFlight !== undefined);
     if (!isWaiting) this.#environment.expectAnswer(this.#options.node, false);
   }
 
@@ -280,9 +281,9 @@ export class TcpStack implements ConnectionPort {
   }
 
   #remove(entry: ConnectionEntry): void {
-    if (this.#connections.byId(entry.peer.id) !== entry) return;
+    if (this.connections.byId(entry.peer.id) !== entry) return;
     this.cancelTimer(entry.peer);
-    this.#connections.remove(entry);
+    this.connections.remove(entry);
   }
 
   #initialSequence(): number {
@@ -297,7 +298,7 @@ export class TcpStack implements ConnectionPort {
     do {
       localPort = FIRST_EPHEMERAL_PORT + this.#nextPort;
       this.#nextPort = (this.#nextPort + 1) % EPHEMERAL_PORT_COUNT;
-    } while (this.#connections.byEndpoints(address, port, localPort) !== undefined);
+    } while (this.connections.byEndpoints(address, port, localPort) !== undefined);
     return localPort;
   }
 }

@@ -266,7 +266,8 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
 
 const noop = () => {};
 
-const DEFAULT_HANDLERS: Required<ProtocolNode> = {
+/** A node that does nothing. */
+export const DEFAULT_HANDLERS: Required<ProtocolNode> = {
   start: noop,
   scanSamples: (_, from) => from,
   onSample: noop,

@@ -97,7 +97,7 @@ function collectSteps(trace: Trace, names: readonly string[], scope: SequenceSco
     const note = (label: string, at = row) => steps.set(`${at}`, { row: at, atUs, from, label });
     if (group === "message")
       note(`${name} ${messageName(trace.messages[about].origin, trace.messages[about].timestampMs)}`);
-    else if (group === "node") note(name);
+    else if (group === "node") note(trace.labelOf(row)?.text ?? name);
     else if (name === FRAME_KINDS.queued) {
       const timer = cause >= first && groupOf(cause) === "event" && trace.labelOf(cause);
       if (timer) note(`timer: ${timer.text}`, cause);

@@ -1,7 +1,7 @@
 /** Builds the files of a run's result folder, for both the API and the command line. */
 import { relative, sep } from "node:path";
 import { resolveLinks } from "../../platform/node/fs-helpers.ts";
-import type { FolderFiles } from "../../run/store/result-folder.ts";
+import { type FolderFiles, LOG_FILE } from "../../run/store/result-folder.ts";
 import { type RunArtifacts, serializeRun } from "../../run/store/serialize-run.ts";
 import { type PageOptions, renderPageFiles } from "./page-files.ts";
 
@@ -11,7 +11,9 @@ import { type PageOptions, renderPageFiles } from "./page-files.ts";
  */
 export async function buildRunFiles(run: RunArtifacts, folder: string, options?: PageOptions): Promise<FolderFiles> {
   const portable = withRelativePaths(run, folder);
-  return { ...serializeRun(portable), ...(await renderPageFiles(portable, options)) };
+  const { atS, protocol, node, text } = run.tables.logs;
+  const log = text.map((line, row) => `${atS[row].toFixed(6)} s  ${protocol[row]}  ${node[row]}: ${line}\n`).join("");
+  return { ...serializeRun(portable), ...(log && { [LOG_FILE]: log }), ...(await renderPageFiles(portable, options)) };
 }
 
 /** Makes paths of inputs too large to copy relative to the folder, so that both can be moved or shared together. */

@@ -21,6 +21,7 @@ import {
   CHARTS_FOLDER,
   DISSECTOR_FILE,
   INPUTS_FOLDER,
+  LOG_FILE,
   MANIFEST_FILE,
   OPTIONAL_FILES,
   REPORT_FILE,
@@ -216,7 +217,7 @@ function findObstacle(target: string, managedFiles = runFiles): string | undefin
 
 /** The files that a run may have written. Without a manifest, a scenario.yaml or report.html belongs to the user. */
 function runFiles(target: string): readonly string[] {
-  const written = [...REQUIRED_FILES, ...OPTIONAL_FILES, MANIFEST_FILE, REPORT_FILE, ...CHART_FILES];
+  const written = [...REQUIRED_FILES, ...OPTIONAL_FILES, MANIFEST_FILE, REPORT_FILE, LOG_FILE, ...CHART_FILES];
   const captures = captureFiles(join(target, CAPTURE_FOLDER)).map((name) => `${CAPTURE_FOLDER}/${name}`);
   return isRunFolder(target) ? [...written, ...manifestFiles(target), ...captures] : [];
 }

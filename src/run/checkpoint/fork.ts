@@ -192,6 +192,8 @@ function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: Fil
   // The encoder, and the seed that selects the evaluated subscribers, do not change.
   const { seed, encoder } = built.scenario.settings;
   const protocols = built.protocols.map((one) => {
+    if (one.protocol.hasNoSnapshots && changes.protocols.includes(one.name))
+      throw new SetupError(["protocols", one.name], "other settings", "the same", "a running program cannot be copied");
     const change: WorldChange = {
       atUs,
       ...(changes.seed && { seed: after.settings.seed }),

@@ -77,7 +77,7 @@ export class RecoveryChecker {
   end(world: World, { hasIntegrityCode }: Protocol, violations: Violations): string | undefined {
     const { faults = [], durationUs, seed } = this.#spec;
     if (faults.length === this.#given.length) return undefined;
-    if (this.window.hasEmptyBattery) return "a battery ran out";
+    if (this.window.hasEmptyBattery) return world.guests?.result().crashes ? "a node crashed" : "a battery ran out";
     const isThrottled = world.medium.hourlyAirtimeUs !== undefined && this.window.hasDroppedFrames;
     const dueUs = this.#calmUs + (this.#recoveryUs ?? DEFAULT_RECOVERY_US) + (isThrottled ? AIRTIME_RENEWAL_US : 0);
     if (dueUs > durationUs)

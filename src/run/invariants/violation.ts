@@ -14,6 +14,7 @@ export const INVARIANTS = {
   traffic: "traffic does not feed itself",
   always: "the protocol's own assertions hold",
   eventually: "the protocol's own conditions are met in time",
+  crash: "no node crashes",
 } as const;
 
 export type InvariantName = keyof typeof INVARIANTS;
@@ -29,7 +30,7 @@ export function checkedInvariants({ unchecked = [] }: { readonly unchecked?: rea
 /** The first violation of an invariant. */
 export interface Violation {
   readonly invariant: InvariantName;
-  /** The name of the protocol's own assertion. */
+  /** The name of the protocol's own assertion, or the place of a crash. */
   readonly property?: string;
   /** Simulation time. */
   readonly atS: number;

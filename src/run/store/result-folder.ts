@@ -9,6 +9,8 @@ export const MANIFEST_FILE = "manifest.json";
 export const CHECKPOINT_FILE = "checkpoint.json";
 /** Derived from the other files, so not covered by the manifest. */
 export const REPORT_FILE = "report.html";
+/** The table `logs` as text; derived like the report. */
+export const LOG_FILE = "log.txt";
 /** Chart images; derived like the report. */
 export const CHARTS_FOLDER = "charts";
 const TABLES_FOLDER = "tables";
@@ -24,7 +26,7 @@ const TRACE_FILE = /^trace\/([A-Za-z][A-Za-z0-9-]{0,63})\.parquet$/;
 
 export const TABLE_NAMES = Object.keys(TABLES) as TableName[];
 /** Tables whose file is omitted when empty; few runs have rows, and older folders lack them. */
-export const OPTIONAL_TABLES: readonly TableName[] = ["heard"];
+export const OPTIONAL_TABLES: readonly TableName[] = ["heard", "logs"];
 
 /** Relative path of a table. */
 export function tableFile(name: TableName): string {

@@ -39,7 +39,7 @@ interface RunObservations {
 }
 
 /** The tables in which a protocol's rows do not depend on the other protocols. */
-const INDEPENDENT_TABLES = ["nodes", "timeline", "latencies", "losses", "coherence", "phases"] as const;
+const INDEPENDENT_TABLES = ["nodes", "timeline", "latencies", "losses", "coherence", "phases", "logs"] as const;
 
 /** One protocol's part of the tables as plain data, which threads can send. */
 export interface TabulatedProtocol {
@@ -58,6 +58,7 @@ export class Tabulation {
   private readonly losses = new TableBuilder("losses");
   private readonly coherence = new TableBuilder("coherence");
   private readonly phases = new TableBuilder("phases");
+  private readonly logs = new TableBuilder("logs");
   /** Kept to the end, since the plotted nodes depend on all protocols' misses. */
   private readonly evaluations: (ProtocolEvaluation & Pick<RunObservations, "estimates">)[] = [];
   private links: Table<"links"> | undefined;
@@ -84,6 +85,7 @@ export class Tabulation {
     this.addTimeline(protocol, collector);
     this.addLatencies(protocol, record.latencyS.values());
     for (const [cause, frames] of record.traffic.losses) this.losses.push({ protocol, cause, frames });
+    for (const line of world.guests?.logLines() ?? []) this.logs.push({ protocol, ...line });
   }
 
   /** Exports the only protocol added, for {@link append} in another thread. */
@@ -117,6 +119,7 @@ export class Tabulation {
       losses: this.losses.table(),
       coherence: this.coherence.table(),
       phases: this.phases.table(),
+      logs: this.logs.table(),
       heard: buildHeardTable(this.built.world.nodes, this.evaluations),
     };
   }

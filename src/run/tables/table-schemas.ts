@@ -172,6 +172,14 @@ const phases = {
   aheadS: optional("number", "Phase offset from the mean of all nodes; undefined for nodes that are down.", "s"),
 } as const satisfies Columns;
 
+/** The latest lines that each node's program or firmware has logged. */
+const logs = {
+  protocol,
+  node,
+  atS: required("number", "From the start of the run.", "s"),
+  text: required("text", "One line of the node's log."),
+} as const satisfies Columns;
+
 type Columns = { readonly [column: string]: ColumnDescription };
 
 /** Every table of a run. */
@@ -187,6 +195,7 @@ export const TABLES = {
   coherence,
   phases,
   heard,
+  logs,
 } as const;
 
 export type TableName = keyof typeof TABLES;

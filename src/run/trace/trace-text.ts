@@ -39,6 +39,7 @@ function describeRow(trace: StoredTrace, row: number): string {
       return describeMessageRow(trace, row, kind);
     case "node":
       if (isFaultRow(kind)) return `a ${kind}`;
+      if (label !== null) return `logs: ${label}`;
       return kind === NODE_KINDS.booted || kind === NODE_KINDS.died ? kind : `notes "${kind}"`;
     default:
       return label === null ? `${kind} (event)` : `${label} (timer)`;

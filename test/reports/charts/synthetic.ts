@@ -104,6 +104,7 @@ export function madeTables(made: Made): RunTables {
     links: tableOf("links", linkRows(made)),
     coherence: tableOf("coherence", made.keepsStep === true ? coherenceRows(made) : []),
     phases: tableOf("phases", made.keepsStep === true ? phaseRows(made) : []),
+    logs: tableOf("logs", []),
     heard: tableOf("heard", made.unheard === undefined ? [] : heardRows(made)),
     ...courses(made),
   };

@@ -28,7 +28,11 @@ const base = {
   hopLimit: fc.integer({ min: 1, max: 255 }),
   payload: fc.uint8Array({ maxLength: 1200, size: "max" }),
 };
-const port = fc.integer({ min: 0xf0b0, max: 0xf0bf });
+const port = fc.oneof(
+  fc.integer({ min: 0xf0a0, max: 0xf0cf }),
+  fc.integer({ min: 0xf0b0, max: 0xf0bf }),
+  fc.nat(0xffff),
+);
 const packets: fc.Arbitrary<Packet> = fc.oneof(
   fc.record({ kind: fc.constant("udp" as const), ...base, sourcePort: port, destinationPort: port }),
   fc.record({ kind: fc.constant("tcp" as const), ...base }),
@@ -41,6 +45,12 @@ describe("header compression", () => {
     // the sum 0x4a360 folds to 0xa364, whose complement is 0x5c9b.
     const expected = [0x7e, 0x66, 0x00, 0x01, 0x00, 0x00, 0xf3, 0x10, 0x5c, 0x9b, 0x68, 0x69];
     expect([...compress(UDP)]).toEqual(expected);
+  });
+
+  it("carries both ports inline unless both fit in four bits", () => {
+    // 11110 C=0 P=00 | source port | destination port | checksum, with 0x1633 in place of 0xf0b0.
+    const expected = [0x7e, 0x77, 0xf0, 0xf0, 0xb1, 0x16, 0x33, 0x37, 0x19, 0x68, 0x69];
+    expect([...compress({ ...UDP, destinationPort: 5683 }, 1, 0)]).toEqual(expected);
   });
 
   it("takes 7 bytes before TCP, 9 to all neighbours, and one more for an odd hop limit", () => {
@@ -99,7 +109,6 @@ describe("header compression", () => {
   });
 
   it("refuses what it does not know with a typed error", () => {
-    expect(() => compress({ ...UDP, sourcePort: 1883 })).toThrow(SixlowpanError);
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 20 }), (garbage) => {
         try {

@@ -1,0 +1,121 @@
+/** The host of a guest (a program or firmware): {@link Host}, with addresses, sockets, storage, a log and crashes. */
+import type { Address, StreamId } from "../host.ts";
+import type { IpNetwork } from "../net/ip-network.ts";
+import { RPL_PORT } from "../net/rpl/rpl.ts";
+import { ALL_NODES } from "../net/sixlowpan/address-and-checksum.ts";
+import { INITIAL_HOP_LIMIT, UDP_PORT_BASE } from "../net/sixlowpan/iphc.ts";
+import type { TcpStack } from "../net/tcp/stack.ts";
+import { VirtualHost } from "../node/virtual-host.ts";
+import type { GuestWorld } from "./guest-world.ts";
+
+/** Size of a node's keys and values together. Own choice: the flash of a large microcontroller. */
+export const STORAGE_BYTES = 1 << 20;
+/** The IPv6 MTU of 1280, less headers of 40 and 8 bytes. */
+export const UDP_BYTES_MAX = 1232;
+/** UDP ports of single-hop frames and of RPL. */
+export const RESERVED_PORTS: readonly number[] = [UDP_PORT_BASE, RPL_PORT];
+
+/** The socket calls need the trait `usesSockets`. Ports must be valid. */
+export class GuestHost extends VirtualHost {
+  private readonly guests: GuestWorld;
+
+  constructor(guests: GuestWorld, node: number) {
+    super(guests.world, node);
+    this.guests = guests;
+  }
+
+  /** From 0 to {@link nodeCount} − 1. */
+  get address(): Address {
+    return this.node;
+  }
+  get nodeCount(): number {
+    return this.deps.spec.nodes.length;
+  }
+  /** Its own address at a gateway, or if it has none. */
+  get gateway(): Address {
+    return this.guests.world.routes.gatewayOf(this.node);
+  }
+  addressOf(name: string): Address | undefined {
+    return this.guests.world.indexByName.get(name);
+  }
+  nameOf(address: Address): string | undefined {
+    return this.deps.spec.nodes[address]?.name;
+  }
+  /** From the guest's own stream, which goes on after a reboot. */
+  override random(): number {
+    return this.guests.draws.next(this.node);
+  }
+  /** Appends lines to the node's log. */
+  log(text: string): void {
+    this.guests.log(this.node, text);
+  }
+  /**
+   * Reboots the node, which gets no further callback.
+   * @param place groups crashes, so it must contain no values
+   */
+  crash(reason: string, place = reason): void {
+    this.guests.crash(this.node, reason, place);
+  }
+
+  /** Reads from the storage, which survives outages and crashes. The bytes must not be modified. */
+  load(key: string): Uint8Array | undefined {
+    return this.guests.storage[this.node]?.values.get(key);
+  }
+  /** Stores a copy, or deletes the key. Returns false, and changes nothing, beyond {@link STORAGE_BYTES}. */
+  store(key: string, value: Uint8Array | undefined): boolean {
+    const { values, bytes } = this.guests.storage[this.node] ?? { values: new Map<string, Uint8Array>(), bytes: 0 };
+    const sizeOf = (one: Uint8Array | undefined) => (one === undefined ? 0 : key.length + one.length);
+    const total = bytes - sizeOf(values.get(key)) + sizeOf(value);
+    if (total > STORAGE_BYTES) return false;
+    if (value === undefined) values.delete(key);
+    else values.set(key, new Uint8Array(value));
+    this.guests.storage[this.node] = { values, bytes: total };
+    return true;
+  }
+
+  /** Opens a stream; `undefined` if the node is not in this network, or no connection is free. */
+  connect(to: Address, port: number): StreamId | undefined {
+    const destination = this.shortAddressOf(to);
+    return destination === undefined ? undefined : this.tcp.open(destination, port);
+  }
+  /** Starts or stops accepting streams on a port, until the node goes down. */
+  listen(port: number, isListening: boolean): void {
+    this.tcp.listening[isListening ? "add" : "delete"](port);
+  }
+  endsOf(stream: StreamId): { readonly peer: Address; readonly peerPort: number; readonly port: number } | undefined {
+    const ends = this.tcp.connections.byId(stream)?.peer;
+    const { routes } = this.guests.world;
+    return ends && { peer: routes.nodeWith(ends.address, this.node)!, peerPort: ends.port, port: ends.localPort };
+  }
+  /** Half-closes a stream, which still receives. Likewise, a guest may still write after the peer has `closed`. */
+  endStream(stream: StreamId): void {
+    this.tcp.close(stream, "end");
+  }
+  /** Aborts a stream with RST. No callback follows. */
+  resetStream(stream: StreamId): void {
+    this.tcp.close(stream, "reset");
+  }
+  /** Routes a copy of a datagram, or broadcasts it over one hop. Returns false for a reserved port or a node of another network. */
+  sendUdp(bytes: Uint8Array, to: Address | "neighbours", destinationPort: number, sourcePort: number): boolean {
+    const destination = to === "neighbours" ? ALL_NODES : this.shortAddressOf(to);
+    if (destination === undefined || RESERVED_PORTS.includes(destinationPort)) return false;
+    const header = { source: this.shortAddressOf(this.node)!, destination, hopLimit: INITIAL_HOP_LIMIT };
+    const packet = { kind: "udp", ...header, sourcePort, destinationPort, payload: new Uint8Array(bytes) } as const;
+    const ip = this.deps.network as IpNetwork;
+    if (to === "neighbours") ip.transmit(this.node, undefined, packet, undefined);
+    else ip.route(this.node, packet);
+    return true;
+  }
+
+  private get tcp(): TcpStack {
+    const stack = (this.deps.network as IpNetwork).streams.stackOf(this.node);
+    stack.allowsHalfClose = true;
+    return stack;
+  }
+
+  /** Each gateway's network has short addresses of its own. A node that is down reaches none. */
+  private shortAddressOf(other: Address): number | undefined {
+    const { routes } = this.guests.world;
+    return this.isUp && routes.networkOf[other] === routes.networkOf[this.node] ? routes.addressOf(other) : undefined;
+  }
+}

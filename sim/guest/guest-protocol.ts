@@ -1,0 +1,54 @@
+/** Makes a protocol of a runtime for other people's code: Node.js programs or WebAssembly firmware. */
+import { setAndReturn } from "../../models/base/set-and-return.ts";
+import type { Host, PlainData, Protocol, ProtocolNode } from "../host.ts";
+import { VirtualHost } from "../node/virtual-host.ts";
+import { DEFAULT_HANDLERS } from "../protocol/custom/define-protocol.ts";
+import type { EquippedProtocol } from "../protocol-world-spec.ts";
+import type { World } from "../world.ts";
+import { GuestHost } from "./guest-host.ts";
+import { GuestWorld } from "./guest-world.ts";
+
+export { DEFAULT_HANDLERS as IDLE_NODE };
+
+/** Creates the nodes of one world. */
+export interface GuestRuntime {
+  create(host: GuestHost): ProtocolNode;
+  /** Without it, a node that keeps its memory across an outage is the same object, started again. */
+  restore?(host: GuestHost, state: PlainData): ProtocolNode;
+}
+
+export interface GuestTraits
+  extends Partial<Omit<Protocol, "create" | "restore" | "storedOf">>,
+    Pick<EquippedProtocol, "hasNoSnapshots"> {
+  /** Its nodes use the socket calls of {@link GuestHost}. */
+  readonly usesSockets?: true;
+}
+
+/** @param begin called once per world; one protocol serves several at a time, such as the control runs of a check */
+export function guestProtocol({ usesSockets, ...traits }: GuestTraits, begin: () => GuestRuntime): EquippedProtocol {
+  const runtimes = new WeakMap<GuestWorld, GuestRuntime>();
+  const boot = (host: Host, state?: PlainData): ProtocolNode => {
+    if (!(host instanceof VirtualHost)) throw refusal("Programs and firmware run only in the simulator: use run.");
+    const guests = (host.deps as World).guests as GuestWorld;
+    const runtime = runtimes.get(guests) ?? setAndReturn(runtimes, guests, begin());
+    const guestHost = new GuestHost(guests, host.node);
+    const kept = state === undefined ? undefined : guests.nodes[host.node];
+    guests.nodes[host.node] = undefined;
+    const node = kept ? (runtime.restore?.(guestHost, state!) ?? kept) : runtime.create(guestHost);
+    if (guests.nodes[host.node] === null) return { ...DEFAULT_HANDLERS };
+    guests.nodes[host.node] = node;
+    return node;
+  };
+  const guestsIn = (world: World) => {
+    if (usesSockets && world.spec.security === "tls")
+      throw refusal("security: tls is not simulated for programs, which use plain sockets. Use link or none.");
+    return new GuestWorld(world);
+  };
+  const defaults = { sampleWork: { operations: 0, bytes: 0 }, ...(usesSockets && { usesDatagrams: usesSockets }) };
+  return { ...defaults, ...traits, guestsIn, create: (host) => boot(host), restore: boot };
+}
+
+/** By this name, the error counts as bad input. */
+function refusal(message: string): Error {
+  return Object.assign(new Error(message), { name: "InputError" });
+}

@@ -1,0 +1,115 @@
+/** The part of a world that outlives its guests' boots: RNG streams, storage, logs and crashes. */
+import { setAndReturn } from "../../models/base/set-and-return.ts";
+import { US_PER_S } from "../../models/base/units.ts";
+import type { NodeDownFault } from "../faults/fault.ts";
+import type { ProtocolNode } from "../host.ts";
+import { deriveNodeKeys, NodeRng } from "../node/node-rng.ts";
+import { DEFAULT_HANDLERS } from "../protocol/custom/define-protocol.ts";
+import { NODE_KINDS } from "../trace/message-trace.ts";
+import { labelText, NOBODY } from "../trace/trace.ts";
+import type { World } from "../world.ts";
+import type { Crash, GuestRecord, LogLine } from "./guest-record.ts";
+
+/** Own choices that bound memory: lines in all, of which each node gets an equal share but at least ten; and characters per line. */
+const LOG = { lines: 100_000, nodeLinesMin: 10, lineLength: 500 } as const;
+/** Own choice: downtime after a crash. It doubles while crashes follow within the maximum, so that a crash loop does not stall the run. */
+const REBOOT_US = { first: US_PER_S, max: 64 * US_PER_S } as const;
+/** Own choice: crashes at further places are counted together. */
+const PLACES_MAX = 20;
+
+export class GuestWorld implements GuestRecord {
+  readonly world: World;
+  /** Apart from the world's streams, from which TCP draws. */
+  readonly draws: NodeRng;
+  readonly storage: ({ readonly values: Map<string, Uint8Array>; bytes: number } | undefined)[] = [];
+  /** Each node's instance, or `null` from a crash until the next boot. */
+  readonly nodes: (ProtocolNode | null | undefined)[] = [];
+  /** Each node's latest lines, as a ring. */
+  private readonly logs: { readonly lines: LogLine[]; count: number }[] = [];
+  private readonly crashes = new Map<string, Crash>();
+  /** Each node's latest downtime after a crash. */
+  private readonly downtimes: Required<NodeDownFault>[] = [];
+  private readonly crashKind: number;
+  private readonly rebootKind: number;
+
+  constructor(world: World) {
+    const { kernel, failures, spec } = world;
+    this.world = world;
+    this.draws = new NodeRng(deriveNodeKeys(spec), `${spec.seed}/guest`);
+    this.crashKind = kernel.register("crash", (node) => this.takeDown(node));
+    this.rebootKind = kernel.register("reboot", (node) => {
+      failures.apply({ kind: "up", atUs: kernel.nowUs, node, keepsMemory: false });
+      failures.effectiveFaults.delete(this.downtimes[node]);
+    });
+  }
+
+  reseed(seed: string): void {
+    this.draws.reseed(`${seed}/guest`);
+  }
+
+  log(node: number, message: string): void {
+    const { kernel, spec } = this.world;
+    const { trace, nodes } = spec;
+    const linesMax = Math.max(LOG.nodeLinesMin, Math.floor(LOG.lines / nodes.length));
+    this.logs[node] ??= { lines: [], count: 0 };
+    const log = this.logs[node];
+    for (const text of message.trimEnd().split(/\r?\n/).map(toLine)) {
+      log.lines[log.count++ % linesMax] = { node: nodes[node].name, atS: kernel.nowUs / US_PER_S, text };
+      const row = trace?.add(kernel.nowUs, node, trace.kind(NODE_KINDS.log, "node"), trace.current, NOBODY, 0, 0);
+      trace?.setLabel(row!, { text: labelText(text) });
+    }
+  }
+
+  /** The node goes down in an event of its own, since the network may be in the middle of a callback. */
+  crash(node: number, message: string, where: string): void {
+    const { kernel, spec, ledger, protocolNodes, assertions } = this.world;
+    if (!ledger.isUp(node) || this.nodes[node] === null) return;
+    this.nodes[node] = null;
+    protocolNodes[node] = DEFAULT_HANDLERS;
+    const reason = toLine(message);
+    const place = this.crashes.size < PLACES_MAX || this.crashes.has(toLine(where)) ? toLine(where) : "other places";
+    const first = { place, reason, node: spec.nodes[node].name, atS: kernel.nowUs / US_PER_S, times: 0 };
+    (this.crashes.get(place) ?? setAndReturn(this.crashes, place, first)).times++;
+    assertions?.report("crash", place, node, kernel.nowUs, () => `crashed: ${reason}`);
+    this.log(node, `crashed: ${message}`);
+    kernel.after(0, node, this.crashKind);
+  }
+
+  result(): ReturnType<GuestRecord["result"]> {
+    return this.crashes.size === 0 ? {} : { crashes: [...this.crashes.values()] };
+  }
+
+  warnings(protocol: string): string[] {
+    return [...this.crashes.values()].map(({ node, atS, reason, times }) => {
+      const repeats = times === 1 ? "" : ` It is the first of ${times} such crashes.`;
+      return `${protocol}: ${node} crashed after ${Number(atS.toFixed(3))} s and was rebooted: ${reason}.${repeats}`;
+    });
+  }
+
+  logLines(): LogLine[] {
+    const kept = this.logs.flatMap(({ lines, count }) => {
+      const oldest = count % lines.length;
+      const note = { ...lines[oldest], text: `(${count - lines.length} earlier lines were dropped)` };
+      return count === lines.length ? lines : [note, ...lines.slice(oldest), ...lines.slice(0, oldest)];
+    });
+    return kept.sort((a, b) => a.atS - b.atS);
+  }
+
+  /** The downtime is applied like an injected fault, so that the two can overlap, but does not count as one. */
+  private takeDown(node: number): void {
+    const { kernel, failures } = this.world;
+    const [atUs, last] = [kernel.nowUs, this.downtimes[node]];
+    const isLoop = last !== undefined && atUs - last.untilUs < REBOOT_US.max;
+    const downUs = isLoop ? Math.min(2 * (last.untilUs - last.atUs), REBOOT_US.max) : REBOOT_US.first;
+    this.downtimes[node] = { kind: "down", atUs, node, isForGood: false, untilUs: atUs + downUs };
+    failures.apply(this.downtimes[node]);
+    failures.effectiveFaults.delete(this.downtimes[node]);
+    kernel.after(downUs, node, this.rebootKind);
+  }
+}
+
+/** Makes a guest's text safe to print as one line. */
+function toLine(text: string): string {
+  const line = text.length > LOG.lineLength ? `${text.slice(0, LOG.lineLength - 1)}…` : text;
+  return line.replace(/\p{Cc}/gu, " ").toWellFormed();
+}

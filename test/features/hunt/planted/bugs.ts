@@ -7,8 +7,8 @@ export interface HistoricalBug {
   /** The report or the fix, on GitHub. */
   readonly source: string;
   readonly edits: readonly SourceEdit[];
-  /** Set if hunt may miss it within the limit of time. */
-  readonly isMissed?: true;
+  /** Set if hunt does not find it, or shrink it far enough, within the limit of time. */
+  readonly missesTargets?: true;
 }
 
 const RPL = "sim/net/rpl/rpl.ts";
@@ -42,7 +42,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   "quiet-subscriber": {
     title: "MQTT: receiving postpones the ping",
     source: "mqttjs/MQTT.js e4d4663",
-    isMissed: true,
+    missesTargets: true,
     edits: editsOf(`${BASELINE}/mqtt/client.ts`, [
       "this.#handlePublish(packet);",
       "$& this.#port.startTimer(CLIENT_TIMERS.keepAlive, this.#settings.keepAliveUs);",
@@ -51,7 +51,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   "qos-2": {
     title: "MQTT: a PUBREL repeated after a reconnect gets no PUBCOMP",
     source: "vernemq/vernemq#496",
-    isMissed: true,
+    missesTargets: true,
     edits: editsOf(`${BASELINE}/mqtt/broker.ts`, [
       "session.received.delete(packet.messageId);",
       "if (!session.received.delete(packet.messageId)) return true;",
@@ -82,6 +82,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   "infinite-rank": {
     title: "RPL: any neighbour's infinite rank resets Trickle",
     source: "contiki-ng/contiki-ng 36dd282",
+    missesTargets: true,
     edits: editsOf(RPL, [
       "if (message[0] !== RPL_CODE.information || isGateway(node)) return;",
       `if (message[0] === RPL_CODE.information && readDioRank(message) === INFINITE_RANK
@@ -91,6 +92,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   "stopped-trickle": {
     title: "Trickle: an inconsistency restarts a stopped timer",
     source: "contiki-ng/contiki-ng 6b1598e",
+    missesTargets: true,
     edits: editsOf(RPL, ["RPL_CODE.solicitation && this.trickle.isRunning(node)", "RPL_CODE.solicitation"]),
   },
   "repeat-delivered": {

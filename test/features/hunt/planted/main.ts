@@ -21,10 +21,9 @@ type Search = HuntResult & { readonly cpuS: number };
 function search(bugs: readonly string[], seed: number): Search {
   const out = mkdtempSync(join(tmpdir(), "resonance-planted-"));
   const program = join(import.meta.dirname, "first-finding.ts");
-  const { output } = runPlanted<Search>(bugs, program, String(seed), String(LIMIT_S), out);
+  const output: Search = JSON.parse(runPlanted(bugs, program, String(seed), String(LIMIT_S), out).stdout);
   const [finding] = output.findings;
-  const exitCode = (planted: readonly string[]) =>
-    runPlanted(planted, CLI, "run", finding.file!, "--check", "--json").status;
+  const exitCode = (planted: readonly string[]) => runPlanted(planted, CLI, "run", finding.file!, "--check").status;
   if (finding !== undefined && (bugs.length === 0 || exitCode(bugs) !== 1 || exitCode([]) !== 0)) {
     console.error(`Not due to a planted bug (${bugs}, seed ${seed}): ${finding.detail}\n${finding.file}`);
     process.exitCode = 1;
@@ -38,11 +37,11 @@ function search(bugs: readonly string[], seed: number): Search {
 const nodesOf = (finding: HuntFinding) => finding.nodes + 1;
 
 function measure(name: string, seeds: readonly number[]): string[] {
-  const { title, source, isMissed = false } = BUGS[name];
+  const { title, source, missesTargets = false } = BUGS[name];
   const searches = seeds.map((seed) => search([name], seed));
   const found = searches.flatMap(({ findings }) => findings.slice(0, 1));
   const meetsTargets = (one: HuntFinding) => one.isShrunk && nodesOf(one) <= MAX_NODES && one.faults <= MAX_FAULTS;
-  if (!isMissed && found.filter(meetsTargets).length < seeds.length) process.exitCode = 1;
+  if (!missesTargets && found.filter(meetsTargets).length < seeds.length) process.exitCode = 1;
   const largest = (values: number[]) => (values.length === 0 ? "" : String(Math.ceil(Math.max(...values))));
   return [
     title,

@@ -28,8 +28,9 @@ it("hunt finds a planted bug and shrinks its scenario", () => {
   onTestFinished(() => rmSync(out, { recursive: true }));
   const bugs = ["repeat-delivered"];
   const options = ["--runs", "8", "--seed", "1", "--workers", "1", "--out", out, "--json"];
-  const { status, output } = runPlanted<HuntResult>(bugs, CLI, "hunt", GENERAL_SCENARIO, ...options);
+  const { status, stdout } = runPlanted(bugs, CLI, "hunt", GENERAL_SCENARIO, ...options);
   expect(status).toBe(1);
+  const output: HuntResult = JSON.parse(stdout);
   expect(output.findings).toMatchObject([
     { protocol: "meshtastic", kind: "twice", isShrunk: true, isRepeatable: true },
   ]);

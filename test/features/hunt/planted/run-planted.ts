@@ -7,17 +7,17 @@ export const CLI = join(root, "src/cli/resonance.mjs");
 export const GENERAL_SCENARIO = join(import.meta.dirname, "general.yaml");
 
 /**
- * Runs a program that prints JSON.
+ * Runs a program to its end.
  * @param bugs keys of `BUGS`; none for the sound copies
- * @throws unless it exits with 0 or 1 and prints something
+ * @throws unless it exits with 0 or 1
  */
-export function runPlanted<T>(bugs: readonly string[], ...command: string[]): { status: number; output: T } {
+export function runPlanted(bugs: readonly string[], ...command: string[]): { status: number; stdout: string } {
   const preload = new URL("preload.ts", import.meta.url).href;
   const { status, stdout, stderr } = spawnSync(process.execPath, ["--import", preload, ...command], {
     env: { ...process.env, RESONANCE_PLANTED: bugs.join() },
     encoding: "utf8",
     maxBuffer: Number.POSITIVE_INFINITY,
   });
-  if ((status !== 0 && status !== 1) || stdout === "") throw new Error(`${command.join(" ")}: ${status}\n${stderr}`);
-  return { status, output: JSON.parse(stdout) };
+  if (status !== 0 && status !== 1) throw new Error(`${command.join(" ")}: ${status}\n${stderr}`);
+  return { status, stdout };
 }

@@ -22,7 +22,7 @@ it("each bug can be planted in the present sources, and has its row in the manua
   for (const text of ["no such text", "const"]) expect(() => applyAll([{ ...edit, text }])).toThrow();
 });
 
-// `npm run test:hunt` plants all bugs, and also hunts the sound copies.
+// `npm run test:hunt:planted` plants all bugs, and also hunts the sound copies.
 it("hunt finds a planted bug and shrinks its scenario", () => {
   const out = mkdtempSync(join(tmpdir(), "resonance-planted-"));
   onTestFinished(() => rmSync(out, { recursive: true }));

@@ -75,7 +75,12 @@ export interface Text extends ParameterBase {
 /** A path relative to the scenario file. The model receives it resolved and reads it through its context. */
 export interface FilePath extends ParameterBase {
   readonly type: "file";
+  /** The file is code that nodes run. */
+  readonly guest?: GuestKind;
 }
+
+/** Code that runs unmodified as a node: a Node.js program, or WebAssembly firmware. */
+export type GuestKind = "program" | "firmware";
 
 /** An enumeration. */
 export interface Choice<W extends string = string> extends ParameterBase {
@@ -110,7 +115,9 @@ export interface List<P extends Parameter = Parameter> extends ParameterBase {
 /** A quantity for some nodes, as a mapping from their names. */
 export interface ByNode extends ParameterBase {
   readonly type: "by-node";
-  readonly of: Quantity;
+  readonly of: Quantity | OneOf;
+  /** The keys are names of variables instead. */
+  readonly keys?: "variable";
   readonly default?: never;
 }
 

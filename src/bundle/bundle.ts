@@ -4,7 +4,7 @@ import { basename, join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { OutputChunk } from "rolldown";
 
-/** Left external: native code, and the bundler, which runs only in a clone. */
+/** Left external: packages with native code. */
 const NOT_BUNDLED = [/^@resvg\//, /^rolldown$/];
 const LICENCE_FILE = /^(licen[cs]e|copying|notice)(\.md|\.txt)?$/i;
 const README = /^readme(\.md|\.txt)?$/i;

@@ -23,7 +23,7 @@ const HEX_DIGITS = 32;
 
 /**
  * The identity of the simulation code: 32 hex digits, equal for a bundle and its sources in any folder.
- * A bundle has it built in. For changed sources it takes about a second and needs the bundler, a development dependency. Without the
+ * A bundle has it built in. For changed sources it takes about a second and needs the bundler. Without the
  * bundler every source byte counts, so results are recomputed too often but never wrongly reused.
  * @throws Error if the sources do not compile
  */

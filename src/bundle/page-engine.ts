@@ -20,6 +20,8 @@ const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
   [here("../platform/node/user-modules/error-location.ts")]: here("../platform/browser/substitutes/user-modules.ts"),
   [here("../platform/node/user-modules/protocol-objects.ts")]: here("../platform/browser/substitutes/user-modules.ts"),
   [here("../platform/node/user-modules/load-module.ts")]: here("../platform/browser/substitutes/user-modules.ts"),
+  [here("../platform/node/guests/guest-code.ts")]: here("../platform/browser/substitutes/user-modules.ts"),
+  [here("../platform/node/guests/guest-kinds.ts")]: here("../platform/browser/substitutes/user-modules.ts"),
   [here("../platform/node/text-file.ts")]: here("../platform/browser/substitutes/text-file.ts"),
   [here("../platform/node/packed/unpack-sync.ts")]: here("../platform/browser/substitutes/unpack-sync.ts"),
   [here("../run/tables/run-tables.ts")]: here("../platform/browser/substitutes/run-tables.ts"),

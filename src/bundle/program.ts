@@ -16,11 +16,13 @@ const PROGRAMS = [
   "../cli/page-worker.ts",
   "../features/hunt/hunt-worker.ts",
   "../platform/node/encoder/encode-worker.ts",
+  "../platform/node/guests/bundler.ts",
   "../platform/node/packed/unpack-worker.ts",
   "../platform/node/sweep-worker.ts",
   "../index.ts",
   "../formats.ts",
   "../models.ts",
+  "../node.ts",
   "../protocol.ts",
 ];
 /** Reads page scripts from packages that are not installed with the bundle. */

@@ -9,7 +9,7 @@ import { replaceFolder, temporaryFolder } from "./folders.ts";
 
 /** Must match `package.json`. */
 export const TYPES = join(PACKAGE_ROOT, "dist/types");
-const ENTRIES = ["src/index.d.ts", "src/formats.d.ts", "src/models.d.ts", "src/protocol.d.ts"];
+const ENTRIES = ["src/index.d.ts", "src/formats.d.ts", "src/models.d.ts", "src/node.d.ts", "src/protocol.d.ts"];
 /** Replaces `effect`, which is not installed with the package. */
 const EFFECT = join(import.meta.dirname, "effect-types.d.ts");
 /** Users may lack Node's types, so `Buffer` becomes `Uint8Array`. */

@@ -66,21 +66,21 @@ function* checkDeterminism(
 
 /** Warns about possibly nondeterministic code, even if two runs matched, and about protocols that deliver nothing. */
 function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["protocols"]): readonly string[] {
-  const uses = findCustomKindUses(scenario.settings);
+  const uses = findCustomKindUses(scenario.settings, { withGuests: true });
   const hazards = new Set(uses.flatMap(({ unsteady }) => unsteady ?? []));
-  const undelivered = uses.flatMap(({ model, path: [, name] }) => {
+  const undelivered = uses.flatMap(({ model, isGuest, path: [, name] }) => {
     const metrics = model.ownKind === "protocol" ? protocols[name]?.metrics : undefined;
-    return metrics !== undefined && metrics.transmissions > 0 && metrics.deliveries === 0 ? [name] : [];
+    if (!(metrics?.transmissions && metrics.deliveries === 0) || (isGuest && scenario.settings.sensor.kind === "none"))
+      return [];
+    const call = isGuest ? "deliver()" : "host.deliver";
+    return `${name}: no reading was delivered. When frames arrive, receivers must call ${call} with the sender's timestamp.`;
   });
   return [
     ...Array.from(
       hazards,
       (hazard) => `${hazard}: if this affects the simulation, the run is not reproducible from its seed.`,
     ),
-    ...undelivered.map(
-      (name) =>
-        `${name}: no reading was delivered. When frames arrive, receivers must call host.deliver with the sender's timestamp.`,
-    ),
+    ...undelivered,
   ];
 }
 

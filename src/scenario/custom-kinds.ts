@@ -10,6 +10,8 @@ export interface CustomKindEntry {
   readonly name: string;
   /** A source of nondeterminism: "my-gossip.ts:12 calls Math.random()". */
   readonly unsteady?: string | undefined;
+  /** It is ours, and runs users' code on virtual time and seeded randomness. */
+  readonly isGuest?: true;
 }
 
 const { settings, protocol } = scenarioDescription;

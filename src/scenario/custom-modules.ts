@@ -1,9 +1,10 @@
 /**
  * Resolves user modules named in a scenario: `protocols: { mine: { from: ./my-gossip.ts } }`, `board: ./my-board.ts`. They are loaded
- * before decoding, since they describe their own settings.
+ * before decoding, since they describe their own settings. Guests (`program`, `firmware`) get their kind here too.
  */
 
 import { relative, resolve, sep } from "node:path";
+import type { GuestKind } from "../../models/base/parameters.ts";
 import { CUSTOM_FAMILIES, type CustomFamily, isModulePath } from "../../sim/protocol/custom/custom-kind.ts";
 import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind } from "./custom-kinds.ts";
 import type { MutableSettings } from "./description.ts";
@@ -25,10 +26,12 @@ interface Slot {
 export const NO_MODULES: InvalidValue = { expected: "a built-in kind: web pages do not run custom code" };
 
 let loadModule: LoadModule = () => NO_MODULES;
+let guestKinds: { readonly [kind in GuestKind]?: CustomKindEntry } = {};
 
-/** Installs the module loader. Without one, as in pages, modules are rejected. */
-export function setModuleLoader(loader: LoadModule): void {
+/** Installs the module loader and the kinds of guests. Without them, as in pages, both are rejected. */
+export function setModuleLoader(loader: LoadModule, guests: typeof guestKinds): void {
   loadModule = loader;
+  guestKinds = guests;
 }
 
 /**
@@ -42,6 +45,11 @@ export function loadCustomModules(
 ): readonly InvalidSetting[] {
   return findSlots(root).flatMap((slot): InvalidSetting[] => {
     const { family, owner, key } = slot;
+    const guest = guestKindOf(slot);
+    if (guest !== undefined) {
+      if (guestKinds[guest] === undefined) return [{ path: slot.path, about: "value", found: guest, ...NO_MODULES }];
+      owner[key] = { ...(owner[key] as object), kind: registerCustomKind(guestKinds[guest]) };
+    }
     const reference = moduleReference(slot);
     if (reference === undefined) return [];
     const { from, path } = reference;
@@ -66,20 +74,29 @@ export interface CustomKindUse extends CustomKindEntry {
   readonly path: SettingPath;
 }
 
-/** Lists the user-defined kinds in validated settings. */
-export function findCustomKindUses(settings: object): readonly CustomKindUse[] {
+/** Lists the user-defined kinds in validated settings, and on request the guests. */
+export function findCustomKindUses(settings: object, { withGuests = false } = {}): readonly CustomKindUse[] {
   return findSlots(settings as MutableSettings).flatMap(({ family, path, owner, key }) => {
     const entry = findCustomKind(family, isSettings(owner[key]) ? owner[key].kind : owner[key]);
-    return entry === undefined ? [] : [{ ...entry, path }];
+    return entry === undefined || (entry.isGuest && !withGuests) ? [] : [{ ...entry, path }];
   });
 }
 
 /** Whether a raw scenario refers to user code. Loads nothing. */
 export function usesCustomCode(root: object): boolean {
   return (
-    findSlots(root as MutableSettings).some((slot) => moduleReference(slot) !== undefined) ||
+    findSlots(root as MutableSettings).some((slot) => (moduleReference(slot) ?? guestKindOf(slot)) !== undefined) ||
     findCustomKindUses(root).length > 0
   );
+}
+
+/** A module may have settings with a guest's keys. The kind in a stored scenario is numbered if a module had taken its name. */
+function guestKindOf({ family, owner, key }: Slot): GuestKind | undefined {
+  const value = owner[key];
+  if (family !== "protocol" || !isSettings(value) || value.from !== undefined) return undefined;
+  if (value.kind !== undefined) return /^(program|firmware)(-\d+)?$/.exec(String(value.kind))?.[1] as GuestKind;
+  if ("program" in value || "gatewayProgram" in value) return "program";
+  return "firmware" in value ? "firmware" : undefined;
 }
 
 /** The module path that a setting names, and where it is written. */

@@ -25,7 +25,7 @@ export function formatExpected(parameter: Parameter): string {
     case "list":
       return `a list, each entry ${formatExpected(parameter.of)}`;
     case "by-node":
-      return `a mapping of node names, each to ${formatExpected(parameter.of)}`;
+      return `a mapping of ${parameter.keys ?? "node"} names, each to ${formatExpected(parameter.of)}`;
     case "one-of":
       return parameter.options.map(formatExpected).join(", or ");
     case "group":

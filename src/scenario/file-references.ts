@@ -1,6 +1,7 @@
 /** Finds and rewrites the file paths in a scenario's settings. Does no I/O. */
 
 import { relative, resolve, sep } from "node:path";
+import type { FilePath, GuestKind } from "../../models/base/parameters.ts";
 import type { FreeSettings } from "./description.ts";
 import { findOverrideOf, type Override } from "./overrides.ts";
 import type { Settings } from "./resolved.ts";
@@ -13,6 +14,7 @@ export interface FileReference {
   /** As written, relative to the scenario's directory. Models request the file by this name. */
   readonly written: string;
   readonly absolute: string;
+  readonly guest?: GuestKind;
 }
 
 /**
@@ -21,8 +23,8 @@ export interface FileReference {
  */
 export function collectFiles(settings: Settings, directory: string): FileReference[] {
   const files: FileReference[] = [];
-  visitFiles(settings, (path, written) => {
-    files.push({ path, written, absolute: resolve(directory, written) });
+  visitFiles(settings, (path, written, { guest }) => {
+    files.push({ path, written, absolute: resolve(directory, written), ...(guest && { guest }) });
     return written;
   });
   return files;
@@ -58,11 +60,11 @@ export function rebaseFiles(
 }
 
 /** Replaces each file setting with the visitor's result. */
-function visitFiles(settings: object, visit: (path: SettingPath, written: string) => string): void {
+function visitFiles(settings: object, visit: (path: SettingPath, written: string, file: FilePath) => string): void {
   visitSettings(settings, (parameter, path, owner) => {
     if (parameter.type !== "file") return;
     const key = path.at(-1)!;
-    const replacement = visit(path, String(owner[key]));
+    const replacement = visit(path, String(owner[key]), parameter);
     if (replacement !== owner[key]) owner[key] = replacement;
   });
 }

@@ -20,6 +20,8 @@ export type JsonSchema = { readonly [keyword: string]: unknown };
 const DIALECT = "https://json-schema.org/draft/2020-12/schema";
 const NUMBER = String.raw`[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?`;
 const MODULE_PATH = { type: "string", pattern: String.raw`\.[cm]?[jt]s$` };
+/** Entries of `protocols` that name a program or firmware. */
+const GUESTS = ["program", "firmware"].map((key) => ({ type: "object", required: [key] }));
 
 /**
  * Builds the JSON Schema (draft 2020-12). It accepts every valid file; cross-setting checks and bounds of quantities are left to `resonance
@@ -33,7 +35,7 @@ export function scenarioJsonSchema(
   const kinds = Object.keys(protocol.catalogue);
   // An entry of `protocols` that is named after a kind defaults to that kind.
   const named = Object.fromEntries(
-    kinds.map((kind) => [kind, orModule(variantSchema({ ...protocol, default: kind }, protocolRef))]),
+    kinds.map((kind) => [kind, orModule(variantSchema({ ...protocol, default: kind }, protocolRef), GUESTS)]),
   );
   const properties = {
     ...propertySchemas(settings),
@@ -58,9 +60,9 @@ export function scenarioJsonSchema(
     required: [...requiredMembers(settings), "protocols"],
     additionalProperties: false,
     $defs: {
-      protocol: orModule(variantSchema(protocol, protocolRef)),
+      protocol: orModule(variantSchema(protocol, protocolRef), GUESTS),
       module: {
-        description: "A custom module, with its settings.",
+        description: "A custom module, program or firmware, with its settings.",
         ...(modules.length > 0 && { allOf: modules.map(moduleSchema) }),
       },
       ...protocolDefs(protocol.catalogue),
@@ -69,8 +71,11 @@ export function scenarioJsonSchema(
 }
 
 /** Also allows a module: its path, or settings with the path in `from`. */
-function orModule({ description, default: defaultValue, ...form }: JsonSchema): JsonSchema {
-  const condition = { anyOf: [MODULE_PATH, fromMatches(MODULE_PATH.pattern)] };
+function orModule(
+  { description, default: defaultValue, ...form }: JsonSchema,
+  others: readonly JsonSchema[] = [],
+): JsonSchema {
+  const condition = { anyOf: [MODULE_PATH, fromMatches(MODULE_PATH.pattern), ...others] };
   return { description, default: defaultValue, ...ifThen(condition, { $ref: "#/$defs/module" }), else: form };
 }
 

@@ -91,6 +91,8 @@ describe("files", () => {
     "src/index.mjs",
     "src/formats.mjs",
     "src/models.mjs",
+    "src/node.mjs",
+    "src/platform/node/guests/bundler.ts",
     "src/protocol.mjs",
     "src/bundle/prepare.mjs",
     "test/validation/main.ts",

@@ -66,6 +66,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/formats.mjs": ["src/"],
   "src/models.ts": ["models/", "sim/radio/catalogue.ts"],
   "src/models.mjs": ["src/"],
+  "src/node.ts": ["src/platform/node/guests/program/node-api.ts"],
+  "src/node.mjs": ["src/"],
   "src/protocol.ts": ["sim/protocol/custom/", ...MESH],
   "src/protocol.mjs": ["src/"],
 

@@ -16,6 +16,8 @@ import type { AlarmLimits, ReportTimes } from "./report-rate-limit.ts";
 export interface ProtocolContext extends SampleSymbols {
   /** The network's sample encoder, if any. */
   readonly encoder: Encoder | undefined;
+  /** Returns the text of a file that a setting names; omitted outside a simulation. */
+  readonly text?: (file: string) => string;
   /** Key shared by all nodes; defaults to a fixed one. */
   readonly networkKey?: RngKey;
   /** ms since the Unix epoch at the start of the run. */

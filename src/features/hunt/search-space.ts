@@ -94,7 +94,7 @@ export class SearchSpace {
   /** Builds a trial's network; `undefined` if its settings are refused. */
   build(trial: Trial): BuiltScenario | undefined {
     const request = { file: this.#base.request.file, set: [], seed: undefined };
-    const read: ReadFile = (path) => this.#files.get(path, () => readInputFile(path));
+    const read: ReadFile = (path, guest) => this.#files.get(path, () => readInputFile(path, guest));
     try {
       const loaded = parseScenario({ data: trial }, { file: request.file });
       const { scenario, text } = requireOpened(openLoaded(loaded, request, read));

@@ -12,8 +12,8 @@ import { drawTrial } from "./trials.ts";
 
 function createTasks(request: Request, folder: string) {
   const files = new Map<string, ReturnType<ReadFile>>();
-  const read: ReadFile = (absolute) =>
-    files.get(absolute) ?? files.set(absolute, readInputFile(absolute)).get(absolute)!;
+  const read: ReadFile = (absolute, guest) =>
+    files.get(absolute) ?? files.set(absolute, readInputFile(absolute, guest)).get(absolute)!;
   const open = () => ({ ...requireOpened(openScenario(request)), request });
   const base = open();
   const { text, settings } = base.scenario;

@@ -1,6 +1,7 @@
 /** Copies a scenario's input files, so that its result folder can be rerun anywhere. */
 
-import { dirname, posix, relative, sep } from "node:path";
+import { basename, dirname, posix, relative, sep } from "node:path";
+import type { GuestKind } from "../../../models/base/parameters.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { codeOf } from "../../platform/node/user-modules/load-module.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
@@ -22,16 +23,20 @@ export function copyInputs(files: readonly FileReference[], text: FileTexts): In
   const paths = new Map<string, string>();
   const copies: { [path: string]: string | Uint8Array } = {};
   let bytes = 0;
-  for (const { path: setting, absolute, written } of files) {
+  for (const { path: setting, absolute, written, guest } of files) {
     // A neural network consists of several files, so it is not copied.
     if (paths.has(absolute) || isEncoderModel(setting)) continue;
     if (text.long?.(written) !== undefined) return { copies: {}, copyOf: () => null };
-    const newCopies: readonly Copy[] = isModulePath(absolute)
-      ? copyModule(absolute, `${INPUTS_FOLDER}/code-${paths.size + 1}`)
-      : [[uniquePath(textName(nameOf(absolute)), copies), text(written)]];
+    const folder = `${INPUTS_FOLDER}/code-${paths.size + 1}`;
+    const newCopies: readonly Copy[] = guest
+      ? [copyGuest(guest, `${folder}/${basename(absolute)}`, text(written))]
+      : isModulePath(absolute)
+        ? copyModule(absolute, folder)
+        : [[uniquePath(textName(nameOf(absolute)), copies), text(written)]];
     paths.set(absolute, newCopies[0]![0]);
     for (const [path, content] of newCopies) {
-      bytes += Buffer.byteLength(content);
+      // Guests have a limit of their own, and their packages may be gone by the next replay.
+      if (guest === undefined) bytes += Buffer.byteLength(content);
       copies[path] = content;
     }
   }
@@ -40,6 +45,12 @@ export function copyInputs(files: readonly FileReference[], text: FileTexts): In
 }
 
 type Copy = readonly [path: string, content: string | Uint8Array];
+
+/** A program is copied as its bundle, which needs no installed package. */
+function copyGuest(guest: GuestKind, path: string, text: string): Copy {
+  if (guest === "firmware") return [path, Buffer.from(text, "latin1")];
+  return [path.replace(/(\.bundle)?\.\w+$/, ".bundle.js"), text];
+}
 
 /** Copies a module and its imports, keeping their relative layout. */
 function copyModule(module: string, folder: string): readonly Copy[] {

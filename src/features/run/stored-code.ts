@@ -2,6 +2,7 @@
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
+import { isFirmwarePath } from "../../platform/node/guests/guest-code.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { scanModule } from "../../platform/node/user-modules/load-module.ts";
 import { parseCheckpoint } from "../../run/checkpoint/checkpoint.ts";
@@ -34,7 +35,7 @@ export function storedSources(path: string): readonly CodeSource[] {
 }
 
 /**
- * The real paths of the modules that these settings name, and of their imports, except installed packages. Every value that is the path of
+ * The real paths of the modules and guests that these settings name, and of their imports, except installed packages. Every value that is the path of
  * an existing module counts, whatever its setting, so that swept values and invalid scenarios are covered too.
  */
 export function findCode(sources: readonly CodeSource[]): readonly string[] {
@@ -52,6 +53,6 @@ function parseOrNothing(text: string | Uint8Array): unknown {
 }
 
 function modulePaths(value: unknown, directory: string): readonly string[] {
-  if (isModulePath(value)) return [resolve(directory, value)];
+  if (isModulePath(value) || isFirmwarePath(value)) return [resolve(directory, value)];
   return Object.values(typeof value === "object" ? (value ?? {}) : {}).flatMap((one) => modulePaths(one, directory));
 }

@@ -3,6 +3,7 @@
  * Names are relative to the scenario's folder, so that results are portable.
  */
 import { dirname, relative, resolve, sep } from "node:path";
+import type { GuestKind } from "../../../models/base/parameters.ts";
 import { type ReadFile, readInputFile } from "../../platform/node/scenario-file.ts";
 import type { FileHashes } from "../../study/job.ts";
 import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
@@ -14,12 +15,15 @@ interface StoredFileList {
   /** Base of the names: "" for the scenario's folder. Early versions stored absolute paths. */
   readonly directory: string;
   readonly hashes: FileHashes;
+  /** The files that are guests, whose hash is that of their whole code. */
+  readonly guests?: { readonly [name: string]: GuestKind };
 }
 
 export class InputFiles {
   /** The scenario's folder, absolute. */
   readonly directory: string;
   private readonly cache = new Map<string, ReturnType<ReadFile>>();
+  private readonly guests = new Map<string, GuestKind>();
   private readonly readUncached: ReadFile;
 
   /** @param scenario the scenario file */
@@ -29,8 +33,11 @@ export class InputFiles {
   }
 
   /** Reads each file once, however many cells use it. */
-  readonly read: ReadFile = (absolute) => {
-    const content = this.cache.get(absolute) ?? this.readUncached(absolute);
+  readonly read: ReadFile = (absolute, guest) => {
+    // A stored plan may have had the file read as a module.
+    if (guest !== undefined && !this.guests.has(this.relativeName(absolute))) this.cache.delete(absolute);
+    if (guest !== undefined) this.guests.set(this.relativeName(absolute), guest);
+    const content = this.cache.get(absolute) ?? this.readUncached(absolute, guest);
     this.cache.set(absolute, content);
     return content;
   };
@@ -53,13 +60,14 @@ export class InputFiles {
     if (stored === undefined) return "moved";
     const files = Object.entries(stored.hashes);
     if (files.length > 0 && stored.directory !== "") return "moved";
-    for (const [name] of files) this.read(resolve(this.directory, name));
+    for (const [name] of files) this.read(resolve(this.directory, name), stored.guests?.[name]);
     const currentHashes = this.hashes;
     return files.every(([name, sha256]) => currentHashes[name] === sha256) ? "same" : "changed";
   }
 
   saveTo(store: SweepStore): void {
-    store.note(FILES_KEY, JSON.stringify({ directory: "", hashes: this.hashes } satisfies StoredFileList));
+    const guests = this.guests.size > 0 && { guests: Object.fromEntries(this.guests) };
+    store.note(FILES_KEY, JSON.stringify({ directory: "", hashes: this.hashes, ...guests } satisfies StoredFileList));
   }
 
   /**

@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import type { GuestKind } from "../../../models/base/parameters.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
@@ -28,6 +29,8 @@ import type { Request } from "./command.ts";
 import { encodeTextsSync } from "./encoder/encode-sync.ts";
 import { hashTfjsModel } from "./encoder/tfjs-model-files.ts";
 import { decodeText } from "./file-text.ts";
+import { readGuest } from "./guests/guest-code.ts";
+import { GUEST_KINDS } from "./guests/guest-kinds.ts";
 import { normalizeMeshes, resolveLogFormat } from "./input-formats.ts";
 import { readPackedTextSync } from "./packed/unpack-sync.ts";
 import { systemReason } from "./system-reason.ts";
@@ -35,7 +38,7 @@ import { chunkedFileText, hashFile, LONGEST_TEXT } from "./text-file.ts";
 import { describeUserError, userCodeProblem } from "./user-modules/error-location.ts";
 import { codeOf, loadModule } from "./user-modules/load-module.ts";
 
-setModuleLoader(loadModule);
+setModuleLoader(loadModule, GUEST_KINDS);
 
 /** A referenced file that has been read. */
 export interface OpenedFile extends FileReference {
@@ -100,10 +103,11 @@ export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile 
   );
   const files: OpenedFile[] = [];
   for (const reference of collectFiles(scenario.settings, resolve(dirname(request.file)))) {
-    const content = read(reference.absolute);
+    const content = read(reference.absolute, reference.guest);
     if ("reason" in content) {
-      const found = `${reference.absolute} (${content.reason})`;
-      problems.push(locateProblem(request, scenario, reference.path, { found, expected: "a readable file" }));
+      const { reason, expected = "a readable file", hint } = content;
+      const found = `${reference.absolute} (${reason})`;
+      problems.push(locateProblem(request, scenario, reference.path, { found, expected, hint }));
     } else {
       texts.set(reference.written, content.text);
       files.push({ ...reference, sha256: content.sha256 });
@@ -151,13 +155,22 @@ function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly
   return Object.assign(text, { long, encoded });
 }
 
-/** Returns a file's text and hash, or the reason why it is unreadable. */
+/** Why a file is unreadable or, for a guest, cannot run. */
+export interface ReadFailure {
+  readonly reason: string;
+  readonly expected?: string;
+  readonly hint?: string;
+}
+
+/** Returns a file's text and hash, or a failure. */
 export type ReadFile = (
   absolute: string,
-) => { readonly text: string | LogText; readonly sha256: string } | { readonly reason: string };
+  guest?: GuestKind,
+) => { readonly text: string | LogText; readonly sha256: string } | ReadFailure;
 
 /** Reads a file from the disk. */
-export const readInputFile: ReadFile = (absolute) => {
+export const readInputFile: ReadFile = (absolute, guest) => {
+  if (guest !== undefined) return readGuest(absolute, guest);
   try {
     const packed = readPackedTextSync(absolute);
     if (packed !== undefined) return packed;

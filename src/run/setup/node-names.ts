@@ -6,7 +6,8 @@ import { didYouMean, formatAlternatives, type SettingPath } from "../../scenario
 import { visitSettings } from "../../scenario/visit-settings.ts";
 import { SetupError } from "./setup-error.ts";
 
-const namesNodes = (one: Parameter) => one.type === "by-node" || (one.type === "text" && one.names === "node");
+const namesNodes = (one: Parameter) =>
+  (one.type === "by-node" && one.keys === undefined) || (one.type === "text" && one.names === "node");
 
 /**
  * Checks every setting that names a node.

@@ -178,6 +178,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     ],
     context: {
       ...buildProtocolContext(scenario, world, members, sensor),
+      text,
       samplePeriodUs,
       reportTimes: { apartUs, silenceUs: silence === "off" ? undefined : silence },
       ...(limits && { alarmOf: (node: string) => limits.get(node) }),

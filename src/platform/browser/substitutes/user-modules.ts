@@ -1,4 +1,4 @@
-/** Browser stub for `src/platform/node/user-modules/`: pages run no user code. */
+/** Browser stub for `src/platform/node/user-modules/` and `guests/`: pages run no user code. */
 
 import { NO_MODULES } from "../../../scenario/custom-modules.ts";
 import type { InvalidValue } from "../../../scenario/value-error.ts";
@@ -12,6 +12,8 @@ export function codeOf(): never {
 }
 
 export const describeUserError = codeOf;
+export const readGuest = codeOf;
+export const GUEST_KINDS = {};
 
 export function userCodeProblem(): undefined {
   return undefined;

@@ -156,10 +156,10 @@ export function loadModule(absolute: string): CustomKindEntry | InvalidValue {
     return { found: `${absolute} (${systemReason(error)})`, expected: "a readable module" };
   }
   if (moduleCache.size === 0) installLoaderHooks();
-  const module = moduleCache.get(path) ?? { code, states: stampFiles(code) };
+  const module = moduleCache.get(path) ?? { code, states: stampFiles(code.files.keys()) };
   moduleCache.set(path, module);
   module.own ??= importModule(path, code);
-  if (module.states === stampFiles(code) || scanModule(path).sha256 === code.sha256) return module.own;
+  if (module.states === stampFiles(code.files.keys()) || scanModule(path).sha256 === code.sha256) return module.own;
   const found = `${basename(path)}, whose code has changed since this program loaded it`;
   return { found, expected: "the same code", hint: "start the program again" };
 }
@@ -191,8 +191,9 @@ function importModule(path: string, { files, unsteady }: ModuleCode): CustomKind
   return checkKindDescription(model, basename(path)) ?? { model, name, unsteady };
 }
 
-function stampFiles({ files }: ModuleCode): string {
-  const stats = Array.from(files.keys(), (file) => statSync(file, { throwIfNoEntry: false }));
+/** The modification times and sizes of files, which change when one is edited. */
+export function stampFiles(files: Iterable<string>): string {
+  const stats = Array.from(files, (file) => statSync(file, { throwIfNoEntry: false }));
   return stats.map((state) => `${state?.mtimeMs} ${state?.size}`).join();
 }
 

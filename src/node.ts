@@ -1,0 +1,52 @@
+/**
+ * Entry point resonance-sim/node: a program's samples, deliveries and storage. The simulator puts its own module in its place. This one
+ * lets the same program run on a real network: samples come from standard input, one number a line, and deliveries are printed.
+ */
+import { hostname } from "node:os";
+import { createInterface } from "node:readline";
+import type { NodeApi, Sample } from "./platform/node/guests/program/node-api.ts";
+
+export type { Sample };
+
+let latest: Sample | undefined;
+let listeners: ((sample: Sample) => void)[] | undefined;
+const stored = new Map<string, string>();
+
+/** Begins on first use, so that a program without a sensor leaves its input alone. */
+function readSamples(): NonNullable<typeof listeners> {
+  if (listeners !== undefined) return listeners;
+  createInterface({ input: process.stdin }).on("line", (line) => {
+    if (line.trim() === "") return;
+    if (!Number.isFinite(Number(line))) throw new Error(`Standard input: found "${line}", expected a number.`);
+    latest = { value: Number(line), timestampMs: Date.now(), ordinal: (latest?.ordinal ?? -1) + 1 };
+    for (const listener of listeners!) listener(latest);
+  });
+  listeners = [];
+  return listeners;
+}
+
+const outside: NodeApi = {
+  name: hostname(),
+  isGateway: false,
+  address: "127.0.0.1",
+  gateway: "127.0.0.1",
+  neighbours: () => [],
+  onSample: (listener) => void readSamples().push(listener),
+  latestSample: () => readSamples() && latest,
+  published() {},
+  deliver: (origin, timestampMs, value) => console.log(origin, timestampMs, value),
+  storage: {
+    get: (key) => stored.get(key),
+    set: (key, text) => stored.set(key, text),
+    delete: (key) => stored.delete(key),
+  },
+  always: (property, isTrue) => console.assert(isTrue, "%s", property),
+  sometimes() {},
+};
+
+/** The node, and its place in the network. */
+export const { name, isGateway, address, gateway, neighbours } = outside;
+/** Its sensor, and the record of what is sent and what arrives. */
+export const { onSample, latestSample, published, deliver } = outside;
+/** What survives a power cut, and the assertions that `--check` and `hunt` test. */
+export const { storage, always, sometimes } = outside;

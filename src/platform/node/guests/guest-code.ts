@@ -1,0 +1,97 @@
+/** Reads a guest's code as the text of an input file: a program in its stored form, firmware with one character per byte. */
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { readFileSync, realpathSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
+import type { GuestKind } from "../../../../models/base/parameters.ts";
+import { isModulePath } from "../../../../sim/protocol/custom/custom-kind.ts";
+import { bundledOrSource } from "../../../bundle/bundled.mjs";
+import type { ReadFailure } from "../scenario-file.ts";
+import { systemReason } from "../system-reason.ts";
+import { stampFiles } from "../user-modules/load-module.ts";
+import type { BundlerReply } from "./bundler.ts";
+import type { ProgramBundle } from "./program/bundle-format.ts";
+import { parseStoredProgram } from "./stored-program.ts";
+
+/** Like this file, it is TypeScript in a clone and JavaScript in a bundle. */
+const bundlerUrl = (): URL =>
+  import.meta.url.endsWith(".ts")
+    ? bundledOrSource("src/platform/node/guests/bundler.ts")
+    : new URL("./bundler.js", import.meta.url);
+
+/** Of a bundle or of firmware. Our choice: about 100 times MQTT.js. */
+const CODE_BYTES_MAX = 64 * 2 ** 20;
+/** Guests that a thread keeps compiled. Our choice. */
+const KEPT_GUESTS = 32;
+
+interface GuestCode {
+  readonly text: string;
+  readonly sha256: string;
+}
+
+/** By real path, with the state of the files that each was made of. */
+const codes = new Map<string, GuestCode & { readonly files: readonly string[]; readonly states: string }>();
+/** By text. The runtimes cache what they compile by these objects. */
+const programs = new BoundedCache<ProgramBundle>(KEPT_GUESTS);
+const images = new BoundedCache<Uint8Array<ArrayBuffer>>(KEPT_GUESTS);
+
+/** The program in a text of {@link readGuest}. */
+export const programOf = (text: string): ProgramBundle => programs.get(text, () => parseStoredProgram(text)!);
+
+/** The firmware in a text of {@link readGuest}. */
+export const firmwareOf = (text: string): Uint8Array<ArrayBuffer> =>
+  images.get(text, () => new Uint8Array(Buffer.from(text, "latin1")));
+
+/** Whether a setting's value is the path of firmware. */
+export const isFirmwarePath = (value: unknown): value is string => typeof value === "string" && /\.wasm$/i.test(value);
+
+/** Reads and checks a guest, again only if one of its files has changed. Runs none of its code. */
+export function readGuest(absolute: string, kind: GuestKind): GuestCode | ReadFailure {
+  // The code gate recognises code by these endings.
+  if (!(kind === "program" ? isModulePath : isFirmwarePath)(absolute))
+    return { reason: "another type of file", expected: kind === "program" ? "a .ts or .js file" : "a .wasm file" };
+  try {
+    const path = realpathSync(absolute);
+    const known = codes.get(`${kind} ${path}`);
+    if (known !== undefined && known.states === stampFiles(known.files)) return known;
+    const bytes = readFileSync(path);
+    if (bytes.length > CODE_BYTES_MAX) return TOO_LARGE;
+    const read =
+      kind === "program" ? readProgram(path, bytes.toString()) : readFirmware(path, bytes.toString("latin1"));
+    if ("reason" in read) return read;
+    const hash = createHash("sha256").update(kind === "program" ? read.text : bytes);
+    const code = { ...read, sha256: hash.digest("hex"), states: stampFiles(read.files) };
+    codes.set(`${kind} ${path}`, code);
+    return code;
+  } catch (error) {
+    return { reason: systemReason(error) };
+  }
+}
+
+const checkFirmware = (_: Uint8Array): { found?: string; expected: string } | undefined => undefined;
+
+const TOO_LARGE: ReadFailure = { reason: "too large", expected: `at most ${CODE_BYTES_MAX / 2 ** 20} MiB of code` };
+
+function readFirmware(path: string, text: string): BundlerReply {
+  const problem = checkFirmware(firmwareOf(text));
+  return problem === undefined ? { text, files: [path] } : { ...problem, reason: problem.found ?? "invalid" };
+}
+
+/** The bundler is asynchronous native code. In a process of its own, it cannot crash a thread that is terminated, and leaves no memory. */
+function readProgram(path: string, text: string): BundlerReply {
+  if (parseStoredProgram(text) !== undefined) return { text, files: [path] };
+  const options = { encoding: "utf8", maxBuffer: CODE_BYTES_MAX } as const;
+  const { status, signal, stdout, stderr, error } = spawnSync(
+    process.execPath,
+    [fileURLToPath(bundlerUrl()), path],
+    options,
+  );
+  if (status === 0 && error === undefined) return JSON.parse(stdout);
+  if ((error as NodeJS.ErrnoException | undefined)?.code === "ENOBUFS") return TOO_LARGE;
+  const cause = error?.message ?? /^\w*Error.*/m.exec(stderr)?.[0] ?? signal ?? `exit code ${status}`;
+  return {
+    reason: `the bundler failed: ${cause}`,
+    expected: "a complete installation of resonance-sim, with rolldown",
+  };
+}

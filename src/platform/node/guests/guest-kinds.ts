@@ -1,0 +1,81 @@
+/** The protocol kinds `program` and `firmware`, which run the code that their settings name. */
+import { basename } from "node:path";
+import { type GuestKind, setting } from "../../../../models/base/parameters.ts";
+import { defineProtocol } from "../../../../sim/protocol/mesh/protocol-model.ts";
+import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
+import { firmwareOf, programOf } from "./guest-code.ts";
+
+const loadProgram = (..._: unknown[]): never => {
+  throw new Error("Guests cannot run yet.");
+};
+const [loadFirmware, FIRMWARE_FACTS, FIRMWARE_PARAMETERS] = [loadProgram, {}, { poll: env0(), budget: env0() }];
+function env0() {
+  return { type: "number", doc: "Not used yet.", optional: true } as const;
+}
+
+const VALUE_DOC = "The value of a variable.";
+
+const env = setting({
+  type: "by-node",
+  keys: "variable",
+  doc: "Variables for all nodes: process.env of a program, setting() of firmware.",
+  of: {
+    type: "one-of",
+    doc: VALUE_DOC,
+    options: [
+      { type: "text", doc: VALUE_DOC },
+      { type: "number", doc: VALUE_DOC },
+      { type: "boolean", doc: VALUE_DOC },
+    ],
+  },
+  optional: true,
+});
+
+const asTexts = (variables: object = {}): Record<string, string> =>
+  Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, String(value)]));
+
+const common = {
+  source: "the user's code",
+  needsNoSensor: true,
+  signsOfLife: () => [],
+  notes: () => ["Its code takes no simulated time or energy to compute, and decides alone when to report."],
+} as const;
+
+const program = defineProtocol({
+  ...common,
+  summary: "Runs an unmodified Node.js program on each node.",
+  parameters: {
+    program: { type: "file", guest: "program", doc: "The nodes' program, in TypeScript or JavaScript." },
+    gatewayProgram: {
+      type: "file",
+      guest: "program",
+      doc: "The gateways' program. Left out: the same.",
+      optional: true,
+    },
+    env,
+  },
+  facts: {},
+  build(settings, { text }) {
+    const gateway = settings.gatewayProgram === undefined ? undefined : programOf(text!(settings.gatewayProgram));
+    return loadProgram({ node: programOf(text!(settings.program)), gateway }, { env: asTexts(settings.env) });
+  },
+});
+
+const firmware = defineProtocol({
+  ...common,
+  summary: "Runs WebAssembly firmware on each node.",
+  parameters: {
+    firmware: { type: "file", guest: "firmware", doc: "The firmware of all nodes and gateways." },
+    ...FIRMWARE_PARAMETERS,
+    env,
+  },
+  facts: FIRMWARE_FACTS,
+  build: ({ firmware: file, poll, budget, env }, { text }) =>
+    loadFirmware(firmwareOf(text!(file)), { file: basename(file), pollUs: poll, budget, env: asTexts(env) }),
+});
+
+/** Registered when a scenario first uses them, like the kinds of users' modules. */
+export const GUEST_KINDS: { readonly [kind in GuestKind]: CustomKindEntry } = {
+  program: { name: "program", model: { ...program, ownKind: "protocol" }, isGuest: true },
+  firmware: { name: "firmware", model: { ...firmware, ownKind: "protocol" }, isGuest: true },
+};

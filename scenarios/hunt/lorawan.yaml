@@ -8,10 +8,10 @@ sensor: { kind: episodes, every: 3 min, episode: { every: 10 min, lasts: 3 min }
 encoder: { kind: level-hdc, dimensions: 16, range: [20, 80] }
 audience: { who: sink, tolerance: 6, alarm: { outside: [40, 60] }, grace: 1 min }
 reporting: { silence: 6 min }
-# Devices join at their first boot too: one that starts joined would outlive a dead downlink only until its next reboot.
 protocols:
-  lorawan: { joins: true }
+  lorawan:
   lorawan-confirmed: { kind: lorawan, joins: true, confirmed: true, transmissions: 3 }
+  lorawan-abp: { kind: lorawan, joins: false }
   send-all:
   resonance: { threshold: 0.1 }
 sweep:

@@ -23,8 +23,8 @@ type Failure = "always" | "eventually" | "crash";
 export class Assertions {
   /** How often each `sometimes` that was reached was true. */
   readonly timesTrue = new Map<string, number>();
-  /** Whether any `always` or `eventually` was evaluated. */
-  hasJudged = false;
+  /** The kinds of assertion that were evaluated. */
+  readonly judged = new Set<string>();
   readonly report: Report;
   readonly #world: CheckedWorld;
   readonly #names = new Set<string>();
@@ -103,7 +103,7 @@ export class Assertions {
       throw new Error(`${call}() takes a name and true or false, not ${typeof name} and ${typeof condition}`);
     if (this.#names.add(name).size > NAMES_MAX)
       throw new Error(`${call}() takes at most ${NAMES_MAX} different names. Keep values out of them`);
-    this.hasJudged ||= call !== "sometimes";
+    this.judged.add(call);
     return condition;
   }
 }

@@ -188,7 +188,9 @@ function* fewerSettings(trial: Trial, failure: Failure): Iterable<Trial> {
   if (failure.kind === "expect" && expect.length > 1) yield* expect.map((one) => ({ ...trial, expect: [one] }));
   // With default timers, a sound protocol may miss the scenario's deadlines too.
   const hasDeadline = needsTime(failure) || failure.kind === "eventually";
-  for (const path of settingPaths(trial))
+  // The default period of a sensor may be far shorter, which would add traffic.
+  const needed = (trial.sensor as FreeSettings | undefined)?.every === undefined ? [] : ["sensor", "sensor.every"];
+  for (const path of settingPaths(trial).filter((one) => !needed.includes(one)))
     if (hasDeadline ? /^(tieShuffle|expect)$/u.test(path) : !/^(nodes|protocols(\.[^.]+)?)$/u.test(path))
       yield withValues(trial, { [path]: null });
 }

@@ -485,13 +485,13 @@ export class Invariants {
         `${world.spec.nodes[node].name} exceeded its hourly airtime limit by ${formatSeconds(excessUs)}, because its reboot at ${formatClock(bootUs)} erased its record of used airtime, as in real firmware.`,
       );
     }
-    const { timesTrue, hasJudged } = world.assertions!;
+    const { timesTrue, judged } = world.assertions!;
     const unjudged = RECOVERY_INVARIANTS.filter((name) => !this.#recovery.checked.has(name));
     for (const [name, times] of timesTrue)
       if (times === 0) warn(`sometimes(${JSON.stringify(name)}) was never true in this run.`);
     return {
       violations: this.#violations.all(),
-      unchecked: hasJudged ? unjudged : [...unjudged, "always", "eventually"],
+      unchecked: [...unjudged, ...(["always", "eventually"] as const).filter((kind) => !judged.has(kind))],
       ...(timesTrue.size > 0 && { sometimes: Object.fromEntries(timesTrue) }),
     };
   }

@@ -3,8 +3,9 @@
  * The second half of the time after the last fault began or ended is compared with control runs, since a node may also be out of range,
  * filtered or drowned in congestion. They keep the faults that stay in force, which explain silence and retries too.
  */
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
-import type { WorldFault } from "../../../sim/faults/fault.ts";
+import { faultsOfKind, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
@@ -28,6 +29,8 @@ const EXCESS = { current: 1.5, traffic: 3, frames: 3 } as const;
 const STORM = { factor: 30, framesPerS: 1 } as const;
 /** A finding must recur in so many runs that get another seed after the last fault: bad luck ends there, a stuck state does not. Own choice. */
 const CONFIRMATIONS = 3;
+/** Readings that swing by more than a deadband exceed it from any reference once they are doubled. Own choice: twice that. */
+const PROBE_GAIN = 4;
 
 /** Creates a world with the checked protocol and changes. */
 type WorldFactory = (spec: WorldSpec, observer: Observer, reseed?: WorldChange) => World;
@@ -56,6 +59,8 @@ export class RecoveryChecker {
   readonly #given: readonly WorldFault[];
   readonly #lasting: readonly WorldFault[];
   #isCorrupted = false;
+  /** Brings nodes of the control into the state that a reboot leaves, which may differ from that of a first boot. */
+  #coldStarts: readonly WorldFault[] = [];
 
   /** @param recoveryUs `check.recovery`; without it, only arrivals are checked */
   constructor(spec: WorldSpec, members: ArrayLike<number>, recoveryUs: number | undefined, createWorld: WorldFactory) {
@@ -74,7 +79,7 @@ export class RecoveryChecker {
   }
 
   /** Judges the finished run. Returns why it could not, if it has faults to recover from. */
-  end(world: World, { hasIntegrityCode }: Protocol, violations: Violations): string | undefined {
+  end(world: World, { hasIntegrityCode, storedOf }: Protocol, violations: Violations): string | undefined {
     const { faults = [], durationUs, seed } = this.#spec;
     if (faults.length === this.#given.length) return undefined;
     if (this.window.hasEmptyBattery) return world.guests?.result().crashes ? "a node crashed" : "a battery ran out";
@@ -84,6 +89,7 @@ export class RecoveryChecker {
       return `the run ends before ${formatClock(dueUs)}, when ${isThrottled ? "spent airtime and " : ""}the last fault's recovery phase would be over`;
     // A garbled name or time stamp can spoil a session for good, and the protocol cannot know.
     this.#isCorrupted = !hasIntegrityCode && [...world.failures.effectiveFaults].some(({ kind }) => kind === "corrupt");
+    if (storedOf !== undefined && this.#lasting.length > 0) this.#coldStarts = rebootsAtFirstBoot(this.#spec);
     let findings = this.#compare(world, this.window);
     for (let i = 0; i < CONFIRMATIONS && findings.length > 0; i++) {
       const reseed = { atUs: this.#calmUs, seed: `${seed}/${i}` };
@@ -110,10 +116,10 @@ export class RecoveryChecker {
   #compare(world: World, run: RecoveryWindow, reseed?: WorldChange): readonly Finding[] {
     const observe = (faults: readonly WorldFault[]) => this.#observe([...this.#given, ...faults], reseed);
     // From the start: a session that predates such a fault may outlive it, but a rebooted node cannot be expected to set one up.
-    const lasting = this.#lasting.map((fault) => ({ ...fault, atUs: 0 }));
+    const lasting = [...this.#lasting.map((fault) => ({ ...fault, atUs: 0 })), ...this.#coldStarts];
     const control = observe(lasting);
     if (control.hasEmptyBattery) return [];
-    const starved = this.#starved(run, control, () => observe([...lasting, this.#stuckSensors()]));
+    const starved = this.#starved(run, control, this.#dueTest([...this.#given, ...lasting], reseed));
     if (this.#recoveryUs === undefined) return starved;
     this.checked.add("current").add("traffic");
     let excess = this.#excess(world, run, [control]);
@@ -127,22 +133,36 @@ export class RecoveryChecker {
     return [...starved, ...excess, ...(isBusy ? this.#traffic(run, [observe([])], STORM.factor) : [])];
   }
 
-  #stuckSensors(): WorldFault {
-    const span = { nodes: [...this.#spec.nodes.keys()], atUs: this.#calmUs, untilUs: Number.POSITIVE_INFINITY };
-    return { kind: "sensor", ...span, ...HEALTHY_SENSOR, isStuck: true };
+  /**
+   * Returns a test of whether a silent node should have published; send-on-delta may rightly be silent once a reboot has moved its reference.
+   * It should if it publishes a constant reading in the control, or if only the control reacts to amplified readings.
+   */
+  #dueTest(control: readonly WorldFault[], reseed: WorldChange | undefined): (node: number) => boolean {
+    const { nodes, faults = [] } = this.#spec;
+    const all = { kind: "sensor", ...HEALTHY_SENSOR, nodes: [...nodes.keys()], untilUs: Infinity } as const;
+    const measuring = all.nodes.filter((node) => nodes[node].sensor !== undefined && !isSymbolic(nodes[node].sensor));
+    const probe = (base: readonly WorldFault[], fault: WorldFault) => {
+      let window: RecoveryWindow | undefined;
+      return (node: number) => {
+        window ??= this.#observe([...base, fault], reseed);
+        return window.messages[node];
+      };
+    };
+    const stuck = probe(control, { ...all, atUs: this.#calmUs, isStuck: true });
+    const amplified = { ...all, nodes: measuring, atUs: this.#fromUs, gain: PROBE_GAIN };
+    const [sent, due] = [probe(faults, amplified), probe(control, amplified)];
+    return (node) =>
+      stuck(node) >= MIN_MESSAGES || (measuring.includes(node) && sent(node) === 0 && due(node) >= MIN_MESSAGES);
   }
 
-  /** @param observeStuck a control with stuck sensors. Send-on-delta may rightly be silent after a reboot; only what it sends there is due. */
-  #starved(run: RecoveryWindow, control: RecoveryWindow, observeStuck: () => RecoveryWindow): readonly Finding[] {
+  #starved(run: RecoveryWindow, control: RecoveryWindow, isDue: (node: number) => boolean): readonly Finding[] {
     const { nodes } = this.#spec;
-    let stuck: RecoveryWindow | undefined;
     return [...control.arrivals].flatMap(([key, parts]) => {
       if (parts !== EVERY_PART || this.#isCorrupted) return [];
       this.checked.add("recovery");
       if (run.arrivals.has(key)) return [];
       const node = key % nodes.length;
-      if (run.messages[node] < MIN_MESSAGES) stuck ??= observeStuck();
-      if (run.messages[node] < MIN_MESSAGES && stuck!.messages[node] < MIN_MESSAGES) return [];
+      if (run.messages[node] < MIN_MESSAGES && !isDue(node)) return [];
       const subscriber = nodes.find((_, other) => this.#members[other] === Math.floor(key / nodes.length))!;
       const what = `published ${run.messages[node]} messages ${this.#since()}; none arrived at ${subscriber.name}, although they do in a control run`;
       return [{ invariant: "recovery", key, node, what } as const];
@@ -182,6 +202,15 @@ export class RecoveryChecker {
   #since(): string {
     return `from ${formatClock(this.#fromUs)} on (faults last changed at ${formatClock(this.#calmUs)})`;
   }
+}
+
+/** Reboots each node that loses its memory in a run right after its first boot instead. */
+function rebootsAtFirstBoot({ nodes, faults }: WorldSpec): readonly WorldFault[] {
+  const rebooted = new Set(faultsOfKind(faults, "up").flatMap(({ node, keepsMemory }) => (keepsMemory ? [] : node)));
+  return [...rebooted].flatMap((node): WorldFault[] => [
+    { kind: "down", node, atUs: nodes[node].bootUs + 1, untilUs: nodes[node].bootUs + 2, isForGood: false },
+    { kind: "up", node, atUs: nodes[node].bootUs + 2, keepsMemory: false },
+  ]);
 }
 
 /** How many times as many messages as a control the run published, at least 1: a reboot moves the reference of send-on-delta. */

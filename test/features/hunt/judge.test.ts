@@ -11,18 +11,22 @@ import { lineOf, projects } from "../../platform/node/user-modules/project.ts";
 const FLOOD = `import { decodeReading, defineProtocol, encodeReading } from "resonance-sim/protocol";
 export default defineProtocol({
   summary: "Floods readings.",
-  parameters: { bug: { type: "text", doc: "What is wrong with it.", default: "none" } },
-  node(host, { bug }) {
+  parameters: { bug: { type: "text", doc: "What is wrong with it.", default: "none" },
+    onChange: { type: "integer", doc: "1: sends only changed readings.", default: 0 } },
+  node(host, { bug, onChange }) {
     const newestMs = new Map();
     let heardUs;
     let isUpset = false;
     let luck;
     let lastUptimeMs = 0;
+    let lastValue;
     const has = (name) => isUpset && bug === name;
     return {
       onSample(block, index, takenAtUs) {
         if (has("mute") || (bug === "wrap" && host.uptimeMs() < lastUptimeMs)) return;
         if (bug === "wrap") lastUptimeMs = host.uptimeMs();
+        if (onChange && block.values[index] === lastValue) return;
+        lastValue = block.values[index];
         if (has("throw")) throw new TypeError("no state at " + host.name);
         if (has("unlucky") && (luck ??= host.random()) < 0.3) return;
         if (has("busy") || (bug === "session" && heardUs && host.name === "node-2")) host.work({ operations: 5e8, bytes: 0 });
@@ -94,7 +98,7 @@ describe("a sound trial", () => {
       expect(judge("mute", changes).coverage.checked).not.toContain("recovery");
     const { code, stdout } = await runChecked(trialOf("mute", { duration: "6 min" }));
     const { protocols, warnings } = JSON.parse(stdout);
-    expect([code, protocols.p.unchecked]).toEqual([0, ["recovery", "current", "traffic"]]);
+    expect([code, protocols.p.unchecked]).toEqual([0, ["recovery", "current", "traffic", "eventually"]]);
     expect(warnings.filter((one) => one.includes("06:30"))).toHaveLength(1);
   });
 
@@ -114,6 +118,29 @@ describe("liveness", () => {
   it("fails if a node stops publishing", () => {
     expect(judge("mute").failures).toMatchObject([{ kind: "recovery", protocol: "p", node: "node-2" }]);
     expect(kindsOf("wrap", { faults: [{ kind: "uptime-wrap", who: ["node-3"], at: "1 min" }] })).toEqual(["recovery"]);
+  });
+
+  it("fails if a node with send-on-delta and no heartbeat stops publishing", () => {
+    const faults = [{ kind: "uptime-wrap", who: ["node-3"], at: "1 min" }];
+    const found = (bug) => kindsOf(bug, { faults, protocols: { p: { from: "./flood.ts", bug, onChange: 1 } } });
+    expect([found("none"), found("wrap")]).toEqual([[], ["recovery"]]);
+  });
+
+  it("does not expect a device that started joined to rejoin without a downlink", () => {
+    const { failures, coverage } = judge("none", {
+      duration: "1 h",
+      nodes: { count: 2, board: "rak4631", placement: { kind: "grid", spacing: "200 m" } },
+      topology: undefined,
+      radio: { kind: "lora", preset: "DR5" },
+      sensor: { kind: "vibration", every: "3 min" },
+      protocols: { p: "lorawan" },
+      faults: [
+        { kind: "jammed", who: ["node-1"], at: "5 min" },
+        { kind: "down", who: ["node-1"], at: "10 min", for: "5 s" },
+      ],
+      check: { recovery: "45 min" },
+    });
+    expect([failures, coverage.checked.includes("recovery")]).toEqual([[], true]);
   });
 
   it("fails if one subscriber starves while the others hear everything", () => {

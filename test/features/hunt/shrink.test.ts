@@ -66,9 +66,13 @@ describe("shrinking", () => {
       ...rest,
       duration: "8 min",
       nodes: { count: 1 },
-      sensor: { kind: "vibration" },
       check: {},
     });
+  });
+
+  it("keeps the sensor's period, whose default would add traffic", () => {
+    const trial = { ...TRIAL, sensor: { kind: "episodes", every: "30 s", episode: { every: "10 min" } } };
+    expect(shrink("twice", () => true, { trial }).trial.sensor).toEqual({ kind: "episodes", every: "30 s" });
   });
 
   it("keeps the duration for which an expectation is stated", () => {

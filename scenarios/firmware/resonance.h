@@ -1,0 +1,59 @@
+/* All that firmware may ask of a simulated node. For C and C++. Time stands still while code runs. */
+#pragma once
+#include <stdbool.h>
+#include <stdint.h>
+#ifdef __cplusplus
+extern "C" {
+#endif
+#define RESONANCE_IN(name) __attribute__((import_module("resonance"), import_name(#name))) name
+#define RESONANCE_OUT(name) __attribute__((export_name(#name))) name
+#ifndef DELAY_BYTES
+#define DELAY_BYTES 256 /* for the local variables of all functions that wait in delay() */
+#endif
+
+enum { BROADCAST = -1, NOBODY = -2 }; /* nodes have addresses from 0 on */
+typedef enum { ACKNOWLEDGED, SENT, LOST, DROPPED } outcome_t;
+typedef struct { uint64_t time_ms; double value; uint32_t ordinal; } sample_t;
+
+/* Define those that you need. Handlers are like interrupts: they also run during delay(), and wake loop(). */
+void RESONANCE_OUT(setup)(void);
+void RESONANCE_OUT(loop)(void);
+void RESONANCE_OUT(on_frame)(void);
+void RESONANCE_OUT(on_sample)(void);
+void RESONANCE_OUT(on_timer)(int timer);
+void RESONANCE_OUT(on_sent)(int to, outcome_t outcome);
+
+int RESONANCE_IN(node_address)(void);
+bool RESONANCE_IN(is_gateway)(void);
+bool RESONANCE_IN(is_leaf)(void);       /* it sleeps, and should not forward */
+int RESONANCE_IN(next_hop)(void);       /* towards the gateway, or NOBODY */
+int RESONANCE_IN(neighbour)(int index); /* NOBODY after the last */
+double RESONANCE_IN(setting)(const char *name, double fallback); /* from `env` in the scenario */
+uint32_t RESONANCE_IN(random_below)(uint32_t limit);
+
+uint32_t RESONANCE_IN(millis)(void);                    /* since boot; wraps after 49.7 days */
+void RESONANCE_IN(timer_start)(int timer, uint32_t ms); /* one-shot; timers 0 to 255 */
+void RESONANCE_IN(timer_stop)(int timer);
+void RESONANCE_IN(sleep_after_loop)(uint32_t ms); /* the next pass follows at the next event, or after ms */
+void RESONANCE_IN(blocking_delay)(uint32_t ms, void *buffer, int length);
+/* Blocks setup() or loop(). Needs Binaryen's wasm-opt, which the Makefile then runs. */
+static inline void delay(uint32_t ms) { static uint32_t calls[DELAY_BYTES / 4]; blocking_delay(ms, calls, sizeof calls); }
+
+void RESONANCE_IN(radio_send)(int to, const void *frame, int length); /* one hop, or BROADCAST */
+int RESONANCE_IN(radio_receive)(void *frame, int room, int *from);    /* the full length, or 0; `from` may be null */
+int RESONANCE_IN(radio_rssi)(int neighbour);                          /* dBm, or 0 if not known */
+void RESONANCE_IN(radio_sleep)(bool is_asleep);
+
+bool RESONANCE_IN(sensor_read)(sample_t *sample); /* the latest sample, once */
+/* Metrics come from these two. The sender's address and time_ms identify a message. */
+void RESONANCE_IN(report_published)(uint32_t ordinal, uint64_t time_ms);
+void RESONANCE_IN(report_delivered)(int origin, uint64_t time_ms, double value);
+
+int RESONANCE_IN(flash_read)(const char *key, void *bytes, int room);           /* the full length, or 0 */
+bool RESONANCE_IN(flash_write)(const char *key, const void *bytes, int length); /* false if full; length 0 erases */
+void RESONANCE_IN(log_line)(const char *text);                                  /* printf() works too */
+void RESONANCE_IN(always)(const char *name, bool holds);    /* false is a violation for --check and hunt */
+void RESONANCE_IN(sometimes)(const char *name, bool holds); /* reported if it is never true */
+#ifdef __cplusplus
+}
+#endif

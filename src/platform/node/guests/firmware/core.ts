@@ -1,0 +1,76 @@
+/** The one instance that runs a world's firmware. Before a node runs, its RAM and globals are copied in. */
+import { FirmwareFault } from "./board.ts";
+import type { FirmwareNode } from "./firmware-node.ts";
+import type { Exports, Image } from "./image.ts";
+import { NULL_BYTES } from "./instrument.ts";
+
+export interface CoreSettings {
+  readonly file: string;
+  readonly pollUs: number;
+  readonly budget: number;
+  readonly env: ReadonlyMap<string, number>;
+}
+
+export class Core {
+  readonly settings: CoreSettings;
+  readonly wasm: Exports;
+  readonly fuel: { value: number };
+  readonly atReset: { readonly code: string; readonly ram: Uint8Array; readonly globals: readonly number[] };
+  /** By address, the latest sample taken in any boot. */
+  readonly lastOrdinals: number[] = [];
+  private readonly ram: Uint8Array;
+  private readonly globals: readonly { value: number }[];
+  private owner: FirmwareNode | undefined;
+
+  constructor(image: Image, settings: CoreSettings) {
+    const wasm = image.instantiate(
+      (call) => (a: number, b: number, c: number, d: number) => call(this.owner!, a, b, c, d),
+    );
+    const { buffer } = wasm.memory;
+    // Without a heap, RAM ends after the stack and the data; a store that begins there may reach 7 bytes further.
+    wasm["#end"].value = (wasm["#heap"] ? undefined : wasm.__heap_base?.value) ?? buffer.byteLength;
+    [this.settings, this.wasm, this.fuel] = [settings, wasm, wasm["#fuel"]];
+    this.ram = new Uint8Array(buffer).subarray(0, wasm["#end"].value + 7);
+    this.globals = image.exports.filter((name) => name.startsWith("$")).map((name) => wasm[name]);
+    this.atReset = { code: image.sha256, ram: this.ram.slice(), globals: this.globals.map(({ value }) => value) };
+  }
+
+  /** Makes the instance a node's. */
+  switchTo(node: FirmwareNode): void {
+    if (this.owner === node) return;
+    this.save();
+    this.owner = node;
+    this.ram.set(node.state.ram);
+    for (let i = 0; i < this.globals.length; i++) this.globals[i].value = node.state.globals[i];
+  }
+
+  /** Brings the state of the node that ran last up to date. */
+  save(): void {
+    if (this.owner === undefined) return;
+    const { ram, globals } = this.owner.state;
+    ram.set(this.ram);
+    for (let i = 0; i < globals.length; i++) globals[i] = this.globals[i].value;
+  }
+
+  /** A view of memory that the firmware has passed. */
+  bytes(at: number, length: number): Uint8Array {
+    const isValid = length === 0 || (length > 0 && at >= NULL_BYTES && at + length <= this.ram.length);
+    if (!isValid) throw new FirmwareFault("an argument that points outside RAM");
+    return this.ram.subarray(at, at + length);
+  }
+
+  words(at: number, length: number): DataView {
+    return new DataView(this.bytes(at, length).buffer, at, length);
+  }
+
+  /** Reads a C string. */
+  text(at: number): string {
+    return Buffer.from(this.bytes(at, this.ram.indexOf(0, at) - at)).toString();
+  }
+
+  /** Copies as much as fits, and returns the full length. */
+  copy(bytes: Uint8Array, at: number, room: number): number {
+    this.bytes(at, Math.min(room, bytes.length)).set(bytes.length > room ? bytes.subarray(0, room) : bytes);
+    return bytes.length;
+  }
+}

@@ -7,4 +7,4 @@ protocols: { latent-stream: { dimensions: 16, tokens: 1 } }
 routing: rpl
 seed: s0
 faults:
-  - { kind: partition, who: [ node-1 ], from: [ gateway ], way: in, at: 2 min, share: 100 % }
+  - { kind: partition, who: [node-1], from: [gateway], way: in, at: 2 min, share: 100 % }

@@ -8,6 +8,6 @@ protocols:
 seed: s827372892
 check: { recovery: 10 min }
 faults:
-  - { kind: jammed, who: [ gateway ], at: 368 s, share: 100 % }
-  - { kind: jammed, who: [ node-3 ], at: 368 s, for: 139 s, share: 100 % }
-  - { kind: jammed, who: [ node-3 ], at: 554 s, share: 100 % }
+  - { kind: jammed, who: [gateway], at: 368 s, share: 100 % }
+  - { kind: jammed, who: [node-3], at: 368 s, for: 139 s, share: 100 % }
+  - { kind: jammed, who: [node-3], at: 554 s, share: 100 % }

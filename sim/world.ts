@@ -26,7 +26,6 @@ import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./ne
 import type { Medium } from "./net/medium.ts";
 import type { Network } from "./net/network.ts";
 import { buildNetworkStack } from "./net/network-stack.ts";
-import type { Routes } from "./net/routes.ts";
 import type { Assertions } from "./node/assertions.ts";
 import { Backhaul } from "./node/backhaul.ts";
 import type { Clocks } from "./node/clocks.ts";
@@ -137,7 +136,6 @@ export class World implements HostDependencies {
   private readonly awake: AwakeOverhead | undefined;
   readonly duplicates: DuplicateFilter;
   readonly network: Network;
-  readonly routes: Routes;
   readonly indexByName: NameIndex;
   readonly guests: GuestRecord | undefined;
   readonly linkLayer: StochasticLinkLayer;
@@ -207,7 +205,7 @@ export class World implements HostDependencies {
     const linkListener = new LinkEventDispatcher(this.observers, load, (node) =>
       this.sampling.isLookaheadDisabled(node),
     );
-    const { network, linkLayer, receiver, routes, joined } = buildNetworkStack(spec, this.medium, {
+    const { network, linkLayer, receiver, joined } = buildNetworkStack(spec, this.medium, {
       effectiveFaults: this.failures.effectiveFaults,
       copies: this.copies,
       frameName: (bytes) => this.protocol.frameName?.(bytes),
@@ -229,7 +227,6 @@ export class World implements HostDependencies {
     });
     linkListener.network = receiver;
     this.network = network;
-    this.routes = routes;
     this.joined = joined;
     this.linkLayer = linkLayer;
     this.setRadioDriven(protocol);

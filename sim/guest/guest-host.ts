@@ -33,7 +33,7 @@ export class GuestHost extends VirtualHost {
   }
   /** Its own address at a gateway, or if it has none. */
   get gateway(): Address {
-    return this.guests.world.routes.gatewayOf(this.node);
+    return this.deps.linkLayer.parts.routes.gatewayOf(this.node);
   }
   addressOf(name: string): Address | undefined {
     return this.guests.world.indexByName.get(name);
@@ -84,7 +84,7 @@ export class GuestHost extends VirtualHost {
   }
   endsOf(stream: StreamId): { readonly peer: Address; readonly peerPort: number; readonly port: number } | undefined {
     const ends = this.tcp.connections.byId(stream)?.peer;
-    const { routes } = this.guests.world;
+    const { routes } = this.deps.linkLayer.parts;
     return ends && { peer: routes.nodeWith(ends.address, this.node)!, peerPort: ends.port, port: ends.localPort };
   }
   /** Half-closes a stream, which still receives. Likewise, a guest may still write after the peer has `closed`. */
@@ -115,7 +115,7 @@ export class GuestHost extends VirtualHost {
 
   /** Each gateway's network has short addresses of its own. A node that is down reaches none. */
   private shortAddressOf(other: Address): number | undefined {
-    const { routes } = this.guests.world;
+    const { routes } = this.deps.linkLayer.parts;
     return this.isUp && routes.networkOf[other] === routes.networkOf[this.node] ? routes.addressOf(other) : undefined;
   }
 }

@@ -1,6 +1,8 @@
 /** Makes a protocol of a runtime for other people's code: Node.js programs or WebAssembly firmware. */
 import { setAndReturn } from "../../models/base/set-and-return.ts";
+import { SettingError } from "../../models/base/setting-error.ts";
 import type { Host, PlainData, Protocol, ProtocolNode } from "../host.ts";
+import { framePayloadBytes } from "../net/fragment-count.ts";
 import { VirtualHost } from "../node/virtual-host.ts";
 import { DEFAULT_HANDLERS } from "../protocol/custom/define-protocol.ts";
 import type { EquippedProtocol } from "../protocol-world-spec.ts";
@@ -9,6 +11,10 @@ import { GuestHost } from "./guest-host.ts";
 import { GuestWorld } from "./guest-world.ts";
 
 export { DEFAULT_HANDLERS as IDLE_NODE };
+
+/** The first fragment's header (4), and IPv6 and UDP with inline ports between relays (14). */
+const FRAGMENT_BYTES_MIN = 18;
+const refusal = (found: string, expected: string) => new SettingError({ path: "protocols", found, expected });
 
 /** Creates the nodes of one world. */
 export interface GuestRuntime {
@@ -28,7 +34,7 @@ export interface GuestTraits
 export function guestProtocol({ usesSockets, ...traits }: GuestTraits, begin: () => GuestRuntime): EquippedProtocol {
   const runtimes = new WeakMap<GuestWorld, GuestRuntime>();
   const boot = (host: Host, state?: PlainData): ProtocolNode => {
-    if (!(host instanceof VirtualHost)) throw refusal("Programs and firmware run only in the simulator: use run.");
+    if (!(host instanceof VirtualHost)) throw refusal("real sockets", "the simulator, where guests run: use run");
     const guests = (host.deps as World).guests as GuestWorld;
     const runtime = runtimes.get(guests) ?? setAndReturn(runtimes, guests, begin());
     const guestHost = new GuestHost(guests, host.node);
@@ -41,14 +47,11 @@ export function guestProtocol({ usesSockets, ...traits }: GuestTraits, begin: ()
   };
   const guestsIn = (world: World) => {
     if (usesSockets && world.spec.security === "tls")
-      throw refusal("security: tls is not simulated for programs, which use plain sockets. Use link or none.");
+      throw refusal("security: tls", "link or none: TLS is not simulated for programs");
+    if (usesSockets && framePayloadBytes(world.medium, world.spec.security) < FRAGMENT_BYTES_MIN)
+      throw refusal("a radio with shorter frames", `room for ${FRAGMENT_BYTES_MIN} bytes, a fragment's headers`);
     return new GuestWorld(world);
   };
   const defaults = { sampleWork: { operations: 0, bytes: 0 }, ...(usesSockets && { usesDatagrams: usesSockets }) };
   return { ...defaults, ...traits, guestsIn, create: (host) => boot(host), restore: boot };
-}
-
-/** By this name, the error counts as bad input. */
-function refusal(message: string): Error {
-  return Object.assign(new Error(message), { name: "InputError" });
 }

@@ -5,7 +5,6 @@ import type { NodeDownFault } from "../faults/fault.ts";
 import type { ProtocolNode } from "../host.ts";
 import { deriveNodeKeys, NodeRng } from "../node/node-rng.ts";
 import { DEFAULT_HANDLERS } from "../protocol/custom/define-protocol.ts";
-import { NODE_KINDS } from "../trace/message-trace.ts";
 import { labelText, NOBODY } from "../trace/trace.ts";
 import type { World } from "../world.ts";
 import type { Crash, GuestRecord, LogLine } from "./guest-record.ts";
@@ -16,6 +15,7 @@ const LOG = { lines: 100_000, nodeLinesMin: 10, lineLength: 500 } as const;
 const REBOOT_US = { first: US_PER_S, max: 64 * US_PER_S } as const;
 /** Own choice: crashes at further places are counted together. */
 const PLACES_MAX = 20;
+const toLine = (text: string) => labelText(text, LOG.lineLength).toWellFormed();
 
 export class GuestWorld implements GuestRecord {
   readonly world: World;
@@ -55,7 +55,7 @@ export class GuestWorld implements GuestRecord {
     const log = this.logs[node];
     for (const text of message.trimEnd().split(/\r?\n/).map(toLine)) {
       log.lines[log.count++ % linesMax] = { node: nodes[node].name, atS: kernel.nowUs / US_PER_S, text };
-      const row = trace?.add(kernel.nowUs, node, trace.kind(NODE_KINDS.log, "node"), trace.current, NOBODY, 0, 0);
+      const row = trace?.add(kernel.nowUs, node, trace.kind("log", "node"), trace.current, NOBODY, 0, 0);
       trace?.setLabel(row!, { text: labelText(text) });
     }
   }
@@ -75,7 +75,7 @@ export class GuestWorld implements GuestRecord {
     kernel.after(0, node, this.crashKind);
   }
 
-  result(): ReturnType<GuestRecord["result"]> {
+  result(): { readonly crashes?: readonly Crash[] } {
     return this.crashes.size === 0 ? {} : { crashes: [...this.crashes.values()] };
   }
 
@@ -106,10 +106,4 @@ export class GuestWorld implements GuestRecord {
     failures.effectiveFaults.delete(this.downtimes[node]);
     kernel.after(downUs, node, this.rebootKind);
   }
-}
-
-/** Makes a guest's text safe to print as one line. */
-function toLine(text: string): string {
-  const line = text.length > LOG.lineLength ? `${text.slice(0, LOG.lineLength - 1)}…` : text;
-  return line.replace(/\p{Cc}/gu, " ").toWellFormed();
 }

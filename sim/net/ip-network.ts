@@ -175,15 +175,8 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
 
   sendDatagram(node: number, to: Address | undefined, datagram: Uint8Array): void {
     const { routes } = this.parts;
-    this.route(node, {
-      kind: "udp",
-      source: routes.addressOf(node),
-      destination: routes.addressOf(to ?? routes.gatewayOf(node)),
-      hopLimit: INITIAL_HOP_LIMIT,
-      sourcePort: SERVICE_PORT,
-      destinationPort: SERVICE_PORT,
-      payload: datagram,
-    });
+    const packet = this.udpPacket(node, routes.addressOf(to ?? routes.gatewayOf(node)), datagram);
+    this.route(node, { ...packet, sourcePort: SERVICE_PORT, destinationPort: SERVICE_PORT });
   }
 
   openStream(node: number, port: number): StreamId {
@@ -195,7 +188,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
   }
 
   closeStream(node: number, stream: StreamId): void {
-    this.streams.close(node, stream);
+    this.streams.stackOf(node).close(stream);
   }
 
   nodeUp(node: number): void {
@@ -257,7 +250,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     if (destination !== undefined && destination !== node && packet.hopLimit > 1)
       this.route(node, { ...packet, hopLimit: packet.hopLimit - 1 });
     else if (destination !== node) listener.malformed(node);
-    else if (packet.kind === "tcp") this.streams.onSegment(node, packet.source, packet.payload);
+    else if (packet.kind === "tcp") this.streams.stackOf(node).onDatagram(packet.source, packet.payload);
     else if (from === undefined) listener.malformed(node);
     else listener.datagramArrived(node, packet.payload, from, packet);
   }

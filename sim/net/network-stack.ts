@@ -16,7 +16,7 @@ import type { Medium } from "./medium.ts";
 import type { Network, NetworkListener } from "./network.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
 import { createReplayLayer } from "./replay-faults.ts";
-import { buildRoutes, type Routes } from "./routes.ts";
+import { buildRoutes } from "./routes.ts";
 import { Rpl } from "./rpl/rpl.ts";
 import { SecureLinkLayer, SecureReceiver } from "./security/secure-link-layer.ts";
 import { TlsNetwork } from "./security/tls-network.ts";
@@ -41,7 +41,6 @@ export interface NetworkStack {
   readonly linkLayer: StochasticLinkLayer;
   /** Receives the link layer's callbacks. */
   readonly receiver: FrameReceiver;
-  readonly routes: Routes;
   /** Called when nodes join the network. */
   joined(): void;
 }
@@ -102,7 +101,7 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const joined = () => {
     if (!usesRpl) joining?.joined(kernel.nowUs, linkLayer);
   };
-  return { network: tls ?? ip, linkLayer, receiver, routes, joined };
+  return { network: tls ?? ip, linkLayer, receiver, joined };
 }
 
 /** The time of a series' first sample after `nowUs`, if there is one. */

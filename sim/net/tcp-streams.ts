@@ -74,7 +74,7 @@ export class TcpStreams {
     if (!this.ports.has(port)) {
       this.ports.add(port);
       this.stacks.forEach((stack, owner) => {
-        if (isGateway(owner)) stack?.listen(port);
+        if (isGateway(owner)) stack?.listening.add(port);
       });
     }
     const id = this.stackOf(node).open(routes.addressOf(gateway), port);
@@ -88,32 +88,20 @@ export class TcpStreams {
     return this.parts.labels?.write(node, stream, bytes, stack) ?? stack.write(stream, bytes);
   }
 
-  close(node: number, stream: StreamId): void {
-    this.stackOf(node).close(stream);
-  }
-
-  /** Handles a segment that has reached its destination. */
-  onSegment(node: number, from: number, segment: Uint8Array): void {
-    this.stackOf(node).onDatagram(from, segment);
-  }
-
   nodeDown(node: number): void {
     this.stacks[node]?.stopTimers();
     this.stacks[node] = undefined;
   }
 
   stackOf(node: number): TcpStack {
-    this.stacks[node] ??= this.makeStack(node);
-    return this.stacks[node];
-  }
-
-  private makeStack(node: number): TcpStack {
+    if (this.stacks[node] !== undefined) return this.stacks[node];
     const { routes, segmentSizes, isGateway } = this.parts;
     const isServer = isGateway(node);
     const connectionsMax = isServer ? GATEWAY_CONNECTIONS : NODE_CONNECTIONS;
     const options = { node, address: routes.addressOf(node), sizes: segmentSizes, connectionsMax };
     const stack = new TcpStack(options, this.environment);
-    if (isServer) for (const port of this.ports) stack.listen(port);
+    if (isServer) for (const port of this.ports) stack.listening.add(port);
+    this.stacks[node] = stack;
     return stack;
   }
 }

@@ -4,13 +4,7 @@ import type { Observer } from "../observer.ts";
 import { NOBODY, type Trace } from "./trace.ts";
 
 /** Row kinds for nodes and messages; each counter is a further kind. */
-export const NODE_KINDS = {
-  booted: "booted",
-  died: "died",
-  log: "log",
-  published: "published",
-  delivered: "delivered",
-} as const;
+export const NODE_KINDS = { booted: "booted", died: "died", published: "published", delivered: "delivered" } as const;
 
 /** Rows hold integers, so counter amounts are stored in millionths. */
 export const MILLIONTHS = 1e6;

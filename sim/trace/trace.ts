@@ -55,9 +55,9 @@ export interface RowLabel {
 const NAME_LENGTH_MAX = 80;
 
 /** Makes one short line of a name, which may hold a user's text. */
-export function labelText(name: string): string {
+export function labelText(name: string, lengthMax = NAME_LENGTH_MAX): string {
   const line = name.replace(/\p{Cc}/gu, " ");
-  return line.length > NAME_LENGTH_MAX ? `${line.slice(0, NAME_LENGTH_MAX - 1).toWellFormed()}…` : line;
+  return line.length > lengthMax ? `${line.slice(0, lengthMax - 1).toWellFormed()}…` : line;
 }
 
 const CHUNK_BITS = 16;

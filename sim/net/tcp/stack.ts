@@ -20,27 +20,18 @@ const TWO_POW_16 = 65_536;
 
 class ConnectionTable {
   /** Sorted by ID. */
-  readonly #entries: ConnectionEntry[] = [];
+  readonly entries: ConnectionEntry[] = [];
   #index: { readonly byId: Map<number, ConnectionEntry>; readonly byEnds: Map<number, ConnectionEntry> } | undefined;
-
-  get size(): number {
-    return this.#entries.length;
-  }
-
-  /** Sorted by ID. */
-  get entries(): readonly ConnectionEntry[] {
-    return this.#entries;
-  }
 
   byId(id: number): ConnectionEntry | undefined {
     if (this.#index !== undefined) return this.#index.byId.get(id);
-    for (const entry of this.#entries) if (entry.peer.id === id) return entry;
+    for (const entry of this.entries) if (entry.peer.id === id) return entry;
     return undefined;
   }
 
   byEndpoints(address: number, port: number, localPort: number): ConnectionEntry | undefined {
     if (this.#index !== undefined) return this.#index.byEnds.get(endpointsKey(address, port, localPort));
-    for (const entry of this.#entries) {
+    for (const entry of this.entries) {
       const { peer } = entry;
       if (peer.address === address && peer.port === port && peer.localPort === localPort) return entry;
     }
@@ -49,10 +40,10 @@ class ConnectionTable {
 
   /** Adds a connection, whose ID must be the highest. */
   add(entry: ConnectionEntry): void {
-    this.#entries.push(entry);
-    if (this.#entries.length > MAX_LINEAR_SCAN) this.#index ??= { byId: new Map(), byEnds: new Map() };
+    this.entries.push(entry);
+    if (this.entries.length > MAX_LINEAR_SCAN) this.#index ??= { byId: new Map(), byEnds: new Map() };
     if (this.#index === undefined) return;
-    const unlisted = this.#index.byId.size === 0 ? this.#entries : [entry];
+    const unlisted = this.#index.byId.size === 0 ? this.entries : [entry];
     for (const one of unlisted) {
       this.#index.byId.set(one.peer.id, one);
       this.#index.byEnds.set(endpointsKey(one.peer.address, one.peer.port, one.peer.localPort), one);
@@ -60,7 +51,7 @@ class ConnectionTable {
   }
 
   remove(entry: ConnectionEntry): void {
-    this.#entries.splice(this.#entries.indexOf(entry), 1);
+    this.entries.splice(this.entries.indexOf(entry), 1);
     const { id, address, port, localPort } = entry.peer;
     this.#index?.byId.delete(id);
     this.#index?.byEnds.delete(endpointsKey(address, port, localPort));
@@ -115,6 +106,7 @@ type BytesWithSegment = Uint8Array & { [SEGMENT]?: Segment };
 export class TcpStack implements ConnectionPort {
   readonly #options: TcpOptions;
   readonly #environment: TcpEnvironment;
+  /** The ports on which it accepts connections. */
   readonly listening = new Set<number>();
   readonly connections = new ConnectionTable();
   allowsHalfClose = false;
@@ -129,17 +121,12 @@ export class TcpStack implements ConnectionPort {
 
   /** Number of connections not yet closed. */
   get size(): number {
-    return this.connections.size;
-  }
-
-  /** Accepts connections on a port. */
-  listen(port: number): void {
-    this.listening.add(port);
+    return this.connections.entries.length;
   }
 
   /** Opens a connection and returns its ID, or `undefined` at the connection limit. */
   open(toAddress: number, port: number): number | undefined {
-    if (this.connections.size >= this.#options.connectionsMax) return undefined;
+    if (this.size >= this.#options.connectionsMax) return undefined;
     const localPort = this.#ephemeralPort(toAddress, port);
     const peer = { id: ++this.#lastId, address: toAddress, port, localPort, isIncoming: false, timer: NO_TIMER };
     const connection = TcpConnection.open(this.#options.sizes, this.#initialSequence(), peer, this);
@@ -170,7 +157,7 @@ export class TcpStack implements ConnectionPort {
     if (entry !== undefined && !reopensFromTimeWait(entry.connection.state, segment)) {
       entry.connection.onSegment(segment);
       if (entry.connection.state.inFlight === undefined) this.#environment.expectAnswer(this.#options.node, false);
-      this.#removeIfClosed(entry);
+      if (entry.connection.state.phase === "closed") this.#remove(entry);
       return;
     }
     if (entry !== undefined) this.#remove(entry);
@@ -229,7 +216,7 @@ export class TcpStack implements ConnectionPort {
   #handleUnmatched(from: number, segment: Segment): void {
     if ((segment.flags & FLAG.rst) !== 0) return;
     const isSyn = (segment.flags & (FLAG.syn | FLAG.ack)) === FLAG.syn;
-    const hasRoom = this.connections.size < this.#options.connectionsMax;
+    const hasRoom = this.size < this.#options.connectionsMax;
     if (!isSyn || !this.listening.has(segment.destinationPort) || !hasRoom) {
       this.#reset(from, segment);
       return;
@@ -274,10 +261,6 @@ export class TcpStack implements ConnectionPort {
     if (finAcknowledged || entry.peer.isIncoming) return;
     const isWaiting = this.connections.entries.some(({ connection }) => connection.state.inFlight !== undefined);
     if (!isWaiting) this.#environment.expectAnswer(this.#options.node, false);
-  }
-
-  #removeIfClosed(entry: ConnectionEntry): void {
-    if (entry.connection.state.phase === "closed") this.#remove(entry);
   }
 
   #remove(entry: ConnectionEntry): void {

@@ -35,11 +35,7 @@ export const TRACE_COLUMNS = {
   },
   a: { type: "int32", doc: "First integer argument; its meaning depends on the kind." },
   b: { type: "int32", doc: "Second integer, likewise." },
-  label: {
-    type: "text",
-    doc: "Name of the frame or timer, or a log line; undefined for other rows.",
-    isOptional: true,
-  },
+  label: { type: "text", doc: "Name of the frame or timer, or a log line; else undefined.", isOptional: true },
 } as const satisfies { readonly [column: string]: TraceColumn };
 
 export type TraceColumnName = keyof typeof TRACE_COLUMNS;

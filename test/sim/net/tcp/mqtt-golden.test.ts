@@ -16,7 +16,7 @@ function exchange(isQueuedBefore: boolean) {
   const gateway = of.create(gatewayHost);
   const host = new StackHost(channel, NODE, "n1");
   const node = of.create(host) as MqttClientNode;
-  channel.add(() => reactionsOf(gateway)).listen(1883);
+  channel.add(() => reactionsOf(gateway)).listening.add(1883);
   channel.add(() => reactionsOf(node));
   const sample = () => node.onSample(samples([50.00001]), 0, host.nowUs);
   gateway.start();

@@ -18,7 +18,7 @@ function campaign(fates: readonly Fate[], qos: 0 | 1) {
   const node = of.create(host) as MqttClientNode;
   gatewayHost.node = gateway;
   host.node = node;
-  channel.add(() => reactionsOf(gateway)).listen(1883);
+  channel.add(() => reactionsOf(gateway)).listening.add(1883);
   channel.add(() => reactionsOf(node));
   gateway.start();
   node.start();

@@ -57,7 +57,7 @@ function transfer(fates: readonly Fate[], up: Uint8Array, down: Uint8Array, chun
     closed: (_id, why) => outcome.serverWhy.push(why),
   };
   channel.add(() => client, {}, draw);
-  channel.add(() => server, {}, draw).listen(1883);
+  channel.add(() => server, {}, draw).listening.add(1883);
   id = channel.stacks[0].open(1, 1883);
   channel.run();
   return outcome;
@@ -138,7 +138,7 @@ describe("a silent peer", () => {
     const why: string[] = [];
     const channel = new Channel(fates);
     const client = channel.add(() => ({ closed: (_id, w) => why.push(w) }));
-    channel.add(() => ({})).listen(1883);
+    channel.add(() => ({})).listening.add(1883);
     const id = client.open(1, 1883) ?? 0;
     if (write) channel.run();
     const before = write ? channel.carried.length : 0;
@@ -168,7 +168,7 @@ describe("a closed door", () => {
     const why: string[] = [];
     const channel = new Channel();
     const client = channel.add(() => ({ closed: (id, w) => why.push(`${id} ${w}`) }));
-    channel.add(() => ({}), { connectionsMax: 1 }).listen(1883);
+    channel.add(() => ({}), { connectionsMax: 1 }).listening.add(1883);
     client.open(1, 80);
     channel.run();
     client.open(1, 1883);
@@ -182,7 +182,7 @@ describe("a closed door", () => {
     const why: string[] = [];
     const channel = new Channel();
     channel.add(() => ({ closed: (_id, w) => why.push(w) }), {}, 0.25);
-    channel.add(() => ({})).listen(1883);
+    channel.add(() => ({})).listening.add(1883);
     const id = channel.stacks[0].open(1, 1883);
     channel.run();
     // The server restarts and knows nothing of the connection.
@@ -194,7 +194,7 @@ describe("a closed door", () => {
     channel.run();
     expect(why).toEqual(["reset"]);
     // The client restarts and even draws the same port: the server's old connection gives way.
-    channel.stacks[1].listen(1883);
+    channel.stacks[1].listening.add(1883);
     channel.stacks[0].open(1, 1883);
     channel.run();
     let opened = 0;
@@ -210,7 +210,7 @@ describe("a peer that announces no segment size", () => {
   it("is sent 1220 bytes at most, the default over IPv6", () => {
     const channel = new Channel();
     const client = channel.add(() => ({}), { sizes: { longest: 1400, framed: 1400 } });
-    channel.add(() => ({}), { sizes: { longest: 0, framed: 0 } }).listen(1883);
+    channel.add(() => ({}), { sizes: { longest: 0, framed: 0 } }).listening.add(1883);
     client.write(client.open(1, 1883) ?? 0, counting(2000));
     channel.run();
     const lengths = channel.carried.filter(({ from }) => from === 0).map(({ segment }) => segment.payload.length);
@@ -223,7 +223,7 @@ describe("the socket buffer", () => {
     const channel = new Channel();
     let rooms = 0;
     const client = channel.add(() => ({ writable: () => rooms++ }));
-    channel.add(() => ({})).listen(1883);
+    channel.add(() => ({})).listening.add(1883);
     const id = client.open(1, 1883) ?? 0;
     expect(client.write(id, counting(3000))).toBe(SOCKET_BUFFER_BYTES);
     expect(client.write(id, counting(1))).toBe(0);
@@ -248,7 +248,7 @@ describe("the retransmission timeout", () => {
     // The client's SYN takes 2.5 s to be answered and is sent again at 1 s: nothing is measured, 3 s is the next timeout.
     const channel = new Channel([[2_500_000], [2_500_000], [HOP_US]]);
     channel.add(() => ({}));
-    channel.add(() => ({})).listen(1883);
+    channel.add(() => ({})).listening.add(1883);
     const id = channel.stacks[0].open(1, 1883)!;
     channel.run(20 * S);
     channel.stacks[0].write(id, counting(1));

@@ -152,7 +152,7 @@ describe("what is installed with the package", () => {
 
   it("is little", () => {
     expect(paths).toContain("node_modules/dejavu-fonts-ttf");
-    expect(paths.length).toBeLessThan(12);
+    expect(paths.length).toBeLessThan(26);
     const here = paths.filter((path) => !path.startsWith("node_modules/node-") && existsSync(join(root, path)));
     const sizes = here.flatMap((path) => filesIn(join(root, path))).map((path) => statSync(path).size);
     expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(50e6);

@@ -1,10 +1,13 @@
 /** Locates errors in user code from their stack traces. */
+import type { SourceMap } from "node:module";
 import { fileURLToPath } from "node:url";
 import { problemAt, type ScenarioProblem } from "../../../scenario/problem.ts";
 import { displayPath } from "../display-path.ts";
 
 /** Real paths of the user files loaded in this thread. */
 export const loadedUserFiles = new Set<string>();
+/** The source maps of those that were compiled. */
+export const userSourceMaps = new Map<string, SourceMap>();
 
 export interface SourceLocation {
   /** Absolute. */
@@ -18,11 +21,12 @@ const STACK_FRAME = /^(?:\s+at (?:async )?(?:[^(\n]*\()?)?((?:file:|\/|[A-Z]:\\)
 
 /** Parses a stack trace, innermost frame first. */
 export function parseStackLocations(stack: string): readonly SourceLocation[] {
-  return Array.from(stack.matchAll(STACK_FRAME), ([, name, line, column = 1]) => ({
-    file: name!.startsWith("file:") ? fileURLToPath(name!) : name!,
-    line: Number(line),
-    column: Number(column),
-  }));
+  return Array.from(stack.matchAll(STACK_FRAME), ([, name, line, column = 1]) => {
+    const file = name!.startsWith("file:") ? fileURLToPath(name!) : name!;
+    const written = { lineNumber: Number(line), columnNumber: Number(column) };
+    const origin = { ...written, ...userSourceMaps.get(file)?.findOrigin(written.lineNumber, written.columnNumber) };
+    return { file, line: origin.lineNumber, column: origin.columnNumber };
+  });
 }
 
 /** Returns the innermost frame in user code, if any. */

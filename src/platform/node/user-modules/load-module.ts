@@ -11,6 +11,7 @@ import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import type { InvalidValue } from "../../../scenario/value-error.ts";
 import { displayPath } from "../display-path.ts";
 import { systemReason } from "../system-reason.ts";
+import { compileTypeScript } from "./compile-typescript.ts";
 import { loadedUserFiles, locateUserError, MISSING_FILE_HINT, type SourceLocation } from "./error-location.ts";
 import { callbackLimitS, watchCall, watchMethods } from "./watchdog.ts";
 
@@ -119,9 +120,8 @@ const STACK_DEPTH = 50;
 
 /** Matched against the error's code and message. */
 const LOAD_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
-  [/UNSUPPORTED_TYPESCRIPT_SYNTAX/, "Node only strips types: no enum, namespace or parameter property"],
   [/REQUIRE_ASYNC_MODULE/, "it and its imports must not use top-level await, as the main entry of resonance-sim does"],
-  [/does not provide an export named/, "import types with import type { … }"],
+  [/does not provide an export named/, "check the name; pass types on with export type { … }"],
   [/REQUIRE_CYCLE_MODULE/, "move the definition to a file that does not run a simulation"],
   [/^ENOENT/, MISSING_FILE_HINT],
 ];
@@ -228,6 +228,9 @@ function installLoaderHooks(): void {
     resolve(name, context, next) {
       const parent = pathOf(context.parentURL);
       if (!isUserFile(parent)) return next(name, context);
+      // As a module, its top-level code would open real sockets.
+      if (name === "resonance-sim/node")
+        throw new Error(`it imports ${name}, so name it with program: instead of from:`);
       const entry = SELF_IMPORT.exec(name);
       if (entry !== null) return { url: bundledOrSource(`src/${entry[1] ?? "index"}.ts`).href, shortCircuit: true };
       const file = name.startsWith(".") ? resolveUserFile(name, parent) : undefined;
@@ -239,6 +242,8 @@ function installLoaderHooks(): void {
       return found;
     },
     load(url, context, next) {
+      const source = /\.m?ts$/.test(url) && loadedUserFiles.has(pathOf(url)) && compileTypeScript(pathOf(url));
+      if (source) return { format: "module", source, shortCircuit: true };
       const isUserTs = url.endsWith(".ts") && isUserFile(pathOf(url));
       return next(url, isUserTs ? { ...context, format: "module-typescript" } : context);
     },

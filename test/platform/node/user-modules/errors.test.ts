@@ -12,9 +12,9 @@ describe("an error in a module of one's own", () => {
   it.each([
     ["const value = block", "const value = nix.x + block", "nix is not defined"],
     ["let lastSent: number", "let lastSent: : number", "Unexpected token"],
-    ["type Reading }", "Reading }", "Import types with import type"],
     ["import {", 'import "./nowhere"; import {', "Cannot find module"],
-    ["export default", "enum A { b }; export default", "no enum"],
+    ["export default", "enum A { b, c, d }; nix(A.b); export default", "nix is not defined"],
+    ["const value = block", "enum A { b, c, d }; const value = nix(A.b) + block", "nix is not defined"],
     ["export default", "nix.y; export default", "nix is not defined"],
     [
       "export default",
@@ -72,6 +72,23 @@ describe("an error in a module of one's own", () => {
     expect(stderr.match(/^Failed: /gm)).toHaveLength(1);
     expect(stderr).toContain(`gossip.ts:${lineOf(GOSSIP, "const value = block")}:`);
     expect(stdout).toContain('"deadband"');
+  });
+});
+
+describe("a module of one's own", () => {
+  it.each([
+    ["an enum", "export default", "enum A { b }; export default"],
+    ["a namespace", "export default", "namespace N { export const a = 1; }; N.a; export default"],
+    ["a parameter property", "export default", "new (class { constructor(readonly a: number) {} })(1); export default"],
+    ["a type imported as a value", "type Reading }", "Reading }"],
+  ])("may have %s", async (_, passage, instead) => {
+    const digestOf = async (text: string) => JSON.parse((await runOf(text, "--json")).stdout).protocols.mine.digest;
+    expect(await digestOf(gossipWith(passage, instead))).toBe(await digestOf(GOSSIP));
+  });
+
+  it("is not run if it is a program", async () => {
+    const { code, stderr } = await runOf('import "resonance-sim/node"; throw new Error("ran");');
+    expect([code, stderr]).toEqual([2, expect.stringContaining("program:")]);
   });
 });
 

@@ -11,6 +11,7 @@ import type { ReadFailure } from "../scenario-file.ts";
 import { systemReason } from "../system-reason.ts";
 import { stampFiles } from "../user-modules/load-module.ts";
 import type { BundlerReply } from "./bundler.ts";
+import { checkFirmware } from "./firmware/image.ts";
 import type { ProgramBundle } from "./program/bundle-format.ts";
 import { parseStoredProgram } from "./stored-program.ts";
 
@@ -68,8 +69,6 @@ export function readGuest(absolute: string, kind: GuestKind): GuestCode | ReadFa
     return { reason: systemReason(error) };
   }
 }
-
-const checkFirmware = (_: Uint8Array): { found?: string; expected: string } | undefined => undefined;
 
 const TOO_LARGE: ReadFailure = { reason: "too large", expected: `at most ${CODE_BYTES_MAX / 2 ** 20} MiB of code` };
 

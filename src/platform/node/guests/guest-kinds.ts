@@ -3,15 +3,12 @@ import { basename } from "node:path";
 import { type GuestKind, setting } from "../../../../models/base/parameters.ts";
 import { defineProtocol } from "../../../../sim/protocol/mesh/protocol-model.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
+import { FIRMWARE_FACTS, FIRMWARE_PARAMETERS, loadFirmware } from "./firmware/load-firmware.ts";
 import { firmwareOf, programOf } from "./guest-code.ts";
 
 const loadProgram = (..._: unknown[]): never => {
   throw new Error("Guests cannot run yet.");
 };
-const [loadFirmware, FIRMWARE_FACTS, FIRMWARE_PARAMETERS] = [loadProgram, {}, { poll: env0(), budget: env0() }];
-function env0() {
-  return { type: "number", doc: "Not used yet.", optional: true } as const;
-}
 
 const VALUE_DOC = "The value of a variable.";
 

@@ -5,7 +5,7 @@ import { userSourceMaps } from "./error-location.ts";
 
 /** False matches are harmless. */
 const NOT_ERASABLE =
-  /\b(?:enum|namespace|module)\s+[\w.$]+\s*\{|\bconstructor\b[^]*\b(?:public|private|protected|readonly)\s|[=(]\s*<\w/;
+  /\b(?:enum|namespace|module)\s+[\w.$]+\s*\{|\bconstructor\b[\s\S]*\b(?:public|private|protected|readonly)\s|[=(]\s*<\w/;
 
 /** Returns a file as JavaScript; `undefined` leaves it to Node, which keeps its positions for debuggers and reports syntax errors. */
 export function compileTypeScript(file: string): string | undefined {

@@ -119,7 +119,15 @@ export class RecoveryChecker {
     const lasting = [...this.#lasting.map((fault) => ({ ...fault, atUs: 0 })), ...this.#coldStarts];
     const control = observe(lasting);
     if (control.hasEmptyBattery) return [];
-    const starved = this.#starved(run, control, this.#dueTest([...this.#given, ...lasting], reseed));
+    let starved = this.#starved(run, control, this.#dueTest([...this.#given, ...lasting], reseed));
+    if (starved.length > 0 && lasting.some(isOneWayCut)) {
+      // A node that goes deaf keeps its state, such as pruned links, and hears no request to change it.
+      const { arrivals } = observe([
+        ...lasting.filter((one) => !isOneWayCut(one)),
+        ...this.#lasting.filter(isOneWayCut),
+      ]);
+      starved = starved.filter(({ key, node }) => arrivals.has(key) || run.messages[node] === 0);
+    }
     if (this.#recoveryUs === undefined) return starved;
     this.checked.add("current").add("traffic");
     let excess = this.#excess(world, run, [control]);
@@ -202,6 +210,10 @@ export class RecoveryChecker {
   #since(): string {
     return `from ${formatClock(this.#fromUs)} on (faults last changed at ${formatClock(this.#calmUs)})`;
   }
+}
+
+function isOneWayCut(fault: WorldFault): boolean {
+  return fault.kind === "loss" && fault.share === 1 && fault.isInwards !== fault.isOutwards;
 }
 
 /** Reboots each node that loses its memory in a run right after its first boot instead. */

@@ -14,7 +14,12 @@ export function ipOf(address: Address): string {
 /** A node's name or address means that node. Anything else, such as `localhost` or a broker's name, means the gateway. */
 export function resolveHost(name = "localhost"): Address {
   if (!isIPv4(name) || !name.startsWith("10.")) return host().addressOf(name) ?? host().gateway;
-  return name.split(".").slice(1).reduce((high, low) => high * 256 + Number(low), 0) - 1;
+  return (
+    name
+      .split(".")
+      .slice(1)
+      .reduce((high, low) => high * 256 + Number(low), 0) - 1
+  );
 }
 
 /** An error like those of Node's system calls. */

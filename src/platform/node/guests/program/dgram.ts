@@ -14,7 +14,9 @@ export function createDgram(Emitter: typeof EventEmitter) {
   const tables = new WeakMap<object, Map<number, Socket>>();
   const bound = () => tables.get(current) ?? tables.set(current, new Map()).get(current)!;
   const receive = (bytes: Uint8Array, from: Address, sourcePort: number, destinationPort: number) =>
-    bound().get(destinationPort)?.emit("message", Buffer.from(bytes), { ...addressInfo(sourcePort, from), size: bytes.length });
+    bound()
+      .get(destinationPort)
+      ?.emit("message", Buffer.from(bytes), { ...addressInfo(sourcePort, from), size: bytes.length });
 
   class Socket extends Emitter {
     #port = 0;
@@ -73,5 +75,8 @@ export function createDgram(Emitter: typeof EventEmitter) {
     }
   }
   ignoreCalls(Socket, "ref unref setBroadcast addMembership setMulticastTTL setMulticastLoopback");
-  return { module: { Socket, createSocket: (type: unknown, listener?: Callback) => new Socket(type, listener) }, receive };
+  return {
+    module: { Socket, createSocket: (type: unknown, listener?: Callback) => new Socket(type, listener) },
+    receive,
+  };
 }

@@ -33,7 +33,8 @@ function mapArguments(owner: object, name: string, change: (args: unknown[]) => 
 /** Every node has the time zone UTC and the same locale. */
 function installCalendar(global: typeof globalThis): void {
   const { prototype } = global.Date;
-  const parse = (text: unknown) => Date.parse(ZONED_DATE.test(`${text}`) ? `${text}` : `${text}${/T\d/.test(`${text}`) ? "Z" : " UTC"}`);
+  const parse = (text: unknown) =>
+    Date.parse(ZONED_DATE.test(`${text}`) ? `${text}` : `${text}${/T\d/.test(`${text}`) ? "Z" : " UTC"}`);
   Object.assign(global.Date, { now: () => timeOfDayMs(), parse });
   mapArguments(global, "Date", (args) => {
     if (args.length > 1) return [Date.UTC(...(args as [number]))];
@@ -83,7 +84,9 @@ function abortAfter(ms: number): AbortSignal {
 /** Sets up the globals that are the same for all nodes, and makes all others private to the node that assigns them. */
 export function installGlobals({ global }: Realm): void {
   const later = (work: () => unknown) => global.Promise.resolve().then(work);
-  const { WebAssembly: wasm, Atomics } = global as unknown as { [name: string]: { [name: string]: new (...args: unknown[]) => object } };
+  const { WebAssembly: wasm } = global as unknown as {
+    [name: string]: { [name: string]: new (...args: unknown[]) => object };
+  };
   installCalendar(global);
   Object.assign(global.Math, { random: () => host().random(), sin, cos, exp, log: ln, log10, pow });
   Object.assign(global.Error, {
@@ -101,12 +104,19 @@ export function installGlobals({ global }: Realm): void {
         ? later(() => instantiate(code, imports))
         : compile(code).then((module) => ({ module, instance: instantiate(module!, imports) })),
   });
-  for (const name of ["wait", "waitAsync"]) delete Atomics[name];
+  for (const name of ["wait", "waitAsync"]) Reflect.deleteProperty(global.Atomics, name);
   Object.assign(global, timers, { TextEncoder, TextDecoder, URL, URLSearchParams, structuredClone, atob, btoa });
   Object.assign(global, { AbortController, DOMException, Event, EventTarget, global, Buffer: createBuffer() });
   Object.assign(global, {
-    AbortSignal: new Proxy(AbortSignal, { get: (real, name) => (name === "timeout" ? abortAfter : Reflect.get(real, name)) }),
-    performance: { now: () => uptimeUs() / US_PER_MS, get timeOrigin() { return timeOfDayMs(current.bootUs); } },
+    AbortSignal: new Proxy(AbortSignal, {
+      get: (real, name) => (name === "timeout" ? abortAfter : Reflect.get(real, name)),
+    }),
+    performance: {
+      now: () => uptimeUs() / US_PER_MS,
+      get timeOrigin() {
+        return timeOfDayMs(current.bootUs);
+      },
+    },
     queueMicrotask: (callback: Callback) => void later(() => current.attempt(callback)),
     // The garbage collector's timing must not show.
     WeakRef: class {

@@ -80,7 +80,8 @@ function createRuntime(env: Environment): (own: Process["host"], bundle: Program
       onStreamData: (stream, bytes) => program.turn(() => net.socketOf(stream)?.receive(bytes)),
       onStreamWritable: (stream) => program.turn(() => net.socketOf(stream)?.flush()),
       onStreamClosed: (stream, why) => program.turn(() => net.closed(stream, why)),
-      onDatagram: (bytes, from, ports) => program.turn(() => dgram.receive(bytes, from, ports!.sourcePort, ports!.destinationPort)),
+      onDatagram: (bytes, from, ports) =>
+        program.turn(() => dgram.receive(bytes, from, ports!.sourcePort, ports!.destinationPort)),
     };
   };
 }

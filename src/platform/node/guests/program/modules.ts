@@ -34,7 +34,10 @@ export function refuse(name: string): object {
     throw new Error(`${name} is not simulated`);
   };
   const stub: object = new Proxy(class {}, {
-    get: (target, key) => (typeof key === "symbol" || key in target || PROBED.includes(key) ? Reflect.get(target, key) : refuse(`${name}.${key}`)),
+    get: (target, key) =>
+      typeof key === "symbol" || key in target || PROBED.includes(key)
+        ? Reflect.get(target, key)
+        : refuse(`${name}.${key}`),
     getPrototypeOf: () => new Proxy({}, { get: (_, key) => Reflect.get(stub, key) }), // bundlers copy a module's prototype
     apply: fail,
     construct: fail,
@@ -59,19 +62,29 @@ function createCrypto(): Members {
     for (let i = 0; i < bytes.length; i++) bytes[i] = host().random() * 256;
     return view;
   };
-  const withCallback = (draw: (...args: number[]) => unknown) => (...args: unknown[]) => {
-    const done = typeof args.at(-1) === "function" ? (args.pop() as Callback) : undefined;
-    const value = draw(...(args as number[]));
-    return done ? void timers.setImmediate(done, null, value) : value;
-  };
+  const withCallback =
+    (draw: (...args: number[]) => unknown) =>
+    (...args: unknown[]) => {
+      const done = typeof args.at(-1) === "function" ? (args.pop() as Callback) : undefined;
+      const value = draw(...(args as number[]));
+      return done ? void timers.setImmediate(done, null, value) : value;
+    };
   const randomUUID = () => {
     const bytes = fill(Buffer.alloc(16));
     [bytes[6], bytes[8]] = [(bytes[6] & 0x0f) | 0x40, (bytes[8] & 0x3f) | 0x80]; // version 4 (RFC 9562 §5.4)
     return bytes.toString("hex").replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
   };
   const web = { getRandomValues: fill, randomUUID, subtle: refuse("crypto.subtle") };
-  const randomInt = withCallback((min, max = 0) => Math.min(min, max) + Math.floor(host().random() * Math.abs(max - min)));
-  return { ...web, webcrypto: web, randomFillSync: fill, randomInt, randomBytes: withCallback((size) => fill(Buffer.alloc(size))) };
+  const randomInt = withCallback(
+    (min, max = 0) => Math.min(min, max) + Math.floor(host().random() * Math.abs(max - min)),
+  );
+  return {
+    ...web,
+    webcrypto: web,
+    randomFillSync: fill,
+    randomInt,
+    randomBytes: withCallback((size) => fill(Buffer.alloc(size))),
+  };
 }
 
 /** The `process` of the running program. */
@@ -95,7 +108,11 @@ function createConsole(): Console {
   const own = new console.Console({ stdout, ignoreErrors: false, colorMode: false });
   const startsUs = new Map<unknown, number>();
   const timeLog = (label = "default") => own.log(`${label}: ${(uptimeUs() - startsUs.get(label)!) / US_PER_MS}ms`);
-  return Object.assign(own, { time: (label = "default") => void startsUs.set(label, uptimeUs()), timeLog, timeEnd: timeLog });
+  return Object.assign(own, {
+    time: (label = "default") => void startsUs.set(label, uptimeUs()),
+    timeLog,
+    timeEnd: timeLog,
+  });
 }
 
 /** Creates a realm's modules, and the handlers of the host's network events. */
@@ -110,16 +127,25 @@ export function createModules(realm: Realm) {
   const promisify = (call: Callback & { [PROMISIFY]?: Callback }) =>
     call[PROMISIFY] ??
     function (this: unknown, ...args: unknown[]) {
-      return new global.Promise((resolve, reject) => call.call(this, ...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))));
+      return new global.Promise((resolve, reject) =>
+        call.call(this, ...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))),
+      );
     };
   const iterate = (subscribe: (push: Callback) => () => unknown, { signal }: Abortable = {}) => {
     const values = new stream.Readable({ objectMode: true, read() {}, ...(signal && { signal }) });
     const stop = subscribe((value) => values.push({ value }));
-    return Object.assign(values.once("close", stop).map(({ value }) => value)[Symbol.asyncIterator](), { values });
+    return Object.assign(
+      values
+        .once("close", stop)
+        .map(({ value }) => value)
+        [Symbol.asyncIterator](),
+      { values },
+    );
   };
   const sleep = (ms: number, value?: unknown, { signal }: Abortable = {}) =>
     new global.Promise((resolve, reject) => {
-      const abort = () => reject(Object.assign(new global.Error("The operation was aborted"), { name: "AbortError", code: "ABORT_ERR" }));
+      const abort = () =>
+        reject(Object.assign(new global.Error("The operation was aborted"), { name: "AbortError", code: "ABORT_ERR" }));
       if (signal?.aborted) abort();
       signal?.addEventListener("abort", abort);
       timers.setTimeout(() => resolve(signal?.removeEventListener("abort", abort) ?? value), ms);
@@ -140,7 +166,9 @@ export function createModules(realm: Realm) {
     const found = { address: ipOf(resolveHost(name)), family: 4 };
     return options?.all ? [found] : found;
   };
-  const dnsPromises = complete("dns/promises", { lookup: (name: string, options: object) => global.Promise.resolve(lookUp(name, options)) });
+  const dnsPromises = complete("dns/promises", {
+    lookup: (name: string, options: object) => global.Promise.resolve(lookUp(name, options)),
+  });
   const lookup = (name: string, options: object, done = options as Callback) => {
     const found = lookUp(name, options);
     timers.setImmediate(done, null, ...(Array.isArray(found) ? [found] : [found.address, found.family]));
@@ -155,9 +183,21 @@ export function createModules(realm: Realm) {
     perf_hooks: { performance: global.performance },
     timers: { ...timers, promises: timerPromises },
     tty: { isatty: () => false },
-    util: { promisify: Object.assign(promisify, { custom: PROMISIFY }), deprecate: (call: Callback) => call, debuglog: () => () => {} },
+    util: {
+      promisify: Object.assign(promisify, { custom: PROMISIFY }),
+      deprecate: (call: Callback) => call,
+      debuglog: () => () => {},
+    },
   };
-  const modules: Members = { buffer, crypto, events: Emitter, stream, "stream/promises": stream.promises, "dns/promises": dnsPromises, "timers/promises": timerPromises };
+  const modules: Members = {
+    buffer,
+    crypto,
+    events: Emitter,
+    stream,
+    "stream/promises": stream.promises,
+    "dns/promises": dnsPromises,
+    "timers/promises": timerPromises,
+  };
   modules["assert/strict"] = process.getBuiltinModule("assert").strict;
   for (const name of Object.keys({ ...LENT, ...replaced })) modules[name] ??= complete(name, replaced[name]);
   Object.assign(global, { crypto: crypto.webcrypto, fetch: refuse("fetch") });

@@ -12,7 +12,8 @@ type Options = { allowHalfOpen?: boolean; timeout?: number };
 /** Creates the module from a realm's classes, and the handlers of the host's stream events. */
 export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Stream) {
   const tables = new WeakMap<object, { sockets: Map<StreamId, Socket>; servers: Map<number, Server> }>();
-  const own = () => tables.get(current) ?? tables.set(current, { sockets: new Map(), servers: new Map() }).get(current)!;
+  const own = () =>
+    tables.get(current) ?? tables.set(current, { sockets: new Map(), servers: new Map() }).get(current)!;
 
   class Socket extends Duplex {
     connecting = false;
@@ -52,7 +53,12 @@ export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Strea
     }
 
     open(link: StreamId | Socket, { peer, peerPort, port } = host().endsOf(link as StreamId)!): void {
-      const ends = { remoteAddress: ipOf(peer), remotePort: peerPort, localAddress: ipOf(host().address), localPort: port };
+      const ends = {
+        remoteAddress: ipOf(peer),
+        remotePort: peerPort,
+        localAddress: ipOf(host().address),
+        localPort: port,
+      };
       Object.assign(this, ends, { remoteFamily: "IPv4", address: () => addressInfo(port) });
       this.#link = link;
       if (typeof link === "number") own().sockets.set(link, this);
@@ -123,13 +129,14 @@ export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Strea
       this.#idle?.refresh();
       if (!this.connecting) {
         taken = bytes?.length ?? 0;
-        if (link === undefined) return done(bytes ? systemError("write", "EPIPE", "") : undefined);
+        if (link === undefined) return void done(bytes ? systemError("write", "EPIPE", "") : undefined);
         if (typeof link === "object") timers.setImmediate(() => link.destroyed || link.receive(bytes));
         else if (bytes === null) host().endStream(link);
         else taken = host().writeStream(link, bytes);
         this.bytesWritten += taken;
       }
-      if (this.connecting || taken < (bytes?.length ?? 0)) this.#resume = () => this.#send(bytes?.subarray(taken) ?? null, done);
+      if (this.connecting || taken < (bytes?.length ?? 0))
+        this.#resume = () => this.#send(bytes?.subarray(taken) ?? null, done);
       else done();
     }
   }

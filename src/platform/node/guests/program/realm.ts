@@ -7,19 +7,32 @@ import vm from "node:vm";
 /** Running any script empties the realm's promise queue. */
 const EMPTY = new vm.Script("");
 /** Node lends objects of its own realm, such as buffers and errors; `instanceof` has to accept them. */
-const LENT_TYPES = ["Object", "Array", "Function", "Error", "TypeError", "RangeError", "Uint8Array", "ArrayBuffer"] as const;
+const LENT_TYPES = [
+  "Object",
+  "Array",
+  "Function",
+  "Error",
+  "TypeError",
+  "RangeError",
+  "Uint8Array",
+  "ArrayBuffer",
+] as const;
 /** Bounds the memory of an endless loop of promises until the watchdog ends it. Our choice. */
 const SETTLED_MAX = 1 << 20;
 
 const scripts = new Map<string, vm.Script>();
 /** Promises settled in the current event; `undefined` between events. */
 let settled: Promise<unknown>[] | undefined;
-let stopHook: unknown;
+let isHooked = false;
 
 export class Realm {
-  readonly global = vm.createContext(vm.constants.DONT_CONTEXTIFY, { microtaskMode: "afterEvaluate" }) as typeof globalThis;
+  readonly global = vm.createContext(vm.constants.DONT_CONTEXTIFY, {
+    microtaskMode: "afterEvaluate",
+  }) as typeof globalThis;
   /** Makes a function of this realm. A promise job is queued in the realm of its handler, so Node's would run after the simulation. */
-  readonly adopt = vm.runInContext("(f) => function (...args) { return f.apply(this, args); }", this.global) as <F>(f: F) => F;
+  readonly adopt = vm.runInContext("(f) => function (...args) { return f.apply(this, args); }", this.global) as <F>(
+    f: F,
+  ) => F;
   private readonly handled = new WeakSet<object>();
   private readonly files = new Map<string, { exports: unknown }>();
 
@@ -27,11 +40,16 @@ export class Realm {
     const { global, adopt, handled } = this;
     const { prototype, resolve } = global.Promise;
     const { then } = prototype;
-    stopHook ??= promiseHooks.onSettled((promise) => settled && settled.length < SETTLED_MAX && settled.push(promise));
+    if (!isHooked) promiseHooks.onSettled((promise) => settled && settled.length < SETTLED_MAX && settled.push(promise));
+    isHooked = true;
     // biome-ignore lint/suspicious/noThenProperty: this is the realm's Promise
     prototype.then = adopt(function (this: object, ...handlers: unknown[]) {
       handled.add(this);
-      return Reflect.apply(then, this, handlers.map((one) => (typeof one === "function" ? adopt(one) : one)));
+      return Reflect.apply(
+        then,
+        this,
+        handlers.map((one) => (typeof one === "function" ? adopt(one) : one)),
+      );
     });
     // `await` bypasses `then`, but reads `constructor`. So does `Promise.resolve`, which handles nothing.
     const { Promise: Own } = global;

@@ -200,7 +200,10 @@ export function createModules(realm: Realm) {
   };
   modules["assert/strict"] = process.getBuiltinModule("assert").strict;
   for (const name of Object.keys({ ...LENT, ...replaced })) modules[name] ??= complete(name, replaced[name]);
-  Object.assign(global, { crypto: crypto.webcrypto, fetch: refuse("fetch") });
+  Object.defineProperties(
+    global,
+    Object.getOwnPropertyDescriptors({ crypto: crypto.webcrypto, fetch: refuse("fetch") }),
+  );
   Object.defineProperty(global, "process", { get: () => current.globals.process });
   Object.defineProperty(global, "console", { get: () => (current.globals.console ??= createConsole()) });
   return { modules, Emitter, net, dgram };

@@ -15,6 +15,10 @@ const IMMEDIATE_ROUNDS_MAX = 100_000;
 /** Node treats longer delays as 1 ms. */
 const DELAY_MAX_MS = 2 ** 31 - 1;
 
+/** What Node lends calls these of the real `process`: EventTarget to throw, and `url.parse` to warn once per thread. */
+const SIMULATED_CALLS = { nextTick, emitWarning() {} };
+const REAL_CALLS = { nextTick: process.nextTick, emitWarning: process.emitWarning };
+
 // All queues are empty when an event ends, so one variable tells whose code is running.
 export let current: Process;
 let ticks: (() => unknown)[] = [];
@@ -52,8 +56,7 @@ export class Process {
   /** Handles an event, and then ticks, promise jobs and immediates in Node's order until none is left. */
   turn(callback: () => unknown): void {
     if (this.hasEnded) return;
-    const realNextTick = process.nextTick;
-    process.nextTick = nextTick; // for what Node lends, such as EventTarget
+    Object.assign(process, SIMULATED_CALLS);
     current = this;
     try {
       watchCall(this.bundle.file, "the program", this.host.name, () => {
@@ -64,7 +67,7 @@ export class Process {
         }
       });
     } finally {
-      process.nextTick = realNextTick;
+      Object.assign(process, REAL_CALLS);
       current = undefined!;
       immediates = [];
     }

@@ -40,7 +40,8 @@ export class Realm {
     const { global, adopt, handled } = this;
     const { prototype, resolve } = global.Promise;
     const { then } = prototype;
-    if (!isHooked) promiseHooks.onSettled((promise) => settled && settled.length < SETTLED_MAX && settled.push(promise));
+    if (!isHooked)
+      promiseHooks.onSettled((promise) => settled && settled.length < SETTLED_MAX && settled.push(promise));
     isHooked = true;
     // biome-ignore lint/suspicious/noThenProperty: this is the realm's Promise
     prototype.then = adopt(function (this: object, ...handlers: unknown[]) {

@@ -1,39 +1,35 @@
-/* Each node reports its latest reading to the gateway at a fixed interval, hop by hop. */
+/* A node reports a reading that has changed, or else a heartbeat. Reports go to the gateway hop by hop. */
 #include "resonance.h"
+#include <math.h>
 
 typedef struct __attribute__((packed)) { uint64_t time_ms; float value; uint16_t origin; uint8_t hops_left; } report_t;
+enum { HEARTBEAT_MS = 300000, SEEN = 16 };
+static report_t sent, seen[SEEN]; /* the latest reports, to drop copies */
+static uint32_t sent_at, seen_count;
+static double delta;
 
-static uint32_t interval_ms, reported_at;
-static uint64_t previous_ms;
-/* The latest reports, to drop copies. */
-static report_t seen[16];
-static unsigned seen_count;
-
-void setup(void) {
-  interval_ms = 1000 * setting("INTERVAL_S", 60);
-  reported_at = millis() - random_below(interval_ms); /* spreads the nodes' reports */
-}
+void setup(void) { delta = setting("DELTA", 6); }
 
 void loop(void) {
-  sample_t sample;
-  /* Subtracting first keeps this right when millis() wraps. */
-  if (millis() - reported_at >= interval_ms && sensor_read(&sample)) {
-    always("reports keep their interval", sample.time_ms - previous_ms >= interval_ms / 2);
-    reported_at = millis();
-    previous_ms = sample.time_ms;
-    report_published(sample.ordinal, sample.time_ms);
-    report_t report = {sample.time_ms, sample.value, node_address(), 32};
-    radio_send(next_hop(), &report, sizeof report);
-  }
   sleep_after_loop(UINT32_MAX); /* until the next sample or frame */
+  sample_t sample;
+  if (!sensor_read(&sample)) return;
+  bool is_news = sent.time_ms == 0 || fabs(sample.value - sent.value) > delta;
+  /* Subtracting first keeps this right when millis() wraps. */
+  if (!is_news && millis() - sent_at < HEARTBEAT_MS) return;
+  always("heartbeats keep their interval", is_news || sample.time_ms - sent.time_ms > HEARTBEAT_MS / 2);
+  sent = (report_t){sample.time_ms, sample.value, node_address(), 32};
+  sent_at = millis();
+  report_published(sample.ordinal, sample.time_ms);
+  radio_send(next_hop(), &sent, sizeof sent);
 }
 
 void on_frame(void) {
   report_t report;
   if (radio_receive(&report, sizeof report, 0) != sizeof report) return;
-  for (int i = 0; i < 16; i++)
-    if (seen[i].origin == report.origin && seen[i].time_ms >= report.time_ms) return;
-  seen[seen_count++ % 16] = report;
+  for (int i = 0; i < SEEN; i++)
+    if (seen[i].origin == report.origin && seen[i].time_ms == report.time_ms) return;
+  seen[seen_count++ % SEEN] = report;
   if (is_gateway()) report_delivered(report.origin, report.time_ms, report.value);
   else if (report.hops_left-- > 0) radio_send(next_hop(), &report, sizeof report);
 }

@@ -7,21 +7,21 @@ import { CUSTOM_FAMILIES } from "../../sim/protocol/custom/custom-kind.ts";
 import { argument, json } from "./flags.ts";
 import { runFeature } from "./terminal.ts";
 
-const what = Argument.Literals("what", CUSTOM_FAMILIES).pipe(
-  Argument.withDescription(`One of ${CUSTOM_FAMILIES.join(", ")}`),
-);
+const KINDS = [...CUSTOM_FAMILIES, "firmware"] as const;
+const NPM_STEPS = ["npm start    # results and a page", "npm test     # types and tests"];
+const what = Argument.Literals("what", KINDS).pipe(Argument.withDescription(`One of ${KINDS.join(", ")}`));
 const folder = argument("name", "Its name and that of the new folder, such as my-gossip or ../my-gossip");
 
 export const create = Command.make("new", { what, folder, json }, ({ what, folder, json }) =>
   runFeature(json, async () => {
     const { scaffoldProject } = await import("../platform/node/user-modules/scaffold-project.ts");
     const [module, ...others] = scaffoldProject(what, folder);
-    const notes = [
-      `${folder} contains the ${what} in ${module}, and ${others.join(", ")}. Next:`,
-      `  ${shellCommand("cd", folder)} && npm install`,
-      "  npm start    # results and a page",
-      "  npm test     # types and tests",
-    ];
+    const next =
+      what === "firmware"
+        ? [shellCommand("make", "-C", folder), shellCommand("npx", "resonance", "run", `${folder}/${others[0]}`)]
+        : [`${shellCommand("cd", folder)} && npm install`, ...NPM_STEPS];
+    const summary = `${folder} contains the ${what} in ${module}, and ${others.join(", ")}. Next:`;
+    const notes = [summary, ...next.map((step) => `  ${step}`)];
     return { data: { kind: what, folder, module, files: [module, ...others] }, notes };
   }),
-).pipe(Command.withDescription("Create a project for a custom protocol, board or radio, with a test and a scenario"));
+).pipe(Command.withDescription("Create a project for a custom protocol, board, radio or C firmware, with a scenario"));

@@ -1,4 +1,4 @@
-/** Creates a new project from an example in `scenarios/own/`. */
+/** Creates a new project from an example in `scenarios/`. */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
 import type { CustomFamily } from "../../../../sim/protocol/custom/custom-kind.ts";
@@ -30,10 +30,14 @@ const VITEST_CONFIG = "export default { test: { testTimeout: 600_000, experiment
  * @returns the file names, the module first
  * @throws {FolderError} if the name is invalid or the folder exists
  */
-export function scaffoldProject(family: CustomFamily, folder: string): readonly string[] {
+export function scaffoldProject(family: CustomFamily | "firmware", folder: string): readonly string[] {
   const absolute = resolve(folder);
   const name = basename(absolute);
-  if (!VALID_NAME.test(name) || isBuiltIn(family, name) || name === "resonance-sim")
+  if (
+    !VALID_NAME.test(name) ||
+    isBuiltIn(family === "firmware" ? "protocol" : family, name) ||
+    name === "resonance-sim"
+  )
     throw new FolderError(
       `${JSON.stringify(name)} is not a valid name: use up to 32 lower-case letters, digits and hyphens, such as my-${family}, and not the name of a built-in ${family}.`,
     );
@@ -47,12 +51,14 @@ export function scaffoldProject(family: CustomFamily, folder: string): readonly 
     );
     return [`${name}${suffix}`, text.replace(new RegExp(`my-(${family}|board(?=\\.yaml))`, "g"), name)] as const;
   };
-  const files = new Map([
-    ...[".ts", ".yaml", ".test.ts"].map(example),
-    ["package.json", `${JSON.stringify(createPackageJson(family, name, absolute), undefined, 2)}\n`],
-    ["tsconfig.json", `${JSON.stringify({ compilerOptions: COMPILER_OPTIONS, exclude: ["out"] }, undefined, 2)}\n`],
-    [".gitignore", "node_modules/\nout/\n"],
-  ]);
+  const projectFiles = () =>
+    [
+      ...[".ts", ".yaml", ".test.ts"].map(example),
+      ["package.json", `${JSON.stringify(createPackageJson(family, name, absolute), undefined, 2)}\n`],
+      ["tsconfig.json", `${JSON.stringify({ compilerOptions: COMPILER_OPTIONS, exclude: ["out"] }, undefined, 2)}\n`],
+      [".gitignore", "node_modules/\nout/\n"],
+    ] as const;
+  const files = new Map<string, string>(family === "firmware" ? firmwareFiles(name) : projectFiles());
   if (family === "protocol") files.set("vitest.config.js", VITEST_CONFIG);
   const tempFolder = `${absolute}.${process.pid}.part`;
   try {
@@ -63,6 +69,14 @@ export function scaffoldProject(family: CustomFamily, folder: string): readonly 
     if (existsSync(tempFolder)) rmSync(tempFolder, { recursive: true });
   }
   return [...files.keys()];
+}
+
+/** The C example of `scenarios/firmware/`, which needs no npm packages. */
+function firmwareFiles(name: string): (readonly [string, string])[] {
+  const rename = (text: string) => text.replaceAll("my-firmware", name);
+  const read = (file: string) => rename(readFileSync(join(PACKAGE_ROOT, "scenarios/firmware", file), "utf8"));
+  const files = ["my-firmware.c", "my-firmware.yaml", "resonance.h", "Makefile"];
+  return files.map((file) => [rename(file), read(file)]);
 }
 
 /** Depends on this installation, and on the Node types, compiler and test runner that it is tested with. */

@@ -8,7 +8,8 @@ export class FirmwareFault extends Error {}
 const [BROADCAST, NOBODY] = [-1, -2];
 const [WASI_CHARACTER_DEVICE, WASI_EBADF] = [2, 8];
 
-function fail(reason: string): never {
+/** Ends the firmware's call with a crash. */
+export function fail(reason: string): never {
   throw new FirmwareFault(reason);
 }
 

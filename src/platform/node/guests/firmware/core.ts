@@ -1,11 +1,13 @@
 /** The one instance that runs a world's firmware. Before a node runs, its RAM and globals are copied in. */
-import { FirmwareFault } from "./board.ts";
-import type { FirmwareNode } from "./firmware-node.ts";
+import { fail } from "./board.ts";
+import type { FirmwareNode, FirmwareState } from "./firmware-node.ts";
 import type { Exports, Image } from "./image.ts";
 import { NULL_BYTES } from "./instrument.ts";
 
 export interface CoreSettings {
   readonly file: string;
+  /** Identifies the firmware in snapshots. */
+  readonly code: string;
   readonly pollUs: number;
   readonly budget: number;
   readonly env: ReadonlyMap<string, number>;
@@ -15,7 +17,7 @@ export class Core {
   readonly settings: CoreSettings;
   readonly wasm: Exports;
   readonly fuel: { value: number };
-  readonly atReset: { readonly code: string; readonly ram: Uint8Array; readonly globals: readonly number[] };
+  readonly atReset: FirmwareState;
   /** By address, the latest sample taken in any boot. */
   readonly lastOrdinals: number[] = [];
   private readonly ram: Uint8Array;
@@ -23,16 +25,15 @@ export class Core {
   private owner: FirmwareNode | undefined;
 
   constructor(image: Image, settings: CoreSettings) {
-    const wasm = image.instantiate(
-      (call) => (a: number, b: number, c: number, d: number) => call(this.owner!, a, b, c, d),
-    );
+    const wasm = image((call) => (a: number, b: number, c: number, d: number) => call(this.owner!, a, b, c, d));
     const { buffer } = wasm.memory;
     // Without a heap, RAM ends after the stack and the data; a store that begins there may reach 7 bytes further.
     wasm["#end"].value = (wasm["#heap"] ? undefined : wasm.__heap_base?.value) ?? buffer.byteLength;
     [this.settings, this.wasm, this.fuel] = [settings, wasm, wasm["#fuel"]];
     this.ram = new Uint8Array(buffer).subarray(0, wasm["#end"].value + 7);
-    this.globals = image.exports.filter((name) => name.startsWith("$")).map((name) => wasm[name]);
-    this.atReset = { code: image.sha256, ram: this.ram.slice(), globals: this.globals.map(({ value }) => value) };
+    this.globals = Object.keys(wasm).flatMap((name) => (name.startsWith("$") ? wasm[name] : []));
+    const [ram, globals] = [this.ram.slice(), this.globals.map(({ value }) => value)];
+    this.atReset = { code: settings.code, ram, globals, blocked: null, sleepUs: null, inbox: [], sample: null };
   }
 
   /** Makes the instance a node's. */
@@ -55,8 +56,7 @@ export class Core {
   /** A view of memory that the firmware has passed. */
   bytes(at: number, length: number): Uint8Array {
     const isValid = length === 0 || (length > 0 && at >= NULL_BYTES && at + length <= this.ram.length);
-    if (!isValid) throw new FirmwareFault("an argument that points outside RAM");
-    return this.ram.subarray(at, at + length);
+    return isValid ? this.ram.subarray(at, at + length) : fail("an argument that points outside RAM");
   }
 
   words(at: number, length: number): DataView {

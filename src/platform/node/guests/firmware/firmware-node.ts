@@ -2,13 +2,15 @@
 import { US_PER_MS } from "../../../../../models/base/units.ts";
 import type { GuestHost } from "../../../../../sim/guest/guest-host.ts";
 import type { Address, SampleBlock, SendOutcome } from "../../../../../sim/host.ts";
-import { FirmwareFault } from "./board.ts";
+import { FirmwareFault, fail } from "./board.ts";
 import type { Core } from "./core.ts";
 
 /** Own choice: radio drivers buffer a few frames. */
 const INBOX_FRAMES = 8;
 const OUTCOMES: readonly SendOutcome[] = ["acknowledged", "sent", "lost", "dropped"];
-const [UNWINDING, REWINDING] = [1, 2];
+/** A state of Binaryen's Asyncify. */
+const REWINDING = 2;
+const WASM_FRAME = /^ +at (?:\S+\.wasm\.)?([^(\n]+).*\(wasm:/gm;
 
 /** All of a node's state. `ram` and `globals` are stale while the core holds them. */
 export type FirmwareState = {
@@ -35,19 +37,8 @@ export class FirmwareNode {
   private fuel = 0;
 
   constructor(core: Core, host: GuestHost, state?: FirmwareState) {
-    const { code, ram, globals } = core.atReset;
-    this.core = core;
-    this.host = host;
-    this.isRestored = state !== undefined;
-    this.state = state ?? {
-      code,
-      ram: ram.slice(),
-      globals: [...globals],
-      blocked: null,
-      sleepUs: null,
-      inbox: [],
-      sample: null,
-    };
+    [this.core, this.host, this.isRestored] = [core, host, state !== undefined];
+    this.state = structuredClone(state ?? core.atReset);
   }
 
   /** With restored memory, this is a reset that retains RAM. */
@@ -68,12 +59,9 @@ export class FirmwareNode {
   }
 
   onSample({ firstOrdinal, values }: SampleBlock, index: number, takenAtUs: number): void {
-    this.core.lastOrdinals[this.host.address] = firstOrdinal + index;
-    this.state.sample = {
-      timeMs: Math.floor(takenAtUs / US_PER_MS),
-      value: values[index],
-      ordinal: firstOrdinal + index,
-    };
+    const ordinal = firstOrdinal + index;
+    this.core.lastOrdinals[this.host.address] = ordinal;
+    this.state.sample = { timeMs: Math.floor(takenAtUs / US_PER_MS), value: values[index], ordinal };
     this.react("on_sample");
   }
 
@@ -92,7 +80,7 @@ export class FirmwareNode {
   delay(delayUs: number, at: number, length: number): void {
     const { core, state, entry } = this;
     if (core.wasm.asyncify_get_state() === REWINDING) return void core.wasm.asyncify_stop_rewind();
-    if (entry !== "setup" && entry !== "loop") throw new FirmwareFault("delay() outside setup() and loop()");
+    if (entry !== "setup" && entry !== "loop") fail("delay() outside setup() and loop()");
     const range = core.words(at, Math.max(8, length));
     range.setInt32(0, at + 8, true);
     range.setInt32(4, at + length, true);
@@ -142,17 +130,15 @@ export class FirmwareNode {
 
   /** Rethrows an error that is not the firmware's. */
   private describeCrash(error: Error): string {
-    const { fuel, wasm, settings } = this.core;
+    const { fuel, settings } = this.core;
     const isRecursion = error instanceof RangeError && /wasm:/.test(error.stack!);
     if (!(error instanceof FirmwareFault || error.name === "RuntimeError" || isRecursion)) throw error;
-    const names = Array.from(
-      error.stack!.matchAll(/^ +at (?:\S+\.wasm\.)?([^(\n]+).*\(wasm:/gm),
-      ([, name]) => `${name.trim()}()`,
-    );
-    const place = `in ${[...new Set(names)].slice(0, 3).join(" < ") || `${this.entry}()`} of ${settings.file}`;
+    const names = new Set(Array.from(error.stack!.matchAll(WASM_FRAME), ([, name]) => `${name.trim()}()`));
+    const place = `in ${[...names].slice(0, 3).join(" < ") || `${this.entry}()`} of ${settings.file}`;
     if (fuel.value < 0) return `budget of ${settings.budget} instructions exhausted before time passed, ${place}`;
-    fuel.value = settings.budget;
-    const isTooDeep = wasm.asyncify_get_state?.() === UNWINDING || names[0] === "asyncify_stop_unwind()";
-    return isTooDeep ? `delay() needs more than DELAY_BYTES in ${settings.file}` : `${error.message} ${place}`;
+    // Once delay() has been called, only the unwinding can trap.
+    if (this.state.blocked !== null && this.entry === this.state.blocked.entry)
+      return `delay() needs a larger DELAY_BYTES in ${settings.file}`;
+    return `${error.message} ${place}`;
   }
 }

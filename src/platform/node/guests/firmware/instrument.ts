@@ -21,9 +21,6 @@ const STORED_TYPES = [0, 1, 2, 3, 0, 0, 1, 1, 1];
 const OPERANDS = [[1, 0], [IF, 1], [5, 0], [10, -1], [END, 0], [BR_TABLE, 1], [15, 0], [CALL, 1], [CALL_INDIRECT, 2], [0x19, -1], [0x1b, 0],
   [0x1f, -1], [SET, 1], [0x27, -1], [LAST_STORE, 2], [0x42, 1], [0xc4, 0], [0xfb, -1], [PREFIX, 1], [0xff, -1]];
 
-/** A part of a module that cannot be simulated. */
-export class UnsupportedFeature extends Error {}
-
 class Reader {
   at = 0;
   readonly bytes: Uint8Array;
@@ -52,7 +49,7 @@ class Reader {
     const operands = Array.from({ length: count }, () => this.integer());
     const isBulk = op === PREFIX && operands[0] >= 8;
     if (count < 0 || (isBulk && operands[0] !== MEMORY_COPY && operands[0] !== MEMORY_FILL))
-      throw new UnsupportedFeature(`the opcode 0x${op.toString(16)}`);
+      throw new Error(`the opcode 0x${op.toString(16)} is not supported`);
     const further = op === BR_TABLE ? operands[0] + 1 : isBulk ? 1 + MEMORY_FILL - operands[0] : 0;
     for (let i = 0; i < further; i++) this.integer();
     this.at += op === CONST + 2 ? 4 : op === CONST + 3 ? 8 : 0; // f32.const and f64.const
@@ -71,13 +68,13 @@ const sized = (bytes: Uint8Array) => join([leb(bytes.length), bytes]);
 /**
  * Instruments a valid module that imports only functions. It then exports `#fuel` (instructions left), `#end` (of its RAM), `$0`,
  * `$1` … for its mutable globals, and `#heap` if it reads the size of its memory, as `malloc` does.
- * @throws {UnsupportedFeature}
+ * @throws if it uses what cannot be simulated
  */
 export function instrument(bytes: Uint8Array, imports: number): Uint8Array {
   const sections = new Map([GLOBAL, EXPORT].map((id) => [id, new Reader(Uint8Array.of(0))]));
   for (const file = new Reader(bytes.subarray(8)); file.at < file.bytes.length; ) {
     const [id, content] = [file.integer(), file.take(file.integer())];
-    if (!SECTIONS.includes(id) || (id === MEMORY && content[0] > 1)) throw new UnsupportedFeature(`its section ${id}`);
+    if (!SECTIONS.includes(id) || (id === MEMORY && content[0] > 1)) throw new Error(`section ${id} is not supported`);
     // Of the custom sections, only the functions' names are needed, for crash reports.
     if (id !== CUSTOM || Buffer.from(content).indexOf("\x04name") === 0) sections.set(id, new Reader(content));
   }
@@ -108,6 +105,7 @@ function rewrite(bytes: Uint8Array, fuel: number, imports: number, ops: Set<numb
   const [get, set] = [GET, SET].map((op) => (added: number) => [op, ...leb(fuel + added)]);
   const [FUEL, RAM_END, ADDRESS, LENGTH, VALUE] = [0, 1, 2, 3, 4];
   const i32 = (value: number) => [CONST, ...leb(value | 0)];
+  const trapWithoutFuel = [...get(FUEL), ...i32(0), LT_S, IF, VOID, UNREACHABLE, END];
   // A load from the last address traps like any access outside the memory.
   const trapIfGreater = [GT_U, IF, VOID, ...i32(-1), LOAD, 0, 0, DROP, END];
   for (let left = 2 * body.integer(); left > 0; left--) body.integer(); // counts and types of its locals
@@ -117,19 +115,7 @@ function rewrite(bytes: Uint8Array, fuel: number, imports: number, ops: Set<numb
     ops.add(op);
     if (op >= LOOP && op <= CALL_INDIRECT) {
       if (op === CALL && first < imports) count += IMPORT_CALL_INSTRUCTIONS;
-      out.push(
-        ...get(FUEL),
-        ...i32(count),
-        SUB,
-        ...set(FUEL),
-        ...get(FUEL),
-        ...i32(0),
-        LT_S,
-        IF,
-        VOID,
-        UNREACHABLE,
-        END,
-      );
+      out.push(...get(FUEL), ...i32(count), SUB, ...set(FUEL), ...trapWithoutFuel);
       count = 0;
     } else if (op >= FIRST_STORE && op <= LAST_STORE) {
       // Unsigned, so one comparison tests both ends.

@@ -1,4 +1,5 @@
 /** WebAssembly firmware as a protocol. */
+import { hash } from "node:crypto";
 import { describe, integer, quantity } from "../../../../../models/base/parameters.ts";
 import { guestProtocol, IDLE_NODE } from "../../../../../sim/guest/guest-protocol.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
@@ -28,34 +29,32 @@ export const FIRMWARE_FACTS = { "inbox-full": "a frame was dropped because the f
 /** Own choice: what one thread can hold on a laptop. */
 const RAM_BYTES_MAX = 2 ** 32;
 
-type FirmwareSettings = Omit<CoreSettings, "env"> & { readonly env?: { readonly [name: string]: string | number } };
+type FirmwareSettings = Omit<CoreSettings, "env" | "code"> & { readonly env?: Record<string, string> };
 
 // Firmware has no streams or computations, and sees every sample.
 Object.setPrototypeOf(FirmwareNode.prototype, IDLE_NODE);
 
 /**
- * Makes a protocol whose nodes, gateways included, run the firmware.
- * @throws {InputError} if the firmware cannot run, or cannot read one of `env`
+ * Makes a protocol whose nodes, gateways included, run firmware that has passed `checkFirmware`.
+ * @throws {InputError} if it cannot read one of `env`
  */
 export function loadFirmware(bytes: Uint8Array, settings: FirmwareSettings): Protocol {
-  const { file } = settings;
-  const image = compileFirmware(bytes);
-  if ("expected" in image) throw new InputError(`${file}: found ${image.found}, expected ${image.expected}.`);
+  const [{ file }, image, code] = [settings, compileFirmware(bytes), hash("sha256", bytes)];
   const env = new Map(Object.entries(settings.env ?? {}).map(([name, value]) => [name, Number(value)]));
   for (const [name, value] of env)
     if (Number.isNaN(value) || !Buffer.from(bytes).includes(name))
       throw new InputError(`env.${name} must be a number that ${file} reads with setting("${name}", …).`);
   return guestProtocol({}, () => {
-    const core = new Core(image, { ...settings, env });
+    const core = new Core(image, { ...settings, env, code });
     const create = (host: FirmwareNode["host"], state?: FirmwareState) => {
       if (host.nodeCount * core.atReset.ram.length > RAM_BYTES_MAX)
         throw new InputError(
           `${host.nodeCount} nodes with ${file} need over 4 GiB. Use fewer, or link it with less RAM.`,
         );
-      if (state !== undefined && state.code !== image.sha256)
+      if (state !== undefined && state.code !== code)
         throw new InputError(`${file} cannot take over the memory of other firmware. Run it from the start.`);
       if (state !== undefined) core.lastOrdinals[host.address] ??= Number.POSITIVE_INFINITY;
-      return new FirmwareNode(core, host, structuredClone(state)) as FirmwareNode & typeof IDLE_NODE;
+      return new FirmwareNode(core, host, state) as FirmwareNode & typeof IDLE_NODE;
     };
     return { create, restore: (host, state) => create(host, state as FirmwareState) };
   });

@@ -1,14 +1,11 @@
 /** The protocol kinds `program` and `firmware`, which run the code that their settings name. */
 import { basename } from "node:path";
 import { type GuestKind, setting } from "../../../../models/base/parameters.ts";
-import { defineProtocol } from "../../../../sim/protocol/mesh/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import { FIRMWARE_FACTS, FIRMWARE_PARAMETERS, loadFirmware } from "./firmware/load-firmware.ts";
 import { firmwareOf, programOf } from "./guest-code.ts";
-
-const loadProgram = (..._: unknown[]): never => {
-  throw new Error("Guests cannot run yet.");
-};
+import { loadProgram } from "./program/load-program.ts";
 
 const VALUE_DOC = "The value of a variable.";
 
@@ -52,7 +49,9 @@ const program = defineProtocol({
     env,
   },
   facts: {},
-  build(settings, { text }) {
+  build(settings, { text, gateways }) {
+    if (settings.gatewayProgram !== undefined && gateways === 0)
+      throw new ProtocolSettingError("no gateway would run it", ["gatewayProgram"], "set nodes.gateways: 1");
     const gateway = settings.gatewayProgram === undefined ? undefined : programOf(text!(settings.gatewayProgram));
     return loadProgram({ node: programOf(text!(settings.program)), gateway }, { env: asTexts(settings.env) });
   },

@@ -104,6 +104,7 @@ describe("files", () => {
     ...code.filter((path) => path.endsWith(".test.ts") || path.startsWith("test/bench/")),
     ...code.filter((path) => path.endsWith(".d.ts")), // the compiler finds these by itself
     ...code.filter((path) => path.startsWith("scenarios/own/")), // `resonance new` copies these
+    ...code.filter((path) => /^(scenarios\/programs|test\/features\/hunt\/mqtt-js)\//.test(path)), // scenarios name these
     "test/answers/check.ts",
     "test/fuzz/main.ts",
     "test/fuzz/child.ts",

@@ -73,6 +73,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
 
   // Examples for other projects import the package by its name only.
   "scenarios/own/": [],
+  "scenarios/programs/": [],
   "test/": ["test/", "scenarios/own/", "src/", "reports/", ...ENGINE, "vitest.config.ts"],
   "vitest.config.ts": [],
 };

@@ -1,0 +1,124 @@
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { hasUserCode } from "../../../../src/features/page/page-scenario.ts";
+import { loadScenario } from "../../../../src/platform/node/load-scenario.ts";
+import { calledIn } from "../../../cli/call.ts";
+import { resonance } from "../../../cli/launch.ts";
+import { sweepHere } from "../../../support/threads-here.ts";
+import { gossipWith, projects } from "../user-modules/project.ts";
+
+const project = projects();
+sweepHere();
+
+const scenarioWith = (entry: string) => `title: Guests
+duration: 1 min
+nodes: { count: 2 }
+topology: { kind: complete, link: { kind: ideal, latency: 2 ms } }
+sensor: { kind: vibration, every: 10 s }
+protocols: { mine: ${entry} }
+`;
+const PROGRAM = scenarioWith("{ program: ./main.ts, env: { PAD: 0 } }");
+const SIZE_FILE = "node_modules/size/index.js";
+const programProject = (others = {}) =>
+  project({
+    "s.yaml": PROGRAM,
+    "main.ts": `import { createSocket } from "node:dgram"; import { gateway, onSample } from "resonance-sim/node"; import size from "size";
+const socket = createSocket("udp4");
+onSample(() => socket.send(Buffer.alloc(size + Number(process.env.PAD)), 5000, gateway));`,
+    "node_modules/size/package.json": '{ "name": "size", "version": "1.0.0" }',
+    [SIZE_FILE]: "module.exports = 10;",
+    ...others,
+  });
+
+/** A module with one page of memory and an empty `setup`. Its custom section holds bytes that are no UTF-8. */
+const FIRMWARE = Buffer.from(
+  "0061736d01000000 010401600000 03020100 0503010001 071202066d656d6f72790200057365747570 0000 0a040102000b 00040178fffe".replaceAll(
+    " ",
+    "",
+  ),
+  "hex",
+);
+function firmwareProject() {
+  const folder = project({ "s.yaml": scenarioWith("{ firmware: ./f.wasm }") });
+  writeFileSync(join(folder, "f.wasm"), FIRMWARE);
+  return folder;
+}
+
+async function succeeds(folder: string, ...words: string[]) {
+  const ended = await calledIn(folder, ...words);
+  expect(ended, ended.stderr).toMatchObject({ code: 0 });
+  return ended;
+}
+
+describe("the keys of guests", () => {
+  it("name their kind, which a module's own setting of that name does not", () => {
+    const module = gossipWith("parameters: {", 'parameters: { firmware: { type: "text", doc: "Its version." },');
+    const folder = project({ "s.yaml": scenarioWith("{ from: ./gossip.ts, firmware: old }"), "gossip.ts": module });
+    const kindIn = (at: string) => loadScenario(join(at, "s.yaml")).scenario.settings.protocols.mine.kind;
+    expect([folder, firmwareProject()].map(kindIn)).toEqual([expect.stringMatching(/^gossip/), "firmware"]);
+  });
+
+  it.each([
+    ["{ gatewayProgram: ./gossip.ts }", "protocols.mine.program"],
+    ["{ program: ./gossip.ts, firmware: ./f.wasm }", "protocols.mine.firmware"],
+    ["{ firmware: ./f.wasm, env: { A: [1] } }", "protocols.mine.env.A"],
+    ["{ firmware: ./absent.wasm }", "protocols.mine.firmware"],
+  ])("are checked: %s", (entry, path) => {
+    expect(() => loadScenario({ text: scenarioWith(entry) }, { directory: project() })).toThrow(
+      expect.objectContaining({ problems: [expect.objectContaining({ path })] }),
+    );
+  });
+
+  it("refuse a program for gateways where there is none", async () => {
+    const text = PROGRAM.replace("env:", "gatewayProgram: ./main.ts, env:").replace(/^sensor.*\n/m, "");
+    const { code, stderr } = await calledIn(programProject({ "s.yaml": text }), "validate", "./s.yaml");
+    expect([code, stderr]).toEqual([2, expect.stringContaining("protocols.mine.gatewayProgram")]);
+  });
+
+  it("count as code for pages", () => {
+    const entries = ["{ program: a.ts }", "{ firmware: a.wasm }", "{ kind: mqtt }"];
+    expect(entries.map((entry) => hasUserCode(scenarioWith(entry), []))).toEqual([true, true, false]);
+  });
+});
+
+describe.each([
+  ["a program", programProject, "main.bundle.js"],
+  ["firmware", firmwareProject, "f.wasm"],
+])("the result folder of %s", (_, create, copy) => {
+  it("replays and resumes without its project, behind the code gate", async () => {
+    const [folder, elsewhere] = [create(), project()];
+    await succeeds(folder, "run", "./s.yaml", "--out", "./out", "--save-at", "30 s");
+    cpSync(join(folder, "out"), join(elsewhere, "out"), { recursive: true });
+    rmSync(folder, { recursive: true });
+    await succeeds(elsewhere, "replay", "./out", "--verify");
+    await succeeds(elsewhere, "resume", "./out");
+    const refused = await calledIn(elsewhere, "replay", "./out", "--no-code");
+    expect([refused.code, refused.stderr]).toEqual([2, expect.stringContaining(`code-1/${copy}`)]);
+  });
+});
+
+describe("a sweep of a program", () => {
+  it("varies its variables, and keeps its results until a package changes", async () => {
+    const folder = programProject({ "s.yaml": `${PROGRAM}sweep: { protocols.mine.env.PAD: [0, 10] }\n` });
+    const digests = async () => {
+      await succeeds(folder, "sweep", "./s.yaml", "--seeds", "1", "--out", "./out");
+      const { stdout } = await succeeds(folder, "results", "./out", "--format", "json");
+      return JSON.parse(stdout).map(({ digest }) => digest);
+    };
+    const [short, long] = await digests();
+    expect(short).not.toBe(long);
+    await succeeds(folder, "run", "./out", "--cell", "1", "--seed", "1");
+    writeFileSync(join(folder, SIZE_FILE), `${readFileSync(join(folder, SIZE_FILE))} module.exports += 10;`);
+    expect((await digests())[0]).toBe(long);
+  });
+});
+
+describe("an endless loop in a program", () => {
+  it("ends the command with its file and node", () => {
+    const main = 'import { isGateway } from "resonance-sim/node"; while (isGateway) await null;';
+    const cwd = programProject({ "main.ts": main });
+    const { code, stderr } = resonance(["run", "s.yaml"], { cwd, env: { RESONANCE_CALLBACK_LIMIT_S: "0.3" } });
+    expect([code, stderr]).toEqual([2, expect.stringMatching(/main\.ts: .* of gateway /)]);
+  });
+});

@@ -68,7 +68,8 @@ export function createDgram(Emitter: typeof EventEmitter) {
     }
 
     close(done?: Callback): this {
-      this.#isClosed ||= bound().delete(this.#port) || true;
+      if (!this.#isClosed) bound().delete(this.#port);
+      this.#isClosed = true;
       if (done) this.once("close", done);
       nextTick(() => this.emit("close"));
       return this;

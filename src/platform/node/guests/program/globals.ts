@@ -104,6 +104,7 @@ export function installGlobals({ global }: Realm): void {
         ? later(() => instantiate(code, imports))
         : compile(code).then((module) => ({ module, instance: instantiate(module!, imports) })),
   });
+  Reflect.deleteProperty(global, "Temporal"); // has the real clock, where Node provides it
   for (const name of ["wait", "waitAsync"]) Reflect.deleteProperty(global.Atomics, name);
   Object.assign(global, timers, { TextEncoder, TextDecoder, URL, URLSearchParams, structuredClone, atob, btoa });
   Object.assign(global, { AbortController, DOMException, Event, EventTarget, global, Buffer: createBuffer() });

@@ -1,4 +1,5 @@
 /** Node's modules for programs. Those without I/O, clocks or promises are lent; the others are replaced. */
+import { Console } from "node:console";
 import type { EventEmitter } from "node:events";
 import type * as Stream from "node:stream";
 import { US_PER_MS, US_PER_S } from "../../../../../models/base/units.ts";
@@ -17,7 +18,6 @@ const PROMISIFY = Symbol.for("nodejs.util.promisify.custom");
 const PROBED = ["__esModule", "then"];
 /** The members that are lent, by module. */
 const LENT: { readonly [module: string]: RegExp } = {
-  assert: /^(?!rejects|doesNotReject)/,
   buffer: /^(?!Blob|File|Buffer|SlowBuffer)/,
   crypto: /^(?:create(?:Hash|Hmac|Cipheriv|Decipheriv|SecretKey)|hash|timingSafeEqual|(?:pbkdf2|scrypt|hkdf)Sync)$/,
   path: /./,
@@ -46,9 +46,8 @@ export function refuse(name: string): object {
 }
 
 /** Completes a module: each other function of Node's is lent or refused. */
-function complete(name: string, own: Members = {}): Members {
+function complete(name: string, module: Members = {}): Members {
   const real = process.getBuiltinModule(name) as Members;
-  const module = typeof real === "function" && name === "assert" ? real : own;
   for (const [key, { value, get }] of Object.entries(Object.getOwnPropertyDescriptors(real)))
     if (key in module) continue;
     else if (LENT[name]?.test(key)) module[key] = real[key];
@@ -105,7 +104,7 @@ export function createProcess(Emitter: typeof EventEmitter, env: Members, exit: 
 /** The `console` of the running program, which writes to its node's log. */
 function createConsole(): Console {
   const stdout = { write: (text: string) => current.log(text) } as unknown as NodeJS.WritableStream;
-  const own = new console.Console({ stdout, ignoreErrors: false, colorMode: false });
+  const own = new Console({ stdout, ignoreErrors: false, colorMode: false });
   const startsUs = new Map<unknown, number>();
   const timeLog = (label = "default") => own.log(`${label}: ${(uptimeUs() - startsUs.get(label)!) / US_PER_MS}ms`);
   return Object.assign(own, {
@@ -126,6 +125,7 @@ export function createModules(realm: Realm) {
 
   const promisify = (call: Callback & { [PROMISIFY]?: Callback }) =>
     call[PROMISIFY] ??
+    Object.entries(timerPromises).find(([name]) => Reflect.get(timers, name) === call)?.[1] ??
     function (this: unknown, ...args: unknown[]) {
       return new global.Promise((resolve, reject) =>
         call.call(this, ...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))),
@@ -134,13 +134,10 @@ export function createModules(realm: Realm) {
   const iterate = (subscribe: (push: Callback) => () => unknown, { signal }: Abortable = {}) => {
     const values = new stream.Readable({ objectMode: true, read() {}, ...(signal && { signal }) });
     const stop = subscribe((value) => values.push({ value }));
-    return Object.assign(
-      values
-        .once("close", stop)
-        .map(({ value }) => value)
-        [Symbol.asyncIterator](),
-      { values },
-    );
+    return values
+      .once("close", stop)
+      .map(({ value }) => value)
+      [Symbol.asyncIterator]();
   };
   const sleep = (ms: number, value?: unknown, { signal }: Abortable = {}) =>
     new global.Promise((resolve, reject) => {
@@ -198,12 +195,15 @@ export function createModules(realm: Realm) {
     "dns/promises": dnsPromises,
     "timers/promises": timerPromises,
   };
-  modules["assert/strict"] = process.getBuiltinModule("assert").strict;
+  for (const name of ["assert/strict", "assert"]) {
+    const own: Members = { rejects: refuse("assert.rejects"), doesNotReject: refuse("assert.doesNotReject") };
+    const get = (real: object, key: string) => (Object.hasOwn(own, key) ? own[key] : Reflect.get(real, key));
+    modules[name] = new Proxy(process.getBuiltinModule(name)!, { get });
+    own.strict = modules["assert/strict"];
+  }
   for (const name of Object.keys({ ...LENT, ...replaced })) modules[name] ??= complete(name, replaced[name]);
-  Object.defineProperties(
-    global,
-    Object.getOwnPropertyDescriptors({ crypto: crypto.webcrypto, fetch: refuse("fetch") }),
-  );
+  Object.defineProperty(global, "crypto", { value: crypto.webcrypto, writable: true });
+  Object.defineProperty(global, "fetch", { value: refuse("fetch"), writable: true });
   Object.defineProperty(global, "process", { get: () => current.globals.process });
   Object.defineProperty(global, "console", { get: () => (current.globals.console ??= createConsole()) });
   return { modules, Emitter, net, dgram };

@@ -34,7 +34,7 @@ export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Strea
     connect(...args: unknown[]): this {
       const { port: given, host: name, done } = parseEndpoint(args);
       const [to, port] = [resolveHost(name), portOf(given)];
-      if (this.destroyed) Reflect.apply(Reflect.get(this, "_undestroy"), this, []);
+      if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();
       if (done) this.once("connect", done);
       this.connecting = true;
       this.#origin = { to: `${ipOf(to)}:${port}` };

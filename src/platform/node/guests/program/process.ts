@@ -15,9 +15,9 @@ const IMMEDIATE_ROUNDS_MAX = 100_000;
 /** Node treats longer delays as 1 ms. */
 const DELAY_MAX_MS = 2 ** 31 - 1;
 
-/** What Node lends calls these of the real `process`: EventTarget to throw, and `url.parse` to warn once per thread. */
-const SIMULATED_CALLS = { nextTick, emitWarning() {} };
-const REAL_CALLS = { nextTick: process.nextTick, emitWarning: process.emitWarning };
+/** What Node lends calls these of the real `process`: EventTarget to throw, `url.parse` to warn, and `path.resolve`. */
+const SIMULATED_CALLS = { nextTick, emitWarning() {}, cwd: () => "/" };
+const REAL_CALLS = { nextTick: process.nextTick, emitWarning: process.emitWarning, cwd: process.cwd };
 
 // All queues are empty when an event ends, so one variable tells whose code is running.
 export let current: Process;

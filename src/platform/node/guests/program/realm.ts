@@ -7,23 +7,29 @@ import vm from "node:vm";
 /** Running any script empties the realm's promise queue. */
 const EMPTY = new vm.Script("");
 /** Node lends objects of its own realm, such as buffers and errors; `instanceof` has to accept them. */
-const LENT_TYPES = [
-  "Object",
-  "Array",
-  "Function",
-  "Error",
-  "TypeError",
-  "RangeError",
-  "Uint8Array",
-  "ArrayBuffer",
-] as const;
+const LENT_TYPES = "Object Array Function Map Set Error TypeError RangeError Uint8Array ArrayBuffer".split(" ");
 /** Bounds the memory of an endless loop of promises until the watchdog ends it. Our choice. */
 const SETTLED_MAX = 1 << 20;
 
 const scripts = new Map<string, vm.Script>();
 /** Promises settled in the current event; `undefined` between events. */
 let settled: Promise<unknown>[] | undefined;
+const handled = new WeakSet<object>();
 let isHooked = false;
+
+/** Watches the promises of this thread from now on. */
+function installHooks(): void {
+  let latestChild: unknown;
+  isHooked = true;
+  promiseHooks.createHook({
+    settled: (promise) => settled && settled.length < SETTLED_MAX && settled.push(promise),
+    // `await` wraps a foreign thenable in a child of the function's promise, and at once derives another from that.
+    init(promise, parent) {
+      if (parent && parent === latestChild) handled.add(parent);
+      latestChild = settled && parent && promise;
+    },
+  });
+}
 
 export class Realm {
   readonly global = vm.createContext(vm.constants.DONT_CONTEXTIFY, {
@@ -33,16 +39,13 @@ export class Realm {
   readonly adopt = vm.runInContext("(f) => function (...args) { return f.apply(this, args); }", this.global) as <F>(
     f: F,
   ) => F;
-  private readonly handled = new WeakSet<object>();
   private readonly files = new Map<string, { exports: unknown }>();
 
   constructor() {
-    const { global, adopt, handled } = this;
+    const { global, adopt } = this;
     const { prototype, resolve } = global.Promise;
     const { then } = prototype;
-    if (!isHooked)
-      promiseHooks.onSettled((promise) => settled && settled.length < SETTLED_MAX && settled.push(promise));
-    isHooked = true;
+    if (!isHooked) installHooks();
     // biome-ignore lint/suspicious/noThenProperty: this is the realm's Promise
     prototype.then = adopt(function (this: object, ...handlers: unknown[]) {
       handled.add(this);
@@ -65,12 +68,12 @@ export class Realm {
     });
     Own.resolve = function (this: PromiseConstructor, value?: unknown) {
       return value && Object.getPrototypeOf(value) === this.prototype ? value : Reflect.apply(resolve, this, [value]);
-    };
+    } as typeof resolve;
     for (const name of LENT_TYPES) {
-      const [own, lent, isInstance] = [global[name], globalThis[name], Function.prototype[Symbol.hasInstance]];
+      const [own, lent] = [Reflect.get(global, name), Reflect.get(globalThis, name)];
       Object.defineProperty(own, Symbol.hasInstance, {
         value(value: unknown) {
-          return isInstance.call(this, value) || (this === own && value instanceof lent);
+          return Function.prototype[Symbol.hasInstance].call(this, value) || (this === own && value instanceof lent);
         },
       });
     }
@@ -95,7 +98,7 @@ export class Realm {
       settled = undefined;
     }
     for (const promise of promises) {
-      const isHandled = this.handled.has(promise);
+      const isHandled = handled.has(promise);
       promise.then(undefined, (reason) => void (isHandled || reasons.push(reason)));
     }
     if (promises.length > 0) this.drain();

@@ -4,13 +4,13 @@ import type { ProgramBundle } from "./bundle-format.ts";
 
 /** The file name under which bundles run. */
 export const BUNDLE_NAME = "resonance:program";
-const FRAME = /\n +at (?:(.*?) \()?(?:async )?(.*?):(\d+):(\d+)\)?/g;
+const FRAME = /\n +at (?:(.*?) \()?(?:async )?(?:(.*?):(\d+):(\d+)|<anonymous>(?! )|index \d+)\)?/g;
 const SIMULATOR_FILE = /^(?:node:|file:|evalmachine|\/|[A-Z]:\\)/;
 
 /** Maps the stack frames in a text to the program's sources. The simulator's are removed, since they differ between machines. */
 export function mapFrames(text: string, bundle: ProgramBundle): string {
   return text.replace(FRAME, (frame, name = "<anonymous>", file, line, column) => {
-    if (file !== BUNDLE_NAME) return SIMULATOR_FILE.test(file) ? "" : frame;
+    if (file !== BUNDLE_NAME) return !file || SIMULATOR_FILE.test(file) ? "" : frame;
     const at = bundle.locate(line - 1, Number(column)); // the first line is the function's head
     return at === undefined ? "" : `\n    at ${name} (${at.file}:${at.line}:${at.column})`;
   });

@@ -190,6 +190,9 @@ export class RecoveryChecker {
       const isAlike = (other: number) => nodes[other].battery !== undefined && nodes[other].board === board;
       const isPeer = (other: number) => isAlike(other) && medium.isAlwaysOn(other) === medium.isAlwaysOn(node);
       if (!isLeaf && levelsA.some((levelA, other) => isPeer(other) && lowestA <= factor * levelA)) return [];
+      // It may also relay where nobody does in the control. `traffic` limits the frames that explain this.
+      const frames = Math.max(1, ...controls.map((control) => sumOf(control.frames(node))));
+      if (!isLeaf && lowestA * frames <= EXCESS.current * levelsA[node] * sumOf(run.frames(node))) return [];
       const format = (currentA: number) => `${Number((currentA * 1000).toPrecision(3))} mA`;
       const what = `drew ${format(meanOf(run.currentsA(node)))} ${this.#since()}, but ${format(levelsA[node])} in a control run`;
       return [{ invariant: "current", key: node, node, what } as const];

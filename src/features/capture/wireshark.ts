@@ -13,8 +13,8 @@ export function decodingOptions({ kind, protocol }: BuiltProtocol, usesTls: bool
   // A truncated TLS record cannot be told from padding.
   if (!usesTls) ip.push("-d", "wpan.panid==0-65534,resonance_link");
   const udp = Object.hasOwn(resonanceProtocols, kind) ? "resonance" : (UDP_DISSECTORS[kind] ?? "data");
-  if (protocol.streamPort === undefined) return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${udp}`];
   // Wireshark takes a forwarded segment for a retransmission, and would not decode it.
-  const tcp = ["-o", "tcp.analyze_sequence_numbers:FALSE"];
-  return [...ip, ...tcp, "-d", `tcp.port==${protocol.streamPort},${usesTls ? "tls" : "mqtt"}`];
+  if (protocol.streamPort !== undefined || kind === "program") ip.push("-o", "tcp.analyze_sequence_numbers:FALSE");
+  if (protocol.streamPort === undefined) return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${udp}`];
+  return [...ip, "-d", `tcp.port==${protocol.streamPort},${usesTls ? "tls" : "mqtt"}`];
 }

@@ -75,7 +75,7 @@ function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings
     if (inner[0] === "accelerator") return redefinesAccelerator(customKind?.model);
     const isCustom = inner.length > 0 && customKind !== undefined;
     return isCustom
-      ? !["kind", "from", "encoder"].includes(inner[0])
+      ? !["kind", "from", "encoder", customKind.isGuest && "firmware"].includes(inner[0])
       : FORKABLE_SETTINGS.some((one) => one === inner.join("."));
   }
   return first === "seed" || first === "sensor";

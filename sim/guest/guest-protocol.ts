@@ -38,6 +38,7 @@ export function guestProtocol({ usesSockets, ...traits }: GuestTraits, begin: ()
     const guests = (host.deps as World).guests as GuestWorld;
     const runtime = runtimes.get(guests) ?? setAndReturn(runtimes, guests, begin());
     const guestHost = new GuestHost(guests, host.node);
+    // After a crash there is nothing to keep, and a crash while the node is created must not be overwritten.
     const kept = state === undefined ? undefined : guests.nodes[host.node];
     guests.nodes[host.node] = undefined;
     const node = kept ? (runtime.restore?.(guestHost, state!) ?? kept) : runtime.create(guestHost);

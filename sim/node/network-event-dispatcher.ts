@@ -31,8 +31,7 @@ export class NetworkEventDispatcher implements NetworkListener {
   }
 
   datagramArrived(node: number, datagram: Uint8Array, from: Address, ports?: UdpPorts): void {
-    const { onDatagram } = this.protocolNodes[node];
-    if (onDatagram === undefined) this.malformed(node);
+    if (this.protocolNodes[node].onDatagram === undefined) this.malformed(node);
     else this.protocolNodes[node].onDatagram!(datagram, from, ports);
   }
 

@@ -1,4 +1,4 @@
-/** Finds and describes node outages and their cause: an empty battery or a fault. */
+/** Finds and describes node outages and their cause: an empty battery, a fault or a crash. */
 import type { Outage } from "../../../sim/energy/outages.ts";
 import { faultsOfKind } from "../../../sim/faults/fault.ts";
 import type { World } from "../../../sim/world.ts";
@@ -35,7 +35,9 @@ export function describeOutage(
   when: TimePhrases,
 ): string {
   const then = when.from(fromUs, toUs > world.kernel.nowUs ? undefined : toUs);
-  const cause = isEmpty ? `its battery was empty${describeMainEnergyUse(world, node)}` : "a fault";
+  const isFault = faultsOfKind(world.spec.faults, "down").some((one) => one.node === node && one.atUs === fromUs);
+  const failure = isFault ? "a fault" : "a crash";
+  const cause = isEmpty ? `its battery was empty${describeMainEnergyUse(world, node)}` : failure;
   return `${world.spec.nodes[node]!.name} was down ${then}: ${cause}.`;
 }
 

@@ -180,12 +180,14 @@ export class RecoveryChecker {
   #excess({ spec: { nodes }, medium }: World, run: RecoveryWindow, controls: readonly RecoveryWindow[]): Finding[] {
     const levelsA = nodes.map((_, node) => Math.max(...controls.map((control) => meanOf(control.currentsA(node)))));
     const factor = EXCESS.current * workload(run, controls);
+    // If nothing of a node can arrive, a reboot rightly restarts a back-off that may last for hours.
+    const heard = new Set(Array.from(controls[0].arrivals.keys(), (key) => key % nodes.length));
+    const backingOff = faultsOfKind(this.#spec.faults, "up")
+      .map(({ node }) => node)
+      .filter((node) => this.#lasting.length > 0 && nodes[node].sensor !== undefined && !heard.has(node));
     const currents = nodes.flatMap(({ battery, board, isLeaf }, node) => {
       const lowestA = Math.min(...run.currentsA(node));
-      if (battery === undefined || lowestA <= factor * levelsA[node]) return [];
-      // Where nothing can arrive, a reboot rightly restarts a back-off that may last for hours.
-      const hasRebooted = this.#spec.faults!.some((one) => one.kind === "up" && one.node === node);
-      if (hasRebooted && this.#lasting.length > 0 && controls[0].arrivals.size === 0) return [];
+      if (battery === undefined || backingOff.includes(node) || lowestA <= factor * levelsA[node]) return [];
       // Routes may have changed for good, so a relay may have taken over the load of any other like it.
       const isAlike = (other: number) => nodes[other].battery !== undefined && nodes[other].board === board;
       const isPeer = (other: number) => isAlike(other) && medium.isAlwaysOn(other) === medium.isAlwaysOn(node);
@@ -197,7 +199,7 @@ export class RecoveryChecker {
       const what = `drew ${format(meanOf(run.currentsA(node)))} ${this.#since()}, but ${format(levelsA[node])} in a control run`;
       return [{ invariant: "current", key: node, node, what } as const];
     });
-    return [...currents, ...this.#traffic(run, controls, EXCESS.traffic)];
+    return [...currents, ...(backingOff.length > 0 ? [] : this.#traffic(run, controls, EXCESS.traffic))];
   }
 
   #traffic(run: RecoveryWindow, controls: readonly RecoveryWindow[], factor: number): Finding[] {

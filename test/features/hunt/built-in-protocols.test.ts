@@ -30,7 +30,7 @@ describe("the scenarios in scenarios/hunt", () => {
   });
 });
 
-it.each(readdirSync(REGRESSIONS))("the defect in %s stays fixed", (file) => {
+it.each(readdirSync(REGRESSIONS))("the defect or false alarm in %s stays fixed", (file) => {
   const path = resolve(REGRESSIONS, file);
   const { failures, coverage } = judgeTrial(parse(readFileSync(path, "utf8")), { file: path, set: [] });
   expect(failures).toEqual([]);

@@ -1,17 +1,5 @@
 /** What `import "resonance-sim/node"` finds outside the simulator. */
 import { required } from "./bundle/bundled.mjs";
 
-export const {
-  address,
-  always,
-  deliver,
-  gateway,
-  isGateway,
-  latestSample,
-  name,
-  neighbours,
-  onSample,
-  published,
-  sometimes,
-  storage,
-} = required("src/node.ts");
+export const { name, isGateway, address, gateway, neighbours, storage } = required("src/node.ts");
+export const { onSample, latestSample, published, deliver, always, sometimes } = required("src/node.ts");

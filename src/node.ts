@@ -10,7 +10,6 @@ export type { Sample };
 
 let latest: Sample | undefined;
 let listeners: ((sample: Sample) => void)[] | undefined;
-const stored = new Map<string, string>();
 
 /** Begins on first use, so that a program without a sensor leaves its input alone. */
 function readSamples(): NonNullable<typeof listeners> {
@@ -35,11 +34,7 @@ const outside: NodeApi = {
   latestSample: () => readSamples() && latest,
   published() {},
   deliver: (origin, timestampMs, value) => console.log(origin, timestampMs, value),
-  storage: {
-    get: (key) => stored.get(key),
-    set: (key, text) => stored.set(key, text),
-    delete: (key) => stored.delete(key),
-  },
+  storage: new Map(),
   always: (property, isTrue) => console.assert(isTrue, "%s", property),
   sometimes() {},
 };

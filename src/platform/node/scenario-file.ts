@@ -33,7 +33,7 @@ import { readGuest } from "./guests/guest-code.ts";
 import { GUEST_KINDS } from "./guests/guest-kinds.ts";
 import { normalizeMeshes, resolveLogFormat } from "./input-formats.ts";
 import { readPackedTextSync } from "./packed/unpack-sync.ts";
-import { systemReason } from "./system-reason.ts";
+import { type ReadFailure, systemReason } from "./system-reason.ts";
 import { chunkedFileText, hashFile, LONGEST_TEXT } from "./text-file.ts";
 import { describeUserError, userCodeProblem } from "./user-modules/error-location.ts";
 import { codeOf, loadModule } from "./user-modules/load-module.ts";
@@ -153,13 +153,6 @@ function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly
     return encodeTextsSync({ encoder: file?.absolute ?? encoder, backend, texts: batch }, file?.sha256);
   };
   return Object.assign(text, { long, encoded });
-}
-
-/** Why a file is unreadable or, for a guest, cannot run. */
-export interface ReadFailure {
-  readonly reason: string;
-  readonly expected?: string;
-  readonly hint?: string;
 }
 
 /** Returns a file's text and hash, or a failure. */

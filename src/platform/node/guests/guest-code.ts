@@ -2,34 +2,23 @@
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync, realpathSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { extname, join } from "node:path";
 import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
 import type { GuestKind } from "../../../../models/base/parameters.ts";
 import { isModulePath } from "../../../../sim/protocol/custom/custom-kind.ts";
-import { bundledOrSource } from "../../../bundle/bundled.mjs";
-import type { ReadFailure } from "../scenario-file.ts";
-import { systemReason } from "../system-reason.ts";
+import { type ReadFailure, systemReason } from "../system-reason.ts";
 import { stampFiles } from "../user-modules/load-module.ts";
 import type { BundlerReply } from "./bundler.ts";
 import { checkFirmware } from "./firmware/image.ts";
 import type { ProgramBundle } from "./program/bundle-format.ts";
 import { parseStoredProgram } from "./stored-program.ts";
 
-/** Like this file, it is TypeScript in a clone and JavaScript in a bundle. */
-const bundlerUrl = (): URL =>
-  import.meta.url.endsWith(".ts")
-    ? bundledOrSource("src/platform/node/guests/bundler.ts")
-    : new URL("./bundler.js", import.meta.url);
-
-/** Of a bundle or of firmware. Our choice: about 100 times MQTT.js. */
-const CODE_BYTES_MAX = 64 * 2 ** 20;
+/** Our choice: about 100 times MQTT.js. */
+const BUNDLE_BYTES_MAX = 64 * 2 ** 20;
 /** Guests that a thread keeps compiled. Our choice. */
 const KEPT_GUESTS = 32;
 
-interface GuestCode {
-  readonly text: string;
-  readonly sha256: string;
-}
+type GuestCode = { readonly text: string; readonly sha256: string };
 
 /** By real path, with the state of the files that each was made of. */
 const codes = new Map<string, GuestCode & { readonly files: readonly string[]; readonly states: string }>();
@@ -57,9 +46,7 @@ export function readGuest(absolute: string, kind: GuestKind): GuestCode | ReadFa
     const known = codes.get(`${kind} ${path}`);
     if (known !== undefined && known.states === stampFiles(known.files)) return known;
     const bytes = readFileSync(path);
-    if (bytes.length > CODE_BYTES_MAX) return TOO_LARGE;
-    const read =
-      kind === "program" ? readProgram(path, bytes.toString()) : readFirmware(path, bytes.toString("latin1"));
+    const read = (kind === "program" ? readProgram : readFirmware)(path, bytes);
     if ("reason" in read) return read;
     const hash = createHash("sha256").update(kind === "program" ? read.text : bytes);
     const code = { ...read, sha256: hash.digest("hex"), states: stampFiles(read.files) };
@@ -70,27 +57,21 @@ export function readGuest(absolute: string, kind: GuestKind): GuestCode | ReadFa
   }
 }
 
-const TOO_LARGE: ReadFailure = { reason: "too large", expected: `at most ${CODE_BYTES_MAX / 2 ** 20} MiB of code` };
-
-function readFirmware(path: string, text: string): BundlerReply {
+function readFirmware(path: string, bytes: Buffer): BundlerReply {
+  const text = bytes.toString("latin1");
   const problem = checkFirmware(firmwareOf(text));
-  return problem === undefined ? { text, files: [path] } : { ...problem, reason: problem.found ?? "invalid" };
+  return problem === undefined ? { text, files: [path] } : { ...problem, reason: problem.found! };
 }
 
 /** The bundler is asynchronous native code. In a process of its own, it cannot crash a thread that is terminated, and leaves no memory. */
-function readProgram(path: string, text: string): BundlerReply {
-  if (parseStoredProgram(text) !== undefined) return { text, files: [path] };
-  const options = { encoding: "utf8", maxBuffer: CODE_BYTES_MAX } as const;
-  const { status, signal, stdout, stderr, error } = spawnSync(
-    process.execPath,
-    [fileURLToPath(bundlerUrl()), path],
-    options,
-  );
-  if (status === 0 && error === undefined) return JSON.parse(stdout);
-  if ((error as NodeJS.ErrnoException | undefined)?.code === "ENOBUFS") return TOO_LARGE;
-  const cause = error?.message ?? /^\w*Error.*/m.exec(stderr)?.[0] ?? signal ?? `exit code ${status}`;
-  return {
-    reason: `the bundler failed: ${cause}`,
-    expected: "a complete installation of resonance-sim, with rolldown",
-  };
+function readProgram(path: string, bytes: Buffer): BundlerReply {
+  if (parseStoredProgram(`${bytes}`) !== undefined) return { text: `${bytes}`, files: [path] };
+  // Like this file, it is TypeScript in a clone and JavaScript in a bundle.
+  const bundler = join(import.meta.dirname, `bundler${extname(import.meta.filename)}`);
+  const ended = spawnSync(process.execPath, [bundler, path], { encoding: "utf8", maxBuffer: BUNDLE_BYTES_MAX });
+  if ((ended.error as NodeJS.ErrnoException | undefined)?.code === "ENOBUFS")
+    return { reason: "too large", expected: `a bundle of at most ${BUNDLE_BYTES_MAX / 2 ** 20} MiB` };
+  if (ended.status === 0) return JSON.parse(ended.stdout);
+  const cause = ended.error?.message ?? /^\w*Error.*/m.exec(ended.stderr)?.[0] ?? ended.signal;
+  return { reason: `the bundler failed: ${cause}`, expected: "a complete installation, with rolldown" };
 }

@@ -1,27 +1,18 @@
 /** The protocol kinds `program` and `firmware`, which run the code that their settings name. */
 import { basename } from "node:path";
-import { type GuestKind, setting } from "../../../../models/base/parameters.ts";
+import { flag, type GuestKind, real, setting } from "../../../../models/base/parameters.ts";
 import { defineProtocol, ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import { FIRMWARE_FACTS, FIRMWARE_PARAMETERS, loadFirmware } from "./firmware/load-firmware.ts";
 import { firmwareOf, programOf } from "./guest-code.ts";
 import { loadProgram } from "./program/load-program.ts";
 
-const VALUE_DOC = "The value of a variable.";
-
+const doc = "The value of a variable.";
 const env = setting({
   type: "by-node",
   keys: "variable",
   doc: "Variables for all nodes: process.env of a program, setting() of firmware.",
-  of: {
-    type: "one-of",
-    doc: VALUE_DOC,
-    options: [
-      { type: "text", doc: VALUE_DOC },
-      { type: "number", doc: VALUE_DOC },
-      { type: "boolean", doc: VALUE_DOC },
-    ],
-  },
+  of: { type: "one-of", doc, options: [{ type: "text", doc }, real({ doc }), flag({ doc })] },
   optional: true,
 });
 
@@ -40,12 +31,7 @@ const program = defineProtocol({
   summary: "Runs an unmodified Node.js program on each node.",
   parameters: {
     program: { type: "file", guest: "program", doc: "The nodes' program, in TypeScript or JavaScript." },
-    gatewayProgram: {
-      type: "file",
-      guest: "program",
-      doc: "The gateways' program. Left out: the same.",
-      optional: true,
-    },
+    gatewayProgram: { type: "file", guest: "program", doc: "The gateways' program, if it differs.", optional: true },
     env,
   },
   facts: {},

@@ -99,7 +99,7 @@ describe.each([
 });
 
 describe("a sweep of a program", () => {
-  it("varies its variables, and keeps its results until a package changes", async () => {
+  it("varies its variables, repeats a cell, and simulates again when a package changes", async () => {
     const folder = programProject({ "s.yaml": `${PROGRAM}sweep: { protocols.mine.env.PAD: [0, 10] }\n` });
     const digests = async () => {
       await succeeds(folder, "sweep", "./s.yaml", "--seeds", "1", "--out", "./out");

@@ -4,7 +4,7 @@ import { UDP_BYTES_MAX } from "../../../../../sim/guest/guest-host.ts";
 import type { Address } from "../../../../../sim/host.ts";
 import { parseEndpoint, portOf, resolveHost, systemError } from "./addresses.ts";
 import { addressInfo } from "./net.ts";
-import { type Callback, current, host, ignoreCalls, nextTick, timers } from "./process.ts";
+import { type Callback, current, host, ignoreCalls, type Members, nextTick, timers } from "./process.ts";
 
 /** Broadcast and multicast addresses, which reach the neighbours. */
 const GROUP = /^(?:(?:255|10)\.255\.255\.255$|2(?:2[4-9]|3\d)\.\d|ff[\da-f]{2}:)/i;
@@ -77,7 +77,7 @@ export function createDgram(Emitter: typeof EventEmitter) {
   }
   ignoreCalls(Socket, "ref unref setBroadcast addMembership setMulticastTTL setMulticastLoopback");
   return {
-    module: { Socket, createSocket: (type: unknown, listener?: Callback) => new Socket(type, listener) },
+    module: { Socket, createSocket: (type: unknown, listener?: Callback) => new Socket(type, listener) } as Members,
     receive,
   };
 }

@@ -77,8 +77,8 @@ function createRuntime(env: Environment): (own: Process["host"], bundle: Program
         }),
       onTimer: (timer) => program.turn(() => program.timers.get(timer)?.fire()),
       onStreamOpen: (stream, isIncoming) => program.turn(() => net.opened(stream, isIncoming)),
-      onStreamData: (stream, bytes) => program.turn(() => net.socketOf(stream)?.receive(bytes)),
-      onStreamWritable: (stream) => program.turn(() => net.socketOf(stream)?.flush()),
+      onStreamData: (stream, bytes) => program.turn(() => net.data(stream, bytes)),
+      onStreamWritable: (stream) => program.turn(() => net.writable(stream)),
       onStreamClosed: (stream, why) => program.turn(() => net.closed(stream, why)),
       onDatagram: (bytes, from, ports) =>
         program.turn(() => dgram.receive(bytes, from, ports!.sourcePort, ports!.destinationPort)),

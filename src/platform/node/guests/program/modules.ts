@@ -7,10 +7,9 @@ import { ipOf, resolveHost } from "./addresses.ts";
 import { createDgram } from "./dgram.ts";
 import { uptimeUs } from "./globals.ts";
 import { createNet } from "./net.ts";
-import { type Callback, current, host, nextTick, timers } from "./process.ts";
+import { type Callback, current, host, type Members, nextTick, timers } from "./process.ts";
 import type { Realm } from "./realm.ts";
 
-type Members = { [name: string]: unknown };
 type Abortable = { signal?: AbortSignal };
 
 const PROMISIFY = Symbol.for("nodejs.util.promisify.custom");

@@ -4,7 +4,7 @@ import { isIP, isIPv4, isIPv6 } from "node:net";
 import type * as Stream from "node:stream";
 import type { StreamClosure, StreamId } from "../../../../../sim/host.ts";
 import { ipOf, parseEndpoint, portOf, resolveHost, systemError } from "./addresses.ts";
-import { type Callback, current, host, ignoreCalls, nextTick, type Timer, timers } from "./process.ts";
+import { type Callback, current, host, ignoreCalls, type Members, nextTick, type Timer, timers } from "./process.ts";
 
 const ERROR_CODES = { reset: "ECONNRESET", "timed-out": "ETIMEDOUT", refused: "ECONNREFUSED" };
 type Options = { allowHalfOpen?: boolean; timeout?: number };
@@ -200,7 +200,7 @@ export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Strea
     else if (own().sockets.delete(stream)) socket!.fail(ERROR_CODES[why]);
   };
   return {
-    module: { Socket, Server, connect, createConnection: connect, createServer, isIP, isIPv4, isIPv6 },
+    module: { Socket, Server, connect, createConnection: connect, createServer, isIP, isIPv4, isIPv6 } as Members,
     closed,
     opened(stream: StreamId, isIncoming: boolean): void {
       const server = isIncoming ? own().servers.get(host().endsOf(stream)!.port) : undefined;
@@ -208,7 +208,8 @@ export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Strea
       else if (server === undefined) host().resetStream(stream);
       else server.accept(stream);
     },
-    socketOf: (stream: StreamId) => own().sockets.get(stream),
+    data: (stream: StreamId, bytes: Uint8Array) => own().sockets.get(stream)?.receive(bytes),
+    writable: (stream: StreamId) => own().sockets.get(stream)?.flush(),
     /** Releases the streams and ports of a program that exits. */
     closeAll(): void {
       for (const stream of own().sockets.keys()) host().closeStream(stream);

@@ -9,6 +9,8 @@ import type { Realm } from "./realm.ts";
 import { describeCrash, mapFrames } from "./stacks.ts";
 
 export type Callback = (...args: unknown[]) => unknown;
+/** The exports of a module. */
+export type Members = { [name: string]: unknown };
 
 /** Our choice, as for the timers of protocol modules. */
 const IMMEDIATE_ROUNDS_MAX = 100_000;

@@ -25,8 +25,8 @@ function installHooks(): void {
     settled: (promise) => settled && settled.length < SETTLED_MAX && settled.push(promise),
     // `await` wraps a foreign thenable in a child of the function's promise, and at once derives another from that.
     init(promise, parent) {
-      if (parent && parent === latestChild) handled.add(parent);
-      latestChild = settled && parent && promise;
+      if (parent !== undefined && parent === latestChild) handled.add(parent);
+      latestChild = settled !== undefined && parent !== undefined ? promise : undefined;
     },
   });
 }

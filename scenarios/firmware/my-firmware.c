@@ -8,7 +8,10 @@ static report_t sent, seen[SEEN]; /* the latest reports, to drop copies */
 static uint32_t sent_at, seen_count;
 static double delta;
 
-void setup(void) { delta = setting("DELTA", 6); }
+void setup(void) {
+  delta = setting("DELTA", 6);
+  sent_at = millis(); /* RAM may survive a reset, but millis() restarts */
+}
 
 void loop(void) {
   sleep_after_loop(UINT32_MAX); /* until the next sample or frame */

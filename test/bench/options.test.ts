@@ -55,6 +55,7 @@ const WRONG: readonly (readonly [bench: string, words: readonly string[], senten
   ["errors", ["--studies", "0"], "--studies: found 0, expected a whole number of at least 1."],
   ["real-pairs", ["--seeds", "few"], "--seeds: found few, expected a whole number of at least 1."],
   ["sweep-results", ["--cells", "0"], "--cells: found 0, expected a whole number of at least 1."],
+  ["firmware", ["--firmware", "rust"], "--firmware: found rust, expected example or "],
   ["trials", ["--runs", "0"], "--runs: found 0, expected a whole number of at least 1."],
   ["vframe", ["--json"], "Unknown option '--json'"],
   ["vframe-compression", ["5"], "Unexpected argument '5'"],

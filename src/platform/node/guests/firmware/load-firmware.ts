@@ -3,16 +3,18 @@ import { hash } from "node:crypto";
 import { describe, integer, quantity } from "../../../../../models/base/parameters.ts";
 import { guestProtocol, IDLE_NODE } from "../../../../../sim/guest/guest-protocol.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
+import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
 import { InputError } from "../../../../run/input-error.ts";
 import { Core, type CoreSettings } from "./core.ts";
 import { FirmwareNode, type FirmwareState } from "./firmware-node.ts";
 import { compileFirmware } from "./image.ts";
 
+const POLL_MS = 10;
 export const FIRMWARE_PARAMETERS = describe({
   poll: quantity("time", {
     doc: "Time between passes of `loop()`, unless it calls `sleep_after_loop()`. An event starts a pass at once.",
     exclusiveMinimum: 0,
-    default: "10 ms",
+    default: `${POLL_MS} ms`,
     source: "own choice: each pass is an event, so polling as fast as hardware would take too long",
   }),
   budget: integer({
@@ -36,14 +38,16 @@ Object.setPrototypeOf(FirmwareNode.prototype, IDLE_NODE);
 
 /**
  * Makes a protocol whose nodes, gateways included, run firmware that has passed `checkFirmware`.
- * @throws {InputError} if it cannot read one of `env`
+ * @throws {ProtocolSettingError} for a setting that would have no effect
  */
 export function loadFirmware(bytes: Uint8Array, settings: FirmwareSettings): Protocol {
   const [{ file }, image, code] = [settings, compileFirmware(bytes), hash("sha256", bytes)];
   const env = new Map(Object.entries(settings.env ?? {}).map(([name, value]) => [name, Number(value)]));
   for (const [name, value] of env)
     if (Number.isNaN(value) || !Buffer.from(bytes).includes(name))
-      throw new InputError(`env.${name} must be a number that ${file} reads with setting("${name}", …).`);
+      throw new ProtocolSettingError(`${file} cannot read this`, ["env", name], "give a number that setting() reads");
+  if (settings.pollUs !== POLL_MS * 1000 && image(() => () => 0).loop === undefined)
+    throw new ProtocolSettingError(`${file} has no loop()`, ["poll"], "remove the setting");
   return guestProtocol({}, () => {
     const core = new Core(image, { ...settings, env, code });
     const create = (host: FirmwareNode["host"], state?: FirmwareState) => {

@@ -1,0 +1,201 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { hunt } from "../../../../../src/features/hunt/index.ts";
+import { run } from "../../../../../src/features/run/index.ts";
+import { loadScenario } from "../../../../../src/platform/node/load-scenario.ts";
+import { run as runForked } from "../../../../../src/run/run.ts";
+import { calledIn } from "../../../../cli/call.ts";
+import { temporaryFolder } from "../../../../cli/temporary.ts";
+import { build, hasBinaryen, hasClang, titled } from "./toolchain.ts";
+
+const { folder, write, remove } = temporaryFolder();
+afterAll(remove);
+
+const buildFixture = (name, ...variables) =>
+  build(join(folder, name), () => readFileSync(join(import.meta.dirname, `${name}.c`), "utf8"), ...variables);
+
+/** node-1, the gateway and node-2 in a line, at the addresses 0, 1 and 2. */
+const scenarioFor = (name, settings = {}, more = {}) => ({
+  title: name,
+  seed: "firmware",
+  duration: "20 s",
+  nodes: { count: 2, bootSpread: "0 s" },
+  topology: { kind: "line", link: { kind: "ideal" } },
+  sensor: { kind: "vibration", every: "5 s" },
+  protocols: { fw: { firmware: `./${name}/${name}.wasm`, ...settings } },
+  ...more,
+});
+
+function simulate(name, settings, more) {
+  const { result, tables } = run(loadScenario(scenarioFor(name, settings, more), { directory: folder }), {
+    isChecked: true,
+  });
+  const log = (node) => tables.logs.text.filter((_, row) => tables.logs.node[row] === node);
+  return { ...result.protocols.fw, log };
+}
+
+const outage = (memory) => ({ faults: [{ kind: "down", who: ["node-1"], at: "3.5 s", for: "2 s", memory }] });
+const resonance = (...words) => calledIn(folder, ...words, "--json");
+const digestOf = ({ stdout }) => JSON.parse(stdout).protocols.fw.digest;
+
+describe.skipIf(!hasClang)(titled("event-driven firmware"), () => {
+  beforeAll(() => void buildFixture("handlers", "CFLAGS=-O2 -mbulk-memory"));
+  const withCase = (CASE, more) => simulate("handlers", { env: { CASE }, budget: 100_000 }, more);
+  const ticks = (step) => Array.from({ length: 19 }, (_, i) => `ticks ${step * (i + 1)}`);
+
+  it("gives each node its own memory and timers", () => {
+    const { log, violations } = withCase(0);
+    expect(["node-1", "gateway", "node-2"].map((node) => log(node).slice(0, 19))).toEqual([1, 2, 3].map(ticks));
+    expect(violations).toEqual([]);
+  });
+
+  it("sends and receives, with outcomes after the handler, and asserts", () => {
+    const { log, violations, sometimes } = withCase(1);
+    expect(log("gateway")).toEqual(["length 5", "hel 0", "then 0"]);
+    expect(log("node-1")[0]).toBe("neighbours end -2");
+    expect(log("node-1").slice(1).join()).toMatch(/to 99,outcome 3/);
+    expect(log("node-1").slice(1).join()).toMatch(/to 1,outcome 1/);
+    expect(violations.map(({ property, node }) => [property, node])).toEqual([["is false", "node-1"]]);
+    expect(sometimes).toEqual({ sends: 1 });
+  });
+
+  it.each([
+    ["lost", 0],
+    ["kept", 3],
+  ])("keeps flash across an outage, and RAM if memory is %s", (memory, count) => {
+    const lines = ["read 0", "boots 1", "ticks 0", "read 4", "boots 2", `ticks ${count}`];
+    expect(withCase(2, outage(memory)).log("node-1")).toEqual(lines);
+  });
+
+  it("reads each sample once", () => {
+    const { log, violations } = withCase(3);
+    const numbers = (name) =>
+      log("node-1").flatMap((line) => (line.startsWith(name) ? Number(line.split(" ")[1]) : []));
+    expect([numbers("ordinal"), new Set(numbers("value")).size, violations]).toEqual([[0, 1, 2, 3], 4, []]);
+  });
+
+  it("logs what printf writes", () => expect(withCase(4).log("node-1")).toEqual(["é 1.50", "two", "lines"]));
+
+  it("counts the frames that it leaves unread", () => expect(withCase(5).metrics.facts["inbox-full"]).toBe(3));
+
+  it("draws by seed and node", () => {
+    const [one, same, other] = ["a", "a", "b"].map((seed) => withCase(6, { seed }).log);
+    expect(one("node-1")).toEqual(same("node-1"));
+    expect(new Set([one("node-1"), one("node-2"), other("node-1")].map(String)).size).toBe(3);
+  });
+
+  it.each(
+    [
+      ["a null pointer", /out of bounds in misbehave\(\) < on_timer\(\) of handlers.wasm$/],
+      ["a write just beyond RAM", /out of bounds in misbehave/],
+      ["a wild pointer", /out of bounds in misbehave/],
+      ["a memset beyond RAM", /out of bounds/],
+      ["waiting for millis()", /budget/],
+      ["an endless loop", /budget .* in misbehave/],
+      ["a timer loop without delay", /budget/],
+      ["a stack overflow", /out of bounds in deepen/],
+      ["a division by zero", /zero/],
+      ["assert()", /abort/],
+      ["a null frame", /outside RAM in misbehave/],
+      ["an empty frame", /empty frame/],
+      ["a negative timer", /timer/],
+      ["an unknown sample", /report_published/],
+      ["retrying a dropped frame at once", /budget/],
+      ["a wild function pointer", /misbehave/],
+      ["sending without end", /budget/],
+      ["endless recursion", /recurse/],
+    ].map((row, i) => [...row, 10 + i]),
+  )("reboots only the node with %s", (_, reason, number) => {
+    const { crashes, violations, log } = withCase(number);
+    expect(crashes).toMatchObject([{ node: "node-1", reason: expect.stringMatching(reason) }]);
+    expect(new Set(violations.map(({ invariant }) => invariant))).toEqual(new Set(["crash"]));
+    const counted = (node) => log(node).filter((line) => line.startsWith("ticks"));
+    expect(counted("node-1").slice(0, 4)).toEqual(["ticks 1", "ticks 2", "ticks 1", "ticks 2"]);
+    expect(counted("node-2").slice(0, 19)).toEqual(ticks(3));
+  });
+
+  it.each([[{ env: { ABSENT: 1 } }], [{ env: { CASE: "one" } }], [{ poll: "1 s" }]])("refuses %j", (settings) => {
+    expect(() => simulate("handlers", settings)).toThrow(`protocols.fw.${Object.keys(settings)[0]}`);
+  });
+});
+
+describe.skipIf(!hasBinaryen)(titled("a sketch that blocks", hasBinaryen), () => {
+  beforeAll(() => void buildFixture("sketch", "STACK=8192"));
+  const withCase = (CASE, more) => simulate("sketch", { env: { CASE }, budget: 100_000 }, more);
+
+  it("keeps its stack and heap while other nodes and its own handlers run", () => {
+    const { log, violations } = withCase(0, { sensor: { kind: "none" } });
+    expect(log("node-1").slice(0, 2)).toEqual(["1250 6 1", "2750 12 1"]);
+    expect(log("node-2").slice(0, 2)).toEqual(["1250 18 1", "2750 36 1"]);
+    expect(violations).toEqual([]);
+  });
+
+  it.each([
+    ["lost", 0],
+    ["kept", 1],
+  ])("starts over after an outage in delay(), with memory %s", (memory, interrupts) => {
+    const { log, crashes } = withCase(0, { sensor: { kind: "none" }, ...outage(memory) });
+    expect([log("node-1")[2], crashes]).toEqual([`1250 6 ${interrupts + 1}`, undefined]);
+  });
+
+  it("polls", () => {
+    const { log } = simulate("sketch", { env: { CASE: 3 }, poll: "100 ms" }, { sensor: { kind: "none" } });
+    expect(log("node-1")).toEqual(["650"]);
+  });
+
+  it.each([
+    [1, /outside setup/],
+    [2, /DELAY_BYTES/],
+    [4, /budget/],
+  ])("crashes in case %i", (number, reason) => expect(withCase(number).crashes[0].reason).toMatch(reason));
+
+  it("goes on alike from a copy of its memory, but not with other firmware", () => {
+    const load = (name, settings) => loadScenario(scenarioFor(name, settings), { directory: folder });
+    const { scenario, text } = load("sketch");
+    const logWith = (...later) => {
+      const forks = later.map((one) => ({ atUs: 2e6, scenario: one.scenario }));
+      const texts = (...file) => (file[0].includes("sketch") ? text : later[0].text)(...file);
+      return runForked(scenario, texts, { tables: true, forks }).tables.logs;
+    };
+    const whole = logWith();
+    expect(whole.text.length).toBeGreaterThan(30);
+    expect(logWith(load("sketch", { budget: 999_999 }))).toEqual(whole);
+    build(join(folder, "other"), () => '#include "resonance.h"\nvoid setup(void) {}');
+    const other = load("sketch", { firmware: "./other/other.wasm" });
+    expect(() => logWith(other)).toThrow("other firmware");
+  });
+});
+
+describe.skipIf(!hasClang)(titled("the example"), () => {
+  const SOUND = "millis() - sent_at < HEARTBEAT_MS";
+  beforeAll(() => {
+    build(join(folder, "sound"), (example) => example);
+    build(join(folder, "wraps"), (example) => example.replace(SOUND, "millis() < sent_at + HEARTBEAT_MS"));
+  });
+
+  it("delivers in its scenario, and replays", async () => {
+    const words = ["--set", "duration=6 min", "--set", "protocols.mqtt=null", "--set", "nodes.count=4"];
+    const { code, stdout } = await resonance("run", "./sound/sound.yaml", ...words, "--check", "--out", "./run");
+    const { transmissions, deliveries } = JSON.parse(stdout).protocols.sound.metrics;
+    expect([code, deliveries, transmissions >= 8]).toEqual([0, transmissions, true]);
+    expect((await resonance("replay", "./run", "--verify")).code).toBe(0);
+  });
+
+  it("has the same digest whether or not it is checked, and another with another setting", async () => {
+    write("sound.yaml", JSON.stringify(scenarioFor("sound", {}, { duration: "2 min" })));
+    const digests = [];
+    for (const words of [[], ["--check"], ["--set", "protocols.fw.env.DELTA=0"]])
+      digests.push(digestOf(await resonance("run", "./sound.yaml", ...words)));
+    expect(digests.map((digest) => digest === digests[0])).toEqual([true, true, false]);
+  });
+
+  it("survives a hunt that finds a planted counter-wrap bug", async () => {
+    const { protocols, ...rest } = scenarioFor("sound", {}, { duration: "12 min" });
+    const both = { sound: protocols.fw, wraps: scenarioFor("wraps").protocols.fw };
+    const file = write("hunt.yaml", JSON.stringify({ ...rest, protocols: both }));
+    const { findings } = await hunt(file, { runs: 80, workers: 1, throws: false });
+    expect(findings).toMatchObject([{ protocol: "wraps", property: "heartbeats keep their interval" }]);
+    expect(findings[0].text).toContain("uptime-wrap");
+  });
+});

@@ -1,0 +1,114 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import fc from "fast-check";
+import { afterAll, describe, expect, it } from "vitest";
+import { checkFirmware } from "../../../../../src/platform/node/guests/firmware/image.ts";
+import { instrument, NULL_BYTES } from "../../../../../src/platform/node/guests/firmware/instrument.ts";
+import { temporaryFolder } from "../../../../cli/temporary.ts";
+import { build, hasClang, titled } from "./toolchain.ts";
+
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
+
+const sized = (bytes) => [bytes.length, ...bytes];
+const text = (name) => sized([...Buffer.from(name)]);
+const section = (id, ...entries) => [id, ...sized([entries.length, ...entries.flat()])];
+
+/** A module with one page of memory and the function `setup(i32)`. */
+function assemble(code, { name = "setup", imported = "", before = [], after = [] } = {}) {
+  const imports = imported ? section(2, [...text("resonance"), ...text(imported), 0, 0]) : [];
+  const exports = section(7, [...text(name), 0, imported ? 1 : 0], [...text("memory"), 2, 0]);
+  const head = [0, 97, 115, 109, 1, 0, 0, 0, ...section(1, [0x60, 1, 0x7f, 0]), ...imports, ...section(3, [0])];
+  const body = section(10, sized([0, ...code, 0x0b]));
+  return Uint8Array.from([...head, ...section(5, [0, 1]), ...exports, ...before, ...body, ...after]);
+}
+
+function start(bytes, fuel = 1e9, end = 65536) {
+  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(instrument(bytes, 0)));
+  [exports["#fuel"].value, exports["#end"].value] = [fuel, end];
+  return exports;
+}
+
+function traps(call) {
+  try {
+    call();
+    return false;
+  } catch (error) {
+    return error instanceof WebAssembly.RuntimeError;
+  }
+}
+
+describe("instrumented code", () => {
+  // do n--; while (n): five instructions a pass, and one each for loop and the two ends.
+  const countdown = assemble([3, 0x40, 0x20, 0, 0x41, 1, 0x6b, 0x22, 0, 0x0d, 0, 0x0b]);
+
+  it.each([1, 7, 1000])("counts the instructions of %i passes, and traps with one too few", (passes) => {
+    const needed = 5 * passes + 3;
+    expect([needed, needed - 1].map((fuel) => traps(() => start(countdown, fuel).setup(passes)))).toEqual([
+      false,
+      true,
+    ]);
+  });
+
+  it("stores only between the null page and the end of RAM, offset included", () => {
+    const { setup } = start(assemble([0x20, 0, 0x41, 1, 0x3a, 0, 8]), 1e9, 1000);
+    const addresses = [0, NULL_BYTES - 1, NULL_BYTES, 999, 1000, 65536].map((address) => Math.max(0, address - 8));
+    expect([...addresses, -4].map((at) => traps(() => setup(at)))).toEqual([
+      true,
+      true,
+      false,
+      false,
+      true,
+      true,
+      true,
+    ]);
+  });
+
+  it("fills memory only up to the end of RAM", () => {
+    const { setup } = start(assemble([0x41, 0xe4, 0, 0x41, 1, 0x20, 0, 0xfc, 11, 0]), 1e9, 1000);
+    expect([900, 901, -1].map((length) => traps(() => setup(length)))).toEqual([false, true, true]);
+  });
+
+  it("cannot grow its memory, and shows that it has a heap", () => {
+    const growing = start(assemble([0x20, 0, 0x40, 0, 0x1a]));
+    growing.setup(1);
+    expect([growing.memory.buffer.byteLength, "#heap" in growing, "#heap" in start(countdown)]).toEqual([
+      65536,
+      true,
+      false,
+    ]);
+  });
+});
+
+describe("firmware is refused", () => {
+  it.each([
+    ["if empty", new Uint8Array(), "empty"],
+    ["if too large", new Uint8Array(9 << 20), "8 MiB"],
+    ["with an unknown import", assemble([], { imported: "path_open" }), "path_open"],
+    ["with an import named like a member of objects", assemble([], { imported: "constructor" }), "constructor"],
+    ["without an entry point", assemble([], { name: "_start" }), "setup"],
+    ["with delay() but no Asyncify", assemble([], { imported: "blocking_delay" }), "wasm-opt"],
+    ["with SIMD", assemble([0x20, 0, 0xfd, 17, 0x1a]), "0xfd"],
+    ["with data outside its memory", assemble([], { after: section(11, [0, 0x41, 0x7f, 0x0b, 1, 1]) }), "data"],
+  ])("%s", (_, bytes, word) => expect(checkFirmware(bytes).found).toContain(word));
+
+  it("or accepted, whichever byte is damaged", () => {
+    const sound = assemble([0x20, 0, 0x41, 1, 0x3a, 0, 8], { imported: "timer_stop" });
+    expect(checkFirmware(sound)).toBeUndefined();
+    const damage = fc.property(fc.nat(sound.length - 1), fc.nat(255), (at, byte) => {
+      expect(checkFirmware(sound.with(at, byte))?.found ?? "").not.toMatch(/undefined/);
+    });
+    fc.assert(damage, { numRuns: 300 });
+  });
+});
+
+describe.skipIf(!hasClang)(titled("compiled C"), () => {
+  it("computes the same when instrumented, with the features that newer compilers enable", () => {
+    const source = readFileSync(join(import.meta.dirname, "arithmetic.c"), "utf8");
+    const flags = "CFLAGS=-O2 -mbulk-memory -msign-ext -mnontrapping-fptoint -mreference-types";
+    const bytes = readFileSync(build(join(temporary.folder, "mix"), () => source, flags));
+    const [plain, instrumented] = [new WebAssembly.Instance(new WebAssembly.Module(bytes)).exports, start(bytes)];
+    fc.assert(fc.property(fc.integer(), (seed) => instrumented.setup(seed) === plain.setup(seed)));
+    expect(plain.setup(1)).not.toBe(plain.setup(2));
+  });
+});

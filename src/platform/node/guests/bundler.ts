@@ -6,6 +6,7 @@ import { stripVTControlCharacters } from "node:util";
 import { Script } from "node:vm";
 import { type Plugin, type RolldownError, rolldown } from "rolldown";
 import type { ReadFailure } from "../system-reason.ts";
+import { tryRead } from "../try-read.ts";
 import { SIMULATED_MODULES, shareModule } from "./program/bundle-format.ts";
 import { storeProgram } from "./stored-program.ts";
 
@@ -103,9 +104,10 @@ async function bundle(): Promise<BundlerReply> {
   });
   const [{ code: module, map }] = output;
   const code = module.replace(/\nexport \{\};\s*$/, "");
-  new Script(`(async function () {${code}\n})`); // throws for syntax that this Node lacks, such as decorators
+  if (tryRead(() => new Script(`(async function () {${code}\n})`)) === undefined)
+    return { reason: "it has syntax that this Node lacks, such as decorators", expected: "a program that compiles" };
   const files = (await build.watchFiles).filter((id) => !id.includes("\0"));
-  return { text: storeProgram(code, { file, sources: map!.sources, mappings: map!.mappings }), files };
+  return { text: storeProgram(code, { file, sources: map?.sources ?? [], mappings: map?.mappings ?? "" }), files };
 }
 
 function describeError(error: Error & { readonly errors?: readonly RolldownError[] }): ReadFailure {

@@ -71,6 +71,10 @@ report(value, new Box(Level.high).level, import.meta.main, "last line");`;
     });
   });
 
+  it("may be empty", () => {
+    expect(bundled({ "main.ts": "" }).program.locate(1, 1)).toBeUndefined();
+  });
+
   it("maps its lines to the sources", () => {
     const lines = program.code.split("\n");
     const originOf = (passage: string) => {

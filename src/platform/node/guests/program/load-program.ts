@@ -71,7 +71,9 @@ function createRuntime(env: Environment): (own: Process["host"], bundle: Program
       scanSamples: (_, from) => from,
       onSample: ({ values, firstOrdinal }, index, takenAtUs) =>
         program.turn(() => {
-          const sample = { value: values[index], timestampMs: timeOfDayMs(takenAtUs), ordinal: firstOrdinal + index };
+          // A timestamp identifies its sample, so it advances even if the clock is set back.
+          const timestampMs = Math.max(timeOfDayMs(takenAtUs), (sensor.latest?.timestampMs ?? -1) + 1);
+          const sample = { value: values[index], timestampMs, ordinal: firstOrdinal + index };
           sensor.latest = Object.freeze(sample);
           for (const listener of [...sensor.listeners]) listener(sample);
         }),

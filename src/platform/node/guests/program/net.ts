@@ -95,6 +95,11 @@ export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Strea
       return listener ? this.once("timeout", listener) : this;
     }
 
+    setKeepAlive(isEnabled?: boolean): this {
+      if (isEnabled) current.log("TCP keep-alive is not simulated");
+      return this;
+    }
+
     resetAndDestroy(): this {
       const link = this.#link;
       if (typeof link === "number") host().resetStream(link);
@@ -189,7 +194,7 @@ export function createNet(Emitter: typeof EventEmitter, { Duplex }: typeof Strea
       return this;
     }
   }
-  ignoreCalls(Socket, "ref unref setNoDelay setKeepAlive");
+  ignoreCalls(Socket, "ref unref setNoDelay");
   ignoreCalls(Server, "ref unref");
 
   const connect = (...args: unknown[]) => new Socket(Object(args[0])).connect(...args);

@@ -4,7 +4,7 @@ import type { Assert } from "../../../../../sim/host.ts";
 /** One reading of the node's sensor. */
 export interface Sample {
   readonly value: number;
-  /** When it was taken, ms since the Unix epoch on the node's clock. */
+  /** When it was taken, ms since the Unix epoch on the node's clock; always later than the previous sample's. */
   readonly timestampMs: number;
   /** Its index in the node's series. */
   readonly ordinal: number;

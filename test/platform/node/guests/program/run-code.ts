@@ -7,7 +7,7 @@ import { S, simulate, treeOf } from "../../../../sim/guest/toy-guest.ts";
 const PREAMBLE = `"use strict"; const require = __require, sim = require("resonance-sim/node"), { log } = console;`;
 
 /** `programs` is the code of node-1, or code by node name ("*" for all). Returns the logs by name, and the crashes. */
-export function runCode(programs, { seconds = 10, env = {}, ...changes } = {}) {
+export function runCode(programs, { seconds = 10, env = {}, samples = 1, ...changes } = {}) {
   const parts = Object.entries(typeof programs === "string" ? { "node-1": programs } : programs);
   const blocks = parts.map(([name, code]) => `if (["*", sim.name].includes("${name}")) {${code}\n}`);
   const locate = (line, column) => ({ file: "app.ts", line, column });
@@ -18,7 +18,10 @@ export function runCode(programs, { seconds = 10, env = {}, ...changes } = {}) {
   });
   const crash = vi.spyOn(GuestHost.prototype, "crash");
   try {
-    const world = simulate(treeOf({ durationUs: seconds * S, ...changes }), loadProgram({ node }, { env }));
+    const world = simulate(
+      treeOf({ durationUs: seconds * S, ...changes }, { samples }),
+      loadProgram({ node }, { env }),
+    );
     const crashes = crash.mock.calls.map(([reason, place], i) => ({
       node: crash.mock.contexts[i].name,
       reason,

@@ -1,6 +1,7 @@
+import { createRequire } from "node:module";
 import { setImmediate as realLoop } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
-import { SIMULATED_MODULES } from "../../../../../src/platform/node/guests/program/bundle-format.ts";
+import { SIMULATED_MODULES, shareModule } from "../../../../../src/platform/node/guests/program/bundle-format.ts";
 import { outage } from "../../../../sim/guest/toy-guest.ts";
 import { runCode } from "./run-code.ts";
 
@@ -222,4 +223,25 @@ it.each([
 ])("an outage that keeps the memory (%s) keeps the heap and restarts the timers", (isKept, counts) => {
   const faults = outage(1, 1.5, 3, isKept);
   expect(runCode(`let n = 0; setInterval(() => log(++n), 1000)`, { seconds: 5.5, faults }).lines).toEqual(counts);
+});
+
+it("the timestamps of samples advance when the clock is set back, unlike Date.now()", () => {
+  const faults = [{ kind: "clock", nodes: [1], atUs: 2.5e6, untilUs: 9e6, aheadUs: -60e6, driftPpm: 0 }];
+  const { lines } = runCode(`sim.onSample(() => log(sim.latestSample().timestampMs, Date.now()))`, {
+    samples: 5,
+    seconds: 5,
+    faults,
+  });
+  const advances = (column) =>
+    lines.map((line) => Number(line.split(" ")[column])).every((ms, i, all) => i === 0 || ms > all[i - 1]);
+  expect([lines.length >= 4, advances(0), advances(1)]).toEqual([true, true, false]);
+});
+
+it("a stateless package is evaluated once in a world, and other files are left alone", () => {
+  const file = (name) => createRequire(import.meta.url).resolve(name);
+  const wrapped = shareModule(file("mqtt-packet"), `log("evaluated"); module.exports = sim.name`);
+  const { logs } = runCode({ "*": `const module = {}; ${wrapped} log(module.exports)` });
+  const [first, ...names] = Object.values(logs).flat();
+  expect([first, names.length, new Set(names).size]).toEqual(["evaluated", 4, 1]);
+  expect(shareModule(file("mqtt"), "")).toBeUndefined();
 });

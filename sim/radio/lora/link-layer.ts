@@ -88,6 +88,8 @@ export class LoraLinkLayer
   private readonly heardUs: Float64Array;
   /** Per node: the parameters of its latest frame. */
   private readonly sent: LoraTxParameters[];
+  /** Per node: whether its protocol has turned the radio off. */
+  private readonly isResting: Uint8Array;
   private reportedIndex = 0;
 
   constructor(spec: LoraSpec, parts: LinkLayerParts) {
@@ -96,6 +98,7 @@ export class LoraLinkLayer
     this.heardFrom = new Int32Array(spec.rows.nodes).fill(-1);
     this.heardUs = new Float64Array(spec.rows.nodes);
     this.sent = new Array(spec.rows.nodes);
+    this.isResting = new Uint8Array(spec.rows.nodes);
     this.air = new LoraAir(
       {
         kernel,
@@ -127,7 +130,7 @@ export class LoraLinkLayer
     if (downlink?.deviceClass !== "A") return;
     this.windows = new ReceiveWindows({
       ...{ kernel, receivers, modulation, plan: downlink },
-      listen: (node, isOn) => this.listen(node, isOn),
+      listen: (node, isOn) => this.setListening(node, isOn),
       onEnded: (node) => this.mac.resume(node),
     });
     this.downlinks = new DownlinkScheduler({
@@ -238,7 +241,8 @@ export class LoraLinkLayer
   }
 
   nodeUp(node: number): void {
-    this.listen(node, !this.isClassADevice(node));
+    this.isResting[node] = 0;
+    this.setListening(node, !this.isClassADevice(node));
   }
 
   nodeDown(node: number): void {
@@ -295,7 +299,7 @@ export class LoraLinkLayer
   ended(tx: LoraTransmission, isWhole: boolean): void {
     const { transmitter, frame } = tx;
     const isAsleep = this.isClassADevice(transmitter);
-    if (isWhole) this.listen(transmitter, !isAsleep);
+    if (isWhole) this.setListening(transmitter, !isAsleep && this.isResting[transmitter] === 0);
     if (isWhole && this.parts.ledger.isUp(transmitter)) {
       if (isAsleep) this.windows!.onUplinkEnded(tx);
       if (this.isClassADevice(tx.to)) this.finishDownlink(frame, "sent");
@@ -314,7 +318,13 @@ export class LoraLinkLayer
     return this.windows !== undefined && node >= 0 && this.spec.isDevice![node] === 1;
   }
 
+  /** A frame on air is completed first, since the MAC waits for its end. */
   listen(node: number, isOn: boolean): void {
+    this.isResting[node] = isOn ? 0 : 1;
+    if (this.air.receivers.mode[node] !== MODE.transmitting) this.setListening(node, isOn);
+  }
+
+  private setListening(node: number, isOn: boolean): void {
     this.air.setMode(node, isOn ? MODE.listening : MODE.asleep);
     this.radioState(node, isOn ? POWER_STATE.listen : POWER_STATE.off);
   }

@@ -3,14 +3,17 @@ import { createServer } from "node:net";
 import { Aedes } from "aedes";
 import { deliver } from "resonance-sim/node";
 
-/** Each sensor's last timestamp: QoS 1 repeats messages, in order, after a lost connection. */
-const newestMs = new Map<string, number>();
+/** Each sensor's latest timestamps: QoS 1 repeats unacknowledged messages after a lost connection. */
+const seen = new Map<string, number[]>();
+const SEEN_MAX = 100;
 
 function receive(payload: string): void {
   const { sensor_id, timestamp, value } = JSON.parse(payload);
-  if (timestamp <= (newestMs.get(sensor_id) ?? 0)) return;
+  const timestamps = seen.get(sensor_id) ?? [];
+  if (timestamps.includes(timestamp)) return;
   deliver(sensor_id, timestamp, value);
-  newestMs.set(sensor_id, timestamp);
+  if (timestamps.push(timestamp) > SEEN_MAX) timestamps.shift();
+  seen.set(sensor_id, timestamps);
 }
 
 const broker = await Aedes.createBroker();

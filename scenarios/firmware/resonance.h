@@ -34,7 +34,7 @@ uint32_t RESONANCE_IN(random_below)(uint32_t limit);
 uint32_t RESONANCE_IN(millis)(void);                    /* since boot; wraps after 49.7 days */
 void RESONANCE_IN(timer_start)(int timer, uint32_t ms); /* one-shot; timers 0 to 255 */
 void RESONANCE_IN(timer_stop)(int timer);
-void RESONANCE_IN(sleep_after_loop)(uint32_t ms); /* the next pass follows at the next event, or after ms */
+void RESONANCE_IN(sleep_after_loop)(uint32_t ms); /* the next pass follows at the next event, or after ms unless UINT32_MAX */
 void RESONANCE_IN(blocking_delay)(uint32_t ms, void *buffer, int length);
 /* Blocks setup() or loop(). Needs Binaryen's wasm-opt, which the Makefile then runs. */
 static inline void delay(uint32_t ms) { static uint32_t calls[DELAY_BYTES / 4]; blocking_delay(ms, calls, sizeof calls); }

@@ -5,7 +5,7 @@ import type { FirmwareNode } from "./firmware-node.ts";
 /** A mistake of the firmware, which crashes its node. */
 export class FirmwareFault extends Error {}
 
-const [BROADCAST, NOBODY] = [-1, -2];
+const [BROADCAST, NOBODY, FOREVER] = [-1, -2, -1];
 const [WASI_CHARACTER_DEVICE, WASI_EBADF] = [2, 8];
 
 /** Ends the firmware's call with a crash. */
@@ -35,7 +35,7 @@ export const BOARD: { readonly [name: string]: BoardCall } = {
   timer_start: ({ host }, timer, ms) => host.setTimer(hostTimer(timer), toUs(ms)),
   timer_stop: ({ host }, timer) => host.cancelTimer(hostTimer(timer)),
   sleep_after_loop({ state }, ms) {
-    state.sleepUs = toUs(ms);
+    state.sleepUs = ms === FOREVER ? FOREVER : toUs(ms);
   },
   blocking_delay: (node, ms, buffer, length) => node.delay(toUs(ms), buffer, length),
 
@@ -48,7 +48,7 @@ export const BOARD: { readonly [name: string]: BoardCall } = {
   radio_receive({ core, state }, at, room, from) {
     const next = state.inbox.shift();
     if (next === undefined) return 0;
-    if (from !== 0) core.words(from, 4).setInt32(0, next.from, true);
+    if (from !== 0) core.words(from, 4).setInt32(from, next.from, true);
     return core.copy(next.frame, at, room);
   },
   radio_rssi: ({ host }, from) => (host.neighbours().includes(from) && host.signalStrengthDbm?.(from)) || 0,
@@ -57,9 +57,9 @@ export const BOARD: { readonly [name: string]: BoardCall } = {
   sensor_read({ core, state }, at) {
     if (state.sample === null) return false;
     const view = core.words(at, 20);
-    view.setBigUint64(0, BigInt(state.sample.timeMs), true);
-    view.setFloat64(8, state.sample.value, true);
-    view.setUint32(16, state.sample.ordinal, true);
+    view.setBigUint64(at, BigInt(state.sample.timeMs), true);
+    view.setFloat64(at + 8, state.sample.value, true);
+    view.setUint32(at + 16, state.sample.ordinal, true);
     state.sample = null;
     return true;
   },
@@ -78,12 +78,12 @@ export const BOARD: { readonly [name: string]: BoardCall } = {
   sometimes: ({ core, host }, name, holds) => host.sometimes(core.text(name), holds !== 0),
 
   fd_write({ core, host }, _file, vectors, count, written) {
-    const word = (index: number) => core.words(vectors + 4 * index, 4).getUint32(0, true);
+    const word = (index: number) => core.words(vectors, 8 * count).getUint32(vectors + 4 * index, true);
     const parts: Uint8Array[] = [];
     for (let i = 0; i < count; i++) parts.push(core.bytes(word(2 * i), word(2 * i + 1)));
     const bytes = Buffer.concat(parts);
     if (bytes.length > 0) host.log(bytes.toString().replace(/\n$/, ""));
-    core.words(written, 4).setUint32(0, bytes.length, true);
+    core.words(written, 4).setUint32(written, bytes.length, true);
   },
   // A terminal, so that each line is written at once.
   fd_fdstat_get: ({ core }, _file, at) => void core.bytes(at, 24).fill(0).fill(WASI_CHARACTER_DEVICE, 0, 1),

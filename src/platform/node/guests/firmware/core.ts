@@ -21,6 +21,7 @@ export class Core {
   /** By address, the latest sample taken in any boot. */
   readonly lastOrdinals: number[] = [];
   private readonly ram: Uint8Array;
+  private readonly view: DataView;
   private readonly globals: readonly { value: number }[];
   private owner: FirmwareNode | undefined;
 
@@ -29,7 +30,7 @@ export class Core {
     const { buffer } = wasm.memory;
     // Without a heap, RAM ends after the stack and the data; a store that begins there may reach 7 bytes further.
     wasm["#end"].value = (wasm["#heap"] ? undefined : wasm.__heap_base?.value) ?? buffer.byteLength;
-    [this.settings, this.wasm, this.fuel] = [settings, wasm, wasm["#fuel"]];
+    [this.settings, this.wasm, this.fuel, this.view] = [settings, wasm, wasm["#fuel"], new DataView(buffer)];
     this.ram = new Uint8Array(buffer).subarray(0, wasm["#end"].value + 7);
     this.globals = Object.keys(wasm).flatMap((name) => (name.startsWith("$") ? wasm[name] : []));
     const [ram, globals] = [this.ram.slice(), this.globals.map(({ value }) => value)];
@@ -53,14 +54,15 @@ export class Core {
     for (let i = 0; i < globals.length; i++) globals[i] = this.globals[i].value;
   }
 
-  /** A view of memory that the firmware has passed. */
-  bytes(at: number, length: number): Uint8Array {
+  /** Checks a range that the firmware has passed, and returns the view through which to access it. */
+  words(at: number, length: number): DataView {
     const isValid = length === 0 || (length > 0 && at >= NULL_BYTES && at + length <= this.ram.length);
-    return isValid ? this.ram.subarray(at, at + length) : fail("an argument that points outside RAM");
+    return isValid ? this.view : fail("an argument that points outside RAM");
   }
 
-  words(at: number, length: number): DataView {
-    return new DataView(this.bytes(at, length).buffer, at, length);
+  bytes(at: number, length: number): Uint8Array {
+    this.words(at, length);
+    return this.ram.subarray(at, at + length);
   }
 
   /** Reads a C string. */

@@ -19,6 +19,7 @@ export type FirmwareState = {
   globals: number[];
   /** The entry point that waits in `delay()`, and the address of its saved calls. */
   blocked: { readonly entry: string; readonly at: number } | null;
+  /** From `sleep_after_loop()`; negative to wait for an event alone. */
   sleepUs: number | null;
   inbox: { readonly frame: Uint8Array; readonly from: Address }[];
   sample: { readonly timeMs: number; readonly value: number; readonly ordinal: number } | null;
@@ -82,8 +83,8 @@ export class FirmwareNode {
     if (core.wasm.asyncify_get_state() === REWINDING) return void core.wasm.asyncify_stop_rewind();
     if (entry !== "setup" && entry !== "loop") fail("delay() outside setup() and loop()");
     const range = core.words(at, Math.max(8, length));
-    range.setInt32(0, at + 8, true);
-    range.setInt32(4, at + length, true);
+    range.setInt32(at, at + 8, true);
+    range.setInt32(at + 4, at + length, true);
     state.blocked = { entry, at };
     this.host.setTimer(0, delayUs, "delay");
     core.wasm.asyncify_start_unwind(at);
@@ -121,11 +122,11 @@ export class FirmwareNode {
     if (state.blocked !== null) core.wasm.asyncify_start_rewind(state.blocked.at);
     state.blocked = null;
     this.call(entry);
-    if (state.blocked !== null) core.wasm.asyncify_stop_unwind();
-    else if (core.wasm.loop !== undefined) {
-      this.host.setTimer(0, entry === "setup" ? 0 : (state.sleepUs ?? core.settings.pollUs), "loop");
-      state.sleepUs = null;
-    }
+    if (state.blocked !== null) return void core.wasm.asyncify_stop_unwind();
+    const sleepUs = state.sleepUs ?? (entry === "setup" ? 0 : core.settings.pollUs);
+    if (sleepUs < 0) this.host.cancelTimer(0);
+    else if (core.wasm.loop !== undefined) this.host.setTimer(0, sleepUs, "loop");
+    state.sleepUs = null;
   }
 
   /** Rethrows an error that is not the firmware's. */

@@ -1,12 +1,14 @@
 /**
  * Measures the time per event of firmware nodes, 50 per gateway. Needs the packages named in scenarios/firmware/Makefile.
- * Usage: node test/bench/start.ts firmware [--firmware example|timer|delay|heap] [--nodes 10000] [--seconds 100]
- * `example` reports over IEEE 802.15.4. The others only count seconds, so that every event swaps a node's memory.
+ * Usage: node test/bench/start.ts firmware [--firmware example|idle|timer|delay|heap] [--nodes 10000] [--seconds 100]
+ * `example` reports over IEEE 802.15.4. `idle` is its scenario with nodes that do nothing, the engine's share.
+ * The others only count seconds, so that every event swaps a node's memory.
  * The time is that of the run, metrics included; building the world is set-up. Prints one line of JSON.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { guestProtocol, IDLE_NODE } from "../../sim/guest/guest-protocol.ts";
 import { runToEnd } from "../../src/features/run/simulation.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { runProtocol } from "../../src/run/protocol-run.ts";
@@ -29,7 +31,7 @@ const values = optionsOf({
   nodes: { type: "string", default: "10000" },
   seconds: { type: "string", default: "100" },
 });
-const firmware = choiceOf("firmware", values.firmware, ["example", ...Object.keys(SOURCES)]);
+const firmware = choiceOf("firmware", values.firmware, ["example", "idle", ...Object.keys(SOURCES)]);
 const nodes = numberOf("nodes", values.nodes, { least: 1, isWhole: true });
 const seconds = numberOf("seconds", values.seconds, { least: 1 });
 
@@ -41,11 +43,13 @@ const { scenario, text } = loadScenario({
   seed: "bench",
   duration: `${seconds} s`,
   nodes: { count: nodes, gateways: Math.ceil(nodes / 50), placement: { kind: "grid", spacing: "40 m" } },
-  sensor: firmware === "example" ? { kind: "vibration", every: "1 s" } : { kind: "none" },
+  sensor: firmware in SOURCES ? { kind: "none" } : { kind: "vibration", every: "1 s" },
   protocols: { bench: { firmware: file, ...(firmware === "example" && { env: { DELTA: 1000 } }) } },
 });
 const world = buildWorld(scenario, text);
-const protocol = buildProtocol(world, "bench", scenario.settings);
+const built = buildProtocol(world, "bench", scenario.settings);
+const idle = guestProtocol({}, () => ({ create: () => IDLE_NODE }));
+const protocol = firmware === "idle" ? { ...built, protocol: idle } : built;
 let events = 0;
 const sliceEnds = ({ kernel }) => {
   events = kernel.fired;

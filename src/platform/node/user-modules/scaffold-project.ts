@@ -51,14 +51,15 @@ export function scaffoldProject(family: CustomFamily | "firmware", folder: strin
     );
     return [`${name}${suffix}`, text.replace(new RegExp(`my-(${family}|board(?=\\.yaml))`, "g"), name)] as const;
   };
-  const projectFiles = () =>
-    [
-      ...[".ts", ".yaml", ".test.ts"].map(example),
-      ["package.json", `${JSON.stringify(createPackageJson(family, name, absolute), undefined, 2)}\n`],
-      ["tsconfig.json", `${JSON.stringify({ compilerOptions: COMPILER_OPTIONS, exclude: ["out"] }, undefined, 2)}\n`],
-      [".gitignore", "node_modules/\nout/\n"],
-    ] as const;
-  const files = new Map<string, string>(family === "firmware" ? firmwareFiles(name) : projectFiles());
+  const files =
+    family === "firmware"
+      ? firmwareFiles(name)
+      : new Map([
+          ...[".ts", ".yaml", ".test.ts"].map(example),
+          ["package.json", `${JSON.stringify(createPackageJson(family, name, absolute), undefined, 2)}\n`],
+          ["tsconfig.json", `${JSON.stringify({ compilerOptions: COMPILER_OPTIONS, exclude: ["out"] }, null, 2)}\n`],
+          [".gitignore", "node_modules/\nout/\n"],
+        ]);
   if (family === "protocol") files.set("vitest.config.js", VITEST_CONFIG);
   const tempFolder = `${absolute}.${process.pid}.part`;
   try {
@@ -72,11 +73,11 @@ export function scaffoldProject(family: CustomFamily | "firmware", folder: strin
 }
 
 /** The C example of `scenarios/firmware/`, which needs no npm packages. */
-function firmwareFiles(name: string): (readonly [string, string])[] {
+function firmwareFiles(name: string): Map<string, string> {
   const rename = (text: string) => text.replaceAll("my-firmware", name);
   const read = (file: string) => rename(readFileSync(join(PACKAGE_ROOT, "scenarios/firmware", file), "utf8"));
   const files = ["my-firmware.c", "my-firmware.yaml", "resonance.h", "Makefile"];
-  return files.map((file) => [rename(file), read(file)]);
+  return new Map(files.map((file) => [rename(file), read(file)]));
 }
 
 /** Depends on this installation, and on the Node types, compiler and test runner that it is tested with. */

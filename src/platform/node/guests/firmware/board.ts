@@ -1,17 +1,10 @@
 /** The functions that firmware may import: those of `resonance.h`, and what the C library needs for `printf` and `assert`. */
 import { US_PER_MS } from "../../../../../models/base/units.ts";
+import { fail } from "./core.ts";
 import type { FirmwareNode } from "./firmware-node.ts";
-
-/** A mistake of the firmware, which crashes its node. */
-export class FirmwareFault extends Error {}
 
 const [BROADCAST, NOBODY, FOREVER] = [-1, -2, -1];
 const [WASI_CHARACTER_DEVICE, WASI_EBADF] = [2, 8];
-
-/** Ends the firmware's call with a crash. */
-export function fail(reason: string): never {
-  throw new FirmwareFault(reason);
-}
 
 /** Timer 0 belongs to `loop()`. */
 const hostTimer = (timer: number) => (timer >= 0 && timer < 256 ? timer + 1 : fail("a timer outside 0 to 255"));

@@ -1,8 +1,21 @@
 /** The one instance that runs a world's firmware. Before a node runs, its RAM and globals are copied in. */
-import { fail } from "./board.ts";
-import type { FirmwareNode, FirmwareState } from "./firmware-node.ts";
-import type { Exports, Image } from "./image.ts";
 import { NULL_BYTES } from "./instrument.ts";
+
+/** Functions, globals and the memory, by name. */
+export type Exports = Record<string, ((a?: number, b?: number) => number) & { value: number; buffer: ArrayBuffer }>;
+
+/** All of a node's state. `ram` and `globals` are stale while the core holds them. */
+export type FirmwareState = {
+  readonly code: string;
+  readonly ram: Uint8Array;
+  globals: number[];
+  /** The entry point that waits in `delay()`, and the address of its saved calls. */
+  blocked: { readonly entry: string; readonly at: number } | null;
+  /** From `sleep_after_loop()`; negative to wait for an event alone. */
+  sleepUs: number | null;
+  inbox: { readonly frame: Uint8Array; readonly from: number }[];
+  sample: { readonly timeMs: number; readonly value: number; readonly ordinal: number } | null;
+};
 
 export interface CoreSettings {
   readonly file: string;
@@ -11,6 +24,14 @@ export interface CoreSettings {
   readonly pollUs: number;
   readonly budget: number;
   readonly env: ReadonlyMap<string, number>;
+}
+
+/** A mistake of the firmware, which crashes its node. */
+export class FirmwareFault extends Error {}
+
+/** Ends the firmware's call with a crash. */
+export function fail(reason: string): never {
+  throw new FirmwareFault(reason);
 }
 
 export class Core {
@@ -23,10 +44,10 @@ export class Core {
   private readonly ram: Uint8Array;
   private readonly view: DataView;
   private readonly globals: readonly { value: number }[];
-  private owner: FirmwareNode | undefined;
+  /** The node that runs, or ran last. */
+  owner: { readonly state: FirmwareState } | undefined;
 
-  constructor(image: Image, settings: CoreSettings) {
-    const wasm = image((call) => (a: number, b: number, c: number, d: number) => call(this.owner!, a, b, c, d));
+  constructor(wasm: Exports, settings: CoreSettings) {
     const { buffer } = wasm.memory;
     // Without a heap, RAM ends after the stack and the data; a store that begins there may reach 7 bytes further.
     wasm["#end"].value = (wasm["#heap"] ? undefined : wasm.__heap_base?.value) ?? buffer.byteLength;
@@ -38,7 +59,7 @@ export class Core {
   }
 
   /** Makes the instance a node's. */
-  switchTo(node: FirmwareNode): void {
+  switchTo(node: { readonly state: FirmwareState }): void {
     if (this.owner === node) return;
     this.save();
     this.owner = node;

@@ -2,8 +2,7 @@
 import { US_PER_MS } from "../../../../../models/base/units.ts";
 import type { GuestHost } from "../../../../../sim/guest/guest-host.ts";
 import type { Address, SampleBlock, SendOutcome } from "../../../../../sim/host.ts";
-import { FirmwareFault, fail } from "./board.ts";
-import type { Core } from "./core.ts";
+import { type Core, FirmwareFault, type FirmwareState, fail } from "./core.ts";
 
 /** Own choice: radio drivers buffer a few frames. */
 const INBOX_FRAMES = 8;
@@ -11,19 +10,6 @@ const OUTCOMES: readonly SendOutcome[] = ["acknowledged", "sent", "lost", "dropp
 /** A state of Binaryen's Asyncify. */
 const REWINDING = 2;
 const WASM_FRAME = /^ +at (?:\S+\.wasm\.)?([^(\n]+).*\(wasm:/gm;
-
-/** All of a node's state. `ram` and `globals` are stale while the core holds them. */
-export type FirmwareState = {
-  readonly code: string;
-  readonly ram: Uint8Array;
-  globals: number[];
-  /** The entry point that waits in `delay()`, and the address of its saved calls. */
-  blocked: { readonly entry: string; readonly at: number } | null;
-  /** From `sleep_after_loop()`; negative to wait for an event alone. */
-  sleepUs: number | null;
-  inbox: { readonly frame: Uint8Array; readonly from: Address }[];
-  sample: { readonly timeMs: number; readonly value: number; readonly ordinal: number } | null;
-};
 
 export class FirmwareNode {
   readonly core: Core;

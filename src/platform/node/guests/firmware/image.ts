@@ -2,6 +2,8 @@
 import { setAndReturn } from "../../../../../models/base/set-and-return.ts";
 import type { InvalidValue } from "../../../../scenario/value-error.ts";
 import { BOARD, type BoardCall } from "./board.ts";
+import type { Exports } from "./core.ts";
+import type { FirmwareNode } from "./firmware-node.ts";
 import { instrument } from "./instrument.ts";
 
 /** The parts used here; TypeScript declares WebAssembly only with the DOM. */
@@ -11,10 +13,8 @@ declare const WebAssembly: {
 };
 type Entry = { readonly module: string; readonly name: string };
 
-/** Functions, globals and the memory, by name. */
-export type Exports = Record<string, ((a?: number, b?: number) => number) & { value: number; buffer: ArrayBuffer }>;
-/** Makes an instance. `bind` turns a function of the board into an import. */
-export type Image = (bind: (call: BoardCall) => unknown) => Exports;
+/** Makes an instance, whose imports act on the node that is running. */
+type Image = (running?: () => FirmwareNode) => Exports;
 
 const ENTRY_POINTS = ["setup", "loop", "on_frame", "on_sample"];
 /** Own choice: the flash of a large microcontroller. Instrumenting that much takes seconds. */
@@ -26,7 +26,7 @@ const images = new WeakMap<Uint8Array, Image>();
 export function checkFirmware(bytes: Uint8Array): InvalidValue | undefined {
   const expected = "WebAssembly for resonance.h, without SIMD, threads, exceptions or a start function";
   try {
-    compileFirmware(bytes)(() => () => 0); // its data may not fit its memory
+    compileFirmware(bytes)(); // its data may not fit its memory
     return undefined;
   } catch (error) {
     return { found: `unusable firmware: ${(error as Error).message}`, expected, hint };
@@ -47,7 +47,8 @@ export function compileFirmware(bytes: Uint8Array): Image {
   if (imports.some(({ name }) => name === "blocking_delay") && !has("asyncify_start_unwind"))
     throw new Error("it calls delay(), but was not processed by wasm-opt --asyncify");
   const module = new WebAssembly.Module(instrument(bytes, imports.length));
-  return setAndReturn(images, bytes, (bind) => {
+  return setAndReturn(images, bytes, (running) => {
+    const bind = (call: BoardCall) => (a: number, b: number, c: number, d: number) => call(running!(), a, b, c, d);
     const board = Object.fromEntries(imports.map(({ name }) => [name, bind(BOARD[name])]));
     return new WebAssembly.Instance(module, Object.fromEntries(imports.map((one) => [one.module, board]))).exports;
   });

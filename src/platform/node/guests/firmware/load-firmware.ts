@@ -5,8 +5,8 @@ import { guestProtocol, IDLE_NODE } from "../../../../../sim/guest/guest-protoco
 import type { Protocol } from "../../../../../sim/host.ts";
 import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
 import { InputError } from "../../../../run/input-error.ts";
-import { Core, type CoreSettings } from "./core.ts";
-import { FirmwareNode, type FirmwareState } from "./firmware-node.ts";
+import { Core, type CoreSettings, type FirmwareState } from "./core.ts";
+import { FirmwareNode } from "./firmware-node.ts";
 import { compileFirmware } from "./image.ts";
 
 const POLL_MS = 10;
@@ -46,10 +46,11 @@ export function loadFirmware(bytes: Uint8Array, settings: FirmwareSettings): Pro
   for (const [name, value] of env)
     if (Number.isNaN(value) || !Buffer.from(bytes).includes(name))
       throw new ProtocolSettingError(`${file} cannot read this`, ["env", name], "give a number that setting() reads");
-  if (settings.pollUs !== POLL_MS * 1000 && image(() => () => 0).loop === undefined)
+  if (settings.pollUs !== POLL_MS * 1000 && image().loop === undefined)
     throw new ProtocolSettingError(`${file} has no loop()`, ["poll"], "remove the setting");
   return guestProtocol({}, () => {
-    const core = new Core(image, { ...settings, env, code });
+    const wasm = image(() => core.owner as FirmwareNode);
+    const core: Core = new Core(wasm, { ...settings, env, code });
     const create = (host: FirmwareNode["host"], state?: FirmwareState) => {
       if (host.nodeCount * core.atReset.ram.length > RAM_BYTES_MAX)
         throw new InputError(

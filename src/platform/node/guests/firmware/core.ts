@@ -6,7 +6,6 @@ export type Exports = Record<string, ((a?: number, b?: number) => number) & { va
 
 /** All of a node's state. `ram` and `globals` are stale while the core holds them. */
 export type FirmwareState = {
-  readonly code: string;
   readonly ram: Uint8Array;
   globals: number[];
   /** The entry point that waits in `delay()`, and the address of its saved calls. */
@@ -19,8 +18,6 @@ export type FirmwareState = {
 
 export interface CoreSettings {
   readonly file: string;
-  /** Identifies the firmware in snapshots. */
-  readonly code: string;
   readonly pollUs: number;
   readonly budget: number;
   readonly env: ReadonlyMap<string, number>;
@@ -55,7 +52,7 @@ export class Core {
     this.ram = new Uint8Array(buffer).subarray(0, wasm["#end"].value + 7);
     this.globals = Object.keys(wasm).flatMap((name) => (name.startsWith("$") ? wasm[name] : []));
     const [ram, globals] = [this.ram.slice(), this.globals.map(({ value }) => value)];
-    this.atReset = { code: settings.code, ram, globals, blocked: null, sleepUs: null, inbox: [], sample: null };
+    this.atReset = { ram, globals, blocked: null, sleepUs: null, inbox: [], sample: null };
   }
 
   /** Makes the instance a node's. */

@@ -1,5 +1,4 @@
 /** WebAssembly firmware as a protocol. */
-import { hash } from "node:crypto";
 import { describe, integer, quantity } from "../../../../../models/base/parameters.ts";
 import { guestProtocol, IDLE_NODE } from "../../../../../sim/guest/guest-protocol.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
@@ -31,7 +30,7 @@ export const FIRMWARE_FACTS = { "inbox-full": "a frame was dropped because the f
 /** Own choice: what one thread can hold on a laptop. */
 const RAM_BYTES_MAX = 2 ** 32;
 
-type FirmwareSettings = Omit<CoreSettings, "env" | "code"> & { readonly env?: Record<string, string> };
+type FirmwareSettings = Omit<CoreSettings, "env"> & { readonly env?: Record<string, string> };
 
 // Firmware has no streams or computations, and sees every sample.
 Object.setPrototypeOf(FirmwareNode.prototype, IDLE_NODE);
@@ -41,7 +40,7 @@ Object.setPrototypeOf(FirmwareNode.prototype, IDLE_NODE);
  * @throws {ProtocolSettingError} for a setting that would have no effect
  */
 export function loadFirmware(bytes: Uint8Array, settings: FirmwareSettings): Protocol {
-  const [{ file }, image, code] = [settings, compileFirmware(bytes), hash("sha256", bytes)];
+  const [{ file }, image] = [settings, compileFirmware(bytes)];
   const env = new Map(Object.entries(settings.env ?? {}).map(([name, value]) => [name, Number(value)]));
   for (const [name, value] of env)
     if (Number.isNaN(value) || !Buffer.from(bytes).includes(name))
@@ -50,14 +49,10 @@ export function loadFirmware(bytes: Uint8Array, settings: FirmwareSettings): Pro
     throw new ProtocolSettingError(`${file} has no loop()`, ["poll"], "remove the setting");
   return guestProtocol({}, () => {
     const wasm = image(() => core.owner as FirmwareNode);
-    const core: Core = new Core(wasm, { ...settings, env, code });
+    const core: Core = new Core(wasm, { ...settings, env });
     const create = (host: FirmwareNode["host"], state?: FirmwareState) => {
       if (host.nodeCount * core.atReset.ram.length > RAM_BYTES_MAX)
-        throw new InputError(
-          `${host.nodeCount} nodes with ${file} need over 4 GiB. Use fewer, or link it with less RAM.`,
-        );
-      if (state !== undefined && state.code !== code)
-        throw new InputError(`${file} cannot take over the memory of other firmware. Run it from the start.`);
+        throw new InputError(`The nodes of ${file} need over 4 GiB together. Use fewer, or link it with less RAM.`);
       if (state !== undefined) core.lastOrdinals[host.address] ??= Number.POSITIVE_INFINITY;
       return new FirmwareNode(core, host, state) as FirmwareNode & typeof IDLE_NODE;
     };

@@ -163,7 +163,7 @@ describe.skipIf(!hasBinaryen)(titled("a sketch that blocks", hasBinaryen), () =>
     expect(logWith(load("sketch", { budget: 999_999 }))).toEqual(whole);
     build(join(folder, "other"), () => '#include "resonance.h"\nvoid setup(void) {}');
     const other = load("sketch", { firmware: "./other/other.wasm" });
-    expect(() => logWith(other)).toThrow("other firmware");
+    expect(() => logWith(other)).toThrow("protocols.fw.firmware");
   });
 });
 

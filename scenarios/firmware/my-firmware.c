@@ -3,9 +3,9 @@
 #include <math.h>
 
 typedef struct __attribute__((packed)) { uint64_t time_ms; float value; uint16_t origin; uint8_t hops_left; } report_t;
-enum { HEARTBEAT_MS = 300000, SEEN = 16 };
-static report_t sent, seen[SEEN]; /* the latest reports, to drop copies */
-static uint32_t sent_at, seen_count;
+enum { HEARTBEAT_MS = 300000, SEEN = 32 };
+static report_t sent, seen[SEEN]; /* the latest report of each origin, to drop copies */
+static uint32_t sent_at;
 static double delta;
 
 void setup(void) {
@@ -30,9 +30,9 @@ void loop(void) {
 void on_frame(void) {
   report_t report;
   if (radio_receive(&report, sizeof report, 0) != sizeof report) return;
-  for (int i = 0; i < SEEN; i++)
-    if (seen[i].origin == report.origin && seen[i].time_ms == report.time_ms) return;
-  seen[seen_count++ % SEEN] = report;
+  report_t *latest = &seen[report.origin % SEEN];
+  if (latest->origin == report.origin && latest->time_ms >= report.time_ms) return;
+  *latest = report;
   if (is_gateway()) report_delivered(report.origin, report.time_ms, report.value);
   else if (report.hops_left-- > 0) radio_send(next_hop(), &report, sizeof report);
 }

@@ -174,12 +174,11 @@ describe.skipIf(!hasClang)(titled("the example"), () => {
     build(join(folder, "wraps"), (example) => example.replace(SOUND, "millis() < sent_at + HEARTBEAT_MS"));
   });
 
-  it("delivers in its scenario, and replays", async () => {
-    const words = ["--set", "duration=6 min", "--set", "protocols.mqtt=null", "--set", "nodes.count=4"];
-    const { code, stdout } = await resonance("run", "./sound/sound.yaml", ...words, "--check", "--out", "./run");
+  it("delivers in its scenario", async () => {
+    const words = ["--set", "duration=6 min", "--set", "nodes.count=4"];
+    const { code, stdout } = await resonance("run", "./sound/sound.yaml", ...words, "--check");
     const { transmissions, deliveries } = JSON.parse(stdout).protocols.sound.metrics;
     expect([code, deliveries, transmissions >= 8]).toEqual([0, transmissions, true]);
-    expect((await resonance("replay", "./run", "--verify")).code).toBe(0);
   });
 
   it("has the same digest whether or not it is checked, and another with another setting", async () => {

@@ -44,7 +44,7 @@ interface ObservationState {
   registeredUs: number;
   /** Message ID of the last registration, to detect retransmissions. */
   registrationId: number;
-  /** Observe value and arrival time of the newest notification; `null` after a registration. */
+  /** Observe value and arrival time of the newest notification; `null` from a registration until its request is answered. */
   newest?: { readonly sequence: number; readonly atUs: number } | null;
   newestMs: number;
   /** Timestamp ranges of the most recently accepted notifications. */
@@ -110,6 +110,7 @@ export class Observation {
   onAckOrReset(message: CoapMessage): void {
     if (!this.#exchange.matches(message.id)) return;
     this.#exchange.end();
+    if (this.#state.newest === null) delete this.#state.newest;
     if (isSuccess(message.code)) this.#processResponse(message);
     else this.#armTimeout();
   }
@@ -176,6 +177,8 @@ export class Observation {
   /** Orders a notification by its Observe value. A plain response, which has none, counts as newer. */
   #classifyFreshness(sequence: number | undefined): "newer" | "older" | "unknown" {
     const { newest } = this.#state;
+    // The node may have restarted its Observe values, but an old notification may also still be under way.
+    if (newest === null) return "unknown";
     if (sequence === undefined || !newest || isAhead(sequence, newest.sequence)) return "newer";
     return this.#port.clockUs() - newest.atUs > SEQUENCE_VALIDITY_US ? "unknown" : "older";
   }

@@ -3,6 +3,7 @@ import { type CatalogueName, catalogueNames, sectionPath } from "../../src/featu
 import { CATALOGUES } from "../../src/features/list/catalogues.ts";
 import { type ListedKind, listKinds } from "../../src/features/list/listing.ts";
 import type { SettingRow } from "../../src/features/list/setting-rows.ts";
+import { GUEST_KINDS } from "../../src/platform/node/guests/guest-kinds.ts";
 import { METRICS } from "../../src/run/metrics/catalogue.ts";
 import { TABLES } from "../../src/run/tables/table-schemas.ts";
 import { TRACE_COLUMNS, TRACE_DETAILS } from "../../src/run/trace/trace-schema.ts";
@@ -89,7 +90,9 @@ function settingBlocks(): readonly string[] {
 }
 
 function catalogueBlocks(name: CatalogueName): readonly string[] {
-  const kinds = listKinds(CATALOGUES[name]);
+  // Guests join the catalogue only when a scenario uses them.
+  const guests = Object.fromEntries(Object.values(GUEST_KINDS).map((guest) => [guest.name, guest.model]));
+  const kinds = listKinds({ ...CATALOGUES[name], ...(name === "protocols" && guests) });
   const heading = `## ${name[0]!.toUpperCase()}${name.slice(1)}`;
   const under = (place: string) => (place === "" ? "" : `Under ${code(place)}.`);
   const common = name === "protocols" ? "protocols.NAME" : sectionPath(name, "");

@@ -45,6 +45,14 @@ export class GuestHost extends VirtualHost {
   override random(): number {
     return this.guests.draws.next(this.node);
   }
+  override published(ordinal: number, timestampMs: number, value?: number): void {
+    this.guests.hasPublished = true;
+    super.published(ordinal, timestampMs, value);
+  }
+  override deliver(origin: string, timestampMs: number, value: number, hops: number, perSample?: number): void {
+    if (this.addressOf(origin) === undefined) this.guests.unknownOrigin ??= origin;
+    super.deliver(origin, timestampMs, value, hops, perSample);
+  }
   /** Appends lines to the node's log. */
   log(text: string): void {
     this.guests.log(this.node, text);
@@ -76,10 +84,12 @@ export class GuestHost extends VirtualHost {
   /** Opens a stream; `undefined` if the node is not in this network, or no connection is free. */
   connect(to: Address, port: number): StreamId | undefined {
     const destination = this.shortAddressOf(to);
+    this.guests.ports.called.add(port);
     return destination === undefined ? undefined : this.tcp.open(destination, port);
   }
   /** Starts or stops accepting streams on a port, until the node goes down. */
   listen(port: number, isListening: boolean): void {
+    this.guests.ports.served.add(port);
     this.tcp.listening[isListening ? "add" : "delete"](port);
   }
   endsOf(stream: StreamId): { readonly peer: Address; readonly peerPort: number; readonly port: number } | undefined {

@@ -24,6 +24,10 @@ export class GuestWorld implements GuestRecord {
   readonly storage: ({ readonly values: Map<string, Uint8Array>; bytes: number } | undefined)[] = [];
   /** Each node's instance, or `null` from a crash until the next boot. */
   readonly nodes: (ProtocolNode | null | undefined)[] = [];
+  /** For the warnings: TCP ports that any node has called or listened on, and the use of `published` and `deliver`. */
+  readonly ports = { called: new Set<number>(), served: new Set<number>() };
+  hasPublished = false;
+  unknownOrigin: string | undefined;
   /** Each node's latest lines, as a ring. */
   private readonly logs: { readonly lines: LogLine[]; count: number }[] = [];
   private readonly crashes = new Map<string, Crash>();
@@ -80,10 +84,19 @@ export class GuestWorld implements GuestRecord {
   }
 
   warnings(protocol: string): string[] {
-    return [...this.crashes.values()].map(({ node, atS, reason, times }) => {
+    const { world, ports, unknownOrigin } = this;
+    const warnings = [...this.crashes.values()].map(({ node, atS, reason, times }) => {
       const repeats = times === 1 ? "" : ` It is the first of ${times} such crashes.`;
-      return `${protocol}: ${node} crashed after ${Number(atS.toFixed(3))} s and was rebooted: ${reason}.${repeats}`;
+      return `${node} crashed after ${Number(atS.toFixed(3))} s and was rebooted: ${reason}.${repeats}`;
     });
+    const port = [...ports.called].find((one) => !ports.served.has(one));
+    if (port !== undefined)
+      warnings.push(`nodes connect to TCP port ${port}, on which no node listens. Run its server as gatewayProgram.`);
+    if (!this.hasPublished && world.spec.nodes.some(({ sensor }) => sensor !== undefined))
+      warnings.push("no sample counts as sent, since no node called published() or, in firmware, report_published().");
+    if (unknownOrigin !== undefined)
+      warnings.push(`a delivery from "${toLine(unknownOrigin)}" is not counted: its origin must be a node's name.`);
+    return warnings.map((warning) => `${protocol}: ${warning}`);
   }
 
   logLines(): LogLine[] {

@@ -70,16 +70,20 @@ const imports: Plugin = {
   },
   load: (id) => (id.startsWith(GENERATED) ? id.slice(GENERATED.length) : undefined),
   transform(code, id) {
-    // Neither change moves a line.
-    const changed = id === entry ? code.replace(/\brequire\.main\b/g, "module      ") : shareModule(id, code);
-    return changed === undefined ? undefined : { code: changed, map: null };
+    // Only the entry may find that it is the main module. No change moves a line.
+    const changed =
+      id === entry
+        ? code.replace(/\brequire\.main\b/g, "module      ")
+        : (shareModule(id, code) ?? code.replace(/\bimport\.meta(?=\.(main|url|filename)\b)/g, "__otherMeta"));
+    return changed === code ? undefined : { code: changed, map: null };
   },
 };
 
 async function bundle(): Promise<BundlerReply> {
   const file = basename(entry);
   const meta = { url: `file:///${file}`, filename: `/${file}`, dirname: "/", main: true };
-  const constants = { "import.meta": meta, __filename: meta.filename, __dirname: meta.dirname };
+  const __otherMeta = { url: "file:///imported", filename: "/imported", main: false };
+  const constants = { "import.meta": meta, __otherMeta, __filename: meta.filename, __dirname: meta.dirname };
   const build = await rolldown({
     input: "main",
     cwd: dirname(entry),

@@ -122,3 +122,17 @@ describe("an endless loop in a program", () => {
     expect([code, stderr]).toEqual([2, expect.stringMatching(/main\.ts: .* of gateway /)]);
   });
 });
+
+it("lets only the entry find that it is the main module", async () => {
+  const asks = (name) => `import { fileURLToPath } from "node:url";
+    console.log("${name}", import.meta.main, process.argv[1] === fileURLToPath(import.meta.url));`;
+  const folder = project({
+    "s.yaml": `{ title: Main, duration: 1 min, nodes: { count: 2 }, topology: { kind: line },
+      sensor: { kind: vibration, every: 10 s }, protocols: { mine: { program: ./main.mjs } } }`,
+    "main.mjs": `import "./other.mjs"; ${asks("main")}`,
+    "other.mjs": asks("other"),
+  });
+  await succeeds(folder, "run", join(folder, "s.yaml"), "--out", join(folder, "out"));
+  const log = readFileSync(join(folder, "out/log.txt"), "utf8");
+  expect(log.match(/(?<=node-1: ).*/g)).toEqual(["other false false", "main true true"]);
+});

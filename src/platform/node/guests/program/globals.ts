@@ -1,5 +1,6 @@
 /** The globals of a realm: virtual clocks, seeded randomness, and nothing that depends on the machine. */
 import { cos, exp, ln, log10, pow, sin } from "../../../../../models/base/maths.ts";
+import { setAndReturn } from "../../../../../models/base/set-and-return.ts";
 import { US_PER_MS } from "../../../../../models/base/units.ts";
 import { type Callback, current, host, timers } from "./process.ts";
 import type { Realm } from "./realm.ts";
@@ -10,6 +11,8 @@ const STACK_DEPTH = 30;
 const LOCALE = "en-US";
 /** Dates that ECMAScript reads as UTC, and those that name their zone. */
 const ZONED_DATE = /^[+-]?\d+(?:-\d\d){0,2}$|\dZ$|\b(?:GMT|UTC?|[ECMP][SD]T)\b|:\d\d(?:\.\d+)? ?[+-]\d\d:?\d\d$/i;
+const realTimeStamp = Object.getOwnPropertyDescriptor(Event.prototype, "timeStamp")!.get!;
+const timeStampsMs = new WeakMap<Event, number>();
 
 /** The time of day in a node's messages, ms since the Unix epoch. */
 export function timeOfDayMs(clockUs = host().clockUs()): number {
@@ -81,6 +84,24 @@ function abortAfter(ms: number): AbortSignal {
   return controller.signal;
 }
 
+/** Node's `Event` on virtual time. The events that Node creates itself, such as `abort`, are stamped when first read. */
+function createEvent(): typeof Event {
+  const stampMs = (event: Event) =>
+    timeStampsMs.get(event) ?? setAndReturn(timeStampsMs, event, uptimeUs() / US_PER_MS);
+  Object.defineProperty(Event.prototype, "timeStamp", {
+    get() {
+      return current === undefined ? realTimeStamp.call(this) : stampMs(this);
+    },
+  });
+  return new Proxy(Event, {
+    construct(real, args, type) {
+      const event = Reflect.construct(real, args, type);
+      stampMs(event);
+      return event;
+    },
+  });
+}
+
 /** Sets up the globals that are the same for all nodes, and makes all others private to the node that assigns them. */
 export function installGlobals({ global }: Realm): void {
   const later = (work: () => unknown) => global.Promise.resolve().then(work);
@@ -107,8 +128,9 @@ export function installGlobals({ global }: Realm): void {
   Reflect.deleteProperty(global, "Temporal"); // has the real clock, where Node provides it
   for (const name of ["wait", "waitAsync"]) Reflect.deleteProperty(global.Atomics, name);
   Object.assign(global, timers, { TextEncoder, TextDecoder, URL, URLSearchParams, structuredClone, atob, btoa });
-  Object.assign(global, { AbortController, DOMException, Event, EventTarget, global, Buffer: createBuffer() });
+  Object.assign(global, { AbortController, DOMException, EventTarget, global, Buffer: createBuffer() });
   Object.assign(global, {
+    Event: createEvent(),
     AbortSignal: new Proxy(AbortSignal, {
       get: (real, name) => (name === "timeout" ? abortAfter : Reflect.get(real, name)),
     }),

@@ -1,0 +1,37 @@
+/** What an existing program meets when it is first simulated. */
+import { describe, expect, it } from "vitest";
+import { runCode } from "./run-code.ts";
+
+describe("a program's warnings", () => {
+  const warningsOf = (changes) => {
+    const parts = { port: 1883, publish: "sim.published(sample)", origin: "node-1", ...changes };
+    const { world } = runCode(
+      {
+        "node-1": `sim.onSample((sample) => { ${parts.publish}; });
+          require("net").connect(${parts.port}, "node-2").on("error", () => {});`,
+        "node-2": `setTimeout(() => { require("net").createServer().listen(1883); sim.deliver("${parts.origin}", 1, 1); }, 2000);`,
+      },
+      { seconds: 120 },
+    );
+    return world.guests.warnings("mine");
+  };
+
+  it("are absent if all is in place, even if the server starts late", () => expect(warningsOf({})).toEqual([]));
+
+  it.each([
+    [{ port: 1884 }, "1884"],
+    [{ publish: "" }, "published()"],
+    [{ origin: "sensor-7" }, "sensor-7"],
+  ])("name what is missing: %j", (changes, name) => {
+    expect(warningsOf(changes)).toEqual([expect.stringContaining(name)]);
+  });
+});
+
+it("stamps events on virtual time, and leaves those outside a program alone", () => {
+  const { lines } = runCode(`let event;
+    setTimeout(() => { event = new (class extends Event {})("x"); }, 1000);
+    AbortSignal.timeout(2000).onabort = (abort) => log(event.timeStamp, abort.timeStamp, abort instanceof Event);`);
+  expect(lines).toEqual(["1000 2000 true"]);
+  const beforeMs = performance.now();
+  expect(new Event("x").timeStamp).toBeGreaterThanOrEqual(beforeMs);
+});

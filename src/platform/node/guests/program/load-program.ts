@@ -111,9 +111,9 @@ function createNodeApi(sensor: Sensor): NodeApi {
       host().deliver(origin, timestampMs, value, 0);
     },
     storage: {
-      get: (key) => host().load(key) && Buffer.from(host().load(key)!).toString(),
-      set: (key, value) => demand(host().store(key, Buffer.from(value)), "The node's storage is full"),
-      delete: (key) => void host().store(key, undefined),
+      get: (key) => host().load(String(key)) && Buffer.from(host().load(key)!).toString(),
+      set: (key, value) => demand(host().store(String(key), Buffer.from(value)), "The node's storage is full"),
+      delete: (key) => void host().store(String(key), undefined),
     },
     always: (property, condition) => host().always(property, Boolean(condition)),
     sometimes: (property, condition) => host().sometimes(property, Boolean(condition)),

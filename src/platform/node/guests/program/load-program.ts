@@ -111,7 +111,7 @@ function createNodeApi(sensor: Sensor): NodeApi {
       host().deliver(origin, timestampMs, value, 0);
     },
     storage: {
-      get: (key) => host().load(String(key)) && Buffer.from(host().load(key)!).toString(),
+      get: (key) => host().load(String(key)) && Buffer.from(host().load(String(key))!).toString(),
       set: (key, value) => demand(host().store(String(key), Buffer.from(value)), "The node's storage is full"),
       delete: (key) => void host().store(String(key), undefined),
     },

@@ -35,7 +35,11 @@ const program = defineProtocol({
     env,
   },
   facts: {},
-  build(settings, { text, gateways }) {
+  build(settings, { text, gateways, forgetsConnections }) {
+    if (forgetsConnections === true) {
+      const cause = "Nodes in deep sleep lose their memory and connections, so a program cannot keep running.";
+      throw new ProtocolSettingError(cause, ["program"], "write radio.sleep: light");
+    }
     if (settings.gatewayProgram !== undefined && gateways === 0)
       throw new ProtocolSettingError("no gateway would run it", ["gatewayProgram"], "set nodes.gateways: 1");
     const gateway = settings.gatewayProgram === undefined ? undefined : programOf(text!(settings.gatewayProgram));

@@ -76,6 +76,18 @@ describe("the keys of guests", () => {
     expect([code, stderr]).toEqual([2, expect.stringContaining("protocols.mine.gatewayProgram")]);
   });
 
+  it.each([
+    ["deep", 2],
+    ["light", 0],
+  ])("allow a program only where sleep keeps its connections: %s", async (sleep, expected) => {
+    const text = PROGRAM.replace("count: 2", "count: 2, board: esp32").replace(
+      /^topology.*/m,
+      `topology: complete\nradio: { kind: wifi, sleep: ${sleep} }`,
+    );
+    const { code, stderr } = await calledIn(programProject({ "s.yaml": text }), "validate", "./s.yaml");
+    expect([code, stderr.includes("protocols.mine.program")], stderr).toEqual([expected, expected === 2]);
+  });
+
   it("count as code for pages", () => {
     const entries = ["{ program: a.ts }", "{ firmware: a.wasm }", "{ kind: mqtt }"];
     expect(entries.map((entry) => hasUserCode(scenarioWith(entry), []))).toEqual([true, true, false]);

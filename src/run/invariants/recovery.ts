@@ -135,7 +135,9 @@ export class RecoveryChecker {
     // Such a session also costs energy, so the higher level of the two controls applies.
     if (excess.length > 0) excess = this.#excess(world, run, [control, observe(this.#lasting)]);
     const { nodes, durationUs } = this.#spec;
-    const isInjected = lasting.some(({ kind }) => kind === "babble" || kind === "replay");
+    // Undetected corruption injects messages too: each altered copy is a new one.
+    const injecting = ["babble", "replay", ...(this.#isCorrupted ? ["corrupt"] : [])];
+    const isInjected = lasting.some(({ kind }) => injecting.includes(kind));
     const stormFrames = (STORM.framesPerS * nodes.length * (durationUs - this.#fromUs)) / US_PER_S;
     const isBusy = !isInjected && Math.min(...run.frames()) * run.frames().length > stormFrames;
     return [...starved, ...excess, ...(isBusy ? this.#traffic(run, [observe([])], STORM.factor) : [])];

@@ -131,7 +131,7 @@ export interface Host extends Partial<Assert> {
    */
   sendDatagram?(datagram: Uint8Array, to?: Address): void;
 
-  /** Turns the radio off, aborting any activity, or on again. Absent if the radio is always on. */
+  /** Turns the radio off or on again; a frame on air is completed first. Absent if the radio is always on. */
   restRadio?(isResting: boolean): void;
 
   /** Signals that a response is pending or has arrived; a polling radio polls faster meanwhile. */

@@ -15,6 +15,9 @@ import type { HuntTasks } from "./trial-tasks.ts";
 /** TypeScript in a clone and JavaScript in a bundle, like this file. */
 const WORKER = new URL(import.meta.url.endsWith(".ts") ? "./hunt-worker.ts" : "./hunt-worker.js", import.meta.url);
 
+/** With a time limit, how long one finding may be shrunk. Own choice: several times what 400 usual runs take. */
+const SHRINK_LIMIT_MS = 120_000;
+
 export interface HuntProgress {
   readonly runs: number;
   readonly findings: number;
@@ -71,8 +74,10 @@ export async function runHunt(request: Request, plan: HuntPlan): Promise<HuntRes
   };
   const report = async (group: FailureGroup) => {
     const { index, failure } = group;
+    // Each step of shrinking a storm can take a minute.
+    const until = Number.isFinite(timeS) ? AbortSignal.any([signal, AbortSignal.timeout(SHRINK_LIMIT_MS)]) : signal;
     // Each step of shrinking an endless loop would wait for the watchdog.
-    let example = failure.kind === "crash" ? undefined : await call(signal, "shrink", index, failure as Failure);
+    let example = failure.kind === "crash" ? undefined : await call(until, "shrink", index, failure as Failure);
     if (example === undefined || example instanceof Error)
       example = await call(failed.signal, "describe", index, failure);
     if (example instanceof Error) throw example;

@@ -105,7 +105,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "A LoRaWAN network server ignores a Join-Request with an old DevNonce, so a replay no longer resets the frame counters.",
     "Only frames to its parent decide whether a sleeping leaf detaches or ends its search.",
     "A LoRa node that wakes or falls asleep during a transmission completes it, and sleeps again after a frame that it sends while asleep.",
-    "A CoAP gateway no longer delivers an old notification again after a node has registered anew.",
+    "A CoAP gateway no longer redelivers an old notification after a node re-registers.",
   ],
 };
 

@@ -11,8 +11,9 @@ setFlagsFromString("--external-memory-accounted-in-global-limit");
 /** Browsers, processes, packaging, published figures, large networks and full-length scenarios. */
 const END_TO_END = [
   /\.browser\.test\.ts$/,
-  /^test\/(bench|bundle|cli|docs|page|platform|scale|transport|validation)\//,
-  /^test\/features\/(advise|calibrate|cluster|explain|hunt|mesh|run|sweep|train)\//,
+  /^test\/(bench|bundle|cli|docs|platform|scale|validation)\//,
+  /^test\/features\/(calibrate|explain|hunt|run|sweep|train)\//,
+  /^test\/addons\/(advise\/(logs|mesh)|[\w-]+\/(cli|cluster|neural|page|transport|end-to-end))\//,
   /^test\/run\/(congestion|diagnoses|lorawan-beside-mesh|random-worlds|scenarios|studies)\.test\.ts$/,
   /\/(disturbed-links|inference\/questions|mqtt-js|old-and-wrong-frames|study-page)\.test\.ts$/,
 ];

@@ -1,7 +1,7 @@
 /**
  * The interface between a protocol and its host (types only).
  * A protocol is a factory of nodes. A node is a pure state machine: clock, randomness and I/O are available only through its {@link Host}.
- * The host is implemented by the virtual node in `sim/` and over real sockets in `src/transport/`.
+ * The host is implemented by the virtual node in `sim/` and over real sockets in `src/addons/sockets/transport/`.
  */
 
 import type { Work } from "../models/base/work.ts";

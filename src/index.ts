@@ -5,8 +5,20 @@
  */
 
 export type { TableOptions } from "../reports/terminal-text.ts";
-export { type AdviceOn, type AdviseOptions, type AdviseProgress, advise } from "./features/advise/library.ts";
-export type { RadioComparison } from "./features/advise/radios/comparison-text.ts";
+export { type AdviceOn, type AdviseOptions, type AdviseProgress, advise } from "./addons/advise/logs/library.ts";
+export type { RadioComparison } from "./addons/advise/logs/radios/comparison-text.ts";
+export {
+  type ChainQuestion,
+  type ChainStudy,
+  type GainStudy,
+  type SoloAnswer,
+  studyChains,
+  studyGain,
+  studyVectors,
+  type TurnsAnswer,
+  type VectorQuestion,
+  type VectorStudy,
+} from "./addons/sockets/por/index.ts";
 export { type CalibrateOptions, type Calibration, calibrate } from "./features/calibrate/index.ts";
 export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/index.ts";
 export { type Explained, type ExplainOptions, explain, type Finding, type Survey } from "./features/explain/index.ts";
@@ -19,18 +31,6 @@ export {
   type HuntResult,
   hunt,
 } from "./features/hunt/index.ts";
-export {
-  type ChainQuestion,
-  type ChainStudy,
-  type GainStudy,
-  type SoloAnswer,
-  studyChains,
-  studyGain,
-  studyVectors,
-  type TurnsAnswer,
-  type VectorQuestion,
-  type VectorStudy,
-} from "./features/por/index.ts";
 export {
   type DrawnChart,
   type PageSource,

@@ -44,4 +44,4 @@ export {
 } from "../sim/protocol/custom/define-protocol.ts";
 export { decodeReading, encodeReading, type Reading } from "../sim/protocol/custom/reading-codec.ts";
 export type { Facts } from "../sim/protocol/mesh/counters.ts";
-export { type ProtocolContext, ProtocolSettingError, type SignOfLife } from "../sim/protocol/mesh/protocol-model.ts";
+export { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../sim/protocol/mesh/protocol-model.ts";

@@ -5,7 +5,7 @@ import { ModelError } from "../base/setting-error.ts";
 import { isSymbolic, type SampleSymbols } from "../base/symbolic-samples.ts";
 import type { TextTable } from "../base/text-table.ts";
 import type { Work } from "../base/work.ts";
-import type { Backend } from "./text/text-encoder.ts";
+import type { Backend } from "./text-encoder.ts";
 import type { Fingerprint } from "./trained/provenance.ts";
 
 /** Context in which an encoder is built. */

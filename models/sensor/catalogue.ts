@@ -1,4 +1,6 @@
 /** Sensor models available to a scenario. To add one, write its file and list it here. */
+
+import { text } from "../../src/addons/text/models/sensor/text-sensor.ts";
 import { defineModel, describe } from "../base/parameters.ts";
 import { csv } from "./csv/csv-sensor.ts";
 import { episodes } from "./episode-sensor.ts";
@@ -8,7 +10,6 @@ import { quantities } from "./quantities/multi-quantity-sensor.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
 import { bearing } from "./signal/bearing-sensor.ts";
 import { windows } from "./signal/windows-sensor.ts";
-import { text } from "./text/text-sensor.ts";
 import { vibration } from "./vibration.ts";
 
 /** Arbitrary: the `none` sensor, for compute-only nodes, takes no samples. */

@@ -61,7 +61,7 @@ export const file = defineModel({
 /** Returns the node names in order of appearance. */
 export function readTopologyNodeNames(text: string, path: string): readonly string[] {
   const links = tableLinks(text, path);
-  if (links !== undefined) return [...new Set(links.flatMap(({ hearer, heard }) => [hearer, heard]))];
+  if (links !== undefined) return [...new Set(links.flatMap(({ receiver, heard }) => [receiver, heard]))];
   return [...new Set(linesOf(text).flatMap((line) => tokenise(line).slice(0, 2)))];
 }
 
@@ -173,8 +173,8 @@ export function graphFromTable(
   frameBytes?: number,
 ): MeasuredGraph {
   const [edges, qualities] = [new EdgeCollection(order), new LinkQualities(order)];
-  for (const { where, hearer, heard, quality, deviationDb } of links) {
-    const [receiver, sender] = [vertexOf(hearer, where), vertexOf(heard, where)];
+  for (const { where, receiver: receiverName, heard, quality, deviationDb } of links) {
+    const [receiver, sender] = [vertexOf(receiverName, where), vertexOf(heard, where)];
     qualities.kind = quality?.kind;
     if (quality === undefined) edges.add(receiver, sender);
     else qualities.add(receiver, sender, quality.value, deviationDb);

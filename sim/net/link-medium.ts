@@ -20,8 +20,8 @@ export function linkMedium(spec: LinkMediumSpec): Medium {
     payloadBytes: Number.POSITIVE_INFINITY,
     queueFrames: spec.queueFrames,
     reachability: () => ({ graph: spec.graph, meanLoss: (from, to) => meanLoss(spec, from, to) }),
-    hearerCount: (node) => neighbours[node].length,
-    eachHearer: (node, visit) => {
+    receiverCount: (node) => neighbours[node].length,
+    eachReceiver: (node, visit) => {
       for (const receiver of neighbours[node]) visit(receiver, 0);
     },
     receivedDbm: () => Number.NaN,

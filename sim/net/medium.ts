@@ -33,12 +33,12 @@ export interface Medium {
   /** The usable links and their loss rates. */
   reachability(): Reachability;
   /** Number of nodes that can receive this one. */
-  hearerCount(node: number): number;
+  receiverCount(node: number): number;
   /**
    * Visits each of those nodes with the index of its link.
    * @param inFades whether to include those that can receive it only in a favourable fade
    */
-  eachHearer(node: number, visit: (receiver: number, link: number) => void, inFades?: boolean): void;
+  eachReceiver(node: number, visit: (receiver: number, link: number) => void, inFades?: boolean): void;
   /** Mean received power of a link; NaN for abstract links. */
   receivedDbm(link: number): number;
   /** Whether a node's receiver is on whenever it does not transmit. */

@@ -61,7 +61,7 @@ export function gatewaysInRange(
   const known = new Map<number, readonly number[]>();
   const find = (node: number) => {
     const receivers: number[] = hasForgedFrames ? [...nodes.keys()] : [];
-    if (!hasForgedFrames) medium.eachHearer(node, (receiver) => receivers.push(receiver), true);
+    if (!hasForgedFrames) medium.eachReceiver(node, (receiver) => receivers.push(receiver), true);
     return receivers.filter((receiver) => nodes[receiver].isGateway).sort((a, b) => a - b);
   };
   return (node) => known.get(node) ?? setAndReturn(known, node, find(node));

@@ -15,7 +15,7 @@ const PROGRAMS = [
   "../cli/rerun-worker.ts",
   "../cli/page-worker.ts",
   "../features/hunt/hunt-worker.ts",
-  "../platform/node/encoder/encode-worker.ts",
+  "../addons/text/neural/encode-worker.ts",
   "../platform/node/guests/bundler.ts",
   "../platform/node/packed/unpack-worker.ts",
   "../platform/node/sweep-worker.ts",

@@ -4,7 +4,7 @@ import type { Command } from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
-import { BACKENDS, type Backend } from "../../models/encoder/text/text-encoder.ts";
+import { BACKENDS, type Backend } from "../../models/encoder/text-encoder.ts";
 import type { SourceKind } from "../features/run/backend.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
 

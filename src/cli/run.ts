@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import type { Backend } from "../../models/encoder/text/text-encoder.ts";
+import type { Backend } from "../../models/encoder/text-encoder.ts";
 import { reportInvariants } from "../features/run/invariant-text.ts";
 import type { RunJob, RunOutcome } from "../features/run/run-job.ts";
 import type { Request } from "../platform/node/command.ts";

@@ -18,7 +18,7 @@ import type { Validation } from "./validation/statement.ts";
  * around within an alarm, the longer piece counts. Alarms from different excerpts that play back to back count as one, under the first
  * one's start.
  */
-export interface AlarmFate {
+export interface AlarmOutcome {
   /** The node's name in the scenario. */
   readonly node: string;
   /** The node in the log that it belongs to, or "" if the log has no nodes. */
@@ -64,7 +64,7 @@ export interface ProtocolResult {
    * Outcome of each alarm at the sink or the first subscriber, by node and in log order. Omitted if no log is played, if alarms or their
    * detection are undefined, or above 2000 alarms.
    */
-  readonly alarms?: readonly AlarmFate[];
+  readonly alarms?: readonly AlarmOutcome[];
   /** The first battery to run out; omitted without `nodes.groups` or if no node stands out. */
   readonly firstBattery?: FirstBattery;
   /** The first crash at each place of a program or firmware; omitted if there was none. */

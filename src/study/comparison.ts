@@ -2,7 +2,7 @@
 
 import { describeMetric, LATENCY, LIFETIME, MISSED_ALARMS } from "../run/metrics/registry.ts";
 import type { RunResult } from "../run/result.ts";
-import { protocolFamily } from "./conclusion/contestants.ts";
+import { protocolFamily } from "./conclusion/candidates.ts";
 import { type CostMetric, chooseCostMetric } from "./conclusion/cost-metric.ts";
 import { completedRuns } from "./conclusion/quartiles.ts";
 import { findIneligibleArms } from "./conclusion/ranking.ts";

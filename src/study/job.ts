@@ -1,6 +1,6 @@
 /** The unit of work of a study, and its results. Both are plain data, since they cross threads. */
 import type { ProtocolOutcome } from "../run/protocol-run.ts";
-import type { AlarmFate } from "../run/result.ts";
+import type { AlarmOutcome } from "../run/result.ts";
 
 /** One protocol's settings. */
 export interface JobArm {
@@ -62,7 +62,7 @@ export type SimulationOutcome = { readonly arm: number; readonly seed: string; r
       readonly notes: readonly string[];
       readonly readsTruth: boolean;
       /** Outcome of each logged alarm, if there is a log. */
-      readonly alarms?: readonly AlarmFate[];
+      readonly alarms?: readonly AlarmOutcome[];
     }
   | { readonly failure: string }
 );

@@ -1,7 +1,7 @@
 /** The comparison of protocols at one value of a metric, usually at equal error. */
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
 import { compareStudy, type StudyComparison } from "./comparison.ts";
-import { protocolFamily } from "./conclusion/contestants.ts";
+import { protocolFamily } from "./conclusion/candidates.ts";
 import { buildCurves, type Curve, interpolateCurve, ownerOf, reachOf } from "./curves.ts";
 import { isEqualError, isErrorMetric } from "./error-metric.ts";
 import { estimateMetric } from "./estimate.ts";

@@ -3,7 +3,7 @@
  * A seed gives all arms the same sensor data, losses and fading (common random numbers), so comparisons are paired.
  */
 
-import type { AlarmFate, Metrics, Reference } from "../run/result.ts";
+import type { AlarmOutcome, Metrics, Reference } from "../run/result.ts";
 import type { Validation } from "../run/validation/statement.ts";
 import type { Parameters, SweptAxis, SweptValue } from "../scenario/sweep/axis.ts";
 import type { UnspecifiedInput } from "../scenario/unspecified.ts";
@@ -104,7 +104,7 @@ export interface Arm {
   /** Number of seeds after which it was eliminated, if it was. */
   readonly droppedAfter?: number;
   /** Outcomes of the log's alarms by seed index, if recorded. */
-  readonly fates?: readonly (readonly AlarmFate[] | undefined)[];
+  readonly fates?: readonly (readonly AlarmOutcome[] | undefined)[];
 }
 
 /** All swept settings that an arm reads. */

@@ -2,13 +2,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
-import type { Backend } from "../../models/encoder/text/text-encoder.ts";
-import { MESSAGE_PAIRS } from "../../src/features/encoders/message-pairs.ts";
-import { openEncoder } from "../../src/platform/node/encoder/open-encoder.ts";
+import type { Backend } from "../../models/encoder/text-encoder.ts";
+import { MESSAGE_PAIRS } from "../../src/addons/text/encoders/message-pairs.ts";
+import { openEncoder } from "../../src/addons/text/neural/open-encoder.ts";
 import { RESOLVED_FILE } from "../../src/run/store/result-folder.ts";
+import { writeScenario } from "../addons/text/neural/small-network.ts";
 import { resonance } from "../cli/launch.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
-import { writeScenario } from "../platform/node/encoder/small-network.ts";
 import { VECTORS_DIGEST, vectorsDigest } from "../support/vectors-digest.ts";
 
 const { folder, remove } = temporaryFolder();

@@ -10,8 +10,8 @@ import type { Observer } from "../../sim/observer.ts";
 import { BUNDLE } from "../../src/bundle/bundled.mjs";
 import type { RunResult } from "../../src/run/result.ts";
 import type { RunOptions } from "../../src/run/run.ts";
-import { askedOfShipped, engineInChromium } from "../page/engine/engine-page.ts";
-import { engineInFirefox } from "../page/engine/firefox.ts";
+import { askedOfShipped, engineInChromium } from "../addons/browser/page/engine/engine-page.ts";
+import { engineInFirefox } from "../addons/browser/page/engine/firefox.ts";
 import { fileOfShipped, outputOfShipped, SHIPPED } from "../support/scenarios.ts";
 import { vectorsDigest } from "../support/vectors-digest.ts";
 

@@ -1,7 +1,7 @@
 /** The ways in which every shipped scenario must give one and the same digest. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { firefoxPath } from "../page/engine/firefox.ts";
+import { firefoxPath } from "../addons/browser/page/engine/firefox.ts";
 import { chromiumPath } from "../reports/page/browser.ts";
 
 /** A way to run the scenarios. */

@@ -10,7 +10,7 @@ const WAITS_AS_IT_LOADS = "models/base/hashes.ts";
 const NAMES_A_FIELD = "sim/protocol/resonance/handshake/";
 
 /** Encodes all texts before a run begins, and may wait for files meanwhile. */
-const BEFORE_A_RUN = "models/encoder/text/";
+const BEFORE_A_RUN = "src/addons/text/models/encoder/";
 
 /** Whether an offence is one of those that are allowed. */
 function isAllowed(path: string, sentence: string): boolean {

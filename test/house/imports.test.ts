@@ -105,7 +105,7 @@ describe("files", () => {
     ...code.filter((path) => path.endsWith(".d.ts")), // the compiler finds these by itself
     ...code.filter((path) => path.startsWith("scenarios/own/")), // `resonance new` copies these
     ...code.filter((path) => /^(scenarios\/programs|test\/features\/hunt\/mqtt-js)\//.test(path)), // scenarios name these
-    "test/answers/check.ts",
+    "test/addons/advise/answers/check.ts",
     "test/fuzz/main.ts",
     "test/fuzz/child.ts",
     "test/fuzz/broken-targets.ts",
@@ -117,7 +117,7 @@ describe("files", () => {
     "test/planted-bugs/plant.ts",
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",
-    "test/page/animation/moving-picture.ts",
+    "test/addons/browser/page/animation/moving-picture.ts",
   ];
 
   it("are all in use", () => {

@@ -94,7 +94,7 @@ export function forbiddenImports(path: string, source: string): readonly string[
     }
     const target = resolveFrom(path, specifier);
     // The engine, and pages, know no protocol.
-    const isHidden = ["sim/", "src/page/"].includes(part) && target.startsWith("sim/protocol/");
+    const isHidden = ["sim/", "src/addons/browser/page/"].includes(part) && target.startsWith("sim/protocol/");
     if (isHidden || !MAY_IMPORT[part]!.some((allowed) => target.startsWith(allowed))) {
       return [`${where} ${part} may not import ${target}`];
     }

@@ -10,7 +10,7 @@ const RUN = ["src/run/", "src/scenario/", "src/input/", ...ENGINE];
 const STUDY = ["src/study/", ...RUN];
 const PLATFORM = ["src/platform/node/", "src/bundle/", "reports/", ...STUDY];
 const FEATURES = ["src/features/", "src/views/", ...PLATFORM];
-const PAGE_UI = ["src/page/dom.ts", "src/page/messages.ts", "models/base/units.ts"];
+const PAGE_UI = ["src/addons/browser/page/dom.ts", "src/addons/browser/page/messages.ts", "models/base/units.ts"];
 
 /** Part → the parts that it may import. The longest prefix decides which part a file belongs to. */
 export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
@@ -44,21 +44,36 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "reports/": ["reports/", "models/base/units.ts"],
 
   "src/input/": ["src/input/", "models/data/", "models/base/"],
-  "src/transport/": ["src/transport/", "sim/protocol/resonance/", "sim/protocol/baseline/", ...MESH],
+  "src/addons/sockets/transport/": [
+    "src/addons/sockets/transport/",
+    "sim/protocol/resonance/",
+    "sim/protocol/baseline/",
+    ...MESH,
+  ],
   "src/scenario/": ["src/scenario/", ...ENGINE],
   "src/run/": RUN,
   "src/study/": STUDY,
   "src/study/comparison-policies.ts": [],
   "src/views/": ["src/views/", "src/study/", "src/run/", "reports/", "models/base/units.ts"],
   "src/platform/node/": PLATFORM,
-  "src/platform/browser/": ["src/platform/browser/", ...STUDY],
+  "src/addons/browser/platform/": ["src/addons/browser/platform/", ...STUDY],
   "src/features/": FEATURES,
-  "src/features/node/": ["src/transport/", ...FEATURES],
-  "src/cli/": ["src/cli/", "src/transport/", ...FEATURES],
-  "src/page/": ["src/page/", "src/platform/browser/", ...FEATURES],
+  "src/addons/sockets/node/": ["src/addons/sockets/transport/", ...FEATURES],
+  "src/cli/": ["src/cli/", "src/addons/sockets/transport/", ...FEATURES],
+  "src/addons/browser/page/": ["src/addons/browser/page/", "src/addons/browser/platform/", ...FEATURES],
   // The page's user interface reaches the engine by messages only.
-  "src/page/animation/": ["src/page/animation/", "reports/sequence/", "src/run/text/time-format.ts", ...PAGE_UI],
-  "src/page/ask/": ["src/page/ask/", "models/base/shell-command.ts", "src/study/comparison-policies.ts", ...PAGE_UI],
+  "src/addons/browser/page/animation/": [
+    "src/addons/browser/page/animation/",
+    "reports/sequence/",
+    "src/run/text/time-format.ts",
+    ...PAGE_UI,
+  ],
+  "src/addons/browser/page/ask/": [
+    "src/addons/browser/page/ask/",
+    "models/base/shell-command.ts",
+    "src/study/comparison-policies.ts",
+    ...PAGE_UI,
+  ],
   "src/bundle/": ["src/", "reports/page/"],
   "src/index.ts": FEATURES,
   "src/index.mjs": ["src/"],

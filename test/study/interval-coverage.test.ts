@@ -1,7 +1,7 @@
 /** Measures how often each kind of printed 95 % interval contains the truth, in seeded studies of five seeds. */
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { correlation, correlationInterval } from "../../src/features/encoders/filter-error-rates.ts";
+import { correlation, correlationInterval } from "../../src/addons/text/encoders/filter-error-rates.ts";
 import { METRIC_ENTRIES } from "../../src/run/metrics/registry.ts";
 import { wilsonInterval } from "../../src/run/statistics/wilson-interval.ts";
 import { estimateMetric, estimateRatio, meanEstimate } from "../../src/study/estimate.ts";

@@ -37,7 +37,7 @@ interface Pair {
 }
 
 interface Heard {
-  readonly hearer: number;
+  readonly receiver: number;
   readonly heard: number;
   readonly gainDb: number;
 }
@@ -62,14 +62,14 @@ export function townLinks(): string {
   }
   const linked = linkedPairs(pairs.sort((one, other) => other.gainDb - one.gainDb));
   const directions: Heard[] = linked.flatMap(({ a, b, gainDb }) => [
-    { hearer: a, heard: b, gainDb: gainDb + DIRECTION_DB * normal() },
-    { hearer: b, heard: a, gainDb: gainDb + DIRECTION_DB * normal() },
+    { receiver: a, heard: b, gainDb: gainDb + DIRECTION_DB * normal() },
+    { receiver: b, heard: a, gainDb: gainDb + DIRECTION_DB * normal() },
   ]);
   const nameOf = namesByLinks(linked);
   const rows = directions
     .sort((one, other) => one.gainDb - other.gainDb)
-    .map(({ hearer, heard }, rank) => ({
-      text: `${nameOf(hearer)},${nameOf(heard)}`,
+    .map(({ receiver, heard }, rank) => ({
+      text: `${nameOf(receiver)},${nameOf(heard)}`,
       ratioDb: ratioAt(rank / (directions.length - 1)),
     }))
     .sort((one, other) => (one.text < other.text ? -1 : 1));

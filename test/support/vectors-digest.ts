@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { openEncoder } from "../../src/platform/node/encoder/open-encoder.ts";
+import { openEncoder } from "../../src/addons/text/neural/open-encoder.ts";
 
 export const VECTORS_DIGEST = "1d9086f615835895";
 

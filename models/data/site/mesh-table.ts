@@ -42,8 +42,8 @@ export function parseMeshTable(text: string, path: string, parts: { links?: bool
   const links = (parts.links && neighbourTable(text, path, linkNotes)) || [];
   const nodes: MeshNode[] = places.map(({ name, where, ...place }) => ({ name, where, place }));
   const known = new Set(nodes.map(({ name }) => name));
-  for (const { where, hearer, heard } of links)
-    for (const name of [hearer, heard]) if (!known.has(name) && known.add(name)) nodes.push({ name, where });
+  for (const { where, receiver, heard } of links)
+    for (const name of [receiver, heard]) if (!known.has(name) && known.add(name)) nodes.push({ name, where });
   const header = parseMeshHeader(text);
   if (header === undefined) return completeMesh({ nodes, links, linkNotes, positionNotes });
   const { gateways = [], ...stated } = header;
@@ -57,14 +57,14 @@ export function parseMeshTable(text: string, path: string, parts: { links?: bool
 /** Drops the links that cannot be simulated, and notes what a simulation will lack or assume. Links must refer to names. */
 export function completeMesh(mesh: Mesh): Mesh {
   const links = usableLinks(mesh.links);
-  const heardBy = Map.groupBy(links, ({ hearer }) => hearer);
-  const pairs = new Set(links.map(({ hearer, heard }) => `${hearer}\n${heard}`));
-  const oneWay = links.filter(({ hearer, heard, quality }) => quality && !pairs.has(`${heard}\n${hearer}`));
-  const linked = new Set(links.flatMap(({ hearer, heard }) => [hearer, heard]));
+  const heardBy = Map.groupBy(links, ({ receiver }) => receiver);
+  const pairs = new Set(links.map(({ receiver, heard }) => `${receiver}\n${heard}`));
+  const oneWay = links.filter(({ receiver, heard, quality }) => quality && !pairs.has(`${heard}\n${receiver}`));
+  const linked = new Set(links.flatMap(({ receiver, heard }) => [receiver, heard]));
   const names = (test: (node: MeshNode) => boolean) => mesh.nodes.filter(test).map(({ name }) => name);
   const note = (text: string, items: readonly string[]) =>
     items.length === 0 ? [] : [`${text}: ${shortList([...new Set(items)], 5)}.`];
-  const ends = (some: readonly MeshLink[]) => some.map(({ hearer, heard }) => `${heard} → ${hearer}`);
+  const ends = (some: readonly MeshLink[]) => some.map(({ receiver, heard }) => `${heard} → ${receiver}`);
   const usable = new Set(links);
   const hasPlaces = mesh.nodes.some(({ place }) => place !== undefined);
   const hasHeights = mesh.nodes.some(({ place }) => place?.heightM !== undefined);

@@ -29,7 +29,7 @@ export interface MeshNode {
 export interface MeshLink {
   readonly where: string;
   /** Receiver and transmitter, each by name or alias. */
-  readonly hearer: string;
+  readonly receiver: string;
   readonly heard: string;
   /** Absent if unknown. */
   readonly quality?: Quality | undefined;

@@ -7,11 +7,11 @@ import { isUnknownSnr, LQI_NOTE, MEASURE_HINTS, type Measure, parseMeasure } fro
 import type { MeshLink } from "./mesh.ts";
 import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
 
-type Column = "hearer" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | "deviation" | Measure;
+type Column = "receiver" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | "deviation" | Measure;
 
 /** Meshtastic's NeighborInfo uses node/neighbour; other tools use from/to. Our collection. */
 export const ALIASES: ColumnAliases<Column> = {
-  hearer: [
+  receiver: [
     ...["node", "nodeid", "nodename", "hearer", "heardby", "receivedby", "gateway", "gatewayid"],
     ...["to", "receiver", "rx", "target", "destination", "dst"],
   ],
@@ -57,7 +57,7 @@ export function linksOfTable(
 ): readonly MeshLink[] | undefined {
   const { columns, rows, width } = table;
   const measure = MEASURES.find((one) => columns.has(one));
-  if (!columns.has("hearer") || !columns.has("heard") || measure === undefined) {
+  if (!columns.has("receiver") || !columns.has("heard") || measure === undefined) {
     if (width <= 2) return edgeList(table);
     throw new SettingError({
       path: "path",
@@ -76,16 +76,16 @@ export function linksOfTable(
     notes.push(`Rows of relayed messages are left out (${rows.length - direct.length}).`);
   if (measure === "lqi") notes.push(LQI_NOTE);
   if (measure === "etx") notes.push("ETX is converted to the same loss in both directions.");
-  const isLoop = ({ cells }: Row) => cells.hearer !== "" && cells.hearer === cells.heard;
+  const isLoop = ({ cells }: Row) => cells.receiver !== "" && cells.receiver === cells.heard;
   // A table of nothing but loops is refused below.
   const loops = new Set(direct.every(isLoop) ? [] : direct.filter(isLoop));
-  const looped = [...new Set([...loops].map(({ cells }) => cells.hearer))];
+  const looped = [...new Set([...loops].map(({ cells }) => cells.receiver))];
   if (looped.length > 0) notes.push(`Links from a node to itself are left out: ${shortList(looped, 5)}.`);
   const links = direct.flatMap((row): MeshLink[] => {
     if (loops.has(row)) return [];
     const { line, cells } = row;
-    const [receiver, sender] = [spelling(cells.hearer), spelling(cells.heard)];
-    const link = { where: `line ${line}`, hearer: receiver, heard: sender };
+    const [receiver, sender] = [spelling(cells.receiver), spelling(cells.heard)];
+    const link = { where: `line ${line}`, receiver, heard: sender };
     const isPair = receiver !== sender && receiver !== "" && sender !== "";
     const quality = parseMeasure(cells[measure], measure, heading);
     const isUnknown = measure === "snr" && isUnknownSnr(quality?.value ?? parseDecimal(cells.snr, true));
@@ -118,9 +118,9 @@ function parseDeviationDb({ line, cells: { deviation } }: Row, path: string): nu
 function edgeList({ columns, rows, hasPreamble }: NamedTable<Column>): readonly MeshLink[] | undefined {
   if (hasPreamble || rows.some(({ width }) => width !== 2)) return undefined;
   const headings = [...columns.values()].map((heading) => heading.trim());
-  const links = rows.map(({ line, cells: { hearer, heard } }) => ({ where: `line ${line}`, hearer, heard }));
+  const links = rows.map(({ line, cells: { receiver, heard } }) => ({ where: `line ${line}`, receiver, heard }));
   const isNode = (name: string) => name !== "" && !headings.includes(name);
-  const isEdge = ({ hearer, heard }: MeshLink) => hearer !== heard && isNode(hearer) && isNode(heard);
+  const isEdge = ({ receiver, heard }: MeshLink) => receiver !== heard && isNode(receiver) && isNode(heard);
   return links.length > 0 && links.every(isEdge) ? links : undefined;
 }
 
@@ -131,12 +131,12 @@ const ADDRESSEE = /^(?:to|dest|dst)/iu;
 function rejectMessageLog({ columns, rows }: NamedTable<Column>, path: string): void {
   // A single message has no delivery ratio.
   const hasRatios = columns.has("delivered") || columns.has("loss");
-  const isDated = columns.has("time") && !hasRatios && ADDRESSEE.test(columns.get("hearer")!.trim());
-  const row = rows.find(({ cells }) => isDated || BROADCAST.test(cells.hearer));
+  const isDated = columns.has("time") && !hasRatios && ADDRESSEE.test(columns.get("receiver")!.trim());
+  const row = rows.find(({ cells }) => isDated || BROADCAST.test(cells.receiver));
   if (row === undefined) return;
   throw new SettingError({
     path: "path",
-    found: `messages and their destinations (${row.cells.hearer} in ${path}, line ${row.line})`,
+    found: `messages and their destinations (${row.cells.receiver} in ${path}, line ${row.line})`,
     expected: "who heard whom",
     hint: "use a log with the receiving node in a column named gateway_id, or the nodes' neighbour tables",
   });
@@ -147,9 +147,9 @@ function nameNormalizer(rows: readonly Row[]): (name: string) => string {
   const normalize = (name: string) => name.normalize("NFC").toLowerCase();
   const first = new Map<string, string>();
   for (const { cells } of rows) {
-    const [receiver, sender] = [normalize(cells.hearer), normalize(cells.heard)];
-    if (receiver === sender && cells.hearer !== cells.heard) return (name) => name;
-    if (!first.has(receiver)) first.set(receiver, cells.hearer);
+    const [receiver, sender] = [normalize(cells.receiver), normalize(cells.heard)];
+    if (receiver === sender && cells.receiver !== cells.heard) return (name) => name;
+    if (!first.has(receiver)) first.set(receiver, cells.receiver);
     if (!first.has(sender)) first.set(sender, cells.heard);
   }
   return (name) => first.get(normalize(name)) ?? name;
@@ -159,6 +159,6 @@ function nameNormalizer(rows: readonly Row[]): (name: string) => string {
 export function isNeighbourTable(text: string): boolean {
   const columns = namedColumns(text, ALIASES);
   const isMeasured = MEASURES.some((one) => columns.has(one));
-  if (!columns.has("hearer") || !columns.has("heard") || columns.has("time")) return false;
+  if (!columns.has("receiver") || !columns.has("heard") || columns.has("time")) return false;
   return isMeasured || (columns.size === 2 && neighbourTable(text, "") !== undefined);
 }

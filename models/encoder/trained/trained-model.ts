@@ -7,7 +7,7 @@ import { type SignalWindows, stateValue } from "../../base/signal-windows.ts";
 import type { NodeClassifier, WindowModel, WindowView } from "../../base/window-model.ts";
 import type { Work } from "../../base/work.ts";
 import { comparisonWork } from "../kernels/counted-kernels.ts";
-import { quantiseByDeviation, quantiseToInt8 } from "../text/quantise.ts";
+import { quantiseByDeviation, quantiseToInt8 } from "../quantise.ts";
 import { featureSet, normaliseInto, SCALING_OPERATIONS, scaleInto } from "./inputs.ts";
 import type { ModelFile, ModelNetwork } from "./model-file.ts";
 import { createInference, type Inference, networkWork } from "./network.ts";

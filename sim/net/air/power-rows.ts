@@ -175,7 +175,7 @@ export function receivedDbm(rows: RadioRows, edge: number): number {
 /** The part of a medium that all radios share: it is shared air, and the rows answer its receiver queries. */
 export function radioMediumBase(rows: RadioRows) {
   const { start, split, receiver, power, lockRatio, usesWeakLinks } = rows;
-  const eachHearer = (node: number, visit: (hearer: number, link: number) => void, inFades = false) => {
+  const eachReceiver = (node: number, visit: (listener: number, link: number) => void, inFades = false) => {
     for (let link = start[node]; link < split[node]; link++) {
       // Receivers that lock only in a favourable fade would inflate the channel load.
       const isHeard = power[link] > lockRatio * NOISE_UNITS || usesWeakLinks?.[node] || usesWeakLinks?.[receiver[link]];
@@ -186,10 +186,10 @@ export function radioMediumBase(rows: RadioRows) {
     isShared: true,
     takesTime: true,
     isInstant: false,
-    eachHearer,
-    hearerCount(node: number): number {
+    eachReceiver,
+    receiverCount(node: number): number {
       let count = 0;
-      eachHearer(node, () => count++);
+      eachReceiver(node, () => count++);
       return count;
     },
     receivedDbm: (link: number) => receivedDbm(rows, link),

@@ -2,7 +2,7 @@
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import { type ProtocolContext, ProtocolSettingError, type SignOfLife } from "../mesh/protocol-model.ts";
+import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
 import { BATCH_BYTES_MAX, hasTimestamp, type PayloadChoice, toPayloadForm } from "./payload.ts";
 
 /** `off`, or the age of the oldest reading at which a batch is sent, µs. */
@@ -24,7 +24,7 @@ export function batchUs(settings: { readonly batch: Batch; readonly payload: Pay
 }
 
 /** Longest gap between messages of a node that sends every sample: twice the batching delay. */
-export function everySampleHeartbeat(batch: Batch): SignOfLife {
+export function everySampleHeartbeat(batch: Batch): Heartbeat {
   return { everyUs: batch === "off" ? "sample" : 2 * batch, carriedBy: "messages" };
 }
 

@@ -1,9 +1,10 @@
 /** Registry of baseline protocols by scenario name. A new one needs a file and a line here. */
+
+import { meshcore } from "../../../src/addons/lora-mesh/protocol/meshcore/meshcore.ts";
+import { meshtastic } from "../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
 import { bluetoothMesh } from "./bluetooth-mesh/bluetooth-mesh.ts";
 import { coap } from "./coap/coap.ts";
 import { lorawan } from "./lorawan/lorawan.ts";
-import { meshcore } from "./meshcore/meshcore.ts";
-import { meshtastic } from "./meshtastic/meshtastic.ts";
 import { MQTT_PROTOCOLS } from "./mqtt/catalogue.ts";
 import { mqttSn } from "./mqtt-sn/mqtt-sn.ts";
 import { prediction } from "./prediction/prediction.ts";

@@ -6,7 +6,7 @@ import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
 import { floodParameters, heartbeatUs, meshHeartbeats } from "../mesh/forwarding-settings.ts";
-import type { ProtocolContext, SignOfLife } from "../mesh/protocol-model.ts";
+import type { Heartbeat, ProtocolContext } from "../mesh/protocol-model.ts";
 import type { SemanticFilterRule } from "../mesh/semantic-filter.ts";
 import { exceedsThreshold, requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../mesh/semantic-filter.ts";
 import { timeOfDayUs } from "../mesh/timestamp-generator.ts";
@@ -146,7 +146,7 @@ export function reportIntervalWarnings(everyUs: number, { samplePeriodUs = 0 }: 
 }
 
 /** Heartbeat guarantees. Periodic reports give none: a busy channel or large mesh delays them. */
-export function reportHeartbeats(report: ReportSetting, context: ProtocolContext): readonly SignOfLife[] {
+export function reportHeartbeats(report: ReportSetting, context: ProtocolContext): readonly Heartbeat[] {
   return report.kind === "clock" ? [] : meshHeartbeats(report, context);
 }
 

@@ -15,7 +15,7 @@ import type { CountedForward, ForwardingStrategy } from "./gossip.ts";
 import { CounterGossip, fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "./gossip.ts";
 import type { PlumtreeState } from "./plumtree.ts";
 import { isControl, Plumtree } from "./plumtree.ts";
-import type { ProtocolContext, SignOfLife } from "./protocol-model.ts";
+import type { Heartbeat, ProtocolContext } from "./protocol-model.ts";
 import { ProtocolSettingError } from "./protocol-model.ts";
 import type { ProtocolTraits } from "./protocol-traits.ts";
 import type { Message, MessageCodec, PendingForward, Relay } from "./relay.ts";
@@ -142,7 +142,7 @@ export function heartbeatUs({ heartbeat }: Pick<Settings, "heartbeat">, context:
 }
 
 /** The heartbeat guarantee, if heartbeats are on. */
-export function meshHeartbeats(settings: Pick<Settings, "heartbeat">, context: ProtocolContext): SignOfLife[] {
+export function meshHeartbeats(settings: Pick<Settings, "heartbeat">, context: ProtocolContext): Heartbeat[] {
   const everyUs = heartbeatUs(settings, context);
   return everyUs === undefined ? [] : [{ everyUs, carriedBy: "messages" }];
 }

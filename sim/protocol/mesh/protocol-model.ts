@@ -63,7 +63,7 @@ export interface ProtocolContext extends SampleSymbols {
   /** Gateway count, if known. */
   readonly gateways?: number;
   /** Stop-and-wait segments, and frames per hop, for one stream write; for notes only. */
-  readonly streamCarriage?: (bytes: number) => { readonly segments: number; readonly frames: number };
+  readonly streamTransport?: (bytes: number) => { readonly segments: number; readonly frames: number };
   /** Frames per hop for a datagram of this size; for notes only. */
   readonly datagramFrames?: (bytes: number) => number;
   /** A typical reading, if any is known; for notes only. */
@@ -75,7 +75,7 @@ export interface ProtocolContext extends SampleSymbols {
 }
 
 /** A heartbeat guarantee: the longest gap between a live node's transmissions, used to detect failures. */
-export interface SignOfLife {
+export interface Heartbeat {
   /** The longest gap, µs; `sample` if every sample is sent. */
   readonly everyUs: number | "sample";
   /** `messages` reach every subscriber; `connection` packets reach only the peer. */
@@ -97,7 +97,7 @@ export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolCo
   /** Its needs and limits, which explain silent nodes. */
   diagnosticTraits?(values: Values<G>, context: ProtocolContext): ProtocolTraits;
   /** Heartbeat guarantees; empty if there are none. */
-  signsOfLife(values: Values<G>, context: ProtocolContext): readonly SignOfLife[];
+  signsOfLife(values: Values<G>, context: ProtocolContext): readonly Heartbeat[];
   /** The workload, for language-model protocols. */
   answers?(values: Values<G>): InferenceWorkload;
   /** Whether messages can also carry texts and multi-quantity samples. */

@@ -4,7 +4,7 @@ import { count, wholePercent } from "../../../reports/number-format.ts";
 import { describeMetric, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { meanOf, sumOf } from "../../run/statistics/averages.ts";
 import type { Cause, ComparedArm, ComparedGroup, ComparedPair } from "../../study/comparison.ts";
-import { eventNoun } from "../../study/conclusion/contestants.ts";
+import { eventNoun } from "../../study/conclusion/candidates.ts";
 import { EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { isEqualError, toError } from "../../study/error-metric.ts";

@@ -5,7 +5,7 @@ import { answerText, type TerminalOptions } from "../../../reports/answer/termin
 import type { TableOptions } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../run/result.ts";
 import { attributeSavings } from "../../study/conclusion/attribution.ts";
-import { protocolFamily } from "../../study/conclusion/contestants.ts";
+import { protocolFamily } from "../../study/conclusion/candidates.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { describeSavings } from "../../views/conclusion/result-text.ts";
 import { rankRun } from "../../views/conclusion/run-ranking.ts";

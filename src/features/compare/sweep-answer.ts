@@ -2,8 +2,8 @@
 import type { Answer } from "../../../reports/answer/answer.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
+import { defineContest } from "../../study/conclusion/candidates.ts";
 import type { Verdict } from "../../study/conclusion/conclusion.ts";
-import { defineContest } from "../../study/conclusion/contestants.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import type { Study } from "../../study/study.ts";
 import { bestSettingLines } from "../../views/conclusion/result-text.ts";
@@ -51,7 +51,7 @@ export function sweepAnswer(study: Study, verdict: Verdict, view: StudyView, run
 export function interimHeadline(study: Study): string | undefined {
   const pending = new Set(study.arms.filter((arm) => completedRuns(arm).length === 0).map(({ protocol }) => protocol));
   const arms = study.arms.filter(({ protocol }) => !pending.has(protocol));
-  if (arms.length === 0 || defineContest(arms).contestants.length < defineContest(study.arms).contestants.length)
+  if (arms.length === 0 || defineContest(arms).candidates.length < defineContest(study.arms).candidates.length)
     return undefined;
   return `First look: ${comparisonAnswer({ ...study, arms }).headline[0]}`;
 }

@@ -6,7 +6,7 @@ import { count } from "../../../reports/number-format.ts";
 import { LATENCY, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { Reference } from "../../run/result.ts";
 import type { ComparedArm, ComparedGroup, StudyComparison } from "../../study/comparison.ts";
-import { eventNoun } from "../../study/conclusion/contestants.ts";
+import { eventNoun } from "../../study/conclusion/candidates.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { estimateMetric, estimateRatio } from "../../study/estimate.ts";
 import type { MatchedComparison } from "../../study/matched-comparison.ts";

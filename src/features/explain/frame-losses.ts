@@ -11,7 +11,7 @@ export interface LossContext {
   readonly trace: Trace;
   readonly names: readonly string[];
   readonly sinks: ReadonlySet<number>;
-  readonly medium: Pick<Medium, "eachHearer">;
+  readonly medium: Pick<Medium, "eachReceiver">;
   readonly faults: WorldSpec["faults"];
   /** End of the period explained. */
   readonly untilUs: number;
@@ -120,7 +120,7 @@ function describeCollision(row: number, { trace, names, medium }: LossContext): 
 
 export function nodesInRange(medium: LossContext["medium"], from: number): readonly number[] {
   const receivers: number[] = [];
-  medium.eachHearer(from, (node) => receivers.push(node));
+  medium.eachReceiver(from, (node) => receivers.push(node));
   return receivers;
 }
 

@@ -1,8 +1,8 @@
 /** `--backend`: selects the back end of every neural encoder in a scenario, as `--set` does for one. */
-import type { Backend } from "../../../models/encoder/text/text-encoder.ts";
+import type { Backend } from "../../../models/encoder/text-encoder.ts";
 import type { Request } from "../../platform/node/command.ts";
-import { onBackend } from "../../platform/node/encoder/tensorflow.ts";
 import { readScenario } from "../../platform/node/scenario-file.ts";
+import { onBackend } from "../../platform/node/tensorflow.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { noNeuralEncoderError } from "../../run/input-error.ts";
 import { type LoadResult, parseScenario } from "../../scenario/load.ts";

@@ -2,13 +2,13 @@
 import { parse } from "yaml";
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
+import { hasUserCode, pageScenario } from "../../addons/browser/embed/page-scenario.ts";
+import { pageSimulator, USER_CODE_NOTICE } from "../../addons/browser/embed/page-simulator.ts";
 import { pageParts } from "../../bundle/page-parts.ts";
 import { chartFile } from "../../platform/node/result-folder.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { type FolderFiles, REPORT_FILE } from "../../run/store/result-folder.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
-import { hasUserCode, pageScenario } from "../page/page-scenario.ts";
-import { pageSimulator, USER_CODE_NOTICE } from "../page/page-simulator.ts";
 import { findMissedAlarmScene } from "../sweep/missed-alarm-scene.ts";
 import type { PageSource } from "./run-record.ts";
 

@@ -14,9 +14,9 @@ import type { Study } from "../../study/study.ts";
 import { describeTestResult, type ResultText, type Saving } from "../../views/conclusion/result-text.ts";
 import { sensitivityData } from "../../views/study/sensitivity.ts";
 import { buildStudyView, type StudyView } from "../../views/study/view.ts";
-import { loadAdvice } from "../advise/advice-file.ts";
 import { pageAnswer, type RunCommands, sweepAnswer } from "../compare/index.ts";
 import { buildExplorer, errorFigures, ratioFigures } from "../plot/index.ts";
+import { loadAdvice } from "./advice-file.ts";
 import { loadFaultSummary } from "./fault-summary-file.ts";
 
 /** Cell numbers come from the store: excluded combinations get none, so the axes do not determine them. */

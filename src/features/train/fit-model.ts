@@ -1,7 +1,7 @@
 /** Fits the five networks of a model file on the training groups: the node's on the states that it knows, the receivers' on all. */
 import { setupStream } from "../../../models/base/random.ts";
 import type { WeightFormat } from "../../../models/base/work.ts";
-import { quantiseToInt8 } from "../../../models/encoder/text/quantise.ts";
+import { quantiseToInt8 } from "../../../models/encoder/quantise.ts";
 import { featureSet, isWaveform, normaliseInto, scaleInto } from "../../../models/encoder/trained/inputs.ts";
 import type { ModelFile, ModelNetwork } from "../../../models/encoder/trained/model-file.ts";
 import {
@@ -19,7 +19,7 @@ import {
   trainedSettings,
 } from "../../../models/encoder/trained/settings.ts";
 import { ternarise } from "../../../models/encoder/trained/trained-model.ts";
-import type { TensorFlow } from "../../platform/node/encoder/tensorflow.ts";
+import type { TensorFlow } from "../../platform/node/tensorflow.ts";
 import { type Example, measureScalings, readExamples, sampleWindows } from "./examples.ts";
 import { fitLayers } from "./fit.ts";
 import type { ModelPlan } from "./plan.ts";

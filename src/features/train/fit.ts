@@ -2,7 +2,7 @@
 import { normalFromUniforms } from "../../../models/base/maths.ts";
 import type { WeightFormat } from "../../../models/base/work.ts";
 import { type LayerShape, layerExtents, type NetworkShape } from "../../../models/encoder/trained/network.ts";
-import type { TensorFlow } from "../../platform/node/encoder/tensorflow.ts";
+import type { TensorFlow } from "../../platform/node/tensorflow.ts";
 import { lossAndGradients, type TrainingNetwork } from "./gradients.ts";
 import { quantiseWeights, type RealLayer } from "./quantise.ts";
 

@@ -4,7 +4,7 @@
  * the core package omits it in Node, and the JavaScript back end is slow at convolutions, transposes and broadcasts.
  */
 import { type Extent, type LayerShape, layerExtents } from "../../../models/encoder/trained/network.ts";
-import type { TensorFlow } from "../../platform/node/encoder/tensorflow.ts";
+import type { TensorFlow } from "../../platform/node/tensorflow.ts";
 import type { RealLayer } from "./quantise.ts";
 
 /** A network as it is trained. */

@@ -5,7 +5,7 @@ import { groupsOfSplit } from "../../../models/encoder/trained/provenance.ts";
 import { TrainedModel } from "../../../models/encoder/trained/trained-model.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { displayPath } from "../../platform/node/display-path.ts";
-import { onBackend } from "../../platform/node/encoder/tensorflow.ts";
+import { onBackend } from "../../platform/node/tensorflow.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import { NETWORK_NAMES, type TrainedFile, type Training, trainingAnswer } from "./answer.ts";
 import { evaluateModel } from "./evaluate.ts";

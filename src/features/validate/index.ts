@@ -8,10 +8,10 @@ import type { Scenario } from "../../scenario/resolved.ts";
 import { countCells } from "../../scenario/sweep/cells.ts";
 import { type LoadSweepOptions, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import type { CommandResult } from "../command-result.ts";
-import { formatLogSummary } from "../draft/log-summary.ts";
-import { summariseCsvSensor, summariseMessageSensor } from "../draft/sensor-log-summary.ts";
-import { formatSignalSummary, summariseSignalSensor } from "../draft/signal-summary.ts";
-import { formatMessageSummary } from "../draft/text-log-summary.ts";
+import { formatLogSummary } from "../log-summary/log-summary.ts";
+import { summariseCsvSensor, summariseMessageSensor } from "../log-summary/sensor-log-summary.ts";
+import { formatSignalSummary, summariseSignalSensor } from "../log-summary/signal-summary.ts";
+import { formatMessageSummary } from "../log-summary/text-log-summary.ts";
 import { ignoredSectionNotes } from "../run/opened-run.ts";
 
 /** The notes repeat the data's problems and warnings. `scenario` is absent if a single run is invalid. */

@@ -33,9 +33,9 @@ const finite = (value: number) => (Number.isFinite(value) ? value : undefined);
 function k7Log(text: string): LinkLog {
   const { rows, sent: bursts, frameBytes, header, isUnicast } = readK7(text);
   const txPowerDbm = finite(header.txpower as number);
-  const names = [...new Set(rows.flatMap(({ heard, hearer }) => [heard, hearer]))];
+  const names = [...new Set(rows.flatMap(({ heard, receiver }) => [heard, receiver]))];
   checkSize(isUnicast ? 0 : names.length * [...bursts.values()].reduce((a, b) => a + b, 0), names.length ** 2);
-  const samples = rows.map(({ heard: from, hearer: to, channel, ratio, cells: [time, rssi, frames] }) => {
+  const samples = rows.map(({ heard: from, receiver: to, channel, ratio, cells: [time, rssi, frames] }) => {
     const sent = Number(frames) > 0 ? Number(frames) : DEFAULT_FRAMES;
     const signalDb = ratio > 0 ? parseMeasure(rssi, "rssi", "")?.value : undefined;
     const timeUs = finite(parseTimestampUs(time.replace("_", " "), false));
@@ -98,7 +98,7 @@ function ratioError(file: string, where: string): LogError {
 
 /** The neighbour table gives the links and their preferred measure; a delivery column beside a signal column is read here. */
 function tableLog(text: string, file: string): LinkLog | undefined {
-  if (!namedColumns(text, COLUMNS).has("hearer")) return undefined;
+  if (!namedColumns(text, COLUMNS).has("receiver")) return undefined;
   const notes: string[] = [];
   const table = readLinkTable(text, file);
   const { columns, rows } = table;
@@ -106,7 +106,7 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const cellsAt = new Map(rows.map(({ line, cells }) => [`line ${line}`, cells]));
   const measure = RATIOS.find((one) => columns.has(one));
   const signal = (["snr", "rssi"] as const).find((kind) => listed.some(({ quality }) => quality?.kind === kind));
-  const measured = listed.flatMap(({ where, heard: from, hearer: to, quality, deviationDb }) => {
+  const measured = listed.flatMap(({ where, heard: from, receiver: to, quality, deviationDb }) => {
     const cells = cellsAt.get(where)!;
     if (measure === undefined ? quality?.kind !== signal || !signal : isGap(cells[measure])) return [];
     const loss = measure === undefined ? 0 : parseMeasure(cells[measure], measure, columns.get(measure)!)?.value;

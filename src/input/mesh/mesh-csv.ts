@@ -26,8 +26,10 @@ export function meshToCsv(mesh: Mesh): string {
   return [formatMeshHeader(mesh), ...rows.map((cells) => cells.map(quoteCell).join(","))].join("\n");
 }
 
-function linkRow({ hearer, heard, quality, deviationDb }: MeshLink): readonly string[] {
-  return quality === undefined ? [hearer, heard] : [hearer, heard, String(quality.value), String(deviationDb ?? "")];
+function linkRow({ receiver, heard, quality, deviationDb }: MeshLink): readonly string[] {
+  return quality === undefined
+    ? [receiver, heard]
+    : [receiver, heard, String(quality.value), String(deviationDb ?? "")];
 }
 
 function positionRow({ name, place }: MeshNode): readonly string[] {

@@ -88,10 +88,13 @@ export function geoPosition(
 /** For formats that list every working link: a missing direction loses all frames. Pairs that are dead both ways have no link. */
 export function directedLinks(links: readonly MeasuredLink[]): readonly MeasuredLink[] {
   const working = links.filter(({ quality }) => quality.value < 1);
-  const pairs = new Set(working.map(({ hearer, heard }) => `${hearer}\n${heard}`));
-  const oneWay = working.filter(({ hearer, heard }) => !pairs.has(`${heard}\n${hearer}`));
+  const pairs = new Set(working.map(({ receiver, heard }) => `${receiver}\n${heard}`));
+  const oneWay = working.filter(({ receiver, heard }) => !pairs.has(`${heard}\n${receiver}`));
   const quality = { kind: "loss", value: 1 } as const;
-  return [...working, ...oneWay.map(({ where, hearer, heard }) => ({ where, hearer: heard, heard: hearer, quality }))];
+  return [
+    ...working,
+    ...oneWay.map(({ where, receiver, heard }) => ({ where, receiver: heard, heard: receiver, quality })),
+  ];
 }
 
 // A reader for one mesh file format.

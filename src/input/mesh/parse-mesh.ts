@@ -62,13 +62,13 @@ function resolveNames({ nodes, links, linksOf, ...rest }: Mesh): Mesh {
   const nameOf = (id: string) => names.get(id) ?? id;
   const unlisted = new Map<string, MeshNode>();
   const resolvedLinks = links.map((link): MeshLink => {
-    for (const id of [link.hearer, link.heard]) if (!names.has(id)) unlisted.set(id, { name: id, where: link.where });
-    return { ...link, hearer: nameOf(link.hearer), heard: nameOf(link.heard) };
+    for (const id of [link.receiver, link.heard]) if (!names.has(id)) unlisted.set(id, { name: id, where: link.where });
+    return { ...link, receiver: nameOf(link.receiver), heard: nameOf(link.heard) };
   });
   return {
     ...rest,
     nodes: [...uniqueNodes, ...unlisted.values()],
-    links: resolvedLinks.filter(({ hearer, heard }) => hearer !== heard),
+    links: resolvedLinks.filter(({ receiver, heard }) => receiver !== heard),
     linksOf: linksOf && nameOf(linksOf),
   };
 }
@@ -97,6 +97,6 @@ export function applyNodeNames({ nodes }: Mesh, mesh: Mesh): Mesh {
   return {
     ...mesh,
     nodes: mesh.nodes.map((node) => ({ ...node, name: nameOf(node.name, node.ids) })),
-    links: mesh.links.map((link) => ({ ...link, hearer: nameOf(link.hearer), heard: nameOf(link.heard) })),
+    links: mesh.links.map((link) => ({ ...link, receiver: nameOf(link.receiver), heard: nameOf(link.heard) })),
   };
 }

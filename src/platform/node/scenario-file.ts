@@ -9,6 +9,8 @@ import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
 import { TRAIN_COMMAND } from "../../../models/encoder/trained/settings.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
+import { encodeTextsSync } from "../../addons/text/neural/encode-sync.ts";
+import { hashTfjsModel } from "../../addons/text/neural/tfjs-model-files.ts";
 import { LogError } from "../../input/log/log-error.ts";
 import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { expectationErrors } from "../../run/expect/parse-expectation.ts";
@@ -27,8 +29,6 @@ import { formatProblem, problemAt, type ScenarioProblem } from "../../scenario/p
 import type { Scenario } from "../../scenario/resolved.ts";
 import { YamlLocator } from "../../scenario/yaml-locator.ts";
 import { formatCommand, type Request } from "./command.ts";
-import { encodeTextsSync } from "./encoder/encode-sync.ts";
-import { hashTfjsModel } from "./encoder/tfjs-model-files.ts";
 import { decodeText } from "./file-text.ts";
 import { readGuest } from "./guests/guest-code.ts";
 import { GUEST_KINDS } from "./guests/guest-kinds.ts";

@@ -134,7 +134,7 @@ function tooManyFriends({ spec, medium, traits }: Subject): Diagnosis[] {
   const friends = spec.nodes.map(({ isLeaf }, node) => {
     if (isLeaf !== true) return undefined;
     const dbm = new Map<number, number>();
-    medium.eachHearer(node, (other, link) => dbm.set(other, Math.round(medium.receivedDbm(link)) || 0));
+    medium.eachReceiver(node, (other, link) => dbm.set(other, Math.round(medium.receivedDbm(link)) || 0));
     return neighbours[node].toSorted((a, b) => dbm.get(b)! - dbm.get(a)!).at(0);
   });
   const { nodes, most } = crowdedParents(spec, friends, ZEPHYR.lowPowerNodes);

@@ -3,7 +3,7 @@
 import { MS_PER_S, US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import type { LogMapping, SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { AlarmFate } from "../result.ts";
+import type { AlarmOutcome } from "../result.ts";
 import type { AlarmRule } from "./alarm-intervals.ts";
 import type { EventIntervals } from "./detection.ts";
 import { lastStartedIndex } from "./detection.ts";
@@ -51,7 +51,7 @@ export interface AlarmDetection {
 }
 
 export class AlarmOutcomeCollector {
-  readonly #outcomes: AlarmFate[] = [];
+  readonly #outcomes: AlarmOutcome[] = [];
   #hasLog = false;
   #eventCount = 0;
 
@@ -73,7 +73,7 @@ export class AlarmOutcomeCollector {
   }
 
   /** Outcomes by node, in log order; `undefined` if they are undefined or too many. */
-  all(): readonly AlarmFate[] | undefined {
+  all(): readonly AlarmOutcome[] | undefined {
     return this.#hasLog && this.#eventCount <= MAX_ALARMS ? this.#outcomes : undefined;
   }
 }
@@ -83,10 +83,10 @@ function alarmOutcomes(
   { startUs, endUs }: EventIntervals,
   detections: ReadonlyMap<number, AlarmDetection>,
   rule: AlarmRule | undefined,
-): AlarmFate[] {
+): AlarmOutcome[] {
   const log = sensor!.log!;
   const { source, originUs, speedup } = log;
-  const longest = new Map<number, { readonly playedUs: number; readonly outcome: AlarmFate }>();
+  const longest = new Map<number, { readonly playedUs: number; readonly outcome: AlarmOutcome }>();
   startUs.forEach((eventUs, event) => {
     const playedUs = endUs[event] - eventUs;
     const first = log.ordinalOf(sensor!.countBefore(eventUs));

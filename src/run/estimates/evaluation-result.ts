@@ -1,7 +1,7 @@
 /** The result of evaluating subscribers' estimates against the ground truth. */
 import type { OVERALL_ESTIMATION_METRICS, STATE_METRICS } from "../metrics/declared/estimation-metrics.ts";
 import type { MetricsOf } from "../metrics/metric-types.ts";
-import type { AlarmFate, BeliefMetrics } from "../result.ts";
+import type { AlarmOutcome, BeliefMetrics } from "../result.ts";
 
 /** One step of a piecewise constant series; the value holds until the node's next row. */
 export interface StepRow {
@@ -45,7 +45,7 @@ export interface Evaluation {
   readonly missedEvents: Float64Array;
   readonly falseAlarms: Float64Array;
   /** Outcome of each logged alarm; see {@link ProtocolResult.alarms}. */
-  readonly alarms: readonly AlarmFate[] | undefined;
+  readonly alarms: readonly AlarmOutcome[] | undefined;
   /**
    * The sink's or first subscriber's estimates of these nodes, with the ground truth.
    * @param maximumEvents per node; more are thinned evenly, alike for every protocol

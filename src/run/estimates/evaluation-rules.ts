@@ -2,7 +2,7 @@
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { Outage } from "../../../sim/energy/outages.ts";
-import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
@@ -35,7 +35,7 @@ export interface EvaluationInput {
   /** The time that a sample needs to reach the subscribers; see `settlingTimeUs`. Default: 0. */
   readonly settlingUs?: number;
   /** The heartbeats that the protocol guarantees. */
-  readonly signsOfLife: readonly SignOfLife[];
+  readonly signsOfLife: readonly Heartbeat[];
   /** With a list of encoders: each node's index in it. */
   readonly encoderOfNode?: ArrayLike<number> | undefined;
   /** Each node's time of death, or `Infinity`. */

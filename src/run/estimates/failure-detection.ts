@@ -4,7 +4,7 @@
  */
 
 import type { Outage } from "../../../sim/energy/outages.ts";
-import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import type { ConnectionStatus, UpdateSeries } from "./estimate-record.ts";
 
@@ -15,7 +15,7 @@ export const TIMEOUT_FACTOR = 1.5;
 export interface HeartbeatGuarantee {
   /** Maximum time between heartbeats. */
   readonly everyUs: number;
-  readonly carriedBy: SignOfLife["carriedBy"];
+  readonly carriedBy: Heartbeat["carriedBy"];
 }
 
 /**
@@ -23,7 +23,7 @@ export interface HeartbeatGuarantee {
  * @param isBroker whether connections end at this subscriber
  */
 export function heartbeatGuarantee(
-  heartbeats: readonly SignOfLife[],
+  heartbeats: readonly Heartbeat[],
   samplePeriodUs: number,
   isBroker: boolean,
 ): HeartbeatGuarantee | undefined {

@@ -28,7 +28,7 @@ export function computeChannelLoad(spec: WorldSpec, traffic: TrafficCounters): C
   const offeredUs = nodes.map((_, node) => traffic.occupiedUs[node] + droppedUs(traffic, node));
   const loadUs = Float64Array.from(offeredUs);
   for (let transmitter = 0; medium.isShared && transmitter < nodes.length; transmitter++) {
-    medium.eachHearer(transmitter, (receiver) => {
+    medium.eachReceiver(transmitter, (receiver) => {
       loadUs[receiver] += offeredUs[transmitter];
     });
   }

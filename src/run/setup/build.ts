@@ -65,7 +65,7 @@ function routingLoadWarnings(
     ];
   const proberCounts = nodes.map((_, node) => {
     let count = probes(node) ? 1 : 0;
-    medium.eachHearer(node, (other) => {
+    medium.eachReceiver(node, (other) => {
       if (probes(other)) count++;
     });
     return count;

@@ -7,7 +7,7 @@ import { isSymbolic, type SampleSymbols } from "../../../models/base/symbolic-sa
 import type { TextTable } from "../../../models/base/text-table.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { DeadbandSettings } from "../../../sim/protocol/baseline/window-codec.ts";
-import type { InferenceWorkload, SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat, InferenceWorkload } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { ProtocolTraits } from "../../../sim/protocol/mesh/protocol-traits.ts";
 import {
   type FilterSettings,
@@ -50,7 +50,7 @@ export interface BuiltProtocol {
   /** The data behind some of the warnings. */
   readonly diagnoses: readonly Diagnosis[];
   readonly traits: ProtocolTraits;
-  readonly heartbeats: readonly SignOfLife[];
+  readonly heartbeats: readonly Heartbeat[];
   /** `undefined` unless a language model runs. */
   readonly answers?: InferenceWorkload | undefined;
   /** With the path of its settings; `undefined` if samples are sent unencoded. */

@@ -55,7 +55,9 @@ export function readChannelLinks(
   const setting = ["channel", "links", "file"];
   const mesh = withSetupErrors(setting, () => parseMeshTable(text(path), path, { links: true }), { isLeaf: true });
   const indices = new Map(vertices.map(({ name }, vertex) => [name, vertex]));
-  const links = mesh.links.filter(({ hearer, heard, quality }) => quality && indices.has(hearer) && indices.has(heard));
+  const links = mesh.links.filter(
+    ({ receiver, heard, quality }) => quality && indices.has(receiver) && indices.has(heard),
+  );
   if (links.length === 0)
     throw new SetupError(
       setting,
@@ -63,7 +65,9 @@ export function readChannelLinks(
       "a table with the columns from, to, and pathLoss, rssi, snr, loss or pdr",
       `the nodes are ${shortList([...indices.keys()])}`,
     );
-  const others = new Set(mesh.links.flatMap(({ hearer, heard }) => [hearer, heard]).filter((one) => !indices.has(one)));
+  const others = new Set(
+    mesh.links.flatMap(({ receiver, heard }) => [receiver, heard]).filter((one) => !indices.has(one)),
+  );
   const unused = others.size === 0 ? [] : [`Not nodes here, so their links are left out: ${shortList([...others])}.`];
   return {
     graph: graphFromTable(links, vertices.length, (name) => indices.get(name)!, mesh.frameBytes),

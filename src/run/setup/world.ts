@@ -236,7 +236,7 @@ function buildProtocolContext(
     ...(sleepingMembers > 0 && { sleepingMembers }),
     ...(relays.length < nodes.length && { relays: new Set(relays) }),
     audience: settings.audience.who,
-    streamCarriage: (bytes: number) => tcpWriteCost(bytes + streamBytes, segmentSizes),
+    streamTransport: (bytes: number) => tcpWriteCost(bytes + streamBytes, segmentSizes),
     datagramFrames: (bytes: number) => countDatagramFrames(bytes + datagramBytes, medium, security),
     isAudienceMember: (name: string) => memberNames.has(name),
     usualValue: () => typicalValue(nodes),

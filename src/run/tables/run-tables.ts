@@ -294,10 +294,10 @@ function buildLinksTable(world: World): Table<"links"> {
   const { nodes } = world.spec;
   const table = new TableBuilder("links");
   const parents = nodes.map((_, node) => world.network.nextHopToGateway(node));
-  const links = nodes.reduce((sum, _, node) => sum + medium.hearerCount(node), 0);
+  const links = nodes.reduce((sum, _, node) => sum + medium.receiverCount(node), 0);
   const listsAll = links <= EVERY_LINK_MAX;
   for (let from = 0; from < nodes.length; from++) {
-    medium.eachHearer(from, (to, link) => {
+    medium.eachReceiver(from, (to, link) => {
       const isRoute = parents[from] === to || parents[to] === from;
       if (!listsAll && !isRoute) return;
       table.push({ from: nodes[from].name, to: nodes[to].name, isRoute, rssiDbm: medium.receivedDbm(link) });

@@ -6,8 +6,8 @@
 import { meanOf } from "../../run/statistics/averages.ts";
 import { type Comparison, comparePaired, isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
 import type { Arm, Study } from "../study.ts";
+import { isInference } from "./candidates.ts";
 import { STUDY_ALPHA } from "./conclusion.ts";
-import { isInference } from "./contestants.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN, runCost } from "./cost-metric.ts";
 import { groupByFactors } from "./factor-groups.ts";
 import { logCostRatios } from "./finding.ts";

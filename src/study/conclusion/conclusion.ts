@@ -1,5 +1,5 @@
 /**
- * The conclusion of a study: for each factor combination, the cheapest contestant at its best setting, with confidence bounds. It remains
+ * The conclusion of a study: for each factor combination, the cheapest candidate at its best setting, with confidence bounds. It remains
  * valid when evaluated after every seed.
  */
 import type { Study } from "../study.ts";

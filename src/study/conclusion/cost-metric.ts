@@ -2,7 +2,7 @@
 import { meanOf } from "../../run/statistics/averages.ts";
 import { POLICIES } from "../comparison-policies.ts";
 import type { Arm, Measures, Study } from "../study.ts";
-import { isInference } from "./contestants.ts";
+import { isInference } from "./candidates.ts";
 import { completedRuns } from "./quartiles.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** Early elimination: finds arms so clearly beaten that more seeds would change neither the conclusion nor a reported figure. */
 import { isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
 import type { Arm, Study } from "../study.ts";
-import { type Contest, defineContest } from "./contestants.ts";
+import { type Contest, defineContest } from "./candidates.ts";
 import { type CostMetric, chooseCostMetric, meanCost } from "./cost-metric.ts";
 import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
 import { logCostRatios } from "./finding.ts";
@@ -16,11 +16,11 @@ import { buildSuppressionMap } from "./suppression-map.ts";
 import type { TuningRule } from "./tuning.ts";
 
 const PERFECT: BestReliability = { pdr: 1, missed: 0 };
-const CONTESTANTS_COMPARED = 2;
+const CANDIDATES_COMPARED = 2;
 
 /**
  * Returns the ids of arms that need no more seeds.
- * An arm is beaten if, on each of at least `minSeeds` seeds, another arm of its contestant, or arms of two other contestants, cost far less
+ * An arm is beaten if, on each of at least `minSeeds` seeds, another arm of its candidate, or arms of two other candidates, cost far less
  * and meet the reliability target even relative to a perfect arm. A remaining arm must miss no more alarms, and removing arms must not
  * change which others meet the target.
  * Empty if the study reports figures for every arm: expectations, sensitivity analysis or a suppression map.
@@ -38,15 +38,15 @@ function beatenAmong(arms: readonly Arm[], { kind, mayMiss }: TuningRule, minSee
   const contest = defineContest(arms);
   const meetsTarget = (arm: Arm, best: BestReliability) => !checkReliabilityTarget(sumReliability(arm), best, mayMiss);
   const eligible = arms.filter((arm) => meetsTarget(arm, PERFECT));
-  const best = bestPerContestant(eligible, contest, kind);
+  const best = bestPerCandidate(eligible, contest, kind);
   const isOutclassed = (arm: Arm): boolean => {
-    const contestant = contest.contestantOf(arm);
+    const candidate = contest.candidateOf(arm);
     const isBetter = (other: Arm) => isClearlyWorse(logCostRatios(arm, other, [...arm.worlds.keys()], kind), minSeeds);
-    if (best.some((other) => contest.contestantOf(other) === contestant && isBetter(other))) return true;
+    if (best.some((other) => contest.candidateOf(other) === candidate && isBetter(other))) return true;
     // MQTT and Resonance are compared however far apart they are.
-    if (contest.isByFamily && contestant !== "other") return false;
-    const rivals = best.filter((other) => contest.contestantOf(other) !== contestant).slice(0, CONTESTANTS_COMPARED);
-    return rivals.length === CONTESTANTS_COMPARED && rivals.every(isBetter);
+    if (contest.isByFamily && candidate !== "other") return false;
+    const rivals = best.filter((other) => contest.candidateOf(other) !== candidate).slice(0, CANDIDATES_COMPARED);
+    return rivals.length === CANDIDATES_COMPARED && rivals.every(isBetter);
   };
   const beaten = new Set(arms.filter(isOutclassed));
   const remaining = arms.filter((arm) => !beaten.has(arm));
@@ -62,9 +62,9 @@ function missesNoMore(one: Arm, other: Arm): boolean {
   return pooledMissRate(sumReliability(one, positions)) <= pooledMissRate(sumReliability(other, positions));
 }
 
-/** The cheapest arm of each contestant, cheapest first. */
-function bestPerContestant(arms: readonly Arm[], { contestantOf }: Contest, kind: CostMetric): readonly Arm[] {
+/** The cheapest arm of each candidate, cheapest first. */
+function bestPerCandidate(arms: readonly Arm[], { candidateOf }: Contest, kind: CostMetric): readonly Arm[] {
   const costs = arms.map((arm) => ({ arm, cost: meanCost(arm, kind) }));
   const sorted = costs.toSorted((a, b) => a.cost - b.cost).map(({ arm }) => arm);
-  return [...Map.groupBy(sorted, contestantOf).values()].map(([first]) => first!);
+  return [...Map.groupBy(sorted, candidateOf).values()].map(([first]) => first!);
 }

@@ -1,4 +1,4 @@
-/** Finds the cheapest contestant that meets the reliability target, each at its best setting, for one factor combination. */
+/** Finds the cheapest candidate that meets the reliability target, each at its best setting, for one factor combination. */
 
 import { summarizeSample } from "../../run/statistics/confidence-sequence.ts";
 import { isExcessive } from "../../run/statistics/excess-test.ts";
@@ -6,7 +6,7 @@ import type { Comparison } from "../../run/statistics/paired-comparison.ts";
 import { comparePaired, forecastExtraSeeds, logRatios } from "../../run/statistics/paired-comparison.ts";
 import { POLICIES } from "../comparison-policies.ts";
 import type { Arm, Measures, Parameters } from "../study.ts";
-import { type Contest, defineContest, type Side, sideOf } from "./contestants.ts";
+import { type Contest, defineContest, type Side, sideOf } from "./candidates.ts";
 import { type CostMetric, EQUIVALENCE_MARGIN, offPeakCost, runCost } from "./cost-metric.ts";
 import type { MayMiss, TargetFailure } from "./reliability-target.ts";
 import {
@@ -24,7 +24,7 @@ import {
   sumReliability,
 } from "./reliability-target.ts";
 import type { TuningChoice, TuningResult, TuningRule } from "./tuning.ts";
-import { alphaShare, seedsNeededFor, tuneContestants } from "./tuning.ts";
+import { alphaShare, seedsNeededFor, tuneCandidates } from "./tuning.ts";
 
 /** Why an arm fails the target. */
 export interface Failure {
@@ -62,11 +62,11 @@ function testEligibility(arm: Arm, tuning: TuningResult, mayMiss: MayMiss, alpha
     if (isAbsolute) return "";
     return (failing === "missed" ? choice.fewestMisses : choice.bestDelivery).id;
   };
-  // Earlier choices for this contestant were tested too, so share alpha among them.
-  const contestant = tuning.contest.contestantOf(arm);
-  const untunedShare = isAbsolute ? 1 : 1 / Math.max(1, tuning.contest.contestants.length - 1);
+  // Earlier choices for this candidate were tested too, so share alpha among them.
+  const candidate = tuning.contest.candidateOf(arm);
+  const untunedShare = isAbsolute ? 1 : 1 / Math.max(1, tuning.contest.candidates.length - 1);
   const alphaFraction = tuning.needsTuning
-    ? alphaShare(tuning, (choice) => `${choice.chosen.get(contestant)?.id} ${referenceArm(choice)}`)
+    ? alphaShare(tuning, (choice) => `${choice.chosen.get(candidate)?.id} ${referenceArm(choice)}`)
     : untunedShare;
   const { excesses, limit } = excessPerRun(arm, tuning, failing, allowed);
   return {
@@ -149,7 +149,7 @@ export interface FindingRule extends TuningRule {
 
 /** Computes the finding. If times to first node death are equal, median battery life decides. */
 export function computeFinding(arms: readonly Arm[], rule: FindingRule): Finding {
-  const tuning = tuneContestants(arms, defineContest(arms), rule);
+  const tuning = tuneCandidates(arms, defineContest(arms), rule);
   const { circumstances } = arms[0]!;
   if (rule.kind !== "firstBattery") return { circumstances, ...compareChosen(tuning, rule, 1) };
   const first = { circumstances, ...compareChosen(tuning, rule, 1 / 2) };
@@ -163,9 +163,9 @@ function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): 
   const { judging, contest, choices } = tuning;
   const unsettled = rule.isSpent ? "undecided" : "open";
   const [a, b] = comparedPair(choices.at(-1), contest);
-  if (contest.contestants.length < 2 || a === undefined || b === undefined) {
+  if (contest.candidates.length < 2 || a === undefined || b === undefined) {
     const emptyFields = { rivals: [], comparison: undefined, ratios: [], quietRatios: [], judging, choosingWorlds: 0 };
-    const outcome = contest.contestants.length < 2 ? "none" : unsettled;
+    const outcome = contest.candidates.length < 2 ? "none" : unsettled;
     return { kind, ...emptyFields, moreWorlds: undefined, third: undefined, outcome };
   }
   // Alpha is split, since either rival may be wrongly excluded.

@@ -2,18 +2,18 @@
 
 import { meanOf } from "../../run/statistics/averages.ts";
 import type { Arm, Study } from "../study.ts";
-import { defineContest } from "./contestants.ts";
+import { defineContest } from "./candidates.ts";
 import { chooseCostMetric } from "./cost-metric.ts";
 import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
 import { comparedPair, logCostRatios } from "./finding.ts";
-import { tuneContestants } from "./tuning.ts";
+import { tuneCandidates } from "./tuning.ts";
 
 /** For each factor combination with a complete seed: the cheaper and the costlier arm, and the mean of ln(cheaper / costlier). */
 export function currentLeads(study: Study): readonly { less: Arm; more: Arm; mean: number }[] {
   const kind = chooseCostMetric(study);
   return groupByFactors(toComparableStudy(study).arms).flatMap((arms) => {
     const contest = defineContest(arms);
-    const { choices } = tuneContestants(arms, contest, { kind, mayMiss: study.verdict?.mayMiss });
+    const { choices } = tuneCandidates(arms, contest, { kind, mayMiss: study.verdict?.mayMiss });
     const [a, b] = comparedPair(choices.at(-1), contest);
     if (a === undefined || b === undefined || a === b) return [];
     const mean = meanOf(logCostRatios(a, b, [...study.seeds.keys()], kind));

@@ -4,7 +4,7 @@ import { sumOf } from "../../run/statistics/averages.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import type { Arm } from "../study.ts";
-import { isInference } from "./contestants.ts";
+import { isInference } from "./candidates.ts";
 import { countRunMisses } from "./miss-count.ts";
 import { completedRuns, quartiles, type Spread } from "./quartiles.ts";
 

@@ -3,7 +3,7 @@
  * reported with the conclusion.
  */
 import type { Arm, Measures } from "../study.ts";
-import { isInference } from "./contestants.ts";
+import { isInference } from "./candidates.ts";
 import { countRunMisses, type RunMisses } from "./miss-count.ts";
 
 /** Minimum PDR relative to the best: what an engineer would still call the same service. */

@@ -1,7 +1,7 @@
 /** Wraps a single run as a study, so that the same rules evaluate both. */
 import type { RunResult } from "../../run/result.ts";
 import type { Arm, Study } from "../study.ts";
-import { eventNoun } from "./contestants.ts";
+import { eventNoun } from "./candidates.ts";
 
 /** Returns a one-seed study whose arm ids are the protocol names. */
 export function runAsStudy(result: RunResult): Study {

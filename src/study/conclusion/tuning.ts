@@ -1,10 +1,10 @@
 /**
- * Chooses each contestant's best setting on tuning seeds that are separate from the evaluation seeds, so that protocols with more settings
+ * Chooses each candidate's best setting on tuning seeds that are separate from the evaluation seeds, so that protocols with more settings
  * gain no selection bias. The split depends only on a seed's position, so seeds can be added at any time.
  */
 import { compare, POLICIES } from "../comparison-policies.ts";
 import type { Arm } from "../study.ts";
-import type { Contest } from "./contestants.ts";
+import type { Contest } from "./candidates.ts";
 import { type CostMetric, runCost } from "./cost-metric.ts";
 import {
   bestReliability,
@@ -15,9 +15,9 @@ import {
   ReliabilityTotals,
 } from "./reliability-target.ts";
 
-/** Each contestant's best arm, and the reference arms for the reliability target. */
+/** Each candidate's best arm, and the reference arms for the reliability target. */
 export interface TuningChoice {
-  /** Per contestant, best first: its cheapest arm that meets the target, or else the one closest to it. */
+  /** Per candidate, best first: its cheapest arm that meets the target, or else the one closest to it. */
   readonly chosen: ReadonlyMap<string, Arm>;
   readonly fewestMisses: Arm;
   readonly bestDelivery: Arm;
@@ -54,17 +54,17 @@ export function isTuningSeed(position: number): boolean {
   return position % TUNING_EVERY === 0;
 }
 
-/** Up to this many contestants, or three sides, need no selection. */
-const CONTESTANTS_COMPARED = 2;
+/** Up to this many candidates, or three sides, need no selection. */
+const CANDIDATES_COMPARED = 2;
 
-export function tuneContestants(arms: readonly Arm[], contest: Contest, rule: TuningRule): TuningResult {
+export function tuneCandidates(arms: readonly Arm[], contest: Contest, rule: TuningRule): TuningResult {
   const realisable = arms.filter(({ readsTruth }) => !readsTruth);
   const activeArms = realisable.filter((arm) => isRunning(arm) && arm.worlds.some((world) => world !== undefined));
   const seedIndices = [...Array(Math.max(0, ...activeArms.map(({ worlds }) => worlds.length))).keys()];
   const isComplete = (seedIndex: number) => activeArms.every(({ worlds }) => worlds[seedIndex] !== undefined);
-  const { contestants, isByFamily } = contest;
+  const { isByFamily } = contest;
   const needsTuning =
-    realisable.length !== contestants.length || (!isByFamily && contestants.length > CONTESTANTS_COMPARED);
+    realisable.length !== contest.candidates.length || (!isByFamily && contest.candidates.length > CANDIDATES_COMPARED);
   const tuningSeeds = seedIndices.filter((index) => (!needsTuning || isTuningSeed(index)) && isComplete(index));
   const judging = seedIndices.filter((index) => !(needsTuning && isTuningSeed(index)));
   const totals = activeArms.map((arm) => ({ arm, cost: 0, reliability: new ReliabilityTotals(arm) }));
@@ -124,14 +124,14 @@ function chooseArms(records: readonly ArmTotals[], contest: Contest, mayMiss: Ma
   const eligible = new Set(
     records.filter(({ reliability }) => checkReliabilityTarget(reliability, best, mayMiss) === undefined),
   );
-  const members = Map.groupBy(records, ({ arm }) => contest.contestantOf(arm));
-  const chosen = [...members].map(([contestant, own]) => [contestant, representative(own, eligible)] as const);
+  const members = Map.groupBy(records, ({ arm }) => contest.candidateOf(arm));
+  const chosen = [...members].map(([candidate, own]) => [candidate, representative(own, eligible)] as const);
   const order = (a: ArmTotals, b: ArmTotals) => {
     if (eligible.has(a) !== eligible.has(b)) return eligible.has(a) ? -1 : 1;
     return eligible.has(a) ? a.cost - b.cost : shortfall(a.reliability) - shortfall(b.reliability);
   };
   return {
-    chosen: new Map(chosen.toSorted(([, a], [, b]) => order(a, b)).map(([contestant, { arm }]) => [contestant, arm])),
+    chosen: new Map(chosen.toSorted(([, a], [, b]) => order(a, b)).map(([candidate, { arm }]) => [candidate, arm])),
     fewestMisses: minBy(records, ({ reliability }) => pooledMissRate(reliability)).arm,
     bestDelivery: minBy(records, ({ reliability }) => -pooledPdr(reliability)).arm,
   };

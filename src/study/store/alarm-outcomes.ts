@@ -3,7 +3,7 @@
  * delays.
  */
 import { crc32 } from "node:zlib";
-import type { AlarmFate } from "../../run/result.ts";
+import type { AlarmOutcome } from "../../run/result.ts";
 import { corruptStoreError } from "./checksums.ts";
 import type { StoreConnection } from "./store-connection.ts";
 
@@ -20,12 +20,12 @@ const VALUES_PER_ALARM = 3;
 export function storeAlarmOutcomes(
   store: StoreConnection,
   { code, seed, arm }: ResultKey,
-  outcomes: readonly AlarmFate[],
+  outcomes: readonly AlarmOutcome[],
 ): void {
   const numbers = new Float64Array(VALUES_PER_ALARM * outcomes.length);
-  for (const [i, fate] of outcomes.entries()) {
+  for (const [i, outcome] of outcomes.entries()) {
     numbers.set(
-      [findOrInsertAlarm(store, fate), fate.delayS ?? Number.NaN, fate.staleS ?? Number.NaN],
+      [findOrInsertAlarm(store, outcome), outcome.delayS ?? Number.NaN, outcome.staleS ?? Number.NaN],
       VALUES_PER_ALARM * i,
     );
   }
@@ -35,7 +35,7 @@ export function storeAlarmOutcomes(
     .run(code, seed, arm, bytes, crc32(bytes));
 }
 
-function findOrInsertAlarm(store: StoreConnection, { node, source, startMs, lastsS }: AlarmFate): number {
+function findOrInsertAlarm(store: StoreConnection, { node, source, startMs, lastsS }: AlarmOutcome): number {
   const key = [node, source, startMs, lastsS];
   const find = store.statement("SELECT id FROM alarms WHERE node = ? AND source = ? AND start_ms = ? AND lasts_s = ?");
   const existing = find.get(...key);
@@ -47,7 +47,7 @@ function findOrInsertAlarm(store: StoreConnection, { node, source, startMs, last
 /** Returns a reader of a result's alarm outcomes; `undefined` if the store has none (sweeps without a log). */
 export function createAlarmOutcomeReader(
   store: StoreConnection,
-): ((key: ResultKey) => readonly AlarmFate[] | undefined) | undefined {
+): ((key: ResultKey) => readonly AlarmOutcome[] | undefined) | undefined {
   const hasTable = store.statement("SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = 'fates'").get();
   if (hasTable === undefined || store.statement("SELECT 1 FROM fates LIMIT 1").get() === undefined) return undefined;
   const alarms = new Map(
@@ -66,7 +66,7 @@ export function createAlarmOutcomeReader(
     const bytes = row.fates as Uint8Array;
     if (crc32(bytes) !== row.sum) throw corruptStoreError(store.path);
     const numbers = new Float64Array(bytes.slice().buffer);
-    return Array.from({ length: numbers.length / VALUES_PER_ALARM }, (_, i): AlarmFate => {
+    return Array.from({ length: numbers.length / VALUES_PER_ALARM }, (_, i): AlarmOutcome => {
       const [alarm, delayS, staleS] = numbers.subarray(VALUES_PER_ALARM * i);
       return { ...alarms.get(alarm!)!, delayS: numberOrNull(delayS!), staleS: numberOrNull(staleS!) };
     });

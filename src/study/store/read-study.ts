@@ -1,6 +1,6 @@
 /** Reads a study from a sweep store. */
 
-import type { AlarmFate } from "../../run/result.ts";
+import type { AlarmOutcome } from "../../run/result.ts";
 import type { Arm, Measures, Parameters, Study } from "../study.ts";
 import type { PlannedFlip } from "../variations/sensitivity-plan.ts";
 import { withStudyWarnings } from "../warnings.ts";
@@ -77,7 +77,7 @@ function readResultsByArm(
   const measuresOf = createMeasuresReader(store.columnNames(), header, extraMetrics);
   const seedIndices = new Map(seeds.map((seed, seedIndex) => [seed, seedIndex]));
   const worlds = new Map<number, (Measures | undefined)[]>();
-  const fates = new Map<number, (readonly AlarmFate[] | undefined)[]>();
+  const fates = new Map<number, (readonly AlarmOutcome[] | undefined)[]>();
   const readOutcomes = createAlarmOutcomeReader(store);
   const damaged: number[] = [];
   const listFor = <A>(lists: Map<number, (A | undefined)[]>, arm: number) =>

@@ -2,7 +2,7 @@
 import { type CommonFault, commonFaults } from "../../run/common-faults/common-faults.ts";
 import type { FaultImpact, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
 import { relayLoss } from "../../run/common-faults/relay-loss.ts";
-import type { AlarmFate } from "../../run/result.ts";
+import type { AlarmOutcome } from "../../run/result.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
@@ -121,15 +121,15 @@ export function measureFaultImpact(
   };
 }
 
-type OutcomesBySeed = readonly (readonly AlarmFate[])[];
+type OutcomesBySeed = readonly (readonly AlarmOutcome[])[];
 
 /** Counts alarms detected without the fault that, with it, were missed or detected later than any fault-free alarm. */
 function countAlarmChanges(faulted: OutcomesBySeed, faultFree: OutcomesBySeed) {
-  const key = ({ node, source, startMs }: AlarmFate) => JSON.stringify([node, source, startMs]);
+  const key = ({ node, source, startMs }: AlarmOutcome) => JSON.stringify([node, source, startMs]);
   const slowestS = faultFree.flat().reduce((most, { delayS }) => Math.max(most, delayS ?? 0), 0);
   const delaysS = faulted.flatMap((outcomes, seed) => {
     const detected = new Set(faultFree[seed]!.filter(({ delayS }) => delayS !== null).map(key));
-    return outcomes.filter((fate) => detected.has(key(fate))).map(({ delayS }) => delayS);
+    return outcomes.filter((outcome) => detected.has(key(outcome))).map(({ delayS }) => delayS);
   });
   return {
     missed: delaysS.filter((delayS) => delayS === null).length,

@@ -4,8 +4,8 @@
  */
 
 import { compare, POLICIES } from "../comparison-policies.ts";
+import type { Side } from "../conclusion/candidates.ts";
 import { STUDY_ALPHA, type Verdict } from "../conclusion/conclusion.ts";
-import type { Side } from "../conclusion/contestants.ts";
 import { chooseCostMetric } from "../conclusion/cost-metric.ts";
 import { computeFinding, type Finding } from "../conclusion/finding.ts";
 import type { FlipRange, Study, SweptValue } from "../study.ts";

@@ -1,6 +1,6 @@
 /** States the reliability target in words. */
 import { wholePercent } from "../../../reports/number-format.ts";
-import { eventNoun } from "../../study/conclusion/contestants.ts";
+import { eventNoun } from "../../study/conclusion/candidates.ts";
 import {
   MAX_EXTRA_CHANGE_MISS_RATE,
   MAX_EXTRA_MISS_RATE,

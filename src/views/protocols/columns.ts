@@ -3,7 +3,7 @@
 import { duration } from "../../../reports/number-format.ts";
 import type { TextColumn } from "../../../reports/terminal-text.ts";
 import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import { isInference } from "../../study/conclusion/contestants.ts";
+import { isInference } from "../../study/conclusion/candidates.ts";
 import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
 import type { Measures } from "../../study/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";

@@ -2,7 +2,7 @@
 
 import { count, formatCountWithNoun, ROUNDING_TOLERANCE, roundOutward } from "../../../reports/number-format.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
-import { eventNoun } from "../../study/conclusion/contestants.ts";
+import { eventNoun } from "../../study/conclusion/candidates.ts";
 import { LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import type { MissStatistics } from "../../study/conclusion/missed-alarms.ts";
 import type { UnspecifiedInput } from "../../study/study.ts";

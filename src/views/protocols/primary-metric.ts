@@ -3,7 +3,7 @@
 import { fittingScale, type UnitScale } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
-import { eventNoun } from "../../study/conclusion/contestants.ts";
+import { eventNoun } from "../../study/conclusion/candidates.ts";
 import {
   chooseCostMetric,
   DAYS_PER_YEAR,

@@ -12,7 +12,7 @@ import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { cache, heart, sync, think } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice, f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
-import { encodePacket } from "../../../sim/protocol/resonance/vstream/packets/packet-codec.ts";
+import { encodePacket } from "../../../src/addons/language-models/protocol/vstream/packets/packet-codec.ts";
 import { interfaceBlock, packetBlock, sectionBlock } from "../../../src/features/capture/pcapng.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { read, root } from "../../house/project.ts";

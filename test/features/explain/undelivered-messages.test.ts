@@ -29,7 +29,7 @@ function failureOf(
   const trace = traceOf(rows);
   const sinks = new Set([GATEWAY]);
   const [journey] = traceJourneys(trace, { node: ORIGIN, fromUs: AT, untilUs: AT + 80e6, sinks });
-  const medium = { eachHearer: (_: number, tell: (node: number, link: number) => void) => hearers.forEach(tell) };
+  const medium = { eachReceiver: (_: number, tell: (node: number, link: number) => void) => hearers.forEach(tell) };
   return explainDeliveryFailure(journey!, {
     ...{ trace, names, sinks, medium, faults, untilUs: AT + 10e6 },
     hasLostState: () => hasForgotten,

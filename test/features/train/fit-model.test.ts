@@ -10,7 +10,7 @@ import { fitModel } from "../../../src/features/train/fit-model.ts";
 import { lossAndGradients } from "../../../src/features/train/gradients.ts";
 import { planModel } from "../../../src/features/train/plan.ts";
 import { quantiseWeights, toNetwork } from "../../../src/features/train/quantise.ts";
-import { onBackend } from "../../../src/platform/node/encoder/tensorflow.ts";
+import { onBackend } from "../../../src/platform/node/tensorflow.ts";
 import { buildEncoder, isHeldOut, madeUpSensor, SETTINGS, sampleOf } from "../../support/made-up-models.ts";
 
 async function trainOn(sensor, changes = {}) {

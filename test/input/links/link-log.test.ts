@@ -206,8 +206,8 @@ datetime,src,dst,channel,mean_rssi,pdr,tx_count
   it.each(["broadcasts", "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS"])("has the losses that a scenario reads: %s", (type) => {
     const text = trace.replace("{", `{"type": "${type}", `);
     const counts = totals(read(text));
-    for (const { heard, hearer, quality } of parseMesh(text).links) {
-      const [sent, received] = counts[`${heard}>${hearer}`] ?? [1, 0];
+    for (const { heard, receiver, quality } of parseMesh(text).links) {
+      const [sent, received] = counts[`${heard}>${receiver}`] ?? [1, 0];
       expect(1 - received / sent).toBeCloseTo(quality.value);
     }
   });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { headingUnitWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
-import { inspectLogText } from "../../../src/features/draft/inspect-log.ts";
+import { inspectLogText } from "../../../src/addons/advise/draft/inspect-log.ts";
 import { detectLog } from "../../../src/input/log/detect-log.ts";
 import { LogError } from "../../../src/input/log/log-error.ts";
 import { lines, type Reading, understood } from "./support.ts";

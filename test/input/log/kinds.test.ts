@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../models/base/setting-error.ts";
-import { formatLogSummary } from "../../../src/features/draft/log-summary.ts";
+import { formatLogSummary } from "../../../src/features/log-summary/log-summary.ts";
 import { lines, understood } from "./support.ts";
 
 /** "13:0:0", as small programs write it. */

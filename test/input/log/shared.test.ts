@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { summarizeLog } from "../../../src/features/draft/log-summary.ts";
+import { summarizeLog } from "../../../src/features/log-summary/log-summary.ts";
 import { detectLog } from "../../../src/input/log/detect-log.ts";
 import { LogError } from "../../../src/input/log/log-error.ts";
 import { openLog } from "../../../src/platform/node/open-log.ts";

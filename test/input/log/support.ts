@@ -1,7 +1,7 @@
 /** Short ways to understand logs in tests. */
 
 import { toLogText } from "../../../models/data/table/sample.ts";
-import { type LogSummary, summarizeLog } from "../../../src/features/draft/log-summary.ts";
+import { type LogSummary, summarizeLog } from "../../../src/features/log-summary/log-summary.ts";
 import { detectLog } from "../../../src/input/log/detect-log.ts";
 import type { LogHints } from "../../../src/input/log/log-hints.ts";
 

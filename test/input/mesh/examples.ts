@@ -3,7 +3,7 @@ export interface Example {
   readonly text: string;
   /** Names of the nodes, in the order of the file. */
   readonly nodes: readonly string[];
-  /** "hearer < heard: quality" */
+  /** "receiver < heard: quality" */
   readonly links: readonly string[];
   /** Of the first node that has one: x, y and height. */
   readonly place?: readonly (number | undefined)[];

@@ -17,7 +17,7 @@ describe("each kind of file with a mesh", () => {
     const mesh = parseMesh(`\uFEFF${text}`)!;
     expect(mesh.nodes.map((node) => node.name)).toEqual(nodes);
     const told = mesh.links.map(
-      ({ hearer, heard, quality }) => `${hearer} < ${heard}: ${quality?.kind} ${Number(quality?.value.toFixed(6))}`,
+      ({ receiver, heard, quality }) => `${receiver} < ${heard}: ${quality?.kind} ${Number(quality?.value.toFixed(6))}`,
     );
     expect(told).toEqual(links);
     const first = mesh.nodes.find((node) => node.place !== undefined)?.place;
@@ -29,8 +29,8 @@ describe("each kind of file with a mesh", () => {
     const table = meshToCsv(mesh);
     const placed = mesh.nodes.filter(({ place }) => place !== undefined);
     if (links.length > 0) {
-      const told = neighbourTable(table, "mesh")!.map(({ hearer, heard, quality }) => [hearer, heard, quality]);
-      expect(told).toEqual(mesh.links.map(({ hearer, heard, quality }) => [hearer, heard, quality]));
+      const told = neighbourTable(table, "mesh")!.map(({ receiver, heard, quality }) => [receiver, heard, quality]);
+      expect(told).toEqual(mesh.links.map(({ receiver, heard, quality }) => [receiver, heard, quality]));
     }
     if (placed.length > 0) {
       const told = parsePositions(table, "mesh").map(({ name, x, y, heightM }) => [name, x, y, heightM]);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import * as inNode from "../../../models/base/hashes.ts";
-import * as inPages from "../../../src/platform/browser/substitutes/hashes.ts";
+import * as inPages from "../../../src/addons/browser/platform/substitutes/hashes.ts";
 
 /** The buffer of the official sanity check (xxHash, cli/xsum_sanity_check.c). */
 function sanityBuffer(length: number): Uint8Array {

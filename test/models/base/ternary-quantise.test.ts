@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { erfc } from "../../../models/base/maths.ts";
-import { quantiseByDeviation, quantiseByQuantile } from "../../../models/encoder/text/quantise.ts";
+import { quantiseByDeviation, quantiseByQuantile } from "../../../models/encoder/quantise.ts";
 
 const POINTS = 8000;
 

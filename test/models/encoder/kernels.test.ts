@@ -5,7 +5,7 @@ import { dotProduct, encodeAndCompare, WorkCounter } from "../../../models/encod
 import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { oracleLabel } from "../../../models/encoder/oracle-label.ts";
-import { transformerWork } from "../../../models/encoder/text/transformer-cost.ts";
+import { transformerWork } from "../../../models/encoder/transformer-cost.ts";
 import { Meter, metered } from "../../support/metered.ts";
 
 const trit = fc.constantFrom(-1, 0, 1);

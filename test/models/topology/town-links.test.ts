@@ -11,7 +11,7 @@ it("the links of a town are those of its recipe: as many and as good as in the r
   const ratiosDb = links.map(({ quality }) => quality.value).sort((a, b) => a - b);
   const quantiles = [0, 0.05, 0.25, 0.5, 0.75, 0.95, 1].map((share) => ratiosDb[Math.round(share * 295)]);
   expect(links).toHaveLength(296);
-  expect(new Set(links.map(({ hearer }) => hearer)).size).toBe(92);
+  expect(new Set(links.map(({ receiver }) => receiver)).size).toBe(92);
   [-20.75, -19.06, -17.5, -10.88, -3.75, 5.81, 6.75].forEach((measured, i) => {
     expect(Math.abs(quantiles[i] - measured)).toBeLessThanOrEqual(0.25);
   });

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { summarizeLog } from "../../../src/features/draft/log-summary.ts";
+import { summarizeLog } from "../../../src/features/log-summary/log-summary.ts";
 import { detectLog } from "../../../src/input/log/detect-log.ts";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
 import { chunkedFileText, hashFile } from "../../../src/platform/node/text-file.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
 import { judgeScene, type Scene } from "./scene.ts";
 
 const S = 1e6;
@@ -211,7 +211,7 @@ describe("a labelled window without an alarm rule", () => {
 });
 
 describe("a death of which a broker tells", () => {
-  const dying = (told: readonly (readonly [number, boolean])[], signsOfLife: readonly SignOfLife[] = []) =>
+  const dying = (told: readonly (readonly [number, boolean])[], signsOfLife: readonly Heartbeat[] = []) =>
     judgeScene({ ...scene, diedUs: 7 * S, told: [told], signsOfLife, isSink: false }).metrics;
 
   it("is noticed when the member hears of it, which a living node may suffer too", () => {

@@ -3,7 +3,7 @@
 import { TextTable } from "../../../models/base/text-table.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
 import { evaluateEstimates } from "../../../src/run/estimates/evaluate.ts";
@@ -36,7 +36,7 @@ export interface Scene {
   /** When each member was told by a broker that the node is connected, or lost. */
   readonly told?: readonly (readonly (readonly [atUs: number, isConnected: boolean])[])[];
   readonly rules?: Partial<EvaluationRules>;
-  readonly signsOfLife?: readonly SignOfLife[];
+  readonly signsOfLife?: readonly Heartbeat[];
   /** When the sensor's node died. */
   readonly diedUs?: number;
   /** When the members died. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { parseMachines } from "../../../src/features/cluster/machines.ts";
+import { parseMachines } from "../../../src/addons/language-models/cluster/machines.ts";
 import { buildBoard, createBoardLookup } from "../../../src/run/setup/board.ts";
 import { machineAssumptions } from "../../../src/run/setup/machines.ts";
 import { runText } from "../../support/scenarios.ts";

@@ -27,7 +27,7 @@ function levels({ world }: ReturnType<typeof built>, spec = world.medium) {
   const medium = createMedium(spec);
   const found = new Map<string, number>();
   world.nodes.forEach(({ name }, from) => {
-    medium.eachHearer(from, (to, edge) => {
+    medium.eachReceiver(from, (to, edge) => {
       found.set(`${name} ${world.nodes[to].name}`, medium.receivedDbm(edge));
     });
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
-import { buildSiteLayout } from "../../../src/page/engine/site-layout.ts";
+import { buildSiteLayout } from "../../../src/addons/browser/page/engine/site-layout.ts";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { networkConnectivity } from "../../../src/run/setup/connectivity.ts";

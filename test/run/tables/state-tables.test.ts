@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { stateValue } from "../../../models/base/signal-windows.ts";
-import { summariseSignalSensor } from "../../../src/features/draft/signal-summary.ts";
 import { createEstimateRecord } from "../../../src/features/explain/alarms.ts";
+import { summariseSignalSensor } from "../../../src/features/log-summary/signal-summary.ts";
 import { splicedSeries } from "../../../src/run/checkpoint/fork.ts";
 import { buildWorld } from "../../../src/run/setup/world.ts";
 import { appendStateRows, buildSignalTable, selectExcerpt } from "../../../src/run/tables/state-tables.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
-import { SteppedClock } from "../../../src/transport/clock/stepped-clock.ts";
-import { SocketHost } from "../../../src/transport/socket-host.ts";
+import { SteppedClock } from "../../../src/addons/sockets/transport/clock/stepped-clock.ts";
+import { SocketHost } from "../../../src/addons/sockets/transport/socket-host.ts";
 import { silent, toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 

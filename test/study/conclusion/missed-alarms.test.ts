@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { AlarmFate } from "../../../src/run/result.ts";
+import type { AlarmOutcome } from "../../../src/run/result.ts";
 import { aggregateLoggedAlarms, missStatistics } from "../../../src/study/conclusion/missed-alarms.ts";
 import {
   absoluteMissLimit,
@@ -9,7 +9,7 @@ import {
 import type { Arm } from "../../../src/study/study.ts";
 import { studyOf } from "./made-study.ts";
 
-const fate = (node: string, startMs: number, delayS: number | null): AlarmFate => ({
+const fate = (node: string, startMs: number, delayS: number | null): AlarmOutcome => ({
   node,
   source: "",
   startMs,

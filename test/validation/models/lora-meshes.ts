@@ -6,7 +6,7 @@ import { toDecibel } from "../../../models/base/maths.ts";
 import { highMedianOf } from "../../../models/base/median.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
-import { decodePacket } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
+import { decodePacket } from "../../../src/addons/lora-mesh/protocol/meshtastic/packet.ts";
 import { sumOf } from "../../../src/run/statistics/averages.ts";
 import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { simulated, watched, worldOf } from "../simulated.ts";

@@ -3,14 +3,14 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { streamKey } from "../../../models/base/random.ts";
-import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
+import { LetterGrams } from "../../../models/encoder/letter-grams.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
-import { alignSpaces } from "../../../src/features/encoders/embedding-alignment.ts";
-import type { EncodersResult } from "../../../src/features/encoders/encoder-results.ts";
-import { measureEncoders } from "../../../src/features/encoders/measure-encoders.ts";
-import { MESSAGE_PAIRS } from "../../../src/features/encoders/message-pairs.ts";
-import { readPairs } from "../../../src/features/encoders/pairs-file.ts";
-import { openEncoder } from "../../../src/platform/node/encoder/open-encoder.ts";
+import { alignSpaces } from "../../../src/addons/text/encoders/embedding-alignment.ts";
+import type { EncodersResult } from "../../../src/addons/text/encoders/encoder-results.ts";
+import { measureEncoders } from "../../../src/addons/text/encoders/measure-encoders.ts";
+import { MESSAGE_PAIRS } from "../../../src/addons/text/encoders/message-pairs.ts";
+import { readPairs } from "../../../src/addons/text/encoders/pairs-file.ts";
+import { openEncoder } from "../../../src/addons/text/neural/open-encoder.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";
 import { cited } from "../published.ts";
 

@@ -4,7 +4,7 @@ import { describe, flag, quantity, type Values } from "../../../../models/base/p
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
-import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
+import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
@@ -259,8 +259,8 @@ function reportNote(values: CoapValues, context: ProtocolContext): string {
   return datagramNote("notification", encodeMessage(message).length, context);
 }
 
-function heartbeats(values: CoapValues, context: ProtocolContext): SignOfLife[] {
-  const heartbeat: SignOfLife = { everyUs: maxSilenceUs(values, context), carriedBy: "messages" };
+function heartbeats(values: CoapValues, context: ProtocolContext): Heartbeat[] {
+  const heartbeat: Heartbeat = { everyUs: maxSilenceUs(values, context), carriedBy: "messages" };
   return values.delta === undefined ? [everySampleHeartbeat(values.batch), heartbeat] : [heartbeat];
 }
 

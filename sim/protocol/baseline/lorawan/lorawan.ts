@@ -4,7 +4,7 @@ import type { Address, PlainData, Protocol, SampleBlock } from "../../../host.ts
 import type { LorawanHost } from "../../../lorawan-host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
-import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
+import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
@@ -300,7 +300,7 @@ function notes(values: LorawanValues, context: ProtocolContext): string[] {
   return lines;
 }
 
-function heartbeats({ delta, batch }: LorawanValues, context: ProtocolContext): SignOfLife[] {
+function heartbeats({ delta, batch }: LorawanValues, context: ProtocolContext): Heartbeat[] {
   const everyUs = defaultHeartbeatUs(context);
   return [
     ...(delta === undefined ? [everySampleHeartbeat(batch)] : []),

@@ -4,7 +4,7 @@ import { choice, describe, integer, quantity, type Values } from "../../../../mo
 import type { Address, Host, PlainData, Protocol, SessionEvent } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
-import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
+import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
@@ -290,7 +290,7 @@ function notes(values: MqttSnValues, context: ProtocolContext): string[] {
   return lines;
 }
 
-function heartbeats(values: MqttSnValues, context: ProtocolContext): SignOfLife[] {
+function heartbeats(values: MqttSnValues, context: ProtocolContext): Heartbeat[] {
   const { qos, delta, sleep, batch } = values;
   const { keepAliveUs, silenceUs } = planSnKeepAlive(values, context);
   const pingIntervalUs = sleep === "off" ? keepAliveUs : sleep;

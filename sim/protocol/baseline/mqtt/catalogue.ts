@@ -71,15 +71,15 @@ function reportSizeNote(values: ReportValues, context: ProtocolContext): string 
   const [topic, payload] = [new TextEncoder().encode(name).length, body.length];
   const header = bytes - topic - payload;
   const sentence = `A report of one ${context.signal !== undefined ? "window" : context.texts === undefined ? "reading" : "text"} is a PUBLISH of about ${bytes} bytes: ${topic} of topic, ${payload} of payload and ${header} of header`;
-  if (context.streamCarriage === undefined) return `${sentence}.`;
-  const { segments, frames } = context.streamCarriage(bytes);
+  if (context.streamTransport === undefined) return `${sentence}.`;
+  const { segments, frames } = context.streamTransport(bytes);
   const segmentsText =
     segments === 1 ? "one TCP segment" : `${segments} TCP segments, each acknowledged before the next,`;
-  return `${sentence}. It travels as ${segmentsText} in ${formatFrames(frames)}${formatFrameBoundary(bytes, context.streamCarriage)}.`;
+  return `${sentence}. It travels as ${segmentsText} in ${formatFrames(frames)}${formatFrameBoundary(bytes, context.streamTransport)}.`;
 }
 
 /** Describes the frames that a few bytes less would save, or a few more would cost. */
-function formatFrameBoundary(bytes: number, streamCost: NonNullable<ProtocolContext["streamCarriage"]>): string {
+function formatFrameBoundary(bytes: number, streamCost: NonNullable<ProtocolContext["streamTransport"]>): string {
   const { frames } = streamCost(bytes);
   const steps = Array.from({ length: Math.min(NEAR_BYTES, bytes - 1) }, (_, i) => i + 1);
   const fewer = steps.find((step) => streamCost(bytes - step).frames < frames);

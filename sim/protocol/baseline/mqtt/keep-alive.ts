@@ -1,5 +1,5 @@
 /** Keep-alive and heartbeat intervals of MQTT and MQTT-SN clients. */
-import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
+import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defaultHeartbeatUs } from "../../mesh/report-rate-limit.ts";
 
 /** The keep-alive is 16 bits of seconds: MQTT 3.1.1 clause 3.1.2.10, MQTT-SN 1.2 §5.4.4. */
@@ -39,7 +39,7 @@ export function planKeepAlive(settings: KeepAliveSettings, context: ProtocolCont
 }
 
 /** The heartbeat guarantees of a plan. */
-export function heartbeatGuarantees({ keepAliveUs, silenceUs }: KeepAlivePlan): SignOfLife[] {
+export function heartbeatGuarantees({ keepAliveUs, silenceUs }: KeepAlivePlan): Heartbeat[] {
   return [
     ...(silenceUs === undefined ? [] : [{ everyUs: silenceUs, carriedBy: "messages" } as const]),
     ...(keepAliveUs === 0 ? [] : [{ everyUs: keepAliveUs, carriedBy: "connection" } as const]),

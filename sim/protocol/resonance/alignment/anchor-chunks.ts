@@ -1,5 +1,5 @@
 /** Splitting and reassembly of anchor sets. Each chunk is one datagram, so that lost ones can be requested by index. */
-import { missingRanges, type Range } from "../vstream/ranges.ts";
+import { missingRanges, type Range } from "../ranges.ts";
 import { AlignmentError } from "./procrustes.ts";
 
 /** Frame overhead: header, one one-dimensional slice, CRC. */

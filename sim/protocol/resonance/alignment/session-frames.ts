@@ -3,6 +3,8 @@
 import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import type { HandshakeDocument } from "../handshake/messages.ts";
 import { HandshakeError, readHandshake } from "../handshake/messages.ts";
+import type { Range } from "../ranges.ts";
+import { isRange } from "../ranges.ts";
 import { encodeOnStream, STREAM } from "../stream-ids.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
@@ -11,8 +13,6 @@ import { DTYPE, TYPE } from "../vframe/frame-format.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { readMessage, sync, think } from "../vframe/message.ts";
 import { f16Slice } from "../vframe/tensor.ts";
-import type { Range } from "../vstream/ranges.ts";
-import { isRange } from "../vstream/ranges.ts";
 
 /** Ranges per request, which keeps it below 400 bytes; the rest is requested later. */
 const RANGES_MAX = 16;

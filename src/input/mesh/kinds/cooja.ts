@@ -41,13 +41,13 @@ function unitDisk(medium: XmlElement, nodes: readonly MeshNode[]): Omit<Mesh, "n
   const read = (name: string) => Number.parseFloat(childText(medium, name) || "1");
   const [rangeM, tx, rx] = [read("transmitting_range"), read("success_ratio_tx"), read("success_ratio_rx")];
   const links = nodes.flatMap(({ name: heard, where, place: a }) =>
-    nodes.flatMap(({ name: hearer, place: b }): MeasuredLink[] => {
+    nodes.flatMap(({ name: receiver, place: b }): MeasuredLink[] => {
       if (a === undefined || b === undefined || a === b) return [];
       const [dx, dy, dz] = [a.x - b.x, a.y - b.y, (a.heightM ?? 0) - (b.heightM ?? 0)];
       const reach = (dx * dx + dy * dy + dz * dz) / (rangeM * rangeM);
       const ratio = tx * (1 - reach * (1 - rx));
       return reach <= 1 && ratio > 0 && ratio <= 1
-        ? [{ where, hearer, heard, quality: { kind: "loss", value: 1 - ratio } }]
+        ? [{ where, receiver, heard, quality: { kind: "loss", value: 1 - ratio } }]
         : [];
     }),
   );
@@ -73,8 +73,10 @@ function parseMote(mote: XmlElement, i: number): MeshNode {
 /** An edge's `ratio` is its frame delivery ratio. */
 function parseEdge(edge: XmlElement): readonly MeasuredLink[] {
   const [to] = findElements(edge, "dest");
-  const [heard, hearer] = [childText(edge, "source"), to === undefined ? "" : childText(to, "radio")];
+  const [heard, receiver] = [childText(edge, "source"), to === undefined ? "" : childText(to, "radio")];
   const ratio = Number.parseFloat(to === undefined ? "" : childText(to, "ratio"));
-  if (hearer === "" || !(ratio > 0 && ratio <= 1)) return [];
-  return [{ where: `the edge from ${heard} to ${hearer}`, hearer, heard, quality: { kind: "loss", value: 1 - ratio } }];
+  if (receiver === "" || !(ratio > 0 && ratio <= 1)) return [];
+  return [
+    { where: `the edge from ${heard} to ${receiver}`, receiver, heard, quality: { kind: "loss", value: 1 - ratio } },
+  ];
 }

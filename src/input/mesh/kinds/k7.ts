@@ -13,14 +13,14 @@ export const k7: MeshFormat = {
     const { rows, sent, frameBytes, isUnicast } = readK7(text);
     // The mean PDR over all channels and times equals the PDR with channel hopping.
     const links = Array.from(
-      Map.groupBy(rows, ({ hearer, heard }) => `${hearer},${heard}`).values(),
+      Map.groupBy(rows, ({ receiver, heard }) => `${receiver},${heard}`).values(),
       (own): MeasuredLink => {
-        const { hearer, heard } = own[0]!;
+        const { receiver, heard } = own[0]!;
         const pdr = own.reduce((sum, { ratio }) => sum + ratio, 0) / (isUnicast ? own.length : sent.get(heard)!);
-        return { where: `${heard} to ${hearer}`, hearer, heard, quality: { kind: "loss", value: 1 - pdr } };
+        return { where: `${heard} to ${receiver}`, receiver, heard, quality: { kind: "loss", value: 1 - pdr } };
       },
     );
-    const names = new Set(links.flatMap(({ hearer, heard }) => [hearer, heard]));
+    const names = new Set(links.flatMap(({ receiver, heard }) => [receiver, heard]));
     const frames = frameBytes === undefined ? "" : ` of ${frameBytes}-byte frames`;
     return {
       nodes: Array.from(names, (name) => ({ name, where: `node ${name}` })),
@@ -50,11 +50,11 @@ export function readK7(text: string) {
 /** Parses one burst at one receiver. `cells` stay unparsed, since only calibration needs them. */
 function parseRow(line: string) {
   // Newer traces have a list of channels, which may hold commas.
-  const [time, heard, hearer, channel, rssi, pdr, frames = ""] = line.replace(/\[[^\]]*\]/u, "all").split(",");
+  const [time, heard, receiver, channel, rssi, pdr, frames = ""] = line.replace(/\[[^\]]*\]/u, "all").split(",");
   if (pdr === undefined) return [];
   const ratio = Number(pdr);
   if (pdr === "" || !(ratio >= 0 && ratio <= 1)) throw pdrError(line);
-  return [{ heard, hearer, channel, ratio, cells: [time, rssi, frames] as const }];
+  return [{ heard, receiver, channel, ratio, cells: [time, rssi, frames] as const }];
 }
 
 /**
@@ -63,7 +63,7 @@ function parseRow(line: string) {
  */
 function countBursts(rows: ReturnType<typeof parseRow>, channels: number): number {
   const counts = Array.from(Map.groupBy(rows, ({ channel }) => channel).values(), (own) =>
-    [...Map.groupBy(own, ({ hearer }) => hearer).values()].reduce((max, { length }) => Math.max(max, length), 0),
+    [...Map.groupBy(own, ({ receiver }) => receiver).values()].reduce((max, { length }) => Math.max(max, length), 0),
   );
   return counts.reduce((a, b) => a + b) + (channels - counts.length) * counts.reduce((a, b) => Math.min(a, b));
 }

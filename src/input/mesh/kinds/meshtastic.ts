@@ -67,7 +67,7 @@ function directLink(self: string, { num, snr, hopsAway }: JsonObject): readonly 
   const heard = nodeId(num);
   return hopsAway !== 0 || quality === undefined || heard === self
     ? []
-    : [{ where: heard, hearer: self, heard, quality }];
+    : [{ where: heard, receiver: self, heard, quality }];
 }
 
 /** Before version 2, the CLI printed nodes as consecutive Python dictionaries. */
@@ -122,13 +122,13 @@ function mapNode(id: string, entry: JsonObject): MeshNode {
   };
 }
 
-function mapLinks(hearer: string, { neighbors, neighbours }: JsonObject): readonly MeshLink[] {
+function mapLinks(receiver: string, { neighbors, neighbours }: JsonObject): readonly MeshLink[] {
   const listed = Array.isArray(neighbours)
     ? neighbours.filter(isObject).map((one) => [one.node_id, one] as const)
     : Object.entries(isObject(neighbors) ? neighbors : {}).flatMap(([id, one]) => (isObject(one) ? [[id, one]] : []));
   return listed.map(([heard, one]) => {
     const quality = parseQuality(String((one as JsonObject).snr), "snr");
-    return { where: hearer, hearer, heard: nodeId(heard), quality };
+    return { where: receiver, receiver, heard: nodeId(heard), quality };
   });
 }
 
@@ -174,16 +174,16 @@ export const neighbourInfo: MeshFormat = {
   matches: (file) => findReports(file).length > 0,
   read(file) {
     const reports = findReports(file);
-    const links = reports.flatMap(({ where, hearer, neighbours }) =>
+    const links = reports.flatMap(({ where, receiver, neighbours }) =>
       neighbours.map((one): MeshLink => {
         const quality = parseQuality(String(one.snr), "snr");
-        return { where, hearer, heard: nodeId(one.node_id ?? one.nodeId), quality };
+        return { where, receiver, heard: nodeId(one.node_id ?? one.nodeId), quality };
       }),
     );
     const senders = new Set(reports.map(({ sender }) => sender));
     const isGateway = (name: string) => senders.size === 1 && senders.has(name);
     const nodes = reports.map(
-      ({ hearer, where }): MeshNode => ({ name: hearer, where, ...(isGateway(hearer) && { role: "gateway" }) }),
+      ({ receiver, where }): MeshNode => ({ name: receiver, where, ...(isGateway(receiver) && { role: "gateway" }) }),
     );
     return { nodes, links };
   },
@@ -194,9 +194,9 @@ function findReports({ objects }: MeshText) {
   return objects.flatMap((object, i) => {
     const payload = isObject(object.payload) ? object.payload : object;
     const { neighbors } = payload;
-    const hearer = payload.node_id ?? payload.nodeId ?? object.from;
-    if (!Array.isArray(neighbors) || hearer === undefined) return [];
+    const receiver = payload.node_id ?? payload.nodeId ?? object.from;
+    if (!Array.isArray(neighbors) || receiver === undefined) return [];
     const neighbours = neighbors.filter(isObject);
-    return { where: `report ${i + 1}`, hearer: nodeId(hearer), neighbours, sender: object.sender };
+    return { where: `report ${i + 1}`, receiver: nodeId(receiver), neighbours, sender: object.sender };
   });
 }

@@ -35,10 +35,10 @@ function toLinks({ source, target, cost, properties }: JsonObject, isEtx: boolea
   const where = `the link from ${from} to ${to}`;
   if (typeof lq === "number" && typeof nlq === "number") {
     return [
-      { where, hearer: from, heard: to, quality: parseQuality(String(1 - lq), "loss") },
-      { where, hearer: to, heard: from, quality: parseQuality(String(1 - nlq), "loss") },
+      { where, receiver: from, heard: to, quality: parseQuality(String(1 - lq), "loss") },
+      { where, receiver: to, heard: from, quality: parseQuality(String(1 - nlq), "loss") },
     ];
   }
   const quality = isEtx && typeof cost === "number" ? lossFromEtx(cost) : undefined;
-  return [{ where, hearer: from, heard: to, quality }];
+  return [{ where, receiver: from, heard: to, quality }];
 }

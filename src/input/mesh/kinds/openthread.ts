@@ -28,10 +28,10 @@ export const threadNeighbours: MeshFormat = {
       const quality: Quality | undefined = rssi < 0 ? { kind: "rssi", value: rssi } : linkMargin(row["lq in"]);
       if (quality === undefined) return [];
       const outQuality = rssi < 0 ? undefined : linkMargin(row["lq out"]);
-      const inLink = { where: heard, hearer: self, heard, quality };
+      const inLink = { where: heard, receiver: self, heard, quality };
       return outQuality === undefined
         ? [inLink]
-        : [inLink, { where: heard, hearer: heard, heard: self, quality: outQuality }];
+        : [inLink, { where: heard, receiver: heard, heard: self, quality: outQuality }];
     });
     return {
       nodes: [{ name: self, where: "the table", role: "gateway" }, ...nodes],
@@ -71,12 +71,12 @@ export const threadTopology: MeshFormat = {
         const role = /\bbr\b/u.test(rest) ? "gateway" : "relay";
         nodes.push({ name, ids: [`router ${Number(id)}`, address!], where: `router ${id}`, role });
       }
-      const hearer = nodes.at(-1)?.name;
-      if (hearer === undefined) continue;
+      const receiver = nodes.at(-1)?.name;
+      if (receiver === undefined) continue;
       for (const [, quality, ids] of line.matchAll(LINKS)) {
         for (const heard of ids!.trim().split(/\s+/u)) {
           if (heard === "") continue;
-          links.push({ where: hearer, hearer, heard: `router ${Number(heard)}`, quality: linkMargin(quality) });
+          links.push({ where: receiver, receiver, heard: `router ${Number(heard)}`, quality: linkMargin(quality) });
         }
       }
     }

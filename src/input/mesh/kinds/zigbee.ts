@@ -51,9 +51,9 @@ function zhaNode(device: JsonObject): MeshNode {
 }
 
 function zhaLinks({ ieee, neighbors }: JsonObject): readonly MeshLink[] {
-  const hearer = String(ieee);
+  const receiver = String(ieee);
   return (Array.isArray(neighbors) ? neighbors.filter(isObject) : []).map((one) => {
-    return { where: hearer, hearer, heard: String(one.ieee), quality: rssiFromLqi(Number(one.lqi)) };
+    return { where: receiver, receiver, heard: String(one.ieee), quality: rssiFromLqi(Number(one.lqi)) };
   });
 }
 
@@ -93,9 +93,9 @@ function mapNode(node: JsonObject): MeshNode {
 function mapLink(link: JsonObject): readonly MeshLink[] {
   const addressOf = (end: unknown, plain: unknown) => String((isObject(end) ? end.ieeeAddr : undefined) ?? plain);
   const heard = addressOf(link.source, link.sourceIeeeAddr);
-  const hearer = addressOf(link.target, link.targetIeeeAddr);
+  const receiver = addressOf(link.target, link.targetIeeeAddr);
   if (typeof link.relationship === "number" && link.relationship > 3) return [];
   return [
-    { where: `the link from ${heard}`, hearer, heard, quality: rssiFromLqi(Number(link.lqi ?? link.linkquality)) },
+    { where: `the link from ${heard}`, receiver, heard, quality: rssiFromLqi(Number(link.lqi ?? link.linkquality)) },
   ];
 }

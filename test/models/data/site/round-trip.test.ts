@@ -47,9 +47,9 @@ it("a neighbour table", () => {
       fc.array(ratio, { minLength: 8, maxLength: 8 }),
       spelling,
       (own, head, ratios, how) => {
-        const links = own.map((hearer, i) => [hearer, own[(i + 1) % own.length], ratios[i]]);
+        const links = own.map((receiver, i) => [receiver, own[(i + 1) % own.length], ratios[i]]);
         const read = neighbourTable(written([head, ...links], how), "mesh.csv");
-        expect(read.map(({ hearer, heard, quality }) => [hearer, heard, quality.value])).toEqual(links);
+        expect(read.map(({ receiver, heard, quality }) => [receiver, heard, quality.value])).toEqual(links);
       },
     ),
   );

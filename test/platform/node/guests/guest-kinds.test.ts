@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { hasUserCode } from "../../../../src/features/page/page-scenario.ts";
+import { hasUserCode } from "../../../../src/addons/browser/embed/page-scenario.ts";
 import { loadScenario } from "../../../../src/platform/node/load-scenario.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";

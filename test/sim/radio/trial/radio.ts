@@ -154,8 +154,8 @@ function medium(spec: TrialSpec): Medium {
     payloadBytes: layer.longestFrameBytes,
     queueFrames: Number.POSITIVE_INFINITY,
     reachability: () => radioReachability(fieldOf(spec), NO_LOSS),
-    hearerCount: (node) => split[node]! - start[node]!,
-    eachHearer(node, tell) {
+    receiverCount: (node) => split[node]! - start[node]!,
+    eachReceiver(node, tell) {
       for (let link = start[node]!; link < split[node]!; link++) tell(receiver[link]!, link);
     },
     receivedDbm: (link) => receivedDbm(spec.rows, link),

@@ -1,9 +1,13 @@
 /** Claims about Proof-of-Resonance. */
 
-import { lockChain, REFERENCE_CHAIN_SETTINGS, REFERENCE_LENGTH } from "../../../../sim/protocol/resonance/por/chain.ts";
-import { type ChainStudy, type Mean, studyChains } from "../../../../src/features/por/chain-study.ts";
-import { type SoloAnswer, studyGain, type Turn } from "../../../../src/features/por/gain-study.ts";
-import { studyVectors } from "../../../../src/features/por/vector-study.ts";
+import { type ChainStudy, type Mean, studyChains } from "../../../../src/addons/sockets/por/chain-study.ts";
+import { type SoloAnswer, studyGain, type Turn } from "../../../../src/addons/sockets/por/gain-study.ts";
+import { studyVectors } from "../../../../src/addons/sockets/por/vector-study.ts";
+import {
+  lockChain,
+  REFERENCE_CHAIN_SETTINGS,
+  REFERENCE_LENGTH,
+} from "../../../../src/addons/sockets/protocol/chain.ts";
 import type { Case, Chapter, Claim, Found } from "../claim.ts";
 import { arithmetic, reckoned, simulation } from "../trials.ts";
 import { SOURCES } from "./published-sources.ts";

@@ -1,10 +1,13 @@
 /** Claims about models that are split over several machines, and about the forms in which states travel between them. */
 import { streamKey } from "../../../../models/base/random.ts";
 import { MS_PER_S } from "../../../../models/base/units.ts";
-import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
-import { createStateSizer, type Format } from "../../../../sim/protocol/resonance/inference/state-message-size.ts";
-import { shareBytes } from "../../../../sim/protocol/resonance/inference/step-work.ts";
-import { publishedRuns } from "../../../../src/features/cluster/published/published-runs.ts";
+import { publishedRuns } from "../../../../src/addons/language-models/cluster/published/published-runs.ts";
+import { languageModels } from "../../../../src/addons/language-models/protocol/inference/model-catalogue.ts";
+import {
+  createStateSizer,
+  type Format,
+} from "../../../../src/addons/language-models/protocol/inference/state-message-size.ts";
+import { shareBytes } from "../../../../src/addons/language-models/protocol/inference/step-work.ts";
 import type { Metrics } from "../../../../src/run/result.ts";
 import { simulatedTokensPerS } from "../../models/computing/clusters/simulate-cluster.ts";
 import type { Case, Claim } from "../claim.ts";

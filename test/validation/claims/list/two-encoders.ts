@@ -1,13 +1,13 @@
 /** What vectors of texts tell others: a gateway with another encoder, and an observer. */
 
 import { streamKey } from "../../../../models/base/random.ts";
-import { builtInIntents } from "../../../../models/sensor/text/question-sensor.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
-import { alignSpaces, type EmbeddingSpace } from "../../../../src/features/encoders/embedding-alignment.ts";
-import { measureRotationLeakage } from "../../../../src/features/encoders/known-plaintext-attack.ts";
-import { buildEmbeddingSpace } from "../../../../src/features/encoders/measure-encoders.ts";
-import { MESSAGE_PAIRS } from "../../../../src/features/encoders/message-pairs.ts";
-import { openEncoder } from "../../../../src/platform/node/encoder/open-encoder.ts";
+import { alignSpaces, type EmbeddingSpace } from "../../../../src/addons/text/encoders/embedding-alignment.ts";
+import { measureRotationLeakage } from "../../../../src/addons/text/encoders/known-plaintext-attack.ts";
+import { buildEmbeddingSpace } from "../../../../src/addons/text/encoders/measure-encoders.ts";
+import { MESSAGE_PAIRS } from "../../../../src/addons/text/encoders/message-pairs.ts";
+import { builtInIntents } from "../../../../src/addons/text/models/sensor/question-sensor.ts";
+import { openEncoder } from "../../../../src/addons/text/neural/open-encoder.ts";
 import type { Found } from "../claim.ts";
 import { SEEDS, typical } from "../trials.ts";
 

@@ -1,7 +1,7 @@
 /** Claims about vectors, their alignment, and hardware for them. */
 
 import { streamKey } from "../../../../models/base/random.ts";
-import { MINI_LM, transformerWork } from "../../../../models/encoder/text/transformer-cost.ts";
+import { MINI_LM, transformerWork } from "../../../../models/encoder/transformer-cost.ts";
 import { anchor } from "../../../../sim/protocol/resonance/alignment/embedding-space.ts";
 import { applyAlignment, procrustes } from "../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";

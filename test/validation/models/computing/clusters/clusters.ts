@@ -1,6 +1,6 @@
 /** Language models on several machines, as others measured them. */
 import { MS_PER_S } from "../../../../../models/base/units.ts";
-import { publishedRuns } from "../../../../../src/features/cluster/published/published-runs.ts";
+import { publishedRuns } from "../../../../../src/addons/language-models/cluster/published/published-runs.ts";
 import type { PublishedModel } from "../../../published.ts";
 import { simulatedTokensPerS } from "./simulate-cluster.ts";
 

@@ -1,8 +1,8 @@
 /** Language models on one computer: whether those of the catalogue are as fast as the real ones. */
 import type { Board } from "../../../../../models/board/board.ts";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
-import type { LanguageModel } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
-import { languageModels } from "../../../../../sim/protocol/resonance/inference/model-catalogue.ts";
+import type { LanguageModel } from "../../../../../src/addons/language-models/protocol/inference/language-model.ts";
+import { languageModels } from "../../../../../src/addons/language-models/protocol/inference/model-catalogue.ts";
 import type { PublishedModel, PublishedRow } from "../../../published.ts";
 import { simulatedTokensPerS } from "./simulate-cluster.ts";
 

@@ -5,11 +5,14 @@ import type { LocalNetwork } from "../../../../../models/link/local-networks.ts"
 import { localNetworks } from "../../../../../models/link/local-networks.ts";
 import { wireBytes } from "../../../../../sim/net/ethernet-overhead.ts";
 import type { MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
-import type { LanguageModel } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
-import { layerCost, outputCost } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
-import type { Cluster, ClusterNetwork } from "../../../../../src/features/cluster/published/published-run.ts";
-import { publishedTokensPerS } from "../../../../../src/features/cluster/published/published-run.ts";
-import { publishedRuns } from "../../../../../src/features/cluster/published/published-runs.ts";
+import type {
+  Cluster,
+  ClusterNetwork,
+} from "../../../../../src/addons/language-models/cluster/published/published-run.ts";
+import { publishedTokensPerS } from "../../../../../src/addons/language-models/cluster/published/published-run.ts";
+import { publishedRuns } from "../../../../../src/addons/language-models/cluster/published/published-runs.ts";
+import type { LanguageModel } from "../../../../../src/addons/language-models/protocol/inference/language-model.ts";
+import { layerCost, outputCost } from "../../../../../src/addons/language-models/protocol/inference/language-model.ts";
 import { medianOf } from "../../../../../src/run/statistics/averages.ts";
 import { defaultInferenceSettings } from "./simulate-cluster.ts";
 

@@ -1,15 +1,21 @@
 /** Simulates a published cluster with the `inference` protocol. */
 
 import { US_PER_S } from "../../../../../models/base/units.ts";
-import { defineComputer } from "../../../../../models/board/computer/computer.ts";
 import { localNetworks } from "../../../../../models/link/local-networks.ts";
 import type { Observer } from "../../../../../sim/observer.ts";
 import type { MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
-import { inference } from "../../../../../sim/protocol/resonance/inference/inference.ts";
-import { type InferenceSettings, inferenceSettings } from "../../../../../sim/protocol/resonance/inference/settings.ts";
 import { World } from "../../../../../sim/world.ts";
 import type { NodeSpec, WorldSpec } from "../../../../../sim/world-spec.ts";
-import type { Cluster, ClusterNetwork } from "../../../../../src/features/cluster/published/published-run.ts";
+import type {
+  Cluster,
+  ClusterNetwork,
+} from "../../../../../src/addons/language-models/cluster/published/published-run.ts";
+import { defineComputer } from "../../../../../src/addons/language-models/models/computers/computer.ts";
+import { inference } from "../../../../../src/addons/language-models/protocol/inference/inference.ts";
+import {
+  type InferenceSettings,
+  inferenceSettings,
+} from "../../../../../src/addons/language-models/protocol/inference/settings.ts";
 import { buildLinkNetwork } from "../../../../../src/run/setup/link-network.ts";
 import { describeMachines } from "../../../../../src/run/setup/machines.ts";
 import { parseTimeUs } from "../../../../../src/scenario/quantity.ts";

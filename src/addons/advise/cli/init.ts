@@ -1,0 +1,44 @@
+/** `resonance init`: drafts a scenario for a user's log. */
+
+import * as Command from "effect/cli/Command";
+import * as Effect from "effect/Effect";
+import { shellCommand } from "../../../../models/base/shell-command.ts";
+import { wrongInput } from "../../../cli/failure.ts";
+import { argument, json, textFlag } from "../../../cli/flags.ts";
+import { attemptRead } from "../../../cli/interruption.ts";
+import { writeNewFile } from "../../../cli/new-file.ts";
+import { jsonText, print, printToStderr, programName } from "../../../cli/terminal.ts";
+import { logOptions, toLogReadOptions } from "./log-options.ts";
+
+const file = argument("file", "A log of readings, such as a CSV file");
+const unit = textFlag("unit", "unit", 'The unit of the readings, e.g. "°C"');
+const alarm = textFlag(
+  "alarm",
+  "rule",
+  'Which readings must not be missed: ">62 °C", "<5 °C or >30 °C", "10 °C in 15 min"',
+);
+const out = textFlag("out", "file", "Write the scenario to this file, which must not exist yet, instead of stdout");
+
+export const init = Command.make(
+  "init",
+  { file, alarm, unit, out, json, ...logOptions },
+  Effect.fnUntraced(function* ({ file, alarm, unit, out, json, ...logFlags }) {
+    const { draftForLog } = yield* Effect.promise(() => import("../draft/index.ts"));
+    const { parseAlarmOption } = yield* Effect.promise(() => import("../logs/advice-options.ts"));
+    const { readMeshFile } = yield* Effect.promise(() => import("../mesh/mesh-file.ts"));
+    const mesh = yield* attemptRead(() => readMeshFile(file));
+    if (mesh !== undefined) {
+      const cause = `${file} contains no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;
+      return yield* wrongInput(cause, `${shellCommand(programName(), "advise", file)} answers questions about a mesh.`);
+    }
+    const hints = toLogReadOptions(logFlags);
+    const draft = yield* attemptRead(() => draftForLog(file, out, { alarm: parseAlarmOption(alarm), hints, unit }));
+    if (out !== undefined) yield* writeNewFile(out, draft.scenario);
+    if (json) return yield* print(jsonText(draft));
+    yield* printToStderr(...draft.notes);
+    if (out === undefined) return yield* print(draft.scenario);
+    yield* printToStderr(
+      `Wrote ${out}. Review its comments, then: ${shellCommand(programName(), "run", out, "--out", "FOLDER")}`,
+    );
+  }),
+).pipe(Command.withDescription("Write a first scenario for a log of readings: columns, range, alarm, protocols"));

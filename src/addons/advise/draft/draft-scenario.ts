@@ -1,0 +1,95 @@
+/** Drafts a runnable scenario from a sensor log. */
+import { relative, resolve, sep } from "node:path";
+import { baseName } from "../../../../models/data/recording/windows-file.ts";
+import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
+import { formatLogSummary, summarizeLog } from "../../../features/log-summary/log-summary.ts";
+import { detectLog } from "../../../input/log/detect-log.ts";
+import { detectTextLog } from "../../../input/log/detect-text-log.ts";
+import type { LogHints } from "../../../input/log/log-hints.ts";
+import type { PriorityColumn } from "../../../input/log/text-columns.ts";
+import { parseQuantity } from "../../../scenario/quantity.ts";
+import { checkAlarmFits, type ParsedAlarm } from "./alarm-option.ts";
+import { draftTextScenario, renderNumericScenario } from "./scenario-template.ts";
+import { findValueRange, suggestSettings, type ValueRange } from "./suggest-settings.ts";
+
+export interface DraftOptions {
+  /** Whether these columns will each be read as a node afterwards, so that no note need suggest it. */
+  readonly readsAll?: (columns: readonly string[]) => boolean;
+  readonly hints?: LogHints | undefined;
+  /** The unit of the readings. */
+  readonly unit: string | undefined;
+  /** Default: example limits that the log reaches. */
+  readonly alarm?: ParsedAlarm | undefined;
+  /** The folder that will hold the scenario. */
+  readonly folder: string;
+}
+
+/** The range of one node's readings. */
+export interface NodeRange extends ValueRange {
+  readonly node: string;
+}
+
+/** A drafted scenario, with notes on its log. */
+export interface ScenarioDraft {
+  readonly text: string;
+  /** The log holds texts instead of readings. */
+  readonly isTextLog: boolean;
+  /** The unit of the readings, if known. */
+  readonly unit?: string | undefined;
+  /** A summary of the log, then any warnings. */
+  readonly sentences: readonly string[];
+  /** One per node named in the log. */
+  readonly ranges: readonly NodeRange[];
+  /** Over the whole log; `undefined` for text logs. */
+  readonly extremes?: ValueRange;
+  /** Text logs: a column that may mark events, if no event values were given. */
+  readonly priority?: PriorityColumn | undefined;
+  /** Columns that may be separate sensors, of which only the first is read. */
+  readonly alike: readonly string[];
+}
+
+/**
+ * Drafts a scenario for the log at path `file`.
+ * @throws {SettingError} if the log cannot be replayed
+ */
+export function draftScenario(file: string, log: LogText | string, options: DraftOptions): ScenarioDraft {
+  const fileName = baseName(file);
+  const content = typeof log === "string" ? toLogText(log) : log;
+  const path = scenarioPath(options.folder, file);
+  const texts = detectTextLog(content, fileName, options.hints);
+  if (texts !== undefined) {
+    checkAlarmFits(options.alarm, { isTextLog: true }, fileName);
+    return { ...draftTextScenario(texts, path), isTextLog: true, ranges: [], alike: [] };
+  }
+  const detected = detectLog(content, fileName, options.hints);
+  const { rows } = detected;
+  const { nodes } = detected.recordings;
+  const isOneColumn = options.readsAll?.(detected.alikeValues) !== true;
+  const summary = summarizeLog(isOneColumn ? detected : { ...detected, alikeValues: [] });
+  const { alarm } = options;
+  const unit = options.unit ?? usableUnit(detected.unit) ?? alarm?.unit;
+  checkAlarmFits(alarm, { isTextLog: false, unit }, fileName);
+  const suggestion = suggestSettings(nodes.map(({ values }) => values));
+  const text = renderNumericScenario(detected, path, suggestion, { unit, alarm: alarm?.rule });
+  return {
+    text,
+    isTextLog: false,
+    unit,
+    sentences: [formatLogSummary(summary), ...summary.warnings.map((warning) => `Note: ${warning}`)],
+    alike: detected.alikeValues,
+    ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at]!.values]) })),
+    extremes: findValueRange([rows.values]),
+  };
+}
+
+/** A file's path as a scenario in `folder` names it. */
+export function scenarioPath(folder: string, file: string): string {
+  return relative(resolve(folder), resolve(file)).split(sep).join("/");
+}
+
+/** Normalises a unit; `undefined` if scenarios cannot parse it. */
+function usableUnit(unit: string | undefined): string | undefined {
+  if (unit === undefined) return undefined;
+  const short = unit.replace(/^deg(?:rees?)?\.?\s?([CF])$/i, (_, letter: string) => `°${letter.toUpperCase()}`);
+  return parseQuantity("sensor", `1 ${short}`).ok ? short : undefined;
+}

@@ -1,0 +1,130 @@
+/** Reports how a log or mesh file is parsed, for `resonance inspect`. */
+
+import { baseName } from "../../../../models/data/recording/windows-file.ts";
+import type { LogText } from "../../../../models/data/table/sample.ts";
+import { findGaps, traceWarnings } from "../../../../models/sensor/csv/csv-warnings.ts";
+import { ABSENT_PERIODS } from "../../../../models/sensor/csv/log-sensor.ts";
+import { type Answer, createAnswer, listing } from "../../../../reports/answer/answer.ts";
+import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
+import { printable } from "../../../../reports/terminal-text.ts";
+import {
+  formatLogSummary,
+  formatLogTime,
+  formatValueColumns,
+  type LogSummary,
+  summarizeLog,
+  timeKind,
+} from "../../../features/log-summary/log-summary.ts";
+import {
+  formatMessageSummary,
+  formatPriorityPrompt,
+  inspectTextLog,
+  type TextLogInspection,
+} from "../../../features/log-summary/text-log-summary.ts";
+import { detectLog } from "../../../input/log/detect-log.ts";
+import { detectTextLog } from "../../../input/log/detect-text-log.ts";
+import type { LogHints } from "../../../input/log/log-hints.ts";
+import { openLog } from "../../../platform/node/open-log.ts";
+import { formatFigure } from "../../../run/text/text-format.ts";
+import { type MeshSummary, readMeshFile, summarizeMesh } from "../mesh/mesh-file.ts";
+
+export interface Inspection<Summary = LogSummary | TextLogInspection> {
+  /** What `--json` prints. */
+  readonly data: Summary;
+  readonly answer: Answer;
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Summarises a numeric or text log.
+ * @throws {SettingError} if the log is unreadable or ambiguous
+ */
+export function inspectLogText(log: LogText, fileName: string, hints: LogHints): Inspection {
+  const texts = detectTextLog(log, fileName, hints);
+  if (texts !== undefined) {
+    const data = inspectTextLog(texts);
+    return { data, answer: textLogAnswer(data), warnings: [] };
+  }
+  const detected = detectLog(log, fileName, hints);
+  const { rows, recordings } = detected;
+  const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
+  const warnings = traceWarnings({ fileName, rows, recordings, gaps, listed: undefined, traces: [], noun: "reading" });
+  const data = summarizeLog(detected, warnings);
+  return { data, answer: numericLogAnswer(data), warnings: data.warnings };
+}
+
+/**
+ * Summarises a log or mesh file.
+ * @throws {SettingError} if it is unreadable or ambiguous
+ */
+export function inspectFile(file: string, hints: LogHints): Inspection<unknown> {
+  const mesh = readMeshFile(file);
+  if (mesh === undefined) return inspectLogText(openLog(file), baseName(file), hints);
+  const data = summarizeMesh(mesh, baseName(file));
+  return { data, answer: meshAnswer(data), warnings: data.warnings.map(printable) };
+}
+
+/** A one-sentence summary, followed by a labelled line for each detail that is not empty. */
+function inspectionAnswer(summary: string, details: { readonly [label: string]: string }): Answer {
+  const lines = Object.entries(details).flatMap(([label, text]) =>
+    text === "" ? [] : [`  ${label.padEnd(8)} ${printable(text)}`],
+  );
+  return createAnswer({ headline: [summary], sections: [listing("details", "", lines)] });
+}
+
+const MAX_LISTED_NAMES = 8;
+
+function formatNames(names: readonly string[], suffix = ""): string {
+  const rest = names.length - MAX_LISTED_NAMES;
+  if (names.length === 0) return "";
+  return `${names.slice(0, MAX_LISTED_NAMES).join(", ")}${rest > 0 ? ` and ${count(rest)} more` : ""}${suffix}`;
+}
+
+function numericLogAnswer(log: LogSummary): Answer {
+  const { time, timeForm, zone, unit, metric, node, nodes, otherValues, first, last } = log;
+  const kind = timeKind(log);
+  const formatReading = (reading: typeof first) =>
+    `${reading.value} at ${formatLogTime(reading.time, kind)}${reading.node === null ? "" : ` (${reading.node})`}`;
+  return inspectionAnswer(formatLogSummary(log), {
+    time: `${time} (${timeForm}${kind !== "instant" ? "" : `; ${zone === null ? "UTC" : zone.join(", ")}`})`,
+    reading: `${formatValueColumns(log)}${unit === null ? "" : ` in ${unit}`}${metric === null ? "" : ` of ${metric}`}`,
+    or: otherValues.length === 0 ? "" : `${otherValues.slice(0, 12).join(", ")} (--value)`,
+    nodes:
+      nodes.length === 0 ? "not distinguished" : `${count(nodes.length)} by ${node ?? "column"}: ${formatNames(nodes)}`,
+    first: formatReading(first),
+    last: formatReading(last),
+  });
+}
+
+function textLogAnswer(log: TextLogInspection): Answer {
+  const { columns, eventValues, priority } = log;
+  const values = eventValues === null ? "" : ` = ${eventValues.join(", ")}`;
+  const noEvents = "no column, such as event, holds the topic of a text, so missed events are not known";
+  return inspectionAnswer(formatMessageSummary(log), {
+    time: columns.timestamp,
+    text: columns.text,
+    nodes: columns.node ?? "not distinguished; name their column with --node COLUMN",
+    events: columns.event !== undefined ? columns.event + values : priority ? formatPriorityPrompt(priority) : noEvents,
+  });
+}
+
+const QUALITY_LABELS: { readonly [kind: string]: string } = { snr: "SNR", rssi: "RSSI", loss: "frame loss" };
+
+function meshAnswer(mesh: MeshSummary): Answer {
+  const { file, kind, nodes, links, linksOf, quality, placed, roles } = mesh;
+  const boards = Object.entries(mesh.hardware).toSorted((a, b) => b[1] - a[1]);
+  const scope = linksOf === null ? "" : `; only the neighbours of ${linksOf}`;
+  return inspectionAnswer(`${file}: ${kind}, with ${formatCountWithNoun(nodes.length, "node")}.`, {
+    nodes: formatNames(nodes),
+    position: placed === nodes.length ? "known for all" : placed === 0 ? "not known" : `known for ${count(placed)}`,
+    extent: mesh.extentM?.map((spanM) => `${formatFigure(spanM)} m`).join(" × ") ?? "",
+    links: links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${scope}`,
+    gateway: formatNames(roles.gateway) || "not named (gatewayNodes names one)",
+    relays: formatNames(roles.relay),
+    leaves: formatNames(roles.leaf),
+    "on mains": formatNames(mesh.onMains),
+    boards: boards.map(([name, total]) => `${count(total)} ${name}`).join(", "),
+    isolated: formatNames(mesh.alone, ": no link is known"),
+    apart: formatNames(mesh.apart, ": disconnected from the largest component"),
+  });
+}

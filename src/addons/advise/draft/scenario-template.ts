@@ -1,0 +1,254 @@
+/** YAML templates of the scenarios drafted for numeric and text logs. Their comments explain each guessed value. */
+
+import type { TableFormat } from "../../../../models/data/table/format.ts";
+import { count, duration } from "../../../../reports/number-format.ts";
+import {
+  formatMessageSummary,
+  formatPriorityPrompt,
+  inspectTextLog,
+} from "../../../features/log-summary/text-log-summary.ts";
+import type { DetectedLog } from "../../../input/log/detect-log.ts";
+import type { DetectedTextLog } from "../../../input/log/detect-text-log.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
+import type { SuggestedLimits, SuggestedSettings } from "./suggest-settings.ts";
+
+/** Total over all nodes: about half a minute of computing on a typical machine. */
+const MAX_FIRST_RUN_SAMPLES = 250_000;
+const HOUR_S = 3600;
+const DAY_S = 24 * HOUR_S;
+
+/**
+ * Renders the scenario for a numeric log.
+ * @param path the log's path relative to the scenario's folder
+ * @param given the unit, and the alarm rule in scenario form; without a rule, example limits that the log reaches are used
+ */
+export function renderNumericScenario(
+  log: DetectedLog,
+  path: string,
+  suggestion: SuggestedSettings,
+  { unit, alarm }: { readonly unit: string | undefined; readonly alarm: FreeSettings | undefined },
+): string {
+  const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
+  const { range, tolerance, threshold, dimensions } = suggestion;
+  return `${openingLines(log, "readings")}
+${durationLine(log)}
+
+# Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
+${nodesComment(log)}
+${deploymentLines(log)}
+
+${sensorLines(log, path)}
+
+${audienceLines(log, suggestion, value, alarm)}
+
+# Resonance's range covers the log's readings with a 10 % margin on either side. Values outside it are indistinguishable.
+${dimensions === undefined ? "" : `# This many dimensions resolve ${value(tolerance)} in this range, but make messages longer.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
+
+# Compared: sending every reading, a deadband at the tolerance, and Resonance with the equivalent threshold
+# (${threshold} of the encoder's range is ${value(tolerance)}).
+protocols:
+  mqtt:
+  mqtt-deadband: { delta: ${value(tolerance)}, payload: compact }
+  mqtt-sn: { delta: ${value(tolerance)}, payload: compact }
+  deadband: { delta: ${value(tolerance)} }
+  resonance: { threshold: ${threshold}, route: flood }
+  resonance-tree: { kind: resonance, threshold: ${threshold}, route: tree }
+`;
+}
+
+type Log = Pick<DetectedLog, "fileName" | "rows" | "recordings">;
+
+/** The log is of one sensor, so all nodes share its readings. */
+const isShared = ({ recordings }: Log): boolean => recordings.nodes.length === 1;
+const spanOf = ({ recordings }: Log) =>
+  recordings.nodes.reduce((us, { timesUs }) => Math.max(us, timesUs.at(-1)!), 0) / 1e6;
+
+function openingLines(log: Log, noun: string): string {
+  const { fileName, rows, recordings } = log;
+  return `# A first scenario for ${printable(fileName)}: ${count(rows.values.length)} ${noun} over ${duration(spanOf(log))}, one every ${duration(recordings.periodUs / 1e6)}.
+# Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
+title: ${formatYamlString(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
+seed: "1"`;
+}
+
+/** Renders example settings for nodes, radio, channel and battery. */
+function deploymentLines(log: Log): string {
+  return `nodes:
+${isShared(log) ? `  count: ${SHARED_LOG_NODES}\n` : ""}  board: nrf52840
+  gateways: 1
+  placement: { kind: grid, spacing: 25 m }
+  mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
+radio: { kind: ieee802154, txPower: 0 dBm, leaves: { kind: sleepy-leaf, pollInterval: 236 s } } # the others sleep, and poll as often as OpenThread does
+reporting: zigbee2mqtt # reports at least 10 s apart, but alarms at once; a heartbeat every hour
+channel: { environment: office } # or factory, urban, open-field: path loss and fading. For your own site: resonance calibrate
+battery: { kind: linear, capacity: 2000 mAh }`;
+}
+
+/** Runs the whole log unless that would take too long. */
+function durationLine(log: Log): string {
+  const [spanS, periodS] = [spanOf(log), log.recordings.periodUs / 1e6];
+  const samples = log.rows.values.length * (isShared(log) ? SHARED_LOG_NODES : 1);
+  if (samples <= MAX_FIRST_RUN_SAMPLES) {
+    return `# The run is as long as the log.${spanS > 2 * DAY_S ? " For a first look at less of it: duration: 1 d" : ""}`;
+  }
+  const part = Math.max(periodS, (spanS * MAX_FIRST_RUN_SAMPLES) / samples);
+  const text = part >= 2 * HOUR_S ? `${Math.floor(part / HOUR_S)} h` : `${Math.ceil(part)} s`;
+  return `duration: ${text} # of ${duration(spanS)}: the whole log is ${count(samples)} samples, which takes a while; without this line all of it is run`;
+}
+
+function nodesComment({ columns: { node }, recordings }: DetectedLog): string {
+  const nodes = recordings.nodes.length;
+  if (nodes === 1)
+    return `# The log covers one sensor: ${SHARED_LOG_NODES} nodes read it, each from a different offset.`;
+  return `# The log has ${count(nodes)} nodes (${node === undefined ? "a column each" : `column ${printable(node)}`}). With a greater count, they are copied: count: ${10 * nodes}`;
+}
+
+/** Formats a value as one-line YAML. */
+function formatYamlFlow(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatYamlFlow).join(", ")}]`;
+  if (typeof value !== "object" || value === null) return String(value);
+  const entries = Object.entries(value).map(([name, inner]) => `${name}: ${formatYamlFlow(inner)}`);
+  return `{ ${entries.join(", ")} }`;
+}
+
+/**
+ * Renders the `audience` section, with the user's alarm or else with example limits.
+ * @param value formats a reading with its unit
+ */
+function audienceLines(
+  { rows, recordings }: Log,
+  { common, perNode, tolerance }: SuggestedSettings,
+  value: (reading: number) => string,
+  alarm: FreeSettings | undefined,
+): string {
+  const example = ({ above }: SuggestedLimits) => `alarm: { above: ${value(above)}, example: true }`;
+  const nodeLines = (perNode ?? []).map((limits, node) => {
+    const start = `    - { node: ${formatYamlString(rows.nodeNames![node]!)}, tolerance: ${value(limits.tolerance)}`;
+    return alarm ? `${start} }` : `${start}, ${example(limits)} } # ${describeEvents(limits)}`;
+  });
+  return [
+    !alarm &&
+      "# The log defines no alarm, so enter your own limits. These are examples that the log reaches, to show what each protocol misses.",
+    "# Differences below the tolerance are ignored: it is 1.5 times the typical step between readings.",
+    "audience:",
+    "  who: sink # the gateway",
+    `  tolerance: ${value(tolerance)}`,
+    alarm
+      ? `  alarm: ${formatYamlFlow(alarm)} # as given`
+      : common && `  ${example(common)} # ${describeEvents(common)}`,
+    `  grace: ${formatPeriodSetting(recordings.periodUs / 1e6)} # an alarm still counts when it arrives up to one reading after the event`,
+    perNode && `  perNode:${alarm ? "" : " # the nodes' readings lie too far apart for one alarm"}`,
+    ...nodeLines,
+  ]
+    .filter(Boolean)
+    .join("\n");
+}
+
+function describeEvents({ share, events, detected }: SuggestedLimits): string {
+  if (events === 0) return "never reached: the log's readings differ by no more than noise";
+  const percent = Number((100 * share).toPrecision(3));
+  const timesText = events === 1 ? "once" : `${count(events)} times`;
+  const noiseText =
+    detected === events ? "" : `, ${events === 1 ? "" : `${count(events - detected)} of them `}by no more than noise`;
+  return `${percent} % of the readings are at or below it; the log goes above it ${timesText}${noiseText}`;
+}
+
+function sensorLines(log: DetectedLog, path: string): string {
+  const { columns, format, otherValues } = log;
+  const others = otherValues.length === 0 ? "" : ` # or: ${otherValues.slice(0, 8).map(printable).join(", ")}`;
+  return `sensor:
+  kind: csv
+  file: ${formatYamlString(path)}
+  timestamp: ${formatYamlString(columns.timestamp)}
+  value: ${formatYamlString(columns.value)}${others}
+${nodeLine(log, columns.node)}  format: ${formatTableSettings(format)} # how the log is written: "resonance list csv"
+  # windows: failures.json # known failure periods, as a list of [start, end]; these are then the events`;
+}
+
+/** A single-sensor log is shared by all nodes, even if it names the sensor. */
+function nodeLine(log: Log, column: string | undefined): string {
+  return isShared(log) || column === undefined ? "" : `  node: ${formatYamlString(column)}\n`;
+}
+
+/** Formats the `format` setting, omitting defaults. */
+function formatTableSettings(format: TableFormat): string {
+  const { grouped, order, ...others } = format;
+  const nonDefault = { ...others, ...(grouped && { grouped }), ...(order === "newest-first" && { order }) };
+  const entries = Object.entries(nonDefault).filter(([, value]) => value !== undefined);
+  const text = (value: unknown): string =>
+    typeof value === "string" ? formatYamlString(value) : JSON.stringify(value);
+  return `{ ${entries.map(([name, value]) => `${name}: ${text(value)}`).join(", ")} }`;
+}
+
+/** Formats a period in scenario syntax. */
+function formatPeriodSetting(periodS: number): string {
+  return Number.isInteger(periodS) && periodS % 60 === 0 ? `${periodS / 60} min` : `${periodS} s`;
+}
+
+/** Formats a YAML string, quoted only if necessary. */
+function formatYamlString(text: string): string {
+  const isPlain = /^[A-Za-z][\w./-]*$/.test(text) && !/^(true|false|null|yes|no|on|off|y|n)$/i.test(text);
+  return isPlain ? text : JSON.stringify(text);
+}
+
+/** Replaces control characters and lone surrogates. */
+function printable(text: string): string {
+  return text.replace(/\p{Cc}/gu, " ").toWellFormed();
+}
+
+/** Number of nodes that replay a log without a node column. */
+const SHARED_LOG_NODES = 8;
+/** The largest threshold that missed only one fault in the shipped scenario of forty machines. */
+const LETTER_GRAM_THRESHOLD = 0.7;
+
+/**
+ * Renders the scenario for a text log, with notes on how the log was parsed.
+ * @param path the log's path relative to the scenario's folder
+ */
+export function draftTextScenario(detected: DetectedTextLog, path: string) {
+  const { columns, format, recordings, notes, priority, eventValues } = detected;
+  const text = `${openingLines(detected, "messages")}
+
+# Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
+${isShared(detected) ? `# The log has no node column: ${SHARED_LOG_NODES} nodes read it, each from a different offset.\n` : ""}${deploymentLines(detected)}
+
+sensor:
+  kind: text
+  file: ${formatYamlString(path)}
+  timestamp: ${formatYamlString(columns.timestamp)}
+  text: ${formatYamlString(columns.text)}
+${eventLine(detected)}
+${nodeLine(detected, columns.node)}  format: ${formatTableSettings(format)} # how the log is written: "resonance list text"
+
+audience: { who: sink, grace: ${formatPeriodSetting(recordings.periodUs / 1e6)} } # a message still counts when it arrives up to this long after its event
+
+# Letter trigrams need no package. To compare English texts by meaning: { kind: use-lite }, with a threshold of 0.45
+encoder: { kind: letter-grams }
+
+# Compared: sending every message, suppressing exact repeats, and Resonance, which suppresses similar messages.
+# A higher threshold suppresses more, including real changes: "resonance encoders" measures how much.
+protocols:
+  mqtt: { payload: compact }
+  mqtt-deadband: { delta: 0, payload: compact }
+${eventValues === undefined ? "" : "  mqtt-urgent: { kind: mqtt, only: urgent, payload: compact } # by priority: sends only the eventValues\n"}  mqtt-sn: { delta: 0, payload: compact }
+  resonance: { threshold: ${LETTER_GRAM_THRESHOLD}, route: flood }
+  resonance-tree: { kind: resonance, threshold: ${LETTER_GRAM_THRESHOLD}, route: tree }
+`;
+  const prompt = priority === undefined ? [] : [`${formatPriorityPrompt(priority)}.`];
+  const summary = formatMessageSummary(inspectTextLog(detected));
+  return { text, sentences: [summary, ...prompt, ...notes.map((note) => `Note: ${note}.`)], priority };
+}
+
+function eventLine({ columns: { event }, eventValues, priority }: DetectedTextLog): string {
+  if (event !== undefined) {
+    const values =
+      eventValues &&
+      `\n  eventValues: [${eventValues.map(formatYamlString).join(", ")}] # the values that count as events`;
+    return `  event: ${formatYamlString(event)} # the topic of a message: these are the events that must not be missed${values ?? ""}`;
+  }
+  if (priority !== undefined) {
+    const values = priority.values.map(formatYamlString).join(", ");
+    return `  # event: ${formatYamlString(priority.column)} # with those of its values that must not be missed; without them missed events are not known\n  # eventValues: [${values}]`;
+  }
+  return "  # event: COLUMN # if a column holds the topic of a message; without it missed events are not known";
+}

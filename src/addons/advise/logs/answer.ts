@@ -1,0 +1,154 @@
+/** Presents a recommendation: as an `Answer`, and as the data that is stored for its page. */
+
+import { join } from "node:path";
+import { type Answer, createAnswer, type Table, textColumn } from "../../../../reports/answer/answer.ts";
+import { answerText } from "../../../../reports/answer/terminal.ts";
+import { count, duration } from "../../../../reports/number-format.ts";
+import { sweepAgain } from "../../../features/sweep/sweep-again.ts";
+import { halfLifeYears } from "../../../study/conclusion/cost-metric.ts";
+import { medianOverRuns, quartiles } from "../../../study/conclusion/quartiles.ts";
+import { alarmLines } from "../../../views/conclusion/alarm-lines.ts";
+import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
+import {
+  formatCostRange,
+  formatMissedCi,
+  lifeAssumptions,
+  worstCaseNote,
+} from "../../../views/protocols/metric-text.ts";
+import { short } from "../../../views/protocols/primary-metric.ts";
+import type { StudyAdvice } from "../../../views/study/advice.ts";
+import type { Prices } from "./advice-options.ts";
+import { assumedLines } from "./assumptions.ts";
+import { adviceHints, noFaultsNote } from "./hints.ts";
+import type { AdviceResult } from "./index.ts";
+import type { Question } from "./question.ts";
+import { tableColumns } from "./recommendation.ts";
+import { fullHeadline, settingSentences, thresholdText } from "./recommendation-text.ts";
+import { recommendedSummaries } from "./tie-breaking.ts";
+
+/** A terminal shows about one screen; the page has all notes. */
+const TERMINAL = { alarms: 4, lines: 25 };
+const PAGE_ALARMS = 10;
+
+export interface AnswerOptions {
+  readonly prices: Prices;
+  /** Command prefix: "npx resonance". */
+  readonly program: string;
+  /** Shell command that repeats the question with more time. */
+  readonly longerCommand: string;
+}
+
+/** The recommendation for the results in `folder`. */
+export function adviceAnswer(advice: AdviceResult, folder: string, options: AnswerOptions): Answer {
+  const { prices, program, longerCommand } = options;
+  const { question, alarms, study, selected, missing, assumed } = advice;
+  const notes = (hints: readonly string[]): readonly string[] => [
+    ...alarmLines(alarms, TERMINAL.alarms, study.clock, selected?.label),
+    ...hints,
+    ...noFaultsNote(advice),
+    ...assumedLines(assumed, "with flags"),
+    ...lifetimeNotes(advice),
+  ];
+  const answerWith = (hints: readonly string[]): Answer =>
+    createAnswer({
+      title: `Protocols for ${count(question.nodes)} ${question.nodes === 1 ? "node" : "nodes"}, best first`,
+      tables: [adviceTable(advice, prices)],
+      headline: [fullHeadline(advice)],
+      method: settingSentences(advice).join(" "),
+      sections: [{ id: "notes", title: "Notes", lines: notes(hints) }],
+      figures: [{ title: "Report", path: join(folder, "report.html") }],
+      next: [
+        ...(missing === undefined ? [] : [{ purpose: "For a final answer", command: longerCommand }]),
+        sweepAgain(program, folder),
+      ],
+    });
+  const hints: string[] = [];
+  for (const hint of adviceHints(advice)) {
+    const text = answerText(answerWith([...hints, hint])).trimEnd();
+    if (text.split("\n").length <= TERMINAL.lines) hints.push(hint);
+  }
+  // The closing line displaces no hint.
+  return { ...answerWith(hints), validation: study.validation?.text };
+}
+
+/** One column per protocol, best first. */
+export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
+  const { question, metric, adviceFor } = advice;
+  const summaries = tableColumns(advice);
+  const row = (id: string, label: string, cell: (one: ArmSummary) => string) => ({
+    id,
+    label,
+    cells: summaries.map(cell),
+  });
+  // In the steady state.
+  const changesPerYear = ({ arm }: ArmSummary) =>
+    question.nodes / (medianOverRuns(arm, halfLifeYears) ?? Number.POSITIVE_INFINITY);
+  const rows = [
+    row("threshold", "sends", (one) => thresholdText(adviceFor(one), question)),
+    row("dutyCycle", sleepersLabel(question), (one) => adviceFor(one).radio),
+    row("lifetime", "network lifetime", (one) => formatCostRange(one, metric)),
+    row("changes", "battery replacements", (one) => `${short(changesPerYear(one))} a year`),
+  ];
+  if (prices !== undefined) {
+    const { battery, visit, currency } = prices;
+    rows.push(row("cost", "cost", (one) => `${short(changesPerYear(one) * (battery + visit))} ${currency} a year`));
+  }
+  if (summaries.some(({ missed }) => missed !== undefined)) {
+    rows.push(row("missed", "missed alarms", ({ missed }) => formatMissedCi(missed)));
+    rows.push(row("delay", "detection delay", delayText));
+  }
+  const columns = summaries.map(({ named }) => textColumn(named.name));
+  return { id: "protocols", caption: "", columns, groups: [{ heading: "", rows }], notes: [] };
+}
+
+/** The recommendation as stored beside its results, which is also what `--json` prints. */
+export function buildPageAdvice(advice: AdviceResult): StudyAdvice {
+  const { answer, alarms, best, selected, question, missing, adviceFor } = advice;
+  return {
+    headline: fullHeadline(advice),
+    sentences: [
+      ...settingSentences(advice),
+      ...alarmLines(alarms, PAGE_ALARMS, advice.study.clock, selected?.label),
+      ...adviceHints(advice),
+      ...noFaultsNote(advice),
+      ...assumedLines(advice.assumed, "without flags"),
+      ...lifetimeNotes(advice),
+    ],
+    confidence: [
+      "The range of missed alarms is a 95 % confidence interval, for alarms like those of the log.",
+      "Lifetime ranges are anytime-valid 95 % intervals, unless they start at the worst case. Lifetimes within 5 % count as equal.",
+    ],
+    arms: best.map((one) => {
+      const armAdvice = adviceFor(one);
+      const settings = `sends ${thresholdText(armAdvice, question)}, ${sleepersLabel(question)} ${armAdvice.radio}`;
+      return { id: one.arm.id, settings, worlds: one.worlds };
+    }),
+    answer: { ...answer, isSettled: answer.isSettled && missing === undefined },
+    alarms,
+    validation: advice.study.validation,
+    ...(advice.broken && { broken: advice.broken }),
+  };
+}
+
+/** What the range of lifetimes means, or what they assume. */
+function lifetimeNotes(advice: AdviceResult): readonly string[] {
+  const { leavesOpen = [] } = advice.study;
+  const chosen = recommendedSummaries(advice);
+  const range = worstCaseNote(chosen.length > 0 ? chosen : advice.best.slice(0, 1), leavesOpen);
+  const note = range === undefined ? lifeAssumptions(leavesOpen) : `Lifetimes are ${range}.`;
+  return note === undefined ? [] : [note];
+}
+
+/** The median detection delay and, if it differs, the maximum: "3 s, at most 40 s". */
+function delayText({ arm }: ArmSummary): string {
+  const delays = arm.worlds.flatMap((world) => world?.detectionDelayS ?? []);
+  const median = quartiles(delays.map(({ p50 }) => p50))?.median;
+  if (median === undefined) return "-";
+  const all = [median, Math.max(...delays.map(({ max }) => max))].map((one) => duration(Math.max(1, Math.ceil(one))));
+  return all[0] === all[1] ? all[0]! : `${all[0]}, at most ${all[1]}`;
+}
+
+/** Names the nodes that duty-cycle their radios. */
+function sleepersLabel({ power }: Question): string {
+  return power.kind === "mains" ? "battery nodes" : "nodes";
+}

@@ -1,0 +1,72 @@
+/** The user's planned deployment, and how it modifies a drafted scenario. */
+
+import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
+import type { RadioOption } from "../../../scenario/radio-options.ts";
+
+/** Omitted fields stay as drafted. Quantities use scenario notation. */
+export interface Deployment {
+  /** Alarm rule: `{ above: "62 °C" }`. */
+  readonly alarm?: FreeSettings | undefined;
+  /** Sensing nodes. */
+  readonly nodes?: number | undefined;
+  /** Width and height of the field, m. */
+  readonly areaM?: readonly [number, number] | undefined;
+  readonly board?: string | undefined;
+  /** Of each node: a charge such as "2000 mAh", or a cell by its name in scenarios, such as "cr2032". */
+  readonly battery?: string | undefined;
+  /** Gateways on mains power. */
+  readonly gateways?: number | undefined;
+  /** Whether relays have mains power; if omitted, both cases are tried. */
+  readonly sockets?: boolean | undefined;
+  /** Link technologies to try, all on one radio. */
+  readonly technologies?: readonly [RadioOption, ...RadioOption[]] | undefined;
+}
+
+/** Applies a deployment to a drafted scenario with `count` nodes. */
+export function applyDeployment(drafted: FreeSettings, deployment: Deployment, count: number): FreeSettings {
+  const { nodes, areaM, battery, gateways, alarm, technologies } = deployment;
+  const board = deployment.board ?? technologies?.[0].board;
+  const radio = technologies?.[0].radio;
+  return {
+    ...drafted,
+    // Settings drafted for another radio do not apply.
+    ...(radio !== undefined &&
+      (drafted.radio as FreeSettings | undefined)?.kind !== radio && { radio: { kind: radio } }),
+    nodes: {
+      ...(drafted.nodes as FreeSettings),
+      ...(nodes !== undefined && { count: nodes }),
+      ...(board !== undefined && { board }),
+      ...(gateways !== undefined && { gateways }),
+      ...(areaM && { placement: gridPlacement(areaM, count) }),
+    },
+    ...(battery && {
+      battery: Object.hasOwn(builtInCatalogues.batteries, battery)
+        ? { kind: battery }
+        : { ...(drafted.battery as FreeSettings), capacity: battery },
+    }),
+    ...(alarm && { audience: withAlarm(drafted.audience as FreeSettings, alarm) }),
+  };
+}
+
+/** Replaces per-node alarms by a single rule. */
+function withAlarm({ perNode, ...audience }: FreeSettings, alarm: FreeSettings): FreeSettings {
+  const withoutAlarms = ((perNode ?? []) as readonly FreeSettings[]).map(({ alarm: _alarm, ...others }) => others);
+  const remaining = withoutAlarms.filter((limits) => Object.keys(limits).length > 1);
+  return { ...audience, alarm, ...(remaining.length > 0 && { perNode: remaining }) };
+}
+
+/** A square grid that spreads the nodes evenly over a rectangle. */
+export function gridPlacement([widthM, heightM]: readonly [number, number], count: number): FreeSettings {
+  const spacingM = Math.sqrt((widthM * heightM) / count);
+  const columns = Math.min(count, Math.max(1, Math.round(widthM / spacingM)));
+  return { kind: "grid", spacing: `${Number(spacingM.toPrecision(3))} m`, columns };
+}
+
+/**
+ * Settings that rank protocols by battery life.
+ * @param mayMiss share of the alarms that may be missed
+ */
+export function rankingSettings(mayMiss: number): FreeSettings {
+  return { by: "battery-life", mayMiss: `${Number((100 * mayMiss).toPrecision(12))} %` };
+}

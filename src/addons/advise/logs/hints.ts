@@ -1,0 +1,155 @@
+/** Notes on a recommendation's certainty and what would change it, one sentence each. */
+
+import { count, duration, formatRoundedDuration } from "../../../../reports/number-format.ts";
+import { describeSilentNodes } from "../../../features/log-summary/log-summary.ts";
+import { commonFaults } from "../../../run/common-faults/common-faults.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
+import { attributeSavings } from "../../../study/conclusion/attribution.ts";
+import { EQUIVALENCE_MARGIN } from "../../../study/conclusion/cost-metric.ts";
+import { describeSavings } from "../../../views/conclusion/result-text.ts";
+import { faultSentences } from "../../../views/faults/fault-text.ts";
+import { formatSeeds, joinList } from "../../../views/protocols/metric-text.ts";
+import { boardCaveats } from "./assumptions.ts";
+import type { AdviceResult } from "./index.ts";
+import { isWithin, partsLengthUs, relativeActivity } from "./log-parts.ts";
+import { findLossyThreshold, lossyThresholdText } from "./lossy-threshold.ts";
+import type { Question } from "./question.ts";
+import { armLifetime } from "./radios/lifetime.ts";
+import type { Readings } from "./readings.ts";
+import { thresholdParameter } from "./search-space.ts";
+import { selfDischargeNotes } from "./self-discharge.ts";
+import { crossValidatedMisses, MIN_ALARMS } from "./thresholds.ts";
+
+const NO_EVENTS_NOTE =
+  "The log marks no events, so the cost of suppression is not known and every message should be sent. Name the event column with --event.";
+const EXAMPLE_ALARMS_NOTE =
+  "The alarm limits are examples derived from the log; missed alarms are meaningful only with your own limits.";
+
+/** Lists the notes, most important first: a terminal shows only those that fit one screen. */
+export function adviceHints(advice: AdviceResult): readonly string[] {
+  const { question, study, selected, broken } = advice;
+  const { readings, world, mayMiss } = question;
+  const namedSeries = readings.series.flatMap(({ name, timesUs }) => (name === undefined ? [] : [{ name, timesUs }]));
+  const lossy = findLossyThreshold(advice);
+  return [
+    ...(question.isWithoutEvents ? [NO_EVENTS_NOTE] : []),
+    ...(question.traffic ?? []),
+    ...describeSilentNodes(namedSeries).map((note) => `${note}.`),
+    ...(study.hasExampleAlarms ? [EXAMPLE_ALARMS_NOTE] : []),
+    ...validationNotes(advice),
+    ...sensitivityNotes(advice, false),
+    ...boardCaveats([world]).slice(0, 1),
+    ...(selected ? selfDischargeNotes(world.battery as FreeSettings, [armLifetime(selected.arm, mayMiss)]) : []),
+    ...(broken ? faultSentences(broken) : []),
+    ...(lossy ? [lossyThresholdText(lossy, question.sensorUnit)] : []),
+    ...seedNotes(advice),
+    ...relayNotes(question),
+    ...reachNotes(advice),
+    ...delayNotes(readings),
+    ...filteringNotes(advice),
+    ...coverageNotes(advice),
+    ...sensitivityNotes(advice, true),
+  ];
+}
+
+/** What report by exception gains with one and the same protocol, where that is certain. */
+function filteringNotes({ study }: AdviceResult): readonly string[] {
+  const gains = attributeSavings(study).filter(
+    ({ part, comparison, missedMore }) =>
+      part === "silence" && comparison.outcome === "first" && missedMore <= EQUIVALENCE_MARGIN,
+  );
+  return describeSavings(study, gains).map(({ sentence }) => sentence);
+}
+
+/** How well the log's alarms generalise. */
+function validationNotes({ question, best, adviceFor, isUnconfirmed }: AdviceResult): readonly string[] {
+  const { holdoutFromUs, readings, signal, mayMiss, isWithoutEvents } = question;
+  if (isWithoutEvents) return [];
+  if (holdoutFromUs !== undefined) {
+    const validated = isUnconfirmed ? "are not yet validated" : "validated";
+    return [`Settings were tuned on the first half of the log and ${validated} on the second.`];
+  }
+  const alarms = readings.alarms.length;
+  if (alarms === 0) return ["The log has no alarm, so the miss rate is not known."];
+  if (alarms === 1) return ["The log has a single alarm, so the miss rate may not generalise."];
+  const [first] = best;
+  const delta = first && adviceFor(first).delta;
+  const choice = thresholdParameter(question, first?.arm.protocol);
+  const caveat =
+    alarms < 2 * MIN_ALARMS
+      ? `The log has only ${count(alarms)} alarms`
+      : "The log has few alarms in one of its halves";
+  if (delta === undefined || choice === undefined) return [`${caveat}, so the miss rate may not generalise.`];
+  const misses = crossValidatedMisses(choice.trials ?? [], signal, mayMiss, delta);
+  return [
+    `${caveat}, so the miss rate may not generalise. In two-fold cross-validation the threshold misses ${misses === 0 ? "none" : count(misses)} of them.`,
+  ];
+}
+
+/** Explains why there are no fault results. Interim answers already state what is missing. */
+export function noFaultsNote({ broken, missing, isInterim, study }: AdviceResult): readonly string[] {
+  if (missing !== undefined || isInterim || (broken !== undefined && faultSentences(broken).length > 0)) return [];
+  const isLong = commonFaults(study.durationS, { gateways: 1, hasRelays: false }, study.warmupS).length > 0;
+  if (!isLong) return ["Faults: none was simulated; that needs a log of more than two hours."];
+  const why = broken === undefined ? "no time was left to simulate any" : "none was simulated";
+  return [`Faults: ${why}. \`resonance sweep scenario.yaml --faults\` simulates them.`];
+}
+
+/** Above this sampling period, the period dominates the detection delay. Our choice. */
+const LONG_PERIOD_S = 60;
+
+/** Notes that delays count from an alarm's first reading, not from its true onset. */
+export function delayNotes({ alarms, periodUs = 0 }: Pick<Readings, "alarms" | "periodUs">): readonly string[] {
+  if (alarms.length === 0 || periodUs < LONG_PERIOD_S * 1e6) return [];
+  const period = duration(Math.round(periodUs / 1e6));
+  return [
+    `Detection delay counts from an alarm’s first reading; with one every ${period}, the true onset may be that much earlier.`,
+  ];
+}
+
+/** Activity ratio beyond which projected lifetimes are biased. Our choice. */
+const MAX_ACTIVITY_RATIO = 1.1;
+
+function coverageNotes({ parts, question }: AdviceResult): readonly string[] {
+  const { readings, holdoutFromUs, signal } = question;
+  const { durationUs, series, alarms } = readings;
+  if (parts === undefined) return [];
+  if (parts.length === 1 && parts[0]![0] === holdoutFromUs && parts[0]![1] >= durationUs) return [];
+  const included = alarms.filter(({ startUs }) => isWithin(parts, startUs)).length;
+  const which = included === alarms.length ? "all of its" : `${count(included)} of its ${count(alarms.length)}`;
+  const [simulated, whole] = [partsLengthUs(parts), durationUs].map((us) => formatRoundedDuration(us / 1e6));
+  const note = `Simulated ${simulated} of the log’s ${whole}${alarms.length === 0 ? "" : `, with ${which} alarms`}.`;
+  const factor = series.length === 0 ? 1 : relativeActivity(parts, readings, signal.noise);
+  if (factor > MAX_ACTIVITY_RATIO)
+    return [`${note} These parts are busier than the rest, so lifetimes are underestimated.`];
+  if (factor < 1 / MAX_ACTIVITY_RATIO)
+    return [`${note} These parts are quieter than the rest, so lifetimes are overestimated.`];
+  return [note];
+}
+
+/** How many nodes need mains power. */
+function relayNotes({ power, relays, nodes }: Question): readonly string[] {
+  if (power.kind === "batteries" || relays === undefined) return [];
+  if (relays === 0) return ["Every node reaches the gateway directly, so none needs mains power."];
+  return [`Up to ${count(relays)} of ${count(nodes)} nodes are relays and need mains power.`];
+}
+
+/** @param holds list the variations under which the advice holds, or those under which it fails */
+function sensitivityNotes({ variations }: AdviceResult, holds: boolean): readonly string[] {
+  const words = variations.filter((one) => one.holds === holds && !one.isOutOfReach).map((one) => one.words);
+  if (words.length === 0) return [];
+  return [`${holds ? "The advice also holds" : "Another protocol may be better"} ${joinList(words, "or")}.`];
+}
+
+function reachNotes({ variations }: AdviceResult): readonly string[] {
+  const words = variations.filter((one) => one.isOutOfReach).map((one) => one.words);
+  return words.length === 0 ? [] : [`Most nodes would be out of reach ${joinList(words, "or")}.`];
+}
+
+function seedNotes({ finding, missing, armCount, answer: { isSettled } }: AdviceResult): readonly string[] {
+  const settings = `${count(armCount)} combinations of protocol and settings were tried`;
+  if (missing !== undefined) return [`${settings}.`];
+  const seeds = formatSeeds(finding.judging.length);
+  if (isSettled) return [`${settings}, and the best compared over ${seeds}, at 95 % confidence.`];
+  return [`${settings}. After ${seeds}, the best do not differ significantly.`];
+}

@@ -1,0 +1,169 @@
+/**
+ * Advice on a sensor log, shared by the command, the library and the page: {@link openLogQuestion} → {@link recommendProtocol}, which
+ * searches settings and confirms them on fresh seeds → findings, which `answer.ts` presents. The caller supplies the runner.
+ */
+import { parse } from "yaml";
+import type { LogText } from "../../../../models/data/table/sample.ts";
+import { printable } from "../../../../reports/terminal-text.ts";
+import type { LogHints } from "../../../input/log/log-hints.ts";
+import { ScenarioError } from "../../../platform/node/load-scenario.ts";
+import type { FaultImpactReport } from "../../../run/common-faults/fault-impact.ts";
+import { completedRuns } from "../../../study/conclusion/quartiles.ts";
+import { constantAlarmWarning, substituteAlarmNote } from "../draft/alarm-coverage.ts";
+import { checkAlarmFits } from "../draft/alarm-option.ts";
+import { draftScenario, type ScenarioDraft } from "../draft/draft-scenario.ts";
+import { OptionError, type ParsedOptions, problemSentences } from "./advice-options.ts";
+import { type Assumption, listAssumptions } from "./assumptions.ts";
+import { type Evaluation, evaluateQuestion, type InterimListeners, NothingKnownError } from "./evaluation.ts";
+import { runFaultStage } from "./fault-stage.ts";
+import { BATTERIES } from "./power-plan.ts";
+import { buildQuestion, type LogQuestion, withPowerPlan } from "./question.ts";
+import { compareRadios, type RadioListeners, type RadioRanking } from "./radios/comparison.ts";
+import { testSensitivity, type Variation } from "./sensitivity.ts";
+import type { StageRunner } from "./stages.ts";
+
+/** Receives a status message for the user. */
+export type Notify = (sentence: string) => void;
+
+export interface LogSource {
+  readonly path: string;
+  readonly text: LogText | string;
+  readonly hints: LogHints;
+  /** Unit of the readings. */
+  readonly unit: string | undefined;
+  /** The folder of the scenarios, to which their paths are relative. */
+  readonly folder: string;
+}
+
+/** Fewer columns could be several sensors of one node. Our choice. */
+const NUMBERED_MIN = 3;
+
+/** Explains why each column is read as a node; `undefined` if only the first is read. */
+function columnsAsNodesNote(alike: readonly string[], nodes: number | undefined): string | undefined {
+  if (alike.length > 1 && alike.length === nodes)
+    return `${nodes} nodes, and as many columns of readings: each column is read as a node.`;
+  const names = new Set(alike.map((name) => name.replace(/\d+/g, "#")));
+  if (nodes !== undefined || alike.length < NUMBERED_MIN || names.size !== 1) return undefined;
+  return `${alike.length} columns that differ by a number, such as ${printable(alike[0]!)}: each column is read as a node.`;
+}
+
+/**
+ * Drafts a scenario for a log, and reports how the log was parsed.
+ * @param nodes the user's node count, if given
+ * @throws {SettingError} if the file is not a log
+ */
+export function readLog({ path, text, hints, unit, folder }: LogSource, nodes: number | undefined, notify: Notify) {
+  const readsAll = (alike: readonly string[]) => columnsAsNodesNote(alike, nodes) !== undefined;
+  const draft = draftScenario(path, text, { hints, unit, folder, readsAll });
+  draft.sentences.forEach(notify);
+  return draft;
+}
+
+/**
+ * Reconciles the user's options with a log, and reports any adjustments.
+ * @param first the result of {@link readLog}
+ * @throws {SettingError} if they contradict each other
+ */
+export function openLogQuestion(
+  log: LogSource,
+  first: ScenarioDraft,
+  { alarm, deployment, mayMiss }: ParsedOptions,
+  notify: Notify,
+): LogQuestion {
+  const rereading = columnsAsNodesNote(first.alike, deployment.nodes);
+  if (rereading !== undefined) notify(rereading);
+  const allColumns = { ...log, hints: { ...log.hints, value: "all" } };
+  const draft = rereading === undefined ? first : readLog(allColumns, deployment.nodes, notify);
+  checkAlarmFits(alarm, draft, "the log");
+  const substitute = substituteAlarmNote(draft, alarm);
+  const rule = substitute === undefined ? deployment.alarm : undefined;
+  for (const note of [substitute, constantAlarmWarning(rule, draft.ranges)]) if (note !== undefined) notify(note);
+  return { deployment: { ...deployment, alarm: rule }, mayMiss, drafted: parse(draft.text), alike: draft.alike };
+}
+
+/**
+ * Compares all radios.
+ * @throws {OptionError}, and errors of the runner
+ */
+export function rankRadios(log: LogQuestion, runner: StageRunner, listeners?: RadioListeners): Promise<RadioRanking> {
+  return compareRadios(log, runner, listeners).catch(blameOptions);
+}
+
+/** The user has not seen the generated scenario, so errors in it refer to options. */
+function blameOptions(error: unknown): never {
+  throw error instanceof ScenarioError ? new OptionError(problemSentences(error.problems).join("\n")) : error;
+}
+
+/** A recommendation with its supporting analyses. */
+export interface AdviceResult extends Evaluation {
+  /**
+   * The result with battery-powered relays, if mains power was unspecified. `unknown` if time ran out; `undefined` if not asked for or
+   * irrelevant.
+   */
+  readonly onBatteries: Evaluation | "unknown" | undefined;
+  /** Results of the sensitivity analysis. */
+  readonly variations: readonly Variation[];
+  /** Results under faults; absent if time ran out. */
+  readonly broken?: FaultImpactReport | undefined;
+  /** The defaults that the result rests on. */
+  readonly assumed: readonly Assumption[];
+  /** Marks an interim result. */
+  readonly isInterim?: true;
+}
+
+/** Base name of the scenario and results for battery-powered relays. */
+const NO_MAINS_NAME = "without-sockets";
+
+/**
+ * Finds the best protocol for a log. The simulations depend only on the log and the deployment, so a final answer is the same on every
+ * machine.
+ * @throws {OptionError | NothingKnownError}, and errors of the runner
+ */
+export function recommendProtocol(
+  log: LogQuestion,
+  runner: StageRunner,
+  listeners: InterimListeners<AdviceResult> = {},
+): Promise<AdviceResult> {
+  return computeAdvice(log, runner, listeners).catch(blameOptions);
+}
+
+async function computeAdvice(
+  { drafted, deployment, mayMiss, alike }: LogQuestion,
+  runner: StageRunner,
+  { onFirst, onSoFar }: InterimListeners<AdviceResult>,
+): Promise<AdviceResult> {
+  const question = buildQuestion(drafted, deployment, runner.scenarioPath("judge"), mayMiss);
+  const assumed = listAssumptions(question, deployment, alike);
+  // A planned network often leaves the relays' power supply open, so both cases are covered.
+  const isPowerOpen = deployment.sockets === undefined && question.power.kind === "mains";
+  const pending = { onBatteries: isPowerOpen ? "unknown" : undefined, variations: [], isInterim: true } as const;
+  const toInterim = (evaluation: Evaluation): AdviceResult => ({ ...evaluation, assumed, ...pending });
+  const first = await evaluateQuestion(question, runner, {
+    onFirst: (evaluation) => onFirst?.(toInterim(evaluation)),
+    ...(onSoFar && { onSoFar: (evaluation) => onSoFar(toInterim(evaluation)) }),
+  });
+  onSoFar?.(toInterim(first));
+  const onBatteries = isPowerOpen ? await evaluateOnBatteries(first, runner) : undefined;
+  const isFinal = first.missing === undefined && !runner.isExpired;
+  const variations = isFinal ? await testSensitivity(first, deployment, runner) : [];
+  const broken =
+    isFinal && !runner.isExpired ? await runFaultStage(first, estimateEffort(first, variations), runner) : undefined;
+  return { ...first, assumed, onBatteries, variations, broken };
+}
+
+/** Lower bound on the work so far, in units of one confirmation run. */
+function estimateEffort({ armCount, searchDurationS, study, best }: Evaluation, variations: readonly Variation[]) {
+  const confirmationRuns = study.arms.reduce((sum, arm) => sum + completedRuns(arm).length, 0);
+  return (armCount * searchDurationS) / study.durationS + confirmationRuns + variations.length * best.length;
+}
+
+/** Repeats the evaluation with battery-powered relays in the remaining time. */
+async function evaluateOnBatteries({ question }: Evaluation, runner: StageRunner): Promise<Evaluation | "unknown"> {
+  if (runner.isExpired) return "unknown";
+  try {
+    return await evaluateQuestion(withPowerPlan(question, BATTERIES), runner.subRunner(NO_MAINS_NAME));
+  } catch (error) {
+    if (error instanceof NothingKnownError) return "unknown";
+    throw error;
+  }
+}

@@ -1,0 +1,149 @@
+/** The problem to solve for a log: its network and the settings that protocols can tune. */
+
+import type { Request } from "../../../platform/node/command.ts";
+import { requireOpened, ScenarioError } from "../../../platform/node/load-scenario.ts";
+import { type OpenedScenario, openScenarioText, setupProblem } from "../../../platform/node/scenario-file.ts";
+import { countMultiHopNodes } from "../../../run/setup/connectivity.ts";
+import { buildSensor } from "../../../run/setup/sensor.ts";
+import { SetupError } from "../../../run/setup/setup-error.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
+import type { SweptValue } from "../../../scenario/sweep/axis.ts";
+import type { ScenarioDraft } from "../draft/draft-scenario.ts";
+import { findValueRange } from "../draft/suggest-settings.ts";
+import { boardName } from "./assumptions.ts";
+import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";
+import {
+  applyPowerPlan,
+  choosePowerPlan,
+  countInWorstSeed,
+  countRelays,
+  type PowerPlan,
+  starPowerPlan,
+  topologyScenario,
+} from "./power-plan.ts";
+import { keepFeasible } from "./radios/feasibility.ts";
+import { loadReadings, type Readings } from "./readings.ts";
+import { buildSearchSpace } from "./search-space.ts";
+import { analyzeTexts, type LogAnalysis, TEXT_ENCODER } from "./text-question.ts";
+import { holdoutStartUs, signalStats } from "./thresholds.ts";
+
+/** The user's options, reconciled with the log. */
+export interface LogQuestion extends Pick<ScenarioDraft, "alike">, Pick<Question, "mayMiss"> {
+  /** A scenario for the log, as written. */
+  readonly drafted: FreeSettings;
+  readonly deployment: Deployment;
+}
+
+export interface Question extends LogAnalysis {
+  /** The scenario without protocols. */
+  readonly world: FreeSettings;
+  /** Power supply. Its radio options are the first of `choices`. */
+  readonly power: PowerPlan;
+  /** Relays needed, each of which would need mains power; `undefined` if unknown. */
+  readonly relays: number | undefined;
+  /** Share of the alarms that may be missed. */
+  readonly mayMiss: number;
+  /** Start of the held-out part of the log, which validates settings tuned on the earlier part; `undefined`: the whole log serves both. */
+  readonly holdoutFromUs: number | undefined;
+  readonly sensorUnit: string | undefined;
+  readonly nodes: number;
+  /** The log holds texts instead of readings. */
+  readonly isTextLog?: true;
+  /** Link technology per protocol, if the radio has several. */
+  readonly over?: { readonly [protocol: string]: string };
+}
+
+/** Seed for validating the scenario and for the search. Confirmation uses other seeds. */
+export const SEARCH_SEED = "first look";
+/** Margin on either side of the encoder's range, as a share of the log's span. Our choice. */
+const RANGE_MARGIN = 0.1;
+/** Default encoder dimensions. */
+const DIMENSIONS = 384;
+
+/**
+ * Validates the scenario and analyses the log.
+ * @param drafted scenario for the log; its protocols, encoder and duration are ignored
+ * @param file its future path, to which file names are relative
+ * @throws {ScenarioError}
+ */
+export function buildQuestion(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
+  const question = analyzeDraft(drafted, deployment, file, mayMiss);
+  const { technologies } = deployment;
+  if (technologies === undefined) return question;
+  return keepFeasible(technologies, question, { file, seed: SEARCH_SEED, set: [] });
+}
+
+function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
+  const { protocols: _protocols, duration: _duration, encoder, ...draft } = drafted;
+  const request = { file, seed: SEARCH_SEED, set: [] };
+  const count = deployment.nodes ?? nodeCount(openDraft(draft, request));
+  const deployed = applyDeployment(draft, deployment, count);
+  const { sockets, technologies = [] } = deployment;
+  const devices = technologies[0]?.devices;
+  const relays = devices === undefined ? countRelays(deployed, count, request) : 0;
+  const board = boardName(String((deployed.nodes as FreeSettings).board));
+  const hardware = `${board} boards with ${technologies.map(({ name }) => name).join(" or ")}`;
+  const power = devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardware);
+  const world = applyPowerPlan(power, deployed);
+  const opened = openDraft(world, request);
+  // If most devices of a star network are out of reach, building the world reports it.
+  const unreachable = devices && countInWorstSeed(countMultiHopNodes, topologyScenario(world, count), request);
+  if (unreachable) {
+    const expected = "a gateway in range of each, since no node relays here";
+    const error = new SetupError(["nodes", "placement"], `${unreachable} of ${count} nodes out of reach`, expected);
+    throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
+  }
+  const { sensorUnit } = opened.scenario;
+  const common = { power, relays, mayMiss, sensorUnit, nodes: count };
+  if (opened.scenario.settings.sensor.kind === "text") {
+    const { choices, ...texts } = analyzeTexts(opened, request, mayMiss);
+    return {
+      ...common,
+      ...texts,
+      choices: [power.radio, ...choices],
+      world: { ...world, encoder: { kind: TEXT_ENCODER.kind }, verdict: rankingSettings(mayMiss) },
+      holdoutFromUs: undefined,
+      isTextLog: true,
+    };
+  }
+  const readings = loadReadings(opened, request);
+  const signal = signalStats(readings);
+  const holdoutFromUs = holdoutStartUs(readings);
+  const range = encoderRange(readings);
+  const { protocols, choices } = buildSearchSpace(readings, {
+    ...{ signal, mayMiss, sensorUnit, range },
+    isForTuning: (alarm) => holdoutFromUs === undefined || readings.alarms[alarm]!.startUs < holdoutFromUs,
+    dimensions: (encoder as { readonly dimensions?: number }).dimensions ?? DIMENSIONS,
+  });
+  const inUnit = (value: number): SweptValue => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
+  const ranged = { ...(encoder as FreeSettings), range: range.map(inUnit) };
+  const ranked = { ...world, encoder: ranged, verdict: rankingSettings(mayMiss) };
+  return { ...common, world: ranked, protocols, choices: [power.radio, ...choices], readings, signal, holdoutFromUs };
+}
+
+/** The same question with another power plan. */
+export function withPowerPlan(question: Question, power: PowerPlan): Question {
+  const otherChoices = question.choices.filter((choice) => choice !== question.power.radio);
+  return { ...question, power, world: applyPowerPlan(power, question.world), choices: [power.radio, ...otherChoices] };
+}
+
+/** Opens a scenario without protocols. @throws {ScenarioError} */
+function openDraft(world: FreeSettings, request: Request): OpenedScenario {
+  return requireOpened(openScenarioText(JSON.stringify({ ...world, protocols: { mqtt: {} } }), request));
+}
+
+/** The scenario's node count, or else the number of sensors in its log. */
+function nodeCount({ scenario: { settings }, text }: OpenedScenario): number {
+  return settings.nodes.count ?? buildSensor(settings.sensor, text).nodeNames?.length ?? 1;
+}
+
+/** Covers all readings and alarm limits, with a margin. */
+function encoderRange({ series }: Readings): readonly [number, number] {
+  const limits = series.flatMap(({ alarm }) =>
+    [alarm?.above, alarm?.below, ...(alarm?.outside ?? [])].filter((limit) => limit !== undefined),
+  );
+  const { min, max } = findValueRange(series.map(({ values }) => values));
+  const [low, high] = [Math.min(min, ...limits), Math.max(max, ...limits)];
+  const margin = (high - low || Math.abs(high) || 1) * RANGE_MARGIN;
+  return [Number((low - margin).toPrecision(4)), Number((high + margin).toPrecision(4))];
+}

@@ -1,0 +1,97 @@
+/** Checks, before simulating, which protocols a radio can carry for a log. */
+import { duration } from "../../../../../reports/number-format.ts";
+import type { Protocol } from "../../../../../sim/host.ts";
+import type { Request } from "../../../../platform/node/command.ts";
+import { requireOpened, ScenarioError } from "../../../../platform/node/load-scenario.ts";
+import { openScenarioText, setupProblem } from "../../../../platform/node/scenario-file.ts";
+import { messageAirtime } from "../../../../run/setup/message-fit.ts";
+import { buildProtocol } from "../../../../run/setup/protocol.ts";
+import { SetupError } from "../../../../run/setup/setup-error.ts";
+import { type BuiltWorld, buildWorld } from "../../../../run/setup/world.ts";
+import type { FreeSettings } from "../../../../scenario/description.ts";
+import type { RadioOption } from "../../../../scenario/radio-options.ts";
+import type { Readings } from "../readings.ts";
+import { appliesTo, type SearchSpace, thresholdParameter } from "../search-space.ts";
+
+type LogQuestion = SearchSpace & { readonly world: FreeSettings; readonly readings: Readings };
+
+/** A protocol and the link technology it runs over. */
+interface ProtocolFit {
+  readonly name: string;
+  readonly technology: RadioOption;
+  /** Why the radio cannot carry its messages, if it cannot. */
+  readonly error?: SetupError;
+  /** Readings must be batched: sent singly, they exceed the airtime limit. */
+  readonly mustBatch?: true;
+}
+
+/**
+ * Restricts a question to the protocols that one of `technologies` can carry.
+ * @throws {ScenarioError} if there is none: messages are too long or too frequent
+ */
+export function keepFeasible<Q extends LogQuestion>(
+  technologies: readonly RadioOption[],
+  question: Q,
+  request: Request,
+): Q {
+  const settings = JSON.stringify({ ...question.world, protocols: question.protocols });
+  const { scenario, text } = requireOpened(openScenarioText(settings, request));
+  const built = buildWorld(scenario, text);
+  const fits = Object.keys(question.protocols).flatMap((name): readonly ProtocolFit[] => {
+    try {
+      const { protocol } = buildProtocol(built, name, scenario.settings);
+      const technology = technologies.find((one) => one.carries(protocol));
+      return technology === undefined ? [] : [{ name, technology, ...checkLoad(name, protocol, question, built) }];
+    } catch (error) {
+      if (!(error instanceof SetupError)) throw error;
+      return [{ name, technology: technologies[0]!, error }];
+    }
+  });
+  const feasible = fits.filter(({ error }) => error === undefined);
+  // The last has the fewest layers below it, so its error is due to the radio itself.
+  const lastFit = fits.at(-1);
+  if (feasible.length === 0 && lastFit !== undefined)
+    throw new ScenarioError([setupProblem(request, scenario, lastFit.error)]);
+  const batchPaths = new Set(feasible.flatMap(({ name, mustBatch }) => (mustBatch ? [batchPath(name)] : [])));
+  const isApplicable = (path: string) =>
+    !path.startsWith("protocols.") || feasible.some(({ name }) => appliesTo(path, name));
+  return {
+    ...question,
+    protocols: Object.fromEntries(feasible.map(({ name }) => [name, question.protocols[name]!])),
+    choices: question.choices
+      .filter(({ path }) => isApplicable(path))
+      .map((one) =>
+        batchPaths.has(one.path) ? { ...one, values: one.values.slice(1), labels: one.labels!.slice(1) } : one,
+      ),
+    ...(technologies.length > 1 && {
+      over: Object.fromEntries(feasible.map(({ name, technology }) => [name, technology.name])),
+    }),
+  };
+}
+
+function batchPath(protocol: string): string {
+  return `protocols.${protocol}.batch`;
+}
+
+/** Checks frame size and airtime at the protocol's lowest message rate. */
+function checkLoad(name: string, protocol: Protocol, question: LogQuestion, built: BuiltWorld): Partial<ProtocolFit> {
+  const airtime = messageAirtime(protocol, built);
+  if (airtime === undefined) return {};
+  const { frames, airtimeUs, share } = airtime;
+  const misfit = (found: string, expected: string) => ({ error: new SetupError(["protocols", name], found, expected) });
+  if (frames > 1) return misfit(`messages that take ${frames} frames`, "messages that fit one");
+  const gapUs = messageGapUs(question, name);
+  if (airtimeUs <= share * gapUs) return {};
+  if (question.choices.some((choice) => choice.path === batchPath(name))) return { mustBatch: true };
+  const [every, allowed] = [gapUs, airtimeUs / share].map((us) => duration(Math.max(1, Math.round(us / 1e6))));
+  return misfit(`a message every ${every}`, `at most one every ${allowed}, the legal limit`);
+}
+
+/** Mean interval between a node's messages at the coarsest threshold. */
+function messageGapUs(question: LogQuestion, protocol: string): number {
+  const { series, durationUs } = question.readings;
+  const { deltas = [], trials = [] } = thresholdParameter(question, protocol) ?? {};
+  const reports = trials.find(({ delta }) => delta === deltas.at(-1))?.reports;
+  const readings = series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
+  return (series.length * durationUs) / Math.max(1, reports ?? readings);
+}

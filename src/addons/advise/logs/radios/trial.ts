@@ -1,0 +1,169 @@
+/** Evaluates one radio on a log: finds its best protocol, then varies one assumption at a time. */
+
+import { builtInCatalogues } from "../../../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../../../scenario/description.ts";
+import type { RadioOption } from "../../../../scenario/radio-options.ts";
+import type { Parameters } from "../../../../scenario/sweep/axis.ts";
+import type { Arm } from "../../../../study/study.ts";
+import {
+  armsUnder,
+  type DescribedVariation,
+  doubleSpacing,
+  oneAtATime,
+  siteExponents,
+} from "../../../../study/variations/variation.ts";
+import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";
+import { boardName } from "../assumptions.ts";
+import { bestPerProtocol } from "../best-settings.ts";
+import { planConfirmation } from "../evaluation.ts";
+import type { Question } from "../question.ts";
+import { type Recommendation, recommend } from "../recommendation.ts";
+import { renderScenario } from "../scenario.ts";
+import { searchSettings } from "../search.ts";
+import type { StageRunner } from "../stages.ts";
+import { safeThresholds } from "../thresholds.ts";
+import { armLifetime, compareLifetimes, type Lifetime, NO_LIFETIME } from "./lifetime.ts";
+
+interface RadioVariation extends DescribedVariation {
+  /** Whether it applies to all radios alike. */
+  readonly isCommon?: true;
+  /** What the radio needs then, and did not before: ", if relays are mains-powered". */
+  readonly proviso?: string;
+}
+
+/** Lists the variations: another board, the next duty cycle, other device settings, twice the distance, and other path losses. */
+function listVariations(technology: RadioOption, question: Question, fixed: Parameters): readonly RadioVariation[] {
+  const { world, power } = question;
+  const board = questionBoard(question);
+  const otherBoards = Object.entries(builtInCatalogues.boards)
+    .filter(([name, { radios }]) => name !== board && technology.radio in radios)
+    .map(([value]) => ({ path: "nodes.board", usual: board, value, words: `on ${boardName(value)} boards` }));
+  const { path, values, labels } = power.radio;
+  const dutyCycles = values
+    .slice(1)
+    .map((value, i) => ({ path, usual: values[i]!, value, words: `if nodes ${labels![i + 1]}` }));
+  const proviso = technology.devices === undefined && power.kind === "direct" ? ", if relays are mains-powered" : "";
+  return [
+    ...otherBoards.slice(0, 1),
+    ...dutyCycles.filter(({ usual }) => usual === fixed[path]),
+    ...(technology.others ?? []),
+    ...[...doubleSpacing(world), ...siteExponents(world)].map((one) => ({ ...one, isCommon: true as const, proviso })),
+  ];
+}
+
+/** Sample budgets per search round (all nodes, settings and seeds) and per confirmation run; a comparison takes about 20 s. Our choices. */
+const SAMPLES = { round: 20_000, run: 10_000 };
+/** Seeds that confirm the best protocol, the same for all radios. Our choice. */
+const SEEDS = 4;
+
+/** Reduced search space for battery-powered relays, which are slow to simulate. Our choices. */
+const RELAYING = { protocols: ["mqtt", "mqtt-deadband", "deadband", "resonance"], intervals: 3, seeds: 2 };
+
+/** A radio that can carry the log's readings. */
+export interface RadioCandidate {
+  readonly technology: RadioOption;
+  readonly question: Question;
+  readonly reachM: number;
+}
+
+export interface RadioTrial extends RadioCandidate {
+  /** The best protocol according to the confirmation runs. */
+  readonly recommendation: Recommendation;
+  readonly summary: ArmSummary;
+  readonly life: Lifetime;
+  /** The lifetime in each of those runs. */
+  readonly lives: readonly Lifetime[];
+  /** Single-run lifetimes, unchanged and under each variation. */
+  readonly baseline: Lifetime;
+  readonly variations: readonly { readonly variation: RadioVariation; readonly life: Lifetime }[];
+  /** Scenario file for follow-up runs. */
+  readonly scenario: string;
+}
+
+/**
+ * Runs the search, the confirmation and the variations for one radio.
+ * @returns `undefined` if time ran out or nothing could be simulated
+ */
+export async function runRadioTrial(candidate: RadioCandidate, runner: StageRunner): Promise<RadioTrial | undefined> {
+  const { technology } = candidate;
+  const { power, mayMiss } = candidate.question;
+  const baseQuestion = power.kind === "batteries" ? narrowSearch(candidate.question) : candidate.question;
+  let best = await findBest(technology, baseQuestion, runner);
+  // Missed alarms may be due to the threshold, not the radio: retry with finer ones, then the finest.
+  for (const isLast of [false, true]) {
+    if (best === undefined || armLifetime(best.summary.arm, mayMiss).meetsTarget) break;
+    const { delta } = best.recommendation.adviceFor(best.summary);
+    if (delta !== undefined) best = await findBest(technology, refineBelow(isLast ? 0 : delta, baseQuestion), runner);
+  }
+  if (best === undefined) return undefined;
+  const { question, plan, recommendation, summary } = best;
+  const variations = listVariations(technology, question, plan.fixed);
+  const scenario = renderScenario(question, { ...plan, seeds: 1, ...oneAtATime(variations, true) });
+  const varied = await runner.run("vary", scenario);
+  const lifetimeWith = (variation?: RadioVariation): Lifetime => {
+    const [arm] = armsUnder(varied.study, variations, variation);
+    return arm === undefined ? NO_LIFETIME : armLifetime(arm, mayMiss);
+  };
+  return {
+    ...candidate,
+    question,
+    recommendation,
+    summary,
+    life: armLifetime(summary.arm, mayMiss),
+    lives: recommendation.study.seeds.map((_, world) => armLifetime(summary.arm, mayMiss, world)),
+    baseline: lifetimeWith(),
+    variations: varied.isWhole ? variations.map((variation) => ({ variation, life: lifetimeWith(variation) })) : [],
+    scenario: runner.scenarioPath("judge"),
+  };
+}
+
+/** Searches for the best protocol and settings, and confirms them on other seeds. */
+async function findBest(technology: RadioOption, question: Question, runner: StageRunner) {
+  const isRelaying = question.power.kind === "batteries";
+  const searched = await searchSettings(question, runner, {
+    samples: SAMPLES.round,
+    // One seed is enough when radios sleep.
+    seedCount: isRelaying ? RELAYING.seeds : 1,
+    // Near ties may differ in poor conditions. With relays they seldom do, and there is more to search.
+    isThorough: technology.devices !== undefined,
+  });
+  const [first, ...others] = bestPerProtocol(searched.arms, question);
+  if (first === undefined || !searched.isWhole) return undefined;
+  const lifeIn = (arm: Arm): Lifetime => armLifetime(arm, question.mayMiss);
+  const chosen = others.reduce((best, arm) => (compareLifetimes(lifeIn(arm), lifeIn(best)) < 0 ? arm : best), first);
+  const plan = { ...planConfirmation(question, [chosen], SAMPLES.run), varied: [], seeds: SEEDS };
+  const { study, isWhole } = await runner.run("judge", renderScenario(question, plan));
+  const recommendation = recommend(study, { question, fixed: plan.fixed, isSpent: true });
+  const [summary] = recommendation.best;
+  return summary === undefined || !isWhole ? undefined : { question, plan, recommendation, summary };
+}
+
+/** Keeps the thresholds below `delta` that report all of the log's alarms, or else the finest. */
+function refineBelow(delta: number, question: Question): Question {
+  const choices = question.choices.map((choice) => {
+    if (choice.trials === undefined) return choice;
+    const finer = choice.trials.filter((trial, index) => index === 0 || trial.delta < delta);
+    const deltas = safeThresholds(finer, question.signal, question.mayMiss).map((trial) => trial.delta);
+    return { ...choice, deltas, values: choice.toValue ? deltas.map(choice.toValue) : deltas };
+  });
+  return { ...question, choices };
+}
+
+/** Reduces the protocols and settings to choose from. */
+function narrowSearch({ power, choices, protocols, ...question }: Question): Question {
+  const { values, labels } = power.radio;
+  const step = Math.ceil(values.length / RELAYING.intervals);
+  const isKept = (_: unknown, index: number) => index % step === step - 1;
+  const radio = { ...power.radio, values: values.filter(isKept), labels: labels!.filter(isKept) };
+  return {
+    ...question,
+    power: { ...power, radio, keepAlivesUs: power.keepAlivesUs.filter(isKept) },
+    choices: choices.filter(({ path }) => !path.endsWith(".batch")).map((one) => (one === power.radio ? radio : one)),
+    protocols: Object.fromEntries(Object.entries(protocols).filter(([name]) => RELAYING.protocols.includes(name))),
+  };
+}
+
+/** The board name in a question's scenario. */
+export function questionBoard({ world }: Question): string {
+  return String((world.nodes as FreeSettings).board);
+}

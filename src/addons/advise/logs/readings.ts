@@ -1,0 +1,83 @@
+import type { Request } from "../../../platform/node/command.ts";
+import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
+import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
+import type { AlarmRule } from "../../../run/estimates/alarm-intervals.ts";
+import { rulesFor } from "../../../run/estimates/evaluation-rules.ts";
+import { EventFinder, GroundTruth } from "../../../run/estimates/ground-truth.ts";
+import { buildSensor } from "../../../run/setup/sensor.ts";
+import { type BuiltWorld, buildWorld } from "../../../run/setup/world.ts";
+
+/** One sensor's readings. */
+export interface Series {
+  /** The sensor's name, if the log has several. */
+  readonly name?: string | undefined;
+  /** Ascending, from the start of the log. */
+  readonly timesUs: Float64Array;
+  readonly values: Float64Array;
+  /** `undefined`: no alarms. */
+  readonly alarm: AlarmRule | undefined;
+  /** Largest error at which the sink's estimate counts as correct; default: exact. */
+  readonly tolerance?: number | undefined;
+}
+
+export interface LogAlarm {
+  /** Index of the sensor. */
+  readonly series: number;
+  /** From the start of the log. */
+  readonly startUs: number;
+  readonly endUs: number;
+  /** The preceding reading, or NaN. */
+  readonly before: number;
+}
+
+export interface Readings {
+  /** One per sensor in the log. */
+  readonly series: readonly Series[];
+  /** By sensor, then by time. Each appears once, however many nodes read it. */
+  readonly alarms: readonly LogAlarm[];
+  /** Total readings of all nodes. */
+  readonly samples: number;
+  readonly durationUs: number;
+  /** Typical sampling period; absent for texts. */
+  readonly periodUs?: number;
+  /** An alarm still counts if it arrives within this time after its end. */
+  readonly graceUs: number;
+}
+
+/**
+ * Builds (and so validates) the scenario's world and reads its sensors.
+ * @throws {ScenarioError} if that fails, e.g. for an unreadable log or nodes too far apart
+ */
+export function loadReadings(
+  { scenario, text }: OpenedScenario,
+  request: Request,
+): Readings & Pick<BuiltWorld, "encoding"> {
+  return withSetupErrors(request, scenario, () => {
+    const { world, audience, encoding } = buildWorld(scenario, text);
+    const { nodes } = world;
+    const sensing = nodes.flatMap(({ sensor }, node) => (sensor === undefined ? [] : [{ sensor, node }]));
+    // Further nodes replay the same readings at other offsets.
+    const { nodeNames, durationUs = world.durationUs, periodUs } = buildSensor(scenario.settings.sensor, text);
+    const distinct = sensing.slice(0, nodeNames?.length ?? 1);
+    const series = distinct.map(({ sensor, node }, number): Series => {
+      const { alarm, tolerance } = rulesFor(audience.rules, node);
+      const values = new Float64Array(sensor.count);
+      sensor.read(0, sensor.count, values, new Uint8Array(sensor.count));
+      const timesUs = values.map((_, ordinal) => sensor.timeUs(ordinal));
+      return { name: nodeNames?.[number], timesUs, values, alarm, tolerance };
+    });
+    const samples = sensing.reduce((sum, { sensor }) => sum + sensor.count, 0);
+    const alarms = distinct.flatMap(({ sensor }, number) =>
+      findAlarms(new GroundTruth({ sensor, bootUs: 0 }, durationUs, periodUs), series[number]!.alarm, number),
+    );
+    return { series, alarms, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
+  });
+}
+
+/** The events in the ground truth of the sensor with index `series`. */
+function findAlarms(truth: GroundTruth, rule: AlarmRule | undefined, series: number): readonly LogAlarm[] {
+  const finder = new EventFinder(truth, rule);
+  truth.eachStep((atUs, value) => finder.step(atUs, value));
+  const { startUs = [], endUs = [], before } = finder.events() ?? {};
+  return Array.from(startUs, (us, i) => ({ series, startUs: us, endUs: endUs[i]!, before: before?.[i] ?? Number.NaN }));
+}

@@ -1,0 +1,88 @@
+/** Derives a recommendation from a study, by the same criteria as a sweep of its scenario. */
+
+import type { Parameters } from "../../../scenario/sweep/axis.ts";
+import { sideOf } from "../../../study/conclusion/candidates.ts";
+import { type Answer, buildAnswer } from "../../../study/conclusion/claims.ts";
+import { concludeStudy } from "../../../study/conclusion/conclusion.ts";
+import { aggregateLoggedAlarms, type LoggedAlarm } from "../../../study/conclusion/missed-alarms.ts";
+import type { Arm, Study } from "../../../study/study.ts";
+import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
+import { primaryMetric } from "../../../views/protocols/primary-metric.ts";
+import { factorGroups } from "../../../views/study/factor-groups.ts";
+import type { Question } from "./question.ts";
+import { type TunedParameter, thresholdParameter } from "./search-space.ts";
+import { pickProtocol, type Ranking } from "./tie-breaking.ts";
+
+/** Recommended settings of one protocol. */
+export interface Advice {
+  /** Duty cycling: "listen every 500 ms". */
+  readonly radio: string;
+  /** Further settings, in words: "at QoS −1". */
+  readonly further: readonly string[];
+  /** Reporting threshold in the sensor's unit; `undefined`: report every reading. */
+  readonly delta: number | undefined;
+}
+
+export interface Recommendation extends Ranking {
+  readonly study: Study;
+  readonly answer: Answer;
+  readonly adviceFor: (one: ArmSummary) => Advice;
+  /** The recommended protocol; `undefined` if there are no results. */
+  readonly selected: ArmSummary | undefined;
+  /** Outcome of the log's alarms with that protocol. */
+  readonly alarms: readonly LoggedAlarm[];
+}
+
+interface RecommendOptions {
+  readonly question: Question;
+  /** Settings common to all arms. */
+  readonly fixed: Parameters;
+  /** Whether no more seeds will be run. */
+  readonly isSpent: boolean;
+}
+
+/** Ranks a study's protocols and selects one. */
+export function recommend(study: Study, { question, fixed, isSpent }: RecommendOptions): Recommendation {
+  const conclusion = concludeStudy(study, { isSpent });
+  const metric = primaryMetric(study);
+  const group = factorGroups(study, conclusion, metric)[0]!;
+  const answer = buildAnswer(group.finding);
+  const selected = pickProtocol({ ...group, metric });
+  return {
+    ...group,
+    // Tables, animations and files list the recommended protocol first.
+    best: selected === undefined ? group.best : [selected, ...group.best.filter((one) => one !== selected)],
+    metric,
+    study,
+    answer,
+    adviceFor: ({ arm }) => armAdvice(arm, fixed, question),
+    selected,
+    alarms: selected === undefined ? [] : aggregateLoggedAlarms(selected.arm),
+  };
+}
+
+function armAdvice({ protocol, choices }: Arm, fixed: Parameters, question: Question): Advice {
+  const settings = { ...fixed, ...choices };
+  const { radio } = question.power;
+  const protocolChoices = question.choices.filter(({ path }) => path.startsWith(`protocols.${protocol}.`));
+  const threshold = thresholdParameter(question, protocol);
+  const labelOf = ({ path, values, labels }: TunedParameter) => labels?.[values.indexOf(settings[path]!)] ?? "";
+  return {
+    radio: labelOf(radio),
+    further: [
+      ...protocolChoices.map(labelOf).filter((label) => label !== ""),
+      ...(question.over === undefined ? [] : [`over ${question.over[protocol]}`]),
+    ],
+    delta: threshold?.deltas?.[threshold.values.indexOf(settings[threshold.path]!)],
+  };
+}
+
+/** The protocols shown in the table, best first. */
+export function tableColumns({ best, answer }: Pick<Recommendation, "best" | "answer">): readonly ArmSummary[] {
+  return best.filter(({ arm }) => sideOf(arm) !== "other" || answer.recommended.includes(arm.id));
+}
+
+/** Counts the seeds simulated for all arms. */
+export function completedSeeds({ arms, seeds }: Study): number {
+  return seeds.filter((_, position) => arms.every(({ worlds }) => worlds[position] !== undefined)).length;
+}

@@ -1,0 +1,213 @@
+/** The search space for a log of text messages, and its traffic under each filter, computed without simulation. */
+import type { TextTable } from "../../../../models/base/text-table.ts";
+import { count, formatCoarseDuration } from "../../../../reports/number-format.ts";
+import type { Request } from "../../../platform/node/command.ts";
+import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
+import type { BuiltWorld } from "../../../run/setup/world.ts";
+import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
+import { joinList } from "../../../views/protocols/metric-text.ts";
+import { loadReadings, type Readings, type Series } from "./readings.ts";
+import { otherParameters, type SearchSpace } from "./search-space.ts";
+import { type SignalStats, safeThresholds, type ThresholdTrial } from "./thresholds.ts";
+
+type Log = Pick<Readings, "series" | "alarms" | "durationUs">;
+
+/** What a filter sends of a log, assuming instant, lossless delivery. */
+export interface FilteredLog {
+  /** Indices of the texts sent. */
+  readonly texts: readonly number[];
+  /** Per alarm, whether it is reported. */
+  readonly detected: readonly boolean[];
+  /** Longest time from the end of a reported alarm to the next message. */
+  readonly staleUs: number;
+}
+
+/** A Resonance threshold evaluated on the log. */
+type TextTrial = ThresholdTrial & Pick<FilteredLog, "staleUs">;
+
+/**
+ * Applies a send filter to a log.
+ * @param isSent whether to send a text, given the last one sent (`undefined` at first)
+ */
+export function filterLog(log: Log, isSent: (text: number, last: number | undefined) => boolean): FilteredLog {
+  const texts: number[] = [];
+  let staleUs = 0;
+  const detected = log.series.flatMap(({ timesUs, values }, node) => {
+    let last: number | undefined;
+    const sentUs = Array.from(values).flatMap((text, i) => {
+      if (!isSent(text, last)) return [];
+      last = text;
+      texts.push(text);
+      return [timesUs[i]!];
+    });
+    const nodeAlarms = log.alarms.filter(({ series }) => series === node);
+    return nodeAlarms.map(({ startUs, endUs }, alarm) => {
+      const isDetected = sentUs.some((atUs) => atUs >= startUs && atUs < endUs);
+      const nextUs = sentUs.find((atUs) => atUs >= endUs) ?? log.durationUs;
+      const untilUs = Math.min(nextUs, nodeAlarms[alarm + 1]?.startUs ?? log.durationUs);
+      if (isDetected) staleUs = Math.max(staleUs, untilUs - endUs);
+      return isDetected;
+    });
+  });
+  return { texts, detected, staleUs };
+}
+
+/** Distinct values of a one-byte code. */
+const CODES = 256;
+
+/** Whether a fixed codebook works: one byte suffices, and the log's second half has no new text. Our choice. */
+export function isCodable({ texts }: TextTable, series: readonly Series[]): boolean {
+  if (texts.length > CODES) return false;
+  const rows = series.flatMap(({ timesUs, values }) => Array.from(values, (text, i) => ({ text, us: timesUs[i]! })));
+  const early = rows.sort((a, b) => a.us - b.us).slice(0, rows.length >> 1);
+  return new Set(early.map(({ text }) => text)).size === texts.length;
+}
+
+interface Filter extends Pick<FilteredLog, "detected" | "staleUs"> {
+  readonly how: string;
+  readonly messages: number;
+  /** Bytes of text; `undefined` if vectors are sent. */
+  readonly bytes?: number;
+}
+
+/**
+ * Describes the traffic left by each filter and what it loses.
+ * @param resonance the threshold to compare; `undefined` if no events are defined, so nothing may be filtered
+ */
+export function trafficLines(texts: TextTable, log: Log, resonance: TextTrial | undefined): readonly string[] {
+  const utf8 = new TextEncoder();
+  const lengths = texts.texts.map((text) => utf8.encode(text).length);
+  const applyFilter = (how: string, isSent: Parameters<typeof filterLog>[1]): Filter => {
+    const sent = filterLog(log, isSent);
+    const bytes = sent.texts.reduce((sum, text) => sum + lengths[text]!, 0);
+    return { ...sent, how, messages: sent.texts.length, bytes };
+  };
+  const all = applyFilter("", () => true);
+  const isCoded = texts.texts.length > 1 && isCodable(texts, log.series);
+  const codes = isCoded ? [`A code for each of the ${count(texts.texts.length)} texts takes 1 byte a message.`] : [];
+  const totalText = `${count(all.messages)} messages (${count(all.bytes!)} bytes of text)`;
+  if (resonance === undefined) return [`The log has ${totalText}.`, ...codes];
+  const { urgent } = texts;
+  const filters: readonly Filter[] = [
+    applyFilter("without repetitions", (text, last) => text !== last),
+    ...(urgent === undefined ? [] : [applyFilter("by priority", (text) => urgent.has(text))]),
+    { ...resonance, how: `with Resonance at ${resonance.delta}`, messages: resonance.reports },
+  ];
+  const remaining = filters.map(
+    ({ how, messages, bytes }) => `${count(messages)} ${how}${bytes === undefined ? "" : ` (${count(bytes)} bytes)`}`,
+  );
+  return [`Of the log’s ${totalText}, ${joinList(remaining)} are left to send.`, ...lossLines(filters, all), ...codes];
+}
+
+/** Describes what filtering loses, if anything. */
+function lossLines(filters: readonly Filter[], all: Filter): readonly string[] {
+  const costs = filters.flatMap(({ how, detected, staleUs }) => {
+    const missed = detected.filter((isDetected) => !isDetected).length;
+    const losses: string[] = [];
+    if (missed > 0)
+      losses.push(`${count(missed)} of ${count(detected.length)} alarms ${missed === 1 ? "is" : "are"} missed`);
+    // Even unfiltered, an alarm's end is only seen with the next log entry.
+    if (staleUs > all.staleUs)
+      losses.push(`an alarm stays raised for up to ${formatCoarseDuration(staleUs / 1e6)} after its end`);
+    return losses.length === 0 ? [] : [`${how}, ${joinList(losses)}`];
+  });
+  return costs.length === 0 ? [] : [`The cost of filtering: ${costs.join("; ")}.`];
+}
+
+/** Thresholds to try, finest first. Our choice: nine steps of 0.1. */
+const THRESHOLDS = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+/** The scenario default; it needs no package. */
+export const TEXT_ENCODER = { kind: "letter-grams", dimensions: 384, form: "ternary", numbers: undefined } as const;
+/** Texts are sent verbatim. */
+const VERBATIM = { payload: "compact" };
+/** One number per text, as in a hand-made codebook. */
+const CODED = { payload: "code" };
+/** Protocols that use codes if possible. MQTT keeps full texts, as in most deployments, to show what suppression alone saves. */
+const CODING = ["mqtt-sn", "coap", "mqtt-urgent"];
+/** Protocols that suppress repeated texts. */
+const QUIET = ["mqtt-deadband", "mqtt-sn", "coap"];
+/** Texts have no noise and no distance to a limit. */
+const TEXT_STATS: SignalStats = { resolution: 0, noise: 0, alarmMargin: 0 };
+
+/** The search space and statistics derived from a log. */
+export interface LogAnalysis extends SearchSpace {
+  readonly readings: Readings;
+  readonly signal: SignalStats;
+  /** No events are defined, so the cost of suppression is unknown. */
+  readonly isWithoutEvents?: true;
+  /** For text logs: sentences on the messages and bytes under each filter. */
+  readonly traffic?: readonly string[];
+}
+
+/**
+ * Derives the protocols and settings to try for a log of text messages.
+ * @throws {ScenarioError} if the world cannot be built
+ */
+export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: number): LogAnalysis {
+  const { encoding, periodUs, ...log } = loadReadings(opened, request);
+  // A long gap between texts is no outage, and no numeric limit makes a text an alarm.
+  const series = log.series.map(({ timesUs, values }): Series => ({ timesUs, values, alarm: undefined }));
+  const readings = { ...log, series };
+  const texts = encoding.texts!;
+  const coded = isCodable(texts, series) ? CODED : VERBATIM;
+  const codes = (coded === CODED ? CODING : []).map((name) => ({
+    path: `protocols.${name}.payload`,
+    values: [CODED.payload],
+    labels: ["(codes of 1 byte)"],
+  }));
+  if (log.alarms.length === 0) {
+    const protocols = { mqtt: VERBATIM, "mqtt-sn": coded, coap: coded };
+    return {
+      protocols,
+      choices: [...codes, ...otherParameters(Object.keys(protocols), periodUs)],
+      readings,
+      signal: TEXT_STATS,
+      isWithoutEvents: true,
+      traffic: trafficLines(texts, readings, undefined),
+    };
+  }
+  const trials = tryTextThresholds(encoding, readings);
+  const deltas = safeThresholds(trials, TEXT_STATS, mayMiss).map(({ delta }) => delta);
+  return {
+    protocols: {
+      mqtt: VERBATIM,
+      ...Object.fromEntries(QUIET.map((name) => [name, { delta: 0, ...(CODING.includes(name) ? coded : VERBATIM) }])),
+      ...(texts.urgent && { "mqtt-urgent": { kind: "mqtt", only: "urgent", ...coded } }),
+      resonance: { threshold: deltas[0], route: "tree" },
+    },
+    choices: [
+      { path: "protocols.mqtt-deadband.delta", values: [0], deltas: [0] },
+      // Without a delta, these send every message, like MQTT.
+      ...["mqtt-sn", "coap"].map((name) => ({
+        path: `protocols.${name}.delta`,
+        values: [null, 0],
+        deltas: [undefined, 0],
+      })),
+      { path: "protocols.resonance.threshold", values: deltas, deltas, trials },
+      { path: "protocols.mqtt-urgent.only", values: ["urgent"], labels: ["of an urgent priority"] },
+      ...codes,
+      ...otherParameters(["mqtt", ...QUIET], periodUs),
+    ],
+    readings,
+    signal: TEXT_STATS,
+    traffic: trafficLines(texts, readings, coarsestSafe(trials, mayMiss)),
+  };
+}
+
+/** Finds the events reported at each threshold, assuming instant, lossless delivery. */
+function tryTextThresholds(encoding: BuiltWorld["encoding"], readings: Readings): readonly TextTrial[] {
+  const encoder = builtInCatalogues.encoders[TEXT_ENCODER.kind].build(TEXT_ENCODER, encoding);
+  const distance = (a: number, b: number) => encoder.distance(encoder.encode(a), encoder.encode(b));
+  return THRESHOLDS.map((delta) => {
+    const isChanged = (text: number, last: number | undefined) =>
+      last === undefined || (text !== last && distance(text, last) > delta);
+    const { texts, detected, staleUs } = filterLog(readings, isChanged);
+    return { delta, reports: texts.length, detected, staleUs };
+  });
+}
+
+/** The coarsest threshold that misses no more than allowed, else the finest. */
+function coarsestSafe(trials: readonly TextTrial[], mayMiss: number): TextTrial {
+  const missed = ({ detected }: TextTrial) => detected.filter((isDetected) => !isDetected).length;
+  return trials.findLast((one) => missed(one) <= mayMiss * one.detected.length) ?? trials[0]!;
+}

@@ -1,0 +1,192 @@
+/**
+ * Evaluates reporting thresholds on a log without simulation: the reports that each sends, and the alarms that it misses even with instant,
+ * lossless delivery.
+ */
+import { type AlarmRule, EstimateAlarms } from "../../../run/estimates/alarm-intervals.ts";
+import { detectEvents } from "../../../run/estimates/detection.ts";
+import { findValueRange } from "../draft/suggest-settings.ts";
+import type { Readings, Series } from "./readings.ts";
+
+/** A threshold tried on the log. */
+export interface ThresholdTrial {
+  /** A reading is reported if it differs from the last one reported by more than this, in the sensor's unit. */
+  readonly delta: number;
+  readonly reports: number;
+  /** Per alarm of the log, whether it is detected. */
+  readonly detected: readonly boolean[];
+}
+
+/** Maps a reading to the value reported: itself, or the nearest encoder level. */
+type Quantizer = (reading: number) => number;
+
+/** Selects alarms of the log by index. */
+export type AlarmFilter = (alarm: number) => boolean;
+
+/** Thresholds follow the series 1, 2, 5, 10, … Our choice. */
+const STEPS = [1, 2, 5];
+
+/** Statistics that determine the thresholds to try, in the sensor's unit. */
+export interface SignalStats {
+  /** Resolution: the smallest difference between readings. */
+  readonly resolution: number;
+  /** Typical difference between consecutive readings. */
+  readonly noise: number;
+  /** Distance from normal readings to the nearest alarm limit. */
+  readonly alarmMargin: number;
+}
+
+export function signalStats({ series }: Pick<Readings, "series">): SignalStats {
+  const margins = series.flatMap(({ values, alarm }) => (alarm === undefined ? [] : alarmMargins(values, alarm)));
+  return { ...stepStats(series), alarmMargin: Math.min(Number.POSITIVE_INFINITY, ...margins) };
+}
+
+/** Evaluates all thresholds from below the sensor's resolution up to the log's span, finest first. */
+export function tryThresholds(
+  readings: Readings,
+  { resolution }: SignalStats,
+  quantize: Quantizer = (reading) => reading,
+): readonly ThresholdTrial[] {
+  const { min: low, max: high } = findValueRange(readings.series.map(({ values }) => values));
+  const trials: ThresholdTrial[] = [];
+  for (let power = Math.floor(Math.log10(resolution / 4)); ; power++) {
+    for (const step of STEPS) {
+      const delta = Number(`${step}e${power}`);
+      if (!(delta >= resolution / 4)) continue;
+      if (trials.length > 0 && delta >= high - low) return trials;
+      trials.push(tryThreshold(readings, delta, quantize));
+    }
+  }
+}
+
+/**
+ * Thresholds that miss at most `mayMiss` of the alarms, finest first, starting at the noise level (or below it if that is too coarse). As a
+ * safety margin they stay within half the distance from normal readings to the limit, so that marginal alarms are detected too. If the
+ * limit is too close for that, the margin is one step.
+ */
+export function safeThresholds(
+  trials: readonly ThresholdTrial[],
+  { noise, alarmMargin }: SignalStats,
+  mayMiss: number,
+  isCounted: AlarmFilter = () => true,
+): readonly ThresholdTrial[] {
+  const failing = trials.findIndex(({ detected }) => {
+    const all = detected.filter((_, alarm) => isCounted(alarm));
+    return all.filter((isDetected) => !isDetected).length > mayMiss * all.length;
+  });
+  const passing = trials.slice(0, failing < 0 ? trials.length : Math.max(1, failing));
+  const withinMargin = passing.filter(({ delta }) => delta <= alarmMargin / 2);
+  const safe = withinMargin.length > 0 ? withinMargin : passing.slice(0, Math.max(1, passing.length - 1));
+  const aboveNoise = safe.filter(({ delta }) => delta >= noise);
+  return aboveNoise.length > 0 ? aboveNoise : safe.slice(-1);
+}
+
+/** Share of the non-alarm readings that count as normal. Our choice. */
+const NORMAL_QUANTILE = 0.95;
+
+/** Distance from normal readings to each alarm limit. */
+function alarmMargins(values: Float64Array, { above, below, outside, rate }: AlarmRule): readonly number[] {
+  if (rate !== undefined) return [rate.change];
+  const [low, high] = [outside?.[0] ?? below, outside?.[1] ?? above];
+  const normal = values.filter((value) => !(value < (low ?? value) || value > (high ?? value))).sort();
+  if (normal.length === 0) return [];
+  const at = (share: number) => normal[Math.round(share * (normal.length - 1))]!;
+  return [
+    ...(high === undefined ? [] : [high - at(NORMAL_QUANTILE)]),
+    ...(low === undefined ? [] : [at(1 - NORMAL_QUANTILE) - low]),
+  ];
+}
+
+/** More digits than any sensor has, and fewer than a double keeps. */
+const DIGITS = 9;
+
+/** Statistics of the non-zero differences between consecutive readings. */
+function stepStats(series: readonly Series[]): Pick<SignalStats, "resolution" | "noise"> {
+  const all = new Float64Array(series.reduce((sum, { values }) => sum + values.length, 0));
+  let count = 0;
+  for (const { values } of series) {
+    for (let i = 1; i < values.length; i++) {
+      if (values[i] !== values[i - 1]) all[count++] = Math.abs(values[i]! - values[i - 1]!);
+    }
+  }
+  const differences = all.subarray(0, count).sort();
+  // Round off floating-point error, or a threshold of 0.1 might fall short of a noise of 0.1.
+  const at = (index: number) => Number(differences[index]!.toPrecision(DIGITS));
+  return count === 0 ? { resolution: 1, noise: 1 } : { resolution: at(Math.floor(count / 100)), noise: at(count >> 1) };
+}
+
+function tryThreshold({ series, graceUs, alarms }: Readings, delta: number, quantize: Quantizer): ThresholdTrial {
+  let reports = 0;
+  const detected: boolean[] = [];
+  series.forEach((sensor, index) => {
+    const { timesUs, values, alarm, tolerance } = sensor;
+    const estimate = alarm && new EstimateAlarms(alarm);
+    for (const i of reportedIndices(sensor, delta, quantize)) {
+      reports++;
+      estimate?.step(timesUs[i]!, quantize(values[i]!));
+    }
+    if (estimate === undefined) return;
+    const seriesAlarms = alarms.filter((event) => event.series === index);
+    const events = {
+      startUs: Float64Array.from(seriesAlarms, ({ startUs }) => startUs),
+      endUs: Float64Array.from(seriesAlarms, ({ endUs }) => endUs),
+      before: Float64Array.from(seriesAlarms, ({ before }) => before),
+    };
+    const found = new Set<number>();
+    detectEvents(events, estimate.updates, { grace: graceUs, tolerance }, (event) => found.add(event));
+    detected.push(...seriesAlarms.map((_, event) => found.has(event)));
+  });
+  return { delta, reports, detected };
+}
+
+/** Yields the indices of the readings reported at threshold `delta`. */
+export function* reportedIndices(
+  { values }: Series,
+  delta: number,
+  quantize: Quantizer = (reading) => reading,
+): Generator<number> {
+  let last = Number.NaN;
+  for (let i = 0; i < values.length; i++) {
+    const value = quantize(values[i]!);
+    if (Math.abs(value - last) <= delta) continue;
+    last = value;
+    yield i;
+  }
+}
+
+/** With fewer alarms in either half of a log, a hold-out validation would be dominated by noise. Our choice. */
+export const MIN_ALARMS = 10;
+
+/**
+ * Splits a log for hold-out validation: settings are tuned on the first half and validated on the second.
+ * @returns the start of the second half, moved past any ongoing alarm; `undefined` if a half has too few alarms
+ */
+export function holdoutStartUs({ alarms, durationUs }: Pick<Readings, "alarms" | "durationUs">): number | undefined {
+  let atUs = Math.ceil(durationUs / 2e6) * 1e6;
+  for (const { startUs, endUs } of alarms.toSorted((a, b) => a.startUs - b.startUs)) {
+    if (startUs < atUs && endUs >= atUs) atUs = (Math.floor(endUs / 1e6) + 1) * 1e6;
+  }
+  const before = alarms.filter(({ startUs }) => startUs < atUs).length;
+  return Math.min(before, alarms.length - before) >= MIN_ALARMS ? atUs : undefined;
+}
+
+/**
+ * Two-fold cross-validation: chooses a threshold on every other alarm, counts misses among the rest, and then swaps.
+ * @param delta the threshold chosen on all alarms
+ */
+export function crossValidatedMisses(
+  trials: readonly ThresholdTrial[],
+  signal: SignalStats,
+  mayMiss: number,
+  delta: number,
+): number {
+  // Only the coarsest safe threshold depends on which alarms were used; a finer one was chosen for other reasons and stays.
+  const isCoarsest = safeThresholds(trials, signal, mayMiss).at(-1)?.delta === delta;
+  const missesOutside = (fold: number): number => {
+    const isInFold = (alarm: number) => alarm % 2 === fold;
+    const chosen = isCoarsest
+      ? safeThresholds(trials, signal, mayMiss, isInFold).at(-1)
+      : trials.find((trial) => trial.delta === delta);
+    return chosen?.detected.filter((isDetected, alarm) => !isInFold(alarm) && !isDetected).length ?? 0;
+  };
+  return missesOutside(0) + missesOutside(1);
+}

@@ -1,0 +1,47 @@
+/** Parses a mesh from a tool's export, a neighbour table or a list of positions. */
+
+import type { MeshNode } from "../../../../models/data/site/mesh.ts";
+import { parseMeshTable } from "../../../../models/data/site/mesh-table.ts";
+import { isNeighbourTable } from "../../../../models/data/site/neighbour-table.ts";
+import { hasOnlyPositions, hasPositions } from "../../../../models/data/site/position-table.ts";
+import { readPlacedNodeNames } from "../../../../models/placement/file-placement.ts";
+import { applyNodeNames, type ParsedMesh, parseMesh } from "../../../input/mesh/parse-mesh.ts";
+import { parseLinkList } from "./link-list.ts";
+import { hasStationHeader } from "./station-header.ts";
+
+/**
+ * Parses a mesh; `undefined` if the text is not one.
+ * @param fileName for error messages
+ * @throws SettingError if the mesh is invalid
+ */
+export function parseMeshFile(text: string, fileName: string): ParsedMesh | undefined {
+  const parsed = parseMesh(text);
+  if (parsed !== undefined) return parsed;
+  if (hasStationHeader(text)) return undefined;
+  const isGeoJson = /^\uFEFF?\s*\{[^{}]*"type"\s*:\s*"Feature/u.test(text);
+  const parts = { positions: isGeoJson || hasPositions(text), links: !isGeoJson && isNeighbourTable(text) };
+  if (!parts.positions && !parts.links) return parseLinkList(text);
+  const mesh = parseMeshTable(text, fileName, parts);
+  const nodes = [...new Map(mesh.nodes.map((node) => [node.name, node])).values()];
+  const hasRepeats = nodes.length < mesh.nodes.length && !parts.links;
+  // A few repeats in a plain list of positions are a mistake, which the placement's reader reports.
+  if (hasRepeats && !isGeoJson && 2 * nodes.length > mesh.nodes.length && hasOnlyPositions(text, fileName))
+    readPlacedNodeNames(text, fileName);
+  // Otherwise they indicate a sensor log with position columns.
+  if (nodes.length === 0 || hasRepeats) return undefined;
+  return { ...mesh, kind: isGeoJson ? "GeoJSON" : parts.links ? "a neighbour table" : "a list of positions", nodes };
+}
+
+/** Combines a mesh with a file of positions. Links come from `mesh` and names from `places`; on other conflicts `mesh` wins. */
+export function mergeMeshPositions(mesh: ParsedMesh, places: ParsedMesh): ParsedMesh {
+  const { nodes, links } = applyNodeNames(places, mesh);
+  const byName = new Map<string, MeshNode>(places.nodes.map((node) => [node.name, node]));
+  for (const node of nodes) {
+    const defined = Object.fromEntries(Object.entries(node).filter(([, value]) => value !== undefined));
+    const other = byName.get(node.name);
+    byName.set(node.name, other === undefined ? node : { ...other, ...defined });
+  }
+  const exporterIndex = mesh.nodes.findIndex(({ name }) => name === mesh.linksOf);
+  const { positionNotes } = places;
+  return { ...mesh, nodes: [...byName.values()], links, linksOf: nodes[exporterIndex]?.name, positionNotes };
+}

@@ -1,0 +1,85 @@
+/** Bundles the engine for web workers: one classic script that runs under a strict content security policy. */
+import { resolve } from "node:path";
+import type { InputOptions, OutputChunk, Plugin } from "rolldown";
+
+const here = (path: string) => resolve(import.meta.dirname, path);
+const WORKER = here("../page/engine/worker.ts");
+
+/** Browser replacements for Node modules. */
+const NODE_SUBSTITUTES: { readonly [module: string]: string } = {
+  "node:buffer": here("../platform/node/buffer.ts"),
+  "node:crypto": here("../platform/node/crypto.ts"),
+  "node:fs": here("../platform/node/fs.ts"),
+  "node:path": here("../platform/node/path.ts"),
+  "node:zlib": here("../platform/node/zlib.ts"),
+};
+/** Replacements for our modules that run neural networks or WebAssembly, stream files, wait for threads, or are unused in pages. */
+const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
+  [here("../../text/neural/encode-sync.ts")]: here("../platform/substitutes/encode-sync.ts"),
+  [here("../../text/neural/tfjs-model-files.ts")]: here("../platform/substitutes/tfjs-model-files.ts"),
+  [here("../../../platform/node/user-modules/error-location.ts")]: here("../platform/substitutes/user-modules.ts"),
+  [here("../../../platform/node/user-modules/protocol-objects.ts")]: here("../platform/substitutes/user-modules.ts"),
+  [here("../../../platform/node/user-modules/load-module.ts")]: here("../platform/substitutes/user-modules.ts"),
+  [here("../../../platform/node/guests/guest-code.ts")]: here("../platform/substitutes/user-modules.ts"),
+  [here("../../../platform/node/guests/guest-kinds.ts")]: here("../platform/substitutes/user-modules.ts"),
+  [here("../../../platform/node/text-file.ts")]: here("../platform/substitutes/text-file.ts"),
+  [here("../../../platform/node/packed/unpack-sync.ts")]: here("../platform/substitutes/unpack-sync.ts"),
+  [here("../../../run/tables/run-tables.ts")]: here("../platform/substitutes/run-tables.ts"),
+  [here("../../../run/invariants/invariants.ts")]: here("../platform/substitutes/invariants.ts"),
+  [here("../../../../models/base/hashes.ts")]: here("../platform/substitutes/hashes.ts"),
+  [here("../../../../sim/protocol/resonance/alignment/simd-kernels.ts")]: here(
+    "../platform/substitutes/simd-kernels.ts",
+  ),
+};
+
+/** Result pages cover only their own scenario, so they omit the log adviser. */
+const RESULTS_PAGE_SUBSTITUTES: typeof SOURCE_SUBSTITUTES = {
+  [here("../page/engine/upload-requests.ts")]: here("../platform/substitutes/upload-requests.ts"),
+};
+
+/** Pages that simulate: result pages, and the standalone page, which also accepts logs, meshes and scenarios. */
+export type PageKind = "results" | "own";
+
+const PACKAGES: { readonly [name: string]: string } = {
+  /** The MQTT parser imports all of `bl`, with Node's streams, but uses only this. */
+  bl: "bl/BufferList.js",
+  hysnappy: here("../platform/substitutes/hysnappy.ts"),
+};
+
+const substitutionPlugin = (page: PageKind): Plugin => {
+  const sources = page === "own" ? SOURCE_SUBSTITUTES : { ...SOURCE_SUBSTITUTES, ...RESULTS_PAGE_SUBSTITUTES };
+  return {
+    name: "substitutes",
+    resolveId(id, importer = "") {
+      if (Object.hasOwn(NODE_SUBSTITUTES, id)) return NODE_SUBSTITUTES[id];
+      if (id.startsWith("node:"))
+        throw new Error(
+          `${importer} imports ${id}, which pages do not have: add a substitute to src/addons/browser/bundle/page-engine.ts.`,
+        );
+      if (Object.hasOwn(PACKAGES, id)) return this.resolve(PACKAGES[id]!, importer);
+      return id.startsWith(".") ? sources[resolve(importer, "..", id)] : undefined;
+    },
+  };
+};
+
+/**
+ * Bundles the engine.
+ * @throws Error if the bundler is missing or the engine needs a module that browsers lack
+ */
+export function engineChunk(page: PageKind): Promise<OutputChunk> {
+  return classicScript({
+    input: WORKER,
+    plugins: [substitutionPlugin(page)],
+    // Otherwise unused modules are kept because they read properties on load.
+    treeshake: { propertyReadSideEffects: false },
+  });
+}
+
+/** Bundles a source and its imports into one classic browser script. */
+export async function classicScript(options: InputOptions): Promise<OutputChunk> {
+  const { rolldown } = await import("rolldown");
+  const build = await rolldown({ ...options, platform: "browser" });
+  const { output } = await build.generate({ format: "iife", minify: true, comments: false, codeSplitting: false });
+  await build.close();
+  return output[0];
+}

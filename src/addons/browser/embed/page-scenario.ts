@@ -1,0 +1,60 @@
+/** Prepares the scenario and simulator embedded in a page, leaving out the author's comments and paths. */
+import { basename, dirname, resolve } from "node:path";
+import { parse, stringify } from "yaml";
+import type { PageScenario } from "../../../../reports/page/embedded-simulator.ts";
+import type { Request } from "../../../platform/node/command.ts";
+import { usesCustomCode } from "../../../scenario/custom-modules.ts";
+import { collectFiles, type FileReference } from "../../../scenario/file-references.ts";
+import { parseScenario } from "../../../scenario/load.ts";
+import { applyOverride, readOverrides } from "../../../scenario/overrides.ts";
+import { parseYaml } from "../../../scenario/parse-yaml.ts";
+import { isSettings } from "../../../scenario/shape.ts";
+
+/**
+ * The scenario with its overrides applied, comments removed and paths reduced to base names.
+ * @param text the scenario file's content
+ * @param request its `file` anchors relative paths
+ * @param textOf returns a file to embed, or `undefined` to omit it
+ * @returns `undefined` if this version cannot read the scenario
+ */
+export function pageScenario(
+  text: string,
+  { file, set, seed }: Request,
+  textOf: (file: FileReference) => string | undefined,
+): PageScenario | undefined {
+  const loaded = parseScenario(text, { file, set, ...(seed !== undefined && { seed }) });
+  if (!loaded.ok) return undefined;
+  const { settings } = loaded.scenario;
+  const { sweep: _sweep, repeat: _repeat, ...root } = parse(text) as { [name: string]: unknown };
+  for (const override of readOverrides(set, undefined).overrides) applyOverride(root, override);
+  const files: { [name: string]: string } = {};
+  const missing: string[] = [];
+  const names = new Map<string, string>();
+  for (const reference of collectFiles(settings, resolve(dirname(file)))) {
+    const name = names.get(reference.absolute) ?? uniqueName(basename(reference.written.replaceAll("\\", "/")), names);
+    applyOverride(root, { place: "", path: reference.path, value: name });
+    if (names.has(reference.absolute)) continue;
+    names.set(reference.absolute, name);
+    const content = textOf(reference);
+    if (content === undefined) missing.push(name);
+    else files[name] = content;
+  }
+  return { scenario: stringify({ ...root, seed: settings.seed }), seed: settings.seed, files, missing };
+}
+
+/** Whether a scenario with these overrides references user code. Runs none, since rendering a page must not. */
+export function hasUserCode(text: string, set: readonly string[]): boolean {
+  const plain = parseYaml(text, "");
+  if (!plain.ok || !isSettings(plain.value)) return false;
+  for (const override of readOverrides(set, undefined).overrides) applyOverride(plain.value, override);
+  return usesCustomCode(plain.value);
+}
+
+/** Numbers duplicate file names. */
+function uniqueName(name: string, taken: ReadonlyMap<string, string>): string {
+  const names = [...taken.values()];
+  for (let number = 2, free = name; ; number++) {
+    if (!names.includes(free)) return free;
+    free = `${number}-${name}`;
+  }
+}

@@ -1,0 +1,79 @@
+/** Status lines of the animation: the caption and the simulation's progress. */
+
+import { US_PER_MS } from "../../../../../models/base/units.ts";
+import { make, setText } from "../dom.ts";
+import { formatClock, formatRoundedDuration } from "./format.ts";
+import type { RecordingSession } from "./recording-session.ts";
+
+export class ProgressLine {
+  readonly element: HTMLElement;
+  readonly #text = make("span");
+  readonly #rerunButton = make("button", { type: "button", hidden: "" });
+  readonly #durationUs: number;
+
+  /** @param onRerun simulates again, recording from the playhead on */
+  constructor(durationUs: number, onRerun: () => void) {
+    this.#durationUs = durationUs;
+    this.element = make("p", { class: "film-progress" }, this.#text, " ", this.#rerunButton);
+    this.#rerunButton.addEventListener("click", onRerun);
+  }
+
+  update(sessions: readonly RecordingSession[], atUs: number, isShownElsewhere: boolean): void {
+    const problems = sessions.flatMap((one) => one.problems());
+    const windows = sessions.map(({ recording }) => recording.window);
+    const fromUs = Math.max(...windows.map((one) => one.fromUs));
+    const untilUs = Math.min(...windows.map((one) => one.untilUs));
+    const isOutside = atUs < fromUs || (atUs > untilUs && sessions.some(({ recording }) => recording.isFull));
+    const needsRerun = problems.length === 0 && isOutside;
+    this.#rerunButton.hidden = !needsRerun;
+    if (needsRerun) {
+      setText(this.#rerunButton, `Show frames from ${formatClock(atUs)} on${formatRerunTime(sessions, atUs)}`);
+      const kept = `Frames are kept from ${formatClock(fromUs)} to ${formatClock(untilUs)} only`;
+      setText(this.#text, `${kept}: a longer animation takes too much memory.`);
+    } else setText(this.#text, problems.join(" ") || (isShownElsewhere ? "" : this.#progressText(sessions)));
+  }
+
+  #progressText(sessions: readonly RecordingSession[]): string {
+    const untilUs = Math.min(...sessions.map(({ recording }) => recording.untilUs));
+    if (untilUs >= this.#durationUs) return "";
+    const remainingMs = Math.max(...sessions.map((one) => one.msUntil(this.#durationUs) ?? Infinity));
+    if (remainingMs === Infinity) return "The simulation begins …";
+    return `Simulated up to ${formatClock(untilUs)}; finishing in ${formatRoundedDuration(remainingMs * US_PER_MS)}.`;
+  }
+}
+
+/** Extrapolated from the time taken so far. */
+function formatRerunTime(sessions: readonly RecordingSession[], atUs: number): string {
+  const ms = Math.max(...sessions.map((one) => one.msToRerun(atUs)));
+  return Number.isFinite(ms) ? ` (simulates for ${formatRoundedDuration(ms * US_PER_MS)})` : "";
+}
+
+/** Throttled because screen readers announce it. Our choice. */
+const CAPTION_UPDATE_MS = 1000;
+/** The caption above the maps. */
+export class CaptionLine {
+  readonly #caption = make("p", { class: "film-said", role: "status" });
+  /** Not a live region, since its numbers change constantly. */
+  readonly #detail = make("p", { class: "film-more" });
+  readonly element = make("div", { class: "film-headline" }, this.#caption, this.#detail);
+  #lastUpdateMs = 0;
+
+  skipThrottle(): void {
+    this.#lastUpdateMs = 0;
+  }
+
+  update(nowMs: number, sentence: () => string, detail: string): void {
+    setText(this.#detail, detail);
+    if (nowMs - this.#lastUpdateMs < CAPTION_UPDATE_MS) return;
+    this.#lastUpdateMs = nowMs;
+    setText(this.#caption, sentence());
+  }
+}
+
+/** Formats the wait for an instant: "Simulated until 12:03 of 2:00:00, the rest in 14 s." */
+export function formatWaitTime(sessions: readonly RecordingSession[], atUs: number): string {
+  const untilUs = Math.min(...sessions.map(({ recording }) => recording.untilUs));
+  const remainingMs = Math.max(...sessions.map((one) => one.msUntil(atUs) ?? Infinity));
+  if (remainingMs === Infinity) return "The simulation begins …";
+  return `Simulated up to ${formatClock(untilUs)} of ${formatClock(atUs)}; ${formatRoundedDuration(remainingMs * US_PER_MS)} remaining.`;
+}

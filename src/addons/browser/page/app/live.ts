@@ -1,0 +1,38 @@
+/** Entry point of the simulator in a report page, run once it is unpacked. */
+import type { PageScenario } from "../../../../../reports/page/embedded-simulator.ts";
+import { createEngine } from "../engine/client.ts";
+import type { RunSpec } from "../messages.ts";
+import { readEmbeddedPart } from "./embedded-parts.ts";
+import { MissingFilesPrompt } from "./missing-files.ts";
+import type { PageGlobals, ReportPageApi } from "./page-api.ts";
+import { ScenarioStage } from "./scenario-stage.ts";
+
+const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
+let cachedScenario: Promise<RunSpec> | undefined;
+
+/** Resolves once all the scenario's input files are available. */
+async function readScenario(container: HTMLElement): Promise<RunSpec> {
+  const { scenario, files, missing, protocols } = JSON.parse(
+    document.getElementById("live-data")!.textContent!,
+  ) as PageScenario;
+  if (missing.length === 0) return { scenario, files, ...(protocols && { protocols }) };
+  const pendingFiles = new MissingFilesPrompt(missing).ask(container);
+  container.scrollIntoView({ block: "center" });
+  return { scenario, files: { ...files, ...(await pendingFiles) }, ...(protocols && { protocols }) };
+}
+
+const live: ReportPageApi = {
+  run: stage.engine.run,
+  previewLink: stage.previewLink,
+  show: async (part, container) => {
+    cachedScenario ??= readScenario(container);
+    const spec = await cachedScenario;
+    (stage.view ?? stage.begin(container, spec)).show(part);
+  },
+  watch: async ({ seed, set, protocols }, container) => {
+    cachedScenario ??= readScenario(container);
+    const spec = await cachedScenario;
+    (stage.view ?? stage.begin(container, spec)).watch({ asked: { ...spec, seed, set }, protocols });
+  },
+};
+Object.assign(globalThis, { resonanceLive: live } as Partial<PageGlobals>);

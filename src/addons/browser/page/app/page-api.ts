@@ -1,0 +1,35 @@
+/** Interface between a page's small starter script and the unpacked simulator. */
+import type { PageScene } from "../../../../../reports/page/embedded-simulator.ts";
+import type { PageEngine } from "../engine/client.ts";
+import type { PaneId } from "./split-view.ts";
+import type { UploadedFile } from "./uploads.ts";
+
+/** Called by the starter. Elements passed in belong to the callee afterwards. */
+export interface PageApi {
+  /** For scripts: `await resonance.run(yaml)` returns the output of `resonance run FILE --json`. */
+  readonly run: PageEngine["run"];
+  /** Previews the scenario in the page's URL. */
+  readonly previewLink: (place: HTMLElement) => void;
+}
+
+export interface ReportPageApi extends PageApi {
+  /** Opens the animation or the what-if panel. */
+  readonly show: (part: PaneId, place: HTMLElement) => Promise<void>;
+  /** Opens the animation at a missed alarm. */
+  readonly watch: (scene: PageScene, place: HTMLElement) => Promise<void>;
+}
+
+export interface StandalonePageApi extends PageApi {
+  /**
+   * Opens a log, a mesh, or a scenario with its input files.
+   * @param place for the file's view
+   * @param stagePlace for the animation and what-if panel
+   * @returns a status message, or ""
+   */
+  readonly openFiles: (files: readonly UploadedFile[], place: HTMLElement, stagePlace: HTMLElement) => Promise<string>;
+}
+
+export type PageGlobals = typeof globalThis & {
+  resonance?: Pick<PageApi, "run">;
+  resonanceLive?: ReportPageApi & StandalonePageApi;
+};

@@ -1,0 +1,85 @@
+/**
+ * Encodes a scenario in the URL fragment, which is never sent to a server. Decoded content is validated as untrusted data. Input files are
+ * not included: logs are long and may be private.
+ */
+import { US_PER_DAY } from "../../../../../models/base/units.ts";
+import type { AdjustableSettings, RunSpec } from "../messages.ts";
+
+const HASH_PREFIX = "#ask=";
+const COMPRESSION = "deflate-raw";
+/** Our choice: far more than any real scenario needs. */
+const MAX_LINK_CHARS = 32_768;
+const MAX_TEXT_BYTES = 262_144;
+/** Our choice: as many nodes as a page can draw, for a month. */
+const MAX_NODES = 2000;
+const MAX_DAYS = 31;
+
+/** Whether `location.hash` carries a scenario. */
+export function isShareLink(hash: string): boolean {
+  return hash.startsWith(HASH_PREFIX);
+}
+
+/** Returns the URL fragment for a scenario; `undefined` if it needs files or is too long. */
+export async function encodeShareLink({
+  scenario,
+  set = [],
+  moved,
+  seed,
+  files = {},
+}: RunSpec): Promise<string | undefined> {
+  const text = new TextEncoder().encode(JSON.stringify({ scenario, set, moved, seed }));
+  if (Object.keys(files).length > 0 || text.length > MAX_TEXT_BYTES) return undefined;
+  const packed = new Blob([text]).stream().pipeThrough(new CompressionStream(COMPRESSION));
+  const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
+  const encoded = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+  const link = HASH_PREFIX + encoded.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
+  return link.length > MAX_LINK_CHARS ? undefined : link;
+}
+
+/** Decodes a URL fragment; `undefined` if it is corrupt or too long. */
+export async function decodeShareLink(hash: string): Promise<RunSpec | undefined> {
+  if (!isShareLink(hash) || hash.length > MAX_LINK_CHARS) return undefined;
+  try {
+    const encoded = atob(hash.slice(HASH_PREFIX.length).replaceAll("-", "+").replaceAll("_", "/"));
+    const bytes = Uint8Array.from(encoded, (letter) => letter.charCodeAt(0));
+    const text = await readLimited(new Blob([bytes]).stream().pipeThrough(new DecompressionStream(COMPRESSION)));
+    return text === undefined ? undefined : validateRunSpec(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns `undefined` beyond the size limit, since a short link may decompress to gigabytes. */
+async function readLimited(stream: ReadableStream<Uint8Array>): Promise<string | undefined> {
+  const decoder = new TextDecoder("utf-8", { fatal: true });
+  const reader = stream.getReader();
+  let text = "";
+  for (let length = 0; ; ) {
+    const { done, value } = await reader.read();
+    if (done) return text + decoder.decode();
+    length += value.length;
+    if (length > MAX_TEXT_BYTES) {
+      await reader.cancel();
+      return undefined;
+    }
+    text += decoder.decode(value, { stream: true });
+  }
+}
+
+function validateRunSpec(data: unknown): RunSpec | undefined {
+  const { scenario, set, moved = 0, seed } = data as { readonly [key: string]: unknown };
+  const isText = (one: unknown): one is string => typeof one === "string";
+  if (!isText(scenario) || !Array.isArray(set) || !set.every(isText)) return undefined;
+  if (seed !== undefined && !isText(seed)) return undefined;
+  if (typeof moved !== "number" || !Number.isInteger(moved) || moved < 0 || moved > set.length) return undefined;
+  return { scenario, set, ...(moved > 0 && { moved }), ...(seed !== undefined && { seed }) };
+}
+
+/** Returns why a linked scenario is too large to simulate, if it is. */
+export function checkLinkLimits({ nodes, durationUs }: AdjustableSettings): string | undefined {
+  if ((nodes ?? 0) > MAX_NODES)
+    return `It has ${nodes} sensors. Links are limited to ${MAX_NODES}: save the scenario and run it in a terminal.`;
+  if ((durationUs ?? 0) > MAX_DAYS * US_PER_DAY)
+    return `It runs for ${Math.round(durationUs! / US_PER_DAY)} days. Links are limited to ${MAX_DAYS}: save the scenario and run it in a terminal.`;
+  return undefined;
+}

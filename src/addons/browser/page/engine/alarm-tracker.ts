@@ -1,0 +1,115 @@
+/** Tracks samples and alarm detection during a run, by the same rules as the final metrics. */
+import type { World } from "../../../../../sim/world.ts";
+import {
+  type Alarm,
+  createEstimateRecord,
+  evaluateAlarms,
+  findAlarmEvents,
+} from "../../../../features/explain/alarms.ts";
+import type { EventIntervals } from "../../../../run/estimates/detection.ts";
+import type { EstimateRecord } from "../../../../run/estimates/estimate-record.ts";
+import { GroundTruth } from "../../../../run/estimates/ground-truth.ts";
+import type { BuiltScenario } from "../../../../run/setup/build.ts";
+import type { EVENT_KINDS } from "../messages.ts";
+
+export type EmitEvent = (atUs: number, node: number, what: (typeof EVENT_KINDS)[number], value?: number) => void;
+/** Called once an alarm is known to be detected or missed. */
+export type OnAlarmDecided = (alarm: Alarm) => void;
+
+interface TrackedNode {
+  readonly node: number;
+  readonly truth: GroundTruth;
+  readonly events: EventIntervals;
+  /** Numbers of samples, alarm onsets and alarm ends already emitted. */
+  samples: number;
+  onsetCount: number;
+  endCount: number;
+  /** Indices of undecided alarms. */
+  readonly open: Set<number>;
+}
+
+export class AlarmTracker {
+  /** Must be added to the run's observers. */
+  readonly observer: EstimateRecord;
+  readonly #built: BuiltScenario;
+  readonly #nodes: readonly TrackedNode[];
+
+  constructor(built: BuiltScenario) {
+    const { world, audience } = built;
+    this.#built = built;
+    this.observer = createEstimateRecord(built);
+    this.#nodes = world.nodes.flatMap(({ sensor, bootUs }, node): readonly TrackedNode[] => {
+      if (sensor === undefined) return [];
+      const truth = new GroundTruth(world.nodes[node]!, world.durationUs, audience.samplePeriodUs);
+      const events = findAlarmEvents(built, node);
+      return [
+        { node, truth, events, samples: sensor.countBefore(bootUs), onsetCount: 0, endCount: 0, open: new Set() },
+      ];
+    });
+  }
+
+  /** Onset of the first alarm; Infinity if there is none. */
+  get firstUs(): number {
+    return this.#nodes.reduce((first, { events }) => Math.min(first, events.startUs[0] ?? Infinity), Infinity);
+  }
+
+  /** All alarms in the ground truth. */
+  get alarms(): readonly Pick<Alarm, "node" | "beginUs">[] {
+    return this.#nodes.flatMap(({ node, events }) => Array.from(events.startUs, (beginUs) => ({ node, beginUs })));
+  }
+
+  /** Emits the events since the last call. */
+  update(world: World, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
+    const { nowUs } = world.kernel;
+    for (const tracked of this.#nodes) {
+      this.#emitSamples(tracked, Math.min(nowUs, world.diedUs[tracked.node]!), emit);
+      this.#emitAlarms(tracked, nowUs, emit);
+      if (tracked.open.size > 0) this.#emitOutcomes(tracked, nowUs, emit, onDecided);
+    }
+  }
+
+  #emitSamples(tracked: TrackedNode, untilUs: number, emit: EmitEvent): void {
+    const sensor = this.#built.world.nodes[tracked.node]!.sensor!;
+    const end = Math.max(tracked.samples, sensor.countBefore(untilUs));
+    const values = this.#valuesOf(tracked, tracked.samples, end);
+    values.forEach((value, i) => {
+      emit(sensor.timeUs(tracked.samples + i), tracked.node, "sampled", value);
+    });
+    tracked.samples = end;
+  }
+
+  /** NaN for texts and multi-quantity samples. */
+  #valuesOf({ node, truth }: TrackedNode, from: number, to: number): Float64Array {
+    const values = new Float64Array(to - from).fill(Number.NaN);
+    const sensor = this.#built.world.nodes[node]!.sensor!;
+    if (!truth.isOfSubjects) sensor.read(from, to, values, new Uint8Array(to - from));
+    return values;
+  }
+
+  #emitAlarms(tracked: TrackedNode, nowUs: number, emit: EmitEvent): void {
+    const { node, events } = tracked;
+    const { startUs, endUs } = events;
+    for (; startUs[tracked.onsetCount]! < nowUs; tracked.onsetCount++) {
+      const beganUs = startUs[tracked.onsetCount]!;
+      const first = this.#built.world.nodes[node]!.sensor!.countBefore(beganUs);
+      emit(beganUs, node, "alarm begins", this.#valuesOf(tracked, first, first + 1)[0]);
+      tracked.open.add(tracked.onsetCount);
+    }
+    for (; endUs[tracked.endCount]! < nowUs; tracked.endCount++) emit(endUs[tracked.endCount]!, node, "alarm ends");
+  }
+
+  /** Emits "heard" or "missed" for alarms whose outcome is now certain. */
+  #emitOutcomes({ node, events, open }: TrackedNode, nowUs: number, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
+    const { world, audience } = this.#built;
+    const alarms = evaluateAlarms(this.#built, this.observer, node, events, nowUs);
+    for (const event of open) {
+      const alarm = alarms[event]!;
+      const isDetected = alarm.heardUs < Infinity;
+      const deadlineUs = Math.min(alarm.endUs + audience.rules.grace, world.durationUs);
+      if (!isDetected && nowUs <= deadlineUs && nowUs < world.durationUs) continue;
+      open.delete(event);
+      emit(isDetected ? alarm.heardUs : deadlineUs, node, isDetected ? "heard" : "missed", alarm.beginUs);
+      onDecided?.(alarm);
+    }
+  }
+}

@@ -1,0 +1,109 @@
+/** What-if setting for the reporting threshold. All protocols' thresholds scale together, to keep the comparison fair. */
+
+import { findSetting } from "../../../../../run/setup/find-setting.ts";
+import { scenarioDescription } from "../../../../../scenario/description.ts";
+import { parseQuantity } from "../../../../../scenario/quantity.ts";
+import { isTrainedKind } from "../../../../../scenario/trained-encoders.ts";
+import type { AdjustableSetting } from "../../messages.ts";
+import {
+  createOrderedSetting,
+  createStep,
+  isWithinBounds,
+  type LocatedSetting,
+  type ReadableSettings,
+  roundNumber,
+  STEP_FACTORS,
+} from "./setting-steps.ts";
+
+/** A threshold and the change it corresponds to, in the sensor's unit or as a fraction. */
+interface Threshold extends LocatedSetting {
+  readonly own: number;
+  readonly unit: string | undefined;
+  readonly change: number;
+}
+
+/** Significant digits, as in `resonance advise`. */
+const PRECISION = 3;
+/** Closer thresholds are shown as one value. Our choice. */
+const SAME_WITHIN = 0.02;
+
+/** Above this, hardly anything is reported. Our choice. */
+const MAX_SHARE = 0.9;
+
+/** Builds the setting; `undefined` if no protocol has a threshold, or they have no common scale. */
+export function thresholdSetting(
+  readable: ReadableSettings,
+  sensorUnit: string | undefined,
+): AdjustableSetting | undefined {
+  const { kind, range } = (readable.encoder ?? {}) as { readonly kind?: string; readonly range?: unknown };
+  const span = encoderSpan(range);
+  const thresholds = findThresholds(readable).map((one): Threshold => {
+    const isSemantic = one.path.endsWith("threshold");
+    return { ...one, change: one.own * (isSemantic ? (span ?? 1) : 1) };
+  });
+  // With windows, each method has a threshold on a scale of its own.
+  if (thresholds.length === 0 || isTrainedKind(kind)) return undefined;
+  // Without an encoder range, thresholds are fractions of the maximum vector distance.
+  const isShare = span === undefined && thresholds.every(({ path }) => path.endsWith("threshold"));
+  const shown = isShare
+    ? thresholds
+    : thresholds.filter(({ path }) => span !== undefined || !path.endsWith("threshold"));
+  const [minChange, maxChange] = [Math.min, Math.max].map((pick) => pick(...shown.map(({ change }) => change))) as [
+    number,
+    number,
+  ];
+  const isText = isShare && kind !== "level-bundle";
+  const labelOf = (factor: number) => {
+    const scale = isShare ? 100 : 1;
+    const isRange = maxChange > (1 + SAME_WITHIN) * minChange;
+    const [low, high] = [minChange, maxChange].map((change) =>
+      Number((change * scale * factor).toPrecision(isRange ? PRECISION - 1 : PRECISION)),
+    );
+    const unit = isShare ? "%" : sensorUnit;
+    const amount = isRange ? `${low} to ${high}` : `${low}`;
+    return `${isText ? "what differs by more than" : "changes above"} ${amount}${unit === undefined ? "" : ` ${unit}`}`;
+  };
+  const others = STEP_FACTORS.flatMap((multiplier) => {
+    const round = roundNumber(minChange * multiplier);
+    const factor = (isShare ? Math.min(MAX_SHARE, round) : round) / minChange;
+    const values = thresholds.map(({ own }) => Number((own * factor).toPrecision(PRECISION)));
+    // A semantic threshold cannot exceed the whole range.
+    const isPossible = thresholds.every(({ parameter, path }, i) =>
+      path.endsWith("threshold") ? values[i]! < 1 : isWithinBounds(values[i]!, parameter),
+    );
+    if (multiplier === 1 || !isPossible || factor < 1 !== multiplier < 1) return [];
+    const changes = thresholds.map(
+      ({ path, unit }, i) => [path, unit === undefined ? values[i]! : `${values[i]} ${unit}`] as const,
+    );
+    return [{ isMore: multiplier > 1, step: createStep(labelOf(factor), changes) }];
+  });
+  return createOrderedSetting(thresholdLabels(isShare, isText), createStep(labelOf(1), []), others);
+}
+
+function thresholdLabels(isShare: boolean, isText: boolean): Pick<AdjustableSetting, "name" | "doing" | "about"> {
+  const labels = { name: "what is reported", doing: "Reporting" };
+  if (isText) return { ...labels, about: "0 %: the same words as the last report; 100 %: no words in common." };
+  if (isShare) return { ...labels, about: "Averaged over all of a node's quantities, as a share of the range." };
+  return { ...labels, about: "Nodes suppress readings closer than this to the last one reported." };
+}
+
+/** Width of the encoder's range, if it has one. */
+function encoderSpan(range: unknown): number | undefined {
+  if (!Array.isArray(range)) return undefined;
+  const [low, high] = range.map((end) => parseQuantity("sensor", end));
+  return low?.ok && high?.ok ? high.value - low.value : undefined;
+}
+
+function findThresholds({ protocols }: ReadableSettings): readonly Omit<Threshold, "change">[] {
+  const { catalogue } = scenarioDescription.protocol;
+  const entries = Object.entries(protocols as { readonly [name: string]: { readonly kind: keyof typeof catalogue } });
+  return entries.flatMap(([name, entry]) =>
+    ["delta", "report.delta", "threshold", "report.threshold"].flatMap((path) => {
+      const setting = findSetting(path.split("."), catalogue[entry.kind].parameters, entry);
+      const parsed = setting && parseQuantity("sensor", String(setting.value));
+      // A delta of 0 suppresses identical texts and cannot be scaled.
+      if (!parsed?.ok || parsed.value === 0) return [];
+      return [{ path: `protocols.${name}.${path}`, ...setting!, own: parsed.value, unit: parsed.unit }];
+    }),
+  );
+}

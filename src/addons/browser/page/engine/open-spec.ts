@@ -1,0 +1,69 @@
+/** Validates a page's run spec with the command line's scenario reader. */
+import { createHash } from "node:crypto";
+import { resolve } from "node:path";
+import type { Request as FileRequest } from "../../../../platform/node/command.ts";
+import {
+  type OpenedScenario,
+  openLoaded,
+  problemLines,
+  type ReadFile,
+  setupProblem,
+} from "../../../../platform/node/scenario-file.ts";
+import { SetupError } from "../../../../run/setup/setup-error.ts";
+import { parseScenario } from "../../../../scenario/load.ts";
+import { Refusal } from "../../platform/refusal.ts";
+import type { RunSpec } from "../messages.ts";
+
+/** Limited by browser memory (a few gigabytes) and waiting time (seconds). Our choice. */
+const MAX_NODES = 20_000;
+
+/** File name used in messages. */
+const SCENARIO_NAME = "scenario.yaml";
+
+export interface OpenedSpec {
+  readonly opened: OpenedScenario;
+  readonly request: FileRequest;
+}
+
+/**
+ * Parses and validates a spec.
+ * @throws {Refusal} with all errors
+ */
+export function openRunSpec(spec: RunSpec): OpenedSpec {
+  const request = toScenarioRequest(spec);
+  const { file, set, seed } = request;
+  const loaded = parseScenario(spec.scenario, { file, set, ...(seed !== undefined && { seed }) });
+  const opened = openLoaded(loaded, request, createFileReader(spec.files));
+  if (!opened.ok) throw new Refusal(problemLines(opened.problems));
+  return { opened, request };
+}
+
+/** Like {@link openRunSpec}, but also rejects scenarios too large for a page. */
+export function openToSimulate(spec: RunSpec): OpenedSpec {
+  const openedSpec = openRunSpec(spec);
+  const { count = 0 } = openedSpec.opened.scenario.settings.nodes;
+  if (count <= MAX_NODES) return openedSpec;
+  throw new Refusal([
+    `The scenario has ${count} nodes. A page can simulate up to ${MAX_NODES}: run it in a terminal, or use fewer.`,
+  ]);
+}
+
+export function toScenarioRequest({ set = [], seed }: RunSpec): FileRequest {
+  return { file: SCENARIO_NAME, set, seed };
+}
+
+/** Returns a reader restricted to these files. */
+export function createFileReader(files: RunSpec["files"] = {}): ReadFile {
+  const texts = new Map(Object.entries(files).map(([name, text]) => [resolve(name), text]));
+  return (absolute) => {
+    const text = texts.get(absolute);
+    if (text === undefined) return { reason: "it was not included" };
+    return { text, sha256: createHash("sha256").update(text, "utf8").digest("hex") };
+  };
+}
+
+/** Converts a `SetupError` to a `Refusal`; returns other errors unchanged. */
+export function setupErrorToRefusal(error: unknown, { opened, request }: OpenedSpec): unknown {
+  if (!(error instanceof SetupError)) return error;
+  return new Refusal(problemLines([setupProblem(request, opened.scenario, error)]));
+}

@@ -1,0 +1,85 @@
+/** Handles a page's simulation requests as generators, so that the worker can cancel between steps. */
+
+import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
+import { problemLines } from "../../../../platform/node/scenario-file.ts";
+import { simulateJobStepwise } from "../../../../platform/node/simulate-job.ts";
+import { runProtocol } from "../../../../run/protocol-run.ts";
+import { runBuilt } from "../../../../run/run.ts";
+import { type BuiltScenario, build } from "../../../../run/setup/build.ts";
+import { withComparison } from "../../../../study/comparison.ts";
+import { Refusal } from "../../platform/refusal.ts";
+import type { EngineRequest, EngineResponse, TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
+import { listAdjustableSettings } from "./adjustable-settings.ts";
+import { createFileReader, openToSimulate, setupErrorToRefusal } from "./open-spec.ts";
+import { buildSiteLayout } from "./site-layout.ts";
+import { TraceRecorder } from "./trace-recorder.ts";
+
+type ResponseBody = WithoutId<EngineResponse>;
+export type SimulationRequest = Exclude<EngineRequest, { readonly kind: "stop" | "judge" } | UploadRequest>;
+
+/** Yields all responses to a request. Never throws. */
+export function* handleSimulationRequest(task: SimulationRequest): Generator<EngineResponse, void> {
+  const { id } = task;
+  try {
+    for (const body of dispatch(task)) yield { id, ...body };
+    yield { id, kind: "done" };
+  } catch (error) {
+    yield { id, kind: "refused", problems: toProblemMessages(error) };
+  }
+}
+
+function* dispatch(task: SimulationRequest): Generator<ResponseBody, void> {
+  if (task.kind === "simulate") {
+    const results = yield* withProgress(simulateJobStepwise(task.job, createFileReader(task.files)));
+    yield { kind: "simulated", results };
+    return;
+  }
+  if (task.kind === "settings") {
+    yield { kind: "settings", ...listAdjustableSettings(task.asked) };
+    return;
+  }
+  const spec = openToSimulate(task.asked);
+  try {
+    const built = build(spec.opened.scenario, spec.opened.text);
+    if (task.kind === "open") yield { kind: "site", ...buildSiteLayout(built) };
+    else if (task.kind === "run")
+      yield { kind: "ran", result: withComparison((yield* withProgress(runBuilt(built))).result) };
+    else yield* streamTrace(built, task.protocol);
+  } catch (error) {
+    throw setupErrorToRefusal(error, spec);
+  }
+}
+
+/** Yields each step as a progress response, and returns the result. */
+function* withProgress<Result>(steps: Generator<{ readonly done: number }, Result>): Generator<ResponseBody, Result> {
+  let step = steps.next();
+  for (; !step.done; step = steps.next()) yield { kind: "progress", done: step.value.done };
+  return step.value;
+}
+
+function* streamTrace(built: BuiltScenario, name: string): Generator<ResponseBody, void> {
+  const one = built.protocols.find((protocol) => protocol.name === name);
+  if (one === undefined) {
+    const available = built.protocols.map((other) => other.name).join(", ");
+    throw new Refusal([`${name}: not in this scenario, which has ${available}.`]);
+  }
+  yield { kind: "site", ...buildSiteLayout(built) };
+  const recorder = new TraceRecorder(built);
+  let chunk: TraceChunk | undefined;
+  const traced = { ...built, world: { ...built.world, trace: recorder.trace } };
+  const steps = runProtocol(traced, one, {
+    observers: recorder.observers,
+    instants: recorder.probeInstants,
+    sliceEnds: (world) => {
+      chunk = recorder.takeChunk(world);
+    },
+  });
+  for (let step = steps.next(); !step.done; step = steps.next()) yield { kind: "reel", ...chunk! };
+}
+
+/** Converts an error into messages for the page. */
+export function toProblemMessages(error: unknown): readonly string[] {
+  if (error instanceof Refusal) return error.problems;
+  if (error instanceof ScenarioError) return problemLines(error.problems);
+  return [`A bug in the simulator: ${error instanceof Error ? error.message : error}`];
+}

@@ -1,0 +1,347 @@
+/**
+ * Message protocol between a page and the simulation engine in its workers. Messages are plain data, never code.
+ * Each {@link EngineRequest} has an id chosen by the page, which every {@link EngineResponse} repeats. The last response to a request is
+ * `done` or `refused`.
+ */
+
+import type { Table } from "../../../../reports/answer/answer.ts";
+import type { LogHints } from "../../../input/log/log-hints.ts";
+import type { RunResult } from "../../../run/result.ts";
+import type { LogTime } from "../../../run/text/time-format.ts";
+import type { JobResult, SweepJob } from "../../../study/job.ts";
+import type { AdviceInput } from "../../advise/logs/advice-options.ts";
+import type { TraceChunk } from "./trace-chunk.ts";
+
+export * from "./trace-chunk.ts";
+
+export type { LogTime };
+
+/** What to simulate, like `resonance run FILE --set … --seed …`. */
+export interface RunSpec {
+  /** Scenario text. */
+  readonly scenario: string;
+  /** `--set` overrides: "radio.leaves.pollInterval=5s". */
+  readonly set?: readonly string[];
+  /** Number of trailing overrides that come from the what-if controls. Default: 0. */
+  readonly moved?: number;
+  /** Default: the scenario's. */
+  readonly seed?: string;
+  /** Contents of the scenario's input files, by their names in it. */
+  readonly files?: { readonly [path: string]: string };
+  /** Protocols that the animation shows first. Default: chosen automatically. */
+  readonly protocols?: readonly string[];
+  /** How this differs from the advice it came from, as text, if it does. */
+  readonly unlike?: string;
+}
+
+export interface AdviceRequest {
+  readonly log: UploadedLog;
+  readonly input: AdviceInput;
+  /** Unit of the readings. */
+  readonly unit?: string | undefined;
+}
+
+export type EngineRequest = { readonly id: number } & (
+  | { readonly kind: "open"; readonly asked: RunSpec }
+  /** Lists the adjustable settings. */
+  | { readonly kind: "settings"; readonly asked: RunSpec }
+  /** Runs every protocol on one seed. */
+  | { readonly kind: "run"; readonly asked: RunSpec }
+  /** Runs one protocol on one seed, with animation data. */
+  | { readonly kind: "film"; readonly asked: RunSpec; readonly protocol: string }
+  /** Runs seeds until the conclusion is certain, at most `worlds`. */
+  | { readonly kind: "judge"; readonly asked: RunSpec; readonly worlds: number }
+  /** Lists a scenario's input files. */
+  | { readonly kind: "files"; readonly scenario: string }
+  | { readonly kind: "unpack"; readonly file: UploadedArchive }
+  /** Like `resonance inspect LOG`. */
+  | { readonly kind: "inspect"; readonly log: UploadedLog }
+  /** Like `resonance advise MESH-FILE`, without simulation. Only `done` is sent if no file is a mesh. */
+  | { readonly kind: "mesh"; readonly mesh: UploadedMesh }
+  /** Like `resonance advise LOG`. */
+  | ({ readonly kind: "advise" } & AdviceRequest)
+  /** A study's job, delegated to a nested worker. */
+  | { readonly kind: "simulate"; readonly job: SweepJob; readonly files: RunSpec["files"] }
+  /** Cancels the request with this id. */
+  | { readonly kind: "stop" }
+);
+
+/** Requests about uploaded files, which are handled asynchronously. */
+export type UploadRequest = Extract<
+  EngineRequest,
+  { readonly kind: "files" | "unpack" | "inspect" | "mesh" | "advise" }
+>;
+
+export type WithoutId<One> = One extends unknown ? Omit<One, "id"> : never;
+/** A request before it gets its id. */
+export type RequestBody = Exclude<WithoutId<EngineRequest>, { readonly kind: "stop" }>;
+
+/** The page's interface to the engine. */
+export interface Engine {
+  /**
+   * Sends a request. The last response is `done` or `refused`.
+   * @returns a function that cancels the request
+   */
+  readonly ask: (request: RequestBody, onAnswer: (answer: EngineResponse) => void) => () => void;
+}
+
+export type EngineResponse = { readonly id: number } & (
+  | ({ readonly kind: "site" } & SiteLayout)
+  | ({ readonly kind: "settings" } & AdjustableSettings)
+  /** Fraction done. */
+  | { readonly kind: "progress"; readonly done: number }
+  | ({ readonly kind: "reel" } & TraceChunk)
+  | { readonly kind: "ran"; readonly result: RunResult }
+  | ({ readonly kind: "judged" } & ComparisonUpdate)
+  /** The scenario with its file paths reduced to base names, and those names. */
+  | { readonly kind: "files"; readonly scenario: string; readonly names: readonly string[] }
+  | ({ readonly kind: "unpacked" } & UnpackResult)
+  | ({ readonly kind: "inspected" } & LogDescription)
+  | ({ readonly kind: "mesh" } & MeshDescription)
+  /** Status text. */
+  | { readonly kind: "doing"; readonly words: string }
+  /** An intermediate finding. */
+  | { readonly kind: "found"; readonly words: string }
+  /** Sent repeatedly, with increasing confidence. */
+  | ({ readonly kind: "advised" } & AdviceView)
+  | { readonly kind: "simulated"; readonly results: readonly JobResult[] }
+  | { readonly kind: "done" }
+  /** Error messages with remedies, as on the command line. */
+  | { readonly kind: "refused"; readonly problems: readonly string[] }
+);
+
+/** Analysis of an uploaded mesh. */
+export interface MeshDescription {
+  /** The assumptions made. */
+  readonly assumptions: string;
+  /** Answers derived from the graph. */
+  readonly answers: readonly { readonly question: string; readonly answer: string }[];
+  /** Candidate gateways. */
+  readonly nodes: readonly string[];
+  readonly gateways: readonly string[];
+  /** Source files: the links, then the positions if separate. */
+  readonly files: readonly string[];
+  /** Whether positions are missing. */
+  readonly lacksPositions: boolean;
+  /** A scenario for the mesh, or the reason why there is none. */
+  readonly asked: RunSpec | string;
+}
+
+/** Node positions and roles: the first response to `open` and `film`. */
+export interface SiteLayout {
+  readonly title: string;
+  readonly durationUs: number;
+  readonly nodes: readonly SiteNode[];
+  /** For topologies defined by links: [from, to, from, to …]. */
+  readonly links?: readonly number[];
+  /** Typical sampling period, if known. */
+  readonly samplePeriodUs?: number;
+  /** Onset of the first alarm in the ground truth, if any. */
+  readonly firstAlarmUs?: number;
+  /** The node that must receive alarms. Default: the gateways. */
+  readonly listener?: number;
+  /** Absent: times are shown relative to the start of the run. */
+  readonly log?: LogTime;
+  /** Whether nodes repair failed routes. */
+  readonly seeksRoutes?: boolean;
+  /** Injected faults, if any. */
+  readonly faults?: FaultTimeline | undefined;
+  /** All protocols run a language model, so tokens matter instead of alarms. */
+  readonly writes?: true;
+  readonly protocols: readonly { readonly name: string; readonly label: string }[];
+}
+
+export interface SiteNode {
+  readonly name: string;
+  /** Display name of a computer that runs a language model: "Mac mini M4". */
+  readonly machine?: string;
+  readonly role: "gateway" | "relay" | "leaf" | "node";
+  readonly isOnMains: boolean;
+  /** Radio duty cycling; default `always`. An `asleep` node receives only by polling. */
+  readonly listens?: "always" | "now and then" | "asleep";
+  /** Metres; unitless layout coordinates for topologies defined by links. */
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The most influential settings, for sliders and switches. */
+export interface AdjustableSettings {
+  /** The scenario's title. */
+  readonly title: string;
+  /** Most influential first. A setting's overrides precede those of settings that depend on it. */
+  readonly settings: readonly AdjustableSetting[];
+  /**
+   * Command that gives the same digests, with the scenario saved as `scenario.yaml`. Append each changed setting's command-line arguments.
+   */
+  readonly command: string;
+  /** Number of sensing nodes; `null` if files determine it. */
+  readonly nodes: number | null;
+  /** `null` if a log determines it. */
+  readonly durationUs: number | null;
+}
+
+export interface AdjustableSetting {
+  /** "listening interval" */
+  readonly name: string;
+  /** Prefix for a step's label: "Listening". Default: `name`. */
+  readonly doing?: string;
+  /** One-sentence explanation. */
+  readonly about?: string;
+  /** Whether the steps are ascending rather than categorical. */
+  readonly isOrdered: boolean;
+  /** At least two. */
+  readonly steps: readonly SettingStep[];
+  /** Index of the scenario's own step. */
+  readonly own: number;
+  /** Shown only while the setting at this index is at this step. */
+  readonly onlyWith?: { readonly setting: number; readonly step: number };
+}
+
+export interface SettingStep {
+  /** "every 5 s" */
+  readonly label: string;
+  /** Appended to {@link RunSpec.set}; empty for the scenario's own value. */
+  readonly set: readonly string[];
+  /** The same, shell-quoted: " --set radio.leaves.pollInterval=5s". */
+  readonly typed: string;
+}
+
+/** A run that illustrates a table entry. */
+export interface Scene {
+  /** With the run's seed and the table's settings. */
+  readonly asked: RunSpec;
+  /** Shown side by side: the first missed an alarm, the others did better. */
+  readonly protocols: readonly string[];
+}
+
+/** A recommendation, worded as on the command line. */
+export interface AdviceView {
+  /** Set on the last response only; `false` if the search ended early. */
+  readonly isFinal?: boolean;
+  readonly headline: string;
+  /** One column per protocol, best first. */
+  readonly table: Table;
+  /** Per protocol: a run with a missed alarm, or `null`. */
+  readonly scenes: readonly (Scene | null)[];
+  readonly sentences: readonly string[];
+  /** What more suppression would miss, with a run that shows it; `null` if unknown. */
+  readonly silence: { readonly words: string; readonly scene: Scene } | null;
+  /** The underlying scenario with the recommended settings and the log. */
+  readonly asked: RunSpec;
+}
+
+/** The comparison of protocols after some seeds, worded as on the command line. */
+export interface ComparisonUpdate {
+  /** Number of seeds; 0 for a preview from the start of the first run. */
+  readonly worlds: number;
+  /** Length of each run after warm-up, or of the preview. */
+  readonly durationS: number;
+  /** The same as text: "72 h". */
+  readonly lasts: string;
+  readonly isSettled: boolean;
+  readonly headline: string;
+  readonly sentences: readonly string[];
+  /** Name of the metric in {@link ComparisonTableRow.amount}: "network lifetime", or "bytes sent" if links cost no energy. */
+  readonly metricLabel: string;
+  /** The same for programs. */
+  readonly metric: "life" | "energy" | "power" | "bytes" | "speed";
+  /** Best first. */
+  readonly rows: readonly ComparisonTableRow[];
+  /** Digests of the first seed, by protocol. */
+  readonly digests: { readonly [protocol: string]: string };
+}
+
+export interface ComparisonTableRow {
+  readonly protocol: string;
+  readonly label: string;
+  readonly missed: string;
+  /** The median over seeds, where subscribers hold states: "93.9 %". */
+  readonly accuracy?: string;
+  /** Distinct alarms that were missed at least once, and the share of all cases; `null` where that is not known. */
+  readonly alarms: { readonly missed: number; readonly of: number; readonly share: number } | null;
+  /** The compared metric, from worst case to nominal: "2.4 to 3.9 years". */
+  readonly amount: string;
+  /** The worst case of `firstBatteryDays`. */
+  readonly leastDays: number | null;
+  /** Interval of the miss rate; `null` if unknown. */
+  readonly missedRange: readonly [low: number, high: number] | null;
+  /** Missed alarms by seed index; `null` if unknown. */
+  readonly missedIn: readonly (number | null)[];
+  /** Total over all nodes, by seed index; `null` if the protocol did not run on that seed. */
+  readonly energiesJ: readonly (number | null)[];
+  /** Nodes never heard again after the last fault, for the worst seed; 0 if unknown. */
+  readonly unheard: number;
+  /** A run with a missed alarm, or `null`. */
+  readonly scene: Scene | null;
+  /** For charts; `null` if unknown. */
+  readonly firstBatteryDays: number | null;
+}
+
+/** An entry of a scenario's `faults`, as written. */
+export interface FaultEntry {
+  readonly [setting: string]: unknown;
+}
+
+export interface TimedFaultEntry {
+  readonly entry: FaultEntry;
+  /** Start time; absent for random faults. */
+  readonly atUs?: number | undefined;
+}
+
+/** An interval in which a node is down, or is jammed or cut off. */
+export interface FaultInterval {
+  readonly what: "down" | "jammed";
+  readonly node: number;
+  readonly fromUs: number;
+  /** `Infinity`: until the end. */
+  readonly untilUs: number;
+}
+
+export interface FaultTimeline {
+  readonly entries: readonly TimedFaultEntry[];
+  /** The intervals drawn on the map. */
+  readonly intervals: readonly FaultInterval[];
+}
+
+export interface UploadedLog extends UploadedText {
+  /** Parsing options, as for `resonance inspect`. */
+  readonly hints: LogHints;
+}
+
+/** A text file that the user gave to the page. */
+export interface UploadedText {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Files that together describe a mesh: links in one; positions, names and hardware in another. */
+export interface UploadedMesh {
+  readonly files: readonly UploadedText[];
+  /** Default: from the files, or else the central node. */
+  readonly gateway?: string | undefined;
+}
+
+/** How a log was parsed. */
+export interface LogDescription {
+  /** As printed by the command line. */
+  readonly text: string;
+  /** Warnings. */
+  readonly notes: readonly string[];
+  /** One-line summary; absent for text logs. */
+  readonly gist?: string;
+  /** Number of sensors, if the log distinguishes them. */
+  readonly sensors?: number;
+  /** Further columns may be sensors of their own. */
+  readonly hasUnreadColumns?: boolean;
+}
+
+/** A packed file: gzip, zip, a workbook or Parquet. */
+export interface UploadedArchive {
+  readonly name: string;
+  readonly content: Blob;
+  /** The archive member or sheet, if there are several. */
+  readonly part?: string | undefined;
+}
+
+/** The unpacked text in its original encoding, or the parts to choose from. */
+export type UnpackResult = { readonly content: Blob } | { readonly parts: readonly string[] };

@@ -1,0 +1,126 @@
+/** A study's store in memory, for pages. */
+import {
+  type Job,
+  type JobResult,
+  MAX_ARMS_PER_JOB,
+  type RunMetadata,
+  type SimulationOutcome,
+} from "../../../study/job.ts";
+import type { StudyStore } from "../../../study/runner.ts";
+import { buildArms, type CellArm, createMeasuresReader } from "../../../study/store/arms.ts";
+import { visitNumbers } from "../../../study/store/flat-metrics.ts";
+import { type ArmRow, groupIntoJobs } from "../../../study/store/missing-jobs.ts";
+import type { StudyHeader } from "../../../study/store/read-study.ts";
+import type { PlannedCell } from "../../../study/store/sweep-store.ts";
+import type { Study } from "../../../study/study.ts";
+import { mergeMetadata, withStudyWarnings } from "../../../study/warnings.ts";
+
+/** Outcomes by arm key and seed. Stores that share one simulate nothing twice. */
+export type ResultCache = Map<string, SimulationOutcome & Pick<JobResult, "metadata">>;
+
+export class MemoryStore implements StudyStore {
+  /** These results are not persisted, so they need no code hash. */
+  readonly code = "";
+  readonly #cache: ResultCache;
+  /** By id. */
+  readonly #arms: ArmRow[] = [];
+  /** JSON of each World's settings. */
+  readonly #worlds: string[] = [];
+  readonly #cellArms: (CellArm & { readonly cell: number })[] = [];
+  readonly #firstSeed: string;
+
+  constructor(
+    plan: { readonly seeds: readonly string[]; cells(): Iterable<PlannedCell> },
+    cache: ResultCache = new Map(),
+  ) {
+    this.#cache = cache;
+    this.#firstSeed = plan.seeds[0]!;
+    const ids = new Map<string, number>();
+    for (const { index, parameters, world, arms } of plan.cells()) {
+      if (!ids.has(world.key)) ids.set(world.key, this.#worlds.push(JSON.stringify(world.settings)) - 1);
+      const worldId = ids.get(world.key)!;
+      for (const { key, protocol, kind, entry } of arms) {
+        const id = ids.get(key) ?? this.#arms.length;
+        ids.set(key, id);
+        this.#arms[id] ??= { id, key, protocol, kind, entry: JSON.stringify(entry), world: worldId, own: 1 };
+        this.#cellArms.push({ cell: index, arm: id, protocol, parameters: () => parameters });
+      }
+    }
+  }
+
+  counts(seeds: readonly string[]): ReturnType<StudyStore["counts"]> {
+    const doneBySeed = seeds.map((seed) => this.#arms.filter(({ id }) => this.#get(id, seed)).length);
+    return { arms: this.#arms.length, doneBySeed };
+  }
+
+  missing(seed: string): readonly Job[] {
+    const rows = this.#arms.filter(({ id }) => !this.#get(id, seed)).sort((a, b) => a.world - b.world);
+    return groupIntoJobs(rows, MAX_ARMS_PER_JOB).map((arms) => {
+      const { world } = arms[0]!;
+      return { seed, worldPlace: world, world: this.#worlds[world]!, arms };
+    });
+  }
+
+  save({ outcomes, ...metadata }: JobResult): void {
+    for (const one of outcomes) this.#cache.set(this.#key(one.arm, one.seed), { ...one, ...metadata });
+  }
+
+  metadata(): RunMetadata | undefined {
+    const [first, ...others] = this.#arms.flatMap(({ id }) => this.#get(id, this.#firstSeed)?.metadata ?? []);
+    return first && mergeMetadata(first, others);
+  }
+
+  /** The digests of the first cell and seed, by protocol. */
+  digests(): { readonly [protocol: string]: string } {
+    const entries = this.#cellArms.flatMap(({ cell, arm, protocol }) => {
+      const one = this.#get(arm, this.#firstSeed);
+      return cell === 0 && one !== undefined && "digest" in one ? [[protocol, one.digest]] : [];
+    });
+    return Object.fromEntries(entries);
+  }
+
+  /** Pages run no sensitivity analysis, so `flip` is never set. */
+  read({ flip, dropped, ...header }: StudyHeader): Study {
+    const failures: string[] = [];
+    // Metrics pass through columns, as in a file, so that both stores give the same study.
+    const columns = new Map<string, number>();
+    const flatten = (metrics: object): readonly number[] => {
+      const numbers: number[] = [];
+      visitNumbers(metrics, (path, value) => {
+        if (!columns.has(path)) columns.set(path, columns.size);
+        numbers[columns.get(path)!] = value;
+      });
+      return numbers;
+    };
+    // By arm and seed: `undefined` if not simulated, `null` if the run failed.
+    const results = this.#arms.map(({ id, protocol }) =>
+      header.seeds.map((seed) => {
+        const one = this.#get(id, seed);
+        if (one === undefined || "digest" in one) return one && { ...one, numbers: flatten(one.metrics) };
+        failures.push(`${protocol}, seed ${seed}: ${one.failure}`);
+        return null;
+      }),
+    );
+    const measuresOf = createMeasuresReader([...columns.keys()], header);
+    const records = this.#arms.map((arm) => {
+      const armResults = results[arm.id]!;
+      return {
+        ...arm,
+        readsTruth: armResults.some((one) => one?.readsTruth),
+        hasFailed: armResults.includes(null),
+        worlds: armResults.map((one) => (one ? measuresOf(one.numbers) : undefined)),
+        fates: armResults.some((one) => one?.alarms) ? armResults.map((one) => one?.alarms) : undefined,
+      };
+    });
+    const arms = buildArms(records, this.#cellArms, { ...header, ...(dropped && { dropped }) });
+    return withStudyWarnings({ ...header, arms, failures });
+  }
+
+  #get(arm: number, seed: string) {
+    return this.#cache.get(this.#key(arm, seed));
+  }
+
+  #key(arm: number, seed: string): string {
+    return `${this.#arms[arm]!.key} ${seed}`;
+  }
+}

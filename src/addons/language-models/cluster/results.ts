@@ -1,0 +1,67 @@
+/** Extracts simulation results for each strategy of distributing a language model. */
+import { medianOf } from "../../../run/statistics/averages.ts";
+import type { Arm, Measures, Study } from "../../../study/study.ts";
+import type { CostKind, TokenCounts } from "./estimate.ts";
+import type { Strategy, StrategyKind, StrategyPart } from "./strategies.ts";
+
+/** Performance of one strategy. */
+export interface ClusterResult {
+  readonly kind: StrategyKind;
+  readonly strategy: Strategy;
+  /** Generation rate, summed over users. */
+  readonly tokensPerS: number;
+  /** Time from prompt to first token. */
+  readonly firstTokenS: number;
+  /** Time from prompt to last token. */
+  readonly answerS: number;
+  /** Energy of the participating machines per generated token. */
+  readonly tokenJ: number;
+  readonly limit: CostKind;
+}
+
+/** Results of the simulated strategies, shortest response time first. */
+export function collectResults(
+  studies: readonly Study[],
+  strategies: readonly Strategy[],
+  tokenCounts: TokenCounts,
+): readonly ClusterResult[] {
+  const arms = studies.flatMap((study) => study.arms);
+  const results = strategies.flatMap((strategy): ClusterResult[] => {
+    const parts = strategy.parts.flatMap((part) => {
+      const arm = arms.find(({ protocol }) => protocol === part.protocol);
+      return (arm && measurePart(arm, part, tokenCounts)) ?? [];
+    });
+    if (parts.length < strategy.parts.length) return [];
+    const tokensPerS = parts.reduce((sum, part) => sum + part.tokensPerS, 0);
+    const firstTokenS = Math.max(...parts.map((part) => part.firstTokenS));
+    const answerS = Math.max(...parts.map((part) => part.answerS));
+    const tokenJ = parts.reduce((sum, part) => sum + part.tokenJ * part.tokensPerS, 0) / tokensPerS;
+    const { limit } = strategy.parts[0]!.expected;
+    return [{ kind: strategy.kind, strategy, tokensPerS, limit, firstTokenS, answerS, tokenJ }];
+  });
+  return results.toSorted((one, other) => one.answerS - other.answerS);
+}
+
+/** Medians over the runs; `undefined` if no token was generated. */
+function measurePart({ worlds }: Arm, { times, split }: StrategyPart, { answer }: TokenCounts) {
+  const productive = worlds.filter((world) => typeof world?.tokensPerS === "number");
+  if (productive.length === 0) return undefined;
+  const median = (read: (world: Measures) => number) => medianOf(productive.map((world) => read(world!)));
+  const tokensPerS = median((world) => world.tokensPerS!);
+  const firstTokenS = median((world) => world.firstTokenS?.p50 ?? 0);
+  const perTokenS = split.users / tokensPerS;
+  const tokenJ = median((world) => world.answerTokenJ ?? 0);
+  return { tokensPerS: times * tokensPerS, firstTokenS, answerS: firstTokenS + (answer - 1) * perTokenS, tokenJ };
+}
+
+/** Relative difference up to which speeds count as equal, as in study conclusions. */
+const TOLERANCE = 0.05;
+
+/** Whether more seeds are unnecessary: each arm's speed varies little between runs. */
+export function hasConverged(study: Study): boolean {
+  const speeds = study.arms.map(({ worlds }) => worlds.map((world) => world?.tokensPerS ?? 0));
+  return speeds.every((all) => {
+    const half = (Math.max(...all) - Math.min(...all)) / 2;
+    return all.length >= 2 && half <= TOLERANCE * medianOf(all);
+  });
+}

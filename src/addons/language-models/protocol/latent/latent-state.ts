@@ -1,0 +1,161 @@
+/** Hidden states and KV caches: generation, splitting into stream frames, and reassembly. */
+import { concatBytes } from "../../../../../models/base/bytes.ts";
+import { bits32, deriveKey, normals, type RngKey } from "../../../../../models/base/random.ts";
+import { TAG_BYTES } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
+import { encodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
+import type { DecodedFrame } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import {
+  CRC_BYTES,
+  DIMENSION_BYTES,
+  headerBytes,
+  SLICE_HEAD_BYTES,
+} from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+import {
+  cache,
+  type Message,
+  readMessage,
+  type Tensor,
+  think,
+} from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import type { ParityPlan } from "../vstream/parity.ts";
+import { dequantise, FLOAT16_BYTES, GROUP_BYTES, GROUP_ELEMENTS, type Precision, quantise } from "./quantisation.ts";
+
+export type LatentState = {
+  /** The originating node. */
+  readonly origin: string;
+  /** ms since the Unix epoch; with `origin`, identifies the state. */
+  readonly timestampMs: number;
+  /** Hops travelled so far. */
+  readonly hops: number;
+  /** The elements, as little-endian float16. */
+  readonly f16Bytes: Uint8Array;
+};
+
+/** A parity frame's JSON: at most 5 digits, 3 and 3 in `{"method":"fec","first":…,"count":…,"index":…}`. */
+const PARITY_JSON_BYTES = 56;
+/** The length prefix of a shard. */
+const SHARD_LENGTH_BYTES = 4;
+
+/** The settings that determine how a state is split into frames. */
+export interface ChunkPlan {
+  /** The longest frame, bytes. */
+  readonly frameBytes: number;
+  readonly kind: "think" | "cache";
+  readonly parity: ParityPlan | undefined;
+  readonly seal: boolean;
+}
+
+/** Elements per frame, leaving room for a parity frame to wrap a whole data frame. */
+export function chunkElements({ frameBytes, kind, parity, seal }: ChunkPlan, precision: Precision): number {
+  const tensors = kind === "think" ? 1 : 2;
+  const slices = precision === "q4" ? 2 * tensors : tensors;
+  const tag = seal ? TAG_BYTES : 0;
+  const parityBytes = parity === undefined ? 0 : frameOverhead(2) + PARITY_JSON_BYTES + SHARD_LENGTH_BYTES + tag;
+  const payloadBytes = frameBytes - parityBytes - frameOverhead(slices) - tag;
+  const elements = Math.floor((payloadBytes * GROUP_ELEMENTS) / GROUP_BYTES[precision]);
+  return elements - (elements % (precision === "q4" ? tensors * GROUP_ELEMENTS : tensors));
+}
+
+/** Frames needed for a state of this many elements, and an upper bound for the bytes of all, including HEAD and TAIL. */
+export function frameCounts(plan: ChunkPlan, elements: number, precision: Precision) {
+  const data = Math.ceil(elements / chunkElements(plan, precision));
+  const parity = plan.parity === undefined ? 0 : Math.ceil((data + 2) / plan.parity.data) * plan.parity.parity;
+  return { data, parity, bytesMax: (data + 2 + parity) * plan.frameBytes };
+}
+
+/** Frame overhead with one-dimensional slices. */
+function frameOverhead(slices: number): number {
+  return headerBytes(slices) + slices * (SLICE_HEAD_BYTES + DIMENSION_BYTES) + CRC_BYTES;
+}
+
+/**
+ * Splits a state into messages; for a cache, half of each is keys and half values.
+ * @param elements per frame
+ * @param step see {@link i8Scale}
+ */
+export function splitState(
+  { f16Bytes }: LatentState,
+  kind: ChunkPlan["kind"],
+  elements: number,
+  precision: Precision = "f16",
+  step = 1,
+): readonly Message[] {
+  const messages: Message[] = [];
+  const tensor = (bytes: Uint8Array) => quantise(bytes, precision, step);
+  for (let at = 0; at < f16Bytes.length; at += elements * FLOAT16_BYTES) {
+    const chunk = f16Bytes.subarray(at, at + elements * FLOAT16_BYTES);
+    const half = chunk.length / 2;
+    messages.push(
+      kind === "think" ? think(tensor(chunk)) : cache(tensor(chunk.subarray(0, half)), tensor(chunk.subarray(half))),
+    );
+  }
+  return messages;
+}
+
+/**
+ * A state's metadata for HEAD.
+ * @param step the scale, for I8 only
+ */
+export function headExtensions({ origin, timestampMs, hops }: LatentState, step?: number): JsonObject {
+  return { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, ...(step !== undefined && { "x-step": step }) };
+}
+
+/** Reassembles the state of a complete stream; `undefined` if HEAD lacks its metadata. */
+export function reassembleState(
+  extensions: JsonObject | undefined,
+  frames: readonly DecodedFrame[],
+): LatentState | undefined {
+  const { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, "x-step": step = 1 } = extensions ?? {};
+  if (typeof origin !== "string" || !isCount(timestampMs) || !isCount(hops) || typeof step !== "number")
+    return undefined;
+  const pieces = frames.flatMap((frame) => readTensors(frame).map((tensor) => dequantise(tensor, step)));
+  return { origin, timestampMs, hops, f16Bytes: concatBytes(pieces) };
+}
+
+/**
+ * Empty for other frame types.
+ * @throws FrameError if slices are missing
+ */
+function readTensors(frame: DecodedFrame): readonly Tensor[] {
+  const message = readMessage(frame);
+  if (message.kind === "think") return [message.hidden];
+  return message.kind === "cache" ? [message.keys, message.values] : [];
+}
+
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}
+
+/** Our choice: size of the element pool; each thousand takes 0.25 ms to draw. */
+const POOL_ELEMENTS = 8192;
+
+/**
+ * Generates realistic states: Gaussian elements, which zstd barely compresses. Each state starts at a different offset in one pool, so no
+ * frame repeats an element.
+ */
+export class StateSource {
+  readonly #key: RngKey;
+  readonly #pool: Uint8Array;
+
+  /** @param key the network's, so that states are reproducible */
+  constructor(key: RngKey) {
+    this.#key = deriveKey(key, "states");
+    this.#pool = encodeFloat16(normals(this.#key, 0, POOL_ELEMENTS));
+  }
+
+  /**
+   * A node's state for a sample, in float16.
+   * @param ordinal identifies the sample
+   */
+  generate(origin: string, ordinal: number, elements: number): Uint8Array {
+    const f16Bytes = new Uint8Array(elements * FLOAT16_BYTES);
+    let from = (bits32(deriveKey(this.#key, origin), ordinal) % POOL_ELEMENTS) * FLOAT16_BYTES;
+    for (let at = 0; at < f16Bytes.length; from = 0) {
+      const piece = this.#pool.subarray(from, from + f16Bytes.length - at);
+      f16Bytes.set(piece, at);
+      at += piece.length;
+    }
+    return f16Bytes;
+  }
+}

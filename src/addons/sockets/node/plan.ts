@@ -1,0 +1,180 @@
+/** Configures one node of a scenario to run on real sockets. */
+import { randomInt } from "node:crypto";
+import { selectProcessor, workDurationUs } from "../../../../models/accelerator/processor.ts";
+import { deriveKey, deriveKeyFrom, streamKey, uniform } from "../../../../models/base/random.ts";
+import type { SampleSymbols } from "../../../../models/base/symbolic-samples.ts";
+import { shortList } from "../../../../models/data/table/name-text.ts";
+import type { Work } from "../../../../sim/host.ts";
+import type { LinkMediumSpec } from "../../../../sim/net/link-spec.ts";
+import { buildRoutes } from "../../../../sim/net/routes.ts";
+import { MQTT_PROTOCOLS } from "../../../../sim/protocol/baseline/mqtt/catalogue.ts";
+import { PLAIN_CAPABILITIES } from "../../../../sim/protocol/resonance/handshake/capabilities.ts";
+import { packings } from "../../../../sim/protocol/resonance/vector/packings.ts";
+import { spaceHash32 } from "../../../../sim/protocol/resonance/vframe/space-hash.ts";
+import { withAccelerator } from "../../../../sim/protocol-world-spec.ts";
+import { createMedium } from "../../../../sim/radio/medium-factory.ts";
+import type { NodeSpec } from "../../../../sim/world-spec.ts";
+import type { Request } from "../../../platform/node/command.ts";
+import { requireOpened, withSetupErrors } from "../../../platform/node/load-scenario.ts";
+import { openScenario } from "../../../platform/node/scenario-file.ts";
+import { InputError } from "../../../run/input-error.ts";
+import { type BuiltScenario, build } from "../../../run/setup/build.ts";
+import type { BuiltProtocol } from "../../../run/setup/protocol.ts";
+import type { Scenario, Settings } from "../../../scenario/resolved.ts";
+import { latentCapabilities } from "../../language-models/protocol/latent/session.ts";
+import type { InteropAdapter } from "../transport/published/interop.ts";
+import type { NodePlan } from "../transport/socket-node.ts";
+import { ignoredSettings } from "./ignored-settings.ts";
+
+/** Source of a node's random numbers. */
+export type RandomSource = "simulated" | "fresh";
+/** Resolution of the runtime's random integers. */
+const FRESH_STEPS = 2 ** 47;
+
+/** A node's plan with its context from the scenario. */
+export interface PlannedNode {
+  readonly plan: NodePlan;
+  readonly durationUs: number;
+  /** Parameters for a stepped clock. */
+  readonly stepping: {
+    readonly epochMs: number;
+    readonly driftPpm: number;
+    /** Shortest and longest delay of a link. */
+    readonly latencyUs: readonly [number, number];
+    /** Processing time on the scenario's board. */
+    readonly workUs: (work: Work) => number;
+  };
+  /** The unit of the sensor's values. */
+  readonly unit: string | undefined;
+  /** Names of symbolic sample values. */
+  readonly symbols: SampleSymbols;
+  /** All node names. */
+  readonly names: readonly string[];
+  readonly isMqttClient: boolean;
+  /** Paths of written settings that have no effect here. */
+  readonly ignored: readonly string[];
+}
+
+/**
+ * Builds the plan for a named node.
+ * @param randomness `simulated` draws as in the simulation, for a stepped clock. Real nodes need `fresh`: repeating a session's salt after
+ * a restart would reuse a nonce
+ * @throws ScenarioError, or InputError for an unknown node or protocol
+ */
+export function planNode(
+  request: Request,
+  name: string,
+  protocolName: string | undefined,
+  randomness: RandomSource = "simulated",
+): PlannedNode {
+  const { scenario, text } = requireOpened(openScenario(request));
+  const built = withSetupErrors(request, scenario, () => build(scenario, text));
+  const { world } = built;
+  const { medium } = world;
+  if (medium.kind !== "links")
+    throw new InputError("Sockets act as links: the scenario needs a topology without a radio.");
+  const address = world.nodes.findIndex((node) => node.name === name);
+  const names = world.nodes.map((node) => node.name);
+  if (address < 0) throw new InputError(`The scenario has no node ${name}. Its nodes are ${shortList(names, 10)}.`);
+  const selected = selectProtocol(built.protocols, protocolName);
+  if (selected.protocol.usesDatagrams)
+    throw new InputError(
+      `${selected.name} sends datagrams over several hops, which nodes on real sockets cannot do yet. Simulate it, or name another protocol with --protocol.`,
+    );
+  if (selected.protocol.usesLorawan)
+    throw new InputError(
+      `${selected.name} needs the network server behind its gateways, which real sockets do not have. Simulate it, or name another protocol with --protocol.`,
+    );
+  const spec = withAccelerator(world.nodes, selected.protocol.acceleratorOn)[address];
+  const processor = selectProcessor(selected.protocol.sampleWork, spec);
+  return {
+    plan: {
+      ...buildNodePlan(built, medium, address, selected, scenario),
+      random: createRandom(randomness, world.seed, spec),
+    },
+    durationUs: world.durationUs,
+    stepping: {
+      epochMs: world.epochMs,
+      driftPpm: spec.clockDriftPpm,
+      latencyUs: medium.latencyUs,
+      workUs: (work) => workDurationUs(work, processor),
+    },
+    unit: scenario.sensorUnit,
+    symbols: built.context,
+    names,
+    isMqttClient: Object.hasOwn(MQTT_PROTOCOLS, selected.kind) && !spec.isGateway,
+    ignored: ignoredSettings(request, scenario, randomness === "simulated"),
+  };
+}
+
+function buildNodePlan(
+  { world }: BuiltScenario,
+  medium: LinkMediumSpec,
+  address: number,
+  selected: BuiltProtocol,
+  { settings }: Scenario,
+): Omit<NodePlan, "random"> {
+  const { name, isGateway, bootUs, sensor } = world.nodes[address];
+  const reachability = createMedium(medium).reachability();
+  const encoder = settings.protocols[selected.name].encoder ?? settings.encoder;
+  return {
+    name,
+    address,
+    isGateway,
+    isLeaf: world.nodes[address].isLeaf === true,
+    neighbours: reachability.graph.neighbours[address].map((neighbour) => ({
+      address: neighbour,
+      name: world.nodes[neighbour].name,
+    })),
+    nextHopToGateway: buildRoutes(world.nodes, reachability).nextHopToGateway(address),
+    space: spaceHash32({ spaceId: world.seed, arch: selected.kind, dataSig: JSON.stringify(encoder ?? null) }),
+    protocol: selected.protocol,
+    outlet: createInteropAdapter(selected, settings),
+    bootUs,
+    samples: sensor,
+  };
+}
+
+/** How to send the protocol's states to the published programs, which read plain vectors. */
+function createInteropAdapter({ name, encoder: built }: BuiltProtocol, settings: Settings): InteropAdapter | undefined {
+  const config = settings.protocols[name];
+  const encoder = config.encoder ?? settings.encoder;
+  if (
+    config.kind === "latent-stream" &&
+    config.transport === "udp" &&
+    config.precision === "f16" &&
+    !config.seal &&
+    !config.compress
+  )
+    return { kind: "frames", space: latentCapabilities(config.dimensions, false, false) };
+  // The published programs support neither V-Frames around events nor other embedding spaces.
+  if (config.kind === "resonance" && (config.framing !== "protobuf" || config.alignment !== "off")) return undefined;
+  if (config.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
+  const { dimensions } = built.encoder;
+  const packing = packings[config.vector];
+  const space = { spaceId: encoder.kind, arch: `${dimensions}`, dataSig: JSON.stringify(encoder) };
+  return {
+    kind: "events",
+    space: { ...PLAIN_CAPABILITIES, dModel: dimensions, spaceId: space.spaceId, spaceHash32: spaceHash32(space) },
+    vectorOf: (event) => packing.decode(event.vector, dimensions),
+  };
+}
+
+function createRandom(randomness: RandomSource, seed: string, { name }: NodeSpec): () => number {
+  if (randomness === "fresh") return () => randomInt(FRESH_STEPS) / FRESH_STEPS;
+  const nodeKey = streamKey(seed, "node");
+  const key = deriveKeyFrom(nodeKey, deriveKey(nodeKey, name));
+  let drawCount = 0;
+  return () => uniform(key, drawCount++);
+}
+
+/** Default: the scenario's first Resonance protocol, else its first protocol. */
+function selectProtocol(protocols: readonly BuiltProtocol[], name: string | undefined): BuiltProtocol {
+  const found =
+    name === undefined
+      ? (protocols.find(({ kind }) => kind === "resonance") ?? protocols[0])
+      : protocols.find((protocol) => protocol.name === name);
+  if (found !== undefined) return found;
+  const names = protocols.map((protocol) => protocol.name);
+  throw new InputError(`The scenario has no protocol ${name}. Its protocols are ${names.join(", ")}.`);
+}

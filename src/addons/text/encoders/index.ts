@@ -1,0 +1,90 @@
+/** Measures how well text encoders agree with human similarity ratings. */
+import { baseName } from "../../../../models/data/recording/windows-file.ts";
+import type { Backend, MeaningEncoder } from "../../../../models/encoder/text-encoder.ts";
+import { count } from "../../../../reports/number-format.ts";
+import type { CommandResult } from "../../../features/command-result.ts";
+import { normalizeDecimalCommas } from "../../../features/parse-amounts.ts";
+import { requirePageFolderFree, writePageFiles } from "../../../features/sweep/page-folder.ts";
+import { InputError, inputErrorLines, noNeuralEncoderError } from "../../../run/input-error.ts";
+import { REPORT_FILE } from "../../../run/store/result-folder.ts";
+import { parseQuantity } from "../../../scenario/quantity.ts";
+import { ENCODER_NAMES, openEncoder } from "../neural/open-encoder.ts";
+import { defaultCacheFolder } from "../neural/vector-cache.ts";
+import type { EncodersResult } from "./encoder-results.ts";
+import { encodersAnswer } from "./encoder-text.ts";
+import { measureEncoders } from "./measure-encoders.ts";
+import { MESSAGE_PAIRS } from "./message-pairs.ts";
+import { readPairs } from "./pairs-file.ts";
+import { uniqueTexts } from "./text-pair.ts";
+
+export interface EncodersOptions {
+  readonly pairs: string | undefined;
+  readonly encoder: readonly string[];
+  readonly backend: Backend | undefined;
+  readonly mayMiss: string | undefined;
+  readonly observer: boolean;
+  /** The folder for {@link writeEncodersPage}, which is checked before any encoding. */
+  readonly out: string | undefined;
+}
+
+const MAY_MISS = "5 %";
+
+const PAGE_FILES = [REPORT_FILE, "data/encoders.csv", "charts/encoders.svg"];
+
+/**
+ * Measures the encoders on pairs of texts.
+ * @param notify shows notes while the work goes on
+ */
+export async function evaluateEncoders(
+  options: EncodersOptions,
+  notify: (...lines: readonly string[]) => void,
+): Promise<CommandResult<EncodersResult>> {
+  const mayMiss = parseShare(options.mayMiss ?? MAY_MISS);
+  if (options.out !== undefined) requirePageFolderFree(PAGE_FILES, options.out);
+  const { pairs, unscored } =
+    options.pairs === undefined ? { pairs: MESSAGE_PAIRS, unscored: 0 } : readPairs(options.pairs);
+  if (unscored > 0) notify(`Pairs skipped because they have no score: ${count(unscored)}.`);
+  const origin =
+    options.pairs === undefined
+      ? ({ source: "machine messages", labelledBy: "a language model" } as const)
+      : { source: baseName(options.pairs), labelledBy: null };
+  const texts = [...uniqueTexts(pairs)];
+  const encoders = await openEncoders(options, texts, notify);
+  const data = await measureEncoders(encoders, { pairs, ...origin, mayMiss, isObserved: options.observer });
+  return { data, answer: encodersAnswer(data) };
+}
+
+/** Writes the page, its chart and its data into a folder. */
+export async function writeEncodersPage(result: EncodersResult, folder: string): Promise<void> {
+  const { buildEncoderReportFiles } = await import("./encoder-page.ts");
+  writePageFiles(folder, await buildEncoderReportFiles(result));
+}
+
+function parseShare(text: string): number {
+  const share = parseQuantity("fraction", normalizeDecimalCommas(text));
+  if (share.ok && share.value >= 0 && share.value < 1) return share.value;
+  throw new InputError(`--may-miss ${JSON.stringify(text)}: expected a share such as 5 %.`);
+}
+
+/** Opens the encoders and encodes all texts. A default encoder whose packages are missing is skipped, unless a back end is selected. */
+async function openEncoders(
+  { encoder: names, backend }: EncodersOptions,
+  texts: readonly string[],
+  notify: (...lines: readonly string[]) => void,
+) {
+  const encoders: MeaningEncoder[] = [];
+  for (const name of names.length > 0 ? new Set(names) : ENCODER_NAMES) {
+    const onEncode = (total: number) =>
+      notify(`${name} encodes ${count(total)} texts. Their vectors are cached in ${defaultCacheFolder()}.`);
+    try {
+      const encoder = await openEncoder(name, { backend, onEncode });
+      await encoder.vectorsOf(texts);
+      encoders.push(encoder);
+    } catch (error) {
+      if (names.length > 0 || backend !== undefined) throw error;
+      notify(`${name} is left out.`, ...(inputErrorLines(error) ?? [String(error)]));
+    }
+  }
+  if (backend !== undefined && encoders.every((one) => one.backend === undefined)) throw noNeuralEncoderError(backend);
+  return encoders;
+}

@@ -1,0 +1,98 @@
+/** Sensor that produces text messages instead of numeric readings. */
+import { defineModel, describe, type Values } from "../../../../../models/base/parameters.ts";
+import { SettingError } from "../../../../../models/base/setting-error.ts";
+import { eventWindows } from "../../../../../models/data/recording/event-column.ts";
+import { type Recording, toRecordings } from "../../../../../models/data/recording/recording.ts";
+import { readRows } from "../../../../../models/data/recording/rows.ts";
+import { TextCollector } from "../../../../../models/data/recording/text-log.ts";
+import { baseName } from "../../../../../models/data/recording/windows-file.ts";
+import { csvParameters } from "../../../../../models/sensor/csv/csv-sensor.ts";
+import { logSensor } from "../../../../../models/sensor/csv/log-sensor.ts";
+import type { Sensor, SensorContext } from "../../../../../models/sensor/sensor.ts";
+import { createMachineMessageSensor, machineMessageParameters } from "./machine-messages.ts";
+import { createQuestionSensor, questionParameters } from "./question-sensor.ts";
+
+const DEFAULT_SOURCE = "own choice: a plain name";
+
+const parameters = describe({
+  file: {
+    type: "file",
+    optional: true,
+    doc: "Table of messages as text, such as CSV; each row has a time and a text. The settings below apply to it.",
+  },
+  timestamp: csvParameters.timestamp,
+  text: { type: "text", default: "text", doc: "Column of the message.", source: DEFAULT_SOURCE },
+  event: {
+    type: "text",
+    optional: true,
+    doc: "Column with the topic of a message, such as an incident ID. Consecutive messages on the same topic are one event; empty, 0, no, none, normal, ok, notice, info and debug mean no event. With only a priority, such as high, consecutive faults merge into one event unless they are more than two hours apart.",
+  },
+  eventValues: {
+    type: "list",
+    of: { type: "text", doc: "A value of the column `event`, case-insensitive." },
+    optional: true,
+    doc: "The values of the column `event` that mark events, such as the priorities high and urgent. Default: all but the no-event values.",
+  },
+  node: csvParameters.node,
+  format: csvParameters.format,
+  speedup: csvParameters.speedup,
+  parts: csvParameters.parts,
+  machine: {
+    type: "group",
+    optional: true,
+    doc: "Synthetic machines instead of a log: status messages with paraphrases, repeats and rare faults.",
+    members: machineMessageParameters,
+  },
+  questions: {
+    type: "group",
+    optional: true,
+    doc: "User questions instead of a log: in several wordings about several topics, for the protocol `asking`.",
+    members: questionParameters,
+  },
+});
+
+type TextSettings = Values<typeof parameters>;
+
+/** The catalogue entry `text`: takes exactly one of a log file, a synthetic machine or synthetic questions. */
+export const text = defineModel({
+  summary: "Messages instead of readings: from a log, or from synthetic machines or users",
+  source: "own definition; what counts as an event as documented with its settings",
+  parameters,
+  build({ file, machine, questions, ...columns }, context: SensorContext): Sensor {
+    const sourceCount = [file, machine, questions].filter((one) => one !== undefined).length;
+    const conflict = questions === undefined ? "a machine beside a log" : "questions beside other texts";
+    if (sourceCount !== 1)
+      throw new SettingError({
+        path: sourceCount === 0 ? "file" : questions === undefined ? "machine" : "questions",
+        found: sourceCount === 0 ? "neither a log nor a machine" : conflict,
+        expected:
+          "one of these: file, machine: { every: 10 min, fault: { every: 7 d, lasts: 2 h } }, or questions: { every: 10 min }",
+      });
+    if (machine !== undefined) return createMachineMessageSensor(machine);
+    return questions === undefined
+      ? createLogSensor(file!, columns, context)
+      : createQuestionSensor(questions, context);
+  },
+});
+
+/** See {@link logSensor}. */
+function createLogSensor(
+  file: string,
+  settings: Omit<TextSettings, "file" | "machine" | "questions">,
+  context: SensorContext,
+): Sensor {
+  const { timestamp, text, event, eventValues, node, format, speedup, parts } = settings;
+  const fileName = baseName(file);
+  const collector = new TextCollector(fileName, eventValues);
+  const pieces = context.long?.(file) ?? [context.text(file)];
+  const columns = { timestamp, value: text, valueSetting: "text", node, event } as const;
+  const rows = readRows(pieces, fileName, columns, format, collector.read);
+  const recordings = toRecordings(rows, fileName, format);
+  const texts = collector.texts();
+  const annotate = (recording: Recording) => {
+    const subjects = event === undefined ? undefined : collector.events.subjectsOf(recording);
+    const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
+    return { windows, messages: { texts, subjects, meanings: collector.meanings } };
+  };
+  return { ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" }), texts };
+}

@@ -1,0 +1,146 @@
+/**
+ * Disk cache of text vectors, shared between processes.
+ * Each encoder has a folder, named by the hash of everything its vectors depend on. Texts are sharded into files by hash prefix. Files are
+ * written atomically and may be deleted at any time; a corrupt file counts as absent.
+ */
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { mkdir, open, rm, stat, utimes } from "node:fs/promises";
+import { homedir } from "node:os";
+import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { EncodedText } from "../../../../models/encoder/encoder-model.ts";
+import { FileError, writeAtomically } from "../../../platform/node/atomic-file.ts";
+import { tryRead } from "../../../platform/node/try-read.ts";
+
+/** Environment variable that overrides the cache folder. */
+export const CACHE_VARIABLE = "RESONANCE_CACHE";
+
+/** Returns `RESONANCE_CACHE`, or else a folder in the system's cache directory. */
+export function defaultCacheFolder({ env, platform }: Pick<NodeJS.Process, "env" | "platform"> = process): string {
+  const custom = env[CACHE_VARIABLE];
+  if (custom) return custom;
+  const home = homedir();
+  if (platform === "win32") return join(env.LOCALAPPDATA || join(home, "AppData", "Local"), "resonance-sim", "cache");
+  if (platform === "darwin") return join(home, "Library", "Caches", "resonance-sim");
+  return join(env.XDG_CACHE_HOME || join(home, ".cache"), "resonance-sim");
+}
+
+const HASH_BYTES = 32;
+/** Operations and bytes, eight bytes each. */
+const WORK_BYTES = 16;
+
+export class VectorCache {
+  readonly #folder: string;
+  readonly #dimensions: number;
+
+  /** @param identity hash of everything the vectors depend on */
+  constructor(folder: string, identity: string, dimensions: number) {
+    this.#folder = join(folder, "vectors", identity);
+    this.#dimensions = dimensions;
+  }
+
+  /** Runs `work` while holding this folder's lock. */
+  withLock<T>(work: () => Promise<T>): Promise<T> {
+    return withFileLock(join(this.#folder, "encoding"), work);
+  }
+
+  /** Returns the cached entries for these texts. */
+  load(texts: readonly string[]): ReadonlyMap<string, EncodedText> {
+    const hits = new Map<string, EncodedText>();
+    for (const [name, shard] of groupByFile(texts)) {
+      const records = this.#read(name);
+      for (const { text, hash } of shard) {
+        const record = records.get(hash);
+        if (record !== undefined) hits.set(text, this.#decodeRecord(record));
+      }
+    }
+    return hits;
+  }
+
+  /**
+   * Adds entries. Of two concurrent writers, one may lose its entries.
+   * @returns the error if the folder is not writable
+   */
+  async store(encoded: ReadonlyMap<string, EncodedText>): Promise<FileError | undefined> {
+    try {
+      for (const [name, shard] of groupByFile([...encoded.keys()])) {
+        const records = new Map(this.#read(name));
+        for (const { text, hash } of shard) records.set(hash, this.#encodeRecord(hash, encoded.get(text)!));
+        const body = Buffer.concat([...records.values()]);
+        await writeAtomically(join(this.#folder, name), [createHash("sha256").update(body).digest(), body]);
+      }
+      return undefined;
+    } catch (error) {
+      if (error instanceof FileError) return error;
+      throw error;
+    }
+  }
+
+  /** Records by text hash; empty if the file is absent or corrupt. */
+  #read(name: string): ReadonlyMap<string, Buffer> {
+    const size = HASH_BYTES + WORK_BYTES + 4 * this.#dimensions;
+    const records = new Map<string, Buffer>();
+    const bytes = tryRead(() => readFileSync(join(this.#folder, name)));
+    if (bytes === undefined) return records;
+    const body = bytes.subarray(HASH_BYTES);
+    if (!createHash("sha256").update(body).digest().equals(bytes.subarray(0, HASH_BYTES))) return records;
+    for (let at = 0; at + size <= body.length; at += size)
+      records.set(body.toString("hex", at, at + HASH_BYTES), body.subarray(at, at + size));
+    return records;
+  }
+
+  #encodeRecord(hash: string, { vector, work }: EncodedText): Buffer {
+    const record = Buffer.alloc(HASH_BYTES + WORK_BYTES + 4 * this.#dimensions);
+    record.write(hash, "hex");
+    record.writeDoubleLE(work.operations, HASH_BYTES);
+    record.writeDoubleLE(work.bytes, HASH_BYTES + 8);
+    for (const [at, component] of vector.entries()) record.writeFloatLE(component, HASH_BYTES + WORK_BYTES + 4 * at);
+    return record;
+  }
+
+  #decodeRecord(record: Buffer): EncodedText {
+    const vector = Float32Array.from({ length: this.#dimensions }, (_, at) =>
+      record.readFloatLE(HASH_BYTES + WORK_BYTES + 4 * at),
+    );
+    const [operations, bytes] = [record.readDoubleLE(HASH_BYTES), record.readDoubleLE(HASH_BYTES + 8)];
+    return { vector, work: { operations, bytes, forAccelerator: true } };
+  }
+}
+
+/** Groups texts and their hashes by shard file; typically a few hundred texts per file at most. */
+function groupByFile(texts: readonly string[]): Map<string, { readonly text: string; readonly hash: string }[]> {
+  const hashed = texts.map((text) => ({ text, hash: createHash("sha256").update(text, "utf8").digest("hex") }));
+  return Map.groupBy(hashed, ({ hash }) => `${hash.slice(0, 2)}.bin`);
+}
+
+const LOCK_POLL_MS = 50;
+/** The holder touches the lock file periodically, so that a killed process's lock expires. */
+const LOCK_HEARTBEAT_MS = 2000;
+const LOCK_STALE_MS = 30_000;
+
+/** Runs `work` under a lock file shared between processes and threads, or at once if the file cannot be created. */
+export async function withFileLock<T>(file: string, work: () => Promise<T>): Promise<T> {
+  await mkdir(dirname(file), { recursive: true }).catch(() => {}); // if this fails, so does creating the lock
+  while (!(await tryLock(file))) await sleep(LOCK_POLL_MS);
+  const heartbeat = setInterval(() => void utimes(file, new Date(), new Date()).catch(() => {}), LOCK_HEARTBEAT_MS);
+  try {
+    return await work();
+  } finally {
+    clearInterval(heartbeat);
+    await rm(file, { force: true }).catch(() => {});
+  }
+}
+
+/** Returns whether the caller may proceed. */
+async function tryLock(file: string): Promise<boolean> {
+  try {
+    await (await open(file, "wx")).close();
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "EEXIST") return true;
+    const stats = await stat(file).catch(() => undefined);
+    if (stats !== undefined && Date.now() - stats.mtimeMs > LOCK_STALE_MS) await rm(file, { force: true });
+    return false;
+  }
+}

@@ -1,0 +1,43 @@
+/** Groups arms into candidates. Settings of the same candidate are tuned, not compared. */
+import type { Arm } from "../study.ts";
+
+/** The two sides of "MQTT or Resonance?". */
+export type ProtocolFamily = "MQTT" | "Resonance";
+
+export type Side = ProtocolFamily | "other";
+
+export function protocolFamily(kind: string): ProtocolFamily | undefined {
+  // A LoRaWAN network server publishes readings by MQTT.
+  if (["mqtt", "mqtt-deadband", "mqtt-sn", "lorawan"].includes(kind)) return "MQTT";
+  return ["resonance", "resonance-por", "resonance-aligned"].includes(kind) ? "Resonance" : undefined;
+}
+
+/** Names the events that a protocol kind is evaluated on. */
+export function eventNoun(kind: string): "alarms" | "questions" {
+  return kind === "asking" ? "questions" : "alarms";
+}
+
+/** Whether a kind runs a language model, and so is evaluated by tokens instead of messages and alarms. */
+export function isInference({ kind }: Pick<Arm, "kind">): boolean {
+  return kind === "inference";
+}
+
+export function sideOf({ kind }: Pick<Arm, "kind">): Side {
+  return protocolFamily(kind) ?? "other";
+}
+
+export interface Contest {
+  /** Whether the candidates are MQTT, Resonance and others, rather than protocols or settings. */
+  readonly isByFamily: boolean;
+  /** Returns an arm's candidate. */
+  readonly candidateOf: (arm: Arm) => string;
+  readonly candidates: readonly string[];
+}
+
+/** Chooses the candidates: sides if there are several, else protocols, else settings. */
+export function defineContest(arms: readonly Arm[]): Contest {
+  const realisable = arms.filter(({ readsTruth }) => !readsTruth);
+  const classifier = [sideOf, ({ protocol }: Arm) => protocol].find((name) => new Set(realisable.map(name)).size > 1);
+  const nameOf = classifier ?? (({ id }) => id);
+  return { isByFamily: classifier === sideOf, candidateOf: nameOf, candidates: [...new Set(realisable.map(nameOf))] };
+}

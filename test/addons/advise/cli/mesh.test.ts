@@ -1,0 +1,112 @@
+import { mkdirSync, readFileSync } from "node:fs";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { poolThreads } from "../../../../src/platform/node/thread-pool.ts";
+import type { SweepJob } from "../../../../src/study/job.ts";
+import { called } from "../../../cli/call.ts";
+import { temporaryFolder } from "../../../cli/temporary.ts";
+import { sweepHere } from "../../../support/threads-here.ts";
+
+sweepHere();
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
+
+/** What the terminal got, on one line. */
+const onLine = (text) => text.replace(/\s+/gu, " ");
+
+const LINKS = `node,neighbour,snr
+!00000001,!00000002,-3
+!00000002,!00000003,-5
+!00000002,!00000004,-6
+!00000001,!00000005,2
+`;
+const place = (name, x) =>
+  `"!0000000${x}": { "num": ${x}, "user": { "id": "!0000000${x}", "longName": "${name}" }, "position": { "latitude": 49.8, "longitude": 9.9${x} } }`;
+const INFO = `Owner: Roof (ROOF)
+My info: { "myNodeNum": 1 }
+Nodes in mesh: { ${["Roof", "Tower", "Mill", "Farm", "School"].map((name, i) => place(name, i + 1)).join(", ")} }
+`;
+
+const HOUR_MS = 3_600_000;
+
+/** Lets `--time "1 h"` run out when so many worlds are simulated, however fast the machine is. */
+function timeIsOverAfter(worlds: number): void {
+  const timers = vi.spyOn(globalThis, "setTimeout");
+  const begin = vi.mocked(poolThreads.begin);
+  const threadHere = begin.getMockImplementation()!;
+  begin.mockImplementation(() => {
+    const thread = threadHere();
+    const { postMessage } = thread;
+    const post = (job: SweepJob) =>
+      job.seed < worlds
+        ? postMessage(job)
+        : timers.mock.calls.find(([, ms]) => ms! > HOUR_MS / 2 && ms! <= HOUR_MS)![0]();
+    return Object.assign(thread, { postMessage: post });
+  });
+  onTestFinished(() => {
+    timers.mockRestore();
+    begin.mockImplementation(threadHere);
+  });
+}
+
+describe("advise for a mesh", () => {
+  it("answers from links, with names and gateway from the file of places", async () => {
+    const links = temporary.write("links.csv", LINKS);
+    const info = temporary.write("info.txt", INFO);
+    timeIsOverAfter(2);
+    const { code, stdout } = await called(
+      ...["advise", links, "--places", info, "--out", `${temporary.folder}/out`, "--time", "1 h"],
+    );
+    expect(code).toBe(0);
+    expect(onLine(stdout)).toContain("Without Tower, 2 nodes are cut off from Roof (Mill and Farm).");
+    expect(onLine(stdout)).toMatch(/a reading every 15 min \d+ %/u);
+    expect(onLine(stdout)).toMatch(/Does solar power last through December\? At 50° north .* RAK4631 .*, 4 nodes: /u);
+    expect(readFileSync(`${temporary.folder}/out/answers.txt`, "utf8")).toContain("Without Tower");
+    expect((await called("report", `${temporary.folder}/out`)).code).toBe(0);
+    const page = onLine(readFileSync(`${temporary.folder}/out/report.html`, "utf8"));
+    expect(page).toMatch(/class="headline">With the preset \w+, the PDR is \d+ %/u);
+    expect(page).toContain("<dd>Without Tower, 2 nodes are cut off from Roof");
+    const drafted = await called("validate", `${temporary.folder}/out/scenario.yaml`);
+    expect(drafted.stdout).toContain("5 nodes, with Roof as the gateway, and 4 usable links");
+  });
+
+  it("prints one JSON document, also where nothing can be simulated", async () => {
+    const json = async (name, text) => {
+      const out = `${temporary.folder}/${name}-out`;
+      const words = ["advise", temporary.write(name, text), "--gateway", "!00000001", "--time", "1 h", "--out", out];
+      return JSON.parse((await called(...words, "--json")).stdout);
+    };
+    timeIsOverAfter(2);
+    expect(await json("good.csv", LINKS)).toMatchObject({
+      linkBasis: "good",
+      topology: { critical: [{ node: "!00000002", cutOff: ["!00000003", "!00000004"] }], isolated: [] },
+      simulation: { preset: { chosen: { pdr: expect.any(Number) } } },
+    });
+    const weak = LINKS.replace(/,-?\d$/gmu, ",-25");
+    expect(await json("weak.csv", weak)).toMatchObject({ linkBasis: "all", simulation: null, scenario: null });
+  });
+
+  it("writes over no file of somebody else", async () => {
+    const links = temporary.write("links.csv", LINKS);
+    mkdirSync(`${temporary.folder}/own`);
+    const own = temporary.write("own/scenario.yaml", "title: Mine\n");
+    const { code, stderr } = await called("advise", links, "--out", `${temporary.folder}/own`);
+    expect(code).toBe(2);
+    expect(stderr).toContain("resonance would replace scenario.yaml there");
+    expect(readFileSync(own, "utf8")).toBe("title: Mine\n");
+  });
+
+  it("names the nodes where the gateway is none of them", async () => {
+    const links = temporary.write("links.csv", LINKS);
+    const { code, stderr } = await called("advise", links, "--gateway", "roof");
+    expect(code).toBe(2);
+    expect(stderr).toContain('--gateway "roof": expected one of the nodes, such as !00000001');
+  });
+
+  it("takes a log that tells places in each row for a log", async () => {
+    const rows = ["a", "b", "a", "b"].map((name, i) => `2026-03-01 00:0${i},${name},49.8,9.9,21.${i}`);
+    const log = temporary.write("log.csv", ["time,node,lat,lon,temperature", ...rows].join("\n"));
+    const { code, stderr } = await called("advise", log, "--gateway", "a");
+    expect(code).toBe(2);
+    expect(stderr).toContain("is a log");
+  });
+});

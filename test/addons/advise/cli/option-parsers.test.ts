@@ -1,0 +1,138 @@
+import { describe, expect, it } from "vitest";
+import { longerCommand } from "../../../../src/addons/advise/cli/advise.ts";
+import {
+  checkAlarmReached,
+  constantAlarmWarning,
+  substituteAlarmNote,
+} from "../../../../src/addons/advise/draft/alarm-coverage.ts";
+import { parseAlarm } from "../../../../src/addons/advise/draft/alarm-option.ts";
+import { applyDeployment } from "../../../../src/addons/advise/logs/deployment.ts";
+import { parseArea, parseBattery, parseMoney } from "../../../../src/features/parse-amounts.ts";
+
+describe("a rule of alarm as people say it", () => {
+  it.each([
+    [">62 °C", { above: "62 °C" }, "°C"],
+    ["above 62", { above: 62 }, undefined],
+    ["≤ -5.5 °C", { below: "-5.5 °C" }, "°C"],
+    ["<5 °C or >30 °C", { outside: ["5 °C", "30 °C"] }, "°C"],
+    [">30 or <5", { outside: [5, 30] }, undefined],
+    [">7,5 °C", { above: "7.5 °C" }, "°C"],
+    ["<2,25,>30,5", { outside: [2.25, 30.5] }, undefined],
+    ["0,5 °C in 1,5 h", { rate: { change: "0.5 °C", within: "1.5 h" } }, "°C"],
+    ["10 °C in 15 min", { rate: { change: "10 °C", within: "15 min" } }, "°C"],
+  ])("%s", (text, rule, unit) => {
+    expect(parseAlarm(text)).toEqual({ rule, unit });
+  });
+
+  it.each(["62 °C", "", ">", "hot", ">5 or >6", "<30 or >5", "<5 °C or >90 °F", "10 °C in a while", ">1,500"])(
+    "is refused: %s",
+    (text) => {
+      expect(parseAlarm(text)).toBeUndefined();
+    },
+  );
+});
+
+describe("amounts as people type them", () => {
+  it.each([
+    ["120 m x 80 m", [120, 80]],
+    ["120x80 m", [120, 80]],
+    ["0.2 km × 90", [200, 90]],
+    ["12,5 m x 8,25 m", [12.5, 8.25]],
+    ["1,500 m x 80 m", undefined],
+    ["120 m", undefined],
+    ["0 m x 80 m", undefined],
+    ["1 x 2 x 3", undefined],
+  ])("area %s", (text, sides) => {
+    expect(parseArea(text)).toEqual(sides);
+  });
+
+  it.each([
+    ["3 €", { amount: 3, currency: "€" }],
+    ["$3.50", { amount: 3.5, currency: "$" }],
+    ["4", { amount: 4, currency: "" }],
+    ["-4 €", undefined],
+    ["cheap", undefined],
+  ])("money %s", (text, money) => {
+    expect(parseMoney(text)).toEqual(money);
+  });
+});
+
+describe("a battery as people say it", () => {
+  it.each([
+    ["CR2032", "cr2032"],
+    ["cr 2450", "cr2450"],
+    ["2 AA", "2-aa-alkaline"],
+    ["two AAs", "2-aa-alkaline"],
+    ["2x AA lithium", "2-aa-lithium"],
+    ["three AA", "3-aa-alkaline"],
+    ["4 x AA alkaline", "4-aa-alkaline"],
+    ["3 L91", "3-aa-lithium"],
+    ["18650", "li-ion-18650"],
+    ["LiPo 1200 mAh", "lipo-1200"],
+    ["2000 mAh LiPo", "lipo-2000"],
+    ["2,5 Ah", "2.5 Ah"],
+    ["2000 mAh", "2000 mAh"],
+    ["AA", undefined],
+    ["2 AAA", undefined],
+    ["LiPo 7 mAh", undefined],
+    ["2000", undefined],
+  ])("%s", (text, battery) => {
+    expect(parseBattery(text)).toBe(battery);
+  });
+
+  it("is that of each node", () => {
+    const drafted = { nodes: {}, battery: { kind: "linear", capacity: "2000 mAh" } };
+    const of = (battery: string) => applyDeployment(drafted, { battery }, 8).battery;
+    expect(of("cr2032")).toEqual({ kind: "cr2032" });
+    expect(of("1 Ah")).toEqual({ kind: "linear", capacity: "1 Ah" });
+  });
+});
+
+describe("an alarm that the log never reaches", () => {
+  it.each([
+    [{ above: "980 °C" }, "the highest reading is 114.5", true],
+    [{ above: 120 }, "the highest reading is 114.5", false],
+    [{ below: 40 }, "the lowest reading is 50", false],
+    [{ outside: [-500, 980] }, "the highest reading is 114.5, the lowest reading is 50", true],
+    [{ outside: [60, 980] }, undefined, undefined],
+    [{ above: 98 }, undefined, undefined],
+    [{ rate: { change: "1 °C", within: "1 h" } }, undefined, undefined],
+    [undefined, undefined, undefined],
+  ])("%j", (rule, words, isFar) => {
+    const beyond = checkAlarmReached(rule, { min: 50, max: 114.5 });
+    expect([beyond?.words, beyond?.isFar]).toEqual([words, isFar]);
+  });
+});
+
+it("lets another alarm stand in for one that the log never gets to, and asks whether a digit slipped in", () => {
+  const standIn = (above) => substituteAlarmNote({ extremes: { min: 50, max: 114.5 } }, { rule: { above } });
+  expect([standIn(98), standIn(120)?.includes("typo"), standIn(980)?.includes("typo")]).toEqual([
+    undefined,
+    false,
+    true,
+  ]);
+});
+
+describe("an alarm that some nodes never leave", () => {
+  const ranges = [
+    { node: "freezer", min: -20, max: -9 },
+    { node: "loft", min: 17, max: 26 },
+  ];
+  it.each([
+    [{ above: "-12 °C" }, "loft"],
+    [{ below: 0 }, "freezer"],
+    [{ outside: [0, 10] }, "freezer, loft"],
+    [{ above: 17 }, undefined],
+    [{ rate: { change: "1 °C", within: "1 h" } }, undefined],
+    [undefined, undefined],
+  ])("%j", (rule, nodes) => {
+    expect(constantAlarmWarning(rule, ranges)?.match(/All readings of (.*?) are an alarm/)?.[1]).toBe(nodes);
+  });
+});
+
+it("gives the command that goes on, with all that was said", () => {
+  const said = { alarm: ">98 °C", batteryCost: "3 €", time: undefined, nodes: 8 };
+  expect(longerCommand("npx resonance", "it's.csv", said as never, 180)).toBe(
+    String.raw`npx resonance advise 'it'\''s.csv' --alarm '>98 °C' --battery-cost '3 €' --time '12 min' --nodes 8`,
+  );
+});

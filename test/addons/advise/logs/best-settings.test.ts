@@ -1,0 +1,49 @@
+import { expect, it } from "vitest";
+import { bestPerProtocol } from "../../../../src/addons/advise/logs/best-settings.ts";
+import { type MadeArm, studyOf } from "../../../study/conclusion/made-study.ts";
+import { questionFor } from "./made-question.ts";
+
+const made = (delta: number, interval: string, { years, missed = 0 }): MadeArm => ({
+  protocol: "resonance",
+  choices: { "radio.listening.interval": interval, "protocols.resonance.delta": delta },
+  energyJ: 1,
+  world: () => ({
+    lifeDays: { firstDead: years * 365.25, median: years * 365.25, atShelfLife: false },
+    events: 1000,
+    trueEvents: 1000,
+    missedEvents: missed,
+  }),
+});
+
+const best = (...arms: readonly MadeArm[]) => {
+  const [found] = bestPerProtocol(studyOf(arms, 1).arms, questionFor(["resonance"]));
+  return Object.values(found!.choices);
+};
+
+it("lets batteries last as long as possible", () => {
+  expect(best(made(0.2, "1 s", { years: 5 }), made(0.5, "4 s", { years: 6 }))).toEqual(["4 s", 0.5]);
+});
+
+it("misses least of those that last alike", () => {
+  expect(best(made(0.2, "1 s", { years: 5.95, missed: 6 }), made(0.5, "2 s", { years: 6 }))).toEqual(["2 s", 0.5]);
+  expect(best(made(0.5, "2 s", { years: 6, missed: 6 }), made(0.2, "2 s", { years: 5.95 }))).toEqual(["2 s", 0.2]);
+});
+
+it("tells most and soonest, where nothing else differs", () => {
+  expect(best(made(0.5, "4 s", { years: 6 }), made(0.2, "2 s", { years: 5.95 }))).toEqual(["2 s", 0.2]);
+});
+
+it("takes what misses least where nothing does the work", () => {
+  const few = made(0.2, "1 s", { years: 1, missed: 100 });
+  expect(best(made(0.5, "4 s", { years: 9, missed: 500 }), few)).toEqual(["1 s", 0.2]);
+});
+
+it("lets no single world of luck decide", () => {
+  const arm = (interval: string, years: readonly number[]): MadeArm => ({
+    ...made(0.5, interval, { years: 1 }),
+    world: (i) => ({ lifeDays: { firstDead: years[i]! * 365.25, median: 3650, atShelfLife: false } }),
+  });
+  const lucky = studyOf([arm("4 s", [7, 0.3]), arm("2 s", [6, 5.5])], 2);
+  const [found] = bestPerProtocol(lucky.arms, questionFor(["resonance"]));
+  expect(found!.choices["radio.listening.interval"]).toBe("2 s");
+});

@@ -1,0 +1,33 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as wait } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+import { afterAll, describe, expect, it } from "vitest";
+import { FolderRunner } from "../../../../src/addons/advise/logs/folder-runner.ts";
+
+setFlagsFromString("--expose-gc");
+const collectGarbage = runInNewContext("gc") as () => void;
+const folder = mkdtempSync(join(tmpdir(), "resonance-runs-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+describe("the time that a recommendation may take", () => {
+  it("ends, however much memory was tidied up before", async () => {
+    const runs = new FolderRunner({ folder, code: "", timeS: 1, signal: new AbortController().signal });
+    expect(runs.isExpired).toBe(false);
+    for (let round = 0; round < 2; round++) {
+      await wait(100);
+      collectGarbage();
+    }
+    await wait(1000);
+    expect(runs.isExpired).toBe(true);
+  });
+
+  it("ends early where it is told to", () => {
+    const early = new AbortController();
+    const runs = new FolderRunner({ folder, code: "", timeS: 60, signal: early.signal });
+    early.abort();
+    expect(runs.isExpired).toBe(true);
+  });
+});

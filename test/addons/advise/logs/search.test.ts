@@ -1,0 +1,30 @@
+import { expect, it } from "vitest";
+import { findUnbeatable, pickContenders } from "../../../../src/addons/advise/logs/search.ts";
+import { type MadeArm, studyOf } from "../../../study/conclusion/made-study.ts";
+import { questionFor } from "./made-question.ts";
+
+const lasting = (protocol: string, years: number): MadeArm => ({
+  protocol,
+  energyJ: 1,
+  world: () => ({ lifeDays: { firstDead: years * 365.25, median: years * 365.25, atShelfLife: false } }),
+});
+
+it("keeps MQTT, Resonance and the longest-lived others", () => {
+  const years = { mqtt: 1, "mqtt-deadband": 2, "mqtt-sn": 6, coap: 3, deadband: 5, prediction: 7, resonance: 4 };
+  const arms = Object.entries(years).map(([protocol, years]) => lasting(protocol, years));
+  const left = pickContenders(studyOf(arms, 1).arms, questionFor(Object.keys(years)));
+  expect(left.map(({ protocol }) => protocol)).toEqual(["mqtt", "mqtt-deadband", "mqtt-sn", "prediction", "resonance"]);
+});
+
+it("stops if MQTT reaches the shelf life", () => {
+  const protocols = ["mqtt", "resonance"];
+  const found = (years: number) =>
+    findUnbeatable(
+      studyOf(
+        protocols.map((name) => lasting(name, years)),
+        4,
+      ).arms,
+      questionFor(protocols),
+    )?.protocol;
+  expect([found(10), found(9)]).toEqual(["mqtt", undefined]);
+});

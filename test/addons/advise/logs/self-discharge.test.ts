@@ -1,0 +1,35 @@
+import { expect, it } from "vitest";
+import { computeAgeing, createFullState } from "../../../../models/battery/battery.ts";
+import { createLinearBattery } from "../../../../models/battery/linear.ts";
+import { selfDischargeNotes, yearsWithLoss } from "../../../../src/addons/advise/logs/self-discharge.ts";
+
+const PLAIN = { kind: "linear", capacity: "2000 mAh" };
+
+function modelYears(currentA: number, selfDischarge: number): number {
+  const battery = createLinearBattery(7200, computeAgeing(7200, { selfDischarge, shelfLife: 3650 }));
+  return battery.secondsToEmpty(createFullState(battery), 0, currentA) / (365 * 86_400);
+}
+
+it.each([25e-6, 70e-6, 1e-3])("agrees with the model of a battery at %d A", (currentA) => {
+  expect(yearsWithLoss(modelYears(currentA, 0.01), 0.01, 0.3)).toBeCloseTo(modelYears(currentA, 0.3), 6);
+});
+
+it("gives an upper bound where the life ends at the shelf life", () => {
+  expect(yearsWithLoss(3650 / 365.25, 0.01, 0.3)).toBeGreaterThanOrEqual(modelYears(1e-6, 0.3));
+});
+
+it("names only the radios whose lifetime a Li-ion cell shortens", () => {
+  const lives = [10, 10, 8.2, 0.3].map((years, i) => ({ years, radio: "ABCD"[i]! }));
+  expect(selfDischargeNotes(PLAIN, lives)).toEqual([
+    expect.stringMatching(/about 30 % .* not 1 %.* at most 3\.3 years over A or B, 2\.4 years over C\.$/),
+  ]);
+  expect(selfDischargeNotes(PLAIN, [{ years: 0.3 }])).toEqual([]);
+});
+
+it("speaks of a cell that was named only where it loses more than the node draws", () => {
+  expect(selfDischargeNotes({ kind: "cr2032" }, [{ years: 8 }])).toEqual([]);
+  expect(selfDischargeNotes({ kind: "li-ion-18650" }, [{ years: 1 }])).toEqual([]);
+  expect(selfDischargeNotes({ kind: "li-ion-18650" }, [{ years: 2.7 }])).toEqual([
+    expect.stringMatching(/30 % a year.* 3\.3 years/),
+  ]);
+});

@@ -1,0 +1,51 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { computeRelayDependence } from "../../../../src/addons/advise/mesh/dominators.ts";
+
+/** Vertices that reach a gateway where `gone` is not there, by walking. */
+function reachedWithout({ graph, gateways, isLeaf }, gone) {
+  const reached = new Set(gateways.filter((gateway) => gateway !== gone));
+  for (const vertex of reached) {
+    if (isLeaf(vertex) && !gateways.includes(vertex)) continue;
+    for (const other of graph.neighbours[vertex]) if (other !== gone) reached.add(other);
+  }
+  return reached;
+}
+
+const ways = fc
+  .record({
+    order: fc.integer({ min: 1, max: 12 }),
+    ends: fc.array(fc.tuple(fc.nat(11), fc.nat(11)), { maxLength: 24 }),
+    leaves: fc.uniqueArray(fc.nat(11), { maxLength: 4 }),
+    gateways: fc.uniqueArray(fc.nat(11), { minLength: 1, maxLength: 3 }),
+  })
+  .map(({ order, ends, leaves, gateways }) => {
+    const neighbours = Array.from({ length: order }, () => new Set());
+    for (const [a, b] of ends.map(([a, b]) => [a % order, b % order])) {
+      if (a === b) continue;
+      neighbours[a].add(b);
+      neighbours[b].add(a);
+    }
+    return {
+      graph: { order, neighbours: neighbours.map((own) => [...own].sort((a, b) => a - b)) },
+      gateways: [...new Set(gateways.map((gateway) => gateway % order))],
+      isLeaf: (vertex) => leaves.includes(vertex),
+    };
+  });
+
+describe("who depends on a node", () => {
+  it("is who reaches no gateway without it", () => {
+    fc.assert(
+      fc.property(ways, (mesh) => {
+        const { isReached, cutOff } = computeRelayDependence(mesh);
+        const all = reachedWithout(mesh, undefined);
+        expect(isReached).toEqual(isReached.map((_, vertex) => all.has(vertex)));
+        for (const [vertex, others] of cutOff.entries()) {
+          const left = reachedWithout(mesh, vertex);
+          const lost = [...all].filter((other) => other !== vertex && !left.has(other));
+          expect(others).toEqual(lost.sort((a, b) => a - b));
+        }
+      }),
+    );
+  });
+});

@@ -1,0 +1,93 @@
+import { describe, expect, it } from "vitest";
+import { captionAt } from "../../../../../src/addons/browser/page/animation/captions.ts";
+import { findCutOffNodes, formatCutOff } from "../../../../../src/addons/browser/page/animation/cut-off.ts";
+import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
+import { madeUpSite, reelOf } from "./made-up.ts";
+
+const whole = madeUpSite({ nodes: 50, durationUs: 6e8 });
+const gateway = whole.nodes.findIndex(({ role }) => role === "gateway");
+const withDown = (node, untilUs = Infinity, more = {}) => ({
+  ...whole,
+  ...more,
+  faults: { entries: [], intervals: [{ what: "down", node, fromUs: 60e6, untilUs }] },
+});
+
+/** Node 3 speaks through 4, which speaks through 5 and passes on what 3 hears; node 6 speaks to all. */
+function recorded(more = []) {
+  const recording = new Recording(whole.nodes.length, whole.durationUs);
+  const frames = [
+    [50e6, 2000, 3, 4, 60, 3],
+    [51e6, 2000, 4, 5, 60, 4],
+    [52e6, 2000, 4, 3, 60, 5],
+    [53e6, 2000, 6, -1, 60, 6],
+    ...more,
+  ];
+  recording.add(reelOf(whole, { untilUs: 1e8, frames }));
+  return recording;
+}
+const nodesOf = (site, recording = recorded(), atUs = 9e7) => [...findCutOffNodes(site, recording, atUs).keys()];
+
+describe("nodes are cut off", () => {
+  it("that speak through one that is down, while it is", () => {
+    expect(nodesOf(withDown(5))).toEqual([3, 4]);
+    expect(nodesOf(withDown(4))).toEqual([3]);
+    expect([nodesOf(withDown(3)), nodesOf(withDown(5, 7e7)), nodesOf(withDown(5), recorded(), 55e6)]).toEqual([
+      [],
+      [],
+      [],
+    ]);
+  });
+
+  it("unless they look for another way, and nothing was sent since", () => {
+    const seeking = withDown(4, Infinity, { seeksRoutes: true });
+    expect(nodesOf(seeking)).toEqual([]);
+    expect(nodesOf(seeking, recorded([[70e6, 2000, 3, 4, 60, 3]]))).toEqual([3]);
+    expect(nodesOf(withDown(4), recorded([[70e6, 2000, 3, 7, 60, 3]]))).toEqual([]);
+  });
+
+  it("and named, with what becomes of their alarms", () => {
+    const said = (site) => formatCutOff(site, findCutOffNodes(site, recorded(), 9e7));
+    expect(said(withDown(4))).toBe("node-3 has been cut off since 01:00: its alarms would be missed.");
+    expect(said(withDown(5, 12e7))).toBe(
+      "node-3, node-4 have been cut off since 01:00: their alarms would be late or missed.",
+    );
+  });
+});
+
+describe("while something is broken, a film says", () => {
+  const at = (site, ...recordings) =>
+    captionAt(
+      site,
+      recordings.map((recording, i) => ({ protocol: `${i}`, label: `P${i}`, recording })),
+      9e7,
+      5e6,
+    );
+
+  it("until when, instead of counting messages", () => {
+    expect(at(withDown(gateway, 12e7), recorded())).toBe("The gateway is down until 02:00.");
+    expect(at(withDown(gateway, 7e7), recorded())).toMatch(/no alarm/);
+  });
+
+  it("who is cut off, by protocol where that differs", () => {
+    const cut = "node-3 has been cut off since 01:00: its alarms would be missed.";
+    expect(at(withDown(4), recorded(), recorded())).toBe(`node-4 is down permanently. ${cut}`);
+    const other = recorded([[55e6, 2000, 3, 7, 60, 3]]);
+    expect(at(withDown(4), other, recorded())).toBe(`node-4 is down permanently. P1: ${cut}`);
+  });
+
+  it("which alarm there is, and none from before", () => {
+    const alarm = (beginUs, endUs) => {
+      const recording = recorded();
+      const events = [
+        [beginUs, 8, 3, 70, -1],
+        [endUs, 8, 4, Number.NaN, -1],
+      ];
+      recording.add(reelOf(whole, { untilUs: 2e8, events }));
+      return recording;
+    };
+    expect(at(withDown(gateway), alarm(8e7, 12e7))).toMatch(
+      /^The gateway is down permanently\. 01:20: node-8 is in alarm/,
+    );
+    expect(at(withDown(gateway), alarm(50e6, 59e6))).toBe("The gateway is down permanently.");
+  });
+});

@@ -1,0 +1,202 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Browser, Locator, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+
+import { buildContentSecurityPolicy } from "../../../../../reports/page/content-security-policy.ts";
+import { STYLE } from "../../../../../reports/page/style.ts";
+import { bundleScript, chromiumPath, launch } from "../../../../reports/page/browser.ts";
+import { LOSSLESS } from "./made-up.ts";
+
+const found = chromiumPath !== undefined;
+/** 30 pictures a second. */
+const PICTURE_MS = 33;
+
+/** Other tests run beside these: what takes a moment may take seconds. */
+const eventually: typeof expect.poll = (look, options) => expect.poll(look, { timeout: 20_000, ...options });
+
+/** A page from a folder, under the policy of reports. */
+async function pageWithFilm(): Promise<string> {
+  const script = await bundleScript(join(import.meta.dirname, "./trial.ts"));
+  return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<meta http-equiv="Content-Security-Policy" content="${buildContentSecurityPolicy([script], [STYLE])}"><title>Film</title>
+<style>${STYLE}</style><main><div id="film"></div></main><script>${script}</script></html>`;
+}
+
+/** Where something stands on the page once it has come to rest: films grow while they load. A busy page rests only between pictures. */
+async function restingBox(locator: Locator) {
+  for (let before = ""; ; ) {
+    const box = await locator.boundingBox();
+    if (box !== null && JSON.stringify(box) === before) return box;
+    before = JSON.stringify(box);
+    await locator.page().waitForTimeout(150);
+    await locator.page().evaluate("new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+  }
+}
+
+/** Where the first node stands: x and y are least there. */
+const cornerOf = ({ x, y, height }: { readonly x: number; readonly y: number; readonly height: number }) => ({
+  x: x + 30,
+  y: y + height - 30,
+});
+
+describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skipped: no Chromium is installed)", () => {
+  const folder = mkdtempSync(join(tmpdir(), "resonance-film-"));
+  const file = join(folder, "film.html");
+  const complaints: string[] = [];
+  let browser: Browser;
+  let page: Page;
+
+  /** Another film in the same page. */
+  const open = async (size: string) => {
+    await page.goto(`${pathToFileURL(file).href}?${size}#${size}`, { waitUntil: "commit" });
+  };
+  const sent = async () =>
+    Number((await page.locator(".film-counters dd").first().textContent())!.replaceAll(",", "").trim());
+  const said = () => page.locator(".film-said").textContent();
+
+  beforeAll(async () => {
+    writeFileSync(file, await pageWithFilm());
+    browser = await launch();
+    page = await browser.newPage({ viewport: { width: 1280, height: 900 }, hasTouch: true });
+    page.on("console", (message) => complaints.push(message.text()));
+    page.on("pageerror", (error) => complaints.push(error.message));
+    await open("50,600");
+  });
+  afterEach(() => expect(complaints.splice(0)).toEqual([]));
+  afterAll(async () => {
+    await browser?.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  it("plays, pauses, and tells what is seen", async () => {
+    await eventually(() => sent()).toBeGreaterThan(20);
+    await eventually(said).toMatch(/^\d\d:\d\d: .*Loud.*Quiet/);
+    await page.getByRole("button", { name: "Pause" }).press("Enter");
+    await page.waitForTimeout(300); // the counters follow the picture
+    const paused = await sent();
+    await page.waitForTimeout(300);
+    expect(await sent()).toBe(paused);
+    await page.getByRole("button", { name: "Step" }).press("Enter");
+    await eventually(() => sent()).toBe(paused + 1);
+  });
+
+  it("leads to a missed alarm, and shows it again with other settings", async () => {
+    await page.evaluate('film.watch({ asked: { scenario: "", seed: "3" }, protocols: ["loud", "quiet"] })');
+    const became = page.locator(".film-became").first();
+    const story = page.locator(".film-story").first();
+    await eventually(() => became.textContent()).toMatch(/^node-\d+ at \d\d:\d\d: missed\.$/);
+    expect(await story.textContent()).toMatch(/^Why it was missed.*Alarm of node.*a collision/s);
+    expect(await became.getAttribute("data-now")).toBe("missed");
+    await story.locator("summary").click();
+    expect(await story.locator("svg text", { hasText: "<b>sink</b>" }).first().isVisible()).toBe(true);
+    const alarm = (await became.textContent())!.replace(": missed.", "");
+    await page.evaluate(`film.show({ scenario: "", set: ["${LOSSLESS}"] })`);
+    await eventually(() => became.textContent()).toMatch(/Before: missed\. Now: detected after \d+ ms\.$/);
+    expect(await became.textContent()).toContain(alarm);
+    expect([await became.getAttribute("data-now"), await story.getAttribute("data-now")]).toEqual(["heard", "heard"]);
+    expect(await story.textContent()).toMatch(/^How it was detected/);
+    // With none missed, the button leads to the detected ones.
+    const detected = await became.textContent();
+    await page.locator(".film-panel").first().locator(".film-missed").click();
+    await eventually(() => became.textContent()).not.toBe(detected);
+  });
+
+  it("lets a node be moved by keys, and dragged", async () => {
+    const first = async () => JSON.parse((await page.evaluate<string>("document.body.dataset.placed")) ?? "[{}]")[0];
+    const placed = async () => (await first()).x;
+    // A film that follows an alarm chooses its node whenever it has simulated that far.
+    await page.reload();
+    await page.getByRole("button", { name: "Pause" }).press("Enter");
+    await page.getByLabel("Inspect node").selectOption("node-0");
+    const firstFilm = await page.locator(".film-panels").elementHandle();
+    await page.getByRole("button", { name: "Move the node right" }).press("Enter");
+    await eventually(placed).toBeGreaterThan(0);
+    const { x: byKey, y: before } = await first();
+    // The next film takes its place, and grows until all is simulated.
+    await firstFilm!.waitForElementState("hidden");
+    await eventually(said).not.toBe("");
+    await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
+    await eventually(() => page.evaluate("document.activeElement.textContent")).toBe("→");
+    const map = await restingBox(page.getByRole("img", { name: /Loud/ }));
+    const corner = cornerOf(map);
+    await page.mouse.move(corner.x, corner.y);
+    await page.mouse.down();
+    await page.mouse.move(corner.x + 100, corner.y - 30, { steps: 3 });
+    await page.mouse.up();
+    await eventually(placed).toBeGreaterThan(byKey + 10);
+    expect((await first()).y).toBeGreaterThan(before);
+    expect(await page.getByLabel("Inspect node").inputValue()).toBe("0");
+  });
+
+  it("lets a node's plug be pulled by keys, goes on from there, and takes it back", async () => {
+    const time = () => page.getByRole("slider", { name: "Time" }).inputValue();
+    await page.getByRole("slider", { name: "Time" }).fill("1000");
+    await page.getByRole("button", { name: "Inject a fault" }).press("Enter");
+    await page.getByLabel("For").selectOption("8 h");
+    await page.getByRole("button", { name: "Power off node-0" }).press("Enter");
+    const card = page.locator(".film-card h4");
+    await eventually(() => card.textContent()).toMatch(/down since 05:0\d, permanently$/);
+    expect(Number(await time())).toBeGreaterThanOrEqual(1000);
+    expect(await page.locator(".film-legend").textContent()).toContain("down");
+    await page.getByRole("button", { name: /^Remove: node-0 down from 05:0\d for 8 h/ }).press("Enter");
+    await eventually(() => card.textContent()).not.toContain("down");
+  });
+
+  it("fits on a phone, dark, follows fingers, and keeps still for those who ask for it", async () => {
+    await page.setViewportSize({ width: 390, height: 800 });
+    await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
+    await open("50,60");
+    await eventually(() => page.getByRole("button", { name: "Play" }).count()).toBe(1);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+    expect(await sent()).toBe(0);
+    const map = page.getByRole("img", { name: /Loud/ });
+    const corner = cornerOf(await restingBox(map));
+    await page.touchscreen.tap(corner.x, corner.y);
+    const chosen = page.getByLabel("Inspect node");
+    await eventually(() => chosen.inputValue()).toBe("0");
+    // What is said of the node may have moved the map.
+    const held = cornerOf(await restingBox(map));
+    const fingers = await page.context().newCDPSession(page);
+    const touch = async (
+      ...kinds: readonly (readonly [type: "touchStart" | "touchMove" | "touchEnd", by?: number])[]
+    ) => {
+      for (const [type, by] of kinds) {
+        const touchPoints = by === undefined ? [] : [{ x: held.x + by, y: held.y }];
+        await fingers.send("Input.dispatchTouchEvent", { type, touchPoints });
+      }
+    };
+    // The chosen node follows the finger, and the page stays where it is.
+    await touch(["touchStart", 0], ["touchMove", 20], ["touchMove", 60], ["touchEnd"]);
+    await eventually(() => page.evaluate("document.body.dataset.placed")).toBeTruthy();
+  });
+
+  it("draws 2,000 nodes 30 times a second", async () => {
+    await page.setViewportSize({ width: 1280, height: 900 });
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await open("2000,60");
+    await eventually(() => sent(), { timeout: 60_000 }).toBeGreaterThan(1000);
+    // Until all is simulated, fewer pictures are drawn.
+    await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
+    const system = await browser.newBrowserCDPSession();
+    const spentMs = async () => {
+      const { processInfo } = await system.send("SystemInfo.getProcessInfo");
+      return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0);
+    };
+    const beforeMs = await spentMs();
+    const pictures = await page.evaluate<number>(`new Promise((resolve) => {
+      let pictures = 0;
+      const end = performance.now() + 1000;
+      requestAnimationFrame(function next() {
+        pictures++;
+        if (performance.now() < end) requestAnimationFrame(next);
+        else resolve(pictures);
+      });
+    })`);
+    // Time of processors, not of the clock: other tests run beside this one.
+    const pictureMs = ((await spentMs()) - beforeMs) / pictures;
+    expect(pictureMs).toBeLessThan(PICTURE_MS);
+  });
+});

@@ -1,0 +1,171 @@
+import { describe, expect, it } from "vitest";
+import { captionAt } from "../../../../../src/addons/browser/page/animation/captions.ts";
+import {
+  formatClock,
+  formatEnergy,
+  formatRoundedDuration,
+  setTimeBase,
+} from "../../../../../src/addons/browser/page/animation/format.ts";
+import { withGateway } from "../../../../../src/addons/browser/page/animation/layout-editor.ts";
+import { mapHeightPx, nodeAt, projectNodes } from "../../../../../src/addons/browser/page/animation/map-projection.ts";
+import { nodeStatusAt } from "../../../../../src/addons/browser/page/animation/node-status.ts";
+import {
+  defaultPlaybackSpeed,
+  PLAYBACK_SPEEDS,
+  Playhead,
+} from "../../../../../src/addons/browser/page/animation/playhead.ts";
+import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
+import { madeUpSite, reelOf } from "./made-up.ts";
+
+const site = madeUpSite({ nodes: 50, durationUs: 6e8 });
+const gateway = site.nodes.findIndex(({ role }) => role === "gateway");
+const [sampled, , delivered, begins, ends, heard, missed] = [0, 1, 2, 3, 4, 5, 6];
+
+/** Node 3 was heard to measure 50 at 10 s, and measures 70 from 60 s to 80 s. */
+function recordingWith(rows: {
+  readonly frames?: number[][];
+  readonly outcomes?: number[][];
+  readonly events: number[][];
+}) {
+  const recording = new Recording(site.nodes.length, site.durationUs);
+  const events = [
+    [10e6, gateway, delivered, 50, 3],
+    [60e6, 3, sampled, 70, -1],
+    [60e6, 3, begins, 70, -1],
+    [80e6, 3, ends, Number.NaN, -1],
+    ...rows.events,
+  ].sort(([a], [b]) => a! - b!) as number[][];
+  recording.add(reelOf(site, { untilUs: 1e8, ...rows, events }));
+  return recording;
+}
+const silent = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
+
+describe("a film says", () => {
+  it("what is seen", () => {
+    const loud = recordingWith({ events: [[60.2e6, 3, heard, 60e6, -1]] });
+    const shown = [
+      { protocol: "loud", label: "MQTT", recording: loud },
+      { protocol: "silent", label: "Resonance", recording: silent },
+    ];
+    const at = (s: number) => captionAt(site, shown, s * 1e6, 5e6);
+    expect(at(30)).toBe("00:30: no alarm. Frames sent: MQTT 0, Resonance 0.");
+    expect(at(61)).toBe("01:00: node-3 is in alarm. MQTT: detected after 0.2 s. Resonance: not detected yet.");
+    expect(at(82)).toBe("01:00: node-3 was in alarm. MQTT: detected after 0.2 s. Resonance: missed.");
+    expect(at(90)).toMatch(/no alarm/);
+    // A node that is in alarm on any map is, also where another protocol is not simulated that far.
+    const behind = { protocol: "new", label: "CoAP", recording: new Recording(site.nodes.length, site.durationUs) };
+    expect(captionAt(site, [behind, ...shown], 61e6, 5e6)).toMatch(/^01:00: node-3 is in alarm. CoAP: not known\./);
+  });
+
+  it("why an alarm was missed, as the engine tells it", () => {
+    const sentences = ["Alarm of 01:00 at node-3: never heard.", "Its message was lost."];
+    const [alarm] = silent.alarms.list;
+    expect(silent.explanationOf(alarm!)).toBeUndefined();
+    const told = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
+    told.add({ ...reelOf(site, { untilUs: 1.1e8 }), stories: [{ node: 3, beginUs: 60e6, sentences }] });
+    expect(told.explanationOf(alarm!)?.sentences).toEqual(sentences);
+    expect(told.explanationOf({ node: 4, beginUs: 60e6 })).toBeUndefined();
+  });
+
+  it("that it does not know what it has not kept", () => {
+    const later = new Recording(site.nodes.length, site.durationUs, 90e6);
+    expect(nodeStatusAt(later, site, 3, 70e6).recordedFromUs).toBeUndefined();
+  });
+
+  it("what is known of a node", () => {
+    const facts = nodeStatusAt(silent, site, 3, 70e6);
+    expect(facts.measured).toEqual({ value: 70, atUs: 60e6 });
+    expect(facts.estimate).toEqual({ value: 50, atUs: 10e6 });
+  });
+
+  it.each([
+    [formatClock(723e6), "12:03"],
+    [formatClock(4323e6), "1:12:03"],
+    [formatClock(263_523e6), "3 d 01:12:03"],
+    [formatRoundedDuration(14_000), "14 ms"],
+    [formatRoundedDuration(9e6), "9 s"],
+    [formatRoundedDuration(300e6), "5 min"],
+    [formatEnergy(0.01324), "13.2 mJ"],
+    [formatEnergy(1240), "1.24 kJ"],
+  ])("%s", (said, expected) => {
+    expect(said).toBe(expected);
+  });
+});
+
+it("a film of a log tells the log's own time, also in its second part", () => {
+  const stretches = [
+    { fromUs: 0, logMs: Date.UTC(2024, 0, 8, 6) },
+    { fromUs: 3600e6, logMs: Date.UTC(2024, 0, 12, 12, 2) },
+  ];
+  setTimeBase({ zone: "UTC", stretches, periodMs: 600_000, speedup: 1 });
+  try {
+    // A node sends up to 10 minutes later than the log has its reading.
+    expect([formatClock(599e6), formatClock(4800e6), formatClock(5399e6)]).toEqual([
+      "2024-01-08 06:00 UTC",
+      "2024-01-12 12:22 UTC",
+      "2024-01-12 12:22 UTC",
+    ]);
+  } finally {
+    setTimeBase(undefined);
+  }
+  expect(formatClock(599e6)).toBe("09:59");
+});
+
+describe("a map", () => {
+  it("has room for each node, which is found where it is drawn", () => {
+    const height = mapHeightPx(site.nodes, 390);
+    const places = projectNodes(site.nodes, 390, height);
+    site.nodes.forEach((_, node) => {
+      expect(places.x[node]! > 0 && places.x[node]! < 390 && places.y[node]! > 0 && places.y[node]! < height).toBe(
+        true,
+      );
+      expect(nodeAt(places, places.x[node]!, places.y[node]!)).toBe(node);
+    });
+    expect(nodeAt(places, -100, -100)).toBeUndefined();
+    expect(projectNodes([site.nodes[0]!], 100, 50)).toMatchObject({ x: Float32Array.of(50), y: Float32Array.of(25) });
+  });
+
+  it("gets a gateway where there is none near, beside the nodes", () => {
+    const added = withGateway(site.nodes).at(-1)!;
+    const way = (a: typeof added, b: typeof added) => Math.hypot(a.x - b.x, a.y - b.y);
+    const ways = site.nodes.map((node) => way(node, site.nodes[gateway]!));
+    const farthest = site.nodes[ways.indexOf(Math.max(...ways))]!;
+    const next = site.nodes.toSorted((a, b) => way(a, added) - way(b, added));
+    expect(next[0]).toBe(farthest);
+    expect(way(added, farthest)).toBeGreaterThan(5);
+  });
+});
+
+describe("a film", () => {
+  it("shows an alarm in real time, and then goes on as before", () => {
+    const head = new Playhead(1e9, 3);
+    head.isPlaying = true;
+    head.startCloseUp(6e7);
+    expect([head.atUs, head.factor]).toEqual([58.5e6, 1]);
+    head.advance(5000, 1e9);
+    expect(head.factor).toBe(1);
+    head.advance(2000, 1e9);
+    expect(head.factor).toBe(60);
+  });
+
+  it.each([
+    ["readings every 10 s for 2 h", 10, 7200, 10],
+    ["readings every minute for 6 h", 60, 21_600, 60],
+    ["a log of 42 h, with a reading every 5 min", 300, 151_200, 600],
+    ["a log of 42 h, with a reading every 10 s", 10, 151_200, 60],
+  ])("has a speed for %s", (_, periodS, durationS, factor) => {
+    const speed = defaultPlaybackSpeed({ ...site, samplePeriodUs: periodS * 1e6, durationUs: durationS * 1e6 });
+    expect(PLAYBACK_SPEEDS[speed].factor(durationS * 1e6)).toBe(factor);
+  });
+
+  it("waits for the simulation, and ends with the run", () => {
+    const head = new Playhead(1e8, 2);
+    head.isPlaying = true;
+    // It would stutter, were it to play each bit at once.
+    expect([head.advance(100, 5e5), head.atUs]).toEqual([false, 0]);
+    expect([head.advance(100, 1e7), head.atUs]).toEqual([true, 1e6]);
+    expect([head.advance(1000, 1e7), head.atUs, head.isPlaying]).toEqual([true, 1e7, true]);
+    expect([head.advance(100, 1.9e7), head.advance(100, 2e7), head.atUs]).toEqual([false, true, 1.1e7]);
+    expect([head.advance(1e6, 1e8), head.atUs, head.isPlaying]).toEqual([true, 1e8, false]);
+  });
+});

@@ -1,0 +1,219 @@
+/**
+ * A made-up engine: nodes on a grid around a gateway that send their readings over relays, "loud" with every reading and "quiet" with a
+ * few. Films are tried with it where the real engine would take too long, or would not do what a test needs.
+ */
+
+import {
+  ENERGY_COLUMNS,
+  type Engine,
+  type EngineResponse,
+  EVENT_KINDS,
+  type FaultEntry,
+  type FaultInterval,
+  OUTCOME_KINDS,
+  type RunSpec,
+  type SiteLayout,
+  type SiteNode,
+  type TraceChunk,
+} from "../../../../../src/addons/browser/page/messages.ts";
+import type { AlarmExplanation } from "../../../../../src/features/explain/alarm-explanation.ts";
+
+const READING_US = 10_000_000;
+const AIRTIME_US = 2000;
+const HOP_US = 6000;
+const APART_M = 25;
+/** Hops are about so many places of the grid long. */
+const HOP_PLACES = 4;
+const REELS = 200;
+/** Of each so many readings one is sent by the quiet protocol, lost, or an alarm. */
+const QUIET = 15;
+const LOST = 20;
+const ALARM = 700;
+
+export interface MadeUp {
+  readonly nodes: number;
+  readonly durationUs: number;
+}
+
+/** What takes the losses away, as after `--set`. */
+export const LOSSLESS = "channel.loss=none";
+
+/** With the faults that are asked for: nodes by name, for good. */
+function struck(site: SiteLayout, { set = [] }: RunSpec): SiteLayout {
+  const written = set.find((one) => one.startsWith("faults="));
+  if (written === undefined) return site;
+  const entries = (JSON.parse(written.slice("faults=".length)) as FaultEntry[]).map((entry) => ({
+    entry,
+    atUs: Number.parseFloat(String(entry.at)) * 1e6,
+  }));
+  const strikes = entries.flatMap(({ entry: { who }, atUs: fromUs }) =>
+    site.nodes.flatMap(({ name }, node): FaultInterval[] =>
+      (who as string[]).includes(name) ? [{ what: "down", node, fromUs, untilUs: Infinity }] : [],
+    ),
+  );
+  return { ...site, faults: { entries, intervals: strikes } };
+}
+
+/** Draws from 0 to 1 that are the same each time. */
+function draws(seed: number): () => number {
+  let state = seed;
+  return () => {
+    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+    return state / 2 ** 32;
+  };
+}
+
+export function madeUpSite({ nodes, durationUs }: MadeUp): SiteLayout {
+  const columns = Math.ceil(Math.sqrt(nodes * 1.8));
+  const rows = Math.ceil(nodes / columns);
+  const middle = Math.floor(rows / 2) * columns + Math.floor(columns / 2);
+  const place = draws(1);
+  return {
+    title: "Made up",
+    durationUs,
+    nodes: Array.from({ length: nodes }, (_, i): SiteNode => {
+      const [column, row] = [i % columns, Math.floor(i / columns)];
+      const isRelay = column % HOP_PLACES === Math.floor(columns / 2) % HOP_PLACES && row % 2 === 0;
+      const role = i === middle ? "gateway" : isRelay ? "relay" : "leaf";
+      const [x, y] = [column, row].map((at) => (at + place() * 0.6) * APART_M) as [number, number];
+      const listens = role === "leaf" ? "asleep" : "always";
+      return { name: role === "gateway" ? role : `node-${i}`, role, isOnMains: role !== "leaf", listens, x, y };
+    }),
+    protocols: [
+      { name: "loud", label: "Loud" },
+      { name: "quiet", label: "Quiet" },
+    ],
+  };
+}
+
+/** For each node the next on its way to the gateway. */
+function routesOf({ nodes }: SiteLayout): Int32Array {
+  const gateway = nodes.findIndex(({ role }) => role === "gateway");
+  const way = (a: number, b: number) => Math.hypot(nodes[a]!.x - nodes[b]!.x, nodes[a]!.y - nodes[b]!.y);
+  const relays = nodes.flatMap(({ role }, i) => (role === "leaf" ? [] : [i]));
+  return Int32Array.from(nodes, (_, i) => {
+    const left = way(i, gateway);
+    const nearer = relays.filter((relay) => way(relay, gateway) < left - 1);
+    return nearer.reduce((best, relay) => (way(i, relay) < way(i, best) ? relay : best), gateway);
+  });
+}
+
+/** A reel of given rows, where nothing else happens. */
+export function reelOf(
+  site: SiteLayout,
+  rows: { readonly untilUs: number; readonly [part: string]: number | readonly (number | readonly number[])[] },
+): TraceChunk {
+  const columns = Object.entries(rows).filter(([name]) => name !== "untilUs");
+  const none = { frames: new Float64Array(), outcomes: new Float64Array(), events: new Float64Array() };
+  const charge = new Float64Array(site.nodes.length).fill(1);
+  const given = columns.map(([name, column]) => [name, Float64Array.from([column].flat(3) as number[])]);
+  return { ...none, charge, ...Object.fromEntries(given), untilUs: rows.untilUs };
+}
+
+const eventOf = (what: (typeof EVENT_KINDS)[number]) => EVENT_KINDS.indexOf(what);
+const becameOf = (what: (typeof OUTCOME_KINDS)[number]) => OUTCOME_KINDS.indexOf(what);
+
+/** The reels of a protocol, one after the other. @param asked with a seed, the world has other alarms */
+export function* madeUpReels(
+  site: SiteLayout,
+  protocol: string,
+  { seed, set }: Partial<RunSpec> = {},
+): Generator<TraceChunk> {
+  const isLossless = set?.includes(LOSSLESS) === true;
+  const routes = routesOf(site);
+  const world = draws(Number(seed ?? 2));
+  const chance = draws(3);
+  const sliceUs = site.durationUs / REELS;
+  let sent = 0;
+  for (let fromUs = 0; fromUs < site.durationUs; fromUs += sliceUs) {
+    const untilUs = fromUs + sliceUs;
+    const frames: number[][] = [];
+    const outcomes: number[][] = [];
+    const events: number[][] = [];
+    const stories: AlarmExplanation[] = [];
+    site.nodes.forEach(({ role }, node) => {
+      if (role === "gateway") return;
+      const first = (node * 7919 * 1000) % READING_US;
+      for (
+        let atUs = first + Math.ceil((fromUs - first) / READING_US) * READING_US;
+        atUs < untilUs;
+        atUs += READING_US
+      ) {
+        const isAlarm = world() < 1 / ALARM;
+        events.push([atUs, node, eventOf("sampled"), isAlarm ? 70 : 50, -1]);
+        if (isAlarm) events.push([atUs, node, eventOf("alarm begins"), 70, -1]);
+        const isSent = protocol === "loud" || isAlarm || chance() < 1 / QUIET;
+        if (isSent) send(node, atUs, isAlarm);
+        if (isAlarm) events.push([atUs + READING_US * 0.9, node, eventOf("alarm ends"), Number.NaN, -1]);
+      }
+    });
+    const inTime = (rows: number[][]) => Float64Array.from(rows.sort(([a], [b]) => a! - b!).flat());
+    yield {
+      untilUs,
+      frames: inTime(frames),
+      outcomes: inTime(outcomes),
+      events: inTime(events),
+      stories,
+      charge: Float64Array.from(site.nodes, ({ isOnMains }) => (isOnMains ? Number.NaN : 1 - untilUs / 1e12)),
+      energyJ: Float64Array.from(
+        { length: site.nodes.length * ENERGY_COLUMNS.length },
+        () => (sent / site.nodes.length) * 1e-4,
+      ),
+    };
+
+    function tell(node: number, beginUs: number, why: string): void {
+      const [from, to] = [site.nodes[node]!.name, "<b>sink</b>"];
+      const steps = [{ atUs: beginUs, from, to, label: "DATA", outcome: "collision" }];
+      const diagram = { title: "Sequence diagram", participants: [from, to], steps, notes: [] };
+      stories.push({ node, beginUs, sentences: [`Alarm of ${from}.`, why], diagram });
+    }
+
+    function send(node: number, atUs: number, isAlarm: boolean): void {
+      events.push([atUs, node, eventOf("published"), Number.NaN, -1]);
+      let from = node;
+      for (let hopUs = atUs + HOP_US; from !== routes[from] && site.nodes[from]!.role !== "gateway"; hopUs += HOP_US) {
+        const to = routes[from]!;
+        const isLost = chance() < 1 / LOST && !isLossless;
+        sent++;
+        frames.push([hopUs, AIRTIME_US, from, to, 60, node]);
+        outcomes.push([hopUs + AIRTIME_US, to, from, becameOf(isLost ? "collision" : "received")]);
+        if (isLost) {
+          if (isAlarm) {
+            events.push([atUs + READING_US * 0.9, node, eventOf("missed"), atUs, -1]);
+            tell(node, atUs, `Its message was lost on the way to ${site.nodes[to]!.name}: a collision.`);
+          }
+          return;
+        }
+        from = to;
+        if (site.nodes[to]!.role !== "gateway") continue;
+        events.push([hopUs + AIRTIME_US, to, eventOf("delivered"), isAlarm ? 70 : 50, node]);
+        if (!isAlarm) continue;
+        events.push([hopUs + AIRTIME_US, node, eventOf("heard"), atUs, -1]);
+        tell(node, atUs, "Its message arrived.");
+      }
+    }
+  }
+}
+
+/** Answers as the engine does, a reel at a time. All is made before, so that it takes nothing of the film's time. */
+export function madeUpEngine(size: MadeUp): Engine {
+  const site = madeUpSite(size);
+  const reels = new Map(site.protocols.map(({ name }) => [name, [...madeUpReels(site, name)]]));
+  const filmOf = ({ protocol, asked }: { protocol: string; asked: RunSpec }) =>
+    asked.set || asked.seed ? [...madeUpReels(site, protocol, asked)] : reels.get(protocol)!;
+  return {
+    ask: (wanted, onAnswer) => {
+      const film = wanted.kind === "film" ? filmOf(wanted) : [];
+      const answers: EngineResponse[] = [
+        { id: 1, kind: "site", ...struck(site, wanted.asked) },
+        ...film.map((reel): EngineResponse => ({ id: 1, kind: "reel", ...reel })),
+        { id: 1, kind: "done" },
+      ];
+      let timer = setTimeout(function next() {
+        onAnswer(answers.shift()!);
+        if (answers.length > 0) timer = setTimeout(next);
+      });
+      return () => clearTimeout(timer);
+    },
+  };
+}

@@ -1,0 +1,233 @@
+import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { parquetWriteBuffer } from "hyparquet-writer";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { encodeShareLink } from "../../../../../src/addons/browser/page/ask/share-link.ts";
+import { called } from "../../../../cli/call.ts";
+import { type Temporary, temporaryFolder } from "../../../../cli/temporary.ts";
+import { archive, gzip } from "../../../../input/packed/support.ts";
+import { chromiumPath, launch, type OpenedPage, openPage, overflowOf } from "../../../../reports/page/browser.ts";
+import { sweepHere } from "../../../../support/threads-here.ts";
+
+sweepHere();
+
+const SIZE_MAX = 2_000_000;
+/** The engine starts first, perhaps on a busy machine. */
+const PATIENT = { timeout: 30_000 };
+/** Two hours of a sensor that is too warm twice, by less than it warmed up before: who reports only such changes misses both. */
+const LOG = `time,<b>value</b>\n${Array.from({ length: 120 }, (_, i) => {
+  const time = new Date(Date.UTC(2024, 2, 4) + i * 60_000).toISOString();
+  return `${time},${i === 0 ? 15 : i % 50 > 45 ? 21 : 20 + (i % 5) / 10}`;
+}).join("\n")}\n`;
+const SCENARIO = `title: Three nodes
+duration: 10 min
+nodes: { count: 3 }
+topology: { kind: line }
+sensor: { kind: vibration }
+protocols: { send-all: , deadband: { delta: 2 Hz } }
+`;
+const WITH_LOG = SCENARIO.replace(
+  "kind: vibration",
+  "kind: csv, file: data/log.csv, timestamp: time, value: <b>value</b>",
+).replace(" Hz", "");
+
+/** A chain: the roof is heard by the attic alone, and that by the hall. */
+const LINKS =
+  "node,neighbour,snr\nGateway,Hall,7\nHall,Gateway,7\nHall,Attic,6\nAttic,Hall,6\nAttic,Roof,5\nRoof,Attic,5\n";
+/** Who hears whom, and not how well. */
+const UNRATED = JSON.stringify({
+  type: "NetworkGraph",
+  nodes: ["Gateway", "Hall", "Attic"].map((id) => ({ id })),
+  links: [
+    { source: "Gateway", target: "Hall" },
+    { source: "Hall", target: "Attic" },
+  ],
+});
+const PLACES =
+  "name,latitude,longitude\nGateway,50.001,10.001\nHall,50.002,10.001\nAttic,50.003,10.002\nRoof,50.004,10.003\n";
+
+/** Drops files on the page, as people do: anywhere. */
+function dropped(page: Page, files: { readonly [name: string]: string }): Promise<void> {
+  return page.evaluate(`{
+    const files = new DataTransfer();
+    for (const [name, text] of Object.entries(${JSON.stringify(files)})) files.items.add(new File([text], name));
+    dispatchEvent(new DragEvent("drop", { dataTransfer: files }));
+  }`);
+}
+
+describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
+  let temporary: Temporary;
+  let browser: Browser;
+  let file: string;
+  /** One page for all tests: what is given to it takes the place of what was there. */
+  let opened: OpenedPage;
+
+  beforeAll(async () => {
+    temporary = temporaryFolder();
+    file = join(temporary.folder, "page.html");
+    expect(await called("page", file)).toMatchObject({ code: 0 });
+    browser = await launch();
+    opened = await openPage(browser, file);
+  });
+  afterAll(async () => {
+    await browser?.close();
+    temporary.remove();
+  });
+
+  it("is small, and takes the place of its former self only", async () => {
+    expect(statSync(file).size).toBeLessThan(SIZE_MAX);
+    expect((await called("page", file)).code).toBe(0);
+    const own = temporary.write("own.html", "mine");
+    expect(await called("page", own)).toMatchObject({ code: 2, stderr: expect.stringContaining("was not changed") });
+    expect(readFileSync(own, "utf8")).toBe("mine");
+  });
+
+  it("inspects a log, advises as the command line does, also if ended and gone on with, and leads to a missed alarm", async () => {
+    const { page, complaints } = opened;
+    const log = join(temporary.folder, "<i>.csv");
+    writeFileSync(log, LOG);
+    await page.setInputFiles("#log-file", log);
+    const facts = page.locator(".log-shown pre");
+    await expect.poll(() => facts.textContent(), PATIENT).toBe((await called("inspect", log)).stdout.trimEnd());
+    await page.fill("[name=alarm]", ">20.8");
+    await page.fill("[name=nodes]", "2");
+    await page.click(".log-go");
+    await expect.poll(() => page.textContent(".headline"), PATIENT).toMatch(/^Still comparing/);
+    await page.click("text=Stop with");
+    await page.waitForSelector(".log-course[data-state=ended]", PATIENT);
+    expect(await page.textContent(".log-course")).toContain("You stopped");
+    expect(await page.textContent(".headline")).toMatch(/^Interim answer: /);
+    await page.click("text=Continue until");
+    await page.waitForSelector(".log-course:has-text('further seeds')", PATIENT);
+    await page.waitForSelector(".log-course[data-state=final]", PATIENT);
+    const asked = ["advise", log, "--alarm", ">20.8", "--nodes", "2", "--out", join(temporary.folder, "a")];
+    const { stdout } = await called(...asked);
+    const words = (text: string | null) => text!.replace(/\s+/g, " ");
+    expect(words(stdout)).toContain(words(await page.textContent(".headline")));
+    await page.click(".verdict button");
+    const map = page.locator(".film-map").first();
+    await map.waitFor(PATIENT);
+    expect((await map.boundingBox())!.y).toBeLessThan(page.viewportSize()!.height / 2);
+    await expect.poll(() => page.textContent(".film-said"), PATIENT).toContain("missed");
+    await page.waitForSelector(".ask input", PATIENT);
+    expect(await overflowOf(page)).toBe(0);
+    await page.click("[aria-label='Close “What if?”']");
+    await page.click("[aria-label='Close “The network at work”']");
+    expect(await page.locator(".ask, .film").count()).toBe(0);
+    expect(complaints).toEqual([]);
+  });
+
+  it("takes one log of several, says so, and holds none for an example because of its name", async () => {
+    const { page } = opened;
+    const name = await page.getAttribute("[data-known*=alarm]", "data-name");
+    await dropped(page, { [name!]: LOG, "two.csv": LOG });
+    await expect.poll(() => page.textContent(".live-said"), PATIENT).toContain(`using ${name}`);
+    await page.waitForSelector(".log-form", PATIENT);
+    expect(await page.textContent(".log-shown h2")).toBe(name);
+    expect(await page.inputValue("[name=alarm]")).toBe("");
+  });
+
+  it("says what is wrong with a log by the names of its fields, and shows no form", async () => {
+    const { page } = opened;
+    await page.setInputFiles("#log-file", temporary.write("none.csv", "a,b\nx,y\n"));
+    await expect.poll(() => page.textContent(".log-trouble"), PATIENT).toContain("none.csv");
+    expect(await page.locator(".log-go").isVisible()).toBe(false);
+    expect(await page.locator(".log-shown pre").isVisible()).toBe(false);
+  });
+
+  it("asks whether columns of the same kind are sensors of their own", async () => {
+    const { page } = opened;
+    const rows = Array.from({ length: 9 }, (_, k) => `2026-03-01 10:0${k},${20 + k / 10},${22 + k / 10}`);
+    await page.setInputFiles("#log-file", temporary.write("rooms.csv", ["time,Office,Workshop", ...rows].join("\n")));
+    await page.click(".log-gist button");
+    await expect.poll(() => page.textContent(".log-gist"), PATIENT).toContain("18 readings");
+    expect(await page.locator(".log-gist button").count()).toBe(0);
+  });
+
+  it("answers what the owner of a mesh asks, from links and places together, and shows it at work", async () => {
+    const { page, complaints } = opened;
+    await dropped(page, { "where.csv": PLACES, "heard.csv": LINKS });
+    const answers = page.locator(".log-shown dl");
+    await expect.poll(() => answers.textContent(), PATIENT).toContain("Without Hall, 2 nodes are cut off from Gateway");
+    expect(await page.textContent(".log-shown h2")).toBe("heard.csv and where.csv");
+    expect(await page.locator(".log-shown input[type=file]").isVisible()).toBe(false);
+    await page.waitForSelector(".film-map", PATIENT);
+    await page.selectOption("[name=gateway]", "Hall");
+    await expect.poll(() => answers.textContent(), PATIENT).toContain("Without Attic, 1 node is cut off from Hall");
+    expect(await overflowOf(page)).toBe(0);
+    expect(complaints).toEqual([]);
+  });
+
+  it("asks for the places of a mesh that has none, and says why it cannot be simulated", async () => {
+    const { page } = opened;
+    await page.setInputFiles("#log-file", temporary.write("unrated.json", UNRATED));
+    await expect.poll(() => page.textContent(".log-trouble"), PATIENT).toContain("Nothing was simulated");
+    expect(await page.locator(".film-map").count()).toBe(0);
+    await page.setInputFiles(".log-shown input[type=file]", temporary.write("where.csv", PLACES));
+    await expect.poll(() => page.textContent(".log-shown h2"), PATIENT).toBe("unrated.json and where.csv");
+  });
+
+  it("reads packed files, asks which of several tables is meant, and refuses a broken one", async () => {
+    const { page, complaints } = opened;
+    const give = (name: string, bytes: Uint8Array) =>
+      page.setInputFiles("#log-file", { name, mimeType: "", buffer: Buffer.from(bytes) });
+    await give("logs.zip", archive({ "attic.csv": LOG, "cellar.csv.gz": gzip(Buffer.from(LOG.replace("15", "14"))) }));
+    await page.click("text=cellar.csv.gz");
+    await expect.poll(() => page.textContent(".log-gist"), PATIENT).toContain("120 readings");
+    expect(await page.textContent(".log-gist")).toContain("from 14 to 21");
+    expect(await page.textContent(".log-shown h2")).toBe("logs.zip#cellar.csv.gz");
+    const values = Array.from({ length: 50 }, (_, i) => 20 + (i % 5));
+    const time = values.map((_, i) => new Date(Date.UTC(2024, 2, 4) + i * 60_000));
+    const columnData = [{ name: "time", data: time }, ...[{ name: "value", data: values, type: "DOUBLE" as const }]];
+    await give("log.parquet", new Uint8Array(parquetWriteBuffer({ columnData })));
+    await expect.poll(() => page.textContent(".log-gist"), PATIENT).toContain("50 readings");
+    await give("cut.gz", gzip(Buffer.from(LOG)).subarray(0, 200));
+    await expect.poll(() => page.textContent(".log-trouble"), PATIENT).toContain("cut.gz cannot be unpacked");
+    expect(complaints).toEqual([]);
+  });
+
+  it("shows a scenario once it has the files that it names", async () => {
+    const { page } = opened;
+    await dropped(page, { "log.yaml": WITH_LOG });
+    await expect.poll(() => page.textContent(".log-shown"), PATIENT).toContain("needs log.csv");
+    await dropped(page, { "renamed.csv": LOG });
+    await page.waitForSelector(".film-map", PATIENT);
+    await dropped(page, { "log.yaml": WITH_LOG, "log.csv": LOG });
+    await page.waitForSelector(".film-map", { ...PATIENT, state: "detached" });
+    await page.waitForSelector(".film-map", PATIENT);
+  });
+
+  it("opens every example, with the files that it names", async () => {
+    const { page, complaints } = opened;
+    const examples = await page.locator("[data-example]").all();
+    expect(examples.length).toBeGreaterThan(2);
+    // A log comes last: simulations of scenarios end with it.
+    for (const example of examples.toReversed()) {
+      await example.click();
+      const title = page.locator(".log-shown h2", { hasText: (await example.textContent())! });
+      await title.waitFor(PATIENT);
+      const isScenario = (await example.getAttribute("data-name"))!.endsWith(".yaml");
+      await page.waitForSelector(isScenario ? ".film-map" : ".log-form", PATIENT);
+      expect(await page.textContent(".log-shown")).not.toContain("does not include");
+    }
+    expect(await page.inputValue("[name=alarm]")).not.toBe("");
+    expect(complaints).toEqual([]);
+  });
+
+  it("offers what its address brings, once, and then all that it does with a scenario", async () => {
+    await opened.page.close(); // frees its workers
+    const { page } = await openPage(browser, file, "#ask=nonsense");
+    await expect.poll(() => page.textContent(".live-place"), PATIENT).toContain("damaged");
+    await page.evaluate(`location.hash = ${JSON.stringify(await encodeShareLink({ scenario: SCENARIO }))}`);
+    await page.waitForSelector("text=Nothing has been simulated yet", PATIENT);
+    expect(await page.textContent(".live-place")).not.toContain("damaged");
+    await page.click("text=Simulate it");
+    await page.waitForSelector(".ask input", PATIENT);
+    expect(await page.locator("text=Watch the network").count()).toBe(1);
+    expect(await page.evaluate("location.hash")).toMatch(/^#ask=/);
+    await dropped(page, { "another.csv": LOG });
+    await page.waitForSelector(".log-form", PATIENT);
+    expect(await page.evaluate("location.hash")).toBe("");
+  });
+});

@@ -1,0 +1,104 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { called } from "../../../../cli/call.ts";
+import { type Temporary, temporaryFolder } from "../../../../cli/temporary.ts";
+import { chromiumPath, launch, type OpenedPage, openPage, overflowOf } from "../../../../reports/page/browser.ts";
+
+const LOG = `time,value\n${Array.from({ length: 30 }, (_, i) => `2024-03-04 00:${10 + i}:00,${20 + (i % 7)}`).join("\n")}\n`;
+/** A title that would end the element it stands in, if it were markup. */
+const TITLE = "</script><img src=x onerror=alert(1)>";
+const SCENARIO = `title: "${TITLE}"
+duration: 10 min
+nodes: { count: 3 }
+topology: { kind: line }
+sensor: { kind: csv, file: secret.csv, timestamp: time, value: value }
+audience: { alarm: { above: 25 } }
+protocols: { send-all: , deadband: { delta: 4 } }
+`;
+/** The most that the simulator may add to a page, B. */
+const GAIN_MAX = 900_000;
+
+describe.skipIf(chromiumPath === undefined)("a page of results", () => {
+  let temporary: Temporary;
+  let browser: Browser;
+  /** Of a run that holds its log: one page for several tests, in their order. */
+  let opened: OpenedPage;
+  const folderOf = (name: string) => join(temporary.folder, name);
+  const pageOf = (name: string) => join(folderOf(name), "report.html");
+
+  beforeAll(async () => {
+    temporary = temporaryFolder();
+    temporary.write("secret.csv", LOG);
+    const file = temporary.write("scenario.yaml", SCENARIO);
+    expect(await called("run", file, "--out", folderOf("without"))).toMatchObject({ code: 0 });
+    expect(await called("run", file, "--with-log", "--out", folderOf("with"))).toMatchObject({ code: 0 });
+    browser = await launch();
+    opened = await openPage(browser, pageOf("with"));
+  });
+  afterAll(async () => {
+    await browser?.close();
+    temporary.remove();
+  });
+
+  it("gains little by it, and starts nothing before somebody touches it", async () => {
+    const { page } = opened;
+    const parts = await page.evaluate<number>(
+      `[...document.querySelectorAll("[id^=packed-]")].reduce((sum, { textContent }) => sum + textContent.length, 0)`,
+    );
+    expect(parts).toBeGreaterThan(GAIN_MAX / 2); // else nothing was measured
+    expect(parts).toBeLessThan(GAIN_MAX);
+    expect(await page.evaluate("resonanceLive === undefined").catch((error: Error) => error.message)).toContain(
+      "not defined",
+    );
+  });
+
+  it("simulates as the command line does, from the disk and under its policy", async () => {
+    const { page, complaints } = opened;
+    const scenario = SCENARIO.replace(/^(sensor|audience).*\n/gm, "").replace("delta: 4", "delta: 2 Hz");
+    const plain = `${scenario}sensor: { kind: vibration }\n`;
+    const { stdout } = await called("run", temporary.write("plain.yaml", plain), "--json");
+    expect(await page.evaluate(`resonance.run(${JSON.stringify(plain)})`)).toEqual(JSON.parse(stdout));
+    await expect(page.evaluate(`resonance.run("title: nothing")`)).rejects.toThrow("protocols");
+    expect(complaints).toEqual([]);
+  });
+
+  it("leads from missed alarms to their film, with questions beside it, at the width of a phone", async () => {
+    const { page, complaints } = opened;
+    const buttons = page.locator("[data-title='missed alarms'] button");
+    expect(await buttons.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel))).toEqual([
+      "Watch an alarm that Raw UDP with deadband missed",
+    ]);
+    await page.click("[data-live=ask]");
+    await page.waitForSelector(".ask input");
+    await buttons.click();
+    await expect.poll(() => page.textContent(".film-said"), { timeout: 30_000 }).toContain("missed");
+    await page.waitForSelector(".ask input");
+    expect(await overflowOf(page)).toBe(0);
+    await page.emulateMedia({ media: "print" });
+    expect(await buttons.isVisible()).toBe(false);
+    expect(complaints).toEqual([]);
+    await page.close(); // its film would play on beside the other tests
+  });
+
+  it("draws a page with its log again from the results", async () => {
+    const folder = folderOf("without");
+    expect(await called("report", folder, "--with-log")).toMatchObject({ code: 0 });
+    expect(readFileSync(pageOf("without"), "utf8")).toContain("It also embeds secret.csv");
+    expect(await called("report", folder)).toMatchObject({ code: 0 });
+  });
+
+  it("holds a log only if asked to, says so, and asks for it before it simulates", async () => {
+    const [without, withLog] = ["without", "with"].map((name) => readFileSync(pageOf(name), "utf8"));
+    expect(without).toContain("It does not embed secret.csv");
+    expect(withLog).toContain("It also embeds secret.csv");
+    const { page, complaints } = await openPage(browser, pageOf("without"));
+    const held = () => page.evaluate<string>(`document.getElementById("live-data").textContent`);
+    expect(await held()).not.toContain("2024-03-04");
+    await page.click("[data-live=watch]");
+    await page.setInputFiles("#live input[type=file]", temporary.write("renamed.csv", LOG));
+    await page.waitForSelector(".film canvas");
+    expect(complaints).toEqual([]);
+  });
+});

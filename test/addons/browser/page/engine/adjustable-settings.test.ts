@@ -1,0 +1,138 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { listAdjustableSettings } from "../../../../../src/addons/browser/page/engine/adjustable-settings.ts";
+import { openRunSpec } from "../../../../../src/addons/browser/page/engine/open-spec.ts";
+import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
+import type { RunSpec } from "../../../../../src/addons/browser/page/messages.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
+
+/** What the scenarios read. */
+const files = Object.fromEntries(
+  ["data/town-links.csv"].map((name) => [name, readFileSync(`scenarios/${name}`, "utf8")]),
+);
+
+function shown(name: string, more: Partial<RunSpec> = {}) {
+  const asked = { scenario: readFileSync(`scenarios/${name}.yaml`, "utf8"), files, ...more };
+  return { asked, ...listAdjustableSettings(asked) };
+}
+
+/** As they are shipped: several tests look at them. */
+const SHIPPED = { "factory-hall": shown("factory-hall"), "town-mesh": shown("town-mesh") };
+
+/** The labels of a setting's steps, its own in brackets. */
+function labels({ settings }: ReturnType<typeof shown>, name: string) {
+  const found = settings.find((one) => one.name === name);
+  return found?.steps.map(({ label }, i) => (i === found.own ? `[${label}]` : label));
+}
+
+const namesIn = ({ settings }: ReturnType<typeof shown>) => settings.map(({ name }) => name);
+
+describe("the settings that pages move", () => {
+  test("are those that the scenario has, in round steps around its own", () => {
+    const hall = SHIPPED["factory-hall"];
+    expect(namesIn(hall)[0]).toBe("listening interval");
+    expect(labels(hall, "listening interval")).toEqual([
+      "every 5 s",
+      "every 10 s",
+      "[every 20 s]",
+      "every 40 s",
+      "once a minute",
+    ]);
+    expect(labels(hall, "what is reported")?.slice(1, 3)).toEqual(["changes above 3 Hz", "[changes above 6 Hz]"]);
+    expect(labels(hall, "nodes that relay")).toEqual(["on batteries", "[on mains power]"]);
+    expect(labels(hall, "radio preset")).toBeUndefined();
+    expect(labels(shown("machine-messages"), "what is reported")?.[2]).toBe("[what differs by more than 70 %]");
+  });
+
+  test("have the words of terminals for what advice writes", () => {
+    const set = ["radio.leaves.pollInterval=236s"];
+    expect(labels(shown("factory-hall", { set }), "listening interval")?.slice(1, 3)).toEqual([
+      "every 2 min",
+      "[every 4 min]",
+    ]);
+    // 0.00278 of a range of 72 °C.
+    const advised = {
+      scenario: `
+title: As advised
+duration: 1 d
+nodes: { count: 3 }
+topology: { kind: line }
+sensor: { kind: vibration, every: 5 min }
+encoder: { kind: level-hdc, range: [48.53, 120.6] }
+protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
+    };
+    expect(labels({ asked: advised, ...listAdjustableSettings(advised) }, "what is reported")?.[2]).toMatch(
+      /^\[changes above 0\.2\b/,
+    );
+  });
+
+  test("are what nodes do: where all reach the gateway themselves, they poll, and nobody listens for others", () => {
+    const set = [
+      "nodes.placement.spacing=2m",
+      "nodes.mains=none",
+      "radio.listening={kind: lpl, interval: 125 ms}",
+      "radio.leaves={kind: sleepy-leaf, pollInterval: 236 s}",
+    ];
+    const near = shown("factory-hall", { set });
+    expect(near.settings[0]).toMatchObject({ name: "listening interval", doing: "Polling" });
+    expect(labels(near, "listening interval")?.slice(1, 4)).toEqual(["every 2 min", "[every 4 min]", "every 8 min"]);
+  });
+
+  test("leave out what decides nothing there, and steps that are refused", () => {
+    const near = shown("factory-hall", { set: ["nodes.placement.spacing=2m"] });
+    expect(namesIn(near)).not.toContain("nodes that relay");
+    expect(namesIn(shown("line-of-ten"))).toEqual(["what is reported", "number of sensors"]);
+    // Its data are those of one node.
+    expect(namesIn(shown("published-benchmark"))).not.toContain("number of sensors");
+    // Wider channels fit into no band of Europe.
+    expect(labels(SHIPPED["town-mesh"], "radio preset")).toEqual([
+      "MediumSlow",
+      "[LongFast]",
+      "LongModerate",
+      "LongSlow",
+    ]);
+  });
+
+  test("begin where earlier changes have put them", () => {
+    const changed = shown("factory-hall", {
+      set: ["radio.leaves.pollInterval=10s", "channel.loss=15%"],
+      seed: "it's 1",
+    });
+    expect(labels(changed, "listening interval")?.slice(1, 4)).toEqual(["every 5 s", "[every 10 s]", "every 20 s"]);
+    expect(labels(changed, "losses by interference")).toEqual(["0 %", "10 %", "[15 %]", "20 %", "30 %"]);
+    expect(changed.command).toBe(
+      "npx resonance run scenario.yaml --seed 'it'\\''s 1' --set radio.leaves.pollInterval=10s --set channel.loss=15%",
+    );
+  });
+
+  test("are there for worlds that are too large to be looked at", () => {
+    const large = shown("factory-hall", { set: ["nodes.count=1000000"] });
+    expect(large.nodes).toBe(1_000_000);
+    expect(namesIn(large)).toContain("listening interval");
+  });
+
+  test.each(Object.entries(SHIPPED))("the ends of each setting of %s make other worlds", (_, { asked, settings }) => {
+    const readable = (set: readonly string[]) => {
+      const { scenario, text } = openRunSpec({ ...asked, set }).opened;
+      build(scenario, text);
+      return scenario.readable;
+    };
+    const unchanged = readable([]);
+    for (const { steps, own: place, onlyWith } of settings) {
+      const before = onlyWith === undefined ? [] : settings[onlyWith.setting]!.steps[onlyWith.step]!.set;
+      expect(steps[place]!.set).toEqual([]);
+      const own = before.length === 0 ? unchanged : readable(before);
+      const others = steps.toSpliced(place, 1);
+      for (const { set, label } of new Set([others[0]!, others.at(-1)!]))
+        expect(readable([...before, ...set]), label).not.toEqual(own);
+    }
+  });
+});
+
+test("pages refuse more nodes than a browser can bear, before any is built", () => {
+  const asked = { scenario: readFileSync("scenarios/line-of-ten.yaml", "utf8"), set: ["nodes.count=1000000"] };
+  for (const kind of ["open", "run"] as const) {
+    const answers = [...handleSimulationRequest({ id: 1, kind, asked })];
+    expect(answers).toEqual([{ id: 1, kind: "refused", problems: [expect.stringContaining("1000000 nodes")] }]);
+  }
+});

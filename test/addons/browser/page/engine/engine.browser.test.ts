@@ -1,0 +1,97 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { comparisonAnswer } from "../../../../../src/features/compare/answer.ts";
+import { called } from "../../../../cli/call.ts";
+import { chromiumPath } from "../../../../reports/page/browser.ts";
+import { fileOfShipped, runShipped } from "../../../../support/scenarios.ts";
+import { sweepHere } from "../../../../support/threads-here.ts";
+import { askedOfShipped, engineInChromium } from "./engine-page.ts";
+
+sweepHere();
+
+/** One of each kind of network, for long enough for messages to travel; `npm run test:determinism` compares all. */
+const SHORT = {
+  "line-of-ten": "1 min",
+  "factory-hall": "30 s",
+  "burst-parity": "2 min",
+  "town-mesh": "10 min",
+};
+const digestsOf = ({ protocols }) =>
+  Object.fromEntries(Object.entries(protocols).map(([name, { digest }]) => [name, digest]));
+
+describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chromium,", () => {
+  const folder = mkdtempSync(join(tmpdir(), "resonance-judged-"));
+  let engine: Awaited<ReturnType<typeof engineInChromium>>;
+  beforeAll(async () => {
+    engine = await engineInChromium();
+  });
+  afterAll(async () => {
+    expect(engine.complaints).toEqual([]);
+    await engine.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  it.each(Object.entries(SHORT))("give the digests of Node: %s", async (name, duration) => {
+    const set = [`duration=${duration}`];
+    const result = await engine.run(askedOfShipped(name, set));
+    expect(digestsOf(result)).toEqual(digestsOf(runShipped(name, set)));
+    expect(Object.values(result.protocols).some(({ metrics }) => metrics.deliveries > 0)).toBe(true);
+  });
+
+  it("give all that `resonance run --json` prints", async () => {
+    const set = ["duration=20 min"];
+    const words = ["run", fileOfShipped("machine-temperature"), "--set", set[0], "--json"];
+    const { stdout } = await called(...words);
+    expect(await engine.run(askedOfShipped("machine-temperature", set))).toEqual(JSON.parse(stdout));
+  });
+
+  const set = ["duration=2 min", "nodes.count=5"];
+  const judge = { kind: "judge", worlds: 3, asked: askedOfShipped("line-of-ten", set) } as const;
+
+  it("judge as the terminal does, alone or together", async () => {
+    const alone = await engine.answers(judge, { workers: 1 });
+    expect(alone.map(({ kind }) => kind)).toEqual([...alone.slice(1).map(() => "judged"), "done"]);
+    expect(await engine.answers(judge, { workers: 3 })).toEqual(alone);
+    const { headline, worlds } = alone.at(-2) as Extract<(typeof alone)[number], { kind: "judged" }>;
+    const words = ["sweep", fileOfShipped("line-of-ten"), ...set.flatMap((one) => ["--set", one])];
+    const { stdout } = await called(...words, "--seeds", String(worlds), "--out", folder, "--json");
+    const { study } = JSON.parse(stdout);
+    expect(comparisonAnswer({ ...study, isUntilCertain: true }).headline.join(" ")).toBe(headline);
+  });
+
+  it("stop when they are told to, and go on with the next request", async () => {
+    const [site, reel, ...more] = await engine.answers(
+      { kind: "film", protocol: "resonance", asked: askedOfShipped("factory-hall") },
+      { workers: 1, stopAfter: 2 },
+    );
+    expect([site!.kind, reel!.kind, more.at(-1)!.kind]).toEqual(["site", "reel", "done"]);
+    expect(more.length).toBeLessThan(200);
+    expect(await engine.answers({ kind: "open", asked: judge.asked })).toMatchObject([
+      { kind: "site" },
+      { kind: "done" },
+    ]);
+  });
+
+  it("begin a film while two answers are looked for, also on two cores", async () => {
+    const asked = askedOfShipped("factory-hall", ["duration=15 min"]);
+    // Short worlds give no rough answer before, and these are large.
+    const large = askedOfShipped("factory-hall", ["duration=15 min", "nodes.count=600"]);
+    const judging = { kind: "judge", worlds: 1, asked: large } as const;
+    const film = { kind: "film", protocol: "resonance", asked } as const;
+    const answers = await engine.answers(film, { stopAfter: 2, besides: [judging, judging] });
+    expect(answers.slice(0, 2).map(({ kind }) => kind)).toEqual(["site", "reel"]);
+  });
+
+  it.each([
+    ["what a scenario has wrong", "line-of-ten", "duration=long", /duration: found "long", expected a time/u],
+    ["networks, which browsers do not run", "machine-messages", "encoder.kind=use-lite", /browsers.*in a terminal/su],
+    ["compression", "burst-parity", "protocols.parity.compress=true", /zstd.*compress to false/su],
+  ])("refuse %s, with a cure", async (_what, name, change, sentence) => {
+    const asked = { ...askedOfShipped(name), set: [change] };
+    expect(await engine.answers({ kind: "run", asked })).toEqual([
+      { id: expect.any(Number), kind: "refused", problems: [expect.stringMatching(sentence)] },
+    ]);
+  });
+});

@@ -1,0 +1,36 @@
+import { expect, it } from "vitest";
+import { handleComparisonRequest } from "../../../../../src/addons/browser/page/engine/run-comparison.ts";
+import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
+import { EVENT_COLUMNS, EVENT_KINDS } from "../../../../../src/addons/browser/page/messages.ts";
+
+/** Coarse reports miss half of the episodes, which raise readings by less than they tell. */
+const SCENARIO = `
+title: Coarse and fine reports
+duration: 1 h
+nodes: { count: 4 }
+topology: { kind: line }
+sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 0.1 Hz, episode: { every: 5 min, lasts: 1 min, magnitude: [15 Hz, 30 Hz] } }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
+protocols: { coarse: { kind: deadband, delta: 25 Hz }, fine: { kind: deadband, delta: 2 Hz } }
+`;
+
+const answersIn = (task) => [...handleSimulationRequest({ id: 1, ...task })].filter((answer) => answer !== undefined);
+
+function missedIn(asked, protocol) {
+  const events = answersIn({ kind: "film", asked, protocol }).flatMap((answer) =>
+    answer.kind === "reel" ? [...answer.events] : [],
+  );
+  return events.filter((value, i) => i % EVENT_COLUMNS.length === 2 && EVENT_KINDS[value] === "missed").length;
+}
+
+it("leads from a missed alarm to a world in which the protocol misses one, and another fewer", async () => {
+  const asked = { scenario: SCENARIO };
+  const answers = [];
+  await handleComparisonRequest({ id: 1, kind: "judge", asked, worlds: 2 }, (one) => answers.push(one));
+  const { rows } = answers.findLast(({ kind }) => kind === "judged");
+  const { coarse, fine } = Object.fromEntries(rows.map(({ protocol, scene }) => [protocol, scene]));
+  expect(fine).toBe(null);
+  expect(coarse.protocols).toEqual(["coarse", "fine"]);
+  expect(missedIn(coarse.asked, "coarse")).toBeGreaterThan(0);
+  expect(missedIn(coarse.asked, "fine")).toBe(0);
+});

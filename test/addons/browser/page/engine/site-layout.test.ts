@@ -1,0 +1,33 @@
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { buildSiteLayout } from "../../../../../src/addons/browser/page/engine/site-layout.ts";
+import { loadScenario } from "../../../../../src/platform/node/load-scenario.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
+import { type Temporary, temporaryFolder } from "../../../../cli/temporary.ts";
+
+let temporary: Temporary;
+beforeAll(() => {
+  temporary = temporaryFolder();
+  temporary.write("links.csv", "node,neighbour,snr\ngateway,a,7\na,gateway,7\na,b,7\nb,a,7\n");
+  temporary.write("places.csv", "name,x,y\ngateway,0,0\na,10,0\nb,20,0\n");
+});
+afterAll(() => temporary.remove());
+
+const PLACED = "nodes: { placement: { kind: file, path: places.csv } }";
+
+/** @param lines on who is where */
+function siteWith(name: string, ...lines: readonly string[]) {
+  const rest = ["title: t", "duration: 1 h", "radio: lora", "sensor: { kind: vibration }", "protocols: { send-all: }"];
+  const { scenario, text } = loadScenario(temporary.write(name, [...rest, ...lines].join("\n")));
+  return buildSiteLayout(build(scenario, text));
+}
+
+it("tells who hears whom where links were measured, also on a map: places then change nothing", () => {
+  const site = siteWith("linked.yaml", PLACED, "topology: { kind: file, path: links.csv }");
+  const names = site.links?.map((node) => site.nodes[node]!.name);
+  expect(names).toHaveLength(4);
+  expect(new Set(names)).toEqual(new Set(["gateway", "a", "b"]));
+  expect(site.nodes.find(({ name }) => name === "b")!.x).toBeGreaterThan(
+    site.nodes.find(({ name }) => name === "a")!.x,
+  );
+  expect(siteWith("placed.yaml", PLACED)).not.toHaveProperty("links");
+});

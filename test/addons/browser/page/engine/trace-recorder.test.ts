@@ -1,0 +1,146 @@
+import { describe, expect, it } from "vitest";
+import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
+import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
+import { EVENT_COLUMNS, EVENT_KINDS, FRAME_COLUMNS } from "../../../../../src/addons/browser/page/messages.ts";
+import { explain, loadScenario } from "../../../../../src/index.ts";
+import { fileOfShipped, runShipped } from "../../../../support/scenarios.ts";
+import { askedOfShipped } from "./engine-page.ts";
+
+/** Rows of a column array as objects. */
+function rowsOf(reels, column, names) {
+  return reels.flatMap(({ [column]: numbers }) =>
+    Array.from({ length: numbers.length / names.length }, (_, row) =>
+      Object.fromEntries(names.map((name, i) => [name, numbers[row * names.length + i]])),
+    ),
+  );
+}
+
+function filmed(name, protocol, set) {
+  const answers = [...handleSimulationRequest({ id: 7, kind: "film", protocol, asked: askedOfShipped(name, set) })];
+  const reels = answers.filter(({ kind }) => kind === "reel");
+  const events = rowsOf(reels, "events", EVENT_COLUMNS);
+  return {
+    answers,
+    reels,
+    site: answers[0],
+    frames: rowsOf(reels, "frames", FRAME_COLUMNS),
+    count: (what) => events.filter((event) => EVENT_KINDS[event.what] === what).length,
+    events: events.map((event) => ({ ...event, what: EVENT_KINDS[event.what] })),
+  };
+}
+
+describe("a site", () => {
+  const siteOf = (name, set) =>
+    [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
+  const waysIn = ({ nodes }) => [...new Set(nodes.map(({ listens }) => listens))].sort();
+
+  it("says how radios listen", () => {
+    expect(waysIn(siteOf("line-of-ten"))).toEqual(["always"]);
+    expect(waysIn(siteOf("factory-hall"))).toEqual(["always", "asleep"]);
+    expect(waysIn(siteOf("battery-hall"))).toEqual(["always", "now and then"]);
+  });
+
+  it("says who has to hear of alarms, unless that is the gateway", () => {
+    expect(siteOf("line-of-ten").listener).toBe(0);
+    expect(siteOf("factory-hall").listener).toBeUndefined();
+  });
+
+  it("says when a log had what is played of it, by its own clock", () => {
+    const rows = Array.from({ length: 288 }, (_, i) => {
+      const time = new Date(Date.UTC(2024, 0, 8) + i * 600_000).toISOString().slice(0, 16);
+      return `${time},hall,${i === 150 ? 30 : 20}\n${time},office,20`;
+    });
+    const logIn = (more = "") => {
+      const scenario = `
+title: Heating
+sensor: { kind: csv, file: log.csv, timestamp: time, value: value, node: node${more} }
+nodes: { count: 2 }
+topology: { kind: line }
+audience: { who: sink, alarm: { above: 25 } }
+protocols: { mqtt: {} }`;
+      const asked = { scenario, files: { "log.csv": ["time,node,value", ...rows].join("\n") } };
+      return [...handleSimulationRequest({ id: 1, kind: "open", asked })][0].log;
+    };
+    const atHour = (hours) => Date.UTC(2024, 0, 8, hours);
+    const rhythm = { periodMs: 600_000, speedup: 1, zone: "UTC" };
+    expect(logIn()).toEqual({ ...rhythm, stretches: [{ fromUs: 0, logMs: atHour(0) }] });
+    expect(logIn(", parts: [[0 h, 2 h], [24 h, 30 h]]").stretches).toEqual([
+      { fromUs: 0, logMs: atHour(0) },
+      { fromUs: 7200e6, logMs: atHour(24) },
+    ]);
+    // By a clock of its own, the log says the same time of another instant.
+    const local = logIn(", format: { zone: ['+01:00'] }");
+    expect([local.zone, local.stretches]).toEqual(["", [{ fromUs: 0, logMs: atHour(0) }]]);
+  });
+
+  it("says when the first alarm begins, whatever the protocol", () => {
+    const { firstAlarmUs, samplePeriodUs } = siteOf("factory-hall", ["duration=5 min"]);
+    expect(samplePeriodUs).toBe(10e6);
+    const { events } = filmed("factory-hall", "deadband", ["duration=5 min"]);
+    expect(firstAlarmUs).toBe(
+      Math.min(...events.filter(({ what }) => what === "alarm begins").map(({ atUs }) => atUs)),
+    );
+    expect(siteOf("factory-hall", ["duration=10 s"]).firstAlarmUs).toBeUndefined();
+  });
+});
+
+describe("a film", () => {
+  it("shows the tokens that a language model writes, and which machines compute", () => {
+    const set = ["duration=10 s"];
+    const { site, count, reels } = filmed("studies/cluster-lost-machine", "one-pi", set);
+    const recording = new Recording(site.nodes.length, site.durationUs);
+    for (const reel of reels) recording.add(reel);
+    const busy = site.nodes.map((_, node) => Math.round(recording.snapshots.busyShare(node, 5e6)));
+    expect(busy.toSorted((a, b) => b - a)).toEqual([1, ...busy.slice(1).fill(0)]);
+    expect(site.nodes[busy.indexOf(1)].machine).toMatch(/^Raspberry Pi/);
+    expect(site.writes).toBe(true);
+    const { tokensPerS, firstTokenS } = runShipped("studies/cluster-lost-machine", set).protocols["one-pi"].metrics;
+    expect(count("token") / (10 - firstTokenS.mean)).toBeCloseTo(tokensPerS, 0);
+    expect(count("alarm begins")).toBe(0);
+  });
+
+  it("shows the alarms that its protocol is judged by", () => {
+    const protocols = '{"mqtt-sn": {"qos": -1, "delta": "6 Hz"}, "resonance": {"threshold": 0.1, "route": "tree"}}';
+    const set = ["duration=20 min", "channel.loss=60%", "radio.retries=0", "nodes.count=20", `protocols=${protocols}`];
+    const judged = runShipped("factory-hall", set).protocols;
+    const missed = Object.entries(judged).map(([protocol, { metrics }]) => {
+      const { count, reels, answers } = filmed("factory-hall", protocol, set);
+      expect(answers.at(-1)).toEqual({ id: 7, kind: "done" });
+      expect(reels.length).toBe(200);
+      expect(count("alarm begins")).toBe(metrics.trueEvents);
+      expect(count("missed")).toBe(metrics.missedEvents);
+      expect(count("heard")).toBe(metrics.trueEvents - metrics.missedEvents);
+      return metrics.missedEvents;
+    });
+    expect(Math.max(...missed)).toBeGreaterThan(0);
+  });
+
+  it("tells why alarms were missed as `resonance explain` does", () => {
+    const set = ["duration=10 min", "channel.loss=60%", "radio.retries=0", "nodes.count=20"];
+    const stories = filmed("factory-hall", "deadband", set).reels.flatMap((reel) => reel.stories);
+    const missed = stories.filter(({ sentences: [first] }) => first.endsWith(": missed."));
+    expect(missed.length).toBeGreaterThan(2);
+    const scenario = loadScenario(fileOfShipped("factory-hall"), { set });
+    for (const { node, beginUs, sentences } of missed.slice(0, 3)) {
+      const [explained] = explain(scenario, { protocol: "deadband", node: `node-${node + 1}`, atS: beginUs / 1e6 });
+      expect(explained.stories).toEqual([{ node, beginUs, sentences }]);
+    }
+    for (const { node, diagram } of missed) expect(diagram.participants[0]).toBe(`node-${node + 1}`);
+    expect(missed.some(({ diagram }) => diagram.steps.some(({ outcome }) => outcome === "link-loss"))).toBe(true);
+  });
+
+  it("says whose reading a frame carries, on its first hop and on later ones", () => {
+    const { frames, site, events } = filmed("factory-hall", "deadband", ["duration=5 min"]);
+    const gateway = site.nodes.findIndex(({ role }) => role === "gateway");
+    const carrying = frames.filter(({ origin }) => origin >= 0);
+    expect(carrying.some(({ from, origin }) => from !== origin)).toBe(true);
+    expect(frames.filter(({ from }) => from === gateway).every(({ origin }) => origin === -1)).toBe(true);
+    const published = new Set(events.filter(({ what }) => what === "published").map(({ node }) => node));
+    expect(carrying.every(({ origin }) => published.has(origin))).toBe(true);
+    expect(events).toEqual(events.toSorted((a, b) => a.atUs - b.atUs));
+    const learnt = events.filter(({ what }) => what === "delivered");
+    expect(
+      learnt.every(({ origin, atUs }) => carrying.some((one) => one.origin === origin && one.startUs < atUs)),
+    ).toBe(true);
+  });
+});

@@ -1,0 +1,30 @@
+import { expect, it } from "vitest";
+import { called } from "../../../cli/call.ts";
+import { importsOf } from "../../../house/imports.ts";
+import { read, resolveFrom } from "../../../house/project.ts";
+import { sweepHere } from "../../../support/threads-here.ts";
+
+sweepHere();
+
+/** All that is loaded with a file before it runs. */
+function loadedWith(path: string, known = new Set<string>()): ReadonlySet<string> {
+  if (known.has(path)) return known;
+  known.add(path);
+  for (const { specifier, typeOnly } of importsOf(read(path).replaceAll("await import(", "(")))
+    if (specifier.startsWith(".") && !typeOnly) loadedWith(resolveFrom(path, specifier), known);
+  return known;
+}
+
+it.each([
+  ["lama", "mac mini m4", /^--model: unknown model "lama"/],
+  ["llama3", "toaster", /^--machines: unknown machine "toaster"/],
+])("names that nobody knows are refused: %s, %s", async (model, machines, message) => {
+  const { code, stderr } = await called("cluster", "--model", model, "--machines", machines);
+  expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);
+});
+
+it("they are refused before the simulator is loaded", () => {
+  const simulator = (path: string) => path.startsWith("src/features/sweep/") || path === "sim/world.ts";
+  expect([...loadedWith("src/addons/language-models/cluster/index.ts")].filter(simulator)).toEqual([]);
+  expect([...loadedWith("src/features/sweep/drafted-sweep.ts")].filter(simulator)).not.toEqual([]);
+});

@@ -1,0 +1,57 @@
+import { describe, expect, it } from "vitest";
+import { fitBandwidth, fitMachine } from "../../../../../src/addons/language-models/cluster/published/machine-fit.ts";
+import {
+  type Cluster,
+  publishedTokensPerS,
+} from "../../../../../src/addons/language-models/cluster/published/published-run.ts";
+import { publishedRuns } from "../../../../../src/addons/language-models/cluster/published/published-runs.ts";
+import { languageModels } from "../../../../../src/addons/language-models/protocol/inference/model-catalogue.ts";
+import {
+  clusterErrors,
+  estimateTokensPerS,
+} from "../../../../validation/models/computing/clusters/prediction-errors.ts";
+import { simulatedTokensPerS } from "../../../../validation/models/computing/clusters/simulate-cluster.ts";
+
+const ofOneUser = publishedRuns.filter(({ cluster }) => (cluster.settings.users ?? 1) === 1);
+
+const simulated = new Map<Cluster, number>();
+
+/** Simulates each cluster once for all tests. */
+function tokensPerSOf(cluster: Cluster): number {
+  if (!simulated.has(cluster)) simulated.set(cluster, simulatedTokensPerS(cluster));
+  return simulated.get(cluster)!;
+}
+
+describe("published clusters", () => {
+  it.each(ofOneUser)("simulator and formula agree within 5 %%: $row", ({ cluster }) => {
+    expect(Math.abs(estimateTokensPerS(cluster) / tokensPerSOf(cluster) - 1)).toBeLessThan(0.05);
+  });
+
+  it("are predicted as well as the page of validation says, and fitted ones do not count", () => {
+    for (const split of ["pipeline", "tensor"] as const) {
+      const predicted = ofOneUser.filter(({ cluster, isFitted }) => cluster.settings.split === split && !isFitted);
+      const errors = predicted.map((run) => Math.abs(tokensPerSOf(run.cluster) / publishedTokensPerS(run) - 1));
+      const { runs, median, worst } = clusterErrors(split);
+      expect(runs).toBe(errors.length);
+      expect(worst).toBeCloseTo(Math.max(...errors), 0);
+      expect(errors.filter((error) => error < median - 0.05).length).toBeLessThanOrEqual(runs / 2);
+      expect(errors.filter((error) => error > median + 0.05).length).toBeLessThanOrEqual(runs / 2);
+    }
+  });
+
+  it("have machines that are as fast alone as they were measured", () => {
+    const [small, large] = [languageModels["llama-3.2-3b"], languageModels["llama-3-70b"]];
+    const runs = [
+      { model: small, ms: 10 },
+      { model: large, ms: 200 },
+    ];
+    for (const machine of [fitMachine(runs), fitBandwidth(runs[1]!)]) {
+      const cluster = {
+        machines: [machine],
+        network: { network: "gigabit" },
+        settings: { split: "one-machine" },
+      } as const;
+      expect(simulatedTokensPerS({ ...cluster, model: large })).toBeCloseTo(5, 2);
+    }
+  });
+});

@@ -1,0 +1,126 @@
+/** Elements with fewer bits: what is left of them, what they save, and when a node turns to them. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
+import { encodeFloat16 } from "../../../../../sim/protocol/resonance/vframe/float16-array.ts";
+import { MODALITY } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import {
+  chunkElements,
+  headExtensions,
+  reassembleState,
+  splitState,
+} from "../../../../../src/addons/language-models/protocol/latent/latent-state.ts";
+import {
+  i8Scale,
+  PRECISIONS,
+  type Precision,
+  relativeError,
+} from "../../../../../src/addons/language-models/protocol/latent/quantisation.ts";
+import {
+  type AdaptivePrecisionState,
+  INITIAL_ADAPTIVE_PRECISION,
+  recordOffer,
+  recordTransfer,
+} from "../../../../../src/addons/language-models/protocol/latent/session-sender.ts";
+import { runText } from "../../../../support/scenarios.ts";
+
+const elements = fc.array(fc.double({ min: -100, max: 100, noNaN: true }), { minLength: 2, maxLength: 700 });
+const kinds = fc.constantFrom("think" as const, "cache" as const);
+
+/** What arrives of a state, and the longest frame that it took. */
+function travelled(f16Bytes: Uint8Array, kind: "think" | "cache", precision: Precision) {
+  const latent = { origin: "node-1", timestampMs: 5, hops: 0, f16Bytes };
+  const plan = { frameBytes: 640, kind, parity: undefined, seal: false };
+  const step = precision === "i8" ? i8Scale(f16Bytes) : undefined;
+  const common = { streamId: 1, frameSeq: 1n, spaceHash32: 0, modality: MODALITY.mixed };
+  const wires = splitState(latent, kind, chunkElements(plan, precision), precision, step).map((message) =>
+    encodeFrame({ ...message, ...common }),
+  );
+  const arrived = reassembleState(
+    headExtensions(latent, step),
+    wires.map((wire) => decodeFrame(wire)),
+  )!;
+  return { f16Bytes: arrived.f16Bytes, longest: Math.max(...wires.map(({ length }) => length)) };
+}
+
+describe("elements", () => {
+  it("arrive as they were with 16 bits, and within half a step with fewer; no frame is too long", () => {
+    fc.assert(
+      fc.property(elements, kinds, (values, kind) => {
+        const even = encodeFloat16(values.slice(0, values.length & ~1));
+        const largest = values.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
+        const bounds = { f16: 0, i8: largest / 127, q4: largest / 7 };
+        for (const precision of PRECISIONS) {
+          const { f16Bytes, longest } = travelled(even, kind, precision);
+          expect(longest).toBeLessThanOrEqual(640);
+          expect(f16Bytes.length).toBe(even.length);
+          // Half a step each, and what rounding to halves adds.
+          const length = Math.sqrt(even.length / 2) * (0.51 * bounds[precision] + largest / 1000);
+          const norm = Math.hypot(...values.slice(0, values.length & ~1));
+          expect(relativeError(f16Bytes, even) * norm).toBeLessThanOrEqual(precision === "f16" ? 0 : length + 1e-6);
+        }
+      }),
+      { numRuns: 100 },
+    );
+  });
+
+  it("of a state that no frame holds properly make no state", () => {
+    expect(reassembleState({ "x-origin": "a", "x-time": 1, "x-hops": 0, "x-step": "wide" }, [])).toBeUndefined();
+  });
+});
+
+describe("an adaptive node", () => {
+  /** A state every second, each of which takes so long per bit of its elements, µs. */
+  const paced = (pace: AdaptivePrecisionState, states: number, usPerBit: number, nowUs = 0) => {
+    const bits = { f16: 16, i8: 8, q4: 4.5 };
+    let now = pace;
+    for (let n = 1; n <= states; n++) {
+      now = recordOffer(now, nowUs + n * 1_000_000);
+      now = recordTransfer(now, usPerBit * bits[PRECISIONS[now.level]]);
+    }
+    return now;
+  };
+
+  it("sends as finely as states keep up with those that follow, and turns back when the link is better", () => {
+    const good = paced(INITIAL_ADAPTIVE_PRECISION, 50, 30_000);
+    expect(PRECISIONS[good.level]).toBe("f16");
+    const poor = paced(good, 100, 100_000, 1e9);
+    expect(PRECISIONS[poor.level]).toBe("i8");
+    const bad = paced(poor, 100, 200_000, 2e9);
+    expect(PRECISIONS[bad.level]).toBe("q4");
+    expect(PRECISIONS[paced(bad, 100, 30_000, 3e9).level]).toBe("f16");
+  });
+
+  it("does not turn back and forth where the finer form would just fit", () => {
+    const between = paced(INITIAL_ADAPTIVE_PRECISION, 100, 70_000);
+    expect(PRECISIONS[between.level]).toBe("i8");
+    // 16 bits would take 0.8 s of each second.
+    for (let n = 0; n < 50; n++) expect(PRECISIONS[paced(between, n, 50_000, 1e8).level]).toBe("i8");
+  });
+});
+
+it("fewer bits save bytes and time, and cost what the result says", () => {
+  const { protocols } = runText(`
+title: Fewer bits
+seed: bits
+duration: 2 min
+nodes: { count: 2, gateways: 1 }
+topology: { kind: line, gateway: first, link: { kind: lossy } }
+sensor: { kind: vibration, every: 2 s }
+audience: sink
+protocols:
+  f16: { kind: latent-stream, tokens: 1 }
+  i8: { kind: latent-stream, tokens: 1, precision: i8 }
+  q4: { kind: latent-stream, tokens: 1, precision: q4 }
+`);
+  const [f16, i8, q4] = ["f16", "i8", "q4"].map((name) => protocols[name].metrics);
+  expect(f16.roundingError).toBeNull();
+  // A Gaussian state of 2048 elements spans about 3.5 σ: steps of 3.5/127 σ, off by 1/√12 of one.
+  expect(i8.roundingError!.mean).toBeCloseTo(3.5 / 127 / Math.sqrt(12), 2);
+  expect(q4.roundingError!.mean).toBeGreaterThan(5 * i8.roundingError!.mean);
+  expect(q4.roundingError!.max).toBeLessThan(0.15);
+  expect(i8.bytesOnAir / f16.bytesOnAir).toBeLessThan(0.75);
+  expect(q4.bytesOnAir).toBeLessThan(i8.bytesOnAir);
+  expect(i8.latencyS!.p50).toBeLessThan(f16.latencyS!.p50);
+});

@@ -1,0 +1,19 @@
+/** Content for streams. */
+import { concatBytes } from "../../../../../models/base/bytes.ts";
+import type { FrameType } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import type { Message } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import type { StreamReceiver } from "../../../../../src/addons/language-models/protocol/vstream/receiver.ts";
+
+/** Bytes as messages. @param type what the bytes are, e.g. a Cache */
+export function chunked(bytes: Uint8Array, type: FrameType, chunkBytes: number): readonly Message[] {
+  return Array.from({ length: Math.ceil(bytes.length / chunkBytes) }, (_, i) => ({
+    type,
+    slices: [byteSlice(bytes.subarray(i * chunkBytes, (i + 1) * chunkBytes))],
+  }));
+}
+
+/** The concatenated payloads of a complete stream. */
+export function contentOf(receiver: StreamReceiver): Uint8Array {
+  return concatBytes(receiver.frames().flatMap(({ slices }) => slices.map(({ payload }) => payload)));
+}

@@ -1,0 +1,206 @@
+/** Two ends of a connection over a channel that loses, doubles and delays. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import {
+  decodePacket,
+  encodeAcknowledgement,
+  encodePacket,
+  WINDOW,
+} from "../../../../../../src/addons/language-models/protocol/vstream/packets/packet-codec.ts";
+import {
+  INITIAL_ROUND_TRIP,
+  initialOutboundState,
+  lossDelayUs,
+  Outbound,
+  probeTimeoutUs,
+  ReliableTransport,
+  type ReliableTransportState,
+  updateRoundTrip,
+} from "../../../../../../src/addons/language-models/protocol/vstream/packets/reliable-transport.ts";
+import { StreamError } from "../../../../../../src/addons/language-models/protocol/vstream/stream-error.ts";
+import { FakeHost } from "../../../../../support/fake-host.ts";
+
+const TIMER = 1;
+const DELAY_US = 50_000;
+
+/** A sender (0) and a receiver (1), 50 ms apart. */
+class Channel {
+  readonly hosts = [new FakeHost({ draws: [0.3, 0.8] }), new FakeHost({ draws: [0.6] })] as const;
+  readonly ends: [ReliableTransport, ReliableTransport];
+  /** What the receiver got, and when, µs after the start. */
+  readonly got: { readonly byte: number; readonly atUs: number }[] = [];
+  readonly #isOrdered: boolean;
+  readonly #fates: readonly (0 | 1 | 2)[];
+  readonly #startUs: number;
+  #underWay: { readonly to: 0 | 1; readonly packet: Uint8Array; readonly atUs: number }[] = [];
+  #taken = [0, 0];
+  #sent = 0;
+
+  /** @param fates how often the first packets of both ends arrive */
+  constructor(isOrdered: boolean, fates: readonly (0 | 1 | 2)[]) {
+    this.#isOrdered = isOrdered;
+    this.#fates = fates;
+    this.ends = [
+      new ReliableTransport(this.hosts[0], TIMER, isOrdered),
+      new ReliableTransport(this.hosts[1], TIMER, isOrdered),
+    ];
+    this.#startUs = this.hosts[0].nowUs;
+  }
+
+  send(byte: number): void {
+    this.ends[0].send(1, Uint8Array.of(byte), 7);
+    this.#collect();
+  }
+
+  restart(end: 0 | 1, state?: ReliableTransportState): void {
+    this.hosts[end].timers.clear();
+    this.ends[end] = new ReliableTransport(this.hosts[end], TIMER, this.#isOrdered, state);
+    this.ends[end].setTimer();
+  }
+
+  /** Lets time pass, or all that is due happen. */
+  run(us = Number.POSITIVE_INFINITY): void {
+    const untilUs = this.hosts[0].nowUs + us;
+    for (let steps = 0; steps < 20_000; steps++) {
+      const timers = this.hosts.map((host) => host.timers.get(TIMER) ?? Number.POSITIVE_INFINITY);
+      const nextUs = Math.min(...timers, ...this.#underWay.map(({ atUs }) => atUs));
+      if (nextUs > untilUs || nextUs === Number.POSITIVE_INFINITY) {
+        if (us !== Number.POSITIVE_INFINITY) for (const host of this.hosts) host.nowUs = untilUs;
+        return;
+      }
+      for (const host of this.hosts) host.nowUs = Math.max(host.nowUs, nextUs);
+      this.#happen(nextUs, timers);
+      this.#collect();
+    }
+    throw new Error("This never ends.");
+  }
+
+  #happen(nowUs: number, timers: readonly number[]): void {
+    const arriving = this.#underWay.filter(({ atUs }) => atUs <= nowUs);
+    this.#underWay = this.#underWay.filter(({ atUs }) => atUs > nowUs);
+    for (const { to, packet } of arriving)
+      for (const frame of this.ends[to].receive(packet, 1 - to))
+        this.got.push({ byte: frame[0], atUs: nowUs - this.#startUs });
+    timers.forEach((dueUs, end) => {
+      if (dueUs > nowUs) return;
+      this.hosts[end].timers.delete(TIMER);
+      this.ends[end].onTimer();
+    });
+  }
+
+  #collect(): void {
+    for (const from of [0, 1] as const)
+      for (const { frame } of this.hosts[from].sent.slice(this.#taken[from])) {
+        this.#taken[from]++;
+        for (let copy = 0; copy < (this.#fates[this.#sent] ?? 1); copy++)
+          this.#underWay.push({ to: (1 - from) as 0 | 1, packet: frame, atUs: this.hosts[0].nowUs + DELAY_US });
+        this.#sent++;
+      }
+  }
+}
+
+const count = (channel: Channel) => channel.got.map(({ byte }) => byte);
+const upTo = (length: number) => Array.from({ length }, (_, i) => i);
+
+describe("frames in packets", () => {
+  it("arrive once each whatever is lost or doubled, through restarts that remember; in order where that is kept", () => {
+    const fates = fc.array(fc.constantFrom(0 as const, 1 as const, 1 as const, 2 as const), { maxLength: 80 });
+    fc.assert(
+      fc.property(fates, fc.boolean(), fc.constantFrom(0, 1), (lossy, isOrdered, end) => {
+        const channel = new Channel(isOrdered, lossy);
+        for (const byte of upTo(100)) {
+          channel.send(byte);
+          channel.run(5000);
+          if (byte === 50) channel.restart(end as 0 | 1, structuredClone(channel.ends[end].snapshot()));
+        }
+        channel.run();
+        expect(isOrdered ? count(channel) : count(channel).sort((a, b) => a - b)).toEqual(upTo(100));
+        expect(channel.hosts.every(({ timers }) => timers.size === 0)).toBe(true);
+      }),
+      { numRuns: 60 },
+    );
+  });
+
+  it("wait for a lost one before them in order only", () => {
+    const times = (isOrdered: boolean) => {
+      // The third frame is lost; before it went two frames, and nothing has come back yet.
+      const channel = new Channel(isOrdered, [1, 1, 0]);
+      for (const byte of upTo(10)) {
+        channel.send(byte);
+        channel.run(10_000);
+      }
+      channel.run();
+      return new Map(channel.got.map(({ byte, atUs }) => [byte, atUs / 1000]));
+    };
+    const [quic, tcp] = [times(false), times(true)];
+    // Sent at 20 ms, and lost once the next packet is acknowledged and 9/8 of a round trip of 100 ms have passed: at 132.5 ms.
+    expect([quic.get(2), tcp.get(2)]).toEqual([182.5, 182.5]);
+    expect([3, 4, 9].map((byte) => quic.get(byte))).toEqual([80, 90, 140]);
+    expect([3, 4, 9].map((byte) => tcp.get(byte))).toEqual([182.5, 182.5, 182.5]);
+  });
+
+  it("go on with a receiver that has forgotten everything, and from a sender that begins again", () => {
+    const channel = new Channel(true, []);
+    for (const byte of upTo(5)) channel.send(byte);
+    channel.run();
+    channel.restart(1);
+    channel.send(5);
+    channel.run();
+    channel.restart(0);
+    channel.send(6);
+    channel.run();
+    expect(count(channel)).toEqual(upTo(7));
+  });
+
+  it("wait where nobody answers, and are repeated less and less often", () => {
+    const channel = new Channel(false, new Array(5000).fill(0));
+    for (const byte of upTo(WINDOW + 10)) channel.send(byte);
+    const { sent } = channel.hosts[0];
+    expect(sent.length).toBe(WINDOW);
+    channel.run(600_000_000);
+    // After 1, 2, 4 … 32 s, then each minute.
+    expect(sent.length - WINDOW).toBe(6 + 8);
+  });
+});
+
+describe("a round trip", () => {
+  it("decides when a packet is lost, as RFC 9002 says", () => {
+    expect(probeTimeoutUs(INITIAL_ROUND_TRIP, 0)).toBe(333_000 + 666_000 + 25_000);
+    const first = updateRoundTrip(INITIAL_ROUND_TRIP, 100_000);
+    expect(first).toEqual({ latestUs: 100_000, smoothedUs: 100_000, variationUs: 50_000 });
+    expect(updateRoundTrip(first, 180_000)).toEqual({ latestUs: 180_000, smoothedUs: 110_000, variationUs: 57_500 });
+    expect(lossDelayUs(first)).toBe(112_500);
+    expect(probeTimeoutUs(first, 2)).toBe(4 * 325_000);
+  });
+});
+
+describe("a packet", () => {
+  it("says what it was made of", () => {
+    const packet = { connection: 0xfffffffe, number: 80, ordinal: 70, oldest: 7, frame: Uint8Array.of(1, 2) };
+    expect(decodePacket(encodePacket(packet))).toEqual({ kind: "frame", ...packet });
+    const numbers = [90, 89, 87, 26];
+    expect(decodePacket(encodeAcknowledgement(3, [...numbers, 25]))).toEqual({
+      kind: "acknowledgement",
+      connection: 3,
+      numbers,
+    });
+  });
+
+  it("of any other bytes is refused", () => {
+    const good = encodePacket({ connection: 1, number: 1, ordinal: 1, oldest: 0, frame: Uint8Array.of(1) });
+    const tooFar = encodePacket({ connection: 1, number: 1, ordinal: WINDOW, oldest: 0, frame: Uint8Array.of(1) });
+    const spoilt = good.map((byte, at) => (at === 9 ? byte ^ 1 : byte));
+    const short = [new Uint8Array(0), good.subarray(0, 14), encodeAcknowledgement(1, [1]).subarray(1)];
+    for (const bytes of [...short, tooFar, spoilt]) expect(() => decodePacket(bytes)).toThrow(StreamError);
+  });
+
+  it("that acknowledges another connection changes nothing", () => {
+    const sent: Uint8Array[] = [];
+    const outbound = new Outbound(initialOutboundState(1), (packet) => sent.push(packet));
+    outbound.offer(Uint8Array.of(1), 0, 0);
+    outbound.onAcknowledgement({ kind: "acknowledgement", connection: 2, numbers: [0] }, 10);
+    expect(outbound.state.frames.length).toBe(1);
+    outbound.onAcknowledgement({ kind: "acknowledgement", connection: 1, numbers: [0] }, 10);
+    expect(outbound.state.frames.length).toBe(0);
+  });
+});

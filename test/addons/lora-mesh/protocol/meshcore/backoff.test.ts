@@ -1,0 +1,41 @@
+/** Random delays against MeshCore: `getRetransmitDelay` (simple_repeater/MyMesh.cpp) and `getCADFailRetryDelay` (Mesh.cpp). */
+import { expect, it } from "vitest";
+import { meshcore } from "../../../../../src/addons/lora-mesh/protocol/meshcore/meshcore.ts";
+import { SendQueue } from "../../../../../src/addons/lora-mesh/protocol/meshcore/send-queue.ts";
+import { defaultsOf } from "../../../../support/defaults.ts";
+import { FakeHost } from "../../../../support/fake-host.ts";
+import { FakeNetwork, lineOf } from "../../../../support/fake-network.ts";
+import { evenDraws, expectUniform } from "../../../../support/uniform.ts";
+
+const AIRTIME_US = 100_000;
+
+/** How long a repeater with this draw holds a first reading, which is flooded, and a second, which takes the known path. */
+function relayDelaysUs(draw: number): number[] {
+  const report = { kind: "change", delta: 1, heartbeat: "off" };
+  const settings = defaultsOf(meshcore.parameters, { advert: "off", report, repeaters: ["node-1"] });
+  const protocol = meshcore.build(settings, { encoder: undefined, epochMs: 0, audience: "sink", gateways: 1 });
+  const network = new FakeNetwork(protocol, lineOf(3), (i) => ({ isGateway: i === 2, draws: [i === 1 ? draw : 0.5] }));
+  Object.assign(network.hosts[1], { airtimeUs: () => AIRTIME_US });
+  return [20, 30].map((value) => {
+    const [sent, receivedUs] = [network.sentUs[1].length, [] as number[]];
+    network.carries = (_from, to) => to !== 1 || receivedUs.push(network.nowUs) > 0;
+    network.sample(0, value);
+    network.settle();
+    return network.sentUs[1][sent] - receivedUs[0];
+  });
+}
+
+it.each([0, 0.25, 0.75])("a repeater that draws %d waits that share of 2.5 airtimes, or of 1.5 on a path", (draw) => {
+  expect(relayDelaysUs(draw)).toEqual([draw * 2.5 * AIRTIME_US, draw * 1.5 * AIRTIME_US]);
+});
+
+it("a busy channel defers a packet by one to three slots of 120 ms", () => {
+  const host = Object.assign(new FakeHost({ draws: evenDraws(300) }), { isChannelBusy: () => true });
+  const queue = new SendQueue(host);
+  queue.add(Uint8Array.of(1), 0, 0, false);
+  const slots = Array.from({ length: 300 }, () => {
+    queue.onTimer();
+    return (host.earliestTimer()!.dueUs - host.nowUs) / 120_000;
+  });
+  expectUniform(slots, 1, 3);
+});

@@ -1,0 +1,136 @@
+import { describe, expect, it } from "vitest";
+import { meshcore } from "../../../../../src/addons/lora-mesh/protocol/meshcore/meshcore.ts";
+import { decodePacket, TYPE } from "../../../../../src/addons/lora-mesh/protocol/meshcore/packet.ts";
+import { defaultsOf } from "../../../../support/defaults.ts";
+import { FakeNetwork, lineOf } from "../../../../support/fake-network.ts";
+
+const GATEWAY = 4;
+const context = { encoder: undefined, epochMs: 0, audience: "sink", gateways: 1 } as const;
+const names = (...nodes: number[]) => nodes.map((node) => `node-${node}`);
+
+/** A line of five nodes with the gateway at its end, and a sixth beside the first. */
+function networkOf(settings: object = {}): FakeNetwork {
+  const given = defaultsOf(meshcore.parameters, {
+    advert: "off",
+    report: { kind: "change", delta: 1, heartbeat: "off" },
+    repeaters: names(1, 2, 3),
+    ...settings,
+  });
+  const neighbours = [[1, 5], ...lineOf(5).slice(1), [0]];
+  return new FakeNetwork(meshcore.build(given, context), neighbours, (i) => ({
+    isGateway: i === GATEWAY,
+    draws: [(i + 1) / 10],
+  }));
+}
+
+/** What all nodes sent since the last time, as "node: route type". */
+function spoken(network: FakeNetwork): readonly string[] {
+  const said = network.hosts.flatMap((host, node) =>
+    host.sent.splice(0).map(({ frame }) => {
+      const { route, type } = decodePacket(frame)!;
+      return `${node}: ${route} ${Object.entries(TYPE).find(([, number]) => number === type)![0]}`;
+    }),
+  );
+  network.forget();
+  return said.toSorted();
+}
+
+describe("a reading for the gateway", () => {
+  it("floods the mesh once, and then takes the path that it is told", () => {
+    const network = networkOf();
+    network.sample(0, 20);
+    network.settle();
+    expect(spoken(network)).toEqual([
+      "0: direct path",
+      "0: flood text",
+      ...[1, 2, 3].flatMap((node) => [`${node}: direct path`, `${node}: flood path`, `${node}: flood text`]),
+      "4: flood path",
+    ]);
+    network.sample(0, 30);
+    network.settle();
+    expect(spoken(network)).toEqual([
+      "0: direct text",
+      ...[1, 2, 3].flatMap((node) => [`${node}: direct ack`, `${node}: direct text`]),
+      "4: direct ack",
+    ]);
+    const deliveries = network.hosts.flatMap((host, node) =>
+      host.deliveries.map(({ value, hops }) => [node, value, hops]),
+    );
+    expect(deliveries).toEqual([
+      [GATEWAY, 20, 4],
+      [GATEWAY, 30, 0],
+    ]);
+  });
+
+  it("is passed on by repeaters only", () => {
+    const network = networkOf({ repeaters: names(1, 3) });
+    network.sample(0, 20);
+    network.settle();
+    expect(network.hosts[GATEWAY].deliveries).toEqual([]);
+    // Four times in vain, each time as a flood, since no path is known.
+    expect(spoken(network).filter((one) => one !== "0: flood text")).toEqual(Array(4).fill("1: flood text"));
+    expect([network.hosts[0].count("repeated"), network.hosts[0].count("given-up")]).toEqual([3, 1]);
+  });
+
+  it("floods the mesh again where its path has broken, and is delivered once", () => {
+    const network = networkOf();
+    network.sample(0, 20);
+    network.settle();
+    spoken(network);
+    let direct = 0;
+    network.carries = (_from, _to, frame) => {
+      const isBroken = decodePacket(frame)!.route === "direct" && decodePacket(frame)!.type === TYPE.text;
+      if (isBroken) direct++;
+      return !isBroken;
+    };
+    network.sample(0, 30);
+    network.settle();
+    expect(direct).toBe(3 * 2);
+    expect(spoken(network).filter((one) => one.endsWith("text"))).toEqual([
+      ...Array(3).fill("0: direct text"),
+      ...[0, 1, 2, 3].map((node) => `${node}: flood text`),
+    ]);
+    expect(network.hosts[GATEWAY].deliveries.map(({ value }) => value)).toEqual([20, 30]);
+  });
+});
+
+it("sends readings to a channel where everyone listens", () => {
+  const network = networkOf({ to: "channel" });
+  network.sample(0, 20);
+  network.settle();
+  expect(network.hosts.map((host) => host.deliveries.map(({ hops }) => hops))).toEqual([[], [1], [2], [3], [4], [1]]);
+});
+
+describe("what somebody writes to a node", () => {
+  const HOUR_US = 3_600_000_000;
+  /** Lets one message be written, and all that follows happen. */
+  const write = (network: FakeNetwork) => {
+    const written = network.hosts[0].count("message-sent") + 1;
+    while (network.hosts[0].count("message-sent") < written) network.pass(1_000_000);
+    network.pass(HOUR_US / 60);
+    return spoken(network);
+  };
+
+  it("floods the mesh once, and then takes the path that it is told", () => {
+    const network = networkOf({ messages: { to: "node-3", from: ["node-0"], every: HOUR_US } });
+    expect(write(network)).toContain("1: flood text");
+    const later = write(network);
+    expect(later).toEqual([
+      "0: direct text",
+      ...[1, 2].flatMap((node) => [`${node}: direct ack`, `${node}: direct text`]),
+      "3: direct ack",
+    ]);
+    expect(network.hosts[3].count("message-arrived")).toBe(2);
+    expect(network.hosts[0].count("message-acknowledged")).toBe(2);
+    expect(network.hosts.flatMap(({ deliveries }) => deliveries)).toEqual([]);
+  });
+
+  it("is sent again where nothing answers", () => {
+    const network = networkOf({ messages: { to: "node-3", from: ["node-0"], every: HOUR_US } });
+    network.carries = (from) => from !== 3;
+    write(network);
+    expect(network.hosts[0].count("message-repeated")).toBe(3);
+    expect(network.hosts[3].count("message-arrived")).toBe(1);
+    expect(network.hosts[0].count("message-acknowledged")).toBe(0);
+  });
+});

@@ -1,0 +1,66 @@
+import { describe, expect, it } from "vitest";
+import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
+import { decodePacket } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/packet.ts";
+import { defaultsOf } from "../../../../support/defaults.ts";
+import { FakeNetwork } from "../../../../support/fake-network.ts";
+
+const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
+const HOUR_US = 3_600_000_000;
+/** Node 0 writes to node 4, which it reaches by way of 1, or of 2 and 3. */
+const NEIGHBOURS = [
+  [1, 2],
+  [0, 4],
+  [0, 3],
+  [2, 4],
+  [1, 3],
+];
+
+function networkOf(settings: object = {}) {
+  const given = defaultsOf(meshtastic.parameters, {
+    background: { nodeInfo: "off", position: "off", deviceMetrics: "off", text: "off" },
+    report: { kind: "change", delta: 1, heartbeat: "off" },
+    messages: { to: "node-4", from: ["node-0"], every: HOUR_US },
+    ...settings,
+  });
+  return new FakeNetwork(meshtastic.build(given, context), NEIGHBOURS, (i) => ({ draws: [0.1 + i / 10] }));
+}
+
+/** Lets one message be written, and all happen that follows. Gives who sent frames of it. */
+function write(network: FakeNetwork): readonly number[] {
+  const sender = network.hosts[0];
+  const written = sender.count("message-sent") + 1;
+  const before = network.hosts.map((_, i) => network.transmissionsOf(i));
+  while (sender.count("message-sent") < written) network.pass(1_000_000);
+  network.pass(HOUR_US / 60);
+  return network.hosts.flatMap((host, i) => {
+    const own = host.sent.slice(before[i]).filter(({ frame }) => decodePacket(frame)!.port === 1);
+    return own.map(() => i);
+  });
+}
+
+describe("a direct message", () => {
+  it("is flooded at first, and then goes the way that its answer came", () => {
+    const network = networkOf();
+    expect(write(network)).toEqual([0, 1, 2]);
+    expect(write(network)).toEqual([0, 1]);
+    expect(network.hosts[4].count("message-arrived")).toBe(2);
+    expect(network.hosts[0].count("message-acknowledged")).toBe(2);
+  });
+
+  it("is repeated and then flooded where its way is gone, and learns a new one", () => {
+    const network = networkOf();
+    write(network);
+    write(network);
+    network.carries = (from, to) => from !== 1 && to !== 1;
+    expect(write(network)).toEqual([0, 0, 0, 2, 3]);
+    expect(write(network)).toEqual([0, 2, 3]);
+    expect(network.hosts[4].count("message-arrived")).toBe(4);
+    expect(network.hosts[0].count("message-acknowledged")).toBe(4);
+    expect(network.hosts[0].count("message-repeated")).toBe(2);
+  });
+
+  it("is for somebody, and written at some time", () => {
+    expect(() => networkOf({ messages: { every: HOUR_US } })).toThrow("no destination");
+    expect(() => networkOf({ messages: { to: "node-4", every: "off" } })).toThrow("never written");
+  });
+});

@@ -1,0 +1,32 @@
+/** Which nodes a node remembers, and how many of them it counts as online. */
+import { expect, test } from "vitest";
+import { OnlineNodes } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/online-nodes.ts";
+
+const HOUR_US = 3_600_000_000;
+
+test("forgets the node that it has not heard for longest, where it can remember no more", () => {
+  const online = new OnlineNodes(3);
+  const heard = [7, 4_000_000_000, 9, 7, 5];
+  for (const [second, node] of heard.entries()) online.markHeard(node, second);
+  const state = [
+    [9, 2],
+    [7, 3],
+    [5, 4],
+  ];
+  expect(online.snapshot()).toEqual(state);
+  const restored = new OnlineNodes(3, state);
+  restored.markHeard(9, 5);
+  restored.markHeard(8, 6);
+  expect(restored.snapshot()).toEqual([
+    [5, 4],
+    [9, 5],
+    [8, 6],
+  ]);
+});
+
+test("counts itself and those whom it has heard within two hours", () => {
+  const online = new OnlineNodes(80);
+  for (let node = 1; node <= 60; node++) online.markHeard(node, node < 20 ? 0 : HOUR_US);
+  expect(online.count(HOUR_US)).toBe(61);
+  expect(online.count(2 * HOUR_US)).toBe(42);
+});

@@ -1,0 +1,79 @@
+import { describe, expect, it } from "vitest";
+import { World } from "../../../../../sim/world.ts";
+import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
+import { encodePacket, PORT } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/packet.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
+import { defaultsOf } from "../../../../support/defaults.ts";
+import { FakeHost } from "../../../../support/fake-host.ts";
+import { scenarioOf } from "../../../../support/scenarios.ts";
+
+const HOUR_US = 3_600_000_000;
+const QUIET = { nodeInfo: "off", deviceMetrics: "off", text: "off" };
+const HOURS = 6;
+/** Node 1 hears the gateway and node 2. */
+const FIELD = `title: field
+duration: ${HOURS} h
+nodes: { count: 2, board: BOARD, placement: { kind: line, spacing: 2 km } }
+battery: { kind: linear, capacity: 3000 mAh }
+radio: { kind: lora, txPower: 14 dBm }
+channel: { pathLoss: { kind: log-distance, exponent: 3.3 } }
+sensor: { kind: vibration, every: 1 min }
+protocols:
+  awake: { kind: meshtastic, report: { interval: 30 min }, roles: { sensor: [node-1] } }
+  asleep: { kind: meshtastic, report: { interval: 30 min }, roles: { sensor: [node-1] }, powerSaving: true }
+`;
+
+/** The mean current of node 1, mA, its readings that came to the gateway, and what it passed on. */
+function runOf(name: string, board = "rak4631") {
+  const { world: spec, protocols } = build(scenarioOf(FIELD.replace("BOARD", board)), () => "");
+  const { protocol } = protocols.find((one) => one.name === name)!;
+  const sensor = spec.nodes.findIndex((node) => node.name === "node-1");
+  const count = { own: 0, relayed: 0 };
+  const world = new World(spec, protocol, [
+    {
+      delivered: (node, origin) => spec.nodes[node].isGateway && origin === "node-1" && count.own++,
+      noted: (node, fact) => node === sensor && fact === "forwarded" && count.relayed++,
+    },
+  ]);
+  world.run();
+  return { ...count, meanMa: (world.chargeC(sensor, world.kernel.nowUs) / (HOURS * 3600)) * 1000 };
+}
+
+describe("a sensor that saves power", () => {
+  it("is heard as often, and relays nothing while it sleeps", () => {
+    const [awake, asleep] = ["awake", "asleep"].map((name) => runOf(name));
+    for (const { own } of [awake, asleep]) expect(own).toBeGreaterThanOrEqual(2 * HOURS);
+    expect(awake.relayed).toBeGreaterThanOrEqual(10);
+    expect(asleep.relayed).toBeLessThan(awake.relayed / 2);
+  });
+
+  it("draws for the 80 s of each half hour in which it is awake, and for its name and reading", () => {
+    const awakeShare = 80 / 1800;
+    expect(runOf("awake").meanMa).toBeGreaterThan(9);
+    for (const [board, awakeMa] of [["rak4631", 12] as const, ["heltec-v3", 94] as const]) {
+      const besideMa = runOf("asleep", board).meanMa - awakeMa * awakeShare;
+      expect(besideMa).toBeGreaterThan(0.05);
+      expect(besideMa).toBeLessThan(0.8);
+    }
+  });
+
+  it("does not speak less often in a great mesh, as clients do", () => {
+    const sent = (role: string) => {
+      const roles = { [role]: ["node-1"] };
+      const given = defaultsOf(meshtastic.parameters, { roles, background: { ...QUIET, position: HOUR_US } });
+      const host = new FakeHost();
+      const node = meshtastic.build(given, { encoder: undefined, epochMs: 0, audience: "all" }).create(host);
+      node.start();
+      const rest = { id: 1, hopLimit: 0, hopStart: 3, port: PORT.position, payload: new Uint8Array(0) };
+      for (let from = 1; from <= 79; from++) node.onFrame(encodePacket({ ...rest, from }), 1);
+      // It hears nothing of them later, and forgets them after two hours.
+      for (let minute = 0; minute < 90; minute++) {
+        host.advance(60_000_000, node);
+        for (const { token } of host.sent.slice(-1)) node.onSendOutcome(token, "sent");
+      }
+      return host.sent.length;
+    };
+    expect(sent("clientMute")).toBe(0);
+    expect(sent("sensor")).toBe(1);
+  });
+});

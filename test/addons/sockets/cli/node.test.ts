@@ -1,0 +1,296 @@
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { createNodeOutput } from "../../../../src/addons/sockets/node/output.ts";
+import {
+  parsePeers,
+  readPeersFile,
+  requireEndpoint,
+  resolveNeighbours,
+} from "../../../../src/addons/sockets/node/peers.ts";
+import { planNode } from "../../../../src/addons/sockets/node/plan.ts";
+import { parseNodeCommand } from "../../../../src/addons/sockets/node/session.ts";
+import { inputErrorLines } from "../../../../src/run/input-error.ts";
+import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
+import { Mesh } from "../transport/mesh.ts";
+
+const SCENARIO = `title: A node and its gateway
+seed: pair
+duration: 1 h
+nodes: { count: 1, bootSpread: 0 s }
+topology: { kind: line, link: { kind: ideal, latency: 1 ms } }
+sensor: { kind: vibration, every: 50 ms }
+encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
+protocols:
+  mqtt:
+  resonance: { threshold: 0.01 }
+`;
+/** Of a run that a test waits for, ms. */
+const DURATION_MS = 500;
+/** Where nobody listens. */
+const NOBODY = { "node-1": "udp://127.0.0.1:9", gateway: "udp://127.0.0.1:9" };
+const RADIO = `title: Radio
+seed: radio
+duration: 1 s
+nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }
+radio: ieee802154
+sensor: { kind: vibration }
+protocols: { send-all: }
+`;
+
+let temporary: Temporary;
+let file: string;
+const meshes: Mesh[] = [];
+beforeAll(() => {
+  temporary = temporaryFolder();
+  file = temporary.write("pair.yaml", SCENARIO);
+});
+afterEach(async () => {
+  for (const mesh of meshes.splice(0)) await mesh.clear();
+});
+afterAll(() => temporary.remove());
+
+function mesh(names: readonly string[], ...args: readonly string[]): Mesh {
+  const made = new Mesh(file, names, args);
+  meshes.push(made);
+  return made;
+}
+
+function planned(name: string, protocol?: string, scenario = file) {
+  return planNode({ file: scenario, set: [], seed: undefined }, name, protocol);
+}
+
+/** What is complained of. */
+function sentences(act: () => unknown): string {
+  try {
+    act();
+    return "";
+  } catch (error) {
+    const lines = inputErrorLines(error);
+    if (lines !== undefined) return lines.join(" ");
+    throw error;
+  }
+}
+
+describe("resonance node", () => {
+  it("runs by the machine's clock to its end, beginning when it knows its peers", async () => {
+    const hasty = mesh(["node-1"], "--set", `duration=${DURATION_MS} ms`);
+    const node = hasty.nodes[0];
+    await hasty.until("it listens", () => node.at !== undefined);
+    await new Promise((resolve) => setTimeout(resolve, 1.2 * DURATION_MS));
+    const toldMs = performance.now();
+    node.tell({ peers: NOBODY });
+    expect(await node.exited).toBe(0);
+    // A busy machine can only make it more.
+    expect(performance.now() - toldMs).toBeGreaterThanOrEqual(DURATION_MS);
+  });
+
+  it("runs until it is told to end, and what it sent has then come", async () => {
+    const [receiving, sending] = ["gateway", "node-1"].map((name) => mesh([name], "--protocol", "resonance"));
+    const [gateway, node] = [...receiving.nodes, ...sending.nodes];
+    await receiving.until("it listens", () => gateway.at !== undefined);
+    await sending.until("it listens", () => node.at !== undefined);
+    // The gateway first: what comes from a stranger it would not take.
+    const peers = { gateway: gateway.at, "node-1": node.at };
+    gateway.tell({ peers });
+    await receiving.until("it is linked", () => gateway.isReady);
+    node.tell({ peers });
+    await receiving.until("something has come", () => gateway.learnt > 0);
+    node.tell({ end: true });
+    expect(await node.exited).toBe(0);
+    await receiving.until("all has come", () => gateway.learnt === node.ended!.framesSent);
+    gateway.tell({ end: true });
+    expect(await gateway.exited).toBe(0);
+    expect(gateway.ended!.bytesReceived).toBe(node.ended!.bytesSent);
+  });
+
+  it("ends with a sentence where its port is taken, or an order is none", async () => {
+    const first = mesh(["node-1"]);
+    await first.until("it listens", () => first.nodes[0].at !== undefined);
+    const second = mesh(["gateway"], "--listen", first.nodes[0].at!);
+    expect(await second.nodes[0].exited).toBe(2);
+    expect(second.nodes[0].complaints).toBe(`Cannot listen on ${first.nodes[0].at}: the address is already in use.\n`);
+    first.nodes[0].tell({ stepTo: "soon" });
+    expect(await first.nodes[0].exited).toBe(2);
+    expect(first.nodes[0].complaints).toContain("is not a command such as");
+  });
+});
+
+describe("a node's plan", () => {
+  it("knows its place in the scenario's network", () => {
+    const { plan } = planned("node-1");
+    expect(plan).toMatchObject({ name: "node-1", isGateway: false });
+    expect(plan.neighbours).toEqual([{ name: "gateway", address: plan.nextHopToGateway }]);
+    expect(planned("gateway").plan).toMatchObject({ isGateway: true, nextHopToGateway: undefined, space: plan.space });
+    expect(planned("node-1", "mqtt").plan.space).not.toBe(plan.space);
+  });
+
+  it("draws as in the simulation only where that is asked for: salts of a restarted process are others", () => {
+    const drawn = (chance: "simulated" | "fresh") => {
+      const { random } = planNode({ file, set: [], seed: undefined }, "node-1", undefined, chance).plan;
+      return Array.from({ length: 6 }, random);
+    };
+    expect(drawn("simulated")).toEqual(drawn("simulated"));
+    expect(drawn("fresh")).not.toEqual(drawn("fresh"));
+    for (const draw of drawn("fresh")) expect(draw >= 0 && draw < 1).toBe(true);
+  });
+
+  it.each([
+    ["no such node", () => planned("node-9"), "no node node-9. Its nodes are"],
+    ["no such protocol", () => planned("node-1", "tcp"), "no protocol tcp. Its protocols are mqtt, resonance."],
+    ...["coap", "mqtt-sn"].map((kind): [string, () => unknown, string] => [
+      `${kind}, which needs routes`,
+      () => planned("node-1", kind, temporary.write("routed.yaml", `${SCENARIO}  ${kind}:\n`)),
+      `${kind} sends datagrams over several hops, which nodes on real sockets cannot do yet.`,
+    ]),
+    [
+      "lorawan, which needs a server",
+      () => planned("node-1", "lorawan", temporary.write("server.yaml", `${SCENARIO}  lorawan:\n`)),
+      "lorawan needs the network server behind its gateways",
+    ],
+    ["no such scenario", () => planned("node-1", undefined, "nowhere.yaml"), "expected a scenario file"],
+    [
+      "a radio",
+      () => planned("node-1", undefined, temporary.write("radio.yaml", RADIO)),
+      "needs a topology without a radio",
+    ],
+  ])("is refused in a sentence: %s", (_what, act, sentence) => {
+    expect(sentences(act)).toContain(sentence);
+  });
+});
+
+describe("the map of peers", () => {
+  const names = ["node-1", "gateway"];
+  const udp = requireEndpoint("udp://127.0.0.1:1");
+
+  it("is read from YAML", () => {
+    const path = temporary.write("peers.yaml", "node-1: udp://127.0.0.1:4001\ngateway: 'udp://[::1]:4002'\n");
+    const peers = readPeersFile(path, names);
+    expect(resolveNeighbours(peers, planned("node-1"), udp)).toMatchObject([
+      { name: "gateway", endpoint: { transport: "udp", ip: "::1", port: 4002 } },
+    ]);
+  });
+
+  it.each([
+    ["no file", () => readPeersFile("nowhere.yaml", names), "nowhere.yaml cannot be read: no such file or directory."],
+    ["no YAML", () => readPeersFile(temporary.write("bad.yaml", "{"), names), "bad.yaml"],
+    ["no map", () => parsePeers(["udp://127.0.0.1:1"], "peers", names), "not a map of names and addresses"],
+    ["no node", () => parsePeers({ "node-9": "udp://127.0.0.1:1" }, "peers", names), "names node-9"],
+    ["no address", () => parsePeers({ gateway: 4711 }, "peers", names), '"4711" is not an address such as'],
+    ["UDP for streams", () => requireEndpoint("udp://127.0.0.1:1", "tcp"), "such as tcp://127.0.0.1:4711"],
+    ["nobody", () => resolveNeighbours(new Map(), planned("node-1"), udp), "addresses of its neighbours: gateway."],
+    [
+      "two carriages",
+      () => resolveNeighbours(parsePeers({ gateway: "tcp://127.0.0.1:1" }, "peers", names), planned("node-1"), udp),
+      "must use the same transport",
+    ],
+    ...["udp", "tcp"].map((transport): [string, () => unknown, string] => [
+      `a published ${transport} program that has to understand MQTT`,
+      () => {
+        const peers = parsePeers({ gateway: `published+${transport}://127.0.0.1:1` }, "peers", names);
+        return resolveNeighbours(peers, planned("node-1", "mqtt"), requireEndpoint(`${transport}://127.0.0.1:2`));
+      },
+      "gateway is a published program, which reads plain vectors: name a protocol of kind resonance",
+    ]),
+    [
+      "to be a published program itself",
+      () => resolveNeighbours(new Map(), planned("node-1"), requireEndpoint("published+udp://127.0.0.1:1")),
+      "start that program itself, or remove published+",
+    ],
+    [
+      "port 0",
+      () => resolveNeighbours(parsePeers({ gateway: "udp://127.0.0.1:0" }, "peers", names), planned("node-1"), udp),
+      "port 0 cannot be reached",
+    ],
+  ])("is refused in a sentence: %s", (_what, act, sentence) => {
+    expect(sentences(act)).toContain(sentence);
+  });
+});
+
+describe("orders on stdin", () => {
+  it("are understood", () => {
+    expect(parseNodeCommand('{"peers":{"a":"b"}}')).toEqual({ kind: "peers", peers: { a: "b" } });
+    expect(parseNodeCommand('{"stepTo":5,"framesBefore":0}')).toEqual({ kind: "step", toUs: 5, framesBefore: 0 });
+    expect(parseNodeCommand('{"end":true}')).toEqual({ kind: "end" });
+  });
+
+  it.each(["", "{", "null", "[]", '"end"', '{"stepTo":5}', '{"stepTo":-1,"framesBefore":0}', `"${"x".repeat(500)}`])(
+    "or refused in a short sentence: %j",
+    (line) => {
+      const said = sentences(() => parseNodeCommand(line));
+      expect(said).toContain("is not a command such as");
+      expect(said.length).toBeLessThan(200);
+    },
+  );
+});
+
+describe("what a node says", () => {
+  /** Takes every line, and says how much of it waits to be read. */
+  function sink(waits = 0) {
+    const lines: string[] = [];
+    return { lines, writableLength: waits, write: (line: string | Uint8Array) => lines.push(String(line)) > 0 };
+  }
+  const output = (isJson: boolean, stdout: ReturnType<typeof sink>, stderr = sink()) =>
+    createNodeOutput({ isJson, stdout, stderr, name: "node-1", unit: "Hz", symbols: {} });
+  const counts = {
+    ...{ published: 1, delivered: 2, framesSent: 3, bytesSent: 4, framesReceived: 5, bytesReceived: 6 },
+    facts: new Map([["duplicate", 7] as const]),
+    refused: new Map([["stranger", 8] as const]),
+  };
+
+  it("is for people", () => {
+    const [out, aside] = [sink(), sink()];
+    const report = output(false, out, aside);
+    report.published(4, 0);
+    report.delivered("node-2", 1000, 50.25, 1);
+    report.delivered("node-2", 1e300, Number.NaN, 0);
+    report.delivered("a55\u001b[2Jff65f", 0, Number.NaN, 1, "A cat\nis walking");
+    report.told("node-2", "sends a critique: {}");
+    report.told("node-2", "x".repeat(10_000));
+    report.ended(counts);
+    expect(out.lines).toEqual([
+      "1970-01-01T00:00:00.000Z node-1 publishes sample 5\n",
+      "1970-01-01T00:00:01.000Z node-2: 50.25 Hz, 1 hop\n",
+      "1e+300 ms node-2: something\n",
+      "1970-01-01T00:00:00.000Z a55 [2Jff65f: “A cat is walking”, 1 hop\n",
+      "node-2 sends a critique: {}.\n",
+      `node-2 ${"x".repeat(393)}…\n`,
+    ]);
+    expect(aside.lines.join("")).toBe(
+      "node-1: messages originated 1, states received 2, frames out 3 (4 B), frames in 5 (6 B), duplicate 7, stranger 8.\n",
+    );
+  });
+
+  it("is for programs", () => {
+    const out = sink();
+    const report = output(true, out);
+    report.delivered("node-2", 1000, Number.NaN, 1);
+    report.told("node-2", "sends a critique: {}");
+    report.ended(counts);
+    expect(out.lines.map((line) => JSON.parse(line))).toEqual([
+      { event: "delivered", origin: "node-2", timestampMs: 1000, value: null, hops: 1 },
+      { event: "told", about: "node-2", words: "sends a critique: {}" },
+      {
+        ...{
+          event: "ended",
+          published: 1,
+          delivered: 2,
+          framesSent: 3,
+          bytesSent: 4,
+          framesReceived: 5,
+          bytesReceived: 6,
+        },
+        facts: { duplicate: 7 },
+        refused: { stranger: 8 },
+        leftOut: 0,
+      },
+    ]);
+  });
+
+  it("does not pile up for a reader that does not read", () => {
+    const out = sink(1e9);
+    const report = output(true, out);
+    report.published(1, 1);
+    out.writableLength = 0;
+    report.ended(counts);
+    expect(out.lines.map((line) => JSON.parse(line))).toMatchObject([{ event: "ended", leftOut: 1 }]);
+  });
+});

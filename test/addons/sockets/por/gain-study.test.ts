@@ -1,0 +1,36 @@
+import { describe, expect, it } from "vitest";
+import { studyGain } from "../../../../src/addons/sockets/por/gain-study.ts";
+
+const turn = (input: string, a: string, b: string) => ({ input, a_output: a, b_output: b });
+
+describe("PoR-Gain", () => {
+  it("is what evaluate_por_score.py computes", () => {
+    // Worked out by hand from the published formulas; 𝄞 is one character there, too.
+    const turns = [turn("x".repeat(10), "x".repeat(40), "𝄞".repeat(20)), turn("", "", "x".repeat(40))];
+    const { tasks, withoutTexts } = studyGain([{ task_id: "t", task_score: 0.5 }], [{ task_id: "t", turns }]);
+    expect(tasks).toHaveLength(1);
+    expect(tasks[0]!.taskScore).toBeCloseTo(0.6, 12);
+    expect(tasks[0]!.harmonicScore).toBeCloseTo(0.7, 12);
+    expect(tasks[0]!.driftScore).toBeCloseTo(0.75, 12);
+    expect(tasks[0]!.porTotal).toBeCloseTo(0.4 * 0.6 + 0.3 * 0.7 + 0.3 * 0.75, 12);
+    expect(tasks[0]!.porGain).toBeCloseTo(0.2, 12);
+    expect(withoutTexts.meanGain).toBeCloseTo(0.2, 12);
+    expect(withoutTexts.meanTotal).toBeCloseTo(0.4 * 0.6 + 0.6, 12);
+  });
+
+  it("is defined as 0 where the solo score is, or is left out", () => {
+    const turns = [turn("a", "b", "c")];
+    const { tasks } = studyGain(
+      [{ task_id: "s", task_score: 0 }, { task_id: "t" }],
+      ["s", "t"].map((task_id) => ({ task_id, turns })),
+    );
+    expect(tasks.map(({ porGain }) => porGain)).toEqual([0, 0]);
+  });
+
+  it("is refused for tasks that cannot be compared", () => {
+    const solo = [{ task_id: "t", task_score: 0.5 }];
+    expect(() => studyGain(solo, [])).toThrow("at least one task");
+    expect(() => studyGain(solo, [{ task_id: "t", turns: [] }])).toThrow("t has no turns");
+    expect(() => studyGain([], [{ task_id: "t", turns: [turn("", "", "")] }])).toThrow("no solo answer for task t.");
+  });
+});

@@ -1,0 +1,98 @@
+import { afterAll, beforeAll, describe, expect, expectTypeOf, it } from "vitest";
+import type { Host, Protocol, ProtocolNode } from "../../../../sim/host.ts";
+import type { VirtualHost } from "../../../../sim/node/virtual-host.ts";
+import { SteppedClock } from "../../../../src/addons/sockets/transport/clock/stepped-clock.ts";
+import { NoStreamsError, SocketHost } from "../../../../src/addons/sockets/transport/socket-host.ts";
+import { openScenario } from "../../../../src/platform/node/scenario-file.ts";
+import { build } from "../../../../src/run/setup/build.ts";
+import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
+import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
+
+type All = typeof builtInCatalogues.protocols;
+/** What a protocol's factory takes. */
+type HostFor<P extends Pick<Protocol, "create">> = Parameters<P["create"]>[0];
+/** The protocols that do not run on a host of this type. */
+type Refusing<H> = {
+  [Name in keyof All]: H extends HostFor<ReturnType<All[Name]["build"]>> ? never : Name;
+}[keyof All];
+/** One that asks more of its host than the contract gives. */
+type Greedy = { create: (host: Host & { reboot(): void }) => ProtocolNode };
+
+describe("the two hosts, as the compiler sees them,", () => {
+  it("both keep the contract", () => {
+    expectTypeOf<SocketHost>().toExtend<Host>();
+    expectTypeOf<VirtualHost>().toExtend<Host>();
+    expectTypeOf<Omit<SocketHost, "clockUs">>().not.toExtend<Host>();
+  });
+
+  it("both take every protocol", () => {
+    expectTypeOf<Refusing<SocketHost>>().toBeNever();
+    expectTypeOf<Refusing<VirtualHost>>().toBeNever();
+    expectTypeOf<Refusing<Omit<SocketHost, "clockUs">>>().not.toBeNever();
+    expectTypeOf<SocketHost>().not.toExtend<HostFor<Greedy>>();
+  });
+});
+
+/** Every kind with its defaults. */
+const SCENARIO = `title: One of each
+seed: each
+duration: 10 min
+nodes: { count: 3 }
+topology: { kind: line }
+sensor: { kind: vibration }
+encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
+audience: sink
+protocols:
+`;
+
+describe("a host on real sockets", () => {
+  let temporary: Temporary;
+  beforeAll(() => {
+    temporary = temporaryFolder();
+  });
+  afterAll(() => temporary.remove());
+
+  it("runs every protocol that reports readings, on a clock of its own", () => {
+    // These need a sensor of questions or of windows.
+    const kinds = Object.keys(builtInCatalogues.protocols).filter((kind) => !/^(asking|label-on-change)$/.test(kind));
+    const settings = kinds.map((kind) => `  ${kind}:${/deadband|prediction/.test(kind) ? " { delta: 5 Hz }" : ""}\n`);
+    const file = temporary.write("each.yaml", SCENARIO + settings.join(""));
+    const opened = openScenario({ file, set: [], seed: undefined });
+    if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
+    const { protocols } = build(opened.scenario, opened.text);
+    expect(protocols.map(({ kind }) => kind)).toEqual(kinds);
+    // Datagrams over several hops are the simulation's alone.
+    const able = protocols.filter(({ protocol }) => protocol.usesDatagrams === undefined);
+    const spoke = able.filter(({ protocol }) => framesOf(protocol) > 0).map(({ kind }) => kind);
+    expect(spoke).toEqual(able.map(({ kind }) => kind).filter((kind) => !kind.startsWith("mqtt")));
+  });
+});
+
+/** Frames that a node sends over a minute in which its sensor jumps up and down; of streams it hears that there are none. */
+function framesOf(protocol: Protocol): number {
+  const clock = new SteppedClock({ epochMs: 0, driftPpm: 20 });
+  const failures: unknown[] = [];
+  let frames = 0;
+  const links = {
+    send: () => {
+      frames++;
+      return "sent" as const;
+    },
+  };
+  const host = new SocketHost({
+    name: "node-1",
+    clock,
+    random: () => 0.25,
+    mesh: { links, neighbours: [0, 2], nextHopToGateway: 0 },
+    gateway: "none",
+    failed: (error) => failures.push(error),
+  });
+  host.run(protocol.create(host));
+  for (let second = 1; second <= 60; second++) {
+    clock.stepTo(second * 1_000_000);
+    const block = { firstOrdinal: second, values: Float64Array.of(second % 2 ? 70 : 30), labels: new Uint8Array(1) };
+    host.dispatch((node) => node.onSample(block, 0, clock.localUs()));
+  }
+  expect(failures.filter((error) => !(error instanceof NoStreamsError))).toEqual([]);
+  return frames;
+}

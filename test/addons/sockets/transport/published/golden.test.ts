@@ -1,0 +1,249 @@
+/**
+ * The exchange with the published programs, byte by byte. Frames are as python/send_think.py of
+ * ryssroad/resonant.layer-chan.tun builds them, here for stream 0x1234 and shorter vectors; the answer to a ping is that of
+ * its specs/capability_handshake.md, without the cipher, which needs salt of both sides. Events are as
+ * reference_impl/python/basic/sender.py of nick-yudin/resonance-protocol writes them.
+ */
+import { createSocket, type Socket as UdpSocket } from "node:dgram";
+import { connect, createServer, type Server } from "node:net";
+import fc from "fast-check";
+import { afterEach, describe, expect, it } from "vitest";
+import { encodeEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
+import { trit5 } from "../../../../../sim/protocol/resonance/vector/packings.ts";
+import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
+import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import { parseEndpoint } from "../../../../../src/addons/sockets/transport/endpoint.ts";
+import { parsePointState } from "../../../../../src/addons/sockets/transport/published/tcp-interop.ts";
+import {
+  handleReferenceDatagram,
+  parseHandshakeReply,
+} from "../../../../../src/addons/sockets/transport/published/udp-interop.ts";
+import { TcpLinks } from "../../../../../src/addons/sockets/transport/tcp/tcp-links.ts";
+import { UdpLinks } from "../../../../../src/addons/sockets/transport/udp/udp-links.ts";
+import { anyPort, Listening, outletOf, peer, until } from "../listening.ts";
+
+/** Pieces in turn: hexadecimal digits, then text. */
+function bytes(...pieces: readonly string[]): Buffer {
+  return Buffer.concat(pieces.map((piece, n) => Buffer.from(piece, n % 2 === 0 ? "hex" : "utf8")));
+}
+
+const THINK = bytes(
+  "010001003412000001000000000000000100000000000000080000004ac8199200010201000000040000000000000000000000edbd7ea6",
+);
+const THINK_IN_SPACE_7 = bytes(
+  "01000000341200000100000000000000010000000000000008000000070000000001020100000004000000000000000000000026c2af3b",
+);
+const PING = bytes(
+  "010300003412000000000000000000000100000000000000240000004ac8199200020124000000",
+  '{"method": "ping", "ts": 1730616000}',
+  "b449b606",
+);
+const CAPABILITY = bytes(
+  "010300003412000000000000000000000100000000000000df0000004ac81992000201df000000",
+  '{"method":"capability","v":1,"agreed_proto":1,"d_model":4096,"embedding_space_id":"universal-llm-v3",' +
+    '"space_hash32":2451163210,"compress":["zstd"],"crypto":[],' +
+    '"supports":{"critique":true,"dtype":["f16","i8","q4","sparse"]}}',
+  "5ffcec9d",
+);
+const CRITIQUE = bytes(
+  "010400003412000002000000000000000200000000000000080000003a0000004ac8199200010104000000000000000000000002013a000000",
+  '{"note": "divergence at dims [3, 17]", "magnitude": 0.042}',
+  "757ef2c1",
+);
+/** What a node of ours sends: 1, 0, −1, 1, 1 in space 7. */
+const OUR_PING = bytes(
+  "010300000100000000000000000000000100000000000000210000000700000000020121000000",
+  '{"method":"ping","ts":1730616000}',
+  "aa6609b1",
+);
+const OUR_THINK = bytes(
+  "0100000001000000010000000000000001000000000000000a000000070000000001020100000005000000003c000000bc003c003cd60fc408",
+);
+const EVENT = bytes("0000002c0a08", "a55ff65f", "10c0b59cb9061a080000003f000080bf2210", "A cat is walking");
+const OUR_EVENT = bytes("000000240a06", "node-1", "10c0b59cb9061a140000803f00000000000080bf0000803f0000803f");
+
+/** The same state as nodes tell each other. */
+const FRAME = encodeEvent({
+  ...{ nodeId: "node-1", timestampMs: 1_730_616_000_999, ttl: 3 },
+  ...{ vector: trit5.encode([1, 0, -1, 1, 1]), dimensions: 5 },
+});
+const outlet = outletOf(5);
+
+const cleanUp: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const end of cleanUp.splice(0)) await end();
+});
+
+async function udp(isGateway: boolean) {
+  const heard = new Listening();
+  const links = await UdpLinks.open({ endpoint: anyPort("udp"), address: 1, space: 3, isGateway, outlet }, heard);
+  cleanUp.push(() => links.stop());
+  return { heard, links };
+}
+
+/** A published program's socket, and what it got. */
+async function program(): Promise<{ socket: UdpSocket; got: Buffer[] }> {
+  const socket = createSocket("udp4");
+  const got: Buffer[] = [];
+  socket.on("message", (datagram) => got.push(datagram));
+  cleanUp.push(() => new Promise<void>((resolve) => socket.close(resolve)));
+  await new Promise<void>((resolve) => socket.bind(0, "127.0.0.1", resolve));
+  return { socket, got };
+}
+
+async function tcp(isGateway: boolean) {
+  const heard = new Listening();
+  const links = await TcpLinks.open({ endpoint: anyPort("tcp"), name: "node-1", address: 1, isGateway, outlet }, heard);
+  cleanUp.push(() => links.stop());
+  return { heard, links };
+}
+
+describe("published programs over UDP", () => {
+  it("are heard and answered by a gateway, from any port of a peer's machine", async () => {
+    const { heard, links } = await udp(true);
+    links.linkTo([peer(2, parseEndpoint("published+udp://127.0.0.1:0")!)]);
+    const { socket, got } = await program();
+    for (const datagram of [PING, THINK, CRITIQUE]) socket.send(datagram, links.endpoint.port, "127.0.0.1");
+    await until("all have come", () => heard.said.length === 3 && got.length === 1);
+    expect(heard.said).toEqual([
+      { kind: "greeting" },
+      { kind: "state", source: "0x00001234", timestampMs: undefined, label: undefined },
+      {
+        ...{ kind: "critique", source: "0x00001234" },
+        explanation: '{"note":"divergence at dims [3, 17]","magnitude":0.042}',
+      },
+    ]);
+    expect(got).toEqual([CAPABILITY]);
+    expect([heard.faults, links.counts.framesReceived]).toEqual([[], 3]);
+  });
+
+  it("are told where their space is another, and so is the gateway", async () => {
+    const { heard, links } = await udp(true);
+    const { socket, got } = await program();
+    links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.1", port: socket.address().port })]);
+    socket.send(THINK_IN_SPACE_7, links.endpoint.port, "127.0.0.1");
+    await until("it is answered", () => got.length === 1);
+    const own = "universal-llm-v3 (4096 dimensions, hash 0x9219c84a)";
+    expect(heard.said).toEqual([{ kind: "other-space", source: "node-2", theirs: "0x00000007", own }]);
+    expect(got[0].toString("latin1")).toContain(`"code":"SPACE_MISMATCH"`);
+    expect(got[0].toString("latin1")).toContain(`"expected":"${own}","got":"0x00000007"`);
+  });
+
+  it("are strangers to other nodes, and from other machines", async () => {
+    const [gateway, node] = [await udp(true), await udp(false)];
+    gateway.links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.2", port: 9 })]);
+    node.links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.1", port: 9 })]);
+    const { socket, got } = await program();
+    for (const { links } of [gateway, node]) socket.send(PING, links.endpoint.port, "127.0.0.1");
+    await until("both refuse", () => gateway.heard.faults.length + node.heard.faults.length === 2);
+    expect([gateway.heard.faults, node.heard.faults, got]).toEqual([["stranger"], ["stranger"], []]);
+  });
+
+  it("are sent a ping and states, and may answer", async () => {
+    const { heard, links } = await udp(false);
+    const { socket, got } = await program();
+    links.linkTo([peer(2, parseEndpoint(`published+udp://127.0.0.1:${socket.address().port}`)!)]);
+    expect(links.send(2, FRAME)).toBe("sent");
+    expect(links.send(2, Uint8Array.of(255))).toBe("untranslatable");
+    await until("both have come", () => got.length === 2);
+    expect(got).toEqual([OUR_PING, OUR_THINK]);
+    expect(links.counts).toMatchObject({ framesSent: 2, bytesSent: OUR_PING.length + OUR_THINK.length });
+    socket.send(CAPABILITY, links.endpoint.port, "127.0.0.1");
+    await until("the answer has come", () => heard.said.length === 1);
+    expect(heard.said).toMatchObject([
+      { kind: "other-space", source: "node-2", own: "levels (5 dimensions, hash 0x00000007)" },
+    ]);
+  });
+});
+
+describe("what a published program might say", () => {
+  const documents = fc.record(
+    {
+      ...{ method: fc.constantFrom("ping", "capability", "error", "ready", "x-mesh"), d_model: fc.jsonValue() },
+      ...{ space_hash32: fc.jsonValue(), supports: fc.jsonValue(), agreed_proto: fc.jsonValue(), code: fc.jsonValue() },
+    },
+    { requiredKeys: ["method"] },
+  );
+
+  it("is understood or not, and never an error", () => {
+    fc.assert(
+      fc.property(documents, fc.nat(0xffff_ffff), (document, streamId) => {
+        const message = sync(document as JsonObject);
+        const datagram = encodeFrame({ ...message, streamId, frameSeq: 0n, spaceHash32: 7, modality: 0 });
+        const answer = handleReferenceDatagram(datagram, undefined)?.answer;
+        // Nobody answers an answer.
+        expect(answer === undefined || handleReferenceDatagram(answer, undefined) === undefined).toBe(true);
+        parseHandshakeReply(datagram, outlet, "node-2");
+      }),
+    );
+    fc.assert(
+      fc.property(fc.uint8Array(), fc.nat(EVENT.length - 5), fc.nat(255), (noise, at, byte) => {
+        const event = Uint8Array.from(EVENT.subarray(4));
+        event[at] = byte;
+        for (const message of [noise, event]) expect(["state", undefined]).toContain(parsePointState(message)?.kind);
+        expect(handleReferenceDatagram(noise, undefined)).toBeUndefined();
+      }),
+    );
+  });
+});
+
+describe("published programs over TCP", () => {
+  it("are heard by a gateway, which says nothing, until they send what is no state", async () => {
+    const { heard, links } = await tcp(true);
+    links.linkTo([peer(2, parseEndpoint("published+tcp://127.0.0.1:0")!)]);
+    expect(links.isReady).toBe(true);
+    const socket = connect({ host: "127.0.0.1", port: links.endpoint.port });
+    cleanUp.push(() => socket.destroy());
+    let got = 0;
+    socket.on("data", ({ length }) => {
+      got += length;
+    });
+    socket.write(Buffer.concat([EVENT, EVENT]));
+    await until("both have come", () => heard.said.length === 2);
+    const state = { kind: "state", source: "a55ff65f", timestampMs: 1_730_616_000_000, label: "A cat is walking" };
+    expect(heard.said).toEqual([state, state]);
+    socket.write(bytes("00000001ff"));
+    await new Promise((resolve) => socket.once("close", resolve));
+    expect([heard.faults, got]).toEqual([["malformed"], 0]);
+  });
+
+  it("are strangers to other nodes, and from other machines", async () => {
+    for (const [isGateway, ip] of [
+      [false, "127.0.0.1"],
+      [true, "127.0.0.2"],
+    ] as const) {
+      const { heard, links } = await tcp(isGateway);
+      links.linkTo([peer(2, { transport: "tcp", ip, port: 0 })]);
+      const socket = connect({ host: "127.0.0.1", port: links.endpoint.port });
+      cleanUp.push(() => socket.destroy());
+      socket.end(EVENT);
+      await until("it is refused", () => heard.faults.length === 1);
+      expect([heard.faults, heard.said]).toEqual([["stranger"], []]);
+    }
+  });
+
+  it("are called, and sent states: those before the call, too", async () => {
+    const { links } = await tcp(false);
+    let got = Buffer.alloc(0);
+    const receiver: Server = createServer((socket) => {
+      socket.on("data", (data) => {
+        got = Buffer.concat([got, data]);
+      });
+      cleanUp.push(() => socket.destroy());
+    });
+    await new Promise<void>((resolve) => receiver.listen(0, "127.0.0.1", resolve));
+    cleanUp.push(() => receiver.close());
+    const { port } = receiver.address() as { port: number };
+    // Whose address is lower does not matter.
+    links.linkTo([peer(0, parseEndpoint(`published+tcp://127.0.0.1:${port}`)!)]);
+    expect(links.send(0, FRAME)).toBe("waited-for-link");
+    await until("it is called", () => links.isReady);
+    expect(links.send(0, FRAME)).toBe("sent");
+    await until("both have come", () => got.length === 2 * OUR_EVENT.length);
+    expect(got).toEqual(Buffer.concat([OUR_EVENT, OUR_EVENT]));
+    // Without the four bytes in front that tell how long each is.
+    expect(links.counts).toMatchObject({ framesSent: 2, bytesSent: got.length - 2 * 4 });
+    expect(links.unsent).toBe(0);
+  });
+});

@@ -1,0 +1,81 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { requirePageFolderFree } from "../../../../src/features/sweep/page-folder.ts";
+import { called } from "../../../cli/call.ts";
+import { temporaryFolder } from "../../../cli/temporary.ts";
+
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
+
+/** Sentence pairs of the STS Benchmark, with people's scores. */
+const data = process.env.RESONANCE_DATA;
+const pairs = join(data ?? "", "sts", "sts-test.tsv");
+const isThere = data !== undefined && existsSync(pairs);
+
+describe("resonance encoders", () => {
+  it("tells what is missed and sent, and who labelled the pairs", async () => {
+    const { code, stdout } = await called("encoders", "--encoder", "letter-grams");
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^machine messages: 106 pairs of texts, 56 differ in meaning, 40 mean the same\n/);
+    expect(stdout).toContain("A language model wrote and labelled these pairs.");
+    expect(stdout).toMatch(/^letter-grams +binary +64 /m);
+  });
+
+  it("tells what an observer reads of disguised vectors, where asked", async () => {
+    const { code, stdout } = await called("encoders", "--encoder", "letter-grams", "--observer");
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^letter-grams +the whole vector +9\d % \(9\d–100 %\) +100 %/m);
+  });
+
+  it("writes a page whose texts stay text", async () => {
+    const rows = Array.from({ length: 20 }, (_, i) => `<b>a</b> ${i},b,${i % 2}`);
+    const file = temporary.write("<i>.csv", `sentence1,sentence2,score\n${rows.join("\n")}\n`);
+    const out = join(temporary.folder, "page");
+    const { code, stdout } = await called(
+      ...["encoders", "--pairs", file, "--encoder", "letter-grams", "--may-miss", "10 %", "--out", out, "--json"],
+    );
+    expect(code).toBe(0);
+    const { encoders, mayMiss } = JSON.parse(stdout);
+    expect(mayMiss).toBe(0.1);
+    expect(encoders[0]).toMatchObject({ name: "letter-grams, float32", curve: expect.any(Array) });
+    const page = readFileSync(join(out, "report.html"), "utf8");
+    expect(page).toContain("&lt;i&gt;.csv");
+    expect(page).not.toContain("<i>");
+    expect(readFileSync(join(out, "data", "encoders.csv"), "utf8")).toMatch(
+      /^encoder,vector,threshold,changesMissed,repeatsSent\r\n/,
+    );
+    expect(() => requirePageFolderFree(["report.html", "data/encoders.csv", "charts/encoders.svg"], out)).not.toThrow();
+  });
+
+  it("puts its page in the place of no other file", async () => {
+    temporary.write("report.html", "of a run");
+    const { code, stdout, stderr } = await called("encoders", "--out", temporary.folder);
+    expect([code, stdout]).toEqual([2, ""]);
+    expect(stderr).toContain("it holds other files");
+  });
+
+  it.each([
+    [["--may-miss", "120 %"], '--may-miss "120 %": expected a share such as 5 %.'],
+    [
+      ["--pairs", "nowhere.tsv"],
+      "nowhere.tsv could not be read: no such file or directory.\nGive the path of a table of pairs.",
+    ],
+    [["--encoder", "glove"], 'There is no encoder "glove" for texts.\nUse letter-grams, use-lite'],
+  ])("refuses %j", async (words, sentence) => {
+    const { code, stdout, stderr } = await called("encoders", ...words);
+    expect([code, stdout]).toEqual([2, ""]);
+    expect(stderr).toContain(sentence);
+  });
+
+  it.skipIf(!isThere)(
+    `agrees with people's scores as measured before ${isThere ? "" : "(skipped: RESONANCE_DATA, the folder that holds sts/, is not set)"}`,
+    async () => {
+      const { stdout } = await called("encoders", "--encoder", "letter-grams", "--pairs", pairs, "--json");
+      const [float32, ternary] = JSON.parse(stdout).encoders;
+      expect(float32.correlation).toBeCloseTo(0.641, 3);
+      expect(ternary.correlation).toBeCloseTo(0.664, 3);
+      expect(ternary.wanted.repeatsSent).toBeCloseTo(0.42, 2);
+    },
+  );
+});

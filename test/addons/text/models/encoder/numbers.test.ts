@@ -1,0 +1,25 @@
+import { expect, it } from "vitest";
+import { streamKey } from "../../../../../models/base/random.ts";
+import { TextTable } from "../../../../../models/base/text-table.ts";
+import { encoders } from "../../../../../models/encoder/catalogue.ts";
+import { withoutNumbers } from "../../../../../src/addons/text/models/encoder/catalogue.ts";
+
+it("takes numbers out of texts, and leaves codes", () => {
+  expect(withoutNumbers("Mill 7: -45.7 °C at 12:30, 1,204 parts; E218, T-1000 and M5x20 stay")).toBe(
+    "Mill #: # °C at #, # parts; E218, T-1000 and M5x20 stay",
+  );
+});
+
+it("makes texts that differ in numbers alone the same, where somebody wants that", () => {
+  const texts = new TextTable(["Temperature 45.7 °C", "Temperature 95.4 °C", "Pressure 45.7 bar"]);
+  const distances = (numbers?: boolean) => {
+    const context = { key: streamKey("any", "encoder"), earlyRange: undefined, texts };
+    const encoder = encoders["letter-grams"].build({ dimensions: 384, form: "ternary", numbers }, context);
+    return [1, 2].map((text) => encoder.distance(encoder.encode(0), encoder.encode(text)));
+  };
+  const [number, word] = distances(false);
+  expect(number).toBe(0);
+  expect(word).toBeGreaterThan(0.3);
+  expect(distances()[0]).toBeGreaterThan(0.1);
+  expect(distances(true)).toEqual(distances());
+});

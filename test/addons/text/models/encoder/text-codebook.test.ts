@@ -1,0 +1,55 @@
+import { describe, expect, it } from "vitest";
+import { streamKey } from "../../../../../models/base/random.ts";
+import { TextTable } from "../../../../../models/base/text-table.ts";
+import { encoders } from "../../../../../models/encoder/catalogue.ts";
+
+const texts = new TextTable([
+  "Oil leaks at the valve",
+  "The valve leaks oil",
+  "Operator logged in",
+  "",
+  "Oil leaks at the valve.",
+]);
+const context = { key: streamKey("", "encoder"), earlyRange: undefined, texts };
+const build = (settings = {}) =>
+  encoders["letter-grams"].build({ dimensions: 384, form: "ternary", ...settings }, context);
+
+describe("an encoder of texts", () => {
+  it("gives the codeword of a text by its number, and the number back", () => {
+    for (const form of ["ternary", "sparse", "binary", "steps"] as const) {
+      const encoder = build({ form });
+      for (const text of texts.texts.keys()) {
+        const { components } = encoder.encode(text);
+        expect(encoder.decode(components)).toBe(text);
+        expect(encoder.recognise(components.slice())).toBe(encoder.encode(text));
+      }
+    }
+  });
+
+  it("understands a damaged vector as the nearest text, and a strange one as none", () => {
+    const encoder = build();
+    const damaged = encoder.encode(0).components.map((component, i) => (i % 9 === 0 ? 0 : component));
+    expect(encoder.decode(damaged)).toBe(0);
+    expect(encoder.decode(new Int8Array(384))).toBe(3);
+    expect(encoder.decode(new Int8Array(7))).toBeNaN();
+  });
+
+  it("puts texts with the same letters nearer than others, and states no unit", () => {
+    const encoder = build();
+    const distance = (a: number, b: number) => encoder.distance(encoder.encode(a), encoder.encode(b));
+    expect(distance(0, 0)).toBe(0);
+    expect(distance(0, 1)).toBeLessThan(distance(0, 2));
+    expect(encoder.distanceInSensorUnits()).toBeNaN();
+    expect(encoder.work.operations).toBeGreaterThan(2 * 384);
+  });
+
+  it("takes texts only, as encoders of readings take readings only", () => {
+    const readings = { ...context, texts: undefined };
+    expect(() => encoders["letter-grams"].build({ dimensions: 384, form: "ternary" }, readings)).toThrow("takes text,");
+    const range = [0, 1] as const;
+    expect(() => encoders["level-hdc"].build({ dimensions: 384, range, levels: undefined }, context)).toThrow(
+      "takes single readings",
+    );
+    expect(() => encoders["oracle-label"].build({ dimensions: 384 }, context)).toThrow("takes single readings");
+  });
+});

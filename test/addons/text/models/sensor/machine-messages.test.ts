@@ -1,0 +1,73 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { deriveKey, streamKey } from "../../../../../models/base/random.ts";
+import { sensors } from "../../../../../models/sensor/catalogue.ts";
+import { HOUR, MINUTE, noFiles } from "../../../../models/sensor/support.ts";
+import { obeysSensorLaws, samplesOf } from "../../../../support/laws/sensor.ts";
+
+const DAY = 24 * HOUR;
+const build = (machine = {}) =>
+  sensors.text.build(
+    {
+      machine: {
+        every: 10 * MINUTE,
+        fault: { every: 2 * DAY, lasts: 2 * HOUR },
+        matter: HOUR,
+        reworded: 0.5,
+        ...machine,
+      },
+    },
+    noFiles,
+  );
+const seriesOf = (sensor, durationUs = 60 * DAY) => sensor.series("a", 0, streamKey("a", "sensor"), 0, durationUs);
+
+describe("machines that are made up", () => {
+  it("write in series that obey the laws", () => {
+    const hours = fc.integer({ min: 1, max: 50 });
+    fc.assert(
+      fc.property(
+        fc.string(),
+        hours,
+        hours,
+        fc.double({ min: 0, max: 1, noNaN: true }),
+        (seed, gap, lasts, reworded) => {
+          const sensor = build({ fault: { every: gap * HOUR, lasts: lasts * HOUR }, reworded });
+          const make = (name) => () => sensor.series(name, 0, deriveKey(streamKey(seed, "sensor"), name), 77, 3 * DAY);
+          obeysSensorLaws(make("a"), make("b"), 3 * DAY, [[0.3, 0.6]]);
+        },
+      ),
+      { numRuns: 20 },
+    );
+  });
+
+  it("write of a fault as long as it lasts, and else of nothing that matters", () => {
+    const sensor = build();
+    const series = seriesOf(sensor);
+    const { values, labels } = samplesOf(series);
+    values.forEach((text, ordinal) => {
+      const subject = series.subjects.at(ordinal);
+      expect(subject > 0).toBe(labels[ordinal] === 1);
+      expect(series.subjects.isAbout(text, subject)).toBe(true);
+      expect(series.subjects.nameOf(subject) === "").toBe(subject === 0);
+    });
+    expect(series.windows.length).toBeGreaterThan(15);
+    expect(new Set(sensor.texts.texts).size).toBe(sensor.texts.texts.length);
+  });
+
+  it("repeat their words, or change them with every message, as they are told", () => {
+    const rare = { matter: 1000 * DAY, fault: { every: 1e6 * DAY, lasts: 1 } };
+    const wordings = (reworded) => {
+      const sensor = build({ ...rare, reworded });
+      const { values } = samplesOf(seriesOf(sensor));
+      return new Set(values.map((text) => sensor.texts.textOf(text).replace(/\d+/, "#"))).size;
+    };
+    expect([wordings(0), wordings(1)]).toEqual([1, 4]);
+  });
+
+  it("stand for a log, and not beside one", () => {
+    expect(() => sensors.text.build({}, noFiles)).toThrow("neither a log nor a machine");
+    expect(() => sensors.text.build({ file: "a.csv", machine: { every: 1 } }, noFiles)).toThrow(
+      "a machine beside a log",
+    );
+  });
+});

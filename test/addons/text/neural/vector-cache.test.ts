@@ -1,0 +1,57 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { defaultCacheFolder, VectorCache } from "../../../../src/addons/text/neural/vector-cache.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "vectors-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const encoded = (first: number) => ({
+  vector: Float32Array.of(first, -0.5),
+  work: { operations: 7, bytes: 3, forAccelerator: true as const },
+});
+
+describe("kept vectors", () => {
+  const cache = new VectorCache(folder, "some", 2);
+  const texts = Array.from({ length: 600 }, (_, i) => `text ${i}`);
+
+  it("come back as they were, those of one encoder only", async () => {
+    expect(await cache.store(new Map(texts.map((text, i) => [text, encoded(i)])))).toBeUndefined();
+    expect(await cache.store(new Map([["late", encoded(-1)]]))).toBeUndefined();
+    const known = cache.load([...texts, "late", "never"]);
+    expect(known.size).toBe(601);
+    expect(known.get("text 7")).toEqual(encoded(7));
+    expect(known.get("late")).toEqual(encoded(-1));
+    expect(new VectorCache(folder, "other", 2).load(texts).size).toBe(0);
+  });
+
+  it("count as absent where a file is damaged or deleted", () => {
+    const [one, other] = readdirSync(join(folder, "vectors", "some")).map((name) =>
+      join(folder, "vectors", "some", name),
+    );
+    const bytes = readFileSync(one!);
+    bytes[bytes.length - 1]! ^= 1;
+    writeFileSync(one!, bytes);
+    rmSync(other!);
+    const { size } = cache.load(texts);
+    expect(size).toBeLessThan(600);
+    expect(size).toBeGreaterThan(580);
+  });
+
+  it("are not needed where the folder cannot be written", async () => {
+    const file = join(folder, "file");
+    writeFileSync(file, "");
+    const error = await new VectorCache(file, "some", 2).store(new Map([["a", encoded(1)]]));
+    expect(error?.message).toMatch(/could not be written: .*folder|not a directory/);
+  });
+});
+
+it("lies where the system keeps such files, or where one says", () => {
+  const folderFor = (platform: NodeJS.Platform, env: NodeJS.ProcessEnv) => defaultCacheFolder({ platform, env });
+  expect(folderFor("linux", { XDG_CACHE_HOME: "/c" })).toBe(join("/c", "resonance-sim"));
+  expect(folderFor("linux", {})).toMatch(/\.cache.resonance-sim$/);
+  expect(folderFor("darwin", {})).toMatch(/Caches.resonance-sim$/);
+  expect(folderFor("win32", { LOCALAPPDATA: "L" })).toBe(join("L", "resonance-sim", "cache"));
+  expect(folderFor("win32", { LOCALAPPDATA: "L", RESONANCE_CACHE: "/own" })).toBe("/own");
+});

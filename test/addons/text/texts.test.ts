@@ -1,0 +1,102 @@
+import { describe, expect, it } from "vitest";
+import { run } from "../../../src/run/run.ts";
+import { scenarioOf } from "../../support/scenarios.ts";
+
+const TEXT = `title: texts
+duration: 3 d
+nodes: { count: 4 }
+topology: { kind: line, link: { kind: lossy, loss: 5 % } }
+sensor: { kind: text, machine: { every: 20 min, matter: 8 h, fault: { every: 12 h, lasts: 1 h } } }
+encoder: { kind: letter-grams }
+protocols:
+  mqtt: { payload: compact }
+  same: { kind: mqtt-deadband, delta: 0, payload: compact }
+  fine: { kind: resonance, threshold: 0.1, route: tree }
+  coarse: { kind: resonance, threshold: 0.95 }
+`;
+const outputOf = (set: readonly string[] = [], options = {}) =>
+  run(scenarioOf(TEXT, set), () => "", { tables: true, ...options });
+
+describe("a scenario of texts", () => {
+  const { result, tables } = outputOf();
+  const of = (name: string) => result.protocols[name]!.metrics;
+
+  it("tells what silence saves, and which events it misses", () => {
+    expect(of("mqtt").transmissions).toBe(of("mqtt").samples);
+    expect(of("same").transmissions).toBeLessThan(of("mqtt").transmissions);
+    expect(of("coarse").transmissions).toBeLessThan(of("fine").transmissions);
+    expect(["mqtt", "same"].map((name) => of(name).missedEvents)).toEqual([0, 0]);
+    expect(of("coarse").missedEvents).toBeGreaterThan(0);
+    expect(of("coarse").repeats).toBeLessThan(of("mqtt").repeats!);
+    expect(of("mqtt").repeats).toBeLessThan(of("mqtt").transmissions);
+  });
+
+  it("names the events that were not heard of, and shows no number of a text", () => {
+    const { heard } = tables!;
+    const missed = heard.protocol.filter((name, row) => name === "coarse" && heard.heard[row] === 0);
+    expect(missed).toHaveLength(of("coarse").missedEvents!);
+    expect(heard.text.every((text) => /^[A-Z].* /.test(text))).toBe(true);
+    expect([tables!.truth.node, tables!.beliefs.node]).toEqual([[], []]);
+    expect(Object.values(result.protocols).map(({ metrics }) => metrics.nrmse)).toEqual([null, null, null, null]);
+  });
+
+  it("may be sent by priority, or as codes", () => {
+    const cells = ["All well,info", "Oil leaks,high", "Oil leaks,high", "All well,info", "All well,info", "Smoke,high"];
+    const log = ["timestamp,text,event", ...cells.map((row, i) => `${1200 * i},${row}`)].join("\n");
+    const sensor = (values: string) => `sensor={ kind: text, file: log.csv, event: event${values} }`;
+    const outcome = (...set: string[]) =>
+      run(scenarioOf(TEXT, ["duration=null", "nodes.count=2", "topology=line", ...set]), () => log).result.protocols;
+    const { mqtt, same } = outcome(
+      sensor(", eventValues: [high]"),
+      "protocols.mqtt.only=urgent",
+      "protocols.same.payload=code",
+    );
+    expect([mqtt!.metrics.transmissions, mqtt!.metrics.missedEvents]).toEqual([mqtt!.metrics.samples / 2, 0]);
+    expect(same!.metrics.missedEvents).toBe(0);
+    const inFull = outcome(sensor("")).same!.metrics;
+    expect(same!.metrics.bytesByLayer.application).toBeLessThan(inFull.bytesByLayer.application!);
+    expect(() => outcome(sensor(""), "protocols.mqtt.only=urgent")).toThrow("cannot identify which samples are urgent");
+  });
+
+  it("warns where nothing says which texts are events, with the cure", () => {
+    const log = "timestamp,text,matter\n0,All well,\n1200,Oil leaks,oil\n2400,All well,\n";
+    const warningsOf = (...set: string[]) =>
+      run(scenarioOf(TEXT, ["duration=null", "sensor={ kind: text, file: log.csv }", ...set]), () => log).result
+        .warnings;
+    const cure = expect.stringContaining("set sensor.event to a column that names each event");
+    expect(warningsOf()).toContainEqual(cure);
+    expect(warningsOf("sensor.event=matter")).not.toContainEqual(cure);
+  });
+
+  it("refuses what takes readings, each in a sentence with the cure", () => {
+    const refusal = (...set: string[]) => {
+      try {
+        outputOf(set);
+        return "";
+      } catch (error) {
+        const { message, hint } = error as Error & { readonly hint?: string };
+        return `${message}. ${hint ?? ""}`;
+      }
+    };
+    expect(refusal("protocols.mqtt.kind=send-all", "protocols.mqtt.payload=null")).toMatch(
+      /protocols.mqtt: found send-all, whose messages carry single readings.*a protocol that carries these: .*mqtt/,
+    );
+    expect(refusal("protocols.same.delta=2")).toContain("write delta: 0 to suppress");
+    expect(refusal("encoder={ kind: level-hdc, range: [0, 1] }")).toContain("Use letter-grams");
+    const unfit = refusal("encoder=level-hdc");
+    expect(unfit).toMatch(/level-hdc, which takes single readings.*encoder: letter-grams, use-lite/);
+    expect(unfit).not.toContain("50 Hz");
+    expect(refusal("audience={ alarm: { above: 3 } }")).toContain("name its column under sensor.event");
+    expect(refusal("encoder=null")).toContain("encoder: { kind: letter-grams }");
+  });
+
+  it("may go on with another seed, and not with other texts", () => {
+    const fork = (set: readonly string[]) => ({ forks: [{ atUs: 86_400e6, scenario: scenarioOf(TEXT, set) }] });
+    expect(outputOf([], fork(["seed=2"])).result.protocols.mqtt!.metrics.missedEvents).toBe(0);
+    const log = "timestamp,text\n0,All well\n1200,Oil leaks\n2400,All well\n";
+    const other = scenarioOf(TEXT, ["sensor={ kind: text, file: log.csv }"]);
+    expect(() => run(scenarioOf(TEXT), () => log, { forks: [{ atUs: 86_400e6, scenario: other }] })).toThrow(
+      "found other texts, expected the texts of the beginning",
+    );
+  });
+});

@@ -1,11 +1,11 @@
-/** Scenarios of every sort, made from the description: what people could write, with members left out at random. */
+/** fast-check generators of scenarios, derived from the settings description, with optional settings omitted at random. */
 import * as fc from "fast-check";
 import type { List, Numeric, Parameter, Parameters, Quantity, Variant } from "../../models/base/parameters.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { printQuantity } from "../../src/scenario/quantity.ts";
 import { unitsOf } from "../../src/scenario/units.ts";
 
-/** What may stand in a file for a setting. Sensor values are in Hz. */
+/** A valid value for a setting, as written in a file. Sensor values are in Hz. */
 export function written(parameter: Parameter): fc.Arbitrary<unknown> {
   switch (parameter.type) {
     case "quantity":
@@ -44,7 +44,7 @@ function variant({ catalogue }: Variant): fc.Arbitrary<object> {
   );
 }
 
-/** Members that must be there, and some of those that need not. */
+/** All required members and some optional ones. */
 function members(parameters: Parameters): fc.Arbitrary<{ [name: string]: unknown }> {
   // Modules and fragments would have to be on the disk.
   const { boardFrom: _, include: _include, ...others } = parameters;
@@ -96,7 +96,7 @@ function pair(of: Quantity | Numeric, strict: boolean): fc.Arbitrary<unknown> {
     .map(([a, b]) => [print(Math.min(a, b)), print(Math.max(a, b))]);
 }
 
-/** Whole scenarios that hold every rule: nodes linked along a graph, or radios in a field. */
+/** Valid scenarios, with either a topology or a placement. */
 export function scenarios(): fc.Arbitrary<Scenario> {
   const { topology: _topology, radio: _radio, channel: _channel, ...settings } = scenarioDescription.settings;
   const protocols = fc.dictionary(fc.stringMatching(/^[a-z][a-z0-9-]{0,9}$/), written(scenarioDescription.protocol), {
@@ -105,12 +105,12 @@ export function scenarios(): fc.Arbitrary<Scenario> {
   });
   return fc
     .record({ described: members(settings as Parameters), place: fc.oneof(onGraph(), inField()), protocols })
-    .map(({ described, place, protocols }) => lawful({ ...described, protocols }, place));
+    .map(({ described, place, protocols }) => makeValid({ ...described, protocols }, place));
 }
 
 type Scenario = { [key: string]: unknown };
 
-/** Where the nodes are, and what carries their frames. */
+/** The topology or placement, with its radio and channel. */
 interface Place {
   readonly placement?: unknown;
   /** Settings of the scenario itself. */
@@ -132,7 +132,7 @@ function inField(): fc.Arbitrary<Place> {
   }));
 }
 
-/** The radio that goes with the place: left out, empty, a bare word, or settings with and without their kind. */
+/** A matching radio: omitted, empty, a bare kind, or settings with or without a kind. */
 function radioOf(kind: "link" | "ieee802154"): fc.Arbitrary<Scenario> {
   const settings = members(scenarioDescription.settings.radio.catalogue[kind].parameters as Parameters);
   const withKind = settings.map((one) => ({ kind, ...one }));
@@ -144,29 +144,29 @@ function wrapped(key: string, value: fc.Arbitrary<unknown>): fc.Arbitrary<Scenar
   return value.map((one) => ({ [key]: one }));
 }
 
-/** Rules between settings, which members drawn one by one do not know. */
-function lawful(scenario: Scenario, { placement, settings }: Place): Scenario {
+/** Enforces the constraints between settings that independent generation can violate. */
+function makeValid(scenario: Scenario, { placement, settings }: Place): Scenario {
   const { placement: _drawn, ...nodes } = { ...(scenario.nodes as Scenario | undefined) };
   // An empty list of gatewayNodes would mean none.
   if (nodes.gateways === 0 || JSON.stringify([settings, placement]).includes('"gatewayNodes":[]')) nodes.gateways = 1;
   if (nodes.prefix !== undefined) nodes.prefix = "machine";
   if (nodes.count !== undefined) nodes.count = 1_000_000;
   if (placement !== undefined) nodes.placement = placement;
-  const lawfully: Scenario = { ...scenario, ...settings, nodes };
+  const valid: Scenario = { ...scenario, ...settings, nodes };
   // Most protocols need one.
   const { kind = "none" } = { ...(scenario.sensor as { kind?: string } | undefined) };
-  if (kind === "none") lawfully.sensor = { kind: "vibration" };
-  if (scenario.epoch !== undefined) lawfully.epoch = "2027-02-03T04:05:06Z";
+  if (kind === "none") valid.sensor = { kind: "vibration" };
+  if (scenario.epoch !== undefined) valid.epoch = "2027-02-03T04:05:06Z";
   const audience = scenario.audience;
   if (typeof audience === "object" && audience !== null) {
     const withRule = (limits: object) => ("alarm" in limits ? { ...limits, alarm: { above: "60 Hz" } } : limits);
     const { perNode } = audience as { perNode?: object[] };
-    lawfully.audience = { ...withRule(audience), ...(perNode && { perNode: perNode.map(withRule) }) };
+    valid.audience = { ...withRule(audience), ...(perNode && { perNode: perNode.map(withRule) }) };
   }
-  return lawfully;
+  return valid;
 }
 
-/** Few where a list may have any length. */
+/** Keeps unbounded lists short. */
 function lengthsOf({ minimumLength = 0, maximumLength = Math.max(minimumLength, 3) }: List) {
   return { minLength: minimumLength, maxLength: maximumLength };
 }

@@ -17,8 +17,8 @@ function run(parameter: Parameter, input: unknown) {
   const value = decoder.decode(parameter, input);
   if (decoder.errors.length === 0) return { value, readable: encodeSetting(parameter, value, decoder.sensorUnit) };
   const faults = decoder.errors.map(({ path, found, expected, hint }) => {
-    const told = [formatSettingPath(path), found, expected, hint].filter((part) => part !== undefined && part !== "");
-    return told.join(" | ");
+    const parts = [formatSettingPath(path), found, expected, hint].filter((part) => part !== undefined && part !== "");
+    return parts.join(" | ");
   });
   return { faults };
 }
@@ -36,7 +36,7 @@ describe("single values", () => {
     [{ type: "text", doc: "." }, "x", "x"],
     [{ type: "choice", doc: ".", options: ["a", "b"] }, "b", "b"],
     [{ type: "file", doc: "." }, "a.csv", "a.csv"],
-  ])("decodes and prints again: %o", (parameter, input, value) => {
+  ])("decodes and re-encodes %o", (parameter, input, value) => {
     expect(run(parameter, input)).toEqual({ value, readable: input });
   });
 
@@ -62,14 +62,14 @@ describe("single values", () => {
 });
 
 describe("groups", () => {
-  it("fill in defaults, leave optional members out and print every default", () => {
+  it("fill in defaults, omit optional members and encode every default", () => {
     const members = { count, every: { ...time, default: "1 min" }, label: { type: "text", doc: ".", optional: true } };
     const all = { value: { count: 3, every: 60_000_000 }, readable: { count: 3, every: "1 min" } };
     expect(runGroup(members as Parameters, {})).toEqual(all);
     expect(runGroup(members as Parameters, null)).toEqual(all);
   });
 
-  it("report every fault at once, with places and suggestions", () => {
+  it("report all errors at once, with paths and suggestions", () => {
     expect(runGroup({ every: time, count }, { evry: "1 s", count: 12 })).toEqual({
       faults: [
         "every | nothing | a time such as 10 s | A time.",
@@ -79,12 +79,12 @@ describe("groups", () => {
     });
   });
 
-  it("report what a group inside lacks, at the group inside", () => {
+  it("report a missing setting of a nested group with its full path", () => {
     const inner: Parameter = { type: "group", doc: ".", members: { every: time } };
     expect(runGroup({ inner }, {})).toEqual({ faults: ["inner.every | nothing | a time such as 10 s | A time."] });
   });
 
-  it("leave an optional group out as a whole", () => {
+  it("omit an optional group entirely", () => {
     const inner: Parameter = { type: "group", doc: ".", optional: true, members: { count } };
     expect(runGroup({ inner }, {})).toEqual({ value: {}, readable: {} });
     expect(runGroup({ inner }, { inner: {} })).toEqual({
@@ -94,7 +94,7 @@ describe("groups", () => {
   });
 });
 
-/** The order in which a schema meets faults: unknown keys first. */
+/** Sort key for the order in which the decoder reports errors: unknown keys first. */
 function order(fault: string): number {
   return fault.includes("unknown") ? 0 : 1;
 }
@@ -123,19 +123,19 @@ describe("pairs and lists", () => {
     expect(run(parameter, input)).toEqual({ faults });
   });
 
-  it("take equal ends where the pair is not strict", () => {
+  it("accept equal bounds if the pair is not strict", () => {
     expect(run(pair, ["1 s", "1 s"])).toHaveProperty("value", [1_000_000, 1_000_000]);
   });
 });
 
 describe("variants", () => {
   const shape: Parameter = { type: "variant", doc: "A shape.", catalogue: shapes };
-  it("decode the kind's own settings; a bare word is a kind", () => {
+  it("decode the settings of the selected kind, and accept a bare kind name", () => {
     expect(run(shape, { kind: "circle", radius: "2 m" })).toHaveProperty("value", { kind: "circle", radius: 2 });
     expect(run(shape, "square")).toEqual({ value: { kind: "square", side: 2 }, readable: { kind: "square", side: 2 } });
   });
 
-  it("take the default kind where none is named", () => {
+  it("use the default kind if none is given", () => {
     const assumed: Parameter = { ...shape, default: "square" } as Parameter;
     expect(runGroup({ assumed }, {})).toHaveProperty("value", { assumed: { kind: "square", side: 2 } });
     expect(run(assumed, { side: 5 })).toHaveProperty("value", { kind: "square", side: 5 });
@@ -164,7 +164,7 @@ describe("one of several forms", () => {
       [1000, 2000],
     ],
     ["auto", "auto"],
-  ])("takes %o for what its shape says, and prints it in that form", (input, value) => {
+  ])("decodes %o by its shape, and re-encodes it in the same form", (input, value) => {
     expect(run(either, input)).toEqual({ value, readable: input });
   });
 
@@ -179,7 +179,7 @@ describe("one of several forms", () => {
 });
 
 describe("the sensor's unit", () => {
-  it("is the first one named; others must agree, bare numbers agree with any, and all are printed with it", () => {
+  it("is the first unit given; other units must match, and bare numbers adopt it", () => {
     const members = { a: celsius, b: celsius, c: celsius };
     expect(runGroup(members, { a: 20, b: "21 °C", c: "22.5" }).readable).toEqual({
       a: "20 °C",

@@ -29,7 +29,7 @@ type Catalogue = { readonly [kind: string]: { readonly summary: string; readonly
 const all = [...everySetting(scenarioDescription.settings), ...within(scenarioDescription.protocol, "protocols")];
 
 describe("the description of scenario files", () => {
-  it("covers what design and models offer", () => {
+  it("includes scenario, model and protocol settings", () => {
     const paths = new Set(all.map(([path]) => path));
     expect(paths.size).toBeGreaterThan(100);
     for (const path of [
@@ -41,7 +41,7 @@ describe("the description of scenario files", () => {
     }
   });
 
-  it.each(all)("%s: says what it is, and its default has a source and is right", (_path, parameter) => {
+  it.each(all)("%s is documented, and its default is valid and has a source", (_path, parameter) => {
     expect(parameter.doc.trim()).not.toBe("");
     expect(formatExpected(parameter)).not.toMatch(/undefined|NaN/);
     const assumed = settingDefault(parameter);
@@ -53,7 +53,7 @@ describe("the description of scenario files", () => {
     expect(decoder.errors).toEqual([]);
   });
 
-  it("has no word of one catalogue hide another's setting", () => {
+  it("rejects a shared setting that would shadow a kind's own setting", () => {
     const own = { a: { summary: "A.", parameters: { size: { type: "integer", doc: "Own." } } } } as const;
     const shared = { size: { type: "integer", doc: "Shared." } } as const;
     expect(() => withSharedSettings(own, shared)).toThrow(/kind a\b.*\bsize\b/);

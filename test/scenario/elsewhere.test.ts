@@ -17,7 +17,7 @@ function hintsWith(set: string) {
 }
 
 describe("an unknown key that belongs elsewhere", () => {
-  it("is sent to the top of the scenario, to its group, or to the protocols that have it", () => {
+  it("gets a hint that names the top level, its group, or the protocols that have it", () => {
     expect(hintsWith("protocols.mqtt.security=tls")).toEqual([expect.stringMatching(/^security .* at the top/u)]);
     expect(hintsWith("board=telosb")).toEqual(["write it as nodes.board"]);
     expect(hintsWith("protocols.resonance.batch=5 min")).toEqual([
@@ -25,12 +25,12 @@ describe("an unknown key that belongs elsewhere", () => {
     ]);
   });
 
-  it("gets no hint where nothing has it", () => {
+  it("gets no hint if no section has it", () => {
     expect(hintsWith("protocols.mqtt.xylophone=1")).toEqual([undefined]);
     expect(hintsWith("protocols.mqtt.qos=1")).toEqual([]);
   });
 
-  it("is not sent to the top by the name of the section that it stands in", () => {
+  it("gets no top-level hint if it repeats the name of its own section", () => {
     expect(hintsWith("nodes.nodes=3")).toEqual([undefined]);
     expect(hintsWith("nodes.sensor=3")).toEqual([expect.stringMatching(/^sensor .* at the top/u)]);
   });

@@ -12,7 +12,7 @@ const channelOf = (channel, set = []) => scenarioOf(`${PLACED}channel: ${channel
 const digestOf = (channel) => runText(`${PLACED}channel: ${channel}`).protocols["send-all"].digest;
 
 describe("an environment", () => {
-  it.each(Object.entries(environments))("%s is short for its settings, which the manual lists", (name, values) => {
+  it.each(Object.entries(environments))("%s expands to the settings listed in the manual", (name, values) => {
     const { source: _, ...settings } = values;
     expect(channelOf(`{ environment: ${name} }`)).toEqual({
       environment: name,
@@ -28,7 +28,7 @@ describe("an environment", () => {
     expect(digestOf("{ environment: office, fading: none, slowFading: { deviation: 0 dB } }")).toBe(steady);
   });
 
-  it("yields to written settings, key by key", () => {
+  it("is overridden by explicit settings, key by key", () => {
     const set = ["channel.pathLoss.exponent=4", "channel.slowFading.deviation=5 dB", "channel.fading.kFactor=1 dB"];
     expect(channelOf("{ environment: urban }", set)).toMatchObject({
       pathLoss: { exponent: 4, shadowing: "8.2 dB" },
@@ -57,7 +57,7 @@ describe("an environment", () => {
     },
   );
 
-  it("is named by every example with positions, but not by benchmarks and reproductions", () => {
+  it("is set in every example with a placement, except benchmarks and reproductions", () => {
     const isIdealised = (text) => text.includes("placement:") && !text.includes("environment:");
     expect(
       globSync("scenarios/**/*.yaml", { cwd: root })

@@ -9,14 +9,14 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const EXAMPLES = "The alarm limits are examples";
 const words = (text: string) => text.replace(/\s+/g, " ");
 
-describe("alarm limits that init has made up", () => {
+describe("example alarm limits written by init", () => {
   const log = join(folder, "log.csv");
   const scenario = join(folder, "log.yaml");
   const level = (i: number) => 20 + 5 * Math.sin(i / 9) + (i % 40 === 0 ? 9 : 0);
   const rows = Array.from({ length: 300 }, (_, i) => `${new Date(i * 6e4).toISOString()},${level(i).toFixed(2)}`);
   writeFileSync(log, ["time,temperature", ...rows].join("\n"));
 
-  it("are called examples by run and sweep, until they are the user's own; nothing is then simulated again", async () => {
+  it("are flagged by run and sweep until the marker is removed, which keeps cached results valid", async () => {
     expect(await called("init", log, "--out", scenario)).toMatchObject({ code: 0 });
     const part = ["--set", "duration=30min", "--set", "nodes.count=2"];
     const out = ["--out", join(folder, "study"), "--workers", "1"];

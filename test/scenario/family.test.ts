@@ -4,7 +4,7 @@ import { ScenarioLoader } from "../../src/scenario/load.ts";
 
 import { scenarios } from "./arbitrary.ts";
 
-/** Changes of every sort: right ones, wrong ones, short forms, whole settings, files, units that disagree. */
+/** Assorted overrides: valid, invalid, short forms, whole groups, files and conflicting units. */
 const CHANGES = [
   "nodes.count=5",
   "nodes.count=0",
@@ -44,25 +44,25 @@ const variants = fc.array(fc.tuple(changes, fc.option(fc.constantFrom("a", "b", 
   maxLength: 8,
 });
 
-describe("a family of scenarios", () => {
-  it("gives what loading each of them would, in any order and again", () => {
+describe("a reused ScenarioLoader", () => {
+  it("gives the same results as a fresh loader, in any order and repeatedly", () => {
     fc.assert(
-      fc.property(scenarios(), changes, variants, (scenario, set, asked) => {
+      fc.property(scenarios(), changes, variants, (scenario, set, requests) => {
         const text = JSON.stringify(scenario);
         const file = "scenarios/hall.yaml";
         const family = new ScenarioLoader(text, { file, set });
-        const alone = asked.map(([more, seed]) =>
+        const alone = requests.map(([more, seed]) =>
           new ScenarioLoader(text, { file, set: [...set, ...more] }).load([], seed),
         );
         for (let round = 0; round < 2; round++) {
-          expect(asked.map(([more, seed]) => family.load(more, seed))).toStrictEqual(alone);
+          expect(requests.map(([more, seed]) => family.load(more, seed))).toStrictEqual(alone);
         }
       }),
       { numRuns: 15 },
     );
   });
 
-  it("keeps nothing that its scenarios share", () => {
+  it("does not leak overrides between loads", () => {
     const text = "{title: a, topology: ring, sensor: {kind: csv, file: a.csv}, protocols: {send-all: }}";
     const family = new ScenarioLoader(text, { file: "scenarios/a.yaml", workingDirectory: "/work" });
     const fileOf = (set: readonly string[]) => {

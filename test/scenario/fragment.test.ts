@@ -42,7 +42,7 @@ describe("include", () => {
     `include: site/channel.yaml\n${REST}`.replace(/^/gmu, "  "),
     `include: site/channel.yaml\n${REST}`.replaceAll("\n", "\r\n"),
     `{ "include": "site/channel.yaml", ${REST.trim().replaceAll("\n", ", ")} }`,
-  ])("takes a topology and a channel into %j", (text) => {
+  ])("merges a topology and a channel into %j", (text) => {
     const { topology, channel } = open(text, BOTH).scenario.settings;
     expect([topology.path, channel.loss.rate]).toEqual(["site/links.csv", 0.05]);
   });
@@ -77,7 +77,7 @@ describe("include", () => {
     expect(placesOf(open(text, fragment))).toEqual([place]);
   });
 
-  it("is refused where no file can be read for it", () => {
+  it("is rejected by parseScenario, which cannot read files", () => {
     expect(parseScenario(PLACED, { file: "a.yaml" }).problems.map(({ path }) => path)).toEqual(["include"]);
   });
 });

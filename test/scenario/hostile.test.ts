@@ -15,7 +15,7 @@ function firstOf(text: string | Uint8Array): string {
   return first === undefined ? "no problem" : formatProblem(first);
 }
 
-/** Every problem is a sentence with a place, and they stand in order. */
+/** Asserts that every problem has a location and a one-line message, and that they are sorted. */
 function expectWellFormed(problems: readonly ScenarioProblem[]): void {
   expect(problems.length).toBeGreaterThan(0);
   expect(problems.length).toBeLessThanOrEqual(100);
@@ -32,7 +32,7 @@ function expectWellFormed(problems: readonly ScenarioProblem[]): void {
   }
 }
 
-describe("texts that are no scenario", () => {
+describe("input that is not a scenario", () => {
   it.each<[string, string | Uint8Array, string]>([
     ["nothing", "", "x.yaml:1:1: found nothing, expected a scenario."],
     ["a comment", "# later\n", "x.yaml:1:1: found nothing, expected a scenario."],
@@ -67,7 +67,7 @@ describe("texts that are no scenario", () => {
     ["a tag", "title: !!js/function x\n", "x.yaml:1:8: found a tag, expected plain YAML without tags."],
     ["binary in YAML", "title: !!binary aaaa\n", "x.yaml:1:8: found a tag, expected plain YAML without tags."],
     [
-      "a lost alias",
+      "an undefined alias",
       "title: *nowhere\n",
       "x.yaml:1:8: found the alias *nowhere, expected an anchor &nowhere before it.",
     ],
@@ -85,11 +85,11 @@ describe("texts that are no scenario", () => {
     ],
     ["tabs", "sensor:\n\tkind: csv\n\tfile: a.csv\nprotocols:\n\tmqtt:\n", "YAML. Indent with spaces"],
     ["keys without a space", "title:a\nseed:1\nnodes:\n  count:3\n  x:{a: b}\n", "found invalid YAML"],
-  ])("have one problem, however often it shows: %s", (_, text, problem) => {
+  ])("gives one problem for a repeated mistake: %s", (_, text, problem) => {
     expect(problemsOf(text).map(formatProblem)).toEqual([expect.stringContaining(problem)]);
   });
 
-  it("may have a fence inside a text, and still tell what is wrong", () => {
+  it("reports the real error if a Markdown fence is inside a string", () => {
     expect(firstOf("description: |\n  ```\n  a\n  ```\ntitle: [a\n")).toContain("found invalid YAML");
   });
 
@@ -117,18 +117,18 @@ describe("texts that are no scenario", () => {
     ]);
   });
 
-  it("reads YAML 1.2 whatever version a file claims: no is a text, not false", () => {
+  it("is parsed as YAML 1.2 despite a 1.1 directive, so that no is a string", () => {
     expect(firstOf("%YAML 1.1\n---\ntitle: no\nbatery: 1\n")).not.toContain("title");
   });
 
-  it("reports a hundred problems of very many", () => {
+  it("reports at most 100 problems", () => {
     const text = Array.from({ length: 5000 }, (_, i) => `key${i}: 1`).join("\n");
     expect(problemsOf(text)).toHaveLength(100);
   });
 });
 
-describe("any text", () => {
-  it("bytes: problems, never an exception", () => {
+describe("arbitrary input never throws", () => {
+  it("random bytes give well-formed problems", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         expectWellFormed(problemsOf(bytes));
@@ -137,7 +137,7 @@ describe("any text", () => {
     );
   });
 
-  it("YAML-like text: problems, never an exception", () => {
+  it("YAML-like text gives well-formed problems", () => {
     const pieces = fc.constantFrom(
       ..."title:|nodes: {|}|[|]|- |\n|  |count: |&a |*a|!!str |'|\"|---|...|? |: |# |,|1e9|~|>|%".split("|"),
     );
@@ -152,7 +152,7 @@ describe("any text", () => {
     );
   });
 
-  it("any YAML value: problems, never an exception", () => {
+  it("any YAML value gives well-formed problems", () => {
     const keys = fc.constantFrom(
       "title",
       "nodes",
@@ -177,7 +177,7 @@ describe("any text", () => {
     );
   });
 
-  it("a right scenario with one value replaced by anything: right or problems, never an exception", () => {
+  it("a valid scenario with one random value loads or gives well-formed problems", () => {
     fc.assert(
       fc.property(scenarios(), fc.nat(), fc.jsonValue({ maxDepth: 2 }), (scenario, where, value) => {
         const paths = pathsOf(scenario);

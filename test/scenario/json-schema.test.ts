@@ -12,7 +12,7 @@ import { scenarios } from "./arbitrary.ts";
 
 const schema = scenarioJsonSchema(scenarioDescription);
 
-/** Checks with the keywords that the schema uses, after JSON Schema draft 2020-12 (sections 10 and 6 of the two parts). */
+/** A minimal validator for the keywords that the schema uses (JSON Schema 2020-12: Core section 10, Validation section 6). */
 function accepts(rule: unknown, value: unknown): boolean {
   if (typeof rule === "boolean") return rule;
   return Object.entries(rule as JsonSchema).every(([keyword, bound]) =>
@@ -74,7 +74,7 @@ function keywordAccepts(keyword: string, bound: unknown, value: unknown, rule: J
     case "maximum":
       return typeof value !== "number" || value <= limit;
     default:
-      throw new Error(`The test knows no keyword ${keyword}.`);
+      throw new Error(`Unsupported keyword ${keyword}.`);
   }
 }
 
@@ -86,7 +86,7 @@ function isOfType(value: unknown, type: string): boolean {
   return typeof value === type;
 }
 
-const RIGHT = `title: A
+const VALID = `title: A
 seed: 7
 topology: ring
 sensor: { kind: vibration, every: 1 s }
@@ -107,11 +107,11 @@ describe("the JSON Schema of scenario files", () => {
   });
 
   it("accepts short forms", () => {
-    expect(parseScenario(RIGHT, { file: "a.yaml" })).toHaveProperty("ok", true);
-    expect(accepts(schema, parse(RIGHT))).toBe(true);
+    expect(parseScenario(VALID, { file: "a.yaml" })).toHaveProperty("ok", true);
+    expect(accepts(schema, parse(VALID))).toBe(true);
   });
 
-  it("accepts every right scenario, as written and as resolved", () => {
+  it("accepts every valid scenario, as written and as resolved", () => {
     fc.assert(
       fc.property(scenarios(), (scenario) => {
         expect(accepts(schema, scenario)).toBe(true);
@@ -122,51 +122,51 @@ describe("the JSON Schema of scenario files", () => {
     );
   });
 
-  it("accepts each form of sweep and repeat that people are shown, as sweeps do", () => {
+  it("accepts every documented form of sweep and repeat, as the sweep parser does", () => {
     const sweep = parse(Object.values(STUDY_SYNTAX_EXAMPLES.sweep).join("\n"));
     expect(readSweep(sweep)).toMatchObject({ ok: true, axes: { length: 5 }, except: { length: 1 } });
     for (const seeds of Object.values(STUDY_SYNTAX_EXAMPLES.repeat)) {
-      expect(accepts(schema, { ...parse(RIGHT), sweep, repeat: parse(seeds) })).toBe(true);
+      expect(accepts(schema, { ...parse(VALID), sweep, repeat: parse(seeds) })).toBe(true);
       expect(readRepeat(parse(seeds))).not.toHaveProperty("expected");
     }
   });
 
   it.each([
     ["settings inside a swept setting", "sweep: { nodes: { count: [1, 2] } }"],
-    ["conditions that are no texts", "sweep: { except: [5] }"],
+    ["conditions that are not strings", "sweep: { except: [5] }"],
     ["no seed", "repeat: { seeds: 0 }"],
     ["an unknown key of repeat", "repeat: { sedes: 5 }"],
     ["an unknown key", "titel: A"],
     ["an unknown key inside", "nodes: { cuont: 4 }"],
     ["an unknown kind", "topology: { kind: rnig }"],
-    ["a kind that is no word of it", "topology: rnig"],
+    ["an unknown kind in short form", "topology: rnig"],
     ["another kind's setting", "battery: { kind: linear, recoveryTime: 5 s }"],
     ["another radio's setting", "radio: { kind: link, listening: lpl }"],
     ["a radio's setting that no radio has", "radio: { kind: ieee802154, listenning: lpl }"],
     ["no unit", "duration: 10"],
     ["another dimension's unit", "duration: 10 Hz"],
-    ["a bound broken", "nodes: { count: 0 }"],
+    ["a value out of bounds", "nodes: { count: 0 }"],
     ["a protocol without a kind", "protocols: { narrow: { delta: 5 Hz } }"],
     ["a protocol's unknown setting", "protocols: { resonance: { treshold: 1 } }"],
     ["no protocol", "protocols: {}"],
   ])("refuses %s", (_, line) => {
     const key = line.split(":")[0]!;
-    const lines = RIGHT.split("\n").filter((one) => !one.startsWith(`${key}:`));
+    const lines = VALID.split("\n").filter((one) => !one.startsWith(`${key}:`));
     expect(accepts(schema, parse([...lines, line].join("\n")))).toBe(false);
   });
 });
 
-describe("the JSON Schema beside modules of one's own", () => {
+describe("the JSON Schema with user modules", () => {
   const mine = { from: "./my-gossip.ts", delta: "2 Hz", fanout: 3 };
 
-  it("accepts a module wherever one may stand", () => {
+  it("accepts a module path wherever one is allowed", () => {
     const nodes = { count: 2, board: "./my-board.ts", placement: { from: "../places.js", any: 1 } };
     const scenario = { title: "a", seed: "a", duration: "1 s", nodes, radio: "./my-radio.ts", protocols: { mine } };
     expect(accepts(schema, scenario)).toBe(true);
     expect(accepts(schema, { ...scenario, radio: "./my-radio.csv" })).toBe(false);
   });
 
-  it("knows the settings of those that it is given", () => {
+  it("validates the settings of the modules passed to it", () => {
     const { $defs } = scenarioJsonSchema(scenarioDescription, [{ model: gossip, name: "my-gossip" }]);
     const accepted = (entry: object) => accepts(($defs as JsonSchema).module, entry);
     expect([mine, { ...mine, fanout: 0 }, { ...mine, fanot: 3 }].map(accepted)).toEqual([true, false, false]);

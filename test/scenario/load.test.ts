@@ -50,19 +50,19 @@ describe("a scenario without a sensor", () => {
   const computing = (protocols: string) =>
     `title: A model\nduration: 1 min\nnodes: { count: 2, board: raspberry-pi-5 }\ntopology: complete\nprotocols: ${protocols}\n`;
 
-  it("is right where protocols only compute: nobody listens, and there is no gateway", () => {
+  it("is valid if its protocols only compute, and defaults to no gateway", () => {
     const { settings } = load(computing("{ pipeline: { kind: inference } }"));
     expect(settings).toMatchObject({ sensor: { kind: "none" }, audience: { who: "all" }, nodes: { gateways: 0 } });
   });
 
-  it("is refused where a protocol reports readings, which it names", () => {
+  it("is rejected if a protocol reports readings, and the error names the protocol", () => {
     expect(problems(computing("{ pipeline: { kind: inference }, mqtt: }"))).toEqual([
       "hall.yaml:1:1 sensor: found nothing, expected settings of one kind: vibration, published-vibration, episodes, csv, text, quantities, windows or bearing. Mqtt reports what nodes measure.",
     ]);
   });
 });
 
-describe("a right scenario", () => {
+describe("a valid scenario", () => {
   it("resolves to SI units with every default", () => {
     const { settings } = load(HALL);
     expect(settings).toMatchObject({
@@ -92,7 +92,7 @@ describe("a right scenario", () => {
     ]);
   });
 
-  it("keeps the text, its hash, the sensor's unit, and what a single run leaves aside", () => {
+  it("keeps the text, its hash, the sensor unit, and the sweep and repeat sections", () => {
     const scenario = load(HALL);
     expect(scenario.text).toBe(HALL);
     expect(scenario.sha256).toBe(createHash("sha256").update(HALL).digest("hex"));
@@ -113,13 +113,13 @@ describe("a right scenario", () => {
     });
   });
 
-  it("is frozen in depth", () => {
+  it("is deeply frozen", () => {
     const scenario = load(HALL);
     expect(isFrozenInDepth(scenario)).toBe(true);
     expect(isFrozenInDepth(structuredClone(scenario))).toBe(false); // the check can fail
   });
 
-  it("is the same however Windows and old editors save it, and with the blanks of web pages", () => {
+  it("loads identically with a BOM, UTF-16, other line endings and no-break spaces", () => {
     const windows = `\uFEFF${HALL.replaceAll("\n", "\r\n")}`;
     const saved = [
       Buffer.from(HALL),
@@ -139,7 +139,7 @@ describe("a right scenario", () => {
     ["seed: hall-1", "hall-1"],
     ['seed: "007"', "007"],
     ["seed: 007", "007"],
-  ])("takes %s as written", (line, seed) => {
+  ])("keeps %s verbatim", (line, seed) => {
     expect(load(`${line}\n${HALL}`).settings.seed).toBe(seed);
   });
 
@@ -156,7 +156,7 @@ describe("a right scenario", () => {
     ["audience: 3", { who: 3, grace: 0 }, 0],
     ["audience: sink", { who: "sink", grace: 0 }, 1],
     ["audience: { tolerance: 5 Hz, alarm: { above: 60 Hz } }", { who: "sink", tolerance: 5, alarm: { above: 60 } }, 1],
-  ])("writes out %s, and gives it its gateways", (line, audience, gateways) => {
+  ])("expands %s and derives the number of gateways", (line, audience, gateways) => {
     const { settings } = load(`${line}\n${HALL}`);
     expect(settings.audience).toMatchObject(audience);
     expect(settings.nodes.gateways).toBe(gateways);
@@ -167,13 +167,13 @@ describe("a right scenario", () => {
     expect(load(`${text}\naudience: { tolerance: *d }`).settings.audience.tolerance).toBe(5);
   });
 
-  it("takes a million nodes without making one", () => {
+  it("loads a million nodes without allocating them", () => {
     const before = process.memoryUsage().heapUsed;
     expect(load(hall({ nodes: "nodes: { count: 1000000 }" })).settings.nodes.count).toBe(1_000_000);
     expect(process.memoryUsage().heapUsed - before).toBeLessThan(64 * 2 ** 20);
   });
 
-  it("comes back the same from its readable form, whatever it says", () => {
+  it("round-trips through its readable form", () => {
     fc.assert(
       fc.property(scenarios(), (written) => {
         const scenario = load(stringify(written));
@@ -187,7 +187,7 @@ describe("a right scenario", () => {
   });
 });
 
-describe("a wrong scenario", () => {
+describe("an invalid scenario", () => {
   it("has all its problems reported at once, from top to bottom", () => {
     const text = `titel: Ten machines
 duration: 10
@@ -245,7 +245,7 @@ protocols:
     expect(found[0]).toContain(problem);
   });
 
-  it("wants a protocol at least", () => {
+  it("is reported if it has no protocol", () => {
     const [before] = HALL.split("protocols:");
     expect(problems(before!)).toEqual([
       expect.stringContaining("protocols: found nothing, expected at least one protocol"),
@@ -254,7 +254,7 @@ protocols:
     expect(problems(`${before}protocols: [resonance]`)).toEqual([expect.stringContaining("found a list of 1")]);
   });
 
-  it("may not mix units of the sensor", () => {
+  it("is reported if it mixes sensor units", () => {
     const text = hall({
       sensor: "sensor: { kind: episodes, every: 1 s, baseline: 20 °C, episode: { every: 1 h, lasts: 1 min } }",
       encoder: "encoder: { kind: level-hdc, range: [10 °C, 50 °C] }",

@@ -30,20 +30,20 @@ function problems(set: readonly string[]): string[] {
 }
 
 describe("overrides", () => {
-  it("replace values, make mappings where there are none, and win over earlier ones", () => {
+  it("replace values, create missing mappings, and take precedence over earlier overrides", () => {
     const { settings } = scenario(["nodes.count=7", "topology.link.latency=3 ms", "nodes.count=9", "battery=kibam"]);
     expect(settings.nodes.count).toBe(9);
     expect(settings.topology?.link.latency).toEqual([3000, 3000]);
     expect(settings.battery.kind).toBe("kibam");
   });
 
-  it("reach into protocols, also empty ones, and add protocols", () => {
+  it("set protocol settings, even of empty entries, and add protocols", () => {
     const { protocols } = scenario(["protocols.send-all.ttl=9", "protocols.wide={kind: deadband, delta: 8}"]).settings;
     expect(protocols["send-all"]).toMatchObject({ kind: "send-all", ttl: 9 });
     expect(protocols.wide).toMatchObject({ kind: "deadband", delta: 8 });
   });
 
-  it("take values as YAML, and an empty one as empty settings", () => {
+  it("are parsed as YAML, with an empty value meaning default settings", () => {
     const { settings } = scenario([
       "audience={who: sink, alarm: {outside: [40, 60]}}",
       "battery=",
@@ -55,7 +55,7 @@ describe("overrides", () => {
     expect(settings.battery.kind).toBe("linear");
   });
 
-  it("take settings out by null, and add protocols by it", () => {
+  it("with null remove a setting or add a protocol", () => {
     const windows = "sensor.windows=mine/windows.json";
     expect(scenario([windows]).settings.sensor).toHaveProperty("windows");
     for (const nothing of ["sensor.windows=null", "sensor.windows=", "sensor.windows=~"]) {
@@ -68,7 +68,7 @@ describe("overrides", () => {
     expect(Object.keys(scenario(["protocols.mqtt=null"]).settings.protocols)).toContain("mqtt");
   });
 
-  it("write short forms out where one of their settings is set", () => {
+  it("expand a short form when one of its settings is set", () => {
     const { settings } = scenario(["audience.tolerance=5", "topology=line", "topology.link=lossy", "battery=kibam"]);
     expect(settings.audience).toMatchObject({ who: "all", tolerance: 5 });
     const changes = [
@@ -89,7 +89,7 @@ describe("overrides", () => {
     expect(changed.encoder).toMatchObject({ dimensions: 512 });
   });
 
-  it("keep the text and its hash as they were", () => {
+  it("leave the hash of the scenario text unchanged", () => {
     expect(scenario(["nodes.count=7"]).sha256).toBe(scenario([]).sha256);
     expect(scenario(["nodes.count=7"]).readable).toMatchObject({ nodes: { count: 7 } });
   });
@@ -126,7 +126,7 @@ describe("overrides", () => {
     expect(first).toContain(problem);
   });
 
-  it("say how to do without the settings of the kind that was there", () => {
+  it("that change a kind get a hint on how to drop the previous kind's settings", () => {
     const field = FILE.replace(/^topology.*$/m, "radio: { kind: ieee802154, queue: 4, retries: 2, coordinator: 1 }");
     const loaded = parseScenario(field, { file: "a.yaml", set: ["radio.kind=lora"] });
     expect(loaded.ok ? [] : loaded.problems.map(({ hint }) => hint)).toContain(
@@ -139,8 +139,8 @@ describe("overrides", () => {
   });
 });
 
-describe("files", () => {
-  it("are relative to the scenario's directory, those of overrides to where one works", () => {
+describe("file paths", () => {
+  it("are relative to the scenario's directory, or to the working directory in overrides", () => {
     const directory = resolve(WORKING_DIRECTORY, "scenarios");
     expect(collectFiles(scenario([]).settings, directory)).toEqual([
       { path: ["sensor", "file"], written: "data/machine.csv", absolute: resolve(directory, "data/machine.csv") },

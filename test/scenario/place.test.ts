@@ -12,7 +12,7 @@ const RADIOS = Object.keys(radioCatalogue)
   .join(", ")
   .replace(/, (\w+)$/, " or $1");
 
-/** A scenario whose nodes are where these lines (from line 2 on) say. */
+/** A scenario with these topology or placement lines, starting at line 2. */
 function scenarioText(...place: readonly string[]): string {
   return ["title: A", ...place, "sensor: vibration", "protocols: { send-all: }", ""].join("\n");
 }
@@ -30,8 +30,8 @@ function problems(text: string, set: readonly string[] = []): string[] {
 
 const FIELD = "nodes: { placement: { kind: grid, spacing: 35 m } }";
 
-describe("nodes in a field", () => {
-  it("have IEEE 802.15.4 radios and a channel, with every default", () => {
+describe("nodes with a placement", () => {
+  it("default to IEEE 802.15.4 radios and a log-distance channel", () => {
     const { settings, readable } = load(scenarioText(FIELD));
     expect(settings).toMatchObject({
       topology: undefined,
@@ -57,7 +57,7 @@ describe("nodes in a field", () => {
     ["radio: { listening: always-on }", { listening: { kind: "always-on" } }],
     ["radio: { listening: sleepy-leaf }", { listening: { kind: "sleepy-leaf", pollInterval: 5_000_000 } }],
     ["radio: { listening: { interval: 250 ms } }", { listening: { kind: "lpl", interval: 250_000 } }],
-  ])("take %s", (line, radio) => {
+  ])("accept %s", (line, radio) => {
     expect(load(scenarioText(FIELD, line)).settings.radio).toMatchObject(radio);
   });
 
@@ -66,7 +66,7 @@ describe("nodes in a field", () => {
     ["channel: {}", "log-distance"],
     ["channel: { pathLoss: log-distance }", "log-distance"],
     ["channel: { pathLoss: { kind: log-distance, exponent: 2.5 } }", "log-distance"],
-  ])("take %s", (line, kind) => {
+  ])("accept %s", (line, kind) => {
     expect(load(scenarioText(FIELD, line)).settings).toMatchObject({ channel: { pathLoss: { kind } } });
   });
 
@@ -75,14 +75,11 @@ describe("nodes in a field", () => {
     ["channel: { pathLoss: { referenceDistance: 10 m } }", 60.05],
     ["channel: { pathLoss: { referenceDistance: 10 m, referenceLoss: 46.6777 dB } }", 46.6777],
     ["channel: { pathLoss: { referenceLoss: 46.6777 dB } }", 46.6777],
-  ])(
-    "lose what free space takes at 2.4 GHz over the reference distance, unless the scenario says it: %s",
-    (line, dB) => {
-      const { settings, readable } = load(scenarioText(FIELD, line));
-      expect(settings.channel!.pathLoss.referenceLoss).toBe(dB);
-      expect(readable).toMatchObject({ channel: { pathLoss: { referenceLoss: `${dB} dB` } } });
-    },
-  );
+  ])("default to the free-space loss at 2.4 GHz as the reference loss: %s", (line, dB) => {
+    const { settings, readable } = load(scenarioText(FIELD, line));
+    expect(settings.channel!.pathLoss.referenceLoss).toBe(dB);
+    expect(readable).toMatchObject({ channel: { pathLoss: { referenceLoss: `${dB} dB` } } });
+  });
 
   it("take a placement as a bare word where its defaults suffice", () => {
     const [kind, ...rest] = problems(scenarioText("nodes: { placement: grid }"));
@@ -91,7 +88,7 @@ describe("nodes in a field", () => {
   });
 });
 
-describe("a place that does not hold together is refused", () => {
+describe("inconsistent topology, placement, radio and channel settings are rejected", () => {
   it.each([
     [[FIELD, "radio: link"], `a.yaml:3:8 radio: found "link", expected ${RADIOS}, which goes with a placement.`],
     [
@@ -128,13 +125,13 @@ describe("a place that does not hold together is refused", () => {
     expect(problems(scenarioText(...place))).toEqual([problem]);
   });
 
-  it("also where the command line says it", () => {
+  it("in a --set override", () => {
     expect(problems(scenarioText(FIELD), ["radio.kind=link"])).toEqual([
       `--set radio.kind=link radio.kind: found "link", expected ${RADIOS}, which goes with a placement.`,
     ]);
   });
 
-  it("whatever else the scenario says", () => {
+  it("in any otherwise valid scenario", () => {
     fc.assert(
       fc.property(scenarios(), (scenario) => {
         const isField = scenario.topology === undefined;
@@ -151,7 +148,7 @@ describe("a sensor's unit", () => {
   it.each([
     "sensor: { kind: episodes, every: 1 s, baseline: 20 °C, episode: { every: 1 h, lasts: 1 min } }",
     "sensor: { kind: vibration, baseline: 20 °C }",
-  ])("is that of the scenario for every default: %s", (sensor) => {
+  ])("applies to all default sensor values: %s", (sensor) => {
     const text = `${scenarioText("topology: ring").replace("sensor: vibration", sensor)}audience: { tolerance: 1 °C }\n`;
     const { settings, readable, sensorUnit } = load(text);
     expect(sensorUnit).toBe("°C");
@@ -160,7 +157,7 @@ describe("a sensor's unit", () => {
     expect(load(stringify(readable)).settings).toEqual(settings);
   });
 
-  it("is none where nothing names one", () => {
+  it("is undefined if no setting has one", () => {
     const { sensorUnit, readable } = load(scenarioText("topology: ring"));
     expect(sensorUnit).toBeUndefined();
     expect(readable.sensor).toMatchObject({ baseline: 50, noise: 2, spike: [15, 30] });

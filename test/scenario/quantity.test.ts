@@ -12,7 +12,7 @@ function readAs(dimension: Dimension, input: string | number): number {
   return parsed.value;
 }
 
-function faultOf(dimension: Dimension, input: string | number): string {
+function errorOf(dimension: Dimension, input: string | number): string {
   const parsed = parseQuantity(dimension, input);
   if (parsed.ok) throw new Error(`${input} is taken as ${parsed.value}`);
   const { expected, hint } = parsed.fault;
@@ -36,7 +36,7 @@ function valuesOf(dimension: Dimension): fc.Arbitrary<number> {
   return fc.oneof(any, round).map((n) => n + 0);
 }
 
-describe("reading quantities", () => {
+describe("parsing quantities", () => {
   it.each<[Dimension, string | number, number]>([
     ["time", "125 ms", 125_000],
     ["time", "6 h", 21_600_000_000],
@@ -87,7 +87,7 @@ describe("reading quantities", () => {
     expect(readAs(dimension, input)).toBe(value);
   });
 
-  it("takes every microsecond, written in seconds, for exactly what it is", () => {
+  it("parses any microsecond count written in seconds exactly", () => {
     const misread = (us: number) => Number(inSeconds(us)) * 1e6 !== us;
     fc.assert(
       fc.property(fc.maxSafeInteger(), (n) => {
@@ -133,7 +133,7 @@ describe("reading quantities", () => {
     ["sensor", "50 5", "a sensor value such as 50 Hz"],
     ["sensor", "warm", "a sensor value such as 50 Hz"],
   ])("refuses %s %s", (dimension, input, fault) => {
-    expect(faultOf(dimension, input)).toBe(fault);
+    expect(errorOf(dimension, input)).toBe(fault);
   });
 
   it("keeps the unit that a sensor value names", () => {
@@ -141,7 +141,7 @@ describe("reading quantities", () => {
     expect(parseQuantity("sensor", "5")).toMatchObject({ unit: undefined });
   });
 
-  it("takes any text without throwing", () => {
+  it("never throws, and returns only values in range", () => {
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.stringMatching(/^[-+]?[0-9.]{1,6}(e-?[0-9]{1,4})? ?[a-zA-Z%/°]{0,6}$/u),
@@ -161,7 +161,7 @@ describe("reading quantities", () => {
 });
 
 describe("printing quantities", () => {
-  it.each(DIMENSIONS)("%s: what is printed is read as the very same number", (dimension) => {
+  it.each(DIMENSIONS)("%s round-trips exactly through printing and parsing", (dimension) => {
     fc.assert(
       fc.property(valuesOf(dimension), fc.constantFrom(undefined, "Hz", "°C"), (value, unit) => {
         expect(readAs(dimension, printQuantity(dimension, value, unit))).toBe(value);
@@ -194,7 +194,7 @@ describe("printing quantities", () => {
     expect(printQuantity(dimension, value)).toBe(text);
   });
 
-  it("never prints more time than there may be", () => {
+  it("round-trips the maximum time", () => {
     expect(readAs("time", printQuantity("time", MAXIMUM_TIME_US))).toBe(MAXIMUM_TIME_US);
   });
 });

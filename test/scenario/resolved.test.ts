@@ -4,9 +4,9 @@ import type { Settings } from "../../src/scenario/resolved.ts";
 type Part<K extends keyof Settings> = NonNullable<Settings[K]>;
 type KindOf<T, K> = Extract<T, { readonly kind: K }>;
 
-/** Checked by the compiler: what the settings of a loaded scenario can be used as, without casts. */
+/** Checked by the compiler: loaded settings are usable without casts. */
 describe("the types of a loaded scenario's settings", () => {
-  it("tell kinds apart, and give each its own settings as plain values", () => {
+  it("are discriminated by kind, with plain values for each kind's settings", () => {
     expectTypeOf<KindOf<Part<"topology">, "grid">["medium"]>().toEqualTypeOf<"point-to-point" | "broadcast">();
     expectTypeOf<KindOf<Part<"topology">["link"], "lossy">["bitRate"]>().toEqualTypeOf<number | "unlimited">();
     expectTypeOf<Part<"topology">["link"]["latency"]>().toEqualTypeOf<readonly [number, number]>();
@@ -20,10 +20,10 @@ describe("the types of a loaded scenario's settings", () => {
     expectTypeOf<Part<"nodes">["gateways"]>().toEqualTypeOf<number>();
   });
 
-  it("do not let anything pass", () => {
+  it("are not any, and reject another kind's settings", () => {
     expectTypeOf<Part<"topology">>().not.toBeAny();
     expectTypeOf<Part<"radio">>().not.toBeAny();
-    // @ts-expect-error a link has no way to listen
+    // @ts-expect-error a link radio has no listening mode
     expectTypeOf<KindOf<Part<"radio">, "link">["listening"]>().toBeAny();
   });
 });

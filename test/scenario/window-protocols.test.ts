@@ -5,8 +5,8 @@ import { scenarioOf } from "../support/scenarios.ts";
 const textOf = (sensor, protocols) =>
   `{ title: a, duration: 1 min, nodes: { count: 2 }, topology: line, sensor: ${sensor}, protocols: ${protocols} }`;
 
-describe("protocols with windows", () => {
-  it("default to a binary payload, unlike those with readings", () => {
+describe("protocols with a windowed sensor", () => {
+  it("default to a binary payload, unlike with a scalar sensor", () => {
     const protocols = "{ mqtt: , a: mqtt-sn, b: { kind: coap, payload: json }, lorawan: }";
     const payloads = (sensor) =>
       Object.values(scenarioOf(textOf(sensor, protocols)).settings.protocols).map((one) => one.payload);
@@ -15,7 +15,7 @@ describe("protocols with windows", () => {
   });
 
   it.each(["{ label-on-change: { over: mqtt } }", "{ mqtt-sn: { margin: 0.8 } }"])(
-    "point %s to of: label",
+    "reject %s with a hint to use of: label",
     (protocols) => {
       const { problems } = parseScenario(textOf("bearing", protocols), { file: "a.yaml" });
       expect(problems.map(({ hint }) => hint)).toEqual([expect.stringContaining("of: label")]);

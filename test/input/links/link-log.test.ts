@@ -23,7 +23,7 @@ function uplinks(rows) {
 const counted = (counters) => uplinks(counters.map((fcnt) => ({ at: fcnt, fcnt })));
 
 describe("an uplink log", () => {
-  it("gives back which frames were lost, in any order of rows and across a wrap", () => {
+  it("recovers the loss pattern in either row order and across a counter wrap", () => {
     const patterns = fc.array(fc.boolean(), { maxLength: 60 });
     const property = fc.property(patterns, fc.constantFrom(0, 2 ** 16, 2 ** 32), fc.boolean(), (middle, wrap, flip) => {
       const pattern = [true, ...middle, true];
@@ -44,7 +44,7 @@ describe("an uplink log", () => {
     expect([totals(log), codes(log)]).toEqual([{ "d>g": [10, 10] }, ["counter-resets"]]);
   });
 
-  it("counts the same step as an outage if the time for it has passed", () => {
+  it("counts the same counter jump as an outage if enough time has passed", () => {
     const log = counted([...range(5, 500), ...range(5, 5000)]);
     expect([totals(log), codes(log)]).toEqual([{ "d>g": [4505, 10] }, []]);
   });
@@ -65,12 +65,12 @@ describe("an uplink log", () => {
     expect([totals(log), codes(log)]).toEqual([{ "d>g": [2, 2] }, ["left-out"]]);
   });
 
-  it("does not take an uplink at another modulation for a loss", () => {
+  it("does not count an uplink with another modulation as lost", () => {
     const log = uplinks(["DR5", "DR8", "DR5"].map((dr, at) => ({ at, fcnt: at, dr })));
     expect([totals(log), codes(log)]).toEqual([{ "d>g": [2, 2] }, ["left-out"]]);
   });
 
-  it("gives lost frames the settings before them, and warns if those changed", () => {
+  it("assigns lost frames the preceding radio settings, and warns if those changed", () => {
     const log = uplinks([
       { at: 0, fcnt: 0, dr: "DR0" },
       { at: 2, fcnt: 2, power: 8 },
@@ -92,7 +92,7 @@ describe("an uplink log", () => {
     expect(uplinks([{ at: 0, fcnt: 1, dr, mhz }]).links[0].samples[0]).toMatchObject({ spreadingFactor, bandwidthHz });
   });
 
-  it("needs nothing but counters", () => {
+  it("requires only a frame counter column", () => {
     expect(totals(read("fcnt\n1\n2\n5\n"))).toEqual({ "device>gateway": [5, 3] });
   });
 
@@ -130,7 +130,7 @@ describe("an uplink log", () => {
     }
   });
 
-  it("is refused before its lost frames fill the memory", () => {
+  it("is rejected before its inferred lost frames exhaust memory", () => {
     const rows = range(40).map((i) => ({ at: i * 16_000, fcnt: i * 16_000, gateway: `g${i}` }));
     expect(() => uplinks([...rows, ...range(700).map((i) => ({ at: 0, fcnt: 0, gateway: `h${i}` }))])).toThrow(
       SettingError,
@@ -138,19 +138,19 @@ describe("an uplink log", () => {
   });
 });
 
-describe("a log is not trusted", () => {
-  it("if every second frame is missing, also among other losses", () => {
+describe("a plausibility warning", () => {
+  it("is given if every second frame is missing, even with other losses", () => {
     expect(codes(counted(range(80).flatMap((i) => (i % 7 === 3 ? [] : 2 * i))))).toEqual(["regular-gaps"]);
   });
 
-  it("but is with random losses of any rate", () => {
+  it("is not given for random loss at any rate", () => {
     for (const percent of [10, 50, 90]) {
       const draws = fc.sample(fc.noBias(fc.nat(99)), { seed: percent, numRuns: 1000 });
       expect(codes(counted(draws.flatMap((draw, i) => (draw < percent ? [] : i))))).toEqual([]);
     }
   });
 
-  it("if frames have copies on another channel, which do not count", () => {
+  it("is given for copies of frames on another channel, which are not counted", () => {
     const copies = [{ mhz: 868.3, snr: -12 }, {}, { mhz: 868.3, snr: -9, gateway: "h" }];
     const log = uplinks(range(3).flatMap((at) => copies.map((copy) => ({ at, fcnt: at, ...copy }))));
     expect([totals(log), codes(log)]).toEqual([{ "d>g": [3, 3], "d>h": [3, 0] }, ["ghost-copies"]]);
@@ -165,11 +165,11 @@ describe("a log is not trusted", () => {
       ]),
     );
 
-  it("if a channel with its own counter is far noisier than its neighbour", () => {
+  it("is given if a channel with its own counter has a far lower SNR than the adjacent channel", () => {
     expect([totals(twoCounters(-10)), codes(twoCounters(-10))]).toEqual([{ "d>g": [60, 60] }, ["ghost-copies"]]);
   });
 
-  it("but is if that channel is as quiet", () => {
+  it("is not given if that channel has a similar SNR", () => {
     expect([totals(twoCounters(4)), codes(twoCounters(4))]).toEqual([{ "d>g": [120, 100] }, []]);
   });
 });
@@ -183,7 +183,7 @@ datetime,src,dst,channel,mean_rssi,pdr,tx_count
 2018-01-11 12:00:00,b,a,11,-71,1.0,50
 `;
 
-  it("has its silent bursts and pairs", () => {
+  it("counts unlisted bursts and pairs as lost", () => {
     const log = read(trace);
     expect(totals(log)).toEqual({ "a>b": [100, 90], "a>c": [100, 25], "b>a": [50, 50], "b>c": [50, 0] });
     expect(log).toMatchObject({ kind: "k7", signal: "rssi", frameBytes: 100 });
@@ -198,33 +198,36 @@ datetime,src,dst,channel,mean_rssi,pdr,tx_count
     expect(totals(log)).toEqual({ "a>b": [100, 90], "a>c": [50, 25], "b>a": [50, 50] });
   });
 
-  it("gives all bursts the power that its header states", () => {
+  it("applies the transmit power in its header to all bursts", () => {
     const { links } = read(trace.replace("{", '{"txpower": -17, '));
     expect(new Set(links.flatMap(({ samples }) => samples.map((one) => one.txPowerDbm)))).toEqual(new Set([-17]));
   });
 
-  it.each(["broadcasts", "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS"])("has the losses that a scenario reads: %s", (type) => {
-    const text = trace.replace("{", `{"type": "${type}", `);
-    const counts = totals(read(text));
-    for (const { heard, receiver, quality } of parseMesh(text).links) {
-      const [sent, received] = counts[`${heard}>${receiver}`] ?? [1, 0];
-      expect(1 - received / sent).toBeCloseTo(quality.value);
-    }
-  });
+  it.each(["broadcasts", "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS"])(
+    "gives the same loss rates as the mesh parser: %s",
+    (type) => {
+      const text = trace.replace("{", `{"type": "${type}", `);
+      const counts = totals(read(text));
+      for (const { heard, receiver, quality } of parseMesh(text).links) {
+        const [sent, received] = counts[`${heard}>${receiver}`] ?? [1, 0];
+        expect(1 - received / sent).toBeCloseTo(quality.value);
+      }
+    },
+  );
 });
 
 describe("a link table", () => {
-  it("gives delivery and signal together, and infers the number of frames", () => {
+  it("provides PDR and signal level, and infers the number of frames", () => {
     const log = read("sender,receiver,pdr,rssi\na,b,0.85,-80\nb,a,1,-70\na,c,0,\n");
     expect(totals(log)).toEqual({ "a>b": [20, 17], "b>a": [20, 20], "a>c": [20, 0] });
     expect(log.links.map(({ samples }) => samples[0].signalDb)).toEqual([-80, -70, undefined]);
   });
 
-  it("takes the headings of a scenario's table, and a count of frames", () => {
+  it("accepts the headers of a scenario's link table, and a frame count", () => {
     expect(totals(read("tx;rx;prr_percent;mean_rssi;sent\na;b;50;-80;8\n"))).toEqual({ "a>b": [8, 4] });
   });
 
-  it("takes counts of frames beside a signal", () => {
+  it("accepts frame counts together with a signal level", () => {
     expect(totals(read("from,to,sent,received,snr\na,b,80,20,-3\nc,b,7,0,\n"))).toEqual({
       "a>b": [80, 20],
       "c>b": [7, 0],
@@ -234,16 +237,16 @@ describe("a link table", () => {
   it.each([
     ["counts alone", "tx,rx,sent,received\na,b,10,5\n", undefined, []],
     ["a series", "from,to,pdr_channel26,rssi_channel26,pdr_channel11\na,b,0.5,-80,1\n", -80, ["left-out"]],
-    ["means, but no spreads", "from,to,pdr_min,pdr_avg,rssi_std,rssi_mean\na,b,0,0.5,3,-80\n", -80, []],
+    ["means, ignoring minima and deviations", "from,to,pdr_min,pdr_avg,rssi_std,rssi_mean\na,b,0,0.5,3,-80\n", -80, []],
     ["devices and gateways", "device,gateway,sent,received,sd_snr_db,mean_snr_db\na,b,10,5,2,-7\n", -7, []],
     ["times beside destinations", "time,src,dst,pdr\n2024-01-01 10:00,a,b,0.5\n", undefined, []],
-  ])("takes %s", (_, text, signalDb, warnings) => {
+  ])("accepts %s", (_, text, signalDb, warnings) => {
     const log = read(text);
     expect([totals(log), log.links[0].samples[0].signalDb]).toEqual([{ "a>b": [10, 5] }, signalDb]);
     expect(codes(log)).toEqual(warnings);
   });
 
-  it("counts pairs without a row as not heard, unless it lists silent pairs itself", () => {
+  it("treats unlisted pairs as having zero PDR, unless it lists such pairs itself", () => {
     const table = "from,to,pdr\na,b,1\nb,a,0\nb,c,1\n";
     expect([totals(read(table))["a>c"], codes(read(table))]).toEqual([[10, 0], ["assumed"]]);
     expect(totals(read(`${table}c,d,0\n`))["a>c"]).toBeUndefined();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { understood } from "./support.ts";
 
-/** Rows every half hour, in local times of Berlin as it writes them. */
+/** Half-hourly rows in Berlin local time. */
 function berlin(from: string, hours: number): string {
   const format = new Intl.DateTimeFormat("sv", { timeZone: "Europe/Berlin", dateStyle: "short", timeStyle: "medium" });
   const start = Date.parse(from);
@@ -10,7 +10,7 @@ function berlin(from: string, hours: number): string {
 }
 
 describe("local times", () => {
-  it("with their zone are the right instants, over both changes of clocks", () => {
+  it("are converted with --timezone across both daylight saving transitions", () => {
     for (const from of ["2026-03-28T20:00:00Z", "2026-10-24T20:00:00Z"]) {
       const log = understood(berlin(from, 12), { timezone: "Europe/Berlin" });
       expect([log.first.time, log.spanS, log.periodS]).toEqual([from.replace(".000", ""), 11.5 * 3600, 1800]);
@@ -18,19 +18,19 @@ describe("local times", () => {
     }
   });
 
-  it("that repeat the hour of an autumn night are recognised without a zone", () => {
+  it("with a repeated hour in autumn are detected without --timezone", () => {
     const log = understood(berlin("2026-10-24T20:00:00Z", 12));
     expect([log.spanS, log.periodS]).toEqual([11.5 * 3600, 1800]);
     expect(log.warnings.join()).toContain("--timezone");
     expect(log.zone).toEqual(["+00:00", "-01:00 from 2026-10-25T03:00:00Z"]);
   });
 
-  it("of a clock that was set back on another day are none", () => {
+  it("are not treated as a daylight saving transition if the clock goes back on another day", () => {
     const log = understood(berlin("2026-10-24T20:00:00Z", 12).replaceAll("2026-10-2", "2026-10-1"));
     expect(log.zone).toBeNull();
   });
 
-  it("may have an offset, and nothing else", () => {
+  it("accept a UTC offset, reject an unknown zone, and warn if timestamps have their own zone", () => {
     const text = "time,temp\n2026-03-14 13:00,1\n2026-03-14 13:10,2\n";
     expect(understood(text, { timezone: "-07:00" }).first.time).toBe("2026-03-14T20:00:00Z");
     expect(() => understood(text, { timezone: "Mars" })).toThrow(/"Mars".* time zone.*Europe\/Berlin/);

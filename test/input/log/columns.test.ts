@@ -1,11 +1,11 @@
-/** Columns of one name, and columns that are sensors of their own. */
+/** Duplicate column names, and tables with one column per sensor. */
 import { describe, expect, it } from "vitest";
 import { lines, understood } from "./support.ts";
 
-describe("columns of one name", () => {
+describe("columns with the same name", () => {
   const text = `time,Temp,Temp\n${lines((r) => `${r.iso},${r.value},${r.other}`)}`;
 
-  it("are told apart by their numbers", () => {
+  it("are distinguished by column number", () => {
     expect(understood(text)).toMatchObject({ value: "Temp (column 2)", max: 23.1 });
     expect(understood(text, { value: "Temp (column 3)" }).max).toBe(44);
     expect(() => understood(text, { value: "Temp" })).toThrow("Temp (column 2), Temp (column 3)");
@@ -16,13 +16,13 @@ describe("a table with a column for each sensor", () => {
   const rows = "14.03.2026 13:00;21,4;4,2;;3\n14.03.2026 13:10;21,6;4,4;18,25;3\n";
   const text = `Zeit;Loft;Cellar;Hall;Battery\n${rows}`;
 
-  it("are rooms, also where a name begins like that of a battery", () => {
+  it("excludes the battery column, but not a room whose name begins similarly", () => {
     const rows = Array.from({ length: 9 }, (_, k) => `2026-03-01 10:0${k},${20 + k / 10},${22 + k / 10},${80 - k}`);
     const log = understood(["time,Office,Bathroom,Battery level", ...rows].join("\n"), { value: "all" });
     expect(log.nodes).toEqual(["Office", "Bathroom"]);
   });
 
-  it("is read as nodes on request, and says how", () => {
+  it("is read as one node per column on request, and otherwise produces a hint", () => {
     expect(understood(text).warnings).toEqual([
       "Only Loft is read; if Loft, Cellar, Hall are sensors of their own, --value all reads each as a node.",
     ]);
@@ -40,7 +40,7 @@ describe("a table with a column for each sensor", () => {
     expect(() => understood(text, { value: "all", node: "Battery" })).toThrow(/^value: .*several columns.*"Battery"/);
   });
 
-  it("differs from one with different quantities", () => {
+  it("is distinguished from a table of different quantities", () => {
     for (const names of ["Temperature;Humidity;CO2", "T (°C);p (hPa);RH (%)", "field1;field2;field3", "x;y;z"])
       expect(understood(text.replace("Loft;Cellar;Hall", names)).alikeValues).toEqual([]);
     for (const names of ["temp1;temp2;hum", "A (°C);B (°C);C (%)"])

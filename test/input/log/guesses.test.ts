@@ -1,4 +1,4 @@
-/** Columns that are never the reading or the node, guesses, and files of unknown kinds. */
+/** Columns excluded as value or node, guessed value columns, and unsupported file types. */
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { headingUnitWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
@@ -19,7 +19,7 @@ function refusal(text: string): LogError {
 
 const json = (make: (reading: Reading) => unknown) => lines((r) => JSON.stringify(make(r)));
 
-describe("a time, counter, id or receiver's field", () => {
+describe("a time, counter, ID or receiver column", () => {
   it.each<[string, (reading: Reading) => number]>([
     ["Epoch_UTC", (r) => r.date.getTime() / 1000],
     ["stored", (r) => r.date.getTime()],
@@ -30,7 +30,7 @@ describe("a time, counter, id or receiver's field", () => {
     ["messageId", (r) => 7919 * r.i],
     ["gateway_lat", (r) => r.value],
     ["rxInfo.0.rssi", (r) => -r.other],
-  ])("such as %s is the reading only on request", (name, cell) => {
+  ])("%s is used as the value column only on request", (name, cell) => {
     expect(understood(`time,${name},Loft\n${lines((r) => `${r.iso},${cell(r)},${r.value}`)}`)).toMatchObject({
       value: "Loft",
       warnings: [],
@@ -41,7 +41,7 @@ describe("a time, counter, id or receiver's field", () => {
   });
 
   it.each(["response time (ms)", "particle count", "count", "reading", "humid", "grid", "hopper", "distance", "rssi"])(
-    "is not seen in %s, whose values rise and fall",
+    "is not detected in %s, whose values rise and fall",
     (name) => {
       const log = understood(`time,${name}\n${lines((r) => `${r.iso},${r.value}`)}`);
       expect([log.value, log.warnings]).toEqual([name, []]);
@@ -53,7 +53,7 @@ describe("a time, counter, id or receiver's field", () => {
     ["gateway_id", null],
     ["seq", null],
     ["fPort", null],
-  ])("is no node, though its values explain repeated times: %s", (name, node) => {
+  ])("is not used as the node column, even if it explains repeated timestamps: %s", (name, node) => {
     const log = understood(`time,${name},temp\n${lines((r) => `${r.iso},1,${r.value}\n${r.iso},2,${r.value}`)}`);
     expect(log.node).toBe(node);
   });
@@ -66,13 +66,13 @@ describe("uplinks with a list of receivers", () => {
     decoded: { payload: { temperature: r.value } },
   }));
 
-  it("are of one device, whichever gateway heard them", () => {
+  it("belong to one device, whichever gateway received them", () => {
     expect(understood(helium)).toMatchObject({ value: "temperature", node: "dev_eui", periodS: 600, otherValues: [] });
     expect(detectLog(toLogText(helium), "my.json", { node: null }).rows.likelyNodeColumn).toBeUndefined();
     expect(understood(helium, { node: "id" }).nodes).toHaveLength(3);
   });
 
-  it("are timed by the server, whichever gateways add a time", () => {
+  it("use the server's timestamp, even if some gateways add their own", () => {
     const text = json((r) => ({
       deviceName: "probe",
       rxInfo: [0, 1].map((k) => ({ rssi: -r.other, ...(r.i > 0 && r.i % 2 === k && { time: `${r.iso}Z` }) })),
@@ -83,19 +83,19 @@ describe("uplinks with a list of receivers", () => {
   });
 });
 
-describe("a guessed reading", () => {
-  it("comes with the candidates, unless it was requested", () => {
+describe("a guessed value column", () => {
+  it("produces a warning that lists the candidates, unless it was requested", () => {
     const text = `time,field1,field2\n${lines((r) => `${r.iso},${r.value},${r.other}`)}`;
     expect(understood(text).warnings).toEqual([expect.stringMatching(/--value .*field1, field2/)]);
     expect(understood(text, { value: "field1" }).warnings).toEqual([]);
   });
 
-  it("is not a distance beside a receiver's name", () => {
+  it("is not a distance column next to a gateway ID", () => {
     const rows = lines((r) => `${r.iso},gw${r.i % 3},${1000 + r.other},${r.value}`);
     expect(understood(`time,gateway_id,distance,ch A\n${rows}`).value).toBe("ch A");
   });
 
-  it("includes a signal level beside a receiver, timed by the log's own timestamp", () => {
+  it("can be the RSSI next to a gateway column, with the log's own timestamp", () => {
     const rows = lines((r) => `${r.iso}Z,${r.date.getTime() / 1000 + 1},gw${r.i % 3},${-r.other}`);
     const text = `timestamp,rx_time,gateway,rssi\n${rows}`;
     const warnings = [expect.stringContaining("--value")];
@@ -110,22 +110,22 @@ describe("a guessed reading", () => {
   });
 });
 
-describe("a logger's own lines", () => {
-  it("are neither a node nor a reading", () => {
+describe("status and footer lines of a logger", () => {
+  it("are not read as nodes or readings", () => {
     const rows = lines((r) => `Tank_T;${r.iso};${r.comma}\nHall_T;${r.iso};${r.comma}`);
     const text = `VarName;TimeString;VarValue\n${rows}$RT_OFF$;2026-03-14T15:00:00;0\n`;
     expect(understood(text)).toMatchObject({ rows: 24, nodes: ["Tank_T", "Hall_T"], leftOut: 1 });
     expect(understood(text, { node: null }).min).toBe(21.1);
   });
 
-  it("below a short table do not hide its dates", () => {
+  it("do not prevent date detection in a short table", () => {
     const footer = ["Created with an app", "Please rate it", "Thank you", "Made in Cologne"].join(";;\n");
     const log = understood(`Datum;Zeit;Stand\n${lines((r) => `14.03.26;${r.clock};${r.comma}`)}${footer};;`);
     expect([log.rows, log.first.time]).toEqual([12, "2026-03-14T13:00:00Z"]);
   });
 });
 
-describe("the unit in a heading", () => {
+describe("the unit in a column header", () => {
   it.each([
     ["Time (ms)", 40_000, 1],
     ["time_us", 1.7e9, 0.001],
@@ -139,11 +139,11 @@ describe("the unit in a heading", () => {
     ["Druck in hPa", "hPa"],
     ["Humidity %", "%"],
     ["Temp in loft", null],
-  ])("%s is that of the readings", (name, unit) => {
+  ])("%s gives the unit of the readings", (name, unit) => {
     expect(understood(`time,${name}\n${lines((r) => `${r.iso},${r.value}`)}`).unit).toBe(unit);
   });
 
-  it("is compared with the scenario's", () => {
+  it("is checked against the scenario's unit", () => {
     for (const value of ["Temp (°F)", "temp_f", "A (°C) + B (°F)"])
       expect(headingUnitWarnings(value, "°C")).toHaveLength(1);
     for (const value of ["Temp (deg C)", "temp_c", "tank_a", "Temp"])
@@ -151,7 +151,7 @@ describe("the unit in a heading", () => {
   });
 });
 
-describe("a file of an unknown kind", () => {
+describe("an unsupported file type", () => {
   it.each([
     ["Graphviz", 'digraph G {\n  "a" -> "b" [label="112"]\n}\n'],
     ["GraphML", '<?xml version="1.0"?>\n<graphml xmlns="x">\n<node id="0"/>\n</graphml>\n'],
@@ -162,7 +162,7 @@ describe("a file of an unknown kind", () => {
     ["4 unnamed columns", "gain\t0\t1\t-71.5\ngain\t1\t0\t-73.25\ngain\t1\t2\t-80.5\n"],
     ["x_location", "moteid x_location y_location\n1 2.5 3\n2 8.5 4\n3 14.5 9\n"],
     ["text", "Dear all,\nno numbers here\n"],
-  ])("is described (%s), with the accepted forms", (kind, text) => {
+  ])("is identified (%s) in an error that lists the accepted formats", (kind, text) => {
     const { found, expected } = refusal(text);
     expect(found).toContain(kind);
     for (const header of ["time,value", "node,neighbour,snr", "name,x,y"]) expect(expected).toContain(header);

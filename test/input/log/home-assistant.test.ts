@@ -1,4 +1,4 @@
-/** Histories of Home Assistant: many entities in one column. */
+/** Home Assistant histories, which have many entities in one column. */
 import { describe, expect, it } from "vitest";
 import { lines, READINGS, understood } from "./support.ts";
 
@@ -8,8 +8,8 @@ const loft = ["sensor.loft", (r) => r.value];
 const cellar = ["sensor.cellar", (r) => (r.i === 4 ? "unavailable" : r.value - 9)];
 const door = (k) => [`binary_sensor.door_${k}`, (r) => ((r.i + k) % 3 === 0 ? "on" : "off")];
 
-describe("a history", () => {
-  it("is that of the entities with numbers, and names those without", () => {
+describe("a Home Assistant history", () => {
+  it("uses the numeric entities and warns about the others", () => {
     const log = understood(history([loft, door(1), cellar]));
     expect(log).toMatchObject({ node: "entity_id", nodes: ["sensor.loft", "sensor.cellar"], rows: 23, max: 23.1 });
     expect(log.warnings.join()).toContain(
@@ -17,18 +17,18 @@ describe("a history", () => {
     );
   });
 
-  it("beside a column of temperatures is not what is read", () => {
+  it("ignores the state column if there is a temperature column", () => {
     const rows = lines(
       (r) => `${r.iso},a,${r.i},${r.value}\n${r.iso},b,on,${r.value - 9}\n${r.iso},c,on,${r.value - 5}`,
     );
     expect(understood(`time,room,state,temperature\n${rows}`)).toMatchObject({ value: "temperature", warnings: [] });
   });
 
-  it("of words for the most part is refused with those that say them", () => {
+  it("is rejected if most rows are non-numeric, with the names of those entities", () => {
     expect(() => understood(history([loft, door(1), door(2)]))).toThrow(/Most rows .*door_1.*door_2.* numeric sensors/);
   });
 
-  it("of different quantities asks for one", () => {
+  it("with different quantities requires --metric", () => {
     const text = history([
       ["sensor.loft_temperature", (r) => r.value],
       ["sensor.loft_humidity", (r) => r.other],
@@ -37,7 +37,7 @@ describe("a history", () => {
     expect(understood(text, { metric: "sensor.loft_humidity" })).toMatchObject({ rows: 12, min: 40, max: 44 });
   });
 
-  it("of one quantity has a node for each entity", () => {
+  it("with one quantity has one node per entity", () => {
     const text = history([
       ["sensor.loft_temperature", (r) => r.value],
       ["sensor.cellar_temperature", (r) => r.value - 9],

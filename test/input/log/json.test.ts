@@ -10,15 +10,18 @@ const uplink = (r: (typeof READINGS)[number]) => ({
   uplink_message: { f_cnt: r.i, f_port: 2, decoded_payload: { temperature: r.value } },
 });
 
-describe("a log of JSON", () => {
+describe("a JSON log", () => {
   it.each([
-    ["on lines", lines((r) => JSON.stringify(object(r)))],
+    ["as JSON Lines", lines((r) => JSON.stringify(object(r)))],
     ["in a list", JSON.stringify(READINGS.map(object))],
     ["in a list of lists over many lines", JSON.stringify([READINGS.map(object)], undefined, 2)],
-    ["behind a topic", lines((r) => `home/loft/SENSOR = ${JSON.stringify(object(r))}`)],
-    ["with objects inside", lines((r) => JSON.stringify({ result: uplink(r) }))],
-    ["with Mosquitto's times", lines((r) => JSON.stringify({ tst: `${r.iso}.000000Z+0000`, payload: { t: r.value } }))],
-    ["cut off at its end", `${lines((r) => JSON.stringify(object(r)))}{"time":"2026-03-`],
+    ["after an MQTT topic", lines((r) => `home/loft/SENSOR = ${JSON.stringify(object(r))}`)],
+    ["with nested objects", lines((r) => JSON.stringify({ result: uplink(r) }))],
+    [
+      "with Mosquitto timestamps",
+      lines((r) => JSON.stringify({ tst: `${r.iso}.000000Z+0000`, payload: { t: r.value } })),
+    ],
+    ["with a truncated last line", `${lines((r) => JSON.stringify(object(r)))}{"time":"2026-03-`],
   ])("is read %s", (_, text) => {
     const log = understood(text);
     expect([log.rows, log.periodS, log.warnings]).toEqual([12, 600, []]);
@@ -46,7 +49,7 @@ describe("a log of JSON", () => {
     }
   });
 
-  it("with several lists in one object asks which one to read, or takes each as a node", () => {
+  it("with several lists in one object requires --metric, or --node to read each as a node", () => {
     const listOf = (value: "value" | "other") =>
       READINGS.map((r) => ({ ts: r.date.getTime(), value: String(r[value]) }));
     const text = JSON.stringify({ temperature: listOf("value"), humidity: listOf("other") });
@@ -55,11 +58,11 @@ describe("a log of JSON", () => {
     expect(understood(text, { node: "list" }).nodes).toEqual(["temperature", "humidity"]);
   });
 
-  it("is of the node that its uplinks name", () => {
+  it("uses the device ID of its uplinks as the node", () => {
     expect(understood(lines((r) => JSON.stringify(uplink(r))))).toMatchObject({ node: "device_id", nodes: ["loft"] });
   });
 
-  it("takes its columns from all objects at the beginning, and names them by their last key where that is enough", () => {
+  it("takes its columns from all leading objects, named by their last key if that is unique", () => {
     const text = '{"a":{"t":1},"b":{"t":2}}\n{"c":{"u":3}} {"a":4}\n';
     const records: unknown[] = [];
     forEachRecord([text], "{", "x", (cells, line) => {
@@ -76,9 +79,9 @@ describe("a log of JSON", () => {
 
   const odd = (r: (typeof READINGS)[number]) => ({ ...object(r), "\\": { n: r.i } });
   it.each([
-    ["on lines", `[\n${lines((r) => `at ${r.clock} ${JSON.stringify(odd(r), undefined, r.i % 3)},`)}]`],
+    ["as JSON Lines", `[\n${lines((r) => `at ${r.clock} ${JSON.stringify(odd(r), undefined, r.i % 3)},`)}]`],
     ["in one object", JSON.stringify({ channel, feeds: READINGS.map(odd) }, undefined, 1)],
-  ])("is the same in pieces of any size %s", (_, text) => {
+  ])("gives the same records for any chunk boundaries, %s", (_, text) => {
     const recordsOf = (pieces: readonly string[]) => {
       const records: unknown[] = [];
       forEachRecord(pieces, "{", "x", (cells, line) => {

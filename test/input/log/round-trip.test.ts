@@ -15,7 +15,7 @@ const pm = (date: Date) => {
 };
 const MONTHS = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/** Ways to write an instant; a bar stands between columns. */
+/** Timestamp formats; "|" separates columns. */
 const TIMES: { readonly [name: string]: (date: Date) => string } = {
   iso: (date) => date.toISOString(),
   isoWithBlank: (date) => date.toISOString().slice(0, 19).replace("T", " "),
@@ -66,7 +66,7 @@ const written = fc.record({
   isNewestFirst: fc.boolean(),
 });
 
-/** From a day that cannot be a month on, in steps of whole seconds. */
+/** Readings in whole-second steps, starting on a day above 12 so that the date order is unambiguous. */
 const readings = fc
   .record({
     day: fc.integer({ min: 13, max: 27 }),
@@ -108,8 +108,8 @@ function tableText(form: Form, rows: readonly Written[]): string {
   return [...head, ...(form.isNewestFirst ? body.reverse() : body), ""].join(form.ending);
 }
 
-/** Whether a table gives back what was written into it. */
-function isReadBack(form: Form, rows: readonly Written[], hints: LogHints = {}): void {
+/** Asserts that the table parses back to the rows it was written from. */
+function expectRoundTrip(form: Form, rows: readonly Written[], hints: LogHints = {}): void {
   const text = decodeText(ENCODINGS[form.encoding]!(tableText(form, rows)));
   const { recordings, rows: read, columns } = detectLog(toLogText(text), "my.csv", hints);
   const [node] = recordings.nodes;
@@ -120,16 +120,16 @@ function isReadBack(form: Form, rows: readonly Written[], hints: LogHints = {}):
 }
 
 describe("a table of readings", () => {
-  it("is read back to the same readings, however it is written", () => {
+  it("round-trips in every combination of formats", () => {
     fc.assert(
-      fc.property(written, readings, (form, rows) => isReadBack(form, rows)),
+      fc.property(written, readings, (form, rows) => expectRoundTrip(form, rows)),
       { numRuns: 400 },
     );
   });
 
-  it("is not, where somebody says that the month comes first, and it does not", () => {
+  it("fails to round-trip with a wrong date order (broken twin)", () => {
     const wrong = fc.property(written, readings, (form, rows) =>
-      isReadBack(form, rows, { dateOrder: "month-day-year" }),
+      expectRoundTrip(form, rows, { dateOrder: "month-day-year" }),
     );
     expect(fc.check(wrong).failed).toBe(true);
   });

@@ -1,4 +1,4 @@
-/** Examples of kinds of export, each with what is right for it; outside of the project, as others made them. */
+/** Third-party log exports with their expected results. They are kept outside the project because we did not write them. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -29,7 +29,7 @@ const expected: [string, Expected][] = isThere
   ? Object.entries(JSON.parse(readFileSync(list, "utf8")))
   : [["none", { rows: 0 }]];
 
-describe.skipIf(!isThere)(`logs as people have them ${HERE}`, () => {
+describe.skipIf(!isThere)(`real-world logs ${HERE}`, () => {
   it.each(expected)("%s", (name, { rows, first, last, spanS, refusalIsFine }) => {
     let log: ReturnType<typeof summarizeLog>;
     try {
@@ -40,13 +40,13 @@ describe.skipIf(!isThere)(`logs as people have them ${HERE}`, () => {
     }
     expect(log.rows).toBe(rows);
     if (spanS !== undefined) expect(log.spanS).toBe(spanS);
-    for (const [found, wanted] of [
+    for (const [found, reference] of [
       [log.first, first],
       [log.last, last],
     ] as const) {
-      if (wanted === undefined) continue;
-      expect([found.value, found.node]).toEqual([wanted.value, wanted.node ?? null]);
-      expect(Math.abs(Date.parse(found.time) - Date.parse(wanted.time))).toBeLessThan(200);
+      if (reference === undefined) continue;
+      expect([found.value, found.node]).toEqual([reference.value, reference.node ?? null]);
+      expect(Math.abs(Date.parse(found.time) - Date.parse(reference.time))).toBeLessThan(200);
     }
   });
 });

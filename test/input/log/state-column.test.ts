@@ -1,4 +1,4 @@
-/** Sensors that say one of two things. */
+/** Binary sensors. */
 import { describe, expect, it } from "vitest";
 import { readRows } from "../../../models/data/recording/rows.ts";
 import { lines, understood } from "./support.ts";
@@ -6,8 +6,8 @@ import { lines, understood } from "./support.ts";
 const isOpen = (r) => r.i % 4 === 1;
 const payload = (r) => ({ last_seen: `${r.iso}Z`, battery: 97, contact: !isOpen(r), linkquality: 90 + (r.i % 7) });
 
-describe("a sensor of two states", () => {
-  it("is the reading beside how well its radio is heard", () => {
+describe("a binary state column", () => {
+  it("is preferred to link quality as the value column", () => {
     const log = understood(lines((r) => JSON.stringify(payload(r))));
     expect(log).toMatchObject({ value: "contact", node: null, rows: 12, min: 0, max: 1, first: { value: 1 } });
     expect(log.warnings).toEqual(['"contact" is read as 0 for false and 1 for true.']);
@@ -17,21 +17,21 @@ describe("a sensor of two states", () => {
     ["open", "closed"],
     ["ON", "OFF"],
     ["auf", "zu"],
-  ])("says %s for 1, whatever its column is called, where there is nothing else", (one, zero) => {
+  ])("maps %s to 1, whatever its name, if it is the only candidate", (one, zero) => {
     const log = understood(
       `time,shed\n${lines((r) => `${r.iso},${r.i === 5 ? "unavailable" : isOpen(r) ? one : zero}`)}`,
     );
     expect(log).toMatchObject({ value: "shed", rows: 11, empty: 1, first: { value: 0 }, max: 1 });
   });
 
-  it("does not come before a quantity, unless somebody asks for it", () => {
+  it("is not preferred to a numeric quantity unless it is requested", () => {
     const text = `time,contact,temp\n${lines((r) => `${r.iso},${isOpen(r)},${r.value}`)}`;
     expect(understood(text).value).toBe("temp");
     expect(understood(text, { value: "contact" }).max).toBe(1);
   });
 });
 
-it("rows whose words the format does not name have no reading", () => {
+it("rows with a state that the format does not list are skipped", () => {
   const format = {
     separator: "comma",
     names: 1,

@@ -1,4 +1,4 @@
-/** Short ways to understand logs in tests. */
+/** Helpers that build logs and detect their format. */
 
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { type LogSummary, summarizeLog } from "../../../src/features/log-summary/log-summary.ts";
@@ -11,7 +11,7 @@ export function understood(text: string, hints: LogHints = {}): LogSummary {
 
 const HOUR = [21.4, 21.6, 21.9, 22.3, 22.8, 23.1, 22.9, 22.4, 21.8, 21.5, 21.2, 21.1];
 
-/** One reading of twelve, ten minutes apart from 2026-03-14 13:00 on, and the texts that rows are made of. */
+/** One of twelve readings, ten minutes apart from 2026-03-14 13:00, with the strings used to build rows. */
 export interface Reading {
   readonly i: number;
   readonly value: number;
@@ -37,7 +37,7 @@ export const READINGS: readonly Reading[] = HOUR.map((value, i) => {
   };
 });
 
-/** A line for each reading. */
+/** Builds one line per reading. */
 export function lines(row: (reading: Reading) => string): string {
   return `${READINGS.map(row).join("\n")}\n`;
 }

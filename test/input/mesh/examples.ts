@@ -1,11 +1,11 @@
-/** A small file of each kind, with the nodes and links that are in it. */
+/** A small example of each mesh format, with its expected nodes and links. */
 export interface Example {
   readonly text: string;
   /** Names of the nodes, in the order of the file. */
   readonly nodes: readonly string[];
-  /** "receiver < heard: quality" */
+  /** "receiver < sender: quality" */
   readonly links: readonly string[];
-  /** Of the first node that has one: x, y and height. */
+  /** Position of the first node that has one: x, y and height. */
   readonly place?: readonly (number | undefined)[];
 }
 

@@ -68,8 +68,8 @@ describe("a workbook", () => {
       () => book(sharedRow(0).repeat(999), shared(`<si><t>${"a".repeat(1e5)}</t></si>`)),
       /too large/,
     ],
-    ["endless styles", () => book(ROW, { "xl/styles.xml": `<a>${"<b/>".repeat(500_001)}</a>` }), /too large/],
-    ["endless nesting", () => book("<a>".repeat(200)), /nested/],
+    ["too many styles", () => book(ROW, { "xl/styles.xml": `<a>${"<b/>".repeat(500_001)}</a>` }), /too large/],
+    ["too deep nesting", () => book("<a>".repeat(200)), /nested/],
     ["broken styles", () => book(ROW, { "xl/styles.xml": "<styleSheet><cellXfs>" }), /not XML/],
     ["a missing shared string", () => book(sharedRow(1), shared("<si><t>a</t></si>")), /missing/],
   ])("with %s is refused", async (_, bytes, cause) => {

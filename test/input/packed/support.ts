@@ -1,4 +1,4 @@
-/** Packed files that tests make. */
+/** Builders for archives and workbooks. */
 import { createGunzip } from "node:zlib";
 import { gzipSync, strToU8, zipSync } from "fflate";
 import type { Compressors } from "hyparquet";
@@ -6,7 +6,7 @@ import { unpackFile } from "../../../src/input/packed/unpack.ts";
 
 type Cell = string | number | Date;
 
-/** What a sheet holds: a row of cells each. */
+/** Rows of cells, by sheet name. */
 export interface Sheets {
   readonly [name: string]: readonly (readonly Cell[])[];
 }
@@ -80,7 +80,7 @@ function gunzip(bytes: Uint8Array): AsyncIterable<Uint8Array<ArrayBuffer>> {
   return stream;
 }
 
-/** What comes out of a packed file, as text. */
+/** Unpacks a file and returns its text. */
 export async function textIn(
   bytes: Uint8Array,
   { part, most, compressors = {} }: { part?: string; most?: number; compressors?: Compressors } = {},

@@ -9,8 +9,8 @@ const LOG = "time,temp\n2026-03-14T13:00:00Z,21.4\n2026-03-14T13:10:00Z,21.6\n20
 const PLACES = "node,lat,lon\na,52.1,13.2\nb,52.2,13.3\n";
 const bytesOf = (text: string) => new TextEncoder().encode(text);
 
-describe("a packed text", () => {
-  it("comes out as it went in, however it was packed", async () => {
+describe("a compressed text", () => {
+  it("round-trips through gzip, zip and nested archives", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.string({ unit: "grapheme", minLength: 1 }),
@@ -35,7 +35,7 @@ describe("a packed text", () => {
   it.each([
     ["gzip", gzip(bytesOf(LOG))],
     ["zip", archive({ "a.csv": LOG })],
-  ])("that is cut off is refused (%s)", async (_, whole) => {
+  ])("is rejected if it is truncated (%s)", async (_, whole) => {
     await expect(textIn(whole.subarray(0, whole.length - 20))).rejects.toThrow(/my\.file cannot be unpacked.*Copy it/);
   });
 
@@ -44,18 +44,18 @@ describe("a packed text", () => {
     ["zip", archive({ "a.csv": new Uint8Array(200_000) })],
     ["a workbook", workbook({ A: Array.from({ length: 9000 }, (_, row) => [row, row]) })],
     ["gzip in zip", archive({ "a.gz": gzip(new Uint8Array(200_000)) })],
-  ])("that grows too long is refused (%s)", async (_, bytes) => {
+  ])("is rejected if it expands beyond the size limit (%s)", async (_, bytes) => {
     await expect(textIn(bytes, { most: 100_000 })).rejects.toThrow(/holds more than 0.0001 GB.*every tenth row/);
   });
 });
 
 describe("an archive", () => {
-  it("gives its only table, whatever lies beside it", async () => {
+  it("yields its only table and ignores other files", async () => {
     const notes = "This log was written in the loft, by hand.\nMind the gap on Sunday, please.\n";
     expect(await textIn(archive({ "README.txt": notes, "a.csv": LOG }))).toBe(LOG);
   });
 
-  it("with several tables asks for one, which can be named", async () => {
+  it("with several tables requires one to be selected by name", async () => {
     const both = archive({ "logs/a.csv": LOG, "places.csv": PLACES });
     await expect(textIn(both)).rejects.toThrow(
       'my.file holds 2 files with tables: there are logs/a.csv, places.csv. Append one to the file name: "my.file#logs/a.csv".',
@@ -78,7 +78,7 @@ describe("an archive", () => {
     expect(await textIn(deep, { part: "b.xlsx#B" })).toBe("z,3\nu,4\n");
   });
 
-  it("of another office program is refused", async () => {
+  it("in OpenDocument format is rejected", async () => {
     await expect(textIn(archive({ mimetype: "x", "content.xml": "<a/>" }))).rejects.toThrow(
       /save the table as \.xlsx or CSV/,
     );
@@ -93,7 +93,7 @@ const CELL = fc.oneof(
 const TIME = fc.integer({ min: 946_684_800, max: 4_000_000_000 }).map((second) => new Date(second * 1000));
 const iso = (date: Date) => date.toISOString().slice(0, 19);
 
-/** The records of a CSV text in which cells may hold line ends. */
+/** Parses CSV whose cells may contain line breaks. */
 function recordsOf(csv: string): readonly (readonly string[])[] {
   const lines: string[] = [];
   for (const line of csv.split("\n")) {
@@ -105,7 +105,7 @@ function recordsOf(csv: string): readonly (readonly string[])[] {
 }
 
 describe("a workbook", () => {
-  it("becomes CSV with all digits, texts and times", async () => {
+  it("converts to CSV without losing digits, text or times", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.tuple(TIME, CELL, CELL), { minLength: 2, maxLength: 8 }), async (rows) => {
         fc.pre(rows.some(([time]) => time.getTime() % 86_400_000 !== 0));
@@ -119,7 +119,7 @@ describe("a workbook", () => {
     );
   });
 
-  it("has days and times of day in columns of their own, and sheets with notes", async () => {
+  it("keeps separate date and time columns, and skips a sheet of notes", async () => {
     const day = new Date("2026-03-14T00:00:00Z");
     const clock = (text: string) => new Date(`1899-12-30T${text}Z`);
     const sheets = {
@@ -133,7 +133,7 @@ describe("a workbook", () => {
     expect(await textIn(workbook(sheets))).toBe("day,time,T\n2026-03-14,13:00:00,21.4\n2026-03-14,13:10:00,21.6\n");
   });
 
-  it("tells dates by their formats, and joins texts of several styles", async () => {
+  it("detects dates by cell format, and joins rich-text runs", async () => {
     const texts = ["<t>ti</t>", "<r><t>te</t></r><r><t>mp &amp; more</t></r><rPh><t>x</t></rPh>"];
     const files = {
       "xl/workbook.xml": '<workbook><workbookPr date1904="1"/><sheets><sheet name="A" r:id="a"/></sheets></workbook>',
@@ -148,7 +148,7 @@ describe("a workbook", () => {
     expect(await textIn(archive(files))).toBe("ti,temp & more\n2026-03-14T13:00:00,,21.4\n");
   });
 
-  it("with tables on several sheets asks for one", async () => {
+  it("with tables on several sheets requires one to be selected", async () => {
     const sheets = workbook({
       May: [
         ["t", "v"],
@@ -165,7 +165,7 @@ describe("a workbook", () => {
 });
 
 describe("a Parquet file", () => {
-  it("becomes CSV with all digits of numbers and times", async () => {
+  it("converts to CSV with full precision for numbers and times", async () => {
     const time = [1_773_493_200_123_456n, 1_773_493_200_000_000n, 1_773_493_201_000_000n];
     const bytes = parquetWriteBuffer({
       schema: [
@@ -198,7 +198,7 @@ describe("a Parquet file", () => {
     );
   });
 
-  it("is read whatever it is compressed with, and refused where it is cut off", async () => {
+  it("is decompressed, and rejected if it is truncated", async () => {
     const columnData = [{ name: "v", data: Array.from({ length: 5000 }, (_, at) => at % 7), type: "DOUBLE" as const }];
     const whole = new Uint8Array(parquetWriteBuffer({ columnData }));
     const text = await textIn(whole, { compressors });

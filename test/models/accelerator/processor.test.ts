@@ -23,7 +23,7 @@ const processor: fc.Arbitrary<Processor> = fc.record({
 
 type Duration = (work: Work, processor: Processor) => number;
 
-/** @throws where more work takes less time, none takes any, or two calls are quicker than one with the work of both */
+/** @throws if more work takes less time, zero work takes time, or two calls are faster than one combined call */
 function checkLaws(duration: Duration): void {
   fc.assert(
     fc.property(work, work, processor, (a, b, by) => {
@@ -39,18 +39,18 @@ function checkLaws(duration: Duration): void {
   );
 }
 
-describe("the roofline with a wake-up", () => {
+describe("the roofline model with wake-up time", () => {
   it("takes longer for more work, no time for none, and wakes up for each call", () => checkLaws(workDurationUs));
 
   it.each<[string, Duration]>([
-    ["wakes up for nothing", (w, by) => by.wakeUs + workDurationUs(w, by)],
-    ["forgets to wake up", (w, by) => workDurationUs(w, { ...by, wakeUs: 0 })],
+    ["wakes up for zero work", (w, by) => by.wakeUs + workDurationUs(w, by)],
+    ["omits the wake-up", (w, by) => workDurationUs(w, { ...by, wakeUs: 0 })],
     [
-      "takes the quicker of arithmetic and memory",
+      "uses the faster of arithmetic and memory",
       (w, by) => workDurationUs({ operations: 0, bytes: Math.min(w.operations, w.bytes) }, by),
     ],
-    ["counts parts of µs", (w, by) => workDurationUs(w, by) * 1.5],
-  ])("would be caught if it %s", (_, twin) => {
+    ["returns fractional µs", (w, by) => workDurationUs(w, by) * 1.5],
+  ])("fails its laws if it %s", (_, twin) => {
     expect(() => checkLaws(twin)).toThrow();
   });
 
@@ -72,7 +72,7 @@ describe("several samples in one call", () => {
     expect(workDurationUs(one, by, 100)).toBe(100 + 100 * 50); // bound by arithmetic
   });
 
-  it("load a model once where the memory cannot keep it until then", () => {
+  it("load the model once if it exceeds the retained memory", () => {
     const models = { keptBytes: 999, loadBytesPerS: 1e5 };
     expect(workDurationUs(one, { ...by, models })).toBe(100 + 10_000 + 1010);
     expect(workDurationUs(one, { ...by, models }, 10)).toBe(100 + 10_000 + 1100);
@@ -100,11 +100,11 @@ describe("a node's processor", () => {
 });
 
 describe("the catalogue", () => {
-  it.each(Object.entries(acceleratorCatalogue))("says what the power of %s covers", (_, { scope }) => {
+  it.each(Object.entries(acceleratorCatalogue))("declares the scope of the power figure of %s", (_, { scope }) => {
     expect(Object.keys(POWER_SCOPES)).toContain(scope);
   });
 
-  it("gives powers at 3 V, whatever the board's supply", () => {
+  it("keeps the power specified at 3 V for any supply voltage", () => {
     const build = (supplyV: number) =>
       acceleratorCatalogue["cortex-m33"].build(
         { wakeUp: 0, operationsPerSecond: 1, memory: 8, current: 0.011, sleepCurrent: 0.0011, keeps: 0, load: 8 },
@@ -131,7 +131,7 @@ describe("the accelerators", () => {
     context,
   )!;
 
-  it("of kind cpu are none", () => {
+  it("of kind cpu build no accelerator", () => {
     expect(acceleratorCatalogue.cpu.build({}, context)).toBeUndefined();
   });
 
@@ -159,11 +159,11 @@ describe("the accelerators", () => {
     const dsp = acceleratorCatalogue["mcu-dsp"].build(values, context)!;
     const own = boardProcessor(context.board);
     expect(dsp).toMatchObject({ ...own, operationsPerS: 2 * own.operationsPerS, models: { keptBytes: 1 << 20 } });
-    // Neural networks were measured with these instructions, so that they are no faster by them.
+    // The board's neural network figures already use these instructions, so networks get no speed-up.
     const network: Work = { operations: 1e6, bytes: 1e3, modelBytes: 1e3 };
     expect(workDurationUs(network, dsp)).toBe(workDurationUs(network, own));
     expect(workDurationUs(network, own)).toBe(Math.ceil(1e6 / 0.35 / 128));
     const sleepy = acceleratorCatalogue["mcu-dsp"].build({ ...values, current: 1e-6 }, context)!;
-    expect(sleepy.activeA).toBe(0); // never gives charge back
+    expect(sleepy.activeA).toBe(0); // the added current is never negative
   });
 });

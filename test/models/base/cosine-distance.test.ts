@@ -15,13 +15,13 @@ test("distances worked out by hand", () => {
   expect(cosineDistance(int8([1, 0]), int8([1, 1]))).toBeCloseTo(0.2928932188134524, 15);
 });
 
-test("a zero vector has no direction", () => {
+test("a zero vector is at distance 0 from itself and 1 from any other", () => {
   expect(cosineDistance(int8([0, 0]), int8([0, 0]))).toBe(0);
   expect(cosineDistance(int8([0, 0]), int8([0, 5]))).toBe(1);
   expect(cosineDistance(int8([0, 5]), int8([0, 0]))).toBe(1);
 });
 
-test("symmetric, in [0, 2], zero to itself, and what the textbook formula gives", () => {
+test("is symmetric, in [0, 2], zero for equal vectors, and matches the textbook formula", () => {
   fc.assert(
     fc.property(trits(24), trits(24), (a, b) => {
       const distance = cosineDistance(a, b);
@@ -36,6 +36,6 @@ test("symmetric, in [0, 2], zero to itself, and what the textbook formula gives"
   );
 });
 
-test("vectors of different lengths have no distance", () => {
+test("throws for vectors of different lengths", () => {
   expect(() => cosineDistance(int8([1]), int8([1, 1]))).toThrow(RangeError);
 });

@@ -30,8 +30,8 @@ const VECTORS: readonly (readonly [length: number, hash: bigint])[] = [
 
 describe.each([
   ["Node", inNode],
-  ["pages", inPages],
-])("hashes of %s", (_name, { md5Hex, xxh3Hex }) => {
+  ["browsers", inPages],
+])("hashes in %s", (_name, { md5Hex, xxh3Hex }) => {
   it.each(VECTORS)("XXH3-64 of %i bytes is the official one, in one piece or several", (length, hash) => {
     const bytes = sanityBuffer(length);
     const digits = hash.toString(16).padStart(16, "0");
@@ -51,7 +51,7 @@ describe.each([
     expect(md5Hex([bytes, Uint8Array.of(0)])).not.toBe(digits);
   });
 
-  it("XXH3-64 is the same everywhere, also of many blocks", () => {
+  it("XXH3-64 matches the Node implementation, including multi-block input", () => {
     for (const length of [3, 4, 8, 9, 16, 17, 32, 33, 127, 128, 129, 240, 241, 1024, 1025, 100_003]) {
       expect(xxh3Hex([sanityBuffer(length)])).toBe(inNode.xxh3Hex([sanityBuffer(length)]));
     }

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { deriveKey, type RngKey, RngKeyArray, uniform } from "../../../models/base/random.ts";
 
-test("keys come back as they were given, and draw the same", () => {
+test("an RngKeyArray returns the keys it was given, which yield the same draws", () => {
   const words = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
   fc.assert(
     fc.property(fc.array(fc.record({ k0: words, k1: words })), fc.nat(2 ** 40), (given: RngKey[], ordinal) => {

@@ -49,7 +49,7 @@ describe("maths", () => {
     expect(bits(ours)).toBe(hex);
   });
 
-  it("would be caught one bit off", () => {
+  it("detects an error of one bit (broken twin)", () => {
     expect(bits(ln(2) + Number.EPSILON / 2)).not.toBe("3fe62e42fefa39ef");
   });
 
@@ -97,12 +97,12 @@ const hasFma =
   existsSync("/proc/cpuinfo") &&
   /\bfma\b/.test(readFileSync("/proc/cpuinfo", "utf8"));
 
-describe("another processor", () => {
-  it("gives the same bits, though the engine's own power function does not", () => {
+describe("a CPU without FMA", () => {
+  it("gives the same bits, although Math.pow does not", () => {
     const here = digests("");
     const older = digests("glibc.cpu.hwcaps=-FMA,-AVX2,-FMA4");
     expect(older.ours).toBe(here.ours);
-    // The broken twin: only where the C library can be told to behave like an older processor.
+    // The broken twin: it applies only where glibc can be configured to ignore FMA.
     if (hasFma && process.versions.node.startsWith("24.")) expect(older.engine).not.toBe(here.engine);
   });
 });

@@ -5,17 +5,17 @@ import { NameIndex } from "../../../models/base/name-index.ts";
 const alike = fc.integer({ min: 0, max: 300 }).map((n) => `node-${n}`);
 const any = fc.oneof(alike, fc.string({ unit: "grapheme" }));
 
-test("answers as a map of the names would", () => {
+test("looks up names like a Map", () => {
   fc.assert(
-    fc.property(fc.uniqueArray(any, { maxLength: 200 }), fc.array(any), (known, asked) => {
+    fc.property(fc.uniqueArray(any, { maxLength: 200 }), fc.array(any), (known, queries) => {
       const index = NameIndex.of(known.length, (at) => known[at]);
       const map = new Map(known.map((name, at) => [name, at]));
-      for (const name of [...known, ...asked]) expect(index.get(name)).toBe(map.get(name));
+      for (const name of [...known, ...queries]) expect(index.get(name)).toBe(map.get(name));
     }),
   );
 });
 
-/** Takes names in and out at random. @returns whether it answered as a map throughout */
+/** Adds and removes names. @returns whether the index agreed with a Map throughout */
 function isLikeMap(index: NameIndex, names: readonly string[], turns: readonly number[]): boolean {
   const map = new Map<string, number>();
   return turns.every((turn) => {
@@ -30,7 +30,7 @@ function isLikeMap(index: NameIndex, names: readonly string[], turns: readonly n
   });
 }
 
-/** Leaves a hole where a name was. */
+/** A broken twin that clears a slot without moving the entries probed after it. */
 class Torn extends NameIndex {
   override remove(name: string): void {
     const inner = this as unknown as { slots: Int32Array; findSlot(name: string): number };
@@ -41,11 +41,11 @@ class Torn extends NameIndex {
 const names = fc.uniqueArray(alike, { minLength: 1, maxLength: 60 });
 const turns = fc.array(fc.nat(1000), { maxLength: 300 });
 
-test("names come and go", () => {
+test("agrees with a Map through insertions and removals", () => {
   fc.assert(fc.property(names, turns, (known, order) => isLikeMap(new NameIndex((at) => known[at]), known, order)));
 });
 
-test("holes that names leave would hide others", () => {
+test("clearing a slot without repair hides other names (broken twin)", () => {
   const torn = fc.property(names, turns, (known, order) => isLikeMap(new Torn((at) => known[at]), known, order));
   expect(fc.check(torn, { numRuns: 200 }).failed).toBe(true);
 });

@@ -13,8 +13,8 @@ const several = fc
   .array(quantity, { minLength: 1, maxLength: 8 })
   .map((all) => new PackedQuantities(all.map((one) => ({ ...one, range: [one.low, one.low + one.step * one.steps] }))));
 
-describe("several quantities as one number", () => {
-  it("are told apart by it, to the last step", () => {
+describe("several quantities packed into one number", () => {
+  it("round-trip exactly at step resolution", () => {
     fc.assert(
       fc.property(several, fc.infiniteStream(fc.double({ min: 0, max: 0.999, noNaN: true })), (quantities, draws) => {
         const readings = quantities.all.map(

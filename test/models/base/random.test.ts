@@ -68,12 +68,12 @@ describe("draws", () => {
     }
   });
 
-  it("would be caught if they leaned", () => {
+  it("fail the uniformity test if biased (broken twin)", () => {
     const key = streamKey("chance", "node");
     expect(chiSquare((i) => uniform(key, i) * 0.98)).toBeGreaterThan(CHI_SQUARE_LIMIT);
   });
 
-  it("of two purposes have nothing to do with each other", () => {
+  it("for different purposes are uncorrelated", () => {
     const keys = PURPOSES.map((purpose) => streamKey("chance", purpose));
     expect(new Set(keys.map(show)).size).toBe(PURPOSES.length);
     for (let i = 1; i < keys.length; i++) {
@@ -85,13 +85,13 @@ describe("draws", () => {
     }
   });
 
-  it("would be caught if two purposes shared a key", () => {
+  it("fail the correlation test if two purposes share a key (broken twin)", () => {
     const key = streamKey("chance", "sensor");
     const draw = (n: number) => uniform(key, n);
     expect(correlation(draw, draw)).toBeGreaterThan(CORRELATION_LIMIT);
   });
 
-  it("of neighbouring ordinals have nothing to do with each other", () => {
+  it("with adjacent ordinals are uncorrelated", () => {
     const key = streamKey("chance", "link-loss");
     const r = correlation(
       (n) => uniform(key, n),
@@ -100,7 +100,7 @@ describe("draws", () => {
     expect(Math.abs(r)).toBeLessThan(CORRELATION_LIMIT);
   });
 
-  it("lie in [0, 1), repeat, and tell apart ordinals beyond 32 bits", () => {
+  it("lie in [0, 1), are repeatable, and distinguish ordinals beyond 32 bits", () => {
     const key = streamKey("chance", "boot");
     fc.assert(
       fc.property(fc.nat({ max: Number.MAX_SAFE_INTEGER }), (ordinal) => {
@@ -114,25 +114,25 @@ describe("draws", () => {
     );
   });
 
-  it("below a bound are integers below it, and reach each", () => {
+  it("from uniformBelow cover exactly the integers below the bound", () => {
     const key = streamKey("chance", "faults");
     const seen = new Set(Array.from({ length: 500 }, (_, i) => uniformBelow(key, i, 7)));
     expect([...seen].sort()).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 });
 
-describe("draws of several things at one instant", () => {
+describe("repeated draws at one instant", () => {
   const key = streamKey("chance", "link-loss");
   const instants = fc.nat({ max: Number.MAX_SAFE_INTEGER });
 
-  /** Draws of the first few things at many instants, ten years and the end of exact times among them. */
+  /** Draws for several repeat indices at many times, including ten years and the largest safe integer. */
   function drawsOf(draw: (key: RngKey, timeUs: number, repeat: number) => number): number[] {
     const corners = [2 ** 32 - 1, 2 ** 32, 3653 * 86_400_000_000, Number.MAX_SAFE_INTEGER];
     const times = [...Array.from({ length: 1000 }, (_, i) => i), ...corners];
     return times.flatMap((timeUs) => [0, 1, 2, 511, 512, 2 ** 31].map((repeat) => draw(key, timeUs, repeat)));
   }
 
-  it("are the usual ones for the first thing, and others for each further one", () => {
+  it("equal uniform() for repeat 0, and differ for each further repeat", () => {
     fc.assert(
       fc.property(instants, fc.integer({ min: 1, max: 2 ** 32 - 1 }), (timeUs, repeat) => {
         const u = uniformAt(key, timeUs, repeat);
@@ -148,34 +148,34 @@ describe("draws of several things at one instant", () => {
   const word = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
   const someKeys = fc.array(fc.record({ k0: word, k1: word }), { minLength: 1, maxLength: 100 });
 
-  /** Whether draws under keys side by side are those under each key, from the `from`-th on. */
-  function areThoseOfEach(keys: readonly RngKey[], from: number, timeUs: number, repeat: number, at: number): boolean {
+  /** Whether batched draws equal the individual draws for each key, starting at index `from`. */
+  function batchMatches(keys: readonly RngKey[], from: number, timeUs: number, repeat: number, at: number): boolean {
     const draws = new Float64Array(keys.length - from);
     const columns = Int32Array.from(keys.flatMap(({ k0, k1 }) => [k0, k1]));
     uniformsAt(columns, from, draws.length, at | 0, Math.floor(at / 2 ** 32), repeat, draws);
     return draws.every((draw, i) => draw === uniformAt(keys[from + i]!, timeUs, repeat));
   }
 
-  it("are the same under keys side by side", () => {
+  it("are the same when batched over several keys", () => {
     fc.assert(
       fc.property(someKeys, fc.nat(), instants, fc.nat(3), (keys, pick, timeUs, repeat) => {
-        expect(areThoseOfEach(keys, pick % keys.length, timeUs, repeat, timeUs)).toBe(true);
-        expect(areThoseOfEach(keys, pick % keys.length, timeUs, repeat, timeUs + 1)).toBe(false);
+        expect(batchMatches(keys, pick % keys.length, timeUs, repeat, timeUs)).toBe(true);
+        expect(batchMatches(keys, pick % keys.length, timeUs, repeat, timeUs + 1)).toBe(false);
       }),
     );
   });
 
-  it("never meet those of another instant", () => {
+  it("never collide with those of another instant", () => {
     const draws = drawsOf(uniformAt);
     expect(new Set(draws).size).toBe(draws.length);
   });
 
-  it("would be caught if a repeat were counted as time", () => {
+  it("collide if the repeat index is added to the time (broken twin)", () => {
     const draws = drawsOf((k, timeUs, repeat) => uniform(k, timeUs + repeat));
     expect(new Set(draws).size).toBeLessThan(draws.length);
   });
 
-  it("are uniform and have nothing to do with the first ones", () => {
+  it("are uniform and uncorrelated with the first draw", () => {
     const repeated = (n: number) => uniformAt(key, 7, n + 1);
     expect(chiSquare(repeated)).toBeLessThan(CHI_SQUARE_LIMIT);
     expect(chiSquare((n) => uniformAt(key, n, 1))).toBeLessThan(CHI_SQUARE_LIMIT);
@@ -194,7 +194,7 @@ describe("keys", () => {
     expect(streamKey("a", "node")).not.toEqual(streamKey("a", "boot"));
   });
 
-  it("differ wherever seeds do, in letters beyond ASCII too", () => {
+  it("differ for different seeds, including non-ASCII ones", () => {
     const seed = fc.string({ unit: "binary" });
     const areApart = (one: string, other: string) => show(streamKey(one, "node")) !== show(streamKey(other, "node"));
     expect(areApart("Gdańsk", "GdaDsk")).toBe(true);
@@ -208,13 +208,13 @@ describe("keys", () => {
     );
   });
 
-  it("of ASCII seeds are those of every version", () => {
+  it("of ASCII seeds are stable across versions", () => {
     expect(streamKey("hall-1", "node")).toEqual({ k0: 1162162079, k1: 1071028083 });
     expect(streamKey("1", "boot")).toEqual({ k0: 1812190404, k1: 829061778 });
     expect(setupStream("hall-1", "placement")()).toBe(0.6889451467947385);
   });
 
-  it("of names that begin alike, or differ only in trailing zeros, differ", () => {
+  it("differ for names with a common prefix or trailing NULs", () => {
     const parent = streamKey("chance", "node");
     fc.assert(
       fc.property(fc.string(), fc.string({ minLength: 1 }), (name, more) => {
@@ -227,14 +227,14 @@ describe("keys", () => {
   });
 
   it("would collide if the length were not absorbed", () => {
-    // The same eight-byte word: without its length, "a" and "a\0" could not be told apart.
+    // Both pad to the same eight-byte word, so only the length distinguishes "a" from "a\0".
     const padded = (name: string) => new TextEncoder().encode(name.padEnd(8, "\0")).join();
     expect(padded("a")).toBe(padded("a\0"));
     const parent = streamKey("chance", "node");
     expect(deriveKey(parent, "a")).not.toEqual(deriveKey(parent, "a\0"));
   });
 
-  it("do not come apart as concatenations: a key of (a, b) is none of (ab)", () => {
+  it("derived from a and then b differ from those derived from ab", () => {
     const parent = streamKey("chance", "node");
     fc.assert(
       fc.property(fc.string({ minLength: 1 }), fc.string({ minLength: 1 }), (a, b) => {

@@ -25,7 +25,7 @@ it("keeps control characters through terminal output", () => {
   expect(readBy("bash", printable(shellCommand(PRINT, ...words)))).toEqual(words);
 });
 
-it("would notice double quotes, which do not stop a substitution", () => {
+it("double quotes do not prevent command substitution (broken twin)", () => {
   expect(readBy("sh", `${PRINT} ${JSON.stringify("$(echo x)")}`)).toEqual(["x"]);
 });
 
@@ -35,7 +35,7 @@ it("quotes only where necessary", () => {
   );
 });
 
-it("agrees with the script of pages, which cannot import it", () => {
+it("agrees with the copy in the report page's script, which cannot import it", () => {
   const script = readFileSync(join(root, "reports/page/client/commands.mjs"), "utf8");
   const quote = new Function("path", `return ${/file\.textContent = (.*);/.exec(script)![1]}`);
   const paths = NAMES.map((name) => `/${name}`);

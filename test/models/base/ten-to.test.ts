@@ -4,7 +4,7 @@ import { pow, pow10 } from "../../../models/base/maths.ts";
 
 const special = [0, -0, 0.5, -0.5, 1, -1, 2, 3, 4, 7, -12, 300, -300, 308.3, -323.7, 1e300, -1e300, Number.MIN_VALUE];
 
-test("has the bits of the power of ten that the library gives", () => {
+test("pow10 is bit-identical to pow(10, y)", () => {
   const near = fc.double({ min: -40, max: 40, noNaN: true });
   fc.assert(
     fc.property(fc.oneof(near, fc.double()), (y) => {
@@ -16,6 +16,6 @@ test("has the bits of the power of ten that the library gives", () => {
     expect(pow10(y)).toBe(pow(10, y));
 });
 
-test("knows whole powers of ten exactly", () => {
+test("pow10 is exact for integer exponents up to 22", () => {
   for (let n = 0; n <= 22; n++) expect(pow10(n)).toBe(Number(`1e${n}`));
 });

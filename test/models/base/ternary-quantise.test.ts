@@ -63,7 +63,7 @@ describe("on Gaussian components", () => {
     expect(zerosOf(quantiseByDeviation(gaussian, 0.3))).toBeCloseTo(0.236, 3);
   });
 
-  test("the check can fail: a threshold off by a tenth shows", () => {
+  test("a threshold that is 10 % off is detected (broken twin)", () => {
     const trits = quantiseByDeviation(gaussian, 0.6 * 1.1);
     expect(Math.abs(zerosOf(trits) - 0.4515)).toBeGreaterThan(1e-3);
   });
@@ -71,7 +71,7 @@ describe("on Gaussian components", () => {
 
 const components = fc.array(fc.double({ min: -1e3, max: 1e3, noNaN: true }), { minLength: 1, maxLength: 50 });
 
-test("signs are kept, and what is kept is larger than what is not", () => {
+test("signs are kept, and only the smallest components are zeroed", () => {
   fc.assert(
     fc.property(components, fc.double({ min: 0, max: 1, noNaN: true }), (vector, part) => {
       for (const trits of [quantiseByDeviation(vector, part), quantiseByQuantile(vector, part)]) {

@@ -28,7 +28,7 @@ describe("Threefry-2x32-20", () => {
     expect([...lanes]).toEqual([0x1cb996fc, 0xbb002be7]);
   });
 
-  it("gives the published answers for many at a time, and touches no more", () => {
+  it("gives the published answers in a batch, and leaves later entries untouched", () => {
     const quadruples = Int32Array.from([...KNOWN_ANSWERS, [1, 2, 3, 4]].flatMap((vector) => vector.slice(0, 4)));
     threefryEach(quadruples, KNOWN_ANSWERS.length);
     KNOWN_ANSWERS.forEach(([, , , , x0, x1], i) => {
@@ -37,7 +37,7 @@ describe("Threefry-2x32-20", () => {
     expect([...quadruples.slice(-4)]).toEqual([1, 2, 3, 4]);
   });
 
-  it("would be caught with key and counter in the wrong places", () => {
+  it("fails the known answers with key and counter swapped (broken twin)", () => {
     expect(agreeing((k0, k1, c0, c1) => threefry(c0, c1, k0, k1))).toBeLessThan(KNOWN_ANSWERS.length);
   });
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { utf8Bytes } from "../../../models/base/bytes.ts";
 
-it("the UTF-8 of any text is what the platform's encoder makes of it", () => {
+it("utf8Bytes agrees with TextEncoder for any text", () => {
   const text = fc.oneof(fc.string(), fc.string({ unit: "binary" }), fc.constantFrom("20 °C", "\u007f\u0080", "\ud800"));
   fc.assert(
     fc.property(text, (one) => {

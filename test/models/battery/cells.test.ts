@@ -12,13 +12,13 @@ const mAh = (kind: keyof typeof cells, use: { temperature?: number; cutOff?: num
   return cells[kind].build(values, { minimumV }).capacityC / 3.6;
 };
 
-describe("cells by name", () => {
-  it.each(Object.keys(cells) as (keyof typeof cells)[])("%s obeys the laws of batteries", (kind) => {
+describe("named cells", () => {
+  it.each(Object.keys(cells) as (keyof typeof cells)[])("%s obeys the battery laws", (kind) => {
     const battery = cells[kind].build({ temperature: undefined, cutOff: undefined, ...AGEING, solar: undefined });
     fc.assert(fc.property(loads, (profile) => checkBatteryLaws(battery, profile)));
   });
 
-  it("give what their data sheets print", () => {
+  it("have the capacities in their data sheets", () => {
     expect(mAh("cr2032", {})).toBeCloseTo(225, 9);
     expect(mAh("cr2477", {})).toBeCloseTo(1000, 9);
     expect(mAh("cr2032", { temperature: -10 }) / mAh("cr2032", {})).toBeCloseTo(1109 / 1150, 2); // hours at 15 kΩ
@@ -27,7 +27,7 @@ describe("cells by name", () => {
     expect(mAh("2-aa-alkaline", { cutOff: 2.4 })).toBeCloseTo((2850 * 35) / 52.6, -1); // hours at 50 mA
   });
 
-  it("give less in frost where the scenario does not say how cold it gets, and the unknown cell least of all", () => {
+  it("derate for frost in the worst case if no temperature is set, down to the generic worst-case share", () => {
     const share = (kind: keyof typeof cells, temperature?: number) =>
       cells[kind].build({ temperature, cutOff: undefined, ...AGEING, solar: undefined }).leastShare;
     const all = (Object.keys(cells) as (keyof typeof cells)[]).map((kind) => share(kind));
@@ -36,13 +36,13 @@ describe("cells by name", () => {
     expect(share("2-aa-alkaline", 20)).toBe(1);
   });
 
-  it("end where the board gives up, unless the scenario says where", () => {
+  it("cut off at the board's minimum voltage unless cutOff is set", () => {
     expect(mAh("2-aa-alkaline", {}, 2.1)).toBe(mAh("2-aa-alkaline", { cutOff: 2.1 }));
     expect(mAh("2-aa-alkaline", { cutOff: 2.4 }, 1.7)).toBe(mAh("2-aa-alkaline", { cutOff: 2.4 }));
     expect(() => mAh("cr2032", {}, 3.1)).toThrow("found 3.1 V of the board; expected less than 2.97 V");
   });
 
-  it("in series have more voltage, so that more comes out above a board's lowest", () => {
+  it("in series deliver more charge above the board's minimum voltage", () => {
     expect(mAh("3-aa-alkaline", { cutOff: 3.6 })).toBe(mAh("2-aa-alkaline", { cutOff: 2.4 }));
     expect(mAh("4-aa-lithium", {})).toBe(mAh("2-aa-lithium", {}));
     const esp32 = [2, 3, 4].map((n) => () => mAh(`${n}-aa-alkaline` as "2-aa-alkaline", {}, 3) / 2850);
@@ -51,12 +51,12 @@ describe("cells by name", () => {
     expect(esp32[2]!()).toBe(1);
   });
 
-  it("in pouches end where their protection does", () => {
+  it("of LiPo type cut off at their protection voltage", () => {
     expect(mAh("lipo-1200", {}, 2.5)).toBeCloseTo(1200, 9);
     expect(mAh("lipo-500", { cutOff: 3.4 }) / 500).toBeCloseTo(0.982, 3);
   });
 
-  it("give no more the higher the cut-off is", () => {
+  it("never deliver more charge at a higher cut-off", () => {
     const volts = fc.double({ min: 0.5, max: 2.9, noNaN: true });
     const kinds = fc.constantFrom<keyof typeof cells>(
       "cr2032",
@@ -73,7 +73,7 @@ describe("cells by name", () => {
     expect(holds((_, cutOff) => cutOff)).toBe(false); // the broken twin: a cut-off taken for a charge
   });
 
-  it("are read between the points of a curve along a line, and beyond its ends at the nearest", () => {
+  it("interpolate their curves linearly, and clamp beyond the ends", () => {
     const sheet = {
       capacityMah: 1000,
       byTemperature: [

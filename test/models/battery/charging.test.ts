@@ -11,23 +11,23 @@ const LEAKING = { leakA: 1e-4, shelfLifeS: 1e9 };
 const batteries = {
   linear: createLinearBattery(7200),
   "linear, losing charge": createLinearBattery(7200, LEAKING),
-  "of two wells": createKibam(CELL, undefined, true),
-  "of two wells, losing charge": createKibam(CELL, LEAKING, true),
+  kinetic: createKibam(CELL, undefined, true),
+  "kinetic, losing charge": createKibam(CELL, LEAKING, true),
 };
 
 describe.each(Object.entries(batteries))("a battery that is charged: %s", (_name, battery) => {
-  it("neither makes charge nor loses any, whatever comes and goes", () => {
+  it("conserves charge for any load and charging profile", () => {
     fc.assert(
       fc.property(flows, (profile) => checkChargingLaws(battery, profile)),
       { numRuns: 300 },
     );
   });
 
-  it("obeys the laws of batteries while nothing charges it", () => {
+  it("obeys the battery laws when not charging", () => {
     fc.assert(fc.property(loads, (profile) => checkBatteryLaws(battery, profile)));
   });
 
-  it("comes back from empty to full, and then takes no more than it loses", () => {
+  it("recharges from empty to full, and then accepts only its self-discharge", () => {
     const state = createFullState(battery);
     battery.draw(state, 0, { currentA: 1, durationS: 1e5 });
     expect(battery.remainingC(state, 0)).toBe(0);
@@ -37,8 +37,8 @@ describe.each(Object.entries(batteries))("a battery that is charged: %s", (_name
   });
 });
 
-describe("a battery of two wells", () => {
-  it("is charged as a fine-grained integration of its wells has it, also once the first is full", () => {
+describe("a kinetic battery", () => {
+  it("charges like a numerical integration of its two wells, including after the first is full", () => {
     const battery = createKibam(CELL, undefined, true);
     const state = createFullState(battery);
     battery.draw(state, 0, { currentA: 0.96, durationS: 5000 });
@@ -63,7 +63,7 @@ describe("a battery of two wells", () => {
   });
 });
 
-describe("the laws of charging catch", () => {
+describe("the charging laws catch", () => {
   const sound = createLinearBattery(7200);
   const profile = [
     { currentA: 1, durationS: 1000 },
@@ -71,14 +71,14 @@ describe("the laws of charging catch", () => {
     { currentA: -1, durationS: 1000 },
   ];
   const twins: { readonly [name: string]: BatteryModel } = {
-    "a battery that keeps what has no room": {
+    "a battery that charges beyond its capacity": {
       ...sound,
       charge: (states, at, { currentA, durationS }) => {
         states[at] += currentA * durationS;
         return currentA * durationS;
       },
     },
-    "a battery that takes charge and does not hold it": {
+    "a battery that loses part of the accepted charge": {
       ...sound,
       charge: (states, at, source) => {
         const takenC = sound.charge(states, at, source);
@@ -88,7 +88,7 @@ describe("the laws of charging catch", () => {
     },
     "a battery that stops early": { ...sound, charge: () => 0 },
   };
-  it("nothing in the sound one", () => checkChargingLaws(sound, profile));
+  it("nothing in the correct battery", () => checkChargingLaws(sound, profile));
   it.each(Object.entries(twins))("%s", (_name, twin) => {
     expect(() => checkChargingLaws(twin, profile)).toThrow();
   });

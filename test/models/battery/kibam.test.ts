@@ -31,7 +31,7 @@ function lifetimeMin(battery: BatteryModel, cycle: readonly Load[]): number {
 const minutes = (currentMa: number, count: number): Load => ({ currentA: currentMa / 1000, durationS: 60 * count });
 
 describe("the kinetic battery model", () => {
-  it("obeys the laws of batteries", () => {
+  it("obeys the battery laws", () => {
     fc.assert(fc.property(loads, (profile) => checkBatteryLaws(createKibam(rao), profile)));
     fc.assert(fc.property(loads, (profile) => checkBatteryLaws(scheduled(11), profile)));
     fc.assert(fc.property(loads, (profile) => checkBatteryLaws(createKibam(rao, LEAKING), profile)));
@@ -122,7 +122,7 @@ describe("the kinetic battery model", () => {
 });
 
 describe("the battery laws catch", () => {
-  it("a kinetic battery that forgets its gap when a draw is split", () => {
+  it("a kinetic battery that resets its height difference when a draw is split", () => {
     const sound = createKibam(rao);
     const twin: BatteryModel = {
       ...sound,
@@ -134,7 +134,7 @@ describe("the battery laws catch", () => {
     expect(() => checkBatteryLaws(twin, [{ currentA: 0.9, durationS: 1000 }])).toThrow("split");
   });
 
-  it("a kinetic battery that needs more room than it says, and one that keeps its gap at the front", () => {
+  it("a kinetic battery that understates its state size, and one that writes outside its state", () => {
     const sound = createKibam(rao);
     const profile = [{ currentA: 0.9, durationS: 1000 }];
     expect(() => checkBatteryLaws({ ...sound, stateNumbers: 1 }, profile)).toThrow("capacity");

@@ -6,13 +6,13 @@ import { checkBatteryLaws, drawn } from "../../support/laws/battery.ts";
 import { loads } from "./loads.ts";
 
 describe("the linear battery", () => {
-  it("obeys the laws of batteries", () => {
+  it("obeys the battery laws", () => {
     fc.assert(fc.property(loads, (profile) => checkBatteryLaws(createLinearBattery(7200), profile)));
     const leaking = createLinearBattery(7200, { leakA: 1e-5, shelfLifeS: 1e8 });
     fc.assert(fc.property(loads, (profile) => checkBatteryLaws(leaking, profile)));
   });
 
-  it("loses by itself what its settings say: 1 % of 2000 mAh a year, under a load or at rest", () => {
+  it("self-discharges as configured: 1 % of 2000 mAh per year, under load or at rest", () => {
     const battery = linear.build({ capacity: 7200, selfDischarge: 0.01, shelfLife: 3650 }, undefined);
     const yearS = 365 * 86_400;
     expect(battery.remainingC(drawn(battery, createFullState(battery), 0, yearS), 0)).toBeCloseTo(7200 - 72, 9);
@@ -24,12 +24,12 @@ describe("the linear battery", () => {
     expect(battery.shelfLifeS / yearS).toBe(10);
   });
 
-  it("lasts charge over current: 2000 mAh at 6.53 mA are 12.76 days", () => {
+  it("lasts capacity divided by current: 2000 mAh at 6.53 mA is 12.76 days", () => {
     const battery = linear.build({ capacity: 7200, selfDischarge: 0, shelfLife: 3650 }, undefined);
     expect(battery.secondsToEmpty(createFullState(battery), 0, 6.53e-3) / 86400).toBeCloseTo(12.762, 3);
   });
 
-  it("refuses loads that make no sense", () => {
+  it("rejects negative and NaN loads", () => {
     const battery = createLinearBattery(10);
     const state = createFullState(battery);
     expect(() => drawn(battery, state, -1, 1)).toThrow(RangeError);
@@ -48,7 +48,7 @@ describe("the battery laws catch", () => {
     { currentA: 0, durationS: 10 },
   ];
   const twins = {
-    "a battery that keeps the charge that it says it loses": { ...sound, leakA: 1e-3 },
+    "a battery that declares self-discharge but does not apply it": { ...sound, leakA: 1e-3 },
     "a battery that charges itself": {
       ...sound,
       draw: (states: Float64Array, at: number, load: Load) => {
@@ -56,7 +56,7 @@ describe("the battery laws catch", () => {
         else sound.draw(states, at, load);
       },
     },
-    "a battery that books by the call": {
+    "a battery that loses a fixed charge per call": {
       ...sound,
       draw: (states: Float64Array, at: number, { currentA, durationS }: Load) => {
         states[at] = Math.max(0, states[at] - currentA * durationS - 1e-3);
@@ -71,7 +71,7 @@ describe("the battery laws catch", () => {
       secondsToEmpty: (states: Float64Array, at: number, i: number) => 1.001 * sound.secondsToEmpty(states, at, i),
     },
   };
-  it("nothing in the sound one", () => checkBatteryLaws(sound, profile));
+  it("nothing in the correct battery", () => checkBatteryLaws(sound, profile));
   it.each(Object.entries(twins))("%s", (_name, twin) => {
     expect(() => checkBatteryLaws(twin, profile)).toThrow();
   });

@@ -1,4 +1,4 @@
-/** Profiles of loads as a node might cause them: rests, µA asleep, mA awake, and amperes to reach the end. */
+/** Load profiles: rest, µA asleep, mA awake, and amperes to empty the battery. */
 import fc from "fast-check";
 
 const currentA = fc.oneof(
@@ -11,7 +11,7 @@ const durationS = fc.oneof(fc.double({ min: 1e-6, max: 1, noNaN: true }), fc.dou
 
 export const loads = fc.array(fc.record({ currentA, durationS }), { minLength: 1, maxLength: 12 });
 
-/** The same with charging currents, below zero, between them. */
+/** Load profiles that also include charging (negative) currents. */
 export const flows = fc.array(
   fc.record({
     currentA: fc.oneof(

@@ -10,9 +10,9 @@ function checkBoardLaws(board: Board): void {
   for (const { transmitA, receiveA } of Object.values(board.radios)) {
     for (let i = 1; i < transmitA.length; i++) {
       if (transmitA[i][0] <= transmitA[i - 1][0]) throw new Error("powers do not ascend");
-      if (transmitA[i][1] < transmitA[i - 1][1]) throw new Error("sending louder is cheaper");
+      if (transmitA[i][1] < transmitA[i - 1][1]) throw new Error("current falls as transmit power rises");
     }
-    // An idle computer listens: its network's power is part of its own.
+    // An idle computer keeps receiving, so its idle current includes the network interface.
     const isLess = wired === undefined ? board.sleepA < receiveA : board.sleepA === receiveA;
     if (!(board.sleepA < board.cpuA && isLess)) throw new Error("nothing draws less than sleep");
   }
@@ -25,7 +25,7 @@ function checkBoardLaws(board: Board): void {
 describe("the boards", () => {
   it.each(Object.entries(boardCatalogue))("%s is consistent", (_name, board) => checkBoardLaws(board));
 
-  it("a board with shuffled powers is caught", () => {
+  it("fail the consistency check with reversed power levels or implausible currents (broken twins)", () => {
     const { nrf52840, "t-beam": tBeam } = boardCatalogue;
     const radio = nrf52840.radios.ieee802154;
     expect(() =>
@@ -36,7 +36,7 @@ describe("the boards", () => {
     expect(() => checkBoardLaws({ ...tBeam, radios: { lora } })).toThrow("detection above");
   });
 
-  it("draw what their data sheets say", () => {
+  it("have the currents in their data sheets", () => {
     const { nrf52840, telosb } = boardCatalogue;
     expect([nrf52840.sleepA, nrf52840.cpuA, nrf52840.radios.ieee802154.receiveA]).toEqual([3.16e-6, 3.3e-3, 6.53e-3]);
     expect(nrf52840.radios.ieee802154.transmitA).toContainEqual([0, 6.4e-3]);
@@ -44,14 +44,14 @@ describe("the boards", () => {
     expect(telosb.radios.ieee802154.transmitA).toContainEqual([0, 17.4e-3]);
   });
 
-  it("send a 127-byte IEEE 802.15.4 frame for what V · I · t says: 81.7 µJ and 222 µJ", () => {
+  it("use V · I · t to send a 127-byte IEEE 802.15.4 frame: 81.7 µJ and 222 µJ", () => {
     const energyUj = (board: Board) =>
       board.supplyV * new Map(boardRadio(board, "ieee802154").transmitA).get(0)! * 4256;
     expect(energyUj(boardCatalogue.nrf52840)).toBeCloseTo(81.7, 1);
     expect(energyUj(boardCatalogue.telosb)).toBeCloseTo(222.2, 1);
   });
 
-  it("draw with a LoRa transceiver what its data sheet says, on top of the sleeping rest", () => {
+  it("add the LoRa transceiver's data sheet current to the board's sleep current", () => {
     const { rak4631, "t-beam": tBeam, "heltec-v3": heltec } = boardCatalogue;
     expect(rak4631.radios.lora.receiveA).toBe(5.3e-3 + 3.16e-6);
     expect(rak4631.radios.lora.transmitA).toContainEqual([22, 117.9e-3 + 3.16e-6]);
@@ -60,7 +60,7 @@ describe("the boards", () => {
     expect(heltec.radios.lora.receiveA).toBe(9.93e-3);
   });
 
-  it("draw under the firmware of a mesh what was measured with it, sending included", () => {
+  it("use the currents measured with a mesh firmware, including when transmitting", () => {
     const { rak4631, nrf52840 } = boardCatalogue;
     const drawn = (sleep: "none" | "light") => boardRadio(withFirmwareCurrents(rak4631, "meshcore", sleep), "lora");
     expect([drawn("none").receiveA, drawn("light").receiveA]).toEqual([12e-3, 7.5e-3]);
@@ -70,14 +70,14 @@ describe("the boards", () => {
     expect(withFirmwareCurrents(nrf52840, "meshcore", "none")).toBe(nrf52840);
   });
 
-  it("draw what their owner measured while listening, whatever the firmware", () => {
+  it("apply user-measured currents, whatever the firmware", () => {
     const own = withCurrents(boardCatalogue.rak4631, { receive: 6e-3 });
     expect(boardRadio(withFirmwareCurrents(own, "meshcore", "none"), "lora").receiveA).toBe(6e-3);
     const thirsty = withCurrents(boardCatalogue.rak4631, { sleep: boardCatalogue.rak4631.sleepA + 1e-3 });
     expect(boardRadio(withFirmwareCurrents(thirsty, "meshcore", "none"), "lora").receiveA).toBeCloseTo(13e-3, 12);
   });
 
-  it("draw over bare links what their first radio does, and nothing for a radio that they lack", () => {
+  it("use their first radio for abstract links, and throw for a radio that they lack", () => {
     const { rak4631, "t-beam": tBeam } = boardCatalogue;
     expect(radioFiguresForMedium(rak4631, "links")).toBe(boardCatalogue.nrf52840.radios.ieee802154);
     expect(radioFiguresForMedium(tBeam, "links")).toBe(tBeam.radios.lora);

@@ -42,11 +42,11 @@ describe("outage probability", () => {
     ["log-normal", { frame: { deviationDb: 8 } }, (db) => normalBelow(db / 8)],
     ["log-normal and slow", { frame: { deviationDb: 3 }, slow: SLOW }, (db) => normalBelow(db / 5)],
     [
-      "a link's own",
+      "per-link",
       { frame: { ...STEADY, kFactor: 4 }, linkDeviationsDb: new Map([[1, 6]]) },
       (db) => normalBelow(db / 6),
     ],
-  ])("of %s fading follows the closed form, drawn and averaged", (_, options, outage) => {
+  ])("of %s fading matches the closed form, both sampled and averaged", (_, options, outage) => {
     const fading = fadingOf(options);
     const levels = levelsDb(fading, 3 * HOUR_US);
     const averaged = fading.average((snrDb) => (snrDb === 0 ? 0.5 : +(snrDb < 0)));
@@ -55,11 +55,11 @@ describe("outage probability", () => {
       expect(averaged(0, 1, -db)).toBeCloseTo(outage(db), 3);
     }
     expect(1 - outage(fading.marginDb)).toBeCloseTo(0.01, 2);
-    // The broken twin: half a decibel is noticed.
+    // The broken twin: an offset of 0.5 dB is detected.
     expect(agrees(below(levels, 0.5), outage(0))).toBe(false);
   });
 
-  it("of Rician and slow fading together is the same drawn and averaged", () => {
+  it("of combined Rician and slow fading is the same sampled and averaged", () => {
     const fading = fadingOf({ frame: { ...STEADY, kFactor: 4 }, slow: SLOW });
     const averaged = fading.average((snrDb) => (snrDb === 0 ? 0.5 : +(snrDb < 0)));
     expect(agrees(below(levelsDb(fading, 3 * HOUR_US), -6), averaged(0, 1, 6))).toBe(true);
@@ -78,7 +78,7 @@ describe("slow fading", () => {
   });
 
   // Rice's formula: a level of z deviations is crossed downwards at the rate √(−ρ″(0)) e^(−z²/2) / 2π.
-  it.each([0, -1, -1.5])("stays below %d deviations as long as Rice's formula says", (z) => {
+  it.each([0, -1, -1.5])("has the mean fade duration of Rice's formula at %d standard deviations", (z) => {
     const db = z * SLOW.deviationDb;
     const fades = levels.filter((level, i) => level < db && levels[i - 1] >= db).length;
     const hours = (below(levels, db) * levels.length) / STEPS / fades;
@@ -87,23 +87,23 @@ describe("slow fading", () => {
   });
 });
 
-describe("keys", () => {
+describe("fading processes", () => {
   const both = { frame: { deviationDb: 3 }, slow: SLOW };
   const few = (fading, from, to) => levelsDb(fading, 3 * HOUR_US, from, to, 5000);
 
-  it("share the slow part between directions, and nothing between links", () => {
+  it("share the slow component between directions, and are independent between links", () => {
     const fading = fadingOf(both);
     expect(correlation(few(fading, 0, 1), few(fading, 1, 0))).toBeCloseTo(16 / 25, 1);
     expect(correlation(few(fading, 0, 1), few(fading, 0, 2))).toBeCloseTo(0, 1);
   });
 
-  it("give a link the same fades whatever the other nodes and earlier draws", () => {
+  it("do not depend on other nodes or earlier draws", () => {
     const other = fadingOf(both, ["x", "b", "y", "a"]);
     few(other, 0, 1);
     expect(few(other, 3, 1)).toEqual(few(fadingOf(both), 0, 1));
   });
 
-  it("are not made if nothing fades", () => {
+  it("are not created if all deviations are zero", () => {
     expect(fadingOf({ slow: { ...SLOW, deviationDb: 0 }, linkDeviationsDb: new Map([[1, 0]]) })).toBeUndefined();
   });
 });

@@ -15,7 +15,7 @@ function lossWith(changes: Partial<typeof NS3>, nodeKeys = KEYS): PathLoss {
 }
 
 describe("log-distance loss", () => {
-  test("30 dB a decade at exponent 3, flat within the reference distance", () => {
+  test("rises 30 dB per decade at exponent 3, and is flat within the reference distance", () => {
     const loss = lossWith({});
     expect(loss.lossDb(0, 1, 1)).toBe(46.6777);
     expect(loss.lossDb(0, 1, 0)).toBe(46.6777);
@@ -44,7 +44,7 @@ describe("log-distance loss", () => {
   });
 });
 
-describe("fades", () => {
+describe("shadowing values", () => {
   const fades = (loss: PathLoss, reversed = false): number[] => {
     const found: number[] = [];
     for (let a = 0; a < 100; a++)
@@ -54,7 +54,7 @@ describe("fades", () => {
   const deviation = (values: readonly number[]): number =>
     Math.sqrt(values.reduce((s, v) => s + v * v, 0) / values.length);
 
-  test("have the standard deviation asked for", () => {
+  test("have the configured standard deviation", () => {
     const values = fades(lossWith({ shadowing: 4 }));
     // 5,000 draws: the standard error of the deviation is 1 %.
     expect(deviation(values) / 4).toBeGreaterThan(0.96);
@@ -62,7 +62,7 @@ describe("fades", () => {
     expect(Math.abs(values.reduce((s, v) => s + v, 0) / values.length)).toBeLessThan(0.25);
   });
 
-  test("are the same in both directions, unless asymmetry is asked for", () => {
+  test("are the same in both directions unless asymmetry is set", () => {
     expect(fades(lossWith({ shadowing: 4 }))).toEqual(fades(lossWith({ shadowing: 4 }), true));
     const loss = lossWith({ shadowing: 4, asymmetry: 1 });
     const there = fades(loss);
@@ -72,7 +72,7 @@ describe("fades", () => {
     expect(difference).toBeLessThan(1.04);
   });
 
-  test("belong to the two nodes, wherever they stand in the list", () => {
+  test("depend on the node pair, not on the nodes' indices", () => {
     const few = lossWith({ shadowing: 4, asymmetry: 1 }, [KEYS[7], KEYS[3]]);
     const all = lossWith({ shadowing: 4, asymmetry: 1 });
     expect(few.lossDb(0, 1, 20)).toBe(all.lossDb(7, 3, 20));

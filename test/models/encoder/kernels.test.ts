@@ -19,7 +19,7 @@ const matrix = fc.tuple(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max
 );
 
 describe("the ternary kernel", () => {
-  it("multiplies as a plain product of matrix and vector does", () => {
+  it("equals a plain matrix-vector product", () => {
     fc.assert(
       fc.property(matrix, ({ rows, columns, weights, input }) => {
         const output = new Int32Array(rows);
@@ -32,7 +32,7 @@ describe("the ternary kernel", () => {
     );
   });
 
-  it("does what it counts: one addition for each weight that is not zero, and every byte that crosses the bus", () => {
+  it("counts its work exactly: one addition per non-zero weight, and every byte transferred", () => {
     fc.assert(
       fc.property(matrix, ({ rows, columns, weights, input }) => {
         const packed = new TernaryMatrix(weights, rows, columns);
@@ -62,7 +62,7 @@ describe("the ternary kernel", () => {
   });
 });
 
-describe("an encoder states what its kernel does", () => {
+describe("an encoder's declared work matches its kernel", () => {
   const dimensions = 384;
   const context = { key: streamKey("any", "encoder"), earlyRange: undefined };
   const vector = (meter: Meter) => metered(new Int8Array(dimensions).fill(1), meter);
@@ -85,7 +85,7 @@ describe("an encoder states what its kernel does", () => {
     expect(work).toEqual({ operations: 2 * dimensions, bytes: meter.bytes, forAccelerator: true });
   });
 
-  it("a transformer, run in small", () => {
+  it("a small transformer", () => {
     const [layers, width, inner, tokens] = [2, 6, 10, 3];
     const tally = new WorkCounter();
     const times = (outputs: number, inputs: number) => {
@@ -95,8 +95,8 @@ describe("an encoder states what its kernel does", () => {
       times(4 * width, width); // queries, keys, values, output
       times(inner, width);
       times(width, inner);
-      times(tokens, width); // how much it minds each token
-      times(width, tokens); // and what it takes from them
+      times(tokens, width); // attention scores
+      times(width, tokens); // weighted sum of the values
     }
     const work = transformerWork({ layers, width, inner, bitsPerWeight: 8 }, tokens);
     expect(work.operations).toBe(tally.operations);

@@ -7,8 +7,8 @@ const encoder = new LetterGrams();
 const distance = (a: string, b: string) =>
   cosineDistance(quantiseToInt8(encoder.vectorOf(a)), quantiseToInt8(encoder.vectorOf(b)));
 
-describe("vectors of letters", () => {
-  it("are near where texts share letters, and far where they do not", () => {
+describe("letter n-gram vectors", () => {
+  it("are close for texts that share letters, and distant otherwise", () => {
     const text = "Bearing 3 is too hot";
     expect(distance(text, "  bearing 3\tis TOO hot\n")).toBe(0);
     expect(distance("\u00D6l fehlt", "O\u0308l fehlt")).toBe(0); // Ö as one character, and as O with two dots
@@ -26,7 +26,7 @@ describe("vectors of letters", () => {
     expect(encoder.workOf("")).toMatchObject({ operations: 0, bytes: 0 });
   });
 
-  it("cost the same for each letter more", () => {
+  it("cost a constant amount per additional letter", () => {
     const operations = (text: string) => encoder.workOf(text).operations;
     expect(operations("abc") - operations("ab")).toBe(operations("abcdef") - operations("abcde"));
     expect(operations("abc") - operations("ab")).toBeLessThan(40);

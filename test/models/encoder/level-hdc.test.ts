@@ -28,20 +28,20 @@ describe("the codebook", () => {
         const [x, y] = [codebook.codeword(i), codebook.codeword(j)];
         expect(Math.abs(cosineDistance(x.components, y.components) - expected)).toBeLessThan(1e-12);
         expect(codebook.distance(x, y)).toBe(cosineDistance(x.components, y.components));
-        // The same numbers in foreign objects take the long way.
+        // Equal components in another object bypass the fast path.
         expect(codebook.distance({ components: x.components }, y)).toBe(codebook.distance(x, y));
       }),
     );
   });
 
-  test("the law is broken by a codebook that flips a position twice", () => {
+  test("the distance law fails for a codebook that flips a position twice (broken twin)", () => {
     const codebook = new LevelCodebook(key, 384, 193);
     const broken = codebook.codeword(100).components.slice();
     broken[broken.findIndex((sign, i) => sign !== codebook.codeword(0).components[i])] *= -1;
     expect(cosineDistance(codebook.codeword(0).components, broken)).not.toBe(100 / 192);
   });
 
-  test("one key, one codebook; another key, another", () => {
+  test("is determined by its key", () => {
     const [a, b] = [new LevelCodebook(key, 64, 5), new LevelCodebook(key, 64, 5)];
     const other = new LevelCodebook(streamKey("other", "encoder"), 64, 5);
     for (let level = 0; level < 5; level++) {
@@ -56,7 +56,7 @@ describe("the codebook", () => {
     expect([...codebook.codeword(7).components].every((x) => x === 1 || x === -1)).toBe(true);
   });
 
-  test("recognises its own codewords as the same objects, and disturbed ones as near as they are", () => {
+  test("recognises a copy of a codeword as the interned object", () => {
     const codebook = new LevelCodebook(key, 384, 193);
     fc.assert(
       fc.property(fc.nat(192), (level) => {
@@ -66,7 +66,7 @@ describe("the codebook", () => {
     );
   });
 
-  test("the nearest level is the one that trying all of them finds", () => {
+  test("finds the same nearest level as an exhaustive search", () => {
     const codebook = new LevelCodebook(key, 48, 25);
     const components = fc.array(fc.integer({ min: -2, max: 2 }), { minLength: 48, maxLength: 48 });
     fc.assert(
@@ -84,7 +84,7 @@ describe("the codebook", () => {
     );
   });
 
-  test("what cannot be shared equally is refused", () => {
+  test("rejects dimensions that do not divide evenly among levels, and levels out of range", () => {
     expect(() => new LevelCodebook(key, 384, 194)).toThrow(RangeError);
     expect(() => new LevelCodebook(key, 7, 2)).toThrow(RangeError);
     expect(() => new LevelCodebook(key, 384, 1)).toThrow(RangeError);
@@ -93,36 +93,36 @@ describe("the codebook", () => {
 });
 
 describe("the encoder", () => {
-  test("level grid worked out by hand: [20, 80] in 7 levels is every 10", () => {
-    const made = encoder([20, 80], 7);
-    const levels = [-1e9, 19, 20, 24.9, 25, 34.9, 50, 54.9, 55, 75, 79, 80, 81].map((x) => made.levelOf(x));
+  test("matches a hand-calculated grid: 7 levels over [20, 80] are 10 apart", () => {
+    const hdc = encoder([20, 80], 7);
+    const levels = [-1e9, 19, 20, 24.9, 25, 34.9, 50, 54.9, 55, 75, 79, 80, 81].map((x) => hdc.levelOf(x));
     expect(levels).toEqual([0, 0, 0, 0, 1, 1, 3, 3, 4, 6, 6, 6, 6]);
-    expect([0, 1, 2, 3, 4, 5, 6].map((level) => made.valueOf(level))).toEqual([20, 30, 40, 50, 60, 70, 80]);
-    expect(made.distance(made.encode(20), made.encode(80))).toBe(1);
-    expect(made.distance(made.encode(30), made.encode(61))).toBe(0.5);
-    expect(made.distanceInSensorUnits(0.35)).toBe(21);
+    expect([0, 1, 2, 3, 4, 5, 6].map((level) => hdc.valueOf(level))).toEqual([20, 30, 40, 50, 60, 70, 80]);
+    expect(hdc.distance(hdc.encode(20), hdc.encode(80))).toBe(1);
+    expect(hdc.distance(hdc.encode(30), hdc.encode(61))).toBe(0.5);
+    expect(hdc.distanceInSensorUnits(0.35)).toBe(21);
   });
 
   test("by default it has one level more than half the dimensions", () => {
     expect(encoder([0, 1]).levels).toBe(193);
   });
 
-  test("what is decoded is within half a level of what was encoded", () => {
-    const made = encoder([20, 80]);
+  test("round-trips a value to within half a level", () => {
+    const hdc = encoder([20, 80]);
     const half = 60 / 192 / 2;
     fc.assert(
       fc.property(fc.double({ min: 20, max: 80, noNaN: true }), (value) => {
-        expect(Math.abs(made.decode(made.encode(value).components) - value)).toBeLessThanOrEqual(half + 1e-12);
+        expect(Math.abs(hdc.decode(hdc.encode(value).components) - value)).toBeLessThanOrEqual(half + 1e-12);
       }),
     );
   });
 
-  test("distance of vectors follows distance of values, and rises with it", () => {
-    const made = encoder([-10, 30]);
+  test("has a vector distance that is proportional to the value difference, and monotonic", () => {
+    const hdc = encoder([-10, 30]);
     const value = fc.double({ min: -10, max: 30, noNaN: true });
     fc.assert(
       fc.property(value, value, value, (a, b, c) => {
-        const distance = (x: number, y: number) => made.distance(made.encode(x), made.encode(y));
+        const distance = (x: number, y: number) => hdc.distance(hdc.encode(x), hdc.encode(y));
         expect(Math.abs(distance(a, b) - Math.abs(a - b) / 40)).toBeLessThanOrEqual(1 / 192 + 1e-12);
         const [low, middle, high] = [a, b, c].sort((x, y) => x - y);
         expect(distance(low, high)).toBeGreaterThanOrEqual(distance(low, middle));
@@ -130,17 +130,17 @@ describe("the encoder", () => {
     );
   });
 
-  test("two nodes of a network encode alike", () => {
+  test("encodes identically on two nodes", () => {
     const [a, b] = [encoder([20, 80]), encoder([20, 80])];
     for (const value of [20, 33.3, 80]) expect(a.encode(value).components).toEqual(b.encode(value).components);
   });
 
-  test("range auto is the early range made half as wide again", () => {
-    const made = encoder("auto");
-    expect([made.low, made.high]).toEqual([35, 65]);
+  test("widens the early range by 50 % for range: auto", () => {
+    const hdc = encoder("auto");
+    expect([hdc.low, hdc.high]).toEqual([35, 65]);
   });
 
-  test("settings that cannot be are errors with a path and a hint", () => {
+  test("rejects invalid settings with a path and a hint", () => {
     const failing = [
       [() => encoder([20, 80], 100), "levels", "97"],
       [() => encoder([20, 80], undefined, 7), "dimensions", "even"],
@@ -164,7 +164,7 @@ describe("the encoder", () => {
     }
   });
 
-  test("what is no number has no level, and what is not of the codebook no value", () => {
+  test("throws when encoding NaN, and decodes vectors outside the codebook to NaN", () => {
     expect(() => encoder([0, 1]).encode(Number.NaN)).toThrow(RangeError);
     expect(encoder([0, 1]).decode(new Int8Array(384))).toBeNaN();
     expect(encoder([0, 1]).decode(new Int8Array(3))).toBeNaN();

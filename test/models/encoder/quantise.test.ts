@@ -8,7 +8,7 @@ import {
 
 const vector = Float32Array.of(0.5, -0.25, 0.01, -0.02, 0);
 
-it("turns real components into integers that packings carry", () => {
+it("quantises real components to int8, ternary and binary", () => {
   expect([...quantiseToInt8(vector)]).toEqual([127, -63, 3, -5, 0]);
   expect([...quantiseByDeviation(vector, 0.3)]).toEqual([1, -1, 0, 0, 0]);
   expect([...quantiseByQuantile(vector, 0.8)]).toEqual([1, 0, 0, 0, 0]);

@@ -5,9 +5,9 @@ import type { LossModel } from "../../../models/link/loss-model.ts";
 import { linkNamed } from "../../support/laws/loss.ts";
 
 const PAIRS = 20_000;
-const chance = streamKey("gilbert-elliott", "faults");
+const key = streamKey("gilbert-elliott", "faults");
 
-/** The correlation of a link's states `lagUs` apart: λ = 1/(L(1 − π)) makes it e^(−λ·lag) at every place. */
+/** The autocorrelation of a link's state at `lagUs`: e^(−λ·lag) with λ = 1/(L(1 − π)), at any time. */
 const theory = (rate: number, burstUs: number, lagUs: number) => Math.exp(-lagUs / (burstUs * (1 - rate)));
 
 /** Correlation over independent links, the first instant of each pair chosen by `place`. */
@@ -23,15 +23,15 @@ function correlation(model: LossModel, lagUs: number, place: (i: number) => numb
 }
 
 /**
- * Compares at random places, and astride multiples of a large power of two, where a counter's words carry.
+ * Compares at random times, and across multiples of a large power of two, where the RNG counter carries.
  * @throws Error where the correlation is off by more than four standard errors
  */
-function checkMemory(model: LossModel, burstUs: number, lagUs: number): void {
+function checkAutocorrelation(model: LossModel, burstUs: number, lagUs: number): void {
   const rate = model.meanLoss;
   const expected = theory(rate, burstUs, lagUs);
   const bothBad = rate * (rate + (1 - rate) * expected);
   const tolerance = (4 * Math.sqrt((bothBad * (1 - bothBad)) / PAIRS)) / (rate * (1 - rate));
-  const anywhere = (i: number) => Math.floor(uniform(chance, i) * 2 ** 40);
+  const anywhere = (i: number) => Math.floor(uniform(key, i) * 2 ** 40);
   const astride = (i: number) => 2 ** 36 * (1 + (i % 64)) - Math.ceil(lagUs / 2);
   for (const place of [anywhere, astride]) {
     const found = correlation(model, lagUs, place);
@@ -39,7 +39,7 @@ function checkMemory(model: LossModel, burstUs: number, lagUs: number): void {
   }
 }
 
-/** Mean lengths of the runs of both states, µs, over a contiguous stretch looked at every `stepUs`. */
+/** Mean dwell times of both states in µs, sampled every `stepUs`. */
 function meanDwells(
   model: LossModel,
   lengthUs: number,
@@ -59,8 +59,8 @@ function meanDwells(
 }
 
 describe("gilbert-elliott", () => {
-  it("dwells as long as it says: 100 µs bad and 300 µs good at a rate of 25 %", () => {
-    // Looked at now and then, short visits are missed: a run lasts 1/(1 − P(stay)) looks, P from the chain's e^(−λ·step).
+  it("has mean dwell times of 100 µs (bad) and 300 µs (good) at a loss rate of 25 %", () => {
+    // Sampling misses short visits: a run lasts 1/(1 − P(stay)) samples, with P from the chain's e^(−λ·step).
     const stepUs = 5;
     const memory = Math.exp(-stepUs / 75);
     const { bad, good } = meanDwells(createGilbertElliott(0.25, 100), 800_000, stepUs);
@@ -68,13 +68,13 @@ describe("gilbert-elliott", () => {
     expect(Math.abs(good - stepUs / (0.25 * (1 - memory)))).toBeLessThan(300 * (4 / Math.sqrt(2000)));
   });
 
-  it.each([0.25, 1, 3])("remembers as a Markov chain does, at a lag of %f time constants", (times) => {
+  it.each([0.25, 1, 3])("has the autocorrelation of a Markov chain at a lag of %f time constants", (times) => {
     const lagUs = Math.round(times * 20_000 * (1 - 0.2));
-    checkMemory(createGilbertElliott(0.2, 20_000), 20_000, lagUs);
+    checkAutocorrelation(createGilbertElliott(0.2, 20_000), 20_000, lagUs);
   });
 
   it.each([1, 2, 3, 10])("keeps its autocorrelation at a lag of 1 µs with bursts of %i µs", (burstUs) => {
-    checkMemory(createGilbertElliott(0.4, burstUs), burstUs, 1);
+    checkAutocorrelation(createGilbertElliott(0.4, burstUs), burstUs, 1);
   });
 
   it("has the same loss rate and autocorrelation at every offset from time 0", () => {
@@ -96,7 +96,7 @@ describe("gilbert-elliott", () => {
     }
   });
 
-  it("is Markov: given the present, the past tells nothing of the future", () => {
+  it("has the Markov property", () => {
     // P(bad, bad, bad) at three instants is π·P(stay)² for a chain, more where dwells are not memoryless.
     const [rate, lagUs] = [0.3, 7000];
     const model = createGilbertElliott(rate, 10_000);
@@ -104,21 +104,21 @@ describe("gilbert-elliott", () => {
     let all = 0;
     for (let i = 0; i < PAIRS; i++) {
       const link = linkNamed(`${i}`);
-      const at = Math.floor(uniform(chance, i) * 2 ** 40);
+      const at = Math.floor(uniform(key, i) * 2 ** 40);
       if ([0, 1, 2].every((step) => model.isLost(link, at + step * lagUs, 0))) all++;
     }
     const expected = rate * stay * stay;
     expect(Math.abs(all / PAIRS - expected)).toBeLessThan(4 * Math.sqrt(expected / PAIRS));
   });
 
-  it("is the same in both directions, whatever the frame's own chance", () => {
+  it("has the same state in both directions, regardless of the per-frame RNG key", () => {
     const model = createGilbertElliott(0.5, 1000);
     const there = linkNamed("a – b");
     const back = { ...there, frame: linkNamed("b→a").frame };
     for (let at = 0; at < 50_000; at += 97) expect(model.isLost(back, at, 1)).toBe(model.isLost(there, at, 0));
   });
 
-  it("has sound extremes: nothing, everything, a burst of one µs, a burst of a day", () => {
+  it("handles extremes: rates of 0 and 1, and bursts of 1 µs and one day", () => {
     const at = Array.from({ length: 200 }, (_, i) => i * 12_345_678);
     const link = linkNamed("extreme");
     expect(at.some((t) => createGilbertElliott(0, 20_000).isLost(link, t, 0))).toBe(false);
@@ -131,8 +131,8 @@ describe("gilbert-elliott", () => {
   });
 });
 
-describe("the memory law catches", () => {
-  it("epochs that start afresh", () => {
+describe("the autocorrelation check catches", () => {
+  it("a model that resets its state every epoch", () => {
     const sound = createGilbertElliott(0.2, 20_000);
     const epochUs = 2 ** 20;
     const twin: LossModel = {
@@ -142,11 +142,11 @@ describe("the memory law catches", () => {
         return sound.isLost({ ...link, state: linkNamed(`${link.state.k0} ${epoch}`).state }, at, repeat);
       },
     };
-    expect(() => checkMemory(twin, 20_000, 4000)).toThrow("correlation");
+    expect(() => checkAutocorrelation(twin, 20_000, 4000)).toThrow("correlation");
   });
-  it("losses without memory, and another burst than stated", () => {
+  it("memoryless loss, and a wrong burst length", () => {
     const forgetful = { ...createGilbertElliott(0.2, 1), meanLoss: 0.2 };
-    expect(() => checkMemory(forgetful, 20_000, 4000)).toThrow("correlation");
-    expect(() => checkMemory(createGilbertElliott(0.2, 25_000), 20_000, 16_000)).toThrow("correlation");
+    expect(() => checkAutocorrelation(forgetful, 20_000, 4000)).toThrow("correlation");
+    expect(() => checkAutocorrelation(createGilbertElliott(0.2, 25_000), 20_000, 16_000)).toThrow("correlation");
   });
 });

@@ -19,19 +19,19 @@ describe("every loss model", () => {
   it.each(models)("%s is pure", (_name, model) => {
     fc.assert(fc.property(instants, (at) => checkPurity(model, at)));
   });
-  it.each(models)("%s decides by a rate of frames only as it says", (_name, model) => {
+  it.each(models)("%s is consistent with its declared frameRate", (_name, model) => {
     fc.assert(fc.property(instants, (at) => checkFrameRate(model, at)));
   });
-  it.each(models)("%s loses as much as it says", (_name, model) => checkMeanLoss(model));
+  it.each(models)("%s has its declared mean loss", (_name, model) => checkMeanLoss(model));
 });
 
 describe("the loss laws catch", () => {
-  it("a model that steps by the call, not by the clock", () => {
+  it("a model whose state advances per call instead of with time", () => {
     let calls = 0;
     const twin: LossModel = { meanLoss: 0.5, isLost: () => calls++ % 3 === 0 };
     expect(() => checkPurity(twin, [1, 2, 3, 4])).toThrow("asked before");
   });
-  it("a model whose rate of frames is another", () => {
+  it("a model with a wrong frameRate", () => {
     const twin: LossModel = { ...createBernoulli(0.5), frameRate: 0.4 };
     expect(() =>
       checkFrameRate(
@@ -40,7 +40,7 @@ describe("the loss laws catch", () => {
       ),
     ).toThrow("something else");
   });
-  it("a model that loses a little more than it says", () => {
+  it("a model whose loss is slightly above its declared mean", () => {
     expect(() => checkMeanLoss({ ...createBernoulli(0.32), meanLoss: 0.3 })).toThrow("model says");
   });
 });
@@ -56,7 +56,7 @@ describe("bernoulli", () => {
     expect(new Set(patterns).size).toBe(patterns.length);
   });
 
-  it("tells directions apart, and never loses at 0 nor delivers at 1", () => {
+  it("draws independently per direction, never loses at rate 0 and always loses at rate 1", () => {
     const half = createBernoulli(0.5);
     const at = Array.from({ length: 64 }, (_, i) => i);
     const there = at.map((t) => half.isLost(linkNamed("a→b"), t, 0));

@@ -18,12 +18,12 @@ const point = (name: string | undefined, ...coordinates: readonly number[]) => (
 const geoJson = (...features: readonly object[]) => JSON.stringify({ type: "FeatureCollection", features });
 
 describe("a placement from a file", () => {
-  it("has distances as on the globe: Berlin's Alexanderplatz and Brandenburg Gate lie 2.47 km apart", () => {
+  it("gives geodesic distances: Berlin's Alexanderplatz and Brandenburg Gate are 2.48 km apart", () => {
     const { nodes } = placed("name,latitude,longitude\nalex,52.5219,13.4132\ngate,52.5163,13.3777\n");
     expect(distanceM(nodes[0], nodes[1]) / 1000).toBeCloseTo(2.48, 2);
   });
 
-  it("reads the same from CSV as it is written anywhere, and from GeoJSON", () => {
+  it("is the same from plain CSV, European CSV and GeoJSON", () => {
     const plain = placed("name,lat,lon,alt\na,48.1,11.5,500\nb,48.11,11.52,520\n");
     const european = placed(
       "Node ID;Latitude (deg);Longitude (deg);Altitude (m)\na;48,1;11,5;500\nb;48,11;11,52;520 m\n",
@@ -33,7 +33,7 @@ describe("a placement from a file", () => {
     expect(placed(geoJson(point("a", 11.5, 48.1, 500), line, point("b", 11.52, 48.11, 520)))).toEqual(plain);
   });
 
-  it("counts height, and takes a node without one to stand in the middle of the others", () => {
+  it("includes height in distances, and uses the median for a missing height", () => {
     const { nodes } = placed("name,x,y,z\na,0,0,100\nb,0,0,130\nc,0,0,400\nd,0,0,\n");
     expect(distanceM(nodes[0], nodes[1])).toBe(30);
     expect(distanceM(nodes[1], nodes[3])).toBe(0);
@@ -58,16 +58,16 @@ describe("a placement from a file", () => {
   const three = "a,48.1,11.5\nb,48.11,11.5\nc,48.12,11.5\n";
   it.each([
     ["a column that is missing", "name,lat\na,48.1\n", "only the columns name, latitude", "first line"],
-    ["no names of columns", "a,48.1,11.5\n", "none of the required columns", "first line"],
+    ["no header", "a,48.1,11.5\n", "none of the required columns", "first line"],
     ["swapped columns", "name,lat,lon\na,148.1,11.5\n", "latitude 148.1 and longitude 11.5", "swapped"],
     ["a swapped row", `name,lat,lon\n${three}d,11.5,48.12\n`, '"d" 4895 km from the others', "swapped"],
     ["a node at 0, 0", `name,lat,lon\n${three}d,0,0\n`, '"d" 5417 km from the others', "without a fix"],
-    ["a name that comes twice", `name,lat,lon\n${three}b,48.2,11.5\n`, '"b" twice', "older one"],
+    ["a duplicate name", `name,lat,lon\n${three}b,48.2,11.5\n`, '"b" twice', "older one"],
     ["degrees and minutes", "name,lat,lon\na,48°08'N,11.5\n", 'latitude "48°08\'N"', undefined],
     ["a point without a name", geoJson(point(undefined, 11.5, 48.1)), "a point without a name", undefined],
     ["other JSON", '{"nodes":[]}', "JSON without features", undefined],
     ["broken JSON", '{"type":', "broken JSON", undefined],
-    ["nothing", "", "none of the required columns", "first line"],
+    ["an empty file", "", "none of the required columns", "first line"],
   ])("is refused for %s", (_what, text, found, hint) => {
     const attempt = () => placed(text);
     expect(attempt).toThrow(found);

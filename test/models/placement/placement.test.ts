@@ -15,7 +15,7 @@ const made: readonly (readonly [string, (count: number, gateways: number, seed?:
 ];
 
 describe.each(made)("%s", (_name, place) => {
-  test("places every node and gateway; the same seed, the same places", () => {
+  test("positions every node and gateway, deterministically for a seed", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 80 }), fc.integer({ min: 0, max: 9 }), fc.string(), (n, g, seed) => {
         const first = place(n, g, seed);
@@ -29,7 +29,7 @@ describe.each(made)("%s", (_name, place) => {
     );
   });
 
-  test("a node more leaves the others where they were", () => {
+  test("adding a node does not move the others", () => {
     if (_name === "grid") return; // a square grid grows a column
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 50 }), (n) => {
@@ -39,7 +39,7 @@ describe.each(made)("%s", (_name, place) => {
   });
 });
 
-test("a grid of 5 in 2 columns, its gateway in the middle", () => {
+test("a grid of 5 nodes in 2 columns has its gateway at the centre", () => {
   const { nodes, gateways } = placements.grid.build({ spacing: 10, columns: 2 }, context(5));
   expect(nodes).toEqual([
     { x: 0, y: 0 },
@@ -51,12 +51,12 @@ test("a grid of 5 in 2 columns, its gateway in the middle", () => {
   expect(gateways).toEqual([{ x: 5, y: 10 }]);
 });
 
-test("a line's gateway may stand at its end", () => {
+test("a line's gateway can be placed at its end", () => {
   const { gateways } = placements.line.build({ spacing: 10, gateway: "end" }, context(3));
   expect(gateways).toEqual([{ x: -10, y: 0 }]);
 });
 
-test("several gateways share the field out: three make two rows", () => {
+test("three gateways divide the area into two rows", () => {
   const { gateways } = placements.random.build({ width: 200, height: 100 }, context(9, 3));
   expect(gateways).toEqual([
     { x: 50, y: 25 },
@@ -65,7 +65,7 @@ test("several gateways share the field out: three make two rows", () => {
   ]);
 });
 
-test("random places fill the rectangle evenly", () => {
+test("random positions are uniform over the rectangle", () => {
   const { nodes } = placements.random.build({ width: 200, height: 100 }, context(4000));
   const inLeftHalf = nodes.filter(({ x }) => x < 100).length;
   const inLowerHalf = nodes.filter(({ y }) => y < 50).length;
@@ -75,7 +75,7 @@ test("random places fill the rectangle evenly", () => {
   expect(nodes.every(({ x, y }) => x >= 0 && x < 200 && y >= 0 && y < 100)).toBe(true);
 });
 
-test("points are taken as they are given, one for each node and gateway", () => {
+test("explicit points are used as given, and must match the node and gateway counts", () => {
   const points = [
     [0, 0],
     [25, 10],
@@ -97,14 +97,11 @@ test("points are taken as they are given, one for each node and gateway", () => 
   );
 });
 
-test("distance is Euclid's", () => {
+test("distance is Euclidean", () => {
   expect(distanceM({ x: 0, y: 0 }, { x: 3, y: 4 })).toBe(5);
 });
 
-test.each([placements.grid, placements.line])(
-  "a single node stands one spacing from its gateway, not on it",
-  (model) => {
-    const { nodes, gateways } = model.build({ spacing: 800_000, columns: undefined, gateway: "middle" }, context(1));
-    expect(distanceM(nodes[0]!, gateways[0]!)).toBe(800_000);
-  },
-);
+test.each([placements.grid, placements.line])("a single node is placed one spacing from its gateway", (model) => {
+  const { nodes, gateways } = model.build({ spacing: 800_000, columns: undefined, gateway: "middle" }, context(1));
+  expect(distanceM(nodes[0]!, gateways[0]!)).toBe(800_000);
+});

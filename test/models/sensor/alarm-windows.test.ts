@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { clipWindows, lazily, mergeWindows, windowsFromLabels } from "../../../models/sensor/alarm-windows.ts";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 
-describe("windows", () => {
-  it("become one where they overlap or touch, and stay apart otherwise", () => {
+describe("alarm windows", () => {
+  it("are merged if they overlap or touch", () => {
     const windows = [
       [20, 30],
       [0, 10],
@@ -18,7 +18,7 @@ describe("windows", () => {
     ]);
   });
 
-  it("are cut at the ends of the run, and left out beyond them", () => {
+  it("are clipped to the run, and dropped if outside it", () => {
     const windows = [
       [-9, 0],
       [-5, 3],
@@ -31,7 +31,7 @@ describe("windows", () => {
     ]);
   });
 
-  it("of labels last until the next sample is due, also across the blocks in which they are read", () => {
+  it("derived from labels last until the next sample, even across read blocks", () => {
     const times = periodicTimes({ periodUs: 2, phaseUs: 1, durationUs: 20_000 });
     const anomalous = (k: number) => (k >= 4090 && k < 4100) || k === 0 || k === times.count - 1;
     const windows = windowsFromLabels(times, 20_000, (from, to, _values, labels) => {
@@ -46,7 +46,7 @@ describe("windows", () => {
 });
 
 describe("a lazy value", () => {
-  it("is made once, even if there is none", () => {
+  it("is computed once, even if it is undefined", () => {
     let made = 0;
     const value = lazily(() => {
       made++;

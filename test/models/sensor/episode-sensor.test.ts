@@ -17,7 +17,7 @@ const settings = {
 const build = (changed: Partial<typeof settings> = {}) => sensors.episodes.build({ ...settings, ...changed }, noFiles);
 const mean = (numbers: readonly number[]) => numbers.reduce((sum, x) => sum + x, 0) / numbers.length;
 
-describe("the process of episodes", () => {
+describe("the episode process", () => {
   const { windows, offsets } = drawEpisodes(key, faults, 4000 * 32 * MINUTE);
   const gaps = windows.map(([start], n) => start - (n === 0 ? 0 : windows[n - 1]![1]));
   const lengths = windows.map(([start, end]) => end - start);
@@ -35,26 +35,26 @@ describe("the process of episodes", () => {
     expect(Math.min(...gaps, ...lengths)).toBeGreaterThanOrEqual(1);
   });
 
-  it("shifts by a uniform magnitude, up or down alike", () => {
+  it("shifts by a uniform magnitude, with either sign equally likely", () => {
     const sizes = Array.from(offsets, Math.abs);
     expect(Math.min(...sizes) >= 15 && Math.max(...sizes) < 30).toBe(true);
     expect(Math.abs(mean(sizes) - 22.5)).toBeLessThan(5 * Math.sqrt(225 / 12 / sizes.length));
     expect(Math.abs(mean(Array.from(offsets, Math.sign)))).toBeLessThan(5 / Math.sqrt(sizes.length));
   });
 
-  it("has the same episodes in a longer run, and more", () => {
+  it("generates a prefix of the same episodes in a shorter run", () => {
     const shorter = drawEpisodes(key, faults, 50 * HOUR);
     expect(shorter.windows).toEqual(windows.slice(0, shorter.windows.length));
     expect(shorter.windows.length).toBe(windows.filter(([start]) => start < 50 * HOUR).length);
   });
 
-  it("refuses to draw without end", () => {
+  it("rejects settings that would generate too many episodes", () => {
     expect(() => drawEpisodes(key, { ...faults, gapUs: 1, lastsUs: 1 }, 1e9)).toThrow(SettingError);
   });
 });
 
 describe("episodes", () => {
-  it("add to Gaussian noise what the episode shifts, at exactly the samples inside it", () => {
+  it("add their offset to the Gaussian noise at exactly the samples inside them", () => {
     const durationUs = 100 * HOUR;
     const noisy = build().series("a", 0, key, 4 * SECOND, durationUs);
     const silent = build({ noise: 0 }).series("a", 0, key, 4 * SECOND, durationUs);
@@ -72,13 +72,13 @@ describe("episodes", () => {
     expect(Math.abs(mean(noise.map((x) => x * x * x * x)) - 48)).toBeLessThan(5);
   });
 
-  it("happen at the same instants however often one looks", () => {
+  it("occur at the same times for any sampling period", () => {
     const often = build({ every: SECOND }).series("a", 0, key, 0, 10 * HOUR);
     expect(build().series("a", 0, key, 7, 10 * HOUR).windows).toEqual(often.windows);
     expect(build().series("a", 0, deriveKey(key, "b"), 7, 10 * HOUR).windows).not.toEqual(often.windows);
   });
 
-  it("say how many nobody can see: the share counted is the share computed", () => {
+  it("produce a warning with the share that falls between samples, which matches the measured share", () => {
     const sensor = build({ every: 2 * MINUTE });
     // lasts = period: 1 − (1 − 1/e) = 1/e.
     expect(sensor.warnings).toEqual([expect.stringContaining("About 36.8 % of the episodes")]);

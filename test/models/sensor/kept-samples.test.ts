@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SampleCacheBudget } from "../../../models/sensor/episode-sensor.ts";
 
-/** Whose sample k is k, labelled where it is odd; counts what it draws. */
+/** A source whose sample k has the value k and is labelled if odd. Counts the samples it generates. */
 class Counting {
   drawn = 0;
   draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void {
@@ -13,8 +13,8 @@ class Counting {
   }
 }
 
-describe("kept samples", () => {
-  it("are drawn once, however often and in whatever order they are read", () => {
+describe("cached samples", () => {
+  it("are generated once, however often and in whatever order they are read", () => {
     const source = new Counting();
     const kept = new SampleCacheBudget().allocate(1000)!;
     const values = new Float64Array(4);
@@ -27,10 +27,10 @@ describe("kept samples", () => {
     expect(source.drawn).toBe(1000);
   });
 
-  it("take no more than their room", () => {
-    const room = new SampleCacheBudget();
-    expect(room.allocate(3_000_000)).toBeDefined();
-    expect(room.allocate(3_000_000)).toBeUndefined();
-    expect(room.allocate(900_000)).toBeDefined();
+  it("stay within the cache budget", () => {
+    const budget = new SampleCacheBudget();
+    expect(budget.allocate(3_000_000)).toBeDefined();
+    expect(budget.allocate(3_000_000)).toBeUndefined();
+    expect(budget.allocate(900_000)).toBeDefined();
   });
 });

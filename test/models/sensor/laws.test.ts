@@ -58,7 +58,7 @@ describe("sensor series", () => {
     );
   });
 
-  it("of episodes obey the laws, also where they begin and end just when samples are taken", () => {
+  it("of episodes obey the laws, even if episodes begin and end exactly at sample times", () => {
     const episode = fc.record({
       unit: fc.constantFrom(1, SECOND),
       every: fc.integer({ min: 1, max: 100 }),
@@ -85,7 +85,7 @@ describe("sensor series", () => {
     );
   });
 
-  it("of files obey the laws, turned, split, hurried and cut as may be", () => {
+  it("from files obey the laws when rotated, split by node, sped up and truncated", () => {
     const rows = fc.array(fc.tuple(fc.integer({ min: -50, max: 400 }), fc.integer({ min: -9, max: 9 }), fc.nat(2)), {
       minLength: 8,
       maxLength: 120,
@@ -106,7 +106,7 @@ describe("sensor series", () => {
           at += step;
           return `${at},${value},n${node}`;
         });
-        // Two rows that tell a period whatever the others are, and every node.
+        // Fixed leading rows define a period and include every node.
         const text = ["timestamp,value,node", "9000,1,n0", "9060,1,n0", "9060,1,n1", "9060,1,n2", ...lines].join("\n");
         const backwards = rows.filter(([step]) => step < 0).length;
         fc.pre(backwards * 3 < rows.length);
@@ -138,12 +138,12 @@ describe("sensor series", () => {
   });
 });
 
-describe("the laws", () => {
+describe("the sensor laws", () => {
   const good = csvSensor({ "data/readings.csv": minutely([1, 1, 9, 9, 1, 1]) }, { truth: { change: 5, hold: 0 } });
   const series = good.series("a", 0, streamKey("", "sensor"), 0, 6 * MINUTE);
   const twin = (part: Partial<SensorSeries>): SensorSeries => ({ ...series, ...part });
 
-  it("are kept by the series that the twins are made of", () => {
+  it("hold for the series from which the broken twins are derived", () => {
     obeysSensorLaws(
       () => series,
       () => series,
@@ -152,7 +152,7 @@ describe("the laws", () => {
     );
   });
 
-  it("catch a series whose numbers depend on what was read before", () => {
+  it("catch a series whose values depend on earlier reads", () => {
     let drawn = 0;
     const stateful = twin({
       read(from, to, values, labels) {
@@ -169,18 +169,18 @@ describe("the laws", () => {
     ).toThrow();
   });
 
-  it("catch a series that counts blocks from the wrong end", () => {
+  it("catch a series that ignores the start of a block", () => {
     const shifted = twin({ read: (_from, to, values, labels) => series.read(0, to, values, labels) });
     expect(() => readsAlikeInAnyBlocks(shifted, [[0.5, 1]])).toThrow();
   });
 
-  it("catch times that stand still, are no whole microseconds or come too late", () => {
+  it("catch sample times that repeat, are fractional or exceed the duration", () => {
     expect(() => takesSamplesInOrder(twin({ timeUs: () => 5 }), 6 * MINUTE)).toThrow("after 5");
     expect(() => takesSamplesInOrder(twin({ timeUs: (k) => k + 0.5 }), 6 * MINUTE)).toThrow("0.5");
     expect(() => takesSamplesInOrder(series, 5 * MINUTE)).toThrow("Sample 5");
   });
 
-  it("catch a count that takes in the instant itself", () => {
+  it("catch a countBefore that includes the given time", () => {
     const eager = twin({ countBefore: (timeUs) => series.countBefore(timeUs + 1) });
     expect(() => countsWhatComesBefore(eager, [])).toThrow("countBefore(0)");
   });

@@ -16,7 +16,7 @@ describe("MT19937", () => {
     expect(doubles).toEqual([0.3745401188473625, 0.9507143064099162, 0.7319939418114051, 0.5986584841970366]);
   });
 
-  it("takes its seed modulo 2^32 and has no state in common with another", () => {
+  it("takes its seed modulo 2^32, and shares no state between instances", () => {
     const one = new Mt19937(42);
     const other = new Mt19937(42 + 2 ** 32);
     const third = new Mt19937(43);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 
-describe("the instants of a periodic sensor", () => {
+describe("the sample times of a periodic sensor", () => {
   it("are phase + k · period, before the end", () => {
     const times = periodicTimes({ periodUs: 10, phaseUs: 3, durationUs: 33 });
     expect(times.count).toBe(3);
@@ -12,7 +12,7 @@ describe("the instants of a periodic sensor", () => {
     expect(periodicTimes({ periodUs: 10, phaseUs: 3, durationUs: 1000, maxSamples: 2 }).count).toBe(2);
   });
 
-  it("are counted exactly up to the last microsecond that a double can tell", () => {
+  it("are counted exactly up to the largest safe integer", () => {
     const large = fc.integer({ min: 1, max: 2 ** 40 });
     const instant = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
     fc.assert(

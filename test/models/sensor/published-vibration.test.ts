@@ -11,7 +11,7 @@ const sensor = sensors["published-vibration"].build({ every: SECOND, samples: 12
 const series = sensor.series("vib_01", 0, key, 0, sensor.durationUs!);
 const { values, labels } = samplesOf(series);
 
-/** What a filter sends that speaks when a value is further than `delta` from the last one sent. */
+/** The number of samples that a deadband of `delta` sends. */
 function deadbandSends(samples: readonly number[], delta: number): number {
   let sent = 0;
   let last = Number.NaN;
@@ -26,7 +26,7 @@ function deadbandSends(samples: readonly number[], delta: number): number {
 const changes = (samples: readonly number[]) => samples.filter((label, k) => k > 0 && label !== samples[k - 1]).length;
 
 describe("the published vibration", () => {
-  it("has 12,000 samples, 578 anomalies in 547 runs, and 1,095 packets by label", () => {
+  it("has 12,000 samples, 578 anomalies in 547 runs, and 1,095 packets when sending on label change", () => {
     expect(series.count).toBe(12_000);
     expect(labels.filter((label) => label === 1)).toHaveLength(578);
     expect(series.windows).toHaveLength(547);
@@ -37,12 +37,12 @@ describe("the published vibration", () => {
     expect(deadbandSends(values, 5)).toBe(1112);
   });
 
-  it("would not give these figures with another seed's data or another order of draws", () => {
+  it("gives another count for reordered samples (broken twin)", () => {
     const twin = values.toReversed().map((value, k) => (k % 2 === 0 ? value : 100 - value));
     expect(deadbandSends(twin, 5)).not.toBe(1112);
   });
 
-  it("has the values that the recipe gives by hand for the first draws", () => {
+  it("matches hand-calculated values for the first draws", () => {
     // u₁ = 0.3745… ≥ 0.05, so sample 0 is 50 + (−2 + 4·u₂); u₃ likewise, so sample 1 is 50 + (−2 + 4·u₄).
     expect(values[0]).toBe(50 + (-2 + 4 * 0.9507143064099162));
     expect(values[1]).toBe(50 + (-2 + 4 * 0.5986584841970366));
@@ -59,7 +59,7 @@ describe("the published vibration", () => {
     }
   });
 
-  it("knows its length, its early range and its windows", () => {
+  it("provides its duration, early range and windows", () => {
     expect(sensor.durationUs).toBe(12_000 * SECOND);
     expect(sensor.earlyRange).toEqual([Math.min(...values.slice(0, 1200)), Math.max(...values.slice(0, 1200))]);
     expect(series.windows!.slice(0, 2)).toEqual([
@@ -68,12 +68,12 @@ describe("the published vibration", () => {
     ]);
   });
 
-  it("ends with its data, however long the run, and is longer only if asked", () => {
+  it("ends with its data, and a longer series begins with the same samples", () => {
     expect(sensor.series("a", 0, key, 7, 10 * sensor.durationUs!).count).toBe(12_000);
     expect(Array.from(publishedSamples(20_000).values.subarray(0, 12_000))).toEqual(values);
   });
 
-  it("is one node's", () => {
+  it("rejects a second node", () => {
     expect(() => sensor.series("vib_02", 1, key, 0, SECOND)).toThrow(SettingError);
     expect(() => sensor.series("vib_02", 1, key, 0, SECOND)).toThrow("vib_02");
   });

@@ -1,4 +1,4 @@
-/** Short ways to build sensors in tests. */
+/** Helpers that build sensors. */
 
 import type { Values } from "../../../models/base/parameters.ts";
 import { sensors } from "../../../models/sensor/catalogue.ts";
@@ -17,7 +17,7 @@ export const noFiles = {
 
 type CsvSettings = Values<typeof sensors.csv.parameters>;
 
-/** A csv sensor on texts instead of files; `readings.csv` is the trace. */
+/** A csv sensor that reads from strings instead of files; `data/readings.csv` is the trace. */
 export function csvSensor(texts: { readonly [path: string]: string }, settings: Partial<CsvSettings> = {}): Sensor {
   return sensors.csv.build(
     {
@@ -40,7 +40,7 @@ export function csvSensor(texts: { readonly [path: string]: string }, settings: 
   );
 }
 
-/** A trace of one column of values, one a minute from 2024-01-01T00:00Z on. */
+/** A single-column trace with one value per minute from 2024-01-01T00:00Z. */
 export function minutely(values: readonly number[]): string {
   const rows = values.map((value, k) => `${1704067200 + 60 * k},${value}`);
   return ["timestamp,value", ...rows, ""].join("\n");

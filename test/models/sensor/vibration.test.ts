@@ -14,7 +14,7 @@ const { values, labels } = samplesOf(series);
 const mean = (numbers: readonly number[]) => numbers.reduce((sum, x) => sum + x, 0) / numbers.length;
 
 describe("vibration", () => {
-  it("is anomalous about as often as set: within five standard deviations", () => {
+  it("has the configured anomaly rate, within five standard deviations", () => {
     const anomalies = labels.filter((label) => label === 1).length;
     expect(Math.abs(anomalies - 0.05 * COUNT)).toBeLessThan(5 * Math.sqrt(0.05 * 0.95 * COUNT));
     // Independent draws form runs at a rate of p(1 − p) a sample; its variance is below that of the count.
@@ -29,7 +29,7 @@ describe("vibration", () => {
     expect(Math.abs(mean(healthy.map((x) => x * x)) - 4 / 3)).toBeLessThan(5 * Math.sqrt(64 / 45 / healthy.length));
   });
 
-  it("is off by the spike when not, up or down alike", () => {
+  it("deviates by the spike size when anomalous, with either sign equally likely", () => {
     const offs = values.filter((_, k) => labels[k] === 1).map((value) => value - 50);
     expect(offs.every((off) => Math.abs(off) >= 15 && Math.abs(off) < 30)).toBe(true);
     expect(Math.abs(mean(offs.map(Math.abs)) - 22.5)).toBeLessThan(5 * Math.sqrt(225 / 12 / offs.length));
@@ -49,7 +49,7 @@ describe("vibration", () => {
     expect(samplesOf(elsewhere).values).not.toEqual(values.slice(0, 100));
   });
 
-  it("never or always errs where told so", () => {
+  it("is never anomalous at probability 0, and always at probability 1", () => {
     for (const probability of [0, 1]) {
       const twin = sensors.vibration.build({ ...settings, probability }, noFiles).series("a", 0, key, 5, 50 * SECOND);
       expect(twin.windows).toEqual(probability === 0 ? [] : [[5, 50 * SECOND]]);
@@ -57,7 +57,7 @@ describe("vibration", () => {
     }
   });
 
-  it("says what it does not know in advance", () => {
+  it("has no predefined duration, early range or node names", () => {
     expect([sensor.durationUs, sensor.earlyRange, sensor.nodeNames]).toEqual([undefined, undefined, undefined]);
   });
 });

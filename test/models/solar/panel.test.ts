@@ -11,7 +11,7 @@ const charging = { epochMs: JANUARY, key: streamKey("seed", "clouds") };
 
 const CELL_V = 3.7;
 
-/** kWh that a panel of 1 kW without losses gives on an average day of this month: hours of full sun. */
+/** Peak sun hours: the kWh from a lossless 1 kW panel on an average day of this month. */
 function sunHours(month: number, change: Partial<typeof settings>): number {
   const panel = createPanel({ ...settings, panel: 1000, efficiency: 1, ...change }, charging);
   const first = (Date.UTC(2026, month, 1) - JANUARY) / 600_000;
@@ -28,14 +28,14 @@ describe("clouds", () => {
   };
   const meanOf = (values: readonly number[]) => values.reduce((sum, one) => sum + one, 0) / values.length;
 
-  it.each([0.2, 0.3, 0.5, 0.65])("let through %f of the light on average, and never more than a clear sky", (mean) => {
+  it.each([0.2, 0.3, 0.5, 0.65])("have a mean clearness of %f, and never exceed a clear sky", (mean) => {
     const shares = days("a", mean);
     expect(Math.abs(meanOf(shares) - mean)).toBeLessThan(0.012);
     expect(Math.max(...shares)).toBeLessThanOrEqual(0.75);
     expect(Math.min(...shares)).toBeGreaterThanOrEqual(0.05);
   });
 
-  it("stay for more than a day: each resembles the next by 0.3, and not the one after a week", () => {
+  it("have an autocorrelation of 0.3 after one day, and none after a week", () => {
     const shares = days("b", 0.4);
     const mean = meanOf(shares);
     const correlation = (lag: number) => {
@@ -46,7 +46,7 @@ describe("clouds", () => {
     expect(Math.abs(correlation(7))).toBeLessThan(0.06);
   });
 
-  it("come from the seed, whatever is asked first", () => {
+  it("depend on the seed, not on the query order", () => {
     const [one, other] = [new CloudModel(streamKey("c", "clouds")), new CloudModel(streamKey("c", "clouds"))];
     const late = one.clearnessOf(9, 0.4, 0.75);
     expect(other.clearnessOf(3, 0.4, 0.75)).toBe(one.clearnessOf(3, 0.4, 0.75));
@@ -65,7 +65,7 @@ describe("a panel", () => {
     expect(small.currentA(0)).toBe(0);
   });
 
-  it("passes at most its own current on to the cell, as a linear charger does", () => {
+  it("delivers at most its own current to the cell, like a linear charger", () => {
     const { solar } = batteryCatalogue.linear.parameters;
     const { efficiency } = defaultsOf(solar.members, { panel: 1, latitude: 0 });
     const panel = createPanel({ ...settings, latitude: 0, clearness: 0.75, efficiency }, charging);
@@ -75,9 +75,9 @@ describe("a panel", () => {
     expect(mostA).toBeLessThan(0.2);
   });
 
-  it("gets at 48° north in December a fifth of June's light, as a clearness of 40 % all year has it", () => {
+  it("yields a fifth of June's energy in December, at 48° north and 40 % clearness", () => {
     const [june, december] = [sunHours(5, {}), sunHours(11, {})];
-    // 11.6 and 2.4 kWh/m² a day come from above the atmosphere.
+    // Extraterrestrial irradiation is 11.6 and 2.4 kWh/m² per day.
     expect(Math.abs(june / (0.4 * 11.6) - 1)).toBeLessThan(0.25);
     expect(Math.abs(december / (0.4 * 2.4) - 1)).toBeLessThan(0.25);
   });
@@ -88,7 +88,7 @@ describe("a panel", () => {
     expect(sunHours(5, { clearness })).toBeCloseTo(sunHours(5, { clearness: 0.6 }), 9);
   });
 
-  it("begins with the hour of the epoch", () => {
+  it("starts at the epoch's time of day", () => {
     const midnight = createPanel(settings, charging);
     const morning = createPanel(settings, { ...charging, epochMs: JANUARY + 9 * 3_600_000 });
     for (const step of [0, 20, 100]) expect(morning.currentA(step)).toBe(midnight.currentA(step + 54));

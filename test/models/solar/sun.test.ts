@@ -13,7 +13,7 @@ const heightOf = (latitude: number, day: number, hour: number) =>
   (Math.asin(sunPosition(level(latitude), day, hour).zenith) * 180) / Math.PI;
 
 describe("the sun", () => {
-  it("stands at noon where astronomy has it: 90° less the latitude, 23.45° higher or lower at the solstices", () => {
+  it("has a noon elevation of 90° minus the latitude, ± 23.45° at the solstices", () => {
     for (const latitude of [0, 30, 48, -34]) {
       expect(heightOf(latitude, MARCH, 12)).toBeCloseTo(90 - Math.abs(latitude), 0);
       if (latitude < 24) continue;
@@ -29,7 +29,7 @@ describe("the sun", () => {
     expect(clearSkyIrradiance(sunPosition(level(70), DECEMBER, 12))).toBe(0);
   });
 
-  it("gives 1098 · e^(−0.059) = 1035 W/m² from the zenith (Haurwitz), and never more than there is above the air", () => {
+  it("gives 1098 · e^(−0.059) = 1035 W/m² at the zenith (Haurwitz), and never exceeds extraterrestrial irradiance", () => {
     expect(clearSkyIrradiance({ zenith: 1, panel: 1 })).toBeCloseTo(1035.1, 1);
     for (let hour = 0; hour < 24; hour++) {
       const sun = sunPosition(level(48), JUNE, hour);
@@ -37,7 +37,7 @@ describe("the sun", () => {
     }
   });
 
-  it("gives a panel that lies flat what falls on the ground, and a steep one more in winter and less in summer", () => {
+  it("gives a flat panel the horizontal irradiance, and a steep one more in winter and less in summer", () => {
     const noon = (tilt: number, day: number, latitude = 48) => {
       const site = { latitude, tilt };
       const sun = sunPosition(site, day, 12);

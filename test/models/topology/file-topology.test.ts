@@ -8,7 +8,7 @@ import { contextOf } from "./support.ts";
 const read = (order: number, text: string) => file.build({ path: "edges.txt" }, contextOf(order, "file", text));
 
 describe("a topology file", () => {
-  it("gives back whatever graph was written", () => {
+  it("round-trips any graph", () => {
     const graphs = fc.integer({ min: 1, max: 15 }).chain((order) => {
       const pairs = Array.from({ length: order }, (_, b) =>
         Array.from({ length: b }, (_, a): [number, number] => [a, b]),
@@ -42,14 +42,14 @@ describe("a topology file", () => {
     expect(edgesOf(file.build({ path: "x" }, context))).toEqual([[0, 1]]);
   });
 
-  const faults: [string, string, RegExp][] = [
+  const cases: [string, string, RegExp][] = [
     ["an unknown node", "n0 n1\nn1 n7\n", /^edges\.txt, line 2: there is no node "n7"/],
     ["a name on its own", "# x\n\nn0\n", /line 3: .*two node names.* 1/],
     ["three names", "n0 n1 n2", /line 1: .*two node names.* 3/],
     ["a loop", "n1 n1", /line 1: "n1" is linked with itself/],
     ["a link listed twice", "n0 n1\nn1 n2\nn1 n0", /line 3: "n1" and "n0" are linked already/],
   ];
-  it.each(faults)("is refused for %s, naming the line", (_name, text, message) => {
+  it.each(cases)("is refused for %s, naming the line", (_name, text, message) => {
     const attempt = () => read(3, text);
     expect(attempt).toThrow(TopologyError);
     expect(attempt).toThrow(message);

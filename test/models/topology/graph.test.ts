@@ -6,7 +6,7 @@ import { graphOf } from "../../support/laws/graph.ts";
 import { contextOf } from "./support.ts";
 import { eccentricity } from "./widths.ts";
 
-/** All distances by Floyd and Warshall's algorithm: another way to the same numbers. */
+/** All-pairs distances by Floyd-Warshall, as an independent reference. */
 function allDistances(order: number, edges: readonly (readonly [number, number])[]): number[][] {
   const d = Array.from({ length: order }, (_, a) => Array.from({ length: order }, (_, b) => (a === b ? 0 : Infinity)));
   for (const [a, b] of edges) d[a][b] = d[b][a] = 1;
@@ -20,8 +20,8 @@ const sparse = fc.integer({ min: 1, max: 14 }).chain((order) => {
   return fc.tuple(fc.constant(order), fc.subarray(pairs.flat()));
 });
 
-describe("questions about a graph", () => {
-  it("agree with all distances computed another way", () => {
+describe("graph queries", () => {
+  it("agree with Floyd-Warshall", () => {
     fc.assert(
       fc.property(sparse, ([order, edges]) => {
         const graph = graphOf(order, edges);
@@ -49,7 +49,7 @@ describe("questions about a graph", () => {
     expect(() => graphs.centre(graphOf(0, []))).toThrow(RangeError);
   });
 
-  it("are exact beyond the exact order where sweeps prove the answer: line, ring, grid, star of paths", () => {
+  it("find the exact centre of large lines, rings, grids and stars, above the limit for exhaustive search", () => {
     const line = t.line.build({}, contextOf(3001));
     expect(graphs.centre(line)).toBe(1500);
     const ring = t.ring.build({}, contextOf(3000));
@@ -62,7 +62,7 @@ describe("questions about a graph", () => {
     expect(graphs.centre(graphOf(3000, [[1, 2]]))).toBe(0);
   });
 
-  it("answer for 100,000 nodes, and come near where they cannot be exact", () => {
+  it("approximate the centre of a graph with 100,000 nodes", () => {
     const graph = t["random-geometric"].build({ radius: undefined, meanDegree: 25 }, contextOf(100_000));
     expect(graphs.unreachableVertex(graph)).toBeUndefined();
     const middle = eccentricity(graph, graphs.centre(graph));

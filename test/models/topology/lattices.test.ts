@@ -6,7 +6,7 @@ import { contextOf } from "./support.ts";
 import { diameter } from "./widths.ts";
 
 describe("line", () => {
-  it("of n has n − 1 edges and that diameter; of one node, none", () => {
+  it("has n − 1 edges and diameter n − 1, and no edges for a single node", () => {
     const graph = t.line.build({}, contextOf(10));
     expect([edgeCount(graph), diameter(graph), centre(graph)]).toEqual([9, 9, 4]);
     expect(t.line.build({}, contextOf(1)).neighbours).toEqual([[]]);
@@ -34,7 +34,7 @@ describe("grid", () => {
     expect(new Set(degrees(graph))).toEqual(new Set([4]));
     expect([edgeCount(graph), diameter(graph)]).toEqual([70, 5]);
   });
-  it("may have a shorter last row, and is nearly square if not told otherwise", () => {
+  it("may have a shorter last row, and is nearly square by default", () => {
     expect(edgesOf(t.grid.build({ columns: 3, wrap: false }, contextOf(5)))).toEqual([
       [0, 1],
       [0, 3],
@@ -49,11 +49,11 @@ describe("grid", () => {
 });
 
 describe("chords", () => {
-  it("without chance are a line", () => {
+  it("with probability 0 give a line", () => {
     expect(t.chords.build({ probability: 0 }, contextOf(10))).toEqual(t.line.build({}, contextOf(10)));
   });
-  it("keep the line, and gain p(1 − p(already linked)) of a link a node", () => {
-    // A node's target is itself or a neighbour on the line with chance (3n − 2)/n²; other coincidences are rarer still.
+  it("keep the line, and add p(1 − P(already linked)) links per node", () => {
+    // A node's target is itself or a neighbour on the line with probability (3n − 2)/n²; other coincidences are rarer still.
     const [order, runs] = [10, 4000];
     let gained = 0;
     for (let run = 0; run < runs; run++) {
@@ -66,7 +66,7 @@ describe("chords", () => {
     const repeats = ((order * (order - 1)) / 2 - (order - 1)) * (0.3 / order) ** 2;
     expect(gained / runs).toBeCloseTo(withoutRepeats - repeats, 1);
   });
-  it("ask chance as the published program does: one draw a node, a second only for a chord", () => {
+  it("use the RNG like the published program: one draw per node, and a second only for a chord", () => {
     const draws = [0.9, 0.29, 0.95, 0.3, 0.1, 0.25, 0.9];
     let next = 0;
     const graph = t.chords.build({ probability: 0.3 }, { ...contextOf(5), random: () => draws[next++] });

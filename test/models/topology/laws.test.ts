@@ -24,11 +24,11 @@ const makers: [string, (context: TopologyContext) => Graph][] = [
   ["chords", (c) => t.chords.build({ probability: 0.5 }, c)],
 ];
 const sizes = fc.integer({ min: 5, max: 60 });
-/** Chance at its worst: the same number for ever. */
+/** A degenerate RNG that always returns the same number. */
 const stuck = fc.constantFrom(0, 0.25, 0.5, 0.999999999);
 
 describe.each(makers)("%s", (_name, make) => {
-  it("makes an undirected graph of the order asked for", () => {
+  it("builds an undirected graph of the requested order", () => {
     fc.assert(
       fc.property(sizes, fc.integer(), (order, seed) => {
         const graph = make(contextOf(order, seed));
@@ -47,7 +47,7 @@ describe.each(makers)("%s", (_name, make) => {
     );
   });
 
-  it("ends, with a sound graph or an honest refusal, even where chance is stuck", () => {
+  it("terminates with a valid graph or a TopologyError even with a constant RNG", () => {
     fc.assert(
       fc.property(fc.integer({ min: 5, max: 20 }), stuck, (order, draw) => {
         try {
@@ -80,7 +80,7 @@ describe("the graph laws catch", () => {
     ["order", { order: 3, neighbours: [[], []] }],
   ];
   it.each(broken)("a broken graph (%s)", (law, graph) => expect(() => checkGraphLaws(graph)).toThrow(law));
-  it("nothing in a sound one", () => {
+  it("nothing in a valid graph", () => {
     const graph = graphOf(4, [
       [0, 1],
       [3, 0],

@@ -7,7 +7,7 @@ import { contextOf } from "./support.ts";
 
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** Watts and Strogatz's clustering coefficient: which share of its neighbours' pairs are linked, averaged over vertices. */
+/** The Watts-Strogatz clustering coefficient: the share of linked neighbour pairs, averaged over vertices. */
 function clustering(graph: Graph): number {
   return mean(
     graph.neighbours.map((list) => {
@@ -35,7 +35,7 @@ describe("random-geometric", () => {
     }
   });
 
-  it("has the mean degree asked for, borders and all", () => {
+  it("has the requested mean degree, including border effects", () => {
     for (const meanDegree of [3, 12, 60]) {
       const found = Array.from({ length: 60 }, (_, seed) =>
         mean(degrees(t["random-geometric"].build({ radius: undefined, meanDegree }, contextOf(120, seed)))),
@@ -92,7 +92,7 @@ describe("scale-free", () => {
 });
 
 describe("random-regular", () => {
-  it("gives every node the degree asked for, sparse or dense, small or large", () => {
+  it("gives every node the requested degree, sparse or dense, small or large", () => {
     const sizes = [
       [4, 3],
       [5, 4],

@@ -22,7 +22,7 @@ const cases: [string, () => unknown, string[], RegExp][] = [
   ["no radius", () => geometric.build({ radius: undefined, meanDegree: undefined }, contextOf(9)), [], /neither/],
   ["two radii", () => geometric.build({ radius: 0.1, meanDegree: 4 }, contextOf(9)), [], /both/],
   [
-    "too many near ones",
+    "a mean degree too high",
     () => geometric.build({ radius: undefined, meanDegree: 9 }, contextOf(9)),
     ["meanDegree"],
     /9 neighbours/,
@@ -54,7 +54,7 @@ const cases: [string, () => unknown, string[], RegExp][] = [
   ["more links than nodes", () => t["scale-free"].build({ links: 5 }, contextOf(5)), ["links"], /5 links/],
   ["1e9 hub edges", () => t["scale-free"].build({ links: 10_000 }, contextOf(100_000)), ["links"], /edges/],
   [
-    "an odd number of ends",
+    "an odd degree sum",
     () => t["random-regular"].build({ degree: 3 }, contextOf(7)),
     ["degree"],
     /7 nodes .* 3 links .* odd/,
@@ -63,7 +63,7 @@ const cases: [string, () => unknown, string[], RegExp][] = [
   ["1e9 regular edges", () => t["random-regular"].build({ degree: 20_000 }, contextOf(100_000)), ["degree"], /edges/],
 ];
 
-describe("a topology that cannot be is refused with a place and a hint", () => {
+describe("an impossible topology is rejected with a path and a hint", () => {
   it.each(cases)("%s", (_name, make, path, message) => {
     const error = catchError(make);
     expect(error).toBeInstanceOf(TopologyError);
@@ -73,7 +73,7 @@ describe("a topology that cannot be is refused with a place and a hint", () => {
     expect(error.hint).not.toBe("");
   });
 
-  it("and the nearest one that can be is made", () => {
+  it("but the nearest possible one is built", () => {
     expect(t.ring.build({}, contextOf(3)).order).toBe(3);
     expect(t.grid.build({ columns: 8, wrap: false }, contextOf(8)).order).toBe(8);
     expect(t.grid.build({ columns: 3, wrap: true }, contextOf(9)).order).toBe(9);

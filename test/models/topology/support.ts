@@ -3,7 +3,7 @@
 import { setupStream } from "../../../models/base/random.ts";
 import type { TopologyContext } from "../../../models/topology/topology.ts";
 
-/** `order` nodes named n0, n1 …, chance from the seed, and one readable text. */
+/** A context with `order` nodes named n0, n1 …, a seeded RNG stream and the text of one file. */
 export function contextOf(order: number, seed: string | number = "topology", text = ""): TopologyContext {
   return {
     order,

@@ -5,7 +5,7 @@ import { townLinks } from "../../support/town-links.ts";
 
 const shipped = readFileSync(new URL("../../../scenarios/data/town-links.csv", import.meta.url), "utf8");
 
-it("the links of a town are those of its recipe: as many and as good as in the real one", () => {
+it("the town links file matches its generator, and the link count and SNR quantiles of the measured network", () => {
   expect(shipped).toBe(townLinks());
   const links = neighbourTable(shipped, "town-links.csv")!;
   const ratiosDb = links.map(({ quality }) => quality.value).sort((a, b) => a - b);

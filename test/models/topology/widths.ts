@@ -1,4 +1,4 @@
-/** How wide graphs are, by the hops from each vertex. */
+/** Eccentricity and diameter of graphs. */
 import { hopDistances } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 

@@ -8,7 +8,7 @@ import { toSweptValue } from "../../../src/scenario/sweep/format-value.ts";
 
 const names = ["a", "b", "c", "d"] as const;
 
-/** Up to four settings on axes of their own, and conditions between them. */
+/** Up to four independent axes, with exclusion conditions. */
 const sweeps = fc
   .array(fc.uniqueArray(fc.integer({ min: 0, max: 9 }), { minLength: 1, maxLength: 4 }), { maxLength: 4 })
   .chain((values) => {
@@ -23,7 +23,7 @@ const sweeps = fc
     return fc.record({ axes: fc.constant(axes), except: except as fc.Arbitrary<Exclusion[]> });
   });
 
-/** The same by recursion, all at once. */
+/** Reference implementation: eager and recursive. */
 function modelCells(axes: readonly SweptAxis[], except: readonly Exclusion[]): object[] {
   const [first, ...others] = axes;
   if (first === undefined) return [{}].filter((cell) => !except.some((all) => all.every((one) => holds(one, cell))));
@@ -41,7 +41,7 @@ function holds({ left, relation, right }: Exclusion[number], cell: { readonly [n
 }
 
 describe("cells", () => {
-  it("are all combinations that no condition excludes, the last axis fastest", () => {
+  it("are all combinations that no condition excludes, with the last axis varying fastest", () => {
     fc.assert(
       fc.property(sweeps, ({ axes, except }) => {
         const cells = [...enumerateCells(axes, except)];
@@ -52,7 +52,7 @@ describe("cells", () => {
     );
   });
 
-  it("are made one at a time", () => {
+  it("are enumerated lazily", () => {
     const steps = Array.from({ length: 1000 }, (_, value) => [value]);
     const axes = names.map((name): SweptAxis => ({ paths: [name], steps, isChoice: false }));
     expect(countCells(axes)).toBe(1e12);
@@ -60,7 +60,7 @@ describe("cells", () => {
     expect(first).toEqual({ index: 0, parameters: { a: 0, b: 0, c: 0, d: 0 } });
   });
 
-  it("set what a setting is part of before the setting", () => {
+  it("order overrides so that a group precedes its members", () => {
     const parameters = { "radio.listening.interval": "60 ms", "nodes.count": 5, "radio.listening": "lpl" };
     expect(cellOverrides(parameters)).toEqual([
       "nodes.count=5",
@@ -69,7 +69,7 @@ describe("cells", () => {
     ]);
   });
 
-  it("bring back the plain data that they were written from", () => {
+  it("round-trip their values through overrides", () => {
     const text = fc.oneof(
       fc.string(),
       fc.string({ unit: "grapheme" }),

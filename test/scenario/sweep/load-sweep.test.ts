@@ -15,7 +15,7 @@ encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 protocols: { send-all: , resonance: { threshold: 0.15 } }
 `;
 
-/** What `sweep` and `repeat` came to when version 0.2.0 described them: path → list of values, a number of seeds. */
+/** The syntax of `sweep` and `repeat` in version 0.2.0: a list of values per path, and a number of seeds. */
 const FIRST_FORM = `${HALL}sweep: { protocols.resonance.threshold: [0.05, 0.1] }\nrepeat: { seeds: 10 }\n`;
 
 const load = (more: string, options: Partial<LoadSweepOptions> = {}) =>
@@ -39,7 +39,7 @@ function combinations(more: string, ...set: readonly string[]): readonly string[
 }
 
 describe("a sweep", () => {
-  it("takes scenarios of the first form", () => {
+  it("accepts the syntax of version 0.2.0", () => {
     const loaded = loadSweep(FIRST_FORM, { file: "hall.yaml" });
     expect(loaded).toMatchObject({
       axes: [{ paths: ["protocols.resonance.threshold"], steps: [[0.05], [0.1]], isChoice: true }],
@@ -53,7 +53,7 @@ describe("a sweep", () => {
     expect(combinations("", "duration=1 h,2 h", "nodes.count=10,20..30:10")).toEqual(all);
   });
 
-  it("moves settings together, and leaves combinations out", () => {
+  it("varies settings together, and excludes combinations", () => {
     const more = `sweep:
   together: { nodes.count: [10, 20], duration: [2 h, 60 min] }
   protocols.resonance.ttl: [4, 6]
@@ -79,11 +79,11 @@ describe("a sweep", () => {
     ["title=Ten machines, one gateway", [""]],
     ["nodes.count=10", [""]],
     ["radio.txPower=0 dBm,-4 dBm", ["0 dBm", "-4 dBm"]],
-  ])("tells one value from several: --set %s", (set, values) => {
+  ])("distinguishes a single value from a list: --set %s", (set, values) => {
     expect(combinations("", set)).toEqual(values);
   });
 
-  it("gives each setting what the command line says last", () => {
+  it("uses the last --set of each setting", () => {
     const more = "sweep: { nodes.count: [10, 20], duration: 3 h }";
     expect(combinations(more, "nodes.count=5")).toEqual([""]);
     expect(combinations(more, "nodes.count=5", "nodes.count=6,7")).toEqual(["6", "7"]);
@@ -91,7 +91,7 @@ describe("a sweep", () => {
     expect(loaded).toMatchObject({ scenario: { settings: { nodes: { count: 5 }, duration: 3 * 3600e6 } } });
   });
 
-  it("counts equal values once, and says so", () => {
+  it("removes duplicate values, with a note", () => {
     const { axes, notes } = sweep("sweep: { duration: [60 min, 1 h, 2 h], nodes.count: [10, 10] }");
     expect(axes).toMatchObject([{ steps: [["60 min"], ["2 h"]] }]);
     expect(notes).toEqual(["duration: duplicate values count once.", "nodes.count: duplicate values count once."]);
@@ -103,11 +103,11 @@ describe("a sweep", () => {
     ["radio.leaves.x=1,2", true],
     ["radio.leavesx=1,2", false],
     ["nodes.count=10,20", false],
-  ])("tells what people choose from what they meet: %s", (set, isChoice) => {
+  ])("distinguishes tuned parameters from factors: %s", (set, isChoice) => {
     expect(readSweep({}, [set])).toMatchObject({ axes: [{ isChoice }] });
   });
 
-  it("gives for each combination what its settings as overrides give", () => {
+  it("gives each combination the same scenario as the equivalent overrides", () => {
     const set = ["protocols.resonance.threshold=0.1..0.3:0.1", "battery=kibam,linear", "radio.txPower=4 dBm"];
     const { axes, except, seeds, scenario } = sweep("", { set, seeds: 2 });
     for (const { parameters } of enumerateCells(axes, except)) {
@@ -120,7 +120,7 @@ describe("a sweep", () => {
     }
   });
 
-  it("looks for files where they are named: beside the scenario, or where one works", () => {
+  it("resolves paths against the scenario's directory, or the working directory for --set", () => {
     const more = "sweep: { sensor: [{ kind: csv, file: a.csv }], sensor.windows: w.json }";
     const files = (set: readonly string[]) => {
       const study = sweep(more, { file: "scenarios/hall.yaml", workingDirectory: "/work", set });
@@ -172,7 +172,7 @@ describe("a sweep", () => {
     ["repeat: { sedes: 5 }", "hall.yaml:8:9 repeat: found an unknown key sedes, expected seeds: 10, or"],
     ["repeat: { seeds: [''] }", "expected seeds: 10, or the seeds themselves"],
     ["tilte: Hall", "hall.yaml:8:1 tilte: found an unknown key, expected title"],
-  ])("says what is wrong with %s, while a single run leaves it aside", (more, problem) => {
+  ])("reports one problem for %s", (more, problem) => {
     const found = problems(more);
     expect(found).toHaveLength(1);
     expect(found[0]).toContain(problem);
@@ -183,7 +183,7 @@ describe("a sweep", () => {
     ["seed=1,2", "--set seed=1,2 seed: found seeds, expected network or protocol settings"],
     ["nodes.count", '--set nodes.count: found "nodes.count", expected path=value'],
     ["battery.capacity=1 mAh", "expected a setting outside of battery, which is varied as a whole."],
-  ])("says what is wrong with --set %s", (set, problem) => {
+  ])("reports one problem for --set %s", (set, problem) => {
     const found = problems("sweep: { battery: [kibam, linear] }", { set: [set] });
     expect(found).toHaveLength(1);
     expect(found[0]).toContain(problem);
@@ -191,7 +191,7 @@ describe("a sweep", () => {
 });
 
 describe("any sweep", () => {
-  it("comes to a study or to problems, whatever it says", () => {
+  it("either loads or reports problems, and never throws", () => {
     const path = fc.constantFrom(
       "nodes.count",
       "sensor",
@@ -229,7 +229,7 @@ describe("any sweep", () => {
 });
 
 describe("the seeds of a study", () => {
-  it("are those that are listed, as they are written", () => {
+  it("are the listed seeds, verbatim and without duplicates", () => {
     expect(sweep("repeat: { seeds: [007, 1e3, hall, 007] }").seeds).toEqual(["007", "1e3", "hall"]);
   });
 
@@ -239,7 +239,7 @@ describe("the seeds of a study", () => {
     expect(of(5)).toEqual(["a", "a/2", "b", "a/3", "a/4"]);
   });
 
-  it("begin with the scenario's own", () => {
+  it("begin with the scenario's seed", () => {
     expect(sweep("").seeds).toEqual(["hall-1"]);
     expect(sweep("", { seeds: 2, seed: "007" }).seeds).toEqual(["007", "007/2"]);
   });

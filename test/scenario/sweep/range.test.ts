@@ -34,11 +34,11 @@ describe("a range", () => {
     expect(readRange(text)).toMatchObject({ ok: false, expected: expect.stringContaining(expected) });
   });
 
-  it.each(["../readings.csv", "a..b", "10 s", "1.5", ""])("is not seen in %o", (text) => {
+  it.each(["../readings.csv", "a..b", "10 s", "1.5", ""])("is not detected in %o", (text) => {
     expect(readRange(text)).toBeUndefined();
   });
 
-  it("has the decimals that people would type, whatever its ends", () => {
+  it("yields exact decimal values for any bounds and step", () => {
     const whole = fc.integer({ min: -10_000, max: 10_000 });
     const parts = fc.record({
       from: whole,

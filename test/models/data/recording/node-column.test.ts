@@ -8,8 +8,8 @@ const warningsOf = (rows: readonly string[], settings = {}) =>
 const named = (column: string, texts: number) =>
   `readings.csv: the column "${column}" seems to identify ${texts} nodes, but all rows are treated as one node; if so, set sensor.node: ${column}.`;
 
-/** Rows of two nodes that take turns, their times in one rising order. */
-const turns = (column: string) => [
+/** Rows of two alternating nodes, with increasing timestamps. */
+const alternating = (column: string) => [
   `timestamp,value,${column}`,
   ...Array.from({ length: 20 }, (_, k) => `${30 * k},${k},${k % 2 === 0 ? "west" : "east"}`),
 ];
@@ -19,16 +19,16 @@ const together = (column: string) => [
   ...Array.from({ length: 20 }, (_, k) => `${k % 2},${60 * Math.floor(k / 2)},${k}`),
 ];
 
-describe("a column that tells nodes apart, and that nobody named", () => {
+describe("a likely node column that is not configured", () => {
   it.each(["node", "Node_ID", "sensor", "device id", "id"])(
-    "is told of, called %s, where its texts take turns",
+    "produces a warning if it is named %s and its values alternate",
     (c) => {
-      expect(warningsOf(turns(c))).toEqual([named(c, 2)]);
-      expect(warningsOf(turns(c), { node: c })).toEqual([]);
+      expect(warningsOf(alternating(c))).toEqual([named(c, 2)]);
+      expect(warningsOf(alternating(c), { node: c })).toEqual([]);
     },
   );
 
-  it("is told of, whatever it is called, where it explains why times repeat", () => {
+  it("produces a warning under any name if it explains repeated timestamps", () => {
     expect(warningsOf(together("place"))).toContain(named("place", 2));
     expect(warningsOf(together("place")).join()).not.toContain("set node: to the column");
     const blocks = ["timestamp,value,place"];
@@ -36,8 +36,8 @@ describe("a column that tells nodes apart, and that nobody named", () => {
     expect(warningsOf(blocks)).toContain(named("place", 3));
   });
 
-  it("is not seen in columns of other things", () => {
-    expect(warningsOf(turns("state"))).toEqual([]);
+  it("is not detected in unrelated columns", () => {
+    expect(warningsOf(alternating("state"))).toEqual([]);
     const rowNumbers = ["timestamp,value,id", ...Array.from({ length: 20 }, (_, k) => `${60 * k},${k},${k}`)];
     expect(warningsOf(rowNumbers)).toEqual([]);
     const one = ["timestamp,value,node", ...Array.from({ length: 20 }, (_, k) => `${60 * k},${k},west`)];
@@ -48,7 +48,7 @@ describe("a column that tells nodes apart, and that nobody named", () => {
     expect(warningsOf(["timestamp,value,state", ...unrelated]).join()).not.toContain("seems to identify");
   });
 
-  it("changes nothing that is sampled", () => {
+  it("does not affect the duration, period or early range", () => {
     const rows = fc.array(fc.tuple(fc.nat(50), fc.constantFrom("a", "b")), { minLength: 3, maxLength: 40 });
     fc.assert(
       fc.property(rows, (drawn) => {

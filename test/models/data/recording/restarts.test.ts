@@ -1,4 +1,4 @@
-/** Elapsed time that begins again, as after a restart of the logger. */
+/** Elapsed time that resets when the logger restarts. */
 import { describe, expect, it } from "vitest";
 import { joinRestarts } from "../../../../models/data/recording/recording.ts";
 import { understood } from "../../../input/log/support.ts";
@@ -8,20 +8,20 @@ const logged = (seconds, name = "uptime_s") =>
   understood([`${name},temp`, ...seconds.map((s, i) => `${s},${20 + (i % 5)}`)].join("\n"));
 
 describe("a restart of the logger", () => {
-  it("lets elapsed time go on, the usual step later, with a note", () => {
+  it("continues elapsed time one period later, with a warning", () => {
     const log = logged(times(8, 5, 9));
     expect([log.rows, log.spanS, log.periodS]).toEqual([22, 21 * 60, 60]);
     expect(log.warnings.join()).toContain("resets at lines 10 and 15");
   });
 
-  it("is joined for each node by itself", () => {
+  it("is handled separately for each node", () => {
     const rows = times(8, 5).flatMap((s, i) => [`a,${s},${i % 5}`, `b,${s * 2},${i % 3}`]);
     const log = understood(["node,uptime_s,temp", ...rows].join("\n"));
     expect([log.nodes, log.spanS]).toEqual([["a", "b"], 12 * 120]);
     expect(log.warnings.join()).toContain("lines 18–19,");
   });
 
-  it("is no single row that comes late, and none in a time that names its date", () => {
+  it("is not inferred from a single late row or from absolute timestamps", () => {
     expect(logged([0, 60, 120, 240, 180, 300, 360, 420]).spanS).toBe(420);
     const from = Date.UTC(2026, 2, 14) / 1000;
     expect(
@@ -32,7 +32,7 @@ describe("a restart of the logger", () => {
     ).toBeLessThan(421);
   });
 
-  it("is not seen in several nodes' times that nobody told apart", () => {
+  it("is not inferred from interleaved times of several nodes", () => {
     const mixed = Float64Array.from({ length: 30 }, (_, i) => [9000, 500, 20][i % 3] + i);
     expect(joinRestarts(mixed)).toEqual([]);
   });

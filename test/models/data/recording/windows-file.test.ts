@@ -8,7 +8,7 @@ import { csvSensor, MINUTE, minutely } from "../../sensor/support.ts";
 const read = (content: unknown) => readWindows(JSON.stringify(content), "w.json", "readings.csv");
 const day = 86_400_000_000;
 
-describe("a file of windows", () => {
+describe("an alarm windows file", () => {
   const list = [
     ["1970-01-02 00:00:00.000000", "1970-01-03"],
     [4 * 86_400, "1970-01-06T00:00:00Z"],
@@ -22,11 +22,11 @@ describe("a file of windows", () => {
     ["a list", list],
     ["by file name", { "other.csv": [], "readings.csv": list }],
     ["by path", { "realKnownCause/other.csv": [], "realKnownCause/readings.csv": list }],
-  ])("holds them as %s", (_, content) => {
+  ])("is read as %s", (_, content) => {
     expect(read(content)).toEqual(windows);
   });
 
-  it("may write dates as the log does, or as they can be read only", () => {
+  it("accepts the log's date format, or any unambiguous one", () => {
     const us = (text: string) => Date.parse(text) * 1000;
     const days = [us("2026-03-04T10:00:00Z"), us("2026-03-05T10:00:00Z")];
     const slashes = JSON.stringify([["03/04/2026 10:00 AM", "3/5/2026 10:00"]]);
@@ -42,7 +42,7 @@ describe("a file of windows", () => {
   it.each([
     ["in a Markdown fence", '```json\n[["1970-01-02", "1970-01-03"]]\n```\n'],
     ["with comments", '// "ours"\n[ # it\n["1970-01-02", /* , */ "1970-01-03"]]'],
-    ["with commas at ends", '[["1970-01-02", "1970-01-03",], ]'],
+    ["with trailing commas", '[["1970-01-02", "1970-01-03",], ]'],
     ["as a table", "Start;End;What\n02.01.1970 00:00;03.01.1970 00:00;cold\n;;\n"],
     ["as lines", "1970-01-02,1970-01-03\n"],
     ["with decimal commas", '[["86400,0", "1970-01-03T00:00:00,0"]]'],
@@ -50,22 +50,22 @@ describe("a file of windows", () => {
     expect(readWindows(text, "w.json", "x.csv")).toEqual([[day, 2 * day]]);
   });
 
-  it("says what helps where a comma cuts numbers, or the day may be the month", () => {
+  it("gives a remedy for decimal commas, ambiguous dates and unreadable tables", () => {
     expect(() => readWindows("[[86400,5, 86500,5]]", "w.json", "x.csv")).toThrow("decimal point");
     expect(() => readWindows('[["03/04/2026", "03/05/2026"]]', "w.json", "x.csv")).toThrow("2024-05-01");
     expect(() => readWindows("Start;End\nmonday;tuesday", "w.csv", "x.csv")).toThrow("lines with a start and an end");
   });
 
-  it("keeps what looks like a comment inside of texts", () => {
+  it("keeps comment-like text inside strings", () => {
     const text = '{ "a//b,].csv": [["1970-01-02", "1970-01-03"]], "#.csv": [], }';
     expect(readWindows(text, "w.json", "b,].csv")).toEqual([[day, 2 * day]]);
   });
 
   it.each([
-    ["nothing for the file", { "reading.csv": [] }, `Did you mean "reading.csv"?`],
+    ["no entry for the log", { "reading.csv": [] }, `Did you mean "reading.csv"?`],
     ["two folders with the file", { "a/readings.csv": [], "b/readings.csv": [] }, "more than one entry"],
     ["an end before the start", [["1970-01-03", "1970-01-02"]], "window 1 of w.json"],
-    ["a lone instant", [["1970-01-02"]], "[start, end]"],
+    ["a single timestamp", [["1970-01-02"]], "[start, end]"],
     ["no list", { "readings.csv": 5 }, `"5" in w.json`],
     ["no time", [["monday", "tuesday"]], "ISO 8601"],
     ["null", null, `"null" in w.json`],
@@ -74,11 +74,11 @@ describe("a file of windows", () => {
     expect(() => read(content)).toThrow(sentence);
   });
 
-  it("that is no JSON is refused", () => {
+  it("with malformed JSON is refused", () => {
     expect(() => readWindows("[[", "w.json", "x.csv")).toThrow(/^windows: found w\.json, .*JSON/);
   });
 
-  it("labels what lies inside, ends included, and becomes one window where two overlap", () => {
+  it("labels the samples inside windows, bounds included, and merges overlapping windows", () => {
     const w = [
       ["2024-01-01T00:03:00Z", "2024-01-01T00:05:00Z"],
       ["2023-12-31", "2024-01-01T00:00:30Z"],
@@ -98,16 +98,16 @@ describe("a file of windows", () => {
     expect(() => csvSensor(texts, { windows: "w.json", truth: { change: 1, hold: 0 } })).toThrow(/^truth/);
   });
 
-  it("of which no window overlaps the log is told of, with both spans", () => {
+  it("produces a warning with both time spans if no window overlaps the log", () => {
     const texts = (w: unknown) => ({ "data/readings.csv": minutely([0, 1, 2]), "w.json": JSON.stringify(w) });
-    const said = (w: unknown) => csvSensor(texts(w), { windows: "w.json" }).warnings;
+    const warningsFor = (w: unknown) => csvSensor(texts(w), { windows: "w.json" }).warnings;
     const before = ["2014-12-16T17:25:00Z", "2014-12-17"];
     const after = ["2024-01-01T00:02:01Z", "2024-02-29T01:02:03Z"];
-    expect(said([after, before])).toEqual([
+    expect(warningsFor([after, before])).toEqual([
       "w.json: no window (2014-12-16T17:25:00Z … 2024-02-29T01:02:03Z) overlaps readings.csv (2024-01-01T00:00:00Z … 2024-01-01T00:02:00Z); nothing in it counts as anomalous.",
     ]);
-    expect(said([])).toEqual([]);
-    expect(said([before, ["2024-01-01T00:02:00Z", "2024-01-02"]])).toEqual([
+    expect(warningsFor([])).toEqual([]);
+    expect(warningsFor([before, ["2024-01-01T00:02:00Z", "2024-01-02"]])).toEqual([
       "readings.csv: 1 of 2 labelled windows with no samples.",
     ]);
   });

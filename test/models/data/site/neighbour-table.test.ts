@@ -5,7 +5,7 @@ function read(text: string) {
   const names = readTopologyNodeNames(text, "mesh.csv");
   const context = { order: names.length, names, text: () => text, random: () => 0 };
   const { neighbours, measured } = file.build({ path: "mesh.csv", gatewayNodes: undefined }, context);
-  /** How well `to` hears `from`. */
+  /** The link quality from `from` to `to`. */
   const quality = (from: string, to: string) => {
     const at = neighbours[names.indexOf(from)].indexOf(names.indexOf(to));
     return measured!.qualities[names.indexOf(from)][at];
@@ -14,13 +14,13 @@ function read(text: string) {
 }
 
 describe("a neighbour table", () => {
-  it("as Meshtastic's NeighborInfo has it: a node, whom it hears, and how well", () => {
+  it("is read in Meshtastic's NeighborInfo layout: receiver, sender and SNR", () => {
     const { names, kind, quality } = read("node_id,neighbor_id,snr\n!a,!b,-7.5\n!b,!a,-9.25\n!b,!c,3\n");
     expect([names, kind]).toEqual([["!a", "!b", "!c"], "snr"]);
     expect([quality("!b", "!a"), quality("!a", "!b"), quality("!c", "!b")]).toEqual([-7.5, -9.25, 3]);
   });
 
-  it("takes a direction that is not listed for as good as the other, and the median of what comes often", () => {
+  it("assumes symmetry for an unlisted direction, and uses the median of repeated rows", () => {
     const rows = [-3, -20, -5, -4].map((snr) => `a,b,${snr}`).join("\n");
     const { quality } = read(`node,neighbour,snr\n${rows}`);
     expect([quality("b", "a"), quality("a", "b")]).toEqual([-4.5, -4.5]);
@@ -47,7 +47,7 @@ describe("a neighbour table", () => {
     expect(table.quality("b", "a")).toBeCloseTo(value, 12);
   });
 
-  it("leaves out messages that came over others", () => {
+  it("skips relayed packets", () => {
     const rows = "from,to,gateway_id,rssi,hop_start,hop_limit\na,^all,g,-90,3,3\nb,^all,g,-60,3,2";
     expect(read(rows).names).toEqual(["g", "a"]);
   });
@@ -65,13 +65,13 @@ describe("a neighbour table", () => {
     ["node,neighbour,snr\na,a,1", "two different nodes"],
     ["node,neighbour,snr\na,b,", "a signal-to-noise ratio in dB"],
     ["node,neighbour,snr,SNR\na,b,1,2", "one column per field"],
-  ])("is refused with what is wrong: %j", (text, expected) => {
+  ])("is rejected with the cause: %j", (text, expected) => {
     expect(() => read(text)).toThrow(expected);
   });
 });
 
 describe("a list of links", () => {
-  it("may have a quality for each link, or for each direction: the first hears the second", () => {
+  it("may give a quality per link or per direction, with the receiver first", () => {
     const { kind, quality } = read("a b 12%\nb a 30 % # worse\nb c 1 %");
     expect([kind, quality("b", "a"), quality("a", "b"), quality("c", "b"), quality("b", "c")]).toEqual([
       "loss",
@@ -84,7 +84,7 @@ describe("a list of links", () => {
     expect(read("a b -101 dBm").kind).toBe("rssi");
   });
 
-  it("has names that could be those of columns", () => {
+  it("may have node names that look like column headers", () => {
     expect(read("node sensor\nsensor rx").names).toEqual(["node", "sensor", "rx"]);
     expect(read("tx,rx\nrx,a").names).toEqual(["tx", "rx", "a"]);
   });
@@ -94,7 +94,7 @@ describe("a list of links", () => {
     ["a b -7.5 dB\nb c", "line 2: some links have a quality"],
     ["b c\na b -7.5 dB", "line 2: some links have a quality"],
     ["a b -7.5", "line 1: expected two node names, found 3"],
-  ])("is refused where qualities do not go together: %j", (text, message) => {
+  ])("is rejected if qualities are inconsistent: %j", (text, message) => {
     expect(() => read(text)).toThrow(message);
   });
 });

@@ -1,10 +1,10 @@
-/** Tables of meshes in the spellings of spreadsheets and tools mean the same. */
+/** Mesh tables parse identically in the CSV dialects of different spreadsheets and tools. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { neighbourTable } from "../../../../models/data/site/neighbour-table.ts";
 import { parsePositions } from "../../../../models/data/site/position-table.ts";
 
-/** Names that are no numbers, gaps or words of headings. */
+/** Names that cannot be mistaken for numbers, missing values or headers. */
 const name = fc
   .stringMatching(/^[A-ZÄÖ][a-z]{3,8}( [a-z]{4,7})?$/)
   .filter((text) => !/^(?:null|none|node|name|error)/i.test(text));
@@ -33,7 +33,7 @@ function written(rows, { separator, hasDecimalCommas, end, above, change }) {
   return (above === "\uFEFF" ? above : above === "" ? "" : above + end) + lines.join(end);
 }
 
-it("a neighbour table", () => {
+it("a neighbour table round-trips in every CSV dialect", () => {
   const headings = fc.constantFrom(
     ["node", "neighbour", "snr"],
     ["Node ID", "Neighbor ID", "SNR (dB)"],
@@ -55,7 +55,7 @@ it("a neighbour table", () => {
   );
 });
 
-it("a list of places", () => {
+it("a list of positions round-trips in every CSV dialect", () => {
   const degrees = fc.integer({ min: 0, max: 900 }).map((steps) => 48 + steps / 8192);
   const headings = fc.constantFrom(
     ["name", "latitude", "longitude"],

@@ -4,8 +4,8 @@ import { detectLog, logLineReader } from "../../../../models/data/table/log-line
 
 const cellsOf = (line: string) => logLineReader()(line);
 
-describe("lines of a log", () => {
-  it("of syslog name their host, of either RFC, with a priority or without", () => {
+describe("log lines", () => {
+  it("in either syslog format yield their host, with or without a priority", () => {
     const text = "plcd[412]: Temperature 45.7 °C, rising";
     const old = `Mar  2 00:00:09 mill-12 ${text}`;
     expect(cellsOf(old)).toEqual(["2024-03-02T00:00:09", "mill-12", "", text]);
@@ -16,14 +16,14 @@ describe("lines of a log", () => {
     expect(cellsOf("2026-03-02T00:00:09+0100 mill-12 plcd: Oil leaks")[1]).toBe("mill-12");
   });
 
-  it("go on into the next year where none is named", () => {
+  it("without a year roll over into the next year", () => {
     const read = logLineReader();
     const yearsOf = (...dates: string[]) =>
       dates.map((date) => read(`${date} 00:00:09 mill Oil leaks`)[0]!.slice(0, 4));
     expect(yearsOf("Feb 29", "Dec 31", "Jan  1", "Dec 31", "Jan  1")).toEqual(["2024", "2024", "2025", "2025", "2026"]);
   });
 
-  it("of programs tell how bad it is before the text", () => {
+  it("from applications yield the severity that precedes the message", () => {
     const lines = {
       "2026-03-02 00:00:09,123 - root - WARNING - Oil leaks": "warning",
       "2026/03/02 00:00:09 [error] Oil leaks": "error",
@@ -35,7 +35,7 @@ describe("lines of a log", () => {
       expect(cellsOf(line).slice(2)).toEqual([severity, "Oil leaks"]);
   });
 
-  it("are no table, and a table is none of them", () => {
+  it("are distinguished from table rows", () => {
     const isLog = (of: (i: number) => string) =>
       detectLog(Array.from({ length: 30 }, (_, i) => of(i)).join("\n")) !== undefined;
     const words = (i: number) => ["Oil leaks", "The belt slips, again", "All well"][i % 3]!;
@@ -49,7 +49,7 @@ describe("lines of a log", () => {
     expect(isLog((i) => `${time(i)} INFO mqtt {"t": ${i}}`)).toBe(false);
   });
 
-  it("lose nothing, whatever stands in them", () => {
+  it("keep arbitrary message text intact", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) => {
         const line = text.replace(/[\r\n]/g, "");

@@ -7,7 +7,7 @@ const SECOND = 1_000_000;
 const read = (text: string) => parseTimestampUs(text, false);
 
 describe("a timestamp", () => {
-  it("in ISO 8601 means what the calendar of ECMAScript says", () => {
+  it("in ISO 8601 agrees with Date", () => {
     const dates = fc.date({
       min: new Date("1685-01-01T00:00:00Z"),
       max: new Date("2250-01-01T00:00:00Z"),
@@ -48,11 +48,11 @@ describe("a timestamp", () => {
     ["-1.5", -1_500_000],
     ["9000000000", 9000000000 * SECOND],
     ["100000000000", 100000000 * SECOND],
-  ])("%s is told seconds from milliseconds by its size", (text, us) => {
+  ])("%s is read as seconds or milliseconds according to its magnitude", (text, us) => {
     expect(read(text)).toBe(us);
   });
 
-  it("between points begins with the day", () => {
+  it("with dots is read day first", () => {
     expect(read("02.12.2013 21:15")).toBe(read("2013-12-02 21:15"));
     expect(read("2.1.2013, 7:05:09.5")).toBe(read("2013-01-02 07:05:09.5"));
     expect(read("29.02.2016")).toBe(read("2016-02-29"));
@@ -61,7 +61,7 @@ describe("a timestamp", () => {
     }
   });
 
-  it("may have a decimal comma where commas do not separate", () => {
+  it("may have a decimal comma if the separator is not a comma", () => {
     expect(parseTimestampUs("1386018900,5", true)).toBe(1386018900 * SECOND + 500_000);
     expect(read("1386018900,5")).toBeNaN();
   });
@@ -86,13 +86,13 @@ describe("a timestamp", () => {
     "9999-12-31",
     "noon",
     "NaN",
-  ])("that reads “%s” is none", (text) => {
+  ])("“%s” is invalid", (text) => {
     expect(read(text)).toBeNaN();
   });
 });
 
-describe("days from civil", () => {
-  it("count every day of three centuries, leap years as of Gregory", () => {
+describe("daysFromCivil", () => {
+  it("counts every day of three centuries, with Gregorian leap years", () => {
     let day = daysFromCivil(1899, 12, 31);
     for (let year = 1900; year < 2200; year++) {
       const leap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
@@ -115,7 +115,7 @@ describe("a number", () => {
     ["7.", 7],
   ])("%s is read", (text, value) => expect(parseDecimal(text, false)).toBe(value));
 
-  it("is read back as it was printed", () => {
+  it("round-trips through String", () => {
     fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
         expect(parseDecimal(String(value), false)).toBe(value + 0);
@@ -124,11 +124,11 @@ describe("a number", () => {
     );
   });
 
-  it.each(["", "NaN", "inf", "1e999", "0x10", "1,5", "12 Hz", "1.234,5", "--1", "1_000"])("“%s” is none", (text) => {
+  it.each(["", "NaN", "inf", "1e999", "0x10", "1,5", "12 Hz", "1.234,5", "--1", "1_000"])("“%s” is invalid", (text) => {
     expect(parseDecimal(text, false)).toBeNaN();
   });
 
-  it("with both a comma and a point is none, since either may group thousands", () => {
+  it("with both a comma and a point is invalid, since either may be a thousands separator", () => {
     expect(parseDecimal("1.234,5", true)).toBeNaN();
     expect(parseDecimal("1,5", true)).toBe(1.5);
   });

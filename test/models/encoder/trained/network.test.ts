@@ -11,7 +11,7 @@ import { denseLayers, resolveArchitecture } from "../../../../models/encoder/tra
 import { availableProcessors } from "../../../../src/features/break-even/compute.ts";
 import { randomNetwork } from "../../../support/made-up-models.ts";
 
-/** The definition of an integer network, in integers of any size. */
+/** Reference implementation of an integer network, in BigInt. */
 function reference({ input, layers }, values) {
   let rows = Array.from({ length: input.length }, (_, t) =>
     [...values.slice(t * input.channels, (t + 1) * input.channels)].map(BigInt),
@@ -54,7 +54,7 @@ const shapes = fc
   );
 
 describe("a network", () => {
-  it("ends in one vector, however short its window is", () => {
+  it("outputs a single vector for any window length", () => {
     fc.assert(
       fc.property(shapes, (shape) => void expect(layerExtents(shape).at(-1)).toEqual({ length: 1, channels: 3 })),
     );
@@ -74,7 +74,7 @@ describe("a network", () => {
     [{ rateHz: 25, length: 50 }, "waveform"],
     [{ rateHz: 1, length: 60 }, "features"],
     [{ rateHz: 25, length: 8 }, "features"],
-  ])("reads, for %j, the %s", (format, reads) => {
+  ])("for %j uses the %s as input", (format, reads) => {
     const settings = { input: "auto", filters: undefined, hidden: [] };
     expect(resolveArchitecture(settings, { ...format, channels: ["x"] }, 2).reads).toBe(reads);
   });
@@ -114,7 +114,7 @@ describe("the work of a network", () => {
     expect(networkWork(network, "ternary").operations / counter.operations).toBeCloseTo(1, 1);
   });
 
-  it("runs on accelerators for ternary weights only if it has them", () => {
+  it("runs on ternary-only accelerators only if its weights are ternary", () => {
     const shape = { input: { length: 1, channels: 4 }, layers: denseLayers([4]) };
     const accelerators = availableProcessors(nrf52840, { kind: "cpu" });
     const refusing = (format) =>
@@ -131,7 +131,7 @@ describe("the work of a network", () => {
   });
 });
 
-describe("the hand-made features", () => {
+describe("the hand-crafted features", () => {
   const featuresOf = (rateHz, sampleAt) => {
     const { count, compute } = featureSet({ rateHz, length: 32, channels: ["x", "y"] });
     const features = new Float64Array(count);

@@ -61,12 +61,16 @@ describe("a trained encoder", () => {
     expect(one.recognise(one.encode(5).components.slice())).toBe(one.encode(5));
   });
 
-  it.each([{}, { input: "features", filters: undefined }])("loses nothing in a message of samples: %j", (changes) => {
-    const encoder = encoderFor(changes);
-    const { describe } = encoder.windowModel.channels(0);
-    for (const window of WINDOWS) expect(encoder.encodeSamples(describe(window).slice())).toBe(encoder.encode(window));
-    expect(new Set(WINDOWS.map((window) => encoder.encode(window))).size).toBeGreaterThan(100);
-  });
+  it.each([{}, { input: "features", filters: undefined }])(
+    "gives the same encoding from transmitted samples: %j",
+    (changes) => {
+      const encoder = encoderFor(changes);
+      const { describe } = encoder.windowModel.channels(0);
+      for (const window of WINDOWS)
+        expect(encoder.encodeSamples(describe(window).slice())).toBe(encoder.encode(window));
+      expect(new Set(WINDOWS.map((window) => encoder.encode(window))).size).toBeGreaterThan(100);
+    },
+  );
 
   it("gives results that do not depend on the order of the windows", () => {
     const [forwards, backwards] = [encoderFor(), encoderFor()];
@@ -104,14 +108,14 @@ describe("a trained encoder", () => {
         expect(Math.abs(one - averages[2 * hop * window + i])).toBeLessThan(0.57);
   });
 
-  it("gives the states that the node does not know a probability of 0", () => {
+  it("assigns probability 0 to states outside knownStates", () => {
     const [fast, slow, still] = encoderFor({ knownStates: ["still", "fast"] })
       .windowModel.classifier(0.5)
       .probabilities(40);
     expect([slow, fast + still]).toEqual([0, expect.closeTo(1, 5)]);
   });
 
-  it("has receivers that give a state for any components", () => {
+  it("decodes any components to a valid state", () => {
     const { windowModel: model, decode } = encoderFor();
     fc.assert(
       fc.property(
@@ -151,7 +155,7 @@ describe("a model file", () => {
   };
   const inTraining = (window) => window === 100;
 
-  it.each(["ternary", "int8", "float"])("with %s weights is read as it was written", (weights) => {
+  it.each(["ternary", "int8", "float"])("with %s weights round-trips", (weights) => {
     const written = randomModel(madeUpSensor(), { weights });
     expect(formatModelFile(parseModelFile(written))).toBe(written);
   });
@@ -178,7 +182,7 @@ describe("a model file", () => {
     });
   });
 
-  it("serves other held-out data, and another hop", () => {
+  it("stays valid for other held-out data and another hop", () => {
     const value = (window, ...rest) => sampleOf(window, ...rest) * (isHeldOut(window) ? 2 : 1);
     expect(refusalOf(madeUpSensor({ value }), text)).toBeUndefined();
     expect(refusalOf(madeUpSensor({ hop: 64, stateOf: (window) => Math.floor(window / 5) % 3 }), text)).toBeUndefined();
@@ -191,7 +195,7 @@ describe("a model file", () => {
     '{"format":"layers-model"}',
     text.slice(0, 900),
     text.replace('"version": 1', '"version": 2'),
-  ])("is refused if it is none, is cut or is newer: %#", (garbage) =>
+  ])("is rejected if it is malformed, truncated or of a newer version: %#", (garbage) =>
     expect(refusalOf(madeUpSensor(), garbage)?.path).toBe("model"),
   );
 

@@ -28,13 +28,16 @@ describe("a CSV file", () => {
     ["semicolons and decimal commas", dialect(";", "\n", true)],
     ["tabs and decimal commas", dialect("\t", "\r\n", true)],
     ["semicolons and points", dialect(";", "\r\n")],
-    ["old line ends", dialect(",", "\r")],
+    ["CR line endings", dialect(",", "\r")],
     ["a byte order mark and empty lines", `\ufeff\n${dialect(",", "\n\n")}\n\n`],
     [
       "quotes",
       `"timestamp","value"\n"2024-01-01T00:00:00Z","20.5"\n"2024-01-01T00:01:00Z",21.25\n2024-01-01T00:02:00Z,"-3"`,
     ],
-    ["blanks", ` timestamp , value\n2024-01-01T00:00:00Z , 20.5 \n2024-01-01T00:01:00Z,21.25\n2024-01-01T00:02:00Z,-3`],
+    [
+      "padding spaces",
+      ` timestamp , value\n2024-01-01T00:00:00Z , 20.5 \n2024-01-01T00:01:00Z,21.25\n2024-01-01T00:02:00Z,-3`,
+    ],
     ["other columns", "id;timestamp;x,y;value\n1;1704067200;a,b;20,5\n2;1704067260;;21,25\n3;1704067320;c;-3"],
   ])("with %s is read", (_, text) => {
     const series = seriesOf(text);
@@ -43,19 +46,19 @@ describe("a CSV file", () => {
     expect(series.windows).toBeUndefined();
   });
 
-  it("gives its own length, period and early range", () => {
+  it("determines the duration, period and early range", () => {
     const sensor = sensorOf(minutely(Array.from({ length: 40 }, (_, k) => (k === 3 ? -7 : k))));
     expect([sensor.durationUs, sensor.periodUs, sensor.nodeNames]).toEqual([40 * MINUTE, MINUTE, undefined]);
     expect(sensor.earlyRange).toEqual([-7, 2]);
     expect(sensor.warnings).toEqual([]);
   });
 
-  it("of columns with other names is read by these", () => {
+  it("is read using the configured column names", () => {
     const text = "when,temp,value\n0,1,9\n60,2,9\n";
     expect(samplesOf(seriesOf(text, { timestamp: "when", value: "temp" })).values).toEqual([1, 2]);
   });
 
-  it("keeps rows out of order in file order, 1 µs apart, spreads those stamped alike, and names their lines", () => {
+  it("keeps out-of-order rows in file order 1 µs apart, spreads equal timestamps, and reports their lines", () => {
     const text = "timestamp,value\n0,1\n60,2\n120,3\n60,4\n120,5\n180,6\n180,7\n240,8\n";
     const sensor = sensorOf(text);
     const series = sensor.series("a", 0, key, 0, sensor.durationUs!);
@@ -78,13 +81,13 @@ describe("a CSV file", () => {
     expect(seriesOf(text).count).toBe(7);
   });
 
-  it("says that nothing ever changes, of a log of which that is true", () => {
+  it("produces a warning if all readings are equal", () => {
     const log = (last: string) => sensorOf(`timestamp,value\n0,21.5\n60,21.50\n120,${last}\n`).warnings;
     expect(log("21.5")).toEqual([expect.stringMatching(/^readings\.csv: every reading is 21\.5, so nothing/)]);
     expect(log("21.6")).toEqual([]);
   });
 
-  it("leaves out rows that cannot be read, and names them", () => {
+  it("skips unreadable rows and reports their lines", () => {
     const text = "timestamp,value\n0,1\n60,NaN\n120,\nyesterday,3\n180\n240,4\n300,5\n360,6\n420,7\n";
     const sensor = sensorOf(text);
     expect(samplesOf(sensor.series("a", 0, key, 0, sensor.durationUs!)).values).toEqual([1, 4, 5, 6, 7]);
@@ -99,7 +102,7 @@ describe("a CSV file", () => {
     expect(() => sensorOf(minutely([1, 2]), { speedup: 1e-9 })).toThrow(/^speedup/);
   });
 
-  it("is split by a column of nodes, in file order, each with its own times", () => {
+  it("is split by a node column, in file order, with separate times per node", () => {
     const text = "timestamp,value,node\n100,1,west\n110,5,east\n160,2,west\n170,6,east\n220,3,west\n";
     const sensor = sensorOf(text, { node: "node" });
     expect(sensor.nodeNames).toEqual(["west", "east"]);
@@ -127,7 +130,7 @@ describe("a CSV file", () => {
 });
 
 describe("a CSV file that cannot be used", () => {
-  const trouble = (text: string, settings: Parameters<typeof csvSensor>[1] = {}): SettingError => {
+  const errorOf = (text: string, settings: Parameters<typeof csvSensor>[1] = {}): SettingError => {
     try {
       sensorOf(text, settings);
     } catch (error) {
@@ -137,22 +140,22 @@ describe("a CSV file that cannot be used", () => {
     throw new Error("It was used.");
   };
 
-  it("for lack of a column lists those that are there, and the one that may be meant", () => {
-    const error = trouble("timestamp;Value;unit\n0;1;Hz\n60;2;Hz\n");
+  it("because of a missing column gives the available columns and a suggestion", () => {
+    const error = errorOf("timestamp;Value;unit\n0;1;Hz\n60;2;Hz\n");
     expect(error.path).toBe("value");
     expect(error.found).toBe(`no column "value" in readings.csv, which has columns "timestamp", "Value", "unit"`);
     expect(error.hint).toBe(`Did you mean "Value"?`);
-    expect(trouble("time,v\n0,1", { value: "v" }).path).toBe("timestamp");
-    expect(trouble("time,v\n0,1", { timestamp: "time", value: "v", node: "room" }).path).toBe("node");
+    expect(errorOf("time,v\n0,1", { value: "v" }).path).toBe("timestamp");
+    expect(errorOf("time,v\n0,1", { timestamp: "time", value: "v", node: "room" }).path).toBe("node");
   });
 
   it.each([
-    ["nothing in it", "", "file", "an empty file"],
-    ["only blanks", " \n\n", "file", "an empty file"],
+    ["no content", "", "file", "an empty file"],
+    ["only whitespace", " \n\n", "file", "an empty file"],
     ["no rows", "timestamp,value\n", "file", "0 readable rows"],
     ["one row", "timestamp,value\n0,1\n", "file", "1 readable row "],
-    ["one instant", "timestamp,value\n5,1\n5,2\n", "file", "2 readable rows"],
-    ["zero bytes", "timestamp,value\n\0\0\0", "file", "NUL bytes"],
+    ["a single timestamp", "timestamp,value\n5,1\n5,2\n", "file", "2 readable rows"],
+    ["NUL bytes", "timestamp,value\n\0\0\0", "file", "NUL bytes"],
     ["the newest row first", "timestamp,value\n9,1\n8,2\n7,3\n6,4\n", "file", "3 rows of readings.csv older"],
     ["a quote that never closes", `timestamp,value\n0,1\n60,"2\n${"x".repeat(70_000)}`, "file", "malformed"],
     ["two columns of one name", "timestamp,value,value\n0,1,1\n", "value", "two columns"],
@@ -162,10 +165,15 @@ describe("a CSV file that cannot be used", () => {
       "value",
       `2 of 3 rows of readings.csv unreadable (lines 2–3), the first due to its value "hot" on line 2`,
     ],
-    ["another calendar", "timestamp,value\n12/02/2013 21:15,1\n12/02/2013 21:20,2\n", "timestamp", "12/02/2013 21:15"],
+    [
+      "an ambiguous date format",
+      "timestamp,value\n12/02/2013 21:15,1\n12/02/2013 21:20,2\n",
+      "timestamp",
+      "12/02/2013 21:15",
+    ],
     ["decimal commas between commas", `timestamp,value\n0,"1,5"\n60,"2,5"\n`, "value", `"1,5"`],
-  ])("because there is %s says so", (_, text, path, found) => {
-    const error = trouble(text);
+  ])("because of %s gives an error with the setting and the cause", (_, text, path, found) => {
+    const error = errorOf(text);
     expect(error.path).toBe(path);
     expect(error.found).toContain(found);
     expect(error.message).toBe(
@@ -173,11 +181,11 @@ describe("a CSV file that cannot be used", () => {
     );
   });
 
-  it("is told from one with just half of its rows unreadable", () => {
+  it("is distinguished from one with exactly half of its rows unreadable", () => {
     expect(seriesOf("timestamp,value\n0,1\n60,2\n120,x\n180,y\n").count).toBe(2);
   });
 
-  it("makes a SettingError of any noise, and never another", () => {
+  it("throws only SettingError for random input", () => {
     const noise = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.string().map((s) => `timestamp,value\n${s}`),

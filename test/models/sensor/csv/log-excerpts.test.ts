@@ -17,21 +17,21 @@ function sensorOf(parts, settings = {}) {
   const files = { "data/readings.csv": minutely([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]), "w.json": windows };
   return csvSensor(files, { parts, ...settings });
 }
-const played = (sensor, index = 0, name = "a") => {
+const replay = (sensor, index = 0, name = "a") => {
   const series = sensor.series(name, index, key, 0, sensor.durationUs);
   const times = Array.from({ length: series.count }, (_, k) => series.timeUs(k) / MINUTE);
   return { ...samplesOf(series), times, windows: series.windows };
 };
 
 describe("parts of a log", () => {
-  it("are played one directly after another, with their windows", () => {
+  it("are replayed back to back, with their windows", () => {
     const sensor = sensorOf(minutes([0, 2], [5, 8]), { windows: "w.json" });
     expect(sensor.durationUs).toBe(5 * MINUTE);
-    expect(played(sensor)).toEqual({
+    expect(replay(sensor)).toEqual({
       values: [0, 1, 5, 6, 7],
       labels: [0, 1, 0, 1, 1],
       times: [0, 1, 2, 3, 4],
-      // The first window goes on in the log, the second one's end is included.
+      // The first window is clipped at the end of its part; the second includes its end time.
       windows: [
         [MINUTE, 2 * MINUTE],
         [3 * MINUTE, 4 * MINUTE + 1],
@@ -39,40 +39,40 @@ describe("parts of a log", () => {
     });
   });
 
-  it("keep their changes of state, which the whole log tells", () => {
+  it("keep the state changes detected in the whole log", () => {
     const truth = { change: 2, hold: 0 };
-    expect(played(sensorOf(minutes([2, 4], [6, 7]), { truth })).windows).toEqual([
+    expect(replay(sensorOf(minutes([2, 4], [6, 7]), { truth })).windows).toEqual([
       [MINUTE, MINUTE + 1],
       [2 * MINUTE, 2 * MINUTE + 1],
     ]);
   });
 
-  it("are turned as a whole where nodes share them, and go faster", () => {
+  it("are rotated as a whole when nodes share them, and follow the speedup", () => {
     const sensor = sensorOf(minutes([0, 2], [5, 7]), { speedup: 60 });
     expect(sensor.durationUs).toBe((4 * MINUTE) / 60);
-    expect(played(sensor, 1).values).toEqual([5, 6, 0, 1]);
+    expect(replay(sensor, 1).values).toEqual([5, 6, 0, 1]);
   });
 
-  it("give the whole log where they are all of it, however it is divided", () => {
-    const whole = played(sensorOf(undefined, { windows: "w.json" }), 3);
+  it("equal the whole log if they cover it, however it is divided", () => {
+    const whole = replay(sensorOf(undefined, { windows: "w.json" }), 3);
     fc.assert(
       fc.property(fc.uniqueArray(fc.integer({ min: 1, max: 9 * 60 }), { maxLength: 4 }), (cuts) => {
         const ends = [0, ...cuts.sort((a, b) => a - b), 600].map((second) => second * 1e6);
         const parts = ends.slice(1).map((end, i) => [ends[i], end]);
         fc.pre(parts.every(([from, to]) => Math.ceil(from / MINUTE) * MINUTE < to));
-        expect(played(sensorOf(parts, { windows: "w.json" }), 3)).toEqual(whole);
+        expect(replay(sensorOf(parts, { windows: "w.json" }), 3)).toEqual(whole);
       }),
     );
   });
 
-  it("leave a node without readings where it has none in them, and say so", () => {
+  it("produce a warning for a node that has no readings in them", () => {
     const log = ["timestamp,value,room", "0,1,a", "60,2,a", "120,3,a", "180,4,b", "240,5,b"].join("\n");
     const sensor = csvSensor({ "data/readings.csv": log }, { node: "room", parts: minutes([0, 2]) });
-    expect([played(sensor, 0, "a").values, played(sensor, 1, "b").values]).toEqual([[1, 2], []]);
+    expect([replay(sensor, 0, "a").values, replay(sensor, 1, "b").values]).toEqual([[1, 2], []]);
     expect(sensor.warnings.join()).toContain('no reading from "b" in the simulated parts');
   });
 
-  it("hold what messages are about", () => {
+  it("keep the event labels of text messages", () => {
     const rows = ["All well,", "Oil leaks,leak", "Oil leaks,leak", "All well,", "Belt slips,belt", "All well,"];
     const log = ["timestamp,text,event", ...rows.map((row, k) => `${60 * k},${row}`)].join("\n");
     const settings = { file: "log.csv", timestamp: "timestamp", text: "text", event: "event", speedup: 1 };
@@ -82,7 +82,7 @@ describe("parts of a log", () => {
     expect(series.windows).toEqual([[0, 2 * MINUTE]]);
   });
 
-  it("obey the laws of series", () => {
+  it("obey the sensor laws", () => {
     const sensor = sensorOf(minutes([0, 3], [4, 5], [6, 10]), { windows: "w.json", speedup: 7 });
     const make = (index) => () => sensor.series("a", index, key, 7, sensor.durationUs);
     obeysSensorLaws(make(0), make(1), sensor.durationUs, [[0.2, 0.7]]);
@@ -93,7 +93,7 @@ describe("parts of a log", () => {
     [minutes([5, 7], [0, 2]), "chronological order"],
     [minutes([0, 2], [5, 11]), "parts within the 10 min covered by readings.csv"],
     [[[1e6, 2e6]], "the part from 1 s to 2 s, in which readings.csv has no row"],
-  ])("that cannot be played are refused: %j", (parts, message) => {
+  ])("are rejected if they cannot be replayed: %j", (parts, message) => {
     expect(() => sensorOf(parts)).toThrow(message);
   });
 });

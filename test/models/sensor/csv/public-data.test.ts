@@ -1,4 +1,4 @@
-/** Two public series as they are: real-world failures of the Numenta Anomaly Benchmark (`data/realKnownCause`). */
+/** Two unmodified public series with real failures, from the Numenta Anomaly Benchmark (`data/realKnownCause`). */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -41,7 +41,7 @@ function load(name: string) {
 
 type Loaded = ReturnType<typeof load>;
 
-/** Samples of the file inside each window, by the engine's calendar. */
+/** The number of samples inside each window, computed independently with `Date`. */
 const insideEach = ({ timesMs, windowsMs }: Loaded) =>
   windowsMs.map(([start, end]) => timesMs.filter((time) => start <= time && time <= end).length);
 const labelledInEach = ({ series }: Loaded) => {
@@ -78,7 +78,7 @@ describe.skipIf(folder === undefined)(`the public machine temperature ${HERE}`, 
     expect(samplesOf(loaded.series).labels.filter((label) => label === 1)).toHaveLength(4 * 567);
   });
 
-  it("has as many anomalous samples on each of the nodes that share it", () => {
+  it("has the same number of anomalous samples on every node that shares it", () => {
     const { sensor } = loaded;
     for (const index of [1, 2, 7]) {
       const shared = sensor.series("n", index, streamKey("", "sensor"), 123_456_789, sensor.durationUs!);
@@ -110,7 +110,7 @@ describe.skipIf(folder === undefined)(`the public ambient temperature ${HERE}`, 
     expect(labelledInEach(loaded)).toEqual(insideEach(loaded));
   });
 
-  it("obeys the laws of every sensor", () => {
+  it("obeys the sensor laws", () => {
     const { sensor } = loaded;
     const make = (index: number) => () => sensor.series("n", index, streamKey("", "sensor"), 77, sensor.durationUs!);
     obeysSensorLaws(make(5), make(6), sensor.durationUs!, [

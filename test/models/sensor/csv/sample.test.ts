@@ -11,7 +11,7 @@ const shipped = (name: string) => readFileSync(new URL(name, FOLDER), "utf8");
 const csv = shipped("machine-temperature-sample.csv");
 const windows = shipped("machine-temperature-sample-windows.json");
 
-it("has a log of twelve pumps that its recipe makes, with 61 alarms", () => {
+it("the pump sample matches its generator and has 61 alarms", () => {
   const pumps = shipped("pump-vibration-sample.csv");
   expect(pumps).toBe(pumpVibrationSample());
   const rows = pumps.trimEnd().split("\n").slice(1);
@@ -25,16 +25,16 @@ it("has a log of twelve pumps that its recipe makes, with 61 alarms", () => {
   expect([rows.length, begun.length]).toEqual([1440, 61]);
 });
 
-describe("the sample of a machine's temperature", () => {
+describe("the machine temperature sample", () => {
   const file = "machine-temperature-sample.csv";
   const sensor = csvSensor({ [file]: csv, "w.json": windows }, { file, windows: "w.json" });
   const make = (index: number) => () => sensor.series("a", index, streamKey("", "sensor"), 0, sensor.durationUs!);
 
-  it("is what its recipe makes", () => {
+  it("matches its generator", () => {
     expect({ csv, windows }).toEqual(machineTemperatureSample());
   });
 
-  it("has 2,016 rows, one clock set back and two failures", () => {
+  it("has 2,016 rows, one backward clock step and two failures", () => {
     const series = make(0)();
     expect([series.count, sensor.periodUs, series.windows!.length]).toEqual([2016, 300_000_000, 2]);
     expect(sensor.warnings).toEqual([
@@ -49,7 +49,7 @@ describe("the sample of a machine's temperature", () => {
     expect([Math.min(...values) < 60, Math.max(...values) > 105]).toEqual([true, true]);
   });
 
-  it("obeys the laws of every sensor", () => {
+  it("obeys the sensor laws", () => {
     obeysSensorLaws(make(3), make(1), sensor.durationUs!, [
       [0.1, 0.9],
       [0.4, 0.6],

@@ -5,7 +5,7 @@ import { detectStateChanges } from "../../../../models/sensor/csv/csv-sensor.ts"
 import { samplesOf } from "../../../support/laws/sensor.ts";
 import { csvSensor, MINUTE, minutely } from "../support.ts";
 
-/** Changes of a series of one sample a unit of time: [first sample, confirming sample] each. */
+/** State changes as [first sample, confirming sample]; by default there is one sample per time unit. */
 function changes(values: readonly number[], change: number, hold: number, times = values.map((_, k) => k)) {
   const rule = { change, holdUs: hold, absentAfterUs: 3 };
   return detectStateChanges(Float64Array.from(times), Float64Array.from(values), rule).map(([start, end]) => [
@@ -14,8 +14,8 @@ function changes(values: readonly number[], change: number, hold: number, times 
   ]);
 }
 
-describe("a change of state", () => {
-  it("is a move that stays", () => {
+describe("a state change", () => {
+  it("must persist for the hold time", () => {
     expect(changes([0, 0, 9, 9, 9, 9], 5, 2)).toEqual([[2, 4]]);
     expect(changes([0, 0, 9, 9, 0, 0], 5, 2)).toEqual([]);
     expect(changes([0, 0, 9, 9, 9, 0, 0, 0], 5, 2)).toEqual([
@@ -24,27 +24,27 @@ describe("a change of state", () => {
     ]);
   });
 
-  it("is a move by more than `change`, measured from the last held state", () => {
+  it("must exceed `change`, measured from the last held state", () => {
     expect(changes([0, 5, 5, 5], 5, 1)).toEqual([]);
     expect(changes([0, 5.1, 5.1, 5.1], 5, 1)).toEqual([[1, 2]]);
-    // Each step is small, their sum is not; the state held anew is the confirming sample's, 8.
+    // Small steps accumulate; the new held state is the value of the confirming sample, 8.
     expect(changes([0, 2, 4, 6, 8, 10, 12, 13, 14, 14], 5, 1)).toEqual([
       [3, 4],
       [8, 9],
     ]);
   });
 
-  it("begins anew on the other side", () => {
+  it("restarts its hold time if the deviation changes sign", () => {
     expect(changes([0, 9, -9, -9, -9], 5, 2)).toEqual([[2, 4]]);
   });
 
-  it("does not count the sensor's absence as holding", () => {
+  it("does not count a gap in the samples towards the hold time", () => {
     expect(changes([0, 9, 9, 9], 5, 2, [0, 1, 50, 51])).toEqual([]);
     expect(changes([0, 9, 9, 9, 9], 5, 2, [0, 1, 50, 51, 52])).toEqual([[50, 52]]);
     expect(changes([0, 9, 9, 9], 5, 2, [0, 1, 4, 5])).toEqual([[1, 4]]);
   });
 
-  it("without a hold is what a deadband sends", () => {
+  it("with no hold time is equivalent to a deadband", () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: -20, max: 20 }), { minLength: 1 }), fc.nat(9), (values, change) => {
         const sent: number[][] = [];
@@ -59,7 +59,7 @@ describe("a change of state", () => {
     );
   });
 
-  it("labels the samples of its window, in the run's time", () => {
+  it("labels the samples of its window, in simulated time", () => {
     const truth = { change: 5, hold: 2 * MINUTE };
     const sensor = csvSensor({ "data/readings.csv": minutely([0, 0, 9, 9, 9, 9]) }, { truth, speedup: 60 });
     const series = sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!);

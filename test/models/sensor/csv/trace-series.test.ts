@@ -8,7 +8,7 @@ import { csvSensor, MINUTE, minutely } from "../support.ts";
 const key = streamKey("", "sensor");
 
 describe("nodes that share a file", () => {
-  it("are spread evenly: no two of n nearer than half of an even share, and none moves when others come", () => {
+  it("get van der Corput offsets, which are more than 1/(2n) apart for n nodes", () => {
     expect([0, 1, 2, 3, 4, 5, 6, 7].map(vanDerCorput)).toEqual([0, 1 / 2, 1 / 4, 3 / 4, 1 / 8, 5 / 8, 3 / 8, 7 / 8]);
     for (const n of [2, 3, 10, 50, 100]) {
       const shares = Array.from({ length: n }, (_, i) => vanDerCorput(i)).sort((a, b) => a - b);
@@ -17,7 +17,7 @@ describe("nodes that share a file", () => {
     }
   });
 
-  it("have the same samples with the same labels, turned", () => {
+  it("get the same samples and labels, rotated", () => {
     const values = [1, 2, 3, 4, 5, 6, 7, 8];
     const windows = JSON.stringify([[1704067200 + 180, 1704067200 + 300]]);
     const sensor = csvSensor({ "data/readings.csv": minutely(values), "w.json": windows }, { windows: "w.json" });
@@ -31,7 +31,7 @@ describe("nodes that share a file", () => {
     ]);
   });
 
-  it("lose no sample, whatever the share and the phase: sorting by the turned time gives the series", () => {
+  it("lose no sample for any offset and phase: the series is sorted by rotated time", () => {
     const steps = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 3, maxLength: 40 });
     fc.assert(
       fc.property(steps, fc.nat(30), fc.double({ min: 0, max: 0.999, noNaN: true }), (steps, index, share) => {
@@ -51,7 +51,7 @@ describe("nodes that share a file", () => {
     );
   });
 
-  it("have the file as it is, later by the phase, if they come first", () => {
+  it("replay it unrotated on the first node, delayed by the phase", () => {
     const sensor = csvSensor({ "data/readings.csv": minutely([1, 2, 3]) });
     const series = sensor.series("a", 0, key, MINUTE - 1, sensor.durationUs!);
     expect(samplesOf(series).values).toEqual([1, 2, 3]);

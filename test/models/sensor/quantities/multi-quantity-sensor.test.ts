@@ -23,7 +23,7 @@ const machine = {
   noise: 0.02,
   fault: { every: 2 * HOUR, lasts: 10 * MINUTE, shift: [0.1, 0.2], together: 0.5 },
 };
-const made = (changes = {}) =>
+const synthetic = (changes = {}) =>
   sensors.quantities.build({ quantities: two, machine: { ...machine, ...changes } }, noFiles);
 const log = (text = LOG, settings = {}) =>
   sensors.quantities.build(
@@ -32,7 +32,7 @@ const log = (text = LOG, settings = {}) =>
   );
 
 describe("several quantities from a log", () => {
-  it("are read without loss, rows with gaps left out", () => {
+  it("are read losslessly, skipping incomplete rows", () => {
     const sensor = log();
     const series = sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!);
     const { values } = samplesOf(series);
@@ -59,17 +59,17 @@ describe("several quantities from a log", () => {
     );
   });
 
-  it("name the column that is not there, and want one source", () => {
+  it("report a missing column or a missing source", () => {
     expect(() => log(LOG.replace("humidity", "damp"))).toThrow('quantities: found no column "humidity"');
     expect(() => sensors.quantities.build({ quantities: two }, noFiles)).toThrow("neither a log nor a machine");
   });
 });
 
-describe("several quantities of machines that are made up", () => {
-  it("obey the laws of series", () => {
+describe("several quantities from synthetic machines", () => {
+  it("obey the sensor laws", () => {
     fc.assert(
       fc.property(fc.string(), fc.integer({ min: 1, max: 9 }), (seed, lasts) => {
-        const sensor = made({ fault: { ...machine.fault, lasts: lasts * MINUTE } });
+        const sensor = synthetic({ fault: { ...machine.fault, lasts: lasts * MINUTE } });
         const make = (name) => () => sensor.series(name, 0, deriveKey(streamKey(seed, "sensor"), name), 77, 5 * HOUR);
         obeysSensorLaws(make("a"), make("b"), 5 * HOUR, [[0.3, 0.6]]);
       }),
@@ -77,8 +77,8 @@ describe("several quantities of machines that are made up", () => {
     );
   });
 
-  it("change in a fault as it says: one of them, or all", () => {
-    const sensor = made({ noise: 0 });
+  it("shift during a fault according to its label: one quantity or all", () => {
+    const sensor = synthetic({ noise: 0 });
     const series = sensor.series("a", 0, streamKey("a", "sensor"), 0, 400 * HOUR);
     const seen = new Set<string>();
     samplesOf(series).values.forEach((value, ordinal) => {
@@ -94,8 +94,8 @@ describe("several quantities of machines that are made up", () => {
   });
 });
 
-describe("their encoder", () => {
-  const { quantities } = made();
+describe("the level-bundle encoder", () => {
+  const { quantities } = synthetic();
   const build = (settings = {}, context = {}) =>
     encoders["level-bundle"].build(
       { dimensions: 384, ...settings },
@@ -103,7 +103,7 @@ describe("their encoder", () => {
     );
   const at = (...readings) => quantities!.numberOf(readings);
 
-  it("makes the mean change of all a distance, by levels and by components alike", () => {
+  it("maps the mean change of all quantities to a distance, from levels or from components", () => {
     const encoder = build();
     const [a, b] = [encoder.encode(at(20, 50)), encoder.encode(at(40, 90))];
     expect(encoder.distance(a, b)).toBeCloseTo(0.3, 1);
@@ -114,7 +114,7 @@ describe("their encoder", () => {
     expect([encoder.decode(new Int8Array(384)), encoder.decode(new Int8Array(7))]).toEqual([Number.NaN, Number.NaN]);
   });
 
-  it("shares its dimensions equally, and refuses what it cannot encode", () => {
+  it("divides its dimensions equally, and rejects unsuitable settings and sensors", () => {
     expect(build({ dimensions: 99 }).dimensions).toBe(96);
     expect(() => build({ dimensions: 3 })).toThrow("too few for 2 quantities");
     expect(() => build({}, { quantities: undefined })).toThrow("takes several quantities");

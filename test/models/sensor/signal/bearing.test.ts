@@ -41,7 +41,7 @@ describe("the vibration of a bearing", () => {
 
   describe.each(["a", "b", "c"])("on machine %s", (name) => {
     const machine = drawMachine(streamKey(name, "sensor"));
-    /** Those of the orders at which the envelope spectrum stands three times above its surroundings. */
+    /** The orders at which the envelope spectrum is three times above its surroundings. */
     const linesOf = (state) => {
       const at = spectrumOf(machine, state, true);
       const orders = [BPFO, 2 * BPFO, BPFO - 1, BPFI - 1, BPFI, BPFI + 1];
@@ -63,7 +63,7 @@ describe("the vibration of a bearing", () => {
   });
 });
 
-describe("the sensor bearing", () => {
+describe("the bearing sensor", () => {
   const build = (settings = {}) => sensors.bearing.build(defaultsOf(sensors.bearing.parameters, settings), noFiles);
   const digestOf = ({ signal }, windows) => {
     const [hash, samples] = [createHash("sha256"), new Float32Array(signal.length)];
@@ -74,7 +74,7 @@ describe("the sensor bearing", () => {
     return hash.digest("hex").slice(0, 16);
   };
 
-  it("has all four states on both sides of the split, and says that it is synthetic", () => {
+  it("has all four states on both sides of the split, and is declared synthetic", () => {
     const { signal, signalLabels, assumptions } = build();
     for (const side of [true, false]) {
       const recordings = signal.recordings.filter(({ isHeldOut }) => isHeldOut === side);
@@ -86,7 +86,7 @@ describe("the sensor bearing", () => {
     expect(assumptions(1).join()).toContain("synthetic");
   });
 
-  it("keeps the bits on which stored models were trained, whatever the size of the pool", () => {
+  it("produces the exact samples that stored models were trained on, for any pool size", () => {
     const windows = [0, 100, 479, 480, 700];
     expect(digestOf(build(), windows)).toMatchInlineSnapshot(`"751ec443e16153b0"`);
     expect(digestOf(build({ machines: 2 }), windows)).toBe(digestOf(build(), windows));

@@ -69,7 +69,7 @@ function errorOf(text, changes = {}) {
 
 const plain = sensorOf(csv(ROWS));
 
-describe("the sensor windows", () => {
+describe("the windows sensor", () => {
   it("cuts each recording into windows, labelled by their last sample", () => {
     expect(plain.signal).toMatchObject({ length: 4, hop: 2, count: 16, states: ["sit", "walk"] });
     expect(windowsOf(plain).slice(0, 2)).toEqual([
@@ -212,7 +212,7 @@ describe("the sensor windows", () => {
     expect(errorOf(text, changes)).toMatchObject({ path, message: expect.stringContaining(detail) });
   });
 
-  it("ignores the times on request", () => {
+  it("ignores timestamps with timestamp: none", () => {
     expect(sensorOf(csv(timed((at) => at)), { timestamp: "none" }).signal.count).toBe(16);
   });
 

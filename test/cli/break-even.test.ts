@@ -2,10 +2,11 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { BreakEven } from "../../src/features/break-even/break-even-result.ts";
+import { messages } from "../wording/commands.ts";
 import { called } from "./call.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
 
-/** Its batteries are empty at once, which must not make messages cheap. */
+/** The batteries run out at once, which must not lower the energy per message. */
 const SCENARIO = `title: Two nodes
 seed: any
 duration: 10 min
@@ -28,7 +29,7 @@ beforeAll(() => {
 });
 afterAll(() => temporary.remove());
 
-it("tells programs what thinking costs", async () => {
+it("--json prints the study, with the scenario's energy per message", async () => {
   const { code, stdout, stderr } = await called("break-even", scenario, "--json");
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   const study = JSON.parse(stdout) as BreakEven;
@@ -37,7 +38,7 @@ it("tells programs what thinking costs", async () => {
   expect(study.messages[0]!.energyJ[0]).toBeGreaterThan(1e-5);
 });
 
-it("says what is wrong with what was asked", async () => {
+it("rejects bad flags, a missing file and too short a run with exit code 2", async () => {
   const wrong = await called("break-even", scenario, "--batch", "0");
   expect(wrong).toEqual({ code: 2, stdout: "", stderr: expect.stringMatching(/^--batch .*\b1\b.*\n$/) });
   expect((await called("break-even", join(temporary.folder, "none.yaml"))).code).toBe(2);
@@ -46,5 +47,5 @@ it("says what is wrong with what was asked", async () => {
   expect(other.stderr).toMatch(/^--out .*\n.*\.html/);
   const short = await called("break-even", scenario, "--set", "duration=30s");
   expect(short.code).toBe(2);
-  expect(short.stderr).toContain("messages in this scenario, too few to estimate the energy per message.");
+  expect(messages.find(short.stderr, "tooFewMessages")).toBeDefined();
 });

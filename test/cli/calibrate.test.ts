@@ -20,7 +20,7 @@ afterAll(() => temporary.remove());
 it.each([
   ["placed", "nodes: { placement: { kind: file, path: places.csv, gatewayNodes: [a0] } }"],
   ["unplaced", ""],
-])("writes a fragment that a scenario of %s nodes runs with", async (name, nodes) => {
+])("writes a channel fragment that runs in a scenario with %s nodes", async (name, nodes) => {
   const out = join(temporary.folder, name, "channel.yaml");
   const { code, stdout } = await called(
     "calibrate",
@@ -40,7 +40,7 @@ it.each([
   expect(result.protocols.mqtt.metrics.deliveryRatio).toBeGreaterThan(0.5);
 });
 
-it("replaces no file", async () => {
+it("does not overwrite an existing file", async () => {
   const kept = temporary.write("site-links.csv", "mine");
   const out = join(temporary.folder, "site.yaml");
   expect((await called("calibrate", table, "--out", out)).code).toBe(2);

@@ -1,7 +1,7 @@
 /**
- * Calls the command line within the test's own process, at a tenth of what a process costs: for what it says, writes and
- * the code that it asks to end with. Whether a process ends so, and what becomes of its streams, only a process shows
- * (`launch.ts`). What commands leave to threads is done here as well, so that every file of tests finds the code compiled.
+ * Runs the command line in the test's process, at a tenth of the cost of a child process, and captures its output and exit
+ * code. Real exit codes and stream handling need a child process (`launch.ts`). Worker jobs also run in this thread, so that
+ * all test files share the compiled code.
  */
 import { sep } from "node:path";
 import * as Cause from "effect/Cause";
@@ -18,25 +18,25 @@ import type { Ended } from "./launch.ts";
 
 const PIPE = { canColor: false, canAnimate: false, canPrompt: false };
 
-/** Does what `resonance …` does when its output goes into pipes. */
+/** Runs `resonance …` as if its output were piped. */
 export function called(...words: readonly string[]): Promise<Ended> {
   return calledWith(PIPE, words);
 }
 
-/** Does what `resonance …` does in a terminal, as long as nothing is asked. */
+/** Runs `resonance …` as if in a terminal. The command must not prompt. */
 export function calledInTerminal(...words: readonly string[]): Promise<Ended> {
   return calledWith({ ...PIPE, canPrompt: true }, words);
 }
 
 /**
- * Does what `resonance …` does in a pipe, where words such as `./three.yaml` are in a folder: without the folder's path, which
- * is left out of what is said as well.
+ * Runs `resonance …` as if piped, with arguments such as `./three.yaml` resolved against `folder`. The folder's path is
+ * removed from the output.
  */
 export async function calledIn(folder: string, ...words: readonly string[]): Promise<Ended> {
   const inside = (word: string) => word.replace(/^\.\//, `${folder}${sep}`);
   const { code, stdout, stderr } = await called(...words.map(inside));
-  const [short, told] = [stdout, stderr].map((text) => text.replaceAll(`${folder}${sep}`, ""));
-  return { code, stdout: short, stderr: told };
+  const [out, err] = [stdout, stderr].map((text) => text.replaceAll(`${folder}${sep}`, ""));
+  return { code, stdout: out, stderr: err };
 }
 
 function calledWith(terminal: typeof PIPE, words: readonly string[]): Promise<Ended> {
@@ -48,9 +48,9 @@ function calledWith(terminal: typeof PIPE, words: readonly string[]): Promise<En
   );
 }
 
-/** Does what a command line would do: what it says, and the code that it asks to end with. */
+/** Runs a command's effect, and returns its output and exit code. */
 export async function outcomeOf(line: Effect.Effect<void, Failure>): Promise<Ended> {
-  const [stdout, stderr] = [taken(process.stdout), taken(process.stderr)];
+  const [stdout, stderr] = [capture(process.stdout), capture(process.stderr)];
   try {
     const exit = await Effect.runPromiseExit(line);
     return { code: codeOf(exit), stdout: stdout.text(), stderr: stderr.text() };
@@ -83,8 +83,8 @@ function codeOf(exit: Exit.Exit<void, Failure>): number {
   throw error;
 }
 
-/** Takes what is written to a stream, instead of the stream. */
-function taken(stream: NodeJS.WriteStream) {
+/** Captures writes to a stream instead of passing them on. */
+function capture(stream: NodeJS.WriteStream) {
   const pieces: Buffer[] = [];
   const spy = vi.spyOn(stream, "write").mockImplementation((piece, ...rest) => {
     pieces.push(Buffer.from(piece as string));

@@ -44,7 +44,7 @@ beforeAll(async () => {
 afterAll(() => temporary.remove());
 
 describe("run --pcap", () => {
-  it("writes a capture per protocol, and keeps the digests", async () => {
+  it("writes a capture per protocol without changing the digests", async () => {
     expect(readdirSync(at("run", "capture")).sort()).toEqual(FILES);
     expect(commandsIn(printed).map(({ file }) => file)).toEqual(FILES.slice(0, 4).map((f) => at("run", "capture", f)));
     expect((await call("replay", "./run", "--verify")).code).toBe(0);
@@ -75,7 +75,7 @@ describe("run --pcap", () => {
     expect((await call(...words)).code).toBe(2);
     expect((await call("replay", "./again", "--pcap")).code).toBe(2);
     rmSync(at("again", "capture", "mine.pcapng"));
-    // What a killed replay leaves.
+    // The draft that a killed replay leaves behind.
     mkdirSync(at("again", ".capture-x"));
     writeFileSync(at("again", ".capture-x", ".draft"), JSON.stringify({ host: hostname(), pid: 2 ** 30 }));
     expect((await call(...words)).code).toBe(0);
@@ -101,7 +101,7 @@ describe("run --pcap", () => {
 });
 
 describe("replay --pcap", () => {
-  it("writes what the run would have written", async () => {
+  it("writes the same captures as run --pcap", async () => {
     copyOfRun("later");
     rmSync(at("later", "capture"), { recursive: true });
     expect((await call("replay", "./later", "--pcap", "--pcap-from", "0s")).code).toBe(0);

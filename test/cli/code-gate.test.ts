@@ -20,7 +20,7 @@ const temporary = temporaryFolder();
 const at = (...names: readonly string[]) => join(realpathSync(temporary.folder), ...names);
 afterAll(() => temporary.remove());
 
-/** Leaves a file beside itself when it runs. */
+/** Creates a marker file beside itself when it is executed. */
 const MODULE = `import { writeFileSync } from "node:fs";
 import { defineProtocol } from "resonance-sim/protocol";
 import { summary } from "./helper.ts";
@@ -76,13 +76,13 @@ it.each(["sweep", "break-even", "node --name gateway --peers -"])("guards %s", a
   expect([code, listed(stderr), hasRun(module)]).toEqual([2, files, false]);
 });
 
-it("names the code of both runs before it runs either", async () => {
+it("lists the code files of both runs before it executes either", async () => {
   const [a, b] = [forwarded(), forwarded("ended")];
   const { stderr } = await called("diff", a.folder, b.folder, "--no-code");
   expect(listed(stderr)).toEqual([...a.files, ...b.files]);
 });
 
-it("names code outside the folder, even in a file that is not valid UTF-8", async () => {
+it("lists code outside the folder, even if the scenario is not valid UTF-8", async () => {
   const { folder } = forwarded("ended");
   const outside = temporary.write("outside.ts", MODULE);
   const [resolved, manifest] = ["resolved.yaml", "manifest.json"].map((name) => join(folder, name));
@@ -103,7 +103,7 @@ describe("a sweep's folder", () => {
     expect([refused.code, listed(refused.stderr), warned.code, listed(warned.stderr)]).toEqual([2, files, 0, files]);
   });
 
-  it("cannot bring in code through its stored plan", async () => {
+  it("cannot load code through its stored plan", async () => {
     const { folder } = forwarded("sweep");
     const planted = temporary.write("planted.ts", MODULE);
     const store = await SweepStore.open(join(folder, "results.sqlite"));
@@ -122,7 +122,7 @@ describe("in a terminal", () => {
     ["y", 0],
     ["n", 2],
     ["return", 2],
-  ])("the answer %s ends with %i", async (name, code) => {
+  ])("the answer %s gives exit code %i", async (name, code) => {
     const { folder, files } = forwarded();
     const key = { input: Option.some(name), key: { name, ctrl: false, meta: false, shift: false } };
     const readInput = Effect.tap(Queue.unbounded(), (keys) => Queue.offer(keys, key));
@@ -137,14 +137,14 @@ describe("in a terminal", () => {
     expect([ended.code, listed(ended.stderr)]).toEqual([code, files]);
   });
 
-  it("--trust-code names the files without asking", async () => {
+  it("--trust-code lists the files without a prompt", async () => {
     const { folder, files } = forwarded();
     const { code, stderr } = await calledInTerminal("replay", folder, "--trust-code");
     expect([code, listed(stderr)]).toEqual([0, files]);
   });
 });
 
-it("leaves a user's own scenario alone, unless --no-code is given", async () => {
+it("runs the modules of a plain scenario file without a warning, unless --no-code is given", async () => {
   expect(await calledInTerminal("replay", at("own.yaml"))).toMatchObject({ code: 0, stderr: "" });
   expect((await called("replay", at("own.yaml"), "--no-code")).code).toBe(2);
   expect((await called("replay", at("plain.yaml"), "--no-code")).code).toBe(0);

@@ -2,6 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { VERSION } from "../../src/run/version.ts";
+import { messages } from "../wording/commands.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
 
@@ -16,20 +17,20 @@ afterAll(() => temporary.remove());
 
 const inFolder = (...words: readonly string[]) => calledIn(temporary.folder, ...words);
 
-/** Makes a folder one that this version wrote. */
-function writtenBy(folder: string, version: string): void {
+/** Sets the version in a folder's manifest. */
+function setVersion(folder: string, version: string): void {
   const file = join(temporary.folder, folder, "manifest.json");
   writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, "utf8")), version }));
 }
 
 describe("diff", () => {
-  it("says nothing of versions where this one wrote both", async () => {
+  it("prints no version note if the current version wrote both folders", async () => {
     const { code, stdout } = await inFolder("diff", "./older", "./newer");
     expect(code).toBe(0);
     expect(stdout).toMatch(/^A is older, B is newer\.\n\nsend-all: identical /);
   });
 
-  it("fails and names the metrics where only they differ", async () => {
+  it("exits with 1 and lists the metrics if only metrics differ", async () => {
     const diff = (...flags: string[]) =>
       inFolder("diff", "./three.yaml", "./three.yaml", "--protocol", "send-all", ...flags);
     const drawing = ["--set-b", "nodes.draws=[1 mA]"];
@@ -44,14 +45,17 @@ describe("diff", () => {
     expect([partial.code, JSON.parse(partial.stdout).comparisons[0].metrics]).toEqual([0, null]);
   });
 
-  it("says first that versions differ, and what has changed, and then compares the runs as this one does them", async () => {
-    writtenBy("older", "0.1.0");
+  it("first reports differing versions and the result changes, then compares reruns by the current version", async () => {
+    setVersion("older", "0.1.0");
     const { code, stdout } = await inFolder("diff", "./older", "./newer");
     expect(code).toBe(0);
     const [first, ...rest] = stdout.split("\n");
-    expect(first).toBe(
-      `The versions differ: older was written by resonance-sim 0.1.0, newer by ${VERSION}. Both are run again by this version, ${VERSION}, and compared.`,
-    );
+    expect(messages.find(first, "versionsDiffer")).toEqual({
+      a: "older",
+      version: "0.1.0",
+      b: "newer",
+      other: VERSION,
+    });
     expect(rest).toContain("- Channel check costs follow the board's data sheet.");
     expect(rest).toContain("A is older, B is newer.");
     const { storedBy, changes } = JSON.parse((await inFolder("diff", "./older", "./newer", "--json")).stdout);
@@ -59,13 +63,11 @@ describe("diff", () => {
   });
 
   it("names the version of a folder that is compared with a scenario, or with one of the same version", async () => {
-    writtenBy("older", "0.1.0");
-    expect((await inFolder("diff", "./three.yaml", "./older")).stdout).toMatch(
-      /^older was written by resonance-sim 0\.1\.0\. Both /,
-    );
-    writtenBy("newer", "0.1.0");
-    expect((await inFolder("diff", "./newer", "./older")).stdout).toMatch(
-      /^Both were written by resonance-sim 0\.1\.0\. Both /,
-    );
+    setVersion("older", "0.1.0");
+    const mixed = await inFolder("diff", "./three.yaml", "./older");
+    expect(messages.find(mixed.stdout, "writtenBy")).toEqual({ folder: "older", version: "0.1.0" });
+    setVersion("newer", "0.1.0");
+    const same = await inFolder("diff", "./newer", "./older");
+    expect(messages.find(same.stdout, "bothWrittenBy")).toEqual({ version: "0.1.0" });
   });
 });

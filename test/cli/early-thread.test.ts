@@ -3,19 +3,19 @@ import { describe, expect, it } from "vitest";
 import { acquireThread, beginThreadFor } from "../../src/cli/early-thread.ts";
 import { poolThreads } from "../../src/platform/node/thread-pool.ts";
 
-/** What a thread says of results that are not there. */
+/** A worker's reply to a job for a missing result folder. */
 async function answerOf(worker: Worker): Promise<unknown> {
   const answer = new Promise((resolve, reject) => worker.once("message", resolve).once("error", reject));
   worker.postMessage({ name: "runPageJob", input: { folder: "nowhere", withPng: false } });
-  const told = await answer;
+  const reply = await answer;
   await worker.terminate();
-  return told;
+  return reply;
 }
 
-/** The number of a thread that ends at once: those with a lower one began before it. */
+/** The id of a short-lived thread. Threads with lower ids were started before it. */
 const mark = () => new Worker("", { eval: true }).threadId;
 
-/** Commands of other tests in this process may have begun threads that nobody asked for. */
+/** Terminates unused threads that other tests' commands started in this process. */
 async function takeLeftovers(): Promise<void> {
   const before = mark();
   const taken = [poolThreads.begin() as Worker];
@@ -23,17 +23,17 @@ async function takeLeftovers(): Promise<void> {
   await Promise.all(taken.map((worker) => worker.terminate()));
 }
 
-describe("a thread begun early", () => {
+describe("a worker thread started early", () => {
   const refusal = { kind: "rejected", sentences: [expect.stringContaining("nowhere: found no such folder")] };
 
-  it("does the first job, and others get one of their own", async () => {
+  it("takes the first job, and later jobs get a new thread", async () => {
     beginThreadFor(["report", "nowhere"]);
     const workers = [acquireThread("page"), acquireThread("page")];
     expect(workers[0].threadId).toBeLessThan(workers[1].threadId);
     expect(await Promise.all(workers.map(answerOf))).toEqual([refusal, refusal]);
   });
 
-  it("simulates for a sweep", async () => {
+  it("becomes the first worker of the simulation pool", async () => {
     await takeLeftovers();
     beginThreadFor(["advise", "log.csv"]);
     const later = mark();
@@ -43,7 +43,7 @@ describe("a thread begun early", () => {
     expect(areEarly).toEqual([true, false]);
   });
 
-  it("is told nothing where another program is asked for", async () => {
+  it("does not interfere with a job for a different worker program", async () => {
     beginThreadFor(["validate", "nowhere"]);
     beginThreadFor(["report", "--help"]);
     beginThreadFor(["toString", "nowhere"]);

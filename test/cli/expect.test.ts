@@ -1,4 +1,4 @@
-/** Exit codes and words of commands whose scenario expects something. */
+/** Exit codes and output for scenarios with an `expect` section. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -21,8 +21,8 @@ beforeAll(() => {
 afterAll(() => temporary.remove());
 const called = (...words: readonly string[]) => calledIn(temporary.folder, ...words);
 
-describe("what a scenario expects", () => {
-  it("ends a run with 0 where it is met, and with 1 where it is not", async () => {
+describe("a scenario's expectations", () => {
+  it("give exit code 0 if they are met, and 1 otherwise", async () => {
     const met = await called("run", "./met.yaml");
     expect(met.code).toBe(0);
     expect(met.stdout).toMatch(/^ *Met: messages > 0 \(send-all [\d,]+ and deadband \d+\)\.$/m);
@@ -33,14 +33,14 @@ describe("what a scenario expects", () => {
     expect(Object.keys(expectations![1]!.protocols)).toEqual(["deadband"]);
   });
 
-  it("is kept with the results, and on their page", async () => {
+  it("are stored with the results and shown in the report", async () => {
     const out = join(temporary.folder, "out");
     expect((await openResults(out)).result.expectations).toHaveLength(3);
     expect((await called("report", "./out")).code).toBe(0);
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("<li>Not met: messages &gt; 1000");
   });
 
-  it("is wrong input where it is no sentence, at its place", async () => {
+  it("are rejected with line and suggestion if they name an unknown metric or protocol", async () => {
     const wrong = await called("run", "./met.yaml", "--set", "expect=mesages > 0");
     expect(wrong).toMatchObject({ code: 2, stdout: "" });
     expect(wrong.stderr).toContain("Did you mean messages?");
@@ -51,7 +51,7 @@ describe("what a scenario expects", () => {
     }
   });
 
-  it("is never varied by a sweep, which would look at the first value alone", async () => {
+  it("are not split at commas into a sweep axis", async () => {
     const varied = await called(
       "sweep",
       "./met.yaml",
@@ -63,14 +63,14 @@ describe("what a scenario expects", () => {
     expect(varied).toMatchObject({ code: 2, stderr: expect.stringContaining('found "0,energy < 3 J"') });
   });
 
-  it("leaves out protocols that are not run", async () => {
+  it("skip protocols that are not run", async () => {
     const { code, stdout } = await called("run", "./not.yaml", "--only", "send-all", "--json");
     expect(code).toBe(0);
     const texts = (JSON.parse(stdout) as RunResult).expectations!.map(({ text }) => text);
     expect(texts).toEqual(["deliveryRatio > 0.5", "messages > 1000"]);
   });
 
-  it("is judged over the worlds of a sweep, until it is certain", async () => {
+  it("are evaluated over a sweep's seeds, which --until certain adds until the outcome is significant", async () => {
     const sweep = (expected: string, ...words: readonly string[]) =>
       called("sweep", "./met.yaml", "--out", "./sweep", "--set", `expect=${expected}`, ...words);
     const few = await sweep("messages > 0", "--seeds", "2");
@@ -80,7 +80,7 @@ describe("what a scenario expects", () => {
     expect(enough.code).toBe(0);
     const { expectations, study } = JSON.parse(enough.stdout) as { expectations: StudyExpectation[]; study: Study };
     expect(expectations).toMatchObject([{ outcome: "met", protocols: [{ holds: study.seeds.length }, {}, {}] }]);
-    // The same worlds, and a number of messages that lies between theirs.
+    // The same seeds, and a message count that only some of them reach.
     const { worlds } = study.arms.find(({ protocol }) => protocol === "deadband")!;
     const most = Math.max(...worlds.map((world) => world!.transmissions));
     const some = await sweep(`deadband: messages = ${most}`, "--seeds", String(study.seeds.length), "--json");

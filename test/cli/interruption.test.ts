@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { runBlocking } from "../../src/cli/interruption.ts";
 
 const source = new URL("../../src/cli/interruption.ts", import.meta.url).href;
-/** A program that listens to signals, and is busy for ever. */
+/** A program that installs signal handlers and then loops forever. */
 const busy = `
   import { writeSync } from "node:fs";
   import { runBlocking } from ${JSON.stringify(source)};
@@ -15,8 +15,8 @@ const busy = `
   });
 `;
 
-describe("work that keeps the thread busy", () => {
-  it("gives what it gave, and signals their listeners again, also where it throws", () => {
+describe("runBlocking", () => {
+  it("returns the result and restores the signal listeners, also after an exception", () => {
     const listener = () => undefined;
     process.once("SIGTERM", listener);
     try {
@@ -33,16 +33,19 @@ describe("work that keeps the thread busy", () => {
     expect(process.listeners("SIGTERM")).not.toContain(listener);
   });
 
-  it.runIf(process.platform !== "win32").each(["SIGINT", "SIGTERM"] as const)("ends by %s at once", async (signal) => {
-    const child = spawn(process.execPath, ["--input-type=module", "--eval", busy], {
-      stdio: ["ignore", "pipe", "ignore"],
-    });
-    try {
-      await once(child.stdout, "data");
-      child.kill(signal);
-      expect(await once(child, "exit")).toEqual([null, signal]);
-    } finally {
-      child.kill("SIGKILL");
-    }
-  });
+  it.runIf(process.platform !== "win32").each(["SIGINT", "SIGTERM"] as const)(
+    "is terminated by %s at once",
+    async (signal) => {
+      const child = spawn(process.execPath, ["--input-type=module", "--eval", busy], {
+        stdio: ["ignore", "pipe", "ignore"],
+      });
+      try {
+        await once(child.stdout, "data");
+        child.kill(signal);
+        expect(await once(child, "exit")).toEqual([null, signal]);
+      } finally {
+        child.kill("SIGKILL");
+      }
+    },
+  );
 });

@@ -1,4 +1,4 @@
-/** What `run --check` says of a protocol that breaks an invariant. That each is found is tested with the invariants. */
+/** The report of `run --check` on a violated invariant. Detection is tested with the invariants themselves. */
 import { expect, it } from "vitest";
 import { reportInvariants } from "../../src/features/run/invariant-text.ts";
 import type { ProtocolResult } from "../../src/run/result.ts";
@@ -8,7 +8,7 @@ const twice = { invariant: "twice", atS: 192.5, node: "node-3", what: "was hande
 const resultOf = (violations?: ProtocolResult["violations"]) =>
   ({ protocols: { mine: { violations } as ProtocolResult } }) as const;
 
-it("names the instant, the node, and how to look at it", () => {
+it("names the time and node of a violation, and the commands to inspect it", () => {
   expect(reportInvariants(resultOf([twice]), request, false).failure).toEqual([
     "mine, 03:12: node-3 was handed X twice. This violates the invariant that nothing is delivered, or sent, twice. It is the first of 17 such cases.",
     "What happened there: resonance explain 'my mesh.yaml' --set 'duration=1 h' --set seed=7 --protocol mine --node node-3 --event 03:12",
@@ -16,7 +16,7 @@ it("names the instant, the node, and how to look at it", () => {
   ]);
 });
 
-it("passes where nothing was broken, or nobody asked", () => {
+it("reports no failure without violations or without --check", () => {
   expect(reportInvariants(resultOf(), request, false)).toEqual({});
   expect(reportInvariants(resultOf([]), request, false)).toEqual({ notes: [expect.any(String)] });
 });

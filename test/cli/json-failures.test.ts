@@ -76,7 +76,7 @@ describe("a failure with --json prints one document", () => {
     expectFailure({ code, stdout }, "interrupted", 130);
   });
 
-  it("and no second one after the command's own", async () => {
+  it("and not a second one if the command has printed its own", async () => {
     const { code, stdout } = await called("validate", `${temporary.folder}/missing`, "--json");
     expect([code, JSON.parse(stdout).valid]).toEqual([2, false]);
   });

@@ -21,7 +21,7 @@ beforeAll(() => {
   writeFileSync(join(temporary.folder, "log.csv"), `time,value\n${rows.join("\n")}\n`);
 });
 
-/** In order: later ones read what earlier ones wrote. */
+/** Order matters: later commands read the output of earlier ones. */
 const LINES = [
   "inspect ./log.csv",
   "init ./log.csv --out ./drafted.yaml",
@@ -56,7 +56,7 @@ const LINES = [
 /** Run in their own tests: four take seconds, and `node` prints a document per event. */
 const RUN_ELSEWHERE = ["advise", "cluster", "hunt", "node", "train"];
 
-/** The help of every command that has no subcommands, by its words. */
+/** The help text of every leaf command, with the command's name. */
 async function helpTexts(...words: readonly string[]): Promise<readonly (readonly [string, string])[]> {
   const { stdout } = await called(...words, "--help");
   const subcommands = [...(stdout.split("SUBCOMMANDS")[1] ?? "").matchAll(/^ {2}([a-z-]+) /gm)];

@@ -40,12 +40,12 @@ describe("list WORD", () => {
     expect(await pathsFound("maymiss")).toEqual(["verdict.mayMiss"]);
   });
 
-  it("does not search for the name of a setting", async () => {
+  it("returns only the setting itself for an exact setting name", async () => {
     expect(await pathsFound("security")).toEqual(["security"]);
     expect((await pathsFound("Security")).length).toBeGreaterThan(0);
   });
 
-  it.each(["xylophone", " ", "–", ".*"])("ends with 2 where %j matches nothing", async (word) => {
+  it.each(["xylophone", " ", "–", ".*"])("exits with 2 if %j matches nothing", async (word) => {
     expect(await called("list", word)).toMatchObject({ code: 2, stdout: "" });
   });
 
@@ -58,7 +58,7 @@ describe("list WORD", () => {
     expect(rows.map(({ path }) => path)).toEqual(["part", "part.anchors"]);
   });
 
-  it("prints paths that scenarios have", () => {
+  it("prints only paths that exist in the scenario schema", () => {
     const real = new Set(searchableRows(scenarioDescription.settings).map(({ path }) => path));
     const places = catalogueNames
       .filter((name) => name !== "protocols" && name !== "studies")

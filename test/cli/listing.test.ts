@@ -43,7 +43,7 @@ const parameters = described({
 describe("settings as rows", () => {
   const rows = settingRows(parameters);
 
-  it("name every setting, those of groups and kinds included", () => {
+  it("include every setting, also those of groups and kinds", () => {
     expect(rows.map(({ path, where, required }) => [path, where, required])).toEqual([
       ["period", undefined, false],
       ["count", undefined, true],
@@ -54,7 +54,7 @@ describe("settings as rows", () => {
     ]);
   });
 
-  it("say unit, default and source", () => {
+  it("give unit, default and source", () => {
     expect(rows[0]).toMatchObject({ expects: "a time such as 10 s", default: "10 s", source: "own definition" });
     expect(rows[1]!.expects).toContain("at least 1");
   });
@@ -63,7 +63,7 @@ describe("settings as rows", () => {
 describe("a listing", () => {
   const catalogue: Catalogue = { thing: { summary: "A thing.", source: "own definition", parameters } };
 
-  it("can be read by people", () => {
+  it("shows defaults, required settings and their conditions within the line width", () => {
     const text = formatCatalogue(catalogue, 60);
     expect(text).toContain("period = 10 s: a time such as 10 s");
     expect(text).toContain("count (required): a whole number of at least 1");
@@ -72,7 +72,7 @@ describe("a listing", () => {
     for (const line of text.split("\n")) expect(line.length).toBeLessThanOrEqual(60);
   });
 
-  it("says what each form and kind of a setting means, in sentences", () => {
+  it("describes each form and kind of a setting in a full sentence", () => {
     const text = formatCatalogue(catalogue, 200);
     expect(text).toContain("        none: Nothing.\n        some: Some.\n");
     const terse = described({ rate: { type: "integer", doc: "how many", default: 1, source: "own choice" } });
@@ -81,7 +81,7 @@ describe("a listing", () => {
     );
   });
 
-  it("shows the figures of what has no settings", () => {
+  it("shows the data of an entry without settings", () => {
     const board = { summary: "A board.", source: "a datasheet", supplyV: 3 };
     expect(listKinds({ board })[0]!.figures).toEqual({ supplyV: 3 });
     expect(formatCatalogue({ board }, 60)).toContain("supplyV = 3");
@@ -97,10 +97,10 @@ describe("a listing", () => {
   });
 });
 
-describe("a word", () => {
+describe("the argument of list", () => {
   const namesOf = (word: string) => {
-    const asked = lookUp(word);
-    return asked.ok ? Object.entries(asked.catalogues).map(([name, kinds]) => [name, Object.keys(kinds)]) : asked.hint;
+    const match = lookUp(word);
+    return match.ok ? Object.entries(match.catalogues).map(([name, kinds]) => [name, Object.keys(kinds)]) : match.hint;
   };
 
   it("may be a catalogue in plural or singular, a section of a scenario, or one kind", () => {
@@ -119,12 +119,12 @@ describe("a word", () => {
     expect(namesOf("link")).toEqual([["links", ["every topology", "ideal", "lossy", "switched"]]]);
   });
 
-  it("may be a setting, with or without its place, or what a setting can be", () => {
+  it("may be a setting's name, its path or one of its values", () => {
     const pathsOf = (word: string) => {
-      const asked = lookUp(word);
-      if (!asked.ok) return asked.hint;
-      return Object.entries(asked.catalogues).flatMap(([name, catalogue]) =>
-        listMatchingKinds(name as CatalogueName, catalogue, asked.query!).flatMap(({ kind, settings }) =>
+      const match = lookUp(word);
+      if (!match.ok) return match.hint;
+      return Object.entries(match.catalogues).flatMap(([name, catalogue]) =>
+        listMatchingKinds(name as CatalogueName, catalogue, match.query!).flatMap(({ kind, settings }) =>
           settings.map(({ path }) => `${kind}.${path}`),
         ),
       );
@@ -140,7 +140,7 @@ describe("a word", () => {
     expect(pathsOf("csl")).toEqual(csl.map((path) => `ieee802154.${path}`));
   });
 
-  it("that is unknown is corrected where it is nearly right", () => {
+  it("gets a suggestion if it is misspelt", () => {
     expect(namesOf("snesors")).toBe("did you mean sensors?");
     expect(namesOf("vibratoin")).toBe("did you mean vibration?");
     expect(namesOf("xylophone")).toBeUndefined();

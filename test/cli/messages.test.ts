@@ -26,8 +26,8 @@ beforeAll(() => {
 });
 afterAll(() => temporary.remove());
 
-describe("a log of texts on the command line", () => {
-  it("is described by what it holds", async () => {
+describe("a text log on the command line", () => {
+  it("is summarised by validate", async () => {
     const { stdout } = await called("validate", scenario);
     expect(stdout).toContain(
       "log.csv: 4 messages of 2 nodes in 3 different texts, 2 of them about events; the first is “All well”.",
@@ -38,7 +38,7 @@ describe("a log of texts on the command line", () => {
     });
   });
 
-  it("shows in traces what was said, without what would steer a terminal", async () => {
+  it("appears in traces without terminal control characters", async () => {
     const out = join(temporary.folder, "out");
     await called("run", scenario, "--trace", "--out", out);
     const { stdout } = await called("trace", out, "--node", "p1", "--at", "300.001 s");

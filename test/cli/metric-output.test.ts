@@ -28,8 +28,8 @@ describe("--metric", () => {
     expect(existsSync(join(temporary.folder, "refused"))).toBe(false);
   });
 
-  it("gives the same CSV from sweep and report, and a figure that replaces no edited one", async () => {
-    // Not among the metrics that every study holds.
+  it("gives the same CSV from sweep and report, and does not overwrite an edited figure", async () => {
+    // Not one of the metrics that a study includes by default.
     const metric = ["--metric", "energyByStateJ.sleep"];
     const swept = await called("sweep", "./three.yaml", "--seeds", "2", "--out", "./out", ...metric, "--format", "csv");
     const rows = swept.stdout.trim().split("\r\n").slice(1);

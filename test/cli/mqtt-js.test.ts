@@ -1,4 +1,4 @@
-/** MQTT.js and Aedes give the same digests in this thread, which has run other worlds before, and in the workers of a fresh process. */
+/** MQTT.js and Aedes give the same digests in this thread, after other simulations, as in the workers of a fresh process. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -18,7 +18,7 @@ const FAULTS = [
 ];
 const SETTINGS = ["duration=2 min", "nodes.count=3", `faults=[${FAULTS.join(", ")}]`];
 const SMALL = [fileOfShipped("programs/mqtt-js"), ...SETTINGS.flatMap((one) => ["--set", one]), "--json"];
-/** Nothing of the machine may show in a result or a log. */
+/** Results and logs must not depend on the host's environment. */
 const ELSEWHERE = { env: { TZ: "Asia/Kolkata", LC_ALL: "de_DE.UTF-8", QOS: "2", DEBUG: "*" } };
 
 const temporary = temporaryFolder();

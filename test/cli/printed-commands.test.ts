@@ -12,7 +12,7 @@ afterAll(() => temporary.remove());
 const NAME = "it's $(echo x)";
 const inFolder = (name: string) => join(temporary.folder, name);
 
-/** The words that a shell makes of the first match in a text. */
+/** The first match of a pattern in a text, split into words by a shell. */
 function wordsIn(text: string, pattern: RegExp): readonly string[] {
   const script = `printf '%s\\0' ${pattern.exec(text)![0]}`;
   return execFileSync("sh", ["-c", script], { encoding: "utf8" }).split("\0").slice(0, -1);

@@ -11,7 +11,7 @@ function terminal(isTTY: boolean) {
 const at = (done: number) => ({ name: "simulating", done }) as const;
 
 describe("progress", () => {
-  it("is a line every 30 s where stderr is no terminal, none in a short run", () => {
+  it("prints a line every 30 s if stderr is not a terminal, and none in a short run", () => {
     const { stream, written } = terminal(false);
     let nowMs = 5000;
     const progress = createProgress(stream, () => nowMs);
@@ -23,7 +23,7 @@ describe("progress", () => {
     expect(written).toEqual(["Simulating: 43 %, about 45 s left.\n", "Simulating: 81 %, about 15 s left.\n"]);
   });
 
-  it("replaces its line, not too often, and clears it", () => {
+  it("redraws its line at a limited rate, and clears it", () => {
     const { stream, written } = terminal(true);
     let nowMs = 0;
     const progress = createProgress(stream, () => nowMs);
@@ -36,7 +36,7 @@ describe("progress", () => {
     expect(written.at(-1)).toBe("\r\u001b[K");
   });
 
-  it("says what is built: on a terminal always, in a log where it takes long", () => {
+  it("shows the build stage: always on a terminal, and in a log only for large networks", () => {
     const shownOn = (isTTY: boolean, nodes: number | undefined) => {
       const { stream, written } = terminal(isTTY);
       createProgress(stream, () => 0).show({ name: "building", nodes });
@@ -49,7 +49,7 @@ describe("progress", () => {
     expect(shownOn(false, 100_000)).toBe("Now building a network of 100,000 nodes.\n");
   });
 
-  it.each([true, false])("does not take the time of building for that of the runs (terminal: %s)", (isTTY) => {
+  it.each([true, false])("excludes the build time from the estimate (terminal: %s)", (isTTY) => {
     const { stream, written } = terminal(isTTY);
     let nowMs = 0;
     const progress = createProgress(stream, () => nowMs);
@@ -93,7 +93,7 @@ describe("progress", () => {
     expect(written.at(-1)).toMatch(/46 %, about 34 s left/);
   });
 
-  it("tells what is left, where that is known", () => {
+  it("shows the remaining time once there is an estimate", () => {
     expect(stageText(at(0.5))).toBe("50 %, estimating the time left");
     expect(stageText(at(0.5), 9001)).toBe("50 %, about 10 s left");
     expect(stageText(at(0.01), 99 * 60_000)).toBe("1 %, about 99 min left");

@@ -2,6 +2,7 @@ import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { VERSION } from "../../src/run/version.ts";
+import { messages } from "../wording/commands.ts";
 import { called } from "./call.ts";
 import { resonance } from "./launch.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
@@ -18,58 +19,58 @@ beforeAll(async () => {
 });
 afterAll(() => temporary.remove());
 
-/** Replays the folder as if its manifest said this. */
+/** Replays the folder with these changes to its manifest. */
 function replayed(change: object, ...words: readonly string[]) {
   writeFileSync(join(out, "manifest.json"), JSON.stringify({ ...manifest, ...change }));
   return called("replay", out, ...words);
 }
-/** Digests of which one is another. */
-const others = () => ({ digests: { ...manifest.digests, deadband: "0123456789abcdef" } });
+/** The stored digests, with one of them altered. */
+const alteredDigests = () => ({ digests: { ...manifest.digests, deadband: "0123456789abcdef" } });
 
 describe("replay --verify", () => {
-  it("is silent where the same version comes to the same", async () => {
+  it("prints no warning if the same version reproduces the digests", async () => {
     const { code, stdout, stderr } = await replayed({}, "--verify");
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(stdout).toMatch(/^deadband {2}[0-9a-f]{16} {2}as before$/m);
     expect(resonance(["replay", out, "--verify"])).toEqual({ code, stdout, stderr });
   });
 
-  it("asks for a report where the same version comes to something else", async () => {
-    const { code, stdout, stderr } = await replayed(others(), "--verify");
+  it("asks for a bug report if the same version gives a different digest", async () => {
+    const { code, stdout, stderr } = await replayed(alteredDigests(), "--verify");
     expect(code).toBe(1);
     expect(stdout).toMatch(/^deadband {2}[0-9a-f]{16} {2}was 0123456789abcdef$/m);
-    expect(stderr).toContain("deadband gave a different digest.\n");
-    expect(stderr).toContain(
-      `stored by the same version, ${VERSION}: please report it, unless you changed the program`,
-    );
+    expect(messages.find(stderr, "digestDiffers")).toEqual({ protocol: "deadband" });
+    expect(messages.find(stderr, "sameVersionDiffers")).toEqual({ version: VERSION });
   });
 
-  it("says that an older version wrote the folder, and what has changed since", async () => {
-    const { code, stderr } = await replayed({ version: "0.1.0", ...others() }, "--verify");
+  it("reports that an older version wrote the folder, and lists the result changes since", async () => {
+    const { code, stderr } = await replayed({ version: "0.1.0", ...alteredDigests() }, "--verify");
     expect(code).toBe(1);
-    expect(stderr).toContain(
-      `${out} was written by resonance-sim 0.1.0; this is ${VERSION}, which models some things differently: results may differ.\n`,
-    );
+    expect(messages.find(stderr, "writtenBy")).toEqual({ folder: out, version: "0.1.0" });
+    expect(messages.find(stderr, "otherVersion")).toEqual({ version: VERSION });
     expect(stderr).toContain("\nWhat has changed since:\n- Channel check costs follow the board's data sheet.\n");
-    expect(stderr).not.toContain("please report it");
-    const { stdout } = await replayed({ version: "0.1.0", ...others() }, "--verify", "--json");
+    expect(messages.find(stderr, "sameVersionDiffers")).toBeUndefined();
+    const { stdout } = await replayed({ version: "0.1.0", ...alteredDigests() }, "--verify", "--json");
     expect(JSON.parse(stdout)).toMatchObject({ storedBy: "0.1.0", damages: [], differing: ["deadband"] });
   });
 
-  it("says so also where the digests agree", async () => {
+  it("reports the older version even if the digests agree", async () => {
     const { code, stderr } = await replayed({ version: "0.1.0" }, "--verify");
     expect(code).toBe(0);
-    expect(stderr).toMatch(/ was written by resonance-sim 0\.1\.0; .+\nThe digests still agree: /);
+    expect(messages.find(stderr, "writtenBy")).toMatchObject({ version: "0.1.0" });
+    expect(messages.find(stderr, "digestsAgree")).toBeDefined();
   });
 
-  it("says that a newer version wrote the folder", async () => {
-    const newer = `${out} was written by resonance-sim 99.0.0, which is newer than this one, ${VERSION}: results may differ.\n`;
-    const differing = await replayed({ version: "99.0.0", ...others() }, "--verify");
-    expect(differing).toMatchObject({ code: 1, stderr: `deadband gave a different digest.\n${newer}` });
-    expect((await replayed({ version: "99.0.0" }, "--verify")).stderr).toMatch(`${newer}The digests still agree`);
+  it("reports that a newer version wrote the folder", async () => {
+    const differing = await replayed({ version: "99.0.0", ...alteredDigests() }, "--verify");
+    expect(differing.code).toBe(1);
+    expect(messages.codes(differing.stderr)).toEqual(["writtenBy", "newerVersion", "digestDiffers"]);
+    expect(messages.find(differing.stderr, "newerVersion")).toEqual({ stored: "99.0.0", version: VERSION });
+    const agreeing = await replayed({ version: "99.0.0" }, "--verify");
+    expect(messages.codes(agreeing.stderr)).toEqual(["writtenBy", "newerVersion", "digestsAgree"]);
   });
 
-  it("names files that are damaged, also those that it does not take to run again", async () => {
+  it("names damaged files, including those that the replay does not need", async () => {
     const result = join(out, "result.json");
     const text = readFileSync(result);
     appendFileSync(result, " ");
@@ -92,7 +93,7 @@ describe("replay --verify", () => {
 });
 
 describe("replay", () => {
-  it("without --verify says whose folder it is where another version wrote it", async () => {
+  it("without --verify, notes only that another version wrote the folder", async () => {
     expect(await replayed({})).toMatchObject({ code: 0, stderr: "" });
     const { code, stderr } = await replayed({ version: "0.1.0" });
     expect({ code, stderr }).toEqual({
@@ -101,8 +102,8 @@ describe("replay", () => {
     });
   });
 
-  it("tells programs the same", async () => {
-    const { stdout } = await replayed({ version: "0.1.0", ...others() }, "--verify", "--json");
+  it("--json gives the versions, differing protocols and result changes", async () => {
+    const { stdout } = await replayed({ version: "0.1.0", ...alteredDigests() }, "--verify", "--json");
     expect(JSON.parse(stdout)).toMatchObject({
       version: VERSION,
       storedBy: "0.1.0",

@@ -4,10 +4,11 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { VERSION } from "../../src/run/version.ts";
+import { messages } from "../wording/commands.ts";
 import { calledIn } from "./call.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
 
-/** Folders of version 0.1.0. */
+/** Result folders written by version 0.1.0. */
 const FIXTURES = fileURLToPath(new URL("../fixtures/format-1/", import.meta.url));
 
 let temporary: Temporary;
@@ -23,40 +24,34 @@ const documentIn = (path: string) => JSON.parse(readFileSync(join(temporary.fold
 const settingsIn = (path: string) => parse(readFileSync(join(temporary.folder, path), "utf8"));
 
 describe("resume", () => {
-  it.each(["saved", "saved/checkpoint.json"])(
-    "does not go on from an older version's %s, and offers a fresh start",
-    async (path) => {
-      const before = readdirSync(temporary.folder);
-      expect(await resume(`./${path}`, "--out", "./refused")).toEqual({
-        code: 2,
-        stdout: "",
-        stderr: `${path} was written by resonance-sim 0.1.0; this is ${VERSION}, which models some things differently: results may differ.
-Only resonance-sim 0.1.0 can resume its checkpoint. Add --fresh to start from the beginning with ${VERSION}, using the same scenario, seed, changes and inputs.
-`,
-      });
-      expect(readdirSync(temporary.folder)).toEqual(before);
-    },
-  );
+  it.each(["saved", "saved/checkpoint.json"])("refuses an older version's %s, and suggests --fresh", async (path) => {
+    const before = readdirSync(temporary.folder);
+    const { code, stdout, stderr } = await resume(`./${path}`, "--out", "./refused");
+    expect({ code, stdout, stderr }).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining("--fresh") });
+    expect(messages.find(stderr, "writtenBy")).toEqual({ folder: path, version: "0.1.0" });
+    expect(messages.find(stderr, "otherVersion")).toEqual({ version: VERSION });
+    expect(readdirSync(temporary.folder)).toEqual(before);
+  });
 
-  it("does not go on from a newer version's checkpoint either", async () => {
+  it("refuses a newer version's checkpoint", async () => {
     writeFileSync(
       join(temporary.folder, "saved", "newer.json"),
       JSON.stringify({ ...documentIn("saved/checkpoint.json"), version: "99.0.0" }),
     );
     const { code, stderr } = await resume("./saved/newer.json");
     expect(code).toBe(2);
-    expect(stderr).toContain(`resonance-sim 99.0.0, which is newer than this one, ${VERSION}: results may differ.\n`);
+    expect(messages.find(stderr, "newerVersion")).toEqual({ stored: "99.0.0", version: VERSION });
   });
 });
 
 describe("resume --fresh", () => {
-  it("starts from the scenario, seed, changes and inputs of an older checkpoint, with the defaults of today", async () => {
+  it("restarts from the scenario, seed, overrides and inputs of an older checkpoint, with the current defaults", async () => {
     const { code, stderr } = await resume("./saved", "--fresh", "--json", "--out", "./fresh");
     expect({ code, stderr }).toEqual({
       code: 0,
       stderr: expect.stringMatching(/^temperature\.csv: 48 readings .*\n.*\n$/),
     });
-    expect(stderr).toContain("\nThe results are in fresh; the page is fresh/report.html.\n");
+    expect(messages.find(stderr, "resultsWritten")).toEqual({ folder: "fresh", page: "fresh/report.html" });
     const inputs = join(temporary.folder, "traced/inputs/temperature.csv");
     const words = ["run", "./traced/scenario.yaml", "--set", `sensor.file=${inputs}`, "--json"];
     const changed = [
@@ -74,7 +69,7 @@ describe("resume --fresh", () => {
     expect(documentIn("fresh/result.json")).toEqual(documentIn("straight/result.json"));
   });
 
-  it("leaves a checkpoint from which this version goes on to the same digests", async () => {
+  it("writes a checkpoint that the current version resumes with the same digests", async () => {
     const { version, atUs } = documentIn("fresh/checkpoint.json");
     expect({ version, atUs }).toEqual({ version: VERSION, atUs: documentIn("saved/checkpoint.json").atUs });
     const { code, stdout } = await resume("./fresh", "--json");
@@ -82,7 +77,7 @@ describe("resume --fresh", () => {
     expect(JSON.parse(stdout).protocols).toEqual(documentIn("fresh/result.json").protocols);
   });
 
-  it("changes settings from the checkpoint on, as without it", async () => {
+  it("applies --set from the checkpoint's time on, as a normal resume does", async () => {
     const set = ["--set", "protocols.resonance.threshold=0.3"];
     const [older, newer] = [
       await resume("./saved", "--fresh", "--json", ...set),
@@ -93,13 +88,13 @@ describe("resume --fresh", () => {
     expect(older.stdout).toContain("Changed from 40 min on: protocols.resonance.threshold.");
   });
 
-  it("says that defaults stay where a checkpoint does not tell them from settings", async () => {
+  it("warns that old defaults are kept if a checkpoint cannot distinguish them from explicit settings", async () => {
     const { code, stderr } = await resume("./forked", "--fresh", "--json", "--out", "./fork");
     expect(code).toBe(0);
-    expect(stderr).toMatch(/^Settings omitted from the scenario keep the defaults of resonance-sim 0\.1\.0: /);
+    expect(messages.find(stderr, "oldDefaults")).toEqual({ version: "0.1.0" });
     expect(documentIn("fork/manifest.json").command).toBe("resonance resume forked --fresh");
     const historyIn = (folder: string) =>
       documentIn(`${folder}/checkpoint.json`).history.map(({ scenario }: { scenario: string }) => parse(scenario));
-    expect(historyIn("fork")).toMatchObject(historyIn("forked")); // what is set since then has today's default
+    expect(historyIn("fork")).toMatchObject(historyIn("forked")); // settings added since then have the current default
   });
 });

@@ -40,7 +40,7 @@ describe("run --cell", () => {
     expect([one.code, one.repeated]).toEqual([0, { deadband: all.stored.deadband }]);
   });
 
-  it("says that --set changes the run, without failing", async () => {
+  it("notes that --set changes the run, without failing", async () => {
     const { code, stored, repeated, stderr } = await digests("./out", 1, "three/2", "--set", "nodes.count=2");
     expect([code, stderr]).toEqual([0, expect.stringContaining("--set")]);
     expect(repeated.deadband).not.toBe(stored.deadband);

@@ -8,6 +8,7 @@ import { run } from "../../src/features/run/run.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import type { RunResult } from "../../src/run/result.ts";
 import { formatJsonDocument } from "../../src/run/store/result-json.ts";
+import { messages } from "../wording/commands.ts";
 import { called } from "./call.ts";
 import { launcher, resonance } from "./launch.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
@@ -20,54 +21,48 @@ beforeAll(() => {
 });
 afterAll(() => temporary.remove());
 
-/** What `run FILE --json` prints, by the library: to have a run again takes no process. */
-/** What `result.json` holds of the printed document. */
+/** The printed JSON document, reduced to what `result.json` holds. */
 const stored = (stdout: string) => formatJsonDocument({ ...JSON.parse(stdout), comparison: undefined });
-const again = (path: string) => formatJsonDocument(run(loadScenario(path)).result);
+/** The `result.json` of a scenario file, computed in this process by the library. */
+const rerun = (path: string) => formatJsonDocument(run(loadScenario(path)).result);
 const result = (stdout: string) => JSON.parse(stdout) as RunResult;
 const digests = (stdout: string) => Object.values(result(stdout).protocols).map(({ digest }) => digest);
 
 describe("run", () => {
-  it("prints the answer in short, and on stderr what it leaves aside; it writes nothing", async () => {
+  it("prints a short summary, notes ignored sections on stderr, and writes no file", async () => {
     const { code, stdout, stderr } = await called("run", file);
-    const hint = "All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`.";
-    expect({ code, stderr }).toEqual({
-      code: 0,
-      stderr: `A single run ignores sweep in the scenario.\n${hint}\n`,
-    });
+    expect(code).toBe(0);
+    const [ignored, hint, ...rest] = stderr.trimEnd().split("\n");
+    expect([messages.find(ignored, "ignoredSections"), rest]).toEqual([{ sections: "sweep" }, []]);
+    expect(hint.match(/--\w+/g)).toEqual(["--full", "--out", "--seeds"]);
     expect(stdout).toMatch(/^Three nodes in a line: 3 nodes, .*10 min, seed three\n/);
     expect(stdout).toMatch(/^Raw UDP, deadband .*\d/m);
     expect(stdout.split("\n").length).toBeLessThan(25);
     expect(readdirSync(temporary.folder)).toEqual(["three.yaml"]);
   });
 
-  it("prints all figures when asked", async () => {
+  it("--full prints all metrics", async () => {
     const { code, stdout } = await called("run", file, "--full");
     expect(code).toBe(0);
     expect(stdout).toMatch(/send-all +deadband +÷ send-all/);
     expect(stdout).toContain("the same on every machine");
   });
 
-  it("runs some of the protocols, each as it does beside the others", async () => {
-    const { protocols } = result(again(file));
+  it("--only runs a subset of the protocols with unchanged results", async () => {
+    const { protocols } = result(rerun(file));
     const { code, stdout } = await called("run", file, "--json", "--only", "deadband");
     expect(code).toBe(0);
     expect(result(stdout).protocols).toEqual({ deadband: protocols.deadband });
     const wrong = await called("run", file, "--only", "deadband,dedband");
-    const sentence = "--only dedband: not in this scenario, which has send-all and deadband.\n";
-    expect(wrong).toMatchObject({ code: 2, stdout: "", stderr: sentence });
+    expect(wrong).toMatchObject({ code: 2, stdout: "" });
+    expect(messages.find(wrong.stderr, "notInScenario")).toEqual({ name: "dedband", known: "send-all and deadband" });
   });
 
-  it("writes a result folder when asked, from which the same result comes again", () => {
+  it("--out writes a result folder that reproduces the result", () => {
     const out = join(temporary.folder, "out");
     const first = resonance(["run", file, "--json", "--out", out, "--seed", "four", "--set", "title=Four"]);
-    expect({
-      code: first.code,
-      told: first.stderr.endsWith(`The results are in ${out}; the page is ${join(out, "report.html")}.\n`),
-    }).toEqual({
-      code: 0,
-      told: true,
-    });
+    expect(first.code).toBe(0);
+    expect(messages.find(first.stderr, "resultsWritten")).toEqual({ folder: out, page: join(out, "report.html") });
     expect(result(first.stdout)).toMatchObject({ scenario: "Four", seed: "four", nodes: 3 });
     const names = ["charts", "manifest.json", "report.html", "resolved.yaml", "result.json", "scenario.yaml", "tables"];
     expect(readdirSync(out).sort()).toEqual(names);
@@ -80,11 +75,11 @@ describe("run", () => {
     expect(readFileSync(join(out, "scenario.yaml"), "utf8")).toBe(SCENARIO);
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("<title>Four</title>");
     expect(readdirSync(join(out, "charts"))).toContain("energy.svg");
-    expect(again(join(out, "resolved.yaml"))).toBe(stored(first.stdout));
-    expect(digests(again(file))).not.toEqual(digests(first.stdout));
+    expect(rerun(join(out, "resolved.yaml"))).toBe(stored(first.stdout));
+    expect(digests(rerun(file))).not.toEqual(digests(first.stdout));
   });
 
-  it("writes the files that a program writes, byte for byte", async () => {
+  it("writes the same files as the library, byte for byte", async () => {
     const [ours, theirs] = ["by-command", "by-program"].map((name) => join(temporary.folder, name));
     const { code } = await called("run", file, "--json", "--out", ours, "--seed", "five", "--set", "nodes.count=2");
     expect(code).toBe(0);
@@ -97,17 +92,16 @@ describe("run", () => {
     expect(bytesOf(theirs)).toEqual(bytesOf(ours));
   });
 
-  it("shuffles simultaneous events only when asked, says so, and runs the same again from its result folder", async () => {
+  it("shuffles simultaneous events only with tieShuffle, lists that assumption, and reproduces the run from its folder", async () => {
     const out = join(temporary.folder, "shuffled");
     const shuffled = await called("run", file, "--json", "--out", out, "--set", "tieShuffle=7");
-    const sentence = "Simultaneous events of different nodes are ordered randomly by tieShuffle 7, not by node.";
-    expect(result(shuffled.stdout).assumptions).toContain(sentence);
-    expect(result(again(file)).assumptions).not.toContain(sentence);
+    expect(messages.find(result(shuffled.stdout).assumptions, "tieShuffle")).toEqual({ seed: "7" });
+    expect(messages.find(result(rerun(file)).assumptions, "tieShuffle")).toBeUndefined();
     expect(readFileSync(join(out, "resolved.yaml"), "utf8")).toMatch(/^tieShuffle: 7$/m);
-    expect(again(join(out, "resolved.yaml"))).toBe(stored(shuffled.stdout));
+    expect(rerun(join(out, "resolved.yaml"))).toBe(stored(shuffled.stdout));
   });
 
-  it("writes a result folder that runs again wherever it lies, and tells where its numbers come from", async () => {
+  it("writes a relocatable result folder whose manifest records the provenance", async () => {
     const rows = Array.from({ length: 60 }, (_, i) => `${i * 10},${i % 7}`);
     const csv = `timestamp,value\n${rows.join("\n")}\n`;
     const windows = temporary.write("windows.json", '[["1970-01-01 00:01:00", "1970-01-01 00:02:00"]]');
@@ -154,7 +148,7 @@ describe("run", () => {
     expect(repeated).toMatchObject({ code: 0, stdout: first.stdout });
   });
 
-  it("refuses wrong input with 2, sentences on stderr, and nothing written", async () => {
+  it("rejects bad input with exit code 2 and no stack trace, and writes nothing", async () => {
     const out = join(temporary.folder, "never");
     const { code, stdout, stderr } = await called("run", file, "--out", out, "--set", "nodes.count=0");
     expect({ code, stdout, stderr }).toEqual({ code: 2, stdout: "", stderr: expect.stringMatching(/^--set nodes/) });
@@ -162,7 +156,7 @@ describe("run", () => {
     expect(existsSync(out)).toBe(false);
   });
 
-  it("refuses a place for results before it begins", async () => {
+  it("rejects an unusable --out before it reads the scenario", async () => {
     expect(await called("run", "no-matter-what.yaml", "--out", file)).toEqual({
       code: 2,
       stdout: "",
@@ -170,33 +164,33 @@ describe("run", () => {
     });
   });
 
-  it("ends with 130 on Ctrl-C, at once, and leaves nothing behind", async () => {
+  it("exits at once with 130 on Ctrl-C, and leaves no files", async () => {
     const long = SCENARIO.replace("10 min", "100 d\ndigestWindow: 1 h").replace("count: 3", "count: 40");
     const out = join(temporary.folder, "long");
     const child = spawn(process.execPath, [launcher, "run", temporary.write("long.yaml", long), "--out", out]);
-    let said = "";
+    let output = "";
     for (const stream of [child.stdout, child.stderr]) {
       stream.on("data", (bytes) => {
-        said += String(bytes);
+        output += String(bytes);
       });
     }
     const drafts = () => readdirSync(temporary.folder).filter((name) => name.startsWith(".long-"));
     while (drafts().length === 0 && child.exitCode === null) await new Promise((resolve) => setTimeout(resolve, 20));
-    // Long enough for the simulation to be under way on a busy machine: Node can crash where a thread ends while it loads its program.
+    // Lets the simulation start even on a busy machine: Node can crash if a thread is terminated while it loads its modules.
     await new Promise((resolve) => setTimeout(resolve, 2000));
     child.kill("SIGINT");
     const code = await new Promise((resolve) => child.on("close", resolve));
-    expect({ code, said, drafts: drafts(), isThere: existsSync(out) }).toEqual({
+    expect({ code, output, drafts: drafts(), exists: existsSync(out) }).toEqual({
       code: 130,
-      said: "Interrupted; nothing was written.\n",
+      output: "Interrupted; nothing was written.\n",
       drafts: [],
-      isThere: false,
+      exists: false,
     });
   });
 });
 
 describe("validate", () => {
-  it("says that a scenario can be run", async () => {
+  it("accepts a valid scenario and prints the size of its sweep", async () => {
     expect(await called("validate", file)).toEqual({
       code: 0,
       stdout: `${file} can be run.\nA sweep has 2 combinations of settings and 1 seed: 2 runs.\n`,
@@ -204,14 +198,14 @@ describe("validate", () => {
     });
   });
 
-  it("tells what is in a file of readings, and warns as a run would", async () => {
+  it("summarises a file of readings, and gives the same warnings as a run", async () => {
     const rows = ["0,3", "10,5.5", "nonsense,1", "20,-2", "30,4", "90,1"];
     const readings = temporary.write("few.csv", `timestamp,value\n${rows.join("\n")}\n`);
     const set = `sensor={kind: csv, file: ${readings}}`;
     const { code, stdout, stderr } = await called("validate", file, "--set", set, "--set", "sweep=null");
-    const facts =
+    const summary =
       "few.csv: 5 readings of value in Hz over 1 min 30 s, one every 10 s; first 3 at 0 s, last 1 at 90 s; from -2 to 5.5. 1 reading missing or unreadable.";
-    expect({ code, stdout }).toEqual({ code: 0, stdout: `${facts}\n${file} can be run.\n` });
+    expect({ code, stdout }).toEqual({ code: 0, stdout: `${summary}\n${file} can be run.\n` });
     expect(stderr).toMatch(/^Warning: few\.csv: 1 unreadable row left out \(line 4\)\.$/m);
     const asJson = JSON.parse((await called("validate", file, "--json", "--set", set)).stdout);
     expect(asJson).toMatchObject({ valid: true, problems: [], leftAside: ["sweep"], readings: { rows: 5, spanS: 90 } });
@@ -219,7 +213,7 @@ describe("validate", () => {
     rmSync(readings);
   });
 
-  it("tells the size of a study, and only warns where there is none", async () => {
+  it("reports the size of a sweep, and only warns if the sweep section is malformed", async () => {
     const set = ["--set", "sweep={nodes.count: 3..5, except: nodes.count = 4}", "--set", "repeat={seeds: 10}"];
     const size = { combinations: 2, seeds: 10, runs: 20, notes: [] };
     expect(JSON.parse((await called("validate", file, "--json", ...set)).stdout)).toMatchObject({ study: size });
@@ -228,7 +222,7 @@ describe("validate", () => {
     expect(stderr).toContain("Warning: a sweep cannot start. --set sweep={nodes.count: 5..3} sweep.nodes.count: found");
   });
 
-  it("prints everything wrong as one JSON document", async () => {
+  it("--json prints all problems as one document", async () => {
     const { code, stdout, stderr } = await called("validate", file, "--json", "--set", "nodes.count=0");
     expect({ code, stderr }).toEqual({ code: 2, stderr: "" });
     expect(JSON.parse(stdout)).toMatchObject({ file, valid: false, problems: [{ path: "nodes.count", found: "0" }] });

@@ -1,8 +1,9 @@
-/** What sweeps do in folders that hold other files, or take none. */
+/** Sweeps into folders that hold other files or cannot be written to. */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { sweepHere } from "../support/threads-here.ts";
+import { messages } from "../wording/commands.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
 
@@ -16,20 +17,20 @@ afterAll(() => temporary.remove());
 const called = (...words: readonly string[]) => calledIn(temporary.folder, ...words);
 
 describe("a sweep", () => {
-  it("writes over no scenario and no page of somebody else, and says so before it begins", async () => {
+  it("refuses to overwrite a scenario or report that it did not write, before it simulates", async () => {
     const folder = join(temporary.folder, "own");
     mkdirSync(folder);
     for (const name of ["scenario.yaml", "report.html"]) {
       writeFileSync(join(folder, name), "precious");
       const { code, stdout, stderr } = await called("sweep", "./three.yaml", "--out", "./own");
       expect({ code, stdout, stderr }).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(name) });
-      expect(stderr).toContain("Name another folder with --out");
+      expect(stderr).toContain("--out");
       expect(readdirSync(folder)).toEqual([name]);
       rmSync(join(folder, name));
     }
   });
 
-  it("runs a scenario in its own folder, which stays as it is", async () => {
+  it("runs into the scenario's own folder without changing the scenario", async () => {
     const text = `# mine\n${SCENARIO}`;
     const folder = join(temporary.folder, "project");
     mkdirSync(folder);
@@ -43,12 +44,13 @@ describe("a sweep", () => {
     expect(other).toMatchObject({ code: 2, stderr: expect.stringContaining("scenario.yaml") });
   });
 
-  it("tells its verdict also where the page cannot be written, and how to draw it later", async () => {
+  it("prints its results even if the report cannot be written, and names the command that writes it later", async () => {
     const folder = join(temporary.folder, "full");
     mkdirSync(folder);
     writeFileSync(join(folder, "data"), "in the way of the page's data");
     const { code, stdout, stderr } = await called("sweep", "./three.yaml", "--seeds", "2", "--out", "./full");
-    expect(stderr).toMatch(/The page could not be written to .*: .*npx resonance report/);
+    expect(messages.find(stderr, "pageNotWritten")).toBeDefined();
+    expect(stderr).toContain("npx resonance report");
     expect([code, stdout]).toEqual([1, expect.stringContaining("Three nodes in a line")]);
     expect(await called("report", "./full")).toMatchObject({ code: 1, stdout });
     rmSync(join(folder, "data"));

@@ -10,7 +10,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-/** A terminal that knows the sequences of the display, and neither wraps nor scrolls. */
+/** A terminal emulator for the display's escape sequences. It neither wraps nor scrolls. */
 function terminal(columns, rows) {
   const lines = [""];
   let [row, column] = [0, 0];
@@ -75,6 +75,6 @@ it("counts the time left down between results, and drops an estimate that has ru
   expect(lines[0]).not.toMatch(/\d s left/);
 });
 
-it("asks for no table where stderr is no terminal", () => {
+it("requests no provisional table if stderr is not a terminal", () => {
   expect(sweepDisplay({ isTTY: false }).onProvisional).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Three nodes and two protocols for ten minutes; `sweep` is there to be left aside. */
+/** Three nodes and two protocols for ten minutes. A single run ignores the `sweep` section. */
 export const SCENARIO = `title: Three nodes in a line
 seed: three
 duration: 10 min

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { formatJsonDocument } from "../../src/run/store/result-json.ts";
 import { runText } from "../support/scenarios.ts";
+import { messages } from "../wording/commands.ts";
 import { called } from "./call.ts";
 import type { Ended } from "./launch.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
@@ -19,11 +20,11 @@ beforeAll(async () => {
 afterAll(() => temporary.remove());
 
 describe("run --trace --profile", () => {
-  it("writes a trace of each protocol, says where it ends, and where time went; the result is the same", () => {
+  it("writes a trace per protocol, reports truncation and the profile, and leaves the result unchanged", () => {
     expect(traced.code).toBe(0);
     expect(readdirSync(join(out, "trace"))).toEqual(["deadband.parquet", "send-all.parquet"]);
-    expect(traced.stderr).toMatch(/The trace of send-all ends after 2,000 rows, at \d+ s of the run/);
-    expect(traced.stderr).not.toContain("The trace of deadband ends");
+    const truncated = traced.stderr.split("\n").flatMap((line) => messages.find(line, "traceTruncated") ?? []);
+    expect(truncated).toEqual([{ protocol: "send-all", rows: "2,000" }]);
     expect(traced.stderr).toMatch(/Profile of send-all: 10 min simulated in [\d.]+ s/);
     expect(traced.stderr).toMatch(/^ {2}event +count +ms +of real time\n(.+\n)* {2}sample +\d+/m);
     expect(traced.stderr).toMatch(/Peak memory of the program: [\d,]+ MB\.\n$/);
@@ -53,27 +54,27 @@ it("a trace that would begin after the run's end is refused before it runs", asy
 });
 
 describe("trace", () => {
-  const ask = (...args: string[]) => called("trace", out, ...args);
+  const trace = (...args: string[]) => called("trace", out, ...args);
 
-  it("tells what led to the last that happened to a node by a time, and how a message came to all", async () => {
-    const { code, stdout } = await ask("--protocol", "deadband", "--node", "gateway");
+  it("prints the causal chain of a node's last event, and of a message's deliveries", async () => {
+    const { code, stdout } = await trace("--protocol", "deadband", "--node", "gateway");
     expect(code).toBe(0);
     expect(stdout).toMatch(/^What led to the last event at gateway, in deadband:\n/);
     const [, message] = /publishes (\S+),/.exec(stdout)!;
-    const { stdout: told } = await ask("--protocol", "deadband", "--message", message);
-    expect(told).toMatch(new RegExp(`^How \\S+ received ${message}, in deadband:\n.+: sample \\(event\\)\n`));
-    expect(told).toMatch(new RegExp(`gateway: receives ${message} after \\d hops?\n`));
+    const { stdout: delivery } = await trace("--protocol", "deadband", "--message", message);
+    expect(delivery).toMatch(new RegExp(`^How \\S+ received ${message}, in deadband:\n.+: sample \\(event\\)\n`));
+    expect(delivery).toMatch(new RegExp(`gateway: receives ${message} after \\d hops?\n`));
   });
 
-  it("gives programs the chain, each event caused by the one before", async () => {
-    const { causes } = JSON.parse((await ask("--protocol", "deadband", "--node", "gateway", "--json")).stdout);
+  it("--json prints the chain, each event caused by the previous one", async () => {
+    const { causes } = JSON.parse((await trace("--protocol", "deadband", "--node", "gateway", "--json")).stdout);
     expect(causes.length).toBeGreaterThan(1);
     expect(causes.at(-1)).toMatchObject({ node: "gateway", timeUs: expect.any(Number) });
     for (let i = 1; i < causes.length; i++) expect(causes[i].cause).toBe(causes[i - 1].row);
   });
 
-  it("is refused where it cannot tell whose trace is meant", async () => {
-    const { code, stdout, stderr } = await ask("--node", "gateway");
+  it("requires --protocol if there are several traces", async () => {
+    const { code, stdout, stderr } = await trace("--node", "gateway");
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(stderr).toContain("found 2 traces, expected one of send-all, deadband (--protocol NAME)");
   });
@@ -92,9 +93,9 @@ describe("trace", () => {
     [{ at: "9 s", message: "x:1" }, "--at and --message exclude each other."],
     [{ message: "x:1" }, "The trace of deadband has no message x:1."],
     [{ message: "x" }, "--message: found x, expected ORIGIN:TIMESTAMP."],
-  ])("cannot answer %j", async (asked, sentence) => {
-    const flags = Object.entries(asked).flatMap(([flag, value]) => [`--${flag}`, value]);
-    const { code, stderr } = await ask("--protocol", "deadband", ...flags);
+  ])("rejects the options %j", async (options, sentence) => {
+    const flags = Object.entries(options).flatMap(([flag, value]) => [`--${flag}`, value]);
+    const { code, stderr } = await trace("--protocol", "deadband", ...flags);
     expect([code, stderr.trimEnd()]).toEqual([2, sentence]);
   });
 });

@@ -118,7 +118,7 @@ describe("a scenario with a trained encoder", () => {
   const protocolsOf = async (...changes) =>
     JSON.parse((await called("run", file, "--json", ...setting(...changes))).stdout);
 
-  it("delivers the right states", async () => {
+  it("classifies the states with an accuracy of at least 0.9", async () => {
     for (const { metrics } of Object.values((await protocolsOf()).protocols))
       expect(JSON.stringify(metrics)).toMatch(/"accuracy":(0\.9|1)/);
   });
@@ -149,7 +149,7 @@ describe("a scenario with a trained encoder", () => {
     ]);
   });
 
-  it("serves every protocol of a sweep", async () => {
+  it("runs in a sweep", async () => {
     expect((await called("sweep", file, "--seeds", "1", "--out", at("sweep"))).code).toBe(0);
   });
 

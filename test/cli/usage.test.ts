@@ -8,7 +8,7 @@ import { launcher, resonance } from "./launch.ts";
 import { SCENARIO, temporaryFolder } from "./temporary.ts";
 
 describe("usage", () => {
-  it("that is wrong ends with 2, and says so on stderr only", async () => {
+  it("errors give exit code 2 and a message on stderr only", async () => {
     const wrong = [[], ["run", "a.yaml", "--sed", "1"], ["run", "a.yaml", "--workers", "0"], ["list", "moons"]];
     expect(resonance(wrong[1])).toEqual(await called(...wrong[1]));
     for (const args of wrong) {
@@ -19,11 +19,11 @@ describe("usage", () => {
     }
   });
 
-  it("is corrected where a word is nearly right", async () => {
+  it("errors suggest the closest command", async () => {
     expect((await called("lst")).stderr).toMatch(/list/);
   });
 
-  it("is explained on stdout when asked for", async () => {
+  it("is printed on stdout with --help", async () => {
     const { code, stdout, stderr } = await called("run", "--help");
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     for (const flag of ["--seed", "--set", "--out", "--json"]) expect(stdout).toContain(flag);
@@ -41,7 +41,7 @@ describe("output", () => {
     expect(resonance(["--help"], { env: { FORCE_COLOR: "1", NO_COLOR: "1" } }).stdout).not.toContain(escapeCharacter);
   });
 
-  it("may be cut off by its reader", async () => {
+  it("ends quietly if the reader closes the pipe", async () => {
     const child = spawn(process.execPath, [launcher, "list", "topologies", "--json"]);
     let stderr = "";
     child.stderr.on("data", (bytes) => {
@@ -80,7 +80,7 @@ describe("output that cannot be written", () => {
   const disk = temporaryFolder();
   afterAll(() => disk.remove());
 
-  it.runIf(process.platform !== "win32")("shows the table of a run whose results find no room", () => {
+  it.runIf(process.platform !== "win32")("prints a run's table even if the disk is too full for its results", () => {
     const file = disk.write("three.yaml", SCENARIO);
     const out = join(disk.folder, "out");
     // Files of at most 8 blocks: the draft can be made, the page does not fit.
@@ -96,13 +96,13 @@ describe("output that cannot be written", () => {
   const sentence = "The output could not be written to stdout: ";
   const full = existsSync("/dev/full");
 
-  /** Runs `resonance …` by a shell, which may do with stdout what it likes. */
+  /** Runs `resonance …` through a shell, for redirections of stdout. */
   function inShell(line: string) {
     const { status, stderr } = spawnSync("sh", ["-c", line, process.execPath, launcher], { encoding: "utf8" });
     return { code: status, stderr };
   }
 
-  it.runIf(full)("ends with 1 and a sentence where the disk is full", () => {
+  it.runIf(full)("exits with 1 and an error message if the disk is full", () => {
     for (const words of ["list", "--help", "schema"]) {
       expect(inShell(`"$0" "$1" ${words} > /dev/full`)).toEqual({
         code: 1,
@@ -111,7 +111,7 @@ describe("output that cannot be written", () => {
     }
   });
 
-  it.runIf(full)("ends with 1 and a sentence where stdout cannot be written to, or takes only a part", () => {
+  it.runIf(full)("exits with 1 and an error message if stdout is read-only or accepts only part of the output", () => {
     expect(inShell('"$0" "$1" list 1< /dev/null')).toEqual({ code: 1, stderr: `${sentence}bad file descriptor.\n` });
     const target = join(mkdtempSync(join(tmpdir(), "resonance-full-")), "part");
     // Files of at most one block: the system writes what fits, then refuses.

@@ -1,4 +1,4 @@
-/** The explorer's data, and the way from a result to its run. */
+/** The explorer's data, and the link from a result to the run that produced it. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,7 +16,7 @@ describe("the explorer", () => {
   const study = madeUp({ thresholds: [0.1, 0.3], circumstances: circumstancesOf({ "nodes.count": 2 }) });
   const { views, metrics, arms } = exploredView(study).explorer!;
 
-  it("begins with the marks of `report --metric`", () => {
+  it("opens with the same marks as `report --metric`", () => {
     const { places, panels, lines } = views[0];
     const { estimates } = metrics.find(({ path }) => path === "energyJ")!;
     const { marks } = plotFigure(buildPlot(study, { metric: "energyJ", facets: [] }));
@@ -52,12 +52,12 @@ describe("outliers", () => {
   const withFifth = (fifth: number, seeds = 8) =>
     studyOf([{ protocol: "mqtt", energyJ: 1, world: (seed) => ({ transmissions: seed === 4 ? fifth : 1000 }) }], seeds);
 
-  it.each([5, 8])("are runs far from the other seeds, among %i", (seeds) => {
+  it.each([5, 8])("are runs far from those of the other seeds, with %i seeds", (seeds) => {
     const study = withFifth(3000, seeds);
     expect(findOutliers(study, ["transmissions"])).toMatchObject([{ seed: study.seeds[4], ratio: 3 }]);
   });
 
-  it("are not small differences between seeds that agree", () => {
+  it("exclude small deviations from otherwise identical seeds", () => {
     expect(findOutliers(withFifth(1010), ["transmissions"])).toEqual([]);
   });
 });

@@ -17,7 +17,7 @@ const axis = (path: string, ...values: SweptValue[]): SweptAxis => ({
   isChoice: path === THRESHOLD,
 });
 
-/** In three seeds, each arm sends `mean` − 1, `mean` and `mean` + 1 messages; only the first seed has collisions. */
+/** In three seeds, each arm sends `mean` − 1, `mean` and `mean` + 1 messages. Only the first seed has collisions. */
 const around = (mean: number) => (seed: number) =>
   ({ transmissions: mean + seed - 1, losses: seed === 0 ? { collision: 6 } : {} }) as Partial<Measures>;
 const study: Study = {
@@ -66,7 +66,7 @@ describe("a plot", () => {
     ["bytes", "bytesOnAir"],
     ["energy", "energyJ"],
     ["missed-alarms", "missedAlarms"],
-  ])("takes the heading %s for %s", (heading, path) => expect(resolveMetric(heading)).toBe(path));
+  ])("resolves the alias %s to %s", (heading, path) => expect(resolveMetric(heading)).toBe(path));
 
   it("draws each protocol against its own threshold", () => {
     const other = "protocols.gossip.threshold";
@@ -108,7 +108,7 @@ describe("a plot", () => {
     expect(layout).toMatchObject({ panels: [axes[0]], lines: [axes[1]] });
   });
 
-  it("converts mixed units, and takes other values for categories", () => {
+  it("converts mixed units, and treats non-numeric values as categories", () => {
     expect(numericSteps(axis("a", "500 ms", "2 s"), "a")).toEqual({ unit: "ms", values: [500, 2000] });
     expect(numericSteps(axis("a", "500 ms", null), "a")).toBeUndefined();
   });

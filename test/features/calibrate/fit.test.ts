@@ -12,12 +12,12 @@ const fitted = (measurements: Measurements, set: string[] = []) =>
 const near = (found: number | undefined, expected: number, within: number) =>
   expect(Math.abs(found! - expected), `${found} for ${expected}`).toBeLessThan(within);
 
-it("follows a curved valley to its minimum", () => {
+it("the minimiser finds the minimum of a Rosenbrock valley", () => {
   const { point } = minimise(([x, y]) => 1e4 * (y - x * x) ** 2 + 100 * (1 - x) ** 2, [-1, 2], [0.5, 0.5], 12);
   near(point[0], 1, 0.05);
 });
 
-it("continues the normal tail beyond underflow", () => {
+it("the log of the normal CDF stays accurate beyond underflow", () => {
   near(logBelow(-30.0001), logBelow(-30), 0.01);
   near(logBelow(-100), -5005.524, 0.01);
 });
@@ -25,7 +25,7 @@ it("continues the normal tail beyond underflow", () => {
 describe("a link table with positions", () => {
   const table = linkTest();
 
-  it("gives back path loss, shadowing and fading", () => {
+  it("recovers path loss, shadowing and fading", () => {
     const { pathLoss, fadingDb, offsetDb, loss } = fitted(table);
     near(pathLoss?.exponent, SITE.exponent, 0.25);
     near(pathLoss?.referenceLossDb, SITE.referenceLossDb, 4);
@@ -35,26 +35,26 @@ describe("a link table with positions", () => {
     near(loss, 0, 0.002);
   });
 
-  it("is biased without the links that were not heard", () => {
+  it("underestimates the exponent if links without receptions are omitted", () => {
     const links = table.links.filter(({ samples }) => samples[0].heard > 0);
     expect(fitted({ ...table, links }).pathLoss!.exponent).toBeLessThan(SITE.exponent - 0.7);
   });
 
-  it("finds receivers that report too much, or are less sensitive than stated", () => {
+  it("finds an RSSI offset, or a sensitivity worse than specified", () => {
     const biased = fitted(linkTest({ offsetDb: 6 }));
     near(biased.offsetDb, 6, 1);
     near(biased.pathLoss?.referenceLossDb, SITE.referenceLossDb, 4);
     near(fitted(table, ["radio.sensitivity=-106 dBm"]).offsetDb, 6, 1);
   });
 
-  it("takes the scale from free space if there are no levels", () => {
+  it("takes the reference loss from free space if there are no signal levels", () => {
     const { pathLoss, fadingDb } = fitted(linkTest({ hasLevels: false }));
     near(pathLoss?.exponent, SITE.exponent, 0.4);
     near(pathLoss?.shadowingDb, SITE.shadowingDb, 1.2);
     near(fadingDb, SITE.fadingDb, 1);
   });
 
-  it("predicts the nodes that it was not fitted on", () => {
+  it("predicts the links of held-out nodes", () => {
     const [check, ...others] = calibrateMeasurements(table).checks;
     expect([check.split, check.points.length, others]).toEqual(["nodes", 25 * 24, []]);
     expect(check.after.errorPoints).toBeLessThan(check.before.errorPoints / 2);
@@ -70,7 +70,7 @@ describe("a link table with positions", () => {
   });
 });
 
-it("reproduces a table that cannot be halved, and marks the check as no prediction", () => {
+it("reproduces a table that cannot be split, and marks the check as in-sample", () => {
   const table = linkTest({ nodes: 10, sideM: 80 });
   const links = table.links.map((link) => ({ ...link, distanceM: undefined }));
   const [check] = calibrateMeasurements({ ...table, links, positions: new Map() }).checks;
@@ -78,21 +78,21 @@ it("reproduces a table that cannot be halved, and marks the check as no predicti
   expect(check.after.errorPoints).toBeLessThan(3);
 });
 
-it("warns if no link shows the threshold", () => {
+it("warns if no link is near the sensitivity threshold", () => {
   const codes = (sideM: number) =>
     calibrateMeasurements(linkTest({ nodes: 5, sideM, offsetDb: 6 })).warnings.map(({ code }) => code);
   expect(codes(15)).toContain("no-weak-links");
   expect(codes(60)).not.toContain("no-weak-links");
 });
 
-it("states no error for levels without losses", () => {
+it("reports no prediction error for signal levels without loss counts", () => {
   const table = linkTest({ nodes: 10, sideM: 10 });
   const { checks, warnings, channel } = calibrateMeasurements({ ...table, hasLosses: false });
   expect([checks, warnings.map(({ code }) => code), channel.offsetDb]).toEqual([[], ["no-losses"], 0]);
 });
 
 describe("an uplink log", () => {
-  it("gives back each link's mean and deviation, and the loss at any level", () => {
+  it("recovers each link's mean and standard deviation, and the SNR-independent loss", () => {
     const { links, loss } = fitted(uplinkLog({ loss: 0.05 }));
     near(loss, 0.05, 0.015);
     for (const [i, { pathLossDb, deviationDb }] of DEVICES.entries()) {
@@ -101,21 +101,21 @@ describe("an uplink log", () => {
     }
   });
 
-  it("predicts its later half at each setting", () => {
+  it("predicts its held-out second half at each radio setting", () => {
     const [{ split, points, before, after }] = calibrateMeasurements(uplinkLog()).checks;
     expect([split, points.map(({ frames }) => frames)]).toEqual(["time", Array(6).fill(500)]);
     expect(after.errorPoints).toBeLessThan(3);
     expect(before.errorPoints).toBeGreaterThan(10);
   });
 
-  it("does not see its later half: a change there shows as error", () => {
+  it("is not fitted to its second half: a change there shows as prediction error", () => {
     const [{ points, after }] = calibrateMeasurements(uplinkLog({ laterDb: 10 })).checks;
     expect(after.errorPoints).toBeGreaterThan(15);
     const [steady] = calibrateMeasurements(uplinkLog()).checks;
     expect(points.map((one) => one.after)).toEqual(steady.points.map((one) => one.after));
   });
 
-  it("refuses a setting that it states itself", () => {
+  it("refuses a setting that the log already specifies", () => {
     expect(() => fitted(uplinkLog(), ["radio.txPower=10 dBm"])).toThrow(
       expect.objectContaining({ name: "InputError" }),
     );

@@ -16,7 +16,7 @@ function file(name, content) {
 
 const links = file("links.csv.gz", gzipSync("from,to,pdr\na,b,1\na,c,0\n"));
 
-it("gives links their length, and warns of nodes without a position", () => {
+it("computes link distances, and warns of nodes without a position", () => {
   const measured = readMeasurements(links, file("places.csv", "name,x,y,z\na,0,0,0\nb,3,4,12\n"));
   expect(measured.links.map(({ distanceM }) => distanceM)).toEqual([13, undefined]);
   expect(measured.warnings.map(({ code }) => code)).toEqual(["left-out"]);

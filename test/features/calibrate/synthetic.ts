@@ -6,7 +6,7 @@ import { layer } from "../../../sim/radio/ieee802154/phy.ts";
 import { successProbability } from "../../../sim/radio/lora/demodulation.ts";
 import type { Measurements } from "../../../src/features/calibrate/measurements.ts";
 
-/** Of the default board and of LoRa at 125 kHz. */
+/** Noise floors of the default board and of LoRa at 125 kHz. */
 const [NOISE_DBM, LORA_NOISE_DBM] = [-100.4, -117.03];
 
 function draws() {
@@ -16,7 +16,7 @@ function draws() {
 
 export const SITE = { referenceLossDb: 40, exponent: 4, shadowingDb: 7, fadingDb: 3 };
 
-/** A table of all pairs in a square, with 20 frames a link. Receivers report `offsetDb` too much. */
+/** A link table of all node pairs in a square, with 20 frames per link. Reported RSSI is too high by `offsetDb`. */
 export function linkTest({ nodes = 50, sideM = 120, offsetDb = 0, hasLevels = true } = {}): Measurements {
   const { random, gauss } = draws();
   const places = Array.from(

@@ -60,7 +60,7 @@ sensor: { kind: episodes, every: 30 s, baseline: 50 Hz, noise: 2 Hz, episode: { 
 audience: sink
 protocols: { ${protocol} }`;
 
-/** Runs a case into a file, and keeps the events that the writer got. */
+/** Runs a case into a capture file, and records the events passed to the writer. */
 function capture(name) {
   const [network, protocol, selection = {}] = CASES[name];
   const file = join(folder, `${name}.pcapng`);
@@ -142,7 +142,7 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
     ...["lorawan", "meshtastic", "loraIp", "loraSecured"].map((name) => [name, -15]),
     ["ble", -4],
     ["espNow", 0],
-  ])("%s: each length is the charged one, but for %i bytes of PHY or capture header", (name, offset) => {
+  ])("%s: each frame length matches its on-air length, up to %i bytes of PHY or capture header", (name, offset) => {
     const lengths = packets[name].map((packet) => Number(packet["frame.len"]) + offset);
     expect(lengths).toEqual(runs[name].events.frame.map(({ onAirBytes }) => onAirBytes));
     expect(lengths.reduce((a, b) => a + b)).toBe(runs[name].result.metrics.bytesOnAir);
@@ -152,7 +152,7 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
     expect(packets[name].filter(isFaulty)).toEqual([]);
   });
 
-  it.each(["damagedFrame", "damagedPacket"])("%s: finds one changed byte", (name) => {
+  it.each(["damagedFrame", "damagedPacket"])("%s: detects one corrupted byte", (name) => {
     expect(packets[name].filter(isFaulty).length).toBeGreaterThan(0);
   });
 
@@ -220,7 +220,7 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
     expect(packets.rpl.filter(has("coap")).every(isWhole)).toBe(true);
   });
 
-  it("shows no plain text of what would be encrypted", () => {
+  it("contains no plaintext of encrypted payloads", () => {
     const showsText = (name) => readFileSync(runs[name].file).includes('"value"');
     expect(["mqtt", "coap", "loraIp"].filter(showsText)).toHaveLength(3);
     expect(["tls", "dtls", "graphTls", "secured", "loraSecured"].filter(showsText)).toEqual([]);
@@ -228,7 +228,7 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
       expect(packet).toMatchObject({ "wpan.security": "1", "frame.cap_len": "10" });
   });
 
-  it("names the frames of ESP-NOW and BLE, which have no other content", () => {
+  it("identifies ESP-NOW and BLE frames by their headers", () => {
     const values = (name, field) => new Set(packets[name].map((packet) => Number(packet[field])));
     expect(values("espNow", "wlan.fc.type_subtype")).toEqual(new Set([0x0d, 0x1d]));
     expect(values("ble", "btle.access_address")).toEqual(new Set([0x8e89bed6]));
@@ -243,23 +243,23 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
 
   it("shows what a node sends, receives and drops, with signal strengths and causes", () => {
     const { frame, reception, drop } = runs.view.events;
-    const going = (direction) =>
+    const inDirection = (direction) =>
       packets.view.filter((one) => Number(one["frame.packet_flags_direction"]) === direction);
-    const heard = reception.filter(({ receiver }) => receiver === "node-1");
+    const received = reception.filter(({ receiver }) => receiver === "node-1");
     expect(new Set(packets.view.map((packet) => packet["frame.interface_name"]))).toEqual(new Set(["node-1"]));
-    expect(going(1).map(timeUs)).toEqual(heard.map(({ atUs }) => atUs));
-    expect(going(1).filter(isFaulty)).toEqual([]);
-    for (const [i, { rssiDbm, outcome }] of heard.entries()) {
-      expect(Number(going(1)[i]["wpan-tap.rss"])).toBeCloseTo(rssiDbm, 2);
-      expect(going(1)[i]["frame.comment"].includes(outcome)).toBe(outcome !== "received");
+    expect(inDirection(1).map(timeUs)).toEqual(received.map(({ atUs }) => atUs));
+    expect(inDirection(1).filter(isFaulty)).toEqual([]);
+    for (const [i, { rssiDbm, outcome }] of received.entries()) {
+      expect(Number(inDirection(1)[i]["wpan-tap.rss"])).toBeCloseTo(rssiDbm, 2);
+      expect(inDirection(1)[i]["frame.comment"].includes(outcome)).toBe(outcome !== "received");
     }
     const sent = frame.filter(({ sender }) => sender === "node-1");
     const missed = reception.filter((one) => one.outcome !== "received" && sent.includes(one.frame));
-    expect(going(2).map(timeUs)).toEqual(sent.map(({ atUs }) => atUs));
-    for (const one of missed) expect(going(2)[sent.indexOf(one.frame)]["frame.comment"]).toContain(one.outcome);
+    expect(inDirection(2).map(timeUs)).toEqual(sent.map(({ atUs }) => atUs));
+    for (const one of missed) expect(inDirection(2)[sent.indexOf(one.frame)]["frame.comment"]).toContain(one.outcome);
     const dropped = drop.filter(({ node }) => node === "node-1").map(({ outcome }) => expect.stringContaining(outcome));
-    expect(going(0).map((packet) => packet["frame.comment"])).toEqual(dropped);
-    for (const some of [missed, dropped, heard.filter(({ outcome }) => outcome !== "received")])
+    expect(inDirection(0).map((packet) => packet["frame.comment"])).toEqual(dropped);
+    for (const some of [missed, dropped, received.filter(({ outcome }) => outcome !== "received")])
       expect(some.length).toBeGreaterThan(0);
   });
 
@@ -275,7 +275,7 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
   });
 });
 
-describe("stand-ins", () => {
+describe("placeholders for unmodelled content", () => {
   const fragmentsTo = (port, tag) => {
     const packet = { kind: "udp", source: 2, destination: 1, hopLimit: 64, sourcePort: port, destinationPort: port };
     return fragment(compress({ ...packet, payload: new Uint8Array(100) }, 2, 1), 51, tag).map((payload) => ({
@@ -290,7 +290,7 @@ describe("stand-ins", () => {
     expect([fragmentsTo(61618, 7), fragmentsTo(61617, 7)].map(bytesIn)).toEqual([100, 0]);
   });
 
-  it("are all that is left of a fragment or an ACK on a user's radio", () => {
+  it("replace the whole of a fragment or an ACK on a user-defined radio", () => {
     const [first, second] = fragmentsTo(61617, 0);
     for (const frame of [first, second, { ...first, type: "ack", payload: new Uint8Array(0) }])
       expect(ENCODERS.opaque(frame, undefined, {})).toMatchObject({ data: { length: 0 }, length: 60 });
@@ -298,15 +298,18 @@ describe("stand-ins", () => {
 });
 
 describe("the writer", () => {
-  it.each(["coap", "strobes", "lorawan"])("%s: leaves digest and metrics unchanged, and repeats its bytes", (name) => {
-    const { result, file } = capture(name);
-    const bytes = readFileSync(file);
-    const [plain] = Object.values(runText(scenarioText(...CASES[name])).protocols);
-    expect(result).toEqual(plain);
-    expect(readFileSync(capture(name).file).equals(bytes)).toBe(true);
-  });
+  it.each(["coap", "strobes", "lorawan"])(
+    "%s: leaves digest and metrics unchanged, and writes the same bytes every time",
+    (name) => {
+      const { result, file } = capture(name);
+      const bytes = readFileSync(file);
+      const [plain] = Object.values(runText(scenarioText(...CASES[name])).protocols);
+      expect(result).toEqual(plain);
+      expect(readFileSync(capture(name).file).equals(bytes)).toBe(true);
+    },
+  );
 
-  it("writes while the run goes on, keeps times beyond 32 bits, and comments on a loss across batches", () => {
+  it("streams to disk, keeps timestamps beyond 32 bits, and comments on a loss across write batches", () => {
     const file = join(folder, "long.pcapng");
     const writer = new CaptureWriter(file, { protocol: "long" }, {}, false);
     const template = { ...capture("lorawan").events.frame[0], payload: new Uint8Array(50_000), onAirBytes: 50_000 };

@@ -105,7 +105,7 @@ describe.runIf(HAS_TSHARK)("the dissector", () => {
     expect(found).toEqual([...expected, ...expected, ...expected]);
   });
 
-  it("reads PoR beacons, and takes nothing else for a beacon or an event", () => {
+  it("reads PoR beacons, and mistakes no other payload for a beacon or an event", () => {
     const beacons = [0, 0.25, 1352.047492, 4e9 + 0.5].map((cycles, ordinal) =>
       encodeBeacon(
         { cycles, wantsReply: ordinal % 2 === 1, ordinal, ...(ordinal > 1 && { clock: { us: 7, rate: 1e-5 } }) },

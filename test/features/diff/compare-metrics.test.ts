@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { compareMetrics } from "../../../src/features/diff/compare-metrics.ts";
 
-it("takes an accelerator that uses no energy for none, but no other 0 for undefined", () => {
+it("treats 0 as equal to null for accelerator energy, but not for other metrics", () => {
   const differing = (value: number) =>
     compareMetrics({ acceleratorJ: value, deliveryRatio: 0 }, { acceleratorJ: null, deliveryRatio: null }).map(
       ({ metric }) => metric,

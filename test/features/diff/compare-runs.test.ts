@@ -45,8 +45,8 @@ function outcome(
   }
 }
 
-/** Everything that nodes of a protocol's run do, by the slow way. */
-function everything(set: readonly string[], protocol: string): Observable[] {
+/** Reference implementation: records every observable event of a protocol's run. */
+function allEvents(set: readonly string[], protocol: string): Observable[] {
   const all: Observable[] = [];
   const side = sideOf(protocol, set);
   const push = (one: Observable) => all.push(one);
@@ -75,13 +75,13 @@ function everything(set: readonly string[], protocol: string): Observable[] {
 }
 
 describe("two runs", () => {
-  it.each(["mqtt", "deadband", "resonance"])("that are the same do not differ (%s)", (protocol) => {
+  it.each(["mqtt", "deadband", "resonance"])("with the same settings do not differ (%s)", (protocol) => {
     const { digests, first, nodes, only, metrics } = outcome(sideOf(protocol), sideOf(protocol));
     expect(digests[0]).toBe(digests[1]);
     expect([first, nodes, only, metrics]).toEqual([undefined, [], [[], []], []]);
   });
 
-  it("with other alarm limits differ in their metrics alone", () => {
+  it("with different alarm limits differ only in their metrics", () => {
     const [a, b] = ["[40 Hz, 60 Hz]", "[49 Hz, 51 Hz]"].map((limits) =>
       sideOf("mqtt", [`audience.alarm.outside=${limits}`]),
     );
@@ -91,10 +91,10 @@ describe("two runs", () => {
     expect(metrics!.map(({ metric }) => metric)).not.toContain("energyJ");
   });
 
-  it("differ first where a slow look at everything finds it, however fine the windows", () => {
+  it("first differ where an exhaustive comparison finds it, for any number of windows", () => {
     const sets = [[], ["protocols.deadband.delta=3 Hz"]];
     const [all, other] = sets.map((set) =>
-      everything(set, "deadband").map((one) => JSON.stringify(observableDocument(one))),
+      allEvents(set, "deadband").map((one) => JSON.stringify(observableDocument(one))),
     );
     const names = sideOf("deadband").names;
     const parts = names.map((name) => {
@@ -105,23 +105,23 @@ describe("two runs", () => {
         ? undefined
         : { here: [mine[at], theirs[at]], atUs: Math.min(JSON.parse(mine[at]).atUs, JSON.parse(theirs[at]).atUs) };
     });
-    const wanted = parts.filter((part) => part !== undefined).sort((x, y) => x.atUs - y.atUs)[0];
+    const expected = parts.filter((part) => part !== undefined).sort((x, y) => x.atUs - y.atUs)[0];
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5000 }), fc.constantFrom(0, 1, 5, 50, 1e6), (windows, few) => {
         const { first } = outcome(sideOf("deadband", sets[0]), sideOf("deadband", sets[1]), {
           windows: windows + 1,
           few,
         });
-        expect(first!.atUs).toBe(wanted.atUs);
+        expect(first!.atUs).toBe(expected.atUs);
         const here = first!.here.map((one) => one && JSON.stringify(observableDocument(one)));
-        if (here[0] !== undefined) expect(here[0]).toBe(wanted.here[0]);
-        if (here[1] !== undefined) expect(here[1]).toBe(wanted.here[1]);
+        if (here[0] !== undefined) expect(here[0]).toBe(expected.here[0]);
+        if (here[1] !== undefined) expect(here[1]).toBe(expected.here[1]);
       }),
       { numRuns: 12 },
     );
   });
 
-  it("of a fork differ not before it", () => {
+  it("do not differ before the time of a fork", () => {
     const { first } = outcome(sideOf("resonance"), sideOf("resonance", [], 30_000_000, ["seed=two"]));
     expect(first!.atUs).toBeGreaterThanOrEqual(30_000_000);
     expect(first!.atUs).toBeLessThan(33_000_000);
@@ -129,7 +129,7 @@ describe("two runs", () => {
     for (const { atUs } of first!.before) expect(atUs).toBeLessThan(first!.atUs);
   });
 
-  it("with other seeds are compared by what happens, not by how nodes are numbered", () => {
+  it("with different seeds are compared by events, independent of internal node numbering", () => {
     const quiet = ["protocols.deadband.delta=10000 Hz", "nodes.bootSpread=0 s"];
     const { digests, first } = outcome(sideOf("deadband", quiet), sideOf("deadband", [...quiet, "seed=two"]));
     expect(digests[0]).not.toBe(digests[1]);
@@ -137,12 +137,12 @@ describe("two runs", () => {
     expect(first!.before.map(({ what, atUs }) => [what, atUs])).toEqual(Array(3).fill(["boot", 0]));
   });
 
-  it("with other nodes are compared as far as they have the same ones", () => {
+  it("with different node sets are compared on their common nodes", () => {
     const { only, first } = outcome(sideOf("deadband"), sideOf("deadband", ["nodes.count=5"]));
     expect(only).toEqual([[], ["node-5"]]);
     expect(first).toBeDefined();
-    const strangers = outcome(sideOf("deadband"), sideOf("deadband", ["nodes.prefix=other"]));
-    expect(strangers.only[0]).toEqual(["node-1", "node-2", "node-3", "node-4"]);
+    const renamed = outcome(sideOf("deadband"), sideOf("deadband", ["nodes.prefix=other"]));
+    expect(renamed.only[0]).toEqual(["node-1", "node-2", "node-3", "node-4"]);
   });
 
   it("of different lengths differ where the shorter one ends", () => {
@@ -152,21 +152,21 @@ describe("two runs", () => {
   });
 });
 
-describe("words", () => {
+describe("formatObservable", () => {
   it.each([
     ["mqtt", "PUBLISH sensors/node-"],
     ["mqtt", "SYN"],
     ["deadband", "value "],
     ["resonance", "64 dimensions in 13 B, ttl "],
-  ])("tell the layers of a frame of %s: %s", (protocol, part) => {
+  ])("describes the layers of a frame of %s: %s", (protocol, part) => {
     expect(
-      everything([], protocol)
+      allEvents([], protocol)
         .map(formatObservable)
         .some((words) => words.includes(part)),
     ).toBe(true);
   });
 
-  it("are there for everything else", () => {
+  it("describes deaths, repeated copies, drops, deliveries and undecoded frames", () => {
     const at = { atUs: 1, node: "a" };
     expect(formatObservable({ ...at, what: "death" })).toMatch(/dies/);
     expect(formatObservable({ ...at, what: "copies on air", copies: 3, airtimeUs: 90 })).toContain("3 times");

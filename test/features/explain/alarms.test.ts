@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { explained } from "./explain-scenario.ts";
 
-const struck = (fault: object) => [`faults=${JSON.stringify([{ at: "4 min", for: "8 min", ...fault }])}`];
+const withFault = (fault: object) => [`faults=${JSON.stringify([{ at: "4 min", for: "8 min", ...fault }])}`];
 const storyOf = (set: readonly string[], protocol = "deadband") =>
   explained(set, protocol, { node: "node-1", atUs: 360e6 }).stories[0]!.sentences;
 const MISSED = "Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: missed.";
-const BELIEVED = "So gateway still had 50 °C, received at 00:00.";
+const STALE_VALUE = "So gateway still had 50 °C, received at 00:00.";
 
-it("tells how an alarm was heard", () => {
+it("explains a detected alarm", () => {
   expect(storyOf([])).toEqual([
     "Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: detected after 7 ms.",
     "Its message sent at 00:05 arrived 7 ms later.",
@@ -16,13 +16,13 @@ it("tells how an alarm was heard", () => {
 
 it.each([
   [
-    "a node that does not find it worth a message",
+    "a change below the node's threshold",
     ["protocols.deadband.delta=30 °C"],
     ["node-1 sent no reading of it: the change was below its threshold (20 ≤ 30)."],
   ],
   [
     "a gateway that is down",
-    struck({ kind: "down", who: ["gateway"] }),
+    withFault({ kind: "down", who: ["gateway"] }),
     [
       "gateway was down from 00:04 on: a fault.",
       "Its message sent at 00:05 was lost on the way from node-2 to gateway, 3 times: gateway was down.",
@@ -30,22 +30,22 @@ it.each([
   ],
   [
     "a relay that is down",
-    struck({ kind: "down", who: ["node-2"] }),
+    withFault({ kind: "down", who: ["node-2"] }),
     ["Its message sent at 00:05 was lost on the way from node-1 to node-2, 3 times: node-2 was down."],
   ],
   [
     "a node that is down itself",
-    struck({ kind: "down", who: ["node-1"] }),
+    withFault({ kind: "down", who: ["node-1"] }),
     ["node-1 was down from 00:04 on: a fault.", "So node-1 measured nothing when it began."],
   ],
   [
     "a jammed gateway",
-    struck({ kind: "jammed", who: ["gateway"] }),
+    withFault({ kind: "jammed", who: ["gateway"] }),
     ["Its message sent at 00:05 was lost on the way from node-2 to gateway, 3 times: a fault cut the link."],
   ],
   [
     "a stuck sensor",
-    struck({ kind: "sensor-stuck", who: ["node-1"] }),
+    withFault({ kind: "sensor-stuck", who: ["node-1"] }),
     [
       "Its sensor was stuck from 00:04 on: a fault.",
       "It reported 50 °C when the true value was 70 °C.",
@@ -53,17 +53,17 @@ it.each([
     ],
   ],
 ])("names the cause: %s", (_, set, causes) => {
-  expect(storyOf(set)).toEqual([MISSED, ...causes, BELIEVED]);
+  expect(storyOf(set)).toEqual([MISSED, ...causes, STALE_VALUE]);
 });
 
-describe("tells why a message was late, or never came", () => {
+describe("explains why a message was late or lost", () => {
   const messageIn = (protocol: string, ...faults: readonly object[]) =>
     storyOf([`faults=${JSON.stringify(faults.map((one) => ({ at: "4 min", for: "8 min", ...one })))}`], protocol)[1];
   const HOP = "on the way from node-1 to node-2";
   const delayed = { kind: "delayed", who: "all" };
 
-  it.each(["mqtt-deadband", "mqtt-sn"])("behind what was lost before: %s", (protocol) => {
-    // Another reading is on its way by then, and is repeated.
+  it.each(["mqtt-deadband", "mqtt-sn"])("queued behind earlier lost data: %s", (protocol) => {
+    // An earlier reading is in flight by then, and is being retransmitted.
     const earlier = { kind: "sensor-drift", who: ["node-1"], offset: "8 °C", at: "250 s", for: "40 s" };
     const because = `Its message sent at 00:05 waited at node-1, since earlier data from node-1 was lost ${HOP}`;
     expect(messageIn(protocol, earlier, { who: ["node-2"] })).toBe(`${because}: node-2 was down.`);
@@ -72,7 +72,7 @@ describe("tells why a message was late, or never came", () => {
     );
   });
 
-  it.each(["mqtt-deadband", "mqtt-sn"])("repeated until it arrived: %s", (protocol) => {
+  it.each(["mqtt-deadband", "mqtt-sn"])("retransmitted until it arrived: %s", (protocol) => {
     expect(messageIn(protocol, { kind: "partition", who: ["node-1"], for: "3 min" })).toMatch(
       new RegExp(
         `^Its message sent at 00:05 arrived .* later, since earlier data from node-1 was lost ${HOP}: a fault cut the link.$`,
@@ -80,28 +80,28 @@ describe("tells why a message was late, or never came", () => {
     );
   });
 
-  it.each(["deadband", "flood", "mqtt-deadband"])("held up by a fault: %s", (protocol) => {
+  it.each(["deadband", "flood", "mqtt-deadband"])("delayed by a fault: %s", (protocol) => {
     expect(messageIn(protocol, { ...delayed, by: "20 s" })).toBe(
       "Its message sent at 00:05 arrived 20 s later, since a fault delayed it for 20 s.",
     );
     expect(messageIn(protocol, { ...delayed, by: "3 min" })).toContain("a fault delayed it");
   });
 
-  it("changed by a fault on its way", () => {
+  it("corrupted in transit", () => {
     expect(messageIn("deadband", { kind: "corrupted", who: ["node-2"] })).toBe(
       "Its message sent at 00:05 ended at node-2, since a fault had corrupted it.",
     );
   });
 
-  it("where a flood came to an end", () => {
+  it("a flood that reached no node", () => {
     expect(messageIn("flood", { kind: "partition", who: ["node-1"] })).toBe(
       "Its message sent at 00:05 reached no node; node-2 did not hear node-1: a fault cut the link.",
     );
   });
 });
 
-it("names the setting of a queue that was full, where there is one", () => {
-  const faults = struck({ kind: "down", who: ["gateway"], at: "1 min", for: "18 min" });
+it("names the queue's setting as a remedy only if the queue overflowed", () => {
+  const faults = withFault({ kind: "down", who: ["gateway"], at: "1 min", for: "18 min" });
   const remediesOf = (set: string) => explained([...faults, set], "mqtt", { node: "node-1", atUs: 360e6 }).remedies;
   expect(remediesOf("protocols.mqtt.queueMessages=1")).toEqual([
     "protocols.mqtt.queueMessages limits how many messages may wait at a node: 1 now.",
@@ -109,8 +109,8 @@ it("names the setting of a queue that was full, where there is one", () => {
   expect(remediesOf("protocols.mqtt.queueMessages=1000")).toEqual([]);
 });
 
-it("says that an alarm was believed in already", () => {
-  const story = storyOf(struck({ kind: "sensor-drift", who: ["node-1"], offset: "30 °C" }));
+it("explains that the sink was already in the alarm state", () => {
+  const story = storyOf(withFault({ kind: "sensor-drift", who: ["node-1"], offset: "30 °C" }));
   expect(story.slice(2)).toEqual([
     "It reported 100 °C when the true value was 70 °C.",
     "Its message sent at 00:05 arrived 7 ms later.",
@@ -118,13 +118,13 @@ it("says that an alarm was believed in already", () => {
   ]);
 });
 
-it("tells of meaning as of readings", () => {
+it("explains suppression by Resonance's threshold like that by a deadband", () => {
   const sentences = storyOf(["protocols.resonance.threshold=0.3"], "resonance");
   expect(sentences[1]).toBe("node-1 sent no reading of it: the change was below its threshold (0.1979 ≤ 0.3).");
 });
 
-it("finds the worst things of a run, and how often each kind happened", () => {
-  const { survey, stories } = explained(struck({ kind: "down", who: ["gateway"] }), "deadband", {});
+it("lists the worst events of a run, with a count per kind", () => {
+  const { survey, stories } = explained(withFault({ kind: "down", who: ["gateway"] }), "deadband", {});
   expect(survey).toMatchObject({ alarms: 1, counts: { missed: 1, late: 0, died: 1, storm: 0 } });
   expect(survey!.findings.map(({ sentence }) => sentence)).toEqual([
     MISSED,
@@ -134,7 +134,7 @@ it("finds the worst things of a run, and how often each kind happened", () => {
   expect(explained([], "deadband", {}).survey!.findings).toEqual([]);
 });
 
-it("says by which reading an alarm was noticed, where it was none of its own", () => {
+it("names the later reading from which an alarm was detected", () => {
   const drift = { kind: "sensor-drift", who: ["node-1"] };
   const faults = [
     { ...drift, at: "4 min", for: "191 s", offset: "-20 °C" },
@@ -145,11 +145,11 @@ it("says by which reading an alarm was noticed, where it was none of its own", (
   expect(story.at(-1)).toBe("gateway detected it from a later reading, 70 °C, received at 00:07.");
 });
 
-describe("where there is no alarm, tells", () => {
+describe("for a minute without an alarm, explains", () => {
   const minute = (set: readonly string[], node?: string, protocol = "deadband") =>
     explained(set, protocol, { atUs: 300e6, node }).stories[0]!.sentences;
 
-  it("what was sent, and by whom", () => {
+  it("how many frames were sent, and by which nodes", () => {
     expect(minute([])).toEqual([
       "In the minute from 2026-01-01 00:05 UTC on:",
       "2 frames went on the air.",
@@ -157,8 +157,8 @@ describe("where there is no alarm, tells", () => {
     ]);
   });
 
-  it("why a node sent", () => {
-    const warmer = struck({ kind: "sensor-drift", who: ["node-2"], at: "5 min", offset: "8 °C" });
+  it("why a node transmitted", () => {
+    const warmer = withFault({ kind: "sensor-drift", who: ["node-2"], at: "5 min", offset: "8 °C" });
     expect(minute(warmer, "node-2")[1]).toBe(
       "It sent its reading taken at 2026-01-01 00:05 UTC, 58 °C, since it exceeded the threshold (8 > 5).",
     );
@@ -170,21 +170,21 @@ describe("where there is no alarm, tells", () => {
     );
   });
 
-  it("what fed a storm", () => {
-    const storm = minute(struck({ kind: "babbling", who: ["node-4"] }));
+  it("the cause of a traffic burst", () => {
+    const storm = minute(withFault({ kind: "babbling", who: ["node-4"] }));
     expect(storm[1]).toBe("node-4 transmitted invalid frames continuously from 2026-01-01 00:04 UTC on: a fault.");
     expect(storm.at(-1)).toMatch(
       /^([\d,]+) were caused not by readings but by: a fault that makes nodes transmit continuously \(\1\)\.$/,
     );
-    expect(minute(struck({ kind: "duplicated", who: ["node-2", "node-3"], for: "2 min" }))[1]).toBe(
+    expect(minute(withFault({ kind: "duplicated", who: ["node-2", "node-3"], for: "2 min" }))[1]).toBe(
       "Frames to node-2 and node-3 came twice at 2026-01-01 00:04 UTC, for 2 min: a fault.",
     );
-    // What is over by then fed nothing.
-    expect(minute(struck({ kind: "duplicated", who: "all", for: "1 min" }))[1]).toBe("2 frames went on the air.");
+    // A fault that has ended by then is not listed.
+    expect(minute(withFault({ kind: "duplicated", who: "all", for: "1 min" }))[1]).toBe("2 frames went on the air.");
   });
 });
 
-it("refuses what is not there", () => {
+it("rejects an unknown node, and a time after the end of the run", () => {
   expect(() => explained([], "deadband", { node: "node-9" })).toThrow(
     "found no node node-9, expected one such as node-1",
   );

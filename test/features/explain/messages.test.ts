@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { QuestionError } from "../../../src/run/input-error.ts";
 import { explained, metricsOf } from "./explain-scenario.ts";
 
-const struck = (fault: object) => `faults=${JSON.stringify([{ at: "295 s", for: "30 s", ...fault }])}`;
-const CUT = struck({ kind: "partition", who: ["node-1"] });
+const withFault = (fault: object) => `faults=${JSON.stringify([{ at: "295 s", for: "30 s", ...fault }])}`;
+const CUT = withFault({ kind: "partition", who: ["node-1"] });
 const EVERYONE = ["audience.who=all", "protocols={ flood: { kind: deadband, delta: 5 °C, route: flood } }"];
 const totalUs = (stages) => stages.reduce((sum, { durationUs }) => sum + durationUs, 0);
 
@@ -24,17 +24,17 @@ describe("the slowest messages", () => {
     expect(diagram.steps.length).toBeGreaterThan(2);
   });
 
-  it("waited for the RTO behind a cut link, and for nothing without it", () => {
+  it("include the TCP RTO as a stage only if a link was cut", () => {
     const storyOf = (set) => explained(set, "mqtt", { node: "node-1" }).stories.find(({ stages }) => stages);
     const { stages, sentences } = storyOf([CUT]);
-    // The reading of 300 s is repeated after 1, 2, 4, 8 and 16 s.
+    // The reading taken at 300 s is retransmitted after 1, 2, 4, 8 and 16 s.
     expect(stages[0]).toEqual({ stage: expect.stringMatching(/TCP RTO.*node-1/), durationUs: 31e6 });
     expect(sentences.at(-1)).toMatch(/node-1 to node-2.*fault/);
     expect(storyOf([]).sentences.join()).not.toMatch(/RTO|lost/);
   });
 
-  it("waited behind a lost reply", () => {
-    const deaf = struck({ kind: "jammed", who: ["node-1"] });
+  it("name a lost reply as the cause of a wait", () => {
+    const deaf = withFault({ kind: "jammed", who: ["node-1"] });
     const { stories } = explained([deaf], "mqtt", { node: "node-1" });
     expect(stories.find(({ stages }) => stages).sentences.at(-1)).toMatch(/reply.*node-2 to node-1/);
   });
@@ -50,7 +50,7 @@ it("explains a message that never arrived", () => {
 });
 
 describe("false reports of dead nodes", () => {
-  const LONG_CUT = struck({ kind: "partition", who: ["node-1"], for: "5 min" });
+  const LONG_CUT = withFault({ kind: "partition", who: ["node-1"], for: "5 min" });
   const HEARTBEAT = "reporting={ apart: 0 s, silence: 1 min }";
   const WILL = ["protocols.mqtt-deadband.will=status/{node}", "protocols.mqtt-deadband.keepAlive=30 s"];
 
@@ -58,9 +58,9 @@ describe("false reports of dead nodes", () => {
     ["deadband", [LONG_CUT, HEARTBEAT], 1],
     ["mqtt-deadband", [LONG_CUT, ...WILL], 1],
     ["flood", [LONG_CUT, HEARTBEAT, ...EVERYONE], undefined],
-    // A node that is down is rightly taken for dead.
-    ["deadband", [struck({ kind: "down", who: ["node-1"], for: "5 min" }), HEARTBEAT], 0],
-  ])("are those of the metric, and their windows name the cause: %s", (protocol, set, count) => {
+    // A report about a node that really is down is not false.
+    ["deadband", [withFault({ kind: "down", who: ["node-1"], for: "5 min" }), HEARTBEAT], 0],
+  ])("match the metric, and their time windows show the cause: %s", (protocol, set, count) => {
     const { counts, findings } = explained(set, protocol, {}).survey!;
     expect(counts["false death"]).toBe(metricsOf(set, protocol).falseDeathNotices);
     expect(counts["false death"]).toBe(count ?? Math.max(2, counts["false death"]));
@@ -73,7 +73,7 @@ describe("false reports of dead nodes", () => {
   });
 });
 
-it("draws only the window asked for, which lasts a minute if one end is given", () => {
+it("draws only the requested window, which lasts a minute if only one end is given", () => {
   const timesOf = (window) => explained([], "mqtt", window).diagram.steps.map(({ atUs }) => atUs);
   const times = timesOf({ fromUs: 300e6, untilUs: 305e6 });
   expect([Math.min(...times) >= 300e6, Math.max(...times) < 305e6]).toEqual([true, true]);

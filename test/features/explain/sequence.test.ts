@@ -22,7 +22,7 @@ protocols:
 const SHARED = "topology.medium=broadcast";
 const CUT = "faults=[{ kind: jammed, who: [node-2], at: 55 s, for: 30 s }]";
 
-/** A run with what an independent observer saw, and its diagrams. */
+/** Runs a protocol. Returns the records of an independent observer, and a function that draws diagrams. */
 function simulate(name, set = []) {
   const built = build(scenarioOf(SCENARIO, set), () => "");
   const one = built.protocols.find((each) => each.name === name);
@@ -46,7 +46,7 @@ const arrowsOf = ({ steps }) => steps.filter(({ to }) => to !== undefined);
 const linksOf = (diagram) => arrowsOf(diagram).map(({ from, to, outcome }) => `${from} ${to} ${outcome}`);
 
 describe("the sequence diagram of a message", () => {
-  it("follows it from its origin to the sink, or to the node asked for", () => {
+  it("follows it from its origin to the sink, or to the requested node", () => {
     const { draw, messageAfter } = simulate("udp");
     const message = messageAfter(30e6);
     const diagram = draw({ message });
@@ -89,7 +89,7 @@ describe("the sequence diagram of a message", () => {
     expect(cut.notes.length).toBe(1);
   });
 
-  it("does not take a counter named like a publication for one", () => {
+  it("does not mistake a counter named 'published' for a publication", () => {
     const trace = new Trace(10);
     trace.add(1, 0, trace.kind("published", "node"), -1, -1, 0, 0);
     const scope = { title: "", fromUs: 0, untilUs: 2, source: 0, sinks: new Set<number>(), hasRelayed: true };
@@ -115,15 +115,15 @@ describe("the sequence diagram of a time window", () => {
     expect(expected.some((link) => link.endsWith("link-loss"))).toBe(true);
   });
 
-  it("has the broadcasts that a selected node hears", () => {
+  it("includes the broadcasts that a selected node receives", () => {
     const { draw, outcomes } = simulate("flood", [SHARED]);
-    const heard = within(outcomes, 40e6, 50e6).filter(({ to }) => to === "gateway");
+    const received = within(outcomes, 40e6, 50e6).filter(({ to }) => to === "gateway");
     const arrows = arrowsOf(draw({ fromUs: 40e6, untilUs: 50e6, node: "gateway" }));
-    expect(heard.length).toBeGreaterThan(1);
-    expect(arrows.filter(({ to }) => to === "gateway").length).toBe(heard.length);
+    expect(received.length).toBeGreaterThan(1);
+    expect(arrows.filter(({ to }) => to === "gateway").length).toBe(received.length);
   });
 
-  it("keeps the start and the end of too many steps", () => {
+  it("keeps the first and last steps if there are too many", () => {
     const { draw, frames } = simulate("mqtt");
     const { steps } = draw({ fromUs: 0, untilUs: Infinity });
     expect(steps.length).toBe(MAX_STEPS);
@@ -132,7 +132,7 @@ describe("the sequence diagram of a time window", () => {
     expect(frames.at(-1).atUs - steps.at(-1).atUs).toBeLessThan(1e6);
   });
 
-  it("notes a full trace rather than silence", () => {
+  it("notes that the trace was full instead of showing an empty window", () => {
     const { built, one, names } = simulate("udp");
     const trace = new Trace(10);
     new World({ ...built.world, trace }, one.protocol, [], one.changes).runUntil(60e6);

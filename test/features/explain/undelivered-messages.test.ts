@@ -8,7 +8,7 @@ const names = ["gateway", "node-7", "node-3", "node-9"];
 const [GATEWAY, RELAY, ORIGIN, OTHER, ALL] = [0, 1, 2, 3, -1];
 const AT = 60e6;
 
-/** A trace by hand. Each row: when after the message, µs; who, what, the row that caused it, about whom, and two numbers. */
+/** Builds a trace by hand. Each row: time after the message in µs, node, kind, causing row, peer, and two numbers. */
 function traceOf(rows: readonly (readonly [number, number, string, number, number?, number?, number?])[]) {
   const trace = new Trace(100);
   const message = trace.message("node-3", 1);
@@ -22,90 +22,94 @@ function traceOf(rows: readonly (readonly [number, number, string, number, numbe
 
 function failureOf(
   rows: Parameters<typeof traceOf>[0],
-  hearers: readonly number[] = [GATEWAY, RELAY],
+  receivers: readonly number[] = [GATEWAY, RELAY],
   faults?: WorldSpec["faults"],
-  hasForgotten = false,
+  hasLostState = false,
 ) {
   const trace = traceOf(rows);
   const sinks = new Set([GATEWAY]);
   const [journey] = traceJourneys(trace, { node: ORIGIN, fromUs: AT, untilUs: AT + 80e6, sinks });
-  const medium = { eachReceiver: (_: number, tell: (node: number, link: number) => void) => hearers.forEach(tell) };
+  const medium = { eachReceiver: (_: number, visit: (node: number, link: number) => void) => receivers.forEach(visit) };
   return explainDeliveryFailure(journey!, {
     ...{ trace, names, sinks, medium, faults, untilUs: AT + 10e6 },
-    hasLostState: () => hasForgotten,
+    hasLostState: () => hasLostState,
     bootUs: (node) => (node === OTHER ? 2 * AT : 0),
   });
 }
 
-const fate = (...args: Parameters<typeof failureOf>) => failureOf(...args).text;
+const causeOf = (...args: Parameters<typeof failureOf>) => failureOf(...args).text;
 
 const queued = [0, ORIGIN, "frame queued", 0, GATEWAY, 30] as const;
 const sent = [10, ORIGIN, "frame on air", 1, GATEWAY, 40, 1000] as const;
 const collision = [1010, GATEWAY, "collision", 2, ORIGIN] as const;
 
-describe("the fate of a message", () => {
-  it("is a collision with the one node that was sending, too", () => {
+describe("the explanation of an undelivered message", () => {
+  it("names the other sender in a collision", () => {
     const other = (afterUs: number) => [afterUs, OTHER, "frame on air", -1, ALL, 40, 500] as const;
-    const told = "was lost on the way from node-3 to gateway: a collision";
-    expect(fate([queued, sent, other(600), [1010, GATEWAY, "collision", 2, ORIGIN]])).toBe(`${told} with node-9`);
-    // Who began after its end has nothing to do with it.
-    expect(fate([queued, sent, collision, other(1020)])).toBe(`${told} with an unknown sender`);
+    const expected = "was lost on the way from node-3 to gateway: a collision";
+    expect(causeOf([queued, sent, other(600), [1010, GATEWAY, "collision", 2, ORIGIN]])).toBe(
+      `${expected} with node-9`,
+    );
+    // A transmission that starts after the frame's end is not the interferer.
+    expect(causeOf([queued, sent, collision, other(1020)])).toBe(`${expected} with an unknown sender`);
   });
 
-  it("is a filter on the way", () => {
+  it("names a relay's filter that rejected it", () => {
     const flood = [
       [0, ORIGIN, "frame queued", 0, ALL, 30],
       [10, ORIGIN, "frame on air", 1, ALL, 40, 1000],
       [1010, RELAY, "received", 2, ORIGIN],
     ] as const;
     const refused = [1010, RELAY, "not-accepted", 3, ALL, 110_000, 350_000] as const;
-    const told = "reached node-7, of which none forwarded it; ";
-    expect(fate([...flood, refused])).toBe(`${told}node-7 did not forward it, since its filter found 0.11 < 0.35`);
-    // What is noted about something else explains nothing.
-    expect(fate([...flood, [1010, RELAY, "not-accepted", -1]])).toBe(
-      `${told}it went no further, for an unknown reason`,
+    const expected = "reached node-7, of which none forwarded it; ";
+    expect(causeOf([...flood, refused])).toBe(
+      `${expected}node-7 did not forward it, since its filter found 0.11 < 0.35`,
+    );
+    // A rejection that this message did not cause is ignored.
+    expect(causeOf([...flood, [1010, RELAY, "not-accepted", -1]])).toBe(
+      `${expected}it went no further, for an unknown reason`,
     );
   });
 
-  it("is that nobody is there, or that nothing is known", () => {
+  it("reports that no node is in range, or that the cause is unknown", () => {
     const flood = [
       [0, ORIGIN, "frame queued", 0, ALL, 30],
       [10, ORIGIN, "frame on air", 1, ALL, 40, 1000],
     ] as const;
-    expect(fate(flood, [])).toBe("reached no node: none is in range of node-3");
-    expect(fate([])).toBe("had not left node-3 10 s later; why is not known");
+    expect(causeOf(flood, [])).toBe("reached no node: none is in range of node-3");
+    expect(causeOf([])).toBe("had not left node-3 10 s later; why is not known");
     const clockOf = (node: number) =>
       [{ kind: "clock", atUs: 0, untilUs: 2 * AT, nodes: [node], aheadUs: -AT, driftPpm: 0 }] as const;
     const wrong = ", but node-3 had a clock fault";
-    expect(fate([], [], clockOf(ORIGIN))).toBe(`had not left node-3 10 s later; why is not known${wrong}`);
-    expect(fate([], [], clockOf(OTHER))).toBe("had not left node-3 10 s later; why is not known");
+    expect(causeOf([], [], clockOf(ORIGIN))).toBe(`had not left node-3 10 s later; why is not known${wrong}`);
+    expect(causeOf([], [], clockOf(OTHER))).toBe("had not left node-3 10 s later; why is not known");
   });
 
-  it("takes no acknowledgement for the message", () => {
+  it("does not mistake a lost ACK for the message", () => {
     const received = [1010, GATEWAY, "received", 2, ORIGIN] as const;
     const acknowledged = [1200, GATEWAY, "frame on air", 3, ORIGIN, 11, 300] as const;
-    expect(fate([queued, sent, received, acknowledged, [1500, ORIGIN, "collision", 4, GATEWAY]])).toBe(
+    expect(causeOf([queued, sent, received, acknowledged, [1500, ORIGIN, "collision", 4, GATEWAY]])).toBe(
       "reached gateway; what happened to it there is not known",
     );
   });
 
-  it("is that a listener was restarted, and knows its sender no more", () => {
+  it("names a receiver that lost its state in a reboot", () => {
     const received = [1010, GATEWAY, "received", 2, ORIGIN] as const;
-    expect(fate([queued, sent, received], [GATEWAY], undefined, true)).toBe(
+    expect(causeOf([queued, sent, received], [GATEWAY], undefined, true)).toBe(
       "reached gateway, which had been restarted and had lost its state for node-3",
     );
   });
 
-  it("is a node that has not joined yet, which is not down", () => {
+  it("distinguishes a node that has not joined yet from one that is down", () => {
     const toOther = [
       [0, ORIGIN, "frame queued", 0, OTHER, 30],
       [10, ORIGIN, "frame on air", 1, OTHER, 40, 1000],
       [1010, OTHER, "receiver-down", 2, ORIGIN],
     ] as const;
-    expect(fate(toOther)).toBe("was lost on the way from node-3 to node-9: node-9 had not joined yet");
+    expect(causeOf(toOther)).toBe("was lost on the way from node-3 to node-9: node-9 had not joined yet");
   });
 
-  it("counts all its tries between two nodes, and no pings", () => {
+  it("counts all attempts between two nodes, but not pings", () => {
     const again = (s: number, cause: number, bytes = 30) =>
       [
         [s * 1e6, ORIGIN, "frame queued", cause, GATEWAY, bytes],
@@ -114,16 +118,16 @@ describe("the fate of a message", () => {
       ] as const;
     const first = [queued, sent, [1010, GATEWAY, "receiver-down", 2, ORIGIN]] as const;
     const way = "on the way from node-3 to gateway";
-    const told = (later: Parameters<typeof traceOf>[0]) => fate([...first, ...again(5, 0), ...later]);
-    expect(fate(first)).toBe(`was lost ${way}: gateway was down`);
-    expect(told(again(9, 4))).toBe(`was lost ${way}, 3 times within 9 s: gateway was down`);
-    // Longer after the message, only what is as long as before repeats it.
-    expect(told(again(70, 4))).toBe(`was lost ${way}, 3 times within 70 s: gateway was down`);
-    expect(told(again(70, 4, 2))).toBe(`was lost ${way}, twice within 5 s: gateway was down`);
+    const withRetries = (later: Parameters<typeof traceOf>[0]) => causeOf([...first, ...again(5, 0), ...later]);
+    expect(causeOf(first)).toBe(`was lost ${way}: gateway was down`);
+    expect(withRetries(again(9, 4))).toBe(`was lost ${way}, 3 times within 9 s: gateway was down`);
+    // Long after the message, only a frame of the same length counts as a retransmission.
+    expect(withRetries(again(70, 4))).toBe(`was lost ${way}, 3 times within 70 s: gateway was down`);
+    expect(withRetries(again(70, 4, 2))).toBe(`was lost ${way}, twice within 5 s: gateway was down`);
   });
 });
 
-it("readings that a node drops as it takes them are told apart from others'", () => {
+it("counts only a node's own readings that it drops at sampling", () => {
   const trace = traceOf([
     [10, ORIGIN, "sample", -1],
     [10, ORIGIN, "overflow", 1],

@@ -1,4 +1,4 @@
-/** A few trials on each radio, and those with which hunts found defects. `npm run test:hunt` searches all protocols. */
+/** A few trials on each radio, and the trials in which hunts found bugs. `npm run test:hunt` searches all protocols. */
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";

@@ -64,7 +64,7 @@ const withBug = (bug: string) => ({ set: [`protocols.direct.bug=${bug}`], runs: 
 const inFolder = (name: string) => join(temporary.folder, name);
 const stable = (result: object) => ({ ...result, tookS: 0 });
 
-describe("a hunt whose threads are simulated here", () => {
+describe("a hunt with in-process workers", () => {
   const { Worker } = threads;
   /** Called before each job. */
   const beforeJob = vi.fn();
@@ -75,15 +75,15 @@ describe("a hunt whose threads are simulated here", () => {
   function workerHere(_: URL, { workerData }: { workerData: { state: Int32Array } }) {
     workerData.state[0] = 1; // its code is loaded
     const serve = createTaskServer();
-    return threadHere(async (job, tell) => {
+    return threadHere(async (job, post) => {
       await beforeJob(job);
-      tell(serve(job));
+      post(serve(job));
     });
   }
   beforeAll(() => useAsWorker(workerHere));
   afterAll(() => useAsWorker(Worker));
 
-  it("says what it covered, and which `sometimes` was never true", async () => {
+  it("reports its coverage, and each `sometimes` that was never true", async () => {
     const result = await hunt(file, { runs: 24, workers: 1 });
     expect(result).toMatchObject({ runs: 24, refused: 0, stoppedBy: "runs", findings: [] });
     expect(result.neverTrue).toEqual(["direct: is hot"]);
@@ -93,7 +93,7 @@ describe("a hunt whose threads are simulated here", () => {
     expect(result.coverage.sometimes["direct: reboots"]).toBeLessThanOrEqual(down + added + wraps);
   });
 
-  it("finds the same whatever the number and speed of its workers, but not with another seed", async () => {
+  it("gives the same findings for any number and speed of workers, and other coverage with another seed", async () => {
     const alone = await hunt(file, { ...withBug("always"), workers: 1 });
     const first = alone.findings[0].run - 1;
     beforeJob.mockImplementation(({ task, input }) => task === "judge" && input[0] === first && sleep(200));
@@ -105,7 +105,7 @@ describe("a hunt whose threads are simulated here", () => {
     expect(one.coverage).not.toEqual(other.coverage);
   });
 
-  it("names the protocols that it did not reach, and claims only assertions that exist", async () => {
+  it("lists untried protocols, and counts only assertions that exist", async () => {
     const set = ["protocols.send-all={}"];
     const [short, long] = [await hunt(file, { set, runs: 1 }), await hunt(file, { set, runs: 2, throws: false })];
     expect([short.untried, long.untried]).toEqual([["send-all"], []]);
@@ -121,13 +121,13 @@ describe("a hunt whose threads are simulated here", () => {
     expect(parts[0].coverage.events + parts[1].coverage.events).toBe(whole.coverage.events);
   });
 
-  it("does the first runs of its seed within a time limit", async () => {
+  it("runs a prefix of its seed's trials within a time limit", async () => {
     const timed = await hunt(file, { timeS: 0.05, workers: 2 });
     expect(timed.stoppedBy).toBe("time");
     expect(timed.coverage).toEqual((await hunt(file, { runs: timed.runs })).coverage);
   });
 
-  it("throws its findings, with their scenarios", async () => {
+  it("throws a HuntError with its findings and their scenarios", async () => {
     const error = await hunt(file, { ...withBug("throws"), throws: undefined }).catch((cause) => cause);
     expect(error).toBeInstanceOf(HuntError);
     const [{ kind, text, diagram }] = error.result.findings;
@@ -151,7 +151,7 @@ describe("a hunt whose threads are simulated here", () => {
     expect(readdirSync(out)).toHaveLength(2);
   });
 
-  it("keeps the paths of data valid", async () => {
+  it("keeps the paths of data files valid in a finding's scenario", async () => {
     const rows = Array.from({ length: 30 }, (_, i) => `${new Date(i * 10_000).toISOString()},${i % 7}`);
     temporary.write("log.csv", `time,value\n${rows.join("\n")}\n`);
     const sensor = { kind: "csv", file: "log.csv", timestamp: "time", value: "value" };
@@ -169,7 +169,7 @@ describe("a hunt whose threads are simulated here", () => {
     expect((await called("run", finding.file!, "--check")).code).toBe(1);
   });
 
-  it("draws a run that never ends only up to that instant", async () => {
+  it("draws a run that exceeds its event budget only up to that point", async () => {
     const set = ["protocols.direct.bug=spins", "check.eventBudget=1000"];
     const [finding] = (await hunt(file, { set, runs: 1, throws: false })).findings;
     expect(finding.kind).toBe("budget");

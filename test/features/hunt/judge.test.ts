@@ -1,4 +1,4 @@
-/** Each property of a trial with a protocol that breaks it, and with sound twins in the situations that look alike. */
+/** Tests each property of a trial with a protocol that violates it, and with correct ones in similar situations. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -7,7 +7,7 @@ import { loadScenario, run } from "../../../src/index.ts";
 import { calledIn } from "../../cli/call.ts";
 import { lineOf, projects } from "../../platform/node/user-modules/project.ts";
 
-/** Floods each sample. Most of its bugs begin once a node has not heard anything for a minute. */
+/** Floods each sample. Most of its bugs are triggered once a node has received nothing for a minute. */
 const FLOOD = `import { decodeReading, defineProtocol, encodeReading } from "resonance-sim/protocol";
 export default defineProtocol({
   summary: "Floods readings.",
@@ -83,7 +83,7 @@ const runChecked = (trial, flags = ["--check"]) => {
   return calledIn(folder, "run", "./trial.yaml", "--json", ...flags);
 };
 
-describe("a sound trial", () => {
+describe("a trial of a correct protocol", () => {
   it("has no failure, and reports what it covered", () => {
     const { failures, coverage } = judge("none", { faults: [JAM, { kind: "sensor-stuck", at: "7 min" }] });
     expect(failures).toEqual([]);
@@ -92,7 +92,7 @@ describe("a sound trial", () => {
     expect(coverage.sometimes.upset).toBeGreaterThan(0);
   });
 
-  it("does not claim recovery without faults, or without time for it", async () => {
+  it("does not check recovery without faults, or without time to recover", async () => {
     expect(judge("none", { faults: [] }).coverage).toMatchObject({ sometimes: { upset: 0 } });
     for (const changes of [{ faults: [] }, { duration: "6 min" }])
       expect(judge("mute", changes).coverage.checked).not.toContain("recovery");
@@ -108,7 +108,7 @@ describe("a sound trial", () => {
     expect([checked.digest, checked.metrics]).toEqual([plain.digest, plain.metrics]);
   });
 
-  it.each([{ duration: "never" }, { warmup: "1 h" }])("is told apart from a refused one: %o", (changes) => {
+  it.each([{ duration: "never" }, { warmup: "1 h" }])("is distinguished from an invalid trial: %o", (changes) => {
     const judgement = judgeTrial(trialOf("none", changes), { file: join(folder, "s.yaml"), set: [] });
     expect(judgement).toMatchObject({ failures: [], refused: expect.stringContaining(Object.keys(changes)[0]) });
   });
@@ -143,7 +143,7 @@ describe("liveness", () => {
     expect([failures, coverage.checked.includes("recovery")]).toEqual([[], true]);
   });
 
-  it("fails if one subscriber starves while the others hear everything", () => {
+  it("fails if one subscriber starves while the others receive everything", () => {
     const changes = { topology: "complete", audience: "all" };
     expect(kindsOf("deaf", changes)).toEqual(["recovery"]);
     expect(kindsOf("deaf", { ...changes, audience: "sink" })).toEqual([]);
@@ -154,19 +154,19 @@ describe("liveness", () => {
     { kind: "partition", who: ["node-3"], at: "2 min" },
     { kind: "partition", who: ["node-3"], way: "out", at: "2 min" },
     { kind: "babbling", who: ["node-3"], interval: "10 s", at: "2 min" },
-  ])("is judged beside a fault that stays: %o", (lasting) => {
+  ])("is checked despite a permanent fault: %o", (lasting) => {
     const changes = { topology: "complete", faults: [JAM, lasting] };
     expect([kindsOf("none", changes), kindsOf("mute", changes)]).toEqual([[], ["recovery"]]);
   });
 
-  it("does not expect a way through a dead relay, or a session that needs a lost direction", () => {
+  it("does not require a route through a dead relay, or a session over a one-way link", () => {
     expect(kindsOf("none", { faults: [JAM, { kind: "down", who: "main-relay", at: "2 min" }] })).toEqual([]);
     const deafened = { kind: "jammed", who: ["node-3"], at: "1 min" };
     const faults = [deafened, { kind: "down", who: ["node-3"], at: "2 min", for: "5 s" }];
     expect(kindsOf("none", { protocols: { p: { kind: "mqtt-sn", qos: 0 } }, faults })).toEqual([]);
   });
 
-  it("does not expect messages from send-on-delta whose reboot left it a central reference", () => {
+  it("does not require messages from send-on-delta if a reboot left its reference within delta of all readings", () => {
     const rows = Array.from(
       { length: 43 },
       (_, i) => `${new Date(i * 1e4).toISOString()},${i > 5 && i < 16 ? 5 : 10 * (i % 2)}`,
@@ -182,13 +182,13 @@ describe("liveness", () => {
     expect(coverage.deliveries).toBeLessThan(10);
   });
 
-  it("is not judged after corruption that the protocol cannot detect", () => {
+  it("is not checked after corruption that the protocol cannot detect", () => {
     const { failures, coverage } = judge("mute", { faults: [JAM, { ...JAM, kind: "corrupted", who: "gateways" }] });
     expect(failures).toEqual([]);
     expect(["recovery", "traffic"].map((name) => coverage.checked.includes(name))).toEqual([false, true]);
   });
 
-  it("is not judged once a battery is empty", () => {
+  it("is not checked once a battery is empty", () => {
     const faults = [{ kind: "babbling", who: "main-relay", interval: "1 s", at: "1 min", for: "90 s" }];
     const changes = { ...SLEEPING, faults, protocols: { p: "send-all" }, battery: { capacity: "0.02 mAh" } };
     const { failures, coverage } = judge("none", changes);
@@ -198,7 +198,7 @@ describe("liveness", () => {
     );
   });
 
-  it("holds if silence is bad luck, which another seed ends", () => {
+  it("holds if a node is silent by chance, and recovers with another seed", () => {
     const judgements = [1, 2, 3, 4, 5, 6].map((seed) => judge("unlucky", { seed }));
     const deliveries = judgements.map(({ coverage }) => coverage.deliveries);
     expect(Math.min(...deliveries)).toBeLessThan(Math.max(...deliveries) - 10);
@@ -217,11 +217,11 @@ describe("energy", () => {
     expect(kindsOf("chatter", { check: undefined, duration: "13 min" })).toEqual([]);
   });
 
-  it("does not blame a session that outlives a lost direction", () => {
+  it("does not fail for a session that persists over a one-way link", () => {
     expect(kindsOf("session", { ...SLEEPING, faults: [{ ...JAM, for: undefined }] })).toEqual([]);
   });
 
-  it("fails if a fault that stays causes a storm, but not if it causes retries", () => {
+  it("fails if a permanent fault causes a traffic storm, but not if it causes retries", () => {
     const faults = [{ ...JAM, for: undefined }];
     expect(kindsOf("orphan", { faults, nodes: { count: 2 }, duration: "5 min" })).toEqual(["traffic"]);
     expect(kindsOf("none", { ...SLEEPING, faults, protocols: { p: { kind: "coap", confirmable: true } } })).toEqual([]);
@@ -247,7 +247,7 @@ describe("a failure", () => {
     ["throw", {}, { kind: "exception", property: `TypeError at flood.ts:${lineOf(FLOOD, "new TypeError")}` }],
     ["spin", budget, { kind: "budget", property: "events per run", node: "node-2" }],
     ["mute", {}, { kind: "recovery" }],
-  ])("is also one of run --check: %s", async (bug, changes, failure) => {
+  ])("is reproduced by run --check: %s", async (bug, changes, failure) => {
     const { failures } = judge(bug, changes);
     expect(failures).toMatchObject([failure]);
     expect(failures[0].atUs).toBeGreaterThan(150e6);
@@ -255,13 +255,13 @@ describe("a failure", () => {
     expect((await runChecked(trialOf("none", changes))).code).toBe(0);
   });
 
-  it("stays bad input without --check, and in the library", async () => {
+  it("remains an input error without --check, and in the library", async () => {
     expect((await runChecked(trialOf("throw"), [])).code).toBe(2);
     const scenario = loadScenario(trialOf("throw"), { directory: folder });
     expect(() => run(scenario, { isChecked: true })).toThrow(expect.objectContaining({ name: "ScenarioError" }));
   });
 
-  it("needs exactly one event more than the budget", () => {
+  it("of the event budget begins at exactly one event over it", () => {
     const { events } = judge("none", { faults: [] }).coverage;
     const found = (eventBudget) => kindsOf("none", { faults: [], check: { eventBudget } });
     expect([found(events), found(events - 1)]).toEqual([[], ["budget"]]);

@@ -26,12 +26,12 @@ beforeAll(async () => {
   found = await hunt(FILE, { ...OPTIONS, ...untilFound, workers: 1, out: temporary.folder });
 });
 
-it("is found in 5.5.5, and needs a fault", () => {
+it("the keep-alive bug is found in 5.5.5, and needs a fault", () => {
   expect(found.findings).toMatchObject([{ kind: "always", faults: 1, isShrunk: true, isRepeatable: true }]);
   expect(checked(FILE).violations).toEqual([]);
 });
 
-it("is shrunk to a scenario that fails with 5.5.5 and passes with 5.6.0", () => {
+it("the finding is shrunk to a scenario that fails with 5.5.5 and passes with 5.6.0", () => {
   const [{ file, property }] = found.findings;
   expect(checked(file).violations).toMatchObject([{ invariant: "always", property }]);
   const { violations, sometimes } = checked(file, [FIXED]);
@@ -39,7 +39,7 @@ it("is shrunk to a scenario that fails with 5.5.5 and passes with 5.6.0", () => 
   expect(Object.values(sometimes)).toEqual([expect.toSatisfy((count) => count > 0)]);
 });
 
-it("is not found in 5.6.0, although the same runs reach it, whatever the number of workers", async () => {
+it("the bug is not found in 5.6.0, although the same runs reach the situation, for any number of workers", async () => {
   const runs = found.findings[0].run;
   const [one, two] = await Promise.all(
     [1, 2].map((workers) => hunt(FILE, { ...OPTIONS, runs, set: [FIXED], workers })),

@@ -59,7 +59,7 @@ describe("shrinking", () => {
     expect(runs).toBeLessThan(150);
   });
 
-  it("ends the run after a safety failure, and leaves out what it does not need", () => {
+  it("ends the run soon after a safety failure, and removes settings that are not needed", () => {
     const { trial } = shrink("twice", (one) => one.topology && one.sensor && one.protocols.mqtt.qos === 2);
     const { faults, reporting, ...rest } = TRIAL;
     expect(trial).toEqual({
@@ -99,7 +99,7 @@ describe("shrinking", () => {
     expect(shrink("recovery", () => true, { trial, sweep }).trial.topology.link.loss).toBe("1 %");
   });
 
-  it("writes out random faults", () => {
+  it("replaces random faults by explicit ones", () => {
     const trial = { ...TRIAL, faults: [{ who: "all", pick: 1, every: "1 min", for: "5 s" }] };
     const { faults } = shrink("recovery", (one) => one.faults, { trial }).trial;
     expect(faults).toEqual([{ kind: "down", who: ["node-1"], at: "0 s", for: "1 s", memory: "kept" }]);

@@ -45,7 +45,7 @@ describe("trials", () => {
     expect(trials.slice(0, 50).every((trial) => space.build(trial))).toBe(true);
   });
 
-  it("have every kind of fault, but few kinds each", () => {
+  it("cover every kind of fault, with few kinds per trial", () => {
     expect(distinct(faults.map(({ kind }) => kind))).toEqual(Object.keys(faultsSetting.of.catalogue).sort());
     const long = trials.filter((trial) => trial.faults?.length === 6);
     const kinds = long.map((trial) => distinct(trial.faults.map(({ kind }) => kind)).length);
@@ -54,7 +54,7 @@ describe("trials", () => {
     expect(trials.some((trial) => trial.faults === undefined)).toBe(true);
   });
 
-  it("end with a recovery phase, in which some faults stay", () => {
+  it("end with a recovery phase, through which some faults persist", () => {
     expect(distinct(trials.map(({ check }) => check.recovery))).toEqual(["5 min"]);
     expect(Math.max(...faults.map(endUs))).toBeLessThan(300e6);
     const staying = faults.filter((fault) => fault.for === undefined && !["added", "uptime-wrap"].includes(fault.kind));
@@ -103,7 +103,7 @@ describe("trials", () => {
     expect(trials.some((trial) => "sweep" in trial)).toBe(false);
   });
 
-  it("avoid cells that are refused, and otherwise leave the reason to the judge", () => {
+  it("avoid invalid cells, and otherwise leave the error to judgeTrial", () => {
     expect(draw({ sweep: { "radio.txPower": ["0 dBm", "30 dBm"] } }, 20).refused()).toBeLessThan(3);
     expect(judgeTrial(draw({ radio: { txPower: "30 dBm" } }, 1).trials[0]).refused).toContain("radio.txPower");
   });
@@ -123,7 +123,7 @@ describe("trials", () => {
     ["no snapshots", {}, ["lost"]],
     ["snapshots", { snapshot: () => 0, restore() {} }, ["kept", "lost"]],
     ["a broken restore", { snapshot: () => 0, restore: failing }, ["kept", "lost"]],
-  ])("keep the memory of a user's nodes only if they can: %s", (_, handlers, memories) => {
+  ])("keep a user protocol's memory across reboots only if it has snapshots: %s", (_, handlers, memories) => {
     const mine = defineProtocol({ summary: "Does nothing.", node: () => handlers });
     const { trials } = draw({ nodes: { count: 2 }, protocols: {} }, 40, { protocols: { mine } });
     expect(distinct(trials.flatMap((trial) => trial.faults ?? []).flatMap(({ memory }) => memory ?? []))).toEqual(

@@ -36,14 +36,14 @@ function resultOf(run) {
   return step.value.result;
 }
 
-function written(name, text) {
+function writeScenario(name, text) {
   const file = join(temporary.folder, name);
   writeFileSync(file, text);
   return file;
 }
 
-it("tells it on the page of a run, and of one that is opened again", async () => {
-  const request = { file: written("kept.yaml", SCENARIO), set: [], seed: undefined };
+it("the report of a run has the fault table, also when it is regenerated from the folder", async () => {
+  const request = { file: writeScenario("kept.yaml", SCENARIO), set: [], seed: undefined };
   const folder = join(temporary.folder, "kept");
   const filesWith = async (withFaults) => {
     return (await run({ request, withFaults, folder }, () => {})).files;
@@ -60,20 +60,20 @@ it("tells it on the page of a run, and of one that is opened again", async () =>
 });
 
 describe("a run with common faults", async () => {
-  const opened = scenarioRun({ file: written("line.yaml", SCENARIO), set: [], seed: undefined });
+  const opened = scenarioRun({ file: writeScenario("line.yaml", SCENARIO), set: [], seed: undefined });
   const seen = [];
-  const told = await runWithFaults(opened, resultOf(opened), (other) => {
+  const summary = await runWithFaults(opened, resultOf(opened), (other) => {
     const result = resultOf(other);
     seen.push(result);
     return result;
   });
 
-  it("tells what each fault does to each protocol, in the same world", () => {
-    expect(told.protocols.map(({ label }) => label)).toHaveLength(2);
-    for (const { harms } of told.protocols) {
+  it("reports the effect of each fault on each protocol, with the same seed", () => {
+    expect(summary.protocols.map(({ label }) => label)).toHaveLength(2);
+    for (const { harms } of summary.protocols) {
       expect(Object.keys(harms)).toEqual(["gateway", "jam", "relay"]);
       expect(harms.gateway.unheard).toBe(0);
-      expect(harms.relay.unheard).toBe(told.relayLoss.behind);
+      expect(harms.relay.unheard).toBe(summary.relayLoss.behind);
     }
   });
 
@@ -85,8 +85,8 @@ describe("a run with common faults", async () => {
   });
 });
 
-it.each(["2", "[hall, yard]"])("a sweep compares worlds with themselves: seeds %s", async (seeds) => {
-  const file = written("sweep.yaml", `${SCENARIO}repeat: { seeds: ${seeds} }\n`);
+it.each(["2", "[hall, yard]"])("a sweep pairs runs with and without faults by seed: seeds %s", async (seeds) => {
+  const file = writeScenario("sweep.yaml", `${SCENARIO}repeat: { seeds: ${seeds} }\n`);
   const folder = join(temporary.folder, `swept-${seeds.length}`);
   const request = { file, seed: undefined, set: [], seeds: undefined };
   const { study } = await sweep(request, folder, "1");
@@ -97,15 +97,15 @@ it.each(["2", "[hall, yard]"])("a sweep compares worlds with themselves: seeds %
   expect(loadFaultSummary(folder, view)).toEqual(JSON.parse(JSON.stringify(broken)));
   expect(loadFaultSummary(folder, { ...view, study: { ...study, code: "2" } })).toBeUndefined();
   expect(loadFaultSummary(folder, { ...view, sites: [{ best: view.sites[0].best.slice(1) }] })).toBeUndefined();
-  for (const { harms } of protocols) expect(harms.relay.strikes).toBe(2);
+  expect(protocols.map(({ harms }) => harms.relay.strikes)).toEqual([2, 2]);
   const others = { ...study, seeds: study.seeds.map((seed) => `not ${seed}`) };
   const unpaired = await runFaultStudy({ ...view, study: others }, request, { folder, code: "1" });
-  for (const { harms } of unpaired.protocols) expect(harms).toEqual({});
+  expect(unpaired.protocols.map(({ harms }) => harms)).toEqual([{}, {}]);
 });
 
-it("a sweep tries each protocol with the radio that it chose", async () => {
+it("a sweep injects faults with each protocol's best radio settings", async () => {
   const radio = "radio: { kind: ieee802154 }";
-  const file = written(
+  const file = writeScenario(
     "radios.yaml",
     SCENARIO.replace(/^topology.*$/m, radio).replace(
       "count: 4",
@@ -132,7 +132,7 @@ it("a sweep tries each protocol with the radio that it chose", async () => {
     });
     for (const { harms } of protocols) {
       expect(Object.keys(harms)).toEqual(["gateway", "jam"]);
-      // The same radio: a minute without it changes little.
+      // The baseline has the same radio settings, so a minute of jamming changes the energy little.
       expect(Math.abs(harms.jam.energyS)).toBeLessThan(600);
     }
   }

@@ -5,14 +5,14 @@ import { formatCommand } from "../../../src/platform/node/command.ts";
 const file = (absolute: string) => ({ path: ["sensor", "file"], written: absolute, absolute });
 
 describe("copies of inputs", () => {
-  it("tell files of one name apart, and copy a file once", () => {
+  it("disambiguate files with the same name, and copy each file once", () => {
     const files = ["/a/x.csv", "/b/x.csv", "/a/x.csv", "/b/y"].map(file);
     const { copies, copyOf } = copyInputs(files, (path) => `of ${path}`);
     expect(copies).toEqual({ "inputs/x.csv": "of /a/x.csv", "inputs/x-2.csv": "of /b/x.csv", "inputs/y": "of /b/y" });
     expect(files.map(copyOf)).toEqual(["inputs/x.csv", "inputs/x-2.csv", "inputs/x.csv", "inputs/y"]);
   });
 
-  it("are called after the text that they hold, not as it was packed", () => {
+  it("are named after the unpacked content, not the archive", () => {
     const files = ["/a/log.csv.gz", "/a/log.zip", "/a/book.xlsx#May", "/a/two.zip#in/x.csv", "/a/two.zip#y.csv"].map(
       file,
     );
@@ -25,7 +25,7 @@ describe("copies of inputs", () => {
     ]);
   });
 
-  it("are all there, or none where they are large", () => {
+  it("are all omitted if their total size exceeds the limit", () => {
     const files = ["/a/small.csv", "/a/large.csv"].map(file);
     const text = (bytes: number) => (path: string) => (path === "/a/small.csv" ? "1" : "é".repeat(bytes / 2));
     expect(Object.keys(copyInputs(files, text(4_999_998)).copies)).toHaveLength(2);
@@ -35,7 +35,7 @@ describe("copies of inputs", () => {
 });
 
 describe("a command line", () => {
-  it("is what a shell reads as the request", () => {
+  it("is quoted for a shell", () => {
     const set = ["nodes.count=4", "audience={ who: all }", "title=it's"];
     expect(formatCommand({ file: "a b.yaml", seed: "$x", set })).toBe(
       `resonance run 'a b.yaml' --seed '$x' --set nodes.count=4 --set 'audience={ who: all }' --set 'title=it'\\''s'`,

@@ -13,9 +13,9 @@ const isWindows = process.platform === "win32";
 const COPY = { recursive: true };
 const AUTHOR = ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"];
 
-/** Installs it in a new folder by a git URL. @returns paths of the files that a tarball of it has */
+/** Installs the package in a new folder from a git URL. @returns the paths of the files in its tarball */
 export async function installedByGit(folder: string): Promise<readonly string[]> {
-  // Below the clone: there builds find the packages that they need, wherever npm makes them.
+  // Inside the clone, so that builds resolve their dependencies wherever npm runs them.
   mkdirSync(join(root, "dist"), { recursive: true });
   const workshop = mkdtempSync(join(root, "dist/install-"));
   try {
@@ -26,11 +26,11 @@ export async function installedByGit(folder: string): Promise<readonly string[]>
     await git("init", "--quiet");
     await git("add", "--all");
     await git("commit", "--quiet", "--message", "Test");
-    // Nobody's network has to be spared.
+    // The clone is local, so compression would only cost time.
     await git("clone", "--quiet", "--bare", "-c", "pack.window=0", "-c", "pack.compression=0", clone, bare);
     const npm = npmWith(join(workshop, "cache"));
     const packed = async () => {
-      // The installation from git shows that npm can build it. What was built here of the same sources need not be built again.
+      // The git install already shows that npm can build the package, so an up-to-date local build is reused.
       const isBuilt = isToRun(BUNDLE) && existsSync(TYPES);
       if (isBuilt) for (const folder of [BUNDLE, TYPES]) cpSync(folder, join(clone, relative(root, folder)), COPY);
       const how = isBuilt ? ["--ignore-scripts"] : [];
@@ -45,7 +45,7 @@ export async function installedByGit(folder: string): Promise<readonly string[]>
   }
 }
 
-/** Copies the project but for its tests. It asks for no packages, which would have to be downloaded. */
+/** Copies the project without its tests, and without dependencies, which would have to be downloaded. */
 function copyProject(to: string): void {
   for (const path of projectFiles().filter((path) => !path.startsWith("test/")))
     cpSync(join(root, path), join(to, path));
@@ -63,7 +63,7 @@ function copyProject(to: string): void {
 
 type Npm = (folder: string, ...words: readonly string[]) => Promise<{ readonly stdout: string }>;
 
-/** npm as in a shell, also where npm runs the tests. */
+/** Runs npm offline and without inherited `npm_*` variables, which are set when npm runs the tests. */
 function npmWith(cache: string): Npm {
   const environment = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)));
   const env = {
@@ -75,7 +75,7 @@ function npmWith(cache: string): Npm {
   return (folder, ...words) => run("npm", words, { cwd: folder, env, shell: isWindows });
 }
 
-/** Installs it in a project as `npm init -y` begins one, with the dependencies that it declares and no others. */
+/** Installs the package in a project like that of `npm init -y`, with only its declared dependencies. */
 async function install(npm: Npm, folder: string, what: string): Promise<void> {
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "package.json"), '{ "name": "user", "version": "1.0.0", "type": "commonjs" }');

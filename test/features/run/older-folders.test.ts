@@ -1,4 +1,4 @@
-/** Result folders that version 0.1.0 wrote open whole in this one. */
+/** Result folders written by version 0.1.0 open completely in the current version. */
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
@@ -7,6 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openResults, renderCharts, renderMarkdown, renderPage, renderTable, verdictOf } from "../../../src/index.ts";
 import { openTrace } from "../../../src/run/trace/read-trace.ts";
 import { called, calledIn } from "../../cli/call.ts";
+import { messages } from "../../wording/commands.ts";
 
 const FIXTURES = fileURLToPath(new URL("../../fixtures/format-1/", import.meta.url));
 const FOLDERS = ["traced", "saved", "forked"];
@@ -19,7 +20,7 @@ beforeEach(() => {
 afterEach(() => rmSync(base, { recursive: true }));
 
 describe("a folder of version 0.1.0", () => {
-  it.each(FOLDERS)("gives its result and tables to programs: %s", async (name) => {
+  it.each(FOLDERS)("is opened by the library with its result and tables: %s", async (name) => {
     const { result, tables, manifest } = await openResults(join(base, name));
     expect([manifest.version, result.version]).toEqual(["0.1.0", "0.1.0"]);
     expect(result).toMatchObject(JSON.parse(readFileSync(join(base, name, "result.json"), "utf8")));
@@ -28,7 +29,7 @@ describe("a folder of version 0.1.0", () => {
     expect(tables.events.startS.length).toBeGreaterThan(0);
   });
 
-  it("is shown as a table, a verdict, charts and a page", async () => {
+  it("is rendered as a table, a conclusion, charts and a page", async () => {
     const stored = await openResults(join(base, "traced"));
     expect(renderTable(stored.result)).toContain("4 nodes, 2 h, seed press-1");
     expect(renderMarkdown(stored.result)).toContain("resonance-sim 0.1.0");
@@ -42,7 +43,7 @@ describe("a folder of version 0.1.0", () => {
     }
   });
 
-  it("tells what led to what happened", async () => {
+  it("has a trace that `trace` can follow", async () => {
     const { trace } = await openTrace(join(base, "traced"), "mqtt");
     expect(trace.length).toBeGreaterThan(1000);
     const { code, stdout } = await called(
@@ -63,14 +64,14 @@ describe("a folder of version 0.1.0", () => {
     expect(readFileSync(join(folder, "report.html"), "utf8")).toContain("resonance-sim 0.1.0");
   });
 
-  it.each(FOLDERS)("can be run again, by a path from where one works, and names its version: %s", async (name) => {
+  it.each(FOLDERS)("is replayed by a relative path, with a note on its version: %s", async (name) => {
     const { code, stdout, stderr } = await called("replay", relative(process.cwd(), join(base, name)), "--verify");
-    expect(stderr).toContain(`${name} was written by resonance-sim 0.1.0; `);
+    expect(messages.find(stderr, "writtenBy")).toEqual({ folder: expect.stringContaining(name), version: "0.1.0" });
     expect(code).toBe(stdout.includes("  was ") ? 1 : 0);
     expect(stdout).toMatch(/^mqtt {7}[0-9a-f]{16} {2}(as before|was [0-9a-f]{16})$/m);
   });
 
-  it("makes room for newer results", async () => {
+  it("can be replaced by newer results", async () => {
     const words = ["run", "./traced/resolved.yaml", "--set", "duration=10 min", "--out", "./saved"];
     expect((await calledIn(base, ...words)).code).toBe(0);
     expect(JSON.parse(readFileSync(join(base, "saved", "manifest.json"), "utf8")).version).not.toBe("0.1.0");

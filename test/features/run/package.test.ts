@@ -16,7 +16,7 @@ const { result } = run(loadScenario(process.argv[2]!, { set: ["duration=30 s"] }
 const metrics: Metrics = result.protocols.resonance!.metrics;
 console.log(Object.keys(result.protocols).join(), metrics.samples, renderTable(result).split("\\n")[0]);
 `;
-/** What does not fit: a text is no number. */
+/** A program with two type errors: it assigns strings to numbers. */
 const WRONG = `import { type Manifest, VERSION } from "resonance-sim";
 export const version: number = VERSION;
 export const seedOf = (manifest: Manifest): number => manifest.seed;
@@ -39,16 +39,16 @@ const answer = {
   stdout: `resonance,deadband,send-all ${samples} ${library.renderTable(result).split("\n")[0]}\n`,
   stderr: "",
 };
-/** What `import "resonance-sim"` comes to; it has no types of its own. */
+/** The module that `import "resonance-sim"` resolves to. It has no types of its own. */
 const ENTRY = "../../../src/index.mjs";
 
 describe("the library in a clone", () => {
-  it("is found by its name, without a build", () => {
+  it("is imported by its package name, without a build", () => {
     const typescript = ["--input-type=module-typescript", "--disable-warning=ExperimentalWarning"];
     expect(node(root, ...typescript, "--eval", PROGRAM, "", scenario)).toEqual(answer);
   });
 
-  it("has the same names as the one that is installed", async () => {
+  it("has the same exports as the installed package", async () => {
     const found = await import(ENTRY);
     expect(Object.keys(found).sort()).toEqual(Object.keys(library).sort());
   });
@@ -99,19 +99,19 @@ describe("the library installed as a package", () => {
     expect(statSync(join(folder, "page.html")).size).toBeGreaterThan(500_000);
   });
 
-  it("has nothing to prepare where a new project links to it", () => {
+  it("has a prepare script that does nothing when a project links to it", () => {
     const [, ...words] = JSON.parse(read("package.json")).scripts.prepare.split(" ");
     expect(node(installed, ...words)).toEqual({ status: 0, stdout: "", stderr: "" });
   });
 
-  it("says which Node it needs", () => {
+  it("names the required Node version", () => {
     writeFileSync(join(folder, "old.mjs"), `import "resonance-sim";`);
     const { status, stderr } = node(folder, ...claiming("20.20.2"), "old.mjs");
     expect(status).toBe(1);
     expect(stderr).toContain("\nError: resonance-sim needs Node 22.19 or newer; this is 20.20.2.\n");
   });
 
-  it("does what the README says, which is short", () => {
+  it("runs the README's sample, which is at most 12 lines long", () => {
     expect(SAMPLE.trim().split("\n").length).toBeLessThanOrEqual(12);
     writeFileSync(join(folder, "sample.mts"), SAMPLE);
     const { status, stdout, stderr } = node(folder, "sample.mts");
@@ -123,7 +123,7 @@ describe("the library installed as a package", () => {
     for (const script of PAGE_SCRIPTS) expect(page.includes(script)).toBe(true);
   });
 
-  it("tells its types", () => {
+  it("ships type declarations that catch type errors", () => {
     const compilerOptions = {
       module: "nodenext",
       target: "es2023",
@@ -146,7 +146,7 @@ describe("the library installed as a package", () => {
   });
 });
 
-describe("what is installed with the package", () => {
+describe("the package's dependencies", () => {
   interface Locked {
     readonly dev?: boolean;
     readonly os?: readonly string[];
@@ -158,7 +158,7 @@ describe("what is installed with the package", () => {
   const { packages } = JSON.parse(read("package-lock.json")) as { packages: { [path: string]: Locked } };
   const paths = Object.keys(packages).filter((path) => path !== "" && isFor(packages[path]!));
 
-  it("is little", () => {
+  it("are fewer than 26 packages and 50 MB", () => {
     expect(paths).toContain("node_modules/dejavu-fonts-ttf");
     expect(paths.length).toBeLessThan(26);
     const here = paths.filter((path) => !path.startsWith("node_modules/node-") && existsSync(join(root, path)));

@@ -35,14 +35,14 @@ const run = scenarioRun({ file, set: ["nodes.count=14"], seed: "other" });
 const OPTIONS = { tables: true, isChecked: true };
 const sequential = await simulateInParallel(run, OPTIONS, () => {}, { workers: 1 });
 
-/** Runs with threads that do `work`; returns the output, the progress and the protocols that threads began. */
+/** Runs with mock threads that execute `work`. Returns the output, the progress and the protocols that the threads started. */
 async function withThreads(work: Parameters<typeof threadHere>[0], threads = { workers: 3, threadCostS: -1 }) {
   const [begun, progress]: [string[], number[]] = [[], []];
   const alive = new Set();
   const begin = vi.spyOn(poolThreads, "begin").mockImplementation(() => {
-    const thread = threadHere((job: ProtocolJob, tell) => {
+    const thread = threadHere((job: ProtocolJob, post) => {
       begun.push(job.protocol);
-      return work(job as never, tell);
+      return work(job as never, post);
     });
     alive.add(thread);
     for (const event of ["error", "exit"]) thread.on(event, () => alive.delete(thread));
@@ -59,9 +59,9 @@ async function withThreads(work: Parameters<typeof threadHere>[0], threads = { w
   return { output, begun, progress, threads: begin.mock.calls.length };
 }
 
-const simulate = (job: ProtocolJob, tell: (answer: unknown) => void) => tell(simulateProtocol(job));
+const simulate = (job: ProtocolJob, post: (answer: unknown) => void) => post(simulateProtocol(job));
 
-it.each([2, 3, 8])("%i workers give the result and tables of one", async (workers) => {
+it.each([2, 3, 8])("%i workers give the same result and tables as one", async (workers) => {
   const { output, begun, progress, threads } = await withThreads(simulate, { workers, threadCostS: -1 });
   expect({ begun, threads }).toEqual({ begun: ["por", "deadband"], threads: Math.min(workers - 1, 2) });
   expect(JSON.stringify(output.result)).toBe(JSON.stringify(sequential.result));
@@ -70,10 +70,10 @@ it.each([2, 3, 8])("%i workers give the result and tables of one", async (worker
   expect(progress.filter((done, i) => done < progress[i - 1] - 1e-9 || done > 1 + 1e-9)).toEqual([]);
 });
 
-it("waits for a thread's answer, and uses it", async () => {
-  const { output } = await withThreads((job, tell) => {
+it("waits for a thread's result, and uses it", async () => {
+  const { output } = await withThreads((job, post) => {
     const outcome = simulateProtocol(job);
-    setTimeout(() => tell({ ...outcome, warnings: ["from a thread"] }), 300);
+    setTimeout(() => post({ ...outcome, warnings: ["from a thread"] }), 300);
   });
   expect(output.result.warnings).toContain("from a thread");
 });
@@ -87,7 +87,7 @@ it.each([
       throw new Error("out of memory");
     },
   ],
-])("simulates a protocol itself if its thread %s", async (_, work) => {
+])("falls back to the main thread if a worker %s", async (_, work) => {
   expect((await withThreads(work)).output).toEqual(sequential);
 });
 
@@ -95,7 +95,7 @@ it("starts no thread for a short run", async () => {
   expect((await withThreads(simulate, { workers: 3, threadCostS: 60 })).threads).toBe(0);
 });
 
-it("starts no thread that the memory would not hold", async () => {
+it("starts no thread if memory is short", async () => {
   vi.spyOn(process, "constrainedMemory").mockReturnValue(process.memoryUsage.rss());
   expect((await withThreads(simulate)).threads).toBe(0);
 });

@@ -29,13 +29,13 @@ protocols:
   resonance: { threshold: 0.15, route: flood }
 `,
 );
-const ask = (set = [], flip = true) => ({ file, seed: undefined, set, seeds: 1, flip });
+const request = (set = [], flip = true) => ({ file, seed: undefined, set, seeds: 1, flip });
 
-describe("a sweep that looks for what turns its verdict", () => {
-  it("varies each setting alone, goes on where it was, and keeps the scenario's own results apart", async () => {
-    const place = join(folder, "out");
-    const plain = await sweep(ask([], false), place, code, { workers: 1 });
-    const first = await sweep(ask(), place, code, { workers: 1 });
+describe("a sensitivity sweep (--flip)", () => {
+  it("varies one setting at a time, reuses stored results, and keeps the baseline results separate", async () => {
+    const out = join(folder, "out");
+    const plain = await sweep(request([], false), out, code, { workers: 1 });
+    const first = await sweep(request(), out, code, { workers: 1 });
     expect(first.simulated).toBe(first.counts.arms - plain.counts.arms);
     expect(first.study.arms).toEqual(plain.study.arms);
     expect(first.study.command).toContain("--flip");
@@ -51,21 +51,21 @@ describe("a sweep that looks for what turns its verdict", () => {
     const encoder = ranges.find(({ name }) => name === "encoder range");
     const rival = first.study.arms.find(({ protocol }) => protocol === "deadband").id;
     expect(encoder.steps.every((step) => step.arms.includes(rival))).toBe(true);
-    expect((await loadStoredStudy(place)).flip).toEqual(first.study.flip);
-    const { code: exit, stdout } = await called("sweep", file, "--flip", "--out", place, "--json");
+    expect((await loadStoredStudy(out)).flip).toEqual(first.study.flip);
+    const { code: exit, stdout } = await called("sweep", file, "--flip", "--out", out, "--json");
     expect(exit).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({ flip: { comparisons: expect.any(Number) }, savings: [] });
   });
 
-  it("refuses several circumstances, and leaves alone what is swept as a choice", () => {
-    expect(() => planStudy(ask(["nodes.count=3,4"]))).toThrow(/nodes\.count.*--set nodes\.count=3/su);
-    const { flip, cellCount } = planStudy(ask(["protocols.resonance.threshold=0.1,0.2"]));
+  it("refuses swept factors, but accepts swept tuned parameters", () => {
+    expect(() => planStudy(request(["nodes.count=3,4"]))).toThrow(/nodes\.count.*--set nodes\.count=3/su);
+    const { flip, cellCount } = planStudy(request(["protocols.resonance.threshold=0.1,0.2"]));
     expect(cellCount).toBe(2 * flip.steps.length);
     expect(flip.planned.cells).toBe(2);
   });
 
-  it("plans the same as before where it was not asked for", () => {
-    expect(planStudy(ask([], false)).fingerprint).toBe(planStudy({ ...ask(), flip: undefined }).fingerprint);
-    expect(planStudy(ask([], false)).fingerprint).not.toBe(planStudy(ask()).fingerprint);
+  it("leaves the plan unchanged without the flag", () => {
+    expect(planStudy(request([], false)).fingerprint).toBe(planStudy({ ...request(), flip: undefined }).fingerprint);
+    expect(planStudy(request([], false)).fingerprint).not.toBe(planStudy(request()).fingerprint);
   });
 });

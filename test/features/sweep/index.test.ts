@@ -17,13 +17,13 @@ afterAll(() => temporary.remove());
 afterEach(() => vi.unstubAllEnvs());
 
 const at = (name: string) => join(temporary.folder, name);
-/** As it arrives by way of a file. */
+/** The value after a JSON round trip. */
 const asJson = (value: unknown) => JSON.parse(JSON.stringify(value));
 
-describe("a sweep in a program", () => {
+describe("the library's sweep()", () => {
   sweepHere();
 
-  it("gives what the command prints, and the same folder", async () => {
+  it("returns what the command prints, and writes the same files", async () => {
     const { stdout } = await called("sweep", file, "--seeds", "2", "--faults", "--json", "--out", at("by-command"));
     const study = await sweep(file, { seeds: 2, faults: true, out: at("by-program") });
     expect(asJson(study)).toEqual(JSON.parse(stdout));
@@ -52,14 +52,14 @@ describe("a sweep in a program", () => {
     [{ set: ["nods.count=3"] }, ScenarioError, "nods"],
     [{ seeds: 0 }, QuestionError, "seeds"],
     [{ workers: 1.5 }, QuestionError, "workers"],
-  ])("says what is wrong with %j", async (options, kind, words) => {
+  ])("rejects the options %j", async (options, kind, words) => {
     const error = await sweep(file, { ...options, out: at("none") }).catch((error) => error);
     expect(error).toBeInstanceOf(kind);
     expect(error.message).toContain(words);
     expect(existsSync(at("none"))).toBe(false);
   });
 
-  it("writes over nobody's files, and names the option that helps", async () => {
+  it("does not overwrite foreign files, and names the option to change", async () => {
     mkdirSync(at("own"));
     temporary.write("own/report.html", "precious");
     const error = await sweep(file, { out: at("own") }).catch((error) => error);
@@ -68,7 +68,7 @@ describe("a sweep in a program", () => {
   });
 });
 
-it("ends its threads when it is aborted, and goes on from there later", async () => {
+it("an aborted sweep terminates its threads, and can be resumed", async () => {
   const begin = vi.spyOn(poolThreads, "begin");
   const enough = new AbortController();
   const options = { seeds: 4, workers: 1, out: at("aborted") };
@@ -82,7 +82,7 @@ it("ends its threads when it is aborted, and goes on from there later", async ()
     },
   });
   await expect(aborted).rejects.toThrow("that is enough");
-  expect(begin.mock.results.map(({ value }) => value.threadId)).toEqual([-1]); // as Node says of a thread that has ended
+  expect(begin.mock.results.map(({ value }) => value.threadId)).toEqual([-1]); // Node's id for a terminated thread
   expect(existsSync(join(at("aborted"), "report.html"))).toBe(false);
   const later: number[] = [];
   const { study } = await sweep(file, { ...options, onProgress: ({ simulationsDone }) => later.push(simulationsDone) });

@@ -14,6 +14,7 @@ import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 import { called } from "../../cli/call.ts";
 import { madeCells, madeResult, madeSeeds, PLANNED } from "../../support/made-sweep.ts";
 import { sweepHere } from "../../support/threads-here.ts";
+import { messages } from "../../wording/commands.ts";
 
 sweepHere();
 const folder = mkdtempSync(join(tmpdir(), "resonance-merge-"));
@@ -21,16 +22,16 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 let files = 0;
 async function open() {
   const store = await SweepStore.open(join(folder, `${++files}.sqlite`));
-  store.statement("PRAGMA synchronous = OFF").run(); // no power fails here
+  store.statement("PRAGMA synchronous = OFF").run(); // durability is not under test
   return store;
 }
 const listed = (store) => [...EXPORT_FORMATS.csv(listResults(store))].join("");
 
-describe("results of one key from several stores", () => {
+describe("results with the same key in several stores", () => {
   const cells = [...madeCells(2)];
   const seeds = madeSeeds(3);
 
-  /** A store that knows some of the results; where a machine was wrong, with another digest. */
+  /** A store with some of the results. Each is correct, failed, or has a wrong digest. */
   async function storeOf(results) {
     const store = await open();
     store.plan(cells, PLANNED);
@@ -47,7 +48,7 @@ describe("results of one key from several stores", () => {
     return store;
   }
 
-  it("are joined to the same, in whatever order and however often: none is lost, and no difference hidden", async () => {
+  it("merge independently of order and repetition, without losing a result or hiding a conflict", async () => {
     const result = fc.record({ place: fc.nat(8), outcome: fc.constantFrom("right", "right", "wrong", "failed") });
     await fc.assert(
       fc.asyncProperty(fc.array(fc.array(result, { maxLength: 8 }), { minLength: 2, maxLength: 4 }), async (parts) => {
@@ -58,7 +59,7 @@ describe("results of one key from several stores", () => {
           into.plan(cells, PLANNED);
           const differences = order.flatMap((store) => mergeResults(into, store));
           outcomes.push([listed(into), new Set(differences.map(({ protocol, seed }) => `${protocol} ${seed}`)).size]);
-          // Merged folders are merged again.
+          // A merged store can be merged again.
           const above = await open();
           above.plan(cells, PLANNED);
           mergeResults(above, into);
@@ -75,7 +76,9 @@ describe("results of one key from several stores", () => {
         }
         const [text] = outcomes[0];
         const all = [...digests.values()];
-        expect(text.match(/Machines disagree/g)?.length ?? 0).toBe(all.filter(({ size }) => size > 1).length);
+        expect(text.split(messages.templates.machinesDisagree).length - 1).toBe(
+          all.filter(({ size }) => size > 1).length,
+        );
         for (const set of all) for (const digest of set) expect(text).toContain(digest);
         expect(outcomes[1]).toEqual(outcomes[0]);
         expect(outcomes[2]).toEqual(outcomes[0]);
@@ -87,7 +90,7 @@ describe("results of one key from several stores", () => {
 
 describe("the shards of a sweep", () => {
   const scenario = join(folder, "small.yaml");
-  const ask = (set = ["protocols.resonance.threshold=0.1,0.2", "nodes.count=2,3"]) => ({
+  const request = (set = ["protocols.resonance.threshold=0.1,0.2", "nodes.count=2,3"]) => ({
     file: scenario,
     seed: undefined,
     set,
@@ -118,13 +121,13 @@ audience: sink
 protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
 `,
     );
-    await sweep(ask(), whole, await code, { workers: 2 });
+    await sweep(request(), whole, await code, { workers: 2 });
     for (const [i, place] of shards.entries()) {
-      await sweep(ask(), place, await code, { workers: 1, shard: { part: i + 1, of: 3 } });
+      await sweep(request(), place, await code, { workers: 1, shard: { part: i + 1, of: 3 } });
     }
   });
 
-  it("are joined to what one run gives: its results, its study, its page", async () => {
+  it("merge into the same results, study and report as an unsharded sweep", async () => {
     const first = await mergeShards(joined, [shards[2], shards[0]]);
     expect(first.counts.done).toBeLessThan(18);
     const { differences, counts } = await mergeShards(joined, [shards[1], joined]);
@@ -136,11 +139,11 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     expect(await bytesIn(joined)).toBe(await bytesIn(whole));
     expect(readdirSync(joined)).toEqual(expect.arrayContaining(["report.html", "results.sqlite", "scenario.yaml"]));
     const notes = [];
-    const more = await sweep(ask(), joined, await code, { workers: 1, onNote: (one) => notes.push(one) });
+    const more = await sweep(request(), joined, await code, { workers: 1, onNote: (one) => notes.push(one) });
     expect([more.simulated, notes]).toEqual([0, []]);
   });
 
-  it("say which command simulates what is still missing", async () => {
+  it("if incomplete, report the missing shards and the command that runs them", async () => {
     const out = join(folder, "part");
     const { code, stdout, stderr } = await called("merge", out, shards[0]);
     expect(code).toBe(0);
@@ -149,7 +152,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     expect(stderr).toMatch(/\d+ of 18 results are missing\..*npx resonance sweep .*--seeds 3 --out /);
   });
 
-  it("name a difference, keep it, and are whole again after another sweep", async () => {
+  it("report and keep a digest conflict, which another sweep resolves", async () => {
     const wrong = join(folder, "wrong");
     cpSync(shards[0], wrong, { recursive: true });
     const store = await SweepStore.open(join(wrong, "results.sqlite"));
@@ -159,15 +162,15 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     const ended = await called("merge", out, shards[0], wrong);
     expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining(`in ${wrong}: `) });
     expect((await mergeShards(out, [shards[0]])).differences).toHaveLength(1);
-    expect(await bytesIn(out)).toContain("Machines disagree");
-    const { simulated } = await sweep(ask(), out, await code, { workers: 1 });
+    expect(messages.find(await bytesIn(out), "machinesDisagree")).toBeDefined();
+    const { simulated } = await sweep(request(), out, await code, { workers: 1 });
     expect(simulated).toBeGreaterThan(0);
     expect(await bytesIn(out)).toBe(await bytesIn(whole));
   });
 
-  it("are refused where they do not belong together, and nothing is written", async () => {
+  it("are refused if they belong to different sweeps, and nothing is written", async () => {
     const [other, older, out] = ["other", "older", "refused"].map((name) => join(folder, name));
-    await sweep(ask(["nodes.count=2"]), other, await code, { workers: 1, shard: { part: 1, of: 3 } });
+    await sweep(request(["nodes.count=2"]), other, await code, { workers: 1, shard: { part: 1, of: 3 } });
     cpSync(shards[1], older, { recursive: true });
     const store = await SweepStore.open(join(older, "results.sqlite"));
     store.note("planned", store.getMeta("planned").replace(await code, "0".repeat(32)));
@@ -193,7 +196,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     expect(await bytesIn(other)).toBe(before);
   });
 
-  it("are refused where a file had other content on one machine, whatever its name", async () => {
+  it("are refused if an input file's content differed between machines", async () => {
     const places = ["one", "two", "three"].map((name) => join(folder, "machines", name));
     const line = (level, i) => `2024-01-01 00:0${i}:00,${level + i}`;
     const log = (level) => ["timestamp,value", ...Array.from({ length: 5 }, (_, i) => line(level, i))].join("\n");
@@ -213,13 +216,13 @@ protocols: { send-all: , deadband: { delta: 2 °F } }
 sweep: { sensor.file: [a.csv, b.csv] }
 `,
       );
-      const asked = { file: join(place, "log.yaml"), seed: undefined, set: [], seeds: 1 };
-      await sweep(asked, join(place, "out"), await code, { workers: 1, shard: { part: (i % 2) + 1, of: 2 } });
+      const shardRequest = { file: join(place, "log.yaml"), seed: undefined, set: [], seeds: 1 };
+      await sweep(shardRequest, join(place, "out"), await code, { workers: 1, shard: { part: (i % 2) + 1, of: 2 } });
     }
     const [one, two, three] = places.map((place) => join(place, "out"));
     const all = join(folder, "machines", "all");
     const refused = await called("merge", all, one, two).catch((error) => error);
-    expect(JSON.stringify(refused) + refused.message).toMatch(/different versions of b\.csv\. Copy the same file/);
+    expect(messages.find(JSON.stringify(refused) + refused.message, "differentInputs")).toEqual({ file: "b.csv" });
     expect(existsSync(all)).toBe(false);
     expect((await mergeShards(all, [one, three])).differences).toEqual([]);
     await expect(mergeShards(all, [two])).rejects.toThrow("different versions of b.csv");

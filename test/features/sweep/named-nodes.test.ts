@@ -8,7 +8,7 @@ const temporary = temporaryFolder();
 
 afterAll(temporary.remove);
 
-it("refuses swept names of nodes that are not there, before anything is simulated", () => {
+it("refuses unknown node names in a sweep before anything is simulated", () => {
   const file = join(temporary.folder, "mesh.yaml");
   writeFileSync(
     join(temporary.folder, "neighbours.csv"),

@@ -48,7 +48,7 @@ describe("a sweep over distance", () => {
     expect((await called("replay", at("one"), "--verify")).code).toBe(0);
   });
 
-  it("leaves a plain run to refuse that seed", async () => {
+  it("a single run still refuses such a seed", async () => {
     expect((await called("run", file, "--seed=1/2", "--set", "nodes.placement.spacing=400 m")).code).toBe(2);
   });
 

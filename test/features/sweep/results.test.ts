@@ -14,6 +14,7 @@ import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 import { called } from "../../cli/call.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 import { madeCells, madeResult, madeSeeds, madeStore, PLANNED } from "../../support/made-sweep.ts";
+import { messages } from "../../wording/commands.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-results-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -25,7 +26,7 @@ const exported = (store, form, isDistinct = false) =>
 const rowsOf = (store) => JSON.parse(exported(store, "json").toString());
 const tableOf = (store) => parse(exported(store, "csv"), { columns: true });
 
-/** A cell whose protocol and setting are what a test says. */
+/** A cell with the given protocol and swept value. */
 const cell = (protocol, value, index = 0) => ({
   index,
   parameters: { "sensor.file": value },
@@ -34,7 +35,7 @@ const cell = (protocol, value, index = 0) => ({
 });
 
 describe("the list of a sweep's results", () => {
-  it("is the same, byte for byte, in whatever order and pieces results arrived", async () => {
+  it("is byte-identical for any order and batching of the results", async () => {
     const seeds = madeSeeds(11);
     const whole = await madeStore(place(), madeCells(3), seeds, mqttMetrics);
     const expected = Object.keys(EXPORT_FORMATS).map((form) => exported(whole, form).toString("latin1"));
@@ -45,7 +46,7 @@ describe("the list of a sweep's results", () => {
         store.plan(madeCells(3), PLANNED);
         const all = [...store.missing(PLANNED.code, seeds, 1)].map(({ seed, arms }) => {
           const { losses, ...rest } = mqttMetrics;
-          // Which metrics a result has first decides nothing either.
+          // The order of a result's metrics must not matter either.
           return [order.next().value, madeResult(arms[0], seed, { losses, ...rest })];
         });
         all.sort(([a], [b]) => a - b);
@@ -65,7 +66,7 @@ describe("the list of a sweep's results", () => {
     );
   });
 
-  it("goes by cell, seed and protocol, over as many blocks as it takes", async () => {
+  it("is ordered by cell, seed and protocol, across blocks", async () => {
     const store = await madeStore(place(), madeCells(13), madeSeeds(120));
     const keys = rowsOf(store).map(({ cell, seed, protocol }) => [cell, Number(seed.split("/")[1] ?? 1), protocol]);
     const expected = Array.from({ length: 13 * 120 * 2 }, (_, i) => [
@@ -77,7 +78,7 @@ describe("the list of a sweep's results", () => {
     store.close();
   });
 
-  it("has the same columns and values in every form, units and meanings in Parquet", async () => {
+  it("has the same columns and values in every format, and column descriptions in Parquet", async () => {
     const store = await madeStore(place(), madeCells(2), madeSeeds(2), mqttMetrics);
     const rows = rowsOf(store);
     const bytes = exported(store, "parquet");
@@ -97,7 +98,7 @@ describe("the list of a sweep's results", () => {
     store.close();
   });
 
-  it("ends in CSV with swept quantities as plain numbers, and holds text without YAML quotes", async () => {
+  it("appends swept quantities to CSV as plain numbers, and writes text without YAML quotes", async () => {
     const values = [
       ["-8 dBm", "500 ms", '"a,b/{node}"'],
       ["0 dBm", "2 s", '"=1,2"'],
@@ -138,7 +139,7 @@ describe("the list of a sweep's results", () => {
     store.close();
   });
 
-  it("says null of a life without end in every JSON, told from an undefined one, and infinity elsewhere", async () => {
+  it("writes an infinite lifetime as null in JSON and inf in CSV, distinct from an undefined one", async () => {
     const endless = { firstDead: Infinity, tenthDead: Infinity, median: Infinity, projected: true, atShelfLife: false };
     const store = await madeStore(place(), madeCells(1, ["mqtt"]), ["s"], { lifeDays: endless });
     const [row] = rowsOf(store);
@@ -155,7 +156,7 @@ describe("the list of a sweep's results", () => {
     for (const one of [store, unknown]) one.close();
   });
 
-  it("counts what did not happen as 0, and leaves empty what is undefined", async () => {
+  it("writes absent counters as 0, and leaves undefined metrics empty", async () => {
     const store = await madeStore(place(), madeCells(1, ["mqtt"]), ["s"], { losses: {}, latencyS: null });
     const [{ id }] = [...store.missing(PLANNED.code, ["t", "u"], 9)][0].arms;
     const keep = (seed, metrics) =>
@@ -171,7 +172,7 @@ describe("the list of a sweep's results", () => {
     store.close();
   });
 
-  it("keeps text that begins like a formula from being one, and numbers as they are", async () => {
+  it("escapes text that a spreadsheet would read as a formula, but not numbers", async () => {
     for (const text of ["=1+1", "+1", "-1 °C", "@a", "\t=1", "\r=1"]) {
       const store = await madeStore(place(), [cell(text, text)], [text]);
       const [row] = tableOf(store);
@@ -184,32 +185,30 @@ describe("the list of a sweep's results", () => {
     store.close();
   });
 
-  it("says which results it leaves out: other code's, and those of settings that are varied no more", async () => {
+  it("reports omitted results: those of other code, and of settings that are no longer swept", async () => {
     const store = await madeStore(place(), madeCells(3, ["resonance"]), madeSeeds(2));
     expect(listResults(store).leftOut).toEqual([]);
     store.plan(madeCells(2, ["resonance"]), PLANNED);
     expect(rowsOf(store)).toHaveLength(4);
-    expect(listResults(store).leftOut).toEqual([expect.stringContaining("2 results of settings")]);
+    expect(listResults(store).leftOut.map((note) => messages.find(note, "omittedSettings"))).toEqual([{ count: "2" }]);
     store.plan(madeCells(2, ["resonance"]), { ...PLANNED, code: "corrected" });
     expect(rowsOf(store)).toEqual([]);
     expect(await parquetReadObjects({ file: new Uint8Array(exported(store, "parquet")).buffer })).toEqual([]);
-    expect(listResults(store).leftOut).toEqual([expect.stringContaining("6 results of other simulation code")]);
+    expect(listResults(store).leftOut.map((note) => messages.find(note, "omittedCode"))).toEqual([{ count: "6" }]);
     store.close();
   });
 
-  it("holds the seeds of the verdict, not those that workers had begun beyond them", async () => {
+  it("includes only the seeds of the reported study, not those that workers ran beyond them", async () => {
     const store = await madeStore(place(), madeCells(2), madeSeeds(3));
     store.note("study", JSON.stringify({ seeds: madeSeeds(2) }));
     expect(new Set(rowsOf(store).map(({ seed }) => seed))).toEqual(new Set(madeSeeds(2)));
-    expect(listResults(store).leftOut).toEqual([
-      expect.stringContaining("3 results that the reported result does not include"),
-    ]);
+    expect(listResults(store).leftOut.map((note) => messages.find(note, "omittedSeeds"))).toEqual([{ count: "3" }]);
     store.close();
   });
 });
 
 describe("resonance results", () => {
-  it("prints a sweep, or writes the file whose name says the form", async () => {
+  it("prints CSV, or writes a file in the format of its extension", async () => {
     const place = mkdtempSync(join(folder, "sweep-"));
     const store = await madeStore(join(place, "results.sqlite"), madeCells(2), madeSeeds(2));
     const csv = exported(store, "csv").toString();
@@ -231,7 +230,7 @@ describe("resonance results", () => {
     store2.close();
   });
 
-  it("says what is wrong with a folder or a file, and changes neither", async () => {
+  it("rejects a folder without results or a bad --out, and changes no file", async () => {
     const empty = mkdtempSync(join(folder, "empty-"));
     expect(await called("results", empty)).toMatchObject({
       code: 2,

@@ -12,6 +12,7 @@ import { ThreadPool } from "../../../src/platform/node/thread-pool.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
 import { SweepStore, SweepStoreError } from "../../../src/study/store/sweep-store.ts";
 import { sweepHere } from "../../support/threads-here.ts";
+import { messages } from "../../wording/commands.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-sweep-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -33,7 +34,7 @@ protocols:
   resonance: { threshold: 0.15 }
 `,
 );
-const ask = (set = [], seeds = 2) => ({ file, seed: undefined, set, seeds });
+const requestOf = (set = [], seeds = 2) => ({ file, seed: undefined, set, seeds });
 /** Also returns the notes. */
 async function sweep(request, place, code, options) {
   const notes = [];
@@ -49,8 +50,8 @@ const threshold = "protocols.resonance.threshold";
 describe("a sweep", () => {
   sweepHere();
 
-  it("gives what single runs give, protocol by protocol", async () => {
-    const { study } = await sweep(ask([`${threshold}=0.1,0.2`]), join(folder, "as-runs"), code, { workers: 2 });
+  it("gives the same metrics as single runs, for each protocol", async () => {
+    const { study } = await sweep(requestOf([`${threshold}=0.1,0.2`]), join(folder, "as-runs"), code, { workers: 2 });
     for (const [place, seed] of ["first", "first/2"].entries()) {
       for (const value of [0.1, 0.2]) {
         const { result } = run(loadScenario(file, { seed, set: [`${threshold}=${value}`] }));
@@ -63,103 +64,107 @@ describe("a sweep", () => {
     }
   });
 
-  it("simulates only what is new: rivals once a seed, and later no threshold again", async () => {
+  it("simulates only new arms: unaffected protocols once per seed, and no threshold twice", async () => {
     const place = join(folder, "extended");
-    const first = await sweep(ask([`${threshold}=0.1,0.2`]), place, code, { workers: 1 });
+    const first = await sweep(requestOf([`${threshold}=0.1,0.2`]), place, code, { workers: 1 });
     expect([first.simulated, first.counts.arms]).toEqual([8, 4]);
-    const more = await sweep(ask([`${threshold}=0.1,0.2,0.3`]), place, code, { workers: 1 });
+    const more = await sweep(requestOf([`${threshold}=0.1,0.2,0.3`]), place, code, { workers: 1 });
     expect(more.simulated).toBe(2);
-    expect(more.notes.join()).toContain("8 of 10 results still apply");
-    expect(more.notes.join()).toContain("Earlier results are kept, and the earlier command shows them again");
-    const again = await sweep(ask([`${threshold}=0.1,0.2,0.3`]), place, code, { workers: 1 });
+    expect(messages.find(more.notes, "resultsReused")).toEqual({ reused: "8", total: "10" });
+    expect(messages.find(more.notes, "earlierResultsKept")).toBeDefined();
+    const again = await sweep(requestOf([`${threshold}=0.1,0.2,0.3`]), place, code, { workers: 1 });
     expect([again.simulated, again.notes]).toEqual([0, []]);
     expect(energies(again)).toEqual(energies(more));
-    // By what results are judged decides none of them, and is no setting to sweep.
+    // The ranking rule affects no simulation, and cannot be swept.
     const rule = ["verdict.by=battery-life", "verdict.mayMiss=5%"];
-    const judged = await sweep(ask([`${threshold}=0.1,0.2,0.3`, ...rule]), place, code, { workers: 1 });
+    const judged = await sweep(requestOf([`${threshold}=0.1,0.2,0.3`, ...rule]), place, code, { workers: 1 });
     expect([judged.simulated, judged.study.verdict]).toEqual([0, { by: "battery-life", mayMiss: 0.05 }]);
-    await expect(sweep(ask(["verdict.mayMiss=1%,5%"]), place, code)).rejects.toThrow("verdict.mayMiss");
+    await expect(sweep(requestOf(["verdict.mayMiss=1%,5%"]), place, code)).rejects.toThrow("verdict.mayMiss");
   });
 
-  it("starts over with other code, and keeps the earlier results", async () => {
+  it("starts over after a code change, and keeps the earlier results", async () => {
     const place = join(folder, "upgraded");
-    const old = await sweep(ask(), place, "old code", { workers: 1 });
+    const old = await sweep(requestOf(), place, "old code", { workers: 1 });
     expect((await loadStoredStudy(place)).arms).toEqual(old.study.arms);
-    const upgraded = await sweep(ask(), place, code, { workers: 1 });
+    const upgraded = await sweep(requestOf(), place, code, { workers: 1 });
     expect([upgraded.simulated, upgraded.notes.length]).toEqual([old.simulated, 2]);
-    expect(await sweep(ask(), place, "old code", { workers: 1 })).toMatchObject({ simulated: 0, study: old.study });
+    expect(await sweep(requestOf(), place, "old code", { workers: 1 })).toMatchObject({
+      simulated: 0,
+      study: old.study,
+    });
   });
 
-  it("runs rivals that do not encode once for all encoders", async () => {
-    const { counts } = await sweep(ask(["encoder.range=[20, 80],[0, 100]"], 1), join(folder, "encoders"), code, {
+  it("runs protocols without an encoder once for all encoder settings", async () => {
+    const { counts } = await sweep(requestOf(["encoder.range=[20, 80],[0, 100]"], 1), join(folder, "encoders"), code, {
       workers: 1,
     });
     expect([counts.cells, counts.arms]).toEqual([2, 4]);
   });
 
-  describe("without further worlds for who is beaten", () => {
+  describe("with early elimination of dominated arms", () => {
     const seeds = 6;
-    const loudIn = ({ arms }) => new Set(arms.filter(({ protocol }) => protocol === "send-all").map(({ id }) => id));
-    const worldsOf = ({ arms }) =>
+    const sendAllArms = ({ arms }) =>
+      new Set(arms.filter(({ protocol }) => protocol === "send-all").map(({ id }) => id));
+    const seedCounts = ({ arms }) =>
       Object.fromEntries(
         arms.map(({ protocol, worlds }) => [protocol, worlds.filter((one) => one !== undefined).length]),
       );
     const dropping = (place, isBeaten, workers = 1) =>
-      sweep(ask([], seeds), join(folder, place), code, {
+      sweep(requestOf([], seeds), join(folder, place), code, {
         workers,
         isEnough: (study) => study.seeds.length === seeds,
-        beatenIn: (study, worlds) => (study.seeds.length >= worlds && isBeaten(study) ? loudIn(study) : new Set()),
+        beatenIn: (study, worlds) => (study.seeds.length >= worlds && isBeaten(study) ? sendAllArms(study) : new Set()),
       });
 
-    it("comes to the same, however many threads there are", async () => {
+    it("gives the same study for any number of threads", async () => {
       const [one, three] = [await dropping("dropped-1", () => true, 1), await dropping("dropped-3", () => true, 3)];
-      expect(worldsOf(one.study)).toEqual({ "send-all": 2, deadband: seeds, resonance: seeds });
+      expect(seedCounts(one.study)).toEqual({ "send-all": 2, deadband: seeds, resonance: seeds });
       expect(three.study.arms).toEqual(one.study.arms);
       expect(await loadStoredStudy(join(folder, "dropped-3"))).toMatchObject({ arms: one.study.arms });
       expect((await loadStoredStudy(join(folder, "dropped-3"))).missing).toBeUndefined();
     });
 
-    it("lists just the results that the study holds, also where there are more", async () => {
-      await sweep(ask([], seeds), join(folder, "all-first"), code, { workers: 1 });
+    it("lists only the study's results, even if the store has more", async () => {
+      await sweep(requestOf([], seeds), join(folder, "all-first"), code, { workers: 1 });
       const { study, simulated } = await dropping("all-first", () => true);
-      expect([simulated, worldsOf(study)["send-all"]]).toEqual([0, 2]);
+      expect([simulated, seedCounts(study)["send-all"]]).toEqual([0, 2]);
       const store = await SweepStore.open(join(folder, "all-first", "results.sqlite"));
       const { leftOut, results } = listResults(store);
       expect([[...results()].length, leftOut.join()]).toEqual([2 + 2 * seeds, expect.stringContaining("4 results")]);
       store.close();
-      const all = await sweep(ask([], seeds), join(folder, "all-first"), code, { workers: 1 });
-      expect([all.simulated, worldsOf(all.study)["send-all"]]).toEqual([0, seeds]);
+      const all = await sweep(requestOf([], seeds), join(folder, "all-first"), code, { workers: 1 });
+      expect([all.simulated, seedCounts(all.study)["send-all"]]).toEqual([0, seeds]);
     });
 
-    it("goes back to one that later worlds no longer show as beaten", async () => {
+    it("reinstates an arm that later seeds no longer show as dominated", async () => {
       const { study } = await dropping("recalled", ({ seeds }) => seeds.length !== 4, 2);
-      expect(worldsOf(study)).toEqual({ "send-all": seeds, deadband: seeds, resonance: seeds });
+      expect(seedCounts(study)).toEqual({ "send-all": seeds, deadband: seeds, resonance: seeds });
       expect(study.arms.every(({ droppedAfter }) => droppedAfter === undefined)).toBe(true);
     });
   });
 
-  it("judges what other processes add to its folder as well", async () => {
+  it("also evaluates results that other processes add to its folder", async () => {
     const [place, other] = ["shared", "other-process"].map((name) => join(folder, name));
     const seeds = 12;
-    await sweep(ask([], seeds), other, code, { workers: 2 });
-    const asked = [];
+    await sweep(requestOf([], seeds), other, code, { workers: 2 });
+    const checkedSeeds = [];
     const added = [];
-    const { study } = await sweep(ask([], seeds), place, code, {
+    const { study } = await sweep(requestOf([], seeds), place, code, {
       workers: 1,
-      isEnough: (study) => asked.push(study.seeds.length) === seeds,
+      isEnough: (study) => checkedSeeds.push(study.seeds.length) === seeds,
       onProgress: ({ simulationsDone }) => {
         if (simulationsDone > 0 && added.length === 0) added.push(mergeShards(place, [other]));
       },
     });
     await added[0];
-    expect(asked).toEqual(Array.from({ length: seeds }, (_, i) => i + 1));
+    expect(checkedSeeds).toEqual(Array.from({ length: seeds }, (_, i) => i + 1));
     expect(study.arms.every(({ worlds }) => worlds.every((one) => one !== undefined))).toBe(true);
   });
 
   it("divides the work among shards without overlap", async () => {
     const parts = await Promise.all(
       [1, 2, 3].map((part) =>
-        sweep(ask([], 5), join(folder, `part-${part}`), code, { workers: 1, shard: { part, of: 3 } }),
+        sweep(requestOf([], 5), join(folder, `part-${part}`), code, { workers: 1, shard: { part, of: 3 } }),
       ),
     );
     const ran = parts.map(({ study }) =>
@@ -168,21 +173,21 @@ describe("a sweep", () => {
     expect(ran).toEqual([[0, 3], [1, 4], [2]]);
   });
 
-  it("names simulations that fail, and goes on with the rest", async () => {
-    const said = [];
+  it("reports failed simulations, and continues with the rest", async () => {
+    const failures = [];
     const { counts, study } = await sweep(
-      // A tree leads to the gateway alone, which is not all of the audience.
-      ask(["protocols.broken={ kind: resonance, route: tree }", "audience=all"], 1),
+      // Tree routing reaches only the gateway, which is invalid when all nodes subscribe.
+      requestOf(["protocols.broken={ kind: resonance, route: tree }", "audience=all"], 1),
       join(folder, "failing"),
       code,
-      { workers: 1, onFailure: (sentence) => said.push(sentence) },
+      { workers: 1, onFailure: (sentence) => failures.push(sentence) },
     );
     expect([counts.done, counts.failed]).toEqual([3, 1]);
-    expect(said.join()).toMatch(/^seed first: protocols\.broken\.route: found .*tree/);
+    expect(failures.join()).toMatch(/^seed first: protocols\.broken\.route: found .*tree/);
     expect(study.failures).toHaveLength(1);
   });
 
-  it("simulates again what a changed file decides, and finds files that were moved", async () => {
+  it("reruns only the simulations that read a changed file, and finds moved files", async () => {
     const place = join(folder, "files");
     const project = (name) => join(folder, name);
     const line = (level, i) => `2024-01-01 00:${String(i).padStart(2, "0")}:00,${level + ((i * 7) % 11)}`;
@@ -216,14 +221,14 @@ sweep: { sensor.file: [a.csv, b.csv] }
     expect([moved.simulated, moved.counts.failed, moved.notes]).toEqual([4, 0, []]);
   });
 
-  it("ends where another sweep gives its folder another plan", async () => {
+  it("stops if another sweep replaces the plan in its folder", async () => {
     const place = join(folder, "taken");
     const others = [];
     const onProgress = ({ simulationsDone }) => {
       if (simulationsDone === 0 || others.length > 0) return;
-      others.push(sweep(ask(["nodes.count=4,5"], 1), place, code, { workers: 1 }));
+      others.push(sweep(requestOf(["nodes.count=4,5"], 1), place, code, { workers: 1 }));
     };
-    await expect(sweep(ask([], 9), place, code, { workers: 1, onProgress })).rejects.toThrow(
+    await expect(sweep(requestOf([], 9), place, code, { workers: 1, onProgress })).rejects.toThrow(
       /different settings.*Finished results are kept/,
     );
     const { counts } = await others[0];
@@ -232,33 +237,36 @@ sweep: { sensor.file: [a.csv, b.csv] }
 
   it("simulates a damaged result again, and only that", async () => {
     const place = join(folder, "damaged");
-    const whole = await sweep(ask([], 2), place, code, { workers: 1 });
+    const whole = await sweep(requestOf([], 2), place, code, { workers: 1 });
     const store = await SweepStore.open(join(place, "results.sqlite"));
     store.statement("UPDATE results SET sum = sum + 1 WHERE id = 2").run();
     store.close();
     await expect(loadStoredStudy(place)).rejects.toThrow("Run the same sweep again");
-    const mended = await sweep(ask([], 2), place, code, { workers: 1 });
-    expect([mended.simulated, mended.notes.join()]).toEqual([1, expect.stringContaining("damaged")]);
-    expect(energies(mended)).toEqual(energies(whole));
+    const repaired = await sweep(requestOf([], 2), place, code, { workers: 1 });
+    expect([repaired.simulated, repaired.notes.join()]).toEqual([1, expect.stringContaining("damaged")]);
+    expect(energies(repaired)).toEqual(energies(whole));
   });
 
-  it("says in a sentence that a folder takes no results", async () => {
-    const refused = sweep(ask([], 1), join(file, "inside"), code, { workers: 1 });
+  it("throws a SweepStoreError with the cause if its folder cannot be created", async () => {
+    const refused = sweep(requestOf([], 1), join(file, "inside"), code, { workers: 1 });
     await expect(refused).rejects.toThrow(SweepStoreError);
     await expect(refused).rejects.toThrow("not a directory");
   });
 });
 
 describe("the threads of a sweep", () => {
-  // A thread takes longer to start than to do these sweeps.
+  // Shared, because starting a thread takes longer than these sweeps.
   const threads = new ThreadPool();
   afterAll(() => threads.end());
 
-  it("come to the same, however many they are, in one go or in parts that are cut", async () => {
-    const whole = await sweep(ask([`${threshold}=0.1,0.2`], 4), join(folder, "whole"), code, { workers: 2, threads });
+  it("give the same results for any thread count, and after an interruption", async () => {
+    const whole = await sweep(requestOf([`${threshold}=0.1,0.2`], 4), join(folder, "whole"), code, {
+      workers: 2,
+      threads,
+    });
     const place = join(folder, "cut");
     const cut = new AbortController();
-    const part = await sweep(ask([`${threshold}=0.1,0.2`], 4), place, code, {
+    const part = await sweep(requestOf([`${threshold}=0.1,0.2`], 4), place, code, {
       workers: 1,
       threads,
       signal: cut.signal,
@@ -266,18 +274,18 @@ describe("the threads of a sweep", () => {
     });
     expect(part.isWhole).toBe(false);
     expect(part.counts.done).toBeLessThan(16);
-    const rest = await sweep(ask([`${threshold}=0.1,0.2`], 4), place, code, { workers: 1, threads });
+    const rest = await sweep(requestOf([`${threshold}=0.1,0.2`], 4), place, code, { workers: 1, threads });
     expect(part.simulated + rest.simulated).toBe(16);
     expect(energies(rest)).toEqual(energies(whole));
   });
 
-  it("stop after the first seed that is enough, whichever is faster", async () => {
+  it("stop at the first sufficient seed count, whichever thread finishes first", async () => {
     for (const workers of [1, 2]) {
       const place = join(folder, `enough-${workers}`);
-      const asked = [];
-      const isEnough = ({ seeds }) => asked.push(seeds.length) === 3;
-      const { study } = await sweep(ask([], 9), place, code, { workers, threads, isEnough });
-      expect([asked, study.seeds.length]).toEqual([[1, 2, 3], 3]);
+      const checkedSeeds = [];
+      const isEnough = ({ seeds }) => checkedSeeds.push(seeds.length) === 3;
+      const { study } = await sweep(requestOf([], 9), place, code, { workers, threads, isEnough });
+      expect([checkedSeeds, study.seeds.length]).toEqual([[1, 2, 3], 3]);
       expect(study.arms.every(({ worlds }) => worlds.every((one) => one !== undefined))).toBe(true);
       expect((await loadStoredStudy(place)).arms).toEqual(study.arms);
     }

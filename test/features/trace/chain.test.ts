@@ -35,14 +35,14 @@ const { causes, losses } = short.data;
 const timeouts = causes.filter(({ label }) => label === "TCP RTO");
 
 describe("the chain of a retransmitted message", () => {
-  it("has a named loss behind each RTO", () => {
+  it("has a recorded loss before each RTO", () => {
     expect(timeouts.length).toBeGreaterThan(0);
     for (const { row, cause } of timeouts) expect(losses.some((loss) => loss.row > cause && loss.row < row)).toBe(true);
     for (const { kind, label } of losses)
       expect(`${kind} ${label}`).toMatch(/^(link-loss|receiver-down) .*(TCP|MQTT) /);
   });
 
-  it("is shortened around its waits, and whole with `all`", async () => {
+  it("is abridged around its waits, and complete with `all`", async () => {
     const some = JSON.stringify(short.answer);
     const whole = JSON.stringify((await traceCauses(folder, "mqtt", { message, all: true })).answer);
     const rowCount = (text) => text.match(/\d\.\d{6} s/g).length;

@@ -25,7 +25,7 @@ async function trainOn(sensor, changes = {}) {
 const random = setupStream("fit", "encoder");
 const values = (length) => Float32Array.from({ length }, () => 2 * random() - 1);
 const input = { length: 12, channels: 2 };
-/** Two convolutions, a dense layer and a head, with the inputs of each output. */
+/** Two convolutions, a dense layer and a head, each with its fan-in. */
 const layers = [
   [{ kernel: 3, stride: 2, outputs: 3, pool: 1 }, 6],
   [{ kernel: 2, stride: 1, outputs: 5, pool: 4 }, 6],
@@ -37,7 +37,7 @@ const layers = [
 }));
 
 describe("backpropagation", () => {
-  it.each(["softmax", "huber"])("gives the slope of the %s loss", (loss) =>
+  it.each(["softmax", "huber"])("matches the numerical gradient of the %s loss", (loss) =>
     onBackend("js", async (tf) => {
       const batch = { size: 2, inputs: values(48), targets: Float32Array.of(0, 1, 0, 0, 0, 1) };
       const compute = () => lossAndGradients(tf, { input, layers, kept: 3, loss }, batch);
@@ -58,31 +58,28 @@ describe("backpropagation", () => {
 });
 
 describe("an integer network", () => {
-  it.each(["ternary", "int8"])(
-    "with %s weights computes what was trained, within the rounding of its activations",
-    (format) => {
-      const kept = layers.slice(0, 3);
-      const asTrained = kept.map((layer) => {
-        const { integers, scales } = quantiseWeights(layer, format);
-        return {
-          ...layer,
-          weights: Float32Array.from(
-            integers,
-            (one, i) => one * scales[Math.floor((i * layer.outputs) / integers.length)],
-          ),
-        };
-      });
-      const examples = Array.from({ length: 50 }, () => Int8Array.from(values(24), (one) => 100 * one));
-      const [integer, real] = [
-        toNetwork(kept, input, format, 32, examples),
-        toNetwork(asTrained, input, "float", 32, []),
-      ].map((one) => createInference(one));
-      const largest = Math.max(...examples.flatMap((example) => [...real(example)].map(Math.abs)));
-      for (const example of examples)
-        for (const [i, one] of integer(example).entries())
-          expect(Math.abs(one - real(example)[i])).toBeLessThan(0.03 * largest);
-    },
-  );
+  it.each(["ternary", "int8"])("with %s weights matches the trained network within activation rounding", (format) => {
+    const kept = layers.slice(0, 3);
+    const asTrained = kept.map((layer) => {
+      const { integers, scales } = quantiseWeights(layer, format);
+      return {
+        ...layer,
+        weights: Float32Array.from(
+          integers,
+          (one, i) => one * scales[Math.floor((i * layer.outputs) / integers.length)],
+        ),
+      };
+    });
+    const examples = Array.from({ length: 50 }, () => Int8Array.from(values(24), (one) => 100 * one));
+    const [integer, real] = [
+      toNetwork(kept, input, format, 32, examples),
+      toNetwork(asTrained, input, "float", 32, []),
+    ].map((one) => createInference(one));
+    const largest = Math.max(...examples.flatMap((example) => [...real(example)].map(Math.abs)));
+    for (const example of examples)
+      for (const [i, one] of integer(example).entries())
+        expect(Math.abs(one - real(example)[i])).toBeLessThan(0.03 * largest);
+  });
 });
 
 describe("training", () => {
@@ -95,7 +92,7 @@ describe("training", () => {
     expect(Math.min(...accuracies)).toBeGreaterThan(changes.objective === undefined ? 0.95 : 0.8);
   });
 
-  it("gives a receiver that reads smoothed vectors", async () => {
+  it("gives a receiver that decodes smoothed vectors", async () => {
     const { model } = await trainOn(madeUpSensor());
     // Each state lasts ten windows.
     for (const isTernary of [false, true]) {
@@ -133,13 +130,13 @@ describe("training", () => {
     expect(reseeded.scaling).toEqual(file.scaling);
   });
 
-  it("teaches the node only the known states, and the receivers all", async () => {
+  it("trains the node's networks on the known states only, and the receivers' on all", async () => {
     const changes = { knownStates: ["fast", "slow"] };
     const { scores, file } = await trainOn(madeUpSensor(), changes);
     expect(scores.label.confusion.map((row) => row[2])).toEqual([0, 0, 0]);
     expect(scores.label.accuracy).toBeCloseTo(2 / 3, 1);
     for (const method of ["vector", "features", "channels"]) expect(scores[method].accuracy).toBeGreaterThan(0.8);
-    // Reversing the unknown state's windows leaves the scaling of samples as it is, but for rounding.
+    // Reversing the unknown state's windows leaves the input scaling unchanged, up to rounding.
     const value = (window, time, channel) =>
       sampleOf(window, Math.floor(window / 10) % 3 === 2 ? 31 - time : time, channel);
     const { networks } = (await trainOn(madeUpSensor({ value }), changes)).file;

@@ -13,7 +13,7 @@ it.each([
   expect(() => callBlocking(program(code), {})).toThrow(cause);
 });
 
-it("treats lack of memory as a problem of the input, and a plain exit as a bug", () => {
+it("treats running out of memory as an input error, and a plain exit as a bug", () => {
   expect(inputErrorLines(threadDeathError({ code: "ERR_WORKER_OUT_OF_MEMORY" }))).toHaveLength(1);
   expect(inputErrorLines(threadDeathError(1))).toBeUndefined();
 });

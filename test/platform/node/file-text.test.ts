@@ -2,14 +2,14 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
 
-/** Text of whole characters, none of them beyond the basic plane's surrogates or a byte order mark. */
+/** Any text of whole graphemes that does not start with a byte order mark. */
 const text = fc.string({ unit: "grapheme" }).filter((each) => !each.startsWith("\uFEFF"));
 
 const littleEndian = (of: string) => Buffer.from(of, "utf16le");
 const bigEndian = (of: string) => Buffer.from(of, "utf16le").swap16();
 
-describe("the text of a file", () => {
-  it("is the same from UTF-8 and from UTF-16 of either order, without the mark", () => {
+describe("decodeText", () => {
+  it("decodes UTF-8 and UTF-16 of either byte order, and strips the BOM", () => {
     fc.assert(
       fc.property(text, (content) => {
         expect(decodeText(Buffer.from(content, "utf8"))).toBe(content);
@@ -21,13 +21,13 @@ describe("the text of a file", () => {
     );
   });
 
-  it("is UTF-8 also where a byte is broken, and ISO 8859-1 where most would be", () => {
+  it("decodes as UTF-8 despite one invalid byte, and as ISO 8859-1 if most non-ASCII bytes are invalid", () => {
     const names = "Königsstuhl, Jägerhütte, Süßwasser";
     expect(decodeText(Buffer.concat([Buffer.from(names), Buffer.from([0xe9])]))).toBe(`${names}\uFFFD`);
     expect(decodeText(Buffer.from(names, "latin1"))).toBe(names);
   });
 
-  it("is the same from UTF-16 that no mark announces, where it is a table", () => {
+  it("detects UTF-16 without a BOM in a table", () => {
     const cell = fc.oneof(text, fc.double({ noNaN: true }).map(String));
     fc.assert(
       fc.property(fc.array(cell, { minLength: 1, maxLength: 5 }), (cells) => {
@@ -38,11 +38,11 @@ describe("the text of a file", () => {
     );
   });
 
-  it("is read byte by byte where it is no UTF-8, as Western spreadsheets write it", () => {
+  it("falls back to Latin-1, as written by Western spreadsheets", () => {
     expect(decodeText(Buffer.from("Temperatur \u00B0C;M\u00FCller", "latin1"))).toBe("Temperatur \u00B0C;M\u00FCller");
   });
 
-  it("comes of any bytes, and leaves them as they were", () => {
+  it("accepts any bytes, and does not modify them", () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         const given = Buffer.from(bytes);

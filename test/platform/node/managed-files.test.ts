@@ -16,8 +16,8 @@ const write = (name, text) => writeFileSync(join(base, name), text);
 const read = (name) => readFileSync(join(base, name), "utf8");
 const NAMES = ["scenario.yaml", "report.html", "data/settings.csv"];
 
-describe("files in a folder that may hold others", () => {
-  it("take no place of somebody's own; nothing is written then", () => {
+describe("managed files in a shared folder", () => {
+  it("never replace a foreign file, and nothing is written on a conflict", () => {
     write("report.html", "precious");
     write("notes.txt", "precious");
     expect(() => claimFiles(base, NAMES)).toThrow(/replace report\.html there.* Name another folder with --out/);
@@ -26,7 +26,7 @@ describe("files in a folder that may hold others", () => {
     expect(read("report.html")).toBe("precious");
   });
 
-  it("are replaced again and again, until somebody changes them", () => {
+  it("are replaced repeatedly, until the user edits them", () => {
     write("notes.txt", "precious");
     claimFiles(base, NAMES);
     for (const mark of ["1", "2", "1"]) {
@@ -41,7 +41,7 @@ describe("files in a folder that may hold others", () => {
     expect([read("scenario.yaml"), read("report.html")]).toEqual(["1, and my remarks", "3"]);
   });
 
-  it("leave the file that is read as it is, and do not take it for theirs", () => {
+  it("never include or overwrite the input file", () => {
     write("scenario.yaml", "mine");
     const input = join(base, ".", "scenario.yaml");
     claimFiles(base, NAMES, input);
@@ -50,7 +50,7 @@ describe("files in a folder that may hold others", () => {
     expect(() => claimFiles(base, NAMES)).toThrow("scenario.yaml");
   });
 
-  it("are known in folders of versions that made no note", async () => {
+  it("are recognised in folders of versions that kept no record of them", async () => {
     mkdirSync(join(base, "data"));
     for (const name of NAMES) write(name, "older");
     write("results.sqlite", "somebody's own");
@@ -63,7 +63,7 @@ describe("files in a folder that may hold others", () => {
     expect(() => claimFiles(base, NAMES)).toThrow("data/settings.csv");
   });
 
-  it("stay known where a version that makes no notes has gone on with the folder", async () => {
+  it("are still recognised after such a version has continued the sweep", async () => {
     const store = await SweepStore.open(join(base, "results.sqlite"));
     saveStudyHeader(store, { seeds: [] } as never);
     writeManaged(base, { "report.html": "newer" });
@@ -75,14 +75,14 @@ describe("files in a folder that may hold others", () => {
     writeManaged(base, { "report.html": "newer" });
   });
 
-  it("stay known where their folder is copied", () => {
+  it("are still recognised in a copy of the folder", () => {
     writeManaged(join(base, "one"), { "report.html": "1" });
     cpSync(join(base, "one"), join(base, "two"), { recursive: true });
     writeManaged(join(base, "two"), { "report.html": "2" });
     expect([read("one/report.html"), read("two/report.html")]).toEqual(["1", "2"]);
   });
 
-  it("are whole or as before where one cannot be written", () => {
+  it("stay unchanged if one of them cannot be written", () => {
     writeManaged(base, { "report.html": "1" });
     write("data", "in the way");
     expect(() => writeManaged(base, { "data/settings.csv": "2", "report.html": "2" })).toThrow();

@@ -24,6 +24,7 @@ import {
   reserveFolder,
 } from "../../../src/platform/node/result-folder.ts";
 import { REQUIRED_FILES } from "../../../src/run/store/result-folder.ts";
+import { messages } from "../../wording/commands.ts";
 
 let base = "";
 beforeEach(() => {
@@ -52,13 +53,13 @@ const files = (mark: string) => ({
   }),
 });
 
-/** The mark of a process that has ended. */
+/** The owner mark of a process that has exited. */
 function deadMark(): string {
   const { pid } = spawnSync(process.execPath, ["-e", ""]);
   return JSON.stringify({ host: hostname(), pid });
 }
 
-/** The sentence with which something fails. */
+/** The message of the FolderError that `act` throws, if any. */
 function failureOf(act: () => unknown): string | undefined {
   try {
     act();
@@ -70,7 +71,7 @@ function failureOf(act: () => unknown): string | undefined {
 }
 
 describe("a result folder", () => {
-  it("is there when complete, and nothing beside it", () => {
+  it("appears only when complete, and leaves no staging folder", () => {
     const target = join(base, "deep", "out");
     const draft = reserveFolder(target);
     expect(existsSync(target)).toBe(false);
@@ -81,12 +82,12 @@ describe("a result folder", () => {
     expect(readdirSync(join(base, "deep"))).toEqual(["out"]);
   });
 
-  it("leaves nothing behind when it is given up", () => {
+  it("leaves nothing behind when it is discarded", () => {
     discardStaging(reserveFolder(join(base, "out")));
     expect(readdirSync(base)).toEqual([]);
   });
 
-  it("takes the place of an empty folder and of older results", () => {
+  it("replaces an empty folder or older results", () => {
     const target = join(base, "out");
     mkdirSync(target);
     for (const mark of ["1", "2"]) {
@@ -98,29 +99,28 @@ describe("a result folder", () => {
     expect(readdirSync(base)).toEqual(["out"]);
   });
 
-  it("never takes the place of anything else", () => {
+  it("never replaces a folder with other files", () => {
     const target = join(base, "out");
     mkdirSync(target);
     writeFileSync(join(target, "result.json"), "1");
     writeFileSync(join(target, "thesis.tex"), "precious");
     const failure = failureOf(() => reserveFolder(target));
-    expect(failure).toMatch(
-      /^Results cannot go to .*: it holds other files \(result\.json, thesis\.tex\); name another/,
-    );
+    expect(messages.find(failure, "foreignFiles")).toEqual({ files: "result.json, thesis.tex" });
     expect(readdirSync(base)).toEqual(["out"]);
     expect(readFileSync(join(target, "thesis.tex"), "utf8")).toBe("precious");
   });
 
-  it("is never the folder of whoever calls, where the name is empty", () => {
+  it("rejects an empty name instead of using the working directory", () => {
     expect(failureOf(() => reserveFolder(""))).toBe("The results folder name is empty.");
   });
 
-  it("never takes the place of inputs that no run copied, nor of files among the tables", () => {
+  it("never replaces foreign files under inputs/ or tables/", () => {
     const target = join(base, "out");
     publishFolder(reserveFolder(target), files("1"));
     for (const own of ["inputs/mine.csv", "tables/mine.parquet"]) {
       writeFileSync(join(target, own), "precious");
-      expect(failureOf(() => reserveFolder(target))).toContain(`it holds other files (${own})`);
+      const failure = failureOf(() => reserveFolder(target));
+      expect(messages.find(failure, "foreignFiles")).toEqual({ files: own });
       rmSync(join(target, own));
     }
     discardStaging(reserveFolder(target));
@@ -128,7 +128,7 @@ describe("a result folder", () => {
     expect(failureOf(() => reserveFolder(target))).toContain("(inputs/readings.csv, ");
   });
 
-  it("takes a page and pictures, and another page in their stead, nothing else being touched", () => {
+  it("has its page and charts replaced without changes to other files", () => {
     const target = join(base, "out");
     publishFolder(reserveFolder(target), {
       ...files("1"),
@@ -151,27 +151,28 @@ describe("a result folder", () => {
       "precious",
     ]);
     expect(readdirSync(base)).toEqual(["out"]);
-    expect(failureOf(() => reserveFolder(target))).toMatch(/it holds other files \(.*mine/);
+    const failure = failureOf(() => reserveFolder(target));
+    expect(messages.find(failure, "foreignFiles")?.files).toContain("mine");
   });
 
-  it("keeps the page that it has where another cannot be written", () => {
+  it("keeps its page if the new one cannot be written", () => {
     const target = join(base, "out");
     publishFolder(reserveFolder(target), { ...files("1"), "report.html": "1" });
     writeFileSync(join(target, "charts"), "in the way");
-    expect(failureOf(() => replacePage(target, { "charts/map.svg": "2", "report.html": "2" }))).toMatch(
-      /^The page could not be written to /,
-    );
+    const failure = failureOf(() => replacePage(target, { "charts/map.svg": "2", "report.html": "2" }));
+    expect(messages.find(failure, "pageNotWritten")).toBeDefined();
     expect(readFileSync(join(target, "report.html"), "utf8")).toBe("1");
     expect(readdirSync(base)).toEqual(["out"]);
   });
 
-  it("never takes the place of a scenario that lies alone in its folder", () => {
+  it("never replaces a folder that holds only a scenario", () => {
     writeFileSync(join(base, "scenario.yaml"), "precious");
-    expect(failureOf(() => reserveFolder(base))).toContain("it holds other files (scenario.yaml)");
+    const failure = failureOf(() => reserveFolder(base));
+    expect(messages.find(failure, "foreignFiles")).toEqual({ files: "scenario.yaml" });
     expect(readFileSync(join(base, "scenario.yaml"), "utf8")).toBe("precious");
   });
 
-  it("is the one that a link points to, whether or not it is there", () => {
+  it("follows a symbolic link, even a dangling one", () => {
     for (const there of ["there", "not/yet"]) {
       if (there === "there") mkdirSync(join(base, there));
       const link = join(base, `link-to-${basename(there)}`);
@@ -182,19 +183,19 @@ describe("a result folder", () => {
     }
   });
 
-  it.runIf(existsSync("/proc/self"))("is refused at once where the system has no folders to give", () => {
+  it.runIf(existsSync("/proc/self"))("is refused at once in a file system that cannot create folders", () => {
     for (const place of ["/proc/out", "/proc/deeper/out"])
       expect(failureOf(() => reserveFolder(place))).toMatch(/no such/);
   });
 
-  it("can be read by whoever may read files that one writes", () => {
+  it("has the same permissions as any new folder", () => {
     const target = join(base, "out");
     publishFolder(reserveFolder(target), files("1"));
     mkdirSync(join(base, "plain"));
     expect(statSync(target).mode).toBe(statSync(join(base, "plain")).mode);
   });
 
-  it("must be possible", () => {
+  it("is refused if its path is a file or lies below one", () => {
     writeFileSync(join(base, "file"), "");
     expect(failureOf(() => reserveFolder(join(base, "file")))).toMatch(/it is a file\./);
     expect(failureOf(() => reserveFolder(join(base, "file", "out")))).toMatch(/^Results cannot go to .*file/);
@@ -202,14 +203,14 @@ describe("a result folder", () => {
   });
 });
 
-describe("what a killed run left", () => {
+describe("the staging folder of a killed run", () => {
   const draftBy = (mark: string | undefined, name = ".out-abc123") => {
     mkdirSync(join(base, name), { recursive: true });
     writeFileSync(join(base, name, "result.json"), "half");
     if (mark !== undefined) writeFileSync(join(base, name, ".draft"), mark);
   };
 
-  it("goes when the next run comes, which says so", () => {
+  it("is removed and reported by the next run", () => {
     draftBy(deadMark());
     const draft = reserveFolder(join(base, "out"));
     expect(draft.cleared).toEqual([".out-abc123"]);
@@ -218,11 +219,11 @@ describe("what a killed run left", () => {
   });
 
   it.each([
-    ["still at work", ownerMark()],
+    ["still running", ownerMark()],
     ["on another computer", JSON.stringify({ host: `not-${hostname()}`, pid: 1 })],
-    ["without a mark", undefined],
-    ["with a mark that says nothing", "{"],
-  ])("stays where the process is %s", (_, mark) => {
+    ["not recorded", undefined],
+    ["recorded in an unreadable mark", "{"],
+  ])("is kept if its process is %s", (_, mark) => {
     draftBy(mark);
     const draft = reserveFolder(join(base, "out"));
     expect(draft.cleared).toEqual([]);
@@ -230,13 +231,13 @@ describe("what a killed run left", () => {
     expect(readdirSync(base)).toEqual([".out-abc123"]);
   });
 
-  it("stays where it belongs to another place", () => {
+  it("is kept if it belongs to another target folder", () => {
     draftBy(deadMark(), ".outer-abc123");
     discardStaging(reserveFolder(join(base, "out")));
     expect(readdirSync(base)).toEqual([".outer-abc123"]);
   });
 
-  it("in the middle of replacing older results is undone: these are back", () => {
+  it("is rolled back if the run died while replacing older results", () => {
     draftBy(deadMark());
     publishFolder(reserveFolder(join(base, "was")), files("older"));
     renameSync(join(base, "was"), join(base, ".out-abc123-old"));
@@ -246,7 +247,7 @@ describe("what a killed run left", () => {
     expect(readdirSync(base)).toEqual(["out"]);
   });
 
-  it("just after replacing older results is cleared: the newer ones stand", () => {
+  it("is cleared, keeping the new results, if the run died just after replacing older ones", () => {
     publishFolder(reserveFolder(join(base, "out")), files("newer"));
     writeFileSync(join(base, "out", ".draft"), deadMark());
     publishFolder(reserveFolder(join(base, "was")), files("older"));

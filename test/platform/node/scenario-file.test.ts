@@ -12,15 +12,15 @@ beforeAll(() => {
 });
 afterAll(() => temporary.remove());
 
-/** What is said about a scenario with these changes; nothing where it can be run. */
-function complaints(...set: string[]): string {
+/** The problems of the scenario with these overrides, or "" if it is valid. */
+function problemsWith(...set: string[]): string {
   const checked = checkScenario({ file, set, seed: undefined });
   return checked.ok ? "" : problemLines(checked.problems).join("\n");
 }
 
-describe("a scenario from the disk", () => {
-  it("can be run, with changes and another seed", () => {
-    expect(complaints()).toBe("");
+describe("a scenario file", () => {
+  it("is opened with overrides and another seed", () => {
+    expect(problemsWith()).toBe("");
     const opened = openScenario({ file, set: ["nodes.count=4"], seed: "four" });
     expect(opened.ok && [opened.scenario.settings.nodes.count, opened.scenario.settings.seed]).toEqual([4, "four"]);
   });
@@ -35,26 +35,27 @@ describe("a scenario from the disk", () => {
     ],
     ["sensor={kind: csv, file: .}", /\(it is a folder\)/],
     ["audience=50", /^--set audience=50 audience.*: found 50, expected at most \d/],
-  ])("with %s is refused in a sentence", (change, sentence) => {
-    expect(complaints(change)).toMatch(sentence);
+  ])("with %s is refused with the cause", (change, sentence) => {
+    expect(problemsWith(change)).toMatch(sentence);
   });
 
-  it("is refused with file, line and column of everything wrong", () => {
+  it("is refused with file, line and column of each problem", () => {
     const wrong = SCENARIO.replace("10 min", "10 parsecs").replace("count: 3", "cuont: 3");
     const path = temporary.write("wrong.yaml", wrong);
     const checked = checkScenario({ file: path, set: [], seed: undefined });
     const sentences = checked.ok ? [] : problemLines(checked.problems);
-    expect(sentences[0]).toContain(`${path}:3:11 duration: found "10 parsecs", expected a time`);
-    expect(sentences.join()).toContain(`${path}:4:10 nodes.cuont`);
+    expect(checked).toMatchObject({ ok: false, problems: [{ path: "duration" }, { path: "nodes.cuont" }] });
+    expect(sentences[0]).toContain(`${path}:3:11 duration`);
+    expect(sentences[1]).toContain(`${path}:4:10 nodes.cuont`);
   });
 
-  it("is refused at its place when only building the world tells", () => {
+  it("is refused with a location even if the problem shows only when the network is built", () => {
     const path = temporary.write("crowd.yaml", `${SCENARIO}audience: 50\n`);
     const checked = checkScenario({ file: path, set: [], seed: undefined });
     expect(checked.ok ? "" : problemLines(checked.problems)[0]).toContain(`${path}:11:1 audience`);
   });
 
-  it.each(["utf16le", "latin1"] as const)("reads a log in %s as its names are said in the scenario", (encoding) => {
+  it.each(["utf16le", "latin1"] as const)("matches non-ASCII column names in a log encoded in %s", (encoding) => {
     const log = "\uFEFFZeit;Ger\u00E4t \u00B0C\n2026-03-01 00:00;1,5\n2026-03-01 00:01;2,5\n";
     const text = encoding === "utf16le" ? log : log.slice(1);
     writeFileSync(join(temporary.folder, "log.csv"), Buffer.from(text, encoding));
@@ -64,7 +65,7 @@ describe("a scenario from the disk", () => {
     expect(checked.ok ? [] : problemLines(checked.problems)).toEqual([]);
   });
 
-  it("is refused where there is none", () => {
+  it("is refused with its absolute path if it is missing", () => {
     const opened = openScenario({ file: "no.yaml", set: [], seed: undefined });
     expect(opened.ok ? [] : problemLines(opened.problems)).toEqual([
       `no.yaml: found no such file or directory, expected a scenario file. Looked for ${resolve("no.yaml")}.`,

@@ -19,8 +19,8 @@ const ENCODINGS: { readonly [name: string]: (text: string) => Buffer } = {
   latin1: (text) => Buffer.from(`${text}°\n`, "latin1"),
 };
 
-describe("a file that is read in pieces", () => {
-  it("has the text of one that is read at once, wherever it is cut", () => {
+describe("a file that is read in chunks", () => {
+  it("has the same text and hash as one read at once, for any chunk size", () => {
     const content = fc
       .string({ unit: "grapheme", minLength: 1, maxLength: 60 })
       .filter((one) => !one.startsWith("\ufeff"));
@@ -41,7 +41,7 @@ describe("a file that is read in pieces", () => {
     );
   });
 
-  it("is understood as the same log", () => {
+  it("is parsed as a log across chunk boundaries", () => {
     const rows = Array.from({ length: 60_000 }, (_, i) => `${1_773_493_200 + 10 * i},${20 + (i % 7)}.5`);
     const text = ["time,temp", ...rows, ""].join("\n");
     const log = summarizeLog(detectLog(chunkedFileText(temporary.write("long.csv", text), 70_001), "long.csv"));
@@ -49,7 +49,7 @@ describe("a file that is read in pieces", () => {
     expect(log.last).toEqual({ time: "2026-03-21T11:39:50Z", value: 22.5, node: null });
   });
 
-  it("is refused by its size where it has far too many rows", () => {
+  it("is refused by its size if it has far too many rows", () => {
     const line = "2026-03-14 13:00:00,21.5\n";
     const endless = { length: 200_000_000 * line.length, slice: () => line.repeat(9999), pieces: () => [line] };
     expect(() => detectLog(endless, "endless.csv")).toThrow(/endless\.csv .* 200 million rows/);

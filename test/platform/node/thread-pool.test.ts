@@ -5,7 +5,7 @@ import { threadHere } from "../../support/threads-here.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Replaces threads by ones that behave as the job's `does` says. @returns whether each was terminated */
+/** Replaces threads by mocks that act on the job's `does`. @returns whether each was terminated */
 function fakeThreads(): () => boolean[] {
   const terminations = [];
   vi.spyOn(poolThreads, "begin").mockImplementation(() => {

@@ -9,7 +9,7 @@ import { endThreads, startThread } from "../../../src/platform/node/thread.ts";
 const folder = mkdtempSync(join(tmpdir(), "resonance-thread-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A program that takes a while to load, and leaves a file once it has; it says that it is ready as ours do. */
+/** A program that loads slowly and then writes a marker file. It signals readiness as the real workers do. */
 function slowProgram(name: string) {
   const loaded = join(folder, `${name}.loaded`);
   const program = join(folder, `${name}.mjs`);
@@ -26,7 +26,7 @@ await new Promise((resolve) => setTimeout(resolve, 60_000));`,
 }
 
 describe("a thread", () => {
-  it("ends once its program is loaded, not before", async () => {
+  it("is terminated only after its program has loaded", async () => {
     const ours = slowProgram("ours");
     await startThread(ours.program).terminate();
     expect(ours.isLoaded()).toBe(true);
@@ -35,7 +35,7 @@ describe("a thread", () => {
     expect(plain.isLoaded()).toBe(false);
   });
 
-  it("is ended with all others before the process is", async () => {
+  it("is terminated with all others by endThreads", async () => {
     const programs = ["one", "two"].map(slowProgram);
     const codes = programs.map(({ program }) => new Promise((resolve) => startThread(program).once("exit", resolve)));
     await endThreads();
@@ -44,7 +44,7 @@ describe("a thread", () => {
   });
 });
 
-it("a thread ends once the threads that it started are loaded", async () => {
+it("a thread is terminated only after the threads that it started have loaded", async () => {
   const thread = JSON.stringify(new URL("../../../src/platform/node/thread.ts", import.meta.url));
   const [parent, child, loaded] = ["parent.mjs", "child.mjs", "child.loaded"].map((name) => join(folder, name));
   writeFileSync(

@@ -7,7 +7,7 @@ export interface HistoricalBug {
   /** The report or the fix, on GitHub. */
   readonly source: string;
   readonly edits: readonly SourceEdit[];
-  /** Set if hunt does not find it, or shrink it far enough, within the limit of time. */
+  /** Set if hunt does not find it, or does not shrink it enough, within the time limit. */
   readonly missesTargets?: true;
 }
 
@@ -128,7 +128,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   },
 };
 
-/** The edits that make the test copies with these bugs; without any, the sound copies. */
+/** The edits that plant these bugs in the test copies. Without names, the copies are correct. */
 export function editsFor(names: readonly string[]): SourceEdit[] {
   // The bundle has no module boundaries to patch at.
   const fromSources = editsOf("src/bundle/bundled.mjs", ["export function isToRun(bundle) {", "$& return false;"]);

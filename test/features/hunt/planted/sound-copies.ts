@@ -1,6 +1,6 @@
 /**
- * The test copies of our protocols before any bug is planted. They add what an author would state with `host.always`: rules of the
- * specification that no general property can know. The copies must yield no finding.
+ * The test copies of our protocols before any bug is planted. They add `host.always` assertions, as an author would, for rules of
+ * the specification that no general property covers. The copies must yield no finding.
  */
 import type { SourceEdit } from "../../../planted-bugs/patch-sources.ts";
 

@@ -40,7 +40,7 @@ describe("a program that cannot run", () => {
     expect(read({ "main.ts": main, ...others })).toMatchObject({ reason: expect.stringMatching(reason) });
   });
 
-  it("is refused in a file that the code gate would not take for code", () => {
+  it("is refused if the code gate would not recognise its file as code", () => {
     expect(read({ "main.txt": "1" }, "main.txt")).toHaveProperty("reason");
     expect(readGuest(join(project(), "gossip.ts"), "firmware")).toHaveProperty("reason");
   });
@@ -64,7 +64,7 @@ report(value, new Box(Level.high).level, import.meta.main, "last line");`;
   });
   const { program, sha256, text } = bundled(filesWith("module.exports = 7;"));
 
-  it("runs all of TypeScript, and leaves what its packages mention to the runtime", async () => {
+  it("supports all TypeScript syntax, and leaves its packages' built-in imports to the runtime", async () => {
     expect(await evaluate(program.code)).toEqual({
       required: ["tls", "net"],
       reported: ["MODULE_NOT_FOUND", 7, 1, true, "last line"],
@@ -86,13 +86,13 @@ report(value, new Box(Level.high).level, import.meta.main, "last line");`;
     expect(program.locate(1, 1)).toBeUndefined();
   });
 
-  it("has the same hash in another place and once stored, and another if an indirect package differs", () => {
+  it("has a hash that is independent of location and storage, but changes with an indirect dependency", () => {
     expect(bundled(filesWith("module.exports = 7;", "a/b/"), "a/b/main.ts").sha256).toBe(sha256);
     expect(bundled({ "copy.js": text }, "copy.js").sha256).toBe(sha256);
     expect(bundled(filesWith("module.exports = 8;")).sha256).not.toBe(sha256);
   });
 
-  it("takes a CommonJS entry for the main module, and a package beside it for another's", async () => {
+  it("treats a CommonJS entry as the main module, and a package beside it as a dependency", async () => {
     const main = 'require("./client"); if (require.main === module) report(__filename);';
     const { program } = bundled({ "main.js": main, ...packageOf("client", 'require("tls");', ".") }, "main.js");
     expect(await evaluate(program.code)).toEqual({ required: ["tls"], reported: ["/main.js"] });

@@ -51,8 +51,8 @@ async function succeeds(folder: string, ...words: string[]) {
   return ended;
 }
 
-describe("the keys of guests", () => {
-  it("name their kind, which a module's own setting of that name does not", () => {
+describe("the program and firmware keys", () => {
+  it("select the protocol kind, unless a module has its own setting of that name", () => {
     const module = gossipWith("parameters: {", 'parameters: { firmware: { type: "text", doc: "Its version." },');
     const folder = project({ "s.yaml": scenarioWith("{ from: ./gossip.ts, firmware: old }"), "gossip.ts": module });
     const kindIn = (at: string) => loadScenario(join(at, "s.yaml")).scenario.settings.protocols.mine.kind;
@@ -70,7 +70,7 @@ describe("the keys of guests", () => {
     );
   });
 
-  it("refuse a program for gateways where there is none", async () => {
+  it("refuse gatewayProgram in a network without gateways", async () => {
     const text = PROGRAM.replace("env:", "gatewayProgram: ./main.ts, env:").replace(/^sensor.*\n/m, "");
     const { code, stderr } = await calledIn(programProject({ "s.yaml": text }), "validate", "./s.yaml");
     expect([code, stderr]).toEqual([2, expect.stringContaining("protocols.mine.gatewayProgram")]);
@@ -88,7 +88,7 @@ describe("the keys of guests", () => {
     expect([code, stderr.includes("protocols.mine.program")], stderr).toEqual([expected, expected === 2]);
   });
 
-  it("count as code for pages", () => {
+  it("count as user code in browser pages", () => {
     const entries = ["{ program: a.ts }", "{ firmware: a.wasm }", "{ kind: mqtt }"];
     expect(entries.map((entry) => hasUserCode(scenarioWith(entry), []))).toEqual([true, true, false]);
   });
@@ -111,7 +111,7 @@ describe.each([
 });
 
 describe("a sweep of a program", () => {
-  it("varies its variables, repeats a cell, and simulates again when a package changes", async () => {
+  it("varies its environment variables, repeats a cell, and reruns when a package changes", async () => {
     const folder = programProject({ "s.yaml": `${PROGRAM}sweep: { protocols.mine.env.PAD: [0, 10] }\n` });
     const digests = async () => {
       await succeeds(folder, "sweep", "./s.yaml", "--seeds", "1", "--out", "./out");
@@ -127,7 +127,7 @@ describe("a sweep of a program", () => {
 });
 
 describe("an endless loop in a program", () => {
-  it("ends the command with its file and node", () => {
+  it("ends the command with an error that names file and node", () => {
     const main = 'import { isGateway } from "resonance-sim/node"; while (isGateway) await null;';
     const cwd = programProject({ "main.ts": main });
     const { code, stderr } = resonance(["run", "s.yaml"], { cwd, env: { RESONANCE_CALLBACK_LIMIT_S: "0.3" } });
@@ -135,14 +135,14 @@ describe("an endless loop in a program", () => {
   });
 });
 
-it("lets only the entry find that it is the main module", async () => {
-  const asks = (name) => `import { fileURLToPath } from "node:url";
+it("only the entry file is the main module", async () => {
+  const checkMain = (name) => `import { fileURLToPath } from "node:url";
     console.log("${name}", import.meta.main, process.argv[1] === fileURLToPath(import.meta.url));`;
   const folder = project({
     "s.yaml": `{ title: Main, duration: 1 min, nodes: { count: 2 }, topology: { kind: line },
       sensor: { kind: vibration, every: 10 s }, protocols: { mine: { program: ./main.mjs } } }`,
-    "main.mjs": `import "./other.mjs"; ${asks("main")}`,
-    "other.mjs": asks("other"),
+    "main.mjs": `import "./other.mjs"; ${checkMain("main")}`,
+    "other.mjs": checkMain("other"),
   });
   await succeeds(folder, "run", join(folder, "s.yaml"), "--out", join(folder, "out"));
   const log = readFileSync(join(folder, "out/log.txt"), "utf8");

@@ -28,7 +28,7 @@ const TABLE = [["time", "temp"], ...READINGS];
 const NEIGHBOURS = "node,neighbour,snr\nroof,a,9\na,roof,9\na,b,7\nb,a,7\n";
 
 describe("a packed file", () => {
-  it("is opened as the text that it holds, and known by its own bytes", () => {
+  it("is opened as its unpacked text, and hashed by its packed bytes", () => {
     const bytes = gzip(new TextEncoder().encode(LOG));
     const path = write("log.csv.gz", bytes);
     expect(openLog(path).slice(0, 1e6)).toBe(LOG);
@@ -36,7 +36,7 @@ describe("a packed file", () => {
     expect(readPackedTextSync(write("plain.csv", Buffer.from(LOG)))).toBeUndefined();
   });
 
-  it("has tables that are told apart, by name and by content", () => {
+  it("distinguishes its tables by name and by hash", () => {
     const path = write("two #1.xlsx", workbook({ May: TABLE, June: TABLE.slice(0, 30) }));
     expect(openLog(`${path}#May`).slice(0, 1e6)).toBe(LOG);
     const [may, june] = [readPackedTextSync(`${path}#May`), readPackedTextSync(`${path}#June`)];
@@ -46,7 +46,7 @@ describe("a packed file", () => {
     expect(readInputFile(`${path}.none#May`)).toEqual({ reason: "no such file or directory" });
   });
 
-  it("serves a scenario wherever that names a file", () => {
+  it("is accepted wherever a scenario names a file", () => {
     write("sensor.xlsx", workbook({ Log: TABLE, Notes: [["by hand"]] }));
     write("mesh.zip", archive({ "site/neighbours.csv": NEIGHBOURS, "photo.jpg": new Uint8Array([255, 216, 255, 0]) }));
     const scenario = `title: Packed files

@@ -10,12 +10,12 @@ async function shareWith(gossip: string, accelerator: string) {
   return JSON.parse(stdout).protocols.mine.metrics.acceleratorShare;
 }
 
-describe("a protocol of one's own", () => {
-  it("may name its accelerator", async () => {
+describe("a user protocol", () => {
+  it("can be given an accelerator", async () => {
     expect(await shareWith(GOSSIP, "{ kind: slim-llama, sleepCurrent: 1 mA }")).toBeGreaterThan(0);
   });
 
-  it("keeps a setting of its own by that name", async () => {
+  it("keeps its own setting named accelerator", async () => {
     const own = 'accelerator: { type: "integer", doc: "A factor.", default: 1 }, fanout: {';
     expect(await shareWith(gossipWith("fanout: {", own), "3")).toBeNull();
   });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { calledIn } from "../../../cli/call.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
+import { messages } from "../../../wording/commands.ts";
 import { GOSSIP, gossipWith, lineOf, projects, SCENARIO } from "./project.ts";
 
 const project = projects();
@@ -8,7 +9,7 @@ sweepHere();
 const runOf = (gossip: string, ...words: string[]) =>
   calledIn(project({ "gossip.ts": gossip }), "run", "./s.yaml", ...words);
 
-describe("an error in a module of one's own", () => {
+describe("an error in a user module", () => {
   it.each([
     ["const value = block", "const value = nix.x + block", "nix is not defined"],
     ["let lastSent: number", "let lastSent: : number", "Unexpected token"],
@@ -47,7 +48,7 @@ describe("an error in a module of one's own", () => {
     ["parameters: {", "trait: 1, parameters: {", "knows no trait"],
     ["onFrame(", "async onFrame(", "onFrame is async"],
     ["snapshot: ()", "scanSamples: () => -1, snapshot: ()", "has to return an index"],
-  ])("names the definition where no line is to blame: %s as %s", async (passage, instead, words) => {
+  ])("names the definition if no single line is the cause: %s as %s", async (passage, instead, words) => {
     const { stderr } = await runOf(gossipWith(passage, instead));
     expect(stderr).toMatch(new RegExp(`gossip\\.ts:${lineOf(GOSSIP, "export default")}\\b`));
     expect(stderr).toContain(words);
@@ -60,7 +61,7 @@ describe("an error in a module of one's own", () => {
     ["fanout: {", "from: {", "a setting from in gossip.ts, expected another name"],
     ["export default", "export const mine =", "gossip.ts without such a default export"],
     ["const value = block", 'throw "x"; const value = block', "It points to no line in your code (gossip"],
-  ])("is never called internal: %s as %s", async (passage, instead, words) => {
+  ])("is never reported as an internal error: %s as %s", async (passage, instead, words) => {
     const { code, stderr } = await runOf(gossipWith(passage, instead));
     expect(stderr).toContain(words);
     expect(code).toBe(2);
@@ -75,7 +76,7 @@ describe("an error in a module of one's own", () => {
   });
 });
 
-describe("a module of one's own", () => {
+describe("a user module", () => {
   it.each([
     ["an enum", "export default", "enum A { b }; export default"],
     ["a namespace", "export default", "namespace N { export const a = 1; }; N.a; export default"],
@@ -92,14 +93,14 @@ describe("a module of one's own", () => {
   });
 });
 
-describe("the settings of a protocol of one's own", () => {
+describe("the settings of a user protocol", () => {
   it.each([
     ["fanout: 1", "fanout: 0", "s.yaml:8:51 protocols.mine.fanout: found 0, expected a whole number of at least 1."],
     ["fanout: 1", "fanot: 1", "id you mean fanout?"],
     ["./gossip.ts", "./gosip.ts", "expected a readable module"],
     ["./gossip.ts", "gossip", "expected the path of a module"],
     ["{ count: 4 }", "{ count: 4, board: ./gossip.ts }", "found a module with a protocol, expected one with a board"],
-  ])("are checked by its description: %s as %s", async (passage, instead, words) => {
+  ])("are validated against its parameters: %s as %s", async (passage, instead, words) => {
     const { stderr } = await calledIn(
       project({ "s.yaml": SCENARIO.replace(passage, instead) }),
       "validate",
@@ -109,34 +110,35 @@ describe("the settings of a protocol of one's own", () => {
   });
 });
 
-describe("code that does not repeat", () => {
+describe("nondeterministic code", () => {
   const sometimes = (condition: string) => gossipWith("lastSent = value;", `if (${condition}) return;`);
 
-  it.each(["run", "sweep"])("is caught by %s, with the line that draws", async (command) => {
+  it.each(["run", "sweep"])("is detected by %s, with the line that calls Math.random", async (command) => {
     const gossip = sometimes("Math.random() < 0.5");
     const { stderr } = await calledIn(project({ "gossip.ts": gossip }), command, "./s.yaml");
     expect(stderr).toMatch(/two digests \([0-9a-f]{16}, [0-9a-f]{16}\) in two runs/);
     expect(stderr).toContain(`gossip.ts:${lineOf(gossip, "Math.random")} calls Math.random()`);
   });
 
-  it("is caught where it keeps something between runs, and shows that late only", async () => {
+  it("is detected if state kept between runs has an effect only late in the run", async () => {
     const { code, stderr } = await runOf(`let late = 0;\n${sometimes("block.firstOrdinal === 27 && ++late > 4")}`);
-    expect(stderr).toContain("keep all state inside node()");
+    expect(messages.find(stderr, "stateOutsideNode")).toBeDefined();
     expect(code).toBe(2);
   });
 
-  it("gets a warning where it reads a clock and two runs agree", async () => {
+  it("gets a warning if it reads the wall clock, even when two runs agree", async () => {
     const { code, stdout } = await runOf(sometimes("Date.now() < 0"), "--json");
-    expect(JSON.parse(stdout).warnings.join()).toContain("calls Date.now(): if this affects the simulation");
+    expect(messages.find(JSON.parse(stdout).warnings, "clockRead")).toEqual({ call: "Date.now()" });
     expect(code).toBe(0);
   });
 
-  it("gets a warning where a variable outlives a run", async () => {
+  it("gets a warning if a variable outlives a run", async () => {
     const { stdout } = await runOf(`let first: number;\n${sometimes("(first ??= host.random()) < 0")}`, "--json");
-    expect(JSON.parse(stdout).warnings.join()).toContain("gossip.ts:1 keeps first from run to run");
+    const warning = messages.find(JSON.parse(stdout).warnings, "stateAcrossRuns");
+    expect(warning).toEqual({ place: expect.stringMatching(/gossip\.ts:1$/), variable: "first" });
   });
 
-  it("has a twin that repeats", async () => {
+  it("is not reported for host.random()", async () => {
     const { code, stdout } = await runOf(sometimes("host.random() < 0.5"), "--json");
     expect([code, JSON.parse(stdout).warnings]).toEqual([0, []]);
   });
@@ -147,7 +149,7 @@ it("warns of readings that arrive without having been published", async () => {
   expect(JSON.parse(stdout).warnings.join()).toMatch(/^mine: .* --check gives details/);
 });
 
-it("warns where nothing is delivered", async () => {
+it("warns if nothing is delivered", async () => {
   const { stdout } = await runOf(gossipWith("host.deliver(", "void ("), "--json");
   expect(JSON.parse(stdout).warnings.join()).toContain("call host.deliver");
 });

@@ -34,7 +34,7 @@ describe("resonance new", () => {
     const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
     const { status, stdout } = node(join(root, "node_modules/typescript/bin/tsc"));
     expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
-    // Shorter worlds.
+    // Shortens the runs.
     const scenario = join(cwd, "my-gossip.yaml");
     writeFileSync(scenario, readFileSync(scenario, "utf8").replace("duration: 1 h", "duration: 1 min"));
     const program = node("program.ts");
@@ -49,7 +49,7 @@ describe("resonance new", () => {
     ["best < 256", "best < 256", []],
     ["best < 256", "best < 1", [["always", "the draw fits a byte"]]],
     ["Math.max(best, frame[0]!)", "best", [["eventually", "all agree"]]],
-  ])("has a manual whose assertions --check evaluates: %s as %s", async (passage, instead, expected) => {
+  ])("runs the manual's assertions under --check: %s as %s", async (passage, instead, expected) => {
     const scenario = SCENARIO.replace(", delta: 2 Hz, fanout: 1", "").replace(/ {2}deadband.*\n/, "");
     const folder = project({ "gossip.ts": ASSERTING.replace(passage, instead), "s.yaml": scenario });
     const { code, stdout } = await calledIn(folder, "run", "./s.yaml", "--json", "--check");
@@ -58,7 +58,7 @@ describe("resonance new", () => {
     expect([code, sometimes["a larger draw arrives"] > 0]).toEqual([expected.length, true]);
   });
 
-  it("has a manual whose protocol delivers what send-all does", async () => {
+  it("runs the manual's protocol, which delivers as much as send-all", async () => {
     const folder = project({
       "gossip.ts": MODULE!,
       "s.yaml": `${SCENARIO.replace("delta: 2 Hz, fanout: 1", "copies: 1")}  send-all: { route: tree }\n`,

@@ -40,13 +40,13 @@ protocols: { mine: { from: ./sender.ts } }`,
   return starts;
 }
 
-it("listens before it talks after a uniform back-off", () => {
+it("draws its listen-before-talk back-off uniformly", () => {
   const starts = startsUs("listenBeforeTalk: { backoffUs: [2000, 9000], listenUs: 50, attempts: 1 }");
   const backoffsUs = starts.map((us) => (us % PERIOD_US) - 50 - TURNAROUND_US);
   expectUniform(backoffsUs, 2000, 9000);
 });
 
-it("retransmits a uniform back-off after the ACK was due", () => {
+it("retransmits after a uniform back-off from the ACK timeout", () => {
   const starts = startsUs("acknowledgements: { retries: 2, backoffUs: [3000, 8000] }", "channel.loss=40 %");
   // The frame, the receiver's turnaround, its ACK, 1 µs until the timeout, and the sender's turnaround.
   const fixedUs = 2 * (AIRTIME_US + TURNAROUND_US) + 1;

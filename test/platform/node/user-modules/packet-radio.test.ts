@@ -29,7 +29,7 @@ export default defineProtocol({ summary: "Sends.", facts: { sent: "", got: "", a
     };
   } });`;
 
-/** All nodes are equally far from the gateway, so that no frame captures it. */
+/** All nodes are equally far from the gateway, so there is no capture effect. */
 function metricsOf(members: string, ...set: string[]) {
   const folder = project({
     "radio.ts": radioWith(members),
@@ -58,27 +58,27 @@ describe("many senders", () => {
   };
 
   // 4,000 frames, mostly lost in pairs: the share has a standard deviation of about 0.01.
-  it.each([0.1, 0.5, 1])("that send at once get G·e^(−2G) through, as in pure ALOHA, at G = %s", (load) => {
+  it.each([0.1, 0.5, 1])("without carrier sense have the throughput G·e^(−2G) of pure ALOHA, at G = %s", (load) => {
     expect(Math.abs(shareAt(load) - Math.exp((-2 * load * (NODES - 1)) / NODES))).toBeLessThan(0.025);
   });
 
-  it("that listen first collide only within a turnaround", () => {
+  it("with listen-before-talk collide only within the turnaround time", () => {
     const share = shareAt(0.5, "listenBeforeTalk: { backoffUs: [0, 20000], listenUs: 50, attempts: 20 }");
-    // A look comes about once a ms, and another within 100 µs of it either way spoils the frame.
+    // There is about one CCA per ms, and another within ±100 µs causes a collision.
     expect(share).toBeGreaterThan(0.8);
     expect(share).toBeLessThan(0.95);
   });
 });
 
 describe("one leaf", () => {
-  // Above the radio's sleep, in mA and ms.
+  // Charge above the radio's sleep current, in mA × ms.
   const [wake, send, listen] = [2 * 0.999, 1 * 19.999, 9.999];
   it.each([
     ["", "0 s", wake + 0.1 * listen + send],
     ["", "3 ms", wake + 3.1 * listen + send],
     [ACKNOWLEDGED, "0 s", wake + (0.1 + 0.1 + 0.36) * listen + send],
     ["listenBeforeTalk: { backoffUs: [400, 400], listenUs: 50, attempts: 1 }", "0 s", wake + 0.55 * listen + send],
-  ])("draws for a message what is counted by hand: %s, lingering %s", (members, linger, microC) => {
+  ])("draws the hand-calculated charge per message: %s, linger %s", (members, linger, microC) => {
     const { energyJ, facts } = metricsOf(members, `radio.linger=${linger}`, "duration=1.019 s");
     const asleepC = 1.019 * (3.16e-6 + 1e-6);
     expect((1e6 * (energyJ! / 3 - asleepC)) / facts.sent!).toBeCloseTo(microC, 6);
@@ -90,12 +90,12 @@ describe("one leaf", () => {
     return `nodes.placement.radius=${10 ** ((-receivedDbm - firstDb) / 30)} m`;
   };
 
-  it("reaches as far as the sensitivity, and no farther", () => {
+  it("is in range down to the sensitivity, and no farther", () => {
     expect(metricsOf("", radiusFor(-89.98)).share).toBe(1);
     expect(() => metricsOf("", radiusFor(-90.02))).toThrow("out of reach");
   });
 
-  it("loses frames as its bit errors say", () => {
+  it("loses frames at the rate that its BER implies", () => {
     const errors =
       "sensitivityDbm: undefined, bitErrors: { noiseDbm: -100, rateAt: (db) => exp(-pow(10, db / 10) / 2) / 2 }";
     // A frame lasts as long as 200 bits, its preamble among them.
@@ -103,13 +103,13 @@ describe("one leaf", () => {
     expect(Math.abs(metricsOf(errors, radiusFor(-89)).share - expected)).toBeLessThan(0.035);
   });
 
-  it("repeats what is lost, and what is not acknowledged, which arrives once", () => {
+  it("retransmits lost and unacknowledged frames, and delivers each once", () => {
     const { share, facts } = metricsOf(ACKNOWLEDGED, "channel.loss=40 %");
     expect(Math.abs(share - (1 - 0.4 ** 3))).toBeLessThan(0.025);
     expect(Math.abs(facts.lost! / facts.sent! - (1 - 0.6 ** 2) ** 3)).toBeLessThan(0.04);
   });
 
-  it("drops what its queue has no room for", () => {
+  it("drops frames when its queue is full", () => {
     const { share, losses } = metricsOf("", "protocols.mine.gapUs=550", "duration=1 s", "radio.queue=8");
     expect([share, losses["queue-full"]! > 800]).toEqual([expect.closeTo(0.5, 1), true]);
   });
@@ -132,7 +132,7 @@ encoder: { kind: level-hdc, range: [10 Hz, 90 Hz] }`,
       expect([name, violations, metrics.deliveryRatio! > 0.9]).toEqual([name, [], true]);
   });
 
-  it("breaks no rule where nodes fail, are jammed, babble and run out of charge", () => {
+  it("violates no invariant under outages, jamming, babbling and empty batteries", () => {
     const faults = `faults=[{ who: relays, every: 1 min, for: 5 s }, { kind: jammed, who: gateways, at: 1 min, for: 20 s },
       { kind: babbling, who: [node-1], at: 2 min, for: 2 s }]`;
     const results = resultsWith(faults, "battery={ kind: linear, capacity: 0.002 mAh }");

@@ -7,6 +7,7 @@ import { loadScenario, run } from "../../../../src/index.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
 import { read, root } from "../../../house/project.ts";
+import { messages } from "../../../wording/commands.ts";
 import { projects } from "./project.ts";
 
 const project = projects();
@@ -56,7 +57,7 @@ describe("the example", () => {
     expect((await calledIn(example(family), "list", `./my-${family}.ts`)).stdout).toContain(summary);
   });
 
-  // Two scenarios have all parts between them: a folder's page takes longer than its run.
+  // Two scenarios cover all parts, because rendering a folder's page takes longer than its run.
   it.each([
     ["radio: ./radio.ts", "placement: ./placement.ts, board: ./board.ts, accelerator: ./accelerator.ts"],
     ["topology: ./topology.ts", "gateways: 1"],
@@ -100,7 +101,7 @@ describe("the example", () => {
   });
 });
 
-it("the entry gives programs all that it gives the compiler", async () => {
+it("the JavaScript entry point exports every name of the TypeScript one", async () => {
   const names = Object.keys(await import("../../../../src/models.ts"));
   expect(names.filter((name) => !new RegExp(`[{,] ${name}[, ]`).test(read("src/models.mjs")))).toEqual([]);
 });
@@ -115,7 +116,7 @@ it.each(["board", "battery", "accelerator"])("a group can have its own %s", (fam
   expect(new Set(["", "[node-1]", "leaves"].map(figuresOf)).size).toBe(3);
 });
 
-it("a sweep takes settings of parts, and parts as its values; its page runs no code", () => {
+it("a sweep varies user models and their settings, and its page runs no user code", () => {
   const cwd = example("radio", "", "", { "b.ts": read("scenarios/own/my-board.ts") });
   const set = ["nodes.board=./b.ts,nrf52840", "radio.rate=250 kbit/s,1 Mbit/s"].flatMap((one) => ["--set", one]);
   const words = ["sweep", "s.yaml", ...set, "--seeds", "1", "--workers", "1", "--out", "out", "--json"];
@@ -123,7 +124,7 @@ it("a sweep takes settings of parts, and parts as its values; its page runs no c
   expect(stderr).not.toContain("expected");
   const { arms } = JSON.parse(stdout).study;
   expect(new Set(arms.map(({ worlds }) => worlds[0].energyJ)).size).toBe(4);
-  expect(readFileSync(join(cwd, "out/report.html"), "utf8")).toContain("pages do not run");
+  expect(messages.find(readFileSync(join(cwd, "out/report.html"), "utf8"), "pageRunsNoCode")).toBeDefined();
 });
 
 it.each([

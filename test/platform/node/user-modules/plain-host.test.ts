@@ -11,7 +11,7 @@ it("a fake host without uptime and assertions compiles, and so does a protocol t
   expect(spawnSync(process.execPath, words, { cwd: root, encoding: "utf8" })).toMatchObject({ stdout: "", status: 0 });
 }, 60_000);
 
-it("such a protocol runs on it, with an uptime from its creation that wraps", () => {
+it("such a protocol runs on the fake host, with an uptime that starts at its creation and wraps", () => {
   let nowUs = 5e12;
   const node = asserting.build({}, { nodes: 1 }).create(plainHost(() => nowUs));
   for (const stepMs of [1500, 2 ** 32]) {

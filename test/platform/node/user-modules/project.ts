@@ -1,4 +1,4 @@
-/** Folders with a protocol of one's own, for tests. A thread loads a module once, so each variant gets a folder of its own. */
+/** Temporary projects with a user protocol. A thread loads a module only once, so each variant gets its own folder. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

@@ -26,12 +26,12 @@ export default defineProtocol({ summary: "A test.", node: (host) => ({ ${callbac
     ...files,
   });
 
-describe("code that stops its thread", () => {
+describe("code that blocks or exits its thread", () => {
   it.each([
     ["run", "for (;;);", "has not returned"],
     ["sweep", "for (;;);", "has not returned"],
     ["run", "process.exit(0);", "ended its thread"],
-  ])("ends %s with module, callback and node: %s", (command, code, cause) => {
+  ])("ends %s with an error that names module, callback and node: %s", (command, code, cause) => {
     const cwd = withCallbacks(`start() { if (host.isGateway) ${code} }`);
     const ended = resonance([command, "s.yaml"], { cwd, env: { RESONANCE_CALLBACK_LIMIT_S: "0.3" } });
     expect(ended.stderr).toContain(`mine.ts: start() of gateway ${cause}`);

@@ -50,7 +50,7 @@ describe.skipIf(!hasClang)(titled("event-driven firmware"), () => {
     expect(violations).toEqual([]);
   });
 
-  it("sends and receives, with outcomes after the handler, and asserts", () => {
+  it("sends and receives, reports send outcomes after the handler returns, and evaluates assertions", () => {
     const { log, violations, sometimes } = withCase(1);
     expect(log("gateway")).toEqual(["length 5", "hel 0", "then 0"]);
     expect(log("node-1")[0]).toBe("neighbours end -2");
@@ -79,7 +79,7 @@ describe.skipIf(!hasClang)(titled("event-driven firmware"), () => {
 
   it("counts the frames that it leaves unread", () => expect(withCase(5).metrics.facts["inbox-full"]).toBe(3));
 
-  it("draws by seed and node", () => {
+  it("draws random numbers that depend on seed and node", () => {
     const [one, same, other] = ["a", "a", "b"].map((seed) => withCase(6, { seed }).log);
     expect(one("node-1")).toEqual(same("node-1"));
     expect(new Set([one("node-1"), one("node-2"), other("node-1")].map(String)).size).toBe(3);
@@ -134,12 +134,12 @@ describe.skipIf(!hasBinaryen)(titled("a sketch that blocks", hasBinaryen), () =>
   it.each([
     ["lost", 0],
     ["kept", 1],
-  ])("starts over after an outage in delay(), with memory %s", (memory, interrupts) => {
+  ])("restarts after an outage in delay(), with memory %s", (memory, interrupts) => {
     const { log, crashes } = withCase(0, { sensor: { kind: "none" }, ...outage(memory) });
     expect([log("node-1")[2], crashes]).toEqual([`1250 6 ${interrupts + 1}`, undefined]);
   });
 
-  it("polls", () => {
+  it("calls loop() at the poll interval", () => {
     const { log } = simulate("sketch", { env: { CASE: 3 }, poll: "100 ms" }, { sensor: { kind: "none" } });
     expect(log("node-1")).toEqual(["650"]);
   });
@@ -150,7 +150,7 @@ describe.skipIf(!hasBinaryen)(titled("a sketch that blocks", hasBinaryen), () =>
     [4, /budget/],
   ])("crashes in case %i", (number, reason) => expect(withCase(number).crashes[0].reason).toMatch(reason));
 
-  it("goes on alike from a copy of its memory, but not with other firmware", () => {
+  it("continues identically from a fork of its memory, but refuses other firmware", () => {
     const load = (name, settings) => loadScenario(scenarioFor(name, settings), { directory: folder });
     const { scenario, text } = load("sketch");
     const logWith = (...later) => {

@@ -39,7 +39,7 @@ function traps(call) {
 }
 
 describe("instrumented code", () => {
-  // do n--; while (n): five instructions a pass, and one each for loop and the two ends.
+  // do n--; while (n): five instructions per pass, plus one each for `loop` and the two `end`s.
   const countdown = assemble([3, 0x40, 0x20, 0, 0x41, 1, 0x6b, 0x22, 0, 0x0d, 0, 0x0b]);
 
   it.each([1, 7, 1000])("counts the instructions of %i passes, and traps with one too few", (passes) => {
@@ -69,7 +69,7 @@ describe("instrumented code", () => {
     expect([900, 901, -1].map((length) => traps(() => setup(length)))).toEqual([false, true, true]);
   });
 
-  it("cannot grow its memory, and shows that it has a heap", () => {
+  it("cannot grow its memory, and exports a marker if it has a heap", () => {
     const growing = start(assemble([0x20, 0, 0x40, 0, 0x1a]));
     growing.setup(1);
     expect([growing.memory.buffer.byteLength, "#heap" in growing, "#heap" in start(countdown)]).toEqual([
@@ -92,7 +92,7 @@ describe("firmware is refused", () => {
     ["with data outside its memory", assemble([], { after: section(11, [0, 0x41, 0x7f, 0x0b, 1, 1]) }), "data"],
   ])("%s", (_, bytes, word) => expect(checkFirmware(bytes).found).toContain(word));
 
-  it("or accepted, whichever byte is damaged", () => {
+  it("or accepted, with a well-formed reason for any corrupted byte", () => {
     const sound = assemble([0x20, 0, 0x41, 1, 0x3a, 0, 8], { imported: "timer_stop" });
     expect(checkFirmware(sound)).toBeUndefined();
     const damage = fc.property(fc.nat(sound.length - 1), fc.nat(255), (at, byte) => {

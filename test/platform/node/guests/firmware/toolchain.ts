@@ -13,9 +13,9 @@ export const hasClang =
   existsSync(clangFile("-print-file-name=libc.a"));
 export const hasBinaryen = hasClang && output("wasm-opt", "--version") !== "";
 
-/** A suite's title, which says why it is skipped. */
-export const titled = (title: string, isThere = hasClang) =>
-  isThere ? title : `${title} (skipped: install the packages named in scenarios/firmware/Makefile)`;
+/** A suite's title, with the reason if the suite is skipped. */
+export const titled = (title: string, isAvailable = hasClang) =>
+  isAvailable ? title : `${title} (skipped: install the packages named in scenarios/firmware/Makefile)`;
 
 /** Creates the project, changes its C source, and returns the path of its firmware. */
 export function build(folder: string, change: (example: string) => string, ...variables: string[]): string {

@@ -1,4 +1,4 @@
-/** What an existing program meets when it is first simulated. */
+/** Warnings and behaviour that an existing program meets when it is first simulated. */
 import { describe, expect, it } from "vitest";
 import { runCode } from "./run-code.ts";
 
@@ -16,7 +16,7 @@ describe("a program's warnings", () => {
     return world.guests.warnings("mine");
   };
 
-  it("are absent if all is in place, even if the server starts late", () => expect(warningsOf({})).toEqual([]));
+  it("are absent for a correct setup, even if the server starts late", () => expect(warningsOf({})).toEqual([]));
 
   it.each([
     [{ port: 1884 }, "1884"],
@@ -27,7 +27,7 @@ describe("a program's warnings", () => {
   });
 });
 
-it("stamps events on virtual time, and leaves those outside a program alone", () => {
+it("timestamps events in virtual time, but not those outside a program", () => {
   const { lines } = runCode(`let event;
     setTimeout(() => { event = new (class extends Event {})("x"); }, 1000);
     AbortSignal.timeout(2000).onabort = (abort) => log(event.timeStamp, abort.timeStamp, abort instanceof Event);`);

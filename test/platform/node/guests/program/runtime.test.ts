@@ -36,7 +36,7 @@ describe("the event loop", () => {
   });
 });
 
-describe("nothing escapes", () => {
+describe("a program has no access", () => {
   const WASM = "Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0)";
   /** Awaited expressions, and the ms that each takes. */
   const CASES = [
@@ -67,7 +67,7 @@ describe("nothing escapes", () => {
     expect(lines.map((ms, i) => [CASES[i][0], Number(ms)])).toEqual(CASES);
   });
 
-  it("but a promise of the real process would (broken twin)", () => {
+  it("except through a promise of the host process (broken twin)", () => {
     expect(runCode(`await Buffer.from.constructor("return Promise.resolve()")(); log("done")`).lines).toEqual([]);
   });
 
@@ -121,7 +121,7 @@ describe("nothing escapes", () => {
     expect(Object.values(runCode({ "*": code }, { env: { A: "a" } }).logs)).toEqual(Array(4).fill(["1 a! undefined"]));
   });
 
-  it("through modules, which are refused when they are used", () => {
+  it("to unsupported modules, which throw when they are used", () => {
     const calls = [
       `require("tls").connect()`,
       `require("fs").promises.readFile()`,
@@ -205,7 +205,7 @@ describe("a crash", () => {
     expect(lines.filter((line) => line.startsWith("boot"))).toEqual([1, 2, 3].map((n) => `boot ${n} undefined`));
   });
 
-  it("ends a loop of immediates, but process.exit(0) is none", () => {
+  it("ends an endless loop of immediates, whereas process.exit(0) is not a crash", () => {
     const { crashes, logs } = runCode(
       {
         "node-1": `(function again() { setImmediate(again); })()`,
@@ -237,7 +237,7 @@ it("the timestamps of samples advance when the clock is set back, unlike Date.no
   expect([lines.length >= 4, advances(0), advances(1)]).toEqual([true, true, false]);
 });
 
-it("a stateless package is evaluated once in a world, and other files are left alone", () => {
+it("a stateless package is evaluated once per simulation, and other files are not shared", () => {
   const file = (name) => createRequire(import.meta.url).resolve(name);
   const wrapped = shareModule(file("mqtt-packet"), `log("evaluated"); module.exports = sim.name`);
   const { logs } = runCode({ "*": `const module = {}; ${wrapped} log(module.exports)` });

@@ -16,7 +16,7 @@ const converse = (at, server, client, options) =>
   );
 
 describe.each(["node-3", "node-1"])("a stream to %s", (at) => {
-  it("carries more than its buffer in order, and an answer after a half-close", () => {
+  it("carries more than its buffer in order, and a reply after a half-close", () => {
     const { lines, crashes } = converse(
       at,
       `net.createServer({ allowHalfOpen: true }, (socket) => {
@@ -54,7 +54,7 @@ it("an outage that keeps the memory resets streams and keeps ports", () => {
   expect(lines).toEqual(["connect", "ECONNRESET", "close", "connect"]);
 });
 
-it("names mean nodes, and all others the gateway", () => {
+it("DNS resolves node names to their nodes, and all other names to the gateway", () => {
   const { lines } = runCode(`log(sim.address, sim.gateway, ...sim.neighbours());
     for (const name of ["node-3", "10.0.0.3", "localhost", "127.0.0.1", "broker.example"]) require("dns").lookup(name, (_, ip) => log(ip));`);
   expect(lines).toEqual(["10.0.0.2 10.0.0.1 10.0.0.1", "10.0.0.4", "10.0.0.3", ...Array(3).fill("10.0.0.1")]);

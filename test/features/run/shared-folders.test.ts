@@ -1,4 +1,4 @@
-/** Folders that people pass on tell nothing of the machine that wrote them, and open where they and their files are moved to. */
+/** Shared result folders contain no local paths, and still open after they and their input files are moved. */
 import {
   mkdirSync,
   mkdtempSync,
@@ -20,7 +20,7 @@ sweepHere();
 const base = mkdtempSync(join(tmpdir(), "resonance-secret-user-"));
 afterAll(() => rmSync(base, { recursive: true }));
 
-/** A project: a scenario, its log, and a folder for results. The log may be too long to be copied. */
+/** Creates a project with a scenario and its log. `remarkBytes` can make the log too large to be copied. */
 function project(name: string, remarkBytes = 0) {
   const folder = join(base, name);
   mkdirSync(join(folder, "data"), { recursive: true });
@@ -44,8 +44,8 @@ protocols: { send-all: , deadband: { delta: 2 °F } }
   return folder;
 }
 
-/** Files in a folder that hold the name of the place in which it was written. */
-function telling(folder: string): readonly string[] {
+/** The files in a folder that contain the local path where it was written. */
+function filesWithLocalPath(folder: string): readonly string[] {
   return readdirSync(folder, { recursive: true })
     .map(String)
     .filter(
@@ -53,17 +53,17 @@ function telling(folder: string): readonly string[] {
     );
 }
 
-describe("a folder that is passed on", () => {
+describe("a shared result folder", () => {
   it.each([
     ["with a copy of its log", 0],
     ["whose log is too long to be copied", 5_000_001],
-  ])("tells no place of a run, and repeats it elsewhere: %s", async (_, remark) => {
+  ])("of a run has no local path, and is replayed after a move: %s", async (_, remark) => {
     const folder = project(`run-${remark}`, remark);
     const out = join(folder, "out");
     const log = join(folder, "data/log.csv");
     const words = ["run", join(folder, "log.yaml"), "--set", `sensor.file=${log}`, "--save-at", "1 min", "--out", out];
     expect(await called(...words)).toMatchObject({ code: 0 });
-    expect(telling(out)).toEqual([]);
+    expect(filesWithLocalPath(out)).toEqual([]);
     const moved = join(base, `moved-${remark}`);
     renameSync(folder, moved);
     const again = await called("replay", join(moved, "out"), "--verify");
@@ -71,20 +71,20 @@ describe("a folder that is passed on", () => {
     expect((await called("resume", join(moved, "out"), "--fresh")).code).toBe(0);
   });
 
-  it("tells no place of a sweep, which goes on elsewhere without simulating anything twice", async () => {
+  it("of a sweep has no local path, and is continued after a move without repeating simulations", async () => {
     const folder = project("sweep");
     const sweep = (at: string, seeds: string) => {
       const file = `sensor.file=${join(at, "data/log.csv")}`;
       return called("sweep", join(at, "log.yaml"), "--set", file, "--seeds", seeds, "--out", join(at, "out"));
     };
     expect((await sweep(folder, "2")).code).toBe(0);
-    expect(telling(join(folder, "out"))).toEqual([]);
+    expect(filesWithLocalPath(join(folder, "out"))).toEqual([]);
     const moved = join(base, "moved-sweep");
     renameSync(folder, moved);
     const { code, stderr } = await sweep(moved, "3");
     expect([code, stderr]).toEqual([0, expect.not.stringMatching(/changed|Failed/)]);
     expect((await called("report", join(moved, "out"))).code).toBe(0);
-    expect(telling(join(moved, "out"))).toEqual([]);
+    expect(filesWithLocalPath(join(moved, "out"))).toEqual([]);
     const study = await loadStoredStudy(join(moved, "out"));
     expect(await locateOriginalScenario(join(moved, "out"), study)).toBe(join(moved, "log.yaml"));
     writeFileSync(join(moved, "data/log.csv"), "time,value\n2024-03-04 00:00:00,1\n2024-03-04 00:01:00,2\n");

@@ -15,7 +15,7 @@ audience: sink
 protocols: ${protocols}`).settings.protocols,
   );
 
-describe("protocols that differ in silence alone", () => {
+describe("pairs of protocols that differ only in suppression", () => {
   it("are found by their settings, whatever their names and kinds", () => {
     expect(pairsIn("{ a: { kind: mqtt-sn }, b: { kind: mqtt-sn, delta: 6 Hz } }")).toEqual([
       { everyReading: "a", changes: "b" },
@@ -28,7 +28,7 @@ describe("protocols that differ in silence alone", () => {
     ]);
   });
 
-  it("are none where anything else differs, or none is silent", () => {
+  it("are not found if another setting differs, or if both use suppression", () => {
     expect(pairsIn("{ a: { kind: mqtt-sn }, b: { kind: mqtt-sn, delta: 6 Hz, payload: compact } }")).toEqual([]);
     expect(pairsIn("{ mqtt-sn: , coap: { delta: 6 Hz } }")).toEqual([]);
     expect(pairsIn("{ a: { kind: mqtt-sn, delta: 3 Hz }, b: { kind: mqtt-sn, delta: 6 Hz } }")).toEqual([]);

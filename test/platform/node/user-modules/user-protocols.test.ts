@@ -6,13 +6,14 @@ import { scanModule } from "../../../../src/platform/node/user-modules/load-modu
 import { defineProtocol } from "../../../../src/protocol.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
+import { messages } from "../../../wording/commands.ts";
 import { GOSSIP, gossipWith, projects, SCENARIO } from "./project.ts";
 
 const project = projects();
 const digestIn = ({ stdout }: { stdout: string }) => JSON.parse(stdout).protocols.mine.digest as string;
 const FOUR = SCENARIO.replace(/ {2}mine:.*\n/, "");
 
-/** The module takes a number from each of two files of one name, as TypeScript projects write it. */
+/** A module that imports a number from each of two files with the same name, in TypeScript's import styles. */
 const split = (a: number) => ({
   "package.json": '{ "type": "commonjs" }',
   "s.yaml": SCENARIO.replace("./gossip.ts", "./src/gossip.ts"),
@@ -21,8 +22,8 @@ const split = (a: number) => ({
   "n.ts": "export const b: number = 2;",
 });
 
-describe("a run with a protocol of one's own", () => {
-  it("is kept with all its code, and replays elsewhere", async () => {
+describe("a run with a user protocol", () => {
+  it("is stored with all its code, and replays elsewhere", async () => {
     const folder = project(split(1));
     const first = await calledIn(
       folder,
@@ -45,29 +46,30 @@ describe("a run with a protocol of one's own", () => {
     expect(readdirSync(join(elsewhere, "out/trace")).join()).toContain("mine");
   });
 
-  it("can be compared with one of its changed code", async () => {
+  it("differs under diff from a run with changed code", async () => {
     const [before, after] = [project(split(1)), project(split(0))];
     for (const folder of [before, after]) await calledIn(folder, "run", "./s.yaml", "--out", "./out");
-    const { stdout, stderr } = await calledIn(before, "diff", "./out", join(after, "out"));
-    expect(stdout + stderr).toMatch(/mine/);
-    expect(stdout + stderr).not.toMatch(/expected/);
+    const { code, stdout } = await calledIn(before, "diff", "./out", join(after, "out"), "--json");
+    const differs = JSON.parse(stdout).comparisons.map(({ first }) => first !== null);
+    // The protocols are `mine` and `deadband`.
+    expect([code, differs]).toEqual([1, [true, false]]);
   });
 
-  it("does not go on from a checkpoint with other settings where nodes would forget", async () => {
+  it("cannot be forked with other settings unless its nodes have snapshot and restore", async () => {
     const folder = project({ "gossip.ts": gossipWith("restore(state)", "other(state)") });
     await calledIn(folder, "run", "./s.yaml", "--out", "./out", "--save-at", "2 min");
     const { stderr } = await calledIn(folder, "resume", "./out", "--set", "protocols.mine.ttl=0");
     expect(stderr).toContain("a node needs snapshot() and restore(state)");
   });
 
-  it("cannot change its rivals' neighbours", () => {
+  it("cannot change the neighbour lists of other protocols", () => {
     const rivalBeside = (gossip: string) =>
       run(loadScenario(join(project({ "gossip.ts": gossip }), "s.yaml"), { set: ["audience=all"] })).result.protocols
         .deadband!.digest;
     expect(rivalBeside(gossipWith("lastSent = value;", "host.neighbours().pop();"))).toBe(rivalBeside(GOSSIP));
   });
 
-  it("runs each of two modules with one name and text", () => {
+  it("keeps two modules with the same name and text apart", () => {
     const gossip = gossipWith("<= delta", '<= (import.meta.dirname.endsWith("x") ? 0 : 99)');
     const text = `${FOUR}  x: { from: x/g.ts, delta: 1 Hz }\n  y: { from: y/g.ts, delta: 1 Hz }\n`;
     const folder = project({ "s.yaml": text, "x/g.ts": gossip, "y/g.ts": gossip });
@@ -85,20 +87,21 @@ describe("a run with a protocol of one's own", () => {
   });
 });
 
-describe("a sweep with a protocol of one's own", () => {
-  it("simulates it again after a file that it imports has changed, and only it; its page runs no code", async () => {
+describe("a sweep with a user protocol", () => {
+  it("reruns only that protocol after a file that it imports has changed, and its page runs no user code", async () => {
     const cwd = project(split(1));
     const mark = `import { writeFileSync } from "node:fs"; writeFileSync("ran", "");\n`;
     const words = ["sweep", "./s.yaml", "--seeds", "2", "--workers", "1", "--out", "./out"];
     expect((await calledIn(cwd, ...words)).stdout).toContain("mine");
     writeFileSync(join(cwd, "n.ts"), `${mark}export const b = 3;`);
     // Only a new process loads the changed module.
-    expect(resonance(words, { cwd }).stderr).toContain("2 of 4 results still apply");
+    expect(messages.find(resonance(words, { cwd }).stderr, "resultsReused")).toEqual({ reused: "2", total: "4" });
     rmSync(join(cwd, "ran"));
     expect(resonance(["report", "out"], { cwd }).code).toBe(0);
     expect(existsSync(join(cwd, "ran"))).toBe(false);
     const page = readFileSync(join(cwd, "out/report.html"), "utf8");
-    expect([page.includes("pages do not run"), page.includes("newestMs")]).toEqual([true, false]);
+    expect(messages.find(page, "pageRunsNoCode")).toBeDefined();
+    expect([GOSSIP.includes("newestMs"), page.includes("newestMs")]).toEqual([true, false]);
   });
 
   it.each([
@@ -106,7 +109,7 @@ describe("a sweep with a protocol of one's own", () => {
     ['require("./n");', "n.json"],
     [`import "./bob's/n.ts";`, "bob's/n.ts"],
     ['import "linked";', "linked/n.js"],
-  ])("is kept under what %s loads", (text, file) => {
+  ])("has a cache key that covers the file loaded by %s", (text, file) => {
     const linked = JSON.stringify({ name: "linked", exports: { import: "./n.js" } });
     const hashWith = (content: string) => {
       const folder = project({
@@ -121,7 +124,7 @@ describe("a sweep with a protocol of one's own", () => {
     expect(hashWith("1")).not.toBe(hashWith("3"));
   });
 
-  it("is kept under the versions of the packages that it imports, not under its place", () => {
+  it("has a cache key that covers the versions of imported packages, but not the project's location", () => {
     const hashWith = (version: string) => {
       const files = { "gossip.ts": 'import "left";', "node_modules/left/index.js": "" };
       const folder = project({ ...files, "node_modules/left/package.json": JSON.stringify({ name: "left", version }) });
@@ -132,7 +135,7 @@ describe("a sweep with a protocol of one's own", () => {
   });
 });
 
-describe("a program", () => {
+describe("a program that uses the library", () => {
   const silent = defineProtocol({
     summary: "Says nothing.",
     parameters: { words: { type: "integer", doc: "Words to note.", default: 1 } },
@@ -147,17 +150,17 @@ describe("a program", () => {
     expect(wordsOf(run(loadScenario(four(), { protocols: { silent }, set: ["protocols.silent.words=3"] })))).toBe(15);
   });
 
-  it("runs the object, not the file that the scenario has under its name", () => {
+  it("overrides the scenario's module with a protocol object of the same name", () => {
     const set = ["protocols.mine.delta=null", "protocols.mine.fanout=null"];
     const { result } = run(loadScenario(join(project(), "s.yaml"), { protocols: { mine: silent }, set }));
     expect(result.protocols.mine!.metrics.facts.word).toBe(5);
   });
 
-  it("cannot sweep such a one, and learns why", async () => {
+  it("cannot sweep a protocol defined inline, and gets the remedy", async () => {
     await expect(sweep(four(), { protocols: { silent } })).rejects.toThrow("default export of its own file");
   });
 
-  it("sweeps one that it imports", async () => {
+  it("sweeps a protocol that it imports", async () => {
     const source = new URL("../../../../src/protocol.ts", import.meta.url);
     const folder = project({ "s.yaml": FOUR, "g.mts": GOSSIP.replace("resonance-sim/protocol", source.href) });
     const { default: mine } = await import(join(folder, "g.mts"));
@@ -169,7 +172,7 @@ describe("a program", () => {
     expect(sent[0]).toBeGreaterThan(sent[1]!);
   });
 
-  it("does not take changed code for what it has loaded", () => {
+  it("refuses a module that has changed since it was loaded", () => {
     const folder = project();
     loadScenario(join(folder, "s.yaml"));
     writeFileSync(join(folder, "gossip.ts"), `${GOSSIP}// changed\n`);

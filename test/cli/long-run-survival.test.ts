@@ -1,4 +1,4 @@
-/** What a run of hours comes to is not lost, whatever becomes of the program's files meanwhile. */
+/** The results of a long run survive the removal of the program's files during the run. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -18,7 +18,7 @@ const preloading = (code: string) => ({
   nodeOptions: ["--import", `data:text/javascript,${encodeURIComponent(code)}`],
 });
 
-/** From when the job is given, or the scenario read, nothing else can be read or loaded. */
+/** Makes every file read and module load fail once the scenario is read or the job is posted. */
 const GONE = `
 import fs from "node:fs";
 import module from "node:module";
@@ -44,7 +44,7 @@ module.registerHooks({
 });
 `;
 
-/** Of what comes after the scenario was read, only the manifest asks which Node this is. */
+/** Makes `process.version` throw once the scenario is read. From then on, only the manifest reads it. */
 const FAULTY = `
 import fs from "node:fs";
 import module from "node:module";
@@ -57,18 +57,18 @@ fs.readFileSync = (path, ...rest) => {
 module.syncBuiltinESMExports();
 `;
 
-describe("a run that has begun", () => {
+describe("a run in progress", () => {
   it.each([
     ["a table", []],
     ["Markdown and a profile", ["--markdown", "--profile"]],
     ["JSON and a folder with a trace and a checkpoint", ["--json", "--out", "traced", "--trace", "--save-at", "30 s"]],
-  ])("needs none of the program's files to end with %s", (_, words) => {
+  ])("finishes with %s after the program's files are gone", (_, words) => {
     const { code, stdout, stderr } = resonance(["run", file, ...words], { ...preloading(GONE), cwd: temporary.folder });
     expect({ code, gone: stderr.match(/^.*gone: .*$/gm) }, stderr).toEqual({ code: 0, gone: null });
     expect(stdout).toContain("Three nodes in a line");
   });
 
-  it("shows its results also where the page and the tables cannot be made", () => {
+  it("prints its results even if the result folder cannot be written", () => {
     const out = join(temporary.folder, "faulty");
     const { code, stdout, stderr } = resonance(["run", file, "--json", "--out", out], preloading(FAULTY));
     expect({ code, stderr }).toEqual({

@@ -1,4 +1,4 @@
-/** Whole networks whose nodes sense windows of a made-up signal. */
+/** Whole networks whose nodes sense windows of a synthetic signal. */
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { ProtocolSettingError } from "../../../sim/protocol/mesh/protocol-model.ts";
@@ -118,7 +118,7 @@ describe("a node that needs 2.5 periods for a window", () => {
   const model = madeUpModel(2.5 * boardCatalogue.nrf52840.operationsPerS);
   const protocol = build("label-on-change", { margin: 0.2 }, model);
 
-  it("processes every third window, pays for those, and counts the others", () => {
+  it("processes every third window, is charged CPU time for those, and counts the others as dropped", () => {
     const { world, received, counters } = simulate(protocol);
     const processed = windowsOf(1).filter((_, i) => i % 3 === 0);
     const expected = expectedMessages(model, SIGNAL, processed, { of: "label", delta: 0.2 });

@@ -3,10 +3,11 @@ import { describe, expect, it } from "vitest";
 import { decodeReadings, encodeReadings } from "../../../../sim/protocol/baseline/payload.ts";
 import { BATCH_TIMER, SampleReporter } from "../../../../sim/protocol/baseline/sample-reporter.ts";
 import { runText } from "../../../support/scenarios.ts";
+import { messages } from "../../../wording/protocols.ts";
 
-const hour = (protocols) =>
+const runProtocols = (protocols) =>
   runText(`
-title: an hour
+title: an runProtocols
 duration: 3 h
 nodes: { count: 3 }
 topology: { kind: line }
@@ -15,15 +16,15 @@ audience: sink
 protocols: ${protocols}
 `).protocols;
 
-describe("readings that travel together", () => {
+describe("batched readings", () => {
   it.each([
     ["mqtt", "payload: compact"],
     ["mqtt-sn", "payload: compact"],
     ["coap", "payload: compact"],
     ["send-all", "route: tree"],
     ["deadband", "delta: 0 Hz"],
-  ])("all arrive by %s, later and in fewer bytes", (kind, setting) => {
-    const { alone, together } = hour(
+  ])("are all delivered over %s, later and in fewer bytes", (kind, setting) => {
+    const { alone, together } = runProtocols(
       `{ alone: { kind: ${kind}, ${setting} }, together: { kind: ${kind}, ${setting}, batch: 10 min } }`,
     );
     const [one, many] = [alone.metrics, together.metrics];
@@ -36,24 +37,26 @@ describe("readings that travel together", () => {
     expect(one.latencyS.max).toBeLessThan(60);
   });
 
-  it("go as soon as a batch is as long as a packet may be", () => {
-    const { mqtt } = hour("{ mqtt: { payload: json, batch: 3 h } }");
+  it("are sent as soon as the batch fills a packet", () => {
+    const { mqtt } = runProtocols("{ mqtt: { payload: json, batch: 3 h } }");
     expect(mqtt.metrics.deliveries).toBeGreaterThan(300);
     expect(mqtt.metrics.latencyS.max).toBeLessThan(20 * 60);
   });
 
   it.each([
-    ["mqtt", "they fill a message of 512 bytes"],
-    ["mqtt-sn", "they fill a message of 512 bytes"],
-    ["coap", "they fill a message of 512 bytes"],
-    ["send-all", "there are 60 of them"],
-  ])("say with %s when a batch goes earlier than its time", (kind, full) => {
-    const notes = (batch) => hour(`{ ${kind}: { batch: ${batch} } }`)[kind].notes.join(" ");
-    expect(notes("3 h")).toContain(`Readings are batched for up to 10800 s, or until ${full}.`);
-    expect(notes("off")).not.toContain("travel together");
+    ["mqtt", "batchByteLimit", { bytes: "512" }],
+    ["mqtt-sn", "batchByteLimit", { bytes: "512" }],
+    ["coap", "batchByteLimit", { bytes: "512" }],
+    ["send-all", "batchCountLimit", { readings: "60" }],
+  ] as const)("have a note on the size limit of a %s batch", (kind, code, limit) => {
+    const notes = (batch) => runProtocols(`{ ${kind}: { batch: ${batch} } }`)[kind].notes;
+    const batched = notes("3 h");
+    expect(messages.find(batched, "batching")).toEqual({ seconds: "10800" });
+    expect(messages.find(batched, code)).toEqual(limit);
+    expect(messages.find(notes("off"), "batching")).toBeUndefined();
   });
 
-  const alarming = (set: readonly string[]) => {
+  const alarmMetrics = (set: readonly string[]) => {
     const { protocols } = runText(
       `
 title: alarms
@@ -74,8 +77,8 @@ protocols:
     return Object.values(protocols).map(({ metrics }) => metrics);
   };
 
-  it("bring an alarm at once, and its end", () => {
-    for (const { events, missedEvents, detectionDelayS, staleAlarmS } of alarming([])) {
+  it("are flushed immediately when an alarm begins or ends", () => {
+    for (const { events, missedEvents, detectionDelayS, staleAlarmS } of alarmMetrics([])) {
       expect(events).toBeGreaterThan(20);
       expect(missedEvents).toBe(0);
       // Both include the wait for a sample.
@@ -84,14 +87,15 @@ protocols:
     }
   });
 
-  it("wait at a node that has other limits", () => {
-    const others = alarming(["audience.perNode=[{ node: node-1, alarm: { above: 1000 Hz } }]"]);
-    for (const [i, { framesOnAir }] of alarming([]).entries()) expect(others[i]!.framesOnAir).toBeLessThan(framesOnAir);
-    // What is no alarm to its audience is not noticed as one, and all of the other nodes are.
+  it("are not flushed at a node whose own alarm limits are not crossed", () => {
+    const others = alarmMetrics(["audience.perNode=[{ node: node-1, alarm: { above: 1000 Hz } }]"]);
+    for (const [i, { framesOnAir }] of alarmMetrics([]).entries())
+      expect(others[i]!.framesOnAir).toBeLessThan(framesOnAir);
+    // Per-node limits apply to every protocol, so all protocols miss the same number of events.
     expect(new Set(others.map(({ missedEvents }) => missedEvents)).size).toBe(1);
   });
 
-  it("do not count as said where the queue had no room for them", () => {
+  it("do not update the deadband reference if the queue drops them", () => {
     const published = [];
     const host = { name: "n", note: () => {}, setTimer: () => {}, published: () => {}, rescanSamples: () => {} };
     const format = { form: "compact", decimals: 2, unit: "" };
@@ -103,11 +107,11 @@ protocols:
       reporter.onTimer(BATCH_TIMER, outlet);
       outlet.isFull = false;
     }
-    // The first was dropped, the second made up for it, and the third says nothing new.
+    // The first is dropped, the second replaces it, and the third is suppressed.
     expect(published).toHaveLength(1);
   });
 
-  it("come back from their payload, and garbage gives none", () => {
+  it("round-trip through their payload, and malformed payloads decode to undefined", () => {
     const reading = fc.record({ timestampMs: fc.nat(2 ** 45), value: fc.integer({ min: -999, max: 999 }) });
     const form = fc.constantFrom("json", "compact", "binary");
     fc.assert(

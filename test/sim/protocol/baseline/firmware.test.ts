@@ -1,4 +1,4 @@
-/** Boards draw what they do under the firmware of the mesh that runs on them. */
+/** A board's current draw depends on the mesh firmware that runs on it. */
 import { describe, expect, it } from "vitest";
 import { adaptWorldToProtocol } from "../../../../sim/protocol-world-spec.ts";
 import { build } from "../../../../src/run/setup/build.ts";
@@ -20,7 +20,7 @@ protocols:
   meshcore-saving: { kind: meshcore, repeaters: [node-2], powerSaving: true }
 `;
 
-/** What each node draws while it listens, mA, and whether its processor stays awake for messages beside that. */
+/** Each node's receive current, mA, and whether its processor wakes separately for messages. */
 function listeningMa(name: string, ...set: string[]): readonly (readonly [number, boolean])[] {
   const { world, protocols } = build(scenarioOf(FIELD, set), () => "");
   const { protocol } = protocols.find((one) => one.name === name)!;
@@ -29,11 +29,11 @@ function listeningMa(name: string, ...set: string[]): readonly (readonly [number
     .map(({ board, awake }) => [Number((board.radios.lora!.receiveA * 1e3).toFixed(2)), awake !== undefined]);
 }
 
-describe("a board that listens", () => {
+describe("a board in receive mode", () => {
   const asleep = [9.93, true];
   const awake = [47, false];
 
-  it("stays awake where the protocol has no firmware of its own, as under Meshtastic", () => {
+  it("stays awake, as under Meshtastic, if the protocol has no firmware profile", () => {
     const client = [94, false];
     expect(listeningMa("resonance")).toEqual([client, client, client]);
   });
@@ -59,14 +59,14 @@ describe("a board that listens", () => {
     expect(listeningMa("meshcore-saving")).toEqual([awake, asleep, awake]);
   });
 
-  it("has Bluetooth on under MeshCore where people write, unless it is a repeater", () => {
+  it("has Bluetooth on under MeshCore if it handles text messages, unless it is a repeater", () => {
     const companion = [112.82, false];
     expect(listeningMa("meshcore", "protocols.meshcore.text=5 h")).toEqual([companion, awake, companion]);
     const messages = "protocols.meshcore.messages={ to: node-1, from: [node-2], every: 1 h }";
     expect(listeningMa("meshcore", messages)).toEqual([companion, awake, awake]);
   });
 
-  it("draws what its owner measured, where that is given", () => {
+  it("draws the measured current if the scenario gives one", () => {
     expect(listeningMa("shipped", "nodes.currents={ receive: 20 mA }").map(([receive]) => receive)).toEqual([
       20, 20, 20,
     ]);

@@ -20,51 +20,51 @@ protocols:
 `;
 const S = 1e6;
 
-/** The longest silence that each protocol promises to the gateway, s. */
-function promised(set: readonly string[] = []): { [name: string]: number | undefined } {
+/** Each protocol's maximum interval between messages to the gateway, s. */
+function heartbeatIntervalsS(set: readonly string[] = []): { [name: string]: number | undefined } {
   const { protocols } = build(scenarioOf(QUIET, set), () => "");
   return Object.fromEntries(
-    protocols.map(({ name, heartbeats: signsOfLife }) => {
-      const shortestUs = Math.min(...signsOfLife.map(({ everyUs }) => (everyUs === "sample" ? 60 * S : everyUs)));
+    protocols.map(({ name, heartbeats }) => {
+      const shortestUs = Math.min(...heartbeats.map(({ everyUs }) => (everyUs === "sample" ? 60 * S : everyUs)));
       return [name, shortestUs / S];
     }),
   );
 }
 
-describe("the longest silence", () => {
-  it("is the same for all protocols, and what the scenario says", () => {
-    // A second more, so that a reading that is due just then goes first.
-    expect(new Set(Object.values(promised()))).toEqual(new Set([3601]));
-    expect(new Set(Object.values(promised(["reporting=zigbee2mqtt"])))).toEqual(new Set([3601]));
-    expect(new Set(Object.values(promised(["reporting=matter"])))).toEqual(new Set([601]));
-    expect(new Set(Object.values(promised(["reporting.silence=30 min"])))).toEqual(new Set([1801]));
+describe("the heartbeat interval", () => {
+  it("follows the scenario's `reporting` setting in all protocols", () => {
+    // One second longer, so that a reading due at the same time is sent first.
+    expect(new Set(Object.values(heartbeatIntervalsS()))).toEqual(new Set([3601]));
+    expect(new Set(Object.values(heartbeatIntervalsS(["reporting=zigbee2mqtt"])))).toEqual(new Set([3601]));
+    expect(new Set(Object.values(heartbeatIntervalsS(["reporting=matter"])))).toEqual(new Set([601]));
+    expect(new Set(Object.values(heartbeatIntervalsS(["reporting.silence=30 min"])))).toEqual(new Set([1801]));
   });
 
-  it("has no end where it is off, but for CoAP, which has to confirm one notification a day", () => {
-    const { coap, ...others } = promised(["reporting.silence=off"]);
+  it("is infinite if off, except in CoAP, which needs one confirmable notification a day", () => {
+    const { coap, ...others } = heartbeatIntervalsS(["reporting.silence=off"]);
     expect(coap).toBe(86_400);
     expect(new Set(Object.values(others))).toEqual(new Set([Number.POSITIVE_INFINITY]));
   });
 
-  it("is a protocol's own where that is set", () => {
+  it("can be overridden per protocol", () => {
     const own = ["mqtt-deadband.keepAlive", "coap.maxAge", "deadband.heartbeat", "resonance.heartbeat"];
-    const found = promised(own.map((path) => `protocols.${path}=5 min`));
+    const found = heartbeatIntervalsS(own.map((path) => `protocols.${path}=5 min`));
     expect(found).toMatchObject({ "mqtt-deadband": 300, coap: 300, deadband: 300, resonance: 300, prediction: 3601 });
   });
 
-  it("is kept", () => {
+  it("is respected in a run", () => {
     const sent = (set: readonly string[]) =>
       Object.entries(runText(QUIET, set).protocols).map(([name, { metrics }]) => [name, metrics.transmissions]);
     const pinging = ["mqtt-deadband", "mqtt-sn"];
-    // Two nodes, each with its first reading and a sign of life in each full hour after it.
+    // Two nodes, each with its first reading and one heartbeat per full hour after it.
     for (const [name, transmissions] of sent([]))
       expect([name, transmissions]).toEqual([name, pinging.includes(name as string) ? 2 : 8]);
-    // Pings are for the broker alone: where others listen, readings are the sign.
+    // Pings reach only the broker, so with other subscribers the heartbeat is a repeated reading.
     const toAll = sent(["audience=all", "protocols.coap={ kind: deadband, delta: 900 Hz }"]);
     for (const [name, transmissions] of toAll) expect([name, transmissions]).toEqual([name, 8]);
   });
 
-  it("adds nothing to readings that come just as often", () => {
+  it("adds no messages if readings are sent at the same interval", () => {
     const hourly = runText(QUIET, [
       "sensor.every=1 h",
       "duration=10 h",
@@ -76,7 +76,7 @@ describe("the longest silence", () => {
   });
 });
 
-describe("reports of changes", () => {
+describe("send-on-delta reports", () => {
   const BUSY = `
 title: much that is new
 duration: 6 h
@@ -95,7 +95,7 @@ protocols:
   send-all:
 `;
 
-  it("keep the distance that the scenario asks for, and alarms do not wait for it", () => {
+  it("respect the scenario's minimum interval, except for alarms", () => {
     const [close, apart] = [[], ["reporting.apart=5 min"]].map((set) => runText(BUSY, set).protocols);
     for (const [name, { metrics }] of Object.entries(apart!)) {
       const { transmissions, missedEvents } = close![name]!.metrics;

@@ -21,7 +21,7 @@ const KINDS: readonly (readonly [string, string])[] = [
   ["prediction", "delta: 0.01"],
 ];
 
-function judged(protocols: string, network = "nodes: { count: 1, bootSpread: 0 s }\ntopology: line") {
+function runProtocols(protocols: string, network = "nodes: { count: 1, bootSpread: 0 s }\ntopology: line") {
   const scenario = scenarioOf(`
 title: small values
 ${network}
@@ -33,9 +33,9 @@ protocols: ${protocols}
 }
 
 describe("readings just above a limit", () => {
-  it("are alarms for the audience, and one equal to it is none, however they travel", () => {
+  it("raise alarms at the sink with every protocol and payload, and a reading equal to the limit does not", () => {
     const settings = KINDS.map(([kind, more], i) => `p${i}: { kind: ${kind}${more === "" ? "" : `, ${more}`} }`);
-    const protocols = judged(`{ ${settings.join(", ")} }`);
+    const protocols = runProtocols(`{ ${settings.join(", ")} }`);
     for (const [i, [kind, more]] of KINDS.entries()) {
       const { events, missedEvents, falseAlarms } = protocols[`p${i}`]!.metrics;
       expect({ kind, more, events, missedEvents, falseAlarms }).toEqual({
@@ -44,9 +44,9 @@ describe("readings just above a limit", () => {
     }
   });
 
-  it("are alarms on LoRa, too", () => {
+  it("also raise alarms over LoRa", () => {
     const report = "report: { kind: change, delta: 0.01 }";
-    const protocols = judged(
+    const protocols = runProtocols(
       `{ meshtastic: { ${report} }, meshcore: { ${report} }, lorawan: , mqtt: }`,
       "nodes: { count: 1, board: rak4631, bootSpread: 0 s, placement: { kind: line, spacing: 50 m } }\nradio: lora",
     );
@@ -58,8 +58,8 @@ describe("readings just above a limit", () => {
     }
   });
 
-  it("are lost where a scenario has them rounded", () => {
-    const { mqtt } = judged("{ mqtt: { decimals: 2 } }");
+  it("raise no alarm if the scenario rounds them", () => {
+    const { mqtt } = runProtocols("{ mqtt: { decimals: 2 } }");
     expect(mqtt!.metrics.missedEvents).toBe(ALARMS);
   });
 });

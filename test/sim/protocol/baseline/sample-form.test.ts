@@ -10,16 +10,16 @@ import {
   TextIndexCodec,
 } from "../../../../sim/protocol/baseline/payload.ts";
 
-const texts = new TextTable(["All well", 'He said "=1+1",\n<b>', "\ufeffÖl läuft aus", "", "7"]);
+const texts = new TextTable(["All well", 'He textOf "=1+1",\n<b>', "\ufeffÖl läuft aus", "", "7"]);
 const samples = new TextCodec(texts);
 const forms = ["json", "compact", "value", "binary"] as const;
-const said = (payload: Uint8Array) => new TextDecoder().decode(payload);
+const textOf = (payload: Uint8Array) => new TextDecoder().decode(payload);
 
-describe("a payload of texts", () => {
-  it("says the text itself, whose bytes count", () => {
+describe("a text payload", () => {
+  it("contains the text itself", () => {
     const readings = [{ origin: "press-1", timestampMs: 1_767_225_600_000, value: 0 }];
     const payloads = forms.map((form) => encodeReadings(readings, { form, decimals: 2, unit: "Hz", samples }));
-    expect(payloads.slice(0, 3).map(said)).toEqual([
+    expect(payloads.slice(0, 3).map(textOf)).toEqual([
       '{"sensor_id":"press-1","timestamp":1767225600000,"text":"All well"}',
       '{"t":1767225600000,"v":"All well"}',
       "All well",
@@ -27,7 +27,7 @@ describe("a payload of texts", () => {
     expect(payloads[3]).toHaveLength(6 + 2 + 8);
   });
 
-  it("is understood whole, and not at all where it is cut or says what nobody wrote", () => {
+  it("round-trips, and is rejected if truncated or if the text is not in the table", () => {
     const reading = fc.record({
       origin: fc.constant("n"),
       timestampMs: fc.integer({ min: 0, max: 2 ** 47 }),
@@ -47,8 +47,8 @@ describe("a payload of texts", () => {
   });
 });
 
-describe("a payload of codes", () => {
-  it("has a byte for each text, and two where there are many", () => {
+describe("a payload of text codes", () => {
+  it("uses one byte per code, and two above 256 texts", () => {
     for (const [count, bytes] of [
       [256, 1],
       [257, 2],
@@ -73,10 +73,10 @@ describe("a payload of several quantities", () => {
   const samples = new QuantitiesCodec(quantities, 2);
   const value = quantities.numberOf([21.5, 40]);
 
-  it("says each of them, by name or in its order", () => {
+  it("lists each quantity by name or by position", () => {
     const of = (form) =>
       encodeReadings([{ origin: "n", timestampMs: 7, value }], { form, decimals: 2, unit: "", samples });
-    expect(["json", "compact", "value"].map(of).map(said)).toEqual([
+    expect(["json", "compact", "value"].map(of).map(textOf)).toEqual([
       '{"sensor_id":"n","timestamp":7,"values":{"temperature":21.5,"humidity":40}}',
       '{"t":7,"v":[21.5,40]}',
       "21.5,40",
@@ -84,7 +84,7 @@ describe("a payload of several quantities", () => {
     expect([of("binary").length, of("float").length]).toEqual([6 + 8, 8]);
   });
 
-  it("is understood whole, and not where a quantity is missing", () => {
+  it("round-trips, and is rejected if a quantity is missing", () => {
     const number = fc.tuple(fc.nat(399), fc.nat(100)).map(([a, b]) => a + 400 * b);
     fc.assert(
       fc.property(fc.constantFrom("json", "compact", "value", "binary", "float"), number, (form, value) => {

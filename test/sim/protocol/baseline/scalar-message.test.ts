@@ -21,13 +21,13 @@ const message = fc.record({
   ),
 });
 
-test("bytes worked out by hand", () => {
+test("encodes to hand-computed bytes", () => {
   const bytes = encodeScalar({ nodeId: "n1", timestampMs: 1_767_225_600_000, ttl: 2, value: -2.5 });
   // 2, "n1", 0x019b76daa800, 2, 0xc0200000
   expect(Buffer.from(bytes).toString("hex")).toBe("026e31019b76daa80002c0200000");
 });
 
-test("what is encoded comes back, in 12 bytes and the name, 4 more for a trend, 8 for an earlier reading", () => {
+test("round-trips in 12 bytes plus the name, 4 for a trend, and 8 per earlier reading", () => {
   fc.assert(
     fc.property(message, (content) => {
       const bytes = encodeScalar(content);
@@ -41,7 +41,7 @@ test("what is encoded comes back, in 12 bytes and the name, 4 more for a trend, 
   );
 });
 
-test("a forwarded copy has one hop less and is shared", () => {
+test("a forwarded copy has a decremented TTL and is cached", () => {
   fc.assert(
     fc.property(
       message.filter(({ ttl }) => ttl > 0),
@@ -58,34 +58,34 @@ test("a forwarded copy has one hop less and is shared", () => {
   expect(() => scalarCodec.forwardedCopy(last)).toThrow(RangeError);
 });
 
-test("arbitrary and cut bytes give a message of one form only, or a ScalarMessageError", () => {
+test("arbitrary and truncated bytes decode to a canonical message or throw a ScalarMessageError", () => {
   const cut = fc.tuple(message, fc.nat()).map(([content, length]) => {
     const bytes = encodeScalar(content);
     return bytes.slice(0, length % (bytes.length + 1));
   });
   fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 20 }), cut), (bytes) => {
-      const fault = faultOf(() => expect(encodeScalar(decodeScalar(bytes))).toEqual(bytes));
-      expect([undefined, "wrong-length", "bad-name", "out-of-range"]).toContain(fault);
-      expect(scalarCodec.decode(bytes) === undefined).toBe(fault !== undefined);
+      const code = errorCodeOf(() => expect(encodeScalar(decodeScalar(bytes))).toEqual(bytes));
+      expect([undefined, "wrong-length", "bad-name", "out-of-range"]).toContain(code);
+      expect(scalarCodec.decode(bytes) === undefined).toBe(code !== undefined);
     }),
     { numRuns: 500 },
   );
 });
 
-test("what does not fit is refused", () => {
+test("rejects invalid names and out-of-range fields", () => {
   const good = { nodeId: "n", timestampMs: 0, ttl: 0, value: 0 };
-  expect(faultOf(() => encodeScalar({ ...good, nodeId: "" }))).toBe("bad-name");
-  expect(faultOf(() => encodeScalar({ ...good, nodeId: "ä".repeat(128) }))).toBe("bad-name");
-  expect(faultOf(() => encodeScalar({ ...good, nodeId: "\ud800" }))).toBe("bad-name");
-  expect(faultOf(() => encodeScalar({ ...good, timestampMs: 2 ** 48 }))).toBe("out-of-range");
-  expect(faultOf(() => encodeScalar({ ...good, ttl: 256 }))).toBe("out-of-range");
-  expect(faultOf(() => encodeScalar({ ...good, value: Number.NaN }))).toBe("out-of-range");
-  expect(faultOf(() => encodeScalar({ ...good, value: 1e39 }))).toBe("out-of-range");
+  expect(errorCodeOf(() => encodeScalar({ ...good, nodeId: "" }))).toBe("bad-name");
+  expect(errorCodeOf(() => encodeScalar({ ...good, nodeId: "ä".repeat(128) }))).toBe("bad-name");
+  expect(errorCodeOf(() => encodeScalar({ ...good, nodeId: "\ud800" }))).toBe("bad-name");
+  expect(errorCodeOf(() => encodeScalar({ ...good, timestampMs: 2 ** 48 }))).toBe("out-of-range");
+  expect(errorCodeOf(() => encodeScalar({ ...good, ttl: 256 }))).toBe("out-of-range");
+  expect(errorCodeOf(() => encodeScalar({ ...good, value: Number.NaN }))).toBe("out-of-range");
+  expect(errorCodeOf(() => encodeScalar({ ...good, value: 1e39 }))).toBe("out-of-range");
 });
 
-/** The fault of the ScalarMessageError that `run` throws; other errors pass. */
-function faultOf(run: () => unknown): string | undefined {
+/** The code of the ScalarMessageError that `run` throws; other errors propagate. */
+function errorCodeOf(run: () => unknown): string | undefined {
   try {
     run();
   } catch (error) {

@@ -6,6 +6,7 @@ import { decodeScalar, encodeScalar } from "../../../../sim/protocol/baseline/sc
 import { deadband, sendAll } from "../../../../sim/protocol/baseline/scalar-protocols.ts";
 import { EPOCH_US, FakeHost } from "../../../support/fake-host.ts";
 import { FakeNetwork, lineOf } from "../../../support/fake-network.ts";
+import { messages } from "../../../wording/protocols.ts";
 
 const settings = {
   route: undefined,
@@ -37,8 +38,8 @@ function sentOf(protocol: Protocol, values: readonly number[]): number[] {
   return host.publications.map(({ ordinal }) => ordinal);
 }
 
-describe("what is sent", () => {
-  test("everything, or what differs from the last sent by more than delta, as a model says", () => {
+describe("sample selection", () => {
+  test("send-all sends every sample, and the deadband matches a reference model", () => {
     const samples = fc.array(fc.integer({ min: -5, max: 5 }), { maxLength: 30 });
     fc.assert(
       fc.property(samples, fc.nat(4), (values, delta) => {
@@ -54,15 +55,15 @@ describe("what is sent", () => {
     );
   });
 
-  test("a change of exactly delta is silence", () => {
+  test("a change of exactly delta is suppressed", () => {
     expect(sentOf(withDelta(5), [50, 55, 45, 55.5])).toEqual([0, 3]);
   });
 
-  test("5 Hz on the published data: 1,112 of 12,000", () => {
+  test("a 5 Hz deadband sends 1,112 of the 12,000 published samples", () => {
     expect(sentOf(withDelta(5), [...publishedSamples(12_000).values]).length).toBe(1112);
   });
 
-  test("a millisecond is never used twice", () => {
+  test("timestamps are unique within one millisecond", () => {
     const host = new FakeHost();
     const node = sendAll.build(settings, context).create(host);
     for (const value of [1, 2]) node.onSample(blockOf([value]), 0, EPOCH_US);
@@ -79,16 +80,16 @@ describe("what is sent", () => {
   });
 });
 
-describe("the way", () => {
-  test("is a flood of TTL hops where everyone listens", () => {
+describe("routing", () => {
+  test("floods up to the TTL if all nodes subscribe", () => {
     const network = new FakeNetwork(sendAll.build(settings, context), lineOf(6));
     network.sample(0, 42.5);
     network.settle();
-    const heard = network.hosts.map((host) => host.deliveries.map(({ value, hops }) => [value, hops]));
-    expect(heard).toEqual([[], [[42.5, 1]], [[42.5, 2]], [[42.5, 3]], [], []]);
+    const delivered = network.hosts.map((host) => host.deliveries.map(({ value, hops }) => [value, hops]));
+    expect(delivered).toEqual([[], [[42.5, 1]], [[42.5, 2]], [[42.5, 3]], [], []]);
   });
 
-  test("is the tree where the gateway alone listens, unless the settings say otherwise", () => {
+  test("uses the tree by default if only the sink subscribes", () => {
     const towardsZero = (i: number) => ({ isGateway: i === 0, ...(i === 0 ? {} : { nextHopToGateway: i - 1 }) });
     const sink = { ...context, audience: "sink" } as const;
     const tree = new FakeNetwork(sendAll.build(settings, sink), lineOf(6), towardsZero);
@@ -103,7 +104,7 @@ describe("the way", () => {
   });
 });
 
-test("a restored node goes on as the old one would have", () => {
+test("a node restored from a snapshot behaves identically", () => {
   const step = fc.tuple(fc.constantFrom("sample", "frame", "wait"), fc.nat(9));
   fc.assert(
     fc.property(fc.array(step, { maxLength: 20 }), fc.nat(19), (steps, at) => {
@@ -125,7 +126,7 @@ test("a restored node goes on as the old one would have", () => {
   );
 });
 
-test("arbitrary bytes are only ever noted", () => {
+test("undecodable bytes are counted as malformed", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 30 }), (bytes) => {
       const host = new FakeHost();
@@ -136,13 +137,12 @@ test("arbitrary bytes are only ever noted", () => {
   );
 });
 
-test("notes say what is sent, and which way", () => {
+test("the notes state the deadband and the route", () => {
   const sink = { ...context, audience: "sink", sensorUnit: "Hz" } as const;
-  expect(deadband.notes({ ...settings, delta: 5 }, sink)).toEqual([
-    "A sample is sent when it differs from the last one sent by more than 5 Hz.",
-    "Values go hop by hop to the gateway, since it alone listens (route).",
-  ]);
-  expect(sendAll.notes(settings, context)).toEqual([
-    "Values are flooded over 3 hops, since nodes besides the gateway subscribe (route).",
-  ]);
+  const treeNotes = deadband.notes({ ...settings, delta: 5 }, sink);
+  expect(treeNotes.map(messages.codes)).toEqual([["deadbandRule"], ["treeRoute", "sinkOnlyReason"]]);
+  expect(messages.find(treeNotes, "deadbandRule")).toEqual({ delta: "5", unit: "Hz" });
+  const floodNotes = sendAll.notes(settings, context);
+  expect(floodNotes.map(messages.codes)).toEqual([["floodRoute", "subscribersReason"]]);
+  expect(messages.find(floodNotes, "floodRoute")).toEqual({ hops: "3" });
 });

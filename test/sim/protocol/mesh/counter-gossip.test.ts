@@ -14,10 +14,10 @@ const messageOf = (number: number, ttl = 2): Message => ({
 });
 const settings = { ttl: 3, threshold: 3, backoff: 1000 };
 
-test("a copy is passed on unless its own message was heard often enough meanwhile, across snapshots too", () => {
-  const heard = fc.array(fc.nat(4), { maxLength: 25 });
+test("a message is rebroadcast unless the copy count reaches the threshold during the back-off, also across a snapshot", () => {
+  const received = fc.array(fc.nat(4), { maxLength: 25 });
   fc.assert(
-    fc.property(heard, fc.nat(25), fc.integer({ min: 2, max: 4 }), (numbers, at, threshold) => {
+    fc.property(received, fc.nat(25), fc.integer({ min: 2, max: 4 }), (numbers, at, threshold) => {
       const host = new FakeHost({ draws: [0.5] });
       let relay = new CounterGossip(host, codec, { ...settings, threshold });
       numbers.forEach((number, i) => {
@@ -36,7 +36,7 @@ test("a copy is passed on unless its own message was heard often enough meanwhil
   );
 });
 
-test("it is decided within the backoff, as the draw says, and what has no hops left never waits", () => {
+test("the rebroadcast follows a random back-off, and a message with TTL 0 is not queued", () => {
   const host = new FakeHost({ draws: [0.25, 0.75] });
   const relay = new CounterGossip(host, codec, settings);
   relay.onAccepted(messageOf(1, 0), 7);

@@ -7,8 +7,8 @@ import { FakeHost } from "../../../support/fake-host.ts";
 const frame = Uint8Array.of(7);
 const draw = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 
-describe("a copy for so many neighbours", () => {
-  it("goes to different ones, never back, and to all where there are no more", () => {
+describe("fanout forwarding", () => {
+  it("selects distinct neighbours other than the sender, up to the fanout", () => {
     const neighbours = fc.uniqueArray(fc.nat(50), { maxLength: 12 }).map((all) => all.toSorted((a, b) => a - b));
     fc.assert(
       fc.property(
@@ -29,10 +29,10 @@ describe("a copy for so many neighbours", () => {
     );
   });
 
-  it("finds each of them equally often, whoever it came from", () => {
+  it("selects each neighbour other than the sender equally often", () => {
     const counts = new Map<number, number>();
     const steps = 24;
-    // All pairs of draws, so that nothing is left to chance.
+    // Enumerates all pairs of draws, so the counts are exact.
     for (let a = 0; a < steps; a++)
       for (let b = 0; b < steps; b++) {
         const host = new FakeHost({ neighbours: [1, 3, 4, 6, 9], draws: [(a + 0.5) / steps, (b + 0.5) / steps] });
@@ -43,11 +43,11 @@ describe("a copy for so many neighbours", () => {
   });
 });
 
-describe("a coin", () => {
+describe("the forwarding probability", () => {
   const codec: MessageCodec<Message> = { decode: () => undefined, forwardedCopy: () => frame };
   const message: Message = { nodeId: "other", timestampMs: 1, identity: "1/other", ttl: 1 };
 
-  it("decides of every copy of others, and of none of one's own", () => {
+  it("applies to relayed messages, and not to a node's own", () => {
     const host = new FakeHost({ draws: [0.3, 0.31, 0.29] });
     const relay = new Gossip(host, codec, { ttl: 3, jitter: 0 }, probabilisticForwarding(0.3));
     relay.originate(frame);
@@ -57,7 +57,7 @@ describe("a coin", () => {
     expect(host.sent.map(({ except }) => except)).toEqual([undefined, 5]);
   });
 
-  it("is not thrown in a flood", () => {
+  it("does not apply to flooding", () => {
     const host = new FakeHost({ draws: [0.999] });
     const relay = new Gossip(host, codec, { ttl: 3, jitter: 0 }, flooding);
     relay.onAccepted(message, 5);

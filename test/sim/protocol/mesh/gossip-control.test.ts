@@ -18,13 +18,13 @@ const control: fc.Arbitrary<GossipControl> = fc.oneof(
   fc.constant({ kind: "prune" } as const),
 );
 
-describe("what relays tell each other", () => {
-  it("comes back as it was said, and is the bytes that its layout says", () => {
+describe("a gossip control message", () => {
+  it("round-trips, and has the documented byte layout", () => {
     fc.assert(
-      fc.property(control, (said) => {
-        const frame = encodeControl(said);
+      fc.property(control, (original) => {
+        const frame = encodeControl(original);
         expect(isControl(frame)).toBe(true);
-        expect(decodeControlOrError(frame)).toEqual(said);
+        expect(decodeControlOrError(frame)).toEqual(original);
       }),
     );
     expect([...encodeControl({ kind: "prune" })]).toEqual([0, 0x08, 3]);
@@ -32,27 +32,27 @@ describe("what relays tell each other", () => {
     expect([...ihave]).toEqual([0, 0x08, 1, 0x12, 2, 0x61, 0x62, 0x18, 0xac, 2]);
   });
 
-  it("is never taken for an event, nor an event for it", () => {
+  it("is distinguishable from an event", () => {
     const event = encodeEvent({ nodeId: "a", timestampMs: 1, vector: Uint8Array.of(1), dimensions: 4, ttl: 2 });
     expect(isControl(event)).toBe(false);
     expect(isControl(new Uint8Array(0))).toBe(false);
     expect(decodeControlOrError(event)).toBeInstanceOf(EventError);
   });
 
-  it("is something else, or nothing, where bytes are changed: never another error", () => {
+  it("decodes from corrupted bytes to a control message or an EventError", () => {
     const changes = fc.array(fc.tuple(fc.nat(40), fc.nat(255)), { maxLength: 4 });
     fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 40 }), control.map(encodeControl)), changes, (frame, all) => {
         const bytes = frame.slice();
         for (const [at, value] of all) if (bytes.length > 0) bytes[at % bytes.length] = value;
-        const heard = decodeControlOrError(bytes);
-        if (!(heard instanceof EventError)) expect(["ihave", "graft", "prune"]).toContain(heard.kind);
+        const decoded = decodeControlOrError(bytes);
+        if (!(decoded instanceof EventError)) expect(["ihave", "graft", "prune"]).toContain(decoded.kind);
       }),
       { numRuns: 1000 },
     );
   });
 
-  it("names no node, or a time that no number holds, in vain", () => {
+  it("cannot be encoded with an invalid node ID or an unsafe integer timestamp", () => {
     const naming = (nodeId: string, timestampMs: number) => () =>
       encodeControl({ kind: "graft", message: { nodeId, timestampMs } });
     expect(naming("", 1)).toThrow(EventError);

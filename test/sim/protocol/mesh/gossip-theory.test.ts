@@ -1,4 +1,4 @@
-/** How far messages get, and at what price, against theory: real nodes in real worlds, over links that are ideal but for loss. */
+/** Coverage and cost of gossip against theory, in full simulations over links that are ideal except for loss. */
 import { describe, expect, it } from "vitest";
 import { setupStream } from "../../../../models/base/random.ts";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
@@ -30,7 +30,7 @@ interface Spread {
   readonly duplicates: number;
 }
 
-/** So many messages from random nodes, each of which hardly meets another. */
+/** Sends messages from random nodes, spaced so that they rarely overlap. */
 function spread(graph: Graph, loss: number, forward: Settings["forward"], messages = 25): Spread {
   const spec = gossipWorld({ nodes: graph.order, messages, seed: "theory" });
   const medium = { ...spec.medium, graph, loss: createBernoulli(loss) } as typeof spec.medium;
@@ -56,8 +56,8 @@ function spread(graph: Graph, loss: number, forward: Settings["forward"], messag
 }
 
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
-/** Those messages that did not die out at once. */
-const takenOff = ({ coverages }: Spread) => coverages.filter((coverage) => coverage > 0.1);
+/** The coverages of the messages that did not die out early. */
+const outbreaks = ({ coverages }: Spread) => coverages.filter((coverage) => coverage > 0.1);
 
 /** Solves s = 1 − e^(−λ s) from above. */
 function finalCoverage(lambda: number): number {
@@ -66,35 +66,35 @@ function finalCoverage(lambda: number): number {
   return s;
 }
 
-describe("infect-and-die to a few others of all (`fanout`)", () => {
+describe("infect-and-die gossip on a complete graph (`fanout`)", () => {
   it.each([
     [2, 0, 0.796812],
     [3, 0, 0.94048],
     [3, 0.2, 0.878],
     [2, 0.2, 0.642],
-  ])("to %i, of which %d are lost, covers what s = 1 − e^(−f(1−q)s) says", (peers, loss, tabled) => {
+  ])("with fanout %i and loss %d reaches the coverage s = 1 − e^(−f(1−q)s)", (peers, loss, tabled) => {
     expect(finalCoverage(peers * (1 - loss))).toBeCloseTo(tabled, 2);
     const result = spread(complete(300), loss, { kind: "fanout", peers });
-    const covered = mean(takenOff(result));
+    const covered = mean(outbreaks(result));
     expect(Math.abs(covered - tabled)).toBeLessThan(0.02);
-    // Each node that is covered sends f frames, whoever hears them.
+    // Each covered node sends f frames, received or not.
     expect(result.frames / (300 * mean(result.coverages) * result.coverages.length)).toBeCloseTo(peers, 1);
-    // A world that lost nothing, or twice as much, would be told from this one.
+    // The tolerance is tight enough to distinguish no loss, or twice the loss.
     if (loss > 0)
       for (const other of [0, 2 * loss])
         expect(Math.abs(covered - finalCoverage(peers * (1 - other)))).toBeGreaterThan(0.05);
   });
 
-  it("dies out below the threshold f(1−q) = 1, and above it with the chance z = (q + (1−q) z)^f", () => {
+  it("dies out below the threshold f(1−q) = 1, and above it with probability z = (q + (1−q) z)^f", () => {
     expect(Math.max(...spread(complete(300), 0.6, { kind: "fanout", peers: 2 }).coverages)).toBeLessThan(0.2);
     const result = spread(complete(300), 0.3, { kind: "fanout", peers: 2 }, 150);
-    const died = 1 - takenOff(result).length / result.coverages.length;
+    const died = 1 - outbreaks(result).length / result.coverages.length;
     expect(Math.abs(died - 0.18367)).toBeLessThan(0.08);
   });
 });
 
 describe("a flood", () => {
-  it("costs Σ(degree − 1) + 1 frames a message: of D neighbours, D − 1 for each node", () => {
+  it("costs Σ(degree − 1) + 1 frames per message", () => {
     for (const degree of [4, 8]) {
       const messages = 5;
       const order = 200;
@@ -105,24 +105,24 @@ describe("a flood", () => {
     }
   });
 
-  it("gets as far as bond percolation lets it: of 4 neighbours, from 1 − q = 1/3 on", () => {
+  it("follows bond percolation, with the threshold 1 − q = 1/3 at degree 4", () => {
     expect(mean(spread(regular(600, 4), 0.75, { kind: "flood" }).coverages)).toBeLessThan(0.05);
-    // Along an edge, nothing more is found with the chance u = q + (1 − q) u³; of a node's four, with u⁴.
+    // A branch dies out with probability u = q + (1 − q) u³, and all four of a node with u⁴.
     const open = 0.5;
     let u = 0;
     for (let round = 0; round < 500; round++) u = 1 - open + open * u * u * u;
     const result = spread(regular(600, 4), 1 - open, { kind: "flood" });
-    expect(Math.abs(mean(takenOff(result)) - (1 - u ** 4))).toBeLessThan(0.03);
-    expect(Math.abs(takenOff(result).length / 25 - (1 - u ** 4))).toBeLessThan(0.15);
+    expect(Math.abs(mean(outbreaks(result)) - (1 - u ** 4))).toBeLessThan(0.03);
+    expect(Math.abs(outbreaks(result).length / 25 - (1 - u ** 4))).toBeLessThan(0.15);
   });
 
-  it("crosses a square lattice above 1/2, and not below", () => {
+  it("percolates on a square lattice only above a link probability of 1/2", () => {
     const covered = (open: number) => mean(spread(torus(24), 1 - open, { kind: "flood" }).coverages);
     expect(covered(0.4)).toBeLessThan(0.15);
     expect(covered(0.62)).toBeGreaterThan(0.75);
   });
 
-  it("breaks on a line with any loss: it goes p + p² + … each way", () => {
+  it("reaches p + p² + … nodes in each direction on a lossy line", () => {
     const line: Graph = {
       order: 300,
       neighbours: Array.from({ length: 300 }, (_, i) => [i - 1, i + 1].filter((j) => j >= 0 && j < 300)),
@@ -140,7 +140,7 @@ describe("other strategies", () => {
     expect(covered(0.75)).toBeGreaterThan(0.85);
   });
 
-  it("`counter` is silenced by k copies: where all hear all, k − 1 pass a message on, however many there are", () => {
+  it("`counter` with threshold k has k − 1 rebroadcasts in a clique of any size", () => {
     for (const threshold of [2, 3, 5])
       for (const order of [8, 20]) {
         const everyone = Array.from({ length: order }, (_, i) => i);
@@ -151,20 +151,20 @@ describe("other strategies", () => {
         );
         network.sample(0, 50);
         network.settle();
-        const passedOn = network.hosts.reduce((sum, host) => sum + host.count("forwarded"), 0);
-        expect(passedOn).toBe(threshold - 1);
+        const rebroadcasts = network.hosts.reduce((sum, host) => sum + host.count("forwarded"), 0);
+        expect(rebroadcasts).toBe(threshold - 1);
         expect(network.hosts.reduce((sum, host) => sum + host.count("withheld"), 0)).toBe(order - threshold);
       }
   });
 
-  it("`plumtree` pays a flood's price once, then n − 1 payloads a message, and an announcement each way on other links", () => {
+  it("`plumtree` floods once, then sends n − 1 payloads per message and an IHAVE each way on non-tree links", () => {
     const [order, degree, messages] = [100, 4, 12];
     const graph = regular(order, degree);
     const forward = { kind: "plumtree", graftAfter: 500_000, graftRetry: 100_000, keep: 64 } as const;
     const one = spread(graph, 0, forward, 1);
     const all = spread(graph, 0, forward, messages);
     expect(all.coverages).toEqual(new Array(messages).fill(1));
-    // Copies of the first message, and no more of any other.
+    // Only the first message causes duplicates.
     expect(all.duplicates).toBe(one.duplicates);
     const otherLinks = (order * degree) / 2 - (order - 1);
     expect(all.frames - one.frames).toBe((messages - 1) * (order - 1 + 2 * otherLinks));

@@ -9,7 +9,7 @@ import { FakeHost } from "../../../support/fake-host.ts";
 import { FakeNetwork, lineOf } from "../../../support/fake-network.ts";
 import { protocolOf } from "../resonance/support.ts";
 
-/** Messages of two bytes, number and ttl; a third byte is nonsense. */
+/** A message has two bytes, number and TTL; a longer frame is malformed. */
 const codec: MessageCodec<Message> = {
   decode: ([number, ttl, ...rest]) =>
     rest.length > 0 ? undefined : { nodeId: "other", timestampMs: number, identity: `${number}/other`, ttl },
@@ -17,18 +17,18 @@ const codec: MessageCodec<Message> = {
 };
 
 function gossip(host: FakeHost, jitterUs: number) {
-  const hearing = new DuplicateFilter(host, codec, { seenCache: 8, identities: new MessageIdTable() });
+  const filter = new DuplicateFilter(host, codec, { seenCache: 8, identities: new MessageIdTable() });
   const relay = new Gossip(host, codec, { ttl: 3, jitter: jitterUs }, flooding);
   const receive = (number: number, ttl: number, from: number) => {
-    const message = hearing.receive(Uint8Array.of(number, ttl), from);
+    const message = filter.receive(Uint8Array.of(number, ttl), from);
     if (message === undefined) return;
-    hearing.markSeen(message);
+    filter.markSeen(message);
     relay.onAccepted(message, from);
   };
   return { relay, receive };
 }
 
-test("against a model: each message forwarded once, with one hop less, if it had any left", () => {
+test("matches a reference model: each new message with TTL left is forwarded once, with the TTL decremented", () => {
   const received = fc.tuple(fc.nat(12), fc.nat(3), fc.nat(5));
   fc.assert(
     fc.property(fc.array(received, { maxLength: 30 }), (frames) => {
@@ -50,7 +50,7 @@ test("against a model: each message forwarded once, with one hop less, if it had
 });
 
 describe("jitter", () => {
-  test("copies wait for their draw, earliest first, whatever order they came in", () => {
+  test("copies are sent in order of their random due times, not of arrival", () => {
     const host = new FakeHost({ draws: [0.9, 0.1, 0.5] });
     const { relay, receive } = gossip(host, 20_000);
     const node = { onTimer: (timer: number) => relay.onTimer(timer) } as never;
@@ -64,7 +64,7 @@ describe("jitter", () => {
     expect(host.earliestTimer()).toBeUndefined();
   });
 
-  test("of two copies due at once, the one that came first leaves first", () => {
+  test("copies with the same due time are sent in arrival order", () => {
     const host = new FakeHost({ draws: [0.5] });
     const { relay, receive } = gossip(host, 20_000);
     for (const number of [1, 2, 3]) receive(number, 2, 0);
@@ -80,7 +80,7 @@ describe("jitter", () => {
     receive(16, 1, 0);
     expect(host.sent.map(({ frame }) => frame[0])).toEqual([15]);
     expect(relay.snapshot().length).toBe(16);
-    // The timer is that of the copy now first, not of the one that left early.
+    // The timer belongs to the new head of the queue, not to the copy that was sent early.
     expect(host.timers.get(FORWARD_TIMER)).toBe(relay.snapshot()[0].dueUs);
     host.advance(20_000, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
     expect(host.sent.map(({ frame }) => frame[0]).toSorted((a, b) => a - b)).toEqual(
@@ -88,7 +88,7 @@ describe("jitter", () => {
     );
   });
 
-  test("what waits survives a snapshot, and start sets its timer again", () => {
+  test("queued copies survive a snapshot, and `start` rearms the timer", () => {
     const host = new FakeHost({ draws: [0.5] });
     const { relay, receive } = gossip(host, 20_000);
     receive(1, 2, 7);
@@ -100,7 +100,7 @@ describe("jitter", () => {
     expect(later.sent.map(({ frame, except }) => [...frame, except])).toEqual([[1, 1, 7]]);
   });
 
-  test("a copy that has left holds its frame no longer, and none that a snapshot shows is touched", () => {
+  test("a sent copy releases its frame without altering an earlier snapshot", () => {
     const frame = Uint8Array.of(1);
     const left: Uint8Array[] = [];
     const forwarder = { host: new FakeHost(), forward: (_copy: unknown, bytes: Uint8Array) => void left.push(bytes) };
@@ -111,7 +111,7 @@ describe("jitter", () => {
     expect([left, shown.frame, queue.spare!.frame.length, queue.size]).toEqual([[frame], frame, 0, 0]);
   });
 
-  test("a timer without anything waiting does nothing", () => {
+  test("a timer with an empty queue has no effect", () => {
     const host = new FakeHost();
     gossip(host, 20_000).relay.onTimer(FORWARD_TIMER);
     gossip(host, 20_000).relay.onTimer(99);
@@ -120,7 +120,7 @@ describe("jitter", () => {
 });
 
 describe("reach", () => {
-  /** Positions that heard of a sample taken at position `from`. */
+  /** The nodes that received a sample taken at node `from`. */
   function reached(ttl: number, length: number, from: number, sharedMedium: boolean): number[] {
     const network = new FakeNetwork(protocolOf({ ttl }), lineOf(length), () => ({ sharedMedium }));
     network.sample(from, 50);
@@ -138,12 +138,12 @@ describe("reach", () => {
     );
   });
 
-  test("the originator that sent with TTL instead of TTL − 1 would reach one hop too many", () => {
+  test("one more TTL changes the reach, so an off-by-one error would be detected", () => {
     expect(reached(4, 10, 0, true)).not.toEqual(reached(3, 10, 0, true));
     expect(reached(3, 10, 0, true)).toEqual([1, 2, 3]);
   });
 
-  test("hops are counted, everyone forwards once, and frames do not go back over links", () => {
+  test("hops are counted, each node forwards once, and no frame returns over its incoming link", () => {
     const network = new FakeNetwork(protocolOf({ ttl: 9 }), lineOf(5), () => ({ sharedMedium: false }));
     network.sample(0, 50);
     network.settle();
@@ -152,7 +152,7 @@ describe("reach", () => {
     expect(network.hosts.map((host) => host.count("duplicate"))).toEqual([0, 0, 0, 0, 0]);
   });
 
-  test("over a shared medium a forward is one broadcast, and the sender hears its echo as a duplicate", () => {
+  test("on a shared medium a forward is one broadcast, which the previous hop counts as a duplicate", () => {
     const network = new FakeNetwork(protocolOf({ ttl: 9 }), lineOf(4), () => ({ sharedMedium: true }));
     network.sample(0, 50);
     network.settle();

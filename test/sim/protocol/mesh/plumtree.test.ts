@@ -1,4 +1,4 @@
-/** Plumtree against a model of one node that is as simple as it can be, and in small networks that break. */
+/** Plumtree against a reference model of one node, and in small networks with failures. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DuplicateFilter } from "../../../../sim/protocol/mesh/duplicate-filter.ts";
@@ -16,7 +16,7 @@ import { FakeHost } from "../../../support/fake-host.ts";
 import { FakeNetwork } from "../../../support/fake-network.ts";
 import { protocolOf } from "../resonance/support.ts";
 
-/** Messages of three bytes, a mark, number and ttl. */
+/** A message has three bytes: marker, number and TTL. */
 const codec: MessageCodec<Message> = {
   decode: ([mark, number, ttl]) =>
     mark === 9 ? { nodeId: "other", timestampMs: number, identity: `${number}/other`, ttl } : undefined,
@@ -26,8 +26,8 @@ const codec: MessageCodec<Message> = {
 const SETTINGS: PlumtreeSettings = { ttl: 9, jitter: 0, graftAfter: 100, graftRetry: 40, keep: 3 };
 const NEIGHBOURS = [1, 2, 3, 4];
 
-/** One frame in words: `2:message 7/3` is number 7 with 3 hops left, to neighbour 2. */
-function worded(to: number, frame: Uint8Array): string {
+/** A frame as text: `2:message 7/3` is number 7 with TTL 3, to neighbour 2. */
+function formatFrame(to: number, frame: Uint8Array): string {
   const message = codec.decode(frame);
   if (message !== undefined) return `${to}:message ${message.timestampMs}/${message.ttl}`;
   const control = decodeControlOrError(frame) as GossipControl;
@@ -49,9 +49,9 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ do: fc.constant("wait" as const), us: fc.nat(120) }),
 );
 
-/** The paper's algorithm for one node, with lists where the real one has structures, and every wait looked at each µs. */
+/** The paper's algorithm for one node, with plain lists, and timers checked every µs. */
 class Model {
-  readonly said: string[] = [];
+  readonly sent: string[] = [];
   readonly lazy = new Set<number>();
   readonly known = new Set<number>();
   kept: { number: number; ttl: number }[] = [];
@@ -60,12 +60,12 @@ class Model {
 
   take(step: Step): void {
     if (step.do === "wait") for (let us = 0; us < step.us; us++) this.tick();
-    else if (step.do === "message") this.hear(step.number, step.ttl, step.from);
+    else if (step.do === "message") this.receive(step.number, step.ttl, step.from);
     else if (step.do === "prune") this.makeLazy(step.from);
     else if (step.do === "graft") {
       this.lazy.delete(step.from);
       const kept = this.kept.find((one) => one.number === step.number);
-      if (kept) this.said.push(`${step.from}:message ${kept.number}/${kept.ttl}`);
+      if (kept) this.sent.push(`${step.from}:message ${kept.number}/${kept.ttl}`);
     } else if (step.do === "ihave" && !this.known.has(step.number)) {
       const waiting = this.missing.find((one) => one.number === step.number);
       if (!waiting)
@@ -74,10 +74,10 @@ class Model {
     }
   }
 
-  private hear(number: number, ttl: number, from: number): void {
+  private receive(number: number, ttl: number, from: number): void {
     if (this.known.has(number)) {
       this.makeLazy(from);
-      this.said.push(`${from}:prune`);
+      this.sent.push(`${from}:prune`);
       return;
     }
     this.known.add(number);
@@ -86,8 +86,8 @@ class Model {
     if (ttl === 0) return;
     this.kept = [...this.kept, { number, ttl: ttl - 1 }].slice(-SETTINGS.keep);
     const others = NEIGHBOURS.filter((one) => one !== from);
-    for (const one of others) if (!this.lazy.has(one)) this.said.push(`${one}:message ${number}/${ttl - 1}`);
-    for (const one of others) if (this.lazy.has(one)) this.said.push(`${one}:ihave ${number}`);
+    for (const one of others) if (!this.lazy.has(one)) this.sent.push(`${one}:message ${number}/${ttl - 1}`);
+    for (const one of others) if (this.lazy.has(one)) this.sent.push(`${one}:ihave ${number}`);
   }
 
   private tick(): void {
@@ -95,7 +95,7 @@ class Model {
     for (const one of this.missing.filter(({ dueUs }) => dueUs === this.nowUs)) {
       const announcer = one.announcers.shift()!;
       this.lazy.delete(announcer);
-      this.said.push(`${announcer}:graft ${one.number}`);
+      this.sent.push(`${announcer}:graft ${one.number}`);
       one.dueUs = this.nowUs + SETTINGS.graftRetry;
     }
     this.missing = this.missing.filter(({ announcers }) => announcers.length > 0);
@@ -106,32 +106,32 @@ class Model {
   }
 }
 
-/** The real node; after every fifth step it is taken out and put back. */
-function said(
+/** Runs the real node, and restores it from its snapshot after every fifth step. */
+function runNode(
   steps: readonly Step[],
   make = (...parts: ConstructorParameters<typeof Plumtree<Message>>) => new Plumtree(...parts),
 ) {
   const host = new FakeHost({ neighbours: NEIGHBOURS, sharedMedium: false });
-  const remembering = { seenCache: 64, identities: new MessageIdTable() };
+  const cacheSettings = { seenCache: 64, identities: new MessageIdTable() };
   let relay = make(host, codec, SETTINGS);
-  let hearing = new DuplicateFilter(host, codec, remembering, relay.overhears);
+  let filter = new DuplicateFilter(host, codec, cacheSettings, relay.overhears);
   steps.forEach((one, i) => {
     if (one.do === "wait") host.advance(one.us, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
     else {
-      const message = hearing.receive(frameOf(one), one.from);
+      const message = filter.receive(frameOf(one), one.from);
       if (message !== undefined) {
-        hearing.markSeen(message);
+        filter.markSeen(message);
         relay.onAccepted(message, one.from);
       }
     }
     if (i % 5 !== 4) return;
-    const [tree, seen] = [structuredClone(relay.snapshot()), hearing.identities];
+    const [tree, seen] = [structuredClone(relay.snapshot()), filter.identities];
     relay = make(host, codec, SETTINGS, tree);
-    hearing = new DuplicateFilter(host, codec, remembering, relay.overhears, seen);
+    filter = new DuplicateFilter(host, codec, cacheSettings, relay.overhears, seen);
     host.timers.delete(GRAFT_TIMER);
     relay.start();
   });
-  return { words: host.sent.map(({ to, frame }) => worded(to!, frame)), lazy: relay.snapshot().lazy };
+  return { frames: host.sent.map(({ to, frame }) => formatFrame(to!, frame)), lazy: relay.snapshot().lazy };
 }
 
 function frameOf(one: Exclude<Step, { readonly do: "wait" }>): Uint8Array {
@@ -140,38 +140,40 @@ function frameOf(one: Exclude<Step, { readonly do: "wait" }>): Uint8Array {
   return encodeControl({ kind: one.do, message: { nodeId: "other", timestampMs: one.number } });
 }
 
-describe("a node", () => {
+describe("a Plumtree node", () => {
   const steps = fc.array(step, { maxLength: 60, size: "max" });
   const modelled = (all: readonly Step[]) => {
     const model = new Model();
     for (const one of all) model.take(one);
-    return { words: model.said, lazy: [...model.lazy].sort((a, b) => a - b) };
+    return { frames: model.sent, lazy: [...model.lazy].sort((a, b) => a - b) };
   };
 
-  it("says what the model says, whatever it hears and however often it is restored", () => {
+  it("sends the same frames as the model for any input, also across snapshots", () => {
     fc.assert(
       fc.property(steps, (all) => {
-        expect(said(all)).toEqual(modelled(all));
+        expect(runNode(all)).toEqual(modelled(all));
       }),
       { numRuns: 600 },
     );
   });
 
-  it("would be caught if it did not make the sender of a copy lazy, or forgot to ask", () => {
-    class Eager extends Plumtree<Message> {
+  it("differs from the model if pruning or grafting is disabled", () => {
+    class NeverPrunes extends Plumtree<Message> {
       override onDuplicate(): void {}
     }
-    class Patient extends Plumtree<Message> {
+    class NeverGrafts extends Plumtree<Message> {
       override onTimer(): void {}
     }
-    for (const Twin of [Eager, Patient]) {
+    for (const Twin of [NeverPrunes, NeverGrafts]) {
       const twin = (...parts: ConstructorParameters<typeof Plumtree<Message>>) => new Twin(...parts);
-      const differs = fc.sample(steps, 60).some((all) => said(all, twin).words.join() !== modelled(all).words.join());
+      const differs = fc
+        .sample(steps, 60)
+        .some((all) => runNode(all, twin).frames.join() !== modelled(all).frames.join());
       expect(differs).toBe(true);
     }
   });
 
-  it("remembers no more than it may, whatever it is told of", () => {
+  it("keeps bounded state under any control traffic", () => {
     const host = new FakeHost({ neighbours: NEIGHBOURS, sharedMedium: false });
     const relay = new Plumtree(host, codec, SETTINGS);
     const nothing = { knows: () => false };
@@ -211,7 +213,7 @@ describe("a network", () => {
   const plumtree = { kind: "plumtree", graftAfter: 50_000, graftRetry: 20_000, keep: 16 } as const;
   const networkOf = (neighbours: number[][]) =>
     new FakeNetwork(protocolOf({ forward: plumtree, ttl: 64, jitter: 0 }), neighbours, () => ({ sharedMedium: false }));
-  /** A message sets out; tells the payloads that were sent and who has it, itself included. */
+  /** Publishes a message; returns the number of payloads sent and of nodes reached, including the origin. */
   const spread = (network: FakeNetwork, origin: number, value: number) => {
     const before = network.hosts.map(({ sent, deliveries }) => [sent.length, deliveries.length]);
     network.sample(origin, value);
@@ -223,7 +225,7 @@ describe("a network", () => {
     return { reached, payloads: sent.filter(({ frame }) => frame[0] !== 0).length };
   };
 
-  it("becomes a tree: everyone hears every message, from the second one on exactly once", () => {
+  it("converges to a spanning tree: all nodes receive every message, without duplicates from the second on", () => {
     fc.assert(
       fc.property(graph, fc.nat(99), (neighbours, at) => {
         const network = networkOf(neighbours);
@@ -239,7 +241,7 @@ describe("a network", () => {
     );
   });
 
-  it("heals where nodes die, as long as those alive are connected", () => {
+  it("repairs the tree after node failures, and reaches all nodes that are still connected", () => {
     fc.assert(
       fc.property(graph, fc.nat(99), (neighbours, at) => {
         const network = networkOf(neighbours);
@@ -258,8 +260,8 @@ describe("a network", () => {
     );
   });
 
-  it("hears in spite of lost payloads of what is announced to it, and not where announcements are lost too", () => {
-    // A ring: two ways to everyone, one of them cut for payloads.
+  it("recovers a lost payload through IHAVE, unless the announcements are lost too", () => {
+    // A ring has two paths to every node; one of them loses a payload.
     const ring = Array.from({ length: 8 }, (_, i) => [(i + 7) % 8, (i + 1) % 8].sort((a, b) => a - b));
     for (const [losesAnnouncements, reached] of [
       [false, 8],

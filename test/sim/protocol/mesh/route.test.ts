@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runText } from "../../../support/scenarios.ts";
+import { messages } from "../../../wording/protocols.ts";
 
 const KINDS = [
   ["resonance", "threshold: 0.2"],
@@ -9,7 +10,7 @@ const KINDS = [
   ["send-all", "ttl: 3"],
 ] as const;
 
-/** What became of a protocol in a line of three nodes and a gateway, once for each route. */
+/** Runs a protocol on a line of three nodes and a gateway, once per route. */
 function digestsOf(kind: string, settings: string, audience: string) {
   const { protocols, warnings } = runText(`
 title: which way
@@ -25,27 +26,28 @@ protocols:
 ${audience === "sink" ? `  tree: { kind: ${kind}, ${settings}, route: tree }` : ""}
 `);
   const { open, flood, tree } = protocols;
-  return { open: open!.digest, flood: flood!.digest, tree: tree?.digest, notes: open!.notes.join(), warnings };
+  return { open: open!.digest, flood: flood!.digest, tree: tree?.digest, notes: open!.notes, warnings };
 }
 
-describe("the way messages take where a scenario leaves it open", () => {
-  it.each(KINDS)("of %s is the tree where the gateway alone listens", (kind, settings) => {
+describe("the default route", () => {
+  it.each(KINDS)("of %s is the tree if only the sink subscribes", (kind, settings) => {
     const { open, flood, tree, notes } = digestsOf(kind, settings, "sink");
     expect(open).toBe(tree);
     expect(open).not.toBe(flood);
-    expect(notes).toContain("go hop by hop to the gateway, since it alone listens (route).");
+    expect(messages.codes(notes)).toEqual(expect.arrayContaining(["treeRoute", "sinkOnlyReason"]));
   });
 
-  it.each(KINDS)("of %s is a flood where others listen, too", (kind, settings) => {
+  it.each(KINDS)("of %s is a flood if other nodes subscribe too", (kind, settings) => {
     const { open, flood, notes } = digestsOf(kind, settings, "all");
     expect(open).toBe(flood);
-    expect(notes).toContain("are flooded over 3 hops, since nodes besides the gateway subscribe (route).");
+    expect(messages.find(notes, "floodRoute")).toEqual({ hops: "3" });
+    expect(messages.codes(notes)).toContain("subscribersReason");
   });
 
-  it("makes settings of a flood idle along a tree, which is said", () => {
-    const said = (audience: string) =>
+  it("causes a warning about unused flood settings if it is the tree", () => {
+    const warningsFor = (audience: string) =>
       digestsOf("resonance", "threshold: 0.2, forward: { kind: counter }", audience).warnings.join("\n");
-    expect(said("sink")).toContain("protocols.open.forward");
-    expect(said("all")).not.toContain("protocols.open.forward");
+    expect(warningsFor("sink")).toContain("protocols.open.forward");
+    expect(warningsFor("all")).not.toContain("protocols.open.forward");
   });
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MessageIdTable, SeenCache } from "../../../../sim/protocol/mesh/seen-cache.ts";
 
-/** The obvious cache: an array, most recently used last. */
+/** Reference LRU cache: an array, most recently used last. */
 class Model {
   used: string[] = [];
   readonly capacity: number;
@@ -19,37 +19,40 @@ class Model {
   }
 }
 
-/** A node asks for an identity, or hears of it. */
-const step = fc.record({ node: fc.nat(1), asks: fc.boolean(), identity: fc.nat(160).map((n) => `m${n}`) });
+/** A node looks up an identity, or adds it. */
+const step = fc.record({ node: fc.nat(1), isLookup: fc.boolean(), identity: fc.nat(160).map((n) => `m${n}`) });
 const steps = fc.array(step, { maxLength: 400, size: "max" });
 
-const told = (lists: readonly (readonly string[])[]) => lists.map((list) => list.join()).join("; ");
+const joined = (lists: readonly (readonly string[])[]) => lists.map((list) => list.join()).join("; ");
 
-/** Two nodes of one network against two models; each cache is taken out and put back at every seventh step. */
-function follow(capacity: number, all: readonly { node: number; asks: boolean; identity: string }[]): void {
+/** Compares two caches that share an ID table with two models; a cache is restored from its snapshot every seventh step. */
+function expectMatchesModel(
+  capacity: number,
+  all: readonly { node: number; isLookup: boolean; identity: string }[],
+): void {
   const numbers = new MessageIdTable();
   const models = [new Model(capacity), new Model(capacity)];
   const caches = models.map(() => new SeenCache({ seenCache: capacity, identities: numbers }));
-  all.forEach(({ node, asks, identity }, i) => {
+  all.forEach(({ node, isLookup, identity }, i) => {
     const [cache, model] = [caches[node], models[node]];
-    if (asks) expect(cache.has(identity)).toBe(model.has(identity));
+    if (isLookup) expect(cache.has(identity)).toBe(model.has(identity));
     else if (!model.used.includes(identity)) {
       cache.add(identity);
       model.add(identity);
     }
-    // As texts, which are compared much sooner than lists of them.
-    expect(told(caches.map((one) => one.identities))).toBe(told(models.map(({ used }) => used)));
+    // Strings compare much faster than arrays.
+    expect(joined(caches.map((one) => one.identities))).toBe(joined(models.map(({ used }) => used)));
     if (i % 7 === 6)
       caches[node] = new SeenCache({ seenCache: capacity, identities: numbers }, structuredClone(cache.identities));
   });
 }
 
-test("does what the obvious cache does, beside another of its network", () => {
-  fc.assert(fc.property(fc.integer({ min: 1, max: 5 }), steps, follow));
-  fc.assert(fc.property(fc.integer({ min: 6, max: 150 }), steps, follow));
+test("matches a reference LRU cache while it shares its ID table with another", () => {
+  fc.assert(fc.property(fc.integer({ min: 1, max: 5 }), steps, expectMatchesModel));
+  fc.assert(fc.property(fc.integer({ min: 6, max: 150 }), steps, expectMatchesModel));
 });
 
-test("the comparison would notice a cache that forgets the oldest instead of the least recently used", () => {
+test("evicts the least recently used entry, not the oldest", () => {
   const cache = new SeenCache({ seenCache: 2, identities: new MessageIdTable() });
   for (const identity of ["a", "b"]) cache.add(identity);
   cache.has("a");
@@ -58,12 +61,12 @@ test("the comparison would notice a cache that forgets the oldest instead of the
   expect(cache.identities).not.toEqual(["b", "c"]);
 });
 
-test("a cache of nothing is refused", () => {
+test("rejects a capacity of 0", () => {
   expect(() => new SeenCache({ seenCache: 0, identities: new MessageIdTable() })).toThrow(RangeError);
 });
 
-describe("the numbers of a network", () => {
-  test("are as many as identities that some cache remembers, however many come by", () => {
+describe("the message ID table", () => {
+  test("holds only the identities that are in some cache", () => {
     const numbers = new MessageIdTable();
     const caches = [
       new SeenCache({ seenCache: 3, identities: numbers }),
@@ -78,13 +81,13 @@ describe("the numbers of a network", () => {
     expect(Math.max(numbers.acquire("yet another"), numbers.acquire("and another"))).toBeLessThan(10);
   });
 
-  test("would be ever more, were nothing released", () => {
+  test("grows if nothing is released", () => {
     const numbers = new MessageIdTable();
     for (let i = 0; i < 1000; i++) numbers.acquire(`m${i}`);
     expect(numbers.size).toBe(1000);
   });
 
-  test("one held twice keeps its number until it is released twice", () => {
+  test("keeps an ID that was acquired twice until it is released twice", () => {
     const numbers = new MessageIdTable();
     const number = numbers.acquire("a");
     expect(numbers.acquire("a")).toBe(number);

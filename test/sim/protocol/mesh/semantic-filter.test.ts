@@ -9,7 +9,7 @@ import {
   type SemanticFilterRule,
 } from "../../../../sim/protocol/mesh/semantic-filter.ts";
 
-/** Two components, straight from the value: −4 … 4 by rounding, and 1; 0 has no direction at all. */
+/** Encodes a value as (rounded value, 1), and 0 as the zero vector. */
 const encoder: Encoder = {
   dimensions: 2,
   work: { operations: 0, bytes: 0 },
@@ -20,7 +20,7 @@ const encoder: Encoder = {
   distanceInSensorUnits: () => Number.NaN,
 };
 
-/** The filter as the specification words it. */
+/** The filter as the specification defines it. */
 class Model {
   last: Codeword | undefined;
   readonly threshold: number;
@@ -28,9 +28,9 @@ class Model {
     this.threshold = threshold;
   }
   decide(state: Codeword): boolean {
-    const speaks = this.last === undefined || cosineDistance(state.components, this.last.components) > this.threshold;
-    if (speaks) this.last = state;
-    return speaks;
+    const sends = this.last === undefined || cosineDistance(state.components, this.last.components) > this.threshold;
+    if (sends) this.last = state;
+    return sends;
   }
 }
 
@@ -49,7 +49,7 @@ function sentBy(rule: SemanticFilterRule, samples: readonly number[]): number[] 
   }
 }
 
-test("scanning block by block speaks when the specification does", () => {
+test("a block scan selects the same samples as the specification", () => {
   fc.assert(
     fc.property(values, threshold, (samples, theta) => {
       const model = new Model(theta);
@@ -59,7 +59,7 @@ test("scanning block by block speaks when the specification does", () => {
   );
 });
 
-test("exactly at the threshold is silence, and is not near either", () => {
+test("a distance equal to the threshold neither exceeds it nor is within it", () => {
   const at = (components: readonly number[]) => ({ components: Int8Array.from(components) });
   const rule = { encoder, threshold: 0.5 };
   const last = at([1, 1, 1, 1]);
@@ -69,13 +69,13 @@ test("exactly at the threshold is silence, and is not near either", () => {
   expect(isWithinThreshold(rule, at([1, 1, 1, 1]), last)).toBe(true);
 });
 
-test("the first state is always news and never near, even at a threshold that nothing exceeds", () => {
+test("the first state is always sent, even with the maximum threshold", () => {
   const rule = { encoder, threshold: 2 };
   expect(exceedsThreshold(rule, encoder.encode(0, 0), undefined)).toBe(true);
   expect(isWithinThreshold(rule, encoder.encode(0, 0), undefined)).toBe(false);
   expect(sentBy(rule, [1, -4, 4])).toEqual([0]);
 });
 
-test("zero vectors: another one is no news, a direction is", () => {
+test("a repeated zero vector is suppressed, and a change to or from zero is sent", () => {
   expect(sentBy({ encoder, threshold: 0.35 }, [0, 0, 3, 3, 0])).toEqual([0, 2, 4]);
 });

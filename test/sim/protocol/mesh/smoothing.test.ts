@@ -66,7 +66,7 @@ describe("smoothing", () => {
     expect(withSmoothing(PROTOCOLS.deadband, 0.5, {}).sampleWork).toEqual({ operations: 6, bytes: 24 });
   });
 
-  it("refuses texts", () => {
+  it("rejects text sensors", () => {
     const context = { texts: new TextTable(["on"]) };
     expect(() => withSmoothing(PROTOCOLS.deadband, 0.5, context)).toThrow(ProtocolSettingError);
   });

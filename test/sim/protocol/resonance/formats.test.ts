@@ -61,13 +61,13 @@ describe("the formats for other programs", () => {
   it.each([
     [0, "23 pump-7 1,0,-1,1,1,0\n"],
     [1, "49 0.5,-1,2\n"],
-  ])("do what example %i on their page says", (i, output) => {
+  ])("give the documented output in example %i", (i, output) => {
     const options = ["--input-type=module-typescript", "--disable-warning=ExperimentalWarning", "--eval", examples[i]!];
     const { stdout, stderr } = spawnSync(process.execPath, options, { cwd: root, encoding: "utf8" });
     expect({ stdout, stderr }).toEqual({ stdout: output, stderr: "" });
   });
 
-  it("have the same names where they are installed", async () => {
+  it("have the same exports in the installed entry point", async () => {
     const found = await import("../../../../src/formats.mjs" as string);
     expect(Object.keys(found).sort()).toEqual(Object.keys(formats).sort());
   });

@@ -16,7 +16,7 @@ function eventOf(value: number, nodeId = "other", timestampMs = EPOCH_MS, ttl = 
 }
 
 describe("own samples", () => {
-  test("the first is sent, those of the same meaning are not", () => {
+  test("the first is sent, and those within the threshold are suppressed", () => {
     const host = new FakeHost();
     const node = protocolOf().create(host);
     const block = blockOf([50, 60, 29, 71.5, 71.5], [], 10);
@@ -43,7 +43,7 @@ describe("own samples", () => {
     );
   });
 
-  test("onSample decides for good: no news, no transmission", () => {
+  test("`onSample` applies the filter too, and suppresses an unchanged state", () => {
     const host = new FakeHost();
     const node = protocolOf().create(host);
     node.onSample(blockOf([50, 50]), 0, EPOCH_US);
@@ -51,7 +51,7 @@ describe("own samples", () => {
     expect(host.sent.length).toBe(1);
   });
 
-  test("a node that would repeat a millisecond takes the next one", () => {
+  test("timestamps are unique within one millisecond", () => {
     const host = new FakeHost();
     const node = protocolOf().create(host);
     for (const value of [20, 50, 80]) node.onSample(blockOf([value]), 0, EPOCH_US + 400);
@@ -77,8 +77,8 @@ describe("own samples", () => {
   });
 });
 
-describe("what others say", () => {
-  test("is delivered once, with hops; one's own words are never news", () => {
+describe("a received event", () => {
+  test("is delivered once with its hop count, and never to its origin", () => {
     const host = new FakeHost();
     const node = protocolOf().create(host);
     const frame = eventOf(50, "other", EPOCH_MS, 1);
@@ -93,7 +93,7 @@ describe("what others say", () => {
     expect(host.count("duplicate")).toBe(2);
   });
 
-  test("is news from a node of another name, whose hash is that of one's own", () => {
+  test("is delivered if its origin's name has the same hash as the receiver's", () => {
     const [name, other] = ["costarring", "liquid"];
     expect(hashName(other)).toBe(hashName(name));
     const host = new FakeHost({ name });
@@ -111,7 +111,7 @@ describe("what others say", () => {
     expect([host.sent.length, host.count("ttl-expired"), host.deliveries.length]).toEqual([0, 1, 1]);
   });
 
-  test("does not touch the filter in scope own, and does in scope mesh", () => {
+  test("updates the filter's reference in scope `mesh`, but not in scope `own`", () => {
     const own = protocolOf().create(new FakeHost());
     own.onFrame(eventOf(50), 4);
     expect(own.scanSamples(blockOf([50]), 0, 1)).toBe(0);
@@ -148,7 +148,7 @@ describe("what others say", () => {
     expect(host.deliveries.map(({ origin }) => origin)).toEqual(["n0", "n2"]);
   });
 
-  test("a vector of another network is malformed, and does not hide an intact copy", () => {
+  test("an invalid vector is counted as malformed, and does not mask an intact copy", () => {
     const host = new FakeHost();
     const node = protocolOf().create(host);
     const bad = encodeEvent({
@@ -171,7 +171,7 @@ describe("what others say", () => {
   });
 });
 
-test("a node that boots with copies still waiting sends them", () => {
+test("a restored node sends its queued copies on start", () => {
   const before = protocolOf().create(new FakeHost());
   before.onFrame(eventOf(50), 4);
   const host = new FakeHost({ nowUs: EPOCH_US + 5_000_000 });
@@ -181,7 +181,7 @@ test("a node that boots with copies still waiting sends them", () => {
   expect(host.sent.map(({ frame, except }) => [decodeEvent(frame).ttl, except])).toEqual([[1, 4]]);
 });
 
-test("arbitrary, cut and altered bytes are only ever noted", () => {
+test("undecodable bytes are counted as malformed, and left unmodified", () => {
   const altered = fc.tuple(fc.nat(), fc.nat(255), fc.nat()).map(([at, byte, length]) => {
     const bytes = eventOf(50);
     bytes[at % bytes.length] = byte;
@@ -202,7 +202,7 @@ test("arbitrary, cut and altered bytes are only ever noted", () => {
 describe("heartbeat", () => {
   const PERIOD = 60_000_000;
 
-  test("repeats the last state after a period of silence, with a stamp of its own", () => {
+  test("repeats the last state after an idle period, with a new timestamp", () => {
     const host = new FakeHost();
     const node = protocolOf({ heartbeat: PERIOD }).create(host);
     node.start();
@@ -257,7 +257,7 @@ describe("route tree", () => {
     ]);
   });
 
-  test("the gateway is the destination: it passes nothing on, and no hop is missing there", () => {
+  test("the gateway forwards nothing, and accepts a TTL of 0", () => {
     const host = new FakeHost({ isGateway: true });
     const node = protocolOf({ route: "tree" }).create(host);
     node.onFrame(eventOf(50, "other", EPOCH_MS, 0), 3);
@@ -265,7 +265,7 @@ describe("route tree", () => {
     expect([host.deliveries.length, host.sent.length, host.notes]).toEqual([1, 0, []]);
   });
 
-  test("without a route the loss is noted, by the origin and by a relay", () => {
+  test("without a route, both origin and relay count the loss", () => {
     const host = new FakeHost();
     const node = protocolOf({ route: "tree" }).create(host);
     node.onSample(blockOf([50]), 0, EPOCH_US);
@@ -273,7 +273,7 @@ describe("route tree", () => {
     expect(host.notes).toEqual(["not-routed", "not-routed"]);
   });
 
-  test("a route that goes in circles ends with the hop limit", () => {
+  test("a routing loop ends by duplicate detection or the hop limit", () => {
     const network = new FakeNetwork(protocolOf({ route: "tree" }), [[1], [0]], (i) => ({ nextHopToGateway: 1 - i }));
     network.sample(0, 50);
     network.settle();

@@ -65,7 +65,7 @@ function run(changes: Partial<Settings>, steps: readonly Step[], at: number, thr
 
 const steps = fc.array(step, { minLength: 1, maxLength: 25 });
 
-test("a restored node goes on as the old one would have", () => {
+test("a node restored from a snapshot behaves identically", () => {
   fc.assert(
     fc.property(settings, steps, fc.nat(24), (changes, all, at) => {
       expect(run(changes, all, at, structuredClone)).toEqual(run(changes, all, -1, structuredClone));
@@ -74,7 +74,7 @@ test("a restored node goes on as the old one would have", () => {
   );
 });
 
-test("the law would notice a snapshot that forgets the last state", () => {
+test("the comparison detects a snapshot that omits the last state", () => {
   const all: Step[] = [
     { kind: "sample", value: 50 },
     { kind: "sample", value: 50 },

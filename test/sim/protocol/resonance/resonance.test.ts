@@ -8,6 +8,7 @@ import type { SampleBlock } from "../../../../sim/host.ts";
 import { ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
 import { resonance } from "../../../../sim/protocol/resonance/resonance.ts";
 import { EPOCH_US, FakeHost } from "../../../support/fake-host.ts";
+import { messages } from "../../../wording/protocols.ts";
 import { context, defaults, encoder } from "./support.ts";
 
 const key = streamKey("tests", "encoder");
@@ -46,25 +47,27 @@ describe("on the data of the published benchmark, θ = 0.35", () => {
 });
 
 describe("settings", () => {
-  test("notes say what the threshold means here, and how large a vector is", () => {
-    expect(resonance.notes(defaults, { ...context, sensorUnit: "Hz" })).toEqual([
-      "A state is sent as a vector of 77 bytes (trit5).",
-      // 193 levels over 60 Hz: 0.35 × 192 = 67.2, so 68 levels or more, 67.5 on average.
-      "θ = 0.35 is 21 Hz here: on a scalar the semantic filter is a deadband (of about 21.1 Hz, its levels being 0.31 Hz wide).",
-      "States are flooded over 3 hops.",
-    ]);
-    expect(resonance.notes({ ...defaults, threshold: 1 }, context).join()).toContain("only first samples");
-    expect(resonance.notes({ ...defaults, vector: "sparse" }, context).join()).toContain("at most 816 bytes");
-    expect(resonance.notes({ ...defaults, semanticDedup: 3 }, context).join()).toContain("suppress another's");
+  test("the notes state the vector size, the equivalent deadband and the route", () => {
+    const notes = resonance.notes(defaults, { ...context, sensorUnit: "Hz" });
+    expect(notes.map(messages.codes)).toEqual([["vectorSize"], ["scalarDeadband", "deadbandLevels"], ["floodRoute"]]);
+    expect(messages.find(notes, "vectorSize")).toEqual({ size: "77", packing: "trit5" });
+    // 193 levels over 60 Hz: 0.35 × 192 = 67.2, so 68 levels or more, 67.5 on average.
+    expect(messages.find(notes, "scalarDeadband")).toEqual({ threshold: "0.35", amount: "21 Hz" });
+    expect(messages.find(notes, "deadbandLevels")).toEqual({ deadband: "21.1 Hz", width: "0.31 Hz" });
+    expect(messages.find(notes, "floodRoute")).toEqual({ hops: "3" });
+    expect(messages.codes(resonance.notes({ ...defaults, threshold: 1 }, context))).toContain("onlyFirstSamples");
+    const sparseNotes = resonance.notes({ ...defaults, vector: "sparse" }, context);
+    expect(messages.find(sparseNotes, "vectorSize")).toEqual({ size: "at most 816", packing: "sparse" });
+    expect(messages.codes(resonance.notes({ ...defaults, semanticDedup: 3 }, context))).toContain("semanticDedup");
     const blind = oracleLabel.build({ dimensions: 384 }, { key, earlyRange: undefined });
     expect(resonance.notes(defaults, { ...context, encoder: blind }).join()).not.toContain("deadband");
   });
 
-  test("without an encoder there is no meaning to compare", () => {
+  test("a missing encoder is rejected", () => {
     expect(() => resonance.build(defaults, { ...context, encoder: undefined })).toThrow(ProtocolSettingError);
   });
 
-  test("a vector that no event can hold is refused", () => {
+  test("a vector too large for an event is rejected", () => {
     const large = levelHdc.build({ dimensions: 16_384, range: [0, 1], levels: 2 }, { key, earlyRange: undefined });
     const build = (vector: "float32" | "trit5") =>
       resonance.build({ ...defaults, vector }, { ...context, encoder: large });
@@ -72,7 +75,7 @@ describe("settings", () => {
     expect(() => build("trit5")).not.toThrow();
   });
 
-  test("each sample costs what the encoder says", () => {
+  test("the work per sample is the encoder's", () => {
     expect(resonance.build(defaults, context).sampleWork).toBe(encoder.work);
   });
 });

@@ -36,7 +36,7 @@ const byKey = (a: readonly [string, string], b: readonly [string, string]) => (a
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");
 
 describe("sep.SemanticEvent", () => {
-  test("bytes worked out by hand", () => {
+  test("encodes to hand-computed bytes", () => {
     // 1: "n1"; 2: 1767225600000 = 0x19b76daa800 as a varint; 3: 8c 00; 4: 6; 5: 2; 6: "a"; 7: {"k": "v"}
     const bytes = encodeEvent({
       nodeId: "n1",
@@ -50,7 +50,7 @@ describe("sep.SemanticEvent", () => {
     expect(hex(bytes)).toBe("0a026e311080d0eab6b7331a028c00200628023201613a060a016b120176");
   });
 
-  test("what is encoded comes back, frozen, with its identity and its meta by key", () => {
+  test("round-trips to a frozen event with its identity and its meta sorted by key", () => {
     fc.assert(
       fc.property(event, (content) => {
         const decoded = decodeEvent(encodeEvent(content));
@@ -62,7 +62,7 @@ describe("sep.SemanticEvent", () => {
     );
   });
 
-  test("reads and writes what protobufjs's reflection does", () => {
+  test("interoperates with protobufjs's reflection", () => {
     fc.assert(
       fc.property(event, (content) => {
         const bytes = encodeEvent(content);
@@ -90,7 +90,7 @@ describe("sep.SemanticEvent", () => {
     );
   });
 
-  test("the order in which meta is given does not show in the bytes", () => {
+  test("the encoding does not depend on the order of meta entries", () => {
     const content = { nodeId: "n", timestampMs: 1, vector: new Uint8Array(0), dimensions: 0, ttl: 0 };
     const a = encodeEvent({
       ...content,
@@ -126,7 +126,7 @@ describe("sep.SemanticEvent", () => {
     expect(decodeEventOrError(broken)).toBe(decodeEventOrError(broken));
   });
 
-  test("a forwarded copy has one hop less, is shared, and decodes to what it is known to say", () => {
+  test("a forwarded copy has a decremented TTL, is cached, and matches its bytes", () => {
     fc.assert(
       fc.property(
         event.filter(({ ttl }) => ttl > 0),
@@ -138,7 +138,7 @@ describe("sep.SemanticEvent", () => {
           expect(forwardedCopy(received)).toBe(copy);
           expect(bytes).toEqual(before);
           expect(decodeEvent(copy)).toEqual({ ...received, ttl: received.ttl - 1 });
-          // Bytes of the same content that nobody announced.
+          // A copy of the bytes bypasses the decode cache.
           expect(decodeEvent(copy.slice())).toEqual(decodeEvent(copy));
         },
       ),
@@ -149,14 +149,14 @@ describe("sep.SemanticEvent", () => {
     expect(() => forwardedCopy(last)).toThrow(RangeError);
   });
 
-  test("what cannot be written is refused", () => {
+  test("encoding rejects invalid fields", () => {
     const good = { nodeId: "n", timestampMs: 1, vector: new Uint8Array(0), dimensions: 0, ttl: 0 };
-    expect(faultOf(() => encodeEvent({ ...good, nodeId: "" }))).toBe("no-identity");
-    expect(faultOf(() => encodeEvent({ ...good, timestampMs: 2 ** 53 }))).toBe("out-of-range");
-    expect(faultOf(() => encodeEvent({ ...good, ttl: -1 }))).toBe("out-of-range");
-    expect(faultOf(() => encodeEvent({ ...good, label: "\ud800" }))).toBe("malformed");
+    expect(errorCodeOf(() => encodeEvent({ ...good, nodeId: "" }))).toBe("no-identity");
+    expect(errorCodeOf(() => encodeEvent({ ...good, timestampMs: 2 ** 53 }))).toBe("out-of-range");
+    expect(errorCodeOf(() => encodeEvent({ ...good, ttl: -1 }))).toBe("out-of-range");
+    expect(errorCodeOf(() => encodeEvent({ ...good, label: "\ud800" }))).toBe("malformed");
     expect(
-      faultOf(() =>
+      errorCodeOf(() =>
         encodeEvent({
           ...good,
           meta: [
@@ -166,28 +166,28 @@ describe("sep.SemanticEvent", () => {
         }),
       ),
     ).toBe("malformed");
-    expect(faultOf(() => encodeEvent({ ...good, vector: new Uint8Array(65_536) }))).toBe("too-long");
+    expect(errorCodeOf(() => encodeEvent({ ...good, vector: new Uint8Array(65_536) }))).toBe("too-long");
   });
 
-  test("what could not be written leaves nothing behind in what is written next", () => {
+  test("a failed encoding does not affect the next one", () => {
     const good = { nodeId: "n", timestampMs: 1, vector: Uint8Array.of(1, 2), dimensions: 5, ttl: 3 };
     const bytes = encodeEvent(good);
-    // In the middle of an entry, which is a message within the message.
-    expect(faultOf(() => encodeEvent({ ...good, meta: [["key", "\ud800"]] }))).toBe("malformed");
+    // Fails inside a map entry, which is a nested message.
+    expect(errorCodeOf(() => encodeEvent({ ...good, meta: [["key", "\ud800"]] }))).toBe("malformed");
     expect(encodeEvent(good)).toEqual(bytes);
-    expect(faultOf(() => encodeEvent({ ...good, vector: new Uint8Array(65_536) }))).toBe("too-long");
+    expect(errorCodeOf(() => encodeEvent({ ...good, vector: new Uint8Array(65_536) }))).toBe("too-long");
     expect(encodeEvent(good)).toEqual(bytes);
   });
 
-  test("times that a double cannot hold, no name, bad text and endless bytes are refused", () => {
+  test("decoding rejects an unsafe timestamp, a missing name, invalid UTF-8 and oversized input", () => {
     const far = Sep.encode(Sep.fromObject({ nodeId: "n", timestamp: "9007199254740993" })).finish();
-    expect(faultOf(() => decodeEvent(far))).toBe("out-of-range");
-    expect(faultOf(() => decodeEvent(new Uint8Array(0)))).toBe("no-identity");
-    expect(faultOf(() => decodeEvent(Uint8Array.of(0x0a, 1, 0xff)))).toBe("malformed");
-    expect(faultOf(() => decodeEvent(new Uint8Array(65_537)))).toBe("too-long");
+    expect(errorCodeOf(() => decodeEvent(far))).toBe("out-of-range");
+    expect(errorCodeOf(() => decodeEvent(new Uint8Array(0)))).toBe("no-identity");
+    expect(errorCodeOf(() => decodeEvent(Uint8Array.of(0x0a, 1, 0xff)))).toBe("malformed");
+    expect(errorCodeOf(() => decodeEvent(new Uint8Array(65_537)))).toBe("too-long");
   });
 
-  test("arbitrary, cut and altered bytes give an event or an EventError", () => {
+  test("arbitrary, truncated and corrupted bytes decode to an event or throw an EventError", () => {
     const altered = fc.tuple(event, fc.nat(), fc.nat(255), fc.nat()).map(([content, at, byte, length]) => {
       const bytes = encodeEvent(content);
       bytes[at % bytes.length] = byte;
@@ -195,14 +195,14 @@ describe("sep.SemanticEvent", () => {
     });
     fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 60 }), altered), (bytes) => {
-        for (const decode of [decodeEvent, decodePointEvent]) faultOf(() => decode(bytes));
+        for (const decode of [decodeEvent, decodePointEvent]) errorCodeOf(() => decode(bytes));
       }),
       { numRuns: 1000 },
     );
   });
 
-  test("groups nested without end do not exhaust the stack", () => {
-    expect(faultOf(() => decodeEvent(new Uint8Array(60_000).fill(0x7b)))).toBe("malformed");
+  test("deeply nested groups do not overflow the stack", () => {
+    expect(errorCodeOf(() => decodeEvent(new Uint8Array(60_000).fill(0x7b)))).toBe("malformed");
   });
 });
 
@@ -215,7 +215,7 @@ describe("resonance.SemanticEvent", () => {
     debugLabel: text,
   });
 
-  test("what is encoded comes back", () => {
+  test("round-trips", () => {
     fc.assert(
       fc.property(point, (content) => {
         expect(decodePointEvent(encodePointEvent(content))).toEqual(content);
@@ -223,7 +223,7 @@ describe("resonance.SemanticEvent", () => {
     );
   });
 
-  test.each(["p.Point", "p.PointUnpacked"])("reads what others write as %s", (name) => {
+  test.each(["p.Point", "p.PointUnpacked"])("decodes the protobufjs encoding of %s", (name) => {
     const Point = schema.lookupType(name);
     fc.assert(
       fc.property(point, ({ sourceId, createdAtS, embedding, debugLabel }) => {
@@ -234,15 +234,15 @@ describe("resonance.SemanticEvent", () => {
     );
   });
 
-  test("it must name its source", () => {
+  test("requires a source ID", () => {
     const bad = { sourceId: "", createdAtS: 0, embedding: new Float32Array(0), debugLabel: "" };
-    expect(faultOf(() => encodePointEvent(bad))).toBe("no-identity");
-    expect(faultOf(() => decodePointEvent(new Uint8Array(0)))).toBe("no-identity");
+    expect(errorCodeOf(() => encodePointEvent(bad))).toBe("no-identity");
+    expect(errorCodeOf(() => decodePointEvent(new Uint8Array(0)))).toBe("no-identity");
   });
 });
 
-/** The fault of the EventError that `run` throws; other errors pass. */
-function faultOf(run: () => unknown): string | undefined {
+/** The code of the EventError that `run` throws; other errors propagate. */
+function errorCodeOf(run: () => unknown): string | undefined {
   try {
     run();
   } catch (error) {

@@ -44,7 +44,7 @@ function sampleOf(sensor, ordinal: number): number {
 }
 
 /** Runs a scenario with the invariants of `--check`, and compares each delivery with what was sent. */
-function watched(text: string, change = (protocol: Protocol) => protocol) {
+function runChecked(text: string, change = (protocol: Protocol) => protocol) {
   const built = build(scenarioOf(text), () => "");
   const [one] = built.protocols;
   const { nodes } = built.world;
@@ -86,7 +86,7 @@ const parts = fc
   })
   .map((drawn) => ({ threshold: 0.15, vector: drawn.alignment.with === "gateway" ? "i8" : "trit5", ...drawn }));
 
-/** All are over after 4 min. */
+/** All faults end within 4 min. */
 const fault = fc.constantFrom(
   { who: "gateways", at: "5 s", for: "1 min" },
   { who: "all", pick: 2, at: "20 s", for: "2 min" },
@@ -120,9 +120,9 @@ describe("any combination of parts, topology and faults", () => {
     let deliveries = 0;
     fc.assert(
       fc.property(parts, networks, (resonance, network) => {
-        const found = watched(textOf(resonance, worldOf(network)));
+        const found = runChecked(textOf(resonance, worldOf(network)));
         deliveries += found.deliveries;
-        // Recovery asks for a delivery from each node, which a short TTL rules out.
+        // The recovery invariant needs a delivery from each node, which a short TTL rules out.
         expect(found.violations.filter(({ invariant }) => invariant !== "recovery")).toEqual([]);
         expect(found.misread).toBe(0);
         if (resonance.route === "flood") expect(found.hopsMax).toBeLessThanOrEqual(resonance.ttl);
@@ -134,21 +134,21 @@ describe("any combination of parts, topology and faults", () => {
     expect(deliveries).toBeGreaterThan(100);
   });
 
-  /** A protocol whose nodes see their host through a change. */
+  /** Wraps a protocol so that its nodes see a modified host. */
   const through = (change: (host: Host) => object) => (protocol: Protocol) => ({
     ...protocol,
     create: (host: Host) => protocol.create(Object.assign(Object.create(host), change(host))),
   });
 
-  it("would be caught reading vectors in the wrong space", () => {
-    const replaced = watched(textOf({ ...ALL_PARTS, alignment: { ...ALIGNMENT, replaced: "2 min", probe: "off" } }));
+  it("fails the checks if vectors are decoded in the wrong space", () => {
+    const replaced = runChecked(textOf({ ...ALL_PARTS, alignment: { ...ALIGNMENT, replaced: "2 min", probe: "off" } }));
     expect(replaced.misread).toBeGreaterThan(0);
     expect(replaced.metrics.alignedShare).toBe(0);
   });
 
-  it("would be caught delivering twice, or what was not sent", () => {
+  it("fails the checks on a duplicate delivery, or one that was never sent", () => {
     const kinds = (shiftMs: number) =>
-      watched(
+      runChecked(
         textOf(ALL_PARTS),
         through((host) => ({
           deliver(origin, timestampMs, value, hops) {
@@ -161,9 +161,9 @@ describe("any combination of parts, topology and faults", () => {
     expect(kinds(-7)).toContain("unsent");
   });
 
-  it("would be caught exceeding a TTL, or never aligning and locking", () => {
-    expect(watched(textOf({ ...ALL_PARTS, ttl: 2 })).hopsMax).toBe(2);
-    expect(watched(textOf(ALL_PARTS)).hopsMax).toBeGreaterThan(2);
+  it("shows in the checked metrics if a TTL is exceeded, or a node never aligns or locks", () => {
+    expect(runChecked(textOf({ ...ALL_PARTS, ttl: 2 })).hopsMax).toBe(2);
+    expect(runChecked(textOf(ALL_PARTS)).hopsMax).toBeGreaterThan(2);
     const { metrics } = resultOf(ALL_PARTS, { faults: [{ kind: "jammed", who: "node-5", at: "0 s" }] });
     expect(metrics.alignedShare).toBeLessThan(1);
     expect(metrics.lockedShare).toBeLessThan(1);
@@ -186,12 +186,12 @@ describe("the presets", () => {
 });
 
 describe("alignment with neighbours", () => {
-  it("lets every node read every other, with an error that does not grow along 20 hops", () => {
+  it("lets every node decode every other's vectors, with an error that stays small over 20 hops", () => {
     const text = textOf(
       { threshold: 0.15, ttl: 40, alignment: { anchors: 32 } },
       { nodes: { count: 40, gateways: 1 }, audience: { who: "all" }, warmup: "6 min" },
     );
-    const { metrics, misread } = watched(text);
+    const { metrics, misread } = runChecked(text);
     const errors = Object.values(metrics.alignmentErrorByHops);
     expect(errors.length).toBeGreaterThanOrEqual(20);
     expect(errors.at(-1)).toBeLessThan(3 * errors[0]);
@@ -216,7 +216,7 @@ describe("alignment with neighbours", () => {
     expect(many.setUp.bytes).toBeLessThan(4 * few.setUp.bytes);
   });
 
-  it("reaches leaves that sleep through broadcasts, and goes around a dead parent", () => {
+  it("reaches leaves that miss broadcasts while asleep, and routes around a failed parent", () => {
     const leaves = {
       kind: "ieee802154",
       listening: "always-on",
@@ -228,7 +228,7 @@ describe("alignment with neighbours", () => {
       expect(resultOf(ALL_PARTS, { topology: "ring", faults: [{ who, at: "0 s" }] }).metrics.alignedShare).toBe(1);
   });
 
-  it("aligns a replaced encoder again without traffic, and pays for each solution with processor time", () => {
+  it("realigns a replaced encoder without extra set-up bytes, and charges CPU energy for each solution", () => {
     const once = resultOf({ threshold: 0.15, alignment: { ...ALIGNMENT, probe: "1 min" } }).metrics;
     const twice = resultOf({ threshold: 0.15, alignment: { ...ALIGNMENT, probe: "1 min", replaced: "5 min" } }).metrics;
     expect([twice.alignedShare, twice.facts.drifted, twice.facts.aligned]).toEqual([1, 6, 12]);
@@ -247,8 +247,8 @@ describe("alignment with neighbours", () => {
   });
 
   it("relays at nodes that are not aligned yet", () => {
-    // node-1 hears no anchors, and lies between others and the gateway, whichever way round the ring they come.
-    const deafToAnchors = (protocol: Protocol) => ({
+    // node-1 receives no anchors, and lies between other nodes and the gateway.
+    const dropAnchors = (protocol: Protocol) => ({
       ...protocol,
       create(host: Host) {
         const node = protocol.create(host);
@@ -261,7 +261,7 @@ describe("alignment with neighbours", () => {
     const built = build(scenarioOf(textOf(ALL_PARTS, { topology: "ring" })), () => "");
     const facts: string[] = [];
     const noted = (node, fact) => built.world.nodes[node].name === "node-1" && facts.push(fact);
-    new World(built.world, deafToAnchors(built.protocols[0].protocol), [{ noted }]).runUntil(built.world.durationUs);
+    new World(built.world, dropAnchors(built.protocols[0].protocol), [{ noted }]).runUntil(built.world.durationUs);
     expect(facts).toContain("forwarded");
     expect(facts).not.toContain("aligned");
   });
@@ -295,14 +295,14 @@ describe("V-Frames as framing", () => {
       ...protocol,
       create: (host: Host) => (host.isGateway ? theirs.protocols[0].protocol : protocol).create(host),
     });
-    const { metrics } = watched(textOf(resonance), foreign);
+    const { metrics } = runChecked(textOf(resonance), foreign);
     expect(ours.protocols[0].protocol.messageBytes).toBeGreaterThan(43);
     expect(metrics.deliveries).toBe(0);
     expect(metrics.facts["unknown-space"]).toBeGreaterThan(0);
-    expect(metrics.facts["unknown-space"]).toBe(watched(textOf(resonance)).metrics.deliveries);
+    expect(metrics.facts["unknown-space"]).toBe(runChecked(textOf(resonance)).metrics.deliveries);
   });
 
-  it("survive garbage, as the frames of anchors do", () => {
+  it("leave a node's state unchanged if malformed, as do anchor frames", () => {
     const built = build(scenarioOf(textOf(ALL_PARTS)), () => "");
     const world = new World(built.world, built.protocols[0].protocol);
     world.runUntil(20_000_000);
@@ -318,7 +318,7 @@ describe("V-Frames as framing", () => {
 });
 
 describe("the whole stack", () => {
-  it("warns where the radio defeats a part", () => {
+  it("warns if the radio is incompatible with a part", () => {
     const warnings = (resonance: object, changes: object) =>
       build(scenarioOf(textOf(resonance, changes)), () => "").protocols[0].warnings.length;
     const wifi = (sleep: string) => ({
@@ -339,7 +339,7 @@ describe("the whole stack", () => {
   it.each([
     ["machine-messages", ["encoder.dimensions=64", "duration=6 h"], 0.7],
     ["studies/several-quantities", ["encoder.dimensions=96", "duration=2 h"], 0.1],
-  ])("reads the states of %s as nodes with one encoder do", (name, set, threshold) => {
+  ])("decodes the same states in %s as with a shared encoder", (name, set, threshold) => {
     const values = (alignment: string) => {
       const last = new Map<string, number>();
       const delivered = (_node, origin, _timestampMs, value) => last.set(origin, value);

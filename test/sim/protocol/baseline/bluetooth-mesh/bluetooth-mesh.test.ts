@@ -26,19 +26,19 @@ function networkOf(settings: object = {}, nodes = 5): FakeNetwork {
   }));
 }
 
-/** How often each node has sent, and the hops that its messages could still travel. */
-const spoken = ({ hosts }: FakeNetwork) =>
+/** Each node's number of transmissions, and the TTL of its first. */
+const transmissionsOf = ({ hosts }: FakeNetwork) =>
   hosts.map(({ sent }) => ({ times: sent.length, ttl: sent[0] && decodePacket(sent[0].frame)!.ttl }));
 
-describe("a message", () => {
-  it("goes out as often as it is set to, and relays pass it on with a hop less", () => {
+describe("a Bluetooth Mesh message", () => {
+  it("is transmitted the configured number of times, and each relay decrements its TTL", () => {
     const network = networkOf({
       transmit: { times: 2, interval: 20_000 },
       relayTransmit: { times: 4, interval: 20_000 },
     });
     network.sample(0, 20);
     network.settle();
-    expect(spoken(network)).toEqual([
+    expect(transmissionsOf(network)).toEqual([
       { times: 2, ttl: 7 },
       { times: 4, ttl: 6 },
       { times: 4, ttl: 5 },
@@ -49,19 +49,19 @@ describe("a message", () => {
     expect(network.hosts[4]!.deliveries[0]).toMatchObject({ value: 20, hops: 4 });
   });
 
-  it("ends with its last hop", () => {
+  it("is not relayed once its TTL has expired", () => {
     const network = networkOf({ ttl: 2 });
     network.sample(0, 20);
     network.settle();
-    expect(spoken(network).map(({ times }) => times)).toEqual([3, 3, 0, 0, 0]);
+    expect(transmissionsOf(network).map(({ times }) => times)).toEqual([3, 3, 0, 0, 0]);
     expect(network.hosts[2]!.notes).toContain("ttl-expired");
   });
 
-  it("stays with those who do not relay", () => {
+  it("is not forwarded by nodes that are not relays", () => {
     const network = networkOf({ relays: ["node-1"] });
     network.sample(0, 20);
     network.settle();
-    expect(spoken(network).map(({ times }) => times)).toEqual([3, 3, 0, 0, 0]);
+    expect(transmissionsOf(network).map(({ times }) => times)).toEqual([3, 3, 0, 0, 0]);
   });
 
   it.each([0, 23_000])("holds the advertiser for 20 + 3 × 30 ms, after %d µs of processing", (processing) => {
@@ -76,7 +76,7 @@ describe("a message", () => {
     expect(network.sentUs[0]!.map((us) => us - startUs)).toEqual([...first, ...second]);
   });
 
-  it("is dropped where no buffer is free", () => {
+  it("is dropped if no buffer is free", () => {
     const network = networkOf({ buffers: 1 }, 2);
     network.sample(0, 20);
     network.sample(0, 30);
@@ -93,7 +93,7 @@ describe("the advertiser", () => {
   }
   const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => from + i);
 
-  it("holds 32 relayed messages and 6 local ones, which overtake those that wait", () => {
+  it("buffers 32 relayed and 6 local messages, and sends local ones first", () => {
     expect(sentOf(undefined)).toEqual([0, ...range(40, 46), ...range(1, 32)]);
   });
 
@@ -117,21 +117,24 @@ protocols: { bluetooth-mesh: { report: { kind: change, delta: 0 Hz }, buffers: 1
   });
 });
 
-describe("a packet", () => {
+describe("a network PDU", () => {
   const reading = { from: 77, sequence: 70_000, ttl: 7, timeS: 1_700_000_000, value: 21.5 };
 
-  it("fills an advertisement, and says what was put into it", () => {
+  it("fills a 29-byte advertisement and round-trips", () => {
     expect(PACKET_BYTES).toBe(29);
     expect(decodePacket(encodePacket(reading))).toEqual({ ...reading, identity: "77/70000" });
   });
 
-  it("is known by its origin and number, however many hops it has left", () => {
+  it("is identified by source and sequence number, regardless of TTL", () => {
     expect(decodePacket(encodePacket({ ...reading, ttl: 2 }))!.identity).toBe("77/70000");
   });
 
-  it.each([new Uint8Array(0), new Uint8Array(29), encodePacket(reading).subarray(1)])("is none: %j", (frame) => {
-    expect(decodePacket(frame)).toBeUndefined();
-  });
+  it.each([new Uint8Array(0), new Uint8Array(29), encodePacket(reading).subarray(1)])(
+    "is not decoded from malformed bytes: %j",
+    (frame) => {
+      expect(decodePacket(frame)).toBeUndefined();
+    },
+  );
 });
 
 describe("a mesh over Bluetooth LE", () => {
@@ -145,7 +148,7 @@ audience: sink
 protocols: { bluetooth-mesh: { report: { interval: 1 min } } }
 `;
 
-  it("delivers nearly all over several hops, and all relays listen without being told to", () => {
+  it("has a PDR above 98 % over several hops, with relays listening by default", () => {
     const { metrics } = runText(text, [], { isChecked: true }).protocols["bluetooth-mesh"]!;
     expect(metrics.deliveryRatio).toBeGreaterThan(0.98);
     expect(metrics.hops!.max).toBeGreaterThan(2);
@@ -159,7 +162,7 @@ protocols: { bluetooth-mesh: { report: { interval: 1 min } } }
     expect(metricsOf({ instruments })).toEqual(metricsOf());
   });
 
-  it("delivers less where each message goes out once", () => {
+  it("has a lower PDR without retransmissions", () => {
     const once = ["transmit.times=1", "relayTransmit.times=1"].map((set) => `protocols.bluetooth-mesh.${set}`);
     const ratioOf = (set: readonly string[]) => runText(text, set).protocols["bluetooth-mesh"]!.metrics.deliveryRatio!;
     expect(ratioOf(once)).toBeLessThan(ratioOf([]));

@@ -26,8 +26,8 @@ protocols: { bluetooth-mesh: { report: { interval: 5 min } } }
 `;
 const metricsOf = (...set: string[]) => runText(text, set, { isChecked: true }).protocols["bluetooth-mesh"]!.metrics;
 
-describe("nodes that sleep", () => {
-  it("hear of others as often as they ask their friend", () => {
+describe("Low Power nodes", () => {
+  it("receive messages with a latency set by the poll interval", () => {
     const { deliveryRatio, latencyS } = metricsOf();
     expect(deliveryRatio).toBeGreaterThan(0.98);
     expect(latencyS!.p50).toBeGreaterThan(10);
@@ -35,18 +35,18 @@ describe("nodes that sleep", () => {
     expect(metricsOf("protocols.bluetooth-mesh.poll=5 min").latencyS!.p50).toBeGreaterThan(100);
   });
 
-  it("hear nothing where they do not ask", () => {
+  it("miss most messages without polling", () => {
     expect(metricsOf("protocols.bluetooth-mesh.poll=off").deliveryRatio).toBeLessThan(0.2);
   });
 
-  it("do not ask where only the gateway listens, unless told to, and then pay for the answers alone", () => {
+  it("do not poll by default if only the sink subscribes, and listen only for responses if they do", () => {
     const sink = ["audience=sink", "nodes.count=1"];
-    // Radios that start to send count as receivers.
+    // Radio ramp-up before a transmission counts as receive time.
     expect(metricsOf(...sink).energyByStateJ.receive).toBeLessThan(0.001);
     const { receive, idleListening } = metricsOf(...sink, "protocols.bluetooth-mesh.poll=30 s").energyByStateJ;
     const { supplyV, sleepA, radios } = boardCatalogue.nrf52840;
     const listenedMs = (1000 * (receive + idleListening)) / (supplyV * (radios.ble.receiveA - sleepA)) / (6 * 120);
-    // A fifth of the window and what it listens too early, up to 20 ms until the answer is out, and some that are missed.
+    // A fifth of the receive window plus the early wake-up, up to 20 ms until the response is sent, and some missed responses.
     expect(listenedMs).toBeGreaterThan(61);
     expect(listenedMs).toBeLessThan(85);
   });
@@ -59,7 +59,7 @@ function fire(host: FakeHost, timer: number, act: () => void): void {
   act();
 }
 
-it("a friend that does not answer six questions is given up for the next", () => {
+it("a Low Power node switches to the next Friend after six unanswered polls", () => {
   const host = new FakeHost({ neighbours: [3, 5] });
   const bearer = new AdvertisingBearer(host, { buffers: 6 });
   let lowPower = new LowPowerNode(host, bearer, 1, 30_000_000);
@@ -70,19 +70,19 @@ it("a friend that does not answer six questions is given up for the next", () =>
     if (next === POLL_TIMER) fire(host, next, () => lowPower.onTimer());
     else fire(host, BEARER_TIMER, () => lowPower.onSent(bearer.onTimer() ?? new Uint8Array(0)));
   }
-  // Each question goes out twice.
+  // Each poll is transmitted twice.
   expect(host.sent.map(({ to }) => to)).toEqual([...Array(12).fill(3), 5, 5]);
 });
 
-describe("a friend", () => {
+describe("a Friend node", () => {
   const reading = { from: 9, sequence: 4, ttl: 5, timeS: 1_700_000_000, value: 21.5 };
 
-  /** What it answers to questions with these turns, one after another. */
-  function answersTo(turns: readonly number[]): (string | undefined)[] {
+  /** The responses to successive polls with these Friend Sequence Numbers (FSN). */
+  function responsesTo(fsns: readonly number[]): (string | undefined)[] {
     const host = new FakeHost({ neighbours: [1] });
     const bearer = new AdvertisingBearer(host, { buffers: 6 });
     let friend = new Friend(host, bearer);
-    return turns.map((fsn, i) => {
+    return fsns.map((fsn, i) => {
       friend = new Friend(host, bearer, structuredClone(friend.snapshot()));
       friend.onPoll(1, { from: 7, fsn });
       fire(host, 4, () => friend.onTimer());
@@ -93,12 +93,12 @@ describe("a friend", () => {
     });
   }
 
-  it("gives what waits, but nobody's own messages, and the same again until it has arrived", () => {
-    expect(answersTo([0, 1, 1, 0])).toEqual(["nothing", "9/4", "9/4", "nothing"]);
+  it("returns queued messages except the poller's own, and repeats one until the FSN toggles", () => {
+    expect(responsesTo([0, 1, 1, 0])).toEqual(["nothing", "9/4", "9/4", "nothing"]);
   });
 });
 
-it("questions and answers are as long as in the standard, and no readings", () => {
+it("Friend Poll and Friend Update have the standard's lengths, and are not decoded as other PDUs", () => {
   const poll = encodePoll({ from: 300, fsn: 1 });
   expect(decodePoll(poll)).toEqual({ from: 300, fsn: 1 });
   expect([poll.length, encodeUpdate().length]).toEqual([19, 24]);

@@ -46,50 +46,50 @@ const plain = ({ type, code, id, token, options, payload }) => ({
 });
 const typeOf = ({ confirmable, ack, reset }) => (confirmable ? "con" : ack ? "ack" : reset ? "rst" : "non");
 
-describe("a message", () => {
-  it("is read by coap-packet as it was meant", () => {
+describe("a CoAP message", () => {
+  it("is decoded correctly by coap-packet", () => {
     fc.assert(
-      fc.property(message, (meant) => {
-        const { messageId, token, payload, code, options, ...flags } = parse(Buffer.from(encodeMessage(meant)));
+      fc.property(message, (original) => {
+        const { messageId, token, payload, code, options, ...flags } = parse(Buffer.from(encodeMessage(original)));
         const read = options.map(({ name, value }) => ({ number: NAMES.get(name) ?? Number(name), value }));
         expect({
-          ...plain({ ...meant, token, payload, options: read }),
+          ...plain({ ...original, token, payload, options: read }),
           code,
           type: typeOf(flags),
           id: messageId,
-        }).toEqual(plain(meant));
+        }).toEqual(plain(original));
       }),
     );
   });
 
-  it("is written by coap-packet in the same bytes, and understood", () => {
+  it("is encoded to the same bytes by coap-packet, and round-trips", () => {
     fc.assert(
-      fc.property(message, (meant) => {
+      fc.property(message, (original) => {
         const written = generate(
           {
-            confirmable: meant.type === "con",
-            ack: meant.type === "ack",
-            reset: meant.type === "rst",
-            code: codeText(meant.code),
-            messageId: meant.id,
-            token: Buffer.from(meant.token),
-            options: meant.options.map(({ number, value }) => ({ name: `${number}`, value: Buffer.from(value) })),
-            payload: Buffer.from(meant.payload),
+            confirmable: original.type === "con",
+            ack: original.type === "ack",
+            reset: original.type === "rst",
+            code: codeText(original.code),
+            messageId: original.id,
+            token: Buffer.from(original.token),
+            options: original.options.map(({ number, value }) => ({ name: `${number}`, value: Buffer.from(value) })),
+            payload: Buffer.from(original.payload),
           },
           10_000,
         );
-        expect(Buffer.from(encodeMessage(meant)).equals(written)).toBe(true);
-        expect(plain(decodeMessage(written))).toEqual(plain(meant));
+        expect(Buffer.from(encodeMessage(original)).equals(written)).toBe(true);
+        expect(plain(decodeMessage(written))).toEqual(plain(original));
       }),
     );
   });
 
-  it("without code has four bytes", () => {
+  it("has four bytes if it is Empty", () => {
     expect([...encodeMessage(emptyMessage("rst", 0x1234))]).toEqual([0x70, 0, 0x12, 0x34]);
     expect(decodeMessage(Uint8Array.of(0x60, 0, 0, 7))).toMatchObject({ type: "ack", code: 0, id: 7 });
   });
 
-  it("holds numbers in as few bytes as they take", () => {
+  it("encodes uint options in the fewest bytes", () => {
     const lengths = [0, 1, 255, 256, 65_536, 4_294_967_295].map((value) => {
       const options = [uintOption(OPTION.maxAge, value)];
       expect(readUintOption({ ...emptyMessage("ack", 1), options }, OPTION.maxAge)).toBe(value);
@@ -99,8 +99,8 @@ describe("a message", () => {
   });
 });
 
-describe("garbage", () => {
-  it("never throws, and what is taken for a message is one", () => {
+describe("a malformed datagram", () => {
+  it("never throws, and any decoded message round-trips", () => {
     const cut = fc.tuple(message, fc.nat(60), fc.nat(255)).map(([one, at, value]) => {
       const whole = encodeMessage(one);
       whole[at % whole.length] = value;
@@ -109,7 +109,7 @@ describe("garbage", () => {
     fc.assert(
       fc.property(fc.oneof(bytes(60), cut), (garbage) => {
         const read = decodeMessage(garbage);
-        // Numbers may be written in more than one way, so only the meaning has to come back.
+        // Integers have several encodings, so compare decoded messages, not bytes.
         if (read !== undefined) expect(plain(decodeMessage(encodeMessage(read)))).toEqual(plain(read));
       }),
       { numRuns: 1000 },
@@ -126,7 +126,7 @@ describe("garbage", () => {
     ["that ends within an option", [0x40, 1, 0, 0, 0x62, 1]],
     ["that ends within a length", [0x40, 1, 0, 0, 0x6d]],
     ["with an option of length 15", [0x40, 1, 0, 0, 0x6f, 1, 1]],
-  ])("%s is no message", (_, datagram) => {
+  ])("%s is rejected", (_, datagram) => {
     expect(decodeMessage(Uint8Array.from(datagram))).toBeUndefined();
   });
 });

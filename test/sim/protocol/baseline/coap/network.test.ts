@@ -7,14 +7,14 @@ import { tallied } from "../../../../support/tally.ts";
 import { PLAIN, worldOf } from "../../../../support/worlds.ts";
 import { protocol, S } from "./support.ts";
 
-/** A line of nodes that lose datagrams, with time to repeat what was lost. */
+/** A line topology with lossy links, and idle time at the end for retransmissions. */
 function lossyLine({ nodes, samples, loss }, quietS = 3600) {
   const spec = worldOf({ ...PLAIN, nodes, samples, periodUs: 10 * S });
   const durationUs = spec.durationUs + quietS * S;
   return { ...spec, durationUs, medium: { ...spec.medium, loss: createBernoulli(loss) } };
 }
-/** Nodes that repeat no value within a run, so that what is sent is known. */
-const quiet = { maxAge: 86_400 * S };
+/** Max-Age exceeds the run, so no value is refreshed and the set of publications is predictable. */
+const noRefresh = { maxAge: 86_400 * S };
 const recipe = fc.record({
   nodes: fc.integer({ min: 2, max: 5 }),
   samples: fc.integer({ min: 1, max: 10 }),
@@ -22,11 +22,11 @@ const recipe = fc.record({
 });
 
 describe("CoAP between nodes and their gateway", () => {
-  it("brings every reading once where readings are confirmable, whatever is lost", () => {
+  it("delivers every confirmable reading exactly once, despite frame loss", () => {
     fc.assert(
       fc.property(recipe, (one) => {
         const spec = lossyLine(one);
-        const { tally } = tallied(spec, protocol({ ...quiet, confirmable: true }));
+        const { tally } = tallied(spec, protocol({ ...noRefresh, confirmable: true }));
         const { expected, got } = tally.compare(spec, 0);
         expect(expected.length).toBe((one.nodes - 1) * one.samples);
         expect(got).toEqual(expected);
@@ -35,11 +35,11 @@ describe("CoAP between nodes and their gateway", () => {
     );
   });
 
-  it("otherwise loses what the network loses, and brings nothing twice", () => {
+  it("loses non-confirmable readings on lossy links, and delivers no duplicates", () => {
     let lost = 0;
     fc.assert(
       fc.property(recipe, (one) => {
-        const { tally } = tallied(lossyLine(one, 900), protocol(quiet));
+        const { tally } = tallied(lossyLine(one, 900), protocol(noRefresh));
         expect(tally.sent).toEqual(expect.arrayContaining(tally.got[0]));
         expect(new Set(tally.got[0]).size).toBe(tally.got[0].length);
         lost += tally.sent.length - tally.got[0].length;
@@ -47,11 +47,11 @@ describe("CoAP between nodes and their gateway", () => {
       }),
       { numRuns: 30 },
     );
-    // So the confirmable readings above did have something to make good.
+    // This shows that the confirmable test above had losses to recover from.
     expect(lost).toBeGreaterThan(0);
   });
 
-  it.each([true, false])("goes on from a snapshot as if nothing had been (confirmable: %s)", (confirmable) => {
+  it.each([true, false])("resumes from a snapshot with the same digest (confirmable: %s)", (confirmable) => {
     const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.2 }, 900);
     const digestOf = (...changes) => {
       const world = new World(spec, protocol({ confirmable }), [], changes);
@@ -64,7 +64,7 @@ describe("CoAP between nodes and their gateway", () => {
     expect(digestOf({ atUs: 31 * S, protocol: protocol({ confirmable: !confirmable }) })).not.toBe(undisturbed);
   });
 
-  it("counts a reading that finds no room once", () => {
+  it("counts a reading dropped by a full queue once", () => {
     const { protocols } = runText(`
 title: late gateway
 duration: 1 h
@@ -90,13 +90,13 @@ audience: sink
 protocols: { coap: }
 `;
 
-  it("measures the round trip again if the registration was retransmitted", () => {
+  it("measures the RTT again if the registration was retransmitted", () => {
     const { metrics } = runText(EVERY_SECOND, ["faults=[{ who: gateways, at: 0 s, for: 5 s }]"]).protocols.coap;
     expect([metrics.deliveryRatio, metrics.droppedAtSource]).toEqual([1, 0]);
     expect(metrics.latencyS.p50).toBeLessThan(0.02);
   });
 
-  it("measures the round trip again if the first one was longer than the sampling period", () => {
+  it("measures the RTT again if the first one exceeded the sampling period", () => {
     const slowStart = "faults=[{ kind: delayed, who: gateways, by: 1800 ms, at: 0 s, for: 3 s }]";
     const { metrics } = runText(EVERY_SECOND, [slowStart]).protocols.coap;
     // The fault reorders one notification.

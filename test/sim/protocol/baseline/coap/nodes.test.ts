@@ -14,17 +14,18 @@ import {
 } from "../../../../../sim/protocol/baseline/coap/message.ts";
 import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
 import { EPOCH_US } from "../../../../support/fake-host.ts";
-import { CONTEXT, DEFAULTS, Pair, protocol, S, wordsOf } from "./support.ts";
+import { messages } from "../../../../wording/protocols.ts";
+import { CONTEXT, DEFAULTS, Pair, protocol, S, summaryOf } from "./support.ts";
 
 const text = (bytes) => new TextDecoder().decode(bytes);
 const valuesAt = ({ gatewayHost }) => gatewayHost.deliveries.map(({ value }) => value);
 
 describe("the first reading", () => {
-  it("makes a node register, and the gateway ask for its resource", () => {
+  it("triggers the node's registration and the gateway's Observe request", () => {
     const pair = new Pair();
     pair.report(50.2345);
-    const [registration, created, get, content] = pair.heard;
-    expect(pair.talk()).toEqual(["con post", "ack created", "con get", "ack content"]);
+    const [registration, created, get, content] = pair.sent;
+    expect(pair.takeSent()).toEqual(["con post", "ack created", "con get", "ack content"]);
     expect([readUriPath(registration), text(registration.payload)]).toEqual(["rd", "</reading>;obs"]);
     expect(text(registration.options.find(({ number }) => number === OPTION.uriQuery).value)).toBe("ep=vib_01");
     expect(created.id).toBe(registration.id);
@@ -39,7 +40,7 @@ describe("the first reading", () => {
     ]);
   });
 
-  it.each(["json", "compact", "binary"])("is understood as %s, confirmable or not", (payload) => {
+  it.each(["json", "compact", "binary"])("is decoded from a %s payload, confirmable or not", (payload) => {
     for (const confirmable of [true, false]) {
       const pair = new Pair({ payload, confirmable });
       pair.report(-12.5);
@@ -57,27 +58,27 @@ function observed(settings = {}) {
   const pair = new Pair(settings);
   pair.report(0);
   pair.wait(1);
-  pair.talk();
+  pair.takeSent();
   return pair;
 }
 
-describe("a further reading", () => {
-  it("is one message where it is not confirmable, and two where it is", () => {
-    const talks = [false, true].map((confirmable) => {
+describe("a later reading", () => {
+  it("takes one message if non-confirmable, and two if confirmable", () => {
+    const exchanges = [false, true].map((confirmable) => {
       const pair = observed({ confirmable });
       pair.report(1);
-      return pair.talk();
+      return pair.takeSent();
     });
-    expect(talks).toEqual([["non content"], ["con content", "ack empty"]]);
+    expect(exchanges).toEqual([["non content"], ["con content", "ack empty"]]);
   });
 
-  it("is repeated after 2.5, 5, 10, 20 and 40 s, then given up, and comes when the node is heard again", () => {
+  it("is retransmitted with timeouts of 2.5, 5, 10, 20 and 40 s, abandoned, and delivered after the link recovers", () => {
     const pair = observed({ confirmable: true });
     pair.isCut = true;
     pair.report(1);
     const atS = [];
     for (let tenths = 0; tenths < 775; tenths++) {
-      if (pair.talk().length > 0) atS.push(tenths / 10);
+      if (pair.takeSent().length > 0) atS.push(tenths / 10);
       pair.host.advance(S / 10, pair.node);
       pair.settle();
     }
@@ -90,7 +91,7 @@ describe("a further reading", () => {
     expect(valuesAt(pair)).toEqual([0, 1, 2]);
   });
 
-  it("takes the place of the oldest where too many wait", () => {
+  it("replaces the oldest one in a full queue", () => {
     const pair = new Pair({ queueMessages: 3 });
     pair.isCut = true;
     for (let i = 0; i < 5; i++) pair.report(i);
@@ -100,20 +101,20 @@ describe("a further reading", () => {
     expect(valuesAt(pair)).toEqual([2, 3, 4]);
   });
 
-  it("is sent only where it differs enough, if that is asked for", () => {
+  it("is suppressed within the deadband", () => {
     const pair = observed({ delta: 5 });
     for (const value of [4, 5, 6, 10, 12]) pair.report(value);
     expect(valuesAt(pair)).toEqual([0, 6, 12]);
   });
 });
 
-describe("silence", () => {
-  it("ends when a reading no longer counts as current: the node sends its value once more", () => {
+describe("the Max-Age refresh", () => {
+  it("resends the last value when Max-Age expires", () => {
     const pair = observed();
     pair.wait(598);
-    expect(pair.talk()).toEqual([]);
+    expect(pair.takeSent()).toEqual([]);
     pair.wait(2);
-    expect(pair.talk()).toEqual(["non content"]);
+    expect(pair.takeSent()).toEqual(["non content"]);
     expect(pair.gatewayHost.deliveries.map(({ value, timestampMs }) => [value, timestampMs - EPOCH_US / 1000])).toEqual(
       [
         [0, 0],
@@ -123,50 +124,50 @@ describe("silence", () => {
     expect(pair.host.publications.map(({ ordinal }) => ordinal)).toEqual([0, 0]);
   });
 
-  it("is ended by the batch that waits, if there is one", () => {
+  it("sends the pending batch, if there is one", () => {
     const pair = new Pair({ batch: 60 * S, confirmable: true });
     pair.report(1);
     pair.wait(61);
     pair.report(2);
-    // A gateway that asks once more, as it would where a notification is overdue.
-    const [get] = pair.heard.filter((message) => wordsOf(message) === "con get");
+    // The gateway repeats its GET, as it would if a notification were overdue.
+    const [get] = pair.sent.filter((message) => summaryOf(message) === "con get");
     pair.node.onDatagram(encodeMessage({ ...get, id: get.id + 1 }), 0);
     pair.wait(61);
     expect(valuesAt(pair)).toEqual([1, 2]);
     expect(pair.host.publications).toHaveLength(2);
   });
 
-  it("of a whole day is ended by one message, though the node registers once more and the gateway asks", () => {
+  it("publishes once per day with a Max-Age of one day, despite re-registration and a new GET", () => {
     const pair = observed({ maxAge: 86_400 * S });
     pair.wait(3 * 86_400 + 60, 60);
-    expect(pair.talk().filter((words) => words === "con get")).toHaveLength(3);
+    expect(pair.takeSent().filter((summary) => summary === "con get")).toHaveLength(3);
     expect(pair.host.publications).toHaveLength(1 + 3);
     expect(pair.gatewayHost.deliveries).toHaveLength(1 + 3);
   });
 
-  it("is not ended by a gateway that asks twice: the value is published once more only when a while has passed", () => {
+  it("is not triggered by a repeated GET until some time has passed", () => {
     const pair = observed();
-    const ask = (id) => {
+    const sendGet = (id) => {
       const options = [uintOption(OPTION.observe, 0), ...pathOptions("reading")];
       pair.node.onDatagram(encodeMessage({ ...request(CODE.get, id, options), token: Uint8Array.of(1) }), 0);
       return pair.host.publications.length;
     };
-    expect([ask(1), ask(1), ask(2)]).toEqual([1, 1, 1]);
+    expect([sendGet(1), sendGet(1), sendGet(2)]).toEqual([1, 1, 1]);
     pair.wait(100);
-    expect([ask(3), ask(3)]).toEqual([2, 2]);
+    expect([sendGet(3), sendGet(3)]).toEqual([2, 2]);
   });
 
-  it("of a node that is gone makes the gateway ask, less and less often, until the registration lapses", () => {
+  it("is requested from an unreachable node with exponential back-off, until the registration expires", () => {
     const pair = observed();
     pair.isCut = true;
     pair.host.timers.clear();
-    const asked = [];
+    const requestMinutes = [];
     for (let minute = 0; minute < 60 * 60; minute++) {
       pair.gatewayHost.advance(60 * S, pair.gateway);
       pair.settle();
-      if (pair.talk().length > 0 && asked.at(-1) !== minute - 1) asked.push(minute);
+      if (pair.takeSent().length > 0 && requestMinutes.at(-1) !== minute - 1) requestMinutes.push(minute);
     }
-    const pauses = asked.slice(1).map((minute, i) => minute - asked[i]);
+    const pauses = requestMinutes.slice(1).map((minute, i) => minute - requestMinutes[i]);
     expect(pauses.length).toBeGreaterThan(3);
     for (const [i, pause] of pauses.slice(1).entries()) expect(pause).toBeGreaterThan(1.8 * pauses[i]);
     expect(pair.gatewayHost.timers.size).toBe(0);
@@ -177,14 +178,14 @@ describe("silence", () => {
     [86_400, 7],
     [86_400, Number.POSITIVE_INFINITY],
   ])(
-    "or not, one notification is confirmable within every 24 hours (current for %i s, a reading every %d min)",
+    "includes a confirmable notification every 24 hours (Max-Age %i s, a reading every %d min)",
     (maxAgeS, everyMin) => {
       const pair = observed({ maxAge: maxAgeS * S });
       const confirmedH = [0];
       for (let minute = 0; minute < 80 * 60; minute++) {
         if (minute % everyMin === 0 && minute > 0) pair.report(minute);
         pair.wait(60, 60);
-        if (pair.talk().includes("con content")) confirmedH.push(minute / 60);
+        if (pair.takeSent().includes("con content")) confirmedH.push(minute / 60);
       }
       const pausesH = confirmedH.slice(1).map((hour, i) => hour - confirmedH[i]);
       expect(pausesH).toHaveLength(3);
@@ -194,8 +195,8 @@ describe("silence", () => {
   );
 });
 
-describe("nodes", () => {
-  it("come back from their snapshots, taken at any moment, as they were", () => {
+describe("CoAP nodes", () => {
+  it("behave identically when restored from a snapshot at any step", () => {
     const step = fc.constantFrom("sample", "settle", "cut", "mend", "wait");
     const setting = fc.record({ confirmable: fc.boolean(), batch: fc.constantFrom("off", 4 * S) });
     const run = (settings, steps, isRestoring, isForgetful = false) => {
@@ -218,7 +219,7 @@ describe("nodes", () => {
         hosts.map(({ timers }) => [...timers]),
         pair.node.snapshot(),
         pair.gateway.snapshot(),
-        pair.talk(),
+        pair.takeSent(),
       ]);
     };
     fc.assert(
@@ -230,7 +231,7 @@ describe("nodes", () => {
     expect(run({}, steps, true, true)).not.toBe(run({}, steps, false));
   });
 
-  it("take any datagram without throwing, and note what is none of CoAP", () => {
+  it("never throw on arbitrary datagrams, and count malformed ones", () => {
     const pair = observed();
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 30 }), (garbage) => {
@@ -242,31 +243,32 @@ describe("nodes", () => {
   });
 
   it.each([
-    ["node", "a path that it does not have", request(CODE.get, 1, pathOptions("light")), "ack notFound"],
-    ["node", "a method that it does not know", request(CODE.post, 1, pathOptions("reading")), "ack methodNotAllowed"],
-    ["node", "the last reading only", request(CODE.get, 1, pathOptions("reading")), "ack content"],
-    ["node", "a sign of life", { ...emptyMessage("ack", 1), type: "con" }, "rst empty"],
+    ["node", "an unknown path", request(CODE.get, 1, pathOptions("light")), "ack notFound"],
+    ["node", "an unsupported method", request(CODE.post, 1, pathOptions("reading")), "ack methodNotAllowed"],
+    ["node", "a GET without Observe", request(CODE.get, 1, pathOptions("reading")), "ack content"],
+    ["node", "a CoAP ping", { ...emptyMessage("ack", 1), type: "con" }, "rst empty"],
     ["gateway", "a registration without a name", request(CODE.post, 1, pathOptions("rd")), "ack badRequest"],
-    ["gateway", "a path that it does not have", request(CODE.get, 1, pathOptions("light")), "ack notFound"],
-    ["gateway", "nothing, with a reading of an unknown token", { ...request(CODE.content, 1, []) }, "rst empty"],
-  ])("a %s that is asked for %s answers so", (who, _, message, answer) => {
+    ["gateway", "an unknown path", request(CODE.get, 1, pathOptions("light")), "ack notFound"],
+    ["gateway", "a notification with an unknown token", { ...request(CODE.content, 1, []) }, "rst empty"],
+  ])("a %s responds correctly to %s", (receiver, _, message, answer) => {
     const pair = observed();
-    pair[who].onDatagram(encodeMessage(message), 7);
+    pair[receiver].onDatagram(encodeMessage(message), 7);
     pair.settle();
-    expect(wordsOf(pair.heard[0])).toBe(answer);
+    expect(summaryOf(pair.sent[0])).toBe(answer);
   });
 });
 
-describe("settings that cannot be met", () => {
+describe("invalid settings", () => {
   it.each([
-    [{}, { audience: "all" }, /reach no other node/, /audience: sink/],
-    [{}, { gateways: 0 }, /need a gateway/, /gateways: 1/],
-    [{ path: "/a b" }, {}, /the path "\/a b"/, /sensors\/reading/],
-  ])("are refused with cause and cure: %j %j", (settings, context, cause, cure) => {
+    [{}, { audience: "all" }, "sinkOnlyProtocol", /audience: sink/],
+    [{}, { gateways: 0 }, "coapNeedsGateway", /gateways: 1/],
+    [{ path: "/a b" }, {}, "invalidCoapPath", /sensors\/reading/],
+  ] as const)("are rejected with cause and remedy: %j %j", (settings, context, cause, remedy) => {
     const build = () => coap.build({ ...DEFAULTS, ...settings }, { ...CONTEXT, ...context });
     expect(build).toThrow(ProtocolSettingError);
-    expect(build).toThrow(cause);
-    expect(build).toThrow(expect.objectContaining({ hint: expect.stringMatching(cure) }));
+    const hasCause = (message: string) => messages.find(message, cause) !== undefined;
+    expect(build).toThrow(expect.objectContaining({ message: expect.toSatisfy(hasCause) }));
+    expect(build).toThrow(expect.objectContaining({ hint: expect.stringMatching(remedy) }));
     expect(protocol().usesDatagrams).toBe(true);
   });
 });

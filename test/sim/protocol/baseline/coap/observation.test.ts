@@ -9,17 +9,17 @@ function observed() {
   const pair = new Pair();
   pair.report(0);
   pair.wait(1);
-  pair.talk();
+  pair.takeSent();
   return pair;
 }
 
 describe("an observer", () => {
-  it("hears a node at once that lost its memory while its clock was 5 min ahead", () => {
+  it("accepts notifications immediately from a node that rebooted after its clock was 5 min ahead", () => {
     const pair = observed();
     pair.host.timeOfDayUs = (clockUs) => clockUs + 300 * S;
     pair.report(1);
     pair.host.timeOfDayUs = undefined;
-    // Its messages are numbered from another number on.
+    // After the reboot, message IDs start at another random value.
     pair.host.random = () => 0.7;
     pair.node = pair.protocol.create(pair.host);
     pair.node.start();
@@ -30,10 +30,10 @@ describe("an observer", () => {
     expect(pair.gatewayHost.deliveries[2].timestampMs).toBeLessThan(pair.gatewayHost.deliveries[1].timestampMs);
   });
 
-  it("takes no old notification for a new one, whenever it comes", () => {
+  it("discards a replayed notification, also after the 128 s freshness window", () => {
     const pair = observed();
     for (const value of [1, 2]) pair.report(value);
-    const [first] = pair.heard;
+    const [first] = pair.sent;
     for (const seconds of [1, 129]) {
       pair.wait(seconds);
       pair.gateway.onDatagram(encodeMessage(first), 7);

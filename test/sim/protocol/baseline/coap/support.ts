@@ -1,4 +1,4 @@
-/** A CoAP node and its gateway, joined by a way that can lose datagrams. */
+/** A CoAP node and its gateway, connected by a link that can drop datagrams. */
 
 import type { Address, Protocol, ProtocolNode, SampleBlock } from "../../../../../sim/host.ts";
 import type { CoapValues } from "../../../../../sim/protocol/baseline/coap/coap.ts";
@@ -37,7 +37,7 @@ export function sample(value: number, ordinal = 0): SampleBlock {
   return { firstOrdinal: ordinal, values: Float64Array.of(value), labels: new Uint8Array(1) };
 }
 
-/** A host that keeps the datagrams handed to it. */
+/** A host that records the datagrams sent through it. */
 export class DatagramHost extends FakeHost {
   readonly datagrams: Uint8Array[] = [];
   sendDatagram(datagram: Uint8Array): void {
@@ -49,12 +49,12 @@ const NODE: Address = 7;
 const GATEWAY: Address = 0;
 const NAMES = new Map(Object.entries(CODE).map(([name, code]) => [code as number, name]));
 
-/** Type and code in words: "con get". */
-export function wordsOf({ type, code }: Pick<CoapMessage, "type" | "code">): `${MessageType} ${string}` {
+/** Type and code as text: "con get". */
+export function summaryOf({ type, code }: Pick<CoapMessage, "type" | "code">): `${MessageType} ${string}` {
   return `${type} ${NAMES.get(code)}`;
 }
 
-/** Datagrams travel when {@link settle} is called. */
+/** Datagrams are delivered when {@link settle} is called. */
 export class Pair {
   readonly protocol: Protocol;
   readonly host = new DatagramHost({ name: "vib_01" });
@@ -63,8 +63,8 @@ export class Pair {
   gateway: ProtocolNode;
   /** Whether datagrams get lost. */
   isCut = false;
-  /** What was sent, in order, by either. */
-  readonly heard: CoapMessage[] = [];
+  /** The messages sent by either side, in order. */
+  readonly sent: CoapMessage[] = [];
 
   constructor(settings: Partial<CoapValues> = {}) {
     this.protocol = protocol(settings);
@@ -74,9 +74,9 @@ export class Pair {
     this.gateway.start();
   }
 
-  /** Everything sent since the last call, as words. */
-  talk(): string[] {
-    return this.heard.splice(0).map(wordsOf);
+  /** Summaries of the messages sent since the last call. */
+  takeSent(): string[] {
+    return this.sent.splice(0).map(summaryOf);
   }
 
   report(value: number): void {
@@ -84,12 +84,12 @@ export class Pair {
     this.settle();
   }
 
-  /** Carries datagrams until nobody has anything to say. */
+  /** Delivers datagrams until none is pending. */
   settle(): void {
     while (this.#carry(this.host, this.gateway, NODE) || this.#carry(this.gatewayHost, this.node, GATEWAY));
   }
 
-  /** Lets time pass, step by step. */
+  /** Advances both clocks in steps. */
   wait(seconds: number, stepS = 1): void {
     for (let i = 0; i < seconds; i += stepS) {
       this.host.advance(stepS * S, this.node);
@@ -98,7 +98,7 @@ export class Pair {
     }
   }
 
-  /** Both go on from their snapshots, taken through JSON's data. */
+  /** Restores both nodes from cloned snapshots, or recreates them without state if `isForgetful`. */
   restore(isForgetful = false): void {
     const again = (host: FakeHost, node: ProtocolNode): ProtocolNode =>
       isForgetful ? this.protocol.create(host) : this.protocol.restore(host, structuredClone(node.snapshot()));
@@ -109,7 +109,7 @@ export class Pair {
   #carry(host: DatagramHost, to: ProtocolNode, from: Address): boolean {
     const datagram = host.datagrams.shift();
     if (datagram === undefined) return false;
-    this.heard.push(decodeMessage(datagram)!);
+    this.sent.push(decodeMessage(datagram)!);
     if (!this.isCut) to.onDatagram!(datagram, from);
     return true;
   }

@@ -1,4 +1,4 @@
-/** A device and its network server, which lets it in and chooses how it sends, on the air. */
+/** Over-the-air activation and adaptive data rate (ADR) between a device and its network server. */
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../../sim/energy/ledger.ts";
 import { lorawan } from "../../../../../sim/protocol/baseline/lorawan/lorawan.ts";
@@ -22,7 +22,7 @@ const LORAWAN: Partial<LoraSpec> = {
   rateRange: { slowest: 12, fastest: 7, longestFrameBytes: [], weakestPower: 7, joinShares: [1, 2, 3, 4, 4, 6] },
 };
 
-/** What one device puts on the air, ms, and its gateway. */
+/** Runs one device and its gateway, and returns the airtime of each frame, ms. */
 function run(aboveNoiseDb: number, samples: number, settings: object = {}, changes: Partial<LoraSpec> = {}) {
   const plain = worldOf({ ...PLAIN, nodes: 2, periodUs: 60 * US_PER_S, samples, bootSpreadUs: 0 });
   const { medium, nodes } = loraWorld(2, () => aboveNoiseDb, { ...LORAWAN, ...changes });
@@ -53,22 +53,22 @@ function run(aboveNoiseDb: number, samples: number, settings: object = {}, chang
   return { device: sentMs[1], gateway: sentMs[0], facts, sendingA, settlingUs: world.linkLayer.settlingUs!(1) };
 }
 
-describe("a device whose network server chooses its data rate", () => {
-  it("begins with the slowest, and sends faster from the second message on", () => {
+describe("a device with ADR", () => {
+  it("starts at the slowest data rate, and uses a faster one from the second uplink", () => {
     const { device, gateway } = run(5, 5);
-    // 17 bytes at spreading factor 12; then 19 with the answer, and 17, at 9.
+    // 17 bytes at SF12; then 19 with the LinkADRAns, and 17, at SF9.
     expect(device).toEqual([1319, 185, 165, 165, 165]);
-    // The request has 17 bytes as well, and is sent as the message was.
+    // The LinkADRReq also has 17 bytes, and uses the uplink's data rate.
     expect(gateway).toEqual([1319]);
   });
 
-  it("sends more weakly where it is heard well, and draws less for it", () => {
+  it("lowers its transmit power and current at high SNR", () => {
     const [near, far] = [run(60, 20), run(5, 20)];
     expect(near.device.at(-1)).toBe(51);
     expect(near.sendingA).toBeLessThan(0.8 * far.sendingA);
   });
 
-  it("settles in two steps, and what it sent longer before counts once", () => {
+  it("converges in two steps, and counts the extra airtime until then as a one-off cost", () => {
     const { device, settlingUs } = run(5, 60);
     const lastMs = device.at(-1)!;
     expect([device[10], lastMs]).toEqual([165, 93]);
@@ -76,56 +76,56 @@ describe("a device whose network server chooses its data rate", () => {
     expect(Math.abs(settlingUs / 1000 - longerMs)).toBeLessThan(20);
   });
 
-  it("is answered in the second window as its server does it", () => {
+  it("receives RX2 downlinks at its network server's data rate", () => {
     const second = { ...LORAWAN.downlink!.second, band: 1, joinedFactors: { "the-things-stack": 9 } };
     const closed = { dutyRule: "silence", shares: [0.01, 1], downlink: { ...LORAWAN.downlink!, second } } as const;
     const answers = (networkServer: string) => run(5, 4, { confirmed: true, networkServer }, closed).gateway;
-    // The first answer takes the first window, which is then closed to the next.
+    // The first downlink uses RX1, whose duty cycle limit then blocks the next.
     expect(answers("the-things-stack").slice(0, 2)).toEqual([1319, 144]);
     expect(answers("chirpstack").slice(0, 2)).toEqual([1319, 1155]);
   });
 
-  it("goes on as it is where the server has nothing to ask for", () => {
+  it("keeps its data rate if the server requests no change", () => {
     const { device, gateway, settlingUs } = run(-5, 5);
     expect(device).toEqual([1319, 1319, 1319, 1319, 1319]);
     expect(gateway).toEqual([]);
     expect(settlingUs).toBe(0);
   });
 
-  it("asks for an answer after 64 messages without one", () => {
+  it("sets ADRACKReq after 64 uplinks without a downlink", () => {
     const { gateway } = run(-5, 70);
     expect(gateway).toHaveLength(1);
   });
 
-  it("hears its server also where it always listens", () => {
+  it("also receives ADR commands in class C", () => {
     const { device } = run(5, 3, {}, { downlink: { ...LORAWAN.downlink!, deviceClass: "C" } });
     expect(device).toEqual([1319, 185, 165]);
   });
 
-  it("is served by ChirpStack with less to spare", () => {
+  it("gets a faster data rate from ChirpStack, whose margin is smaller", () => {
     expect(run(2, 4, { networkServer: "chirpstack" }).device.at(-1)).toBeLessThan(run(2, 4).device.at(-1)!);
   });
 });
 
 describe("a device that joins", () => {
-  it("asks at the slowest data rate, and sends once it is accepted", () => {
+  it("sends its Join-Request at the slowest data rate, and uplinks after the Join-Accept", () => {
     const { device, gateway } = run(5, 4, { joins: true });
-    // The first reading comes while it joins, and is lost.
+    // The first reading is taken during the join, and is lost.
     expect(device).toEqual([1483, 1319, 185, 165]);
     expect(gateway).toEqual([1810, 1319]);
   });
 
-  it("says what it read last, if only changes are sent", () => {
+  it("sends its latest reading after joining, with a deadband", () => {
     expect(run(5, 4, { joins: true, delta: 1e6 }).device).toEqual([1483, 1319]);
   });
 
-  it("loses what it would have sent, which are few messages if only changes are", () => {
+  it("counts only the uplinks that it would have sent as lost while not joined", () => {
     const lost = (settings: object) =>
       run(-30, 30, { joins: true, ...settings }).facts.filter((fact) => fact === "not-joined").length;
     expect([lost({}), lost({ delta: 1e6 })]).toEqual([30, 1]);
   });
 
-  it("asks at several data rates, and ever less often, as LoRa Basics Modem", () => {
+  it("varies the data rate and backs off with LoRa Basics Modem", () => {
     const { device } = run(-30, 60, { joins: true, deviceStack: "lora-basics-modem" });
     expect(new Set(device).size).toBeGreaterThan(3);
     const airtimeMs = device.reduce((sum, ms) => sum + ms, 0);
@@ -133,7 +133,7 @@ describe("a device that joins", () => {
     expect(airtimeMs).toBeLessThan(36_000);
   });
 
-  it("asks again where no gateway hears it, and not for long", () => {
+  it("retries without gateway coverage until its join airtime budget is spent", () => {
     const { device, gateway } = run(-30, 30, { joins: true, deviceStack: "loramac-node" });
     expect(device).toEqual(new Array(24).fill(1483));
     expect(gateway).toEqual([]);

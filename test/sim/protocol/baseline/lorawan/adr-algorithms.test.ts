@@ -8,26 +8,26 @@ import {
 const EUROPE = { thresholdsDb: [-20, -17.5, -15, -12.5, -10, -7.5], weakestPower: 7 };
 const FIRST = { dataRate: 0, power: 0, transmissions: 1 };
 
-/** Messages heard equally well; some of them in between were missed. */
+/** An uplink history with constant SNR; `missed` frame counters are skipped before the last uplink. */
 function link(signalToNoiseDb: number, messages: number, current = FIRST, missed = 0): LinkRecord {
-  const heard = Array.from(
+  const history = Array.from(
     { length: messages },
     (_, i) => [i === messages - 1 ? i + missed : i, signalToNoiseDb] as const,
   );
-  return { current, history: heard };
+  return { current, history };
 }
 
 describe("The Things Stack", () => {
   const { choose } = networkServers["the-things-stack"];
 
-  it("keeps 15 dB, and 2.5 more where it has heard little", () => {
+  it("keeps a 15 dB margin, plus 2.5 dB with a short history", () => {
     // At spreading factor 12 a signal at 5 dB has 25 dB to spare: 10 beyond the margin, or 7.5.
     expect(choose(link(5, ADR_HISTORY_LENGTH), EUROPE).dataRate).toBe(4);
     expect(choose(link(5, 1), EUROPE).dataRate).toBe(3);
     expect(choose(link(-5, ADR_HISTORY_LENGTH), EUROPE)).toEqual(FIRST);
   });
 
-  it("lowers the power of the fastest devices, and raises it again, but not for little after few messages", () => {
+  it("lowers the power at the fastest data rate, and raises it unless both deficit and history are small", () => {
     const fast = { dataRate: 5, power: 0, transmissions: 1 };
     expect(choose(link(14, ADR_HISTORY_LENGTH, fast), EUROPE).power).toBe(3);
     expect(choose(link(40, ADR_HISTORY_LENGTH, fast), EUROPE).power).toBe(7);
@@ -37,7 +37,7 @@ describe("The Things Stack", () => {
     expect(choose(link(0, 1, weak), EUROPE).power).toBe(0);
   });
 
-  it("asks for repeats where messages are missed, and for fewer where they are not", () => {
+  it("raises NbTrans with uplink loss, and lowers it without", () => {
     const repeats = (messages: number, missed: number, transmissions = 1) =>
       choose(link(-5, messages, { ...FIRST, transmissions }, missed), EUROPE).transmissions;
     expect([repeats(9, 9), repeats(20, 1), repeats(20, 3), repeats(20, 20)]).toEqual([1, 1, 2, 3]);
@@ -49,7 +49,7 @@ describe("The Things Stack", () => {
 describe("ChirpStack", () => {
   const { choose } = networkServers.chirpstack;
 
-  it("keeps 10 dB, and goes on in steps of 3 dB: first the data rate, then the power", () => {
+  it("keeps a 10 dB margin, and adjusts in 3 dB steps: first the data rate, then the power", () => {
     expect(choose(link(-5, 1), EUROPE)).toEqual({ ...FIRST, dataRate: 1 });
     expect(choose(link(11, 1), EUROPE)).toEqual({ ...FIRST, dataRate: 5, power: 2 });
   });
@@ -61,7 +61,7 @@ describe("ChirpStack", () => {
     expect(choose(link(-30, ADR_HISTORY_LENGTH, weak), EUROPE)).toEqual({ ...weak, power: 0 });
   });
 
-  it("asks for repeats by its table", () => {
+  it("sets NbTrans from its loss table", () => {
     // The cases of ChirpStack's own test: just below 5 and 10 %, and 30 %.
     const repeats = (missed: number, transmissions: number) =>
       choose(link(-12, ADR_HISTORY_LENGTH, { ...FIRST, transmissions }, missed), EUROPE).transmissions;

@@ -13,46 +13,47 @@ function networkOf(settings: object = {}, draws: readonly number[] = [0.5]) {
   return new FakeNetwork(protocol, [[1, 2], [0], [0]], (i) => ({ isGateway: i === 0, draws }));
 }
 
-/** Each value that the gateway passed on, with its device. */
-const heard = (network: FakeNetwork) => network.hosts[0].deliveries.map(({ origin, value }) => `${origin} ${value}`);
+/** Each value that the gateway delivered, with its device. */
+const delivered = (network: FakeNetwork) =>
+  network.hosts[0].deliveries.map(({ origin, value }) => `${origin} ${value}`);
 
-describe("a device of class A", () => {
-  it("sends a reading once, in 17 bytes, and gets no answer", () => {
+describe("a class A device", () => {
+  it("sends a reading once, in 17 bytes, and gets no downlink", () => {
     const network = networkOf();
     network.sample(1, 20.5);
     network.settle();
-    expect(heard(network)).toEqual(["node-1 20.5"]);
+    expect(delivered(network)).toEqual(["node-1 20.5"]);
     expect(network.hosts.map(({ sent }) => sent.map(({ frame }) => frame.length))).toEqual([[], [17], []]);
   });
 
-  it("sends the next message only once its windows are over", () => {
+  it("sends the next uplink only after its receive windows have closed", () => {
     const network = networkOf({ queueMessages: 2 });
     for (const value of [1, 2, 3, 4]) network.sample(1, value);
     network.settle();
-    expect(heard(network)).toEqual(["node-1 1", "node-1 2", "node-1 3"]);
+    expect(delivered(network)).toEqual(["node-1 1", "node-1 2", "node-1 3"]);
     expect(network.hosts[1].notes).toEqual(["overflow"]);
     const [first, second] = network.sentUs[1];
     expect(second - first).toBeGreaterThan(2 * S);
     expect(second - first).toBeLessThan(2.5 * S);
   });
 
-  it("sends again as often as it is told, and the server notices", () => {
+  it("transmits NbTrans times, and the server discards the duplicates", () => {
     const network = networkOf({ transmissions: 3 });
     network.sample(1, 7);
     network.settle();
-    expect(heard(network)).toEqual(["node-1 7"]);
+    expect(delivered(network)).toEqual(["node-1 7"]);
     expect(network.hosts[0].notes).toEqual(["duplicate", "duplicate"]);
     expect(network.hosts[1].notes).toEqual(["repeated", "repeated"]);
   });
 });
 
-describe("a confirmed message", () => {
+describe("a confirmed uplink", () => {
   it("is acknowledged, and not sent again", () => {
     const network = networkOf({ confirmed: true });
     network.sample(1, 7);
     network.sample(2, 8);
     network.settle();
-    expect(heard(network)).toEqual(["node-1 7", "node-2 8"]);
+    expect(delivered(network)).toEqual(["node-1 7", "node-2 8"]);
     expect(network.hosts.map(({ sent }) => sent.length)).toEqual([2, 1, 1]);
     expect(network.hosts[0].sent.map(({ to, frame }) => [to, frame.length, decodeFrame(frame)?.acknowledges])).toEqual([
       [1, 12, true],
@@ -60,20 +61,20 @@ describe("a confirmed message", () => {
     ]);
   });
 
-  it("is sent again 3 to 5 s later until its acknowledgement arrives, and counts once", () => {
+  it("is retransmitted after 3 to 5 s until it is acknowledged, and delivered once", () => {
     const network = networkOf({ confirmed: true, transmissions: 8 }, [0, 0.999]);
     let lost = 0;
     network.carries = (from) => from !== 0 || ++lost > 2;
     network.sample(1, 7);
     network.settle();
-    expect(heard(network)).toEqual(["node-1 7"]);
+    expect(delivered(network)).toEqual(["node-1 7"]);
     const pauses = network.sentUs[1].slice(1).map((atUs, i) => Math.round((atUs - network.sentUs[1][i]) / 1e5) / 10);
     // An acknowledgement in the second window would take until 3.2 s.
     expect(pauses).toEqual([3.2, 5]);
     expect(network.hosts[0].notes).toEqual(["duplicate", "duplicate"]);
   });
 
-  it("is sent once where nobody asks for more, and the next one follows", () => {
+  it("is not retransmitted by default, and does not block the next uplink", () => {
     const network = networkOf({ confirmed: true });
     network.carries = (from) => from !== 0;
     network.sample(1, 7);
@@ -81,10 +82,10 @@ describe("a confirmed message", () => {
     network.settle();
     expect(network.transmissionsOf(1)).toBe(2);
     expect(network.hosts[1].count("given-up")).toBe(2);
-    expect(heard(network)).toEqual(["node-1 7", "node-1 8"]);
+    expect(delivered(network)).toEqual(["node-1 7", "node-1 8"]);
   });
 
-  it("is given up after as many times as allowed", () => {
+  it("is abandoned after the maximum number of transmissions", () => {
     const network = networkOf({ confirmed: true, transmissions: 8 });
     network.carries = (from, _to, frame) => from !== 0 && decodeFrame(frame)!.counter === 1;
     network.sample(1, 7);
@@ -92,25 +93,27 @@ describe("a confirmed message", () => {
     network.settle();
     expect(network.transmissionsOf(1)).toBe(16);
     expect(network.hosts[1].count("given-up")).toBe(2);
-    expect(heard(network)).toEqual(["node-1 8"]);
+    expect(delivered(network)).toEqual(["node-1 8"]);
   });
 });
 
-describe("readings that wait", () => {
-  it("say when they were taken, which a bare value does not", () => {
-    expect(() => networkOf({ batch: 60 * S })).toThrow("bare number");
+describe("batched readings", () => {
+  it("need a payload with timestamps, and share one uplink", () => {
+    expect(() => networkOf({ batch: 60 * S })).toThrow(expect.objectContaining({ path: ["batch"] }));
     const network = networkOf({ batch: 60 * S, payload: "binary" });
     for (const value of [1, 2, 3]) network.sample(1, value);
     network.settle();
-    expect(heard(network)).toEqual(["node-1 1", "node-1 2", "node-1 3"]);
+    expect(delivered(network)).toEqual(["node-1 1", "node-1 2", "node-1 3"]);
     expect(network.transmissionsOf(1)).toBe(1);
   });
 });
 
 describe("LoRaWAN", () => {
-  it("has no way from device to device, and none without a gateway", () => {
+  it("rejects subscribers other than the sink, and a network without a gateway", () => {
     const settings = defaultsOf(lorawan.parameters);
-    expect(() => lorawan.build(settings, { ...context, audience: "all" })).toThrow("talk to gateways only");
-    expect(() => lorawan.build(settings, { ...context, gateways: 0 })).toThrow("needs a gateway");
+    const errorWithRemedy = (setting: string) =>
+      expect.objectContaining({ name: "ProtocolSettingError", hint: expect.stringContaining(setting) });
+    expect(() => lorawan.build(settings, { ...context, audience: "all" })).toThrow(errorWithRemedy("audience: sink"));
+    expect(() => lorawan.build(settings, { ...context, gateways: 0 })).toThrow(errorWithRemedy("gateways: 1"));
   });
 });

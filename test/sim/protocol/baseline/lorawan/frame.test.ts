@@ -26,13 +26,13 @@ const frames = fc.record({
   payload: fc.uint8Array({ maxLength: 242 }),
 });
 
-describe("a frame of LoRaWAN", () => {
-  it.each(GOLDEN)("%j has the bytes that others give it, but for its integrity code", (frame, hex, integrity) => {
+describe("a LoRaWAN frame", () => {
+  it.each(GOLDEN)("%j matches the bytes of lora-packet, except for the MIC", (frame, hex, integrity) => {
     expect(Buffer.from(encodeFrame(frame)).toString("hex")).toBe(`${hex}00000000`);
     expect(decodeFrame(bytesOf(hex + integrity))).toEqual(frame);
   });
 
-  it("comes back as it was, and has 13 bytes beside its payload", () => {
+  it("round-trips, with 13 bytes of overhead", () => {
     fc.assert(
       fc.property(frames, (frame) => {
         const bytes = encodeFrame(frame);
@@ -42,14 +42,14 @@ describe("a frame of LoRaWAN", () => {
     );
   });
 
-  it("is one byte shorter where it only acknowledges", () => {
+  it("is one byte shorter as a bare acknowledgement", () => {
     const frame = { ...up, direction: "down", port: undefined, acknowledges: true, counter: 9, payload: bytesOf("") };
     expect(encodeFrame(frame)).toHaveLength(12);
     expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
   });
 
-  it("is understood behind commands for the link", () => {
-    // Three bytes of them, then port 5 and a payload of one byte.
+  it("is decoded with MAC commands in FOpts", () => {
+    // Three bytes of FOpts, then port 5 and a payload of one byte.
     expect(decodeFrame(bytesOf("40f17dbe4903070003020105aa00000000"))).toEqual({
       ...up,
       counter: 7,
@@ -59,7 +59,7 @@ describe("a frame of LoRaWAN", () => {
     });
   });
 
-  it("is read from any bytes without a fault", () => {
+  it("is decoded from arbitrary bytes without throwing", () => {
     const golden = fc.constantFrom(...GOLDEN.map(([, hex, integrity]) => bytesOf(hex + integrity)));
     const damaged = fc
       .tuple(golden, fc.nat(16), fc.nat(255))
@@ -73,7 +73,7 @@ describe("a frame of LoRaWAN", () => {
     );
   });
 
-  it("is none where it joins, belongs to another version, or its commands do not fit", () => {
+  it("is not decoded from a Join-Request, another major version, or truncated FOpts", () => {
     for (const hex of [
       "0039363463336913aa05693574323831338ef1c1d5ec6c",
       "41f17dbe49000200012b11ff0d",

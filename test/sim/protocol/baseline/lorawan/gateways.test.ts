@@ -14,8 +14,8 @@ const US_PER_S = 1e6;
 
 const protocolOf = (settings: object) => lorawan.build(defaultsOf(lorawan.parameters, settings), context);
 
-/** Devices between gateways, on LoRa: 0 and 2 hear device 1, 2 and 4 device 3, each the first one better. */
-function yard(loss = 0) {
+/** Gateways 0 and 2 receive device 1, and gateways 2 and 4 device 3; the first of each pair has the higher SNR. */
+function worldSpec(loss = 0) {
   const plain = worldOf({ ...PLAIN, nodes: 5, periodUs: 60 * US_PER_S, samples: SAMPLES, bootSpreadUs: 20 * US_PER_S });
   const { medium } = loraWorld(5, (from, to) => (Math.abs(from - to) > 1 ? undefined : from < to ? 10 : 12), {
     isDevice: Uint8Array.of(0, 1, 0, 1, 0),
@@ -35,38 +35,38 @@ function yard(loss = 0) {
 }
 
 function run(settings: object, loss = 0) {
-  const { tally } = tallied(yard(loss), protocolOf(settings));
-  return { tally, passedOn: tally.got.flat().sort(), published: tally.sent.toSorted() };
+  const { tally } = tallied(worldSpec(loss), protocolOf(settings));
+  return { tally, delivered: tally.got.flat().sort(), published: tally.sent.toSorted() };
 }
 
 describe("several gateways", () => {
-  it("hear the same message, and the network server passes it on once", () => {
-    const { tally, passedOn, published } = run({});
+  it("receive the same uplink, which the network server delivers once", () => {
+    const { tally, delivered, published } = run({});
     expect(published).toHaveLength(2 * SAMPLES);
-    expect(passedOn).toEqual(published);
+    expect(delivered).toEqual(published);
     expect(tally.facts).toEqual(new Map([["duplicate", 2 * SAMPLES]]));
     expect(tally.frames).toBe(2 * SAMPLES);
   });
 
-  it("leave the acknowledgement to the one that heard it best", () => {
-    const { tally, passedOn, published } = run({ confirmed: true });
-    expect(passedOn).toEqual(published);
+  it("acknowledge an uplink only through the gateway with the highest SNR", () => {
+    const { tally, delivered, published } = run({ confirmed: true });
+    expect(delivered).toEqual(published);
     expect(tally.frames).toBe(4 * SAMPLES);
     expect(tally.lastFrameUs.map((us) => us >= 0)).toEqual([true, true, true, true, false]);
   });
 
-  it("pass on each confirmed message once where frames are lost, and not all others", () => {
+  it("deliver each confirmed uplink once despite frame loss, but lose some unconfirmed ones", () => {
     const confirmed = run({ confirmed: true, transmissions: 8 }, 0.3);
-    expect(confirmed.passedOn).toEqual(confirmed.published);
+    expect(confirmed.delivered).toEqual(confirmed.published);
     expect(confirmed.tally.facts.get("repeated")).toBeGreaterThan(0);
-    const { passedOn, published } = run({}, 0.3);
-    expect(passedOn.length).toBeLessThan(published.length);
-    expect(published).toEqual(expect.arrayContaining(passedOn));
+    const { delivered, published } = run({}, 0.3);
+    expect(delivered.length).toBeLessThan(published.length);
+    expect(published).toEqual(expect.arrayContaining(delivered));
   });
 
-  it("and their devices go on from a snapshot as if nothing had been", () => {
+  it("and their devices resume from a snapshot with the same digest", () => {
     const digestOf = (...changes) => {
-      const world = new World(yard(0.3), protocolOf({ confirmed: true }), [], changes);
+      const world = new World(worldSpec(0.3), protocolOf({ confirmed: true }), [], changes);
       world.run();
       return world.digest.total();
     };

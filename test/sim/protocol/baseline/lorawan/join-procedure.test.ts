@@ -1,4 +1,4 @@
-/** How devices join, how often they may ask, and what becomes of their session. */
+/** The join airtime budget, the choice of data rate, and the join frames. */
 import { describe, expect, it } from "vitest";
 import { decodeJoin, encodeJoinAccept, encodeJoinRequest } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
 import { createJoinBudget, spendJoinBudget } from "../../../../../sim/protocol/baseline/lorawan/join-procedure.ts";
@@ -8,7 +8,7 @@ const HOUR_US = 3.6e9;
 /** 23 bytes at spreading factor 12. */
 const REQUEST_US = 1_482_752;
 
-/** When a device sends requests that asks every minute, from its boot to so long after it, h. */
+/** The times of the Join-Requests, in hours since boot, of a device that tries every minute. */
 function requestHours(untilH: number): number[] {
   const bootedUs = 5 * HOUR_US;
   let allowance = createJoinBudget(bootedUs);
@@ -21,8 +21,8 @@ function requestHours(untilH: number): number[] {
   return hours;
 }
 
-describe("asking to join", () => {
-  it("may take 36 s in the first hour, 36 s in the next ten, and then 8.7 s a day", () => {
+describe("Join-Requests", () => {
+  it("are limited to 36 s of airtime in the first hour, 36 s in the next ten, and then 8.7 s a day", () => {
     const hours = requestHours(59);
     const within = (from: number, to: number) => hours.filter((hour) => hour >= from && hour < to).length;
     expect([within(0, 1), within(1, 11), within(11, 35), within(35, 59)]).toEqual([24, 24, 5, 5]);
@@ -30,7 +30,7 @@ describe("asking to join", () => {
   });
 });
 
-it("data rates for requests are drawn until each has had its share", () => {
+it("Join-Request data rates are drawn without replacement, in proportion to their shares", () => {
   const shares = [1, 2, 3, 4, 4, 6];
   const counts = shares.map(() => 0);
   let left: readonly number[] = [];
@@ -42,8 +42,8 @@ it("data rates for requests are drawn until each has had its share", () => {
   expect(counts).toEqual(shares.map((share) => 2 * share));
 });
 
-describe("frames to join", () => {
-  it("name the device, and are not taken for others", () => {
+describe("join frames", () => {
+  it("carry the device address and nonce, and are rejected if truncated", () => {
     expect(decodeJoin(encodeJoinRequest(0x1234567, 65_537))).toEqual({ kind: "request", device: 0x1234567 });
     expect(decodeJoin(encodeJoinAccept(7))).toEqual({ kind: "accept", device: 7 });
     expect(encodeJoinRequest(7, 0)).toHaveLength(23);

@@ -10,31 +10,31 @@ const AIRTIME_US = 50_000;
 const WINDOWS_US = 2_196_608;
 
 interface Case {
-  /** When samples are taken, µs; their values are their places. */
+  /** Sample times, µs; each sample's value is its index. */
   readonly samplesUs: readonly number[];
   readonly transmissions: number;
   readonly queueMessages: number;
 }
 
-/** What a device of class A puts on the air: "when value", µs since its boot. */
+/** The uplinks of a class A device as "time value", in µs since boot. */
 function sent({ samplesUs, transmissions, queueMessages }: Case): string[] {
   const settings = defaultsOf(lorawan.parameters, { transmissions, queueMessages });
   const host = new FakeHost();
   const node = lorawan.build(settings, { encoder: undefined, epochMs: 0, audience: "sink" }).create(host);
   const log: string[] = [];
-  let told = 0;
-  /** Lets time pass; what was sent is off the air after a while. */
+  let completed = 0;
+  /** Advances the clock, and completes each transmission after its airtime. */
   const until = (timeUs: number) => {
     for (;;) {
       const timerUs = host.earliestTimer()?.dueUs ?? Number.POSITIVE_INFINITY;
-      const { frame, token } = host.sent[told] ?? {};
+      const { frame, token } = host.sent[completed] ?? {};
       const overUs =
         frame === undefined ? Number.POSITIVE_INFINITY : Number(log.at(-1)!.split(" ")[0]) + EPOCH_US + AIRTIME_US;
       const nextUs = Math.min(timerUs, overUs);
       if (nextUs > timeUs) break;
       host.advance(nextUs - host.nowUs, node);
       if (overUs === nextUs) {
-        told++;
+        completed++;
         node.onSendOutcome(token!, "sent");
       }
       note();
@@ -57,7 +57,7 @@ function sent({ samplesUs, transmissions, queueMessages }: Case): string[] {
   return log;
 }
 
-/** The same by arithmetic: one message after the other, each as often as it is to be sent. */
+/** Reference model: uplinks are sent in order, each `transmissions` times. */
 function expected({ samplesUs, transmissions, queueMessages }: Case): string[] {
   const log: string[] = [];
   const waiting: number[] = [];
@@ -75,7 +75,7 @@ function expected({ samplesUs, transmissions, queueMessages }: Case): string[] {
   return log;
 }
 
-it("A device of class A sends what a simple model says, and when", () => {
+it("a class A device's uplinks and their times match a reference model", () => {
   const samples = fc.array(fc.integer({ min: 1, max: 6_000_000 }), { maxLength: 12 });
   fc.assert(
     fc.property(
@@ -93,7 +93,7 @@ it("A device of class A sends what a simple model says, and when", () => {
       },
     ),
   );
-  // The model can tell a longer queue from a shorter one.
+  // The comparison detects a wrong queue length.
   const one = { samplesUs: [1, 2, 3, 4], transmissions: 1 };
   expect(sent({ ...one, queueMessages: 1 })).not.toEqual(expected({ ...one, queueMessages: 2 }));
 });

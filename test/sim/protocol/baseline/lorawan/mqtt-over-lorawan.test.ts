@@ -3,13 +3,14 @@ import { decodeFrame } from "../../../../../sim/protocol/baseline/lorawan/frame.
 import { MQTT_PROTOCOLS } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
 import { FakeNetwork } from "../../../../support/fake-network.ts";
+import { messages } from "../../../../wording/protocols.ts";
 
 const wired = { encoder: undefined, epochMs: 0, audience: "sink" } as const;
 const onLora = { ...wired, symbolUs: 1024 };
 const { mqtt, "mqtt-deadband": deadband } = MQTT_PROTOCOLS;
 
 describe("MQTT on LoRa", () => {
-  it("sends bare values by LoRaWAN, and asks for acknowledgements with QoS 1", () => {
+  it("sends bare values over LoRaWAN, as confirmed uplinks with QoS 1", () => {
     for (const [qos, isConfirmed] of [
       [0, false],
       [1, true],
@@ -29,15 +30,15 @@ describe("MQTT on LoRa", () => {
     }
   });
 
-  it("says so, and promises readings instead of a keep-alive", () => {
+  it("has a note on the LoRaWAN mapping, and uses readings as heartbeats instead of pings", () => {
     const reportTimes = { apartUs: 0, silenceUs: 3_600_000_000 };
-    const signsIn = (context) =>
+    const heartbeatsIn = (context) =>
       deadband.signsOfLife(settings, { ...context, reportTimes }).map((one) => one.carriedBy);
     const settings = defaultsOf(deadband.parameters, { delta: 5 });
-    expect(deadband.notes(settings, onLora)[0]).toContain("LoRaWAN network server");
-    expect(signsIn(onLora)).toEqual(["messages"]);
+    expect(messages.find(deadband.notes(settings, onLora)[0], "mqttOverLorawan")).toBeDefined();
+    expect(heartbeatsIn(onLora)).toEqual(["messages"]);
     expect(deadband.notes(settings, wired).join()).not.toContain("LoRaWAN");
-    expect(signsIn(wired)).toEqual(["connection"]);
+    expect(heartbeatsIn(wired)).toEqual(["connection"]);
   });
 
   it("has no last will", () => {

@@ -7,6 +7,7 @@ import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogu
 import { runText } from "../../../../support/scenarios.ts";
 import { Tally, tallied } from "../../../../support/tally.ts";
 import { PLAIN, worldOf } from "../../../../support/worlds.ts";
+import { messages } from "../../../../wording/protocols.ts";
 
 const S = 1_000_000;
 const SN = {
@@ -28,7 +29,7 @@ const SN = {
 const protocol = (settings = {}, audience = "sink") =>
   mqttSn.build({ ...SN, ...settings }, { encoder: undefined, epochMs: 0, audience });
 
-/** A line of nodes that lose datagrams, with time to repeat what was lost. */
+/** A line topology with lossy links, and idle time at the end for retransmissions. */
 function lossyLine({ nodes, samples, loss }, quietS = 1800) {
   const spec = worldOf({ ...PLAIN, nodes, samples, periodUs: 10 * S });
   const durationUs = spec.durationUs + quietS * S;
@@ -41,7 +42,7 @@ const recipe = fc.record({
 });
 
 describe("MQTT-SN", () => {
-  it("with QoS 1 brings every sample to the gateway exactly once, in order", () => {
+  it("with QoS 1 delivers every sample to the gateway exactly once, in order", () => {
     fc.assert(
       fc.property(recipe, fc.constantFrom("off", 30 * S), (one, sleep) => {
         const spec = lossyLine(one);
@@ -54,7 +55,7 @@ describe("MQTT-SN", () => {
     );
   });
 
-  it("loses what the network loses with QoS 0 and −1, and brings nothing twice", () => {
+  it("with QoS 0 and −1 delivers no duplicates, and everything on lossless links", () => {
     fc.assert(
       fc.property(recipe, fc.constantFrom(-1, 0), (one, qos) => {
         const { tally } = tallied(lossyLine(one, 300), protocol({ qos }));
@@ -69,18 +70,18 @@ describe("MQTT-SN", () => {
   it.each([
     ["awake", "off"],
     ["asleep", 30 * S],
-  ])("brings messages to every subscriber, %s or not", (_, sleep) => {
+  ])("delivers to every subscriber that is %s", (_, sleep) => {
     const spec = lossyLine({ nodes: 4, samples: 5, loss: 0.1 });
     const { tally } = tallied(spec, protocol({ qos: 1, sleep }, "all"));
-    for (const member of [0, 1, 2, 3]) {
-      const { expected, got } = tally.compare(spec, member);
-      // Before it has subscribed a node hears nothing.
-      expect(expected.length - got.length).toBeLessThanOrEqual(member === 0 ? 0 : 3);
+    for (const subscriber of [0, 1, 2, 3]) {
+      const { expected, got } = tally.compare(spec, subscriber);
+      // A node misses messages published before its subscription.
+      expect(expected.length - got.length).toBeLessThanOrEqual(subscriber === 0 ? 0 : 3);
       expect(expected).toEqual(expect.arrayContaining(got));
     }
   });
 
-  it("goes on from a snapshot as if nothing had been", () => {
+  it("resumes from a snapshot with the same digest", () => {
     for (const sleep of ["off", 30 * S]) {
       const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.1 }, 600);
       const settings = { qos: 1, sleep };
@@ -97,7 +98,7 @@ describe("MQTT-SN", () => {
     [-1, 0],
     [-1, 1],
     [1, -1],
-  ])("goes on from a snapshot with another QoS: %s, then %s", (before, after) => {
+  ])("resumes from a snapshot with another QoS: %s, then %s", (before, after) => {
     const spec = lossyLine({ nodes: 3, samples: 20, loss: 0 }, 60);
     const tally = new Tally(spec);
     const change = { atUs: 95 * S, protocol: protocol({ qos: after }) };
@@ -108,9 +109,9 @@ describe("MQTT-SN", () => {
   });
 
   it.each([
-    ["sink", "keepAlive of awake is"],
-    ["all", "keepAlive of awake, loose is"],
-  ])("says whose keep-alive matters (audience: %s)", (audience, said) => {
+    ["sink", "awake"],
+    ["all", "awake, loose"],
+  ])("lists the protocols whose keep-alive affects the result (audience: %s)", (audience, protocols) => {
     const { assumptions } = runText(`
 title: short
 duration: 1 min
@@ -120,7 +121,7 @@ sensor: { kind: vibration, every: 60 s }
 audience: ${audience}
 protocols: { awake: { kind: mqtt-sn, keepAlive: 1 min }, loose: { kind: mqtt-sn, qos: -1, keepAlive: 1 min } }
 `);
-    expect(assumptions.filter((one) => one.startsWith(said))).toHaveLength(1);
+    expect(assumptions.flatMap((one) => messages.find(one, "keepAliveAssumption") ?? [])).toEqual([{ protocols }]);
   });
 
   it("sends fewer bytes than MQTT for the same readings", () => {

@@ -27,14 +27,14 @@ const GOLDEN = [
   [{ cmd: "disconnect", durationS: 600 }, "04180258"],
 ];
 
-describe("a packet of MQTT-SN", () => {
-  it.each(GOLDEN)("%j has the bytes that others give it", (packet, hex) => {
+describe("an MQTT-SN packet", () => {
+  it.each(GOLDEN)("%j matches the bytes of mqttsn-packet", (packet, hex) => {
     const bytes = encodeSn(packet);
     expect(Buffer.from(bytes).toString("hex")).toBe(hex);
     expect(decodeSn(bytes)).toEqual(packet);
   });
 
-  it("says its length in three bytes where one is too few, itself included (§5.2.1)", () => {
+  it("uses the three-byte Length field above 255 bytes (§5.2.1)", () => {
     for (const size of [248, 249, 1000]) {
       const packet = { ...publish, topicKind: "registered", payload: new Uint8Array(size).fill(7) };
       const bytes = encodeSn(packet);
@@ -43,7 +43,7 @@ describe("a packet of MQTT-SN", () => {
     }
   });
 
-  it("is read from any bytes without a fault, and only where all of them belong to it", () => {
+  it("is decoded from arbitrary bytes without throwing, and rejected if truncated", () => {
     const seed = fc.constantFrom(...GOLDEN.map(([, hex]) => Buffer.from(hex, "hex")));
     const damaged = fc.tuple(seed, fc.nat(40), fc.nat(255)).map(([bytes, at, value]) => {
       const copy = Uint8Array.from(bytes);

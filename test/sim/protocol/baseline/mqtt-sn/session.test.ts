@@ -17,15 +17,15 @@ const SETTINGS = {
 const GATEWAY = "gateway";
 const PAYLOAD = new Uint8Array([1]);
 
-/** A client and a gateway that hear each other at once, on a clock that the test moves. */
+/** A client and a gateway on a link without delay, with a manually advanced clock. */
 function pair(settings) {
-  const world = { nowUs: 0, timers: new Map(), sent: [], heard: 0, gateway: undefined };
-  const startTimer = (key, delayUs) => world.timers.set(key, world.nowUs + delayUs);
-  const renewGateway = () => {
-    world.gateway = new SnGateway(
+  const bench = { nowUs: 0, timers: new Map(), sent: [], received: 0, gateway: undefined };
+  const startTimer = (key, delayUs) => bench.timers.set(key, bench.nowUs + delayUs);
+  const resetGateway = () => {
+    bench.gateway = new SnGateway(
       { retryAfterUs: 10 * S, retries: 3, queueMessages: 1000 },
       {
-        clockUs: () => world.nowUs,
+        clockUs: () => bench.nowUs,
         send: (_, packet) => queue.push(() => client.onPacket(packet)),
         startTimer: (delayUs) => startTimer(GATEWAY, delayUs),
         message: () => {},
@@ -40,16 +40,16 @@ function pair(settings) {
     { ...SETTINGS, ...settings },
     {
       clientId: "a",
-      clockUs: () => world.nowUs,
+      clockUs: () => bench.nowUs,
       random: () => 0.5,
       send: (packet) => {
-        world.sent.push(packet.cmd);
-        queue.push(() => world.gateway.onPacket(packet, 1));
+        bench.sent.push(packet.cmd);
+        queue.push(() => bench.gateway.onPacket(packet, 1));
       },
       startTimer,
-      stopTimer: (timer) => world.timers.delete(timer),
+      stopTimer: (timer) => bench.timers.delete(timer),
       onReconnected: () => {},
-      message: () => world.heard++,
+      message: () => bench.received++,
     },
     "sensors/a",
     1,
@@ -61,67 +61,67 @@ function pair(settings) {
   const runTo = (untilUs) => {
     settle();
     for (;;) {
-      const next = [...world.timers].sort((a, b) => a[1] - b[1])[0];
+      const next = [...bench.timers].sort((a, b) => a[1] - b[1])[0];
       if (next === undefined || next[1] > untilUs) break;
-      world.timers.delete(next[0]);
-      world.nowUs = next[1];
-      if (next[0] === GATEWAY) world.gateway.onTimer();
+      bench.timers.delete(next[0]);
+      bench.nowUs = next[1];
+      if (next[0] === GATEWAY) bench.gateway.onTimer();
       else client.onTimer(next[0]);
       settle();
     }
-    world.nowUs = untilUs;
+    bench.nowUs = untilUs;
   };
-  renewGateway();
+  resetGateway();
   client.start();
-  return { world, client, runTo, renewGateway };
+  return { bench, client, runTo, resetGateway };
 }
 
-/** Publishes once a minute, and lets the gateway forget everyone after ten. Returns what is heard in the last ten of forty. */
-function heardAfterLoss(settings) {
-  const { world, client, runTo, renewGateway } = pair(settings);
+/** Publishes once a minute for 40 min, and resets the gateway after 10. Returns the messages received in the last 10. */
+function receivedAfterReset(settings) {
+  const { bench, client, runTo, resetGateway } = pair(settings);
   let before = 0;
   for (let minute = 1; minute <= 40; minute++) {
     runTo(minute * 60 * S);
-    if (minute === 10) renewGateway();
-    if (minute === 30) before = world.heard;
+    if (minute === 10) resetGateway();
+    if (minute === 30) before = bench.received;
     client.publish(PAYLOAD);
   }
   runTo(41 * 60 * S);
-  return world.heard - before;
+  return bench.received - before;
 }
 
-describe("A subscriber whose session is gone", () => {
+describe("a subscriber whose session the gateway has lost", () => {
   it.each([
     ["publishes without a connection", { qos: -1 }],
     ["publishes with QoS 0", { qos: 0 }],
     ["sleeps, and wakes to publish", { qos: 1, sleepUs: 300 * S }],
-  ])("subscribes once more where it %s", (_, settings) => {
-    expect(heardAfterLoss(settings)).toBeGreaterThanOrEqual(6);
+  ])("subscribes again if it %s", (_, settings) => {
+    expect(receivedAfterReset(settings)).toBeGreaterThanOrEqual(6);
   });
 });
 
-describe("A sleeping subscriber", () => {
-  it("asks for its messages in time, however often it wakes to publish", () => {
-    const { world, client, runTo } = pair({ sleepUs: 300 * S });
+describe("a sleeping subscriber", () => {
+  it("polls with PINGREQ on schedule, however often it wakes to publish", () => {
+    const { bench, client, runTo } = pair({ sleepUs: 300 * S });
     for (let minute = 1; minute <= 30; minute++) {
       runTo(minute * 60 * S);
       client.publish(PAYLOAD);
     }
-    expect(world.sent.filter((cmd) => cmd === "pingreq").length).toBeGreaterThanOrEqual(5);
+    expect(bench.sent.filter((cmd) => cmd === "pingreq").length).toBeGreaterThanOrEqual(5);
   });
 
-  it("waits for the end of its messages as long as they come", () => {
-    const { client, runTo, world } = pair({ sleepUs: 300 * S });
+  it("keeps waiting for PINGRESP while buffered messages arrive", () => {
+    const { client, runTo, bench } = pair({ sleepUs: 300 * S });
     runTo(0);
     runTo(300 * S - 1);
-    const held = world.gateway;
-    world.gateway = { onPacket: () => {}, onTimer: () => {} };
+    const held = bench.gateway;
+    bench.gateway = { onPacket: () => {}, onTimer: () => {} };
     for (let i = 0; i < 12; i++) {
       runTo(300 * S + i * 9 * S);
       client.onPacket({ cmd: "register", topicId: 1, messageId: i, topic: "sensors/b" });
     }
-    world.gateway = held;
-    expect(world.sent.filter((cmd) => cmd === "connect")).toHaveLength(1);
-    expect(world.sent.filter((cmd) => cmd === "pingreq")).toHaveLength(1);
+    bench.gateway = held;
+    expect(bench.sent.filter((cmd) => cmd === "connect")).toHaveLength(1);
+    expect(bench.sent.filter((cmd) => cmd === "pingreq")).toHaveLength(1);
   });
 });

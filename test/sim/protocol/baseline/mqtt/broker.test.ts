@@ -13,7 +13,7 @@ const message = (topic: string, payload: string, more: Partial<Message> = {}): M
   ...more,
 });
 
-/** A broker and what it wrote to each stream; after every step it goes on from its snapshot. */
+/** A broker and its output per stream. The broker is restored from its snapshot after every step. */
 class Bench {
   nowUs = 0;
   readonly written = new Map<number, MqttPacket[]>();
@@ -21,7 +21,7 @@ class Bench {
   readonly closed: number[] = [];
   malformed = 0;
   /** Whether what the broker writes is decoded and kept. */
-  isListening = true;
+  isRecording = true;
   broker: Broker;
 
   constructor() {
@@ -34,7 +34,7 @@ class Bench {
       {
         clockUs: () => this.nowUs,
         write: (stream, bytes) => {
-          if (!this.isListening) return bytes.length;
+          if (!this.isRecording) return bytes.length;
           const { packets } = new PacketDecoder().push(bytes);
           this.written.set(stream, [...(this.written.get(stream) ?? []), ...packets]);
           return bytes.length;
@@ -58,23 +58,23 @@ class Bench {
   connect(stream: number, more: { will?: Message; clientId?: string; cleanSession?: boolean } = {}): this {
     this.step((broker) => broker.onOpen(stream));
     const usual = { clientId: `c${stream}`, keepAliveS: 10, cleanSession: true, protocolLevel: 4 };
-    return this.say(stream, { cmd: "connect", ...usual, ...more }).forget(stream);
+    return this.send(stream, { cmd: "connect", ...usual, ...more }).clear(stream);
   }
 
-  say(stream: number, packet: MqttPacket): this {
+  send(stream: number, packet: MqttPacket): this {
     return this.step((broker) => broker.onData(stream, encodePacket(packet)));
   }
 
   subscribe(stream: number, filter: string, qos = 0): this {
-    return this.say(stream, { cmd: "subscribe", messageId: 1, subscriptions: [{ filter, qos }] });
+    return this.send(stream, { cmd: "subscribe", messageId: 1, subscriptions: [{ filter, qos }] });
   }
 
   publish(stream: number, one: Message, messageId = 0): this {
-    return this.say(stream, { cmd: "publish", ...one, dup: false, messageId });
+    return this.send(stream, { cmd: "publish", ...one, dup: false, messageId });
   }
 
-  /** What a stream was sent, in short. */
-  heard(stream: number): string[] {
+  /** Summaries of the packets written to a stream. */
+  received(stream: number): string[] {
     return (this.written.get(stream) ?? []).map((packet) => {
       if (packet.cmd !== "publish") return "messageId" in packet ? `${packet.cmd} ${packet.messageId}` : packet.cmd;
       const flags = `${packet.retain ? " retained" : ""}${packet.dup ? " again" : ""}`;
@@ -82,7 +82,7 @@ class Bench {
     });
   }
 
-  forget(stream: number): this {
+  clear(stream: number): this {
     this.written.delete(stream);
     return this;
   }
@@ -90,82 +90,82 @@ class Bench {
 
 describe("a will", () => {
   const will = message("status/a", "gone", { qos: 1 });
-  const watched = () => new Bench().connect(1, { will }).connect(2).subscribe(2, "status/+", 1).forget(2);
+  const watched = () => new Bench().connect(1, { will }).connect(2).subscribe(2, "status/+", 1).clear(2);
 
-  it("is done when the stream breaks", () => {
+  it("is published when the connection breaks", () => {
     const bench = watched().step((broker) => broker.onClose(1));
-    expect([bench.heard(2), bench.application]).toEqual([["status/a gone q1"], ["status/a gone"]]);
+    expect([bench.received(2), bench.application]).toEqual([["status/a gone q1"], ["status/a gone"]]);
   });
 
-  it("is done when the client is silent for one and a half times its keep-alive, and not before", () => {
+  it("is published after 1.5 keep-alive intervals without a packet, and not before", () => {
     const bench = watched();
     bench.nowUs = 14 * S;
-    bench.say(2, { cmd: "pingreq" }).forget(2);
-    expect(bench.step((broker) => broker.onTimer()).heard(2)).toEqual([]);
+    bench.send(2, { cmd: "pingreq" }).clear(2);
+    expect(bench.step((broker) => broker.onTimer()).received(2)).toEqual([]);
     bench.nowUs = 15 * S;
-    expect(bench.step((broker) => broker.onTimer()).heard(2)).toEqual(["status/a gone q1"]);
+    expect(bench.step((broker) => broker.onTimer()).received(2)).toEqual(["status/a gone q1"]);
   });
 
-  it("is done when the client breaks the protocol, or another takes its name", () => {
-    const broken = watched().say(1, { cmd: "connack", sessionPresent: false, returnCode: 0 });
-    expect([broken.heard(2), broken.malformed]).toEqual([["status/a gone q1"], 1]);
-    expect(watched().connect(3, { clientId: "c1" }).heard(2)).toEqual(["status/a gone q1"]);
+  it("is published on a protocol violation, or when another client takes over the client ID", () => {
+    const broken = watched().send(1, { cmd: "connack", sessionPresent: false, returnCode: 0 });
+    expect([broken.received(2), broken.malformed]).toEqual([["status/a gone q1"], 1]);
+    expect(watched().connect(3, { clientId: "c1" }).received(2)).toEqual(["status/a gone q1"]);
   });
 
-  it("is not done after DISCONNECT, nor when the broker itself boots again", () => {
-    const left = watched().say(1, { cmd: "disconnect" });
-    expect([left.heard(2), left.application, left.closed]).toEqual([[], [], [1]]);
+  it("is not published after DISCONNECT or a broker restart", () => {
+    const left = watched().send(1, { cmd: "disconnect" });
+    expect([left.received(2), left.application, left.closed]).toEqual([[], [], [1]]);
     expect(watched().step((broker) => broker.start()).application).toEqual([]);
   });
 });
 
 describe("a retained message", () => {
-  const kept = (topic: string, payload: string) => message(topic, payload, { qos: 1, retain: true });
+  const retained = (topic: string, payload: string) => message(topic, payload, { qos: 1, retain: true });
 
-  it("goes to new subscribers as kept, the last one of each topic, and to earlier ones as any other message", () => {
-    const bench = new Bench().connect(1).connect(2).subscribe(2, "#").forget(2);
-    bench.publish(1, kept("a", "1"), 1).publish(1, kept("b", "2"), 2).publish(1, kept("a", "3"), 3);
-    expect(bench.heard(2)).toEqual(["a 1 q0", "b 2 q0", "a 3 q0"]);
+  it("is sent to new subscribers with RETAIN (the latest per topic), and to existing ones without", () => {
+    const bench = new Bench().connect(1).connect(2).subscribe(2, "#").clear(2);
+    bench.publish(1, retained("a", "1"), 1).publish(1, retained("b", "2"), 2).publish(1, retained("a", "3"), 3);
+    expect(bench.received(2)).toEqual(["a 1 q0", "b 2 q0", "a 3 q0"]);
     bench.connect(3).subscribe(3, "+", 1);
-    expect(bench.heard(3)).toEqual(["suback 1", "b 2 q1 retained", "a 3 q1 retained"]);
+    expect(bench.received(3)).toEqual(["suback 1", "b 2 q1 retained", "a 3 q1 retained"]);
   });
 
-  it("goes with an empty one, and one that is not to be kept leaves it", () => {
-    const bench = new Bench().connect(1).publish(1, kept("a", "1"), 1).publish(1, message("a", "2"));
-    expect(bench.connect(2).subscribe(2, "a").heard(2)).toEqual(["suback 1", "a 1 q0 retained"]);
-    bench.publish(1, kept("a", ""), 2);
-    expect(bench.connect(3).subscribe(3, "a").heard(3)).toEqual(["suback 1"]);
+  it("is deleted by an empty retained message, and not replaced by a non-retained one", () => {
+    const bench = new Bench().connect(1).publish(1, retained("a", "1"), 1).publish(1, message("a", "2"));
+    expect(bench.connect(2).subscribe(2, "a").received(2)).toEqual(["suback 1", "a 1 q0 retained"]);
+    bench.publish(1, retained("a", ""), 2);
+    expect(bench.connect(3).subscribe(3, "a").received(3)).toEqual(["suback 1"]);
   });
 });
 
-it("a message of QoS 2 is passed on once, however often it is sent, until its identifier is released", () => {
+it("a retransmitted QoS 2 message is delivered once until PUBREL releases its identifier", () => {
   const bench = new Bench().connect(1);
   const one = message("a", "1", { qos: 2 });
-  bench.publish(1, one, 7).publish(1, one, 7).say(1, { cmd: "pubrel", messageId: 7 });
-  expect([bench.heard(1), bench.application]).toEqual([["pubrec 7", "pubrec 7", "pubcomp 7"], ["a 1"]]);
+  bench.publish(1, one, 7).publish(1, one, 7).send(1, { cmd: "pubrel", messageId: 7 });
+  expect([bench.received(1), bench.application]).toEqual([["pubrec 7", "pubrec 7", "pubcomp 7"], ["a 1"]]);
   expect(bench.publish(1, one, 7).application).toHaveLength(2);
 });
 
-it("a subscriber that was away gets of QoS 2 what it has not acknowledged, and no message twice", () => {
-  const bench = new Bench().connect(1).connect(2, { cleanSession: false }).subscribe(2, "a", 2).forget(2);
+it("a reconnecting QoS 2 subscriber gets the unacknowledged packets again, and no message twice", () => {
+  const bench = new Bench().connect(1).connect(2, { cleanSession: false }).subscribe(2, "a", 2).clear(2);
   bench.publish(1, message("a", "1", { qos: 2 }), 1).publish(1, message("a", "2", { qos: 2 }), 2);
-  expect(bench.heard(2)).toEqual(["a 1 q2", "a 2 q2"]);
-  expect(bench.say(2, { cmd: "pubrec", messageId: 1 }).heard(2).at(-1)).toBe("pubrel 1");
+  expect(bench.received(2)).toEqual(["a 1 q2", "a 2 q2"]);
+  expect(bench.send(2, { cmd: "pubrec", messageId: 1 }).received(2).at(-1)).toBe("pubrel 1");
   bench.step((broker) => broker.onClose(2)).step((broker) => broker.onOpen(3));
-  bench.say(3, { cmd: "connect", clientId: "c2", keepAliveS: 0, cleanSession: false, protocolLevel: 4 });
-  expect(bench.heard(3)).toEqual(["connack", "pubrel 1", "a 2 q2 again"]);
+  bench.send(3, { cmd: "connect", clientId: "c2", keepAliveS: 0, cleanSession: false, protocolLevel: 4 });
+  expect(bench.received(3)).toEqual(["connack", "pubrel 1", "a 2 q2 again"]);
 });
 
-it("a client that unsubscribes hears no more of that filter, and of its others", () => {
-  const bench = new Bench().connect(1).connect(2).subscribe(2, "a").subscribe(2, "b").forget(2);
-  bench.say(2, { cmd: "unsubscribe", messageId: 9, filters: ["a", "never/asked"] });
+it("UNSUBSCRIBE removes only the named filters", () => {
+  const bench = new Bench().connect(1).connect(2).subscribe(2, "a").subscribe(2, "b").clear(2);
+  bench.send(2, { cmd: "unsubscribe", messageId: 9, filters: ["a", "never/asked"] });
   bench.publish(1, message("a", "1")).publish(1, message("b", "2"));
-  expect(bench.heard(2)).toEqual(["unsuback 9", "b 2 q0"]);
+  expect(bench.received(2)).toEqual(["unsuback 9", "b 2 q0"]);
 });
 
-it("keeps the sessions of clients that are away, the oldest up to a limit", () => {
+it("the broker keeps a limited number of offline sessions, and evicts the oldest", () => {
   const bench = new Bench();
-  bench.isListening = false;
+  bench.isRecording = false;
   bench.step((broker) => {
     for (let client = 0; client <= 65_536; client++) {
       const settings = { clientId: `c${client}`, keepAliveS: 10, cleanSession: false, protocolLevel: 4 };
@@ -174,8 +174,8 @@ it("keeps the sessions of clients that are away, the oldest up to a limit", () =
       broker.onClose(1);
     }
   });
-  bench.isListening = true;
-  // Not a step of its own each: a snapshot of so many sessions takes long.
+  bench.isRecording = true;
+  // Bypasses `step`, because a snapshot of so many sessions is slow.
   const isKnown = (clientId: string, stream: number) => {
     const settings = { clientId, keepAliveS: 10, cleanSession: false, protocolLevel: 4 };
     bench.broker.onOpen(stream);

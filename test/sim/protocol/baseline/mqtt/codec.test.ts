@@ -82,7 +82,7 @@ const packets: fc.Arbitrary<MqttPacket> = fc.oneof(
 );
 
 describe("MQTT 3.1.1 packets", () => {
-  it("have the bytes of the standard", () => {
+  it("match the byte layout of the standard", () => {
     // Figures 3.2 to 3.13 of the standard: fixed header, "MQTT", level 4, flags, keep-alive, client identifier.
     expect([...encodePacket(connect("n1"))]).toEqual([0x10, 14, 0, 4, 77, 81, 84, 84, 4, 0x02, 0, 60, 0, 2, 110, 49]);
     expect([...encodePacket({ ...publish(3, 0, 1), payload: Uint8Array.of(7), messageId: 10 } as MqttPacket)]).toEqual([
@@ -126,7 +126,7 @@ describe("MQTT 3.1.1 packets", () => {
     expect(size({ cmd: "suback", messageId: 1, granted: [0] })).toBe(5);
   });
 
-  it("come back as they went", () => {
+  it("round-trip", () => {
     fc.assert(
       fc.property(packets, (packet) => {
         expect(decodePacket(encodePacket(packet))).toEqual(packet);
@@ -134,7 +134,7 @@ describe("MQTT 3.1.1 packets", () => {
     );
   });
 
-  it("come back whatever the pieces in which they arrive", () => {
+  it("round-trip under any segmentation of the stream", () => {
     const cuts = fc.array(fc.integer({ min: 1, max: 50 }), { minLength: 1 });
     fc.assert(
       fc.property(fc.array(packets, { maxLength: 8 }), cuts, (sent, sizes) => {
@@ -154,11 +154,11 @@ describe("MQTT 3.1.1 packets", () => {
     );
   });
 
-  it("turn garbage into a typed error or into packets, and hold no more than one packet", () => {
+  it("decode from corrupted bytes to packets or an MqttError, buffering at most one packet", () => {
     const chunk = fc.oneof(fc.uint8Array({ maxLength: 40 }), packets.map(encodePacket));
-    const spoilt = fc.tuple(fc.array(chunk, { maxLength: 6 }), fc.nat(), fc.integer({ min: 0, max: 255 }));
+    const corrupted = fc.tuple(fc.array(chunk, { maxLength: 6 }), fc.nat(), fc.integer({ min: 0, max: 255 }));
     fc.assert(
-      fc.property(spoilt, ([chunks, where, by]) => {
+      fc.property(corrupted, ([chunks, where, by]) => {
         const stream = Uint8Array.from(chunks.flatMap((c) => [...c]));
         if (stream.length > 0) stream[where % stream.length] ^= by;
         const decoder = new PacketDecoder();
@@ -171,8 +171,8 @@ describe("MQTT 3.1.1 packets", () => {
     );
   });
 
-  it("mean the same whatever came before them, of whatever version of the protocol", () => {
-    const answer = (one: Uint8Array) => {
+  it("decode independently of earlier packets and their protocol version", () => {
+    const decodeOrError = (one: Uint8Array) => {
       try {
         return decodePacket(one);
       } catch (error) {
@@ -180,26 +180,31 @@ describe("MQTT 3.1.1 packets", () => {
         return String(error);
       }
     };
-    const spoilt = fc
+    const corrupted = fc
       .tuple(packets.map(encodePacket), fc.nat(), fc.integer({ min: 0, max: 255 }), fc.boolean())
       .map(([one, where, by, isCut]) => {
         one[where % one.length] ^= by;
         return isCut ? one.subarray(0, where % one.length) : one;
       });
-    // The library's parser would keep what is behind a packet.
+    // The library's parser would retain trailing bytes.
     const followed = fc
       .tuple(packets.map(encodePacket), fc.uint8Array({ minLength: 1, maxLength: 3 }))
       .map(([one, behind]) => Uint8Array.of(...one, ...behind));
-    // After a CONNECT it would go on with the version named there.
+    // It would also keep the protocol version of an earlier CONNECT.
     const connectOf = (level: number, ...properties: number[]) =>
       Uint8Array.of(0x10, 14 + properties.length, 0, 4, 77, 81, 84, 84, level, 2, 0, 60, ...properties, 0, 2, 110, 49);
-    const any = fc.oneof(spoilt, followed, packets.map(encodePacket), fc.constantFrom(connectOf(4), connectOf(5, 0)));
+    const any = fc.oneof(
+      corrupted,
+      followed,
+      packets.map(encodePacket),
+      fc.constantFrom(connectOf(4), connectOf(5, 0)),
+    );
     fc.assert(
       fc.property(fc.array(any, { minLength: 2, maxLength: 8 }), (all) => {
-        const inTurn = all.map(answer);
+        const inTurn = all.map(decodeOrError);
         const alone = all.map((one) => {
-          answer(connectOf(4));
-          return answer(one);
+          decodeOrError(connectOf(4));
+          return decodeOrError(one);
         });
         expect(inTurn).toEqual(alone);
       }),
@@ -215,24 +220,27 @@ describe("MQTT 3.1.1 packets", () => {
     ["a PUBLISH whose identifier is cut off", [0x32, 3, 0, 1, 116], "malformed"],
     ["a PUBLISH whose topic is longer than the packet", [0x30, 3, 0, 9, 116], "malformed"],
     ["a PUBLISH to a wildcard", [0x30, 3, 0, 1, 43], "malformed"],
-    ["an UNSUBSCRIBE from nothing", [0xa2, 2, 0, 1], "malformed"],
+    ["an UNSUBSCRIBE without filters", [0xa2, 2, 0, 1], "malformed"],
     ["an AUTH of MQTT 5", [0xf0, 0], "malformed"],
     ["a will for a wildcard", [0x10, 18, 0, 4, 77, 81, 84, 84, 4, 6, 0, 60, 0, 0, 0, 1, 43, 0, 1, 7], "malformed"],
     ["a reserved packet type", [0x00, 0], "malformed"],
-  ] as const)("refuse %s", (_what, input, kind) => {
+  ] as const)("are rejected by the decoder: %s", (_what, input, kind) => {
     expect(new PacketDecoder().push(Uint8Array.from(input)).failure?.fault).toBe(kind);
   });
 
   it.each<[string, MqttPacket]>([
-    ["a CONNECT of nobody who wants a session kept", { ...connect(""), cleanSession: false } as MqttPacket],
+    [
+      "a CONNECT with an empty client ID and a persistent session",
+      { ...connect(""), cleanSession: false } as MqttPacket,
+    ],
     ["a keep-alive of more than two bytes", { ...connect("n1"), keepAliveS: 65_536 } as MqttPacket],
-    ["a SUBSCRIBE to nothing", { cmd: "subscribe", messageId: 1, subscriptions: [] }],
-    ["a SUBACK that grants nothing", { cmd: "suback", messageId: 1, granted: [] }],
-  ])("refuse to be written as %s", (_what, packet) => {
+    ["a SUBSCRIBE without filters", { cmd: "subscribe", messageId: 1, subscriptions: [] }],
+    ["a SUBACK without return codes", { cmd: "suback", messageId: 1, granted: [] }],
+  ])("are rejected by the encoder: %s", (_what, packet) => {
     expect(() => encodePacket(packet)).toThrow(expect.objectContaining({ name: "MqttError", fault: "malformed" }));
   });
 
-  it("are not made longer than the limit", () => {
+  it("cannot be encoded above the size limit", () => {
     expect(() => encodePacket(publish(2, PACKET_LIMIT, 0))).toThrow(MqttError);
   });
 });

@@ -111,7 +111,7 @@ it("delivers each message once and in order, wherever connections break", () => 
   expect(deliversExactlyOnce(2, false)).toBe(true);
 });
 
-it("does not with QoS 1, or with clean sessions", () => {
+it("is not exactly-once with QoS 1, or with clean sessions", () => {
   expect([deliversExactlyOnce(1, false), deliversExactlyOnce(2, true)]).toEqual([false, false]);
 });
 

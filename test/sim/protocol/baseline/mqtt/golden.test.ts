@@ -4,7 +4,7 @@ import { Network, protocol, samples } from "./support.ts";
 /** Topic of 14 bytes, payload of 32, client identifier of 2. */
 const GOLDEN = { topic: "sensors/{node}/val", payload: "compact", decimals: 5, keepAlive: 60_000_000 } as const;
 
-/** Connects, publishes 100 messages, waits for what is outstanding, and takes leave. */
+/** Connects, publishes 100 messages, waits for outstanding acknowledgements, and disconnects. */
 function exchange(qos: 0 | 1 | 2): Network {
   const network = new Network(protocol({ ...GOLDEN, qos }));
   const member = network.add("n1");
@@ -27,20 +27,20 @@ function exchange(qos: 0 | 1 | 2): Network {
 }
 
 describe("one hundred messages", () => {
-  // 16 + 100 · 50 + 2 bytes there, 4 back: packet sizes of the standard, confirmed on a real socket (see the TCP test).
-  it("of QoS 0 cost 5,018 bytes there and 4 back", () => {
+  // 16 + 100 · 50 + 2 bytes up, 4 down: packet sizes of the standard, confirmed on a real socket (see the TCP test).
+  it("at QoS 0 take 5,018 bytes upstream and 4 downstream", () => {
     const network = exchange(0);
     expect([network.sentBytes, network.receivedBytes]).toEqual([5018, 4]);
   });
 
-  // 16 + 100 · 52 + 2 bytes there, 4 + 100 · 4 back.
-  it("of QoS 1 cost 5,218 bytes there and 404 back", () => {
+  // 16 + 100 · 52 + 2 bytes up, 4 + 100 · 4 down.
+  it("at QoS 1 take 5,218 bytes upstream and 404 downstream", () => {
     const network = exchange(1);
     expect([network.sentBytes, network.receivedBytes]).toEqual([5218, 404]);
   });
 
-  // 16 + 100 · (52 + 4) + 2 bytes there, 4 + 100 · (4 + 4) back.
-  it("of QoS 2 cost 5,618 bytes there and 804 back", () => {
+  // 16 + 100 · (52 + 4) + 2 bytes up, 4 + 100 · (4 + 4) down.
+  it("at QoS 2 take 5,618 bytes upstream and 804 downstream", () => {
     const network = exchange(2);
     expect([network.sentBytes, network.receivedBytes]).toEqual([5618, 804]);
   });

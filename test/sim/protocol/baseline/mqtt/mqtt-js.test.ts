@@ -68,8 +68,10 @@ describe("MQTT.js differs from the built-in MQTT", () => {
   it("in its first packet identifier, which changes no figure", () => {
     const { real, ours } = compare({});
     expect(real.digest).not.toBe(ours.digest);
-    for (const key of ["bytesOnAir", "framesOnAir", "deliveries", "latencyS", "energyJ", "lifeDays"])
+    for (const key of ["bytesOnAir", "framesOnAir", "deliveries", "latencyS", "energyJ", "lifeDays"]) {
+      expect(ours[key], key).toBeDefined();
       expect(real[key], key).toEqual(ours[key]);
+    }
   });
 
   it("in that publishing with QoS 0 does not postpone its ping", () => {

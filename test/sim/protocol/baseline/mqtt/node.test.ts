@@ -15,7 +15,7 @@ const commands = (bytes: Uint8Array) => new PacketDecoder().push(bytes).packets.
 const sentOn = (member: Member, stream: number) => new PacketDecoder().push(member.host.writtenTo(stream)).packets;
 
 describe("a sample's message", () => {
-  it("is JSON as telemetry writes it, and the application gets what was published", () => {
+  it("is telemetry JSON, and the application receives the published value", () => {
     const network = new Network(protocol());
     const member = network.add("vib_01");
     network.connect(member);
@@ -28,7 +28,7 @@ describe("a sample's message", () => {
     ]);
   });
 
-  it("has an identity of its own even within one millisecond", () => {
+  it("gets a unique timestamp even within one millisecond", () => {
     const network = new Network(protocol());
     const member = network.add("a");
     network.connect(member);
@@ -38,7 +38,7 @@ describe("a sample's message", () => {
     expect(network.gatewayHost.deliveries.map((d) => d.value)).toEqual([0, 1, 2]);
   });
 
-  it.each(["json", "compact", "binary"] as const)("is understood as %s", (payload) => {
+  it.each(["json", "compact", "binary"] as const)("is decoded from a %s payload", (payload) => {
     const network = new Network(protocol({ payload }));
     const member = network.add("a");
     network.connect(member);
@@ -53,7 +53,7 @@ describe("report by exception", () => {
     { arbitrary: fc.constant(Number.NaN), weight: 1 },
   );
 
-  it("publishes exactly what a deadband publishes, asked in blocks or sample by sample", () => {
+  it("publishes the same samples as a reference deadband", () => {
     fc.assert(
       fc.property(fc.array(value, { maxLength: 60 }), fc.integer({ min: 0, max: 40 }), (values, delta) => {
         const host = new FakeHost();
@@ -75,7 +75,7 @@ describe("report by exception", () => {
     );
   });
 
-  it("asks nothing of the host and changes nothing while it scans", () => {
+  it("scans samples without side effects", () => {
     const host = new FakeHost();
     const node = protocol({ delta: 5 }).create(host);
     const before = JSON.stringify([node.snapshot(), host]);
@@ -85,7 +85,7 @@ describe("report by exception", () => {
 });
 
 describe("a lost connection", () => {
-  it("is opened again after a delay that doubles up to its limit, half of it random", () => {
+  it("is reopened with capped exponential back-off and equal jitter", () => {
     const host = new FakeHost({ name: "a", draws: [0.25] });
     const node = protocol().create(host);
     node.start();
@@ -101,7 +101,7 @@ describe("a lost connection", () => {
     expect(delaysS).toEqual([1, 2, 4, 8, 16, 32, 64, 120, 120, 120].map((d) => d * 0.625));
   });
 
-  it("makes QoS 1 send again, marked DUP and with the same identifier, and the gateway notes the duplicate", () => {
+  it("causes a QoS 1 retransmission with DUP and the same identifier, which the gateway counts as a duplicate", () => {
     const network = new Network(protocol({ qos: 1 }));
     const member = network.add("a");
     network.connect(member);
@@ -121,7 +121,7 @@ describe("a lost connection", () => {
     expect(network.gatewayHost.count("duplicate")).toBe(1);
   });
 
-  it("loses what QoS 0 had handed to the socket, and that is not noticed", () => {
+  it("silently loses QoS 0 messages already written to the socket", () => {
     const network = new Network(protocol());
     const member = network.add("a");
     network.connect(member);
@@ -133,7 +133,7 @@ describe("a lost connection", () => {
     expect(network.gatewayHost.deliveries).toEqual([]);
   });
 
-  it("lets the queue fill up to its limit; what does not fit is counted and stays unpublished", () => {
+  it("fills the queue to its limit; further readings count as overflow and are not published", () => {
     const network = new Network(protocol({ queueMessages: 3 }));
     const member = network.add("a");
     for (let i = 0; i < 5; i++) report(network, member, i);
@@ -152,7 +152,7 @@ describe("keep-alive", () => {
     return { network, member };
   };
 
-  it("asks after a silence, and only then", () => {
+  it("sends PINGREQ only after an idle keep-alive interval", () => {
     const { network, member } = quiet();
     member.host.advance(59 * S, member.node);
     report(network, member, 1);
@@ -168,7 +168,7 @@ describe("keep-alive", () => {
   it.each([
     ["the next keep-alive", 60, 60],
     ["the response timeout of 30 s, where that is later", 10, 30],
-  ])("gives the connection up when no answer has come by %s", (_, keepAliveS, waitsS) => {
+  ])("closes the connection if no PINGRESP arrives by %s", (_, keepAliveS, waitsS) => {
     const { member } = quiet(keepAliveS * S);
     member.host.advance(keepAliveS * S, member.node);
     member.host.advance((waitsS - 1) * S, member.node);
@@ -179,7 +179,7 @@ describe("keep-alive", () => {
     expect(member.host.openedStreams).toHaveLength(2);
   });
 
-  it("makes the broker let go after one and a half times as long", () => {
+  it("makes the broker disconnect a client after 1.5 idle intervals", () => {
     const { network } = quiet();
     network.gatewayHost.advance(89 * S, network.gateway);
     expect(network.gateway.broker.clientCount).toBe(1);
@@ -189,8 +189,8 @@ describe("keep-alive", () => {
   });
 });
 
-describe("an audience", () => {
-  it("of all hears everybody but itself", () => {
+describe("subscribers", () => {
+  it("with `audience: all` receive every message except their own", () => {
     const network = new Network(protocol({ qos: 1 }, "all"));
     const [a, b, c] = ["a", "b", "c"].map((name) => network.add(name));
     for (const member of [a, b, c]) network.connect(member);
@@ -199,7 +199,7 @@ describe("an audience", () => {
     expect(network.gatewayHost.deliveries).toHaveLength(1);
   });
 
-  it("of some is asked for by those only, and has to be known", () => {
+  it("in a subset are the only nodes to send SUBSCRIBE, and must be specified", () => {
     const some = mqtt.build(DEFAULTS, { ...context(1), isAudienceMember: (name) => name === "b" });
     const network = new Network(some);
     const [a, b] = ["a", "b"].map((name) => network.add(name));
@@ -219,7 +219,7 @@ describe("a last will", () => {
     return { network, a, b };
   };
 
-  it("tells the gateway and subscribers that a node is lost, and its return that it is back", () => {
+  it("notifies the gateway and subscribers of a lost node, and a reconnection is also published", () => {
     const { network, a, b } = watched();
     network.cut(a);
     network.settle();
@@ -232,14 +232,14 @@ describe("a last will", () => {
     expect([b.host.notes, b.host.deliveries.length]).toEqual([[], 1]);
   });
 
-  it("is not done where a node takes leave; nobody hears of itself", () => {
+  it("is not published after DISCONNECT, and no node receives its own status", () => {
     const { network, a, b } = watched();
     a.node.session.disconnect();
     network.settle();
     expect([a.host.connections, b.host.connections]).toEqual([[], ["a connected"]]);
   });
 
-  it("is known to those who subscribe later, where it is retained, as is the last reading", () => {
+  it("reaches later subscribers if retained, as does the last reading", () => {
     const late = (retain: boolean) => {
       const { network, a } = watched({ retain });
       report(network, a, 7);
@@ -270,11 +270,11 @@ describe("a persistent session", () => {
     return b.host.deliveries.map((d) => d.value);
   };
 
-  it("keeps for a subscriber what it missed; a clean one does not", () => {
+  it("queues messages for an offline subscriber, unlike a clean session", () => {
     expect([away(false), away(true)]).toEqual([[7], []]);
   });
 
-  it("passes to a client's newer connection, and the older one is closed", () => {
+  it("is taken over by a client's new connection, and the old one is closed", () => {
     const network = new Network(protocol({ qos: 1 }, "all"));
     const [a, b] = ["a", "b"].map((name) => network.add(name));
     for (const member of [a, b]) network.connect(member);

@@ -13,8 +13,8 @@ const report = (network: Network, member: Member, value: number): void => {
 
 const settings = { will: "status/{node}", retain: true };
 
-describe("a node", () => {
-  it("comes back from its snapshot, taken as JSON at any moment, as the node that it was", () => {
+describe("an MQTT node", () => {
+  it("behaves identically when restored from a snapshot at any step", () => {
     const step = fc.oneof(fc.constant("sample"), fc.constant("settle"), fc.constant("cut"), fc.constant("second"));
     const run = (steps: readonly string[], restoring: boolean, isForgetful = false) => {
       const network = new Network(protocol({ ...settings, qos: 1, keepAlive: 3 * S, queueMessages: 4 }, "all"));
@@ -57,7 +57,7 @@ describe("a node", () => {
     expect(run(steps, true, true)).not.toBe(run(steps, false));
   });
 
-  it("meets garbage with a note and a closed stream", () => {
+  it("counts a malformed packet and closes the connection", () => {
     const network = new Network(protocol());
     const member = network.add("a");
     network.connect(member);
@@ -68,7 +68,7 @@ describe("a node", () => {
     expect([network.gatewayHost.count("malformed"), network.gatewayHost.closedStreams]).toEqual([1, [7]]);
   });
 
-  it("keeps half a packet until the socket has room", () => {
+  it("buffers a partly written packet until the socket is writable", () => {
     const network = new Network(protocol());
     const member = network.add("a");
     network.connect(member);

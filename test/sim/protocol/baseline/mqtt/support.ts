@@ -50,13 +50,13 @@ export function samples(values: readonly number[], firstOrdinal = 0): SampleBloc
 export interface Member {
   readonly host: FakeHost;
   node: MqttClientNode;
-  /** The stream's number at the gateway while it is open. */
+  /** The gateway's stream ID while the connection is open. */
   gatewayStream: number | undefined;
-  /** Writes already carried away. */
+  /** The number of writes already transferred. */
   carried: number;
 }
 
-/** Several clients and their gateway; bytes are carried when {@link settle} is called. */
+/** Several clients and their gateway; bytes are transferred when {@link settle} is called. */
 export class Network {
   readonly protocol: Protocol;
   readonly gatewayHost: FakeHost;
@@ -84,7 +84,7 @@ export class Network {
     return member;
   }
 
-  /** Opens the stream that a client asked for last. */
+  /** Opens the stream that a client requested last. */
   connect(member: Member): void {
     const stream = this.#nextStream++;
     member.gatewayStream = stream;
@@ -93,7 +93,7 @@ export class Network {
     this.settle();
   }
 
-  /** Cuts a client's stream: what is on its way is lost. */
+  /** Breaks a client's connection; bytes in transit are lost. */
   cut(member: Member): void {
     member.carried = member.host.written.length;
     const stream = member.gatewayStream;
@@ -102,7 +102,7 @@ export class Network {
     member.node.onStreamClosed(member.host.openedStreams.length, "reset");
   }
 
-  /** Carries bytes until nobody has anything to say. */
+  /** Transfers bytes until none is pending. */
   settle(): void {
     while (this.#carryUp() || this.#carryDown());
   }

@@ -26,12 +26,12 @@ describe("topic filters", () => {
     ["/+", "/finance", true],
     ["+", "/finance", false],
     ["Accounts", "accounts", false],
-  ])("%s takes in %s: %s", (filter, topic, expected) => {
+  ])("%s matches %s: %s", (filter, topic, expected) => {
     expect(isTopicFilter(filter)).toBe(true);
     expect(topicMatches(filter, topic)).toBe(expected);
   });
 
-  it.each(["", "sport/tennis#", "sport/tennis/#/ranking", "sport+", "a/+b"])("%j is none", (filter) => {
+  it.each(["", "sport/tennis#", "sport/tennis/#/ranking", "sport+", "a/+b"])("%j is invalid", (filter) => {
     expect(isTopicFilter(filter)).toBe(false);
   });
 
@@ -52,7 +52,7 @@ describe("topic filters", () => {
 });
 
 describe("topic templates", () => {
-  it("find the sender again", () => {
+  it("recover the sender from a topic", () => {
     const template = TopicTemplate.parse("plant/{node}/vibration") as TopicTemplate;
     expect(template.topicFor("vib_01")).toBe("plant/vib_01/vibration");
     expect(template.parseSender("plant/vib_01/vibration")).toBe("vib_01");
@@ -60,7 +60,7 @@ describe("topic templates", () => {
     expect(topicMatches(template.filter, template.topicFor("vib_01"))).toBe(true);
   });
 
-  it.each(["sensors", "s{node}", "{node}/{node}", "+/{node}"])("refuse %s with a sentence", (text) => {
+  it.each(["sensors", "s{node}", "{node}/{node}", "+/{node}"])("reject %s with an error message", (text) => {
     expect(TopicTemplate.parse(text)).toMatch(/^The topic/);
   });
 });

@@ -5,13 +5,13 @@ import type { GatewayAlignedState } from "../../../../../sim/protocol/resonance/
 import { decodeEnvelope } from "../../../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { Exchange, encoder, GATEWAY, SENSOR, toldOf, trueHalves } from "./exchange.ts";
+import { deliveredValues, Exchange, encoder, expectedAnchorBytes, GATEWAY, SENSOR } from "./exchange.ts";
 
 type Step =
   | { readonly kind: "deliver"; readonly index: number; readonly keeps: boolean }
   | { readonly kind: "damage"; readonly index: number; readonly byte: number }
   | { readonly kind: "lose"; readonly index: number }
-  | { readonly kind: "pay" }
+  | { readonly kind: "complete" }
   | { readonly kind: "wait"; readonly us: number }
   | { readonly kind: "sample"; readonly value: number }
   | { readonly kind: "restart"; readonly node: number; readonly crashes: boolean };
@@ -22,7 +22,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 12, arbitrary: fc.record({ kind: fc.constant("deliver" as const), index, keeps: fc.boolean() }) },
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("damage" as const), index, byte: fc.nat(400) }) },
   { weight: 2, arbitrary: fc.record({ kind: fc.constant("lose" as const), index }) },
-  { weight: 8, arbitrary: fc.record({ kind: fc.constant("pay" as const) }) },
+  { weight: 8, arbitrary: fc.record({ kind: fc.constant("complete" as const) }) },
   {
     weight: 2,
     arbitrary: fc.record({ kind: fc.constant("wait" as const), us: fc.integer({ min: 1, max: 20_000_000 }) }),
@@ -39,7 +39,7 @@ function act(exchange: Exchange, one: Step): void {
   if (one.kind === "deliver") exchange.deliver(one.index, one.keeps);
   else if (one.kind === "damage") exchange.deliver(one.index, false, one.byte);
   else if (one.kind === "lose") exchange.lose(one.index);
-  else if (one.kind === "pay") exchange.pay();
+  else if (one.kind === "complete") exchange.completePending();
   else if (one.kind === "wait") exchange.advance(one.us);
   else if (one.kind === "sample") exchange.sample(one.value);
   else exchange.restart(one.node, one.crashes);
@@ -51,10 +51,10 @@ function isAnchors(frame: Uint8Array): boolean {
   return envelope !== undefined && decodeFrame(envelope.frame).type === TYPE.think;
 }
 
-describe("an exchange of anchors", () => {
-  const truth = trueHalves();
+describe("an anchor exchange", () => {
+  const truth = expectedAnchorBytes();
 
-  it("comes to its end through loss, doubling, damage, overtaking and restarts, by the true anchors alone", () => {
+  it("completes with the correct anchors despite loss, duplication, corruption, reordering and restarts", () => {
     fc.assert(
       fc.property(steps, value, (all, last) => {
         const exchange = new Exchange();
@@ -68,15 +68,15 @@ describe("an exchange of anchors", () => {
         exchange.settle(30_000_000);
         expect(exchange.isAligned).toBe(true);
         expect(exchange.session!.aligned!.f16Bytes).toEqual(truth);
-        // What was sampled last has been understood, as a new state or as the last one repeated.
-        const told = toldOf(exchange);
-        expect(told[told.length - 1]).toBeCloseTo(encoder.decode(encoder.encode(last).components), 6);
+        // The last sample was delivered, as a new state or as a repeat of the previous one.
+        const delivered = deliveredValues(exchange);
+        expect(delivered[delivered.length - 1]).toBeCloseTo(encoder.decode(encoder.encode(last).components), 6);
       }),
       { numRuns: 60 },
     );
   });
 
-  it("is the same with a node put back from its snapshot in the middle", () => {
+  it("is unaffected by restoring a node from its snapshot midway", () => {
     const observed = ({ hosts }: Exchange) =>
       hosts.map(({ sent, deliveries, notes, timers }) => {
         const due = [...timers].sort(([a], [b]) => a - b);
@@ -84,25 +84,25 @@ describe("an exchange of anchors", () => {
       });
     fc.assert(
       fc.property(steps, fc.nat(149), fc.nat(2), (all, at, node) => {
-        const [as, other] = [new Exchange(), new Exchange()];
+        const [reference, other] = [new Exchange(), new Exchange()];
         all.forEach((one, i) => {
           if (i === at % all.length) other.restart(node, false);
-          act(as, one);
+          act(reference, one);
           act(other, one);
         });
-        expect(observed(other)).toEqual(observed(as));
-        expect([0, 1, 2].map((i) => other.stateOf(i))).toEqual([0, 1, 2].map((i) => as.stateOf(i)));
+        expect(observed(other)).toEqual(observed(reference));
+        expect([0, 1, 2].map((i) => other.stateOf(i))).toEqual([0, 1, 2].map((i) => reference.stateOf(i)));
       }),
       { numRuns: 40 },
     );
   });
 
-  it("would be caught forgetting what it has collected", () => {
-    const [as, other] = [new Exchange(), new Exchange()];
-    for (const exchange of [as, other]) {
+  it("differs if a snapshot omits the collected anchors", () => {
+    const [reference, other] = [new Exchange(), new Exchange()];
+    for (const exchange of [reference, other]) {
       while (!(exchange.session?.collecting?.anchors.held.some((held) => held === 1) ?? false)) {
         exchange.deliver(0);
-        exchange.pay();
+        exchange.completePending();
       }
     }
     other.restart(GATEWAY, false, (state) => {
@@ -110,7 +110,7 @@ describe("an exchange of anchors", () => {
       const sessions = gateway!.sessions.map(([name, one]) => [name, { ...one, collecting: null }] as const);
       return { ...rest, gateway: { ...gateway!, sessions } };
     });
-    expect(other.session).not.toEqual(as.session);
+    expect(other.session).not.toEqual(reference.session);
   });
 });
 
@@ -119,52 +119,49 @@ describe("without faults", () => {
     [64, 40],
     [96, 20],
     [160, 7],
-  ])(
-    "in frames of %i bytes, each of the chunks (%i) leaves its sensor once, in the bytes of the plan",
-    (frame, chunks) => {
-      const exchange = new Exchange({ frame });
-      exchange.settle(600_000_000);
-      expect(exchange.isAligned).toBe(true);
-      const sent = exchange.hosts[SENSOR].sent.map((one) => decodeEnvelope(one.frame)!.frame);
-      const anchors = sent.filter((bytes) => decodeFrame(bytes).type === TYPE.think);
-      expect(anchors.length).toBe(chunks);
-      const bytes = anchors.reduce((sum, one) => sum + one.length, 0);
-      expect(bytes).toBe(planBytes(anchorPlan(20, 16, frame)));
-      expect(bytes).toBe(20 * 16 * 2 + chunks * 43);
-      // Ping, ready; nothing is said twice.
-      expect(sent.length - anchors.length).toBe(2);
-    },
-  );
+  ])("with %i-byte frames, each of the %i chunks is sent once, and the bytes match the plan", (frame, chunks) => {
+    const exchange = new Exchange({ frame });
+    exchange.settle(600_000_000);
+    expect(exchange.isAligned).toBe(true);
+    const sent = exchange.hosts[SENSOR].sent.map((one) => decodeEnvelope(one.frame)!.frame);
+    const anchors = sent.filter((bytes) => decodeFrame(bytes).type === TYPE.think);
+    expect(anchors.length).toBe(chunks);
+    const bytes = anchors.reduce((sum, one) => sum + one.length, 0);
+    expect(bytes).toBe(planBytes(anchorPlan(20, 16, frame)));
+    expect(bytes).toBe(20 * 16 * 2 + chunks * 43);
+    // Ping and ready, without retransmissions.
+    expect(sent.length - anchors.length).toBe(2);
+  });
 });
 
-describe("what is said again", () => {
-  it("is asked for as soon as the last of what was asked for has come", () => {
+describe("retransmission", () => {
+  it("is requested as soon as the last requested chunk arrives, without a timeout", () => {
     const exchange = new Exchange();
     let lost = 0;
-    // Time does not pass: nobody waits.
+    // The clock is never advanced, so no timeout can fire.
     for (let i = 0; i < 10_000 && !exchange.isAligned; i++) {
       const frame = exchange.inFlight[0]?.frame;
       if (frame !== undefined && isAnchors(frame) && lost < 3) {
         exchange.lose(0);
         lost++;
       } else exchange.deliver(0);
-      exchange.pay();
+      exchange.completePending();
     }
     expect(lost).toBe(3);
     expect(exchange.isAligned).toBe(true);
   });
 
-  it("is heard once: the sensor repeats its state once for each alignment", () => {
+  it("of control frames is idempotent: the sensor repeats its state once per alignment", () => {
     const exchange = new Exchange();
     exchange.sample(20);
     for (let i = 0; i < 10_000 && !exchange.isAligned; i++) {
       const isToSensor = exchange.inFlight[0]?.to === SENSOR;
       exchange.deliver(0, isToSensor);
       if (isToSensor) exchange.deliver(0);
-      exchange.pay();
+      exchange.completePending();
     }
     exchange.settle(60_000_000);
     expect(exchange.hosts[SENSOR].count("aligned")).toBe(1);
-    expect(toldOf(exchange)).toEqual([20]);
+    expect(deliveredValues(exchange)).toEqual([20]);
   });
 });

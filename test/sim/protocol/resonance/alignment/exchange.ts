@@ -1,4 +1,4 @@
-/** A gateway, a relay and a sensor in a row, and a channel that loses, doubles, damages and overtakes what they send. */
+/** A gateway, a relay and a sensor in a line, on a channel that can lose, duplicate, corrupt and reorder frames. */
 
 import type { Values } from "../../../../../models/base/parameters.ts";
 import { streamKey } from "../../../../../models/base/random.ts";
@@ -32,14 +32,14 @@ export const settings: AlignedSettings = defaultsOf(resonanceAligned.parameters,
 
 export const context = { encoder, epochMs: EPOCH_US / 1000, audience: "sink" } as const;
 
-interface Parcel {
+interface Transmission {
   readonly from: number;
   readonly to: number;
   readonly frame: Uint8Array;
 }
 
-/** What a node's host owes it: work done, and what became of a frame. */
-type Debt = { readonly node: number } & (
+/** A pending host callback: completed work, or a send outcome. */
+type Callback = { readonly node: number } & (
   | { readonly kind: "work"; readonly token: number }
   | { readonly kind: "outcome"; readonly token: number; readonly outcome: SendOutcome }
 );
@@ -47,8 +47,8 @@ type Debt = { readonly node: number } & (
 export class Exchange {
   readonly hosts: readonly FakeHost[];
   readonly nodes: ProtocolNode[];
-  readonly inFlight: Parcel[] = [];
-  readonly #debts: Debt[] = [];
+  readonly inFlight: Transmission[] = [];
+  readonly #callbacks: Callback[] = [];
   readonly #protocol: Protocol;
   readonly #seen = [0, 1, 2].map(() => ({ sent: 0, worked: 0 }));
   #ordinal = 0;
@@ -76,7 +76,7 @@ export class Exchange {
     return this.nodes[node].snapshot() as GatewayAlignedState;
   }
 
-  /** What the gateway holds of the sensor. */
+  /** The gateway's session state for the sensor. */
   get session() {
     return this.stateOf(GATEWAY).gateway?.sessions.find(([name]) => name === "sensor")?.[1];
   }
@@ -93,14 +93,14 @@ export class Exchange {
     this.#collect();
   }
 
-  /** @param keeps the parcel stays in flight, to arrive again @param damaged the byte to damage on the way */
+  /** @param keeps the frame stays in flight, to arrive again @param damaged the index of a byte to corrupt */
   deliver(index: number, keeps = false, damaged?: number): void {
-    const parcel = this.inFlight[index];
-    if (parcel === undefined) return;
+    const transmission = this.inFlight[index];
+    if (transmission === undefined) return;
     if (!keeps) this.inFlight.splice(index, 1);
-    const frame = parcel.frame.slice();
+    const frame = transmission.frame.slice();
     if (damaged !== undefined) frame[damaged % frame.length] ^= 0x10;
-    this.nodes[parcel.to].onFrame(frame, parcel.from);
+    this.nodes[transmission.to].onFrame(frame, transmission.from);
     this.#collect();
   }
 
@@ -108,12 +108,12 @@ export class Exchange {
     this.inFlight.splice(index, 1);
   }
 
-  /** Work is done, and sending comes to its end. */
-  pay(): void {
-    for (let debt = this.#debts.shift(); debt !== undefined; debt = this.#debts.shift()) {
-      const node = this.nodes[debt.node];
-      if (debt.kind === "work") node.onWorkDone(debt.token);
-      else node.onSendOutcome(debt.token, debt.outcome);
+  /** Completes all pending work and transmissions. */
+  completePending(): void {
+    for (let callback = this.#callbacks.shift(); callback !== undefined; callback = this.#callbacks.shift()) {
+      const node = this.nodes[callback.node];
+      if (callback.kind === "work") node.onWorkDone(callback.token);
+      else node.onSendOutcome(callback.token, callback.outcome);
       this.#collect();
     }
   }
@@ -125,24 +125,25 @@ export class Exchange {
     });
   }
 
-  /** A node is taken out and put back as its snapshot has it. @param crashes it loses its timers, and what it was owed */
+  /** Restores a node from its snapshot. @param crashes it also loses its timers and pending callbacks */
   restart(node: number, crashes: boolean, through: (state: PlainData) => PlainData = structuredClone): void {
     this.nodes[node] = this.#protocol.restore(this.hosts[node], through(this.nodes[node].snapshot()));
     if (!crashes) return;
     this.hosts[node].timers.clear();
-    for (let i = this.#debts.length - 1; i >= 0; i--) if (this.#debts[i].node === node) this.#debts.splice(i, 1);
+    for (let i = this.#callbacks.length - 1; i >= 0; i--)
+      if (this.#callbacks[i].node === node) this.#callbacks.splice(i, 1);
     this.nodes[node].start();
     this.#collect();
   }
 
-  /** Nothing is lost from now on, for so long; left out: longer than anybody ever waits. */
+  /** Runs without loss for `forUs`; the default exceeds every timeout. */
   settle(forUs = 9_000_000_000, stepUs = 15_000_000): void {
     for (let passedUs = 0; passedUs < forUs; passedUs += stepUs) {
       while (this.inFlight.length > 0) {
         while (this.inFlight.length > 0) this.deliver(0);
-        this.pay();
+        this.completePending();
       }
-      this.pay();
+      this.completePending();
       this.advance(stepUs);
     }
   }
@@ -152,23 +153,23 @@ export class Exchange {
       const seen = this.#seen[node];
       for (; seen.sent < sent.length; seen.sent++) {
         const { to, frame, token } = sent[seen.sent];
-        if (to === undefined) throw new Error("Nobody broadcasts along a tree.");
+        if (to === undefined) throw new Error("Tree routing must not broadcast.");
         this.inFlight.push({ from: node, to, frame });
-        this.#debts.push({ node, kind: "outcome", token, outcome: "sent" });
+        this.#callbacks.push({ node, kind: "outcome", token, outcome: "sent" });
       }
       for (; seen.worked < worked.length; seen.worked++)
-        this.#debts.push({ node, kind: "work", token: worked[seen.worked].token });
+        this.#callbacks.push({ node, kind: "work", token: worked[seen.worked].token });
     });
   }
 }
 
-/** The halves of the sensor's anchors, as an exchange without faults brings them. */
-export function trueHalves(): Uint8Array {
+/** The sensor's anchors as float16 bytes, from an exchange without faults. */
+export function expectedAnchorBytes(): Uint8Array {
   const exchange = new Exchange();
   exchange.settle(60_000_000);
   return exchange.session!.aligned!.f16Bytes;
 }
 
-/** Values that the gateway was told of the sensor. */
-export const toldOf = ({ gateway }: Exchange) =>
+/** The sensor's values that the gateway delivered. */
+export const deliveredValues = ({ gateway }: Exchange) =>
   gateway.deliveries.filter(({ origin }) => origin === "sensor").map((delivery) => delivery.value);

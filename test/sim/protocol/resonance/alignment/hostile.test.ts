@@ -1,4 +1,4 @@
-/** What strangers and forgetful sensors may do to a gateway, and what they may not. */
+/** Alignment with unknown senders, resource limits, and nodes that lose their state. */
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
 import type { GatewayAlignedState } from "../../../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
@@ -16,69 +16,69 @@ import {
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { Exchange, GATEWAY, RELAY, SENSOR, toldOf } from "./exchange.ts";
+import { deliveredValues, Exchange, GATEWAY, RELAY, SENSOR } from "./exchange.ts";
 
 const HOUR_US = 3_600_000_000;
 const SESSIONS_MAX = 4096;
 
 const up = (name: string, frame: Uint8Array) => encodeEnvelope({ isToGateway: true, hops: 5, name, frame });
 const namesOf = (exchange: Exchange) => exchange.stateOf(GATEWAY).gateway!.sessions.map(([name]) => name);
-const hear = (exchange: Exchange, frame: Uint8Array) => exchange.nodes[GATEWAY].onFrame(frame, RELAY);
+const receive = (exchange: Exchange, frame: Uint8Array) => exchange.nodes[GATEWAY].onFrame(frame, RELAY);
 
 describe("a gateway", () => {
-  it("has no session with a name that came with no frame, and reads no name without end", () => {
+  it("opens no session for a malformed frame or an overlong name", () => {
     const exchange = new Exchange();
     exchange.settle(60_000_000);
     const before = namesOf(exchange);
-    hear(exchange, up("stranger", Uint8Array.of(1, 2, 3)));
-    hear(exchange, up("s".repeat(1025), exchange.hosts[SENSOR].sent[0].frame));
+    receive(exchange, up("stranger", Uint8Array.of(1, 2, 3)));
+    receive(exchange, up("s".repeat(1025), exchange.hosts[SENSOR].sent[0].frame));
     expect(namesOf(exchange)).toEqual(before);
     expect(exchange.gateway.count("malformed")).toBe(2);
     expect(decodeEnvelope(up("s".repeat(1024), new Uint8Array()))?.name.length).toBe(1024);
   });
 
-  it("remembers so many sensors, those that it understands before all others", () => {
+  it("limits its sessions, and evicts unaligned ones first", () => {
     const exchange = new Exchange();
     exchange.settle(60_000_000);
     const ping = decodeEnvelope(exchange.hosts[SENSOR].sent[0].frame)!.frame;
-    for (let n = 0; n < SESSIONS_MAX + 10; n++) hear(exchange, up(`stranger-${n}`, ping));
+    for (let n = 0; n < SESSIONS_MAX + 10; n++) receive(exchange, up(`stranger-${n}`, ping));
     const names = namesOf(exchange);
     expect(names.length).toBe(SESSIONS_MAX);
     expect(names).toEqual(expect.arrayContaining(["relay", "sensor", `stranger-${SESSIONS_MAX + 9}`]));
     expect(names).not.toContain("stranger-0");
     exchange.sample(20);
     exchange.settle(30_000_000);
-    expect(toldOf(exchange)).toEqual([20]);
-    // And there is still room for one that comes only now.
+    expect(deliveredValues(exchange)).toEqual([20]);
+    // A sensor that starts a new session now can still align.
     exchange.restart(SENSOR, true, (state) => ({ ...(state as GatewayAlignedState), sensor: null }));
     exchange.settle(60_000_000);
     expect(exchange.isAligned).toBe(true);
   });
 
-  it("lets so many events wait for its processor", () => {
+  it("queues at most 1,024 events for its processor", () => {
     const exchange = new Exchange();
     exchange.settle(60_000_000);
     exchange.sample(20);
     const event = exchange.inFlight.find(({ frame }) => !isEnvelope(frame))!.frame;
-    for (let n = 0; n < 1030; n++) hear(exchange, event);
+    for (let n = 0; n < 1030; n++) receive(exchange, event);
     expect(exchange.stateOf(GATEWAY).pending.length).toBe(1024);
     expect(exchange.gateway.count("overflow")).toBe(6);
     exchange.settle(30_000_000);
     expect(exchange.stateOf(GATEWAY).pending.length).toBe(0);
-    expect(toldOf(exchange)).toEqual([20]);
+    expect(deliveredValues(exchange)).toEqual([20]);
   });
 
-  it("does not wait for ever for one sensor's anchors while others wait", () => {
+  it("times out one sensor's anchors so that others can align", () => {
     const exchange = new Exchange({ frame: 96 });
-    const isSilent = (frame: Uint8Array) => {
+    const isRelayAnchors = (frame: Uint8Array) => {
       const envelope = decodeEnvelope(frame);
       return envelope?.name === "relay" && decodeFrame(envelope.frame).type === TYPE.think;
     };
     for (let tens = 0; tens < 90; tens++) {
       while (exchange.inFlight.length > 0) {
-        if (isSilent(exchange.inFlight[0].frame)) exchange.lose(0);
+        if (isRelayAnchors(exchange.inFlight[0].frame)) exchange.lose(0);
         else exchange.deliver(0);
-        exchange.pay();
+        exchange.completePending();
       }
       exchange.advance(10_000_000);
     }
@@ -86,28 +86,28 @@ describe("a gateway", () => {
     expect([aligned(RELAY), aligned(SENSOR)]).toEqual([0, 1]);
   });
 
-  it("takes no anchors of another space than the one agreed on", () => {
+  it("rejects anchors from a space other than the negotiated one", () => {
     const exchange = new Exchange({ frame: 96 });
     const active = () => exchange.stateOf(GATEWAY).gateway?.active;
     for (let n = 0; n < 1000 && active()?.name !== "sensor"; n++) {
       exchange.deliver(0);
-      exchange.pay();
+      exchange.completePending();
     }
     const held = () => exchange.session!.collecting!.anchors.held.reduce((sum, one) => sum + one, 0);
     const before = held();
     const space = exchange.session!.responder.agreed!.peer.spaceHash32;
     const chunk = { kind: "set", number: 19 } as const;
-    hear(exchange, up("sensor", anchorFrame(chunk, new Float64Array(16), (space ^ 1) >>> 0)));
+    receive(exchange, up("sensor", anchorFrame(chunk, new Float64Array(16), (space ^ 1) >>> 0)));
     expect([held(), exchange.gateway.count("not-aligned")]).toEqual([before, 1]);
-    hear(exchange, up("sensor", anchorFrame(chunk, new Float64Array(16), space)));
+    receive(exchange, up("sensor", anchorFrame(chunk, new Float64Array(16), space)));
     expect(held()).toBe(before + 1);
   });
 
-  it("goes on to the next sensor where it has forgotten whose anchors it works on", () => {
+  it("continues with the next sensor if the session being solved is lost", () => {
     const exchange = new Exchange();
     while (!exchange.stateOf(GATEWAY).gateway?.active?.isSolving) {
       exchange.deliver(0);
-      if (!exchange.stateOf(GATEWAY).gateway?.active?.isSolving) exchange.pay();
+      if (!exchange.stateOf(GATEWAY).gateway?.active?.isSolving) exchange.completePending();
     }
     const { name } = exchange.stateOf(GATEWAY).gateway!.active!;
     exchange.restart(GATEWAY, false, (state) => {
@@ -121,8 +121,8 @@ describe("a gateway", () => {
   });
 });
 
-describe("a sensor that has forgotten how many probes it sent", () => {
-  it("is still found to have drifted, by its next probe", () => {
+describe("a sensor that has lost its probe counter", () => {
+  it("still has its drift detected by the next probe", () => {
     const exchange = new Exchange({ probe: HOUR_US, replaced: HOUR_US * 6.5 });
     exchange.settle(HOUR_US * 5.2, 60_000_000);
     expect(exchange.session!.probing!.probe).toBeGreaterThan(3);
@@ -133,18 +133,18 @@ describe("a sensor that has forgotten how many probes it sent", () => {
     expect(exchange.hosts[SENSOR].count("aligned")).toBe(3);
     exchange.sample(70);
     exchange.settle(60_000_000);
-    expect(toldOf(exchange).at(-1)).toBe(70);
+    expect(deliveredValues(exchange).at(-1)).toBe(70);
   });
 });
 
 describe("a sensor whose queue drops a chunk", () => {
-  it("waits a second before the next one, which then comes all the same", () => {
+  it("waits one second before the next chunk, and still aligns", () => {
     const exchange = new Exchange({ frame: 96 });
     const sensor = exchange.hosts[SENSOR];
     const encoded = () => sensor.worked.length;
     for (let n = 0; n < 1000 && encoded() === 0; n++) {
       exchange.deliver(0);
-      if (encoded() === 0) exchange.pay();
+      if (encoded() === 0) exchange.completePending();
     }
     exchange.nodes[SENSOR].onWorkDone(11);
     exchange.nodes[SENSOR].onSendOutcome(11, "dropped");
@@ -159,15 +159,15 @@ describe("a sensor whose queue drops a chunk", () => {
 });
 
 describe("a sensor", () => {
-  it("heeds only what is said of its present session", () => {
+  it("ignores control messages for another session", () => {
     const exchange = new Exchange({ frame: 96 });
     while (exchange.stateOf(SENSOR).sensor!.session === null) {
       exchange.deliver(0);
-      exchange.pay();
+      exchange.completePending();
     }
     const { session } = exchange.stateOf(SENSOR).sensor!;
     const plan = { count: 20, chunkComponents: 16, missing: [[0, 1]] } as const;
-    const heed = (document: JsonObject) => {
+    const receiveControl = (document: JsonObject) => {
       const frame = controlFrame(document, 0);
       const bytes = encodeEnvelope({ isToGateway: false, hops: 5, name: "sensor", frame });
       exchange.nodes[SENSOR].onFrame(bytes, RELAY);
@@ -175,9 +175,9 @@ describe("a sensor", () => {
     };
     const other = "0".repeat(24);
     const before = exchange.stateOf(SENSOR).sensor!.queue;
-    expect(heed(requestDocument({ ...plan, session: other })).queue).toEqual(before);
-    expect(heed(alignedDocument({ session: other, residual: 0 })).isAligned).toBe(false);
-    expect(heed(requestDocument({ ...plan, session: session! })).queue).not.toEqual(before);
-    expect(heed(alignedDocument({ session: session!, residual: 0 })).isAligned).toBe(true);
+    expect(receiveControl(requestDocument({ ...plan, session: other })).queue).toEqual(before);
+    expect(receiveControl(alignedDocument({ session: other, residual: 0 })).isAligned).toBe(false);
+    expect(receiveControl(requestDocument({ ...plan, session: session! })).queue).not.toEqual(before);
+    expect(receiveControl(alignedDocument({ session: session!, residual: 0 })).isAligned).toBe(true);
   });
 });

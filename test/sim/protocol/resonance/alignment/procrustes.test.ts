@@ -14,24 +14,24 @@ import {
 import { rotateVectorBack } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";
 import {
   anchors,
-  asHalves,
+  asFloat16,
   cosineDistance,
   noisy,
   pointsOf,
+  rotated,
   rotation,
   rowsOf,
   squareDistance,
-  turned,
 } from "./support.ts";
 
 /** The largest cosine distance of vectors that were not among the anchors. */
 function worstDistance(alignment: Alignment, by: Float64Array): number {
   const fresh = rowsOf(anchors(2100, alignment.dimensions)).slice(2000);
-  const truth = rowsOf(turned(pointsOf(fresh), by));
+  const truth = rowsOf(rotated(pointsOf(fresh), by));
   return Math.max(...fresh.map((row, i) => cosineDistance(applyAlignment(alignment, row), truth[i])));
 }
 
-function faultOf(a: PointSet, b: PointSet, options = {}): string {
+function errorCodeOf(a: PointSet, b: PointSet, options = {}): string {
   try {
     procrustes(a, b, options);
   } catch (error) {
@@ -45,7 +45,7 @@ describe("a random rotation", () => {
   it("is orthogonal", () => {
     const by = rotation(24);
     for (const row of rowsOf(anchors(3, 24))) {
-      const back = rotateVectorBack(rowsOf(turned(pointsOf([row]), by))[0], by);
+      const back = rotateVectorBack(rowsOf(rotated(pointsOf([row]), by))[0], by);
       expect(cosineDistance(back, row)).toBeLessThan(1e-28);
     }
   });
@@ -57,7 +57,7 @@ describe("a random rotation", () => {
     expect(mean(1)).toBeCloseTo(0, 1);
     expect(mean(2)).toBeCloseTo(1 / d, 1);
     expect(mean(4)).toBeCloseTo(3 / (d * (d + 2)), 1);
-    // Without the turned columns the diagonal would have one sign.
+    // Without the sign correction of the columns, the diagonal would have one sign.
     expect(all.filter((x) => x < 0).length).toBeGreaterThan(900);
     expect(all.filter((x) => x < 0).length).toBeLessThan(1100);
   });
@@ -67,7 +67,7 @@ describe("an alignment", () => {
   const d = 64;
   const by = rotation(d);
   const a = anchors(200, d);
-  const b = turned(a, by);
+  const b = rotated(a, by);
 
   it("of exact anchors leaves a cosine distance below 1e-10", () => {
     const alignment = procrustes(a, b);
@@ -76,12 +76,12 @@ describe("an alignment", () => {
     expect(alignmentResidual(alignment, a, b)).toBeLessThan(1e-13);
   });
 
-  it("of anchors sent as halves leaves one below 1e-5", () => {
-    const alignment = procrustes(asHalves(a), asHalves(b), { precision: HALF_PRECISION });
+  it("of float16 anchors leaves a cosine distance below 1e-5", () => {
+    const alignment = procrustes(asFloat16(a), asFloat16(b), { precision: HALF_PRECISION });
     expect(worstDistance(alignment, by)).toBeLessThan(1e-5);
   });
 
-  it("of unrelated vectors is told by its residual", () => {
+  it("of unrelated vectors has a large residual", () => {
     const alignment = procrustes(a, noisy({ ...b, values: new Float64Array(200 * d) }, 1, "unrelated"));
     expect(alignment.residual).toBeGreaterThan(0.5);
     expect(worstDistance(alignment, by)).toBeGreaterThan(0.1);
@@ -91,21 +91,24 @@ describe("an alignment", () => {
     [200, 16, 0.1, 0.00614, 0.006],
     [1000, 64, 0.2, 0.0824, 0.0806],
     [1000, 64, 0.5, 0.52, 0.504],
-  ])("of %i noisy anchors of %i dimensions (σ = %d) errs as theory says", (n, dimensions, sigma, measured, theory) => {
-    expect(theory).toBeCloseTo((dimensions * (dimensions - 1) * sigma * sigma) / (2 * n), 3);
-    const turn = rotation(dimensions, "noisy");
-    const exact = anchors(n, dimensions);
-    const seeds = Array.from({ length: dimensions === 16 ? 20 : 2 }, (_, i) => `noise-${i}`);
-    const errors = seeds.map((seed) => {
-      const { rotation: found } = procrustes(exact, noisy(turned(exact, turn), sigma, seed));
-      return squareDistance(found, turn);
-    });
-    const mean = errors.reduce((sum, error) => sum + error, 0) / errors.length;
-    expect(mean / measured).toBeGreaterThan(0.9);
-    expect(mean / measured).toBeLessThan(1.1);
-  });
+  ])(
+    "of %i noisy anchors of %i dimensions (σ = %d) has the theoretical error",
+    (n, dimensions, sigma, measured, theory) => {
+      expect(theory).toBeCloseTo((dimensions * (dimensions - 1) * sigma * sigma) / (2 * n), 3);
+      const trueRotation = rotation(dimensions, "noisy");
+      const exact = anchors(n, dimensions);
+      const seeds = Array.from({ length: dimensions === 16 ? 20 : 2 }, (_, i) => `noise-${i}`);
+      const errors = seeds.map((seed) => {
+        const { rotation: found } = procrustes(exact, noisy(rotated(exact, trueRotation), sigma, seed));
+        return squareDistance(found, trueRotation);
+      });
+      const mean = errors.reduce((sum, error) => sum + error, 0) / errors.length;
+      expect(mean / measured).toBeGreaterThan(0.9);
+      expect(mean / measured).toBeLessThan(1.1);
+    },
+  );
 
-  it("finds the scale, where it is asked for", () => {
+  it("recovers the scale if scaling is enabled", () => {
     const moved = { ...b, values: Float64Array.from(b.values, (value) => 2.5 * value) };
     const alignment = procrustes(a, moved, { scaling: true });
     expect(alignment.scale).toBeCloseTo(2.5, 10);
@@ -115,17 +118,17 @@ describe("an alignment", () => {
     expect(procrustes(a, moved).residual).toBeGreaterThan(0.5);
   });
 
-  it("tells drift by anchors that are looked at again", () => {
+  it("detects drift from the residual of a few probe anchors", () => {
     const alignment = procrustes(a, b);
     const few = pointsOf(rowsOf(a).slice(0, 8));
     expect(alignmentResidual(alignment, few, pointsOf(rowsOf(b).slice(0, 8)))).toBeLessThan(1e-12);
-    // Unrelated vectors of one length are √2 of it apart.
+    // Unrelated vectors of equal length are √2 times that length apart.
     expect(
-      alignmentResidual(alignment, turned(few, rotation(d, "drifted")), pointsOf(rowsOf(b).slice(0, 8))),
+      alignmentResidual(alignment, rotated(few, rotation(d, "drifted")), pointsOf(rowsOf(b).slice(0, 8))),
     ).toBeCloseTo(1.4, 0);
   });
 
-  it("never leaves more than any other rotation would", () => {
+  it("has a residual no larger than that of any other rotation", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 6 }),
@@ -133,7 +136,7 @@ describe("an alignment", () => {
         fc.double({ min: 0, max: 2, noNaN: true }),
         (dims, seed, sigma) => {
           const x = anchors(dims + 3, dims);
-          const y = noisy(turned(x, rotation(dims, seed)), sigma, seed);
+          const y = noisy(rotated(x, rotation(dims, seed)), sigma, seed);
           const best = procrustes(x, y);
           const other = { ...best, rotation: rotation(dims, `${seed}, another`) };
           expect(alignmentResidual(best, x, y)).toBeLessThanOrEqual(alignmentResidual(other, x, y) + 1e-12);
@@ -144,22 +147,24 @@ describe("an alignment", () => {
     );
   });
 
-  it("is refused with a reason where the anchors do not tell it", () => {
+  it("fails with an error code if the anchors do not determine it", () => {
     const flat = pointsOf(rowsOf(a).map((row) => [...row.slice(0, d - 1), 0]));
-    expect(faultOf(flat, turned(flat, by))).toBe("rank-deficient");
-    expect(faultOf(asHalves(flat), asHalves(turned(flat, by)), { precision: HALF_PRECISION })).toBe("rank-deficient");
+    expect(errorCodeOf(flat, rotated(flat, by))).toBe("rank-deficient");
+    expect(errorCodeOf(asFloat16(flat), asFloat16(rotated(flat, by)), { precision: HALF_PRECISION })).toBe(
+      "rank-deficient",
+    );
     const same = pointsOf(Array.from({ length: 100 }, () => rowsOf(a)[0]));
-    expect(faultOf(same, same)).toBe("rank-deficient");
+    expect(errorCodeOf(same, same)).toBe("rank-deficient");
     const none = { count: 100, dimensions: d, values: new Float64Array(100 * d) };
-    expect(faultOf(none, none)).toBe("rank-deficient");
-    expect(faultOf(anchors(63, d), anchors(63, d))).toBe("too-few-anchors");
-    expect(faultOf(anchors(64, d), anchors(64, d))).toBe("none");
-    expect(faultOf(a, anchors(199, d))).toBe("wrong-shape");
-    expect(faultOf({ ...a, count: 201 }, b)).toBe("wrong-shape");
-    expect(faultOf({ count: 0, dimensions: 0, values: [] }, { count: 0, dimensions: 0, values: [] })).toBe(
+    expect(errorCodeOf(none, none)).toBe("rank-deficient");
+    expect(errorCodeOf(anchors(63, d), anchors(63, d))).toBe("too-few-anchors");
+    expect(errorCodeOf(anchors(64, d), anchors(64, d))).toBe("none");
+    expect(errorCodeOf(a, anchors(199, d))).toBe("wrong-shape");
+    expect(errorCodeOf({ ...a, count: 201 }, b)).toBe("wrong-shape");
+    expect(errorCodeOf({ count: 0, dimensions: 0, values: [] }, { count: 0, dimensions: 0, values: [] })).toBe(
       "wrong-shape",
     );
-    expect(faultOf(a, { ...b, values: b.values && Float64Array.from(b.values).fill(Number.NaN, 0, 1) })).toBe(
+    expect(errorCodeOf(a, { ...b, values: b.values && Float64Array.from(b.values).fill(Number.NaN, 0, 1) })).toBe(
       "not-finite",
     );
     expect(() => applyAlignment(procrustes(a, b), [1])).toThrow(AlignmentError);
@@ -167,14 +172,14 @@ describe("an alignment", () => {
 });
 
 describe("the work of an alignment", () => {
-  it("is found once a process, and the same", () => {
+  it("is cached per process in a bounded cache, with the same result", () => {
     const a = anchors(40, 8);
-    const b = turned(a, rotation(8));
+    const b = rotated(a, rotation(8));
     const first = cachedProcrustes(a, b, {});
     expect(cachedProcrustes(anchors(40, 8), b, {})).toBe(first);
     expect(cachedProcrustes(a, b, { scaling: true })).not.toBe(first);
     expect(first).toEqual(procrustes(a, b));
-    for (let i = 0; i < 70; i++) cachedProcrustes(a, turned(a, rotation(8, `other-${i}`)), {});
+    for (let i = 0; i < 70; i++) cachedProcrustes(a, rotated(a, rotation(8, `other-${i}`)), {});
     expect(cachedProcrustes(a, b, {})).not.toBe(first);
     expect(cachedProcrustes(a, b, {})).toEqual(first);
   });

@@ -28,8 +28,8 @@ const plans = fc
   })
   .map(({ count, dimensions, frame }) => ({ plan: anchorPlan(count, dimensions, frame), frame }));
 
-describe("a plan of anchors", () => {
-  it("cuts a set into chunks that fit their frames, one after the other", () => {
+describe("an anchor plan", () => {
+  it("splits the anchors into contiguous chunks that fit their frames", () => {
     fc.assert(
       fc.property(plans, ({ plan, frame }) => {
         let next = 0;
@@ -50,13 +50,13 @@ describe("a plan of anchors", () => {
     );
   });
 
-  it("is complete when every chunk has come, in whatever order and however often", () => {
+  it("is complete once every chunk has arrived, in any order and with duplicates", () => {
     fc.assert(
       fc.property(plans, fc.array(fc.nat(2000), { maxLength: 200 }), fc.boolean(), ({ plan }, order, isRestored) => {
-        const halves = Uint8Array.from({ length: plan.count * plan.dimensions * 2 }, (_, i) => (i % 255) + 1);
+        const f16Bytes = Uint8Array.from({ length: plan.count * plan.dimensions * 2 }, (_, i) => (i % 255) + 1);
         const part = (chunk: number) => {
           const { first, end } = chunkSpan(plan, chunk);
-          return halves.slice(2 * first, 2 * end);
+          return f16Bytes.slice(2 * first, 2 * end);
         };
         let collection = new AnchorCollection(plan);
         const held = new Set<number>();
@@ -71,7 +71,7 @@ describe("a plan of anchors", () => {
         expect([...held, ...missing].sort((a, b) => a - b)).toEqual(Array.from({ length: plan.chunks }, (_, i) => i));
         for (const chunk of missing) collection.addChunk(chunk, part(chunk));
         expect(collection.isComplete).toBe(true);
-        expect(collection.bytes).toEqual(halves);
+        expect(collection.bytes).toEqual(f16Bytes);
       }),
     );
   });
@@ -90,7 +90,7 @@ describe("a plan of anchors", () => {
     expect(expected).toEqual(new Uint8Array(24).fill(7));
   });
 
-  it("refuses chunks that are none of it", () => {
+  it("rejects invalid chunks and invalid plan sizes", () => {
     const collection = new AnchorCollection(anchorPlan(3, 4, 64));
     for (const chunk of [-1, 0.5, 2, Number.NaN]) expect(collection.addChunk(chunk, new Uint8Array(16))).toBe(false);
     expect(collection.addChunk(0, new Uint8Array(15))).toBe(false);
@@ -113,7 +113,7 @@ describe("an envelope", () => {
     frame: fc.uint8Array({ maxLength: 60 }),
   });
 
-  it("comes out as it went in, and is longer than its frame by what it says", () => {
+  it("round-trips, with an overhead of 4 bytes plus the name", () => {
     fc.assert(
       fc.property(envelopes, (envelope) => {
         const bytes = encodeEnvelope(envelope);
@@ -123,7 +123,7 @@ describe("an envelope", () => {
     );
   });
 
-  it("is never made of other bytes, and nothing else is thrown", () => {
+  it("decodes only from its canonical bytes, and never throws", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         const envelope = decodeEnvelope(bytes);
@@ -135,11 +135,11 @@ describe("an envelope", () => {
   });
 });
 
-describe("the ways of sessions", () => {
+describe("session routes", () => {
   const up = (name: string, hops = 5) => encodeEnvelope({ isToGateway: true, hops, name, frame: Uint8Array.of(1) });
   const down = (name: string, hops = 5) => encodeEnvelope({ isToGateway: false, hops, name, frame: Uint8Array.of(1) });
 
-  it("lead up the tree, and down where the last frame came from", () => {
+  it("go up the tree, and down the reverse path of the latest upward frame", () => {
     const host = new FakeHost({ name: "relay", nextHopToGateway: 9 });
     const routes = new SessionRoutes(host);
     expect(routes.receive(up("a"), 3)).toBeUndefined();
@@ -157,7 +157,7 @@ describe("the ways of sessions", () => {
     expect(host.notes).toEqual([]);
   });
 
-  it("end where nobody leads on, where the hops are used up, and at the gateway", () => {
+  it("end at a missing route, at the hop limit, and at the gateway", () => {
     const host = new FakeHost({ name: "relay" });
     const routes = new SessionRoutes(host);
     routes.receive(down("a"), 9);
@@ -171,7 +171,7 @@ describe("the ways of sessions", () => {
     expect(gateway.receive(up("a", 0), 3)?.name).toBe("a");
   });
 
-  it("are remembered for so many sensors only", () => {
+  it("are stored for at most 4,096 sensors", () => {
     const host = new FakeHost({ name: "relay", nextHopToGateway: 9 });
     const routes = new SessionRoutes(host);
     for (let i = 0; i < 4200; i++) routes.receive(up(`n${i}`), 3);
@@ -181,7 +181,7 @@ describe("the ways of sessions", () => {
 });
 
 describe("a request for anchors", () => {
-  it("asks for sixteen ranges at most, and is read as it was written", () => {
+  it("lists at most 16 ranges, and round-trips", () => {
     const missing = Array.from({ length: 30 }, (_, i) => [3 * i, 3 * i + 1] as const);
     const document = requestDocument({ session: "00", count: 9, chunkComponents: 4, missing });
     expect(readRequest(JSON.parse(JSON.stringify(document)))).toEqual({
@@ -192,7 +192,7 @@ describe("a request for anchors", () => {
     });
   });
 
-  it("is nothing where it is malformed", () => {
+  it("is rejected if malformed", () => {
     const good = { method: "anchors", session: "00", count: 9, chunk: 4, missing: [[0, 1]] };
     expect(readRequest(good)).toBeDefined();
     for (const bad of [
@@ -212,7 +212,7 @@ describe("a request for anchors", () => {
 });
 
 describe("settings that cannot be satisfied", () => {
-  const faultOf = (alignment: Partial<AlignedSettings["alignment"]>, changes: Partial<ProtocolContext> = {}) => {
+  const rejectionOf = (alignment: Partial<AlignedSettings["alignment"]>, changes: Partial<ProtocolContext> = {}) => {
     try {
       const changed = { ...settings, alignment: { ...settings.alignment, ...alignment } };
       resonanceAligned.build(changed, { ...context, ...changes });
@@ -224,12 +224,12 @@ describe("settings that cannot be satisfied", () => {
     }
   };
 
-  it("are refused with a reason and a hint", () => {
-    expect(faultOf({})).toBe("none");
-    expect(faultOf({ anchors: 15 })).toBe("alignment.anchors");
-    expect(faultOf({ noise: 0.05 })).toBe("alignment.residual");
-    expect(faultOf({}, { audience: "all" })).toMatch(/other nodes subscribe/);
-    expect(faultOf({}, { gateways: 0 })).toBe("route");
-    expect(faultOf({}, { encoder: undefined })).toMatch(/no encoder/);
+  it("are rejected with a cause and a hint", () => {
+    expect(rejectionOf({})).toBe("none");
+    expect(rejectionOf({ anchors: 15 })).toBe("alignment.anchors");
+    expect(rejectionOf({ noise: 0.05 })).toBe("alignment.residual");
+    expect(rejectionOf({}, { audience: "all" })).toMatch(/other nodes subscribe/);
+    expect(rejectionOf({}, { gateways: 0 })).toBe("route");
+    expect(rejectionOf({}, { encoder: undefined })).toMatch(/no encoder/);
   });
 });

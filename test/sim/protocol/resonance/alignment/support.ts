@@ -25,7 +25,7 @@ export function rotation(dimensions: number, seed = "r"): Float64Array {
   return randomRotation(streamKey(seed, "encoder"), dimensions);
 }
 
-export function turned(points: PointSet, by: Float64Array): PointSet {
+export function rotated(points: PointSet, by: Float64Array): PointSet {
   return pointsOf(rowsOf(points).map((row) => rotateVector(row, by)));
 }
 
@@ -35,8 +35,8 @@ export function noisy({ count, dimensions, values }: PointSet, sigma: number, se
   return { count, dimensions, values: Float64Array.from(values, (value, i) => value + sigma * noise[i]) };
 }
 
-/** As the anchors look after they have travelled as halves. */
-export function asHalves({ count, dimensions, values }: PointSet): PointSet {
+/** The anchors after a float16 round trip. */
+export function asFloat16({ count, dimensions, values }: PointSet): PointSet {
   return { count, dimensions, values: decodeFloat16(encodeFloat16(values)) };
 }
 

@@ -1,4 +1,4 @@
-/** What aligning costs the processors of those who do it. */
+/** The processor work of alignment. */
 import { expect, it } from "vitest";
 import { rotationWork, solvingWork } from "../../../../../sim/protocol/resonance/alignment/alignment-network.ts";
 import { Exchange, encoder, GATEWAY, SENSOR, settings } from "./exchange.ts";
@@ -9,7 +9,7 @@ const each = (work: object) => JSON.stringify(work);
 const { work } = encoder;
 const encodingWork = (count) => ({ ...work, operations: count * work.operations, bytes: count * work.bytes });
 
-it("is booked: anchors encoded by both, one solution a sensor, each event and each probe read", () => {
+it("charges both sides for encoding anchors, and the gateway for each solution, event and probe", () => {
   const exchange = new Exchange({ frame: 96 });
   exchange.settle(60_000_000);
   expect(exchange.isAligned).toBe(true);
@@ -30,7 +30,7 @@ it("is booked: anchors encoded by both, one solution a sensor, each event and ea
   expect(worked(SENSOR).length).toBe(anchors + 1);
 });
 
-it("has an anchor that two frames share encoded twice", () => {
+it("encodes an anchor twice if it spans two frames", () => {
   const exchange = new Exchange();
   exchange.settle(60_000_000);
   expect(exchange.hosts[SENSOR].worked.length).toBe(2 * anchors);

@@ -26,56 +26,56 @@ function draws(): () => number {
   return () => uniform(key, ordinal++);
 }
 
-/** What is wrong with how a conversation goes, in words. */
-function faultsOf(steps: readonly Step[], makeResponder = defaultResponder): readonly string[] {
-  const talk = new Conversation(draws(), undefined, makeResponder);
-  const faults: string[] = [];
+/** Runs the steps, and returns the violated invariants. */
+function violationsOf(steps: readonly Step[], makeResponder = defaultResponder): readonly string[] {
+  const peers = new Conversation(draws(), undefined, makeResponder);
+  const violations: string[] = [];
   const initiatorHeld = new Map<string, Agreement>();
-  const look = () => {
-    const [asked, answered] = [talk.initiator.agreement, talk.responder.agreement];
-    if (asked?.session) initiatorHeld.set(asked.session, asked);
-    const same = answered?.session ? initiatorHeld.get(answered.session) : undefined;
-    if (answered !== undefined && same === undefined) faults.push("the responder holds what was never agreed to");
-    if (same !== undefined && JSON.stringify(same.terms) !== JSON.stringify(answered?.terms))
-      faults.push("the terms of one session differ");
+  const checkInvariants = () => {
+    const [atInitiator, atResponder] = [peers.initiator.agreement, peers.responder.agreement];
+    if (atInitiator?.session) initiatorHeld.set(atInitiator.session, atInitiator);
+    const same = atResponder?.session ? initiatorHeld.get(atResponder.session) : undefined;
+    if (atResponder !== undefined && same === undefined) violations.push("unconfirmed-agreement");
+    if (same !== undefined && JSON.stringify(same.terms) !== JSON.stringify(atResponder?.terms))
+      violations.push("different-terms");
   };
   for (const one of steps) {
-    if (one.do === "begin") talk.initiator.begin();
-    else if (one.do === "wait") talk.wait();
-    else if (one.do === "deliver") talk.deliver(one.index, one.keeps);
-    else if (one.do === "drop") talk.inFlight.splice(one.index, 1);
-    else if (one.do === "data") talk.sendData(one.side);
-    else talk.restart(one.side, one.remembers);
-    look();
+    if (one.do === "begin") peers.initiator.begin();
+    else if (one.do === "wait") peers.wait();
+    else if (one.do === "deliver") peers.deliver(one.index, one.keeps);
+    else if (one.do === "drop") peers.inFlight.splice(one.index, 1);
+    else if (one.do === "data") peers.sendData(one.side);
+    else peers.restart(one.side, one.remembers);
+    checkInvariants();
   }
-  talk.settle();
-  if (talk.taken.some(({ agreement }) => agreement === undefined)) faults.push("data was taken before an agreement");
-  if (talk.initiator.agreement?.session !== talk.responder.agreement?.session) faults.push("half an agreement is left");
-  return faults;
+  peers.settle();
+  if (peers.taken.some(({ agreement }) => agreement === undefined)) violations.push("data-before-agreement");
+  if (peers.initiator.agreement?.session !== peers.responder.agreement?.session) violations.push("one-sided-agreement");
+  return violations;
 }
 
-describe("a handshake over a channel that loses, doubles and overtakes", () => {
-  it("ends agreed on both sides or on none, and takes no data before", () => {
+describe("a handshake with loss, duplication and reordering", () => {
+  it("ends in agreement on both sides or on neither, and accepts no data before", () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-        expect(faultsOf([{ do: "begin" }, ...steps])).toEqual([]);
+        expect(violationsOf([{ do: "begin" }, ...steps])).toEqual([]);
       }),
       { numRuns: 2000 },
     );
   });
 
-  it("would be caught taking an offer for an agreement", () => {
+  it("violates an invariant if the responder treats an offer as an agreement", () => {
     class Hasty extends HandshakeResponder {
       override get agreement(): Agreement | undefined {
         return super.agreement ?? this.state.offered?.agreement;
       }
     }
     const hasty = (...parts: ConstructorParameters<typeof HandshakeResponder>) => new Hasty(...parts);
-    const found = faultsOf([{ do: "begin" }, { do: "deliver", index: 0, keeps: false }], hasty);
-    expect(found).toContain("the responder holds what was never agreed to");
+    const found = violationsOf([{ do: "begin" }, { do: "deliver", index: 0, keeps: false }], hasty);
+    expect(found).toContain("unconfirmed-agreement");
   });
 
-  it("would be caught forgetting who asked last", () => {
+  it("violates invariants if the responder accepts data without a session", () => {
     class Stubborn extends HandshakeResponder {
       override onDataWithoutSession(): boolean {
         return true;
@@ -88,8 +88,8 @@ describe("a handshake over a channel that loses, doubles and overtakes", () => {
       { do: "deliver", index: 0, keeps: false },
       { do: "drop", index: 0 },
     ] as const;
-    expect(faultsOf(lost, stubborn)).toContain("data was taken before an agreement");
-    expect(faultsOf(lost, stubborn)).toContain("half an agreement is left");
-    expect(faultsOf(lost)).toEqual([]);
+    expect(violationsOf(lost, stubborn)).toContain("data-before-agreement");
+    expect(violationsOf(lost, stubborn)).toContain("one-sided-agreement");
+    expect(violationsOf(lost)).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-/** Two sides of a handshake and a channel that loses, doubles and overtakes what they say. */
+/** The two sides of a handshake, on a channel that can lose, duplicate and reorder messages. */
 import type { Agreement } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
 import type { Capabilities } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { HandshakeInitiator } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
@@ -20,13 +20,13 @@ export const CAPABILITIES: Capabilities = {
 
 export type Side = "initiator" | "responder";
 /** A document, or data. */
-type Parcel = { readonly to: Side; readonly document: JsonObject | "data" };
+type Transmission = { readonly to: Side; readonly document: JsonObject | "data" };
 
 export class Conversation {
-  readonly inFlight: Parcel[] = [];
-  /** Data taken, and by whom, with the session it was taken in. */
+  readonly inFlight: Transmission[] = [];
+  /** Accepted data: the receiving side, and its agreement at the time. */
   readonly taken: { readonly by: Side; readonly agreement: Agreement | undefined }[] = [];
-  /** Who was told that the spaces differ. */
+  /** The space mismatches reported to each side. */
   readonly differences: { readonly side: Side; readonly theirs: string; readonly own: string }[] = [];
   initiator: HandshakeInitiator;
   responder: HandshakeResponder;
@@ -48,7 +48,7 @@ export class Conversation {
     this.responder = this.#newResponder();
   }
 
-  /** Takes a side out as text and puts it back, or starts it anew without memory. */
+  /** Restores a side from its JSON state, or restarts it without state. */
   restart(side: Side, remembers: boolean): void {
     const state = (of: object) => (remembers ? JSON.parse(JSON.stringify(of)) : undefined);
     if (side === "responder") this.responder = this.#newResponder(state(this.responder.state));
@@ -63,25 +63,25 @@ export class Conversation {
     return side === "initiator" ? this.initiator.agreement : this.responder.agreement;
   }
 
-  /** Sends data where this side may. */
+  /** Sends data if this side has an agreement. */
   sendData(from: Side): void {
     if (this.agreementOf(from) !== undefined) this.inFlight.push({ to: other(from), document: "data" });
   }
 
-  /** @param keeps the parcel stays in flight, to arrive again */
+  /** @param keeps the message stays in flight, to arrive again */
   deliver(index: number, keeps = false): void {
-    const parcel = this.inFlight[index];
-    if (parcel === undefined) return;
+    const transmission = this.inFlight[index];
+    if (transmission === undefined) return;
     if (!keeps) this.inFlight.splice(index, 1);
-    const side = parcel.to === "initiator" ? this.initiator : this.responder;
-    if (parcel.document !== "data") {
-      const heard = readHandshake(parcel.document);
-      if (heard !== undefined) side.receive(heard);
+    const side = transmission.to === "initiator" ? this.initiator : this.responder;
+    if (transmission.document !== "data") {
+      const message = readHandshake(transmission.document);
+      if (message !== undefined) side.receive(message);
     } else if (side.agreement !== undefined || side.onDataWithoutSession() === true)
-      this.taken.push({ by: parcel.to, agreement: this.agreementOf(parcel.to) });
+      this.taken.push({ by: transmission.to, agreement: this.agreementOf(transmission.to) });
   }
 
-  /** The initiator's timer falls due. */
+  /** Fires the initiator's timer. */
   wait(): void {
     if (this.timerUs === undefined) return;
     this.nowUs = Math.max(this.nowUs, this.timerUs);
@@ -89,7 +89,7 @@ export class Conversation {
     this.initiator.onTimer();
   }
 
-  /** Nothing is lost any more, and both sides use what they have, until nothing new is said. */
+  /** Runs 20 rounds without loss, in which both sides send data if they can. */
   settle(): void {
     for (let round = 0; round < 20; round++) {
       while (this.inFlight.length > 0) this.deliver(0);

@@ -23,24 +23,24 @@ import { CAPABILITIES, Conversation } from "./conversation.ts";
 const half = () => 0.5;
 
 function agreedWith(own: Partial<Capabilities>, theirs: Partial<Capabilities> = {}): Conversation {
-  const talk = new Conversation(half, [
+  const peers = new Conversation(half, [
     { ...CAPABILITIES, ...own },
     { ...CAPABILITIES, ...theirs },
   ]);
-  talk.initiator.begin();
-  talk.settle();
-  return talk;
+  peers.initiator.begin();
+  peers.settle();
+  return peers;
 }
 
 describe("the terms of a session", () => {
-  it("are the best that both can, and the rest is left out", () => {
-    const talk = agreedWith({ protocols: [1, 2], crypto: [], dtypes: ["i8", "q4", "odd"] }, { protocols: [2, 1, 3] });
+  it("are the best options that both sides support", () => {
+    const peers = agreedWith({ protocols: [1, 2], crypto: [], dtypes: ["i8", "q4", "odd"] }, { protocols: [2, 1, 3] });
     const terms = { protocol: 2, compress: "zstd", crypto: "none", critique: true, dtypes: ["i8"], align: false };
-    expect(talk.initiator.agreement?.terms).toEqual(terms);
-    expect(talk.responder.agreement?.terms).toEqual(terms);
+    expect(peers.initiator.agreement?.terms).toEqual(terms);
+    expect(peers.responder.agreement?.terms).toEqual(terms);
   });
 
-  it("hold a salt of both sides", () => {
+  it("include a salt from both sides", () => {
     const { initiator, responder } = agreedWith({});
     const salt = sessionSalt(initiator.agreement!);
     expect(salt.length).toBe(12);
@@ -48,13 +48,13 @@ describe("the terms of a session", () => {
     expect(() => sessionSalt({ ...initiator.agreement!, session: null })).toThrow(RangeError);
   });
 
-  it("do not exist between versions that do not know each other", () => {
+  it("are refused without a common protocol version", () => {
     const { initiator, responder } = agreedWith({ protocols: [2] });
     expect(initiator.state).toEqual({ phase: "failed", why: "refused", code: "VERSION_MISMATCH" });
     expect(responder.agreement).toBeUndefined();
   });
 
-  it("do not exist between spaces, unless both can align", () => {
+  it("are refused for different spaces, unless both sides can align", () => {
     for (const aligning of [{ align: false }, { align: true }]) {
       const { initiator } = agreedWith({ ...aligning, spaceHash32: 8 }, { align: false });
       expect(initiator.state).toEqual({ phase: "failed", why: "space-mismatch", code: "SPACE_MISMATCH" });
@@ -65,42 +65,45 @@ describe("the terms of a session", () => {
     expect(agreedWith({ align: true, dModel: 64 }, { align: true }).initiator.state.phase).toBe("failed");
   });
 
-  it("name what was expected and got where the spaces differ", () => {
+  it("are refused with the expected and the received space", () => {
     const refusal = negotiate(CAPABILITIES, { ...CAPABILITIES, spaceHash32: 8 }, true);
     const [own, theirs] = [7, 8].map((hash) => `space (384 dimensions, hash 0x0000000${hash})`);
     expect(refusal).toMatchObject({ code: "SPACE_MISMATCH", expected: own, got: theirs });
   });
 
-  it("that do not exist between two spaces are no surprise to either side", () => {
-    const [asking, asked] = ["space (64 dimensions, hash 0x00000008)", "space (384 dimensions, hash 0x00000007)"];
+  it("are refused with a space mismatch reported to both sides", () => {
+    const [initiatorSpace, responderSpace] = [
+      "space (64 dimensions, hash 0x00000008)",
+      "space (384 dimensions, hash 0x00000007)",
+    ];
     const { differences } = agreedWith({ dModel: 64, spaceHash32: 8 });
     expect(differences).toEqual([
-      { side: "responder", theirs: asking, own: asked },
-      { side: "initiator", theirs: asked, own: asking },
+      { side: "responder", theirs: initiatorSpace, own: responderSpace },
+      { side: "initiator", theirs: responderSpace, own: initiatorSpace },
     ]);
-    // Likewise where the one who asks says nothing of itself, and sees the difference by the answer.
-    const talk = new Conversation(() => 0.5, [{ ...CAPABILITIES, dModel: 64, spaceHash32: 8 }, CAPABILITIES]);
-    talk.initiator.begin();
-    talk.responder.receive({ kind: "ping", offer: undefined, salt: undefined });
-    talk.deliver(1);
-    talk.deliver(1);
-    expect(talk.differences).toEqual([
-      { side: "initiator", theirs: asked, own: asking },
-      { side: "responder", theirs: asking, own: asked },
+    // Likewise if the ping has no capabilities, and the initiator detects the mismatch in the response.
+    const peers = new Conversation(() => 0.5, [{ ...CAPABILITIES, dModel: 64, spaceHash32: 8 }, CAPABILITIES]);
+    peers.initiator.begin();
+    peers.responder.receive({ kind: "ping", offer: undefined, salt: undefined });
+    peers.deliver(1);
+    peers.deliver(1);
+    expect(peers.differences).toEqual([
+      { side: "initiator", theirs: responderSpace, own: initiatorSpace },
+      { side: "responder", theirs: initiatorSpace, own: responderSpace },
     ]);
   });
 
-  it("are sealed or do not exist where one side insists", () => {
-    const insists = { sealedOnly: true };
-    expect(agreedWith(insists).initiator.agreement?.terms.crypto).toBe("xchacha20poly1305");
-    const asked = agreedWith({ crypto: [] }, insists);
-    expect(asked.initiator.state).toEqual({ phase: "failed", why: "refused", code: "SEAL_REQUIRED" });
-    expect(asked.responder.agreement).toBeUndefined();
-    const asking = agreedWith(insists, { crypto: [] });
-    expect(asking.initiator.state).toMatchObject({ phase: "failed", why: "bad-offer" });
-    expect(asking.responder.agreement).toBeUndefined();
-    // Who names no ciphers and gives no salt, as the published programs, is refused too; nobody else is.
-    const own = { ...CAPABILITIES, ...insists };
+  it("are encrypted or refused if one side requires encryption", () => {
+    const sealedOnly = { sealedOnly: true };
+    expect(agreedWith(sealedOnly).initiator.agreement?.terms.crypto).toBe("xchacha20poly1305");
+    const responderRequires = agreedWith({ crypto: [] }, sealedOnly);
+    expect(responderRequires.initiator.state).toEqual({ phase: "failed", why: "refused", code: "SEAL_REQUIRED" });
+    expect(responderRequires.responder.agreement).toBeUndefined();
+    const initiatorRequires = agreedWith(sealedOnly, { crypto: [] });
+    expect(initiatorRequires.initiator.state).toMatchObject({ phase: "failed", why: "bad-offer" });
+    expect(initiatorRequires.responder.agreement).toBeUndefined();
+    // A peer without ciphers and salt, like the published programs, is refused only if encryption is required.
+    const own = { ...CAPABILITIES, ...sealedOnly };
     expect(negotiate(own, CAPABILITIES, false)).toMatchObject({ code: "SEAL_REQUIRED", expected: "xchacha20poly1305" });
     expect(negotiate(CAPABILITIES, { ...CAPABILITIES, crypto: [] }, false)).toMatchObject({ crypto: "none" });
     expect(JSON.stringify(pingDocument(own, "0123456789ab", 5))).toBe(
@@ -108,27 +111,27 @@ describe("the terms of a session", () => {
     );
   });
 
-  it("need salt for sealing", () => {
+  it("include encryption only if there is a salt", () => {
     expect(negotiate(CAPABILITIES, CAPABILITIES, false)).toMatchObject({ crypto: "none" });
     expect(negotiate(CAPABILITIES, CAPABILITIES, true)).toMatchObject({ crypto: "xchacha20poly1305" });
   });
 });
 
-describe("who asks", () => {
-  it("asks ever more slowly, and gives up", () => {
-    const talk = new Conversation(half);
-    talk.initiator.begin();
+describe("the initiator", () => {
+  it("retries with exponential back-off, and then times out", () => {
+    const peers = new Conversation(half);
+    peers.initiator.begin();
     const waits: number[] = [];
-    while (talk.timerUs !== undefined) {
-      waits.push((talk.timerUs - talk.nowUs) / 1e6);
-      talk.wait();
+    while (peers.timerUs !== undefined) {
+      waits.push((peers.timerUs - peers.nowUs) / 1e6);
+      peers.wait();
     }
     expect(waits).toEqual([1, 2, 4, 8, 16, 32]);
-    expect(talk.inFlight.length).toBe(PINGS_MAX);
-    expect(talk.initiator.state).toEqual({ phase: "failed", why: "timed-out", code: null });
+    expect(peers.inFlight.length).toBe(PINGS_MAX);
+    expect(peers.initiator.state).toEqual({ phase: "failed", why: "timed-out", code: null });
   });
 
-  it("takes no offer that it cannot hold to", () => {
+  it("rejects terms that it does not support", () => {
     const { initiator } = agreedWith({ compress: [] });
     const offer = { ...CAPABILITIES, compress: ["zstd"] };
     const terms = { protocol: 1, compress: "zstd", crypto: "none", critique: true, dtypes: [], align: false } as const;
@@ -141,8 +144,8 @@ describe("who asks", () => {
   it.each([
     ["an alignment of equal spaces", { align: true }],
     ["another version", { protocol: 2 }],
-    ["kinds of elements that it did not offer", { dtypes: ["q4"] }],
-  ])("takes no offer of %s", (_, other) => {
+    ["dtypes that it did not offer", { dtypes: ["q4"] }],
+  ])("rejects an offer of %s", (_, other) => {
     const terms = { protocol: 1, compress: "none", crypto: "none", critique: false, dtypes: [], align: false } as const;
     const phaseWith = (changed: object) => {
       const { initiator } = new Conversation(half);
@@ -157,8 +160,8 @@ describe("who asks", () => {
   });
 });
 
-describe("who is asked", () => {
-  it("holds to what was agreed before where a ping only came late, or was not meant", () => {
+describe("the responder", () => {
+  it("returns to its earlier agreement after a late or stray ping", () => {
     const { responder } = agreedWith({});
     const before = responder.agreement;
     responder.receive({ kind: "ping", offer: CAPABILITIES, salt: "ffffffffffff" });
@@ -169,44 +172,44 @@ describe("who is asked", () => {
 });
 
 describe("an offer", () => {
-  it("lapses", () => {
-    const talk = new Conversation(half);
-    talk.initiator.begin();
-    talk.deliver(0);
-    talk.deliver(0);
-    talk.nowUs += OFFER_LIFETIME_US + 1;
-    talk.deliver(0);
-    expect(talk.responder.agreement).toBeUndefined();
-    talk.settle();
-    expect(talk.initiator.state).toMatchObject({ phase: "failed", why: "session-lost" });
+  it("expires", () => {
+    const peers = new Conversation(half);
+    peers.initiator.begin();
+    peers.deliver(0);
+    peers.deliver(0);
+    peers.nowUs += OFFER_LIFETIME_US + 1;
+    peers.deliver(0);
+    expect(peers.responder.agreement).toBeUndefined();
+    peers.settle();
+    expect(peers.initiator.state).toMatchObject({ phase: "failed", why: "session-lost" });
   });
 
-  it("is taken with the first data by a peer that gives no salt", () => {
-    const talk = new Conversation(half);
-    talk.inFlight.push({ to: "responder", document: { method: "ping", ts: 1 } });
-    talk.deliver(0);
-    expect(talk.inFlight[0]).toMatchObject({ to: "initiator", document: { method: "capability", agreed_proto: 1 } });
-    expect(talk.responder.agreement).toBeUndefined();
-    talk.inFlight.push({ to: "responder", document: "data" });
-    talk.deliver(1);
-    expect(talk.taken.length).toBe(1);
-    expect(talk.responder.agreement).toMatchObject({ session: null, terms: { crypto: "none" } });
+  it("is confirmed by the first data from a peer without salt", () => {
+    const peers = new Conversation(half);
+    peers.inFlight.push({ to: "responder", document: { method: "ping", ts: 1 } });
+    peers.deliver(0);
+    expect(peers.inFlight[0]).toMatchObject({ to: "initiator", document: { method: "capability", agreed_proto: 1 } });
+    expect(peers.responder.agreement).toBeUndefined();
+    peers.inFlight.push({ to: "responder", document: "data" });
+    peers.deliver(1);
+    expect(peers.taken.length).toBe(1);
+    expect(peers.responder.agreement).toMatchObject({ session: null, terms: { crypto: "none" } });
   });
 
-  it("of a peer that gives no salt is taken by its first word", () => {
-    const talk = new Conversation(half);
-    talk.initiator.begin();
+  it("from a peer without salt is accepted immediately", () => {
+    const peers = new Conversation(half);
+    peers.initiator.begin();
     const { protocols: _, ...published } = CAPABILITIES;
     const document = readHandshake({
       ...{ method: "capability", v: 1, agreed_proto: 1, d_model: published.dModel, embedding_space_id: "space" },
       ...{ space_hash32: 7, compress: ["zstd"], crypto: [], supports: { critique: true, dtype: ["f16"] } },
     });
-    talk.initiator.receive(document!);
-    expect(talk.initiator.agreement).toMatchObject({ session: null, terms: { compress: "zstd", crypto: "none" } });
+    peers.initiator.receive(document!);
+    expect(peers.initiator.agreement).toMatchObject({ session: null, terms: { compress: "zstd", crypto: "none" } });
   });
 });
 
-describe("a document", () => {
+describe("a handshake document", () => {
   const extended = {
     ...CAPABILITIES,
     extensions: { "x-kept": [1] },
@@ -214,9 +217,9 @@ describe("a document", () => {
   };
   const ping = pingDocument(extended, "0123456789ab", 5);
 
-  it("keeps extensions and drops what it does not know", () => {
-    const heard = readHandshake({ ...ping, unknown: 1 });
-    expect(heard).toEqual({
+  it("keeps extensions and drops unknown fields", () => {
+    const parsed = readHandshake({ ...ping, unknown: 1 });
+    expect(parsed).toEqual({
       kind: "ping",
       offer: extended,
       salt: "0123456789ab",
@@ -224,7 +227,7 @@ describe("a document", () => {
     expect(readHandshake({ method: "head" })).toBeUndefined();
   });
 
-  it("comes back as it was said", () => {
+  it("round-trips", () => {
     const salt = fc.constantFrom("0123456789ab", "ffffffffffff");
     const word = fc.string({ maxLength: 20 });
     const offer: fc.Arbitrary<Capabilities> = fc.record({
@@ -233,21 +236,21 @@ describe("a document", () => {
       ...{ compress: fc.array(word, { maxLength: 3 }), crypto: fc.array(word, { maxLength: 3 }) },
       ...{ critique: fc.boolean(), dtypes: fc.array(word, { maxLength: 5 }), align: fc.boolean() },
     });
-    const travelled = (document: JsonObject) => readHandshake(JSON.parse(JSON.stringify(document)));
+    const roundTrip = (document: JsonObject) => readHandshake(JSON.parse(JSON.stringify(document)));
     fc.assert(
       fc.property(offer, salt, fc.boolean(), (own, mine, isSalted) => {
-        expect(travelled(pingDocument(own, mine, 5))).toEqual({ kind: "ping", offer: own, salt: mine });
+        expect(roundTrip(pingDocument(own, mine, 5))).toEqual({ kind: "ping", offer: own, salt: mine });
         const terms = negotiate({ ...own, protocols: [1] }, { ...own, protocols: [1] }, isSalted) as Terms;
-        const heard = travelled(capabilityDocument(own, terms, { echo: mine, salt: mine }));
-        expect(heard).toMatchObject({ kind: "capability", terms, echo: mine, salt: mine });
-        expect(travelled(readyDocument(mine + mine))).toEqual({ kind: "ready", session: mine + mine });
+        const parsed = roundTrip(capabilityDocument(own, terms, { echo: mine, salt: mine }));
+        expect(parsed).toMatchObject({ kind: "capability", terms, echo: mine, salt: mine });
+        expect(roundTrip(readyDocument(mine + mine))).toEqual({ kind: "ready", session: mine + mine });
         const refusal = { code: "X", message: own.spaceId, expected: own.dModel, got: own.spaceId };
-        expect(travelled(errorDocument(refusal, mine))).toEqual({ kind: "error", refusal, echo: mine });
+        expect(roundTrip(errorDocument(refusal, mine))).toEqual({ kind: "error", refusal, echo: mine });
       }),
     );
   });
 
-  it("is read or refused with a HandshakeError, whatever it says", () => {
+  it("is parsed or rejected with a HandshakeError for any field value", () => {
     const names = fc.constantFrom(...Object.keys(ping), "method", "agreed_proto", "session", "echo", "code");
     const methods = fc.constantFrom("ping", "capability", "ready", "error");
     fc.assert(
@@ -268,10 +271,10 @@ describe("a document", () => {
   });
 });
 
-describe("the gate of a session", () => {
+describe("frame admission", () => {
   const { agreement } = agreedWith({ align: true, spaceHash32: 8 }, { align: true }).initiator;
 
-  it("lets control through always, data of the agreed space only, and none without a session", () => {
+  it("always admits control frames, and data only in a session with the negotiated space", () => {
     const data = { type: TYPE.think, spaceHash32: 7 };
     expect(admitFrame({ type: TYPE.sync, spaceHash32: 1 }, undefined)).toBe("control");
     expect(admitFrame(data, undefined)).toBe("no-session");

@@ -6,7 +6,7 @@ import { CAPABILITIES, Conversation } from "./conversation.ts";
 
 const half = () => 0.5;
 
-/** The answers of the published specification, in the words of ryssroad/resonant.layer-chan.tun, capability_handshake.md. */
+/** The responses of the published specification: ryssroad/resonant.layer-chan.tun, capability_handshake.md. */
 describe("a published peer", () => {
   const full = {
     ...{ method: "capability", v: 1, agreed_proto: 1, d_model: 384, embedding_space_id: "space", space_hash32: 7 },
@@ -22,7 +22,7 @@ describe("a published peer", () => {
     return initiator;
   };
 
-  it("names all that it can, of which holds what both can", () => {
+  it("lists all its capabilities, and the terms are the common subset", () => {
     const terms = {
       protocol: 1,
       compress: "zstd",
@@ -38,21 +38,21 @@ describe("a published peer", () => {
     });
   });
 
-  it("need not name the space again where it can less than was asked for", () => {
+  it("may omit the space in a response with reduced capabilities", () => {
     const { terms, peer } = agreedOn(reduced).agreement!;
     expect(terms).toMatchObject({ crypto: "none", critique: false, dtypes: ["f16"] });
     expect(peer).toMatchObject({ spaceHash32: 7, spaceId: "space" });
   });
 
-  it("is refused where it lives in another space, speaks another version, or cannot seal what has to be", () => {
+  it("is refused for another space, another version, or missing required encryption", () => {
     expect(agreedOn({ ...full, space_hash32: 8 }).state).toMatchObject({ why: "space-mismatch" });
     expect(agreedOn({ ...full, agreed_proto: 2 }).state).toMatchObject({ why: "bad-offer" });
     expect(agreedOn(full, { sealedOnly: true }).state).toMatchObject({ why: "bad-offer" });
   });
 
-  it("is told the time in seconds", () => {
-    const talk = new Conversation(half);
-    talk.initiator.begin();
-    expect(talk.inFlight[0].document).toMatchObject({ method: "ping", ts: 1_767_225_600 });
+  it("receives the ping's timestamp in seconds", () => {
+    const peers = new Conversation(half);
+    peers.initiator.begin();
+    expect(peers.inFlight[0].document).toMatchObject({ method: "ping", ts: 1_767_225_600 });
   });
 });

@@ -19,7 +19,7 @@ const BEACON = { cycles: 3.25, wantsReply: false, ordinal: 7 };
 const head = { streamId: 0, frameSeq: 0n, spaceHash32: SPACE, modality: 4 } as const;
 
 describe("a beacon", () => {
-  it("comes back as it was sent, to 2⁻³² of a cycle, in 56 bytes with room for a time stamp", () => {
+  it("round-trips to 2⁻³² of a cycle, in 56 bytes including room for a timestamp", () => {
     fc.assert(
       fc.property(
         fc.double({ min: 0, max: 2 ** 32 - 1, noNaN: true }),
@@ -37,7 +37,7 @@ describe("a beacon", () => {
     );
   });
 
-  it("is told from an event by its first byte", () => {
+  it("is distinguished from an event by its first byte", () => {
     const event = encodeEvent({ nodeId: "a", timestampMs: 1, vector: new Uint8Array(1), dimensions: 5, ttl: 1 });
     expect(looksLikeBeacon(encodeBeacon({ ...BEACON, cycles: 0 }, SPACE))).toBe(true);
     expect([event, new Uint8Array(0)].map(looksLikeBeacon)).toEqual([false, false]);
@@ -49,15 +49,15 @@ describe("a beacon", () => {
   });
 
   it.each([
-    ["a sign of life", heart()],
-    ["a state of two halves", think(f16Slice([1, 2]))],
-  ])("is not %s", (_, message) => {
+    ["a heartbeat", heart()],
+    ["a state of two float16 values", think(f16Slice([1, 2]))],
+  ])("is not decoded from %s", (_, message) => {
     expect(() => decodeBeacon(encodeFrame({ ...head, ...message }), SPACE)).toThrow(
       expect.objectContaining({ fault: "bad-message" }),
     );
   });
 
-  it("made of damaged bytes is an error of frames, and nothing else", () => {
+  it("throws only FrameError if corrupted or truncated", () => {
     const frame = encodeBeacon(BEACON, SPACE);
     fc.assert(
       fc.property(
@@ -74,7 +74,7 @@ describe("a beacon", () => {
     );
   });
 
-  it("is decoded once for all who hear it", () => {
+  it("is decoded once for all receivers", () => {
     const spaces = new BeaconCodecs();
     const frame = encodeBeacon(BEACON, spaces.of(125_000).hash);
     expect(spaces.of(125_000)).toBe(spaces.of(125_000));

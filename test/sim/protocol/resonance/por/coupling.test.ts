@@ -14,13 +14,13 @@ import {
 } from "../../../../../sim/protocol/resonance/por/phase-math.ts";
 
 describe("phases", () => {
-  it("differ by at most half a cycle, and lie in one", () => {
+  it("wrap to [0, 1), and their differences to [−0.5, 0.5)", () => {
     expect([0.75, -0.75, 0.5, -0.5, 3.25].map(wrapPhaseDifference)).toEqual([-0.25, 0.25, -0.5, -0.5, 0.25]);
     expect([1.25, -0.25, 0, 2].map(wrapPhase)).toEqual([0.25, 0.75, 0, 0]);
     expect(wrapPhase(-1e-20)).toBe(0);
   });
 
-  it("agree wholly, or not at all", () => {
+  it("have an order parameter of 1 if equal, and 0 if evenly spread", () => {
     expect(phaseCoherence([0.3, 0.3, 0.3])).toEqual({
       orderParameter: expect.closeTo(1, 12),
       meanPhase: expect.closeTo(0.3, 12),
@@ -30,7 +30,7 @@ describe("phases", () => {
     expect(phaseCoherence([]).orderParameter).toBeNaN();
   });
 
-  it("are angles that the built-in function finds too", () => {
+  it("are computed by `vectorAngle` as by Math.atan2", () => {
     let worst = 0;
     for (let i = 0; i <= 2000; i++) {
       const angle = (i / 1000 - 1) * Math.PI;
@@ -72,7 +72,7 @@ const lorentz = quantiles((share) => Math.tan(Math.PI * (share - 0.5)));
 const uniformly = quantiles((share) => 2 * share - 1);
 
 describe("Kuramoto's coupling", () => {
-  it("of all with all is the mean of the sines", () => {
+  it("in an all-to-all network equals its mean-field form", () => {
     const phases = [0.1, 0.25, 0.7];
     const { orderParameter, meanPhase } = phaseCoherence(phases);
     phases.forEach((phase) => {
@@ -96,13 +96,13 @@ describe("Kuramoto's coupling", () => {
     expect(Math.abs(meanField(coupling, frequencies) - expected)).toBeLessThan(0.02);
   });
 
-  it("does not lock below K_c = 2γ (Lorentzian), and a rule of half the strength would be caught", () => {
+  it("does not lock below K_c = 2γ (Lorentzian), and misses r(K) at half the strength", () => {
     expect(meanField(1, lorentz)).toBeLessThan(0.15);
     expect(Math.abs(meanField(3 / 2, lorentz) - Math.sqrt(1 - 2 / 3))).toBeGreaterThan(0.2);
   });
 });
 
-/** One synchronous round on a ring: everyone moves by what it knew before. */
+/** One synchronous round on a ring: each node uses the phases of the previous round. */
 function ringRound(phases: readonly number[], strength: number): number[] {
   const count = phases.length;
   return phases.map((phase, i) => {
@@ -117,7 +117,7 @@ function ringRound(phases: readonly number[], strength: number): number[] {
   });
 }
 
-describe("following the mean", () => {
+describe("mean coupling", () => {
   // Of two neighbours, s of the way to their mean is 3s/2 of the way to the mean of all three: W = I − (s/2) L.
   const eigenvalue = (strength: number, count: number, k: number) =>
     1 - 2 * strength * Math.sin((Math.PI * k) / count) ** 2;
@@ -136,7 +136,7 @@ describe("following the mean", () => {
     expect(eigenvalue(strength, count, k)).not.toBeCloseTo(eigenvalue(strength / 1.5, count, k), 3);
   });
 
-  it("takes as many rounds to shrink a thousandfold as the slowest mode says", () => {
+  it("converges by a factor of 1,000 in the number of rounds that the slowest mode predicts", () => {
     // s = 1/3 of the way to two is 1/2 of the way to three: 106 rounds for 10, 420 for 20.
     for (const [count, rounds] of [
       [10, 106],
@@ -149,7 +149,7 @@ describe("following the mean", () => {
     }
   });
 
-  it("leaves the stationary variance that noise and eigenvalues make", () => {
+  it("has the stationary variance predicted from noise and eigenvalues", () => {
     // n = 10, s = 0.5 of three, noise after averaging: V/σ² = 2.756186.
     const key = streamKey("ring noise", "node");
     let drawn = 0;
@@ -167,13 +167,13 @@ describe("following the mean", () => {
     expect(sum / rounds / 1e-8 / 2.756186).toBeLessThan(1.05);
   });
 
-  it("stays where nobody is", () => {
+  it("gives no shift without neighbours", () => {
     expect(meanShift(0.5, [])).toBe(0);
   });
 });
 
-describe("pulses", () => {
-  it("draw those forward who are about to fire, and leave those alone who just have", () => {
+describe("pulse coupling", () => {
+  it("advances an oscillator, except during its refractory period", () => {
     expect(pulseShift(0.3, 0.99)).toBeCloseTo(0.01, 12);
     expect(pulseShift(0.3, REFRACTORY - 1e-9)).toBe(0);
     // α = e^0.9, β = (e^0.9 − 1)/(e³ − 1).
@@ -182,11 +182,11 @@ describe("pulses", () => {
     expect(pulseShift(0.6, 0.3)).toBeGreaterThan(pulseShift(0.3, 0.3));
   });
 
-  it("bring two oscillators of one rate together, whatever apart they begin", () => {
+  it("synchronises two oscillators of equal frequency from any initial offset", () => {
     for (let i = 1; i < 50; i++) {
       let [a, b] = [0, i / 50];
       for (let pulse = 0; pulse < 200 && Math.abs(wrapPhaseDifference(a - b)) > 1e-12; pulse++) {
-        // The next to fire is the one nearer to the end of its cycle; the other hears it.
+        // The oscillator nearer to the end of its cycle fires next; the other receives the pulse.
         const wait = 1 - Math.max(a, b);
         const fires = a >= b ? "a" : "b";
         [a, b] = [a + wait, b + wait];

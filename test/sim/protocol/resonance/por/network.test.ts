@@ -1,4 +1,4 @@
-/** Phase locking where it is meant to run: on virtual nodes whose clocks drift. */
+/** Phase locking in full simulations with drifting clocks. */
 import { describe, expect, it } from "vitest";
 import { wrapPhaseDifference } from "../../../../../sim/protocol/resonance/por/phase-math.ts";
 import { por } from "../../../../../sim/protocol/resonance/por/por-protocol.ts";
@@ -21,11 +21,11 @@ protocols: { por: ${settings} }`;
 const metricsOf = (text: string) => runText(text).protocols.por.metrics;
 
 describe("a network of oscillators", () => {
-  it.each(RULES)("comes into step from random phases, around a ring of drifting clocks: %s", (coupling) => {
+  it.each(RULES)("locks from random phases on a ring of drifting clocks: %s", (coupling) => {
     const { orderParameter, lockTimeS, residualJitterUs, facts } = metricsOf(ring(`{ coupling: ${coupling} }`));
     expect(orderParameter!).toBeGreaterThan(0.97);
     expect(lockTimeS!).toBeLessThan(120);
-    // Latencies of 30 ms would show, were they not compensated for.
+    // Uncompensated latencies of 30 ms would exceed this bound.
     expect(residualJitterUs!).toBeLessThan(5000);
     expect(facts["in-step"]).toBeGreaterThanOrEqual(8);
   });
@@ -40,7 +40,7 @@ describe("a network of oscillators", () => {
     expect(bad).toBeLessThan(1000);
   });
 
-  it("of two without drift halves the difference with each beacon heard", () => {
+  it("of two nodes without drift halves the phase difference with each received beacon", () => {
     const settings = {
       coupling: "mean",
       strength: 0.5,
@@ -59,18 +59,18 @@ describe("a network of oscillators", () => {
           const apart = () => Math.abs(wrapPhaseDifference((beats[0] - beats[1]) / periodUs));
           const before = apart();
           beats[node] = beatUs;
-          // In step, they learn how their clocks run as well.
+          // Once locked, nodes also correct their clock rates.
           if (before > 1e-4 && guardUs === undefined) moves.push(apart() / before);
         },
       },
     ]);
     world.run();
-    // A round in which nothing new was heard moves nothing.
+    // A round without a new beacon leaves the difference unchanged.
     const shares = new Set(moves.map((share) => share.toFixed(2)));
     expect([...shares].sort()).toEqual(["0.50", "1.00"]);
   });
 
-  it("of hundreds locks as soon as one of some, however many hops away they are", () => {
+  it("of 400 nodes in a line locks in less than 20 times the lock time of 10", () => {
     const line = (nodes: number) =>
       metricsOf(ring("{}").replace("count: 8", `count: ${nodes}`).replace("kind: ring", "kind: line")).lockTimeS!;
     const [few, many] = [line(10), line(400)];
@@ -78,7 +78,7 @@ describe("a network of oscillators", () => {
     expect(many).toBeLessThan(20 * few);
   });
 
-  it("follows the gateway's clock alone more closely, and later", () => {
+  it("has less jitter and a longer lock time with root coupling, which needs a gateway", () => {
     const text = (settings: string) => ring(settings).replace("gateways: 0", "gateways: 1");
     const [root, mean] = [metricsOf(text("{ coupling: root, beacon: 30 s }")), metricsOf(text("{}"))];
     expect(root.residualJitterUs!).toBeLessThan(mean.residualJitterUs!);

@@ -23,7 +23,7 @@ const network: PhaseNetwork = {
   codecs: new BeaconCodecs(),
 };
 const space = network.codecs.of(PERIOD);
-/** When locks of these tests began to count, by all clocks. */
+/** The time at which the cycle count starts, on all clocks. */
 const ORIGIN_US = EPOCH_US - 10 * PERIOD;
 
 function lockAt(host: FakeHost, settings: Partial<PhaseNetwork> = {}): PhaseLock {
@@ -43,7 +43,7 @@ function lockAt(host: FakeHost, settings: Partial<PhaseNetwork> = {}): PhaseLock
   return new PhaseLock(host, { ...network, ...settings }, state);
 }
 
-/** A beacon of someone who was ahead of that by so many µs when it was sent, `ageUs` ago. */
+/** A beacon sent `ageUs` ago by a neighbour that is `byUs` ahead of that origin. */
 function beaconAhead(host: FakeHost, byUs: number, { ageUs = 0, wantsReply = false } = {}): Uint8Array {
   const cycles = (host.nowUs - ageUs - ORIGIN_US + byUs) / PERIOD;
   return encodeBeacon({ cycles, wantsReply, ordinal: 0 }, space.hash);
@@ -51,13 +51,13 @@ function beaconAhead(host: FakeHost, byUs: number, { ageUs = 0, wantsReply = fal
 
 const aheadUs = (host: TimedHost) => ORIGIN_US - host.rhythm.beatUs;
 
-/** Lets the round pass. */
+/** Advances to the end of the round. */
 function endRound(host: FakeHost, lock: PhaseLock): void {
   host.nowUs = Math.max(host.nowUs, lock.snapshot().roundEndUs);
   lock.onTimer();
 }
 
-/** Rounds with a neighbour who is off by so much. */
+/** Runs rounds with a neighbour whose phase offset is `offUs`. */
 function rounds(host: TimedHost, lock: PhaseLock, count: number, offUs: number): void {
   for (let round = 0; round < count; round++) {
     host.nowUs = Math.max(host.nowUs, lock.snapshot().roundEndUs);
@@ -67,12 +67,12 @@ function rounds(host: TimedHost, lock: PhaseLock, count: number, offUs: number):
   }
 }
 
-/** How long the present round takes, µs, if it has just begun. */
+/** The length of a round that has just begun, µs. */
 function roundOf(host: FakeHost, lock: PhaseLock): number {
   return lock.snapshot().roundEndUs - host.nowUs;
 }
 
-function inStep(settings: Partial<PhaseNetwork> = {}) {
+function lockedNode(settings: Partial<PhaseNetwork> = {}) {
   const host = new TimedHost();
   const lock = lockAt(host, settings);
   rounds(host, lock, 3, 0);
@@ -82,7 +82,7 @@ function inStep(settings: Partial<PhaseNetwork> = {}) {
 }
 
 describe("a round", () => {
-  it("goes a share of the way to the mean of those heard in it", () => {
+  it("moves the phase by `strength` towards the mean of the received beacons", () => {
     const host = new TimedHost();
     const lock = lockAt(host);
     host.nowUs += 1_000_000;
@@ -90,17 +90,17 @@ describe("a round", () => {
     lock.onFrame(beaconAhead(host, 1200), undefined);
     lock.onTimer();
     expect(aheadUs(host)).toBeCloseTo(1500, 0);
-    // Nothing new was heard: it stays.
+    // Without a new beacon the phase is unchanged.
     endRound(host, lock);
     expect(aheadUs(host)).toBeCloseTo(1500, 0);
   });
 
-  it("compensates for the age of what it hears; without, it would be off by it", () => {
-    const ahead = (toldUs: number | undefined) => {
+  it("compensates for a beacon's age, if that is known", () => {
+    const ahead = (reportedAgeUs: number | undefined) => {
       const host = new TimedHost();
       const lock = lockAt(host, { strength: 1, guardUs: PERIOD });
       host.nowUs += 1_000_000;
-      lock.onFrame(beaconAhead(host, 2000, { ageUs: 60_000 }), toldUs);
+      lock.onFrame(beaconAhead(host, 2000, { ageUs: 60_000 }), reportedAgeUs);
       lock.onTimer();
       return aheadUs(host);
     };
@@ -108,7 +108,7 @@ describe("a round", () => {
     expect(Math.abs(ahead(undefined) - 2000)).toBeGreaterThan(30_000);
   });
 
-  it("sends a beacon that tells its age, by a radio that stamps it where there is one", () => {
+  it("sends a beacon, with or without radio timestamping", () => {
     for (const host of [new FakeHost(), new TimedHost()]) {
       const lock = lockAt(host);
       host.nowUs += 25_000;
@@ -122,7 +122,7 @@ describe("a round", () => {
     }
   });
 
-  it("sends none where three have said the same, and does where one of them was behind", () => {
+  it("suppresses its beacon after three consistent ones, but not if one lagged", () => {
     for (const [lastUs, sent] of [
       [0, 0],
       [-6000, 1],
@@ -135,7 +135,7 @@ describe("a round", () => {
     }
   });
 
-  it("takes the radio's interval for its period", () => {
+  it("uses the radio's check interval as its period", () => {
     const host = new TimedHost({ checkIntervalUs: 250_000 });
     new PhaseLock(host, network).start();
     expect(host.rhythm).toMatchObject({ periodUs: 250_000, guardUs: undefined });
@@ -143,7 +143,7 @@ describe("a round", () => {
 });
 
 describe("a node", () => {
-  it("takes over the count of who is ahead by more than the guard, and not of who is behind", () => {
+  it("adopts the cycle count of a neighbour that leads by more than the guard time, but not of one that lags", () => {
     const host = new TimedHost();
     const lock = lockAt(host);
     lock.onFrame(beaconAhead(host, 7.3 * PERIOD), 0);
@@ -153,7 +153,7 @@ describe("a node", () => {
     expect(aheadUs(host)).toBeCloseTo(7.3 * PERIOD, 0);
   });
 
-  it("is in step after three steady rounds, tells its radio the guard, and then beacons seldom", () => {
+  it("locks after three steady rounds, sets the radio's guard time, and then lengthens its rounds", () => {
     const host = new TimedHost({ draws: [0.5] });
     const lock = lockAt(host);
     rounds(host, lock, 2, 1000);
@@ -169,7 +169,7 @@ describe("a node", () => {
     expect(lengths).toEqual([4, 8, 12, 12]);
   });
 
-  it("gets in step only where all are within half the guard, and then stays so up to the guard", () => {
+  it("locks only within half the guard time, and stays locked up to the full guard time", () => {
     const host = new TimedHost();
     const lock = lockAt(host, { strength: 1e-9 });
     rounds(host, lock, 6, 0.6 * network.guardUs);
@@ -180,15 +180,15 @@ describe("a node", () => {
     expect(lock.isLocked).toBe(true);
   });
 
-  it("that is alone never is", () => {
+  it("without neighbours never locks", () => {
     const host = new TimedHost();
     const lock = lockAt(host);
     for (let round = 0; round < 10; round++) endRound(host, lock);
     expect(lock.isLocked).toBe(false);
   });
 
-  it("falls out of step at once where one is ahead by more than the guard, and not for less", () => {
-    const { host, lock } = inStep();
+  it("loses lock immediately if a neighbour leads by more than the guard time", () => {
+    const { host, lock } = lockedNode();
     lock.onFrame(beaconAhead(host, network.guardUs - 100), 0);
     expect(lock.isLocked).toBe(true);
     lock.onFrame(beaconAhead(host, network.guardUs + 100), 0);
@@ -197,10 +197,10 @@ describe("a node", () => {
   });
 
   it.each([
-    ["asks", 0, true],
+    ["requests a reply", 0, true],
     ["is behind", -PERIOD, false],
-  ])("in step answers soon who %s, whenever that one is awake", (_, offUs, wantsReply) => {
-    const { host, lock } = inStep();
+  ])("that is locked replies soon to a neighbour that %s, without assuming its phase", (_, offUs, wantsReply) => {
+    const { host, lock } = lockedNode();
     lock.onFrame(beaconAhead(host, offUs, { wantsReply }), 0);
     expect(lock.isLocked).toBe(true);
     expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
@@ -210,8 +210,8 @@ describe("a node", () => {
     expect(host.rhythm.guardUs).toBe(network.guardUs);
   });
 
-  it("learns how its clock runs, and corrects its radio between rounds", () => {
-    const { host, lock } = inStep();
+  it("estimates its clock rate, and corrects the radio's schedule between rounds", () => {
+    const { host, lock } = lockedNode();
     // The neighbour's clock gains 20 µs in a second.
     const fast = () => (host.nowUs - EPOCH_US) * 20e-6;
     for (let round = 0; round < 60; round++) {
@@ -228,8 +228,8 @@ describe("a node", () => {
     expect(Math.abs(aheadUs(host) - fast())).toBeLessThan(50);
   });
 
-  it("that hears nobody asks from the second round on, and is alone after the third", () => {
-    const { host, lock } = inStep();
+  it("without beacons requests replies from the second round, and loses lock after the third", () => {
+    const { host, lock } = lockedNode();
     const seen = [1, 2, 3].map(() => {
       endRound(host, lock);
       lock.onSent();
@@ -243,7 +243,7 @@ describe("a node", () => {
     ]);
   });
 
-  it("notes what is no beacon, and hears on", () => {
+  it("counts invalid beacons as malformed, and ignores them", () => {
     const host = new TimedHost();
     const lock = lockAt(host);
     lock.onFrame(Uint8Array.of(1, 2, 3), 0);
@@ -252,7 +252,7 @@ describe("a node", () => {
     expect(lock.snapshot().aheadUs).toEqual([]);
   });
 
-  it("with pulse coupling moves as it hears, forward only", () => {
+  it("with pulse coupling shifts its phase on reception, and only forward", () => {
     const host = new TimedHost();
     const lock = lockAt(host, { rule: "pulse" });
     lock.onFrame(beaconAhead(host, 1000), 0);
@@ -261,7 +261,7 @@ describe("a node", () => {
     expect(aheadUs(host)).toBeCloseTo(1000, 0);
   });
 
-  it.each(["mean", "root"] as const)("goes on as it was from plain data: %s", (coupling) => {
+  it.each(["mean", "root"] as const)("behaves identically when restored from a snapshot: %s", (coupling) => {
     const { strength, beaconUs: beacon, searchUs: search, guardUs: guard } = network;
     const settings = { coupling, strength, beacon, search, guard, period: PERIOD };
     const protocol = por.build(settings, { encoder: undefined, epochMs: 0, audience: "all" });

@@ -6,7 +6,7 @@ import { BEACON_TIMER, BEACON_TOKEN } from "../../../../../sim/protocol/resonanc
 import { withPhaseLock } from "../../../../../sim/protocol/resonance/por/phase-locked-node.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
 
-const heard: unknown[] = [];
+const passedOn: unknown[] = [];
 class Inner extends BaseNode {
   start(): void {}
   scanSamples(_block: unknown, _from: number, to: number): number {
@@ -14,13 +14,13 @@ class Inner extends BaseNode {
   }
   onSample(): void {}
   onFrame(frame: Uint8Array): void {
-    heard.push(frame);
+    passedOn.push(frame);
   }
   onTimer(timer: number): void {
-    heard.push(timer);
+    passedOn.push(timer);
   }
   override onSendOutcome(token: number, outcome: SendOutcome): void {
-    heard.push([token, outcome]);
+    passedOn.push([token, outcome]);
   }
   snapshot(): null {
     return null;
@@ -33,7 +33,7 @@ const inner: Protocol = {
 };
 const network = { rule: "mean", strength: 0.5, beaconUs: 60e6, searchUs: 5e6, guardUs: 5000, periodUs: 1e5 } as const;
 
-it("keeps beacons, their timer and what becomes of them from the protocol, and nothing else", () => {
+it("hides beacons, their timer and their send outcomes from the wrapped protocol, and passes on the rest", () => {
   const host = new FakeHost();
   const node = withPhaseLock(inner, { ...network, codecs: new BeaconCodecs() }).create(host);
   node.start();
@@ -43,15 +43,15 @@ it("keeps beacons, their timer and what becomes of them from the protocol, and n
   expect(token).toBe(BEACON_TOKEN);
   node.onSendOutcome(token, "sent");
   node.onFrame(frame, 1);
-  expect(heard).toEqual([]);
+  expect(passedOn).toEqual([]);
   node.onTimer(1);
   node.onSendOutcome(0, "sent");
   const event = Uint8Array.of(10);
   node.onFrame(event, 1);
-  expect(heard).toEqual([1, [0, "sent"], event]);
+  expect(passedOn).toEqual([1, [0, "sent"], event]);
 });
 
-it("ends rounds up to half an interval earlier or later, so that others speak first each time", () => {
+it("randomises the round length by ±50 %, so that the order of beacons varies", () => {
   const delayWith = (draw: number) => {
     const host = new FakeHost({ draws: [draw] });
     const node = withPhaseLock(inner, { ...network, codecs: new BeaconCodecs() }).create(host);

@@ -32,7 +32,7 @@ describe("clock rates", () => {
     fc.assert(staysInRange(updateRate));
   });
 
-  it("would not if nodes overreacted", () => {
+  it("leave that range if the update gain is too high", () => {
     const overreact = (rate, ...rest) => rate + 2.4 * (updateRate(rate, ...rest) - rate);
     expect(fc.check(staysInRange(overreact)).failed).toBe(true);
   });
@@ -67,7 +67,7 @@ protocols: { por: {} }
 `;
   const resultAt = (ppm, ...set) => runText(TEXT, [`nodes.clockDrift=${ppm} ppm`, ...set]);
 
-  it("is 1 at 100 ppm, where only the setting is warned of", () => {
+  it("is 1 at 100 ppm, with one warning about the setting", () => {
     const [usual, poor] = [resultAt(20), resultAt(100)];
     expect([usual, poor].map(({ protocols }) => protocols.por.metrics.withinGuardShare)).toEqual([1, 1]);
     expect(poor.warnings.length - usual.warnings.length).toBe(1);
@@ -81,7 +81,7 @@ protocols: { por: {} }
     expect(resultAt(ppm, `faults=[${fault}]`, "warmup=40 min").protocols.por.metrics.withinGuardShare).toBe(1);
   });
 
-  it("shows a loss of lock that the nodes do not notice", () => {
+  it("reveals a loss of lock that the nodes do not detect", () => {
     const fault = "faults=[{ kind: clock, who: [node-2], drift: 100 ppm, at: 55 min }]";
     const { lockedShare, withinGuardShare } = resultAt(20, fault, "protocols.por.beacon=1 h", "warmup=58 min").protocols
       .por.metrics;

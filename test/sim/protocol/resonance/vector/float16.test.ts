@@ -9,7 +9,7 @@ const word = new ArrayBuffer(2);
 const asBits = new Uint16Array(word);
 const asHalf = new Oracle(word);
 
-test("every one of the 65,536 halves is what the runtime reads, and survives", () => {
+test("all 65,536 float16 values match the runtime's, and round-trip", () => {
   for (let bits = 0; bits < 65_536; bits++) {
     asBits[0] = bits;
     const value = fromFloat16Bits(bits);
@@ -18,7 +18,7 @@ test("every one of the 65,536 halves is what the runtime reads, and survives", (
   }
 });
 
-test("singles are rounded as the runtime rounds them", () => {
+test("float32 values are rounded as by the runtime", () => {
   fc.assert(
     fc.property(fc.oneof(fc.float({ noNaN: true }), fc.float({ min: -70_000, max: 70_000, noNaN: true })), (value) => {
       asHalf[0] = value;
@@ -28,7 +28,7 @@ test("singles are rounded as the runtime rounds them", () => {
   );
 });
 
-test("ties go to even, below and above the smallest normal half", () => {
+test("ties round to even, for normal and subnormal values", () => {
   expect(toFloat16Bits(1 + 1 / 2048)).toBe(0x3c00);
   expect(toFloat16Bits(1 + 3 / 2048)).toBe(0x3c02);
   expect(toFloat16Bits(1.5 / 16_777_216)).toBe(2);

@@ -7,11 +7,11 @@ const names = Object.keys(packings) as PackingName[];
 const TERNARY = ["trit5", "ternary2", "sparse"] as const;
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");
 const bytesOf = (text: string) => Uint8Array.from(Buffer.from(text, "hex"));
-/** Steps of subnormal singles: a scale below them is lost. */
+/** Near the spacing of subnormal float32 values; a smaller scale is lost. */
 const SMALLEST = 1e-42;
 const trits = fc.array(fc.constantFrom(-1, 0, 1), { maxLength: 40 });
 
-describe("worked out by hand", () => {
+describe("hand-computed encodings", () => {
   test("trit5: digits 2 1 0 2 1 make 2 + 3 + 0 + 54 + 81 = 140, and one more digit 0 a byte 0", () => {
     expect(hex(packings.trit5.encode([1, 0, -1, 1, 0, -1]))).toBe("8c00");
   });
@@ -47,7 +47,7 @@ test("sizes of the published dimensions", () => {
 });
 
 describe.each(TERNARY)("%s", (name) => {
-  test("trits come back, in as many bytes as announced", () => {
+  test("trits round-trip in `byteLength` bytes", () => {
     fc.assert(
       fc.property(trits, (vector) => {
         const bytes = packings[name].encode(vector);
@@ -58,19 +58,19 @@ describe.each(TERNARY)("%s", (name) => {
   });
   test("other numbers are refused", () => {
     for (const bad of [2, 0.5, Number.NaN])
-      expect(faultOf(() => packings[name].encode([0, bad]))).toBe("not-representable");
+      expect(errorCodeOf(() => packings[name].encode([0, bad]))).toBe("not-representable");
   });
 });
 
 describe("packings of signs and real numbers", () => {
-  test("binary keeps bipolar vectors", () => {
+  test("binary round-trips bipolar vectors", () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(-1, 1), { maxLength: 40 }), (vector) => {
         expect([...packings.binary.decode(packings.binary.encode(vector), vector.length)]).toEqual(vector);
       }),
     );
   });
-  test("float32 keeps singles", () => {
+  test("float32 round-trips float32 values", () => {
     fc.assert(
       fc.property(fc.array(fc.float({ noNaN: true, noDefaultInfinity: true })), (vector) => {
         expect([...packings.float32.decode(packings.float32.encode(vector), vector.length)]).toEqual(vector);
@@ -94,16 +94,16 @@ describe("packings of signs and real numbers", () => {
       }),
     );
   });
-  test("what no finite component is near is refused", () => {
-    expect(faultOf(() => packings.float32.encode([1e39]))).toBe("not-representable");
-    expect(faultOf(() => packings.f16.encode([65_520]))).toBe("not-representable");
-    expect(faultOf(() => packings.i8.encode([Number.NaN]))).toBe("not-representable");
-    expect(faultOf(() => packings.binary.encode([Number.NaN]))).toBe("not-representable");
-    expect(faultOf(() => packings.sparse.encode(new Int8Array(65_537)))).toBe("not-representable");
+  test("unrepresentable vectors are rejected", () => {
+    expect(errorCodeOf(() => packings.float32.encode([1e39]))).toBe("not-representable");
+    expect(errorCodeOf(() => packings.f16.encode([65_520]))).toBe("not-representable");
+    expect(errorCodeOf(() => packings.i8.encode([Number.NaN]))).toBe("not-representable");
+    expect(errorCodeOf(() => packings.binary.encode([Number.NaN]))).toBe("not-representable");
+    expect(errorCodeOf(() => packings.sparse.encode(new Int8Array(65_537)))).toBe("not-representable");
   });
 });
 
-describe("bytes that are no vector", () => {
+describe("invalid bytes", () => {
   test.each([
     ["trit5", "f3", 5, "bad-code"],
     ["trit5", "09", 2, "bad-code"],
@@ -120,39 +120,36 @@ describe("bytes that are no vector", () => {
     ["i8", "000080bf00", 1, "bad-code"],
     ["i8", "0000c07f00", 1, "bad-code"],
   ] as const)("%s %s", (name, text, dimensions, fault) => {
-    expect(faultOf(() => packings[name].decode(bytesOf(text), dimensions))).toBe(fault);
+    expect(errorCodeOf(() => packings[name].decode(bytesOf(text), dimensions))).toBe(fault);
   });
 
-  test.each(names)(
-    "%s: arbitrary bytes give a vector or a VectorError, and what is accepted has one form only",
-    (name) => {
-      const dimensions = fc.oneof(fc.nat(40), fc.constantFrom(-1, 0.5, Number.NaN, 4_294_967_295));
-      fc.assert(
-        fc.property(fc.uint8Array({ maxLength: 40 }), dimensions, (bytes, asked) => {
-          const before = bytes.slice();
-          const fault = faultOf(() => {
-            const vector = packings[name].decode(bytes, asked);
-            expect(vector.length).toBe(asked);
-            if (name !== "i8" && name !== "float32" && name !== "f16")
-              expect(packings[name].encode(vector)).toEqual(bytes);
-          });
-          expect([undefined, "wrong-length", "bad-code"]).toContain(fault);
-          expect(bytes).toEqual(before);
-        }),
-        { numRuns: 300 },
-      );
-    },
-  );
+  test.each(names)("%s: arbitrary bytes decode to a canonical vector or throw a VectorError", (name) => {
+    const dimensions = fc.oneof(fc.nat(40), fc.constantFrom(-1, 0.5, Number.NaN, 4_294_967_295));
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 40 }), dimensions, (bytes, length) => {
+        const before = bytes.slice();
+        const fault = errorCodeOf(() => {
+          const vector = packings[name].decode(bytes, length);
+          expect(vector.length).toBe(length);
+          if (name !== "i8" && name !== "float32" && name !== "f16")
+            expect(packings[name].encode(vector)).toEqual(bytes);
+        });
+        expect([undefined, "wrong-length", "bad-code"]).toContain(fault);
+        expect(bytes).toEqual(before);
+      }),
+      { numRuns: 300 },
+    );
+  });
 
   test.each(names)("%s: a byte too many or too few is a wrong length", (name) => {
     const bytes = packings[name].encode(new Int8Array(16).fill(1));
-    expect(faultOf(() => packings[name].decode(bytes.slice(1), 16))).toBe("wrong-length");
-    expect(faultOf(() => packings[name].decode(Uint8Array.from([...bytes, 0]), 16))).toBe("wrong-length");
+    expect(errorCodeOf(() => packings[name].decode(bytes.slice(1), 16))).toBe("wrong-length");
+    expect(errorCodeOf(() => packings[name].decode(Uint8Array.from([...bytes, 0]), 16))).toBe("wrong-length");
   });
 });
 
-/** The fault of the VectorError that `run` throws; other errors pass. */
-function faultOf(run: () => unknown): string | undefined {
+/** The code of the VectorError that `run` throws; other errors propagate. */
+function errorCodeOf(run: () => unknown): string | undefined {
   try {
     run();
   } catch (error) {

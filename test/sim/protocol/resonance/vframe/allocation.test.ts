@@ -1,4 +1,4 @@
-/** What decoding takes of memory, measured: bytes that claim much and are little get little. */
+/** Measures the decoder's memory use: a small frame that declares large sizes must not cause large allocations. */
 import { constants, crc32, zstdCompressSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -8,7 +8,7 @@ import { frameOf } from "./support.ts";
 
 const HEADER = encodeFrame(frameOf({ slices: [byteSlice(new Uint8Array(4))] })).subarray(0, -4);
 
-/** The bytes with changes, what follows, and a CRC that is right. */
+/** The frame with changed bytes, appended bytes, and a valid CRC. */
 function claiming(
   changes: { readonly [offset: number]: number },
   more: Uint8Array = new Uint8Array(0),
@@ -38,8 +38,8 @@ const CLAIMS: readonly (readonly [string, Uint8Array])[] = [
   ],
 ];
 
-/** Bytes that the work takes beyond what was taken before; what is collected meanwhile only makes it less. */
-function takenBy(work: () => void): number {
+/** The growth in memory use during `work`; garbage collection can only lower it. */
+function allocatedBy(work: () => void): number {
   const used = () => {
     const { heapUsed, external, arrayBuffers } = process.memoryUsage();
     return heapUsed + external + arrayBuffers;
@@ -53,39 +53,39 @@ const attempt = (decode: (bytes: Uint8Array) => unknown, bytes: Uint8Array) => {
   try {
     decode(bytes);
   } catch {
-    // Which error it is, other tests say.
+    // Other tests check the error code.
   }
 };
 
-/** What an attempt takes: the median of several, the first ones aside, which are compiled. */
-function takenAtOnce(decode: (bytes: Uint8Array) => unknown, bytes: Uint8Array, attempts = 30): number {
+/** The median allocation of one attempt, after a warm-up for the JIT compiler. */
+function medianAllocation(decode: (bytes: Uint8Array) => unknown, bytes: Uint8Array, attempts = 30): number {
   for (let n = 0; n < 5; n++) attempt(decode, bytes);
-  const taken = Array.from({ length: attempts }, () => takenBy(() => attempt(decode, bytes)));
-  return taken.sort((a, b) => a - b)[attempts >>> 1];
+  const allocated = Array.from({ length: attempts }, () => allocatedBy(() => attempt(decode, bytes)));
+  return allocated.sort((a, b) => a - b)[attempts >>> 1];
 }
 
-/** No body is longer than 64 KiB; the rest is for the error, its words, and the decompressor's own. */
-const ROOM = 400_000;
+/** A body has at most 64 KiB; the rest allows for the error, its message, and the decompressor. */
+const LIMIT_BYTES = 400_000;
 
 describe("decoding", () => {
-  it.each(CLAIMS)("of %s takes no more than a frame may hold", (_, bytes) => {
-    expect(takenAtOnce(decodeFrame, bytes)).toBeLessThan(ROOM);
+  it.each(CLAIMS)("of %s allocates a bounded amount of memory", (_, bytes) => {
+    expect(medianAllocation(decodeFrame, bytes)).toBeLessThan(LIMIT_BYTES);
   });
 
-  it("would be caught believing what is claimed", () => {
-    const believing = [
+  it("exceeds the bound with a decoder that trusts the declared sizes", () => {
+    const naiveDecoders = [
       (bytes: Uint8Array) => new Uint8Array(new DataView(bytes.buffer).getUint32(16, true) >>> 12),
       (bytes: Uint8Array) => new Uint8Array(new DataView(bytes.buffer).getUint32(24, true) >>> 12),
     ];
-    expect(takenAtOnce(believing[0], CLAIMS[1][1])).toBeGreaterThan(ROOM);
-    expect(takenAtOnce(believing[1], CLAIMS[2][1])).toBeGreaterThan(ROOM);
+    expect(medianAllocation(naiveDecoders[0], CLAIMS[1][1])).toBeGreaterThan(LIMIT_BYTES);
+    expect(medianAllocation(naiveDecoders[1], CLAIMS[2][1])).toBeGreaterThan(LIMIT_BYTES);
   });
 
-  it("of a plain frame copies no payload, and of arbitrary slices takes in proportion to their number", () => {
+  it("of a plain frame copies no payload, and allocates in proportion to the number of slices", () => {
     const slices = Array.from({ length: 4000 }, () => byteSlice(new Uint8Array(1)));
     const bytes = encodeFrame(frameOf({ slices }));
     const frame = decodeFrame(bytes);
     expect(frame.slices.every(({ payload }) => payload.buffer === bytes.buffer)).toBe(true);
-    expect(takenAtOnce(decodeFrame, bytes)).toBeLessThan(4000 * 1000);
+    expect(medianAllocation(decodeFrame, bytes)).toBeLessThan(4000 * 1000);
   });
 });

@@ -11,7 +11,7 @@ const session = { key: counting(32), salt: counting(12), direction: "initiator" 
 const frame = frameOf({ slices: [f16Slice([1, 2, 3])] });
 
 describe("the cipher", () => {
-  it("is that of draft-irtf-cfrg-xchacha-03, A.3.1", () => {
+  it("matches the test vector of draft-irtf-cfrg-xchacha-03, A.3.1", () => {
     const text =
       "Ladies and Gentlemen of the class of '99: If I could offer you only one tip for the future, sunscreen would be it.";
     const cipher = xchacha20poly1305(counting(32, 0x80), counting(24, 0x40), unhex("50515253c0c1c2c3c4c5c6c7"));
@@ -23,7 +23,7 @@ describe("the cipher", () => {
     );
   });
 
-  it("has a key per direction, by HKDF-SHA256 (values of another program's hmac)", () => {
+  it("derives a key per direction by HKDF-SHA256 (values from an independent HMAC)", () => {
     expect(hexOf(directionKey(session))).toBe("fe7c82dcfd76ea0fe4d2b908859968f744eb289dfa083845a0c0cb6e800b2d24");
     expect(hexOf(directionKey({ ...session, direction: "responder" }))).toBe(
       "252bb11915e1a4a2c1be9c1718231e5cf6726ff7f56638320c85fe30974cc577",
@@ -50,7 +50,7 @@ describe("a sealed frame", () => {
     expect(opening({ direction: "responder" })).toThrow(/^bad-seal/);
   });
 
-  it("covers its header: another stream with a right CRC does not open", async () => {
+  it("authenticates its header: a changed byte fails even with a valid CRC", async () => {
     const { crc32 } = await import("node:zlib");
     for (const at of [1, 4, 8, 24, 28, 32, 33, 50]) {
       const bytes = encodeFrame(frame, { sealer: new Sealer(session) });
@@ -72,7 +72,7 @@ describe("a sealer", () => {
   const seal = (sealer: Sealer, frameSeq: bigint, streamId = 7) =>
     encodeFrame({ ...frame, frameSeq, streamId }, { sealer });
 
-  it("never seals a number twice, nor goes back", () => {
+  it("rejects a repeated or lower sequence number", () => {
     const sealer = new Sealer(session);
     seal(sealer, 5n);
     for (const number of [5n, 4n, 0n]) expect(() => seal(sealer, number)).toThrow(/^sequence-reused/);
@@ -80,12 +80,12 @@ describe("a sealer", () => {
     seal(sealer, 5n, 8);
     seal(sealer, 1n << 62n);
     seal(sealer, 7n);
-    // What could go wrong: without a memory, both bodies are given away.
+    // Without that state, two sealers reuse the nonce, which would expose both plaintexts.
     const [a, b] = [new Sealer(session), new Sealer(session)].map((twin) => seal(twin, 5n));
     expect(a).toEqual(b);
   });
 
-  it("goes on from its state", () => {
+  it("resumes from its saved state", () => {
     const sealer = new Sealer(session);
     seal(sealer, 5n);
     const after = new Sealer(session, structuredClone(sealer.state));
@@ -93,12 +93,12 @@ describe("a sealer", () => {
     seal(after, 6n);
   });
 
-  it("wants keys and salts of the right length", () => {
+  it("requires keys and salts of the right length", () => {
     expect(() => new Sealer({ ...session, key: counting(31) })).toThrow(/^out-of-range/);
     expect(() => new Opener({ ...session, salt: counting(24) })).toThrow(/^out-of-range/);
   });
 
-  it("claims no number for a frame that is too long", () => {
+  it("uses no sequence number for a frame that is too long", () => {
     const sealer = new Sealer(session);
     const bytes = new Uint8Array(65_536 - 33 - 6 - 4);
     const long = frameOf({ slices: [{ dtype: 2, shape: [bytes.length], payload: bytes }] });

@@ -1,4 +1,4 @@
-/** Every way in which bytes are no frame, and a frame no bytes: named, with the place. */
+/** The error code and byte offset of each decoding and encoding error. */
 import { crc32 } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { decodeFrame, readHeader, UNCOMPRESSED_WARNING } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -13,7 +13,7 @@ import { frameOf } from "./support.ts";
 const THINK = encodeFrame(frameOf({ slices: [f16Slice([1, 2], [1, 2])] }));
 const SPARSE = encodeFrame(frameOf({ slices: [sparseSlice([0, 1, 2])] }));
 
-/** The bytes with changes, and a right CRC. */
+/** The frame with changed bytes and a valid CRC. */
 function changed(bytes: Uint8Array, changes: { readonly [offset: number]: number }, body = bytes.subarray(0, -4)) {
   const copy = new Uint8Array(body.length + 4);
   copy.set(body);
@@ -27,7 +27,7 @@ function withBody(bytes: Uint8Array, body: Uint8Array) {
   return changed(bytes, { 2: 1 }, Uint8Array.from([...bytes.subarray(0, readHeader(bytes).bodyStart), ...body]));
 }
 
-function faultOf(work: () => unknown): readonly [FrameErrorCode | undefined, number | undefined] {
+function errorOf(work: () => unknown): readonly [FrameErrorCode | undefined, number | undefined] {
   try {
     work();
     return [undefined, undefined];
@@ -62,8 +62,8 @@ describe("decoding", () => {
     ["a shorter slice than its shape", changed(THINK, { 24: 3 }), "slice-length-mismatch", 33],
     ["a larger shape", changed(THINK, { 39: 3 }), "slice-length-mismatch", 33],
     ["a byte too many", changed(THINK, {}, Uint8Array.from([...THINK.subarray(0, -4), 0])), "trailing-bytes", 47],
-    ["non-zeros that are not there", changed(SPARSE, { 39: 3 }), "slice-length-mismatch", 33],
-    ["indices that fall", changed(SPARSE, { 43: 2 }), "bad-payload", 33],
+    ["a non-zero count beyond the payload", changed(SPARSE, { 39: 3 }), "slice-length-mismatch", 33],
+    ["indices that do not increase", changed(SPARSE, { 43: 2 }), "bad-payload", 33],
     ["an index beyond the shape", changed(SPARSE, { 35: 2 }), "bad-payload", 33],
     ["a sealed frame without a key", changed(THINK, { 2: 2 }), "no-key", 33],
     ["a zstd body", withBody(THINK, zstdThink), undefined, undefined],
@@ -82,39 +82,42 @@ describe("decoding", () => {
   ];
 
   it.each(CASES)("%s", (name, bytes, fault, offset) => {
-    const [found, at] = faultOf(() => decodeFrame(bytes));
+    const [found, at] = errorOf(() => decodeFrame(bytes));
     expect(found).toBe(fault);
     if (!/behind|two/.test(name)) expect(at).toBe(offset);
   });
 
-  it("tells a shape that nobody can count", () => {
+  it("rejects a shape whose element count overflows", () => {
     const shape = [0xffff_ffff, 0xffff_ffff, 2];
     const body = [2, 3, ...new Uint8Array(Uint32Array.from(shape).buffer)];
     const bytes = changed(THINK, { 24: 0 }, Uint8Array.from([...THINK.subarray(0, 33), ...body]));
-    expect(faultOf(() => decodeFrame(bytes))).toEqual(["shape-overflow", 33]);
+    expect(errorOf(() => decodeFrame(bytes))).toEqual(["shape-overflow", 33]);
     const none = changed(
       THINK,
       { 24: 0, 43: 0, 44: 0, 45: 0, 46: 0 },
       Uint8Array.from([...THINK.subarray(0, 33), ...body]),
     );
-    expect(faultOf(() => decodeFrame(none))).toEqual([undefined, undefined]);
+    expect(errorOf(() => decodeFrame(none))).toEqual([undefined, undefined]);
   });
 
-  it("takes a body that claims to be compressed and is not, and says so", () => {
+  it("accepts an uncompressed body with the ZSTD flag, with a warning", () => {
     expect(decodeFrame(changed(THINK, { 2: 1 }))).toMatchObject({ warnings: [UNCOMPRESSED_WARNING] });
     expect(decodeFrame(withBody(THINK, zstdThink)).warnings).toEqual([]);
   });
 
   it("refuses another space, but not in a Sync", () => {
     const options = { spaceHash32: 1 };
-    expect(faultOf(() => decodeFrame(THINK, options))).toEqual(["space-mismatch", 28]);
-    expect(faultOf(() => decodeFrame(changed(THINK, { 1: 3 }), options))[0]).toBeUndefined();
-    expect(faultOf(() => decodeFrame(THINK, { spaceHash32: 0x9219_be0a }))[0]).toBeUndefined();
+    expect(errorOf(() => decodeFrame(THINK, options))).toEqual(["space-mismatch", 28]);
+    expect(errorOf(() => decodeFrame(changed(THINK, { 1: 3 }), options))[0]).toBeUndefined();
+    expect(errorOf(() => decodeFrame(THINK, { spaceHash32: 0x9219_be0a }))[0]).toBeUndefined();
   });
 
-  it("says what was found, what was expected, and what to do", () => {
+  it("reports the found value, the expected value and a hint", () => {
     expect(() => decodeFrame(changed(THINK, { 2: 8 }))).toThrow(
-      "unknown-flags at offset 2: found 0x0008, expected no bits but ZSTD (1), XCHACHA (2) and STRONG_TAIL (4).",
+      expect.objectContaining({
+        message: expect.stringMatching(/^unknown-flags.* 2\b.*0x0008.*ZSTD \(1\).*XCHACHA \(2\).*STRONG_TAIL \(4\)/),
+        details: expect.objectContaining({ offset: 2, found: "0x0008" }),
+      }),
     );
     expect(() => decodeFrame(THINK.subarray(0, -1))).toThrow(
       expect.objectContaining({
@@ -144,6 +147,6 @@ describe("encoding", () => {
     ["out-of-range", { frameSeq: 2n ** 64n }],
   ];
   it.each(CASES)("%s", (fault, fields) => {
-    expect(faultOf(() => encodeFrame(frameOf(fields)))[0]).toBe(fault);
+    expect(errorOf(() => encodeFrame(frameOf(fields)))[0]).toBe(fault);
   });
 });

@@ -82,14 +82,14 @@ const GOLDEN: readonly (readonly [name: string, pieces: readonly string[], frame
     }),
   ],
   [
-    "a sign of life, without slices",
+    "a heartbeat, without slices",
     ["01 03 0000 01000000 0000000000000080 0000000000000000", "00000000 02", "e5057ba2"],
     frameOf({ type: 3, streamId: 1, frameSeq: 0x8000_0000_0000_0000n, spaceHash32: 0, modality: 2 }),
   ],
 ];
 
 describe("a golden frame", () => {
-  it.each(GOLDEN)("is written as it should be, and read back: %s", (_, pieces, frame) => {
+  it.each(GOLDEN)("is encoded to the expected bytes, and round-trips: %s", (_, pieces, frame) => {
     const bytes = unhex(pieces.join("").replaceAll(" ", ""));
     expect(hexOf(encodeFrame(frame))).toBe(hexOf(bytes));
     const { header, warnings, ...read } = decodeFrame(bytes);
@@ -98,7 +98,7 @@ describe("a golden frame", () => {
     expect(header).toMatchObject({ version: 1, bodyEnd: bytes.length - 4, sliceLengths: lengthsOf(frame) });
   });
 
-  it("with any other bit is no such frame", () => {
+  it("is rejected with any single bit flipped", () => {
     for (const [name, pieces] of GOLDEN) {
       const bytes = unhex(pieces.join("").replaceAll(" ", ""));
       for (let bit = 0; bit < 8 * bytes.length; bit++) {

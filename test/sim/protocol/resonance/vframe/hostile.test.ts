@@ -1,4 +1,4 @@
-/** Whatever arrives, decoding ends in a frame or in its own error, and takes no more room than the bytes justify. */
+/** Any input decodes to a frame or throws a FrameError, and the decoded size is bounded by the input. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -7,8 +7,8 @@ import { type Decode, hostileBytes, verdict } from "./hostile.ts";
 
 const RUNS = 3000;
 
-describe("hostile bytes", () => {
-  it("are decoded within the law", () => {
+describe("malformed input", () => {
+  it("decodes to a bounded frame with a valid CRC, or throws a FrameError", () => {
     fc.assert(
       fc.property(hostileBytes, (bytes) => {
         expect(verdict(decodeFrame, bytes)).toBeUndefined();
@@ -17,7 +17,7 @@ describe("hostile bytes", () => {
     );
   });
 
-  it("would catch a decoder that breaks it", () => {
+  it("exposes a decoder that throws another error, ignores the CRC, or returns too much", () => {
     const careless: readonly Decode[] = [
       () => {
         throw new RangeError("Invalid array length");
@@ -32,7 +32,7 @@ describe("hostile bytes", () => {
   });
 });
 
-/** The bytes with a CRC that fits, so that its check is void. */
+/** The bytes with a corrected CRC, which disables that check. */
 function repaired(bytes: Uint8Array): Uint8Array {
   try {
     decodeFrame(bytes);

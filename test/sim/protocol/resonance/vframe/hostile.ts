@@ -1,4 +1,4 @@
-/** Bytes that mean harm, and what decoding may do with them. */
+/** Generators of malformed frames, and the invariant that the decoder must keep for them. */
 import { crc32 } from "node:zlib";
 import fc from "fast-check";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
@@ -21,7 +21,7 @@ const encoded = fc
 
 const mutations = fc.array(fc.tuple(fc.nat(200), fc.nat(255)), { maxLength: 4 });
 
-/** The bytes, made shorter or longer at their end, or left. */
+/** The bytes, truncated or zero-padded at the end. */
 function resized(bytes: Uint8Array, by: number): Uint8Array {
   const copy = new Uint8Array(Math.max(4, bytes.length + by));
   copy.set(bytes.subarray(0, copy.length));
@@ -41,13 +41,13 @@ const damaged = fc.tuple(encoded, mutations, resizing, fc.boolean()).map(([bytes
   return copy;
 });
 
-/** Arbitrary bytes; frames that were cut, lengthened and changed here and there; the same with a CRC that is right again. */
+/** Arbitrary bytes, and truncated, extended or corrupted frames, with or without a corrected CRC. */
 export const hostileBytes: fc.Arbitrary<Uint8Array> = fc.oneof(
   { arbitrary: fc.uint8Array({ maxLength: 120 }), weight: 1 },
   { arbitrary: damaged, weight: 9 },
 );
 
-/** What is wrong with how these bytes were decoded; undefined where nothing is. */
+/** Describes how decoding these bytes violates the invariant; `undefined` if it does not. */
 export function verdict(decode: Decode, bytes: Uint8Array): string | undefined {
   try {
     const { slices } = decode(bytes, { opener });

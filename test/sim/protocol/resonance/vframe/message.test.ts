@@ -19,7 +19,7 @@ const a = f16Slice([1, 2], [1, 2]);
 const b = f16Slice([3]);
 const explanation = { note: "divergence at dims [3, 17]", magnitude: 0.042 };
 
-/** A message as read, kept to the kind that it should be of. */
+/** Reads a message and asserts its kind. */
 function viewOf<Kind extends MessageView["kind"]>(kind: Kind, message: Parameters<typeof readMessage>[0]) {
   const view = readMessage(message);
   expect(view.kind).toBe(kind);
@@ -27,7 +27,7 @@ function viewOf<Kind extends MessageView["kind"]>(kind: Kind, message: Parameter
 }
 
 describe("a message", () => {
-  it("of a latent state", () => {
+  it("of type Think holds a latent state", () => {
     const { hidden } = viewOf("think", think(a));
     expect(hidden.shape).toEqual([1, 2]);
     expect([...tensorValues(hidden)]).toEqual([1, 2]);
@@ -46,18 +46,18 @@ describe("a message", () => {
     expect(hidden.scales).toBeUndefined();
   });
 
-  it("of a query", () => {
+  it("of type Ask has an optional context", () => {
     expect(viewOf("ask", ask(a)).context).toBeUndefined();
     expect(viewOf("ask", ask(a, b)).context?.slice).toBe(b);
   });
 
-  it("of control", () => {
+  it("of type Sync holds a document and attachments, or is a heartbeat", () => {
     expect(viewOf("sync", sync({ method: "ping", ts: 1 })).document).toEqual({ method: "ping", ts: 1 });
     expect(viewOf("sync", sync({}, [b])).attachments).toEqual([b]);
     expect(readMessage(heart())).toEqual({ kind: "heart" });
   });
 
-  it("of criticism, with or without mask and explanation", () => {
+  it("of type Critique has an optional mask and explanation", () => {
     expect(viewOf("critique", critique(a))).not.toHaveProperty("mask");
     expect(viewOf("critique", critique(a, [true, false])).mask).toEqual([true, false]);
     expect(viewOf("critique", critique(a, undefined, explanation))).toMatchObject({ explanation });
@@ -70,25 +70,25 @@ describe("a message", () => {
   it.each([
     ["a Think of two states", { type: 0, slices: [a, b] }],
     ["a Cache without values", { type: 1, slices: [a] }],
-    ["an Ask of three", { type: 2, slices: [a, b, b] }],
+    ["an Ask of three slices", { type: 2, slices: [a, b, b] }],
     ["a Sync without JSON", { type: 3, slices: [a] }],
     ["a Sync that is a list", { type: 3, slices: [byteSlice(Uint8Array.of(0x5b, 0x5d))] }],
-    ["a Sync that is no UTF-8", { type: 3, slices: [byteSlice(Uint8Array.of(0x7b, 0xff, 0x7d))] }],
+    ["a Sync with invalid UTF-8", { type: 3, slices: [byteSlice(Uint8Array.of(0x7b, 0xff, 0x7d))] }],
     ["a mask of another length", { type: 4, slices: [a, byteSlice(Uint8Array.of(1))] }],
-    ["a mask of other flags", { type: 4, slices: [a, byteSlice(Uint8Array.of(1, 2))] }],
-    ["an explanation that is none", { type: 4, slices: [a, byteSlice(Uint8Array.of(1, 0)), b] }],
-    ["Q4 and then other than scales", { type: 0, slices: [scaledQ4([1])[0], byteSlice(Uint8Array.of(1))] }],
-  ] as const)("is refused where it is %s", (_, message) => {
+    ["a mask with values other than 0 and 1", { type: 4, slices: [a, byteSlice(Uint8Array.of(1, 2))] }],
+    ["an explanation that is not JSON", { type: 4, slices: [a, byteSlice(Uint8Array.of(1, 0)), b] }],
+    ["Q4 followed by invalid scales", { type: 0, slices: [scaledQ4([1])[0], byteSlice(Uint8Array.of(1))] }],
+  ] as const)("is rejected if it is %s", (_, message) => {
     expect(() => readMessage(message)).toThrow(/^bad-message/);
   });
 });
 
-it("JSON is UTF-8, and only where it is well-formed", () => {
+it("JSON slices are UTF-8, and malformed JSON is rejected", () => {
   expect(tryReadJson(jsonSlice({ é: "✓" }))).toEqual({ é: "✓" });
   expect(tryReadJson(byteSlice(new TextEncoder().encode("[".repeat(60_000))))).toBeUndefined();
 });
 
-it("a space is hashed by SHA-256 (value of another program)", () => {
+it("a space is hashed by SHA-256 (value from an independent implementation)", () => {
   expect(spaceHash32({ spaceId: "universal-llm-v3", arch: "llama", dataSig: "abc" })).toBe(0x67839b0f);
   expect(spaceHash32({ spaceId: "universal-llm-v3", arch: "llama", dataSig: "abd" })).not.toBe(0x67839b0f);
 });
@@ -97,7 +97,7 @@ describe("a document", () => {
   const nested = (depth: number, inner = "") => `{"a":${"[".repeat(depth - 1)}${inner}${"]".repeat(depth - 1)}}`;
   const read = (words: string) => tryReadJson(byteSlice(new TextEncoder().encode(words)));
 
-  it("nests no deeper than whoever reads it can bear, and braces in its texts are no depth", () => {
+  it("has a nesting limit, which ignores brackets inside strings", () => {
     expect(read(nested(JSON_DEPTH_MAX))).toBeDefined();
     expect(read(nested(JSON_DEPTH_MAX + 1))).toBeUndefined();
     expect(read(nested(30_000))).toBeUndefined();

@@ -25,7 +25,7 @@ it.each<readonly [string, 0 | 3 | 4, bigint, readonly Slice[], number, number]>(
     143,
     0x9e9de1b0,
   ],
-])("the published %s is the same bytes", (kind, type, frameSeq, slices, length, crc32) => {
+])("the published %s frame is reproduced byte for byte", (kind, type, frameSeq, slices, length, crc32) => {
   const bytes = encodeFrame(frameOf({ ...common, type, frameSeq, slices }));
   expect(bytes).toHaveLength(length);
   const decoded = decodeFrame(bytes);
@@ -33,9 +33,9 @@ it.each<readonly [string, 0 | 3 | 4, bigint, readonly Slice[], number, number]>(
   expect(readMessage(decoded).kind).toBe(kind === "ping" ? "sync" : "critique");
 });
 
-it("the published Think claims to be compressed, is not, and is taken with a warning", () => {
+it("the published Think frame, uncompressed despite its ZSTD flag, is accepted with a warning", () => {
   const bytes = encodeFrame(frameOf({ ...common, frameSeq: 1n, slices: [hidden] }));
-  // Only the flag and the CRC differ from a frame that claims nothing.
+  // Only the flag and the CRC differ from a plain frame.
   bytes[2] = 1;
   new DataView(bytes.buffer).setUint32(bytes.length - 4, 0x00911624, true);
   expect(decodeFrame(bytes)).toMatchObject({ warnings: [UNCOMPRESSED_WARNING], header: { flags: 1 } });

@@ -11,7 +11,7 @@ const forms = fc.record({
   isSealed: fc.boolean(),
 });
 
-test("every frame comes back, in every form, from wherever its bytes lie", () => {
+test("every frame round-trips with any compression, encryption and buffer offset", () => {
   fc.assert(
     fc.property(frames, forms, fc.nat(7), (frame, { zstd, isSealed }, offset) => {
       const bytes = encodeFrame(frame, { zstd, ...(isSealed && { sealer: new Sealer(session) }) });
@@ -30,7 +30,7 @@ test("every frame comes back, in every form, from wherever its bytes lie", () =>
   );
 });
 
-test("compression is left out where it would not pay", () => {
+test("compression is skipped if it does not shrink the frame", () => {
   const slice = { dtype: 2, shape: [64], payload: new Uint8Array(64) } as const;
   const plain = { type: 0, streamId: 1, frameSeq: 1n, spaceHash32: 0, modality: 0 } as const;
   const zeros = { ...plain, slices: [slice] };

@@ -13,10 +13,10 @@ import {
 } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 import { hexOf } from "./support.ts";
 
-describe("halves by the table", () => {
+describe("table-based float16 conversions", () => {
   const bitsOf = (bytes: Uint8Array) => bytes[0] | (bytes[1] << 8);
 
-  it("are the same, one and all, as those converted one by one", () => {
+  it("match the scalar conversion for all 65,536 values", () => {
     const all = Uint8Array.from({ length: 131_072 }, (_, i) => (i & 1 ? i >>> 9 : (i >>> 1) & 0xff));
     const values = decodeFloat16(all);
     for (let bits = 0; bits < 65_536; bits++) {
@@ -26,7 +26,7 @@ describe("halves by the table", () => {
     }
   });
 
-  it("are the nearest, ties to even, between any two neighbours", () => {
+  it("round to nearest, ties to even, between any two adjacent values", () => {
     const truncated = (value: number) => bitsOf(encodeFloat16([value])) & 0xfffe;
     let differences = 0;
     for (let bits = 0; bits < 0x7bff; bits++) {
@@ -39,7 +39,7 @@ describe("halves by the table", () => {
     expect(differences).toBeGreaterThan(0);
   });
 
-  it("round any single as one by one", () => {
+  it("round any float32 as the scalar conversion does", () => {
     fc.assert(
       fc.property(fc.float({ min: -65_504, max: 65_504, noNaN: true }), (value) => {
         expect(bitsOf(encodeFloat16([value]))).toBe(toFloat16Bits(value));
@@ -48,7 +48,7 @@ describe("halves by the table", () => {
     );
   });
 
-  it.each([65_520, -1e9, Number.POSITIVE_INFINITY, Number.NaN])("do not hold %s", (value) => {
+  it.each([65_520, -1e9, Number.POSITIVE_INFINITY, Number.NaN])("reject %s", (value) => {
     expect(() => encodeFloat16([0, value])).toThrow(/^out-of-range: found element 1/);
     expect(encodeFloat16([65_519])).toHaveLength(2);
   });
@@ -60,7 +60,7 @@ describe("a slice", () => {
     expect([...sliceValues(q4Slice([1, -1, -8, 7, 3]))]).toEqual([1, -1, -8, 7, 3]);
   });
 
-  it("of Q4 carries its scales behind it, and errs by half a step at most", () => {
+  it("of Q4 is followed by its scales, and has an error of at most half a step", () => {
     const finite = fc.float({ min: -1000, max: 1000, noNaN: true });
     fc.assert(
       fc.property(fc.array(finite, { minLength: 12, maxLength: 12 }), fc.constantFrom(1, 3, 12), (values, group) => {
@@ -69,7 +69,7 @@ describe("a slice", () => {
         expect(steps).toHaveLength(12 / group);
         sliceValues(slice, steps).forEach((value, i) => {
           const step = steps[Math.floor(i / group)];
-          // Half a step, and seven times what the scale lost when it was rounded to a half.
+          // Half a step, plus seven times the float16 rounding error of the scale.
           expect(Math.abs(value - values[i])).toBeLessThanOrEqual(step / 2 + 7 * Math.max(step * 2 ** -11, 2 ** -25));
         });
       }),
@@ -87,7 +87,7 @@ describe("a slice", () => {
     for (const wrong of [8, -9, 0.5]) expect(() => q4Slice([wrong])).toThrow(/^out-of-range/);
   });
 
-  it("that is sparse holds what is not zero", () => {
+  it("that is sparse stores only non-zero elements", () => {
     const halves = fc.integer({ min: -100, max: 100 }).map((n) => n / 8);
     fc.assert(
       fc.property(fc.array(fc.oneof(fc.constant(0), halves)), (values) => {
@@ -100,7 +100,7 @@ describe("a slice", () => {
     expect(() => sparseValues(f16Slice([1]))).toThrow(/^bad-payload/);
   });
 
-  it("that is sparse is not made dense where that would take much more room than its bytes", () => {
+  it("that is sparse is not expanded if the dense form would be far larger", () => {
     const huge = { ...sparseSlice([1]), shape: [65_536, 65_536] };
     expect(() => sliceValues(huge)).toThrow(/^out-of-range/);
     expect(sparseValues(huge).indices).toHaveLength(1);

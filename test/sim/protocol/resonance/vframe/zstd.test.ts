@@ -15,14 +15,14 @@ describe("a zstd body", () => {
   const STATED = "28b52ffd201d850000507265736f6e616e63652001004d0a12";
   const STREAMED = "28b52ffd045829000068656c6c6fa36d9f88";
 
-  it("is what zstd's own program writes, and reads", () => {
+  it("matches the output of the zstd command line", () => {
     expect(beginsAsZstd(unhex(STATED))).toBe(true);
     expect(decompress(unhex(STATED), 29, 0)).toEqual(words);
     expect(hexOf(compress(words))).toBe(STATED);
     expect(new TextDecoder().decode(decompress(unhex(STREAMED), 100, 0))).toBe("hello");
   });
 
-  it("comes back, however it was compressed", () => {
+  it("round-trips with any compression parameters", () => {
     const bodies = fc.oneof(
       fc.uint8Array({ maxLength: 300 }),
       fc.uint8Array({ maxLength: 9 }).map((b) => repeated(b)),
@@ -47,23 +47,28 @@ describe("a zstd body", () => {
     );
   });
 
-  it("is nothing less and nothing more than one frame", () => {
+  it("must be exactly one complete zstd frame", () => {
     for (const text of [STATED, STREAMED]) {
       const whole = unhex(text);
       for (let end = 4; end < whole.length; end++)
         expect(() => decompress(whole.subarray(0, end), 100, 0)).toThrow(/^bad-compression/);
       for (const more of [[0], [...whole], [0x50, 0x2a, 0x4d, 0x18, 0, 0, 0, 0]])
-        expect(() => decompress(Uint8Array.from([...whole, ...more]), 100, 0)).toThrow(/after the zstd frame/);
+        expect(() => decompress(Uint8Array.from([...whole, ...more]), 100, 0)).toThrow(/^bad-compression.*after/);
     }
   });
 
-  it("may not grow beyond what is allowed, whether it says so or not", () => {
-    expect(() => decompress(unhex(STATED), 28, 7)).toThrow(/^bomb at offset 7: found 29 bytes declared/);
+  it("is rejected above the size limit, with or without a declared size", () => {
+    expect(() => decompress(unhex(STATED), 28, 7)).toThrow(
+      expect.objectContaining({
+        fault: "bomb",
+        details: expect.objectContaining({ offset: 7, found: expect.stringMatching(/^29 /) }),
+      }),
+    );
     expect(() => decompress(unhex(STREAMED), 4, undefined)).toThrow(/^bomb: found more/);
     expect(() => decompress(unhex(STREAMED), 0, undefined)).toThrow(/^bomb/);
   });
 
-  it("may not grow beyond a frame, whatever the slice lengths say", () => {
+  it("is rejected above the frame size limit, regardless of the slice lengths", () => {
     const of = (elements: number) => {
       const body = new Uint8Array(2 + 4 + elements);
       body.set([2, 1]);
@@ -83,15 +88,15 @@ describe("a zstd body", () => {
     expect(() => decodeFrame(of(4_000_000))).toThrow(/^bomb/);
   });
 
-  it("asks for no dictionary and no huge window", () => {
-    expect(() => decompress(unhex("28b52ffd2101000000000000"), 100, 0)).toThrow(/a dictionary asked for/);
+  it("is rejected if it needs a dictionary or an oversized window", () => {
+    expect(() => decompress(unhex("28b52ffd2101000000000000"), 100, 0)).toThrow(/^bad-compression.*dictionary/);
     const params = { [constants.ZSTD_c_windowLog]: 27, [constants.ZSTD_c_contentSizeFlag]: 0 };
     const roomy = zstdCompressSync(new Uint8Array(10), { params });
     const hasWindow = (roomy[4] & 0x20) === 0;
     if (hasWindow) roomy[5] = (27 - 10) << 3;
     expect(hasWindow).toBe(true);
-    expect(() => decompress(roomy, 100, 0)).toThrow(/^bad-compression.*found a window of 2\^27/);
-    // A window that may be claimed is not made room for: content that short needs none of it.
+    expect(() => decompress(roomy, 100, 0)).toThrow(/^bad-compression.*window.*2\^27/);
+    // A permitted window is accepted, and not allocated for such short content.
     roomy[5] = ((23 - 10) << 3) | 7;
     expect(decompress(roomy, 10, 0)).toEqual(new Uint8Array(10));
   });

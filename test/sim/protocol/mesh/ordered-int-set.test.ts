@@ -11,7 +11,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("shift" as const), number: fc.constant(0) }) },
 );
 
-test("does what an array does", () => {
+test("matches an array model", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 400, size: "max" }), (steps) => {
       const queue = new OrderedIntSet();
@@ -32,7 +32,7 @@ test("does what an array does", () => {
   );
 });
 
-test("goes round for ever, and what is used again and again becomes the youngest", () => {
+test("keeps its order over many wrap-arounds, with a reinserted number last", () => {
   const queue = new OrderedIntSet();
   for (let number = 1; number <= 100; number++) queue.push(number);
   for (let turn = 0; turn < 20_000; turn++) {
@@ -49,7 +49,7 @@ test("goes round for ever, and what is used again and again becomes the youngest
   expect(queue.numbers()).toEqual(Array.from({ length: 100 }, (_, i) => 19_901 + i));
 });
 
-test("two that outgrow their first room by turns keep to their own numbers", () => {
+test("two sets that grow alternately stay independent", () => {
   const queues = [new OrderedIntSet(), new OrderedIntSet()];
   for (let number = 1; number <= 2000; number++) {
     queues.forEach((queue, i) => {
@@ -61,6 +61,6 @@ test("two that outgrow their first room by turns keep to their own numbers", () 
   for (const i of [0, 1]) expect(queues[i].numbers()).toEqual(left.map((number) => 2 * number + i));
 });
 
-test("an empty one has no oldest", () => {
+test("`shift` throws on an empty set", () => {
   expect(() => new OrderedIntSet().shift()).toThrow(RangeError);
 });

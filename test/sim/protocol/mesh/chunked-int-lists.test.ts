@@ -4,14 +4,14 @@ import { ChunkedIntLists, NO_CHUNK, NOT_FOUND } from "../../../../sim/protocol/m
 
 const LISTS = 3;
 
-/** What is done to one of the lists: a number is used (moved to the youngest end, or added there), the oldest or all go. */
+/** An operation on one list: `use` moves or appends a number to the end, `forget` removes the oldest, `drop` removes all. */
 const step = fc.record({
   list: fc.nat(LISTS - 1),
   what: fc.constantFrom("use", "use", "use", "use", "forget", "drop"),
   number: fc.integer({ min: 1, max: 40 }),
 });
 
-test("lists side by side do what arrays do", () => {
+test("lists that share a pool match an array model", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 300, size: "max" }), (steps) => {
       const chunks = new ChunkedIntLists();
@@ -24,18 +24,18 @@ test("lists side by side do what arrays do", () => {
           heads[list] = NO_CHUNK;
           model.length = 0;
         } else if (what === "use" || model.length > 0) {
-          const asked = what === "use" ? number : model[0];
-          if (what === "forget") expect(chunks.oldest(heads[list])).toBe(asked);
-          const left = chunks.remove(heads[list], model.length, asked);
-          const place = model.indexOf(asked);
+          const target = what === "use" ? number : model[0];
+          if (what === "forget") expect(chunks.oldest(heads[list])).toBe(target);
+          const left = chunks.remove(heads[list], model.length, target);
+          const place = model.indexOf(target);
           expect(left === NOT_FOUND).toBe(place < 0);
           if (place >= 0) {
             model.splice(place, 1);
             heads[list] = left;
           }
-          if (what === "use") heads[list] = chunks.push(heads[list], model.push(asked) - 1, asked);
+          if (what === "use") heads[list] = chunks.push(heads[list], model.push(target) - 1, target);
         }
-        // As texts, which are compared much sooner than lists.
+        // Strings compare much faster than arrays.
         const held = models.map((one, at) => Array.from(chunks.numbers(heads[at], one.length)).join());
         expect(held.join("; ")).toBe(models.map((one) => one.join()).join("; "));
         models.forEach((one, at) => {
@@ -46,7 +46,7 @@ test("lists side by side do what arrays do", () => {
   );
 });
 
-test("chunks that were given up are used again, however long this goes on", () => {
+test("freed chunks are reused, so the pool stays bounded", () => {
   const chunks = new ChunkedIntLists();
   let highest = 0;
   for (let round = 0; round < 100; round++) {
@@ -59,7 +59,7 @@ test("chunks that were given up are used again, however long this goes on", () =
   expect(highest).toBeLessThanOrEqual(5);
 });
 
-test("would take ever more chunks, were none given up", () => {
+test("the pool grows if no chunk is freed", () => {
   const chunks = new ChunkedIntLists();
   const heads = Array.from({ length: 2000 }, (_, i) => chunks.push(NO_CHUNK, 0, i + 1));
   expect(Math.max(...heads)).toBeGreaterThanOrEqual(2000);

@@ -7,7 +7,7 @@ import { scenarioOf } from "../../../../support/scenarios.ts";
 
 const settings = { tolerance: 1, patience: 1, window: 8, edge: 2 };
 
-/** Gives each value to a rule: what it sends, by sample. */
+/** Feeds the values to a rule, and returns its reports with their sample index. */
 function reports(rule, values) {
   return values.flatMap((value, sample) => {
     const report = rule.take(value, () => true);
@@ -15,17 +15,17 @@ function reports(rule, values) {
   });
 }
 
-describe("a node that predicts", () => {
-  it("learns a steady climb, and is silent from then on", () => {
+describe("the linear prediction rule", () => {
+  it("learns a constant slope, and then suppresses all samples", () => {
     const climb = Array.from({ length: 200 }, (_, i) => 20 + i / 4);
     const sent = reports(new LinearPredictionRule(settings, undefined), climb);
     expect(sent.length).toBeLessThan(4);
     expect(sent.at(-1)).toMatchObject({ sample: 10, perSample: 0.25 });
-    // A deadband has to follow it for ever.
+    // A deadband keeps reporting on a ramp.
     expect(reports(new ValueRule(1), climb).length).toBe(40);
   });
 
-  it("tells of a jump at once, without a trend that there is not", () => {
+  it("reports a step immediately, with zero slope", () => {
     const jump = [...new Array(20).fill(20), ...new Array(20).fill(50)];
     expect(reports(new LinearPredictionRule(settings, undefined), jump)).toEqual([
       { sample: 0, value: 20, perSample: 0 },
@@ -33,7 +33,7 @@ describe("a node that predicts", () => {
     ]);
   });
 
-  it("never leaves receivers further off than it promises, also where it goes on from a snapshot", () => {
+  it("exceeds the tolerance for fewer than `patience` samples in a row, also across a snapshot", () => {
     const value = fc.integer({ min: -20, max: 20 });
     fc.assert(
       fc.property(
@@ -42,17 +42,17 @@ describe("a node that predicts", () => {
         fc.integer({ min: 1, max: 3 }),
         (values, at, patience) => {
           let rule = new LinearPredictionRule({ ...settings, patience }, undefined);
-          let believed = { value: Number.NaN, perSample: 0 };
-          let off = 0;
+          let estimate = { value: Number.NaN, perSample: 0 };
+          let samplesOutside = 0;
           values.forEach((sample, i) => {
             if (i === at)
               rule = new LinearPredictionRule({ ...settings, patience }, JSON.parse(JSON.stringify(rule.snapshot())));
-            believed.value += believed.perSample;
+            estimate.value += estimate.perSample;
             const report = rule.take(sample, () => true);
-            if (report !== undefined) believed = { ...report };
-            off = Math.abs(believed.value - sample) > settings.tolerance + 1e-4 ? off + 1 : 0;
-            expect(off).toBeLessThan(patience);
-            expect(rule.current().value).toBeCloseTo(believed.value, 3);
+            if (report !== undefined) estimate = { ...report };
+            samplesOutside = Math.abs(estimate.value - sample) > settings.tolerance + 1e-4 ? samplesOutside + 1 : 0;
+            expect(samplesOutside).toBeLessThan(patience);
+            expect(rule.current().value).toBeCloseTo(estimate.value, 3);
           });
         },
       ),
@@ -61,7 +61,7 @@ describe("a node that predicts", () => {
 });
 
 describe("prediction in a network", () => {
-  it("says less than a deadband where readings drift, and receivers are no further off", () => {
+  it("sends fewer messages than a deadband for drifting readings, with a lower NRMSE", () => {
     const degrees = (minute) => 20 - 8 * Math.cos((2 * Math.PI * minute) / 1440);
     const rows = Array.from({ length: 1440 }, (_, i) => `${new Date(6e4 * i).toISOString()},${degrees(i).toFixed(2)}`);
     const log = ["time,value (°C)", ...rows].join("\n");

@@ -1,4 +1,4 @@
-/** What the digest covers: everything that is observed, in the order in which each node sees it, and nothing else. */
+/** The digest covers every observable event, in each node's order, and nothing else. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NameIndex } from "../../models/base/name-index.ts";
@@ -14,67 +14,66 @@ const INDEX = NameIndex.of(NAMES.length, (node) => NAMES[node]);
 const WINDOW_US = 1000;
 const END_US = 10_000;
 
-/** Something that is observed, told to a watch at its instant. */
-interface Seen {
+/** An observable event and its time. */
+interface ObservedEvent {
   readonly atUs: number;
   readonly node: number;
-  readonly what: "frame" | "copies" | "outcome" | "delivery" | "death";
+  readonly kind: "frame" | "copies" | "outcome" | "delivery" | "death";
   readonly other: number;
   readonly bytes: readonly number[];
   readonly number: number;
   readonly value: number;
 }
 
-const seen: fc.Arbitrary<Seen> = fc.record({
+const anyEvent: fc.Arbitrary<ObservedEvent> = fc.record({
   atUs: fc.nat(END_US - 1),
   node: fc.nat(2),
-  what: fc.constantFrom("frame", "copies", "outcome", "delivery", "death"),
+  kind: fc.constantFrom("frame", "copies", "outcome", "delivery", "death"),
   other: fc.nat(2),
   bytes: fc.array(fc.nat(255), { minLength: 1, maxLength: 9 }),
   number: fc.integer({ min: 1, max: 1e6 }),
   value: fc.double({ noNaN: true }),
 });
-const course = fc.array(seen, { minLength: 1, maxLength: 12 });
+const history = fc.array(anyEvent, { minLength: 1, maxLength: 12 });
 
-function digestOf(all: readonly Seen[]): Digest {
+function digestOf(all: readonly ObservedEvent[]): Digest {
   const clock = { nowUs: 0 };
   const digest = new Digest(KEYS, WINDOW_US, END_US);
-  const watch = new ObserverHub(clock, digest, KEYS, INDEX, []);
+  const hub = new ObserverHub(clock, digest, KEYS, INDEX, []);
   for (const one of all) {
     clock.nowUs = one.atUs;
-    tell(watch, one);
+    emitEvent(hub, one);
   }
   return digest;
 }
 
-function tell(watch: ObserverHub, { node, what, other, bytes, number, value }: Seen): void {
-  if (what === "frame") watch.frameOnAir(node, 1, number, other, Uint8Array.from(bytes));
-  else if (what === "copies") watch.copiesOnAir(node, number, number, number);
-  else if (what === "outcome") watch.frameOutcome(node, other, number % 2 === 0 ? "received" : "link-loss");
-  else if (what === "delivery") watch.delivered(node, NAMES[other], number, value, 1 + (number % 3));
-  else watch.died(node);
+function emitEvent(hub: ObserverHub, { node, kind, other, bytes, number, value }: ObservedEvent): void {
+  if (kind === "frame") hub.frameOnAir(node, 1, number, other, Uint8Array.from(bytes));
+  else if (kind === "copies") hub.copiesOnAir(node, number, number, number);
+  else if (kind === "outcome") hub.frameOutcome(node, other, number % 2 === 0 ? "received" : "link-loss");
+  else if (kind === "delivery") hub.delivered(node, NAMES[other], number, value, 1 + (number % 3));
+  else hub.died(node);
 }
 
-const inOrder = (all: readonly Seen[]) => all.toSorted((x, y) => x.atUs - y.atUs);
+const inOrder = (all: readonly ObservedEvent[]) => all.toSorted((x, y) => x.atUs - y.atUs);
 const windowsOf = (digest: Digest) =>
   Array.from({ length: digest.windows }, (_, window) => digest.windowDigest(window));
 
-/** Each way in which one thing may be seen otherwise. */
-const CHANGES: { readonly [way: string]: (one: Seen) => Seen } = {
-  "its instant": (one) => ({ ...one, atUs: one.atUs + 1 }),
+/** Mutations of one field of an event. */
+const CHANGES: { readonly [way: string]: (one: ObservedEvent) => ObservedEvent } = {
+  "its time": (one) => ({ ...one, atUs: one.atUs + 1 }),
   "its node": (one) => ({ ...one, node: (one.node + 1) % 3 }),
-  "the other node": (one) =>
-    one.what === "copies" || one.what === "death" ? one : { ...one, other: (one.other + 1) % 3 },
+  "its peer": (one) => (one.kind === "copies" || one.kind === "death" ? one : { ...one, other: (one.other + 1) % 3 }),
   "a bit of its bytes": (one) =>
-    one.what === "frame" ? { ...one, bytes: [one.bytes[0] ^ 1, ...one.bytes.slice(1)] } : one,
-  "its number": (one) => (one.what === "death" ? one : { ...one, number: one.number + 1 }),
-  "its value": (one) => (one.what === "delivery" ? { ...one, value: one.value === 1.5 ? 2.5 : 1.5 } : one),
+    one.kind === "frame" ? { ...one, bytes: [one.bytes[0] ^ 1, ...one.bytes.slice(1)] } : one,
+  "its number": (one) => (one.kind === "death" ? one : { ...one, number: one.number + 1 }),
+  "its value": (one) => (one.kind === "delivery" ? { ...one, value: one.value === 1.5 ? 2.5 : 1.5 } : one),
 };
 
 describe("the digest", () => {
-  it.each(Object.entries(CHANGES))("is another where one thing differs in %s", (_, change) => {
+  it.each(Object.entries(CHANGES))("changes when one event differs in %s", (_, change) => {
     fc.assert(
-      fc.property(course, fc.nat(), (all, pick) => {
+      fc.property(history, fc.nat(), (all, pick) => {
         const at = pick % all.length;
         const changed = change(all[at]);
         fc.pre(JSON.stringify(changed) !== JSON.stringify(all[at]));
@@ -84,40 +83,40 @@ describe("the digest", () => {
     );
   });
 
-  it("covers the hops of a delivery, the bytes that layers add, and what is left out", () => {
-    const one = (tellIt: (watch: ObserverHub) => void) => {
+  it("covers hop counts, header bytes, boots and deaths, but not counters", () => {
+    const one = (emit: (hub: ObserverHub) => void) => {
       const digest = new Digest(KEYS, WINDOW_US, END_US);
-      tellIt(new ObserverHub({ nowUs: 5 }, digest, KEYS, INDEX, []));
+      emit(new ObserverHub({ nowUs: 5 }, digest, KEYS, INDEX, []));
       return digest.total();
     };
     const frame = Uint8Array.of(1, 2, 3);
-    expect(one((watch) => watch.delivered(0, "a", 7, 1, 2))).not.toBe(one((watch) => watch.delivered(0, "a", 7, 1, 3)));
-    expect(one((watch) => watch.frameOnAir(0, 9, 20, 1, frame))).not.toBe(
-      one((watch) => watch.frameOnAir(0, 9, 21, 1, frame)),
-    );
-    expect(one((watch) => watch.booted(0))).not.toBe(one(() => undefined));
-    expect(one((watch) => watch.booted(0))).not.toBe(one((watch) => watch.died(0)));
-    // A note is no observable.
-    expect(one((watch) => watch.noted(0, "duplicate"))).toBe(one(() => undefined));
+    expect(one((hub) => hub.delivered(0, "a", 7, 1, 2))).not.toBe(one((hub) => hub.delivered(0, "a", 7, 1, 3)));
+    expect(one((hub) => hub.frameOnAir(0, 9, 20, 1, frame))).not.toBe(one((hub) => hub.frameOnAir(0, 9, 21, 1, frame)));
+    expect(one((hub) => hub.booted(0))).not.toBe(one(() => undefined));
+    expect(one((hub) => hub.booted(0))).not.toBe(one((hub) => hub.died(0)));
+    // Counters are not part of the digest.
+    expect(one((hub) => hub.noted(0, "duplicate"))).toBe(one(() => undefined));
   });
 
-  it("covers what lies in a frame's place at each instant", () => {
-    const shown = (first: Uint8Array, second: (before: Uint8Array) => Uint8Array) => {
+  it("hashes the current contents of a reused frame buffer", () => {
+    const observe = (first: Uint8Array, second: (before: Uint8Array) => Uint8Array) => {
       const clock = { nowUs: 5 };
       const digest = new Digest(KEYS, WINDOW_US, END_US);
-      const watch = new ObserverHub(clock, digest, KEYS, INDEX, []);
-      watch.frameOnAir(0, 0, 3, 1, first);
+      const hub = new ObserverHub(clock, digest, KEYS, INDEX, []);
+      hub.frameOnAir(0, 0, 3, 1, first);
       clock.nowUs = 6;
-      watch.frameOnAir(0, 0, 3, 1, second(first));
+      hub.frameOnAir(0, 0, 3, 1, second(first));
       return digest.total();
     };
-    const inItsPlace = (before: Uint8Array) => before.fill(9);
-    expect(shown(Uint8Array.of(1, 2, 3), inItsPlace)).toBe(shown(Uint8Array.of(1, 2, 3), () => Uint8Array.of(9, 9, 9)));
+    const overwriteInPlace = (before: Uint8Array) => before.fill(9);
+    expect(observe(Uint8Array.of(1, 2, 3), overwriteInPlace)).toBe(
+      observe(Uint8Array.of(1, 2, 3), () => Uint8Array.of(9, 9, 9)),
+    );
   });
 
-  it("is another where a node sees two things in another order, and the same where two nodes do so at one instant", () => {
+  it("depends on the order of events at one node, but not of simultaneous events at different nodes", () => {
     fc.assert(
-      fc.property(seen, seen, (x, y) => {
+      fc.property(anyEvent, anyEvent, (x, y) => {
         const first = { ...x, atUs: 5, node: 0 };
         const apart = { ...y, atUs: 5, node: 1 };
         expect(digestOf([first, apart]).total()).toBe(digestOf([apart, first]).total());
@@ -128,31 +127,31 @@ describe("the digest", () => {
     );
   });
 
-  it("is the same where outcomes at many receivers are told at once, to it and to those who watch", () => {
+  it("is the same for batched and single frame outcomes, as are the observer calls", () => {
     const outcome = fc.record({ node: fc.nat(2), number: fc.nat(FRAME_OUTCOMES.length - 1) });
     fc.assert(
       fc.property(fc.array(outcome), fc.nat(2), fc.nat(END_US - 1), (outcomes, from, nowUs) => {
-        const shown = (tellThem: (watch: ObserverHub) => void) => {
+        const observe = (emitAll: (hub: ObserverHub) => void) => {
           const digest = new Digest(KEYS, WINDOW_US, END_US);
-          const told: unknown[] = [];
-          const observer: Observer = { frameOutcome: (...words) => told.push(words) };
-          tellThem(new ObserverHub({ nowUs }, digest, KEYS, INDEX, [observer]));
-          return [digest.total(), windowsOf(digest), told];
+          const calls: unknown[] = [];
+          const observer: Observer = { frameOutcome: (...args) => calls.push(args) };
+          emitAll(new ObserverHub({ nowUs }, digest, KEYS, INDEX, [observer]));
+          return [digest.total(), windowsOf(digest), calls];
         };
         const receivers = Int32Array.from(outcomes, ({ node }) => node);
         const numbers = Int32Array.from(outcomes, ({ number }) => number);
-        expect(shown((watch) => watch.frameOutcomes(receivers, from, numbers, outcomes.length))).toEqual(
-          shown((watch) => {
-            for (const { node, number } of outcomes) watch.frameOutcome(node, from, FRAME_OUTCOMES[number]);
+        expect(observe((hub) => hub.frameOutcomes(receivers, from, numbers, outcomes.length))).toEqual(
+          observe((hub) => {
+            for (const { node, number } of outcomes) hub.frameOutcome(node, from, FRAME_OUTCOMES[number]);
           }),
         );
       }),
     );
   });
 
-  it("puts each thing into the window of its instant, whose first instant is its own", () => {
+  it("assigns each event to the window that contains its time, start inclusive", () => {
     fc.assert(
-      fc.property(course, seen, fc.boolean(), (all, one, isAtEdge) => {
+      fc.property(history, anyEvent, fc.boolean(), (all, one, isAtEdge) => {
         const atUs = isAtEdge ? one.atUs - (one.atUs % WINDOW_US) : one.atUs;
         const before = all.filter((other) => other.atUs <= atUs);
         const without = windowsOf(digestOf(inOrder(before)));

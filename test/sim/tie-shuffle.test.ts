@@ -7,7 +7,7 @@ import { PLAIN, worldOf } from "../support/worlds.ts";
 const KEYS = Array.from({ length: 12 }, (_, index) => `${index}`);
 const GATEWAY = "node-0";
 
-/** Three nodes around a gateway claim to lead it, all at the same instant. */
+/** Three nodes around a gateway claim leadership at the same time. */
 const spec = worldOf({
   ...PLAIN,
   nodes: 4,
@@ -17,7 +17,7 @@ const spec = worldOf({
   ],
 });
 
-/** Whom the gateway follows in the end, where it decides so about the present leader and one more claim. */
+/** The gateway's final leader, where `decide` chooses between the current leader and each new claim. */
 function leaderBy(decide: (present: string, claim: string) => string, tieShuffle: string | undefined): string {
   let leader = "";
   const protocol: Protocol = toyProtocol((host) => ({
@@ -33,15 +33,15 @@ function leaderBy(decide: (present: string, claim: string) => string, tieShuffle
   return leader;
 }
 
-describe("a world with its ties shuffled", () => {
-  it("exposes a protocol in which whoever is heard first leads", () => {
+describe("a run with shuffled ties", () => {
+  it("exposes a protocol in which the first claim received wins", () => {
     const first = (tieShuffle: string | undefined) => leaderBy((present) => present, tieShuffle);
     expect(first(undefined)).toBe("node-1");
     expect(new Set(KEYS.map(first)).size).toBe(3);
     for (const key of KEYS) expect(first(key)).toBe(first(key));
   });
 
-  it("has nothing to say against one in which the least name leads", () => {
+  it("does not affect a protocol in which the lowest name wins", () => {
     const least = (tieShuffle: string | undefined) => leaderBy((...claims) => claims.sort()[0], tieShuffle);
     for (const key of [undefined, ...KEYS]) expect(least(key)).toBe("node-1");
   });

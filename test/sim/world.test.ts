@@ -18,7 +18,7 @@ function run(spec: WorldSpec, protocol: Protocol, observers: readonly Observer[]
   return world;
 }
 
-describe("every world", () => {
+describe("every run", () => {
   it("delivers only what was sent, nothing twice, and time never runs backwards", () => {
     fc.assert(
       fc.property(worldRecipe, (recipe) => {
@@ -28,7 +28,7 @@ describe("every world", () => {
     );
   });
 
-  it("balances its energy: residencies fill the time alive, and charge is what residencies say", () => {
+  it("conserves energy: residencies add up to the uptime, and drawn plus remaining charge to the capacity", () => {
     fc.assert(
       fc.property(worldRecipe, (recipe) => {
         const spec = worldOf(recipe);
@@ -52,7 +52,7 @@ describe("every world", () => {
     );
   });
 
-  it("gives the same digest again, and whoever watches", () => {
+  it("has a reproducible digest that observers do not affect", () => {
     fc.assert(
       fc.property(worldRecipe, (recipe) => {
         const spec = worldOf(recipe);
@@ -67,7 +67,7 @@ describe("every world", () => {
     );
   });
 
-  it("leaves every node's chain as it was when an unconnected node is added", () => {
+  it("keeps every node's digest when an isolated node is added", () => {
     fc.assert(
       fc.property(worldRecipe, (recipe) => {
         const alone = run(worldOf(recipe), flooder(LIMIT));
@@ -79,7 +79,7 @@ describe("every world", () => {
     );
   });
 
-  it("gives another digest with another seed, where anything happens by chance", () => {
+  it("has a different digest for a different seed if it involves randomness", () => {
     const recipe = fc.sample(worldRecipe, { seed: 1, numRuns: 1 })[0];
     const busy = { ...recipe, samples: 30, capacityC: 7200, loss: 0.2, bootSpreadUs: 1_000_000 };
     expect(run(worldOf({ ...busy, seed: "a" }), flooder(LIMIT)).digest.total()).not.toBe(
@@ -88,7 +88,7 @@ describe("every world", () => {
   });
 });
 
-describe("the checks themselves", () => {
+describe("the invariant checks", () => {
   const spec = worldOf({
     ...fc.sample(worldRecipe, { seed: 2, numRuns: 1 })[0],
     samples: 20,
@@ -96,20 +96,20 @@ describe("the checks themselves", () => {
     loss: 0,
   });
 
-  it("notice a delivery out of nothing, a second delivery, and time running backwards", () => {
+  it("detect a spurious delivery, a duplicate delivery, and time running backwards", () => {
     expect(violationsOf(spec, broken.inventor).join()).toContain("never sent");
     expect(violationsOf(spec, broken.repeater).join()).toContain("twice");
     expect(brokenObserver()).toContain("backwards");
   });
 
-  it("notice an observer that meddles", () => {
+  it("detect an observer that draws random numbers", () => {
     const meddler = (world: () => World): Observer => ({ frameOnAir: (node) => world().draws.next(node) });
     const watched: World = new World(spec, broken.dicer, [meddler(() => watched)]);
     watched.run();
     expect(watched.digest.total()).not.toBe(run(spec, broken.dicer).digest.total());
   });
 
-  it("notice a ledger that loses time", () => {
+  it("detect a ledger that loses time", () => {
     const world = run(spec, flooder(LIMIT));
     world.ledger.book(1, POWER_STATE.listen, -1);
     const endUs = world.kernel.nowUs;

@@ -10,26 +10,26 @@ import { PLAIN, worldOf } from "../../support/worlds.ts";
 const AWAKE = { currentA: 0.003, lastsUs: 200_000 };
 const EVERY_SAMPLE = flooder(Number.NEGATIVE_INFINITY);
 
-function ran(samples: number, more: Partial<NodeSpec>): World {
+function simulate(samples: number, more: Partial<NodeSpec>): World {
   const spec = worldOf({ ...PLAIN, samples });
   const world = new World({ ...spec, nodes: spec.nodes.map((node) => ({ ...node, ...more })) }, EVERY_SAMPLE);
   world.run();
   return world;
 }
 
-describe("a processor that stays awake around messages", () => {
-  it("draws for each of the node's own, and changes nothing else", () => {
-    const [asleep, awake] = [ran(30, {}), ran(30, { awake: AWAKE })];
+describe("MCU awake overhead around messages", () => {
+  it("adds charge for each message that the node originates, and changes nothing else", () => {
+    const [asleep, awake] = [simulate(30, {}), simulate(30, { awake: AWAKE })];
     const { nowUs } = awake.kernel;
     const cpuC = (world: World) => world.stateChargeC(1, POWER_STATE.cpu, nowUs);
     expect(cpuC(awake) - cpuC(asleep)).toBeCloseTo(30 * 0.003 * 0.2, 12);
     expect(awake.chargeC(1, nowUs) - asleep.chargeC(1, nowUs)).toBeCloseTo(30 * 0.003 * 0.2, 12);
-    expect(awake.digest.total).toEqual(asleep.digest.total);
+    expect(awake.digest.total()).toEqual(asleep.digest.total());
   });
 
-  it("empties a battery sooner by what it draws", () => {
+  it("shortens battery life according to the extra charge", () => {
     const battery = createLinearBattery(0.5);
-    const lifeUs = (more: Partial<NodeSpec>) => ran(400, { battery, ...more }).diedUs[1]!;
+    const lifeUs = (more: Partial<NodeSpec>) => simulate(400, { battery, ...more }).diedUs[1]!;
     const [asleepUs, awakeUs] = [lifeUs({}), lifeUs({ awake: AWAKE })];
     const meanA = 0.5 / (asleepUs / 1e6);
     // Samples are a second apart; the charge of the last message is drawn at its beginning.
@@ -37,7 +37,7 @@ describe("a processor that stays awake around messages", () => {
     expect(awakeUs).toBeLessThan(0.95 * asleepUs);
   });
 
-  it("is awake once for messages that leave together", () => {
+  it("counts overlapping awake periods once", () => {
     const awake = AwakeOverhead.of([{ awake: AWAKE }, {}])!;
     awake.extend(0, 1_000_000);
     awake.extend(0, 1_000_000);

@@ -12,7 +12,7 @@ const { cpuA, sleepA, operationsPerS, radios } = boardCatalogue.nrf52840;
 const { receiveA } = radios.ieee802154;
 const transmitA = new Map(radios.ieee802154.transmitA).get(0)!;
 
-/** A world of the recipe with this charge in node-1's battery and this long a run. */
+/** A world with the given battery capacity and duration. */
 function world(recipe: Partial<WorldRecipe>, capacityC: number, durationUs: number): WorldSpec {
   const spec = worldOf({ ...PLAIN, ...recipe });
   const nodes = spec.nodes.map((node) =>
@@ -21,8 +21,8 @@ function world(recipe: Partial<WorldRecipe>, capacityC: number, durationUs: numb
   return { ...spec, nodes, durationUs };
 }
 
-describe("death of a node", () => {
-  it("comes after capacity ÷ current seconds, to the microsecond, under a constant load", () => {
+describe("battery depletion", () => {
+  it("occurs after capacity ÷ current, to the microsecond, under a constant load", () => {
     const spec = world({ samples: 0 }, 1, 400_000_000);
     const run = new World(spec, silent(0));
     run.run();
@@ -31,7 +31,7 @@ describe("death of a node", () => {
     expect(run.depletion.remainingC(1)).toBeLessThan(1e-8);
   });
 
-  it("comes earlier by what the battery loses by itself, which is no energy of the node's", () => {
+  it("occurs earlier with self-discharge, which is not counted as the node's consumption", () => {
     const leakA = receiveA / 10;
     const spec = world({ samples: 0 }, 1, 400_000_000);
     const battery = createLinearBattery(1, { leakA, shelfLifeS: 1e9 });
@@ -44,7 +44,7 @@ describe("death of a node", () => {
     expect(run.chargeC(1, run.diedUs[1])).toBeCloseTo(1 / 1.1, 7);
   });
 
-  it("comes at the instant that summing every single load gives, silent samples included", () => {
+  it("matches a load-by-load sum that includes suppressed samples", () => {
     const operations = 0.02 * operationsPerS;
     const sampleUs = 20_000;
     fc.assert(
@@ -55,7 +55,7 @@ describe("death of a node", () => {
           const spec = world({ samples: 2000, periodUs }, capacityC, 200_000_000);
           const run = new World(spec, silent(operations));
           run.run();
-          // Independently: walk through the loads one by one.
+          // Reference: add up the loads one by one.
           let leftC = capacityC;
           let diedUs = Number.NaN;
           for (let k = 0; k < 2000 && Number.isNaN(diedUs); k++) {
@@ -76,12 +76,12 @@ describe("death of a node", () => {
     );
   });
 
-  it("stops the node in the middle of a frame: the frame arrives nowhere", () => {
+  it("aborts a frame in mid-transmission, so that it is not received", () => {
     const sends = toyProtocol((host) => ({
       onTimer: () => host.broadcast(new Uint8Array(100), 0),
       start: () => host.setTimer(1, 1_000_000),
     }));
-    const airtimeUs = ((100 + 7 + 17) * 8 * 1e6) / 250_000; // with IPv6 and UDP headers to all, and the link's
+    const airtimeUs = ((100 + 7 + 17) * 8 * 1e6) / 250_000; // with multicast IPv6, UDP and link-layer headers
     const enough = receiveA * 1 + (transmitA * airtimeUs * 1.01) / 1e6;
     const tooLittle = receiveA * 1 + (transmitA * airtimeUs * 0.99) / 1e6;
     for (const [capacityC, outcome] of [
@@ -90,7 +90,7 @@ describe("death of a node", () => {
     ] as const) {
       const outcomes: string[] = [];
       const run = new World(world({ samples: 0, bitRate: 250_000, latencyUs: [1, 1] }, capacityC, 3_000_000), sends, [
-        { frameOutcome: (_receiver, transmitter, _at, became) => transmitter === 1 && outcomes.push(became) },
+        { frameOutcome: (_receiver, transmitter, _at, result) => transmitter === 1 && outcomes.push(result) },
       ]);
       run.run();
       expect(outcomes).toEqual([outcome]);
@@ -98,12 +98,12 @@ describe("death of a node", () => {
     }
   });
 
-  it("never takes more than the battery held, and a node that outlives the run keeps the rest", () => {
+  it("conserves charge: drawn plus remaining equals the capacity", () => {
     for (const capacityC of [0.01, 0.1, 7200]) {
       const run = new World(world({ samples: 30 }, capacityC, 32_000_000), silent(1e6));
       run.run();
       const drawnC = run.chargeC(1, Math.min(run.diedUs[1], 32_000_000));
-      expect(Math.abs(drawnC + run.depletion.remainingC(1)! - capacityC)).toBeLessThan(2e-8); // what flows in one µs
+      expect(Math.abs(drawnC + run.depletion.remainingC(1)! - capacityC)).toBeLessThan(2e-8); // the charge of one µs
       expect(run.stateChargeC(1, POWER_STATE.cpu, run.kernel.nowUs)).toBeGreaterThan(0);
     }
   });

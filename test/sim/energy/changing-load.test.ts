@@ -22,7 +22,7 @@ const PERIOD_US = 700_000;
 /** Every seventh period the node sends for ten times as long. */
 const sizeAt = (turn: number) => (turn % 7 === 0 ? 400 : 40);
 
-/** Sends now little, now much, and computes while it sends and after. */
+/** Alternates short and long frames, and computes during and after each transmission. */
 const busy = toyProtocol((host) => {
   let turn = 0;
   return {
@@ -41,7 +41,7 @@ function worldWith(battery: BatteryModel): WorldSpec {
   return { ...spec, nodes, durationUs: 2_000_000_000 };
 }
 
-/** The load of node-1 as seen from outside: its frames on the air, and its work, which begins with each timer. */
+/** Reconstructs node-1's load profile from its observed frames and its timer-driven computation. */
 function run(battery: BatteryModel): { readonly diedUs: number; readonly profile: Profile } {
   const edges: [atUs: number, changeA: number][] = [];
   const world = new World(worldWith(battery), busy, [
@@ -68,7 +68,7 @@ function run(battery: BatteryModel): { readonly diedUs: number; readonly profile
   return { diedUs, profile: [...profile, { ms: 1e9, currentA }] };
 }
 
-/** What is left in the available well at the instant of death, C. */
+/** Charge in the available well at the time of death, C. */
 function leftC(wells: Wells): number {
   const battery = wells.availableFraction === 1 ? createLinearBattery(wells.capacityC) : createKibam(wells);
   const { diedUs, profile } = run(battery);
@@ -77,23 +77,23 @@ function leftC(wells: Wells): number {
   return availableAfter(wells, profile, diedUs, 1);
 }
 
-describe("a node that sends and computes by turns", () => {
+describe("a node with a time-varying radio and CPU load", () => {
   const inTwoMicrosecondsC = 2e-6 * LARGEST_A;
 
-  it("dies in the microsecond in which a linear battery has nothing left", () => {
+  it("dies within 2 µs of the depletion of a linear battery", () => {
     for (const capacityC of [0.1, 0.3, 3]) {
       expect(Math.abs(leftC({ capacityC, availableFraction: 1, recoveryPerS: 1 }))).toBeLessThan(inTwoMicrosecondsC);
     }
   });
 
-  it("dies in the microsecond in which a KiBaM battery's available well is empty, where loads are followed from boot", () => {
+  it("dies within 2 µs of the depletion of a KiBaM available well if every load change is tracked from boot", () => {
     for (const recoveryPerS of [1 / 5, 1 / 50, 1 / 5000]) {
       const left = leftC({ capacityC: 0.3, availableFraction: 0.5, recoveryPerS });
       expect(Math.abs(left)).toBeLessThan(inTwoMicrosecondsC);
     }
   });
 
-  it("dies within the stated bound of it, where they are not", () => {
+  it("dies within the stated error bound if early load changes are aggregated", () => {
     for (const recoveryPerS of [1 / 50, 1 / 500]) {
       const bound = (0.5 * (1 + recoveryPerS) * LARGEST_A * (STRETCH_US / 1e6)) / 8;
       const left = leftC({ capacityC: 3, availableFraction: 0.5, recoveryPerS });
@@ -101,7 +101,7 @@ describe("a node that sends and computes by turns", () => {
     }
   });
 
-  it("would be seen to die at another time, were its work not counted", () => {
+  it("fails the comparison if the reference omits the CPU load", () => {
     const { diedUs, profile } = run(createLinearBattery(0.3));
     const idle = profile.map(({ ms, currentA }) => ({ ms, currentA: Math.min(currentA, receiveA) }));
     const wells = { capacityC: 0.3, availableFraction: 1, recoveryPerS: 1 };

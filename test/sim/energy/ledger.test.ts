@@ -11,10 +11,10 @@ const BOARDS = [boardCatalogue.nrf52840, boardCatalogue.telosb].map(({ sleepA, r
 }));
 const PROCESSOR = { wakeUs: 0, operationsPerS: 1e6, bytesPerS: 1e6, sleepA: 1e-6, activeA: 3e-3 };
 
-/** To wake the second node's radio. */
+/** Charge for one radio wake-up of the second node. */
 const WAKE_C = 5e-6;
 
-type Look = (ledger: EnergyLedger, node: number, atUs: number) => void;
+type Inspector = (ledger: EnergyLedger, node: number, atUs: number) => void;
 
 interface Step {
   readonly node: number;
@@ -23,17 +23,17 @@ interface Step {
   readonly state: PowerState;
 }
 
-/** What a node's chip does next, after so many µs. */
+/** A power state change and the delay before it. */
 const step: fc.Arbitrary<Step> = fc.record({
   node: fc.nat(1),
   afterUs: fc.integer({ min: 0, max: 1e9 }),
   what: fc.constantFrom<Step["what"]>("up", "down", "radio", "power", "book", "wake"),
   state: fc.constantFrom<PowerState>(POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit, POWER_STATE.off),
 });
-const course = fc.array(step, { maxLength: 40 });
+const anySteps = fc.array(step, { maxLength: 40 });
 
-/** Lets two nodes live, and shows each instant of it. */
-function live(steps: readonly Step[], look: Look): void {
+/** Applies the steps to two nodes and inspects both after each step. */
+function replay(steps: readonly Step[], inspect: Inspector): void {
   const ledger = new EnergyLedger(
     BOARDS,
     [PROCESSOR, PROCESSOR],
@@ -50,11 +50,11 @@ function live(steps: readonly Step[], look: Look): void {
     else if (what === "power" && ledger.radio(node) !== POWER_STATE.transmit) ledger.setPowerBelowFull(node, 5 * state);
     else if (what === "book") ledger.book(node, POWER_STATE.cpu, afterUs);
     else if (what === "wake") ledger.bookWakeUp(node);
-    for (const one of [0, 1]) look(ledger, one, nowUs + 17);
+    for (const one of [0, 1]) inspect(ledger, one, nowUs + 17);
   }
 }
 
-/** Both nodes' processors computed for so long. */
+/** Total charge according to the meter, given the CPU's busy time. */
 const chargeC = (ledger: EnergyLedger, node: number, atUs: number, busyUs: number) => {
   const computing = {
     readBusy: (_node: number, reading: ChargeReading) => {
@@ -74,28 +74,28 @@ const summed = (ledger: EnergyLedger, node: number, atUs: number, busyUs: number
   return sumC;
 };
 
-test("the whole charge is the sum of the states', to the last bit", () => {
+test("total charge equals the sum over power states exactly", () => {
   fc.assert(
-    fc.property(course, fc.nat(1e9), (steps, busyUs) => {
-      live(steps, (ledger, node, atUs) => {
+    fc.property(anySteps, fc.nat(1e9), (steps, busyUs) => {
+      replay(steps, (ledger, node, atUs) => {
         expect(chargeC(ledger, node, atUs, busyUs)).toBe(summed(ledger, node, atUs, busyUs));
       });
     }),
   );
 });
 
-test("the comparison would notice a processor left out, and nodes of another board", () => {
-  live([{ node: 1, afterUs: 1e6, what: "up", state: POWER_STATE.off }], (ledger, node, atUs) => {
+test("the comparison detects omitted CPU charge, and a node that is powered up draws more", () => {
+  replay([{ node: 1, afterUs: 1e6, what: "up", state: POWER_STATE.off }], (ledger, node, atUs) => {
     expect(chargeC(ledger, node, atUs, 0)).not.toBe(summed(ledger, node, atUs, 1e6));
     if (node === 1) expect(chargeC(ledger, 1, atUs, 0)).toBeGreaterThan(chargeC(ledger, 0, atUs, 0));
   });
 });
 
-test("a wake-up draws its own charge, which counts as listening, and takes no time", () => {
+test("a wake-up adds its charge to the listen state and takes no time", () => {
   const wake: Step = { node: 1, afterUs: 0, what: "wake", state: POWER_STATE.off };
   const drawnC = (steps: readonly Step[]) => {
     let [listenC, listenUs] = [0, 0];
-    live(steps, (ledger, node, atUs) => {
+    replay(steps, (ledger, node, atUs) => {
       if (node === 0) return;
       listenC = ledger.stateChargeC(1, POWER_STATE.listen, atUs);
       listenUs = ledger.residency(1, POWER_STATE.listen, atUs);
@@ -106,7 +106,7 @@ test("a wake-up draws its own charge, which counts as listening, and takes no ti
   expect(drawnC([{ ...wake, node: 0 }])).toEqual([0, 0]);
 });
 
-test("a node draws its current, also where it sends with less power", () => {
+test("transmit current follows the transmit power setting", () => {
   const ledger = new EnergyLedger(BOARDS, [PROCESSOR, PROCESSOR], 0, () => 0);
   ledger.powerUp(1, 0);
   const currentsA = [0, 20, 0].map((lessDb, second) => {

@@ -22,7 +22,7 @@ function equipped(
   return { ...spec, nodes: spec.nodes.map((node) => (node.isGateway ? node : { ...node, parts, ...more })) };
 }
 
-function ran(spec: WorldSpec, protocol = silent(0)): World {
+function simulate(spec: WorldSpec, protocol = silent(0)): World {
   const world = new World(spec, protocol);
   world.run();
   return world;
@@ -41,8 +41,8 @@ const anyParts = fc.array(
   { maxLength: 3 },
 ) as fc.Arbitrary<readonly PeripheralDraw[]>;
 
-/** When a node is dead whose radio always listens, from its loads one by one, µs. */
-function deathByHand(parts: readonly PeripheralDraw[], capacityC: number, periodUs: number): number {
+/** Time of death of an always-listening node, from a load-by-load sum, µs. */
+function referenceDeathUs(parts: readonly PeripheralDraw[], capacityC: number, periodUs: number): number {
   const ends = parts.flatMap(({ sample }) => (sample === undefined ? [] : [sample.lastsUs]));
   const steps = [...new Set([0, ...ends, periodUs])].sort((a, b) => a - b);
   let leftC = capacityC;
@@ -59,8 +59,8 @@ function deathByHand(parts: readonly PeripheralDraw[], capacityC: number, period
   }
 }
 
-describe("parts beside processor and radio", () => {
-  it("empty a battery at the instant that summing every single load gives", () => {
+describe("peripheral loads", () => {
+  it("deplete a battery at the time given by a load-by-load sum", () => {
     fc.assert(
       fc.property(
         anyParts,
@@ -68,31 +68,31 @@ describe("parts beside processor and radio", () => {
         fc.constantFrom(500_000, S),
         (parts, capacityC, periodUs) => {
           const spec = equipped({ samples: 2000, periodUs }, parts, { battery: createLinearBattery(capacityC) });
-          const world = ran({ ...spec, durationUs: 1000 * S });
-          expect(Math.abs(world.diedUs[1] - deathByHand(parts, capacityC, periodUs))).toBeLessThanOrEqual(2);
+          const world = simulate({ ...spec, durationUs: 1000 * S });
+          expect(Math.abs(world.diedUs[1] - referenceDeathUs(parts, capacityC, periodUs))).toBeLessThanOrEqual(2);
         },
       ),
       { numRuns: 60 },
     );
-    // The broken twin: without its parts the node would live for longer.
+    // Negative control: without peripherals the node lives longer.
     const parts = [{ steadyA: 0.015 }];
-    expect(deathByHand([], 0.5, S)).toBeGreaterThan(2 * deathByHand(parts, 0.5, S));
+    expect(referenceDeathUs([], 0.5, S)).toBeGreaterThan(2 * referenceDeathUs(parts, 0.5, S));
   });
 
-  it("empty a battery that recovers as if each sample were an event, but for a part of one sample's charge", () => {
+  it("deplete a KiBaM battery equally with aggregated and per-sample events, within a fraction of one sample's charge", () => {
     const cell = { capacityC: 200, availableFraction: 0.6, recoveryPerS: 0.001 };
     const battery = createKibam(cell, { leakA: 0, shelfLifeS: 1e9 }, true);
     const parts = [{ steadyA: 1e-4, sample: { currentA: 0.05, lastsUs: 30 * S } }];
     const spec = equipped({ samples: 200, periodUs: 60 * S }, parts, { battery });
-    const [inBulk, closely] = [false, true].map((everySampleIsAnEvent) => {
-      const world = ran({ ...spec, everySampleIsAnEvent });
+    const [aggregatedC, perSampleC] = [false, true].map((everySampleIsAnEvent) => {
+      const world = simulate({ ...spec, everySampleIsAnEvent });
       return world.chargeC(1, world.diedUs[1]);
     });
-    expect(closely).toBeLessThan(190);
-    expect(Math.abs(inBulk - closely)).toBeLessThan((1 - 0.6) * 0.05 * 30);
+    expect(perSampleC).toBeLessThan(190);
+    expect(Math.abs(aggregatedC - perSampleC)).toBeLessThan((1 - 0.6) * 0.05 * 30);
   });
 
-  it("draw for the time for which a node is up, and for each sample that it takes", () => {
+  it("draw a steady current while the node is up, plus a charge per sample", () => {
     const parts = [{ steadyA: 1e-4 }, { steadyA: 0, sample: { currentA: 5e-3, lastsUs: 300_000 } }];
     const spec = equipped({ samples: 10 }, parts);
     const world = new World(spec, silent(0));
@@ -104,28 +104,28 @@ describe("parts beside processor and radio", () => {
     expect(world.partsChargeC(0)).toBe(0);
   });
 
-  it("change no frame, and nothing else of the energy", () => {
+  it("change neither the traffic nor the other energy consumption", () => {
     const recipe = { samples: 30, nodes: 4, loss: 0.2 };
     const [without, withParts] = [[], [{ steadyA: 0.01, sample: { currentA: 5e-3, lastsUs: S } }]].map((parts) =>
-      ran(equipped(recipe, parts), flooder(50)),
+      simulate(equipped(recipe, parts), flooder(50)),
     );
-    expect(withParts.digest.total).toEqual(without.digest.total);
+    expect(withParts.digest.total()).toEqual(without.digest.total());
     const nowUs = without.kernel.nowUs;
     expect(withParts.chargeC(1, nowUs) - withParts.partsChargeC(1)).toBeCloseTo(without.chargeC(1, nowUs), 12);
     expect(withParts.chargeC(1, nowUs)).toBeGreaterThan(without.chargeC(1, nowUs) + 0.1);
   });
 
-  it("balance with what the sun gives, over nodes that go down and boot again", () => {
+  it("conserve charge with solar harvesting across outages and reboots", () => {
     const panel: Panel = { stepUs: S, restart: 0.2, currentA: (step) => (step % 10 >= 5 ? 0.05 : 0) };
     const parts = [{ steadyA: 0.005, sample: { currentA: 0.02, lastsUs: 300_000 } }];
     const battery = createLinearBattery(0.05);
-    const world = ran({ ...equipped({ samples: 80 }, parts, { battery, panel }), durationUs: 90 * S });
-    const { depletion: mortality } = world;
-    expect(mortality.outages.of(1).length).toBeGreaterThan(3);
-    const balanceC = (drawnC: number) => 0.05 + mortality.harvestedC(1) - drawnC - mortality.remainingC(1)!;
+    const world = simulate({ ...equipped({ samples: 80 }, parts, { battery, panel }), durationUs: 90 * S });
+    const { depletion } = world;
+    expect(depletion.outages.of(1).length).toBeGreaterThan(3);
+    const balanceC = (drawnC: number) => 0.05 + depletion.harvestedC(1) - drawnC - depletion.remainingC(1)!;
     const drawnC = world.chargeC(1, world.kernel.nowUs);
     expect(Math.abs(balanceC(drawnC))).toBeLessThan(1e-6);
-    // The broken twin: without the parts it does not.
+    // Negative control: the balance fails without the peripherals.
     expect(Math.abs(balanceC(drawnC - world.partsChargeC(1)))).toBeGreaterThan(0.1);
   });
 });

@@ -1,9 +1,9 @@
-/** Batteries under loads that are known beforehand: the mortality's verdict, and an integration step by step. */
+/** Batteries under predefined load profiles: time of death from `BatteryDepletion`, and a numerical reference. */
 import type { BatteryModel } from "../../../models/battery/battery.ts";
 import { BatteryDepletion } from "../../../sim/energy/battery-depletion.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 
-/** Currents that follow each other again and again; lengths in ms. */
+/** A repeating sequence of currents; durations in ms. */
 export type Profile = readonly { readonly ms: number; readonly currentA: number }[];
 
 /** The two wells of a KiBaM battery, c and k' as in its model; a linear battery is one with c = 1. */
@@ -13,18 +13,18 @@ export interface Wells {
   readonly recoveryPerS: number;
 }
 
-/** What is told to the mortality: every change of load, or (as a broken twin) only those near the end. */
-export type Telling = "always" | "near the end";
+/** Which load changes are reported to `BatteryDepletion`: all, or only those near depletion (a negative control). */
+export type LoadReporting = "always" | "near the end";
 
-/** Loads booked at one instant: charge by time, C by µs. */
+/** Instantaneous loads: charge (C) by time (µs). */
 export type Bookings = ReadonlyMap<number, number>;
 
-/** Runs a profile and returns when the battery ended, µs, or `Infinity`. */
+/** Runs a profile and returns the time of depletion, µs, or `Infinity`. */
 export function deathUs(
   battery: BatteryModel,
   profile: Profile,
   endUs: number,
-  telling: Telling = "always",
+  reporting: LoadReporting = "always",
   bookings: Bookings = new Map(),
 ): number {
   const kernel = new Kernel();
@@ -35,7 +35,7 @@ export function deathUs(
   let doneC = 0;
   let isNear = false;
   const currentA = () => profile[step % profile.length].currentA;
-  const mortality = new BatteryDepletion(kernel, [{ battery }], {
+  const depletion = new BatteryDepletion(kernel, [{ battery }], {
     endUs,
     readCharge: (_node, reading) => {
       reading.chargeC = doneC + (currentA() * (kernel.nowUs - sinceUs)) / 1e6;
@@ -49,23 +49,23 @@ export function deathUs(
       died = kernel.nowUs;
     },
   });
-  const isTold = () => telling === "always" || isNear;
+  const isReported = () => reporting === "always" || isNear;
   const change: number = kernel.register("change", () => {
     if (died < Number.POSITIVE_INFINITY) return;
     if (step >= 0) {
-      if (isTold()) mortality.beforeLoadChange(0);
+      if (isReported()) depletion.beforeLoadChange(0);
       doneC += (currentA() * (kernel.nowUs - sinceUs)) / 1e6;
     }
     step++;
     sinceUs = kernel.nowUs;
     kernel.schedule(kernel.nowUs + profile[step % profile.length].ms * 1000, 0, change);
-    if (step === 0) mortality.powerUp(0);
-    else if (isTold()) mortality.afterLoadChange(0);
+    if (step === 0) depletion.powerUp(0);
+    else if (isReported()) depletion.afterLoadChange(0);
   });
   const book = kernel.register("book", () => {
-    mortality.beforeLoadChange(0);
+    depletion.beforeLoadChange(0);
     doneC += bookings.get(kernel.nowUs)!;
-    mortality.afterLoadChange(0);
+    depletion.afterLoadChange(0);
   });
   kernel.schedule(0, 0, change);
   for (const atUs of bookings.keys()) kernel.schedule(atUs, 0, book);
@@ -74,8 +74,8 @@ export function deathUs(
 }
 
 /**
- * What is in the available well after following a profile for so long, C: Runge and Kutta's classical fourth-order steps of
- * at most `stepMs` over Manwell and McGowan's own two equations, edges of the load kept. Goes on below zero.
+ * Charge in the available well at `untilUs`, C. Integrates Manwell and McGowan's two equations with RK4, in steps of
+ * at most `stepMs` that are aligned with load changes. The result may be negative.
  */
 export function availableAfter(wells: Wells, profile: Profile, untilUs: number, stepMs: number): number {
   const { capacityC, availableFraction: c, recoveryPerS } = wells;

@@ -3,20 +3,20 @@ import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { STRETCH_US } from "../../../sim/energy/battery-depletion.ts";
-import { availableAfter, deathUs, type Profile, type Telling, type Wells } from "./profile.ts";
+import { availableAfter, deathUs, type LoadReporting, type Profile, type Wells } from "./profile.ts";
 
 const LARGEST_A = 0.02;
 const FOREVER_US = 1e12;
 
-/** What the mortality promises of the charge in the available well at death, C; and what flows in the µs before it. */
-function promisedC({ availableFraction, recoveryPerS }: Wells): number {
+/** Error bound of `BatteryDepletion` for the available charge at death, plus the charge of 2 µs, C. */
+function errorBoundC({ availableFraction, recoveryPerS }: Wells): number {
   const stretchS = STRETCH_US / 1e6;
   return ((1 - availableFraction) * (1 + recoveryPerS * stretchS) * LARGEST_A * stretchS) / 8 + LARGEST_A * 2e-6;
 }
 
-/** The true charge in the available well at the instant that the mortality calls the end, C. */
-function leftAtDeathC(wells: Wells, profile: Profile, telling: Telling = "always"): number {
-  const died = deathUs(createKibam(wells), profile, FOREVER_US, telling);
+/** Reference charge in the available well at the simulated time of death, C. */
+function leftAtDeathC(wells: Wells, profile: Profile, reporting: LoadReporting = "always"): number {
+  const died = deathUs(createKibam(wells), profile, FOREVER_US, reporting);
   expect(died).toBeLessThan(FOREVER_US);
   return availableAfter(wells, profile, died, 100);
 }
@@ -34,39 +34,39 @@ const profileOf = fc
   })
   .map((loads) => [...loads, { ms: 1000, currentA: LARGEST_A }]);
 
-describe("a battery that recovers", () => {
-  it("ends with its available well as empty as promised, whatever the loads and rests", () => {
+describe("a KiBaM battery", () => {
+  it("is depleted within the error bound for any load profile", () => {
     fc.assert(
       fc.property(wellsOf, profileOf, (wells, profile) => {
-        expect(Math.abs(leftAtDeathC(wells, profile))).toBeLessThanOrEqual(promisedC(wells));
+        expect(Math.abs(leftAtDeathC(wells, profile))).toBeLessThanOrEqual(errorBoundC(wells));
       }),
       { numRuns: 40 },
     );
   });
 
-  it("would not, were loads far from the end settled together however long they last", () => {
+  it("exceeds the bound if early loads are aggregated over unlimited intervals", () => {
     const wells: Wells = { capacityC: 40, availableFraction: 0.625, recoveryPerS: 1 / 600 };
     const profile: Profile = [
       { ms: 1_200_000, currentA: 1e-5 },
       { ms: 600_000, currentA: LARGEST_A },
     ];
-    expect(Math.abs(leftAtDeathC(wells, profile, "near the end"))).toBeGreaterThan(10 * promisedC(wells));
-    expect(Math.abs(leftAtDeathC(wells, profile))).toBeLessThanOrEqual(promisedC(wells));
+    expect(Math.abs(leftAtDeathC(wells, profile, "near the end"))).toBeGreaterThan(10 * errorBoundC(wells));
+    expect(Math.abs(leftAtDeathC(wells, profile))).toBeLessThanOrEqual(errorBoundC(wells));
   });
 
-  it("ends, if it loses charge by itself, as one from which that is drawn beside the load", () => {
+  it("treats self-discharge as an additional constant load", () => {
     const leakA = 1e-4;
     fc.assert(
       fc.property(wellsOf, profileOf, (wells, profile) => {
         const died = deathUs(createKibam(wells, { leakA, shelfLifeS: 1e9 }), profile, FOREVER_US);
         const drawn = profile.map(({ ms, currentA }) => ({ ms, currentA: currentA + leakA }));
-        expect(Math.abs(availableAfter(wells, drawn, died, 100))).toBeLessThanOrEqual(promisedC(wells));
+        expect(Math.abs(availableAfter(wells, drawn, died, 100))).toBeLessThanOrEqual(errorBoundC(wells));
       }),
       { numRuns: 20 },
     );
   });
 
-  it("outlives the same load without rests by what comes back in them", () => {
+  it("delivers more charge under an intermittent load (recovery effect)", () => {
     const cell = { capacityC: 10, availableFraction: 0.5, recoveryPerS: 1 / 100 };
     const loaded = { ms: 10_000, currentA: LARGEST_A };
     const without = deathUs(createKibam(cell), [loaded], FOREVER_US);
@@ -79,7 +79,7 @@ describe("a battery that recovers", () => {
 });
 
 describe("a linear battery", () => {
-  it("ends in the microsecond in which what was drawn reaches what it held", () => {
+  it("is depleted within 2 µs of the time at which the drawn charge reaches its capacity", () => {
     fc.assert(
       fc.property(fc.constantFrom(2, 10, 40), profileOf, (capacityC, profile) => {
         const died = deathUs(createLinearBattery(capacityC), profile, FOREVER_US);
@@ -91,7 +91,7 @@ describe("a linear battery", () => {
   });
 });
 
-describe("a load that is booked at one instant", () => {
+describe("an instantaneous load", () => {
   // Without bookings: 0.01 C in the first second, the other 0.99 C in 198 s.
   const profile: Profile = [
     { ms: 1000, currentA: 0.01 },
@@ -100,7 +100,7 @@ describe("a load that is booked at one instant", () => {
   const died = (atUs: number, chargeC: number) =>
     deathUs(createLinearBattery(1), profile, FOREVER_US, "always", new Map([[atUs, chargeC]]));
 
-  it("brings the end forward by what it drew, also where it comes last", () => {
+  it("advances depletion according to its charge, also if it empties the battery", () => {
     for (const [atUs, chargeC, diedUs] of [
       [2_000_000, 0.005, 198_000_000],
       [120_000_000, 0.25, 149_000_000],
@@ -111,7 +111,7 @@ describe("a load that is booked at one instant", () => {
     }
   });
 
-  it("puts the end off where it gives charge back that was not drawn after all", () => {
+  it("postpones depletion if its charge is negative (a refund)", () => {
     for (const atUs of [2_000_000, 120_000_000, 198_000_000])
       expect(Math.abs(died(atUs, -0.005) - 200_000_000)).toBeLessThanOrEqual(1);
   });

@@ -12,7 +12,7 @@ const UC = 1e6;
 const RADIO = nrf52840.radios.ieee802154;
 const POLLS = 60;
 const MINUTE_US = POLLS * 1_000_000;
-/** A poll each second at 0 dBm and 3 V: of one minute, and of one poll. The second row is the same board with later software. */
+/** Charge per minute and per poll, at one poll per second, 0 dBm and 3 V. Second row: same board, later software. */
 const MEASURED = [
   { minuteUc: 1263, pollUc: 18.02 },
   { minuteUc: 1110, pollUc: 15.3 },
@@ -24,7 +24,7 @@ const MEASURED = [
 const THREAD_BYTES = 6 + 4;
 const TRANSMIT_A = new Map(RADIO.transmitA).get(0)!;
 
-/** What a leaf draws in a minute in which it polls each second and nothing waits for it, as if its requests were Thread's. */
+/** Charge of a leaf that polls once a second for a minute with no pending data, corrected to Thread's request size. */
 function minuteOfPollsUc(frameWorkUs = RADIO.frameWorkUs): { minuteUc: number; pollUc: number } {
   const spec = radioWorldOf({
     seed: "thread",
@@ -43,7 +43,7 @@ function minuteOfPollsUc(frameWorkUs = RADIO.frameWorkUs): { minuteUc: number; p
     ...node,
     board: { ...nrf52840, radios: { ieee802154: { ...RADIO, frameWorkUs } } },
   }));
-  // The sixtieth poll is over a little after the minute is.
+  // The sixtieth poll ends shortly after the minute.
   const world = new World({ ...spec, nodes, durationUs: MINUTE_US + 100_000 }, silent(0));
   world.run();
   const longerUc = POLLS * THREAD_BYTES * BYTE_US * (TRANSMIT_A - nrf52840.sleepA);
@@ -52,15 +52,15 @@ function minuteOfPollsUc(frameWorkUs = RADIO.frameWorkUs): { minuteUc: number; p
   return { minuteUc: pollsUc + nrf52840.sleepA * MINUTE_US, pollUc: pollsUc / POLLS };
 }
 
-test("a reception in which nothing comes takes the 14.2 µC from which the processor's work was derived", () => {
-  // OpenThread, `CslReceiver::DetermineWindow`, with the SDK's settings: 20 ppm each side, in step up to 19 s ago.
+test("an idle CSL window costs the 14.2 µC from which the CPU time was derived", () => {
+  // OpenThread, `CslReceiver::DetermineWindow`, with the SDK's settings: 20 ppm each side, synchronised up to 19 s ago.
   const guardUs = 40e-6 * 10e6 + 2 * 120;
   const windowUs = 2 * guardUs + 104;
   const receptionUc = frameWakeC(nrf52840, 0) * UC + windowUs * (RADIO.receiveA - nrf52840.sleepA);
   expect(receptionUc).toBeCloseTo(14.2, 1);
 });
 
-test("a leaf that polls each second draws within 15 % of what was measured", () => {
+test("a leaf that polls once a second is within 15 % of the measured charge", () => {
   const ours = minuteOfPollsUc();
   for (const { minuteUc, pollUc } of MEASURED) {
     expect(Math.abs(ours.pollUc / pollUc - 1)).toBeLessThan(0.15);
@@ -68,7 +68,7 @@ test("a leaf that polls each second draws within 15 % of what was measured", () 
   }
 });
 
-test("each poll wakes the radio once; without the processor's work it would come out a quarter too low", () => {
+test("each poll includes the CPU charge of one wake-up, without which it is over 25 % too low", () => {
   const workUc = RADIO.frameWorkUs * (nrf52840.cpuA - nrf52840.sleepA);
   const withoutUc = minuteOfPollsUc(0).pollUc;
   expect(minuteOfPollsUc().pollUc - withoutUc).toBeCloseTo(workUc, 6);

@@ -1,12 +1,12 @@
-/** A leaf that asks its parent for frames goes on doing so while it babbles: its radio takes no frame of one for that of the other. */
+/** A polling leaf keeps polling during a babbling fault, and its radio does not confuse the two kinds of frame. */
 import { expect, it } from "vitest";
 import { runShipped } from "../../support/scenarios.ts";
 
-it("lets time go on", () => {
+it("a babbling leaf sends at the configured rate without stalling the simulation", () => {
   const set = ["protocols={ mqtt: { qos: 0 } }", "duration=33 s"];
   const faults = "faults=[{ kind: babbling, who: [node-3], at: 30 s, for: 2 s }]";
   const { protocols } = runShipped("factory-hall", [...set, faults]);
-  // Every 10 ms for 2 s; with the waits of the channel it takes a few ms more.
+  // One frame every 10 ms for 2 s; channel access adds a few ms to each.
   const plain = runShipped("factory-hall", set).protocols.mqtt.metrics.framesOnAir;
   const more = protocols.mqtt.metrics.framesOnAir - plain;
   expect(more).toBeGreaterThan(100);

@@ -1,4 +1,4 @@
-/** The law's share of time on the air: firmwares keep its account in memory, and begin a new one as they restart (LoRaMac-node, LoRaMac.c). */
+/** Regulatory duty cycle: firmware keeps the airtime budget in RAM and resets it on reboot (LoRaMac-node, LoRaMac.c). */
 import { expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import { withOutages } from "../../support/drawn-faults.ts";
@@ -12,8 +12,8 @@ const WINDOW_US = HOUR_US - 60_000_000;
 const SHARE = 0.001;
 const NODES = 3;
 
-/** The largest share of an hour in which any one node was on the air. @param restarts of each node but the gateway */
-function busiest(dutyRule: "hour" | "none", restarts: number): number {
+/** The highest duty cycle of any node in any hour. @param restarts of each node except the gateway */
+function peakDutyCycle(dutyRule: "hour" | "none", restarts: number): number {
   const spec = loraWorld(NODES, () => 10, { dutyRule, shares: [SHARE] }, 2 * HOUR_US);
   const recipe = { ...PLAIN, nodes: NODES, periodUs: 10_000_000, samples: 700 };
   const nodes = spec.nodes.map((node, i) => ({ ...nodeOf(recipe, node.name, i === 0), board: node.board }));
@@ -29,9 +29,9 @@ function busiest(dutyRule: "hour" | "none", restarts: number): number {
   return Math.max(...sent.map((last) => within(last).reduce((sum, { airtimeUs }) => sum + airtimeUs, 0))) / HOUR_US;
 }
 
-it("is kept by nodes until they restart", () => {
-  expect(busiest("hour", 0)).toBeLessThanOrEqual(SHARE);
-  expect(busiest("hour", 2)).toBeGreaterThan(SHARE);
-  expect(busiest("hour", 2)).toBeLessThanOrEqual(3 * SHARE);
-  expect(busiest("none", 0)).toBeGreaterThan(3 * SHARE);
+it("nodes obey the duty-cycle limit, but a reboot resets their budget", () => {
+  expect(peakDutyCycle("hour", 0)).toBeLessThanOrEqual(SHARE);
+  expect(peakDutyCycle("hour", 2)).toBeGreaterThan(SHARE);
+  expect(peakDutyCycle("hour", 2)).toBeLessThanOrEqual(3 * SHARE);
+  expect(peakDutyCycle("none", 0)).toBeGreaterThan(3 * SHARE);
 });

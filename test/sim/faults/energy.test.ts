@@ -1,4 +1,4 @@
-/** Batteries of nodes that go down while they send pay for what went out, and for waking up again. */
+/** Energy accounting for nodes that fail during a transmission and reboot. */
 import { expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import { violationsOf } from "../../support/invariants.ts";
@@ -6,7 +6,7 @@ import { loraWorld } from "../../support/lora-worlds.ts";
 import { radioWorldOf } from "../../support/radio-worlds.ts";
 import { flooder, silent } from "../../support/toy-protocols.ts";
 
-it("a strobe that is cut is paid for up to then", () => {
+it("an interrupted strobe is charged up to the interruption", () => {
   const spec = radioWorldOf({
     ...{
       seed: "cut",
@@ -31,7 +31,7 @@ it("a strobe that is cut is paid for up to then", () => {
   }
 });
 
-it("a battery pays for turning the radio on, at each boot", () => {
+it("radio start-up is charged at each boot", () => {
   const spec = loraWorld(2, () => 10);
   const faults = [20, 30, 40].flatMap((s) => [
     { kind: "down", atUs: s * 1e6, node: 1, isForGood: false } as const,

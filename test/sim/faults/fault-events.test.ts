@@ -24,7 +24,7 @@ const faults: readonly WorldFault[] = [
 ];
 const spec = { ...worldOf({ ...PLAIN, nodes: 3, samples: 10 }), faults };
 
-it("a trace has a row where each fault begins at a node, and where it ends; what goes down is due to it", () => {
+it("the trace records the start and end of each fault per node, and the fault as the cause of an outage", () => {
   const trace = new Trace(100_000);
   const plain = new World(spec, PROTOCOLS.deadband);
   const traced = new World({ ...spec, trace }, PROTOCOLS.deadband);
@@ -32,8 +32,8 @@ it("a trace has a row where each fault begins at a node, and where it ends; what
   traced.run();
   expect(traced.digest.total()).toEqual(plain.digest.total());
   const rows = Array.from({ length: trace.length }, (_, row) => ({ ...trace.row(row), row }));
-  const told = rows.map((row) => ({ ...row, name: trace.kinds[row.kind].name }));
-  const ofFaults = told.filter(({ name }) => name.startsWith("fault "));
+  const named = rows.map((row) => ({ ...row, name: trace.kinds[row.kind].name }));
+  const ofFaults = named.filter(({ name }) => name.startsWith("fault "));
   expect(ofFaults.map(({ timeUs, node, name }) => `${timeUs / S} s ${node} ${name}`)).toEqual([
     "1 s 1 fault begins: down",
     "2 s 1 fault begins: jammed",
@@ -44,20 +44,20 @@ it("a trace has a row where each fault begins at a node, and where it ends; what
     "5 s 1 fault ends: jammed",
     "5 s 2 fault ends: jammed",
   ]);
-  const died = told.find(({ name }) => name === "died")!;
+  const died = named.find(({ name }) => name === "died")!;
   expect(died.cause).toBe(ofFaults[0].row);
   expect(ofFaults.every(({ cause }) => cause === NO_ROW)).toBe(true);
 });
 
-it("faults that repeat frames go unnoticed where each is dropped as a copy", () => {
+it("a duplication fault has no effect on a protocol if the duplicate filter drops every copy", () => {
   const twice: WorldFault = { kind: "arrivals", ...lasting, nodes: [0], delayUs: 0, share: 1 };
   const late: WorldFault = { ...twice, delayUs: 10_000 };
-  const noticedIn = (protocol: keyof typeof PROTOCOLS, fault: WorldFault) => {
+  const isEffectiveIn = (protocol: keyof typeof PROTOCOLS, fault: WorldFault) => {
     const world = new World({ ...spec, faults: [fault] }, PROTOCOLS[protocol]);
     world.run();
     return [world.failures.effectiveFaults.has(fault), world.copies!.effectiveFaults.has(fault)];
   };
-  expect(noticedIn("send-all", twice)).toEqual([true, false]);
-  expect(noticedIn("latent-stream", twice)).toEqual([true, true]);
-  expect(noticedIn("send-all", late)).toEqual([true, false]);
+  expect(isEffectiveIn("send-all", twice)).toEqual([true, false]);
+  expect(isEffectiveIn("latent-stream", twice)).toEqual([true, true]);
+  expect(isEffectiveIn("send-all", late)).toEqual([true, false]);
 });

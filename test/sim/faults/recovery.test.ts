@@ -1,4 +1,4 @@
-/** After the last fault every node that is up is heard again, within a time that follows from how its protocol tries again. */
+/** After the last fault, the gateway receives from every live node within a time set by its protocol's retry policy. */
 import { describe, expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
 
@@ -18,11 +18,11 @@ const PROTOCOLS = {
 };
 
 /**
- * Nodes that the gateway of each protocol did not hear in time after the last fault.
+ * Nodes from which the gateway received nothing in time after the last fault, by protocol.
  * @param withinUs a minute for readings that change, and the longest pause before a client connects again: two (MQTT's
  *   reconnectMax), one and a half for CoAP (RFC 7252 §4.8.2, MAX_TRANSMIT_WAIT)
  */
-function unheard(
+function missingOrigins(
   faults: readonly object[],
   withinUs = 3 * US_PER_MIN,
 ): { readonly [protocol: string]: readonly string[] } {
@@ -52,20 +52,20 @@ function unheard(
   return Object.fromEntries(Object.entries(missing).map(([protocol, left]) => [protocol, [...left]]));
 }
 
-const nobody = Object.fromEntries(Object.keys(PROTOCOLS).map((protocol) => [protocol, []]));
+const noneMissing = Object.fromEntries(Object.keys(PROTOCOLS).map((protocol) => [protocol, []]));
 
-describe("after a gateway, relays and leaves were down", () => {
-  it.each(["lost", "kept"])("every node is heard again, its memory %s", (memory) => {
+describe("after outages of the gateway, relays and leaves", () => {
+  it.each(["lost", "kept"])("every node delivers again (memory %s)", (memory) => {
     const faults = [
       { who: "gateways", at: "2 min", for: "15 min", memory },
       { who: "relays", at: "18 min", for: "1 min", memory },
       { pick: 3, at: "20 min", for: "2 min", memory },
     ];
-    expect(unheard(faults)).toEqual(nobody);
+    expect(missingOrigins(faults)).toEqual(noneMissing);
   });
 
-  it("misses those that stay down", () => {
-    const missing = unheard([{ who: ["node-3"], at: "20 min" }]);
+  it("a node that stays down is reported as missing", () => {
+    const missing = missingOrigins([{ who: ["node-3"], at: "20 min" }]);
     for (const names of Object.values(missing)) expect(names).toEqual(["node-3"]);
   });
 });

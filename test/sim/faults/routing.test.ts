@@ -1,11 +1,11 @@
-/** What relays that go down do to those behind them, whatever protocol these run. */
+/** The effect of relay outages on their descendants, for each protocol. */
 import { describe, expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
 
 const US_PER_MIN = 60e6;
 /** When the relays go down, and for how long. */
 const [DOWN_MIN, LASTS_MIN] = [10, 15];
-/** Until when others have to be heard again: their protocols may wait two minutes before they connect again. */
+/** Deadline for the other nodes to recover: their protocols may wait two minutes before reconnecting. */
 const HEALED_MIN = DOWN_MIN + 8;
 
 const PROTOCOLS = {
@@ -16,8 +16,8 @@ const PROTOCOLS = {
   resonance: { threshold: 0.01, route: "tree" },
 };
 
-/** Whom the gateway did not hear while two relays were down, by protocol. */
-function unheard(routing: "known" | "rpl", leaves: string, protocols: object = PROTOCOLS) {
+/** Nodes from which the gateway received nothing while two relays were down, by protocol. */
+function missingOrigins(routing: "known" | "rpl", leaves: string, protocols: object = PROTOCOLS) {
   const missing: { [protocol: string]: Set<string> } = {};
   const scenario = {
     title: "Relays down",
@@ -47,17 +47,17 @@ function unheard(routing: "known" | "rpl", leaves: string, protocols: object = P
 const all = (names: readonly string[]) => Object.fromEntries(Object.keys(PROTOCOLS).map((name) => [name, names]));
 
 describe("while two relays are down", () => {
-  it("all behind them are cut off where routes are known for good", () => {
+  it("static routes disconnect all their descendants", () => {
     const behind = ["node-14", "node-15", "node-17", "node-20", "node-21", "node-22"];
     const { deadband } = PROTOCOLS;
-    expect(unheard("known", "sleepy-leaf", { deadband })).toEqual({ deadband: behind });
+    expect(missingOrigins("known", "sleepy-leaf", { deadband })).toEqual({ deadband: behind });
   });
 
-  it("only those who reach no other relay are, with rpl", () => {
+  it("RPL disconnects only the nodes with no other relay in range", () => {
     const farOff = ["node-14", "node-17", "node-20", "node-21"];
     const { deadband } = PROTOCOLS;
-    expect(unheard("rpl", "sleepy-leaf")).toEqual(all(farOff));
+    expect(missingOrigins("rpl", "sleepy-leaf")).toEqual(all(farOff));
     for (const leaves of ["always-on", "csl"])
-      expect(unheard("rpl", leaves, { deadband })).toEqual({ deadband: farOff });
+      expect(missingOrigins("rpl", leaves, { deadband })).toEqual({ deadband: farOff });
   });
 });

@@ -26,7 +26,7 @@ describe("a crash", () => {
   const crashAfter = (delayS) =>
     onOne((host) => ({ start: () => host.setTimer(0, delayS * S), onTimer: () => host.crash("oops") }));
 
-  it("reboots its node only, and is no injected fault", () => {
+  it("reboots only its node, and does not count as an injected fault", () => {
     const { bootsS, world } = bootsOf(crashAfter(100));
     expect(bootsS).toEqual([101, 202]);
     expect(world.guests.result().crashes).toEqual([
@@ -36,7 +36,7 @@ describe("a crash", () => {
     expect(bootsOf(crashAfter(400)).world.guests.result()).toEqual({});
   });
 
-  it("at boot is retried ever later, and no callback follows it", () => {
+  it("at boot is retried with exponential back-off, and no callback follows it", () => {
     const protocol = onOne((host) => {
       host.crash("first");
       host.crash("second");
@@ -58,7 +58,7 @@ describe("a crash", () => {
     expect(starts).toEqual([1, 2, 1]);
   });
 
-  it("is listed for a bounded number of places", () => {
+  it("is listed for a bounded number of crash sites", () => {
     let count = 0;
     const protocol = onOne((host) => ({ start: () => host.crash(`\x1b${count++}`) }));
     const { crashes } = simulate(treeOf({ durationUs: 3000 * S }), protocol).guests.result();
@@ -86,7 +86,7 @@ describe("a crash", () => {
 });
 
 describe("storage", () => {
-  it("outlives outages and crashes, for each node and world apart", () => {
+  it("survives outages and crashes, and is separate for each node and run", () => {
     const counts = [];
     const protocol = toyGuest((host) => ({
       start() {
@@ -114,7 +114,7 @@ describe("storage", () => {
   });
 });
 
-it("draws from a stream that TCP does not touch, a reboot does not restart, and a fork reseeds", () => {
+it("host.random() uses an RNG stream that is independent of TCP, continues after a reboot, and is reseeded by a fork", () => {
   const drawsOf = (connects, changes = []) => {
     const draws = [];
     const protocol = onOne((host) => ({ start: () => [connects && host.connect(0, 1), draws.push(host.random())] }));
@@ -127,7 +127,7 @@ it("draws from a stream that TCP does not touch, a reboot does not restart, and 
   expect(drawsOf(false, [{ atUs: S, seed: "other" }])).toEqual([first, expect.not.closeTo(second, 9)]);
 });
 
-it("begins a runtime for each world, and restores snapshots where it can", () => {
+it("each run creates one runtime, and snapshots are restored if memory is kept", () => {
   const calls = [];
   const protocol = guestProtocol({}, () => {
     calls.push("begin");
@@ -140,7 +140,7 @@ it("begins a runtime for each world, and restores snapshots where it can", () =>
 });
 
 describe("the log", () => {
-  it("keeps each node's latest lines, says how many it dropped, and changes no digest", () => {
+  it("keeps each node's latest lines, reports the number dropped, and does not change the digest", () => {
     const spec = treeOf();
     const chatty = onOne((host) => {
       for (let i = 0; i < 25_002; i++) host.log(`${i}\n`);
@@ -169,7 +169,7 @@ describe("the log", () => {
   });
 });
 
-it("reports crashes and logs in a run's result, warnings, violations and tables", () => {
+it("crashes and logs appear in a run's result, warnings, violations and tables", () => {
   const text =
     "title: t\nduration: 20 s\nnodes: { count: 2 }\ntopology: { kind: line }\nsensor: { kind: vibration }\nprotocols: { send-all: }";
   const built = build(scenarioOf(text), () => "");

@@ -7,7 +7,7 @@ import { temporaryFolder } from "../../cli/temporary.ts";
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
 
-it("holds a program's log as text, can be replaced, and refuses to fork the program's settings", async () => {
+it("a result folder holds the program's log, can be overwritten, and cannot be resumed with other program settings", async () => {
   temporary.write("p.js", `console.log("hello");`);
   const file = temporary.write(
     "s.yaml",

@@ -3,13 +3,13 @@ import { SettingError } from "../../../models/base/setting-error.ts";
 import { RESERVED_PORTS, UDP_BYTES_MAX } from "../../../sim/guest/guest-host.ts";
 import { outage, S, simulate, toyGuest, treeOf } from "./toy-guest.ts";
 
-/** Node 1 connects to port 80 of node 3 after a second. Returns what each end saw. */
+/** Node 1 connects to port 80 of node 3 after a second. Returns the events at each end. */
 function converse(client, server, spec = treeOf()) {
-  const seen = { 1: [], 3: [] };
+  const events = { 1: [], 3: [] };
   const protocol = toyGuest((host) => {
     const own = { 1: client, 3: server }[host.address]?.(host);
     if (own === undefined) return {};
-    const note = (event) => seen[host.address].push(event);
+    const note = (event) => events[host.address].push(event);
     return {
       start: () => (host.address === 1 ? host.setTimer(0, S) : host.listen(80, true)),
       onTimer: () => host.connect(3, 80),
@@ -20,13 +20,13 @@ function converse(client, server, spec = treeOf()) {
     };
   });
   const { network } = simulate(spec, protocol);
-  return { client: seen[1], server: seen[3], left: [1, 3].map((node) => network.streams.stackOf(node).size) };
+  return { client: events[1], server: events[3], left: [1, 3].map((node) => network.streams.stackOf(node).size) };
 }
 const bytes = (length) => new Uint8Array(length);
 const nothing = () => ({});
 
 describe("streams", () => {
-  it("join two nodes across the tree, and name their ends", () => {
+  it("connect two nodes across the tree, and report their endpoints", () => {
     const ends = [];
     const record = (host) => ({ open: (stream) => ends.push(host.endsOf(stream)) });
     converse(record, record);
@@ -41,33 +41,30 @@ describe("streams", () => {
     ["endStream", 0, ["open", 1220, 780, "closed"]],
     ["endStream", 0.1, ["open", 1220, 780, "closed"]],
     ["closeStream", 0, ["open"]],
-  ])(
-    "after %s, at a loss of %s, get an answer that follows their FIN by 100 s only if half-closed",
-    (call, loss, client) => {
-      const ask = (host) => ({ open: (stream) => [host.writeStream(stream, bytes(5)), host[call](stream)] });
-      const answer = (host) => ({
-        closed: (stream, why) => why === "closed" && host.setTimer(stream, 100 * S),
-        onTimer: (stream) => [host.writeStream(stream, bytes(2000)), host.endStream(stream)],
-      });
-      const server = ["open", 5, "closed", ...(call === "closeStream" ? ["reset"] : [])];
-      expect(converse(ask, answer, treeOf({ durationUs: 900 * S }, { loss }))).toEqual({
-        client,
-        server,
-        left: [0, 0],
-      });
-    },
-  );
+  ])("after %s, at a loss of %s, receive a reply 100 s after their FIN only if half-closed", (call, loss, client) => {
+    const requester = (host) => ({ open: (stream) => [host.writeStream(stream, bytes(5)), host[call](stream)] });
+    const answer = (host) => ({
+      closed: (stream, why) => why === "closed" && host.setTimer(stream, 100 * S),
+      onTimer: (stream) => [host.writeStream(stream, bytes(2000)), host.endStream(stream)],
+    });
+    const server = ["open", 5, "closed", ...(call === "closeStream" ? ["reset"] : [])];
+    expect(converse(requester, answer, treeOf({ durationUs: 900 * S }, { loss }))).toEqual({
+      client,
+      server,
+      left: [0, 0],
+    });
+  });
 
   it("can be written to and ended before they open", () => {
-    const ask = (host) => ({
+    const requester = (host) => ({
       onTimer() {
         const stream = host.connect(3, 80);
         host.writeStream(stream, bytes(5));
         host.endStream(stream);
       },
     });
-    const seen = converse(ask, (host) => ({ closed: (stream) => host.closeStream(stream) }));
-    expect(seen).toEqual({ client: ["open", "closed"], server: ["open", 5, "closed"], left: [0, 0] });
+    const events = converse(requester, (host) => ({ closed: (stream) => host.closeStream(stream) }));
+    expect(events).toEqual({ client: ["open", "closed"], server: ["open", 5, "closed"], left: [0, 0] });
   });
 
   it.each(["open", "data"])("are reset from within the callback for %s, with data in flight", (callback) => {
@@ -79,7 +76,7 @@ describe("streams", () => {
     expect([client.at(-1), server.at(-1), left]).toEqual(["reset", callback === "open" ? "open" : 1220, [0, 0]]);
   });
 
-  it("are refused by a port that was closed, or forgotten in an outage", () => {
+  it("are refused by a port that was closed, or reset by an outage", () => {
     const closing = (host) => ({ start: () => [host.listen(80, true), host.listen(80, false)] });
     expect(converse(nothing, closing).client).toEqual(["refused"]);
     const once = (host) => ({ start: () => host.load("x") ?? [host.store("x", bytes(1)), host.listen(80, true)] });
@@ -87,7 +84,7 @@ describe("streams", () => {
     expect(converse(nothing, once, treeOf({ faults: outage(3, 0.1, 0.2) })).client).toEqual(["refused"]);
   });
 
-  it("are limited to ten at a node, and gateways accept none unasked", () => {
+  it("are limited to ten per node, and refused by a gateway that is not listening", () => {
     let streams = [];
     const many = (host) => ({ onTimer: () => (streams = Array.from({ length: 11 }, () => host.connect(0, 80))) });
     expect(converse(many, nothing).client).toEqual(Array(10).fill("refused"));
@@ -132,7 +129,7 @@ describe("datagrams", () => {
     expect(rest).toEqual([1, 10, 9, expect.toSatisfy((data) => data.some(Boolean))]);
   });
 
-  it("stay out of reserved ports and of other gateways' networks, whose addresses are the same", () => {
+  it("cannot be sent to reserved ports or to another gateway's network, which reuses the same addresses", () => {
     const spec = treeOf();
     const nodes = spec.nodes.map((node, i) => ({ ...node, isGateway: i === 0 || i === 2 }));
     const results = [];

@@ -1,20 +1,20 @@
-/** How much the queue looks for its next event among empty buckets, when loads change after it has grown. */
+/** The cost of scanning empty buckets when the load changes after the queue has grown. */
 import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../sim/kernel/event-queue.ts";
 
-interface Course {
-  /** Events pending at first, and within how long they fall due, µs. */
+interface Workload {
+  /** Number of initial events, and the interval in which they are due, µs. */
   readonly first: number;
   readonly withinUs: number;
-  /** How many of them schedule another when they fire, each after about so long, µs; the others do not. */
+  /** Number of events that reschedule themselves, and their approximate delay, µs. */
   readonly lasting: number;
   readonly delayUs: number;
 }
 
 const EVENTS = 30_000;
 
-/** Words of empty buckets that are passed over for each event, from when only those that last are left. */
-function walkedPerEvent({ first, withinUs, lasting, delayUs }: Course, canTune = true): number {
+/** Bitmap words of empty buckets scanned per event, once only the recurring events are left. */
+function scannedPerEvent({ first, withinUs, lasting, delayUs }: Workload, canTune = true): number {
   let walked = 0;
   class Counting extends EventQueue {
     override aheadOfNext(): number {
@@ -45,13 +45,13 @@ function walkedPerEvent({ first, withinUs, lasting, delayUs }: Course, canTune =
 }
 
 describe("a queue that has grown with a burst", () => {
-  const course = { first: 40_000, withinUs: 1_000_000, lasting: 10, delayUs: 1_000_000 };
+  const workload = { first: 40_000, withinUs: 1_000_000, lasting: 10, delayUs: 1_000_000 };
 
-  it("passes over few empty buckets in the calm after it", () => {
-    expect(walkedPerEvent(course)).toBeLessThan(100);
+  it("scans few empty buckets under the light load that follows", () => {
+    expect(scannedPerEvent(workload)).toBeLessThan(100);
   });
 
-  it("is told from one that does not mind how many it passes over", () => {
-    expect(walkedPerEvent(course, false)).toBeGreaterThan(200);
+  it("scans many if retuning is disabled (negative control)", () => {
+    expect(scannedPerEvent(workload, false)).toBeGreaterThan(200);
   });
 });

@@ -9,7 +9,7 @@ type Queue = Pick<
   "dueUs" | "timeOf" | "nodeOf" | "aOf" | "handleOf" | "push" | "cancel" | "peek" | "pop" | "size"
 >;
 
-/** The queue and its model, and the first difference that was seen between them. */
+/** The queue, its reference model, and the first difference between them. */
 class Pair {
   difference: string | undefined;
   readonly model = new SortedArray();
@@ -31,7 +31,7 @@ class Pair {
     if (this.queue.cancel(this.handles[id]) !== this.model.cancel(id)) this.difference ??= `cancelling ${id}`;
   }
 
-  /** Fires events before a time, or so many. An event may schedule more, at once or later. */
+  /** Fires at most `most` events before `endUs`. Each may schedule another, with a delay from `delaysUs`. */
   fire(endUs: number, most: number, delaysUs: readonly number[] = []): void {
     const { queue, model } = this;
     let left = Math.min(delaysUs.length, 40);
@@ -40,7 +40,7 @@ class Pair {
       const slot = queue.peek();
       const timeUs = slot >= 0 ? queue.timeOf(slot) : Number.POSITIVE_INFINITY;
       if (expected === undefined) {
-        if (timeUs < endUs) this.difference ??= "an event out of nothing";
+        if (timeUs < endUs) this.difference ??= "unexpected event";
         break;
       }
       if (timeUs !== expected.timeUs) this.difference ??= `${timeUs} instead of ${expected.timeUs} µs`;
@@ -61,7 +61,7 @@ const delayUs = fc.oneof(
   fc.nat(3),
   fc.nat(2000),
   fc.nat(10_000_000),
-  // Where buckets, words of them and rings end.
+  // Boundaries of buckets, bitmap words and rings.
   fc.tuple(fc.nat(24), fc.constantFrom(-1, 0, 0, 1)).map(([power, by]) => Math.max(0, 2 ** power + by)),
   fc.constant(86_400_000_000),
   fc.nat(2 ** 31 - 1).map((high) => Math.min(LAST_US, high * 2 ** 22)),
@@ -70,8 +70,8 @@ const node = fc.nat(3);
 const command: fc.Arbitrary<Command> = fc.oneof(
   {
     weight: 4,
-    arbitrary: fc.tuple(delayUs, node).map(([delay, who]): Command => {
-      return (pair) => pair.push(Math.min(LAST_US, pair.model.nowUs + delay), who);
+    arbitrary: fc.tuple(delayUs, node).map(([delay, owner]): Command => {
+      return (pair) => pair.push(Math.min(LAST_US, pair.model.nowUs + delay), owner);
     }),
   },
   {
@@ -114,7 +114,7 @@ function firstDifference(commands: readonly Command[], queue: Queue): string | u
   return pair.difference;
 }
 
-/** Long enough that the queue grows and fits its width several times. */
+/** The hold model, run long enough for the queue to grow and retune its bucket width several times. */
 function hold(queue: Queue, pending: number, events: number, delayOf: (draw: number) => number): string | undefined {
   const pair = new Pair(queue);
   let state = 1;
@@ -148,7 +148,7 @@ describe("EventQueue", () => {
     ["a day for most, a millisecond for the rest", (draw) => (draw % 10 === 0 ? draw % 1000 : 86_400_000_000)],
     ["the same instant for all", (draw) => 1_000_000 - (draw % 1)],
     ["delays over fifteen decades", (draw) => Math.floor(2 ** (draw % 50) * (1 + (draw % 3) / 4))],
-  ])("agrees while its buckets follow the load: %s", (_, delayOf) => {
+  ])("agrees with a sorted array while its buckets adapt to the load: %s", (_, delayOf) => {
     expect(hold(new EventQueue(2), 60, 2000, delayOf)).toBeUndefined();
   });
 
@@ -163,19 +163,19 @@ describe("EventQueue", () => {
     expect(pair.difference).toBeUndefined();
   });
 
-  it("is told from a queue that takes simultaneous events of different nodes as they come", () => {
+  it("the comparison detects a queue that fires simultaneous events in insertion order", () => {
     const commands: Command[] = [(pair) => pair.push(5, 3), (pair) => pair.push(5, 1)];
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
-    class AsTheyCome extends EventQueue {
+    class InsertionOrder extends EventQueue {
       constructor() {
         super();
         this.precedes = (slot, other) => slot < other;
       }
     }
-    expect(firstDifference(commands, new AsTheyCome())).toBe("order");
+    expect(firstDifference(commands, new InsertionOrder())).toBe("order");
   });
 
-  it("is told from a queue that fires a bucket as it was filled", () => {
+  it("the comparison detects a queue that does not sort its buckets", () => {
     const commands: Command[] = [(pair) => pair.push(200, 0), (pair) => pair.push(5, 0)];
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
     class Unsorted extends EventQueue {
@@ -184,27 +184,27 @@ describe("EventQueue", () => {
     expect(firstDifference(commands, new Unsorted())).toBe("200 instead of 5 µs");
   });
 
-  it("is told from a queue that forgets what a full run has no room for", () => {
+  it("the comparison detects a queue that drops the overflow of a full run", () => {
     const commands = Array.from({ length: 200 }, (): Command => (pair) => pair.push(900, 0));
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
-    class Forgetful extends EventQueue {
+    class DropsOverflow extends EventQueue {
       override open(ahead: number): void {
         super.open(ahead);
         this.heap.clear();
       }
     }
-    expect(firstDifference(commands, new Forgetful())).toBeDefined();
+    expect(firstDifference(commands, new DropsOverflow())).toBeDefined();
   });
 
-  it("is told from a queue whose ring ends one bucket too late", () => {
+  it("the comparison detects a ring that is one bucket too long", () => {
     const commands = [131_072, 0, 20_000].map(
       (timeUs): Command =>
         (pair) =>
           pair.push(timeUs, 0),
     );
     expect(firstDifference(commands, new EventQueue(64))).toBeUndefined();
-    class Hasty extends EventQueue {
-      /** The first bucket beyond the ring is the ring's first. */
+    class OffByOneRing extends EventQueue {
+      /** Wraps the first bucket beyond the ring onto the ring's first bucket. */
       override put(slot: number): boolean {
         const isBeyond = this.timeOf(slot) === this.limitUs + this.buckets * this.widthUs;
         if (!isBeyond) return super.put(slot);
@@ -215,14 +215,14 @@ describe("EventQueue", () => {
         return true;
       }
     }
-    expect(firstDifference(commands, new Hasty(64))).toBe("131072 instead of 20000 µs");
+    expect(firstDifference(commands, new OffByOneRing(64))).toBe("131072 instead of 20000 µs");
   });
 
   it.each<[string, (index: number) => number]>([
     ["at one instant", () => 1_000_000],
     ["in a second of every hour", (index) => (index % 50) * 3_600_000_000 + (index % 1000)],
     ["microseconds and hours ahead at once", (index) => (index % 2 === 0 ? index % 1000 : 3_600_000_000 + index * 977)],
-  ])("costs no more comparisons than a heap where thousands are due %s", (_, timeUs) => {
+  ])("needs O(log n) comparisons per event when thousands are due %s", (_, timeUs) => {
     let compared = 0;
     class Counting extends EventQueue {
       override timeOf(slot: number): number {
@@ -247,15 +247,15 @@ describe("EventQueue", () => {
     expect(compared / count).toBeLessThan(5 * Math.log2(count));
   });
 
-  it("is told from a queue whose cancellations come to nothing", () => {
-    class Deaf extends EventQueue {
+  it("the comparison detects a queue that ignores cancellations", () => {
+    class IgnoresCancel extends EventQueue {
       override cancel(): boolean {
         return true;
       }
     }
     const commands: Command[] = [(pair) => pair.push(5, 3), (pair) => pair.cancel(0)];
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
-    expect(firstDifference(commands, new Deaf())).toBe("an event out of nothing");
+    expect(firstDifference(commands, new IgnoresCancel())).toBe("unexpected event");
   });
 
   it("does not let a stale handle cancel the event that took its slot", () => {

@@ -1,4 +1,4 @@
-/** The kernel against a sorted array, from within handlers as well as between events, at every edge of its buckets. */
+/** Compares the kernel with a sorted array, inside and between handlers, at all bucket boundaries. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../sim/kernel/event-queue.ts";
@@ -8,10 +8,10 @@ import { SortedArray } from "./sorted-array.ts";
 
 const LAST_US = Number.MAX_SAFE_INTEGER;
 const DAY_US = 86_400_000_000;
-/** Buckets, words of buckets and rings of the smallest queue begin at these, and at once, and a little before and after. */
+/** Delays at and around the boundaries of the smallest queue's buckets, bitmap words and rings. */
 const EDGES_US = [0, 1, 31, 32, 255, 256, 8191, 8192, 8193, 16_383, 16_384, 16_385, 524_288, 4_194_304];
 
-/** Times to go: one of these at a time, so that loads change as they do when a network boots, rests and floods. */
+/** Delay distributions. Switching between them imitates a network that boots, idles and floods. */
 const LOADS: readonly ((draw: number) => number)[] = [
   () => 0,
   (draw) => draw % 4,
@@ -25,8 +25,8 @@ const LOADS: readonly ((draw: number) => number)[] = [
   (draw) => LAST_US - (draw % 4),
 ];
 
-/** A kernel with a queue of one's own. */
-class KernelUpon extends Kernel {
+/** A kernel with an injected queue. */
+class KernelWithQueue extends Kernel {
   protected override readonly queue: EventQueue;
 
   constructor(queue: EventQueue) {
@@ -35,8 +35,8 @@ class KernelUpon extends Kernel {
   }
 }
 
-/** Drives a kernel and its model by the same draws, and notes the first difference. */
-class Course {
+/** Drives a kernel and its model with the same random operations, and records the first difference. */
+class ModelCheck {
   difference: string | undefined;
   private readonly kernel: Kernel;
   private readonly model = new SortedArray();
@@ -108,14 +108,14 @@ class Course {
   private cancel(): void {
     const latest = this.handles.length - 1 - this.draw(Math.min(40, this.handles.length) + 1);
     const next = this.model.at(this.draw(3))?.id ?? 0;
-    this.takeBack([latest, latest, next, this.draw(this.handles.length + 1)][this.draw(4)]);
+    this.cancelById([latest, latest, next, this.draw(this.handles.length + 1)][this.draw(4)]);
   }
 
   private cancelMost(): void {
-    for (let id = 0; id < this.handles.length; id++) if (this.draw(8) > 0) this.takeBack(id);
+    for (let id = 0; id < this.handles.length; id++) if (this.draw(8) > 0) this.cancelById(id);
   }
 
-  private takeBack(id: number): void {
+  private cancelById(id: number): void {
     const handle = this.handles[id] ?? NO_EVENT;
     if (handle !== NO_EVENT) this.compare("cancel", this.kernel.cancel(handle), this.model.cancel(id));
   }
@@ -151,7 +151,7 @@ class Course {
     if (is !== expected) this.difference ??= `${what}: ${is} instead of ${expected}`;
   }
 
-  /** The next draw below a bound: xorshift (Marsaglia, 2003), since thousands for each course are too many to shrink. */
+  /** A random integer below a bound: xorshift (Marsaglia, 2003), since thousands of draws per case are too many to shrink. */
   private draw(bound: number): number {
     this.state ^= this.state << 13;
     this.state ^= this.state >>> 17;
@@ -160,11 +160,11 @@ class Course {
   }
 }
 
-const course = fc.record({
+const anyCase = fc.record({
   seed: fc.nat(),
-  /** Small at first, so that it grows and fits its width while it is watched. */
+  /** Small at first, so that the queue grows and retunes during the test. */
   capacity: fc.constantFrom(1, 2, 33, 200, 1024),
-  /** How many events were scheduled before, as the signed word that it is: its sign changes, or it wraps. */
+  /** Initial sequence number (int32), chosen so that it changes sign or wraps around. */
   order: fc.oneof(
     fc.constant(0),
     fc.integer({ min: -3000, max: -1 }),
@@ -172,19 +172,19 @@ const course = fc.record({
   ),
   steps: fc.integer({ min: 1, max: 60 }),
 });
-type Made = typeof course extends fc.Arbitrary<infer T> ? T : never;
+type TestCase = typeof anyCase extends fc.Arbitrary<infer T> ? T : never;
 
-function differenceIn(kernel: Kernel, { seed, steps }: Pick<Made, "seed" | "steps">): string | undefined {
-  return new Course(kernel, seed).run(steps);
+function differenceIn(kernel: Kernel, { seed, steps }: Pick<TestCase, "seed" | "steps">): string | undefined {
+  return new ModelCheck(kernel, seed).run(steps);
 }
 
 describe("the kernel", () => {
-  it("does what a sorted array does, whatever handlers schedule, cancel and ask", () => {
+  it("matches a sorted array for any scheduling, cancellation and queries by handlers", () => {
     fc.assert(
-      fc.property(course, (made) => {
-        const queue = new EventQueue(made.capacity);
-        queue.order = made.order;
-        expect(differenceIn(new KernelUpon(queue), made)).toBeUndefined();
+      fc.property(anyCase, (testCase) => {
+        const queue = new EventQueue(testCase.capacity);
+        queue.order = testCase.order;
+        expect(differenceIn(new KernelWithQueue(queue), testCase)).toBeUndefined();
       }),
       { numRuns: 150 },
     );
@@ -201,7 +201,7 @@ describe("the kernel", () => {
       return this.nodeOf(slot) === this.nodeOf(other) ? super.precedes(other, slot) : super.precedes(slot, other);
     }
   }
-  class Forgetful extends EventQueue {
+  class DropsFarEvents extends EventQueue {
     protected override enlarge(): void {
       super.enlarge();
       this.heap.clear();
@@ -209,9 +209,9 @@ describe("the kernel", () => {
   }
   it.each<[string, () => Kernel]>([
     ["also fires what is due at the end of a run", () => new TooFar()],
-    ["fires a node's last event first", () => new KernelUpon(new LastFirst(1))],
-    ["forgets what lies far ahead when its queue grows", () => new KernelUpon(new Forgetful(1))],
-  ])("is told from one that %s", (_what, make) => {
+    ["fires a node's last event first", () => new KernelWithQueue(new LastFirst(1))],
+    ["forgets what lies far ahead when its queue grows", () => new KernelWithQueue(new DropsFarEvents(1))],
+  ])("the comparison detects a kernel that %s", (_what, make) => {
     const seeds = Array.from({ length: 60 }, (_, seed) => seed);
     expect(seeds.some((seed) => differenceIn(make(), { seed, steps: 40 }) !== undefined)).toBe(true);
   });

@@ -79,7 +79,7 @@ describe("Kernel", () => {
       expect(() => kernel.after(delayUs, 0, kind)).toThrow(RangeError);
   });
 
-  it("fires, or takes back, what is scheduled into a column as what is scheduled by itself", () => {
+  it("fires and cancels events with handles stored in a column like ordinary events", () => {
     const step = fc.record({ index: fc.nat(3), delayUs: fc.nat(30), what: fc.constantFrom("plan", "cancel", "run") });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
@@ -112,7 +112,7 @@ describe("Kernel", () => {
     expect(column[0]).toBe(NO_EVENT);
   });
 
-  it("refuses the past and broken times", () => {
+  it("rejects past, fractional and non-finite times", () => {
     const kernel = new Kernel();
     const kind = kernel.register("nothing", () => {});
     kernel.runUntil(100);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import { ProfilingKernel } from "../../../sim/kernel/profiling-kernel.ts";
 
-/** A clock that each handler moves on, so that what is charged to a kind is known. */
+/** A fake clock that handlers advance, so that the time per event kind is known. */
 class Clock {
   ns = 0;
   readonly read = (): number => this.ns;
@@ -28,7 +28,7 @@ function load(kernel: Kernel, clock: Clock): string[] {
 }
 
 describe("ProfilingKernel", () => {
-  it("counts events, virtual and real time of each kind by its name", () => {
+  it("reports the event count, virtual time and real time of each event kind", () => {
     const clock = new Clock();
     const kernel = new ProfilingKernel(clock.read);
     load(kernel, clock);
@@ -40,7 +40,7 @@ describe("ProfilingKernel", () => {
     expect(kernel.fired).toBe(5);
   });
 
-  it("fires what a plain kernel fires", () => {
+  it("fires the same events as a plain kernel", () => {
     const clock = new Clock();
     expect(load(new ProfilingKernel(clock.read), clock)).toEqual(load(new Kernel(), clock));
   });

@@ -1,4 +1,4 @@
-/** What the kernel must do, done the slow and obvious way: a sorted array of pending events. */
+/** Reference model of the kernel: a sorted array of pending events. */
 export interface Pending {
   readonly timeUs: number;
   readonly node: number;
@@ -15,7 +15,7 @@ export class SortedArray {
     this.byId.set(event.id, event);
   }
 
-  /** Takes an event back; returns whether it was pending. */
+  /** Cancels an event; returns whether it was pending. */
   cancel(id: number): boolean {
     const event = this.byId.get(id);
     if (event === undefined) return false;
@@ -23,7 +23,7 @@ export class SortedArray {
     return this.byId.delete(id);
   }
 
-  /** Takes out the next event before a time. */
+  /** Removes and returns the next event before `endUs`. */
   next(endUs: number): Pending | undefined {
     const next = this.events[0];
     if (next === undefined || next.timeUs >= endUs) return undefined;
@@ -32,7 +32,7 @@ export class SortedArray {
     return this.events.shift();
   }
 
-  /** The event at a place in the order in which they fire. */
+  /** The event at an index in firing order. */
   at(place: number): Pending | undefined {
     return this.events[place];
   }
@@ -41,7 +41,7 @@ export class SortedArray {
     return this.events.length;
   }
 
-  /** How many fire before an event. */
+  /** The number of events that fire before this one. */
   private placeOf(event: Pending): number {
     let low = 0;
     let high = this.events.length;

@@ -4,7 +4,7 @@ import { Kernel } from "../../../sim/kernel/kernel.ts";
 const NODES = 8;
 const ROUND_US = 1000;
 
-/** What fired, as (time, node, ordinal), under a key for ties; all nodes act at the same instants. */
+/** The fired events, as (time, node, ordinal), for a tie-break key. All nodes act at the same times. */
 function firedUnder(tieKey: number | undefined): string[] {
   const kernel = new Kernel(tieKey);
   const fired: string[] = [];
@@ -18,7 +18,7 @@ function firedUnder(tieKey: number | undefined): string[] {
   return fired;
 }
 
-/** A flood over a ring, in which each message carries its own hop count: nothing hangs on who was first. */
+/** A flood over a ring. Each message carries its own hop count, so the order of ties does not matter. */
 function floodUnder(tieKey: number | undefined): string[] {
   const kernel = new Kernel(tieKey);
   const delivered: string[] = [];
@@ -33,7 +33,7 @@ function floodUnder(tieKey: number | undefined): string[] {
   return delivered;
 }
 
-/** A protocol with a race: of those who ask at the same instant, whoever is handled first becomes the leader. */
+/** A protocol with a race: of simultaneous requests, the first one handled becomes the leader. */
 function leaderUnder(tieKey: number | undefined): number {
   const kernel = new Kernel(tieKey);
   let leader = -1;
@@ -48,13 +48,13 @@ function leaderUnder(tieKey: number | undefined): number {
 const KEYS = Array.from({ length: 20 }, (_, index) => Math.imul(index + 1, 0x9e3779b9));
 
 describe("the tie shuffle", () => {
-  it("orders by node where it is off", () => {
+  it("orders ties by node when disabled", () => {
     const nodes = firedUnder(undefined).map((entry) => Number(entry.split(" ")[1]));
     const perRound = nodes.slice(0, NODES * 3);
     expect(perRound).toEqual([...perRound].sort((one, other) => one - other));
   });
 
-  it("fires the same events in other orders, another one at each instant, and again the same under the same key", () => {
+  it("permutes ties differently for each key and time, and reproducibly for one key", () => {
     const plain = firedUnder(undefined);
     const orders = new Set<string>();
     for (const key of KEYS) {
@@ -81,7 +81,7 @@ describe("the tie shuffle", () => {
     }
   });
 
-  it("changes nothing that a flood without a race delivers", () => {
+  it("does not change the deliveries of a race-free flood", () => {
     const plain = [...floodUnder(undefined)].sort();
     for (const key of KEYS) expect([...floodUnder(key)].sort()).toEqual(plain);
   });

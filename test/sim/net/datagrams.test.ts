@@ -1,4 +1,4 @@
-/** The sender's bookkeeping of datagrams in several frames, against a model without handles or pools. */
+/** Compares the sender's tracking of fragmented datagrams with a model that has no handles or pools. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
@@ -6,8 +6,8 @@ import { DatagramTracker } from "../../../sim/net/ip-network.ts";
 
 const OUTCOMES: readonly SendOutcome[] = ["acknowledged", "sent", "lost", "dropped"];
 
-/** What the tests need of a ledger, so that broken ones can be put in its place. */
-type Ledger = Pick<DatagramTracker, "begin" | "frameEnded" | "forget">;
+/** The part of the tracker that the tests use, so that faulty variants can replace it. */
+type Tracker = Pick<DatagramTracker, "begin" | "frameEnded" | "forget">;
 type Ended = (node: number, token: number, outcome: SendOutcome) => void;
 
 type Step =
@@ -39,7 +39,7 @@ const steps: fc.Arbitrary<readonly Step[]> = fc.array(
   { maxLength: 60 },
 );
 
-interface Under {
+interface PendingDatagram {
   readonly handle: number;
   readonly node: number;
   readonly token: number | undefined;
@@ -48,25 +48,25 @@ interface Under {
   isForgotten: boolean;
 }
 
-/** Runs the steps on a ledger and on lists, and returns what was told and what should have been. */
-function compare(make: (ended: Ended) => Ledger, script: readonly Step[]) {
-  const told: string[] = [];
+/** Runs the steps on a tracker and on the model; returns the reported and the expected outcomes. */
+function compare(make: (ended: Ended) => Tracker, script: readonly Step[]) {
+  const reported: string[] = [];
   const expected: string[] = [];
-  const under: Under[] = [];
-  const ledger = make((node, token, outcome) => told.push(`${node} ${token} ${outcome}`));
+  const datagrams: PendingDatagram[] = [];
+  const tracker = make((node, token, outcome) => reported.push(`${node} ${token} ${outcome}`));
   script.forEach((step, ordinal) => {
     if (step.kind === "begin") {
       const token = step.hasToken ? ordinal : undefined;
-      const handle = ledger.begin(step.node, token, step.frames);
-      under.push({ handle, node: step.node, token, framesLeft: step.frames, outcomes: [], isForgotten: false });
+      const handle = tracker.begin(step.node, token, step.frames);
+      datagrams.push({ handle, node: step.node, token, framesLeft: step.frames, outcomes: [], isForgotten: false });
     } else if (step.kind === "forget") {
-      ledger.forget(step.node);
-      for (const datagram of under) datagram.isForgotten ||= datagram.node === step.node;
+      tracker.forget(step.node);
+      for (const datagram of datagrams) datagram.isForgotten ||= datagram.node === step.node;
     } else {
-      const open = under.filter(({ framesLeft }) => framesLeft > 0);
+      const open = datagrams.filter(({ framesLeft }) => framesLeft > 0);
       if (open.length === 0) return;
       const datagram = open[step.pick % open.length];
-      ledger.frameEnded(datagram.handle, step.outcome);
+      tracker.frameEnded(datagram.handle, step.outcome);
       datagram.framesLeft--;
       datagram.outcomes.push(step.outcome);
       if (datagram.framesLeft > 0 || datagram.isForgotten || datagram.token === undefined) return;
@@ -74,52 +74,52 @@ function compare(make: (ended: Ended) => Ledger, script: readonly Step[]) {
       expected.push(`${datagram.node} ${datagram.token} ${worst}`);
     }
   });
-  const isShared = under.some((a) =>
-    under.some((b) => a !== b && a.handle === b.handle && a.framesLeft > 0 && b.framesLeft > 0),
+  const isShared = datagrams.some((a) =>
+    datagrams.some((b) => a !== b && a.handle === b.handle && a.framesLeft > 0 && b.framesLeft > 0),
   );
-  return { told, expected, isShared };
+  return { reported, expected, isShared };
 }
 
-const real = (ended: Ended): Ledger => new DatagramTracker(ended);
+const real = (ended: Ended): Tracker => new DatagramTracker(ended);
 
-describe("the ledger of datagrams", () => {
-  it("tells each sender once, with the worst outcome of all its frames, and the dead nothing", () => {
+describe("DatagramTracker", () => {
+  it("reports each datagram once, with the worst outcome of its frames, unless its sender went down", () => {
     fc.assert(
       fc.property(steps, (script) => {
-        const { told, expected, isShared } = compare(real, script);
-        expect(told).toEqual(expected);
+        const { reported, expected, isShared } = compare(real, script);
+        expect(reported).toEqual(expected);
         expect(isShared).toBe(false);
       }),
       { numRuns: 300 },
     );
   });
 
-  it("lets a sender begin its next datagram while it is told of the last", () => {
-    const told: string[] = [];
-    const ledger: DatagramTracker = new DatagramTracker((node, token, outcome) => {
-      told.push(`${node} ${token} ${outcome}`);
-      if (token < 3) ledger.frameEnded(ledger.begin(node, token + 1, 1), "sent");
+  it("lets a sender start its next datagram from the outcome callback", () => {
+    const reported: string[] = [];
+    const tracker: DatagramTracker = new DatagramTracker((node, token, outcome) => {
+      reported.push(`${node} ${token} ${outcome}`);
+      if (token < 3) tracker.frameEnded(tracker.begin(node, token + 1, 1), "sent");
     });
-    ledger.frameEnded(ledger.begin(5, 0, 1), "acknowledged");
-    expect(told).toEqual(["5 0 acknowledged", "5 1 sent", "5 2 sent", "5 3 sent"]);
+    tracker.frameEnded(tracker.begin(5, 0, 1), "acknowledged");
+    expect(reported).toEqual(["5 0 acknowledged", "5 1 sent", "5 2 sent", "5 3 sent"]);
   });
 });
 
-describe("the model", () => {
-  const differs = (make: (ended: Ended) => Ledger) =>
+describe("the reference model", () => {
+  const differs = (make: (ended: Ended) => Tracker) =>
     fc.check(
       fc.property(steps, (script) => {
-        const { told, expected, isShared } = compare(make, script);
-        return !isShared && told.join() === expected.join();
+        const { reported, expected, isShared } = compare(make, script);
+        return !isShared && reported.join() === expected.join();
       }),
       { seed: 1, numRuns: 300 },
     ).failed;
 
-  it("notices the last outcome in place of the worst, the dead being told, and a handle given twice", () => {
-    /** Keeps the last outcome, forgets nobody, or numbers handles badly. */
+  it("detects the last outcome in place of the worst, reports to a dead node, and early reuse of a handle", () => {
+    /** Reports the last outcome, ignores `forget`, or frees handles too early. */
     const broken =
       (fault: "last" | "remembers" | "reuses") =>
-      (ended: Ended): Ledger => {
+      (ended: Ended): Tracker => {
         const inner = new DatagramTracker((node, token, outcome) =>
           ended(node, token, fault === "last" ? last : outcome),
         );

@@ -1,4 +1,4 @@
-/** Copies that need not wake a node: that they do not must make no difference to anything. */
+/** The duplicate filter is an optimisation: dropping duplicates before they reach the protocol must not change a run. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
@@ -25,7 +25,7 @@ const encoder = levelHdc.build(
 
 const settings = fc.record({
   seed: fc.string({ maxLength: 4 }),
-  // Latencies beyond the second between two messages: floods overlap.
+  // Latencies above the message interval of 1 s make floods overlap.
   longestUs: fc.constantFrom(10_000, 4_000_000),
   seenCache: fc.integer({ min: 1, max: 4 }),
   jitter: fc.constantFrom(0, 50_000),
@@ -59,75 +59,79 @@ function protocolOf({ seenCache, jitter, forward }: Settings): Protocol {
   );
 }
 
-/** Everything that a run shows, and its trace. */
-function shownBy(asked: Settings, protocol: Protocol, changes: readonly WorldChange[] = []) {
-  const { seed, longestUs } = asked;
+/** A run's observer calls, trace and digest. */
+function observe(config: Settings, protocol: Protocol, changes: readonly WorldChange[] = []) {
+  const { seed, longestUs } = config;
   const spec = gossipWorld({ nodes: NODES, messages: MESSAGES, seed });
   const trace = new Trace(TRACE_ROWS);
-  const told: unknown[] = [];
-  const tell =
+  const calls: unknown[] = [];
+  const recorder =
     (what: string) =>
-    (...words: unknown[]) => {
-      told.push([what, ...words.filter((word) => !(word instanceof Uint8Array))]);
+    (...args: unknown[]) => {
+      calls.push([what, ...args.filter((arg) => !(arg instanceof Uint8Array))]);
     };
-  const observer: Observer = { frameOutcome: tell("outcome"), noted: tell("noted"), delivered: tell("delivered") };
+  const observer: Observer = {
+    frameOutcome: recorder("outcome"),
+    noted: recorder("noted"),
+    delivered: recorder("delivered"),
+  };
   const medium = { ...spec.medium, latencyUs: [1000, longestUs] } as typeof spec.medium;
   const world = new World({ ...spec, medium, trace }, protocol, [observer], changes);
   world.run();
   const rows = Array.from({ length: trace.length }, (_, row) => trace.row(row));
   // As text: thousands of rows are compared much faster.
-  return { shown: JSON.stringify([told, rows]), digest: world.digest.total() };
+  return { output: JSON.stringify([calls, rows]), digest: world.digest.total() };
 }
 
-const unaware = ({ identityIn: _, ...protocol }: Protocol): Protocol => protocol;
+const withoutFilter = ({ identityIn: _, ...protocol }: Protocol): Protocol => protocol;
 
-describe("echoes", () => {
-  it("that do not wake their node change nothing", () => {
+describe("the duplicate filter", () => {
+  it("changes neither observer calls, trace nor digest", () => {
     fc.assert(
-      fc.property(settings, (asked) => {
-        expect(shownBy(asked, protocolOf(asked))).toEqual(shownBy(asked, unaware(protocolOf(asked))));
+      fc.property(settings, (config) => {
+        expect(observe(config, protocolOf(config))).toEqual(observe(config, withoutFilter(protocolOf(config))));
       }),
       { numRuns: 15 },
     );
   });
 
-  it("are heeded again by nodes whose protocol changes", () => {
-    const [asked] = fc.sample(settings, { numRuns: 1, seed: 3 });
-    const flood: Settings = { ...asked, longestUs: 4_000_000, forward: { kind: "flood" } };
+  it("is reset when the protocol changes during a run", () => {
+    const [config] = fc.sample(settings, { numRuns: 1, seed: 3 });
+    const flood: Settings = { ...config, longestUs: 4_000_000, forward: { kind: "flood" } };
     const counter: Settings = { ...flood, forward: { kind: "counter", threshold: 2, backoff: 30_000 } };
-    const shown = (protocolFor: (of: Settings) => Protocol) =>
-      shownBy(flood, protocolFor(flood), [{ atUs: 4_500_000, protocol: protocolFor(counter) }]);
-    expect(shown(protocolOf)).toEqual(shown((of) => unaware(protocolOf(of))));
+    const output = (protocolFor: (of: Settings) => Protocol) =>
+      observe(flood, protocolFor(flood), [{ atUs: 4_500_000, protocol: protocolFor(counter) }]);
+    expect(output(protocolOf)).toEqual(output((of) => withoutFilter(protocolOf(of))));
   });
 
-  it("are frames that nodes are spared", () => {
-    let handed = 0;
+  it("cuts the number of onFrame calls in a flood to under a third", () => {
+    let callbacks = 0;
     const counting = (protocol: Protocol): Protocol => ({
       ...protocol,
       create: (host) => {
         const node = protocol.create(host);
         const { onFrame } = node;
         node.onFrame = (...frame) => {
-          handed++;
+          callbacks++;
           onFrame.apply(node, frame);
         };
         return node;
       },
     });
-    const handedBy = (protocol: Protocol): number => {
-      handed = 0;
+    const countCallbacks = (protocol: Protocol): number => {
+      callbacks = 0;
       new World(gossipWorld({ nodes: NODES, messages: MESSAGES, seed: "spared" }), counting(protocol)).run();
-      return handed;
+      return callbacks;
     };
-    const spared = handedBy(gossipProtocol("spared"));
-    expect(spared).toBeLessThan(handedBy(unaware(gossipProtocol("spared"))) / 3);
+    const filtered = countCallbacks(gossipProtocol("spared"));
+    expect(filtered).toBeLessThan(countCallbacks(withoutFilter(gossipProtocol("spared"))) / 3);
   });
 
-  it("would be told from new messages taken for copies", () => {
-    const [asked] = fc.sample(settings, { numRuns: 1, seed: 3 });
-    const flood: Settings = { ...asked, jitter: 0, forward: { kind: "flood" } };
+  it("the comparison detects new messages that are dropped as duplicates", () => {
+    const [config] = fc.sample(settings, { numRuns: 1, seed: 3 });
+    const flood: Settings = { ...config, jitter: 0, forward: { kind: "flood" } };
     const protocol = protocolOf(flood);
-    const deaf: Protocol = {
+    const overEager: Protocol = {
       ...protocol,
       identityIn: () => "all the same",
       create: (host) => {
@@ -136,10 +140,10 @@ describe("echoes", () => {
         return protocol.create(host);
       },
     };
-    expect(shownBy(flood, deaf).digest).not.toBe(shownBy(flood, protocol).digest);
+    expect(observe(flood, overEager).digest).not.toBe(observe(flood, protocol).digest);
   });
 
-  it("are told from all other messages, however many there are", () => {
+  it("does not confuse messages, however many there are", () => {
     const echoes = new DuplicateFilter(2, (datagram) => String(new DataView(datagram.buffer).getUint32(0)));
     const messageOf = (identity: number) => {
       const payload = new Uint8Array(4);
@@ -156,7 +160,7 @@ describe("echoes", () => {
       expect(echoes.isEcho(1, messageOf(identity))).toBe(true);
       expect(echoes.isEcho(0, messageOf(identity))).toBe(false);
     }
-    // Its number was given up meanwhile: the copy wakes the node, which knows it.
+    // Its id has been recycled, so the duplicate reaches the protocol, which detects it itself.
     expect(echoes.isEcho(0, messageOf(1))).toBe(false);
     echoes.heed(1);
     expect(echoes.isEcho(1, messageOf(9999))).toBe(false);

@@ -9,7 +9,7 @@ import { graphOf } from "../../support/laws/graph.ts";
 const ideal: LinkLoss = () => 0;
 const etx = (loss: LinkLoss, a: number, b: number) => 1 / ((1 - loss(a, b)) * (1 - loss(b, a)));
 
-/** Least (cost, hops) to a root by Bellman and Ford's rounds, an algorithm without any queue. */
+/** Reference: minimum (cost, hops) to a root, by Bellman–Ford. */
 function leastCosts(graph: Graph, roots: readonly number[], loss: LinkLoss): [number, number][] {
   const best = graph.neighbours.map((_, v): [number, number] => (roots.includes(v) ? [0, 0] : [Infinity, 0]));
   for (let round = 0; round < graph.order; round++) {
@@ -27,10 +27,10 @@ function leastCosts(graph: Graph, roots: readonly number[], loss: LinkLoss): [nu
 function checkTree(parents: Int32Array, graph: Graph, roots: readonly number[], loss: LinkLoss): void {
   const best = leastCosts(graph, roots, loss);
   for (let v = 0; v < graph.order; v++) {
-    const rightful = graph.neighbours[v].filter(
+    const optimal = graph.neighbours[v].filter(
       (u) => best[u][0] + etx(loss, v, u) === best[v][0] && best[u][1] + 1 === best[v][1] && best[v][0] < Infinity,
     );
-    const expected = roots.includes(v) ? -1 : (rightful[0] ?? -1);
+    const expected = roots.includes(v) ? -1 : (optimal[0] ?? -1);
     if (parents[v] !== expected) throw new Error(`vertex ${v} has parent ${parents[v]}, not ${expected}`);
   }
 }
@@ -60,8 +60,8 @@ describe("the ETX tree", () => {
     );
   });
 
-  it("leads around leaves", () => {
-    const passed = { leaves: 0, withoutAsking: 0 };
+  it("never routes through a leaf", () => {
+    const passed = { leaves: 0, withoutLeafFlags: 0 };
     fc.assert(
       fc.property(cases, fc.infiniteStream(fc.boolean()), ({ graph, roots, losses }, coins) => {
         const loss = lossOf(graph.order, losses);
@@ -71,18 +71,18 @@ describe("the ETX tree", () => {
         const isThrough = (parent) => isLeaf[parent] === 1;
         const tree = etxTree(graph, roots, loss, isLeaf);
         passed.leaves += tree.filter(isThrough).length;
-        passed.withoutAsking += etxTree(graph, roots, loss).filter(isThrough).length;
-        // The tree is that of a graph in which no link leads on from a leaf.
+        passed.withoutLeafFlags += etxTree(graph, roots, loss).filter(isThrough).length;
+        // The tree equals that of a graph without outgoing links at leaves.
         const others = { ...graph, neighbours: graph.neighbours.map((all, at) => (isLeaf[at] ? [] : all)) };
         expect([...tree]).toEqual([...etxTree(others, roots, loss)]);
       }),
       { numRuns: 200 },
     );
     expect(passed.leaves).toBe(0);
-    expect(passed.withoutAsking).toBeGreaterThan(0);
+    expect(passed.withoutLeafFlags).toBeGreaterThan(0);
   });
 
-  it("is not just any tree: the check catches one of fewest hops, and ties broken the other way", () => {
+  it("the check rejects a minimum-hop tree and wrong tie-breaking", () => {
     const detour = graphOf(3, [
       [0, 1],
       [1, 2],
@@ -100,7 +100,7 @@ describe("the ETX tree", () => {
   });
 
   it("counts both directions: ETX = 1/((1 − pf)(1 − pr))", () => {
-    // 0.1 there and 0.5 back costs 2.22; by way of 1, two hops of 1.08 each are cheaper.
+    // A loss of 0.1 forward and 0.5 in reverse costs 2.22; two hops of 1.08 each via node 1 are cheaper.
     const graph = graphOf(3, [
       [0, 1],
       [1, 2],
@@ -111,7 +111,7 @@ describe("the ETX tree", () => {
     expect([...etxTree(graph, [0], (a, b) => (a + b === 2 ? (a > b ? 0.1 : 0.48) : 0.04))]).toEqual([-1, 0, 0]);
   });
 
-  it("leaves out what cannot be reached, one-way links included", () => {
+  it("omits unreachable nodes, including those behind one-way links", () => {
     const graph = graphOf(5, [
       [0, 1],
       [1, 2],
@@ -122,7 +122,7 @@ describe("the ETX tree", () => {
     expect([...etxTree(graph, [], ideal)]).toEqual([-1, -1, -1, -1, -1]);
   });
 
-  it("refuses losses that are no probabilities and roots that are not there", () => {
+  it("rejects invalid loss probabilities and unknown roots", () => {
     const graph = graphOf(2, [[0, 1]]);
     expect(() => etxTree(graph, [0], () => Number.NaN)).toThrow(RangeError);
     expect(() => etxTree(graph, [0], () => 1.5)).toThrow(RangeError);
@@ -137,7 +137,7 @@ describe("the ETX tree", () => {
   });
 });
 
-describe("a leaf on a channel that fades", () => {
+describe("a leaf on a fading channel", () => {
   // Root 0, relay 1, leaf 2, and relay 3 behind relay 1. All links are perfect but the leaf's to the root.
   const graph = {
     order: 4,

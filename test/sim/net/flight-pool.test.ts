@@ -2,37 +2,37 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { FlightPool } from "../../../sim/net/instant-links.ts";
 
-/** Flights that set out and, by their places among those under way, end. */
-const course = fc.array(fc.record({ bytes: fc.integer({ min: 1, max: 3 }), ends: fc.array(fc.nat(20)) }), {
+/** Each step starts a frame, then ends the in-flight frames at the given indices. */
+const anySteps = fc.array(fc.record({ bytes: fc.integer({ min: 1, max: 3 }), ends: fc.array(fc.nat(20)) }), {
   minLength: 1,
   maxLength: 40,
 });
 
-it("gives buffers that no flight needs, and those of ended flights again", () => {
+it("hands out only free buffers, and reuses those of ended frames", () => {
   fc.assert(
-    fc.property(course, fc.integer({ min: 1, max: 3 }), (steps, references) => {
+    fc.property(anySteps, fc.integer({ min: 1, max: 3 }), (steps, references) => {
       const pool = new FlightPool();
-      const underWay: { flight: number; frame: Uint8Array }[] = [];
-      const rooms = [0, 1, 2, 3].map(() => new Set<Uint8Array>());
-      const most = [0, 0, 0, 0];
+      const inFlight: { flight: number; frame: Uint8Array }[] = [];
+      const buffersBySize = [0, 1, 2, 3].map(() => new Set<Uint8Array>());
+      const peak = [0, 0, 0, 0];
       for (const { bytes, ends } of steps) {
         const frame = pool.buffer(bytes);
         expect(frame).toHaveLength(bytes);
-        expect(underWay.some((other) => other.frame === frame)).toBe(false);
-        underWay.push({ flight: pool.allocate(7, frame, 3, references), frame });
-        rooms[bytes].add(frame);
-        most[bytes] = Math.max(most[bytes], underWay.filter((other) => other.frame.length === bytes).length);
+        expect(inFlight.some((other) => other.frame === frame)).toBe(false);
+        inFlight.push({ flight: pool.allocate(7, frame, 3, references), frame });
+        buffersBySize[bytes].add(frame);
+        peak[bytes] = Math.max(peak[bytes], inFlight.filter((other) => other.frame.length === bytes).length);
         for (const end of ends) {
-          const [ended] = underWay.splice(end % (underWay.length + 1), 1);
+          const [ended] = inFlight.splice(end % (inFlight.length + 1), 1);
           if (ended !== undefined) for (let i = 0; i < references; i++) pool.release(ended.flight);
         }
       }
-      expect(rooms.map((set) => set.size)).toEqual(most);
+      expect(buffersBySize.map((set) => set.size)).toEqual(peak);
     }),
   );
 });
 
-it("gives no buffer away in which somebody else's frame lies", () => {
+it("never hands out a buffer that it does not own", () => {
   const pool = new FlightPool();
   const theirs = new Uint8Array(5);
   pool.release(pool.allocate(1, theirs, 3, 1));

@@ -6,7 +6,7 @@ import { MAX_PAYLOAD_BYTES } from "../../../sim/radio/ieee802154/standard.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
-it("a datagram takes the frames that the network layer makes of it", () => {
+it("the predicted frame count of a datagram matches 6LoWPAN fragmentation", () => {
   const ports = { sourcePort: SERVICE_PORT, destinationPort: SERVICE_PORT };
   for (let bytes = 0; bytes <= 1200; bytes++) {
     const payload = new Uint8Array(bytes);

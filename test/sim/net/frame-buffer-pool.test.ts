@@ -1,4 +1,4 @@
-/** Frames lie where others lay that have arrived: nobody may look there afterwards, nor too early. */
+/** Frame buffers are reused, so none may be read before it is filled or after it is released. */
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
@@ -15,56 +15,56 @@ import { PLAIN, worldOf, worldRecipe } from "../../support/worlds.ts";
 const LIMIT = 60;
 const TRACE_ROWS = 20_000;
 const POISON = 0xee;
-/** Frames that came back since the test began to count. */
-let takenBack = 0;
+/** Buffers released since the counter was reset. */
+let released = 0;
 
-/** Spoils a frame and all that is remembered with it. */
-function spoil(frame: Uint8Array): void {
+/** Overwrites a frame and its cached packet. */
+function poisonFrame(frame: Uint8Array): void {
   frame.fill(POISON);
   const ports = { sourcePort: 0xf0b0, destinationPort: 0xf0b0 };
   cachePacket(frame, { kind: "udp", source: 0, destination: 0, hopLimit: 1, ...ports, payload: frame }, 0);
 }
 
-/** From now on buffers are spoilt as they are given and as they are free again; or, too early, as soon as anybody has heard its frame. */
+/** Poisons buffers on allocation and release; with `isTooEarly`, already after the first reception. */
 function poison(isTooEarly = false): void {
   const { give, takeBack } = FrameBufferPool.prototype;
   vi.spyOn(FrameBufferPool.prototype, "give").mockImplementation(function (this: FrameBufferPool, bytes) {
     const given = give.call(this, bytes);
-    spoil(given);
+    poisonFrame(given);
     return given;
   });
   vi.spyOn(FrameBufferPool.prototype, "takeBack").mockImplementation(function (this: FrameBufferPool, frame) {
-    spoil(frame);
+    poisonFrame(frame);
     takeBack.call(this, frame);
-    takenBack++;
+    released++;
   });
   const { release } = FlightPool.prototype;
   vi.spyOn(FlightPool.prototype, "release").mockImplementation(function (this: FlightPool, flight) {
     const frame = this.frameOf(flight);
     release.call(this, flight);
-    if (isTooEarly) spoil(frame);
+    if (isTooEarly) poisonFrame(frame);
   });
 }
 
-/** All that a run shows: frames byte by byte, and its trace. */
-function shownBy(spec: WorldSpec, protocol: Protocol): string {
+/** A run's digest, observer calls (with frame bytes) and trace. */
+function observe(spec: WorldSpec, protocol: Protocol): string {
   const trace = new Trace(TRACE_ROWS);
-  const told: unknown[] = [];
+  const calls: unknown[] = [];
   const observer: Observer = {
     frameOnAir: (node, startUs, airtimeUs, bytes, to, frame) =>
-      told.push([node, startUs, airtimeUs, bytes, to, ...frame]),
-    frameOutcome: (...words) => told.push(words),
-    delivered: (...words) => told.push(words),
-    noted: (...words) => told.push(words),
+      calls.push([node, startUs, airtimeUs, bytes, to, ...frame]),
+    frameOutcome: (...args) => calls.push(args),
+    delivered: (...args) => calls.push(args),
+    noted: (...args) => calls.push(args),
   };
   const world = new World({ ...spec, trace }, protocol, [observer]);
   world.run();
   const rows = Array.from({ length: trace.length }, (_, row) => trace.row(row));
-  return JSON.stringify([world.digest.total(), told, rows]);
+  return JSON.stringify([world.digest.total(), calls, rows]);
 }
 
-/** Every node sends its name to the gateway over a stream, and the gateway answers with what came. */
-const talker = toyProtocol((host) => {
+/** Every node sends its name to the gateway over a stream, and the gateway echoes it. */
+const echoProtocol = toyProtocol((host) => {
   const isGateway = host.nextHopToGateway() === undefined;
   return {
     start() {
@@ -94,32 +94,37 @@ const timed = fc
   .tuple(worldRecipe, fc.constantFrom(20_000, 250_000))
   .map(([recipe, bitRate]) => ({ ...recipe, bitRate }));
 
-describe("buffers for frames", () => {
+describe("pooled frame buffers", () => {
   it.each([
     ["over instant links", instant],
-    ["over links on which frames take time", timed],
-  ])("%s is looked at by nobody before a frame lies there or after it has arrived everywhere", (_where, kinds) => {
+    ["over links with a finite bit rate", timed],
+  ])("are not read before they are filled or after the last reception, %s", (_where, kinds) => {
     let all = 0;
     fc.assert(
-      fc.property(kinds, fc.boolean(), fc.constantFrom(flooder(LIMIT), talker), (recipe, unconnected, protocol) => {
-        const spec = worldOf(recipe, unconnected);
-        const clean = shownBy(spec, protocol);
-        poison();
-        takenBack = 0;
-        const poisoned = shownBy(spec, protocol);
-        vi.restoreAllMocks();
-        expect(poisoned).toBe(clean);
-        all += takenBack;
-      }),
+      fc.property(
+        kinds,
+        fc.boolean(),
+        fc.constantFrom(flooder(LIMIT), echoProtocol),
+        (recipe, unconnected, protocol) => {
+          const spec = worldOf(recipe, unconnected);
+          const clean = observe(spec, protocol);
+          poison();
+          released = 0;
+          const poisoned = observe(spec, protocol);
+          vi.restoreAllMocks();
+          expect(poisoned).toBe(clean);
+          all += released;
+        },
+      ),
       { numRuns: 60 },
     );
     expect(all).toBeGreaterThan(1000);
   });
 
-  it("is not where bytes of streams lie: who is handed them may keep them", () => {
+  it("are not used for stream data, which the receiver may keep", () => {
     let kept: { readonly bytes: Uint8Array; readonly copy: Uint8Array }[] = [];
     const keeper = toyProtocol((host) => ({
-      ...talker.create(host),
+      ...echoProtocol.create(host),
       onStreamData: (_stream, bytes) => kept.push({ bytes, copy: bytes.slice() }),
     }));
     let chunks = 0;
@@ -137,10 +142,10 @@ describe("buffers for frames", () => {
     expect(chunks).toBeGreaterThan(20);
   });
 
-  it.each([Number.POSITIVE_INFINITY, 250_000])("is all free again in the end, at %f bit/s", (bitRate) => {
+  it.each([Number.POSITIVE_INFINITY, 250_000])("are all released by the end of a run, at %f bit/s", (bitRate) => {
     const give = vi.spyOn(FrameBufferPool.prototype, "give");
     const takeBack = vi.spyOn(FrameBufferPool.prototype, "takeBack");
-    // A ring: whoever passes a frame on has somebody to pass it on to.
+    // A ring, so that every forwarding node has a next neighbour.
     const recipe = { ...PLAIN, nodes: 5, chords: [[0, 4]] as const, samples: 20, bitRate, queueFrames: 99 };
     for (const shared of [true, false]) {
       new World(worldOf({ ...recipe, shared }), flooder(LIMIT)).run();
@@ -149,7 +154,7 @@ describe("buffers for frames", () => {
     }
   });
 
-  it("would be told from buffers that are taken back while receivers are still to come", () => {
+  it("the poisoning detects a buffer that is released before its last reception", () => {
     const spec = worldOf({
       ...PLAIN,
       nodes: 5,
@@ -162,12 +167,12 @@ describe("buffers for frames", () => {
       latencyUs: [1000, 9000],
     });
     poison(true);
-    // What the second receiver hears is no message of the toy's any more.
-    expect(() => shownBy(spec, flooder(LIMIT))).toThrow(SyntaxError);
+    // The second receiver gets poisoned bytes, which the toy protocol cannot parse.
+    expect(() => observe(spec, flooder(LIMIT))).toThrow(SyntaxError);
   });
 
-  /** A frame that nobody hears is gone at once: the next of that instant is another frame all the same. */
-  it.each([0, 2])("of a frame that nobody hears holds no other at that instant, with %i retries", (retries) => {
+  /** A frame without receivers is released at once, but the next frame at that time must still count as a new one. */
+  it.each([0, 2])("give distinct digests for simultaneous frames without receivers, with %i retries", (retries) => {
     const spec = worldOf({ ...PLAIN, shared: true, retries }, true);
     const lonely = (second: number) =>
       toyProtocol((host) => ({

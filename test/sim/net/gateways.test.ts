@@ -1,4 +1,4 @@
-/** Several gateways in one world: each serves its own network, and short addresses are each network's own. */
+/** Several gateways: each serves its own network, and short addresses are local to that network. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
@@ -12,7 +12,7 @@ import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 
 const S = 1_000_000;
 
-/** Makes some nodes gateways, and gives the run time for everything to be repeated. */
+/** Turns some nodes into gateways, and extends the run to allow for retransmissions. */
 function withGateways(spec: WorldSpec, gateways: readonly number[]): WorldSpec {
   const nodes = spec.nodes.map((node, index) =>
     gateways.includes(index) ? { ...node, isGateway: true, battery: undefined, sensor: undefined } : node,
@@ -20,7 +20,7 @@ function withGateways(spec: WorldSpec, gateways: readonly number[]): WorldSpec {
   return { ...spec, nodes, durationUs: spec.durationUs + 1800 * S };
 }
 
-/** What each gateway should have, from the routes alone, and what it has. */
+/** The messages that each gateway should receive according to the routes, and those that it received. */
 function compare(spec: WorldSpec, gateways: readonly number[], tally: Tally) {
   const { graph, meanLoss } = createMedium(spec.medium).reachability();
   const routes = new Routes(graph, gateways, meanLoss);
@@ -30,7 +30,7 @@ function compare(spec: WorldSpec, gateways: readonly number[], tally: Tally) {
 }
 
 describe("several gateways", () => {
-  it("each get every sample of their own network over lossy links, exactly once, and nobody else's", () => {
+  it("each receive exactly the samples of their own network, once, over lossy links", () => {
     const recipe = fc.record({
       seed: fc.string({ maxLength: 4 }),
       nodes: fc.integer({ min: 3, max: 7 }),
@@ -52,12 +52,12 @@ describe("several gateways", () => {
     );
   });
 
-  it("do so by radio as well, where one hears the other's nodes", () => {
+  it("each receive their own samples over radio, also with nodes of the other network in range", () => {
     fc.assert(
       fc.property(radioRecipe, (recipe) => {
         fc.pre(recipe.positions.length >= 2);
         const gateways = [0, 1];
-        // Leaves were chosen for one gateway's tree: none here.
+        // No sleepy leaves, because they were chosen for a single gateway's tree.
         const radio = { ...recipe, sleepyLeaves: false, capacityC: 7200, periodUs: 5 * S, queueFrames: 8 };
         const spec = withGateways(radioWorldOf(radio), gateways);
         const { tally } = tallied(spec, mqtt({ qos: 1, keepAlive: 60 * S }));
@@ -67,7 +67,7 @@ describe("several gateways", () => {
     );
   });
 
-  it("would be told apart from a world in which everything went to one of them", () => {
+  it("the comparison detects all samples arriving at one gateway", () => {
     const gateways = [0, 3];
     const spec = withGateways(worldOf({ ...PLAIN, nodes: 4, samples: 3 }), gateways);
     const { tally } = tallied(spec, mqtt({ qos: 1 }));

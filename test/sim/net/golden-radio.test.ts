@@ -1,4 +1,4 @@
-/** Every frame of one exchange over three hops of radio, and of events that need one frame or two, derived by hand. */
+/** Hand-derived frame sequences: an MQTT exchange over three radio hops, and events of one or two frames. */
 import { describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
@@ -12,7 +12,7 @@ import { letters } from "./tcp/support.ts";
 
 /**
  * Node-3 is three hops from the gateway. With 46.68 dB at 1 m and exponent 3, 40 m lose 94.7 dB and 80 m 103.8 dB: at
- * 0 dBm and a sensitivity of −100 dBm neighbours hear each other and nobody else.
+ * 0 dBm and a sensitivity of −100 dBm only adjacent nodes are in range.
  */
 const LINE = (nodes: number, protocol: string, duration = "9 s") => `title: A line of radios
 seed: golden
@@ -27,27 +27,27 @@ protocols:
   ${protocol}
 `;
 
-/** Only node-`last` and the gateway speak; the others relay below the protocol, at the network layer. */
+/** Only the node `last` and the gateway run the protocol; the others forward at the network layer. */
 function onlyFrom(protocol: Protocol, last: string): Protocol {
-  const nobody = toyProtocol(() => ({}));
+  const idle = toyProtocol(() => ({}));
   const create: Protocol["create"] = (host) =>
-    host.isGateway || host.name === last ? protocol.create(host) : nobody.create(host);
+    host.isGateway || host.name === last ? protocol.create(host) : idle.create(host);
   return { ...protocol, create };
 }
 
-interface Heard {
+interface SentFrame {
   readonly from: string;
   readonly to: string;
   readonly bytes: number;
   readonly frame: Uint8Array;
 }
 
-function framesOf(text: string, speaker?: string): { frames: Heard[]; delivered: string[] } {
+function framesOf(text: string, source?: string): { frames: SentFrame[]; delivered: string[] } {
   const { world: spec, protocols } = build(scenarioOf(text), () => "");
-  const frames: Heard[] = [];
+  const frames: SentFrame[] = [];
   const delivered: string[] = [];
   const name = (node: number) => (node < 0 ? "all" : spec.nodes[node].name);
-  const protocol = speaker === undefined ? protocols[0].protocol : onlyFrom(protocols[0].protocol, speaker);
+  const protocol = source === undefined ? protocols[0].protocol : onlyFrom(protocols[0].protocol, source);
   new World(spec, protocol, [
     {
       frameOnAir: (node, _startUs, airtimeUs, bytes, to, frame) => {
@@ -60,8 +60,8 @@ function framesOf(text: string, speaker?: string): { frames: Heard[]; delivered:
   return { frames, delivered };
 }
 
-/** What a frame of a TCP connection is: an acknowledgement of the MAC, or a segment with its flags and its data. */
-function label({ frame }: Heard): string {
+/** Labels a frame of a TCP connection: a MAC acknowledgement, or a segment's flags and payload length. */
+function label({ frame }: SentFrame): string {
   if (frame.length === 0) return "mac-ack";
   const packet = decompressWithoutAddresses(frame);
   if (packet.kind !== "tcp") return "udp";
@@ -72,7 +72,7 @@ function label({ frame }: Heard): string {
 const MAC_ACK = 6 + 5; // PHY 6; frame control 2, sequence number 1, check sequence 2
 const FRAME = 6 + 9 + 2; // PHY, MAC header, check sequence
 /**
- * IPHC 2, next header 1, and 2 for each end of the way that is not an end of the hop; the hop limit of 64 is elided, 63 and 62
+ * IPHC 2, next header 1, and 2 for each address that the MAC header does not imply; the hop limit of 64 is elided, 63 and 62
  * are not.
  */
 const IPV6_OF_HOP = [3 + 2, 3 + 4 + 1, 3 + 2 + 1];
@@ -81,8 +81,8 @@ const TCP = 20;
 const UP = ["node-3", "node-2", "node-1", "gateway"];
 const DOWN = [...UP].reverse();
 
-/** A segment on its way: three frames, each acknowledged before the next. */
-function journey(path: readonly string[], what: string, segmentBytes: number): [string, string, number, string][] {
+/** The frames of a segment along a path: one per hop, each acknowledged before the next. */
+function framesAlong(path: readonly string[], what: string, segmentBytes: number): [string, string, number, string][] {
   return path.slice(1).flatMap((to, hop): [string, string, number, string][] => [
     [path[hop], to, FRAME + IPV6_OF_HOP[hop] + segmentBytes, what],
     [to, path[hop], MAC_ACK, "mac-ack"],
@@ -95,22 +95,22 @@ const PUBLISH = 2 + (2 + 14) + 2 + 10; // fixed header; "sensors/node-3" with it
 const PUBACK = 4;
 
 const HANDSHAKE = [
-  ...journey(UP, "S 0", TCP + 4), // SYN announces the segment size: 4 bytes more
-  ...journey(DOWN, "SA 0", TCP + 4),
-  ...journey(UP, "PA 20", TCP + CONNECT),
-  ...journey(DOWN, "PA 4", TCP + CONNACK),
+  ...framesAlong(UP, "S 0", TCP + 4), // SYN announces the segment size: 4 bytes more
+  ...framesAlong(DOWN, "SA 0", TCP + 4),
+  ...framesAlong(UP, "PA 20", TCP + CONNECT),
+  ...framesAlong(DOWN, "PA 4", TCP + CONNACK),
 ];
 const REPORT = [
-  ...journey(UP, "PA 30", TCP + PUBLISH),
-  ...journey(DOWN, "PA 4", TCP + PUBACK),
-  ...journey(UP, "A 0", TCP),
+  ...framesAlong(UP, "PA 30", TCP + PUBLISH),
+  ...framesAlong(DOWN, "PA 4", TCP + PUBACK),
+  ...framesAlong(UP, "A 0", TCP),
 ];
 
 describe("one CONNECT and one PUBLISH of QoS 1 over three hops of radio", () => {
   const mqtt = "mqtt: { qos: 1, payload: binary }";
   const traceOf = (text: string) => {
     const { frames, delivered } = framesOf(text, "node-3");
-    return { trace: frames.map((heard) => [heard.from, heard.to, heard.bytes, label(heard)]), delivered };
+    return { trace: frames.map((sent) => [sent.from, sent.to, sent.bytes, label(sent)]), delivered };
   };
 
   it("puts exactly these 42 frames on the air", () => {
@@ -128,19 +128,19 @@ describe("one CONNECT and one PUBLISH of QoS 1 over three hops of radio", () => 
     expect(delivered).toHaveLength(2);
   });
 
-  it("needs no acknowledgement of the application with QoS 0: the gateway's is TCP's alone", () => {
+  it("has only a TCP acknowledgement and no PUBACK with QoS 0", () => {
     const { trace } = traceOf(LINE(3, "mqtt: { qos: 0, payload: binary }"));
     expect(trace).toEqual([
       ...HANDSHAKE,
-      ...journey(UP, "PA 28", TCP + PUBLISH - 2), // no packet identifier
-      ...journey(DOWN, "A 0", TCP),
+      ...framesAlong(UP, "PA 28", TCP + PUBLISH - 2), // no packet identifier
+      ...framesAlong(DOWN, "A 0", TCP),
     ]);
   });
 });
 
 /**
  * An event of 384 components: name 2 + 6, time 1 + 6 (ms of this decade need 41 bits), vector 2 + its bytes (96 of four
- * trits, or ⌈384 / 5⌉ = 77 of five), dimensions 1 + 2, hops to go 1 + 1.
+ * trits, or ⌈384 / 5⌉ = 77 of five), dimensions 1 + 2, TTL 1 + 1.
  */
 const eventBytes = (vector: number) => 8 + 7 + 2 + vector + 3 + 2;
 const UDP_UNICAST = 6; // IPHC 2, NHC 1, ports 1, checksum 2; the addresses are those of the MAC header
@@ -153,7 +153,7 @@ describe("a Resonance event", () => {
       .frames.filter(({ frame }) => frame.length > 0)
       .map(({ bytes }) => bytes);
 
-  it("fits one frame as trit5, to one neighbour and to all", () => {
+  it("fits one frame as trit5, unicast or broadcast", () => {
     expect([eventBytes(77), eventBytes(77) + UDP_UNICAST]).toEqual([99, 105]);
     expect(sizes(LINE(1, "resonance: { threshold: 0.15, vector: trit5, route: tree }"))).toEqual([17 + 105]);
     expect(sizes(LINE(1, "resonance: { threshold: 0.15, vector: trit5, route: flood }"))[0]).toBe(17 + 106);
@@ -168,7 +168,7 @@ describe("a Resonance event", () => {
     const { frames, delivered } = framesOf(LINE(1, "resonance: { threshold: 0.15, vector: ternary2, route: tree }"));
     const data = frames.filter(({ frame }) => frame.length > 0);
     expect(data.map(({ bytes }) => bytes)).toEqual([17 + 4 + 6 + 104, 17 + 5 + 14]);
-    // Both name the uncompressed packet of 40 + 8 + 118 bytes; the second begins (40 + 8 + 104) / 8 units into it.
+    // Both give the uncompressed size of 40 + 8 + 118 bytes; the second has the offset (40 + 8 + 104) / 8.
     const heads = data.map(({ frame }) => parseFragment(frame)!);
     expect(heads.map(({ size, offset }) => [size, offset])).toEqual([
       [166, 0],
@@ -178,7 +178,7 @@ describe("a Resonance event", () => {
     expect(delivered).toEqual(["node-1 at gateway"]);
   });
 
-  it("takes two frames to all as well, unacknowledged", () => {
+  it("takes two unacknowledged frames as a ternary2 broadcast", () => {
     expect(eventBytes(96) + UDP_TO_ALL).toBe(125);
     const { frames } = framesOf(LINE(1, "resonance: { threshold: 0.15, vector: ternary2, route: flood }"));
     expect(frames.slice(0, 2).map(({ bytes, to }) => [bytes, to])).toEqual([
@@ -187,7 +187,7 @@ describe("a Resonance event", () => {
     ]);
   });
 
-  it("of four bytes a component exceeds the IPv6 MTU: it is dropped and noted, and the run goes on", () => {
+  it("exceeds the IPv6 MTU as float32, and is dropped and counted without stopping the run", () => {
     const text = LINE(1, "resonance: { threshold: 0.15, vector: float32, route: tree }");
     const { frames } = framesOf(text);
     expect(frames).toEqual([]);

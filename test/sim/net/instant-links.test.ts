@@ -23,9 +23,9 @@ const SQUARE = [
   [0, 2],
 ];
 
-type Act = { readonly atUs: number; readonly node: number; readonly what: "send" | "broadcast" | "down" };
+type Action = { readonly atUs: number; readonly node: number; readonly what: "send" | "broadcast" | "down" };
 
-const act: fc.Arbitrary<Act> = fc.record({
+const action: fc.Arbitrary<Action> = fc.record({
   atUs: fc.nat(5000),
   node: fc.nat(NODES - 1),
   what: fc.constantFrom("send", "broadcast", "broadcast", "down"),
@@ -44,100 +44,106 @@ const medium: fc.Arbitrary<LinkMediumSpec> = fc.record({
   transmitPowerDbm: fc.constant(0),
 });
 
-/** Everything that a carrier tells of some acts, apart from when a send is over. */
-function toldBy(
+/** All listener calls of a link layer for these actions, except `sendEnded`. */
+function listenerCalls(
   Kind: new (spec: LinkMediumSpec, parts: LinkLayerParts) => LinkLayer,
   spec: LinkMediumSpec,
-  acts: Act[],
+  actions: Action[],
 ) {
-  const told: unknown[] = [];
+  const calls: unknown[] = [];
   const kernel = new Kernel();
   const boards = Array.from({ length: NODES }, () => boardCatalogue.nrf52840);
   const processors = boards.map((board) => selectProcessor({ operations: 0, bytes: 0 }, { board }));
   const currents = boards.map(({ sleepA, radios }) => ({ ...radios.ieee802154, sleepA }));
   const ledger = new EnergyLedger(currents, processors, 0, () => 0);
   const nodeKeys = new RngKeyArray(NODES, (node) => deriveKey(streamKey("links", "node"), `node-${node}`));
-  const carrier = new Kind(spec, {
+  const linkLayer = new Kind(spec, {
     kernel,
     ledger,
     seed: "links",
     nodeKeys,
     echoes: new DuplicateFilter(NODES, () => undefined),
     listener: {
-      echoArrived: () => told.push("echo"),
-      frameArrived: (node, frame, from) => told.push(["arrived", kernel.nowUs, node, [...frame], from]),
-      frameOutcome: (node, from, outcome) => told.push(["outcome", kernel.nowUs, node, from, outcome]),
-      frameOutcomes: () => told.push("outcomes"),
+      echoArrived: () => calls.push("echo"),
+      frameArrived: (node, frame, from) => calls.push(["arrived", kernel.nowUs, node, [...frame], from]),
+      frameOutcome: (node, from, outcome) => calls.push(["outcome", kernel.nowUs, node, from, outcome]),
+      frameOutcomes: () => calls.push("outcomes"),
       frameOnAir: (node, airtimeUs, bytes, to, frame) =>
-        told.push(["on air", kernel.nowUs, node, airtimeUs, bytes, to, frame[0]]),
-      copiesOnAir: () => told.push("copies"),
+        calls.push(["on air", kernel.nowUs, node, airtimeUs, bytes, to, frame[0]]),
+      copiesOnAir: () => calls.push("copies"),
       sendEnded: () => {},
-      beforeLoadChange: () => told.push("load"),
-      afterLoadChange: () => told.push("load"),
+      beforeLoadChange: () => calls.push("load"),
+      afterLoadChange: () => calls.push("load"),
     },
   });
-  const actKind = kernel.register("act", (node, index) => {
-    const { what } = acts[index];
+  const actionKind = kernel.register("act", (node, index) => {
+    const { what } = actions[index];
     if (!ledger.isUp(node)) return;
-    const frame = carrier.buffer(1 + (index % 2)).fill(index);
-    if (what === "send") carrier.send(node, SQUARE[node][0], frame, 0);
-    else if (what === "broadcast") carrier.broadcast(node, frame, 0, SQUARE[node][1]);
+    const frame = linkLayer.buffer(1 + (index % 2)).fill(index);
+    if (what === "send") linkLayer.send(node, SQUARE[node][0], frame, 0);
+    else if (what === "broadcast") linkLayer.broadcast(node, frame, 0, SQUARE[node][1]);
     else {
-      carrier.nodeDown(node);
+      linkLayer.nodeDown(node);
       ledger.powerDown(node, kernel.nowUs);
     }
   });
   for (let node = 0; node < NODES; node++) {
     ledger.powerUp(node, 0);
-    carrier.nodeUp(node);
+    linkLayer.nodeUp(node);
   }
-  acts.forEach(({ atUs, node }, index) => {
-    kernel.schedule(atUs, node, actKind, index);
+  actions.forEach(({ atUs, node }, index) => {
+    kernel.schedule(atUs, node, actionKind, index);
   });
   kernel.runUntil(20_000);
-  return told;
+  return calls;
 }
 
-describe("links that take no time", () => {
-  it("do what links with queues do", () => {
+describe("InstantLinks", () => {
+  it("makes the same listener calls as QueuedLinks", () => {
     fc.assert(
-      fc.property(medium, fc.array(act, { maxLength: 20 }), (spec, acts) => {
+      fc.property(medium, fc.array(action, { maxLength: 20 }), (spec, actions) => {
         expect(linkMedium(spec).isInstant).toBe(true);
-        expect(toldBy(InstantLinks, spec, acts)).toEqual(toldBy(QueuedLinks, spec, acts));
+        expect(listenerCalls(InstantLinks, spec, actions)).toEqual(listenerCalls(QueuedLinks, spec, actions));
       }),
     );
   });
 
-  it("would be told from links that lose other frames", () => {
+  it("the comparison detects a different loss rate", () => {
     const spec = { ...fc.sample(medium, { numRuns: 1, seed: 1 })[0], shared: false, latencyUs: [1, 3000] as const };
-    const acts = Array.from({ length: 20 }, (_, i): Act => ({ atUs: i * 100, node: i % NODES, what: "broadcast" }));
-    const some = toldBy(InstantLinks, { ...spec, loss: createBernoulli(0.4) }, acts);
-    expect(some).not.toEqual(toldBy(QueuedLinks, { ...spec, loss: createBernoulli(0.5) }, acts));
+    const actions = Array.from(
+      { length: 20 },
+      (_, i): Action => ({ atUs: i * 100, node: i % NODES, what: "broadcast" }),
+    );
+    const some = listenerCalls(InstantLinks, { ...spec, loss: createBernoulli(0.4) }, actions);
+    expect(some).not.toEqual(listenerCalls(QueuedLinks, { ...spec, loss: createBernoulli(0.5) }, actions));
   });
 
-  it("would be told from links that lay a frame where another still is", () => {
-    class Careless extends InstantLinks {
-      readonly #rooms = [new Uint8Array(1), new Uint8Array(2)];
+  it("the comparison detects reuse of a buffer that is still in flight", () => {
+    class SharesBuffers extends InstantLinks {
+      readonly #buffers = [new Uint8Array(1), new Uint8Array(2)];
       override buffer(bytes: number): Uint8Array {
-        return this.#rooms[bytes - 1];
+        return this.#buffers[bytes - 1];
       }
     }
     const [spec] = fc.sample(medium, { numRuns: 1, seed: 1 });
-    const acts = Array.from({ length: 20 }, (_, i): Act => ({ atUs: i * 100, node: i % NODES, what: "broadcast" }));
+    const actions = Array.from(
+      { length: 20 },
+      (_, i): Action => ({ atUs: i * 100, node: i % NODES, what: "broadcast" }),
+    );
     const slow = { ...spec, latencyUs: [700, 700] as const, loss: createBernoulli(0) };
-    expect(toldBy(Careless, slow, acts)).not.toEqual(toldBy(QueuedLinks, slow, acts));
+    expect(listenerCalls(SharesBuffers, slow, actions)).not.toEqual(listenerCalls(QueuedLinks, slow, actions));
   });
 
-  it("are no links with a bit rate or acknowledgements", () => {
+  it("is not used for links with a finite bit rate or retries", () => {
     const [spec] = fc.sample(medium, { numRuns: 1, seed: 1 });
     expect(linkMedium({ ...spec, bitRate: 250_000 }).isInstant).toBe(false);
     expect(linkMedium({ ...spec, retries: 1 }).isInstant).toBe(false);
   });
 
-  it.each([InstantLinks, QueuedLinks])("refuse a frame to someone out of reach", (Kind) => {
+  it.each([InstantLinks, QueuedLinks])("rejects a frame to a node that is not a neighbour (%#)", (Kind) => {
     const [spec] = fc.sample(medium, { numRuns: 1, seed: 1 });
     const { order } = spec.graph;
     const apart = { ...spec, graph: { order, neighbours: [[3], [2], [1], [0]] } };
-    expect(() => toldBy(Kind, apart, [{ atUs: 0, node: 0, what: "send" }])).toThrow(RangeError);
+    expect(() => listenerCalls(Kind, apart, [{ atUs: 0, node: 0, what: "send" }])).toThrow(RangeError);
   });
 });

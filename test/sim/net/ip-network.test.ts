@@ -1,4 +1,4 @@
-/** The network layer above a carrier that a test holds in its hands. */
+/** The network layer over a fake link layer that the test controls. */
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
@@ -12,10 +12,10 @@ import { graphOf } from "../../support/laws/graph.ts";
 const FRAME_BYTES = 116;
 const HOP_US = 1000;
 
-/** Whether a frame arrives, by its place among all that were sent. */
-type Fate = (ordinal: number) => boolean;
+/** Whether a frame is delivered, by its index among all frames sent. */
+type DeliveryRule = (ordinal: number) => boolean;
 
-/** A line of nodes, node 0 the gateway, whose frames take a millisecond and arrive unless the test takes them. */
+/** A line of nodes with node 0 as the gateway. Each hop takes 1 ms, and the test decides which frames are lost. */
 class Line {
   readonly kernel: Kernel;
   readonly net: IpNetwork;
@@ -28,7 +28,7 @@ class Line {
   tooLong = 0;
   private readonly frames: Uint8Array[] = [];
 
-  constructor(nodes: number, fate: Fate = () => true) {
+  constructor(nodes: number, isDelivered: DeliveryRule = () => true) {
     const edges = Array.from({ length: nodes - 1 }, (_, i): [number, number] => [i, i + 1]);
     const graph = graphOf(nodes, edges);
     this.kernel = new Kernel();
@@ -41,13 +41,13 @@ class Line {
     const put = (node: number, to: number, frame: Uint8Array, token: number) => {
       const ordinal = this.onAir.push({ node, to, frame }) - 1;
       this.frames.push(frame);
-      const isLost = !fate(ordinal);
+      const isLost = !isDelivered(ordinal);
       for (const other of to < 0 ? graph.neighbours[node] : [to]) {
         if (!isLost) this.kernel.schedule(this.kernel.nowUs + HOP_US, other, arrival, node, ordinal);
       }
       this.kernel.schedule(this.kernel.nowUs + HOP_US, node, ending, token, isLost ? 1 : 0);
     };
-    const carrier: LinkLayer = {
+    const linkLayer: LinkLayer = {
       sharedMedium: true,
       mtuBytes: FRAME_BYTES,
       isInstant: false,
@@ -61,7 +61,7 @@ class Line {
     };
     this.net = new IpNetwork({
       kernel: this.kernel,
-      linkLayer: carrier,
+      linkLayer,
       routes: new Routes(graph, [0], () => 0),
       isGateway: (node) => node === 0,
       segmentSizes: { longest: 1220, framed: 88 },
@@ -86,7 +86,7 @@ const EVENT = Uint8Array.from({ length: 118 }, (_, i) => i);
 const run = (line: Line, seconds = 60) => line.kernel.runUntil(line.kernel.nowUs + seconds * 1e6);
 
 describe("a datagram of two fragments", () => {
-  it("arrives once both have", () => {
+  it("is delivered once both fragments arrive", () => {
     const line = new Line(2);
     line.net.send(1, 0, EVENT, 7);
     run(line);
@@ -95,7 +95,7 @@ describe("a datagram of two fragments", () => {
     expect(line.outcomes).toEqual([[7, "acknowledged"]]);
   });
 
-  it.each([0, 1])("is lost with its fragment %i, and its sender is told so once", (lost) => {
+  it.each([0, 1])("is lost if fragment %i is, and the loss is reported to the sender once", (lost) => {
     const line = new Line(2, (ordinal) => ordinal !== lost);
     line.net.send(1, 0, EVENT, 7);
     run(line);
@@ -114,7 +114,7 @@ describe("a datagram of two fragments", () => {
     expect(line.received).toEqual(["0: 118 bytes, 0…117"]);
   });
 
-  it("reaches every neighbour when it is for all", () => {
+  it("reaches every neighbour as a broadcast", () => {
     const line = new Line(3);
     line.net.broadcast(1, EVENT, 3, undefined);
     run(line);
@@ -122,7 +122,7 @@ describe("a datagram of two fragments", () => {
     expect(line.received.sort()).toEqual(["0: 118 bytes, 0…117", "2: 118 bytes, 0…117"]);
   });
 
-  it("is forgotten with its sender", () => {
+  it("has no send outcome if its sender goes down", () => {
     const line = new Line(2);
     line.net.send(1, 0, EVENT, 7);
     line.net.nodeDown(1);
@@ -130,7 +130,7 @@ describe("a datagram of two fragments", () => {
     expect(line.outcomes).toEqual([]);
   });
 
-  it("is lost with a receiver that dies between its fragments", () => {
+  it("is lost if the receiver goes down between its fragments", () => {
     for (const dies of [false, true]) {
       const line = new Line(2, (ordinal) => ordinal !== 1);
       line.net.send(1, 0, EVENT, 7);
@@ -143,7 +143,7 @@ describe("a datagram of two fragments", () => {
 });
 
 describe("a datagram as long as the MTU", () => {
-  it("goes, and one byte more is dropped, which its sender is told and the record notes", () => {
+  it("is delivered; one byte more is dropped, reported to the sender and counted", () => {
     const line = new Line(2);
     const longest = 1280 - 40 - 8; // IPv6 and UDP headers
     line.net.send(1, 0, new Uint8Array(longest), 1);
@@ -172,13 +172,13 @@ describe("a stream over many hops", () => {
     return line;
   };
 
-  it("counts the hop limit down once a relay, and says it in one byte", () => {
+  it("has its hop limit decremented at each relay, and then carried inline in one byte", () => {
     const line = hops(4);
     const [first, second, third] = line.onAir.map(({ node, to, frame }) => {
       const { source, destination, hopLimit } = decompress(frame, node + 1, to + 1);
       return [frame.length, source, destination, hopLimit];
     });
-    // 24 of TCP; an end of the way takes 2 bytes where it is no end of the hop.
+    // 24 bytes of TCP; an address takes 2 bytes unless the MAC header implies it.
     expect([first, second, third]).toEqual([
       [24 + 3 + 2, 4, 1, 64],
       [24 + 3 + 4 + 1, 4, 1, 63],
@@ -207,7 +207,7 @@ describe("a stream over many hops", () => {
     expect(line.kernel.pending).toBe(0);
   });
 
-  it("is refused by a node that is no gateway, though it has streams of its own", () => {
+  it("is refused by a node that is not a gateway, even if that node has streams of its own", () => {
     const line = new Line(3);
     line.net.openStream(1, 1882);
     line.net.openStream(2, 1883); // from now on gateways serve 1883
@@ -228,13 +228,19 @@ describe("a stream over many hops", () => {
   });
 });
 
-describe("what is no packet", () => {
-  it("is noted and goes nowhere", () => {
+describe("a malformed or unroutable packet", () => {
+  it("is counted and dropped", () => {
     const line = new Line(2);
     line.net.frameArrived(0, Uint8Array.of(), 1);
     line.net.frameArrived(0, Uint8Array.of(0xff, 1, 2), 1);
-    const toNobody = { kind: "tcp", source: 2, destination: 99, hopLimit: 64, payload: new Uint8Array(20) } as const;
-    line.net.frameArrived(0, compress(toNobody), 1);
+    const toUnknownAddress = {
+      kind: "tcp",
+      source: 2,
+      destination: 99,
+      hopLimit: 64,
+      payload: new Uint8Array(20),
+    } as const;
+    line.net.frameArrived(0, compress(toUnknownAddress), 1);
     run(line);
     expect(line.malformed).toBe(3);
     expect([line.received, line.onAir]).toEqual([[], []]);

@@ -16,7 +16,7 @@ const LPL: ListeningSpec = {
   clockTolerancePpm: 20,
 };
 
-/** Three nodes in a line, of which neighbours hear each other so far above noise. */
+/** Neighbour lists of three nodes in a line, with the given SNR between adjacent nodes. */
 function neighbours(listening: readonly ListeningSpec[], ccaAboveNoiseDb: number, snrDb = 4): readonly number[][] {
   const rows = buildRows({
     nodes: 3,
@@ -44,18 +44,18 @@ function neighbours(listening: readonly ListeningSpec[], ccaAboveNoiseDb: number
 }
 
 describe("a radio link", () => {
-  it("is of use where the longest frame mostly arrives", () => {
+  it("is usable if a maximum-length frame is usually received", () => {
     expect(neighbours([ON, ON, ON], 5.4)).toEqual([[1], [0, 2], [1]]);
     expect(neighbours([ON, ON, ON], 5.4, -2)).toEqual([[], [], []]);
   });
 
-  it("to one that samples, only where its check sees the signal", () => {
+  it("to an LPL node is usable only if the signal reaches the CCA threshold", () => {
     expect(neighbours([ON, ON, LPL], 5.4)).toEqual([[1], [0], []]);
     expect(neighbours([ON, LPL, ON], 5.4)).toEqual([[], [], []]);
     expect(neighbours([ON, ON, LPL], 3.9)).toEqual([[1], [0, 2], [1]]);
   });
 
-  it("to one that polls, likewise in a network where others sample", () => {
+  it("to a polling leaf must reach the CCA threshold only if the network has LPL nodes", () => {
     expect(neighbours([ON, ON, LEAF], 5.4)).toEqual([[1], [0, 2], [1]]);
     expect(neighbours([LPL, ON, LEAF], 5.4)).toEqual([[], [], []]);
   });

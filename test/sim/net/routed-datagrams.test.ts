@@ -4,7 +4,7 @@ import { World } from "../../../sim/world.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf, worldRecipe } from "../../support/worlds.ts";
 
-/** Every node sends so many bytes to its gateway, which sends each back; what arrives where, as text. */
+/** Every node sends a datagram to its gateway, which echoes it. Arrivals are logged in `at`. */
 function echoes(bytes: number, at: string[]) {
   return toyProtocol((host) => ({
     start: () => host.setTimer(0, 1_000_000),
@@ -17,7 +17,7 @@ function echoes(bytes: number, at: string[]) {
 }
 
 describe("a datagram to the gateway", () => {
-  it.each([1, 60, 600])("of %i bytes finds its way over several hops, and so does the answer", (bytes) => {
+  it.each([1, 60, 600])("of %i bytes is routed over several hops, as is the reply", (bytes) => {
     const at: string[] = [];
     const spec = worldOf({ ...PLAIN, nodes: 5 });
     new World(spec, echoes(bytes, at)).run();
@@ -28,7 +28,7 @@ describe("a datagram to the gateway", () => {
     );
   });
 
-  it("comes once at most in any small world", () => {
+  it("arrives at most once in small random networks", () => {
     fc.assert(
       fc.property(worldRecipe, fc.constantFrom(10, 200), (recipe, bytes) => {
         const at: string[] = [];
@@ -40,7 +40,7 @@ describe("a datagram to the gateway", () => {
     );
   });
 
-  it("is noted as malformed by a protocol that takes none", () => {
+  it("is counted as malformed if the protocol has no datagram handler", () => {
     const noted: string[] = [];
     const deaf = toyProtocol((host) => ({
       start: () => host.setTimer(0, 1_000_000),

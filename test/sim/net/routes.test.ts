@@ -11,7 +11,7 @@ interface Case {
   readonly loss: (from: number, to: number) => number;
 }
 
-/** Every vertex after the first is linked to an earlier one; more edges at random; losses that no route avoids for good. */
+/** Each vertex links to an earlier one, plus random edges. Losses stay below 1, so every link is usable. */
 const connected: fc.Arbitrary<Case> = fc.integer({ min: 1, max: 14 }).chain((order) =>
   fc
     .record({
@@ -31,22 +31,22 @@ const connected: fc.Arbitrary<Case> = fc.integer({ min: 1, max: 14 }).chain((ord
     }),
 );
 
-type Way = Pick<Routes, "nextHop" | "nextHopToGateway" | "gatewayOf" | "addressOf" | "nodeWith">;
+type Router = Pick<Routes, "nextHop" | "nextHopToGateway" | "gatewayOf" | "addressOf" | "nodeWith">;
 
-/** The nodes between which a packet goes, both ends included. */
-function pathOf(routes: Way, from: number, to: number, most: number): number[] {
+/** The path of a packet, including both ends. */
+function pathOf(routes: Router, from: number, to: number, most: number): number[] {
   const path = [from];
   for (let at = from; at !== to; path.push(at)) {
     const next = routes.nextHop(at, to);
     if (next === undefined || path.length > most)
-      throw new Error(`the way from ${from} to ${to} ends at ${at}: ${path}`);
+      throw new Error(`the path from ${from} to ${to} ends at ${at}: ${path}`);
     at = next;
   }
   return path;
 }
 
-/** @throws Error where the routes do not do what routes must */
-function checkRoutes(routes: Way, { graph, gateways }: Case): void {
+/** @throws Error if the routes violate an invariant */
+function checkRoutes(routes: Router, { graph, gateways }: Case): void {
   const inNetwork = new Map<string, number>();
   for (let node = 0; node < graph.order; node++) {
     const gateway = routes.gatewayOf(node);
@@ -76,14 +76,14 @@ function checkRoutes(routes: Way, { graph, gateways }: Case): void {
 const routesOf = ({ graph, gateways, loss }: Case) => new Routes(graph, gateways, loss);
 
 describe("routes in a connected graph", () => {
-  it("agree up and down, stay in their gateway's network, and tell its nodes apart by address", () => {
+  it("are symmetric, stay within their gateway's network, and give its nodes unique addresses", () => {
     fc.assert(
       fc.property(connected, (it) => checkRoutes(routesOf(it), it)),
       { numRuns: 200 },
     );
   });
 
-  it("leave whom no gateway reaches to itself", () => {
+  it("make an unreachable node its own gateway, without a next hop", () => {
     const routes = new Routes(
       graphOf(5, [
         [0, 1],
@@ -101,7 +101,7 @@ describe("routes in a connected graph", () => {
     expect(routes.nextHop(2, 2)).toBeUndefined();
   });
 
-  it("share out a line between the gateways at its ends, the middle to the lower one", () => {
+  it("split a line between the gateways at its ends, with the tie going to the lower index", () => {
     const routes = new Routes(
       graphOf(5, [
         [0, 1],
@@ -119,7 +119,7 @@ describe("routes in a connected graph", () => {
   });
 });
 
-describe("the check of routes", () => {
+describe("the route check", () => {
   const line: Case = {
     graph: graphOf(4, [
       [0, 1],
@@ -129,9 +129,9 @@ describe("the check of routes", () => {
     gateways: [0],
     loss: () => 0,
   };
-  const broken = (fault: Partial<Way>): Way => {
+  const broken = (fault: Partial<Router>): Router => {
     const routes = routesOf(line);
-    const bound: Way = {
+    const bound: Router = {
       nextHop: (from, to) => routes.nextHop(from, to),
       nextHopToGateway: (node) => routes.nextHopToGateway(node),
       gatewayOf: (node) => routes.gatewayOf(node),
@@ -141,17 +141,17 @@ describe("the check of routes", () => {
     return { ...bound, ...fault };
   };
 
-  it("passes the true ones", () => {
+  it("accepts correct routes", () => {
     checkRoutes(broken({}), line);
   });
 
-  it.each<[string, Partial<Way>, RegExp]>([
-    ["a loop", { nextHop: (from) => (from === 1 ? 2 : 1) }, /the way from/],
+  it.each<[string, Partial<Router>, RegExp]>([
+    ["a loop", { nextHop: (from) => (from === 1 ? 2 : 1) }, /the path from/],
     ["a jump over a node", { nextHop: (_from, to) => to }, /no link/],
-    ["an address given twice", { addressOf: () => 1 }, /share the address/],
-    ["a node of nobody's", { gatewayOf: () => 1 }, /no gateway/],
-    ["a lookup in the wrong place", { nodeWith: () => 0 }, /wrongly/],
-  ])("notices %s", (_what, fault, message) => {
+    ["a duplicate address", { addressOf: () => 1 }, /share the address/],
+    ["a node without a gateway", { gatewayOf: () => 1 }, /no gateway/],
+    ["a wrong address lookup", { nodeWith: () => 0 }, /wrongly/],
+  ])("detects %s", (_what, fault, message) => {
     expect(() => checkRoutes(broken(fault), line)).toThrow(message);
   });
 });

@@ -5,23 +5,23 @@ import { type RadioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
-/** What nodes are told of how strong the frames are that they hear, and of one that nobody hears. */
-function strengthsHeard(spec: WorldSpec): ReadonlySet<string> {
-  const heard = new Set<string>();
-  const stranger = spec.nodes.length - 1;
+/** The RSSI that each receiver gets for the sender of a frame, and for a node that is out of range. */
+function rssiReports(spec: WorldSpec): ReadonlySet<string> {
+  const reports = new Set<string>();
+  const outOfRange = spec.nodes.length - 1;
   const protocol = toyProtocol((host) => ({
     start: () => host.broadcast(Uint8Array.of(1), 0),
     onFrame: (_frame, from) => {
-      const strengths = [from, stranger].map((node) => host.signalStrengthDbm!(node));
-      heard.add(`${host.name} from node-${from}: ${strengths.join(", ")}`);
+      const strengths = [from, outOfRange].map((node) => host.signalStrengthDbm!(node));
+      reports.add(`${host.name} from node-${from}: ${strengths.join(", ")}`);
     },
   }));
   new World(spec, protocol).run();
-  return heard;
+  return reports;
 }
 
-describe("how strongly a neighbour is heard", () => {
-  it("by radio is 0 dBm less what the path takes, in whole dBm, and nothing of those out of range", () => {
+describe("a neighbour's RSSI", () => {
+  it("is the transmit power minus the path loss, in whole dBm, and undefined out of range", () => {
     const recipe: RadioRecipe = {
       ...PLAIN,
       seed: "strength",
@@ -36,19 +36,19 @@ describe("how strongly a neighbour is heard", () => {
       sleepyLeaves: false,
     };
     // 46.6777 dB at 1 m, exponent 3: 76.7 dB at 10 m, 94.7 at 40 m, 95.1 at 41.2 m.
-    const heard = [...strengthsHeard(radioWorldOf(recipe, true))];
+    const reports = [...rssiReports(radioWorldOf(recipe, true))];
     const between = { "node-0 node-1": -77, "node-0 node-2": -95, "node-1 node-2": -95 };
-    const known = Object.entries(between).flatMap(([pair, dbm]) => {
+    const expected = Object.entries(between).flatMap(([pair, dbm]) => {
       const [a, b] = pair.split(" ");
       return [`${a} from ${b}: ${dbm}, `, `${b} from ${a}: ${dbm}, `];
     });
-    expect(heard.length).toBeGreaterThan(1);
-    expect(known).toEqual(expect.arrayContaining(heard));
+    expect(reports.length).toBeGreaterThan(1);
+    expect(expected).toEqual(expect.arrayContaining(reports));
   });
 
-  it("over links is not known", () => {
-    const heard = [...strengthsHeard(worldOf({ ...PLAIN, samples: 10 }, true))];
-    expect(heard.length).toBeGreaterThan(1);
-    for (const line of heard) expect(line).toMatch(/: , $/);
+  it("is undefined over abstract links", () => {
+    const reports = [...rssiReports(worldOf({ ...PLAIN, samples: 10 }, true))];
+    expect(reports.length).toBeGreaterThan(1);
+    for (const line of reports) expect(line).toMatch(/: , $/);
   });
 });

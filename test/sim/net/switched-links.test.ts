@@ -4,12 +4,12 @@ import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import type { FrameLossFault } from "../../../sim/faults/fault.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import type { SwitchedChoice } from "../../../src/run/setup/link-network.ts";
-import { type Act, switchedSpec, type Told, toldOf } from "./switched-network.ts";
+import { type Action, type NetworkLog, runActions, switchedSpec } from "./switched-network.ts";
 
 const MACHINES = 4;
 const MINUTE_US = 60e6;
 
-type Message = Extract<Act, { readonly from: number }>;
+type Message = Extract<Action, { readonly from: number }>;
 
 const messages: fc.Arbitrary<Message[]> = fc.array(
   fc
@@ -42,8 +42,8 @@ const losses: fc.Arbitrary<FrameLossFault[]> = fc.array(
   { maxLength: 2 },
 ) as fc.Arbitrary<FrameLossFault[]>;
 
-/** What TCP promises: every message arrives once, whole, and in the order in which it was sent to that machine. */
-function brokenPromises({ arrived }: Told, sent: readonly Message[]): string[] {
+/** Violations of TCP's guarantees: each message arrives once, complete, and in order for each pair of machines. */
+function tcpViolations({ arrived }: NetworkLog, sent: readonly Message[]): string[] {
   const broken: string[] = [];
   const order = sent.map((_, i) => i).sort((a, b) => sent[a]!.atUs - sent[b]!.atUs || a - b);
   for (let from = 0; from < MACHINES; from++) {
@@ -58,100 +58,100 @@ function brokenPromises({ arrived }: Told, sent: readonly Message[]): string[] {
   return broken;
 }
 
-describe("a local network", () => {
-  // Wire: bytes and 78 of headers for each packet of 1,460, 8 ns a byte; the switch passes a packet on once it has it; half of 250 µs.
+describe("a switched LAN", () => {
+  // 78 header bytes per 1,460-byte packet, 8 ns per byte, store-and-forward switching, and half the RTT of 250 µs.
   it.each([
     [2, 126.28],
     [1460, 149.608],
     [4096, 171.944],
     [1_000_000, 8564.744],
-  ])("takes a message of %i bytes over gigabit Ethernet in %d µs", (bytes, us) => {
-    const { arrived } = toldOf(switchedSpec(2), [{ atUs: 0, from: 0, to: 1, bytes }]);
+  ])("delivers a message of %i bytes over gigabit Ethernet in %d µs", (bytes, us) => {
+    const { arrived } = runActions(switchedSpec(2), [{ atUs: 0, from: 0, to: 1, bytes }]);
     expect(arrived).toEqual([{ atUs: Math.ceil(us), act: 0, to: 1, bytes }]);
   });
 
-  it("keeps what TCP promises, whatever is lost on the way", () => {
+  it("delivers reliably and in order under any loss", () => {
     fc.assert(
       fc.property(link, messages, losses, (choice, sent, faults) => {
-        expect(brokenPromises(toldOf(switchedSpec(MACHINES, choice), sent, faults), sent)).toEqual([]);
+        expect(tcpViolations(runActions(switchedSpec(MACHINES, choice), sent, faults), sent)).toEqual([]);
       }),
     );
   });
 
-  it("would be caught losing messages, and mixing them up, as links without TCP do", () => {
+  it("the check detects loss and reordering on links without TCP", () => {
     const bare: LinkMediumSpec = { ...switchedSpec(MACHINES), switched: undefined };
     const sent = Array.from({ length: 40 }, (_, i) => ({ atUs: i, from: 0, to: 1, bytes: 100 }));
-    const lossy = toldOf({ ...bare, loss: createBernoulli(0.2) }, sent);
-    expect(brokenPromises(lossy, sent)).toEqual(["missing"]);
-    const jittery = toldOf({ ...bare, latencyUs: [100, 5000] }, sent);
-    expect(brokenPromises(jittery, sent)).toEqual(["out of order"]);
+    const lossy = runActions({ ...bare, loss: createBernoulli(0.2) }, sent);
+    expect(tcpViolations(lossy, sent)).toEqual(["missing"]);
+    const jittery = runActions({ ...bare, latencyUs: [100, 5000] }, sent);
+    expect(tcpViolations(jittery, sent)).toEqual(["out of order"]);
   });
 
-  it("says of each transmission what became of it, and of each message once that it has left", () => {
+  it("reports one outcome per transmission and one send completion per message", () => {
     fc.assert(
       fc.property(link, messages, losses, (choice, sent, faults) => {
-        const told = toldOf(switchedSpec(MACHINES, choice), sent, faults);
-        expect(told.outcomes).toHaveLength(told.onAir.length);
-        expect(told.outcomes.filter(({ what }) => what === "received")).toHaveLength(sent.length);
-        expect(told.sent.map(({ act }) => act).sort((a, b) => a - b)).toEqual(sent.map((_, i) => i));
+        const log = runActions(switchedSpec(MACHINES, choice), sent, faults);
+        expect(log.outcomes).toHaveLength(log.onAir.length);
+        expect(log.outcomes.filter(({ what }) => what === "received")).toHaveLength(sent.length);
+        expect(log.sent.map(({ act }) => act).sort((a, b) => a - b)).toEqual(sent.map((_, i) => i));
       }),
     );
   });
 
   it("never carries more over a port than its rate allows", () => {
     const sent = Array.from({ length: 60 }, (_, i) => ({ atUs: 0, from: 1 + (i % 3), to: 0, bytes: 14_600 }));
-    const { arrived, outcomes } = toldOf(switchedSpec(MACHINES), sent);
+    const { arrived, outcomes } = runActions(switchedSpec(MACHINES), sent);
     const last = Math.max(...arrived.map(({ atUs }) => atUs));
-    // However much each has to say, three connections with ten packets under way fit the buffer of a cheap switch.
+    // Three connections with ten packets in flight each fit the buffer of a cheap switch, whatever their backlog.
     expect(outcomes.every(({ what }) => what === "received")).toBe(true);
     // 60 messages of ten packets, one packet of store and forward, and half of 250 µs.
     expect(last).toBe(Math.ceil(60 * 10 * 1538 * 0.008 + 1538 * 0.008 + 125));
   });
 
-  it("shares the channel of Wi-Fi among all, and passes it twice", () => {
+  it("shares one Wi-Fi channel among all machines, which each message crosses twice", () => {
     const pair = { atUs: 0, bytes: 1460 };
     const spec = switchedSpec(MACHINES, { network: "wifi", roundTrip: 2000, bitRate: 8e6 });
-    const { arrived } = toldOf(spec, [
+    const { arrived } = runActions(spec, [
       { ...pair, from: 0, to: 1 },
       { ...pair, from: 2, to: 3 },
     ]);
     expect(arrived.map(({ atUs }) => atUs)).toEqual([2 * 1538 + 1000, 4 * 1538 + 1000]);
   });
 
-  describe("whose switch has little room", () => {
+  describe("with a small switch buffer", () => {
     const burst = (bytes: number) => [1, 2, 3].map((from) => ({ atUs: 0, from, to: 0, bytes }));
-    const lastUs = ({ arrived }: Told) => Math.max(...arrived.map(({ atUs }) => atUs));
-    const lostBy = ({ outcomes }: Told) => outcomes.filter(({ what }) => what === "switch-full").length;
+    const lastUs = ({ arrived }: NetworkLog) => Math.max(...arrived.map(({ atUs }) => atUs));
+    const lostBy = ({ outcomes }: NetworkLog) => outcomes.filter(({ what }) => what === "switch-full").length;
 
-    it("drops what three send at once where it does not fit, and nothing where it does", () => {
-      expect(lostBy(toldOf(switchedSpec(MACHINES, { buffer: 2 * 15_380 }), burst(14_600)))).toBe(1);
-      expect(lostBy(toldOf(switchedSpec(MACHINES, { buffer: 2 * 15_380 + 1538 }), burst(14_600)))).toBe(0);
+    it("drops part of a burst from three senders only if it exceeds the buffer", () => {
+      expect(lostBy(runActions(switchedSpec(MACHINES, { buffer: 2 * 15_380 }), burst(14_600)))).toBe(1);
+      expect(lostBy(runActions(switchedSpec(MACHINES, { buffer: 2 * 15_380 + 1538 }), burst(14_600)))).toBe(0);
     });
 
-    it("lets a lone packet wait for the timeout, and the end of several for a probe", () => {
-      const lone = toldOf(switchedSpec(MACHINES, { buffer: 1538 }), burst(1460));
+    it("recovers a single packet after the RTO, and a tail loss after a probe", () => {
+      const lone = runActions(switchedSpec(MACHINES, { buffer: 1538 }), burst(1460));
       expect(lostBy(lone)).toBeGreaterThan(0);
       expect(lastUs(lone)).toBeGreaterThan(200_000);
-      const several = toldOf(switchedSpec(MACHINES, { buffer: 1538 }), burst(14_600).slice(0, 2));
+      const several = runActions(switchedSpec(MACHINES, { buffer: 1538 }), burst(14_600).slice(0, 2));
       expect(lostBy(several)).toBe(1);
       expect(lastUs(several)).toBeGreaterThan(8000);
       expect(lastUs(several)).toBeLessThan(20_000);
     });
 
-    it("loses no more of a long message than its sender may send unheard, and notices soon", () => {
-      const told = toldOf(switchedSpec(MACHINES, { buffer: 12 * 1538 }), burst(1_000_000));
-      expect(lostBy(told)).toBe(1);
-      // Each sends ten packets at once, of which twelve find room beside the one that goes on.
-      expect(told.onAir.slice(3).map(({ bytes }) => bytes)).toEqual([9 * 1538]);
+    it("loses at most one window of a long message, and recovers quickly", () => {
+      const log = runActions(switchedSpec(MACHINES, { buffer: 12 * 1538 }), burst(1_000_000));
+      expect(lostBy(log)).toBe(1);
+      // Each sends ten packets at once; the buffer holds twelve besides the one being forwarded.
+      expect(log.onAir.slice(3).map(({ bytes }) => bytes)).toEqual([9 * 1538]);
       // Three messages take the port 25.3 ms.
-      expect(lastUs(told)).toBeLessThan(26_000);
+      expect(lastUs(log)).toBeLessThan(26_000);
     });
 
-    it("recovers within round trips where something later gets through", () => {
+    it("recovers within a few RTTs if a later packet gets through", () => {
       const later = { atUs: 1000, from: 2, to: 0, bytes: 1460 };
-      const told = toldOf(switchedSpec(MACHINES, { buffer: 1538 }), [...burst(1460).slice(0, 2), later]);
-      expect(lostBy(told)).toBe(1);
-      expect(lastUs(told)).toBeLessThan(2000);
+      const log = runActions(switchedSpec(MACHINES, { buffer: 1538 }), [...burst(1460).slice(0, 2), later]);
+      expect(lostBy(log)).toBe(1);
+      expect(lastUs(log)).toBeLessThan(2000);
     });
   });
 
@@ -167,17 +167,17 @@ describe("a local network", () => {
       share: 1,
     };
 
-    it("delivers after a cut what was sent during it, once TCP tries again", () => {
+    it("delivers messages sent during a link outage at the next TCP retransmission after it", () => {
       const sent = [0, 1000, 500_000].map((atUs) => ({ atUs, from: 0, to: 1, bytes: 1000 }));
-      const { arrived } = toldOf(switchedSpec(2), sent, [cut]);
+      const { arrived } = runActions(switchedSpec(2), sent, [cut]);
       expect(arrived.map(({ act }) => act)).toEqual([0, 1, 2]);
-      // Tries after 0.2, 0.6 and 1.4 s.
+      // Retransmissions after 0.2, 0.6 and 1.4 s.
       expect(Math.floor(arrived[0]!.atUs / 1000)).toBe(1400);
       expect(arrived[2]!.atUs - arrived[0]!.atUs).toBeLessThan(2000);
     });
 
-    it("loses what a machine had not sent when it went down, and what comes to one that is down", () => {
-      const { arrived, outcomes } = toldOf(switchedSpec(3), [
+    it("loses the unsent data of a machine that goes down, and messages to a machine that is down", () => {
+      const { arrived, outcomes } = runActions(switchedSpec(3), [
         { atUs: 0, from: 0, to: 1, bytes: 1_000_000 },
         { atUs: 100, turns: "down", node: 0 },
         { atUs: 200, turns: "up", node: 0 },

@@ -1,4 +1,4 @@
-/** A switched network by itself, for tests: what it tells of messages that machines hand to it. */
+/** Runs a switched network in isolation and logs its listener calls. */
 import { selectProcessor } from "../../../models/accelerator/processor.ts";
 import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -14,16 +14,16 @@ import type { LinkLayerParts } from "../../../sim/net/medium.ts";
 import { buildLinkNetwork, type SwitchedChoice } from "../../../src/run/setup/link-network.ts";
 
 /** A message that a machine sends, or a machine that goes down or up. */
-export type Act =
+export type Action =
   | { readonly atUs: number; readonly from: number; readonly to: number; readonly bytes: number }
   | { readonly atUs: number; readonly turns: "down" | "up"; readonly node: number };
 
-export interface Told {
-  /** Messages by their place among the acts. */
+export interface NetworkLog {
+  /** `act` is the index of the action that sent the message. */
   readonly arrived: { readonly atUs: number; readonly act: number; readonly to: number; readonly bytes: number }[];
   readonly outcomes: { readonly atUs: number; readonly to: number; readonly what: FrameOutcome }[];
   readonly onAir: { readonly atUs: number; readonly airtimeUs: number; readonly bytes: number }[];
-  /** When a machine was told that a message has left. */
+  /** Send completions. */
   readonly sent: { readonly atUs: number; readonly act: number }[];
 }
 
@@ -44,10 +44,14 @@ export function switchedSpec(machines: number, link: Partial<SwitchedChoice> = {
   return plan.medium as LinkMediumSpec;
 }
 
-/** What the network tells of these acts in the first hour. */
-export function toldOf(spec: LinkMediumSpec, acts: readonly Act[], faults: readonly WorldFault[] = []): Told {
-  const told = { arrived: [], outcomes: [], onAir: [], sent: [] } as unknown as {
-    -readonly [K in keyof Told]: Told[K];
+/** Runs the actions for one simulated hour. */
+export function runActions(
+  spec: LinkMediumSpec,
+  acts: readonly Action[],
+  faults: readonly WorldFault[] = [],
+): NetworkLog {
+  const log = { arrived: [], outcomes: [], onAir: [], sent: [] } as unknown as {
+    -readonly [K in keyof NetworkLog]: NetworkLog[K];
   };
   const nodes = spec.graph.order;
   const kernel = new Kernel();
@@ -67,17 +71,17 @@ export function toldOf(spec: LinkMediumSpec, acts: readonly Act[], faults: reado
     listener: {
       echoArrived: nothing,
       frameArrived: (to, frame) =>
-        told.arrived.push({
+        log.arrived.push({
           atUs: kernel.nowUs,
           act: new DataView(frame.buffer, frame.byteOffset).getUint16(0),
           to,
           bytes: frame.length,
         }),
-      frameOutcome: (to, _from, what) => told.outcomes.push({ atUs: kernel.nowUs, to, what }),
+      frameOutcome: (to, _from, what) => log.outcomes.push({ atUs: kernel.nowUs, to, what }),
       frameOutcomes: nothing,
-      frameOnAir: (_node, airtimeUs, bytes) => told.onAir.push({ atUs: kernel.nowUs, airtimeUs, bytes }),
+      frameOnAir: (_node, airtimeUs, bytes) => log.onAir.push({ atUs: kernel.nowUs, airtimeUs, bytes }),
       copiesOnAir: nothing,
-      sendEnded: (_node, act) => told.sent.push({ atUs: kernel.nowUs, act }),
+      sendEnded: (_node, act) => log.sent.push({ atUs: kernel.nowUs, act }),
       beforeLoadChange: nothing,
       afterLoadChange: nothing,
     },
@@ -106,5 +110,5 @@ export function toldOf(spec: LinkMediumSpec, acts: readonly Act[], faults: reado
     kernel.schedule(act.atUs, "turns" in act ? act.node : act.from, kind, index);
   });
   kernel.runUntil(3.6e9);
-  return told;
+  return log;
 }

@@ -1,4 +1,4 @@
-/** Byte streams between whole nodes: MQTT through loss, death, outages and crowds. */
+/** MQTT over TCP between simulated nodes, with loss, node deaths, outages and many clients. */
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -18,14 +18,14 @@ import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 
 const S = 1_000_000;
 
-/** A world of links with time enough after the last sample for everything to be repeated. */
+/** A network of abstract links that runs long enough after the last sample for all retransmissions. */
 function quietAfter(recipe: Partial<WorldRecipe>, loss: LossModel, quietUs: number): WorldSpec {
   const spec = worldOf({ ...PLAIN, ...recipe });
   if (spec.medium.kind !== "links") throw new Error("links expected");
   return { ...spec, durationUs: spec.durationUs + quietUs, medium: { ...spec.medium, loss } };
 }
 
-/** Everything once at every member, in the order in which each origin sent it. */
+/** Expects every subscriber to receive each message once, in order for each origin. */
 function expectAll(spec: WorldSpec, tally: Tally, members: readonly number[]): void {
   expect(tally.facts.get("overflow")).toBeUndefined();
   expect(tally.sent.length).toBeGreaterThan(0);
@@ -57,10 +57,10 @@ const lossy = fc.record({
 });
 
 describe("MQTT over lossy links", () => {
-  it("with QoS 1 brings every sample to the gateway exactly once", () => {
+  it("with QoS 1 delivers every sample to the gateway exactly once", () => {
     fc.assert(
       fc.property(lossy, fc.constantFrom(0.1, 0.2, 0.3), (recipe, rate) => {
-        // Without repetitions a way of four hops is too bad for TCP's eight: there links lose less.
+        // Without link retries, four hops lose too much for TCP's eight retransmissions, so the loss is reduced.
         const loss = createBernoulli(recipe.retries === 0 ? rate / 3 : rate);
         const spec = quietAfter(recipe, loss, 1800 * S);
         const { tally } = tallied(spec, mqtt({ qos: 1, keepAlive: 60 * S, queueMessages: 100 }));
@@ -71,7 +71,7 @@ describe("MQTT over lossy links", () => {
     );
   });
 
-  it("with QoS 0 brings none twice, and none out of order", () => {
+  it("with QoS 0 delivers no sample twice or out of order", () => {
     fc.assert(
       fc.property(lossy, fc.constantFrom(0.1, 0.3, 0.6), (recipe, rate) => {
         const spec = quietAfter(recipe, createBernoulli(rate), 300 * S);
@@ -84,7 +84,7 @@ describe("MQTT over lossy links", () => {
     );
   });
 
-  it("is told from a protocol that sends everything twice", () => {
+  it("the check detects a protocol that delivers everything twice", () => {
     const twice = (of: Protocol): Protocol => ({
       ...of,
       create: (host) => of.create(host.isGateway ? doubling(host) : host),
@@ -110,7 +110,7 @@ function doubling(host: Host): Host {
   });
 }
 
-/** A line of radios that hear their neighbours badly: received powers at which many long frames are lost. */
+/** A line of radios whose links are so weak that many long frames are lost. */
 const RADIO_LINE = (spacing: string, listening: string) => `title: A bad line
 seed: bad-line
 duration: 40 min
@@ -123,7 +123,7 @@ protocols: { mqtt: { qos: 1, keepAlive: 60 s, queueMessages: 100 } }
 `;
 
 describe("MQTT over a lossy line of radios", () => {
-  // A node that samples is woken only by what a check sees, so its links are at the sensitivity at worst.
+  // An LPL node wakes only for signals that its channel check detects, so its links are no weaker than the sensitivity.
   it.each([
     ["63.5 m", 30, "listening: always-on"],
     ["59.8 m", 3, "ccaThreshold: 0 dB, listening: { kind: lpl, interval: 125 ms }"],
@@ -131,7 +131,7 @@ describe("MQTT over a lossy line of radios", () => {
     ["63.5 m", 30, "listening: always-on, leaves: { kind: sleepy-leaf, pollInterval: 5 s }"],
     ["59.8 m", 3, "ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf"],
     ["63.5 m", 30, "listening: always-on, leaves: csl"],
-  ])("brings every sample exactly once: %s, at least %i frames lost, %s", (spacing, least, listening) => {
+  ])("delivers every sample exactly once: %s, at least %i frames lost, %s", (spacing, least, listening) => {
     const { world, protocols } = build(scenarioOf(RADIO_LINE(spacing, listening)), () => "");
     let lost = 0;
     const spec = { ...world, durationUs: world.durationUs + 1200 * S };
@@ -159,7 +159,7 @@ describe("a node that dies in mid-stream", () => {
     return { ...spec, nodes };
   };
 
-  it("leaves no timer behind, at itself or at the gateway, and is not heard of again", () => {
+  it("sends nothing more, and leaves no timer pending at itself or at the gateway", () => {
     fc.assert(
       fc.property(fc.constantFrom(0.05, 0.1, 0.15, 0.21), fc.boolean(), fc.nat(2), (capacityC, shared, retries) => {
         const spec = dying(capacityC, shared, retries);
@@ -168,14 +168,14 @@ describe("a node that dies in mid-stream", () => {
           expect(world.diedUs[node]).toBeLessThan(120 * S);
           expect(tally.lastFrameUs[node]).toBeLessThanOrEqual(world.diedUs[node]);
         }
-        // The broker has let go of everyone, TCP has given up, and nobody else is left.
+        // The broker has disconnected all clients, TCP has given up, and no other node is alive.
         expect(world.kernel.pending).toBe(0);
       }),
       { numRuns: 20 },
     );
   });
 
-  it("is let go of by the broker after one and a half times its keep-alive", () => {
+  it("is eventually disconnected by the broker", () => {
     const spec = dying(0.1, false, 3);
     const world = new World(spec, mqtt({ qos: 1, keepAlive: 60 * S }));
     const clients = () => (world.protocolNode(0) as MqttGatewayNode).broker.clientCount;
@@ -218,9 +218,9 @@ audience: ${audience}
 protocols: { mqtt: { qos: 1, queueMessages: 100 } }
 `;
 
-  it.each(["all", "2"])("get every sample exactly once once they have subscribed: audience %s", (audience) => {
+  it.each(["all", "2"])("receive every sample exactly once after subscribing: audience %s", (audience) => {
     const { world, protocols, members } = build(scenarioOf(MESH(audience)), () => "");
-    // Samples begin when everyone has subscribed, and end long before the run.
+    // Sampling starts after all subscriptions, and ends long before the run does.
     const nodes = world.nodes.map((node) => {
       const { sensor } = node;
       return {
@@ -245,12 +245,12 @@ protocols: { mqtt: { qos: 1, queueMessages: 100 } }
   });
 });
 
-describe("a gateway that is out of reach for minutes", () => {
+describe("a gateway that is unreachable for minutes", () => {
   it.each([
     ["a", 2],
     ["b", 3],
     ["c", 4],
-  ])("gets everything in the end, over new connections (seed %s, %i nodes)", (seed, nodes) => {
+  ])("eventually receives everything, over new connections (seed %s, %i nodes)", (seed, nodes) => {
     const loss = createGilbertElliott(0.4, 180 * S);
     const spec = quietAfter({ seed, nodes, samples: 40, periodUs: 30 * S, retries: 2 }, loss, 4 * 3600 * S);
     let opened = 0;

@@ -5,10 +5,10 @@ import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../../
 const NODES = 3;
 const FRAME = new Uint8Array(1);
 
-/** A node's next transmission comes, or the one at a place of some node's list leaves a queue, which need not be its own. */
+/** Each step enqueues a transmission at `node`, or asks `node` to remove one that is in the queue of `of`. */
 const step = fc.record({ node: fc.nat(NODES - 1), leaves: fc.boolean(), of: fc.nat(NODES - 1), place: fc.nat(9) });
 
-test("queues do what arrays do, and take out only their own", () => {
+test("transmission queues match an array model, and remove only their own entries", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 120 }), (steps) => {
       const pool = new TransmissionPool();

@@ -32,7 +32,7 @@ const raisedCount = (nodes) => nodes.filter(({ state }) => state).length;
 const down = (node, atS) => ({ kind: "down", node, atUs: atS * S, isForGood: true });
 
 describe("a node's assertions", () => {
-  it("report what is false, and count what is sometimes true", () => {
+  it("report failures of always(), and count successes of sometimes()", () => {
     const node = (host) => ({
       start() {
         host.always("sound", true);
@@ -55,10 +55,10 @@ describe("a node's assertions", () => {
   });
 });
 
-describe("a check of all nodes", () => {
+describe("a network-wide check", () => {
   const exclusive = (nodes, { always }) => always("one", raisedCount(nodes) <= 1);
 
-  it("sees a state that lasts a microsecond", () => {
+  it("detects a state that lasts one microsecond", () => {
     const failuresWith = (fromS) =>
       outcomeOf({ node: raised({ "node-0": [1, 5], "node-1": [fromS, 9] }), check: exclusive }).failures;
     expect(failuresWith(5)).toEqual([]);
@@ -71,7 +71,7 @@ describe("a check of all nodes", () => {
     expect(outcomeOf(definition).failures[0]).toEqual(["always", "one", 1, 5]);
   });
 
-  it("does not see the middle of a callback, where a full queue reports a drop", () => {
+  it("does not run inside a callback, even when a full queue reports a drop there", () => {
     const node = (host) => {
       const state = { isSending: false, drops: 0 };
       return {
@@ -143,7 +143,7 @@ describe("eventually", () => {
     expect(lateAtS([5], [down(1, 12)])).toEqual([]);
   });
 
-  it("needs a time", () => {
+  it("needs a deadline", () => {
     const timeless = (_, { eventually }) => eventually("calm", true);
     expect(() => outcomeOf({ node: raised({}), check: timeless })).toThrow("eventually()");
   });

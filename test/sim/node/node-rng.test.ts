@@ -7,28 +7,28 @@ const NODES = 3;
 const keys = new RngKeyArray(NODES, (node) => deriveKey(streamKey("seed", "node"), `node-${node}`));
 const drawn = (draws: NodeRng, node: number, count: number) => Array.from({ length: count }, () => draws.next(node));
 
-describe("random numbers of nodes", () => {
-  it("are each node's own, whoever else asks in between", () => {
+describe("per-node RNG streams", () => {
+  it("are independent of the draws of other nodes", () => {
     fc.assert(
-      fc.property(fc.array(fc.nat(NODES - 1), { maxLength: 40 }), (asking) => {
+      fc.property(fc.array(fc.nat(NODES - 1), { maxLength: 40 }), (order) => {
         const together = new NodeRng(keys, "seed");
-        const mixed = asking.map((node) => [node, together.next(node)] as const);
+        const mixed = order.map((node) => [node, together.next(node)] as const);
         for (let node = 0; node < NODES; node++) {
-          const own = mixed.flatMap(([who, draw]) => (who === node ? [draw] : []));
+          const own = mixed.flatMap(([owner, draw]) => (owner === node ? [draw] : []));
           expect(own).toEqual(drawn(new NodeRng(keys, "seed"), node, own.length));
         }
       }),
     );
   });
 
-  it("are in [0, 1), and other ones for another node and another seed", () => {
+  it("are in [0, 1), and differ between nodes and seeds", () => {
     const all = [0, 1, 2].flatMap((node) => drawn(new NodeRng(keys, "seed"), node, 50));
     const others = drawn(new NodeRng(keys, "another"), 0, 50);
     expect([...all, ...others].every((draw) => draw >= 0 && draw < 1)).toBe(true);
     expect(new Set([...all, ...others]).size).toBe(200);
   });
 
-  it("go on in the other seed's stream from where they are, once that has changed", () => {
+  it("continue at the same position in the new stream after reseeding", () => {
     const draws = new NodeRng(keys, "seed");
     drawn(draws, 1, 7);
     draws.reseed("another");

@@ -30,32 +30,35 @@ function readings(faults, { nodes = base.nodes, changeAtUs = undefined } = {}) {
   return { gateway: read["node-0"], node: read["node-1"], effective: [...world.failures.effectiveFaults] };
 }
 
-it.each([true, false])("restarts at each boot (memory kept: %s), but not when settings change", (keepsMemory) => {
-  const { gateway, node } = readings(outage(keepsMemory), { changeAtUs: 4.5 * S });
-  expect(gateway).toEqual([0, 1000, 2000, 3000, 4000, 5000]);
-  expect(node).toEqual([0, 1000, 0, 1000, 2000]);
-});
+it.each([true, false])(
+  "the uptime counter restarts at each boot (memory kept: %s), but not when settings change",
+  (keepsMemory) => {
+    const { gateway, node } = readings(outage(keepsMemory), { changeAtUs: 4.5 * S });
+    expect(gateway).toEqual([0, 1000, 2000, 3000, 4000, 5000]);
+    expect(node).toEqual([0, 1000, 0, 1000, 2000]);
+  },
+);
 
-it("wraps at the fault's time without a jump, at its nodes only", () => {
+it("the uptime counter wraps at the fault's time without a jump, at the affected nodes only", () => {
   const { gateway, node, effective } = readings([wrapAt(2 * S), wrapAt(4 * S)]);
   expect(node).toEqual([WRAP - 2000, WRAP - 1000, 0, 1000, 2000, 3000]);
   expect(gateway[0]).toBe(0);
   expect(effective).toEqual([wrapAt(2 * S)]);
 });
 
-it("takes the first wrap after each boot", () => {
+it("the uptime counter uses the first wrap fault after each boot", () => {
   expect(readings([wrapAt(S), ...outage(false), wrapAt(4 * S)]).node).toEqual([WRAP - 1000, 0, WRAP - 1000, 0, 1000]);
   expect(readings([wrapAt(S), ...outage(false)]).node).toEqual([WRAP - 1000, 0, 0, 1000, 2000]);
 });
 
-it("follows the local clock, and no jump of the time of day", () => {
+it("the uptime counter follows clock drift, but not steps of the wall clock", () => {
   const nodes = base.nodes.map((node) => ({ ...node, clockDriftPpm: 250_000 }));
   const jump = { kind: "clock", nodes: [1], atUs: S, untilUs: 3 * S, aheadUs: 3600 * S, driftPpm: 0 };
   const { node } = readings([jump, wrapAt(1.6 * S)], { nodes });
   expect(node).toEqual([WRAP - 2000, WRAP - 1000, 0, 1000, 2000, 3000, 4000]);
 });
 
-it("wraps by itself after 49.7 days", () => {
+it("the uptime counter wraps after 49.7 days without a fault", () => {
   const read = [];
   const protocol = toyProtocol((host) => ({
     start: () => host.isGateway && host.setTimer(0, (WRAP + 7) * 1000),
@@ -65,7 +68,7 @@ it("wraps by itself after 49.7 days", () => {
   expect(read).toEqual([7]);
 });
 
-it("has no effect, nor lends a clock fault one, unless it is read", () => {
+it("wrap and clock faults have no effect if the protocol never reads the time", () => {
   const drift = { kind: "clock", nodes: [0], atUs: 0, untilUs: S, aheadUs: 0, driftPpm: 50 };
   const worlds = [[], [drift, wrapAt(S)]].map((faults) => new World({ ...base, faults }, silent(0)));
   for (const world of worlds) world.run();
@@ -73,7 +76,7 @@ it("has no effect, nor lends a clock fault one, unless it is read", () => {
   expect(worlds[1].digest.total()).toBe(worlds[0].digest.total());
 });
 
-it("counts from the boot on real sockets too, where broken assertions are counters", () => {
+it("on real sockets, uptime also counts from boot, and failed assertions become counters", () => {
   const clock = new SteppedClock({ epochMs: 5, driftPpm: 0 });
   const counters = [];
   const host = new SocketHost({ name: "a", clock, random: () => 0, observer: { noted: (one) => counters.push(one) } });

@@ -1,14 +1,14 @@
-/** Each radio against what standards, data sheets and other simulators publish of it. */
+/** Compares each radio with published values from standards, data sheets and other simulators. */
 import { expect, test } from "vitest";
 import type { PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 
 interface Golden {
-  /** Settings that decide it. */
+  /** The settings to which the values apply. */
   readonly settings?: { readonly [setting: string]: unknown };
-  /** Frame, bytes → time on air, µs. */
+  /** Frame length, bytes → airtime, µs. */
   readonly airtimes: readonly (readonly [number, number])[];
-  /** Frame, bytes, and ratio of signal to noise, dB → share that arrives. */
+  /** Frame length, bytes, and SNR, dB → reception probability. */
   readonly chances: readonly (readonly [number, number, number])[];
   readonly idealSensitivityDbm: number;
   readonly captureDb: number;
@@ -49,7 +49,7 @@ const golden: { readonly [name in keyof typeof radioCatalogue]: Golden } = {
       [13, -12.5, 1],
       [13, -15.5, 0],
     ],
-    // The same data sheet's −129.5 dBm have a noise figure of 6 dB in them.
+    // The same data sheet's −129.5 dBm include a noise figure of 6 dB.
     idealSensitivityDbm: -135.53,
     // C. Goursaud and J.-M. Gorce 2015.
     captureDb: 6,
@@ -65,12 +65,12 @@ const golden: { readonly [name in keyof typeof radioCatalogue]: Golden } = {
       [93, 936],
       [293, 2536],
     ],
-    // ns-3, DsssErrorRateModel: half of e to the minus 22 times the ratio, here for 304 bits.
+    // ns-3, DsssErrorRateModel: BER = 0.5 · exp(−22 · SNR), here for 304 bits.
     chances: [
       [14, -5, 0.865257],
       [14, -3, 0.99753],
     ],
-    // 8 in 100 frames of 1,024 bytes are lost; an ESP32's −97 dBm leave it a noise figure of 6.6 dB.
+    // Frame error rate of 8 % at 1,024 bytes; an ESP32's −97 dBm imply a noise figure of 6.6 dB.
     idealSensitivityDbm: -103.64,
     captureDb: -6.1,
     band: [2400, 2483.5],
@@ -82,12 +82,12 @@ const golden: { readonly [name in keyof typeof radioCatalogue]: Golden } = {
       [11, 128],
       [42, 376],
     ],
-    // Half of e^(−0.68/2 · ratio) of the bits are lost; the packet with five bytes before it has 376.
+    // BER = 0.5 · exp(−0.68/2 · SNR); the packet and the five bytes before it have 376 bits.
     chances: [
       [42, 12.62, 0.686714],
       [42, 14, 0.963928],
     ],
-    // One bit in 1,000 is lost. At the nRF52840's −95 dBm that leaves it a noise figure of 6.4 dB.
+    // At a BER of 0.1 %. The nRF52840's −95 dBm imply a noise figure of 6.4 dB.
     idealSensitivityDbm: -101.36,
     captureDb: 9.7,
     band: [2400, 2483.5],
@@ -99,13 +99,16 @@ test("every radio of the catalogue has published values", () => {
   expect(Object.keys(golden)).toEqual(Object.keys(radioCatalogue));
 });
 
-test.each(Object.entries(golden))("%s meets them", (name, { settings, airtimes, chances, band, ...published }) => {
-  const layer: PhysicalLayer = radioCatalogue[name].build(settings);
-  expect(airtimes.map(([bytes]) => [bytes, layer.airtimeUs(bytes)])).toEqual(airtimes);
-  for (const [bytes, ratioDb, chance] of chances) expect(layer.chanceInNoise(bytes, ratioDb)).toBeCloseTo(chance, 5);
-  expect(layer.idealSensitivityDbm).toBeCloseTo(published.idealSensitivityDbm, 2);
-  expect(layer.captureDb).toBe(published.captureDb);
-  expect(layer.frequencyHz / 1e6).toBeGreaterThanOrEqual(band[0]);
-  expect(layer.frequencyHz / 1e6).toBeLessThanOrEqual(band[1]);
-  expect(layer.longestFrameBytes).toBe(published.longestFrameBytes);
-});
+test.each(Object.entries(golden))(
+  "%s matches its published values",
+  (name, { settings, airtimes, chances, band, ...published }) => {
+    const layer: PhysicalLayer = radioCatalogue[name].build(settings);
+    expect(airtimes.map(([bytes]) => [bytes, layer.airtimeUs(bytes)])).toEqual(airtimes);
+    for (const [bytes, ratioDb, chance] of chances) expect(layer.chanceInNoise(bytes, ratioDb)).toBeCloseTo(chance, 5);
+    expect(layer.idealSensitivityDbm).toBeCloseTo(published.idealSensitivityDbm, 2);
+    expect(layer.captureDb).toBe(published.captureDb);
+    expect(layer.frequencyHz / 1e6).toBeGreaterThanOrEqual(band[0]);
+    expect(layer.frequencyHz / 1e6).toBeLessThanOrEqual(band[1]);
+    expect(layer.longestFrameBytes).toBe(published.longestFrameBytes);
+  },
+);

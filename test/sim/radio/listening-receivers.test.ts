@@ -24,7 +24,7 @@ describe("Wi-Fi", () => {
     expect(spy.mock.calls.length).toBeGreaterThan(mqtt.metrics.framesOnAir / 2);
     spy.mockImplementation(begin);
     expect(runBench("wifi", set).mqtt).toEqual(mqtt);
-    // Broken twin: one listener is left out.
+    // Negative control: one listener is left out.
     spy.mockImplementation(function (this: WirelessChannel, from, bytes, to, links, count) {
       beginAmong.call(this, from, bytes, to, links, Math.max(0, count - 1));
     });

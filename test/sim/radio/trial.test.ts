@@ -1,50 +1,62 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
+import { messages } from "../../wording/engine.ts";
 
-const [told] = await once(new Worker(new URL("./trial/worlds.ts", import.meta.url)), "message");
+const [results] = await once(new Worker(new URL("./trial/worker.ts", import.meta.url)), "message");
 
-describe("a radio that is added by its folder and a line", () => {
-  it("has its own board and its own loss over a metre where the file names none", () => {
+describe("a new radio, added by one folder and one catalogue entry", () => {
+  it("supplies the default board and reference loss", () => {
     // Free space at 5.8 GHz: 20 log10(4 π f / c).
-    expect(told.readable).toMatchObject({
+    expect(results.readable).toMatchObject({
       nodes: { board: "trial-board" },
       channel: { pathLoss: { referenceLoss: "47.72 dB" } },
     });
   });
 
   it("carries datagrams and streams", () => {
-    const { mqtt, "send-all": plain } = told.small.protocols;
+    const { mqtt, "send-all": plain } = results.small.protocols;
     expect(mqtt.metrics).toMatchObject({ samples: 180, deliveries: 180 });
-    // Frames to a gateway that has not booted are lost, and not sent again.
+    // Frames to a gateway that has not booted are lost, and not retransmitted.
     expect(plain.metrics.deliveries + plain.metrics.losses["receiver-down"]).toBe(180);
   });
 
   it("carries messages of a thousand bytes in a frame each", () => {
-    const { transmissions, framesOnAir, bytesOnAir, deliveries, losses } = told.large.protocols.resonance.metrics;
+    const { transmissions, framesOnAir, bytesOnAir, deliveries, losses } = results.large.protocols.resonance.metrics;
     expect(framesOnAir).toBe(transmissions);
     expect(bytesOnAir / framesOnAir).toBeGreaterThan(1024);
     expect(deliveries).toBe(transmissions - losses["receiver-down"]);
   });
 
-  it("is called by its name where messages are priced, in the forms that it carries", () => {
-    expect(told.messages[0]).toMatchObject({ name: "Trial 5.8 GHz", from: "scenario" });
-    expect(told.messages.map(({ name }) => name)).toContain("Trial alone");
-    expect(told.forms).toEqual(["number", "number-kept", "mqtt", "mqtt-kept"]);
+  it("appears by name in the break-even analysis, with the message forms that it supports", () => {
+    expect(results.messages[0]).toMatchObject({ name: "Trial 5.8 GHz", from: "scenario" });
+    expect(results.messages.map(({ name }) => name)).toContain("Trial alone");
+    expect(results.forms).toEqual(["number", "number-kept", "mqtt", "mqtt-kept"]);
   });
 
-  it("says what decides with it, and what brings nodes back into reach", () => {
-    const { assumptions } = told.small;
+  it("contributes its assumptions, and its hint for nodes that are out of range", () => {
+    const { assumptions } = results.small;
     expect(assumptions).toContain("The trial radio sends at once.");
-    expect(assumptions).toContain(
-      "radio.txPower is 0 dBm (own choice): more reaches farther, which favours protocols with few hops.",
-    );
+    const decisive = assumptions.find((one) => one.startsWith("radio.txPower"));
+    expect(messages.find(decisive, "decisiveSetting")).toMatchObject({
+      value: "0 dBm (own choice)",
+      change: "more reaches farther",
+    });
+    expect(decisive).toContain("protocols with few hops");
     expect(assumptions.filter((one) => one.startsWith("nodes.clockDrift") || one.includes("LoRa"))).toEqual([]);
-    expect(told.outOfReach).toMatch("out of reach (node-1 first)");
-    expect(told.outOfReach).toMatch("take the trial radio outside, place them closer");
+    expect(results.outOfReach).toEqual({
+      path: ["nodes", "placement"],
+      found: expect.stringContaining("node-1"),
+      expected: expect.any(String),
+      hint: expect.stringMatching(/^take the trial radio outside, ./),
+    });
   });
 
-  it("refuses protocols that need another one", () => {
-    expect(told.lorawan).toMatch("radio: found trial, expected lora, which LoRaWAN is for");
+  it("rejects protocols that need another radio", () => {
+    expect(results.lorawan).toMatchObject({
+      path: ["radio"],
+      found: "trial",
+      expected: expect.stringMatching(/^lora/),
+    });
   });
 });

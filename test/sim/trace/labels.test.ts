@@ -165,7 +165,7 @@ describe("the link layer", () => {
     expect(timers.length).toBeGreaterThan(0);
   });
 
-  it("names the packet that it gives up", () => {
+  it("names the packet that it drops after the last retry", () => {
     const { rows } = tracedText(`${WPAN}protocols: { coap: }\nfaults: [{ who: gateways, at: 2 min }]`);
     expect(named(rows, "no-acknowledgement")[0].text).toMatch(/^CoAP /);
   });
@@ -194,17 +194,17 @@ describe("a user's protocol", () => {
     expect(unnamed(rows)).toEqual([]);
   });
 
-  it("may name nothing", () => {
+  it("need not name its frames or timers", () => {
     const { rows } = run(undefined, undefined, new Trace(999));
     expect(new Set(unnamed(rows).map(({ text }) => text))).toEqual(new Set([undefined, "data"]));
   });
 
-  it("is asked only in a traced run, which it cannot change", () => {
+  it("has frameName called only in a traced run, and cannot change the run through it", () => {
     const untraced = run(() => expect.unreachable(), "hello");
     expect(run((bytes) => `${bytes.fill(0)}`, "hello", new Trace(999)).digest).toBe(untraced.digest);
   });
 
-  it("is told about a name that is no text", () => {
+  it("gets an error for a name that is not a string", () => {
     expect(() => run(() => 5, "hello", new Trace(9))).toThrow(/frameName/);
     expect(() => run(undefined, 5)).toThrow(/setTimer/);
   });

@@ -23,11 +23,11 @@ describe("Trace", () => {
         b: i * 2,
       });
     }
-    expect(() => trace.row(count)).toThrow(`row ${count} of a trace of ${count}`);
+    expect(() => trace.row(count)).toThrow(RangeError);
     expect(() => trace.row(-1)).toThrow(RangeError);
   });
 
-  it("stops at its limit, says when, and counts on", () => {
+  it("stops recording at its limit, notes the time, and keeps counting", () => {
     const trace = new Trace(3);
     const kind = trace.kind("tick", "event");
     const rows = [10, 20, 30, 40, 50].map((timeUs) => trace.add(timeUs, 0, kind, NO_ROW, NOBODY, 0, 0));
@@ -36,7 +36,7 @@ describe("Trace", () => {
     expect(trace.row(2).timeUs).toBe(30);
   });
 
-  it("may begin later, and finds its first row of an instant", () => {
+  it("can start at a later time, and finds the first row at or after a time", () => {
     const trace = new Trace(9, 30);
     const kind = trace.kind("tick", "event");
     const rows = [10, 20, 30, 40, 50].map((timeUs) => trace.add(timeUs, 0, kind, NO_ROW, NOBODY, 0, 0));
@@ -45,7 +45,7 @@ describe("Trace", () => {
     expect([0, 30, 31, 50, 51].map((timeUs) => trace.firstFrom(timeUs))).toEqual([0, 0, 1, 2, 3]);
   });
 
-  it("tells kinds apart by name and group, and messages by origin and time stamp", () => {
+  it("identifies kinds by name and group, and messages by origin and timestamp", () => {
     const trace = new Trace(1);
     expect(trace.kind("a", "event")).toBe(trace.kind("a", "event"));
     expect(trace.kind("a", "frame")).not.toBe(trace.kind("a", "event"));
@@ -55,7 +55,7 @@ describe("Trace", () => {
     expect(trace.messages[2]).toEqual({ origin: "x", timestampMs: 2 });
   });
 
-  it.each([0, -1, 1.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 31])("refuses to keep %d rows", (limit) => {
-    expect(() => new Trace(limit)).toThrow("expected a whole number from 1 to 2147483647");
+  it.each([0, -1, 1.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 31])("rejects a limit of %d rows", (limit) => {
+    expect(() => new Trace(limit)).toThrow(RangeError);
   });
 });

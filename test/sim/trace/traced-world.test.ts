@@ -6,7 +6,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
 import { flooder } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf, worldRecipe } from "../../support/worlds.ts";
-import { rowsOf, unsound } from "./laws.ts";
+import { causalityViolations, rowsOf } from "./laws.ts";
 
 const LIMIT = 60;
 const ROWS = 100_000;
@@ -27,10 +27,10 @@ function untraced(spec: WorldSpec): World {
 describe.each([
   ["links", worldRecipe.map((recipe) => worldOf(recipe)), 40],
   ["radios", radioRecipe.map((recipe) => radioWorldOf(recipe)), 25],
-] as const)("a trace over %s", (_, worlds, numRuns) => {
-  it("changes nothing, whole or cut off, with a profile or without", () => {
+] as const)("a trace over %s", (_, specs, numRuns) => {
+  it("does not change the run, whether complete, truncated or profiled", () => {
     fc.assert(
-      fc.property(worlds, (spec) => {
+      fc.property(specs, (spec) => {
         const plain = untraced(spec);
         const { world, trace } = traced(spec);
         const cut = traced(spec, 5);
@@ -45,14 +45,14 @@ describe.each([
     );
   });
 
-  it("has every event once, and every row goes back to what caused it", () => {
+  it("records every event once, and a valid cause for every row", () => {
     let farthest = 0;
     fc.assert(
-      fc.property(worlds, (spec) => {
+      fc.property(specs, (spec) => {
         const { world, trace } = traced(spec);
         const rows = rowsOf(trace);
         expect(rows.filter(({ group }) => group === "event")).toHaveLength(world.kernel.fired);
-        expect(unsound(rows)).toEqual([]);
+        expect(causalityViolations(rows)).toEqual([]);
         for (const { name, a } of rows) if (name === "delivered") farthest = Math.max(farthest, a);
       }),
       { numRuns },
@@ -61,11 +61,11 @@ describe.each([
   });
 });
 
-describe("causes", () => {
+describe("recorded causes", () => {
   const spec = worldOf({ ...PLAIN, nodes: 4, samples: 20, bitRate: 5000, queueFrames: 8, periodUs: 100_000 });
   const rows = rowsOf(traced(spec).trace);
 
-  it("go back from the last hop to the sample", () => {
+  it("lead back from a delivery over every hop to the sample", () => {
     const far = rows.findLast(({ name, a }) => name === "delivered" && a === 3);
     const names: string[] = [];
     for (let row = far; row !== undefined; row = row.cause === NO_ROW ? undefined : rows[row.cause])
@@ -74,20 +74,22 @@ describe("causes", () => {
     expect(names.reverse()).toEqual(["sample", "published", ...hop, ...hop, ...hop, "delivered"]);
   });
 
-  it("are found wrong where they are", () => {
+  it("fail the causality check if they are corrupted", () => {
     const receptions = rows.flatMap(({ name }, i) => (name === "received" ? [i] : []));
     const at = receptions[receptions.length - 1];
-    const twins = [
+    const mutations = [
       { ...rows[at], cause: at },
       { ...rows[at], cause: rows[rows[at].cause].cause },
       { ...rows[at], cause: NO_ROW },
       { ...rows[at], about: rows[at].node },
       { ...rows[at], timeUs: 0 },
     ];
-    for (const twin of twins) expect(unsound(rows.with(at, twin))).not.toEqual([]);
+    for (const mutation of mutations) expect(causalityViolations(rows.with(at, mutation))).not.toEqual([]);
     const delivered = rows.findIndex(({ name }) => name === "delivered");
     const other = rows.findLastIndex(({ name }) => name === "published");
-    expect(unsound(rows.with(delivered, { ...rows[delivered], about: rows[other].about + 1 }))).not.toEqual([]);
-    expect(unsound(rows.with(delivered, { ...rows[delivered], a: 9 }))).not.toEqual([]);
+    expect(causalityViolations(rows.with(delivered, { ...rows[delivered], about: rows[other].about + 1 }))).not.toEqual(
+      [],
+    );
+    expect(causalityViolations(rows.with(delivered, { ...rows[delivered], a: 9 }))).not.toEqual([]);
   });
 });

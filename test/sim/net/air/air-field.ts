@@ -1,4 +1,4 @@
-/** A field of sixty radios, and air over it. */
+/** Sixty randomly placed radios and their wireless channel. */
 
 import { setupStream } from "../../../../models/base/random.ts";
 import { logDistance } from "../../../../models/channel/path-loss.ts";
@@ -46,8 +46,8 @@ export function airOver(
   return air;
 }
 
-/** The same rows, and one node more that nobody hears and that hears nobody: sums of power are then kept, not made. */
-export function withRecluse(rows: RadioRows): RadioRows {
+/** Adds an isolated node, so that the channel maintains power sums incrementally instead of computing them on demand. */
+export function withIsolatedNode(rows: RadioRows): RadioRows {
   const links = rows.receiver.length;
   return {
     ...rows,

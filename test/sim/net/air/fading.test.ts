@@ -24,11 +24,11 @@ function broadcasts(snrDb, policies, fading) {
 describe("a faded link", () => {
   it.each([
     ["below the lock threshold", -7, [ALWAYS_ON, ALWAYS_ON], 0],
-    ["with reserve", 5, [ALWAYS_ON, ALWAYS_ON], 0],
+    ["with a link margin", 5, [ALWAYS_ON, ALWAYS_ON], 0],
     ["in a sparse field", 5, [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON], 0],
     ["too weak to wake on average", 8, [LPL, LPL], 1],
     ["to a sleeping receiver", 14, [LPL, LPL], 1],
-  ])("%s delivers what routing expects", (_, snrDb, policies, sleeps) => {
+  ])("%s has the delivery ratio that routing assumes", (_, snrDb, policies, sleeps) => {
     const harness = broadcasts(snrDb, policies, fadingOf(policies.length));
     const { rows, ccaUnits } = harness.medium.air;
     const field = { layer, rows, wakeUnits: () => sleeps * ccaUnits };
@@ -39,7 +39,7 @@ describe("a faded link", () => {
     expect(isNear(broadcasts(snrDb, policies, undefined))).toBe(false);
   });
 
-  it("is down at the same times for any traffic", () => {
+  it("has the same slow fades for any traffic", () => {
     const fading = fadingOf(2, { frame: { deviationDb: 0 }, slow: { deviationDb: 10, correlationUs: 10e6 } });
     for (const [periodUs, bytes] of [
       [300_007, 20],
@@ -58,7 +58,7 @@ describe("a faded link", () => {
     }
   });
 
-  it("gives the same on the fast paths as step by step", () => {
+  it("gives the same results with and without the fast paths", () => {
     const leaf = { kind: "sleepy-leaf", pollIntervalUs: 300_000, parent: 0 };
     const policies = [ALWAYS_ON, ALWAYS_ON, leaf, leaf, leaf, leaf];
     const play = (kernel) => {
@@ -93,13 +93,13 @@ describe("weak links", () => {
     return withWeakLinks({ layer, rows }, site, (field) => radioReachability(field, LOSSLESS))[1].graph.neighbours[0];
   }
 
-  it("count without fading only at a site that would be refused", () => {
+  it("are used without fading only if the site would otherwise be rejected as partitioned", () => {
     expect(neighboursOfGateway([20, -2, -4.5], undefined)).toEqual([1, 2]);
     expect(neighboursOfGateway([20, -2, -4.5], undefined, true)).toEqual([1]);
     expect(neighboursOfGateway([20, -2, 20], undefined)).toEqual([1, 3]);
   });
 
-  it("count with fading for any node without a good path", () => {
+  it("are used with fading by any node without a good path", () => {
     expect(neighboursOfGateway([20, -7, 20, 20, -14], fadingOf(6))).toEqual([1, 2, 3, 4]);
   });
 });
@@ -119,7 +119,7 @@ encoder: { kind: level-hdc, dimensions: 16, range: [20 Hz, 80 Hz] }
 protocols: { one: { kind: ${kind} }, two: { kind: ${kind} } }
 `;
 
-  it("fades alike for protocols of any name", () => {
+  it("has the same fading whatever the protocol is named", () => {
     const { one, two } = runText(text, ["channel.fading={ kind: log-normal, deviation: 12 dB }"]).protocols;
     const milder = runText(text, ["channel.fading={ kind: log-normal, deviation: 6 dB }"]).protocols;
     expect(one.digest).toBe(two.digest);

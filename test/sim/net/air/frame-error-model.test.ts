@@ -11,11 +11,11 @@ import { gridRows, radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 const NODES = 64;
 const NOISE_DBM = -100;
 
-describe("the chance of a frame", () => {
+describe("the frame error model", () => {
   const rows = gridRows({ nodes: NODES, spacingM: 30, culling: { kind: "none" } });
 
-  /** Many nodes, all within a step of each other. */
-  const crowd = buildRows({
+  /** Many nodes, all one hop apart. */
+  const denseRows = buildRows({
     nodes: 520,
     pairsOf: (node, add) => {
       for (let other = node + 1; other < 520; other++) add(other, NOISE_DBM, NOISE_DBM);
@@ -26,42 +26,49 @@ describe("the chance of a frame", () => {
   const BYTES = 50;
   const logs = fc.double({ min: -40, max: 0, noNaN: true });
 
-  const chanceOver = (over: RadioRows) => {
+  const modelOver = (over: RadioRows) => {
     const keys = radioKeys("air", over.nodes).frameError;
-    return { over, keys, chance: new FrameErrorModel(layer, over, keys) };
+    return { over, keys, model: new FrameErrorModel(layer, over, keys) };
   };
 
-  /** What is judged of a frame at each of its receivers, and whether it would have arrived there alone. */
-  function judged(
-    { over, chance }: ReturnType<typeof chanceOver>,
+  /** The decision for a frame at each receiver, and whether it would have been received without interference. */
+  function decideReceptions(
+    { over, model }: ReturnType<typeof modelOver>,
     from: number,
     startUs: number,
-    chances: readonly number[],
+    logProbabilities: readonly number[],
   ) {
     const first = over.start[from];
-    const nodes = Int32Array.from(over.receiver.subarray(first, Math.min(over.split[from], first + chances.length)));
+    const nodes = Int32Array.from(
+      over.receiver.subarray(first, Math.min(over.split[from], first + logProbabilities.length)),
+    );
     const finished = { ...allocateEndedReceptions(nodes.length), nodes, links: nodes.map((_, i) => first + i) };
-    finished.logSuccess.set(chances.slice(0, nodes.length));
+    finished.logSuccess.set(logProbabilities.slice(0, nodes.length));
     finished.sinceUs.fill(startUs);
-    chance.decideAll(from, finished, 0, nodes.length);
+    model.decideAll(from, finished, 0, nodes.length);
     return Array.from(nodes, (node, i) => ({
       node,
-      log: chances[i],
+      log: logProbabilities[i],
       isClear: finished.isClear[i] === 1,
-      arrivesAlone: chance.survivesNoiseAlone(from, finished, i, BYTES),
+      arrivesAlone: model.survivesNoiseAlone(from, finished, i, BYTES),
       aloneLog: layer.airtimeUs(BYTES) * layer.success.logPerUs(over.power[first + i] / over.noise[node]),
     }));
   }
 
   test.each([
-    ["few", chanceOver(rows)],
-    ["many", chanceOver(crowd)],
-  ])("is the published draw of (transmitter, receiver, start), links being %s", (_, field) => {
+    ["few", modelOver(rows)],
+    ["many", modelOver(denseRows)],
+  ])("uses the documented random draw for (transmitter, receiver, start time), with %s links", (_, field) => {
     const { over, keys } = field;
     const some = fc.array(logs, { minLength: 1, maxLength: 20 });
     fc.assert(
-      fc.property(fc.nat(over.nodes - 1), fc.nat(2 ** 40), some, (from, startUs, chances) => {
-        for (const { node, log, isClear, arrivesAlone, aloneLog } of judged(field, from, startUs, chances)) {
+      fc.property(fc.nat(over.nodes - 1), fc.nat(2 ** 40), some, (from, startUs, logProbabilities) => {
+        for (const { node, log, isClear, arrivesAlone, aloneLog } of decideReceptions(
+          field,
+          from,
+          startUs,
+          logProbabilities,
+        )) {
           const draw = uniform(deriveKeyFrom(keys.at(from), keys.at(node)), startUs);
           expect(isClear).toBe(draw < Math.exp(log));
           expect(arrivesAlone).toBe(draw < Math.exp(aloneLog));
@@ -70,20 +77,25 @@ describe("the chance of a frame", () => {
     );
   });
 
-  test("what succeeds with interference succeeds without", () => {
-    const field = chanceOver(rows);
+  test("a frame that is received with interference is also received with less", () => {
+    const field = modelOver(rows);
     fc.assert(
-      fc.property(fc.nat(NODES - 1), fc.nat(1e9), fc.array(logs, { minLength: NODES }), (from, startUs, chances) => {
-        const better = judged(
-          field,
-          from,
-          startUs,
-          chances.map((log) => log / 2),
-        );
-        judged(field, from, startUs, chances).forEach(({ isClear }, i) => {
-          if (isClear) expect(better[i].isClear).toBe(true);
-        });
-      }),
+      fc.property(
+        fc.nat(NODES - 1),
+        fc.nat(1e9),
+        fc.array(logs, { minLength: NODES }),
+        (from, startUs, logProbabilities) => {
+          const better = decideReceptions(
+            field,
+            from,
+            startUs,
+            logProbabilities.map((log) => log / 2),
+          );
+          decideReceptions(field, from, startUs, logProbabilities).forEach(({ isClear }, i) => {
+            if (isClear) expect(better[i].isClear).toBe(true);
+          });
+        },
+      ),
     );
   });
 });

@@ -15,7 +15,7 @@ import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 const TRANSMIT_DBM = 3;
 const LOCK_DB = -5;
 
-/** The same as a table: power of each link, from → to, each direction for itself; and in which part of its row it is. */
+/** For each directed link: its power, and whether the receiver can lock on to it or only sees interference. */
 function linksOf(rows: RadioRows): Map<string, string> {
   const { start, split, receiver, power, nodes } = rows;
   const links = new Map<string, string>();
@@ -40,7 +40,7 @@ function expectedLinks({ positions, pathLoss, noiseDbm, culling }: PositionedFie
   return links;
 }
 
-/** What a receiver's noise holds of those left out, where all are near: the sum over transmitters in their order. */
+/** A receiver's noise including culled transmitters, all of them near: their powers summed in node order. */
 function expectedNoise({ positions, pathLoss, noiseDbm, culling }: PositionedField, to: number): number {
   if (culling.kind === "none") return NOISE_UNITS;
   let mw = 0;
@@ -80,7 +80,7 @@ function fieldOf(
   };
 }
 
-test("each direction has the power that it has by itself, whether or not the other has the same", () => {
+test("each direction of a link has its own received power, with symmetric or asymmetric path loss", () => {
   fc.assert(
     fc.property(
       places,
@@ -100,7 +100,7 @@ test("each direction has the power that it has by itself, whether or not the oth
   );
 });
 
-test("one direction would be wrong if it were taken for the other where they differ", () => {
+test("the comparison detects asymmetric path loss that is treated as symmetric", () => {
   const positions = Array.from({ length: 12 }, (_, i) => ({ x: i * 20, y: 0 }));
   const field = fieldOf(positions, 0, 3, { kind: "none" });
   const mistaken = { ...field, pathLoss: { ...field.pathLoss, isSymmetric: true } };

@@ -10,25 +10,25 @@ import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
-import { airOver, field, NODES, sourcesOf, withRecluse } from "./air-field.ts";
+import { airOver, field, NODES, sourcesOf, withIsolatedNode } from "./air-field.ts";
 
 /**
- * Frames begin at random times; what becomes of each at its receivers, in order.
- * @param areCaught whether each is a copy in a train, which its receivers are led to one by one
+ * Starts one frame per node at the given times; returns the outcomes at the receivers, in order.
+ * @param asTrains whether each frame is a copy in a strobe train, on to which receivers lock one by one
  */
-function accountOf(
+function outcomeLog(
   rows: RadioRows,
   errorRule: "physical" | "ns3",
   startsUs: readonly number[],
-  areCaught = false,
+  asTrains = false,
 ): string[] {
-  const account: string[] = [];
+  const log: string[] = [];
   const missed = (node: number, from: number, why: string): void => {
-    account.push(`${node} missed ${from}: ${why}`);
+    log.push(`${node} missed ${from}: ${why}`);
   };
   const ended = (from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void => {
     for (let i = at; i < to; i++) {
-      if (outcomes[i] !== NOT_REPORTED) account.push(`${nodes[i]}: ${FRAME_OUTCOMES[outcomes[i]]} from ${from}`);
+      if (outcomes[i] !== NOT_REPORTED) log.push(`${nodes[i]}: ${FRAME_OUTCOMES[outcomes[i]]} from ${from}`);
     }
   };
   const clock = { nowUs: 0 };
@@ -44,10 +44,10 @@ function accountOf(
   for (const { atUs, node, begins } of times) {
     clock.nowUs = atUs;
     if (begins) air.dropLock(node, "half-duplex");
-    const links = areCaught
+    const links = asTrains
       ? Array.from({ length: rows.split[node] - rows.start[node] }, (_, i) => i + rows.start[node])
       : [];
-    if (begins && !areCaught) air.begin(node, 50, TO_ALL);
+    if (begins && !asTrains) air.begin(node, 50, TO_ALL);
     else if (begins) {
       air.beginTrain(node, 50, TO_ALL);
       for (const link of links) air.catchCopy(node, link);
@@ -57,11 +57,11 @@ function accountOf(
       air.end(node, true);
     }
   }
-  return account;
+  return log;
 }
 
-describe("rows", () => {
-  test("are whole numbers, split at the lock threshold, each part ascending", () => {
+describe("the sparse matrix of received powers", () => {
+  test("holds integers; each row is split at the lock threshold and each part is sorted by receiver", () => {
     const rows = field({ kind: "none" });
     const lock = fromDecibel(-5) * NOISE_UNITS;
     for (let node = 0; node < NODES; node++) {
@@ -74,7 +74,7 @@ describe("rows", () => {
     }
   });
 
-  test("are the same in both directions without asymmetry", () => {
+  test("is symmetric if the path loss is", () => {
     const rows = field({ kind: "none" });
     const sources = sourcesOf(rows);
     for (let edge = 0; edge < sources.length; edge++) {
@@ -85,7 +85,7 @@ describe("rows", () => {
     }
   });
 
-  test("a cut-off leaves out exactly the weak links, and adds their mean as noise", () => {
+  test("a cut-off culls exactly the weak links, and adds their mean power to the noise", () => {
     const whole = field({ kind: "none" });
     const culled = field({ kind: "cut-off", belowNoiseDb: 10, activity: 0.01 });
     const limit = toPowerUnits(-10);
@@ -102,13 +102,13 @@ describe("rows", () => {
     });
     for (let node = 0; node < NODES; node++) {
       const added = culled.noise[node] - NOISE_UNITS;
-      // Far cells count by the distance of their centres and without fades: right within a few decibels.
+      // Distant cells are approximated by their centres, without shadowing, so the sum is accurate to a few dB.
       expect(added).toBeGreaterThan(0.01 * lost[node] * 0.2);
       expect(added).toBeLessThan(0.01 * lost[node] * 5);
     }
   });
 
-  test("powers below half a unit vanish, and the largest still sum exactly", () => {
+  test("powers below half a unit round to zero, and sums of the largest powers are exact", () => {
     expect(toPowerUnits(-90)).toBe(0);
     expect(toPowerUnits(0)).toBe(NOISE_UNITS);
     expect(toPowerUnits(300) * 63).toBeLessThan(Number.MAX_SAFE_INTEGER);
@@ -123,9 +123,9 @@ describe("rows", () => {
 });
 
 describe("interference", () => {
-  /** Begins transmissions in one order, ends them in another; whether node 0 then finds the air without any power. */
+  /** Starts transmissions in one order and ends them in another; returns whether node 0 then senses zero power. */
   function isGoneAfter(rows: RadioRows, begins: readonly number[], ends: readonly number[]): boolean {
-    // The least power makes the channel busy.
+    // Any power at all makes the channel busy.
     const clock = { nowUs: 0 };
     const air = airOver(rows, -1000, clock);
     for (const node of begins) {
@@ -149,17 +149,17 @@ describe("interference", () => {
     .chain((begins) => fc.tuple(fc.constant(begins), fc.shuffledSubarray(begins, { minLength: begins.length })));
 
   test.each([
-    ["everybody hears everybody", field({ kind: "none" })],
-    ["one does not", withRecluse(field({ kind: "none" }))],
-  ])("is exactly gone when all transmissions have ended, in whatever order, where %s", (_, rows) => {
+    ["all nodes are in range", field({ kind: "none" })],
+    ["one node is isolated", withIsolatedNode(field({ kind: "none" }))],
+  ])("returns to exactly zero after all transmissions end, in any order, when %s", (_, rows) => {
     fc.assert(
       fc.property(orders, ([begins, ends]) => isGoneAfter(rows, begins, ends)),
       { numRuns: 50 },
     );
   });
 
-  test("would not be gone if sums were kept of powers that are not whole numbers", () => {
-    const rows = withRecluse(field({ kind: "none" }));
+  test("does not return to zero if fractional powers are summed incrementally (negative control)", () => {
+    const rows = withIsolatedNode(field({ kind: "none" }));
     const power = Float64Array.from(rows.power, (units) => units / 3) as unknown as Float32Array;
     const fractional = { ...rows, power };
     const check = fc.check(
@@ -169,32 +169,32 @@ describe("interference", () => {
     expect(check.failed).toBe(true);
   });
 
-  test("comes to the same, sum by sum, whether sums are kept or made when they are asked for", () => {
-    const made = field({ kind: "none" });
-    const kept = withRecluse(made);
+  test("gives the same outcomes whether sums are incremental or computed on demand", () => {
+    const onDemand = field({ kind: "none" });
+    const incremental = withIsolatedNode(onDemand);
     const starts = fc.array(fc.integer({ min: 0, max: 20_000 }), { minLength: NODES, maxLength: NODES });
     fc.assert(
       fc.property(starts, fc.constantFrom("physical", "ns3"), (startsUs, rule) => {
-        const account = accountOf(made, rule, startsUs);
-        expect(account).toEqual(accountOf(kept, rule, startsUs));
-        expect(account.some((line) => line.includes("received"))).toBe(true);
-        expect(account.some((line) => line.includes("collision"))).toBe(true);
+        const log = outcomeLog(onDemand, rule, startsUs);
+        expect(log).toEqual(outcomeLog(incremental, rule, startsUs));
+        expect(log.some((line) => line.includes("received"))).toBe(true);
+        expect(log.some((line) => line.includes("collision"))).toBe(true);
       }),
       { numRuns: 20 },
     );
   });
 });
 
-describe("a copy that is caught", () => {
-  test("fares as a frame to all that begins with it does, at whoever locks on it", () => {
-    const made = field({ kind: "none" });
-    const rows = fc.constantFrom(made, withRecluse(made));
+describe("a copy in a strobe train", () => {
+  test("has the same outcome at each locked receiver as a broadcast frame with the same start", () => {
+    const onDemand = field({ kind: "none" });
+    const rows = fc.constantFrom(onDemand, withIsolatedNode(onDemand));
     const starts = fc.array(fc.integer({ min: 0, max: 20_000 }), { minLength: NODES, maxLength: NODES });
-    const heard = (account: readonly string[]) => account.filter((line) => !line.includes("missed"));
+    const withoutMisses = (log: readonly string[]) => log.filter((line) => !line.includes("missed"));
     fc.assert(
       fc.property(rows, starts, fc.constantFrom("physical", "ns3"), (over, startsUs, rule) => {
-        const caught = heard(accountOf(over, rule, startsUs, true));
-        expect(caught).toEqual(heard(accountOf(over, rule, startsUs)));
+        const caught = withoutMisses(outcomeLog(over, rule, startsUs, true));
+        expect(caught).toEqual(withoutMisses(outcomeLog(over, rule, startsUs)));
         expect(caught.some((line) => line.includes("collision"))).toBe(true);
       }),
       { numRuns: 20 },
@@ -202,17 +202,19 @@ describe("a copy that is caught", () => {
   });
 });
 
-describe("what the channel takes", () => {
+describe("link loss", () => {
   const rows = field({ kind: "none" });
   const BYTES = 50;
 
-  /** What becomes of lone frames to all, one from each node, at those who get them: links and outcomes. */
-  function fates(isTaken: (transmitter: number, receiver: number) => boolean): [edge: number, outcome: string][] {
-    const told: [number, string][] = [];
+  /** The link and outcome of each reported reception, for non-overlapping broadcasts from every node. */
+  function broadcastOutcomes(
+    isTaken: (transmitter: number, receiver: number) => boolean,
+  ): [edge: number, outcome: string][] {
+    const reported: [number, string][] = [];
     const clock = { nowUs: 0 };
     const ended = (from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void => {
       for (let i = at; i < to; i++)
-        if (outcomes[i] !== NOT_REPORTED) told.push([findLink(rows, from, nodes[i]), FRAME_OUTCOMES[outcomes[i]]]);
+        if (outcomes[i] !== NOT_REPORTED) reported.push([findLink(rows, from, nodes[i]), FRAME_OUTCOMES[outcomes[i]]]);
     };
     const frameErrorKeys = radioKeys("air", rows.nodes).frameError;
     const settings = { lockThresholdDb: -5, ccaAboveNoiseDb: 10, errorRule: "physical" } as const;
@@ -229,19 +231,19 @@ describe("what the channel takes", () => {
         air.end(node, true);
       }
     }
-    return told;
+    return reported;
   }
 
-  test("is told to those within reach alone, as every loss is; whoever gets a frame from beyond is told of it", () => {
+  test("is reported only for receivers in range, whereas a reception is also reported beyond it", () => {
     const isWithin = ([edge]: [number, string]) => rows.power[edge] >= new PowerThresholds(layer).inRangeUnits(BYTES);
-    const received = fates(() => false).filter(([, outcome]) => outcome === "received");
-    const taken = fates(() => true).filter(([, outcome]) => outcome === "link-loss");
-    expect(received.some((fate) => !isWithin(fate))).toBe(true);
+    const received = broadcastOutcomes(() => false).filter(([, outcome]) => outcome === "received");
+    const taken = broadcastOutcomes(() => true).filter(([, outcome]) => outcome === "link-loss");
+    expect(received.some((entry) => !isWithin(entry))).toBe(true);
     expect(taken.map(([edge]) => edge)).toEqual(received.filter(isWithin).map(([edge]) => edge));
   });
 });
 
-test("a frame of a thousand bytes is within reach of fewer than one of its last 232, and told to these alone", () => {
+test("the range of a 1,000-byte frame uses its full length, not the length modulo 256, when losses are reported", () => {
   const long = { ...layer, longestFrameBytes: 1500 };
   const reach = new PowerThresholds(long);
   const least = reach.inRangeUnits(1000);
@@ -249,9 +251,9 @@ test("a frame of a thousand bytes is within reach of fewer than one of its last 
   const pairsOf: RowSource["pairsOf"] = (node, add) => node === 0 && add(1, between, between);
   const rows = buildRows({ nodes: 2, pairsOf, noiseDbm: () => 0, lockThresholdDb: -5 });
   const clock = { nowUs: 0 };
-  const told: string[] = [];
+  const reported: string[] = [];
   const ended = (_: number, { outcomes }: EndedReceptions, at: number, to: number): void => {
-    for (let i = at; i < to; i++) told.push(outcomes[i] === NOT_REPORTED ? "nothing" : FRAME_OUTCOMES[outcomes[i]]);
+    for (let i = at; i < to; i++) reported.push(outcomes[i] === NOT_REPORTED ? "nothing" : FRAME_OUTCOMES[outcomes[i]]);
   };
   const settings = { lockThresholdDb: -5, ccaAboveNoiseDb: 10, errorRule: "physical" } as const;
   const frameErrorKeys = radioKeys("air", 2).frameError;
@@ -262,5 +264,5 @@ test("a frame of a thousand bytes is within reach of fewer than one of its last 
     clock.nowUs += layer.airtimeUs(1000);
     air.end(0, true);
   }
-  expect(new Set(told)).toEqual(new Set(["nothing", "received"]));
+  expect(new Set(reported)).toEqual(new Set(["nothing", "received"]));
 });

@@ -8,18 +8,18 @@ import { PLAIN, worldOf } from "../../../support/worlds.ts";
 
 const MINUTE_US = 60_000_000;
 const LAST_MINUTE = 100;
-/** A node forgets its neighbours after 5 min, asks for others within 45 s, and hears of them within 5 s; then it reports. */
+/** Neighbours expire after 5 min, a DIS follows within 45 s and a DIO within 5 s; then comes the next report. */
 const BOUND_MIN = 7;
 
-/** Each node sends its gateway a datagram every minute; notes who is heard when, in minutes. */
-function reports(heard) {
+/** Each node sends its gateway a datagram every minute; logs the sender and minute of each arrival. */
+function reports(received) {
   return toyProtocol((host) => ({
     start: () => host.setTimer(0, MINUTE_US),
     onTimer: () => {
       host.setTimer(0, MINUTE_US);
       if (!host.isGateway) host.sendDatagram(new Uint8Array(20).fill(7));
     },
-    onDatagram: (_datagram, from) => heard.push([from, Math.round((host.clockUs() - EPOCH_US) / MINUTE_US)]),
+    onDatagram: (_datagram, from) => received.push([from, Math.round((host.clockUs() - EPOCH_US) / MINUTE_US)]),
   }));
 }
 
@@ -37,12 +37,12 @@ const down = (node, from, to) => [
   { kind: "up", atUs: to * MINUTE_US, node, keepsMemory: false },
 ];
 
-/** Runs a world; returns in which minutes a node was heard. */
+/** Runs a world; `minutesOf` gives the minutes in which the gateway received from a node. */
 function run(spec, observers = []) {
-  const heard = [];
-  const world = new World(spec, reports(heard), observers);
+  const received = [];
+  const world = new World(spec, reports(received), observers);
   world.run();
-  return { world, minutesOf: (node) => heard.filter(([from]) => from === node).map(([, minute]) => minute) };
+  return { world, minutesOf: (node) => received.filter(([from]) => from === node).map(([, minute]) => minute) };
 }
 
 const fromTo = (from, to) => Array.from({ length: to - from }, (_, i) => from + i);
@@ -52,8 +52,8 @@ function missed(node, spec) {
   return fromTo(1, LAST_MINUTE).filter((minute) => !minutes.includes(minute));
 }
 
-describe("a relay that goes down", () => {
-  /** Node 3 stands behind relay 1, and could as well behind relay 2. */
+describe("when a relay goes down", () => {
+  /** Node 3's parent is relay 1; relay 2 is equally good. */
   const diamond = [
     [1, 2],
     [0, 3],
@@ -62,18 +62,21 @@ describe("a relay that goes down", () => {
   ];
   const faults = down(1, 30, 90);
 
-  it.each([[{}], [{ retries: 0, bitRate: Infinity }]])("passes its leaf to another, over links with %o", (recipe) => {
-    expect(missed(3, network(diamond, { routing: "known", faults }, recipe))).toEqual(fromTo(30, 90));
-    expect(missed(3, network(diamond, { faults }, recipe))).toEqual([30]);
-  });
+  it.each([[{}], [{ retries: 0, bitRate: Infinity }]])(
+    "its leaf switches to another parent, over links with %o",
+    (recipe) => {
+      expect(missed(3, network(diamond, { routing: "known", faults }, recipe))).toEqual(fromTo(30, 90));
+      expect(missed(3, network(diamond, { faults }, recipe))).toEqual([30]);
+    },
+  );
 
-  it("cuts off those who have no other way, until it is back", () => {
+  it("nodes without another path are disconnected until it returns", () => {
     const lost = missed(2, network([[1], [0, 2], [1]], { faults }));
     expect(lost).toEqual(fromTo(30, 90 + lost.length - 60));
     expect(lost.length - 60).toBeLessThanOrEqual(BOUND_MIN);
   });
 
-  it("gets its leaf back where the other way is longer, once the link to it is trusted again", () => {
+  it("its leaf takes a longer path, and switches back once the link estimate has recovered", () => {
     const longer = [
       [1, 2],
       [0, 4],
@@ -90,7 +93,7 @@ describe("a relay that goes down", () => {
   });
 });
 
-it("a gateway that goes down leaves its nodes to another", () => {
+it("when a gateway goes down, its nodes join another", () => {
   const line = [[1], [0, 2], [1, 3], [2]];
   const spec = network(line, { faults: down(0, 30, 90) });
   const nodes = spec.nodes.map((node, i) => (i === 3 ? { ...node, isGateway: true, battery: undefined } : node));
@@ -100,7 +103,7 @@ it("a gateway that goes down leaves its nodes to another", () => {
   expect(missed(1, { ...spec, nodes, routing: "known" })).toEqual(fromTo(30, 90));
 });
 
-it("without faults, nothing but its messages is on the air beside what is there anyway", () => {
+it("without faults, RPL adds control traffic and leaves the data traffic unchanged", () => {
   const [known, rpl] = ["known", "rpl"].map((routing) => {
     const frames = { reports: 0, others: 0 };
     const frameOnAir = (_node, _startUs, _airtimeUs, _onAirBytes, _to, bytes) =>
@@ -117,7 +120,7 @@ it("without faults, nothing but its messages is on the air beside what is there 
       ),
       [{ frameOnAir }],
     );
-    return { frames, heard: [1, 2, 3].map(minutesOf) };
+    return { frames, received: [1, 2, 3].map(minutesOf) };
   });
   expect(known.frames).toEqual({ reports: 4 * LAST_MINUTE, others: 0 });
   expect(rpl).toEqual({ ...known, frames: { reports: 4 * LAST_MINUTE, others: expect.any(Number) } });
@@ -131,8 +134,8 @@ const outage = fc.record({
 });
 const chords = fc.array(fc.tuple(fc.nat(7), fc.nat(7)), { maxLength: 8 });
 
-describe("where nodes go down by chance", () => {
-  it("all who can be heard are heard soon after, nobody else is, and no way is a circle", () => {
+describe("with random outages", () => {
+  it("exactly the connected nodes deliver soon after the last fault, and routes never loop", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 3, max: 8 }),
@@ -143,20 +146,20 @@ describe("where nodes go down by chance", () => {
           const { graph } = worldOf({ ...PLAIN, nodes, chords: links }).medium;
           const gone = new Set();
           const faults = outages.flatMap(({ node, from, lasts }) => {
-            const struck = node % nodes;
-            if (lasts !== undefined || struck === 0) return down(struck, from, from + (lasts ?? 5));
-            gone.add(struck);
-            return [{ kind: "down", atUs: from * MINUTE_US, node: struck, isForGood: true }];
+            const failed = node % nodes;
+            if (lasts !== undefined || failed === 0) return down(failed, from, from + (lasts ?? 5));
+            gone.add(failed);
+            return [{ kind: "down", atUs: from * MINUTE_US, node: failed, isForGood: true }];
           });
           faults.sort((a, b) => a.atUs - b.atUs);
-          const heard = [];
-          const world = new World(network(graph.neighbours, { faults }, { loss }), reports(heard));
+          const received = [];
+          const world = new World(network(graph.neighbours, { faults }, { loss }), reports(received));
           for (let minute = 1; minute <= LAST_MINUTE; minute++) {
             world.runUntil(minute * MINUTE_US + 1e6);
             for (let node = 0; node < nodes; node++) expect(hopsOf(world, node)).toBeLessThan(nodes);
           }
           const healed = Math.ceil(faults.at(-1).atUs / MINUTE_US);
-          const soon = heard.filter(([, minute]) => minute > healed + 1 && minute <= healed + 1 + BOUND_MIN);
+          const soon = received.filter(([, minute]) => minute > healed + 1 && minute <= healed + 1 + BOUND_MIN);
           expect([...new Set(soon.map(([node]) => node))].sort()).toEqual(connected(graph, gone));
         },
       ),
@@ -164,10 +167,12 @@ describe("where nodes go down by chance", () => {
     );
   });
 
-  /** Nodes hear ranks that may be out of date, or made up, and choose. */
-  const rumours = fc.array(fc.tuple(fc.nat(7), fc.nat(7), fc.integer({ min: 128, max: 1500 })), { maxLength: 40 });
-  const chooses = (isBehind) =>
-    fc.property(chords, rumours, (links, all) => {
+  /** Advertised ranks that may be stale or arbitrary, as (node, neighbour, rank). */
+  const advertisements = fc.array(fc.tuple(fc.nat(7), fc.nat(7), fc.integer({ min: 128, max: 1500 })), {
+    maxLength: 40,
+  });
+  const parentChoice = (isDescendant) =>
+    fc.property(chords, advertisements, (links, all) => {
       const { graph } = worldOf({ ...PLAIN, nodes: 8, chords: links }).medium;
       const routes = new Routes(graph, [0], () => 0);
       const candidates = graph.neighbours.map(() => new ParentCandidates());
@@ -175,25 +180,25 @@ describe("where nodes go down by chance", () => {
         if (node === 0 || !graph.neighbours[node].includes(neighbour)) continue;
         candidates[node].updateRank(neighbour, rank, 128);
         const before = routes.nextHopToGateway(node);
-        const parent = candidates[node].chooseParent(before, 0, (other) => isBehind(routes, other, node));
+        const parent = candidates[node].chooseParent(before, 0, (other) => isDescendant(routes, other, node));
         if (parent !== undefined && parent !== before) routes.turnTo(node, parent);
       }
     });
 
-  it("no rank that is out of date leads into a circle; it would where a node did not know who is behind it", () => {
-    fc.assert(chooses((routes, other, node) => routes.leadsThrough(other, node)));
-    expect(String(fc.check(chooses(() => false)).errorInstance)).toContain("a loop");
+  it("stale ranks cause no loop, unless nodes may choose their descendants as parents", () => {
+    fc.assert(parentChoice((routes, other, node) => routes.leadsThrough(other, node)));
+    expect(String(fc.check(parentChoice(() => false)).errorInstance)).toContain("a loop");
   });
 });
 
-/** Hops until nobody comes next; stops counting at 100. */
+/** The hop count to the end of the route, capped at 100. */
 function hopsOf({ network: { nextHopToGateway }, network: all }, node) {
   let hops = 0;
   for (let at = node; at !== undefined && hops < 100; hops++) at = nextHopToGateway.call(all, at);
   return hops - 1;
 }
 
-/** Those linked with the gateway by others that are up. */
+/** The nodes that are connected to the gateway through live nodes. */
 function connected({ neighbours }, gone) {
   const found = new Set([0]);
   for (const node of found) for (const other of neighbours[node]) if (!gone.has(other)) found.add(other);

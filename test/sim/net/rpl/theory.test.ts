@@ -23,7 +23,7 @@ describe("MRHOF's hysteresis", () => {
   /** PARENT_SWITCH_THRESHOLD (RFC 6719 §5). */
   const THRESHOLD = 192;
   const withHysteresis = (candidates, parent, nowUs) => candidates.chooseParent(parent, nowUs, () => false);
-  /** Broken twin: the current parent has no advantage. */
+  /** Negative control: the current parent has no advantage. */
   const greedy = (candidates, _parent, nowUs) => candidates.chooseParent(undefined, nowUs, () => false);
 
   /** The parent after each step, starting with 1. Neighbour 2 is better by `advantages[step]`. */
@@ -93,7 +93,7 @@ describe("Trickle", () => {
     const criticalAtOnePerMille = 1.95 / Math.sqrt(NODES);
     const random = randomStream("trickle");
     expect(distanceFromUniform(random)).toBeLessThan(criticalAtOnePerMille);
-    // Broken twins: no jitter, and half of it.
+    // Negative controls: no jitter, and half the jitter.
     expect(distanceFromUniform(() => 0.5)).toBeGreaterThan(criticalAtOnePerMille);
     expect(distanceFromUniform(() => random() / 2)).toBeGreaterThan(criticalAtOnePerMille);
   });

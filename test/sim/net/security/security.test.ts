@@ -9,14 +9,15 @@ import { runText } from "../../../support/scenarios.ts";
 import { tallied } from "../../../support/tally.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
+import { messages } from "../../../wording/engine.ts";
 import { protocol as mqtt } from "../../protocol/baseline/mqtt/support.ts";
 
 const S = 1_000_000;
 
 describe("TLS over a byte stream", () => {
-  /** Two ends and the bytes between them; a socket that takes at most so many at once. */
+  /** A client and a server, connected by sockets that accept at most `room` bytes per write. */
   function pair(room) {
-    const told = { client: [], server: [] };
+    const events = { client: [], server: [] };
     const wires = { client: [], server: [] };
     const ends = {};
     const portOf = (side) => ({
@@ -25,8 +26,8 @@ describe("TLS over a byte stream", () => {
         wires[side].push(...bytes.subarray(0, taken));
         return taken;
       },
-      opened: () => told[side].push("open"),
-      data: (bytes) => told[side].push(...bytes),
+      opened: () => events[side].push("open"),
+      data: (bytes) => events[side].push(...bytes),
       writable: () => {},
     });
     ends.server = new TlsStream(portOf("server"), true);
@@ -50,17 +51,17 @@ describe("TLS over a byte stream", () => {
       }
       return carried;
     };
-    return { ...ends, told, carry };
+    return { ...ends, events, carry };
   }
 
-  it("brings the bytes that were written, whatever the pieces, after a handshake of known length", () => {
+  it("delivers the written bytes for any segmentation, after a handshake of known length", () => {
     fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ minLength: 1, maxLength: 50 }), { maxLength: 5 }),
         fc.integer({ min: 1, max: 400 }),
         fc.integer({ min: 1, max: 400 }),
         (writes, room, pieces) => {
-          const { client, server, told, carry } = pair(room);
+          const { client, server, events, carry } = pair(room);
           expect(client.write(Uint8Array.of(1))).toBe(0);
           expect(carry(pieces)).toBe(TLS.flights.reduce((sum, bytes) => sum + bytes));
           for (const bytes of writes) {
@@ -69,8 +70,8 @@ describe("TLS over a byte stream", () => {
           }
           expect(server.write(Uint8Array.of(7))).toBe(1);
           carry(pieces);
-          expect(told.server).toEqual(["open", ...writes.flatMap((bytes) => [...bytes])]);
-          expect(told.client).toEqual(["open", 7]);
+          expect(events.server).toEqual(["open", ...writes.flatMap((bytes) => [...bytes])]);
+          expect(events.client).toEqual(["open", 7]);
         },
       ),
     );
@@ -89,7 +90,7 @@ function lossy({ nodes, loss }, security) {
 }
 
 describe("security", () => {
-  it.each(["link", "tls"])("of kind %s keeps QoS 1 what it is: every reading comes once", (security) => {
+  it.each(["link", "tls"])("of kind %s preserves QoS 1: every reading is delivered once", (security) => {
     const sn = builtInCatalogues.protocols["mqtt-sn"].build(
       {
         ...{ qos: 1, delta: undefined, sleep: "off", keepAlive: 60 * S, topic: "sensors/{node}", payload: "compact" },
@@ -113,21 +114,21 @@ describe("security", () => {
     );
   });
 
-  it("makes frames and datagrams as much longer as the standards say", () => {
-    const shout = toyProtocol((host) => ({
+  it("adds the standard overhead to frames and datagrams", () => {
+    const broadcaster = toyProtocol((host) => ({
       start: () => host.broadcast(new Uint8Array(20), 0),
       onTimer: () => {},
     }));
     const lengths = ["none", "link", "tls"].map((security) => {
       const seen = [];
       const observer = { frameOnAir: (_node, _atUs, _airtimeUs, bytes) => seen.push(bytes) };
-      new World({ ...worldOf({ ...PLAIN, shared: true }), security }, shout, [observer]).run();
+      new World({ ...worldOf({ ...PLAIN, shared: true }), security }, broadcaster, [observer]).run();
       return seen[0];
     });
     expect(lengths.map((length) => length - lengths[0])).toEqual([0, LINK_SECURITY_BYTES, DTLS.recordBytes]);
   });
 
-  it("costs every protocol something, and is said with the result", () => {
+  it("adds bytes for every protocol, and is listed in the result's assumptions", () => {
     const resultOf = (security) =>
       runText(`
 title: three ways
@@ -145,7 +146,8 @@ protocols: { mqtt: , mqtt-sn: , coap: , send-all: , resonance: { threshold: 0.05
       expect(tls.protocols[name].metrics.bytesOnAir).toBeGreaterThan(metrics.bytesOnAir);
       expect(tls.protocols[name].metrics.deliveries).toBeGreaterThan(0.95 * metrics.deliveries);
     }
-    expect(none.assumptions.join()).toContain("Nothing is encrypted");
+    expect(messages.find(none.assumptions, "unencrypted")).toBeDefined();
+    expect(messages.find(tls.assumptions, "unencrypted")).toBeUndefined();
     expect(tls.assumptions.join()).toContain("TLS 1.3");
   });
 });

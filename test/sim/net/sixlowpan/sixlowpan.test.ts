@@ -39,7 +39,7 @@ const packets: fc.Arbitrary<Packet> = fc.oneof(
 );
 
 describe("header compression", () => {
-  it("lays a UDP packet out in 10 bytes of header where its way is longer than the hop", () => {
+  it("gives a multi-hop UDP packet a header of 10 bytes", () => {
     // 011 TF=11 NH=1 HLIM=10 | CID=0 SAC=1 SAM=10 M=0 DAC=1 DAM=10 | 0001 | 0000 | 11110 C=0 P=11 | ports 1, 0 | checksum.
     // Checksum: addresses 0x12cb9 + 0x12cb8, length 10, next header 17, ports 0xf0b1 + 0xf0b0, length 10, data 0x6869;
     // the sum 0x4a360 folds to 0xa364, whose complement is 0x5c9b.
@@ -53,7 +53,7 @@ describe("header compression", () => {
     expect([...compress({ ...UDP, destinationPort: 5683 }, 1, 0)]).toEqual(expected);
   });
 
-  it("takes 7 bytes before TCP, 9 to all neighbours, and one more for an odd hop limit", () => {
+  it("takes 7 bytes before TCP, 9 for multicast UDP, and one more for an inline hop limit", () => {
     const tcp = { ...UDP, kind: "tcp", destination: 0x1234, source: 0xabcd } as const;
     expect([...compress(tcp)].slice(0, 7)).toEqual([0x7a, 0x66, 6, 0xab, 0xcd, 0x12, 0x34]);
     expect([...compress({ ...UDP, destination: ALL_NODES })].slice(0, 7)).toEqual([0x7e, 0x6b, 0, 1, 1, 0xf3, 0x10]);
@@ -64,19 +64,19 @@ describe("header compression", () => {
     expect(lengths).toEqual([12, 9, 11, 13]);
   });
 
-  it("leaves out what the MAC header says: over one hop 6 bytes before UDP, 3 before TCP", () => {
+  it("elides addresses that the MAC header implies: over one hop, 6 bytes before UDP and 3 before TCP", () => {
     // SAM = 11, DAM = 11: 0x77. The checksum covers the addresses all the same.
     expect([...compress(UDP, 1, 0)]).toEqual([0x7e, 0x77, 0xf3, 0x10, 0x5c, 0x9b, 0x68, 0x69]);
     const tcp = { ...UDP, kind: "tcp" } as const;
     expect([...compress(tcp, 1, 0)]).toEqual([0x7a, 0x77, 6, 0x68, 0x69]);
     expect([...compress({ ...UDP, destination: ALL_NODES }, 1)].slice(0, 4)).toEqual([0x7e, 0x7b, 1, 0xf3]);
-    // On a longer way: first hop, between relays, last hop.
+    // On a multi-hop path: first hop, between relays, last hop.
     expect([...compress(tcp, 1, 5)].slice(0, 5)).toEqual([0x7a, 0x76, 6, 0, 0]);
     expect([...compress(tcp, 5, 6)].slice(0, 7)).toEqual([0x7a, 0x66, 6, 0, 1, 0, 0]);
     expect([...compress(tcp, 6, 0)].slice(0, 5)).toEqual([0x7a, 0x67, 6, 0, 1]);
   });
 
-  it("is undone with the addresses of the MAC header, whether they are those of the packet or not", () => {
+  it("round-trips whether or not the MAC addresses match those of the packet", () => {
     const isEnd = fc.tuple(fc.boolean(), fc.boolean());
     fc.assert(
       fc.property(packets, isEnd, (packet, [isFirst, isLast]) => {
@@ -90,13 +90,13 @@ describe("header compression", () => {
     );
   });
 
-  it("is not undone without the MAC header that it relies on, or with another one's", () => {
+  it("fails to decompress with missing or wrong MAC addresses", () => {
     const bytes = compress(UDP, 1, 0);
     expect(() => decompress(bytes)).toThrow(SixlowpanError);
     expect(() => decompress(bytes, 1, 3)).toThrow("checksum");
   });
 
-  it("notices a spoilt bit of UDP", () => {
+  it("detects a flipped bit in a UDP packet", () => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 7 }), (at, bit) => {
         const bytes = compress({ ...UDP, payload: counting(40) });
@@ -108,7 +108,7 @@ describe("header compression", () => {
     );
   });
 
-  it("refuses what it does not know with a typed error", () => {
+  it("throws only SixlowpanError for random bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 20 }), (garbage) => {
         try {
@@ -122,13 +122,13 @@ describe("header compression", () => {
 });
 
 describe("fragmentation", () => {
-  it("leaves alone what fits: 106 bytes of UDP payload fill a frame of 116", () => {
+  it("does not fragment a packet that fits: 106 bytes of UDP payload fill a frame of 116", () => {
     const packet = compress({ ...UDP, payload: counting(106) });
     expect(fragment(packet, MAX_PAYLOAD_BYTES, 7)).toEqual([packet]);
     expect(fragment(compress({ ...UDP, payload: counting(107) }), MAX_PAYLOAD_BYTES, 7)).toHaveLength(2);
   });
 
-  it("lays 250 bytes of UDP payload out in three fragments", () => {
+  it("splits 250 bytes of UDP payload into three fragments", () => {
     // Uncompressed: 40 + 8 + 250 = 298 = 0x12a bytes. First frame: 4 + 10 + 96 (of at most 102, in units of 8) = 110 bytes,
     // standing for 144 = 18 · 8. Then 5 + 104 = 109, standing for bytes to 248 = 31 · 8, then 5 + 50 = 55.
     const packet = compress({ ...UDP, payload: counting(250) });
@@ -140,12 +140,12 @@ describe("fragmentation", () => {
     expect([...frames[2].subarray(0, 6)]).toEqual([0xe1, 0x2a, 0xbe, 0xef, 31, 200]);
   });
 
-  it("ends at the MTU", () => {
+  it("rejects packets above the MTU", () => {
     expect(() => fragment(compress({ ...UDP, payload: counting(MTU_BYTES - 47) }), 116, 0)).toThrow(SixlowpanError);
     expect(fragment(compress({ ...UDP, payload: counting(MTU_BYTES - 48) }), 116, 0).length).toBe(12);
   });
 
-  it("fills frames of any size, none beyond it", () => {
+  it("respects any frame size, and the fragments reassemble", () => {
     fc.assert(
       fc.property(packets, fc.integer({ min: 30, max: 300 }), (packet, maxBytes) => {
         const bytes = compress(packet);
@@ -172,7 +172,7 @@ describe("reassembly", () => {
     });
   });
 
-  it("gives only packets that were sent, and gives one exactly when its last missing fragment came", () => {
+  it("returns only packets that were sent, exactly when their last missing fragment arrives", () => {
     fc.assert(
       fc.property(traffic, ({ sent, frames, order }) => {
         const reassembler = new Reassembler({ packets: 2, timeoutUs: 1_000 });
@@ -196,7 +196,7 @@ describe("reassembly", () => {
     );
   });
 
-  it("loses the packet with any of its fragments, and forgets it in time", () => {
+  it("loses a packet if any fragment is missing, and discards the rest after the timeout", () => {
     const frames = fragment(compress({ ...UDP, payload: counting(500) }), MAX_PAYLOAD_BYTES, 1);
     frames.forEach((_, lost) => {
       const reassembler = new Reassembler({ packets: 2, timeoutUs: 1_000 });
@@ -210,7 +210,7 @@ describe("reassembly", () => {
     });
   });
 
-  it("ends a packet whose time is over where a new one begins, and not before", () => {
+  it("discards a timed-out packet only when a new one starts", () => {
     const frames = fragment(compress({ ...UDP, payload: counting(200) }), MAX_PAYLOAD_BYTES, 1);
     const late = (isDisturbed: boolean) => {
       const reassembler = new Reassembler();
@@ -221,7 +221,7 @@ describe("reassembly", () => {
     expect([late(false) === undefined, late(true) === undefined]).toEqual([false, true]);
   });
 
-  it("has room for its packets only, and keeps senders apart", () => {
+  it("limits the number of pending packets, and keeps senders apart", () => {
     const frames = fragment(compress({ ...UDP, payload: counting(200) }), MAX_PAYLOAD_BYTES, 1);
     const reassembler = new Reassembler({ packets: 2, timeoutUs: 1_000 });
     for (const from of [1, 2, 3]) reassembler.accept(from, frames[0], 0);
@@ -230,7 +230,7 @@ describe("reassembly", () => {
     expect(reassembler.accept(2, frames[1], 0)).toBeDefined();
   });
 
-  it("survives garbage and spoilt fragments in bounded memory", () => {
+  it("handles garbage and corrupted fragments in bounded memory", () => {
     const frame = fc.oneof(
       fc.uint8Array({ maxLength: 30 }),
       fc.tuple(packets, fc.nat(), fc.integer({ min: 0, max: 255 }), fc.nat()).map(([packet, at, by, which]) => {

@@ -58,7 +58,7 @@ describe("CONNECT and one PUBLISH of QoS 1 over TCP, one hop, no loss", () => {
     ]);
   });
 
-  it("takes one segment fewer when the sample waits: PUBLISH carries CONNACK's acknowledgement", () => {
+  it("takes one segment fewer when the sample is already queued: PUBLISH carries CONNACK's acknowledgement", () => {
     expect(exchange(true)).toEqual([
       ...HANDSHAKE,
       ["up", "PA", 36],
@@ -70,7 +70,7 @@ describe("CONNECT and one PUBLISH of QoS 1 over TCP, one hop, no loss", () => {
     ]);
   });
 
-  it("fits one frame a segment, up to the segment size and no further", () => {
+  it("fits a segment into one frame up to the MSS", () => {
     const frames = (length: number) => {
       const fields = { sourcePort: 1, destinationPort: 2, seq: 0, ack: 0, flags: 16, window: 0, mss: 0 };
       const payload = encodeSegment({ ...fields, payload: new Uint8Array(length) }, NODE, GATEWAY);

@@ -3,14 +3,14 @@ import { describe, expect, it } from "vitest";
 import type { MqttClientNode } from "../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { protocol, S, samples } from "../../protocol/baseline/mqtt/support.ts";
 import { GATEWAY, NODE, reactionsOf, StackHost } from "./stack-host.ts";
-import { Channel, type Fate, HOP_US } from "./support.ts";
+import { Channel, type CopyDelays, HOP_US } from "./support.ts";
 
 const COUNT = 20;
 const PERIOD_US = 10 * S;
 
-/** Twenty samples, ten seconds apart, over a channel that is bad for a while and good for half an hour. */
-function campaign(fates: readonly Fate[], qos: 0 | 1) {
-  const channel = new Channel(fates);
+/** Twenty samples, ten seconds apart, over a channel that impairs the first datagrams and is reliable afterwards. */
+function runSamples(delays: readonly CopyDelays[], qos: 0 | 1) {
+  const channel = new Channel(delays);
   const of = protocol({ qos, keepAlive: 60 * S, queueMessages: 2 * COUNT });
   const gatewayHost = new StackHost(channel, GATEWAY, "gateway");
   const host = new StackHost(channel, NODE, "n1");
@@ -28,19 +28,19 @@ function campaign(fates: readonly Fate[], qos: 0 | 1) {
   return { delivered: gatewayHost.deliveries.map(({ value }) => value), node, gatewayHost, host };
 }
 
-const fate: fc.Arbitrary<Fate> = fc.oneof(
+const anyDelays: fc.Arbitrary<CopyDelays> = fc.oneof(
   { arbitrary: fc.constant([]), weight: 4 },
   { arbitrary: fc.constant([HOP_US]), weight: 3 },
   { arbitrary: fc.array(fc.integer({ min: 1_000, max: 4 * S }), { minLength: 1, maxLength: 3 }), weight: 2 },
 );
-const weather = fc.array(fate, { maxLength: 80 });
+const anyChannel = fc.array(anyDelays, { maxLength: 80 });
 const everything = Array.from({ length: COUNT }, (_, i) => i);
 
 describe("MQTT over small-device TCP over an arbitrary channel", () => {
-  it("with QoS 1 brings every sample to the application once and in order, through timeouts and reconnections", () => {
+  it("with QoS 1 delivers every sample once and in order, despite timeouts and reconnections", () => {
     fc.assert(
-      fc.property(weather, (fates) => {
-        const { delivered, node } = campaign(fates, 1);
+      fc.property(anyChannel, (delays) => {
+        const { delivered, node } = runSamples(delays, 1);
         expect(delivered).toEqual(everything);
         expect([node.session.isConnected, node.session.outstanding]).toEqual([true, 0]);
       }),
@@ -48,10 +48,10 @@ describe("MQTT over small-device TCP over an arbitrary channel", () => {
     );
   });
 
-  it("with QoS 0 brings no sample twice or out of order", () => {
+  it("with QoS 0 delivers no sample twice or out of order", () => {
     fc.assert(
-      fc.property(weather, (fates) => {
-        const { delivered, node } = campaign(fates, 0);
+      fc.property(anyChannel, (delays) => {
+        const { delivered, node } = runSamples(delays, 0);
         expect(delivered).toEqual(everything.filter((i) => delivered.includes(i)));
         expect([node.session.isConnected, node.session.outstanding]).toEqual([true, 0]);
       }),
@@ -59,10 +59,10 @@ describe("MQTT over small-device TCP over an arbitrary channel", () => {
     );
   });
 
-  it("with QoS 0 does lose what TCP had when it gave up, so that the two checks differ", () => {
-    // SYN, SYN-ACK, CONNECT, CONNACK, ACK pass; then nothing for twenty datagrams: the connection is given up.
-    const fates: Fate[] = Array.from({ length: 26 }, (_, i) => (i < 5 ? [HOP_US] : []));
-    expect(campaign(fates, 0).delivered.length).toBeLessThan(COUNT);
-    expect(campaign(fates, 1).delivered).toEqual(everything);
+  it("with QoS 0 loses the data of an aborted connection, unlike QoS 1", () => {
+    // SYN, SYN-ACK, CONNECT, CONNACK and ACK pass; the next 21 datagrams are lost, so TCP aborts the connection.
+    const delays: CopyDelays[] = Array.from({ length: 26 }, (_, i) => (i < 5 ? [HOP_US] : []));
+    expect(runSamples(delays, 0).delivered.length).toBeLessThan(COUNT);
+    expect(runSamples(delays, 1).delivered).toEqual(everything);
   });
 });

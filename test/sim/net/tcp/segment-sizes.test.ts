@@ -11,7 +11,7 @@ import { PLAIN, worldOf } from "../../../support/worlds.ts";
 
 const radio = (queueFrames: number) => ({ payloadBytes: MAX_PAYLOAD_BYTES, queueFrames });
 
-/** The frames of a segment between two relays, as the network layer makes them. */
+/** The number of fragments of a segment between two relays. */
 function framesOf(dataBytes: number): number {
   const fields = { sourcePort: 1, destinationPort: 2, seq: 0, ack: 0, flags: FLAG.ack, window: 0, mss: 0 };
   const payload = encodeSegment({ ...fields, payload: new Uint8Array(dataBytes) }, 1, 2);
@@ -19,8 +19,8 @@ function framesOf(dataBytes: number): number {
     .length;
 }
 
-describe("the sizes of segments", () => {
-  it("over radios: 88 bytes fit a frame, and no segment needs more frames than the queue takes, less one", () => {
+describe("TCP segment sizes", () => {
+  it("over radio: 88 bytes fit a frame, and the longest segment leaves one slot of the queue free", () => {
     expect(computeSegmentSizes(radio(1024))).toEqual({ longest: 1220, framed: 88 });
     expect(computeSegmentSizes(radio(1024), 60)).toEqual({ longest: 60, framed: 88 });
     for (const queueFrames of [3, 4, 8, 12]) {
@@ -30,7 +30,7 @@ describe("the sizes of segments", () => {
     for (const queueFrames of [1, 2]) expect(computeSegmentSizes(radio(queueFrames)).longest).toBe(88);
   });
 
-  it("over links are as the scenario says: their frames have no limit", () => {
+  it("over abstract links are not limited by a frame size", () => {
     expect(computeSegmentSizes(createMedium(worldOf(PLAIN).medium))).toEqual({
       longest: 1220,
       framed: Number.POSITIVE_INFINITY,
@@ -38,8 +38,8 @@ describe("the sizes of segments", () => {
   });
 });
 
-describe("bytes written at once", () => {
-  it("take the frames that the network layer makes of them", () => {
+describe("the predicted cost of a write", () => {
+  it("matches the frame count of 6LoWPAN fragmentation", () => {
     const sizes = computeSegmentSizes(radio(1024));
     for (let bytes = 1; bytes <= 1220; bytes++)
       expect([bytes, tcpWriteCost(bytes, sizes)]).toEqual([bytes, { segments: 1, frames: framesOf(bytes) }]);
@@ -47,16 +47,16 @@ describe("bytes written at once", () => {
   });
 });
 
-describe("the data of the next segment", () => {
+describe("the payload of the next segment", () => {
   const writes = (...lengths: number[]): SendBuffer => lengths.map((length, i) => new Uint8Array(length).fill(i + 1));
-  /** The lengths of the segments, one after the other. */
+  /** The lengths of successive segments. */
   const segments = (unsent: SendBuffer, longest = 1220): number[] => {
     if (unsent.length === 0) return [];
     const [data, left] = takeSegmentPayload(unsent, { longest, framed: 88 });
     return [data.length, ...segments(left, longest)];
   };
 
-  it("is a long write alone, or what one frame carries of short ones", () => {
+  it("is one long write, or short writes coalesced up to one frame", () => {
     expect(segments(writes(94, 94, 94))).toEqual([94, 94, 94]);
     expect(segments(writes(40, 40, 40))).toEqual([88, 32]);
     expect(segments(writes(40, 94))).toEqual([88, 46]);
@@ -64,7 +64,7 @@ describe("the data of the next segment", () => {
     expect(segments(writes(94), 50)).toEqual([50, 44]);
   });
 
-  it("is all that was written, in order, and never nothing", () => {
+  it("is never empty, and successive payloads carry all written bytes in order", () => {
     const lengths = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 8 });
     fc.assert(
       fc.property(

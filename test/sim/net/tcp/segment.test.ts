@@ -14,7 +14,7 @@ describe("segments", () => {
     payload: fc.uint8Array({ maxLength: 100 }),
   });
 
-  it("come back as they went, and not at all with a spoilt bit or to another address", () => {
+  it("round-trip, and are rejected with a flipped bit or a wrong address", () => {
     fc.assert(
       fc.property(segment, fc.nat(), fc.integer({ min: 0, max: 7 }), (sent, at, bit) => {
         const bytes = encodeSegment(sent, 5, 6);
@@ -35,7 +35,7 @@ describe("segments", () => {
     expect([...bytes]).toEqual(expected);
   });
 
-  it("end garbage with a typed error or take it for a segment", () => {
+  it("decoded from random bytes throw only TcpError", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (garbage) => {
         try {

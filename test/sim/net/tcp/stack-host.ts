@@ -12,7 +12,7 @@ export const NODE = 1;
 
 /** A fake host whose clock and timers are the channel's and whose streams are TCP connections of a channel's stack. */
 export class StackHost extends FakeHost {
-  /** The node that runs here. */
+  /** The protocol node on this host. */
   node: ProtocolNode | undefined;
   readonly #channel: Channel;
   readonly #address: number;
@@ -50,7 +50,7 @@ export class StackHost extends FakeHost {
   }
 }
 
-/** What a stack tells its node. */
+/** Forwards a stack's callbacks to a protocol node. */
 export function reactionsOf(node: ProtocolNode): Reactions {
   return {
     opened: (id, incoming) => node.onStreamOpen(id, incoming),

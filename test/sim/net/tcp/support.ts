@@ -1,12 +1,12 @@
-/** Stacks joined by a channel that may lose, repeat and delay what it carries. */
+/** TCP stacks connected by a channel that can lose, duplicate and delay datagrams. */
 import type { TcpCloseReason } from "../../../../sim/net/tcp/connection.ts";
 import { decodeSegment, type Segment } from "../../../../sim/net/tcp/segment.ts";
 import { type TcpEnvironment, type TcpOptions, TcpStack } from "../../../../sim/net/tcp/stack.ts";
 
-/** What becomes of one datagram: one delay for each copy that arrives. */
-export type Fate = readonly number[];
+/** The delay of each copy of a datagram that arrives, µs; empty if the datagram is lost. */
+export type CopyDelays = readonly number[];
 export const HOP_US = 5_000;
-export const ONE_COPY: Fate = [HOP_US];
+export const ONE_COPY: CopyDelays = [HOP_US];
 /** Segments that all fit one IEEE 802.15.4 frame over one hop. */
 export const WHOLE_FRAME = { longest: 89, framed: 89 };
 
@@ -18,7 +18,7 @@ export interface Carried {
   readonly atUs: number;
 }
 
-/** The callbacks that a test cares for. */
+/** The callbacks that a test handles. */
 export type Reactions = Partial<{
   opened(id: number, incoming: boolean): void;
   data(id: number, bytes: Uint8Array): void;
@@ -38,14 +38,14 @@ export class Channel {
   readonly stacks: TcpStack[] = [];
   /** (stack · 1000 + connection) → when its timer is due. */
   readonly timers = new Map<number, number>();
-  readonly #fates: readonly Fate[];
+  readonly #delays: readonly CopyDelays[];
   readonly #draws = new Map<number, number>();
   #due: Due[] = [];
   #order = 0;
 
-  /** @param fates of the first datagrams; later ones arrive once and in time */
-  constructor(fates: readonly Fate[] = []) {
-    this.#fates = fates;
+  /** @param delays of the first datagrams; later ones arrive once, after `HOP_US` */
+  constructor(delays: readonly CopyDelays[] = []) {
+    this.#delays = delays;
   }
 
   /** The callbacks of the stack at this address. */
@@ -76,7 +76,7 @@ export class Channel {
     };
   }
 
-  /** Adds a node; its address is its place. */
+  /** Adds a node whose address is its index. */
   add(reactions: () => Reactions, options: Partial<TcpOptions> = {}, draw?: number): TcpStack {
     const address = this.stacks.length;
     const stack = new TcpStack(
@@ -87,7 +87,7 @@ export class Channel {
     return stack;
   }
 
-  /** Lets everything happen until nothing is left to happen (or the time is up). */
+  /** Runs until no events are left or the time is up. */
   run(untilUs = Number.POSITIVE_INFINITY, eventsMax = 20_000): void {
     for (let events = 0; this.#due.length > 0; events++) {
       if (events >= eventsMax) throw new Error("The channel does not come to rest.");
@@ -107,14 +107,15 @@ export class Channel {
   }
 
   #carry(from: number, to: number, bytes: Uint8Array): void {
-    // A copy has to be decoded, and does not know what it was made from.
+    // Deliver a copy, so that the receiver has to decode the bytes instead of using a cached segment.
     const copy = bytes.slice();
-    const fate = this.#fates[this.carried.length] ?? ONE_COPY;
+    const copyDelays = this.#delays[this.carried.length] ?? ONE_COPY;
     this.carried.push({ from, to, segment: decodeSegment(bytes, from, to), bytes: bytes.length, atUs: this.nowUs });
-    for (const delayUs of fate) this.schedule(this.nowUs + delayUs, () => this.stacks[to]?.onDatagram(from, copy));
+    for (const delayUs of copyDelays)
+      this.schedule(this.nowUs + delayUs, () => this.stacks[to]?.onDatagram(from, copy));
   }
 
-  /** Lets something happen at a time. */
+  /** Schedules an action. */
   schedule(atUs: number, act: () => void): void {
     this.#due.push({ atUs, order: this.#order++, act });
   }

@@ -8,24 +8,30 @@ import {
   updateRto,
 } from "../../../../sim/net/tcp/connection.ts";
 import { TcpStack } from "../../../../sim/net/tcp/stack.ts";
-import { Channel, type Fate, HOP_US, letters, type Reactions, WHOLE_FRAME } from "./support.ts";
+import { Channel, type CopyDelays, HOP_US, letters, type Reactions, WHOLE_FRAME } from "./support.ts";
 
 const S = 1_000_000;
 const counting = (length: number, first = 0) => Uint8Array.from({ length }, (_, i) => first + i * 7);
 
-/** What both ends of one transfer saw. */
+/** The data and close reasons at both ends of one transfer. */
 interface Outcome {
   readonly channel: Channel;
   readonly atServer: number[];
   readonly atClient: number[];
-  readonly clientWhy: string[];
-  readonly serverWhy: string[];
+  readonly clientReasons: string[];
+  readonly serverReasons: string[];
 }
 
-/** The client sends `up`, the server answers its opening with `down`; the client closes when all is sent and heard. */
-function transfer(fates: readonly Fate[], up: Uint8Array, down: Uint8Array, chunk: number, draw?: number): Outcome {
-  const channel = new Channel(fates);
-  const outcome: Outcome = { channel, atServer: [], atClient: [], clientWhy: [], serverWhy: [] };
+/** The client sends `up`, and the server sends `down` on opening. The client closes once both are complete. */
+function transfer(
+  delays: readonly CopyDelays[],
+  up: Uint8Array,
+  down: Uint8Array,
+  chunk: number,
+  draw?: number,
+): Outcome {
+  const channel = new Channel(delays);
+  const outcome: Outcome = { channel, atServer: [], atClient: [], clientReasons: [], serverReasons: [] };
   let written = 0;
   let id: number | undefined;
   const push = (): void => {
@@ -44,17 +50,17 @@ function transfer(fates: readonly Fate[], up: Uint8Array, down: Uint8Array, chun
       push();
     },
     writable: push,
-    closed: (_id, why) => outcome.clientWhy.push(why),
+    closed: (_id, why) => outcome.clientReasons.push(why),
   };
-  let told = 0;
-  const tell = (stream: number): void => {
-    told += channel.stacks[1].write(stream, down.subarray(told));
+  let replied = 0;
+  const reply = (stream: number): void => {
+    replied += channel.stacks[1].write(stream, down.subarray(replied));
   };
   const server: Reactions = {
-    opened: tell,
-    writable: tell,
+    opened: reply,
+    writable: reply,
     data: (_id, bytes) => outcome.atServer.push(...bytes),
-    closed: (_id, why) => outcome.serverWhy.push(why),
+    closed: (_id, why) => outcome.serverReasons.push(why),
   };
   channel.add(() => client, {}, draw);
   channel.add(() => server, {}, draw).listening.add(1883);
@@ -63,33 +69,33 @@ function transfer(fates: readonly Fate[], up: Uint8Array, down: Uint8Array, chun
   return outcome;
 }
 
-const fate: fc.Arbitrary<Fate> = fc.oneof(
+const anyDelays: fc.Arbitrary<CopyDelays> = fc.oneof(
   { arbitrary: fc.constant([]), weight: 3 },
   { arbitrary: fc.constant([HOP_US]), weight: 4 },
   { arbitrary: fc.array(fc.integer({ min: 1_000, max: 4 * S }), { minLength: 1, maxLength: 3 }), weight: 2 },
 );
 const scenario = fc.record({
-  fates: fc.array(fate, { maxLength: 60 }),
+  delays: fc.array(anyDelays, { maxLength: 60 }),
   up: fc.integer({ min: 0, max: 5000 }),
   down: fc.integer({ min: 0, max: 3000 }),
   chunk: fc.integer({ min: 1, max: 3000 }),
 });
 
 describe("a byte stream over an arbitrary channel", () => {
-  it("arrives exactly once and in order, or is reset; both ends agree; nothing runs for ever", () => {
+  it("arrives exactly once and in order or is reset, with both ends consistent and no timer left", () => {
     fc.assert(
-      fc.property(scenario, ({ fates, up, down, chunk }) => {
+      fc.property(scenario, ({ delays, up, down, chunk }) => {
         const sent = counting(up);
         const answer = counting(down, 99);
-        const { channel, atServer, atClient, clientWhy, serverWhy } = transfer(fates, sent, answer, chunk);
+        const { channel, atServer, atClient, clientReasons, serverReasons } = transfer(delays, sent, answer, chunk);
         expect(Uint8Array.from(atServer)).toEqual(sent.subarray(0, atServer.length));
         expect(Uint8Array.from(atClient)).toEqual(answer.subarray(0, atClient.length));
-        // A regular end is told only when everything has arrived, both ways.
-        if (serverWhy[0] === "closed") expect([atServer.length, atClient.length]).toEqual([up, down]);
-        expect(clientWhy.length + serverWhy.length).toBeLessThanOrEqual(2);
-        expect(clientWhy).not.toContain("closed");
-        // The client knows of its failure, or everything arrived (its last words may have failed after that).
-        if (clientWhy.length === 0) expect([atServer.length, atClient.length]).toEqual([up, down]);
+        // An orderly close is reported only after all data has arrived in both directions.
+        if (serverReasons[0] === "closed") expect([atServer.length, atClient.length]).toEqual([up, down]);
+        expect(clientReasons.length + serverReasons.length).toBeLessThanOrEqual(2);
+        expect(clientReasons).not.toContain("closed");
+        // Either the client saw a failure, or all data arrived (its final segments may still have been lost).
+        if (clientReasons.length === 0) expect([atServer.length, atClient.length]).toEqual([up, down]);
         expect(channel.timers.size).toBe(0);
         expect(channel.stacks[0].size).toBe(0);
       }),
@@ -97,22 +103,27 @@ describe("a byte stream over an arbitrary channel", () => {
     );
   });
 
-  it("is told whole at both ends where no segment is lost too often", () => {
+  it("arrives completely in both directions if no segment is lost too often", () => {
     // Every third datagram is lost: no segment is lost more than five times in a row here.
-    const fates = Array.from({ length: 300 }, (_, i): Fate => (i % 3 === 1 ? [] : [HOP_US]));
-    const { channel, atServer, atClient, clientWhy, serverWhy } = transfer(fates, counting(3000), counting(2500), 700);
-    expect([atServer.length, atClient.length, clientWhy, serverWhy]).toEqual([3000, 2500, [], ["closed"]]);
+    const delays = Array.from({ length: 300 }, (_, i): CopyDelays => (i % 3 === 1 ? [] : [HOP_US]));
+    const { channel, atServer, atClient, clientReasons, serverReasons } = transfer(
+      delays,
+      counting(3000),
+      counting(2500),
+      700,
+    );
+    expect([atServer.length, atClient.length, clientReasons, serverReasons]).toEqual([3000, 2500, [], ["closed"]]);
     expect(channel.stacks[1].size).toBe(0);
-    // The check is not idle: on the wire bytes come more often than once.
+    // The losses had an effect: some bytes were retransmitted.
     const onWire = channel.carried.filter(({ from }) => from === 0).flatMap(({ segment }) => [...segment.payload]);
     expect(onWire.length).toBeGreaterThan(3000);
   });
 
-  it("would come twice if sequence numbers always began alike, which the check above notices", () => {
+  it("is delivered twice if the initial sequence number is constant (negative control)", () => {
     // A late copy of SYN begins a second connection; a late copy of data then fits it.
-    const fates = [[1_031_001, 1_000], [5_000], [1_025_001]];
-    expect(transfer(fates, counting(1), counting(0), 1, 0.25).atServer).toEqual([0, 0]);
-    expect(transfer(fates, counting(1), counting(0), 1).atServer).toEqual([0]);
+    const delays = [[1_031_001, 1_000], [5_000], [1_025_001]];
+    expect(transfer(delays, counting(1), counting(0), 1, 0.25).atServer).toEqual([0, 0]);
+    expect(transfer(delays, counting(1), counting(0), 1).atServer).toEqual([0]);
   });
 
   it("has at most one segment with data or FIN in flight from each end", () => {
@@ -132,11 +143,11 @@ describe("a byte stream over an arbitrary channel", () => {
   });
 });
 
-describe("a silent peer", () => {
-  /** When each segment went out, s from the first; and the end. */
-  const asked = (fates: readonly Fate[], write: boolean) => {
+describe("an unresponsive peer", () => {
+  /** The client's segments, with their times in s after the first, and the close reason. */
+  const retransmissions = (delays: readonly CopyDelays[], write: boolean) => {
     const why: string[] = [];
-    const channel = new Channel(fates);
+    const channel = new Channel(delays);
     const client = channel.add(() => ({ closed: (_id, w) => why.push(w) }));
     channel.add(() => ({})).listening.add(1883);
     const id = client.open(1, 1883) ?? 0;
@@ -147,24 +158,24 @@ describe("a silent peer", () => {
     const sent = channel.carried.slice(before).filter(({ from }) => from === 0);
     return { why, segments: sent.map(({ atUs, segment }) => `${letters(segment)} ${(atUs - sent[0].atUs) / S}`) };
   };
-  const silence = Array.from({ length: 20 }, (): Fate => []);
+  const allLost = Array.from({ length: 20 }, (): CopyDelays => []);
 
-  it("is asked for a connection again at 1, 3, 7, 15 and 31 s, and given up at 63 s", () => {
-    const { why, segments } = asked(silence, false);
+  it("causes SYN retransmissions at 1, 3, 7, 15 and 31 s, and a timeout at 63 s", () => {
+    const { why, segments } = retransmissions(allLost, false);
     expect(segments).toEqual(["S 0", "S 1", "S 3", "S 7", "S 15", "S 31", "RA 63"]);
     expect(why).toEqual(["timed-out"]);
   });
 
-  it("is sent data eight times more, a minute apart in the end", () => {
-    const { why, segments } = asked([[HOP_US], [HOP_US], [HOP_US], ...silence], true);
+  it("causes eight data retransmissions, with the RTO capped at 60 s", () => {
+    const { why, segments } = retransmissions([[HOP_US], [HOP_US], [HOP_US], ...allLost], true);
     const times = [0, 1, 3, 7, 15, 31, 63, 123, 183];
     expect(segments).toEqual([...times.map((s) => `PA ${s}`), "RA 243"]);
     expect(why).toEqual(["timed-out"]);
   });
 });
 
-describe("a closed door", () => {
-  it("refuses, whether nobody listens or there is no room", () => {
+describe("a TCP reset", () => {
+  it("refuses a connection to a closed port or beyond the connection limit", () => {
     const why: string[] = [];
     const channel = new Channel();
     const client = channel.add(() => ({ closed: (id, w) => why.push(`${id} ${w}`) }));
@@ -178,14 +189,14 @@ describe("a closed door", () => {
     expect(channel.carried.map(({ segment }) => letters(segment))).toEqual(["S", "RA", "S", "S", "SA", "RA", "A"]);
   });
 
-  it("is noticed by who has restarted and by who has not", () => {
+  it("clears a half-open connection after either end restarts", () => {
     const why: string[] = [];
     const channel = new Channel();
     channel.add(() => ({ closed: (_id, w) => why.push(w) }), {}, 0.25);
     channel.add(() => ({})).listening.add(1883);
     const id = channel.stacks[0].open(1, 1883);
     channel.run();
-    // The server restarts and knows nothing of the connection.
+    // The server restarts and loses its connection state.
     channel.stacks[1] = new TcpStack(
       { node: 1, address: 1, sizes: WHOLE_FRAME, connectionsMax: 8 },
       channel.callbacks(1, () => ({})),
@@ -193,7 +204,7 @@ describe("a closed door", () => {
     channel.stacks[0].write(id ?? 0, Uint8Array.of(1));
     channel.run();
     expect(why).toEqual(["reset"]);
-    // The client restarts and even draws the same port: the server's old connection gives way.
+    // The client restarts and picks the same port: the new connection replaces the server's old one.
     channel.stacks[1].listening.add(1883);
     channel.stacks[0].open(1, 1883);
     channel.run();
@@ -219,16 +230,16 @@ describe("a peer that announces no segment size", () => {
 });
 
 describe("the socket buffer", () => {
-  it("takes 2 KB and asks for more when there is room again", () => {
+  it("accepts 2 KB, and signals when it is writable again", () => {
     const channel = new Channel();
-    let rooms = 0;
-    const client = channel.add(() => ({ writable: () => rooms++ }));
+    let writableCalls = 0;
+    const client = channel.add(() => ({ writable: () => writableCalls++ }));
     channel.add(() => ({})).listening.add(1883);
     const id = client.open(1, 1883) ?? 0;
     expect(client.write(id, counting(3000))).toBe(SOCKET_BUFFER_BYTES);
     expect(client.write(id, counting(1))).toBe(0);
     channel.run();
-    expect(rooms).toBe(1);
+    expect(writableCalls).toBe(1);
   });
 });
 
@@ -244,7 +255,7 @@ describe("the retransmission timeout", () => {
     expect(rtoAfterLostSyn(INITIAL_RTO).timeoutUs).toBe(3 * S);
   });
 
-  it("does not learn from a segment that was sent twice (Karn)", () => {
+  it("takes no RTT sample from a retransmitted segment (Karn's algorithm)", () => {
     // The client's SYN takes 2.5 s to be answered and is sent again at 1 s: nothing is measured, 3 s is the next timeout.
     const channel = new Channel([[2_500_000], [2_500_000], [HOP_US]]);
     channel.add(() => ({}));

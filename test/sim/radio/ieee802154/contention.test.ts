@@ -5,8 +5,8 @@ const ROUND_US = 200_000;
 const ROUNDS = 3000;
 
 /**
- * Rounds in which `contenders` nodes, all hearing each other, get a frame at the same instant: the share of rounds in
- * which the first transmission of the round is met by another one.
+ * In each round, `contenders` mutually audible nodes get a frame at the same time. Returns the fraction of rounds in
+ * which the first transmission collides.
  */
 function firstCollisions(contenders: number): number {
   const harness = new Harness(() => 40, new Array(contenders + 1).fill(ALWAYS_ON), {
@@ -28,18 +28,21 @@ function firstCollisions(contenders: number): number {
 }
 
 describe("unslotted CSMA-CA", () => {
-  // Each contender waits for 0 … 7 unit periods (BE = 3). The first transmission is met exactly where another contender drew
-  // the same least wait: one period later the channel is already found busy (wait 320 µs = assessment 128 + turnaround 192).
-  // P(unique least) = n/8 · Σ_k (k/8)^(n−1), k = 0 … 7.
-  test.each([2, 3, 5])("of %i contenders lets the first collide as often as equal least back-offs occur", (n) => {
-    let unique = 0;
-    for (let k = 0; k < 8; k++) unique += (n / 8) * (k / 8) ** (n - 1);
-    const expected = 1 - unique;
-    const tolerance = 4 * Math.sqrt((expected * (1 - expected)) / ROUNDS);
-    expect(Math.abs(firstCollisions(n) - expected)).toBeLessThan(tolerance);
-  });
+  // Each contender waits for 0 … 7 unit periods (BE = 3). The first transmission collides exactly if another contender drew
+  // the same minimum: one period later the channel is already busy (320 µs = CCA 128 + turnaround 192).
+  // P(unique minimum) = n/8 · Σ_k (k/8)^(n−1), k = 0 … 7.
+  test.each([2, 3, 5])(
+    "with %i contenders, the first frame collides with the probability of a tied minimum back-off",
+    (n) => {
+      let unique = 0;
+      for (let k = 0; k < 8; k++) unique += (n / 8) * (k / 8) ** (n - 1);
+      const expected = 1 - unique;
+      const tolerance = 4 * Math.sqrt((expected * (1 - expected)) / ROUNDS);
+      expect(Math.abs(firstCollisions(n) - expected)).toBeLessThan(tolerance);
+    },
+  );
 
-  test("would be told from back-offs of 0 … 15 periods", () => {
+  test("has a collision rate that is distinguishable from that of BE = 4", () => {
     const ofBe4 = 1 / 16;
     const tolerance = 4 * Math.sqrt((ofBe4 * (1 - ofBe4)) / ROUNDS);
     expect(Math.abs(firstCollisions(2) - ofBe4)).toBeGreaterThan(tolerance);
@@ -50,7 +53,7 @@ test.each([
   [undefined, 4],
   [0, 1],
   [15, 16],
-])("a frame that nobody acknowledges is sent again as often as `retries` says: %s", (retries, times) => {
+])("with `retries` of %s, an unacknowledged frame is transmitted %i times", (retries, times) => {
   const harness = new Harness(() => 20, [ALWAYS_ON, ALWAYS_ON], { retries });
   harness.at(1, () => harness.medium.powerDown(1));
   harness.sendAt(1000, 0, 1);

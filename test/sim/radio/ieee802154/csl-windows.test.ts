@@ -1,4 +1,4 @@
-/** Synchronised leaves (CSL): windows by hand, and what must hold of frames between a parent and its leaves. */
+/** Coordinated sampled listening (CSL): hand-derived windows, and invariants of frames between a parent and its leaves. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
@@ -11,24 +11,24 @@ const TURN_US = 192;
 const CCA_US = 128;
 /** 50 bytes of payload. */
 const FRAME_US = 2144;
-/** A window may pass while the parent is busy with a frame that came before: its last answer, and a poll for the next. */
+/** The parent may miss a window while it is busy with an earlier frame: its last ACK, and a poll for the next. */
 const BUSY_US = 30_000;
 const LEAF: ListeningPolicy = { kind: "csl", periodUs: S, timeoutUs: 20 * S, clockTolerancePpm: 20, parent: 0 };
 const loud = (): number => 20;
 
-/** When the leaf of {@link Harness}'s default seed has its windows. */
+/** The start of a leaf's next window, for {@link Harness}'s default seed. */
 function windowUs(policies: readonly ListeningPolicy[], leaf: number, fromUs: number): number {
   return new WakeSchedule(policies, radioKeys("test", policies.length).listeningPhase).nextWindowUs(leaf, fromUs);
 }
 
-describe("a synchronised leaf", () => {
-  test("has no event in a window in which nothing comes", () => {
+describe("a CSL leaf", () => {
+  test("needs no simulation event for an idle window", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF]).run(18 * S);
     expect(harness.kernel.fired).toBe(0);
     expect(harness.spentUs(1, "sampling")).toBe(18 * S);
   });
 
-  test("polls a second before its parent would give it up, and then books by how much its windows were longer", () => {
+  test("polls one second before the CSL timeout, and is then charged for its window widening", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF]).run(20 * S);
     const polls = harness.of("air", 1);
     expect(polls).toHaveLength(1);
@@ -41,7 +41,7 @@ describe("a synchronised leaf", () => {
     expect(harness.spentUs(1, "listen")).toBe(longerUs + CCA_US + 2 * TURN_US + ACK_US);
   });
 
-  test("sends when it likes, which spares it the poll", () => {
+  test("sends at any time, which makes the keep-alive poll unnecessary", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF]);
     for (let at = 10 * S; at < 60 * S; at += 10 * S) harness.sendAt(at, 1, 0);
     harness.run(60 * S);
@@ -49,7 +49,7 @@ describe("a synchronised leaf", () => {
     expect(harness.of("air", 1)).toHaveLength(5);
   });
 
-  test("gets a frame in its next window, without a poll or a strobe, and pays for that window once", () => {
+  test("receives a frame in its next window, without a poll or a strobe, and is charged for that window once", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF]);
     harness.sendAt(100_000, 0, 1, 50, 7);
     harness.run(5 * S);
@@ -60,22 +60,22 @@ describe("a synchronised leaf", () => {
     const driftUs = 40e-6 * (atUs - TURN_US);
     const restUs = Math.round(TURN_US + 192 + 240 + driftUs);
     const longerUs = harness.medium.windows!.widenedUs(1);
-    // From its parent's look on, less the rest of the window, which is paid for as that of any other.
+    // From the parent's CCA on, minus the rest of the window, which is charged like any idle window.
     expect(harness.spentUs(1, "listen")).toBe(TURN_US + FRAME_US + TURN_US - restUs + longerUs);
   });
 
-  test("asks at once for what else waits for it", () => {
+  test("polls at once for further pending frames", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF]);
     for (let token = 0; token < 5; token++) harness.sendAt(100_000, 0, 1, 116, token);
     harness.run(5 * S);
     const delivered = harness.of("delivered", 1);
     expect(delivered.map(({ detail }) => detail)).toEqual(["0", "1", "2", "3", "4"]);
     expect(delivered[4].atUs - delivered[0].atUs).toBeLessThan(100_000);
-    // Four requests; the last frame says that nothing follows.
+    // Four data requests; the last frame has its frame-pending bit cleared.
     expect(harness.of("air", 1).filter(({ detail }) => detail.endsWith(" 18"))).toHaveLength(4);
   });
 
-  test("hears no broadcast, and nothing from others than its parent", () => {
+  test("receives no broadcasts, and no frames except from its parent", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF, ALWAYS_ON]);
     harness.sendAt(100_000, 0);
     harness.sendAt(200_000, 2, 1);
@@ -87,7 +87,7 @@ describe("a synchronised leaf", () => {
     ]);
   });
 
-  test("takes no room from others in its parent's queue, and has as much itself", () => {
+  test("has its own queue at its parent, of the same capacity", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF, LEAF, ALWAYS_ON], { queueFrames: 2 });
     for (const [token, to] of [1, 1, 1, 2, 2, 3, 3, 3].entries()) harness.sendAt(100_000, 0, to, 50, token);
     harness.run(5 * S);
@@ -96,17 +96,17 @@ describe("a synchronised leaf", () => {
     expect(harness.of("delivered")).toHaveLength(6);
   });
 
-  test("repeats a poll that nobody answers after a second, three times, and then looks for its parent ever less often", () => {
+  test("repeats an unanswered poll three times at intervals of 1 s, then searches for its parent with back-off", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF]);
     harness.at(1000, () => harness.medium.powerDown(0));
     harness.run(42 * S);
-    // Each is sent up to four times, within some ms.
+    // Each poll is transmitted up to four times within a few ms.
     const seconds = new Set(harness.of("air", 1).map(({ atUs }) => Math.floor(atUs / S)));
     expect([...seconds]).toEqual([19, 20, 21, 22, 24, 26, 29, 33, 39]);
   });
 });
 
-/** A parent, leaves with one period, and what the parent sends them, 1 ms apart at least. */
+/** A parent, leaves with a common period, and downlink frames at least 1 ms apart. */
 const family = fc.record({
   periodUs: fc.constantFrom(50_000, 500_000, S),
   seed: fc.string({ maxLength: 4 }),
@@ -128,7 +128,7 @@ function familyOf(
   return harness.run(70 * S);
 }
 
-describe("frames for synchronised leaves", () => {
+describe("frames for CSL leaves", () => {
   test("reach a single leaf within a period, each once", () => {
     let longestPeriods = 0;
     fc.assert(
@@ -143,11 +143,11 @@ describe("frames for synchronised leaves", () => {
         }
       }),
     );
-    // Three quarters of a period would not do.
+    // The bound is tight: some frame waits for more than three quarters of a period.
     expect(longestPeriods).toBeGreaterThan(0.75);
   });
 
-  test("arrive at most once over bad links, and always where the parent thinks so", () => {
+  test("are delivered at most once over lossy links, and always if acknowledged", () => {
     let lost = 0;
     fc.assert(
       fc.property(family, fc.constantFrom(-3, -2.5, 20), (recipe, snrDb) => {

@@ -1,4 +1,4 @@
-/** A gateway has room for what it sends to everyone at once; nodes have that of the scenario. */
+/** A gateway's queue holds a fan-out to all subscribers; other nodes have the scenario's queue size. */
 import { afterEach, expect, it, vi } from "vitest";
 import { FrameQueue } from "../../../../sim/radio/ieee802154/frame-queue.ts";
 import { runText } from "../../../support/scenarios.ts";
@@ -19,12 +19,12 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it("a gateway passes a message on to more subscribers than a node could queue frames for", () => {
+it("a gateway forwards a message to more subscribers than a node's queue could hold", () => {
   expect(delivered()).toBeGreaterThan(0.95);
   expect(delivered(["radio.queue=2"])).toBeGreaterThan(0.95);
 });
 
-it("it would not with the queue of a node", () => {
+it("a gateway with a node's queue size loses many of these messages (negative control)", () => {
   const { push } = FrameQueue.prototype;
   vi.spyOn(FrameQueue.prototype, "push").mockImplementation(function (this: FrameQueue, node, to, frame, token) {
     return this.size(node) < 8 && push.call(this, node, to, frame, token);

@@ -1,4 +1,4 @@
-/** A small radio network with every report written down, for tests. */
+/** A small IEEE 802.15.4 network that logs every listener call. */
 import type { Fading } from "../../../../models/channel/fading.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
@@ -29,11 +29,11 @@ export class Harness {
   readonly kernel: Kernel;
   readonly medium: Mac;
   readonly reports: Report[] = [];
-  /** Time per node in each state, bookings included. */
+  /** Time per node in each state, including time that is booked afterwards. */
   readonly residencyUs: Map<RadioState, number>[] = [];
   /** Wake-ups charged to each node. */
   readonly wakeUps: Int32Array;
-  /** What a receiver does with a frame that it has got, after it is written down. */
+  /** Called for each received frame, after it is logged. */
   answer: ((receiver: number, frame: Uint8Array, from: number) => void) | undefined;
   private readonly state: RadioState[];
   private readonly sinceUs: Float64Array;
@@ -122,7 +122,7 @@ export class Harness {
     for (let node = 0; node < nodes; node++) this.medium.powerUp(node);
   }
 
-  /** Schedules a call of the medium. */
+  /** Schedules a call. */
   at(timeUs: number, call: () => void): void {
     const kind = this.kernel.register("call", call);
     this.kernel.schedule(timeUs, 0, kind);

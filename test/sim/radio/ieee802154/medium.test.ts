@@ -7,11 +7,11 @@ import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 const two = [ALWAYS_ON, ALWAYS_ON];
 const three = [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON];
 const loud = (): number => 20;
-/** 0 and 2 do not hear each other; 1 hears both, 2 the louder. */
+/** Nodes 0 and 2 are hidden from each other. Node 1 receives both, and node 2 more strongly. */
 const hidden = (from: number, to: number): number => (from + to === 2 && from !== 1 ? SILENT : from === 2 ? 40 : 20);
 
 describe("one frame", () => {
-  test("arrives after backoff, assessment, turn-round and airtime", () => {
+  test("arrives after back-off, CCA, turnaround and airtime", () => {
     const harness = new Harness(loud, two);
     harness.sendAt(1000, 0, -1, 50);
     harness.run(20_000);
@@ -26,20 +26,20 @@ describe("one frame", () => {
     expect(harness.of("ended")[0].detail).toBe("sent");
   });
 
-  test("unicast is acknowledged on the air and told so", () => {
+  test("a unicast is acknowledged on the air, and reported as acknowledged", () => {
     const harness = new Harness(loud, three);
     harness.sendAt(0, 0, 1);
     harness.run(20_000);
     const [data, ack] = harness.of("air");
     expect(ack.node).toBe(1);
-    // Turn-round after the data frame's 2144 µs; 11 bytes on air.
+    // Turnaround after the data frame's 2144 µs; 11 bytes on air.
     expect(ack.atUs).toBe(data.atUs + 2144 + 192);
     expect(ack.detail).toBe(`${ack.atUs} 352 11`);
     expect(harness.of("ended")).toMatchObject([{ atUs: ack.atUs + 352, node: 0, detail: "acknowledged" }]);
     expect(harness.of("delivered")).toHaveLength(1);
   });
 
-  test("unicast to nobody is tried four times and given up", () => {
+  test("a unicast to an unreachable node is transmitted four times and reported as lost", () => {
     const harness = new Harness((from, to) => (from === 0 && to === 1 ? SILENT : 20), two);
     harness.sendAt(0, 0, 1);
     harness.run(200_000);
@@ -48,7 +48,7 @@ describe("one frame", () => {
     expect(harness.count("outcome", "no-acknowledgement")).toBe(1);
   });
 
-  test("a lost acknowledgement repeats the frame and delivers it once", () => {
+  test("is retransmitted if its ACK is lost, but delivered once", () => {
     const harness = new Harness((from, to) => (from === 1 && to === 0 ? SILENT : 20), two);
     harness.sendAt(0, 0, 1);
     harness.run(200_000);
@@ -58,7 +58,7 @@ describe("one frame", () => {
     expect(harness.of("ended")[0].detail).toBe("lost");
   });
 
-  test("noise alone takes the share of frames that the error model says", () => {
+  test("is lost to noise at the rate of the error model", () => {
     // 50 + 11 + 6 bytes at 0 dB: 1 − BER as in the error model's golden values, (1 − .0255152)^(536/160).
     const harness = new Harness(() => 0, two);
     for (let i = 0; i < 2000; i++) harness.sendAt(i * 20_000, 0);
@@ -70,7 +70,7 @@ describe("one frame", () => {
 });
 
 describe("several frames", () => {
-  test("a louder hidden terminal destroys a frame, and the receiver stays with it to its end", () => {
+  test("a stronger hidden terminal destroys a frame, and the receiver stays locked on it until it ends", () => {
     const harness = new Harness(hidden, three, { access: "aloha" });
     harness.sendAt(0, 0);
     harness.sendAt(500, 2);
@@ -101,7 +101,7 @@ describe("several frames", () => {
     expect(collide("ns3").of("delivered")).toHaveLength(1);
   });
 
-  test("who transmits hears nothing", () => {
+  test("a transmitting node receives nothing (half duplex)", () => {
     const harness = new Harness(loud, two, { access: "aloha" });
     harness.sendAt(0, 0);
     harness.sendAt(500, 1);
@@ -110,16 +110,16 @@ describe("several frames", () => {
     expect(harness.count("outcome", "half-duplex")).toBe(2);
   });
 
-  test("carrier sensing keeps audible nodes apart", () => {
+  test("carrier sensing avoids most collisions between nodes in range", () => {
     const harness = new Harness(loud, three);
     for (let i = 0; i < 200; i++) for (let node = 0; node < 2; node++) harness.sendAt(i * 50_000 + node * 700, node);
     harness.run(200 * 50_000);
-    // Two backoffs may end in the same turn-round: about one pair in ten collides.
+    // Two back-offs may end within one turnaround: about one pair in ten collides.
     expect(harness.of("delivered", 2).length).toBeGreaterThan(340);
     expect(harness.of("ended").every(({ detail }) => detail === "sent")).toBe(true);
   });
 
-  test("a jammed channel is given up after five attempts", () => {
+  test("frames beyond the queue capacity are dropped", () => {
     const harness = new Harness(loud, two);
     for (let i = 0; i < 30; i++) harness.sendAt(i, 0, -1, 116);
     harness.sendAt(10, 1, -1, 10);
@@ -130,7 +130,7 @@ describe("several frames", () => {
   });
 });
 
-describe("chance", () => {
+describe("random draws", () => {
   const traffic = (nodes: number, seed: string): Harness => {
     const snr = (from: number, to: number): number => (Math.max(from, to) > 3 ? SILENT : 1);
     const harness = new Harness(snr, new Array(nodes).fill(ALWAYS_ON), { seed });
@@ -138,14 +138,14 @@ describe("chance", () => {
     return harness.run(1_000_000);
   };
 
-  test("nodes elsewhere change nothing", () => {
+  test("depend on the seed, but not on nodes that are out of range", () => {
     expect(traffic(7, "a").reports).toEqual(traffic(4, "a").reports);
     expect(traffic(4, "b").reports).not.toEqual(traffic(4, "a").reports);
   });
 });
 
-describe("power", () => {
-  test("a dead receiver gets nothing, and a dying sender's frame reaches nobody", () => {
+describe("power loss", () => {
+  test("a receiver that is down gets nothing, and a frame whose sender dies is not delivered", () => {
     const harness = new Harness(loud, three);
     harness.at(0, () => harness.medium.powerDown(2));
     harness.sendAt(1, 0);
@@ -159,7 +159,7 @@ describe("power", () => {
     expect(harness.of("delivered")).toHaveLength(isCut ? 0 : 1);
   });
 
-  test("a node that went down does nothing that it had planned, even where it is up again before", () => {
+  test("a node that goes down cancels its pending transmission, even if it restarts before that was due", () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 6000 }), fc.integer({ min: 1, max: 3000 }), (downUs, awayUs) => {
         const harness = new Harness(loud, three);
@@ -178,7 +178,7 @@ describe("power", () => {
     );
   });
 
-  test("time in states adds up to the time that has passed", () => {
+  test("state residencies add up to the elapsed time", () => {
     const call = fc.record({ at: fc.nat(300_000), node: fc.nat(3), to: fc.integer({ min: -1, max: 3 }) });
     fc.assert(
       fc.property(fc.array(call, { maxLength: 60 }), (calls) => {
@@ -192,7 +192,7 @@ describe("power", () => {
         const sentUs = harness.of("air").reduce((sum, { detail }) => sum + Number(detail.split(" ")[1]), 0);
         const transmitUs = [0, 1, 2, 3].reduce((sum, node) => sum + harness.spentUs(node, "transmit"), 0);
         expect(transmitUs).toBe(sentUs);
-        // Everything handed over has ended, each exactly once.
+        // Every queued frame has exactly one send outcome.
         const handedOver = calls.filter(({ node, to }) => to !== node).length;
         expect(harness.of("ended")).toHaveLength(handedOver);
       }),

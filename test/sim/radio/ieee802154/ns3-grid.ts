@@ -1,6 +1,6 @@
 /**
  * The experiment that is compared with ns-3 3.37's lr-wpan: a square grid 30 m apart, 0 dBm, log-distance loss of exponent 3,
- * noiseless receivers, and one broadcast of 100 bytes per node and second from a random first instant on.
+ * noiseless receivers, and one broadcast of 100 bytes per node and second from a random start time.
  */
 
 import { deriveKey, RngKeyArray, type RngPurpose, streamKey } from "../../../../models/base/random.ts";
@@ -19,7 +19,7 @@ import { CCA_ABOVE_SENSITIVITY_DB } from "../../../../sim/radio/ieee802154/stand
 /** As ns-3 3.37, LrWpanPhy::StartRx. */
 export const LOCK_THRESHOLD_DB = -5;
 
-/** What a frame carries above the MAC, bytes. */
+/** MAC payload, bytes. */
 export const PAYLOAD_BYTES = 100;
 export const PERIOD_US = 1_000_000;
 
@@ -43,7 +43,7 @@ export interface GridResult {
   readonly hash: number;
 }
 
-/** Sets the experiment up and returns what runs it. */
+/** Sets up the experiment and returns a function that runs it. */
 export function prepareGrid(options: GridOptions): () => GridResult {
   const { nodes } = options;
   const rows = gridRows(options);
@@ -99,7 +99,7 @@ export function prepareGrid(options: GridOptions): () => GridResult {
   };
 }
 
-/** Who hears whom on the grid. */
+/** The received powers on the grid. */
 export function gridRows(options: Pick<GridOptions, "nodes" | "spacingM" | "culling">): RadioRows {
   const { nodes: positions } = placements.grid.build(
     { spacing: options.spacingM, columns: undefined },
@@ -119,7 +119,7 @@ export function gridRows(options: Pick<GridOptions, "nodes" | "spacingM" | "cull
   });
 }
 
-/** When each node begins: the offsets that ns-3 was given. */
+/** Each node's start time: the offsets that ns-3 was given. */
 export function startOffsetsUs(nodes: number): Float64Array {
   const draw = xoshiro(99);
   return Float64Array.from({ length: nodes }, () => Math.floor(draw() * PERIOD_US));

@@ -1,5 +1,5 @@
 /**
- * The experiment of `ns3-grid.ts` as a whole world: virtual nodes that broadcast through the network layer, batteries, the
+ * The experiment of `ns3-grid.ts` on the full stack: virtual nodes that broadcast through the network layer, batteries, the
  * energy ledger and the digest. Payloads are shorter by the packet's compressed headers, so that frames are as long.
  */
 import { createLinearBattery } from "../../../../models/battery/linear.ts";
@@ -13,7 +13,7 @@ import { CCA_ABOVE_SENSITIVITY_DB } from "../../../../sim/radio/ieee802154/stand
 import type { WorldSpec } from "../../../../sim/world-spec.ts";
 import { type GridOptions, gridRows, LOCK_THRESHOLD_DB, PAYLOAD_BYTES, PERIOD_US, startOffsetsUs } from "./ns3-grid.ts";
 
-/** IPv6 and UDP to all neighbours, compressed. */
+/** Compressed IPv6 and UDP headers of a multicast. */
 const HEADER_BYTES = 7;
 const ALWAYS_ON: ListeningSpec = { kind: "always-on" };
 const TIMER = 0;
@@ -50,14 +50,14 @@ export function gridWorld(options: GridOptions): WorldSpec {
   };
 }
 
-/** What the nodes of a {@link chatter} have done. */
+/** Counters of a {@link chatter} protocol, summed over all nodes. */
 export interface ChatterCounts {
   sent: number;
   received: number;
   dropped: number;
 }
 
-/** Every node broadcasts once a second, from its own first instant on. */
+/** Every node broadcasts once a second, from its own start time. */
 export function chatter(nodes: number): { readonly protocol: Protocol; readonly counts: ChatterCounts } {
   const counts: ChatterCounts = { sent: 0, received: 0, dropped: 0 };
   const offsetsUs = startOffsetsUs(nodes);

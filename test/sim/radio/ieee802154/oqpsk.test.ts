@@ -11,7 +11,7 @@ const ratioForSuccess = (bits: number, chance: number): number => success.ratioF
 const chunkSuccess = (sinr: number, bits: number): number => exp(bits * logBitSuccess(sinr));
 
 describe("bit error rate", () => {
-  test("meets the values of ns-3's lr-wpan error model test", () => {
+  test("matches the values of ns-3's lr-wpan error model test", () => {
     // src/lr-wpan/test/lr-wpan-error-model-test.cc and the curve of IEEE Std 802.15.4-2006, annex E.
     const published: readonly (readonly [number, number, number])[] = [
       [5, 7.38e-14, 0.01e-14],
@@ -35,7 +35,7 @@ describe("bit error rate", () => {
 });
 
 describe("frame error rate", () => {
-  // Closed form of the same equation, 20 and 127 bytes. (The chances of bytes multiply: 1 − (1 − .929263)^(127/20) = .99999995.)
+  // Closed form of the same equation, 20 and 127 bytes. (Success probabilities multiply: 1 − (1 − .929263)^(127/20) = .99999995.)
   const golden: readonly (readonly [number, number, number])[] = [
     [-3, 0.929263, 0.99999995],
     [-2, 0.565556, 0.994978],
@@ -51,7 +51,7 @@ describe("frame error rate", () => {
     expect(1 - exp(1016 * BIT_US * success.logPerUs(fromDecibel(db)))).toBeCloseTo(long, 5);
   });
 
-  test("chunks multiply: a frame cut in two is as likely to arrive", () => {
+  test("the success probability of a frame is the product of those of its chunks", () => {
     const ratio = fc.double({ min: 0, max: 6, noNaN: true });
     fc.assert(
       fc.property(ratio, fc.nat(500), fc.nat(500), (sinr, a, b) => {
@@ -70,10 +70,10 @@ describe("frame error rate", () => {
   });
 });
 
-describe("the table", () => {
+describe("the success probability table", () => {
   const longestUs = layer.airtimeUs(layer.longestFrameBytes);
 
-  /** The largest error of the success of the longest frame over all ratios. */
+  /** The largest error in the longest frame's success probability, over all SINRs. */
   function largestError(lookUp: (sinr: number) => number): number {
     let largest = 0;
     for (let i = 0; i < 20_000; i++) {
@@ -83,7 +83,7 @@ describe("the table", () => {
     return largest;
   }
 
-  test("gives the success of the longest frame to 10⁻⁵", () => {
+  test("is accurate to 10⁻⁵ for the longest frame", () => {
     expect(largestError((sinr) => success.logPerUs(sinr))).toBeLessThan(1e-5);
   });
 
@@ -91,13 +91,13 @@ describe("the table", () => {
     expect(largestError((sinr) => success.logPerUs(Math.floor(sinr * 1024) / 1024))).toBeGreaterThan(1e-5);
   });
 
-  test("is zero from its end on, where nothing is lost", () => {
+  test("gives a log probability of zero beyond its end, where losses are negligible", () => {
     expect(success.logPerUs(success.certainRatio)).toBe(0);
     expect(success.logPerUs(1e9)).toBe(0);
     expect(1064 * bitErrorRate(success.certainRatio)).toBeLessThan(1e-13);
   });
 
-  test("is the closed form at every step when it is complete, whatever was asked before, and ends with zeros", () => {
+  test("equals the closed form at every step once filled, regardless of earlier look-ups, and ends with zeros", () => {
     const logPerUs = (ratio: number): number => logBitSuccess(ratio) / BIT_US;
     const table = new SuccessTable({ logPerUs, certainRatio: 4, stepsPerUnit: 1024 });
     table.logPerUs(0.7);

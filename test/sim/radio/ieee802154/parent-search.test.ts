@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "../../../../sim/radio/ieee802154/parent-search.ts";
 import { runText } from "../../../support/scenarios.ts";
 
-it("gives a parent up after four frames in a row, and pauses twice as long after each attempt, up to 20 minutes", () => {
+it("a leaf detaches after four consecutive losses, and doubles the pause between attach attempts up to 20 minutes", () => {
   const search = new ParentSearch(2);
   const miss = (times: number) => Array.from({ length: times }, () => search.recordOutcome(1, "lost"));
   expect(miss(3)).toEqual([false, false, false]);
@@ -19,7 +19,7 @@ it("gives a parent up after four frames in a row, and pauses twice as long after
   expect(search.isSearching(1)).toBe(false);
 });
 
-it("costs a leaf the listening of each attempt", () => {
+it("each attach attempt costs a leaf receive energy", () => {
   const scenario = (faults: string) => `
 title: One leaf without its gateway
 duration: 2 h

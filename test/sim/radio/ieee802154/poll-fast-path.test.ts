@@ -9,10 +9,10 @@ import { ALWAYS_ON, Harness } from "./harness.ts";
 
 const LEAVES = 12;
 const UNTIL_US = 120_000_000;
-/** Events of a poll after that which begins it: assessment, two frames, and before each a turn-round. */
+/** Events of a poll after the first: CCA, two frames, and a turnaround before each. */
 const STEPS = 5;
 
-/** Counts the steps that were played without an event. */
+/** Counts the steps that the fast path executes without an event. */
 class Counting extends Kernel {
   passed = 0;
 
@@ -28,7 +28,7 @@ class StepByStep extends Kernel {
   }
 }
 
-/** A relay, one beside it that overhears, and leaves that ask often enough to meet; some links lose frames in noise. */
+/** A parent, an overhearing neighbour, and leaves that poll often enough to contend. Some links lose frames to noise. */
 function polled(kernel: Kernel, seed: string): Harness {
   const leaf: ListeningPolicy = { kind: "sleepy-leaf", pollIntervalUs: 300_000, parent: 0 };
   const policies = [ALWAYS_ON, ALWAYS_ON, ...Array.from({ length: LEAVES }, () => leaf)];
@@ -45,22 +45,22 @@ function polled(kernel: Kernel, seed: string): Harness {
   return harness.run(UNTIL_US);
 }
 
-test.each(["a", "b", "c"])("polls that are played at once come to the same as step by step (seed %s)", (seed) => {
+test.each(["a", "b", "c"])("the fast path for polls matches event-by-event simulation (seed %s)", (seed) => {
   const kernel = new Counting();
-  const atOnce = polled(kernel, seed);
+  const fastPath = polled(kernel, seed);
   const stepped = polled(new StepByStep(), seed);
   expect(kernel.passed).toBeGreaterThan(1000 * STEPS);
-  expect(atOnce.kernel.fired).toBe(stepped.kernel.fired);
-  expect(atOnce.reports).toEqual(stepped.reports);
-  expect(atOnce.residencyUs).toEqual(stepped.residencyUs);
+  expect(fastPath.kernel.fired).toBe(stepped.kernel.fired);
+  expect(fastPath.reports).toEqual(stepped.reports);
+  expect(fastPath.residencyUs).toEqual(stepped.residencyUs);
   for (let node = 0; node < LEAVES + 2; node++)
-    expect(atOnce.medium.air.lockedUs(node)).toBe(stepped.medium.air.lockedUs(node));
-  // The polls met all that may become of them.
+    expect(fastPath.medium.air.lockedUs(node)).toBe(stepped.medium.air.lockedUs(node));
+  // The run covers each outcome of a poll.
   for (const outcome of ["received", "below-sensitivity", "link-loss", "no-acknowledgement"])
     expect(stepped.count("outcome", outcome)).toBeGreaterThan(0);
 });
 
-test("a battery ends in the middle of a poll as it does step by step", () => {
+test("battery depletion during a poll is the same with and without the fast path", () => {
   const ended = new Set<number>();
   for (let i = 0; i < 60; i++) {
     const positions = [20, 25, 30, 35].map((x) => ({ x, y: x % 2 === 0 ? 10 : -10 }));
@@ -74,10 +74,10 @@ test("a battery ends in the middle of a poll as it does step by step", () => {
       periodUs: 5_000_000,
       capacityC: 1e-4 + i * 3e-6,
     });
-    const [atOnce, stepped] = [spec, { ...spec, profileClock: () => 0 }].map((each) => new World(each, flooder(0)));
-    for (const world of [atOnce, stepped]) world.run();
-    expect(atOnce.diedUs).toEqual(stepped.diedUs);
-    expect(atOnce.digest.total()).toBe(stepped.digest.total());
+    const [fastPath, stepped] = [spec, { ...spec, profileClock: () => 0 }].map((each) => new World(each, flooder(0)));
+    for (const world of [fastPath, stepped]) world.run();
+    expect(fastPath.diedUs).toEqual(stepped.diedUs);
+    expect(fastPath.digest.total()).toBe(stepped.digest.total());
     for (const diedUs of stepped.diedUs) if (diedUs < spec.durationUs) ended.add(diedUs);
   }
   expect(ended.size).toBeGreaterThan(60);

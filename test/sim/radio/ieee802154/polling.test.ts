@@ -4,7 +4,7 @@ import { ALWAYS_ON, Harness } from "./harness.ts";
 
 const SYMBOL_US = 16;
 const ACK_US = 352;
-/** Assessment, turn-round, the parent's turn-round and its acknowledgement. */
+/** CCA, turnaround, the parent's turnaround and its ACK. */
 const POLL_LISTEN_US = 128 + 192 + 192 + ACK_US;
 
 test("macMaxFrameTotalWaitTime is 1,986 symbols with the default attributes", () => {
@@ -20,25 +20,25 @@ function parentAndLeaf(diesAtUs = Number.POSITIVE_INFINITY, untilUs = 1_500_000)
   return harness.run(untilUs);
 }
 
-test("a leaf waits that long for a frame that it was promised and that never comes", () => {
+test("a leaf waits macMaxFrameTotalWaitTime for a pending frame that never arrives", () => {
   const kept = parentAndLeaf();
   expect(kept.count("ended", "acknowledged")).toBe(1);
-  const promisedUs = kept.of("air", 0)[0].atUs + ACK_US;
-  // Then it asks again at once.
-  const broken = parentAndLeaf(promisedUs + 1, promisedUs + FRAME_WAIT_US + 1);
+  const pendingAckUs = kept.of("air", 0)[0].atUs + ACK_US;
+  // After that wait, it would poll again at once.
+  const broken = parentAndLeaf(pendingAckUs + 1, pendingAckUs + FRAME_WAIT_US + 1);
   expect(broken.of("delivered")).toEqual([]);
   expect(broken.spentUs(1, "listen")).toBe(POLL_LISTEN_US + FRAME_WAIT_US);
   expect(kept.spentUs(1, "listen")).toBeLessThan(POLL_LISTEN_US + FRAME_WAIT_US);
 });
 
-test("a leaf asks for all that waits, without waiting for its next poll", () => {
+test("a leaf fetches all pending frames without waiting for its next poll interval", () => {
   const harness = new Harness(() => 20, [ALWAYS_ON, { kind: "sleepy-leaf", pollIntervalUs: 5_000_000, parent: 0 }]);
   for (let token = 0; token < 5; token++) harness.sendAt(100_000, 0, 1, 116, token);
   harness.run(9_000_000);
   const delivered = harness.of("delivered", 1);
   expect(delivered.map(({ detail }) => detail)).toEqual(["0", "1", "2", "3", "4"]);
   expect(delivered[4].atUs).toBeLessThan(5_200_000);
-  // No more polls than frames: the last says that nothing follows.
+  // One poll per frame: the last frame has its frame-pending bit cleared.
   expect(harness.of("air", 1).filter(({ detail }) => detail.endsWith(" 18"))).toHaveLength(5);
 });
 
@@ -55,7 +55,7 @@ test("a frame waits for its leaf's next poll, however long that takes", () => {
   expect(harness.of("ended", 0)).toMatchObject([{ detail: "acknowledged" }]);
 });
 
-test("a leaf that is gone is given up after 240 s, with all that waits for it", () => {
+test("a parent drops all pending frames 240 s after a leaf's last poll", () => {
   const harness = new Harness(() => 20, [ALWAYS_ON, SLOW_LEAF]);
   harness.at(SLOW_US + 1_000_000, () => harness.medium.powerDown(1));
   harness.sendAt(SLOW_US + 2_000_000, 0, 1, 50, 1);
@@ -67,11 +67,11 @@ test("a leaf that is gone is given up after 240 s, with all that waits for it", 
   for (const { atUs } of lost) expect(atUs - heardUs).toBeCloseTo(240_000_000, -4);
 });
 
-/** From the beginning of a poll to that of its acknowledgement: 18 bytes and a turn-round. */
+/** From the start of a poll to the start of its ACK: 18 bytes and a turnaround. */
 const ACK_AFTER_US = 18 * 32 + 192;
 
-test("a frame that fails goes out once for each of four polls", () => {
-  // What is not the acknowledgement of a poll does not reach the leaf.
+test("a failing indirect frame is transmitted once per poll, four times in all", () => {
+  // Only ACKs of polls reach the leaf.
   const isTaken = (from, _to, startUs) => from === 0 && !pollsOf(harness).includes(startUs - ACK_AFTER_US);
   const harness = new Harness(() => 20, [ALWAYS_ON, SLOW_LEAF], { isTaken });
   harness.sendAt(100_000, 0, 1);
@@ -89,7 +89,7 @@ test("a frame whose acknowledgements are lost is delivered once", () => {
   expect(harness.of("delivered", 1)).toHaveLength(1);
 });
 
-test("an acknowledgement says that something waits, and the leaf asks for it at once", () => {
+test("a leaf polls at once if the ACK of its data frame has the frame-pending bit set", () => {
   const harness = new Harness(() => 20, [ALWAYS_ON, SLOW_LEAF]);
   harness.sendAt(100_000, 0, 1);
   harness.sendAt(2_000_000, 1, 0);
@@ -110,16 +110,16 @@ test("a leaf polls fast while it expects an answer, for 8 polls at most", () => 
   expect(polls).toHaveLength(8 + 2);
 });
 
-test("leaves that ask at one time part, since each goes by its own clock", () => {
+test("poll times follow each leaf's clock drift", () => {
   const leaf = { kind: "sleepy-leaf", pollIntervalUs: 1_000_000, parent: 0 };
-  const asked = (clockDriftPpm) => {
+  const lastPollUs = (clockDriftPpm) => {
     const harness = new Harness(() => 20, [ALWAYS_ON, leaf], { clockDriftPpm });
     harness.run(100_900_000);
     return pollsOf(harness).at(-1);
   };
   // 100 polls, each 20 µs sooner or later.
-  expect(asked(() => -20) - asked(() => 20)).toBe(100 * 40);
-  expect(asked(undefined)).toBe(asked(() => 0));
+  expect(lastPollUs(() => -20) - lastPollUs(() => 20)).toBe(100 * 40);
+  expect(lastPollUs(undefined)).toBe(lastPollUs(() => 0));
 });
 
 test("a poll is 10 bytes longer where frames are encrypted", () => {

@@ -1,4 +1,4 @@
-/** Reused buffers for frames, by radio: whoever kept a frame beyond its time would find other bytes there. */
+/** Radio frame buffers are reused, so reading a frame after its release must not affect a run. */
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../../sim/host.ts";
@@ -18,7 +18,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** What is given back is destroyed at once, and what is remembered with it. */
+/** Overwrites each released buffer and its cached packet. */
 function poison(): void {
   vi.spyOn(FrameBufferPool.prototype, "takeBack").mockImplementation(function (this: FrameBufferPool, frame) {
     frame.fill(POISON);
@@ -28,13 +28,13 @@ function poison(): void {
   });
 }
 
-interface Shown {
+interface RunSummary {
   readonly digest: string;
   readonly given: number;
 }
 
-/** What a world shows, and how many of its frames came back. */
-function shown(spec: WorldSpec, protocol: Protocol): Shown {
+/** A run's digest, and the number of pooled buffers that were released. */
+function summarise(spec: WorldSpec, protocol: Protocol): RunSummary {
   const isGiven = vi.spyOn(FrameBufferPool.prototype, "isGiven");
   const world = new World(spec, protocol);
   world.run();
@@ -43,8 +43,8 @@ function shown(spec: WorldSpec, protocol: Protocol): Shown {
   return { digest: world.digest.total(), given };
 }
 
-/** Says its name again and again; a name that is heard is passed on three times. */
-const shouting = toyProtocol((host) => ({
+/** Broadcasts its name periodically; each name is forwarded for three hops. */
+const flooding = toyProtocol((host) => ({
   start: () => host.setTimer(0, 100_000),
   onTimer: () => {
     host.broadcast(new TextEncoder().encode(host.name), 0);
@@ -54,16 +54,16 @@ const shouting = toyProtocol((host) => ({
     if (frame.filter((byte) => byte === 0).length < 3) host.broadcast(Uint8Array.of(...frame, 0), 0);
   },
 }));
-const PROTOCOLS: { readonly [name: string]: Protocol } = { "mqtt, QoS 1": mqtt({ qos: 1 }, "all"), shouting };
+const PROTOCOLS: { readonly [name: string]: Protocol } = { "mqtt, QoS 1": mqtt({ qos: 1 }, "all"), flooding };
 
-describe.each(Object.entries(PROTOCOLS))("%s by radio", (_name, protocol) => {
-  it("shows the same where the buffer of a frame that is over is destroyed", () => {
+describe.each(Object.entries(PROTOCOLS))("%s over radio", (_name, protocol) => {
+  it("gives the same run if released buffers are poisoned", () => {
     fc.assert(
       fc.property(radioRecipe, (recipe) => {
         const spec = radioWorldOf(recipe);
-        const first = shown(spec, protocol);
+        const first = summarise(spec, protocol);
         poison();
-        expect(shown(spec, protocol)).toEqual(first);
+        expect(summarise(spec, protocol)).toEqual(first);
         vi.restoreAllMocks();
       }),
       { numRuns: 25 },
@@ -83,32 +83,32 @@ describe("the comparison", () => {
     shadowingDb: 0,
   });
 
-  it("has frames to look at", () => {
-    for (const protocol of Object.values(PROTOCOLS)) expect(shown(spec, protocol).given).toBeGreaterThan(5);
+  it("is exercised: the runs release pooled buffers", () => {
+    for (const protocol of Object.values(PROTOCOLS)) expect(summarise(spec, protocol).given).toBeGreaterThan(5);
   });
 
-  it("notices a queue that gives a frame back when it is queued, not when it has been sent", () => {
-    const first = shown(spec, shouting);
+  it("detects a queue that releases a buffer on enqueuing instead of after sending", () => {
+    const first = summarise(spec, flooding);
     poison();
     const { push } = FrameQueue.prototype;
     vi.spyOn(FrameQueue.prototype, "push").mockImplementation(function (this: FrameQueue, node, to, frame, token) {
       new FrameBufferPool().takeBack(frame);
       return push.call(this, node, to, frame, token);
     });
-    expect(shown(spec, shouting).digest).not.toBe(first.digest);
+    expect(summarise(spec, flooding).digest).not.toBe(first.digest);
   });
 });
 
-/** Frames handed to nodes' queues, in buffers or in memory of their own, and taken out. */
-const course = fc.array(
+/** Random queue operations, on pooled buffers and on buffers of the caller. */
+const anySteps = fc.array(
   fc.record({ node: fc.nat(2), bytes: fc.integer({ min: 1, max: 2 }), isOurs: fc.boolean(), what: fc.nat(9) }),
   { maxLength: 60 },
 );
 
-describe("a queue of frames", () => {
-  it("gives buffers that lie in no queue, and none that it has not given", () => {
+describe("FrameQueue", () => {
+  it("never hands out a buffer that is queued or that it does not own", () => {
     fc.assert(
-      fc.property(course, (steps) => {
+      fc.property(anySteps, (steps) => {
         const queue = new FrameQueue(Uint16Array.of(4, 4, 4));
         const queued: Uint8Array[][] = [[], [], []];
         const theirs = new Set<Uint8Array>();
@@ -135,7 +135,7 @@ describe("a queue of frames", () => {
     );
   });
 
-  it("gives the buffer of a frame that was sent again, but not that of one that was cut", () => {
+  it("reuses the buffer of a sent frame, but not that of an aborted one", () => {
     const queue = new FrameQueue(Uint16Array.of(2));
     const frame = queue.buffer(5);
     queue.push(0, 0, frame, 0);

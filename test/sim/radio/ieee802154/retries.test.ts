@@ -1,4 +1,4 @@
-/** How often frames are sent again, by the software whose way to listen nodes have. */
+/** The default retry limit follows the reference implementation of each MAC mode. */
 import { expect, test } from "vitest";
 import { build } from "../../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../../support/scenarios.ts";
@@ -26,6 +26,6 @@ test.each([
   ["listening: sleepy-leaf", 15],
   ["listening: always-on, errorRule: ns3", 3],
   ["listening: lpl, retries: 2", 2],
-])("with %s a frame is sent again up to %d times", (radio, retries) => {
+])("with %s a frame is retransmitted up to %d times", (radio, retries) => {
   expect(retriesOf(radio)).toBe(retries);
 });

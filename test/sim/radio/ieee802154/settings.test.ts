@@ -9,7 +9,7 @@ test("boards have the sensitivities of their data sheets", () => {
   expect(boardCatalogue.telosb.radios.ieee802154.sensitivityDbm).toBe(-95);
 });
 
-test("every default says where it comes from", () => {
+test("every default cites a source", () => {
   const catalogues = Object.values(listening.catalogue).map(({ parameters }) => parameters);
   for (const described of [parameters, ...catalogues]) {
     for (const [name, parameter] of Object.entries<Parameter>(described)) {
@@ -18,7 +18,7 @@ test("every default says where it comes from", () => {
   }
 });
 
-test("defaults agree with what the models hold", () => {
+test("the allowed sensitivity range covers all boards and lies above the ideal receiver's", () => {
   expect(parameters.sensitivity.minimum).toBeGreaterThan(layer.idealSensitivityDbm);
   for (const { radios } of Object.values(boardCatalogue)) {
     if (!("ieee802154" in radios)) continue;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import * as phy from "../../../../sim/radio/ieee802154/standard.ts";
 
-test("airtime meets the published values", () => {
+test("airtime matches the published values", () => {
   // (6 + MPDU) · 32 µs, IEEE Std 802.15.4-2006: 5 B (acknowledgement) … 127 B (the longest).
   const published: readonly (readonly [number, number])[] = [
     [5, 352],
@@ -35,7 +35,7 @@ test("timing constants, in µs, are those of ns-3's LrWpanMac and LrWpanPhy", ()
   expect(phy.interframeUs(19)).toBe(640);
 });
 
-test("an acknowledgement fits into the wait for it", () => {
+test("an ACK ends within macAckWaitDuration", () => {
   expect(phy.TURNAROUND_US + phy.airtimeUs(phy.ACK_MPDU_BYTES)).toBeLessThan(phy.ACK_WAIT_US);
 });
 

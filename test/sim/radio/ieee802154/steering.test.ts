@@ -1,4 +1,4 @@
-/** Channel checks that follow their nodes: by drifting clocks, moved by the protocol, and strobed for by what it promises. */
+/** Steered LPL: channel checks that follow the node's drifting clock and a phase set by the protocol. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
@@ -19,8 +19,8 @@ const loud = (): number => 20;
 const listeningOf = (driftPpm: number): WakeSchedule =>
   new WakeSchedule([STEERED, ALWAYS_ON], radioKeys("steered", 2).listeningPhase, () => driftPpm);
 
-describe("checks that follow their node", () => {
-  test("come an interval of its own clock apart, at whole times, and last and next agree", () => {
+describe("steered channel checks", () => {
+  test("are one local-clock interval apart, at whole microseconds, and all queries agree", () => {
     fc.assert(
       fc.property(
         fc.double({ min: -500, max: 500, noNaN: true }),
@@ -33,7 +33,7 @@ describe("checks that follow their node", () => {
           const next = listening.nextWakeUs(0, nowUs);
           const cycles = (next - beatUs) / interval;
           expect(Number.isInteger(next) && next >= nowUs).toBe(true);
-          // Rounded up to a whole µs, and by what doubles hold of 10⁵ cycles.
+          // Rounded up to a whole µs, plus the floating-point error of 10⁵ cycles.
           expect((cycles - Math.floor(cycles + 1e-4)) * interval).toBeLessThan(1.1);
           expect(next - nowUs).toBeLessThan(interval + 2);
           expect(listening.sinceWakeUs(0, next)).toBe(0);
@@ -43,25 +43,25 @@ describe("checks that follow their node", () => {
     );
   });
 
-  test("would be elsewhere by a right clock", () => {
+  test("shift with clock drift", () => {
     const drifting = listeningOf(100);
     const right = listeningOf(0);
     for (const one of [drifting, right]) one.keepRhythm(0, 0, undefined, 0);
-    // 100 ppm of an hour are 360 ms: nearly three intervals fewer, or some of one.
+    // 100 ppm of an hour are 360 ms, which is not a multiple of the interval.
     const apart = right.nextWakeUs(0, 3600e6) - drifting.nextWakeUs(0, 3600e6);
     expect(apart % INTERVAL_US).not.toBe(0);
   });
 
-  test("have one interval in a network", () => {
+  test("must have the same interval throughout a network", () => {
     const other: ListeningPolicy = { ...STEERED, intervalUs: 250_000 };
     expect(() => new WakeSchedule([STEERED, other], radioKeys("steered", 2).listeningPhase)).toThrow(RangeError);
   });
 });
 
 /**
- * A broadcast from node 0, half a minute after all have told their rhythm: who got it, and how many copies it took.
- * @param offUs how far the receivers' beats are off the sender's
- * @param guardUs what the sender promises
+ * Node 0 broadcasts 30 s after all phases were set. Returns the receivers, the misses and the number of copies.
+ * @param offUs each receiver's phase offset from the sender
+ * @param guardUs the phase error that the sender allows for
  */
 function broadcast(offUs: readonly number[], guardUs: number | undefined, driftPpm = 0, sender = STEERED) {
   const drift = (node: number) => (node === 0 ? driftPpm : -driftPpm);
@@ -79,10 +79,10 @@ function broadcast(offUs: readonly number[], guardUs: number | undefined, driftP
   };
 }
 
-describe("a broadcast of a sender that promises a guard", () => {
+describe("a broadcast with a guard time", () => {
   const NEAR = [-2900, -1000, 0, 1000, 2900];
 
-  test("reaches all within it, in a fraction of the copies", () => {
+  test("reaches all receivers within the guard time, with under a fifth of the copies", () => {
     const short = broadcast(NEAR, 3000);
     const whole = broadcast(NEAR, undefined);
     expect([...short.got].sort()).toEqual([1, 2, 3, 4, 5]);
@@ -90,7 +90,7 @@ describe("a broadcast of a sender that promises a guard", () => {
     expect(short.copies).toBeLessThan(whole.copies / 5);
   });
 
-  test("misses whoever is far outside, which the whole interval would have reached", () => {
+  test("misses receivers far outside the guard time, which a full-interval strobe reaches", () => {
     const far = [0, 40_000, 60_000];
     expect(broadcast(far, 3000).got).toEqual([1]);
     expect(broadcast(far, 3000).missed).toBe(2);
@@ -98,21 +98,21 @@ describe("a broadcast of a sender that promises a guard", () => {
     expect([...broadcast(far, 62_000).got].sort()).toEqual([1, 2, 3]);
   });
 
-  test("is lost by itself where clocks have drifted apart by more than the guard", () => {
+  test("is lost once clocks have drifted apart by more than the guard time", () => {
     // Half a minute at 2 × 20 ppm is 1.2 ms; at 2 × 400 ppm it is 24 ms.
     expect(broadcast([0], 3000, 20).got).toEqual([1]);
     expect(broadcast([0], 3000, 400)).toMatchObject({ got: [], missed: 1 });
     expect(broadcast([0], 30_000, 400).got).toEqual([1]);
   });
 
-  test("of a gateway, which sleeps never, meets its neighbours' checks too", () => {
+  test("is also timed to the neighbours' checks if an always-on gateway sends it", () => {
     expect(broadcast(NEAR, 3000, 0, ALWAYS_ON as typeof STEERED).got).toHaveLength(5);
     expect(broadcast(NEAR, 3000, 0, ALWAYS_ON as typeof STEERED).copies).toBeLessThan(
       broadcast(NEAR, undefined).copies / 5,
     );
   });
 
-  test("is repeated for a whole interval where the guard is over half of it, or somebody does not follow", () => {
+  test("lasts a full interval if the guard time exceeds half of it, or a neighbour is not steered", () => {
     const whole = broadcast([0], undefined).copies;
     expect(broadcast([0], INTERVAL_US / 2 + 1).copies).toBe(whole);
     const independent: ListeningPolicy = { ...STEERED, phase: "independent" } as ListeningPolicy;
@@ -125,7 +125,7 @@ describe("a broadcast of a sender that promises a guard", () => {
   });
 });
 
-describe("a unicast of such a sender", () => {
+describe("a unicast with a guard time", () => {
   const unicast = (offUs: number) => {
     const harness = new Harness(loud, [STEERED, STEERED]);
     harness.medium.listening.keepRhythm(0, 1_000_000, 3000, harness.kernel.nowUs);
@@ -139,13 +139,13 @@ describe("a unicast of such a sender", () => {
     };
   };
 
-  test("is short where the promise holds", () => {
+  test("needs few copies if the receiver is within the guard time", () => {
     const { acknowledged, copies } = unicast(2000);
     expect(acknowledged).toBe(2);
     for (const count of copies) expect(count).toBeLessThan(8);
   });
 
-  test("where it does not, is repeated for a whole interval after the first failure, and gets there", () => {
+  test("otherwise falls back to a full-interval strobe after the first failure, and is delivered", () => {
     const { acknowledged, copies } = unicast(60_000);
     expect(acknowledged).toBe(2);
     expect(copies.length).toBeGreaterThan(2);

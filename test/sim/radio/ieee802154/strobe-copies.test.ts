@@ -60,7 +60,7 @@ describe.each(KINDS)("the receiver of a %s", (_, to) => {
   });
 
   test("sleeps again if the sender goes down while it waits out a jammed copy", () => {
-    // Node 2 hears no one, and drowns node 0 at node 1 with a strobe for node 3.
+    // Node 2 receives nothing, and its strobe for node 3 jams node 0's at node 1.
     const snrDb = (from: number, at: number) => (at === 1 ? (from === 2 ? 40 : 20) : SILENT);
     const reaches = (from: number, at: number) => (from === 2 && at === 3 ? 20 : snrDb(from, at));
     const harness = new Harness(reaches, [LPL, LPL, LPL, LPL]);

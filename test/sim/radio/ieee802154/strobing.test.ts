@@ -1,4 +1,4 @@
-/** What duty-cycled listening costs and brings: ageing phases, checks, whom to strobe for, and when to stop. */
+/** Low-power listening (LPL): ageing of learnt phases, channel checks, strobe length and strobe termination. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ListenTimeAccount } from "../../../../sim/radio/ieee802154/listen-time-account.ts";
@@ -25,8 +25,8 @@ const LOCKED: ListeningPolicy = {
 };
 const loud = (): number => 20;
 
-describe("what a sender knows of a wake", () => {
-  /** Copies of a unicast sent so long after the last one, mean over seeds. */
+describe("a learnt wake phase", () => {
+  /** Mean number of copies, over seeds, of a unicast sent `pauseUs` after the previous one. */
   const meanCopies = (pauseUs: number, policy: ListeningPolicy = LPL): number => {
     let copies = 0;
     for (let run = 0; run < 30; run++) {
@@ -40,8 +40,8 @@ describe("what a sender knows of a wake", () => {
     return copies / 30;
   };
 
-  test("ages: a unicast costs more the longer ago the last one was, up to that of a sender that knows nothing", () => {
-    // Twice 20 ppm: 2.4 ms after a minute, 24 ms after ten, and after 26 the whole interval of 125 ms is in doubt.
+  test("ages: strobes grow with the time since the last ACK, up to their length for an unknown phase", () => {
+    // Twice 20 ppm: 2.4 ms after a minute, 24 ms after ten, and after 26 the uncertainty spans the 125 ms interval.
     const costs = [1, 60, 300, 600, 1200].map((seconds) => meanCopies(seconds * 1e6));
     for (let i = 1; i < costs.length; i++) expect(costs[i]).toBeGreaterThan(costs[i - 1]);
     expect(costs[3] - costs[0]).toBeCloseTo((2 * 20 * 600) / 2544, -1);
@@ -51,7 +51,7 @@ describe("what a sender knows of a wake", () => {
     expect((saturated * 2544) / INTERVAL_US).toBeLessThan(0.65);
   });
 
-  test("does not age between perfect clocks, nor where phases are locked", () => {
+  test("does not age with perfect clocks or locked phases", () => {
     const perfect = { ...LPL, clockTolerancePpm: 0 };
     expect(meanCopies(3600e6, perfect)).toBeLessThan(meanCopies(60e6) + 1);
     expect(meanCopies(3600e6, perfect)).toBeLessThanOrEqual(4);
@@ -59,8 +59,8 @@ describe("what a sender knows of a wake", () => {
   });
 });
 
-describe("a check", () => {
-  test("sees only what is as loud as a busy channel", () => {
+describe("a channel check", () => {
+  test("detects only signals above the CCA threshold", () => {
     // 6 dB above noise are plenty for an error-free frame, once the receiver is awake.
     const faint = (): number => 6;
     const deaf = new Harness(faint, [LPL, LPL]);
@@ -76,10 +76,10 @@ describe("a check", () => {
   });
 });
 
-describe("whom a broadcast is strobed for", () => {
-  test("those in the sender's own row, whatever sleeps elsewhere", () => {
+describe("the length of a broadcast strobe", () => {
+  test("depends only on the wake intervals of the sender's neighbours", () => {
     const quick: ListeningPolicy = { ...LPL, intervalUs: 20_000 };
-    // 0 reaches 1 alone, which is always on; 2 reaches 3 alone, which wakes every 20 ms; 4 wakes every 125 ms, unheard.
+    // 0 reaches only 1, which is always on; 2 reaches only 3, which wakes every 20 ms; 4 (125 ms) is isolated.
     const pairs = (from: number, to: number): number => (from < 4 && to === (from ^ 1) ? 20 : SILENT);
     const harness = new Harness(pairs, [LPL, ALWAYS_ON, LPL, quick, LPL]);
     harness.sendAt(0, 0, -1);
@@ -91,9 +91,9 @@ describe("whom a broadcast is strobed for", () => {
   });
 });
 
-describe("a copy that is lost", () => {
-  test("is not the last: who listens has the next ones of a broadcast, and of a frame that is not strobed none", () => {
-    // Every other copy is lost to noise at 1; 2 has to be strobed for.
+describe("a lost broadcast copy", () => {
+  test("is recovered from a later copy of a strobe, but not if the frame is sent only once", () => {
+    // Node 1 loses about half the copies to noise; the broadcast is strobed only if node 2 uses LPL.
     const faint = (_from: number, to: number): number => (to === 1 ? -0.9 : 20);
     const deliveredWith = (third: ListeningPolicy): number => {
       const harness = new Harness(faint, [ALWAYS_ON, ALWAYS_ON, third]);
@@ -107,10 +107,10 @@ describe("a copy that is lost", () => {
   });
 });
 
-describe("the end of a unicast strobe", () => {
+describe("a unicast strobe", () => {
   const WHOLE = Math.ceil((INTERVAL_US + 2488 + COPY_GAP_US) / 2544);
 
-  test("comes with the acknowledgement, a turn-round and 352 µs after the copy that was heard", () => {
+  test("ends with the ACK, one turnaround and 352 µs after the received copy", () => {
     const harness = new Harness(loud, [LPL, LPL]);
     harness.sendAt(0, 0, 1);
     harness.run(1_000_000);
@@ -122,7 +122,7 @@ describe("the end of a unicast strobe", () => {
     expect(harness.of("air", 0)[0].atUs + copies * 2544 - COPY_GAP_US).toBe(delivered.atUs);
   });
 
-  test("does not come where the acknowledgement is lost: it is strobed to the end, four times, delivered once", () => {
+  test("runs to its full length four times if ACKs are lost, and is delivered once", () => {
     const oneWay = (from: number): number => (from === 0 ? 20 : SILENT);
     const harness = new Harness(oneWay, [LPL, LPL]);
     harness.sendAt(0, 0, 1);
@@ -134,8 +134,8 @@ describe("the end of a unicast strobe", () => {
     expect(harness.count("outcome", "no-acknowledgement")).toBe(1);
   });
 
-  test("is put off by a copy where an acknowledgement comes but cannot be read", () => {
-    // Locked on, and lost to noise nearly always.
+  test("pauses for an ACK that is detected but cannot be decoded, then continues", () => {
+    // The sender locks on to the ACK, but nearly always loses it to noise.
     const nearlyOneWay = (from: number): number => (from === 0 ? 20 : -4.5);
     const harness = new Harness(nearlyOneWay, [LPL, LPL]);
     harness.sendAt(0, 0, 1);
@@ -151,11 +151,11 @@ describe("the end of a unicast strobe", () => {
   });
 });
 
-describe("time awake", () => {
+describe("radio-on time", () => {
   const RUN_US = 3_000_000;
   const call = fc.record({ at: fc.nat(2_500_000), node: fc.nat(4), to: fc.integer({ min: -1, max: 4 }) });
 
-  test("is booked once: no radio's states last longer than it was up, whatever it overhears", () => {
+  test("never exceeds a node's uptime, whatever the node overhears", () => {
     fc.assert(
       fc.property(
         fc.array(call, { maxLength: 60 }),
@@ -182,7 +182,7 @@ describe("time awake", () => {
     );
   });
 
-  test("account books no moment twice", () => {
+  test("is not counted twice for overlapping bookings", () => {
     const booked: number[] = [];
     const clock = { nowUs: 100 };
     const account = new ListenTimeAccount(1, clock, { book: (_node, _state, durationUs) => booked.push(durationUs) });

@@ -1,4 +1,4 @@
-/** Frames that wait for receivers that sleep: bursts, one queue a neighbour, and what a sender remembers of their wakes. */
+/** Frames queued for sleeping receivers: bursts, per-neighbour queues and learnt wake phases. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Mac } from "../../../../sim/radio/ieee802154/mac.ts";
@@ -15,7 +15,7 @@ const LPL = {
 } as const;
 const loud = (): number => 20;
 
-/** Sends four frames at once to a sleeper whose wakes are known. Returns from when to when they were delivered, µs. */
+/** Queues four frames for an LPL node with a known phase. Returns the time from the first to the last delivery, µs. */
 function fourAtOnce(): number {
   const harness = new Harness(loud, [ALWAYS_ON, LPL]);
   harness.sendAt(0, 0, 1, 50, 9);
@@ -28,12 +28,12 @@ function fourAtOnce(): number {
 }
 
 describe("a burst", () => {
-  test("takes all that waits for a neighbour within one wake", () => {
+  test("delivers all frames queued for a neighbour within one wake-up", () => {
     // Three more frames of 3.7 ms, each with its acknowledgement and spacing.
     expect(fourAtOnce()).toBeLessThan(20_000);
   });
 
-  test("takes a wake for each frame where frames do not say that more follow", () => {
+  test("needs one wake-up per frame without the frame-pending bit (negative control)", () => {
     const { hasMoreFrames } = Mac.prototype;
     Mac.prototype.hasMoreFrames = () => false;
     try {
@@ -43,7 +43,7 @@ describe("a burst", () => {
     }
   });
 
-  test("keeps its receiver on for 31 ms where the next frame does not come", () => {
+  test("keeps its receiver on for 31 ms if the next frame does not arrive", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LPL]);
     harness.sendAt(0, 0, 1, 50, 1);
     harness.sendAt(0, 0, 1, 50, 2);
@@ -61,7 +61,7 @@ describe("a burst", () => {
 });
 
 describe("frames for several neighbours", () => {
-  test("do not wait for each other's receivers", () => {
+  test("have no head-of-line blocking", () => {
     // Node 1 never answers; node 2 sleeps, node 3 is always on.
     const harness = new Harness((from, to) => (from === 1 || to === 1 ? SILENT : 20), [ALWAYS_ON, LPL, LPL, ALWAYS_ON]);
     harness.sendAt(0, 0, 2);
@@ -74,7 +74,7 @@ describe("frames for several neighbours", () => {
     expect(toSleeper.atUs).toBeGreaterThan(toAwake.atUs);
   });
 
-  test("have their turn, however busy a neighbour is that wakes just before theirs", () => {
+  test("are not starved by a busy neighbour that wakes just before their receiver", () => {
     // With these seeds node 2 wakes 16, 13, 20 and 10 ms after node 1, for which there is a frame at every wake.
     for (const seed of ["20", "37", "65", "67"]) {
       const harness = new Harness(loud, [ALWAYS_ON, LPL, LPL], { seed });
@@ -87,7 +87,7 @@ describe("frames for several neighbours", () => {
     }
   });
 
-  test("for one neighbour arrive once each and in their order, whatever is sent to others", () => {
+  test("arrive at most once and in order for each neighbour, whatever is sent to others", () => {
     const policies = [ALWAYS_ON, LPL, LPL, ALWAYS_ON, LPL];
     const call = fc.record({ at: fc.nat(2_000_000), node: fc.nat(4), to: fc.nat(4) });
     const inOrder = (snrDb: () => number, calls: readonly { at: number; node: number; to: number }[]): boolean => {
@@ -115,8 +115,8 @@ describe("frames for several neighbours", () => {
   });
 });
 
-describe("what a sender knows of a neighbour's wakes", () => {
-  test("outlasts a missed acknowledgement: the next strobe is short, too", () => {
+describe("a learnt wake phase", () => {
+  test("survives a missed ACK, so the next strobe is still short", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LPL]);
     harness.sendAt(0, 0, 1);
     harness.at(4_000_000, () => harness.medium.powerDown(1));
@@ -127,7 +127,7 @@ describe("what a sender knows of a neighbour's wakes", () => {
     for (const { other } of strobes) expect((other + 1) * 2544).toBeLessThan(30_000);
   });
 
-  test("is forgotten after 30 s of missed acknowledgements", () => {
+  test("is discarded after 30 s of missed ACKs", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LPL]);
     harness.sendAt(0, 0, 1);
     harness.at(4_000_000, () => harness.medium.powerDown(1));
@@ -135,14 +135,14 @@ describe("what a sender knows of a neighbour's wakes", () => {
     harness.sendAt(50_000_000, 0, 1);
     harness.run(100_000_000);
     const whole = harness.of("copies", 0).filter(({ other }) => (other + 1) * 2544 > INTERVAL_US);
-    // The first of the second frame's four is still short: it is the miss that makes the sender forget.
+    // The second frame's first attempt is still short, because the phase is discarded only on a miss.
     expect(whole).toHaveLength(3);
   });
 
-  test("comes from that neighbour's acknowledgements alone", () => {
+  test("is refreshed only by that neighbour's ACKs", () => {
     const harness = new Harness(loud, [LPL, LPL, ALWAYS_ON]);
     harness.sendAt(0, 0, 1);
-    // Acknowledged by a receiver that is always on: nothing is learnt of the sleeper, whose clock drifts on.
+    // ACKs from an always-on receiver do not refresh the phase of the LPL node, whose clock keeps drifting.
     for (let s = 1; s < 1500; s++) harness.sendAt(s * 10_000_000, 0, 2);
     harness.sendAt(15_000_000_000, 0, 1);
     harness.run(15_010_000_000);
@@ -154,7 +154,7 @@ describe("what a sender knows of a neighbour's wakes", () => {
 });
 
 describe("a channel that strobes keep busy", () => {
-  /** What became of a frame to a receiver that is always on while another node strobes for five whole intervals. */
+  /** The outcome of a frame to an always-on receiver while another node strobes for five full intervals. */
   function besideStrobes() {
     const harness = new Harness(loud, [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON, LPL]);
     for (let i = 0; i < 5; i++) harness.sendAt(0, 0);
@@ -169,7 +169,7 @@ describe("a channel that strobes keep busy", () => {
     expect(atUs).toBeGreaterThan(INTERVAL_US);
   });
 
-  test("would take it if the sender waited for milliseconds only", () => {
+  test("drops the frame if the sender only backs off for milliseconds (negative control)", () => {
     const { isDeferrable } = Mac.prototype;
     Mac.prototype.isDeferrable = () => false;
     try {

@@ -27,8 +27,8 @@ const LOCKED: ListeningPolicy = {
 const LEAF: ListeningPolicy = { kind: "sleepy-leaf", pollIntervalUs: 1_000_000, parent: 0 };
 const loud = (): number => 20;
 
-describe("wakes", () => {
-  test("come once an interval at one phase; next and last agree", () => {
+describe("LPL wake-ups", () => {
+  test("occur once per interval at a fixed phase, and next and last wake-up times agree", () => {
     const listening = new WakeSchedule([LPL], radioKeys("w", 1).listeningPhase);
     fc.assert(
       fc.property(fc.nat(1e9), (atUs) => {
@@ -41,7 +41,7 @@ describe("wakes", () => {
     );
   });
 
-  test("come at each node's own interval, where they differ, and not at all at those who do not check", () => {
+  test("follow each node's own interval, which is zero for nodes without LPL", () => {
     const intervals = [20_000, 0, INTERVAL_US, 20_000, 0];
     const policies = intervals.map((intervalUs, i): ListeningPolicy => {
       if (intervalUs > 0) return { ...LPL, intervalUs };
@@ -57,14 +57,14 @@ describe("wakes", () => {
     expect([0, 1, 2].map((node) => alike.intervalOf(node))).toEqual([0, INTERVAL_US, INTERVAL_US]);
   });
 
-  test("a guard must cover the spread of a locked network", () => {
+  test("need a guard time that covers the phase spread of a phase-locked network", () => {
     const policy: ListeningPolicy = { ...LOCKED, spreadUs: 2000 };
     expect(() => new WakeSchedule([policy], radioKeys("w", 1).listeningPhase)).toThrow(RangeError);
   });
 });
 
 describe("strobing to sleeping receivers", () => {
-  test("a broadcast reaches all neighbours, each in its own wake", () => {
+  test("a broadcast reaches all neighbours, each at its own wake-up", () => {
     const harness = new Harness(loud, new Array(6).fill(LPL));
     for (let i = 0; i < 20; i++) harness.sendAt(i * 500_000, i % 6, -1, 50, i);
     harness.run(11_000_000);
@@ -75,7 +75,7 @@ describe("strobing to sleeping receivers", () => {
       expect(other + 1).toBe(Math.ceil((INTERVAL_US + 2488 + COPY_GAP_US) / 2544));
   });
 
-  test("the first unicast strobes until the receiver wakes; later ones know when", () => {
+  test("the first unicast strobes until the receiver wakes; later ones use the learnt phase", () => {
     const harness = new Harness(loud, [LPL, LPL]);
     for (let i = 0; i < 40; i++) harness.sendAt(i * 1_000_000 + 7919 * i, 0, 1);
     harness.run(45_000_000);
@@ -86,7 +86,7 @@ describe("strobing to sleeping receivers", () => {
     expect(Math.max(...copies.slice(1))).toBeLessThanOrEqual(4);
   });
 
-  test("without learning, half an interval is strobed on average", () => {
+  test("without a learnt phase, a strobe lasts half an interval on average", () => {
     let copies = 0;
     for (let run = 0; run < 40; run++) {
       const harness = new Harness(loud, [LPL, LPL], { seed: `first-${run}` });
@@ -100,7 +100,7 @@ describe("strobing to sleeping receivers", () => {
     expect(meanUs).toBeLessThan(0.65 * INTERVAL_US);
   });
 
-  test("in a locked network a broadcast takes a guard time", () => {
+  test("in a phase-locked network, a broadcast strobe only spans the guard time", () => {
     const harness = new Harness(loud, new Array(6).fill(LOCKED));
     for (let i = 0; i < 20; i++) harness.sendAt(i * 500_000 + 1234 * i, i % 6, -1, 50, i);
     harness.run(11_000_000);
@@ -108,7 +108,7 @@ describe("strobing to sleeping receivers", () => {
     for (const { other } of harness.of("copies")) expect(other + 1).toBeLessThanOrEqual(5);
   });
 
-  test("short frames are padded to what a check cannot miss: 51 bytes on air", () => {
+  test("short frames are padded to 51 bytes on air, so that a channel check cannot miss them", () => {
     const harness = new Harness(loud, [LPL, LPL]);
     harness.sendAt(0, 0, -1, 1);
     harness.run(500_000);
@@ -127,7 +127,7 @@ describe("strobing to sleeping receivers", () => {
     expect(harness.count("ended", "acknowledged")).toBe(1);
   });
 
-  test("a strobe keeps others off the channel, and they get through in the end", () => {
+  test("other senders defer to a strobe and transmit after it", () => {
     const harness = new Harness(loud, [LPL, LPL, LPL]);
     harness.sendAt(0, 0, -1, 50, 1);
     harness.sendAt(20_000, 1, -1, 50, 2);
@@ -137,7 +137,7 @@ describe("strobing to sleeping receivers", () => {
     expect(second.atUs - first.atUs).toBeGreaterThan(INTERVAL_US);
   });
 
-  test("unicast to a dead receiver is given up, and strobes whole intervals", () => {
+  test("a unicast to a dead receiver is reported as lost after four strobes", () => {
     const harness = new Harness(loud, [LPL, LPL]);
     harness.at(0, () => harness.medium.powerDown(1));
     harness.sendAt(1, 0, 1);
@@ -146,7 +146,7 @@ describe("strobing to sleeping receivers", () => {
     expect(harness.of("copies", 0)).toHaveLength(4);
   });
 
-  test("a sender that dies within its strobe reaches nobody after", () => {
+  test("nothing is delivered after the sender dies in mid-strobe", () => {
     const harness = new Harness(loud, [LPL, LPL]);
     harness.sendAt(0, 0, -1);
     harness.at(8000, () => harness.medium.powerDown(0));
@@ -155,7 +155,7 @@ describe("strobing to sleeping receivers", () => {
     expect(delivered === undefined || delivered.atUs <= 8000).toBe(true);
   });
 
-  test("time in states adds up, whatever is sent", () => {
+  test("every send completes and the radios return to sampling, for any traffic", () => {
     const policies = [LPL, LPL, LPL, ALWAYS_ON];
     const call = fc.record({ at: fc.nat(3_000_000), node: fc.nat(3), to: fc.integer({ min: -1, max: 3 }) });
     fc.assert(
@@ -182,7 +182,7 @@ describe("energy against Dunkels 2011 (TelosB, CC2420: receive 18.8 mA, transmit
   const TRANSMIT_W = 17.4e-3 * 3;
   const energyUj = (harness: Harness, node: number): number =>
     harness.spentUs(node, "listen") * RECEIVE_W + harness.spentUs(node, "transmit") * TRANSMIT_W;
-  /** Mean energy per frame of a sender and its receiver, over frames at all phases, wakes that hear nothing left out. */
+  /** Mean energy per frame of the sender and the receiver, over all phases, excluding idle wake-ups. */
   const exchange = (to: number, policy: ListeningPolicy = LPL): readonly [number, number] => {
     const harness = new Harness(loud, [policy, policy]);
     for (let i = 0; i <= 200; i++) harness.sendAt(i * 1_000_000 + 7919 * i, 0, to, 50);
@@ -190,10 +190,10 @@ describe("energy against Dunkels 2011 (TelosB, CC2420: receive 18.8 mA, transmit
     return [energyUj(harness, 0) / 201, energyUj(harness, 1) / 201];
   };
 
-  // The published figures come from hardware with an unknown frame length, and are themselves known from memory only:
-  // the model, which knows no start-up currents, is asked to be within a factor of two.
+  // The published figures are for an unknown frame length and are quoted from memory. The model has no start-up
+  // currents, so it only has to be within a factor of two.
   test.each([
-    ["a wake that hears nothing", 12, () => 2 * CCA_ON_US * RECEIVE_W],
+    ["an idle wake-up", 12, () => 2 * CCA_ON_US * RECEIVE_W],
     ["receiving a broadcast", 178, () => exchange(-1)[1]],
     ["receiving a unicast", 222, () => exchange(1)[1]],
   ] as const)("%s: %f µJ within a factor of two", (_what, published, energy) => {
@@ -221,7 +221,7 @@ describe("energy against Dunkels 2011 (TelosB, CC2420: receive 18.8 mA, transmit
     expect(harness.kernel.fired).toBe(0);
   });
 
-  test("a neighbour that wakes to a unicast for another pays for one copy", () => {
+  test("a neighbour that wakes during a broadcast listens for one to two copies", () => {
     const harness = new Harness(loud, [LPL, LPL, LPL]);
     for (let i = 0; i < 100; i++) harness.sendAt(i * 1_000_000, 0, -1, 50);
     harness.run(100_000_000);
@@ -232,17 +232,17 @@ describe("energy against Dunkels 2011 (TelosB, CC2420: receive 18.8 mA, transmit
 });
 
 describe("sleepy leaves", () => {
-  test("send at will and sleep otherwise", () => {
+  test("send at any time and sleep otherwise", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF]);
     harness.sendAt(100_000, 1, 0);
     harness.run(900_000);
     expect(harness.count("ended", "acknowledged")).toBe(1);
-    // Assessment, turn-rounds, frame and acknowledgement.
+    // CCA, two turnarounds and the ACK.
     expect(harness.spentUs(1, "listen")).toBe(128 + 192 + 192 + 352);
     expect(harness.spentUs(1, "transmit")).toBe(2144);
   });
 
-  test("get what waits for them when they ask, and nothing by broadcast", () => {
+  test("receive pending frames when they poll, and no broadcasts", () => {
     const harness = new Harness(loud, [ALWAYS_ON, LEAF]);
     harness.sendAt(100_000, 0, 1, 50, 7);
     harness.sendAt(200_000, 0, -1, 50, 8);
@@ -257,7 +257,7 @@ describe("sleepy leaves", () => {
     expect(harness.spentUs(1, "off")).toBeGreaterThan(1_980_000);
   });
 
-  test("frames that nobody asks for are given up after 240 s", () => {
+  test("have their pending frames dropped after 240 s without a poll", () => {
     const harness = new Harness((from, to) => (from === 1 && to === 0 ? SILENT : 20), [ALWAYS_ON, LEAF]);
     harness.sendAt(100_000, 0, 1);
     harness.run(250_000_000);

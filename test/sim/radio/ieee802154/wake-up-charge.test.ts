@@ -3,11 +3,11 @@ import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { checkC, checkOnUs } from "../../../../sim/radio/ieee802154/wake-up-charge.ts";
 
 const { nrf52840, telosb } = boardCatalogue;
-/** ContikiMAC's, between the two assessments of a check. */
+/** ContikiMAC's pause between the two CCAs of a channel check. */
 const PAUSE_US = 500;
 const US_PER_S = 1e6;
 
-test("a check keeps the receiver on for two assessments of 8 symbols, each after a ramp-up", () => {
+test("a channel check keeps the receiver on for two CCAs of 8 symbols, each after a ramp-up", () => {
   expect(checkOnUs(nrf52840)).toBe(2 * (40 + 128));
   expect(checkOnUs(telosb)).toBe(2 * (192 + 128));
 });
@@ -19,7 +19,7 @@ test("a whole check costs an nRF52840 3.4 µC: receiver 2.2, crystal 0.5, proces
   expect(checkC(nrf52840, PAUSE_US) * US_PER_S).toBeCloseTo(parts[0] + parts[1] + parts[2] - asleepUc, 9);
 });
 
-test("the receiver's time may be set; the rest of the wake-up stays", () => {
+test("overriding the receiver's on-time leaves the rest of the wake-up charge unchanged", () => {
   const restC = checkC(nrf52840, PAUSE_US, 0);
   expect(restC).toBeGreaterThan(0);
   const receiverC = (1000 * (nrf52840.radios.ieee802154.receiveA - nrf52840.sleepA)) / US_PER_S;

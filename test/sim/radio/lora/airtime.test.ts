@@ -27,14 +27,14 @@ const NS3: readonly (readonly [number, number, number, number, number, boolean, 
   [50, 12, 125, 5, 8, true, true, true, 2.301952],
 ];
 
-test("frames last as long as ns-3 says", () => {
+test("airtime matches ns-3's lorawan module", () => {
   for (const [bytes, factor, khz, rate, preamble, hasHeader, hasChecksum, isOptimised, seconds] of NS3) {
     const format = { hasHeader, hasChecksum, isOptimised };
     expect(airtimeUs(modulation(factor, khz, rate, preamble), bytes, format)).toBe(Math.round(seconds * 1e6));
   }
 });
 
-test("frames of LoRaWAN last as long as AN1200.13 says, to the µs, with optimisation where it is due", () => {
+test("LoRaWAN airtime matches AN1200.13 to the µs, with low data rate optimisation where required", () => {
   const tableMs = [
     [1, 25.856, 51.712, 103.424, 206.848, 413.696, 827.392],
     [13, 46.336, 82.432, 164.864, 288.768, 577.536, 1155.072],

@@ -50,7 +50,7 @@ describe("with channel activity detection", () => {
   it.each([
     [16, 20, 600_000],
     [32, 40, 150_000],
-  ])("the window is %i slots in the fifth of utilisation from %i %%", (window, percent, pauseUs) => {
+  ])("the window is %i slots at a channel utilisation in the 20-point band from %i %%", (window, percent, pauseUs) => {
     const percents: number[] = [];
     const spec = loraWorld(2, () => 20, cad, 400 * S);
     const frames = framesOf(spec, pauseUs, (host) => {

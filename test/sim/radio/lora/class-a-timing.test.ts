@@ -21,12 +21,12 @@ interface Scene {
   readonly changes?: Partial<LoraSpec>;
   /** When the device sends, s. */
   readonly uplinksS: readonly number[];
-  /** How long after an uplink the gateway answers, s; −1: it speaks at once, before any uplink. */
+  /** The gateway's delay between an uplink and its reply, s; −1 queues a downlink before any uplink. */
   readonly answerAfterS?: number;
   readonly answerBytes?: number;
 }
 
-/** What the device got, and when, s after the end of its transmission; and how long it was awake. */
+/** The device's downlink arrival times, in s after the end of its last uplink, and its total listening time. */
 function answers({ changes = {}, uplinksS, answerAfterS, answerBytes = 10 }: Scene) {
   const got: number[] = [];
   let sentS = 0;
@@ -59,26 +59,26 @@ function answers({ changes = {}, uplinksS, answerAfterS, answerBytes = 10 }: Sce
   };
 }
 
-describe("a device of class A", () => {
-  it("sleeps but for two windows after each transmission", () => {
+describe("a class A device", () => {
+  it("sleeps except for two receive windows after each uplink", () => {
     const windowsUs = receiveWindow(1024).lengthUs + receiveWindow(32_768).lengthUs;
     expect(answers({ uplinksS: [] }).listenedUs).toBe(0);
     expect(answers({ uplinksS: [1, 10] }).listenedUs).toBe(2 * windowsUs);
   });
 
-  it("gets an answer in the first window, or in the second where the gateway is late", () => {
+  it("receives a reply in RX1, or in RX2 if the gateway is late", () => {
     // 10 bytes and the headers of link and network: 56.6 ms at SF7, 1,319 ms at SF12.
     expect(answers({ uplinksS: [1], answerAfterS: 0 }).got).toEqual([1.057]);
     expect(answers({ uplinksS: [1], answerAfterS: 1.5 }).got).toEqual([3.319]);
   });
 
-  it("gets what comes too late, or came before, after its next transmission", () => {
+  it("receives a downlink that missed both windows after its next uplink", () => {
     expect(answers({ uplinksS: [1], answerAfterS: 3 }).got).toEqual([]);
     expect(answers({ uplinksS: [1, 10], answerAfterS: 3 }).got).toEqual([1.057]);
     expect(answers({ uplinksS: [5], answerAfterS: -1 }).got).toEqual([1.057]);
   });
 
-  it("is answered in the second window where the gateway may not send in the first", () => {
+  it("receives a reply in RX2 if the gateway's duty-cycle limit blocks RX1", () => {
     const changes: Partial<LoraSpec> = {
       dutyRule: "silence",
       shares: [0.01, 1],
@@ -90,7 +90,7 @@ describe("a device of class A", () => {
   });
 });
 
-it("of two gateways that answer, that which hears the device best does so", () => {
+it("of two gateways with a reply, the one with the stronger uplink transmits", () => {
   const outcomes: string[] = [];
   const protocol = toyProtocol((host) => ({
     start: () => {
@@ -109,7 +109,7 @@ it("of two gateways that answer, that which hears the device best does so", () =
   expect(outcomes).toEqual(["0←1 received", "2←1 received", "1←2 received"]);
 });
 
-it("a gateway sends nothing to all where devices sleep, and goes on hearing them", () => {
+it("a gateway drops broadcasts to class A devices, and still receives their uplinks", () => {
   const frames: number[] = [];
   const got: string[] = [];
   const ends: string[] = [];
@@ -129,11 +129,11 @@ it("a gateway sends nothing to all where devices sleep, and goes on hearing them
     return { frames: frames.toSorted(), got: [...got], ends: ends.toSorted() };
   };
   expect(run("A")).toEqual({ frames: [1], got: ["node-0"], ends: ["node-0 7 dropped", "node-1 7 sent"] });
-  // Devices that always listen are sent to; here both speak at once, and hear nothing.
+  // With class C the broadcast is sent. Here both nodes transmit at once, so neither receives.
   expect(run("C").frames).toEqual([0, 1]);
 });
 
-it("a window is as long as LoRaMac-node makes it, and holds the symbols that a receiver needs", () => {
+it("a receive window has LoRaMac-node's offset and length", () => {
   // Four symbols and 20 ms, six symbols at least: SF7 and SF12 at 125 kHz.
   expect(receiveWindow(1024)).toEqual({ opensAfterUs: -7952, lengthUs: 24_096 });
   expect(receiveWindow(32_768)).toEqual({ opensAfterUs: 32_768, lengthUs: 196_608 });

@@ -7,14 +7,14 @@ import { toyProtocol } from "../../../support/toy-protocols.ts";
 const MINUTE_US = 60_000_000;
 const HOUR_US = 60 * MINUTE_US;
 
-it("after a frame a band of 1 % is closed for 99 times as long, others and other nodes' are not", () => {
+it("after a frame, a 1 % band is closed for 99 times its airtime, only for that band and node", () => {
   const duty = createDutyCycle("silence", 2, [0.01, 0.1]);
   duty.recordTx(1, 0, 1_318_912, 0);
   expect(duty.nextAllowedUs(1, 0, 1, 0)).toBe(1_318_912 + 130_572_288);
   expect([duty.nextAllowedUs(1, 1, 1, 0), duty.nextAllowedUs(0, 0, 1, 0)]).toEqual([0, 0]);
 });
 
-it("a budget by the hour may be spent at once, and comes back as its minutes are an hour old", () => {
+it("a sliding hourly budget may be spent at once, and is restored minute by minute an hour later", () => {
   const duty = createDutyCycle("hour", 1, [0.01]);
   const second = 1_000_000;
   for (let i = 0; i < 35; i++) {
@@ -29,7 +29,7 @@ it("a budget by the hour may be spent at once, and comes back as its minutes are
   expect(duty.nextAllowedUs(0, 0, 37 * second, 0)).toBe(Number.POSITIVE_INFINITY);
 });
 
-it("an hour's allowance may be spent at once, and the next comes an hour after its first frame", () => {
+it("a fixed hourly allowance may be spent at once, and is renewed an hour after its first frame", () => {
   const duty = createDutyCycle("allowance", 2, [0.01, 0.1]);
   const second = 1_000_000;
   const beganUs = 10 * MINUTE_US;
@@ -48,7 +48,7 @@ it("an hour's allowance may be spent at once, and the next comes an hour after i
   expect(duty.nextAllowedUs(1, 0, 37 * second, laterUs)).toBe(Number.POSITIVE_INFINITY);
 });
 
-it("a node that was without power does not know what it has sent, and others do", () => {
+it("a power loss resets the duty-cycle state of that node only", () => {
   for (const rule of ["allowance", "hour", "silence"] as const) {
     const duty = createDutyCycle(rule, 3, [0.01, 0.1]);
     const second = 1_000_000;
@@ -60,7 +60,7 @@ it("a node that was without power does not know what it has sent, and others do"
   }
 });
 
-/** When node-1 sent, s, and what became of its frames. It has three to send at once. */
+/** Node-1 queues three frames at once. Returns their start times, s, and their outcomes. */
 function threeAtOnce(isPatient: boolean): { readonly startsS: readonly number[]; readonly ends: readonly string[] } {
   const startsS: number[] = [];
   const ends: string[] = [];
@@ -77,7 +77,7 @@ function threeAtOnce(isPatient: boolean): { readonly startsS: readonly number[];
   return { startsS, ends };
 }
 
-it("what may not be sent yet waits, or is dropped", () => {
+it("frames blocked by the duty-cycle limit are deferred or dropped, as configured", () => {
   // 20 bytes last for 53.504 ms.
   const waiting = threeAtOnce(true);
   expect(waiting.startsS).toEqual([0, 5.3504, 10.7008]);

@@ -28,7 +28,7 @@ const rayleigh = (nodes) =>
     frame: { kFactor: 0, deviationDb: 0 },
   });
 
-/** Lets some nodes broadcast at the same times. */
+/** The given nodes broadcast simultaneously. */
 function broadcasts(spec, senders, frames = 1) {
   const [outcomes, signals, busy] = [[], [], []];
   const protocol = toyProtocol((host) => {
@@ -50,19 +50,22 @@ function broadcasts(spec, senders, frames = 1) {
 }
 
 describe("a fading LoRa link", () => {
-  it.each([0, -9, -12])("at %d dB delivers what Rayleigh's closed form gives, as its reachability does", (meanDb) => {
-    // Success is linear in dB from −10.5 to −7.5 dB: the mean, over these thresholds, of 1 − outage.
-    const thresholds = Array.from({ length: 300 }, (_, i) => -10.5 + (i + 0.5) / 100);
-    const expected = thresholds.reduce((sum, db) => sum + Math.exp(-(10 ** ((db - meanDb) / 10))), 0) / 300;
-    const frames = 3000;
-    const steady = loraWorld(2, () => meanDb, {}, FIRST_US + frames * EVERY_US);
-    const spec = faded(steady, rayleigh(2));
-    const errorOf = (one) => Math.abs(broadcasts(one, [1], frames).signals.length / frames - expected);
-    const bound = 3.5 * Math.sqrt((expected * (1 - expected)) / frames);
-    expect(errorOf(spec)).toBeLessThan(bound);
-    expect(errorOf(steady)).toBeGreaterThan(bound);
-    expect(1 - loraReachability(spec.medium).meanLoss(1, 0)).toBeCloseTo(expected, 2);
-  });
+  it.each([0, -9, -12])(
+    "at %d dB has the delivery ratio of Rayleigh's closed form, as does its routing estimate",
+    (meanDb) => {
+      // Success is linear in dB from −10.5 to −7.5 dB: the mean, over these thresholds, of 1 − outage.
+      const thresholds = Array.from({ length: 300 }, (_, i) => -10.5 + (i + 0.5) / 100);
+      const expected = thresholds.reduce((sum, db) => sum + Math.exp(-(10 ** ((db - meanDb) / 10))), 0) / 300;
+      const frames = 3000;
+      const steady = loraWorld(2, () => meanDb, {}, FIRST_US + frames * EVERY_US);
+      const spec = faded(steady, rayleigh(2));
+      const errorOf = (one) => Math.abs(broadcasts(one, [1], frames).signals.length / frames - expected);
+      const bound = 3.5 * Math.sqrt((expected * (1 - expected)) / frames);
+      expect(errorOf(spec)).toBeLessThan(bound);
+      expect(errorOf(steady)).toBeGreaterThan(bound);
+      expect(1 - loraReachability(spec.medium).meanLoss(1, 0)).toBeCloseTo(expected, 2);
+    },
+  );
 
   it("fades for each receiver separately, and a frame that fades away counts as lost", () => {
     const fading = scripted((_, to) => (to === 0 ? -20 : 0));
@@ -93,7 +96,7 @@ describe("a fading LoRa link", () => {
     expect(outcome([0, 4, -4])).toBe("0←1 received");
   });
 
-  it("reports each frame's own strength", () => {
+  it("reports the SNR and RSSI of each frame", () => {
     const fading = scripted((_from, _to, startUs) => (startUs < FIRST_US + EVERY_US ? 3 : -5));
     expect(
       broadcasts(
@@ -149,12 +152,12 @@ describe("links that lose most frames", () => {
     return withWeakLinks(faded(star, fading).medium, { vertices: star.nodes }, loraReachability)[1].graph.neighbours[0];
   };
 
-  it("count where half of the nodes would be out of reach, unless they are dead", () => {
+  it("are used if half the nodes would otherwise be unreachable, unless they deliver nothing", () => {
     expect(neighboursOfGateway([9, -11, -6, -9.5])).toEqual([1, 3, 4]);
     expect(neighboursOfGateway([9, 9, -6, -9.5])).toEqual([1, 2, 3]);
   });
 
-  it("count with fading for every node that has nothing better", () => {
+  it("are used with fading by every node that has no better link", () => {
     expect(neighboursOfGateway([9, 9, 9, -11, -20], rayleigh(6))).toEqual([1, 2, 3, 4]);
     const line = loraWorld(3, (from, to) => (Math.abs(from - to) === 1 ? 9 : -11));
     const [spec] = withWeakLinks(faded(line, rayleigh(3)).medium, { vertices: line.nodes }, loraReachability);

@@ -11,7 +11,7 @@ interface Sent {
   readonly endUs: number;
 }
 
-/** Ten nodes that hear each other send a frame each, at once, after what one of them has said. */
+/** Ten nodes in mutual range: the gateway broadcasts, and all others reply at once. */
 function crowd(changes: Partial<LoraSpec>, drivesRadio = false): readonly Sent[] {
   const sent: Sent[] = [];
   const protocol = toyProtocol((host) => ({
@@ -34,8 +34,8 @@ function crowd(changes: Partial<LoraSpec>, drivesRadio = false): readonly Sent[]
 const overlapping = (sent: readonly Sent[]) =>
   sent.filter(({ startUs }, i) => sent.slice(0, i).some(({ endUs }) => endUs > startUs)).length;
 
-describe("where nodes listen before they send", () => {
-  it("few frames overlap that would all do otherwise", () => {
+describe("with channel activity detection (CAD)", () => {
+  it("few simultaneous replies overlap, whereas all do with ALOHA", () => {
     const [first, ...others] = crowd({ access: "aloha" });
     expect(new Set(others.map(({ startUs }) => startUs))).toEqual(new Set([first.endUs]));
     const waiting = crowd({ access: "cad" });
@@ -43,17 +43,17 @@ describe("where nodes listen before they send", () => {
     expect(overlapping(waiting)).toBeLessThan(4);
   });
 
-  it("protocols that settle the time themselves do not wait where the channel is free", () => {
+  it("a protocol that drives the radio itself has no back-off on an idle channel", () => {
     const [first, second] = crowd({ access: "cad" }, true);
-    // One detection of 2.5 symbols lies before each.
+    // One CAD of 2.5 symbols precedes each frame.
     expect([first.startUs, second.startUs - first.endUs]).toEqual([1_002_560, 2560]);
   });
 });
 
-it("a firmware that detects no frames notices those that it receives, not one whose preamble it missed", () => {
-  /** What node 2 is told each ms while node 1 sends, and, with `isLate`, when it was sending itself as that frame began. */
+it("firmware without frame detection senses a frame that it is receiving, but not one whose preamble it missed", () => {
+  /** The ms at which node 2 senses node 1's frame. With `isLate`, node 2 is transmitting when that frame starts. */
   const busyMs = (detectsFrames: undefined | false, isLate: boolean) => {
-    const told: number[] = [];
+    const log: number[] = [];
     const protocol = toyProtocol((host) => ({
       start: () => {
         if (host.name === "node-1") host.setTimer(0, 1_002_000);
@@ -62,7 +62,7 @@ it("a firmware that detects no frames notices those that it receives, not one wh
       onTimer: (timer: number) => {
         if (timer === 0) host.broadcast(new Uint8Array(200), 0);
         if (timer === 1 && isLate) host.broadcast(new Uint8Array(1), 0);
-        if (timer !== 0 && host.isChannelBusy!()) told.push(timer);
+        if (timer !== 0 && host.isChannelBusy!()) log.push(timer);
         if (timer > 0 && timer < 100) host.setTimer(timer + 1, 1000);
       },
     }));
@@ -77,7 +77,7 @@ it("a firmware that detects no frames notices those that it receives, not one wh
       modulation: { ...FAST, preambleSymbols: 16 },
     });
     new World(spec, { ...protocol, drivesRadio: true, firmware }).run();
-    return told;
+    return log;
   };
   // The frame begins after 2 ms, or with a detection before it after 4.6; five symbols last 5.1 ms.
   expect(busyMs(false, false)[0]).toBe(9);
@@ -86,25 +86,25 @@ it("a firmware that detects no frames notices those that it receives, not one wh
   expect(busyMs(undefined, true).length).toBeGreaterThan(50);
 });
 
-it("a frame can be taken back until it is on the air", () => {
-  const told: unknown[] = [];
+it("a frame can be withdrawn until it is on the air", () => {
+  const log: unknown[] = [];
   const react = (host: Host) => ({
     start: () => {
       if (host.isGateway) return;
       for (const token of [1, 2, 3]) host.broadcast(new Uint8Array(20), token);
       host.setTimer(0, 1000);
     },
-    onTimer: () => told.push([host.withdraw!(1), host.withdraw!(3), host.withdraw!(9)]),
-    onSendOutcome: (token: number, outcome: string) => told.push(`${token} ${outcome}`),
+    onTimer: () => log.push([host.withdraw!(1), host.withdraw!(3), host.withdraw!(9)]),
+    onSendOutcome: (token: number, outcome: string) => log.push(`${token} ${outcome}`),
   });
   new World(
     loraWorld(2, () => 20),
     toyProtocol(react),
   ).run();
-  expect(told).toEqual(["3 dropped", [false, true, false], "1 sent", "2 sent"]);
+  expect(log).toEqual(["3 dropped", [false, true, false], "1 sent", "2 sent"]);
 });
 
-it("without a header of link and network frames are shorter by ten bytes or eleven", () => {
+it("a broadcast is 11 bytes shorter without link and network headers", () => {
   const bytes: number[] = [];
   const protocol = toyProtocol((host) => ({ start: () => host.isGateway && host.broadcast(new Uint8Array(20), 0) }));
   for (const drivesRadio of [undefined, true] as const) {

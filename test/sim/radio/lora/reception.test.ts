@@ -13,7 +13,7 @@ test("sensitivity is what the SX127x data sheet implies at 125 kHz and a noise f
   expect(noiseFloorDbm(250_000, 6) - noiseFloorDbm(125_000, 6)).toBeCloseTo(3.01, 2);
 });
 
-test("a frame's chance grows from none to certain within 3 dB below the threshold", () => {
+test("the reception probability rises from 0 to 1 over the 3 dB below the threshold", () => {
   for (let factor = 5; factor <= 12; factor++) {
     const threshold = demodulationThresholdDb(factor);
     const chances = [-4, -3, -1.5, 0, 10].map((above) => successProbability(threshold + above, factor));
@@ -21,7 +21,7 @@ test("a frame's chance grows from none to certain within 3 dB below the threshol
   }
 });
 
-test("capture ratios stand where they are published", () => {
+test("capture ratios match the published values", () => {
   const { goursaud, croce, lorasim, none } = captureRules;
   expect([captureRatioDb(goursaud, 7, 12), captureRatioDb(goursaud, 12, 7)]).toEqual([-20, -36]);
   expect([captureRatioDb(croce, 7, 12), captureRatioDb(croce, 12, 7), captureRatioDb(croce, 9, 9)]).toEqual([
@@ -31,7 +31,7 @@ test("capture ratios stand where they are published", () => {
   expect(captureRatioDb(none, 8, 8)).toBe(Number.POSITIVE_INFINITY);
 });
 
-test("spreading factors below 7 are judged as 7, and apart from each other", () => {
+test("spreading factors below 7 use the capture ratios of SF7, but remain distinct from it", () => {
   const { goursaud } = captureRules;
   expect([captureRatioDb(goursaud, 5, 5), captureRatioDb(goursaud, 5, 12)]).toEqual([6, -20]);
   expect(captureRatioDb(goursaud, 5, 7)).toBe(-16);

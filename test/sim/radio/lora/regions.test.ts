@@ -9,14 +9,14 @@ test("after 20 bytes at SF12 a band of 1 % is closed for 130.572 s", () => {
   expect(offTimeUs(airtime, 0.01)).toBe(130_572_288);
 });
 
-test("a signal lies in the band that holds all of it", () => {
+test("a channel belongs to a band only if its whole bandwidth fits", () => {
   expect(findBand(regions.eu868, 868.1e6, 125_000)?.share).toBe(0.01);
   expect(findBand(regions.eu868, 869.525e6, 250_000)?.share).toBe(0.1);
   expect(findBand(regions.eu868, 869.525e6, 500_000)).toBeUndefined();
   expect(findBand(regions.us915, 906.875e6, 500_000)?.share).toBe(1);
 });
 
-test("every preset has a name that settings offer, and the channels of LoRaWAN lie in bands", () => {
+test("every preset is selectable by name, and all LoRaWAN channels lie within bands", () => {
   for (const region of ["eu868", "us915"] as const) {
     expect(PRESET_NAMES).toEqual(expect.arrayContaining(Object.keys(presetsByRegion[region])));
     for (const channel of [...regions[region].lorawanHz, regions[region].secondWindow.frequencyHz])
@@ -25,7 +25,7 @@ test("every preset has a name that settings offer, and the channels of LoRaWAN l
   expect(findPreset("us915", "DR5")).toBeUndefined();
 });
 
-test("in the United States the longest frames of LoRaWAN keep to the dwell time", () => {
+test("the longest LoRaWAN frames in US915 meet the dwell time limit", () => {
   const { DR0, DR1, DR2, DR3, DR4 } = presetsByRegion.us915;
   for (const rate of [DR0, DR1, DR2, DR3, DR4])
     expect(airtimeUs(rate, rate.payloadBytes! + 13)).toBeLessThanOrEqual(regions.us915.dwellUs);

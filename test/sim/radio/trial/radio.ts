@@ -1,4 +1,4 @@
-/** A made-up radio of the tests: 5.8 GHz, frames of up to 1,500 bytes at 1 Mbit/s, sent at once and never acknowledged. */
+/** A fictional radio for tests: 5.8 GHz, frames of up to 1,500 bytes at 1 Mbit/s, no carrier sensing and no ACKs. */
 
 import { exp, fromDecibel } from "../../../../models/base/maths.ts";
 import { describe } from "../../../../models/base/parameters.ts";
@@ -41,7 +41,7 @@ interface TrialSpec {
 const fieldOf = ({ rows }: TrialSpec) => ({ layer, rows });
 const NO_LOSS = { meanLoss: 0, isLost: () => false };
 
-class TrialCarrier implements StochasticLinkLayer {
+class TrialLinkLayer implements StochasticLinkLayer {
   readonly sharedMedium = true;
   readonly mtuBytes = layer.longestFrameBytes;
   readonly isInstant = false;
@@ -49,20 +49,20 @@ class TrialCarrier implements StochasticLinkLayer {
   private readonly parts: LinkLayerParts;
   private readonly air: WirelessChannel;
   private readonly waiting: { to: number; frame: Uint8Array; token: number }[][];
-  private readonly over: number;
+  private readonly endEvent: number;
 
   constructor(spec: TrialSpec, parts: LinkLayerParts) {
     const { kernel, listener } = parts;
     this.spec = spec;
     this.parts = parts;
     this.waiting = Array.from({ length: spec.rows.nodes }, () => []);
-    this.over = kernel.register("transmission ends", (node) => this.end(node));
+    this.endEvent = kernel.register("transmission ends", (node) => this.end(node));
     const frameErrorKeys = deriveNodeKeys(parts, parts.seed, "frame-error");
     const rules = { lockThresholdDb: LOCK_DB, ccaAboveNoiseDb: LOCK_DB, errorRule: "physical" } as const;
     this.air = new WirelessChannel(
       { layer, rows: spec.rows, clock: kernel, frameErrorKeys, ...rules },
       {
-        ended: (from, finished, at, to) => this.judged(from, finished, at, to),
+        ended: (from, finished, at, to) => this.reportOutcomes(from, finished, at, to),
         missed: (node, from, why: FrameOutcome) => listener.frameOutcome(node, from, why),
       },
     );
@@ -85,12 +85,12 @@ class TrialCarrier implements StochasticLinkLayer {
   }
 
   nodeUp(node: number) {
-    this.turn(node, RADIO_MODE.listening);
+    this.setMode(node, RADIO_MODE.listening);
   }
 
   nodeDown(node: number) {
     this.waiting[node] = [];
-    this.turn(node, RADIO_MODE.down);
+    this.setMode(node, RADIO_MODE.down);
   }
 
   receivingUs(node: number) {
@@ -104,21 +104,21 @@ class TrialCarrier implements StochasticLinkLayer {
   private begin(node: number) {
     const { to, frame } = this.waiting[node]![0]!;
     this.air.dropLock(node, "half-duplex");
-    this.turn(node, RADIO_MODE.transmitting);
+    this.setMode(node, RADIO_MODE.transmitting);
     this.parts.listener.frameOnAir(node, airtimeUs(frame.length), frame.length, to, frame);
     this.air.begin(node, frame.length, to);
-    this.parts.kernel.after(airtimeUs(frame.length), node, this.over);
+    this.parts.kernel.after(airtimeUs(frame.length), node, this.endEvent);
   }
 
   private end(node: number) {
-    this.turn(node, RADIO_MODE.listening);
+    this.setMode(node, RADIO_MODE.listening);
     this.air.end(node, true);
     const { token } = this.waiting[node]!.shift()!;
     this.parts.listener.sendEnded(node, token, "sent");
     if (this.waiting[node]!.length > 0 && this.air.mode[node] !== RADIO_MODE.transmitting) this.begin(node);
   }
 
-  private judged(from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number) {
+  private reportOutcomes(from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number) {
     const { listener } = this.parts;
     const { frame } = this.waiting[from]![0]!;
     for (let i = at; i < to; i++) {
@@ -129,7 +129,7 @@ class TrialCarrier implements StochasticLinkLayer {
     }
   }
 
-  private turn(node: number, mode: number) {
+  private setMode(node: number, mode: number) {
     const { kernel, ledger, listener } = this.parts;
     this.air.mode[node] = mode;
     if (!ledger.isUp(node)) return;
@@ -155,15 +155,15 @@ function medium(spec: TrialSpec): Medium {
     queueFrames: Number.POSITIVE_INFINITY,
     reachability: () => radioReachability(fieldOf(spec), NO_LOSS),
     receiverCount: (node) => split[node]! - start[node]!,
-    eachReceiver(node, tell) {
-      for (let link = start[node]!; link < split[node]!; link++) tell(receiver[link]!, link);
+    eachReceiver(node, visit) {
+      for (let link = start[node]!; link < split[node]!; link++) visit(receiver[link]!, link);
     },
     receivedDbm: (link) => receivedDbm(spec.rows, link),
     isAlwaysOn: () => true,
     wakeC: () => 0,
     checksA: () => 0,
     assumptions: () => ["The trial radio sends at once."],
-    carrier: (parts) => new TrialCarrier(spec, parts),
+    carrier: (parts) => new TrialLinkLayer(spec, parts),
   };
 }
 

@@ -65,7 +65,7 @@ function runCell(frames: number, options: CellOptions = {}) {
   return sent;
 }
 
-/** For each attempt of unanswered frames: whether its back-off is uniform on its contention window. */
+/** For each attempt of unacknowledged frames: whether its back-off is uniform on its contention window. */
 function uniformAttempts(options: CellOptions): boolean[] {
   const frames = 1000;
   const sent = runCell(frames, { ...options, isAccessPointOn: false });
@@ -92,7 +92,7 @@ describe("the contention window", () => {
     expect(uniformAttempts({})).toEqual(WINDOWS.map(() => true));
   });
 
-  it("broken twins: one that never grows, and one that is a slot short", () => {
+  it("the check detects a window that never grows, and one that is a slot short", () => {
     expect(uniformAttempts({ backsOff: false })).toEqual(WINDOWS.map((_, attempt) => attempt === 0));
     expect(uniformAttempts({ window: 30 })[0]).toBe(false);
   });

@@ -2,13 +2,13 @@ import { describe, expect, it } from "vitest";
 import { wifiRates } from "../../../../sim/radio/wifi/rates.ts";
 import { ESP_NOW_HEADER_BYTES } from "../../../../sim/radio/wifi/standard.ts";
 
-describe("frames of Wi-Fi", () => {
+describe("Wi-Fi frames", () => {
   it.each([
     [1, 544],
     [50, 936],
     [100, 1336],
     [250, 2536],
-  ])("last as long as ESP-NOW's messages do: %i bytes", (bytes, us) => {
+  ])("have the airtime of ESP-NOW messages: %i bytes", (bytes, us) => {
     expect(wifiRates["1 Mbit/s"].layer.airtimeUs(ESP_NOW_HEADER_BYTES + bytes)).toBe(us);
   });
 
@@ -19,7 +19,7 @@ describe("frames of Wi-Fi", () => {
     ["MCS0", 1500, 1894],
     ["MCS3", 1500, 506],
     ["MCS7", 1500, 230],
-  ])("last as long as the standard says: %s, %i bytes", (rate, bytes, us) => {
+  ])("have the airtime that the standard gives: %s, %i bytes", (rate, bytes, us) => {
     expect(wifiRates[rate].layer.airtimeUs(bytes)).toBe(us);
   });
 
@@ -28,7 +28,7 @@ describe("frames of Wi-Fi", () => {
     ["11 Mbit/s", 1024, 0.08],
     ["MCS0", 4096, 0.1],
     ["MCS7", 4096, 0.1],
-  ])("are lost at the sensitivity as often as data sheets define it: %s", (rate, bytes, lost) => {
+  ])("have the error rate that defines the data sheet sensitivity: %s", (rate, bytes, lost) => {
     const { layer } = wifiRates[rate];
     const chance = layer.chanceInNoise(bytes, layer.idealSensitivityDbm - layer.thermalNoiseDbm);
     // The preamble counts as if it were data.
@@ -36,7 +36,7 @@ describe("frames of Wi-Fi", () => {
     expect(1 - chance).toBeLessThan(lost * 1.3);
   });
 
-  it("need what an ESP32 needs more at each rate, dB", () => {
+  it("need the same additional signal at higher rates as an ESP32", () => {
     const slowest = wifiRates["1 Mbit/s"].layer.idealSensitivityDbm;
     expect(wifiRates.MCS7.layer.idealSensitivityDbm - slowest).toBeCloseTo(25, 6);
     expect(wifiRates["11 Mbit/s"].layer.idealSensitivityDbm - slowest).toBeCloseTo(9, 6);

@@ -143,7 +143,9 @@ describe("booting", () => {
   });
 
   it("rejects firmware that was not measured on the board", () => {
-    expect(() => metricsOf("send-all", "nodes.board=esp8266", "radio.boot=tuned")).toThrow("measured boot time");
+    expect(() => metricsOf("send-all", "nodes.board=esp8266", "radio.boot=tuned")).toThrow(
+      expect.objectContaining({ path: ["radio", "boot"] }),
+    );
   });
 });
 

@@ -1,4 +1,4 @@
-/** What must hold in every small world whose nodes go down and up again, whatever they run. */
+/** Invariants of small random networks with node outages, for every protocol. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
@@ -13,12 +13,12 @@ import { hoarder } from "../../support/toy-protocols.ts";
 import { PLAIN, type WorldRecipe, worldOf, worldRecipe } from "../../support/worlds.ts";
 
 const RUNS = { numRuns: 6 };
-/** Its sealer remembers each stream of a session, of which there are up to 1,000 (session.ts). */
+/** Its sealer keeps state for each of a session's up to 1,000 streams (session.ts). */
 const GROWS_FOR_LONG = "latent-stream, sealed";
-/** Of one kind each: how nodes listen is a matter of the radio. */
+/** One protocol of each kind, since duty cycling is independent of the protocol. */
 const OVER_RADIO = ["resonance, own", "resonance, tree", "resonance-por", "mqtt-sn", "coap, confirmable"];
 
-/** The nodes of a recipe with LoRa radios, which hear the next two on either side. */
+/** The recipe's nodes with LoRa radios, each in range of the next two on either side. */
 function loraWorldOf(recipe: WorldRecipe, spreadingFactor: number, retries: number | undefined): WorldSpec {
   const { durationUs, nodes } = worldOf({ ...recipe, periodUs: recipe.periodUs * 10 });
   const changes = { modulation: { ...FAST, spreadingFactor }, ...(retries !== undefined && { retries }) };
@@ -26,8 +26,8 @@ function loraWorldOf(recipe: WorldRecipe, spreadingFactor: number, retries: numb
   return { ...spec, seed: recipe.seed, nodes: nodes.map((node, i) => ({ ...node, board: spec.nodes[i].board })) };
 }
 
-describe.each(Object.entries(PROTOCOLS))("%s, where nodes go down", (name, protocol) => {
-  it("delivers what was said, once, and draws nothing meanwhile", () => {
+describe.each(Object.entries(PROTOCOLS))("%s with node outages", (name, protocol) => {
+  it("keeps the delivery and energy invariants", () => {
     fc.assert(
       fc.property(worldRecipe, outages, (recipe, drawn) => {
         expect(violationsOf(withOutages(worldOf(recipe), drawn), protocol)).toEqual([]);
@@ -36,7 +36,7 @@ describe.each(Object.entries(PROTOCOLS))("%s, where nodes go down", (name, proto
     );
   });
 
-  it("does so over LoRa", () => {
+  it("keeps the invariants over LoRa", () => {
     fc.assert(
       fc.property(
         worldRecipe,
@@ -51,7 +51,7 @@ describe.each(Object.entries(PROTOCOLS))("%s, where nodes go down", (name, proto
     );
   });
 
-  it("does so where nodes find their ways by themselves", () => {
+  it("keeps the invariants with RPL", () => {
     fc.assert(
       fc.property(worldRecipe, radioRecipe, outages, fc.boolean(), (links, radio, drawn, isCsl) => {
         const leaves = radioWorldOf({ ...radio, listening: "always-on", sleepyLeaves: true });
@@ -62,12 +62,12 @@ describe.each(Object.entries(PROTOCOLS))("%s, where nodes go down", (name, proto
     );
   });
 
-  it.skipIf(name === GROWS_FOR_LONG)("remembers no more the longer it runs", () => {
+  it.skipIf(name === GROWS_FOR_LONG)("keeps its state bounded", () => {
     expect(growth(protocol)).toBeLessThan(1.5);
   });
 });
 
-it.each(OVER_RADIO)("%s does so however radios listen", (name) => {
+it.each(OVER_RADIO)("%s keeps the invariants in every MAC mode", (name) => {
   fc.assert(
     fc.property(radioRecipe, outages, fc.boolean(), (recipe, drawn, hasWindows) => {
       const spec = radioWorldOf(hasWindows ? { ...recipe, listening: "always-on", sleepyLeaves: true } : recipe);
@@ -77,7 +77,7 @@ it.each(OVER_RADIO)("%s does so however radios listen", (name) => {
   );
 });
 
-/** By how much the states of all nodes are longer at the end than after half of the time, when caches are full. */
+/** Ratio of the total state size at the end to that at half time, when caches are already full. */
 function growth(protocol: Protocol): number {
   const spec = withOutages(worldOf({ ...PLAIN, nodes: 4, samples: 160, bitRate: 250_000, latencyUs: [1000, 9000] }), [
     { node: 0, from: 0.2, lasts: 0.02, keepsMemory: false },
@@ -91,6 +91,6 @@ function growth(protocol: Protocol): number {
   return lengths[1] / lengths[0];
 }
 
-it("a protocol that forgets nothing is seen to grow", () => {
+it("the growth check detects a protocol with unbounded state", () => {
   expect(growth(hoarder)).toBeGreaterThan(1.5);
 });

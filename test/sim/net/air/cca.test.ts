@@ -4,7 +4,7 @@ import { fromDecibel } from "../../../../models/base/maths.ts";
 import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { buildRows, NOISE_UNITS } from "../../../../sim/net/air/power-rows.ts";
-import { airOver, field, NODES, NOISE_DBM, sourcesOf, withRecluse } from "./air-field.ts";
+import { airOver, field, NODES, NOISE_DBM, sourcesOf, withIsolatedNode } from "./air-field.ts";
 
 const pair = buildRows({
   nodes: 2,
@@ -14,9 +14,9 @@ const pair = buildRows({
 });
 
 test.each([
-  ["everybody hears everybody", pair],
-  ["one does not", withRecluse(pair)],
-])("an assessment sees a peak that came and went within it, and none from before, where %s", (_, rows) => {
+  ["all nodes are in range", pair],
+  ["one node is isolated", withIsolatedNode(pair)],
+])("CCA detects a peak within its window and ignores an earlier one, when %s", (_, rows) => {
   const clock = { nowUs: 0 };
   const air = airOver(rows, 10, clock);
   const send = (fromUs: number, toUs: number): void => {
@@ -41,8 +41,8 @@ const spans = fc.uniqueArray(
 );
 type Span = { readonly node: number; readonly fromUs: number; readonly lastsUs: number };
 
-/** What each assessment of every third node finds while the others transmit. */
-function verdicts(rows: RadioRows, ccaDb: number, all: readonly Span[], rule: "physical" | "ns3") {
+/** Every third node performs a CCA while the others transmit. Returns the results by node. */
+function ccaResults(rows: RadioRows, ccaDb: number, all: readonly Span[], rule: "physical" | "ns3") {
   const clock = { nowUs: 0 };
   const air = airOver(rows, ccaDb, clock, rule);
   air.mode.fill(RADIO_MODE.asleep);
@@ -54,7 +54,7 @@ function verdicts(rows: RadioRows, ccaDb: number, all: readonly Span[], rule: "p
         { atUs: 2 * (fromUs + lastsUs), run: () => air.end(node, true) },
       ];
     return [
-      // Asked for ahead of time.
+      // Requested in advance.
       { atUs: 2 * fromUs - 199, run: () => air.beginCca(node, 200) },
       { atUs: 2 * (fromUs + lastsUs) + 1, run: () => void found.set(node, air.endCca(node)) },
     ];
@@ -66,8 +66,8 @@ function verdicts(rows: RadioRows, ccaDb: number, all: readonly Span[], rule: "p
   return found;
 }
 
-/** The same from the definition: the largest sum of powers at any time of the assessment. */
-function verdictsByDefinition(rows: RadioRows, ccaDb: number, all: readonly Span[]): Map<number, boolean> {
+/** Reference: compares the peak total power during each CCA with the threshold. */
+function referenceCcaResults(rows: RadioRows, ccaDb: number, all: readonly Span[]): Map<number, boolean> {
   const powers = new Float64Array(rows.nodes * rows.nodes);
   sourcesOf(rows).forEach((source, edge) => {
     powers[source * rows.nodes + rows.receiver[edge]] = rows.power[edge];
@@ -89,16 +89,16 @@ function verdictsByDefinition(rows: RadioRows, ccaDb: number, all: readonly Span
 }
 
 test.each([
-  ["everybody hears everybody", field({ kind: "none" })],
-  ["one does not", withRecluse(field({ kind: "none" }))],
-  ["weak links are left out", field({ kind: "cut-off", belowNoiseDb: 10, activity: 0.01 })],
-])("an assessment finds the largest sum of powers within it, and nothing else, where %s", (_, rows) => {
+  ["all nodes are in range", field({ kind: "none" })],
+  ["one node is isolated", withIsolatedNode(field({ kind: "none" }))],
+  ["weak links are culled", field({ kind: "cut-off", belowNoiseDb: 10, activity: 0.01 })],
+])("CCA is busy exactly if the peak total power in its window reaches the threshold, when %s", (_, rows) => {
   const seen = new Set<boolean>();
   fc.assert(
     fc.property(spans, fc.integer({ min: 0, max: 25 }), fc.constantFrom("physical", "ns3"), (all, ccaDb, rule) => {
-      const found = verdicts(rows, ccaDb, all, rule);
-      expect(found).toEqual(verdictsByDefinition(rows, ccaDb, all));
-      for (const verdict of found.values()) seen.add(verdict);
+      const found = ccaResults(rows, ccaDb, all, rule);
+      expect(found).toEqual(referenceCcaResults(rows, ccaDb, all));
+      for (const isBusy of found.values()) seen.add(isBusy);
     }),
     { numRuns: 60 },
   );

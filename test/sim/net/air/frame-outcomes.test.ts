@@ -1,4 +1,4 @@
-/** What becomes of frames as they end: whole or cut, for all or for one, one by one or one within the other. */
+/** Frame outcomes at the end of a transmission: complete or aborted, broadcast or unicast, sequential or nested. */
 import { expect, test } from "vitest";
 import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
@@ -12,18 +12,18 @@ import { field, NODES } from "./air-field.ts";
 const rows = field({ kind: "none" });
 const BYTES = 50;
 
-/** An air in which everybody listens; what it tells of the end of a frame goes to `told`, places without a word left out. */
-function airThatTells(
-  told: (from: number, all: readonly { node: number; outcome: string }[]) => void,
+/** A channel that passes the reported outcomes of each ended frame to `onEnded`. */
+function createChannel(
+  onEnded: (from: number, all: readonly { node: number; outcome: string }[]) => void,
   before?: () => void,
 ) {
   const clock = { nowUs: 0 };
   const ended = (from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void => {
     before?.();
-    const places = Array.from({ length: to - at }, (_, i) => at + i).filter((i) => outcomes[i] !== NOT_REPORTED);
-    told(
+    const indices = Array.from({ length: to - at }, (_, i) => at + i).filter((i) => outcomes[i] !== NOT_REPORTED);
+    onEnded(
       from,
-      places.map((i) => ({ node: nodes[i], outcome: FRAME_OUTCOMES[outcomes[i]] })),
+      indices.map((i) => ({ node: nodes[i], outcome: FRAME_OUTCOMES[outcomes[i]] })),
     );
   };
   const frameErrorKeys = radioKeys("air", NODES).frameError;
@@ -31,30 +31,30 @@ function airThatTells(
   return { clock, air: new WirelessChannel({ layer, ...options, errorRule: "physical" }, { ended, missed() {} }) };
 }
 
-test("a frame that is cut is got by nobody, whatever was got of the one before", () => {
+test("an aborted frame is never received, whatever the outcome of the previous frame", () => {
   let outcomes = new Set<string>();
-  const { air, clock } = airThatTells((_from, all) => {
+  const { air, clock } = createChannel((_from, all) => {
     outcomes = new Set(all.map(({ outcome }) => outcome));
   });
-  const outcomesOf = (node: number, isWhole: boolean) => {
+  const outcomesOf = (node: number, isComplete: boolean) => {
     air.mode.fill(RADIO_MODE.listening);
     air.begin(node, BYTES, TO_ALL);
     clock.nowUs += airtimeUs(BYTES);
-    air.end(node, isWhole);
+    air.end(node, isComplete);
     return outcomes;
   };
-  let heard = 0;
+  let received = 0;
   for (let node = 0; node < NODES; node++) {
-    if (outcomesOf(node, true).has("received")) heard++;
+    if (outcomesOf(node, true).has("received")) received++;
     expect(outcomesOf(node, false)).not.toContain("received");
   }
-  expect(heard).toBeGreaterThan(NODES / 2);
+  expect(received).toBeGreaterThan(NODES / 2);
 });
 
-test("a frame to one is told of at that one alone, whether it has got it or lost it", () => {
+test("a unicast frame's outcome is reported only for its addressee, whether received or lost", () => {
   const found = new Set<string>();
   let to = 0;
-  const { air, clock } = airThatTells((_from, all) => {
+  const { air, clock } = createChannel((_from, all) => {
     expect(all.map(({ node }) => node)).toEqual([rows.receiver[to]]);
     found.add(all[0].outcome);
   });
@@ -69,18 +69,18 @@ test("a frame to one is told of at that one alone, whether it has got it or lost
   expect(found).toEqual(new Set(["received", "below-sensitivity"]));
 });
 
-test("a frame whose end brings about another's at once fares as where they end in turn", () => {
-  const fates = (isNested: boolean) => {
-    const account: string[] = [];
+test("ending a frame inside another's end callback gives the same outcomes as ending them in sequence", () => {
+  const outcomeLog = (isNested: boolean) => {
+    const log: string[] = [];
     let next = -1;
     const endNext = () => {
       const node = next;
       next = -1;
       if (node >= 0) air.end(node, true);
     };
-    const { air, clock } = airThatTells(
+    const { air, clock } = createChannel(
       (from, all) => {
-        for (const { node, outcome } of all) account.push(`${clock.nowUs} ${from} ${node} ${outcome}`);
+        for (const { node, outcome } of all) log.push(`${clock.nowUs} ${from} ${node} ${outcome}`);
       },
       isNested ? endNext : undefined,
     );
@@ -94,9 +94,9 @@ test("a frame whose end brings about another's at once fares as where they end i
       air.end(from, true);
       endNext();
     }
-    return account.toSorted();
+    return log.toSorted();
   };
-  const inTurn = fates(false);
-  expect(fates(true)).toEqual(inTurn);
-  for (const outcome of ["received", "collision"]) expect(inTurn.join()).toContain(outcome);
+  const sequential = outcomeLog(false);
+  expect(outcomeLog(true)).toEqual(sequential);
+  for (const outcome of ["received", "collision"]) expect(sequential.join()).toContain(outcome);
 });

@@ -1,5 +1,7 @@
-/** Whole worlds of radios over a channel that takes frames: what they come to is pinned, so that making them faster changes
- * nothing. At this spacing some frames arrive from beyond reach. */
+/**
+ * Pins the digests of lossy radio grids, so that optimisations cannot change results.
+ * At this spacing, some frames are received beyond the nominal range.
+ */
 import { expect, test } from "vitest";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
 import type { ListeningSpec } from "../../../../sim/radio/ieee802154/spec.ts";
@@ -16,7 +18,7 @@ const SLEEPY: ListeningSpec = {
   clockTolerancePpm: 20,
 };
 
-/** The digest of a grid whose nodes broadcast once a second, every third one always on where the others sleep. */
+/** The digest of a grid whose nodes broadcast once a second. With `sleeps`, two nodes in three use LPL. */
 function digestOf(loss: number, sleeps: boolean, isCut: boolean): string {
   const spec = gridWorld({
     nodes: NODES,
@@ -40,6 +42,6 @@ test.each([
   [0.2, false, true, "9799086957b6be74"],
   [0.2, true, false, "8ba8bad6582c2548"],
   [0.2, true, true, "5802a0c59563bd83"],
-])("a grid with losses of %d, sleeping: %s, weak links left out: %s", (loss, sleeps, isCut, digest) => {
+])("a grid keeps its digest with a loss of %d, LPL: %s, culling: %s", (loss, sleeps, isCut, digest) => {
   expect(digestOf(loss, sleeps, isCut)).toBe(digest);
 });

@@ -9,10 +9,10 @@ import { ALWAYS_ON, Harness } from "./harness.ts";
 const NODES = 12;
 const FRAMES = 900;
 const UNTIL_US = 60_000_000;
-/** A frame that has gone this far is not passed on. */
+/** Frames are forwarded up to this hop count. */
 const MOST_HOPS = 4;
 
-const SLEEPERS: { readonly [kind: string]: ListeningPolicy } = {
+const MAC_MODES: { readonly [kind: string]: ListeningPolicy } = {
   "always-on": ALWAYS_ON,
   "sleepy-leaf": { kind: "sleepy-leaf", pollIntervalUs: 700_000, parent: 0 },
   lpl: {
@@ -26,7 +26,7 @@ const SLEEPERS: { readonly [kind: string]: ListeningPolicy } = {
   csl: { kind: "csl", periodUs: 500_000, timeoutUs: 20_000_000, clockTolerancePpm: 20, parent: 0 },
 };
 
-/** Counts what was played in place of events. */
+/** Counts the steps that the fast path executes without an event. */
 class Counting extends Kernel {
   passed = 0;
 
@@ -42,12 +42,12 @@ class StepByStep extends Kernel {
   }
 }
 
-/** Nodes at random distances, many of them hidden from each other, who pass frames on as they get them. */
-function played(kernel: Kernel, kind: string, seed: string): Harness {
+/** Nodes with random link SNRs, many of them hidden from each other, that forward each frame on reception. */
+function simulate(kernel: Kernel, kind: string, seed: string): Harness {
   const draw = setupStream(seed, "placement");
   const below = (bound: number) => Math.floor(draw() * bound);
   const snrDb = Array.from({ length: NODES * NODES }, () => below(40) - 10);
-  const policies = Array.from({ length: NODES }, (_, node) => (node > NODES / 3 ? SLEEPERS[kind] : ALWAYS_ON));
+  const policies = Array.from({ length: NODES }, (_, node) => (node > NODES / 3 ? MAC_MODES[kind] : ALWAYS_ON));
   const harness = new Harness((from, to) => snrDb[from * NODES + to], policies, {
     seed,
     kernel,
@@ -71,20 +71,20 @@ function played(kernel: Kernel, kind: string, seed: string): Harness {
   return harness.run(UNTIL_US);
 }
 
-const CASES = Object.keys(SLEEPERS).flatMap((kind) => ["a", "b", "c", "d"].map((seed) => [kind, seed] as const));
+const CASES = Object.keys(MAC_MODES).flatMap((kind) => ["a", "b", "c", "d"].map((seed) => [kind, seed] as const));
 
-test.each(CASES)("frames played to their end at once come to the same as step by step (%s, %s)", (kind, seed) => {
+test.each(CASES)("the fast path for transmissions matches event-by-event simulation (%s, %s)", (kind, seed) => {
   const kernel = new Counting();
-  const atOnce = played(kernel, kind, seed);
-  const stepped = played(new StepByStep(), kind, seed);
+  const fastPath = simulate(kernel, kind, seed);
+  const stepped = simulate(new StepByStep(), kind, seed);
   if (kind === "always-on" || kind === "sleepy-leaf") expect(kernel.passed).toBeGreaterThan(FRAMES);
-  expect(atOnce.kernel.fired).toBe(stepped.kernel.fired);
+  expect(fastPath.kernel.fired).toBe(stepped.kernel.fired);
   // Node compares so many reports much faster than `toEqual` does.
-  deepStrictEqual(atOnce.reports, stepped.reports);
-  expect(atOnce.residencyUs).toEqual(stepped.residencyUs);
+  deepStrictEqual(fastPath.reports, stepped.reports);
+  expect(fastPath.residencyUs).toEqual(stepped.residencyUs);
   for (let node = 0; node < NODES; node++)
-    expect(atOnce.medium.air.lockedUs(node)).toBe(stepped.medium.air.lockedUs(node));
-  // The frames met most that may become of them.
+    expect(fastPath.medium.air.lockedUs(node)).toBe(stepped.medium.air.lockedUs(node));
+  // The run covers the common frame outcomes.
   for (const outcome of ["received", "below-sensitivity", "link-loss", "no-acknowledgement", "collision"])
     expect(stepped.count("outcome", outcome)).toBeGreaterThan(0);
 });

@@ -1,4 +1,4 @@
-/** What must hold in every small world of radios, whatever protocol runs in it. */
+/** Invariants of small random IEEE 802.15.4 networks, for every protocol. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
@@ -52,18 +52,18 @@ const PROTOCOLS: { readonly [name: string]: Protocol } = {
 
 const RUNS = { numRuns: 12 };
 
-function chains(spec: WorldSpec, protocol: Protocol, observers: readonly Observer[] = []): string[] {
+function runDigests(spec: WorldSpec, protocol: Protocol, observers: readonly Observer[] = []): string[] {
   const world = new World(spec, protocol, observers);
   world.run();
-  return chainsOf(spec, world);
+  return digestsOf(spec, world);
 }
 
-function chainsOf(spec: WorldSpec, world: World): string[] {
+function digestsOf(spec: WorldSpec, world: World): string[] {
   return [...spec.nodes.map((_, node) => world.digest.nodeDigest(node)), world.digest.total()];
 }
 
-/** A world, and beside its ledger a second account of the time in which each living node's radio was off. */
-function withOffHours(spec: WorldSpec, protocol: Protocol) {
+/** Runs a world and records, independently of its ledger, how long each live node's radio was off. */
+function runWithOffTime(spec: WorldSpec, protocol: Protocol) {
   const world = new World(spec, protocol);
   const { ledger } = world;
   const offUs = spec.nodes.map(() => 0);
@@ -77,7 +77,7 @@ function withOffHours(spec: WorldSpec, protocol: Protocol) {
   };
   const book = ledger.book.bind(ledger);
   ledger.book = (node, state, durationUs) => {
-    // A look at the channel on the way: the radio was not off for so long.
+    // A channel sample that is booked afterwards: the radio was not off for that time.
     if (state !== POWER_STATE.cpu && ledger.radio(node) === POWER_STATE.off) offUs[node] -= durationUs;
     book(node, state, durationUs);
   };
@@ -86,9 +86,9 @@ function withOffHours(spec: WorldSpec, protocol: Protocol) {
   return { world, offUs };
 }
 
-/** Sentences about residencies that do not fill the time alive. */
+/** Violations of the energy invariants: state residencies add up to the uptime, and charge is conserved. */
 function energyViolations(spec: WorldSpec, protocol: Protocol, tamper: (world: World) => void = () => {}): string[] {
-  const { world, offUs } = withOffHours(spec, protocol);
+  const { world, offUs } = runWithOffTime(spec, protocol);
   tamper(world);
   const violations: string[] = [];
   spec.nodes.forEach(({ bootUs, battery, name }, node) => {
@@ -104,28 +104,28 @@ function energyViolations(spec: WorldSpec, protocol: Protocol, tamper: (world: W
     }
     if (battery === undefined) return;
     const missingC = world.chargeC(node, endUs) + world.depletion.remainingC(node)! - battery.capacityC;
-    if (Math.abs(missingC) > OWED_C) {
-      violations.push(`${name} drew ${missingC} C that its battery does not know of`);
+    if (Math.abs(missingC) > UNSETTLED_C) {
+      violations.push(`${name} drew ${missingC} C more than its battery lost`);
     }
   });
   return violations;
 }
 
-/** Loads booked after the fact that a battery may not have seen at its end: 30 ms of listening at 6.53 mA, or of the gaps of a strobe. */
-const OWED_C = 0.03 * 6.53e-3;
+/** Late-booked charge that a depleted battery may have missed: 30 ms of listening at 6.53 mA, or a strobe's gaps. */
+const UNSETTLED_C = 0.03 * 6.53e-3;
 
-/** Checks a run's energy, and that it is the same with every sample an event. @returns its chains */
+/** Checks a run's energy, and that `everySampleIsAnEvent` does not change the run. @returns its digests */
 function expectAccountedAndSame(spec: WorldSpec, protocol: Protocol): string[] {
   let first: string[] = [];
   const violations = energyViolations(spec, protocol, (world) => {
-    first = chainsOf(spec, world);
+    first = digestsOf(spec, world);
   });
   expect(violations).toEqual([]);
-  expect(chains({ ...spec, everySampleIsAnEvent: true }, protocol)).toEqual(first);
+  expect(runDigests({ ...spec, everySampleIsAnEvent: true }, protocol)).toEqual(first);
   return first;
 }
 
-describe.each(Object.entries(PROTOCOLS))("%s, in any small world of radios", (_name, protocol) => {
+describe.each(Object.entries(PROTOCOLS))("%s in small random radio networks", (_name, protocol) => {
   it("delivers only what was sent, nothing twice, and time never runs backwards", () => {
     fc.assert(
       fc.property(radioRecipe, (recipe) => {
@@ -135,25 +135,25 @@ describe.each(Object.entries(PROTOCOLS))("%s, in any small world of radios", (_n
     );
   });
 
-  it("draws what the states of its radio say; does the same watched, next to a stranger out of reach, and with every sample an event", () => {
+  it("conserves charge, and is unaffected by observers, an out-of-range node and per-sample events", () => {
     fc.assert(
       fc.property(radioRecipe, (recipe) => {
         const spec = radioWorldOf(recipe);
         const first = expectAccountedAndSame(spec, protocol);
-        const watching: Observer = { frameOnAir() {}, frameOutcome() {}, copiesOnAir() {}, delivered() {}, noted() {} };
-        expect(chains(spec, protocol, [watching, watching])).toEqual(first);
+        const observer: Observer = { frameOnAir() {}, frameOutcome() {}, copiesOnAir() {}, delivered() {}, noted() {} };
+        expect(runDigests(spec, protocol, [observer, observer])).toEqual(first);
         const nodes = recipe.positions.length + 1;
-        expect(chains(radioWorldOf(recipe, true), protocol).slice(0, nodes)).toEqual(first.slice(0, nodes));
+        expect(runDigests(radioWorldOf(recipe, true), protocol).slice(0, nodes)).toEqual(first.slice(0, nodes));
       }),
       RUNS,
     );
   });
 });
 
-describe("synchronised leaves, in any small world of radios", () => {
+describe("CSL leaves in small random radio networks", () => {
   const recipes = radioRecipe.map((recipe): RadioRecipe => ({ ...recipe, listening: "always-on", sleepyLeaves: true }));
 
-  it.each(["mqtt, QoS 1, all", "resonance, flood", "resonance, tree"])("hold the same: %s", (name) => {
+  it.each(["mqtt, QoS 1, all", "resonance, flood", "resonance, tree"])("keep the same invariants: %s", (name) => {
     const protocol = PROTOCOLS[name];
     fc.assert(
       fc.property(recipes, fc.constantFrom(100_000, 1_000_000), (recipe, periodUs) => {
@@ -166,48 +166,48 @@ describe("synchronised leaves, in any small world of radios", () => {
   });
 });
 
-/** Protocols whose gateway, being on the mains, goes on to speak when everyone else is dead. */
-const SPEAKS_ON = new Set([PROTOCOLS["resonance-por"]]);
+/** Protocols whose mains-powered gateway keeps transmitting after all other nodes have died. */
+const GATEWAY_KEEPS_SENDING = new Set([PROTOCOLS["resonance-por"]]);
 
-/** Runs on after every battery must have ended; sentences about what is not over. Who goes on to speak sooner empties it. */
-function afterlife(recipe: RadioRecipe, capacityC: number, protocol: Protocol): string[] {
+/** Runs past the depletion of all batteries; returns activity of dead nodes, survivors and pending events. */
+function violationsAfterDepletion(recipe: RadioRecipe, capacityC: number, protocol: Protocol): string[] {
   const mortal = radioWorldOf({ ...recipe, capacityC });
-  const hours = SPEAKS_ON.has(protocol) ? 0.5 : 4;
+  const hours = GATEWAY_KEEPS_SENDING.has(protocol) ? 0.5 : 4;
   const spec = { ...mortal, durationUs: mortal.durationUs + hours * 3600 * 1_000_000 };
   const violations: string[] = [];
-  const says = (node: number, atUs: number, what: string) => {
+  const checkAlive = (node: number, atUs: number, what: string) => {
     if (atUs > world.diedUs[node])
       violations.push(`node ${node}, dead since ${world.diedUs[node]}, ${what} at ${atUs}`);
   };
   const world: World = new World(spec, protocol, [
     {
-      frameOnAir: (node, startUs) => says(node, startUs, "sends"),
+      frameOnAir: (node, startUs) => checkAlive(node, startUs, "sends"),
       frameOutcome: (node, _from, atUs, outcome) => {
-        if (outcome === "received") says(node, atUs, "receives");
+        if (outcome === "received") checkAlive(node, atUs, "receives");
       },
-      delivered: (node, _origin, _timestampMs, _value, _hops, atUs) => says(node, atUs, "delivers"),
-      published: (node, _ordinal, _timestampMs, _takenAtUs, atUs) => says(node, atUs, "publishes"),
+      delivered: (node, _origin, _timestampMs, _value, _hops, atUs) => checkAlive(node, atUs, "delivers"),
+      published: (node, _ordinal, _timestampMs, _takenAtUs, atUs) => checkAlive(node, atUs, "publishes"),
     },
   ]);
   world.run();
-  if (!world.diedUs.slice(1).every(Number.isFinite)) violations.push("somebody is still alive");
-  if (world.kernel.pending > 0 && !SPEAKS_ON.has(protocol))
+  if (!world.diedUs.slice(1).every(Number.isFinite)) violations.push("a node is still alive");
+  if (world.kernel.pending > 0 && !GATEWAY_KEEPS_SENDING.has(protocol))
     violations.push(`${world.kernel.pending} events are pending`);
   return violations;
 }
 
-describe.each(Object.entries(PROTOCOLS))("%s, where every battery ends", (_name, protocol) => {
-  it("hears no more of the dead, and leaves nothing pending", () => {
+describe.each(Object.entries(PROTOCOLS))("%s when all batteries are depleted", (_name, protocol) => {
+  it("shows no activity of dead nodes, and leaves no events pending", () => {
     fc.assert(
       fc.property(radioRecipe, fc.constantFrom(0.02, 0.005, 0.001), (recipe, capacityC) => {
-        expect(afterlife(recipe, capacityC, protocol)).toEqual([]);
+        expect(violationsAfterDepletion(recipe, capacityC, protocol)).toEqual([]);
       }),
       RUNS,
     );
   });
 });
 
-describe("the checks themselves", () => {
+describe("the invariant checks", () => {
   const recipe: RadioRecipe = {
     ...fc.sample(radioRecipe, { seed: 1, numRuns: 1 })[0],
     positions: [
@@ -222,7 +222,7 @@ describe("the checks themselves", () => {
   };
   const spec = radioWorldOf(recipe);
 
-  it("have something to look at: frames, deliveries and deaths", () => {
+  it("are exercised: the runs contain frames, deliveries and deaths", () => {
     for (const [name, protocol] of Object.entries(PROTOCOLS)) {
       let [frames, deliveries] = [0, 0];
       new World(spec, protocol, [{ frameOnAir: () => frames++, delivered: () => deliveries++ }]).run();
@@ -233,12 +233,12 @@ describe("the checks themselves", () => {
     expect(dying.diedUs[1]).toBeLessThan(dying.kernel.nowUs);
   });
 
-  it("notice a delivery out of nothing, and a second one", () => {
+  it("detect a spurious and a duplicate delivery", () => {
     expect(violationsOf(spec, broken.inventor).join()).toContain("never sent");
     expect(violationsOf(spec, broken.repeater).join()).toContain("twice");
   });
 
-  it("notice a microsecond that the ledger loses or makes", () => {
+  it("detect an error of 1 µs in the energy ledger", () => {
     for (const state of [POWER_STATE.sleep, POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit]) {
       const tamper = (world: World) => world.ledger.book(1, state, 1);
       expect(energyViolations(spec, PROTOCOLS.deadband, tamper)).not.toEqual([]);
@@ -246,33 +246,35 @@ describe("the checks themselves", () => {
     expect(energyViolations(spec, PROTOCOLS.deadband)).toEqual([]);
   });
 
-  it("notice who outlives the battery's end, and a timer that nobody stops", () => {
-    expect(afterlife(recipe, 7200, PROTOCOLS.deadband).join()).toContain("still alive");
+  it("detect a surviving node and a timer that is never stopped", () => {
+    expect(violationsAfterDepletion(recipe, 7200, PROTOCOLS.deadband).join()).toContain("still alive");
     const ticking = toyProtocol((host) => ({
       start: () => host.setTimer(0, 60_000_000),
       onTimer: () => host.setTimer(0, 60_000_000),
     }));
-    expect(afterlife(recipe, 0.001, ticking)).toEqual(["1 events are pending"]);
+    expect(violationsAfterDepletion(recipe, 0.001, ticking)).toEqual(["1 events are pending"]);
   });
 
-  it("notice an observer that meddles, and a stranger within reach", () => {
-    const first = chains(spec, broken.dicer);
-    const meddled: World = new World(spec, broken.dicer, [{ frameOnAir: (node) => meddled.draws.next(node) }]);
-    meddled.run();
-    expect(meddled.digest.total()).not.toBe(first.at(-1));
+  it("detect an observer that draws random numbers, and an extra node in range", () => {
+    const first = runDigests(spec, broken.dicer);
+    const perturbed: World = new World(spec, broken.dicer, [{ frameOnAir: (node) => perturbed.draws.next(node) }]);
+    perturbed.run();
+    expect(perturbed.digest.total()).not.toBe(first.at(-1));
     const nearer = radioWorldOf({ ...recipe, positions: [...recipe.positions, { x: 10, y: 10 }] });
-    expect(chains(nearer, PROTOCOLS.deadband).slice(0, 3)).not.toEqual(chains(spec, PROTOCOLS.deadband).slice(0, 3));
+    expect(runDigests(nearer, PROTOCOLS.deadband).slice(0, 3)).not.toEqual(
+      runDigests(spec, PROTOCOLS.deadband).slice(0, 3),
+    );
   });
 
-  it("notice a node whose scan changes it", () => {
+  it("detect a sample scan with side effects", () => {
     let scans = 0;
-    const moody = toyProtocol((host) => ({
+    const statefulScan = toyProtocol((host) => ({
       scanSamples: (_block, from, to) => (++scans % 3 === 0 ? from : to),
       onSample: (block, index) => host.broadcast(Uint8Array.of(block.firstOrdinal + index), 0),
     }));
     scans = 0;
-    const inBulk = chains(spec, moody);
+    const inBulk = runDigests(spec, statefulScan);
     scans = 0;
-    expect(chains({ ...spec, everySampleIsAnEvent: true }, moody)).not.toEqual(inBulk);
+    expect(runDigests({ ...spec, everySampleIsAnEvent: true }, statefulScan)).not.toEqual(inBulk);
   });
 });

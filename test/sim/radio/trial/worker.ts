@@ -1,15 +1,16 @@
 /**
- * Worlds with the made-up radio beside it, in a thread of their own: the catalogues that other tests see do not have it. Tells what
- * becomes of them.
+ * Runs scenarios with the fictional radio and posts their results. It runs in a worker thread, so that the catalogues of
+ * other tests stay unchanged.
  */
 import { parentPort } from "node:worker_threads";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { nrf52840 } from "../../../../models/board/nrf52-boards.ts";
 import { radioCatalogue } from "../../../../sim/radio/catalogue.ts";
+import type { SetupError } from "../../../../src/run/setup/setup-error.ts";
 import { trial } from "./radio.ts";
 
 const { receiveA, transmitA } = nrf52840.radios.ieee802154;
-// What adds a radio: its line, and a board that has it.
+// Adding a radio takes a catalogue entry and a board that has it.
 Object.assign(radioCatalogue, { trial });
 Object.assign(boardCatalogue, { "trial-board": { ...nrf52840, radios: { trial: { receiveA, transmitA } } } });
 
@@ -29,12 +30,14 @@ audience: sink
 protocols: ${protocols}
 ${more}`;
 
-function refusalOf(text: string): string {
+/** The fields of the scenario's `SetupError`, which would be lost if the error itself were posted. */
+function refusalOf(text: string): object | undefined {
   try {
     runText(text);
-    return "none";
+    return undefined;
   } catch (error) {
-    return `${(error as Error).message}; ${(error as { readonly hint?: string }).hint}`;
+    const { path, found, expected, hint } = error as SetupError;
+    return { path, found, expected, hint };
   }
 }
 

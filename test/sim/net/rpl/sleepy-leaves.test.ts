@@ -8,8 +8,8 @@ import { PLAIN } from "../../../support/worlds.ts";
 const MINUTE_US = 60_000_000;
 const EPOCH_US = 1_767_225_600_000_000;
 
-/** Each sends its gateway a datagram every minute, at a second of its own, which it answers. */
-const chatter = (heard) =>
+/** Each node sends its gateway a datagram every minute, at its own offset, and the gateway echoes it. */
+const chatter = (received) =>
   toyProtocol((host) => ({
     start: () => host.setTimer(0, MINUTE_US + Number(host.name.at(-1)) * 5_000_000),
     onTimer: () => {
@@ -17,12 +17,12 @@ const chatter = (heard) =>
       if (!host.isGateway) host.sendDatagram(new Uint8Array(20));
     },
     onDatagram: (datagram, from) => {
-      heard(host.name, from, Math.floor((host.clockUs() - EPOCH_US) / MINUTE_US));
+      received(host.name, from, Math.floor((host.clockUs() - EPOCH_US) / MINUTE_US));
       if (host.isGateway) host.sendDatagram(datagram, from);
     },
   }));
 
-/** Two relays on either side of the gateway's axis, one behind the other, and a leaf that sleeps between the far ones. */
+/** Two branches of two relays each, and a sleepy leaf between the far ones. */
 const [NEAR, FAR, OTHER_NEAR, OTHER_FAR, LEAF] = [1, 2, 3, 4, 5];
 const positions = [
   { x: 45, y: -25 },
@@ -32,11 +32,11 @@ const positions = [
   { x: 110, y: 0 },
 ];
 
-function worldWith(struck, routing = "rpl") {
+function worldWith(failed, routing = "rpl") {
   const recipe = { ...PLAIN, samples: 0, positions, shadowingDb: 0, listening: "always-on", sleepyLeaves: true };
   const faults = [
-    { kind: "down", atUs: 10.5 * MINUTE_US, node: struck, isForGood: false },
-    { kind: "up", atUs: 40.5 * MINUTE_US, node: struck, keepsMemory: false },
+    { kind: "down", atUs: 10.5 * MINUTE_US, node: failed, isForGood: false },
+    { kind: "up", atUs: 40.5 * MINUTE_US, node: failed, keepsMemory: false },
   ];
   const spec = radioWorldOf(recipe);
   const listening = spec.medium.listening.map((_, node) =>
@@ -45,11 +45,11 @@ function worldWith(struck, routing = "rpl") {
   return { ...spec, medium: { ...spec.medium, listening }, durationUs: 60 * MINUTE_US, routing, faults };
 }
 
-/** In which minutes the leaf was heard, and an answer reached it. */
+/** The minutes in which the gateway received from the leaf, and those in which the leaf received a reply. */
 function minutesOf(spec) {
-  const minutes = { heard: new Set(), answered: new Set() };
+  const minutes = { received: new Set(), answered: new Set() };
   const note = (name, from, minute) => {
-    if (from === LEAF) minutes.heard.add(minute);
+    if (from === LEAF) minutes.received.add(minute);
     if (name === `node-${LEAF}`) minutes.answered.add(minute);
   };
   new World(spec, chatter(note)).run();
@@ -58,8 +58,8 @@ function minutesOf(spec) {
 
 const missing = (minutes) => Array.from({ length: 58 }, (_, i) => i + 1).filter((minute) => !minutes.has(minute));
 
-describe("a leaf that sleeps", () => {
-  it("stands between two relays that do not hear each other", () => {
+describe("a sleepy leaf", () => {
+  it("is in range of two relays that are out of range of each other", () => {
     const { neighbours } = createMedium(worldWith(NEAR).medium).reachability().graph;
     expect(neighbours[FAR]).toEqual([NEAR, LEAF]);
     expect(neighbours[LEAF]).toEqual([FAR, OTHER_FAR]);
@@ -67,14 +67,14 @@ describe("a leaf that sleeps", () => {
   });
 
   it.each([
-    ["does not answer", FAR],
-    ["leads nowhere any more", NEAR],
-  ])("finds another parent where its own %s", (_, struck) => {
-    const { heard, answered } = minutesOf(worldWith(struck));
-    for (const missed of [missing(heard), missing(answered)]) {
+    ["does not respond", FAR],
+    ["has lost its route", NEAR],
+  ])("finds another parent if its own %s", (_, failed) => {
+    const { received, answered } = minutesOf(worldWith(failed));
+    for (const missed of [missing(received), missing(answered)]) {
       expect(missed.length).toBeLessThanOrEqual(2);
       expect([10, 11, 12]).toEqual(expect.arrayContaining(missed));
     }
-    expect(missing(minutesOf(worldWith(struck, "known")).heard).length).toBeGreaterThan(28);
+    expect(missing(minutesOf(worldWith(failed, "known")).received).length).toBeGreaterThan(28);
   });
 });

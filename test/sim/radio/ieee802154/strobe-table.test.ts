@@ -4,7 +4,7 @@ import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import { TURNAROUND_US } from "../../../../sim/radio/ieee802154/standard.ts";
 import { NO_EDGE, StrobeTable } from "../../../../sim/radio/ieee802154/strobing.ts";
 
-/** A strobe, before which of its copies it is held, and how long after that it is let go, if it is. */
+/** A strobe, the copy before which it is paused, and the length of the pause. */
 const strobe = fc.record({
   copyUs: fc.integer({ min: 500, max: 4_300 }),
   copies: fc.integer({ min: 2, max: 12 }),
@@ -12,7 +12,7 @@ const strobe = fc.record({
   heldForUs: fc.nat(20_000),
 });
 
-test("have sent as many copies as were due while they were not held, one strobe after the other", () => {
+test("StrobeTable counts only the copies sent outside pauses, over consecutive strobes", () => {
   let skipped = 0;
   fc.assert(
     fc.property(fc.array(strobe, { minLength: 1, maxLength: 4 }), (strobes) => {

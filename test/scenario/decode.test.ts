@@ -16,11 +16,11 @@ function run(parameter: Parameter, input: unknown) {
   const decoder = new SettingsDecoder();
   const value = decoder.decode(parameter, input);
   if (decoder.errors.length === 0) return { value, readable: encodeSetting(parameter, value, decoder.sensorUnit) };
-  const faults = decoder.errors.map(({ path, found, expected, hint }) => {
+  const errors = decoder.errors.map(({ path, found, expected, hint }) => {
     const parts = [formatSettingPath(path), found, expected, hint].filter((part) => part !== undefined && part !== "");
     return parts.join(" | ");
   });
-  return { faults };
+  return { errors };
 }
 
 function runGroup(members: Parameters, input: unknown) {
@@ -56,8 +56,8 @@ describe("single values", () => {
     [{ type: "choice", doc: ".", options: ["tree", "flood"] }, "flod", "tree or flood | did you mean flood?"],
     [{ type: "file", doc: "." }, "", "the path of a file"],
     [{ type: "file", doc: "." }, "a\0b", "the path of a file"],
-  ])("refuses %o: %o", (parameter, input, fault) => {
-    expect(run(parameter, input)).toEqual({ faults: [fault] });
+  ])("refuses %o: %o", (parameter, input, error) => {
+    expect(run(parameter, input)).toEqual({ errors: [error] });
   });
 });
 
@@ -71,7 +71,7 @@ describe("groups", () => {
 
   it("report all errors at once, with paths and suggestions", () => {
     expect(runGroup({ every: time, count }, { evry: "1 s", count: 12 })).toEqual({
-      faults: [
+      errors: [
         "every | nothing | a time such as 10 s | A time.",
         "count | a whole number from 1 to 9",
         "evry | an unknown key | every or count | did you mean every?",
@@ -81,7 +81,7 @@ describe("groups", () => {
 
   it("report a missing setting of a nested group with its full path", () => {
     const inner: Parameter = { type: "group", doc: ".", members: { every: time } };
-    expect(runGroup({ inner }, {})).toEqual({ faults: ["inner.every | nothing | a time such as 10 s | A time."] });
+    expect(runGroup({ inner }, {})).toEqual({ errors: ["inner.every | nothing | a time such as 10 s | A time."] });
   });
 
   it("omit an optional group entirely", () => {
@@ -95,8 +95,8 @@ describe("groups", () => {
 });
 
 /** Sort key for the order in which the decoder reports errors: unknown keys first. */
-function order(fault: string): number {
-  return fault.includes("unknown") ? 0 : 1;
+function order(error: string): number {
+  return error.includes("unknown") ? 0 : 1;
 }
 
 describe("pairs and lists", () => {
@@ -119,8 +119,8 @@ describe("pairs and lists", () => {
       [0, 1, 10],
       ["[0] | a whole number from 1 to 9", "[2] | a whole number from 1 to 9"],
     ],
-  ])("refuse %o: %o", (parameter, input, faults) => {
-    expect(run(parameter, input)).toEqual({ faults });
+  ])("refuse %o: %o", (parameter, input, errors) => {
+    expect(run(parameter, input)).toEqual({ errors });
   });
 
   it("accept equal bounds if the pair is not strict", () => {
@@ -149,8 +149,8 @@ describe("variants", () => {
     [{ side: 3 }, "a kind: circle or square | write kind: circle"],
     [[], "settings of one kind: circle or square"],
     [{ kind: "square", radius: 2 }, "radius | an unknown key | kind or side"],
-  ])("refuse %o", (input, fault) => {
-    expect(run(shape, input)).toEqual({ faults: [fault] });
+  ])("refuse %o", (input, error) => {
+    expect(run(shape, input)).toEqual({ errors: [error] });
   });
 });
 
@@ -173,8 +173,8 @@ describe("one of several forms", () => {
     ["0 s", "a time of at least 1 us"],
     [["1 ms", "x"], "[1] | a time such as 10 s"],
     [{}, "a time such as 10 s, or a pair [low, high], each a time such as 10 s, or auto"],
-  ])("refuses %o", (input, fault) => {
-    expect(run(either, input)).toEqual({ faults: [fault] });
+  ])("refuses %o", (input, error) => {
+    expect(run(either, input)).toEqual({ errors: [error] });
   });
 });
 
@@ -186,7 +186,7 @@ describe("the sensor's unit", () => {
       b: "21 °C",
       c: "22.5 °C",
     });
-    const { faults } = runGroup(members, { a: 20, b: "21 °C", c: "22.5 K" });
-    expect(faults).toEqual([expect.stringContaining("c | a sensor value in °C")]);
+    const { errors } = runGroup(members, { a: 20, b: "21 °C", c: "22.5 K" });
+    expect(errors).toEqual([expect.stringContaining("c | a sensor value in °C")]);
   });
 });

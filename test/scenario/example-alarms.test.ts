@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { called } from "../cli/call.ts";
+import { messages } from "../wording/input.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-examples-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
-const EXAMPLES = "The alarm limits are examples";
-const words = (text: string) => text.replace(/\s+/g, " ");
+const exampleNoteIn = ({ stdout }) => messages.find(stdout, "exampleAlarms");
 
 describe("example alarm limits written by init", () => {
   const log = join(folder, "log.csv");
@@ -20,13 +20,14 @@ describe("example alarm limits written by init", () => {
     expect(await called("init", log, "--out", scenario)).toMatchObject({ code: 0 });
     const part = ["--set", "duration=30min", "--set", "nodes.count=2"];
     const out = ["--out", join(folder, "study"), "--workers", "1"];
-    expect(words((await called("run", scenario, ...part)).stdout)).toContain(EXAMPLES);
-    expect(words((await called("sweep", scenario, ...part, ...out)).stdout)).toContain(EXAMPLES);
+    expect(exampleNoteIn(await called("run", scenario, ...part))).toBeDefined();
+    expect(exampleNoteIn(await called("sweep", scenario, ...part, ...out))).toBeDefined();
     const text = readFileSync(scenario, "utf8");
     expect(text).toContain(", example: true }");
     writeFileSync(scenario, text.replaceAll(", example: true", ""));
     const own = await called("sweep", scenario, ...part, ...out);
-    expect(words(own.stdout)).not.toContain(EXAMPLES);
-    expect(own.stderr).toMatch(/(\d+) of \1 results still apply/);
+    expect(exampleNoteIn(own)).toBeUndefined();
+    const { count, total } = messages.find(own.stderr, "cachedResults")!;
+    expect(Number(count)).toBe(Number.parseInt(total, 10));
   });
 });

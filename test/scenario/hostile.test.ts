@@ -4,16 +4,14 @@ import { stringify } from "yaml";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem, type ScenarioProblem } from "../../src/scenario/problem.ts";
 import { scenarios } from "./arbitrary.ts";
+import { type ProblemDetails, problemAt } from "./support.ts";
 
 function problemsOf(text: string | Uint8Array, set: readonly string[] = []): readonly ScenarioProblem[] {
   const result = parseScenario(text, { file: "x.yaml", set });
   return result.ok ? [] : result.problems;
 }
 
-function firstOf(text: string | Uint8Array): string {
-  const [first] = problemsOf(text);
-  return first === undefined ? "no problem" : formatProblem(first);
-}
+const firstOf = (text: string | Uint8Array) => problemsOf(text)[0];
 
 /** Asserts that every problem has a location and a one-line message, and that they are sorted. */
 function expectWellFormed(problems: readonly ScenarioProblem[]): void {
@@ -33,47 +31,32 @@ function expectWellFormed(problems: readonly ScenarioProblem[]): void {
 }
 
 describe("input that is not a scenario", () => {
-  it.each<[string, string | Uint8Array, string]>([
-    ["nothing", "", "x.yaml:1:1: found nothing, expected a scenario."],
-    ["a comment", "# later\n", "x.yaml:1:1: found nothing, expected a scenario."],
-    ["a list", "- a\n- b\n", "x.yaml:1:1: found a list of 2, expected a scenario: settings such as"],
-    ["a word", "hello", 'x.yaml:1:1: found "hello", expected a scenario: settings such as'],
-    ["NUL bytes", "title: a\0b", "x.yaml:1:1: found control characters, expected YAML text in UTF-8."],
-    ["an image", Uint8Array.of(0x89, 0x50, 0x4e, 0x47), "x.yaml:1:1: found invalid UTF-8, expected YAML"],
+  it.each<[string, string | Uint8Array, string, ProblemDetails]>([
+    ["an empty file", "", "1:1", { found: "nothing", expected: "a scenario" }],
+    ["a comment", "# later\n", "1:1", { found: "nothing", expected: "a scenario" }],
+    ["a list", "- a\n- b\n", "1:1", { found: "list of 2", expected: "a scenario" }],
+    ["a word", "hello", "1:1", { found: '"hello"', expected: "a scenario" }],
+    ["NUL bytes", "title: a\0b", "1:1", { found: "control characters", expected: "UTF-8" }],
+    ["an image", Uint8Array.of(0x89, 0x50, 0x4e, 0x47), "1:1", { found: "invalid UTF-8" }],
     [
-      "text of another encoding",
+      "Latin-1 text",
       Buffer.from("title: a\nduration: 10 \u00B5s\n", "latin1"),
-      "x.yaml:2:14: found invalid UTF-8, expected YAML text in UTF-8. Save the file as UTF-8",
+      "2:14",
+      { found: "invalid UTF-8", hint: "as UTF-8" },
     ],
-    ["a large file", "#".repeat(5 * 2 ** 20), "x.yaml:1:1: found 5 MiB, expected a scenario of at most 4 MiB."],
-    [
-      "two documents",
-      "title: a\n---\ntitle: b\n",
-      "x.yaml:2:1: found a second document, expected one scenario a file.",
-    ],
-    ["open brackets", "a: [1, 2\nb: 3\n", "x.yaml:2:1: found invalid YAML, expected YAML. Flow sequence"],
-    [
-      "a key twice",
-      "title: a\nseed: b\ntitle: c\n",
-      "x.yaml:3:1: found the key title a second time, expected each key",
-    ],
-    ["a list as key", "? [a]\n: b\n", "x.yaml:1:3: found invalid YAML, expected YAML. With stringKeys"],
-    ["an empty key", '"": 1\n', "x.yaml:1:1: found a key that is not a setting name, expected the name of a setting."],
-    [
-      "__proto__",
-      "__proto__: { title: a }\n",
-      "x.yaml:1:1: found a key that is not a setting name, expected the name of",
-    ],
-    ["a tag", "title: !!js/function x\n", "x.yaml:1:8: found a tag, expected plain YAML without tags."],
-    ["binary in YAML", "title: !!binary aaaa\n", "x.yaml:1:8: found a tag, expected plain YAML without tags."],
-    [
-      "an undefined alias",
-      "title: *nowhere\n",
-      "x.yaml:1:8: found the alias *nowhere, expected an anchor &nowhere before it.",
-    ],
-    ["an alias of itself", "title: &a [*a]\n", "x.yaml:1:12: found the alias *a, expected an anchor &a before it."],
-  ])("%s", (_, text, problem) => {
-    expect(firstOf(text)).toContain(problem);
+    ["a large file", "#".repeat(5 * 2 ** 20), "1:1", { found: "5 MiB", expected: "4 MiB" }],
+    ["two documents", "title: a\n---\ntitle: b\n", "2:1", { found: "second document" }],
+    ["an unclosed bracket", "a: [1, 2\nb: 3\n", "2:1", { found: "invalid YAML", hint: "Flow sequence" }],
+    ["a duplicate key", "title: a\nseed: b\ntitle: c\n", "3:1", { found: "key title", expected: "each key" }],
+    ["a list as key", "? [a]\n: b\n", "1:3", { found: "invalid YAML", hint: "stringKeys" }],
+    ["an empty key", '"": 1\n', "1:1", { found: "setting name" }],
+    ["__proto__", "__proto__: { title: a }\n", "1:1", { found: "setting name" }],
+    ["a tag", "title: !!js/function x\n", "1:8", { found: "a tag" }],
+    ["a binary tag", "title: !!binary aaaa\n", "1:8", { found: "a tag" }],
+    ["an undefined alias", "title: *nowhere\n", "1:8", { found: "*nowhere", expected: "&nowhere" }],
+    ["a recursive alias", "title: &a [*a]\n", "1:12", { found: "*a", expected: "&a" }],
+  ])("is rejected with its location: %s", (_, text, location, details) => {
+    expect(firstOf(text)).toEqual(problemAt(location, "", details));
     expectWellFormed(problemsOf(text));
   });
 
@@ -81,16 +64,17 @@ describe("input that is not a scenario", () => {
     [
       "a Markdown fence",
       "Here it is:\n\n```yaml\ntitle: a\nnodes: { count: 3 }\n```\n",
-      ":3:1: found a Markdown fence",
+      "3:1",
+      { found: "Markdown fence" },
     ],
-    ["tabs", "sensor:\n\tkind: csv\n\tfile: a.csv\nprotocols:\n\tmqtt:\n", "YAML. Indent with spaces"],
-    ["keys without a space", "title:a\nseed:1\nnodes:\n  count:3\n  x:{a: b}\n", "found invalid YAML"],
-  ])("gives one problem for a repeated mistake: %s", (_, text, problem) => {
-    expect(problemsOf(text).map(formatProblem)).toEqual([expect.stringContaining(problem)]);
+    ["tabs", "sensor:\n\tkind: csv\n\tfile: a.csv\nprotocols:\n\tmqtt:\n", undefined, { hint: "with spaces" }],
+    ["keys without a space", "title:a\nseed:1\nnodes:\n  count:3\n  x:{a: b}\n", undefined, { found: "invalid YAML" }],
+  ])("gives one problem for a repeated mistake: %s", (_, text, location, details) => {
+    expect(problemsOf(text)).toEqual([problemAt(location, "", details)]);
   });
 
   it("reports the real error if a Markdown fence is inside a string", () => {
-    expect(firstOf("description: |\n  ```\n  a\n  ```\ntitle: [a\n")).toContain("found invalid YAML");
+    expect(firstOf("description: |\n  ```\n  a\n  ```\ntitle: [a\n").found).toBe("invalid YAML");
   });
 
   it.each([
@@ -100,7 +84,7 @@ describe("input that is not a scenario", () => {
     ["lists in lists", `${"- ".repeat(50_000)}a`],
     ["a closed nest", `title: ${"[".repeat(500)}${"]".repeat(500)}`],
   ])("stops at deep nesting: %s", (_, text) => {
-    expect(firstOf(text)).toContain("found deeper nesting, expected at most 64 levels of nesting.");
+    expect(firstOf(text).expected).toContain("64 levels");
   });
 
   it("stops at aliases that multiply (“billion laughs”)", () => {
@@ -111,14 +95,15 @@ describe("input that is not a scenario", () => {
           .fill(`*a${i - 1}`)
           .join(", ")}]`,
       );
-    const problems = problemsOf(lines.join("\n"));
-    expect(problems.map(formatProblem)).toEqual([
-      expect.stringContaining("found aliases that expand to too many values"),
+    expect(problemsOf(lines.join("\n")).map(({ found }) => found)).toEqual([
+      expect.stringContaining("too many values"),
     ]);
   });
 
   it("is parsed as YAML 1.2 despite a 1.1 directive, so that no is a string", () => {
-    expect(firstOf("%YAML 1.1\n---\ntitle: no\nbatery: 1\n")).not.toContain("title");
+    const paths = problemsOf("%YAML 1.1\n---\ntitle: no\nbatery: 1\n").map(({ path }) => path);
+    expect(paths).toContain("batery"); // the settings were checked
+    expect(paths).not.toContain("title");
   });
 
   it("reports at most 100 problems", () => {

@@ -6,6 +6,7 @@ import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import type { Scenario } from "../../src/scenario/resolved.ts";
 import { scenarios } from "./arbitrary.ts";
+import { type ProblemDetails, problemAt, problemsIn } from "./support.ts";
 
 const HALL = `title: Ten machines
 duration: 6 h
@@ -27,10 +28,8 @@ function load(text: string | Uint8Array, set: readonly string[] = [], seed?: str
   return result.scenario;
 }
 
-function problems(text: string | Uint8Array, set: readonly string[] = []): string[] {
-  const result = parseScenario(text, { file: "hall.yaml", set });
-  return result.ok ? [] : result.problems.map(formatProblem);
-}
+const problems = (text: string | Uint8Array, set: readonly string[] = []) =>
+  problemsIn(parseScenario(text, { file: "hall.yaml", set }));
 
 /** The lines of {@link HALL} with some replaced. */
 function hall(changes: { readonly [key: string]: string }): string {
@@ -57,7 +56,7 @@ describe("a scenario without a sensor", () => {
 
   it("is rejected if a protocol reports readings, and the error names the protocol", () => {
     expect(problems(computing("{ pipeline: { kind: inference }, mqtt: }"))).toEqual([
-      "hall.yaml:1:1 sensor: found nothing, expected settings of one kind: vibration, published-vibration, episodes, csv, text, quantities, windows or bearing. Mqtt reports what nodes measure.",
+      problemAt("1:1", "sensor", { found: "nothing", expected: "vibration, ", hint: "mqtt" }),
     ]);
   });
 });
@@ -188,7 +187,7 @@ describe("a valid scenario", () => {
 });
 
 describe("an invalid scenario", () => {
-  it("has all its problems reported at once, from top to bottom", () => {
+  it("formats all its problems at once, from top to bottom", () => {
     const text = `titel: Ten machines
 duration: 10
 nodes: { count: 1e18, board: nrf52480 }
@@ -198,7 +197,7 @@ protocols:
   narrow: { delta: 5 Hz }
   resonance: { treshold: 0.15 }
 `;
-    expect(problems(text, ["radio.txPower=1 parsec"])).toEqual([
+    expect(problems(text, ["radio.txPower=1 parsec"]).map(formatProblem)).toEqual([
       expect.stringMatching(/^hall\.yaml:1:1 titel: found an unknown key, expected title, .* Did you mean title\?$/),
       "hall.yaml:1:1 title: found nothing, expected a text. What is simulated, in a few words.",
       "hall.yaml:2:11 duration: found 10, expected a time such as 10 s. Add the unit.",
@@ -213,45 +212,43 @@ protocols:
     ]);
   });
 
-  it.each<[{ readonly [key: string]: string }, string]>([
-    [
-      { topology: "" },
-      "hall.yaml:1:1: found nothing, expected either topology or nodes.placement; both only if each is a file.",
-    ],
-    [{ nodes: "nodes: { placement: grid }" }, "hall.yaml:3:10 nodes.placement: found both a topology and a placement"],
-    [{ nodes: "nodes: { gateways: 0 }" }, "hall.yaml:3:20 nodes.gateways: found 0, expected at least 1 when the"],
-    [{ nodes: "nodes: { prefix: a/b }" }, 'hall.yaml:3:18 nodes.prefix: found "a/b", expected at most 32 letters'],
-    [{ nodes: "nodes:\n  prefix: ''\n" }, 'hall.yaml:4:11 nodes.prefix: found "", expected at most 32 letters'],
-    [{ duration: "duration:" }, "hall.yaml:2:1 duration: found nothing, expected a time such as 10 s"],
-    [{ duration: "duration: 0 s" }, 'hall.yaml:2:11 duration: found "0 s", expected a time above 0 s.'],
-    [{ duration: "audience: 12" }, "hall.yaml:2:1 audience.who: found 12, expected at most 10, the number of nodes"],
-    [{ duration: "epoch: 2026-02-30" }, 'hall.yaml:2:8 epoch: found "2026-02-30", expected a date and time'],
-    [{ duration: "epoch: yesterday" }, 'hall.yaml:2:8 epoch: found "yesterday", expected a date and time'],
-    [{ duration: "audience: { alarm: {} }" }, "hall.yaml:2:20 audience.alarm: found no rule, expected exactly one"],
+  it.each<[{ readonly [key: string]: string }, string, string, ProblemDetails]>([
+    [{ topology: "" }, "1:1", "", { found: "nothing", expected: "topology or nodes.placement" }],
+    [{ nodes: "nodes: { placement: grid }" }, "3:10", "nodes.placement", { found: "both" }],
+    [{ nodes: "nodes: { gateways: 0 }" }, "3:20", "nodes.gateways", { found: "0", expected: "at least 1" }],
+    [{ nodes: "nodes: { prefix: a/b }" }, "3:18", "nodes.prefix", { found: '"a/b"', expected: "32 letters" }],
+    [{ nodes: "nodes:\n  prefix: ''\n" }, "4:11", "nodes.prefix", { found: '""', expected: "32 letters" }],
+    [{ duration: "duration:" }, "2:1", "duration", { found: "nothing", expected: "a time" }],
+    [{ duration: "duration: 0 s" }, "2:11", "duration", { found: '"0 s"', expected: "above 0 s" }],
+    [{ duration: "audience: 12" }, "2:1", "audience.who", { found: "12", expected: "at most 10" }],
+    [{ duration: "epoch: 2026-02-30" }, "2:8", "epoch", { found: '"2026-02-30"', expected: "a date" }],
+    [{ duration: "epoch: yesterday" }, "2:8", "epoch", { found: '"yesterday"', expected: "a date" }],
+    [{ duration: "audience: { alarm: {} }" }, "2:20", "audience.alarm", { found: "no rule", expected: "exactly one" }],
     [
       { duration: "audience: { alarm: { above: 5 Hz, below: 3 Hz } }" },
-      "hall.yaml:2:20 audience.alarm: found above and below, expected exactly one of",
+      "2:20",
+      "audience.alarm",
+      { found: "above and below", expected: "exactly one" },
     ],
-    [{ duration: "sweep: 5" }, "hall.yaml:2:1: found the key sweep a second time".replace("2:1", "11:1")],
-    [{ sweep: "sweep: 5" }, "hall.yaml:11:8 sweep: found 5, expected settings to vary, such as {"],
+    [{ duration: "sweep: 5" }, "11:1", "", { found: "key sweep" }],
+    [{ sweep: "sweep: 5" }, "11:8", "sweep", { found: "5", expected: "settings to vary" }],
     [
       { "  narrow": "  9x: { kind: deadband, delta: 5 Hz }" },
-      'hall.yaml:9:3 protocols.9x: found "9x", expected a name',
+      "9:3",
+      "protocols.9x",
+      { found: '"9x"', expected: "a name" },
     ],
-    [{ "  narrow": "  resonanse:" }, "hall.yaml:9:3 protocols.resonanse: found nothing, expected a kind: resonance"],
-  ])("%o", (changes, problem) => {
-    const found = problems(hall(changes));
-    expect(found).toHaveLength(1);
-    expect(found[0]).toContain(problem);
+    [{ "  narrow": "  resonanse:" }, "9:3", "protocols.resonanse", { found: "nothing", expected: "kind: resonance" }],
+  ])("has one problem with %o", (changes, location, path, details) => {
+    expect(problems(hall(changes))).toEqual([problemAt(location, path, details)]);
   });
 
   it("is reported if it has no protocol", () => {
     const [before] = HALL.split("protocols:");
-    expect(problems(before!)).toEqual([
-      expect.stringContaining("protocols: found nothing, expected at least one protocol"),
-    ]);
-    expect(problems(`${before}protocols: {}`)).toEqual([expect.stringContaining("found empty settings")]);
-    expect(problems(`${before}protocols: [resonance]`)).toEqual([expect.stringContaining("found a list of 1")]);
+    const noProtocol = (found: string) => [problemAt(undefined, "protocols", { found, expected: "one protocol" })];
+    expect(problems(before!)).toEqual(noProtocol("nothing"));
+    expect(problems(`${before}protocols: {}`)).toEqual(noProtocol("empty settings"));
+    expect(problems(`${before}protocols: [resonance]`)).toEqual(noProtocol("list of 1"));
   });
 
   it("is reported if it mixes sensor units", () => {
@@ -260,8 +257,7 @@ protocols:
       encoder: "encoder: { kind: level-hdc, range: [10 °C, 50 °C] }",
     });
     expect(problems(text)).toEqual([
-      'hall.yaml:9:36 protocols.narrow.delta: found "5 Hz", expected a sensor value in °C. ' +
-        "All sensor values in a scenario share one unit, here °C.",
+      problemAt("9:36", "protocols.narrow.delta", { found: '"5 Hz"', expected: "in °C", hint: "one unit" }),
     ]);
   });
 });

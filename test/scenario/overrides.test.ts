@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { collectFiles } from "../../src/scenario/file-references.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
+import { type ProblemDetails, problemAt, problemsIn } from "./support.ts";
 
 const FILE = `title: A trace
 nodes: { count: 2 }
@@ -24,10 +25,7 @@ function scenario(set: readonly string[], seed?: string) {
   return result.scenario;
 }
 
-function problems(set: readonly string[]): string[] {
-  const result = load(set);
-  return result.ok ? [] : result.problems.map(formatProblem);
-}
+const problems = (set: readonly string[]) => problemsIn(load(set));
 
 describe("overrides", () => {
   it("replace values, create missing mappings, and take precedence over earlier overrides", () => {
@@ -64,7 +62,9 @@ describe("overrides", () => {
       expect(readable.sensor).not.toHaveProperty("windows");
     }
     expect(scenario(["nodes.count=null"]).settings.nodes.count).toBeUndefined();
-    expect(problems(["sensor.file=null"])[0]).toContain("--set sensor.file=null sensor.file: found nothing, expected");
+    expect(problems(["sensor.file=null"])[0]).toEqual(
+      problemAt("--set sensor.file=null", "sensor.file", { found: "nothing" }),
+    );
     expect(Object.keys(scenario(["protocols.mqtt=null"]).settings.protocols)).toContain("mqtt");
   });
 
@@ -98,40 +98,42 @@ describe("overrides", () => {
     expect(scenario([], "hall-7").settings.seed).toBe("hall-7");
     expect(scenario(["seed=3"], "4").settings.seed).toBe("4");
     expect(scenario(["seed=1e3"]).settings.seed).toBe("1e3");
-    const nothing = load([], "");
-    expect(nothing.ok ? [] : nothing.problems.map(formatProblem)).toEqual([
-      '--seed "" seed: found "", expected a seed of at least one character.',
-    ]);
+    expect(problemsIn(load([], ""))).toEqual([problemAt('--seed ""', "seed", { found: '""' })]);
   });
 
-  it.each<[string, string]>([
-    ["nodes.count=0", "--set nodes.count=0 nodes.count: found 0, expected a whole number from 1 to 1000000."],
-    ["nodes.cuont=4", "--set nodes.cuont=4 nodes.cuont: found an unknown key, expected count, "],
-    ["nods.count=4", "--set nods.count=4 nods: found an unknown key, expected title, "],
-    ["nodes={cuont: 4}", "--set nodes={cuont: 4} nodes.cuont: found an unknown key, expected count, "],
-    ["nodes.count", '--set nodes.count: found "nodes.count", expected path=value, such as nodes.count=10.'],
-    ["=4", '--set =4: found the path "", expected names joined by dots'],
-    ["a..b=4", '--set a..b=4: found the path "a..b", expected names joined by dots'],
-    ["__proto__.x=4", '--set __proto__.x=4: found the path "__proto__.x", expected names joined by dots'],
-    ["title=[1", "--set title=[1 title: found invalid YAML, expected YAML. Flow sequence"],
-    ["title=*x", "--set title=*x title: found the alias *x, expected an anchor &x before it."],
-    [`${Array(50).fill("a").join(".")}=1`, "found a path this long, expected at most 16 names."],
-    ["title.x=5", 'scenarios/trace.yaml:1:8 title: found "A trace", expected settings, to set one of them.'],
-    ["nodes.board=nrf52", "Did you mean nrf52840?"],
-    ["audience=everyone", "Did you mean all?"],
-    ["repeat=3", "repeat: found 3, expected settings (seeds), such as { seeds: 10 }."],
-    ["seed=''", 'seed: found "", expected a seed of at least one character.'],
-  ])("%s", (set, problem) => {
-    const [first] = problems([set]);
-    expect(first).toContain(problem);
+  it.each<[string, string, ProblemDetails]>([
+    ["nodes.count=0", "nodes.count", { found: "0", expected: "1 to 1000000" }],
+    ["nodes.cuont=4", "nodes.cuont", { found: "unknown key", expected: "count, " }],
+    ["nods.count=4", "nods", { found: "unknown key", expected: "title, " }],
+    ["nodes={cuont: 4}", "nodes.cuont", { found: "unknown key", expected: "count, " }],
+    ["nodes.count", "", { found: '"nodes.count"', expected: "path=value" }],
+    ["=4", "", { found: '""', expected: "dots" }],
+    ["a..b=4", "", { found: '"a..b"', expected: "dots" }],
+    ["__proto__.x=4", "", { found: '"__proto__.x"', expected: "dots" }],
+    ["title=[1", "title", { found: "invalid YAML", hint: "Flow sequence" }],
+    ["title=*x", "title", { found: "*x", expected: "&x" }],
+    ["nodes.board=nrf52", "nodes.board", { hint: "nrf52840" }],
+    ["audience=everyone", "audience.who", { hint: "mean all" }],
+    ["repeat=3", "repeat", { found: "3", expected: "{ seeds: 10 }" }],
+    ["seed=''", "seed", { found: '""', expected: "one character" }],
+  ])("report a problem in --set %s", (set, path, details) => {
+    expect(problems([set])[0]).toEqual(problemAt(`--set ${set}`, path, details));
+  });
+
+  it("reject a path of more than 16 names", () => {
+    expect(problems([`${Array(50).fill("a").join(".")}=1`])[0].expected).toContain("16 names");
+  });
+
+  it("report a member of a plain value at that value's position in the file", () => {
+    const [first] = problems(["title.x=5"]);
+    expect(first).toEqual(problemAt("1:8", "title", { found: '"A trace"', expected: "settings" }));
+    expect(first.file).toBe("scenarios/trace.yaml");
   });
 
   it("that change a kind get a hint on how to drop the previous kind's settings", () => {
     const field = FILE.replace(/^topology.*$/m, "radio: { kind: ieee802154, queue: 4, retries: 2, coordinator: 1 }");
     const loaded = parseScenario(field, { file: "a.yaml", set: ["radio.kind=lora"] });
-    expect(loaded.ok ? [] : loaded.problems.map(({ hint }) => hint)).toContain(
-      "--set radio=lora selects that kind and drops the previous kind's settings",
-    );
+    expect(problemsIn(loaded).map(({ hint }) => hint)).toContainEqual(expect.stringContaining("--set radio=lora"));
   });
 
   it("are reported together with the file's problems", () => {

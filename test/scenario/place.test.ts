@@ -6,6 +6,7 @@ import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import type { Scenario } from "../../src/scenario/resolved.ts";
 import { scenarios } from "./arbitrary.ts";
+import { problemAt, problemsIn } from "./support.ts";
 
 /** "ieee802154, lora or wifi". */
 const RADIOS = Object.keys(radioCatalogue)
@@ -23,10 +24,8 @@ function load(text: string): Scenario {
   return result.scenario;
 }
 
-function problems(text: string, set: readonly string[] = []): string[] {
-  const result = parseScenario(text, { file: "a.yaml", set });
-  return result.ok ? [] : result.problems.map(formatProblem);
-}
+const problems = (text: string, set: readonly string[] = []) =>
+  problemsIn(parseScenario(text, { file: "a.yaml", set }));
 
 const FIELD = "nodes: { placement: { kind: grid, spacing: 35 m } }";
 
@@ -81,53 +80,36 @@ describe("nodes with a placement", () => {
     expect(readable).toMatchObject({ channel: { pathLoss: { referenceLoss: `${dB} dB` } } });
   });
 
-  it("take a placement as a bare word where its defaults suffice", () => {
-    const [kind, ...rest] = problems(scenarioText("nodes: { placement: grid }"));
-    expect(rest).toEqual([]);
-    if (kind !== undefined) expect(kind).toMatch(/^a\.yaml:2:\d+ nodes\.placement\.\w+: found nothing/);
+  it("accept a placement given as a bare kind", () => {
+    expect(load(scenarioText("nodes: { placement: grid }")).settings.nodes.placement).toMatchObject({
+      kind: "grid",
+      spacing: 30,
+    });
   });
 });
 
 describe("inconsistent topology, placement, radio and channel settings are rejected", () => {
   it.each([
-    [[FIELD, "radio: link"], `a.yaml:3:8 radio: found "link", expected ${RADIOS}, which goes with a placement.`],
-    [
-      [FIELD, "radio: { kind: link }"],
-      `a.yaml:3:16 radio.kind: found "link", expected ${RADIOS}, which goes with a placement.`,
-    ],
-    [
-      ["topology: ring", "radio: { listening: always-on }"],
-      "a.yaml:3:10 radio.listening: found an unknown key, expected kind or txPower.",
-    ],
-    [
-      ["topology: ring", "channel: { pathLoss: log-distance }"],
-      "a.yaml:3:1 channel: found a channel, expected no channel, since the links of a topology carry the frames. Add a radio, or for frame loss write topology.link: { kind: lossy, loss: 5 % }.",
-    ],
-    [
-      ["topology: ring", FIELD],
-      "a.yaml:3:10 nodes.placement: found both a topology and a placement, expected either topology or nodes.placement; both only if each is a file.",
-    ],
-    [
-      [FIELD, "radio: { kind: zigbee }"],
-      `a.yaml:3:16 radio.kind: found unknown kind "zigbee", expected link, ${RADIOS}.`,
-    ],
+    [[FIELD, "radio: link"], "3:8", "radio", { found: '"link"', expected: RADIOS }],
+    [[FIELD, "radio: { kind: link }"], "3:16", "radio.kind", { found: '"link"', expected: RADIOS }],
+    [["topology: ring", "radio: { listening: always-on }"], "3:10", "radio.listening", { expected: "kind or txPower" }],
+    [["topology: ring", "channel: { pathLoss: log-distance }"], "3:1", "channel", { hint: "topology.link" }],
+    [["topology: ring", FIELD], "3:10", "nodes.placement", { found: "both", expected: "topology or nodes.placement" }],
+    [[FIELD, "radio: { kind: zigbee }"], "3:16", "radio.kind", { found: '"zigbee"', expected: `link, ${RADIOS}` }],
     [
       [FIELD, "radio: { listening: { kind: lpl, interval: 5 ms } }"],
-      'a.yaml:3:44 radio.listening.interval: found "5 ms", expected a time of at least 10 ms.',
+      "3:44",
+      "radio.listening.interval",
+      { found: '"5 ms"', expected: "least 10 ms" },
     ],
-    [
-      [FIELD, "radio: { listening: alwayson }"],
-      expect.stringMatching(
-        /^a\.yaml:3:21 radio\.listening: found unknown kind "alwayson", .*Did you mean always-on\?$/,
-      ),
-    ],
-  ])("%j", (place, problem) => {
-    expect(problems(scenarioText(...place))).toEqual([problem]);
+    [[FIELD, "radio: { listening: alwayson }"], "3:21", "radio.listening", { found: '"alwayson"', hint: "always-on" }],
+  ])("%j", (lines, location, path, details) => {
+    expect(problems(scenarioText(...lines))).toEqual([problemAt(location, path, details)]);
   });
 
   it("in a --set override", () => {
     expect(problems(scenarioText(FIELD), ["radio.kind=link"])).toEqual([
-      `--set radio.kind=link radio.kind: found "link", expected ${RADIOS}, which goes with a placement.`,
+      problemAt("--set radio.kind=link", "radio.kind", { found: '"link"', expected: RADIOS }),
     ]);
   });
 

@@ -132,8 +132,8 @@ describe("parsing quantities", () => {
     ["current", 3, "a current such as 3.3 mA; add the unit"],
     ["sensor", "50 5", "a sensor value such as 50 Hz"],
     ["sensor", "warm", "a sensor value such as 50 Hz"],
-  ])("refuses %s %s", (dimension, input, fault) => {
-    expect(errorOf(dimension, input)).toBe(fault);
+  ])("refuses %s %s", (dimension, input, message) => {
+    expect(errorOf(dimension, input)).toBe(message);
   });
 
   it("keeps the unit that a sensor value names", () => {

@@ -208,7 +208,9 @@ datetime,src,dst,channel,mean_rssi,pdr,tx_count
     (type) => {
       const text = trace.replace("{", `{"type": "${type}", `);
       const counts = totals(read(text));
-      for (const { heard, receiver, quality } of parseMesh(text).links) {
+      const { links } = parseMesh(text);
+      expect(links).not.toHaveLength(0);
+      for (const { heard, receiver, quality } of links) {
         const [sent, received] = counts[`${heard}>${receiver}`] ?? [1, 0];
         expect(1 - received / sent).toBeCloseTo(quality.value);
       }

@@ -1,7 +1,10 @@
 /** Choosing the value column among the other columns that devices, gateways and historians write. */
+
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { detectLog } from "../../../src/input/log/detect-log.ts";
+import { messages } from "../../wording/input.ts";
+import { thrownBy } from "../support.ts";
 
 const at = (i, stepS = 600) => new Date(Date.UTC(2026, 11, 1) + i * stepS * 1000).toISOString();
 const temperature = (i) => (21 + Math.sin(i)).toFixed(2);
@@ -129,7 +132,7 @@ describe("tags in one column", () => {
     );
 
   it("are rejected if they are different quantities, unless --metric or --node is given", () => {
-    expect(() => log(1.2)).toThrow("2 quantities in one column");
+    expect(messages.find(thrownBy(() => log(1.2)).found, "severalQuantities")).toEqual({ count: "2" });
     expect(log(1.2, { metric: "TT101" }).rows.values).toHaveLength(12);
     expect(log(1.2, { node: "tag" }).rows.nodeNames).toEqual(["TT101", "PT205"]);
   });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { messages } from "../../wording/input.ts";
 import { understood } from "./support.ts";
 
 /** Half-hourly rows in Berlin local time. */
@@ -35,9 +36,7 @@ describe("local times", () => {
     expect(understood(text, { timezone: "-07:00" }).first.time).toBe("2026-03-14T20:00:00Z");
     expect(() => understood(text, { timezone: "Mars" })).toThrow(/"Mars".* time zone.*Europe\/Berlin/);
     const zoned = understood(text.replaceAll(/(13:.0)/g, "$1Z"), { timezone: "-07:00" });
-    expect([zoned.first.time, zoned.warnings.join()]).toEqual([
-      "2026-03-14T13:00:00Z",
-      expect.stringContaining("--timezone has no effect"),
-    ]);
+    expect(zoned.first.time).toBe("2026-03-14T13:00:00Z");
+    expect(messages.codes(zoned.warnings)).toEqual(["timezoneIgnored"]);
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
+import { messages } from "../../wording/input.ts";
 import { lines, understood } from "./support.ts";
 
 /** A log whose value column is named with these bytes. */
@@ -17,7 +18,9 @@ describe("a column name", () => {
     ["温度 in GBK", [0xce, 0xc2, 0xb6, 0xc8]],
   ])("%s produces an encoding warning that recommends UTF-8", (_, bytes) => {
     const { max, warnings } = log(...bytes);
-    expect([max, warnings]).toEqual([23.1, [expect.stringContaining("save it as UTF-8")]]);
+    expect(max).toBe(23.1);
+    expect(warnings).toHaveLength(1);
+    expect(messages.codes(warnings)).toEqual(["notUtf8"]);
   });
 
   it.each(["Température élevée (°C)", "Außen", "Größe – Höhe", "Temperatur µ°"])(

@@ -1,5 +1,7 @@
 /** Duplicate column names, and tables with one column per sensor. */
+
 import { describe, expect, it } from "vitest";
+import { messages } from "../../wording/input.ts";
 import { lines, understood } from "./support.ts";
 
 describe("columns with the same name", () => {
@@ -23,9 +25,13 @@ describe("a table with a column for each sensor", () => {
   });
 
   it("is read as one node per column on request, and otherwise produces a hint", () => {
-    expect(understood(text).warnings).toEqual([
-      "Only Loft is read; if Loft, Cellar, Hall are sensors of their own, --value all reads each as a node.",
-    ]);
+    const { warnings } = understood(text);
+    expect(warnings).toHaveLength(1);
+    expect(messages.find(warnings, "unreadColumns")).toEqual({
+      value: "Loft",
+      columns: "Loft, Cellar, Hall",
+      flag: "--value all",
+    });
     for (const value of ["all", "Loft + Cellar + Hall"]) {
       const log = understood(text, { value });
       expect([log.value, log.nodes, log.rows, log.leftOut]).toEqual([

@@ -1,5 +1,8 @@
 /** Home Assistant histories, which have many entities in one column. */
+
 import { describe, expect, it } from "vitest";
+import { messages } from "../../wording/input.ts";
+import { thrownBy } from "../support.ts";
 import { lines, READINGS, understood } from "./support.ts";
 
 const history = (entities) =>
@@ -12,9 +15,10 @@ describe("a Home Assistant history", () => {
   it("uses the numeric entities and warns about the others", () => {
     const log = understood(history([loft, door(1), cellar]));
     expect(log).toMatchObject({ node: "entity_id", nodes: ["sensor.loft", "sensor.cellar"], rows: 23, max: 23.1 });
-    expect(log.warnings.join()).toContain(
-      '"binary_sensor.door_1" of "entity_id" says words, not numbers, and is left out',
-    );
+    expect(messages.find(log.warnings, "textEntity")).toMatchObject({
+      entity: "binary_sensor.door_1",
+      column: "entity_id",
+    });
   });
 
   it("ignores the state column if there is a temperature column", () => {
@@ -25,7 +29,10 @@ describe("a Home Assistant history", () => {
   });
 
   it("is rejected if most rows are non-numeric, with the names of those entities", () => {
-    expect(() => understood(history([loft, door(1), door(2)]))).toThrow(/Most rows .*door_1.*door_2.* numeric sensors/);
+    const { found, expected } = thrownBy(() => understood(history([loft, door(1), door(2)])));
+    expect(messages.find(found, "mostlyText")).toEqual({ file: "my.csv" });
+    expect(found).toMatch(/door_1.*door_2/);
+    expect(expected).toContain("numeric sensors");
   });
 
   it("with different quantities requires --metric", () => {

@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { forEachRecord } from "../../../models/data/table/records.ts";
+import { messages } from "../../wording/input.ts";
+import { thrownBy } from "../support.ts";
 import { lines, READINGS, understood } from "./support.ts";
 
 const object = (r: (typeof READINGS)[number]) => ({ time: `${r.iso}Z`, temp: r.value, "a{b": 'x}"' });
@@ -53,7 +55,10 @@ describe("a JSON log", () => {
     const listOf = (value: "value" | "other") =>
       READINGS.map((r) => ({ ts: r.date.getTime(), value: String(r[value]) }));
     const text = JSON.stringify({ temperature: listOf("value"), humidity: listOf("other") });
-    expect(() => understood(text)).toThrow(/2 quantities in one column: temperature, humidity.*--metric.*--node list/s);
+    const { found, expected } = thrownBy(() => understood(text));
+    expect(messages.find(found, "severalQuantities")).toEqual({ count: "2" });
+    expect(found).toContain("temperature, humidity");
+    expect(expected).toMatch(/--metric.*--node list/s);
     expect(understood(text, { metric: "humidity" })).toMatchObject({ rows: 12, min: 40, max: 44 });
     expect(understood(text, { node: "list" }).nodes).toEqual(["temperature", "humidity"]);
   });

@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { formatLogSummary } from "../../../src/features/log-summary/log-summary.ts";
+import { messages } from "../../wording/input.ts";
+import { thrownBy } from "../support.ts";
 import { lines, understood } from "./support.ts";
 
 /** Drops leading zeros, as simple loggers do: "13:0:0". */
@@ -223,7 +225,10 @@ describe("long lines", () => {
 
   it("are rejected beyond the length limit", () => {
     const text = `time,temp,note\n${lines((r) => `${r.iso},${r.value},${r.i === 0 ? "x".repeat(1_000_001) : ""}`)}`;
-    expect(() => understood(text)).toThrow("a line of more than 1000000 characters in my.csv");
+    expect(messages.find(thrownBy(() => understood(text)).found, "longLine")).toEqual({
+      limit: "1000000",
+      file: "my.csv",
+    });
   });
 });
 

@@ -1,6 +1,8 @@
 /** Binary sensors. */
+
 import { describe, expect, it } from "vitest";
 import { readRows } from "../../../models/data/recording/rows.ts";
+import { messages } from "../../wording/input.ts";
 import { lines, understood } from "./support.ts";
 
 const isOpen = (r) => r.i % 4 === 1;
@@ -10,7 +12,8 @@ describe("a binary state column", () => {
   it("is preferred to link quality as the value column", () => {
     const log = understood(lines((r) => JSON.stringify(payload(r))));
     expect(log).toMatchObject({ value: "contact", node: null, rows: 12, min: 0, max: 1, first: { value: 1 } });
-    expect(log.warnings).toEqual(['"contact" is read as 0 for false and 1 for true.']);
+    expect(log.warnings).toHaveLength(1);
+    expect(messages.find(log.warnings, "binaryStates")).toEqual({ column: '"contact"', zero: "false", one: "true" });
   });
 
   it.each([

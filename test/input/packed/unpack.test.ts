@@ -3,9 +3,15 @@ import { compressors } from "hyparquet-compressors";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { describe, expect, it } from "vitest";
 import { splitCells } from "../../../models/data/table/records.ts";
+import { messages } from "../../wording/input.ts";
 import { archive, gzip, textIn, workbook } from "./support.ts";
 
 const LOG = "time,temp\n2026-03-14T13:00:00Z,21.4\n2026-03-14T13:10:00Z,21.6\n2026-03-14T13:20:00Z,21.9\n";
+const rejectionOf = (...args: Parameters<typeof textIn>) =>
+  textIn(...args).then(
+    () => expect.unreachable("The file was accepted."),
+    (error) => error,
+  );
 const PLACES = "node,lat,lon\na,52.1,13.2\nb,52.2,13.3\n";
 const bytesOf = (text: string) => new TextEncoder().encode(text);
 
@@ -36,7 +42,9 @@ describe("a compressed text", () => {
     ["gzip", gzip(bytesOf(LOG))],
     ["zip", archive({ "a.csv": LOG })],
   ])("is rejected if it is truncated (%s)", async (_, whole) => {
-    await expect(textIn(whole.subarray(0, whole.length - 20))).rejects.toThrow(/my\.file cannot be unpacked.*Copy it/);
+    const { found, expected } = await rejectionOf(whole.subarray(0, whole.length - 20));
+    expect(messages.find(found, "unpackFailed")).toEqual({ file: "my.file" });
+    expect(expected).toContain("Copy");
   });
 
   it.each([
@@ -45,7 +53,9 @@ describe("a compressed text", () => {
     ["a workbook", workbook({ A: Array.from({ length: 9000 }, (_, row) => [row, row]) })],
     ["gzip in zip", archive({ "a.gz": gzip(new Uint8Array(200_000)) })],
   ])("is rejected if it expands beyond the size limit (%s)", async (_, bytes) => {
-    await expect(textIn(bytes, { most: 100_000 })).rejects.toThrow(/holds more than 0.0001 GB.*every tenth row/);
+    const { found, expected } = await rejectionOf(bytes, { most: 100_000 });
+    expect(messages.find(found, "unpackedTooLarge")).toEqual({ limitGb: "0.0001" });
+    expect(expected).toContain("every tenth row");
   });
 });
 
@@ -57,11 +67,12 @@ describe("an archive", () => {
 
   it("with several tables requires one to be selected by name", async () => {
     const both = archive({ "logs/a.csv": LOG, "places.csv": PLACES });
-    await expect(textIn(both)).rejects.toThrow(
-      'my.file holds 2 files with tables: there are logs/a.csv, places.csv. Append one to the file name: "my.file#logs/a.csv".',
-    );
+    expect(await rejectionOf(both)).toMatchObject({
+      found: expect.stringMatching(/2 files.*logs\/a\.csv, places\.csv/),
+      expected: expect.stringContaining('"my.file#logs/a.csv"'),
+    });
     expect(await textIn(both, { part: "places.csv" })).toBe(PLACES);
-    await expect(textIn(both, { part: "b.csv" })).rejects.toThrow(/no file "b\.csv": there are logs\/a\.csv/);
+    expect((await rejectionOf(both, { part: "b.csv" })).found).toMatch(/"b\.csv".*logs\/a\.csv/);
     const deep = archive({
       "a.csv": LOG,
       "b.xlsx": workbook({
@@ -79,9 +90,8 @@ describe("an archive", () => {
   });
 
   it("in OpenDocument format is rejected", async () => {
-    await expect(textIn(archive({ mimetype: "x", "content.xml": "<a/>" }))).rejects.toThrow(
-      /save the table as \.xlsx or CSV/,
-    );
+    const { expected } = await rejectionOf(archive({ mimetype: "x", "content.xml": "<a/>" }));
+    expect(messages.codes(expected)).toEqual(["openDocument"]);
   });
 });
 
@@ -159,7 +169,10 @@ describe("a workbook", () => {
         [3, 4],
       ],
     });
-    await expect(textIn(sheets)).rejects.toThrow(/2 sheets with tables: there are May, June\. .*"my\.file#May"/);
+    expect(await rejectionOf(sheets)).toMatchObject({
+      found: expect.stringMatching(/2 sheets.*May, June/),
+      expected: expect.stringContaining('"my.file#May"'),
+    });
     expect(await textIn(sheets, { part: "June" })).toBe("t,v\n3,4\n");
   });
 });

@@ -39,14 +39,14 @@ describe("named cells", () => {
   it("cut off at the board's minimum voltage unless cutOff is set", () => {
     expect(mAh("2-aa-alkaline", {}, 2.1)).toBe(mAh("2-aa-alkaline", { cutOff: 2.1 }));
     expect(mAh("2-aa-alkaline", { cutOff: 2.4 }, 1.7)).toBe(mAh("2-aa-alkaline", { cutOff: 2.4 }));
-    expect(() => mAh("cr2032", {}, 3.1)).toThrow("found 3.1 V of the board; expected less than 2.97 V");
+    expect(() => mAh("cr2032", {}, 3.1)).toThrow(/3\.1 V.*less than 2\.97 V/);
   });
 
   it("in series deliver more charge above the board's minimum voltage", () => {
     expect(mAh("3-aa-alkaline", { cutOff: 3.6 })).toBe(mAh("2-aa-alkaline", { cutOff: 2.4 }));
     expect(mAh("4-aa-lithium", {})).toBe(mAh("2-aa-lithium", {}));
     const esp32 = [2, 3, 4].map((n) => () => mAh(`${n}-aa-alkaline` as "2-aa-alkaline", {}, 3) / 2850);
-    expect(esp32[0]).toThrow("expected less than 3 V");
+    expect(esp32[0]).toThrow("than 3 V");
     expect(esp32[1]!()).toBeCloseTo(0.888, 9);
     expect(esp32[2]!()).toBe(1);
   });

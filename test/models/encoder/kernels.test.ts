@@ -57,8 +57,8 @@ describe("the ternary kernel", () => {
 
   it("takes two bits a weight, and refuses what is not ternary", () => {
     expect(new TernaryMatrix(new Int8Array(384 * 64), 64, 384).bytes).toBe((384 * 64 * 2) / 8);
-    expect(() => new TernaryMatrix([0, 2], 1, 2)).toThrow("A ternary weight is −1, 0 or 1, not 2.");
-    expect(() => new TernaryMatrix([0, 1], 2, 2)).toThrow("2 × 2 weights are 4, not 2.");
+    expect(() => new TernaryMatrix([0, 2], 1, 2)).toThrow(/ternary.* 2\b/);
+    expect(() => new TernaryMatrix([0, 1], 2, 2)).toThrow(/2 × 2.* 4\b.* 2\b/);
   });
 });
 

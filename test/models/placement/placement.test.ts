@@ -14,7 +14,7 @@ const made: readonly (readonly [string, (count: number, gateways: number, seed?:
   ["random", (n, g, seed) => placements.random.build({ width: 200, height: 100 }, context(n, g, seed))],
 ];
 
-describe.each(made)("%s", (_name, place) => {
+describe.each(made)("%s", (name, place) => {
   test("positions every node and gateway, deterministically for a seed", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 80 }), fc.integer({ min: 0, max: 9 }), fc.string(), (n, g, seed) => {
@@ -29,8 +29,8 @@ describe.each(made)("%s", (_name, place) => {
     );
   });
 
-  test("adding a node does not move the others", () => {
-    if (_name === "grid") return; // a square grid grows a column
+  // A square grid gains a column, which moves its nodes.
+  test.skipIf(name === "grid")("adding a node does not move the others", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 50 }), (n) => {
         expect(place(n + 1, 0).nodes.slice(0, n)).toEqual(place(n, 0).nodes);
@@ -90,10 +90,10 @@ test("explicit points are used as given, and must match the node and gateway cou
   expect(placements.points.build({ nodes: points, gateways: undefined }, context(2))).toEqual(placed);
   expect(placements.points.build({ nodes: points, gateways: [[12.5, 5]] }, context(2))).toEqual(placed);
   expect(() => placements.points.build({ nodes: points, gateways: undefined }, context(3))).toThrow(
-    "2 of them for 3 nodes",
+    expect.objectContaining({ path: "nodes", hint: expect.stringContaining("nodes.count to 2") }),
   );
   expect(() => placements.points.build({ nodes: points, gateways: points }, context(2))).toThrow(
-    "2 of them for 1 gateways",
+    expect.objectContaining({ path: "gateways", hint: expect.stringContaining("nodes.gateways to 2") }),
   );
 });
 

@@ -81,7 +81,7 @@ describe("episodes", () => {
   it("produce a warning with the share that falls between samples, which matches the measured share", () => {
     const sensor = build({ every: 2 * MINUTE });
     // lasts = period: 1 − (1 − 1/e) = 1/e.
-    expect(sensor.warnings).toEqual([expect.stringContaining("About 36.8 % of the episodes")]);
+    expect(sensor.warnings).toEqual([expect.stringContaining("36.8 %")]);
     const series = sensor.series("a", 0, key, 30 * SECOND, 2000 * HOUR);
     const unseen = series.windows!.filter(
       ([start, end]) => series.countBefore(start) === series.countBefore(end),

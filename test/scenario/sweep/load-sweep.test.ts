@@ -5,6 +5,8 @@ import { formatProblem } from "../../../src/scenario/problem.ts";
 import { cellOverrides, enumerateCells } from "../../../src/scenario/sweep/cells.ts";
 import { type LoadSweepOptions, loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 import { readSweep } from "../../../src/scenario/sweep/read-sweep.ts";
+import { messages } from "../../wording/input.ts";
+import { type ProblemDetails, problemAt, problemsIn } from "../support.ts";
 
 const HALL = `title: Ten machines
 seed: hall-1
@@ -27,10 +29,7 @@ function sweep(more: string, options?: Partial<LoadSweepOptions>) {
   return loaded;
 }
 
-function problems(more: string, options?: Partial<LoadSweepOptions>): readonly string[] {
-  const loaded = load(more, options);
-  return loaded.ok ? [] : loaded.problems.map(formatProblem);
-}
+const problems = (more: string, options?: Partial<LoadSweepOptions>) => problemsIn(load(more, options));
 
 /** Each combination, its values in the order of the axes. */
 function combinations(more: string, ...set: readonly string[]): readonly string[] {
@@ -65,8 +64,7 @@ describe("a sweep", () => {
     expect(combinations(more, "duration=1 h")).toEqual(["10, 6", "20, 6"]);
     expect(combinations(more, "duration=1 h", "sweep.except=null")).toHaveLength(4);
     expect(problems(more, { set: ["nodes.count=1..3"] })).toEqual([
-      "--set nodes.count=1..3 nodes.count: found 3 values of nodes.count and 2 of duration, " +
-        "expected the same number of values for all settings varied together.",
+      problemAt("--set nodes.count=1..3", "nodes.count", { found: "2 of duration", expected: "varied together" }),
     ]);
   });
 
@@ -94,7 +92,10 @@ describe("a sweep", () => {
   it("removes duplicate values, with a note", () => {
     const { axes, notes } = sweep("sweep: { duration: [60 min, 1 h, 2 h], nodes.count: [10, 10] }");
     expect(axes).toMatchObject([{ steps: [["60 min"], ["2 h"]] }]);
-    expect(notes).toEqual(["duration: duplicate values count once.", "nodes.count: duplicate values count once."]);
+    expect(notes.map((note) => messages.find(note, "duplicateSweepValues"))).toEqual([
+      { path: "duration" },
+      { path: "nodes.count" },
+    ]);
   });
 
   it.each([
@@ -136,57 +137,60 @@ describe("a sweep", () => {
     ]);
   });
 
-  it.each<[string, string]>([
-    ["sweep: 5", "hall.yaml:8:8 sweep: found 5, expected settings to vary, such as {"],
+  it.each<[string, string, string, ProblemDetails]>([
+    ["sweep: 5", "8:8", "sweep", { found: "5", expected: "settings to vary" }],
+    ["sweep: { nodes: { count: [1, 2] } }", "8:17", "sweep.nodes", { found: "(count)", expected: "range" }],
+    ["sweep: { nodes.count: [] }", "8:23", "sweep.nodes.count", { expected: "1 to 100000" }],
+    ["sweep: { nodes.count: 5..1 }", "8:23", "sweep.nodes.count", { found: '"5..1"', expected: "smaller" }],
+    ["sweep: { nodes.count: [10, 0] }", "8:23", "nodes.count", { found: "0", expected: "1 to 1000000" }],
+    ["sweep: { nodes.cuont: [1, 2] }", "8:23", "nodes.cuont", { found: "unknown key", expected: "count, " }],
+    ["sweep: { a b: [1, 2] }", "8:10", "sweep.a b", { found: '"a b"', expected: "dots" }],
+    ["sweep: { seed: [1, 2] }", "8:10", "sweep.seed", { hint: "repeat: {" }],
+    ["sweep: { title: [a, b] }", "8:10", "sweep.title", { found: "title", expected: "protocol settings" }],
+    ["sweep: { together: [5] }", "8:21", "sweep.together", { found: "5", expected: "varied together" }],
     [
-      "sweep: { nodes: { count: [1, 2] } }",
-      "sweep.nodes: found settings (count), expected a list of values, or a range.",
+      "sweep: { nodes.count: [1, 2], together: { nodes.count: [3, 4] } }",
+      "8:56",
+      "nodes.count",
+      { found: "second time" },
     ],
-    ["sweep: { nodes.count: [] }", "sweep.nodes.count: found a list of 0, expected from 1 to 100000 values"],
+    ["sweep: { nodes.count: [1, 2], except: [nodes.cuont > 1] }", "8:40", "sweep.except", { hint: "nodes.count" }],
     [
-      "sweep: { nodes.count: 5..1 }",
-      'hall.yaml:8:23 sweep.nodes.count: found "5..1", expected a range from the smaller',
+      "sweep: { nodes.count: [1, 2], except: [nodes.count] }",
+      "8:40",
+      "sweep.except",
+      { found: '"nodes.count"', expected: "condition" },
     ],
     [
-      "sweep: { nodes.count: [10, 0] }",
-      "hall.yaml:8:23 nodes.count: found 0, expected a whole number from 1 to 1000000.",
+      "sweep: { nodes.count: [1, 2], except: [nodes.count > many] }",
+      "8:40",
+      "sweep.except",
+      { expected: "ordered values" },
     ],
-    ["sweep: { nodes.cuont: [1, 2] }", "hall.yaml:8:23 nodes.cuont: found an unknown key, expected count, "],
-    ["sweep: { a b: [1, 2] }", 'hall.yaml:8:10 sweep.a b: found the path "a b", expected names joined by dots'],
-    ["sweep: { seed: [1, 2] }", "expected network or protocol settings. Name seeds by repeat: {"],
-    ["sweep: { title: [a, b] }", "sweep.title: found title, expected network or protocol settings."],
-    ["sweep: { together: [5] }", "sweep.together: found 5, expected settings varied together"],
-    ["sweep: { nodes.count: [1, 2], together: { nodes.count: [3, 4] } }", "found nodes.count a second time"],
-    ["sweep: { nodes.count: [1, 2], except: [nodes.cuont > 1] }", "Did you mean nodes.count?"],
-    ["sweep: { nodes.count: [1, 2], except: [nodes.count] }", 'found "nodes.count", expected a condition such as'],
-    ["sweep: { nodes.count: [1, 2], except: [nodes.count > many] }", "expected ordered values of the same type"],
-    [
-      "sweep: { nodes.count: [1, 2], except: [nodes.count < 9] }",
-      "hall.yaml:8:31 sweep.except: found all of them excluded",
-    ],
+    ["sweep: { nodes.count: [1, 2], except: [nodes.count < 9] }", "8:31", "sweep.except", { found: "excluded" }],
     [
       "sweep: { nodes.count: 1..2000, protocols.resonance.ttl: 1..2000 }",
-      "found 4000000 combinations, expected at most",
+      "8:1",
+      "sweep",
+      { found: "4000000 combinations" },
     ],
-    ["repeat: { seeds: 0 }", "hall.yaml:8:9 repeat: found 0, expected a whole number of seeds from 1 to 100000."],
-    ["repeat: { sedes: 5 }", "hall.yaml:8:9 repeat: found an unknown key sedes, expected seeds: 10, or"],
-    ["repeat: { seeds: [''] }", "expected seeds: 10, or the seeds themselves"],
-    ["tilte: Hall", "hall.yaml:8:1 tilte: found an unknown key, expected title"],
-  ])("reports one problem for %s", (more, problem) => {
-    const found = problems(more);
-    expect(found).toHaveLength(1);
-    expect(found[0]).toContain(problem);
+    ["repeat: { seeds: 0 }", "8:9", "repeat", { found: "0", expected: "1 to 100000" }],
+    ["repeat: { sedes: 5 }", "8:9", "repeat", { found: "sedes", expected: "seeds: 10" }],
+    ["repeat: { seeds: [''] }", "8:9", "repeat", { expected: "seeds: 10" }],
+    ["tilte: Hall", "8:1", "tilte", { found: "unknown key", expected: "title" }],
+  ])("reports one problem for %s", (more, location, path, details) => {
+    expect(problems(more)).toEqual([problemAt(location, path, details)]);
   });
 
-  it.each<[string, string]>([
-    ["nodes.count=10,0", "--set nodes.count=10,0 nodes.count: found 0, expected a whole number from 1 to 1000000."],
-    ["seed=1,2", "--set seed=1,2 seed: found seeds, expected network or protocol settings"],
-    ["nodes.count", '--set nodes.count: found "nodes.count", expected path=value'],
-    ["battery.capacity=1 mAh", "expected a setting outside of battery, which is varied as a whole."],
-  ])("reports one problem for --set %s", (set, problem) => {
-    const found = problems("sweep: { battery: [kibam, linear] }", { set: [set] });
-    expect(found).toHaveLength(1);
-    expect(found[0]).toContain(problem);
+  it.each<[string, string, ProblemDetails]>([
+    ["nodes.count=10,0", "nodes.count", { found: "0", expected: "1 to 1000000" }],
+    ["seed=1,2", "seed", { found: "seeds", expected: "protocol settings" }],
+    ["nodes.count", "", { found: '"nodes.count"', expected: "path=value" }],
+    ["battery.capacity=1 mAh", "battery.capacity", { expected: "outside of battery" }],
+  ])("reports one problem for --set %s", (set, path, details) => {
+    expect(problems("sweep: { battery: [kibam, linear] }", { set: [set] })).toEqual([
+      problemAt(`--set ${set}`, path, details),
+    ]);
   });
 });
 

@@ -1,12 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { messages } from "../../../wording/input.ts";
 import { csvSensor, minutely } from "../../sensor/support.ts";
 
 const FILE = "data/readings.csv";
 const warningsOf = (rows: readonly string[], settings = {}) =>
   csvSensor({ [FILE]: rows.join("\n") }, settings).warnings;
-const named = (column: string, texts: number) =>
-  `readings.csv: the column "${column}" seems to identify ${texts} nodes, but all rows are treated as one node; if so, set sensor.node: ${column}.`;
+const likelyNodeColumn = (rows: readonly string[]) => messages.find(warningsOf(rows), "likelyNodeColumn");
+const named = (column: string, count: number) => ({ column, count: String(count), setting: column });
 
 /** Rows of two alternating nodes, with increasing timestamps. */
 const alternating = (column: string) => [
@@ -23,17 +24,18 @@ describe("a likely node column that is not configured", () => {
   it.each(["node", "Node_ID", "sensor", "device id", "id"])(
     "produces a warning if it is named %s and its values alternate",
     (c) => {
-      expect(warningsOf(alternating(c))).toEqual([named(c, 2)]);
+      expect(warningsOf(alternating(c))).toHaveLength(1);
+      expect(likelyNodeColumn(alternating(c))).toEqual(named(c, 2));
       expect(warningsOf(alternating(c), { node: c })).toEqual([]);
     },
   );
 
   it("produces a warning under any name if it explains repeated timestamps", () => {
-    expect(warningsOf(together("place"))).toContain(named("place", 2));
-    expect(warningsOf(together("place")).join()).not.toContain("set node: to the column");
+    expect(likelyNodeColumn(together("place"))).toEqual(named("place", 2));
+    expect(messages.find(warningsOf(together("place")), "unknownNodeColumn")).toBeUndefined();
     const blocks = ["timestamp,value,place"];
     for (const place of ["a", "b", "c"]) for (let k = 0; k < 9; k++) blocks.push(`${60 * k},${k},${place}`);
-    expect(warningsOf(blocks)).toContain(named("place", 3));
+    expect(likelyNodeColumn(blocks)).toEqual(named("place", 3));
   });
 
   it("is not detected in unrelated columns", () => {
@@ -45,7 +47,7 @@ describe("a likely node column that is not configured", () => {
     expect(csvSensor({ [FILE]: minutely([1, 2, 3, 4]) }).warnings).toEqual([]);
     // Times repeat, and the other column has nothing to do with it.
     const unrelated = Array.from({ length: 40 }, (_, k) => `${60 * Math.floor(k / 2)},${k},${k % 4 < 2 ? "a" : "b"}`);
-    expect(warningsOf(["timestamp,value,state", ...unrelated]).join()).not.toContain("seems to identify");
+    expect(likelyNodeColumn(["timestamp,value,state", ...unrelated])).toBeUndefined();
   });
 
   it("does not affect the duration, period or early range", () => {

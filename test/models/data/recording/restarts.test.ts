@@ -1,7 +1,9 @@
 /** Elapsed time that resets when the logger restarts. */
+
 import { describe, expect, it } from "vitest";
 import { joinRestarts } from "../../../../models/data/recording/recording.ts";
 import { understood } from "../../../input/log/support.ts";
+import { messages } from "../../../wording/input.ts";
 
 const times = (...runs) => runs.flatMap((length) => Array.from({ length }, (_, i) => i * 60));
 const logged = (seconds, name = "uptime_s") =>
@@ -11,14 +13,14 @@ describe("a restart of the logger", () => {
   it("continues elapsed time one period later, with a warning", () => {
     const log = logged(times(8, 5, 9));
     expect([log.rows, log.spanS, log.periodS]).toEqual([22, 21 * 60, 60]);
-    expect(log.warnings.join()).toContain("resets at lines 10 and 15");
+    expect(messages.find(log.warnings, "timeResets")).toEqual({ lines: "lines 10 and 15" });
   });
 
   it("is handled separately for each node", () => {
     const rows = times(8, 5).flatMap((s, i) => [`a,${s},${i % 5}`, `b,${s * 2},${i % 3}`]);
     const log = understood(["node,uptime_s,temp", ...rows].join("\n"));
     expect([log.nodes, log.spanS]).toEqual([["a", "b"], 12 * 120]);
-    expect(log.warnings.join()).toContain("lines 18–19,");
+    expect(messages.find(log.warnings, "timeResets")).toEqual({ lines: "lines 18–19" });
   });
 
   it("is not inferred from a single late row or from absolute timestamps", () => {

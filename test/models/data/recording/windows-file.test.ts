@@ -3,10 +3,12 @@ import { streamKey } from "../../../../models/base/random.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { readWindows } from "../../../../models/data/recording/windows-file.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
+import { messages } from "../../../wording/input.ts";
 import { csvSensor, MINUTE, minutely } from "../../sensor/support.ts";
 
 const read = (content: unknown) => readWindows(JSON.stringify(content), "w.json", "readings.csv");
 const day = 86_400_000_000;
+const fieldsOf = (warnings: readonly string[], code) => warnings.map((warning) => messages.find(warning, code));
 
 describe("an alarm windows file", () => {
   const list = [
@@ -94,7 +96,7 @@ describe("an alarm windows file", () => {
       [3 * MINUTE, 6 * MINUTE + 1],
       [7 * MINUTE + 10_000_000, 7 * MINUTE + 20_000_001],
     ]);
-    expect(sensor.warnings).toEqual(["readings.csv: 1 of 3 labelled windows with no samples."]);
+    expect(fieldsOf(sensor.warnings, "emptyWindows")).toMatchObject([{ file: "readings.csv", count: "1", total: "3" }]);
     expect(() => csvSensor(texts, { windows: "w.json", truth: { change: 1, hold: 0 } })).toThrow(/^truth/);
   });
 
@@ -103,12 +105,17 @@ describe("an alarm windows file", () => {
     const warningsFor = (w: unknown) => csvSensor(texts(w), { windows: "w.json" }).warnings;
     const before = ["2014-12-16T17:25:00Z", "2014-12-17"];
     const after = ["2024-01-01T00:02:01Z", "2024-02-29T01:02:03Z"];
-    expect(warningsFor([after, before])).toEqual([
-      "w.json: no window (2014-12-16T17:25:00Z … 2024-02-29T01:02:03Z) overlaps readings.csv (2024-01-01T00:00:00Z … 2024-01-01T00:02:00Z); nothing in it counts as anomalous.",
+    expect(fieldsOf(warningsFor([after, before]), "noWindowOverlaps")).toEqual([
+      {
+        file: "w.json",
+        windows: "2014-12-16T17:25:00Z … 2024-02-29T01:02:03Z",
+        log: "readings.csv",
+        span: "2024-01-01T00:00:00Z … 2024-01-01T00:02:00Z",
+      },
     ]);
     expect(warningsFor([])).toEqual([]);
-    expect(warningsFor([before, ["2024-01-01T00:02:00Z", "2024-01-02"]])).toEqual([
-      "readings.csv: 1 of 2 labelled windows with no samples.",
+    expect(fieldsOf(warningsFor([before, ["2024-01-01T00:02:00Z", "2024-01-02"]]), "emptyWindows")).toMatchObject([
+      { file: "readings.csv", count: "1", total: "2" },
     ]);
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
+import { messages } from "../../../wording/input.ts";
 import { csvSensor, MINUTE, minutely, SECOND } from "../support.ts";
 
 const key = streamKey("csv", "sensor");
@@ -66,24 +67,33 @@ describe("a CSV file", () => {
     expect(timesOf(series)).toEqual([0, MINUTE, 2 * MINUTE, ...late, 3 * MINUTE, 3 * MINUTE + SECOND / 2, 4 * MINUTE]);
     expect(samplesOf(series).values).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
     expect(sensor.periodUs).toBe(MINUTE);
-    expect(sensor.warnings).toEqual([
-      expect.stringMatching(/^readings\.csv: 2 readings with out-of-order .*\(lines 5–6\)/),
-      expect.stringMatching(/^readings\.csv: 1 reading repeating .*\(line 8\)/),
-    ]);
-    expect(sensor.warnings[0]).toContain("node:");
+    expect(sensor.warnings).toHaveLength(2);
+    expect(messages.find(sensor.warnings, "outOfOrder")).toMatchObject({
+      file: "readings.csv",
+      count: "2",
+      lines: "lines 5–6",
+    });
+    expect(messages.find(sensor.warnings, "repeatedTimestamps")).toMatchObject({
+      file: "readings.csv",
+      count: "1",
+      lines: "line 8",
+    });
+    expect(messages.find(sensor.warnings[0], "unknownNodeColumn")).toBeDefined();
   });
 
   it("counts gaps of more than three periods, but not of three", () => {
     const text = "timestamp,value\n0,1\n60,1\n120,1\n300,1\n360,1\n541,1\n601,2\n";
-    expect(sensorOf(text).warnings).toEqual([
-      expect.stringMatching(/1 gap of more than three periods of 60 s, the longest 181 s \(before line 7\)/),
+    expect(sensorOf(text).warnings.map((warning) => messages.find(warning, "gaps"))).toMatchObject([
+      { count: "1", period: "60 s", longest: "181 s", lines: "line 7" },
     ]);
     expect(seriesOf(text).count).toBe(7);
   });
 
   it("produces a warning if all readings are equal", () => {
     const log = (last: string) => sensorOf(`timestamp,value\n0,21.5\n60,21.50\n120,${last}\n`).warnings;
-    expect(log("21.5")).toEqual([expect.stringMatching(/^readings\.csv: every reading is 21\.5, so nothing/)]);
+    expect(log("21.5").map((warning) => messages.find(warning, "constantReadings"))).toEqual([
+      { file: "readings.csv", value: "21.5" },
+    ]);
     expect(log("21.6")).toEqual([]);
   });
 
@@ -91,7 +101,11 @@ describe("a CSV file", () => {
     const text = "timestamp,value\n0,1\n60,NaN\n120,\nyesterday,3\n180\n240,4\n300,5\n360,6\n420,7\n";
     const sensor = sensorOf(text);
     expect(samplesOf(sensor.series("a", 0, key, 0, sensor.durationUs!)).values).toEqual([1, 4, 5, 6, 7]);
-    expect(sensor.warnings[0]).toMatch(/4 unreadable rows left out \(lines 3–6\)/);
+    expect(messages.find(sensor.warnings, "rowsSkipped")).toEqual({
+      count: "4",
+      what: "unreadable rows",
+      lines: "lines 3–6",
+    });
   });
 
   it("divides time by the speedup", () => {
@@ -143,8 +157,8 @@ describe("a CSV file that cannot be used", () => {
   it("because of a missing column gives the available columns and a suggestion", () => {
     const error = errorOf("timestamp;Value;unit\n0;1;Hz\n60;2;Hz\n");
     expect(error.path).toBe("value");
-    expect(error.found).toBe(`no column "value" in readings.csv, which has columns "timestamp", "Value", "unit"`);
-    expect(error.hint).toBe(`Did you mean "Value"?`);
+    expect(error.found).toMatch(/"value".*readings\.csv.*"timestamp", "Value", "unit"/);
+    expect(error.hint).toContain('"Value"');
     expect(errorOf("time,v\n0,1", { value: "v" }).path).toBe("timestamp");
     expect(errorOf("time,v\n0,1", { timestamp: "time", value: "v", node: "room" }).path).toBe("node");
   });

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
+import { messages } from "../../../wording/input.ts";
 import { csvSensor, MINUTE, minutely } from "../support.ts";
 
 const key = streamKey("", "sensor");
@@ -69,7 +70,7 @@ describe("parts of a log", () => {
     const log = ["timestamp,value,room", "0,1,a", "60,2,a", "120,3,a", "180,4,b", "240,5,b"].join("\n");
     const sensor = csvSensor({ "data/readings.csv": log }, { node: "room", parts: minutes([0, 2]) });
     expect([replay(sensor, 0, "a").values, replay(sensor, 1, "b").values]).toEqual([[1, 2], []]);
-    expect(sensor.warnings.join()).toContain('no reading from "b" in the simulated parts');
+    expect(messages.find(sensor.warnings, "nodeWithoutReadings")).toEqual({ node: '"b"' });
   });
 
   it("keep the event labels of text messages", () => {
@@ -89,11 +90,13 @@ describe("parts of a log", () => {
   });
 
   it.each([
-    [minutes([0, 3], [2, 5]), "the part from 2 min to 5 min after one that ends at 3 min"],
-    [minutes([5, 7], [0, 2]), "chronological order"],
-    [minutes([0, 2], [5, 11]), "parts within the 10 min covered by readings.csv"],
-    [[[1e6, 2e6]], "the part from 1 s to 2 s, in which readings.csv has no row"],
-  ])("are rejected if they cannot be replayed: %j", (parts, message) => {
-    expect(() => sensorOf(parts)).toThrow(message);
+    [minutes([0, 3], [2, 5]), /2 min to 5 min.*3 min.*non-overlapping/],
+    [minutes([5, 7], [0, 2]), /chronological order/],
+    [minutes([0, 2], [5, 11]), /within the 10 min/],
+    [[[1e6, 2e6]], /1 s to 2 s.*no row/],
+  ])("are rejected if they cannot be replayed: %j", (parts, cause) => {
+    expect(() => sensorOf(parts)).toThrow(
+      expect.objectContaining({ path: "parts", message: expect.stringMatching(cause) }),
+    );
   });
 });

@@ -54,7 +54,7 @@ const labelledInEach = ({ series }: Loaded) => {
 describe.skipIf(folder === undefined)(`the public machine temperature ${HERE}`, () => {
   const loaded = folder === undefined ? undefined! : load("machine_temperature_system_failure");
 
-  it("loads with its one backward jump, of 55 minutes, that makes twelve samples late", () => {
+  it("loads with its one backward jump, of 55 minutes, which puts twelve samples out of order", () => {
     const { sensor, series, timesMs } = loaded;
     expect(series.count).toBe(22_695);
     expect(sensor.periodUs).toBe(300_000_000);

@@ -4,6 +4,7 @@ import { streamKey } from "../../../../models/base/random.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { machineTemperatureSample } from "../../../support/machine-temperature-sample.ts";
 import { pumpVibrationSample } from "../../../support/pump-vibration-sample.ts";
+import { messages } from "../../../wording/input.ts";
 import { csvSensor } from "../support.ts";
 
 const FOLDER = new URL("../../../../scenarios/data/", import.meta.url);
@@ -37,10 +38,8 @@ describe("the machine temperature sample", () => {
   it("has 2,016 rows, one backward clock step and two failures", () => {
     const series = make(0)();
     expect([series.count, sensor.periodUs, series.windows!.length]).toEqual([2016, 300_000_000, 2]);
-    expect(sensor.warnings).toEqual([
-      expect.stringContaining(
-        "8 readings with out-of-order timestamps (lines 1252–1259), as after a clock was set back",
-      ),
+    expect(sensor.warnings.map((warning) => messages.find(warning, "outOfOrder"))).toMatchObject([
+      { count: "8", lines: "lines 1252–1259" },
     ]);
     const { values, labels } = samplesOf(series);
     expect(labels.filter((label) => label === 1)).toHaveLength(73 + 37);

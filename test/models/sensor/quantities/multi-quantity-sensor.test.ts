@@ -3,7 +3,9 @@ import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../../models/base/random.ts";
 import { encoders } from "../../../../models/encoder/catalogue.ts";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
+import { thrownBy } from "../../../input/support.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
+import { messages } from "../../../wording/input.ts";
 import { HOUR, MINUTE, noFiles } from "../support.ts";
 
 const LOG = `timestamp,temperature,humidity,fault
@@ -50,7 +52,11 @@ describe("several quantities from a log", () => {
       "leak",
       "",
     ]);
-    expect(sensor.warnings[0]).toContain("1 missing message left out (line 5)");
+    expect(messages.find(sensor.warnings, "rowsSkipped")).toEqual({
+      count: "1",
+      what: "missing message",
+      lines: "line 5",
+    });
     obeysSensorLaws(
       () => series,
       () => series,
@@ -60,8 +66,14 @@ describe("several quantities from a log", () => {
   });
 
   it("report a missing column or a missing source", () => {
-    expect(() => log(LOG.replace("humidity", "damp"))).toThrow('quantities: found no column "humidity"');
-    expect(() => sensors.quantities.build({ quantities: two }, noFiles)).toThrow("neither a log nor a machine");
+    expect(thrownBy(() => log(LOG.replace("humidity", "damp")))).toMatchObject({
+      path: "quantities",
+      found: expect.stringContaining('"humidity"'),
+    });
+    expect(thrownBy(() => sensors.quantities.build({ quantities: two }, noFiles))).toMatchObject({
+      path: "file",
+      expected: expect.stringContaining("machine"),
+    });
   });
 });
 
@@ -116,13 +128,13 @@ describe("the level-bundle encoder", () => {
 
   it("divides its dimensions equally, and rejects unsuitable settings and sensors", () => {
     expect(build({ dimensions: 99 }).dimensions).toBe(96);
-    expect(() => build({ dimensions: 3 })).toThrow("too few for 2 quantities");
-    expect(() => build({}, { quantities: undefined })).toThrow("takes several quantities");
+    expect(thrownBy(() => build({ dimensions: 3 })).path).toEqual(["dimensions"]);
+    expect(thrownBy(() => build({}, { quantities: undefined })).path).toEqual(["kind"]);
     expect(() =>
       encoders["level-hdc"].build(
         { dimensions: 64, range: [0, 1], levels: undefined },
         { key: streamKey("", ""), earlyRange: undefined, quantities },
       ),
-    ).toThrow("the sensor produces several quantities");
+    ).toThrow(expect.objectContaining({ path: ["kind"], hint: expect.stringContaining("level-bundle") }));
   });
 });

@@ -1,5 +1,8 @@
 /** Locale-independent formatting of numbers, ratios and durations. */
 
+import { formatDuration } from "../models/base/durations.ts";
+import { US_PER_S } from "../models/base/units.ts";
+
 /** Placeholder for an undefined quantity. */
 export const NOT_AVAILABLE = "n/a";
 
@@ -65,24 +68,10 @@ export function ratio(value: number | null, reference: number | null): string {
   return quotient < SMALLEST_DECIMAL ? `1/${groupThousands((1 / quotient).toFixed(0))}` : `${quotient.toPrecision(3)}×`;
 }
 
-const DURATION_UNITS = [
-  ["d", 86_400],
-  ["h", 3_600],
-  ["min", 60],
-] as const;
-
 /** Formats a duration: 22 d 16 h, 1 min 30 s, 0.25 s. Rounds to minutes from one day up, and to seconds from one minute up. */
 export function duration(seconds: number): string {
   const step = seconds >= 86_400 ? 60 : seconds >= 60 ? 1 : undefined;
-  let rest = step === undefined ? seconds : Math.round(seconds / step) * step;
-  const parts: string[] = [];
-  for (const [unit, length] of DURATION_UNITS) {
-    const whole = Math.floor(rest / length);
-    if (whole > 0) parts.push(`${groupThousands(String(whole))} ${unit}`);
-    rest -= whole * length;
-  }
-  if (rest > 0 || parts.length === 0) parts.push(`${Number(rest.toFixed(6))} s`);
-  return parts.join(" ");
+  return formatDuration((step === undefined ? seconds : Math.round(seconds / step) * step) * US_PER_S);
 }
 
 /** A unit, with its count per base unit. */
@@ -105,15 +94,4 @@ function groupThousands(digits: string): string {
 /** Formats a count with its noun: "1 node", "2,000 nodes". */
 export function formatCountWithNoun(amount: number, noun: string): string {
   return `${count(amount)} ${noun}${amount === 1 ? "" : "s"}`;
-}
-
-/** Formats a duration to the second, or to the hour from ten hours up. */
-export function formatRoundedDuration(seconds: number): string {
-  return duration(seconds < 36_000 ? Math.round(seconds) : Math.round(seconds / 3600) * 3600);
-}
-
-/** Formats a duration to the minute, or to the hour from ten hours up: "45 min", "17 h". */
-export function formatCoarseDuration(seconds: number): string {
-  const step = seconds >= 36_000 ? 3600 : 60;
-  return duration(Math.round(seconds / step) * step);
 }

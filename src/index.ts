@@ -5,8 +5,8 @@
  */
 
 export type { TableOptions } from "../reports/terminal-text.ts";
-export { type AdviceOn, type AdviseOptions, type AdviseProgress, advise } from "./addons/advise/logs/library.ts";
-export type { RadioComparison } from "./addons/advise/logs/radios/comparison-text.ts";
+export type { RadioComparison } from "./addons/advise/index.ts";
+export { type AdviceOn, type AdviseOptions, type AdviseProgress, advise } from "./addons/advise/index.ts";
 export {
   type ChainQuestion,
   type ChainStudy,
@@ -18,7 +18,7 @@ export {
   type TurnsAnswer,
   type VectorQuestion,
   type VectorStudy,
-} from "./addons/sockets/por/index.ts";
+} from "./addons/sockets/index.ts";
 export { type CalibrateOptions, type Calibration, calibrate } from "./features/calibrate/index.ts";
 export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/index.ts";
 export { type Explained, type ExplainOptions, explain, type Finding, type Survey } from "./features/explain/index.ts";

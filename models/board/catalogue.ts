@@ -1,7 +1,7 @@
 /** Boards available to a scenario, by name. */
 
-import { computers } from "../../src/addons/language-models/models/computers/catalogue.ts";
 import type { Board } from "./board.ts";
+import { computers } from "./computer/catalogue.ts";
 import { heltecV3, rak4631, tBeam } from "./lora-boards.ts";
 import { nrf52840, ruuvitag } from "./nrf52-boards.ts";
 import { telosb } from "./telosb.ts";

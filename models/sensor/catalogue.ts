@@ -1,6 +1,5 @@
 /** Sensor models available to a scenario. To add one, write its file and list it here. */
 
-import { text } from "../../src/addons/text/models/sensor/text-sensor.ts";
 import { defineModel, describe } from "../base/parameters.ts";
 import { csv } from "./csv/csv-sensor.ts";
 import { episodes } from "./episode-sensor.ts";
@@ -37,7 +36,6 @@ export const sensors = {
   "published-vibration": publishedVibration,
   episodes,
   csv,
-  text,
   quantities,
   windows,
   bearing,

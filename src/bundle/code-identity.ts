@@ -4,52 +4,93 @@
  */
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
+import { ADDONS } from "../addons/assembled.ts";
 import { digestOfSources } from "./bundled.mjs";
 import { readCache, writeCache } from "./cache.ts";
 
-/** Substituted by the bundler. */
-declare const BUNDLED_CODE_IDENTITY: string;
+/** The hash of the core, and that of each add-on with model kinds. */
+type CodeHashes = { readonly core: string; readonly addons: { readonly [name: string]: string } };
 
-/** Everything that affects results is reachable from this file. */
+/** {@link CodeHashes} as JSON, substituted by the bundler. */
+declare const BUNDLED_CODE_HASHES: string;
+
+/** Everything in the core that affects results is reachable from this file. */
 const SIMULATION = resolve(import.meta.dirname, "../run/run.ts");
 /** Caches the last identity with the digest of its sources. */
-const CACHE = "code-identity.json";
+const CACHE = "code-hashes.json";
 /** A version bump alone changes no result. */
 const VERSION = /[\\/]src[\\/]run[\\/]version\.ts$/;
+const ADDON_LIST = /[\\/]src[\\/]addons[\\/]list\.ts$/;
 /** Minified help texts of settings, which the simulation does not read. */
 const HELP = /\b(doc|summary):(["'`])(?:\\.|(?!\2)[^\\])*\2/gs;
 /** 128 bits. */
 const HEX_DIGITS = 32;
 
 /**
- * The identity of the simulation code: 32 hex digits, equal for a bundle and its sources in any folder.
- * A bundle has it built in. For changed sources it takes about a second and needs the bundler. Without the
- * bundler every source byte counts, so results are recomputed too often but never wrongly reused.
+ * The identity of the core: 32 hex digits, equal for a bundle and its sources in any folder.
  * @throws Error if the sources do not compile
  */
 export async function codeIdentity(): Promise<string> {
-  if (typeof BUNDLED_CODE_IDENTITY === "string") return BUNDLED_CODE_IDENTITY;
+  return (await codeHashes()).core;
+}
+
+/** Combines the identity of the core with the code of the named add-ons. */
+export async function withAddonCode(core: string, addons: readonly string[]): Promise<string> {
+  return addons.length === 0 ? core : identityWith({ ...(await codeHashes()), core }, addons);
+}
+
+/** The identities of this code with every choice of add-ons. */
+export async function currentIdentities(): Promise<ReadonlySet<string>> {
+  const hashes = await codeHashes();
+  let choices: string[][] = [[]];
+  for (const name of Object.keys(hashes.addons)) choices = choices.flatMap((names) => [names, [...names, name]]);
+  return new Set(choices.map((names) => identityWith(hashes, names)));
+}
+
+function identityWith({ core, addons }: CodeHashes, names: readonly string[]): string {
+  return names.length === 0 ? core : hashOf([core, ...names.toSorted().map((name) => addons[name])].join());
+}
+
+function hashOf(text: string): string {
+  return createHash("sha256").update(text).digest("hex").slice(0, HEX_DIGITS);
+}
+
+/**
+ * A bundle has the hashes built in. For changed sources they take about a second and need the bundler. Without the bundler every source
+ * byte counts, so results are recomputed too often but never wrongly reused.
+ * @throws Error if the sources do not compile
+ */
+export async function codeHashes(): Promise<CodeHashes> {
+  if (typeof BUNDLED_CODE_HASHES === "string") return JSON.parse(BUNDLED_CODE_HASHES) as CodeHashes;
   const sources = digestOfSources();
-  const identity = readCache<string>(CACHE, sources);
-  if (identity !== undefined) return identity;
+  const cached = readCache<CodeHashes>(CACHE, sources);
+  if (cached !== undefined) return cached;
   const bundler = await import("rolldown").catch(() => undefined);
-  if (bundler === undefined) return sources.slice(0, HEX_DIGITS);
-  const computed = await hashMinifiedSimulation(bundler);
-  if (digestOfSources() === sources) writeCache(CACHE, sources, computed); // else the sources changed meanwhile
+  const hash = (input: string) => (bundler ? hashMinified(bundler, input) : sources.slice(0, HEX_DIGITS));
+  const addons: { [name: string]: string } = {};
+  for (const { name, kinds } of ADDONS)
+    if (kinds !== undefined) addons[name] = await hash(resolve(import.meta.dirname, `../addons/${name}/kinds.ts`));
+  const computed = { core: await hash(SIMULATION), addons };
+  // The sources may have changed meanwhile.
+  if (bundler !== undefined && digestOfSources() === sources) writeCache(CACHE, sources, computed);
   return computed;
 }
 
 /**
- * Hashes the minified simulation, without comments, types, variable names or dead code. Import order counts, as it determines execution
+ * Hashes a module and its imports, minified: without comments, types, variable names or dead code. Import order counts, as it determines execution
  * order.
  */
-async function hashMinifiedSimulation({ rolldown }: typeof import("rolldown")): Promise<string> {
+async function hashMinified({ rolldown }: typeof import("rolldown"), input: string): Promise<string> {
   const withoutVersion = {
     name: "without-version",
     load: { filter: { id: VERSION }, handler: () => `export const VERSION = "";` },
   };
-  const build = await rolldown({ input: SIMULATION, platform: "node", plugins: [withoutVersion] });
+  const withoutAddons = {
+    name: "without-addons",
+    load: { filter: { id: ADDON_LIST }, handler: () => "export const ADDON_LIST = [];" },
+  };
+  const build = await rolldown({ input, platform: "node", plugins: [withoutVersion, withoutAddons] });
   const { output } = await build.generate({ minify: true, comments: false, codeSplitting: false });
   await build.close();
-  return createHash("sha256").update(output[0].code.replace(HELP, "")).digest("hex").slice(0, HEX_DIGITS);
+  return hashOf(output[0].code.replace(HELP, ""));
 }

@@ -1,12 +1,11 @@
 /** Builds the bundle of the CLI and the library. */
 import { copyFileSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
+import { ADDONS } from "../addons/assembled.ts";
 import { bundle, licenceNotices } from "./bundle.ts";
 import { STATE, stateOfSources } from "./bundled.mjs";
-import { codeIdentity } from "./code-identity.ts";
+import { codeHashes } from "./code-identity.ts";
 import { replaceFolder, temporaryFolder } from "./folders.ts";
-import { makePageParts } from "./make-page-parts.ts";
-import { PARTS_FILE } from "./page-parts.ts";
 
 const PROGRAMS = [
   "../cli/early-thread.ts",
@@ -15,7 +14,6 @@ const PROGRAMS = [
   "../cli/rerun-worker.ts",
   "../cli/page-worker.ts",
   "../features/hunt/hunt-worker.ts",
-  "../addons/text/neural/encode-worker.ts",
   "../platform/node/guests/bundler.ts",
   "../platform/node/packed/unpack-worker.ts",
   "../platform/node/sweep-worker.ts",
@@ -24,6 +22,7 @@ const PROGRAMS = [
   "../models.ts",
   "../node.ts",
   "../protocol.ts",
+  ...ADDONS.flatMap(({ name, workers = [] }) => workers.map((path) => `../addons/${name}/${path}`)),
 ];
 /** Reads page scripts from packages that are not installed with the bundle. */
 const PAGE_SCRIPTS = "../../reports/page/scripts.ts";
@@ -38,12 +37,13 @@ export async function makeProgram(folder: string): Promise<void> {
   // Captured first, so that edits during the build mark the bundle as stale.
   const state = stateOfSources();
   const staging = temporaryFolder(`${folder}-`);
-  const constants = { BUNDLED_CODE_IDENTITY: await codeIdentity() };
+  const constants = { BUNDLED_CODE_HASHES: JSON.stringify(await codeHashes()) };
   const packages = await bundle(PROGRAMS.map(here), staging, constants, [here(PAGE_SCRIPTS)]);
   // The PDF library's text layout reads this table from next to its code.
   const unicode = packages.find((folder) => basename(folder) === "unicode-properties");
   if (unicode !== undefined) copyFileSync(join(unicode, "data.trie"), join(staging, "data.trie"));
-  writeFileSync(join(staging, PARTS_FILE), JSON.stringify(await makePageParts()));
+  for (const { bundleFiles } of ADDONS)
+    for (const [name, text] of Object.entries((await bundleFiles?.()) ?? {})) writeFileSync(join(staging, name), text);
   writeFileSync(join(staging, "NOTICES.txt"), licenceNotices(packages));
   writeFileSync(join(staging, STATE), state);
   replaceFolder(folder, staging);

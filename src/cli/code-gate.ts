@@ -4,7 +4,7 @@ import { dirname, join, relative, sep } from "node:path";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import { shellQuote } from "../../models/base/shell-command.ts";
-import type { CodeSource } from "../features/run/stored-code.ts";
+import type { CodeSource } from "../features/simulation/stored-code.ts";
 import { MANIFEST_FILE } from "../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../study/store/store-file.ts";
 import { attempt, wrongInput } from "./failure.ts";
@@ -31,7 +31,7 @@ export const approveCode = Effect.fnUntraced(function* (
   const stored = paths.filter((path) => path.endsWith(".json") || holdsResults(path));
   if (scenarios.length + stored.length + others.length === 0) return;
   const files = yield* attempt(async () => {
-    const { findCode, storedSources } = await import("../features/run/stored-code.ts");
+    const { findCode, storedSources } = await import("../features/simulation/stored-code.ts");
     return findCode([...scenarios, ...stored.flatMap(storedSources), ...others]);
   });
   if (files.length === 0) return;

@@ -11,15 +11,7 @@ import * as GlobalFlag from "effect/cli/GlobalFlag";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import * as Layer from "effect/Layer";
-import { advise } from "../addons/advise/cli/advise.ts";
-import { init } from "../addons/advise/cli/init.ts";
-import { inspect } from "../addons/advise/cli/inspect.ts";
-import { page } from "../addons/browser/cli/page.ts";
-import { cluster } from "../addons/language-models/cli/cluster.ts";
-import { frame } from "../addons/sockets/cli/frame.ts";
-import { node } from "../addons/sockets/cli/node.ts";
-import { por } from "../addons/sockets/cli/por.ts";
-import { encoders } from "../addons/text/cli/encoders.ts";
+import { ADDONS } from "../addons/assembled.ts";
 import { resultStream } from "../platform/node/stdout.ts";
 import { VERSION } from "../run/version.ts";
 import { breakEven } from "./break-even.ts";
@@ -43,40 +35,27 @@ import { trace } from "./trace.ts";
 import { train } from "./train.ts";
 import { validate } from "./validate.ts";
 
-const app = Command.make("resonance").pipe(
-  Command.withDescription(
-    "A deterministic discrete-event network simulator that compares MQTT, Resonance and other protocols on battery-powered sensors. The manual starts at docs/getting-started.md.",
-  ),
-  Command.withSubcommands([
-    inspect,
-    advise,
-    calibrate,
-    cluster,
-    init,
-    create,
-    train,
-    run,
-    sweep,
-    hunt,
-    breakEven,
-    results,
-    merge,
-    resume,
-    replay,
-    diff,
-    report,
-    page,
-    explain,
-    trace,
-    validate,
-    list,
-    schema,
-    encoders,
-    por,
-    frame,
-    node,
-  ]),
-);
+const DESCRIPTION =
+  "A deterministic discrete-event network simulator that compares MQTT, Resonance and other protocols on battery-powered sensors. The manual starts at docs/getting-started.md.";
+
+async function loadApp() {
+  const loaded = await Promise.all(ADDONS.map(({ commands }) => commands?.()));
+  // Their flags differ, but the parser needs only the services and failures that all commands share.
+  const fromAddons = loaded.flatMap((one) => one?.commands ?? []) as (typeof run)[];
+  return Command.make("resonance").pipe(
+    Command.withDescription(DESCRIPTION),
+    Command.withSubcommands([
+      run,
+      sweep,
+      report,
+      replay,
+      { group: "SCENARIOS AND MODELS", commands: [validate, list, schema, create, calibrate, train, breakEven] },
+      { group: "STORED RESULTS", commands: [results, merge, resume] },
+      { group: "DEBUGGING", commands: [explain, trace, diff, hunt] },
+      ...(fromAddons.length === 0 ? [] : [{ group: "ADD-ONS", commands: fromAddons as [typeof run] }]),
+    ]),
+  );
+}
 
 /** Prints requested help to stdout and usage errors to stderr. Colour follows stdout's terminal, so piped output has none. */
 export const presenter = CliOutput.layerPresenter({
@@ -106,7 +85,8 @@ const resultConsole = Layer.succeed(Console.Console, { ...console, log: (text) =
 
 /** Runs a command line. A failure is printed to stderr, with `--json` also to stdout, and carries the exit code. */
 export function runCommandLine(words: readonly string[]): Effect.Effect<void, Failure> {
-  return runWith(app, { version: VERSION })(joinNegativeValues(words)).pipe(
+  return Effect.promise(loadApp).pipe(
+    Effect.flatMap((app) => runWith(app, { version: VERSION })(joinNegativeValues(words))),
     Effect.catchTag("ShowHelp", ({ errors }) => {
       const sentences = errors.map(({ message }) => message);
       return Effect.fail(new Failure({ code: "usage", sentences, exitCode: EXIT.wrongInput }));

@@ -34,7 +34,7 @@ export const report = Command.make(
         return yield* wrongInput("--full prints everything: use it without --metric, --at and --format.");
       return yield* output === undefined ? printStoredResults(folder) : printOutput(folder, output, json);
     }
-    const { loadStoredStudy } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
+    const { loadStoredStudy } = yield* Effect.promise(() => import("../features/stored-sweep/stored-study.ts"));
     const { RESULTS_FILE } = yield* Effect.promise(() => import("../study/store/store-file.ts"));
     if (existsSync(join(folder, RESULTS_FILE))) {
       const study = yield* attempt(() => loadStoredStudy(folder));
@@ -57,7 +57,7 @@ export const report = Command.make(
 
 /** Finds a sweep's original logs; its folder has no copies. */
 const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
-  const { locateOriginalScenario } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
+  const { locateOriginalScenario } = yield* Effect.promise(() => import("../features/stored-sweep/stored-study.ts"));
   const location = yield* attempt(() => locateOriginalScenario(folder, study));
   if (location === undefined) {
     const why = "they are no longer where the sweep read them, or have changed";

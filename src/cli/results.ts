@@ -25,7 +25,7 @@ export const results = Command.make(
     const form = json ? "json" : (format ?? extension ?? "csv");
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
       return yield* wrongInput("Parquet is a binary format: add --out results.parquet.");
-    const { openResults } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
+    const { openResults } = yield* Effect.promise(() => import("../features/stored-sweep/stored-study.ts"));
     yield* Effect.acquireUseRelease(
       attempt(() => openResults(folder)),
       Effect.fnUntraced(function* (store) {

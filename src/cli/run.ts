@@ -139,7 +139,7 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
   const isCell = resume === undefined && (flags.cell !== undefined || existsSync(join(flags.file, RESULTS_FILE)));
   const stored = yield* attempt(async () => {
     if (isCell)
-      return (await import("../features/sweep/stored-cell.ts")).cellSources(flags.file, flags.cell, flags.seed);
+      return (await import("../features/stored-sweep/stored-cell.ts")).cellSources(flags.file, flags.cell, flags.seed);
     return resume?.isFresh ? (await import("../features/run/resumed-run.ts")).restartSources(flags.file) : [];
   });
   yield* approveCode(flags, [flags.file], stored);

@@ -10,6 +10,13 @@ import { topologyCatalogue } from "../../models/topology/catalogue.ts";
 import { baselineProtocols } from "../../sim/protocol/baseline/catalogue.ts";
 import { resonanceProtocols } from "../../sim/protocol/resonance/catalogue.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
+import { addonKinds } from "../addons/assembled.ts";
+
+/** The built-in protocols by family. */
+export const protocolFamilies = {
+  resonance: { ...resonanceProtocols, ...addonKinds("resonanceProtocols") },
+  baseline: { ...baselineProtocols, ...addonKinds("baselineProtocols") },
+};
 
 /** All built-in catalogues of model kinds. */
 export const builtInCatalogues = {
@@ -21,7 +28,7 @@ export const builtInCatalogues = {
   losses: lossCatalogue,
   radios: radioCatalogue,
   batteries: batteryCatalogue,
-  sensors,
-  encoders,
-  protocols: { ...resonanceProtocols, ...baselineProtocols },
+  sensors: { ...sensors, ...addonKinds("sensors") },
+  encoders: { ...encoders, ...addonKinds("encoders") },
+  protocols: { ...protocolFamilies.resonance, ...protocolFamilies.baseline },
 };

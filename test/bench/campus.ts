@@ -8,7 +8,7 @@
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { runToEnd } from "../../src/features/run/simulation.ts";
+import { runToEnd } from "../../src/features/simulation/simulation.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { runProtocol } from "../../src/run/protocol-run.ts";
 import { buildProtocol } from "../../src/run/setup/protocol.ts";

@@ -9,7 +9,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { guestProtocol, IDLE_NODE } from "../../sim/guest/guest-protocol.ts";
-import { runToEnd } from "../../src/features/run/simulation.ts";
+import { runToEnd } from "../../src/features/simulation/simulation.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { runProtocol } from "../../src/run/protocol-run.ts";
 import { buildProtocol } from "../../src/run/setup/protocol.ts";

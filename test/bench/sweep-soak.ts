@@ -15,8 +15,8 @@ import { bundle } from "../../src/bundle/bundle.ts";
 import { codeIdentity } from "../../src/bundle/code-identity.ts";
 import { temporaryFolder } from "../../src/bundle/folders.ts";
 import { exitOnSignals } from "../../src/bundle/signals.ts";
+import { openResults } from "../../src/features/stored-sweep/stored-study.ts";
 import { exportCsv } from "../../src/features/sweep/export/formats.ts";
-import { openResults } from "../../src/features/sweep/stored-study.ts";
 import { listResults } from "../../src/study/store/result-list.ts";
 import { choiceOf, numberOf, optionsOf } from "./options.ts";
 

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { bundle } from "../../src/bundle/bundle.ts";
-import { codeIdentity } from "../../src/bundle/code-identity.ts";
+import { codeHashes, codeIdentity } from "../../src/bundle/code-identity.ts";
 import { isCode, projectFiles, read, root } from "../house/project.ts";
 
 let folder = "";
@@ -30,6 +30,9 @@ import thrice from "thrice";
 import { world } from "../../sim/world.ts";
 import { VERSION } from "./version.ts";
 export const run = () => ({ result: thrice(world()), version: VERSION });`,
+  "src/addons/assembled.ts": `export const ADDONS = [{ name: "mesh", kinds: {} }, { name: "text", kinds: {} }];`,
+  "src/addons/mesh/kinds.ts": `export const kinds = { hops: 3 };`,
+  "src/addons/text/kinds.ts": `export const kinds = { letters: 3 };`,
   "src/run/version.ts": `export const VERSION = "1.0.0";`,
   "node_modules/thrice/package.json": `{ "name": "thrice", "version": "1.2.3", "main": "index.js" }`,
   "node_modules/thrice/index.js": "module.exports = (x) => 3 * x;",
@@ -57,9 +60,9 @@ function clone(name: string, { bundler = true } = {}): string {
   return home;
 }
 
-async function identityOf(home: string): Promise<string> {
+async function identityOf(home: string, addons: string[] = []): Promise<string> {
   const code = await import(pathToFileURL(join(home, "src/bundle/code-identity.ts")).href);
-  return code.codeIdentity();
+  return code.withAddonCode(await code.codeIdentity(), addons);
 }
 
 describe("the identity of simulation code", () => {
@@ -95,7 +98,7 @@ describe("the identity of simulation code", () => {
     ["a report", "reports/page.ts", `export const page = "<b>";`],
     ["a release", "src/run/version.ts", `export const VERSION = "1.0.1";`],
     ["another package", "package-lock.json", `{ "packages": {} }`],
-  ])("stays through a change of %s", async (_, path, text) => {
+  ])("is unaffected by a change of %s", async (_, path, text) => {
     write(home, path, text);
     expect(await identityOf(home)).toBe(original);
   });
@@ -103,7 +106,7 @@ describe("the identity of simulation code", () => {
   it.each<[string, string, string]>([
     ["a constant", "models/loss.ts", LOSS.replace("0.25", "0.26")],
     [
-      "a text that is no help, such as a message's label",
+      "a string other than help, such as a message's label",
       "models/loss.ts",
       LOSS.replace("default:", 'label: "x", default:'),
     ],
@@ -113,6 +116,13 @@ describe("the identity of simulation code", () => {
     write(home, path, text);
     write(home, "package-lock.json", `{ "for": "${path}" }`); // as it does when a package changes
     expect(await identityOf(home)).not.toBe(original);
+  });
+
+  it("changes with an add-on only for the scenarios that use it", async () => {
+    const [withMesh, withText] = [await identityOf(home, ["mesh"]), await identityOf(home, ["text"])];
+    write(home, "src/addons/mesh/kinds.ts", "export const kinds = { hops: 7 };");
+    expect(await identityOf(home, ["mesh"])).not.toBe(withMesh);
+    expect([await identityOf(home), await identityOf(home, ["text"])]).toEqual([original, withText]);
   });
 
   it("is the same in another folder", async () => {
@@ -130,11 +140,11 @@ describe("the identity of simulation code", () => {
 });
 
 describe("the identity of this simulator's code", () => {
-  it("is known to a bundle, which needs neither sources nor bundler for it", async () => {
+  it("is built into a bundle, which then needs neither sources nor bundler", async () => {
     const program = join(folder, "print.ts");
     const identity = pathToFileURL(join(root, "src/bundle/code-identity.ts")).pathname;
     writeFileSync(program, `import { codeIdentity } from "${identity}";\nconsole.log(await codeIdentity());`);
-    await bundle([program], join(folder, "made"), { BUNDLED_CODE_IDENTITY: await codeIdentity() });
+    await bundle([program], join(folder, "made"), { BUNDLED_CODE_HASHES: JSON.stringify(await codeHashes()) });
     const { stdout, stderr } = spawnSync(process.execPath, [join(folder, "made/print.js")], { encoding: "utf8" });
     expect([stdout, stderr]).toEqual([`${await codeIdentity()}\n`, ""]);
   });

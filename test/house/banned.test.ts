@@ -6,21 +6,25 @@ import { isCode, projectFiles, read } from "./project.ts";
 /** May wait once, for a library's code to be compiled as the module is loaded: nothing of a run is going on yet. */
 const WAITS_AS_IT_LOADS = "models/base/hashes.ts";
 
-/** Says `crypto`, the name of a field of the capability document on the wire. */
+/** Contains `crypto`, the name of a field of the capability document on the wire. */
 const NAMES_A_FIELD = "sim/protocol/resonance/handshake/";
 
-/** Encodes all texts before a run begins, and may wait for files meanwhile. */
-const BEFORE_A_RUN = "src/addons/text/models/encoder/";
+/** These encode all texts before a run begins, and may wait for files meanwhile. */
+const BEFORE_A_RUN = [
+  "src/addons/text/models/encoder/",
+  "models/encoder/letter-grams.ts",
+  "models/encoder/text-encoder.ts",
+];
 
 /** Whether an offence is one of those that are allowed. */
 function isAllowed(path: string, sentence: string): boolean {
   if (path.startsWith(NAMES_A_FIELD)) return sentence.startsWith("crypto: ");
-  if (path.startsWith(BEFORE_A_RUN)) return sentence.endsWith(": use synchronous code");
+  if (BEFORE_A_RUN.some((part) => path.startsWith(part))) return sentence.endsWith(": use synchronous code");
   return path === WAITS_AS_IT_LOADS && sentence === "await: use synchronous code";
 }
 
 describe("simulated code", () => {
-  it("means the same on every machine, every time", () => {
+  it("uses nothing that differs between machines or runs", () => {
     const found = projectFiles()
       .filter((path) => isCode(path) && isDeterministic(path))
       .flatMap((path) =>

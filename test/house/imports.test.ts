@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { circular, forbiddenImports, importsOf, unreachable } from "./imports.ts";
+import { ADDONS } from "../../src/addons/assembled.ts";
+import { circular, featureGraph, forbiddenImports, importsOf, unreachable } from "./imports.ts";
 import { MAY_IMPORT, TOP_LEVEL } from "./parts.ts";
 import { has, isCode, projectFiles, read, resolveFrom } from "./project.ts";
 
@@ -57,12 +58,26 @@ describe("imports", () => {
     ["src/run/metrics/declared/x.ts", `import { lifeDays } from "../life.ts";`],
     ["src/run/run.ts", `const { main } = await import("../cli/main.ts");`],
     ["src/platform/node/x.ts", `import { print } from "../cli/terminal.ts";`],
+    ["src/run/x.ts", `import { kinds } from "../addons/text/index.ts";`],
+    ["src/index.ts", `export { advise } from "./addons/advise/logs/library.ts";`],
+    ["src/addons/text/cli/x.ts", `import { advise } from "../../advise/index.ts";`],
+    ["src/addons/text/protocol/x.ts", `import { readFileSync } from "node:fs";`],
+    ["src/features/hunt/x.ts", `import { runToEnd } from "../simulation/simulation.ts";`],
     ["tools/x.ts", ""],
   ])("from %s are caught: %s", (path, source) => {
     expect(forbiddenImports(path, source)).toHaveLength(1);
   });
 
-  it("lead nowhere back", () => {
+  it("between features form no cycle", () => {
+    expect(circular(featureGraph(sources))).toEqual([]);
+    const twin = new Map([
+      ["src/features/a/one.ts", `import "../b/index.ts"`],
+      ["src/features/b/other.ts", `import "../a/index.ts"`],
+    ]);
+    expect(circular(featureGraph(twin))).toEqual(["a.ts", "b.ts"]);
+  });
+
+  it("between files form no cycle", () => {
     expect(circular(sources)).toEqual([]);
     const twin = new Map([
       ["src/a.ts", `import "./b.ts"`],
@@ -73,7 +88,7 @@ describe("imports", () => {
     expect(circular(twin)).toEqual(["src/b.ts", "src/c.ts"]);
   });
 
-  it("that are relative lead to a file", () => {
+  it("resolve to existing files", () => {
     const lost = (path: string, source: string) =>
       importsOf(source)
         .filter(({ specifier }) => specifier.startsWith(".") && !specifier.includes("/dist/"))
@@ -115,6 +130,8 @@ describe("files", () => {
     "test/features/hunt/planted/first-finding.ts",
     "test/features/hunt/planted/preload.ts",
     "test/planted-bugs/plant.ts",
+    "test/core-only.ts",
+    ...ADDONS.flatMap(({ name, workers = [] }) => workers.map((path) => `src/addons/${name}/${path}`)),
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",
     "test/addons/browser/page/animation/moving-picture.ts",
@@ -124,7 +141,7 @@ describe("files", () => {
     expect(unreachable(sources, entries)).toEqual([]);
   });
 
-  it("out of use are caught", () => {
+  it("are reported if nothing imports them", () => {
     const twin = new Map([
       ["src/a.ts", `import "./b.ts"`],
       ["src/b.ts", `new Worker(new URL("./c.ts", import.meta.url))`],

@@ -1,5 +1,5 @@
-/** Who imports whom, and who may. */
-import { MAY_IMPORT } from "./parts.ts";
+/** Finds the imports of a file, and those that break the rules. */
+import { ADDON_NEEDS, MAY_IMPORT } from "./parts.ts";
 import { resolveFrom } from "./project.ts";
 import { type Token, tokenise } from "./tokens.ts";
 
@@ -8,6 +8,8 @@ export interface Import {
   readonly line: number;
   /** `import type …`: nothing of it is left when the program runs. */
   readonly typeOnly: boolean;
+  /** `import(…)`. */
+  readonly isDynamic?: true;
 }
 
 /** By source text: several rules ask about every file, and tokenising is most of their time. */
@@ -36,7 +38,7 @@ function importsAmong(tokens: readonly Token[]): readonly Import[] {
     if (token.kind !== "string") return;
     const isDynamic = before === "(" && tokens[i - 2]?.text === "import";
     if (before === "from" || before === "import") found.push({ specifier: token.text, line: token.line, typeOnly });
-    else if (isDynamic) found.push({ specifier: token.text, line: token.line, typeOnly: false });
+    else if (isDynamic) found.push({ specifier: token.text, line: token.line, typeOnly: false, isDynamic });
   });
   return found;
 }
@@ -47,13 +49,20 @@ export function filesNamedBy(path: string, source: string): readonly string[] {
 }
 
 /** Simulated code: the same on every machine. */
-export const DETERMINISTIC = ["sim/", "models/"];
+export const DETERMINISTIC = ["sim/", "models/", "src/addons/*/models/", "src/addons/*/protocol/"];
+
+const addonOf = (path: string) => /^(?:src|test)\/addons\/([^/]+)\//.exec(path)?.[1];
+const featureOf = (path: string) => /^src\/features\/([^/]+)\//.exec(path)?.[1];
+const isDescriptor = (path: string) => /^src\/addons\/[^/]+\/index\.ts$/.test(path);
+
+/** Whether a path lies in a part, where `*` stands for any add-on. */
+const isIn = (path: string, part: string) => path.startsWith(part.replace("*", addonOf(path) ?? "*"));
 
 /** Packages that reach outside, or schedule: not for simulated code. */
 const REACHES_OUTSIDE = /^(node:(?!(zlib|buffer)$)|effect($|\/)|@effect\/)/;
 
 export function isDeterministic(path: string): boolean {
-  return DETERMINISTIC.some((part) => path.startsWith(part));
+  return DETERMINISTIC.some((part) => isIn(path, part));
 }
 
 /** Declarations of metrics. Reports read them as they are, so that they bring nothing along. */
@@ -71,9 +80,32 @@ function isShut(path: string, target: string): boolean {
   return folder !== undefined && ![folder, ...OPEN_RADIOS].some((part) => path.startsWith(part));
 }
 
+/** Add-ons are open to their list and the library only, and features to each other, through their `index.ts`. */
+function bypassesEntry(path: string, target: string): boolean {
+  const [addon, feature] = [addonOf(target), featureOf(target)];
+  if (feature !== undefined && (featureOf(path) ?? feature) !== feature)
+    return target !== `src/features/${feature}/index.ts`;
+  if (addon === undefined || addon === addonOf(path) || path.startsWith("test/")) return false;
+  if (["src/addons/list.ts", "src/index.ts"].includes(path)) return !isDescriptor(target);
+  return !ADDON_NEEDS[addonOf(path) ?? ""]?.includes(target);
+}
+
+/** Each feature as one file that imports the entries of those that it uses. */
+export function featureGraph(files: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const graph = new Map<string, string>();
+  for (const [path, source] of files) {
+    const feature = featureOf(path);
+    if (feature === undefined) continue;
+    const used = filesNamedBy(path, source).flatMap((target) => featureOf(target) ?? []);
+    const imports = used.filter((other) => other !== feature).map((other) => `import "./${other}.ts";`);
+    graph.set(`${feature}.ts`, (graph.get(`${feature}.ts`) ?? "") + imports.join(""));
+  }
+  return graph;
+}
+
 function partOf(path: string): string | undefined {
   return Object.keys(MAY_IMPORT)
-    .filter((part) => path.startsWith(part))
+    .filter((part) => isIn(path, part))
     .sort((a, b) => b.length - a.length)[0];
 }
 
@@ -95,9 +127,10 @@ export function forbiddenImports(path: string, source: string): readonly string[
     const target = resolveFrom(path, specifier);
     // The engine, and pages, know no protocol.
     const isHidden = ["sim/", "src/addons/browser/page/"].includes(part) && target.startsWith("sim/protocol/");
-    if (isHidden || !MAY_IMPORT[part]!.some((allowed) => target.startsWith(allowed))) {
+    if (isHidden || !MAY_IMPORT[part]!.some((allowed) => isIn(target, allowed))) {
       return [`${where} ${part} may not import ${target}`];
     }
+    if (bypassesEntry(path, target)) return [`${where} must not import ${target}, which is not an entry open to it`];
     if (isShut(path, target))
       return [`${where} a radio answers by its object in sim/radio/catalogue.ts, not by ${target}`];
     if (path.startsWith(DECLARED) && !typeOnly && target !== "models/base/units.ts" && !target.startsWith(DECLARED)) {
@@ -125,15 +158,18 @@ export function unreachable(files: ReadonlyMap<string, string>, entries: readonl
   return [...files.keys()].filter((path) => !reached.has(path));
 }
 
-/** Files that import each other, if over others. */
+/** Files in an import cycle. An add-on's descriptor may load on demand, or name the types of, code that uses the catalogues. */
 export function circular(files: ReadonlyMap<string, string>): readonly string[] {
   const imports = new Map(
     Array.from(files, ([path, source]) => {
-      const named = importsOf(source).filter(({ specifier }) => specifier.startsWith("."));
+      const named = importsOf(source).filter(
+        ({ specifier, typeOnly, isDynamic }) =>
+          specifier.startsWith(".") && !(isDescriptor(path) && (typeOnly || isDynamic)),
+      );
       return [path, new Set(named.map(({ specifier }) => resolveFrom(path, specifier)))];
     }),
   );
-  // Who imports nothing that is left, or is imported by nobody who is, is in no circle.
+  // A file is in no cycle if it imports none of the remaining files, or none of them imports it.
   for (let before = -1; before !== imports.size; ) {
     before = imports.size;
     const imported = new Set(Array.from(imports.values(), (targets) => [...targets]).flat());

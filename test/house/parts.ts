@@ -6,13 +6,27 @@ export const TOP_LEVEL = ["models/", "sim/", "reports/", "src/", "scenarios/", "
 const ENGINE = ["sim/", "models/"];
 const HOST = ["sim/host.ts", "sim/lorawan-host.ts", "models/base/"];
 const MESH = ["sim/protocol/mesh/", ...HOST];
-const RUN = ["src/run/", "src/scenario/", "src/input/", ...ENGINE];
+/** The list of add-ons, and what it assembles. */
+const LIST = ["src/addons/addon.ts", "src/addons/assembled.ts", "src/addons/list.ts"];
+const RUN = ["src/run/", "src/scenario/", "src/input/", ...LIST, ...ENGINE];
 const STUDY = ["src/study/", ...RUN];
 const PLATFORM = ["src/platform/node/", "src/bundle/", "reports/", ...STUDY];
 const FEATURES = ["src/features/", "src/views/", ...PLATFORM];
-const PAGE_UI = ["src/addons/browser/page/dom.ts", "src/addons/browser/page/messages.ts", "models/base/units.ts"];
+const PAGE_UI = [
+  "src/addons/browser/page/dom.ts",
+  "src/addons/browser/page/messages.ts",
+  "models/base/units.ts",
+  "models/base/durations.ts",
+];
+const PROTOCOLS = ["sim/protocol/resonance/", "sim/protocol/baseline/", ...MESH];
 
-/** Part → the parts that it may import. The longest prefix decides which part a file belongs to. */
+/** The entry files through which an add-on may import another one. */
+export const ADDON_NEEDS: { readonly [addon: string]: readonly string[] } = {
+  browser: ["src/addons/advise/page-api.ts"],
+  sockets: ["src/addons/language-models/index.ts"],
+};
+
+/** Part → the parts that it may import. The longest prefix decides which part a file belongs to; `*` is any add-on. */
 export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "models/base/": ["models/base/"],
   "models/data/table/": ["models/data/table/", "models/base/"],
@@ -41,26 +55,27 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "sim/guest/": ["sim/protocol/custom/", ...ENGINE],
   "sim/": ENGINE,
 
-  "reports/": ["reports/", "models/base/units.ts"],
+  "reports/": ["reports/", "models/base/units.ts", "models/base/durations.ts"],
 
   "src/input/": ["src/input/", "models/data/", "models/base/"],
-  "src/addons/sockets/transport/": [
-    "src/addons/sockets/transport/",
-    "sim/protocol/resonance/",
-    "sim/protocol/baseline/",
-    ...MESH,
-  ],
-  "src/scenario/": ["src/scenario/", ...ENGINE],
+  "src/scenario/": ["src/scenario/", ...LIST, ...ENGINE],
   "src/run/": RUN,
   "src/study/": STUDY,
   "src/study/comparison-policies.ts": [],
   "src/views/": ["src/views/", "src/study/", "src/run/", "reports/", "models/base/units.ts"],
   "src/platform/node/": PLATFORM,
-  "src/addons/browser/platform/": ["src/addons/browser/platform/", ...STUDY],
   "src/features/": FEATURES,
-  "src/addons/sockets/node/": ["src/addons/sockets/transport/", ...FEATURES],
-  "src/cli/": ["src/cli/", "src/addons/sockets/transport/", ...FEATURES],
-  "src/addons/browser/page/": ["src/addons/browser/page/", "src/addons/browser/platform/", ...FEATURES],
+  "src/cli/": ["src/cli/", ...FEATURES],
+  "src/addons/": ["src/addons/", "src/cli/", ...FEATURES],
+  "src/addons/*/models/": ["src/addons/*/models/", "models/"],
+  "src/addons/*/protocol/": ["src/addons/*/protocol/", ...PROTOCOLS],
+  "src/addons/sockets/transport/": [
+    "src/addons/sockets/transport/",
+    "src/addons/sockets/protocol/",
+    "src/addons/language-models/index.ts",
+    ...PROTOCOLS,
+  ],
+  "src/addons/browser/platform/": ["src/addons/browser/platform/", ...STUDY],
   // The page's user interface reaches the engine by messages only.
   "src/addons/browser/page/animation/": [
     "src/addons/browser/page/animation/",
@@ -75,7 +90,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     ...PAGE_UI,
   ],
   "src/bundle/": ["src/", "reports/page/"],
-  "src/index.ts": FEATURES,
+  "src/index.ts": ["src/addons/", ...FEATURES],
   "src/index.mjs": ["src/"],
   "src/formats.ts": ["sim/protocol/resonance/", "sim/protocol/mesh/"],
   "src/formats.mjs": ["src/"],

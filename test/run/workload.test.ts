@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createProgress } from "../../src/cli/progress.ts";
-import { toOpenedRun } from "../../src/features/run/opened-run.ts";
-import { buildingStage } from "../../src/features/run/simulation.ts";
+import { toOpenedRun } from "../../src/features/simulation/opened-run.ts";
+import { buildingStage } from "../../src/features/simulation/simulation.ts";
 import { planStudy } from "../../src/features/sweep/study-plan.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { checkScenario } from "../../src/platform/node/scenario-file.ts";

@@ -1,4 +1,5 @@
 /** Excerpts of a log (the `parts` setting), replayed back to back instead of the whole log. */
+import { formatInUnit } from "../../base/durations.ts";
 import { setting } from "../../base/parameters.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import type { TimeWindow } from "../../base/time-window.ts";
@@ -28,13 +29,17 @@ export const partsParameter = setting({
 export function checkParts(parts: LogExcerpts, { nodes, periodUs }: Recordings, fileName: string): void {
   const lengthUs = nodes.reduce((longest, { timesUs }) => Math.max(longest, timesUs.at(-1)!), 0) + periodUs;
   parts.forEach(([from, to], i) => {
-    const part = `the part from ${formatDuration(from)} to ${formatDuration(to)}`;
+    const part = `the part from ${formatInUnit(from, 6, ["d", "h", "min", "s"])} to ${formatInUnit(to, 6, ["d", "h", "min", "s"])}`;
     if (from < (parts[i - 1]?.[1] ?? 0))
       throw partsError(
-        `${part} after one that ends at ${formatDuration(parts[i - 1]![1])}`,
+        `${part} after one that ends at ${formatInUnit(parts[i - 1]![1], 6, ["d", "h", "min", "s"])}`,
         "non-overlapping parts in chronological order",
       );
-    if (to > lengthUs) throw partsError(part, `parts within the ${formatDuration(lengthUs)} covered by ${fileName}`);
+    if (to > lengthUs)
+      throw partsError(
+        part,
+        `parts within the ${formatInUnit(lengthUs, 6, ["d", "h", "min", "s"])} covered by ${fileName}`,
+      );
     if (nodes.every(({ timesUs }) => firstNotBefore(timesUs, from) === firstNotBefore(timesUs, to)))
       throw partsError(`${part}, in which ${fileName} has no row`, "parts with at least one row each");
   });
@@ -110,16 +115,4 @@ function excerptWindows(windows: readonly TimeWindow[], parts: LogExcerpts): Tim
     const within = windows.filter(([start, end]) => start < to && end > from);
     return within.map(([start, end]): TimeWindow => [shiftUs + Math.max(start, from), shiftUs + Math.min(end, to)]);
   });
-}
-
-const UNITS = [
-  ["d", 86_400e6],
-  ["h", 3600e6],
-  ["min", 60e6],
-] as const;
-
-/** "2.5 d", "30 s". */
-function formatDuration(us: number): string {
-  const [unit, unitUs] = UNITS.find(([, size]) => us >= size) ?? ["s", 1e6];
-  return `${Number((us / unitUs).toPrecision(6))} ${unit}`;
 }

@@ -1,7 +1,5 @@
 /** Registry of baseline protocols by scenario name. A new one needs a file and a line here. */
 
-import { meshcore } from "../../../src/addons/lora-mesh/protocol/meshcore/meshcore.ts";
-import { meshtastic } from "../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
 import { bluetoothMesh } from "./bluetooth-mesh/bluetooth-mesh.ts";
 import { coap } from "./coap/coap.ts";
 import { lorawan } from "./lorawan/lorawan.ts";
@@ -15,8 +13,6 @@ export const baselineProtocols = {
   "mqtt-sn": mqttSn,
   coap,
   lorawan,
-  meshtastic,
-  meshcore,
   "bluetooth-mesh": bluetoothMesh,
   "send-all": sendAll,
   deadband,

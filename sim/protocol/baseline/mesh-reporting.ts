@@ -1,5 +1,6 @@
 /** Sensor reporting shared by the Meshtastic, MeshCore and Bluetooth mesh models: the `report` setting, reading selection and timing. */
 
+import { formatInUnit } from "../../../models/base/durations.ts";
 import type { Codeword } from "../../../models/base/encoder.ts";
 import { describe, type Quantity, quantity, type Values, variant } from "../../../models/base/parameters.ts";
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
@@ -59,8 +60,7 @@ const HOURS_FROM_US = 10 * US_PER_HOUR;
 
 /** Formats an interval with two significant digits: "5 min", "12 h". */
 export function formatInterval(us: number): string {
-  const [count, unit] = us < HOURS_FROM_US ? [us / US_PER_MIN, "min"] : [us / US_PER_HOUR, "h"];
-  return `${Number(count.toPrecision(2))} ${unit}`;
+  return formatInUnit(us, 2, [us < HOURS_FROM_US ? "min" : "h"]);
 }
 
 const heartbeat = {

@@ -15,8 +15,10 @@ import { metricsText } from "../../views/run/run-table.ts";
 import { runAnswer } from "./answer.ts";
 
 export { comparisonAnswer, runAnswer } from "./answer.ts";
+export { bestSettingOverrides } from "./best-settings.ts";
 export { matchedAnswer, unreachedWarnings } from "./matched-answer.ts";
 export { columnFor, estimateCell, FAILED_MARK, FAILED_NOTE, type MetricColumn } from "./metric-column.ts";
+export { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 export { outlierCommands, type RunCommands } from "./outliers.ts";
 export { gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 export { interimHeadline, pageAnswer, sweepAnswer } from "./sweep-answer.ts";

@@ -5,8 +5,7 @@ import { changesSince } from "../../run/result-changes.ts";
 import { TIE_SHUFFLE_NOTE } from "../../run/setup/assumptions.ts";
 import { VERSION } from "../../run/version.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
-import { storedVersion } from "../run/opened-run.ts";
-import { prepareRun, runPart } from "../run/simulation.ts";
+import { prepareRun, runPart, storedVersion } from "../simulation/index.ts";
 import { ComparedRun, compareRuns, type Pair } from "./compare-runs.ts";
 import { type DiffResult, type DigestDrift, diffAnswer, diffDocument } from "./diff-answer.ts";
 

@@ -1,5 +1,6 @@
 /** Explains why an alarm was missed or how it was detected, using only the causes in a trace. */
 
+import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import { quoted } from "../../../models/data/table/name-text.ts";
 import type { World } from "../../../sim/world.ts";
 import { type AlarmRule, alarmBounds } from "../../run/estimates/alarm-intervals.ts";
@@ -7,7 +8,6 @@ import type { UpdateSeries } from "../../run/estimates/estimate-record.ts";
 import { rulesFor } from "../../run/estimates/evaluation-rules.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
 import { formatCountOf, formatFigure, formatNameList, formatReading, formatTimes } from "../../run/text/text-format.ts";
-import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { describeSensorFaults } from "./active-faults.ts";
 import type { Alarm } from "./alarms.ts";
 import { type Cause, embedCause, explainStall } from "./frame-losses.ts";

@@ -1,5 +1,6 @@
 /** Explains a run: lists its worst incidents, or traces one event, node, message or time window. */
 
+import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { SequenceDiagram } from "../../../reports/sequence/diagram.ts";
 import type { IntervalFault, WorldFault } from "../../../sim/faults/fault.ts";
@@ -13,7 +14,6 @@ import { NOT_A_SUBSCRIBER } from "../../run/setup/subscribers.ts";
 import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
 import { createTimePhrases, findRunDates, formatElapsedTime } from "../../run/text/run-dates.ts";
 import { formatFigure, formatNameList } from "../../run/text/text-format.ts";
-import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
 import { messageName, parseMessageName } from "../../run/trace/trace-text.ts";
 import { explainAlarm } from "./alarm-explanation.ts";

@@ -1,11 +1,11 @@
 /** Finds and explains false reports of dead nodes, by the rules of the metric `falseDeathNotices`. */
 
+import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import type { World } from "../../../sim/world.ts";
 import { subscribedSlots } from "../../run/estimates/evaluated-subscribers.ts";
 import { findFalseSuspicions, heartbeatGuarantee, TIMEOUT_FACTOR } from "../../run/estimates/failure-detection.ts";
 import { GroundTruth } from "../../run/estimates/ground-truth.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
-import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { type Cause, embedCause, explainStall, MAX_STALL_US } from "./frame-losses.ts";
 import { traceJourneys } from "./message-journeys.ts";
 import type { RunRecorder } from "./run-recorder.ts";

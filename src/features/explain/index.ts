@@ -7,9 +7,8 @@ import { QuestionError } from "../../run/input-error.ts";
 import { versionSentence } from "../../run/result-changes.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
-import { storedVersion, toOpenedRun } from "../run/opened-run.ts";
-import type { RunOptions } from "../run/run.ts";
-import { buildRun, prepareRun, runPart } from "../run/simulation.ts";
+import type { RunOptions } from "../run/index.ts";
+import { buildRun, prepareRun, runPart, storedVersion, toOpenedRun } from "../simulation/index.ts";
 import { explainAnswer } from "./explain-answer.ts";
 import { type Explained, explainRun, type Question } from "./explain-run.ts";
 

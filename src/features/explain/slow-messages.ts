@@ -1,4 +1,5 @@
 /** Finds the slowest messages of a run, and explains where a message's time went or why it never arrived. */
+import { formatInUnit } from "../../../models/base/durations.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
@@ -7,7 +8,7 @@ import type { World } from "../../../sim/world.ts";
 import { RunRecord } from "../../run/metrics/run-record.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
-import { formatFigure, formatNameList, formatTimes } from "../../run/text/text-format.ts";
+import { formatNameList, formatTimes } from "../../run/text/text-format.ts";
 import { messageName } from "../../run/trace/trace-text.ts";
 import { embedCause, findStalls, limitSentences, MAX_STALL_US } from "./frame-losses.ts";
 import { traceJourneys } from "./message-journeys.ts";
@@ -71,8 +72,7 @@ export class SlowestMessages implements Observer {
   }
 }
 
-const formatTime = (us: number) =>
-  us < US_PER_S ? `${formatFigure(us / 1000)} ms` : `${formatFigure(us / US_PER_S)} s`;
+const formatTime = (us: number) => formatInUnit(us, 3, ["s", "ms"]);
 
 /** "Message node-47:1767225735026, sent after 2 min 15 s, took 138.2 s to gateway." */
 export function describeMessage(one: TimedMessage, names: readonly string[], when: TimePhrases): string {

@@ -8,7 +8,7 @@ import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 export async function findStudyScenario(folder: string): Promise<string | undefined> {
   const copy = join(folder, SCENARIO_FILE);
   if (!existsSync(join(folder, RESULTS_FILE)) || !existsSync(copy)) return undefined;
-  const { loadStoredStudy, locateOriginalScenario } = await import("../sweep/stored-study.ts");
+  const { loadStoredStudy, locateOriginalScenario } = await import("../stored-sweep/index.ts");
   // The folder's copy names logs relative to the original scenario.
   const original = await locateOriginalScenario(folder, await loadStoredStudy(folder));
   const exists = original !== undefined && existsSync(original);

@@ -1,9 +1,9 @@
 /** Explains where and why an undelivered message was lost. */
 
+import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
 import { formatFigure, formatNameList, formatTimes } from "../../run/text/text-format.ts";
-import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { hasDelayFault, hasFault } from "./active-faults.ts";
 import {
   type Cause,

@@ -9,7 +9,7 @@ import { build } from "../../run/setup/build.ts";
 import { withFilePaths } from "../../scenario/file-references.ts";
 import { parseTimeUs } from "../../scenario/quantity.ts";
 import { buildSequenceDiagram } from "../explain/index.ts";
-import { runToEnd } from "../run/simulation.ts";
+import { runToEnd } from "../simulation/index.ts";
 import type { Counterexample, HuntFailure } from "./findings.ts";
 import { judgeTrial } from "./judge.ts";
 import type { Trial } from "./search-space.ts";

@@ -17,7 +17,7 @@ import { build } from "../../run/setup/build.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseScenario } from "../../scenario/load.ts";
-import { runToEnd } from "../run/simulation.ts";
+import { runToEnd } from "../simulation/index.ts";
 
 /** A property that a trial broke. Failures with the same protocol, kind and property are one group. */
 export interface Failure {

@@ -1,10 +1,12 @@
 /** Summary of a parsed numeric log, as a JSON object and as one line of text. */
 
+import { formatCoarseDuration } from "../../../models/base/durations.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import { findValueRange } from "../../../models/data/recording/value-range.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import { timestampText } from "../../../models/data/table/timestamp.ts";
-import { count, duration, formatCountWithNoun, formatRoundedDuration } from "../../../reports/number-format.ts";
+import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import { findValueRange } from "../../addons/advise/draft/suggest-settings.ts";
 import type { DetectedLog } from "../../input/log/detect-log.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
 
@@ -143,6 +145,6 @@ export function describeSilentNodes(nodes: readonly { name: string; timesUs: Flo
   const endUs = lasts.reduce((latest, { lastUs }) => Math.max(latest, lastUs), 0);
   const silent = lasts.filter(({ lastUs }) => endUs - lastUs > endUs * SILENT_SHARE);
   if (silent.length === 0) return [];
-  const labels = silent.map(({ name, lastUs }) => `${name} (${formatRoundedDuration((endUs - lastUs) / 1e6)})`);
+  const labels = silent.map(({ name, lastUs }) => `${name} (${formatCoarseDuration(endUs - lastUs, US_PER_S)})`);
   return [`No readings at the end of the log: ${shortList(labels)}; what happened there is not known`];
 }

@@ -6,7 +6,7 @@ import { writeManaged } from "../../platform/node/managed-files.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import type { Study } from "../../study/study.ts";
-import { loadStoredStudy } from "../sweep/stored-study.ts";
+import { loadStoredStudy } from "../stored-sweep/index.ts";
 import { PlotError } from "./layout.ts";
 import type { StudyOutput } from "./output.ts";
 

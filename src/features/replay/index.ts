@@ -13,8 +13,7 @@ import { StoreError } from "../../run/store/store-error.ts";
 import { VERSION } from "../../run/version.ts";
 import { type CaptureRequest, Captures } from "../capture/index.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
-import { type OpenedRun, storedVersion } from "../run/opened-run.ts";
-import { prepareRun, runPart, withRunErrors } from "../run/simulation.ts";
+import { type OpenedRun, prepareRun, runPart, storedVersion, withRunErrors } from "../simulation/index.ts";
 
 /** Digests by protocol. */
 type Digests = { readonly [protocol: string]: string };

@@ -9,7 +9,7 @@ import { type LoadResult, parseScenario } from "../../scenario/load.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { sampleCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
-import { openRun } from "./opened-run.ts";
+import { openRun } from "../simulation/index.ts";
 
 type Source = Pick<Request, "file" | "set">;
 

@@ -7,7 +7,7 @@ import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import type { Study } from "../../study/study.ts";
 import { faultVariation, impactsOn, planFaults } from "../../study/variations/faults.ts";
-import { type OpenedRun, scenarioRun } from "./opened-run.ts";
+import { type OpenedRun, scenarioRun } from "../simulation/index.ts";
 
 /**
  * Repeats a run once per common fault.

@@ -1,15 +1,12 @@
 /** Renders a run's report page and chart images as files of its result folder. */
 import { parse } from "yaml";
 import type { PageChart } from "../../../reports/charts/chart.ts";
-import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
-import { hasUserCode, pageScenario } from "../../addons/browser/embed/page-scenario.ts";
-import { pageSimulator, USER_CODE_NOTICE } from "../../addons/browser/embed/page-simulator.ts";
-import { pageParts } from "../../bundle/page-parts.ts";
+import type { ReportScenario } from "../../addons/addon.ts";
+import { reportSimulator } from "../../addons/assembled.ts";
 import { chartFile } from "../../platform/node/result-folder.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { type FolderFiles, REPORT_FILE } from "../../run/store/result-folder.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
-import { findMissedAlarmScene } from "../sweep/missed-alarm-scene.ts";
 import type { PageSource } from "./run-record.ts";
 
 /** Pixels per drawing unit: sharp in print and on high-density screens. */
@@ -41,9 +38,8 @@ export async function loadRenderers() {
   const { renderSvg } = await import("../../../reports/render/svg.ts");
   const { renderPage } = await import("../../views/run/run-page.ts");
   const { rankRun } = await import("../../views/conclusion/run-ranking.ts");
-  const { runAnswer } = await import("../compare/index.ts");
-  await pageParts();
-  return { buildRunCharts, renderSvg, renderPage, runAnswer, rankRun };
+  const { runAnswer, findMissedAlarmScene } = await import("../compare/index.ts");
+  return { buildRunCharts, renderSvg, renderPage, runAnswer, rankRun, findMissedAlarmScene };
 }
 
 /** Renders a run's charts as SVG on a light background. */
@@ -59,7 +55,7 @@ export async function chartsOf({ result, tables }: PageSource): Promise<readonly
  * @param withLog whether to embed the scenario's input files
  */
 export async function renderRunPage(run: PageSource, charts: readonly PageChart[], withLog = false): Promise<string> {
-  const { renderPage, runAnswer, rankRun } = await loadRenderers();
+  const { renderPage, runAnswer, rankRun, findMissedAlarmScene } = await loadRenderers();
   const { result, manifest, resolvedText } = run;
   const { rows } = rankRun(result);
   const scenes = rows.flatMap((one) => findMissedAlarmScene(one, rows, [manifest.seed]) ?? []);
@@ -68,7 +64,7 @@ export async function renderRunPage(run: PageSource, charts: readonly PageChart[
     result,
     answer: runAnswer(result),
     charts,
-    simulator: await pageSimulator(embeddedScenario(run, withLog), scenes),
+    simulator: await reportSimulator(embeddedScenario(run, withLog, scenes)),
     provenance: {
       description: readDescription(resolvedText),
       resolved: resolvedText,
@@ -84,15 +80,16 @@ export async function renderRunPage(run: PageSource, charts: readonly PageChart[
 function embeddedScenario(
   { scenarioText, inputs = {}, manifest }: PageSource,
   withLog: boolean,
-): PageScenario | string | undefined {
+  scenes: ReportScenario["scenes"],
+): ReportScenario | undefined {
   const { scenario, overrides, seed, files, repeat } = manifest;
   if (scenarioText === undefined || !repeat.startsWith("resonance run ")) return undefined;
-  if (hasUserCode(scenarioText, overrides)) return USER_CODE_NOTICE;
-  return pageScenario(scenarioText, { file: scenario.path, set: overrides, seed }, ({ path }) => {
+  const textOf: ReportScenario["textOf"] = ({ path }) => {
     const copy = withLog ? files.find(({ setting }) => setting === formatSettingPath(path))?.copy : undefined;
     const content = copy && inputs[copy];
     return typeof content === "string" ? content : undefined;
-  });
+  };
+  return { text: scenarioText, request: { file: scenario.path, set: overrides, seed }, textOf, scenes };
 }
 
 /** The scenario's `description`; "" if it has none or cannot be parsed. */

@@ -13,8 +13,7 @@ import type { DelegatedOutcome } from "../../run/run.ts";
 import { SLICES } from "../../run/slices.ts";
 import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import type { OnStage } from "../command-result.ts";
-import { neuralEncoders } from "./backend.ts";
-import type { OpenedRun, RunPart } from "./opened-run.ts";
+import type { OpenedRun, RunPart } from "../simulation/index.ts";
 import {
   buildingStage,
   type SimulationOptions,
@@ -22,7 +21,8 @@ import {
   simulateWithProgress,
   simulation,
   toStage,
-} from "./simulation.ts";
+} from "../simulation/index.ts";
+import { neuralEncoders } from "./backend.ts";
 
 /** About what a new thread spends on loading and compiling its code. */
 const THREAD_COST_S = 1;

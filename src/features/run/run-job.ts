@@ -9,17 +9,26 @@ import type { FolderFiles } from "../../run/store/result-folder.ts";
 import { Instruments, type TraceFile } from "../../run/trace/instruments.ts";
 import type { CaptureRequest } from "../capture/index.ts";
 import type { OnStage } from "../command-result.ts";
-import { formatLogSummary } from "../log-summary/log-summary.ts";
-import { summariseCsvSensor, summariseMessageSensor } from "../log-summary/sensor-log-summary.ts";
-import { formatSignalSummary, summariseSignalSensor } from "../log-summary/signal-summary.ts";
-import { formatMessageSummary } from "../log-summary/text-log-summary.ts";
+import {
+  formatLogSummary,
+  formatMessageSummary,
+  formatSignalSummary,
+  summariseCsvSensor,
+  summariseMessageSensor,
+  summariseSignalSensor,
+} from "../log-summary/index.ts";
+import {
+  ignoredSectionNotes,
+  type OpenedRun,
+  type SimulationOutput,
+  scenarioRun,
+  throwRunError,
+} from "../simulation/index.ts";
 import { runWithFaults } from "./fault-runs.ts";
-import { ignoredSectionNotes, type OpenedRun, scenarioRun } from "./opened-run.ts";
 import type { PageOptions } from "./page-files.ts";
 import { simulateInParallel } from "./parallel-run.ts";
 import { profileText } from "./profile-text.ts";
 import { resumeRun } from "./resumed-run.ts";
-import { type SimulationOutput, throwRunError } from "./simulation.ts";
 
 export interface RunJob {
   readonly request: Request;

@@ -13,11 +13,10 @@ import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { VERSION } from "../../run/version.ts";
 import { withFilePaths } from "../../scenario/file-references.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
+import type { OpenedRun, SavedState, SimulationOutput } from "../simulation/index.ts";
+import { runFileTexts, runInputFiles } from "../simulation/index.ts";
 import type { InputCopies } from "./input-copies.ts";
 import { copyInputs } from "./input-copies.ts";
-import type { OpenedRun } from "./opened-run.ts";
-import { runFileTexts, runInputFiles } from "./opened-run.ts";
-import type { SavedState, SimulationOutput } from "./simulation.ts";
 
 /**
  * The checkpoint document for the requested instant, or else for the one resumed from, since a fork is repeated from there. `undefined` if

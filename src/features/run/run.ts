@@ -5,9 +5,8 @@ import { openScenarioText } from "../../platform/node/scenario-file.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
 import { type ObserverFactory, observing } from "../../run/observers.ts";
 import type { RunArtifacts } from "../../run/store/serialize-run.ts";
-import { toOpenedRun } from "./opened-run.ts";
+import { runToEnd, simulation, toOpenedRun } from "../simulation/index.ts";
 import { recordRun } from "./run-record.ts";
-import { runToEnd, simulation } from "./simulation.ts";
 
 /** A finished run: its result, node and time-series tables, and everything needed to reproduce it. */
 export type Run = RunArtifacts;

@@ -1,9 +1,9 @@
 /** `resonance run FOLDER --cell N --seed S`: repeats a run of a sweep and verifies its digests. */
-import { codeIdentity } from "../../bundle/code-identity.ts";
+import { currentIdentities } from "../../bundle/code-identity.ts";
 import type { Request } from "../../platform/node/command.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { CommandResult } from "../command-result.ts";
-import { readStoredCell } from "../sweep/stored-cell.ts";
+import { readStoredCell } from "../stored-sweep/index.ts";
 
 interface CellOptions extends Request {
   readonly cell?: string | undefined;
@@ -21,7 +21,7 @@ const SAME_CODE =
  */
 export async function openCell({ file, cell, seed, set, backend }: CellOptions) {
   const { request, parameters, digests, code } = await readStoredCell(file, cell, seed);
-  const isSameCode = code === (await codeIdentity());
+  const isSameCode = (await currentIdentities()).has(code);
   const flags = [...(set.length > 0 ? ["--set"] : []), ...(backend === undefined ? [] : ["--backend"])];
   /** Reports how the digests compare; fails if they differ although the settings are the sweep's. */
   const verify = ({ protocols }: RunResult): Pick<CommandResult, "notes" | "failure"> => {

@@ -5,7 +5,7 @@ import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { Arm } from "../../study/study.ts";
 import { faultVariation, MAX_FAULT_SEEDS, measureFaults, planFaults } from "../../study/variations/faults.ts";
 import type { StudyView } from "../../views/study/view.ts";
-import { bestSettingOverrides } from "./best-settings.ts";
+import { bestSettingOverrides } from "../compare/index.ts";
 import { FAULTS_FOLDER } from "./fault-summary-file.ts";
 import { type SweepOptions, sweep } from "./run-sweep.ts";
 import { planStudy, type StudyRequest } from "./study-plan.ts";

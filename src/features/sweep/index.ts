@@ -165,6 +165,6 @@ export async function merge(
   folders: readonly string[],
 ): Promise<MergeResult & { readonly study: Study; readonly report: StudyReport }> {
   const merged = await (await import("./merge-shards.ts")).mergeShards(out, folders);
-  const study = await (await import("./stored-study.ts")).loadStoredStudy(out);
+  const study = await (await import("../stored-sweep/index.ts")).loadStoredStudy(out);
   return { ...merged, study, report: (await import("./study-report.ts")).buildStudyReport(out, study) };
 }

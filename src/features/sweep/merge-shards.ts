@@ -9,9 +9,13 @@ import { type PlanIdentity, readPlanIdentity, STUDY_KEY } from "../../study/stor
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "../../study/store/study-files.ts";
 import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
-import { copyFileHashes, differingFiles } from "./input-files.ts";
-import { openResults } from "./stored-study.ts";
-import { loadStudyHeader, saveStudyHeader } from "./study-header.ts";
+import {
+  copyFileHashes,
+  differingFiles,
+  loadStudyHeader,
+  openResults,
+  saveStudyHeader,
+} from "../stored-sweep/index.ts";
 
 export interface MergeResult {
   /** Results that differ despite identical inputs, with the folder where each was found. */

@@ -2,6 +2,8 @@
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
+import { addonsUsedBy } from "../../addons/assembled.ts";
+import { withAddonCode } from "../../bundle/code-identity.ts";
 import type { CellCheck } from "../../platform/node/check-cells.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
@@ -19,7 +21,7 @@ import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "../../study/store/study-files.ts";
 import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../study/store/world-facts.ts";
-import { saveStudyHeader } from "./study-header.ts";
+import { saveStudyHeader } from "../stored-sweep/index.ts";
 import { planStudy, type StudyPlan, type StudyRequest } from "./study-plan.ts";
 
 export interface SweepOptions extends Omit<RunStudyOptions, "store" | "executor"> {
@@ -44,16 +46,17 @@ const FINISH_GRACE_MS = 1000;
 
 /**
  * Simulates a study's missing results and stores them in a new or existing folder.
- * @param code hash of the simulator's code
+ * @param coreCode hash of the core's code; results are also keyed by that of the add-ons in use
  * @throws {ScenarioError | SweepStoreError}
  */
 export async function sweep(
   request: StudyRequest,
   folder: string,
-  code: string,
+  coreCode: string,
   { workers = availableParallelism(), threads, survivesThreads, checksCells, ...options }: SweepOptions = {},
 ): Promise<SweepOutcome> {
   const plan = planStudy(request);
+  const code = await withAddonCode(coreCode, addonsUsedBy(plan.opened.scenario.readable, plan.varied.axes));
   const pool = threads ?? new ThreadPool();
   const run = (job: SweepJob, signal: AbortSignal) => pool.run(job, signal, !survivesThreads);
   const executor = { workers, graceMs: threads ? FINISH_GRACE_MS : 0, sharesJobs: true, run };

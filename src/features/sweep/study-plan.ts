@@ -29,8 +29,7 @@ import { computeCacheKeys } from "../../study/store/cache-keys.ts";
 import type { PlannedCell } from "../../study/store/sweep-store.ts";
 import { planSensitivity, type SensitivityPlan } from "../../study/variations/sensitivity-plan.ts";
 import { findSensitivityRanges } from "../../study/variations/sensitivity-ranges.ts";
-import { InputFiles } from "./input-files.ts";
-import { buildStudyHeader } from "./study-header.ts";
+import { buildStudyHeader, InputFiles } from "../stored-sweep/index.ts";
 
 export interface StudyRequest extends Request, Pick<RunnablePlan, "simulatesOutOfRange"> {
   /** `path=value`, or several values: `path=v1,v2`. */

@@ -3,43 +3,44 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { shellCommand } from "../../../models/base/shell-command.ts";
-import { hasUserCode, pageScenario } from "../../addons/browser/embed/page-scenario.ts";
-import { pageSimulator, USER_CODE_NOTICE } from "../../addons/browser/embed/page-simulator.ts";
+import type { ReportScenario } from "../../addons/addon.ts";
+import { reportSimulator } from "../../addons/assembled.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";
 import { FolderError } from "../../platform/node/result-folder.ts";
 import { readInputFile } from "../../platform/node/scenario-file.ts";
 import { systemReason } from "../../platform/node/system-reason.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
-import type { FileReference } from "../../scenario/file-references.ts";
 import { isInference } from "../../study/conclusion/candidates.ts";
 import { OUT_OF_RANGE_COLUMN } from "../../study/job.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { renderStudyFiles } from "../../views/study/page.ts";
 import type { StudyView } from "../../views/study/view.ts";
-import { bestSettingOverrides } from "./best-settings.ts";
+import { bestSettingOverrides, findMissedAlarmScene } from "../compare/index.ts";
 import { saveFaultSummary } from "./fault-summary-file.ts";
-import { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 
 /** Larger logs are not embedded, to keep the page fast. Our choice, as for the copies in a run's folder. */
 const LOG_BYTES_MAX = 5_000_000;
 
 /**
- * Builds the page's scenario, with the first seed and best settings; `undefined` if the folder has none that this version can read.
+ * Builds the page's scenario, with the first seed and best settings; `undefined` if the folder has none.
  * @param logsOf the scenario file whose logs are embedded, if any
  */
-function studyPageScenario(folder: string, { study, sites }: StudyView, logsOf?: string) {
+function studyPageScenario(folder: string, { study, sites }: StudyView, logsOf?: string): ReportScenario | undefined {
   const file = logsOf ?? join(folder, SCENARIO_FILE);
   const set = [...(study.set ?? []), ...bestSettingOverrides(sites[0]?.best ?? [])];
   if (study.arms.some(({ worlds }) => worlds.some((one) => one && Reflect.get(one, OUT_OF_RANGE_COLUMN) > 0)))
     set.push("outOfRange=simulate");
   const text = tryRead(() => readFileSync(join(folder, SCENARIO_FILE), "utf8"));
   if (text === undefined) return undefined;
-  if (hasUserCode(text, set)) return USER_CODE_NOTICE;
-  const request = { file, set, seed: study.seeds[0] };
-  const scenario = pageScenario(text, request, logsOf === undefined ? () => undefined : readSmallLog);
-  const protocols = pickInferenceProtocols(sites[0]?.best ?? []);
-  return scenario && { ...scenario, ...(protocols.length > 0 && { protocols }) };
+  const best = sites.flatMap((site) => site.best);
+  return {
+    text,
+    request: { file, set, seed: study.seeds[0] },
+    textOf: logsOf === undefined ? () => undefined : readSmallLog,
+    protocols: pickInferenceProtocols(sites[0]?.best ?? []),
+    scenes: best.flatMap((one) => findMissedAlarmScene(one, best, study.seeds) ?? []),
+  };
 }
 
 /** For language models: picks the best distributed protocol and, for comparison, the best single machine or else the runner-up. */
@@ -51,7 +52,7 @@ export function pickInferenceProtocols(best: readonly ArmSummary[]): readonly st
   return distributed === undefined ? [] : [distributed, other].flatMap((one) => one?.arm.protocol ?? []);
 }
 
-function readSmallLog({ absolute }: FileReference): string | undefined {
+function readSmallLog({ absolute }: { readonly absolute: string }): string | undefined {
   const read = readInputFile(absolute);
   return "text" in read && typeof read.text === "string" && read.text.length <= LOG_BYTES_MAX ? read.text : undefined;
 }
@@ -71,9 +72,7 @@ export interface StudyPageOptions {
 export async function writeStudyPage(folder: string, view: StudyView, options: StudyPageOptions = {}): Promise<void> {
   const { logsOf, hasNewFaults } = options;
   const { study, broken } = view;
-  const best = view.sites.flatMap((site) => site.best);
-  const scenes = best.flatMap((one) => findMissedAlarmScene(one, best, study.seeds) ?? []);
-  const files = await renderStudyFiles(view, await pageSimulator(studyPageScenario(folder, view, logsOf), scenes));
+  const files = await renderStudyFiles(view, await reportSimulator(studyPageScenario(folder, view, logsOf)));
   try {
     if (hasNewFaults && broken !== undefined) saveFaultSummary(folder, { code: study.code, broken });
     writeManaged(folder, files);

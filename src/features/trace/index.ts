@@ -11,7 +11,7 @@ import { causeChain, findLastRow, findLosses, findMessageRows, openTrace } from 
 import { formatTraceRow, messageName, parseMessageName } from "../../run/trace/trace-text.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { CommandResult } from "../command-result.ts";
-import { type OpenedRun, openRun, runFileTexts } from "../run/opened-run.ts";
+import { type OpenedRun, openRun, runFileTexts } from "../simulation/index.ts";
 
 /** A query about a node (at a time) or a message (at a node). */
 export interface TraceQuestion {

@@ -8,11 +8,15 @@ import type { Scenario } from "../../scenario/resolved.ts";
 import { countCells } from "../../scenario/sweep/cells.ts";
 import { type LoadSweepOptions, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import type { CommandResult } from "../command-result.ts";
-import { formatLogSummary } from "../log-summary/log-summary.ts";
-import { summariseCsvSensor, summariseMessageSensor } from "../log-summary/sensor-log-summary.ts";
-import { formatSignalSummary, summariseSignalSensor } from "../log-summary/signal-summary.ts";
-import { formatMessageSummary } from "../log-summary/text-log-summary.ts";
-import { ignoredSectionNotes } from "../run/opened-run.ts";
+import {
+  formatLogSummary,
+  formatMessageSummary,
+  formatSignalSummary,
+  summariseCsvSensor,
+  summariseMessageSensor,
+  summariseSignalSensor,
+} from "../log-summary/index.ts";
+import { ignoredSectionNotes } from "../simulation/index.ts";
 
 /** The notes repeat the data's problems and warnings. `scenario` is absent if a single run is invalid. */
 export function validateScenario(

@@ -9,8 +9,7 @@ import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
 import { TRAIN_COMMAND } from "../../../models/encoder/trained/settings.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
-import { encodeTextsSync } from "../../addons/text/neural/encode-sync.ts";
-import { hashTfjsModel } from "../../addons/text/neural/tfjs-model-files.ts";
+import { ADDONS } from "../../addons/assembled.ts";
 import { LogError } from "../../input/log/log-error.ts";
 import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { expectationErrors } from "../../run/expect/parse-expectation.ts";
@@ -40,6 +39,9 @@ import { describeUserError, userCodeProblem } from "./user-modules/error-locatio
 import { codeOf, loadModule } from "./user-modules/load-module.ts";
 
 setModuleLoader(loadModule, GUEST_KINDS);
+
+/** Only the encoders of the add-on that runs networks name any. */
+const networks = ADDONS.find((addon) => addon.networks)?.networks;
 
 /** A referenced file that has been read. */
 export interface OpenedFile extends FileReference {
@@ -151,9 +153,9 @@ function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly
     const sha256 = files.find(({ written }) => written === path)?.sha256;
     return { [Symbol.iterator]: () => content.pieces()[Symbol.iterator](), sha256 };
   };
-  const encoded: EncodeTexts = (encoder, batch, backend = "wasm") => {
+  const encoded: EncodeTexts = (encoder, batch, backend) => {
     const file = files.find(({ written }) => written === encoder);
-    return encodeTextsSync({ encoder: file?.absolute ?? encoder, backend, texts: batch }, file?.sha256);
+    return networks!.encoder(file?.sha256)(file?.absolute ?? encoder, batch, backend);
   };
   return Object.assign(text, { long, encoded });
 }
@@ -181,7 +183,7 @@ export const readInputFile: ReadFile = (absolute, guest) => {
   if ("reason" in read) return read;
   const text = decodeText(read.bytes);
   if (isModulePath(absolute)) return { text, sha256: codeOf(absolute).sha256 };
-  return { text, sha256: hashTfjsModel(absolute, text) ?? createHash("sha256").update(read.bytes).digest("hex") };
+  return { text, sha256: networks?.hash(absolute, text) ?? createHash("sha256").update(read.bytes).digest("hex") };
 };
 
 /** A scenario whose world can be built, with its pre-run warnings; or all its problems. */

@@ -1,6 +1,6 @@
 /** Worker thread of the pool: answers each job with its results. */
 import { parentPort } from "node:worker_threads";
-import { codeIdentity } from "../../bundle/code-identity.ts";
+import { currentIdentities } from "../../bundle/code-identity.ts";
 import type { SweepJob } from "../../study/job.ts";
 import { type CellCheckJob, checkCells } from "./check-cells.ts";
 import { type ProtocolJob, simulateProtocol } from "./protocol-job.ts";
@@ -8,11 +8,11 @@ import { simulateJob } from "./simulate-job.ts";
 import { afterPrints } from "./stdout.ts";
 import { setLoading } from "./thread.ts";
 
-const code = await codeIdentity();
+const identities = await currentIdentities();
 setLoading(false);
 
 parentPort?.on("message", (job: SweepJob | ProtocolJob | CellCheckJob) => {
-  if ("code" in job && job.code !== code)
+  if ("code" in job && !identities.has(job.code))
     throw new Error("the program has changed since the sweep began: restart the sweep");
   const answer = "arms" in job ? simulateJob(job) : "text" in job ? checkCells(job) : simulateProtocol(job);
   afterPrints(() => parentPort?.postMessage(answer));

@@ -1,4 +1,5 @@
 /** Checks the invariants of a run (messages, energy, duty cycle, memory, recovery) without affecting it. */
+import { formatInUnit } from "../../../models/base/durations.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { createFullState } from "../../../models/battery/battery.ts";
 import type { PowerState } from "../../../sim/energy/ledger.ts";
@@ -70,17 +71,13 @@ export class DutyCycleChecker implements Observer {
     const excessUs = sent.sumUs - this.#limitUs;
     if (excessUs > sent.forgottenUs) {
       const describe = () =>
-        `transmitted for ${formatSeconds(excessUs)} more than the limit of ${formatSeconds(this.#limitUs)} an hour`;
+        `transmitted for ${formatInUnit(excessUs, 3, ["s"])} more than the limit of ${formatInUnit(this.#limitUs, 3, ["s"])} an hour`;
       this.#violations.add("duty-cycle", node, startUs, describe);
     } else if (excessUs > (this.rebootExcess?.excessUs ?? 0))
       this.rebootExcess = { node, bootUs: sent.bootUs, excessUs };
     sent.frames.push({ atUs: startUs, airtimeUs });
     sent.sumUs += airtimeUs;
   }
-}
-
-function formatSeconds(us: number): string {
-  return `${Number((us / US_PER_S).toPrecision(3))} s`;
 }
 
 // Energy invariant: the charge a battery lost equals the charge its node drew. The latter is recomputed from observed uptime and airtime,
@@ -491,7 +488,7 @@ export class Invariants {
     if (this.#dutyCycle.rebootExcess !== undefined) {
       const { node, bootUs, excessUs } = this.#dutyCycle.rebootExcess;
       warn(
-        `${world.spec.nodes[node].name} exceeded its hourly airtime limit by ${formatSeconds(excessUs)}, because its reboot at ${formatClock(bootUs)} erased its record of used airtime, as in real firmware.`,
+        `${world.spec.nodes[node].name} exceeded its hourly airtime limit by ${formatInUnit(excessUs, 3, ["s"])}, because its reboot at ${formatClock(bootUs)} erased its record of used airtime, as in real firmware.`,
       );
     }
     const { timesTrue } = world.assertions!;

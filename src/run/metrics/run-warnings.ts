@@ -1,12 +1,11 @@
 /** Warnings about one protocol, found during its run. */
 
-import { US_PER_S } from "../../../models/base/units.ts";
+import { formatWholeDuration } from "../../../models/base/durations.ts";
 import { DEFAULT_CLEARNESS_NOTE } from "../../../models/solar/panel.ts";
 import { onlyDuplicatesFrames } from "../../../sim/faults/duplicate-monitor.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { printQuantity } from "../../scenario/quantity.ts";
 import { nodeSolarShortfall } from "./battery-lifetime.ts";
 import { computeChannelLoad, loadWarning } from "./channel-load.ts";
 import { lifetimeInput, type WarmupTotals } from "./node-energy.ts";
@@ -41,7 +40,7 @@ export function inFlightWarnings(protocol: string, { inFlight, expectedDeliverie
   const outstanding = inFlight.expected - inFlight.delivered;
   if (outstanding <= OUTSTANDING_SHARE * expectedDeliveries) return [];
   return [
-    `${protocol}: ${outstanding} of ${expectedDeliveries} deliveries may still be under way when the run ends. The PDR counts them as lost; the settled PDR and the reliability target leave out the messages of the last ${timeText(inFlight.settlingUs)}. Lengthen duration.`,
+    `${protocol}: ${outstanding} of ${expectedDeliveries} deliveries may still be under way when the run ends. The PDR counts them as lost; the settled PDR and the reliability target leave out the messages of the last ${formatWholeDuration(inFlight.settlingUs)}. Lengthen duration.`,
   ];
 }
 
@@ -82,12 +81,9 @@ function faultsSentence(
   const targets = "nodes" in first ? first.nodes : [first.node];
   const subject = targets.length === 1 ? nodes[targets[0]!]!.name : `${targets.length} nodes`;
   const count = `${selected.length} of ${total} fault${total === 1 ? "" : "s"}`;
-  return [`${protocol}: ${count} ${outcome}. The first affected ${subject} after ${timeText(first.atUs)}${reason}.`];
-}
-
-/** Rounded to the second. */
-function timeText(us: number): string {
-  return String(printQuantity("time", us < US_PER_S ? us : Math.round(us / US_PER_S) * US_PER_S));
+  return [
+    `${protocol}: ${count} ${outcome}. The first affected ${subject} after ${formatWholeDuration(first.atUs)}${reason}.`,
+  ];
 }
 
 /** Warns if solar nodes had outages. */

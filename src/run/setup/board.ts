@@ -2,12 +2,12 @@
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { type CustomCurrents, withCurrents } from "../../../models/board/custom-board.ts";
-import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import {
   type CustomComputer,
   nearestComputerByBandwidth,
   withComputerFigures,
-} from "../../addons/language-models/models/custom-computer.ts";
+} from "../../../models/board/custom-computer.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { SettingPath } from "../../scenario/value-error.ts";
 import { SetupError } from "./setup-error.ts";

@@ -1,7 +1,8 @@
 /** Consistency checks on a built network. */
 
 import { selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
-import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
+import { formatWholeDuration } from "../../../models/base/durations.ts";
+import { US_PER_MS } from "../../../models/base/units.ts";
 import { type Board, type BoardRadio, type RadioFigures, radioFiguresForMedium } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
@@ -118,23 +119,8 @@ export function logEndWarnings(sensor: Sensor, nodes: readonly NodeSpec[], durat
   }
   if (durationUs - endUs <= sensor.periodUs) return [];
   return [
-    `The log ends after ${timeText(sensor.durationUs)}; nothing is sampled for the last ${timeText(durationUs - endUs)}, and lifetimes are projected from the whole run.`,
+    `The log ends after ${formatWholeDuration(sensor.durationUs, 2)}; nothing is sampled for the last ${formatWholeDuration(durationUs - endUs, 2)}, and lifetimes are projected from the whole run.`,
   ];
-}
-
-/** A time in its two largest units, rounded down: "2 d 3 h", "1 min 30 s", "0.25 s". */
-function timeText(us: number): string {
-  if (us < US_PER_S) return `${us / US_PER_S} s`;
-  const seconds = Math.floor(us / US_PER_S);
-  const units = [
-    [Math.floor(seconds / 86_400), "d"],
-    [Math.floor(seconds / 3600) % 24, "h"],
-    [Math.floor(seconds / 60) % 60, "min"],
-    [seconds % 60, "s"],
-  ] as const;
-  const largest = units.findIndex(([amount]) => amount > 0);
-  const shown = units.slice(largest, largest + 2).filter(([amount]) => amount > 0);
-  return shown.map(([amount, unit]) => `${amount} ${unit}`).join(" ");
 }
 
 /**

@@ -1,10 +1,9 @@
 /** Rules that say which settings have no effect beside which others. */
 
-import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import { TREE_HOPS_MAX } from "../../../sim/protocol/mesh/tree-route.ts";
-import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { InactiveRule } from "../../../sim/radio/radio-model.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { isTrainedKind } from "../../scenario/trained-encoders.ts";
 
@@ -44,8 +43,7 @@ export function findInactiveSettings(settings: Settings): InactiveSetting[] {
 
 // A user's protocol is assumed to use every shared setting.
 
-const isCustom = ({ kind }: Entry) =>
-  !Object.hasOwn(baselineProtocols, kind) && !Object.hasOwn(resonanceProtocols, kind);
+const isCustom = ({ kind }: Entry) => !Object.hasOwn(builtInCatalogues.protocols, kind);
 const isMqtt = ({ kind }: Entry) => kind === "mqtt" || kind === "mqtt-deadband";
 const isMeshFirmware = ({ kind }: Entry) => ["meshtastic", "meshcore", "bluetooth-mesh"].includes(kind);
 const isFilteredByMeaning = ({ kind }: Entry) => kind.startsWith("resonance");

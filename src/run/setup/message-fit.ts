@@ -1,6 +1,6 @@
 /** Checks before the run whether a protocol's messages fit a slow radio, and how often they can be sent. */
 
-import { S_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
+import { formatInUnit } from "../../../models/base/durations.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
@@ -58,8 +58,12 @@ export function messageAirtimeNotes(
   if (airtime === undefined) return { notes: [], warnings: [] };
   const { frames, airtimeUs, share: dutyCycle } = airtime;
   const limit =
-    dutyCycle < 1 ? `, so that a node may send one every ${timeText(airtimeUs / dutyCycle)} on average` : "";
-  const notes = [`A message of ${messageBytes} bytes is on the air for about ${timeText(airtimeUs)} per hop${limit}.`];
+    dutyCycle < 1
+      ? `, so that a node may send one every ${formatInUnit(airtimeUs / dutyCycle, 2, ["min", "s"], 2)} on average`
+      : "";
+  const notes = [
+    `A message of ${messageBytes} bytes is on the air for about ${formatInUnit(airtimeUs, 2, ["min", "s"], 2)} per hop${limit}.`,
+  ];
   if (frames === 1) return { notes, warnings: [] };
   const warnings = [
     `${name}: a message needs ${frames} frames on this radio, and is lost if any of them is: send shorter messages${orFasterPreset(context)}.`,
@@ -70,13 +74,6 @@ export function messageAirtimeNotes(
 /** Appends a faster data rate to a hint, if the radio has one. */
 export function orFasterPreset({ remedies: { fasterPreset } }: BuiltWorld["context"]): string {
   return fasterPreset === undefined ? "" : `, or use a faster radio.preset (${fasterPreset})`;
-}
-
-function timeText(us: number): string {
-  const seconds = us / US_PER_S;
-  return seconds < 2 * S_PER_MIN
-    ? `${Number(seconds.toPrecision(2))} s`
-    : `${Number((seconds / S_PER_MIN).toPrecision(2))} min`;
 }
 
 /**

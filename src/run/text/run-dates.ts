@@ -1,5 +1,6 @@
 /** Phrases simulation times as dates of the replayed log or the scenario, or else as time since the start. */
 
+import { formatDuration, formatRoundedDuration } from "../../../models/base/durations.ts";
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
 import type { LogMapping } from "../../../models/sensor/sensor.ts";
@@ -7,7 +8,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { LogTime, TimeFormatter } from "./time-format.ts";
-import { createTimeFormatter, formatRoundedDuration } from "./time-format.ts";
+import { createTimeFormatter } from "./time-format.ts";
 
 // Mapping from simulation time to the dates of the replayed log.
 
@@ -62,7 +63,6 @@ function firstSampleUs(log: LogMapping, fromUs: number): number {
   return ordinal < whole.count ? whole.timeUs(ordinal) : fromUs;
 }
 
-const SECONDS_PER_UNIT = { d: 86_400, h: 3600, min: 60, s: 1 } as const;
 const DAY = /^\d{4}-\d\d-\d\d /;
 
 /** Formatters for simulation times given in µs. */
@@ -124,11 +124,5 @@ function buildTimePhrases(text: TimeFormatter, preposition: "at" | "after"): Tim
 
 /** Formats the time since the start in whole seconds: "1 d 4 h 20 min", "5 min 13 s". */
 export function formatElapsedTime(atUs: number): string {
-  let left = Math.floor(atUs / US_PER_S);
-  const parts = Object.entries(SECONDS_PER_UNIT).flatMap(([unit, length]) => {
-    const count = Math.floor(left / length);
-    left -= count * length;
-    return count === 0 ? [] : [`${count} ${unit}`];
-  });
-  return parts.length === 0 ? "0 s" : parts.join(" ");
+  return formatDuration(atUs - (atUs % US_PER_S));
 }

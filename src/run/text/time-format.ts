@@ -54,13 +54,3 @@ export function parseClockUs(text: string): number | undefined {
   const s = parts.reduce((sum, part, i) => sum + part * SECONDS_PER_FIELD[i]!, 0);
   return (Number(days) * H_PER_DAY * SECONDS_PER_FIELD[2] + s) * US_PER_S;
 }
-
-/** Formats a duration: "0.2 s", "14 s", "3 min", "5 h". */
-export function formatRoundedDuration(us: number): string {
-  const s = us / US_PER_S;
-  if (s < 0.0995) return `${Math.max(1, Math.round(s * 1000))} ms`;
-  if (s < 9.95) return `${Number(s.toFixed(1))} s`;
-  if (s < 2 * S_PER_MIN) return `${Math.round(s)} s`;
-  const min = s / S_PER_MIN;
-  return min < 2 * MIN_PER_H ? `${Math.round(min)} min` : `${Math.round(min / MIN_PER_H)} h`;
-}

@@ -3,7 +3,7 @@
  * the code hash they identify a result, so nothing is simulated twice.
  */
 
-import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
+import { protocolFamilies } from "../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { withoutExampleMarks } from "../../scenario/example-alarms.ts";
 import { withFilePaths } from "../../scenario/file-references.ts";
@@ -80,5 +80,7 @@ function splitSettings(readable: FreeSettings): SplitSettings {
 
 /** Baselines send raw samples unless they use the semantic filter. */
 function encodes({ kind, report }: FreeSettings): boolean {
-  return !Object.hasOwn(baselineProtocols, String(kind)) || (report as FreeSettings | undefined)?.kind === "semantic";
+  return (
+    !Object.hasOwn(protocolFamilies.baseline, String(kind)) || (report as FreeSettings | undefined)?.kind === "semantic"
+  );
 }

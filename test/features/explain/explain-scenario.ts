@@ -1,7 +1,7 @@
 /** A line of four nodes with the gateway in the middle. node-1 measures 50 °C, and 70 °C in minutes 5 and 6, which is the only alarm. */
 
 import { type Explained, explainRun, type Question } from "../../../src/features/explain/explain-run.ts";
-import { runToEnd } from "../../../src/features/run/simulation.ts";
+import { runToEnd } from "../../../src/features/simulation/simulation.ts";
 import { runProtocol } from "../../../src/run/protocol-run.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";

@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
-import { scenarioRun } from "../../../src/features/run/opened-run.ts";
 import { simulateInParallel } from "../../../src/features/run/parallel-run.ts";
+import { scenarioRun } from "../../../src/features/simulation/opened-run.ts";
 import { type ProtocolJob, simulateProtocol } from "../../../src/platform/node/protocol-job.ts";
 import { poolThreads } from "../../../src/platform/node/thread-pool.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";

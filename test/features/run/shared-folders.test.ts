@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { loadStoredStudy, locateOriginalScenario } from "../../../src/features/sweep/stored-study.ts";
+import { loadStoredStudy, locateOriginalScenario } from "../../../src/features/stored-sweep/stored-study.ts";
 import { called } from "../../cli/call.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 

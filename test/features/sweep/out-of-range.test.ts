@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { loadStoredStudy } from "../../../src/features/stored-sweep/stored-study.ts";
 import { sweep } from "../../../src/features/sweep/index.ts";
-import { loadStoredStudy } from "../../../src/features/sweep/stored-study.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";

@@ -1,9 +1,10 @@
 /** Checks whether a log exercises an alarm rule: it may never reach the limit, or never leave it. */
+
+import type { ValueRange } from "../../../../models/data/recording/value-range.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { ParsedAlarm } from "./alarm-option.ts";
 import type { NodeRange, ScenarioDraft } from "./draft-scenario.ts";
-import type { ValueRange } from "./suggest-settings.ts";
 
 /**
  * Describes an alarm that the log never reaches; `undefined` if it is reached or has no fixed limit. `words` gives the log's extreme, and

@@ -1,5 +1,6 @@
 /** Drafts a runnable scenario from a sensor log. */
 import { relative, resolve, sep } from "node:path";
+import { findValueRange, type ValueRange } from "../../../../models/data/recording/value-range.ts";
 import { baseName } from "../../../../models/data/recording/windows-file.ts";
 import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
 import { formatLogSummary, summarizeLog } from "../../../features/log-summary/log-summary.ts";
@@ -10,7 +11,7 @@ import type { PriorityColumn } from "../../../input/log/text-columns.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import { checkAlarmFits, type ParsedAlarm } from "./alarm-option.ts";
 import { draftTextScenario, renderNumericScenario } from "./scenario-template.ts";
-import { findValueRange, suggestSettings, type ValueRange } from "./suggest-settings.ts";
+import { suggestSettings } from "./suggest-settings.ts";
 
 export interface DraftOptions {
   /** Whether these columns will each be read as a node afterwards, so that no note need suggest it. */

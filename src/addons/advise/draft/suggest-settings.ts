@@ -1,4 +1,5 @@
 /** Suggests tolerance, alarm limits and encoder range from a log's readings. */
+import { findValueRange } from "../../../../models/data/recording/value-range.ts";
 
 /** Per node; enough to estimate the 99 % quantile to 0.05 percentage points. Our choice. */
 const MAX_SORTED_READINGS = 50_000;
@@ -182,21 +183,4 @@ function quantile(sorted: Float64Array, share: number): number {
 
 function trimFloatError(value: number): number {
   return Number(value.toPrecision(12)) + 0;
-}
-
-export interface ValueRange {
-  readonly min: number;
-  readonly max: number;
-}
-
-/** Returns the minimum and maximum over all recordings. */
-export function findValueRange(recordings: readonly Float64Array[]): ValueRange {
-  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
-  for (const values of recordings) {
-    for (const value of values) {
-      if (value < min) min = value;
-      if (value > max) max = value;
-    }
-  }
-  return { min, max };
 }

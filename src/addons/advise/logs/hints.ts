@@ -1,6 +1,8 @@
 /** Notes on a recommendation's certainty and what would change it, one sentence each. */
 
-import { count, duration, formatRoundedDuration } from "../../../../reports/number-format.ts";
+import { formatCoarseDuration } from "../../../../models/base/durations.ts";
+import { US_PER_S } from "../../../../models/base/units.ts";
+import { count, duration } from "../../../../reports/number-format.ts";
 import { describeSilentNodes } from "../../../features/log-summary/log-summary.ts";
 import { commonFaults } from "../../../run/common-faults/common-faults.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
@@ -117,7 +119,7 @@ function coverageNotes({ parts, question }: AdviceResult): readonly string[] {
   if (parts.length === 1 && parts[0]![0] === holdoutFromUs && parts[0]![1] >= durationUs) return [];
   const included = alarms.filter(({ startUs }) => isWithin(parts, startUs)).length;
   const which = included === alarms.length ? "all of its" : `${count(included)} of its ${count(alarms.length)}`;
-  const [simulated, whole] = [partsLengthUs(parts), durationUs].map((us) => formatRoundedDuration(us / 1e6));
+  const [simulated, whole] = [partsLengthUs(parts), durationUs].map((us) => formatCoarseDuration(us, US_PER_S));
   const note = `Simulated ${simulated} of the log’s ${whole}${alarms.length === 0 ? "" : `, with ${which} alarms`}.`;
   const factor = series.length === 0 ? 1 : relativeActivity(parts, readings, signal.noise);
   if (factor > MAX_ACTIVITY_RATIO)

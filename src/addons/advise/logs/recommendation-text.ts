@@ -1,5 +1,7 @@
 /** Text of a protocol recommendation, shared by the terminal and the report page. */
-import { count, formatCoarseDuration } from "../../../../reports/number-format.ts";
+import { formatCoarseDuration } from "../../../../models/base/durations.ts";
+import { US_PER_S } from "../../../../models/base/units.ts";
+import { count } from "../../../../reports/number-format.ts";
 import { sideOf } from "../../../study/conclusion/candidates.ts";
 import { isSettled } from "../../../study/conclusion/conclusion.ts";
 import { medianOverRuns } from "../../../study/conclusion/quartiles.ts";
@@ -89,7 +91,7 @@ const MIN_PDR = 0.9;
 function listWarnings({ arm, staleS = 0, delivered }: ArmSummary): readonly string[] {
   const load = medianOverRuns(arm, ({ channelLoad }) => channelLoad?.max) ?? 0;
   return [
-    staleS >= STALE_S && `The gateway clears an alarm up to ${formatCoarseDuration(staleS)} after its end.`,
+    staleS >= STALE_S && `The gateway clears an alarm up to ${formatCoarseDuration(staleS * US_PER_S)} after its end.`,
     delivered < MIN_PDR && `The PDR is only ${formatShare(delivered)}.`,
     load > CONGESTED && `The channel is congested: its load reaches ${formatShare(Math.min(1, load))}.`,
   ].filter((one) => one !== false);

@@ -1,6 +1,7 @@
 /** The search space for a log of text messages, and its traffic under each filter, computed without simulation. */
+import { formatCoarseDuration } from "../../../../models/base/durations.ts";
 import type { TextTable } from "../../../../models/base/text-table.ts";
-import { count, formatCoarseDuration } from "../../../../reports/number-format.ts";
+import { count } from "../../../../reports/number-format.ts";
 import type { Request } from "../../../platform/node/command.ts";
 import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
 import type { BuiltWorld } from "../../../run/setup/world.ts";
@@ -108,7 +109,7 @@ function lossLines(filters: readonly Filter[], all: Filter): readonly string[] {
       losses.push(`${count(missed)} of ${count(detected.length)} alarms ${missed === 1 ? "is" : "are"} missed`);
     // Even unfiltered, an alarm's end is only seen with the next log entry.
     if (staleUs > all.staleUs)
-      losses.push(`an alarm stays raised for up to ${formatCoarseDuration(staleUs / 1e6)} after its end`);
+      losses.push(`an alarm stays raised for up to ${formatCoarseDuration(staleUs)} after its end`);
     return losses.length === 0 ? [] : [`${how}, ${joinList(losses)}`];
   });
   return costs.length === 0 ? [] : [`The cost of filtering: ${costs.join("; ")}.`];

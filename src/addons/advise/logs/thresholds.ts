@@ -2,9 +2,10 @@
  * Evaluates reporting thresholds on a log without simulation: the reports that each sends, and the alarms that it misses even with instant,
  * lossless delivery.
  */
+
+import { findValueRange } from "../../../../models/data/recording/value-range.ts";
 import { type AlarmRule, EstimateAlarms } from "../../../run/estimates/alarm-intervals.ts";
 import { detectEvents } from "../../../run/estimates/detection.ts";
-import { findValueRange } from "../draft/suggest-settings.ts";
 import type { Readings, Series } from "./readings.ts";
 
 /** A threshold tried on the log. */

@@ -4,10 +4,10 @@ import { dirname, join, resolve } from "node:path";
 import { packForPage } from "../../../../reports/page/pack.ts";
 import { type PageExample, renderStandalonePage } from "../../../../reports/page/standalone-page.ts";
 import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
-import { pageParts } from "../../../bundle/page-parts.ts";
 import { makeFolder } from "../../../platform/node/fs-helpers.ts";
 import { systemReason } from "../../../platform/node/system-reason.ts";
 import { InputError } from "../../../run/input-error.ts";
+import { pageParts } from "../bundle/page-parts.ts";
 import { pageScenario } from "./page-scenario.ts";
 
 const SCENARIOS = join(PACKAGE_ROOT, "scenarios");

@@ -1,20 +1,21 @@
-import type { PageScenario, PageScene, PageSimulator } from "../../../../reports/page/embedded-simulator.ts";
-import { pageParts } from "../../../bundle/page-parts.ts";
+/** The simulator that report pages embed. */
+import type { PageSimulator } from "../../../../reports/page/embedded-simulator.ts";
+import type { ReportScenario } from "../../addon.ts";
+import { pageParts } from "../bundle/page-parts.ts";
+import { hasUserCode, pageScenario } from "./page-scenario.ts";
 
 /** Shown instead of the animation. */
 export const USER_CODE_NOTICE = "This page has no animation: its scenario uses custom code, which pages do not run.";
 
-/**
- * The embedded simulator with its scenario, or the reason why there is none.
- * @param scenario a string is such a reason; `undefined` omits the simulator silently
- */
-export async function pageSimulator(
-  scenario: PageScenario | string | undefined,
-  scenes: readonly PageScene[] = [],
-): Promise<PageSimulator | string | undefined> {
-  if (typeof scenario !== "object") return scenario;
+/** The simulator with its scenario, or the reason why there is none; `undefined` if this version cannot read the scenario. */
+export async function simulator(source: ReportScenario): Promise<PageSimulator | string | undefined> {
+  const { text, request, textOf, protocols = [], scenes } = source;
+  if (hasUserCode(text, request.set)) return USER_CODE_NOTICE;
+  const scenario = pageScenario(text, request, textOf);
+  if (scenario === undefined) return undefined;
   const parts = await pageParts();
   if (typeof parts === "string") return parts;
   const { starter, results } = parts;
-  return { starter, hashes: [results.hash], packed: results.packed, data: scenario, scenes };
+  const data = { ...scenario, ...(protocols.length > 0 && { protocols }) };
+  return { starter, hashes: [results.hash], packed: results.packed, data, scenes };
 }

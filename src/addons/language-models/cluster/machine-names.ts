@@ -1,6 +1,6 @@
 /** Matches free-form names to catalogue computers: "Raspberry Pi 5s", "MacBook Pro M4 Max", "PC with RTX 3090". */
-import { computers as catalogue } from "../models/computers/catalogue.ts";
-import type { CatalogueComputer } from "../models/computers/computer.ts";
+import { computers as catalogue } from "../../../../models/board/computer/catalogue.ts";
+import type { CatalogueComputer } from "../../../../models/board/computer/computer.ts";
 import { ClusterError, findNearMatches, tokenizeName } from "./name-matching.ts";
 
 export interface NamedComputer {

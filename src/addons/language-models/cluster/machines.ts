@@ -1,10 +1,14 @@
 /** Parses `--machines "mac mini m4, 2x Raspberry Pi 5"`, including custom specifications. */
 
+import { computers } from "../../../../models/board/computer/catalogue.ts";
+import { usableMemoryBytes } from "../../../../models/board/computer/computer.ts";
+import {
+  type CustomComputer,
+  nearestComputerByBandwidth,
+  withComputerFigures,
+} from "../../../../models/board/custom-computer.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
-import { computers } from "../models/computers/catalogue.ts";
-import { usableMemoryBytes } from "../models/computers/computer.ts";
-import { type CustomComputer, nearestComputerByBandwidth, withComputerFigures } from "../models/custom-computer.ts";
 import { CUSTOM_EXAMPLE, findComputer, type NamedComputer, sizedName, withMemory } from "./machine-names.ts";
 import { ClusterError } from "./name-matching.ts";
 

@@ -21,7 +21,7 @@ import { InputError } from "../../../run/input-error.ts";
 import { type BuiltScenario, build } from "../../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../../run/setup/protocol.ts";
 import type { Scenario, Settings } from "../../../scenario/resolved.ts";
-import { latentCapabilities } from "../../language-models/protocol/latent/session.ts";
+import { latentCapabilities } from "../../language-models/index.ts";
 import type { InteropAdapter } from "../transport/published/interop.ts";
 import type { NodePlan } from "../transport/socket-node.ts";
 import { ignoredSettings } from "./ignored-settings.ts";

@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { loadStoredStudy } from "../../../../src/features/sweep/stored-study.ts";
+import { loadStoredStudy } from "../../../../src/features/stored-sweep/stored-study.ts";
 import type { Answer } from "../../../../src/study/conclusion/claims.ts";
 import { RESULTS_FILE } from "../../../../src/study/store/store-file.ts";
 import type { Arm, Study } from "../../../../src/study/study.ts";

@@ -1,8 +1,13 @@
 /** Analyses an uploaded mesh like `resonance advise`, without simulating, and drafts its scenario. */
 
-import { analyzeMesh, type MeshAnalysis } from "../../../advise/mesh/index.ts";
-import { parseMeshFile } from "../../../advise/mesh/parse-mesh.ts";
-import { formatMeshAssumptions, topologyQuestions, whyNotSimulated } from "../../../advise/mesh/topology-text.ts";
+import {
+  analyzeMesh,
+  formatMeshAssumptions,
+  type MeshAnalysis,
+  parseMeshFile,
+  topologyQuestions,
+  whyNotSimulated,
+} from "../../../advise/page-api.ts";
 import { pageScenario } from "../../embed/page-scenario.ts";
 import { setFiles } from "../../platform/node/fs.ts";
 import type { MeshDescription, RunSpec, UploadedMesh } from "../messages.ts";

@@ -4,13 +4,13 @@
  */
 
 import { BoundedCache } from "../../../../../models/base/bounded-cache.ts";
+import { formatRoundedDuration } from "../../../../../models/base/durations.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
 import { writeConclusion } from "../../../../features/compare/conclusion.ts";
 import { planStudyFromText, type StudyPlan } from "../../../../features/sweep/study-plan.ts";
 import { buildWorld } from "../../../../run/setup/world.ts";
 import { wilsonInterval } from "../../../../run/statistics/wilson-interval.ts";
-import { formatRoundedDuration } from "../../../../run/text/time-format.ts";
 import { compareStudy } from "../../../../study/comparison.ts";
 import { concludeStudy } from "../../../../study/conclusion/conclusion.ts";
 import { DAYS_PER_YEAR } from "../../../../study/conclusion/cost-metric.ts";

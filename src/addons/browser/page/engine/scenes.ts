@@ -1,12 +1,16 @@
 /** Finds runs with a missed alarm, so that a table can link to their animation. */
 import { count } from "../../../../../reports/number-format.ts";
-import { findMissedAlarmScene } from "../../../../features/sweep/missed-alarm-scene.ts";
+import { findMissedAlarmScene } from "../../../../features/compare/missed-alarm-scene.ts";
 import { formatAssignment } from "../../../../scenario/sweep/format-value.ts";
 import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";
-import type { AdviceResult } from "../../../advise/logs/index.ts";
-import { isWithin } from "../../../advise/logs/log-parts.ts";
-import { findLossyThreshold, lossyThresholdText, SUPPRESSION_PROTOCOL } from "../../../advise/logs/lossy-threshold.ts";
-import { thresholdText } from "../../../advise/logs/recommendation-text.ts";
+import type { AdviceResult } from "../../../advise/page-api.ts";
+import {
+  findLossyThreshold,
+  isWithin,
+  lossyThresholdText,
+  SUPPRESSION_PROTOCOL,
+  thresholdText,
+} from "../../../advise/page-api.ts";
 import type { AdviceView, RunSpec, Scene } from "../messages.ts";
 
 export interface SimulatedRuns {

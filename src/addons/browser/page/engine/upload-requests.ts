@@ -4,20 +4,28 @@ import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { toLogText } from "../../../../../models/data/table/sample.ts";
 import { answerText } from "../../../../../reports/answer/terminal.ts";
 import { count, duration } from "../../../../../reports/number-format.ts";
+import { bestSettingOverrides } from "../../../../features/compare/best-settings.ts";
 import type { LogSummary } from "../../../../features/log-summary/log-summary.ts";
 import type { TextLogInspection } from "../../../../features/log-summary/text-log-summary.ts";
-import { bestSettingOverrides } from "../../../../features/sweep/best-settings.ts";
 import { GUESS } from "../../../../input/log/detect-log.ts";
 import { logErrorSentences } from "../../../../input/log/log-error.ts";
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
 import type { SweepProgress } from "../../../../study/progress.ts";
-import { inspectLogText } from "../../../advise/draft/inspect-log.ts";
-import { OptionError, parseAdviceInput, problemSentences } from "../../../advise/logs/advice-options.ts";
-import { adviceTable, buildPageAdvice } from "../../../advise/logs/answer.ts";
-import { NothingKnownError } from "../../../advise/logs/evaluation.ts";
-import { type AdviceResult, openLogQuestion, readLog, recommendProtocol } from "../../../advise/logs/index.ts";
-import { tableColumns } from "../../../advise/logs/recommendation.ts";
-import type { Stage } from "../../../advise/logs/stages.ts";
+import type { Stage } from "../../../advise/page-api.ts";
+import {
+  type AdviceResult,
+  adviceTable,
+  buildPageAdvice,
+  inspectLogText,
+  NothingKnownError,
+  OptionError,
+  openLogQuestion,
+  parseAdviceInput,
+  problemSentences,
+  readLog,
+  recommendProtocol,
+  tableColumns,
+} from "../../../advise/page-api.ts";
 import { pageScenario } from "../../embed/page-scenario.ts";
 import type { ResultCache } from "../../platform/memory-store.ts";
 import { setFiles } from "../../platform/node/fs.ts";

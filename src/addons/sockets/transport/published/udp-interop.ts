@@ -20,8 +20,7 @@ import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/js
 import type { Message } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { readMessage, sync, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
-import { ackDocument } from "../../../language-models/protocol/vstream/control-frames.ts";
-import { FEEDBACK_BASE } from "../../../language-models/protocol/vstream/sequence-spaces.ts";
+import { ackDocument, FEEDBACK_BASE } from "../../../language-models/index.ts";
 import type { EventAdapter, InteropAdapter, InteropMessage } from "./interop.ts";
 
 /** The reference programs' embedding space. A gateway forwards their vectors unchanged, so it can adopt it. */

@@ -1,6 +1,7 @@
 /** Simulates a published cluster with the `inference` protocol. */
 
 import { US_PER_S } from "../../../../../models/base/units.ts";
+import { defineComputer } from "../../../../../models/board/computer/computer.ts";
 import { localNetworks } from "../../../../../models/link/local-networks.ts";
 import type { Observer } from "../../../../../sim/observer.ts";
 import type { MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
@@ -10,7 +11,6 @@ import type {
   Cluster,
   ClusterNetwork,
 } from "../../../../../src/addons/language-models/cluster/published/published-run.ts";
-import { defineComputer } from "../../../../../src/addons/language-models/models/computers/computer.ts";
 import { inference } from "../../../../../src/addons/language-models/protocol/inference/inference.ts";
 import {
   type InferenceSettings,

@@ -1,8 +1,8 @@
 /** Custom computers: a catalogue computer with user-specified memory, bandwidth or power. */
 
-import { BITS_PER_BYTE } from "../../../../models/base/units.ts";
-import type { Board, BoardRadios } from "../../../../models/board/board.ts";
-import { type ComputerName, computers } from "./computers/catalogue.ts";
+import { BITS_PER_BYTE } from "../base/units.ts";
+import type { Board, BoardRadios } from "./board.ts";
+import { type ComputerName, computers } from "./computer/catalogue.ts";
 
 /** Omitted values keep the catalogue's figures. */
 export interface CustomComputer {

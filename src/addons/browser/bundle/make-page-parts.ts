@@ -1,9 +1,9 @@
 /** Builds the scripts of pages that simulate. */
 import { resolve } from "node:path";
-import { cspHash, escapeInlineScript } from "../../reports/page/content-security-policy.ts";
-import { packForPage } from "../../reports/page/pack.ts";
-import { classicScript, engineChunk, type PageKind } from "../addons/browser/bundle/page-engine.ts";
-import { bundledPackages, licenceNotices } from "./bundle.ts";
+import { cspHash, escapeInlineScript } from "../../../../reports/page/content-security-policy.ts";
+import { packForPage } from "../../../../reports/page/pack.ts";
+import { bundledPackages, licenceNotices } from "../../../bundle/bundle.ts";
+import { classicScript, engineChunk, type PageKind } from "./page-engine.ts";
 
 export interface PageParts {
   /** The bootstrap script of every page. */
@@ -22,10 +22,10 @@ export interface PackedScripts {
   readonly packed: { readonly live: string; readonly engine: string };
 }
 
-const STARTER = "../addons/browser/page/app/starter.ts";
+const STARTER = "../page/app/starter.ts";
 const LIVE: { readonly [page in PageKind]: string } = {
-  results: "../addons/browser/page/app/live.ts",
-  own: "../addons/browser/page/app/own-live.ts",
+  results: "../page/app/live.ts",
+  own: "../page/app/own-live.ts",
 };
 
 const bundleScript = (source: string) => classicScript({ input: resolve(import.meta.dirname, source) });

@@ -17,7 +17,7 @@ import { readPlanIdentity } from "../../study/store/plan-identity.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
-import type { CodeSource } from "../run/stored-code.ts";
+import type { CodeSource } from "../simulation/index.ts";
 import { loadFileHashes } from "./input-files.ts";
 import { locateOriginalScenario, withStoredSweep } from "./stored-study.ts";
 

@@ -3,7 +3,7 @@
  * Computers are mains-powered. Wall power is expressed as a current at {@link SUPPLY_V}. Idle power is always drawn; network traffic adds
  * none, for lack of published figures.
  */
-import type { Board } from "../../../../../models/board/board.ts";
+import type { Board } from "../board.ts";
 
 /** Arbitrary, since only power matters. Our choice: the usual internal supply voltage. */
 const SUPPLY_V = 12;

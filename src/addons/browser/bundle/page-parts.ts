@@ -1,12 +1,12 @@
 /** Loads the packed browser scripts that pages embed. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { BUNDLE, digestOfSources, isToRun } from "./bundled.mjs";
-import { readCache, writeCache } from "./cache.ts";
+import { BUNDLE, digestOfSources, isToRun } from "../../../bundle/bundled.mjs";
+import { readCache, writeCache } from "../../../bundle/cache.ts";
 import type { PageParts } from "./make-page-parts.ts";
 
 /** Stored next to the programs of a bundle. */
-export const PARTS_FILE = "page-parts.json";
+const PARTS_FILE = "page-parts.json";
 
 let loaded: Promise<PageParts | string> | undefined;
 
@@ -37,4 +37,10 @@ async function loadOrBuild(): Promise<PageParts | string> {
     const reason = code === "ERR_MODULE_NOT_FOUND" ? "npm ci installs what packs it" : message.split("\n")[0]!;
     return `This page was written without the simulator: ${reason}.`;
   }
+}
+
+/** Builds the page scripts for a bundle, by file name. */
+export async function pagePartFiles(): Promise<{ readonly [name: string]: string }> {
+  const { makePageParts } = await import("./make-page-parts.ts");
+  return { [PARTS_FILE]: JSON.stringify(await makePageParts()) };
 }

@@ -1,0 +1,56 @@
+/**
+ * The descriptor of an add-on. The catalogues load every descriptor, so its static imports must not reach them. Parts that build on the
+ * core's features are loaded on demand.
+ */
+import type { VariantCatalogue } from "../../models/base/parameters.ts";
+import type { EncodeTexts } from "../../models/encoder/encoder-model.ts";
+import type { PageScene, PageSimulator } from "../../reports/page/embedded-simulator.ts";
+
+/** Model kinds by catalogue. An add-on exports them from its `kinds.ts`, whose code keys the stored results that use one. */
+export interface AddonKinds {
+  readonly resonanceProtocols?: VariantCatalogue;
+  readonly baselineProtocols?: VariantCatalogue;
+  readonly sensors?: VariantCatalogue;
+  readonly encoders?: VariantCatalogue;
+}
+
+/** The scenario behind a report page. */
+export interface ReportScenario {
+  /** The content of its file. */
+  readonly text: string;
+  /** `file` anchors relative paths. */
+  readonly request: { readonly file: string; readonly set: readonly string[]; readonly seed: string | undefined };
+  /** Returns an input file to embed, or `undefined` to omit it. */
+  readonly textOf: (file: {
+    readonly path: readonly (string | number)[];
+    readonly absolute: string;
+  }) => string | undefined;
+  /** The protocols to show first, if not the default ones. */
+  readonly protocols?: readonly string[];
+  readonly scenes: readonly PageScene[];
+}
+
+export interface ReportSections {
+  /** The simulator of a report page, or the reason why it has none. */
+  simulator(scenario: ReportScenario): Promise<PageSimulator | string | undefined>;
+}
+
+export interface Addon {
+  /** The name of its folder. */
+  readonly name: string;
+  readonly kinds?: AddonKinds;
+  /** Loads its subcommands, each made by `Command.make`. */
+  readonly commands?: () => Promise<{ readonly commands: readonly object[] }>;
+  readonly reportSections?: () => Promise<ReportSections>;
+  /** Runs the neural networks that its encoders name. */
+  readonly networks?: {
+    /** The hash of a file together with its weights; `undefined` if it is not a network. */
+    hash(path: string, text: string): string | undefined;
+    /** @param sha256 that hash, if the network is a file */
+    encoder(sha256: string | undefined): EncodeTexts;
+  };
+  /** Its worker programs, as paths from its folder. */
+  readonly workers?: readonly string[];
+  /** Builds files, by name, that the bundle keeps beside its programs. */
+  readonly bundleFiles?: () => Promise<{ readonly [name: string]: string }>;
+}

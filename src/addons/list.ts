@@ -1,0 +1,16 @@
+/** The add-ons of this build. The core reaches them through this list only. */
+import { adviseAddon } from "./advise/index.ts";
+import { browserAddon } from "./browser/index.ts";
+import { languageModelsAddon } from "./language-models/index.ts";
+import { loraMeshAddon } from "./lora-mesh/index.ts";
+import { socketsAddon } from "./sockets/index.ts";
+import { textAddon } from "./text/index.ts";
+
+export const ADDON_LIST = [
+  adviseAddon,
+  browserAddon,
+  loraMeshAddon,
+  languageModelsAddon,
+  textAddon,
+  socketsAddon,
+] as const;

@@ -1,0 +1,19 @@
+/** Text messages as readings: text encoders and question routing. */
+import type { Addon } from "../addon.ts";
+import { kinds } from "./kinds.ts";
+import { encodeTextsSync } from "./neural/encode-sync.ts";
+import { hashTfjsModel } from "./neural/tfjs-model-files.ts";
+
+export const textAddon = {
+  name: "text",
+  kinds,
+  commands: () => import("./commands.ts"),
+  networks: {
+    hash: hashTfjsModel,
+    encoder:
+      (sha256) =>
+      (encoder, texts, backend = "wasm") =>
+        encodeTextsSync({ encoder, backend, texts }, sha256),
+  },
+  workers: ["neural/encode-worker.ts"],
+} as const satisfies Addon;

@@ -1,0 +1,29 @@
+/** Opens a scenario, result folder or checkpoint, and simulates it with progress reports. */
+export {
+  ignoredSectionNotes,
+  type OpenedRun,
+  openPart,
+  openRun,
+  type RunPart,
+  runFileTexts,
+  runInputFiles,
+  scenarioRun,
+  storedVersion,
+  toOpenedRun,
+} from "./opened-run.ts";
+export {
+  buildingStage,
+  buildRun,
+  prepareRun,
+  runPart,
+  runToEnd,
+  type SavedState,
+  type SimulationOptions,
+  type SimulationOutput,
+  simulateWithProgress,
+  simulation,
+  throwRunError,
+  toStage,
+  withRunErrors,
+} from "./simulation.ts";
+export type { CodeSource } from "./stored-code.ts";

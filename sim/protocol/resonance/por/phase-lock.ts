@@ -15,7 +15,7 @@ import { FrameError } from "../vframe/frame-error.ts";
 import type { Beacon, BeaconCodec, BeaconCodecs } from "./beacon.ts";
 import { encodeBeacon } from "./beacon.ts";
 import { wrapPhase } from "./phase-math.ts";
-import { type ClockPair, updateRate } from "./rate-consensus.ts";
+import { type ClockReadings, updateRate } from "./rate-consensus.ts";
 
 // Oscillator coupling rules. Each gives a phase shift in cycles from the neighbours' leads, in [−½, ½) cycles.
 
@@ -83,7 +83,7 @@ export type PhaseState = {
   asOfUs: number;
   rate: number;
   /** The last readings of the neighbours' clocks. */
-  clocks: ClockPair[];
+  clocks: ClockReadings;
   roundEndUs: number;
   /** Leads of this round's neighbours within the guard. */
   aheadUs: number[];

@@ -7,8 +7,14 @@
  */
 import type { Address } from "../../../host.ts";
 
-/** A neighbour's clock and the local one at the same instant, µs, and their skew since the pair before, if any. */
-export type ClockPair = readonly [neighbour: Address, theirUs: number, ownUs: number, skew: number | null];
+/**
+ * The last reading of each neighbour, oldest first, as four numbers: its address, its clock and the local one at the same instant in µs,
+ * and their skew since the reading before. It is flat because every received beacon searches it.
+ */
+export type ClockReadings = number[];
+const FIELDS = 4;
+/** Stands for the skew after a first reading; checkpoints cannot hold NaN. */
+const NO_SKEW = Number.MAX_VALUE;
 
 /** Our choice: a rate is clearly faster from here on, above the error of a measurement, which would otherwise ratchet the rate up. */
 const FASTER_BY = 2e-6;
@@ -24,30 +30,50 @@ const SKEW_CHANGE_MAX = 20e-6;
 const NEIGHBOURS_MAX = 32;
 
 /**
- * The node's rate after a beacon; `pairs` is updated in place.
+ * The node's rate after a beacon; `readings` is updated in place.
  * @param baselineUs the least time between two readings, so that errors of the timestamps hardly count
  */
 export function updateRate(
   rate: number,
-  pairs: ClockPair[],
+  readings: ClockReadings,
   reading: readonly [neighbour: Address, theirUs: number, ownUs: number],
   theirRate: number,
   baselineUs: number,
 ): number {
   const [neighbour, theirUs, ownUs] = reading;
-  const at = pairs.findIndex(([one]) => one === neighbour);
-  const last = pairs[at];
-  if (last !== undefined && ownUs - last[2] < baselineUs) return rate;
-  if (last !== undefined || pairs.length === NEIGHBOURS_MAX) pairs.splice(Math.max(0, at), 1);
-  pairs.push([...reading, null]);
-  if (last === undefined) return rate;
-  const elapsedUs = ownUs - last[2];
+  const end = readings.length;
+  let at = 0;
+  while (at < end && readings[at] !== neighbour) at += FIELDS;
+  if (at === end) {
+    moveToEnd(readings, end === NEIGHBOURS_MAX * FIELDS ? 0 : end, neighbour, theirUs, ownUs, NO_SKEW);
+    return rate;
+  }
+  const elapsedUs = ownUs - readings[at + 2];
+  if (elapsedUs < baselineUs) return rate;
   // Their clock wraps at 2³², which the signed difference undoes.
-  const skew = (Math.round(theirUs - last[1] - elapsedUs) | 0) / elapsedUs;
-  pairs[pairs.length - 1] = [neighbour, theirUs, ownUs, skew];
-  if (Math.abs(skew) > SKEW_MAX || Math.abs(skew - (last[3] ?? skew)) > SKEW_CHANGE_MAX) return rate;
+  const skew = (Math.round(theirUs - readings[at + 1] - elapsedUs) | 0) / elapsedUs;
+  const lastSkew = readings[at + 3];
+  moveToEnd(readings, at, neighbour, theirUs, ownUs, skew);
+  if (Math.abs(skew) > SKEW_MAX || (lastSkew !== NO_SKEW && Math.abs(skew - lastSkew) > SKEW_CHANGE_MAX)) return rate;
   const measured = 1 - (1 - theirRate) * (1 + skew);
   // The correction is subtracted, so a smaller one counts faster.
   const weight = measured < rate - FASTER_BY ? 1 : measured > rate + FASTER_BY ? SLOWER_WEIGHT : SIMILAR_WEIGHT;
   return Math.max(-RATE_MAX, Math.min(RATE_MAX, rate + weight * (measured - rate)));
+}
+
+/** Removes the reading at an index, if there is one, and appends a new one. */
+function moveToEnd(
+  readings: ClockReadings,
+  at: number,
+  neighbour: Address,
+  theirUs: number,
+  ownUs: number,
+  skew: number,
+): void {
+  let to = at;
+  for (; to + FIELDS < readings.length; to++) readings[to] = readings[to + FIELDS];
+  readings[to] = neighbour;
+  readings[to + 1] = theirUs;
+  readings[to + 2] = ownUs;
+  readings[to + 3] = skew;
 }

@@ -51,7 +51,7 @@ describe("clock rates", () => {
     const pairs = [];
     const rates = [0, 10e6].map((atUs) => updateRate(0, pairs, [1, 5, atUs], 0, 1e6));
     for (let neighbour = 0; neighbour < 100; neighbour++) updateRate(0, pairs, [neighbour, 0, 20e6], 0, 1e6);
-    expect([rates, pairs.length]).toEqual([[0, 0], 32]);
+    expect([rates, pairs.length]).toEqual([[0, 0], 32 * 4]);
   });
 });
 

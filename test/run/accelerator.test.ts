@@ -6,9 +6,10 @@ import { World } from "../../sim/world.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 import { silent } from "../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../support/worlds.ts";
+import { messages } from "../wording/run.ts";
 
 const SAMPLES = 100;
-/** One sensing node beside the gateway; its threshold is so high that only its first sample says anything. */
+/** One sensing node next to the gateway, with a threshold so high that only its first sample is sent. */
 const QUIET = `title: One quiet node
 duration: ${SAMPLES} s
 nodes: { count: 1, bootSpread: 0 s, clockDrift: 0 ppm }
@@ -22,14 +23,15 @@ const SLIM = ["nodes.accelerator=slim-llama"];
 const cpuJ = (set: readonly string[], protocol: string) =>
   runText(QUIET, set).protocols[protocol].metrics.energyByStateJ.cpu;
 
-describe("an encoded sample that stays silent", () => {
+describe("an encoded sample that is suppressed", () => {
   it.each<[string, readonly string[], number, number]>([
-    // µs a sample: ⌈1155 ÷ 128 MOPS⌉; ⌈1152 B ÷ 256 MB/s⌉ against 1155 ÷ 256 MOPS = 4.51 µs; 1 ms + ⌈1152 B ÷ 1.6 GB/s⌉
+    // µs per sample: ⌈1155 ÷ 128 MOPS⌉; ⌈1152 B ÷ 256 MB/s⌉ against 1155 ÷ 256 MOPS = 4.51 µs; 1 ms + ⌈1152 B ÷ 1.6
+    // GB/s⌉
     ["the board's processor", [], 10, 3.3e-3 - 3.16e-6],
     ["DSP instructions", ["nodes.accelerator=mcu-dsp"], 5, 3.3e-3 - 3.16e-6],
     ["an accelerator", SLIM, 1001, 27.357e-3],
     ["a slower one", ["nodes.accelerator={ kind: slim-llama, wakeUp: 5 ms, memory: 1152 kB/s }"], 6000, 27.357e-3],
-  ])("costs exactly its work on %s", (_, set, sampleUs, activeA) => {
+  ])("costs exactly the energy of its computation on %s", (_, set, sampleUs, activeA) => {
     const { metrics } = runText(QUIET, set).protocols.resonance;
     expect(metrics).toMatchObject({ samples: SAMPLES, transmissions: 1 });
     const costJ = SAMPLES * sampleUs * 1e-6 * activeA * 3;
@@ -38,13 +40,13 @@ describe("an encoded sample that stays silent", () => {
     expect(metrics.energyByStateJ.cpu).not.toBeCloseTo(costJ / SAMPLES, 12);
   });
 
-  it("wakes no accelerator where nothing is encoded", () => {
+  it("does not wake the accelerator under a protocol without an encoder", () => {
     expect(cpuJ(SLIM, "send-all")).toBe(0);
     expect(cpuJ(SLIM, "deadband")).toBeGreaterThan(0);
     expect(cpuJ(SLIM, "deadband")).toBe(cpuJ([], "deadband"));
   });
 
-  it("leaves everything else as it was, but comes later", () => {
+  it("is delayed by the accelerator, which leaves protocols without an encoder unchanged", () => {
     const [plain, slim] = [[], SLIM].map((set) => runText(QUIET, set));
     for (const name of ["deadband", "send-all"]) {
       expect(slim.protocols[name].digest).toBe(plain.protocols[name].digest);
@@ -58,7 +60,7 @@ describe("an encoded sample that stays silent", () => {
     expect(latency(slim) - latency(plain)).toBeCloseTo((1001 - 10) * 1e-6, 9);
   });
 
-  it("costs the accelerator's sleep too, whoever runs on it", () => {
+  it("adds the accelerator's sleep current under every protocol", () => {
     const set = ["nodes.accelerator={ kind: slim-llama, sleepCurrent: 10 uA }"];
     const [plain, leaky] = [SLIM, set].map((one) => runText(QUIET, one));
     for (const name of ["resonance", "send-all"]) {
@@ -72,11 +74,11 @@ describe("an accelerator that cannot keep up", () => {
   it.each([
     ["is too slow to wake up", ["nodes.accelerator=raspberry-pi-5"], /10000 ms of it are to wake up/],
     ["is too slow", ["nodes.accelerator={ kind: cortex-m4, operationsPerSecond: 1000 }"], /1155.02 ms .* 1000 ms/],
-  ])("is refused where it %s", (_, set, words) => {
+  ])("is rejected if it %s", (_, set, words) => {
     expect(() => runText(QUIET, set)).toThrow(words);
   });
 
-  it("may stay awake, which is booked", () => {
+  it("may stay awake, at the cost of its idle current", () => {
     const awake = "nodes.accelerator={ kind: raspberry-pi-5, wakeUp: 0 s, sleepCurrent: 1 A }";
     const { energyByStateJ } = runText(QUIET, [awake]).protocols.resonance.metrics;
     expect(energyByStateJ.sleep).toBeCloseTo(SAMPLES * 3 * (1 + 3.16e-6), 1);
@@ -84,7 +86,7 @@ describe("an accelerator that cannot keep up", () => {
 });
 
 describe("a scenario", () => {
-  it("shows the processor and its figures, and says in a sentence what they assume", () => {
+  it("lists the processor's parameters, and states an accelerator's among the assumptions", () => {
     expect(scenarioOf(QUIET).readable.nodes).toMatchObject({ accelerator: { kind: "cpu" } });
     expect(scenarioOf(QUIET, SLIM).readable.nodes).toMatchObject({
       accelerator: {
@@ -97,7 +99,10 @@ describe("a scenario", () => {
       },
     });
     expect(runText(QUIET).assumptions.join()).not.toContain("accelerator");
-    expect(runText(QUIET, SLIM).assumptions.join()).toContain("wakes it (1 ms) and adds 27.357 mA");
+    expect(messages.find(runText(QUIET, SLIM).assumptions, "accelerator")).toEqual({
+      wakeUp: "1 ms",
+      currentMa: "27.357",
+    });
   });
 });
 
@@ -124,7 +129,7 @@ describe("energy on an accelerator", () => {
     expect(run.stateChargeC(0, POWER_STATE.cpu, 100_000_000)).toBe(0); // the gateway
   });
 
-  it("ends a battery at the instant that summing every load gives", () => {
+  it("depletes a battery at the time given by the sum of all loads", () => {
     const idleA = receiveA + 5e-6;
     const inSample = 0.02 * (idleA + 0.02);
     const inSecond = inSample + 0.98 * idleA;

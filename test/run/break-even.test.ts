@@ -5,29 +5,29 @@ import { pricedProtocols } from "../../src/features/break-even/message-cost.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
-describe("the energy of deciding", () => {
+describe("the energy per send-or-suppress decision", () => {
   const by: Processor = { wakeUs: 1000, operationsPerS: 1e6, bytesPerS: 1e9, activeA: 0.1, sleepA: 1e-3 };
   const work = { operations: 500, bytes: 1 };
 
-  it("is a call, and sleep until the next", () => {
+  it("is one computation plus sleep until the next sample", () => {
     expect(decisionEnergyJ(work, by, 3, 10_000)).toBeCloseTo(3 * (0.1 * 1.5e-3 + 1e-3 * 10e-3), 12);
   });
 
-  it("is less where several samples share a wake-up", () => {
+  it("is lower if several samples share a wake-up", () => {
     const each = 3 * (0.1 * (1e-3 / 10 + 0.5e-3) + 1e-3 * 10e-3);
     expect(decisionEnergyJ(work, by, 3, 10_000, 10)).toBeCloseTo(each, 12);
   });
 
-  it("is that of staying awake where samples come faster than it wakes up, and none where it is too slow", () => {
+  it("assumes no sleep if samples arrive within the wake-up time, and is undefined if the processor is too slow", () => {
     expect(decisionEnergyJ(work, by, 3, 1400)).toBeCloseTo(3 * 0.101 * 1.4e-3, 12);
     expect(decisionEnergyJ(work, by, 3, 499)).toBeUndefined();
   });
 });
 
-describe("messages are priced in the forms that a world carries", () => {
-  const formsOf = (words: string) => {
+describe("message costs are measured for the payload formats that the scenario supports", () => {
+  const formsOf = (yaml: string) => {
     const { settings } = scenarioOf(
-      `{ title: Two, seed: any, duration: 1 h, audience: sink, protocols: { resonance: }, channel: { pathLoss: { kind: log-distance } }, ${words} }`,
+      `{ title: Two, seed: any, duration: 1 h, audience: sink, protocols: { resonance: }, channel: { pathLoss: { kind: log-distance } }, ${yaml} }`,
     );
     return Object.keys(pricedProtocols(settings)).filter((name) => !name.endsWith("-kept"));
   };
@@ -43,24 +43,24 @@ describe("messages are priced in the forms that a world carries", () => {
       ["mqtt"],
     ],
     ["numbers in a LoRa mesh", "radio: lora, sensor: { kind: vibration, every: 1 min }", ["number"]],
-  ])("%s", (_, words, forms) => {
-    expect(formsOf(`${nodes}, ${words}`)).toEqual(forms);
+  ])("%s", (_, yaml, forms) => {
+    expect(formsOf(`${nodes}, ${yaml}`)).toEqual(forms);
   });
 });
 
-/** The same world with the protocols that price its messages. */
-function priced(text: string) {
+/** The same scenario with the protocols that measure the cost of its messages. */
+function withPricingProtocols(text: string) {
   const { settings } = scenarioOf(`${text}protocols: { mqtt: }`);
   return scenarioOf(`${text}protocols: ${JSON.stringify(pricedProtocols(settings))}`);
 }
 
 function studyOf(text: string) {
-  const scenario = priced(text);
+  const scenario = withPricingProtocols(text);
   const { result } = run(scenario, () => "");
   return { result, study: computeBreakEven(result, scenario.settings) };
 }
 
-describe("a study of thinking", () => {
+describe("the break-even study", () => {
   const text = `title: Two nodes
 seed: any
 duration: 20 min
@@ -72,29 +72,30 @@ audience: sink
 `;
   const { result, study } = studyOf(text);
 
-  it("takes the price of a message from what silence saves in the simulated world", () => {
+  it("derives the cost of a message from the energy that suppression saves in the simulation", () => {
     const [hall, ...others] = study.messages;
     expect(hall).toMatchObject({ name: "802.15.4", from: "scenario" });
     const { number, "number-kept": kept } = result.protocols;
     expect(kept!.metrics.transmissions).toBe(2);
     const saved = number!.metrics.energyJ - kept!.metrics.energyJ;
     expect(hall!.energyJ[0]).toBeCloseTo(saved / (number!.metrics.transmissions - 2), 12);
-    // A frame of some thirty bytes cannot be sent for less than its time on air, nor cost as much as the dearest radio.
+    // A frame of about 30 bytes costs at least its airtime, and less than on the next, more expensive radio.
     expect(hall!.energyJ[0]).toBeGreaterThan(1e-3 * 6.4e-3 * 3);
     expect(hall!.energyJ[1]).toBeLessThan(others[0]!.energyJ[0]);
   });
 
-  it("compares every encoder on every processor, first at the scenario's own pace", () => {
+  it("compares every encoder on every processor, starting with the scenario's sampling interval", () => {
     expect(study).toMatchObject({ processor: "cortex-m33", everyS: [10, 1, 60, 3600] });
     for (const { decisions } of study.encoders) expect(decisions.map((one) => one.processor)).toContain("memristor");
     const network = study.encoders.at(-1)!;
     const m33 = network.decisions.find((one) => one.processor === "cortex-m33")!;
-    // 256 million operations at 120 MOPS and 10.6 MB at 40 MB/s, at 25.8 mW: 62 mJ; a sample a second is too much for it.
+    // 256 million operations at 120 MOPS and 10.6 MB at 40 MB/s, at 25.8 mW: 62 mJ. It cannot process one sample per
+    // second.
     expect(m33.energyJ[0]! * 1e3).toBeCloseTo(62, 0);
     expect(m33.energyJ[1]).toBeNull();
   });
 
-  it("prices a message by LoRaWAN above its time on air: 33 bytes at 89 mA and 3.3 V, and windows for an answer", () => {
+  it("puts a LoRaWAN message above its transmit energy (33 bytes at 89 mA and 3.3 V), because of the receive windows", () => {
     const lora = study.messages.filter(({ name }) => name.startsWith("LoRa"));
     expect(lora.map(({ name }) => name)).toEqual(["LoRa SF7", "LoRa SF10", "LoRa SF12"]);
     const onAirJ = [0.0719, 0.4526, 1.8104].map((seconds) => seconds * 0.0893 * 3.3);
@@ -104,7 +105,7 @@ audience: sink
     }
   });
 
-  it("prices texts by leaving out those that repeat the last one", () => {
+  it("measures the cost of a text message by suppressing repeated texts", () => {
     const machine = "{ every: 10 s, reworded: 0, fault: { every: 1 h, lasts: 1 min } }";
     const written = studyOf(text.replace(/^sensor.*$/m, `sensor: { kind: text, machine: ${machine} }`)).study;
     const [own] = written.messages;
@@ -112,7 +113,7 @@ audience: sink
     expect(own!.energyJ[0]).toBeGreaterThan(study.messages[0]!.energyJ[0]); // longer than a number
   });
 
-  it("has no price of its own where messages cost nothing", () => {
+  it("has no simulated message cost if transmission costs no energy", () => {
     const links = text.replace(/^radio.*\nchannel.*\n/m, "topology: line\n").replace(/, placement: \{[^}]*\}/, "");
     expect(studyOf(links).study.messages.every(({ from }) => from !== "scenario")).toBe(true);
   });

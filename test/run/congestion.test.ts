@@ -1,4 +1,4 @@
-/** A field of sleepers that talk through each other: hidden senders collide now and then, and the field has to calm down. */
+/** A duty-cycled multi-hop network must recover from occasional hidden-terminal collisions. */
 import { expect, it, vi } from "vitest";
 import { AckHistory } from "../../sim/radio/ieee802154/wake-predictor.ts";
 import { runText } from "../support/scenarios.ts";
@@ -16,21 +16,21 @@ protocols:
   mqtt-deadband: { delta: 6 Hz }
 `;
 
-/** Mean load of the channel, and the share of messages that arrived. */
-function course(): readonly [number, number] {
+/** Mean channel load and packet delivery ratio. */
+function loadAndDelivery(): readonly [number, number] {
   const { channelLoad, deliveryRatio } = runText(FIELD).protocols["mqtt-deadband"].metrics;
   return [channelLoad.mean, deliveryRatio];
 }
 
-it("collisions of hidden senders do not turn into congestion", () => {
-  const [load, delivered] = course();
+it("hidden-terminal collisions do not cause congestion", () => {
+  const [load, delivered] = loadAndDelivery();
   expect(load).toBeLessThan(0.1);
   expect(delivered).toBeGreaterThan(0.98);
 });
 
-it("they would, if senders never learnt when their neighbours wake up", () => {
+it("broken twin: the network congests if senders do not learn their neighbours' wake-up times", () => {
   const note = vi.spyOn(AckHistory.prototype, "note").mockImplementation(() => {});
-  const [load] = course();
+  const [load] = loadAndDelivery();
   note.mockRestore();
   expect(load).toBeGreaterThan(0.1);
 });

@@ -14,19 +14,20 @@ sensor: { kind: vibration, every: 1 min }
 audience: ${who}
 protocols: { send-all: { jitter: 0 s } }
 `;
-const metricsOf = (...asked: Parameters<typeof scenario>) => runText(scenario(...asked)).protocols["send-all"].metrics;
+const metricsOf = (...params: Parameters<typeof scenario>) =>
+  runText(scenario(...params)).protocols["send-all"].metrics;
 
 describe("deliveryRatio", () => {
-  it("by hand: of three nodes each tells two others of every sample; what is cut off tells nobody", () => {
+  it("expects two deliveries per sample among three nodes, and is 0 if all frames are lost", () => {
     const { transmissions, expectedDeliveries, deliveries, deliveryRatio } = metricsOf(3, 0, "all", 1);
     expect({ transmissions, expectedDeliveries }).toEqual({ transmissions: 30, expectedDeliveries: 60 });
-    // The last samples may still be under way when the run ends.
+    // The last messages may still be in flight when the run ends.
     expect(deliveries).toBeGreaterThanOrEqual(54);
     expect(deliveryRatio).toBe(deliveries / 60);
     expect(metricsOf(3, 100, "all", 1)).toMatchObject({ expectedDeliveries: 60, deliveries: 0, deliveryRatio: 0 });
   });
 
-  it("counts as due what its node had no room to send, and what overflows at a gateway as sent", () => {
+  it("counts queue drops at the source as expected deliveries, but not overflows at a gateway", () => {
     const { metrics } = runText(`
 title: cut off
 seed: cut
@@ -47,19 +48,19 @@ protocols: { mqtt: { qos: 1 } }
     expect(record.counters.get("overflow")).toBe(2);
   });
 
-  it("is the share of what was due that came, between 0 and 1, and falls where links lose more", () => {
-    const asked = fc.record({
+  it("is deliveries ÷ expected deliveries, at most 1, and does not rise with link loss", () => {
+    const params = fc.record({
       nodes: fc.integer({ min: 2, max: 6 }),
       loss: fc.integer({ min: 0, max: 90 }),
       seed: fc.nat(9),
     });
     fc.assert(
-      fc.property(asked, ({ nodes, loss, seed }) => {
+      fc.property(params, ({ nodes, loss, seed }) => {
         const some = metricsOf(nodes, loss, "all", seed);
         expect(some.expectedDeliveries).toBe(some.transmissions * (nodes - 1));
         expect(some.deliveryRatio).toBe(some.deliveries / some.expectedDeliveries);
         expect(some.deliveryRatio).toBeLessThanOrEqual(1);
-        // Draws are keyed by what happens: what a better link loses, a worse one loses too.
+        // Random draws are keyed by event, so a lossier link loses every frame that a better one loses.
         expect(metricsOf(nodes, Math.min(100, loss + 10), "all", seed).deliveries).toBeLessThanOrEqual(some.deliveries);
       }),
       { numRuns: 20 },

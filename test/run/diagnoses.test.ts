@@ -22,7 +22,7 @@ const placed = (metres: number, kind = "line") => `nodes.placement={ kind: ${kin
 const built = (set: readonly string[]) => build(scenarioOf(SCENE, set), () => "");
 const beforeRun = (...set: string[]) => built(set).protocols[0].diagnoses.map(({ text: _, ...data }) => data);
 
-/** Also checks that each diagnosis is a warning, unless the set-up has warned of it for all protocols. */
+/** Also checks that each diagnosis appears as a warning, unless the set-up already warns of it for all protocols. */
 function afterRun(...set: string[]) {
   const { protocols, warnings } = runText(SCENE, set);
   return (protocols.p!.diagnoses ?? []).map(({ text, ...data }) => {
@@ -62,7 +62,7 @@ describe("every pair of radio and protocol", () => {
 
   const protocols = [...kinds.map((kind) => [kind, SETTINGS[kind] ?? ""]), ["latent-stream", "dimensions: 2048"]];
 
-  it.each(protocols)("%s { %s } is refused, delivers, or is warned of before the run", (kind, settings) => {
+  it.each(protocols)("%s { %s } is rejected, delivers, or gets a warning before the run", (kind, settings) => {
     const outcomes = RADIOS.flatMap((radio) => {
       const set = [placed(3), `radio=${radio}`, protocol(kind, settings), ...(SENSORS[kind] ?? [])];
       try {
@@ -81,7 +81,7 @@ describe("every pair of radio and protocol", () => {
   });
 });
 
-describe("silent nodes", () => {
+describe("nodes whose messages never arrive", () => {
   it.each([
     ["send-all", "route: flood, ttl: 3", "ttl", "route: flood, ttl: 4"],
     ["resonance", "route: flood, ttl: 3", "ttl", "route: flood, ttl: 4"],
@@ -108,7 +108,7 @@ describe("silent nodes", () => {
     ]);
   });
 
-  it("behind sleeping Wi-Fi stations, until they listen", () => {
+  it("behind sleeping Wi-Fi stations, unless sleep is off", () => {
     const set = [...line(3), "radio=wifi"];
     expect(afterRun(...set)).toEqual([{ kind: "relays-asleep", setting: "radio.sleep", nodes: ["node-2", "node-3"] }]);
     expect(afterRun(...set, "radio={ kind: wifi, sleep: off }")).toEqual([]);
@@ -121,13 +121,13 @@ describe("silent nodes", () => {
     expect(afterRun(...set)).toEqual(expected);
   });
 
-  it("beyond the access point in one warning, unless another protocol could use relays", () => {
+  it("beyond the access point get one warning, or two if another protocol could use relays", () => {
     const set = [...line(5), "radio=wifi", "nodes.mains=[node-1, node-2]"];
     const count = (protocols: string) => built([...set, protocols]).warnings.filter((one) => /node-5/.test(one)).length;
     expect([count("protocols={ mqtt: }"), count("protocols={ mqtt: , send-all: }")]).toEqual([1, 2]);
   });
 
-  it("that only a Bluetooth mesh relays for, whose presence changes no other protocol's run", () => {
+  it("that have a relay only under Bluetooth mesh, which does not affect other protocols' runs", () => {
     const both = "protocols={ p: { kind: send-all }, bluetooth-mesh: }";
     const digest = (...set: string[]) => runText(SCENE, ["radio=ble", placed(5), ...set]).protocols.p!.digest;
     expect(digest(both)).toBe(digest());
@@ -148,7 +148,7 @@ describe("silent nodes", () => {
     ]);
   });
 
-  it("whose gateway is down, but not those that sent too little to tell", () => {
+  it("whose gateway is down, unless they sent too few messages for a diagnosis", () => {
     const set = [...line(1), "faults=[{ who: gateways, at: 11 s }]", "nodes.bootSpread=1 s", "sensor.every=60 s"];
     expect(afterRun(...set, "warmup=1 min")).toEqual([{ kind: "lost", setting: "faults", nodes: ["node-1"] }]);
     expect(afterRun(...set, "warmup=6 min")).toEqual([]);
@@ -172,21 +172,21 @@ describe("silent nodes", () => {
   });
 });
 
-describe("defaults and limits", () => {
-  it.each(["send-all", "mqtt"])("heartbeats that dominate %s", (kind) => {
+describe("warnings about defaults and limits", () => {
+  it.each(["send-all", "mqtt"])("heartbeats dominate the traffic of %s", (kind) => {
     const set = [...line(1), "duration=4 d", protocol(kind)];
     expect(afterRun(...set, "sensor.every=12 h")).toMatchObject([{ kind: "heartbeats", setting: "reporting.silence" }]);
     expect(afterRun(...set, "sensor.every=2 h")).toEqual([]);
     expect(afterRun(...set, "sensor.every=12 h", "reporting.silence=off")).toEqual([]);
   });
 
-  it("children of one parent", () => {
+  it("more than 50 children per parent", () => {
     const crowd = (count: number) => beforeRun(`nodes.count=${count}`, "nodes.mains=relays", placed(1, "grid"));
     expect(crowd(51)).toMatchObject([{ kind: "children", nodes: ["gateway"] }]);
     expect(crowd(50)).toEqual([]);
   });
 
-  it("The Things Network's airtime and downlinks", () => {
+  it("The Things Network's limits on airtime and downlinks", () => {
     const device = (preset: string, settings = "") =>
       afterRun(
         "nodes.count=1",
@@ -210,7 +210,7 @@ describe("defaults and limits", () => {
     expect([result.warnings, formatRunWarnings(result)].map(count)).toEqual([2, 1]);
   });
 
-  it("Zephyr's friends and replay list", () => {
+  it("Zephyr's limits on friendships and the replay list", () => {
     const kinds = (count: number) =>
       beforeRun(
         `nodes.count=${count}`,
@@ -222,7 +222,7 @@ describe("defaults and limits", () => {
     expect([2, 3, 10, 11].map(kinds)).toEqual([[], ["friends"], ["friends"], ["friends", "replay-list"]]);
   });
 
-  it("a stream above the square-root law, which allows 87 kB/s here", () => {
+  it("a stream faster than TCP's square-root law allows (87 kB/s here)", () => {
     const stream = (count: number, settings: string) =>
       beforeRun(
         ...line(count),
@@ -263,7 +263,7 @@ describe("hints", () => {
     );
   });
 
-  it("take no region that is not modelled for a typing error", () => {
+  it("distinguish an unsupported region from a typing error", () => {
     expect(() => built(lora("au915", "DR2"))).toThrow(/not modelled/);
     expect(() => built(lora("us951", "DR2"))).toThrow(/mean us915/);
   });

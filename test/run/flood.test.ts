@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Observer } from "../../sim/observer.ts";
 import { runText } from "../support/scenarios.ts";
 
-/** One node's single message, flooded without jitter over ideal links; the audience is everyone. */
+/** Each node floods one message to all others, without jitter, over ideal links. */
 function floodOnce(topology: string, count: number, ttl: number, medium = "point-to-point") {
   const deliveries: { node: number; hops: number; atUs: number }[] = [];
   let firstUs = Number.NaN;
@@ -31,13 +31,13 @@ protocols: { resonance: { threshold: 2, ttl: ${ttl}, jitter: 0 s } }
 }
 
 describe("a flood over ideal links", () => {
-  it("reaches everyone on a ring with n + 1 transmissions a message, the farthest after ⌊n/2⌋ hops", () => {
+  it("reaches all nodes of a ring with n + 1 transmissions per message, the farthest after ⌊n/2⌋ hops", () => {
     fc.assert(
       fc.property(fc.integer({ min: 3, max: 25 }), (n) => {
         const { metrics } = floodOnce("kind: ring", n, 255);
         expect(metrics.transmissions).toBe(n);
         expect(metrics.deliveryRatio).toBe(1);
-        // Everyone but the originator passes it on to all but one neighbour: n (D − 1) + 1 with D = 2.
+        // Each node except the originator forwards to all neighbours but one: n (D − 1) + 1 with degree D = 2.
         expect(metrics.framesOnAir).toBe(n * (n + 1));
         expect(metrics.duplicates).toBe(n * 2);
         expect(metrics.hops!.max).toBe(Math.floor(n / 2));
@@ -47,7 +47,7 @@ describe("a flood over ideal links", () => {
     );
   });
 
-  it("sends n − 1 frames a message along a line, and hears nothing twice", () => {
+  it("sends n − 1 frames per message along a line, without duplicates", () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 25 }), (n) => {
         const { metrics } = floodOnce("kind: line", n, 255);
@@ -61,7 +61,7 @@ describe("a flood over ideal links", () => {
     );
   });
 
-  it("sends 2E − n + 1 frames a message on a grid; hops are the distances between rows plus columns", () => {
+  it("sends 2E − n + 1 frames per message on a grid, and hop counts are Manhattan distances", () => {
     for (const [columns, rows] of [
       [2, 2],
       [4, 3],
@@ -77,7 +77,7 @@ describe("a flood over ideal links", () => {
     }
   });
 
-  it("is one frame a node on a shared medium", () => {
+  it("sends one frame per node and message on a shared medium", () => {
     const { metrics } = floodOnce("kind: grid, columns: 4", 12, 255, "broadcast");
     expect(metrics.framesOnAir).toBe(12 * 12);
     expect(metrics.deliveryRatio).toBe(1);

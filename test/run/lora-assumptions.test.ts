@@ -1,6 +1,7 @@
-/** What results say of LoRa radios, and that short forms mean the same as long ones. */
+/** Assumptions and warnings reported for LoRa radios, and the short form of the radio setting. */
 import { expect, it } from "vitest";
 import { runText, scenarioOf } from "../support/scenarios.ts";
+import { messages } from "../wording/run.ts";
 
 const FIELD = (radio: string, protocols: string) => `title: field
 duration: 10 min
@@ -11,34 +12,36 @@ encoder: { kind: level-hdc, dimensions: 384, range: [0 Hz, 100 Hz] }
 protocols: ${protocols}
 `;
 
-it("a radio's bare name has the path loss of its own frequency", () => {
+it("the short form of a radio gets the reference path loss of its frequency", () => {
   const lossOf = (radio: string) => scenarioOf(FIELD(radio, "{ send-all: }"), []).settings.channel?.pathLoss;
   expect(lossOf("lora")).toMatchObject({ referenceLoss: 31.23 });
   expect(lossOf("lora")).toEqual(lossOf("{ kind: lora }"));
   expect(lossOf("ieee802154")).toMatchObject({ referenceLoss: 40.05 });
 });
 
-it("nothing is said of TCP, keep-alives or sleeping neighbours, which LoRa does not have", () => {
-  const said = (protocols: string) => runText(FIELD("lora", protocols)).assumptions.join("\n");
-  const strange = /TCP|segmentSize|clockDrift|keepAlive/;
-  expect(said("{ mqtt: }")).not.toMatch(strange);
-  const mesh = said("{ meshtastic: }");
-  expect(mesh).not.toMatch(strange);
-  expect(mesh).not.toMatch(/6LoWPAN|In a flood every node|Routes to and from/);
-  const both = said("{ meshtastic: , send-all: }");
-  expect(both).not.toMatch(strange);
-  expect(both).toMatch(/Datagrams travel in 6LoWPAN packets/);
+it("the assumptions for LoRa omit TCP, keep-alives and clock drift, which do not apply", () => {
+  const assumptionsOf = (protocols: string) => runText(FIELD("lora", protocols)).assumptions.join("\n");
+  const inapplicable = /TCP|segmentSize|clockDrift|keepAlive/;
+  expect(assumptionsOf("{ mqtt: }")).not.toMatch(inapplicable);
+  const mesh = assumptionsOf("{ meshtastic: }");
+  expect(mesh).not.toMatch(inapplicable);
+  for (const code of ["sixLowpan", "floodRelaying", "routes"] as const)
+    expect(messages.find(mesh, code)).toBeUndefined();
+  const both = assumptionsOf("{ meshtastic: , send-all: }");
+  expect(both).not.toMatch(inapplicable);
+  expect(messages.find(both, "sixLowpan")).toBeDefined();
 });
 
-it("warns where chance places MeshCore's repeaters", () => {
-  const warned = (settings: string) => runText(FIELD("lora", `{ meshcore: ${settings} }`)).warnings.join();
-  expect(warned("")).toContain("meshcore: 20 % of the nodes, chosen at random, are repeaters");
-  expect(warned("{ repeaters: [node-1] }")).not.toContain("chosen at random");
+it("warns if MeshCore's repeaters are chosen at random", () => {
+  const warningsOf = (settings: string) => runText(FIELD("lora", `{ meshcore: ${settings} }`)).warnings;
+  expect(messages.find(warningsOf(""), "randomRepeaters")).toMatchObject({ protocol: "meshcore", percent: "20" });
+  expect(messages.find(warningsOf("{ repeaters: [node-1] }"), "randomRepeaters")).toBeUndefined();
 });
 
-it("warns that CoAP's timeouts do not suit nodes that hear a gateway only after sending", () => {
-  const warned = (radio: string) => runText(FIELD(radio, "{ coap: }")).warnings.join();
-  expect(warned("{ kind: lora, preset: DR5 }")).toContain("coap: the gateway's requests are queued");
-  expect(warned("{ kind: lora, preset: DR5, listening: always-on }")).not.toContain("requests wait");
-  expect(warned("lora")).not.toContain("requests wait");
+it("warns that CoAP's timeouts do not suit nodes that receive only after an uplink", () => {
+  const warningsOf = (radio: string) => runText(FIELD(radio, "{ coap: }")).warnings;
+  const warningOn = (radio: string) => messages.find(warningsOf(radio), "requestsQueued");
+  expect(warningOn("{ kind: lora, preset: DR5 }")).toBeDefined();
+  expect(warningOn("{ kind: lora, preset: DR5, listening: always-on }")).toBeUndefined();
+  expect(warningOn("lora")).toBeUndefined();
 });

@@ -1,8 +1,10 @@
-/** LoRa as scenarios ask for it. */
+/** LoRa settings in scenarios. */
 import { describe, expect, it } from "vitest";
 import type { LoraSpec } from "../../sim/radio/lora/spec.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { runShipped, runText, scenarioOf } from "../support/scenarios.ts";
+import { messages } from "../wording/run.ts";
+import { setupErrorOf } from "./setup-errors.ts";
 
 const FIELD = `title: field
 duration: 10 min
@@ -34,7 +36,7 @@ it("the factory hall runs on both radios", () => {
 });
 
 describe("settings", () => {
-  it("come from a preset and a region, and each can be set by itself", () => {
+  it("default to the preset and region, and can be overridden individually", () => {
     const { modulation } = mediumOf();
     expect(modulation).toEqual({ spreadingFactor: 11, bandwidthHz: 250_000, codingRate: 5, preambleSymbols: 16 });
     expect(mediumOf("radio.preset=DR5").modulation.spreadingFactor).toBe(7);
@@ -44,7 +46,7 @@ describe("settings", () => {
     });
   });
 
-  it("let nodes of a mesh send with what region and radio allow, and devices of LoRaWAN with 14 dBm", () => {
+  it("default to the highest legal power of the radio in a mesh, and to 14 dBm in LoRaWAN", () => {
     const powerDbm = (...set: string[]) => mediumOf(...set).transmitPowerDbm;
     expect(powerDbm()).toBe(22);
     expect(powerDbm("nodes.board=t-beam")).toBe(20);
@@ -56,7 +58,7 @@ describe("settings", () => {
     expect(mediumOf("radio.txPower=10 dBm").lorawan!().transmitPowerDbm).toBe(10);
   });
 
-  it("make LoRaWAN of all where a scenario compares with it, unless a mesh is asked for", () => {
+  it("default to a LoRaWAN data rate if a protocol uses LoRaWAN, unless a mesh is requested", () => {
     const presetOf = (protocols: string, ...set: string[]) => {
       const { radio } = scenarioOf(FIELD, [`protocols={ ${protocols} }`, ...set]).settings;
       return radio.kind === "lora" ? radio.preset : radio.kind;
@@ -67,31 +69,35 @@ describe("settings", () => {
     expect(presetOf("mqtt: , meshtastic: ")).toBe("LongFast");
     expect(presetOf("mqtt: ", "radio.preset=MediumFast")).toBe("MediumFast");
     const { warnings } = built("protocols={ mqtt: }", "radio.preset=DR5", "nodes.placement.spacing=300 m");
-    expect(warnings.join()).toContain("take a slower radio.preset (DR0)");
+    expect(warnings.join()).toContain("radio.preset (DR0)");
   });
 
-  it("set the loss over the first metre by the region's frequency", () => {
+  it("derive the reference loss at 1 m from the region's frequency", () => {
     const lossOf = (region: string) => scenarioOf(FIELD, [`radio.region=${region}`]).settings.channel?.pathLoss;
     expect(lossOf("eu868")).toMatchObject({ referenceLoss: 31.23 });
     expect(lossOf("us915")).toMatchObject({ referenceLoss: 31.6 });
   });
 
   it.each([
-    ["radio.preset=ShortTurbo", "radio.preset: found 500 kHz around 869.525 MHz, which no band of eu868 holds"],
-    ["radio={ kind: lora, preset: DR5, region: us915 }", "radio.preset: found DR5 in us915"],
-    ["radio={ kind: lora, preset: DR5, txPower: 20 dBm }", "radio.txPower: found 20 dBm, expected at most 14 dBm"],
-    ["radio.bandwidth=200 kHz", "radio.bandwidth: found 200 kHz"],
+    ["radio.preset=ShortTurbo", "preset", /500 kHz.*869\.525 MHz.*eu868/],
+    ["radio={ kind: lora, preset: DR5, region: us915 }", "preset", /DR5.*us915/],
+    ["radio={ kind: lora, preset: DR5, txPower: 20 dBm }", "txPower", /20 dBm.*14 dBm/],
+    ["radio.bandwidth=200 kHz", "bandwidth", /200 kHz/],
     [
       "radio={ kind: lora, preset: DR0, region: us915, spreadingFactor: 12 }",
-      "radio.spreadingFactor: found 12, at which 24 bytes last 1483 ms",
+      "spreadingFactor",
+      /12.*24 bytes.*1483 ms/,
     ],
-    ["radio={ kind: lora, preset: DR5, retries: 3 }", "radio.retries: found 3 in LoRaWAN"],
-    ["radio.listening=windows", "radio.listening: found windows in a mesh"],
-  ])("that do not go together are refused: %s", (set, problem) => {
-    expect(() => built(set)).toThrow(problem);
+    ["radio={ kind: lora, preset: DR5, retries: 3 }", "retries", /3.*LoRaWAN/],
+    ["radio.listening=windows", "listening", /windows.*mesh/],
+  ])("are rejected if inconsistent: %s", (set, key, values) => {
+    expect(setupErrorOf(() => built(set))).toMatchObject({
+      path: ["radio", key],
+      message: expect.stringMatching(values),
+    });
   });
 
-  it("let devices of LoRaWAN use the fastest data rate that suffices, but none above the preset's", () => {
+  it("give each LoRaWAN device the fastest sufficient data rate, up to the preset's", () => {
     const factors = (preset: string) => [...mediumOf(`radio.preset=${preset}`, "radio.adaptive=true").spreadingFactors];
     const fast = factors("DR5");
     expect(Math.min(...fast)).toBe(7);
@@ -105,7 +111,7 @@ describe("settings", () => {
 describe("a message", () => {
   const resonance = "protocols={ resonance: { threshold: 0.1, route: tree } }";
 
-  it("that takes several frames is said to, with the cure, before the run", () => {
+  it("that needs several frames gets a warning with a remedy before the run", () => {
     const frameCounts = (preset: string) =>
       built(`radio.preset=${preset}`, resonance).warnings.flatMap(
         (warning) => /^resonance: \D*(\d+) frames.*radio\.preset/.exec(warning)?.[1] ?? [],
@@ -114,20 +120,23 @@ describe("a message", () => {
     expect(frameCounts("DR5")).toEqual([]);
   });
 
-  it("is refused before the run where frames are too short even for a part of it", () => {
+  it("is rejected before the run if frames are too short for a fragment", () => {
     const slowest = "radio={ kind: lora, region: us915, preset: DR0 }";
-    expect(() => built(slowest, resonance)).toThrow("protocols.resonance: found datagrams on a radio whose frames");
+    expect(setupErrorOf(() => built(slowest, resonance))).toMatchObject({
+      path: ["protocols", "resonance"],
+      found: expect.stringContaining("frames"),
+    });
     expect(() => built(slowest, "protocols={ mqtt: }")).not.toThrow();
   });
 
-  it("comes with how long it lasts, and how often the law lets a node send it", () => {
-    expect(built("radio.preset=DR0", resonance).protocols[0].notes.join()).toContain(
-      "is on the air for about 6.7 s per hop, so that a node may send one every 11 min on average.",
-    );
+  it("has a note with its airtime and the interval that the duty-cycle limit allows", () => {
+    const { notes } = built("radio.preset=DR0", resonance).protocols[0];
+    expect(messages.find(notes, "loraAirtime")).toEqual({ airtime: "6.7 s" });
+    expect(messages.find(notes, "loraInterval")).toEqual({ interval: "11 min" });
   });
 });
 
-it("what the law does not let a node send is counted", () => {
+it("frames dropped by the duty-cycle limit are counted", () => {
   const set = ["radio.preset=LongSlow", "radio.frequency=868.1 MHz", "sensor.every=5 s"];
   const { metrics } = runText(FIELD, set).protocols["send-all"];
   expect(metrics.losses["duty-cycle"]).toBeGreaterThan(0);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runText } from "../support/scenarios.ts";
+import { messages } from "../wording/run.ts";
 
 /** Ten nodes around a gateway, on LoRa. */
 const scenario = (radio: string, protocols: string, spacing = "25 m") => `
@@ -15,27 +16,27 @@ protocols: ${protocols}
 
 const MESH = "{ kind: lora, preset: LongFast }";
 
-describe("LoRaWAN beside a mesh", () => {
-  it("is where MQTT runs, and the others are told apart", () => {
+describe("LoRaWAN compared with a LoRa mesh", () => {
+  it("carries MQTT while other protocols use the mesh, with a warning about the difference", () => {
     const { protocols, warnings } = runText(scenario(MESH, "{ mqtt: {}, send-all: {} }"));
     const { mqtt, "send-all": sendAll } = protocols;
     expect(mqtt.metrics.deliveryRatio).toBeGreaterThan(0.98);
     expect(mqtt.metrics.bytesByLayer.application).toBe(4 * mqtt.metrics.transmissions);
-    // Beside messages, the network server's word to each node.
+    // In addition to the uplinks, the network server sends at least one downlink to each node.
     expect(mqtt.metrics.framesOnAir - mqtt.metrics.transmissions).toBeGreaterThanOrEqual(10);
     expect(sendAll.metrics.energyJ).toBeGreaterThan(20 * mqtt.metrics.energyJ);
-    expect(warnings.join()).toContain("LoRaWAN devices sleep (mqtt), while mesh nodes always listen");
+    expect(messages.find(warnings, "lorawanSleeps")).toEqual({ protocols: "mqtt" });
     expect(mqtt.notes.join()).toContain("spreading factor 7");
     expect(sendAll.notes.join()).not.toContain("spreading factor");
   });
 
-  it("is not where MeshCore runs, whose nodes get at the channel in their own way", () => {
+  it("does not carry MeshCore, which has its own channel access", () => {
     const { protocols, warnings } = runText(scenario(MESH, "{ meshcore: {}, send-all: {} }"));
     expect(warnings.join()).not.toContain("LoRaWAN");
-    expect(protocols.meshcore.notes.join()).toContain("only while receiving a frame");
+    expect(messages.find(protocols.meshcore.notes, "meshcoreChannelAccess")).toBeDefined();
   });
 
-  it("encrypts by itself, whatever the scenario asks of others", () => {
+  it("uses its own encryption regardless of the scenario's security setting", () => {
     const [plain, sealed] = ["none", "tls"].map(
       (security) => runText(`${scenario(MESH, "{ mqtt: {}, send-all: {} }")}security: ${security}\n`).protocols,
     );
@@ -43,15 +44,15 @@ describe("LoRaWAN beside a mesh", () => {
     expect(sealed["send-all"].digest).not.toBe(plain["send-all"].digest);
   });
 
-  it("is the only network where a data rate of LoRaWAN is chosen", () => {
+  it("carries all protocols if the preset is a LoRaWAN data rate", () => {
     const { protocols, warnings } = runText(scenario("{ kind: lora, preset: DR5 }", "{ mqtt: {}, send-all: {} }"));
     const [mqtt, sendAll] = [protocols.mqtt.metrics.energyJ, protocols["send-all"].metrics.energyJ];
     expect(sendAll / mqtt).toBeGreaterThan(1);
     expect(sendAll / mqtt).toBeLessThan(2);
-    expect(warnings.join()).not.toContain("always listen");
+    expect(messages.find(warnings, "lorawanSleeps")).toBeUndefined();
   });
 
-  it("leaves acknowledgements unsent where every message asks for one, and says why", () => {
+  it("drops ACKs at the duty-cycle limit if every uplink is confirmed, with a warning", () => {
     const busy = scenario(
       "{ kind: lora, preset: DR5 }",
       "{ plain: { kind: mqtt }, confirmed: { kind: mqtt, qos: 1 } }",
@@ -65,12 +66,12 @@ describe("LoRaWAN beside a mesh", () => {
     ]);
   });
 
-  it("is refused where radios are no LoRa", () => {
+  it("is rejected on a radio other than LoRa", () => {
     const text = scenario("ieee802154", "{ lorawan: {} }").replace("rak4631", "nrf52840");
-    expect(() => runText(text)).toThrow("lora, which LoRaWAN is for");
+    expect(() => runText(text)).toThrow(expect.objectContaining({ expected: expect.stringMatching(/lora.*LoRaWAN/) }));
   });
 
-  it("refuses what no frame of the slowest device holds, and says what does", () => {
+  it("rejects a payload too long for the slowest device, and suggests one that fits", () => {
     const wide = (payload: string) => scenario("lora", `{ lorawan: { payload: ${payload} } }`, "1770 m");
     expect(() => runText(wide("json"))).toThrow(/takes \d+ bytes, and LoRaWAN allows 51 .*|payload: float/);
     expect(runText(wide("float")).protocols.lorawan.metrics.deliveryRatio).toBeGreaterThan(0.9);

@@ -13,22 +13,22 @@ faults: [{ who: all, at: 30 min, for: 5 min }]
 protocols: { lorawan: { deviceStack: loramac-node }, abp: { kind: lorawan, joins: false }, modem: { kind: lorawan } }
 `;
 
-describe("devices of LoRaWAN that were without power", () => {
-  it("are back at once where nobody else is, whatever they had sent before", () => {
+describe("LoRaWAN devices after a power cut", () => {
+  it("rejoin immediately without contention, regardless of their earlier airtime", () => {
     const busy = scenario(1, "2 h").replace("DR5, adaptive: true", "DR0").replace("10 min", "15 s");
     expect(runText(busy).protocols.lorawan.metrics.joinS!.max).toBeLessThan(9);
   });
 
-  it("join again, unless they never have to", () => {
+  it("rejoin with OTAA, but not with ABP", () => {
     const { lorawan, abp } = runText(scenario(10, "2 h")).protocols;
     expect(lorawan.metrics).toMatchObject({ joinS: { count: 10 }, unjoined: 0, unheardAfterFaults: 0 });
-    // A request, its answer 5 s later.
+    // The join accept follows the join request after 5 s.
     expect(lorawan.metrics.joinS!.max).toBeGreaterThan(8);
     expect(lorawan.metrics.setUp.frames).toBeGreaterThanOrEqual(20);
     expect(abp.metrics).toMatchObject({ joinS: null, unjoined: null, setUp: { frames: 0 } });
   });
 
-  it("stand in each other's way where they are many, unless their software pauses", () => {
+  it("congest the join procedure in large numbers, unless their stack backs off", () => {
     const { lorawan, abp, modem } = runText(scenario(100, "90 min")).protocols;
     expect(lorawan.metrics.unjoined).toBeGreaterThan(50);
     expect(lorawan.metrics.deliveryRatio).toBeLessThan(abp.metrics.deliveryRatio - 0.3);

@@ -59,7 +59,7 @@ function simulate(set, alter = (protocol) => protocol) {
 const withNodes = (change) => (protocol) => ({ ...protocol, create: (host) => change(protocol.create(host), host) });
 
 describe("nodes without a gateway", () => {
-  it("adopt the space of the node that booted first, and nobody else introduces one", () => {
+  it("adopt the space of the node that booted first, and no other node introduces one", () => {
     const { world } = build(scenarioOf(TEXT), () => "");
     const oldest = world.nodes.reduce((a, b) => (b.bootUs < a.bootUs ? b : a));
     const { introducers, metrics, misread } = simulate([]);
@@ -73,7 +73,7 @@ describe("nodes without a gateway", () => {
     expect(run.agreedUs).toBeLessThan(21 * MINUTE_US);
   });
 
-  it.each(["20 s", "43 s"])("elect another node if the oldest dies at %s, before anybody has its anchors", (at) => {
+  it.each(["20 s", "43 s"])("elect another node if the oldest fails at %s, before any node has its anchors", (at) => {
     const { introducers, metrics } = simulate(["nodes.bootSpread=0 s", faults(`{ who: [node-1], at: ${at} }`)]);
     expect([introducers.at(-1) !== "node-1", metrics.commonSpaces, metrics.alignedShare]).toEqual([true, 1, 1]);
   });
@@ -91,7 +91,7 @@ describe("nodes without a gateway", () => {
 
   it.each([1, 2, 3])("find a partition that has locked to another phase (seed %i)", (seed) => {
     const radio = "radio={ kind: ieee802154, listening: { kind: lpl, phase: steered } }";
-    // In sparse groups, a node that hears nobody for a while strobes fully anyway.
+    // In sparse groups, a node that receives nothing for a while sends full-length strobes anyway.
     const dense = [
       "nodes.count=12",
       "topology=complete",
@@ -115,7 +115,7 @@ describe("nodes without a gateway", () => {
     expect(metrics.unknownShare).toBe(0);
   });
 
-  it("would misread those events if they ignored the space", () => {
+  it("would misread events of another space if they ignored the space ID (broken twin)", () => {
     const ignoreSpace = withNodes((node) => {
       Object.assign(node.inner.network.vectors, { spaceIn: () => node.inner.network.vectors.spaceHash32 });
       const onFrame = node.onFrame.bind(node);

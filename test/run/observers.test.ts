@@ -1,4 +1,4 @@
-/** The library's observers see what the metrics count, in time order, and change nothing. */
+/** Observer events of the library match the metrics, arrive in time order and do not affect the run. */
 import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
 import { observing } from "../../src/run/observers.ts";
@@ -30,7 +30,7 @@ const LORAWAN = {
   protocols: { lorawan: { confirmed: true } },
 };
 
-const WORLDS = {
+const SCENARIOS = {
   "always on": wpan("always-on", { security: "link" }),
   polling: wpan({ kind: "sleepy-leaf" }),
   csl: wpan({ kind: "csl" }),
@@ -62,10 +62,10 @@ function observe(scenario) {
   return Object.entries(protocols).map(([name, result]) => ({ name, result, ...logs[name] }));
 }
 const cache = new Map();
-const observed = (name) => cache.get(name) ?? cache.set(name, observe(WORLDS[name])).get(name);
+const observed = (name) => cache.get(name) ?? cache.set(name, observe(SCENARIOS[name])).get(name);
 const sum = (events, field) => events.reduce((total, event) => total + event[field], 0);
 
-/** The properties that a log lacks. */
+/** The names of the consistency checks that a log fails. */
 function mismatches({ result: { metrics }, all, ends, frame, reception, drop, delivery, energy }) {
   const losses = {};
   for (const { outcome } of [...reception, ...drop])
@@ -94,10 +94,10 @@ function mismatches({ result: { metrics }, all, ends, frame, reception, drop, de
   return Object.keys(holds).filter((name) => !holds[name]);
 }
 
-describe.each(Object.keys(WORLDS))("%s", (world) => {
+describe.each(Object.keys(SCENARIOS))("%s", (scenarioName) => {
   it("events add up to the metrics, and the result is that of an unobserved run", () => {
-    const plain = runText(JSON.stringify(WORLDS[world])).protocols;
-    for (const log of observed(world)) {
+    const plain = runText(JSON.stringify(SCENARIOS[scenarioName])).protocols;
+    for (const log of observed(scenarioName)) {
       expect(log.reception.length).toBeGreaterThan(5);
       expect(mismatches(log)).toEqual([]);
       expect(log.result).toEqual(plain[log.name]);
@@ -105,7 +105,7 @@ describe.each(Object.keys(WORLDS))("%s", (world) => {
   });
 });
 
-it("a log with missing or misplaced events is caught", () => {
+it("a log with missing or misordered events is detected (broken twin)", () => {
   const [log] = observed("strobes");
   expect(mismatches({ ...log, frame: log.frame.filter(({ copy }) => copy === 0) })).toEqual([
     "frames",
@@ -123,8 +123,8 @@ it("a log with missing or misplaced events is caught", () => {
 
 it.each(["instant links", "shared links", "queued links", "switched links"])(
   "on %s each frame has its own outcome",
-  (world) => {
-    const { frame, reception } = observed(world).at(-1);
+  (scenarioName) => {
+    const { frame, reception } = observed(scenarioName).at(-1);
     const pairs = new Set(reception.map(({ frame, receiver }) => `${frame.id} ${receiver}`));
     expect(pairs.size).toBe(reception.length);
     const answered = new Set(reception.map(({ frame }) => frame));
@@ -134,11 +134,11 @@ it.each(["instant links", "shared links", "queued links", "switched links"])(
 );
 
 it.each(["always on", "polling", "strobes", "LoRa with retries", "Wi-Fi", "queued links"])(
-  "%s: a retry repeats the attempt before it",
-  (world) => {
+  "%s: a retry has the payload of the previous attempt and the next attempt number",
+  (scenarioName) => {
     const latest = new Map();
     let retries = 0;
-    for (const frame of observed(world)[0].frame.filter(({ type, copy }) => type !== "ack" && copy === 0)) {
+    for (const frame of observed(scenarioName)[0].frame.filter(({ type, copy }) => type !== "ack" && copy === 0)) {
       const key = `${frame.sender} ${frame.destination}`;
       if (frame.attempt > 1) {
         retries++;
@@ -150,7 +150,7 @@ it.each(["always on", "polling", "strobes", "LoRa with retries", "Wi-Fi", "queue
   },
 );
 
-it("polls are numbered like other frames, and an ACK echoes the number and announces a buffered frame", () => {
+it("polls have sequence numbers, and an ACK echoes the number and sets the frame-pending bit", () => {
   const [{ frame }] = observed("polling");
   const latest = new Map();
   const announced = new Set();
@@ -167,11 +167,11 @@ it("polls are numbered like other frames, and an ACK echoes the number and annou
   expect(frame.filter(({ type }) => type === "poll").length).toBeGreaterThan(20);
 });
 
-it("frames declare what they hold", () => {
-  const kinds = (world, protocol = 0) =>
+it("frames carry their encapsulation, payload format and security overhead", () => {
+  const kinds = (scenarioName, protocol = 0) =>
     [
       ...new Set(
-        observed(world)[protocol].frame.map(
+        observed(scenarioName)[protocol].frame.map(
           (one) => `${one.type} ${one.encapsulation} ${one.payloadFormat} ${one.securityBytes}`,
         ),
       ),
@@ -183,7 +183,7 @@ it("frames declare what they hold", () => {
   expect(kinds("Wi-Fi", 1)).toContain("data wlan 6lowpan 0");
 });
 
-it("LoRaWAN frames are on the region's channels, and ADR lowers the signal", () => {
+it("LoRaWAN frames use the region's channels, and ADR lowers the RSSI", () => {
   const [{ frame, reception }] = observed("LoRaWAN");
   const uplinksHz = new Map();
   for (const { sender, destination, lora } of frame) {
@@ -198,7 +198,7 @@ it("LoRaWAN frames are on the region's channels, and ADR lowers the signal", () 
   expect(uplinks.at(-1).rssiDbm).toBeLessThan(uplinks[0].rssiDbm - 10);
 });
 
-it("the signal includes the fade that decides the outcome", () => {
+it("the reported SNR includes the fading that determines the outcome", () => {
   const nodes = { count: 1, placement: { kind: "line", spacing: "40 m" } };
   const channel = {
     pathLoss: { kind: "log-distance", exponent: 3, shadowing: "0 dB" },
@@ -243,17 +243,20 @@ describe("the library's run", () => {
     for (const [name, { metrics }] of Object.entries(protocols)) expect(frames[name]).toBe(metrics.framesOnAir);
   });
 
-  it.each(["frame", "end"])("passes on an exception from %s, and does not blame the user's protocol", (callback) => {
-    const error = new Error("The disk is full.");
-    const fail = () => {
-      throw error;
-    };
-    const scenario = own("my-protocol");
-    for (const observers of [fail, () => ({ [callback]: fail })])
-      expect(() => run(scenario, { observers })).toThrow(error);
-  });
+  it.each(["frame", "end"])(
+    "propagates an exception from %s without attributing it to the user's protocol",
+    (callback) => {
+      const error = new Error("The disk is full.");
+      const fail = () => {
+        throw error;
+      };
+      const scenario = own("my-protocol");
+      for (const observers of [fail, () => ({ [callback]: fail })])
+        expect(() => run(scenario, { observers })).toThrow(error);
+    },
+  );
 
-  it("refuses observers that would observe nothing, and lists the callbacks", () => {
+  it("rejects observers without a valid callback, and lists the callbacks", () => {
     const frame = () => {};
     for (const observers of [{ frame }, () => ({ frames: frame }), () => [{ frame }], async () => ({ frame })])
       expect(() => run(own("my-protocol"), { observers })).toThrow(CALLBACKS.join(", "));

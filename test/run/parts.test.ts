@@ -2,8 +2,9 @@ import { describe, expect, it } from "vitest";
 import { partCatalogue } from "../../models/part/catalogue.ts";
 import { buildForked } from "../../src/run/checkpoint/fork.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
+import { messages } from "../wording/run.ts";
 
-/** One node that sleeps and hardly ever sends: what its parts draw decides how long it lives. */
+/** One node that sleeps and rarely sends, so its peripherals determine its lifetime. */
 const QUIET = `title: One quiet node
 duration: 6 h
 nodes: { count: 1, board: rak4631, bootSpread: 0 s, placement: { kind: line, spacing: 100 m, gateway: end } }
@@ -24,8 +25,8 @@ const partsUa = (result: ReturnType<typeof run>) => {
   return (energyByStateJ.parts! / SUPPLY_V / aliveS) * 1e6;
 };
 
-describe("what a node draws beside processor and radio", () => {
-  it("is a part of its energy, and of its life: 19 days, not 10 years, with a GPS that never sleeps", () => {
+describe("the current of peripherals (nodes.draws)", () => {
+  it("counts towards energy and lifetime: 19 days instead of 10 years with an always-on GPS", () => {
     const [without, withGps] = [runText(QUIET), run("[gps-never-off]")];
     expect(metricsOf(without).lifeDays!.firstDead).toBeGreaterThan(3600);
     expect(metricsOf(withGps).lifeDays!.firstDead).toBeCloseTo(7000 / 15 / 24, 1);
@@ -37,26 +38,22 @@ describe("what a node draws beside processor and radio", () => {
     expect(withGps.protocols.lorawan.digest).toBe(without.protocols.lorawan.digest);
   });
 
-  it("is named with every answer, with its share, or as left out", () => {
-    expect(aboutParts(runText(QUIET))).toEqual([
-      "The current of sensors, regulators, displays and other parts is not counted (nodes.draws); it would shorten every lifetime.",
-    ]);
-    expect(aboutParts(run("[gps]"))).toEqual([
-      "Sensors and other parts (nodes.draws) take more than 99 % of the energy with lorawan, independently of the protocol.",
-    ]);
-    expect(aboutParts(run("[gps]", ["protocols.send-all={}"]))).toEqual([
-      "Sensors and other parts (nodes.draws) take more than 99 % of the energy, independently of the protocol.",
+  it("is listed among the assumptions, with its energy share or as not counted", () => {
+    expect(aboutParts(runText(QUIET)).map(messages.codes)).toEqual([["partsNotCounted"]]);
+    const sharesOf = (result: ReturnType<typeof run>) =>
+      aboutParts(result).map((text) => messages.find(text, "partsShare")?.share);
+    expect(sharesOf(run("[gps]"))).toEqual([expect.stringMatching(/ 99 %.* lorawan$/)]);
+    expect(sharesOf(run("[gps]", ["protocols.send-all={}"]))).toEqual([
+      expect.stringMatching(/ 99 %(?!.*(lorawan|send-all))/),
     ]);
     const two = run("[5 uA]", ["protocols.send-all={}"]);
     const share = ({ energyByStateJ, energyJ }) => Math.round((100 * energyByStateJ.parts) / energyJ);
     const [quiet, loud] = ["lorawan", "send-all"].map((name) => share(two.protocols[name].metrics));
     expect(quiet).toBeGreaterThan(loud);
-    expect(aboutParts(two)).toEqual([
-      `Sensors and other parts (nodes.draws) take from ${loud} % of the energy with send-all to ${quiet} % with lorawan, independently of the protocol.`,
-    ]);
+    expect(sharesOf(two)).toEqual([expect.stringMatching(` ${loud} %.* send-all .*${quiet} %.* lorawan$`)]);
   });
 
-  it("adds up, whether a part is named, steady, or drawn at each sample", () => {
+  it("is the sum of catalogue parts, steady currents and per-sample currents", () => {
     const sample = "{ steady: 2 uA, sample: 5 mA, for: 300 ms }";
     const [one, all] = [run(`[${sample}]`), run(`[${sample}, 0.1 mA, tpl5111]`)];
     expect(metricsOf(one).samples).toBe(24);
@@ -64,18 +61,20 @@ describe("what a node draws beside processor and radio", () => {
     expect(partsUa(all) - partsUa(one)).toBeCloseTo(100.035, 6);
   });
 
-  it("is on all the time where it takes longer than from sample to sample", () => {
+  it("is continuous if a measurement lasts longer than the sampling interval", () => {
     const short = ["sensor.every=10 s", "nodes.samplingPhase=aligned"];
     expect(partsUa(run("[{ sample: 40 mA, for: 35 s }]", short))).toBeCloseTo(40_000, -1);
   });
 
-  it("needs both a current and a time for each sample", () => {
-    expect(() => run("[bme280, { sample: 5 mA }]")).toThrow("nodes.draws.1.for: found nothing, expected a time");
-    expect(() => run("[{ for: 1 s }]")).toThrow("nodes.draws.0.sample: found nothing, expected a current");
+  it("needs both a current and a duration per sample", () => {
+    expect(() => run("[bme280, { sample: 5 mA }]")).toThrow(
+      expect.objectContaining({ path: ["nodes", "draws", 1, "for"] }),
+    );
+    expect(() => run("[{ for: 1 s }]")).toThrow(expect.objectContaining({ path: ["nodes", "draws", 0, "sample"] }));
     expect(() => run("[bme290]")).toThrow("bme280");
   });
 
-  it("stays as it is in a run that is forked", () => {
+  it("is preserved in a forked run", () => {
     const [before, after] = [[], ["protocols.lorawan.delta=1 °C"]].map((set) =>
       scenarioOf(QUIET, ["nodes.draws=[bme280, { sample: 5 mA, for: 300 ms }]", ...set]),
     );
@@ -85,7 +84,7 @@ describe("what a node draws beside processor and radio", () => {
 });
 
 describe("a part that is not in the catalogue", () => {
-  it("is answered with those of its kind, and with what the others are", () => {
+  it("is rejected with a list of the catalogue, suggesting parts of the same kind", () => {
     expect(() => run("[co2]")).toThrow(/scd41, ee895 \(CO2\).*did you mean scd41 or ee895\?/is);
   });
 });
@@ -100,14 +99,15 @@ describe("published values", () => {
     expect(partsUa(run(`[${part}]`, ["sensor.every=1 s", "duration=10 min"]))).toBeCloseTo(meanUa, 2);
   });
 
-  // github.com/devbis/z03mmc, issue 11: a Xiaomi LYWSD03MMC that polls each 10 s, 30 ms at 4.28 mA, 6.2 µA asleep; 19 µA measured.
+  // github.com/devbis/z03mmc, issue 11: a Xiaomi LYWSD03MMC that polls every 10 s, 30 ms at 4.28 mA, 6.2 µA asleep; 19
+  // µA measured.
   it("a Zigbee thermometer draws 19 µA", () => {
     const draws = "[{ steady: 6.2 uA, sample: 4.28 mA, for: 30 ms }]";
     expect(partsUa(run(draws, ["sensor.every=10 s"]))).toBeCloseTo(19, 0);
   });
 
-  // github.com/jdesbonnet/Underground_Sensor_Experiment_1: 1.5 Ah, 100 mA for 1 s each 143 s. Its author reckoned with 90 days; after 85
-  // days, 49,460 messages, the cell was about to be empty.
+  // github.com/jdesbonnet/Underground_Sensor_Experiment_1: 1.5 Ah, 100 mA for 1 s every 143 s. Its author estimated 90
+  // days; after 85 days and 49,460 messages the cell was nearly empty.
   it("a buried thermometer lasts 90 days", () => {
     const set = ["sensor.every=143 s", "battery.capacity=1500 mAh", "duration=2 d"];
     const { firstDead } = metricsOf(run("[{ sample: 100 mA, for: 1 s }]", set)).lifeDays!;

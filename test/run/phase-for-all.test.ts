@@ -19,7 +19,7 @@ const resultOf = (entry, ...set) => runText(TEXT, [`protocols.p={ ${entry} }`, .
 
 describe("phase locking", () => {
   it.each(["mqtt", "mqtt-sn", "coap", "send-all", "prediction, delta: 0.1", "latent-stream, dimensions: 16"])(
-    "locks the nodes of %s, which pay for beacons and lose nothing",
+    "locks the nodes under %s, which send beacons without loss of delivery ratio",
     (kind) => {
       const [{ metrics: without }, { metrics }] = [resultOf(`kind: ${kind}`), resultOf(`kind: ${kind}, phase: {}`)];
       expect([without.lockedShare, metrics.lockedShare, metrics.facts.malformed ?? 0]).toEqual([null, 1, 0]);
@@ -35,12 +35,12 @@ describe("phase locking", () => {
     expect(locked.energyJ).toBeLessThan(0.5 * without.energyJ);
   });
 
-  it("keeps clear of CoAP's timers, which are numbered by node", () => {
+  it("does not collide with CoAP's timer IDs, which are numbered by node", () => {
     const set = ["nodes.count=70", "nodes.placement.spacing=2 m", "duration=8 min", "sensor.every=2 min"];
     expect(resultOf("kind: coap, phase: {}", ...set).metrics.lockedShare).toBe(1);
   });
 
-  it("leaves a user's protocol its timers, its frames and the states that it checks", () => {
+  it("does not interfere with a custom protocol's timers, frames or checked states", () => {
     const states = new Set();
     const mine = defineProtocol({
       summary: "Broadcasts bytes that begin like a beacon.",
@@ -66,7 +66,7 @@ describe("phase locking", () => {
     ["kind: mqtt", "radio=wifi"],
     ["kind: meshtastic", "radio=lora"],
     ["kind: por", "seed=1"],
-  ])("is refused for %s with %s", (entry, change) => {
+  ])("is rejected for %s with %s", (entry, change) => {
     expect(() => resultOf(`${entry}, phase: {}`, change)).toThrow(SetupError);
   });
 });

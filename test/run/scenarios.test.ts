@@ -6,7 +6,7 @@ import { DIGESTS } from "./digests.ts";
 const digestsOf = (result: RunResult) =>
   Object.fromEntries(Object.entries(result.protocols).map(([name, { digest }]) => [name, digest]));
 
-/** Results of the scenarios as they ship, each run once. */
+/** Cached results of the unmodified shipped scenarios. */
 const results = new Map<string, RunResult>();
 function resultOf(name: string): RunResult {
   const result = results.get(name) ?? runShipped(name);
@@ -14,7 +14,7 @@ function resultOf(name: string): RunResult {
   return result;
 }
 
-/** These take ten seconds: `npm run test:determinism` compares them, and all others, ten times over. */
+/** These take about ten seconds. `npm run test:determinism` checks all scenarios, including these, ten times. */
 const LONG = [
   "factory-hall",
   "battery-hall",
@@ -30,7 +30,7 @@ describe("a shipped scenario", () => {
     expect(digestsOf(resultOf(name))).toEqual(DIGESTS[name]);
   });
 
-  it("gives them again in the same process, and watched", () => {
+  it("gives the same digests again in the same process, with observers", () => {
     const watching = { observers: () => [{ frameOnAir: () => {}, frameOutcome: () => {}, delivered: () => {} }] };
     expect(digestsOf(runShipped("por-locking", [], watching))).toEqual(DIGESTS["por-locking"]);
   });
@@ -40,7 +40,7 @@ describe("a shipped scenario", () => {
     for (const [name, digest] of Object.entries(other)) expect(digest).not.toBe(DIGESTS["line-of-ten"][name]);
   });
 
-  it("changes Resonance's digest only, where Resonance's threshold changes", () => {
+  it("changes only Resonance's digest if Resonance's threshold changes", () => {
     const { resonance, ...others } = digestsOf(runShipped("line-of-ten", ["protocols.resonance.threshold=0.1"]));
     const { resonance: before, ...othersBefore } = DIGESTS["line-of-ten"];
     expect(resonance).not.toBe(before);
@@ -52,7 +52,7 @@ describe("the published benchmark", () => {
   const { protocols } = resultOf("published-benchmark");
   const of = (name: string) => protocols[name].metrics;
 
-  it("gives the published numbers with the oracle, and a deadband's", () => {
+  it("reproduces the published counts with the oracle encoder, and similar counts with a deadband", () => {
     for (const { metrics } of Object.values(protocols)) {
       expect(metrics.samples).toBe(12_000);
       expect(metrics.anomalousSamples).toBe(578);
@@ -62,7 +62,7 @@ describe("the published benchmark", () => {
     expect(of("deadband").transmissions).toBe(1_112);
   });
 
-  it("shows what the honest encoder misses at θ = 0.35 over [20 Hz, 80 Hz]: about 40 % of the anomalous samples", () => {
+  it("misses about 40 % of the anomalous samples with the real encoder at θ = 0.35 over [20 Hz, 80 Hz]", () => {
     const missed = of("resonance").missedAnomalousSamples! / 578;
     expect(missed).toBeGreaterThan(0.37);
     expect(missed).toBeLessThan(0.43);
@@ -82,7 +82,7 @@ describe("the published benchmark", () => {
 });
 
 describe("deadband", () => {
-  it("transmits as often as a count over the sensor's own sequence says", () => {
+  it("transmits as often as an offline deadband over the sensor's samples", () => {
     const delta = 5;
     const seen: number[][] = [];
     const { metrics } = runText(
@@ -125,7 +125,7 @@ protocols: { deadband: { delta: ${delta} Hz } }
 });
 
 describe("line-of-ten", () => {
-  it("tells who was informed: never more than TTL hops, and no one twice", () => {
+  it("delivers within TTL hops, and no more than the expected deliveries", () => {
     const { metrics } = resultOf("line-of-ten").protocols.resonance;
     expect(metrics.hops!.max).toBeLessThanOrEqual(3);
     expect(metrics.deliveries).toBeLessThanOrEqual(metrics.expectedDeliveries);

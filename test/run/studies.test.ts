@@ -8,7 +8,7 @@ const studies = readdirSync(join(root, "scenarios/studies"))
   .filter((file) => file.endsWith(".yaml"))
   .map((file) => file.replace(/\.yaml$/, ""));
 
-/** Studies with much traffic: long enough for every protocol to write tokens or hand on states. */
+/** Durations for traffic-heavy studies: just long enough for every protocol to generate tokens or forward states. */
 const SHORT = {
   cluster: "20 s",
   "cluster-eight-boards": "3 s",
@@ -18,7 +18,7 @@ const SHORT = {
 };
 
 describe("a shipped study", () => {
-  it.each(studies)("%s runs, and its page says what it found", (name) => {
+  it.each(studies)("%s runs and is cited in docs/findings.md", (name) => {
     const isWhole = name === "published-claims" || /^(cluster|ternary-model)/.test(name);
     const duration = SHORT[name] ?? (isWhole ? undefined : "5 min");
     const { protocols } = runShipped(`studies/${name}`, [

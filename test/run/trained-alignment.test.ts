@@ -26,7 +26,7 @@ const scenarioWith = (alignment, ...set) => scenarioOf(TEXT, [`protocols.p.align
 const metricsOf = (alignment, ...set) => run(scenarioWith(alignment, ...set), read).result.protocols.p.metrics;
 
 describe("independently trained encoders", () => {
-  it.each(["procrustes", "linear"])("understand each other after a %s map from recorded anchors", (map) => {
+  it.each(["procrustes", "linear"])("are interoperable after a %s map fitted on recorded anchors", (map) => {
     const { accuracy, alignedShare } = metricsOf(`{ map: ${map} }`);
     expect(accuracy).toBeGreaterThan(0.9);
     expect(alignedShare).toBe(1);
@@ -52,7 +52,7 @@ describe("independently trained encoders", () => {
     expect(alignmentS.max).toBeLessThan(1);
   });
 
-  it("are dealt in turn, and each node pays for its own", () => {
+  it("are assigned round-robin, and each node has the computation time of its own", () => {
     const { world, protocols } = build(scenarioWith("off"), read);
     const { processors } = new World(world, protocols[0].protocol, []);
     const timesUs = world.nodes.map((_, node) => processors.sampleUs(node));
@@ -65,12 +65,12 @@ describe("independently trained encoders", () => {
     const { signal } = context;
     const [first] = protocols[0].encoder.encoder.list;
     const view = first.windowModel.channels(0);
-    const asked = [];
-    const watched = { ...view, describe: (window) => asked.push(window) && view.describe(window) };
+    const requested = [];
+    const watched = { ...view, describe: (window) => requested.push(window) && view.describe(window) };
     const local = { ...first, windowModel: { channels: () => watched } };
     const settings = { encoders: [{ local }], indexOf: () => 0, signal, networkKey: streamKey("a", "encoder") };
     new TrainedSpaces({ ...settings, anchors: 300, from: "recordings" }).anchorBytes("node-1");
-    const recordings = asked.map((window) => signal.recordings.findLast((one) => one.first <= window));
+    const recordings = requested.map((window) => signal.recordings.findLast((one) => one.first <= window));
     expect([recordings.length, recordings.filter(({ isHeldOut }) => isHeldOut)]).toEqual([300, []]);
   });
 
@@ -79,7 +79,7 @@ describe("independently trained encoders", () => {
     ["{ with: gateway }", "with"],
     ["{ replaced: 5 min }", "replaced"],
     ["{ anchors: 100000 }", "anchors"],
-  ])("refuse alignment: %s", (alignment, key) => {
+  ])("reject alignment: %s", (alignment, key) => {
     const path = ["protocols", "p", "alignment", key];
     expect(() => build(scenarioWith(alignment), read)).toThrow(expect.objectContaining({ path }));
   });

@@ -23,7 +23,7 @@ const settings = (radio, [board, ...others], kinds) => ({
 });
 const find = (radio, boards, kinds) => validationOf([settings(radio, boards, kinds)] as never, TABLE as never);
 
-describe("the validation of a result", () => {
+describe("the validation statement of a result", () => {
   it.each([
     ["its own board and protocol", "r", ["a"], ["p"], [ap], []],
     ["its board, for another protocol", "r", ["a"], ["p", "x"], [ap, aq], ["x"]],
@@ -62,7 +62,7 @@ protocols: { mqtt: }
 `;
   const squeezed = (text) => text.replace(/\s+/g, " ").trim();
 
-  it("ends every form of a run's result, and older results have none", () => {
+  it("ends every output format of a result, and is absent from older results", () => {
     const result = runText(SCENARIO);
     const { validation, ...older } = result;
     expect(validation!.errors).toEqual(
@@ -80,7 +80,7 @@ protocols: { mqtt: }
     ["channel: { fading: none }", true],
     ["channel: { environment: office }", false],
     ["channel: { slowFading: { deviation: 3 dB, correlationTime: 1 h } }", false],
-  ])("knows an idealised channel: %s", (channel, isChannelIdealised) => {
+  ])("detects whether the channel is idealised: %s", (channel, isChannelIdealised) => {
     expect(validationOf([builtInScenario(SCENARIO + channel).settings])).toMatchObject({ isChannelIdealised });
   });
 

@@ -121,7 +121,7 @@ describe("bearings on radios", () => {
     ["ble", { kind: "send-all" }],
     ["lora", { kind: "lorawan", payload: "json" }],
     ["lora", { kind: "meshtastic" }],
-  ])("%s refuses %j", (radio, entry) => {
+  ])("%s rejects %j", (radio, entry) => {
     expect(() => buildWith(entry, ...onRadio(radio))).toThrow(SetupError);
   });
 

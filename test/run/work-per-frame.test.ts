@@ -48,7 +48,7 @@ test("MQTT over duty-cycled radios does no more work per frame in a larger netwo
   expect(growingFunctions(0)).toEqual([]);
 });
 
-test("nor does gossip with phase locking", () => {
+test("gossip with phase locking does no more work per frame in a larger network", () => {
   expect(growingFunctions(1)).toEqual([]);
 });
 

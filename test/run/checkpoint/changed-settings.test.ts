@@ -21,7 +21,7 @@ protocols:
   resonance: { threshold: 0.1, route: flood }
 `;
 
-/** For each setting that may change, a protocol that has it and another value. */
+/** For each forkable setting, a protocol that has it and a different value. */
 const OTHERS: { readonly [setting in (typeof FORKABLE_SETTINGS)[number]]: readonly [protocol: string, value: string] } =
   {
     threshold: ["resonance", "0.02"],
@@ -36,11 +36,11 @@ const OTHERS: { readonly [setting in (typeof FORKABLE_SETTINGS)[number]]: readon
     reconnectMin: ["mqtt-deadband", "9 s"],
     reconnectMax: ["mqtt-deadband", "9 s"],
   };
-/** Those that take effect only where a connection is lost, or acknowledgements are far behind. */
+/** Settings that take effect only after a lost connection or with many outstanding acknowledgements. */
 const RARE: ReadonlySet<string> = new Set(["inflightMessages", "responseTimeout", "reconnectMin", "reconnectMax"]);
 const AT_US = 30_000_000;
 
-/** Sums of windows of one protocol in a run that goes on with these changes. */
+/** Window digests of one protocol in a run that is forked with these changes. */
 function windows(protocol: string, set: readonly string[]): string[] {
   const { world, protocols } = buildForked(scenarioOf(TEXT), () => "", [
     { atUs: AT_US, scenario: scenarioOf(TEXT, set) },
@@ -61,8 +61,8 @@ function refusal(set: readonly string[]): SetupError {
   throw new Error("nothing was refused");
 }
 
-describe("a setting that may change on the way", () => {
-  it.each(FORKABLE_SETTINGS)("changes nothing before the instant: %s", (setting) => {
+describe("a setting that may change at a fork", () => {
+  it.each(FORKABLE_SETTINGS)("has no effect before the fork: %s", (setting) => {
     const [protocol, value] = OTHERS[setting];
     const straight = windows(protocol, []);
     const forked = windows(protocol, [`protocols.${protocol}.${setting}=${value}`]);
@@ -70,7 +70,7 @@ describe("a setting that may change on the way", () => {
     if (!RARE.has(setting)) expect(forked).not.toEqual(straight);
   });
 
-  it("of sensors takes effect for every protocol, with the sampling times of before", () => {
+  it("of the sensor affects every protocol from the fork on", () => {
     const changes = ["sensor.probability=0.9"];
     for (const protocol of ["mqtt-deadband", "deadband", "resonance"]) {
       const [straight, forked] = [windows(protocol, []), windows(protocol, changes)];
@@ -79,16 +79,18 @@ describe("a setting that may change on the way", () => {
     }
   });
 
-  it("is told to readers of the result, with both seeds; its header has the new one, and the new title", () => {
+  it("is listed in the assumptions with both seeds, and the result has the new seed and title", () => {
     const set = ["title=Forked", "seed=two", "protocols.resonance.threshold=0.2"];
     const forks = [{ atUs: AT_US, scenario: scenarioOf(TEXT, set) }];
     const { assumptions, seed, scenario } = run(scenarioOf(TEXT), () => "", { forks }).result;
-    expect(assumptions).toContain("Changed from 30 s on: seed (two instead of one), protocols.resonance.threshold.");
+    expect(assumptions).toContainEqual(
+      expect.stringMatching(/30 s.*seed \(two .*one\), protocols\.resonance\.threshold/),
+    );
     expect({ seed, scenario }).toEqual({ seed: "two", scenario: "Forked" });
   });
 });
 
-describe("what cannot change on the way", () => {
+describe("an invalid fork", () => {
   it.each([
     ["nodes.count=5", "nodes.count"],
     ["protocols.resonance.ttl=9", "protocols.resonance.ttl"],
@@ -97,13 +99,13 @@ describe("what cannot change on the way", () => {
     ["encoder.dimensions=128", "encoder.dimensions"],
     ["duration=2 min", "duration"],
     ["sensor.every=2 s", "sensor"],
-  ])("is refused: %s", (set, path) => {
+  ])("is rejected if it changes %s", (set, path) => {
     const { path: found, hint, expected } = refusal([set]);
     expect(found.join(".")).toMatch(new RegExp(`^${path}`));
     expect(hint ?? expected).toMatch(/may change the seed, the sensor|as at the beginning/);
   });
 
-  it.each([0, 60_000_000, 61_000_000])("is refused at %s µs: not on the way", (atUs) => {
+  it.each([0, 60_000_000, 61_000_000])("is rejected at %s µs, which is not within the run", (atUs) => {
     const REFUSED = { path: ["duration"], found: "1 min" };
     const scenario = scenarioOf(TEXT);
     expect(setupErrorOf(() => buildForked(scenario, () => "", [{ atUs, scenario }]))).toMatchObject(REFUSED);
@@ -112,14 +114,14 @@ describe("what cannot change on the way", () => {
     );
   });
 
-  it("is nothing where nothing changes, and a title is only words", () => {
+  it("does not result from a new title, which counts as no change", () => {
     const { settings } = scenarioOf(TEXT);
     const titled = scenarioOf(TEXT, ["title=another"]).settings;
     expect(changesBetween(settings, titled)).toEqual({ seed: false, sensor: false, protocols: [] });
   });
 });
 
-it("a replay comes to the digests of the run, and to those of a mark on the way", () => {
+it("a replay reproduces the digests of the run, at its end and at an intermediate mark", () => {
   const scenario = scenarioOf(TEXT);
   const seen: string[] = [];
   const marks = [{ atUs: AT_US, reached: (_: string, digest: string) => seen.push(digest) }];

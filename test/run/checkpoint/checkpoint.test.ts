@@ -32,27 +32,31 @@ const messageOf = (document: string): string => {
 const changed = (change: object) => checkpointDocument({ ...CHECKPOINT, ...change });
 
 describe("a checkpoint", () => {
-  it("comes back from its document", () => {
+  it("survives a round trip through JSON", () => {
     const read = parseCheckpoint(checkpointDocument(CHECKPOINT), "there.json");
     expect(read).toEqual({ kind: "checkpoint", format: 1, ...CHECKPOINT });
   });
 
   it.each([
-    ["no JSON", "{", "it is not JSON"],
+    ["that is not JSON", "{", "it is not JSON"],
     ["of another kind", '{"kind":"run"}', 'at ["kind"]'],
     ["of another format", changed({ format: 2 }), /format\D*2\D*1\b/],
     ["without history", changed({ history: [] }), "does not begin at 0"],
-    ["with a history from later on", changed({ history: [{ fromUs: 5, scenario: "" }] }), "does not begin at 0"],
-    ["twice at its beginning", changed({ history: [CHECKPOINT.history[0], CHECKPOINT.history[0]] }), "chronological"],
-    ["before its history", changed({ atUs: 1 }), "chronological"],
-    ["at no whole time", changed({ atUs: 1.5 }), "integer"],
-    ["at a time that JSON has none for", changed({ atUs: Number.NaN }), "number"],
-  ])("%s is refused", (_, document, part) => {
+    ["whose history starts after 0", changed({ history: [{ fromUs: 5, scenario: "" }] }), "does not begin at 0"],
+    [
+      "with two history entries at 0",
+      changed({ history: [CHECKPOINT.history[0], CHECKPOINT.history[0]] }),
+      "chronological",
+    ],
+    ["earlier than its history", changed({ atUs: 1 }), "chronological"],
+    ["with a fractional time", changed({ atUs: 1.5 }), "integer"],
+    ["with a time of NaN", changed({ atUs: Number.NaN }), "number"],
+  ])("%s is rejected", (_, document, part) => {
     expect(messageOf(document)).toMatch(/^there\.json is not a checkpoint: /);
     expect(messageOf(document)).toMatch(part);
   });
 
-  it("is never anything but read or refused", () => {
+  it("is rejected with a CheckpointError if it is arbitrary JSON or truncated", () => {
     const whole = checkpointDocument(CHECKPOINT);
     fc.assert(
       fc.property(
@@ -68,10 +72,10 @@ describe("a checkpoint", () => {
   });
 });
 
-describe("a run that comes to a checkpoint", () => {
+describe("a run that reaches a checkpoint", () => {
   const checkpoint = parseCheckpoint(checkpointDocument(CHECKPOINT), "there.json");
 
-  it("may go on where its digest is the same", () => {
+  it("continues if its digest matches", () => {
     expect(() => verifyCheckpoint(checkpoint, "mqtt", "0123456789abcdef", "0.1.0")).not.toThrow();
   });
 
@@ -79,7 +83,7 @@ describe("a run that comes to a checkpoint", () => {
     ["mqtt", "0123456789abcdee", "0.1.0", "were changed"],
     ["mqtt", "0123456789abcdee", "0.2.0", /0\.1\.0.*0\.2\.0.*--fresh/],
     ["other", "0123456789abcdef", "0.1.0", "was not noted"],
-  ])("may not where it is another (%s %s %s)", (protocol, digest, version, part) => {
+  ])("fails if its digest differs or is missing (%s %s %s)", (protocol, digest, version, part) => {
     expect(() => verifyCheckpoint(checkpoint, protocol, digest, version)).toThrow(part);
     expect(() => verifyCheckpoint(checkpoint, protocol, digest, version)).toThrow(CheckpointError);
   });

@@ -9,7 +9,7 @@ import type { BuiltScenario } from "../../../src/run/setup/build.ts";
 import type { Scenario } from "../../../src/scenario/resolved.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
-/** One of each kind that lasts, and ends on the way. */
+/** One of each kind of fault that has a duration and ends during the run. */
 const FAULTS = `
   - { kind: jammed, every: 30 s, for: 20 s, share: 50 % }
   - { kind: partition, pick: 1, at: 20 s, for: 30 s, share: 50 % }
@@ -19,7 +19,7 @@ const FAULTS = `
   - { kind: clock, pick: 1, at: 30 s, for: 30 s, behind: 10 s, drift: 90 ppm }
   - { pick: 1, every: 60 s, for: 5 s }`;
 
-/** A small scenario made at random; everything that chance decides in a run occurs in some of them. */
+/** A small random scenario; together they cover every source of randomness in a run. */
 const small = fc
   .record({
     seed: fc.constantFrom("a", "b", "c"),
@@ -53,13 +53,13 @@ protocols:
   deadband: { delta: 2 Hz, route: flood }
   resonance: { threshold: 0.05, heartbeat: 9 s }
 `;
-    return { text, atUs: Math.floor(atS * 1e6), livesOn: capacity === "2000 mAh" };
+    return { text, atUs: Math.floor(atS * 1e6), survives: capacity === "2000 mAh" };
   });
 
 const digestsOf = (scenario: Scenario, forks: readonly Fork[] = [], marks: readonly DigestMark[] = []) =>
   Object.entries(run(scenario, () => "", { forks, marks }).result.protocols).map(([, { digest }]) => digest);
 
-/** Sums of the digest's windows of each protocol, one after the other. */
+/** The window digests of each protocol. */
 function windowsOf({ world, protocols }: BuiltScenario): string[][] {
   return protocols.map(({ protocol, changes }) => {
     const one = new World(world, protocol, [], changes);
@@ -68,11 +68,11 @@ function windowsOf({ world, protocols }: BuiltScenario): string[][] {
   });
 }
 
-/** Windows that end at or before the instant. */
+/** Windows that end at or before the given time. */
 const until = (windows: readonly string[], atUs: number) => windows.slice(0, Math.floor(atUs / 1e6));
 
 describe("a fork", () => {
-  it("without any change, looked at on the way, is the straight run", () => {
+  it("without changes equals the unforked run, even with digest marks", () => {
     fc.assert(
       fc.property(small, ({ text, atUs }) => {
         const scenario = scenarioOf(text);
@@ -85,39 +85,39 @@ describe("a fork", () => {
     );
   });
 
-  it("with another seed is the same before the instant, and another after it", () => {
-    let judged = 0;
+  it("with another seed is identical before the fork and differs after it", () => {
+    let compared = 0;
     fc.assert(
-      fc.property(small, ({ text, atUs, livesOn }) => {
+      fc.property(small, ({ text, atUs, survives }) => {
         const scenario = scenarioOf(text);
-        const straight = windowsOf(buildForked(scenario, () => "", []));
+        const unforked = windowsOf(buildForked(scenario, () => "", []));
         const other = windowsOf(
           buildForked(scenario, () => "", [{ atUs, scenario: scenarioOf(text, ["seed=other"]) }]),
         );
-        straight.forEach((windows, protocol) => {
+        unforked.forEach((windows, protocol) => {
           expect(until(other[protocol], atUs)).toEqual(until(windows, atUs));
-          if (!livesOn || atUs > 60_000_000) return;
+          if (!survives || atUs > 60_000_000) return;
           expect(other[protocol]).not.toEqual(windows);
-          judged += 1;
+          compared += 1;
         });
       }),
       { numRuns: 8 },
     );
-    expect(judged).toBeGreaterThan(5);
+    expect(compared).toBeGreaterThan(5);
   });
 
-  it("would be caught changing what was before", () => {
+  it("that changes earlier windows is detected (broken twin)", () => {
     const scenario = scenarioOf(fc.sample(small, { seed: 1, numRuns: 1 })[0].text);
     const { world, protocols } = buildForked(scenario, () => "", []);
     const early: WorldChange = { atUs: 20_000_000, seed: "other" };
     const built = (changes: readonly WorldChange[]) => ({ world, protocols: [{ ...protocols[0], changes }] }) as never;
-    const [straight, forked] = [windowsOf(built([]))[0], windowsOf(built([early]))[0]];
-    expect(until(forked, 60_000_000)).not.toEqual(until(straight, 60_000_000));
+    const [unforked, forked] = [windowsOf(built([]))[0], windowsOf(built([early]))[0]];
+    expect(until(forked, 60_000_000)).not.toEqual(until(unforked, 60_000_000));
   });
 });
 
 describe("nodes restored from their own snapshots", () => {
-  it("in the middle of a run go on as they would have", () => {
+  it("continue mid-run exactly as without the restore", () => {
     fc.assert(
       fc.property(small, ({ text, atUs }) => {
         const scenario = scenarioOf(text);
@@ -131,7 +131,7 @@ describe("nodes restored from their own snapshots", () => {
     );
   });
 
-  it("would be caught forgetting", () => {
+  it("are detected if the restore loses state (broken twin)", () => {
     const scenario = scenarioOf(fc.sample(small, { seed: 1, numRuns: 1 })[0].text);
     const { world, protocols } = buildForked(scenario, () => "", []);
     const forgetful = protocols.map((one) => {
@@ -139,8 +139,8 @@ describe("nodes restored from their own snapshots", () => {
       return { ...one, changes: [{ atUs: 50_000_000, protocol }] };
     });
     const built = (these: typeof protocols) => ({ world, protocols: these }) as never;
-    const [straight, forked] = [windowsOf(built(protocols)), windowsOf(built(forgetful))];
-    straight.forEach((windows, protocol) => {
+    const [unforked, forked] = [windowsOf(built(protocols)), windowsOf(built(forgetful))];
+    unforked.forEach((windows, protocol) => {
       expect(forked[protocol]).not.toEqual(windows);
       expect(until(forked[protocol], 50_000_000)).toEqual(until(windows, 50_000_000));
     });

@@ -30,7 +30,7 @@ function all(one: SensorSeries): number[][] {
 
 const timing = fc.tuple(fc.integer({ min: 1, max: 90 }), fc.nat(89));
 
-it("is the one series before the instant and the other from it on, in whatever blocks it is read", () => {
+it("equals the first series before the splice and the second from then on, for any block that is read", () => {
   fc.assert(
     fc.property(
       timing,
@@ -42,24 +42,24 @@ it("is the one series before the instant and the other from it on, in whatever b
         const before = series(a[0], a[1], 0, undefined);
         const after = series(b[0], b[1], 5000, undefined);
         const spliced = splicedSeries(before, atUs, after);
-        const wanted = [...all(before).filter(([us]) => us < atUs), ...all(after).filter(([us]) => us >= atUs)];
-        expect(all(spliced)).toEqual(wanted);
+        const expected = [...all(before).filter(([us]) => us < atUs), ...all(after).filter(([us]) => us >= atUs)];
+        expect(all(spliced)).toEqual(expected);
         for (let us = 0; us <= DURATION_US; us += 37) {
-          expect(spliced.countBefore(us)).toBe(wanted.filter(([at]) => at < us).length);
+          expect(spliced.countBefore(us)).toBe(expected.filter(([at]) => at < us).length);
         }
         const from = i % (spliced.count + 1);
         const to = from + (n % (spliced.count - from + 1));
         const [values, labels] = [new Float64Array(to - from), new Uint8Array(to - from)];
         spliced.read(from, to, values, labels);
-        expect([...values]).toEqual(wanted.slice(from, to).map(([, value]) => value));
-        expect([...labels]).toEqual(wanted.slice(from, to).map(([, , label]) => label));
+        expect([...values]).toEqual(expected.slice(from, to).map(([, value]) => value));
+        expect([...labels]).toEqual(expected.slice(from, to).map(([, , label]) => label));
       },
     ),
     { numRuns: 60 },
   );
 });
 
-it("cuts alarm windows at the instant, and has none where neither has", () => {
+it("cuts alarm windows at the splice, and has none if neither series has any", () => {
   const before = series(10, 0, 0, [
     [0, 20],
     [40, 80],
@@ -84,7 +84,7 @@ it("cuts alarm windows at the instant, and has none where neither has", () => {
   expect(splicedSeries(bare, 50, bare).windows).toBeUndefined();
 });
 
-it("keeps what texts are about, each series' events apart", () => {
+it("preserves the subjects of texts, and keeps the events of the two series distinct", () => {
   const texts = new TextTable(["All well", "Oil leaks"]);
   const of = (about: number, name: string): SensorSeries => ({
     ...series(100, 0, 0, undefined),

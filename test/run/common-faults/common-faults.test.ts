@@ -5,7 +5,7 @@ import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
 const NETWORK = { gateways: 1, hasRelays: true };
 const secondsOf = (text) => Number(text.replace(" s", ""));
 
-/** Whether strikes end before the next one and two hours before the run does. */
+/** Whether each fault ends before the next starts, and the last two hours before the end of the run. */
 function isApart(faults, durationS) {
   const times = [...new Set(faults.map(({ at, for: lasts = "0 s" }) => `${secondsOf(at)} ${secondsOf(lasts)}`))].map(
     (one) => one.split(" ").map(Number),
@@ -13,7 +13,7 @@ function isApart(faults, durationS) {
   return times.every(([at, lasts], i) => at >= 0 && at + lasts <= (times[i + 1]?.[0] ?? durationS - 7200));
 }
 
-it("lets a network recover from each strike, however long the run", () => {
+it("leaves time to recover after each fault, for any run duration", () => {
   fc.assert(
     fc.property(fc.integer({ min: 60, max: 400 * 86_400 }), fc.boolean(), (durationS, hasRelays) => {
       for (const { faults, occurrences: strikes } of commonFaults(durationS, { gateways: 1, hasRelays })) {
@@ -27,7 +27,7 @@ it("lets a network recover from each strike, however long the run", () => {
   expect(isApart(late, 86_400)).toBe(false);
 });
 
-it("leaves out what does not fit, and relays and gateways where there are none", () => {
+it("omits faults that do not fit the duration, and relay or gateway faults if there are no such nodes", () => {
   expect(commonFaults(7200, NETWORK)).toEqual([]);
   expect(commonFaults(3 * 3600, { ...NETWORK, hasRelays: false }).map(({ name }) => name)).toEqual(["jam"]);
   expect(commonFaults(86_400, NETWORK).map(({ name }) => name)).toEqual(["gateway", "jam", "relay"]);

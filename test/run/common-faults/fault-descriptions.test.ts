@@ -2,19 +2,20 @@ import { expect, it } from "vitest";
 import { renderSummary } from "../../../src/features/compare/index.ts";
 import { describeFaults } from "../../../src/run/common-faults/fault-descriptions.ts";
 import { runText } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 
 const DAY_S = 86_400;
 const gateway = { kind: "down", who: ["gateway"], at: "16 h", for: "8 h" } as const;
 
-it("says what went wrong in the order of time, the first few at least", () => {
+it("describes faults in chronological order, and truncates a long list", () => {
   const jammed = { kind: "jammed", who: ["node-1", "node-2"], at: "90 min", for: "1 min" } as const;
   expect(describeFaults([gateway, jammed], 2 * DAY_S)).toEqual([
-    "node-1 and node-2 were jammed from 1:30:00 to 1:31:00 of the run.",
-    "The gateway was down from 16:00:00 to 1 d 00:00:00 of the run.",
+    expect.stringMatching(/^node-1 and node-2 .*jammed.* 1:30:00 .* 1:31:00/),
+    expect.stringMatching(/gateway .*down.* 16:00:00 .* 1 d 00:00:00/),
   ]);
-  expect(describeFaults([gateway], DAY_S)).toEqual(["The gateway was down from 16:00:00 to the end of the run."]);
+  expect(describeFaults([gateway], DAY_S)).toEqual([expect.stringMatching(/gateway .*down.* 16:00:00 \D*\bend\b/)]);
   expect(describeFaults(Array(6).fill(gateway), DAY_S)).toHaveLength(6);
-  expect(describeFaults(Array(9).fill(gateway), DAY_S).at(-1)).toBe("And 4 more faults.");
+  expect(describeFaults(Array(9).fill(gateway), DAY_S).at(-1)).toContain("4 more");
   expect(describeFaults([], DAY_S)).toEqual([]);
 });
 
@@ -28,12 +29,12 @@ protocols: { mqtt: }
 ${radio}
 faults: [${fault}]`);
 
-it("says beside battery lives how often they take faults to come back", () => {
+it("states the fault recurrence that projected lifetimes assume", () => {
   const result = ranWith("{ who: gateways, at: 1 h, for: 10 min }");
   const text = renderSummary(result).replace(/\s+/g, " ");
-  expect(text).toContain("The gateway was down from 1:00:00 to 1:10:00 of the run.");
-  expect(text).toContain("assume that the faults of this run recur every 3 h");
-  // What comes by chance comes as often as it should, and what is gone for good does not come back.
+  expect(text).toMatch(/gateway \w+ down \w+ 1:00:00 \w+ 1:10:00/);
+  expect(messages.find(text, "faultsRecur")).toEqual({ hours: "3" });
+  // Random faults already recur at their configured rate, and a permanent fault does not recur.
   for (const other of ["{ who: gateways, every: 1 h, for: 1 min }", "{ who: [node-1], at: 1 h }"])
-    expect(ranWith(other).warnings.join()).not.toContain("recur");
+    expect(messages.find(ranWith(other).warnings, "faultsRecur")).toBeUndefined();
 });

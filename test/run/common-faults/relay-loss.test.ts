@@ -15,7 +15,7 @@ faults: [{ kind: down, who: main-relay, at: 10 min }]`;
 
 const lossIn = (kind, gateways) => relayLoss(buildWorld(scenarioOf(text(kind, gateways)), () => "").world);
 
-it("tells who is behind a relay, and who has no other way", () => {
+it("counts the nodes behind a relay, and those without an alternative route", () => {
   const line = lossIn("line");
   expect(line.vital).toBe(line.relays);
   expect(line.stranded).toBe(line.behind);
@@ -30,7 +30,7 @@ it.each([
   ["ring", 1],
   ["line", 2],
   ["ring", 2],
-])("foretells who is no longer heard when the main relay dies: %s, gateways: %i", (kind, gateways) => {
+])("predicts how many nodes are cut off when the main relay fails: %s, gateways: %i", (kind, gateways) => {
   const { protocols, faults } = runText(text(kind, gateways));
   expect(faults[0].who).toHaveLength(1);
   for (const { metrics } of Object.values(protocols))

@@ -26,7 +26,8 @@ faults: [{ who: gateways, at: ${at}, for: ${lasts} }]`);
 
 it("warns of faults during which a log has no readings", () => {
   expect(warningsWith("150 min", "1 h")).toMatch(/no readings.* 2:30:00/);
-  // Some of it is to be seen here, and what is shorter than the log's interval falls between readings anyway.
+  // The first fault overlaps some readings; the second is shorter than the log's interval, so it is expected to have
+  // none.
   expect(warningsWith("100 min", "1 h")).not.toContain("no readings");
   expect(warningsWith("62 min", "1 min")).not.toContain("no readings");
 });

@@ -6,7 +6,10 @@ import { scenarioOf } from "../../support/scenarios.ts";
 const START_MS = Date.UTC(2024, 0, 1);
 const MINUTE_MS = 60_000;
 
-/** A reading a minute. Alarms, above 5: [3, 5), [10, 14) and, at the end, [38, 40); a deadband of 10 lets the second pass alone. */
+/**
+ * One reading per minute. Alarms (above 5): [3, 5), [10, 14) and [38, 40) at the end. A deadband of 10 reports only the
+ * second.
+ */
 const VALUES = Array.from({ length: 40 }, (_, k) => (k >= 10 && k < 14 ? 20 : (k >= 3 && k < 5) || k >= 38 ? 6 : 0));
 const ALARMS = [3, 10, 38];
 const timeAt = (k) => new Date(START_MS + k * MINUTE_MS).toISOString();
@@ -27,7 +30,7 @@ function protocolsOf(set = [], log = SHARED, scene = SCENE) {
 const minuteOf = ({ startMs }) => (startMs - START_MS) / MINUTE_MS;
 
 describe("the alarms of a log", () => {
-  it("are the same ones at each node that shares it, wherever it begins, with a fate each", () => {
+  it("are the same at every node that replays it, at any offset, each with its own outcome", () => {
     const { "send-all": all, deadband } = protocolsOf();
     for (const node of ["node-1", "node-2", "node-3"]) {
       const own = all.alarms.filter((alarm) => alarm.node === node);
@@ -38,21 +41,21 @@ describe("the alarms of a log", () => {
       expect(behind.map(minuteOf)).toEqual([10]);
     }
     expect(all.alarms).toHaveLength(9);
-    // Where nothing cuts an alarm, there are as many as events.
+    // If no alarm is split, missed alarms equal missed events.
     expect(deadband.alarms.filter(({ delayS }) => delayS === null)).toHaveLength(deadband.metrics.missedEvents);
   });
 
-  it("are the same ones in parts of it, however fast and long the run", () => {
+  it("keep their log times under sensor.parts, speed-up and a shorter run", () => {
     const minutes = (set) => protocolsOf(set)["send-all"].alarms.map((alarm) => [alarm.node, minuteOf(alarm)]);
     const each = (...starts) => ["node-1", "node-2", "node-3"].flatMap((node) => starts.map((start) => [node, start]));
     expect(minutes(["sensor.speedup=7"])).toEqual(each(3, 10, 38));
-    // The second alarm is on when its part begins.
+    // The second alarm is already active when its part begins.
     expect(minutes(["sensor.parts=[[0 min, 7 min], [12 min, 30 min]]"])).toEqual(each(3, 10));
     expect(minutes(["sensor.parts=[[0 min, 7 min], [12 min, 30 min]]", "sensor.speedup=60"])).toEqual(each(3, 10));
     expect(minutes(["duration=8 min", "nodes.count=1"])).toEqual([["node-1", 3]]);
   });
 
-  it("that a turn cuts in two have one fate, that of the longer piece", () => {
+  it("have one outcome if a node's replay offset splits them, that of the longer piece", () => {
     // The second of two nodes begins at minute 12, two minutes into the second alarm of four.
     const parts = ["sensor.parts=[[0 min, 24 min]]", "nodes.count=2", "nodes.samplingPhase=aligned"];
     const { "send-all": all } = protocolsOf(parts);
@@ -65,16 +68,16 @@ describe("the alarms of a log", () => {
     ]);
   });
 
-  it("belong to the log's own nodes, where it tells them apart; copies have their originals' alarms", () => {
+  it("belong to the nodes named in the log, and copies have the alarms of their originals", () => {
     const rows = ["pump", "fan"].flatMap((name) => VALUES.map((value, k) => `${timeAt(k)},${name},${value}`));
     const log = ["timestamp,machine,value", ...rows].join("\n");
     const { alarms } = protocolsOf(["sensor.node=machine", "nodes.count=3"], log)["send-all"];
-    const told = new Set(alarms.map(({ node, source }) => `${node} of ${source}`));
-    expect([...told]).toEqual(["pump of pump", "fan of fan", "pump-2 of pump"]);
+    const sources = new Set(alarms.map(({ node, source }) => `${node} of ${source}`));
+    expect([...sources]).toEqual(["pump of pump", "fan of fan", "pump-2 of pump"]);
     expect(alarms.map(minuteOf)).toEqual([...ALARMS, ...ALARMS, ...ALARMS]);
   });
 
-  it("are told by anything that was heard of them, where windows are labelled and no alarm is given", () => {
+  it("are the labelled windows if there is no alarm rule, detected by any reading from them", () => {
     const windows = JSON.stringify([
       [timeAt(3), timeAt(4)],
       [timeAt(20), timeAt(22)],
@@ -89,7 +92,7 @@ describe("the alarms of a log", () => {
     expect(unheard.length).toBeGreaterThanOrEqual(4);
   });
 
-  it("are left out where nothing says what they are, where they are too many, and where there is no log", () => {
+  it("are omitted without a definition, above MAX_ALARMS, and without a log", () => {
     expect(protocolsOf(["audience.alarm=null"])["send-all"]).not.toHaveProperty("alarms");
     expect(protocolsOf(["audience.alarm.above=100"])["send-all"].alarms).toEqual([]);
     const restless = Array.from({ length: 2 * MAX_ALARMS + 2 }, (_, k) => `${k},${k % 2 === 0 ? 0 : 9}`);

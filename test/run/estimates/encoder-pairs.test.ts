@@ -32,7 +32,7 @@ protocols: { resonance: { threshold: 0.05, vector: i8 }, label-on-change: }
   const resultOf = (...set: string[]) =>
     run(scenarioOf(text, set, file), (path) => readFileSync(resolve(dirname(file), path), "utf8")).result;
 
-  it("charges the silence of nodes to the pairs in which their encoder sends", () => {
+  it("attributes a failed node's missing messages to the pairs in which its encoder is the sender", () => {
     const { resonance, "label-on-change": labels } = resultOf(
       "audience=all",
       "faults=[{ kind: down, who: [node-2], at: 0 s }]",

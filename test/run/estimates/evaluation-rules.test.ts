@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { build } from "../../../src/run/setup/build.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
-import { judgeScene, type Scene } from "./scene.ts";
+import { evaluateScene, type Scene } from "./scene.ts";
 
 const rows = Array.from({ length: 60 }, (_, i) => {
   const time = new Date(Date.UTC(2026, 2, 1) + 60_000 * i).toISOString();
@@ -22,8 +22,8 @@ protocols: { mqtt: }`;
   return { names: world.nodes.map(({ name }) => name), rules: made.rules, assumptions: assumptions.join("\n") };
 }
 
-describe("limits of single nodes", () => {
-  it("stand in the place of those for all, for copies too", () => {
+describe("per-node limits", () => {
+  it("override the global limits, also for copies of the node", () => {
     const audience =
       "{ tolerance: 1 °C, alarm: { above: 65 °C }, perNode: [{ node: freezer, alarm: { above: -12 °C } }] }";
     const { names, rules, assumptions } = built(audience, 4);
@@ -35,36 +35,34 @@ describe("limits of single nodes", () => {
       ["boiler-2", undefined],
       ["gateway", undefined],
     ]);
-    expect(assumptions).toContain(
-      "Nodes with individual limits (audience.perNode): freezer (alarm above -12 °C, tolerance 1 °C); freezer-2 (",
-    );
+    expect(assumptions).toMatch(/\(audience\.perNode\): freezer \(.*-12 °C.* 1 °C\); freezer-2 \(/);
   });
 
   it.each([
-    ["{ perNode: [{ node: frezer, tolerance: 1 }] }", 'found no node "frezer"'],
-    ["{ perNode: [{ node: boiler, tolerance: 1 }, { node: boiler }] }", 'found "boiler" twice'],
-    ["{ perNode: [{ node: boiler, alarm: {} }] }", "audience.perNode[0].alarm: found no rule, expected exactly one"],
-    ["{ perNode: [{ tolerance: 1 }] }", "audience.perNode[0].node: found nothing"],
-  ])("are refused where they are wrong: %s", (audience, message) => {
+    ["{ perNode: [{ node: frezer, tolerance: 1 }] }", '"frezer"'],
+    ["{ perNode: [{ node: boiler, tolerance: 1 }, { node: boiler }] }", '"boiler" twice'],
+    ["{ perNode: [{ node: boiler, alarm: {} }] }", "audience.perNode[0].alarm:"],
+    ["{ perNode: [{ tolerance: 1 }] }", "audience.perNode[0].node:"],
+  ])("are rejected if invalid: %s", (audience, message) => {
     expect(() => built(audience)).toThrow(message);
   });
 
-  it("decide what an event is, and when a belief is wrong", () => {
+  it("determine the events and when an estimate is wrong", () => {
     const scene: Scene = {
       durationUs: 100,
       periodUs: 10,
       samples: Array.from({ length: 10 }, (_, i) => [i * 10, i === 5 ? 8 : 1]),
-      heard: [[{ ordinal: 0, atUs: 1 }]],
+      received: [[{ ordinal: 0, atUs: 1 }]],
     };
     const all = { alarm: { above: 100 } as never, tolerance: 50 };
     const own = { alarm: { above: 5 } as never, tolerance: 2 };
-    const judged = (rules: Scene["rules"]) => {
-      const { events, missedEvents, changes } = judgeScene({ ...scene, ...(rules && { rules }) }).metrics;
+    const evaluated = (rules: Scene["rules"]) => {
+      const { events, missedEvents, changes } = evaluateScene({ ...scene, ...(rules && { rules }) }).metrics;
       return { events, missedEvents, changes };
     };
-    expect(judged(all)).toEqual({ events: 0, missedEvents: 0, changes: 0 });
-    expect(judged({ ...all, perNode: [own, undefined] })).toEqual({ events: 1, missedEvents: 1, changes: 1 });
-    expect(judged({ perNode: [own, undefined] })).toEqual({ events: 1, missedEvents: 1, changes: 1 });
-    expect(judged({ ...all, perNode: [undefined, own] })).toEqual(judged(all));
+    expect(evaluated(all)).toEqual({ events: 0, missedEvents: 0, changes: 0 });
+    expect(evaluated({ ...all, perNode: [own, undefined] })).toEqual({ events: 1, missedEvents: 1, changes: 1 });
+    expect(evaluated({ perNode: [own, undefined] })).toEqual({ events: 1, missedEvents: 1, changes: 1 });
+    expect(evaluated({ ...all, perNode: [undefined, own] })).toEqual(evaluated(all));
   });
 });

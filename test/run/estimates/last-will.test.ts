@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
 
-/** Silent nodes, of which some die; subscribers are one hop from the gateway. */
+/** Nodes with nothing to report, some of which die; subscribers are one hop from the gateway. */
 const DYING = `
 title: last wills
 duration: 50 min
@@ -14,9 +14,9 @@ protocols:
   will: { kind: mqtt-deadband, delta: 1000 Hz, keepAlive: 60 s, will: "status/{node}" }
 `;
 
-it("subscribers notice a dead node by its last will, and never without one", () => {
+it("subscribers detect a dead node by its last will, and never without one", () => {
   const { plain, will } = runText(DYING).protocols;
-  // Without wills the gateway notices each death, by keep-alive, and nobody else any.
+  // Without wills only the gateway detects each death, by keep-alive timeout.
   expect(plain.metrics.deathNoticeS!.count).toBe(plain.metrics.deaths);
   expect(plain.metrics.unnoticedDeaths).toBeGreaterThan(0);
   expect(plain.metrics.falseDeathNotices).toBeNull();

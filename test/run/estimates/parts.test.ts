@@ -5,10 +5,10 @@ import { TimeDistribution } from "../../../src/run/estimates/estimate-error.ts";
 import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
 import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
 
-describe("a record of beliefs", () => {
+describe("EstimateRecord", () => {
   const all = { slotOf: Int32Array.of(-1, 0, 0, 1), slots: 2, members: 2 };
 
-  it("holds the gateways of one sink for one member, and keeps news only", () => {
+  it("treats the gateways of one sink as one subscriber, and keeps only newer updates", () => {
     const record = new EstimateRecord(["a", "gateway-1", "gateway-2", "b"], all);
     record.published(0, 0, 1000, 5);
     record.published(0, 1, 1001, 15);
@@ -17,34 +17,34 @@ describe("a record of beliefs", () => {
     record.delivered(2, "a", 1001, 2, 1, 20);
     record.delivered(1, "a", 1000, 1, 1, 30);
     record.delivered(3, "a", 1001, 2, 1, 25);
-    // Not a member; itself; never published.
+    // Ignored: a receiver that is not a subscriber, a node's own message, and a message that was never published.
     record.delivered(0, "b", 1, 1, 1, 40);
     record.delivered(3, "b", 1, 1, 1, 40);
     record.delivered(1, "a", 7777, 1, 1, 40);
-    const told = (slot: number, node: number) => {
-      const known = record.updates(slot, node);
-      return Array.from({ length: known.length }, (_, i) => [known.atUs(i), known.takenUs(i), known.value(i)]);
+    const updatesOf = (slot: number, node: number) => {
+      const updates = record.updates(slot, node);
+      return Array.from({ length: updates.length }, (_, i) => [updates.atUs(i), updates.takenUs(i), updates.value(i)]);
     };
-    expect(told(0, 0)).toEqual([
+    expect(updatesOf(0, 0)).toEqual([
       [10, 5, 1],
       [20, 15, 2],
     ]);
-    expect(told(1, 0)).toEqual([[25, 15, 2]]);
-    expect(told(0, 3)).toEqual([]);
-    // What comes later is found too.
+    expect(updatesOf(1, 0)).toEqual([[25, 15, 2]]);
+    expect(updatesOf(0, 3)).toEqual([]);
+    // Updates recorded after a query are included too.
     record.published(0, 2, 1002, 50);
     record.delivered(1, "a", 1002, 3, 1, 60);
-    expect(told(0, 0).length).toBe(3);
+    expect(updatesOf(0, 0).length).toBe(3);
   });
 });
 
-describe("the members judged", () => {
+describe("the evaluated subscribers", () => {
   const nodes = Array.from({ length: 40 }, (_, i) => ({ name: `node-${i}`, samples: 9 }));
   const everyone = Int32Array.from(nodes.keys());
   const namesOf = (order: readonly { readonly name: string }[], slotOf: Int32Array) =>
     order.filter((_, i) => slotOf[i] >= 0).map(({ name }) => name);
 
-  it("are all, or as many as the budget allows, and one at least", () => {
+  it("are all subscribers, or as many as the budget allows, and at least one", () => {
     expect(selectSubscribers(everyone, nodes, "s")).toMatchObject({ slots: 40, members: 40 });
     expect(selectSubscribers(everyone, nodes, "s", 4400)).toMatchObject({ slots: 11, members: 40 });
     expect(selectSubscribers(everyone, nodes, "s", 1)).toMatchObject({ slots: 1, members: 40 });
@@ -57,20 +57,20 @@ describe("the members judged", () => {
     ).toMatchObject({ slots: 0, members: 0 });
   });
 
-  it("are drawn by the seed and by name, wherever a node stands in the list", () => {
+  it("are selected by seed and name, independently of the order of nodes", () => {
     const chosen = namesOf(nodes, selectSubscribers(everyone, nodes, "s", 4000).slotOf);
-    const turned = [...nodes].reverse();
-    const again = namesOf(turned, selectSubscribers(everyone, turned, "s", 4000).slotOf);
+    const reversed = [...nodes].reverse();
+    const again = namesOf(reversed, selectSubscribers(everyone, reversed, "s", 4000).slotOf);
     expect([...again].sort()).toEqual([...chosen].sort());
     expect(namesOf(nodes, selectSubscribers(everyone, nodes, "t", 4000).slotOf)).not.toEqual(chosen);
   });
 });
 
-describe("a distribution over time", () => {
+describe("a time-weighted distribution", () => {
   const ramps = fc.array(fc.tuple(fc.nat(30), fc.nat(30)), { maxLength: 12 });
   const PARTS = 100;
 
-  it("is that of very many instants", () => {
+  it("matches a finely sampled approximation", () => {
     fc.assert(
       fc.property(ramps, fc.nat(40), (pieces, zero) => {
         const exact = new TimeDistribution();
@@ -88,7 +88,7 @@ describe("a distribution over time", () => {
         many.sort((a, b) => a - b);
         expect(found!.mean).toBeCloseTo(many.reduce((sum, one) => sum + one, 0) / many.length, 6);
         expect(found!.max).toBe(Math.max(0, ...pieces.filter(([, length]) => length > 0).map(([a, b]) => a + b)));
-        // Where nothing lies between two values, either is the quantile.
+        // If no mass lies between two values, either is a valid quantile.
         const about = (rank: number) => many[Math.max(0, Math.min(many.length - 1, rank))];
         for (const [name, share] of [
           ["p50", 0.5],
@@ -104,20 +104,20 @@ describe("a distribution over time", () => {
   });
 });
 
-describe("an alarm by rate", () => {
-  const course = Array.from({ length: 3000 }, (_, t) => Math.round(40 * Math.sin(t / 300) + 8 * Math.sin(t * t)));
+describe("a rate-of-change alarm", () => {
+  const signal = Array.from({ length: 3000 }, (_, t) => Math.round(40 * Math.sin(t / 300) + 8 * Math.sin(t * t)));
 
-  it("is the same over long courses as by looking back at every value", () => {
+  it("matches a brute-force look-back on a long signal", () => {
     for (const [change, within] of [
       [19, 40],
       [15, 3],
       [46, 250],
     ] as const) {
       const runs = new AlarmIntervals({ rate: { change, within } } as never);
-      for (const [t, value] of course.entries()) runs.step(t, value);
-      runs.end(course.length);
-      const alarmed = course.map((value, t) =>
-        course.slice(Math.max(0, t - within), t).some((before) => Math.abs(before - value) >= change),
+      for (const [t, value] of signal.entries()) runs.step(t, value);
+      runs.end(signal.length);
+      const alarmed = signal.map((value, t) =>
+        signal.slice(Math.max(0, t - within), t).some((before) => Math.abs(before - value) >= change),
       );
       const starts = [...alarmed.keys()].filter((t) => alarmed[t] && !(alarmed[t - 1] ?? false));
       expect(starts.length).toBeGreaterThan(1);

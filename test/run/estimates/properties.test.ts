@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { byArrival, recount } from "./instant-by-instant.ts";
-import { judgeScene, type News, type Scene } from "./scene.ts";
+import { evaluateScene, type Scene, type Update } from "./scene.ts";
 
 const PERIOD = 5;
 const US = 1e-6;
@@ -11,23 +11,23 @@ const alarm = fc.oneof(
   fc.record({ rate: fc.record({ change: fc.integer({ min: 1, max: 5 }), within: fc.integer({ min: 1, max: 12 }) }) }),
 ) as unknown as fc.Arbitrary<never>;
 
-/** Messages about some samples, each late by its own; a member may hear them in any order. */
-function hearing(values: readonly number[]): fc.Arbitrary<News[]> {
+/** Updates for some of the samples, each with its own delay, so that they may arrive out of order. */
+function arrivals(values: readonly number[]): fc.Arbitrary<Update[]> {
   const delay = fc.oneof(fc.integer({ min: 0, max: 3 }), fc.integer({ min: 0, max: 20 }), fc.constant(-1));
   return fc.array(delay, { minLength: values.length, maxLength: values.length }).map((delays) => {
-    const news = delays.map((late, ordinal) => ({ ordinal, atUs: ordinal * PERIOD + late, late }));
-    const inTime = news.filter(({ atUs, late }) => late >= 0 && atUs < values.length * PERIOD);
+    const updates = delays.map((late, ordinal) => ({ ordinal, atUs: ordinal * PERIOD + late, late }));
+    const inTime = updates.filter(({ atUs, late }) => late >= 0 && atUs < values.length * PERIOD);
     return inTime.sort((a, b) => a.atUs - b.atUs || a.ordinal - b.ordinal);
   });
 }
 
-const scenes = (members: number): fc.Arbitrary<Scene> =>
+const scenes = (subscribers: number): fc.Arbitrary<Scene> =>
   fc.array(fc.integer({ min: 0, max: 9 }), { minLength: 1, maxLength: 16 }).chain((values) =>
     fc.record({
       durationUs: fc.constant(values.length * PERIOD),
       periodUs: fc.constant(PERIOD),
       samples: fc.constant(values.map((value, k) => [k * PERIOD, value] as const)),
-      heard: fc.array(hearing(values), { minLength: members, maxLength: members }),
+      received: fc.array(arrivals(values), { minLength: subscribers, maxLength: subscribers }),
       rules: fc.record({ tolerance: fc.integer({ min: 0, max: 4 }), alarm, grace: fc.integer({ min: 0, max: 8 }) }),
     }),
   );
@@ -35,9 +35,9 @@ const scenes = (members: number): fc.Arbitrary<Scene> =>
 const sum = (values: readonly number[]) => values.reduce((all, one) => all + one, 0);
 const mean = (values: readonly number[]) => (values.length === 0 ? null : sum(values) / values.length);
 
-/** What differs between the walk and the recount. */
+/** The metrics on which the evaluation and the brute-force recount differ. */
 function differences(scene: Scene, isNewer?: typeof byArrival): string[] {
-  const { metrics } = judgeScene(scene);
+  const { metrics } = evaluateScene(scene);
   const counted = recount(scene, isNewer);
   const ramp = (age: number) => (age < 0 ? 0 : age + 0.5);
   const values = scene.samples.map(([, value]) => value);
@@ -70,42 +70,45 @@ function isNear(a: number | null, b: number | null): boolean {
   return a === null || b === null ? a === b : Math.abs(a - b) <= 1e-9 * Math.max(1e-6, Math.abs(a), Math.abs(b));
 }
 
-describe("judging", () => {
-  it("finds what a recount of every instant finds", () => {
+describe("the evaluation of estimates", () => {
+  it("matches a brute-force recount of every instant", () => {
     fc.assert(
       fc.property(scenes(1), (scene) => {
         expect(differences(scene)).toEqual([]);
       }),
       { numRuns: 300 },
     );
-    // A recount by which the last message to arrive counts differs somewhere.
+    // Broken twin: a recount that uses the last update to arrive differs in each of these metrics.
     const found = fc.sample(scenes(1), 300).flatMap((scene) => differences(scene, byArrival));
     for (const name of ["missedEvents", "staleAlarmS", "aoiS", "aoiiS", "nrmse", "changes"])
       expect(found).toContain(name);
   });
 
-  it("finds nothing wrong with a channel that delivers everything at once", () => {
+  it("finds no errors on a lossless channel without delay", () => {
     const perfect = (scene: Scene): Scene => ({
       ...scene,
-      heard: [scene.samples.map(([atUs], ordinal) => ({ ordinal, atUs }))],
+      received: [scene.samples.map(([atUs], ordinal) => ({ ordinal, atUs }))],
     });
-    const faults = (scene: Scene) => {
-      const { missedEvents, falseAlarms, aoiiS, nrmse, changes, unknownShare } = judgeScene(scene).metrics;
+    const errors = (scene: Scene) => {
+      const { missedEvents, falseAlarms, aoiiS, nrmse, changes, unknownShare } = evaluateScene(scene).metrics;
       return [missedEvents, falseAlarms, aoiiS!.max, nrmse ?? 0, changes, unknownShare].map(Number);
     };
     fc.assert(
       fc.property(scenes(1), (scene) => {
-        expect(faults(perfect(scene))).toEqual([0, 0, 0, 0, 0, 0]);
+        expect(errors(perfect(scene))).toEqual([0, 0, 0, 0, 0, 0]);
       }),
     );
-    // A channel that is late is not perfect.
-    expect(fc.sample(scenes(1), 50).some((scene) => faults(scene).some((fault) => fault > 0))).toBe(true);
+    // Broken twin: a channel with delay does produce errors.
+    expect(fc.sample(scenes(1), 50).some((scene) => errors(scene).some((error) => error > 0))).toBe(true);
   });
 
-  it("never finds information younger where less is sent", () => {
+  it("never gives a lower age of information if a message is removed", () => {
     const ages = (scene: Scene, without: number) => {
-      const less = { ...scene, heard: scene.heard.map((news) => news.filter(({ ordinal }) => ordinal !== without)) };
-      return [judgeScene(scene).metrics.aoiS!, judgeScene(less).metrics.aoiS!] as const;
+      const less = {
+        ...scene,
+        received: scene.received.map((updates) => updates.filter(({ ordinal }) => ordinal !== without)),
+      };
+      return [evaluateScene(scene).metrics.aoiS!, evaluateScene(less).metrics.aoiS!] as const;
     };
     const scene = fc.tuple(scenes(1), fc.nat(15));
     fc.assert(
@@ -122,9 +125,9 @@ describe("judging", () => {
     expect(isOlder).toBe(true);
   });
 
-  it("does not depend on the order of members, and adds them up", () => {
+  it("does not depend on the order of subscribers, and sums over them", () => {
     const counts = (scene: Scene) => {
-      const { events, missedEvents, falseAlarms, changes, aoiS, nrmse } = judgeScene({
+      const { events, missedEvents, falseAlarms, changes, aoiS, nrmse } = evaluateScene({
         ...scene,
         isSink: false,
       }).metrics;
@@ -133,10 +136,12 @@ describe("judging", () => {
     };
     fc.assert(
       fc.property(scenes(3), (scene) => {
-        const [a, b, c] = scene.heard;
-        expect(counts({ ...scene, heard: [c, a, b] })).toEqual(counts(scene));
-        const alone = scene.heard.map((heard) => judgeScene({ ...scene, heard: [heard] }).metrics.missedEvents!);
-        const together = judgeScene(scene);
+        const [a, b, c] = scene.received;
+        expect(counts({ ...scene, received: [c, a, b] })).toEqual(counts(scene));
+        const alone = scene.received.map(
+          (received) => evaluateScene({ ...scene, received: [received] }).metrics.missedEvents!,
+        );
+        const together = evaluateScene(scene);
         expect(together.metrics.missedEvents).toBe(sum(alone));
         expect(together.metrics.missedEvents).toBeLessThanOrEqual(together.metrics.events!);
         expect(together.missedEvents[0]).toBe(together.metrics.missedEvents);
@@ -144,17 +149,19 @@ describe("judging", () => {
     );
   });
 
-  it("notices a death where messages stop for one and a half times what was promised, never before it", () => {
+  it("detects a death 1.5 heartbeat intervals after the last message, never before the death", () => {
     const dying = fc.record({ scene: scenes(1), died: fc.nat(80), every: fc.integer({ min: 1, max: 20 }) });
     const noticed = (scene: Scene, died: number, every: number) => {
       const diedUs = Math.min(died, scene.durationUs);
-      // Who is dead says nothing more.
-      const heard = [scene.heard[0].filter(({ ordinal }) => ordinal * PERIOD < diedUs)];
+      // A dead node sends nothing.
+      const received = [scene.received[0].filter(({ ordinal }) => ordinal * PERIOD < diedUs)];
       const signsOfLife = [{ everyUs: every, carriedBy: "messages" }] as const;
-      const { metrics } = judgeScene({ ...scene, heard, diedUs, signsOfLife });
-      // Older news that comes late is no sign of life: only what is newer than all before counts.
-      const news = heard[0].filter(({ ordinal }, i) => heard[0].slice(0, i).every((one) => one.ordinal < ordinal));
-      const lastUs = news.at(-1)?.atUs ?? 0;
+      const { metrics } = evaluateScene({ ...scene, received, diedUs, signsOfLife });
+      // A late, outdated update does not count as a heartbeat.
+      const updates = received[0].filter(({ ordinal }, i) =>
+        received[0].slice(0, i).every((one) => one.ordinal < ordinal),
+      );
+      const lastUs = updates.at(-1)?.atUs ?? 0;
       const atUs = Math.max(diedUs, lastUs + 1.5 * every);
       return { metrics, delayUs: diedUs < scene.durationUs && atUs <= scene.durationUs ? atUs - diedUs : null, diedUs };
     };
@@ -166,19 +173,19 @@ describe("judging", () => {
         if (diedUs < scene.durationUs) expect(metrics.unnoticedDeaths).toBe(delayUs === null ? 1 : 0);
       }),
     );
-    // Both ends happen.
+    // Both outcomes occur.
     const found = fc.sample(dying, 200).map(({ scene, died, every }) => noticed(scene, died, every).delayUs);
     expect(found.filter((delay) => delay === null).length).toBeGreaterThan(10);
     expect(found.filter((delay) => delay !== null).length).toBeGreaterThan(10);
   });
 
-  it("shows in the trace what it counts", () => {
+  it("lists in the trace the events that it counts", () => {
     fc.assert(
       fc.property(scenes(1), (scene) => {
-        const judged = judgeScene(scene);
-        const { events } = judged.trace([0], 1000);
-        expect(events.length).toBe(judged.metrics.events);
-        expect(events.filter(({ isDetected }) => !isDetected).length).toBe(judged.metrics.missedEvents);
+        const evaluated = evaluateScene(scene);
+        const { events } = evaluated.trace([0], 1000);
+        expect(events.length).toBe(evaluated.metrics.events);
+        expect(events.filter(({ isDetected }) => !isDetected).length).toBe(evaluated.metrics.missedEvents);
       }),
       { numRuns: 50 },
     );

@@ -2,20 +2,20 @@ import { describe, expect, it } from "vitest";
 import { PackedQuantities } from "../../../models/base/packed-quantities.ts";
 import { ReadingErrors } from "../../../src/run/estimates/reading-errors.ts";
 import { runShipped } from "../../support/scenarios.ts";
-import { judgeScene, type News } from "./scene.ts";
+import { evaluateScene, type Update } from "./scene.ts";
 
 /** Readings 0, 10, 0, 10 for 10 µs each: range 10, variance 25. */
-function errorsOf(heard: readonly News[], offset = 0) {
+function errorsOf(received: readonly Update[], offset = 0) {
   const samples = [0, 10, 0, 10].map((value, i) => [10 * i, value + offset] as const);
-  const { metrics, overallMetrics } = judgeScene({ durationUs: 40, periodUs: 10, samples, heard: [heard] });
+  const { metrics, overallMetrics } = evaluateScene({ durationUs: 40, periodUs: 10, samples, received: [received] });
   return { nrmse: metrics.nrmse, unknown: metrics.unknownShare, overall: overallMetrics.overallNrmse };
 }
-const promptly = (...ordinals: number[]) => ordinals.map((ordinal) => ({ ordinal, atUs: 10 * ordinal }));
+const withoutDelay = (...ordinals: number[]) => ordinals.map((ordinal) => ({ ordinal, atUs: 10 * ordinal }));
 
 describe("the overall NRMSE", () => {
   it("scores time without an estimate at twice the variance, however large the readings", () => {
     for (const offset of [0, 1e12])
-      expect(errorsOf(promptly(2, 3), offset)).toEqual({ nrmse: 0, unknown: 0.5, overall: expect.closeTo(0.5, 4) });
+      expect(errorsOf(withoutDelay(2, 3), offset)).toEqual({ nrmse: 0, unknown: 0.5, overall: expect.closeTo(0.5, 4) });
   });
 
   it("has a value if nothing arrived, but none if messages carry no value", () => {
@@ -24,7 +24,7 @@ describe("the overall NRMSE", () => {
   });
 
   it("equals the NRMSE without such time, and is never below it", () => {
-    const always = errorsOf(promptly(0, 1));
+    const always = errorsOf(withoutDelay(0, 1));
     expect([always.nrmse, always.overall]).toEqual([0.5, 0.5]);
     expect(errorsOf([{ ordinal: 3, atUs: 30, value: 0 }])).toMatchObject({ nrmse: 1, overall: 1 });
   });

@@ -1,4 +1,4 @@
-/** Small scenes written by hand: one sensor, what it really read, and what each member heard of it when. */
+/** Hand-written test cases: one sensor, its true readings, and the updates that each subscriber received. */
 
 import { TextTable } from "../../../models/base/text-table.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -12,46 +12,46 @@ import type { Evaluation } from "../../../src/run/estimates/evaluation-result.ts
 import type { EvaluationInput, EvaluationRules } from "../../../src/run/estimates/evaluation-rules.ts";
 import { SIGNAL } from "../../support/made-up-windows.ts";
 
-/** A message that arrived: which sample it tells of, and when it was there. */
-export interface News {
+/** A received message: the sample that it reports, and its arrival time. */
+export interface Update {
   readonly ordinal: number;
   readonly atUs: number;
-  /** What it says; left out: the sample's value. */
+  /** The reported value; by default the sample's value. */
   readonly value?: number;
 }
 
-/** Times in µs. Node 0 is the sensor's; the members are nodes 1, 2, … */
+/** Times in µs. Node 0 has the sensor; the subscribers are nodes 1, 2, … */
 export interface Scene {
   readonly durationUs: number;
   readonly periodUs: number;
   readonly samples: readonly (readonly [atUs: number, value: number])[];
-  /** Labelled; left out: nothing is labelled. */
+  /** Labelled windows; by default none. */
   readonly windows?: readonly (readonly [number, number])[];
-  /** What each sample is about, where samples are texts, whose numbers are the values. */
+  /** For text samples, the subject of each. The sample values are then text indices. */
   readonly about?: readonly number[];
   /** Each sample's state, or −1, where samples are windows of a signal. */
   readonly states?: readonly number[];
-  /** What each member heard, in the order of arrival. */
-  readonly heard: readonly (readonly News[])[];
-  /** When each member was told by a broker that the node is connected, or lost. */
-  readonly told?: readonly (readonly (readonly [atUs: number, isConnected: boolean])[])[];
+  /** The updates that each subscriber received, in order of arrival. */
+  readonly received: readonly (readonly Update[])[];
+  /** For each subscriber, the broker's notices that the node is connected or lost. */
+  readonly statusUpdates?: readonly (readonly (readonly [atUs: number, isConnected: boolean])[])[];
   readonly rules?: Partial<EvaluationRules>;
   readonly signsOfLife?: readonly Heartbeat[];
   /** When the sensor's node died. */
   readonly diedUs?: number;
-  /** When the members died. */
-  readonly membersDiedUs?: number;
+  /** When the subscribers died. */
+  readonly subscribersDiedUs?: number;
   /** When the sensor's node booted; 0 if left out. */
   readonly bootUs?: number;
   readonly warmupUs?: number;
-  /** Whether the first member is a gateway. */
+  /** Whether the first subscriber is a gateway. */
   readonly isSink?: boolean;
 }
 
 const OF_TEXTS = { tolerance: 0, bySubject: true } as const;
 
-export function judgeScene(scene: Scene): Evaluation {
-  const { durationUs, periodUs, rules, signsOfLife, diedUs = Infinity, membersDiedUs = Infinity } = scene;
+export function evaluateScene(scene: Scene): Evaluation {
+  const { durationUs, periodUs, rules, signsOfLife, diedUs = Infinity, subscribersDiedUs = Infinity } = scene;
   const nodes = nodesOf(scene);
   const subject: EvaluationInput = {
     nodes,
@@ -66,7 +66,7 @@ export function judgeScene(scene: Scene): Evaluation {
       ...rules,
     },
     signsOfLife: signsOfLife ?? [],
-    diedUs: Float64Array.from(nodes, (_, node) => (node === 0 ? diedUs : membersDiedUs)),
+    diedUs: Float64Array.from(nodes, (_, node) => (node === 0 ? diedUs : subscribersDiedUs)),
   };
   return evaluateEstimates(recordOf(scene, nodes), subject);
 }
@@ -74,27 +74,27 @@ export function judgeScene(scene: Scene): Evaluation {
 function nodesOf(scene: Scene): NodeSpec[] {
   const common = { board: boardCatalogue.nrf52840, battery: undefined, bootUs: 0, clockDriftPpm: 0 };
   const sensor = { ...common, name: "sensor", isGateway: false, bootUs: scene.bootUs ?? 0, sensor: seriesOf(scene) };
-  const members = scene.heard.map((_, i) => {
+  const subscribers = scene.received.map((_, i) => {
     const isGateway = i === 0 && scene.isSink !== false;
     return { ...common, name: `member-${i}`, isGateway, sensor: undefined };
   });
-  return [sensor, ...members];
+  return [sensor, ...subscribers];
 }
 
-/** Every sample is published, under its ordinal as time stamp. */
-function recordOf({ samples, heard, told }: Scene, nodes: readonly NodeSpec[]): EstimateRecord {
-  const members = Int32Array.from(nodes, (_, node) => (node === 0 ? -1 : node));
+/** Every sample is published with its ordinal as the timestamp. */
+function recordOf({ samples, received, statusUpdates }: Scene, nodes: readonly NodeSpec[]): EstimateRecord {
+  const subscribers = Int32Array.from(nodes, (_, node) => (node === 0 ? -1 : node));
   const sampled = nodes.map(({ name }) => ({ name, samples: samples.length }));
   const record = new EstimateRecord(
     nodes.map(({ name }) => name),
-    selectSubscribers(members, sampled, "seed"),
+    selectSubscribers(subscribers, sampled, "seed"),
   );
   for (const [ordinal, [atUs]] of samples.entries()) record.published(0, ordinal, ordinal, atUs);
-  heard.forEach((news, i) => {
-    for (const { ordinal, atUs, value } of news)
+  received.forEach((updates, i) => {
+    for (const { ordinal, atUs, value } of updates)
       record.delivered(i + 1, "sensor", ordinal, value ?? samples[ordinal][1], 1, atUs);
   });
-  told?.forEach((statuses, i) => {
+  statusUpdates?.forEach((statuses, i) => {
     for (const [atUs, isConnected] of statuses) record.toldOfConnection(i + 1, "sensor", isConnected, atUs);
   });
   return record;

@@ -11,13 +11,13 @@ describe("episodes with a position", () => {
   const seenAt = (x, y, durationUs = 5e6) =>
     drawNearbyEpisodes({ position: { x, y }, sharedKey: streamKey("s", "sensor") }, 10, process, durationUs);
 
-  it("reach a node anywhere at the rate of independent ones", () => {
+  it("occur at any position at the same rate as independent episodes", () => {
     // 5,000 are expected, with a standard deviation of 71.
     for (const seen of [seenAt(0, 0), seenAt(-13, 25), seenAt(1e4, 9.99)])
       expect(Math.abs(seen.length - 5000)).toBeLessThan(250);
   });
 
-  it("are shared as far as two nodes' discs overlap", () => {
+  it("are shared in proportion to the overlap of two nodes' discs", () => {
     const own = new Map(seenAt(3, 4).map((one) => [one.id, one]));
     const shared = seenAt(13, 4).filter(({ id }) => own.has(id));
     // The lens of two unit discs one radius apart.
@@ -26,7 +26,7 @@ describe("episodes with a position", () => {
     expect(seenAt(23.1, 4).filter(({ id }) => own.has(id))).toEqual([]);
   });
 
-  it("are only appended by a longer run", () => {
+  it("of a shorter run are a prefix of those of a longer run", () => {
     expect(seenAt(3, 4).filter(({ startUs }) => startUs < 1e5)).toEqual(seenAt(3, 4, 1e5));
   });
 
@@ -73,7 +73,7 @@ function firstSampleWaitsS(fromUs = 0) {
   return [...waits.values()];
 }
 
-describe("an episode that several nodes see", () => {
+describe("an episode that several nodes observe", () => {
   it("counts once, and is detected by the first report", () => {
     const waits = firstSampleWaitsS();
     const { trueEvents, events, missedEvents, falseAlarms, detectionDelayS } = metricsOf();
@@ -94,13 +94,13 @@ describe("an episode that several nodes see", () => {
     expect([missedEvents, settledMissedEvents]).toEqual([events, events]);
   });
 
-  it("is refused without positions", () => {
+  it("is rejected without node positions", () => {
     const text = SCENARIO.replace(/, placement: .*\nradio.*\nchannel.*/, " }\ntopology: line");
     expect(() => runText(text)).toThrow(/episode\.radius/);
   });
 });
 
-describe("nodes that semantic deduplication silences", () => {
+describe("nodes whose messages are all removed by semantic deduplication", () => {
   it("are diagnosed with that setting", () => {
     const set = ["protocols={ p: { kind: resonance, threshold: 0.15, semanticDedup: 8 } }", "nodes.count=12"];
     const { diagnoses } = runText(SCENARIO, [...set, "encoder={ kind: level-hdc, range: [20, 80] }"]).protocols.p;

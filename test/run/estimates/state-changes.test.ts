@@ -1,24 +1,24 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stateOfValue, stateValue } from "../../../models/base/signal-windows.ts";
-import { judgeScene, type Scene } from "./scene.ts";
+import { evaluateScene, type Scene } from "./scene.ts";
 
 const PERIOD = 10;
 
 /** @param updates [window, arrival time, delivered state] */
-function sceneOf(states, updates, more = {}): Scene {
+function sceneOf(states, arrivals, more = {}): Scene {
   return {
     durationUs: states.length * PERIOD,
     periodUs: PERIOD,
     samples: states.map((_, window) => [window * PERIOD, window]),
     states,
-    heard: [updates.map(([ordinal, atUs, state]) => ({ ordinal, atUs, value: stateValue(state) }))],
+    received: [arrivals.map(([ordinal, atUs, state]) => ({ ordinal, atUs, value: stateValue(state) }))],
     ...more,
   };
 }
 
 function evaluate(scene) {
-  const { metrics, overallMetrics, stateMetrics } = judgeScene(scene);
+  const { metrics, overallMetrics, stateMetrics } = evaluateScene(scene);
   return { ...metrics, ...overallMetrics, ...stateMetrics };
 }
 
@@ -40,7 +40,7 @@ describe("the evaluation of states", () => {
     expect(evaluate(sceneOf(states, [])).accuracy).toBe(0);
   });
 
-  it("does not take a message with the wrong state for a detection", () => {
+  it("does not count a message with the wrong state as a detection", () => {
     const metrics = evaluate(sceneOf([0, 1, 1], [[1, 11, 2]]));
     expect(metrics).toMatchObject({ events: 1, missedEvents: 1, falseAlarms: 1, accuracy: 0 });
   });
@@ -52,8 +52,8 @@ describe("the evaluation of states", () => {
   });
 
   it("gives no credit for delivering the window's number", () => {
-    const heard = [states.map((_, ordinal) => ({ ordinal, atUs: ordinal * PERIOD }))];
-    expect(evaluate({ ...sceneOf(states, []), heard })).toMatchObject({ accuracy: 0, missedEvents: 3 });
+    const received = [states.map((_, ordinal) => ({ ordinal, atUs: ordinal * PERIOD }))];
+    expect(evaluate({ ...sceneOf(states, []), received })).toMatchObject({ accuracy: 0, missedEvents: 3 });
   });
 
   it("has no accuracy for readings", () => {
@@ -64,9 +64,9 @@ describe("the evaluation of states", () => {
 });
 
 /** The definitions, applied to every microsecond. */
-function bruteForce({ states, heard: [news], durationUs, warmupUs, rules: { grace } }, defect = "") {
+function bruteForce({ states, received: [updates], durationUs, warmupUs, rules: { grace } }, defect = "") {
   const truthAt = (us) => states[Math.floor(us / PERIOD)];
-  const heldAt = (us) => stateOfValue(news.findLast(({ atUs }) => atUs <= us)?.value ?? 0);
+  const heldAt = (us) => stateOfValue(updates.findLast(({ atUs }) => atUs <= us)?.value ?? 0);
   const instants = (from, to) => Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i);
   const scored = instants(warmupUs, durationUs).filter(
     (us) => (truthAt(us) >= 0 || defect === "unlabelled") && (heldAt(us) >= 0 || defect !== "unknown"),
@@ -85,7 +85,7 @@ function bruteForce({ states, heard: [news], durationUs, warmupUs, rules: { grac
     );
   const falseAlarms = instants(warmupUs, durationUs).filter((us) => {
     if (heldAt(us) === heldAt(us - 1)) return false;
-    const label = states[news.findLast(({ atUs }) => atUs <= us).ordinal];
+    const label = states[updates.findLast(({ atUs }) => atUs <= us).ordinal];
     const isCurrent = events.some(({ start, end, state }) => start <= us && us <= end && state === heldAt(us));
     return label >= 0 && label !== heldAt(us) && !isCurrent;
   });
@@ -111,13 +111,13 @@ const windows = fc.array(
 const agreesWith = (defect?) =>
   fc.property(windows, fc.nat(15), fc.nat(30), (windows, grace, warmupUs) => {
     let atUs = 0;
-    const updates = windows.flatMap(({ sent }, window) => {
+    const arrivals = windows.flatMap(({ sent }, window) => {
       atUs = Math.max(atUs, window * PERIOD + (sent?.delayUs ?? 0));
       return sent === null || atUs >= windows.length * PERIOD ? [] : [[window, atUs, sent.state]];
     });
     const scene = sceneOf(
       windows.map(({ state }) => state),
-      updates,
+      arrivals,
       { warmupUs, rules: { grace } },
     );
     const metrics = evaluate(scene);

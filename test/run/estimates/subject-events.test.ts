@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { judgeScene, type Scene } from "./scene.ts";
+import { evaluateScene, type Scene } from "./scene.ts";
 
-/** Texts 0 and 1 are about nothing, 2 and 3 in other words about one event, 4 about another. */
+/** Texts 0 and 1 have no subject, 2 and 3 describe one event in different words, and 4 describes another. */
 const scene: Scene = {
   durationUs: 100,
   periodUs: 10,
@@ -15,47 +15,47 @@ const scene: Scene = {
     [60, 0],
   ],
   about: [0, 1, 1, 2, 0, 1, 0],
-  heard: [[]],
+  received: [[]],
 };
-const heardBy = (...heard: Scene["heard"][number]) => judgeScene({ ...scene, heard: [heard] });
+const evaluateWith = (...received: Scene["received"][number]) => evaluateScene({ ...scene, received: [received] });
 
-describe("an event that texts tell of", () => {
-  it("is heard of by any text about it, and each occurrence is one of its own", () => {
-    const { metrics } = heardBy({ ordinal: 0, atUs: 1 }, { ordinal: 2, atUs: 22 }, { ordinal: 5, atUs: 51 });
+describe("an event described by texts", () => {
+  it("is detected by any text about it, and each occurrence counts separately", () => {
+    const { metrics } = evaluateWith({ ordinal: 0, atUs: 1 }, { ordinal: 2, atUs: 22 }, { ordinal: 5, atUs: 51 });
     expect([metrics.events, metrics.missedEvents, metrics.falseAlarms]).toEqual([3, 1, 0]);
     expect(metrics.detectionDelayS!.max).toBeCloseTo(12e-6);
   });
 
-  it("is not heard of by what was said before, nor too late", () => {
-    expect(heardBy({ ordinal: 0, atUs: 12 }, { ordinal: 2, atUs: 31 }).metrics.missedEvents).toBe(3);
-    const late = { ...scene, rules: { grace: 1 }, heard: [[{ ordinal: 2, atUs: 31 }]] };
-    expect(judgeScene(late).metrics.missedEvents).toBe(2);
+  it("is not detected by an earlier text, or by one that arrives too late", () => {
+    expect(evaluateWith({ ordinal: 0, atUs: 12 }, { ordinal: 2, atUs: 31 }).metrics.missedEvents).toBe(3);
+    const late = { ...scene, rules: { grace: 1 }, received: [[{ ordinal: 2, atUs: 31 }]] };
+    expect(evaluateScene(late).metrics.missedEvents).toBe(2);
   });
 
-  it("is believed in until anything is heard that was taken after its end", () => {
-    const stale = (...news) => heardBy({ ordinal: 1, atUs: 11 }, ...news).metrics.staleAlarmS.max * 1e6;
+  it("stays raised until a text taken after its end arrives", () => {
+    const stale = (...updates) => evaluateWith({ ordinal: 1, atUs: 11 }, ...updates).metrics.staleAlarmS.max * 1e6;
     // It ends at 30, when the next one begins; that one ends at 40.
     expect(stale()).toBeCloseTo(0);
-    const last = (...news) => heardBy({ ordinal: 5, atUs: 51 }, ...news).metrics.staleAlarmS.max * 1e6;
+    const last = (...updates) => evaluateWith({ ordinal: 5, atUs: 51 }, ...updates).metrics.staleAlarmS.max * 1e6;
     expect(last()).toBeCloseTo(40);
     expect(last({ ordinal: 6, atUs: 63 })).toBeCloseTo(3);
   });
 
-  it("is missed where its text is taken for another one", () => {
-    const { metrics } = heardBy({ ordinal: 1, atUs: 11, value: 3 }, { ordinal: 3, atUs: 31, value: 2 });
+  it("is missed if its text is decoded as one about another event", () => {
+    const { metrics } = evaluateWith({ ordinal: 1, atUs: 11, value: 3 }, { ordinal: 3, atUs: 31, value: 2 });
     expect([metrics.missedEvents, metrics.falseAlarms]).toEqual([2, 1]);
-    expect(heardBy({ ordinal: 1, atUs: 11, value: 0 }).metrics.falseAlarms).toBe(0);
+    expect(evaluateWith({ ordinal: 1, atUs: 11, value: 0 }).metrics.falseAlarms).toBe(0);
   });
 
-  it("leaves no number of a text anywhere as if it were a reading", () => {
-    const judgement = heardBy({ ordinal: 1, atUs: 11 });
-    const { truth, beliefs, events } = judgement.trace([0], 10);
-    expect([truth, beliefs, judgement.metrics.nrmse]).toEqual([[], [], null]);
+  it("does not expose text indices as readings in the trace or the NRMSE", () => {
+    const evaluation = evaluateWith({ ordinal: 1, atUs: 11 });
+    const { truth, beliefs, events } = evaluation.trace([0], 10);
+    expect([truth, beliefs, evaluation.metrics.nrmse]).toEqual([[], [], null]);
     expect(events.map(({ isDetected }) => isDetected)).toEqual([true, false, false]);
   });
 
-  it("ends the wrong belief about its machine when a text about the present arrives", () => {
-    const { metrics } = heardBy({ ordinal: 0, atUs: 0 }, { ordinal: 2, atUs: 22 }, { ordinal: 4, atUs: 40 });
+  it("corrects the estimate when a text about the current state arrives", () => {
+    const { metrics } = evaluateWith({ ordinal: 0, atUs: 0 }, { ordinal: 2, atUs: 22 }, { ordinal: 4, atUs: 40 });
     // Wrong from 10 to 22 and from 30 to 40, and from 50 to 60.
     expect([metrics.changes, metrics.unfollowedChanges]).toEqual([3, 1]);
   });

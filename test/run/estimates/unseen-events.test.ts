@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 
 /** Its anomalies go 15 to 30 Hz up or down from 50 Hz. */
 const SCENE = `
@@ -15,18 +16,18 @@ protocols: { send-all: }
 const ALARM = "audience.alarm";
 const warningsWith = (...set: string[]) => runText(SCENE, set).warnings.filter((warning) => warning.includes(ALARM));
 
-describe("labelled events that the alarm cannot see", () => {
-  it("are told, since every protocol misses them", () => {
+describe("labelled events that never reach the alarm limit", () => {
+  it("get a warning with their share, since every protocol misses them", () => {
     const set = [`${ALARM}.outside=null`, `${ALARM}.above=60`];
     const [warning, ...more] = warningsWith(...set);
     expect(more).toEqual([]);
-    const told = Number(/^About (\d+) % of the sensor's labelled events never reach/u.exec(warning!)![1]) / 100;
+    const share = Number(messages.find(warning, "eventsBelowAlarm")!.percent) / 100;
     const { missedEvents, events } = runText(SCENE, set).protocols["send-all"]!.metrics;
-    expect(told).toBeCloseTo(missedEvents! / events!, 1);
-    expect(told).toBeGreaterThan(0.3);
+    expect(share).toBeCloseTo(missedEvents! / events!, 1);
+    expect(share).toBeGreaterThan(0.3);
   });
 
-  it("are no matter where the alarm sees them all, or there is none", () => {
+  it("get no warning if all events reach the limit, or if there is no alarm", () => {
     expect(warningsWith()).toEqual([]);
     expect(warningsWith("audience.alarm=null")).toEqual([]);
   });

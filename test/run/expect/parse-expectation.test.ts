@@ -8,17 +8,17 @@ import { mqttMetrics } from "../../reports/sample.ts";
 
 const PROTOCOLS = ["mqtt", "coap", "resonance"];
 
-function understood(text: string): Expectation {
+function parse(text: string): Expectation {
   const read = readExpectation(text, PROTOCOLS);
   if ("expected" in read) throw new Error(`${text}: found ${read.found}, expected ${read.expected}. ${read.hint}`);
   return read;
 }
 
-const faultOf = (text: string) => {
+const errorOf = (text: string) => {
   const read = readExpectation(text, PROTOCOLS);
-  return "expected" in read ? `found ${read.found}, expected ${read.expected}. ${read.hint ?? ""}` : "no fault";
+  return "expected" in read ? `found ${read.found}, expected ${read.expected}. ${read.hint ?? ""}` : "no error";
 };
-const isMet = (text: string, metrics: object = mqttMetrics) => evaluateExpectation(understood(text), metrics).isMet;
+const isMet = (text: string, metrics: object = mqttMetrics) => evaluateExpectation(parse(text), metrics).isMet;
 
 describe("an expectation", () => {
   const metrics = {
@@ -33,7 +33,7 @@ describe("an expectation", () => {
     bytesOnAir: 20_000,
   };
 
-  // Each with a twin that is just not met.
+  // Each is paired with a twin that narrowly fails.
   it.each([
     ["deliveryRatio >= 0.95", "deliveryRatio > 0.95"],
     ["delivered ≥ 95 %", "delivery ratio > 95 %"],
@@ -56,48 +56,52 @@ describe("an expectation", () => {
     expect([isMet(met, metrics), isMet(not, metrics)]).toEqual([true, false]);
   });
 
-  it("says who it is about, and in how many worlds it has to hold", () => {
-    expect(understood("recovers within 5 min")).toMatchObject({ about: undefined, worlds: 0.9 });
+  it("parses the protocols that it applies to, and the required share of seeds", () => {
+    expect(parse("recovers within 5 min")).toMatchObject({ about: undefined, worlds: 0.9 });
     const text = "mqtt and resonance: missedAlarms < 1 % in at least 75 % of all worlds";
-    expect(understood(text)).toMatchObject({ about: ["mqtt", "resonance"], worlds: 0.75, limit: 1 });
+    expect(parse(text)).toMatchObject({ about: ["mqtt", "resonance"], worlds: 0.75, limit: 1 });
   });
 
-  it("is not met where its metric is not known, and says why", () => {
-    const told = (text: string, some: object) => evaluateExpectation(understood(text), { ...metrics, ...some });
-    const unknown = (why: string) => ({ isMet: false, value: null, why });
+  it("is not met if its metric is undefined, and gives the reason", () => {
+    const expectUnknown = (text: string, some: object, reason: RegExp) =>
+      expect(evaluateExpectation(parse(text), { ...metrics, ...some })).toEqual({
+        isMet: false,
+        value: null,
+        why: expect.stringMatching(reason),
+      });
     const none = { missedEvents: null, unheardEvents: null, events: null };
-    expect(told("missedAlarms = 0", { missedEvents: 0, events: 0 })).toEqual(unknown("no alarm happened"));
-    expect(told("missedAlarms < 1 %", none)).toEqual(unknown("it is undefined here"));
-    expect(told("missedAlarms < 1 %", { ...none, unheardEvents: 0, events: 4 })).toEqual({ isMet: true, value: 0 });
-    expect(told("latency median < 1 s", { latencyS: null })).toEqual(unknown("it is undefined here"));
-    expect(told("harvestedJ < 9", {})).toEqual(unknown("this result does not include it"));
-    const lost = { recoveryS: null, unheardAfterFaults: 2 };
-    expect(told("recovers within 1 d", lost)).toEqual(unknown("2 nodes were not heard again"));
-    const well = { recoveryS: null, unheardAfterFaults: null };
-    expect(told("recovers within 1 d", well)).toEqual(unknown("no fault ended before the end of the run"));
+    expectUnknown("missedAlarms = 0", { missedEvents: 0, events: 0 }, /no alarm/);
+    expectUnknown("missedAlarms < 1 %", none, /undefined/);
+    expect(
+      evaluateExpectation(parse("missedAlarms < 1 %"), { ...metrics, ...none, unheardEvents: 0, events: 4 }),
+    ).toEqual({ isMet: true, value: 0 });
+    expectUnknown("latency median < 1 s", { latencyS: null }, /undefined/);
+    expectUnknown("harvestedJ < 9", {}, /not include/);
+    expectUnknown("recovers within 1 d", { recoveryS: null, unheardAfterFaults: 2 }, /^2 nodes/);
+    expectUnknown("recovers within 1 d", { recoveryS: null, unheardAfterFaults: null }, /no fault/);
   });
 
-  it("asks the low end of the range of a battery's life for a lower limit, and says so", () => {
+  it("compares a lower limit on lifetime with the worst case, and flags that", () => {
     const lives = { ...metrics, lifeAtWorstDays: { ...metrics.lifeDays, firstDead: 365 } };
-    expect(evaluateExpectation(understood("battery life > 1.5 years"), lives)).toMatchObject({
+    expect(evaluateExpectation(parse("battery life > 1.5 years"), lives)).toMatchObject({
       isMet: false,
       isAtWorst: true,
     });
-    expect(evaluateExpectation(understood("battery life > 0.9 years"), lives)).toMatchObject({
+    expect(evaluateExpectation(parse("battery life > 0.9 years"), lives)).toMatchObject({
       isMet: true,
       isAtWorst: true,
     });
-    expect(evaluateExpectation(understood("battery life < 1.5 years"), lives)).toEqual({ isMet: false, value: 2 });
+    expect(evaluateExpectation(parse("battery life < 1.5 years"), lives)).toEqual({ isMet: false, value: 2 });
   });
 
-  it("holds of a battery that never is empty", () => {
+  it("handles an infinite lifetime", () => {
     const lifeDays = { ...mqttMetrics.lifeDays, firstDead: Number.POSITIVE_INFINITY };
     expect(isMet("battery life > 100 years", { ...metrics, lifeDays })).toBe(true);
     expect(isMet("battery life < 100 years", { ...metrics, lifeDays })).toBe(false);
   });
 });
 
-describe("what is no expectation", () => {
+describe("an invalid expectation", () => {
   it.each([
     ["missdAlarms < 1 %", "did you mean missedAlarms?"],
     ["resonnance: recovers within 5 min", "did you mean resonance?"],
@@ -115,11 +119,11 @@ describe("what is no expectation", () => {
     ["lifeDays.projected = 1", "expected a metric"],
     ["energy < 3 J in 100 % of worlds", "no number of seeds"],
     ["", "expected a metric, a comparison and a value"],
-  ])("%s", (text, told) => {
-    expect(faultOf(text)).toContain(told);
+  ])("%s", (text, hint) => {
+    expect(errorOf(text)).toContain(hint);
   });
 
-  it("gets a fault in words, whatever it is", () => {
+  it("gets a readable error for any input", () => {
     const word = fc.constantFrom(
       ...METRIC_ENTRIES.flatMap(({ path, label }) => [path, label]),
       ...PROTOCOLS,
@@ -142,18 +146,18 @@ describe("what is no expectation", () => {
       fc.string({ unit: "binary", maxLength: 400 }),
       fc.array(word, { maxLength: 12 }).map((words) => words.join(" ")),
     );
-    let faults = 0;
+    let errors = 0;
     fc.assert(
       fc.property(garbage, (text) => {
         const read = readExpectation(text, PROTOCOLS);
         if (!("expected" in read)) return expect(evaluateExpectation(read, mqttMetrics).isMet).toBeTypeOf("boolean");
-        faults++;
+        errors++;
         expect(read.found).not.toBe("");
         expect(`${read.found} ${read.expected} ${read.hint ?? ""}`).not.toMatch(/undefined|\[object|NaN|\n/);
       }),
       { numRuns: 2000 },
     );
-    expect(faults).toBeGreaterThan(100);
+    expect(errors).toBeGreaterThan(100);
   });
 });
 
@@ -161,7 +165,7 @@ describe("the names of metrics", () => {
   it("include every label of the tables", () => {
     const values = { share: "1 %", "": "1", B: "1 B", J: "1 J", s: "1 s", d: "1 d", µs: "1 s" };
     for (const { path, label, unit } of METRIC_ENTRIES.filter(({ path }) => path !== "missedAlarms"))
-      expect(understood(`${label} < ${values[unit]}`).metric.paths).toEqual([path]);
+      expect(parse(`${label} < ${values[unit]}`).metric.paths).toEqual([path]);
   });
 
   it("exclude named counters, where a misspelling would pass as zero", () => {
@@ -170,5 +174,5 @@ describe("the names of metrics", () => {
 });
 
 it("reads a share of seeds", () => {
-  expect(understood("PDR > 0.95 in 75 % of seeds").worlds).toBe(0.75);
+  expect(parse("PDR > 0.95 in 75 % of seeds").worlds).toBe(0.75);
 });

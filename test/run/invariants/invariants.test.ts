@@ -1,4 +1,4 @@
-/** Each invariant with a world or a protocol that breaks it. That none does otherwise is tested in `test/sim/faults/`. */
+/** Each invariant with a network or protocol that violates it. `test/sim/faults/` checks that correct ones do not. */
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
@@ -17,7 +17,7 @@ const NAMES = ["node-0", "node-1", "node-2"];
 const spec = withOutages(worldOf({ ...PLAIN, nodes: 3, samples: 20, bitRate: 250_000 }), [
   { node: 1, from: 0.3, lasts: 0.2, keepsMemory: true },
 ]);
-const talker = flooder(50);
+const protocolUnderTest = flooder(50);
 
 /** The invariants that a scenario with one protocol violates, and the rest of its result. */
 function check(text: string) {
@@ -26,24 +26,24 @@ function check(text: string) {
   return { violated: violations!.map(({ invariant }) => invariant), metrics, warnings: result.warnings };
 }
 
-it("sees nothing where all is well", () => {
-  expect(violationsOf(spec, talker)).toEqual([]);
+it("reports no violation for a correct run", () => {
+  expect(violationsOf(spec, protocolUnderTest)).toEqual([]);
 });
 
-describe("messages", () => {
-  it("are seen that nobody sent, or that come twice", () => {
+describe("the message invariants", () => {
+  it("report a delivery that was never sent, and a duplicate delivery", () => {
     expect(violationsOf(spec, broken.inventor).join()).toContain("which was never sent");
     expect(violationsOf(spec, broken.repeater).join()).toContain("twice");
   });
 
-  it("are seen at nodes that are down", () => {
+  it("report activity at a node that is down", () => {
     const violations = new Violations(NAMES);
-    const watch = new MessageChecker(spec, violations);
-    // A real node that is down says nothing: the watch is not told that it has booted.
-    new World(spec, talker, [
+    const checker = new MessageChecker(spec, violations);
+    // A node that is really down emits nothing, so the checker is denied the boot events instead.
+    new World(spec, protocolUnderTest, [
       {
-        published: (...args) => watch.published(...args),
-        delivered: (...args) => watch.delivered(...args),
+        published: (...args) => checker.published(...args),
+        delivered: (...args) => checker.delivered(...args),
       },
     ]).run();
     expect(violations.all()[0]).toMatchObject({
@@ -53,9 +53,9 @@ describe("messages", () => {
   });
 });
 
-describe("energy", () => {
-  it("is missed where frames cost nothing", () => {
-    const found = violationsOf(spec, talker, ({ ledger }) => {
+describe("the energy invariant", () => {
+  it("is violated if transmissions cost nothing", () => {
+    const found = violationsOf(spec, protocolUnderTest, ({ ledger }) => {
       const setRadio = ledger.setRadio.bind(ledger);
       ledger.setRadio = (node, state, atUs) =>
         setRadio(node, state === POWER_STATE.transmit ? POWER_STATE.listen : state, atUs);
@@ -63,7 +63,7 @@ describe("energy", () => {
     expect(found.join()).toMatch(/^energy: node-\d (drew|was billed)/);
   });
 
-  it("is missed where a battery loses more than its node draws", () => {
+  it("is violated if a battery loses more charge than its node draws", () => {
     const nodes = spec.nodes.map((node) => {
       const { battery } = node;
       if (battery === undefined) return node;
@@ -71,15 +71,17 @@ describe("energy", () => {
         battery.draw(states, at, { currentA: 1.001 * currentA, durationS });
       return { ...node, battery: { ...battery, draw } };
     });
-    expect(violationsOf({ ...spec, nodes }, talker).join()).toMatch(/^energy: node-\d drew .* mC.* lost .* mC/);
+    expect(violationsOf({ ...spec, nodes }, protocolUnderTest).join()).toMatch(
+      /^energy: node-\d drew .* mC.* lost .* mC/,
+    );
   });
 
-  it("may be stranded in an empty KiBaM battery, but no more than its bound well holds", () => {
+  it("allows stranded charge in an empty KiBaM battery, up to the content of its bound well", () => {
     const battery = createKibam({ capacityC: 0.05, availableFraction: 0.6, recoveryPerS: 1e-4 });
     const found = (draw: typeof battery.draw) => {
       let world: World | undefined;
       const nodes = spec.nodes.map((node) => ({ ...node, battery: node.battery && { ...battery, draw } }));
-      const violations = violationsOf({ ...spec, nodes, faults: [] }, talker, (one) => {
+      const violations = violationsOf({ ...spec, nodes, faults: [] }, protocolUnderTest, (one) => {
         world = one;
       });
       expect(world!.diedUs[2]).toBeLessThan(spec.durationUs);
@@ -94,7 +96,7 @@ describe("energy", () => {
     expect(found(collapsing).join()).toMatch(/^energy/);
   });
 
-  it("is not missed where depletion is rounded to a microsecond on a board that draws much", () => {
+  it("tolerates the rounding of depletion to a microsecond on a high-power board", () => {
     const { violated, metrics } = check(`duration: 2 min
 nodes: { count: 4, board: raspberry-pi-4 }
 topology: line
@@ -104,27 +106,27 @@ protocols: { send-all: }`);
     expect(violated).toEqual([]);
   });
 
-  it("is missed where a node pays for a radio that is off", () => {
-    const found = violationsOf(spec, talker, ({ ledger }) => ledger.book(1, POWER_STATE.listen, 1));
+  it("is violated if a node is charged for a radio that is off", () => {
+    const found = violationsOf(spec, protocolUnderTest, ({ ledger }) => ledger.book(1, POWER_STATE.listen, 1));
     expect(found.join()).toContain("energy: node-1 was up for");
   });
 });
 
-it("a node that sends for too long is seen", () => {
+it("the duty-cycle invariant reports a node that exceeds its airtime", () => {
   const limited = { dutyRule: "hour", shares: [0.0001] } as const;
   const found = (isKept: boolean) => {
     const world = loraWorld(3, () => 10, isKept ? limited : {}, 600_000_000);
     const sensors = worldOf({ ...PLAIN, nodes: 3, samples: 500 }).nodes;
     const nodes = world.nodes.map((node, i) => ({ ...node, sensor: sensors[i].sensor }));
     const violations = new Violations(NAMES);
-    const watch = new DutyCycleChecker(violations);
-    watch.begin(
+    const checker = new DutyCycleChecker(violations);
+    checker.begin(
       new World(
         loraWorld(3, () => 10, limited),
-        talker,
+        protocolUnderTest,
       ),
     );
-    new World({ ...world, nodes }, talker, [watch]).run();
+    new World({ ...world, nodes }, protocolUnderTest, [checker]).run();
     return violations.all().map(({ invariant }) => invariant);
   };
   expect(found(true)).toEqual([]);
@@ -134,25 +136,25 @@ it("a node that sends for too long is seen", () => {
 describe("airtime across a reboot", () => {
   const found = (secondsAfterBoot: number) => {
     const violations = new Violations(NAMES);
-    const watch = new DutyCycleChecker(violations);
+    const checker = new DutyCycleChecker(violations);
     // The limit is 36 s an hour.
     const world = loraWorld(3, () => 10, { dutyRule: "hour", shares: [0.01] });
-    watch.begin(new World(world, talker));
+    checker.begin(new World(world, protocolUnderTest));
     for (let second = 0; second <= 30 + secondsAfterBoot; second++) {
-      if (second === 30) watch.booted(1, second * 1e6);
-      watch.frameOnAir(1, second * 1e6, 1e6);
+      if (second === 30) checker.booted(1, second * 1e6);
+      checker.frameOnAir(1, second * 1e6, 1e6);
     }
-    return [violations.all().map(({ invariant }) => invariant), watch.rebootExcess];
+    return [violations.all().map(({ invariant }) => invariant), checker.rebootExcess];
   };
 
-  it("is no violation while the node keeps the limit since it booted", () => {
+  it("is not a violation as long as the node has kept the limit since its boot", () => {
     expect(found(5)).toEqual([[], undefined]);
     expect(found(35)).toEqual([[], { node: 1, bootUs: 30e6, excessUs: expect.closeTo(29e6) }]);
     expect(found(37)[0]).toEqual(["duty-cycle"]);
   });
 });
 
-it("a node that forgets nothing is seen, but not a queue of large messages that is still filling", () => {
+it("the memory invariant reports unbounded state, but not a bounded queue of large messages that is still filling", () => {
   /** Appends a buffer for each sample and keeps the newest, as a list or as one buffer. */
   const keeper = (capacity: number, isJoined: boolean) =>
     toyProtocol(() => {
@@ -167,12 +169,12 @@ it("a node that forgets nothing is seen, but not a queue of large messages that 
     });
   const found = (protocol: typeof hoarder, samples = 400) => {
     const violations = new Violations(NAMES);
-    const watch = new MemoryChecker(violations, 40);
+    const checker = new MemoryChecker(violations, 40);
     const world = new World(worldOf({ ...PLAIN, nodes: 3, samples }), protocol);
     world.runUntil(world.spec.durationUs / 2);
-    watch.atMidpoint(world);
+    checker.atMidpoint(world);
     world.run();
-    watch.end(world);
+    checker.end(world);
     return violations.all().map(({ invariant }) => invariant);
   };
   expect(found(PROTOCOLS.deadband)).toEqual([]);
@@ -182,14 +184,14 @@ it("a node that forgets nothing is seen, but not a queue of large messages that 
   expect(found(keeper(Number.POSITIVE_INFINITY, true))).toEqual(["memory"]);
 });
 
-describe("recovery", () => {
+describe("the recovery invariant", () => {
   const long = withOutages(worldOf({ ...PLAIN, nodes: 2, samples: 1000 }), [
     { node: 0, from: 0.1, lasts: 0.1, keepsMemory: false },
   ]);
 
-  it("is missed where the gateway no longer listens to others", () => {
-    /** Its nodes greet the gateway once, which listens to those alone that it has greeted. */
-    const shy = toyProtocol((host) => {
+  it("is violated if the rebooted gateway ignores other nodes", () => {
+    /** Nodes greet once at start-up, and accept messages only from nodes whose greeting they received. */
+    const greetOnce = toyProtocol((host) => {
       const known = new Set<number>();
       return {
         start: () => host.broadcast(Uint8Array.of(0), 0),
@@ -206,10 +208,10 @@ describe("recovery", () => {
         },
       };
     });
-    expect(violationsOf(long, shy).join()).toMatch(/^recovery: node-\d published \d+ messages/);
+    expect(violationsOf(long, greetOnce).join()).toMatch(/^recovery: node-\d published \d+ messages/);
   });
 
-  it("is not missed where a gateway filters the same messages without the fault", () => {
+  it("holds if the gateway would also filter the messages without the fault", () => {
     const { violated, metrics } = check(`duration: 1 h
 nodes: { count: 3 }
 topology: complete
@@ -222,12 +224,12 @@ faults: [{ kind: jammed, who: node-1, at: 10 min, for: 1 s }]`);
     expect(violated).toEqual([]);
   });
 
-  it("is not missed where all are heard again", () => {
-    expect(violationsOf(long, talker)).toEqual([]);
+  it("holds if all nodes deliver again", () => {
+    expect(violationsOf(long, protocolUnderTest)).toEqual([]);
   });
 });
 
-it("a run whose time stands still is ended", () => {
+it("a run is aborted if simulated time stops advancing", () => {
   const spinner = (delayUs: number) =>
     toyProtocol((host) => {
       let turns = 0;

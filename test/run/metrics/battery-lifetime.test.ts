@@ -12,7 +12,7 @@ import { PLAIN, worldOf } from "../../support/worlds.ts";
 const DAY_US = 86_400e6;
 const battery = createLinearBattery(864);
 
-/** A node that died after so many days. */
+/** A node that died after `days`. */
 const dead = (days: number, bootUs = 0): LifetimeInput => ({
   battery,
   diedUs: bootUs + days * DAY_US,
@@ -20,7 +20,7 @@ const dead = (days: number, bootUs = 0): LifetimeInput => ({
   aliveUs: days * DAY_US,
   drawnC: 864,
 });
-/** A node seen alive for a day that drew so much: 864 C last so many days. */
+/** A node observed for one day, at a current that would drain its 864 C in `days`. */
 const alive = (days: number, bootUs = 0): LifetimeInput => ({
   battery,
   diedUs: Number.POSITIVE_INFINITY,
@@ -29,8 +29,8 @@ const alive = (days: number, bootUs = 0): LifetimeInput => ({
   drawnC: 864 / days,
 });
 
-describe("the life of a network", () => {
-  it("is that of its first, its tenth in a hundred, and its middle node", () => {
+describe("network lifetime", () => {
+  it("is the time until the first node, 10 % and 50 % of the nodes have died", () => {
     const days = Array.from({ length: 100 }, (_, i) => ((i * 37) % 100) + 1);
     expect(networkLifetimeDays(days.map((one) => dead(one)))).toEqual({
       firstDead: 1,
@@ -39,7 +39,7 @@ describe("the life of a network", () => {
       projected: false,
       atShelfLife: false,
     });
-    // Of eleven nodes, two are a tenth; of five, one; half of five is three.
+    // Ranks round up: 10 % of eleven nodes is two, 10 % of five is one, and 50 % of five is three.
     expect(networkLifetimeDays([11, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1].map((one) => dead(one)))).toMatchObject({
       tenthDead: 2,
       median: 6,
@@ -51,7 +51,7 @@ describe("the life of a network", () => {
     });
   });
 
-  it("is projected on a full battery where nodes live on, and says so only where one of the three is", () => {
+  it("is projected for surviving nodes, and flagged only if one of the three figures is a projection", () => {
     expect(networkLifetimeDays([alive(40), alive(20), alive(30)])).toEqual({
       firstDead: 20,
       tenthDead: 20,
@@ -68,13 +68,13 @@ describe("the life of a network", () => {
     expect(networkLifetimeDays([])).toBeNull();
   });
 
-  it("counts from each node's boot, and is never less than was seen", () => {
+  it("counts from each node's boot, and is never less than the observed time alive", () => {
     expect(networkLifetimeDays([dead(2, DAY_US)])!.firstDead).toBe(2);
     expect(networkLifetimeDays([alive(0.5)])!.firstDead).toBe(1);
     expect(networkLifetimeDays([{ ...alive(1), drawnC: 0 }])!.firstDead).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it("is projected up to the shelf life, and says where that ends it", () => {
+  it("is capped at the shelf life, and flagged if so", () => {
     const ageing = createLinearBattery(864, { leakA: 0, shelfLifeS: 25 * 86_400 });
     const nodes = [alive(40), alive(20), alive(30)].map((source) => ({ ...source, battery: ageing }));
     expect(networkLifetimeDays(nodes)).toEqual({
@@ -89,17 +89,17 @@ describe("the life of a network", () => {
     expect(networkLifetimeDays([{ ...dead(26), battery: ageing }])).toMatchObject({ median: 26, atShelfLife: false });
   });
 
-  it("counts what batteries lose by themselves", () => {
+  it("includes self-discharge", () => {
     const leaking = createLinearBattery(864, { leakA: 864 / (20 * 86_400), shelfLifeS: 1e9 });
     expect(networkLifetimeDays([{ ...alive(20), battery: leaking }])!.median).toBeCloseTo(10, 9);
   });
 
-  it("is what capacity ÷ current says of nodes that listen till the end, died or not", () => {
+  it("equals capacity ÷ current for always-listening nodes, whether observed or projected", () => {
     const { receiveA } = boardCatalogue.nrf52840.radios.ieee802154;
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 10, max: 300 }), { minLength: 1, maxLength: 12 }),
-        fc.integer({ min: 5, max: 100 }).map((seconds) => seconds + 0.5), // never the very instant of a death
+        fc.integer({ min: 5, max: 100 }).map((seconds) => seconds + 0.5), // never exactly the time of a death
         (lives, durationS) => {
           const plain = worldOf({ ...PLAIN, nodes: lives.length + 1, samples: 0 });
           const nodes = plain.nodes.map((node, i) =>

@@ -82,8 +82,8 @@ const NEWER = [
   "withinGuardShare",
 ];
 
-describe("the metrics declared", () => {
-  it("are those of a result, in their order, which is that of version 0.1.0", () => {
+describe("the declared metrics", () => {
+  it("match a result's keys in order, and keep the order of version 0.1.0", () => {
     const names = Object.keys(METRICS);
     expect(Object.keys(fresh.protocols["send-all"].metrics)).toEqual(names);
     expect(Object.keys(stored.protocols.mqtt.metrics)).toEqual(names.filter((name) => !NEWER.includes(name)));
@@ -98,10 +98,10 @@ describe("the metrics declared", () => {
   });
 });
 
-describe("the columns of metrics", () => {
+describe("metric columns", () => {
   const known = METRIC_COLUMNS.map(({ path }) => path);
 
-  it("hold every number of a result, in its order", () => {
+  it("cover every number of a result, in the same order", () => {
     const all = [mqttMetrics, ...Object.values(stored.protocols).map(({ metrics }) => metrics)];
     for (const metrics of all) {
       const paths = pathsIn(metrics).filter(([path]) => !/^(losses|facts)\./.test(path));
@@ -113,7 +113,7 @@ describe("the columns of metrics", () => {
     }
   });
 
-  it("tell units and definitions, of counts by name as well", () => {
+  it("have units and definitions, also for named counters", () => {
     expect(metricColumn("latencyS.p50")).toEqual({
       path: "latencyS.p50",
       metric: "latencyS",

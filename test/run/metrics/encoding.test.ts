@@ -18,8 +18,8 @@ protocols: { mqtt: , resonance: { threshold: 0.1 } }
 const plain = runText(FIELD);
 const tellme = runText(FIELD, ["nodes.accelerator=tellme"]);
 
-describe("the stages of latency", () => {
-  it("add up to it, and show TeLLMe's wake-up", () => {
+describe("the components of latency", () => {
+  it("sum to the total, and include TeLLMe's wake-up", () => {
     for (const { metrics: m } of [plain, tellme].flatMap(({ protocols }) => Object.values(protocols))) {
       expect(m.encodingLatencyS!.mean + m.networkLatencyS!.mean).toBeCloseTo(m.latencyS!.mean, 9);
       expect(m.encodingWakeUpS! + m.encodingComputeS! + m.encodingQueueingS!).toBeCloseTo(m.encodingLatencyS!.mean, 9);
@@ -35,7 +35,7 @@ describe("the stages of latency", () => {
     expect(metrics.encodingQueueingS).toSatisfy((seconds: number) => seconds > 20 && seconds < 65);
   });
 
-  it("include a job at whose end a node publishes, and no other", () => {
+  it("include a processor job only for a message published at its end", () => {
     const kernel = new Kernel(1);
     const processor = { ...boardProcessor(nrf52840), wakeUs: 100, operationsPerS: 1e6 };
     const seen: number[][] = [];
@@ -59,7 +59,7 @@ describe("the stages of latency", () => {
 });
 
 describe("an accelerator's energy", () => {
-  it("is its power for the time at work, after the warm-up", () => {
+  it("is its power times its active time after the warm-up", () => {
     const warmed = runText(FIELD, ["nodes.accelerator=tellme", "warmup=5 min"]);
     for (const { metrics } of [tellme.protocols.resonance, warmed.protocols.resonance]) {
       // 4.8 W for 500 ms at each sample.
@@ -69,13 +69,13 @@ describe("an accelerator's energy", () => {
     }
   });
 
-  it("is its sleep where it has no work, and not known where there is none", () => {
+  it("is its sleep energy if it is unused, and null without an accelerator", () => {
     const { metrics } = runText(FIELD, ["nodes.accelerator={ kind: tellme, sleepCurrent: 1 mA }"]).protocols.mqtt;
     expect(metrics.acceleratorJ).toBeCloseTo(metrics.aliveS * 0.001 * 3, 6);
     expect(plain.protocols.resonance.metrics).toMatchObject({ acceleratorJ: null, acceleratorShare: null });
   });
 
-  it("is in the short output only where it matters", () => {
+  it("adds the latency table to the summary only if there is an accelerator", () => {
     expect(
       [plain, tellme].map((result) => runAnswer(result).tables.filter(({ id }) => id === "latency").length),
     ).toEqual([0, 1]);
@@ -83,7 +83,7 @@ describe("an accelerator's energy", () => {
 });
 
 describe("a protocol's own accelerator", () => {
-  it("gives what the same one for all nodes gives, and leaves other protocols alone", () => {
+  it("gives the same result as nodes.accelerator, and does not affect other protocols", () => {
     const own =
       "protocols={ a: { kind: resonance, threshold: 0.1, accelerator: cpu }, b: { kind: resonance, threshold: 0.1, accelerator: tellme }, c: { kind: resonance, threshold: 0.1 } }";
     const { a, b, c } = runText(FIELD, ["nodes.accelerator=slim-llama", own], { isChecked: true }).protocols;
@@ -93,7 +93,7 @@ describe("a protocol's own accelerator", () => {
     expect(c.metrics.encodingWakeUpS).toBeCloseTo(0.001, 9);
   });
 
-  it("keeps the energy invariants where it draws current asleep", () => {
+  it("satisfies the energy invariants with a sleep current", () => {
     const set = ["protocols.resonance.accelerator={ kind: slim-llama, sleepCurrent: 1 mA }"];
     expect(runText(FIELD, set, { isChecked: true }).protocols.resonance.violations).toEqual([]);
   });
@@ -104,7 +104,7 @@ describe("a protocol's own accelerator", () => {
     );
   });
 
-  it("stays through a fork, and cannot change there", () => {
+  it("is preserved by a fork, and cannot be changed by one", () => {
     const at = (...set: string[]) => scenarioOf(FIELD, ["protocols.resonance.accelerator=tellme", ...set]);
     const forked = (change: string) => run(at(), () => "", { forks: [{ atUs: 60e6, scenario: at(change) }] }).result;
     expect(forked("protocols.resonance.threshold=0.2").protocols.resonance.metrics.encodingWakeUpS).toBe(0.5);

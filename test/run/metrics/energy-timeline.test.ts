@@ -2,22 +2,25 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EnergyTimeline } from "../../../src/run/metrics/energy-timeline.ts";
 
-/** What the busiest tenth took, of energies (J) drawn in 50 parts by two nodes and a gateway. */
+/**
+ * Energy of the busiest tenth, given the energy (J) that two battery nodes draw in each of 50 intervals. The gateway is
+ * ignored.
+ */
 function busiestOf(parts) {
-  const course = new EnergyTimeline();
+  const timeline = new EnergyTimeline();
   let drawnC = 0;
   const board = { supplyV: 2 };
   const nodes = [{ battery: {}, board }, { board }, { battery: {}, board }];
   const world = { spec: { nodes }, kernel: { nowUs: 1 }, chargeC: (node) => (node === 1 ? 1e9 : drawnC) };
-  for (const [part, { reached }] of course.instants({ durationUs: 1000 }).entries()) {
+  for (const [part, { reached }] of timeline.instants({ durationUs: 1000 }).entries()) {
     drawnC += parts[part] / 4;
     reached(world);
   }
-  return course.busiestTenthJ;
+  return timeline.busiestTenthJ;
 }
 
 describe("the energy of a run's busiest tenth", () => {
-  it("is that of the five parts of fifty that took most, wherever they lie", () => {
+  it("is the sum of the five largest of fifty intervals, wherever they lie", () => {
     fc.assert(
       fc.property(fc.array(fc.nat(1000), { minLength: 50, maxLength: 50 }), (parts) => {
         const most = parts.toSorted((a, b) => b - a).slice(0, 5);

@@ -20,7 +20,7 @@ const RESONANCE = "resonance: { threshold: 0.5 }";
 
 describe("updates and keep-alives", () => {
   it.each([MQTT, MQTT_SN, "mqtt-sn: { delta: 30 Hz, qos: -1 }", COAP, "deadband: { delta: 30 Hz }", RESONANCE])(
-    "are one first sample a node, and then one an hour: %s",
+    "are one initial update per node, then one keep-alive per hour: %s",
     (protocol) => {
       const counts = (set: string[]) => Object.values(runText(quiet(protocol), set).protocols)[0].metrics;
       expect(counts([])).toMatchObject({ updates: 4, keepAlives: 4 * 5 });
@@ -75,7 +75,7 @@ describe("a protocol that sends nothing after the warm-up", () => {
     expect(failures({})).toEqual([]);
   });
 
-  it("fails it if it never delivered anything, dropped messages or missed an event", () => {
+  it("misses the target if it never delivered anything, dropped messages or missed an event", () => {
     expect(failures({ unknownShare: 1 })).toEqual(["silent"]);
     expect(failures({ expectedDeliveries: 3 })).toEqual(["silent"]);
     expect(failures({ events: 1, missedEvents: 1, settledEvents: 1, settledMissedEvents: 1 })).toEqual(["silent"]);

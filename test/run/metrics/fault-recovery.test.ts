@@ -20,21 +20,21 @@ expect: recovers within 1 min`;
 };
 
 describe("recovery", () => {
-  it("takes until every node that is up has been heard again", () => {
+  it("lasts until a message from every live node has arrived again", () => {
     const { recoveryS, ...others } = recovered([{ who: ["node-1"], at: "10 min", for: "2 min" }]);
     expect(others).toEqual({ unheardAfterFaults: 0, isMet: true });
     expect(recoveryS).toBeGreaterThan(0);
     expect(recoveryS).toBeLessThanOrEqual(60);
   });
 
-  it("leaves out who is down for good, and counts whom that cuts off", () => {
+  it("excludes permanently failed nodes, and counts the nodes that they cut off", () => {
     // The gateway is in the middle of the line: node-1 is at an end, and node-2 relays for it.
     const without = (node: string) => recovered([{ who: [node], at: "10 min" }]);
     expect(without("node-1")).toMatchObject({ unheardAfterFaults: 0, isMet: true });
     expect(without("node-2")).toEqual({ recoveryS: null, unheardAfterFaults: 1, isMet: false });
   });
 
-  it("is not known without faults, and where the last one outlasts the run", () => {
+  it("is null without faults, and if the last fault outlasts the run", () => {
     const unknown = { recoveryS: null, unheardAfterFaults: null, isMet: false };
     expect(recovered([])).toEqual(unknown);
     expect(recovered([{ who: ["node-1"], at: "10 min", for: "20 min" }])).toEqual(unknown);
@@ -48,12 +48,12 @@ describe("recovery", () => {
   const jammed = { kind: "jammed", who: "all", at: "100 min", for: "1 min" };
 
   it.each(["mqtt-deadband", "mqtt-sn", "coap"])(
-    "hears the keep-alives of %s, which has nothing to report",
+    "counts the keep-alives of %s when there is nothing to report",
     (protocol) => {
       const { recoveryS, unheardAfterFaults } = recovered([jammed], { protocol, settings: "delta: 5", ...still });
       expect(unheardAfterFaults).toBe(0);
       expect(recoveryS).toBeLessThanOrEqual(3600);
-      // Without keep-alives nobody hears anything: no sign is taken for granted.
+      // Without keep-alives nothing arrives, and recovery is not assumed.
       if (protocol !== "mqtt-deadband") return;
       const silent = recovered([jammed], { protocol, settings: "delta: 5, keepAlive: 0 s", ...still });
       expect(silent).toMatchObject({ recoveryS: null, unheardAfterFaults: 4 });
@@ -68,7 +68,7 @@ describe("recovery", () => {
     expect(recovered([late, soon], deadband).recoveryS).toBeCloseTo(Math.max(first!, second!));
   });
 
-  it("is measured from the faults that count alone, and not while no gateway is up", () => {
+  it("skips faults with recovery: ignored, and time during which no gateway is up", () => {
     const outage = { who: "gateways", at: "11 min", for: "12 min" };
     const { recoveryS } = recovered([
       { who: ["node-1"], at: "10 min", for: "2 min" },

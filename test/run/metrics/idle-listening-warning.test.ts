@@ -13,7 +13,7 @@ protocols: { mqtt: , send-all: }
 `;
 const idle = (share: number, airtimeS = 1) => ({ energyJ: 1, energyWithoutIdleListeningJ: 1 - share, airtimeS });
 
-describe("the warning of idle listening", () => {
+describe("the idle-listening warning", () => {
   it("is given above 95 % of every protocol's energy, unless bytes are compared", () => {
     const groups = [[idle(0.96), idle(0.99)], [idle(0.94), idle(0.99)], [idle(1, 0)], []];
     expect(groups.map((group) => idleListeningWarnings([group]).length)).toEqual([1, 0, 0, 0]);
@@ -28,7 +28,7 @@ describe("the warning of idle listening", () => {
     ]);
   });
 
-  it("is in a run over a topology, and gone with its remedy", () => {
+  it("appears in a run over a link topology, and disappears with its remedy", () => {
     const count = (...set: string[]) => runText(RING, set).warnings.filter((one) => /^Idle listening/.test(one)).length;
     expect([count(), count("topology.link=ideal", "radio={ kind: ieee802154 }")]).toEqual([1, 0]);
   });

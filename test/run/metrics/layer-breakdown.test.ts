@@ -36,8 +36,8 @@ function tcp(bytes: number, mss = 0, hopLimit = 64): Packet {
 
 const sumOf = (layers: ByLayer) => LAYERS.reduce((sum, layer) => sum + layers[layer]!, 0);
 
-describe("the layers of a frame", () => {
-  it("are those of a datagram: 10 bytes of compressed IPv6 and UDP", () => {
+describe("the split of a frame into layers", () => {
+  it("gives a UDP datagram 10 bytes of compressed IPv6 and UDP", () => {
     expect(splitFrameByLayer(compress(udp(50)), 60 + LINK)).toEqual({
       ...NONE,
       application: 50,
@@ -46,7 +46,7 @@ describe("the layers of a frame", () => {
     });
   });
 
-  it("are those of a segment: 7 of compressed IPv6, 20 of TCP, 24 with an announced segment size", () => {
+  it("gives a TCP segment 7 bytes of compressed IPv6 and 20 of TCP, or 24 with the MSS option", () => {
     expect(splitFrameByLayer(compress(tcp(50)), 77 + LINK)).toEqual({
       ...NONE,
       application: 50,
@@ -60,20 +60,20 @@ describe("the layers of a frame", () => {
       network: 7,
       link: LINK,
     });
-    // A hop limit on the way is not one of those that compress: one byte more.
+    // IPHC cannot elide a hop limit of 63, which takes one more byte.
     expect(splitFrameByLayer(compress(tcp(0, 0, 63)), 28 + LINK).network).toBe(8);
   });
 
-  it("are all acknowledgement, or all the link's, where no packet is carried", () => {
+  it("assigns a frame without a packet entirely to acknowledgements or to the link layer", () => {
     expect(splitFrameByLayer(new Uint8Array(0), 11)).toEqual({ ...NONE, acknowledgements: 11 });
     expect(splitFrameByLayer(Uint8Array.of(4), 18)).toEqual({ ...NONE, link: 18 });
   });
 
-  it("count padding to the link", () => {
+  it("assigns padding to the link layer", () => {
     expect(splitFrameByLayer(compress(udp(1)), 40)).toEqual({ ...NONE, application: 1, network: 10, link: 29 });
   });
 
-  it("add up over the fragments of a packet to what the packet has, and 4 or 5 bytes a fragment", () => {
+  it("sums over the fragments to the packet's layers, plus 4 or 5 bytes per fragment", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 1200 }), fc.boolean(), (bytes, isTcp) => {
         const whole = isTcp ? { transport: 20, network: 7 } : { transport: 0, network: 10 };
@@ -88,7 +88,7 @@ describe("the layers of a frame", () => {
     );
   });
 
-  it("always add up to the bytes on air, whatever the bytes are", () => {
+  it("sums to the bytes on air for arbitrary frames", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 127 }), fc.nat(50), (frame, overhead) => {
         const layers = splitFrameByLayer(frame, frame.length + overhead);
@@ -99,13 +99,13 @@ describe("the layers of a frame", () => {
   });
 });
 
-describe("a tally of layers", () => {
+describe("LayerTally", () => {
   const frames = fc.array(
     fc.record({ bytes: fc.integer({ min: 1, max: 200 }), isTcp: fc.boolean(), airtimeUs: fc.nat(10_000_000) }),
     { maxLength: 20 },
   );
 
-  it("loses no byte and no microsecond, and gives each layer its share to the microsecond a frame", () => {
+  it("conserves bytes and airtime, and gives each layer its share to within 1 µs per frame", () => {
     fc.assert(
       fc.property(frames, (list) => {
         const tally = new LayerTally();
@@ -130,7 +130,7 @@ describe("a tally of layers", () => {
     );
   });
 
-  it("are those of what lies in a frame's place at each instant", () => {
+  it("reads the current content of a frame buffer that is reused", () => {
     const [first, second] = [compress(udp(50)), compress(tcp(33))];
     expect(first.length).toBe(second.length);
     const apart = new LayerTally();
@@ -143,7 +143,7 @@ describe("a tally of layers", () => {
     expect(inPlace.bytesByLayer()).toEqual(apart.bytesByLayer());
   });
 
-  it("would lose some, were each layer's share rounded by itself", () => {
+  it("would lose airtime if each layer's share were rounded separately (broken twin)", () => {
     const frame = compress(udp(50));
     const rounded = LAYERS.reduce(
       (sum, layer) => sum + Math.floor((1000 * splitFrameByLayer(frame, 77)[layer]) / 77),

@@ -6,7 +6,7 @@ import { outputOfShipped } from "../../support/scenarios.ts";
 
 const PERIOD = 100_000;
 
-/** A record of nodes at these phases, in cycles, looked at once. */
+/** A record of nodes at these phases (in cycles), sampled once. */
 function recordOf(phases: readonly number[], guardUs?: number): CoherenceRecord {
   const record = new CoherenceRecord(phases.length);
   phases.forEach((phase, node) => {
@@ -16,8 +16,8 @@ function recordOf(phases: readonly number[], guardUs?: number): CoherenceRecord 
   return record;
 }
 
-describe("the record of coherence", () => {
-  it("tells nothing of nodes without a rhythm", () => {
+describe("CoherenceRecord", () => {
+  it("has null metrics if no node reports a phase", () => {
     const record = new CoherenceRecord(3);
     record.sample(1);
     expect(computeMetricGroup(COHERENCE_METRICS, record)).toEqual({
@@ -29,7 +29,7 @@ describe("the record of coherence", () => {
     expect(record.snapshots).toEqual([]);
   });
 
-  it("finds the order parameter, whoever is in step by his own judgement", () => {
+  it("computes the order parameter whether or not nodes consider themselves locked", () => {
     expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0.2, 0.2, 0.2])).orderParameter).toBeCloseTo(1, 12);
     expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0, 0.25, 0.5, 0.75])).orderParameter).toBeLessThan(1e-9);
     expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0.2, 0.2, 0.2]))).toMatchObject({
@@ -38,7 +38,7 @@ describe("the record of coherence", () => {
     });
   });
 
-  it("measures distances from the middle, from the instant at which nearly all are in step", () => {
+  it("measures offsets from the mean phase once nearly all nodes are locked", () => {
     const record = recordOf([0.1, 0.1, 0.13, 0.07], 5000);
     expect(computeMetricGroup(COHERENCE_METRICS, record).lockTimeS).toBeCloseTo(0.001003, 12);
     // Two are off by 0.03 of a cycle, 3000 µs, and two are not.
@@ -51,13 +51,13 @@ describe("the record of coherence", () => {
     const record = new CoherenceRecord(2);
     record.keptRhythm(0, 0, PERIOD, 5000, 0);
     record.keptRhythm(1, 0, PERIOD * 1.001, 5000, 0);
-    // After ten periods the second is ten µs of a thousand behind the first: each is half of that off the middle.
+    // After ten periods the second clock is 1,000 µs behind the first, and each is half of that from the mean.
     record.sample(10 * PERIOD);
     const [first, second] = record.snapshots.at(-1)!.aheadUs;
     expect(first - second).toBeCloseTo(1000, -1);
   });
 
-  it("leaves the dead out, and takes them back when they boot", () => {
+  it("excludes dead nodes, and includes them again when they boot", () => {
     const record = recordOf([0, 0, 0.5], 5000);
     record.died(2);
     record.died(2);
@@ -70,17 +70,17 @@ describe("the record of coherence", () => {
     expect(record.snapshots.at(-1)!.lockedShare).toBeCloseTo(2 / 3, 12);
   });
 
-  it("shows up to 48 of many nodes", () => {
+  it("shows at most 48 nodes", () => {
     expect(new CoherenceRecord(10).shown).toHaveLength(10);
     expect(new CoherenceRecord(1000).shown).toHaveLength(48);
   });
 });
 
-describe("the scenario that keeps step", () => {
+describe("the phase-locking scenario", () => {
   const { result, tables } = outputOfShipped("por-locking", ["duration=30 min"], { tables: true });
   const of = (name: string) => result.protocols[name].metrics;
 
-  it("comes into step, says how well, and delivers no less for it", () => {
+  it("locks, reports lock time and jitter, and keeps its delivery ratio", () => {
     const locked = of("resonance-por");
     expect(locked.orderParameter!).toBeGreaterThan(0.99);
     expect(locked.lockTimeS!).toBeLessThan(600);
@@ -89,7 +89,7 @@ describe("the scenario that keeps step", () => {
     expect(of("resonance")).toMatchObject({ orderParameter: null, lockTimeS: null, residualJitterUs: null });
   });
 
-  it("spends less on sending, beacons included", () => {
+  it("uses less than half the transmit energy per broadcast, including beacons", () => {
     const broadcasts = (name: string) => of(name).transmissions + of(name).forwards + (of(name).facts.beacon ?? 0);
     expect(of("resonance-por").energyByStateJ.transmit / broadcasts("resonance-por")).toBeLessThan(
       of("resonance").energyByStateJ.transmit / broadcasts("resonance") / 2,
@@ -98,7 +98,7 @@ describe("the scenario that keeps step", () => {
     expect(of("beacons-only").energyByStateJ.transmit).toBeGreaterThan(0);
   });
 
-  it("fills the tables of coherence", () => {
+  it("fills the coherence and phase tables", () => {
     const { coherence, phases } = tables!;
     expect(new Set(coherence.protocol)).toEqual(new Set(["resonance-por", "beacons-only"]));
     expect(phases.node).toHaveLength(coherence.protocol.length * 25);

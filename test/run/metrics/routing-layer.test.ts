@@ -15,7 +15,7 @@ function metricsOf(settings: string) {
 }
 
 describe("the routing layer", () => {
-  it("holds RPL's messages, so that application bytes depend on the readings and their forwards only", () => {
+  it("includes RPL messages, so that application bytes depend only on the readings and their forwarding", () => {
     const [rpl, known] = ["rpl", "known"].map((routing) =>
       metricsOf(`nodes: { count: 25, placement: { kind: grid, spacing: 40 m } }
 radio: { kind: ieee802154, listening: always-on }
@@ -27,7 +27,7 @@ protocols: { send-all: }`),
     expect(rpl.bytesByLayer.application / 12_600).toBeCloseTo(1, 1);
   });
 
-  it("holds Plumtree's control frames, and nothing of plain flooding", () => {
+  it("includes Plumtree's control frames, and is empty for plain flooding", () => {
     const [plumtree, flood] = [", forward: plumtree", ""].map((forward) =>
       metricsOf(`nodes: { count: 9 }\ntopology: grid\naudience: all\nprotocols: { send-all: { ttl: 8${forward} } }`),
     );
@@ -38,7 +38,7 @@ protocols: { send-all: }`),
     expect(plumtree.bytesByLayer.application / plumtree.transmissions / messageBytes).toBeLessThan(11);
   });
 
-  it("holds MeshCore's adverts", () => {
+  it("includes MeshCore's adverts", () => {
     const { bytesByLayer } = metricsOf(`nodes: { count: 4, board: rak4631, placement: { kind: grid, spacing: 50 m } }
 radio: lora
 protocols: { meshcore: }`);
@@ -46,7 +46,7 @@ protocols: { meshcore: }`);
     expect(bytesByLayer.application).toBeGreaterThan(0);
   });
 
-  it("holds all fragments of a routing packet, and none of a later packet with its size and tag", () => {
+  it("includes all fragments of a routing packet, but none of a later packet with the same size and tag", () => {
     const tally = new LayerTally();
     for (const port of [RPL_PORT, UDP_PORT_BASE]) {
       const header = {

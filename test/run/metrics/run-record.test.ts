@@ -6,7 +6,7 @@ import { runText } from "../../support/scenarios.ts";
 const latencies = (record: RunRecord) => Array.from((record.latencyS as NumberColumn).values());
 
 describe("latency", () => {
-  it("counts from the sample, and for a message that repeats it, from its own publication", () => {
+  it("counts from the sample time, or from publication for a message that repeats a sample", () => {
     const record = new RunRecord(["node", "sink"], Int32Array.of(-1, 1));
     record.published(0, 7, 1000, 1_000_000, 1_200_000);
     record.delivered(1, "node", 1000, 1, 1, 1_500_000);
@@ -17,7 +17,7 @@ describe("latency", () => {
     expect(latencies(record)).toEqual([0.5, 0.25, 0.2]);
   });
 
-  it("tells one node's samples from another's", () => {
+  it("distinguishes the samples of different nodes", () => {
     const record = new RunRecord(["a", "b", "sink"], Int32Array.of(-1, -1, 2));
     record.published(0, 7, 1000, 1_000_000, 1_500_000);
     record.published(1, 7, 1000, 1_000_000, 1_500_000);
@@ -25,7 +25,7 @@ describe("latency", () => {
     expect(latencies(record)).toEqual([1]);
   });
 
-  it("does not grow with the age of what a heartbeat repeats", () => {
+  it("does not include the age of a sample that a heartbeat repeats", () => {
     const { metrics } = runText(`
 title: heartbeats
 duration: 2 h

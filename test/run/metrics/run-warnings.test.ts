@@ -11,23 +11,23 @@ sensor: { kind: vibration, every: 10 s }
 protocols: { coap: { batch: 3 min } }
 `;
 
-describe("messages of more frames than a node can queue", () => {
+describe("messages with more fragments than the queue holds", () => {
   const resultWith = (queue: number) => runText(SCENE, [`radio.queue=${queue}`]);
 
-  it("do not arrive, and a warning names the cause and the cure", () => {
+  it("are lost, with a warning that names radio.queue", () => {
     const { warnings, protocols } = resultWith(4);
     expect(protocols.coap!.metrics.deliveryRatio).toBeLessThan(0.5);
-    expect(warnings).toEqual([expect.stringMatching(/^coap: .* messages arrived, and .* raise radio\.queue\.$/u)]);
+    expect(warnings).toEqual([expect.stringMatching(/^coap: .* raise radio\.queue/u)]);
   });
 
-  it("arrive where the queue is raised, as the warning says", () => {
+  it("arrive if the queue is enlarged, as the warning suggests", () => {
     const { warnings, protocols } = resultWith(16);
     expect(protocols.coap!.metrics.deliveryRatio).toBeGreaterThan(0.9);
     expect(warnings).toEqual([]);
   });
 });
 
-describe("a sun that gives less than nodes take", () => {
+describe("a solar panel that supplies less than its node consumes", () => {
   const inMonth = (month: string, set: readonly string[] = []) => {
     const { warnings, protocols } = runText(
       `
@@ -45,7 +45,7 @@ protocols: { send-all: }
     return { warning: warnings.find((text) => text.includes("solar panels")), ...protocols["send-all"]!.metrics };
   };
 
-  it("is warned of with both figures, and battery life is projected at that rate", () => {
+  it("gets a warning with both energies, and the lifetime is projected from the deficit", () => {
     const { warning, lifeDays, lowestCharge } = inMonth("12", ["battery.solar.clearness=25 %"]);
     const [, givenKj, takenKj, days] = /supply ([\d.]+) kJ, and its node consumes ([\d.]+) kJ.* after (\d+) days/u.exec(
       warning!,
@@ -60,7 +60,7 @@ protocols: { send-all: }
     expect(inSummer).toMatchObject({ warning: undefined, lifeDays: { atShelfLife: true } });
   });
 
-  it("is warned of in winter at the default clearness, with the published range that the list of batteries gives", () => {
+  it("gets a warning in winter at the default clearness, with the published range from the setting's documentation", () => {
     expect(DEFAULT_CLEARNESS_NOTE).toMatch(/winter.*: .* 25 % .* 75 %/u);
     expect(solarSettings.clearness.doc).toContain(DEFAULT_CLEARNESS_NOTE);
     expect(inMonth("12").warning).toContain(DEFAULT_CLEARNESS_NOTE);

@@ -10,7 +10,10 @@ import { runText } from "../../support/scenarios.ts";
 const S = 1e6;
 const MEMBERS = Int32Array.of(-1, 1);
 
-/** One message a second for 1,000 s. `arrivalS` gives a message's arrival time, `Infinity` for a loss, or `undefined` for a full queue. */
+/**
+ * One message per second for 1,000 s. `arrivalS` gives a message's arrival time, `Infinity` for a loss, or `undefined`
+ * for a full queue.
+ */
 function settle(arrivalS: (sentS: number) => number | undefined) {
   const record = new RunRecord(["node", "sink"], MEMBERS);
   for (let sentS = 0; sentS < 1000; sentS++) {
@@ -60,11 +63,11 @@ describe("the settled PDR", () => {
       (sentS) => (sentS < 50 || sentS > 950 ? sentS + 0.1 : sentS < 451 ? 950 : undefined),
       0.5,
     ],
-  ])("does not excuse %s", (_, arrivalS, pdr) => {
+  ])("does not count losses as in flight after %s", (_, arrivalS, pdr) => {
     expect(settle(arrivalS)).toEqual({ inFlight: 0, pdr, settled: pdr });
   });
 
-  it("does not take the loss of equal values without timestamps for latency", () => {
+  it("does not mistake the loss of equal values without timestamps for latency", () => {
     const { metrics } = runText(`title: constant readings
 duration: 2 d
 nodes: { count: 4 }
@@ -76,7 +79,7 @@ protocols: { mqtt-sn: { qos: -1, delta: 30 Hz, payload: value } }`).protocols["m
     expect(metrics).toMatchObject({ inFlightDeliveries: 0, settledDeliveryRatio: metrics.deliveryRatio });
   });
 
-  it("leaves out at most half of the run", () => {
+  it("excludes at most half of the run", () => {
     expect(settle((sentS) => sentS + 900).inFlight).toBeLessThanOrEqual(500);
   });
 });
@@ -103,12 +106,12 @@ protocols: { send-all: }
     expect(slow.warnings.length).toBe(runText(SLOW.replace("5 min", "5 ms")).warnings.length + 1);
   });
 
-  it("counts no message of the warm-up, although they arrive after it", () => {
+  it("excludes messages sent during the warm-up, even if they arrive after it", () => {
     const { metrics } = runText(SLOW, ["warmup=6 min"]).protocols["send-all"];
     expect(metrics).toMatchObject({ expectedDeliveries: 4 * 28, deliveries: 4 * 18, settledDeliveryRatio: 1 });
   });
 
-  it("leaves out events too young to be detected, but not those whose grace period is over", () => {
+  it("excludes events too recent to be detected, but not those whose grace period is over", () => {
     const brief = SLOW.replace("every: 4 min", "every: 15 min").replace("count: 4", "count: 30");
     const [patient, strict] = [brief, brief.replace("6 min", "0 s")].map(
       (text) => runText(text).protocols["send-all"].metrics,
@@ -121,7 +124,7 @@ protocols: { send-all: }
     expect(strict.settledMissedEvents).toBeGreaterThan(0.9 * strict.settledEvents!);
   });
 
-  it("meets the reliability target beside fast links, unless the result lacks the settled figures", () => {
+  it("meets the reliability target when compared with fast links, unless the result lacks the settled metrics", () => {
     const withoutEvents = SLOW.replace("every: 4 min", "every: 100 d");
     const [slow, fast] = [withoutEvents, withoutEvents.replace("5 min", "5 ms")].map(
       (text) => runAsStudy(runText(text)).arms[0],

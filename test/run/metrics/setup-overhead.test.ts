@@ -29,7 +29,7 @@ const session = (bytes: number) =>
 const event = (bytes: number) => packetOf(new Uint8Array(bytes).fill(0x0a));
 
 describe("set-up traffic", () => {
-  it("is told by its envelopes, fragments, acknowledgements and copies included", () => {
+  it("is recognised by its envelopes, and includes their fragments, ACKs and copies", () => {
     const record = new SetUpRecord(2, { isSetUp: isEnvelope });
     const whole = session(20);
     record.frameOnAir(0, 0, 100, 50, 1, whole);
@@ -46,7 +46,7 @@ describe("set-up traffic", () => {
     expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(5 + parts.length);
   });
 
-  it("is told of streams of V-Frames by their handshakes, in one packet or in fragments", () => {
+  it("of V-Frame streams is recognised by their handshakes, whole or fragmented", () => {
     const frame = (streamId: number, type: 0 | 3) => {
       const slices = [{ dtype: 2 as const, shape: [200], payload: new Uint8Array(200) }];
       return packetOf(encodeFrame({ type, streamId, frameSeq: 0n, spaceHash32: 1, modality: 4, slices }));
@@ -56,25 +56,25 @@ describe("set-up traffic", () => {
     const parts = fragment(frame(0, 3), 90, 7);
     for (const part of parts) record.frameOnAir(0, 0, 1, 1, 1, part);
     expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(1 + parts.length);
-    // Frames of a stream, and beacons, which are Think frames of the stream 0.
+    // Not counted: frames of a stream, and beacons (Think frames of stream 0).
     for (const other of [frame(1, 3), frame(0, 0), frame(256, 3)]) record.frameOnAir(0, 0, 1, 1, 1, other);
     expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(1 + parts.length);
   });
 
-  it("is no message, nor what acknowledges or repeats one, nor a fragment of it", () => {
+  it("excludes data messages and their ACKs, copies and fragments", () => {
     const record = new SetUpRecord(2, { isSetUp: isEnvelope });
     record.frameOnAir(0, 0, 1, 1, 1, session(20));
     record.frameOnAir(0, 0, 1, 1, 1, event(20));
     record.frameOnAir(1, 0, 1, 1, 0, new Uint8Array(0));
     record.copiesOnAir(0, 0, 3, 3);
     for (const part of fragment(event(300), 90, 8)) record.frameOnAir(0, 0, 1, 1, 1, part);
-    // A part of a packet whose first part was never heard of, and bytes that are no packet.
+    // A fragment whose first fragment was never seen, and bytes that are not a packet.
     record.frameOnAir(1, 0, 1, 1, 0, fragment(session(300), 90, 9)[1]);
     record.frameOnAir(1, 0, 1, 1, 0, Uint8Array.of(4));
     expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(1);
   });
 
-  it("lasts from setting out to being told, each time", () => {
+  it("measures each alignment from its first start to its completion", () => {
     const record = new SetUpRecord(2);
     record.noted(0, "aligned", 1e6, 0.5);
     record.noted(1, "aligning", 1e6);
@@ -104,25 +104,25 @@ protocols:
   aligned: { kind: resonance-aligned, threshold: 0.1, alignment: { anchors: 100, probe: 30 min } }
 `;
 
-describe("a network of encoders of their own", () => {
-  it("knows, once aligned, what one with a shared encoder knows, for more bytes", () => {
+describe("a network in which each node has its own encoder", () => {
+  it("matches the accuracy of a shared encoder once aligned, at the cost of set-up bytes", () => {
     const { protocols } = runText(LINKS);
     const { shared, aligned } = { shared: protocols.shared.metrics, aligned: protocols.aligned.metrics };
     expect(aligned.alignmentResidual).toMatchObject({ count: 3 });
-    // Both sides see anchors with noise σ; of the n·d errors the d(d − 1)/2 angles of a rotation take up their share.
+    // Both sides see anchors with noise σ. The d(d − 1)/2 angles of the rotation absorb their share of the n·d errors.
     const theory = 0.01 * Math.sqrt(2 * (1 - 63 / (2 * 100)));
     expect(aligned.alignmentResidual!.mean / theory).toBeGreaterThan(0.98);
     expect(aligned.alignmentResidual!.mean / theory).toBeLessThan(1.02);
     expect(aligned.facts.aligned).toBe(3);
     expect(aligned.nrmse! / shared.nrmse!).toBeCloseTo(1, 1);
     expect(shared.setUp.bytes).toBe(0);
-    // Three sets of 12 800 bytes of halves, over one, two and three hops.
+    // Three sets of 12 800 bytes of float16, over one, two and three hops.
     expect(aligned.setUp.bytes).toBeGreaterThan(6 * 12_800);
     expect(aligned.setUp.bytes).toBeLessThan(1.6 * 6 * 12_800);
     expect(aligned.setUp.bytes).toBeLessThan(aligned.bytesOnAir);
   });
 
-  it("asks again for what is lost, until nothing is missing", () => {
+  it("requests lost anchors again until all have arrived", () => {
     const lossy = "topology.link={ kind: lossy, retries: 0, loss: 20 % }";
     const { metrics } = runText(LINKS, [lossy]).protocols.aligned;
     expect(metrics.facts.aligned).toBe(3);
@@ -131,7 +131,7 @@ describe("a network of encoders of their own", () => {
     expect(metrics.setUp.bytes).toBeGreaterThan(1.1 * setUp.bytes);
   });
 
-  it("goes on as it would have with all nodes put back from their snapshots, whenever that is", () => {
+  it("continues unchanged if all nodes are restored from snapshots at any time", () => {
     const scenario = scenarioOf(LINKS, [
       "topology.link={ kind: lossy, loss: 10 %, latency: [5 ms, 9 ms] }",
       "duration=40 min",
@@ -143,15 +143,15 @@ describe("a network of encoders of their own", () => {
       one.run();
       return one.digest.total();
     };
-    const straight = digestWith([]);
+    const uninterrupted = digestWith([]);
     const fresh = build().protocols[1].protocol;
     for (const atUs of [2_000_000, 7_000_000, 40_000_000, 1_900_000_000])
-      expect(digestWith([{ atUs, protocol: fresh }])).toBe(straight);
+      expect(digestWith([{ atUs, protocol: fresh }])).toBe(uninterrupted);
     const forgetful = { ...fresh, restore: fresh.create };
-    expect(digestWith([{ atUs: 7_000_000, protocol: forgetful }])).not.toBe(straight);
+    expect(digestWith([{ atUs: 7_000_000, protocol: forgetful }])).not.toBe(uninterrupted);
   });
 
-  it("never understands a thing where too much is lost", () => {
+  it("neither aligns nor delivers at 95 % loss", () => {
     const { metrics } = runText(LINKS, [
       "topology.link={ kind: lossy, retries: 0, loss: { kind: bernoulli, rate: 95 % } }",
     ]).protocols.aligned;

@@ -22,8 +22,8 @@ const spec = fc.oneof(
   radioRecipe.map((recipe) => radioWorldOf(recipe)),
 );
 
-/** What went out, counted in the plainest way. */
-class Plain implements Observer {
+/** A naive count of everything transmitted, as a reference. */
+class ReferenceCounter implements Observer {
   frames = 0;
   copies = 0;
   bytes = 0;
@@ -47,34 +47,37 @@ class Plain implements Observer {
   }
 }
 
-function run(world: WorldSpec, of: Protocol): { readonly metrics: ObservedMetrics; readonly plain: Plain } {
-  const plain = new Plain();
+function run(
+  world: WorldSpec,
+  of: Protocol,
+): { readonly metrics: ObservedMetrics; readonly reference: ReferenceCounter } {
+  const reference = new ReferenceCounter();
   const members = Int32Array.from(world.nodes.keys());
   const record = new RunRecord(
     world.nodes.map(({ name }) => name),
     members,
   );
-  const running = new World(world, of, [record, plain]);
+  const running = new World(world, of, [record, reference]);
   running.run();
-  return { metrics: observedMetrics(running, record, members), plain };
+  return { metrics: observedMetrics(running, record, members), reference };
 }
 
 const microseconds = (seconds: number) => Math.round(seconds * 1e6);
 
-describe("what is on the air, in any small world", () => {
-  it("is every frame and every copy, and the layers add up to it exactly", () => {
+describe("traffic counters, in any small network", () => {
+  it("count every frame and copy, and the layers sum to the totals exactly", () => {
     let copies = 0;
     fc.assert(
       fc.property(spec, protocol, (world, of) => {
-        const { metrics, plain } = run(world, of);
-        copies += plain.copies;
-        expect(metrics.framesOnAir).toBe(plain.frames + plain.copies);
-        expect(metrics.copiesOnAir).toBe(plain.copies);
-        expect(metrics.bytesOnAir).toBe(plain.bytes);
-        expect(metrics.airtimeS).toBe(plain.airtimeUs / 1e6);
-        expect(LAYERS.reduce((sum, layer) => sum + metrics.bytesByLayer[layer], 0)).toBe(plain.bytes);
+        const { metrics, reference } = run(world, of);
+        copies += reference.copies;
+        expect(metrics.framesOnAir).toBe(reference.frames + reference.copies);
+        expect(metrics.copiesOnAir).toBe(reference.copies);
+        expect(metrics.bytesOnAir).toBe(reference.bytes);
+        expect(metrics.airtimeS).toBe(reference.airtimeUs / 1e6);
+        expect(LAYERS.reduce((sum, layer) => sum + metrics.bytesByLayer[layer], 0)).toBe(reference.bytes);
         expect(LAYERS.reduce((sum, layer) => sum + microseconds(metrics.airtimeByLayerS[layer]), 0)).toBe(
-          plain.airtimeUs,
+          reference.airtimeUs,
         );
       }),
       { numRuns: 60 },
@@ -82,30 +85,30 @@ describe("what is on the air, in any small world", () => {
     expect(copies).toBeGreaterThan(0);
   });
 
-  it("gets lost as often as an outcome other than received was seen, by cause and in all", () => {
+  it("count a loss, by cause, for every outcome other than received", () => {
     fc.assert(
       fc.property(spec, protocol, (world, of) => {
-        const { metrics, plain } = run(world, of);
-        const { received: _, ...lost } = Object.fromEntries(plain.outcomes);
+        const { metrics, reference } = run(world, of);
+        const { received: _, ...lost } = Object.fromEntries(reference.outcomes);
         expect(metrics.losses).toEqual(lost);
       }),
       { numRuns: 60 },
     );
   });
 
-  it("would be seen not to add up, were a copy forgotten", () => {
+  it("differ from the reference if a copy is omitted (broken twin)", () => {
     const frame = new Uint8Array(20);
     const traffic = new TrafficCounters(1);
-    const plain = new Plain();
-    for (const observer of [traffic, plain]) observer.frameOnAir(0, 0, 1184, 37, -1, frame);
+    const reference = new ReferenceCounter();
+    for (const observer of [traffic, reference]) observer.frameOnAir(0, 0, 1184, 37, -1, frame);
     traffic.copiesOnAir(0, 0, 2, 2368);
-    plain.copiesOnAir(0, 0, 3, 3552);
-    expect(traffic.bytes).not.toBe(plain.bytes);
+    reference.copiesOnAir(0, 0, 3, 3552);
+    expect(traffic.bytes).not.toBe(reference.bytes);
   });
 });
 
 describe("a strobe", () => {
-  it("counts its copies as frames, with their bytes and airtime, and takes the channel through its gaps", () => {
+  it("counts its copies as frames with their bytes and airtime, and occupies the channel during its gaps", () => {
     const traffic = new TrafficCounters(2);
     traffic.frameOnAir(1, 1000, 1184, 37, -1, new Uint8Array(20));
     traffic.copiesOnAir(1, 1000, 3, 3 * 1184);

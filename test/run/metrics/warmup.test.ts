@@ -8,6 +8,7 @@ import { StartupRecord, startupWarnings } from "../../../src/run/metrics/startup
 import type { Metrics } from "../../../src/run/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 
 const FIELD = `title: warm-up
 duration: 20 min
@@ -26,7 +27,7 @@ const sum = (values: ArrayLike<number>) => Array.from(values).reduce((a, b) => a
 describe("a warm-up", () => {
   const whole = runText(FIELD);
 
-  it("changes no digest, and leaves out exactly what a run of its length counts", () => {
+  it("changes no digest, and excludes exactly what a run of its length counts", () => {
     const counts = ["samples", "transmissions", "expectedDeliveries", "events", "falseAlarms", "changes"] as const;
     fc.assert(
       fc.property(fc.integer({ min: 60, max: 1100 }), (warmupS) => {
@@ -54,7 +55,7 @@ describe("a warm-up", () => {
     expect(runText(FIELD, ["warmup=0 s"])).toEqual(whole);
   });
 
-  it("keeps what the sink learnt during it", () => {
+  it("keeps the estimates that the sink received during it", () => {
     expect(whole.protocols.resonance.metrics.unknownShare).toBeGreaterThan(0);
     expect(runText(FIELD, ["warmup=5 min"]).protocols.resonance.metrics.unknownShare).toBe(0);
   });
@@ -78,7 +79,7 @@ describe("a warm-up", () => {
     expect(counted(0)).toEqual([2, 2, 3, 2]);
   });
 
-  it("is left out of the table of nodes, and is in the timeline", () => {
+  it("is excluded from the node table, but included in the timeline", () => {
     const { result, tables } = run(scenarioOf(ALIGNED, ["warmup=5 min"]), () => "", { tables: true });
     const { metrics } = result.protocols["resonance-aligned"];
     const { nodes, timeline, events } = tables!;
@@ -90,7 +91,7 @@ describe("a warm-up", () => {
     expect(metrics.setUp.bytes).toBe(0);
   });
 
-  it("holds in a forked run, and cannot change at the fork", () => {
+  it("applies in a forked run, and cannot change at the fork", () => {
     const forked = (warmup: string) => {
       const forks = [{ atUs: 120 * S, scenario: scenarioOf(FIELD, [`warmup=${warmup}`, "seed=2"]) }];
       return run(scenarioOf(FIELD, ["warmup=5 min"]), () => "", { forks }).result;
@@ -99,7 +100,7 @@ describe("a warm-up", () => {
     expect(() => forked("6 min")).toThrow(expect.objectContaining({ path: ["warmup"] }));
   });
 
-  it("has no common fault in it", () => {
+  it("contains none of the common faults", () => {
     const firstS = (warmupS: number) =>
       Math.min(
         ...commonFaults(86_400, { gateways: 1, hasRelays: true }, warmupS).flatMap(({ faults }) =>
@@ -114,7 +115,7 @@ describe("a warm-up", () => {
 describe("a lifetime after a warm-up", () => {
   const metricsOf = (...set: string[]): Metrics => runText(ALIGNED, set).protocols["resonance-aligned"].metrics;
 
-  it("is what a battery is seen to last, though the start-up takes much of it", () => {
+  it("matches the observed battery life, even if the start-up uses much of the battery", () => {
     const small = ["nodes.count=1", "battery.capacity=0.1 mAh"];
     const seen = metricsOf(...small, "duration=6 h").lifeDays!;
     const projected = metricsOf(...small, "warmup=5 min").lifeDays!;
@@ -130,7 +131,10 @@ describe("a lifetime after a warm-up", () => {
 });
 
 describe("the start-up", () => {
-  /** One node that aligns after 10 s and locks after 20 s, and spends 1 B and 1 J a second, and `extra` of each while it starts. */
+  /**
+   * One node that aligns after 10 s and locks after 20 s. It uses 1 B and 1 J per second, plus `extra` of each during
+   * start-up.
+   */
   function started(extra: number, isAligned = true) {
     const [alignment, coherence] = [new AlignmentRecord(1, new Set()), new CoherenceRecord(1)];
     let nowS = 0;
@@ -139,10 +143,10 @@ describe("the start-up", () => {
       energyJ: nowS + extra,
     }));
     alignment.booted(0);
-    const noting = [alignment, startup];
-    for (const one of noting) one.noted(0, "aligning", 0);
+    const observers = [alignment, startup];
+    for (const one of observers) one.noted(0, "aligning", 0);
     nowS = 10;
-    for (const one of noting) one.noted(0, "alignment-error", nowS * S, isAligned ? 0 : 1, 0.1);
+    for (const one of observers) one.noted(0, "alignment-error", nowS * S, isAligned ? 0 : 1, 0.1);
     for (nowS of [20, 30]) for (const one of [coherence, startup]) one.keptRhythm(0, 0, S, 1, nowS * S);
     nowS = 100;
     return startup;
@@ -155,13 +159,13 @@ describe("the start-up", () => {
     expect(started(5, false).completed).toBeUndefined();
   });
 
-  it("is warned of where it dominates, outlasts the warm-up or never ends, and only there", () => {
+  it("gets a warning only if it dominates, outlasts the warm-up or never ends", () => {
     expect([warnings(started(5)), warnings(started(100))]).toEqual([0, 1]);
     expect([warnings(started(100), 20 * S), warnings(started(100), 19 * S)]).toEqual([0, 1]);
     expect(warnings(started(5, false), 90 * S)).toBe(1);
   });
 
-  it("costs in a run what a warm-up of its length does", () => {
+  it("costs the same as a warm-up of its length", () => {
     const metricsOf = (...set: string[]) =>
       runText(ALIGNED, ["duration=4 min", ...set]).protocols["resonance-aligned"].metrics;
     const { startupS, alignTimeS, startupBytes, startupEnergyJ } = metricsOf();
@@ -171,9 +175,11 @@ describe("the start-up", () => {
     expect(startupEnergyJ! / warmupEnergyJ!).toBeCloseTo(1, 2);
   });
 
-  it("is warned of in a short run of a protocol that aligns, and not of one that does not", () => {
+  it("gets a warning in a short run only if the protocol aligns", () => {
     const about = (text: string, name: string) =>
-      runText(text, ["duration=4 min"]).warnings.filter((one) => one.startsWith(`${name}: the start-up dominates`));
+      runText(text, ["duration=4 min"]).warnings.filter(
+        (one) => messages.find(one, "startupDominates")?.protocol === name,
+      );
     expect([about(ALIGNED, "resonance-aligned").length, about(FIELD, "resonance").length]).toEqual([1, 0]);
   });
 });

@@ -13,8 +13,8 @@ sensor: { kind: episodes, every: 10 min, baseline: 20 °C, noise: 0.1 °C, episo
 protocols: { lorawan: }
 `;
 
-describe("a board of one's own", () => {
-  it("is the catalogue's, but for the currents that it states", () => {
+describe("a board with custom currents", () => {
+  it("equals the catalogue board except for the given currents", () => {
     expect(buildBoard({ board: "nrf52840" })).toBe(nrf52840);
     expect(withCurrents(rak4631, {})).toEqual(rak4631);
     const own = withCurrents(rak4631, { sleep: 11e-6, transmit: 75e-3 });
@@ -26,7 +26,7 @@ describe("a board of one's own", () => {
     );
   });
 
-  it("draws what it states, and sends the same", () => {
+  it("draws the given currents without changing the traffic", () => {
     const own = ["nodes.currents={ sleep: 0.011 mA, transmit: 75 mA }"];
     const [plain, changed] = [[], own].map((set) => runText(TEXT, set).protocols.lorawan);
     expect(changed.digest).toBe(plain.digest);
@@ -37,6 +37,8 @@ describe("a board of one's own", () => {
   });
 
   it("cannot draw more asleep than awake", () => {
-    expect(() => runText(TEXT, ["nodes.currents={ sleep: 5 mA, receive: 4 mA }"])).toThrow("nodes.currents: found");
+    expect(() => runText(TEXT, ["nodes.currents={ sleep: 5 mA, receive: 4 mA }"])).toThrow(
+      expect.objectContaining({ path: ["nodes", "currents"] }),
+    );
   });
 });

@@ -1,12 +1,13 @@
-/** Scenarios with synchronised leaves (CSL): what they draw, what is said of them, and which settings are refused. */
+/** Scenarios with coordinated sampled listening (CSL): energy, stated assumptions and invalid settings. */
 import { describe, expect, it } from "vitest";
 import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 import { World } from "../../../sim/world.ts";
 import { nodeEnergyByState } from "../../../src/run/metrics/node-energy.ts";
 import { describeAssumptions } from "../../../src/run/setup/assumptions.ts";
 import { build } from "../../../src/run/setup/build.ts";
-import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
+import { setupErrorOf } from "../setup-errors.ts";
 
 const UC = 1e6;
 const MINUTES = 19;
@@ -26,7 +27,7 @@ protocols: { send-all: }
 
 const built = (...settings: Parameters<typeof text>) => build(scenarioOf(text(...settings)), () => "");
 
-/** The charge a minute of a leaf that neither sends nor gets anything, µC above sleep: of its windows, and of its polls. */
+/** The charge per minute of an idle leaf, in µC above sleep, for its receive windows and for its polls. */
 function drawnUc(radio: string): { windows: number; polls: number } {
   const { world: spec, protocols } = built(radio);
   const world = new World(spec, protocols[0].protocol);
@@ -40,15 +41,15 @@ describe("a leaf that listens once a second", () => {
   // By hand: crystal 300 µs, ramp-up 40 µs, work 1,430 µs, and the receiver's window.
   const listenA = nrf52840.radios.ieee802154.receiveA - nrf52840.sleepA;
   const wakeC = 300e-6 * (646e-6 - 3.16e-6) + 40e-6 * listenA + 1430e-6 * (3.3e-3 - 3.16e-6);
-  /** 584 µs, and 40 ppm either way of the time since the last poll: where that is every 19 s, 9 to 10 s on average. */
+  /** 584 µs, plus ±40 ppm of the time since the last poll, which averages 9 to 10 s with a poll every 19 s. */
   const windowC = (ageS: number) => wakeC + (584e-6 + 2 * 40e-6 * ageS) * listenA;
 
-  it("draws what its windows and polls come to by hand", () => {
+  it("draws the hand-calculated charge for its windows and polls", () => {
     const { windows, polls } = drawnUc("listening: csl");
     expect(Math.abs(windows / (60 * windowC(9.5) * UC) - 1)).toBeLessThan(0.02);
-    // The crystal runs through a back-off of 1,120 µs at the mean; 18 bytes go out, 11 come back.
+    // The crystal runs during a mean back-off of 1,120 µs; 18 bytes are sent and 11 received.
     const pollC = wakeC + 1120e-6 * (646e-6 - 3.16e-6) + 864e-6 * listenA + 576e-6 * (6.4e-3 - 3.16e-6);
-    // The sixtieth would come right after the end.
+    // The sixtieth poll would come just after the end of the run.
     expect(polls).toBeCloseTo((59 / MINUTES) * pollC * UC, 6);
   });
 
@@ -60,7 +61,7 @@ describe("a leaf that listens once a second", () => {
     expect((polls * MINUTES) / 59 / 24.9).toBeLessThan(0.65);
   });
 
-  it("has longer windows where it polls more rarely, or its clock is worse", () => {
+  it("has longer windows if it polls less often, and fewer with a longer period", () => {
     const rare = drawnUc("listening: { kind: csl, timeout: 115 s }").windows;
     expect(Math.abs(rare / (60 * windowC(57) * UC) - 1)).toBeLessThan(0.02);
     const half = drawnUc("listening: { kind: csl, period: 2 s }").windows;
@@ -68,58 +69,46 @@ describe("a leaf that listens once a second", () => {
   });
 
   it("is among the assumptions", () => {
-    const said = describeAssumptions(built("listening: { kind: csl, period: 500 ms }").world, [{}]).join("\n");
-    expect(said).toContain("every 500 ms they listen for their parent");
-    expect(describeAssumptions(built("listening: always-on").world, [{}]).join("\n")).not.toContain(
-      "Synchronised leaves",
-    );
+    const noteOf = (radio: string) => messages.find(describeAssumptions(built(radio).world, [{}]), "cslLeaves");
+    expect(noteOf("listening: { kind: csl, period: 500 ms }")).toEqual({ periodMs: "500" });
+    expect(noteOf("listening: always-on")).toBeUndefined();
   });
 });
 
-describe("synchronised leaves are refused", () => {
+describe("CSL leaves are rejected", () => {
   const line = "count: 3, gateways: 1, placement: { kind: line, spacing: 40 m, gateway: end }";
-  const refusal = (...settings: Parameters<typeof text>): SetupError => {
-    try {
-      built(...settings);
-    } catch (error) {
-      expect(error).toBeInstanceOf(SetupError);
-      return error as SetupError;
-    }
-    throw new Error("Nothing was refused.");
-  };
+  const refusal = (...settings: Parameters<typeof text>) => setupErrorOf(() => built(...settings));
 
-  it("where they are to relay, with the way out", () => {
+  it("if they would have to relay, with a remedy", () => {
     const { message, hint } = refusal("listening: csl", line);
-    expect(message).toContain("others reach the gateway through");
-    expect(hint).toBe("keep always-on here, and write `leaves: csl` for nodes that relay for no one");
+    expect(messages.find(message, "sleepingRelay")).toBeDefined();
+    expect(hint).toMatch(/always-on.*`leaves: csl`/);
     expect(() => built("listening: always-on, leaves: csl", line)).not.toThrow();
   });
 
-  it("where there is no gateway, and so no parent", () => {
+  it("if there is no gateway and hence no parent", () => {
     const { message, hint } = refusal("listening: csl", PAIR.replace("1", "2"), "all");
-    expect(message).toContain("has no one to poll");
-    expect(hint).toContain("add one (nodes.gateways)");
+    expect(messages.find(message, "noParent")).toBeDefined();
+    expect(hint).toContain("nodes.gateways");
   });
 
-  it("by the setting that the file gives", () => {
+  it("at the path of the setting that the scenario uses", () => {
     const pathOf = (radio: string) => refusal(radio, PAIR.replace("1", "2"), "all").path;
     expect(pathOf("listening: csl")).toEqual(["radio", "listening"]);
     expect(pathOf("listening: always-on, leaves: csl")).toEqual(["radio", "leaves"]);
     expect(pathOf("listening: always-on, leaves: sleepy-leaf")).toEqual(["radio", "leaves"]);
   });
 
-  it("where their parents sleep", () => {
+  it("if their parents sleep", () => {
     const { path, message, hint } = refusal("listening: lpl, leaves: csl", line);
     expect(path).toEqual(["radio", "leaves"]);
     expect(message).toContain("uses lpl");
     expect(hint).toContain("listening: always-on");
   });
 
-  it("where their windows would run into each other", () => {
+  it("if their windows would overlap", () => {
     const { path, message } = refusal("listening: { kind: csl, period: 10 ms, timeout: 1000 s }");
     expect(path).toEqual(["radio", "listening", "timeout"]);
-    expect(message).toBe(
-      "radio.listening.timeout: found 1000 s, by when clocks of ±20 ppm need windows of 81 ms, expected windows shorter than the period, 10 ms",
-    );
+    expect(message).toMatch(/1000 s.*±20 ppm.* 81 ms.* 10 ms/);
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
 import { runText } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 
 const MIN = 60e6;
 
@@ -22,7 +23,7 @@ encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 protocols: { coap: { delta: 0 Hz }, deadband: { delta: 0 Hz, route: flood } }
 faults: ${JSON.stringify(faults)}`;
 
-/** Counts frames that arrive, and those that links lose, by who sent them and who got them. */
+/** Records received frames with sender and receiver, and frames lost on links. */
 class Arrivals implements Observer {
   readonly lost: { to: string; atUs: number }[] = [];
   readonly all: { from: string; to: string; atUs: number }[] = [];
@@ -38,12 +39,12 @@ class Arrivals implements Observer {
   }
 
   count(isCounted: (from: string, to: string) => boolean, fromMin: number, untilMin: number): number {
-    const isMeanwhile = (atUs: number) => atUs >= fromMin * MIN && atUs < untilMin * MIN;
-    return this.all.filter(({ from, to, atUs }) => isMeanwhile(atUs) && isCounted(from, to)).length;
+    const isInInterval = (atUs: number) => atUs >= fromMin * MIN && atUs < untilMin * MIN;
+    return this.all.filter(({ from, to, atUs }) => isInInterval(atUs) && isCounted(from, to)).length;
   }
 }
 
-function watched(over: keyof typeof OVER, faults: readonly object[]) {
+function simulate(over: keyof typeof OVER, faults: readonly object[]) {
   const arrivals: { [protocol: string]: Arrivals } = {};
   const result = runText(scenario(over, faults), [], {
     observers: (protocol, { world }) => {
@@ -54,48 +55,48 @@ function watched(over: keyof typeof OVER, faults: readonly object[]) {
   return { arrivals, result, digests: Object.values(result.protocols).map(({ digest }) => digest) };
 }
 
-/** The share of frames that a jammed gateway hears all the same, of all protocols. */
-function heardInJam({ arrivals }: ReturnType<typeof watched>): number {
+/** The share of frames that the gateway receives during the jam, over all protocols. */
+function receivedShareInJam({ arrivals }: ReturnType<typeof simulate>): number {
   const all = Object.values(arrivals);
-  const heard = all.reduce((sum, of) => sum + of.count((_, to) => to === "gateway", 10, 20), 0);
+  const received = all.reduce((sum, of) => sum + of.count((_, to) => to === "gateway", 10, 20), 0);
   const isMissed = ({ to, atUs }: { to: string; atUs: number }) =>
     to === "gateway" && atUs >= 10 * MIN && atUs < 20 * MIN;
-  return heard / (heard + all.reduce((sum, { lost }) => sum + lost.filter(isMissed).length, 0));
+  return received / (received + all.reduce((sum, { lost }) => sum + lost.filter(isMissed).length, 0));
 }
 
 describe.each(Object.keys(OVER) as (keyof typeof OVER)[])("over %s", (over) => {
   const jam = { kind: "jammed", who: ["gateway"], at: "10 min", for: "10 min" };
-  const jammed = watched(over, [jam]);
+  const jammed = simulate(over, [jam]);
 
-  it("a jammed node hears nothing, and is heard", () => {
-    expect(heardInJam(jammed)).toBe(0);
+  it("a jammed node receives nothing during the jam, but does before and after", () => {
+    expect(receivedShareInJam(jammed)).toBe(0);
     for (const of of Object.values(jammed.arrivals)) {
       expect(of.count((_, to) => to === "gateway", 0, 10)).toBeGreaterThan(0);
       expect(of.count((_, to) => to === "gateway", 20, 30)).toBeGreaterThan(0);
     }
-    expect(jammed.result.warnings.join()).not.toContain("changed nothing");
+    expect(messages.find(jammed.result.warnings, "ineffectiveFaults")).toBeUndefined();
   });
 
-  it("one that loses a part hears the rest; jamming another is no help (broken twin)", () => {
-    expect(heardInJam(watched(over, [{ ...jam, who: ["node-7"] }]))).toBeGreaterThan(0.95);
-    const part = heardInJam(watched(over, [{ ...jam, share: "40 %" }]));
+  it("a partial jam drops its share of frames, and jamming another node drops none (broken twin)", () => {
+    expect(receivedShareInJam(simulate(over, [{ ...jam, who: ["node-7"] }]))).toBeGreaterThan(0.95);
+    const part = receivedShareInJam(simulate(over, [{ ...jam, share: "40 %" }]));
     expect(part).toBeGreaterThan(0.5);
     expect(part).toBeLessThan(0.7);
   });
 });
 
 describe("a partition", () => {
-  const parted = (more: object = {}) => {
+  const partitioned = (more: object = {}) => {
     const part = { kind: "partition", who: { x: ["0 m", "40 m"] }, at: "10 min", for: "10 min", ...more };
-    return watched("radio", [part]);
+    return simulate("radio", [part]);
   };
   const isLeft = (name: string) => ["node-1", "node-2", "node-5", "node-6"].includes(name);
   const into = (from: string, to: string) => !isLeft(from) && isLeft(to);
   const outOf = (from: string, to: string) => isLeft(from) && !isLeft(to);
   const within = (from: string, to: string) => isLeft(from) && isLeft(to);
 
-  it("keeps two sides apart, not the nodes of one", () => {
-    const { arrivals, result } = parted();
+  it("blocks frames between the two sides, but not within one", () => {
+    const { arrivals, result } = partitioned();
     const names = result.faults![0]!.who;
     expect(names.filter(isLeft)).toEqual(names);
     const { deadband } = arrivals;
@@ -104,55 +105,56 @@ describe("a partition", () => {
     expect(deadband!.count(within, 10, 20)).toBeGreaterThan(0);
   });
 
-  it("may be one way, or from some nodes only", () => {
-    const oneWay = parted({ way: "in" }).arrivals.deadband!;
+  it("can be one-way, or limited to some peers", () => {
+    const oneWay = partitioned({ way: "in" }).arrivals.deadband!;
     expect(oneWay.count(into, 10, 20)).toBe(0);
     expect(oneWay.count(outOf, 10, 20)).toBeGreaterThan(0);
-    const fromOne = parted({ from: ["gateway"] }).arrivals.deadband!;
+    const fromOne = partitioned({ from: ["gateway"] }).arrivals.deadband!;
     expect(fromOne.count((from, to) => from === "gateway" && isLeft(to), 10, 20)).toBe(0);
     expect(fromOne.count(into, 10, 20)).toBeGreaterThan(0);
   });
 });
 
-describe("disturbed links by chance", () => {
-  const byChance = [
+describe("random link faults", () => {
+  const randomFaults = [
     { kind: "jammed", who: { near: "node-7", within: "35 m" }, every: "5 min", for: "1 min" },
     { kind: "partition", pick: 2, every: "10 min", for: "3 min", share: "50 %", way: "out" },
   ];
 
-  it("replay as they were drawn", () => {
-    const { result, digests } = watched("radio", byChance);
+  it("replay identically from the result's fault list", () => {
+    const { result, digests } = simulate("radio", randomFaults);
     expect(result.faults!.length).toBeGreaterThan(3);
-    const replayed = watched("radio", result.faults!);
+    const replayed = simulate("radio", result.faults!);
     expect(replayed.result.faults).toEqual(result.faults);
     expect(replayed.digests).toEqual(digests);
   });
 
-  it("that never met a frame are reported", () => {
+  it("that affected no frame are reported", () => {
     const jam = { kind: "jammed", who: ["node-7"], at: "1 s", for: "1 ms" };
-    const told = watched("radio", [jam]).result.warnings.filter((text) =>
-      text.includes("1 of 1 fault changed nothing"),
+    const warnings = simulate("radio", [jam]).result.warnings.filter((text) =>
+      messages.find(text, "ineffectiveFaults"),
     );
-    expect(told).toHaveLength(2);
-    expect(told[0]).toContain("The first affected node-7 after 1 s.");
+    expect(warnings).toHaveLength(2);
+    expect(messages.find(warnings, "ineffectiveFaults")).toEqual({ count: "1", total: "1", noun: "fault" });
+    expect(warnings[0]).toMatch(/node-7 \w+ 1 s\b/);
   });
 
-  it("ask for a place that there is", () => {
+  it("are rejected if their area is incomplete, needs positions or names an unknown node", () => {
     const at = "1 min";
-    expect(() => watched("radio", [{ who: { near: "node-7" }, at }])).toThrow("an incomplete position");
-    expect(() => watched("links", [{ who: { x: ["0 m", "1 m"] }, at }])).toThrow("names of nodes");
-    expect(() => watched("radio", [{ who: { near: "node-77", within: "1 m" }, at }])).toThrow("node-77");
+    expect(() => simulate("radio", [{ who: { near: "node-7" }, at }])).toThrow("an incomplete position");
+    expect(() => simulate("links", [{ who: { x: ["0 m", "1 m"] }, at }])).toThrow("names of nodes");
+    expect(() => simulate("radio", [{ who: { near: "node-77", within: "1 m" }, at }])).toThrow("node-77");
   });
 });
 
-describe.each(Object.keys(OVER) as (keyof typeof OVER)[])("a node that babbles over %s", (over) => {
-  const babbling = watched(over, [{ kind: "babbling", who: ["node-2"], at: "10 min", for: "30 s" }]);
-  const heard = (from: number, until: number) =>
+describe.each(Object.keys(OVER) as (keyof typeof OVER)[])("a babbling node over %s", (over) => {
+  const babbling = simulate(over, [{ kind: "babbling", who: ["node-2"], at: "10 min", for: "30 s" }]);
+  const received = (from: number, until: number) =>
     babbling.arrivals.coap!.count((from, to) => from === "node-2" && to === "gateway", from, until);
 
-  it("fills the air for a time, and the run goes on", () => {
-    expect(heard(10, 10.5)).toBeGreaterThan(3 * heard(10.5, 11));
-    expect(heard(12, 30)).toBeGreaterThan(0);
-    expect(babbling.result.warnings.join()).not.toContain("changed nothing");
+  it("floods the channel during the fault, and sends normally afterwards", () => {
+    expect(received(10, 10.5)).toBeGreaterThan(3 * received(10.5, 11));
+    expect(received(12, 30)).toBeGreaterThan(0);
+    expect(messages.find(babbling.result.warnings, "ineffectiveFaults")).toBeUndefined();
   });
 });

@@ -4,9 +4,12 @@ import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { rangeWarnings, sampledValues } from "../../../src/run/setup/encoder-range.ts";
 import { runText } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 
 const PATH = ["encoder", "range"];
+const outOfRange = (warnings: readonly string[]) =>
+  warnings.flatMap((text) => messages.find(text, "outsideEncoderRange") ?? []);
 
 function nodeOf(values: readonly number[], bootUs = 0): NodeSpec {
   const count = values.length;
@@ -22,7 +25,7 @@ function nodeOf(values: readonly number[], bootUs = 0): NodeSpec {
 }
 
 describe("the sampled values", () => {
-  it("are every step-th of all that nodes take from their boot on", () => {
+  it("are an evenly strided subset of all samples taken after boot", () => {
     const nodes = fc.array(fc.record({ count: fc.nat(30), bootUs: fc.nat(35) }), { maxLength: 6 });
     fc.assert(
       fc.property(nodes, fc.integer({ min: 1, max: 60 }), (shapes, most) => {
@@ -43,14 +46,14 @@ describe("the sampled values", () => {
   });
 });
 
-describe("the warning of a range that misses samples", () => {
+describe("the warning about samples outside the encoder's range", () => {
   const sampled = (values: readonly number[], isComplete = true) => ({ values: Float64Array.from(values), isComplete });
   const inside = (count: number) => new Array<number>(count).fill(25);
   const setting = { range: [20, 30], path: PATH, unit: "°C" } as const;
 
-  it("has the share, the samples' span and the range, above 1 % only", () => {
-    expect(rangeWarnings(sampled([...inside(22), 18.2, 39.1, 31]), setting)).toEqual([
-      "12 % of the samples (18.2 … 39.1 °C) lie outside the encoder's range 20 … 30 °C and are indistinguishable.",
+  it("gives the share, the samples' span and the range, and appears only above 1 %", () => {
+    expect(outOfRange(rangeWarnings(sampled([...inside(22), 18.2, 39.1, 31]), setting))).toEqual([
+      { percent: "12", span: "18.2 … 39.1 °C", range: "20 … 30 °C" },
     ]);
     expect(rangeWarnings(sampled([...inside(99), 31]), setting)).toEqual([]);
     expect(rangeWarnings(sampled([...inside(98), 31]), setting)).toHaveLength(1);
@@ -58,22 +61,22 @@ describe("the warning of a range that misses samples", () => {
     expect(rangeWarnings(sampled([]), setting)).toEqual([]);
   });
 
-  it("says whose encoder it is and that it is an estimate, and never rounds up to all", () => {
+  it("names the protocol, marks the share as an estimate, and never rounds up to 100 %", () => {
     const values = [25, ...new Array<number>(9999).fill(40)];
     const own = { range: [20, 30], path: ["protocols", "fine", "encoder", "range"], unit: undefined } as const;
-    expect(rangeWarnings(sampled(values, false), own)).toEqual([
-      "fine: about 99.9 % of the samples (25 … 40) lie outside the encoder's range 20 … 30 and are indistinguishable.",
-    ]);
+    const warnings = rangeWarnings(sampled(values, false), own);
+    expect(outOfRange(warnings)).toEqual([{ percent: "99.9", span: "25 … 40", range: "20 … 30" }]);
+    expect(warnings).toEqual([expect.stringMatching(/^fine: about /)]);
   });
 
-  it("becomes an error where no sample is inside", () => {
+  it("becomes an error if no sample is inside the range", () => {
     const { path, found } = setupErrorOf(() => rangeWarnings(sampled([35.2, 39.1]), setting));
     expect(path).toEqual(["encoder", "range"]);
     expect(found).toMatch(/20 … 30 °C.*35\.2 … 39\.1 °C/);
   });
 });
 
-describe("a scenario whose encoder misses the data", () => {
+describe("a scenario whose encoder range does not cover the data", () => {
   const scenario = (range: string, protocols: string) => `
 title: off
 duration: 10 min
@@ -85,17 +88,18 @@ protocols: ${protocols}
 `;
   const two = "{ resonance: { threshold: 0.1 }, again: { kind: resonance, threshold: 0.2 } }";
 
-  it("is warned of once, however many protocols share the encoder", () => {
-    const found = runText(scenario("[50 Hz, 80 Hz]", two)).warnings.filter((one) => one.includes("encoder's range"));
-    expect(found).toEqual([
-      expect.stringMatching(
-        /^\d\d % of the samples \(48\.\d+ … 51\.\d+ Hz\) lie outside the encoder's range 50 … 80 Hz/,
-      ),
+  it("gets one warning, however many protocols share the encoder", () => {
+    expect(outOfRange(runText(scenario("[50 Hz, 80 Hz]", two)).warnings)).toEqual([
+      {
+        percent: expect.stringMatching(/^\d\d$/),
+        span: expect.stringMatching(/^48\.\d+ … 51\.\d+ Hz$/),
+        range: "50 … 80 Hz",
+      },
     ]);
   });
 
-  it("is refused where it sees nothing, but only if something uses it", () => {
-    expect(() => runText(scenario("[60 Hz, 80 Hz]", two))).toThrow(/^encoder\.range: found the range 60 … 80 Hz/);
+  it("is rejected if no sample is in range, but only if a protocol uses the encoder", () => {
+    expect(() => runText(scenario("[60 Hz, 80 Hz]", two))).toThrow(/^encoder\.range: .*60 … 80 Hz/);
     const own = `{ send-all: , r: { kind: resonance, threshold: 0.1, encoder: { kind: level-hdc, range: [1 Hz, 2 Hz] } } }`;
     expect(() => runText(scenario("[60 Hz, 80 Hz]", own))).toThrow(/^protocols\.r\.encoder\.range: found/);
     expect(runText(scenario("[60 Hz, 80 Hz]", "{ send-all: }")).warnings).toEqual([expect.stringMatching(/^encoder /)]);

@@ -10,9 +10,9 @@ const LOG = [
   ),
 ].join("\n");
 const LOGGED = "sensor: { kind: csv, file: log.csv }";
-const MADE_UP = "sensor: { kind: vibration, every: 10 min }";
+const SYNTHETIC = "sensor: { kind: vibration, every: 10 min }";
 
-/** When a fault happens that a scenario has at this time. */
+/** The resolved start of a fault that the scenario schedules at `at`. */
 function timeOf(at: string, more: string) {
   const text = `
 title: Dates
@@ -24,17 +24,16 @@ faults: [{ who: gateways, at: ${at}, for: 1 h }]`;
   return build(scenarioOf(text), () => LOG).faults?.[0]?.at;
 }
 
-it("takes a date of the log that is played, or of the scenario", () => {
+it("resolves a date against the replayed log or the scenario's epoch", () => {
   expect(timeOf("2026-12-14 22:00", LOGGED)).toBe("22 h");
   expect(timeOf("2026-12-14T22:00Z", LOGGED)).toBe("22 h");
-  const dated = `epoch: 2026-05-01T06:00:00Z\nduration: 1 d\n${MADE_UP}`;
+  const dated = `epoch: 2026-05-01T06:00:00Z\nduration: 1 d\n${SYNTHETIC}`;
   expect(timeOf("2026-05-01 07:30", dated)).toBe("90 min");
   expect(timeOf("90 min", dated)).toBe("90 min");
 });
 
-it("says what is wrong with a time", () => {
-  const expected = "faults.0.at: found";
-  expect(() => timeOf("2026-12-13 22:00", LOGGED)).toThrow("expected a date from 2026-12-14 00:00 UTC on");
-  expect(() => timeOf("2026-05-01 07:30", `duration: 1 d\n${MADE_UP}`)).toThrow(`${expected} a date, expected a time`);
-  expect(() => timeOf("5 parsecs", LOGGED)).toThrow(`${expected} "5 parsecs", expected a time such as 10 s, or a date`);
+it("rejects a date before the log, a date without an epoch, and an invalid time", () => {
+  expect(() => timeOf("2026-12-13 22:00", LOGGED)).toThrow(/^faults\.0\.at: .*2026-12-14 00:00 UTC/);
+  expect(() => timeOf("2026-05-01 07:30", `duration: 1 d\n${SYNTHETIC}`)).toThrow(/^faults\.0\.at: .*date.*time/);
+  expect(() => timeOf("5 parsecs", LOGGED)).toThrow(/^faults\.0\.at: .*"5 parsecs".*time.*date/);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { FrameTimes } from "../../support/frame-times.ts";
 import { runText } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 
 const US = 1e6;
 const MQTT_ALONE = "protocols={ mqtt: }";
@@ -18,7 +19,7 @@ protocols: { mqtt: , coap: { delta: 1 Hz }, deadband: { delta: 0 Hz }, resonance
 faults: ${JSON.stringify(faults)}`;
 
 /** Frames of each protocol, and the result. */
-function watched(faults: readonly object[], set: readonly string[] = []) {
+function simulate(faults: readonly object[], set: readonly string[] = []) {
   const frames: { [protocol: string]: FrameTimes } = {};
   const result = runText(scenario(faults), set, {
     observers: (protocol, { world }) => {
@@ -31,13 +32,13 @@ function watched(faults: readonly object[], set: readonly string[] = []) {
 }
 
 describe("a node that is down", () => {
-  const { frames, result } = watched([
+  const { frames, result } = simulate([
     { who: ["node-3"], at: "10 min", for: "5 min" },
     { who: ["node-5"], at: "20 min" },
     { who: ["node-5"], at: "25 min", for: "1 min" },
   ]);
 
-  it.each(["mqtt", "coap", "deadband", "resonance"])("says nothing until it boots again: %s", (protocol) => {
+  it.each(["mqtt", "coap", "deadband", "resonance"])("sends nothing until it boots again: %s", (protocol) => {
     const { between } = frames[protocol]!;
     expect(between("node-3", 10 * 60 * US, 15 * 60 * US)).toBe(0);
     expect(between("node-3", 0, 10 * 60 * US)).toBeGreaterThan(0);
@@ -46,7 +47,7 @@ describe("a node that is down", () => {
     expect(result.protocols[protocol]!.metrics.aliveS).toBeLessThan(8 * 30 * 60 - 14 * 60);
   });
 
-  it("is told as data, and so is a fault that changes nothing", () => {
+  it("is listed in the result's faults, as is a fault without effect", () => {
     expect(result.faults).toEqual([
       { kind: "down", who: ["node-3"], at: "10 min", for: "5 min", memory: "lost" },
       { kind: "down", who: ["node-5"], at: "20 min", memory: "lost" },
@@ -55,64 +56,60 @@ describe("a node that is down", () => {
   });
 });
 
-describe("faults by chance", () => {
-  const byChance = [
+describe("random faults", () => {
+  const randomFaults = [
     { pick: 2, every: "5 min", for: "30 s" },
     { who: "gateways", every: "10 min", for: "1 min" },
   ];
-  const { result } = watched(byChance);
+  const { result } = simulate(randomFaults);
   const digestsOf = (one: typeof result) => Object.values(one.protocols).map(({ digest }) => digest);
 
-  it("replay as they were drawn, and are others with another seed", () => {
+  it("replay identically from the result's fault list, and differ with another seed", () => {
     expect(result.faults!.length).toBeGreaterThan(3);
-    const replayed = watched(result.faults!).result;
+    const replayed = simulate(result.faults!).result;
     expect(replayed.faults).toEqual(result.faults);
     expect(digestsOf(replayed)).toEqual(digestsOf(result));
-    expect(watched(byChance, ["seed=b", MQTT_ALONE]).result.faults).not.toEqual(result.faults);
+    expect(simulate(randomFaults, ["seed=b", MQTT_ALONE]).result.faults).not.toEqual(result.faults);
   });
 });
 
-it("asks when a fault happens, and warns of one that never does", () => {
-  expect(() => watched([{ who: "all" }])).toThrow("neither `at` nor `every`");
-  expect(() => watched([{ at: "1 min", every: "1 min" }])).toThrow("both `at` and `every`");
-  expect(() => watched([{ who: ["node-33"], at: "1 min" }])).toThrow("node-33");
-  expect(() => watched([{ who: "relais", at: "1 min" }])).toThrow(
-    'faults.0.who: found no node "relais", expected all, relays, main-relay, leaves, gateways, or the name of a node: node-1 to node-8 or gateway',
+it("rejects a fault without a unique time or with an unknown node, and warns of one that never happens", () => {
+  expect(() => simulate([{ who: "all" }])).toThrow("neither `at` nor `every`");
+  expect(() => simulate([{ at: "1 min", every: "1 min" }])).toThrow("both `at` and `every`");
+  expect(() => simulate([{ who: ["node-33"], at: "1 min" }])).toThrow("node-33");
+  expect(() => simulate([{ who: "relais", at: "1 min" }])).toThrow(
+    /^faults\.0\.who: .*"relais".*all, relays, main-relay, leaves, gateways.*node-1 to node-8 or gateway/,
   );
-  expect(watched([{ at: "2 h" }], SHORT).result.warnings).toContainEqual(expect.stringMatching(/^faults\[0\] never /));
+  expect(simulate([{ at: "2 h" }], SHORT).result.warnings).toContainEqual(expect.stringMatching(/^faults\[0\] never /));
 });
 
-it("says where an entry does not do what it reads like", () => {
-  const toldOf = (fault: object) =>
-    watched([fault], SHORT)
+it("warns about a fault entry that has less effect than it suggests", () => {
+  const warningsFor = (fault: object) =>
+    simulate([fault], SHORT)
       .result.warnings.filter((text) => /faults?\[| changed nothing/.test(text))
       .join("\n");
-  expect(toldOf({ pick: 1, every: "900 d" })).toMatch(/^faults\[0\] affects no node with this seed/);
-  expect(toldOf({ pick: 99, at: "1 min", for: "1 min" })).toBe(
-    "faults[0] affects all 8 eligible nodes: `pick` asks for 99.",
-  );
-  expect(toldOf({ pick: 8, at: "1 min", for: "1 min" })).toBe("");
-  expect(toldOf({ kind: "clock", at: "1 min" })).toBe(
-    "faults[0] changes no clock: it has neither `ahead`, `behind` nor `drift`.",
-  );
-  expect(toldOf({ kind: "clock", at: "1 min", drift: "20 ppm" })).toBe("");
+  expect(messages.find(warningsFor({ pick: 1, every: "900 d" }), "faultAffectsNoNode")).toEqual({ entry: "faults[0]" });
+  expect(warningsFor({ pick: 99, at: "1 min", for: "1 min" })).toMatch(/^faults\[0\] .* 8 .*`pick`.* 99\.$/);
+  expect(warningsFor({ pick: 8, at: "1 min", for: "1 min" })).toBe("");
+  expect(warningsFor({ kind: "clock", at: "1 min" })).toMatch(/^faults\[0\] .*`ahead`.*`behind`.*`drift`\.$/);
+  expect(warningsFor({ kind: "clock", at: "1 min", drift: "20 ppm" })).toBe("");
 });
 
-it("takes a node's bare name", () => {
-  expect(watched([{ who: "node-3", at: "1 min" }], SHORT).result.faults).toEqual([
+it("accepts a single node name instead of a list", () => {
+  expect(simulate([{ who: "node-3", at: "1 min" }], SHORT).result.faults).toEqual([
     { kind: "down", who: ["node-3"], at: "1 min", memory: "lost" },
   ]);
 });
 
-it("counts faults as felt that delay a boot or prolong an outage, and no others", () => {
-  const idleOf = (faults: readonly object[]) =>
-    watched(faults, [MQTT_ALONE]).result.warnings.filter(
-      (text) => text.startsWith("mqtt:") && text.includes("changed nothing"),
+it("counts a fault as effective if it delays a boot or prolongs an outage, but not within another outage", () => {
+  const ineffectiveWarnings = (faults: readonly object[]) =>
+    simulate(faults, [MQTT_ALONE]).result.warnings.filter(
+      (text) => text.startsWith("mqtt:") && messages.find(text, "ineffectiveFaults"),
     );
   const who = "node-3";
-  expect(idleOf([{ who, at: "0 s", for: "5 min" }])).toEqual([]);
-  expect(idleOf([{ who: "gateways", at: "0 s" }])).toEqual([]);
-  expect(idleOf([5, 8].map((at) => ({ who, at: `${at} min`, for: "5 min" })))).toEqual([]);
+  expect(ineffectiveWarnings([{ who, at: "0 s", for: "5 min" }])).toEqual([]);
+  expect(ineffectiveWarnings([{ who: "gateways", at: "0 s" }])).toEqual([]);
+  expect(ineffectiveWarnings([5, 8].map((at) => ({ who, at: `${at} min`, for: "5 min" })))).toEqual([]);
   const within = [5, 2, 1].map((lasts, i) => ({ who, at: `${5 + i} min`, for: `${lasts} min` }));
-  expect(idleOf(within).join()).toContain("2 of 3 faults changed nothing");
+  expect(messages.find(ineffectiveWarnings(within), "ineffectiveFaults")).toMatchObject({ count: "2", total: "3" });
 });

@@ -1,11 +1,12 @@
 /** Nodes that join their network later. */
 import { describe, expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 
 const MIN = 60e6;
 const PROTOCOLS = "mqtt: , deadband: { delta: 0.1 °C }, resonance: { threshold: 0.005, route: tree }";
 
-/** Each reaches its neighbours only. */
+/** Each node reaches only its adjacent nodes. */
 const LINE = `nodes: { count: 5, gateways: 1, placement: { kind: grid, columns: 6, spacing: 60 m } }
 radio: { kind: ieee802154, listening: always-on }`;
 /** Behind node-14 and node-17 are four nodes, of which two reach other relays as well. */
@@ -22,26 +23,26 @@ encoder: { kind: level-hdc, dimensions: 64, range: [0 °C, 40 °C] }
 protocols: { ${PROTOCOLS} }
 faults: ${JSON.stringify(faults)}`;
 
-/** Who was heard of by the gateway, by protocol and minute. */
-function watched(faults: readonly object[], nodes = LINE) {
-  const heard: { [protocol: string]: { readonly name: string; readonly atMin: number }[] } = {};
+/** Runs the scenario and records which nodes' messages the gateway received, by protocol and minute. */
+function simulate(faults: readonly object[], nodes = LINE) {
+  const received: { [protocol: string]: { readonly name: string; readonly atMin: number }[] } = {};
   const result = runText(scenario(faults, nodes), [], {
     observers: (protocol) => {
       const all: { name: string; atMin: number }[] = [];
-      heard[protocol] = all;
+      received[protocol] = all;
       return [{ delivered: (_, name, _ms, _value, _hops, atUs) => all.push({ name, atMin: atUs / MIN }) }];
     },
   });
   const between = (protocol: string, fromMin: number, untilMin: number) =>
-    new Set(heard[protocol]!.filter(({ atMin }) => atMin >= fromMin && atMin < untilMin).map(({ name }) => name));
-  return { result, between, protocols: Object.keys(heard) };
+    new Set(received[protocol]!.filter(({ atMin }) => atMin >= fromMin && atMin < untilMin).map(({ name }) => name));
+  return { result, between, protocols: Object.keys(received) };
 }
 
 describe("a node that is added", () => {
-  const plain = watched([]);
-  const later = watched([{ kind: "added", who: ["node-5"], at: "20 min" }]);
+  const plain = simulate([]);
+  const later = simulate([{ kind: "added", who: ["node-5"], at: "20 min" }]);
 
-  it("is not there before, and costs and misses nothing", () => {
+  it("sends nothing, uses no energy and misses no events before it joins", () => {
     for (const protocol of later.protocols) {
       expect([...later.between(protocol, 0, 20)]).not.toContain("node-5");
       expect([...later.between(protocol, 23, 40)]).toContain("node-5");
@@ -50,15 +51,15 @@ describe("a node that is added", () => {
       expect(after!.missedEvents).toBe(before!.missedEvents);
       expect(after!.energyJ).toBeLessThan(before!.energyJ);
     }
-    expect(later.result.warnings.join()).not.toContain("changed nothing");
+    expect(messages.find(later.result.warnings, "ineffectiveFaults")).toBeUndefined();
   });
 
-  it("relays from then on, and nobody waits for it who has another way", () => {
-    const { between, protocols } = watched([{ kind: "added", who: ["node-14", "node-17"], at: "20 min" }], FIELD);
+  it("relays once it has joined, and nodes with an alternative route use that until then", () => {
+    const { between, protocols } = simulate([{ kind: "added", who: ["node-14", "node-17"], at: "20 min" }], FIELD);
     const all = Array.from({ length: 24 }, (_, i) => `node-${i + 1}`);
     const without = (protocol: string, fromMin: number, untilMin: number) =>
       all.filter((name) => !between(protocol, fromMin, untilMin).has(name));
-    // Resonance may have nothing to say for a while.
+    // Resonance may suppress all of a node's samples for a while.
     for (const protocol of protocols.filter((name) => name !== "resonance")) {
       expect(without(protocol, 0, 20)).toEqual(["node-14", "node-17", "node-20", "node-21"]);
       expect(without(protocol, 20, 40)).toEqual([]);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { languageNotes } from "../../../src/run/setup/protocol.ts";
 
-it("says which language an encoder knows, and that texts seem to be in another one", () => {
+it("notes an encoder's language, and warns if texts appear to be in another", () => {
   const english = { language: "English" };
   const texts = ["Oil leaks at 45 °C", "All well", "12 µm"];
   expect(languageNotes(english, { texts })).toEqual({

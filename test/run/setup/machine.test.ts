@@ -8,8 +8,8 @@ import { runText } from "../../support/scenarios.ts";
 const known = boardCatalogue["mac-mini-m4"];
 const own = (machine: object) => buildBoard({ board: "mac-mini-m4", machine });
 
-describe("a computer of one's own", () => {
-  it("is the catalogue's, but for what it states and what follows from that", () => {
+describe("a custom computer", () => {
+  it("equals the catalogue board except for the given and the derived figures", () => {
     expect(own({})).toEqual(known);
     expect(own({ memory: 64e9 })).toEqual({ ...known, models: { ...known.models, keptBytes: 64e9 } });
     const faster = own({ bandwidth: 8 * 400e9 });
@@ -20,7 +20,7 @@ describe("a computer of one's own", () => {
     expect(sleepA / cpuA).toBeCloseTo(known.sleepA / known.cpuA, 9);
   });
 
-  it("stands in a scenario, where it writes as fast as its memory lets it", () => {
+  it("generates tokens in a scenario at a rate limited by its memory bandwidth", () => {
     const text = (machine: string) => `title: One's own machine
 duration: 20 s
 nodes: { count: 1, gateways: 0, prefix: machine, board: mac-mini-m4, bootSpread: 0 s, groups: [{ who: [machine-1], machine: ${machine} }] }
@@ -33,7 +33,7 @@ protocols: { inference: { split: one-machine } }
     expect(ratio).toBeLessThan(4);
   });
 
-  it("is the same in a scenario as with `resonance cluster`, whatever the others are", () => {
+  it("has the same figures in a scenario as in `resonance cluster`, regardless of the other nodes' board", () => {
     const machine = { memory: 16e9, bandwidth: 8 * 100e9, power: 40 };
     const nodes = { board: "pc-rtx-4090", groups: [{ who: ["laptop"], machine }] };
     const board = createBoardLookup(nodes as never)([0]);
@@ -46,16 +46,17 @@ protocols: { inference: { split: one-machine } }
     ]);
   });
 
-  it("tells what it takes for granted, unless its board is named", () => {
-    const told = (group: object) => machineAssumptions({ board: "pc-rtx-4090", groups: [group] } as never).join();
-    expect(told({ machine: { memory: 16e9, bandwidth: 8 * 100e9 } })).toMatch(
+  it("states the board that its defaults come from, unless the group names one", () => {
+    const assumptionsOf = (group: object) =>
+      machineAssumptions({ board: "pc-rtx-4090", groups: [group] } as never).join();
+    expect(assumptionsOf({ machine: { memory: 16e9, bandwidth: 8 * 100e9 } })).toMatch(
       /nodes\.groups\[0\]\.machine.* macbook-m2/,
     );
-    expect(told({ machine: { memory: 16e9 } })).toContain("pc-rtx-4090");
-    expect(told({ board: "mac-mini-m4", machine: { memory: 16e9 } })).toBe("");
+    expect(assumptionsOf({ machine: { memory: 16e9 } })).toContain("pc-rtx-4090");
+    expect(assumptionsOf({ board: "mac-mini-m4", machine: { memory: 16e9 } })).toBe("");
   });
 
-  it("is not made of a sensor's board", () => {
-    expect(() => buildBoard({ board: "telosb", machine: { memory: 1e9 } })).toThrow("expected the board of a computer");
+  it("cannot be based on a sensor board", () => {
+    expect(() => buildBoard({ board: "telosb", machine: { memory: 1e9 } })).toThrow(/telosb.*computer/);
   });
 });

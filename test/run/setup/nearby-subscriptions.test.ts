@@ -41,12 +41,12 @@ describe("subscriptions within a number of hops", () => {
     );
   });
 
-  it("are refused above the limit of pairs", () => {
+  it("are rejected above the limit on pairs", () => {
     expect(() => findNearbySubscriptions(line(5), everyone(5), 1, 8)).not.toThrow();
     expect(() => findNearbySubscriptions(line(5), everyone(5), 1, 7)).toThrow(SetupError);
   });
 
-  it("cost the evaluation's budget only their own pairs", () => {
+  it("use the evaluation budget only for subscribed pairs", () => {
     const nodes = Array.from({ length: 1000 }, (_, i) => ({ name: `n${i}`, samples: 99 }));
     const nearby = findNearbySubscriptions(line(1000), everyone(1000), 3);
     expect(selectSubscribers(everyone(1000), nodes, "s", 600_000).slots).toBe(6);
@@ -81,13 +81,13 @@ describe("a run with audience.hops", () => {
     expect(metrics.events).toBeLessThanOrEqual(4 * metrics.trueEvents);
   });
 
-  it("does not hold distant pairs against a flood that stops short of them", () => {
+  it("does not penalise a flood that does not reach distant pairs", () => {
     expect(resultOf("protocols.p.ttl=2").metrics).toMatchObject({ settledDeliveryRatio: 1, missedEvents: 0 });
     expect(resultOf("protocols.p.ttl=2").metrics.unknownShare).toBeLessThan(0.01);
     expect(resultOf("protocols.p.ttl=2", "audience.hops=7").metrics.unknownShare).toBeGreaterThan(0.2);
   });
 
-  it("equals the run without it where it spans the network", () => {
+  it("equals a run without it if the limit spans the network", () => {
     expect(resultOf("audience.hops=7")).toEqual(runText(SCENARIO.replace("hops: 2, ", "")).protocols.p);
   });
 
@@ -97,13 +97,13 @@ describe("a run with audience.hops", () => {
     expect(metrics.unnoticedDeaths).toBe(0);
   });
 
-  it("does not report nodes as silent that no subscriber wants", () => {
+  it("does not diagnose nodes without subscribers as silent", () => {
     const { metrics, diagnoses } = resultOf("audience.who=1", "audience.hops=1");
     expect([30, 60]).toContain(metrics.expectedDeliveries);
     expect(diagnoses).toBeUndefined();
   });
 
-  it("is refused with the sink", () => {
+  it("is rejected if the subscriber is the sink", () => {
     expect(() => resultOf("audience.who=sink", "nodes.gateways=1")).toThrow(/hops/);
   });
 
@@ -120,18 +120,21 @@ describe("a run with audience.hops", () => {
     },
   );
 
-  it.each(["mqtt", "mqtt-sn"])("lets a client of %s subscribe to many topics, and pay for them", (kind) => {
-    const set = [
-      "nodes.count=40",
-      "nodes.gateways=1",
-      "topology=complete",
-      "duration=3 min",
-      `protocols.p={ kind: ${kind} }`,
-    ];
-    const [exact, wildcard] = [SCENARIO, SCENARIO.replace("hops: 2, ", "")].map(
-      (text) => runText(text, [...set, "sensor.every=100 h"]).protocols.p.metrics.bytesOnAir,
-    );
-    expect(exact - wildcard).toBeGreaterThan(40 * 38 * "sensors/node-1".length);
-    expect(resultOf(...set, "warmup=1 min").metrics.settledDeliveryRatio).toBe(1);
-  });
+  it.each(["mqtt", "mqtt-sn"])(
+    "lets a client of %s subscribe to many topics, and counts the bytes for that",
+    (kind) => {
+      const set = [
+        "nodes.count=40",
+        "nodes.gateways=1",
+        "topology=complete",
+        "duration=3 min",
+        `protocols.p={ kind: ${kind} }`,
+      ];
+      const [exact, wildcard] = [SCENARIO, SCENARIO.replace("hops: 2, ", "")].map(
+        (text) => runText(text, [...set, "sensor.every=100 h"]).protocols.p.metrics.bytesOnAir,
+      );
+      expect(exact - wildcard).toBeGreaterThan(40 * 38 * "sensors/node-1".length);
+      expect(resultOf(...set, "warmup=1 min").metrics.settledDeliveryRatio).toBe(1);
+    },
+  );
 });

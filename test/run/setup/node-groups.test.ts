@@ -1,4 +1,4 @@
-/** Groups of nodes that are built otherwise: who is in one, what it has, and that nothing else changes. */
+/** Node groups with different hardware: membership, overrides, and the absence of side effects. */
 import { describe, expect, it } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
@@ -11,14 +11,14 @@ channel: { pathLoss: { kind: log-distance, exponent: 3, referenceLoss: 46.6777 d
 const LINE = "placement: { kind: line, spacing: 40 m }";
 const COMMON = "board: nrf52840, draws: [0.1 mA]";
 
-interface Plant {
+interface Deployment {
   readonly nodes?: string;
   readonly groups?: string;
   readonly network?: string;
   readonly more?: string;
 }
 
-const scenario = ({ nodes = COMMON, groups, network = LINKS, more = "" }: Plant) =>
+const scenario = ({ nodes = COMMON, groups, network = LINKS, more = "" }: Deployment) =>
   scenarioOf(`title: plant
 duration: 10 min
 nodes: { count: 4, ${nodes}${groups === undefined ? "" : `, groups: ${groups}`} }
@@ -27,22 +27,22 @@ battery: { kind: linear, capacity: 2000 mAh }
 sensor: { kind: vibration, every: 1 min }
 protocols: { send-all: }
 ${more}`);
-const built = (plant: Plant) => build(scenario(plant), () => "");
-/** What each sensing node is built of, in the order of names. */
-const made = (plant: Plant) =>
-  built(plant)
+const built = (deployment: Deployment) => build(scenario(deployment), () => "");
+/** The hardware of each sensing node, sorted by name. */
+const hardwareOf = (deployment: Deployment) =>
+  built(deployment)
     .world.nodes.filter(({ isGateway }) => !isGateway)
     .map(({ name, board, battery, parts }) => [name, board.name, battery?.capacityC, parts?.[0]?.steadyA])
     .toSorted();
-const outcome = (plant: Plant) => {
-  const { digest, metrics } = run(scenario(plant), () => "").result.protocols["send-all"]!;
+const outcome = (deployment: Deployment) => {
+  const { digest, metrics } = run(scenario(deployment), () => "").result.protocols["send-all"]!;
   return { digest, metrics };
 };
 
 const [NRF, TELOS] = ["Nordic nRF52840", "TelosB mote"];
 
 describe("nodes.groups", () => {
-  it("change nothing where they repeat what all nodes have", () => {
+  it("change nothing if they repeat the defaults", () => {
     const same = "board: nrf52840, battery: { capacity: 2000 mAh }, draws: [0.1 mA], accelerator: cpu";
     for (const place of [
       { network: LINKS },
@@ -55,12 +55,12 @@ describe("nodes.groups", () => {
       expect(outcome({ ...place, groups: `[{ who: leaves, ${same} }, { who: relays, draws: [0.1 mA] }]` })).toEqual(
         plain,
       );
-      // And would show it: one current more.
+      // Broken twin: one different current is detected.
       expect(outcome({ ...place, groups: `[{ who: leaves, ${same.replace("0.1", "0.2")} }]` })).not.toEqual(plain);
     }
   });
 
-  it("give relays and leaves what they say, and single nodes more", () => {
+  it("apply to relays and leaves, and later entries override them for single nodes", () => {
     const groups =
       "[{ who: relays, board: telosb }, { who: leaves, battery: { kind: kibam, capacity: 1000 mAh }, draws: [] }, { who: [node-4], battery: { capacity: 500 mAh } }]";
     const expected = [
@@ -69,18 +69,18 @@ describe("nodes.groups", () => {
       ["node-3", TELOS, 7200, 1e-4],
       ["node-4", NRF, 1800, undefined],
     ];
-    expect(made({ groups })).toEqual(expected);
-    expect(made({ groups, network: RADIO, nodes: `${COMMON}, ${LINE}` })).toEqual(expected);
+    expect(hardwareOf({ groups })).toEqual(expected);
+    expect(hardwareOf({ groups, network: RADIO, nodes: `${COMMON}, ${LINE}` })).toEqual(expected);
     const onMains = expected.map(([name, board, charge, parts]) => [
       name,
       board,
       board === NRF ? charge : undefined,
       parts,
     ]);
-    expect(made({ groups, nodes: `${COMMON}, mains: relays` })).toEqual(onMains);
+    expect(hardwareOf({ groups, nodes: `${COMMON}, mains: relays` })).toEqual(onMains);
   });
 
-  it("leave a board's own currents to the board that they are of", () => {
+  it("keep nodes.currents unless the group has another board or its own currents", () => {
     const nodes = "board: nrf52840, currents: { sleep: 5 uA }";
     const sleepA = (groups: string) => built({ nodes, groups }).world.nodes[0]!.board.sleepA;
     expect(sleepA("[{ who: [node-1], draws: [] }]")).toBe(5e-6);
@@ -88,7 +88,7 @@ describe("nodes.groups", () => {
     expect(sleepA("[{ who: [node-1], currents: { sleep: 7 uA } }]")).toBe(7e-6);
   });
 
-  it("hear as well as their own boards do", () => {
+  it("have the receiver sensitivity of their own boards", () => {
     const noise = (groups: string) => {
       const { nodes, medium } = built({ network: RADIO, nodes: LINE, groups }).world;
       if (medium.kind !== "ieee802154") throw new Error("another radio");
@@ -104,22 +104,18 @@ describe("nodes.groups", () => {
 
   it.each([
     ["[{ who: [nod-1], draws: [] }]", "", 'nodes.groups.0.who.0: found no node "nod-1"'],
-    ["[{ who: [gateway], draws: [] }]", "", "nodes.groups.0.who: found gateway, a gateway"],
+    ["[{ who: [gateway], draws: [] }]", "", "nodes.groups.0.who: found gateway"],
     ["[{ who: [node-1], board: t-beam }]", RADIO, "nodes.groups.0.board: found t-beam"],
-    [
-      "[{ who: leaves }, { who: relays, battery: linear }]",
-      "mains",
-      "nodes.groups.1.battery: found a battery for node-2",
-    ],
-    ["[{ who: [node-1], currents: { cpu: 1 uA } }]", "", "nodes.groups.0.currents: found a board that draws no more"],
+    ["[{ who: leaves }, { who: relays, battery: linear }]", "mains", /^nodes\.groups\.1\.battery: .*node-2/],
+    ["[{ who: [node-1], currents: { cpu: 1 uA } }]", "", "nodes.groups.0.currents:"],
     ["[{ who: [node-1], draws: [{ sample: 1 mA }] }]", "", "nodes.groups.0.draws.0.for: found nothing"],
-  ])("are refused where they cannot be: %s", (groups, where, message) => {
+  ])("are rejected if invalid: %s", (groups, where, message) => {
     const place =
       where === RADIO ? { network: RADIO, nodes: LINE } : where === "mains" ? { nodes: "mains: relays" } : {};
     expect(() => built({ ...place, groups })).toThrow(message);
   });
 
-  it("say where a seed leaves a group empty", () => {
+  it("get a warning if a group is empty with this seed", () => {
     const near = { network: RADIO, nodes: LINE.replace("40 m", "2 m"), groups: "[{ who: relays, board: telosb }]" };
     expect(built(near).warnings.join()).toMatch(/relays .*nodes\.groups\.0/);
   });

@@ -20,26 +20,26 @@ protocols: ${protocols}
   return build(scenario, () => LINKS);
 }
 
-describe("a name of a node in a setting", () => {
+describe("a node name in a setting", () => {
   it.each([
     [{ protocols: "{ mesh: { kind: meshtastic, roles: { router: [hill, towre] } } }" }, "mesh.roles.router.1"],
     [{ protocols: "{ meshcore: { repeaters: [towre] } }" }, "meshcore.repeaters.0"],
     [{ audience: "{ perNode: [{ node: towre, tolerance: 1 Hz }] }" }, "audience.perNode.0.node"],
     [{ topology: ", gatewayNodes: [towre]" }, "topology.gatewayNodes.0"],
-  ])("is refused where there is no such node: %j", (settings, path) => {
-    expect(() => built(settings)).toThrow(`${path}: found no node "towre", expected the name of a node`);
+  ])("is rejected if there is no such node: %j", (settings, path) => {
+    expect(() => built(settings)).toThrow(new RegExp(`${path}: .*"towre"`));
     const right = Object.fromEntries(
       Object.entries(settings).map(([key, text]) => [key, text.replace("towre", "tower")]),
     );
     expect(built(right).world.nodes.map(({ name }) => name)).toContain("tower");
   });
 
-  it("is refused with the names that there are, and a number with the name that has it", () => {
+  it("is rejected with the valid names, and a number with the matching name as a hint", () => {
     const names = new Set(Array.from({ length: 8 }, (_, i) => `node-${i + 1}`));
     expect(() => requireNode("2", ["nodes"], names)).toThrow(
       expect.objectContaining({
-        expected: "the name of a node: node-1 to node-8",
-        hint: "did you mean node-2?",
+        expected: expect.stringContaining("node-1 to node-8"),
+        hint: expect.stringContaining("node-2"),
       }) as never,
     );
     expect(() => requireNode("9", ["nodes"], names)).toThrow("node-1 to node-8");
@@ -50,18 +50,18 @@ describe("a name of a node in a setting", () => {
     expect(() => built(settings)).not.toThrow();
   });
 
-  it("is marked as one wherever a description speaks of it, so that it is looked up", () => {
+  it("is marked as a node name in every setting documented as one, so that it is validated", () => {
     const unmarked: string[] = [];
     let marked = 0;
-    const look = (part: unknown): void => {
+    const visit = (part: unknown): void => {
       if (typeof part !== "object" || part === null) return;
       const { type, doc, names } = part as { type?: unknown; doc?: unknown; names?: unknown };
       if (type === "text" && names === "node") marked++;
       else if (type === "text" && /node's name|name of a node|^A name in the file/i.test(String(doc)))
         unmarked.push(String(doc));
-      for (const member of Object.values(part)) look(member);
+      for (const member of Object.values(part)) visit(member);
     };
-    look(scenarioDescription);
+    visit(scenarioDescription);
     expect(unmarked).toEqual([]);
     expect(marked).toBeGreaterThan(3);
   });

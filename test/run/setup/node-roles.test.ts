@@ -1,10 +1,11 @@
-/** Nodes on the mains: who they are, that they alone relay, and that no figure of batteries counts them. */
+/** Mains-powered nodes: which they are, that only they relay, and that battery metrics exclude them. */
 
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 
 /** node-1, node-2, the gateway, node-3, node-4: the outer ones need the inner ones. */
@@ -13,14 +14,14 @@ const FIELD = `channel: { pathLoss: { kind: log-distance, exponent: 3, reference
 const RADIO = `radio: ieee802154\n${FIELD}`;
 const LINE = "placement: { kind: line, spacing: 50 m }, ";
 
-interface Plant {
+interface Deployment {
   readonly nodes?: string;
   readonly network?: string;
   readonly audience?: string;
   readonly protocols?: string;
 }
 
-const scenario = ({ nodes = "", network = LINKS, audience = "sink", protocols = "{ send-all: }" }: Plant) =>
+const scenario = ({ nodes = "", network = LINKS, audience = "sink", protocols = "{ send-all: }" }: Deployment) =>
   scenarioOf(`title: plant
 duration: 10 min
 nodes: { count: 4, ${nodes} }
@@ -31,9 +32,9 @@ ${protocols.includes("resonance") ? "encoder: { kind: level-hdc, range: [20 Hz, 
 audience: ${audience}
 protocols: ${protocols}
 `);
-const built = (plant: Plant) => build(scenario(plant), () => "");
-const powered = (plant: Plant) =>
-  built(plant)
+const built = (deployment: Deployment) => build(scenario(deployment), () => "");
+const powered = (deployment: Deployment) =>
+  built(deployment)
     .world.nodes.filter(({ battery }) => battery === undefined)
     .map(({ name }) => name);
 
@@ -46,14 +47,14 @@ describe("nodes.mains", () => {
     expect(powered({ nodes: `mains: ${mains}` })).toEqual(names);
   });
 
-  it("changes nothing where it is none", () => {
+  it("changes nothing if it is none", () => {
     const digest = (nodes: string) => run(scenario({ nodes }), () => "").result.protocols["send-all"].digest;
     expect(digest("mains: none")).toBe(digest(""));
-    // Over links nobody listens, and batteries last.
+    // Links have no MAC modes, and no battery runs out here.
     expect(digest("bootSpread: 0 s, mains: relays")).toBe(digest("bootSpread: 0 s"));
   });
 
-  it("has relays up before their leaves", () => {
+  it("boots relays before their leaves", () => {
     const booted = built({ nodes: "mains: relays" }).world.nodes.map(({ isLeaf = false, bootUs }) => [
       isLeaf,
       bootUs > 0,
@@ -62,21 +63,21 @@ describe("nodes.mains", () => {
     expect(new Set(booted.map(String)).size).toBe(2);
   });
 
-  it("says how many there are, and whose figures are shown", () => {
-    const said = (mains: string) => built({ nodes: `mains: ${mains}` }).assumptions.join("\n");
-    expect(said("relays")).toContain("2 of 4 nodes are mains-powered, those through which others reach a gateway");
-    expect(said("[node-2, node-3, node-4]")).toMatch(/^3 of 4 nodes .*scenario \(nodes\.mains\)/m);
-    expect(said("none")).not.toContain("nodes.mains");
+  it("states the number of mains-powered nodes among the assumptions", () => {
+    const stated = (mains: string) => built({ nodes: `mains: ${mains}` }).assumptions.join("\n");
+    expect(messages.find(stated("relays"), "mainsPowered")).toEqual({ count: "2", total: "4" });
+    expect(stated("[node-2, node-3, node-4]")).toMatch(/^3 of 4 nodes .*scenario \(nodes\.mains\)/m);
+    expect(stated("none")).not.toContain("nodes.mains");
     const near = built({ nodes: `${LINE.replace("50 m", "5 m")}mains: relays`, network: RADIO }).assumptions.join("\n");
-    expect(near).toContain("None of the 4 nodes needs mains power");
+    expect(messages.find(near, "noMainsNeeded")).toEqual({ total: "4" });
   });
 
-  it("names nodes that exist, and enough of them to reach a gateway", () => {
+  it("must name existing nodes, and enough of them to reach a gateway", () => {
     expect(() => built({ nodes: "mains: [node-2, nod-3]" })).toThrow('nodes.mains.1: found no node "nod-3"');
     expect(built({ nodes: "mains: [node-2]" }).warnings.join()).toMatch(
       /1 of 4 nodes [^.]*\(node-4\)[^.]* nodes\.mains/,
     );
-    expect(() => built({ nodes: "mains: [node-1]" })).toThrow("2 of 4 nodes out of reach");
+    expect(() => built({ nodes: "mains: [node-1]" })).toThrow("2 of 4 nodes");
     expect(setupErrorOf(() => built({ nodes: "mains: relays", audience: "all" }))).toMatchObject({
       path: ["nodes", "mains"],
       hint: expect.stringContaining("gateways: 1"),
@@ -85,7 +86,7 @@ describe("nodes.mains", () => {
 });
 
 describe("nodes.relays", () => {
-  /** What each node is: on the mains, on a battery and relaying, or a leaf. */
+  /** The role of each node: mains-powered, battery-powered relay, or leaf. */
   const roles = (nodes: string) =>
     Object.fromEntries(
       built({ nodes }).world.nodes.map(({ name, battery, isLeaf }) => [
@@ -104,23 +105,21 @@ describe("nodes.relays", () => {
     expect(roles(nodes)).toEqual({ "node-1": one, "node-2": two, gateway: "mains", "node-3": three, "node-4": four });
   });
 
-  it("tells who relays on a battery", () => {
-    const said = (nodes: string) => built({ nodes }).assumptions.join("\n");
-    expect(said("mains: [node-2], relays: [node-3]")).toContain("those of the other 3, of which 1 relay too");
-    expect(said("relays: [node-2, node-3]")).toMatch(/^2 of 4 nodes .*\(nodes\.relays\)/m);
+  it("states the number of battery-powered relays", () => {
+    const stated = (nodes: string) => built({ nodes }).assumptions.join("\n");
+    expect(stated("mains: [node-2], relays: [node-3]")).toMatch(/other 3\D* 1 relay/);
+    expect(stated("relays: [node-2, node-3]")).toMatch(/^2 of 4 nodes .*\(nodes\.relays\)/m);
   });
 
-  it("leads to a gateway, and names no node on the mains", () => {
-    expect(() => built({ nodes: "mains: [node-2], relays: [node-2]" })).toThrow(
-      "nodes.relays: found node-2, which is mains-powered",
-    );
-    expect(built({ nodes: "relays: [node-2]" }).warnings.join()).toContain(
-      "(node-4), and what they send counts as not",
-    );
-    expect(() => built({ nodes: "relays: [node-1]" })).toThrow("nodes.relays: found 2 of 4 nodes out of reach");
+  it("must connect nodes to a gateway, and must not name a mains-powered node", () => {
+    expect(() => built({ nodes: "mains: [node-2], relays: [node-2]" })).toThrow(/^nodes\.relays: .*node-2.*mains/);
+    expect(messages.find(built({ nodes: "relays: [node-2]" }).warnings, "noRouteToGateway")).toMatchObject({
+      nodes: "node-4",
+    });
+    expect(() => built({ nodes: "relays: [node-1]" })).toThrow(/^nodes\.relays: .*2 of 4 nodes/);
   });
 
-  it("listens as batteries do, beside others that always listen and leaves that sleep", () => {
+  it("use low-power listening, while mains-powered nodes are always on and leaves sleep", () => {
     const network = `radio: { kind: ieee802154, ccaThreshold: 0 dB }\n${FIELD}`;
     const { nodes, medium } = built({ nodes: `${LINE}mains: [node-2], relays: [node-3]`, network }).world;
     if (medium.kind !== "ieee802154") throw new Error("another radio");
@@ -134,7 +133,7 @@ describe("nodes.relays", () => {
   });
 });
 
-describe("radios beside relays on the mains", () => {
+describe("MAC modes with mains-powered relays", () => {
   const radios = (radio: string, mains = "relays") => ({
     nodes: `${LINE}mains: ${mains}`,
     network: `radio: { kind: ieee802154${radio} }\n${FIELD}`,
@@ -145,7 +144,7 @@ describe("radios beside relays on the mains", () => {
     return nodes.map(({ name }, node) => `${name} ${medium.listening[node].kind}`).toSorted();
   };
 
-  it("always listen on the mains, and sleep elsewhere unless the scenario says otherwise", () => {
+  it("are always-on for mains-powered nodes, and sleepy-leaf for others by default", () => {
     const [one, two] = ["node-2", "node-3"].map((name) => `${name} always-on`);
     expect(listening("")).toEqual(["gateway always-on", "node-1 sleepy-leaf", one, two, "node-4 sleepy-leaf"]);
     expect(listening(", leaves: csl")).toEqual(["gateway always-on", "node-1 csl", one, two, "node-4 csl"]);
@@ -153,34 +152,29 @@ describe("radios beside relays on the mains", () => {
     expect(listening(", leaves: { pollInterval: 30 s }")).toContain("node-1 sleepy-leaf");
   });
 
-  it("warn of relays that always listen on batteries while others sleep", () => {
-    const warned = (radio: string, mains: string) => built(radios(radio, mains)).warnings.join("\n");
+  it("get a warning if battery-powered relays are always on while leaves sleep", () => {
+    const warningsWith = (radio: string, mains: string) => built(radios(radio, mains)).warnings.join("\n");
     const thread = ", listening: always-on, leaves: csl";
-    expect(warned(thread, "none")).toContain("Relays always listen here (2 of 4)");
-    expect(warned(thread, "relays")).toBe("");
-    expect(warned(", listening: always-on", "none")).toBe("");
-    expect(warned(", ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf", "none")).toBe("");
+    expect(messages.find(warningsWith(thread, "none"), "relaysAlwaysOn")).toEqual({ count: "2", total: "4" });
+    expect(warningsWith(thread, "relays")).toBe("");
+    expect(warningsWith(", listening: always-on", "none")).toBe("");
+    expect(warningsWith(", ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf", "none")).toBe("");
   });
 
-  it("are refused where they sleep on the mains, with the way out", () => {
-    try {
-      built(radios(", listening: csl"));
-      expect.unreachable();
-    } catch (error) {
-      expect(error).toMatchObject({
-        path: ["radio", "listening"],
-        hint: "write `listening: always-on, leaves: csl`, which sets the MAC mode of all others",
-      });
-    }
-    expect(() => built(radios(", listening: csl", "none"))).toThrow("found csl, but node-2");
+  it("are rejected if mains-powered relays would sleep, with a remedy", () => {
+    expect(setupErrorOf(() => built(radios(", listening: csl")))).toMatchObject({
+      path: ["radio", "listening"],
+      hint: expect.stringContaining("`listening: always-on, leaves: csl`"),
+    });
+    expect(() => built(radios(", listening: csl", "none"))).toThrow(/csl.*node-2/);
   });
 });
 
-describe("a leaf beside relays on the mains", () => {
-  /** Frames that each node sent, and messages that it published. */
-  const sent = (plant: Plant) => {
+describe("a leaf in a network with mains-powered relays", () => {
+  /** The number of frames that each node sent, and the run's metrics. */
+  const sent = (deployment: Deployment) => {
     const frames = new Map<string, number>();
-    const scene = scenario(plant);
+    const scene = scenario(deployment);
     const names = build(scene, () => "").world.nodes.map(({ name }) => name);
     const observer: Observer = {
       frameOnAir: (node) => void frames.set(names[node], (frames.get(names[node]) ?? 0) + 1),
@@ -196,18 +190,18 @@ describe("a leaf beside relays on the mains", () => {
     "{ send-all: { route: flood } }",
     "{ meshtastic: { report: { interval: 1 min } } }",
     "{ meshcore: { repeaters: 100 %, to: channel, report: { interval: 1 min } } }",
-  ])("passes nothing on in a flood, which it does on a battery among others: %s", (protocols) => {
+  ])("does not forward floods, unlike the same node in an all-battery network: %s", (protocols) => {
     const own = (mains: string) => {
       const { frames } = sent({ nodes: `mains: ${mains}`, network: MESH, protocols });
       return { leaf: frames.get("node-1")!, relay: frames.get("node-2")! };
     };
-    const plant = own("[node-2, node-3]");
+    const deployment = own("[node-2, node-3]");
     const batteries = own("none");
-    expect(plant.leaf).toBeLessThan(plant.relay);
-    expect(plant.leaf).toBeLessThan(batteries.leaf / 2);
+    expect(deployment.leaf).toBeLessThan(deployment.relay);
+    expect(deployment.leaf).toBeLessThan(batteries.leaf / 2);
   });
 
-  it("alone counts in energy, lives and deaths", () => {
+  it("counts towards energy, lifetime and deaths, while the relays do not", () => {
     const drained = (mains: string) =>
       run(
         scenarioOf(
@@ -228,13 +222,13 @@ protocols: { send-all: }
     expect(some.aliveS / none.aliveS).toBeCloseTo(0.5, 2);
     expect(some.energyJ / none.energyJ).toBeCloseTo(0.5, 2);
     expect(some.lifeDays!.median).toBeLessThan(0.1);
-    // Those on the mains go on, and their time on the air counts.
+    // Mains-powered nodes keep running, and their airtime counts.
     expect(some.airtimeS / none.airtimeS).toBeGreaterThan(1.3);
   });
 });
 
-describe("floods beside leaves that sleep", () => {
-  const heard = (radio: string, audience: string, protocols: string) => {
+describe("floods with sleeping leaves", () => {
+  const floodResult = (radio: string, audience: string, protocols: string) => {
     const scene = scenario({
       nodes: `${LINE}mains: relays, gateways: 1`,
       network: `radio: { kind: ieee802154${radio} }\n${FIELD}`,
@@ -243,42 +237,42 @@ describe("floods beside leaves that sleep", () => {
     });
     const { result } = run(scene, () => "");
     const [{ metrics }] = Object.values(result.protocols);
-    return { share: metrics.deliveryRatio!, said: result.warnings.join("\n") };
+    return { share: metrics.deliveryRatio!, warning: messages.find(result.warnings, "subscribersAsleep") };
   };
 
-  it("are said not to reach them, with a way out that works", () => {
-    const asleep = heard("", "all", "{ send-all: }");
-    expect(asleep.said).toContain("send-all: 2 of 5 nodes subscribe to other nodes but sleep through floods");
+  it("get a warning that they miss the leaves, with a remedy that works", () => {
+    const asleep = floodResult("", "all", "{ send-all: }");
+    expect(asleep.warning).toEqual({ protocol: "send-all", count: "2", total: "5" });
     expect(asleep.share).toBeLessThan(0.7);
-    const awake = heard(", leaves: lpl, ccaThreshold: 0 dB", "all", "{ send-all: }");
-    expect(awake.said).not.toContain("sleep through");
+    const awake = floodResult(", leaves: lpl, ccaThreshold: 0 dB", "all", "{ send-all: }");
+    expect(awake.warning).toBeUndefined();
     expect(awake.share).toBeGreaterThan(0.9);
   });
 
-  it("matter to those who flood only, and where others than the gateway listen", () => {
-    expect(heard("", "sink", "{ send-all: }").said).not.toContain("sleep through");
-    expect(heard("", "all", "{ mqtt: }").said).not.toContain("sleep through");
+  it("get no warning if only the gateway subscribes, or if the protocol does not flood", () => {
+    expect(floodResult("", "sink", "{ send-all: }").warning).toBeUndefined();
+    expect(floodResult("", "all", "{ mqtt: }").warning).toBeUndefined();
   });
 });
 
-describe("MeshCore's repeaters beside nodes on the mains", () => {
+describe("MeshCore's repeaters with mains-powered nodes", () => {
   const MESH = "topology: { kind: line, medium: broadcast }";
-  const told = (repeaters: string, mains: string) =>
+  const warningsOf = (repeaters: string, mains: string) =>
     built({
       nodes: `mains: ${mains}`,
       network: MESH,
       protocols: `{ meshcore: { repeaters: ${repeaters}, to: channel } }`,
     }).warnings.join("\n");
 
-  it("are drawn among those that relay, as many as the share of all nodes says", () => {
-    expect(told("20 %", "none")).toContain("20 % of the nodes, chosen at random");
-    // One of five nodes is one of three that relay, the gateway among them.
-    expect(told("20 %", "[node-2, node-3]")).toContain("33.3 % of the nodes that relay, chosen at random");
-    expect(told("60 %", "[node-2, node-3]")).toBe("");
+  it("are drawn from the relays, in a number given by the share of all nodes", () => {
+    expect(messages.find(warningsOf("20 %", "none"), "randomRepeaters")).toMatchObject({ percent: "20" });
+    // One of five nodes is one of the three relays, including the gateway.
+    expect(messages.find(warningsOf("20 %", "[node-2, node-3]"), "randomRepeaters")).toMatchObject({ percent: "33.3" });
+    expect(warningsOf("60 %", "[node-2, node-3]")).toBe("");
   });
 
-  it("are not leaves, whoever names them", () => {
-    expect(told("[node-1, node-2]", "[node-2, node-3]")).toContain("node-1 is a leaf and repeats nothing");
-    expect(told("[node-2]", "[node-2, node-3]")).toBe("");
+  it("exclude leaves, even if they are listed by name", () => {
+    expect(warningsOf("[node-1, node-2]", "[node-2, node-3]")).toMatch(/node-1 .*leaf/);
+    expect(warningsOf("[node-2]", "[node-2, node-3]")).toBe("");
   });
 });

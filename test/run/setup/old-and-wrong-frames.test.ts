@@ -1,4 +1,4 @@
-/** Nodes that send old frames again, and nodes that read wrong bytes: what protocols make of it. */
+/** Protocols under the faults `replaying` (old frames are sent again) and `corrupted` (received bytes are altered). */
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -6,6 +6,7 @@ import { violationsOf } from "../../support/invariants.ts";
 import { PROTOCOLS } from "../../support/protocols.ts";
 import { runText } from "../../support/scenarios.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
+import { messages } from "../../wording/run.ts";
 
 const MIN = 60e6;
 
@@ -32,45 +33,48 @@ faults: ${JSON.stringify(faults)}`;
 /** When all faults are over. */
 const HEALED_MIN = 15;
 
-/** A run, with whom each protocol's gateway heard since then. */
-function watched(over: keyof typeof OVER, faults: readonly object[], more = "", set: readonly string[] = []) {
-  const heard: { [protocol: string]: Set<string> } = {};
+/** Runs the scenario and records the nodes whose messages each protocol delivered after the faults. */
+function simulate(over: keyof typeof OVER, faults: readonly object[], more = "", set: readonly string[] = []) {
+  const origins: { [protocol: string]: Set<string> } = {};
   const result = runText(scenario(over, faults, more), set, {
     observers: (protocol) => {
       const names = new Set<string>();
-      heard[protocol] = names;
+      origins[protocol] = names;
       const delivered = (_node: number, origin: string, _ms: number, _value: number, _hops: number, atUs: number) => {
         if (atUs > HEALED_MIN * MIN) names.add(origin);
       };
       return [{ delivered }];
     },
   });
-  return { heard, result, digests: Object.values(result.protocols).map(({ digest }) => digest) };
+  return { origins, result, digests: Object.values(result.protocols).map(({ digest }) => digest) };
 }
 
 const overAll = Object.keys(OVER) as (keyof typeof OVER)[];
 
-it.each(overAll)("over %s, protocols live through old frames and wrong bytes, and hear every node again", (over) => {
-  const { heard, result } = watched(over, [
-    { kind: "replaying", at: "5 min", for: "10 min", interval: "5 s", age: "3 min" },
-    { kind: "corrupted", at: "5 min", for: "5 min", share: "50 %" },
-    { kind: "corrupted", who: "gateways", at: "10 min", for: "5 min", share: "50 %" },
-  ]);
-  const everybody = Object.keys(heard).map((protocol) => [protocol, 8]);
-  expect(Object.entries(heard).map(([protocol, names]) => [protocol, names.size])).toEqual(everybody);
-  expect(result.warnings.join()).not.toMatch(/[23] of 3 faults changed nothing/);
-});
+it.each(overAll)(
+  "over %s, protocols survive replayed and corrupted frames, and deliver from every node afterwards",
+  (over) => {
+    const { origins, result } = simulate(over, [
+      { kind: "replaying", at: "5 min", for: "10 min", interval: "5 s", age: "3 min" },
+      { kind: "corrupted", at: "5 min", for: "5 min", share: "50 %" },
+      { kind: "corrupted", who: "gateways", at: "10 min", for: "5 min", share: "50 %" },
+    ]);
+    const allNodes = Object.keys(origins).map((protocol) => [protocol, 8]);
+    expect(Object.entries(origins).map(([protocol, names]) => [protocol, names.size])).toEqual(allNodes);
+    expect(result.warnings.filter((text) => Number(messages.find(text, "ineffectiveFaults")?.count) > 1)).toEqual([]);
+  },
+);
 
-it("replays what was drawn, secured or not", () => {
-  const byChance = [
+it("random faults replay identically from the result's fault list, with link security and with TLS", () => {
+  const randomFaults = [
     { kind: "replaying", pick: 2, every: "3 min", for: "1 min", age: "40 s" },
     { kind: "corrupted", who: "gateways", every: "3 min", for: "1 min", share: "20 %" },
   ];
   for (const security of ["link", "tls"]) {
-    const { result, digests } = watched("links", byChance, `security: ${security}`, ["duration=9 min"]);
+    const { result, digests } = simulate("links", randomFaults, `security: ${security}`, ["duration=9 min"]);
     expect(result.faults!.length).toBeGreaterThan(3);
     expect(new Set(result.faults!.map(({ kind }) => kind)).size).toBe(2);
-    expect(watched("links", result.faults!, `security: ${security}`, ["duration=9 min"]).digests).toEqual(digests);
+    expect(simulate("links", result.faults!, `security: ${security}`, ["duration=9 min"]).digests).toEqual(digests);
   }
 });
 
@@ -79,20 +83,20 @@ const spec = specOf(45);
 const nodes = spec.nodes.map((_, node) => node);
 const always = { nodes, atUs: 0, untilUs: Number.POSITIVE_INFINITY };
 describe.each(Object.entries(PROTOCOLS))("%s", (_, protocol) => {
-  it("delivers nothing twice that is repeated", () => {
+  it("does not deliver a replayed message twice", () => {
     const world: WorldSpec = {
       ...specOf(20),
       faults: [{ kind: "replay", ...always, ageUs: 5e6, intervalUs: 700_000 }],
     };
-    let felt = new Set();
+    let effective = new Set();
     const found = violationsOf(world, protocol, ({ failures }) => {
-      felt = failures.effectiveFaults;
+      effective = failures.effectiveFaults;
     });
     expect(found).toEqual([]);
-    expect(felt.size).toBe(1);
+    expect(effective.size).toBe(1);
   });
 
-  it("remembers no more the longer it reads wrong bytes", () => {
+  it("keeps its state bounded under corrupted frames", () => {
     const world = new World({ ...spec, faults: [{ kind: "corrupt", ...always, share: 0.3 }] }, protocol);
     const lengths = [0.5, 1].map((share) => {
       world.runUntil(Math.floor(spec.durationUs * share));

@@ -17,22 +17,25 @@ protocols: { deadband: { delta: 5 Hz, route: tree } }
   );
 const shareIn = (warnings: readonly string[]) => Number(/routing: rpl\D*(\d+) %/.exec(warnings.join())?.[1] ?? 0) / 100;
 
-it("tells how much of the air RPL takes on LoRa, about as much as a run measures", () => {
+it("warns of RPL's channel load on LoRa, with an estimate close to the measured load", () => {
   const { warnings, protocols } = run([]);
   const { max } = protocols.deadband.metrics.channelLoad!;
   expect(shareIn(warnings) / max).toBeGreaterThan(0.7);
   expect(shareIn(warnings) / max).toBeLessThan(1.1);
 });
 
-it.each(["routing=known", "radio.preset=ShortFast", "protocols={ meshtastic: }"])("says nothing with %s", (change) => {
-  expect(shareIn(run([change]).warnings)).toBe(0);
-});
+it.each(["routing=known", "radio.preset=ShortFast", "protocols={ meshtastic: }"])(
+  "gives no such warning with %s",
+  (change) => {
+    expect(shareIn(run([change]).warnings)).toBe(0);
+  },
+);
 
 it.each([
   ["windows", "{ who: node-1, at: 2 min, for: 5 s }"],
   ["windows", "{ who: gateways, at: 2 min, for: 10 min }"],
   ["always-on", "{ who: node-1, at: 2 min, for: 5 s }"],
-])("a LoRaWAN device with listening: %s is heard again after %s", (listening, fault) => {
+])("a LoRaWAN device with listening: %s delivers again after %s", (listening, fault) => {
   const set = ["nodes={ count: 1, placement: line }", `radio={ kind: lora, preset: DR5, listening: ${listening} }`];
   const { protocols, warnings } = run([...set, "sensor.every=1 min", "protocols={ send-all: }", `faults=[${fault}]`]);
   expect(protocols["send-all"].metrics.deliveries).toBeGreaterThanOrEqual(48);

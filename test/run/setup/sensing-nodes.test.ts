@@ -33,7 +33,7 @@ function valuesOf(series: {
 }
 
 describe("more nodes than a log has", () => {
-  it("are copies of them: the same readings, from another place on", () => {
+  it("are copies with the same readings at another offset", () => {
     const { nodes, assumptions } = nodesOf("count: 8");
     expect(nodes.map(({ name }) => name)).toEqual(["A", "B", "A-2", "A-3", "B-2", "A-2-2", "A-4", "B-3"]);
     const [a, b, , a3, b2, , a4] = nodes.map(({ values }) => values);
@@ -47,17 +47,17 @@ describe("more nodes than a log has", () => {
       expect(copy![0]).not.toBe(original![0]);
     }
     expect(a3![0]).not.toBe(a4![0]);
-    expect(assumptions.join()).toContain("The log has 3 nodes, the scenario 8: 5 are copies (A-3 of A)");
+    expect(assumptions.join()).toMatch(/ 3 nodes\D* 8\D* 5 .*copies \(A-3 of A\)/);
   });
 
-  it("leave each other as they are, and differ with the seed", () => {
+  it("do not change when more are added, and depend on the seed", () => {
     const eight = nodesOf("count: 8").nodes;
     expect(nodesOf("count: 9").nodes.slice(0, 8)).toEqual(eight);
     expect(nodesOf("gateways: 1").nodes).toEqual(eight.slice(0, 3));
     expect(nodesOf("count: 8", "2").nodes[3]).not.toEqual(eight[3]);
   });
 
-  it("are possible, fewer are not", () => {
+  it("are accepted, but fewer are rejected", () => {
     expect(() => nodesOf("count: 2")).toThrow(SetupError);
     expect(() => nodesOf("count: 2")).toThrow(/^nodes\.count: found 2, expected at least 3\b/);
   });

@@ -10,7 +10,7 @@ sensor: ${sensor}
 protocols: { send-all: }
 `).settings.sensor;
 
-it("a sensor is built once for worlds that follow one another, and again where its settings or files are others", () => {
+it("a sensor is cached across runs, and rebuilt if its settings or files change", () => {
   const log = settingsOf("{ kind: csv, file: log.csv }");
   const faster = settingsOf("{ kind: csv, file: log.csv, speedup: 2 }");
   const minutes = (count: number) => () =>

@@ -170,7 +170,7 @@ const READ_ELSEWHERE = [
   "verdict",
 ];
 
-/** Code that visits every setting, whatever it means. */
+/** Code that visits every setting regardless of its meaning. */
 const GENERIC_READERS = /visit-settings|custom-modules|inactive-settings|shape\.ts/;
 
 /** Avoids source maps, which make a formatted stack slow. */
@@ -254,7 +254,7 @@ describe("every described setting", () => {
     expect(unread(ROOT, readBy(SCENARIOS, ROOT))).toEqual(READ_ELSEWHERE);
   });
 
-  it("is found if no model reads it", () => {
+  it("is reported if no model reads it (broken twin)", () => {
     const forgotten = { type: "boolean", doc: "", optional: true } as const;
     const nodes = { ...settings.nodes, members: { ...settings.nodes.members, forgotten } };
     const root = { ...ROOT, members: { ...ROOT.members, nodes } };

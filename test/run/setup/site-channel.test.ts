@@ -35,9 +35,9 @@ const worldOf = (text, set, links = "", places) => buildWorld(scenarioOf(text, s
 const digestOf = (text, set, links) => run(scenarioOf(text, set), filesOf(links)).result.protocols.p.digest;
 
 /** The mean power of a link, and the fades of many of its frames. */
-function linkOf({ world: { nodes, medium } }, sender, hearer) {
+function linkOf({ world: { nodes, medium } }, sender, receiver) {
   const { rows } = medium;
-  const [from, to] = [sender, hearer].map((name) => nodes.findIndex((node) => node.name === name));
+  const [from, to] = [sender, receiver].map((name) => nodes.findIndex((node) => node.name === name));
   const edge = rows.receiver.subarray(0, rows.start[from + 1]).indexOf(to, rows.start[from]);
   const fadesDb = () => Array.from({ length: 4000 }, (_, i) => 10 * Math.log10(rows.fading.gain(from, to, i * 1e5)));
   return { dbm: edge < 0 ? -Infinity : receivedDbm(rows, edge), noiseDbm: rows.noiseDbm[to], fadesDb };
@@ -56,7 +56,7 @@ const mean = (values) => values.reduce((a, b) => a + b) / values.length;
 describe.each(SITES)("measured links with %s", (_, text, set) => {
   const table = "from,to,pathLoss,deviation\na,gateway,80 dB,5\ngateway,a,83,\nb,gateway,70,2 dB\n";
 
-  it("have their own strength per direction, and the reverse one where it is missing", () => {
+  it("have a strength per direction, and use the reverse direction if one is missing", () => {
     const world = worldOf(text, set, table);
     expect(linkOf(world, "a", "gateway").dbm).toBeCloseTo(-80, 3);
     expect(linkOf(world, "gateway", "a").dbm).toBeCloseTo(-83, 3);
@@ -98,21 +98,21 @@ describe.each(SITES)("measured links with %s", (_, text, set) => {
     const delivery = ({ dbm, noiseDbm }) =>
       mean(faded.fadesDb().map((db) => layer.chanceInNoise(20, dbm - noiseDbm + db)));
     expect(Math.abs(delivery(faded) - 0.9)).toBeLessThan(0.015);
-    // The power that gives this loss without fading would not do.
+    // Broken twin: the power that gives this loss without fading loses far more with it.
     expect(delivery(linkOf(worldOf(text, set, links), "a", "gateway"))).toBeLessThan(0.6);
   });
 
-  it("take bursts of loss", () => {
+  it("are subject to bursty channel loss", () => {
     const steady = "from,to,rssi\na,gateway,-70\nb,gateway,-70\n";
     expect(digestOf(text, [...set, `channel.loss=${BURSTS}`], steady)).not.toEqual(digestOf(text, set, steady));
   });
 
-  it.each([MAX_DEVIATION_DB + 0.1, "-1", "wide"])("refuse a deviation of %s", (cell) => {
+  it.each([MAX_DEVIATION_DB + 0.1, "-1", "wide"])("reject a deviation of %s", (cell) => {
     const { path } = errorOf(() => worldOf(text, set, `from,to,rssi,deviation\na,gateway,-70,${cell}\n`));
     expect(path).toEqual(set.length > 0 ? ["channel", "links", "file"] : ["topology", "path"]);
   });
 
-  it("refuse a gain for an unknown node", () => {
+  it("reject a gain for an unknown node", () => {
     const { path } = errorOf(() => worldOf(text, [...set, "channel.gains.celar=1 dB"], table));
     expect(path).toEqual(["channel", "gains", "celar"]);
   });
@@ -124,20 +124,20 @@ describe.each(SITES)("measured links with %s", (_, text, set) => {
 });
 
 describe("channel.links", () => {
-  it("leaves the other pairs to path loss, and kills a link that lost every frame", () => {
+  it("leaves other pairs to the path-loss model, and removes a link with a PDR of 0", () => {
     const world = worldOf(PLACED, [LINKS], "from,to,pdr\nb,gateway,0\n");
     expect(linkOf(world, "b", "gateway").dbm).toBe(-Infinity);
     expect(linkOf(world, "a", "b").dbm).toBe(linkOf(worldOf(PLACED, []), "a", "b").dbm);
   });
 
-  it("warns of other nodes, and refuses a table of nothing else", () => {
+  it("warns of unknown nodes, and rejects a table with only unknown nodes", () => {
     const rows = "from,to,rssi\na,b,-70\nb,a,-70\n";
     const count = (links) => worldOf(PLACED, [LINKS], links).warnings.length;
     expect(count(`${rows}a,z,-70\nz,a,-70\n`)).toBe(count(rows) + 1);
     expect(errorOf(() => count("from,to,rssi\ny,z,-70\n")).path).toEqual(["channel", "links", "file"]);
   });
 
-  it("survives the pruning of a large field, as do gains", () => {
+  it("is exempt from link pruning in a large network, as are gains", () => {
     const far = Array.from({ length: 2001 }, (_, i) => `n${i},${30 * i + 30},0\n`).join("");
     const dbm = (set) =>
       linkOf(
@@ -152,7 +152,7 @@ describe("channel.links", () => {
 });
 
 describe("a channel", () => {
-  it("without the new settings has none in its resolved form, and no fading", () => {
+  it("without fading, gains or links omits them from its resolved form", () => {
     expect(Object.keys(scenarioOf(PLACED).readable.channel)).toEqual(["pathLoss", "loss"]);
     expect(worldOf(PLACED, []).world.medium.rows.fading).toBeUndefined();
   });
@@ -172,7 +172,7 @@ describe("a channel", () => {
     [[RICIAN, "radio=link"], "channel"],
     [["channel.gains=[1 dB]"], "channel.gains"],
     [["channel.gains.a=3 dBm"], "channel.gains.a"],
-  ])("beside a topology refuses %j", (set, path) => {
+  ])("with a topology rejects %j", (set, path) => {
     expect(parseScenario(LINKED, { file: "a.yaml", set }).problems.map((one) => one.path)).toEqual([path]);
   });
 

@@ -3,6 +3,7 @@ import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 
 const NEIGHBOURS = `node,neighbour,snr
 base,roof,5.5
@@ -22,7 +23,7 @@ const built = (network: string, file: string, set: readonly string[] = []) =>
   build(scenarioOf(text(network), set), () => file);
 const LORA = "topology: { kind: file, path: mesh.csv }\nradio: lora";
 
-/** Who receives whom, in dBm. */
+/** The received power of each directed link, in dBm. */
 function levels({ world }: ReturnType<typeof built>, spec = world.medium) {
   const medium = createMedium(spec);
   const found = new Map<string, number>();
@@ -34,10 +35,10 @@ function levels({ world }: ReturnType<typeof built>, spec = world.medium) {
   return found;
 }
 
-describe("a mesh that a neighbour table describes", () => {
+describe("a mesh defined by a neighbour table", () => {
   const mesh = built(LORA, NEIGHBOURS);
 
-  it("has the table's nodes, and a gateway in the middle of its largest piece", () => {
+  it("has the table's nodes, and a gateway at the centre of its largest component", () => {
     const gateways = mesh.world.nodes.filter(({ isGateway }) => isGateway).map(({ name }) => name);
     expect(mesh.world.nodes.map(({ name }) => name).toSorted()).toEqual([
       "base",
@@ -49,10 +50,15 @@ describe("a mesh that a neighbour table describes", () => {
     ]);
     expect(["roof", "hill"]).toContain(gateways.join());
     expect(mesh.assumptions.join()).toContain(`${gateways} is the gateway`);
-    expect(mesh.warnings.join()).toContain("2 of 5 nodes cannot reach a gateway (island, rock)");
+    expect(messages.find(mesh.warnings, "noRouteToGateway")).toEqual({
+      count: "2",
+      total: "5",
+      target: "a gateway",
+      nodes: "island, rock",
+    });
   });
 
-  it("hears as loud as the table says, each direction by itself", () => {
+  it("reproduces the table's SNR in each direction", () => {
     const received = levels(mesh);
     const noiseDbm = received.get("roof base")! - 5.5;
     expect(noiseDbm).toBeCloseTo(-114, 0); // 250 kHz and a noise figure of 6 dB
@@ -61,32 +67,34 @@ describe("a mesh that a neighbour table describes", () => {
     expect(received.has("farm base")).toBe(false);
   });
 
-  it("converts ratios of signal to noise from the bandwidth at which they were measured", () => {
-    const heard = (set: readonly string[]) =>
+  it("converts SNRs from the bandwidth at which they were measured", () => {
+    const powerDbm = (set: readonly string[]) =>
       levels(built(LORA, "node,neighbour,snr\nbase,roof,5.5\n", set)).get("roof base")!;
     const widths = ["LongFast", "LongSlow", "ShortTurbo"].map((name) => [`radio.preset=${name}`, "radio.region=us915"]);
-    for (const set of widths) expect(heard(set)).toBeCloseTo(-114 + 5.5, 0);
-    // Its owner measured at 62.5 kHz, whose noise is 6 dB lower.
-    expect(heard(["radio.preset=MeshCore"]) - heard([])).toBeCloseTo(-6, 1);
-    expect(heard(["topology.snrBandwidth=62.5 kHz"]) - heard([])).toBeCloseTo(-6, 1);
-    expect(heard(["radio.preset=DR5"]) - heard([])).toBeCloseTo(-3, 1);
-    expect(heard(["radio.bandwidth=125 kHz"]) - heard([])).toBeCloseTo(-3, 1);
-    expect(built(LORA, NEIGHBOURS).assumptions.join()).toContain("as measured at 250 kHz (topology.snrBandwidth)");
+    for (const set of widths) expect(powerDbm(set)).toBeCloseTo(-114 + 5.5, 0);
+    // MeshCore's SNRs are measured at 62.5 kHz, where noise is 6 dB lower.
+    expect(powerDbm(["radio.preset=MeshCore"]) - powerDbm([])).toBeCloseTo(-6, 1);
+    expect(powerDbm(["topology.snrBandwidth=62.5 kHz"]) - powerDbm([])).toBeCloseTo(-6, 1);
+    expect(powerDbm(["radio.preset=DR5"]) - powerDbm([])).toBeCloseTo(-3, 1);
+    expect(powerDbm(["radio.bandwidth=125 kHz"]) - powerDbm([])).toBeCloseTo(-3, 1);
+    expect(built(LORA, NEIGHBOURS).assumptions.join()).toContain("250 kHz (topology.snrBandwidth)");
   });
 
-  it("is not refused at a narrower preset for ratios that a wider one had", () => {
+  it("connects at a narrower preset with SNRs that are too low for a wider one", () => {
     // At LongModerate, with half the noise, −20 dB are −17 dB: more than the −17.5 dB that its spreading factor needs.
     const faint = "node,neighbour,snr\nroof,hill,-21\nroof,farm,-21\n";
-    expect(built(LORA, faint, ["radio.preset=LongModerate"]).warnings.join()).not.toContain("cannot reach");
+    expect(
+      messages.find(built(LORA, faint, ["radio.preset=LongModerate"]).warnings, "noRouteToGateway"),
+    ).toBeUndefined();
     expect(() => built(LORA, faint)).toThrow("out of reach");
     const ieee802154 = "topology: { kind: file, path: x, snrBandwidth: 250 kHz }\nradio: ieee802154";
-    expect(() => built(ieee802154, faint)).toThrow("channels are all alike");
+    expect(() => built(ieee802154, faint)).toThrow("topology.snrBandwidth");
   });
 
-  it("takes received powers as they are, and losses for the ratio at which the radio has them", () => {
+  it("uses RSSI directly, and converts a loss rate to the SNR at which the radio has it", () => {
     const rssi = built(LORA, "node,neighbour,rssi\na,b,-101\n");
     expect(levels(rssi).get("b a")).toBeCloseTo(-101, 5);
-    // LoRa's chance goes from 1 to 0 within 3 dB below its threshold, -17.5 dB at spreading factor 11.
+    // LoRa's reception probability falls from 1 to 0 within 3 dB below its threshold, -17.5 dB at spreading factor 11.
     const half = levels(built(LORA, "a b 50 %\nb c 0 %"));
     expect(half.get("b c")! - half.get("a b")!).toBeCloseTo(1.5, 3);
     const ieee802154 = built(
@@ -98,16 +106,16 @@ describe("a mesh that a neighbour table describes", () => {
     expect(gained).toBeLessThan(2);
   });
 
-  it("is as loud to LoRaWAN's radios, whose channels are narrower", () => {
+  it("has the same received powers on LoRaWAN's narrower channels", () => {
     const { medium } = mesh.world;
     const lorawan = medium.kind === "lora" ? medium.lorawan!() : undefined!;
     expect(lorawan.modulation.bandwidthHz).toBe(125e3);
-    // Its devices hear gateways only.
+    // LoRaWAN has links only between devices and gateways.
     expect(levels(mesh, lorawan).get("base roof") ?? levels(mesh, lorawan).get("hill roof")).toBeDefined();
     for (const [link, dBm] of levels(mesh, lorawan)) expect(dBm).toBeCloseTo(levels(mesh).get(link)!, 4);
   });
 
-  it("takes a board with LoRa where the scenario names none", () => {
+  it("defaults to a board with LoRa", () => {
     const boardOf = (network: string) => scenarioOf(text(network)).settings.nodes.board;
     expect(boardOf(LORA)).toBe("rak4631");
     expect(boardOf(`${LORA}\nnodes: { board: t-beam }`)).toBe("t-beam");
@@ -121,37 +129,37 @@ describe("a mesh that a neighbour table describes", () => {
     expect(built(two, "farm base 5 dB\nbase hut 5 dB\n").world.nodes.filter(({ isGateway }) => isGateway)).toHaveLength(
       2,
     );
-    expect(() => built(`${two}\nnodes: { gateways: 1 }`, NEIGHBOURS)).toThrow("found 2 of them, expected 1");
-    expect(() => built(two.replace("base", "bass"), NEIGHBOURS)).toThrow('found no node "bass"');
+    expect(() => built(`${two}\nnodes: { gateways: 1 }`, NEIGHBOURS)).toThrow(/found 2\b.*expected 1\b/);
+    expect(() => built(two.replace("base", "bass"), NEIGHBOURS)).toThrow('"bass"');
   });
 
-  it("is refused on links, which know no decibels", () => {
+  it("is rejected on abstract links, which have no signal levels", () => {
     expect(() => built("topology: { kind: file, path: x }", NEIGHBOURS)).toThrow("expected a radio");
   });
 });
 
-describe("links with losses of their own", () => {
+describe("per-link loss rates from a file", () => {
   const network = "topology: { kind: file, path: x, link: { kind: lossy, retries: 0 } }\nnodes: { bootSpread: 0 s }";
   const delivered = (links: string) => {
     const { metrics } = run(scenarioOf(text(network), ["duration=100 h"]), () => links).result.protocols["send-all"];
     return metrics.deliveries / metrics.expectedDeliveries;
   };
 
-  it("lose what the file says, in the direction in which it says so", () => {
-    // The first hears the second: what the node sends is lost, or what the gateway sends.
+  it("apply in the given direction only", () => {
+    // The first node of a line is the receiver, so the loss applies to the uplink here and to the downlink below.
     expect(Math.abs(delivered("gateway a 40 %\na gateway 0 %") - 0.6)).toBeLessThan(0.05);
     expect(delivered("gateway a 0 %\na gateway 40 %")).toBe(1);
   });
 
-  it("are refused where links are ideal", () => {
+  it("are rejected on ideal links", () => {
     expect(() => built("topology: { kind: file, path: x }", "gateway a 40 %")).toThrow("expected link: lossy");
   });
 });
 
-describe("nodes that a file places", () => {
+describe("nodes placed by a file", () => {
   const places = "name,lat,lon\nbase,48.137,11.575\nroof,48.142,11.59\nhill,48.15,11.61\n";
 
-  it("are those of the world, at their distances", () => {
+  it("are the network's nodes, at the distances of their coordinates", () => {
     const { world, positions } = built(
       "nodes: { placement: { kind: file, path: x, gatewayNodes: [base] } }\nradio: lora",
       places,
@@ -164,18 +172,18 @@ describe("nodes that a file places", () => {
     expect(positions![0].x - positions![2].x).toBeCloseTo(1113, -1);
   });
 
-  it("warn that hills are not modelled, until the scenario says what lies between them", () => {
+  it("get a warning that terrain is not modelled, unless the scenario sets the path loss", () => {
     const placed = "nodes: { placement: { kind: file, path: x } }\nradio: lora";
-    const warned = (set: readonly string[]) => built(placed, places, set).warnings.join();
-    expect(warned([])).toContain("Hills and buildings are not modelled");
-    expect(warned(["channel.pathLoss.exponent=3.5"])).not.toContain("Hills");
-    expect(built("nodes: { placement: grid }\nradio: lora", "").warnings.join()).not.toContain("Hills");
-    expect(built(LORA, NEIGHBOURS).warnings.join()).not.toContain("Hills");
+    const terrainWarning = ({ warnings }: ReturnType<typeof built>) => messages.find(warnings, "terrainNotModelled");
+    expect(terrainWarning(built(placed, places))).toBeDefined();
+    expect(terrainWarning(built(placed, places, ["channel.pathLoss.exponent=3.5"]))).toBeUndefined();
+    expect(terrainWarning(built("nodes: { placement: grid }\nradio: lora", ""))).toBeUndefined();
+    expect(terrainWarning(built(LORA, NEIGHBOURS))).toBeUndefined();
   });
 
-  it("have to be in the file where they are counted", () => {
+  it("must all have a position if nodes.count is set", () => {
     const counted = "nodes: { count: 2, placement: { kind: file, path: x } }\nradio: lora";
-    expect(() => built(counted, places)).toThrow('found no position for "node-1"');
+    expect(() => built(counted, places)).toThrow(/position.*"node-1"/);
     expect(built(counted, places.replace("base", "node-1").replace("roof", "node-2")).world.nodes).toHaveLength(3);
   });
 });

@@ -27,8 +27,8 @@ protocols: { inference: { split: tensor, answer: 10, prompt: 1 } }
 
 const mediumOf = (set: readonly string[]) => build(scenarioOf(sensors, set), () => "").world.medium as LinkMediumSpec;
 
-describe("a local network in a scenario", () => {
-  it("is what its name says, unless a setting says otherwise", () => {
+describe("a switched network in a scenario", () => {
+  it("has its preset's parameters unless they are overridden", () => {
     expect(mediumOf([])).toMatchObject({ latencyUs: [125, 125], bitRate: 1e9, switched: { timeoutUs: 200_000 } });
     expect(mediumOf(["topology.link.network=wifi"]).switched).toMatchObject({ sharesChannel: true });
     const own = ["roundTrip=[2 ms, 6 ms]", "bitRate=50 Mbit/s", "buffer=20 kB", "timeout=1 s"];
@@ -39,13 +39,13 @@ describe("a local network in a scenario", () => {
     });
   });
 
-  it("has no transmission that reaches all", () => {
+  it("rejects a broadcast medium", () => {
     const reachAll = () => mediumOf(["topology.medium=broadcast"]);
     expect(reachAll).toThrow(SetupError);
     expect(reachAll).toThrow(expect.objectContaining({ path: ["topology", "medium"] }));
   });
 
-  it("carries protocols of sensors, with faults as well, and breaks no invariant", () => {
+  it("carries sensor protocols under faults without violating an invariant", () => {
     const faults = [
       { kind: "partition", who: ["node-1", "node-2"], at: "2 min", for: "1 min" },
       { kind: "jammed", who: ["node-3"], at: "4 min", for: "1 min", share: "40 %" },
@@ -55,10 +55,10 @@ describe("a local network in a scenario", () => {
     const { world, protocols } = build(scenarioOf(text, ["topology.link.buffer=2 kB"]), () => "");
     for (const { protocol } of protocols) expect(violationsOf(world, protocol)).toEqual([]);
     const alone = ["protocols={ send-all: }"];
-    const { "send-all": calm } = runText(sensors, alone).protocols;
-    const { "send-all": struck } = runText(text, alone).protocols;
-    expect(calm!.metrics.losses).toEqual({});
-    expect(struck!.metrics.losses).toMatchObject({ "link-loss": expect.any(Number) });
+    const { "send-all": faultless } = runText(sensors, alone).protocols;
+    const { "send-all": faulty } = runText(text, alone).protocols;
+    expect(faultless!.metrics.losses).toEqual({});
+    expect(faulty!.metrics.losses).toMatchObject({ "link-loss": expect.any(Number) });
   });
 
   it("slows tensor parallelism by its round trip", () => {
@@ -66,7 +66,7 @@ describe("a local network in a scenario", () => {
       const { inference } = runText(cluster, [`topology.link.network=${network}`]).protocols;
       return 1000 / (inference!.metrics.tokensPerS as number);
     };
-    // 64 sums of a layer and the output wait for one message each: half of 0.25 ms, or of 0.04.
+    // 64 per-layer sums and the output each wait for one message: half a round trip of 0.25 ms, or of 0.04 ms.
     const gigabit = perToken("gigabit");
     expect(gigabit - perToken("thunderbolt-rdma")).toBeGreaterThan(65 * 0.105);
     expect(perToken("wifi")).toBeGreaterThan(gigabit + 65 * 2.45);

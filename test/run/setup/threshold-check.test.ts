@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { thresholdWarnings } from "../../../src/run/setup/protocol.ts";
 
-it("warns of a threshold for letters with the sentence encoder, where texts lie between", () => {
+it("warns if the sentence encoder is used with a letter-gram threshold that suppresses distinct texts", () => {
   const warningsAt = (threshold: number, distance: number, kind = "use-lite") => {
     const encoder = { encode: () => ({}), distance: () => distance };
     const setting = { kind, form: "ternary", threshold };

@@ -47,7 +47,7 @@ function observed(set: readonly string[], file = "") {
   return { pairs, outcomes, loss: 1 - outcomes.received! / frames, ...Object.values(result.protocols)[0]! };
 }
 
-/** The directed edges of a topology, as plain links have them. */
+/** The directed edges of the topology when it is built with plain links. */
 function edgesOf(set: readonly string[]): Set<string> {
   const { neighbours } = networkConnectivity(built(set.concat("radio=link"))).graph;
   return new Set(neighbours.flatMap((others, from) => others.map((to) => `${from} ${to}`)));
@@ -70,7 +70,7 @@ describe("a generated topology with a radio", () => {
     expect(outcomes["below-sensitivity"]).toBeUndefined();
   });
 
-  it("would show receptions outside the graph", () => {
+  it("would detect receptions outside the graph (broken twin)", () => {
     const { pairs } = observed(["topology.kind=complete", FLOOD]);
     expect(pairs.difference(edgesOf(["topology.kind=grid"])).size).toBeGreaterThan(0);
   });
@@ -96,7 +96,7 @@ describe("a generated topology with a radio", () => {
     expect(built(["radio.leaves=sleepy-leaf"]).warnings).toEqual([]);
   });
 
-  it("is refused where it is not connected", () => {
+  it("is rejected if it is not connected", () => {
     expect(() => built(["topology={ kind: random-geometric, radius: 0.05 }"])).toThrow(/topology/u);
   });
 
@@ -123,17 +123,17 @@ describe("a generated topology with a radio", () => {
 
 describe("topology.link with a radio", () => {
   const lossy = (loss: string) => `topology.link={ kind: lossy, loss: ${loss} }`;
-  // Broadcasts that nobody forwards: an answer would sample a bursty link just after it was good.
+  // Broadcasts without forwarding, because a reply would sample a bursty link just after it was good.
   const BUSY = ["duration=12 h", "sensor.every=30 s", "protocols={ deadband: { delta: 0 Hz, route: flood, ttl: 1 } }"];
   const PAIR = ["nodes.count=1", "topology.kind=line"];
 
-  it.each(RADIOS)("loses the share of frames that is set: %s", (radio) => {
+  it.each(RADIOS)("loses the configured share of frames: %s", (radio) => {
     for (const loss of ["20 %", "{ kind: gilbert-elliott, rate: 20 %, burst: 200 ms }"]) {
       expect(Math.abs(observed([...PAIR, ...BUSY, LISTENING[radio]!, lossy(loss)]).loss - 0.2)).toBeLessThan(0.03);
     }
   });
 
-  it("loses in bursts that retransmissions do not outlast", () => {
+  it("with bursty loss defeats retransmissions", () => {
     const set = [...PAIR, "duration=2 h", "sensor.every=10 s", LISTENING.ieee802154!];
     const pdr = (loss: string) => {
       const { metrics } = observed([...set, lossy(loss)]);
@@ -159,7 +159,7 @@ describe("topology.link with a radio", () => {
       ["bitRate", "header", "queue", "retries"],
     ],
     ["switched", ["kind"]],
-  ])("warns of what does not apply in %s", (link, ignored) => {
+  ])("warns of the settings that do not apply in %s", (link, ignored) => {
     const { warnings } = built([`topology.link=${link}`]);
     const named = [...warnings.join().matchAll(/topology\.link\.(\w+)/gu)].map(([, name]) => name);
     expect(named.toSorted()).toEqual(ignored);

@@ -23,7 +23,7 @@ const outcome = (set: readonly string[]) => {
   return { digest, metrics };
 };
 
-describe("a written setting", () => {
+describe("an explicit setting", () => {
   // The setting, settings that make it inactive, and further ones under which it applies.
   it.each<[string, string[], string[]]>([
     ["protocols.p.ttl=1", [...TOPOLOGY, "topology.gateway=first"], ["protocols.p.route=flood"]],
@@ -74,7 +74,7 @@ describe("a written setting", () => {
       ["protocols.p={ kind: deadband, delta: 1000 Hz, heartbeat: off }"],
       ["protocols.p.heartbeat="],
     ],
-  ])("is reported only where it changes nothing: %s with %s", (setting, inactive, active) => {
+  ])("is reported as unused only if it has no effect: %s with %s", (setting, inactive, active) => {
     const [path] = setting.split("=");
     expect(unused([...inactive, setting])).toEqual([path]);
     expect(outcome([...inactive, setting])).toEqual(outcome(inactive));
@@ -122,7 +122,7 @@ describe("a sweep", () => {
     expect(warningsOf("protocols.p.ttl=3,5", "protocols.p.route=tree,flood")).toEqual([]);
   });
 
-  it("takes no such warning from a single cell", () => {
+  it("does not repeat that warning for an individual cell", () => {
     const { protocols, ...world } = scenarioOf(TEXT, ["protocols.p.ttl=9"]).readable;
     const arms = [{ id: 1, protocol: "p", entry: JSON.stringify(protocols.p) }];
     const [{ metadata }] = simulateJob({ world: JSON.stringify(world), arms, seed: "1", directory: ".", hashes: {} });
@@ -137,7 +137,7 @@ describe("a spreading factor with LoRaWAN", () => {
     ["eu868", 12, "DR0"],
     ["eu868", 9, "DR3"],
     ["us915", 10, "DR0"],
-  ])("gives the data rate that has it: %s, %d, %s", (region, factor, preset) => {
+  ])("selects the matching data rate: %s, %d, %s", (region, factor, preset) => {
     const set = [...LORAWAN, `radio.region=${region}`];
     const fixed = runText(TEXT, [...set, `radio.spreadingFactor=${factor}`]);
     const expected = runText(TEXT, [...set, `radio.preset=${preset}`]);
@@ -153,7 +153,7 @@ describe("a spreading factor with LoRaWAN", () => {
       "it reaches no gateway",
       ["radio.spreadingFactor=7", "nodes.placement.spacing=1000 m", "channel.pathLoss.exponent=3.7"],
     ],
-  ])("gives way to ADR with a warning if %s", (_, set) => {
+  ])("falls back to ADR with a warning if %s", (_, set) => {
     const { warnings, protocols } = runText(TEXT, [...LORAWAN, ...set]);
     expect(warnings.filter((one) => one.startsWith("radio.spreadingFactor"))).toHaveLength(1);
     expect(protocols.p.metrics.deliveries).toBeGreaterThan(0);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
 
-/** The nodes that each warning names, where the second node has this gain. */
+/** The nodes that the weak-link warning names if node-2 has this gain. */
 const named = (gainDb) =>
   runText(`
 title: Weak links

@@ -1,6 +1,7 @@
 /**
- * How often a rule declares what is not so. Worlds are drawn from real differences, moved so that the truth is known, and
- * the rule is asked after each of them: one wrong answer on the way makes a study wrong.
+ * Monte Carlo error rates of sequential decision rules. Paired differences are resampled from real runs and shifted to
+ * a known true value. The rule is evaluated after every seed, and a study counts as wrong if any of these results is
+ * wrong.
  */
 import seedrandom from "seedrandom";
 import { summarizeSample } from "../../../src/run/statistics/confidence-sequence.ts";
@@ -15,7 +16,7 @@ import { EQUIVALENCE_MARGIN } from "../../../src/study/conclusion/cost-metric.ts
 import real from "./real-pairs.json" with { type: "json" };
 
 export const ALPHA = 0.05;
-/** The log ratio at which two stop being practically equal. */
+/** The log ratio beyond which two protocols are no longer practically equivalent. */
 export const LIMIT = -Math.log(1 - EQUIVALENCE_MARGIN);
 
 export interface Pairs {
@@ -23,13 +24,13 @@ export interface Pairs {
   readonly logRatios: readonly number[];
 }
 
-/** What two protocols needed in the same worlds, as `test/bench/real-pairs.ts` found it. */
+/** Paired costs of two protocols on the same seeds, measured by `test/bench/real-pairs.ts`. */
 export const REAL_PAIRS: readonly Pairs[] = real.pairs;
 
-/** Of what the truth is said: of the typical world (the median), or of the average. */
+/** The statistic that has the true value. */
 export type Centre = "median" | "mean";
 
-/** Differences moved so that their centre is the truth. */
+/** The differences, shifted so that their centre equals `truth`. */
 export function recentred(values: readonly number[], truth: number, centre: Centre = "median"): readonly number[] {
   const sorted = values.toSorted((a, b) => a - b);
   const half = sorted.length / 2;
@@ -40,26 +41,26 @@ export function recentred(values: readonly number[], truth: number, centre: Cent
   return values.map((value) => value - middle + truth);
 }
 
-/** What a storm does: three times the energy. */
-const STORM = Math.log(3);
-const ORDINARY_PER_STORM = 9;
+/** An outlier seed uses three times the energy. */
+const OUTLIER = Math.log(3);
+const ORDINARY_PER_OUTLIER = 9;
 
-/** The same differences, with a storm in one world of ten. */
+/** The same differences, with an outlier in one seed out of ten. */
 export function withStorms(values: readonly number[]): readonly number[] {
-  const ordinary = Array.from({ length: ORDINARY_PER_STORM }, () => values).flat();
-  return [...ordinary, ...values.map((value) => value + STORM)];
+  const ordinary = Array.from({ length: ORDINARY_PER_OUTLIER }, () => values).flat();
+  return [...ordinary, ...values.map((value) => value + OUTLIER)];
 }
 
-/** A rule that says who needs less. */
+/** A decision rule for which of two protocols costs less. */
 export type Judge = (ratios: readonly number[]) => ComparisonOutcome;
 
-/** The rule of the product. */
+/** The rule that the product uses. */
 export const judge: Judge = (ratios) => comparePaired(ratios, { alpha: ALPHA, margin: EQUIVALENCE_MARGIN }).outcome;
 
-/** The same with `--until certain`, where one that needs far more is dropped after a few worlds. */
+/** The same with `--until certain`, which eliminates a clearly worse protocol after a few seeds. */
 export const judgeWithDrops: Judge = (ratios) => droppingAfter(ELIMINATION_MIN_SEEDS)(ratios);
 
-/** @param worlds it takes so many to drop one */
+/** @param worlds the number of seeds needed for an elimination */
 export function droppingAfter(worlds: number): Judge {
   return (ratios) => {
     if (isClearlyWorse(ratios, worlds)) return "second";
@@ -68,7 +69,7 @@ export function droppingAfter(worlds: number): Judge {
   };
 }
 
-/** The t-sequence by itself, which promises its error rate for normal differences only. */
+/** The t-sequence alone, whose error rate is guaranteed only for normally distributed differences. */
 export const tSequenceAlone: Judge = (ratios) => {
   const { mean, deviation } = summarizeSample(ratios);
   return outcomeWithin(mean, tFactor(ratios.length, ALPHA) * deviation);
@@ -80,7 +81,7 @@ const STUDENT = [
   2.101, 2.093, 2.086, 2.08, 2.074, 2.069, 2.064, 2.06, 2.056, 2.052, 2.048, 2.045,
 ];
 
-/** The broken twin: the interval of every textbook, right when looked at once. */
+/** The broken twin: the textbook t-interval, which is valid only for a single look at the data. */
 export const ordinaryTInterval: Judge = (ratios) => {
   const { mean, deviation } = summarizeSample(ratios);
   const quantile = STUDENT[ratios.length - 2];
@@ -102,7 +103,7 @@ export interface Trial {
   readonly judge: Judge;
 }
 
-/** The share of studies in which the rule declares something wrong after any of the worlds. */
+/** The share of studies in which the rule gives a wrong result after any seed. */
 export function errorRate({ truth, population, worlds, studies, judge }: Trial): number {
   const draw = seedrandom("error rate");
   const isWrong = (outcome: ComparisonOutcome) =>
@@ -120,7 +121,10 @@ export function errorRate({ truth, population, worlds, studies, judge }: Trial):
   return wrong / studies;
 }
 
-/** After how many worlds studies are settled, ascending; infinite where they are not after `worlds`. */
+/**
+ * The number of seeds that each study needs for a decision, ascending; infinite if it is undecided after `worlds`
+ * seeds.
+ */
 export function worldsToSettle({ population, worlds, studies, judge }: Omit<Trial, "truth">): readonly number[] {
   const draw = seedrandom("worlds to settle");
   const one = () => {

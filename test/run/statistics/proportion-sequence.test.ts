@@ -4,16 +4,16 @@ import { describe, expect, it } from "vitest";
 import { proportionBounds } from "../../../src/run/statistics/proportion-sequence.ts";
 
 const errors = { low: 0.05, high: 0.05 };
-const bounds = (holds: number, worlds: number) => proportionBounds({ holds, worlds }, errors);
+const bounds = (holds: number, seeds: number) => proportionBounds({ holds, worlds: seeds }, errors);
 
-describe("the share of worlds in which something holds", () => {
-  it("is at least 90 % for certain after 32 worlds without exception, and less after three without success", () => {
+describe("the confidence sequence for a proportion of seeds", () => {
+  it("has a lower bound of 90 % after 32 successes, and an upper bound below 90 % after three failures", () => {
     expect([bounds(31, 31).low >= 0.9, bounds(32, 32).low >= 0.9]).toEqual([false, true]);
     expect([bounds(0, 2).high < 0.9, bounds(0, 3).high < 0.9]).toEqual([false, true]);
     expect(bounds(0, 0)).toEqual({ low: 0, high: 1 });
   });
 
-  it("lies between the bounds as it was seen, and these close in", () => {
+  it("contains the observed proportion, and narrows with more seeds", () => {
     fc.assert(
       fc.property(fc.nat(60), fc.nat(60), (holds, misses) => {
         const worlds = holds + misses;
@@ -27,7 +27,7 @@ describe("the share of worlds in which something holds", () => {
     );
   });
 
-  /** In how many of 2000 studies a rule ever errs, asked after each of 100 worlds. */
+  /** The share of 2000 studies in which a rule errs at least once when it is evaluated after each of 100 seeds. */
   function wrong(share: number, errs: (holds: number, worlds: number) => boolean): number {
     const draw = seedrandom("shares");
     let studies = 0;
@@ -43,7 +43,7 @@ describe("the share of worlds in which something holds", () => {
     return studies / 2000;
   }
 
-  it("is outside them in fewer studies than allowed, however often one looks; the usual interval is not", () => {
+  it("keeps its error rate under repeated looks, unlike the Wald interval", () => {
     const known = new Map<string, ReturnType<typeof bounds>>();
     const isOutside = (share: number) => (holds: number, worlds: number) => {
       const key = `${holds}/${worlds}`;

@@ -22,7 +22,7 @@ const rule = { alpha: 0.05, margin: 0.05 };
 const normal = (draw: () => number) => Math.sqrt(-2 * Math.log(1 - draw())) * Math.cos(2 * Math.PI * draw());
 
 describe("the t-sequence", () => {
-  /** The likelihood ratio averaged over δ ~ N(0, 1/c²), integrated over δ and σ step by step instead of solved. */
+  /** The likelihood ratio averaged over δ ~ N(0, 1/c²), integrated numerically over δ and σ. */
   function integrated(values: readonly number[]): number {
     const likelihood = (delta: number) => {
       let sum = 0;
@@ -42,14 +42,14 @@ describe("the t-sequence", () => {
     return mixed / weights / likelihood(0);
   }
 
-  it("ends where the averaged likelihood ratio reaches 1 / α", () => {
+  it("has its bound where the averaged likelihood ratio reaches 1 / α", () => {
     const values = [0.31, 0.12, 0.44, 0.2, 0.27];
     const { mean, deviation } = summarizeSample(values);
     const low = mean - tFactor(values.length, 0.05) * deviation;
     expect(integrated(values.map((value) => value - low)) / 20).toBeCloseTo(1, 3);
   });
 
-  it("says nothing of the first values, and more of each further one", () => {
+  it("is unbounded for up to two values, and narrows with each further one", () => {
     expect(tFactor(1, 0.05)).toBe(Number.POSITIVE_INFINITY);
     expect(tFactor(2, 0.05)).toBe(Number.POSITIVE_INFINITY);
     const factors = Array.from({ length: 50 }, (_, i) => tFactor(i + 4, 0.05));
@@ -58,8 +58,8 @@ describe("the t-sequence", () => {
   });
 });
 
-describe("the sign sequence", () => {
-  it("gains nothing on average from a fair coin", () => {
+describe("the sequential sign test", () => {
+  it("is a martingale under a fair coin", () => {
     fc.assert(
       fc.property(fc.nat(40), fc.nat(40), (hits, misses) => {
         const next = (signTestWealth(hits + 1, misses) + signTestWealth(hits, misses + 1)) / 2;
@@ -69,7 +69,7 @@ describe("the sign sequence", () => {
     expect(signTestWealth(0, 0)).toBeCloseTo(1, 12);
   });
 
-  it("needs six worlds that agree, and tolerates exceptions among many", () => {
+  it("needs six seeds that agree, and tolerates exceptions in larger samples", () => {
     expect(requiredMajority(5, 0.05)).toBe(6);
     expect(requiredMajority(6, 0.05)).toBe(6);
     expect(requiredMajority(20, 0.05)).toBe(18);
@@ -80,18 +80,18 @@ describe("the sign sequence", () => {
 describe("a comparison", () => {
   it.each([
     ["identical pairs", [0, 0, 0, 0, 0, 0], "equal"],
-    ["always the same lead", [-0.2, -0.2, -0.2, -0.2, -0.2, -0.2], "first"],
-    ["always the same loss", [0.2, 0.2, 0.2, 0.2, 0.2, 0.2], "second"],
-    ["five worlds", [-0.2, -0.2, -0.2, -0.2, -0.2], "open"],
-    ["a lead that changes sides", [-0.2, 0.3, -0.1, 0.2, -0.3, 0.2], "open"],
+    ["a constant advantage", [-0.2, -0.2, -0.2, -0.2, -0.2, -0.2], "first"],
+    ["a constant disadvantage", [0.2, 0.2, 0.2, 0.2, 0.2, 0.2], "second"],
+    ["five seeds", [-0.2, -0.2, -0.2, -0.2, -0.2], "open"],
+    ["differences that change sign", [-0.2, 0.3, -0.1, 0.2, -0.3, 0.2], "open"],
     ["an infinite value", [-0.2, -0.2, -0.2, -0.2, -0.2, -0.2, Number.NEGATIVE_INFINITY], "open"],
-    ["one world", [-0.2], "open"],
-    ["no world", [], "open"],
+    ["one seed", [-0.2], "open"],
+    ["no seeds", [], "open"],
   ] as const)("of %s", (_, ratios, outcome) => {
     expect(comparePaired(ratios, rule).outcome).toBe(outcome);
   });
 
-  it("gives the same bits in any order of arrival", () => {
+  it("is bit-identical in any order of the values", () => {
     const value = fc.double({ min: -3, max: 3, noNaN: true });
     fc.assert(
       fc.property(fc.array(value, { maxLength: 20 }), (ratios) => {
@@ -100,25 +100,25 @@ describe("a comparison", () => {
     );
   });
 
-  it("is the other way round for the other", () => {
+  it("is symmetric if the two sides are swapped", () => {
     const ratios = [0.21, 0.19, 0.25, 0.2, 0.22, 0.18];
     const [ahead, behind] = [ratios, ratios.map((ratio) => -ratio)].map((one) => comparePaired(one, rule));
     expect([ahead!.outcome, behind!.outcome]).toEqual(["second", "first"]);
     expect(behind!.interval.low).toBeCloseTo(-ahead!.interval.high, 12);
   });
 
-  it("leaves out worlds that one of them lacks", () => {
+  it("skips seeds that either side lacks", () => {
     const ratios = logRatios([1, undefined, 3, 0, Number.NaN, 0], [2, 2, undefined, 0, 1, 4]);
     expect(ratios).toEqual([Math.log(0.5), 0, Number.NEGATIVE_INFINITY]);
     expect(toRatioInterval({ low: Math.log(0.5), high: 0 }).low).toBeCloseTo(0.5, 12);
   });
 
-  it("foresees how many more worlds it takes", () => {
+  it("forecasts the number of further seeds needed", () => {
     const draw = seedrandom("foresight");
-    const worlds = Array.from({ length: 400 }, () => -0.08 + 0.1 * normal(draw));
-    const missing = forecastExtraSeeds(worlds.slice(0, 10), rule)!;
+    const differences = Array.from({ length: 400 }, () => -0.08 + 0.1 * normal(draw));
+    const missing = forecastExtraSeeds(differences.slice(0, 10), rule)!;
     let settled = 10;
-    while (comparePaired(worlds.slice(0, settled), rule).outcome === "open") settled++;
+    while (comparePaired(differences.slice(0, settled), rule).outcome === "open") settled++;
     expect(missing).toBeGreaterThan((settled - 10) / 4);
     expect(missing).toBeLessThan((settled - 10) * 4);
     expect(forecastExtraSeeds([-0.2, -0.2], rule)).toBe(4);
@@ -127,9 +127,9 @@ describe("a comparison", () => {
   });
 });
 
-describe("missed shares", () => {
-  /** Studies, looked at after each of 60 worlds, in which a share is ever called excessive. */
-  const called = (excess: (draw: () => number) => number) => {
+describe("the excess test for shares of missed events", () => {
+  /** The share of studies in which the test ever reports an excess, when evaluated after each of 60 seeds. */
+  const rejectionRate = (excess: (draw: () => number) => number) => {
     const draw = seedrandom("missed");
     const studies = 300;
     let found = 0;
@@ -141,32 +141,32 @@ describe("missed shares", () => {
     return found / studies;
   };
 
-  it("are not called excessive by one event in one world of five", () => {
+  it("reports no excess for one event in one of five seeds", () => {
     expect(isExcessive([0, 0, 0.5, 0, 0], 0.02, 0.05)).toBe(false);
   });
 
   it.each([
-    ["much in few worlds", (draw: () => number) => (draw() < 0.04 ? 0.5 : 0)],
-    ["a little in all", (draw: () => number) => 0.02 + 0.01 * (draw() - 0.5)],
-  ])("of just what is allowed are seldom called excessive: %s", (_, excess) => {
-    expect(called(excess)).toBeLessThanOrEqual(0.05);
+    ["a large share in few seeds", (draw: () => number) => (draw() < 0.04 ? 0.5 : 0)],
+    ["a small share in all seeds", (draw: () => number) => 0.02 + 0.01 * (draw() - 0.5)],
+  ])("keeps its error rate at exactly the allowed share: %s", (_, excess) => {
+    expect(rejectionRate(excess)).toBeLessThanOrEqual(0.05);
   });
 
-  it("beyond that are found, in most worlds or in some", () => {
+  it("detects an excess, whether it is in most seeds or in only some", () => {
     expect(isExcessive([0.3, 0.2, 0.4, 0.3, 0.25, 0.3], 0.02, 0.05)).toBe(true);
-    const someWorlds = Array.from({ length: 100 }, (_, i) => (i % 4 === 0 ? 0.6 : 0));
-    expect(anytimeValidInterval(summarizeSample(someWorlds), 0.05).low).toBeLessThan(0.02);
-    expect(bettingWealth(someWorlds, 0.02)).toBeGreaterThan(40);
-    expect(isExcessive(someWorlds, 0.02, 0.05)).toBe(true);
+    const someSeeds = Array.from({ length: 100 }, (_, i) => (i % 4 === 0 ? 0.6 : 0));
+    expect(anytimeValidInterval(summarizeSample(someSeeds), 0.05).low).toBeLessThan(0.02);
+    expect(bettingWealth(someSeeds, 0.02)).toBeGreaterThan(40);
+    expect(isExcessive(someSeeds, 0.02, 0.05)).toBe(true);
   });
 });
 
-describe("choosing", () => {
-  it("takes one world in four, the first included", () => {
+describe("the choice of tuned parameters", () => {
+  it("uses every fourth seed, starting with the first", () => {
     expect(Array.from({ length: 9 }, (_, i) => i).filter(isTuningSeed)).toEqual([0, 4, 8]);
   });
 
-  it("never gives all choices together more than the whole probability of an error", () => {
+  it("splits α so that all choices together do not exceed it", () => {
     expect(alphaShareOfLastChoice(["a"])).toBe(0.85);
     expect(alphaShareOfLastChoice(["a", "b", "a"])).toBe(0.85);
     const names = Array.from({ length: 30 }, (_, i) => String(i));
@@ -174,14 +174,14 @@ describe("choosing", () => {
     expect(parts.reduce((sum, part) => sum + part, 0)).toBeCloseTo(1, 9);
   });
 
-  it("leaves six worlds that agree enough for the first choice", () => {
+  it("leaves enough α for six agreeing seeds to decide the first choice", () => {
     const alpha = 0.05 * alphaShareOfLastChoice(["a"]);
     expect(comparePaired(Array(6).fill(-0.2), { ...rule, alpha }).outcome).toBe("first");
   });
 });
 
 describe("outliers", () => {
-  it("are the few far from all others", () => {
+  it("are a small minority of values far from the rest", () => {
     const usual = [0.13, 0.12, 0.14, 0.13, 0.12, 0.13, 0.14, 0.15, 0.13];
     expect(splitOutliers([...usual, 0.9])).toEqual({ ordinary: usual, outliers: [0.9] });
     expect(splitOutliers(usual).outliers).toEqual([]);
@@ -189,7 +189,7 @@ describe("outliers", () => {
     expect(splitOutliers([...usual, 0.9, 0.91, 0.92, 0.93]).outliers).toEqual([]);
   });
 
-  it("may all be unseen in few worlds", () => {
+  it("may go unobserved in a small number of seeds", () => {
     expect(unseenShare(6, 0.05)).toBeCloseTo(0.393, 3);
     expect((1 - unseenShare(20, 0.05)) ** 20).toBeCloseTo(0.05, 12);
   });

@@ -2,7 +2,7 @@ import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { wilsonInterval } from "../../../src/run/statistics/wilson-interval.ts";
 
-describe("the interval of a share", () => {
+describe("the confidence interval of a proportion", () => {
   it("is Wilson's for independent cases", () => {
     // 10 of 100 give 5.5 to 17.4 %, and none of 96 at most 3.85 %: E. B. Wilson's formula, worked out by hand.
     const { low, high } = wilsonInterval([{ hits: 10, of: 100 }])!;
@@ -13,25 +13,25 @@ describe("the interval of a share", () => {
     expect(none.high).toBeCloseTo(0.0385, 4);
   });
 
-  it("is wider where a few worlds hold all hits", () => {
+  it("is wider if the hits are clustered in a few seeds", () => {
     const even = wilsonInterval(Array.from({ length: 10 }, () => ({ hits: 2, of: 20 })))!;
     const uneven = wilsonInterval(Array.from({ length: 10 }, (_, i) => ({ hits: i === 0 ? 20 : 0, of: 20 })))!;
     expect(uneven.high - uneven.low).toBeGreaterThan(2 * (even.high - even.low));
   });
 
-  it("holds the share of all worlds about as often as it says, though worlds are few and differ", () => {
+  it("has about its nominal coverage with few, heterogeneous seeds", () => {
     const draw = seedrandom("clustered");
-    // Half of the worlds miss 5 % of 60 cases, the others 25 %.
-    const world = () => {
+    // Half of the seeds miss 5 % of 60 cases, the others 25 %.
+    const drawSeed = () => {
       const share = draw() < 0.5 ? 0.05 : 0.25;
       return { hits: Array.from({ length: 60 }, () => draw() < share).filter(Boolean).length, of: 60 };
     };
-    const intervals = Array.from({ length: 1000 }, () => wilsonInterval(Array.from({ length: 6 }, world))!);
+    const intervals = Array.from({ length: 1000 }, () => wilsonInterval(Array.from({ length: 6 }, drawSeed))!);
     const holding = intervals.filter(({ low, high }) => low <= 0.15 && 0.15 <= high).length;
     expect(holding / intervals.length).toBeGreaterThan(0.92);
   });
 
-  it("does not exist without cases", () => {
+  it("is undefined without cases", () => {
     expect(wilsonInterval([{ hits: 0, of: 0 }])).toBeUndefined();
   });
 });

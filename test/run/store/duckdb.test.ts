@@ -47,7 +47,7 @@ describe("DuckDB", () => {
     },
   );
 
-  it("adds the tables up to the metrics", async () => {
+  it("sums the tables to the metrics", async () => {
     const nodes = await rows(`select protocol, sum(bytesOnAir) as bytes, sum(samples) as samples,
       sum(sleepJ + cpuJ + transmitJ + receiveJ + idleListeningJ) as energyJ, sum(expectedDeliveries) as expected,
       count(*) filter (isGateway) as gateways ${from("nodes")} group by protocol`);
@@ -75,9 +75,9 @@ describe("DuckDB", () => {
     const { timeline, links } = output.tables!;
     const read = await rows(`select energyJ, endS ${from("timeline")}`);
     expect(Float64Array.from(read, ({ energyJ }) => Number(energyJ))).toEqual(timeline.energyJ);
-    const heard = await rows(`select "from", "to", isRoute, rssiDbm ${from("links")}`);
-    expect(heard.map((row) => row.to)).toEqual(links.to);
-    expect(Float64Array.from(heard, ({ isRoute }) => Number(isRoute))).toEqual(links.isRoute);
-    expect(Float64Array.from(heard, ({ rssiDbm }) => Number(rssiDbm))).toEqual(links.rssiDbm);
+    const linkRows = await rows(`select "from", "to", isRoute, rssiDbm ${from("links")}`);
+    expect(linkRows.map((row) => row.to)).toEqual(links.to);
+    expect(Float64Array.from(linkRows, ({ isRoute }) => Number(isRoute))).toEqual(links.isRoute);
+    expect(Float64Array.from(linkRows, ({ rssiDbm }) => Number(rssiDbm))).toEqual(links.rssiDbm);
   });
 });

@@ -11,7 +11,7 @@ import { outputOfShipped } from "../../support/scenarios.ts";
 
 type AnyTable = { readonly [column: string]: readonly string[] | Float64Array };
 
-/** Any content of a column: for texts all of Unicode, for numbers all doubles, for what may be undefined NaN. */
+/** Arbitrary column content: any Unicode text, any double, and NaN in optional columns. */
 function columnOf(
   { type, isOptional }: ColumnDescription,
   rows: number,
@@ -20,7 +20,7 @@ function columnOf(
   if (type === "text") return fc.array(fc.string({ unit: "binary" }), length);
   const value = {
     integer: fc.maxSafeInteger(),
-    number: fc.double({ noNaN: true }).map((value) => value + 0), // a dictionary of values knows one zero
+    number: fc.double({ noNaN: true }).map((value) => value + 0), // dictionary encoding does not distinguish -0 from 0
     boolean: fc.constantFrom(0, 1),
   }[type];
   const perhaps = isOptional === true ? fc.oneof(value, fc.constant(Number.NaN)) : value;
@@ -45,7 +45,7 @@ const LOSSES: Table<"losses"> = {
 };
 
 describe("a table in a Parquet file", () => {
-  it("comes back as it was", async () => {
+  it("survives a round trip", async () => {
     await fc.assert(
       fc.asyncProperty(anyTable, async ({ name, table }) => {
         expect(await readParquetTable(name, written(name, table), "x")).toEqual(table);
@@ -62,7 +62,7 @@ describe("a table in a Parquet file", () => {
     );
   });
 
-  it("comes back from more than one row group", async () => {
+  it("survives a round trip with several row groups", async () => {
     const rows = 150_000;
     const frames = Float64Array.from({ length: rows }, (_, i) => i);
     const table = { protocol: Array(rows).fill("p"), cause: Array.from(frames, (i) => `c${i % 7}`), frames };
@@ -71,7 +71,7 @@ describe("a table in a Parquet file", () => {
     expect(back.cause.join() === table.cause.join()).toBe(true);
   });
 
-  it("of an earlier version may lack a later column, and no other", async () => {
+  it("from an earlier version may lack a column added later, but no other", async () => {
     const { nodes } = outputOfShipped("line-of-ten", ["duration=10 s"], { tables: true }).tables!;
     const without = (column: string) => {
       const kept = Object.entries(TABLES.nodes).filter(([name]) => name !== column);
@@ -90,14 +90,14 @@ describe("a table in a Parquet file", () => {
     await expect(readParquetTable("nodes", new Uint8Array(without("sleepJ")), "x")).rejects.toThrow(StoreError);
   });
 
-  it("says what its columns mean", () => {
+  it("documents its columns in the metadata", () => {
     const bytes = encodeParquetTable("losses", LOSSES);
     const { key_value_metadata: pairs } = parquetMetadata(bytes.buffer);
     const meaning = JSON.parse(pairs?.find(({ key }) => key === COLUMNS_KEY)?.value ?? "");
     expect(meaning.frames).toEqual({ doc: TABLES.losses.frames.doc });
   });
 
-  it("says what the sensor's values are counted in, where that is known", () => {
+  it("records the sensor's unit if it is known", () => {
     const truth: Table<"truth"> = { node: ["a"], atS: Float64Array.of(0), value: Float64Array.of(21.5) };
     const unitOf = (unit: string | null) => {
       const { key_value_metadata: pairs } = parquetMetadata(encodeParquetTable("truth", truth, unit).buffer);
@@ -106,7 +106,7 @@ describe("a table in a Parquet file", () => {
     expect([unitOf("°C"), unitOf(null)]).toEqual(["°C", undefined]);
   });
 
-  it("says without rows, too, that row groups are structs: strict readers ask", () => {
+  it("declares row groups as structs even without rows, as strict readers require", () => {
     // Thrift compact protocol: field 4, a list; its size and the type of its elements.
     const header = (table: Table<"losses">) => {
       const bytes = Buffer.from(encodeParquetTable("losses", table));
@@ -118,14 +118,14 @@ describe("a table in a Parquet file", () => {
     expect(header(LOSSES)).toBe(0x1c);
   });
 
-  it("always has a value where its description says so", () => {
+  it("rejects NaN in a required column", () => {
     expect(() => encodeParquetTable("losses", { ...LOSSES, frames: Float64Array.of(1, Number.NaN) })).toThrow(
       "losses.frames",
     );
   });
 });
 
-describe("a file that is no such table", () => {
+describe("an invalid table file", () => {
   const failure = async (name: TableName, bytes: Uint8Array<ArrayBuffer>) => {
     try {
       await readParquetTable(name, bytes, "tables/x.parquet");
@@ -136,7 +136,7 @@ describe("a file that is no such table", () => {
     }
   };
 
-  it("is refused with what was found and what was expected", async () => {
+  it("is rejected with what was found and what was expected", async () => {
     expect(await failure("links", encodeParquetTable("losses", LOSSES))).toMatchObject({
       file: "tables/x.parquet",
       found: "protocol REQUIRED BYTE_ARRAY",
@@ -146,7 +146,7 @@ describe("a file that is no such table", () => {
     expect((await failure("losses", new TextEncoder().encode("PAR1 or not, PAR1")))?.expected).toBe("a Parquet file");
   });
 
-  it("is refused, or read, wherever it is cut or changed; it never crashes or hangs", async () => {
+  it("is rejected or read after any truncation or changed byte, without a crash or hang", async () => {
     const whole = encodeParquetTable("losses", LOSSES);
     await fc.assert(
       fc.asyncProperty(fc.nat(whole.length - 1), fc.nat(255), fc.boolean(), async (at, byte, isCut) => {

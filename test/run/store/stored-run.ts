@@ -1,4 +1,4 @@
-/** A folder with the results of a small run in it, for tests. */
+/** Writes the result folder of a small run. */
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -36,7 +36,7 @@ export function filesOfRun(
   return serializeRun(kept) as FolderFiles & { readonly "manifest.json": string };
 }
 
-/** Writes files into a folder of their own; returns its path. */
+/** Writes the files into a new temporary folder and returns its path. */
 export function folderWith(files: FolderFiles): string {
   const folder = mkdtempSync(join(tmpdir(), "resonance-store-"));
   for (const [path, content] of Object.entries(files)) {

@@ -5,9 +5,9 @@ import { EVERY_LINK_MAX, intervalsFor } from "../../../src/run/tables/run-tables
 import type { RunTables } from "../../../src/run/tables/table-schemas.ts";
 import { outputOfShipped, scenarioOf } from "../../support/scenarios.ts";
 
-/** A field of radios, ten minutes of it. */
+/** Overrides for a short run of the shipped radio scenario. */
 const SHORT = ["duration=5 min", "seed=tables"];
-/** Batteries that end during the run, by chance at different times. */
+/** Batteries that run out at different times during the run. */
 const DYING = `title: Dying nodes
 seed: dying
 duration: 2 h
@@ -23,16 +23,16 @@ protocols:
 const hall = outputOfShipped("battery-hall", SHORT, { tables: true });
 const dying = run(scenarioOf(DYING), () => "", { tables: true });
 const cases = [
-  { title: "a field of radios", ...hall, tables: hall.tables! },
+  { title: "a radio network", ...hall, tables: hall.tables! },
   { title: "dying nodes over links", ...dying, tables: dying.tables! },
 ];
 
-/** The sum of a column over a protocol's rows, undefined ones left out. */
+/** The sum of a column over a protocol's rows, skipping NaN. */
 function sumOf(table: { readonly protocol: readonly string[] }, column: Float64Array, protocol: string): number {
   return column.reduce((sum, x, row) => (table.protocol[row] === protocol && !Number.isNaN(x) ? sum + x : sum), 0);
 }
 
-/** What the tables add up to, by the names that the metrics have for it. */
+/** The totals of the tables, keyed by the names of the corresponding metrics. */
 function totalsOf({ nodes, timeline, losses }: RunTables, protocol: string) {
   const ofNodes = (column: Float64Array) => sumOf(nodes, column, protocol);
   const ofTimeline = (column: Float64Array) => sumOf(timeline, column, protocol);
@@ -80,7 +80,7 @@ describe.each(cases)("the tables of $title", ({ result, tables }) => {
     for (const [protocol, { metrics }] of protocols) expectAgreement(tables, protocol, metrics);
   });
 
-  it("would be caught out if they left something away", () => {
+  it("would disagree with the metrics if a value were missing (broken twin)", () => {
     const [protocol, { metrics }] = protocols[0];
     const { nodes, timeline } = tables;
     const first = nodes.framesOnAir.findIndex((frames) => frames > 0);
@@ -90,7 +90,7 @@ describe.each(cases)("the tables of $title", ({ result, tables }) => {
     expect(() => expectAgreement({ ...tables, timeline: colder }, protocol, metrics)).toThrow();
   });
 
-  it("have columns of one length, and intervals without gaps from begin to end", () => {
+  it("have columns of equal length, and contiguous intervals that cover the run", () => {
     for (const table of Object.values(tables)) {
       expect(new Set(Object.values(table).map(({ length }) => length)).size).toBe(1);
     }
@@ -100,7 +100,7 @@ describe.each(cases)("the tables of $title", ({ result, tables }) => {
     expect(endS.at(-1)).toBe(result.durationS);
   });
 
-  it("hold the quantiles of the metrics on the curve of latencies, which never falls", () => {
+  it("have a monotonic latency CDF that contains the metrics' quantiles", () => {
     const { latencies } = tables;
     for (const [name, { metrics }] of protocols) {
       const rows = [...latencies.protocol.keys()].filter((row) => latencies.protocol[row] === name);
@@ -117,7 +117,7 @@ describe.each(cases)("the tables of $title", ({ result, tables }) => {
     }
   });
 
-  it("list each link in both directions where both hear, and lead every hop along a route", () => {
+  it("mark one route link per node, each leading one hop towards the gateway", () => {
     const { links, nodes } = tables;
     const hops = new Map(nodes.node.map((node, row) => [node, nodes.hopsToGateway[row]]));
     const routes = links.from.flatMap((from, row) => (links.isRoute[row] === 1 ? [[from, links.to[row]]] : []));
@@ -130,7 +130,7 @@ describe.each(cases)("the tables of $title", ({ result, tables }) => {
 });
 
 describe("the tables", () => {
-  it("tell positions and powers by radio, and neither over links", () => {
+  it("have positions and RSSI for radios, but not for abstract links", () => {
     const { nodes, links } = cases[0].tables;
     expect(nodes.xM.some(Number.isNaN) || links.rssiDbm.some(Number.isNaN)).toBe(false);
     expect(Math.max(...links.rssiDbm)).toBeLessThan(0);
@@ -138,7 +138,7 @@ describe("the tables", () => {
     expect(other.nodes.xM.every(Number.isNaN) && other.links.rssiDbm.every(Number.isNaN)).toBe(true);
   });
 
-  it("follow batteries down, and nodes to their deaths", () => {
+  it("track battery levels and node deaths", () => {
     const { timeline, nodes } = cases[1].tables;
     const deaths = nodes.diedS.filter((at) => !Number.isNaN(at));
     expect(deaths.length).toBeGreaterThan(2);
@@ -152,7 +152,7 @@ describe("the tables", () => {
     expect(nodes.batteryLeft.filter((_, row) => nodes.isGateway[row] === 1)).toEqual(Float64Array.of(NaN, NaN));
   });
 
-  it("change nothing, and are not there unless asked for", () => {
+  it("do not affect the result, are reproducible, and are built only on request", () => {
     const plain = run(scenarioOf(DYING), () => "");
     expect(plain.tables).toBeUndefined();
     expect(plain.result).toEqual(dying.result);
@@ -160,7 +160,7 @@ describe("the tables", () => {
     expect(outputOfShipped("battery-hall", SHORT).result).toEqual(hall.result);
   });
 
-  it("list only routes in networks of very many links", () => {
+  it("list only route links in very dense networks", () => {
     const crowd = (count: number) => `title: A crowd
 duration: 1 s
 nodes: { count: ${count}, gateways: 1 }

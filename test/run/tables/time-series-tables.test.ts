@@ -6,8 +6,8 @@ import { buildTimeSeriesTables, selectPlottedNodes } from "../../../src/run/tabl
 
 const range = (count: number) => Array.from({ length: count }, (_, i) => i);
 
-describe("the nodes that are shown", () => {
-  it("are those that lost most events, over all protocols, and evenly spread ones", () => {
+describe("the plotted nodes", () => {
+  it("are those that missed most events over all protocols, plus evenly spaced ones", () => {
     const missed = [new Float64Array(100), new Float64Array(100)];
     missed[0][40] = 3;
     missed[1][41] = 2;
@@ -17,7 +17,7 @@ describe("the nodes that are shown", () => {
     expect(chosen).toEqual([0, 9, 19, 29, 39, 40, 41, 51, 60, 70, 80, 90]);
   });
 
-  it("are all where there are few, and never more than twelve; at most eight for their events", () => {
+  it("are all nodes up to twelve, including up to eight of those that missed most events", () => {
     fc.assert(
       fc.property(fc.array(fc.nat(3), { maxLength: 60 }), (missed) => {
         const nodes = range(missed.length);
@@ -36,33 +36,33 @@ describe("the nodes that are shown", () => {
   });
 });
 
-describe("courses", () => {
+describe("time-series tables", () => {
   const spec = (name: string) => ({ name, sensor: name === "gateway" ? undefined : {} }) as NodeSpec;
   const nodes = [spec("a"), spec("gateway"), spec("b")];
-  const asked: [readonly number[], number][] = [];
+  const traceCalls: [readonly number[], number][] = [];
   const evaluation = (trace: Partial<EstimateTrace>): Evaluation => ({
     metrics: {} as Evaluation["metrics"],
     events: Float64Array.of(1, Number.NaN, 0),
     missedEvents: Float64Array.of(1, Number.NaN, 0),
     falseAlarms: new Float64Array(3),
     trace: (nodes, maximumEvents) => {
-      asked.push([nodes, maximumEvents]);
+      traceCalls.push([nodes, maximumEvents]);
       const own = <Row extends { readonly node: number }>(rows: readonly Row[] = []) =>
         rows.filter(({ node }) => nodes.includes(node));
       return { truth: own(trace.truth), beliefs: own(trace.beliefs), events: own(trace.events) };
     },
   });
 
-  it("have the truth once, and beliefs and events of every protocol, by the nodes' names", () => {
+  it("have the ground truth once, and the estimates and events of every protocol, by node name", () => {
     const truth = [{ node: 2, atS: 1, value: Number.NaN }];
     const first = evaluation({ truth, beliefs: [{ node: 0, atS: 2, value: 5, takenS: 1.5 }] });
     const event = { node: 0, startS: 1, endS: 2, isDetected: false, delayS: Number.NaN };
     const second = evaluation({ truth, events: [event] });
-    const courses = buildTimeSeriesTables(nodes, [
+    const tables = buildTimeSeriesTables(nodes, [
       { protocol: "p", evaluation: first },
       { protocol: "q", evaluation: second },
     ]);
-    expect(courses).toEqual({
+    expect(tables).toEqual({
       truth: { node: ["b"], atS: Float64Array.of(1), value: Float64Array.of(Number.NaN) },
       beliefs: {
         protocol: ["p"],
@@ -80,17 +80,17 @@ describe("courses", () => {
         delayS: Float64Array.of(Number.NaN),
       },
     });
-    expect(asked).toEqual([0, 2].flatMap((node) => Array(2).fill([[node], 4000])));
+    expect(traceCalls).toEqual([0, 2].flatMap((node) => Array(2).fill([[node], 4000])));
   });
 
   it("of many protocols share a bounded number of rows", () => {
     const row = (node: number, i: number) => ({ node, atS: i, value: (i * 7919) % 101 });
-    const course = (node: number) => range(1000).map((i) => row(node, i));
+    const series = (node: number) => range(1000).map((i) => row(node, i));
     const long = {
       ...evaluation({}),
       trace: ([node]: readonly number[]) => ({
-        truth: course(node),
-        beliefs: course(node).map((one) => ({ ...one, takenS: one.atS })),
+        truth: series(node),
+        beliefs: series(node).map((one) => ({ ...one, takenS: one.atS })),
         events: [],
       }),
     };

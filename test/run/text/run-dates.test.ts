@@ -17,8 +17,8 @@ const dates = {
 const dated = createTimePhrases(dates);
 const undated = createTimePhrases(undefined);
 
-describe("a time of a run is written", () => {
-  it("as the log has it, in a story without the day that it has told", () => {
+describe("a time in a run is formatted", () => {
+  it("as the log's date and time, omitting a day that was just mentioned", () => {
     expect(dated.at(2.5 * H)).toBe("at 2026-12-15 03:32 UTC");
     const near = dated.near(2 * H);
     expect([near.at(2.5 * H), near.from(2.5 * H), near.at(0)]).toEqual([
@@ -28,7 +28,7 @@ describe("a time of a run is written", () => {
     ]);
   });
 
-  it("as a duration where there are no dates, never as a clock would", () => {
+  it("as a duration if there are no dates, never as a clock time", () => {
     expect(undated.at(21 * H + 2428e6)).toBe("after 21 h 40 min 28 s");
     expect(undated.from(240e6, 300e6)).toBe("after 4 min, for 60 s");
     fc.assert(
@@ -44,43 +44,41 @@ describe("a time of a run is written", () => {
   });
 });
 
-describe("a time is read", () => {
-  it("as it is written", () => {
+describe("time parsing", () => {
+  it("inverts formatting", () => {
     fc.assert(
       fc.property(fc.nat(4 * 3600), (s) => {
         expect(parseTime(undated.text(s * 1e6))).toBe(s * 1e6);
-        const asked = parseTime(dated.text(s * 1e6));
-        const { atUs, untilUs } = dateToInterval(dates, asked as Exclude<typeof asked, number | undefined>)!;
+        const parsed = parseTime(dated.text(s * 1e6));
+        const { atUs, untilUs } = dateToInterval(dates, parsed as Exclude<typeof parsed, number | undefined>)!;
         expect(atUs <= s * 1e6 && s * 1e6 < untilUs).toBe(true);
       }),
     );
   });
 
-  it("as clocks write it, too, and not where it is none", () => {
+  it("accepts clock notation, and rejects invalid text", () => {
     expect(["1:12:03", "12:03", "after 2 h", "1 d 01:00:00"].map(parseTime)).toEqual([4323e6, 723e6, 2 * H, 25 * H]);
     expect(["soon", "", "after", "5", "2026-13-45 03:40"].map(parseTime)).toEqual(Array(5).fill(undefined));
   });
 
-  it("between two readings, and not where a run has no such date", () => {
+  it("resolves a date between two readings, but not one outside the run", () => {
     const at = (text: string) => dateToInterval(dates, parseTime(text) as never);
     expect(at("2026-12-14 06:15 UTC")).toEqual({ atUs: 900e6, untilUs: 960e6 });
     expect([at("2026-12-14 05:00"), at("2026-12-14 20:00")]).toEqual([undefined, undefined]);
   });
 });
 
-describe("a question by a date", () => {
-  const asked = (text: string, set: readonly string[] = []) =>
+describe("explaining a run at a date", () => {
+  const explainAt = (text: string, set: readonly string[] = []) =>
     explained(set, "deadband", { node: "node-1", atUs: parseTime(text) }).stories[0]!.sentences[0];
 
-  it("finds the alarm that is written so", () => {
+  it("finds the alarm that is listed with that date", () => {
     const [finding] = explained(["protocols.deadband.delta=30 °C"], "deadband", {}).survey!.findings;
     expect(finding!.event).toBe("2026-01-01 00:05 UTC");
-    expect(asked(finding!.event)).toBe("Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: detected after 7 ms.");
+    expect(explainAt(finding!.event)).toMatch(/node-1 .*2026-01-01 00:05 UTC.* 2 min.*detected.* 7 ms/);
   });
 
-  it("is refused where the run has no such date", () => {
-    expect(() => asked("2026-01-02 00:05")).toThrow(
-      "2026-01-02 00:05 is not in this run, which goes from 2026-01-01 00:00 UTC to 2026-01-01 00:19 UTC.",
-    );
+  it("is rejected if the date is outside the run", () => {
+    expect(() => explainAt("2026-01-02 00:05")).toThrow(/2026-01-02 00:05.*2026-01-01 00:00 UTC.*2026-01-01 00:19 UTC/);
   });
 });

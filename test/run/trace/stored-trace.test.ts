@@ -16,7 +16,7 @@ import { filesOfRun, folderWith } from "../store/stored-run.ts";
 
 const TYPES = { text: "VARCHAR", int32: "INTEGER", int64: "BIGINT" } as const;
 const PROTOCOLS = ["mqtt", "mqtt-compact", "mqtt-deadband", "mqtt-deadband-compact", "deadband"];
-/** Five minutes of two of the protocols of the hall. */
+/** Five minutes of the hall scenario with twelve nodes. */
 const SET = ["duration=5 min", "nodes.count=12"];
 const LIMIT = 20_000;
 
@@ -49,7 +49,7 @@ async function rows(query: string): Promise<{ readonly [column: string]: unknown
 const from = (protocol: string) => `from '${join(folder, traceFile(protocol))}'`;
 
 describe("a traced run", () => {
-  it("gives the result of one that is not", () => {
+  it("gives the same result as an untraced one", () => {
     expect(JSON.stringify(output.result)).toBe(JSON.stringify(outputOfShipped("battery-hall", SET).result));
   });
 
@@ -66,7 +66,7 @@ describe("a traced run", () => {
     }
   });
 
-  it("counts as often what the metrics count", () => {
+  it("has event counts that match the metrics", () => {
     for (const [protocol, { metrics }] of Object.entries(output.result.protocols)) {
       const trace = traceOf(protocol);
       const count = (name: string) => trace.counts[trace.kind(name, "frame")];
@@ -102,7 +102,7 @@ describe("DuckDB", () => {
 });
 
 describe("a stored trace", () => {
-  it("reads back as it was, and says what led to a delivery", async () => {
+  it("survives a round trip, and gives the causal chain of a delivery", async () => {
     const { trace } = await openTrace(folder, "deadband");
     const original = traceOf("deadband");
     expect(trace.length).toBe(original.length);
@@ -122,16 +122,16 @@ describe("a stored trace", () => {
     expect(findMessageRows(trace, "nobody", 1)).toEqual({ published: undefined, delivered: [] });
   });
 
-  it("is one of several, named by its protocol, and no part of what a report reads", async () => {
-    await expect(openTrace(folder, undefined)).rejects.toThrow(/found 9 traces, expected one of mqtt, /);
-    await expect(openTrace(folder, "nope")).rejects.toThrow("found no trace of nope, expected one of mqtt");
+  it("is selected by protocol name, and does not affect the stored result", async () => {
+    await expect(openTrace(folder, undefined)).rejects.toThrow(/9 traces.*mqtt, /);
+    await expect(openTrace(folder, "nope")).rejects.toThrow(/nope.*mqtt/);
     expect(JSON.stringify((await openResults(folder)).result)).toBe(JSON.stringify(output.result));
     for (const path of ["trace/../x.parquet", "trace/a/b.parquet", "trace/a.parquet2", "x/trace/a.parquet"]) {
       expect(tracedProtocol(path)).toBeUndefined();
     }
   });
 
-  it("is refused where it is damaged, another table, or goes round in circles", async () => {
+  it("is rejected if it is damaged, is another table, or has a causal cycle", async () => {
     const [{ bytes }] = traces;
     const refused = (file: Uint8Array<ArrayBuffer>) => expect(parseTrace(file, "f")).rejects.toThrow(StoreError);
     await refused(new Uint8Array(0));
@@ -143,11 +143,11 @@ describe("a stored trace", () => {
     const kind = circle.kind("tick", "event");
     circle.add(0, 0, kind, 1, -1, 0, 0);
     circle.add(1, 0, kind, 0, -1, 0, 0);
-    await expect(parseTrace(encodeParquetTrace(circle, ["a"]), "f")).rejects.toThrow("found row 0 caused by 1");
+    await expect(parseTrace(encodeParquetTrace(circle, ["a"]), "f")).rejects.toThrow(/row 0 .* 1\b/);
     await expect(parseTrace(encodeParquetTrace(new Trace(1), ["a"]), "f")).resolves.toMatchObject({ length: 0 });
   });
 
-  it("is refused where its folder was changed", async () => {
+  it("is rejected if its file was changed or removed", async () => {
     const path = join(folder, traceFile("resonance-tree"));
     writeFileSync(path, "changed");
     await expect(openTrace(folder, "resonance-tree")).rejects.toThrow(/found other content/);

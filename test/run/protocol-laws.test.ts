@@ -13,16 +13,16 @@ import { PLAIN, worldOf, worldRecipe } from "../support/worlds.ts";
 
 const RUNS = { numRuns: 15 };
 
-function chains(spec: WorldSpec, protocol: Protocol, noted = new Set<string>()): string[] {
+function nodeDigests(spec: WorldSpec, protocol: Protocol, noted = new Set<string>()): string[] {
   const world = new World(spec, protocol, [{ noted: (_node, fact) => noted.add(fact) }]);
   world.run();
   return spec.nodes.map((_, node) => world.digest.nodeDigest(node));
 }
 
-describe.each(Object.entries(PROTOCOLS))("%s, in any small world", (name, protocol) => {
+describe.each(Object.entries(PROTOCOLS))("%s, in any small network", (name, protocol) => {
   const { facts } = Object.entries(builtInCatalogues.protocols).find(([kind]) => kind === name.split(",")[0])![1];
 
-  it("delivers only what was sent, once; does the same next to a stranger and with every sample an event; notes what it declares", () => {
+  it("delivers only sent messages, once; is unaffected by an unrelated node or per-sample events; uses only declared counters", () => {
     const noted = new Set<string>();
     fc.assert(
       fc.property(worldRecipe, (recipe) => {
@@ -30,9 +30,9 @@ describe.each(Object.entries(PROTOCOLS))("%s, in any small world", (name, protoc
         const checked: World[] = [];
         expect(violationsOf(spec, protocol, (world) => checked.push(world))).toEqual([]);
         const first = spec.nodes.map((_, node) => checked[0].digest.nodeDigest(node));
-        // Neither could be the same where not even the same world does the same again.
-        expect(chains(worldOf(recipe, true), protocol).slice(0, recipe.nodes)).toEqual(first);
-        expect(chains({ ...spec, everySampleIsAnEvent: true }, protocol, noted)).toEqual(first);
+        // These two comparisons also cover repeatability: both fail if two identical runs differ.
+        expect(nodeDigests(worldOf(recipe, true), protocol).slice(0, recipe.nodes)).toEqual(first);
+        expect(nodeDigests({ ...spec, everySampleIsAnEvent: true }, protocol, noted)).toEqual(first);
       }),
       RUNS,
     );
@@ -40,30 +40,30 @@ describe.each(Object.entries(PROTOCOLS))("%s, in any small world", (name, protoc
   });
 });
 
-test("whatever protocols use again lets go of a world that is over", async () => {
-  const lived = (protocol: Protocol) => {
+test("no protocol keeps a reference to a finished World", async () => {
+  const runToEnd = (protocol: Protocol) => {
     const world = new World(worldOf({ ...PLAIN, nodes: 5, samples: 20, chords: [[0, 3]] }), protocol);
     world.run();
     return new WeakRef(world);
   };
-  const worlds = Object.entries(PROTOCOLS).map(([name, protocol]) => ({ name, world: lived(protocol) }));
-  await setImmediate(); // until then whoever made a weak reference holds it
+  const worlds = Object.entries(PROTOCOLS).map(([name, protocol]) => ({ name, world: runToEnd(protocol) }));
+  await setImmediate(); // a WeakRef keeps its target alive until the current job ends
   alive();
   expect(worlds.filter(({ world }) => world.deref() !== undefined).map(({ name }) => name)).toEqual([]);
 });
 
-describe("evaluating silence in bulk", () => {
-  it("is told from a node whose scan changes it", () => {
+describe("bulk evaluation of suppressed samples", () => {
+  it("differs from per-sample evaluation if scanSamples has side effects (broken twin)", () => {
     let scans = 0;
-    const moody = toyProtocol((host) => ({
+    const impure = toyProtocol((host) => ({
       scanSamples: (_block, from, to) => (++scans % 3 === 0 ? from : to),
       onSample: (block, index) => host.broadcast(Uint8Array.of(block.firstOrdinal + index), 0),
     }));
     const recipe = { ...fc.sample(worldRecipe, { seed: 3, numRuns: 1 })[0], samples: 40, capacityC: 7200 };
     const spec = worldOf(recipe);
     scans = 0;
-    const inBulk = chains(spec, moody);
+    const inBulk = nodeDigests(spec, impure);
     scans = 0;
-    expect(chains({ ...spec, everySampleIsAnEvent: true }, moody)).not.toEqual(inBulk);
+    expect(nodeDigests({ ...spec, everySampleIsAnEvent: true }, impure)).not.toEqual(inBulk);
   });
 });

@@ -3,12 +3,12 @@ import { describe, expect, it } from "vitest";
 import type { EstimateRow, StepRow } from "../../../src/run/estimates/evaluation-result.ts";
 import { downsampleSeries, type NodeSeries } from "../../../src/run/tables/time-series-tables.ts";
 
-/** A sample a second, of which each protocol hears some, 0.1 s later. */
-function linesOf(values: readonly number[], heard: readonly ((sample: number) => boolean)[]): NodeSeries {
+/** One sample per second. Each protocol delivers a subset of them 0.1 s later. */
+function linesOf(values: readonly number[], filters: readonly ((sample: number) => boolean)[]): NodeSeries {
   const truth = values.map((value, i): StepRow => ({ node: 0, atS: i, value }));
-  const beliefs = heard.map((isHeard) =>
+  const beliefs = filters.map((isDelivered) =>
     truth
-      .filter(({ atS }) => isHeard(atS))
+      .filter(({ atS }) => isDelivered(atS))
       .map((row): EstimateRow => ({ ...row, atS: row.atS + 0.1, takenS: row.atS })),
   );
   return { truth, beliefs };
@@ -17,11 +17,11 @@ function linesOf(values: readonly number[], heard: readonly ((sample: number) =>
 const at = (rows: readonly StepRow[], atS: number) => rows.findLast((row) => row.atS <= atS);
 const rowsOf = ({ truth, beliefs }: NodeSeries) => beliefs.reduce((sum, { length }) => sum + length, truth.length);
 
-/** Beliefs that rest on a value which the truth, as it is drawn, had not then. */
+/** The number of estimates whose value the plotted ground truth did not have at their sample time. */
 const unfounded = ({ truth, beliefs }: NodeSeries) =>
   beliefs.flat().filter(({ takenS, value }) => at(truth, takenS)?.value !== value).length;
 
-/** Values of the truth after which a protocol seems not to have heard of what it had heard of in truth. */
+/** The number of plotted ground-truth values at which an estimate differs from its full-resolution value. */
 const late = (drawn: NodeSeries, whole: NodeSeries, protocol: number) =>
   drawn.truth.filter(({ atS }) => {
     const end = drawn.truth.find((row) => row.atS > atS)?.atS ?? Number.POSITIVE_INFINITY;
@@ -33,8 +33,8 @@ const series = fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 1, maxLe
 const values = Array.from({ length: 4000 }, (_, k) => (k === 1777 ? 999 : k === 2222 ? -999 : (k * 7919) % 101));
 const whole = linesOf(values, [() => true, (k) => k % 3 === 0, (k) => k % 50 === 7]);
 
-describe("thinning truth and beliefs", () => {
-  it("keeps what is few, and no more than asked for of what is much", () => {
+describe("downsampling of ground truth and estimates", () => {
+  it("keeps short series unchanged, and limits long ones to the requested rows", () => {
     fc.assert(
       fc.property(series, fc.integer({ min: 60, max: 600 }), (one, most) => {
         const lines = linesOf(one, [() => true, (k) => k % 4 === 1]);
@@ -48,13 +48,13 @@ describe("thinning truth and beliefs", () => {
     );
   });
 
-  it("keeps the first, the last and the peaks of the truth", () => {
+  it("keeps the first, the last and the extreme ground-truth values", () => {
     const { truth } = downsampleSeries(whole, 600);
     expect([truth[0].atS, truth.at(-1)!.atS]).toEqual([0, 3999]);
     expect([999, -999].map((peak) => truth.find(({ value }) => value === peak)?.atS)).toEqual([1777, 2222]);
   });
 
-  it("lets no belief change before what it rests on, and hardly any seem late: none of who sends all", () => {
+  it("keeps the sample behind every estimate, and makes few estimates appear late (none for send-all)", () => {
     const kept = downsampleSeries(whole, 600);
     expect(rowsOf(kept)).toBeGreaterThan(300);
     expect(unfounded(kept)).toBe(0);
@@ -63,7 +63,7 @@ describe("thinning truth and beliefs", () => {
     for (const few of seemLate) expect(few).toBeLessThan(0.15 * kept.truth.length);
   });
 
-  it("would be caught doing either", () => {
+  it("by independent striding fails both checks (broken twin)", () => {
     const every = <Row>(rows: readonly Row[], step: number) => rows.filter((_, i) => i % step === 0);
     const apart = { truth: every(whole.truth, 7), beliefs: whole.beliefs.map((rows) => every(rows, 5)) };
     expect(unfounded(apart)).toBeGreaterThan(100);

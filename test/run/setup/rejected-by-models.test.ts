@@ -5,7 +5,7 @@ import { runShipped } from "../../support/scenarios.ts";
 it.each([
   ["town-mesh", "radio.preset=ShortTurbo", ["radio", "preset"]],
   ["published-benchmark", "nodes.count=2", ["sensor", "kind"]],
-])("says which setting of %s a model refuses: %s", (name, set, path) => {
+])("names the setting of %s that a model rejects: %s", (name, set, path) => {
   const run = () => runShipped(name, ["duration=1 min", set]);
   expect(run).toThrow(SetupError);
   expect(run).toThrow(expect.objectContaining({ path }));

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Metrics } from "../../../src/run/result.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
+import { messages } from "../../wording/run.ts";
 
 const BASE = `
 title: beliefs
@@ -20,11 +21,11 @@ protocols:
   resonance: { threshold: 0.03, route: tree }
 `;
 
-describe("in a world", () => {
+describe("estimate metrics of a simulated network", () => {
   const { protocols } = runText(BASE);
   const of = (name: string): Metrics => protocols[name].metrics;
 
-  it("ideal links leave nothing unknown: every event but those without alarming samples is detected", () => {
+  it("on ideal links send-all detects every event, with an age of at most one sampling interval", () => {
     expect(of("send-all").events).toBeGreaterThan(10);
     expect(of("send-all").missedEvents).toBe(0);
     expect(of("send-all").aoiS!.max).toBeLessThan(10.1);
@@ -32,7 +33,7 @@ describe("in a world", () => {
     expect(of("send-all").unfollowedChanges).toBeLessThanOrEqual(1);
   });
 
-  it("one truth is the denominator of all", () => {
+  it("all protocols are evaluated against the same ground-truth events", () => {
     for (const { metrics } of Object.values(protocols)) {
       expect(metrics.events).toBe(of("send-all").events);
       expect(metrics.missedEvents).toBeLessThanOrEqual(metrics.events!);
@@ -40,9 +41,9 @@ describe("in a world", () => {
     }
   });
 
-  it("an event of the truth is one, however many members should learn of it", () => {
+  it("trueEvents counts an event once, and events counts it once per subscriber", () => {
     expect(of("send-all").trueEvents).toBe(of("send-all").events);
-    // Four members, of whom three have sensors of which they are no judges.
+    // Four subscribers; the three with sensors are not evaluated on their own readings.
     const all = runText(BASE, ["audience.who=all", "protocols={ send-all: { } }"]).protocols["send-all"].metrics;
     expect([all.audienceMembers, all.trueEvents, all.events]).toEqual([
       4,
@@ -51,17 +52,17 @@ describe("in a world", () => {
     ]);
   });
 
-  it("a deadband within tolerance is as right as every sample, if older; a deaf one is wrong and misses", () => {
+  it("a deadband within the tolerance is as accurate as send-all but older, and a very wide one misses events", () => {
     expect(of("deadband").aoiS!.mean).toBeGreaterThan(of("send-all").aoiS!.mean);
     expect(of("deadband").missedEvents).toBe(0);
     expect(of("deadband").aoiiS!.max).toBeLessThan(0.1);
     expect(of("deadband-beating").missedEvents).toBeGreaterThanOrEqual(of("send-all").events! - 3);
-    // A heartbeat says that the node lives; the sample that it repeats is as old as before.
+    // A heartbeat shows that the node is alive, but does not refresh the sample that it repeats.
     expect(of("deadband-beating").deliveries).toBeGreaterThan(100);
     expect(of("deadband-beating").aoiS!.max).toBeGreaterThan(3500);
   });
 
-  it("deaths are noticed as the protocol promises, and their nodes sample no more", () => {
+  it("deaths are detected within each protocol's timeout, and dead nodes stop sampling", () => {
     const alive = runText(BASE, ["nodes.count=1"]).protocols;
     const dying = runText(BASE, ["nodes.count=1", "battery={ kind: linear, capacity: 3 mAh }"]).protocols;
     const noticed = (name: string) => dying[name].metrics.deathNoticeS?.max ?? null;
@@ -72,7 +73,7 @@ describe("in a world", () => {
       expect(metrics.events).toBe(alive[name].metrics.events);
       expect(metrics.missedEvents).toBeGreaterThanOrEqual(alive[name].metrics.missedEvents!);
       expect(metrics.aoiS!.max).toBeGreaterThan(1000);
-      // It died of listening; without that it would have lived on.
+      // Idle listening depleted the battery; without it the node would have lived longer.
       expect(metrics.lifeWithoutIdleListeningDays!.firstDead).toBeGreaterThan(2 * metrics.lifeDays!.firstDead);
     }
     // 15 s after the last sample, which was taken up to 10 s before the death.
@@ -89,12 +90,12 @@ describe("in a world", () => {
     }
   });
 
-  it("an audience of all is judged whole where it is small, and says so where it is not", () => {
+  it("all subscribers are evaluated in a small network, and a stated random subset in a large one", () => {
     const few = runText(BASE, ["audience.who=all", "protocols={ send-all: {} }"]);
     expect(few.protocols["send-all"].metrics.events).toBe(3 * of("send-all").events!);
-    expect(few.assumptions.join()).not.toContain("chosen at random");
+    expect(messages.find(few.assumptions, "subscriberSample")).toBeUndefined();
     const set = ["audience.who=all", "nodes.count=100", "sensor.every=1 s", "protocols={ send-all: {} }"];
     const many = build(scenarioOf(BASE, set), () => "");
-    expect(many.assumptions.join()).toContain("Estimates are evaluated for 5 of the 101 subscribers, chosen at random");
+    expect(messages.find(many.assumptions, "subscriberSample")).toEqual({ evaluated: "5", total: "101" });
   });
 });

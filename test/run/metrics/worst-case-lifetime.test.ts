@@ -17,8 +17,8 @@ const source: LifetimeInput = {
   drawnC: 0.072,
 };
 
-describe("a life at its worst", () => {
-  it("is that of less charge and more current", () => {
+describe("the worst-case lifetime", () => {
+  it("assumes less usable charge and more current", () => {
     const open = { share: 0.5, restA: 10e-6, awakeA: 3e-3, awakeS: 0.06 };
     // 36 messages an hour: 1.8 µA.
     expect(nodeLifetimeDays(applyWorstCase(source, open, 36))).toBeCloseTo(
@@ -31,7 +31,7 @@ describe("a life at its worst", () => {
     );
   });
 
-  it("is no other where all is said", () => {
+  it("equals the nominal lifetime if all parameters are specified", () => {
     const board = boardCatalogue.nrf52840;
     const node = { battery, board, parts: [], awake: { currentA: 0, lastsUs: 0 } };
     const all = worstCaseAssumptions(node as never, "ieee802154");
@@ -56,7 +56,7 @@ protocols: { deadband: { delta: 1000 Hz } }
     return { life: lifeDays!.firstDead, worst: lifeAtWorstDays!.firstDead };
   };
 
-  it("boots the slowest firmware, unless the scenario names another or the awake time", () => {
+  it("assumes the slowest firmware boot, unless the scenario sets the firmware or the awake time", () => {
     const slowest = wifi("draws: []", "boot: micropython");
     expect(wifi("draws: []").worst / slowest.worst).toBeCloseTo(1, 1);
     for (const { life, worst } of [slowest, wifi("draws: []", "boot: tuned"), wifi("draws: [], awake: 0 s")])
@@ -69,7 +69,7 @@ protocols: { deadband: { delta: 1000 Hz } }
     expect(withRegulator.worst / withRegulator.life).toBeCloseTo(1, 6);
   });
 
-  it("narrows with what a scenario says, and protocols stay as they are", () => {
+  it("approaches the nominal lifetime as the scenario specifies more parameters", () => {
     const run = (nodes: string, battery: string) => {
       const result = runText(`
 title: Lives

@@ -1,6 +1,6 @@
 /**
- * A sweep puts many settings of one protocol into a scenario, under names that it makes up, and runs them in one built world.
- * What a protocol comes to depends neither on its name nor on its neighbours.
+ * A sweep adds many variants of a protocol to one scenario under generated names, and runs them on one built world. A
+ * protocol's result must not depend on its name or on the other protocols.
  */
 import { describe, expect, it } from "vitest";
 import { runProtocol } from "../../src/run/protocol-run.ts";
@@ -25,13 +25,13 @@ function resultOf(world: BuiltWorld, one: BuiltProtocol): ProtocolResult {
   }
 }
 
-/** Two protocols that have nothing to do with the ones compared, but run before them. */
+/** Two unrelated protocols that run before the ones under test. */
 const NEIGHBOURS: Protocols = {
   "resonance-2": { kind: "resonance", threshold: 0.02 },
   "mqtt-2": { kind: "mqtt", qos: 1, keepAlive: "7 s" },
 };
 
-/** Worlds with one gateway, as MQTT needs, that bring in a kind of protocol which those before do not have. */
+/** Scenarios with one gateway (MQTT needs one), each of which adds a protocol kind that the earlier ones lack. */
 const WORLDS = RANDOM_WORLDS.filter(({ scenario }) => (scenario.nodes as { gateways: number }).gateways === 1).filter(
   (world, i, all) => {
     const before = new Set(all.slice(0, i).flatMap(kindsOf));
@@ -46,18 +46,21 @@ function kindsOf({ scenario }: RandomWorld): readonly string[] {
 }
 
 describe("a protocol", () => {
-  it.each(WORLDS)("comes to the same under any name, beside any others: $scenario.title", ({ scenario }) => {
-    const protocols = scenario.protocols as Protocols;
-    const renamed = Object.entries(protocols).map(([name, settings], i) => [`resonance-${i + 3}`, settings, name]);
-    const among = builtOf(scenario, { ...NEIGHBOURS, ...Object.fromEntries(renamed) });
-    const results = new Map(among.protocols.map((one) => [one.name, resultOf(among, one)]));
-    for (const [made, settings, name] of renamed) {
-      const alone = builtOf(scenario, { [name as string]: settings as object });
-      expect(results.get(made as string)).toEqual(resultOf(alone, alone.protocols[0]));
-    }
-  });
+  it.each(WORLDS)(
+    "gives the same result under any name and alongside other protocols: $scenario.title",
+    ({ scenario }) => {
+      const protocols = scenario.protocols as Protocols;
+      const renamed = Object.entries(protocols).map(([name, settings], i) => [`resonance-${i + 3}`, settings, name]);
+      const among = builtOf(scenario, { ...NEIGHBOURS, ...Object.fromEntries(renamed) });
+      const results = new Map(among.protocols.map((one) => [one.name, resultOf(among, one)]));
+      for (const [generatedName, settings, name] of renamed) {
+        const alone = builtOf(scenario, { [name as string]: settings as object });
+        expect(results.get(generatedName as string)).toEqual(resultOf(alone, alone.protocols[0]));
+      }
+    },
+  );
 
-  it("that remembers what it did in an earlier run is caught", () => {
+  it("that keeps state between runs is detected (broken twin)", () => {
     let runs = 0;
     const remembering = toyProtocol((host) => {
       const isFirst = runs++ === 0;

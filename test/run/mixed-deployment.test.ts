@@ -1,11 +1,12 @@
-/** A plant whose relays and leaves are of different makes, from its file to the answer. */
+/** A deployment whose relays and leaves have different hardware, from scenario to summary. */
 import { describe, expect, it } from "vitest";
 import { renderSummary } from "../../src/features/compare/index.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
+import { messages } from "../wording/run.ts";
 
-/** Relays on large batteries check the channel; leaves on coin cells sleep, and measure CO2. */
-const plant = (groups: string, mains = "none") =>
+/** Relays have large batteries and use low-power listening; leaves have coin cells, sleep and measure CO2. */
+const deployment = (groups: string, mains = "none") =>
   scenarioOf(`title: mixed plant
 duration: 2 h
 nodes:
@@ -22,29 +23,32 @@ protocols: { mqtt: , send-all: }
 const BIG = "{ who: relays, board: telosb, battery: { capacity: 19 Ah } }";
 const SMALL = "{ who: leaves, battery: cr2032, draws: [scd41] }";
 
-const resultOf = (scenario: ReturnType<typeof plant>) => run(scenario, () => "").result;
+const resultOf = (scenario: ReturnType<typeof deployment>) => run(scenario, () => "").result;
 
-describe("a mixed plant", () => {
-  it("tells whose battery runs out first, and what parts take", () => {
-    const result = resultOf(plant(`[${BIG}, ${SMALL}]`));
+describe("a heterogeneous deployment", () => {
+  it("reports which group's battery is depleted first, and the energy share of peripherals", () => {
+    const result = resultOf(deployment(`[${BIG}, ${SMALL}]`));
     const { metrics, firstBattery } = result.protocols.mqtt!;
     expect(firstBattery).toMatchObject({ among: "leaves" });
     expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
-    const text = renderSummary(result).replace(/\s+/gu, " ");
-    expect(text).toContain("The battery of a leaf runs out first. Sensors and other parts (nodes.draws) take");
+    expect(messages.find(renderSummary(result), "firstBattery")).toEqual({ node: "a leaf" });
+    expect(messages.find(renderSummary(result), "partsShareInSummary")).toBeDefined();
     expect(result.assumptions.join("\n")).toContain("2 relays (board, battery); 2 leaves (battery, draws)");
-    expect(result.assumptions.join("\n")).toContain("2 of 4 battery-powered nodes have none that are counted");
+    expect(messages.find(result.assumptions, "nodesWithoutParts")).toEqual({ count: "2", total: "4" });
   });
 
-  it("turns round where relays have the small cells", () => {
-    const result = resultOf(plant(`[{ who: relays, battery: cr2032 }, { who: leaves, battery: { capacity: 19 Ah } }]`));
+  it("reports a relay first if relays have the small batteries", () => {
+    const result = resultOf(
+      deployment(`[{ who: relays, battery: cr2032 }, { who: leaves, battery: { capacity: 19 Ah } }]`),
+    );
     expect(result.protocols.mqtt!.firstBattery).toMatchObject({ among: "relays" });
-    expect(renderSummary(result)).toContain("The battery of a relay runs out first.");
+    expect(messages.find(renderSummary(result), "firstBattery")).toEqual({ node: "a relay" });
     expect(renderSummary(result)).not.toContain("nodes.draws");
   });
 
-  it("draws asleep what each board does", () => {
-    const sleepJ = (group: string) => resultOf(plant(`[${group}]`)).protocols["send-all"]!.metrics.energyByStateJ.sleep;
+  it("uses each board's own sleep current", () => {
+    const sleepJ = (group: string) =>
+      resultOf(deployment(`[${group}]`)).protocols["send-all"]!.metrics.energyByStateJ.sleep;
     const [same, relays, all] = [
       "relays, board: nrf52840",
       "relays, board: telosb",

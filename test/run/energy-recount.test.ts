@@ -1,4 +1,4 @@
-/** Energy counted twice: by the ledger as the run goes, and afterwards from nothing but what was seen on the air. */
+/** Compares the energy ledger with an independent recount from the observed frames. */
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -19,7 +19,7 @@ import { worldOf, worldRecipe } from "../support/worlds.ts";
 const RUNS = { numRuns: 40 };
 const PROTOCOLS: readonly Protocol[] = [flooder(40, 100_000), mqtt({ qos: 1, keepAlive: 3_000_000 })];
 const protocol = fc.constantFrom(...PROTOCOLS);
-/** Gateways included: on links everybody listens always, by radio all of these do. */
+/** All receivers are always on, including the gateways', as they are on wired links. */
 const alwaysOn = radioRecipe.map((recipe) => ({ ...recipe, listening: "always-on" as const, sleepyLeaves: false }));
 
 function observe(spec: WorldSpec, run: Protocol) {
@@ -33,7 +33,7 @@ function observe(spec: WorldSpec, run: Protocol) {
   return { world, diary, record };
 }
 
-/** Sentences about residencies that the diary does not bear out. */
+/** Describes each state residency in the ledger that differs from the frame log. */
 function disagreements(spec: WorldSpec, world: World, diary: AirDiary): string[] {
   const transmittedUs = diary.transmittedUs();
   return spec.nodes.flatMap(({ name }, node) => {
@@ -52,8 +52,8 @@ function disagreements(spec: WorldSpec, world: World, diary: AirDiary): string[]
   });
 }
 
-describe("transmitting, listening and being alive", () => {
-  it("last exactly as long as the frames seen say, over links, deaths included", () => {
+describe("transmit, listen and alive times", () => {
+  it("match the observed frames exactly on links, including nodes that die", () => {
     fc.assert(
       fc.property(worldRecipe, protocol, (recipe, run) => {
         const spec = worldOf(recipe);
@@ -64,7 +64,7 @@ describe("transmitting, listening and being alive", () => {
     );
   });
 
-  it("last exactly as long as the frames seen say, by radio, deaths included", () => {
+  it("match the observed frames exactly on radios, including nodes that die", () => {
     fc.assert(
       fc.property(alwaysOn, protocol, (recipe, run) => {
         const spec = radioWorldOf(recipe);
@@ -75,7 +75,7 @@ describe("transmitting, listening and being alive", () => {
     );
   });
 
-  it("would be seen to differ by a microsecond", () => {
+  it("are reported if they are off by one microsecond (broken twin)", () => {
     const spec = radioWorldOf({ ...fc.sample(alwaysOn, { seed: 1, numRuns: 1 })[0], samples: 5, capacityC: 7200 });
     const { world, diary } = observe(spec, PROTOCOLS[0]);
     world.ledger.book(1, POWER_STATE.transmit, 1);
@@ -84,8 +84,8 @@ describe("transmitting, listening and being alive", () => {
   });
 });
 
-describe("receiving", () => {
-  it("lasts, by radio, exactly as long as the frames seen lock the receiver", () => {
+describe("receive time", () => {
+  it("on radios equals the time for which observed frames lock the receiver", () => {
     let locks = 0;
     fc.assert(
       fc.property(alwaysOn, protocol, (recipe, run) => {
@@ -101,7 +101,7 @@ describe("receiving", () => {
     expect(locks).toBeGreaterThan(0);
   });
 
-  it("lasts, over links of one latency, as long as frames arrive while the node does not send; less only where receptions overlap", () => {
+  it("on fixed-latency links equals the arrival time outside the node's own transmissions, or less if receptions overlap", () => {
     let exact = 0;
     let overlapped = 0;
     fc.assert(
@@ -128,8 +128,9 @@ describe("receiving", () => {
 });
 
 /**
- * How much of its receptions a node on links may not be billed as such: those that its own sending touches are billed from
- * its end, or not at all where the frame arrives while it sends; of receptions within each other, the inner one's start.
+ * Upper bound on the receive time that the link model may leave uncharged. A reception that overlaps the node's own
+ * transmission is charged from the end of that transmission, or not at all if it ends during it; of nested receptions,
+ * only the inner one's start counts.
  */
 function overlapUs(arrivals: readonly Span[], own: readonly Span[]): number {
   const touches = (a: Span, b: Span) => a.fromUs <= b.toUs && b.fromUs <= a.toUs;
@@ -141,7 +142,7 @@ function overlapUs(arrivals: readonly Span[], own: readonly Span[]): number {
 }
 
 describe("the energy of a run", () => {
-  it("is residency times the board's own currents, and the states' energies are the whole", () => {
+  it("is residency times the board's currents, and equals the sum over all states", () => {
     fc.assert(
       fc.property(fc.boolean(), worldRecipe, alwaysOn, protocol, (isRadio, recipe, radio, run) => {
         const spec = isRadio ? radioWorldOf(radio) : worldOf(recipe);

@@ -1,0 +1,119 @@
+import { describe, expect, it } from "vitest";
+import { run } from "../../src/run/run.ts";
+import { runText, scenarioOf } from "../support/scenarios.ts";
+import { messages } from "../wording/run.ts";
+
+const RADIO = (audience: string, protocols: string) => `
+title: sentences
+duration: 5 min
+nodes: { count: 2, placement: { kind: line, spacing: 20 m } }
+sensor: { kind: vibration, every: 60 s }
+encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
+audience: ${audience}
+protocols: ${protocols}
+`;
+
+describe("notes and assumptions of a result", () => {
+  it("state the segments and frames per report, depending on the segment size", () => {
+    const protocols = "{ mqtt: {}, small: { kind: mqtt, payload: compact } }";
+    const textsFor = (set: readonly string[]) => {
+      const { mqtt, small } = runText(RADIO("sink", protocols), set).protocols;
+      return [mqtt.notes.join(), small.notes.join()];
+    };
+    // PUBLISH: 2 + 2 + topic "sensors/node-10" 15 + {"sensor_id":"node-10","timestamp":1767225600000,"value":50.23187,"unit":"Hz"} 78.
+    const [json, compact] = textsFor([]);
+    expect(messages.find(json, "reportSize")).toEqual({ total: "97", topic: "15", payload: "78", header: "4" });
+    expect(json).toMatch(/one TCP segment.* 2 frames; /);
+    expect(compact).toMatch(/one TCP segment.* one frame/);
+    const [cut] = textsFor(["nodes.segmentSize=88 B"]);
+    expect(cut).toMatch(/2 TCP segments.* 2 frames; 9 bytes less/);
+  });
+
+  it("state correctly how many bytes more or less would change the frame count", () => {
+    const frames = (topic: string) => {
+      const { notes } = runText(RADIO("sink", `{ mqtt: { topic: "${topic}", decimals: 2 } }`)).protocols.mqtt;
+      const [, count, nearby] = /segment in (\w+) frames?(.*?)\./.exec(notes.join()) ?? [];
+      return {
+        count,
+        fewer: Number(/; (\d+) bytes? less/.exec(nearby)?.[1]),
+        more: Number(/(\d+) bytes? more/.exec(nearby)?.[1]),
+      };
+    };
+    const { count, fewer } = frames("sensors/long/{node}");
+    expect([count, frames(`${"sensors/long/".slice(fewer)}{node}`).count]).toEqual(["2", "one"]);
+    expect(frames(`${"sensors/long/".slice(fewer - 1)}{node}`)).toMatchObject({ count: "2", fewer: 1 });
+    expect(frames(`${"sensors/long/".slice(fewer)}{node}`).more).toBe(1);
+  });
+
+  it("state that nothing is encrypted, for any protocol", () => {
+    for (const protocols of ["{ mqtt: {} }", "{ resonance: { threshold: 0.3 } }"])
+      expect(messages.find(runText(RADIO("sink", protocols)).assumptions, "unencrypted")).toBeDefined();
+  });
+
+  it("define an event, and warn that a grace period has no effect without events", () => {
+    const textsFor = (audience: string) => {
+      const { warnings, assumptions } = runText(RADIO(audience, "{ mqtt: {} }"));
+      return [...warnings, ...assumptions].join();
+    };
+    expect(messages.find(textsFor("sink"), "eventDefinition")).toBeUndefined();
+    expect(messages.find(textsFor("sink"), "graceUnused")).toBeUndefined();
+    // This sensor labels windows, so the grace period applies to them.
+    expect(messages.find(textsFor("{ who: sink, grace: 5 s }"), "graceUnused")).toBeUndefined();
+    const log = RADIO("{ who: sink, grace: 5 s }", "{ mqtt: {} }").replace(
+      /sensor: .*/,
+      "sensor: { kind: csv, file: a }",
+    );
+    const { warnings } = run(scenarioOf(log), () => "timestamp,value\n0,1\n60,2\n").result;
+    expect(messages.find(warnings, "graceUnused")).toBeDefined();
+    const alarmed = textsFor("{ who: sink, alarm: { above: 60 Hz }, grace: 5 s }");
+    expect(messages.find(alarmed, "eventDefinition")?.event).toContain("labelled window");
+    expect(messages.find(alarmed, "gracePeriod")).toEqual({ seconds: "5" });
+    expect(messages.find(alarmed, "graceUnused")).toBeUndefined();
+  });
+
+  it("name the settings that can decide a close comparison, with the source of each default", () => {
+    const textsFor = (set: readonly string[]) =>
+      runText(RADIO("sink", "{ mqtt: {}, slow: { kind: mqtt, keepAlive: 1 h } }"), set).assumptions;
+    const found = (sentences: readonly string[], start: string) => sentences.filter((one) => one.startsWith(start));
+    const defaults = textsFor([]);
+    for (const path of ["radio.listening.interval", "radio.listening.guard", "nodes.clockDrift", "nodes.segmentSize"]) {
+      const [sentence] = found(defaults, `${path} is `);
+      expect(sentence).toMatch(/ \(.{10,}\): .* favours /);
+    }
+    expect(found(defaults, "channel.pathLoss.")).toHaveLength(2);
+    expect(found(defaults, "keepAlive of ").map((one) => one.split(" is ")[0])).toEqual(["keepAlive of slow"]);
+    expect(found(defaults, "reporting.silence is 1 h (")).toHaveLength(1);
+    const [set] = found(textsFor(["radio.listening.guard=2 ms"]), "radio.listening.guard");
+    expect(set).toContain("2 ms");
+    expect(messages.find(set, "setInScenario")).toBeDefined();
+    expect(found(textsFor(["radio.listening=always-on"]), "radio.listening.")).toEqual([]);
+  });
+
+  it("state the receiver duty cycle that results from the configured channel check", () => {
+    const textsFor = (check: string) =>
+      runText(RADIO("sink", "{ mqtt: {} }"), [`radio.listening={ kind: lpl, check: ${check} }`]).assumptions.join();
+    expect(messages.find(textsFor("664 us"), "receiverDutyCycle")).toEqual({ percent: "0.53" });
+    expect(messages.find(textsFor("1250 us"), "receiverDutyCycle")).toEqual({ percent: "1" });
+  });
+
+  it("use the board's channel check if the scenario sets none", () => {
+    const textsFor = (board: string) =>
+      runText(RADIO("sink", "{ mqtt: {} }"), [`nodes.board=${board}`]).assumptions.join();
+    expect(messages.find(textsFor("nrf52840"), "receiverDutyCycle")).toEqual({ percent: "0.27" });
+    expect(messages.find(textsFor("telosb"), "receiverDutyCycle")).toEqual({ percent: "0.51" });
+    expect(textsFor("nrf52840")).toMatch(/radio\.listening\.check \w+ 336 us \(Nordic nRF52840/);
+    expect(textsFor("telosb")).toMatch(/radio\.listening\.check \w+ 640 us \(TI CC2420/);
+  });
+
+  it("agree with the ledger: idle listening grows linearly with the check duration, plus a fixed wake-up cost", () => {
+    const idleJ = (check: string) => {
+      const { metrics } = runText(RADIO("sink", "{ send-all: {} }"), [`radio.listening={ kind: lpl, check: ${check} }`])
+        .protocols["send-all"];
+      return metrics.energyByStateJ.idleListening;
+    };
+    const [short, middle, long] = ["336 us", "672 us", "1008 us"].map(idleJ);
+    expect((long - middle) / (middle - short)).toBeCloseTo(1, 6);
+    // On an nRF52840 the receiver accounts for two thirds of the energy of a check.
+    expect((middle - short) / short).toBeCloseTo(0.64, 2);
+  });
+});

@@ -1,6 +1,6 @@
 /**
- * Whether answers say no more than is true: `advise` and `sweep` on logs and scenarios of known making, held against worlds that
- * they never saw and against what the logs' sensors measured afterwards.
+ * Checks the claims of `advise` and `sweep` on synthetic logs and scenarios against fresh seeds,
+ * and against a held-out continuation of each log.
  * Usage: npm run check:answers -- [--quick] [--only NAME,NAME] [--program FILE] [--time 180]
  * Prints a table; the exit code is 1 where a goal is missed.
  */
@@ -9,12 +9,12 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { stringify } from "yaml";
 import { numberOf, optionsOf } from "../../../bench/options.ts";
-import { advised, armsIn, type Said, swept, type Told } from "./ask.ts";
+import { formatFalseClaim } from "./claim-text.ts";
 import {
+  type ClaimCheck,
+  checkClaims,
   DIFFERENCE,
   goalsOf,
-  type Held,
-  heldAgainst,
   isBetterNamed,
   isSlight,
   type Score,
@@ -22,10 +22,10 @@ import {
 } from "./compare.ts";
 import { contendersIn } from "./contenders.ts";
 import { LOG_CASES, type LogCase } from "./log-cases.ts";
-import { madeLogs } from "./made-log.ts";
+import { armsIn, type GroupAnswer, type ProgramOutput, runAdvise, runSweep } from "./run-cli.ts";
 import { SWEEP_CASES, type SweepCase } from "./sweep-cases.ts";
-import { freshWorlds } from "./truth.ts";
-import { falseWords } from "./words.ts";
+import { generateLogs } from "./synthetic-log.ts";
+import { simulateFreshSeeds } from "./truth.ts";
 
 const OWN_PROGRAM = resolve(import.meta.dirname, "../../../../src/cli/resonance.mjs");
 
@@ -40,51 +40,54 @@ const program = resolve(values.program);
 const names = values.only.split(",").filter((name) => name !== "");
 
 const folder = resolve("out/answers");
-/** Answers of different programs lie apart; truths are the same for all. */
-const asked = join(folder, createHash("sha256").update(program).digest("hex").slice(0, 8));
+/** Each program has its own output folder; the reference results are shared. */
+const answersFolder = join(folder, createHash("sha256").update(program).digest("hex").slice(0, 8));
 const truths = join(folder, "truth");
 
 const score = { claims: 0, failed: 0, slight: 0, different: 0, named: 0 };
 let answers = 0;
 
-/** One answer with what fresh worlds say of it. */
-interface Judged {
-  readonly said: Said;
-  readonly held: Held;
+/** One answer, checked against fresh seeds. */
+interface CheckedAnswer {
+  readonly group: GroupAnswer;
+  readonly claimCheck: ClaimCheck;
   readonly isNamed: boolean | undefined;
 }
 
-async function ofLog({ name, form = "columns", process, options }: LogCase): Promise<readonly Judged[]> {
-  const home = join(asked, name);
+async function ofLog({ name, form = "columns", process, options }: LogCase): Promise<readonly CheckedAnswer[]> {
+  const home = join(answersFolder, name);
   mkdirSync(home, { recursive: true });
-  const files = madeLogs(process, form, name).map(({ text, alarms }, part) => {
+  const files = generateLogs(process, form, name).map(({ text, alarms }, part) => {
     const file = join(home, part === 0 ? "log.csv" : "continuation.csv");
     writeFileSync(file, text);
     return { file, alarms };
   });
   const [log, continuation] = files;
-  const told = await advised(program, log!.file, { options, folder: join(home, "advice"), timeS });
-  return await judged(told, [
-    { name: "fresh worlds", log: log!.file },
-    { name: "what followed", log: continuation!.file, alarms: continuation!.alarms },
+  const output = await runAdvise(program, log!.file, { options, folder: join(home, "advice"), timeS });
+  return await checkAnswers(output, [
+    { name: "fresh seeds", log: log!.file },
+    { name: "the continuation", log: continuation!.file, alarms: continuation!.alarms },
   ]);
 }
 
-async function ofSweep({ name, scenario }: SweepCase): Promise<readonly Judged[]> {
-  const home = join(asked, name);
+async function ofSweep({ name, scenario }: SweepCase): Promise<readonly CheckedAnswer[]> {
+  const home = join(answersFolder, name);
   mkdirSync(home, { recursive: true });
   const file = join(home, "scenario.yaml");
   // What is `undefined` is left out.
   writeFileSync(file, stringify({ title: name, ...JSON.parse(JSON.stringify(scenario)) }));
-  return await judged(await swept(program, file, join(home, "sweep")), [{ name: "fresh worlds" }]);
+  return await checkAnswers(await runSweep(program, file, join(home, "sweep")), [{ name: "fresh seeds" }]);
 }
 
-/** Fresh worlds to simulate. */
+/** A set of reference runs to simulate. */
 type Source = Omit<Truth, "arms"> & { readonly log?: string };
 
-async function judged({ said, study, scenario }: Told, sources: readonly Source[]): Promise<readonly Judged[]> {
-  const found: Judged[] = [];
-  for (const one of said) {
+async function checkAnswers(
+  { groups, study, scenario }: ProgramOutput,
+  sources: readonly Source[],
+): Promise<readonly CheckedAnswer[]> {
+  const found: CheckedAnswer[] = [];
+  for (const one of groups) {
     const { answer, arms, needs } = one;
     const mayMiss = study.verdict?.mayMiss;
     const named = new Set(armsIn(answer));
@@ -92,20 +95,20 @@ async function judged({ said, study, scenario }: Told, sources: readonly Source[
     const all: Truth[] = [];
     for (const { log, ...source } of sources) {
       const options = { scenario, folder: truths, ...(log !== undefined && { log }) };
-      all.push({ ...source, arms: await freshWorlds(contenders, options) });
+      all.push({ ...source, arms: await simulateFreshSeeds(contenders, options) });
     }
     found.push({
-      said: one,
-      held: heldAgainst(answer, all, needs),
+      group: one,
+      claimCheck: checkClaims(answer, all, needs),
       isNamed: isBetterNamed(answer, contenders, { truth: all[0]!, needs, mayMiss }),
     });
   }
   return found;
 }
 
-function tell(name: string, { said, held, isNamed }: Judged): void {
-  const { headline, arms } = said;
-  const { checked, wrong } = held;
+function printAnswer(name: string, { group, claimCheck, isNamed }: CheckedAnswer): void {
+  const { headline, arms } = group;
+  const { checked, wrong } = claimCheck;
   answers++;
   score.claims += checked;
   score.failed += wrong.length;
@@ -114,7 +117,7 @@ function tell(name: string, { said, held, isNamed }: Judged): void {
   if (isNamed) score.named++;
   const better = isNamed === undefined ? "–" : isNamed ? "yes" : "NO";
   console.log(`| ${name} | ${headline} | ${checked} | ${wrong.length} | ${better} |`);
-  for (const one of wrong) console.log(`|  | ↳ ${falseWords(one, arms)} | | | |`);
+  for (const one of wrong) console.log(`|  | ↳ ${formatFalseClaim(one, arms)} | | | |`);
 }
 
 function summary({ claims, failed, slight, different, named }: Score): void {
@@ -123,30 +126,30 @@ function summary({ claims, failed, slight, different, named }: Score): void {
   console.log(`\n${claims} claims in ${answers} answers, ${(claims / Math.max(1, answers)).toFixed(1)} each.`);
   console.log(`False: ${failed} (${share(failed, claims)}; at most 5 %): ${isTrue ? "met" : "MISSED"}.`);
   if (slight > 0)
-    console.log(`  ${slight} of these are off by less than 5 %, which verdicts call equal; they count as false.`);
+    console.log(`  ${slight} of these are off by less than 5 %, the equivalence margin; they count as false.`);
   console.log(
     `The better one named where protocols differ by ${100 * DIFFERENCE} % or more: ${named} of ${different} (${share(named, different)}; at least 90 %): ${isUseful ? "met" : "MISSED"}.`,
   );
   process.exitCode = isTrue && isUseful ? 0 : 1;
 }
 
-const isAsked = ({ name, isQuick }: { name: string; isQuick?: true }) =>
+const isSelected = ({ name, isQuick }: { name: string; isQuick?: true }) =>
   (names.length === 0 || names.includes(name)) && (!values.quick || isQuick === true);
 const cases = [
-  ...SWEEP_CASES.filter(isAsked).map((one) => ({ name: one.name, answered: () => ofSweep(one) })),
-  ...LOG_CASES.filter(isAsked).map((one) => ({ name: one.name, answered: () => ofLog(one) })),
+  ...SWEEP_CASES.filter(isSelected).map((one) => ({ name: one.name, answered: () => ofSweep(one) })),
+  ...LOG_CASES.filter(isSelected).map((one) => ({ name: one.name, answered: () => ofLog(one) })),
 ];
 
 console.log("| case | answer | claims | false | better one named |\n| --- | --- | ---: | ---: | --- |");
 let broken = 0;
 for (const { name, answered } of cases) {
   try {
-    for (const answer of await answered()) tell(name, answer);
+    for (const answer of await answered()) printAnswer(name, answer);
   } catch (error) {
     broken++;
     console.log(`| ${name} | no answer: ${(error as Error).message.replaceAll("\n", " ")} | | | |`);
   }
 }
 summary(score);
-if (broken > 0) console.log(`${broken} cases have no answer: mend these first.`);
+if (broken > 0) console.log(`${broken} cases have no answer: fix these first.`);
 if (broken > 0 || cases.length === 0) process.exitCode = 1;

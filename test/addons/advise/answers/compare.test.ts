@@ -2,16 +2,16 @@ import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import type { Answer, Claim } from "../../../../src/study/conclusion/claims.ts";
 import type { Measures } from "../../../../src/study/study.ts";
-import { goalsOf, heldAgainst, isBetterNamed, isSlight, type Truth } from "./compare.ts";
-import { medianOf, type Worlds } from "./fresh.ts";
+import { checkClaims, goalsOf, isBetterNamed, isSlight, type Truth } from "./compare.ts";
+import { medianOf, type Runs } from "./fresh.ts";
 
-const WORLDS = 20;
+const SEED_COUNT = 20;
 const ALARMS = 10;
 
-/** Worlds in which an arm's first battery lasts about so long, and that each miss a tenth of its alarms or none. */
-function worldsOf({ years, missed = 0 }: { years: number; missed?: number }): Worlds {
-  return Array.from({ length: WORLDS }, (_, i) => {
-    const days = 365.25 * years * (1 + (i - WORLDS / 2) / 1000);
+/** Runs with a network lifetime of about `years`, each of which misses `missed` of its ten alarms. */
+function runsWith({ years, missed = 0 }: { years: number; missed?: number }): Runs {
+  return Array.from({ length: SEED_COUNT }, (_, i) => {
+    const days = 365.25 * years * (1 + (i - SEED_COUNT / 2) / 1000);
     const measures = {
       energyJ: 1 / years,
       lifeDays: { firstDead: days, median: days },
@@ -22,8 +22,8 @@ function worldsOf({ years, missed = 0 }: { years: number; missed?: number }): Wo
   });
 }
 
-const truthOf = (arms: { readonly [id: string]: Worlds }, more: Partial<Truth> = {}): Truth => ({
-  name: "fresh worlds",
+const truthOf = (arms: { readonly [id: string]: Runs }, more: Partial<Truth> = {}): Truth => ({
+  name: "fresh seeds",
   arms: new Map(Object.entries(arms)),
   ...more,
 });
@@ -43,54 +43,55 @@ const answerOf = (recommended: readonly string[], ...claims: readonly Claim[]): 
 });
 
 describe("a claim", () => {
-  const truth = truthOf({ a: worldsOf({ years: 4 }), b: worldsOf({ years: 5 }) });
-  const failing = (claim: Claim, truths = [truth]) => heldAgainst(answerOf([], claim), truths, ["energy"]).wrong.length;
+  const truth = truthOf({ a: runsWith({ years: 4 }), b: runsWith({ years: 5 }) });
+  const countFalse = (claim: Claim, truths = [truth]) =>
+    checkClaims(answerOf([], claim), truths, ["energy"]).wrong.length;
 
-  it("passes where fresh worlds bear it out, and fails where they do not", () => {
-    expect(failing(claimOf("life", 3.9, 4.1))).toBe(0);
-    expect(failing(claimOf("life", 4.2, 4.5))).toBe(1);
-    expect(failing(claimOf("need", 1.2, 1.3, "b"))).toBe(0);
-    expect(failing(claimOf("need", 0.8, 0.95, "b"))).toBe(1);
-    expect(failing(claimOf("missed", 0, 0.02))).toBe(0);
-    expect(failing(claimOf("missed", 0.05, 0.2))).toBe(1);
+  it("passes if it agrees with fresh seeds, and fails otherwise", () => {
+    expect(countFalse(claimOf("life", 3.9, 4.1))).toBe(0);
+    expect(countFalse(claimOf("life", 4.2, 4.5))).toBe(1);
+    expect(countFalse(claimOf("need", 1.2, 1.3, "b"))).toBe(0);
+    expect(countFalse(claimOf("need", 0.8, 0.95, "b"))).toBe(1);
+    expect(countFalse(claimOf("missed", 0, 0.02))).toBe(0);
+    expect(countFalse(claimOf("missed", 0.05, 0.2))).toBe(1);
   });
 
-  it("has no end where JSON says null", () => {
+  it("is unbounded where its JSON has null", () => {
     const endless = { ...claimOf("life", 3, 3), range: { low: 3, high: null as unknown as number } };
-    expect(failing(endless)).toBe(0);
-    expect(failing({ ...endless, range: { low: 5, high: null as unknown as number } })).toBe(1);
+    expect(countFalse(endless)).toBe(0);
+    expect(countFalse({ ...endless, range: { low: 5, high: null as unknown as number } })).toBe(1);
   });
 
-  it("that is off by a little is told apart, and still false", () => {
-    const slight = (claim: Claim) => heldAgainst(answerOf([], claim), [truth], ["energy"]).wrong.map(isSlight);
+  it("that is off by less than 5 % is flagged as slight, but still counts as false", () => {
+    const slight = (claim: Claim) => checkClaims(answerOf([], claim), [truth], ["energy"]).wrong.map(isSlight);
     expect(slight(claimOf("life", 4.1, 4.2))).toEqual([true]);
     expect(slight(claimOf("life", 3, 3.5))).toEqual([false]);
     expect(slight(claimOf("missed", 0.02, 0.04))).toEqual([false]);
   });
 
-  it("fails once where several kinds of worlds contradict it", () => {
-    expect(failing(claimOf("life", 1, 2), [truth, truth])).toBe(1);
+  it("counts as false only once if several reference sets contradict it", () => {
+    expect(countFalse(claimOf("life", 1, 2), [truth, truth])).toBe(1);
   });
 
-  it("is given the benefit of few different alarms", () => {
-    const arms = { a: worldsOf({ years: 4, missed: 1 }) };
-    expect(failing(claimOf("missed", 0, 0.01), [truthOf(arms)])).toBe(1);
-    // One of ten alarms, always the same: the next ten may be noticed.
-    expect(failing(claimOf("missed", 0, 0.02), [truthOf(arms, { alarms: 10 })])).toBe(0);
-    expect(failing(claimOf("missed", 0, 0.02), [truthOf(arms, { alarms: 100 })])).toBe(1);
+  it("is checked against a wider interval if the log has few distinct alarms", () => {
+    const arms = { a: runsWith({ years: 4, missed: 1 }) };
+    expect(countFalse(claimOf("missed", 0, 0.01), [truthOf(arms)])).toBe(1);
+    // Every run misses the same one of ten alarms, which is weak evidence about other alarms.
+    expect(countFalse(claimOf("missed", 0, 0.02), [truthOf(arms, { alarms: 10 })])).toBe(0);
+    expect(countFalse(claimOf("missed", 0, 0.02), [truthOf(arms, { alarms: 100 })])).toBe(1);
   });
 
-  it("does not count where fresh worlds cannot tell", () => {
-    const quiet = worldsOf({ years: 4 }).map((world) => ({ ...world, missedEvents: null }));
+  it("is not counted if the fresh seeds have no data for it", () => {
+    const quiet = runsWith({ years: 4 }).map((world) => ({ ...world, missedEvents: null }));
     const claims = [claimOf("missed", 0, 0.02), claimOf("life", 3.9, 4.1)];
-    expect(heldAgainst(answerOf([], ...claims), [truthOf({ a: quiet })], ["energy"])).toEqual({
+    expect(checkClaims(answerOf([], ...claims), [truthOf({ a: quiet })], ["energy"])).toEqual({
       checked: 1,
       wrong: [],
     });
   });
 
-  it("about an arm that nobody simulated is an error", () => {
-    expect(() => failing({ ...claimOf("life", 1, 2), arm: "c" })).toThrow(/an arm c/);
+  it("about an arm that was not simulated is an error", () => {
+    expect(() => countFalse({ ...claimOf("life", 1, 2), arm: "c" })).toThrow(/an arm c/);
   });
 });
 
@@ -99,22 +100,22 @@ describe("the better protocol", () => {
     { id: "a", protocol: "mqtt" },
     { id: "b", protocol: "resonance" },
   ];
-  const isNamed = (recommended: readonly string[], arms: { readonly [id: string]: Worlds }, mayMiss?: number) =>
+  const isNamed = (recommended: readonly string[], arms: { readonly [id: string]: Runs }, mayMiss?: number) =>
     isBetterNamed(answerOf(recommended), contenders, { truth: truthOf(arms), needs: ["energy"], mayMiss });
 
   it("has to be named where protocols differ by 10 %", () => {
-    const arms = { a: worldsOf({ years: 4 }), b: worldsOf({ years: 5 }) };
+    const arms = { a: runsWith({ years: 4 }), b: runsWith({ years: 5 }) };
     expect(isNamed(["b"], arms)).toBe(true);
     expect(isNamed(["a"], arms)).toBe(false);
     expect(isNamed(["a", "b"], arms)).toBe(false);
     expect(isNamed([], arms)).toBe(false);
   });
 
-  it("is none where they differ by less, or only one does the work", () => {
-    expect(isNamed(["a"], { a: worldsOf({ years: 4.8 }), b: worldsOf({ years: 5 }) })).toBeUndefined();
-    const deaf = { a: worldsOf({ years: 4 }), b: worldsOf({ years: 5, missed: 5 }) };
-    expect(isNamed(["b"], deaf)).toBeUndefined();
-    expect(isNamed(["b"], deaf, 0.6)).toBe(true);
+  it("is undefined if they differ by less, or only one meets the reliability target", () => {
+    expect(isNamed(["a"], { a: runsWith({ years: 4.8 }), b: runsWith({ years: 5 }) })).toBeUndefined();
+    const unreliable = { a: runsWith({ years: 4 }), b: runsWith({ years: 5, missed: 5 }) };
+    expect(isNamed(["b"], unreliable)).toBeUndefined();
+    expect(isNamed(["b"], unreliable, 0.6)).toBe(true);
   });
 });
 
@@ -122,7 +123,7 @@ describe("the goals", () => {
   const met = (claims: number, failed: number, different: number, named: number) =>
     Object.values(goalsOf({ claims, failed, different, named }));
 
-  it("are 5 % of the claims and 90 % of the answers", () => {
+  it("are at most 5 % false claims and at least 90 % correct recommendations", () => {
     expect(met(100, 5, 10, 9)).toEqual([true, true]);
     expect(met(100, 6, 10, 9)).toEqual([false, true]);
     expect(met(100, 5, 10, 8)).toEqual([true, false]);
@@ -131,14 +132,14 @@ describe("the goals", () => {
 });
 
 describe("the interval of a median", () => {
-  it("leaves out as many values as a sign test allows", () => {
+  it("has the order statistics of the sign test as bounds", () => {
     const values = Array.from({ length: 20 }, (_, i) => i + 1);
     expect(medianOf(values)).toEqual({ value: 10.5, low: 6, high: 15 });
     expect(medianOf([1, 2, 3])).toEqual({ value: 2, low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY });
     expect(medianOf([])).toBeUndefined();
   });
 
-  it("misses the truth in no more than 5 % of studies", () => {
+  it("misses the true median in 3 to 5.5 % of studies", () => {
     const random = seedrandom("median");
     const studies = 2000;
     const missing = Array.from({ length: studies }, () => {

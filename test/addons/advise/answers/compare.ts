@@ -1,95 +1,95 @@
-/** Holds answers against fresh worlds: which claims are false, and whether the better protocol is named. */
+/** Checks answers against fresh seeds: which claims are false, and whether the better protocol is named. */
 import type { Answer, Claim } from "../../../../src/study/conclusion/claims.ts";
-import { type Asked, type Estimate, estimateOf, type Need, type Worlds } from "./fresh.ts";
+import { type Estimate, type EstimateQuery, estimateOf, type Need, type Runs } from "./fresh.ts";
 
-/** Fresh worlds of one kind, by the id of the arm. */
+/** One set of reference runs, by arm id. */
 export interface Truth {
-  /** "fresh worlds", "what followed". */
+  /** "fresh seeds" or "the continuation". */
   readonly name: string;
-  readonly arms: ReadonlyMap<string, Worlds>;
-  /** See {@link Asked}. */
+  readonly arms: ReadonlyMap<string, Runs>;
+  /** See {@link EstimateQuery}. */
   readonly alarms?: number;
 }
 
-/** A claim that fresh worlds contradict. */
-export interface False {
+/** A claim that the reference runs contradict. */
+export interface FalseClaim {
   readonly claim: Claim;
   readonly truth: Truth;
   readonly found: Estimate;
 }
 
-/** Verdicts call what is no further apart than this practically equal. */
-const ALIKE = 0.05;
+/** Relative difference up to which the product treats results as equivalent. */
+const EQUIVALENCE_MARGIN = 0.05;
 
-/** Whether a false claim of a life or a need is off by so little that no verdict would tell the two apart. */
-export function isSlight({ claim, found }: Pick<False, "claim" | "found">): boolean {
+/** Whether a false claim about a lifetime or a cost is within the equivalence margin. */
+export function isSlight({ claim, found }: Pick<FalseClaim, "claim" | "found">): boolean {
   if (claim.quantity === "missed") return false;
   const { low, high } = claim.range;
   const nearest = found.value > high ? high : low;
-  return Math.abs(found.value - nearest) <= ALIKE * Math.max(found.value, nearest);
+  return Math.abs(found.value - nearest) <= EQUIVALENCE_MARGIN * Math.max(found.value, nearest);
 }
 
 /** Rounding of the numbers that both sides computed. */
 const ROUNDING = 1e-9;
 
-/** Whether worlds say with 95 % that a claimed range is wrong: their own interval lies wholly outside. */
+/** Whether the 95 % interval of the reference runs lies wholly outside the claimed range. */
 export function isContradicted({ range }: Pick<Claim, "range">, { low, high }: Estimate): boolean {
-  // In JSON, `null` is a bound without end.
+  // In JSON, `null` is an infinite bound.
   const [least, most] = [range.low as number | null, range.high as number | null];
   return (least !== null && high < least - ROUNDING) || (most !== null && low > most + ROUNDING);
 }
 
-/** What became of an answer's claims. */
-export interface Held {
-  /** Claims of which fresh worlds can tell whether they are true. */
+/** The result of checking an answer's claims. */
+export interface ClaimCheck {
+  /** Claims for which the reference runs have data. */
   readonly checked: number;
-  /** Of these, the false ones: each once, with the first worlds that contradict it. */
-  readonly wrong: readonly False[];
+  /** The false ones among them, each with the first reference set that contradicts it. */
+  readonly wrong: readonly FalseClaim[];
 }
 
 /**
- * Holds an answer's claims against all of these worlds.
- * @param needs what the arms were compared by, where a claim does not say it; of several, a claim is false if it is for all of them
+ * Checks an answer's claims against all reference sets.
+ * @param needs metrics for claims that name none; such a claim is false only if it is false for all of them
  */
-export function heldAgainst({ claims }: Answer, truths: readonly Truth[], needs: readonly Need[]): Held {
-  const wrong: False[] = [];
+export function checkClaims({ claims }: Answer, truths: readonly Truth[], needs: readonly Need[]): ClaimCheck {
+  const wrong: FalseClaim[] = [];
   let checked = 0;
   for (const claim of claims) {
-    const told = truths.flatMap((truth) => {
+    const estimates = truths.flatMap((truth) => {
       const found = (claim.kind === undefined ? needs : [claim.kind]).flatMap(
-        (need) => estimateOf(askedOf(claim, truth, need)) ?? [],
+        (need) => estimateOf(queryOf(claim, truth, need)) ?? [],
       );
       return found.length === 0 ? [] : [{ truth, found }];
     });
-    if (told.length > 0) checked++;
-    const against = told.find(({ found }) => found.every((one) => isContradicted(claim, one)));
+    if (estimates.length > 0) checked++;
+    const against = estimates.find(({ found }) => found.every((one) => isContradicted(claim, one)));
     if (against !== undefined) wrong.push({ claim, truth: against.truth, found: against.found[0]! });
   }
   return { checked, wrong };
 }
 
-function askedOf({ arm, against, quantity }: Claim, { arms, alarms }: Truth, need: Need): Asked {
+function queryOf({ arm, against, quantity }: Claim, { arms, alarms }: Truth, need: Need): EstimateQuery {
   return {
     quantity,
-    worlds: worldsIn(arms, arm),
+    worlds: runsOf(arms, arm),
     need,
-    ...(against !== undefined && { against: worldsIn(arms, against) }),
+    ...(against !== undefined && { against: runsOf(arms, against) }),
     ...(alarms !== undefined && { alarms }),
   };
 }
 
-function worldsIn(arms: Truth["arms"], id: string): Worlds {
+function runsOf(arms: Truth["arms"], id: string): Runs {
   const worlds = arms.get(id);
-  if (worlds === undefined) throw new Error(`The answer speaks of an arm ${id} that its study does not have.`);
+  if (worlds === undefined) throw new Error(`The answer refers to an arm ${id} that its study does not have.`);
   return worlds;
 }
 
 /** By how much protocols have to differ so that an answer should name the better one. */
 export const DIFFERENCE = 0.1;
-/** Where nobody says how much may be missed: so much more than the most attentive one misses. */
+/** Without `mayMiss`, the allowed share of missed alarms is the lowest share plus this margin. */
 const MISSED_MORE = 0.02;
 
-/** One of those that an answer chose from. */
+/** An arm that the answer could have recommended. */
 export interface Contender {
   readonly id: string;
   readonly protocol: string;
@@ -108,41 +108,41 @@ export function isBetterNamed(
   const missed = new Map(contenders.map(({ id }) => [id, missedBy(id, truth)]));
   const least = Math.min(...[...missed.values()].map(({ value }) => value));
   const limit = mayMiss ?? least + MISSED_MORE;
-  // Who may or may not miss too much, by chance, is no yardstick for others, nor is it wrong to name it.
-  const able = contenders.filter(({ id }) => missed.get(id)!.value <= limit);
-  const [first] = able;
+  // An arm whose interval straddles the limit is not used as the reference, but may be recommended.
+  const reliable = contenders.filter(({ id }) => missed.get(id)!.value <= limit);
+  const [first] = reliable;
   if (first === undefined) return undefined;
   const worse = (a: string, b: string) => quotientOf(a, b, truth, needs) - 1;
-  const best = able.reduce((one, other) => (worse(other.id, one.id) < 0 ? other : one), first);
-  const isDifferent = able.some(
+  const best = reliable.reduce((one, other) => (worse(other.id, one.id) < 0 ? other : one), first);
+  const isDifferent = reliable.some(
     ({ protocol }) =>
       protocol !== best.protocol &&
-      able.every((one) => one.protocol !== protocol || worse(one.id, best.id) >= DIFFERENCE),
+      reliable.every((one) => one.protocol !== protocol || worse(one.id, best.id) >= DIFFERENCE),
   );
   if (!isDifferent) return undefined;
   const isWrong = (id: string) => worse(id, best.id) >= DIFFERENCE || missedBy(id, truth).low > limit;
   return recommended.length > 0 && !recommended.some(isWrong);
 }
 
-/** What `a` needs divided by what `b` needs; where that is alike, by the next measure. */
+/** The cost of `a` divided by that of `b`, on the first metric on which they are not equivalent. */
 function quotientOf(a: string, b: string, { arms }: Truth, needs: readonly Need[]): number {
-  const [worlds, against] = [worldsIn(arms, a), worldsIn(arms, b)];
+  const [worlds, against] = [runsOf(arms, a), runsOf(arms, b)];
   let found = 1;
   for (const need of needs) {
     found = estimateOf({ quantity: "need", worlds, against, need })?.value ?? 1;
-    // First batteries that last alike leave it to half of all batteries.
-    if (Math.abs(found - 1) > ALIKE) break;
+    // A tie in network lifetime is decided by the median node lifetime.
+    if (Math.abs(found - 1) > EQUIVALENCE_MARGIN) break;
   }
   return found;
 }
 
 function missedBy(id: string, { arms, alarms }: Truth): Estimate {
-  const worlds = worldsIn(arms, id);
-  const asked = { quantity: "missed", worlds, need: "energy", ...(alarms !== undefined && { alarms }) } as const;
-  return estimateOf(asked) ?? { value: 0, low: 0, high: 0 };
+  const worlds = runsOf(arms, id);
+  const query = { quantity: "missed", worlds, need: "energy", ...(alarms !== undefined && { alarms }) } as const;
+  return estimateOf(query) ?? { value: 0, low: 0, high: 0 };
 }
 
-/** What all answers came to. */
+/** Totals over all answers. */
 export interface Score {
   readonly claims: number;
   readonly failed: number;

@@ -1,32 +1,32 @@
-/** What worlds that an answer never saw say about one of its claims, with 95 %. */
+/** Estimates a claimed quantity from fresh seeds, with a 95 % confidence interval. */
 import type { Interval } from "../../../../src/run/statistics/confidence-sequence.ts";
 import { wilsonInterval } from "../../../../src/run/statistics/wilson-interval.ts";
 import type { ClaimedQuantity } from "../../../../src/study/conclusion/claims.ts";
 import type { Measures } from "../../../../src/study/study.ts";
 
-/** What protocols are compared by. */
+/** The cost metric by which protocols are compared. */
 export type Need = "energy" | "power" | "bytes" | "firstBattery" | "batteries";
 
-/** An arm's results, a value for each fresh world: the same worlds for all arms. */
-export type Worlds = readonly Measures[];
+/** An arm's results, one per fresh seed. All arms use the same seeds. */
+export type Runs = readonly Measures[];
 
 export interface Estimate extends Interval {
   readonly value: number;
 }
 
-/** What is asked of fresh worlds. */
-export interface Asked {
+/** The quantity to estimate, and the runs to estimate it from. */
+export interface EstimateQuery {
   readonly quantity: ClaimedQuantity;
-  readonly worlds: Worlds;
+  readonly worlds: Runs;
   /** Of the arm that it is compared with. */
-  readonly against?: Worlds;
+  readonly against?: Runs;
   readonly need: Need;
-  /** Different alarms of a log that all these worlds repeat; left out where each world has its own. */
+  /** Number of distinct alarms in a log that all runs replay; omitted if each seed generates its own. */
   readonly alarms?: number;
 }
 
-/** `undefined` where these worlds cannot tell: there was no alarm. */
-export function estimateOf({ quantity, worlds, against, need, alarms }: Asked): Estimate | undefined {
+/** Returns `undefined` if the runs have no data for the quantity, such as missed alarms without any alarm. */
+export function estimateOf({ quantity, worlds, against, need, alarms }: EstimateQuery): Estimate | undefined {
   switch (quantity) {
     case "life":
       return medianOf(worlds.map(({ lifeDays }) => yearsOf(lifeDays?.firstDead)));
@@ -34,7 +34,7 @@ export function estimateOf({ quantity, worlds, against, need, alarms }: Asked): 
       return medianOf(worlds.map(({ lifeDays }) => yearsOf(lifeDays?.median)));
     case "missed":
       return shareOf(
-        // Without a rule of alarm there are events, but nobody knows which were missed: that is not none.
+        // Without an alarm rule the number of missed events is unknown, which is not the same as zero.
         worlds.map(({ missedEvents, events }) =>
           missedEvents === null || events === null ? { hits: 0, of: 0 } : { hits: missedEvents, of: events },
         ),
@@ -46,10 +46,10 @@ export function estimateOf({ quantity, worlds, against, need, alarms }: Asked): 
 }
 
 const DAYS_A_YEAR = 365.25;
-/** Batteries that last longer make no difference to people; answers say so, and count lives beyond it as this long. */
+/** Answers cap lifetimes at this many years, so the check does too. */
 const LIFE_MAX = 10;
 
-/** What an arm needed in one world: J, W, B or battery changes a year. */
+/** The cost of one run: J, W, B or battery changes per year. */
 export function needOf(world: Measures, need: Need): number {
   switch (need) {
     case "energy":
@@ -65,7 +65,7 @@ export function needOf(world: Measures, need: Need): number {
   }
 }
 
-/** A life without end is `null` in results. */
+/** An unlimited lifetime is `null` in results. */
 function yearsOf(days: number | null | undefined): number {
   return (days ?? Number.POSITIVE_INFINITY) / DAYS_A_YEAR;
 }
@@ -74,10 +74,10 @@ function quotient(a: number, b: number): number {
   return a === b ? 1 : a / b;
 }
 
-/** Probability that the interval misses the truth. */
+/** Probability that the interval misses the true value. */
 const ERROR = 0.05;
 
-/** The median and the sign test's interval, which holds for every distribution. Without enough values it has no end. */
+/** The median with the distribution-free sign-test interval, which is unbounded if there are too few values. */
 export function medianOf(values: readonly number[]): Estimate | undefined {
   const sorted = values.toSorted((a, b) => (a === b ? 0 : a - b));
   const count = sorted.length;
@@ -102,7 +102,7 @@ interface Counted {
   readonly of: number;
 }
 
-/** @param different cases among those counted; left out: the worlds say how much the cases of one have in common */
+/** @param different number of distinct cases; if omitted, the design effect is estimated from the runs */
 function shareOf(worlds: readonly Counted[], different?: number): Estimate | undefined {
   const hits = worlds.reduce((sum, one) => sum + one.hits, 0);
   const cases = worlds.reduce((sum, one) => sum + one.of, 0);

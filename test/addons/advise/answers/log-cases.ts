@@ -1,7 +1,7 @@
-/** Logs for `advise`, each with one thing that makes it hard to say what is true. */
-import { atRandom, between, type Form, type Planted, type Process } from "./made-log.ts";
+/** Logs for `advise`, each with one property that makes a correct answer difficult. */
+import { atRandom, between, type Form, type InjectedAlarm, type Process } from "./synthetic-log.ts";
 
-/** A log, and what `advise` is told beside it. */
+/** A log and the options for `advise`. */
 export interface LogCase {
   readonly name: string;
   /** Part of the quick check. */
@@ -29,7 +29,7 @@ const WEEK_H = 24 * MACHINE.days;
 const machine = (changes: Partial<Process>): Process => ({ ...MACHINE, ...changes });
 const rooms = (count: number) => Array.from({ length: count }, (_, i) => `room-${i + 1}`);
 
-/** Short lives tell protocols apart: at 2000 mAh most batteries end by their age. */
+/** A small battery separates the protocols: at 2000 mAh most nodes reach the shelf life. */
 const SMALL = ["--alarm", ">70", "--nodes", "3", "--battery", "300 mAh"];
 
 export const LOG_CASES: readonly LogCase[] = [
@@ -62,7 +62,7 @@ export const LOG_CASES: readonly LogCase[] = [
     options: SMALL,
   },
   {
-    // What is seen of the first alarms suggests coarse thresholds; later ones hardly reach the limit.
+    // The early alarms suggest coarse thresholds; later ones barely exceed the limit.
     name: "shrinking-alarms",
     process: machine({ alarms: (random) => changingAlarms(random, [18, 25], [10.5, 12]) }),
     options: SMALL,
@@ -97,7 +97,7 @@ export const LOG_CASES: readonly LogCase[] = [
     name: "gaps-inside-alarms",
     process: machine({
       alarms: (random) => atRandom(random, WEEK_H, { everyH: 15, lastsH: [1, 2], rise: [14, 25] }),
-      isAbsent: (atH, _, planted) => planted.some(({ fromH }) => atH >= fromH + 0.3 && atH < fromH + 0.75),
+      isAbsent: (atH, _, injected) => injected.some(({ fromH }) => atH >= fromH + 0.3 && atH < fromH + 0.75),
     }),
     options: SMALL,
   },
@@ -175,10 +175,10 @@ function changingAlarms(
   random: () => number,
   before: readonly [number, number],
   after: readonly [number, number],
-): readonly Planted[] {
+): readonly InjectedAlarm[] {
   return atRandom(random, WEEK_H, { everyH: 10, lastsH: [0.4, 1], rise: [0, 1] }).map((one) => {
     const [low, high] = one.fromH < WEEK_H / 2 ? before : after;
-    // Above the usual value of that hour, so that the size does not hang on the time of day.
+    // Above the usual value of that hour, so that the size does not depend on the time of day.
     return { ...one, rise: between(random, low, high) - 3 * daily(one.fromH) };
   });
 }

@@ -1,4 +1,4 @@
-/** Scenarios for `sweep`: protocols that are equal, nearly so or not at all, and worlds that make it hard to say. */
+/** Scenarios for `sweep`: protocols that are equal, close or far apart, under conditions that make ranking difficult. */
 
 /** Settings as a scenario file has them. */
 export type Settings = { readonly [name: string]: unknown };
@@ -10,7 +10,7 @@ export interface SweepCase {
   readonly scenario: Settings;
 }
 
-/** How often a machine is looked at decides how much the messages weigh beside listening. */
+/** The sampling period sets the energy of messages relative to that of idle listening. */
 const vibration = (every: string) => ({
   kind: "episodes",
   every,
@@ -32,7 +32,7 @@ const HALL: Settings = {
   audience: { who: "sink", tolerance: "6 Hz", alarm: { outside: ["40 Hz", "60 Hz"] }, grace: "60 s" },
 };
 
-/** Links over which messages get lost; the radio's own repeats are left out. */
+/** Lossy links, without link-layer retransmissions. */
 const lossy = (loss: string) => ({
   radio: undefined,
   channel: undefined,
@@ -143,7 +143,7 @@ export const SWEEP_CASES: readonly SweepCase[] = [
     scenario: hall({ audience: "sink", protocols: { mqtt: MQTT, resonance: { ...RESONANCE, threshold: 0.15 } } }),
   },
   {
-    // Messages get lost, "back to normal" among them: the next alarm is then none to who still believes in the last one.
+    // If a "back to normal" message is lost, the sink still shows the old alarm and cannot detect the next one.
     name: "lossy-links",
     isQuick: true,
     scenario: hall({ ...lossy("30 %"), protocols: { plain: PLAIN, resonance: RESONANCE } }),

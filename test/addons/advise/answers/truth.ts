@@ -1,4 +1,4 @@
-/** Simulates what an answer speaks of in worlds that it never saw. */
+/** Simulates the arms of an answer on seeds that the answer did not use. */
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -6,29 +6,32 @@ import { parse, stringify } from "yaml";
 import { codeIdentity } from "../../../../src/bundle/code-identity.ts";
 import { sweep } from "../../../../src/features/sweep/run-sweep.ts";
 import type { Arm, Measures } from "../../../../src/study/study.ts";
-import type { Worlds } from "./fresh.ts";
+import type { Runs } from "./fresh.ts";
 
 /** A scenario as it is written. */
 type Tree = { readonly [name: string]: unknown };
 
 export interface FreshOptions {
-  /** The scenario that the answer is about; what it says of `sweep`, `repeat` and seeds does not count. */
+  /** The scenario of the answer; its `sweep`, `repeat` and seeds are ignored. */
   readonly scenario: string;
   /** A log in place of the scenario's; all of it is simulated. */
   readonly log?: string;
-  /** Where results are kept: what is there is not simulated again. */
+  /** Cache folder for results. */
   readonly folder: string;
 }
 
-/** Worlds that judge each answer. */
-const WORLDS = 20;
+/** Number of fresh seeds per answer. */
+const SEED_COUNT = 20;
 /** No answer uses it. */
 const SEED = "fresh";
 const WORKERS = 2;
 
-/** The arms' results in fresh worlds, by the ids of the arms. @throws Error where a simulation failed */
-export async function freshWorlds(arms: readonly Arm[], options: FreshOptions): Promise<ReadonlyMap<string, Worlds>> {
-  const found = new Map<string, Worlds>();
+/** The results on fresh seeds, by arm id. @throws Error if a simulation failed */
+export async function simulateFreshSeeds(
+  arms: readonly Arm[],
+  options: FreshOptions,
+): Promise<ReadonlyMap<string, Runs>> {
+  const found = new Map<string, Runs>();
   const groups = Map.groupBy(arms, ({ choices, circumstances }) =>
     JSON.stringify(Object.entries({ ...choices, ...circumstances }).filter(([path]) => !isOfProtocol(path))),
   );
@@ -40,12 +43,14 @@ export async function freshWorlds(arms: readonly Arm[], options: FreshOptions): 
     mkdirSync(folder, { recursive: true });
     const file = join(folder, "asked.yaml");
     writeFileSync(file, scenario);
-    const request = { file, seed: SEED, set: [], seeds: WORLDS };
+    const request = { file, seed: SEED, set: [], seeds: SEED_COUNT };
     const { study } = await sweep(request, folder, await codeIdentity(), { workers: WORKERS });
     for (const { id } of group) {
       const worlds = study.arms.find(({ protocol }) => protocol === nameOf(id))?.worlds ?? [];
-      if (worlds.length < WORLDS || worlds.includes(undefined))
-        throw new Error(`Fresh worlds of ${file} are incomplete: ${study.failures[0] ?? `there is no ${nameOf(id)}`}`);
+      if (worlds.length < SEED_COUNT || worlds.includes(undefined))
+        throw new Error(
+          `The fresh runs of ${file} are incomplete: ${study.failures[0] ?? `there is no ${nameOf(id)}`}`,
+        );
       found.set(id, worlds as readonly Measures[]);
     }
   }
@@ -67,7 +72,7 @@ function scenarioOf(arms: readonly Arm[], { scenario, log }: FreshOptions): Tree
   return { ...settled, protocols: Object.fromEntries(protocols) };
 }
 
-/** Reads a log from its begin to its end. */
+/** Replays the whole log. */
 function withLog({ duration: _part, sensor, ...others }: Tree, log: string): Tree {
   const { parts: _parts, ...whole } = sensor as Tree;
   return { ...others, sensor: { ...whole, file: resolve(log) } };

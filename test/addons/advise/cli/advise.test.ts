@@ -6,6 +6,7 @@ import { checkScenario } from "../../../../src/platform/node/scenario-file.ts";
 import { called, calledInTerminal } from "../../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
+import { messages } from "../wording.ts";
 
 sweepHere();
 let temporary: Temporary;
@@ -29,7 +30,7 @@ function headlineIn(folder: string): string {
   return headline!.replace(/<[^>]+>|&#?\w+;/g, "").replace(/\s+/g, " ");
 }
 
-it("leads from a log to a recommendation and a scenario that runs", async () => {
+it("turns a log into a recommendation and a valid scenario", async () => {
   const log = temporary.write("readings.csv", LOG);
   const out = join(temporary.folder, "advice");
   const { code, stdout, stderr } = await called(
@@ -46,25 +47,28 @@ it("leads from a log to a recommendation and a scenario that runs", async () => 
   expect(stdout).not.toContain("--nodes");
   const answer = headlineIn(out);
   expect(stdout.replace(/\s+/g, " ")).toContain(answer);
-  // Drawn again from what is stored, the page says the same.
+  // A report rebuilt from the stored results has the same headline.
   expect((await called("report", out)).code).toBe(0);
   expect(headlineIn(out)).toBe(answer);
-  // A sweep of the scenario, as the advice suggests, has the same worlds and the same answer: there, and on its own.
-  const told = async (folder: string) => {
+  // The suggested sweep uses the same seeds and gives the same answer, in this folder and in a new one.
+  const sweepAnswers = async (folder: string) => {
     const swept = await called("sweep", join(out, "scenario.yaml"), "--out", folder, "--json");
     expect([swept.code, swept.code === 0 ? "" : swept.stderr]).toEqual([0, ""]);
     return JSON.parse(swept.stdout).answers;
   };
   const advice = JSON.parse(readFileSync(join(out, "advice.json"), "utf8"));
-  const [there, alone] = [await told(out), await told(join(temporary.folder, "alone"))];
+  const [sameFolder, newFolder] = [await sweepAnswers(out), await sweepAnswers(join(temporary.folder, "alone"))];
   expect(headlineIn(out)).toBe(answer);
-  // But for ranges: the advice is about other weeks than those of the log.
-  const said = ({ claims, ...answer }) => ({ ...answer, claims: claims.map(({ range: _range, ...claim }) => claim) });
-  expect(there.map(said)).toEqual([said(advice.answer)]);
+  // Only the ranges differ: those of the advice also cover periods outside the log.
+  const withoutRanges = ({ claims, ...answer }) => ({
+    ...answer,
+    claims: claims.map(({ range: _range, ...claim }) => claim),
+  });
+  expect(sameFolder.map(withoutRanges)).toEqual([withoutRanges(advice.answer)]);
   for (const [i, { range }] of advice.answer.claims.entries())
-    expect(range.low).toBeLessThanOrEqual(there[0].claims[i].range.low);
-  expect(alone).toEqual(there);
-  // The two failures of the log, whoever had them in whichever world.
+    expect(range.low).toBeLessThanOrEqual(sameFolder[0].claims[i].range.low);
+  expect(newFolder).toEqual(sameFolder);
+  // The log's two failures, pooled over nodes and seeds.
   expect(advice.alarms.map(({ missed }) => missed)).toEqual([0, 0]);
   const scenario = checkScenario({ file: join(out, "scenario.yaml"), seed: undefined, set: [] });
   expect(scenario.ok && scenario.scenario.settings.nodes.count).toBe(3);
@@ -85,25 +89,25 @@ it.each([
   [["--radio", "any", "--board", "./x.ts"], `--board: found ${resolve("x.ts")} (no such file`],
   [["--radio", "wifi", "--area", "9 km x 9 km"], "out of reach"],
   [["--radio", "any", "--area", "9000 km x 9000 km"], "out of reach"],
-])("says what is wrong with %s", async (flags, sentence) => {
+])("exits with code 2 and an explanation for %s", async (flags, sentence) => {
   const log = temporary.write("readings.csv", LOG);
   const { code, stderr } = await called("advise", log, ...flags, "--out", join(temporary.folder, "none"));
   expect([code, stderr]).toEqual([2, expect.stringContaining(sentence)]);
 });
 
-it("asks nothing about a log that it cannot read", async () => {
+it("does not prompt if the log is unreadable", async () => {
   const { code, stdout, stderr } = await calledInTerminal("advise", temporary.write("notes.csv", "no,table\nat,all\n"));
   expect([code, stdout, stderr]).toEqual([2, "", expect.stringContaining("notes.csv")]);
 });
 
-it("says where it cannot write", async () => {
+it("reports an output folder that cannot be written", async () => {
   const log = temporary.write("readings.csv", LOG);
   const out = join(log, "advice"); // below a file
   const { code, stderr } = await called("advise", log, "--alarm", ">60 °C", "--out", out);
   expect([code, stderr]).toEqual([2, expect.stringContaining(`cannot be written to ${out}: not a directory`)]);
 });
 
-it("replaces no scenario of others", async () => {
+it("does not overwrite a user's scenario", async () => {
   const log = temporary.write("readings.csv", LOG);
   const own = temporary.write("scenario.yaml", "title: my own\n");
   const { code, stderr } = await called("advise", log, "--alarm", ">60 °C", "--out", temporary.folder);
@@ -114,12 +118,12 @@ it("replaces no scenario of others", async () => {
 it.each([
   ["3", true],
   ["5", false],
-])("takes columns for nodes where there are as many: %s", async (nodes, isEach) => {
+])("reads one node per column if --nodes equals the column count: %s", async (nodes, isEach) => {
   const rows = Array.from({ length: 9 }, (_, i) => `2026-03-01 10:0${i},${20 + i},${21 + i},${22 + i}`);
   const log = temporary.write("rooms.csv", ["time,hall [°C],loft [°C],cellar [°C]", ...rows].join("\n"));
   // An unknown board ends it before anything is simulated.
   const { stderr } = await called("advise", log, "--nodes", nodes, "--board", "abacus", "--out", temporary.folder);
-  expect(stderr.includes("3 nodes, and as many columns of readings")).toBe(isEach);
+  expect(messages.find(stderr, "columnsMatchNodeCount")).toEqual(isEach ? { count: "3" } : undefined);
   expect(stderr.includes("Only hall")).toBe(!isEach);
 });
 
@@ -127,10 +131,10 @@ it.each([
   ["room 1,room 2,room 3", [], true],
   ["room 1,room 2,room 3", ["--nodes", "8"], false],
   ["room 1,hall,cellar", [], false],
-])("takes columns for nodes where they differ by a number: %s %j", async (names, flags, isEach) => {
+])("reads one node per column if the column names differ only by a number: %s %j", async (names, flags, isEach) => {
   const rows = Array.from({ length: 9 }, (_, i) => `2026-03-01 10:0${i},${20 + i},${21 + i},${22 + i}`);
   const log = temporary.write("rooms.csv", [`time,${names}`, ...rows].join("\n"));
   const { stderr } = await called("advise", log, ...flags, "--board", "abacus", "--out", temporary.folder);
-  expect(stderr.includes("3 columns that differ by a number, such as room 1")).toBe(isEach);
+  expect(messages.find(stderr, "numberedColumns")).toEqual(isEach ? { count: "3", example: "room" } : undefined);
   expect(stderr.includes("Only room 1 is read")).toBe(!isEach);
 });

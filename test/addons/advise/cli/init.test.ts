@@ -6,12 +6,13 @@ import { type DraftOptions, draftScenario } from "../../../../src/addons/advise/
 import { suggestSettings } from "../../../../src/addons/advise/draft/suggest-settings.ts";
 import { parseScenario } from "../../../../src/scenario/load.ts";
 import { called } from "../../../cli/call.ts";
+import { messages } from "../wording.ts";
 
-const NOTHING: DraftOptions = { unit: undefined, folder: "/logs" };
+const DEFAULTS: DraftOptions = { unit: undefined, folder: "/logs" };
 
 /** The settings of the scenario that is written for a log. */
 function drafted(text: string, options: Partial<DraftOptions> = {}) {
-  const { text: scenario } = draftScenario("/logs/my log.csv", text, { ...NOTHING, ...options });
+  const { text: scenario } = draftScenario("/logs/my log.csv", text, { ...DEFAULTS, ...options });
   const loaded = parseScenario(scenario, { file: "/logs/scenario.yaml" });
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   return { ...loaded.scenario, scenario };
@@ -25,25 +26,25 @@ const minutes = (count: number) =>
 const log = (header: string, row: (time: string, i: number) => string, rows = 60) =>
   [header, ...minutes(rows).map(row)].join("\n");
 
-/** What was found wrong with a log. */
-function refusal(text: string): SettingError {
+/** The error with which a log is rejected. */
+function rejection(text: string): SettingError {
   try {
-    draftScenario("my.csv", text, NOTHING);
+    draftScenario("my.csv", text, DEFAULTS);
   } catch (error) {
     if (error instanceof SettingError) return error;
     throw error;
   }
-  throw new Error("it was taken");
+  throw new Error("The log was accepted.");
 }
 
-describe("a first scenario for a log", () => {
-  it("takes no limit for texts", () => {
+describe("the scenario drafted for a log", () => {
+  it("rejects a numeric alarm limit for a text log", () => {
     const text = log("time,message", (time, i) => `${time},the valve leaks ${i % 5}`);
-    expect(() => drafted(text, { alarm: parseAlarm(">62 °C")! })).toThrow("my log.csv contains text. Use --event");
+    expect(() => drafted(text, { alarm: parseAlarm(">62 °C")! })).toThrow(/my log\.csv.*--event/);
     expect(drafted(text).settings.sensor.kind).toBe("text");
   });
 
-  it("can be loaded, whatever the numbers", () => {
+  it("is valid for any readings", () => {
     const number = fc.double({ min: -1e9, max: 1e9, noNaN: true });
     fc.assert(
       fc.property(fc.array(number, { minLength: 2, maxLength: 60 }), (values) => {
@@ -62,7 +63,7 @@ describe("a first scenario for a log", () => {
     expect(settings.audience).toMatchObject({ alarm: { above: 22 } });
     expect(scenario).toContain("alarm: { above: 22 °C } # as given");
     expect(() => drafted(text, { alarm: parseAlarm(">72 °F")! })).toThrow(
-      expect.objectContaining({ sentences: expect.arrayContaining(["--alarm is in °F, the log in °C."]) }),
+      expect.objectContaining({ sentences: expect.arrayContaining([expect.stringMatching(/--alarm.*°F.*°C/)]) }),
     );
     expect(drafted(text, { alarm: parseAlarm("3 °C in 2 min")! }).scenario).toContain(
       "rate: { change: 3 °C, within: 2 min }",
@@ -102,7 +103,7 @@ describe("a first scenario for a log", () => {
     expect((settings.sensor as { node?: string }).node).toBe(node);
   });
 
-  it("takes columns and a unit that are named", () => {
+  it("uses the given column and unit", () => {
     const text = log("time,a,b", (time, i) => `${time},${i % 5},${100 + (i % 7)}`);
     const { settings, sensorUnit, scenario } = drafted(text, { hints: { value: "b" }, unit: "°C" });
     expect(settings.sensor).toMatchObject({ value: "b" });
@@ -115,10 +116,10 @@ describe("a first scenario for a log", () => {
     ["no number", log("time,state", (time) => `${time},high`), "--value"],
     ["no time", log("place,value", (_, i) => `hall,${i % 7}`), "--timestamp"],
     ["several quantities", log("time,metric,value", (time, i) => `${time},${i % 2 ? "rh" : "t"},${i % 7}`), "--metric"],
-  ])("says what settles a file with %s", (_, text, option) => {
-    const [cause, cure] = refusal(text).message.split(/(?<=\.) (?=[A-Z])/);
+  ])("names the option that resolves a file with %s", (_, text, option) => {
+    const [cause, remedy] = rejection(text).message.split(/(?<=\.) (?=[A-Z])/);
     expect(cause).toContain("my.csv");
-    expect(cure).toContain(option);
+    expect(remedy).toContain(option);
   });
 
   it.each([
@@ -127,23 +128,23 @@ describe("a first scenario for a log", () => {
     ["zero bytes", "\0\x01\0time,value", "NUL bytes"],
     ["no rows", "time,value\n", "my.csv holds a single line"],
     ["a single reading", "2026-03-14 13:00:00,21.4\n", "my.csv holds a single line"],
-  ])("refuses a file with %s by its name, not by what it guessed of it", (_, text, found) => {
-    const error = refusal(text);
+  ])("reports a file with %s as a file error, without suggesting an option", (_, text, found) => {
+    const error = rejection(text);
     expect(error.path).toBe("file");
     expect(error.found).toContain(found);
     expect(error.message).not.toContain("--");
   });
 
-  it("takes names that are numbers for names, where no time stands beside them", () => {
+  it("treats numbers in the first row as column names if the row has no timestamp", () => {
     const { settings } = drafted(log("time,40001,40002", (time, i) => `${time},${i % 7},${i % 5}.5`));
     expect(settings.sensor).toMatchObject({ timestamp: "time", value: "40001" });
   });
 });
 
-describe("what a log suggests", () => {
+describe("settings suggested for a log", () => {
   const series = fc.array(fc.double({ min: -1e6, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 400 });
 
-  it("is an alarm that the log reaches, unless it holds noise only, inside the encoder's range", () => {
+  it("include an alarm limit that the log exceeds unless it is only noise, within the encoder's range", () => {
     fc.assert(
       fc.property(fc.array(series, { minLength: 1, maxLength: 4 }), (lists) => {
         const recordings = lists.map((one) => Float64Array.from(one));
@@ -167,21 +168,21 @@ describe("what a log suggests", () => {
     );
   });
 
-  it("by hand: a level with noise, and two failures", () => {
+  it("match a hand calculation for a noisy level with two failures", () => {
     const values = Float64Array.from({ length: 1000 }, (_, i) => 50 + (i % 2) + (i % 500 >= 490 ? 40 : 0));
     const { common, range, tolerance, dimensions } = suggestSettings([values]);
-    // Steps are of 1, but for four. 2 % of the readings are from 90 on, and a round limit below them is 51.
+    // All steps but four are 1. 2 % of the readings are 90 or more, and 51 is a round limit below them.
     expect(common).toEqual({ tolerance: 1.5, above: 51, share: 0.98, events: 2, detected: 2 });
     expect({ range, tolerance, dimensions }).toEqual({ range: [45, 96], tolerance: 1.5, dimensions: undefined });
   });
 
-  it("leaves a thermometer at rest silent, which goes up and down by its last digit", () => {
+  it("raise no alarm for a constant reading with quantisation noise", () => {
     const resting = Float64Array.from({ length: 60 }, (_, i) => (i % 3 === 0 ? 20.6 : 20.5));
     const { common } = suggestSettings([resting]);
     expect(common).toEqual({ tolerance: 0.15, above: 20.75, share: 1, events: 0, detected: 0 });
   });
 
-  it("comes from each node's own readings, not from what lies between a freezer and a boiler", () => {
+  it("are computed per node, not from the pooled readings of a freezer and a boiler", () => {
     const text = log("time,sensor,temp", (time, i) => {
       const rises = (i % 20) / 10;
       return `${time},freezer,${(-18 + rises).toFixed(1)}\n${time},boiler,${(60 + 2 * rises).toFixed(1)}`;
@@ -202,12 +203,13 @@ describe("what a log suggests", () => {
   });
 });
 
-it("warns of an alarm that the column which is read never gets to", async () => {
+it("warns if the selected column never reaches the alarm limit", async () => {
   const init = (...flags: string[]) =>
     called("init", "scenarios/data/pump-vibration-sample.csv", "--alarm", ">7.1", ...flags);
   const { code, stderr } = await init();
-  expect([code, stderr]).toEqual([0, expect.stringMatching(/never reach your alarm limit: .* is 6\.9\..*--value all/)]);
-  expect((await init("--value", "all")).stderr).not.toContain("never");
+  expect([code, stderr]).toEqual([0, expect.stringContaining("--value all")]);
+  expect(messages.find(stderr, "alarmNeverReached")?.extreme).toMatch(/ 6\.9$/);
+  expect(messages.find((await init("--value", "all")).stderr, "alarmNeverReached")).toBeUndefined();
 });
 
 it("prints the scenario and its notes as one JSON document", async () => {

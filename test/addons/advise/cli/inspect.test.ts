@@ -9,7 +9,7 @@ beforeAll(() => {
 afterAll(() => temporary.remove());
 
 describe("inspect", () => {
-  it("shows the nodes that a column names", async () => {
+  it("lists the nodes of a log with a node column", async () => {
     const log = temporary.write(
       "pumps.csv",
       `timestamp,pump,pressure_bar

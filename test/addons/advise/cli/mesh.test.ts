@@ -5,13 +5,14 @@ import type { SweepJob } from "../../../../src/study/job.ts";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
+import { messages } from "../wording.ts";
 
 sweepHere();
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
 
-/** What the terminal got, on one line. */
-const onLine = (text) => text.replace(/\s+/gu, " ");
+/** Collapses whitespace, to undo line wrapping. */
+const oneLine = (text) => text.replace(/\s+/gu, " ");
 
 const LINKS = `node,neighbour,snr
 !00000001,!00000002,-3
@@ -28,8 +29,8 @@ Nodes in mesh: { ${["Roof", "Tower", "Mill", "Farm", "School"].map((name, i) => 
 
 const HOUR_MS = 3_600_000;
 
-/** Lets `--time "1 h"` run out when so many worlds are simulated, however fast the machine is. */
-function timeIsOverAfter(worlds: number): void {
+/** Fires the `--time "1 h"` timeout after this many seeds, independently of machine speed. */
+function expireAfterSeeds(seeds: number): void {
   const timers = vi.spyOn(globalThis, "setTimeout");
   const begin = vi.mocked(poolThreads.begin);
   const threadHere = begin.getMockImplementation()!;
@@ -37,7 +38,7 @@ function timeIsOverAfter(worlds: number): void {
     const thread = threadHere();
     const { postMessage } = thread;
     const post = (job: SweepJob) =>
-      job.seed < worlds
+      job.seed < seeds
         ? postMessage(job)
         : timers.mock.calls.find(([, ms]) => ms! > HOUR_MS / 2 && ms! <= HOUR_MS)![0]();
     return Object.assign(thread, { postMessage: post });
@@ -49,33 +50,34 @@ function timeIsOverAfter(worlds: number): void {
 }
 
 describe("advise for a mesh", () => {
-  it("answers from links, with names and gateway from the file of places", async () => {
+  it("analyses a link table, with names and gateway from the --places file", async () => {
     const links = temporary.write("links.csv", LINKS);
     const info = temporary.write("info.txt", INFO);
-    timeIsOverAfter(2);
+    expireAfterSeeds(2);
     const { code, stdout } = await called(
       ...["advise", links, "--places", info, "--out", `${temporary.folder}/out`, "--time", "1 h"],
     );
     expect(code).toBe(0);
-    expect(onLine(stdout)).toContain("Without Tower, 2 nodes are cut off from Roof (Mill and Farm).");
-    expect(onLine(stdout)).toMatch(/a reading every 15 min \d+ %/u);
-    expect(onLine(stdout)).toMatch(/Does solar power last through December\? At 50° north .* RAK4631 .*, 4 nodes: /u);
+    const cutOff = { relay: "Tower", count: "2", gateway: "Roof", nodes: "Mill and Farm" };
+    expect(messages.find(stdout, "cutOff")).toMatchObject(cutOff);
+    expect(oneLine(stdout)).toMatch(/a reading every 15 min \d+ %/u);
+    expect(oneLine(stdout)).toMatch(/Does solar power last through December\? At 50° north .* RAK4631 .*, 4 nodes: /u);
     expect(readFileSync(`${temporary.folder}/out/answers.txt`, "utf8")).toContain("Without Tower");
     expect((await called("report", `${temporary.folder}/out`)).code).toBe(0);
-    const page = onLine(readFileSync(`${temporary.folder}/out/report.html`, "utf8"));
+    const page = oneLine(readFileSync(`${temporary.folder}/out/report.html`, "utf8"));
     expect(page).toMatch(/class="headline">With the preset \w+, the PDR is \d+ %/u);
     expect(page).toContain("<dd>Without Tower, 2 nodes are cut off from Roof");
     const drafted = await called("validate", `${temporary.folder}/out/scenario.yaml`);
     expect(drafted.stdout).toContain("5 nodes, with Roof as the gateway, and 4 usable links");
   });
 
-  it("prints one JSON document, also where nothing can be simulated", async () => {
+  it("prints one JSON document, even if nothing can be simulated", async () => {
     const json = async (name, text) => {
       const out = `${temporary.folder}/${name}-out`;
       const words = ["advise", temporary.write(name, text), "--gateway", "!00000001", "--time", "1 h", "--out", out];
       return JSON.parse((await called(...words, "--json")).stdout);
     };
-    timeIsOverAfter(2);
+    expireAfterSeeds(2);
     expect(await json("good.csv", LINKS)).toMatchObject({
       linkBasis: "good",
       topology: { critical: [{ node: "!00000002", cutOff: ["!00000003", "!00000004"] }], isolated: [] },
@@ -85,24 +87,24 @@ describe("advise for a mesh", () => {
     expect(await json("weak.csv", weak)).toMatchObject({ linkBasis: "all", simulation: null, scenario: null });
   });
 
-  it("writes over no file of somebody else", async () => {
+  it("does not overwrite a user's file", async () => {
     const links = temporary.write("links.csv", LINKS);
     mkdirSync(`${temporary.folder}/own`);
     const own = temporary.write("own/scenario.yaml", "title: Mine\n");
     const { code, stderr } = await called("advise", links, "--out", `${temporary.folder}/own`);
     expect(code).toBe(2);
-    expect(stderr).toContain("resonance would replace scenario.yaml there");
+    expect(messages.find(stderr, "wouldReplace")).toEqual({ file: "scenario.yaml" });
     expect(readFileSync(own, "utf8")).toBe("title: Mine\n");
   });
 
-  it("names the nodes where the gateway is none of them", async () => {
+  it("suggests node names if --gateway is unknown", async () => {
     const links = temporary.write("links.csv", LINKS);
     const { code, stderr } = await called("advise", links, "--gateway", "roof");
     expect(code).toBe(2);
-    expect(stderr).toContain('--gateway "roof": expected one of the nodes, such as !00000001');
+    expect(stderr).toMatch(/--gateway "roof".*!00000001/);
   });
 
-  it("takes a log that tells places in each row for a log", async () => {
+  it("treats a log with a position in each row as a log, not as a mesh", async () => {
     const rows = ["a", "b", "a", "b"].map((name, i) => `2026-03-01 00:0${i},${name},49.8,9.9,21.${i}`);
     const log = temporary.write("log.csv", ["time,node,lat,lon,temperature", ...rows].join("\n"));
     const { code, stderr } = await called("advise", log, "--gateway", "a");

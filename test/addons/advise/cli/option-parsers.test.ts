@@ -8,8 +8,9 @@ import {
 import { parseAlarm } from "../../../../src/addons/advise/draft/alarm-option.ts";
 import { applyDeployment } from "../../../../src/addons/advise/logs/deployment.ts";
 import { parseArea, parseBattery, parseMoney } from "../../../../src/features/parse-amounts.ts";
+import { messages } from "../wording.ts";
 
-describe("a rule of alarm as people say it", () => {
+describe("parseAlarm", () => {
   it.each([
     [">62 °C", { above: "62 °C" }, "°C"],
     ["above 62", { above: 62 }, undefined],
@@ -25,14 +26,14 @@ describe("a rule of alarm as people say it", () => {
   });
 
   it.each(["62 °C", "", ">", "hot", ">5 or >6", "<30 or >5", "<5 °C or >90 °F", "10 °C in a while", ">1,500"])(
-    "is refused: %s",
+    "rejects %s",
     (text) => {
       expect(parseAlarm(text)).toBeUndefined();
     },
   );
 });
 
-describe("amounts as people type them", () => {
+describe("parseArea and parseMoney", () => {
   it.each([
     ["120 m x 80 m", [120, 80]],
     ["120x80 m", [120, 80]],
@@ -57,7 +58,7 @@ describe("amounts as people type them", () => {
   });
 });
 
-describe("a battery as people say it", () => {
+describe("the battery option", () => {
   it.each([
     ["CR2032", "cr2032"],
     ["cr 2450", "cr2450"],
@@ -80,7 +81,7 @@ describe("a battery as people say it", () => {
     expect(parseBattery(text)).toBe(battery);
   });
 
-  it("is that of each node", () => {
+  it("sets the battery of the scenario", () => {
     const drafted = { nodes: {}, battery: { kind: "linear", capacity: "2000 mAh" } };
     const of = (battery: string) => applyDeployment(drafted, { battery }, 8).battery;
     expect(of("cr2032")).toEqual({ kind: "cr2032" });
@@ -104,7 +105,7 @@ describe("an alarm that the log never reaches", () => {
   });
 });
 
-it("lets another alarm stand in for one that the log never gets to, and asks whether a digit slipped in", () => {
+it("notes a substitute for an alarm limit that is never reached, and suggests a typo if it is far off", () => {
   const standIn = (above) => substituteAlarmNote({ extremes: { min: 50, max: 114.5 } }, { rule: { above } });
   expect([standIn(98), standIn(120)?.includes("typo"), standIn(980)?.includes("typo")]).toEqual([
     undefined,
@@ -113,7 +114,7 @@ it("lets another alarm stand in for one that the log never gets to, and asks whe
   ]);
 });
 
-describe("an alarm that some nodes never leave", () => {
+describe("nodes that are always in alarm", () => {
   const ranges = [
     { node: "freezer", min: -20, max: -9 },
     { node: "loft", min: 17, max: 26 },
@@ -126,13 +127,13 @@ describe("an alarm that some nodes never leave", () => {
     [{ rate: { change: "1 °C", within: "1 h" } }, undefined],
     [undefined, undefined],
   ])("%j", (rule, nodes) => {
-    expect(constantAlarmWarning(rule, ranges)?.match(/All readings of (.*?) are an alarm/)?.[1]).toBe(nodes);
+    expect(messages.find(constantAlarmWarning(rule, ranges), "constantAlarm")?.nodes).toBe(nodes);
   });
 });
 
-it("gives the command that goes on, with all that was said", () => {
-  const said = { alarm: ">98 °C", batteryCost: "3 €", time: undefined, nodes: 8 };
-  expect(longerCommand("npx resonance", "it's.csv", said as never, 180)).toBe(
+it("builds the command for a longer run, with all given options quoted", () => {
+  const options = { alarm: ">98 °C", batteryCost: "3 €", time: undefined, nodes: 8 };
+  expect(longerCommand("npx resonance", "it's.csv", options as never, 180)).toBe(
     String.raw`npx resonance advise 'it'\''s.csv' --alarm '>98 °C' --battery-cost '3 €' --time '12 min' --nodes 8`,
   );
 });

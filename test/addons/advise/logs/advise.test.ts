@@ -5,6 +5,7 @@ import { recommendProtocol } from "../../../../src/addons/advise/logs/index.ts";
 import { formatHeadline } from "../../../../src/addons/advise/logs/recommendation-text.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
+import { messages } from "../wording.ts";
 import { inFolder } from "./in-folder.ts";
 
 sweepHere();
@@ -23,12 +24,12 @@ const DRAFTED = {
   encoder: { kind: "level-hdc" },
 };
 
-/** What is simulated and said. @param pace of the clock */
-async function advised(name: string, pace: number, timeS: number, signal?: AbortSignal) {
+/** Returns the simulated scenarios and the headline. @param clockRate factor by which the clock runs fast */
+async function runAdvice(name: string, clockRate: number, timeS: number, signal?: AbortSignal) {
   writeFileSync(join(temporary.folder, "log.csv"), ["timestamp,value", ...LOG].join("\n"));
   const startMs = performance.now();
   const now = performance.now.bind(performance);
-  const clock = vi.spyOn(performance, "now").mockImplementation(() => startMs + pace * (now() - startMs));
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => startMs + clockRate * (now() - startMs));
   const folder = join(temporary.folder, name);
   const deployment = { areaM: [50, 50], board: "nrf52840" } as const; // leaves nothing to vary
   const found = await inFolder(recommendProtocol, DRAFTED, {
@@ -44,20 +45,20 @@ async function advised(name: string, pace: number, timeS: number, signal?: Abort
   return { texts, missing: found.missing, headline: formatHeadline(found, found.question, found.missing) };
 }
 
-it("simulates and says the same on fast and slow machines, however much time there is", async () => {
-  const fast = await advised("fast", 1, 1000);
+it("gives the same scenarios and headline on fast and slow machines, for any sufficient time limit", async () => {
+  const fast = await runAdvice("fast", 1, 1000);
   expect(fast.missing).toBeUndefined();
-  expect(await advised("slow", 500, 100_000)).toEqual(fast);
+  expect(await runAdvice("slow", 500, 100_000)).toEqual(fast);
 }, 120_000);
 
-it("calls an answer interim, and says what is missing, where it was ended early", async () => {
-  const enough = new AbortController();
+it("marks an aborted answer as interim, and reports the missing seeds", async () => {
+  const controller = new AbortController();
   const folder = join(temporary.folder, "early");
   const deployment = { areaM: [50, 50], board: "nrf52840" } as const;
-  const onFirst = () => enough.abort();
-  const options = { deployment, mayMiss: 0.01, folder, code: "1", timeS: 1000, signal: enough.signal, onFirst };
+  const onFirst = () => controller.abort();
+  const options = { deployment, mayMiss: 0.01, folder, code: "1", timeS: 1000, signal: controller.signal, onFirst };
   const { missing, question, ...found } = await inFolder(recommendProtocol, DRAFTED, options);
   expect(found.isUnconfirmed).toBe(true);
-  expect(missing).toBe("0 of at least 10 seeds are done");
+  expect(messages.find(missing, "seedsDone")).toEqual({ done: "0", needed: "10" });
   expect(formatHeadline({ ...found }, question, missing)).toMatch(/^Interim answer: 0 of .* are done\. ./);
 }, 120_000);

@@ -4,11 +4,12 @@ import { planFaultRuns, runFaultStage } from "../../../../src/addons/advise/logs
 import { noFaultsNote } from "../../../../src/addons/advise/logs/hints.ts";
 import { planStudyFromText } from "../../../../src/features/sweep/study-plan.ts";
 import { commonFaults } from "../../../../src/run/common-faults/common-faults.ts";
+import { messages } from "../wording.ts";
 
 const FAULTS = commonFaults(86_400, { gateways: 1, hasRelays: true });
 const costOf = ({ seedCount, pairs }) => seedCount * pairs.length;
 
-it("never simulates more faults than there is room for, and the first protocol's first", () => {
+it("keeps the fault runs within the budget, and plans those of the first protocol first", () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 200 }), (protocols, most) => {
       const names = Array.from({ length: protocols }, (_, i) => i);
@@ -20,18 +21,18 @@ it("never simulates more faults than there is room for, and the first protocol's
     ["mqtt", "gateway"],
     ["mqtt", "jam"],
   ]);
-  // With one world more than there is room for, the check would notice.
+  // Control: one more seed would exceed the budget.
   const many = planFaultRuns(["mqtt"], FAULTS, 6);
   expect(costOf({ ...many, seedCount: many.seedCount + 1 })).toBeGreaterThan(6);
 });
 
-const WORLD = {
-  ...{ title: "made up", sensor: { kind: "vibration", every: "1 min" }, duration: "1 d", nodes: { count: 3 } },
+const SCENARIO = {
+  ...{ title: "synthetic", sensor: { kind: "vibration", every: "1 min" }, duration: "1 d", nodes: { count: 3 } },
   ...{ topology: { kind: "line", gateway: "first" }, encoder: { kind: "level-hdc", range: ["20 Hz", "80 Hz"] } },
 };
 
-/** A judged question about protocols, each with a radio of its own where `isAlike` is false, and the scenarios that it takes. */
-async function asked(names, isAlike, isWhole = true) {
+/** Runs the fault stage with a stub runner; `plans` has the number of configurations in each study. Radio settings differ unless `isAlike`. */
+async function runStage(names, isAlike, isWhole = true) {
   const arms = names.map((protocol, i) => ({
     ...{ id: protocol, protocol, kind: protocol, circumstances: {} },
     choices: { "reporting.silence": isAlike ? "1 h" : `${i + 1} h` },
@@ -44,31 +45,31 @@ async function asked(names, isAlike, isWhole = true) {
     const { varied, opened, cellCount, seeds } = planStudyFromText(text, { file: "faults.yaml", set: [] });
     const ran = Object.keys(opened.scenario.settings.protocols);
     plans.push(ran.length * cellCount);
-    const struck = ran.flatMap((protocol) =>
+    const faultArms = ran.flatMap((protocol) =>
       varied.axes[0].steps.map(([faults]) => ({ protocol, circumstances: { faults }, worlds: [{ energyJ: 2 }] })),
     );
-    return { study: { axes: varied.axes, arms: struck, seeds }, isWhole };
+    return { study: { axes: varied.axes, arms: faultArms, seeds }, isWhole };
   };
   const judged = {
     ...{ best, selected: best[1], answer: { recommended: names }, study: { durationS: 86_400, seeds: ["1"], arms } },
-    ...{ question: { world: WORLD, protocols, relays: 0, nodes: 3 }, plan: { fixed: {}, varied: [], seed: "1" } },
+    ...{ question: { world: SCENARIO, protocols, relays: 0, nodes: 3 }, plan: { fixed: {}, varied: [], seed: "1" } },
   };
-  return { told: await runFaultStage(judged, 40, { run, isExpired: false }), plans };
+  return { result: await runFaultStage(judged, 40, { run, isExpired: false }), plans };
 }
 
 it("simulates protocols with the same radio settings together", async () => {
-  const alike = await asked(["mqtt", "resonance"], true);
+  const alike = await runStage(["mqtt", "resonance"], true);
   expect(alike.plans).toEqual([4]);
-  expect((await asked(["mqtt", "resonance"], false)).plans).toEqual([2, 2]);
-  expect(alike.told.protocols.map(({ id }) => id)).toEqual(["resonance", "mqtt"]);
-  for (const { harms } of alike.told.protocols) expect(Object.keys(harms)).toEqual(["gateway", "jam"]);
+  expect((await runStage(["mqtt", "resonance"], false)).plans).toEqual([2, 2]);
+  expect(alike.result.protocols.map(({ id }) => id)).toEqual(["resonance", "mqtt"]);
+  for (const { harms } of alike.result.protocols) expect(Object.keys(harms)).toEqual(["gateway", "jam"]);
 });
 
 it("discards partial results, with a note", async () => {
-  const part = await asked(["mqtt", "resonance"], true, false);
-  expect(part.told).toBeUndefined();
+  const part = await runStage(["mqtt", "resonance"], true, false);
+  expect(part.result).toBeUndefined();
   const final = { missing: undefined, study: { durationS: 86_400 } };
-  expect(noFaultsNote({ ...final, broken: part.told })).toEqual([expect.stringContaining("no time was left")]);
-  const { told } = await asked(["mqtt", "resonance"], true);
-  expect(noFaultsNote({ ...final, broken: told })).toEqual([]);
+  expect(messages.codes(noFaultsNote({ ...final, broken: part.result }))).toEqual(["noTimeForFaults"]);
+  const { result } = await runStage(["mqtt", "resonance"], true);
+  expect(noFaultsNote({ ...final, broken: result })).toEqual([]);
 });

@@ -12,8 +12,8 @@ const collectGarbage = runInNewContext("gc") as () => void;
 const folder = mkdtempSync(join(tmpdir(), "resonance-runs-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-describe("the time that a recommendation may take", () => {
-  it("ends, however much memory was tidied up before", async () => {
+describe("the time limit of a recommendation", () => {
+  it("expires even after garbage collection", async () => {
     const runs = new FolderRunner({ folder, code: "", timeS: 1, signal: new AbortController().signal });
     expect(runs.isExpired).toBe(false);
     for (let round = 0; round < 2; round++) {
@@ -24,7 +24,7 @@ describe("the time that a recommendation may take", () => {
     expect(runs.isExpired).toBe(true);
   });
 
-  it("ends early where it is told to", () => {
+  it("expires at once on an abort signal", () => {
     const early = new AbortController();
     const runs = new FolderRunner({ folder, code: "", timeS: 60, signal: early.signal });
     early.abort();

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { delayNotes } from "../../../../src/addons/advise/logs/hints.ts";
-import { logOf } from "./made-question.ts";
+import { logOf } from "./fixtures.ts";
 
-it("says how much earlier than its first reading an alarm may have begun, where readings are seldom", () => {
+it("notes that an alarm may start before its first reading if the sampling period is long", () => {
   const log = logOf([20, 25, 20]);
   expect(delayNotes({ ...log, periodUs: 900e6 })).toEqual([expect.stringContaining("one every 15 min")]);
   expect(delayNotes({ ...log, periodUs: 10e6 })).toEqual([]);

@@ -6,7 +6,7 @@ import {
   signalStats,
   tryThresholds,
 } from "../../../../src/addons/advise/logs/thresholds.ts";
-import { logOf } from "./made-question.ts";
+import { logOf } from "./fixtures.ts";
 
 const HOUR_US = 3600e6;
 const alarmsAt = (hours: readonly number[], lastsH = 1) =>
@@ -15,7 +15,7 @@ const alarmsAt = (hours: readonly number[], lastsH = 1) =>
 describe("the hold-out split", () => {
   const everyFifthHour = Array.from({ length: 20 }, (_, i) => 2 + 5 * i);
 
-  it("needs enough alarms in both halves, and cuts none", () => {
+  it("divides the log near its middle, outside any alarm", () => {
     expect(holdoutStartUs({ alarms: alarmsAt(everyFifthHour), durationUs: 100 * HOUR_US })).toBe(50 * HOUR_US);
     const over = holdoutStartUs({ alarms: alarmsAt(everyFifthHour, 4), durationUs: 100 * HOUR_US })!;
     expect(over).toBeGreaterThan(51 * HOUR_US);
@@ -29,7 +29,7 @@ describe("the hold-out split", () => {
 });
 
 it("counts missed alarms in two-fold cross-validation", () => {
-  // Readings jump to every other alarm from afar, and creep up to the rest.
+  // Every second alarm is a large step; the others are crossed gradually.
   const log = (before: number) =>
     logOf(
       Array.from({ length: 800 }, (_, i) => {

@@ -25,17 +25,17 @@ const LOG = [
     return `2026-03-01 10:${String(i).padStart(2, "0")},${value.toFixed(1)}`;
   }),
 ].join("\n");
-const ASKED = { alarm: ">60 °C", nodes: 3, sockets: "yes" } as const;
+const OPTIONS = { alarm: ">60 °C", nodes: 3, sockets: "yes" } as const;
 
-describe("advice in a program", () => {
-  it("is what the command prints, which goes on from an aborted one", async () => {
-    const enough = new AbortController();
+describe("the advise() API", () => {
+  it("resumes after an abort, and returns the same JSON as the command", async () => {
+    const controller = new AbortController();
     const [out, notes, stages] = [at("advice"), [], new Set()];
-    const aborted = advise(log, { ...ASKED, out, signal: enough.signal, onProgress: () => enough.abort() });
+    const aborted = advise(log, { ...OPTIONS, out, signal: controller.signal, onProgress: () => controller.abort() });
     await expect(aborted).rejects.toThrow("aborted");
     expect(existsSync(join(out, "advice.json"))).toBe(false);
     const advice = await advise(log, {
-      ...{ ...ASKED, out },
+      ...{ ...OPTIONS, out },
       onNote: (sentence) => notes.push(sentence),
       onProgress: ({ stage }) => stages.add(stage),
     });
@@ -43,13 +43,13 @@ describe("advice in a program", () => {
     expect(notes.join("\n")).toMatch(/readings\.csv[\s\S]*Preliminary: /);
     expect([...stages]).toEqual(expect.arrayContaining(["look", "judge"]));
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("MQTT");
-    const words = ["--alarm", ASKED.alarm, "--nodes", "3", "--sockets", "yes", "--out", out, "--json"];
-    const { stdout } = await called("advise", log, ...words);
+    const args = ["--alarm", OPTIONS.alarm, "--nodes", "3", "--sockets", "yes", "--out", out, "--json"];
+    const { stdout } = await called("advise", log, ...args);
     expect(JSON.parse(JSON.stringify(advice))).toEqual(JSON.parse(stdout));
   }, 240_000);
 
   it("compares all radios that a board has", async () => {
-    const { radios, take, leftOut } = await advise(log, { ...ASKED, radio: "any", board: "esp32" });
+    const { radios, take, leftOut } = await advise(log, { ...OPTIONS, radio: "any", board: "esp32" });
     expect(radios.map(({ name }) => name)).toEqual(expect.arrayContaining(["ESP-NOW", "Wi-Fi", ...take]));
     expect(leftOut.map(({ name }) => name)).toContain("LoRaWAN");
     expect(radios.every(({ scenario }) => scenario === null)).toBe(true);
@@ -61,18 +61,18 @@ describe("advice in a program", () => {
     [{ alarm: ">60 °C", area: "9 km x 9 km" }, "`area`: found "],
     [{ alarm: ">60 °F", unit: "°C" }, "°F"],
     [{ timestamp: "when" }, "when"],
-  ])("says what is wrong with %j", async (options, words) => {
+  ])("throws a QuestionError for %j", async (options, expected) => {
     const error = await advise(log, { ...options, out: at("none") }).catch((error) => error);
     expect(error).toBeInstanceOf(QuestionError);
-    expect(error.message).toContain(words);
+    expect(error.message).toContain(expected);
   });
 
   it.each([
     ["places.csv", "name,latitude,longitude\na,52.5,13.4\nb,52.6,13.4\n", "it is a list of positions"],
     ["notes.csv", "no,table\nat,all\n", "notes.csv"],
-  ])("says why there is none about %s", async (name, text, words) => {
+  ])("throws a QuestionError for %s, which is not a log", async (name, text, expected) => {
     const error = await advise(temporary.write(name, text)).catch((error) => error);
     expect(error).toBeInstanceOf(QuestionError);
-    expect(error.message).toContain(words);
+    expect(error.message).toContain(expected);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { partsLengthUs, relativeActivity, selectParts } from "../../../../src/addons/advise/logs/log-parts.ts";
 import type { LogAlarm, Readings } from "../../../../src/addons/advise/logs/readings.ts";
-import { DAY_US, logOf } from "./made-question.ts";
+import { DAY_US, logOf } from "./fixtures.ts";
 
 const HOUR_US = 3600e6;
 
@@ -17,11 +17,11 @@ const twentyDays = (...hours: readonly number[]): Readings => ({
 const holds = (parts: ReturnType<typeof selectParts>, { startUs, endUs }: LogAlarm) =>
   parts!.some(([from, to]) => from <= startUs && to >= endUs);
 
-it("takes the whole log where the work allows", () => {
+it("uses the whole log if it fits the sample budget", () => {
   expect(selectParts(twentyDays(30), { samples: 20_000, nodes: 1 })).toBeUndefined();
 });
 
-it("takes days with alarms first, whole, and others evenly spread", () => {
+it("selects whole days with alarms first, then evenly spaced other days", () => {
   // The second alarm goes on beyond midnight.
   const log = twentyDays(30, 23 + 24 * 17);
   const parts = selectParts(log, { samples: 6000, nodes: 1 })!;
@@ -34,7 +34,7 @@ it("takes days with alarms first, whole, and others evenly spread", () => {
   for (const [i, [from]] of parts.entries()) expect(from).toBeGreaterThanOrEqual(parts[i - 1]?.[1] ?? 0);
 });
 
-it("keeps to the part of the log that it may use", () => {
+it("selects only from the allowed interval", () => {
   const within = [10 * DAY_US, 20 * DAY_US] as const;
   expect(selectParts(twentyDays(30), { samples: 20_000, nodes: 1, within })).toEqual([within]);
   const parts = selectParts(twentyDays(30, 300), { samples: 3000, nodes: 1, within })!;
@@ -42,7 +42,7 @@ it("keeps to the part of the log that it may use", () => {
   expect(holds(parts, twentyDays(300).alarms[0]!)).toBe(true);
 });
 
-it("tells by the log how many more changes a part has", () => {
+it("computes a part's rate of changes relative to the whole log", () => {
   // Half of the time nothing changes.
   const log = logOf(Array.from({ length: 2000 }, (_, i) => (i < 1000 ? i % 2 : 0)));
   expect(relativeActivity([[0, 1000 * 60e6]], log, 0.5)).toBeCloseTo(2, 1);

@@ -21,10 +21,10 @@ function logOf(...messages: readonly (readonly number[])[]) {
   return { series, alarms, durationUs: 9 * HOUR };
 }
 
-describe("what is left to send of a log of texts", () => {
+describe("the traffic of a filtered text log", () => {
   const log = logOf([0, 0, 0, 1, 2, 2, 0, 0, 0], [0, 0, 0, 0, 0, 0, 0, 0, 0]);
 
-  it("is counted, with the alarms that are heard of and how long they are believed in", () => {
+  it("lists the messages sent, the alarms detected and the longest stale alarm", () => {
     const variations = filterLog(log, (text, last) => text !== last);
     expect([variations.texts, variations.detected, variations.staleUs]).toEqual([[0, 1, 2, 0, 0], [true], 0]);
     const urgent = filterLog(log, (text) => text === 1);
@@ -32,18 +32,18 @@ describe("what is left to send of a log of texts", () => {
     expect(filterLog(log, (text) => text === 2).detected).toEqual([false]);
   });
 
-  it("stands in messages and bytes, with what stays believed", () => {
+  it("is described in messages and bytes, with the duration of stale alarms", () => {
     const safest = { delta: 0.7, reports: 3, detected: [true], staleUs: 3 * HOUR };
     expect(trafficLines(texts([1]), log, safest)).toEqual([
       "Of the log’s 18 messages (149 bytes of text), 5 without repetitions (43 bytes), 1 by priority (9 bytes) and 3 with Resonance at 0.7 are left to send.",
       "The cost of filtering: by priority, an alarm stays raised for up to 5 h after its end; with Resonance at 0.7, an alarm stays raised for up to 3 h after its end.",
       "A code for each of the 3 texts takes 1 byte a message.",
     ]);
-    // Where nobody knows what matters, nothing is to be left out.
+    // Without urgent texts or a safe threshold, only the total is reported.
     expect(trafficLines(texts(), log, undefined)[0]).toBe("The log has 18 messages (149 bytes of text).");
   });
 
-  it("names alarms that are missed, such as one that repeats another word by word", () => {
+  it("reports missed alarms, such as a verbatim repeat of an earlier one", () => {
     const again = { ...logOf([0, 1, 1, 0]), alarms: [1, 2].map((hour) => alarmAt(0, hour)) };
     const fine = { delta: 0.1, reports: 3, detected: [true, true], staleUs: 0 };
     expect(trafficLines(texts(), again, fine)).toContain(
@@ -51,7 +51,7 @@ describe("what is left to send of a log of texts", () => {
     );
   });
 
-  it("has codes where its second half brings no new text", () => {
+  it("can use one-byte codes if the second half has no new text and there are at most 256 texts", () => {
     expect(isCodable(texts(), logOf([0, 1, 2, 0, 1, 2, 0]).series)).toBe(true);
     expect(isCodable(texts(), logOf([0, 1, 0, 1, 0, 1, 2]).series)).toBe(false);
     const many = new TextTable(Array.from({ length: 257 }, (_, i) => `Cycle ${i}`));

@@ -8,8 +8,8 @@ import {
 import { checkScenario } from "../../../../src/platform/node/scenario-file.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 
-const REQUEST = { file: "made-up.yaml", seed: undefined, set: [] };
-const world = (spacing: string) => ({
+const REQUEST = { file: "synthetic.yaml", seed: undefined, set: [] };
+const scenarioWith = (spacing: string) => ({
   title: "a hall",
   duration: "1 min",
   sensor: { kind: "vibration", every: "1 min" },
@@ -18,13 +18,13 @@ const world = (spacing: string) => ({
   protocols: { mqtt: {} },
 });
 
-it("knows whether nodes have to relay for others", () => {
-  expect(countRelays(world("10 m"), 9, REQUEST)).toBe(0);
-  expect(countRelays(world("50 m"), 40, REQUEST)).toBeGreaterThan(0);
-  expect(countRelays(world("9 km"), 9, REQUEST)).toBeUndefined();
+it("counts the nodes that have to relay", () => {
+  expect(countRelays(scenarioWith("10 m"), 9, REQUEST)).toBe(0);
+  expect(countRelays(scenarioWith("50 m"), 40, REQUEST)).toBeGreaterThan(0);
+  expect(countRelays(scenarioWith("9 km"), 9, REQUEST)).toBeUndefined();
 });
 
-it("needs no socket where nobody relays, and asks for none where there are none", () => {
+it("plans mains power if it is offered, or if relays are needed and it is not ruled out", () => {
   expect(choosePowerPlan(undefined, 0).kind).toBe("direct");
   expect(choosePowerPlan(false, 0).kind).toBe("direct");
   expect(choosePowerPlan(undefined, 3).kind).toBe("mains");
@@ -32,11 +32,11 @@ it("needs no socket where nobody relays, and asks for none where there are none"
   expect(choosePowerPlan(true, 0).kind).toBe("mains");
 });
 
-it("powers nodes in ways that can be simulated with each way to listen", () => {
+it("gives a valid scenario for each power plan and MAC setting", () => {
   const folder = temporaryFolder();
   try {
     for (const power of [choosePowerPlan(true, 3), BATTERIES, choosePowerPlan(undefined, 0)]) {
-      const file = folder.write("power.yaml", JSON.stringify(applyPowerPlan(power, world("25 m"))));
+      const file = folder.write("power.yaml", JSON.stringify(applyPowerPlan(power, scenarioWith("25 m"))));
       for (const value of power.radio.values) {
         const checked = checkScenario({ file, seed: "1", set: [`${power.radio.path}=${value}`] });
         expect([value, checked.ok ? [] : checked.problems]).toEqual([value, []]);

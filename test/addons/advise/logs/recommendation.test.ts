@@ -8,13 +8,13 @@ import {
 import { recommendedArms } from "../../../../src/study/conclusion/claims.ts";
 import { concludeStudy } from "../../../../src/study/conclusion/conclusion.ts";
 import { type MadeArm, studyOf } from "../../../study/conclusion/made-study.ts";
-import { logOf, questionFor } from "./made-question.ts";
+import { logOf, questionFor } from "./fixtures.ts";
 
 const ALARMS = 100;
 const FIXED = { "radio.listening.interval": "1 s" };
 
-/** A protocol that reports changes above 0.5 °C, with what it comes to in each world. */
-const made = (
+/** An arm with a threshold of 0.5 °C and the given results for each seed. */
+const armWith = (
   protocol: string,
   { years, halfYears = years, missed = 0, worstYears = years, slowestS = 1 },
 ): MadeArm => ({
@@ -31,8 +31,8 @@ const made = (
   }),
 });
 
-/** What `advise` says of these results, and what a sweep says. */
-function told(protocols: readonly MadeArm[], { mayMiss = 0.01, worlds = 12, isSpent = true } = {}) {
+/** The recommendations of `advise` and of a sweep for these results. */
+function recommendFor(protocols: readonly MadeArm[], { mayMiss = 0.01, worlds = 12, isSpent = true } = {}) {
   const leavesOpen = ["cell"] as const;
   const study = { ...studyOf(protocols, worlds), leavesOpen, verdict: { by: "battery-life" as const, mayMiss } };
   const question = questionFor(protocols.map(({ protocol }) => protocol));
@@ -46,32 +46,32 @@ function told(protocols: readonly MadeArm[], { mayMiss = 0.01, worlds = 12, isSp
 }
 
 describe("the advice", () => {
-  const quiet = made("resonance", { years: 8, missed: 4 });
-  const attentive = made("mqtt-sn", { years: 5 });
+  const unreliable = armWith("resonance", { years: 8, missed: 4 });
+  const reliable = armWith("mqtt-sn", { years: 5 });
 
   it("recommends the longest lifetime, with its settings", () => {
-    const { named, selected, adviceFor } = told([made("resonance", { years: 4 }), attentive]);
+    const { named, selected, adviceFor } = recommendFor([armWith("resonance", { years: 4 }), reliable]);
     expect([named, adviceFor(selected)]).toEqual([
       ["mqtt-sn"],
       { radio: "listen once a second", further: [], delta: 0.5 },
     ]);
   });
 
-  it("may miss as many alarms as was allowed, and no more", () => {
-    expect(told([quiet, attentive]).named).toEqual(["mqtt-sn"]);
-    expect(told([quiet, attentive], { mayMiss: 0.05 }).named).toEqual(["resonance"]);
+  it("excludes protocols that miss more alarms than mayMiss allows", () => {
+    expect(recommendFor([unreliable, reliable]).named).toEqual(["mqtt-sn"]);
+    expect(recommendFor([unreliable, reliable], { mayMiss: 0.05 }).named).toEqual(["resonance"]);
   });
 
-  const equals = [made("deadband", { years: 5.1 }), made("resonance", { years: 5 }), attentive];
-  const atWorst = [made("mqtt", { years: 5, worstYears: 1 }), made("resonance", { years: 5, worstYears: 2 })];
+  const equals = [armWith("deadband", { years: 5.1 }), armWith("resonance", { years: 5 }), reliable];
+  const atWorst = [armWith("mqtt", { years: 5, worstYears: 1 }), armWith("resonance", { years: 5, worstYears: 2 })];
 
-  it("takes of equals the best known, unless another has a longer worst-case lifetime", () => {
-    const { named, selected } = told(equals);
+  it("breaks a tie by worst-case lifetime, then in favour of the most widely known protocol", () => {
+    const { named, selected } = recommendFor(equals);
     expect([named.toSorted(), selected.arm.protocol]).toEqual([["deadband", "mqtt-sn", "resonance"], "mqtt-sn"]);
-    expect(told(atWorst).selected!.arm.protocol).toBe("resonance");
+    expect(recommendFor(atWorst).selected!.arm.protocol).toBe("resonance");
   });
 
-  const early = () => told([made("resonance", { years: 8 }), attentive], { worlds: 3, isSpent: false });
+  const early = () => recommendFor([armWith("resonance", { years: 8 }), reliable], { worlds: 3, isSpent: false });
 
   it("recommends nothing until enough seeds agree", () => {
     expect(early().answer).toMatchObject({ isSettled: false, recommended: [] });
@@ -79,12 +79,15 @@ describe("the advice", () => {
 
   it("has the wording of its golden file", async () => {
     const cases = [
-      told([made("resonance", { years: 4, worstYears: 0.5 }), made("mqtt-sn", { years: 5, worstYears: 0.75 })]),
-      told([quiet, attentive]),
-      told([quiet, made("mqtt-sn", { years: 5, missed: 9 })]),
-      told(equals),
-      told(atWorst),
-      told([made("mqtt", { years: 5.1 }), made("resonance", { years: 5, slowestS: 21_600 })]),
+      recommendFor([
+        armWith("resonance", { years: 4, worstYears: 0.5 }),
+        armWith("mqtt-sn", { years: 5, worstYears: 0.75 }),
+      ]),
+      recommendFor([unreliable, reliable]),
+      recommendFor([unreliable, armWith("mqtt-sn", { years: 5, missed: 9 })]),
+      recommendFor(equals),
+      recommendFor(atWorst),
+      recommendFor([armWith("mqtt", { years: 5.1 }), armWith("resonance", { years: 5, slowestS: 21_600 })]),
       early(),
     ];
     await expect(cases.map(({ headline }) => `${headline}\n`).join("")).toMatchFileSnapshot("golden/headlines.txt");
@@ -92,41 +95,42 @@ describe("the advice", () => {
 });
 
 describe("the advice with and without mains-powered relays", () => {
-  const with_ = told([made("resonance", { years: 4 }), made("mqtt-sn", { years: 5 })]);
+  const withMains = recommendFor([armWith("resonance", { years: 4 }), armWith("mqtt-sn", { years: 5 })]);
   const readings = logOf(Array.from({ length: 100 }, (_, i) => 20 + (i % 3)));
   const question = questionFor(["resonance", "mqtt-sn"], { readings });
   const judged = (found: object) => ({ ...found, question, missing: undefined });
-  const said = (onBatteries: object | string) => fullHeadline({ ...judged(with_), onBatteries } as never);
-  const set = (onBatteries: object | string) => settingSentences({ ...judged(with_), onBatteries } as never);
+  const headlineFor = (onBatteries: object | string) => fullHeadline({ ...judged(withMains), onBatteries } as never);
+  const settingsFor = (onBatteries: object | string) =>
+    settingSentences({ ...judged(withMains), onBatteries } as never);
 
   it("is a short sentence for each", () => {
-    const without = told([made("resonance", { years: 2 }), made("mqtt-sn", { years: 1 })]);
-    expect(said(judged(without))).toMatch(
+    const without = recommendFor([armWith("resonance", { years: 2 }), armWith("mqtt-sn", { years: 1 })]);
+    expect(headlineFor(judged(without))).toMatch(
       /^With mains-powered relays, take MQTT-SN: .* 5 years\. Without, take Resonance: .* 2 years\.$/,
     );
-    expect(said(judged(without)).length).toBeLessThan(300);
-    expect(set(judged(without))).toEqual([
+    expect(headlineFor(judged(without)).length).toBeLessThan(300);
+    expect(settingsFor(judged(without))).toEqual([
       expect.stringMatching(/^With mains-powered relays, use MQTT-SN on .* above 0\.5 °C and [^:]*\.$/),
       expect.stringMatching(/^Without, use Resonance on /),
     ]);
   });
 
-  it("is one sentence where that makes no difference, and says what is not known", () => {
-    expect(said(judged(with_))).toMatch(/^With or without mains-powered relays, take MQTT-SN: [^.]*\.$/);
-    expect(set(judged(with_))).toEqual([expect.stringMatching(/^Use MQTT-SN on .* above 0\.5 °C /)]);
-    expect(said("unknown")).toMatch(/ without them is not known yet\.$/);
+  it("is one sentence if both agree, and reports a missing result as not known", () => {
+    expect(headlineFor(judged(withMains))).toMatch(/^With or without mains-powered relays, take MQTT-SN: [^.]*\.$/);
+    expect(settingsFor(judged(withMains))).toEqual([expect.stringMatching(/^Use MQTT-SN on .* above 0\.5 °C /)]);
+    expect(headlineFor("unknown")).toMatch(/ without them is not known yet\.$/);
   });
 });
 
 describe("a sweep of the same results", () => {
   it.each([
-    ["a longer life", { years: 8 }],
-    ["a longer life at the price of alarms", { years: 8, missed: 4 }],
-    ["a shorter life", { years: 4 }],
-    ["the same life", { years: 5 }],
-    ["fewer batteries in all", { years: 5, halfYears: 7 }],
+    ["a longer lifetime", { years: 8 }],
+    ["a longer lifetime but more missed alarms", { years: 8, missed: 4 }],
+    ["a shorter lifetime", { years: 4 }],
+    ["the same lifetime", { years: 5 }],
+    ["a longer median node lifetime", { years: 5, halfYears: 7 }],
   ])("recommends the same with %s", (_, lives) => {
-    const { named, swept } = told([made("resonance", lives), made("mqtt-deadband", { years: 5 })]);
+    const { named, swept } = recommendFor([armWith("resonance", lives), armWith("mqtt-deadband", { years: 5 })]);
     expect(swept.toSorted()).toEqual(named.toSorted());
   });
 });

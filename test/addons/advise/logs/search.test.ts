@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { findUnbeatable, pickContenders } from "../../../../src/addons/advise/logs/search.ts";
 import { type MadeArm, studyOf } from "../../../study/conclusion/made-study.ts";
-import { questionFor } from "./made-question.ts";
+import { questionFor } from "./fixtures.ts";
 
 const lasting = (protocol: string, years: number): MadeArm => ({
   protocol,

@@ -26,7 +26,7 @@ it("names only the radios whose lifetime a Li-ion cell shortens", () => {
   expect(selfDischargeNotes(PLAIN, [{ years: 0.3 }])).toEqual([]);
 });
 
-it("speaks of a cell that was named only where it loses more than the node draws", () => {
+it("has a note for a named cell only if self-discharge exceeds the node's consumption", () => {
   expect(selfDischargeNotes({ kind: "cr2032" }, [{ years: 8 }])).toEqual([]);
   expect(selfDischargeNotes({ kind: "li-ion-18650" }, [{ years: 1 }])).toEqual([]);
   expect(selfDischargeNotes({ kind: "li-ion-18650" }, [{ years: 2.7 }])).toEqual([

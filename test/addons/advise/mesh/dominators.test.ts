@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { computeRelayDependence } from "../../../../src/addons/advise/mesh/dominators.ts";
 
-/** Vertices that reach a gateway where `gone` is not there, by walking. */
+/** Reference implementation: the vertices that reach a gateway without `gone`, by breadth-first search. */
 function reachedWithout({ graph, gateways, isLeaf }, gone) {
   const reached = new Set(gateways.filter((gateway) => gateway !== gone));
   for (const vertex of reached) {
@@ -12,7 +12,7 @@ function reachedWithout({ graph, gateways, isLeaf }, gone) {
   return reached;
 }
 
-const ways = fc
+const meshes = fc
   .record({
     order: fc.integer({ min: 1, max: 12 }),
     ends: fc.array(fc.tuple(fc.nat(11), fc.nat(11)), { maxLength: 24 }),
@@ -33,10 +33,10 @@ const ways = fc
     };
   });
 
-describe("who depends on a node", () => {
-  it("is who reaches no gateway without it", () => {
+describe("the dependents of a node", () => {
+  it("are the nodes that reach no gateway without it", () => {
     fc.assert(
-      fc.property(ways, (mesh) => {
+      fc.property(meshes, (mesh) => {
         const { isReached, cutOff } = computeRelayDependence(mesh);
         const all = reachedWithout(mesh, undefined);
         expect(isReached).toEqual(isReached.map((_, vertex) => all.has(vertex)));

@@ -43,7 +43,7 @@ const losses = (text: string) =>
   Object.fromEntries(parseMeshFile(text, "").links.map((one) => [`${one.heard}>${one.receiver}`, one.quality.value]));
 
 describe("a flaw in a table", () => {
-  it("is named if it is a repeated node, unless the table may be a log", () => {
+  it("is an error for a duplicate node, unless the table may be a log", () => {
     expect(() => inspected("name,lat,lon\na,48,11\nb,48.1,11\nb,48.2,11")).toThrow('"b" twice');
     expect(parseMeshFile("name,lat,lon,time\na,48,11,1\nb,48.1,11,1\nb,48.2,11,2", "log.csv")).toBeUndefined();
   });
@@ -53,7 +53,7 @@ describe("a flaw in a table", () => {
     ["node,neighbour,snr\na,barn,1\nbarn,barn,3", /itself.*barn/],
     ["node,neighbour,pdr\na,b,0.9\nb,c,", /usable quality: c → b/],
     ["node,neighbour,lqi\na,b,90\nb,c,", /LQI of 0.*c → b/],
-  ])("is noted: %j", (text, note) => {
+  ])("gives a warning: %j", (text, note) => {
     expect(inspected(text).warnings).toContainEqual(expect.stringMatching(note));
   });
 });
@@ -96,7 +96,7 @@ function k7(frameBytes: number): string {
   ].join("\n");
 }
 
-describe("the notes of a reader", () => {
+describe("the warnings of a file parser", () => {
   it.each([
     ["a device without a link", ZIGBEE, TOPOLOGY, "cellar"],
     ["an unknown SNR", UNKNOWN_SNR, TOPOLOGY, "barn, mill"],
@@ -166,14 +166,14 @@ describe("the simulated network", () => {
     expect(simulated(DISK, PLACEMENT).warnings.join()).toContain(TOPOLOGY);
   });
 
-  it("counts K7's silent bursts, at the trace's frame length", () => {
+  it("counts K7 bursts without any reception as losses, at the trace's frame length", () => {
     expect(losses(k7(100))).toEqual({ "a>b": 0, "a>c": 0.875, "b>a": 0.5, "c>a": 1 });
     // A link that loses 20 % of short frames is unusable for long ones.
     const links = (frameBytes: number) => simulated(k7(frameBytes).concat("\nt,b,a,12,-70,0.6")).links;
     expect([links(127), links(20)]).toEqual([["a b"], []]);
   });
 
-  it("reads the heading of an edge list, but not two nodes with such names", () => {
+  it("skips the header of an edge list, unless its words are node names", () => {
     const edges = "source,target\ngateway,a\na,b\nb,a\n";
     expect([simulated(edges).links, inspected(edges).links]).toEqual([["a b", "a gateway"], 2]);
     expect(simulated("source,target\ntarget,gateway\n").names).toHaveLength(3);
@@ -199,7 +199,7 @@ describe("the simulated network", () => {
   });
 });
 
-it("advice leaves out the results per node once the time is up", () => {
+it("advice omits the per-node results after the time limit", () => {
   const analysis = advised(ZIGBEE);
   writeManaged(temporary.folder, { "scenario.yaml": analysis.scenario });
   const worlds = Array.from({ length: SEEDS }, () => ({ deliveryRatio: 1 }));

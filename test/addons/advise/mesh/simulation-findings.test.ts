@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { meshJson, meshPageAdvice, simulationAnswer } from "../../../../src/addons/advise/mesh/answer.ts";
 import { analyzeSweep } from "../../../../src/addons/advise/mesh/simulation-findings.ts";
 
-/** An arm whose worlds have these shares of readings delivered. */
+/** An arm with the given PDR for each seed. */
 function arm(protocol, preset, shares, { load = 0.1, events = 10, missed = 0, lives } = {}) {
   const worlds = shares.map((deliveryRatio, seed) => ({
     ...{ deliveryRatio, channelLoad: { mean: load, max: load }, events, missedEvents: missed },
@@ -162,7 +162,7 @@ describe("a mesh whose time ran out", () => {
     return { ...meshJson(analysis, findings, "out"), offersLonger: next.some(({ command }) => command === "longer") };
   }
 
-  it("is preliminary, and tells untried presets from partitioned ones", () => {
+  it("is preliminary, and distinguishes untried presets from partitioned ones", () => {
     const result = present(baseline("LongFast", []), failed, arm("one-router", "LongFast", []));
     expect(result).toMatchObject({
       answer: { isSettled: false },
@@ -180,7 +180,7 @@ describe("a mesh whose time ran out", () => {
     });
   });
 
-  it("differs from one with all seeds, or with every preset out of reach", () => {
+  it("is settled if all seeds are done, or if every preset partitions the network", () => {
     const settled = { answer: { isSettled: true }, unanswered: [], offersLonger: false };
     expect(present(baseline("LongFast", all), failed)).toMatchObject(settled);
     expect(present(failed)).toMatchObject(settled);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { solarAnswers } from "../../../../src/addons/advise/mesh/solar-answer.ts";
+import { messages } from "../wording.ts";
 
 function answerAt(
   latitude,
@@ -17,20 +18,21 @@ function answerAt(
 const wattsOf = (line) => Number(/: ([\d.]+) W or more/u.exec(line)?.[1] ?? Number.POSITIVE_INFINITY);
 const wattsIn = ({ lines }) => wattsOf(lines[0]);
 
-describe("whether the sun carries nodes through the winter", () => {
-  it("takes larger panels further north, and none is enough in the polar night", () => {
+describe("solar panel sizing for winter", () => {
+  it("needs larger panels further north, and finds none for the polar night", () => {
     const [south, middle, north] = [38, 50, 60].map((latitude) => wattsIn(answerAt(latitude)));
     expect(south).toBeLessThan(middle);
     expect(middle).toBeLessThan(north);
-    expect(answerAt(75).lines[0]).toContain("1 node: not even 50 W are enough with this battery.");
+    expect(answerAt(75).lines[0]).toContain("1 node:");
+    expect(messages.find(answerAt(75).lines[0], "noPanelSuffices")).toEqual({ watts: "50" });
   });
 
-  it("asks about June in the south, as dark as December in the north", () => {
+  it("uses June in the southern hemisphere, with the same result as December in the northern", () => {
     expect(answerAt(-50).question).toContain("June");
     expect(wattsIn(answerAt(-50))).toBe(wattsIn(answerAt(50)));
   });
 
-  it("tells each kind of board apart, and what saving power brings", () => {
+  it("reports each board type separately, with the effect of power saving", () => {
     const lives = [
       ["hut", 13.9],
       ["mill", 1.33],
@@ -42,7 +44,7 @@ describe("whether the sun carries nodes through the winter", () => {
     expect(lines[1]).toMatch(/^Heltec .*: not even 50 W .* It draws 94 mA: .* With power saving it draws 10 mA: 3 W/u);
   });
 
-  it("is not asked where nobody needs the sun", () => {
+  it("is omitted without battery-powered nodes, or for a coin cell", () => {
     expect(answerAt(50, { lives: [] })).toBeUndefined();
     expect(answerAt(50, { battery: { kind: "cr2032" } })).toBeUndefined();
   });

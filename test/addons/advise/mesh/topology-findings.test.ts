@@ -58,7 +58,7 @@ describe("the graph of a mesh", () => {
     }
   });
 
-  it("treats a sole gateway apart, and several like other nodes", () => {
+  it("reports a sole gateway separately, and treats several gateways like other nodes", () => {
     const topology = topologyOf(["roof-tower", "tower-mill", "roof-school"]);
     expect(analyzeTopology(topology).splitByGateway).toEqual(["school"]);
     expect(analyzeTopology({ ...topology, gateways: [0, 1] })).toMatchObject({

@@ -21,10 +21,10 @@ async function inMemory(request) {
 }
 
 it.each([
-  ["swept settings, the world's too", "line-of-ten", ["protocols.resonance.threshold=0.2,0.35", "nodes.count=5,6"]],
+  ["swept protocol and network settings", "line-of-ten", ["protocols.resonance.threshold=0.2,0.35", "nodes.count=5,6"]],
   ["metrics that only an expectation reads", "line-of-ten", ["duration=1 min", "expect=[duplicates < 1000]"]],
   ["a log with alarms", "machine-temperature", ["duration=2 h"]],
-])("results in memory make the study that a folder holds: %s", async (name, scenario, set) => {
+])("the memory store gives the same study as a folder: %s", async (name, scenario, set) => {
   const request = { file: `scenarios/${scenario}.yaml`, set, seed: undefined, seeds: 2 };
   const { study } = await sweep(request, join(folder, name), await codeIdentity(), { workers: 1 });
   expect(study.failures).toEqual([]);

@@ -12,13 +12,14 @@ import { ScenarioError } from "../../../../../src/platform/node/load-scenario.ts
 import { RADIO_OPTIONS } from "../../../../../src/scenario/radio-options.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
 import { sweepHere } from "../../../../support/threads-here.ts";
+import { messages } from "../../wording.ts";
 import { inFolder } from "../in-folder.ts";
 
 sweepHere();
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
 
-/** Readings of half an hour, with an alarm. @param everyS from one to the next */
+/** A scenario for half an hour of readings with one alarm. @param everyS sampling period */
 function drafted(everyS: number) {
   const rows = Array.from({ length: 1800 / everyS }, (_, i) => {
     const time = new Date(Date.UTC(2026, 2, 1, 10) + i * everyS * 1000).toISOString().slice(0, 19).replace("T", " ");
@@ -37,10 +38,10 @@ function drafted(everyS: number) {
     encoder: { kind: "level-hdc" },
   };
 }
-const REQUEST = { file: join(temporary.folder, "made-up.yaml"), seed: "1", set: [] };
+const REQUEST = { file: join(temporary.folder, "synthetic.yaml"), seed: "1", set: [] };
 
 it.each(RADIO_OPTIONS)(
-  "$name has a board with its radio, carries a log, and reaches as far as the path loss lets it",
+  "$name has a matching board, at least one protocol, and a range that follows the path loss",
   (technology) => {
     expect(Object.keys(boardCatalogue[technology.board as keyof typeof boardCatalogue].radios)).toContain(
       technology.radio,
@@ -65,24 +66,28 @@ it("parses the names of radios and link technologies", () => {
 
 it("detects infeasible loads before simulating", () => {
   const lora = parseRadio("lora")!;
-  const asked = (everyS: number, spacing: string) => () => {
+  const questionWith = (everyS: number, spacing: string) => () => {
     const { nodes, ...others } = drafted(everyS);
     const far = { ...nodes, placement: { kind: "grid", spacing } };
     return buildQuestion({ ...others, nodes: far }, { technologies: lora }, REQUEST.file, 0.01);
   };
-  expect(asked(60, "25 m")().choices.find(({ path }) => path === "protocols.mqtt.batch")?.values).toHaveLength(2);
-  // Each second is more than the law allows, so readings have to wait for others.
-  expect(asked(1, "25 m")().choices.find(({ path }) => path === "protocols.mqtt.batch")?.values).toEqual(["1 h"]);
-  expect(asked(60, "100 km")).toThrow(ScenarioError);
+  expect(questionWith(60, "25 m")().choices.find(({ path }) => path === "protocols.mqtt.batch")?.values).toHaveLength(
+    2,
+  );
+  // One message per second exceeds the duty-cycle limit, so readings have to be batched.
+  expect(questionWith(1, "25 m")().choices.find(({ path }) => path === "protocols.mqtt.batch")?.values).toEqual([
+    "1 h",
+  ]);
+  expect(questionWith(60, "100 km")).toThrow(ScenarioError);
 });
 
 it("compares all radios, and excludes those that the board lacks", async () => {
   const options = { deployment: {}, mayMiss: 0.01, code: "1", timeS: 1000 };
-  const told: string[] = [];
+  const excluded: string[] = [];
   const compare = async (folder: string, board?: string) => {
     const found = await inFolder(rankRadios, drafted(60), {
       ...{ ...options, folder: join(temporary.folder, folder), deployment: { board } },
-      onLeftOut: (leftOut) => told.push(...leftOut.map(({ technology }) => technology.name)),
+      onLeftOut: (leftOut) => excluded.push(...leftOut.map(({ technology }) => technology.name)),
     });
     const { radios, ...document } = comparisonJson(found);
     const text = answerText(comparisonAnswer(found, "resonance"));
@@ -110,18 +115,18 @@ it("compares all radios, and excludes those that the board lacks", async () => {
         .map((line) => line.length),
     ),
   ).toBeLessThanOrEqual(100);
-  expect(flat.includes("within the noise")).toBe(document.take.length > 1);
+  expect(messages.codes(text).includes("radiosTied")).toBe(document.take.length > 1);
   expect(text).toContain(`: resonance report ${join(temporary.folder, "any")}`);
-  expect(told).toEqual([]);
+  expect(excluded).toEqual([]);
   // In the same folder, which holds the results of this board already.
   const own = await compare("any", "esp32");
   expect(own.document.radios.every(({ board }) => board === "esp32")).toBe(true);
-  expect(own.document.leftOut.map(({ name }) => name)).toEqual(told);
-  expect(told).toContain("LoRaWAN");
+  expect(own.document.leftOut.map(({ name }) => name)).toEqual(excluded);
+  expect(excluded).toContain("LoRaWAN");
 }, 240_000);
 
-it("rejects no radio for a threshold that only the first half of a log passes", async () => {
-  // Twenty alarms: ten leap over the limit, which any threshold notices, and ten creep over it.
+it("does not reject a radio because a threshold tuned on the first half fails on the second", async () => {
+  // Twenty alarms: ten large steps that any threshold detects, then ten that barely cross the limit.
   const rows = Array.from({ length: 400 }, (_, i) => {
     const value = (i < 200 ? [80, 80, 80] : [59, 61])[(i % 20) - 10] ?? [40, 41, 44][i % 3];
     return `${new Date(Date.UTC(2026, 2, 1) + i * 30_000).toISOString()},${value}`;
@@ -138,7 +143,7 @@ it("rejects no radio for a threshold that only the first half of a log passes", 
   expect(radios[0]!.changesAbove).toBe(1);
   expect(headline).not.toContain("missed");
   const text = answerText(comparisonAnswer(found, "resonance"));
-  expect(text).toContain("only some of the log’s 20 alarms");
+  expect(messages.find(text, "someAlarmsSimulated")).toEqual({ count: "20" });
   expect(text).toMatch(/^ +The choice of radio also holds/m);
   expect(text).toMatch(new RegExp(`^ +${found.trials[0]!.summary.named.name}: [A-Z]`, "m"));
 }, 240_000);

@@ -19,7 +19,7 @@ it("treats small differences as ties", () => {
   expect(compareLifetimes(life(4.1), life(4), POLICIES.exact)).toBeLessThan(0);
 });
 
-/** A way with lives in two worlds, and with its changes: [words, life, whether all radios have it]. */
+/** A radio's lifetime per seed, and its variations as [description, lifetime, whether common to all radios]. */
 const trial = (name: string, years: readonly number[], changes: readonly (readonly [string, number, boolean])[] = []) =>
   ({
     technology: { name },

@@ -6,18 +6,18 @@ import { explainRelayOutage } from "../../../../../src/addons/browser/page/anima
 import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
 import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
 import { askedOfShipped } from "../engine/engine-page.ts";
-import { madeUpSite, reelOf } from "./made-up.ts";
+import { chunkOf, fakeSite } from "./fake-engine.ts";
 
-const whole = madeUpSite({ nodes: 50, durationUs: 6e8 });
+const intact = fakeSite({ nodes: 50, durationUs: 6e8 });
 const [sampled, begins, ends, missed] = [0, 3, 4, 6];
 const downAt = (node, fromUs, untilUs = Infinity) => ({
-  ...whole,
+  ...intact,
   faults: { entries: [], intervals: [{ what: "down", node, fromUs, untilUs }] },
 });
 
-/** Node 3 speaks through node 4, which speaks through node 5; its alarm of 60 s is missed. */
+/** Route 3 → 4 → 5. The alarm of node 3 at 60 s is missed. */
 function recorded() {
-  const recording = new Recording(whole.nodes.length, whole.durationUs);
+  const recording = new Recording(intact.nodes.length, intact.durationUs);
   const frames = [
     [50e6, 2000, 3, 4, 60, 3],
     [51e6, 2000, 4, 5, 60, 3],
@@ -28,27 +28,29 @@ function recorded() {
     [80e6, 3, ends, Number.NaN, -1],
     [90e6, 3, missed, 60e6, -1],
   ];
-  recording.add(reelOf(whole, { untilUs: 1e8, frames, events }));
+  recording.add(chunkOf(intact, { untilUs: 1e8, frames, events }));
   return recording;
 }
 
-describe("faults in a film", () => {
-  it("are said in a line", () => {
-    const said = (entry, atUs) => formatFaultEntry({ entry, atUs });
-    expect(said({ who: ["node-7"], for: "10 min" }, 754e6)).toBe("node-7 down from 12:34 for 10 min");
-    expect(said({ kind: "sensor-stuck", who: ["a", "b", "c", "d"] }, 0)).toBe("4 nodes sensor stuck from 00:00 on");
-    expect(said({ kind: "jammed", who: { near: "node-7", within: "9 m" }, for: "1 min" }, 0)).toMatch(/^node-7 and ar/);
-    expect(said({ who: "relays", pick: 1, every: "30 d" })).toBe("1 of relays down at random");
+describe("faults in the animation", () => {
+  it("are formatted in one line", () => {
+    const format = (entry, atUs) => formatFaultEntry({ entry, atUs });
+    expect(format({ who: ["node-7"], for: "10 min" }, 754e6)).toBe("node-7 down from 12:34 for 10 min");
+    expect(format({ kind: "sensor-stuck", who: ["a", "b", "c", "d"] }, 0)).toBe("4 nodes sensor stuck from 00:00 on");
+    expect(format({ kind: "jammed", who: { near: "node-7", within: "9 m" }, for: "1 min" }, 0)).toMatch(
+      /^node-7 and ar/,
+    );
+    expect(format({ who: "relays", pick: 1, every: "30 d" })).toBe("1 of relays down at random");
   });
 
-  it("are said of a node while they last", () => {
+  it("appear in a node's status while they last", () => {
     const site = downAt(3, 60e6, 120e6);
     expect(formatNodeFaults(site, 3, 60e6)).toBe("; down since 01:00, until 02:00");
     expect([formatNodeFaults(site, 3, 120e6), formatNodeFaults(site, 4, 60e6)]).toEqual(["", ""]);
     expect(formatNodeFaults(downAt(3, 60e6), 3, 5e8)).toBe("; down since 01:00, permanently");
   });
 
-  it("jam a node's corner, or its neighbours where nodes have no places", () => {
+  it("jam the area around a node, or its neighbours if nodes have no positions", () => {
     const opened = (name, set) =>
       [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
     const jammed = (name, node) => {
@@ -60,27 +62,30 @@ describe("faults in a film", () => {
     expect(jammed("line-of-ten", 4)).toEqual([3, 4, 5]);
   });
 
-  it("keep a node that is down from measuring", () => {
-    expect(nodeStatusAt(recorded(), whole, 3, 70e6).measured?.value).toBe(70);
+  it("stop a node from sampling while it is down", () => {
+    expect(nodeStatusAt(recorded(), intact, 3, 70e6).measured?.value).toBe(70);
     expect(nodeStatusAt(recorded(), downAt(3, 55e6), 3, 70e6).measured).toBeUndefined();
   });
 
-  it("are found on the way of a missed alarm, if they struck it", () => {
+  it("explain a missed alarm if a relay on its route was down during the alarm", () => {
     const recording = recorded();
-    const told = (site) => explainRelayOutage(site, recording, recording.alarms.list[0]);
-    expect(told(downAt(4, 55e6, 120e6))).toMatch(/^node-4, .*00:55 to 02:00/);
-    expect(told(downAt(5, 55e6))).toMatch(/^node-5, .* 00:55 on /);
-    expect([told(whole), told(downAt(6, 55e6)), told(downAt(4, 10e6, 60e6)), told(downAt(4, 80e6))]).toEqual(
-      Array(4).fill(undefined),
-    );
+    const explanationFor = (site) => explainRelayOutage(site, recording, recording.alarms.list[0]);
+    expect(explanationFor(downAt(4, 55e6, 120e6))).toMatch(/^node-4, .*00:55 to 02:00/);
+    expect(explanationFor(downAt(5, 55e6))).toMatch(/^node-5, .* 00:55 on /);
+    expect([
+      explanationFor(intact),
+      explanationFor(downAt(6, 55e6)),
+      explanationFor(downAt(4, 10e6, 60e6)),
+      explanationFor(downAt(4, 80e6)),
+    ]).toEqual(Array(4).fill(undefined));
   });
 
-  it("are left to the engine's explanation if they struck the source or a sink", () => {
+  it("are left to the engine's explanation if they affect the source or a sink", () => {
     const recording = recorded();
-    const gateway = whole.nodes.findIndex(({ role }) => role === "gateway");
+    const gateway = intact.nodes.findIndex(({ role }) => role === "gateway");
     const alsoDown = (node) => {
       const intervals = [4, node].flatMap((one) => downAt(one, 55e6).faults.intervals);
-      return explainRelayOutage({ ...whole, faults: { entries: [], intervals } }, recording, recording.alarms.list[0]);
+      return explainRelayOutage({ ...intact, faults: { entries: [], intervals } }, recording, recording.alarms.list[0]);
     };
     expect(alsoDown(6)).toMatch(/^node-4/);
     expect([alsoDown(3), alsoDown(gateway)]).toEqual([undefined, undefined]);

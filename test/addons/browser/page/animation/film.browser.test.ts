@@ -8,16 +8,16 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { buildContentSecurityPolicy } from "../../../../../reports/page/content-security-policy.ts";
 import { STYLE } from "../../../../../reports/page/style.ts";
 import { bundleScript, chromiumPath, launch } from "../../../../reports/page/browser.ts";
-import { LOSSLESS } from "./made-up.ts";
+import { LOSSLESS } from "./fake-engine.ts";
 
 const found = chromiumPath !== undefined;
-/** 30 pictures a second. */
+/** The frame time at 30 frames per second. */
 const PICTURE_MS = 33;
 
-/** Other tests run beside these: what takes a moment may take seconds. */
+/** Polls with a long timeout, because other tests share the machine. */
 const eventually: typeof expect.poll = (look, options) => expect.poll(look, { timeout: 20_000, ...options });
 
-/** A page from a folder, under the policy of reports. */
+/** A standalone page with the Content Security Policy of reports. */
 async function pageWithFilm(): Promise<string> {
   const script = await bundleScript(join(import.meta.dirname, "./trial.ts"));
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
@@ -25,7 +25,7 @@ async function pageWithFilm(): Promise<string> {
 <style>${STYLE}</style><main><div id="film"></div></main><script>${script}</script></html>`;
 }
 
-/** Where something stands on the page once it has come to rest: films grow while they load. A busy page rests only between pictures. */
+/** An element's bounding box once the layout is stable across frames. The animation grows while it loads. */
 async function restingBox(locator: Locator) {
   for (let before = ""; ; ) {
     const box = await locator.boundingBox();
@@ -36,20 +36,20 @@ async function restingBox(locator: Locator) {
   }
 }
 
-/** Where the first node stands: x and y are least there. */
+/** The position of the first node, which has the lowest x and y. */
 const cornerOf = ({ x, y, height }: { readonly x: number; readonly y: number; readonly height: number }) => ({
   x: x + 30,
   y: y + height - 30,
 });
 
-describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skipped: no Chromium is installed)", () => {
+describe.skipIf(!found)(found ? "animation in Chromium" : "animation (skipped: no Chromium is installed)", () => {
   const folder = mkdtempSync(join(tmpdir(), "resonance-film-"));
   const file = join(folder, "film.html");
   const complaints: string[] = [];
   let browser: Browser;
   let page: Page;
 
-  /** Another film in the same page. */
+  /** Loads an animation of another size into the same page. */
   const open = async (size: string) => {
     await page.goto(`${pathToFileURL(file).href}?${size}#${size}`, { waitUntil: "commit" });
   };
@@ -71,7 +71,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("plays, pauses, and tells what is seen", async () => {
+  it("plays, pauses, steps and shows a caption", async () => {
     await eventually(() => sent()).toBeGreaterThan(20);
     await eventually(said).toMatch(/^\d\d:\d\d: .*Loud.*Quiet/);
     await page.getByRole("button", { name: "Pause" }).press("Enter");
@@ -83,7 +83,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     await eventually(() => sent()).toBe(paused + 1);
   });
 
-  it("leads to a missed alarm, and shows it again with other settings", async () => {
+  it("seeks to a missed alarm, and replays it with other settings", async () => {
     await page.evaluate('film.watch({ asked: { scenario: "", seed: "3" }, protocols: ["loud", "quiet"] })');
     const became = page.locator(".film-became").first();
     const story = page.locator(".film-story").first();
@@ -104,10 +104,10 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     await eventually(() => became.textContent()).not.toBe(detected);
   });
 
-  it("lets a node be moved by keys, and dragged", async () => {
+  it("moves a node by keyboard and by dragging", async () => {
     const first = async () => JSON.parse((await page.evaluate<string>("document.body.dataset.placed")) ?? "[{}]")[0];
     const placed = async () => (await first()).x;
-    // A film that follows an alarm chooses its node whenever it has simulated that far.
+    // Reload, because an animation that follows an alarm keeps selecting that alarm's node.
     await page.reload();
     await page.getByRole("button", { name: "Pause" }).press("Enter");
     await page.getByLabel("Inspect node").selectOption("node-0");
@@ -115,7 +115,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     await page.getByRole("button", { name: "Move the node right" }).press("Enter");
     await eventually(placed).toBeGreaterThan(0);
     const { x: byKey, y: before } = await first();
-    // The next film takes its place, and grows until all is simulated.
+    // A new animation replaces it, and grows until the simulation is complete.
     await firstFilm!.waitForElementState("hidden");
     await eventually(said).not.toBe("");
     await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
@@ -131,7 +131,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     expect(await page.getByLabel("Inspect node").inputValue()).toBe("0");
   });
 
-  it("lets a node's plug be pulled by keys, goes on from there, and takes it back", async () => {
+  it("injects a power-off fault by keyboard, resumes at the same time, and removes the fault", async () => {
     const time = () => page.getByRole("slider", { name: "Time" }).inputValue();
     await page.getByRole("slider", { name: "Time" }).fill("1000");
     await page.getByRole("button", { name: "Inject a fault" }).press("Enter");
@@ -145,7 +145,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     await eventually(() => card.textContent()).not.toContain("down");
   });
 
-  it("fits on a phone, dark, follows fingers, and keeps still for those who ask for it", async () => {
+  it("fits a phone screen in dark mode, supports touch, and respects reduced motion", async () => {
     await page.setViewportSize({ width: 390, height: 800 });
     await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
     await open("50,60");
@@ -157,7 +157,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     await page.touchscreen.tap(corner.x, corner.y);
     const chosen = page.getByLabel("Inspect node");
     await eventually(() => chosen.inputValue()).toBe("0");
-    // What is said of the node may have moved the map.
+    // The node's card may have shifted the map.
     const held = cornerOf(await restingBox(map));
     const fingers = await page.context().newCDPSession(page);
     const touch = async (
@@ -168,17 +168,17 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
         await fingers.send("Input.dispatchTouchEvent", { type, touchPoints });
       }
     };
-    // The chosen node follows the finger, and the page stays where it is.
+    // The selected node follows the touch, and the page does not scroll.
     await touch(["touchStart", 0], ["touchMove", 20], ["touchMove", 60], ["touchEnd"]);
     await eventually(() => page.evaluate("document.body.dataset.placed")).toBeTruthy();
   });
 
-  it("draws 2,000 nodes 30 times a second", async () => {
+  it("draws 2,000 nodes at 30 frames per second", async () => {
     await page.setViewportSize({ width: 1280, height: 900 });
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await open("2000,60");
     await eventually(() => sent(), { timeout: 60_000 }).toBeGreaterThan(1000);
-    // Until all is simulated, fewer pictures are drawn.
+    // The frame rate is lower until the simulation is complete.
     await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
     const system = await browser.newBrowserCDPSession();
     const spentMs = async () => {
@@ -195,7 +195,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
         else resolve(pictures);
       });
     })`);
-    // Time of processors, not of the clock: other tests run beside this one.
+    // CPU time, not wall-clock time, because other tests share the machine.
     const pictureMs = ((await spentMs()) - beforeMs) / pictures;
     expect(pictureMs).toBeLessThan(PICTURE_MS);
   });

@@ -15,13 +15,13 @@ import {
   Playhead,
 } from "../../../../../src/addons/browser/page/animation/playhead.ts";
 import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
-import { madeUpSite, reelOf } from "./made-up.ts";
+import { chunkOf, fakeSite } from "./fake-engine.ts";
 
-const site = madeUpSite({ nodes: 50, durationUs: 6e8 });
+const site = fakeSite({ nodes: 50, durationUs: 6e8 });
 const gateway = site.nodes.findIndex(({ role }) => role === "gateway");
 const [sampled, , delivered, begins, ends, heard, missed] = [0, 1, 2, 3, 4, 5, 6];
 
-/** Node 3 was heard to measure 50 at 10 s, and measures 70 from 60 s to 80 s. */
+/** The gateway received 50 from node 3 at 10 s. The node reads 70 from 60 s to 80 s. */
 function recordingWith(rows: {
   readonly frames?: number[][];
   readonly outcomes?: number[][];
@@ -35,13 +35,13 @@ function recordingWith(rows: {
     [80e6, 3, ends, Number.NaN, -1],
     ...rows.events,
   ].sort(([a], [b]) => a! - b!) as number[][];
-  recording.add(reelOf(site, { untilUs: 1e8, ...rows, events }));
+  recording.add(chunkOf(site, { untilUs: 1e8, ...rows, events }));
   return recording;
 }
 const silent = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
 
-describe("a film says", () => {
-  it("what is seen", () => {
+describe("the text of the animation", () => {
+  it("shows the current alarm and its outcome for each protocol", () => {
     const loud = recordingWith({ events: [[60.2e6, 3, heard, 60e6, -1]] });
     const shown = [
       { protocol: "loud", label: "MQTT", recording: loud },
@@ -52,27 +52,27 @@ describe("a film says", () => {
     expect(at(61)).toBe("01:00: node-3 is in alarm. MQTT: detected after 0.2 s. Resonance: not detected yet.");
     expect(at(82)).toBe("01:00: node-3 was in alarm. MQTT: detected after 0.2 s. Resonance: missed.");
     expect(at(90)).toMatch(/no alarm/);
-    // A node that is in alarm on any map is, also where another protocol is not simulated that far.
+    // An alarm in any recording is shown, even if another protocol has not been simulated that far.
     const behind = { protocol: "new", label: "CoAP", recording: new Recording(site.nodes.length, site.durationUs) };
     expect(captionAt(site, [behind, ...shown], 61e6, 5e6)).toMatch(/^01:00: node-3 is in alarm. CoAP: not known\./);
   });
 
-  it("why an alarm was missed, as the engine tells it", () => {
+  it("uses the engine's explanation of a missed alarm", () => {
     const sentences = ["Alarm of 01:00 at node-3: never heard.", "Its message was lost."];
     const [alarm] = silent.alarms.list;
     expect(silent.explanationOf(alarm!)).toBeUndefined();
-    const told = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
-    told.add({ ...reelOf(site, { untilUs: 1.1e8 }), stories: [{ node: 3, beginUs: 60e6, sentences }] });
-    expect(told.explanationOf(alarm!)?.sentences).toEqual(sentences);
-    expect(told.explanationOf({ node: 4, beginUs: 60e6 })).toBeUndefined();
+    const explained = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
+    explained.add({ ...chunkOf(site, { untilUs: 1.1e8 }), stories: [{ node: 3, beginUs: 60e6, sentences }] });
+    expect(explained.explanationOf(alarm!)?.sentences).toEqual(sentences);
+    expect(explained.explanationOf({ node: 4, beginUs: 60e6 })).toBeUndefined();
   });
 
-  it("that it does not know what it has not kept", () => {
+  it("has no node status for a time before the recording window", () => {
     const later = new Recording(site.nodes.length, site.durationUs, 90e6);
     expect(nodeStatusAt(later, site, 3, 70e6).recordedFromUs).toBeUndefined();
   });
 
-  it("what is known of a node", () => {
+  it("gives a node's last reading and the sink's estimate", () => {
     const facts = nodeStatusAt(silent, site, 3, 70e6);
     expect(facts.measured).toEqual({ value: 70, atUs: 60e6 });
     expect(facts.estimate).toEqual({ value: 50, atUs: 10e6 });
@@ -87,12 +87,12 @@ describe("a film says", () => {
     [formatRoundedDuration(300e6), "5 min"],
     [formatEnergy(0.01324), "13.2 mJ"],
     [formatEnergy(1240), "1.24 kJ"],
-  ])("%s", (said, expected) => {
-    expect(said).toBe(expected);
+  ])("%s", (actual, expected) => {
+    expect(actual).toBe(expected);
   });
 });
 
-it("a film of a log tells the log's own time, also in its second part", () => {
+it("shows a replayed log's own timestamps, also in its second part", () => {
   const stretches = [
     { fromUs: 0, logMs: Date.UTC(2024, 0, 8, 6) },
     { fromUs: 3600e6, logMs: Date.UTC(2024, 0, 12, 12, 2) },
@@ -112,7 +112,7 @@ it("a film of a log tells the log's own time, also in its second part", () => {
 });
 
 describe("a map", () => {
-  it("has room for each node, which is found where it is drawn", () => {
+  it("places every node inside the canvas, and hit-tests it at that position", () => {
     const height = mapHeightPx(site.nodes, 390);
     const places = projectNodes(site.nodes, 390, height);
     site.nodes.forEach((_, node) => {
@@ -125,7 +125,7 @@ describe("a map", () => {
     expect(projectNodes([site.nodes[0]!], 100, 50)).toMatchObject({ x: Float32Array.of(50), y: Float32Array.of(25) });
   });
 
-  it("gets a gateway where there is none near, beside the nodes", () => {
+  it("adds a new gateway beside the node farthest from the existing one", () => {
     const added = withGateway(site.nodes).at(-1)!;
     const way = (a: typeof added, b: typeof added) => Math.hypot(a.x - b.x, a.y - b.y);
     const ways = site.nodes.map((node) => way(node, site.nodes[gateway]!));
@@ -136,8 +136,8 @@ describe("a map", () => {
   });
 });
 
-describe("a film", () => {
-  it("shows an alarm in real time, and then goes on as before", () => {
+describe("playback", () => {
+  it("plays an alarm in real time, then returns to the previous speed", () => {
     const head = new Playhead(1e9, 3);
     head.isPlaying = true;
     head.startCloseUp(6e7);
@@ -153,15 +153,15 @@ describe("a film", () => {
     ["readings every minute for 6 h", 60, 21_600, 60],
     ["a log of 42 h, with a reading every 5 min", 300, 151_200, 600],
     ["a log of 42 h, with a reading every 10 s", 10, 151_200, 60],
-  ])("has a speed for %s", (_, periodS, durationS, factor) => {
+  ])("has a default speed for %s", (_, periodS, durationS, factor) => {
     const speed = defaultPlaybackSpeed({ ...site, samplePeriodUs: periodS * 1e6, durationUs: durationS * 1e6 });
     expect(PLAYBACK_SPEEDS[speed].factor(durationS * 1e6)).toBe(factor);
   });
 
-  it("waits for the simulation, and ends with the run", () => {
+  it("waits for the simulation, and stops at the end of the run", () => {
     const head = new Playhead(1e8, 2);
     head.isPlaying = true;
-    // It would stutter, were it to play each bit at once.
+    // Playback buffers, because playing each chunk as it arrives would stutter.
     expect([head.advance(100, 5e5), head.atUs]).toEqual([false, 0]);
     expect([head.advance(100, 1e7), head.atUs]).toEqual([true, 1e6]);
     expect([head.advance(1000, 1e7), head.atUs, head.isPlaying]).toEqual([true, 1e7, true]);

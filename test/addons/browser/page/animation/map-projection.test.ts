@@ -3,7 +3,7 @@ import { projectNodes } from "../../../../../src/addons/browser/page/animation/m
 
 const node = (x: number, y: number) => ({ name: `${x} ${y}`, role: "node", isOnMains: false, x, y }) as const;
 
-it("draws maps with the north above, and the east to the right", () => {
+it("draws north at the top and east on the right", () => {
   const { x, y } = projectNodes([node(0, 0), node(100, 50)], 400, 300);
   expect(x[1]).toBeGreaterThan(x[0]!);
   expect(y[1]).toBeLessThan(y[0]!);

@@ -1,6 +1,6 @@
 /**
- * Makes the moving picture of the README: `npm run film`, after a run of the factory hall. It is taken at fixed instants of the run, however
- * fast the machine, so that it can be made again. Needs Chromium.
+ * Renders the README's animated GIF: `npm run film`, after a run of the factory hall. Frames are taken at fixed simulated times,
+ * so the result does not depend on the machine's speed. Needs Chromium.
  */
 import { writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
@@ -9,23 +9,23 @@ import gifenc from "gifenc";
 import type { Page } from "playwright-core";
 import { launch } from "../../../../reports/page/browser.ts";
 
-/** Of the run, s: in this stretch several machines fail. */
+/** Simulated time in which several machines fail. */
 const FROM_S = 96;
 const UNTIL_S = 216;
-/** Ten times as fast as the clock: messages are seen on their way. */
+/** Slow enough to see messages in transit. */
 const SPEED = "10 ×";
 const PICTURE_S = 1.2;
 const PICTURE_MS = 120;
-/** Time to read the last numbers before it begins again. */
+/** Pause on the last frame, to read the totals before the loop restarts. */
 const LAST_MS = 3000;
-/** px: with its margins, the page leaves the film 800, which GitHub shows without making it smaller. */
+/** In px. Less the page's margins this leaves 800, which GitHub shows unscaled. */
 const WIDTH = 870;
-/** Few colours are drawn; the rest are their soft edges. */
+/** The drawing uses few colours; the rest are for anti-aliasing. */
 const COLOURS = 31;
-/** The colour of what is as in the picture before. */
+/** The transparent palette index, for pixels unchanged since the previous frame. */
 const SAME = COLOURS;
 
-/** Opens the film, and waits until all of it is simulated. */
+/** Opens the animation, and waits until the simulation is complete. */
 async function open(page: Page, file: string): Promise<void> {
   await page.goto(pathToFileURL(file).href);
   await page.getByRole("button", { name: "Watch the network" }).click();
@@ -37,7 +37,7 @@ async function open(page: Page, file: string): Promise<void> {
   await page.locator(".film-progress span", { hasText: /^$/ }).waitFor({ state: "attached", timeout: 120_000 });
 }
 
-/** Pictures of the film down to its legend, as PNG. */
+/** Screenshots of the animation down to its legend, as PNG. */
 async function* pictures(page: Page): AsyncGenerator<Uint8Array> {
   const time = page.getByRole("slider", { name: "Time" });
   const [, minutes, seconds] = /\/ (\d+):(\d+)$/.exec((await page.locator(".film-clock").textContent())!)!;
@@ -47,14 +47,14 @@ async function* pictures(page: Page): AsyncGenerator<Uint8Array> {
   const clip = { x: top.x - 8, y: top.y - 4, width: top.width + 16, height: legend.y + legend.height - top.y + 12 };
   for (let atS = FROM_S; atS <= UNTIL_S; atS += PICTURE_S) {
     await time.fill(`${Math.round(atS * placesPerS)}`);
-    // The film is drawn in the first frame of the browser, and shown in the second.
+    // The canvas is drawn in the first browser frame, and shown in the second.
     await page.evaluate("new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
     await page.locator(".film-said", { hasNotText: "…" }).waitFor({ timeout: 120_000 });
     yield await page.screenshot({ clip });
   }
 }
 
-/** An animated GIF whose pictures hold only what differs from the one before. */
+/** An animated GIF in which each frame stores only the changed pixels. */
 function animated(pngs: readonly Uint8Array[]): Uint8Array {
   const shown = pngs.map((png) => decode(png));
   const { width, height } = shown[0]!;
@@ -74,7 +74,7 @@ function animated(pngs: readonly Uint8Array[]): Uint8Array {
   return gif.bytes();
 }
 
-/** The encoder wants four bytes for a pixel; Chromium leaves out the fourth where nothing shines through. */
+/** The encoder needs RGBA, but Chromium omits the alpha channel of opaque images. */
 function opaque({ data, channels }: DecodedPng): Uint8Array {
   const rgba = new Uint8Array((data.length / channels) * 4).fill(255);
   for (let from = 0, to = 0; from < data.length; from += channels, to += 4)

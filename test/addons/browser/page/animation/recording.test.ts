@@ -2,36 +2,36 @@ import { describe, expect, it } from "vitest";
 import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
 import { MarkCollector } from "../../../../../src/addons/browser/page/animation/visible-marks.ts";
 import { ENERGY_COLUMNS } from "../../../../../src/addons/browser/page/messages.ts";
-import { madeUpReels, madeUpSite, reelOf } from "./made-up.ts";
+import { chunkOf, fakeChunks, fakeSite } from "./fake-engine.ts";
 
 const SIZE = { nodes: 50, durationUs: 600_000_000 };
-const site = madeUpSite(SIZE);
-const reels = [...madeUpReels(site, "loud")];
+const site = fakeSite(SIZE);
+const chunks = [...fakeChunks(site, "loud")];
 
 function recorded(keepFromUs = 0, rowsMax = 1_000_000): Recording {
   const recording = new Recording(site.nodes.length, site.durationUs, keepFromUs, rowsMax);
-  for (const reel of reels) recording.add(reel);
+  for (const chunk of chunks) recording.add(chunk);
   return recording;
 }
 const whole = recorded();
 const framesUntil = (atUs: number) =>
-  reels.flatMap(({ frames }) => [...frames].filter((_, i) => i % 6 === 0)).filter((startUs) => startUs < atUs).length;
+  chunks.flatMap(({ frames }) => [...frames].filter((_, i) => i % 6 === 0)).filter((startUs) => startUs < atUs).length;
 
 describe("a recording", () => {
   it("counts messages at any instant", () => {
     for (const atUs of [0, 1_234_567, 300_000_000, 600_000_000]) expect(whole.sentAt(atUs)).toBe(framesUntil(atUs));
   });
 
-  it("that keeps only a later stretch counts what was before", () => {
+  it("that retains only a later window still counts earlier frames", () => {
     const later = recorded(300_000_000);
     expect(later.window).toEqual({ fromUs: 300_000_000, untilUs: 600_000_000 });
     expect(later.frames.length).toBeLessThan(0.51 * whole.frames.length);
     expect(later.sentAt(400_000_000)).toBe(framesUntil(400_000_000));
-    // Between reels it is read from a line.
+    // Outside the window, counts are interpolated between chunks.
     expect(later.sentAt(100_500_000) / framesUntil(100_500_000)).toBeCloseTo(1, 1);
   });
 
-  it("has an end to its memory, and says so", () => {
+  it("stops storing frames at its row limit, sets isFull, and keeps all alarms", () => {
     const short = recorded(0, 1000);
     expect(short.isFull).toBe(true);
     expect(short.frames.length).toBeLessThan(1000 + framesUntil(site.durationUs) / 100);
@@ -40,7 +40,7 @@ describe("a recording", () => {
     expect(short.alarms.list).toHaveLength(whole.alarms.list.length);
   });
 
-  it("knows what became of each message, whatever others overheard", () => {
+  it("records each frame's outcome at its addressee, ignoring overhearing nodes", () => {
     const recording = new Recording(3, 1e9);
     const frames = [
       [1000, 500, 0, 1, 60, 0],
@@ -54,13 +54,13 @@ describe("a recording", () => {
       [3500, 1, 0, 2],
       [3500, 2, 0, 1],
     ];
-    recording.add(reelOf(site, { untilUs: 10_000, frames, outcomes }));
+    recording.add(chunkOf(site, { untilUs: 10_000, frames, outcomes }));
     expect(recording.frames.length).toBe(2);
     expect([...recording.frames.columns.became.subarray(0, 2)]).toEqual([0, 1]);
     expect(recording.losses.length).toBe(1);
   });
 
-  it("puts what is said of an alarm later where it belongs", () => {
+  it("assigns a late outcome to the right alarm", () => {
     const recording = new Recording(2, 1e9);
     const [begins, ends, heard, missed] = [3, 4, 5, 6];
     const events = [
@@ -68,30 +68,30 @@ describe("a recording", () => {
       [2e6, 0, ends, Number.NaN, -1],
       [5e6, 0, begins, 71, -1],
       [5.5e6, 0, heard, 5e6, -1],
-      // Begun while there was still time to hear of the first.
+      // The first alarm is declared missed only after the second has begun.
       [9e6, 0, missed, 1e6, -1],
     ];
-    recording.add(reelOf(site, { untilUs: 1e7, events }));
+    recording.add(chunkOf(site, { untilUs: 1e7, events }));
     expect(recording.alarms.countsAt(1.2e6)).toEqual({ begun: 1, heard: 0, missed: 0 });
     expect(recording.alarms.countsAt(1e7)).toEqual({ begun: 2, heard: 1, missed: 1 });
     expect(recording.alarms.list.map(({ heardUs }) => heardUs)).toEqual([Infinity, 5.5e6]);
   });
 
-  it("adds up what batteries gave, and nothing of the mains", () => {
+  it("sums the energy of battery-powered nodes only", () => {
     const recording = new Recording(2, 1e9);
     const energyJ = [...ENERGY_COLUMNS.map(() => 1), ...ENERGY_COLUMNS.map(() => 10)];
-    recording.add(reelOf(site, { untilUs: 1e6, charge: [0.5, Number.NaN], energyJ }));
+    recording.add(chunkOf(site, { untilUs: 1e6, charge: [0.5, Number.NaN], energyJ }));
     expect(recording.snapshots.interpolate(1e6, "batteriesJ")).toBe(ENERGY_COLUMNS.length);
     expect(recording.snapshots.interpolate(5e5, "batteriesJ")).toBe(ENERGY_COLUMNS.length / 2);
   });
 });
 
-describe("a scene", () => {
+describe("the marks on the map", () => {
   const viewer = new MarkCollector(whole, site.nodes.length);
   const atUs = 60_000_000;
   const glowUs = 5_000_000;
 
-  it("shows the messages of a moment, and no others", () => {
+  it("include exactly the frames of the last five seconds", () => {
     const { readings: messages, others } = viewer.at(atUs, glowUs);
     expect(others.count).toBe(0);
     const { columns } = whole.frames;
@@ -105,7 +105,7 @@ describe("a scene", () => {
     expect(Math.max(...messages.age.subarray(0, messages.count))).toBeLessThan(1);
   });
 
-  it("shows alarms while they last", () => {
+  it("include alarms while they last", () => {
     const [alarm] = whole.alarms.list;
     const during = (us: number) => viewer.at(us, glowUs).alarms.includes(alarm!);
     expect([alarm!.beginUs - 1, alarm!.beginUs, alarm!.endUs - 1, alarm!.endUs].map(during)).toEqual([

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { optionsToFieldNames } from "../../../../../src/addons/browser/page/app/log-form.ts";
 
-describe("sentences of the command line in a page", () => {
+describe("command-line messages shown in the page", () => {
   it.each([
     ["Name another column with --timestamp, or", "Name another column with “Column of the time”, or"],
     ["--value all reads each as a node.", "“all” in “Column of the reading” reads each as a node."],
@@ -16,7 +16,7 @@ describe("sentences of the command line in a page", () => {
     ["--timezone Europe/Berlin, or", "“Europe/Berlin” in “Time zone”, or"],
     ["--timezone changes nothing", "“Time zone” changes nothing"],
     ["npx resonance advise --prices", "npx resonance advise --prices"],
-  ])("name fields: %s", (typed, shown) => {
+  ])("name form fields instead of options: %s", (typed, shown) => {
     expect(optionsToFieldNames(typed)).toBe(shown);
   });
 });

@@ -15,7 +15,7 @@ sweepHere();
 const SIZE_MAX = 2_000_000;
 /** The engine starts first, perhaps on a busy machine. */
 const PATIENT = { timeout: 30_000 };
-/** Two hours of a sensor that is too warm twice, by less than it warmed up before: who reports only such changes misses both. */
+/** Two hours with two alarms. Both are smaller steps than the initial warm-up, so a deadband of that size misses them. */
 const LOG = `time,<b>value</b>\n${Array.from({ length: 120 }, (_, i) => {
   const time = new Date(Date.UTC(2024, 2, 4) + i * 60_000).toISOString();
   return `${time},${i === 0 ? 15 : i % 50 > 45 ? 21 : 20 + (i % 5) / 10}`;
@@ -32,10 +32,10 @@ const WITH_LOG = SCENARIO.replace(
   "kind: csv, file: data/log.csv, timestamp: time, value: <b>value</b>",
 ).replace(" Hz", "");
 
-/** A chain: the roof is heard by the attic alone, and that by the hall. */
+/** A chain: Gateway, Hall, Attic, Roof. */
 const LINKS =
   "node,neighbour,snr\nGateway,Hall,7\nHall,Gateway,7\nHall,Attic,6\nAttic,Hall,6\nAttic,Roof,5\nRoof,Attic,5\n";
-/** Who hears whom, and not how well. */
+/** Links without a quality. */
 const UNRATED = JSON.stringify({
   type: "NetworkGraph",
   nodes: ["Gateway", "Hall", "Attic"].map((id) => ({ id })),
@@ -47,7 +47,7 @@ const UNRATED = JSON.stringify({
 const PLACES =
   "name,latitude,longitude\nGateway,50.001,10.001\nHall,50.002,10.001\nAttic,50.003,10.002\nRoof,50.004,10.003\n";
 
-/** Drops files on the page, as people do: anywhere. */
+/** Drags and drops files onto the window. */
 function dropped(page: Page, files: { readonly [name: string]: string }): Promise<void> {
   return page.evaluate(`{
     const files = new DataTransfer();
@@ -60,7 +60,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
   let temporary: Temporary;
   let browser: Browser;
   let file: string;
-  /** One page for all tests: what is given to it takes the place of what was there. */
+  /** All tests share one page; each new input replaces the previous one. */
   let opened: OpenedPage;
 
   beforeAll(async () => {
@@ -75,7 +75,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     temporary.remove();
   });
 
-  it("is small, and takes the place of its former self only", async () => {
+  it("is under 2 MB, and overwrites only an earlier copy of itself", async () => {
     expect(statSync(file).size).toBeLessThan(SIZE_MAX);
     expect((await called("page", file)).code).toBe(0);
     const own = temporary.write("own.html", "mine");
@@ -83,7 +83,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(readFileSync(own, "utf8")).toBe("mine");
   });
 
-  it("inspects a log, advises as the command line does, also if ended and gone on with, and leads to a missed alarm", async () => {
+  it("inspects a log, gives the CLI's advice after a stop and resume, and links to a missed alarm", async () => {
     const { page, complaints } = opened;
     const log = join(temporary.folder, "<i>.csv");
     writeFileSync(log, LOG);
@@ -118,7 +118,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(complaints).toEqual([]);
   });
 
-  it("takes one log of several, says so, and holds none for an example because of its name", async () => {
+  it("uses the first of several logs, names it, and does not mistake it for an example of the same name", async () => {
     const { page } = opened;
     const name = await page.getAttribute("[data-known*=alarm]", "data-name");
     await dropped(page, { [name!]: LOG, "two.csv": LOG });
@@ -128,7 +128,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(await page.inputValue("[name=alarm]")).toBe("");
   });
 
-  it("says what is wrong with a log by the names of its fields, and shows no form", async () => {
+  it("shows an error and no form for an invalid log", async () => {
     const { page } = opened;
     await page.setInputFiles("#log-file", temporary.write("none.csv", "a,b\nx,y\n"));
     await expect.poll(() => page.textContent(".log-trouble"), PATIENT).toContain("none.csv");
@@ -136,7 +136,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(await page.locator(".log-shown pre").isVisible()).toBe(false);
   });
 
-  it("asks whether columns of the same kind are sensors of their own", async () => {
+  it("offers to treat similar columns as separate sensors", async () => {
     const { page } = opened;
     const rows = Array.from({ length: 9 }, (_, k) => `2026-03-01 10:0${k},${20 + k / 10},${22 + k / 10}`);
     await page.setInputFiles("#log-file", temporary.write("rooms.csv", ["time,Office,Workshop", ...rows].join("\n")));
@@ -145,7 +145,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(await page.locator(".log-gist button").count()).toBe(0);
   });
 
-  it("answers what the owner of a mesh asks, from links and places together, and shows it at work", async () => {
+  it("analyses and animates a mesh from a link file and a position file", async () => {
     const { page, complaints } = opened;
     await dropped(page, { "where.csv": PLACES, "heard.csv": LINKS });
     const answers = page.locator(".log-shown dl");
@@ -159,7 +159,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(complaints).toEqual([]);
   });
 
-  it("asks for the places of a mesh that has none, and says why it cannot be simulated", async () => {
+  it("requests positions for a mesh that cannot be simulated without them", async () => {
     const { page } = opened;
     await page.setInputFiles("#log-file", temporary.write("unrated.json", UNRATED));
     await expect.poll(() => page.textContent(".log-trouble"), PATIENT).toContain("Nothing was simulated");
@@ -168,7 +168,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     await expect.poll(() => page.textContent(".log-shown h2"), PATIENT).toBe("unrated.json and where.csv");
   });
 
-  it("reads packed files, asks which of several tables is meant, and refuses a broken one", async () => {
+  it("reads compressed and Parquet files, offers a choice among an archive's tables, and rejects a truncated file", async () => {
     const { page, complaints } = opened;
     const give = (name: string, bytes: Uint8Array) =>
       page.setInputFiles("#log-file", { name, mimeType: "", buffer: Buffer.from(bytes) });
@@ -202,7 +202,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     const { page, complaints } = opened;
     const examples = await page.locator("[data-example]").all();
     expect(examples.length).toBeGreaterThan(2);
-    // A log comes last: simulations of scenarios end with it.
+    // Logs come last, because opening one stops the scenarios' simulations.
     for (const example of examples.toReversed()) {
       await example.click();
       const title = page.locator(".log-shown h2", { hasText: (await example.textContent())! });
@@ -215,7 +215,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(complaints).toEqual([]);
   });
 
-  it("offers what its address brings, once, and then all that it does with a scenario", async () => {
+  it("previews a scenario from a share link, simulates it on request, and clears the link for a new file", async () => {
     await opened.page.close(); // frees its workers
     const { page } = await openPage(browser, file, "#ask=nonsense");
     await expect.poll(() => page.textContent(".live-place"), PATIENT).toContain("damaged");

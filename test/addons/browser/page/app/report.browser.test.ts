@@ -20,10 +20,10 @@ protocols: { send-all: , deadband: { delta: 4 } }
 /** The most that the simulator may add to a page, B. */
 const GAIN_MAX = 900_000;
 
-describe.skipIf(chromiumPath === undefined)("a page of results", () => {
+describe.skipIf(chromiumPath === undefined)("the report page", () => {
   let temporary: Temporary;
   let browser: Browser;
-  /** Of a run that holds its log: one page for several tests, in their order. */
+  /** The report of a run with an embedded log. Several tests share it, in order. */
   let opened: OpenedPage;
   const folderOf = (name: string) => join(temporary.folder, name);
   const pageOf = (name: string) => join(folderOf(name), "report.html");
@@ -42,7 +42,7 @@ describe.skipIf(chromiumPath === undefined)("a page of results", () => {
     temporary.remove();
   });
 
-  it("gains little by it, and starts nothing before somebody touches it", async () => {
+  it("embeds the simulator in under 900 kB, and does not start it before the user interacts", async () => {
     const { page } = opened;
     const parts = await page.evaluate<number>(
       `[...document.querySelectorAll("[id^=packed-]")].reduce((sum, { textContent }) => sum + textContent.length, 0)`,
@@ -54,7 +54,7 @@ describe.skipIf(chromiumPath === undefined)("a page of results", () => {
     );
   });
 
-  it("simulates as the command line does, from the disk and under its policy", async () => {
+  it("gives the CLI's results when opened from disk under its Content Security Policy", async () => {
     const { page, complaints } = opened;
     const scenario = SCENARIO.replace(/^(sensor|audience).*\n/gm, "").replace("delta: 4", "delta: 2 Hz");
     const plain = `${scenario}sensor: { kind: vibration }\n`;
@@ -64,7 +64,7 @@ describe.skipIf(chromiumPath === undefined)("a page of results", () => {
     expect(complaints).toEqual([]);
   });
 
-  it("leads from missed alarms to their film, with questions beside it, at the width of a phone", async () => {
+  it("links missed alarms to their animation, beside the what-if panel, at phone width", async () => {
     const { page, complaints } = opened;
     const buttons = page.locator("[data-title='missed alarms'] button");
     expect(await buttons.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel))).toEqual([
@@ -79,17 +79,17 @@ describe.skipIf(chromiumPath === undefined)("a page of results", () => {
     await page.emulateMedia({ media: "print" });
     expect(await buttons.isVisible()).toBe(false);
     expect(complaints).toEqual([]);
-    await page.close(); // its film would play on beside the other tests
+    await page.close(); // its animation would keep running during the other tests
   });
 
-  it("draws a page with its log again from the results", async () => {
+  it("embeds the log when rebuilt with report --with-log", async () => {
     const folder = folderOf("without");
     expect(await called("report", folder, "--with-log")).toMatchObject({ code: 0 });
     expect(readFileSync(pageOf("without"), "utf8")).toContain("It also embeds secret.csv");
     expect(await called("report", folder)).toMatchObject({ code: 0 });
   });
 
-  it("holds a log only if asked to, says so, and asks for it before it simulates", async () => {
+  it("embeds a log only on request, states whether it did, and otherwise prompts for the file", async () => {
     const [without, withLog] = ["without", "with"].map((name) => readFileSync(pageOf(name), "utf8"));
     expect(without).toContain("It does not embed secret.csv");
     expect(withLog).toContain("It also embeds secret.csv");

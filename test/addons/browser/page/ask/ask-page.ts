@@ -1,4 +1,4 @@
-/** A page from disk that asks "what if?", under the policy that reports have. */
+/** A standalone page with the what-if panel, under the Content Security Policy of reports. */
 import { resolve } from "node:path";
 import { buildContentSecurityPolicy } from "../../../../../reports/page/content-security-policy.ts";
 import { STYLE } from "../../../../../reports/page/style.ts";
@@ -6,7 +6,7 @@ import { listAdjustableSettings } from "../../../../../src/addons/browser/page/e
 import type { RunSpec } from "../../../../../src/addons/browser/page/messages.ts";
 import { bundleScript } from "../../../../reports/page/browser.ts";
 
-/** Its HTML. @param worldMs how long the made-up engine takes for a world */
+/** Returns its HTML. @param worldMs time that the fake engine takes per seed */
 export async function askPage(asked: RunSpec, worldMs: number): Promise<string> {
   const script = await bundleScript(resolve(import.meta.dirname, "./trial.ts"));
   const data = JSON.stringify({ asked, settings: listAdjustableSettings(asked), worldMs }).replaceAll("<", "\\u003c");

@@ -36,7 +36,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
   }
   const openQuestions = (page: Page) => page.evaluate<string[]>("[...engine.open].map(({ set = [] }) => set.join())");
 
-  test("a moved slider says what it changes, with the new answer beside the old one, and how to repeat it", async () => {
+  test("moving a slider shows the change, the new and old results, and a command to reproduce them", async () => {
     const page = await opened();
     const interval = page.getByRole("slider", { name: "listening interval" });
     await page.getByText("Certain after 6 simulations.").waitFor();
@@ -66,7 +66,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     await page.close();
   });
 
-  test("a new move ends the question before it, and other settings come and go with relays", async () => {
+  test("a new change cancels the previous request, and dependent settings follow the relays' power source", async () => {
     const page = await opened();
     const interval = page.getByRole("slider", { name: "listening interval" });
     await page.getByLabel("on batteries").check();
@@ -79,12 +79,12 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     await page.close();
   });
 
-  test("what is touched stays in its place while what is above it grows, and the answer stands below it", async () => {
+  test("the active control keeps its screen position while content above it grows, with the result below it", async () => {
     const page = await opened();
     const reported = page.getByRole("slider", { name: "what is reported" });
     const grow = (px: number) =>
       page.evaluate(`new Promise((drawn) => {
-        // Not every browser keeps a page in its place.
+        // Not every browser has scroll anchoring.
         document.documentElement.style.overflowAnchor = "none";
         document.querySelector("h1").style.marginBottom = "${px}px";
         requestAnimationFrame(() => requestAnimationFrame(drawn));
@@ -97,7 +97,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     await grow(900);
     await expect.poll(async () => (await reported.boundingBox())!.y).toBeCloseTo(before.y, 0);
     const [answer, next] = [page.locator(".ask-panel"), page.getByLabel("battery")];
-    // All at one instant: the answer grows while it is looked for.
+    // Measured in one call, because the panel grows during the simulation.
     const [answerY, answerEndY, nextY] = await answer.evaluate(
       (panel, other) => {
         const { top, bottom } = panel.getBoundingClientRect();
@@ -107,7 +107,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     );
     expect(answerY).toBeGreaterThan(before.y);
     expect(nextY).toBeGreaterThan(answerEndY - 1);
-    // Nobody who scrolls is brought back, nor what scrolls for them.
+    // Scrolling by the user or by a script is not undone.
     await page.evaluate("scrollBy(0, 100)");
     await grow(1000);
     await expect.poll(async () => (await reported.boundingBox())!.y).toBeCloseTo(before.y - 100, 0);
@@ -118,7 +118,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     await page.close();
   });
 
-  test("a link's scenario is shown as text, and simulated only if somebody says so", async () => {
+  test("a shared scenario is shown as text, and simulated only after confirmation", async () => {
     const own = 'title: "<img src=x onerror=alert(1)>"\nnodes: { count: 5 }';
     const page = await opened(await encodeShareLink({ scenario: own, set: ["nodes.count=7"] }));
     await page.getByText("Nothing has been simulated yet.").waitFor();

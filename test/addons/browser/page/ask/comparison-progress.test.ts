@@ -10,59 +10,59 @@ import {
   placeholderRows,
 } from "../../../../../src/addons/browser/page/ask/comparison-progress.ts";
 import type { EngineResponse } from "../../../../../src/addons/browser/page/messages.ts";
-import { madeUpJudged } from "./made-up.ts";
+import { fakeUpdate } from "./fake-engine.ts";
 
-const judged = (worlds: number): EngineResponse => ({
+const update = (worlds: number): EngineResponse => ({
   id: 1,
   kind: "judged",
-  ...madeUpJudged({ scenario: "" }, worlds),
+  ...fakeUpdate({ scenario: "" }, worlds),
 });
-const courseOf = (...answers: readonly EngineResponse[]) => answers.reduce(applyResponse, INITIAL_PROGRESS);
+const progressOf = (...answers: readonly EngineResponse[]) => answers.reduce(applyResponse, INITIAL_PROGRESS);
 
-describe("an answer", () => {
-  test("says how sure it is", () => {
+describe("the progress of a comparison", () => {
+  test("states its certainty", () => {
     expect(formatCertainty(INITIAL_PROGRESS)).toBe("Simulating …");
-    expect(formatCertainty(courseOf(judged(0)))).toMatch(/^Preliminary result/);
-    expect(formatCertainty(courseOf(judged(1)))).toBe("Not certain yet, after 1 simulation.");
-    expect(formatCertainty(courseOf(judged(6)))).toBe("Certain after 6 simulations.");
-    expect(formatCertainty(courseOf(judged(5), { id: 1, kind: "done" }))).toBe(
+    expect(formatCertainty(progressOf(update(0)))).toMatch(/^Preliminary result/);
+    expect(formatCertainty(progressOf(update(1)))).toBe("Not certain yet, after 1 simulation.");
+    expect(formatCertainty(progressOf(update(6)))).toBe("Certain after 6 simulations.");
+    expect(formatCertainty(progressOf(update(5), { id: 1, kind: "done" }))).toBe(
       "Still not certain after 5 simulations.",
     );
-    expect(formatCertainty(courseOf({ id: 1, kind: "done" }))).toBe("There is no answer.");
+    expect(formatCertainty(progressOf({ id: 1, kind: "done" }))).toBe("There is no answer.");
   });
 
-  test("compared with the old one is not called certain: verdicts are so of protocols only", () => {
-    expect(formatComparisonBasis(madeUpJudged({ scenario: "" }, 6))).toBe("Compared over 6 simulations of 24 h each.");
-    expect(formatComparisonBasis(madeUpJudged({ scenario: "" }, 0))).toMatch(
+  test("states the number of seeds, not certainty, for a before-and-after comparison", () => {
+    expect(formatComparisonBasis(fakeUpdate({ scenario: "" }, 6))).toBe("Compared over 6 simulations of 24 h each.");
+    expect(formatComparisonBasis(fakeUpdate({ scenario: "" }, 0))).toMatch(
       /^Preliminary result: only the first 24 h are/,
     );
   });
 
-  test("grows surer, and no less sure where it is asked for again", () => {
-    expect(latestUpdate(courseOf(judged(0), judged(1), judged(2), judged(0)))?.worlds).toBe(2);
+  test("keeps the update with the most seeds when a request restarts", () => {
+    expect(latestUpdate(progressOf(update(0), update(1), update(2), update(0)))?.worlds).toBe(2);
   });
 
-  test("is compared with one that rests on the same worlds", () => {
-    const [now, before] = [courseOf(judged(0), judged(1)), courseOf(judged(0), judged(1), judged(2))];
+  test("pairs updates with the same number of seeds", () => {
+    const [now, before] = [progressOf(update(0), update(1)), progressOf(update(0), update(1), update(2))];
     expect(matchUpdatesBySeeds(now, before)).toMatchObject({ now: { worlds: 1 }, before: { worlds: 1 } });
-    expect(matchUpdatesBySeeds(courseOf(judged(0)), courseOf(judged(1)))).toBeUndefined();
+    expect(matchUpdatesBySeeds(progressOf(update(0)), progressOf(update(1)))).toBeUndefined();
   });
 
-  test("that is refused says why, without places in files that a page does not have", () => {
+  test("lists the problems of a rejected request without file locations", () => {
     const problems = [
       "--set nodes.count=2 nodes.count: found 2, expected 1.",
       "--set 'nodes.count=2 x' No.",
       "scenario.yaml:6:9 sensor.file: found nothing.",
     ];
-    expect(courseOf({ id: 1, kind: "refused", problems }).problems).toEqual([
+    expect(progressOf({ id: 1, kind: "refused", problems }).problems).toEqual([
       "nodes.count: found 2, expected 1.",
       "No.",
       "sensor.file: found nothing.",
     ]);
   });
 
-  test("has the old one beside it, and says what is not known", () => {
-    const [now, before] = [madeUpJudged({ scenario: "", set: ["a"] }, 1), madeUpJudged({ scenario: "" }, 1)];
+  test("shows the old values beside the new ones, or that they are not known", () => {
+    const [now, before] = [fakeUpdate({ scenario: "", set: ["a"] }, 1), fakeUpdate({ scenario: "" }, 1)];
     const [first] = beforeAfterRows(now, { ...before, rows: before.rows.slice(1) });
     expect(first).toEqual({
       label: now.rows[0]!.label,
@@ -76,8 +76,8 @@ describe("an answer", () => {
     expect(beforeAfterRows(now)[0]!.cost).toEqual({ now: now.rows[0]!.amount });
   });
 
-  test("about what breaks once has lives of batteries without it, and what it costs", () => {
-    const before = madeUpJudged({ scenario: "" }, 1);
+  test("shows fault-free lifetimes with the cost of a one-off fault", () => {
+    const before = fakeUpdate({ scenario: "" }, 1);
     const now = { ...before, rows: before.rows.map((row) => ({ ...row, amount: "1 year", energiesJ: [1.5] })) };
     const [row] = before.rows;
     const costIn = (broken: "passing" | "lasting") => beforeAfterRows(now, before, broken)[0]!.cost;
@@ -85,8 +85,8 @@ describe("an answer", () => {
     expect(costIn("lasting")).toEqual({ now: row!.amount, note: "if nothing breaks" });
   });
 
-  test("that has no world yet leaves the old one in sight", () => {
-    const before = madeUpJudged({ scenario: "" }, 1);
+  test("keeps the old values visible until the first seed is done", () => {
+    const before = fakeUpdate({ scenario: "" }, 1);
     const [first] = placeholderRows(before);
     expect(first).toEqual({
       label: before.rows[0]!.label,
@@ -98,8 +98,8 @@ describe("an answer", () => {
     });
   });
 
-  test("of batteries whose lives nobody knows has no bars", () => {
-    const now = madeUpJudged({ scenario: "" }, 1);
+  test("has no bars if lifetimes are unknown", () => {
+    const now = fakeUpdate({ scenario: "" }, 1);
     const rows = now.rows.map((row) => ({ ...row, leastDays: null }));
     expect(beforeAfterRows({ ...now, rows }).every(({ bar }) => bar === null)).toBe(true);
   });

@@ -10,8 +10,8 @@ import {
 
 const packed = (text: string) => `#ask=${deflateRawSync(text).toString("base64url")}`;
 
-describe("links", () => {
-  test("bring back what they were made of", async () => {
+describe("share links", () => {
+  test("round-trip", async () => {
     const text = fc.string({ unit: "grapheme" });
     await fc.assert(
       fc.asyncProperty(text, fc.array(text), text, async (scenario, set, seed) => {
@@ -24,26 +24,26 @@ describe("links", () => {
     );
   });
 
-  test("do not carry logs, nor scenarios without end", async () => {
+  test("are not created for logs or oversized scenarios", async () => {
     expect(await encodeShareLink({ scenario: "", files: { "log.csv": "private" } })).toBeUndefined();
     expect(await encodeShareLink({ scenario: "x".repeat(300_000) })).toBeUndefined();
   });
 
   test.each([
-    ["cut off", packed(JSON.stringify({ scenario: "title: x", set: [] })).slice(0, -9)],
-    ["no letters of a link", "#ask=<script>"],
-    ["no JSON", packed("title: x")],
-    ["nothing", packed("null")],
-    ["another form", packed(JSON.stringify({ scenario: { title: "x" }, set: [] }))],
-    ["more moved than there is", packed(JSON.stringify({ scenario: "", set: ["seed=1"], moved: 2 }))],
-    ["changes that are no texts", packed(JSON.stringify({ scenario: "", set: [1] }))],
-    ["short, and unfolds to 5 MB", packed(JSON.stringify({ scenario: " ".repeat(5e6), set: [] }).slice(0, 5e6))],
-    ["long", packed(JSON.stringify({ scenario: "", set: [] })) + "A".repeat(40_000)],
-  ])("that are damaged are refused: %s", async (_, link) => {
+    ["truncated", packed(JSON.stringify({ scenario: "title: x", set: [] })).slice(0, -9)],
+    ["invalid characters", "#ask=<script>"],
+    ["invalid JSON", packed("title: x")],
+    ["null", packed("null")],
+    ["wrong structure", packed(JSON.stringify({ scenario: { title: "x" }, set: [] }))],
+    ["more moved settings than changes", packed(JSON.stringify({ scenario: "", set: ["seed=1"], moved: 2 }))],
+    ["changes that are not strings", packed(JSON.stringify({ scenario: "", set: [1] }))],
+    ["decompresses to 5 MB", packed(JSON.stringify({ scenario: " ".repeat(5e6), set: [] }).slice(0, 5e6))],
+    ["too long", packed(JSON.stringify({ scenario: "", set: [] })) + "A".repeat(40_000)],
+  ])("are rejected if malformed: %s", async (_, link) => {
     expect(await decodeShareLink(link)).toBeUndefined();
   });
 
-  test("may ask for so much and no more", () => {
+  test("are limited in node count and duration", () => {
     const usual = { title: "", settings: [], command: "", nodes: 50, durationUs: 7_200_000_000 };
     expect(checkLinkLimits(usual)).toBeUndefined();
     expect(checkLinkLimits({ ...usual, nodes: null, durationUs: null })).toBeUndefined();

@@ -39,28 +39,28 @@ const shown: AdjustableSettings = {
 };
 const own = baselineState({ scenario: "title: x", set: ["nodes.count=5"] }, shown);
 
-describe("what is moved", () => {
-  test("begins as the scenario is", () => {
+describe("the what-if state", () => {
+  test("starts without changes", () => {
     expect(listChanges(own)).toEqual([]);
     expect(toRunSpec(own)).toBe(own.asked);
     expect(toShellCommand(own)).toBe(shown.command);
   });
 
-  test("is added to what was set, and to the command", () => {
+  test("appends a change to the existing overrides and to the command", () => {
     const state = withStep(own, 1, 0);
     expect(listChanges(state)).toEqual([{ doing: "Polling", label: "every 10 s", before: "every 20 s" }]);
     expect(toRunSpec(state).set).toEqual(["nodes.count=5", "radio.leaves.pollInterval=10s"]);
     expect(toShellCommand(state)).toBe("npx resonance run x --set radio.leaves.pollInterval=10s");
   });
 
-  test("counts only while it is there, and comes back as it was left", () => {
+  test("ignores a hidden setting, and restores its value when it reappears", () => {
     const without = withStep(withStep(own, 1, 0), 0, 0);
     expect(isSettingVisible(without, 1)).toBe(false);
     expect(toRunSpec(without).set).toEqual(["nodes.count=5", "nodes.mains=none"]);
     expect(toRunSpec(withStep(without, 0, 1))).toEqual(toRunSpec(withStep(own, 1, 0)));
   });
 
-  test("sets first what others depend on, wherever that stands", () => {
+  test("orders a setting before those that depend on it", () => {
     const listens = { ...polls, onlyWith: { setting: 1, step: 0 } };
     const state = withStep(
       withStep(baselineState({ scenario: "" }, { ...shown, settings: [listens, relays] }), 1, 0),
@@ -70,7 +70,7 @@ describe("what is moved", () => {
     expect(toRunSpec(state).set).toEqual(["nodes.mains=none", "radio.leaves.pollInterval=10s"]);
   });
 
-  test("is moved again for whom a link brings it", () => {
+  test("is restored from a share link", () => {
     const sent = withStep(own, 1, 0);
     const asked = toRunSpec(sent);
     expect(baselineSpec(asked)).toEqual(own.asked);
@@ -85,13 +85,13 @@ describe("what is moved", () => {
     expect(listChanges(again)).toEqual(listChanges(placed));
   });
 
-  test("is said, and quoted for shells, whatever a link brings", () => {
+  test("lists an arbitrary override from a link, and quotes it for the shell", () => {
     const state = restoreState(own, { scenario: "title: x", set: ["nodes.count=5", "title=';ls'"], moved: 1 });
     expect(listChanges(state)).toEqual([{ doing: "with", label: "title=';ls'" }]);
     expect(toShellCommand(state)).toBe(`${shown.command} --set 'title='\\'';ls'\\'''`);
   });
 
-  test("may be what is broken, and taken back", () => {
+  test("adds and removes faults", () => {
     const fault = { kind: "down", who: ["gateway"], at: "1.5 s", for: "1 h" };
     const state = withFaults(own, [fault], []);
     const set = 'faults=[{"kind":"down","who":["gateway"],"at":"1.5 s","for":"1 h"}]';
@@ -104,9 +104,9 @@ describe("what is moved", () => {
     expect(listChanges(withFaults(own, [], [fault]))).toMatchObject([{ isPassing: false }]);
     const again = withFaults(state, [], [fault]);
     expect([toRunSpec(again), listChanges(again)]).toEqual([own.asked, []]);
-    // The scenario's own are taken out by saying that there are none.
+    // The scenario's own faults are removed with an empty list.
     expect(toRunSpec(withFaults(own, [], [fault])).set?.at(-1)).toBe("faults=[]");
-    // Of two gateways, the first is the one that there was.
+    // When a second gateway is added, the fault refers to the first.
     const gateways = [0, 5].map((x) => ({ role: "gateway", x, y: 0 }) as const);
     expect(toRunSpec(withPositions(state, [...gateways, { role: "leaf", x: 1, y: 1 }])).set?.at(-1)).toContain(
       "gateway-1",
@@ -115,7 +115,7 @@ describe("what is moved", () => {
     expect(openRunSpec(hall).opened.scenario.settings.faults).toMatchObject([{ ...fault, at: 1.5e6, for: 3600e6 }]);
   });
 
-  test("may be nodes on the map, as a scenario can say it", () => {
+  test("converts map positions to a valid placement", () => {
     const placed = [
       { role: "leaf", x: -10, y: 5 },
       { role: "gateway", x: 2.504, y: 5 },

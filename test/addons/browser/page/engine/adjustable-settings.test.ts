@@ -6,7 +6,7 @@ import { handleSimulationRequest } from "../../../../../src/addons/browser/page/
 import type { RunSpec } from "../../../../../src/addons/browser/page/messages.ts";
 import { build } from "../../../../../src/run/setup/build.ts";
 
-/** What the scenarios read. */
+/** The files that the scenarios read. */
 const files = Object.fromEntries(
   ["data/town-links.csv"].map((name) => [name, readFileSync(`scenarios/${name}`, "utf8")]),
 );
@@ -16,10 +16,10 @@ function shown(name: string, more: Partial<RunSpec> = {}) {
   return { asked, ...listAdjustableSettings(asked) };
 }
 
-/** As they are shipped: several tests look at them. */
+/** Unchanged example scenarios, shared by several tests. */
 const SHIPPED = { "factory-hall": shown("factory-hall"), "town-mesh": shown("town-mesh") };
 
-/** The labels of a setting's steps, its own in brackets. */
+/** The labels of a setting's steps, with the current one in brackets. */
 function labels({ settings }: ReturnType<typeof shown>, name: string) {
   const found = settings.find((one) => one.name === name);
   return found?.steps.map(({ label }, i) => (i === found.own ? `[${label}]` : label));
@@ -27,8 +27,8 @@ function labels({ settings }: ReturnType<typeof shown>, name: string) {
 
 const namesIn = ({ settings }: ReturnType<typeof shown>) => settings.map(({ name }) => name);
 
-describe("the settings that pages move", () => {
-  test("are those that the scenario has, in round steps around its own", () => {
+describe("adjustable settings", () => {
+  test("are the scenario's settings, in round steps around their current values", () => {
     const hall = SHIPPED["factory-hall"];
     expect(namesIn(hall)[0]).toBe("listening interval");
     expect(labels(hall, "listening interval")).toEqual([
@@ -44,7 +44,7 @@ describe("the settings that pages move", () => {
     expect(labels(shown("machine-messages"), "what is reported")?.[2]).toBe("[what differs by more than 70 %]");
   });
 
-  test("have the words of terminals for what advice writes", () => {
+  test("are labelled as in the CLI for values that advise writes", () => {
     const set = ["radio.leaves.pollInterval=236s"];
     expect(labels(shown("factory-hall", { set }), "listening interval")?.slice(1, 3)).toEqual([
       "every 2 min",
@@ -66,7 +66,7 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
     );
   });
 
-  test("are what nodes do: where all reach the gateway themselves, they poll, and nobody listens for others", () => {
+  test("offer the poll interval if every node reaches the gateway directly", () => {
     const set = [
       "nodes.placement.spacing=2m",
       "nodes.mains=none",
@@ -78,13 +78,13 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
     expect(labels(near, "listening interval")?.slice(1, 4)).toEqual(["every 2 min", "[every 4 min]", "every 8 min"]);
   });
 
-  test("leave out what decides nothing there, and steps that are refused", () => {
+  test("omit settings without effect, and invalid steps", () => {
     const near = shown("factory-hall", { set: ["nodes.placement.spacing=2m"] });
     expect(namesIn(near)).not.toContain("nodes that relay");
     expect(namesIn(shown("line-of-ten"))).toEqual(["what is reported", "number of sensors"]);
     // Its data are those of one node.
     expect(namesIn(shown("published-benchmark"))).not.toContain("number of sensors");
-    // Wider channels fit into no band of Europe.
+    // Wider channels fit into no European band.
     expect(labels(SHIPPED["town-mesh"], "radio preset")).toEqual([
       "MediumSlow",
       "[LongFast]",
@@ -93,7 +93,7 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
     ]);
   });
 
-  test("begin where earlier changes have put them", () => {
+  test("start from earlier overrides", () => {
     const changed = shown("factory-hall", {
       set: ["radio.leaves.pollInterval=10s", "channel.loss=15%"],
       seed: "it's 1",
@@ -105,31 +105,34 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
     );
   });
 
-  test("are there for worlds that are too large to be looked at", () => {
+  test("are available for networks too large to animate", () => {
     const large = shown("factory-hall", { set: ["nodes.count=1000000"] });
     expect(large.nodes).toBe(1_000_000);
     expect(namesIn(large)).toContain("listening interval");
   });
 
-  test.each(Object.entries(SHIPPED))("the ends of each setting of %s make other worlds", (_, { asked, settings }) => {
-    const readable = (set: readonly string[]) => {
-      const { scenario, text } = openRunSpec({ ...asked, set }).opened;
-      build(scenario, text);
-      return scenario.readable;
-    };
-    const unchanged = readable([]);
-    for (const { steps, own: place, onlyWith } of settings) {
-      const before = onlyWith === undefined ? [] : settings[onlyWith.setting]!.steps[onlyWith.step]!.set;
-      expect(steps[place]!.set).toEqual([]);
-      const own = before.length === 0 ? unchanged : readable(before);
-      const others = steps.toSpliced(place, 1);
-      for (const { set, label } of new Set([others[0]!, others.at(-1)!]))
-        expect(readable([...before, ...set]), label).not.toEqual(own);
-    }
-  });
+  test.each(Object.entries(SHIPPED))(
+    "the extreme steps of each setting of %s give valid, different scenarios",
+    (_, { asked, settings }) => {
+      const readable = (set: readonly string[]) => {
+        const { scenario, text } = openRunSpec({ ...asked, set }).opened;
+        build(scenario, text);
+        return scenario.readable;
+      };
+      const unchanged = readable([]);
+      for (const { steps, own: place, onlyWith } of settings) {
+        const before = onlyWith === undefined ? [] : settings[onlyWith.setting]!.steps[onlyWith.step]!.set;
+        expect(steps[place]!.set).toEqual([]);
+        const own = before.length === 0 ? unchanged : readable(before);
+        const others = steps.toSpliced(place, 1);
+        for (const { set, label } of new Set([others[0]!, others.at(-1)!]))
+          expect(readable([...before, ...set]), label).not.toEqual(own);
+      }
+    },
+  );
 });
 
-test("pages refuse more nodes than a browser can bear, before any is built", () => {
+test("rejects too many nodes for a browser before building any", () => {
   const asked = { scenario: readFileSync("scenarios/line-of-ten.yaml", "utf8"), set: ["nodes.count=1000000"] };
   for (const kind of ["open", "run"] as const) {
     const answers = [...handleSimulationRequest({ id: 1, kind, asked })];

@@ -1,4 +1,4 @@
-/** A page on disk that holds nothing but the engine, under the policy that reports have, and scenarios run in it. */
+/** Runs scenarios in a standalone page that contains only the engine, under the Content Security Policy of reports. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
@@ -18,7 +18,7 @@ const START = `globalThis.client = client;
 globalThis.engineText = document.getElementById("engine").textContent;
 globalThis.engine = client.createEngine(engineText);`;
 
-/** The page's HTML: its script finds the engine as `engine`. @param more runs after that */
+/** The page's HTML, with the engine as the global `engine`. @param more script to run afterwards */
 export async function enginePage(more = ""): Promise<string> {
   const script = `${await bundleScript(CLIENT, "client")}\n${START}\n${more}`;
   const parts = await pageParts();
@@ -29,7 +29,7 @@ export async function enginePage(more = ""): Promise<string> {
 <title>engine</title><script type="text/plain" id="engine">${engine}</script><script>${script}</script></html>`;
 }
 
-/** A shipped scenario as a page asks for it, its files with it. */
+/** The run specification of an example scenario, including its files. */
 export function askedOfShipped(name: string, set: readonly string[] = []): RunSpec {
   const file = fileOfShipped(name);
   const scenario = readFileSync(file, "utf8");
@@ -39,21 +39,21 @@ export function askedOfShipped(name: string, set: readonly string[] = []): RunSp
 }
 
 interface Asking {
-  /** Of an engine for this request alone. */
+  /** Worker count of a separate engine for this request. */
   readonly workers?: number;
-  /** So many answers are enough. */
+  /** Cancel after this many responses. */
   readonly stopAfter?: number;
-  /** Asked before it, and stopped with it; their answers count. */
+  /** Requests started before this one and cancelled with it; their responses are included. */
   readonly besides?: readonly RequestBody[];
 }
 
 /** The engine in a page that a browser has opened from disk. */
 export interface EngineInBrowser {
-  /** What `engine.run` gives. */
+  /** The result of `engine.run`. */
   run(asked: RunSpec): Promise<RunResult>;
-  /** All answers to a request, but those of its progress. */
+  /** All responses to a request, except progress updates. */
   answers(wanted: RequestBody, more?: Asking): Promise<readonly EngineResponse[]>;
-  /** What the page complained of. */
+  /** Console messages and errors of the page. */
   readonly complaints: readonly string[];
   close(): Promise<void>;
 }
@@ -93,7 +93,7 @@ export async function engineInChromium(): Promise<EngineInBrowser> {
   };
 }
 
-/** Calls a function of the page, which is given as a text: its names are not known here. */
+/** Calls a function in the page. It is passed as source text because it uses the page's globals. */
 function inPage<Result>(page: Page, text: string, given: unknown): Promise<Result> {
   return page.evaluate(`(${text})(${JSON.stringify(given)})`);
 }

@@ -21,7 +21,7 @@ const SHORT = {
 const digestsOf = ({ protocols }) =>
   Object.fromEntries(Object.entries(protocols).map(([name, { digest }]) => [name, digest]));
 
-describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chromium,", () => {
+describe.skipIf(chromiumPath === undefined)("web workers of a standalone page in Chromium", () => {
   const folder = mkdtempSync(join(tmpdir(), "resonance-judged-"));
   let engine: Awaited<ReturnType<typeof engineInChromium>>;
   beforeAll(async () => {
@@ -33,14 +33,14 @@ describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chrom
     rmSync(folder, { recursive: true });
   });
 
-  it.each(Object.entries(SHORT))("give the digests of Node: %s", async (name, duration) => {
+  it.each(Object.entries(SHORT))("give the same digests as Node.js: %s", async (name, duration) => {
     const set = [`duration=${duration}`];
     const result = await engine.run(askedOfShipped(name, set));
     expect(digestsOf(result)).toEqual(digestsOf(runShipped(name, set)));
     expect(Object.values(result.protocols).some(({ metrics }) => metrics.deliveries > 0)).toBe(true);
   });
 
-  it("give all that `resonance run --json` prints", async () => {
+  it("give the same result as `resonance run --json`", async () => {
     const set = ["duration=20 min"];
     const words = ["run", fileOfShipped("machine-temperature"), "--set", set[0], "--json"];
     const { stdout } = await called(...words);
@@ -50,7 +50,7 @@ describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chrom
   const set = ["duration=2 min", "nodes.count=5"];
   const judge = { kind: "judge", worlds: 3, asked: askedOfShipped("line-of-ten", set) } as const;
 
-  it("judge as the terminal does, alone or together", async () => {
+  it("reach the CLI's conclusion with one worker or three", async () => {
     const alone = await engine.answers(judge, { workers: 1 });
     expect(alone.map(({ kind }) => kind)).toEqual([...alone.slice(1).map(() => "judged"), "done"]);
     expect(await engine.answers(judge, { workers: 3 })).toEqual(alone);
@@ -61,7 +61,7 @@ describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chrom
     expect(comparisonAnswer({ ...study, isUntilCertain: true }).headline.join(" ")).toBe(headline);
   });
 
-  it("stop when they are told to, and go on with the next request", async () => {
+  it("stop on cancellation, and serve the next request", async () => {
     const [site, reel, ...more] = await engine.answers(
       { kind: "film", protocol: "resonance", asked: askedOfShipped("factory-hall") },
       { workers: 1, stopAfter: 2 },
@@ -74,9 +74,9 @@ describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chrom
     ]);
   });
 
-  it("begin a film while two answers are looked for, also on two cores", async () => {
+  it("start an animation while two comparisons are running, even on two cores", async () => {
     const asked = askedOfShipped("factory-hall", ["duration=15 min"]);
-    // Short worlds give no rough answer before, and these are large.
+    // Short runs have no preliminary result, and 600 nodes keep the comparisons busy.
     const large = askedOfShipped("factory-hall", ["duration=15 min", "nodes.count=600"]);
     const judging = { kind: "judge", worlds: 1, asked: large } as const;
     const film = { kind: "film", protocol: "resonance", asked } as const;
@@ -85,10 +85,10 @@ describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chrom
   });
 
   it.each([
-    ["what a scenario has wrong", "line-of-ten", "duration=long", /duration: found "long", expected a time/u],
-    ["networks, which browsers do not run", "machine-messages", "encoder.kind=use-lite", /browsers.*in a terminal/su],
+    ["an invalid scenario", "line-of-ten", "duration=long", /duration: found "long", expected a time/u],
+    ["neural encoders", "machine-messages", "encoder.kind=use-lite", /browsers.*in a terminal/su],
     ["compression", "burst-parity", "protocols.parity.compress=true", /zstd.*compress to false/su],
-  ])("refuse %s, with a cure", async (_what, name, change, sentence) => {
+  ])("reject %s, with a remedy", async (_what, name, change, sentence) => {
     const asked = { ...askedOfShipped(name), set: [change] };
     expect(await engine.answers({ kind: "run", asked })).toEqual([
       { id: expect.any(Number), kind: "refused", problems: [expect.stringMatching(sentence)] },

@@ -7,7 +7,7 @@ function faultsOf(...faults) {
   return [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped("factory-hall", set) })][0].faults;
 }
 
-test("a site has what goes wrong there, as entries that can be written again", () => {
+test("the site layout lists faults as entries that round-trip", () => {
   expect(faultsOf()).toBeUndefined();
   const gateway = { kind: "down", who: ["gateway"], at: "100.1 s", for: "1 h" };
   const [{ entry, atUs }] = faultsOf(gateway).entries;
@@ -16,7 +16,7 @@ test("a site has what goes wrong there, as entries that can be written again", (
   expect(faultsOf(entry)).toEqual(faultsOf(gateway));
 });
 
-test("a node is down until all that keeps it down is over", () => {
+test("merges overlapping outages of a node", () => {
   const down = { who: ["node-3"], for: "10 min" };
   const shown = faultsOf({ ...down, at: "1 min" }, { ...down, at: "5 min" }, { who: ["node-4"], at: "1 min" });
   expect(shown.intervals).toEqual([
@@ -25,7 +25,7 @@ test("a node is down until all that keeps it down is over", () => {
   ]);
 });
 
-test("jammed nodes are named", () => {
+test("resolves a jammed area to its nodes", () => {
   const { intervals } = faultsOf({
     kind: "jammed",
     who: { near: "node-1", within: "26 m" },

@@ -12,7 +12,7 @@ const PLACES = ["/usr/bin/firefox-esr", "/usr/bin/firefox"];
 /** Where Firefox is; `undefined` where it is not installed. */
 export const firefoxPath: string | undefined = PLACES.find((path) => existsSync(path));
 
-/** Nothing is asked of any network, not even whether there is one. */
+/** Disables background network traffic, including connectivity checks. */
 const PREFERENCES = `user_pref("network.captive-portal-service.enabled", false);
 user_pref("network.connectivity-service.enabled", false);
 user_pref("app.normandy.enabled", false);
@@ -58,7 +58,7 @@ interface Evaluated {
   readonly exceptionDetails?: { readonly text: string };
 }
 
-/** Where it listens, as it says itself. */
+/** Reads the WebDriver address from Firefox's stderr. */
 async function addressOf({ stderr }: ChildProcess): Promise<string> {
   for await (const line of createInterface({ input: stderr! })) {
     const address = /WebDriver BiDi listening on (ws:\S+)/.exec(line)?.[1];
@@ -70,7 +70,7 @@ async function addressOf({ stderr }: ChildProcess): Promise<string> {
   throw new Error("Firefox ended before it could be driven.");
 }
 
-/** Sends commands, and gives each its answer. */
+/** Sends commands, and matches responses to them by id. */
 class Driver {
   readonly #socket: WebSocket;
   readonly #open = new Map<number, (answer: { readonly type: string; readonly result: never }) => void>();

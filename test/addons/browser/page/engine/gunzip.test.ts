@@ -6,14 +6,14 @@ import { gunzip } from "../../../../../src/addons/browser/page/engine/unpack.ts"
 const textIn = async (bytes: Uint8Array) =>
   Buffer.concat(await Array.fromAsync(gunzip(new Uint8Array(bytes)))).toString();
 
-it("gives the text of all streams in a file, and refuses one that was cut off or has another checksum or size", async () => {
+it("decompresses concatenated gzip members, and rejects truncation or a wrong checksum or size", async () => {
   const text = fc.string({ unit: "grapheme", minLength: 1, maxLength: 200 }).map((one) => one.repeat(900));
   await fc.assert(
     fc.asyncProperty(fc.array(text, { minLength: 1, maxLength: 3 }), fc.nat(), async (texts, at) => {
       const whole = Buffer.concat(texts.map((one) => gzipSync(one)));
       expect(await textIn(whole)).toBe(texts.join(""));
       await expect(textIn(whole.subarray(0, -1 - (at % 12)))).rejects.toThrow();
-      // Of the first stream: a changed bit of what was compressed may mean the same.
+      // Corrupt the first member's trailer: a flipped bit in the compressed data may decode to the same text.
       const checksum = gzipSync(texts[0]!).length - 8;
       whole[checksum + (at % 8)]! ^= 0x10;
       await expect(textIn(whole)).rejects.toThrow();

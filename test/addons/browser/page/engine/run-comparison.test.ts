@@ -18,7 +18,7 @@ async function answersIn(set: readonly string[], worlds: number) {
   return answers.filter(({ kind }) => kind !== "progress");
 }
 
-test("a rough answer comes first, and what was simulated is not simulated again", async () => {
+test("sends a preliminary result first, and reuses cached runs", async () => {
   const answers = await answersIn([], 2);
   const judged = answers.filter(({ kind }) => kind === "judged");
   expect(judged).toMatchObject([
@@ -26,23 +26,23 @@ test("a rough answer comes first, and what was simulated is not simulated again"
     { worlds: 1, digests: { deadband: expect.any(String) } },
     { worlds: 2 },
   ]);
-  // Of names in files, pages have none.
+  // The page's headline omits the names of scenario keys.
   expect(judged.at(-1)).toMatchObject({ headline: expect.stringMatching(/limits are examples\.$/) });
 
   const again = (await answersIn([], 2)).filter(({ kind }) => kind === "judged");
   expect(again).toEqual(judged.slice(1));
 });
 
-test("short worlds need no first look", async () => {
+test("short runs have no preliminary result", async () => {
   expect((await answersIn(["duration=10min"], 1)).find(({ kind }) => kind === "judged")).toMatchObject({ worlds: 1 });
 });
 
-test("where something breaks, there is no first look: the beginning may not have it", async () => {
+test("a scenario with faults has no preliminary result, because its first part may lack them", async () => {
   const answers = await answersIn(['faults=[{"kind":"down","who":"all","at":"2 h","for":"10 min"}]'], 1);
   expect(answers.find(({ kind }) => kind === "judged")).toMatchObject({ worlds: 1, durationS: 10_800 });
 });
 
-test("a world that cannot be built is refused with the cause", async () => {
+test("a scenario that cannot be built is rejected with the cause", async () => {
   const answers = await answersIn(["nodes.gateways=[nobody]"], 1);
   expect(answers).toMatchObject([{ kind: "refused", problems: [expect.stringContaining("nodes.gateways")] }]);
 });

@@ -3,7 +3,7 @@ import { handleComparisonRequest } from "../../../../../src/addons/browser/page/
 import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
 import { EVENT_COLUMNS, EVENT_KINDS } from "../../../../../src/addons/browser/page/messages.ts";
 
-/** Coarse reports miss half of the episodes, which raise readings by less than they tell. */
+/** The coarse deadband misses the episodes whose magnitude is below its threshold. */
 const SCENARIO = `
 title: Coarse and fine reports
 duration: 1 h
@@ -23,7 +23,7 @@ function missedIn(asked, protocol) {
   return events.filter((value, i) => i % EVENT_COLUMNS.length === 2 && EVENT_KINDS[value] === "missed").length;
 }
 
-it("leads from a missed alarm to a world in which the protocol misses one, and another fewer", async () => {
+it("links a protocol's missed alarms to a run in which it misses some and another protocol misses none", async () => {
   const asked = { scenario: SCENARIO };
   const answers = [];
   await handleComparisonRequest({ id: 1, kind: "judge", asked, worlds: 2 }, (one) => answers.push(one));

@@ -14,14 +14,14 @@ afterAll(() => temporary.remove());
 
 const PLACED = "nodes: { placement: { kind: file, path: places.csv } }";
 
-/** @param lines on who is where */
+/** @param lines scenario lines for placement and topology */
 function siteWith(name: string, ...lines: readonly string[]) {
   const rest = ["title: t", "duration: 1 h", "radio: lora", "sensor: { kind: vibration }", "protocols: { send-all: }"];
   const { scenario, text } = loadScenario(temporary.write(name, [...rest, ...lines].join("\n")));
   return buildSiteLayout(build(scenario, text));
 }
 
-it("tells who hears whom where links were measured, also on a map: places then change nothing", () => {
+it("includes measured links even if nodes have positions, and no links for positions alone", () => {
   const site = siteWith("linked.yaml", PLACED, "topology: { kind: file, path: links.csv }");
   const names = site.links?.map((node) => site.nodes[node]!.name);
   expect(names).toHaveLength(4);

@@ -15,7 +15,7 @@ function rowsOf(reels, column, names) {
   );
 }
 
-function filmed(name, protocol, set) {
+function recordTrace(name, protocol, set) {
   const answers = [...handleSimulationRequest({ id: 7, kind: "film", protocol, asked: askedOfShipped(name, set) })];
   const reels = answers.filter(({ kind }) => kind === "reel");
   const events = rowsOf(reels, "events", EVENT_COLUMNS);
@@ -29,23 +29,23 @@ function filmed(name, protocol, set) {
   };
 }
 
-describe("a site", () => {
+describe("the site layout", () => {
   const siteOf = (name, set) =>
     [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
-  const waysIn = ({ nodes }) => [...new Set(nodes.map(({ listens }) => listens))].sort();
+  const modesOf = ({ nodes }) => [...new Set(nodes.map(({ listens }) => listens))].sort();
 
-  it("says how radios listen", () => {
-    expect(waysIn(siteOf("line-of-ten"))).toEqual(["always"]);
-    expect(waysIn(siteOf("factory-hall"))).toEqual(["always", "asleep"]);
-    expect(waysIn(siteOf("battery-hall"))).toEqual(["always", "now and then"]);
+  it("gives each node's duty-cycling mode", () => {
+    expect(modesOf(siteOf("line-of-ten"))).toEqual(["always"]);
+    expect(modesOf(siteOf("factory-hall"))).toEqual(["always", "asleep"]);
+    expect(modesOf(siteOf("battery-hall"))).toEqual(["always", "now and then"]);
   });
 
-  it("says who has to hear of alarms, unless that is the gateway", () => {
+  it("names the node that must detect alarms, unless it is the gateway", () => {
     expect(siteOf("line-of-ten").listener).toBe(0);
     expect(siteOf("factory-hall").listener).toBeUndefined();
   });
 
-  it("says when a log had what is played of it, by its own clock", () => {
+  it("maps simulated time to the log's timestamps", () => {
     const rows = Array.from({ length: 288 }, (_, i) => {
       const time = new Date(Date.UTC(2024, 0, 8) + i * 600_000).toISOString().slice(0, 16);
       return `${time},hall,${i === 150 ? 30 : 20}\n${time},office,20`;
@@ -68,15 +68,15 @@ protocols: { mqtt: {} }`;
       { fromUs: 0, logMs: atHour(0) },
       { fromUs: 7200e6, logMs: atHour(24) },
     ]);
-    // By a clock of its own, the log says the same time of another instant.
+    // With a fixed UTC offset, the log's local timestamps are shown without a zone.
     const local = logIn(", format: { zone: ['+01:00'] }");
     expect([local.zone, local.stretches]).toEqual(["", [{ fromUs: 0, logMs: atHour(0) }]]);
   });
 
-  it("says when the first alarm begins, whatever the protocol", () => {
+  it("gives the start of the first alarm, independently of the protocol", () => {
     const { firstAlarmUs, samplePeriodUs } = siteOf("factory-hall", ["duration=5 min"]);
     expect(samplePeriodUs).toBe(10e6);
-    const { events } = filmed("factory-hall", "deadband", ["duration=5 min"]);
+    const { events } = recordTrace("factory-hall", "deadband", ["duration=5 min"]);
     expect(firstAlarmUs).toBe(
       Math.min(...events.filter(({ what }) => what === "alarm begins").map(({ atUs }) => atUs)),
     );
@@ -84,10 +84,10 @@ protocols: { mqtt: {} }`;
   });
 });
 
-describe("a film", () => {
-  it("shows the tokens that a language model writes, and which machines compute", () => {
+describe("the trace for the animation", () => {
+  it("contains a language model's tokens and each machine's busy time", () => {
     const set = ["duration=10 s"];
-    const { site, count, reels } = filmed("studies/cluster-lost-machine", "one-pi", set);
+    const { site, count, reels } = recordTrace("studies/cluster-lost-machine", "one-pi", set);
     const recording = new Recording(site.nodes.length, site.durationUs);
     for (const reel of reels) recording.add(reel);
     const busy = site.nodes.map((_, node) => Math.round(recording.snapshots.busyShare(node, 5e6)));
@@ -99,12 +99,12 @@ describe("a film", () => {
     expect(count("alarm begins")).toBe(0);
   });
 
-  it("shows the alarms that its protocol is judged by", () => {
+  it("has the same alarm counts as the run's metrics", () => {
     const protocols = '{"mqtt-sn": {"qos": -1, "delta": "6 Hz"}, "resonance": {"threshold": 0.1, "route": "tree"}}';
     const set = ["duration=20 min", "channel.loss=60%", "radio.retries=0", "nodes.count=20", `protocols=${protocols}`];
     const judged = runShipped("factory-hall", set).protocols;
     const missed = Object.entries(judged).map(([protocol, { metrics }]) => {
-      const { count, reels, answers } = filmed("factory-hall", protocol, set);
+      const { count, reels, answers } = recordTrace("factory-hall", protocol, set);
       expect(answers.at(-1)).toEqual({ id: 7, kind: "done" });
       expect(reels.length).toBe(200);
       expect(count("alarm begins")).toBe(metrics.trueEvents);
@@ -115,9 +115,9 @@ describe("a film", () => {
     expect(Math.max(...missed)).toBeGreaterThan(0);
   });
 
-  it("tells why alarms were missed as `resonance explain` does", () => {
+  it("explains missed alarms like `resonance explain`", () => {
     const set = ["duration=10 min", "channel.loss=60%", "radio.retries=0", "nodes.count=20"];
-    const stories = filmed("factory-hall", "deadband", set).reels.flatMap((reel) => reel.stories);
+    const stories = recordTrace("factory-hall", "deadband", set).reels.flatMap((reel) => reel.stories);
     const missed = stories.filter(({ sentences: [first] }) => first.endsWith(": missed."));
     expect(missed.length).toBeGreaterThan(2);
     const scenario = loadScenario(fileOfShipped("factory-hall"), { set });
@@ -129,8 +129,8 @@ describe("a film", () => {
     expect(missed.some(({ diagram }) => diagram.steps.some(({ outcome }) => outcome === "link-loss"))).toBe(true);
   });
 
-  it("says whose reading a frame carries, on its first hop and on later ones", () => {
-    const { frames, site, events } = filmed("factory-hall", "deadband", ["duration=5 min"]);
+  it("records the origin of a frame's reading on every hop", () => {
+    const { frames, site, events } = recordTrace("factory-hall", "deadband", ["duration=5 min"]);
     const gateway = site.nodes.findIndex(({ role }) => role === "gateway");
     const carrying = frames.filter(({ origin }) => origin >= 0);
     expect(carrying.some(({ from, origin }) => from !== origin)).toBe(true);

@@ -1,4 +1,4 @@
-/** Logs and questions made up for the tests of recommendations. */
+/** Synthetic logs and questions for the tests of recommendations. */
 import { BATTERIES } from "../../../../src/addons/advise/logs/power-plan.ts";
 import type { Question } from "../../../../src/addons/advise/logs/question.ts";
 import type { LogAlarm, Readings } from "../../../../src/addons/advise/logs/readings.ts";
@@ -19,7 +19,7 @@ export function logOf(values: readonly number[], above = 24): Readings {
   return { series, alarms, samples: values.length, durationUs: values.length * MINUTE_US, graceUs: 0 };
 }
 
-/** What a recommendation needs of a question: protocols, and thresholds of 0.2 and 0.5 for each that has any. */
+/** A minimal question: the protocols, with thresholds of 0.2 and 0.5 for all but MQTT. */
 export function questionFor(protocols: readonly string[], more: Partial<Question> = {}): Question {
   const quiet = protocols.filter((name) => name !== "mqtt");
   return {

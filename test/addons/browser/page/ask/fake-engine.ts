@@ -1,4 +1,4 @@
-/** A made-up engine that judges at once: batteries last longer the more changes there are, six worlds make it certain, and there is one battery. */
+/** A fake comparison engine: lifetimes grow with the number of changes, six seeds settle the result, and any battery change is rejected. */
 import type {
   AdjustableSettings,
   ComparisonUpdate,
@@ -12,7 +12,7 @@ const CERTAIN = 6;
 const FIRST_DAYS = 400;
 const YEAR_DAYS = 365;
 
-export function madeUpJudged(asked: RunSpec, worlds: number): ComparisonUpdate {
+export function fakeUpdate(asked: RunSpec, worlds: number): ComparisonUpdate {
   const { set = [] } = asked;
   const rows = PROTOCOLS.map((label, i) => {
     const firstBatteryDays = FIRST_DAYS * (i + 1 + set.length / 2);
@@ -47,13 +47,13 @@ export function madeUpJudged(asked: RunSpec, worlds: number): ComparisonUpdate {
   };
 }
 
-export interface MadeUpEngine extends Engine {
-  /** Questions that were neither answered nor ended. */
+export interface FakeEngine extends Engine {
+  /** Requests that are neither complete nor cancelled. */
   readonly open: Set<RunSpec>;
 }
 
-/** @param worldMs how long a world takes */
-export function madeUpEngine(settings: AdjustableSettings, worldMs: number): MadeUpEngine {
+/** @param worldMs time per seed */
+export function fakeEngine(settings: AdjustableSettings, worldMs: number): FakeEngine {
   const open = new Set<RunSpec>();
   let id = 0;
   return {
@@ -61,22 +61,22 @@ export function madeUpEngine(settings: AdjustableSettings, worldMs: number): Mad
     ask: (wanted, onAnswer) => {
       const own = ++id;
       const { asked } = wanted;
-      const say = (answer: Omit<EngineResponse, "id">) => onAnswer({ id: own, ...answer } as EngineResponse);
+      const respond = (answer: Omit<EngineResponse, "id">) => onAnswer({ id: own, ...answer } as EngineResponse);
       open.add(asked);
       const end = () => {
         clearInterval(timer);
         open.delete(asked);
-        say({ kind: "done" });
+        respond({ kind: "done" });
       };
       let worlds = 0;
       const timer = setInterval(() => {
         if (asked.set?.some((one) => one.startsWith("battery"))) {
           clearInterval(timer);
           open.delete(asked);
-          return say({ kind: "refused", problems: ["No such battery."] } as Omit<EngineResponse, "id">);
+          return respond({ kind: "refused", problems: ["No such battery."] } as Omit<EngineResponse, "id">);
         }
-        if (wanted.kind === "settings") say({ kind: "settings", ...settings } as Omit<EngineResponse, "id">);
-        else say({ kind: "judged", ...madeUpJudged(asked, ++worlds) } as Omit<EngineResponse, "id">);
+        if (wanted.kind === "settings") respond({ kind: "settings", ...settings } as Omit<EngineResponse, "id">);
+        else respond({ kind: "judged", ...fakeUpdate(asked, ++worlds) } as Omit<EngineResponse, "id">);
         if (wanted.kind === "settings" || worlds === CERTAIN) end();
       }, worldMs);
       return end;

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { understood } from "../../../input/log/support.ts";
+import { messages } from "../wording.ts";
 
-/** Ten days of two rooms; the second has readings on so many of them. */
+/** Ten days of readings from two rooms; the second stops after `days`. */
 function rooms(days) {
   const rows = Array.from({ length: 10 }, (_, day) => {
     const date = String(day + 1).padStart(2, "0");
@@ -11,13 +12,12 @@ function rooms(days) {
 }
 
 describe("a sensor that stopped before the end of its log", () => {
-  it("is named, with the time since", () => {
-    expect(understood(rooms(6), { value: "all" }).warnings).toContain(
-      "No readings at the end of the log: Fleisch (4 d); what happened there is not known.",
-    );
+  it("is reported with the length of the gap", () => {
+    const { warnings } = understood(rooms(6), { value: "all" });
+    expect(messages.find(warnings, "stoppedSensors")).toEqual({ sensors: "Fleisch (4 d)" });
   });
 
-  it("is not made up where all go on to the end", () => {
+  it("is not reported if all sensors last to the end", () => {
     expect(understood(rooms(10), { value: "all" }).warnings).toEqual([]);
   });
 });

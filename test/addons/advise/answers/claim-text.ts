@@ -1,18 +1,18 @@
-/** False claims in words, for whoever mends them. */
+/** Formats false claims for the table of `check.ts`. */
 
 import type { Claim } from "../../../../src/study/conclusion/claims.ts";
 import type { Arm } from "../../../../src/study/study.ts";
-import type { False } from "./compare.ts";
+import type { FalseClaim } from "./compare.ts";
 
 const number = (value: number | null, without: string) =>
   value === null || !Number.isFinite(value) ? without : String(Number(value.toPrecision(4)));
 
-/** "mqtt (radio.listening.interval 1 s): life claimed 6.6 … 7, fresh worlds say 7.5 (7.4 … 7.6)". */
-export function falseWords({ claim, truth, found }: False, arms: readonly Arm[]): string {
+/** "mqtt (radio.listening.interval 1 s): life claimed 6.6 … 7, fresh seeds: 7.5 (7.4 … 7.6)". */
+export function formatFalseClaim({ claim, truth, found }: FalseClaim, arms: readonly Arm[]): string {
   const { arm, against, quantity, range } = claim;
-  const whom = against === undefined ? named(arm, arms) : `${named(arm, arms)} ÷ ${named(against, arms)}`;
+  const subject = against === undefined ? named(arm, arms) : `${named(arm, arms)} ÷ ${named(against, arms)}`;
   const between = ({ low, high }: Claim["range"]) => `${number(low, "−∞")} … ${number(high, "∞")}`;
-  return `${whom}: ${quantity} claimed ${between(range)}, ${truth.name} say ${number(found.value, "∞")} (${between(found)})`;
+  return `${subject}: ${quantity} claimed ${between(range)}, ${truth.name}: ${number(found.value, "∞")} (${between(found)})`;
 }
 
 function named(id: string, arms: readonly Arm[]): string {

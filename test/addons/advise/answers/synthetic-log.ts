@@ -1,14 +1,14 @@
-/** Logs of sensors with alarms planted in them, and what the same sensors measure afterwards. */
+/** Synthetic sensor logs with injected alarms, and their continuations. */
 import seedrandom from "seedrandom";
 
-/** A time during which a sensor reads more than usual, h from the log's begin. */
-export interface Planted {
+/** An interval of raised readings, in hours from the start of the log. */
+export interface InjectedAlarm {
   readonly fromH: number;
   readonly lastsH: number;
   readonly rise: number;
 }
 
-/** Draws from 0 to 1. */
+/** Uniform on [0, 1). */
 export type Random = () => number;
 
 /** A process that makes readings: the log is its first part, the continuation its second. */
@@ -26,29 +26,33 @@ export interface Process {
   /** What a healthy sensor reads, without noise. */
   readonly healthy: (atH: number, node: number) => number;
   /** Alarms of one node, in one part of the log. */
-  readonly alarms: (random: Random, node: number) => readonly Planted[];
-  /** Whether a sensor is silent then. */
-  readonly isAbsent?: (atH: number, partH: number, planted: readonly Planted[]) => boolean;
+  readonly alarms: (random: Random, node: number) => readonly InjectedAlarm[];
+  /** Whether the reading at this time is missing. */
+  readonly isAbsent?: (atH: number, partH: number, injected: readonly InjectedAlarm[]) => boolean;
 }
 
 /** How a file holds several nodes: each in a column of its own, or in rows that name it. */
 export type Form = "columns" | "rows";
 
 /** A log as a file, and how many alarms it holds, each counted once. */
-export interface MadeLog {
+export interface SyntheticLog {
   readonly text: string;
   readonly alarms: number;
 }
 
 /** Log and continuation, each of `days`. The same seed gives the same files. */
-export function madeLogs(process: Process, form: Form, seed: string): readonly [log: MadeLog, continuation: MadeLog] {
-  return [madePart(process, form, { part: 0, seed }), madePart(process, form, { part: 1, seed })];
+export function generateLogs(
+  process: Process,
+  form: Form,
+  seed: string,
+): readonly [log: SyntheticLog, continuation: SyntheticLog] {
+  return [generatePart(process, form, { part: 0, seed }), generatePart(process, form, { part: 1, seed })];
 }
 
 const HOUR_MS = 3_600_000;
 const BEGIN_MS = Date.UTC(2026, 2, 1);
 
-function madePart(process: Process, form: Form, { part, seed }: { part: number; seed: string }): MadeLog {
+function generatePart(process: Process, form: Form, { part, seed }: { part: number; seed: string }): SyntheticLog {
   const { days, everyMin, nodes, limit, decimals } = process;
   const partH = 24 * days;
   const columns = nodes.map((_, node) => readingsOf(process, node, { part, seed }));
@@ -83,16 +87,16 @@ function readingsOf(
 ): readonly (number | undefined)[] {
   const random = seedrandom(`${seed} ${part} ${node}`);
   const partH = 24 * days;
-  const planted = alarms(random, node);
+  const injected = alarms(random, node);
   return Array.from({ length: Math.round((partH * 60) / everyMin) }, (_, i) => {
     const atH = (i * everyMin) / 60;
-    const rise = planted.reduce((sum, one) => sum + (isDuring(one, atH) ? one.rise : 0), 0);
+    const rise = injected.reduce((sum, one) => sum + (isDuring(one, atH) ? one.rise : 0), 0);
     const value = healthy(part * partH + atH, node) + rise + noise * normal(random);
-    return isAbsent?.(atH, partH, planted) ? undefined : value;
+    return isAbsent?.(atH, partH, injected) ? undefined : value;
   });
 }
 
-function isDuring({ fromH, lastsH }: Planted, atH: number): boolean {
+function isDuring({ fromH, lastsH }: InjectedAlarm, atH: number): boolean {
   return atH >= fromH && atH < fromH + lastsH;
 }
 
@@ -117,8 +121,8 @@ export function atRandom(
   random: Random,
   partH: number,
   { everyH, lastsH, rise }: { everyH: number; lastsH: readonly [number, number]; rise: readonly [number, number] },
-): readonly Planted[] {
-  const found: Planted[] = [];
+): readonly InjectedAlarm[] {
+  const found: InjectedAlarm[] = [];
   for (let atH = 0; ; ) {
     atH += -everyH * Math.log(1 - random());
     if (atH >= partH) return found;

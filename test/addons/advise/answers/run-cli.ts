@@ -1,4 +1,4 @@
-/** Asks a program as users do, and reads its answers as data. */
+/** Runs the CLI in a child process and parses its JSON output. */
 import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,50 +8,54 @@ import { RESULTS_FILE } from "../../../../src/study/store/store-file.ts";
 import type { Arm, Study } from "../../../../src/study/study.ts";
 import type { Need } from "./fresh.ts";
 
-/** An answer to one set of circumstances. */
-export interface Said {
+/** The answer for one combination of factors. */
+export interface GroupAnswer {
   readonly headline: string;
   readonly answer: Answer;
-  /** What arms were compared by; of several, the first that tells them apart. */
+  /** The metrics of the comparison, in order: the first on which the arms differ decides. */
   readonly needs: readonly Need[];
-  /** Those of the same circumstances: the answer chose from them. */
+  /** The arms with these factors, from which the answer chose. */
   readonly arms: readonly Arm[];
 }
 
-export interface Told {
-  readonly said: readonly Said[];
+export interface ProgramOutput {
+  readonly groups: readonly GroupAnswer[];
   readonly study: Pick<Study, "verdict">;
   /** The scenario that the ids of arms belong to. */
   readonly scenario: string;
 }
 
-const LIVES: readonly Need[] = ["firstBattery", "batteries"];
+const LIFETIME_METRICS: readonly Need[] = ["firstBattery", "batteries"];
 
-/** `resonance advise` on a log. @param timeS how long it may take */
-export async function advised(
+/** Runs `resonance advise` on a log. @param timeS time limit */
+export async function runAdvise(
   program: string,
   log: string,
   { options, folder, timeS }: { options: readonly string[]; folder: string; timeS: number },
-): Promise<Told> {
+): Promise<ProgramOutput> {
   await run(program, ["advise", log, ...options, "--time", `${timeS}s`, "--out", folder]);
   const { headline, answer } = JSON.parse(readFileSync(join(folder, "advice.json"), "utf8")) as Advice;
-  const named = armsIn(known(answer));
-  for (const [results, file] of PLACES) {
+  const named = armsIn(requireAnswer(answer));
+  for (const [results, file] of RESULT_LOCATIONS) {
     const [place, scenario] = [join(folder, results), join(folder, file)];
     const study = existsSync(join(place, RESULTS_FILE)) ? await loadStoredStudy(place) : undefined;
     if (study === undefined || !named.every((id) => study.arms.some((arm) => arm.id === id))) continue;
-    return { said: [{ headline, answer: known(answer), needs: LIVES, arms: study.arms }], study, scenario };
+    return {
+      groups: [{ headline, answer: requireAnswer(answer), needs: LIFETIME_METRICS, arms: study.arms }],
+      study,
+      scenario,
+    };
   }
   throw new Error(`The results in ${folder} do not have the protocols that its advice names.`);
 }
 
-/** Where advice has results, and the scenario that they belong to: an answer without enough time rests on the first look. */
-const PLACES = [
+/** Result folders and their scenarios. An answer that ran out of time is based on the screening stage (`first-look`). */
+const RESULT_LOCATIONS = [
   ["", "scenario.yaml"],
   ["first-look", "first-look.yaml"],
 ] as const;
 
-/** Ids of the arms that an answer speaks of. */
+/** Ids of the arms that an answer refers to. */
 export function armsIn({ recommended, claims }: Answer): readonly string[] {
   const claimed = claims.flatMap(({ arm, against }) => (against === undefined ? [arm] : [arm, against]));
   return [...new Set([...recommended, ...claimed])];
@@ -62,33 +66,21 @@ interface Advice {
   readonly answer?: Answer;
 }
 
-/** Most worlds of a sweep: as many as the program's first example has. */
+/** Maximum number of seeds in a sweep, as in the first example of the manual. */
 const SEEDS = "10";
 
 /** `resonance sweep` of a scenario. */
-export async function swept(program: string, scenario: string, folder: string): Promise<Told> {
-  const words = [
-    "sweep",
-    scenario,
-    "--seeds",
-    SEEDS,
-    "--until",
-    "certain",
-    "--workers",
-    "2",
-    "--out",
-    folder,
-    "--json",
-  ];
-  const { verdict, study, answer, answers } = JSON.parse(await run(program, words)) as SweepDocument;
-  const all = answers ?? [known(answer)];
-  const said = verdict.circumstances.map(({ headline, kind, circumstances }, i) => ({
+export async function runSweep(program: string, scenario: string, folder: string): Promise<ProgramOutput> {
+  const args = ["sweep", scenario, "--seeds", SEEDS, "--until", "certain", "--workers", "2", "--out", folder, "--json"];
+  const { verdict, study, answer, answers } = JSON.parse(await run(program, args)) as SweepDocument;
+  const all = answers ?? [requireAnswer(answer)];
+  const groups = verdict.circumstances.map(({ headline, kind, circumstances }, i) => ({
     headline,
-    answer: known(all[i]),
-    needs: LIVES.includes(kind) ? LIVES : [kind],
+    answer: requireAnswer(all[i]),
+    needs: LIFETIME_METRICS.includes(kind) ? LIFETIME_METRICS : [kind],
     arms: study.arms.filter((arm) => isSame(arm.circumstances, circumstances)),
   }));
-  return { said, study, scenario };
+  return { groups, study, scenario };
 }
 
 interface SweepDocument {
@@ -104,8 +96,8 @@ interface SweepDocument {
   readonly answers?: readonly Answer[];
 }
 
-function known(answer: Answer | undefined): Answer {
-  if (answer === undefined) throw new Error("The program says nothing as data: its document has no answer.");
+function requireAnswer(answer: Answer | undefined): Answer {
+  if (answer === undefined) throw new Error("The program's JSON output has no answer field.");
   return answer;
 }
 
@@ -114,15 +106,15 @@ function isSame(a: Arm["circumstances"], b: Arm["circumstances"]): boolean {
   return paths.length === Object.keys(b).length && paths.every((path) => a[path] === b[path]);
 }
 
-/** A long study as JSON. */
+/** Large enough for the JSON of a long study. */
 const OUTPUT_MAX = 2 ** 28;
 
-/** What a program prints. @throws Error with what it complains about */
-function run(program: string, words: readonly string[]): Promise<string> {
+/** Returns the program's stdout. @throws Error with the end of its stderr */
+function run(program: string, args: readonly string[]): Promise<string> {
   return new Promise((done, fail) => {
-    execFile(process.execPath, [program, ...words], { maxBuffer: OUTPUT_MAX }, (error, stdout, stderr) => {
+    execFile(process.execPath, [program, ...args], { maxBuffer: OUTPUT_MAX }, (error, stdout, stderr) => {
       if (error === null) done(stdout);
-      else fail(new Error(`${words.slice(0, 2).join(" ")} ended with ${error.code}: ${stderr.trim().slice(-500)}`));
+      else fail(new Error(`${args.slice(0, 2).join(" ")} ended with ${error.code}: ${stderr.trim().slice(-500)}`));
     });
   });
 }

@@ -1,6 +1,6 @@
 /**
- * A made-up engine: nodes on a grid around a gateway that send their readings over relays, "loud" with every reading and "quiet" with a
- * few. Films are tried with it where the real engine would take too long, or would not do what a test needs.
+ * A fake engine: nodes on a grid send readings to a gateway via relays. The protocol "loud" sends every reading, and "quiet" a
+ * few. Animation tests use it where the real engine is too slow or cannot produce the needed case.
  */
 
 import {
@@ -22,39 +22,39 @@ const READING_US = 10_000_000;
 const AIRTIME_US = 2000;
 const HOP_US = 6000;
 const APART_M = 25;
-/** Hops are about so many places of the grid long. */
-const HOP_PLACES = 4;
-const REELS = 200;
-/** Of each so many readings one is sent by the quiet protocol, lost, or an alarm. */
+/** Approximate length of a hop, in grid cells. */
+const HOP_CELLS = 4;
+const CHUNKS = 200;
+/** One in this many: readings that the quiet protocol sends, frames that are lost, and readings that are alarms. */
 const QUIET = 15;
 const LOST = 20;
 const ALARM = 700;
 
-export interface MadeUp {
+export interface SiteSize {
   readonly nodes: number;
   readonly durationUs: number;
 }
 
-/** What takes the losses away, as after `--set`. */
+/** The `--set` value that disables losses. */
 export const LOSSLESS = "channel.loss=none";
 
-/** With the faults that are asked for: nodes by name, for good. */
-function struck(site: SiteLayout, { set = [] }: RunSpec): SiteLayout {
+/** Adds the requested faults: the named nodes go down permanently. */
+function withFaults(site: SiteLayout, { set = [] }: RunSpec): SiteLayout {
   const written = set.find((one) => one.startsWith("faults="));
   if (written === undefined) return site;
   const entries = (JSON.parse(written.slice("faults=".length)) as FaultEntry[]).map((entry) => ({
     entry,
     atUs: Number.parseFloat(String(entry.at)) * 1e6,
   }));
-  const strikes = entries.flatMap(({ entry: { who }, atUs: fromUs }) =>
+  const intervals = entries.flatMap(({ entry: { who }, atUs: fromUs }) =>
     site.nodes.flatMap(({ name }, node): FaultInterval[] =>
       (who as string[]).includes(name) ? [{ what: "down", node, fromUs, untilUs: Infinity }] : [],
     ),
   );
-  return { ...site, faults: { entries, intervals: strikes } };
+  return { ...site, faults: { entries, intervals } };
 }
 
-/** Draws from 0 to 1 that are the same each time. */
+/** A seeded generator, uniform on [0, 1). */
 function draws(seed: number): () => number {
   let state = seed;
   return () => {
@@ -63,7 +63,7 @@ function draws(seed: number): () => number {
   };
 }
 
-export function madeUpSite({ nodes, durationUs }: MadeUp): SiteLayout {
+export function fakeSite({ nodes, durationUs }: SiteSize): SiteLayout {
   const columns = Math.ceil(Math.sqrt(nodes * 1.8));
   const rows = Math.ceil(nodes / columns);
   const middle = Math.floor(rows / 2) * columns + Math.floor(columns / 2);
@@ -73,7 +73,7 @@ export function madeUpSite({ nodes, durationUs }: MadeUp): SiteLayout {
     durationUs,
     nodes: Array.from({ length: nodes }, (_, i): SiteNode => {
       const [column, row] = [i % columns, Math.floor(i / columns)];
-      const isRelay = column % HOP_PLACES === Math.floor(columns / 2) % HOP_PLACES && row % 2 === 0;
+      const isRelay = column % HOP_CELLS === Math.floor(columns / 2) % HOP_CELLS && row % 2 === 0;
       const role = i === middle ? "gateway" : isRelay ? "relay" : "leaf";
       const [x, y] = [column, row].map((at) => (at + place() * 0.6) * APART_M) as [number, number];
       const listens = role === "leaf" ? "asleep" : "always";
@@ -86,20 +86,20 @@ export function madeUpSite({ nodes, durationUs }: MadeUp): SiteLayout {
   };
 }
 
-/** For each node the next on its way to the gateway. */
+/** Each node's next hop towards the gateway. */
 function routesOf({ nodes }: SiteLayout): Int32Array {
   const gateway = nodes.findIndex(({ role }) => role === "gateway");
-  const way = (a: number, b: number) => Math.hypot(nodes[a]!.x - nodes[b]!.x, nodes[a]!.y - nodes[b]!.y);
+  const distance = (a: number, b: number) => Math.hypot(nodes[a]!.x - nodes[b]!.x, nodes[a]!.y - nodes[b]!.y);
   const relays = nodes.flatMap(({ role }, i) => (role === "leaf" ? [] : [i]));
   return Int32Array.from(nodes, (_, i) => {
-    const left = way(i, gateway);
-    const nearer = relays.filter((relay) => way(relay, gateway) < left - 1);
-    return nearer.reduce((best, relay) => (way(i, relay) < way(i, best) ? relay : best), gateway);
+    const left = distance(i, gateway);
+    const nearer = relays.filter((relay) => distance(relay, gateway) < left - 1);
+    return nearer.reduce((best, relay) => (distance(i, relay) < distance(i, best) ? relay : best), gateway);
   });
 }
 
-/** A reel of given rows, where nothing else happens. */
-export function reelOf(
+/** A trace chunk with only the given rows. */
+export function chunkOf(
   site: SiteLayout,
   rows: { readonly untilUs: number; readonly [part: string]: number | readonly (number | readonly number[])[] },
 ): TraceChunk {
@@ -111,19 +111,19 @@ export function reelOf(
 }
 
 const eventOf = (what: (typeof EVENT_KINDS)[number]) => EVENT_KINDS.indexOf(what);
-const becameOf = (what: (typeof OUTCOME_KINDS)[number]) => OUTCOME_KINDS.indexOf(what);
+const outcomeOf = (what: (typeof OUTCOME_KINDS)[number]) => OUTCOME_KINDS.indexOf(what);
 
-/** The reels of a protocol, one after the other. @param asked with a seed, the world has other alarms */
-export function* madeUpReels(
+/** A protocol's trace chunks in order. Another seed gives other alarms. */
+export function* fakeChunks(
   site: SiteLayout,
   protocol: string,
   { seed, set }: Partial<RunSpec> = {},
 ): Generator<TraceChunk> {
   const isLossless = set?.includes(LOSSLESS) === true;
   const routes = routesOf(site);
-  const world = draws(Number(seed ?? 2));
-  const chance = draws(3);
-  const sliceUs = site.durationUs / REELS;
+  const alarmRandom = draws(Number(seed ?? 2));
+  const linkRandom = draws(3);
+  const sliceUs = site.durationUs / CHUNKS;
   let sent = 0;
   for (let fromUs = 0; fromUs < site.durationUs; fromUs += sliceUs) {
     const untilUs = fromUs + sliceUs;
@@ -139,10 +139,10 @@ export function* madeUpReels(
         atUs < untilUs;
         atUs += READING_US
       ) {
-        const isAlarm = world() < 1 / ALARM;
+        const isAlarm = alarmRandom() < 1 / ALARM;
         events.push([atUs, node, eventOf("sampled"), isAlarm ? 70 : 50, -1]);
         if (isAlarm) events.push([atUs, node, eventOf("alarm begins"), 70, -1]);
-        const isSent = protocol === "loud" || isAlarm || chance() < 1 / QUIET;
+        const isSent = protocol === "loud" || isAlarm || linkRandom() < 1 / QUIET;
         if (isSent) send(node, atUs, isAlarm);
         if (isAlarm) events.push([atUs + READING_US * 0.9, node, eventOf("alarm ends"), Number.NaN, -1]);
       }
@@ -161,7 +161,7 @@ export function* madeUpReels(
       ),
     };
 
-    function tell(node: number, beginUs: number, why: string): void {
+    function addExplanation(node: number, beginUs: number, why: string): void {
       const [from, to] = [site.nodes[node]!.name, "<b>sink</b>"];
       const steps = [{ atUs: beginUs, from, to, label: "DATA", outcome: "collision" }];
       const diagram = { title: "Sequence diagram", participants: [from, to], steps, notes: [] };
@@ -173,14 +173,14 @@ export function* madeUpReels(
       let from = node;
       for (let hopUs = atUs + HOP_US; from !== routes[from] && site.nodes[from]!.role !== "gateway"; hopUs += HOP_US) {
         const to = routes[from]!;
-        const isLost = chance() < 1 / LOST && !isLossless;
+        const isLost = linkRandom() < 1 / LOST && !isLossless;
         sent++;
         frames.push([hopUs, AIRTIME_US, from, to, 60, node]);
-        outcomes.push([hopUs + AIRTIME_US, to, from, becameOf(isLost ? "collision" : "received")]);
+        outcomes.push([hopUs + AIRTIME_US, to, from, outcomeOf(isLost ? "collision" : "received")]);
         if (isLost) {
           if (isAlarm) {
             events.push([atUs + READING_US * 0.9, node, eventOf("missed"), atUs, -1]);
-            tell(node, atUs, `Its message was lost on the way to ${site.nodes[to]!.name}: a collision.`);
+            addExplanation(node, atUs, `Its message was lost on the distance to ${site.nodes[to]!.name}: a collision.`);
           }
           return;
         }
@@ -189,23 +189,23 @@ export function* madeUpReels(
         events.push([hopUs + AIRTIME_US, to, eventOf("delivered"), isAlarm ? 70 : 50, node]);
         if (!isAlarm) continue;
         events.push([hopUs + AIRTIME_US, node, eventOf("heard"), atUs, -1]);
-        tell(node, atUs, "Its message arrived.");
+        addExplanation(node, atUs, "Its message arrived.");
       }
     }
   }
 }
 
-/** Answers as the engine does, a reel at a time. All is made before, so that it takes nothing of the film's time. */
-export function madeUpEngine(size: MadeUp): Engine {
-  const site = madeUpSite(size);
-  const reels = new Map(site.protocols.map(({ name }) => [name, [...madeUpReels(site, name)]]));
+/** Responds like the engine, one chunk at a time. The default chunks are precomputed, so that they do not affect frame times. */
+export function fakeEngine(size: SiteSize): Engine {
+  const site = fakeSite(size);
+  const reels = new Map(site.protocols.map(({ name }) => [name, [...fakeChunks(site, name)]]));
   const filmOf = ({ protocol, asked }: { protocol: string; asked: RunSpec }) =>
-    asked.set || asked.seed ? [...madeUpReels(site, protocol, asked)] : reels.get(protocol)!;
+    asked.set || asked.seed ? [...fakeChunks(site, protocol, asked)] : reels.get(protocol)!;
   return {
     ask: (wanted, onAnswer) => {
       const film = wanted.kind === "film" ? filmOf(wanted) : [];
       const answers: EngineResponse[] = [
-        { id: 1, kind: "site", ...struck(site, wanted.asked) },
+        { id: 1, kind: "site", ...withFaults(site, wanted.asked) },
         ...film.map((reel): EngineResponse => ({ id: 1, kind: "reel", ...reel })),
         { id: 1, kind: "done" },
       ];

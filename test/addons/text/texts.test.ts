@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
+import { errorText, messages } from "./wording.ts";
 
 const TEXT = `title: texts
 duration: 3 d
@@ -17,11 +18,11 @@ protocols:
 const outputOf = (set: readonly string[] = [], options = {}) =>
   run(scenarioOf(TEXT, set), () => "", { tables: true, ...options });
 
-describe("a scenario of texts", () => {
+describe("a scenario with text messages", () => {
   const { result, tables } = outputOf();
   const of = (name: string) => result.protocols[name]!.metrics;
 
-  it("tells what silence saves, and which events it misses", () => {
+  it("reports the transmissions that suppression saves and the events that it misses", () => {
     expect(of("mqtt").transmissions).toBe(of("mqtt").samples);
     expect(of("same").transmissions).toBeLessThan(of("mqtt").transmissions);
     expect(of("coarse").transmissions).toBeLessThan(of("fine").transmissions);
@@ -31,7 +32,7 @@ describe("a scenario of texts", () => {
     expect(of("mqtt").repeats).toBeLessThan(of("mqtt").transmissions);
   });
 
-  it("names the events that were not heard of, and shows no number of a text", () => {
+  it("lists missed events by their text, and has no numeric estimates or NRMSE", () => {
     const { heard } = tables!;
     const missed = heard.protocol.filter((name, row) => name === "coarse" && heard.heard[row] === 0);
     expect(missed).toHaveLength(of("coarse").missedEvents!);
@@ -40,7 +41,7 @@ describe("a scenario of texts", () => {
     expect(Object.values(result.protocols).map(({ metrics }) => metrics.nrmse)).toEqual([null, null, null, null]);
   });
 
-  it("may be sent by priority, or as codes", () => {
+  it("can filter by priority, or send codes in place of texts", () => {
     const cells = ["All well,info", "Oil leaks,high", "Oil leaks,high", "All well,info", "All well,info", "Smoke,high"];
     const log = ["timestamp,text,event", ...cells.map((row, i) => `${1200 * i},${row}`)].join("\n");
     const sensor = (values: string) => `sensor={ kind: text, file: log.csv, event: event${values} }`;
@@ -55,42 +56,34 @@ describe("a scenario of texts", () => {
     expect(same!.metrics.missedEvents).toBe(0);
     const inFull = outcome(sensor("")).same!.metrics;
     expect(same!.metrics.bytesByLayer.application).toBeLessThan(inFull.bytesByLayer.application!);
-    expect(() => outcome(sensor(""), "protocols.mqtt.only=urgent")).toThrow("cannot identify which samples are urgent");
+    const error = errorText(() => outcome(sensor(""), "protocols.mqtt.only=urgent"));
+    expect(messages.codes(error)).toEqual(["noUrgentLabels"]);
   });
 
-  it("warns where nothing says which texts are events, with the cure", () => {
+  it("warns if no event column is set, and names the setting", () => {
     const log = "timestamp,text,matter\n0,All well,\n1200,Oil leaks,oil\n2400,All well,\n";
     const warningsOf = (...set: string[]) =>
       run(scenarioOf(TEXT, ["duration=null", "sensor={ kind: text, file: log.csv }", ...set]), () => log).result
         .warnings;
-    const cure = expect.stringContaining("set sensor.event to a column that names each event");
-    expect(warningsOf()).toContainEqual(cure);
-    expect(warningsOf("sensor.event=matter")).not.toContainEqual(cure);
+    expect(messages.find(warningsOf(), "noEvents")).toEqual({ setting: "sensor.event" });
+    expect(messages.find(warningsOf("sensor.event=matter"), "noEvents")).toBeUndefined();
   });
 
-  it("refuses what takes readings, each in a sentence with the cure", () => {
-    const refusal = (...set: string[]) => {
-      try {
-        outputOf(set);
-        return "";
-      } catch (error) {
-        const { message, hint } = error as Error & { readonly hint?: string };
-        return `${message}. ${hint ?? ""}`;
-      }
-    };
-    expect(refusal("protocols.mqtt.kind=send-all", "protocols.mqtt.payload=null")).toMatch(
+  it("rejects models for numeric readings, each with a remedy", () => {
+    const errorWith = (...set: string[]) => errorText(() => outputOf(set));
+    expect(errorWith("protocols.mqtt.kind=send-all", "protocols.mqtt.payload=null")).toMatch(
       /protocols.mqtt: found send-all, whose messages carry single readings.*a protocol that carries these: .*mqtt/,
     );
-    expect(refusal("protocols.same.delta=2")).toContain("write delta: 0 to suppress");
-    expect(refusal("encoder={ kind: level-hdc, range: [0, 1] }")).toContain("Use letter-grams");
-    const unfit = refusal("encoder=level-hdc");
+    expect(errorWith("protocols.same.delta=2")).toContain("write delta: 0 to suppress");
+    expect(errorWith("encoder={ kind: level-hdc, range: [0, 1] }")).toContain("Use letter-grams");
+    const unfit = errorWith("encoder=level-hdc");
     expect(unfit).toMatch(/level-hdc, which takes single readings.*encoder: letter-grams, use-lite/);
     expect(unfit).not.toContain("50 Hz");
-    expect(refusal("audience={ alarm: { above: 3 } }")).toContain("name its column under sensor.event");
-    expect(refusal("encoder=null")).toContain("encoder: { kind: letter-grams }");
+    expect(errorWith("audience={ alarm: { above: 3 } }")).toContain("name its column under sensor.event");
+    expect(errorWith("encoder=null")).toContain("encoder: { kind: letter-grams }");
   });
 
-  it("may go on with another seed, and not with other texts", () => {
+  it("can be forked with another seed, but not with other texts", () => {
     const fork = (set: readonly string[]) => ({ forks: [{ atUs: 86_400e6, scenario: scenarioOf(TEXT, set) }] });
     expect(outputOf([], fork(["seed=2"])).result.protocols.mqtt!.metrics.missedEvents).toBe(0);
     const log = "timestamp,text\n0,All well\n1200,Oil leaks\n2400,All well\n";

@@ -28,13 +28,13 @@ describe("--backend", () => {
     ...["run", "sweep", "validate", "explain", "break-even"].map((name) => [name, file, "--set", LETTERS]),
     ["node", file, "--set", LETTERS, "--name", "node-1", "--peers", "-"],
     ["encoders", "--encoder", "letter-grams"],
-  ])("is refused by %s without a neural encoder", async (...words) => {
+  ])("is rejected by %s without a neural encoder", async (...words) => {
     const { code, stdout, stderr } = await called(...words, "--backend", "native");
     expect([code, stdout]).toEqual([2, ""]);
     expect(stderr).toContain("--backend native");
   });
 
-  it("is no setting of other encoders", async () => {
+  it("is not a valid setting of other encoders", async () => {
     const { code, stdout } = await called(
       "validate",
       file,

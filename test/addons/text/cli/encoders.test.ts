@@ -4,31 +4,33 @@ import { afterAll, describe, expect, it } from "vitest";
 import { requirePageFolderFree } from "../../../../src/features/sweep/page-folder.ts";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
+import { messages } from "../wording.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
 
-/** Sentence pairs of the STS Benchmark, with people's scores. */
+/** Sentence pairs of the STS Benchmark, with human scores. */
 const data = process.env.RESONANCE_DATA;
 const pairs = join(data ?? "", "sts", "sts-test.tsv");
-const isThere = data !== undefined && existsSync(pairs);
+const hasDataset = data !== undefined && existsSync(pairs);
 
 describe("resonance encoders", () => {
-  it("tells what is missed and sent, and who labelled the pairs", async () => {
+  it("prints the error rates and the source of the labels", async () => {
     const { code, stdout } = await called("encoders", "--encoder", "letter-grams");
     expect(code).toBe(0);
     expect(stdout).toMatch(/^machine messages: 106 pairs of texts, 56 differ in meaning, 40 mean the same\n/);
-    expect(stdout).toContain("A language model wrote and labelled these pairs.");
+    expect(stdout).toContain("A language model");
+    expect(messages.codes(stdout)).toContain("modelLabelled");
     expect(stdout).toMatch(/^letter-grams +binary +64 /m);
   });
 
-  it("tells what an observer reads of disguised vectors, where asked", async () => {
+  it("prints with --observer how many rotated vectors an eavesdropper identifies", async () => {
     const { code, stdout } = await called("encoders", "--encoder", "letter-grams", "--observer");
     expect(code).toBe(0);
     expect(stdout).toMatch(/^letter-grams +the whole vector +9\d % \(9\d–100 %\) +100 %/m);
   });
 
-  it("writes a page whose texts stay text", async () => {
+  it("writes a page with user text escaped", async () => {
     const rows = Array.from({ length: 20 }, (_, i) => `<b>a</b> ${i},b,${i % 2}`);
     const file = temporary.write("<i>.csv", `sentence1,sentence2,score\n${rows.join("\n")}\n`);
     const out = join(temporary.folder, "page");
@@ -48,7 +50,7 @@ describe("resonance encoders", () => {
     expect(() => requirePageFolderFree(["report.html", "data/encoders.csv", "charts/encoders.svg"], out)).not.toThrow();
   });
 
-  it("puts its page in the place of no other file", async () => {
+  it("does not overwrite another file with its page", async () => {
     temporary.write("report.html", "of a run");
     const { code, stdout, stderr } = await called("encoders", "--out", temporary.folder);
     expect([code, stdout]).toEqual([2, ""]);
@@ -62,14 +64,14 @@ describe("resonance encoders", () => {
       "nowhere.tsv could not be read: no such file or directory.\nGive the path of a table of pairs.",
     ],
     [["--encoder", "glove"], 'There is no encoder "glove" for texts.\nUse letter-grams, use-lite'],
-  ])("refuses %j", async (words, sentence) => {
+  ])("rejects %j", async (words, sentence) => {
     const { code, stdout, stderr } = await called("encoders", ...words);
     expect([code, stdout]).toEqual([2, ""]);
     expect(stderr).toContain(sentence);
   });
 
-  it.skipIf(!isThere)(
-    `agrees with people's scores as measured before ${isThere ? "" : "(skipped: RESONANCE_DATA, the folder that holds sts/, is not set)"}`,
+  it.skipIf(!hasDataset)(
+    `reproduces the recorded correlation with human scores ${hasDataset ? "" : "(skipped: RESONANCE_DATA, the folder that holds sts/, is not set)"}`,
     async () => {
       const { stdout } = await called("encoders", "--encoder", "letter-grams", "--pairs", pairs, "--json");
       const [float32, ternary] = JSON.parse(stdout).encoders;

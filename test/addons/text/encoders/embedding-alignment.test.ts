@@ -6,7 +6,7 @@ import { alignSpaces, type EmbeddingSpace } from "../../../../src/addons/text/en
 const DIMENSIONS = 8;
 const key = streamKey("alignment of encoders", "encoder");
 const texts = Array.from({ length: 120 }, (_, i) => `text ${i}`);
-/** Each second text repeats the one before it, more or less. */
+/** Every second text is a noisy copy of the one before it. */
 const pairs = texts.flatMap((first, i) => (i % 2 === 0 ? [{ first, second: texts[i + 1]!, score: (i / 2) % 6 }] : []));
 
 function spaceOf(name: string, vectorOf: (i: number) => ArrayLike<number>): EmbeddingSpace {
@@ -23,19 +23,19 @@ const one = spaceOf("one", (i) => {
   return drawn(i).map((noise, at) => (i % 2 === 0 ? noise : likeness * drawn(i - 1)[at]! + (1 - likeness) * noise));
 });
 
-describe("vectors of another encoder", () => {
-  it("tell all where it is a turned copy", () => {
+describe("alignment of two embedding spaces", () => {
+  it("is exact for a rotated copy", () => {
     const rotation = randomRotation(key, DIMENSIONS);
-    const turned = spaceOf("turned", (i) => rotateVector(one.vectors.get(texts[i]!)!, rotation));
-    const found = alignSpaces(turned, one, pairs)!;
+    const rotated = spaceOf("rotated", (i) => rotateVector(one.vectors.get(texts[i]!)!, rotation));
+    const found = alignSpaces(rotated, one, pairs)!;
     expect(found.residual).toBeLessThan(1e-6);
     expect(found.recognised).toBe(1);
     expect(found.correlation).toBeCloseTo(found.correlationWithin, 5);
     expect(found.correlationWithin).toBeGreaterThan(0.6);
-    expect(found).toMatchObject({ from: "turned", to: "one", anchors: 60, pairs: 30, texts: 60 });
+    expect(found).toMatchObject({ from: "rotated", to: "one", anchors: 60, pairs: 30, texts: 60 });
   });
 
-  it("tell nothing where both have nothing in common", () => {
+  it("is no better than chance for independent spaces", () => {
     const other = spaceOf("other", (i) => drawn(1000 + i));
     const found = alignSpaces(other, one, pairs)!;
     expect(found.residual).toBeGreaterThan(0.9);
@@ -43,13 +43,13 @@ describe("vectors of another encoder", () => {
     expect(found.correlationInterval.low).toBeLessThan(0.1);
   });
 
-  it("are judged by pairs of all kinds, in whatever order they stand", () => {
+  it("is evaluated on similar and dissimilar pairs, even if they alternate", () => {
     const [like, unlike] = [pairs.filter(({ score }) => score > 2), pairs.filter(({ score }) => score <= 2)];
     const inTurn = like.flatMap((pair, i) => [pair, unlike[i]!]);
     expect(alignSpaces(one, one, inTurn)!.correlationWithin).toBeGreaterThan(0.6);
   });
 
-  it("cannot be aligned by few texts", () => {
+  it("is undefined with too few texts", () => {
     expect(alignSpaces(one, one, pairs.slice(0, 10))).toBeUndefined();
   });
 });

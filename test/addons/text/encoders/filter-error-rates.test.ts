@@ -23,7 +23,7 @@ describe("a semantic filter", () => {
     expect(at(1)).toMatchObject({ changesMissed: 1, repeatsSent: 0 });
   });
 
-  it("has the largest threshold that misses no more than wanted", () => {
+  it("uses the largest threshold that meets the target miss rate", () => {
     expect(findTargetOperatingPoint(0.25, parted)).toMatchObject({
       threshold: 0.299,
       changesMissed: 0.25,
@@ -46,7 +46,7 @@ describe("a semantic filter", () => {
     );
   });
 
-  it("costs as many repeats as few changes can tell", () => {
+  it("has a wider interval for repeats sent if few changes determine the threshold", () => {
     const evenly = (count: number) => Array.from({ length: count }, (_, i) => (i + 0.5) / count);
     const widthBy = (changes: number) => {
       const { repeatsSentInterval } = findTargetOperatingPoint(0.2, { different: evenly(changes), same: evenly(1000) });
@@ -56,7 +56,7 @@ describe("a semantic filter", () => {
     expect(widthBy(50)).toBeGreaterThan(0.2); // the threshold has an interval of its own
   });
 
-  it("says how little few pairs tell", () => {
+  it("has a wide interval for the miss rate with few pairs", () => {
     const { changesMissedInterval } = findTargetOperatingPoint(0, parted);
     expect(changesMissedInterval.low).toBe(0);
     expect(changesMissedInterval.high).toBeCloseTo(0.49, 2); // Wilson's, none of four

@@ -14,11 +14,11 @@ const pairs = texts.flatMap((first, i) => [
   { first, second: texts[(i + 1) % texts.length]!, score: 0 },
 ]);
 
-describe("an observer of turned vectors", () => {
+describe("a known-plaintext attack on rotated vectors", () => {
   const results = measureRotationLeakage({ name: "random", dimensions: DIMENSIONS, vectors }, pairs);
   const of = (travels: string) => results.find((one) => one.travels === travels)!;
 
-  it("names all others by a few known texts, since a rotation keeps all angles", () => {
+  it("identifies all other texts from a few known ones, because a rotation preserves angles", () => {
     const { named, correlation } = of("the whole vector");
     expect(named.map(({ known, share, texts }) => [known, share, texts])).toEqual([
       [3, 1, 77],
@@ -28,7 +28,7 @@ describe("an observer of turned vectors", () => {
     expect(correlation).toBeGreaterThan(0.95);
   });
 
-  it("needs more texts where less of a vector travels, or noise covers it", () => {
+  it("needs more known texts if only signs, a part or a noisy copy of the vector is sent", () => {
     for (const travels of ["its signs", "an eighth of it", "with noise as strong"]) {
       const shares = of(travels).named.map(({ share }) => share);
       expect(shares[0]).toBeLessThan(0.5);

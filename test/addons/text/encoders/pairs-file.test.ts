@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { MESSAGE_PAIRS } from "../../../../src/addons/text/encoders/message-pairs.ts";
 import { readPairs } from "../../../../src/addons/text/encoders/pairs-file.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
+import { errorText, messages } from "../wording.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
@@ -12,8 +13,8 @@ const rows = (same = "5", different = "0", separator = "\t") =>
 const readFile = (text: string) => readPairs(temporary.write("pairs.tsv", text));
 const read = (text: string) => readFile(text).pairs;
 
-describe("pairs", () => {
-  it("are read from tables whose first line names their columns", () => {
+describe("text pairs", () => {
+  it("are read from a table with a header line", () => {
     const pairs = read(`sentence1\tsentence2\tscore\n${rows()}`);
     expect(pairs).toHaveLength(20);
     expect(pairs[0]).toEqual({ first: "a 0", second: "b 0", score: 5 });
@@ -23,18 +24,18 @@ describe("pairs", () => {
     expect(quoted[0]).toEqual({ first: "a, b", second: 'say "c"', score: 4.5 });
   });
 
-  it("are read as spreadsheets save them", () => {
+  it("are read from a spreadsheet export with a preamble and decimal commas", () => {
     const plain = read(`sentence1;sentence2;score\n${rows("4.5", "0", ";")}`);
     const saved = `sep=;\r\nPairs of May\r\n\r\nsentence1;sentence2;score\r\n${rows("4,5", "0", ";").replaceAll("\n", "\r\n")}\r\n;;\r\n;;\r\n`;
     expect(read(saved)).toEqual(plain);
   });
 
-  it("without a score are left out, and counted", () => {
+  it("without a score are skipped and counted", () => {
     const { pairs, unscored } = readFile(`sentence1,sentence2,score\na,b,\n${rows("5", "0", ",")}\nc,d,n/a`);
     expect([pairs.length, unscored]).toEqual([20, 2]);
   });
 
-  it("may have scores up to 1", () => {
+  it("with scores from 0 to 1 are rescaled to 0 to 5", () => {
     expect(
       read(`sentence1\tsentence2\tscore\n${rows("1", "0.2")}`)
         .map(({ score }) => score)
@@ -43,21 +44,25 @@ describe("pairs", () => {
   });
 
   it.each([
-    ["", "pairs.tsv is empty. Start with a header line"],
-    ["time,value\n1,2", "Start with a header line: sentence1, sentence2 and score"],
-    [`sentence1\tsentence2\tscore\n${rows("7")}`, 'The score on line 2 of pairs.tsv is "7". Give scores from 0'],
-    [`sentence1\tsentence2\tscore\n${rows("")}`, "has 0 pairs with the same meaning"],
-    ["sentence1\tsentence2\tscore\na\t\t3", "A text is missing on line 2 of pairs.tsv."],
-    [
-      "sentence1\tsentence2\tscore\na\tb\t5",
-      "has 1 pairs with the same meaning (score 4 or more) and 0 with different",
-    ],
-    ["PK\u0003\u0004", "cannot be unpacked: it is truncated, corrupt"],
-  ])("are refused: %j", (text, sentence) => {
-    expect(() => read(text)).toThrow(sentence);
+    ["", "missingHeader", {}],
+    ["time,value\n1,2", "missingHeader", {}],
+    [`sentence1\tsentence2\tscore\n${rows("")}`, "tooFewPairs", { same: "0" }],
+    ["sentence1\tsentence2\tscore\na\tb\t5", "tooFewPairs", { same: "1", different: "0" }],
+  ] as const)("are rejected without a header or enough pairs: %j", (text, code, fields) => {
+    const error = errorText(() => read(text));
+    expect(messages.find(error, code)).toMatchObject(fields);
   });
 
-  it("of our own are whole", () => {
+  it.each([
+    ["", /pairs\.tsv is empty/],
+    [`sentence1\tsentence2\tscore\n${rows("7")}`, /line 2 of pairs\.tsv.*"7".*from 0/],
+    ["sentence1\tsentence2\tscore\na\t\t3", /missing.*line 2 of pairs\.tsv/],
+    ["PK\u0003\u0004", /cannot be unpacked/],
+  ])("are rejected with the location of the defect: %j", (text, pattern) => {
+    expect(() => read(text)).toThrow(pattern);
+  });
+
+  it("that are built in have two texts and a score from 0 to 5", () => {
     expect(MESSAGE_PAIRS.length).toBeGreaterThan(100);
     expect(
       MESSAGE_PAIRS.filter(({ first, second, score }) => !first || !second || !(score >= 0 && score <= 5)),

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { run } from "../../../../src/features/run/run.ts";
 import { loadScenario } from "../../../../src/platform/node/load-scenario.ts";
 import { isInstalled } from "../../../support/installed.ts";
+import { errorText, messages } from "../wording.ts";
 import { writeNetwork, writeScenario } from "./small-network.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "encoded-"));
@@ -18,8 +19,8 @@ afterAll(() => {
 
 const scenario = writeScenario(folder);
 
-describe.skipIf(!isInstalled("@energetic-ai/core"))("a network named in a scenario", () => {
-  it("decides what is sent, and is another one where its weights are others", () => {
+describe.skipIf(!isInstalled("@energetic-ai/core"))("a TensorFlow.js model in a scenario", () => {
+  it("determines what is sent, and its hash covers the vocabulary file", () => {
     writeNetwork(folder);
     const loaded = loadScenario(scenario);
     const { metrics, encoderBackend } = run(loaded).result.protocols.resonance!;
@@ -32,11 +33,11 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a network named in a scenar
     expect(hash()).not.toBe(before);
   });
 
-  it("says what is wrong in one sentence, with the cure", () => {
+  it("is rejected in one line, with a remedy, if its weights have the wrong size", () => {
     writeNetwork(folder);
     appendFileSync(join(folder, "weights.bin"), "more");
-    expect(() => run(loadScenario(scenario))).toThrow(
-      /^[^\n]*encoder: found an encoder that cannot be used \(The weights of .*model\.json have 44 bytes, not the 40 that it asks for\), expected one that can\.[^\n]*copy them all again\.$/,
-    );
+    const error = errorText(() => run(loadScenario(scenario)));
+    expect(messages.find(error, "wrongWeightsSize")).toEqual({ found: "44", expected: "40" });
+    expect(error).toMatch(/^[^\n]*encoder: [^\n]*model\.json[^\n]*copy them[^\n]*$/);
   });
 });

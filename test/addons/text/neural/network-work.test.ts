@@ -10,7 +10,7 @@ const kernel = (name: string, inputShapes: number[][], ...outputShapes: number[]
 it.each([
   // 3 × 4 by 4 × 5: 60 multiply-accumulates; 12 + 20 + 15 numbers of four bytes
   [
-    "a product of matrices",
+    "a matrix product",
     kernel(
       "BatchMatMul",
       [
@@ -23,7 +23,7 @@ it.each([
     188,
   ],
   [
-    "one with a matrix turned",
+    "a product with a transposed matrix",
     kernel(
       "_FusedMatMul",
       [
@@ -36,7 +36,7 @@ it.each([
     188,
   ],
   [
-    "two products at once",
+    "a batch of two products",
     kernel(
       "BatchMatMul",
       [
@@ -49,7 +49,7 @@ it.each([
     376,
   ],
   [
-    "a convolution of one place",
+    "a 1 × 1 convolution",
     kernel(
       "Conv2D",
       [
@@ -62,8 +62,8 @@ it.each([
     188,
   ],
   ["a sum of rows", kernel("Sum", [[3, 4]], [3]), 12, 60],
-  ["rows of a table", kernel("GatherV2", [[8000, 256], [3]], [3, 256]), 0, 6144],
-  ["another name", kernel("Reshape", [[3, 4]], [12]), 0, 0],
-])("counts %s", (_, run, operations, bytes) => {
+  ["an embedding lookup", kernel("GatherV2", [[8000, 256], [3]], [3, 256]), 0, 6144],
+  ["a reshape", kernel("Reshape", [[3, 4]], [12]), 0, 0],
+])("counts the operations and bytes of %s", (_, run, operations, bytes) => {
   expect(countInferenceWork([run])).toEqual({ operations, bytes, forAccelerator: true });
 });

@@ -39,10 +39,10 @@ export const GRAPH = [
   mean,
 ];
 
-/** Vectors of no word, of any other word, of "hot" and of "cold". */
+/** The embeddings of padding, an unknown word, "hot" and "cold". */
 const TABLE = [0, 0, 0.5, 0.5, 1, 0, 0, 1];
 
-/** Writes it into a folder. @returns the path of its model.json */
+/** Writes the model into a folder. @returns the path of its model.json */
 export function writeNetwork(folder: string, node: readonly object[] = GRAPH): string {
   const weights = Buffer.alloc(4 * TABLE.length + 8);
   for (const [at, number] of TABLE.entries()) weights.writeFloatLE(number, 4 * at);

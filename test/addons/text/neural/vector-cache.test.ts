@@ -12,11 +12,11 @@ const encoded = (first: number) => ({
   work: { operations: 7, bytes: 3, forAccelerator: true as const },
 });
 
-describe("kept vectors", () => {
+describe("the vector cache", () => {
   const cache = new VectorCache(folder, "some", 2);
   const texts = Array.from({ length: 600 }, (_, i) => `text ${i}`);
 
-  it("come back as they were, those of one encoder only", async () => {
+  it("returns stored vectors unchanged, separately for each encoder", async () => {
     expect(await cache.store(new Map(texts.map((text, i) => [text, encoded(i)])))).toBeUndefined();
     expect(await cache.store(new Map([["late", encoded(-1)]]))).toBeUndefined();
     const known = cache.load([...texts, "late", "never"]);
@@ -26,7 +26,7 @@ describe("kept vectors", () => {
     expect(new VectorCache(folder, "other", 2).load(texts).size).toBe(0);
   });
 
-  it("count as absent where a file is damaged or deleted", () => {
+  it("treats a corrupt or deleted file as a miss", () => {
     const [one, other] = readdirSync(join(folder, "vectors", "some")).map((name) =>
       join(folder, "vectors", "some", name),
     );
@@ -39,7 +39,7 @@ describe("kept vectors", () => {
     expect(size).toBeGreaterThan(580);
   });
 
-  it("are not needed where the folder cannot be written", async () => {
+  it("returns an error instead of throwing if its folder cannot be written", async () => {
     const file = join(folder, "file");
     writeFileSync(file, "");
     const error = await new VectorCache(file, "some", 2).store(new Map([["a", encoded(1)]]));
@@ -47,7 +47,7 @@ describe("kept vectors", () => {
   });
 });
 
-it("lies where the system keeps such files, or where one says", () => {
+it("uses the platform's cache folder, unless RESONANCE_CACHE is set", () => {
   const folderFor = (platform: NodeJS.Platform, env: NodeJS.ProcessEnv) => defaultCacheFolder({ platform, env });
   expect(folderFor("linux", { XDG_CACHE_HOME: "/c" })).toBe(join("/c", "resonance-sim"));
   expect(folderFor("linux", {})).toMatch(/\.cache.resonance-sim$/);

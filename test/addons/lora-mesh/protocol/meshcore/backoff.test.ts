@@ -9,7 +9,7 @@ import { evenDraws, expectUniform } from "../../../../support/uniform.ts";
 
 const AIRTIME_US = 100_000;
 
-/** How long a repeater with this draw holds a first reading, which is flooded, and a second, which takes the known path. */
+/** A repeater's delay, given its random draw, for a first reading (flooded) and a second one (sent on the known path). */
 function relayDelaysUs(draw: number): number[] {
   const report = { kind: "change", delta: 1, heartbeat: "off" };
   const settings = defaultsOf(meshcore.parameters, { advert: "off", report, repeaters: ["node-1"] });
@@ -25,9 +25,12 @@ function relayDelaysUs(draw: number): number[] {
   });
 }
 
-it.each([0, 0.25, 0.75])("a repeater that draws %d waits that share of 2.5 airtimes, or of 1.5 on a path", (draw) => {
-  expect(relayDelaysUs(draw)).toEqual([draw * 2.5 * AIRTIME_US, draw * 1.5 * AIRTIME_US]);
-});
+it.each([0, 0.25, 0.75])(
+  "with a random draw of %d, a repeater waits that share of 2.5 airtimes for a flood, or of 1.5 on a path",
+  (draw) => {
+    expect(relayDelaysUs(draw)).toEqual([draw * 2.5 * AIRTIME_US, draw * 1.5 * AIRTIME_US]);
+  },
+);
 
 it("a busy channel defers a packet by one to three slots of 120 ms", () => {
   const host = Object.assign(new FakeHost({ draws: evenDraws(300) }), { isChannelBusy: () => true });

@@ -18,31 +18,31 @@ import {
   withPath,
 } from "../../../../../src/addons/lora-mesh/protocol/meshcore/packet.ts";
 
-const steps = fc.array(fc.integer({ min: 0, max: 255 }), { maxLength: PATH_MAX });
+const paths = fc.array(fc.integer({ min: 0, max: 255 }), { maxLength: PATH_MAX });
 const draft = fc.record({
   route: fc.constantFrom("flood" as const, "direct" as const),
   type: fc.integer({ min: 0, max: 15 }),
-  path: steps,
+  path: paths,
   payload: fc.uint8Array({ maxLength: PAYLOAD_BYTES_MAX }),
 });
 
-function sent(type: number, payload: Uint8Array): MeshCorePacket {
+function roundTrip(type: number, payload: Uint8Array): MeshCorePacket {
   return decodePacket(encodePacket({ route: "flood", type, path: [], payload }))!;
 }
 
 describe("a packet", () => {
-  it("says what was written, and is the same whatever way it takes", () => {
+  it("round-trips, and changes only its path when the path is replaced", () => {
     fc.assert(
-      fc.property(draft, steps, (said, path) => {
-        const packet = decodePacket(encodePacket(said))!;
-        expect(packet).toMatchObject(said);
+      fc.property(draft, paths, (fields, path) => {
+        const packet = decodePacket(encodePacket(fields))!;
+        expect(packet).toMatchObject(fields);
         const other = decodePacket(withPath(packet, path).slice())!;
         expect(other).toEqual({ ...packet, path });
       }),
     );
   });
 
-  it("is found in no garbage that lacks it, and never throws", () => {
+  it("rejects malformed input without throwing on decode, and an over-long path on encode", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         const packet = decodePacket(bytes);
@@ -60,10 +60,10 @@ describe("a packet", () => {
   });
 });
 
-describe("contents", () => {
+describe("payloads", () => {
   const reading = { from: 77, timeS: 1_767_225_600, value: 21.5, attempt: 2 };
 
-  it("are as long as if they were encrypted", () => {
+  it("have the length of their encrypted form", () => {
     expect(encodeReading(reading, 255)).toHaveLength(4 + 16);
     expect(encodeReading(reading, undefined)).toHaveLength(3 + 16);
     expect(encodePathReturn({ path: [1, 2], extra: { ack: 5 } }, 9)).toHaveLength(4 + 16);
@@ -72,13 +72,13 @@ describe("contents", () => {
     expect(encodeAdvert(77, "a name that is longer than fits", 1)).toHaveLength(100 + 32);
   });
 
-  it("say what was written", () => {
-    expect(decodeReading(sent(TYPE.text, encodeReading(reading, 255)))).toEqual(reading);
-    expect(decodeReading(sent(TYPE.groupData, encodeReading(reading, undefined)))).toEqual(reading);
-    expect(decodeAck(sent(TYPE.ack, encodeAck(4_000_000_000)))).toBe(4_000_000_000);
+  it("round-trip", () => {
+    expect(decodeReading(roundTrip(TYPE.text, encodeReading(reading, 255)))).toEqual(reading);
+    expect(decodeReading(roundTrip(TYPE.groupData, encodeReading(reading, undefined)))).toEqual(reading);
+    expect(decodeAck(roundTrip(TYPE.ack, encodeAck(4_000_000_000)))).toBe(4_000_000_000);
     for (const extra of [{ ack: 0 }, { from: 77 }]) {
-      const told = { path: [3, 200], extra };
-      expect(decodePathReturn(sent(TYPE.path, encodePathReturn(told, 9)))).toEqual(told);
+      const pathReturn = { path: [3, 200], extra };
+      expect(decodePathReturn(roundTrip(TYPE.path, encodePathReturn(pathReturn, 9)))).toEqual(pathReturn);
     }
   });
 });

@@ -23,24 +23,24 @@ function networkOf(settings: object = {}): FakeNetwork {
   }));
 }
 
-/** What all nodes sent since the last time, as "node: route type". */
-function spoken(network: FakeNetwork): readonly string[] {
-  const said = network.hosts.flatMap((host, node) =>
+/** The frames sent since the last call, as "node: route type". */
+function takeSentFrames(network: FakeNetwork): readonly string[] {
+  const frames = network.hosts.flatMap((host, node) =>
     host.sent.splice(0).map(({ frame }) => {
       const { route, type } = decodePacket(frame)!;
       return `${node}: ${route} ${Object.entries(TYPE).find(([, number]) => number === type)![0]}`;
     }),
   );
   network.forget();
-  return said.toSorted();
+  return frames.toSorted();
 }
 
 describe("a reading for the gateway", () => {
-  it("floods the mesh once, and then takes the path that it is told", () => {
+  it("is flooded once, then follows the returned path", () => {
     const network = networkOf();
     network.sample(0, 20);
     network.settle();
-    expect(spoken(network)).toEqual([
+    expect(takeSentFrames(network)).toEqual([
       "0: direct path",
       "0: flood text",
       ...[1, 2, 3].flatMap((node) => [`${node}: direct path`, `${node}: flood path`, `${node}: flood text`]),
@@ -48,7 +48,7 @@ describe("a reading for the gateway", () => {
     ]);
     network.sample(0, 30);
     network.settle();
-    expect(spoken(network)).toEqual([
+    expect(takeSentFrames(network)).toEqual([
       "0: direct text",
       ...[1, 2, 3].flatMap((node) => [`${node}: direct ack`, `${node}: direct text`]),
       "4: direct ack",
@@ -62,21 +62,21 @@ describe("a reading for the gateway", () => {
     ]);
   });
 
-  it("is passed on by repeaters only", () => {
+  it("is forwarded only by repeaters", () => {
     const network = networkOf({ repeaters: names(1, 3) });
     network.sample(0, 20);
     network.settle();
     expect(network.hosts[GATEWAY].deliveries).toEqual([]);
-    // Four times in vain, each time as a flood, since no path is known.
-    expect(spoken(network).filter((one) => one !== "0: flood text")).toEqual(Array(4).fill("1: flood text"));
+    // Four failed attempts, each a flood because no path is known.
+    expect(takeSentFrames(network).filter((one) => one !== "0: flood text")).toEqual(Array(4).fill("1: flood text"));
     expect([network.hosts[0].count("repeated"), network.hosts[0].count("given-up")]).toEqual([3, 1]);
   });
 
-  it("floods the mesh again where its path has broken, and is delivered once", () => {
+  it("is flooded again if its path breaks, and is delivered once", () => {
     const network = networkOf();
     network.sample(0, 20);
     network.settle();
-    spoken(network);
+    takeSentFrames(network);
     let direct = 0;
     network.carries = (_from, _to, frame) => {
       const isBroken = decodePacket(frame)!.route === "direct" && decodePacket(frame)!.type === TYPE.text;
@@ -86,7 +86,7 @@ describe("a reading for the gateway", () => {
     network.sample(0, 30);
     network.settle();
     expect(direct).toBe(3 * 2);
-    expect(spoken(network).filter((one) => one.endsWith("text"))).toEqual([
+    expect(takeSentFrames(network).filter((one) => one.endsWith("text"))).toEqual([
       ...Array(3).fill("0: direct text"),
       ...[0, 1, 2, 3].map((node) => `${node}: flood text`),
     ]);
@@ -94,24 +94,24 @@ describe("a reading for the gateway", () => {
   });
 });
 
-it("sends readings to a channel where everyone listens", () => {
+it("delivers a reading sent to a channel to every node", () => {
   const network = networkOf({ to: "channel" });
   network.sample(0, 20);
   network.settle();
   expect(network.hosts.map((host) => host.deliveries.map(({ hops }) => hops))).toEqual([[], [1], [2], [3], [4], [1]]);
 });
 
-describe("what somebody writes to a node", () => {
+describe("a direct message", () => {
   const HOUR_US = 3_600_000_000;
-  /** Lets one message be written, and all that follows happen. */
+  /** Runs until node 0 has sent one more message and the exchange has ended. */
   const write = (network: FakeNetwork) => {
     const written = network.hosts[0].count("message-sent") + 1;
     while (network.hosts[0].count("message-sent") < written) network.pass(1_000_000);
     network.pass(HOUR_US / 60);
-    return spoken(network);
+    return takeSentFrames(network);
   };
 
-  it("floods the mesh once, and then takes the path that it is told", () => {
+  it("is flooded once, then follows the returned path", () => {
     const network = networkOf({ messages: { to: "node-3", from: ["node-0"], every: HOUR_US } });
     expect(write(network)).toContain("1: flood text");
     const later = write(network);
@@ -125,7 +125,7 @@ describe("what somebody writes to a node", () => {
     expect(network.hosts.flatMap(({ deliveries }) => deliveries)).toEqual([]);
   });
 
-  it("is sent again where nothing answers", () => {
+  it("is retransmitted three times without an acknowledgement", () => {
     const network = networkOf({ messages: { to: "node-3", from: ["node-0"], every: HOUR_US } });
     network.carries = (from) => from !== 3;
     write(network);

@@ -6,7 +6,7 @@ import { FakeNetwork } from "../../../../support/fake-network.ts";
 
 const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
 const HOUR_US = 3_600_000_000;
-/** Node 0 writes to node 4, which it reaches by way of 1, or of 2 and 3. */
+/** Node 0 sends to node 4, via node 1 or via nodes 2 and 3. */
 const NEIGHBOURS = [
   [1, 2],
   [0, 4],
@@ -25,7 +25,7 @@ function networkOf(settings: object = {}) {
   return new FakeNetwork(meshtastic.build(given, context), NEIGHBOURS, (i) => ({ draws: [0.1 + i / 10] }));
 }
 
-/** Lets one message be written, and all happen that follows. Gives who sent frames of it. */
+/** Runs until one more message is sent and the exchange has ended. Returns the sender of each of its frames. */
 function write(network: FakeNetwork): readonly number[] {
   const sender = network.hosts[0];
   const written = sender.count("message-sent") + 1;
@@ -39,7 +39,7 @@ function write(network: FakeNetwork): readonly number[] {
 }
 
 describe("a direct message", () => {
-  it("is flooded at first, and then goes the way that its answer came", () => {
+  it("is flooded first, then follows the route of its acknowledgement", () => {
     const network = networkOf();
     expect(write(network)).toEqual([0, 1, 2]);
     expect(write(network)).toEqual([0, 1]);
@@ -47,7 +47,7 @@ describe("a direct message", () => {
     expect(network.hosts[0].count("message-acknowledged")).toBe(2);
   });
 
-  it("is repeated and then flooded where its way is gone, and learns a new one", () => {
+  it("is retransmitted and then flooded if its route breaks, after which a new route is used", () => {
     const network = networkOf();
     write(network);
     write(network);
@@ -59,7 +59,7 @@ describe("a direct message", () => {
     expect(network.hosts[0].count("message-repeated")).toBe(2);
   });
 
-  it("is for somebody, and written at some time", () => {
+  it("needs a destination and an interval", () => {
     expect(() => networkOf({ messages: { every: HOUR_US } })).toThrow("no destination");
     expect(() => networkOf({ messages: { to: "node-4", every: "off" } })).toThrow("never written");
   });

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
 import { FakeNetwork, lineOf } from "../../../../support/fake-network.ts";
+import { messages } from "../../wording.ts";
 
 const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
 const quiet = { nodeInfo: "off", position: "off", deviceMetrics: "off", text: "off" };
@@ -12,7 +13,7 @@ function networkOf(neighbours: readonly (readonly number[])[], settings: object 
     report: { kind: "change", delta: 1, heartbeat: "off" },
     ...settings,
   });
-  // The n-th of a few nodes draws n tenths: no two send at one time.
+  // Node n always draws n/10, so that no two nodes transmit at once.
   return new FakeNetwork(meshtastic.build(given, context), neighbours, (i) => ({
     draws: [i / 10],
     signalToNoiseDb: snrDb,
@@ -24,7 +25,7 @@ const ringOf = (length: number) =>
 const cliqueOf = (length: number) =>
   Array.from({ length }, (_, i) => Array.from({ length }, (_, j) => j).filter((j) => j !== i));
 
-/** How often each node has sent something once node 0 has reported a reading. */
+/** The transmissions per node after node 0 has reported one reading. */
 function sentAfter(network: FakeNetwork): readonly number[] {
   network.sample(0, 20);
   network.settle();
@@ -32,7 +33,7 @@ function sentAfter(network: FakeNetwork): readonly number[] {
 }
 
 describe("a managed flood", () => {
-  it("travels a line as far as its hops go, and everyone on the way repeats it", () => {
+  it("is rebroadcast by each node of a line up to the hop limit", () => {
     const network = networkOf(lineOf(7));
     expect(sentAfter(network)).toEqual([1, 1, 1, 1, 0, 0, 0]);
     expect(network.hosts.map((host) => host.deliveries[0]?.hops)).toEqual([
@@ -47,17 +48,17 @@ describe("a managed flood", () => {
     expect(network.hosts[4].count("ttl-expired")).toBe(1);
   });
 
-  it("is repeated by one node where all hear each other", () => {
+  it("is rebroadcast by only one node of a clique", () => {
     const network = networkOf(cliqueOf(8));
     expect(sentAfter(network)).toEqual([1, 1, 0, 0, 0, 0, 0, 0]);
     expect(network.hosts.map((host) => host.count("withheld"))).toEqual([0, 0, 1, 1, 1, 1, 1, 1]);
   });
 
-  it("is not repeated where both ends of a ring meet", () => {
+  it("is not rebroadcast by the node at which the two directions of a ring meet", () => {
     expect(sentAfter(networkOf(ringOf(6), { hopLimit: 7 }))).toEqual([1, 1, 1, 0, 1, 1]);
   });
 
-  it("is repeated by who heard it worst", () => {
+  it("is rebroadcast by the receiver with the lowest SNR", () => {
     const network = networkOf(cliqueOf(5), {}, () => 10);
     const far = networkOf(cliqueOf(5), {}, () => 10);
     Object.assign(far.hosts[4], { signalToNoiseDb: () => -20 });
@@ -65,7 +66,7 @@ describe("a managed flood", () => {
     expect(sentAfter(far)).toEqual([1, 0, 0, 0, 1]);
   });
 
-  it("is repeated by routers first and always, by late ones after everyone, and by mute ones never", () => {
+  it("is always rebroadcast by routers first and by late routers last, and never by muted clients", () => {
     const roles = { router: ["node-4", "node-5"], routerLate: ["node-3"], clientMute: ["node-1"], repeater: 0 };
     const network = networkOf(cliqueOf(7), { roles });
     expect(sentAfter(network)).toEqual([1, 0, 0, 1, 1, 1, 0]);
@@ -74,40 +75,41 @@ describe("a managed flood", () => {
   });
 });
 
-describe("a base", () => {
-  it("always relays for its favourites, after everyone else, and for others as a client", () => {
+describe("the role clientBase", () => {
+  it("always relays for its favourites, and for other nodes only like a client", () => {
     const sent = (favourites: readonly string[]) =>
       sentAfter(networkOf(cliqueOf(5), { roles: { clientBase: ["node-3"] }, favourites }));
     expect(sent(["node-0"])).toEqual([1, 1, 0, 1, 0]);
     expect(sent(["node-2"])).toEqual([1, 1, 0, 0, 0]);
-    const said = (favourites: readonly string[]) =>
+    const warningsFor = (favourites: readonly string[]) =>
       meshtastic.warnings!(
         defaultsOf(meshtastic.parameters, { roles: { clientBase: ["node-3"] }, favourites }),
         context,
       );
-    expect([said([]).length, said(["node-0"]).length]).toEqual([1, 0]);
+    expect([warningsFor([]).length, warningsFor(["node-0"]).length]).toEqual([1, 0]);
+    expect(messages.codes(warningsFor([]))).toEqual(["baseWithoutFavourites"]);
   });
 });
 
 describe("routers that are favourites", () => {
   const roles = { router: ["node-2", "node-3"], clientBase: ["node-4"] };
 
-  it("use up no hop between them, so that packets get farther", () => {
+  it("do not decrement the hop limit between them, so packets travel further", () => {
     const reached = (favourites: readonly string[]) => {
       const network = networkOf(lineOf(10), { roles, favourites });
       sentAfter(network);
       return network.hosts.filter((host) => host.deliveries.length > 0).length;
     };
     expect(reached([])).toBe(4);
-    // Node 3 spares the hop after node 2, and node 4 the one after node 3.
+    // The hops from node 2 to 3 and from 3 to 4 are free if the sender is a favourite.
     expect(reached(["node-2"])).toBe(5);
     expect(reached(["node-2", "node-3"])).toBe(6);
-    // Nobody spares a hop after a client.
+    // A hop after a client is never free.
     expect(reached(["node-1", "node-4"])).toBe(4);
   });
 });
 
-/** A node's clock stands still while nothing happens to it: it is read as soon as it has sent. */
+/** The time of a node's last transmission. A fake host's clock advances only on its own events, so the network records this. */
 function lastSentUs(network: FakeNetwork, node: number): number {
   return network.sentUs[node].at(-1)!;
 }

@@ -1,10 +1,10 @@
-/** Which nodes a node remembers, and how many of them it counts as online. */
+/** The node database: eviction, and the count of online nodes. */
 import { expect, test } from "vitest";
 import { OnlineNodes } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/online-nodes.ts";
 
 const HOUR_US = 3_600_000_000;
 
-test("forgets the node that it has not heard for longest, where it can remember no more", () => {
+test("evicts the least recently heard node when the database is full", () => {
   const online = new OnlineNodes(3);
   const heard = [7, 4_000_000_000, 9, 7, 5];
   for (const [second, node] of heard.entries()) online.markHeard(node, second);
@@ -24,7 +24,7 @@ test("forgets the node that it has not heard for longest, where it can remember 
   ]);
 });
 
-test("counts itself and those whom it has heard within two hours", () => {
+test("counts the node itself and those heard within two hours", () => {
   const online = new OnlineNodes(80);
   for (let node = 1; node <= 60; node++) online.markHeard(node, node < 20 ? 0 : HOUR_US);
   expect(online.count(HOUR_US)).toBe(61);

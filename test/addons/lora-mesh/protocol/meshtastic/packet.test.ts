@@ -25,18 +25,18 @@ const draft = fc.record({
 });
 
 describe("a packet", () => {
-  it("says what was written, in 22 to 24 bytes around its payload", () => {
+  it("round-trips, with 22 or 23 bytes of overhead", () => {
     fc.assert(
-      fc.property(draft, (said) => {
-        const frame = encodePacket(said);
-        expect(decodePacket(frame)).toMatchObject(said);
-        expect(frame.length - said.payload.length).toBe(HEADER_BYTES + (said.payload.length < 128 ? 6 : 7));
+      fc.property(draft, (fields) => {
+        const frame = encodePacket(fields);
+        expect(decodePacket(frame)).toMatchObject(fields);
+        expect(frame.length - fields.payload.length).toBe(HEADER_BYTES + (fields.payload.length < 128 ? 6 : 7));
         expect(frame.length).toBeLessThanOrEqual(255);
       }),
     );
   });
 
-  it("keeps everything but a hop when it is passed on", () => {
+  it("changes only its hop limit when relayed", () => {
     const packet = decodePacket(
       encodePacket({ from: 7, id: 9, hopLimit: 3, hopStart: 3, port: 1, payload: new Uint8Array(5) }),
     )!;
@@ -45,7 +45,7 @@ describe("a packet", () => {
     expect(() => relayedCopy({ ...packet, hopLimit: 0 })).toThrow(RangeError);
   });
 
-  it("is found in no garbage that lacks it, and never throws", () => {
+  it("is decoded as undefined from malformed input, without throwing", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         const packet = decodePacket(bytes);
@@ -59,14 +59,14 @@ describe("a packet", () => {
 });
 
 describe("a reading", () => {
-  it("is telemetry as its protobufs have it", () => {
+  it("is encoded as the Telemetry protobuf", () => {
     const reading = { timeS: 1_767_225_600, value: 21.5 };
     const telemetry = protobuf.Writer.create().uint32(13).fixed32(reading.timeS);
     telemetry.uint32(26).fork().uint32(13).float(reading.value).ldelim();
     expect([...encodeReading(reading)]).toEqual([...telemetry.finish()]);
   });
 
-  it("is none where a payload holds something else", () => {
+  it("is decoded as undefined from any other payload", () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => void decodeReading(bytes)));
     expect(decodeReading(new Uint8Array(28))).toBeUndefined();
     expect(decodeReading(encodeReading({ timeS: 5, value: Number.NaN }))).toBeUndefined();

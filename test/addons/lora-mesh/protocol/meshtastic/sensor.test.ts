@@ -10,7 +10,7 @@ import { scenarioOf } from "../../../../support/scenarios.ts";
 const HOUR_US = 3_600_000_000;
 const QUIET = { nodeInfo: "off", deviceMetrics: "off", text: "off" };
 const HOURS = 6;
-/** Node 1 hears the gateway and node 2. */
+/** Node 1 is in range of the gateway and of node 2. */
 const FIELD = `title: field
 duration: ${HOURS} h
 nodes: { count: 2, board: BOARD, placement: { kind: line, spacing: 2 km } }
@@ -23,7 +23,7 @@ protocols:
   asleep: { kind: meshtastic, report: { interval: 30 min }, roles: { sensor: [node-1] }, powerSaving: true }
 `;
 
-/** The mean current of node 1, mA, its readings that came to the gateway, and what it passed on. */
+/** For node 1: its mean current in mA, its readings delivered to the gateway, and the packets that it relayed. */
 function runOf(name: string, board = "rak4631") {
   const { world: spec, protocols } = build(scenarioOf(FIELD.replace("BOARD", board)), () => "");
   const { protocol } = protocols.find((one) => one.name === name)!;
@@ -39,15 +39,15 @@ function runOf(name: string, board = "rak4631") {
   return { ...count, meanMa: (world.chargeC(sensor, world.kernel.nowUs) / (HOURS * 3600)) * 1000 };
 }
 
-describe("a sensor that saves power", () => {
-  it("is heard as often, and relays nothing while it sleeps", () => {
+describe("a sensor with power saving", () => {
+  it("still delivers every report, and relays less than half as many packets", () => {
     const [awake, asleep] = ["awake", "asleep"].map((name) => runOf(name));
     for (const { own } of [awake, asleep]) expect(own).toBeGreaterThanOrEqual(2 * HOURS);
     expect(awake.relayed).toBeGreaterThanOrEqual(10);
     expect(asleep.relayed).toBeLessThan(awake.relayed / 2);
   });
 
-  it("draws for the 80 s of each half hour in which it is awake, and for its name and reading", () => {
+  it("draws its awake current for 80 s per half hour, plus a little for its transmissions", () => {
     const awakeShare = 80 / 1800;
     expect(runOf("awake").meanMa).toBeGreaterThan(9);
     for (const [board, awakeMa] of [["rak4631", 12] as const, ["heltec-v3", 94] as const]) {
@@ -57,7 +57,7 @@ describe("a sensor that saves power", () => {
     }
   });
 
-  it("does not speak less often in a great mesh, as clients do", () => {
+  it("does not stretch its intervals in a large mesh, unlike a client", () => {
     const sent = (role: string) => {
       const roles = { [role]: ["node-1"] };
       const given = defaultsOf(meshtastic.parameters, { roles, background: { ...QUIET, position: HOUR_US } });
@@ -66,7 +66,7 @@ describe("a sensor that saves power", () => {
       node.start();
       const rest = { id: 1, hopLimit: 0, hopStart: 3, port: PORT.position, payload: new Uint8Array(0) };
       for (let from = 1; from <= 79; from++) node.onFrame(encodePacket({ ...rest, from }), 1);
-      // It hears nothing of them later, and forgets them after two hours.
+      // These nodes send nothing more, and count as online for two hours.
       for (let minute = 0; minute < 90; minute++) {
         host.advance(60_000_000, node);
         for (const { token } of host.sent.slice(-1)) node.onSendOutcome(token, "sent");

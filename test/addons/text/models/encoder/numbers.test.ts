@@ -4,13 +4,13 @@ import { TextTable } from "../../../../../models/base/text-table.ts";
 import { encoders } from "../../../../../models/encoder/catalogue.ts";
 import { withoutNumbers } from "../../../../../src/addons/text/models/encoder/catalogue.ts";
 
-it("takes numbers out of texts, and leaves codes", () => {
+it("masks numbers in a text, but not identifiers", () => {
   expect(withoutNumbers("Mill 7: -45.7 °C at 12:30, 1,204 parts; E218, T-1000 and M5x20 stay")).toBe(
     "Mill #: # °C at #, # parts; E218, T-1000 and M5x20 stay",
   );
 });
 
-it("makes texts that differ in numbers alone the same, where somebody wants that", () => {
+it("encodes texts that differ only in numbers identically if numbers is false", () => {
   const texts = new TextTable(["Temperature 45.7 °C", "Temperature 95.4 °C", "Pressure 45.7 bar"]);
   const distances = (numbers?: boolean) => {
     const context = { key: streamKey("any", "encoder"), earlyRange: undefined, texts };

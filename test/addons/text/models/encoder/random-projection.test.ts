@@ -9,7 +9,7 @@ describe("a projection", () => {
   const projected = new ProjectedEncoder(plain, 2000);
   const texts = ["Bearing 3 is too hot", "Bearing 3 is hot", "Oil pump low"];
 
-  it("keeps angles but for chance, in ternary vectors of either kind too", async () => {
+  it("preserves angles approximately, and their order under both ternary quantisers", async () => {
     const before = await plain.vectorsOf(texts);
     const after = await projected.vectorsOf(texts);
     expect(after[0]).toHaveLength(2000);
@@ -34,7 +34,7 @@ describe("a projection", () => {
     }
   });
 
-  it("costs additions for a third of its weights, beside the encoder", () => {
+  it("adds operations for a third of its weights to the encoder's work", () => {
     const more = projected.workOf("hot").operations - plain.workOf("hot").operations;
     expect(more / (3 * 128 * 2000)).toBeCloseTo(1 / 3, 2);
   });

@@ -14,8 +14,8 @@ const context = { key: streamKey("", "encoder"), earlyRange: undefined, texts };
 const build = (settings = {}) =>
   encoders["letter-grams"].build({ dimensions: 384, form: "ternary", ...settings }, context);
 
-describe("an encoder of texts", () => {
-  it("gives the codeword of a text by its number, and the number back", () => {
+describe("a text encoder", () => {
+  it("round-trips the index of each text in every vector form", () => {
     for (const form of ["ternary", "sparse", "binary", "steps"] as const) {
       const encoder = build({ form });
       for (const text of texts.texts.keys()) {
@@ -26,7 +26,7 @@ describe("an encoder of texts", () => {
     }
   });
 
-  it("understands a damaged vector as the nearest text, and a strange one as none", () => {
+  it("decodes a corrupted vector as the nearest text, and one of the wrong length as NaN", () => {
     const encoder = build();
     const damaged = encoder.encode(0).components.map((component, i) => (i % 9 === 0 ? 0 : component));
     expect(encoder.decode(damaged)).toBe(0);
@@ -34,7 +34,7 @@ describe("an encoder of texts", () => {
     expect(encoder.decode(new Int8Array(7))).toBeNaN();
   });
 
-  it("puts texts with the same letters nearer than others, and states no unit", () => {
+  it("places texts with shared letter n-grams closer together, and has no sensor unit", () => {
     const encoder = build();
     const distance = (a: number, b: number) => encoder.distance(encoder.encode(a), encoder.encode(b));
     expect(distance(0, 0)).toBe(0);
@@ -43,7 +43,7 @@ describe("an encoder of texts", () => {
     expect(encoder.work.operations).toBeGreaterThan(2 * 384);
   });
 
-  it("takes texts only, as encoders of readings take readings only", () => {
+  it("rejects numeric readings, and numeric encoders reject texts", () => {
     const readings = { ...context, texts: undefined };
     expect(() => encoders["letter-grams"].build({ dimensions: 384, form: "ternary" }, readings)).toThrow("takes text,");
     const range = [0, 1] as const;

@@ -7,23 +7,23 @@ import {
 const marks = ["�", "<s>", "</s>", "x1", "x2", "x3"].map((mark) => [mark, 0] as const);
 const pieces = [...marks, ["▁", -3], ["▁pump", -4], ["▁p", -2], ["ump", -3], ["s", -2], ["▁pumps", -6.5]] as const;
 
-describe("a text in pieces", () => {
-  const cut = createUnigramTokeniser(pieces);
+describe("the unigram tokeniser", () => {
+  const tokenise = createUnigramTokeniser(pieces);
 
-  it("is the likeliest sequence", () => {
-    expect(cut("pump")).toEqual([7]); // −4 beats −2 − 3
-    expect(cut("pumps")).toEqual([7, 10]); // −6 beats −6.5
-    expect(cut("pump pumps")).toEqual([7, 7, 10]);
+  it("chooses the most probable segmentation", () => {
+    expect(tokenise("pump")).toEqual([7]); // −4 beats −2 − 3
+    expect(tokenise("pumps")).toEqual([7, 10]); // −6 beats −6.5
+    expect(tokenise("pump pumps")).toEqual([7, 7, 10]);
   });
 
-  it("has one number for characters in a row that are unknown", () => {
-    expect(cut("🔥🔥s")).toEqual([6, 0, 10]);
-    expect(cut("s ü s")).toEqual([6, 10, 6, 0, 6, 10]);
-    expect(cut("")).toEqual([]);
+  it("gives one token for a run of unknown characters", () => {
+    expect(tokenise("🔥🔥s")).toEqual([6, 0, 10]);
+    expect(tokenise("s ü s")).toEqual([6, 10, 6, 0, 6, 10]);
+    expect(tokenise("")).toEqual([]);
   });
 });
 
-it("cuts into words, without case and punctuation", () => {
-  const cut = createWordTokeniser(["", "[UNK]", "oil", "low"]);
-  expect(cut(" Oil: very LOW! ")).toEqual([2, 1, 3]);
+it("the word tokeniser ignores case and punctuation", () => {
+  const tokenise = createWordTokeniser(["", "[UNK]", "oil", "low"]);
+  expect(tokenise(" Oil: very LOW! ")).toEqual([2, 1, 3]);
 });

@@ -4,6 +4,7 @@ import { deriveKey, streamKey } from "../../../../../models/base/random.ts";
 import { sensors } from "../../../../../models/sensor/catalogue.ts";
 import { HOUR, MINUTE, noFiles } from "../../../../models/sensor/support.ts";
 import { obeysSensorLaws, samplesOf } from "../../../../support/laws/sensor.ts";
+import { errorText, messages } from "../../wording.ts";
 
 const DAY = 24 * HOUR;
 const build = (machine = {}) =>
@@ -21,8 +22,8 @@ const build = (machine = {}) =>
   );
 const seriesOf = (sensor, durationUs = 60 * DAY) => sensor.series("a", 0, streamKey("a", "sensor"), 0, durationUs);
 
-describe("machines that are made up", () => {
-  it("write in series that obey the laws", () => {
+describe("synthetic machine messages", () => {
+  it("obey the sensor laws", () => {
     const hours = fc.integer({ min: 1, max: 50 });
     fc.assert(
       fc.property(
@@ -40,7 +41,7 @@ describe("machines that are made up", () => {
     );
   });
 
-  it("write of a fault as long as it lasts, and else of nothing that matters", () => {
+  it("have a fault as their subject exactly while it lasts", () => {
     const sensor = build();
     const series = seriesOf(sensor);
     const { values, labels } = samplesOf(series);
@@ -54,7 +55,7 @@ describe("machines that are made up", () => {
     expect(new Set(sensor.texts.texts).size).toBe(sensor.texts.texts.length);
   });
 
-  it("repeat their words, or change them with every message, as they are told", () => {
+  it("use one wording or several, as reworded specifies", () => {
     const rare = { matter: 1000 * DAY, fault: { every: 1e6 * DAY, lasts: 1 } };
     const wordings = (reworded) => {
       const sensor = build({ ...rare, reworded });
@@ -64,10 +65,9 @@ describe("machines that are made up", () => {
     expect([wordings(0), wordings(1)]).toEqual([1, 4]);
   });
 
-  it("stand for a log, and not beside one", () => {
-    expect(() => sensors.text.build({}, noFiles)).toThrow("neither a log nor a machine");
-    expect(() => sensors.text.build({ file: "a.csv", machine: { every: 1 } }, noFiles)).toThrow(
-      "a machine beside a log",
-    );
+  it("are an alternative to a log: exactly one of the two must be set", () => {
+    const codesFor = (settings) => messages.codes(errorText(() => sensors.text.build(settings, noFiles)));
+    expect(codesFor({})).toEqual(["noTextSource"]);
+    expect(codesFor({ file: "a.csv", machine: { every: 1 } })).toEqual(["twoTextSources"]);
   });
 });

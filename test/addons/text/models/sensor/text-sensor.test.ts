@@ -25,7 +25,7 @@ const seriesOf = (sensor, node = "a", durationUs = sensor.durationUs) =>
   sensor.series(node, 0, streamKey("", "sensor"), 0, durationUs);
 
 describe("a log of messages", () => {
-  it("gives each distinct text a number, whatever stands in it", () => {
+  it("indexes each distinct text, whatever it contains", () => {
     const sensor = build();
     const textsOf = (node) => samplesOf(seriesOf(sensor, node)).values.map((value) => sensor.texts.textOf(value));
     expect(textsOf("a")).toEqual([
@@ -41,7 +41,7 @@ describe("a log of messages", () => {
     expect(sensor.warnings).toEqual(["log.csv: 1 missing message left out (line 7)."]);
   });
 
-  it("tells what each message is about, and which texts were said of it", () => {
+  it("maps each message to its subject, and each subject to its texts", () => {
     const sensor = build();
     const { subjects, texts } = seriesOf(sensor);
     expect([0, 1, 2, 3, 4, 5].map((ordinal) => subjects.at(ordinal))).toEqual([0, 0, 1, 1, 2, 0]);
@@ -50,7 +50,7 @@ describe("a log of messages", () => {
     expect(subjects.isAbout(texts.numberOf("All well"), 2)).toBe(true);
   });
 
-  it("takes a mere priority after a long pause for another event, and the number of an incident for the same", () => {
+  it("starts a new event after a long pause for a priority label, but not for an incident number", () => {
     const log = (event) => {
       const rows = [0, 1, 3, 3.5, 27].map((hour) => `${3600 * hour},a,Emergency stop,${event}`);
       return ["timestamp,machine,text,event", ...rows].join("\n");
@@ -66,7 +66,7 @@ describe("a log of messages", () => {
     expect(eventsOf("incident 7")).toEqual([0, 0, 0, 0, 0]);
   });
 
-  it("takes only the values that are listed for events, each after a pause for another", () => {
+  it("counts only the listed eventValues as events, and starts a new one after a pause", () => {
     const cells = [
       [0, "B2"],
       [1, "b2"],
@@ -80,12 +80,12 @@ describe("a log of messages", () => {
     expect(numbers.map((number) => number && numbers.indexOf(number) + 1)).toEqual([1, 1, 0, 1, 5]);
   });
 
-  it("knows no events where no column tells them", () => {
+  it("has no events without an event column", () => {
     const series = seriesOf(build(LOG, { event: undefined }));
     expect([series.windows, series.subjects]).toEqual([undefined, undefined]);
   });
 
-  it("obeys the laws of series, turned or cut", () => {
+  it("obeys the sensor laws when rotated or truncated", () => {
     for (const settings of [{}, { node: undefined }, { event: undefined, speedup: 7 }]) {
       const sensor = build(LOG, settings);
       const make = (node: string, index: number) => () =>
@@ -94,7 +94,7 @@ describe("a log of messages", () => {
     }
   });
 
-  it("refuses texts that no packet carries, and more than it can encode", () => {
+  it("rejects a text above 1,000 bytes, and more than 20,000 distinct texts", () => {
     const rows = (count, text) => Array.from({ length: count }, (_, i) => `${i * 60},a,${text(i)},`).join("\n");
     const log = (count, text) => `timestamp,machine,text,event\n${rows(count, text)}\n`;
     expect(() => build(log(3, () => "ä".repeat(501)))).toThrow("a text of 1002 bytes on line 2");
@@ -102,7 +102,7 @@ describe("a log of messages", () => {
     expect(build(log(3, () => "ä".repeat(500))).durationUs).toBe(3 * MINUTE);
   });
 
-  it("names the setting of a column that is not there", () => {
+  it("names the setting that refers to a missing column", () => {
     expect(() => build(LOG, { text: "message" })).toThrow('text: found no column "message"');
     expect(() => build(LOG, { event: "evnt" })).toThrow('Did you mean "event"?');
   });

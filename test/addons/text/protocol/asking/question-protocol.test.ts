@@ -5,6 +5,7 @@ import { QuestionReassembler, questionFrames } from "../../../../../src/addons/t
 import { KeywordRouter } from "../../../../../src/addons/text/protocol/asking/train-network.ts";
 import { run } from "../../../../../src/run/run.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";
+import { errorText, messages } from "../../wording.ts";
 
 const TEXT = `title: questions
 duration: 2 d
@@ -23,11 +24,11 @@ protocols:
 `;
 const outcomeOf = (...set: string[]) => run(scenarioOf(TEXT, set), () => "").result.protocols;
 
-describe("asking", () => {
+describe("the question protocol (asking)", () => {
   const protocols = outcomeOf();
   const of = (name: string) => protocols[name]!.metrics;
 
-  it("brings each question to somebody, and an answer back", () => {
+  it("delivers each question and returns an answer", () => {
     for (const name of Object.keys(protocols)) {
       expect(of(name).transmissions).toBe(of(name).events);
       expect(of(name).deliveries).toBeGreaterThan(0.98 * of(name).transmissions);
@@ -35,7 +36,7 @@ describe("asking", () => {
     }
   });
 
-  it("finds the right one of four far more often than chance, and not always", () => {
+  it("routes to the right one of four topics in 50 to 95 % of cases", () => {
     for (const name of Object.keys(protocols)) {
       const right = 1 - of(name).missedEvents! / of(name).events!;
       expect(right).toBeGreaterThan(0.5);
@@ -44,18 +45,18 @@ describe("asking", () => {
     }
   });
 
-  it("costs more the longer a vector is, and the more are asked", () => {
+  it("sends more bytes with longer vectors and with more recipients", () => {
     const bytes = ["gateway", "signs", "all"].map((name) => of(name).bytesOnAir);
     expect(bytes).toEqual(bytes.toSorted((a, b) => a - b));
     expect(of("floats").bytesOnAir).toBeGreaterThan(2 * of("signs").bytesOnAir);
   });
 
-  it("is right more often with a larger model, for the same bytes", () => {
+  it("is more accurate with a larger model, for the same bytes", () => {
     expect(of("large-gateway").missedEvents).toBeLessThan(of("gateway").missedEvents!);
     expect(of("large-gateway").bytesOnAir / of("gateway").bytesOnAir).toBeCloseTo(1, 2);
   });
 
-  it("may teach nodes to answer by themselves: the more a correction says, the better", () => {
+  it("can train nodes to answer locally, and critiques train them better than labels", () => {
     const learnt = outcomeOf(
       "protocols={ gateway: { kind: asking, who: gateway, weights: 8192 } }",
       ...["labels", "critiques", "model"].map(
@@ -67,55 +68,56 @@ describe("asking", () => {
     const missed = ["gateway", "critiques", "labels"].map((name) => metrics(name).missedEvents!);
     expect(missed).toEqual(missed.toSorted((a, b) => a - b));
     expect(missed[2]).toBeGreaterThan(missed[1]!);
-    // The halves in which a model travels change hardly an answer.
+    // Sending the model as float16 changes hardly any answer.
     expect(Math.abs(metrics("model").missedEvents! - missed[0]!)).toBeLessThan(0.02 * metrics("model").events!);
     expect(metrics("labels").facts["answered-here"]).toBe(metrics("labels").transmissions - 6 * 20);
     expect(metrics("labels").bytesOnAir).toBeLessThan(metrics("critiques").bytesOnAir);
   });
 
-  it("is harder where the answer itself has to be right", () => {
+  it("misses more if the exact answer is required", () => {
     const alone = "protocols={ signs: { kind: asking, specialists: [node-1, node-2, node-3, node-4] } }";
     const { signs } = outcomeOf("sensor.questions.right=answer", alone);
     expect(signs!.metrics.missedEvents).toBeGreaterThan(of("signs").missedEvents!);
   });
 
   it.each([
-    [["protocols.signs.specialists=[node-1]"], "1 nodes are listed, but 4 distinct nodes"],
-    [["protocols.gateway.specialists=[node-1]"], "0 distinct nodes are needed"],
-    [["protocols.signs.learns={ from: labels }"], "Nodes learn from the gateway"],
-    [["protocols.signs.vector=trit5"], "a trit is -1, 0 or 1"],
-    [["protocols.signs.weights=3"], "3 weights are too few"],
-    [
-      ["sensor={ kind: text, machine: { every: 1 h, fault: { every: 7 d, lasts: 2 h } } }"],
-      "Models learn from questions",
-    ],
-    [["audience=all"], "Questions go through one gateway"],
-  ])("refuses %j", (set, sentence) => {
-    expect(() => outcomeOf(...set)).toThrow(sentence);
+    ["protocols.signs.specialists=[node-1]", "specialistCount", { listed: "1", needed: "4" }],
+    ["protocols.gateway.specialists=[node-1]", "specialistCount", { listed: "1", needed: "0" }],
+    ["protocols.signs.learns={ from: labels }", "learningNeedsGateway", {}],
+    ["sensor={ kind: text, machine: { every: 1 h, fault: { every: 7 d, lasts: 2 h } } }", "noQuestions", {}],
+    ["audience=all", "needsOneGateway", {}],
+  ] as const)("rejects %j", (change, code, fields) => {
+    const error = errorText(() => outcomeOf(change));
+    expect(messages.find(error, code)).toEqual(fields);
+  });
+
+  it("rejects a ternary format for non-ternary vectors, and too few weights", () => {
+    expect(() => outcomeOf("protocols.signs.vector=trit5")).toThrow(/trit.*-1, 0 or 1/);
+    expect(() => outcomeOf("protocols.signs.weights=3")).toThrow(/3 weights.*too few/);
   });
 });
 
-describe("a learnt model", () => {
+describe("the centroid classifier", () => {
   const examples = [
     { vector: [1, 0, 0, 0], class: 7 },
     { vector: [0, 1, 0, 1], class: 9 },
     { vector: [0, 1, 0, 0], class: 9 },
   ];
 
-  it("takes a vector for one of the class that is most like it", () => {
+  it("assigns a vector to the class with the nearest centroid", () => {
     const model = new CentroidClassifier(examples, { weights: 8, subsetIndex: 0 });
     expect([model.classify([3, 1, 0, 0]), model.classify([1, 3, 0, 0])]).toEqual([7, 9]);
     expect(model.work).toEqual({ operations: 16, bytes: 32 });
   });
 
-  it("sees a part only where it has little room", () => {
+  it("uses a subset of the dimensions if it has too few weights", () => {
     const [first, second] = [0, 1].map((part) => new CentroidClassifier(examples, { weights: 4, subsetIndex: part }));
     expect([first!.classify([1, 0, 0, 5]), second!.classify([1, 0, 0, 5])]).toEqual([7, 9]);
   });
 });
 
-describe("keywords", () => {
-  it("speak for the topic that has them more often", () => {
+describe("the keyword router", () => {
+  it("chooses the topic in which the words are most frequent", () => {
     const keywords = new KeywordRouter([
       { text: "The door is stuck", topic: 0 },
       { text: "The lamp is dark", topic: 1 },
@@ -129,7 +131,7 @@ describe("a long question", () => {
   const query = Uint8Array.from({ length: 2048 }, (_, i) => i % 251);
   const frames = questionFrames({ stream: 5, id: "12/node-1", query }).map((bytes) => decodeFrame(bytes));
 
-  it("travels in frames, and is put together again", () => {
+  it("is fragmented and reassembled", () => {
     const parts = new QuestionReassembler();
     expect(frames.map((frame) => parts.add(frame, 3))).toEqual([
       undefined,
@@ -138,7 +140,7 @@ describe("a long question", () => {
     expect(parts.snapshot()).toEqual([]);
   });
 
-  it("is not mixed with another node's, nor with one that lost its end", () => {
+  it("is not merged with another node's fragments, or with an incomplete earlier question", () => {
     const parts = new QuestionReassembler();
     const [other] = questionFrames({ stream: 6, id: "13/node-1", query: query.subarray(0, 9) });
     parts.add(frames[0]!, 3);

@@ -4,6 +4,7 @@ import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtas
 import { decodePacket, encodePacket, PORT } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/packet.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
+import { messages } from "../../wording.ts";
 
 const HOUR_US = 3_600_000_000;
 const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
@@ -15,16 +16,16 @@ function nodeOf(host: FakeHost, settings: object = {}): ProtocolNode {
   return node;
 }
 
-/** Lets hours pass in which the radio sends at once, and a sensor reads 20 every ten minutes. Gives what was sent. */
-function ports(host: FakeHost, node: ProtocolNode, hours: number): readonly number[] {
+/** Runs a node with an ideal radio and a reading of 20 every ten minutes. Returns the port of each packet sent. */
+function portsSent(host: FakeHost, node: ProtocolNode, hours: number): readonly number[] {
   const before = host.sent.length;
-  let told = before;
+  let confirmed = before;
   for (let ordinal = 0; ordinal < hours * 60; ordinal++) {
     const block = { firstOrdinal: ordinal, values: Float64Array.of(20), labels: Uint8Array.of(0) };
     if (ordinal % 10 === 0 && node.scanSamples(block, 0, 1) === 0) node.onSample(block, 0, host.nowUs);
     for (let second = 0; second < 60; second += 5) {
       host.advance(5_000_000, node);
-      for (; told < host.sent.length; told++) node.onSendOutcome(host.sent[told].token, "sent");
+      for (; confirmed < host.sent.length; confirmed++) node.onSendOutcome(host.sent[confirmed].token, "sent");
     }
   }
   return host.sent.slice(before).map(({ frame }) => decodePacket(frame)!.port);
@@ -32,23 +33,23 @@ function ports(host: FakeHost, node: ProtocolNode, hours: number): readonly numb
 
 const count = (of: readonly number[], port: number) => of.filter((one) => one === port).length;
 
-describe("a node without news", () => {
-  it("repeats itself by the clock, as often as the firmware does", () => {
+describe("a node with constant readings", () => {
+  it("broadcasts periodically at the firmware's default intervals", () => {
     const host = new FakeHost();
-    const sent = ports(host, nodeOf(host), 24);
+    const sent = portsSent(host, nodeOf(host), 24);
     expect(count(sent, PORT.nodeInfo)).toBe(8);
     expect(count(sent, PORT.position)).toBe(24);
-    // At the first sample after each hour, which come every ten minutes. Nothing is said of its battery.
+    // A report goes out with the first sample after each hour. No device metrics are sent.
     expect(host.publications.length).toBeGreaterThanOrEqual(24);
     expect(host.publications.length).toBeLessThanOrEqual(25);
     expect(count(sent, PORT.telemetry)).toBe(host.publications.length);
   });
 
-  it("sends every reading where sensors read as often as nodes report", () => {
+  it("sends every reading if the report interval equals the sampling period, except on the public channel", () => {
     const settings = { background: quiet, report: { kind: "clock", interval: HOUR_US / 6 } };
     const published = (publicChannel: boolean) => {
       const host = new FakeHost();
-      ports(host, nodeOf(host, { ...settings, publicChannel }), 24);
+      portsSent(host, nodeOf(host, { ...settings, publicChannel }), 24);
       return host.publications.length;
     };
     expect(published(false)).toBeGreaterThanOrEqual(24 * 6 - 1);
@@ -56,29 +57,29 @@ describe("a node without news", () => {
     expect(Math.abs(published(true) - 48)).toBeLessThanOrEqual(1);
   });
 
-  it("says before the run which intervals the public channel does not allow", () => {
+  it("warns of intervals below the minimum of the public channel", () => {
     const settings = {
       background: { ...quiet, position: HOUR_US / 2 },
       report: { kind: "clock", interval: HOUR_US / 4 },
     };
-    const said = (publicChannel: boolean) =>
+    const warningsFor = (publicChannel: boolean) =>
       meshtastic.warnings!(defaultsOf(meshtastic.parameters, { ...settings, publicChannel }), context).join();
     const routers = { ...settings, roles: { router: ["roof"] } };
     expect(meshtastic.warnings!(defaultsOf(meshtastic.parameters, routers), context).join()).toContain(
       "and a router send a reading every 12 h, not every 15 min, its position every 12 h, not every 30 min",
     );
-    expect(said(true)).toContain(
+    expect(warningsFor(true)).toContain(
       "a reading every 30 min, not every 15 min, its position every 60 min, not every 30 min",
     );
-    expect(said(false)).toBe("");
+    expect(warningsFor(false)).toBe("");
     expect(meshtastic.warnings!(defaultsOf(meshtastic.parameters, {}), context)).toEqual([]);
   });
 
-  it("has the intervals of its role where none are set, and keeps those that are set on a channel of its own", () => {
+  it("uses the default intervals of its role, and keeps configured ones on a private channel", () => {
     const sentIn = (role: string, settings: object = {}) => {
       const host = new FakeHost();
       const node = nodeOf(host, { roles: { [role]: [host.name] }, ...settings });
-      const sent = ports(host, node, 48);
+      const sent = portsSent(host, node, 48);
       const readings = host.publications.length;
       return { readings, metrics: count(sent, PORT.telemetry) - readings, positions: count(sent, PORT.position) };
     };
@@ -99,48 +100,49 @@ describe("a node without news", () => {
     expect(sentIn("router", { ...hourly, publicChannel: false })).toEqual(all(48, 4, 4));
   });
 
-  it("says before the run how much less often it speaks in a great mesh", () => {
-    const said = (nodes: number, settings: object = {}) =>
+  it("warns that intervals are stretched in a large mesh", () => {
+    const warningsFor = (nodes: number, settings: object = {}) =>
       meshtastic.warnings!(defaultsOf(meshtastic.parameters, settings), { ...context, nodes, symbolUs: 8192 }).join();
     // 1 + 40 · 0.08192 hours (Default.h).
-    expect(said(80)).toContain("hears of all 80 sends a reading every 260 min, not every 60 min");
-    expect(said(40)).toBe("");
-    expect(said(80, { scaleIntervals: false })).toBe("");
+    const scaled = { nodes: "80", actual: "260 min", configured: "60 min" };
+    expect(messages.find(warningsFor(80), "scaledInterval")).toEqual(scaled);
+    expect(warningsFor(40)).toBe("");
+    expect(warningsFor(80, { scaleIntervals: false })).toBe("");
   });
 
-  it("is silent where only changes are sent, and names and places once", () => {
+  it("sends one reading, node info and position with send-on-delta and one-off broadcasts", () => {
     const host = new FakeHost();
     const background = { ...quiet, nodeInfo: "once", position: "once" };
-    const sent = ports(host, nodeOf(host, { background, report: { kind: "change", delta: 1 } }), 24);
+    const sent = portsSent(host, nodeOf(host, { background, report: { kind: "change", delta: 1 } }), 24);
     expect(sent.toSorted((a, b) => a - b)).toEqual([PORT.position, PORT.nodeInfo, PORT.telemetry]);
   });
 
-  it("speaks less often in a great mesh, and not while the channel is busy", () => {
+  it("stretches its intervals in a large mesh, and defers broadcasts at high channel utilisation", () => {
     const host = new FakeHost();
     const node = nodeOf(host, { background: { ...quiet, position: HOUR_US }, nodeDatabase: 250 });
     const rest = { id: 1, hopLimit: 0, hopStart: 3, port: PORT.position, payload: new Uint8Array(0) };
     for (let from = 1; from <= 199; from++) node.onFrame(encodePacket({ ...rest, from }), 1);
     // 1 + 160 · 0.08192 times an hour (Default.h), while the others are online: two hours.
-    expect(count(ports(host, node, 2), PORT.position)).toBe(0);
+    expect(count(portsSent(host, node, 2), PORT.position)).toBe(0);
     host.channelUse = 0.3;
-    expect(count(ports(host, node, 20), PORT.position)).toBe(0);
+    expect(count(portsSent(host, node, 20), PORT.position)).toBe(0);
     expect(host.count("put-off")).toBeGreaterThan(0);
     host.channelUse = 0.2;
-    expect(count(ports(host, node, 10), PORT.position)).toBeGreaterThanOrEqual(10);
+    expect(count(portsSent(host, node, 10), PORT.position)).toBeGreaterThanOrEqual(10);
   });
 });
 
-describe("a text", () => {
+describe("retransmission", () => {
   const background = { ...quiet, text: 10 * HOUR_US };
 
-  it("is sent three times where nobody passes it on", () => {
+  it("sends a packet three times if no neighbour rebroadcasts it", () => {
     const host = new FakeHost({ draws: [0.05] });
     const node = nodeOf(host, { background, report: { kind: "change", delta: 1 }, repeatReadings: true });
-    const sent = ports(host, node, 1);
+    const sent = portsSent(host, node, 1);
     expect([count(sent, PORT.text), count(sent, PORT.telemetry)]).toEqual([3, 3]);
   });
 
-  it("is sent once where a neighbour does", () => {
+  it("stops once a neighbour rebroadcasts the packet (implicit acknowledgement)", () => {
     const host = new FakeHost({ draws: [0.9] });
     const node = nodeOf(host, { background: quiet, report: { kind: "change", delta: 1 }, repeatReadings: true });
     const block = { firstOrdinal: 0, values: Float64Array.of(20), labels: Uint8Array.of(0) };
@@ -148,8 +150,8 @@ describe("a text", () => {
     host.advance(1_000_000, node);
     expect(host.sent).toHaveLength(1);
     node.onSendOutcome(host.sent[0].token, "sent");
-    const said = decodePacket(host.sent[0].frame)!;
-    node.onFrame(encodePacket({ ...said, hopLimit: said.hopLimit - 1 }), 1);
+    const packet = decodePacket(host.sent[0].frame)!;
+    node.onFrame(encodePacket({ ...packet, hopLimit: packet.hopLimit - 1 }), 1);
     host.advance(60_000_000, node);
     expect(host.sent).toHaveLength(1);
   });

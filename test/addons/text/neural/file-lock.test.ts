@@ -8,21 +8,21 @@ import { temporaryFolder } from "../../../cli/temporary.ts";
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
 
-describe("work in turns", () => {
-  it("is done by one at a time, also after one has failed", async () => {
+describe("withFileLock", () => {
+  it("runs one task at a time, also after a task has failed", async () => {
     const file = join(temporary.folder, "below", "turn");
-    let [atIt, most] = [0, 0];
+    let [running, maxRunning] = [0, 0];
     const work = async () => {
-      most = Math.max(most, ++atIt);
+      maxRunning = Math.max(maxRunning, ++running);
       await sleep(5);
-      atIt--;
+      running--;
     };
     const failing = withFileLock(file, () => Promise.reject(new Error("broken"))).catch((error) => error.message);
     await Promise.all([withFileLock(file, work), withFileLock(file, work), withFileLock(file, work)]);
-    expect([most, await failing, existsSync(file)]).toEqual([1, "broken", false]);
+    expect([maxRunning, await failing, existsSync(file)]).toEqual([1, "broken", false]);
   });
 
-  it("goes on where a killed process left its file, or no file can be written", async () => {
+  it("proceeds despite a stale lock file, or one that cannot be created", async () => {
     const file = temporary.write("left", "");
     const before = new Date(Date.now() - 60_000);
     utimesSync(file, before, before);

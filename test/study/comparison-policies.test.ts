@@ -13,12 +13,15 @@ it.each([
   ["cluster", 100, 119.9, 120.1],
   ["pageLifetime", 100, 95.1, 94.9],
   ["exact", 100, 100, 100.001],
-] as const)("the policy %s has its threshold", (name, base, tied, different) => {
-  expect(compare(tied, base, POLICIES[name])).toBe(0);
-  expect(compare(different, base, POLICIES[name])).toBe(Math.sign(different - base));
-});
+] as const)(
+  "the %s policy reports a tie below its threshold and a difference above it",
+  (name, base, tied, different) => {
+    expect(compare(tied, base, POLICIES[name])).toBe(0);
+    expect(compare(different, base, POLICIES[name])).toBe(Math.sign(different - base));
+  },
+);
 
-it("is antisymmetric under every policy", () => {
+it("the comparison is antisymmetric under every policy", () => {
   const values = fc.array(fc.option(fc.double({ min: 0, noNaN: true }), { nil: undefined }));
   fc.assert(
     fc.property(values, values, fc.constantFrom(...Object.values(POLICIES)), (a, b, policy) => {
@@ -28,13 +31,13 @@ it("is antisymmetric under every policy", () => {
   );
 });
 
-it("needs all seeds of a mesh to agree, and skips seeds that one side lacks", () => {
+it("the mesh policy requires all seeds to agree, and skips seeds that one side lacks", () => {
   expect(compare([0.9, 0.9, 0.1], [0.5, 0.5, undefined], POLICIES.meshDelivery)).toBe(1);
   expect(compare([0.9, 0.9, 0.4], [0.5, 0.5, 0.5], POLICIES.meshDelivery)).toBe(0);
   expect(compare([0.9, 0.9, 0.5], [0.5, 0.5, 0.5], POLICIES.meshDelivery)).toBe(0);
 });
 
-it("needs six untied seeds for the sign test", () => {
+it("the sign test requires six untied seeds", () => {
   const none = Array<number>(7).fill(0);
   expect(compare([1, 1, 1, 1, 1, 1, 0], none, POLICIES.pageMisses)).toBe(1);
   expect(compare([1, 1, 1, 1, 1, 0, 0], none, POLICIES.pageMisses)).toBe(0);

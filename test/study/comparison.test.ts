@@ -22,7 +22,7 @@ describe("an estimate over seeds", () => {
     expect(interval.high).toBeCloseTo(2.4598858, 6);
   });
 
-  it("has none with one seed, and a wider one where the results decided when to stop", () => {
+  it("has no interval with one seed, and a wider one under sequential stopping", () => {
     const values = [5, 7, 6, 4, 8, 5, 6, 7, 5, 6];
     expect(meanEstimate([3, undefined], "student")).toEqual({ mean: 3, n: 1 });
     expect(meanEstimate(values, "anytime-valid").interval.high).toBeGreaterThan(
@@ -36,7 +36,7 @@ describe("an estimate over seeds", () => {
     ]);
   });
 
-  it("is the median where its interval is the median's", () => {
+  it("is the median if the interval is anytime-valid", () => {
     expect(meanEstimate([1, 2, 3, 4, 5, 6, 70], "anytime-valid").mean).toBe(4);
   });
 
@@ -45,12 +45,12 @@ describe("an estimate over seeds", () => {
     expect(formatMeasured({ value: 3.83, low: 3.73, high: 3.93 }).margin).toBe("±0.10");
   });
 
-  it("pairs ratios by seed, so that what the seeds share cancels", () => {
+  it("pairs ratios by seed, so that common variation cancels", () => {
     const { mean, interval, n } = ratioEstimate([2, 20, 200, 7], [1, 10, 100, undefined], "student");
     expect([mean, interval.low, interval.high, n].map((value) => Number(value.toFixed(9)))).toEqual([2, 2, 2, 3]);
   });
 
-  it("is never printed with a narrower interval than it has", () => {
+  it("is never printed with a narrower interval than the computed one", () => {
     const size = fc.double({ min: 0.01, max: 1e6, noNaN: true });
     const read = (text: string) => Number(text.replaceAll(",", ""));
     fc.assert(
@@ -76,7 +76,7 @@ describe("the comparison of a study", () => {
     }
   });
 
-  it("splits Resonance ÷ MQTT into steps whose product it is", () => {
+  it("decomposes the ratio Resonance ÷ MQTT into steps whose product equals it", () => {
     const [{ pairs, steps }] = compareStudy(
       runAsStudy(runShipped("factory-hall", ["duration=5 min", "nodes.count=10"])),
     ).groups;
@@ -111,16 +111,19 @@ describe("the comparison of a study", () => {
   });
 });
 
-describe("the answer", () => {
-  it.each(Object.entries(CASES))("of %s has at most three sentences, and no number that is none", (_, study) => {
-    const answer = comparisonAnswer(study);
-    expect(answer.headline.length).toBeGreaterThan(0);
-    expect(answer.headline.length).toBeLessThanOrEqual(3);
-    for (const render of [answerText, answerMarkdown, answerLatex])
-      expect(render(answer)).not.toMatch(/NaN|undefined|Infinity/);
-  });
+describe("the comparison report", () => {
+  it.each(Object.entries(CASES))(
+    "for %s has one to three headline sentences, and no NaN, undefined or Infinity",
+    (_, study) => {
+      const answer = comparisonAnswer(study);
+      expect(answer.headline.length).toBeGreaterThan(0);
+      expect(answer.headline.length).toBeLessThanOrEqual(3);
+      for (const render of [answerText, answerMarkdown, answerLatex])
+        expect(render(answer)).not.toMatch(/NaN|undefined|Infinity/);
+    },
+  );
 
-  it("keeps a user's text as text in every format", () => {
+  it("escapes user text in every output format", () => {
     const answer = comparisonAnswer({ ...madeUp(), title: "a_b & 5% \\input{x} <i>|\u001b[2J" });
     expect(answerLatex(answer)).toContain("a\\_b \\& 5\\% \\textbackslash{}input\\{x\\} \\textless{}i");
     expect(answerMarkdown(answer)).toContain("a\\_b \\& 5% \\\\input{x} \\<i\\>\\|");

@@ -1,4 +1,4 @@
-/** Measures how often each kind of printed 95 % interval contains the truth, in seeded studies of five seeds. */
+/** Measures how often each kind of printed 95 % interval contains the true value, in seeded studies of five seeds. */
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { correlation, correlationInterval } from "../../src/addons/text/encoders/filter-error-rates.ts";
@@ -23,7 +23,7 @@ function randomSource(seed) {
   return { uniform, normal, binomial };
 }
 
-/** The share of the studies whose interval contains the truth. */
+/** The share of the studies whose interval contains the true value. */
 function coverage(truth, drawInterval, studies = STUDIES) {
   const random = randomSource(`coverage ${truth}`);
   const intervals = Array.from({ length: studies }, () => drawInterval(random));
@@ -35,7 +35,7 @@ const armOf = (drawRun, seeds = SEEDS) => ({
   worlds: Array.from({ length: seeds }, (_, seed) => ({ ...mqttMetrics, ...drawRun(seed) })),
 });
 
-/** A run of 60 messages and 60 nodes in which a share has this many hits. */
+/** A run of 60 messages and 60 nodes in which the metric has `hits` successes out of 60. */
 const countedRun = (metric, hits) => ({
   transmissions: 60,
   expectedDeliveries: 60,
@@ -93,7 +93,7 @@ describe("the interval of a counted share", () => {
     expect(coverage(0.997, interval)).toBeGreaterThanOrEqual(0.93);
   });
 
-  it("is Wilson's if all of 300 messages arrive", () => {
+  it("is the Wilson interval if all 300 messages are delivered", () => {
     const { interval } = estimateMetric(
       armOf(() => countedRun("deliveryRatio", 60)),
       "deliveryRatio",

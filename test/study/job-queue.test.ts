@@ -7,7 +7,7 @@ import { runStudy } from "../../src/study/runner.ts";
 
 const SEEDS = ["1", "1/2", "1/3", "1/4", "1/5"];
 
-/** Hands five seeds of arms with these costs to made-up workers; returns the jobs, and the time at which the last one ends. */
+/** Schedules five seeds of arms with these costs on simulated workers; returns the jobs, the workers used and the makespan. */
 function schedule(costs, workers, sharesJobs = true) {
   const arms = costs.map((_, id) => ({ id, key: `${id}` }));
   const queue = new JobQueue(SEEDS, {
@@ -34,7 +34,7 @@ it.each([5, 9, 16])("keeps sixteen workers busy with five seeds of %i arms, and 
   expect([simulations.length, new Set(simulations).size]).toEqual([5 * arms, 5 * arms]);
   expect(busy).toBe(16);
   expect(end).toBeLessThanOrEqual(Math.ceil((5 * arms) / 16) + 1);
-  // A first seed that stays whole decides the time.
+  // If the first seed is not split, it determines the makespan.
   expect(schedule(costs, 16, false).end).toBe(arms);
 });
 
@@ -55,7 +55,7 @@ protocols: { mqtt: {}, mqtt-deadband: { delta: 1 Hz }, send-all: {} }
 sweep: { protocols.mqtt-deadband.delta: [1 Hz, 2 Hz] }
 `;
 
-/** Runs the scenario's study in this thread. @param simulate stands for a worker */
+/** Runs the scenario's study in this thread. @param simulate replaces the worker */
 async function studyWith(workers, simulate = simulateJob) {
   const plan = planStudyFromText(SCENARIO, { file: "shared.yaml", set: [], seeds: 2 });
   const cache = new Map();

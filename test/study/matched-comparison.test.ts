@@ -36,7 +36,7 @@ const study = { ...studyOf(curves, 4), axes };
 const at = (value, subject = study) => compareAt(subject, { metric: "nrmse", value }).matched;
 const ratiosOf = ({ groups }) => groups[0].pairs.map(({ ratios }) => ratios.energyJ.mean);
 
-describe("a comparison at one error", () => {
+describe("a comparison at equal error", () => {
   it("recovers the ratio of two power laws anywhere in their common range", () => {
     fc.assert(
       fc.property(fc.double({ min: 0.0231, max: 0.04, noNaN: true }), (error) => {
@@ -113,7 +113,7 @@ describe("a comparison at one error", () => {
     ["PDR = 95 %", "deliveryRatio", 0.95],
     ["lifetime=48 h", "lifeDays.firstDead", 2],
     ["energyJ=40", "energyJ", 40],
-  ])("reads the target %s", (text, metric, value) => {
+  ])("parses the target %s", (text, metric, value) => {
     expect(parseTarget(text)).toEqual({ metric, value });
   });
 
@@ -153,7 +153,7 @@ describe("the conclusion", () => {
     expect([value, ...ratiosOf(comparison)]).toEqual([0.025, expect.closeTo(0.25, 9), expect.closeTo(1, 9)]);
   });
 
-  it("is left out at a value of the metric that ranks the protocols", () => {
+  it("has no headline if the matched metric is the ranking metric", () => {
     expect(buildOutput(study, { at: "energyJ=120", facets: [] }).answer.headline).toEqual([]);
   });
 
@@ -183,7 +183,7 @@ describe("the pairs of a comparison", () => {
     expect(ratiosOf(comparison)).toEqual([expect.closeTo(1 / 8, 9), expect.closeTo(1 / 2, 9)]);
   });
 
-  it("stay within the cells of tied settings, and name only each protocol's own", () => {
+  it("pair only arms from the same step of tied settings, and label each row with its protocol's own setting", () => {
     const steps = [
       ["2 Hz", 0.1],
       ["4 Hz", 0.2],
@@ -238,12 +238,12 @@ describe("a plot against a setting", () => {
   }));
   const paired = { ...studyOf(arms, 3), axes: [{ paths: ["nodes.count", "sensor.every"], steps, isChoice: false }] };
 
-  it("names the paired values at the ticks", async () => {
+  it("labels the ticks with the paired values", async () => {
     const svg = await renderSpec(buildOutput(paired, { metric: "energy", facets: [] }).figure().spec);
     for (const [, every] of steps) expect(svg).toContain(`>(${every})<`);
   });
 
-  it("marks a mean that lacks failed runs", () => {
+  it("marks a mean that excludes failed runs", () => {
     const failed = { ...paired, arms: paired.arms.with(1, { ...paired.arms[1], hasFailed: true }) };
     const request = { metric: "energy", facets: [] };
     expect(plotFigure(buildPlot(failed, request)).marks.map(({ mark }) => mark)).toEqual([undefined, "‡"]);
@@ -281,7 +281,7 @@ describe("a comparison at equal accuracy", () => {
     expect(ratiosOf(matched.comparison)).toEqual([expect.closeTo(0.5, 9)]);
   });
 
-  it("is the conclusion of a sweep whose subscribers hold states", () => {
+  it("is the default for a sweep with an accuracy metric", () => {
     expect(compareAtEqualError(classified, compareStudy(classified)).matched).toMatchObject({
       metric: "accuracy",
       value: 0.9,

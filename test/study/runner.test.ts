@@ -41,7 +41,7 @@ function fakeExecutor(workers, delays = []) {
 const run = (executor, options, cache) => runStudy(plan, { store: new MemoryStore(plan, cache), executor, ...options });
 const seedCounts = ({ arms }) => arms.map(({ worlds }) => worlds.filter(Boolean).length);
 
-/** Stops after 7 seeds. Arm a is beaten from the start; b only seems to be, up to seed 4. */
+/** Stops after 7 seeds. Arm a is always beaten; arm b appears beaten up to seed 4. */
 const rules = {
   isEnough: ({ seeds }) => seeds.length === 7,
   beatenIn: ({ seeds }, least) => new Set(seeds.length < least ? [] : seeds.length < 5 ? ["a", "b"] : ["a"]),
@@ -79,7 +79,7 @@ it("lets the first seed finish after a deadline, but not after an abort", async 
   expect([late.simulated, aborted.simulated]).toEqual([ARMS.length, 0]);
 });
 
-it("passes on the error of a callback and cancels the running jobs", async () => {
+it("propagates a callback's error and cancels the running jobs", async () => {
   const cache = new Map();
   const isEnough = () => {
     throw new Error("broken rule");
@@ -95,7 +95,7 @@ it.each([
   // These last seeds provide the warnings and assumptions.
   [["1"], 2, ["abcd"]],
   [["yard", "hall"], 2, ["abcd", "abcd"]],
-])("splits the later of the seeds %j among %i workers", async (seeds, workers, expected) => {
+])("splits the last of the seeds %j among %i workers", async (seeds, workers, expected) => {
   const { run } = fakeExecutor(workers);
   const jobs = [];
   const record = (job, signal) => {
@@ -108,7 +108,7 @@ it.each([
   expect(outcome).toMatchObject({ isWhole: true, simulated: seeds.length * ARMS.length });
 });
 
-it("gives interim results of the completed seeds, but not the final ones", async () => {
+it("reports interim results after each seed but the last, less often if reporting is slow", async () => {
   const clock = vi.spyOn(performance, "now");
   const interimSeeds = async (costMs) => {
     let nowMs = 0;

@@ -32,7 +32,7 @@ describe("a column of plain numbers", () => {
     },
   );
 
-  it("gives positions on an axis only if every step has its own number", () => {
+  it("gives axis positions only if every step has a distinct number", () => {
     const steps = (...values) => numericSteps(axisOf("x", values, false), "x");
     expect(steps("500 ms", "2 s")).toEqual({ unit: "ms", values: [500, 2000] });
     expect(steps(1, 2)).toEqual({ unit: "", values: [1, 2] });
@@ -40,7 +40,7 @@ describe("a column of plain numbers", () => {
   });
 });
 
-it("a swept text is read back as it was written", () => {
+it("a swept string survives a round trip", () => {
   const texts = fc.oneof(fc.string(), fc.string({ unit: fc.constantFrom(..."a1 ,:#'\"\\\n{}[]-工") }));
   fc.assert(
     fc.property(texts, (text) => {
@@ -60,7 +60,7 @@ describe("the CSV tables of a study", () => {
     ["estimates", metricsCsv(study, ["energyJ"])],
     ["settings", settings],
     ["factors", factors],
-  ])("of %s end with the plain numbers, and hold text itself", (_, { columns, rows }) => {
+  ])("of %s end with the numeric columns, and contain strings without YAML quotes", (_, { columns, rows }) => {
     expect(columns.at(-1)).toBe("sensor.every [ms]");
     const picked = ["sensor.every", "topic", "sensor.every [ms]"].map((name) => columns.indexOf(name));
     expect(new Set(rows.map((row) => picked.map((i) => row[i]).join("|")))).toEqual(

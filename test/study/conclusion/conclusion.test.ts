@@ -1,15 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { type ConclusionOptions, concludeStudy as judgedStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { type ConclusionOptions, concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { describeTestResult, leaderText } from "../../../src/views/conclusion/result-text.ts";
+import { messages } from "../../wording/reports.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
-const verdictOfStudy = (study: Study, options?: ConclusionOptions) =>
-  describeTestResult(study, judgedStudy(study, options));
+const conclusionOf = (study: Study, options?: ConclusionOptions) =>
+  describeTestResult(study, concludeStudy(study, options));
 const mqtt: MadeArm = { protocol: "mqtt", energyJ: 100 };
 const resonance: MadeArm = { protocol: "resonance", energyJ: 80 };
-const only = (arms: readonly MadeArm[], worlds: number, seeds?: number) =>
-  verdictOfStudy(studyOf(arms, worlds, seeds)).circumstances[0]!;
+const findingOf = (arms: readonly MadeArm[], seedsRun: number, seedsPlanned?: number) =>
+  conclusionOf(studyOf(arms, seedsRun, seedsPlanned)).circumstances[0]!;
 const thresholds = [
   ["0.1", 90, 0],
   ["0.2", 80, 0],
@@ -23,98 +24,99 @@ const thresholds = [
   }),
 );
 
-describe("the verdict of a study", () => {
+describe("the conclusion of a study", () => {
   it.each([
     [80, "Resonance"],
     [120, "MQTT"],
     [100, "equal"],
-  ])("with Resonance at %d J against 100 J", (energyJ, outcome) => {
-    const verdict = verdictOfStudy(studyOf([mqtt, { ...resonance, energyJ }], 6));
-    expect(verdict.circumstances[0]!.outcome).toBe(outcome);
-    expect(verdict.isSettled).toBe(true);
+  ])("with Resonance at %d J and MQTT at 100 J is: %s", (energyJ, outcome) => {
+    const conclusion = conclusionOf(studyOf([mqtt, { ...resonance, energyJ }], 6));
+    expect(conclusion.circumstances[0]!.outcome).toBe(outcome);
+    expect(conclusion.isSettled).toBe(true);
   });
 
-  it("calls two equal that need exactly the same", () => {
+  it("is equal if both protocols use exactly the same energy", () => {
     const arms = [mqtt, resonance].map((arm) => ({ ...arm, world: () => ({ energyJ: 5 }) }));
-    expect(only(arms, 6)).toMatchObject({ outcome: "equal", comparison: { mean: 0 } });
+    expect(findingOf(arms, 6)).toMatchObject({ outcome: "equal", comparison: { mean: 0 } });
   });
 
-  it("is open while worlds are few, and undecided once the budget is spent", () => {
-    const early = only([mqtt, resonance], 4, 20);
+  it("is open with too few seeds, and undecided once the seed budget is spent", () => {
+    const early = findingOf([mqtt, resonance], 4, 20);
     expect([early.outcome, early.isSettled, early.moreWorlds]).toEqual(["open", false, 2]);
-    expect(only([mqtt, resonance], 1).moreWorlds).toBe(5);
-    expect(only([mqtt, resonance], 4).outcome).toBe("undecided");
-    expect(verdictOfStudy(studyOf([mqtt, resonance], 4), { isSpent: false }).circumstances[0]!.outcome).toBe("open");
+    expect(findingOf([mqtt, resonance], 1).moreWorlds).toBe(5);
+    expect(findingOf([mqtt, resonance], 4).outcome).toBe("undecided");
+    expect(conclusionOf(studyOf([mqtt, resonance], 4), { isSpent: false }).circumstances[0]!.outcome).toBe("open");
   });
 
-  it("has nothing to compare with one side, and says nothing of worlds not yet run", () => {
-    expect(only([mqtt], 6).outcome).toBe("none");
-    expect(only([mqtt, { ...resonance, readsTruth: true }], 6).outcome).toBe("none");
-    expect(only([mqtt, resonance], 0, 6).comparison).toBeUndefined();
-    expect(verdictOfStudy(studyOf([], 0)).circumstances).toEqual([]);
+  it("has no comparison with only one eligible side, or before any seed has run", () => {
+    expect(findingOf([mqtt], 6).outcome).toBe("none");
+    expect(findingOf([mqtt, { ...resonance, readsTruth: true }], 6).outcome).toBe("none");
+    expect(findingOf([mqtt, resonance], 0, 6).comparison).toBeUndefined();
+    expect(conclusionOf(studyOf([], 0)).circumstances).toEqual([]);
   });
 
-  it("leaves out worlds that failed", () => {
+  it("excludes failed runs", () => {
     const failing = { ...resonance, world: (position: number) => (position === 2 ? undefined : {}) };
-    expect(only([mqtt, failing], 6).outcome).toBe("undecided");
-    expect(only([mqtt, failing], 7)).toMatchObject({ outcome: "Resonance", comparison: { worlds: 6 } });
+    expect(findingOf([mqtt, failing], 6).outcome).toBe("undecided");
+    expect(findingOf([mqtt, failing], 7)).toMatchObject({ outcome: "Resonance", comparison: { worlds: 6 } });
   });
 
-  it("says what a few worlds add", () => {
-    const stormy = { ...mqtt, energyJ: (position: number) => (position % 10 === 3 ? 300 : 100) };
-    const { remarks } = only([stormy, resonance], 20);
+  it("reports outlier seeds in a remark", () => {
+    const withOutliers = { ...mqtt, energyJ: (position: number) => (position % 10 === 3 ? 300 : 100) };
+    const { remarks } = findingOf([withOutliers, resonance], 20);
     expect(remarks).toEqual([expect.stringMatching(/2 outliers.* 0\.(79|80)/)]);
   });
 
-  it("says that a few hours decide where they make most of the difference", () => {
+  it("reports the ratio without the busiest tenth of the time if that tenth causes most of the difference", () => {
     const busy = (busiestTenthJ: number) => (position: number) => ({ energyJ: 100 + position / 10, busiestTenthJ });
     const even = { ...resonance, world: (position: number) => ({ energyJ: 80 + position / 10, busiestTenthJ: 8 }) };
-    const found = only([{ ...mqtt, world: busy(25) }, even], 7);
+    const found = findingOf([{ ...mqtt, world: busy(25) }, even], 7);
     expect(found.remarks.join()).toMatch(/busiest tenth.* 0\.96/);
-    expect(only([{ ...mqtt, world: busy(10) }, even], 7).remarks).toEqual([]);
+    expect(findingOf([{ ...mqtt, world: busy(10) }, even], 7).remarks).toEqual([]);
   });
 
-  it("says in how many worlds the channel is congested, where that is a minority", () => {
-    const loaded = (worlds: number) => ({
+  it("reports the number of seeds with a congested channel if they are a minority", () => {
+    const loaded = (seeds: number) => ({
       ...resonance,
-      world: (position: number) => ({ channelLoad: { mean: 0.1, max: position < worlds ? 0.9 : 0.1 } }),
+      world: (position: number) => ({ channelLoad: { mean: 0.1, max: position < seeds ? 0.9 : 0.1 } }),
     });
-    expect(only([mqtt, loaded(2)], 7).remarks.join()).toContain("2 of 7");
-    expect(only([mqtt, loaded(6)], 7).remarks.join()).not.toContain("congested");
+    const congestion = (seeds: number) => messages.find(findingOf([mqtt, loaded(seeds)], 7).remarks, "congestedSeeds");
+    expect(congestion(2)).toMatchObject({ congested: "2", seeds: "7" });
+    expect(congestion(6)).toBeUndefined();
   });
 
-  it("names who is neither where it needs still less", () => {
+  it("reports a third protocol that uses less energy than both MQTT and Resonance", () => {
     const deadband = { protocol: "deadband", energyJ: 60 };
-    const found = only([mqtt, resonance, deadband], 10);
+    const found = findingOf([mqtt, resonance, deadband], 10);
     expect(found.outcome).toBe("Resonance");
     expect(found.third).toMatchObject({ arm: { protocol: "deadband" }, comparison: { outcome: "first" } });
     expect(found.remarks).toEqual([expect.stringMatching(/^Raw UDP.* 0\.7[45]/)]);
   });
 
-  it("recommends nobody while who is neither seems to need less, and that is not certain", () => {
-    const unsteady = (low: number) => ({
+  it("stays open while a third protocol seems to use less energy, but not significantly", () => {
+    const noisy = (low: number) => ({
       protocol: "deadband",
       energyJ: (i: number) => (i % 2 === 0 ? low : 110),
     });
-    const found = only([mqtt, resonance, unsteady(20)], 10, 20);
+    const found = findingOf([mqtt, resonance, noisy(20)], 10, 20);
     expect([found.outcome, found.rivals.map(({ arm }) => arm.protocol)]).toEqual(["open", ["deadband", "resonance"]]);
-    expect(only([mqtt, resonance, unsteady(70)], 10, 20).outcome).toBe("Resonance");
+    expect(findingOf([mqtt, resonance, noisy(70)], 10, 20).outcome).toBe("Resonance");
   });
 });
 
-describe("each protocol at its best setting", () => {
-  it("is chosen in other worlds than those that judge it, among settings that do the work", () => {
-    const found = only([mqtt, ...thresholds], 8);
+describe("the best setting of each protocol", () => {
+  it("is selected on held-out seeds, among the settings that meet the reliability target", () => {
+    const found = findingOf([mqtt, ...thresholds], 8);
     expect(found.rivals.map(({ arm }) => arm.choices)).toEqual([{ "protocols.resonance.threshold": "0.2" }, {}]);
     expect(found).toMatchObject({ outcome: "Resonance", choosingWorlds: 2, comparison: { worlds: 6 } });
   });
 
-  it("says how many worlds are missing while none has judged", () => {
-    expect(only([mqtt, ...thresholds], 1)).toMatchObject({ comparison: { worlds: 0 }, moreWorlds: 7 });
+  it("has an estimate of the seeds still needed before any evaluation seed has run", () => {
+    expect(findingOf([mqtt, ...thresholds], 1)).toMatchObject({ comparison: { worlds: 0 }, moreWorlds: 7 });
   });
 
-  it("gains nothing from luck in the worlds that choose", () => {
-    // Each of twenty equal settings is lucky in one of the worlds.
+  it("does not benefit from noise in the selection seeds", () => {
+    // Each of 20 equivalent settings is best on one seed by chance.
     const lucky = Array.from(
       { length: 20 },
       (_, i): MadeArm => ({
@@ -123,11 +125,11 @@ describe("each protocol at its best setting", () => {
         energyJ: (position) => (position === i ? 50 : 100),
       }),
     );
-    expect(only([mqtt, ...lucky], 12).outcome).toBe("equal");
+    expect(findingOf([mqtt, ...lucky], 12).outcome).toBe("equal");
   });
 
-  it("does not waste worlds where there is nothing to choose", () => {
-    expect(only([mqtt, resonance], 6)).toMatchObject({ choosingWorlds: 0, comparison: { worlds: 6 } });
+  it("needs no selection seeds if each protocol has one setting", () => {
+    expect(findingOf([mqtt, resonance], 6)).toMatchObject({ choosingWorlds: 0, comparison: { worlds: 6 } });
   });
 });
 
@@ -137,40 +139,40 @@ describe("missed events", () => {
     world: (position) => ({ events: 10, trueEvents: 10, missedEvents: missedIn(position) }),
   });
 
-  it("disqualify nobody by one event on one seed in five", () => {
-    const found = only([mqtt, missing((position) => (position === 2 ? 1 : 0))], 6);
+  it("do not disqualify a protocol that misses one event in six seeds", () => {
+    const found = findingOf([mqtt, missing((position) => (position === 2 ? 1 : 0))], 6);
     expect(found.outcome).toBe("Resonance");
     expect(found.rivals[0]).toMatchObject({ state: "counts", missedShare: 1 / 60 });
   });
 
-  it("keep a verdict open while they may be chance, and then disqualify", () => {
-    const deaf = missing(() => 4);
-    expect(only([mqtt, deaf], 6, 20)).toMatchObject({ outcome: "open", isSettled: false });
-    const found = only([mqtt, deaf], 10);
+  it("keep the conclusion open until they are significant, and then disqualify the protocol", () => {
+    const unreliable = missing(() => 4);
+    expect(findingOf([mqtt, unreliable], 6, 20)).toMatchObject({ outcome: "open", isSettled: false });
+    const found = findingOf([mqtt, unreliable], 10);
     expect(found).toMatchObject({ outcome: "alone", isSettled: true });
     expect(found.rivals[0].failure).toMatchObject({ failing: "missed", share: 0.4, best: 0 });
   });
 
-  it("of the one that needs more anyway change nothing", () => {
-    expect(only([{ ...mqtt, energyJ: 50 }, missing(() => 4)], 6).outcome).toBe("MQTT");
+  it("do not affect the outcome if that protocol uses more energy anyway", () => {
+    expect(findingOf([{ ...mqtt, energyJ: 50 }, missing(() => 4)], 6).outcome).toBe("MQTT");
   });
 
-  it("leave nobody to recommend where all miss more than one in ten", () => {
-    const deaf = (arm: MadeArm, missedEvents: number) => ({
+  it("leave no recommendation if all protocols miss more than 10 %", () => {
+    const unreliable = (arm: MadeArm, missedEvents: number) => ({
       ...arm,
       world: () => ({ events: 100, trueEvents: 100, missedEvents }),
     });
-    const found = only([deaf(mqtt, 40), deaf(resonance, 40)], 12);
+    const found = findingOf([unreliable(mqtt, 40), unreliable(resonance, 40)], 12);
     expect(found.outcome).toBe("none");
     expect(found.rivals.map(({ failure }) => [failure.share, failure.allowed])).toEqual([
       [0.4, 0.1],
       [0.4, 0.1],
     ]);
-    expect(only([deaf(mqtt, 10), deaf(resonance, 10)], 12).outcome).toBe("Resonance");
+    expect(findingOf([unreliable(mqtt, 10), unreliable(resonance, 10)], 12).outcome).toBe("Resonance");
   });
 
-  it("are held against each new choice of a side with a smaller probability of an error", () => {
-    // World 0 chooses the first setting, world 4 and all after it the second, which misses too much in the others.
+  it("are tested at a stricter significance level each time the selected setting changes", () => {
+    // Seed 0 selects the first setting. From seed 4 on the second is selected, which misses too many events on the evaluation seeds.
     const later = (position: number) => position >= 4;
     const [first, second] = [0.1, 0.2].map(
       (threshold): MadeArm => ({
@@ -184,22 +186,22 @@ describe("missed events", () => {
         }),
       }),
     );
-    const outcomeIn = (worlds: number, arms: readonly MadeArm[]) => only([mqtt, ...arms], worlds).outcome;
-    // The only choice is called out after eight judging worlds, the second one later.
+    const outcomeIn = (seeds: number, arms: readonly MadeArm[]) => findingOf([mqtt, ...arms], seeds).outcome;
+    // A setting selected from the start is disqualified after eight evaluation seeds; a later selection takes more.
     const always = { ...second!, energyJ: 20 };
     expect([outcomeIn(12, [first!, always]), outcomeIn(12, [first!, second!])]).toEqual(["alone", "undecided"]);
     expect(outcomeIn(20, [first!, second!])).toBe("alone");
   });
 
-  it("count as much as deliveries and silence", () => {
-    const unheard = { ...resonance, world: () => ({ deliveries: 6_000, deliveryRatio: 0.5 }) };
+  it("are not the only failure: a low PDR or no transmissions also disqualify", () => {
+    const undelivered = { ...resonance, world: () => ({ deliveries: 6_000, deliveryRatio: 0.5 }) };
     const silent = { ...resonance, world: () => ({ transmissions: 0 }) };
-    expect(only([mqtt, unheard], 10).rivals[0].failure).toMatchObject({ failing: "undelivered", share: 0.5 });
-    expect(only([mqtt, silent], 10).rivals[0].failure).toMatchObject({ failing: "silent" });
+    expect(findingOf([mqtt, undelivered], 10).rivals[0].failure).toMatchObject({ failing: "undelivered", share: 0.5 });
+    expect(findingOf([mqtt, silent], 10).rivals[0].failure).toMatchObject({ failing: "silent" });
   });
 });
 
-describe("several sets of circumstances", () => {
+describe("several factor combinations", () => {
   const losses = [0, 0.1, 0.2].flatMap((loss) => {
     const circumstances = { "channel.loss": loss };
     return [
@@ -208,14 +210,14 @@ describe("several sets of circumstances", () => {
     ];
   });
 
-  it("have a verdict each, and share the probability of an error", () => {
-    expect(verdictOfStudy(studyOf(losses, 6)).isSettled).toBe(false);
-    const verdict = verdictOfStudy(studyOf(losses, 8));
-    expect(verdict.isSettled).toBe(true);
-    expect(verdict.circumstances.map(({ outcome }) => outcome)).toEqual(["Resonance", "Resonance", "MQTT"]);
+  it("have one conclusion each, and share the error probability", () => {
+    expect(conclusionOf(studyOf(losses, 6)).isSettled).toBe(false);
+    const conclusion = conclusionOf(studyOf(losses, 8));
+    expect(conclusion.isSettled).toBe(true);
+    expect(conclusion.circumstances.map(({ outcome }) => outcome)).toEqual(["Resonance", "Resonance", "MQTT"]);
   });
 
-  it("have a leader while they are under way", () => {
+  it("have an interim leader while the study is running", () => {
     expect(leaderText(studyOf(losses, 1, 8))).toBe("Resonance leads in 2 of 3");
     expect(leaderText(studyOf([mqtt, resonance], 1, 8))).toMatch(/^Resonance .* 0\.(79|80).* MQTT$/);
     expect(leaderText(studyOf([mqtt, resonance], 0, 8))).toBeUndefined();

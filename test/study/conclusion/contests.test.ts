@@ -16,12 +16,12 @@ describe("a study of one protocol", () => {
     world: delivering(share),
   });
 
-  it("names the setting that wins", () => {
+  it("recommends the best setting", () => {
     const study = studyOf([router("A", 0.95), router("B", 0.75), router("C", 0.74)], 16);
     expect(recommended(study)).toEqual([study.arms[0]]);
   });
 
-  it("calls settings equal that are", () => {
+  it("recommends both of two equivalent settings", () => {
     const preset = (name: string): MadeArm => ({
       protocol: "meshtastic",
       choices: { "radio.preset": name },
@@ -31,7 +31,7 @@ describe("a study of one protocol", () => {
     expect(recommended(study)).toHaveLength(2);
   });
 
-  it("compares circumstances where nothing else was varied", () => {
+  it("compares factor values if nothing else was varied", () => {
     const lossy = (loss: number, energyJ: number): MadeArm => ({
       protocol: "mqtt",
       circumstances: { "channel.loss": loss },
@@ -57,7 +57,7 @@ describe("a study without MQTT or Resonance", () => {
   });
 });
 
-describe("what an answer claims", () => {
+describe("the claims of an answer", () => {
   const study = studyOf(
     [
       { protocol: "mqtt", energyJ: 100 },
@@ -66,7 +66,7 @@ describe("what an answer claims", () => {
     8,
   );
 
-  it("is who is better, by how much, and what each comes to", () => {
+  it("give the recommended arm and its cost ratio, with each value inside its interval", () => {
     const { recommended, isSettled, claims } = buildAnswer(concludeStudy(study).circumstances[0]!);
     expect([recommended, isSettled]).toEqual([[study.arms[1]!.id], true]);
     const need = claims.find(({ quantity }) => quantity === "need")!;
@@ -79,14 +79,14 @@ describe("what an answer claims", () => {
     }
   });
 
-  it("names nobody while that is open", () => {
+  it("recommend no arm while the conclusion is open", () => {
     const early = { ...study, arms: study.arms.map((arm) => ({ ...arm, worlds: arm.worlds.slice(0, 3) })) };
     expect(buildAnswer(concludeStudy(early).circumstances[0]!)).toMatchObject({ recommended: [], isSettled: false });
   });
 });
 
 describe("the order of protocols", () => {
-  it("is the same in the verdict, the table and the chart", () => {
+  it("is the same in the recommendation and in the report", () => {
     const { verdict: _, ...study } = studyOf(
       [
         { protocol: "mqtt", energyJ: 100, world: life(3.5) },

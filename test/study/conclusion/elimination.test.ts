@@ -6,17 +6,17 @@ import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
-const loud: MadeArm = { protocol: "mqtt", energyJ: 30 };
-const quiet: MadeArm = { protocol: "mqtt-deadband", energyJ: 10 };
+const periodic: MadeArm = { protocol: "mqtt", energyJ: 30 };
+const deadband: MadeArm = { protocol: "mqtt-deadband", energyJ: 10 };
 const resonance: MadeArm = { protocol: "resonance", energyJ: 10.1 };
-const deaf = () => ({ missedEvents: 100, events: 1000, trueEvents: 1000 });
+const missesAlarms = () => ({ missedEvents: 100, events: 1000, trueEvents: 1000 });
 
-function namesOf(study: Study, worlds = ELIMINATION_MIN_SEEDS): readonly string[] {
-  const beaten = findBeatenArms(study, worlds);
+function eliminated(study: Study, seeds = ELIMINATION_MIN_SEEDS): readonly string[] {
+  const beaten = findBeatenArms(study, seeds);
   return study.arms.filter(({ id }) => beaten.has(id)).map(({ protocol }) => protocol);
 }
 
-/** The study as a sweep leaves it: beaten arms have no further worlds. */
+/** The study as a sweep leaves it: eliminated arms have no results for later seeds. */
 function withDrops(study: Study): Study {
   const beaten = findBeatenArms(study, ELIMINATION_MIN_SEEDS);
   const arms = study.arms.map((arm) => {
@@ -27,47 +27,51 @@ function withDrops(study: Study): Study {
   return { ...study, arms };
 }
 
-describe("a protocol that is clearly beaten", () => {
-  it("needs far more than another of its side, in every world and in more than one", () => {
-    const arms = [loud, quiet, resonance];
-    expect(namesOf(studyOf(arms, 1))).toEqual([]);
-    expect(namesOf(studyOf(arms, 1), 1)).toEqual(["mqtt"]);
-    expect(namesOf(studyOf(arms, 2))).toEqual(["mqtt"]);
-    const once = { ...loud, energyJ: (position: number) => (position === 2 ? 11 : 30) };
-    expect(namesOf(studyOf([once, quiet, resonance], 3))).toEqual([]);
+describe("early elimination", () => {
+  it("drops a protocol that costs far more than another of its family on every seed, after the minimum number of seeds", () => {
+    const arms = [periodic, deadband, resonance];
+    expect(eliminated(studyOf(arms, 1))).toEqual([]);
+    expect(eliminated(studyOf(arms, 1), 1)).toEqual(["mqtt"]);
+    expect(eliminated(studyOf(arms, 2))).toEqual(["mqtt"]);
+    const once = { ...periodic, energyJ: (position: number) => (position === 2 ? 11 : 30) };
+    expect(eliminated(studyOf([once, deadband, resonance], 3))).toEqual([]);
   });
 
-  it("is not the only one of MQTT or Resonance, between which people decide", () => {
-    expect(namesOf(studyOf([loud, resonance], 4))).toEqual([]);
-    expect(namesOf(studyOf([loud, resonance, { protocol: "deadband", energyJ: 10 }], 4))).toEqual([]);
+  it("never drops the only MQTT or the only Resonance variant", () => {
+    expect(eliminated(studyOf([periodic, resonance], 4))).toEqual([]);
+    expect(eliminated(studyOf([periodic, resonance, { protocol: "deadband", energyJ: 10 }], 4))).toEqual([]);
     const other: MadeArm = { protocol: "send-all", energyJ: 30 };
-    expect(namesOf(studyOf([other, quiet, resonance], 4))).toEqual(["send-all"]);
+    expect(eliminated(studyOf([other, deadband, resonance], 4))).toEqual(["send-all"]);
   });
 
-  it("stays where those that need less miss alarms: it is the measure of what can be noticed", () => {
-    expect(namesOf(studyOf([loud, { ...quiet, world: deaf }, resonance], 4))).toEqual([]);
+  it("keeps a protocol as the detection baseline if the cheaper ones miss alarms", () => {
+    expect(eliminated(studyOf([periodic, { ...deadband, world: missesAlarms }, resonance], 4))).toEqual([]);
   });
 
-  it("stays where it shows that another one falls short", () => {
-    // Beside MQTT with deadband alone, Resonance would do the work; beside MQTT, which misses nothing, it does not.
+  it("keeps a protocol whose results show that another misses the reliability target", () => {
+    // Resonance would meet the target relative to MQTT with deadband, but not relative to plain MQTT, which misses nothing.
     const missing = (share: number) => () => ({ missedEvents: 1000 * share, events: 1000, trueEvents: 1000 });
-    const arms = [loud, { ...quiet, world: missing(0.015) }, { ...resonance, energyJ: 8, world: missing(0.033) }];
-    expect(namesOf(studyOf(arms, 4))).toEqual([]);
-    const attentive = [loud, quiet, { ...resonance, energyJ: 8, world: missing(0.033) }];
-    expect(namesOf(studyOf(attentive, 4))).toEqual(["mqtt"]);
+    const arms = [
+      periodic,
+      { ...deadband, world: missing(0.015) },
+      { ...resonance, energyJ: 8, world: missing(0.033) },
+    ];
+    expect(eliminated(studyOf(arms, 4))).toEqual([]);
+    const reliable = [periodic, deadband, { ...resonance, energyJ: 8, world: missing(0.033) }];
+    expect(eliminated(studyOf(reliable, 4))).toEqual(["mqtt"]);
   });
 
-  it("stays where a scenario expects something of it", () => {
-    expect(namesOf({ ...studyOf([loud, quiet, resonance], 4), expect: ["mqtt energy < 40 J"] })).toEqual([]);
+  it("keeps a protocol that an expectation refers to", () => {
+    expect(eliminated({ ...studyOf([periodic, deadband, resonance], 4), expect: ["mqtt energy < 40 J"] })).toEqual([]);
   });
 
-  it("changes neither the verdict nor what is said of it by having no further worlds", () => {
-    const whole = studyOf([loud, quiet, resonance, { protocol: "deadband", energyJ: 12 }], 12);
-    const short = withDrops(whole);
-    expect(short).not.toEqual(whole);
-    const [all, few] = [whole, short].map((study) => concludeStudy(study));
+  it("changes neither the conclusion nor the headline", () => {
+    const complete = studyOf([periodic, deadband, resonance, { protocol: "deadband", energyJ: 12 }], 12);
+    const truncated = withDrops(complete);
+    expect(truncated).not.toEqual(complete);
+    const [all, few] = [complete, truncated].map((study) => concludeStudy(study));
     expect(few!.circumstances).toEqual(all!.circumstances);
-    const [before, now] = [whole, short].map((study) => buildStudyView(study, concludeStudy(study)));
+    const [before, now] = [complete, truncated].map((study) => buildStudyView(study, concludeStudy(study)));
     expect(now!.answer.headline).toBe(before!.answer.headline);
     expect(now!.savings.map(({ part, from, to }) => [part, from, to])).toEqual(
       before!.savings.map(({ part, from, to }) => [part, from, to]),

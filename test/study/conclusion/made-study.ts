@@ -1,4 +1,4 @@
-/** Studies made up for the tests of their verdicts. */
+/** Synthetic studies for the tests of conclusions. */
 import seedrandom from "seedrandom";
 import type { Arm, Measures, Parameters, Study } from "../../../src/study/study.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
@@ -9,20 +9,20 @@ export interface MadeArm {
   readonly readsTruth?: boolean;
   readonly choices?: Parameters;
   readonly circumstances?: Parameters;
-  /** Energy, J: of all worlds, or by position. */
+  /** Energy, J: constant, or by seed index. */
   readonly energyJ: number | ((position: number) => number);
-  /** What else differs from the sample's MQTT, by position; `undefined` for a world that failed. */
+  /** Overrides of the sample's MQTT metrics, by seed index; `undefined` for a failed run. */
   readonly world?: (position: number) => Partial<Measures> | undefined;
 }
 
-/** How much worlds differ for all arms alike, and between arms. */
-const ALIKE = 0.3;
-const APART = 0.01;
+/** Relative variation between seeds: common to all arms, and independent for each arm. */
+const SHARED_NOISE = 0.3;
+const ARM_NOISE = 0.01;
 
-/** A study of so many worlds. Nothing is missed unless an arm says so. */
-export function studyOf(arms: readonly MadeArm[], worlds: number, seeds = worlds): Study {
+/** A study with results for the first `seedsRun` of its `seeds`. No event is missed unless an arm overrides that. */
+export function studyOf(arms: readonly MadeArm[], seedsRun: number, seeds = seedsRun): Study {
   const shared = seedrandom("worlds");
-  const weather = Array.from({ length: seeds }, () => 1 + ALIKE * shared());
+  const seedFactors = Array.from({ length: seeds }, () => 1 + SHARED_NOISE * shared());
   return {
     title: "Made up",
     description: undefined,
@@ -31,9 +31,9 @@ export function studyOf(arms: readonly MadeArm[], worlds: number, seeds = worlds
     sensorUnit: null,
     nodes: 10,
     durationS: 3600,
-    seeds: weather.map((_, i) => `world-${i + 1}`),
+    seeds: seedFactors.map((_, i) => `world-${i + 1}`),
     axes: [],
-    arms: arms.map((arm) => madeArm(arm, weather, worlds)),
+    arms: arms.map((arm) => madeArm(arm, seedFactors, seedsRun)),
     failures: [],
     warnings: [],
     assumptions: [],
@@ -42,12 +42,12 @@ export function studyOf(arms: readonly MadeArm[], worlds: number, seeds = worlds
   };
 }
 
-function madeArm(made: MadeArm, weather: readonly number[], count: number): Arm {
+function madeArm(made: MadeArm, seedFactors: readonly number[], count: number): Arm {
   const { protocol, kind = protocol, readsTruth = false, choices = {}, circumstances = {}, energyJ, world } = made;
   const id = JSON.stringify([protocol, choices, circumstances]);
   const own = seedrandom(id);
-  const worlds = weather.map((factor, position) => {
-    const noise = 1 + APART * (own() - 0.5);
+  const worlds = seedFactors.map((factor, position) => {
+    const noise = 1 + ARM_NOISE * (own() - 0.5);
     const more = world === undefined ? {} : world(position);
     if (position >= count || more === undefined) return undefined;
     const joules = typeof energyJ === "number" ? energyJ : energyJ(position);

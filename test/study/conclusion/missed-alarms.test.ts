@@ -9,7 +9,7 @@ import {
 import type { Arm } from "../../../src/study/study.ts";
 import { studyOf } from "./made-study.ts";
 
-const fate = (node: string, startMs: number, delayS: number | null): AlarmOutcome => ({
+const outcome = (node: string, startMs: number, delayS: number | null): AlarmOutcome => ({
   node,
   source: "",
   startMs,
@@ -18,13 +18,13 @@ const fate = (node: string, startMs: number, delayS: number | null): AlarmOutcom
   staleS: delayS === null ? null : 5,
 });
 
-/** Eight nodes that share a log of two alarms, in ten worlds. @param missing whether a node misses the second one */
-function armOf(missing: (world: number, node: number) => boolean): Arm {
+/** Eight nodes that replay one log with two alarms, over ten seeds. @param missing whether a node misses the second alarm */
+function armOf(missing: (seed: number, node: number) => boolean): Arm {
   const [arm] = studyOf([{ protocol: "mqtt", energyJ: 1, world: () => ({ events: 16, trueEvents: 16 }) }], 10).arms;
-  const fates = arm!.worlds.map((_, world) =>
+  const fates = arm!.worlds.map((_, seed) =>
     Array.from({ length: 8 }, (_, node) => [
-      fate(`n${node}`, 1000, 3),
-      fate(`n${node}`, 2000, missing(world, node) ? null : 7),
+      outcome(`n${node}`, 1000, 3),
+      outcome(`n${node}`, 2000, missing(seed, node) ? null : 7),
     ]).flat(),
   );
   const worlds = arm!.worlds.map((world, i) => ({
@@ -34,17 +34,17 @@ function armOf(missing: (world: number, node: number) => boolean): Arm {
   return { ...arm!, worlds, fates };
 }
 
-describe("alarms of a log", () => {
-  it("count once, however many nodes and worlds have a copy", () => {
+describe("alarms from a recorded log", () => {
+  it("count once, however many nodes and seeds replay them", () => {
     const none = missStatistics(armOf(() => false))!;
     expect(none).toMatchObject({ missed: 0, events: 160, alarms: 2, everMissed: 0 });
-    // Two alarms tell next to nothing of the next ones; 160 copies would seem to.
+    // Two distinct alarms give a wide interval; 160 independent ones would give a narrow one.
     expect(none.interval!.high).toBeGreaterThan(0.6);
     expect(missStatistics({ ...armOf(() => false), fates: [] })!.interval!.high).toBeLessThan(0.03);
   });
 
-  it("are told with their worst delay, and how often they were missed", () => {
-    const arm = armOf((world, node) => world === 3 && node === 2);
+  it("are aggregated with their worst delay and their number of misses", () => {
+    const arm = armOf((seed, node) => seed === 3 && node === 2);
     expect(aggregateLoggedAlarms(arm)).toEqual([
       { source: "", startMs: 1000, lastsS: 60, times: 80, missed: 0, delayS: 3, staleS: 5 },
       { source: "", startMs: 2000, lastsS: 60, times: 80, missed: 1, delayS: 7, staleS: 5 },
@@ -53,7 +53,7 @@ describe("alarms of a log", () => {
   });
 });
 
-it("lets rows whose subscribers hold states miss 20 points more than the best, unless verdict.mayMiss is set", () => {
+it("an arm with an accuracy metric may miss 20 percentage points more than the best, unless verdict.mayMiss is set", () => {
   const limitOf = (more, mayMiss) => {
     const world = () => ({ events: 100, trueEvents: 100, missedEvents: 30, ...more });
     const totals = sumReliability(studyOf([{ protocol: "mqtt", energyJ: 1, world }], 5).arms[0]);

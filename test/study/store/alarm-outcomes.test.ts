@@ -7,14 +7,14 @@ import { readStudy } from "../../../src/study/store/read-study.ts";
 import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 import { madeCells, madeResult, madeSeeds, PLANNED } from "../../support/made-sweep.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "resonance-fates-"));
+const folder = mkdtempSync(join(tmpdir(), "resonance-alarms-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const open = (name) => SweepStore.open(join(folder, name));
 const seeds = madeSeeds(3);
 const studyIn = (store) => readStudy(store, { warnings: [], axes: [], seeds, code: PLANNED.code });
 
-/** Two alarms of a log, the second missed; how late the first was differs by seed. */
-const fatesOf = (seed) => [
+/** Two alarms of a log. The delay of the first depends on the seed; the second is missed. */
+const outcomesOf = (seed) => [
   { node: "node-1", source: "pump 3", startMs: 1_700_000_000_000, lastsS: 90, delayS: seed.length / 7, staleS: 0 },
   { node: "node-2", source: "", startMs: 1_700_000_000_500, lastsS: 0.5, delayS: null, staleS: null },
 ];
@@ -32,24 +32,24 @@ async function storeWith(name, alarmsOf) {
   return store;
 }
 
-describe("fates of alarms", () => {
-  it("come back with the worlds that they belong to, also from a store that they were added to", async () => {
+describe("stored alarm outcomes", () => {
+  it("are read back for each seed, also after a merge into another store", async () => {
     const store = await storeWith("with.sqlite", ({ kind }, seed) =>
-      kind === "mqtt" && seed !== "hall/2" ? { alarms: fatesOf(seed) } : {},
+      kind === "mqtt" && seed !== "hall/2" ? { alarms: outcomesOf(seed) } : {},
     );
     const other = await open("joined.sqlite");
     other.plan(madeCells(1), PLANNED);
     mergeResults(other, store);
     for (const one of [store, other]) {
       const [mqtt, resonance] = studyIn(one).arms;
-      expect(mqtt.fates).toEqual([fatesOf("hall"), undefined, fatesOf("hall/3")]);
+      expect(mqtt.fates).toEqual([outcomesOf("hall"), undefined, outcomesOf("hall/3")]);
       expect(resonance).not.toHaveProperty("fates");
       expect(one.statement("SELECT count(*) n FROM alarms").get().n).toBe(2);
       one.close();
     }
   });
 
-  it("are left out of studies without any, and none are none", async () => {
+  it("are absent if none were stored, and empty if empty lists were stored", async () => {
     const store = await storeWith("without.sqlite", () => ({}));
     expect(studyIn(store).arms.some((arm) => "fates" in arm)).toBe(false);
     store.close();

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { computeCacheKeys } from "../../../src/study/store/cache-keys.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
-it("the scenario's encoder determines the results of those that compare meanings, rivals with a semantic filter too", () => {
+it("the encoder is part of the cache key of Resonance and of any protocol with a semantic filter", () => {
   const text = `
 title: mesh
 nodes: { count: 3 }

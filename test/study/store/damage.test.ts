@@ -1,4 +1,4 @@
-/** Bits that turn in a file of results change no figure without a word. */
+/** A bit flip in a results file never changes a value silently. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,6 +11,7 @@ import { readStudy } from "../../../src/study/store/read-study.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
 import { SweepStore, SweepStoreError } from "../../../src/study/store/sweep-store.ts";
 import { madeCells, madeSeeds, madeStore, PLANNED } from "../../support/made-sweep.ts";
+import { messages } from "../../wording/reports.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-damage-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -18,30 +19,33 @@ let files = 0;
 const newPath = () => join(folder, `${++files}.sqlite`);
 
 const seeds = madeSeeds(6);
-const made = () => madeStore(newPath(), madeCells(4), seeds, { events: 3, missedEvents: 1 });
+const createStore = () => madeStore(newPath(), madeCells(4), seeds, { events: 3, missedEvents: 1 });
 const studyIn = (store) => readStudy(store, { warnings: [], axes: [], seeds, code: PLANNED.code });
 
-/** Everything that is told of a store's results. */
-const toldOf = (store) => {
+/** All results that a store lists, and its damage notice. */
+const listingOf = (store) => {
   const list = listResults(store);
   const results = [...list.results()].map((one) => ({ ...one, numbers: [...one.numbers] }));
   return { results, damaged: list.damaged };
 };
 
 describe("a damaged result", () => {
-  const turned = async () => {
-    const store = await made();
+  const corrupted = async () => {
+    const store = await createStore();
     const { id, metrics } = store.statement("SELECT id, metrics FROM results ORDER BY id LIMIT 1 OFFSET 7").get();
     metrics[3] ^= 1;
-    // As a disk does it: no trigger sees it.
+    // Like disk corruption, this must not fire the trigger.
     store.statement("DROP TRIGGER results_unsummed").run();
     store.statement("UPDATE results SET metrics = ? WHERE id = ?").run(metrics, id);
     return { store, id };
   };
 
-  it("is refused by name in a study and where it would be added elsewhere, and is missing once it is forgotten", async () => {
-    const { store, id } = await turned();
-    expect(() => studyIn(store)).toThrow(/holds a damaged result \(\w+, seed hall.*\)\. Run the same sweep again/);
+  it("is rejected with its id when read or merged, and counts as missing once deleted", async () => {
+    const { store, id } = await corrupted();
+    expect(() => studyIn(store)).toThrow(DamagedResultsError);
+    expect(() => studyIn(store)).toThrow(
+      expect.objectContaining({ ids: [id], message: expect.stringMatching(/\(\w+, seed hall/) }),
+    );
     const other = await SweepStore.open(newPath());
     expect(() => mergeResults(other, store)).toThrow(DamagedResultsError);
     const before = store.counts(PLANNED.code, seeds).done;
@@ -52,18 +56,18 @@ describe("a damaged result", () => {
     for (const one of [store, other]) one.close();
   });
 
-  it("has no numbers in a list, and says why", async () => {
-    const { store } = await turned();
-    const { results, damaged } = toldOf(store);
+  it("is listed as a failure, with a remedy", async () => {
+    const { store } = await corrupted();
+    const { results, damaged } = listingOf(store);
     const failed = results.filter(({ failure }) => failure !== null);
     expect(failed.every(({ failure, digest }) => failure.includes("damaged") && digest === null)).toBe(true);
     expect(failed.length).toBeGreaterThan(0);
-    expect(damaged).toContain("Run the same sweep again");
+    expect(messages.find(damaged, "rerunSweep")).toBeDefined();
     store.close();
   });
 
-  it("is taken as it is where a version without sums changed or wrote it", async () => {
-    const store = await made();
+  it("is not reported for rows that a release without checksums wrote or changed", async () => {
+    const store = await createStore();
     store.statement("UPDATE results SET digest = 'other', metrics = zeroblob(16) WHERE id = 5").run();
     store.statement("DELETE FROM cell_arms").run();
     store.statement("DELETE FROM cells").run();
@@ -74,10 +78,10 @@ describe("a damaged result", () => {
   });
 });
 
-describe("a file in which one bit has turned", () => {
-  it("tells what it told before, or says that it is damaged", async () => {
-    const store = await made();
-    const expected = toldOf(store);
+describe("a file with one flipped bit", () => {
+  it("returns unchanged results or reports the damage", async () => {
+    const store = await createStore();
+    const expected = listingOf(store);
     const study = studyIn(store);
     const { path } = store;
     store.close();
@@ -85,18 +89,18 @@ describe("a file in which one bit has turned", () => {
     const found = { same: 0, refused: 0 };
     await fc.assert(
       fc.asyncProperty(fc.nat(bytes.length - 1), fc.nat(7), async (at, bit) => {
-        const turned = Buffer.from(bytes);
-        turned[at] ^= 1 << bit;
+        const corrupted = Buffer.from(bytes);
+        corrupted[at] ^= 1 << bit;
         const copy = newPath();
-        writeFileSync(copy, turned);
+        writeFileSync(copy, corrupted);
         let damaged: SweepStore | undefined;
         try {
           damaged = await SweepStore.open(copy, "read");
-          const told = toldOf(damaged);
+          const listing = listingOf(damaged);
           const whole = studyIn(damaged);
-          // A row that an index no longer finds is missing, which is told as such; figures are never others.
+          // A row lost from an index is reported as missing; the values of the other rows never change.
           const known = new Map(expected.results.map((one) => [`${one.cell} ${one.seed} ${one.protocol}`, one]));
-          for (const one of told.results) {
+          for (const one of listing.results) {
             if (one.failure === null) expect(one).toEqual(known.get(`${one.cell} ${one.seed} ${one.protocol}`));
           }
           for (const [i, arm] of whole.arms.entries()) {
@@ -106,8 +110,9 @@ describe("a file in which one bit has turned", () => {
           }
           found.same++;
         } catch (error) {
-          const isTold = error instanceof SweepStoreError || (error as { code?: string }).code === "ERR_SQLITE_ERROR";
-          if (!isTold) throw error;
+          const isReported =
+            error instanceof SweepStoreError || (error as { code?: string }).code === "ERR_SQLITE_ERROR";
+          if (!isReported) throw error;
           found.refused++;
         } finally {
           damaged?.close();

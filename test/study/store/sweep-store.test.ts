@@ -15,7 +15,7 @@ const open = () => SweepStore.open(join(folder, `${++files}.sqlite`));
 
 const planned = { fingerprint: "plan", code: "code" };
 
-/** A plan of cells, each with the arms of its list: arms of one letter share a world. */
+/** A plan with one list of arms per cell. Arms with the same first letter share their world settings. */
 function planOf(cells) {
   return cells.map((names, index) => ({
     index,
@@ -35,8 +35,8 @@ const resultOf = (arm, seed, energyJ = 1) => ({
   readsTruth: false,
 });
 
-describe("a store of results", () => {
-  it("names what is missing, those of the first seed first, worlds together, arms of several cells once", async () => {
+describe("the result store", () => {
+  it("lists missing jobs by seed, groups arms with the same world settings, and lists a shared arm once", async () => {
     const store = await open();
     store.plan(planOf([["a1", "a2"], ["a1", "a3"], ["b1"]]), planned);
     const jobs = [...store.missing("code", ["s1", "s2"], 16)];
@@ -48,7 +48,7 @@ describe("a store of results", () => {
       ["s2", "b", ["b1"]],
     ]);
     expect([...store.missing("code", ["s1"], 2)].map(({ arms }) => arms.length)).toEqual([2, 1, 1]);
-    // What is varied alone runs by itself, so that its warnings are not taken for the scenario's.
+    // Sensitivity variations run as separate jobs, so that their warnings are not attributed to the scenario.
     expect([...store.missing("code", ["s1"], 16, 1)].map(({ arms }) => arms.map((one) => one.protocol))).toEqual([
       ["a1", "a2"],
       ["a3"],
@@ -57,7 +57,7 @@ describe("a store of results", () => {
     store.close();
   });
 
-  it("is a map from code, seed and arm to a result, whatever the order of arrival and however often it is opened", async () => {
+  it("behaves as a map from code version, seed and arm to a result, for any order of writes and reopenings", async () => {
     const step = fc.record({
       arm: fc.nat(3),
       seed: fc.constantFrom("s1", "s2"),
@@ -97,7 +97,7 @@ describe("a store of results", () => {
     );
   });
 
-  it("can be written by two processes at once", async () => {
+  it("can be written through two connections at once", async () => {
     const one = await open();
     const other = await SweepStore.open(one.path);
     one.plan(planOf([["a1"]]), planned);
@@ -112,7 +112,7 @@ describe("a store of results", () => {
     }
   });
 
-  it("names a full disk, keeps what was there, and goes on when there is room", async () => {
+  it("reports a full disk, rolls back the write, and continues once there is space", async () => {
     const store = await open();
     store.plan(planOf([["a1"]]), planned);
     const [{ arms }] = [...store.missing("code", ["s1"], 16)];
@@ -127,7 +127,7 @@ describe("a store of results", () => {
     store.close();
   });
 
-  it("keeps the old plan where a new one breaks off", async () => {
+  it("keeps the old plan if writing a new one fails", async () => {
     const store = await open();
     store.plan(planOf([["a1", "a2"]]), planned);
     expect(() =>
@@ -144,7 +144,7 @@ describe("a store of results", () => {
     store.close();
   });
 
-  it("refuses files that are none of its own, and newer formats, in a sentence", async () => {
+  it("rejects foreign files and newer formats", async () => {
     const text = join(folder, "text.sqlite");
     writeFileSync(text, "no database, but long enough to be looked at ".repeat(20));
     await expect(SweepStore.open(text)).rejects.toThrow(SweepStoreError);
@@ -155,8 +155,8 @@ describe("a store of results", () => {
   });
 });
 
-describe("a study", () => {
-  it("names an arm by its own setting, also where another protocol always has the same", async () => {
+describe("a study read from the store", () => {
+  it("labels an arm with its swept setting, even if another protocol has the same fixed value", async () => {
     const store = await open();
     const path = "protocols.resonance.threshold";
     const arm = (protocol, threshold) => ({ key: `${threshold}`, protocol, kind: "resonance", entry: { threshold } });
@@ -184,14 +184,14 @@ describe("metrics as columns", () => {
     group: fc.dictionary(fc.constantFrom("a", "b", "c"), tie("value"), { minKeys: 1 }),
   })).group;
 
-  /** Groups that hold only nulls are null: nothing else can be told from numbers alone. */
+  /** A group of only nulls becomes null: the flat columns cannot distinguish the two. */
   const normal = (value) => {
     if (typeof value !== "object" || value === null) return value;
     const members = Object.entries(value).map(([key, one]) => [key, normal(one)]);
     return members.every(([, one]) => one === null) ? null : Object.fromEntries(members);
   };
 
-  it("come back as they were", () => {
+  it("survive a round trip through flattening", () => {
     fc.assert(
       fc.property(tree, (metrics) => {
         const [paths, values] = [[], []];

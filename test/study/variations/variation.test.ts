@@ -26,7 +26,7 @@ function studyOf({ varied, except }) {
   return { axes: plan.varied.axes, arms: [...plan.cells()].map(({ parameters }) => ({ circumstances: parameters })) };
 }
 
-it.each([true, false])("simulates each variation alone, and finds its arms (baseline: %s)", (needsBaseline) => {
+it.each([true, false])("a one-at-a-time sweep has exactly one arm per variation (baseline: %s)", (needsBaseline) => {
   const study = studyOf(oneAtATime(VARIATIONS, needsBaseline));
   const usual = Object.fromEntries(VARIATIONS.map(({ path, usual }) => [path, usual]));
   expect(study.arms).toHaveLength(VARIATIONS.length + Number(needsBaseline));
@@ -35,7 +35,7 @@ it.each([true, false])("simulates each variation alone, and finds its arms (base
     expect(armsUnder(study, VARIATIONS, one)).toEqual([{ circumstances: { ...usual, [one.path]: one.value } }]);
 });
 
-it("would simulate all combinations without its exclusions", () => {
+it("the sweep would contain all combinations without its exclusions", () => {
   const sweep = oneAtATime(VARIATIONS);
   expect(studyOf({ ...sweep, except: sweep.except.slice(0, 1) }).arms).toHaveLength(11);
 });

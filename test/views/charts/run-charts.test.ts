@@ -8,6 +8,7 @@ import { printable } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../../src/run/result.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { type Made, madeResult, madeTables, NO_TABLES, tableOf } from "../../reports/charts/synthetic.ts";
+import { messages } from "../../wording/reports.ts";
 
 const ODD = [
   "a.b",
@@ -23,23 +24,23 @@ const ODD = [
   "datum",
   "null",
 ];
-/** What charts call them: one line each. */
+/** The names as charts print them: one line each. */
 const ODD_NAMES = ODD.map(printable);
 const hall: Made = { protocols: ["mqtt", "deadband", "resonance"], nodes: 12 };
 const HALL_NAMES = ["MQTT", "Raw UDP with deadband", "Resonance"];
 const charts = (made: Made) => buildRunCharts(madeResult(made), madeTables(made));
 const named = (made: Made, id: string) => charts(made).find((chart) => chart.id === id)!;
 
-/** Everything that compiling and drawing a chart warns of; drawn as in a page that forbids `eval`. */
-async function complaints(chart: Chart, theme: Theme): Promise<readonly string[]> {
-  const said: string[] = [];
-  const listener = { warn: (sentence: string) => said.push(sentence) };
+/** The warnings from compiling and rendering a chart, rendered as in a page whose CSP forbids `eval`. */
+async function renderWarnings(chart: Chart, theme: Theme): Promise<readonly string[]> {
+  const warnings: string[] = [];
+  const listener = { warn: (sentence: string) => warnings.push(sentence) };
   const silent = () => logger;
-  const say = (...parts: readonly unknown[]) => {
-    said.push(parts.join(" "));
+  const record = (...parts: readonly unknown[]) => {
+    warnings.push(parts.join(" "));
     return logger;
   };
-  const logger = { level: silent, error: say, warn: say, info: silent, debug: silent } as never;
+  const logger = { level: silent, error: record, warn: record, info: silent, debug: silent } as never;
   compileChart(chart, theme, listener);
   const view = new View(parse(compilePicture(chart, theme, 600, listener), undefined, { ast: true }), {
     expr: expressionInterpreter,
@@ -48,14 +49,14 @@ async function complaints(chart: Chart, theme: Theme): Promise<readonly string[]
   });
   await view.runAsync();
   view.finalize();
-  return said;
+  return warnings;
 }
 
-/** Charts that made nobody complain, as JSON: one that comes again is the same again. */
-const quiet = new Set<string>();
+/** The JSON of charts that rendered without warnings, so that identical charts are checked once. */
+const checkedCharts = new Set<string>();
 
 describe("charts of a run", () => {
-  it("are all there where there is something to show, each with a title and words", () => {
+  it("are all built if there is data, each with a title and a caption", () => {
     const all = charts(hall);
     expect(all.map(({ id }) => id)).toEqual([
       "trade-off",
@@ -72,7 +73,7 @@ describe("charts of a run", () => {
       expect(title).not.toBe("");
       expect(description).toMatch(/^[A-Z].{20,}\.$/);
       expect(description).not.toMatch(/NaN|Infinity|undefined|null/);
-      // A protocol that is switched off would stay in the caption.
+      // A protocol that the reader hides would remain in the caption.
       expect(description).not.toMatch(/MQTT|Resonance|Raw UDP/);
     }
   });
@@ -83,9 +84,9 @@ describe("charts of a run", () => {
     ["one node", { protocols: ["mqtt", "resonance"], nodes: 1 }],
     ["no positions", { ...hall, hasPositions: false }],
     ["odd names", { protocols: ODD, nodes: 4 }],
-    ["nodes that keep step", { ...hall, keepsStep: true }],
-    ["odd names in step", { protocols: ODD, nodes: 4, keepsStep: true }],
-    ["texts that nobody heard", { ...hall, unheard: "Belt 7 has torn" }],
+    ["phase-locked nodes", { ...hall, keepsStep: true }],
+    ["odd names, phase-locked", { protocols: ODD, nodes: 4, keepsStep: true }],
+    ["missed text events", { ...hall, unheard: "Belt 7 has torn" }],
     ["tiny quantities", { ...hall, size: 1e-6 }],
     ["huge quantities", { ...hall, size: 1e6 }],
     ["a long run", { ...hall, durationS: 4e8 }],
@@ -93,13 +94,13 @@ describe("charts of a run", () => {
     const all = charts(made);
     expect(all.length).toBeGreaterThan(6);
     for (const chart of all) {
-      const told = JSON.stringify(chart);
-      if (!quiet.has(told)) expect([chart.id, await complaints(chart, "light")]).toEqual([chart.id, []]);
-      quiet.add(told);
+      const json = JSON.stringify(chart);
+      if (!checkedCharts.has(json)) expect([chart.id, await renderWarnings(chart, "light")]).toEqual([chart.id, []]);
+      checkedCharts.add(json);
     }
   });
 
-  it("show a node's signal, states and messages where it samples windows", async () => {
+  it("show a node's signal, states and messages if it samples windows", async () => {
     const node = "node-1";
     const signal = ["sit", "sit", "", ODD[3]].flatMap((state, i) =>
       ["x", "constant"].map((channel, c) => ({
@@ -129,10 +130,10 @@ describe("charts of a run", () => {
     ]);
     expect(held).toEqual([{ protocol: "Resonance", start: 0.5, end: 4, state: "sit" }]);
     expect(sends.find(({ protocol }) => protocol === "Resonance").start).toEqual([0.25, 3]);
-    expect(await complaints(chart, "light")).toEqual([]);
+    expect(await renderWarnings(chart, "light")).toEqual([]);
   });
 
-  it("tell how nodes come into step, where they keep a rhythm", () => {
+  it("show phase coherence if nodes are phase-locked", () => {
     expect(charts(hall).map(({ id }) => id)).not.toContain("coherence");
     const metrics = { orderParameter: 0.99, lockTimeS: 40, residualJitterUs: 900 };
     const made = madeResult(hall);
@@ -147,27 +148,27 @@ describe("charts of a run", () => {
     expect(coherence.signals.protocols).toHaveLength(3);
     const map = all.find(({ id }) => id === "phases")!;
     expect(new Set(map.signals.protocol)).toEqual(new Set(HALL_NAMES));
-    expect(map.description).not.toContain("nodes are drawn");
+    expect(messages.find(map.description, "nodesOmitted")).toBeUndefined();
     expect(map.description).not.toMatch(/NaN|undefined|null/);
   });
 
-  it("show events that stayed unheard first, with their words as they are", () => {
+  it("list missed text events first, with their text unchanged", () => {
     expect(charts(hall).map(({ id }) => id)).not.toContain("heard");
     const unheard = '<b>=1+1</b> "datum.x"';
     const chart = named({ ...hall, unheard }, "heard");
-    expect(chart.description).toContain("1 of 40 events were missed");
+    expect(messages.find(chart.description, "eventsMissed")).toEqual({ missed: "1", events: "40" });
     const { layer } = chart.spec as unknown as { layer: { data: { values: { label: string }[] } }[] };
     expect(layer[0]!.data.values[0]!.label).toBe(`n0: ${unheard}`);
     expect(layer[0]!.data.values).toHaveLength(30);
   });
 
-  it("would be caught complaining", async () => {
+  it("would produce a warning for an invalid specification", async () => {
     const x = { field: "x", type: "quantitative", scale: { type: "band" } };
     const spec = { data: { values: [{ x: 1 }] }, mark: "point", encoding: { x } };
-    expect(await complaints({ ...named(hall, "energy"), spec: spec as never }, "light")).not.toEqual([]);
+    expect(await renderWarnings({ ...named(hall, "energy"), spec: spec as never }, "light")).not.toEqual([]);
   });
 
-  it("are left out where there is nothing to show", () => {
+  it("are omitted if there is no data", () => {
     const empty = buildRunCharts(madeResult(hall), NO_TABLES);
     expect(empty.map(({ id }) => id)).toEqual(["trade-off", "energy", "bytes"]);
     const without = buildRunCharts(withoutQuantities(madeResult(hall)), NO_TABLES);
@@ -186,19 +187,19 @@ describe("charts of a run", () => {
     }
   });
 
-  it("fit into a page together", () => {
+  it("stay below 400 kB together", () => {
     const protocols = ODD.slice(0, 7);
-    // As much as a run's tables hold.
+    // The largest tables that a run keeps.
     const long = { protocols, nodes: 50, shown: 12, changes: 550, samples: 2000 };
     expect(madeTables(long).truth.node.length + madeTables(long).beliefs.node.length).toBeGreaterThan(15_000);
     const all = charts(long);
     const size = all.reduce((sum, { spec }) => sum + JSON.stringify(spec).length, 0);
     expect(size).toBeLessThan(400_000);
-    expect(named(long, "belief").description).toContain("downsampled");
-    expect(named(hall, "belief").description).not.toContain("downsampled");
+    expect(messages.find(named(long, "belief").description, "downsampled")).toBeDefined();
+    expect(messages.find(named(hall, "belief").description, "downsampled")).toBeUndefined();
   });
 
-  it("name no field after a protocol", () => {
+  it("never use a protocol's name as a field name", () => {
     const protocols = ["zebra.one", "zebra[two]"];
     for (const { spec } of charts({ protocols, nodes: 4 })) {
       expect(keysOf(spec).filter((key) => key.includes("zebra"))).toEqual([]);
@@ -207,7 +208,7 @@ describe("charts of a run", () => {
   });
 });
 
-describe("signals", () => {
+describe("Vega signals", () => {
   const view = async (chart: Chart) => {
     const spec = compilePicture(chart, "light", 600);
     return new View(parse(spec, undefined, { ast: true }), {
@@ -216,7 +217,7 @@ describe("signals", () => {
     }).runAsync();
   };
 
-  it("choose protocols, also those of odd names", async () => {
+  it("select protocols, including those with unusual names", async () => {
     for (const id of ["energy", "traffic"]) {
       const chart = named({ protocols: ODD, nodes: 3 }, id);
       expect(new Set(chart.signals.protocols)).toEqual(new Set(ODD_NAMES));
@@ -232,7 +233,7 @@ describe("signals", () => {
     }
   });
 
-  it("choose the node of the beliefs and the protocol of the map", async () => {
+  it("select the node of the estimate chart and the protocol of the map", async () => {
     const belief = named(hall, "belief");
     const map = named(hall, "map");
     expect(belief.signals.node).toEqual(["n0", "n1", "n2"]);
@@ -249,16 +250,15 @@ describe("signals", () => {
     }
   });
 
-  it("are those that a view has", () => {
+  it("declared by a chart all exist in its compiled specification", () => {
     for (const chart of charts(hall)) {
-      const has = compileChart(chart, "light").signals!.map(({ name }) => name);
-      expect(has).toEqual(expect.arrayContaining(Object.keys(chart.signals)));
-      expect(has).not.toContain("nonsense");
+      const compiled = compileChart(chart, "light").signals!.map(({ name }) => name);
+      expect(compiled).toEqual(expect.arrayContaining(Object.keys(chart.signals)));
     }
   });
 });
 
-describe("numbers", () => {
+describe("plotted values", () => {
   /** The values of a chart's bars, by protocol. */
   const bars = (chart: Chart) => {
     const { layer } = chart.spec as unknown as { layer: { data: { values: Bar[] } }[] };
@@ -268,13 +268,13 @@ describe("numbers", () => {
     readonly protocol: string;
     readonly value: number;
   }
-  const agrees = (drawn: number, told: number) => Math.abs(drawn - told) <= 5e-4 * Math.abs(told);
+  const agrees = (drawn: number, expected: number) => Math.abs(drawn - expected) <= 5e-4 * Math.abs(expected);
   const sums = (chart: Chart, protocol: string) =>
     bars(chart)
       .filter((bar) => bar.protocol === protocol)
       .reduce((sum, { value }) => sum + value, 0);
 
-  it("of the energy chart are those of the result", () => {
+  it("of the energy chart match the result", () => {
     fc.assert(
       fc.property(fc.double({ min: 1e-6, max: 1e6, noNaN: true }), fc.integer({ min: 1, max: 8 }), (size, count) => {
         const protocols = ODD.slice(0, count);
@@ -282,27 +282,27 @@ describe("numbers", () => {
         const chart = buildRunCharts(result, NO_TABLES).find(({ id }) => id === "energy")!;
         for (const protocol of protocols) {
           const states = Object.values(result.protocols[protocol]!.metrics.energyByStateJ);
-          const told = states.reduce((a, b) => a + b, 0);
-          expect(agrees(sums(chart, printable(protocol)), told)).toBe(true);
-          expect(agrees(sums(chart, printable(protocol)), told * 1.001)).toBe(false);
+          const expected = states.reduce((a, b) => a + b, 0);
+          expect(agrees(sums(chart, printable(protocol)), expected)).toBe(true);
+          expect(agrees(sums(chart, printable(protocol)), expected * 1.001)).toBe(false);
         }
       }),
       { numRuns: 30 },
     );
   });
 
-  it("of the traffic chart have the bytes of the table", () => {
+  it("of the traffic chart sum to the bytes in the timeline table", () => {
     const tables = madeTables(hall);
     const { data } = named(hall, "traffic").spec as unknown as {
       data: { values: { protocol: string; t: number[]; value: number[] }[] };
     };
-    const told = tables.timeline.bytesOnAir.slice(0, 200).reduce((a, b) => a + b, 0);
+    const expected = tables.timeline.bytesOnAir.slice(0, 200).reduce((a, b) => a + b, 0);
     const perPoint = 3 * (21_600 / 200);
     const drawn = data.values
       .find(({ protocol }) => protocol === "MQTT")!
       .value.reduce((sum, value, i) => sum + value * (i === 66 ? (perPoint * 2) / 3 : perPoint), 0);
-    expect(agrees(drawn, told)).toBe(true);
-    expect(agrees(drawn * 1.01, told)).toBe(false);
+    expect(agrees(drawn, expected)).toBe(true);
+    expect(agrees(drawn * 1.01, expected)).toBe(false);
   });
 });
 

@@ -10,7 +10,7 @@ const alarm = (source: string, time: string, more = {}) => ({
   ...more,
 });
 
-it("tells when and where an alarm was, by the log's own clock, and what became of it", () => {
+it("an alarm's line gives its source, its local time in the log, and its outcome", () => {
   expect(alarmLines([alarm("KR04", "2026-06-06T00:10:00Z")], 4, clock)).toEqual([
     "Alarm of KR04, 2026-06-06 02:10, 6 h long: noticed within 1 min 10 s.",
   ]);
@@ -21,7 +21,7 @@ it("tells when and where an alarm was, by the log's own clock, and what became o
   expect(alarmLines([late], 4, clock)[0]).toMatch(/, cleared 17 h after its end\.$/);
 });
 
-it("tells the missed alarms first, then the slowest, and counts the others", () => {
+it("missed alarms are listed first, then the slowest, and the rest are counted", () => {
   const alarms = [
     alarm("a", "2026-06-01T00:00:00Z"),
     alarm("b", "2026-06-02T00:00:00Z", { missed: 3 }),

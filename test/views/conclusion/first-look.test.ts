@@ -2,18 +2,18 @@ import { describe, expect, it } from "vitest";
 import { interimHeadline } from "../../../src/features/compare/sweep-answer.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
 
-describe("a first look", () => {
+describe("the interim headline", () => {
   const arms = [
     { protocol: "mqtt", energyJ: 30 },
     { protocol: "resonance", energyJ: 10 },
   ];
 
-  it("says what the first world shows, and that this is rough", () => {
-    const said = interimHeadline(studyOf(arms, 1, 1));
-    expect(said).toMatch(/^First look: Resonance .*0\.33\d times/);
+  it("gives the ratio from the first seed, marked as preliminary", () => {
+    const headline = interimHeadline(studyOf(arms, 1, 1));
+    expect(headline).toMatch(/^First look: Resonance .*0\.33\d times/);
   });
 
-  it("waits until MQTT and Resonance both have a result", () => {
+  it("is undefined until both MQTT and Resonance have a result", () => {
     const study = studyOf(arms, 1, 1);
     const [mqtt, resonance] = study.arms;
     expect(interimHeadline({ ...study, arms: [{ ...mqtt!, worlds: [undefined] }, resonance!] })).toBeUndefined();

@@ -1,4 +1,4 @@
-/** Results made up for the tests of what is said of a run. */
+/** Synthetic results for the tests of a run's conclusion. */
 
 import { verdictOf } from "../../../src/features/compare/index.ts";
 import type { Metrics, ProtocolResult, RunResult } from "../../../src/run/result.ts";
@@ -6,7 +6,7 @@ import { mqttMetrics, sample } from "../../reports/sample.ts";
 
 export type Made = Partial<Metrics> & { readonly kind: string; readonly readsTruth?: boolean };
 
-/** A result of these protocols; what is not said is like the sample's MQTT. */
+/** A result with these protocols; omitted metrics are those of the sample's MQTT. */
 export function resultOf(protocols: { readonly [name: string]: Made }): RunResult {
   const made = Object.entries(protocols).map(([name, { kind, readsTruth = false, ...metrics }]) => {
     const { expectedDeliveries } = mqttMetrics;
@@ -23,13 +23,13 @@ export function resultOf(protocols: { readonly [name: string]: Made }): RunResul
   return { ...sample, protocols: Object.fromEntries(made) };
 }
 
-/** Batteries that last so long, all of them alike. */
+/** Lifetime metrics of a network whose nodes all last this many years. */
 export const lives = (years: number) => {
   const days = 365.25 * years;
   return { lifeDays: { firstDead: days, tenthDead: days, median: days, projected: true, atShelfLife: false } };
 };
 
-/** Everything that is said of a run, a sentence a line. */
+/** The full conclusion of a run, one sentence per line. */
 export const all = (result: RunResult) => {
   const { headline, reasons, confidence, caveats } = verdictOf(result);
   return [headline, ...reasons, confidence, ...caveats].join("\n");

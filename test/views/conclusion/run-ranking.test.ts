@@ -14,39 +14,39 @@ const m = { kind: "mqtt", ...lives(5) };
 const r = { kind: "resonance", ...lives(7) };
 
 describe("the ranking of a run", () => {
-  it("lists the best first, last who is out", () => {
-    const { rows, ineligible: unable } = answer({
+  it("lists the best protocol first and ineligible ones last", () => {
+    const { rows, ineligible } = answer({
       out: { kind: "deadband", transmissions: 0, ...lives(9) },
       loud: { kind: "mqtt", ...lives(2) },
       quiet: { kind: "mqtt-deadband", ...lives(5) },
       tree: r,
     });
     expect(rows.map(({ arm }) => arm.protocol)).toEqual(["tree", "quiet", "loud", "out"]);
-    expect([...unable.values()]).toEqual(["silent"]);
+    expect([...ineligible.values()]).toEqual(["silent"]);
   });
 });
 
-describe("the outcome for programs", () => {
+describe("the machine-readable outcome", () => {
   const against = (metrics: Partial<Made>) => verdictOf(resultOf({ m, r: { ...r, ...alarms, ...metrics } }));
 
-  it("says who did better, or that it is close", () => {
+  it("names the better protocol, or is close if lifetimes are within 5 %", () => {
     const apart = (years: number) => against(lives(years)).outcome;
     expect([apart(5.5), apart(5.2), apart(4.8), apart(4.5)]).toEqual(["Resonance", "close", "close", "MQTT"]);
     expect(against({})).toMatchObject({ best: "r" });
   });
 
   it.each<[string, Partial<Made>]>([
-    ["does not deliver", { deliveryRatio: 0.9 }],
-    ["is silent", { transmissions: 0 }],
+    ["has a low PDR", { deliveryRatio: 0.9 }],
+    ["never transmits", { transmissions: 0 }],
     ["misses events", { missedEvents: 40 }],
-    ["looks at the truth", { readsTruth: true }],
-  ])("counts nobody who %s", (_, metrics) => {
+    ["reads the ground truth", { readsTruth: true }],
+  ])("excludes a protocol that %s", (_, metrics) => {
     const verdict = against(metrics);
     expect([verdict.outcome, verdict.best]).toEqual(["none", "m"]);
     expect(verdict.caveats[0]).toMatch(/^Resonance \(r\) /);
   });
 
-  it("counts an event once, with the sink or all as audience, and never who misses half", () => {
+  it("does not depend on the number of subscribers, and never favours a protocol that misses half of the events", () => {
     const events = fc.integer({ min: 1, max: 300 });
     fc.assert(
       fc.property(events, fc.nat(300), fc.integer({ min: 1, max: 60 }), (trueEvents, missed, members) => {
@@ -61,7 +61,7 @@ describe("the outcome for programs", () => {
     );
   });
 
-  it("never names who delivers too little, whatever it saves", () => {
+  it("never favours a protocol whose PDR is below 95 % of the other's", () => {
     const ratio = fc.double({ min: 0, max: 1, noNaN: true });
     fc.assert(
       fc.property(ratio, ratio, fc.double({ min: 0.01, max: 9, noNaN: true }), (x, y, years) => {
@@ -79,7 +79,7 @@ describe("the outcome for programs", () => {
     expect(verdictOf(result).headline).toBe(runAnswer(result).headline.join(" "));
   });
 
-  it("gives a reason where one state takes most of the energy, and a caveat where nodes died or alarms are not defined", () => {
+  it("has a reason if one radio state dominates the energy, and a caveat if nodes died or no alarms are defined", () => {
     const usual = against({});
     const idle = { energyJ: 100, energyByStateJ: { sleep: 10, cpu: 0, transmit: 0, receive: 0, idleListening: 90 } };
     expect(against(idle).reasons.join()).toMatch(/90 %.* r\b/);
@@ -95,7 +95,7 @@ describe("the outcome for programs", () => {
   });
 });
 
-describe("every answer", () => {
+describe("the conclusion of any run", () => {
   const amount = fc.oneof(fc.constant(0), fc.double({ min: 1e-9, max: 1e12, noNaN: true }));
   const counted = fc.option(fc.nat(1000));
   const days = fc.constantFrom(0, 10, 4000, Number.POSITIVE_INFINITY, null as unknown as number);
@@ -111,10 +111,10 @@ describe("every answer", () => {
     lifeDays: fc.option(fc.record({ firstDead: days, tenthDead: days, median: days, projected: fc.boolean() })),
     channelLoad: fc.option(fc.record({ mean: amount, max: amount })),
   }) as fc.Arbitrary<Made>;
-  /** What results of version 0.1.0 may lack. */
+  /** Metrics that results of version 0.1.0 may lack. */
   const NEWER = ["events", "trueEvents", "missedEvents", "channelLoad", "detectionDelayS"] as const;
 
-  it("is made of sentences, whatever is undefined, endless, zero or unknown to an older version", () => {
+  it("consists of well-formed sentences, even if metrics are missing, infinite or zero", () => {
     fc.assert(
       fc.property(fc.array(protocol, { minLength: 1, maxLength: 6 }), fc.boolean(), (protocols, isOld) => {
         const old = isOld ? (Object.fromEntries(NEWER.map((name) => [name, undefined])) as Partial<Metrics>) : {};

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { attributeSavings } from "../../../src/study/conclusion/attribution.ts";
-import { describeSavings as allSavingsOf } from "../../../src/views/conclusion/result-text.ts";
+import { describeSavings } from "../../../src/views/conclusion/result-text.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
 
-const savingsOf = (study: Parameters<typeof allSavingsOf>[0]) =>
-  allSavingsOf(study, attributeSavings(study)).map(({ sentence }) => sentence);
+const savingsOf = (study: Parameters<typeof describeSavings>[0]) =>
+  describeSavings(study, attributeSavings(study)).map(({ sentence }) => sentence);
 const traffic =
   (transmissions: number, bytes: number, missedEvents = 0) =>
   () => ({
@@ -23,8 +23,8 @@ const arms: readonly MadeArm[] = [
   { protocol: "deadband", energyJ: 40, world: traffic(100, 30) },
 ];
 
-describe("what each difference saves", () => {
-  it("compares pairs that differ in one thing, with intervals", () => {
+describe("the attribution of savings", () => {
+  it("compares pairs of protocols that differ in one respect, with intervals", () => {
     const parts = attributeSavings(studyOf(arms, 12));
     expect(parts.map(({ part, comparison }) => [part, comparison.outcome, Math.exp(comparison.mean)])).toEqual([
       ["silence", "first", expect.closeTo(0.5)],
@@ -34,15 +34,17 @@ describe("what each difference saves", () => {
     expect(attributeSavings(studyOf(arms, 2))[0].comparison.outcome).toBe("open");
   });
 
-  it("calls no saving fair that was paid with missed alarms", () => {
-    const deaf = arms.map((arm) => (arm.protocol === "mqtt-deadband" ? { ...arm, world: traffic(100, 80, 30) } : arm));
+  it("reports the additional missed alarms that a saving costs", () => {
+    const unreliable = arms.map((arm) =>
+      arm.protocol === "mqtt-deadband" ? { ...arm, world: traffic(100, 80, 30) } : arm,
+    );
     expect(attributeSavings(studyOf(arms, 12)).map(({ missedMore }) => missedMore)).toEqual([0, 0, 0]);
-    const [silence] = attributeSavings(studyOf(deaf, 12));
-    expect(silence).toMatchObject({ part: "silence", missedMore: 0.3 });
-    expect(savingsOf(studyOf(deaf, 12))[0]).toContain("30 % more");
+    const [suppression] = attributeSavings(studyOf(unreliable, 12));
+    expect(suppression).toMatchObject({ part: "silence", missedMore: 0.3 });
+    expect(savingsOf(studyOf(unreliable, 12))[0]).toContain("30 % more");
   });
 
-  it("takes of several settings the best that misses as few, chosen in other worlds", () => {
+  it("selects, on held-out seeds, the cheapest setting that misses no more alarms", () => {
     const delta = (value: number, energyJ: number, missed: number): MadeArm => ({
       protocol: "mqtt-deadband",
       choices: { "protocols.mqtt-deadband.delta": value },
@@ -50,12 +52,12 @@ describe("what each difference saves", () => {
       world: traffic(100, 80, missed),
     });
     const settings = [arms[0]!, delta(1, 70, 0), delta(2, 50, 0), delta(9, 20, 40)];
-    const [silence] = attributeSavings(studyOf(settings, 16));
-    expect(silence!.to.choices).toEqual({ "protocols.mqtt-deadband.delta": 2 });
-    expect(silence!.comparison.worlds).toBe(12);
+    const [suppression] = attributeSavings(studyOf(settings, 16));
+    expect(suppression!.to.choices).toEqual({ "protocols.mqtt-deadband.delta": 2 });
+    expect(suppression!.comparison.worlds).toBe(12);
   });
 
-  it("finds the transport in any rival that sends as much in datagrams", () => {
+  it("attributes a saving to the transport if a datagram protocol sends the same traffic", () => {
     const light = { protocol: "mqtt-sn", energyJ: 60, world: traffic(1010, 75) };
     expect(attributeSavings(studyOf([arms[0]!, light], 12)).map(({ part, to }) => [part, to.kind])).toEqual([
       ["transport", "mqtt-sn"],
@@ -63,8 +65,8 @@ describe("what each difference saves", () => {
     expect(attributeSavings(studyOf([arms[0]!, { ...light, world: traffic(500, 75) }], 12))).toEqual([]);
   });
 
-  it("leaves out who did not deliver, and what has no partner", () => {
-    const lost = { ...arms[2]!, world: (i: number) => ({ ...traffic(100, 80)(), deliveries: i === -1 ? 1 : 0 }) };
+  it("skips protocols that deliver nothing or have no counterpart", () => {
+    const lost = { ...arms[2]!, world: () => ({ ...traffic(100, 80)(), deliveries: 0 }) };
     expect(attributeSavings(studyOf([arms[0]!, lost], 12))).toEqual([]);
     expect(savingsOf(studyOf([arms[0]!], 12))).toEqual([]);
   });

@@ -29,7 +29,7 @@ const study: BreakEven = {
   encoders: [encoder("signs", 1e-6), encoder("a network", 0.1), encoder("a mast", 80), encoder("a giant", null)],
 };
 
-describe("words for energies and shares", () => {
+describe("the formatting of energies and shares", () => {
   it.each([
     [energyText(3.07e-4), "310 µJ"],
     [energyText(1234), "1,200 J"],
@@ -42,8 +42,8 @@ describe("words for energies and shares", () => {
   ])("%s", (text, expected) => expect(text).toBe(expected));
 });
 
-describe("what a study of thinking says", () => {
-  it("names the radios on which each encoder pays, and those on which it never does", () => {
+describe("the break-even report", () => {
+  it("names the radios on which each encoder breaks even, and those on which it never does", () => {
     expect(formatBreakEvenFindings(study)).toEqual([
       "Signs: filtering saves energy on every radio once it suppresses 1 % of all messages.",
       "A network: filtering breaks even at 200 mJ per message if it suppresses half of all messages, as on dear. On cheap it never breaks even.",
@@ -52,28 +52,28 @@ describe("what a study of thinking says", () => {
     ]);
   });
 
-  it("is a table that fits the terminal", () => {
+  it("has a table that fits the terminal", () => {
     const lines = answerText(breakEvenAnswer(study), { width: 60 }).split("\n");
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(60);
     expect(lines.map((line) => line.replace(/ +/g, " "))).toContain("a network 100 mJ never 10 %");
   });
 
-  it("is a page that needs nothing else, in which names stay text", async () => {
+  it("has a self-contained page that escapes names", async () => {
     const page = await breakEvenPage(study);
     expect(page).toContain("Two &lt;b&gt;nodes&lt;/b&gt;");
     expect(page).not.toMatch(/<script|(src|srcset|href)="(?!#|data:)/);
   });
 
-  it("has a picture for phones whose text can be read", async () => {
+  it("has a narrow chart for phones", async () => {
     const widthOf = async (chart: Chart) => Number(/ width="([\d.]+)"/.exec(await renderSvg(chart, "light"))![1]);
     expect(await widthOf(phoneChart(study))).toBeLessThan(420);
     expect(await widthOf(breakEvenChart(study))).toBeGreaterThan(900);
   });
 
-  it("is a picture that the library has nothing to say against", async () => {
-    const said: string[] = [];
-    const svg = await renderSvg(breakEvenChart(study), "light", { warn: (sentence) => said.push(sentence) });
-    expect(said).toEqual([]);
+  it("has a chart that renders without warnings", async () => {
+    const warnings: string[] = [];
+    const svg = await renderSvg(breakEvenChart(study), "light", { warn: (sentence) => warnings.push(sentence) });
+    expect(warnings).toEqual([]);
     for (const text of ["cheap", "dear", "a network", "telosb (in use)"]) expect(svg).toContain(text);
   });
 });

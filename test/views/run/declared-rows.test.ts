@@ -9,7 +9,7 @@ import { root } from "../../house/project.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 
 const quantiles = { count: 2, mean: 20, p50: 10, p90: 30, p99: 30, max: 30 };
-/** A protocol of which everything is defined, and nothing that may be left out is zero. */
+/** Metrics with every optional field defined and non-zero. */
 const everything: Metrics = {
   ...mqttMetrics,
   droppedAtSource: 1,
@@ -75,7 +75,7 @@ const everything: Metrics = {
   directDelayS: quantiles,
 };
 
-/** Titles, and below them the rows: label, unit, and a value a protocol. */
+/** Section titles, each followed by its rows: label, unit, and one value per protocol. */
 const textOf = (result: RunResult) =>
   buildComparison(result).sections.flatMap(({ title, rows }) => [
     title,

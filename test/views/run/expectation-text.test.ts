@@ -9,8 +9,8 @@ const line = (limit: number, unit: string, protocols: object) => {
   return expectationLines({ expectations: [{ text: "x < y", isMet, limit, unit, protocols: { ...protocols } }] })[0];
 };
 
-describe("the sentence on an expectation of a run", () => {
-  it("tells what was found, and who fails first", () => {
+describe("the line for an expectation of a run", () => {
+  it("gives the measured values, failing protocols first", () => {
     const [mqtt, coap] = [
       { isMet: true, value: 0.12345 },
       { isMet: false, value: 2.8571 },
@@ -30,14 +30,14 @@ describe("the sentence on an expectation of a run", () => {
   });
 });
 
-describe("the sentence on an expectation of a study", () => {
-  it("tells in how many worlds it holds, and how many more it takes", () => {
+describe("the line for an expectation of a study", () => {
+  it("gives the number of seeds on which it holds, and the number needed to confirm it", () => {
     const arms = [
       { protocol: "mqtt", energyJ: 1, choices: { "protocols.mqtt.keepAlive": "1 min" } },
       { protocol: "coap", energyJ: 1 },
     ];
-    const lines = (worlds: number, text: string) => {
-      const study = { ...studyOf(arms, worlds), expect: [text] };
+    const lines = (seeds: number, text: string) => {
+      const study = { ...studyOf(arms, seeds), expect: [text] };
       return studyExpectationLines(evaluateExpectations(study), new SettingNames(study))[0];
     };
     expect(lines(8, "missedAlarms = 0")).toBe(

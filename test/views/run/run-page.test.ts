@@ -6,15 +6,16 @@ import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import { STYLE } from "../../../reports/page/style.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { pageCharts, pageResult, provenance, samplePage } from "../../reports/page/sample-page.ts";
+import { messages } from "../../wording/reports.ts";
 
 const page = samplePage();
 const small = samplePage({ charts: [] });
 
-/** The page without what its scripts hold. */
+/** The page without its scripts. */
 const markupOf = (text: string) => text.replace(/<script[\s\S]*?<\/script>/g, "");
 
-describe("the page", () => {
-  it("begins with the verdict, and holds what a run gives", () => {
+describe("the page of a run", () => {
+  it("contains the headline, digests, assumptions, warnings, provenance and captions", () => {
     const headline = runAnswer(pageResult).headline.join(" ");
     expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(headline)));
     for (const { digest } of Object.values(pageResult.protocols)) expect(page).toContain(digest);
@@ -27,23 +28,23 @@ describe("the page", () => {
       expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(chart.description)));
   });
 
-  it("is small enough to send", () => {
+  it("is smaller than 1.5 MB", () => {
     expect(pageCharts.length).toBeGreaterThan(3);
     expect(Buffer.byteLength(page)).toBeLessThan(1_500_000);
   });
 
-  it("has pictures for those who run no scripts, as long as there is room", () => {
+  it("embeds static charts for readers without JavaScript, up to a size budget", () => {
     const pictures = (svg: string) => samplePage({ charts: pageCharts.map(({ chart }) => ({ chart, svg })) });
     expect(page.match(/<noscript>.*?<svg xmlns="http:\/\/www.w3.org\/2000\/svg"><text>/gs)).toHaveLength(
       pageCharts.length,
     );
     const heavy = pictures(`<svg>${"x".repeat(200_000)}</svg>`);
-    // The picture of the answer, and the first of the others.
+    // The main chart and the first of the others.
     expect(heavy.match(/<noscript><div class="picture"><svg>/g)).toHaveLength(2);
     expect(heavy).toContain(`charts/${pageCharts[2]!.chart.id}.svg`);
   });
 
-  it("names its parts in order, each table with heads", () => {
+  it("skips no heading level, and gives each table a caption and headers", () => {
     const levels = [...markupOf(page).matchAll(/<h([1-6])/g)].map(([, level]) => Number(level));
     expect(levels[0]).toBe(1);
     levels.slice(1).forEach((level, i) => {
@@ -55,15 +56,17 @@ describe("the page", () => {
     expect(page).toContain('<html lang="en">');
   });
 
-  it("tells one protocol without a comparison", () => {
+  it("shows no ratios for a single protocol", () => {
     const { mqtt } = pageResult.protocols;
     const alone = samplePage({ result: { ...pageResult, protocols: { mqtt: mqtt! } }, charts: [] });
-    expect(markupOf(alone)).not.toContain("÷");
-    expect(alone).not.toContain("ratios to");
+    expect(messages.find(markupOf(small), "ratioColumn")).toBeDefined();
+    expect(messages.find(markupOf(alone), "ratioColumn")).toBeUndefined();
+    expect(markupOf(small)).toMatch(/\d×/);
+    expect(markupOf(alone)).not.toMatch(/\d×/);
   });
 });
 
-describe("the page's policy", () => {
+describe("the page's Content Security Policy", () => {
   const policyOf = (text: string) => /Content-Security-Policy" content="([^"]*)"/.exec(text)![1]!;
   const hash = (text: string) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 
@@ -78,7 +81,7 @@ describe("the page's policy", () => {
     expect(markupOf(page)).not.toMatch(/ style="| on[a-z]+="/);
   });
 
-  it("finds nothing to fetch", () => {
+  it("needs no external resource", () => {
     expect(markupOf(page)).not.toMatch(/<(link|img|iframe|object|embed|base|audio|video)\b| (src|srcset|action)=/i);
     expect([...markupOf(page).matchAll(/ href="([^"]*)"/g)].map(([, href]) => href!.split(",")[0])).toEqual([
       "#main",
@@ -88,7 +91,7 @@ describe("the page's policy", () => {
   });
 });
 
-/** Names that people give, and ones that nobody should. */
+/** Arbitrary strings, and injection attempts. */
 const text = fc.oneof(
   fc.string({ unit: "binary" }),
   fc.constantFrom(
@@ -105,7 +108,7 @@ const text = fc.oneof(
 /** The names of all elements of a page, in their order. */
 const elementsOf = (text: string) => text.match(/<\/?[a-z!][^\s>]*/gi);
 
-describe("text from outside", () => {
+describe("user text", () => {
   it("adds no element, attribute or script to a page", () => {
     const plain = (name: string, words: string) => {
       const { mqtt, resonance } = pageResult.protocols;
@@ -137,11 +140,11 @@ describe("text from outside", () => {
       }),
       { numRuns: 25 },
     );
-    // The twin that escapes nothing is caught.
+    // The comparison detects an injected element.
     expect(elementsOf(small.replace("</h1>", "</h1><b>"))).not.toEqual(elementsOf(small));
   });
 
-  it("is escaped in markup and in JSON, and comes back as it was", () => {
+  it("is escaped in markup, and survives a round trip through embedded JSON", () => {
     fc.assert(
       fc.property(text, (words) => {
         expect(escapeHtml(words)).not.toMatch(/[<>"']/);
@@ -154,12 +157,12 @@ describe("text from outside", () => {
     expect(html`${html`<b>${"<"}</b>`}${[html`<i></i>`, html`<u></u>`]}`.markup).toBe("<b>&lt;</b><i></i><u></u>");
   });
 
-  it("keeps its own direction to itself", () => {
+  it("is isolated if it contains bidirectional controls", () => {
     expect(escapeHtml("\u202egnp.exe")).toBe("\u2068gnp.exe\u2069");
     expect(escapeHtml("plain")).toBe("plain");
   });
 
-  it("keeps numbers by their units", () => {
+  it("has non-breaking spaces between numbers and units", () => {
     expect(keepUnitsTogether("124.2 J against 3 % of 5 days")).toBe("124.2\u00a0J against 3\u00a0% of 5 days");
   });
 });

@@ -21,7 +21,7 @@ function cells(table: string, label: string): readonly string[] {
 }
 
 describe("the table", () => {
-  it("says first what was run", () => {
+  it("starts with the scenario, its size and the seed", () => {
     expect(wide.split("\n")[0]).toBe("Vibration monitoring in a factory hall: 50 nodes, 6 h, seed hall-1");
     expect(wide.replaceAll("\n", " ")).toContain(runAnswer(sample).headline.join(" "));
   });
@@ -43,7 +43,7 @@ describe("the table", () => {
     expect(cells(wide, "anomalous samples not sent")).toEqual(["17", "n/a", "0"]);
   });
 
-  it("says whose lives end with the battery's shelf life, where any do", () => {
+  it("marks lifetimes capped by the battery's shelf life, if there are any", () => {
     const { mqtt } = sample.protocols;
     const withLives = (changes: Partial<Metrics>): string => {
       const metrics = { ...mqtt!.metrics, ...changes };
@@ -59,12 +59,12 @@ describe("the table", () => {
     expect(wide).not.toContain("at shelf life");
   });
 
-  it("has a row for whatever any protocol lost or noted", () => {
+  it("has a row for every loss cause and counter of any protocol", () => {
     expect(cells(wide, "lost: collision")).toEqual(["0", "n/a", "4"]);
     expect(cells(wide, "counter: suppressed")).toEqual(["7", "n/a", "0"]);
   });
 
-  it("splits the bytes by the layers that any protocol used, and tells the load of the channel", () => {
+  it("breaks bytes down by the layers in use, and shows the channel load", () => {
     expect(cells(wide, "application bytes")).toEqual(["80,000", "0.133×", "600,000"]);
     expect(cells(wide, "transport bytes")).toEqual(["0", "0×", "240,000"]);
     expect(wide).not.toContain("fragmentation bytes");
@@ -72,7 +72,7 @@ describe("the table", () => {
     expect(cells(wide, "max channel load, %")).toEqual(["n/a", "0.2500"]);
   });
 
-  it("sets apart what it took to understand each other, where it took anything", () => {
+  it("has a set-up section only if a protocol has set-up traffic", () => {
     expect(wide).not.toContain("Set-up");
     const setUp = { frames: 40, bytes: 30_000, airtimeS: 1 };
     const alignmentS = { count: 2, mean: 20, p50: 10, p90: 30, p99: 30, max: 30 };
@@ -89,7 +89,7 @@ describe("the table", () => {
     expect(section).not.toContain("max alignment residual");
   });
 
-  it("begins with what most readers look for", () => {
+  it("begins with a short section of key metrics", () => {
     const short = wide.slice(wide.indexOf("In short"), wide.indexOf("\n\nTraffic"));
     expect(short.split("\n").length).toBeLessThanOrEqual(9);
     expect(cells(short, "messages")).toEqual(["1,095", "0.0912×", "12,000"]);
@@ -101,20 +101,20 @@ describe("the table", () => {
     expect(cells(short, "missed events")).toEqual(["1", "n/a", "0"]);
   });
 
-  it("leaves out what cannot differ or is said elsewhere", () => {
+  it("omits redundant rows", () => {
     const facts = { duplicate: 3, forwarded: 4, suppressed: 5 };
     const spreadS = mqttMetrics.latencyS;
     const table = (audienceMembers: number, nodes: number) => {
       const mqtt = { ...sample.protocols.mqtt!, metrics: { ...mqttMetrics, facts, spreadS, audienceMembers } };
       return renderTable({ ...sample, nodes, protocols: { mqtt } }, { width: 100, colour: false });
     };
-    expect(table(1, 10)).not.toMatch(/spread|p10 node lifetime|audience members|counter: (duplicate|forwarded)/);
+    expect(table(1, 10)).not.toMatch(/spread|p10 node lifetime|counter: (duplicate|forwarded)/);
     expect(table(2, 11)).toMatch(/median spread[\s\S]*p10 node lifetime/);
     expect(table(2, 11)).toContain("subscribers reached of 2");
     expect(table(1, 10)).toContain("counter: suppressed");
   });
 
-  it("gives no ratio to a handful of events", () => {
+  it("shows no ratio for counts below 100", () => {
     const ratios = (duplicates: number) => {
       const mqtt = { ...sample.protocols.mqtt!, metrics: { ...mqttMetrics, duplicates } };
       const other = { ...sample.protocols.mqtt!, metrics: { ...mqttMetrics, duplicates: 432_600 } };
@@ -125,7 +125,7 @@ describe("the table", () => {
     expect(ratios(100)).toBe("4,326×");
   });
 
-  it("says once what several protocols share", () => {
+  it("merges notes and warnings that several protocols share", () => {
     const protocol = (notes: string[]) => ({ ...sample.protocols.mqtt!, notes });
     const protocols = { a: protocol(["Same.", "Own."]), b: protocol(["Same."]) };
     const warnings = ["a: Dropped.", "Gaps.", "b: Dropped."];
@@ -143,14 +143,14 @@ describe("the table", () => {
     expect(tail.endsWith("\n")).toBe(true);
   });
 
-  it("passes no judgement in its rows", () => {
+  it("uses no evaluative words in its rows", () => {
     expect(wide.slice(wide.indexOf("In short"))).not.toMatch(
       /\b(win|wins|winner|better|best|worse|beats|saves?|good|bad)\b/i,
     );
   });
 });
 
-/** As many protocols as asked for. */
+/** A result with `count` protocols with long names. */
 function withProtocols(count: number): RunResult {
   const names = Array.from({ length: count }, (_, i) => `protocol-with-a-rather-long-name-${i}`);
   const metrics = [mqttMetrics, resonanceMetrics];
@@ -163,8 +163,8 @@ function withProtocols(count: number): RunResult {
 
 const longest = (text: string) => Math.max(...text.split("\n").map(displayWidth));
 
-describe("the width", () => {
-  it("is kept from 60 columns on, however many protocols there are", () => {
+describe("the width limit", () => {
+  it("is respected from 60 columns up, for any number of protocols", () => {
     fc.assert(
       fc.property(fc.integer({ min: 60, max: 200 }), fc.integer({ min: 1, max: 9 }), (width, count) => {
         const table = renderTable(withProtocols(count), { width, colour: false });
@@ -179,7 +179,7 @@ describe("the width", () => {
     );
   });
 
-  it("would be seen to be exceeded", () => {
+  it("is needed: the table is wider than 60 columns if there is room", () => {
     expect(longest(wide)).toBeGreaterThan(60);
   });
 });
@@ -187,7 +187,7 @@ describe("the width", () => {
 describe("colour", () => {
   const escapes = (text: string) => text.split("\u001b").length - 1;
 
-  it("is there only when asked for, and changes nothing else", () => {
+  it("is used only on request, and does not change the text", () => {
     const coloured = renderTable(sample, { width: 120, colour: true });
     expect(escapes(wide)).toBe(0);
     expect(escapes(coloured)).toBeGreaterThan(0);
@@ -195,13 +195,13 @@ describe("colour", () => {
     expect(coloured.replace(/\u001b\[\d+m/g, "").replace(/ +$/gm, "")).toBe(wide.replace(/ +$/gm, ""));
   });
 
-  it("cannot come from a scenario", () => {
+  it("cannot be injected through a scenario's text", () => {
     const title = "\u001b]0;pwned\u0007\u001b[31mred";
     expect(escapes(renderTable({ ...sample, scenario: title, seed: title }, { width: 80, colour: false }))).toBe(0);
   });
 });
 
-describe("the reference", () => {
+describe("the reference protocol", () => {
   const reference = (...names: string[]) => {
     const protocols = Object.fromEntries(names.map((name) => [name, sample.protocols.mqtt!]));
     const comparison = buildComparison({ ...sample, protocols });

@@ -1,4 +1,4 @@
-/** Studies of every kind that a page must cope with. */
+/** Studies of every shape that the report page must handle. */
 
 import { buildExplorer } from "../../../src/features/plot/explorer-data.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
@@ -6,7 +6,7 @@ import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView, type StudyView } from "../../../src/views/study/view.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 
-/** A name that would do harm as markup, as a formula, and in an expression of a chart. */
+/** A name that is unsafe as HTML, as a spreadsheet formula and in a Vega expression. */
 export const ODD_NAME = `=1+1<img src=x onerror="alert(1)">'"; datum`;
 
 const KINDS = ["mqtt", "resonance", "deadband", "mqtt-deadband", "send-all"];
@@ -32,7 +32,7 @@ export const CASES: { readonly [name: string]: Study } = {
     thresholds: THRESHOLDS,
     change: (world) => ({ ...world, energyJ: 0, airtimeS: 0, lifeDays: null }),
   }),
-  "lives without end, from JSON": JSON.parse(
+  "infinite lifetimes, from JSON": JSON.parse(
     JSON.stringify(
       madeUp({
         thresholds: THRESHOLDS,
@@ -73,14 +73,14 @@ export const CASES: { readonly [name: string]: Study } = {
   }),
 };
 
-/** As many arms as a page must hold. */
+/** The largest number of arms that a page must handle. */
 export const LARGE: Study = madeUp({
   thresholds: Array.from({ length: 26 }, (_, i) => i / 50),
   circumstances: circumstancesOf({ "nodes.count": 5, "radio.txPower": 5 }),
   worlds: 4,
 });
 
-/** A view with the explorer that a folder's page has; the cell of an arm is its index. */
+/** A view with the explorer of a results folder; each arm's cell number is its index. */
 export function exploredView(study: Study): StudyView {
   const cells = new Map(study.arms.map(({ id }, i) => [id, i]));
   return {

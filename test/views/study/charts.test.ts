@@ -10,8 +10,8 @@ const chartsOf = (study: Study) => buildStudyView(study, concludeStudy(study)).c
 const pictureOf = (name: string, id: string) =>
   renderSvg(chartsOf(CASES[name]!).find((one) => one.id === id)!, "light");
 
-describe("pictures of a study", () => {
-  it("are chosen by what was swept", () => {
+describe("the charts of a study", () => {
+  it("depend on what was swept", () => {
     const ids = (name: string) => chartsOf(CASES[name]!).map(({ id }) => id);
     expect(ids("several settings")).toEqual([]);
     expect(ids("nothing missed")).toEqual(["battery"]);
@@ -20,7 +20,7 @@ describe("pictures of a study", () => {
     expect(ids("nothing run")).toEqual([]);
   });
 
-  it("name every protocol that they show", async () => {
+  it("label every protocol that they show", async () => {
     const svg = await pictureOf("nothing missed", "battery");
     for (const name of ["MQTT", "Raw UDP with deadband", "Resonance"]) expect(svg).toContain(`>${name}</text>`);
   });

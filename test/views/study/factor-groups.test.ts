@@ -3,7 +3,7 @@ import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { madeUp } from "../../support/made-studies.ts";
 
-/** Each protocol with two thresholds: the higher one misses two alarms more, and lasts so many times as long. */
+/** The best threshold of each protocol, if the higher one misses two more alarms and multiplies the lifetime by `longer`. */
 function bestWhere(longer: number) {
   const study = madeUp({
     protocols: [
@@ -28,11 +28,11 @@ function bestWhere(longer: number) {
 }
 
 describe("the best setting of each protocol", () => {
-  it("misses nothing for a gain that is none, whether the verdict names the protocol or not", () => {
+  it("is the one without missed alarms if the lifetime gain is negligible, for every protocol", () => {
     expect(bestWhere(1.001)).toEqual({ mqtt: 0.1, resonance: 0.1, "send-all": 0.1, deadband: 0.1 });
   });
 
-  it("misses a few alarms where batteries last clearly longer", () => {
+  it("may miss a few alarms if the lifetime is clearly longer", () => {
     expect(bestWhere(1.2)).toEqual({ mqtt: 0.2, resonance: 0.2, "send-all": 0.2, deadband: 0.2 });
   });
 });

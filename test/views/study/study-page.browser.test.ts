@@ -93,7 +93,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     expect(complaints).toEqual([]);
   });
 
-  it("keeps the cells of its table apart on a phone", async () => {
+  it("has no overlapping table cells on a phone", async () => {
     const phone = await browser.newPage({ viewport: { width: 540, height: 800 }, javaScriptEnabled: false });
     await phone.goto(pathToFileURL(join(folder, "report.html")).href);
     const cells = await phone.locator("#best ~ .arms tbody tr").first().locator("td").all();
@@ -108,7 +108,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     await phone.close();
   });
 
-  it("shows what would turn the verdict on a phone without scripts", async () => {
+  it("shows the sensitivity analysis on a phone without JavaScript", async () => {
     const flipped = varied([range("listening interval", 120, 130), range("a setting with a long name", 81, 79, 82)]);
     const file = join(folder, "flip.html");
     writeFileSync(file, (await renderStudyFiles(buildStudyView(flipped, concludeStudy(flipped))))["report.html"]!);

@@ -10,18 +10,19 @@ import { renderStudyFiles, renderStudyPage } from "../../../src/views/study/page
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf, studyByRuns } from "../../support/studies.ts";
+import { messages } from "../../wording/reports.ts";
 import { CASES, exploredView, LARGE, ODD_NAME } from "./cases.ts";
 
 const pageOf = async (study: Study) =>
   String((await renderStudyFiles(buildStudyView(study, concludeStudy(study))))["report.html"]);
-/** The page without what its scripts hold. */
+/** The page without its scripts. */
 const markupOf = (page: string) => page.replace(/<script[\s\S]*?<\/script>/g, "");
 const headlineOf = (page: string) => /<p class="headline">([^<]*)</.exec(page)![1]!.replaceAll("\u00a0", " ");
 const fileIn = (files: { readonly [path: string]: string | Uint8Array }, path: string) => String(files[path]);
 
 const VOID = new Set(["meta", "input", "br", "path", "line", "rect"]);
 
-/** Tags that are closed in another order than they were opened, or never. */
+/** Tags that are closed out of order, or not at all. */
 function unbalanced(markup: string): readonly string[] {
   const open: string[] = [];
   const wrong: string[] = [];
@@ -34,15 +35,15 @@ function unbalanced(markup: string): readonly string[] {
 }
 
 describe("the page of a study", () => {
-  it.each(Object.entries(CASES))("copes with %s", async (_, study) => {
+  it.each(Object.entries(CASES))("is well formed for %s", async (_, study) => {
     const view = exploredView(study);
-    const said: string[] = [];
+    const warnings: string[] = [];
     const pictures: PageChart[] = [];
     for (const { chart } of view.charts) {
-      pictures.push({ chart, svg: await renderSvg(chart, "light", { warn: (sentence) => said.push(sentence) }) });
+      pictures.push({ chart, svg: await renderSvg(chart, "light", { warn: (sentence) => warnings.push(sentence) }) });
       expect(chart.description).not.toMatch(/NaN|undefined|null/);
     }
-    expect(said).toEqual([]);
+    expect(warnings).toEqual([]);
     const page = renderStudyPage(view, pictures);
     const markup = markupOf(page);
     expect(unbalanced(markup)).toEqual([]);
@@ -58,12 +59,12 @@ describe("the page of a study", () => {
     expect(markupOf(page).split('id="verdict"')[1].split("</section>")[0]).toContain("node-4 is silent");
   });
 
-  it("would be caught with a tag left open", () => {
+  it("would fail the nesting check with an unclosed tag", () => {
     expect(unbalanced("<p><b>x</p></b><br><i/>")).toEqual(["</p>", "</b>"]);
     expect(unbalanced("<p>")).toEqual(["p"]);
   });
 
-  it("asks no network for anything", async () => {
+  it("loads no external resource", async () => {
     const page = await pageOf(CASES["two circumstances"]!);
     const policy = /Content-Security-Policy" content="([^"]*)"/.exec(page)![1]!;
     expect(policy).toMatch(/^default-src 'none'; /);
@@ -79,7 +80,7 @@ describe("the page of a study", () => {
     expect(markupOf(page)).not.toMatch(/ style="| on[a-z]+="/);
   });
 
-  it("keeps names as text", async () => {
+  it("escapes user-defined names", async () => {
     const plain = JSON.parse(JSON.stringify(CASES["odd names"]).replaceAll(JSON.stringify(ODD_NAME).slice(1, -1), "x"));
     const elements = async (study: Study) => markupOf(await pageOf(study)).match(/<\/?[a-z!][^\s>]*/gi)!;
     const [odd, usual] = [await elements(CASES["odd names"]!), await elements(plain)];
@@ -87,7 +88,7 @@ describe("the page of a study", () => {
     expect(odd).not.toContain("<img");
   });
 
-  it("says where a battery's age ends its life", async () => {
+  it("notes if lifetimes are capped by the battery's shelf life", async () => {
     const aged = madeUp({
       change: (world) => ({
         ...world,
@@ -95,11 +96,11 @@ describe("the page of a study", () => {
       }),
     });
     const page = await pageOf(aged);
-    expect(markupOf(page)).toContain("No battery lasts longer than its shelf life.");
+    expect(messages.find(markupOf(page), "shelfLifeCap")).toBeDefined();
     expect(markupOf(await pageOf(CASES["nothing missed"]!))).not.toContain("shelf life");
   });
 
-  it("stays small with very many settings", async () => {
+  it("stays below 2.1 MB with over 1,900 arms", async () => {
     expect(LARGE.arms.length).toBeGreaterThan(1900);
     const page = String((await renderStudyFiles(exploredView(LARGE)))["report.html"]);
     expect(page.length).toBeLessThan(2_100_000);
@@ -109,7 +110,7 @@ describe("the page of a study", () => {
 describe("the data of a study", () => {
   const rowsOf = (csv: string): readonly { readonly [column: string]: string }[] => parseCsv(csv, { columns: true });
 
-  it("is the same in the page and beside it, and matches the study", async () => {
+  it("is identical in the page and in the CSV file, and matches the study", async () => {
     const study = CASES["several settings"]!;
     const files = await renderStudyFiles(exploredView(study));
     expect(Object.keys(files)).toEqual(["data/settings.csv", "charts/trade-off.svg", "report.html"]);
@@ -122,17 +123,17 @@ describe("the data of a study", () => {
     expect(rows).toHaveLength(study.arms.length);
     study.arms.forEach((arm, i) => {
       const row = rows[i]!;
-      const worlds = arm.worlds.map((world) => world!);
-      const lives = worlds.map(({ lifeDays }) => lifeDays!.firstDead / 365.25).sort((a, b) => a - b);
+      const runs = arm.worlds.map((run) => run!);
+      const lives = runs.map(({ lifeDays }) => lifeDays!.firstDead / 365.25).sort((a, b) => a - b);
       expect(row.protocol).toBe(arm.protocol);
       expect(Number(row[`protocols.${arm.protocol}.threshold`])).toBe(Object.values(arm.choices)[0]);
-      expect(Number(row.missedEvents)).toBe(worlds.reduce((sum, { missedEvents }) => sum + missedEvents!, 0));
+      expect(Number(row.missedEvents)).toBe(runs.reduce((sum, { missedEvents }) => sum + missedEvents!, 0));
       expect(Number(row["lifeYears.median"])).toBeCloseTo((lives[4]! + lives[5]!) / 2, 4);
     });
     expect(rows.filter(({ isBestSetting }) => isBestSetting === "true")).toHaveLength(3);
   });
 
-  it("has no text that a spreadsheet takes for a formula", async () => {
+  it("has no cell that a spreadsheet would evaluate as a formula", async () => {
     const study = CASES["odd names"]!;
     const files = await renderStudyFiles(buildStudyView(study, concludeStudy(study)));
     const cells = ["data/settings.csv", "data/circumstances.csv"].flatMap((path) =>
@@ -159,7 +160,7 @@ protocols:
   resonance-tree: { kind: resonance, threshold: 0.1, route: tree }
 `;
 
-  it("becomes a page with its findings", async () => {
+  it("is rendered as a page with its findings", async () => {
     const axes = [axisOf("protocols.resonance-tree.threshold", [0.1, 0.45], true)];
     const study = studyByRuns(text, axes, ["1", "2"]);
     expect(study.arms.map(({ protocol }) => protocol)).toEqual(["mqtt-deadband", "resonance-tree", "resonance-tree"]);

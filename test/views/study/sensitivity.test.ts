@@ -4,11 +4,12 @@ import type { Study } from "../../../src/study/study.ts";
 import { renderStudyFiles } from "../../../src/views/study/page.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { sweepText } from "../../support/sweep-text.ts";
+import { messages } from "../../wording/reports.ts";
 import { range, varied } from "./made-flip.ts";
 
 const flipOf = (study: Study) => buildStudyView(study, concludeStudy(study)).flip!;
-describe("what would turn a verdict", () => {
-  it("is ranked by whether it turns, and by how near the value is", () => {
+describe("the sensitivity analysis", () => {
+  it("ranks settings by whether they reverse the conclusion, then by the distance of the reversing value", () => {
     const { verdict, words } = flipOf(
       varied([range("steady", 81, 79), range("late", 85, 90, 130), range("soon", 120, 130), range("level", 100)]),
     );
@@ -26,7 +27,7 @@ describe("what would turn a verdict", () => {
     expect(words.others).toEqual([expect.stringContaining("steady (1 s to 3 s)")]);
   });
 
-  it("says that nothing turns it only where that is certain for every value", () => {
+  it("reports that the conclusion holds only if that is significant for every value", () => {
     const turnOf = (study: Study) => flipOf(study).verdict.ranges[0].turn;
     expect(turnOf(varied([range("steady", 81, 79)]))).toBe("holds");
     expect(turnOf(varied([range("steady", 81, 79)], 6))).toBe("open");
@@ -34,14 +35,14 @@ describe("what would turn a verdict", () => {
     expect(turnOf(varied([range("soon", 120)], 3))).toBe("may");
   });
 
-  it("takes the more worlds the more values are compared, so that all together seldom err", () => {
-    const needs = Array.from({ length: 20 }, () => 120);
-    const turnsIn = (count: number, worlds: number) =>
-      flipOf(varied([range("soon", ...needs.slice(0, count))], worlds)).verdict.ranges[0]!.turn;
+  it("needs more seeds for more values, to control the family-wise error rate", () => {
+    const energies = Array.from({ length: 20 }, () => 120);
+    const turnsIn = (count: number, seeds: number) =>
+      flipOf(varied([range("soon", ...energies.slice(0, count))], seeds)).verdict.ranges[0]!.turn;
     expect([turnsIn(1, 7), turnsIn(20, 7), turnsIn(20, 12)]).toEqual(["turns", "may", "turns"]);
   });
 
-  it("leaves out what no protocol reads", () => {
+  it("omits settings that no protocol depends on", () => {
     const study = varied([range("soon", 120)]);
     const [first] = study.flip!.ranges;
     const idle = {
@@ -51,10 +52,11 @@ describe("what would turn a verdict", () => {
     };
     const flip = { ...study.flip!, ranges: [first!, idle] };
     expect(flipOf({ ...study, flip }).verdict).toMatchObject({ comparisons: 1, ranges: [{ name: "soon" }] });
-    expect(flipOf({ ...study, flip: { ...flip, ranges: [idle] } }).words.headline).toMatch(/^No protocol here depends/);
+    const { headline } = flipOf({ ...study, flip: { ...flip, ranges: [idle] } }).words;
+    expect(messages.find(headline, "nothingToVary")).toBeDefined();
   });
 
-  it("has its values in CSV as plain numbers, in one unit for each setting", () => {
+  it("writes values to CSV as plain numbers, in one unit per setting", () => {
     const study = varied([range("soon", 120)]);
     const [first] = study.flip!.ranges;
     const steps = first.steps.map((step, i) => ({ ...step, value: ["500 ms", "2 s"][i] }));
@@ -62,7 +64,7 @@ describe("what would turn a verdict", () => {
     expect([columns, ...rows].map((row) => row.slice(-2).join())).toEqual(["number,unit", "500,ms", "2000,ms"]);
   });
 
-  it("stands on the page, in the data and in the terminal", async () => {
+  it("appears on the page, in a CSV file and in the terminal", async () => {
     const study = varied([range("<b>soon", 120), range("steady", 81)]);
     const verdict = concludeStudy(study);
     const files = await renderStudyFiles(buildStudyView(study, verdict));

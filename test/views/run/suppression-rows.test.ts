@@ -31,8 +31,8 @@ const labels = (result: RunResult, title: string) =>
     .sections.find((section) => section.title === title)!
     .rows.map(({ label }) => label);
 
-describe("the price of silence", () => {
-  it("has a row for every quantity that the sample defines", () => {
+describe("the rows on the cost of suppression", () => {
+  it("cover every metric that the sample defines", () => {
     const shown = labels(sample, "Cost of suppression").join();
     for (const label of ["events × subscribers", "false alarms", "p99 detection delay", "mean age of information"])
       expect(shown).toContain(label);
@@ -41,20 +41,20 @@ describe("the price of silence", () => {
     expect(shown).not.toContain("failure detection");
   });
 
-  it("leaves out what no protocol defines, rather than showing zeros", () => {
+  it("omit metrics that no protocol defines, instead of showing zeros", () => {
     const before = labels(resultOf({}), "Cost of suppression");
     expect(before.at(-1)).toBe("anomalous samples not sent");
     expect(labels(resultOf({ nrmse: 0 }), "Cost of suppression")).toEqual([...before, "NRMSE"]);
   });
 
-  it("tells of deaths where there were any", () => {
+  it("include failure detection if nodes died", () => {
     const deathNoticeS = { count: 1, mean: 90, p50: 90, p90: 90, p99: 90, max: 90 };
     const shown = labels(resultOf({ unnoticedDeaths: 0, deathNoticeS }, 1), "Cost of suppression");
     expect(shown).toContain("median failure detection delay");
     expect(shown).toContain("deaths undetected");
   });
 
-  it("comes first in short: missed events, or what was never sent where those are undefined", () => {
+  it("appear in the summary as missed events, or as windows without a message if events are undefined", () => {
     expect(labels(sample, "In short").at(-1)).toBe("missed events");
     expect(labels(resultOf({}), "In short").at(-1)).toBe("windows without a message");
     expect(labels(resultOf({ missedEvents: 0 }), "In short")).not.toContain("windows without a message");

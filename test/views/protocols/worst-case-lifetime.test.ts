@@ -9,15 +9,15 @@ function rowsOf(worstYears: number, leavesOpen: RunResult["leavesOpen"]) {
   return rankRun({ ...made, leavesOpen }).rows;
 }
 
-describe("what a scenario leaves open of lifetimes", () => {
-  it("gives a worst case, and names its causes", () => {
+describe("lifetimes of a scenario with unspecified hardware", () => {
+  it("have a worst case, with its causes", () => {
     const rows = rowsOf(1, ["cell", "parts"]);
     expect(rows[0].worstYears).toBe(1);
     expect(worstCaseNote(rows, ["cell", "parts"])).toMatch(/cell.*parts/);
     expect(lifeAssumptions(["cell", "parts"])).toMatch(/charge.*parts/);
   });
 
-  it("gives none where it changes little, nothing is open, or an older result does not record it", () => {
+  it("have no worst case if it is close to nominal, all hardware is specified, or an older result does not record it", () => {
     for (const rows of [rowsOf(2.9, ["cell"]), rowsOf(1, []), rowsOf(1, undefined)])
       expect(worstCaseNote(rows, ["cell"])).toBeUndefined();
     expect(lifeAssumptions([])).toBeUndefined();

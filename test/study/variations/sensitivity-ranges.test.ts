@@ -18,8 +18,8 @@ const variedIn = (text: string, taken?: ReadonlySet<string>) => {
 };
 const valuesOf = ({ steps }: ReturnType<typeof findSensitivityRanges>[number]) => steps.map(({ value }) => value);
 
-describe("settings that are varied alone", () => {
-  it("have sources, and those that a scenario has are tried around its own value", () => {
+describe("the ranges of the sensitivity analysis", () => {
+  it("cite a source, and include the scenario's own value", () => {
     expect(PLAUSIBLE_RANGES.filter(({ source }) => source.length < 10)).toEqual([]);
     const found = variedIn(HALL);
     expect(Object.keys(found)).toEqual([
@@ -42,7 +42,7 @@ describe("settings that are varied alone", () => {
     ]);
   });
 
-  it("are those of all protocols together, and none that is swept or missing", () => {
+  it("vary a setting for all protocols together, and skip settings that are swept or absent", () => {
     const two = variedIn(HALL.replace("resonance:", "other: { kind: mqtt, payload: compact }, resonance:"));
     expect(two.payload!.steps[0]).toEqual({
       value: null,

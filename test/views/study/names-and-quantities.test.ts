@@ -15,13 +15,13 @@ describe("names of protocols", () => {
   const nameOf = (...protocols: readonly (readonly [string, string])[]) =>
     [...namedProtocols(protocols.map(([protocol, kind]) => ({ protocol, kind }))).values()].map(({ name }) => name);
 
-  it("are readable, and say what tells variants apart", () => {
+  it("are readable, and distinguish variants", () => {
     expect(
       nameOf(["mqtt", "mqtt"], ["mqtt-compact", "mqtt"], ["mqtt-deadband", "mqtt-deadband"], ["tree", "resonance"]),
     ).toEqual(["MQTT", "MQTT (compact)", "MQTT with deadband", "Resonance (tree)"]);
   });
 
-  it("have the spelling of every computer that runs language models", () => {
+  it("keep the spelling of every computer in the board catalogue", () => {
     const computers = Object.values<Board>(boardCatalogue).filter(({ radios }) => radios.wired !== undefined);
     expect(computers.length).toBeGreaterThan(20);
     for (const board of computers) {
@@ -31,7 +31,7 @@ describe("names of protocols", () => {
     }
   });
 
-  it("are never shared", () => {
+  it("are unique", () => {
     const names = nameOf(["x", "mqtt"], ["mqtt-x", "mqtt"], ["other", "new-kind"]);
     expect(names).toEqual(["MQTT (x)", "MQTT (x) [mqtt-x]", "other"]);
   });
@@ -51,7 +51,7 @@ describe("settings", () => {
   ];
   const words = new SettingNames({ axes, arms: [] });
 
-  it("have the shortest words that tell them apart", () => {
+  it("have the shortest names that distinguish them", () => {
     expect(axes.map(({ paths }) => words.name(paths[0]!))).toEqual([
       "threshold",
       "listening interval",
@@ -70,7 +70,7 @@ describe("settings", () => {
 });
 
 describe("quantities", () => {
-  it("have the unit that people use", () => {
+  it("are formatted in a suitable unit", () => {
     expect([6.789, 1, 0.13, 0.0006].map(formatYears)).toEqual(["6.8 years", "1 year", "47 days", "5.3 hours"]);
     expect([10, 29.2, Number.POSITIVE_INFINITY].map(formatYears)).toEqual([
       "10 years",
@@ -80,7 +80,7 @@ describe("quantities", () => {
     expect([442_123, 12, 1_900_000].map(formatSize)).toEqual(["442 kB", "12 B", "1.9 MB"]);
   });
 
-  it("never round a few to none, or almost all to all", () => {
+  it("never round a small share to 0 % or a large one to 100 %", () => {
     expect([0, 0.0047, 0.12, 0.996, 1].map(formatShare)).toEqual(["0 %", "0.47 %", "12 %", "over 99 %", "100 %"]);
     const spread = { median: 0, low: 0, high: 0 };
     const all = { spread, interval: undefined, everMissed: undefined };
@@ -90,18 +90,18 @@ describe("quantities", () => {
     );
   });
 
-  it("say of few alarms how many were missed, and no share that looks like a wrong division", () => {
+  it("count distinct alarms, and omit a percentage that would not match the counts", () => {
     const spread = { median: 0, low: 0, high: 0 };
     const few = { spread, interval: undefined, everMissed: undefined, alarms: 3 };
-    const said = (missed: MissStatistics) => [
+    const texts = (missed: MissStatistics) => [
       formatMissed(missed),
       missedClause({ missed, arm: { kind: "mqtt" } } as ArmSummary),
     ];
-    expect(said({ ...few, missed: 12, events: 80, share: 0.15 })).toEqual([
+    expect(texts({ ...few, missed: 12, events: 80, share: 0.15 })).toEqual([
       "1 of 3 at times",
       "1 of 3 alarms is missed at times",
     ]);
-    expect(said({ ...few, missed: 16, events: 24, share: 2 / 3 })).toEqual([
+    expect(texts({ ...few, missed: 16, events: 24, share: 2 / 3 })).toEqual([
       "2 of 3 (67 %)",
       "2 of 3 alarms are missed",
     ]);

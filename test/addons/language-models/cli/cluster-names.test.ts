@@ -6,7 +6,7 @@ import { sweepHere } from "../../../support/threads-here.ts";
 
 sweepHere();
 
-/** All that is loaded with a file before it runs. */
+/** The file and its transitive static imports. */
 function loadedWith(path: string, known = new Set<string>()): ReadonlySet<string> {
   if (known.has(path)) return known;
   known.add(path);
@@ -18,12 +18,12 @@ function loadedWith(path: string, known = new Set<string>()): ReadonlySet<string
 it.each([
   ["lama", "mac mini m4", /^--model: unknown model "lama"/],
   ["llama3", "toaster", /^--machines: unknown machine "toaster"/],
-])("names that nobody knows are refused: %s, %s", async (model, machines, message) => {
+])("an unknown model or machine is rejected: %s, %s", async (model, machines, message) => {
   const { code, stderr } = await called("cluster", "--model", model, "--machines", machines);
   expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);
 });
 
-it("they are refused before the simulator is loaded", () => {
+it("the cluster options are parsed without loading the simulator", () => {
   const simulator = (path: string) => path.startsWith("src/features/sweep/") || path === "sim/world.ts";
   expect([...loadedWith("src/addons/language-models/cluster/index.ts")].filter(simulator)).toEqual([]);
   expect([...loadedWith("src/features/sweep/drafted-sweep.ts")].filter(simulator)).not.toEqual([]);

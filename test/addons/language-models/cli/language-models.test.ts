@@ -4,47 +4,48 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
+import { messages } from "../wording.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
 sweepHere();
 
 const cluster = (...words: readonly string[]) => called("cluster", ...words);
-const ASKED = ["--model", "llama-3-8b", "--machines", "mac-mini-m4, 2 raspberry-pi-5", "--network", "wifi"];
+const EXAMPLE_ARGS = ["--model", "llama-3-8b", "--machines", "mac-mini-m4, 2 raspberry-pi-5", "--network", "wifi"];
 
 describe("resonance cluster", () => {
-  it("explains itself, with an example that works", async () => {
+  it("prints a working example when called without options", async () => {
     const { code, stdout, stderr } = await cluster();
     expect([code, stdout]).toEqual([2, ""]);
     const [, line] = /resonance cluster (--model .*)/.exec(stderr)!;
     const words = [...line!.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare!);
-    expect(words).toEqual(ASKED);
+    expect(words).toEqual(EXAMPLE_ARGS);
     expect((await cluster("--model", "llama-3-8b")).stderr).toMatch(/^--machines is missing/);
   });
 
-  it("answers programs", async () => {
+  it("prints JSON with --json", async () => {
     const out = join(temporary.folder, "json");
     const machines = "box: 64 GB, 200 GB/s, 100 W";
     const { stdout } = await cluster("--model", "llama-3-70b", "--machines", machines, "--json", "--out", out);
-    const { answer, ways, machines: told } = JSON.parse(stdout);
+    const { answer, ways, machines: listed } = JSON.parse(stdout);
     expect(answer).toMatch(/^Llama 3 70B on box: \d/);
-    expect(told).toEqual([{ name: "machine-1", machine: "box" }]);
+    expect(listed).toEqual([{ name: "machine-1", machine: "box" }]);
     expect(ways).toMatchObject([{ kind: "alone", limit: "memory bandwidth" }]);
   });
 
-  it("says what is wrong, and what would do", async () => {
-    const wrong = async (...words: readonly string[]) => {
-      const { code, stdout, stderr } = await cluster(...ASKED, ...words);
+  it("exits with code 2 for an invalid option, and gives the valid values", async () => {
+    const errorFor = async (...words: readonly string[]) => {
+      const { code, stdout, stderr } = await cluster(...EXAMPLE_ARGS, ...words);
       expect([code, stdout]).toEqual([2, ""]);
       return stderr;
     };
-    expect(await wrong("--users", "0")).toMatch(/--users .*\b1\b.*\b1000\b/);
-    expect(await wrong("--time", "soon")).toContain("--time soon");
-    expect(await wrong("--quantization", "q99")).toContain("expected one of");
+    expect(await errorFor("--users", "0")).toMatch(/--users .*\b1\b.*\b1000\b/);
+    expect(await errorFor("--time", "soon")).toContain("--time soon");
+    expect(await errorFor("--quantization", "q99")).toContain("expected one of");
   });
 });
 
-describe("an answer of resonance cluster", () => {
+describe("the output of resonance cluster", () => {
   /** In the order of the terminal's columns. */
   const NUMBERS = ["tokens a second", "first token", "whole answer", "joules a token"];
   const out = join(temporary.folder, "answer");
@@ -53,13 +54,13 @@ describe("an answer of resonance cluster", () => {
   let stderr: string;
   let page: string;
   beforeAll(async () => {
-    ({ code, stdout, stderr } = await cluster(...ASKED, "--out", out));
+    ({ code, stdout, stderr } = await cluster(...EXAMPLE_ARGS, "--out", out));
     page = readFileSync(join(out, "report.html"), "utf8").replaceAll("\u00a0", " ");
   });
 
-  it("is a sentence, a table and a page, with a scenario to change", async () => {
+  it("consists of a recommendation, a table, a page and a valid scenario file", async () => {
     expect([code, stderr]).toEqual([0, ""]);
-    expect(stdout).toMatch(/^Use the Mac mini M4 alone: 21 tokens a second\./m);
+    expect(messages.find(stdout, "useAlone")).toEqual({ machine: "the Mac mini M4", speed: "21" });
     expect(stdout).toMatch(/\nMac mini M4 alone +21 .* memory bandwidth\n/);
     expect(stdout).toMatch(/median error/);
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("Llama 3 8B on the Mac mini M4");
@@ -71,14 +72,14 @@ describe("an answer of resonance cluster", () => {
     const rows = [...page.matchAll(/<tr role="row" data-arm=.*?<\/tr>/gs)].map(([row]) =>
       NUMBERS.map((title) => new RegExp(`data-title="${title}">([^<]*)<`).exec(row)![1]!),
     );
-    const told = [...stdout.matchAll(/^.*? {2,}([\d.]+) +([\d.]+ s) +([\d.]+ s) +([\d.]+) .*$/gm)].map(
+    const printed = [...stdout.matchAll(/^.*? {2,}([\d.]+) +([\d.]+ s) +([\d.]+ s) +([\d.]+) .*$/gm)].map(
       ([, ...cells]) => cells,
     );
     expect(rows.length).toBeGreaterThan(4);
-    expect(rows).toEqual(told);
+    expect(rows).toEqual(printed);
   });
 
-  it("begins its film with the fastest way to share the model, beside the fastest of all", () => {
+  it("animates the fastest distributed strategy beside the fastest overall", () => {
     const [, data] = /id="live-data">(.*?)<\/script>/s.exec(page)!;
     expect(JSON.parse(data!).protocols).toEqual(["pipeline-of-2", "mac-mini-m4-alone"]);
   });

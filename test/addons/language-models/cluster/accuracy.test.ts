@@ -1,23 +1,23 @@
-/** What is said of the errors of answers about clusters. */
+/** The prediction errors that `resonance cluster` reports. */
 import { expect, it } from "vitest";
 import { predictionErrors } from "../../../../src/addons/language-models/cluster/accuracy.ts";
 import { parseCluster } from "../../../../src/addons/language-models/cluster/index.ts";
 import { publishedRuns } from "../../../../src/addons/language-models/cluster/published/published-runs.ts";
 
-it("errors are those of answers that people get, with the catalogue's machines", () => {
+it("prediction errors are computed with the catalogue's machines, as the command's estimates are", () => {
   const row = publishedRuns.find(
     (run) => run.row.includes("Llama 3 8B on 4 Raspberry Pi 5") && run.row.includes("0.16"),
   )!;
   const { strategies } = parseCluster({ model: "llama-3-8b", machines: "4 raspberry-pi-5", prompt: 1, answer: 100 });
-  const told = strategies.find(({ kind }) => kind === "tensor")!.parts[0]!.expected.tokensPerS;
+  const predicted = strategies.find(({ kind }) => kind === "tensor")!.parts[0]!.expected.tokensPerS;
   const closest = predictionErrors("tensor").map(
-    (error) => Math.abs((1 + error) * Number(row.published) - told) / told,
+    (error) => Math.abs((1 + error) * Number(row.published) - predicted) / predicted,
   );
-  // It was measured with weights in 4.5 bits; the answer has 4.8.
+  // The published run used 4.5-bit weights; the estimate uses 4.8.
   expect(Math.min(...closest)).toBeLessThan(0.08);
 });
 
-it("eight machines and more were always slower than told", () => {
+it("tensor parallelism on eight or more machines was always slower than predicted", () => {
   expect(predictionErrors("tensor", 8).length).toBeGreaterThan(2);
   expect(Math.min(...predictionErrors("tensor", 8))).toBeGreaterThan(0.5);
 });

@@ -22,7 +22,7 @@ export function gguf({ version = 3, pairs = 8, tokens = 128_256, scores = 20_000
   ]);
 }
 
-/** A header whose only setting is a list in a list, and so on. */
+/** A header whose only metadata value is an array nested `depth` deep. */
 export function nestedGguf(depth: number): Buffer {
   const lists = Buffer.concat([repeat(Buffer.concat([u32(9), u64(1)]), depth), u32(0), u64(0)]);
   return Buffer.concat([Buffer.from("GGUF"), u32(3), u64(0), u64(1), pair("a", 9, lists)]);

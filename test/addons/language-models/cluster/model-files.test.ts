@@ -1,4 +1,4 @@
-/** Headers of models' files: right ones, and wrong ones. */
+/** Valid and invalid headers of model files. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -23,14 +23,14 @@ const CONFIG = {
   ...{ intermediate_size: 14_336, vocab_size: 128_256 },
 };
 
-describe("a model's file", () => {
-  it("tells its shape and its bits: GGUF", () => {
+describe("a model file", () => {
+  it("gives the shape and weight bits from a GGUF header", () => {
     const { model, setting } = resolveModel(file("own.gguf", gguf()), undefined);
     expect(model).toMatchObject({ ...LLAMA, name: "own", weightBits: 4.5 });
     expect(setting).toMatchObject(LLAMA);
   });
 
-  it("tells them together with config.json: safetensors", () => {
+  it("gives them from a safetensors header with its config.json", () => {
     const header = JSON.stringify({ __metadata__: {}, a: { dtype: "BF16", shape: [8], data_offsets: [0, 16] } });
     const path = file("tuned/model.safetensors", Buffer.concat([u64(header.length), Buffer.from(header)]));
     expect(() => resolveModel(path, undefined)).toThrow("no config.json beside it");
@@ -39,7 +39,7 @@ describe("a model's file", () => {
     expect(resolveModel(path, "q4").model.weightBits).toBe(4.5);
   });
 
-  it("tells it alone: config.json, or its folder", () => {
+  it("gives them from config.json alone, or from its folder", () => {
     const quantized = { ...CONFIG, quantization_config: { bits: 4, group_size: 32 } };
     const path = file("four/config.json", JSON.stringify(quantized));
     expect(resolveModel(path, undefined).model).toMatchObject({ ...LLAMA, name: "four", weightBits: 4.5 });
@@ -49,7 +49,7 @@ describe("a model's file", () => {
     expect(experts.model.experts).toEqual({ all: 8, active: 2 });
   });
 
-  it("tells its bits by the type of its numbers, where they are not quantized", () => {
+  it("gives the weight bits from the dtype if the model is not quantized", () => {
     const of = (name: string, more: object) =>
       resolveModel(file(`${name}/config.json`, JSON.stringify({ ...CONFIG, ...more })), undefined);
     expect(of("brain", { torch_dtype: "bfloat16" })).toMatchObject({ model: { weightBits: 16 }, assumed: [] });
@@ -70,7 +70,7 @@ describe("a model's file", () => {
     ["a/config.json", "{", "not a JSON document"],
     ["b/config.json", '{"model":"x"}', "lacks hidden_size"],
     ["c/config.json", JSON.stringify({ ...CONFIG, vocab_size: -1 }), "vocab_size in config.json is -1"],
-  ])("that is wrong is refused: %s", (name, content, message) => {
+  ])("is rejected if invalid: %s", (name, content, message) => {
     expect(() => resolveModel(file(name, content), undefined)).toThrow(message);
   });
 });

@@ -27,7 +27,7 @@ describe("published clusters", () => {
     expect(Math.abs(estimateTokensPerS(cluster) / tokensPerSOf(cluster) - 1)).toBeLessThan(0.05);
   });
 
-  it("are predicted as well as the page of validation says, and fitted ones do not count", () => {
+  it("have the prediction errors that the validation page states, excluding fitted runs", () => {
     for (const split of ["pipeline", "tensor"] as const) {
       const predicted = ofOneUser.filter(({ cluster, isFitted }) => cluster.settings.split === split && !isFitted);
       const errors = predicted.map((run) => Math.abs(tokensPerSOf(run.cluster) / publishedTokensPerS(run) - 1));
@@ -39,7 +39,7 @@ describe("published clusters", () => {
     }
   });
 
-  it("have machines that are as fast alone as they were measured", () => {
+  it("have fitted machines that reproduce their measured single-machine speed", () => {
     const [small, large] = [languageModels["llama-3.2-3b"], languageModels["llama-3-70b"]];
     const runs = [
       { model: small, ms: 10 },

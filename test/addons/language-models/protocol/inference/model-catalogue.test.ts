@@ -44,14 +44,14 @@ describe("language models", () => {
     ["llama-4-maverick", 400, 17],
     ["gpt-oss-120b", 116.8, 5.1],
     ["deepseek-r1", 671, 37],
-  ])("%s has as many weights as its makers say, %d billion, and uses %d billion for a token", (name, all, active) => {
+  ])("%s has the published %d billion parameters, of which %d billion are active per token", (name, all, active) => {
     const [ours, oursActive] = weightsOf(languageModels[name]);
     expect(Math.abs(ours! / all - 1)).toBeLessThan(0.02);
-    // Makers count the table of input tokens as used, or not.
+    // Publishers differ on whether the input embeddings count as active.
     expect(Math.abs(oursActive! / active - 1)).toBeLessThan(0.1);
   });
 
-  it.each(Object.entries<LanguageModel>(languageModels))("%s can be written out in a scenario", (_, model) => {
+  it.each(Object.entries<LanguageModel>(languageModels))("%s can be specified inline in a scenario", (_, model) => {
     const { name: __, source: ___, isTernary: ____, ...shape } = model;
     const text = `
 title: A model of one's own
@@ -64,7 +64,7 @@ protocols: { inference: { model: ${JSON.stringify(shape)} } }
     expect(loaded.ok ? [] : loaded.problems).toEqual([]);
   });
 
-  it("have heads that share keys out evenly", () => {
+  it("have a key width that is divisible by the number of key heads", () => {
     // DeepSeek compresses keys of all heads into one.
     for (const { keyWidth, keyHeads } of Object.values<LanguageModel>(languageModels))
       if (keyHeads < 128) expect(keyWidth % keyHeads).toBe(0);

@@ -1,16 +1,16 @@
-/** What users of clusters asked in public, and what their threads found: the simulator agrees, as far as its page of validation promises. */
+/** Cases from users' public questions about clusters: the simulator matches their findings within the errors on the validation page. */
 import { describe, expect, it } from "vitest";
 import { simulated } from "../../../../validation/simulated.ts";
 
-interface Asked {
+interface Options {
   readonly model?: string;
   readonly network?: string;
-  /** For how long, s: slow clusters need more for some tokens. */
+  /** Simulated duration, s: slow clusters need longer to generate a few tokens. */
   readonly lastsS?: number;
 }
 
-/** Metrics of a protocol on these computers, the first of which asks. */
-function on(machines: readonly string[], settings: string, { model, network = "gigabit", lastsS = 2 }: Asked = {}) {
+/** Metrics of inference on these machines, the first of which issues the prompt. */
+function on(machines: readonly string[], settings: string, { model, network = "gigabit", lastsS = 2 }: Options = {}) {
   const names = machines.map((_, i) => `m-${i + 1}`);
   const groups = machines.map((board, i) => `{ who: [m-${i + 1}], board: ${board} }`);
   const { protocols } = simulated(`
@@ -28,7 +28,7 @@ protocols:
   return { tokensPerS: tokensPerS as number, tokenJ: tokenJ as number };
 }
 
-const rate = (...asked: Parameters<typeof on>) => on(...asked).tokensPerS;
+const rate = (...args: Parameters<typeof on>) => on(...args).tokensPerS;
 const times = (machine: string, count: number) => Array<string>(count).fill(machine);
 const ALONE = "split: one-machine";
 const PIPELINE = "split: pipeline";
@@ -38,7 +38,7 @@ const even = (machines: number, layers: number) => {
   return `${PIPELINE}, layers: [${Array.from({ length: machines }, (_, i) => upTo(i + 1) - upTo(i))}]`;
 };
 
-/** Predictions of pipelines and tensor parallelism are off by 10 to 15 % in the median; each of these by less than 30 %. */
+/** The median prediction error for pipelines and tensor parallelism is 10 to 15 %; each case here is within 30 %. */
 function expectAbout(ours: number, published: number): void {
   expect(Math.abs(ours / published - 1)).toBeLessThan(0.3);
 }
@@ -47,14 +47,14 @@ const MINI = "mac-mini-m4";
 const STUDIO = "mac-studio-m3-ultra";
 const PI = "raspberry-pi-cm5";
 
-describe("questions of people with a cluster", () => {
-  it("do ten Mac minis give ten times the speed? (exo, issue 55) Not to one user; to ten, about half of it at least", () => {
+describe("users' questions about clusters", () => {
+  it("ten Mac minis are slower than one for a single user, and over five times as fast for ten (exo, issue 55)", () => {
     const alone = rate([MINI], ALONE);
     expect(rate(times(MINI, 10), even(10, 32))).toBeLessThan(0.8 * alone);
     expect(rate(times(MINI, 10), `${PIPELINE}, users: 10`)).toBeGreaterThan(5 * alone);
   });
 
-  it("why does a Mac mini slow my MacBook? (exo, issue 489) They take turns", () => {
+  it("a pipeline of a Mac mini and a MacBook runs between their individual rates (exo, issue 489)", () => {
     const small = { model: "llama-3.2-3b" };
     const [slow, fast] = [rate([MINI], ALONE, small), rate(["macbook-m1-max"], ALONE, small)];
     const both = rate([MINI, "macbook-m1-max"], even(2, 28), small);
@@ -62,7 +62,7 @@ describe("questions of people with a cluster", () => {
     expect(both).toBeGreaterThan(slow);
   });
 
-  it("does a second Mac mini make it faster? (exo, issue 489) Only in parallel, over a cable, and not twice", () => {
+  it("a second Mac mini helps only with tensor parallelism over a cable, by less than 40 % (exo, issue 489)", () => {
     const alone = rate([MINI], ALONE);
     expect(rate(times(MINI, 2), even(2, 32))).toBeLessThan(alone);
     const parallel = rate(times(MINI, 2), TENSOR);
@@ -71,7 +71,7 @@ describe("questions of people with a cluster", () => {
     expect(rate(times(MINI, 2), TENSOR, { network: "wifi", lastsS: 10 })).toBeLessThan(0.2 * alone);
   });
 
-  it("why is it three times slower on Wi-Fi, and worse over a VPN? (exo, issues 2295 and 1723) Each message waits", () => {
+  it("message latency slows a pipeline on Wi-Fi, and more over a VPN (exo, issues 2295 and 1723)", () => {
     const scout = (network: string) =>
       rate(times(STUDIO, 4), even(4, 48), { model: "llama-4-scout", network, lastsS: 5 });
     const [cable, wifi, vpn] = [scout("thunderbolt-rdma"), scout("wifi"), scout("internet")];
@@ -82,7 +82,7 @@ describe("questions of people with a cluster", () => {
     expect(vpn).toBeLessThan(7.9);
   });
 
-  it("does RDMA help? (llama.cpp, issue 9493) A pipeline by a few per cent; in parallel it makes the difference", () => {
+  it("RDMA speeds up a pipeline by a few per cent, and makes tensor parallelism worthwhile (llama.cpp, issue 9493)", () => {
     const scout = (settings: string, network: string) =>
       rate(times(STUDIO, 4), settings, { model: "llama-4-scout", network, lastsS: 0.5 });
     const alone = rate([STUDIO], ALONE, { model: "llama-4-scout" });
@@ -91,27 +91,27 @@ describe("questions of people with a cluster", () => {
     expect(scout(TENSOR, "thunderbolt-rdma")).toBeGreaterThan(1.4 * alone);
   });
 
-  it("can I use three machines? (exo, issue 1834) In a pipeline; in parallel only where heads can be shared out", () => {
+  it("three machines can form a pipeline, but cannot divide eight key heads (exo, issue 1834)", () => {
     expect(rate(times(MINI, 3), PIPELINE)).toBeGreaterThan(15);
     expect(() => rate(times(MINI, 3), TENSOR)).toThrow(/8 key heads .* 3 machines/);
   });
 
-  it("can Raspberry Pis run a model of 65 to 70 billion weights? (llama.cpp, issue 2164) Yes, for 82 J a token", () => {
+  it("Raspberry Pis run a 70B model at about 82 J per token (llama.cpp, issue 2164)", () => {
     const large = { model: "llama-3-70b", lastsS: 20 };
     expectAbout(rate(times(PI, 10), even(10, 80), large), 0.28);
     const { tokensPerS, tokenJ } = on(times(PI, 8), TENSOR, { ...large, lastsS: 6 });
     expect(tokensPerS).toBeGreaterThan(0.85);
-    // Ten boards took 70 W at 0.85 tokens a second; two of them rested.
+    // Ten boards drew 70 W at 0.85 tokens/s; two of them were idle.
     expectAbout(tokenJ + (2 * 3.3) / tokensPerS, 70 / 0.85);
   });
 
-  it("70B on five old M1 Macs? (exo, issue 551) A token a second, if it fits their memory; 0.1 if it comes from disk", () => {
+  it("a 70B model gives about 1 token/s on five M1 MacBooks, and below 0.1 from disk on two (exo, issue 551)", () => {
     const large = { model: "llama-3-70b", lastsS: 10 };
     expectAbout(rate(times("macbook-m1", 5), PIPELINE, large), 1.3);
     expect(rate(times("macbook-m1", 2), PIPELINE, { ...large, lastsS: 200 })).toBeLessThan(0.1);
   });
 
-  it("is 3 tokens a second normal for 70B on two Sparks? (vllm-dgx-spark, issue 1) With 4 bits it would be twice that", () => {
+  it("a 70B model with 4-bit weights gives over 6 tokens/s on two Sparks (vllm-dgx-spark, issue 1)", () => {
     expect(rate(times("nvidia-dgx-spark", 2), TENSOR, { model: "llama-3-70b" })).toBeGreaterThan(6);
   });
 });

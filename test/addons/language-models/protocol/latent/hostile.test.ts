@@ -1,4 +1,4 @@
-/** What strangers and faulty peers may do to a session, and what they may not. */
+/** Robustness of a session against unknown and faulty peers. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
@@ -16,39 +16,39 @@ import { StreamSender } from "../../../../../src/addons/language-models/protocol
 import { FakeHost } from "../../../../support/fake-host.ts";
 import { Pair, protocolOf, SETTINGS, type Settings } from "./pair.ts";
 
-const talk = (settings: Partial<Settings> = {}) => {
+const exchange = (settings: Partial<Settings> = {}) => {
   const pair = new Pair(protocolOf(settings));
   pair.sample();
   pair.run();
   return pair;
 };
-const toGateway = ({ said }: Pair) => said.flatMap(({ to, frame }) => (to === 0 ? [frame] : []));
+const toGateway = ({ transmitted }: Pair) => transmitted.flatMap(({ to, frame }) => (to === 0 ? [frame] : []));
 const isData = (frame: Uint8Array) => readHeader(frame).streamId !== 0;
 const document = (content: JsonObject) =>
   encodeFrame({ ...sync(content), streamId: 0, frameSeq: 0n, spaceHash32: 0, modality: MODALITY.mixed });
 
-describe("a network that seals", () => {
-  /** A stranger asks as the published programs do, who name no cipher and give no salt, and sends data in the open. */
+describe("a network with encryption", () => {
+  /** An unknown peer pings like the reference programs, without cipher or salt, and then sends plaintext data. */
   const intruded = (seal: boolean) => {
     const pair = new Pair(protocolOf({ seal }));
     pair.inject(0, document({ method: "ping", ts: 1 }));
-    for (const frame of toGateway(talk()).filter(isData)) pair.inject(0, frame);
+    for (const frame of toGateway(exchange()).filter(isData)) pair.inject(0, frame);
     return pair.hosts[0].deliveries.length;
   };
 
-  it("takes nothing in the open, however it is asked", () => {
+  it("accepts no plaintext data after a handshake without a cipher", () => {
     expect(intruded(true)).toBe(0);
-    // Where nobody insists on a seal, the same frames are taken.
+    // Without encryption, the same frames are accepted.
     expect(intruded(false)).toBe(1);
   });
 
-  it("sends nothing in the open to a gateway that offers no seal", () => {
-    const open = toGateway(talk({ seal: false }));
+  it("sends no plaintext to a gateway that offers no cipher", () => {
+    const open = toGateway(exchange({ seal: false }));
     expect(open.filter(isData).length).toBeGreaterThan(0);
     const pair = new Pair(protocolOf({ seal: true }));
-    // Every offer that comes down has lost its ciphers and its salts on the way.
-    const gateway = talk();
-    const offer = gateway.said.find(({ to, frame }) => to === 1 && !isData(frame))!;
+    // A downgrade: the offer arrives without its ciphers and salts.
+    const gateway = exchange();
+    const offer = gateway.transmitted.find(({ to, frame }) => to === 1 && !isData(frame))!;
     pair.loses = () => true;
     pair.sample();
     pair.inject(1, offer.frame);
@@ -60,7 +60,7 @@ describe("a network that seals", () => {
   });
 });
 
-/** A node's state, other than it was in what it holds of those who send to it. */
+/** A node's snapshot with `change` applied to the state of each downlink. */
 const withDownlink = (state: PlainData, change: Partial<SessionReceiverState>): PlainData => {
   const { downlinks, ...rest } = state as unknown as LatentNodeState;
   const changed = downlinks.map(([peer, downlink]) => [peer, { ...(downlink as SessionReceiverState), ...change }]);
@@ -68,7 +68,7 @@ const withDownlink = (state: PlainData, change: Partial<SessionReceiverState>): 
 };
 
 const { spaceHash32 } = latentCapabilities(SETTINGS.dimensions, false, false);
-/** All frames of a stream in the open. */
+/** All frames of a plaintext stream. */
 const streamOf = (streamId: number, hops: number, tokens: number = SETTINGS.tokens) => {
   const f16Bytes = new Uint8Array(2 * SETTINGS.dimensions * tokens);
   const latent = { origin: "far", timestampMs: streamId, hops, f16Bytes };
@@ -78,28 +78,28 @@ const streamOf = (streamId: number, hops: number, tokens: number = SETTINGS.toke
   for (let wire = sender.next(); wire !== undefined; wire = sender.next()) frames.push(wire);
   return frames;
 };
-/** A machine between others, which a stranger has asked as the published programs do. */
+/** A relay that has received a ping like that of the reference programs. */
 const relay = (settings: Partial<Settings> = {}) => {
   const host = new FakeHost({ name: "relay", neighbours: [0, 5], nextHopToGateway: 0 });
   const node = protocolOf(settings).create(host);
   node.start();
   node.onFrame(document({ method: "ping", ts: 1 }), 5);
-  const hear = (frames: readonly Uint8Array[], from = 5) => {
+  const receive = (frames: readonly Uint8Array[], from = 5) => {
     for (const frame of frames) node.onFrame(frame, from);
   };
-  return { host, node, hear, state: () => node.snapshot() as unknown as LatentNodeState };
+  return { host, node, receive, state: () => node.snapshot() as unknown as LatentNodeState };
 };
 
-describe("a machine between others", () => {
-  it("passes states on, but not for ever in a circle", () => {
-    const { host, hear } = relay();
-    hear(streamOf(1, 62));
+describe("a relay", () => {
+  it("forwards states up to the hop limit", () => {
+    const { host, receive } = relay();
+    receive(streamOf(1, 62));
     expect(host.notes).toEqual(["forwarded"]);
-    hear(streamOf(2, 63));
+    receive(streamOf(2, 63));
     expect(host.notes).toEqual(["forwarded", "ttl-expired"]);
   });
 
-  it("remembers so many senders, and of those that are more the one heard least recently no longer", () => {
+  it("tracks at most 256 senders, and evicts the least recently heard", () => {
     const { node, state } = relay();
     for (let peer = 1000; peer < 1255; peer++) node.onFrame(document({ method: "ping", ts: 1 }), peer);
     node.onFrame(document({ method: "ping", ts: 1 }), 5);
@@ -110,34 +110,34 @@ describe("a machine between others", () => {
     expect(peers.slice(-2)).toEqual([5, 9]);
   });
 
-  it("gives up the oldest stream where a sender has begun more than it may", () => {
-    const { host, hear } = relay({ streams: 2 });
+  it("drops a sender's oldest stream if it opens too many", () => {
+    const { host, receive } = relay({ streams: 2 });
     const [first, second, third] = [1, 2, 3].map((id) => streamOf(id, 1));
-    for (const stream of [first, second, third]) hear(stream.slice(0, 2));
+    for (const stream of [first, second, third]) receive(stream.slice(0, 2));
     expect(host.notes).toEqual(["incomplete"]);
-    hear(second.slice(2));
-    hear(third.slice(2));
+    receive(second.slice(2));
+    receive(third.slice(2));
     expect(host.count("forwarded")).toBe(2);
-    hear(first);
+    receive(first);
     expect(host.count("forwarded")).toBe(2);
   });
 
-  it("holds no more of a sender than its streams can be", () => {
-    const { host, hear, state } = relay({ streams: 2 });
-    for (const id of [1, 2]) hear(streamOf(id, 1, 40).slice(0, -1));
+  it("buffers no more per sender than the maximum size of its streams", () => {
+    const { host, receive, state } = relay({ streams: 2 });
+    for (const id of [1, 2]) receive(streamOf(id, 1, 40).slice(0, -1));
     const held = state().downlinks[0][1].link.flatMap(([, { wires }]) => wires);
     const bytes = held.reduce((sum, { length }) => sum + length, 0);
     const frames = Math.ceil((SETTINGS.dimensions * SETTINGS.tokens) / ((640 - 43) >> 1)) + 2;
     expect(bytes).toBeLessThanOrEqual(2 * frames * 640);
     expect(bytes).toBeGreaterThan(2 * (frames - 2) * 640);
-    // Those that are as long as they should be still come through.
-    hear(streamOf(3, 1));
-    hear(streamOf(4, 1));
+    // Streams of the regular length are still forwarded.
+    receive(streamOf(3, 1));
+    receive(streamOf(4, 1));
     expect(host.count("forwarded")).toBe(2);
   });
 });
 
-it("is not built for states that no receiver holds", () => {
+it("the protocol rejects states that exceed the receiver's buffer", () => {
   const context = { encoder: undefined, epochMs: 0, audience: "sink" } as const;
   expect(() => latentStream.build({ ...SETTINGS, tokens: 4096, dimensions: 4096 }, context)).toThrow(
     /a receiver holds/,
@@ -145,30 +145,30 @@ it("is not built for states that no receiver holds", () => {
   expect(() => latentStream.build({ ...SETTINGS, tokens: 512, dimensions: 4096, streams: 2 }, context)).not.toThrow();
 });
 
-describe("an answer", () => {
-  it("is believed of the next machine only", () => {
+describe("an acknowledgement", () => {
+  it("is accepted only from the next hop", () => {
     const pair = new Pair(protocolOf());
     pair.sample();
     pair.run();
-    const ack = pair.said.find(({ to, frame }) => to === 1 && isData(frame))!.frame;
+    const ack = pair.transmitted.find(({ to, frame }) => to === 1 && isData(frame))!.frame;
     const other = new Pair(protocolOf());
     other.loses = (frame) => isData(frame);
     other.sample();
     other.run(8);
-    const underWay = () => (other.nodes[1].snapshot() as unknown as LatentNodeState).uplink.outgoing.streams.length;
+    const openStreams = () => (other.nodes[1].snapshot() as unknown as LatentNodeState).uplink.outgoing.streams.length;
     other.nodes[1].onFrame(ack, 7);
-    expect([underWay(), other.hosts[1].count("malformed")]).toEqual([1, 1]);
+    expect([openStreams(), other.hosts[1].count("malformed")]).toEqual([1, 1]);
     other.nodes[1].onFrame(ack, 0);
-    expect([underWay(), other.hosts[1].count("malformed")]).toEqual([0, 1]);
+    expect([openStreams(), other.hosts[1].count("malformed")]).toEqual([0, 1]);
   });
 
-  it("of a session that is over ends no stream of the next", () => {
+  it("from an earlier session does not close a stream of the current one", () => {
     const pair = new Pair(protocolOf({ streams: 1 }));
     pair.sample();
     pair.run();
-    const ack = pair.said.find(({ to, frame }) => to === 1 && isData(frame))!;
+    const ack = pair.transmitted.find(({ to, frame }) => to === 1 && isData(frame))!;
     pair.restart(0, false);
-    // A frame of the next stream has to be sent again, which an acknowledgement would prevent.
+    // A frame of the next stream needs a retransmission, which accepting the old acknowledgement would prevent.
     pair.loses = (frame) => isData(frame) && readHeader(frame).frameSeq === 2n;
     pair.sample();
     while (pair.hosts[1].count("agreed") < 2) pair.run(1);
@@ -178,7 +178,7 @@ describe("an answer", () => {
     expect(pair.hosts[0].deliveries.length).toBe(2);
   });
 
-  it("cannot be sealed for more streams than a session has, which harms nobody else", () => {
+  it("that cannot be encrypted because the nonce table is full fails only its stream", () => {
     const pair = new Pair(protocolOf({ seal: true }));
     pair.sample();
     pair.run();
@@ -187,7 +187,7 @@ describe("an answer", () => {
       return withDownlink(state, { sealer: full });
     });
     let data = 0;
-    // The HEAD of the next state is lost, so that it is asked for when the timer fires.
+    // The HEAD of the next state is lost, so that a NACK is due when the timer fires.
     pair.loses = (frame) => isData(frame) && data++ === 0;
     pair.sample();
     expect(() => pair.run()).not.toThrow();
@@ -197,7 +197,7 @@ describe("an answer", () => {
 });
 
 describe("a session", () => {
-  it("has so many streams; the next ones have another, and nothing is lost between", () => {
+  it("is renewed at its stream limit without losing a state", () => {
     const pair = new Pair(protocolOf({ dimensions: 8, tokens: 1, seal: true, retransmit: false }));
     for (let n = 0; n < 1003; n++) {
       pair.sample();
@@ -207,9 +207,9 @@ describe("a session", () => {
     expect(pair.hosts[0].deliveries.length).toBe(1003);
   });
 
-  it("that is lost makes no state arrive twice", () => {
+  it("causes no duplicate delivery when it is lost", () => {
     const pair = new Pair(protocolOf());
-    // No acknowledgement comes back, and then the gateway forgets its sessions, but not what it took.
+    // All acknowledgements are lost; then the gateway loses its sessions, but not its duplicate filter.
     pair.loses = (frame) => readHeader(frame).frameSeq >> 62n === 3n;
     pair.sample();
     while (pair.hosts[0].deliveries.length === 0) pair.run(1);
@@ -223,7 +223,7 @@ describe("a session", () => {
     expect(pair.hosts[0].count("duplicate")).toBeGreaterThan(0);
   });
 
-  it("goes on as it was after a restart: a node comes back as its snapshot, its nonces included", () => {
+  it("continues after a restore from a snapshot, including its nonces", () => {
     fc.assert(
       fc.property(fc.nat(60), fc.constantFrom(0 as const, 1 as const), (pause, position) => {
         const protocol = protocolOf({ seal: true });

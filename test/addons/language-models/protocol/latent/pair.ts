@@ -1,4 +1,4 @@
-/** Two machines, the second one the gateway, and a channel between them that a test may spoil. */
+/** A sensor node and a gateway, connected by a channel that a test can impair. */
 import type { Values } from "../../../../../models/base/parameters.ts";
 import type { PlainData, Protocol, ProtocolNode } from "../../../../../sim/host.ts";
 import { latentStream } from "../../../../../src/addons/language-models/protocol/latent/latent-stream.ts";
@@ -27,19 +27,19 @@ export const SETTINGS: Settings = {
 export const protocolOf = (settings: Partial<Settings> = {}): Protocol =>
   latentStream.build({ ...SETTINGS, ...settings }, { encoder: undefined, epochMs: 0, audience: "sink" });
 
-interface Parcel {
+interface Transmission {
   readonly to: 0 | 1;
   readonly frame: Uint8Array;
 }
 
-/** What a channel does to a frame: how often it arrives, and whether it waits for the next one to overtake it. */
-export type Fate = { readonly copies: 0 | 1 | 2; readonly isLate: boolean };
+/** The channel's effect on a frame: the number of copies that arrive, and whether it is reordered. */
+export type Impairment = { readonly copies: 0 | 1 | 2; readonly isLate: boolean };
 
 const AIRTIME_US = 20_000;
 const STEPS_MAX = 20_000;
-const TIDY: Fate = { copies: 1, isLate: false };
+const UNIMPAIRED: Impairment = { copies: 1, isLate: false };
 
-/** Position 0 is the gateway, 1 the machine that senses. */
+/** Position 0 is the gateway, position 1 the sensor node. */
 export class Pair {
   readonly hosts = [
     new FakeHost({ name: "gateway", isGateway: true, neighbours: [1], sharedMedium: false, draws: DRAWS }),
@@ -52,22 +52,22 @@ export class Pair {
     }),
   ] as const;
   readonly nodes: [ProtocolNode, ProtocolNode];
-  /** Every frame that was handed over, in order. */
-  readonly said: Parcel[] = [];
-  /** Frames that never arrive. */
+  /** Every frame passed to the channel, in order. */
+  readonly transmitted: Transmission[] = [];
+  /** Selects the frames that are lost. */
   loses: (frame: Uint8Array) => boolean = () => false;
-  /** Whether queues are full: frames of streams are dropped. */
+  /** Simulates full transmit queues, which drop stream frames. */
   isDropping = false;
   readonly #protocol: Protocol;
-  readonly #fates: readonly Fate[];
+  readonly #impairments: readonly Impairment[];
   readonly #taken = [0, 0];
-  #inFlight: Parcel[] = [];
+  #inFlight: Transmission[] = [];
   #samples = 0;
 
-  /** @param fates of the first frames handed over, in turn; what comes after them arrives as it should */
-  constructor(protocol: Protocol, fates: readonly Fate[] = []) {
+  /** @param impairments applied to the first frames in order; later frames arrive unimpaired */
+  constructor(protocol: Protocol, impairments: readonly Impairment[] = []) {
     this.#protocol = protocol;
-    this.#fates = fates;
+    this.#impairments = impairments;
     this.nodes = [protocol.create(this.hosts[0]), protocol.create(this.hosts[1])];
     for (const node of this.nodes) node.start();
   }
@@ -77,33 +77,33 @@ export class Pair {
     this.#collect();
   }
 
-  /** Takes a node out, and puts it back as it was (`remembers`), or what is made of it, or as new. */
-  restart(position: 0 | 1, remembers: boolean, through: (state: PlainData) => PlainData = structuredClone): void {
+  /** Restarts a node from its snapshot, transformed by `through`, or from scratch unless `keepsState`. */
+  restart(position: 0 | 1, keepsState: boolean, through: (state: PlainData) => PlainData = structuredClone): void {
     const host = this.hosts[position];
     const state = through(this.nodes[position].snapshot());
     host.timers.clear();
-    this.nodes[position] = remembers ? this.#protocol.restore(host, state) : this.#protocol.create(host);
+    this.nodes[position] = keepsState ? this.#protocol.restore(host, state) : this.#protocol.create(host);
     this.nodes[position].start();
     this.#collect();
   }
 
-  /** Something arrives that nobody sent now. */
+  /** Delivers a frame directly, bypassing the channel. */
   inject(to: 0 | 1, frame: Uint8Array): void {
     this.nodes[to].onFrame(frame, 1 - to);
     this.#collect();
   }
 
-  /** Goes on until nothing happens any more, or for so many steps. */
+  /** Runs until no event is pending, or for at most `steps` steps. */
   run(steps = STEPS_MAX): void {
     for (let step = 0; step < steps; step++) if (!this.#step()) return;
-    if (steps === STEPS_MAX) throw new Error("This never ends.");
+    if (steps === STEPS_MAX) throw new Error("The step limit was reached.");
   }
 
   #step(): boolean {
-    const parcel = this.#inFlight.shift();
-    if (parcel !== undefined) {
+    const transmission = this.#inFlight.shift();
+    if (transmission !== undefined) {
       this.pass(AIRTIME_US);
-      this.nodes[parcel.to].onFrame(parcel.frame, 1 - parcel.to);
+      this.nodes[transmission.to].onFrame(transmission.frame, 1 - transmission.to);
       this.#collect();
       return true;
     }
@@ -114,7 +114,7 @@ export class Pair {
     return true;
   }
 
-  /** Lets time pass; what arrives takes time of its own. */
+  /** Advances both clocks, and fires the timers that are due. */
   pass(us: number): void {
     this.hosts.forEach((host, i) => {
       host.advance(us, this.nodes[i]);
@@ -123,11 +123,11 @@ export class Pair {
   }
 
   #collect(): void {
-    for (let isNews = true; isNews; ) {
-      isNews = false;
+    for (let hasNewFrames = true; hasNewFrames; ) {
+      hasNewFrames = false;
       for (const from of [0, 1] as const)
         for (const { frame, token } of this.hosts[from].sent.slice(this.#taken[from])) {
-          isNews = true;
+          hasNewFrames = true;
           this.#taken[from]++;
           const isDropped = this.isDropping && token !== 0;
           this.#handOver({ to: (1 - from) as 0 | 1, frame }, isDropped || this.loses(frame));
@@ -136,17 +136,17 @@ export class Pair {
     }
   }
 
-  #handOver(parcel: Parcel, isLost: boolean): void {
-    const { copies, isLate } = this.#fates[this.said.length] ?? TIDY;
-    this.said.push(parcel);
+  #handOver(transmission: Transmission, isLost: boolean): void {
+    const { copies, isLate } = this.#impairments[this.transmitted.length] ?? UNIMPAIRED;
+    this.transmitted.push(transmission);
     if (isLost) return;
     const before = isLate ? this.#inFlight.splice(0) : [];
-    for (let copy = 0; copy < copies; copy++) this.#inFlight.unshift(parcel);
+    for (let copy = 0; copy < copies; copy++) this.#inFlight.unshift(transmission);
     this.#inFlight = isLate ? [...this.#inFlight, ...before] : this.#ordered(copies);
   }
 
-  /** New frames go to the back, unless they overtake. */
-  #ordered(copies: number): Parcel[] {
+  /** Moves the new frames to the back of the queue. */
+  #ordered(copies: number): Transmission[] {
     return [...this.#inFlight.slice(copies), ...this.#inFlight.slice(0, copies)];
   }
 }

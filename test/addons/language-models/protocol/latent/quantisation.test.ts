@@ -1,4 +1,4 @@
-/** Elements with fewer bits: what is left of them, what they save, and when a node turns to them. */
+/** Quantisation: its error, the bytes it saves, and the adaptive choice of precision. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -28,8 +28,8 @@ import { runText } from "../../../../support/scenarios.ts";
 const elements = fc.array(fc.double({ min: -100, max: 100, noNaN: true }), { minLength: 2, maxLength: 700 });
 const kinds = fc.constantFrom("think" as const, "cache" as const);
 
-/** What arrives of a state, and the longest frame that it took. */
-function travelled(f16Bytes: Uint8Array, kind: "think" | "cache", precision: Precision) {
+/** The state after encoding and decoding, and the length of its longest frame. */
+function roundTrip(f16Bytes: Uint8Array, kind: "think" | "cache", precision: Precision) {
   const latent = { origin: "node-1", timestampMs: 5, hops: 0, f16Bytes };
   const plan = { frameBytes: 640, kind, parity: undefined, seal: false };
   const step = precision === "i8" ? i8Scale(f16Bytes) : undefined;
@@ -45,17 +45,17 @@ function travelled(f16Bytes: Uint8Array, kind: "think" | "cache", precision: Pre
 }
 
 describe("elements", () => {
-  it("arrive as they were with 16 bits, and within half a step with fewer; no frame is too long", () => {
+  it("are exact in float16 and within half a quantisation step otherwise, and no frame is too long", () => {
     fc.assert(
       fc.property(elements, kinds, (values, kind) => {
         const even = encodeFloat16(values.slice(0, values.length & ~1));
         const largest = values.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
         const bounds = { f16: 0, i8: largest / 127, q4: largest / 7 };
         for (const precision of PRECISIONS) {
-          const { f16Bytes, longest } = travelled(even, kind, precision);
+          const { f16Bytes, longest } = roundTrip(even, kind, precision);
           expect(longest).toBeLessThanOrEqual(640);
           expect(f16Bytes.length).toBe(even.length);
-          // Half a step each, and what rounding to halves adds.
+          // Half a step per element, plus the rounding to float16.
           const length = Math.sqrt(even.length / 2) * (0.51 * bounds[precision] + largest / 1000);
           const norm = Math.hypot(...values.slice(0, values.length & ~1));
           expect(relativeError(f16Bytes, even) * norm).toBeLessThanOrEqual(precision === "f16" ? 0 : length + 1e-6);
@@ -65,14 +65,14 @@ describe("elements", () => {
     );
   });
 
-  it("of a state that no frame holds properly make no state", () => {
+  it("are not reassembled if the quantisation step is invalid", () => {
     expect(reassembleState({ "x-origin": "a", "x-time": 1, "x-hops": 0, "x-step": "wide" }, [])).toBeUndefined();
   });
 });
 
 describe("an adaptive node", () => {
-  /** A state every second, each of which takes so long per bit of its elements, µs. */
-  const paced = (pace: AdaptivePrecisionState, states: number, usPerBit: number, nowUs = 0) => {
+  /** Offers one state per second, whose transfer takes `usPerBit` times the bits per element. */
+  const afterStates = (pace: AdaptivePrecisionState, states: number, usPerBit: number, nowUs = 0) => {
     const bits = { f16: 16, i8: 8, q4: 4.5 };
     let now = pace;
     for (let n = 1; n <= states; n++) {
@@ -82,25 +82,25 @@ describe("an adaptive node", () => {
     return now;
   };
 
-  it("sends as finely as states keep up with those that follow, and turns back when the link is better", () => {
-    const good = paced(INITIAL_ADAPTIVE_PRECISION, 50, 30_000);
+  it("uses the highest precision that the link sustains, and raises it again when the link improves", () => {
+    const good = afterStates(INITIAL_ADAPTIVE_PRECISION, 50, 30_000);
     expect(PRECISIONS[good.level]).toBe("f16");
-    const poor = paced(good, 100, 100_000, 1e9);
+    const poor = afterStates(good, 100, 100_000, 1e9);
     expect(PRECISIONS[poor.level]).toBe("i8");
-    const bad = paced(poor, 100, 200_000, 2e9);
+    const bad = afterStates(poor, 100, 200_000, 2e9);
     expect(PRECISIONS[bad.level]).toBe("q4");
-    expect(PRECISIONS[paced(bad, 100, 30_000, 3e9).level]).toBe("f16");
+    expect(PRECISIONS[afterStates(bad, 100, 30_000, 3e9).level]).toBe("f16");
   });
 
-  it("does not turn back and forth where the finer form would just fit", () => {
-    const between = paced(INITIAL_ADAPTIVE_PRECISION, 100, 70_000);
+  it("does not oscillate if the higher precision would barely fit", () => {
+    const between = afterStates(INITIAL_ADAPTIVE_PRECISION, 100, 70_000);
     expect(PRECISIONS[between.level]).toBe("i8");
     // 16 bits would take 0.8 s of each second.
-    for (let n = 0; n < 50; n++) expect(PRECISIONS[paced(between, n, 50_000, 1e8).level]).toBe("i8");
+    for (let n = 0; n < 50; n++) expect(PRECISIONS[afterStates(between, n, 50_000, 1e8).level]).toBe("i8");
   });
 });
 
-it("fewer bits save bytes and time, and cost what the result says", () => {
+it("lower precision saves bytes and latency, at the reported rounding error", () => {
   const { protocols } = runText(`
 title: Fewer bits
 seed: bits
@@ -116,7 +116,7 @@ protocols:
 `);
   const [f16, i8, q4] = ["f16", "i8", "q4"].map((name) => protocols[name].metrics);
   expect(f16.roundingError).toBeNull();
-  // A Gaussian state of 2048 elements spans about 3.5 σ: steps of 3.5/127 σ, off by 1/√12 of one.
+  // A Gaussian state of 2048 elements spans about 3.5 σ, so the step is 3.5/127 σ and the RMS error is 1/√12 of a step.
   expect(i8.roundingError!.mean).toBeCloseTo(3.5 / 127 / Math.sqrt(12), 2);
   expect(q4.roundingError!.mean).toBeGreaterThan(5 * i8.roundingError!.mean);
   expect(q4.roundingError!.max).toBeLessThan(0.15);

@@ -5,7 +5,7 @@ import type { Message } from "../../../../../sim/protocol/resonance/vframe/messa
 import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 import type { StreamReceiver } from "../../../../../src/addons/language-models/protocol/vstream/receiver.ts";
 
-/** Bytes as messages. @param type what the bytes are, e.g. a Cache */
+/** Splits bytes into messages. @param type the frame type, e.g. Cache */
 export function chunked(bytes: Uint8Array, type: FrameType, chunkBytes: number): readonly Message[] {
   return Array.from({ length: Math.ceil(bytes.length / chunkBytes) }, (_, i) => ({
     type,

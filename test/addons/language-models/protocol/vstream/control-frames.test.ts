@@ -35,13 +35,13 @@ const head = fc.record(
 const tail = fc.record({ frames: count, xxh3: digits(16) }, { requiredKeys: ["frames"] });
 const parity = fc.record({ first: count, count, index: count, shard: fc.uint8Array({ maxLength: 20 }) });
 
-/** As it travels: through text. */
-const travelled = (document: JsonObject): JsonObject => JSON.parse(JSON.stringify(document));
+/** A round trip through JSON text. */
+const viaJson = (document: JsonObject): JsonObject => JSON.parse(JSON.stringify(document));
 
 const controls: fc.Arbitrary<readonly [StreamControl, JsonObject, Uint8Array | undefined]> = fc.oneof(
-  head.map((said) => [{ kind: "head", head: said }, headDocument(said), undefined] as const),
-  tail.map((said) => [{ kind: "tail", tail: said }, tailDocument(said), undefined] as const),
-  parity.map((said) => [{ kind: "parity", parity: said }, parityDocument(said), said.shard] as const),
+  head.map((control) => [{ kind: "head", head: control }, headDocument(control), undefined] as const),
+  tail.map((control) => [{ kind: "tail", tail: control }, tailDocument(control), undefined] as const),
+  parity.map((control) => [{ kind: "parity", parity: control }, parityDocument(control), control.shard] as const),
   fc
     .array(range, { maxLength: 5 })
     .map((missing) => [{ kind: "nack", missing }, nackDocument(missing), undefined] as const),
@@ -49,17 +49,17 @@ const controls: fc.Arbitrary<readonly [StreamControl, JsonObject, Uint8Array | u
 );
 
 describe("a control frame's document", () => {
-  it("comes back as it was said", () => {
+  it("survives a round trip", () => {
     fc.assert(
-      fc.property(controls, ([said, document, shard]) => {
-        const heard = readControl(travelled(document), shard === undefined ? [] : [byteSlice(shard)]);
-        expect(heard).toEqual(said);
+      fc.property(controls, ([control, document, shard]) => {
+        const decoded = readControl(viaJson(document), shard === undefined ? [] : [byteSlice(shard)]);
+        expect(decoded).toEqual(control);
       }),
       { numRuns: 300 },
     );
   });
 
-  it("is about something else, or refused by a StreamError, whatever it says", () => {
+  it("with arbitrary fields is parsed, ignored or rejected with a StreamError", () => {
     const fields = ["total_len", "frames", "xxh3_64", "md5", "direction", "first", "count", "index", "missing"];
     const methods = fc.constantFrom("head", "tail", "fec", "nack", "ack", "ping", 7);
     fc.assert(
@@ -70,7 +70,7 @@ describe("a control frame's document", () => {
         fc.jsonValue(),
         ([, document], method, name, value) => {
           try {
-            readControl({ ...travelled(document), method, [name]: value } as JsonObject, []);
+            readControl({ ...viaJson(document), method, [name]: value } as JsonObject, []);
           } catch (error) {
             expect(error).toBeInstanceOf(StreamError);
           }

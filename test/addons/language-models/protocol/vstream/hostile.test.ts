@@ -1,4 +1,4 @@
-/** Whatever frames arrive, a link ends in an arrival or in its own errors, and holds no more than it may. */
+/** For any sequence of frames, a link throws only its own error types and stays within its memory limits. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
@@ -54,8 +54,8 @@ interface Receiving {
   receive(wire: Uint8Array): unknown;
 }
 
-/** What goes wrong where these frames arrive; undefined where nothing does. */
-function verdict(link: Receiving & Pick<StreamLink, "streamIds" | "receiver">, wires: readonly Uint8Array[]) {
+/** Describes the first violation that these frames cause; undefined if there is none. */
+function findViolation(link: Receiving & Pick<StreamLink, "streamIds" | "receiver">, wires: readonly Uint8Array[]) {
   for (const wire of wires) {
     try {
       link.receive(wire);
@@ -68,25 +68,25 @@ function verdict(link: Receiving & Pick<StreamLink, "streamIds" | "receiver">, w
   return undefined;
 }
 
-it("keeps its law", () => {
+it("a link throws only FrameError or StreamError, and respects its limits, for any frames", () => {
   fc.assert(
     fc.property(arrivals, (wires) => {
-      expect(verdict(new StreamLink(limits), wires)).toBeUndefined();
+      expect(findViolation(new StreamLink(limits), wires)).toBeUndefined();
     }),
     { numRuns: 400 },
   );
 });
 
-it("would be caught breaking it", () => {
-  const roomy = (wires: readonly Uint8Array[]) => verdict(new StreamLink(), wires);
-  const careless = (wires: readonly Uint8Array[]) => {
+it("the check detects a link without limits, and one that throws other errors", () => {
+  const unlimited = (wires: readonly Uint8Array[]) => findViolation(new StreamLink(), wires);
+  const throwing = (wires: readonly Uint8Array[]) => {
     const link = new StreamLink(limits);
     const receive = (wire: Uint8Array) => {
       if (wire.length > 200) throw new RangeError("out of bounds");
       return link.receive(wire);
     };
-    return verdict({ receive, streamIds: [], receiver: () => undefined }, wires);
+    return findViolation({ receive, streamIds: [], receiver: () => undefined }, wires);
   };
   const samples = fc.sample(arrivals, 300);
-  for (const twin of [roomy, careless]) expect(samples.some((wires) => twin(wires) !== undefined)).toBe(true);
+  for (const twin of [unlimited, throwing]) expect(samples.some((wires) => twin(wires) !== undefined)).toBe(true);
 });

@@ -16,19 +16,19 @@ function slowProduct(a: number, b: number): number {
   return product;
 }
 
-describe("the field", () => {
-  it("multiplies as polynomials do", () => {
+describe("GF(256)", () => {
+  it("multiplication matches polynomial multiplication", () => {
     for (let a = 0; a < 256; a++)
       for (let b = 0; b < 256; b++) if (gfMultiply(a, b) !== slowProduct(a, b)) expect.fail(`${a} × ${b}`);
     expect(gfMultiply(0x80, 2)).toBe(0x1d);
   });
 
-  it("has the inverse of 2 that RAID 6 publishes, and one of every other element", () => {
+  it("has the published RAID 6 inverse of 2, and an inverse for every non-zero element", () => {
     expect(gfInverse(2)).toBe(0x8e);
     for (let a = 1; a < 256; a++) expect(slowProduct(a, gfInverse(a))).toBe(1);
   });
 
-  it("adds a multiple", () => {
+  it("addScaled adds a multiple of a vector", () => {
     const sum = Uint8Array.of(1, 2, 3);
     addScaled(sum, 3, Uint8Array.of(7, 0));
     expect([...sum]).toEqual([1 ^ slowProduct(3, 7), 2, 3]);
@@ -36,7 +36,7 @@ describe("the field", () => {
 });
 
 describe("parity", () => {
-  it("is the sum that its definition says", () => {
+  it("matches its definition", () => {
     const data = [Uint8Array.of(5, 6), Uint8Array.of(7)];
     const inverseOf = (a: number) => Array.from({ length: 256 }, (_, b) => b).find((b) => slowProduct(a, b) === 1)!;
     const expected = [0, 1].map((j) => {
@@ -46,7 +46,7 @@ describe("parity", () => {
     expect(parityShards(data, 2).map((shard) => [...shard])).toEqual(expected);
   });
 
-  /** The shards that come back, where those of `lost` are gone and only so many parity shards came. */
+  /** Recovers the `lost` shards from as many parity shards, starting at index `from`. */
   function restored(
     data: readonly Uint8Array[],
     parity: readonly Uint8Array[],
@@ -58,7 +58,7 @@ describe("parity", () => {
     return recoverShards(there, new Map(came));
   }
 
-  it("brings back every loss that there are parity shards for: all of them, in a small code", () => {
+  it("recovers every erasure pattern of a small code up to the number of parity shards", () => {
     const data = Array.from({ length: 5 }, (_, i) => Uint8Array.of(i, 17 * i, 255 - i));
     const parity = parityShards(data, 4);
     for (let mask = 0; mask < 32; mask++) {
@@ -69,7 +69,7 @@ describe("parity", () => {
     }
   });
 
-  it("brings back losses of large codes, but not where a shard is wrong", () => {
+  it("recovers erasures in a large code, but not from a corrupted shard", () => {
     const losses = fc.uniqueArray(fc.nat(199), { minLength: 1, maxLength: 20 });
     fc.assert(
       fc.property(losses, fc.nat(36), (indices, from) => {
@@ -85,7 +85,7 @@ describe("parity", () => {
     );
   });
 
-  it("is only for as many shards as the field has elements", () => {
+  it("requires between one data shard and 256 shards in total", () => {
     expect(() => parityShards([], 1)).toThrow(RangeError);
     expect(() => parityShards(new Array(200).fill(Uint8Array.of(1)), 57)).toThrow(RangeError);
   });

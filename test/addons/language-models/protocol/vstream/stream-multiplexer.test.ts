@@ -17,7 +17,7 @@ const senders = () =>
 const syncFrame = (document: Parameters<typeof sync>[0], streamId: number, frameSeq: bigint) =>
   encodeFrame({ ...common, ...sync(document), streamId, frameSeq });
 
-it("streams that take turns on a link are told apart, across a snapshot too", () => {
+it("interleaved streams are demultiplexed, also across a snapshot", () => {
   const all = senders();
   let link = new StreamLink();
   for (let round = 0; all.some(({ hasMore }) => hasMore); round++) {
@@ -33,7 +33,7 @@ it("streams that take turns on a link are told apart, across a snapshot too", ()
   expect(link.streamIds).toEqual([1, 3]);
 });
 
-it("what is about no stream, and what is for a sender, is handed on", () => {
+it("non-stream messages and feedback are passed to the caller", () => {
   const link = new StreamLink();
   expect(link.receive(syncFrame({ method: "ping" }, 9, 0n))).toMatchObject({ kind: "message", frame: { streamId: 9 } });
   expect(link.receive(syncFrame({ method: "nack", missing: [[1, 2]] }, 9, FEEDBACK_BASE))).toEqual({
@@ -44,7 +44,7 @@ it("what is about no stream, and what is for a sender, is handed on", () => {
   expect(link.streamIds).toEqual([]);
 });
 
-it("there are no more streams, and no more bytes, than a link may hold", () => {
+it("a link enforces its limits on streams and bytes", () => {
   const [one, two, three] = senders();
   const narrow = new StreamLink({ ...LINK_LIMITS, streamsMax: 2 });
   narrow.receive(one.next()!);
@@ -69,7 +69,7 @@ it("there are no more streams, and no more bytes, than a link may hold", () => {
   expect(held).toBeLessThanOrEqual(500);
 });
 
-it("parity takes room only until all is there, also where it is what brought the rest back", () => {
+it("parity frames are released once the stream is complete, even if they were used for recovery", () => {
   const sender = new StreamSender(chunked(content[0], 1, 50), {
     ...common,
     streamId: 1,
@@ -88,7 +88,7 @@ it("parity takes room only until all is there, also where it is what brought the
   expect(bytesOf(wires)).toBeGreaterThan(receiver.heldBytes);
 });
 
-it("frames that its owner changes later are kept as they came", () => {
+it("received frames are copied, so the caller can reuse its buffer", () => {
   const [sender] = senders();
   const link = new StreamLink();
   for (let wire = sender.next(); wire !== undefined; wire = sender.next()) {

@@ -38,7 +38,7 @@ function take(receiver: StreamReceiver, wires: readonly Uint8Array[], opener?: O
   return wires.map((wire) => receiver.receive(wire, decodeFrame(wire, opener === undefined ? {} : { opener })));
 }
 
-/** Frames by index: some lost, some twice, in any order. */
+/** Frame indices with losses and duplicates, in any order. */
 const arrivals = (count: number) => fc.array(fc.nat(count - 1), { maxLength: 3 * count });
 
 describe("a stream", () => {
@@ -55,7 +55,7 @@ describe("a stream", () => {
     expect(receiver.feedback()).toEqual({ method: "ack" });
   });
 
-  it("may be empty, and may be of messages", () => {
+  it("may be empty, or consist of tensor messages", () => {
     const receiver = new StreamReceiver();
     take(receiver, drain(new StreamSender([], options)));
     expect(contentOf(receiver)).toHaveLength(0);
@@ -64,7 +64,7 @@ describe("a stream", () => {
     expect(states.frames().map(({ slices }) => slices[0].shape)).toEqual([[1], [2]]);
   });
 
-  it("is put together from whatever comes, and says exactly what is missing, across a snapshot too", () => {
+  it("is reassembled in any order and reports exactly the missing frames, also across a snapshot", () => {
     const wires = sent();
     fc.assert(
       fc.property(arrivals(wires.length), fc.nat(40), (order, pause) => {
@@ -91,7 +91,7 @@ describe("a stream", () => {
     );
   });
 
-  it("is completed by sending again what was missed, and only that", () => {
+  it("is completed by retransmitting only the missing frames", () => {
     const seq = fc.uniqueArray(fc.nat(11), { maxLength: 12 });
     fc.assert(
       fc.property(seq, fc.boolean(), (lost, isRestored) => {
@@ -103,7 +103,7 @@ describe("a stream", () => {
         );
         if (isRestored) sender = new StreamSender(structuredClone(sender.state), options);
         for (let round = 0; round < 3 && receiver.report().state !== "complete"; round++) {
-          // Where nothing tells how much there was, the sender's timer sends the TAIL again.
+          // If the receiver cannot determine the length, the sender's timer retransmits the TAIL.
           const answer = receiver.feedback() ?? { method: "nack", missing: [[11, 11]] };
           sender.onFeedback(readControl(answer, [])!);
           const again = drain(sender);
@@ -119,7 +119,7 @@ describe("a stream", () => {
     );
   });
 
-  it("may be sealed and compressed: what is sent again is the same bytes", () => {
+  it("may be encrypted and compressed, and retransmits identical bytes", () => {
     const sender = new StreamSender(chunked(bytes, 1, 100), {
       ...options,
       zstd: "always",
@@ -136,7 +136,7 @@ describe("a stream", () => {
     expect(outcomes).toEqual(["ignored", ...wires.map(() => "accepted"), "ignored"]);
   });
 
-  it("that is not what was announced is corrupt", () => {
+  it("is corrupt if its content does not match the announced hash", () => {
     const other = bytes.slice();
     other[500] ^= 1;
     const [mine, foreign] = [sent(), sent({}, other)];
@@ -155,7 +155,7 @@ describe("a stream", () => {
     ["HEAD's xxh3-64", 0, { xxh3_64: "0123456789abcdef" }],
     ["HEAD's MD5", 0, { md5: "0123456789abcdef0123456789abcdef" }],
     ["TAIL's xxh3-64", 11, { xxh3_64: "0123456789abcdef" }],
-  ])("is corrupt by %s alone", (_, seq, fields) => {
+  ])("is corrupt if only %s is wrong", (_, seq, fields) => {
     const wires = sent();
     const { header, slices, ...frame } = decodeFrame(wires[seq]);
     const receiver = new StreamReceiver();
@@ -198,27 +198,27 @@ describe("a receiver", () => {
     });
 
   it.each([
-    ["HEAD of other than its number", [head({}, 1n)], "bad-control"],
+    ["HEAD with a non-zero sequence number", [head({}, 1n)], "bad-control"],
     ["data in the place of HEAD", [dataFrame(0n)], "bad-control"],
     ["HEAD without a hash", [head({ xxh3_64: "12" })], "bad-control"],
     ["HEAD without a direction", [head({ direction: "up" })], "bad-control"],
-    ["HEAD of a negative length", [head({ total_len: -1 })], "bad-control"],
-    ["HEAD of too many bytes", [head({ total_len: 1e9 })], "too-long"],
-    ["HEAD of too many frames", [head({ frames: 1e9 })], "too-long"],
-    ["HEAD of fewer frames than came", [dataFrame(9n), head({})], "conflict"],
+    ["HEAD with a negative length", [head({ total_len: -1 })], "bad-control"],
+    ["HEAD with too many bytes", [head({ total_len: 1e9 })], "too-long"],
+    ["HEAD with too many frames", [head({ frames: 1e9 })], "too-long"],
+    ["HEAD with fewer frames than were received", [dataFrame(9n), head({})], "conflict"],
     ["two HEADs", [head({}), head({ total_len: 2 })], "conflict"],
     ["HEAD and TAIL of different lengths", [head({}), tail({ frames: 2 }, 3n)], "conflict"],
-    ["TAIL of other than its number", [tail({}, 3n)], "bad-control"],
-    ["TAIL that is strong without a hash", [tail({}, 4n, true)], "bad-control"],
-    ["data behind the TAIL", [tail({}, 4n), dataFrame(5n)], "beyond-end"],
-    ["data of a huge number", [dataFrame((1n << 62n) - 1n)], "too-long"],
-    ["different data of one number", [dataFrame(1n), dataFrame(1n, 2)], "conflict"],
-    ["parity that is none", [dataFrame(1n << 62n)], "bad-control"],
-    ["parity of frames of huge numbers", [parityFrame(1e15)], "too-long"],
-    ["parity of frames behind the TAIL", [tail({}, 4n), parityFrame(3)], "beyond-end"],
+    ["TAIL with the wrong sequence number", [tail({}, 3n)], "bad-control"],
+    ["a strong TAIL without a hash", [tail({}, 4n, true)], "bad-control"],
+    ["data after the TAIL", [tail({}, 4n), dataFrame(5n)], "beyond-end"],
+    ["data with a huge sequence number", [dataFrame((1n << 62n) - 1n)], "too-long"],
+    ["different data with the same sequence number", [dataFrame(1n), dataFrame(1n, 2)], "conflict"],
+    ["a data frame in the parity sequence space", [dataFrame(1n << 62n)], "bad-control"],
+    ["parity for huge sequence numbers", [parityFrame(1e15)], "too-long"],
+    ["parity for frames after the TAIL", [tail({}, 4n), parityFrame(3)], "beyond-end"],
     ["a good parity frame", [tail({}, 4n), parityFrame(2)], undefined],
     ["a good HEAD", [head({ unknown: 1 })], undefined],
-  ] as const)("refuses %s", (_, wires, fault) => {
+  ] as const)("validates %s", (_, wires, fault) => {
     const receiver = new StreamReceiver();
     take(receiver, wires.slice(0, -1));
     const before = JSON.stringify(receiver.report());
@@ -226,7 +226,7 @@ describe("a receiver", () => {
     if (fault !== undefined) expect(JSON.stringify(receiver.report())).toBe(before);
   });
 
-  it("holds no more than it may, and takes the rest later", () => {
+  it("refuses frames beyond its byte limit", () => {
     const wires = sent();
     const bytesMax = 800;
     const receiver = new StreamReceiver({ bytesMax, framesMax: 100 });
@@ -242,7 +242,7 @@ describe("a receiver", () => {
 describe("parity", () => {
   const parity = { data: 4, parity: 2 };
 
-  it("brings back up to as many lost frames of a block as it has frames, without a word", () => {
+  it("recovers as many lost frames per block as there are parity frames, without feedback", () => {
     const wires = sent({ parity });
     expect(wires).toHaveLength(12 + 6);
     fc.assert(
@@ -255,7 +255,7 @@ describe("parity", () => {
         const isWhole = [0, 1, 2].every((block) => lossesOf(block) <= 2);
         if (isWhole) {
           expect(contentOf(receiver)).toEqual(bytes);
-          // Backwards, parity comes first and brings back frames that were only late.
+          // In reverse order, parity arrives first and recovers frames that were only late.
           if (isForwards) expect(receiver.report().recovered).toBe(dataLost.length);
         }
         const beyond = dataLost.filter((i) => lossesOf(Math.floor(i / 6)) > 2);
@@ -264,7 +264,7 @@ describe("parity", () => {
     );
   });
 
-  it("covers sealed frames, and goes through a snapshot", () => {
+  it("covers encrypted frames, and survives a snapshot", () => {
     const wires = sent({ parity, sealer: new Sealer(session) });
     const opener = new Opener(session);
     const receiver = new StreamReceiver(RECEIVER_LIMITS, { opener });
@@ -275,7 +275,7 @@ describe("parity", () => {
     expect(contentOf(after)).toEqual(bytes);
   });
 
-  it("of another stream recovers nothing, and harms nothing", () => {
+  it("from another stream recovers nothing and corrupts nothing", () => {
     const [mine, foreign] = [sent({ parity }), sent({ parity }, bytes.toReversed())];
     const receiver = new StreamReceiver();
     take(receiver, [...mine.slice(0, 3), ...foreign.slice(4, 6)]);
@@ -285,7 +285,7 @@ describe("parity", () => {
   });
 });
 
-it("gaps are where no number is held", () => {
+it("missingRanges returns the gaps between the received sequence numbers", () => {
   expect(missingRanges([4, 0, 1, 7, 9], 9)).toEqual([
     [2, 3],
     [5, 6],

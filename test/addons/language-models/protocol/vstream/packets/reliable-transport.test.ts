@@ -1,4 +1,4 @@
-/** Two ends of a connection over a channel that loses, doubles and delays. */
+/** The two ends of a connection over a channel that loses, duplicates and delays packets. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -27,19 +27,19 @@ const DELAY_US = 50_000;
 class Channel {
   readonly hosts = [new FakeHost({ draws: [0.3, 0.8] }), new FakeHost({ draws: [0.6] })] as const;
   readonly ends: [ReliableTransport, ReliableTransport];
-  /** What the receiver got, and when, µs after the start. */
-  readonly got: { readonly byte: number; readonly atUs: number }[] = [];
+  /** The bytes received, with their arrival times in µs after the start. */
+  readonly received: { readonly byte: number; readonly atUs: number }[] = [];
   readonly #isOrdered: boolean;
-  readonly #fates: readonly (0 | 1 | 2)[];
+  readonly #copyCounts: readonly (0 | 1 | 2)[];
   readonly #startUs: number;
-  #underWay: { readonly to: 0 | 1; readonly packet: Uint8Array; readonly atUs: number }[] = [];
+  #inFlight: { readonly to: 0 | 1; readonly packet: Uint8Array; readonly atUs: number }[] = [];
   #taken = [0, 0];
   #sent = 0;
 
-  /** @param fates how often the first packets of both ends arrive */
-  constructor(isOrdered: boolean, fates: readonly (0 | 1 | 2)[]) {
+  /** @param copyCounts the number of copies that arrive of each of the first packets, in both directions */
+  constructor(isOrdered: boolean, copyCounts: readonly (0 | 1 | 2)[]) {
     this.#isOrdered = isOrdered;
-    this.#fates = fates;
+    this.#copyCounts = copyCounts;
     this.ends = [
       new ReliableTransport(this.hosts[0], TIMER, isOrdered),
       new ReliableTransport(this.hosts[1], TIMER, isOrdered),
@@ -58,29 +58,29 @@ class Channel {
     this.ends[end].setTimer();
   }
 
-  /** Lets time pass, or all that is due happen. */
+  /** Runs for `us`, or until no event is pending. */
   run(us = Number.POSITIVE_INFINITY): void {
     const untilUs = this.hosts[0].nowUs + us;
     for (let steps = 0; steps < 20_000; steps++) {
       const timers = this.hosts.map((host) => host.timers.get(TIMER) ?? Number.POSITIVE_INFINITY);
-      const nextUs = Math.min(...timers, ...this.#underWay.map(({ atUs }) => atUs));
+      const nextUs = Math.min(...timers, ...this.#inFlight.map(({ atUs }) => atUs));
       if (nextUs > untilUs || nextUs === Number.POSITIVE_INFINITY) {
         if (us !== Number.POSITIVE_INFINITY) for (const host of this.hosts) host.nowUs = untilUs;
         return;
       }
       for (const host of this.hosts) host.nowUs = Math.max(host.nowUs, nextUs);
-      this.#happen(nextUs, timers);
+      this.#processEvents(nextUs, timers);
       this.#collect();
     }
-    throw new Error("This never ends.");
+    throw new Error("The step limit was reached.");
   }
 
-  #happen(nowUs: number, timers: readonly number[]): void {
-    const arriving = this.#underWay.filter(({ atUs }) => atUs <= nowUs);
-    this.#underWay = this.#underWay.filter(({ atUs }) => atUs > nowUs);
+  #processEvents(nowUs: number, timers: readonly number[]): void {
+    const arriving = this.#inFlight.filter(({ atUs }) => atUs <= nowUs);
+    this.#inFlight = this.#inFlight.filter(({ atUs }) => atUs > nowUs);
     for (const { to, packet } of arriving)
       for (const frame of this.ends[to].receive(packet, 1 - to))
-        this.got.push({ byte: frame[0], atUs: nowUs - this.#startUs });
+        this.received.push({ byte: frame[0], atUs: nowUs - this.#startUs });
     timers.forEach((dueUs, end) => {
       if (dueUs > nowUs) return;
       this.hosts[end].timers.delete(TIMER);
@@ -92,21 +92,21 @@ class Channel {
     for (const from of [0, 1] as const)
       for (const { frame } of this.hosts[from].sent.slice(this.#taken[from])) {
         this.#taken[from]++;
-        for (let copy = 0; copy < (this.#fates[this.#sent] ?? 1); copy++)
-          this.#underWay.push({ to: (1 - from) as 0 | 1, packet: frame, atUs: this.hosts[0].nowUs + DELAY_US });
+        for (let copy = 0; copy < (this.#copyCounts[this.#sent] ?? 1); copy++)
+          this.#inFlight.push({ to: (1 - from) as 0 | 1, packet: frame, atUs: this.hosts[0].nowUs + DELAY_US });
         this.#sent++;
       }
   }
 }
 
-const count = (channel: Channel) => channel.got.map(({ byte }) => byte);
+const count = (channel: Channel) => channel.received.map(({ byte }) => byte);
 const upTo = (length: number) => Array.from({ length }, (_, i) => i);
 
-describe("frames in packets", () => {
-  it("arrive once each whatever is lost or doubled, through restarts that remember; in order where that is kept", () => {
-    const fates = fc.array(fc.constantFrom(0 as const, 1 as const, 1 as const, 2 as const), { maxLength: 80 });
+describe("frames over the reliable transport", () => {
+  it("arrive exactly once despite loss, duplication and a restore from a snapshot, and in order in ordered mode", () => {
+    const copyCounts = fc.array(fc.constantFrom(0 as const, 1 as const, 1 as const, 2 as const), { maxLength: 80 });
     fc.assert(
-      fc.property(fates, fc.boolean(), fc.constantFrom(0, 1), (lossy, isOrdered, end) => {
+      fc.property(copyCounts, fc.boolean(), fc.constantFrom(0, 1), (lossy, isOrdered, end) => {
         const channel = new Channel(isOrdered, lossy);
         for (const byte of upTo(100)) {
           channel.send(byte);
@@ -121,16 +121,16 @@ describe("frames in packets", () => {
     );
   });
 
-  it("wait for a lost one before them in order only", () => {
+  it("suffer head-of-line blocking only in ordered mode", () => {
     const times = (isOrdered: boolean) => {
-      // The third frame is lost; before it went two frames, and nothing has come back yet.
+      // The third packet is lost: it is sent before any acknowledgement.
       const channel = new Channel(isOrdered, [1, 1, 0]);
       for (const byte of upTo(10)) {
         channel.send(byte);
         channel.run(10_000);
       }
       channel.run();
-      return new Map(channel.got.map(({ byte, atUs }) => [byte, atUs / 1000]));
+      return new Map(channel.received.map(({ byte, atUs }) => [byte, atUs / 1000]));
     };
     const [quic, tcp] = [times(false), times(true)];
     // Sent at 20 ms, and lost once the next packet is acknowledged and 9/8 of a round trip of 100 ms have passed: at 132.5 ms.
@@ -139,7 +139,7 @@ describe("frames in packets", () => {
     expect([3, 4, 9].map((byte) => tcp.get(byte))).toEqual([182.5, 182.5, 182.5]);
   });
 
-  it("go on with a receiver that has forgotten everything, and from a sender that begins again", () => {
+  it("are still delivered after the receiver or the sender restarts without state", () => {
     const channel = new Channel(true, []);
     for (const byte of upTo(5)) channel.send(byte);
     channel.run();
@@ -152,7 +152,7 @@ describe("frames in packets", () => {
     expect(count(channel)).toEqual(upTo(7));
   });
 
-  it("wait where nobody answers, and are repeated less and less often", () => {
+  it("are limited to one window without acknowledgements, and retransmitted with exponential back-off", () => {
     const channel = new Channel(false, new Array(5000).fill(0));
     for (const byte of upTo(WINDOW + 10)) channel.send(byte);
     const { sent } = channel.hosts[0];
@@ -163,8 +163,8 @@ describe("frames in packets", () => {
   });
 });
 
-describe("a round trip", () => {
-  it("decides when a packet is lost, as RFC 9002 says", () => {
+describe("the RTT estimator", () => {
+  it("gives the loss delay and probe timeout of RFC 9002", () => {
     expect(probeTimeoutUs(INITIAL_ROUND_TRIP, 0)).toBe(333_000 + 666_000 + 25_000);
     const first = updateRoundTrip(INITIAL_ROUND_TRIP, 100_000);
     expect(first).toEqual({ latestUs: 100_000, smoothedUs: 100_000, variationUs: 50_000 });
@@ -175,7 +175,7 @@ describe("a round trip", () => {
 });
 
 describe("a packet", () => {
-  it("says what it was made of", () => {
+  it("survives a round trip", () => {
     const packet = { connection: 0xfffffffe, number: 80, ordinal: 70, oldest: 7, frame: Uint8Array.of(1, 2) };
     expect(decodePacket(encodePacket(packet))).toEqual({ kind: "frame", ...packet });
     const numbers = [90, 89, 87, 26];
@@ -186,15 +186,15 @@ describe("a packet", () => {
     });
   });
 
-  it("of any other bytes is refused", () => {
+  it("is rejected if it is truncated, corrupted or outside the window", () => {
     const good = encodePacket({ connection: 1, number: 1, ordinal: 1, oldest: 0, frame: Uint8Array.of(1) });
     const tooFar = encodePacket({ connection: 1, number: 1, ordinal: WINDOW, oldest: 0, frame: Uint8Array.of(1) });
-    const spoilt = good.map((byte, at) => (at === 9 ? byte ^ 1 : byte));
+    const corrupted = good.map((byte, at) => (at === 9 ? byte ^ 1 : byte));
     const short = [new Uint8Array(0), good.subarray(0, 14), encodeAcknowledgement(1, [1]).subarray(1)];
-    for (const bytes of [...short, tooFar, spoilt]) expect(() => decodePacket(bytes)).toThrow(StreamError);
+    for (const bytes of [...short, tooFar, corrupted]) expect(() => decodePacket(bytes)).toThrow(StreamError);
   });
 
-  it("that acknowledges another connection changes nothing", () => {
+  it("is ignored if it acknowledges another connection", () => {
     const sent: Uint8Array[] = [];
     const outbound = new Outbound(initialOutboundState(1), (packet) => sent.push(packet));
     outbound.offer(Uint8Array.of(1), 0, 0);

@@ -1,4 +1,4 @@
-/** What people write after the options of `resonance cluster`. */
+/** Parsing of the option values of `resonance cluster`. */
 import { describe, expect, it } from "vitest";
 import { parseMachines } from "../../../../src/addons/language-models/cluster/machines.ts";
 import { resolveModel } from "../../../../src/addons/language-models/cluster/model-option.ts";
@@ -18,12 +18,12 @@ describe("--machines", () => {
     ["rtx3090, nvidia rtx 3090", ["2 pc-rtx-3090"]],
     ["PC with RTX 3090 + 2x RTX 4090", ["1 pc-rtx-3090", "2 pc-rtx-4090"]],
     ["2 16gb Mac minis", ["2 mac-mini-m4"]],
-  ])("may be %s", (text, expected) => {
+  ])("accepts %s", (text, expected) => {
     if (expected === undefined) expect(read(text)[0]).toBe("2 raspberry-pi-5");
     else expect(read(text)).toEqual(expected);
   });
 
-  it("may say how much memory one of the catalogue has: models get the same share of it", () => {
+  it("accepts a memory size for a catalogue machine, of which models get the same share", () => {
     const machine = (text: string) => parseMachines(text)[0]!;
     const known = machine("mac mini m4");
     expect(machine("mac mini m4 16gb").speed).toEqual(known.speed);
@@ -39,7 +39,7 @@ describe("--machines", () => {
     expect(machine("raspberry-pi-5-16gb").name).toBe("Raspberry Pi 5 with 16 GB");
   });
 
-  it("tells which one was taken, and with how much memory", () => {
+  it("reports the assumed machine and memory size", () => {
     const assumed = (text: string) => parseMachines(text)[0]!.assumed;
     expect(assumed("mac-mini-m4")).toEqual(["Mac mini M4 with 16 GB"]);
     expect(assumed("MacBook Pro M4 Max")).toEqual(['Mac Studio M4 Max with 128 GB for "MacBook Pro M4 Max"']);
@@ -47,7 +47,7 @@ describe("--machines", () => {
     expect([assumed("mac mini m4 16 GB"), assumed("rtx 3090")]).toEqual([[], []]);
   });
 
-  it("may describe one's own", () => {
+  it("accepts custom machines", () => {
     const [own, more] = parseMachines("2 my-box: 64 GB, 200 GB/s, 100 W, mac mini m4");
     expect(own).toMatchObject({ name: "my-box", count: 2, own: { memory: 64e9, bandwidth: 1600e9, power: 100 } });
     expect(own!.speed).toMatchObject({ memoryBytes: 64e9, bytesPerS: 160e9 });
@@ -70,7 +70,7 @@ describe("--machines", () => {
     ["my-box: 64 GB", "memory size and bandwidth"],
     ["0 mac mini m4", "one or more"],
     ["1000 mac mini m4", "at most 64"],
-  ])("%s is refused, with what would do", (text, message) => {
+  ])("rejects %s with a remedy", (text, message) => {
     expect(() => parseMachines(text)).toThrow(message);
   });
 });
@@ -91,7 +91,7 @@ describe("--model", () => {
     ["Qwen/Qwen3-30B-A3B-Instruct-2507", "qwen-3-30b-a3b"],
     ["mistral", "mistral-7b"],
     ["phi4:14b", "phi-4"],
-  ])("may be %s", (text, id) => {
+  ])("accepts %s", (text, id) => {
     expect(resolveModel(text, undefined).setting).toBe(id);
   });
 
@@ -103,7 +103,7 @@ describe("--model", () => {
     ["llama3.3", "llama-3-70b"],
     ["qwen2.5", "qwen-2.5-7b"],
     ["gpt oss", "gpt-oss-20b"],
-  ])("%s is what Ollama gives by that name, which is said", (text, id) => {
+  ])("resolves %s as Ollama does, and reports the assumption", (text, id) => {
     const { setting, model, assumed } = resolveModel(text, undefined);
     expect(setting).toBe(id);
     expect(assumed[0]).toBe(`${model.name} for ${JSON.stringify(text)}`);
@@ -116,29 +116,29 @@ describe("--model", () => {
     ["mistrel-7b", /Near matches: mistral-7b\./],
     ["mixtr", /Near matches: mixtral-8x7b\./],
     ["llama3.1:13b", /unknown model/],
-  ])("%s is not guessed at", (text, message) => {
+  ])("rejects the ambiguous or unknown name %s", (text, message) => {
     expect(() => resolveModel(text, undefined)).toThrow(message);
   });
 
-  it("says in how many bits weights were taken to be, unless somebody said it", () => {
-    const said = (name: string, quantization?: string) => resolveModel(name, quantization).assumed;
-    expect(said("llama-3-8b")).toEqual(["weights in 4 bits (--quantization)"]);
-    expect([said("llama-3-8b", "q8"), said("llama3:8b-q4_0"), said("gpt-oss-20b"), said("bitnet-2b")]).toEqual([
-      [],
-      [],
-      [],
-      [],
-    ]);
+  it("reports the assumed weight bits unless they are specified", () => {
+    const assumptions = (name: string, quantization?: string) => resolveModel(name, quantization).assumed;
+    expect(assumptions("llama-3-8b")).toEqual(["weights in 4 bits (--quantization)"]);
+    expect([
+      assumptions("llama-3-8b", "q8"),
+      assumptions("llama3:8b-q4_0"),
+      assumptions("gpt-oss-20b"),
+      assumptions("bitnet-2b"),
+    ]).toEqual([[], [], [], []]);
   });
 
-  it("may say how weights are kept, as --quantization does", () => {
+  it("accepts a quantization suffix, as --quantization does", () => {
     const bits = (name: string, quantization?: string) => resolveModel(name, quantization).model.weightBits;
     expect([bits("llama3:8b-q8_0"), bits("llama-3-8b", "8bit"), bits("llama-3-8b", "f16")]).toEqual([8.5, 8.5, 16]);
     expect(() => bits("llama-3-8b", "q99")).toThrow("expected one of f32, f16");
     expect(() => bits("bitnet-2b", "q4")).toThrow("cannot be requantized");
   });
 
-  it("has near matches where nobody knows it", () => {
+  it("suggests near matches for an unknown model", () => {
     expect(() => resolveModel("llama 9 8b", undefined)).toThrow(/Near matches: .*llama-3-8b/);
     expect(() => resolveModel("nowhere/model.gguf", undefined)).toThrow("nowhere/model.gguf: no such file");
   });
@@ -153,11 +153,11 @@ describe("--network", () => {
     ["Thunderbolt 5 with RDMA", { network: "thunderbolt-rdma" }],
     ["40 ms", { network: "gigabit", roundTrip: "40 ms" }],
     ["wifi, 5 ms, 100 Mbit/s", { network: "wifi", roundTrip: "5 ms", bitRate: "100 Mbit/s" }],
-  ])("may be %s", (text, link) => {
+  ])("accepts %s", (text, link) => {
     expect(parseClusterNetwork(text).link).toEqual(link);
   });
 
-  it("is refused with what would do", () => {
+  it("rejects an unknown network and lists the valid ones", () => {
     expect(() => parseClusterNetwork("pigeons")).toThrow("expected gigabit");
   });
 });

@@ -1,4 +1,4 @@
-/** Language models on simulated machines, held against arithmetic on paper. */
+/** Simulated inference, compared with hand calculations. */
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
 import {
@@ -9,7 +9,10 @@ import {
 import { languageModels } from "../../../../../src/addons/language-models/protocol/inference/model-catalogue.ts";
 import { runText } from "../../../../support/scenarios.ts";
 
-const world = (protocols: string, { link = "{ kind: ideal, latency: 2 ms }", more = "", duration = "3 min" } = {}) => `
+const scenario = (
+  protocols: string,
+  { link = "{ kind: ideal, latency: 2 ms }", more = "", duration = "3 min" } = {},
+) => `
 title: A cluster
 seed: cluster
 duration: ${duration}
@@ -21,27 +24,27 @@ ${more}
 protocols: { ${protocols} }
 `;
 const metricsOf = (protocols: string, options = {}) => {
-  const result = runText(world(protocols, options));
+  const result = runText(scenario(protocols, options));
   return (name: string) => result.protocols[name]!.metrics;
 };
 
 const model = languageModels["llama-3-8b"];
 const [mini, pi] = [boardCatalogue["mac-mini-m4"], boardCatalogue["raspberry-pi-5"]];
-/** Of a question of 100 tokens and an answer of 100, half of it written. */
+/** The mean context: a prompt of 100 tokens, and half of an answer of 100. */
 const CONTEXT = 150;
 
-/** Seconds that a board takes for layers and a part of the output matrix. @param part of each layer */
+/** Compute time, s, of a board for some layers and a share of the output matrix. @param part the share of each layer */
 function computingS({ memoryBytesPerS, layerUs = 0 }: typeof mini, layers: number, output: number, part = 1): number {
   const layerBytes = layerCost(model).readBytes + CONTEXT * kvCacheBytes(model);
   const bytes = layers * part * layerBytes + output * outputCost(model).readBytes;
   return bytes / memoryBytesPerS + (layers * layerUs) / 1e6;
 }
 
-describe("the time for a token", () => {
+describe("the time per token", () => {
   const of = metricsOf(`
     alone: { kind: inference, split: one-machine },
     two: { kind: inference, machines: [machine-2, machine-1], layers: [4, 28], handling: 1 ms }`);
-  // A short answer with the same context: every token takes megabytes of sums.
+  // A short answer with the same context, because every token needs megabytes of all-reduce traffic.
   const tensor = `kind: inference, split: tensor, prompt: ${CONTEXT - 4}, answer: 8`;
   const ofTensor = metricsOf(
     `tensor: { ${tensor}, machines: [machine-2, machine-3, machine-4, machine-1] },
@@ -49,30 +52,30 @@ describe("the time for a token", () => {
     { duration: "20 s" },
   );
 
-  it("is that of reading the weights, on one machine", () => {
+  it("on one machine is the time to read the weights", () => {
     expect(1 / of("alone").tokensPerS!).toBeCloseTo(computingS(mini, 32, 1), 4);
   });
 
-  it("is the sum over machines of a pipeline, and over its messages", () => {
+  it("in a pipeline is the sum of all compute and message times", () => {
     const expected = computingS(pi, 4, 0) + computingS(mini, 28, 1) + 2 * 0.002 + 0.001;
     expect(1 / of("two").tokensPerS!).toBeCloseTo(expected, 4);
   });
 
-  it("is that of the slowest machine's parts, and of two sums for each layer", () => {
-    // One message each for what to compute, for 64 sums, and for the output.
+  it("with tensor parallelism is the slowest machine's compute time plus two all-reduces per layer", () => {
+    // One message for the input, 64 for the all-reduces, and one for the output.
     const expected = computingS(pi, 32, 1 / 4, 1 / 4) + 66 * 0.002;
     expect(1 / ofTensor("tensor").tokensPerS!).toBeCloseTo(expected, 3);
   });
 
-  it("has two messages for each sum that goes through the first machine, which computes the output alone", () => {
+  it("includes two messages per all-reduce if it goes through the first machine, which computes the output alone", () => {
     const expected = computingS(pi, 32, 1, 1 / 2) + 2 * 128 * 0.002;
     expect(1 / ofTensor("star").tokensPerS!).toBeCloseTo(expected, 3);
   });
 });
 
-it("takes as much energy for a token wherever the run ends", () => {
+it("the energy per answer token does not depend on where the run ends", () => {
   const protocols = "pi: { kind: inference, split: one-machine, machines: [machine-2] }";
-  const lasting = (duration: string) => runText(world(protocols, { duration })).protocols.pi!.metrics;
+  const lasting = (duration: string) => runText(scenario(protocols, { duration })).protocols.pi!.metrics;
   const [cut, whole] = [lasting("39 s"), lasting("1 h")];
   expect(cut.facts.answered).toBeUndefined();
   expect(cut.answerTokenJ! / whole.tokenJ!).toBeCloseTo(1, 1);
@@ -85,50 +88,47 @@ describe("several users", () => {
   const of = metricsOf(`
     one: { ${pair} }, eight: { ${pair}, users: 8 }, together: { ${pair}, users: 8, batch: 4 }`);
 
-  it("keep both machines of a pipeline busy, which makes it twice as fast", () => {
+  it("keep both stages of a pipeline busy, which doubles the throughput", () => {
     const gain = of("eight").tokensPerS! / of("one").tokensPerS!;
     expect(gain).toBeGreaterThan(1.8);
     expect(gain).toBeLessThan(2.1);
   });
 
-  it("share the reading of weights where their tokens are computed together", () => {
+  it("share the weight reads if their tokens are batched", () => {
     expect(of("together").tokensPerS!).toBeGreaterThan(2.3 * of("eight").tokensPerS!);
   });
 });
 
-it("reads a model from disk for each token where memory does not hold it", () => {
+it("a model that exceeds memory is read from disk, and yields no token within 3 min", () => {
   const of = metricsOf(
     "pi: { kind: inference, model: llama-3-70b, split: one-machine, machines: [machine-2], prompt: 1 }",
-    {
-      more: "",
-    },
   );
   expect(of("pi").tokensPerS).toBeNull();
   expect(of("pi").facts["first-token"] ?? 0).toBe(0);
 });
 
-describe("a machine that is lost for a minute", () => {
+describe("a machine that is down for a minute", () => {
   const more = "faults: [{ kind: down, who: [machine-2], at: 60 s, for: 1 min }]";
   const pair = "kind: inference, machines: [machine-2, machine-1]";
   const whole = metricsOf(`two: { ${pair} }`);
   const of = metricsOf(`two: { ${pair} }, alone: { kind: inference, split: one-machine }`, { more });
 
-  it("stops its pipeline, which asks again when it is back", () => {
+  it("stalls its pipeline, which resumes afterwards", () => {
     const share = of("two").facts.token! / whole("two").facts.token!;
     expect(share).toBeGreaterThan(0.6);
     expect(share).toBeLessThan(0.68);
   });
 
-  it("does not concern another that works alone", () => {
+  it("does not affect a machine that runs the model alone", () => {
     expect(1 / of("alone").tokensPerS!).toBeCloseTo(computingS(mini, 32, 1), 4);
   });
 });
 
-describe("a machine that is lost for good", () => {
+describe("a machine that fails permanently at half time", () => {
   const more = "faults: [{ kind: down, who: [machine-1], at: 90 s }]";
   const of = metricsOf("two: { kind: inference, machines: [machine-2, machine-1] }", { more });
 
-  it("halves what is written, since the wait counts", () => {
+  it("halves the token rate, because the waiting time counts", () => {
     const whole = metricsOf("two: { kind: inference, machines: [machine-2, machine-1] }");
     expect(of("two").tokensPerS! / whole("two").tokensPerS!).toBeCloseTo(0.5, 1);
     expect(of("two").facts["given-up"] ?? 0).toBeLessThanOrEqual(2);

@@ -1,8 +1,8 @@
-/** Streams of hidden states where they are meant to run: in worlds whose links lose frames in bursts. */
+/** Hidden-state streams in full simulations, over links with burst loss. */
 import { describe, expect, it } from "vitest";
 import { runText } from "../../../../support/scenarios.ts";
 
-const world = (loss: string, more = "") => `
+const scenario = (loss: string, more = "") => `
 title: A pipeline
 seed: pipeline
 duration: 20 min
@@ -21,37 +21,37 @@ const metricsOf = (text: string) => {
   return (name: string) => protocols[name].metrics;
 };
 
-describe("in bursts", () => {
-  const of = metricsOf(world("{ kind: gilbert-elliott, rate: 5 %, burst: 30 ms }"));
+describe("with burst loss", () => {
+  const of = metricsOf(scenario("{ kind: gilbert-elliott, rate: 5 %, burst: 30 ms }"));
 
-  it("streams are whole where lost frames are asked for again, and seldom where nothing is done", () => {
+  it("the PDR is 100 % with retransmission, and below 60 % without retransmission or parity", () => {
     expect([of("retransmission"), of("both")].map(({ deliveryRatio }) => deliveryRatio)).toEqual([1, 1]);
     expect(of("neither").deliveryRatio!).toBeLessThan(0.6);
     expect(of("parity").deliveryRatio!).toBeGreaterThan(of("neither").deliveryRatio! + 0.2);
   });
 
-  it("what was done about losses is told as facts", () => {
-    const told = (name: string) => {
+  it("the counters show which recovery mechanism was used", () => {
+    const nonZeroCounters = (name: string) => {
       const { facts } = of(name);
-      return ["recovered", "asked-again", "sent-again", "incomplete"].map((fact) => (facts[fact] ?? 0) > 0);
+      return ["recovered", "asked-again", "sent-again", "incomplete"].map((counter) => (facts[counter] ?? 0) > 0);
     };
-    expect(told("neither")).toEqual([false, false, false, true]);
-    expect(told("parity")).toEqual([true, false, false, true]);
-    expect(told("retransmission")).toEqual([false, true, true, false]);
-    expect(told("both")).toEqual([true, true, true, false]);
+    expect(nonZeroCounters("neither")).toEqual([false, false, false, true]);
+    expect(nonZeroCounters("parity")).toEqual([true, false, false, true]);
+    expect(nonZeroCounters("retransmission")).toEqual([false, true, true, false]);
+    expect(nonZeroCounters("both")).toEqual([true, true, true, false]);
     expect(of("both").facts["sent-again"]!).toBeLessThan(of("retransmission").facts["sent-again"]!);
   });
 
-  it("parity costs more bytes than asking again, each of which counts", () => {
+  it("parity costs more bytes than retransmission alone, and all payload bytes are counted", () => {
     expect(of("both").bytesOnAir).toBeGreaterThan(1.2 * of("retransmission").bytesOnAir);
     expect(of("retransmission").bytesOnAir).toBeGreaterThan(of("retransmission").deliveries * 32_768);
   });
 });
 
 describe("without losses", () => {
-  const of = metricsOf(world("none", ", tokens: 2"));
+  const of = metricsOf(scenario("none", ", tokens: 2"));
 
-  it("all is whole, through the machine between too, and nothing is recovered or sent again", () => {
+  it("every state is delivered over two hops, without recovery or retransmission", () => {
     for (const name of ["neither", "parity", "retransmission", "both"]) {
       const { deliveryRatio, hops, facts, setUp } = of(name);
       expect(deliveryRatio).toBe(1);

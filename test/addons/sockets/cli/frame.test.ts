@@ -10,6 +10,7 @@ import { decodedDocument, dumpFrame } from "../../../../src/addons/sockets/frame
 import { called } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
+import { messages } from "../wording.ts";
 
 let temporary: Temporary;
 beforeAll(() => {
@@ -34,7 +35,7 @@ const bytesOf = (fields: object) => encodeFrame(described(fields).frame);
 const PAYLOAD = Uint8Array.of(0, 0x3c, 0, 0xc0);
 
 describe("resonance frame", () => {
-  it("encodes a description, sealed and compressed, to a file that was not there; and decodes it", async () => {
+  it("encodes an encrypted and compressed frame to a new file, refuses to overwrite it, and decodes it", async () => {
     const path = join(temporary.folder, "frame.bin");
     const file = temporary.write("f.json", JSON.stringify({ ...DESCRIPTION, flags: ["ZSTD", "XCHACHA"] }));
     const session = ["--key", key, "--salt", salt];
@@ -72,7 +73,7 @@ describe("resonance frame", () => {
     });
   });
 
-  it("says what is wrong with a frame, and ends with 2", async () => {
+  it("reports the error in an invalid frame, and exits with code 2", async () => {
     const bytes = Buffer.from(bytesOf({}));
     expect(bytes.toString("hex").slice(0, -8)).toBe(HEX);
     bytes[40] ^= 1;
@@ -94,8 +95,8 @@ describe("resonance frame", () => {
   });
 });
 
-describe("a description", () => {
-  it("is what decoding prints with its data", () => {
+describe("a frame description", () => {
+  it("can be the decoder's JSON output with payloads, and encodes to the same bytes", () => {
     const slices = [
       { dtype: 2, values: [-1, 2] },
       { dtype: "Q4", values: [1, 2, 3] },
@@ -130,14 +131,14 @@ describe("a description", () => {
     [{ slices: [{ dtype: 2, values: ["1"] }] }, /expected a list of numbers/],
     [{ slices: [{ values: [1], shape: [-1] }] }, /slices\[0\]\.shape\[0\] is -1/],
     [{ slices: [{ values: [1e6] }] }, /out-of-range: found element 0 of 1000000/],
-  ])("that is wrong is refused: %j", (given, sentence) => {
+  ])("is rejected if invalid: %j", (given, message) => {
     const text = typeof given === "string" ? given : JSON.stringify({ ...DESCRIPTION, ...given });
-    expect(() => parseFrameDescription(text, false)).toThrow(sentence);
+    expect(() => parseFrameDescription(text, false)).toThrow(message);
   });
 });
 
 describe("a dump", () => {
-  it("shows every byte of a plain frame once, however many of them there are", () => {
+  it("shows every byte of a plaintext frame exactly once, at any truncation", () => {
     const whole = bytesOf({});
     for (let length = 0; length <= whole.length; length++) {
       const { fields, problem } = dumpFrame(whole.subarray(0, length), undefined);
@@ -146,7 +147,7 @@ describe("a dump", () => {
     }
   });
 
-  it("shows what a sealed body holds, where it can be opened", () => {
+  it("shows the content of an encrypted body if the key and direction are right", () => {
     const opener = (direction: string | undefined) => new Opener(parseSession({ key, salt, direction })!);
     const sealer = new Sealer({
       key: new Uint8Array(32).fill(0x11),
@@ -154,10 +155,9 @@ describe("a dump", () => {
       direction: "initiator",
     });
     const bytes = encodeFrame(described({ flags: 2 }, true).frame, { sealer });
-    expect(dumpFrame(bytes, undefined)).toMatchObject({
-      notes: [expect.stringContaining("give --key and --salt to open it")],
-      problem: null,
-    });
+    const withoutKey = dumpFrame(bytes, undefined);
+    expect(withoutKey.problem).toBeNull();
+    expect(withoutKey.notes.map((note) => messages.codes(note))).toEqual([["needsKey"]]);
     expect(dumpFrame(bytes, opener(undefined))).toMatchObject({
       notes: expect.arrayContaining([expect.stringContaining("F16 [1, 2], 4 bytes: 00 3c 00 c0")]),
       problem: null,

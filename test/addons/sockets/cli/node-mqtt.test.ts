@@ -31,7 +31,7 @@ const planned = (name: string, set: readonly string[] = [], randomness: RandomSo
   planNode({ file, set, seed: undefined }, name, undefined, randomness);
 
 describe("settings that sockets cannot apply", () => {
-  it("are found if they are written", () => {
+  it("are listed if the scenario specifies them", () => {
     const ignored = (set: readonly string[], randomness?: RandomSource) => planned("node-1", set, randomness).ignored;
     expect(ignored(["security=none", "routing=known"])).toEqual([]);
     expect(ignored(["security=tls", "routing=rpl", "warmup=1 s"])).toEqual(["security", "routing", "warmup"]);
@@ -52,7 +52,7 @@ describe("a login", () => {
     expect(() => resolveLogin(planned("gateway"), login, undefined)).toThrow(InputError);
   });
 
-  it("stays on this machine if the scenario asks for encryption", () => {
+  it("is sent only to loopback if the scenario requests encryption", () => {
     const node = { isMqttClient: true, ignored: ["security"] };
     expect(resolveLogin(node, login, { ip: "127.0.0.1" })).toEqual(login);
     // An address for documentation; resolveLogin opens no socket.
@@ -66,7 +66,7 @@ describe("a login", () => {
 
 const [BROKER, PASSWD] = [findMosquitto(), findMosquitto("mosquitto_passwd")];
 
-describe.skipIf(BROKER === undefined || PASSWD === undefined)("at a Mosquitto that requires a login", () => {
+describe.skipIf(BROKER === undefined || PASSWD === undefined)("with a Mosquitto broker that requires a login", () => {
   const PASSWORD = "sésame 1";
   let broker: RunningBroker;
   beforeAll(async () => {
@@ -98,7 +98,7 @@ describe.skipIf(BROKER === undefined || PASSWD === undefined)("at a Mosquitto th
     expect(result).toMatchObject({ code: 0, warnings: [{ kind: "unencrypted", settings: ["security"] }] });
   });
 
-  it.each([[[]], [["--username", "ann"]]])("a refused node ends with an error: %j", async (flags) => {
+  it.each([[[]], [["--username", "ann"]]])("a rejected node exits with an error: %j", async (flags) => {
     expect(await client("a guess", ...flags)).toMatchObject({ code: 2, stderr: expect.stringContaining("CONNACK 5") });
   });
 });

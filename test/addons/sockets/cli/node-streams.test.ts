@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
+import { openDiscardSocket } from "../transport/link-support.ts";
 import { Mesh } from "../transport/mesh.ts";
 
 const SCENARIO = `title: A node and its broker
@@ -12,8 +13,9 @@ topology: { kind: line, link: { kind: ideal, latency: 1 ms } }
 sensor: { kind: vibration, every: 50 ms }
 protocols: { mqtt: }
 `;
-/** Where nobody listens. */
-const NOBODY = { "node-1": "udp://127.0.0.1:9", gateway: "udp://127.0.0.1:9" };
+const discard = await openDiscardSocket();
+afterAll(() => discard.close());
+const ABSENT_PEERS = { "node-1": discard.address, gateway: discard.address };
 
 let temporary: Temporary;
 let file: string;
@@ -33,7 +35,7 @@ function mesh(name: string, ...args: readonly string[]): Mesh {
   return made;
 }
 
-/** A port of the loopback interface at which nobody listens. */
+/** An unused port on the loopback interface. */
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -44,33 +46,33 @@ async function freePort(): Promise<number> {
 }
 
 describe("MQTT on real sockets", () => {
-  it("lets nodes speak to their gateway, which serves until it is interrupted", async () => {
+  it("delivers a node's messages to its gateway, which serves until it is interrupted", async () => {
     const serving = mesh("gateway", "--streams", "tcp://127.0.0.1:0");
     const gateway = serving.nodes[0];
     await serving.until("it serves", () => gateway.serves !== undefined);
     const node = mesh("node-1", "--streams", gateway.serves!).nodes[0];
-    gateway.tell({ peers: NOBODY });
-    node.tell({ peers: NOBODY });
-    await serving.until("six states have come", () => gateway.learnt > 5);
-    node.tell({ end: true });
+    gateway.command({ peers: ABSENT_PEERS });
+    node.command({ peers: ABSENT_PEERS });
+    await serving.until("six states have arrived", () => gateway.deliveryCount > 5);
+    node.command({ end: true });
     expect(await node.exited).toBe(0);
     gateway.signal("SIGINT");
     expect(await gateway.exited).toBe(130);
-    expect(gateway.complaints).toContain("Interrupted.");
+    expect(gateway.stderr).toContain("Interrupted.");
     expect(gateway.ended!.delivered).toBeGreaterThan(5);
     expect(gateway.ended!.framesReceived).toBe(0);
   });
 
-  it("needs no address on one machine, and a node says where it finds no gateway", async () => {
+  it("needs no address on one machine, and a node warns once while the gateway is unreachable", async () => {
     const port = `protocols.mqtt.port=${await freePort()}`;
     const waiting = mesh("node-1", "--set", port);
     const node = waiting.nodes[0];
-    node.tell({ peers: NOBODY });
-    await waiting.until("it complains", () => node.complaints.includes("cannot reach a gateway at tcp://127.0.0.1:"));
-    expect(node.complaints).toContain("--streams");
+    node.command({ peers: ABSENT_PEERS });
+    await waiting.until("it warns", () => node.stderr.includes("cannot reach a gateway at tcp://127.0.0.1:"));
+    expect(node.stderr).toContain("--streams");
     const serving = mesh("gateway", "--set", port);
-    serving.nodes[0].tell({ peers: NOBODY });
-    await serving.until("a state has come", () => serving.nodes[0].learnt > 0);
-    expect(node.complaints.match(/cannot reach a gateway/g)).toHaveLength(1);
+    serving.nodes[0].command({ peers: ABSENT_PEERS });
+    await serving.until("a state has arrived", () => serving.nodes[0].deliveryCount > 0);
+    expect(node.stderr.match(/cannot reach a gateway/g)).toHaveLength(1);
   });
 });

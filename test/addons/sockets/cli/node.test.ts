@@ -10,7 +10,9 @@ import { planNode } from "../../../../src/addons/sockets/node/plan.ts";
 import { parseNodeCommand } from "../../../../src/addons/sockets/node/session.ts";
 import { inputErrorLines } from "../../../../src/run/input-error.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
+import { openDiscardSocket } from "../transport/link-support.ts";
 import { Mesh } from "../transport/mesh.ts";
+import { messages } from "../wording.ts";
 
 const SCENARIO = `title: A node and its gateway
 seed: pair
@@ -23,10 +25,11 @@ protocols:
   mqtt:
   resonance: { threshold: 0.01 }
 `;
-/** Of a run that a test waits for, ms. */
+/** Duration of a run that a test waits for, ms. */
 const DURATION_MS = 500;
-/** Where nobody listens. */
-const NOBODY = { "node-1": "udp://127.0.0.1:9", gateway: "udp://127.0.0.1:9" };
+const discard = await openDiscardSocket();
+afterAll(() => discard.close());
+const ABSENT_PEERS = { "node-1": discard.address, gateway: discard.address };
 const RADIO = `title: Radio
 seed: radio
 duration: 1 s
@@ -58,8 +61,8 @@ function planned(name: string, protocol?: string, scenario = file) {
   return planNode({ file: scenario, set: [], seed: undefined }, name, protocol);
 }
 
-/** What is complained of. */
-function sentences(act: () => unknown): string {
+/** The message of the input error that `act` throws; "" if it throws none. */
+function errorText(act: () => unknown): string {
   try {
     act();
     return "";
@@ -71,51 +74,51 @@ function sentences(act: () => unknown): string {
 }
 
 describe("resonance node", () => {
-  it("runs by the machine's clock to its end, beginning when it knows its peers", async () => {
-    const hasty = mesh(["node-1"], "--set", `duration=${DURATION_MS} ms`);
-    const node = hasty.nodes[0];
-    await hasty.until("it listens", () => node.at !== undefined);
+  it("runs for the scenario's duration in wall-clock time, starting when it receives its peers", async () => {
+    const short = mesh(["node-1"], "--set", `duration=${DURATION_MS} ms`);
+    const node = short.nodes[0];
+    await short.until("it listens", () => node.at !== undefined);
     await new Promise((resolve) => setTimeout(resolve, 1.2 * DURATION_MS));
-    const toldMs = performance.now();
-    node.tell({ peers: NOBODY });
+    const startMs = performance.now();
+    node.command({ peers: ABSENT_PEERS });
     expect(await node.exited).toBe(0);
-    // A busy machine can only make it more.
-    expect(performance.now() - toldMs).toBeGreaterThanOrEqual(DURATION_MS);
+    // Machine load can only lengthen the run.
+    expect(performance.now() - startMs).toBeGreaterThanOrEqual(DURATION_MS);
   });
 
-  it("runs until it is told to end, and what it sent has then come", async () => {
+  it("runs until the end command, and the gateway receives every frame sent", async () => {
     const [receiving, sending] = ["gateway", "node-1"].map((name) => mesh([name], "--protocol", "resonance"));
     const [gateway, node] = [...receiving.nodes, ...sending.nodes];
     await receiving.until("it listens", () => gateway.at !== undefined);
     await sending.until("it listens", () => node.at !== undefined);
-    // The gateway first: what comes from a stranger it would not take.
+    // Configure the gateway first: it rejects frames from unknown peers.
     const peers = { gateway: gateway.at, "node-1": node.at };
-    gateway.tell({ peers });
+    gateway.command({ peers });
     await receiving.until("it is linked", () => gateway.isReady);
-    node.tell({ peers });
-    await receiving.until("something has come", () => gateway.learnt > 0);
-    node.tell({ end: true });
+    node.command({ peers });
+    await receiving.until("something has arrived", () => gateway.deliveryCount > 0);
+    node.command({ end: true });
     expect(await node.exited).toBe(0);
-    await receiving.until("all has come", () => gateway.learnt === node.ended!.framesSent);
-    gateway.tell({ end: true });
+    await receiving.until("all has arrived", () => gateway.deliveryCount === node.ended!.framesSent);
+    gateway.command({ end: true });
     expect(await gateway.exited).toBe(0);
     expect(gateway.ended!.bytesReceived).toBe(node.ended!.bytesSent);
   });
 
-  it("ends with a sentence where its port is taken, or an order is none", async () => {
+  it("exits with code 2 and a message if its port is in use or a command is invalid", async () => {
     const first = mesh(["node-1"]);
     await first.until("it listens", () => first.nodes[0].at !== undefined);
     const second = mesh(["gateway"], "--listen", first.nodes[0].at!);
     expect(await second.nodes[0].exited).toBe(2);
-    expect(second.nodes[0].complaints).toBe(`Cannot listen on ${first.nodes[0].at}: the address is already in use.\n`);
-    first.nodes[0].tell({ stepTo: "soon" });
+    expect(second.nodes[0].stderr).toBe(`Cannot listen on ${first.nodes[0].at}: the address is already in use.\n`);
+    first.nodes[0].command({ stepTo: "soon" });
     expect(await first.nodes[0].exited).toBe(2);
-    expect(first.nodes[0].complaints).toContain("is not a command such as");
+    expect(first.nodes[0].stderr).toContain("is not a command such as");
   });
 });
 
 describe("a node's plan", () => {
-  it("knows its place in the scenario's network", () => {
+  it("has the node's role, neighbours and next hop from the scenario", () => {
     const { plan } = planned("node-1");
     expect(plan).toMatchObject({ name: "node-1", isGateway: false });
     expect(plan.neighbours).toEqual([{ name: "gateway", address: plan.nextHopToGateway }]);
@@ -123,9 +126,9 @@ describe("a node's plan", () => {
     expect(planned("node-1", "mqtt").plan.space).not.toBe(plan.space);
   });
 
-  it("draws as in the simulation only where that is asked for: salts of a restarted process are others", () => {
-    const drawn = (chance: "simulated" | "fresh") => {
-      const { random } = planNode({ file, set: [], seed: undefined }, "node-1", undefined, chance).plan;
+  it("uses the simulation's RNG stream only on request, so that a restarted process draws new salts", () => {
+    const drawn = (randomness: "simulated" | "fresh") => {
+      const { random } = planNode({ file, set: [], seed: undefined }, "node-1", undefined, randomness).plan;
       return Array.from({ length: 6 }, random);
     };
     expect(drawn("simulated")).toEqual(drawn("simulated"));
@@ -134,30 +137,41 @@ describe("a node's plan", () => {
   });
 
   it.each([
-    ["no such node", () => planned("node-9"), "no node node-9. Its nodes are"],
-    ["no such protocol", () => planned("node-1", "tcp"), "no protocol tcp. Its protocols are mqtt, resonance."],
-    ...["coap", "mqtt-sn"].map((kind): [string, () => unknown, string] => [
-      `${kind}, which needs routes`,
+    ["an unknown node", () => planned("node-9"), "unknownNode", { name: "node-9" }],
+    [
+      "an unknown protocol",
+      () => planned("node-1", "tcp"),
+      "unknownProtocol",
+      { name: "tcp", known: "mqtt, resonance" },
+    ],
+    ...["coap", "mqtt-sn"].map((kind) => [
+      `${kind}, which needs routing`,
       () => planned("node-1", kind, temporary.write("routed.yaml", `${SCENARIO}  ${kind}:\n`)),
-      `${kind} sends datagrams over several hops, which nodes on real sockets cannot do yet.`,
+      "needsRouting",
+      { protocol: kind },
     ]),
     [
-      "lorawan, which needs a server",
+      "lorawan, which needs a network server",
       () => planned("node-1", "lorawan", temporary.write("server.yaml", `${SCENARIO}  lorawan:\n`)),
-      "lorawan needs the network server behind its gateways",
+      "needsNetworkServer",
+      { protocol: "lorawan" },
     ],
-    ["no such scenario", () => planned("node-1", undefined, "nowhere.yaml"), "expected a scenario file"],
     [
-      "a radio",
+      "a scenario with a radio",
       () => planned("node-1", undefined, temporary.write("radio.yaml", RADIO)),
-      "needs a topology without a radio",
+      "needsTopologyWithoutRadio",
+      {},
     ],
-  ])("is refused in a sentence: %s", (_what, act, sentence) => {
-    expect(sentences(act)).toContain(sentence);
+  ])("is rejected for %s", (_, act, code, fields) => {
+    expect(messages.find(errorText(act), code)).toEqual(fields);
+  });
+
+  it("is rejected for a missing scenario file", () => {
+    expect(errorText(() => planned("node-1", undefined, "nowhere.yaml"))).toContain("a scenario file");
   });
 });
 
-describe("the map of peers", () => {
+describe("the peer map", () => {
   const names = ["node-1", "gateway"];
   const udp = requireEndpoint("udp://127.0.0.1:1");
 
@@ -170,60 +184,74 @@ describe("the map of peers", () => {
   });
 
   it.each([
-    ["no file", () => readPeersFile("nowhere.yaml", names), "nowhere.yaml cannot be read: no such file or directory."],
-    ["no YAML", () => readPeersFile(temporary.write("bad.yaml", "{"), names), "bad.yaml"],
-    ["no map", () => parsePeers(["udp://127.0.0.1:1"], "peers", names), "not a map of names and addresses"],
-    ["no node", () => parsePeers({ "node-9": "udp://127.0.0.1:1" }, "peers", names), "names node-9"],
-    ["no address", () => parsePeers({ gateway: 4711 }, "peers", names), '"4711" is not an address such as'],
-    ["UDP for streams", () => requireEndpoint("udp://127.0.0.1:1", "tcp"), "such as tcp://127.0.0.1:4711"],
-    ["nobody", () => resolveNeighbours(new Map(), planned("node-1"), udp), "addresses of its neighbours: gateway."],
+    ["a missing file", () => readPeersFile("nowhere.yaml", names), /nowhere\.yaml .*no such file/],
+    ["invalid YAML", () => readPeersFile(temporary.write("bad.yaml", "{"), names), /bad\.yaml/],
+    ["an unknown node", () => parsePeers({ "node-9": "udp://127.0.0.1:1" }, "peers", names), /names node-9/],
+    ["a UDP address for streams", () => requireEndpoint("udp://127.0.0.1:1", "tcp"), /such as tcp:\/\//],
+  ])("is rejected for %s", (_, act, pattern) => {
+    expect(errorText(act)).toMatch(pattern);
+  });
+
+  it.each([
+    ["a list instead of a map", () => parsePeers(["udp://127.0.0.1:1"], "peers", names), "invalidPeerMap", {}],
+    ["an invalid address", () => parsePeers({ gateway: 4711 }, "peers", names), "invalidAddress", { text: '"4711"' }],
     [
-      "two carriages",
-      () => resolveNeighbours(parsePeers({ gateway: "tcp://127.0.0.1:1" }, "peers", names), planned("node-1"), udp),
-      "must use the same transport",
+      "a missing neighbour",
+      () => resolveNeighbours(new Map(), planned("node-1"), udp),
+      "missingNeighbours",
+      { names: "gateway" },
     ],
-    ...["udp", "tcp"].map((transport): [string, () => unknown, string] => [
-      `a published ${transport} program that has to understand MQTT`,
+    [
+      "mixed transports",
+      () => resolveNeighbours(parsePeers({ gateway: "tcp://127.0.0.1:1" }, "peers", names), planned("node-1"), udp),
+      "transportMismatch",
+      {},
+    ],
+    ...["udp", "tcp"].map((transport) => [
+      `MQTT with a reference program over ${transport}`,
       () => {
         const peers = parsePeers({ gateway: `published+${transport}://127.0.0.1:1` }, "peers", names);
         return resolveNeighbours(peers, planned("node-1", "mqtt"), requireEndpoint(`${transport}://127.0.0.1:2`));
       },
-      "gateway is a published program, which reads plain vectors: name a protocol of kind resonance",
+      "publishedPeerNeedsVectors",
+      { peer: "gateway" },
     ]),
     [
-      "to be a published program itself",
+      "a local address with published+",
       () => resolveNeighbours(new Map(), planned("node-1"), requireEndpoint("published+udp://127.0.0.1:1")),
-      "start that program itself, or remove published+",
+      "ownAddressIsPublished",
+      {},
     ],
     [
       "port 0",
       () => resolveNeighbours(parsePeers({ gateway: "udp://127.0.0.1:0" }, "peers", names), planned("node-1"), udp),
-      "port 0 cannot be reached",
+      "portZero",
+      {},
     ],
-  ])("is refused in a sentence: %s", (_what, act, sentence) => {
-    expect(sentences(act)).toContain(sentence);
+  ])("is rejected for %s", (_, act, code, fields) => {
+    expect(messages.find(errorText(act), code)).toEqual(fields);
   });
 });
 
-describe("orders on stdin", () => {
-  it("are understood", () => {
+describe("commands on stdin", () => {
+  it("are parsed", () => {
     expect(parseNodeCommand('{"peers":{"a":"b"}}')).toEqual({ kind: "peers", peers: { a: "b" } });
     expect(parseNodeCommand('{"stepTo":5,"framesBefore":0}')).toEqual({ kind: "step", toUs: 5, framesBefore: 0 });
     expect(parseNodeCommand('{"end":true}')).toEqual({ kind: "end" });
   });
 
   it.each(["", "{", "null", "[]", '"end"', '{"stepTo":5}', '{"stepTo":-1,"framesBefore":0}', `"${"x".repeat(500)}`])(
-    "or refused in a short sentence: %j",
+    "are rejected with a short message if invalid: %j",
     (line) => {
-      const said = sentences(() => parseNodeCommand(line));
-      expect(said).toContain("is not a command such as");
-      expect(said.length).toBeLessThan(200);
+      const message = errorText(() => parseNodeCommand(line));
+      expect(messages.find(message, "invalidCommand")).toBeDefined();
+      expect(message.length).toBeLessThan(200);
     },
   );
 });
 
-describe("what a node says", () => {
-  /** Takes every line, and says how much of it waits to be read. */
+describe("a node's output", () => {
+  /** A stream that records its lines, and reports `waits` bytes as buffered. */
   function sink(waits = 0) {
     const lines: string[] = [];
     return { lines, writableLength: waits, write: (line: string | Uint8Array) => lines.push(String(line)) > 0 };
@@ -236,7 +264,7 @@ describe("what a node says", () => {
     refused: new Map([["stranger", 8] as const]),
   };
 
-  it("is for people", () => {
+  it("is readable text by default", () => {
     const [out, aside] = [sink(), sink()];
     const report = output(false, out, aside);
     report.published(4, 0);
@@ -259,7 +287,7 @@ describe("what a node says", () => {
     );
   });
 
-  it("is for programs", () => {
+  it("is JSON lines with --json", () => {
     const out = sink();
     const report = output(true, out);
     report.delivered("node-2", 1000, Number.NaN, 1);
@@ -285,7 +313,7 @@ describe("what a node says", () => {
     ]);
   });
 
-  it("does not pile up for a reader that does not read", () => {
+  it("drops and counts lines while the reader is stalled", () => {
     const out = sink(1e9);
     const report = output(true, out);
     report.published(1, 1);

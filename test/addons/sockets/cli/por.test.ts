@@ -1,31 +1,31 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
+import { messages } from "../wording.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
 
 describe("resonance por", () => {
-  it("says of a chain what its run shows", async () => {
+  it("reports whether a chain gets smoother and whether its ends drift", async () => {
     const { code, stdout, stderr } = await called("por", "chain");
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-    expect(stdout).toMatch(
-      /^The chain gets smoother, but does not converge: its ends drift while the score rises\.\n/m,
-    );
+    expect(messages.codes(stdout)).toEqual(["smoother", "endsDrift"]);
+    expect(messages.find(stdout, "endsDrift")).toEqual({ trend: "rises" });
     const still = await called("por", "chain", "--noise-level", "0", "--chains", "20");
-    expect(still.stdout).toMatch(/^The chain gets smoother, and its ends do not measurably drift\.\n/m);
+    expect(messages.codes(still.stdout)).toEqual(["smoother", "endsStable"]);
     const unlocked = await called("por", "chain", "--lock-strength", "0", "--noise-level", "0.1");
-    expect(unlocked.stdout).toMatch(/^The chain gets no smoother, and does not converge/m);
+    expect(messages.codes(unlocked.stdout)).toEqual(["notSmoother", "endsDrift"]);
   });
 
-  it("says of vectors whether their coherence shows a match", async () => {
+  it("reports whether coherence distinguishes related from unrelated vectors", async () => {
     const drawn = await called("por", "vectors");
-    expect(drawn.stdout).toMatch(/coherence\s+cannot\s+identify/);
+    expect(messages.codes(drawn.stdout)).toEqual(["coherenceInconclusive"]);
     const short = await called("por", "vectors", "--steps", "1");
-    expect(short.stdout).toMatch(/:\s+coherence\s+still\s+distinguishes\s+them\./);
+    expect(messages.codes(short.stdout)).toEqual(["coherenceDistinguishes"]);
   });
 
-  it("reads vectors as numpy and JSON have them", async () => {
+  it("reads vectors from NumPy text files and from JSON", async () => {
     const rows = [0, 1].map((row) => Array.from({ length: 40 }, (_, i) => ((i * 7 + row) % 11) - 5));
     const lines = temporary.write("pair.txt", `${rows.map((row) => row.join(" ")).join("\n")}\n`);
     const array = temporary.write("pair.json", JSON.stringify(rows));
@@ -47,26 +47,27 @@ describe("resonance por", () => {
     const { code, stdout } = await called("por", "gain", solo, res);
     expect(code).toBe(0);
     expect(stdout).toMatch(/^t1 +0\.000 .* 0\.805 +0$/m);
-    expect(stdout).toContain("1 of 1 solo scores are 0");
-    expect(stdout.replace(/\s+/g, " ")).toContain("the total score 0.820 instead of 0.805: the formula counts turns");
+    expect(messages.find(stdout, "zeroSoloScores")).toEqual({ count: "1", tasks: "1" });
+    expect(messages.find(stdout, "emptyAnswers")).toEqual({ score: "0.820 instead of 0.805" });
     const even = temporary.write(
       "even.jsonl",
       `{"task_id": "t1", "turns": ${turns.replace(/: "[^"]*"/g, ': "same"')}}\n`,
     );
-    expect((await called("por", "gain", solo, even)).stdout.replace(/\s+/g, " ")).toContain(
-      "the gain would be the same, and the total score too: the formula counts turns",
-    );
+    expect(messages.find((await called("por", "gain", solo, even)).stdout, "emptyAnswers")).toEqual({ score: "too" });
     const wrong = await called("por", "gain", res, solo);
     expect(wrong.code).toBe(2);
     expect(wrong.stderr).toMatch(/^Line 1 of .*solo\.jsonl .*task_id.*turns/);
   });
 
-  it.each([
-    [["chain", "--chains", "2"], "2 chains are too few for an estimate. Use 10 or more."],
-    [["vectors", "nowhere.txt"], "nowhere.txt could not be read: no such file or directory."],
-  ])("refuses %j", async (words, sentence) => {
-    const { code, stdout, stderr } = await called("por", ...words);
+  it("rejects too few chains, and gives the minimum", async () => {
+    const { code, stdout, stderr } = await called("por", "chain", "--chains", "2");
     expect([code, stdout]).toEqual([2, ""]);
-    expect(stderr).toContain(sentence);
+    expect(messages.find(stderr, "tooFewChains")).toEqual({ chains: "2", minimum: "10" });
+  });
+
+  it("rejects a missing vector file", async () => {
+    const { code, stdout, stderr } = await called("por", "vectors", "nowhere.txt");
+    expect([code, stdout]).toEqual([2, ""]);
+    expect(stderr).toMatch(/nowhere\.txt .*no such file/);
   });
 });

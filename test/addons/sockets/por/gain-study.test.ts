@@ -5,7 +5,7 @@ const turn = (input: string, a: string, b: string) => ({ input, a_output: a, b_o
 
 describe("PoR-Gain", () => {
   it("is what evaluate_por_score.py computes", () => {
-    // Worked out by hand from the published formulas; 𝄞 is one character there, too.
+    // Calculated by hand from the published formulas; Python also counts 𝄞 as one character.
     const turns = [turn("x".repeat(10), "x".repeat(40), "𝄞".repeat(20)), turn("", "", "x".repeat(40))];
     const { tasks, withoutTexts } = studyGain([{ task_id: "t", task_score: 0.5 }], [{ task_id: "t", turns }]);
     expect(tasks).toHaveLength(1);
@@ -18,7 +18,7 @@ describe("PoR-Gain", () => {
     expect(withoutTexts.meanTotal).toBeCloseTo(0.4 * 0.6 + 0.6, 12);
   });
 
-  it("is defined as 0 where the solo score is, or is left out", () => {
+  it("is 0 if the solo score is 0 or missing", () => {
     const turns = [turn("a", "b", "c")];
     const { tasks } = studyGain(
       [{ task_id: "s", task_score: 0 }, { task_id: "t" }],

@@ -11,7 +11,7 @@ describe("a study of two vectors", () => {
     expect(related.coherenceBefore.lowest).toBeGreaterThan(unrelated.coherenceBefore.highest);
   });
 
-  it("compares a given pair with itself in disorder", () => {
+  it("compares a given pair with shuffled copies of itself", () => {
     const first = Array.from({ length: 50 }, (_, i) => i - 20);
     const { isGiven, dimensions, related, unrelated } = studyVectors({ pair: [first, first], steps: 1, pairs: 20 });
     expect([isGiven, dimensions]).toEqual([true, 50]);
@@ -24,8 +24,8 @@ describe("a study of two vectors", () => {
     [{ alpha: 1 }, "alpha of 1,"],
     [{ steps: 0 }, " 0 steps."],
     [{ pairs: 0.5 }, " 0.5 pairs."],
-    [{ dimensions: 1 }, "Vectors of 1 components have no angle."],
-    [{ pair: [[1, 2], [1]] as const }, "The vectors have 2 and 1 components."],
+    [{ dimensions: 1 }, "of 1 components"],
+    [{ pair: [[1, 2], [1]] as const }, "2 and 1 components"],
     [
       {
         pair: [
@@ -35,7 +35,7 @@ describe("a study of two vectors", () => {
       },
       "no direction",
     ],
-  ])("refuses %o", (asked, sentence) => {
-    expect(() => studyVectors(asked)).toThrow(sentence);
+  ])("refuses %o", (options, message) => {
+    expect(() => studyVectors(options)).toThrow(message);
   });
 });

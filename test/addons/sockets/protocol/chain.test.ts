@@ -13,7 +13,7 @@ import {
   stepChain,
 } from "../../../../src/addons/sockets/protocol/chain.ts";
 
-/** Draws that a dozen lines of any language give too: thousandths from −1 to 1. */
+/** Pseudo-random multiples of 0.001 from −1 to 1 that are easy to reproduce in any language. */
 const thousandth = (i: number, step: number) => (((i * 7919 + step * 104729 + i * step * 31) % 2001) - 1000) / 1000;
 
 /**
@@ -58,7 +58,7 @@ function referenceRun(steps: number, step = stepChain) {
 }
 
 describe("the published chain", () => {
-  it.each(GOLDEN)("is the reference's to the last digit after $steps steps", ({ steps, values, metrics }) => {
+  it.each(GOLDEN)("matches the reference to the last digit after $steps steps", ({ steps, values, metrics }) => {
     const { chain, before } = referenceRun(steps);
     expect(SHOWN.map((i) => chain[i])).toEqual(values);
     const [stable, coherent, drift] = metrics;
@@ -68,7 +68,7 @@ describe("the published chain", () => {
     expect(porScore(before, chain)).toBeCloseTo(0.4 * stable + 0.3 * coherent + 0.3 * (1 - drift), 12);
   });
 
-  it("would differ by a digit where the sum is taken in another order, or values are updated in place", () => {
+  it("would differ if the sum were taken in another order, or values were updated in place", () => {
     const otherOrder = (chain: Float64Array, noise: ArrayLike<number>, s: number) => {
       const x = chain.map((value, i) => value + noise[i]);
       return x.map((value, i) =>
@@ -87,7 +87,7 @@ describe("the published chain", () => {
     }
   });
 
-  it("refuses noise of another length, and leaves what it was given alone", () => {
+  it("rejects noise of the wrong length, and does not modify its input", () => {
     const chain = Float64Array.of(1, 2, 4);
     expect(() => stepChain(chain, [0, 0], 0.5)).toThrow(RangeError);
     lockChain(chain, 1);
@@ -96,7 +96,7 @@ describe("the published chain", () => {
     expect([...lockChain(Float64Array.of(0, 3, 0), 1)]).toEqual([0, 1, 0]);
   });
 
-  it("measures chains without differences, and of one value, without dividing by zero", () => {
+  it("has finite metrics for constant and single-value chains", () => {
     expect([stability([2, 2, 2]), coherence([2, 2, 2])]).toEqual([1, 0]);
     expect([stability([5]), coherence([5]), phaseDrift([], [])]).toEqual([1, 0, 0]);
     expect(stability([0, 4, 0, 4])).toBe(0);
@@ -155,7 +155,7 @@ describe("the chain's statistics", () => {
   it.each([
     [64, { 50: 0.27804, 200: 0.31752 }],
     [16, { 200: 0.14719 }],
-  ])("grow as the closed form says: %i values, after so many steps %o", (length, published) => {
+  ])("follow the closed form for %i values (error by step: %o)", (length, published) => {
     const found = new Map(Object.keys(published).map((steps) => [Number(steps), [] as number[]]));
     for (let run = 0; run < RUNS; run++) {
       const chain = drawnChain(`chain/${length}/${run}`, REFERENCE_CHAIN_SETTINGS, length);
@@ -169,7 +169,7 @@ describe("the chain's statistics", () => {
       expect(expected).toBeCloseTo(error, 5);
       const measured = mean(found.get(Number(steps))!);
       expect(Math.abs(measured / expected - 1)).toBeLessThan(0.1);
-      // Were the ends averaged too, or the noise twice as strong, it would be seen.
+      // The tolerance is tight enough to detect twice the noise level.
       const twice = expectedChordError(
         length,
         { ...REFERENCE_CHAIN_SETTINGS, noise: 2 * REFERENCE_CHAIN_SETTINGS.noise },
@@ -179,7 +179,7 @@ describe("the chain's statistics", () => {
     }
   });
 
-  it("of its ends are those of random walks: E x₀² = 1/3 + σ² t, without end", () => {
+  it("at its ends are those of an unbounded random walk: E x₀² = 1/3 + σ² t", () => {
     const settings = { strength: 0.15, noise: 0.1 };
     const squares = (steps: number) =>
       mean(

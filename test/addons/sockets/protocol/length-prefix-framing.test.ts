@@ -5,7 +5,7 @@ import { StreamParser, withLengthPrefix } from "../../../../src/addons/sockets/p
 
 const events = fc.array(fc.uint8Array({ maxLength: 30 }), { maxLength: 6 });
 
-test("however the bytes are cut, the events come back", () => {
+test("events are recovered however the byte stream is split", () => {
   fc.assert(
     fc.property(events, fc.array(fc.nat(9)), (sent, cuts) => {
       const bytes = Uint8Array.from(sent.flatMap((event) => [...withLengthPrefix(event)]));
@@ -33,7 +33,7 @@ test("64 KiB is the limit", () => {
   expect(() => new StreamParser().push(Uint8Array.of(0, 1, 0, 1))).toThrow(EventError);
 });
 
-test("bytes that come one by one do not change what was given out", () => {
+test("later input does not modify events that were already returned", () => {
   const parser = new StreamParser();
   const [first] = parser.push(withLengthPrefix(Uint8Array.of(1, 2)));
   parser.push(withLengthPrefix(Uint8Array.of(3, 4)));

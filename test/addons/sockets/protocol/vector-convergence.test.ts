@@ -6,7 +6,7 @@ const norm = (a: ArrayLike<number>, b: ArrayLike<number>) =>
   Math.sqrt(Array.from(a).reduce((sum, value, i) => sum + (value - b[i]) ** 2, 0));
 
 describe("two vectors", () => {
-  it("approach each other as the reference's do", () => {
+  it("converge as in the reference implementation", () => {
     // SemeAIPletinnya/proof-of-resonance-online at 7871bb9, MultimodalResonance(alpha=0.1, steps=5), numpy 2.4.6.
     const { a, b, distances } = resonate([1, -2, 0.5], [0.25, 3, -1.5], 0.1, 5);
     expect([...a]).toEqual([0.74788, -0.31920000000000004, -0.17232000000000003]);
@@ -22,7 +22,7 @@ describe("two vectors", () => {
     .integer({ min: 1, max: 20 })
     .chain((n) => fc.tuple(...[0, 1].map(() => fc.array(component, { minLength: n, maxLength: n }))));
 
-  it("are |1 − 2α|ᵏ of their first distance apart after k steps, and their sum stays", () => {
+  it("are |1 − 2α|ᵏ of their initial distance apart after k steps, and their sum is constant", () => {
     fc.assert(
       fc.property(pair, fc.double({ min: 0, max: 1, noNaN: true }), ([first, second], alpha) => {
         const { a, b, distances } = resonate(first, second, alpha, 12);
@@ -38,12 +38,12 @@ describe("two vectors", () => {
     );
   });
 
-  it("would be caught following another law", () => {
+  it("do not converge at the rate (1 − α)ᵏ", () => {
     const { distances } = resonate([1], [0], 0.1, 3);
     expect(Math.abs(distances[2] - (1 - 0.1) ** 3)).toBeGreaterThan(0.1);
   });
 
-  it("are refused where they are not equally long", () => {
+  it("are rejected if their lengths differ", () => {
     expect(() => resonate([1], [1, 2], 0.1, 1)).toThrow(RangeError);
   });
 });

@@ -9,7 +9,7 @@ const endpoints = fc.record({
 });
 
 describe("an endpoint", () => {
-  it("is read from its own text", () => {
+  it("survives a round trip through text", () => {
     fc.assert(
       fc.property(endpoints, (written) => {
         const endpoint = parseEndpoint(formatEndpoint(written))!;
@@ -20,7 +20,7 @@ describe("an endpoint", () => {
     expect(parseEndpoint("tcp://[0:0:0:0:0:0:0:1]:9")).toEqual({ transport: "tcp", ip: "::1", port: 9 });
   });
 
-  it("is read from no other text, whatever that is", () => {
+  it("is parsed from arbitrary text without an exception", () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         const endpoint = parseEndpoint(text);
@@ -41,11 +41,11 @@ describe("an endpoint", () => {
     "udp://[127.0.0.1]:1",
     "udp://::1:1",
     "udp://127.0.0.1:1 ",
-  ])("is not %j", (text) => {
+  ])("is not parsed from %j", (text) => {
     expect(parseEndpoint(text)).toBeUndefined();
   });
 
-  it("is of this machine alone, or not", () => {
+  it("is loopback only for 127.0.0.0/8 and ::1", () => {
     for (const ip of ["127.0.0.1", "127.9.9.9", "::1"]) expect(isLoopback({ ip })).toBe(true);
     for (const ip of ["0.0.0.0", "::", "192.168.0.1", "126.0.0.1"]) expect(isLoopback({ ip })).toBe(false);
   });

@@ -9,23 +9,23 @@ import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
 
 type All = typeof builtInCatalogues.protocols;
-/** What a protocol's factory takes. */
+/** The host type that a protocol's factory accepts. */
 type HostFor<P extends Pick<Protocol, "create">> = Parameters<P["create"]>[0];
 /** The protocols that do not run on a host of this type. */
 type Refusing<H> = {
   [Name in keyof All]: H extends HostFor<ReturnType<All[Name]["build"]>> ? never : Name;
 }[keyof All];
-/** One that asks more of its host than the contract gives. */
+/** A protocol that requires more than the Host interface. */
 type Greedy = { create: (host: Host & { reboot(): void }) => ProtocolNode };
 
-describe("the two hosts, as the compiler sees them,", () => {
-  it("both keep the contract", () => {
+describe("the types of the socket host and the virtual host", () => {
+  it("both implement Host", () => {
     expectTypeOf<SocketHost>().toExtend<Host>();
     expectTypeOf<VirtualHost>().toExtend<Host>();
     expectTypeOf<Omit<SocketHost, "clockUs">>().not.toExtend<Host>();
   });
 
-  it("both take every protocol", () => {
+  it("are both accepted by every protocol", () => {
     expectTypeOf<Refusing<SocketHost>>().toBeNever();
     expectTypeOf<Refusing<VirtualHost>>().toBeNever();
     expectTypeOf<Refusing<Omit<SocketHost, "clockUs">>>().not.toBeNever();
@@ -52,7 +52,7 @@ describe("a host on real sockets", () => {
   });
   afterAll(() => temporary.remove());
 
-  it("runs every protocol that reports readings, on a clock of its own", () => {
+  it("runs every protocol that reports readings, on a stepped clock", () => {
     // These need a sensor of questions or of windows.
     const kinds = Object.keys(builtInCatalogues.protocols).filter((kind) => !/^(asking|label-on-change)$/.test(kind));
     const settings = kinds.map((kind) => `  ${kind}:${/deadband|prediction/.test(kind) ? " { delta: 5 Hz }" : ""}\n`);
@@ -61,14 +61,14 @@ describe("a host on real sockets", () => {
     if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
     const { protocols } = build(opened.scenario, opened.text);
     expect(protocols.map(({ kind }) => kind)).toEqual(kinds);
-    // Datagrams over several hops are the simulation's alone.
-    const able = protocols.filter(({ protocol }) => protocol.usesDatagrams === undefined);
-    const spoke = able.filter(({ protocol }) => framesOf(protocol) > 0).map(({ kind }) => kind);
-    expect(spoke).toEqual(able.map(({ kind }) => kind).filter((kind) => !kind.startsWith("mqtt")));
+    // Multi-hop datagrams exist only in the simulation.
+    const supported = protocols.filter(({ protocol }) => protocol.usesDatagrams === undefined);
+    const transmitting = supported.filter(({ protocol }) => framesOf(protocol) > 0).map(({ kind }) => kind);
+    expect(transmitting).toEqual(supported.map(({ kind }) => kind).filter((kind) => !kind.startsWith("mqtt")));
   });
 });
 
-/** Frames that a node sends over a minute in which its sensor jumps up and down; of streams it hears that there are none. */
+/** The number of frames that a node sends in a minute of alternating readings, on a host without streams. */
 function framesOf(protocol: Protocol): number {
   const clock = new SteppedClock({ epochMs: 0, driftPpm: 20 });
   const failures: unknown[] = [];

@@ -4,7 +4,7 @@ import { openScenario } from "../../../../src/platform/node/scenario-file.ts";
 import { splitFrameByLayer } from "../../../../src/run/metrics/layer-breakdown.ts";
 import { build } from "../../../../src/run/setup/build.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
-import { type Heard, Mesh } from "./mesh.ts";
+import { type Delivery, Mesh } from "./mesh.ts";
 
 const DURATION_US = 4_000_000;
 const SCENARIO = `title: Four nodes in a line with chords
@@ -20,7 +20,7 @@ protocols:
   flood: { kind: resonance, threshold: 0.02, ttl: 2, heartbeat: 1 s }
 `;
 
-/** Sessions of V-Frames instead of events: handshakes, and sealed states handed on from machine to machine. */
+/** V-Frame sessions instead of events: handshakes, and encrypted states forwarded hop by hop. */
 const PIPELINE = `title: A machine, another, and a gateway
 seed: pipeline
 duration: 3 s
@@ -47,33 +47,40 @@ afterEach(async () => {
 });
 afterAll(() => temporary.remove());
 
-/** What happened in a mesh, whatever it consists of. */
-interface Happened {
+/** The observable outcome of a mesh, simulated or real. */
+interface Outcome {
   /** In a fixed order. */
-  readonly heard: readonly Heard[];
+  readonly deliveries: readonly Delivery[];
   /** Bytes of messages that each node sent, over all its links. */
   readonly bytesSent: { readonly [node: string]: number };
   readonly facts: { readonly [node: string]: { readonly [fact: string]: number } };
 }
 
-function sorted(heard: readonly Heard[]): readonly Heard[] {
-  const key = ({ node, origin, timestampMs }: Heard) => `${node}/${origin}/${timestampMs}`;
-  return [...heard].sort((a, b) => (key(a) < key(b) ? -1 : 1));
+function sorted(deliveries: readonly Delivery[]): readonly Delivery[] {
+  const key = ({ node, origin, timestampMs }: Delivery) => `${node}/${origin}/${timestampMs}`;
+  return [...deliveries].sort((a, b) => (key(a) < key(b) ? -1 : 1));
 }
 
-function simulated(set: readonly string[] = [], scenario = file): Happened {
+function simulated(set: readonly string[] = [], scenario = file): Outcome {
   const opened = openScenario({ file: scenario, set, seed: undefined });
   if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
   const { world, protocols } = build(opened.scenario, opened.text);
   const names = world.nodes.map(({ name }) => name);
-  const heard: Heard[] = [];
+  const deliveries: Delivery[] = [];
   const bytesSent = Object.fromEntries(names.map((name) => [name, 0]));
   const facts: { [node: string]: { [fact: string]: number } } = Object.fromEntries(names.map((name) => [name, {}]));
   new World(world, protocols[0].protocol, [
     {
       delivered: (node, origin, timestampMs, value, hops, atUs) =>
-        // JSON, which processes speak, knows no NaN.
-        heard.push({ node: names[node], origin, timestampMs, value: JSON.parse(JSON.stringify(value)), hops, atUs }),
+        // The processes report in JSON, which has no NaN.
+        deliveries.push({
+          node: names[node],
+          origin,
+          timestampMs,
+          value: JSON.parse(JSON.stringify(value)),
+          hops,
+          atUs,
+        }),
       frameOnAir: (node, _startUs, _airtimeUs, onAirBytes, _to, bytes) => {
         bytesSent[names[node]] += splitFrameByLayer(bytes, onAirBytes).application;
       },
@@ -82,11 +89,11 @@ function simulated(set: readonly string[] = [], scenario = file): Happened {
       },
     },
   ]).run();
-  return { heard: sorted(heard), bytesSent, facts };
+  return { deliveries: sorted(deliveries), bytesSent, facts };
 }
 
-/** The same as processes. */
-async function happened(transport: "udp" | "tcp", scenario = file, durationUs = DURATION_US): Promise<Happened> {
+/** Runs the scenario with one process per node. */
+async function runProcesses(transport: "udp" | "tcp", scenario = file, durationUs = DURATION_US): Promise<Outcome> {
   const names = Object.keys(simulated([], scenario).bytesSent);
   const mesh = new Mesh(scenario, names, ["--stepped", "--listen", `${transport}://127.0.0.1:0`]);
   meshes.push(mesh);
@@ -95,17 +102,17 @@ async function happened(transport: "udp" | "tcp", scenario = file, durationUs = 
   expect(await mesh.end()).toEqual(names.map(() => 0));
   const { nodes } = mesh;
   return {
-    heard: sorted(nodes.flatMap(({ heard }) => heard)),
+    deliveries: sorted(nodes.flatMap(({ deliveries }) => deliveries)),
     bytesSent: Object.fromEntries(nodes.map(({ name, ended }) => [name, ended!.bytesSent])),
     facts: Object.fromEntries(nodes.map(({ name, ended }) => [name, ended!.facts])),
   };
 }
 
 describe("a mesh of real processes", () => {
-  it.each(["udp", "tcp"] as const)("does over %s what its simulation over ideal links does", async (transport) => {
-    const real = await happened(transport);
+  it.each(["udp", "tcp"] as const)("over %s matches its simulation with ideal links", async (transport) => {
+    const real = await runProcesses(transport);
     const expected = simulated();
-    expect(expected.heard.length).toBeGreaterThan(50);
+    expect(expected.deliveries.length).toBeGreaterThan(50);
     expect(Object.values(expected.bytesSent).every((bytes) => bytes > 0)).toBe(true);
     expect(Object.values(expected.facts).some(({ duplicate = 0 }) => duplicate > 0)).toBe(true);
     expect(real).toEqual(expected);
@@ -126,8 +133,8 @@ describe("a mesh of real processes", () => {
     const stack = stackWith("route: flood, alignment: { anchors: 16 }");
     const expected = simulated([], stack);
     expect(expected.facts["node-2"]).toMatchObject({ aligned: 1 });
-    expect(expected.heard.length).toBeGreaterThan(3);
-    expect(await happened("udp", stack, 20_000_000)).toEqual(expected);
+    expect(expected.deliveries.length).toBeGreaterThan(3);
+    expect(await runProcesses("udp", stack, 20_000_000)).toEqual(expected);
   });
 
   // Sockets do not time-stamp beacons, so the guard has to exceed the links' delay, and the simulation differs.
@@ -135,25 +142,25 @@ describe("a mesh of real processes", () => {
     const stack = stackWith(
       "vector: i8, alignment: { anchors: 16, with: gateway }, phase: { search: 2 s, guard: 30 ms }",
     );
-    const { facts, heard } = await happened("udp", stack, 20_000_000);
+    const { facts, deliveries } = await runProcesses("udp", stack, 20_000_000);
     expect(facts["node-2"]).toMatchObject({ aligned: 1, "in-step": 1 });
-    expect(heard.length).toBeGreaterThan(3);
+    expect(deliveries.length).toBeGreaterThan(3);
   });
 
-  it("holds sessions, seals states and hands them on as its simulation does, to the byte", async () => {
-    const real = await happened("udp", pipeline, 3_000_000);
+  it("establishes sessions, and encrypts and forwards states, with the simulation's byte counts", async () => {
+    const real = await runProcesses("udp", pipeline, 3_000_000);
     const expected = simulated([], pipeline);
     expect(expected.facts["node-1"]).toMatchObject({ agreed: 1 });
-    expect(expected.heard.map(({ hops }) => hops)).toEqual(expect.arrayContaining([1, 2]));
+    expect(expected.deliveries.map(({ hops }) => hops)).toEqual(expect.arrayContaining([1, 2]));
     expect(real).toEqual(expected);
     expect(simulated(["protocols.sealed.seal=false"], pipeline).bytesSent).not.toEqual(expected.bytesSent);
   });
 
-  it("would be told from one with other settings", () => {
-    const { heard, bytesSent } = simulated();
+  it("would differ from a simulation with other settings", () => {
+    const { deliveries, bytesSent } = simulated();
     for (const set of ["protocols.flood.ttl=1", "protocols.flood.threshold=0.1", "topology.link.latency=6 ms"]) {
       const other = simulated([set]);
-      expect([other.heard, other.bytesSent]).not.toEqual([heard, bytesSent]);
+      expect([other.deliveries, other.bytesSent]).not.toEqual([deliveries, bytesSent]);
     }
   });
 });

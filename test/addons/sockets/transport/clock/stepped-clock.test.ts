@@ -5,46 +5,46 @@ import { StepError, SteppedClock } from "../../../../../src/addons/sockets/trans
 const clockOf = (driftPpm = 0) => new SteppedClock({ epochMs: 1000, driftPpm });
 
 describe("a stepped clock", () => {
-  it("lets everything happen at its own instant, in the order of time and then of asking", () => {
+  it("fires each timer at its due time, and simultaneous timers in scheduling order", () => {
     fc.assert(
       fc.property(fc.array(fc.nat(50)), fc.array(fc.nat(60)), (instants, steps) => {
         const clock = clockOf();
-        const happened: (readonly [number, number])[] = [];
+        const fired: (readonly [number, number])[] = [];
         instants.forEach((atUs, i) => {
           clock.at(atUs, () => {
             expect(clock.runUs()).toBe(atUs);
-            happened.push([atUs, i]);
+            fired.push([atUs, i]);
           });
         });
         for (const step of [...steps].sort((a, b) => a - b)) {
           clock.stepTo(step);
-          expect(happened.length).toBe(instants.filter((atUs) => atUs <= step).length);
+          expect(fired.length).toBe(instants.filter((atUs) => atUs <= step).length);
         }
         clock.stepTo(60);
         const inOrder = instants.map((atUs, i) => [atUs, i] as const).sort((a, b) => a[0] - b[0] || a[1] - b[1]);
-        expect(happened).toEqual(inOrder);
+        expect(fired).toEqual(inOrder);
         expect(clock.nextUs).toBeUndefined();
       }),
     );
   });
 
-  it("does within a step what is asked for within it, and not what was called off", () => {
+  it("fires timers that are scheduled during a step, but not cancelled ones", () => {
     const clock = clockOf();
-    const happened: string[] = [];
-    const off = clock.at(5, () => happened.push("called off"));
+    const fired: string[] = [];
+    const cancelled = clock.at(5, () => fired.push("cancelled"));
     clock.at(3, () => {
-      clock.after(0, () => happened.push("at once"));
-      clock.after(4, () => happened.push(`at ${clock.runUs()}`));
-      clock.after(6, () => happened.push("too late"));
-      off.cancel();
-      off.cancel();
+      clock.after(0, () => fired.push("at once"));
+      clock.after(4, () => fired.push(`at ${clock.runUs()}`));
+      clock.after(6, () => fired.push("too late"));
+      cancelled.cancel();
+      cancelled.cancel();
     });
     clock.stepTo(8);
-    expect(happened).toEqual(["at once", "at 7"]);
+    expect(fired).toEqual(["at once", "at 7"]);
     expect(clock.nextUs).toBe(9);
   });
 
-  it("shows its node a time that drifts, and waits by it", () => {
+  it("applies drift to local time and to delays", () => {
     const clock = clockOf(100);
     clock.stepTo(1_000_000);
     expect(clock.localUs()).toBe(2_000_100);
@@ -52,7 +52,7 @@ describe("a stepped clock", () => {
     expect(clock.nextUs).toBe(2_000_000);
   });
 
-  it.each([-1, 4, 5.5, Number.NaN, Number.POSITIVE_INFINITY])("is not set to %d µs", (runUs) => {
+  it.each([-1, 4, 5.5, Number.NaN, Number.POSITIVE_INFINITY])("rejects a step to %d µs", (runUs) => {
     const clock = clockOf();
     clock.stepTo(5);
     expect(() => clock.stepTo(runUs)).toThrow(StepError);

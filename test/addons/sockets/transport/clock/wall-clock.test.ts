@@ -3,15 +3,15 @@ import { WallClock } from "../../../../../src/addons/sockets/transport/clock/wal
 
 afterEach(() => vi.useRealTimers());
 
-describe("the machine's clock", () => {
-  it("tells the time since the epoch, and the time of the run", () => {
+describe("the wall clock", () => {
+  it("gives the time since the epoch and the time since the start of the run", () => {
     const clock = new WallClock();
     expect(Math.abs(clock.localUs() / 1000 - Date.now())).toBeLessThan(5000);
     expect(clock.runUs()).toBeLessThan(1_000_000);
     expect(clock.localUsAt(7)).toBe(clock.localUsAt(0) + 7);
   });
 
-  it("counts from when the run begins", () => {
+  it("restarts the run time at begin()", () => {
     vi.useFakeTimers();
     const clock = new WallClock();
     vi.advanceTimersByTime(5000);
@@ -21,28 +21,28 @@ describe("the machine's clock", () => {
     expect(clock.localUsAt(0)).toBe(clock.localUs());
   });
 
-  it("never acts early, and acts on what is past as soon as it can, but not before it returns", async () => {
+  it("never fires early, and fires overdue timers asynchronously", async () => {
     const clock = new WallClock();
-    const askedUs = clock.localUs();
+    const scheduledUs = clock.localUs();
     const firedUs = await new Promise<number>((resolve) => clock.after(2500, () => resolve(clock.localUs())));
-    expect(firedUs - askedUs).toBeGreaterThanOrEqual(2000);
+    expect(firedUs - scheduledUs).toBeGreaterThanOrEqual(2000);
     let isReturned = false;
     const past = new Promise<boolean>((resolve) => clock.at(-5, () => resolve(isReturned)));
     isReturned = true;
     expect(await past).toBe(true);
   });
 
-  it("waits for longer than the machine's timers can, and forgets what is called off", () => {
+  it("supports delays beyond the range of setTimeout, and cancellation", () => {
     vi.useFakeTimers();
     const clock = new WallClock();
-    const happened: string[] = [];
+    const fired: string[] = [];
     const thirtyDaysUs = 30 * 86_400_000_000;
-    clock.after(thirtyDaysUs, () => happened.push("after a month"));
-    const off = clock.after(thirtyDaysUs, () => happened.push("called off"));
+    clock.after(thirtyDaysUs, () => fired.push("after a month"));
+    const cancelled = clock.after(thirtyDaysUs, () => fired.push("cancelled"));
     vi.advanceTimersByTime(29 * 86_400_000);
-    off.cancel();
-    expect(happened).toEqual([]);
+    cancelled.cancel();
+    expect(fired).toEqual([]);
     vi.advanceTimersByTime(86_400_001);
-    expect(happened).toEqual(["after a month"]);
+    expect(fired).toEqual(["after a month"]);
   });
 });

@@ -9,7 +9,7 @@ import { findMosquitto } from "./mosquitto.ts";
 
 const SUB = findMosquitto("mosquitto_sub");
 const PUB = findMosquitto("mosquitto_pub");
-/** Into a pipe the subscriber would write in blocks, at its end. */
+/** Without stdbuf, the subscriber would block-buffer its output into a pipe. */
 const BY_LINES = findMosquitto("stdbuf");
 const LOOPBACK = "127.0.0.1";
 
@@ -29,7 +29,7 @@ afterAll(() => gateway.stop());
 
 const publish = (...args: string[]) => promisify(execFile)(PUB!, ["-h", LOOPBACK, "-p", port, ...args]);
 
-/** Mosquitto's subscriber; `said` waits for so many lines and gives them all. */
+/** Starts Mosquitto's subscriber; `until` waits for a pattern and returns all output so far. */
 async function subscriber(...args: string[]) {
   const program = spawn(BY_LINES!, ["-oL", SUB!, "-h", LOOPBACK, "-p", port, "-d", ...args], {
     stdio: ["ignore", "pipe", "ignore"],
@@ -48,9 +48,9 @@ async function subscriber(...args: string[]) {
   return { program, until, ended };
 }
 
-/** Broker and clients speak as people's do: their programs are here, the broker is ours. */
-describe.skipIf([SUB, PUB, BY_LINES].includes(undefined))("Mosquitto's clients at the gateway's broker", () => {
-  it.each([0, 1, 2])("publish and hear with QoS %i", async (qos) => {
+/** Interoperability of our broker with the standard clients. */
+describe.skipIf([SUB, PUB, BY_LINES].includes(undefined))("Mosquitto's clients with the gateway's broker", () => {
+  it.each([0, 1, 2])("publish and receive with QoS %i", async (qos) => {
     const { until, ended } = await subscriber("-t", `q/${qos}`, "-q", `${qos}`, "-C", "2", "-F", "heard %q %p");
     await publish("-t", `q/${qos}`, "-q", `${qos}`, "-m", "first");
     await publish("-t", `q/${qos}`, "-q", `${qos}`, "-m", "second");
@@ -59,7 +59,7 @@ describe.skipIf([SUB, PUB, BY_LINES].includes(undefined))("Mosquitto's clients a
     expect(await ended).toEqual([0, null]);
   });
 
-  it("get what was retained, and nothing once it is cleared", async () => {
+  it("receive a retained message, and none after it is cleared", async () => {
     await publish("-t", "kept", "-r", "-m", "last");
     const { until } = await subscriber("-t", "kept", "-C", "1", "-F", "heard %r %p");
     expect(await until(/^heard/m)).toContain("heard 1 last");
@@ -69,7 +69,7 @@ describe.skipIf([SUB, PUB, BY_LINES].includes(undefined))("Mosquitto's clients a
     expect((await after.until(/^heard/m)).match(/^heard .*/gm)).toEqual(["heard 0 fresh"]);
   });
 
-  it("hear the will of one that is killed, and not of one that takes leave", async () => {
+  it("receive the will of a killed client, but not of one that disconnects cleanly", async () => {
     const watcher = await subscriber("-t", "will/+", "-C", "1", "-F", "heard %t %p");
     const will = (name: string) => ["-t", "none", "--will-topic", `will/${name}`, "--will-payload", "gone"];
     const polite = await subscriber(...will("polite"));

@@ -18,7 +18,7 @@ export interface RunningBroker {
   stop(): Promise<void>;
 }
 
-/** @param access lines of configuration that say who may connect */
+/** @param access configuration lines for access control */
 export async function startMosquitto(program: string, access = "allow_anonymous true"): Promise<RunningBroker> {
   const port = await freePort();
   const folder = mkdtempSync(join(tmpdir(), "resonance-mosquitto-"));

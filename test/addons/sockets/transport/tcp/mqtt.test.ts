@@ -44,7 +44,7 @@ async function client(name: string, of: Protocol, port: number): Promise<Client>
   return { host, node, heard };
 }
 
-/** Publishes the hundred values and takes leave. */
+/** Publishes the 100 values and disconnects. */
 async function publishAll({ host, node }: Client): Promise<void> {
   const block = samples(VALUES);
   for (let i = 0; i < VALUES.length; i++) node.onSample(block, i, host.clockUs());
@@ -59,14 +59,14 @@ const BYTES = [
 
 describe("MQTT over the operating system's TCP", () => {
   it.for(BYTES)(
-    "says to a real Mosquitto what it says in the simulation, QoS %i",
+    "exchanges the same number of bytes with Mosquitto as in the simulation, QoS %i",
     async ([qos, sent, received], test) => {
       const program = findMosquitto();
       if (program === undefined) return test.skip("Mosquitto is not installed on this machine.");
       const broker = await startMosquitto(program);
       cleanUp.push(broker.stop);
       const listener = await client("n2", protocol({ ...GOLDEN, qos }, "all"), broker.port);
-      // The listener's SUBSCRIBE is on its way since CONNACK; its SUBACK of 5 bytes says that it is in force.
+      // The listener sends SUBSCRIBE after CONNACK; the 5-byte SUBACK confirms the subscription.
       await until("the subscription stands", () => listener.host.streams.bytesReceived === 4 + 5);
       const publisher = await client("n1", protocol({ ...GOLDEN, qos }), broker.port);
       await publishAll(publisher);
@@ -76,7 +76,7 @@ describe("MQTT over the operating system's TCP", () => {
     },
   );
 
-  it.for(BYTES)("says the same to the gateway of its own kind, QoS %i", async ([qos, sent, received]) => {
+  it.for(BYTES)("exchanges the same number of bytes with our own broker, QoS %i", async ([qos, sent, received]) => {
     const of = protocol({ ...GOLDEN, qos });
     const heard: number[] = [];
     const gateway = new SocketHost({
@@ -96,7 +96,7 @@ describe("MQTT over the operating system's TCP", () => {
     expect(heard).toEqual(VALUES);
   });
 
-  it("serves those who came before the gateway was up", async () => {
+  it("accepts clients that connected before the broker started", async () => {
     const gateway = new SocketHost({ name: "gateway", clock: new WallClock(), isGateway: true, random: () => 0.5 });
     cleanUp.push(() => gateway.stop());
     const port = await gateway.streams.listen(0, "127.0.0.1");
@@ -106,7 +106,7 @@ describe("MQTT over the operating system's TCP", () => {
     expect((await early).node.session.isConnected).toBe(true);
   });
 
-  it("tells a refused connection, and tries again", async () => {
+  it("reports a refused connection, and retries", async () => {
     const of = protocol({ reconnectMin: 10_000, reconnectMax: 10_000 });
     const host = new SocketHost({
       name: "n1",

@@ -8,7 +8,7 @@ import {
   parseIntroduction,
   TcpLinks,
 } from "../../../../../src/addons/sockets/transport/tcp/tcp-links.ts";
-import { anyPort, Listening, outletOf, peer, until } from "../listening.ts";
+import { anyPort, EventRecorder, outletOf, peer, until } from "../link-support.ts";
 
 const cleanUp: (() => unknown)[] = [];
 afterEach(async () => {
@@ -16,13 +16,13 @@ afterEach(async () => {
 });
 
 async function open(address: number, endpoint = anyPort("tcp")) {
-  const heard = new Listening();
-  const links = await TcpLinks.open({ endpoint, name: `node-${address}`, address }, heard);
+  const listener = new EventRecorder();
+  const links = await TcpLinks.open({ endpoint, name: `node-${address}`, address }, listener);
   cleanUp.push(() => links.stop());
-  return { links, heard };
+  return { links, listener };
 }
 
-/** Two that are linked. The lower one calls. */
+/** Two connected nodes. The lower address initiates the connection. */
 async function pair() {
   const [one, two] = [await open(1), await open(2)];
   one.links.linkTo([peer(2, two.links.endpoint)]);
@@ -31,15 +31,16 @@ async function pair() {
   return { one, two };
 }
 
-/** A node 2 that awaits the call of node 1, and somebody who pretends to be that one. */
+/** Node 2, which waits for node 1 to connect, and a raw socket that stands in for node 1. */
 async function caller() {
-  const { links, heard } = await open(2);
-  links.linkTo([peer(1, { transport: "tcp", ip: "127.0.0.1", port: 9 })]);
+  const { links, listener } = await open(2);
+  // Node 2 has the higher address and never connects, so the peer's endpoint is a placeholder.
+  links.linkTo([peer(1, links.endpoint)]);
   const socket = connect({ host: "127.0.0.1", port: links.endpoint.port });
   cleanUp.push(() => socket.destroy());
   socket.on("error", () => {});
   await new Promise<void>((resolve) => socket.once("connect", () => resolve()));
-  return { links, heard, socket };
+  return { links, listener, socket };
 }
 
 function closed(socket: Socket): Promise<void> {
@@ -51,19 +52,19 @@ function closed(socket: Socket): Promise<void> {
 }
 
 describe("links over TCP", () => {
-  it("carry frames both ways, however large, in order, and count them without what carries them", async () => {
+  it("carry frames of up to 64 KiB in both directions and in order, and count bytes without the framing", async () => {
     const { one, two } = await pair();
     const frames = [Uint8Array.of(1), new Uint8Array(0), new Uint8Array(65_536).fill(7), Uint8Array.of(2, 3)];
     for (const frame of frames) expect(one.links.send(2, frame)).toBe("sent");
     expect(two.links.send(1, Uint8Array.of(9))).toBe("sent");
-    await until("all have come", () => two.heard.frames.length === 4 && one.heard.frames.length === 1);
-    expect(two.heard.frames).toEqual(frames.map((frame) => [1, frame]));
+    await until("all have arrived", () => two.listener.frames.length === 4 && one.listener.frames.length === 1);
+    expect(two.listener.frames).toEqual(frames.map((frame) => [1, frame]));
     expect(one.links.counts).toEqual({ framesSent: 4, bytesSent: 65_539, framesReceived: 1, bytesReceived: 1 });
     expect(one.links.send(2, new Uint8Array(65_537))).toBe("too-long");
     expect(one.links.send(3, Uint8Array.of(1))).toBe("unlinked");
   });
 
-  it("drop frames rather than pile them up for who does not read", async () => {
+  it("drop frames instead of buffering without limit if the peer does not read", async () => {
     const { links, socket } = await caller();
     socket.pause();
     socket.write(withLengthPrefix(encodeIntroduction("node-1")));
@@ -73,20 +74,20 @@ describe("links over TCP", () => {
     expect(handovers.filter((handover) => handover === "sent").length).toBeLessThan(200);
   });
 
-  it("are made again after they broke", async () => {
+  it("reconnect after the connection breaks", async () => {
     const { one, two } = await pair();
     const { endpoint } = two.links;
     await two.links.stop();
     await until("it is noticed", () => !one.links.isReady);
-    const anew = await open(2, endpoint);
-    anew.links.linkTo([peer(1, one.links.endpoint)]);
-    await until("they are linked again", () => one.links.isReady && anew.links.isReady);
+    const restarted = await open(2, endpoint);
+    restarted.links.linkTo([peer(1, one.links.endpoint)]);
+    await until("they are linked again", () => one.links.isReady && restarted.links.isReady);
     one.links.send(2, Uint8Array.of(4));
-    await until("it has come", () => anew.heard.frames.length === 1);
-    expect(one.heard.changes).toBe(3);
+    await until("it has arrived", () => restarted.listener.frames.length === 1);
+    expect(one.listener.changes).toBe(3);
   });
 
-  it("keep the last frames until they stand, and count the others", async () => {
+  it("queue the last 60 frames until connected, and count the dropped ones", async () => {
     const { links } = await open(1);
     const later = await open(2);
     const { endpoint } = later.links;
@@ -94,10 +95,10 @@ describe("links over TCP", () => {
     links.linkTo([peer(2, endpoint)]);
     for (let n = 0; n < 62; n++) expect(links.send(2, Uint8Array.of(n))).toBe("waited-for-link");
     expect([links.unsent, links.counts.framesSent]).toEqual([62, 0]);
-    const anew = await open(2, endpoint);
-    anew.links.linkTo([peer(1, links.endpoint)]);
-    await until("they have come", () => anew.heard.frames.length === 60);
-    expect(anew.heard.frames.map(([, [n]]) => n)).toEqual(Array.from({ length: 60 }, (_, n) => n + 2));
+    const restarted = await open(2, endpoint);
+    restarted.links.linkTo([peer(1, links.endpoint)]);
+    await until("they have arrived", () => restarted.listener.frames.length === 60);
+    expect(restarted.listener.frames.map(([, [n]]) => n)).toEqual(Array.from({ length: 60 }, (_, n) => n + 2));
     expect([links.unsent, links.counts.framesSent]).toEqual([2, 60]);
   });
 
@@ -111,27 +112,27 @@ describe("links over TCP", () => {
       ),
     ],
     ["stranger", withLengthPrefix(encodeIntroduction("node-7"))],
-  ] as const)("are closed to who begins with something %s", async (fault, bytes) => {
-    const { heard, socket, links } = await caller();
+  ] as const)("are closed if the first message is rejected as %s", async (reason, bytes) => {
+    const { listener, socket, links } = await caller();
     socket.write(bytes);
     await closed(socket);
-    expect(heard.faults).toEqual([fault]);
+    expect(listener.faults).toEqual([reason]);
     expect(links.isReady).toBe(false);
   });
 
-  it("are closed by a length beyond the limit, after what came before it was heard", async () => {
-    const { heard, socket, links } = await caller();
+  it("are closed on a length above the limit, after delivering the earlier frames", async () => {
+    const { listener, socket, links } = await caller();
     socket.write(withLengthPrefix(encodeIntroduction("node-1")));
     socket.write(withLengthPrefix(Uint8Array.of(1)));
-    await until("it has come", () => heard.frames.length === 1);
+    await until("it has arrived", () => listener.frames.length === 1);
     socket.write(Uint8Array.of(0, 1, 0, 1, 5));
     await closed(socket);
-    expect(heard.faults).toEqual(["too-long"]);
+    expect(listener.faults).toEqual(["too-long"]);
     expect(links.isReady).toBe(false);
   });
 
-  it("give way to a neighbour that calls anew", async () => {
-    const { links, heard, socket } = await caller();
+  it("replace the old connection if a neighbour reconnects", async () => {
+    const { links, listener, socket } = await caller();
     socket.write(withLengthPrefix(encodeIntroduction("node-1")));
     await until("it is linked", () => links.isReady);
     const again = connect({ host: "127.0.0.1", port: links.endpoint.port });
@@ -139,11 +140,11 @@ describe("links over TCP", () => {
     again.write(withLengthPrefix(encodeIntroduction("node-1")));
     await closed(socket);
     again.write(withLengthPrefix(Uint8Array.of(8)));
-    await until("it has come", () => heard.frames.length === 1);
+    await until("it has arrived", () => listener.frames.length === 1);
     expect(links.isReady).toBe(true);
   });
 
-  it("do not hear who answers in another's name", async () => {
+  it("reject a peer that introduces itself with the wrong name", async () => {
     const impostor = createServer((socket) => {
       socket.on("error", () => {});
       socket.write(withLengthPrefix(encodeIntroduction("node-3")));
@@ -151,33 +152,46 @@ describe("links over TCP", () => {
     await new Promise<void>((resolve) => impostor.listen(0, "127.0.0.1", resolve));
     cleanUp.push(() => impostor.close());
     const { port } = impostor.address() as { port: number };
-    const { links, heard } = await open(1);
+    const { links, listener } = await open(1);
     links.linkTo([peer(2, { transport: "tcp", ip: "127.0.0.1", port })]);
-    await until("it was refused, and again after a pause", () => heard.faults.length >= 2);
-    expect(new Set(heard.faults)).toEqual(new Set(["stranger"]));
+    await until("it was refused, and again after a pause", () => listener.faults.length >= 2);
+    expect(new Set(listener.faults)).toEqual(new Set(["stranger"]));
     expect(links.isReady).toBe(false);
   });
 
-  it("tell both sides that vectors mean something else to the other", async () => {
+  it("report an embedding space mismatch on both sides", async () => {
     const [five, six] = await Promise.all(
       [5, 6].map(async (dimensions) => {
-        const heard = new Listening();
+        const listener = new EventRecorder();
         const options = { endpoint: anyPort("tcp"), name: `node-${dimensions}`, address: dimensions };
-        const links = await TcpLinks.open({ ...options, outlet: outletOf(dimensions) }, heard);
+        const links = await TcpLinks.open({ ...options, outlet: outletOf(dimensions) }, listener);
         cleanUp.push(() => links.stop());
-        return { links, heard };
+        return { links, listener };
       }),
     );
     five.links.linkTo([peer(6, six.links.endpoint)]);
     six.links.linkTo([peer(5, five.links.endpoint)]);
-    await until("both know", () => five.heard.said.length > 0 && six.heard.said.length > 0);
+    await until(
+      "both report the mismatch",
+      () => five.listener.messages.length > 0 && six.listener.messages.length > 0,
+    );
     const spaces = [5, 6].map((dimensions) => `levels (${dimensions} dimensions, hash 0x00000007)`);
-    expect(six.heard.said[0]).toEqual({ kind: "other-space", source: "node-5", theirs: spaces[0], own: spaces[1] });
-    expect(five.heard.said[0]).toEqual({ kind: "other-space", source: "node-6", theirs: spaces[1], own: spaces[0] });
+    expect(six.listener.messages[0]).toEqual({
+      kind: "other-space",
+      source: "node-5",
+      theirs: spaces[0],
+      own: spaces[1],
+    });
+    expect(five.listener.messages[0]).toEqual({
+      kind: "other-space",
+      source: "node-6",
+      theirs: spaces[1],
+      own: spaces[0],
+    });
     expect([five.links.isReady, six.links.isReady]).toEqual([false, false]);
   });
 
-  it("say where something else listens already", async () => {
+  it("throw a ListenError if the address is in use", async () => {
     const { links } = await open(1);
     const again = open(2, links.endpoint);
     await expect(again).rejects.toThrow(ListenError);
@@ -186,7 +200,7 @@ describe("links over TCP", () => {
 });
 
 describe("an introduction", () => {
-  it("names its node, and nothing else is one", () => {
+  it("survives a round trip, and is not parsed from other messages", () => {
     expect(parseIntroduction(encodeIntroduction("node-1"))).toEqual({ name: "node-1", space: undefined });
     expect(parseIntroduction(encodeIntroduction("node-1", "levels"))).toEqual({ name: "node-1", space: "levels" });
     expect(parseIntroduction(Uint8Array.of())).toBeUndefined();

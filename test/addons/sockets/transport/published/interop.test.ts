@@ -1,7 +1,7 @@
 /**
- * The exchange with the published programs, byte by byte. Frames are as python/send_think.py of
+ * Byte-exact interoperation with the reference programs. Frames are as python/send_think.py of
  * ryssroad/resonant.layer-chan.tun builds them, here for stream 0x1234 and shorter vectors; the answer to a ping is that of
- * its specs/capability_handshake.md, without the cipher, which needs salt of both sides. Events are as
+ * its specs/capability_handshake.md, without the cipher, which needs a salt from each side. Events are as
  * reference_impl/python/basic/sender.py of nick-yudin/resonance-protocol writes them.
  */
 import { createSocket, type Socket as UdpSocket } from "node:dgram";
@@ -21,9 +21,9 @@ import {
 } from "../../../../../src/addons/sockets/transport/published/udp-interop.ts";
 import { TcpLinks } from "../../../../../src/addons/sockets/transport/tcp/tcp-links.ts";
 import { UdpLinks } from "../../../../../src/addons/sockets/transport/udp/udp-links.ts";
-import { anyPort, Listening, outletOf, peer, until } from "../listening.ts";
+import { anyPort, EventRecorder, outletOf, peer, until } from "../link-support.ts";
 
-/** Pieces in turn: hexadecimal digits, then text. */
+/** Concatenates pieces that alternate between hexadecimal digits and text. */
 function bytes(...pieces: readonly string[]): Buffer {
   return Buffer.concat(pieces.map((piece, n) => Buffer.from(piece, n % 2 === 0 ? "hex" : "utf8")));
 }
@@ -63,7 +63,7 @@ const OUR_THINK = bytes(
 const EVENT = bytes("0000002c0a08", "a55ff65f", "10c0b59cb9061a080000003f000080bf2210", "A cat is walking");
 const OUR_EVENT = bytes("000000240a06", "node-1", "10c0b59cb9061a140000803f00000000000080bf0000803f0000803f");
 
-/** The same state as nodes tell each other. */
+/** The same state in the format that nodes exchange. */
 const FRAME = encodeEvent({
   ...{ nodeId: "node-1", timestampMs: 1_730_616_000_999, ttl: 3 },
   ...{ vector: trit5.encode([1, 0, -1, 1, 1]), dimensions: 5 },
@@ -76,13 +76,13 @@ afterEach(async () => {
 });
 
 async function udp(isGateway: boolean) {
-  const heard = new Listening();
-  const links = await UdpLinks.open({ endpoint: anyPort("udp"), address: 1, space: 3, isGateway, outlet }, heard);
+  const listener = new EventRecorder();
+  const links = await UdpLinks.open({ endpoint: anyPort("udp"), address: 1, space: 3, isGateway, outlet }, listener);
   cleanUp.push(() => links.stop());
-  return { heard, links };
+  return { listener, links };
 }
 
-/** A published program's socket, and what it got. */
+/** A socket that stands in for a reference program, and the datagrams that it received. */
 async function program(): Promise<{ socket: UdpSocket; got: Buffer[] }> {
   const socket = createSocket("udp4");
   const got: Buffer[] = [];
@@ -93,20 +93,23 @@ async function program(): Promise<{ socket: UdpSocket; got: Buffer[] }> {
 }
 
 async function tcp(isGateway: boolean) {
-  const heard = new Listening();
-  const links = await TcpLinks.open({ endpoint: anyPort("tcp"), name: "node-1", address: 1, isGateway, outlet }, heard);
+  const listener = new EventRecorder();
+  const links = await TcpLinks.open(
+    { endpoint: anyPort("tcp"), name: "node-1", address: 1, isGateway, outlet },
+    listener,
+  );
   cleanUp.push(() => links.stop());
-  return { heard, links };
+  return { listener, links };
 }
 
-describe("published programs over UDP", () => {
-  it("are heard and answered by a gateway, from any port of a peer's machine", async () => {
-    const { heard, links } = await udp(true);
+describe("reference programs over UDP", () => {
+  it("are received and answered by a gateway, from any port of a peer's host", async () => {
+    const { listener, links } = await udp(true);
     links.linkTo([peer(2, parseEndpoint("published+udp://127.0.0.1:0")!)]);
     const { socket, got } = await program();
     for (const datagram of [PING, THINK, CRITIQUE]) socket.send(datagram, links.endpoint.port, "127.0.0.1");
-    await until("all have come", () => heard.said.length === 3 && got.length === 1);
-    expect(heard.said).toEqual([
+    await until("all have arrived", () => listener.messages.length === 3 && got.length === 1);
+    expect(listener.messages).toEqual([
       { kind: "greeting" },
       { kind: "state", source: "0x00001234", timestampMs: undefined, label: undefined },
       {
@@ -115,49 +118,49 @@ describe("published programs over UDP", () => {
       },
     ]);
     expect(got).toEqual([CAPABILITY]);
-    expect([heard.faults, links.counts.framesReceived]).toEqual([[], 3]);
+    expect([listener.faults, links.counts.framesReceived]).toEqual([[], 3]);
   });
 
-  it("are told where their space is another, and so is the gateway", async () => {
-    const { heard, links } = await udp(true);
+  it("get SPACE_MISMATCH for another embedding space, which the gateway also reports", async () => {
+    const { listener, links } = await udp(true);
     const { socket, got } = await program();
     links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.1", port: socket.address().port })]);
     socket.send(THINK_IN_SPACE_7, links.endpoint.port, "127.0.0.1");
     await until("it is answered", () => got.length === 1);
     const own = "universal-llm-v3 (4096 dimensions, hash 0x9219c84a)";
-    expect(heard.said).toEqual([{ kind: "other-space", source: "node-2", theirs: "0x00000007", own }]);
+    expect(listener.messages).toEqual([{ kind: "other-space", source: "node-2", theirs: "0x00000007", own }]);
     expect(got[0].toString("latin1")).toContain(`"code":"SPACE_MISMATCH"`);
     expect(got[0].toString("latin1")).toContain(`"expected":"${own}","got":"0x00000007"`);
   });
 
-  it("are strangers to other nodes, and from other machines", async () => {
+  it("are rejected by non-gateway nodes, and if they come from an unknown host", async () => {
     const [gateway, node] = [await udp(true), await udp(false)];
     gateway.links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.2", port: 9 })]);
     node.links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.1", port: 9 })]);
     const { socket, got } = await program();
     for (const { links } of [gateway, node]) socket.send(PING, links.endpoint.port, "127.0.0.1");
-    await until("both refuse", () => gateway.heard.faults.length + node.heard.faults.length === 2);
-    expect([gateway.heard.faults, node.heard.faults, got]).toEqual([["stranger"], ["stranger"], []]);
+    await until("both refuse", () => gateway.listener.faults.length + node.listener.faults.length === 2);
+    expect([gateway.listener.faults, node.listener.faults, got]).toEqual([["stranger"], ["stranger"], []]);
   });
 
-  it("are sent a ping and states, and may answer", async () => {
-    const { heard, links } = await udp(false);
+  it("are sent a ping and states, and their reply is processed", async () => {
+    const { listener, links } = await udp(false);
     const { socket, got } = await program();
     links.linkTo([peer(2, parseEndpoint(`published+udp://127.0.0.1:${socket.address().port}`)!)]);
     expect(links.send(2, FRAME)).toBe("sent");
     expect(links.send(2, Uint8Array.of(255))).toBe("untranslatable");
-    await until("both have come", () => got.length === 2);
+    await until("both have arrived", () => got.length === 2);
     expect(got).toEqual([OUR_PING, OUR_THINK]);
     expect(links.counts).toMatchObject({ framesSent: 2, bytesSent: OUR_PING.length + OUR_THINK.length });
     socket.send(CAPABILITY, links.endpoint.port, "127.0.0.1");
-    await until("the answer has come", () => heard.said.length === 1);
-    expect(heard.said).toMatchObject([
+    await until("the answer has arrived", () => listener.messages.length === 1);
+    expect(listener.messages).toMatchObject([
       { kind: "other-space", source: "node-2", own: "levels (5 dimensions, hash 0x00000007)" },
     ]);
   });
 });
 
-describe("what a published program might say", () => {
+describe("arbitrary input from a reference program", () => {
   const documents = fc.record(
     {
       ...{ method: fc.constantFrom("ping", "capability", "error", "ready", "x-mesh"), d_model: fc.jsonValue() },
@@ -166,13 +169,13 @@ describe("what a published program might say", () => {
     { requiredKeys: ["method"] },
   );
 
-  it("is understood or not, and never an error", () => {
+  it("is parsed or ignored without an exception", () => {
     fc.assert(
       fc.property(documents, fc.nat(0xffff_ffff), (document, streamId) => {
         const message = sync(document as JsonObject);
         const datagram = encodeFrame({ ...message, streamId, frameSeq: 0n, spaceHash32: 7, modality: 0 });
         const answer = handleReferenceDatagram(datagram, undefined)?.answer;
-        // Nobody answers an answer.
+        // A reply never triggers another reply.
         expect(answer === undefined || handleReferenceDatagram(answer, undefined) === undefined).toBe(true);
         parseHandshakeReply(datagram, outlet, "node-2");
       }),
@@ -188,9 +191,9 @@ describe("what a published program might say", () => {
   });
 });
 
-describe("published programs over TCP", () => {
-  it("are heard by a gateway, which says nothing, until they send what is no state", async () => {
-    const { heard, links } = await tcp(true);
+describe("reference programs over TCP", () => {
+  it("are received by a gateway without a reply, and disconnected after a malformed message", async () => {
+    const { listener, links } = await tcp(true);
     links.linkTo([peer(2, parseEndpoint("published+tcp://127.0.0.1:0")!)]);
     expect(links.isReady).toBe(true);
     const socket = connect({ host: "127.0.0.1", port: links.endpoint.port });
@@ -200,30 +203,30 @@ describe("published programs over TCP", () => {
       got += length;
     });
     socket.write(Buffer.concat([EVENT, EVENT]));
-    await until("both have come", () => heard.said.length === 2);
+    await until("both have arrived", () => listener.messages.length === 2);
     const state = { kind: "state", source: "a55ff65f", timestampMs: 1_730_616_000_000, label: "A cat is walking" };
-    expect(heard.said).toEqual([state, state]);
+    expect(listener.messages).toEqual([state, state]);
     socket.write(bytes("00000001ff"));
     await new Promise((resolve) => socket.once("close", resolve));
-    expect([heard.faults, got]).toEqual([["malformed"], 0]);
+    expect([listener.faults, got]).toEqual([["malformed"], 0]);
   });
 
-  it("are strangers to other nodes, and from other machines", async () => {
+  it("are rejected by non-gateway nodes, and if they come from an unknown host", async () => {
     for (const [isGateway, ip] of [
       [false, "127.0.0.1"],
       [true, "127.0.0.2"],
     ] as const) {
-      const { heard, links } = await tcp(isGateway);
+      const { listener, links } = await tcp(isGateway);
       links.linkTo([peer(2, { transport: "tcp", ip, port: 0 })]);
       const socket = connect({ host: "127.0.0.1", port: links.endpoint.port });
       cleanUp.push(() => socket.destroy());
       socket.end(EVENT);
-      await until("it is refused", () => heard.faults.length === 1);
-      expect([heard.faults, heard.said]).toEqual([["stranger"], []]);
+      await until("it is refused", () => listener.faults.length === 1);
+      expect([listener.faults, listener.messages]).toEqual([["stranger"], []]);
     }
   });
 
-  it("are called, and sent states: those before the call, too", async () => {
+  it("are connected to and sent states, including those queued before the connection", async () => {
     const { links } = await tcp(false);
     let got = Buffer.alloc(0);
     const receiver: Server = createServer((socket) => {
@@ -235,14 +238,14 @@ describe("published programs over TCP", () => {
     await new Promise<void>((resolve) => receiver.listen(0, "127.0.0.1", resolve));
     cleanUp.push(() => receiver.close());
     const { port } = receiver.address() as { port: number };
-    // Whose address is lower does not matter.
+    // The node connects even though its address is the higher one.
     links.linkTo([peer(0, parseEndpoint(`published+tcp://127.0.0.1:${port}`)!)]);
     expect(links.send(0, FRAME)).toBe("waited-for-link");
     await until("it is called", () => links.isReady);
     expect(links.send(0, FRAME)).toBe("sent");
-    await until("both have come", () => got.length === 2 * OUR_EVENT.length);
+    await until("both have arrived", () => got.length === 2 * OUR_EVENT.length);
     expect(got).toEqual(Buffer.concat([OUR_EVENT, OUR_EVENT]));
-    // Without the four bytes in front that tell how long each is.
+    // Excluding the 4-byte length prefixes.
     expect(links.counts).toMatchObject({ framesSent: 2, bytesSent: got.length - 2 * 4 });
     expect(links.unsent).toBe(0);
   });

@@ -5,7 +5,7 @@ import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-e
 import { heart, sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { decodeEnvelope, encodeEnvelope } from "../../../../../src/addons/sockets/transport/udp/udp-links.ts";
 
-const letters = fc.record({
+const envelopes = fc.record({
   frame: fc.uint8Array({ maxLength: 300 }),
   sender: fc.nat(0xffff_ffff),
   number: fc.bigInt({ min: 0n, max: 0xffff_ffff_ffff_ffffn }),
@@ -23,18 +23,18 @@ function faultOf(act: () => unknown): string | undefined {
 }
 
 describe("a frame in a datagram", () => {
-  it("comes out as it went in", () => {
+  it("survives a round trip", () => {
     fc.assert(
-      fc.property(letters, (letter) => {
-        expect(decodeEnvelope(encodeEnvelope(letter))).toEqual(letter);
+      fc.property(envelopes, (envelope) => {
+        expect(decodeEnvelope(encodeEnvelope(envelope))).toEqual(envelope);
       }),
     );
   });
 
-  it("is refused by a typed error where any bit of it changed, or anything else came", () => {
+  it("is rejected with a FrameError after a bit flip, as are arbitrary bytes", () => {
     fc.assert(
-      fc.property(letters, fc.nat(), (letter, where) => {
-        const datagram = encodeEnvelope(letter);
+      fc.property(envelopes, fc.nat(), (envelope, where) => {
+        const datagram = encodeEnvelope(envelope);
         datagram[where % datagram.length] ^= 1 << (where % 8);
         expect(faultOf(() => decodeEnvelope(datagram))).toBeDefined();
       }),
@@ -46,18 +46,18 @@ describe("a frame in a datagram", () => {
     );
   });
 
-  it("is no other V-Frame", () => {
+  it("is not decoded from other kinds of V-Frame", () => {
     const common = { streamId: 1, frameSeq: 0n, spaceHash32: 0, modality: 0 } as const;
     expect(faultOf(() => decodeEnvelope(encodeFrame({ ...heart(), ...common })))).toBe("bad-message");
     expect(faultOf(() => decodeEnvelope(encodeFrame({ ...sync({ method: "ping" }), ...common })))).toBe("bad-message");
   });
 
-  it("fits into one, or is refused before", () => {
-    const letter = { sender: 1, number: 0n, space: 0 };
-    const overhead = encodeEnvelope({ ...letter, frame: new Uint8Array(0) }).length;
+  it("fits the maximum UDP payload, or is rejected on encoding", () => {
+    const envelope = { sender: 1, number: 0n, space: 0 };
+    const overhead = encodeEnvelope({ ...envelope, frame: new Uint8Array(0) }).length;
     const longest = 65_507 - overhead;
-    expect(encodeEnvelope({ ...letter, frame: new Uint8Array(longest) })).toHaveLength(65_507);
-    expect(faultOf(() => encodeEnvelope({ ...letter, frame: new Uint8Array(longest + 1) }))).toBe("too-long");
-    expect(faultOf(() => encodeEnvelope({ ...letter, frame: new Uint8Array(70_000) }))).toBe("too-long");
+    expect(encodeEnvelope({ ...envelope, frame: new Uint8Array(longest) })).toHaveLength(65_507);
+    expect(faultOf(() => encodeEnvelope({ ...envelope, frame: new Uint8Array(longest + 1) }))).toBe("too-long");
+    expect(faultOf(() => encodeEnvelope({ ...envelope, frame: new Uint8Array(70_000) }))).toBe("too-long");
   });
 });

@@ -1,5 +1,5 @@
 /**
- * Checks that the core works without add-ons: copies the tree, deletes them and empties their list. The copy must pass the type check, and
+ * Checks that the core works without add-ons: copies the tree, deletes them and empties their list. The copy must pass the type check and its quick tests, and
  * `run`, `sweep`, `report` and `replay` must give the digests of the complete program.
  * Usage: node test/core-only.ts [--keep]
  */
@@ -49,6 +49,7 @@ try {
   resonance(copy, "report", "out/core/sweep");
   assert.ok(existsSync(inCopy("out/core/sweep/report.html")));
   resonance(copy, "replay", "out/complete/run", "--verify");
+  execFileSync("npm", ["test", "--silent"], { cwd: copy, stdio: "inherit" });
   const lines = sources.reduce((sum, path) => sum + read(path).split("\n").length - 1, 0);
   console.log(`The core works without add-ons. It has ${lines} lines in ${sources.length} files.`);
 } finally {

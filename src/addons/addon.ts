@@ -2,7 +2,9 @@
  * The descriptor of an add-on. The catalogues load every descriptor, so its static imports must not reach them. Parts that build on the
  * core's features are loaded on demand.
  */
+import type { Encoder } from "../../models/base/encoder.ts";
 import type { VariantCatalogue } from "../../models/base/parameters.ts";
+import type { TextTable } from "../../models/base/text-table.ts";
 import type { EncodeTexts } from "../../models/encoder/encoder-model.ts";
 import type { PageScene, PageSimulator } from "../../reports/page/embedded-simulator.ts";
 
@@ -35,6 +37,13 @@ export interface ReportSections {
   simulator(scenario: ReportScenario): Promise<PageSimulator | string | undefined>;
 }
 
+/** The encoder settings that affect distances, and the protocol's threshold. */
+export interface ThresholdSetting {
+  readonly kind: string;
+  readonly form?: unknown;
+  readonly threshold: unknown;
+}
+
 export interface Addon {
   /** The name of its folder. */
   readonly name: string;
@@ -42,6 +51,10 @@ export interface Addon {
   /** Loads its subcommands, each made by `Command.make`. */
   readonly commands?: () => Promise<{ readonly commands: readonly object[] }>;
   readonly reportSections?: () => Promise<ReportSections>;
+  /** Checks of a scenario during set-up, beyond those of a single kind. Each returns warnings. */
+  readonly checks?: {
+    textEncoder(protocol: string, setting: ThresholdSetting, encoder: Encoder, texts: TextTable): readonly string[];
+  };
   /** Runs the neural networks that its encoders name. */
   readonly networks?: {
     /** The hash of a file together with its weights; `undefined` if it is not a network. */

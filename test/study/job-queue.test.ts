@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { MemoryStore } from "../../src/addons/browser/platform/memory-store.ts";
 import { planStudyFromText } from "../../src/features/sweep/study-plan.ts";
 import { simulateJob } from "../../src/platform/node/simulate-job.ts";
 import { JobQueue } from "../../src/study/job-queue.ts";
 import { runStudy } from "../../src/study/runner.ts";
+import { MemoryStore } from "../../src/study/store/memory-store.ts";
 
 const SEEDS = ["1", "1/2", "1/3", "1/4", "1/5"];
 

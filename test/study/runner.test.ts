@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it, vi } from "vitest";
-import { MemoryStore } from "../../src/addons/browser/platform/memory-store.ts";
 import { runStudy } from "../../src/study/runner.ts";
+import { MemoryStore } from "../../src/study/store/memory-store.ts";
 
 const ARMS = ["a", "b", "c", "d"];
 const plan = {

@@ -3,11 +3,13 @@ import type { Addon } from "../addon.ts";
 import { kinds } from "./kinds.ts";
 import { encodeTextsSync } from "./neural/encode-sync.ts";
 import { hashTfjsModel } from "./neural/tfjs-model-files.ts";
+import { thresholdWarnings } from "./threshold-check.ts";
 
 export const textAddon = {
   name: "text",
   kinds,
   commands: () => import("./commands.ts"),
+  checks: { textEncoder: thresholdWarnings },
   networks: {
     hash: hashTfjsModel,
     encoder:

@@ -22,7 +22,7 @@ const suppressedName = (format: Format): string => `${format}-kept`;
  * only repeats can be suppressed. For windows, a message of features stands for a vector, which is about as long.
  */
 export function pricedProtocols({ nodes, sensor, radio }: Pick<Settings, "nodes" | "sensor" | "radio">): FreeSettings {
-  const isText = sensor.kind === "text";
+  const isText = String(sensor.kind) === "text";
   const isNumber = !isText && sensor.kind !== "quantities";
   const route = findRadio(radio.kind)?.wayToGateway?.(radio) ?? "routes";
   const toGateway: Format = route === "server" ? "lorawan" : "mqtt";

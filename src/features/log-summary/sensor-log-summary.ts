@@ -37,7 +37,8 @@ export function summariseCsvSensor({ settings, sensorUnit }: Scenario, text: Fil
 /** Summarises a log of texts or quantities; `undefined` if the sensor reads none. */
 export function summariseMessageSensor(scenario: Scenario, text: FileTexts): MessageLogSummary | undefined {
   const { sensor } = scenario.settings;
-  if ((sensor.kind !== "text" && sensor.kind !== "quantities") || sensor.file === undefined) return undefined;
+  if (!["text", "quantities"].includes(sensor.kind) || !("file" in sensor) || sensor.file === undefined)
+    return undefined;
   const { nodeNames = [""], durationUs = 0, ...built } = buildSensor(sensor, text);
   const series = nodeNames.map((name) => built.series(name, 0, streamKey("", "sensor"), 0, durationUs));
   const value = new Float64Array(1);

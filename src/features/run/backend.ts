@@ -69,6 +69,6 @@ export function neuralEncoders({
     encoder,
   }));
   return [{ path: "encoder", encoder: settings.encoder }, ...perProtocol].flatMap(({ path, encoder }) =>
-    encoder?.kind === "use-lite" || encoder?.kind === "network" ? [{ path, backend: encoder.backend }] : [],
+    encoder !== undefined && "backend" in encoder ? [{ path, backend: encoder.backend as Backend }] : [],
   );
 }

@@ -24,6 +24,7 @@ import {
 import { type EquippedProtocol, withAccelerator } from "../../../sim/protocol-world-spec.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { ADDONS } from "../../addons/assembled.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { findCustomKind, redefines } from "../../scenario/custom-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
@@ -119,7 +120,9 @@ export function buildProtocol(
   const { texts, sensorUnit: unit } = built.context;
   const textEncoder = texts && usedEncoder?.encoder;
   const threshold = "threshold" in entry ? entry.threshold : undefined;
-  const thresholdWarning = textEncoder ? thresholdWarnings(name, { ...encoding!, threshold }, textEncoder, texts) : [];
+  const thresholdWarning = ADDONS.flatMap(
+    ({ checks }) => (textEncoder && checks?.textEncoder(name, { ...encoding!, threshold }, textEncoder, texts)) ?? [],
+  );
   const remarks = [
     checkLorawan(built, protocol, settings.outOfRange === "simulate"),
     messageAirtimeNotes(name, protocol, built),
@@ -227,40 +230,4 @@ export function languageNotes(
   if (foreign * FOREIGN_TEXT_ONE_IN <= texts.length) return { notes: [note], warnings: [] };
   const warning = `${foreign} of ${texts.length} texts have letters not used in ${language}, the encoder's only language: letter-grams compares spelling in any language.`;
   return { notes: [note], warnings: [warning] };
-}
-
-/** At this threshold, the sentence encoder missed one of 284 faults in `scenarios/machine-messages.yaml`. */
-const USE_LITE_THRESHOLD = 0.45;
-/** Maximum texts compared: 20,000 pairs. Our choice. */
-const TEXTS_MAX = 200;
-
-/** The encoder settings that affect distances, and the protocol's threshold. */
-interface ThresholdSetting {
-  readonly kind: string;
-  readonly form?: unknown;
-  readonly threshold: unknown;
-}
-
-/** Warns if some texts differ by more than the sentence encoder's usual threshold but less than the configured one. */
-export function thresholdWarnings(
-  name: string,
-  { kind, form, threshold }: ThresholdSetting,
-  encoder: Encoder,
-  { texts }: TextTable,
-): string[] {
-  if (kind !== "use-lite" || form !== "ternary" || typeof threshold !== "number") return [];
-  if (threshold <= USE_LITE_THRESHOLD || !hasPairBetween(encoder, texts.length, threshold)) return [];
-  return [
-    `${name}: a threshold of ${threshold} is high for use-lite, and events may be missed. On messages from forty machines, this encoder missed few at ${USE_LITE_THRESHOLD}: compare with threshold: ${USE_LITE_THRESHOLD}.`,
-  ];
-}
-
-function hasPairBetween(encoder: Encoder, texts: number, threshold: number): boolean {
-  const codewords = Array.from({ length: Math.min(texts, TEXTS_MAX) }, (_, text) => encoder.encode(text, 0));
-  return codewords.some((one, i) =>
-    codewords.slice(0, i).some((other) => {
-      const distance = encoder.distance(one, other);
-      return distance > USE_LITE_THRESHOLD && distance <= threshold;
-    }),
-  );
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { thresholdWarnings } from "../../../src/run/setup/protocol.ts";
+import { thresholdWarnings } from "../../../src/addons/text/threshold-check.ts";
 
 it("warns if the sentence encoder is used with a letter-gram threshold that suppresses distinct texts", () => {
   const warningsAt = (threshold: number, distance: number, kind = "use-lite") => {

@@ -3,8 +3,8 @@
 import { planStudyFromText } from "../../../../features/sweep/study-plan.ts";
 import type { SweepProgress } from "../../../../study/progress.ts";
 import { type Executor, runStudy } from "../../../../study/runner.ts";
+import { MemoryStore, type ResultCache } from "../../../../study/store/memory-store.ts";
 import type { Stage, StageRequest, StageResult, StageRunner } from "../../../advise/page-api.ts";
-import { MemoryStore, type ResultCache } from "../../platform/memory-store.ts";
 
 export interface RoundsOptions {
   readonly executor: Executor;

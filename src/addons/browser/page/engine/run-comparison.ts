@@ -18,6 +18,7 @@ import { evaluateExpectations } from "../../../../study/conclusion/expectations.
 import { countRunMisses } from "../../../../study/conclusion/miss-count.ts";
 import { medianOverRuns } from "../../../../study/conclusion/quartiles.ts";
 import { runStudy } from "../../../../study/runner.ts";
+import { MemoryStore, type ResultCache } from "../../../../study/store/memory-store.ts";
 import type { Study } from "../../../../study/study.ts";
 import { UNTIL_CERTAIN } from "../../../../study/until-certain.ts";
 import { describeTestResult } from "../../../../views/conclusion/result-text.ts";
@@ -33,7 +34,6 @@ import { type PrimaryMetric, primaryMetric } from "../../../../views/protocols/p
 import { studyExpectationLines } from "../../../../views/run/expectation-text.ts";
 import { factorGroups } from "../../../../views/study/factor-groups.ts";
 import { SettingNames } from "../../../../views/study/setting-names.ts";
-import { MemoryStore, type ResultCache } from "../../platform/memory-store.ts";
 import type { ComparisonTableRow, ComparisonUpdate, EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
 import { localExecutor, parallelExecutor } from "./executor.ts";
 import { createFileReader, openToSimulate, setupErrorToRefusal, toScenarioRequest } from "./open-spec.ts";

@@ -11,6 +11,7 @@ import { GUESS } from "../../../../input/log/detect-log.ts";
 import { logErrorSentences } from "../../../../input/log/log-error.ts";
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
 import type { SweepProgress } from "../../../../study/progress.ts";
+import type { ResultCache } from "../../../../study/store/memory-store.ts";
 import type { Stage } from "../../../advise/page-api.ts";
 import {
   type AdviceResult,
@@ -27,7 +28,6 @@ import {
   tableColumns,
 } from "../../../advise/page-api.ts";
 import { pageScenario } from "../../embed/page-scenario.ts";
-import type { ResultCache } from "../../platform/memory-store.ts";
 import { setFiles } from "../../platform/node/fs.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type {

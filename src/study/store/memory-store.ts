@@ -1,19 +1,13 @@
 /** A study's store in memory, for pages. */
-import {
-  type Job,
-  type JobResult,
-  MAX_ARMS_PER_JOB,
-  type RunMetadata,
-  type SimulationOutcome,
-} from "../../../study/job.ts";
-import type { StudyStore } from "../../../study/runner.ts";
-import { buildArms, type CellArm, createMeasuresReader } from "../../../study/store/arms.ts";
-import { visitNumbers } from "../../../study/store/flat-metrics.ts";
-import { type ArmRow, groupIntoJobs } from "../../../study/store/missing-jobs.ts";
-import type { StudyHeader } from "../../../study/store/read-study.ts";
-import type { PlannedCell } from "../../../study/store/sweep-store.ts";
-import type { Study } from "../../../study/study.ts";
-import { mergeMetadata, withStudyWarnings } from "../../../study/warnings.ts";
+import { type Job, type JobResult, MAX_ARMS_PER_JOB, type RunMetadata, type SimulationOutcome } from "../job.ts";
+import type { StudyStore } from "../runner.ts";
+import type { Study } from "../study.ts";
+import { mergeMetadata, withStudyWarnings } from "../warnings.ts";
+import { buildArms, type CellArm, createMeasuresReader } from "./arms.ts";
+import { visitNumbers } from "./flat-metrics.ts";
+import { type ArmRow, groupIntoJobs } from "./missing-jobs.ts";
+import type { StudyHeader } from "./read-study.ts";
+import type { PlannedCell } from "./sweep-store.ts";
 
 /** Outcomes by arm key and seed. Stores that share one simulate nothing twice. */
 export type ResultCache = Map<string, SimulationOutcome & Pick<JobResult, "metadata">>;

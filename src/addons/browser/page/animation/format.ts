@@ -2,7 +2,7 @@
 import { createTimeFormatter } from "../../../../run/text/time-format.ts";
 import type { LogTime } from "../messages.ts";
 
-export { formatRoundedDuration } from "../../../../run/text/time-format.ts";
+export { formatRoundedDuration } from "../../../../../models/base/durations.ts";
 
 /** Global, since a page shows one animation at a time. */
 let timeBase: LogTime | undefined;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { count, duration, fittingScale, NOT_AVAILABLE, number, percent, ratio } from "../../reports/number-format.ts";
 
-describe("numbers", () => {
+describe("number formatting", () => {
   it.each([
     [0, "0"],
     [0.000012345, "1.234e-5"],
@@ -15,17 +15,17 @@ describe("numbers", () => {
     [null, NOT_AVAILABLE],
     [Number.NaN, NOT_AVAILABLE],
     [Number.POSITIVE_INFINITY, "∞"],
-  ])("%s reads %s", (value, text) => {
+  ])("formats %s as %s", (value, text) => {
     expect(number(value)).toBe(text);
   });
 
-  it("that count have no decimals", () => {
+  it("formats counts without decimals, and percentages with two", () => {
     expect([0, 999, 1000, 1234567, null].map(count)).toEqual(["0", "999", "1,000", "1,234,567", NOT_AVAILABLE]);
     expect(percent(0.5)).toBe("50.00");
   });
 });
 
-describe("ratios", () => {
+describe("ratio formatting", () => {
   it.each([
     [1, 2, "0.500×"],
     [0, 2, "0×"],
@@ -37,12 +37,12 @@ describe("ratios", () => {
     [1, 1e6, "< 1/10,000"],
     [1, 286, "1/286"],
     [1, 100, "0.0100×"],
-  ])("of %s to %s read %s", (value, reference, text) => {
+  ])("formats %s / %s as %s", (value, reference, text) => {
     expect(ratio(value, reference)).toBe(text);
   });
 });
 
-describe("durations", () => {
+describe("duration formatting", () => {
   it.each([
     [0, "0 s"],
     [0.25, "0.25 s"],
@@ -52,12 +52,12 @@ describe("durations", () => {
     [6_805_217.5, "78 d 18 h 20 min"],
     [86_399.9, "1 d"],
     [3661.4, "1 h 1 min 1 s"],
-  ])("of %s s read %s", (seconds, text) => {
+  ])("formats %s s as %s", (seconds, text) => {
     expect(duration(seconds)).toBe(text);
   });
 });
 
-describe("scales", () => {
+describe("unit selection", () => {
   const scales = [
     { unit: "J", perBase: 1 },
     { unit: "mJ", perBase: 1000 },
@@ -67,7 +67,7 @@ describe("scales", () => {
     [[0.5, null], "mJ"],
     [[0.0000005], "mJ"],
     [[0, null], "J"],
-  ])("of %s is %s", (values, unit) => {
+  ])("for the values %s is %s", (values, unit) => {
     expect(fittingScale(values, scales).unit).toBe(unit);
   });
 });

@@ -1,4 +1,4 @@
-/** A small result with every kind of value in it, for the tests of what is drawn from results. */
+/** A small run result with every kind of value, for tests of reports. */
 import type { Metrics, RunResult } from "../../src/run/result.ts";
 
 export const mqttMetrics: Metrics = {
@@ -95,7 +95,7 @@ export const mqttMetrics: Metrics = {
   overallNrmse: null,
   accuracy: null,
   accuracyByEncoders: null,
-  // Without settled figures, tests can vary the plain ones.
+  // The settled metrics are empty, so that tests can vary the plain ones.
   settledEvents: null,
   settledMissedEvents: null,
   inFlightDeliveries: 0,

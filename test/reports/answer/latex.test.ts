@@ -26,13 +26,13 @@ const latexOf = (title, labels = [title]) =>
   });
 const warningsOf = (latex) => latex.split("\n").filter((line) => line.startsWith("% Warning"));
 
-it("Greek letters and signs become commands", () => {
+it("Greek letters and symbols become LaTeX commands", () => {
   expect(latexText("Δ≈6 µs")).toBe("$\\Delta$$\\approx$6 $\\mu$s");
   expect(latexText("CO₂ s⁻¹ e\u0301")).toBe("CO\\textsubscript{2} s\\textsuperscript{$-$}¹ é");
   expect(warningsOf(latexOf("αβγδεζηθικλμνξοπρστυφχψω ΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩ ≤≠√ °C Łęka – “x”"))).toEqual([]);
 });
 
-it("a comment names each character that pdfLaTeX cannot set", () => {
+it("a warning comment lists each character that pdfLaTeX cannot typeset", () => {
   expect(warningsOf(latexOf("工厂 Δ 工😀"))).toEqual([expect.stringContaining(" 工 厂 😀 ")]);
 });
 
@@ -42,7 +42,7 @@ describe.skipIf(!hasLatex)(`pdfLaTeX${hasLatex ? "" : " (skipped: not installed)
   const folder = mkdtempSync(join(tmpdir(), "resonance-latex-"));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  /** Errors and characters that were dropped. */
+  /** Compiles the LaTeX and returns the log's errors and missing-character messages. */
   function problemsOf(latex) {
     const preamble = "\\documentclass{article}\\usepackage{booktabs,graphicx}\\begin{document}";
     writeFileSync(join(folder, "paper.tex"), `${preamble}\n${latex}\\end{document}\n`);
@@ -50,7 +50,7 @@ describe.skipIf(!hasLatex)(`pdfLaTeX${hasLatex ? "" : " (skipped: not installed)
     return readFileSync(join(folder, "paper.log"), "latin1").match(/^(!|Missing character).*/gm) ?? [];
   }
 
-  it("compiles every Latin, Greek and Cyrillic letter and every sign", () => {
+  it("compiles all Latin, Greek and Cyrillic letters and all symbols", () => {
     const blockStarts = Array.from({ length: 0x2300 / 16 }, (_, i) => 16 * i).filter(
       (at) => at < 0x460 || at >= 0x2000,
     );
@@ -58,7 +58,7 @@ describe.skipIf(!hasLatex)(`pdfLaTeX${hasLatex ? "" : " (skipped: not installed)
     expect(problemsOf(latexOf("Δ ≈ 工厂 ą « 😀 [x] \\fi %", labels))).toEqual([]);
   });
 
-  it("would be caught stopping at an unescaped sign", () => {
+  it("reports an error for an unescaped symbol (negative control)", () => {
     expect(problemsOf("≈")).toHaveLength(1);
   });
 });

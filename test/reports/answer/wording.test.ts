@@ -36,6 +36,6 @@ it.each([
   ["sweep-full.txt", answerText(sweep, { isFull: true })],
   ["sweep.markdown", answerMarkdown(sweep)],
   ["sweep.tex", answerLatex(sweep)],
-])("is that of %s", async (file, text) => {
+])("the rendered answer matches the golden file %s", async (file, text) => {
   await expect(text).toMatchFileSnapshot(`golden/${file}`);
 });

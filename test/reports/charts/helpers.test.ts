@@ -4,7 +4,7 @@ import { ringLayout } from "../../../reports/charts/ring-layout.ts";
 import { buildMapData } from "../../../src/views/charts/map-data.ts";
 import { madeTables } from "./synthetic.ts";
 
-describe("places without positions", () => {
+describe("ring layout of nodes without coordinates", () => {
   const nodes = [
     { name: "g", hops: 0 },
     { name: "a", hops: 1 },
@@ -18,16 +18,16 @@ describe("places without positions", () => {
     ["c", "b"],
   ] as const;
 
-  it("are on rings by hops, all apart", () => {
-    const places = ringLayout(nodes, routes);
-    const radius = (name: string) => Math.hypot(places.get(name)!.x, places.get(name)!.y);
+  it("places nodes at distinct points, on rings by hop count", () => {
+    const positions = ringLayout(nodes, routes);
+    const radius = (name: string) => Math.hypot(positions.get(name)!.x, positions.get(name)!.y);
     expect(["g", "a", "b", "c", "lost"].map((name) => Math.round(radius(name)))).toEqual([0, 1, 1, 2, 4]);
-    const spots = new Set([...places.values()].map(({ x, y }) => `${x.toFixed(3)}/${y.toFixed(3)}`));
-    expect(spots.size).toBe(nodes.length);
-    expect(ringLayout(nodes, routes)).toEqual(places);
+    const points = new Set([...positions.values()].map(({ x, y }) => `${x.toFixed(3)}/${y.toFixed(3)}`));
+    expect(points.size).toBe(nodes.length);
+    expect(ringLayout(nodes, routes)).toEqual(positions);
   });
 
-  it("take a long line, links that are no steps, and nobody at all", () => {
+  it("handles a long chain, links that do not join adjacent rings, and an empty network", () => {
     const line = Array.from({ length: 20_000 }, (_, hops) => ({ name: `n${hops}`, hops }));
     const chain = line.slice(1).map(({ name }, i) => [name, `n${i}`] as const);
     expect(ringLayout(line, chain).size).toBe(20_000);
@@ -42,8 +42,8 @@ describe("places without positions", () => {
   });
 });
 
-describe("a map", () => {
-  it("of more nodes than can be seen draws some, gateways among them, and says so", () => {
+describe("map data", () => {
+  it("is limited to 2,000 nodes, keeps the gateway and reports the total", () => {
     const data = buildMapData(madeTables({ protocols: ["mqtt"], nodes: 5_000 }))!;
     expect([data.nodes.length, data.totalNodes]).toEqual([2_000, 5_001]);
     expect(data.nodes.filter(({ isGateway }) => isGateway)).toHaveLength(1);
@@ -52,8 +52,8 @@ describe("a map", () => {
   });
 });
 
-describe("words and ticks", () => {
-  it("tell quantities by SI prefixes", () => {
+describe("axis labels and ticks", () => {
+  it("format quantities with SI prefixes", () => {
     expect([0, 159.57, 36_200_694, 0.0125].map((value) => formatSiQuantity(value, "J"))).toEqual([
       "0 J",
       "160 J",
@@ -69,7 +69,7 @@ describe("words and ticks", () => {
     expect(logTicks([])).toEqual([]);
   });
 
-  it("count time in the fitting unit", () => {
+  it("use a time unit that suits the duration", () => {
     expect([1, 179, 180, 10_800, 259_200].map((s) => chooseTimeUnit(s).unit)).toEqual(["s", "s", "min", "h", "d"]);
   });
 });

@@ -20,7 +20,7 @@ function luminance(colour: string): number {
 }
 
 describe.each(Object.entries(PALETTES))("the colours of the %s theme", (_, palette) => {
-  it("stand out from the page", () => {
+  it("have enough contrast with the background", () => {
     for (const colour of [...palette.protocols, ...palette.parts, ...palette.states.slice(0, 3)]) {
       expect([colour, contrast(colour, palette.background) >= 3]).toEqual([colour, true]);
     }
@@ -28,20 +28,20 @@ describe.each(Object.entries(PALETTES))("the colours of the %s theme", (_, palet
     expect(contrast(palette.grid, palette.background)).toBeLessThan(3);
   });
 
-  it("are apart from each other", () => {
+  it("are distinct within each series", () => {
     for (const colours of [palette.protocols, palette.states, palette.parts]) {
       expect(new Set(colours).size).toBe(colours.length);
     }
   });
 
-  it("of a map carry dark numbers", () => {
+  it("in the map's colour ramp have enough contrast with dark labels", () => {
     for (const colour of palette.ramp) expect(contrast(colour, "#16181d")).toBeGreaterThan(4.5);
     expect(contrast(palette.protocols[0]!, palette.protocols[0]!)).toBe(1);
   });
 });
 
-describe("protocols", () => {
-  it("of one kind are a light and a dark one that can be told apart", () => {
+describe("protocol colours", () => {
+  it("come in light and dark pairs with a contrast above 1.9", () => {
     for (const { protocols } of Object.values(PALETTES)) {
       expect(protocols).toHaveLength(2 * KIND_COLOURS);
       for (const [i, colour] of protocols.slice(0, KIND_COLOURS).entries()) {
@@ -113,7 +113,7 @@ describe("up to 24 lines", () => {
     expect(new Set(strokeDash.scale.range.map(String)).size).toBe(6);
   });
 
-  it("would be caught with two solid blues", () => {
+  it("with two solid blues are detected as lookalikes (negative control)", () => {
     const colours = [0, 1, 13].map((index) => PALETTES.light.protocols[index]);
     expect(lookalikes(colours, [[], [], []])).toEqual([[0, 2]]);
   });

@@ -1,9 +1,9 @@
-/** A result and its tables made up so that they look like a run's: for tests of charts, without a simulation. */
+/** Synthetic run results and tables, for testing charts without a simulation. */
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
 import { type RunTables, TABLES, type TableName } from "../../../src/run/tables/table-schemas.ts";
 import { mqttMetrics } from "../sample.ts";
 
-/** What a made-up run is like. */
+/** Parameters of a synthetic run. */
 export interface Made {
   readonly protocols: readonly string[];
   readonly nodes: number;
@@ -11,21 +11,21 @@ export interface Made {
   readonly hasPositions?: boolean;
   /** Multiplies all quantities. */
   readonly size?: number;
-  /** How many nodes have their truth shown. */
+  /** Number of nodes whose ground truth is included. */
   readonly shown?: number;
-  /** A text about an event that only the first protocol brings; left out: sensors give readings. */
+  /** Text of an event that only the first protocol delivers. If omitted, the sensors produce numeric readings. */
   readonly unheard?: string;
-  /** Whether protocols keep a rhythm; they do not where it is left out. */
+  /** Whether the protocols are phase-locked. Default: false. */
   readonly keepsStep?: boolean;
-  /** Changes of the truth that each of them has. */
+  /** Number of ground-truth changes of each included node. */
   readonly changes?: number;
-  /** Samples that each node takes; as many as its truth changes where it is left out. */
+  /** Samples per node. Default: the number of ground-truth changes. */
   readonly samples?: number;
 }
 
 type Row = { readonly [column: string]: string | number };
 
-/** Rows as a table in memory. */
+/** Builds an in-memory table from rows. */
 export function tableOf<Name extends TableName>(name: Name, rows: readonly Row[]): RunTables[Name] {
   const columns = Object.entries(TABLES[name]).map(([column, { type }]) => [
     column,
@@ -41,22 +41,22 @@ export const NO_TABLES: RunTables = Object.fromEntries(
   (Object.keys(TABLES) as TableName[]).map((name) => [name, tableOf(name, [])]),
 ) as unknown as RunTables;
 
-/** A number from 0 to 1 that looks like chance, by what it is for. */
-function chance(...keys: readonly number[]): number {
+/** A pseudo-random number in [0, 1), hashed from the keys. */
+function hashUniform(...keys: readonly number[]): number {
   let hash = 2166136261;
   for (const key of keys) hash = Math.imul(hash ^ (key + 0x9e37), 16777619) ^ (hash >>> 13);
   return (hash >>> 0) / 4294967296;
 }
 
-/** How much a protocol says: the first most. */
+/** Relative traffic of a protocol by its index; the first sends most. */
 const share = (protocol: number) => 1 / (1 + 2 * protocol);
 
 export function madeResult({ protocols, nodes, durationS = 21_600, size = 1 }: Made): RunResult {
   const metrics = (i: number): Metrics => ({
     ...mqttMetrics,
     bytesOnAir: mqttMetrics.bytesOnAir * share(i) * size,
-    bytesByLayer: mapped(mqttMetrics.bytesByLayer, (value) => Math.round(value * share(i) * size)),
-    energyByStateJ: mapped(mqttMetrics.energyByStateJ, (value, at) => value * (at === 4 ? 1 : share(i)) * size),
+    bytesByLayer: mapValues(mqttMetrics.bytesByLayer, (value) => Math.round(value * share(i) * size)),
+    energyByStateJ: mapValues(mqttMetrics.energyByStateJ, (value, at) => value * (at === 4 ? 1 : share(i)) * size),
     energyJ: (0.25 + 1 + 2 * share(i)) * size,
     latencyS: { ...mqttMetrics.latencyS!, p50: 0.05 * (i + 1) * size, p99: 0.5 * (i + 1) * size },
   });
@@ -75,7 +75,7 @@ export function madeResult({ protocols, nodes, durationS = 21_600, size = 1 }: M
   } as unknown as RunResult;
 }
 
-function mapped<T extends object>(values: T, of: (value: number, at: number) => number): T {
+function mapValues<T extends object>(values: T, of: (value: number, at: number) => number): T {
   return Object.fromEntries(Object.entries(values).map(([key, value], at) => [key, of(value, at)])) as T;
 }
 
@@ -107,7 +107,7 @@ export function madeTables(made: Made): RunTables {
     phases: tableOf("phases", made.keepsStep === true ? phaseRows(made) : []),
     logs: tableOf("logs", []),
     heard: tableOf("heard", made.unheard === undefined ? [] : heardRows(made)),
-    ...courses(made),
+    ...truthTables(made),
   };
 }
 
@@ -149,13 +149,13 @@ function nodeRows(made: Made, protocol: string, i: number): Row[] {
       transmissions: Math.round(360 * share(i)),
       sleepJ: 0.2 * size,
       cpuJ: 0,
-      transmitJ: (1 + chance(node, i)) * share(i) * size,
+      transmitJ: (1 + hashUniform(node, i)) * share(i) * size,
       receiveJ: share(i) * size,
       idleListeningJ: 2 * size,
       lifeDays: (2000 / (1 + hopsOf(node) * share(i))) * size,
       batteryLeft: 0.9999,
       events: 9,
-      missedEvents: i === 0 ? 0 : Math.floor(3 * chance(node, i, 5)),
+      missedEvents: i === 0 ? 0 : Math.floor(3 * hashUniform(node, i, 5)),
       falseAlarms: i,
     }),
   );
@@ -168,7 +168,7 @@ function timelineRows({ durationS = 21_600, nodes, size = 1 }: Made, protocol: s
     startS: (at * durationS) / 200,
     endS: ((at + 1) * durationS) / 200,
     transmissions: 90 * share(i),
-    bytesOnAir: Math.round(180_000 * share(i) * (0.7 + 0.6 * chance(at, i)) * size),
+    bytesOnAir: Math.round(180_000 * share(i) * (0.7 + 0.6 * hashUniform(at, i)) * size),
     batteryLeftMean: 1 - 1e-6 * at * share(i),
     batteryLeftMin: 1 - (2e-6 * at * (1 + share(i))) / 2,
     aliveNodes: nodes,
@@ -205,8 +205,8 @@ function phaseRows(made: Made): Row[] {
         protocol,
         node: `n${node}`,
         atS,
-        // One that is not up at first.
-        aheadS: node === 1 && at < 5 ? Number.NaN : (0.12 * (chance(node, i) - 0.5)) / (1 + at),
+        // Node 1 boots late.
+        aheadS: node === 1 && at < 5 ? Number.NaN : (0.12 * (hashUniform(node, i) - 0.5)) / (1 + at),
       })),
     ),
   );
@@ -220,8 +220,8 @@ function linkRows({ nodes }: Made): Row[] {
   ]).flat();
 }
 
-/** Truth with two events a node; every protocol but the first misses the second one. */
-function courses({ protocols, nodes, durationS = 21_600, shown = 3, changes = 60 }: Made) {
+/** Ground truth and the sink's estimates, with two events per node; every protocol but the first misses the second event. */
+function truthTables({ protocols, nodes, durationS = 21_600, shown = 3, changes = 60 }: Made) {
   const names = Array.from({ length: Math.min(nodes, shown) }, (_, node) => `n${node}`);
   const events = [
     { startS: durationS * 0.3, endS: durationS * 0.34 },
@@ -231,7 +231,7 @@ function courses({ protocols, nodes, durationS = 21_600, shown = 3, changes = 60
     Array.from({ length: changes }, (_, at) => {
       const atS = (durationS * at) / changes;
       const isEvent = events.some(({ startS, endS }) => atS >= startS && atS < endS);
-      return { node, atS, value: isEvent ? 72 : 48 + 4 * chance(n, at) };
+      return { node, atS, value: isEvent ? 72 : 48 + 4 * hashUniform(n, at) };
     }),
   );
   const beliefs = protocols.flatMap((protocol, i) =>
@@ -245,10 +245,14 @@ function courses({ protocols, nodes, durationS = 21_600, shown = 3, changes = 60
         takenS: atS,
       })),
   );
-  const judged = protocols.flatMap((protocol, i) =>
+  const detections = protocols.flatMap((protocol, i) =>
     names.flatMap((node) =>
       events.map((event, e) => ({ protocol, node, ...event, detected: i === 0 || e === 0 ? 1 : 0, delayS: 3 })),
     ),
   );
-  return { truth: tableOf("truth", truth), beliefs: tableOf("beliefs", beliefs), events: tableOf("events", judged) };
+  return {
+    truth: tableOf("truth", truth),
+    beliefs: tableOf("beliefs", beliefs),
+    events: tableOf("events", detections),
+  };
 }

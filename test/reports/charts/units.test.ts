@@ -5,7 +5,7 @@ import { type Made, madeResult, madeTables } from "./synthetic.ts";
 
 const hall: Made = { protocols: ["mqtt", "resonance"], nodes: 12 };
 
-/** The texts in a drawn chart. */
+/** Renders a chart and returns its text labels. */
 async function textsOf(id: string, made: Made, sensorUnit: string | null = null): Promise<readonly string[]> {
   const chart = buildRunCharts({ ...madeResult(made), sensorUnit }, madeTables(made)).find((one) => one.id === id)!;
   return [...(await renderSvg(chart, "light")).matchAll(/<text[^>]*>([^<]*)<\/text>/g)].map(([, text]) => text!);
@@ -24,22 +24,22 @@ describe("numbers in charts", () => {
     ["trade-off", 1, "none missed"],
     ["battery", 1, "100 %"],
     ["losses", 1, "20"],
-  ])("carry their unit as in a text: %s, %d times as much", async (id, size, label) => {
+  ])("have a space before their unit: %s chart, values scaled by %d", async (id, size, label) => {
     const texts = await textsOf(id, { ...hall, size });
     expect(texts).toContain(label);
     expect(texts.filter((text) => /^[\d.,−-]+(%|[kMGmµ]?[JBs](\/s)?)$/.test(text))).toEqual([]);
   });
 
-  it("would be caught sticking to their unit", () => {
+  it("without a space before the unit match the pattern that detects them (negative control)", () => {
     expect("100J").toMatch(/^[\d.,−-]+(%|[kMGmµ]?[JBs](\/s)?)$/);
   });
 });
 
-describe("the chart of beliefs", () => {
+describe("the chart of ground truth and the sink's estimate", () => {
   it.each([
     ["°C", "value, °C"],
     [null, "value"],
-  ])("names the unit %s of its values", async (unit, title) => {
+  ])("has the sensor unit %s in its axis title", async (unit, title) => {
     expect(await textsOf("belief", hall, unit)).toContain(title);
   });
 });

@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeBase85, encodeBase85 } from "../../../reports/page/base85.ts";
 
-describe("bytes as text", () => {
-  it("come back as they were, and hold no markup", () => {
+describe("Base85 encoding", () => {
+  it("round-trips any bytes and contains no markup or whitespace", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 99 }), (bytes) => {
         const text = encodeBase85(bytes);

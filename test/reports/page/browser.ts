@@ -4,20 +4,20 @@ import { pathToFileURL } from "node:url";
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { rolldown } from "rolldown";
 
-/** The first draws no window of its own, which saves a quarter of the time. */
-const PLACES = [
+/** The headless shell comes first: it draws no window, which saves a quarter of the time. */
+const CANDIDATE_PATHS = [
   "/usr/bin/chromium-headless-shell",
   "/usr/bin/chromium",
   "/usr/bin/chromium-browser",
   "/usr/bin/google-chrome",
 ];
 
-/** Where Chromium is; `undefined` where it is not installed. */
-export const chromiumPath: string | undefined = [process.env.CHROMIUM ?? "", ...PLACES].find(
+/** Path of Chromium; `undefined` if it is not installed. */
+export const chromiumPath: string | undefined = [process.env.CHROMIUM ?? "", ...CANDIDATE_PATHS].find(
   (path) => path !== "" && existsSync(path),
 );
 
-/** Starts it; it asks nobody for anything by itself. */
+/** Launches Chromium with its background network traffic disabled. */
 export function launch(): Promise<Browser> {
   return chromium.launch({
     executablePath: chromiumPath!,
@@ -33,7 +33,7 @@ export function launch(): Promise<Browser> {
   });
 }
 
-/** Scrolls down a page as a reader does, which draws its charts, and back. */
+/** Scrolls through the page to trigger the lazy rendering of its charts, then back to the top. */
 export async function reachAllCharts(page: Page): Promise<void> {
   for (const chart of await page.locator(".chart").all()) {
     await chart.scrollIntoViewIfNeeded();
@@ -69,7 +69,7 @@ export async function openPage(
   return { page, complaints };
 }
 
-/** By how much a page is wider than its window, px. */
+/** Horizontal overflow of the page, px. */
 export const overflowOf = (page: Page) =>
   page.evaluate<number>("document.documentElement.scrollWidth - document.documentElement.clientWidth");
 

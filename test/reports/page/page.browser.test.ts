@@ -19,7 +19,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
   const file = join(folder, "page.html");
   const url = pathToFileURL(file).href;
   let browser: Browser;
-  /** Loaded once: each test leaves it as it found it. */
+  /** Loaded once; each test restores its state. */
   let page: Page;
   let complaints: string[];
   let drawnAtFirst: number;
@@ -55,7 +55,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     await expect.poll(() => drawing("energy").evaluate((svg) => svg.getBoundingClientRect().right)).toBeLessThan(width);
   });
 
-  it("would be caught asking for something, or being too wide", async () => {
+  it("is detected if it has an external image, an inline style or overflow (negative control)", async () => {
     const twin = join(folder, "twin.html");
     const extra = `<img src="https://example.org/x.png" alt=""><p style="width: 9px">${"w".repeat(9)}</p>`;
     const wide = `<table><tr><td>${"w".repeat(200)}</td></tr></table>`;
@@ -67,12 +67,12 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     await other.close();
   });
 
-  it("draws charts when they are reached", async () => {
+  it("renders charts lazily, as they scroll into view", async () => {
     expect(drawnAtFirst).toBeLessThan(pageCharts.length / 2);
     expect(await page.locator(".chart svg").count()).toBe(pageCharts.length);
   });
 
-  it("tells the name of each chart to those who hear it, and no marks", async () => {
+  it("exposes each chart's title to screen readers, but not its marks", async () => {
     for (const { chart } of pageCharts) {
       const place = page.locator(`[data-chart="${chart.id}"]`);
       expect(await place.getAttribute("aria-label")).toBe(chart.title);
@@ -108,7 +108,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     expect(await row("frames on air")).toEqual(metrics.map(({ framesOnAir }) => count(framesOnAir)));
   });
 
-  it("takes a protocol out of the charts that follow, and of nothing else, by keyboard", async () => {
+  it("hides a protocol by keyboard, in the charts below the checkbox only", async () => {
     const text = () => drawing("energy").textContent();
     const name = "Raw UDP with deadband";
     const box = page.getByRole("checkbox", { name });
@@ -141,7 +141,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     await expect.poll(drawn).not.toBe(before);
   });
 
-  it("tells what a mark stands for", async () => {
+  it("shows a tooltip when a mark is hovered", async () => {
     await drawing("energy").locator(".mark-rect path").first().hover();
     await expect
       .poll(() => page.locator(".tip dd").allTextContents())
@@ -161,14 +161,14 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     const svg = (await saved("svg")).toString("utf8");
     expect(svg).toMatch(/^<svg[^>]* width="640"[\s\S]*Raw UDP[\s\S]*<\/svg>$/);
     expect(svg).toContain(">Where the energy goes</text>");
-    // On paper and in documents it stands on white.
+    // Exports use the light theme, since documents have a white background.
     expect(svg).toContain(PALETTES.light.ink);
     expect(svg).not.toContain(PALETTES.dark.ink);
     expect((await saved("png")).subarray(1, 4).toString("latin1")).toBe("PNG");
     await page.getByLabel("Theme").selectOption("system");
   });
 
-  it("can be dark on a light system, and is light on paper", async () => {
+  it("allows the dark theme on a light system, and prints in the light theme", async () => {
     await page.getByLabel("Theme").selectOption("dark");
     expect(await ground()).toBe(rgb(PALETTES.dark.background));
     expect(await ink()).toBe(PALETTES.dark.ink);
@@ -182,7 +182,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     await page.emulateMedia({ media: "screen" });
   });
 
-  it("prints the answer on two sheets", async () => {
+  it("prints the answer on at most two A4 pages", async () => {
     await page.emulateMedia({ media: null });
     const printed = await page.pdf({ format: "A4" });
     expect(printed.toString("latin1").match(/\/Type \/Page\b(?!s)/g)!.length).toBeLessThanOrEqual(2);
@@ -200,7 +200,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     expect(await page.locator("details[open]").count()).toBe(0);
   });
 
-  it("keeps what was chosen below a chart when the theme changes or it is printed", async () => {
+  it("keeps a chart's selection after a theme change and after printing", async () => {
     const list = page.locator('[data-chart="belief"] select[name=span]');
     const chosen = () => list.evaluate((select) => (select as { selectedIndex: number }).selectedIndex);
     const first = await chosen();
@@ -217,12 +217,12 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     expect(await drawing("belief").locator("text").allTextContents()).toEqual(drawn);
   });
 
-  it("gives commands that work anywhere in a clone", async () => {
+  it("shows commands with absolute paths, which work from any directory of a clone", async () => {
     expect(await page.locator("#command").textContent()).toBe(`npx resonance run ${join(folder, "resolved.yaml")}`);
     expect(await page.locator("#more").textContent()).toContain(`sweep ${join(folder, "resolved.yaml")} --until`);
   });
 
-  it("tells everything without scripts", async () => {
+  it("shows all charts and no controls when JavaScript is disabled", async () => {
     const context = await browser.newContext({ viewport: { width: 390, height: 900 }, javaScriptEnabled: false });
     const still = await context.newPage();
     await still.goto(url);
@@ -232,7 +232,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
   });
 });
 
-/** "#16181d" as browsers say it. */
+/** Converts "#16181d" to the `rgb(…)` notation of computed styles. */
 function rgb(hex: string): string {
   const [, r, g, b] = /^#(..)(..)(..)$/.exec(hex)!;
   return `rgb(${[r, g, b].map((part) => Number.parseInt(part!, 16)).join(", ")})`;

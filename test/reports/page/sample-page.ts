@@ -1,4 +1,4 @@
-/** A page of a made-up run, with charts, for tests. */
+/** A report page of a synthetic run, with charts. */
 
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
@@ -12,7 +12,7 @@ const made = { protocols: PROTOCOLS, nodes: 12, hasPositions: true, shown: 3, ch
 
 export const pageResult: RunResult = madeResult(made);
 
-/** The charts of the made-up run, with a stand-in for their pictures. */
+/** The charts of the synthetic run, with a placeholder SVG. */
 export const pageCharts: readonly PageChart[] = buildRunCharts(pageResult, madeTables(made)).map((chart) => ({
   chart,
   svg: '<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg" style="x: y"><text>picture</text></svg>',
@@ -27,7 +27,7 @@ export const provenance: PageInput["provenance"] = {
   files: [{ setting: "sensor.file", path: "data/readings.csv", sha256: "cd".repeat(32) }],
 };
 
-/** A page of the made-up run, changed as told. */
+/** Renders the page of the synthetic run, with overrides. */
 export function samplePage(changes: Partial<PageInput> = {}): string {
   return renderPage({
     result: pageResult,

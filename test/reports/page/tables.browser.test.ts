@@ -23,7 +23,7 @@ describe.skipIf(!found)(
       rmSync(folder, { recursive: true, force: true });
     });
 
-    /** By how much each table is wider than its frame, px, on a page of nine protocols with a main table of long texts. */
+    /** Horizontal overflow of each table, px, on a page with nine protocols and long labels in its main table. */
     async function overflows(columnCount) {
       const protocols = [
         "mqtt",
@@ -49,13 +49,13 @@ describe.skipIf(!found)(
       return await page.locator(".scroll").evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth));
     }
 
-    it("show all of ten columns", async () => {
+    it("fit ten columns without overflow", async () => {
       const widths = await overflows(10);
       expect(widths.length).toBeGreaterThan(1);
       expect(widths.filter((width) => width > 0)).toEqual([]);
     });
 
-    it("would be caught with too many", async () => {
+    it("overflow with twenty columns (negative control)", async () => {
       expect((await overflows(20))[0]).toBeGreaterThan(0);
     });
   },

@@ -8,18 +8,17 @@ import { type Made, madeResult, madeTables } from "../charts/synthetic.ts";
 const made: Made = { protocols: ["mqtt", `<"a.b">`, "c\u0001d"], nodes: 6 };
 const charts = buildRunCharts(madeResult(made), madeTables(made));
 
-describe("a picture of a chart", () => {
-  it("says its title, and is the same twice", async () => {
+describe("a rendered chart", () => {
+  it("contains its title, is deterministic and depends on the theme", async () => {
     for (const chart of charts) {
       const svg = await renderSvg(chart, "light");
       expect(svg).toContain(`>${chart.title}<`);
-      expect(svg).not.toContain(">nonsense<");
       expect(await renderSvg(chart, "light")).toBe(svg);
       expect(await renderSvg(chart, "dark")).not.toBe(svg);
     }
   });
 
-  it("holds names of any characters", async () => {
+  it("escapes markup and omits control characters in protocol names", async () => {
     const svg = await renderSvg(charts.find(({ id }) => id === "energy")!, "light");
     expect(svg).toContain(`&lt;"a.b"&gt;`);
     expect(svg).not.toContain("\u0001");
@@ -37,7 +36,7 @@ describe("a picture of a chart", () => {
     }
   });
 
-  it("as PNG has text in it, of the font that comes along", () => {
+  it("as PNG draws text with the bundled font", () => {
     const drawn = (text: string) =>
       renderPng(
         `<svg xmlns="http://www.w3.org/2000/svg" width="60" height="20"><text y="15" font-family="DejaVu Sans, sans-serif">${text}</text></svg>`,

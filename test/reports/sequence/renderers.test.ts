@@ -58,7 +58,7 @@ describe("a sequence diagram", () => {
     expect(answerDetailsHtml(answer).markup).toContain(sequenceHtml(DIAGRAM).markup);
   });
 
-  it("keeps names and labels as text", () => {
+  it("escapes markup and control characters in names and labels", () => {
     const parts = fc.constantFrom("<b>", '"', ";", "#", "%%", "\n", "\u001b", "```", "wrap:", "$$", "&", "style");
     const tags = (diagram) =>
       sequenceHtml(diagram)

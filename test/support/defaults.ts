@@ -1,28 +1,28 @@
-/** A model's settings as it receives them: those given, and the defaults of all others. */
+/** Builds the settings that a model receives: the given values, and defaults for the rest. */
 import type { OneOf, Parameter, Parameters, Values, Variant } from "../../models/base/parameters.ts";
 import { parseQuantity } from "../../src/scenario/quantity.ts";
 
 type Given = { readonly [name: string]: unknown };
 
 export function defaultsOf<G extends Parameters>(parameters: G, given: Given = {}): Values<G> {
-  const whole = Object.entries(parameters).map(([name, parameter]) => [name, settingOf(parameter, given[name])]);
-  return Object.fromEntries(whole) as Values<G>;
+  const entries = Object.entries(parameters).map(([name, parameter]) => [name, settingOf(parameter, given[name])]);
+  return Object.fromEntries(entries) as Values<G>;
 }
 
 function settingOf(parameter: Parameter, given: unknown): unknown {
   if (parameter.type === "group") return defaultsOf(parameter.members, given as Given | undefined);
   if (parameter.type === "variant") return variantOf(parameter, given as Given | undefined);
   if (given !== undefined) return given;
-  return "default" in parameter ? plain(parameter, parameter.default) : undefined;
+  return "default" in parameter ? parseDefault(parameter, parameter.default) : undefined;
 }
 
-function variantOf({ catalogue, default: usual }: Variant, given: Given = {}): unknown {
-  const kind = String(given.kind ?? usual);
+function variantOf({ catalogue, default: defaultKind }: Variant, given: Given = {}): unknown {
+  const kind = String(given.kind ?? defaultKind);
   return { kind, ...defaultsOf(catalogue[kind].parameters, given) };
 }
 
-/** A default as the model receives it: quantities are written with their units. */
-function plain(parameter: Parameter, value: unknown): unknown {
+/** Converts a default to the value that the model receives; quantities are declared as text with a unit. */
+function parseDefault(parameter: Parameter, value: unknown): unknown {
   const forms: readonly Parameter[] = parameter.type === "one-of" ? (parameter as OneOf).options : [parameter];
   for (const form of forms) {
     const read =

@@ -1,9 +1,9 @@
-/** Outages drawn for the small worlds of `worlds.ts`: of any node, for moments or for long, with memory or without. */
+/** Random outages for the small networks of `worlds.ts`: of any node, short or long, with or without loss of state. */
 import fc from "fast-check";
 import type { WorldFault } from "../../sim/faults/fault.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 
-/** Of one node; times are shares of the run. */
+/** An outage of one node; times are fractions of the run's duration. */
 export interface Outage {
   readonly node: number;
   readonly from: number;
@@ -12,7 +12,7 @@ export interface Outage {
 }
 
 const share = fc.integer({ min: 0, max: 999 }).map((thousandths) => thousandths / 1000);
-/** Some are over within a frame, so that what began before them ends after them. */
+/** Some outages are shorter than a frame, so that an operation in progress outlasts them. */
 const duration = fc.oneof(share, fc.constantFrom(0, 0.00001, 0.0005));
 
 export const outages: fc.Arbitrary<readonly Outage[]> = fc.array(
@@ -20,7 +20,7 @@ export const outages: fc.Arbitrary<readonly Outage[]> = fc.array(
   { minLength: 1, maxLength: 6 },
 );
 
-/** The same world, in which these happen. Nodes that it does not have are taken for others. */
+/** Adds the outages to a world. Node indices wrap around the number of nodes. */
 export function withOutages(spec: WorldSpec, drawn: readonly Outage[]): WorldSpec {
   const faults = drawn.flatMap(({ node: number, from, lasts, keepsMemory }): WorldFault[] => {
     const node = number % spec.nodes.length;

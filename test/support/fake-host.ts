@@ -1,12 +1,12 @@
-/** A host for unit tests: it keeps what a node asks of it, and its clock stands still until told otherwise. */
+/** A host for unit tests. It records a node's calls, and its clock moves only when the test advances it. */
 import type { Address, Fact, Host, ProtocolNode, StreamId, Work } from "../../sim/host.ts";
 
-/** A frame that left the node; `to` is `undefined` for a broadcast. */
+/** A frame that the node sent; `to` is `undefined` for a broadcast. */
 export interface SentFrame {
   readonly to: Address | undefined;
   readonly frame: Uint8Array;
   readonly token: number;
-  /** The neighbour that a broadcast leaves out over links. */
+  /** The neighbour that a broadcast over point-to-point links excludes. */
   readonly except: Address | undefined;
 }
 
@@ -17,7 +17,7 @@ export interface Delivery {
   readonly hops: number;
 }
 
-/** What a fake host is made of; everything may be left out. */
+/** Options of a fake host. */
 export interface FakeHostOptions {
   readonly name?: string;
   readonly isGateway?: boolean;
@@ -25,9 +25,9 @@ export interface FakeHostOptions {
   readonly nowUs?: number;
   readonly neighbours?: readonly Address[];
   readonly nextHopToGateway?: Address;
-  /** Draws in [0, 1), used in turn and over again. */
+  /** Random numbers in [0, 1), returned cyclically. */
   readonly draws?: readonly number[];
-  /** How well a neighbour is heard, dB; left out: nothing measures it. */
+  /** SNR of a neighbour, dB. If omitted, the link layer does not measure it. */
   readonly signalToNoiseDb?: (from: Address) => number;
   /** Share of the last minute in which the channel was busy. */
   readonly channelUse?: number;
@@ -44,7 +44,7 @@ export class FakeHost implements Host {
   readonly deliveries: Delivery[] = [];
   readonly publications: { readonly ordinal: number; readonly timestampMs: number }[] = [];
   readonly notes: Fact[] = [];
-  /** What brokers said of others' connections. */
+  /** Connection changes of other nodes, as reported by brokers. */
   readonly connections: string[] = [];
   readonly worked: { readonly work: Work; readonly token: number }[] = [];
   readonly openedStreams: { readonly stream: StreamId; readonly port: number }[] = [];
@@ -166,7 +166,7 @@ export class FakeHost implements Host {
     this.rescans++;
   }
 
-  /** How often a fact was noted. */
+  /** The value of a counter. */
   count(fact: Fact): number {
     return this.notes.filter((noted) => noted === fact).length;
   }
@@ -176,7 +176,7 @@ export class FakeHost implements Host {
     return Uint8Array.from(this.written.filter((w) => w.stream === stream).flatMap((w) => [...w.bytes]));
   }
 
-  /** The timer due first (the smaller number where two are due at once), or `undefined`. */
+  /** The next timer to expire (the lower id on a tie), or `undefined`. */
   earliestTimer(): { readonly timer: number; readonly dueUs: number } | undefined {
     let first: { timer: number; dueUs: number } | undefined;
     for (const [timer, dueUs] of this.timers)
@@ -185,7 +185,7 @@ export class FakeHost implements Host {
     return first;
   }
 
-  /** Lets local time pass and fires, in order, the timers that fall due. */
+  /** Advances the local clock and fires the timers that expire, in order. */
   advance(byUs: number, node: ProtocolNode): void {
     const untilUs = this.nowUs + byUs;
     for (let next = this.earliestTimer(); next !== undefined && next.dueUs <= untilUs; next = this.earliestTimer()) {

@@ -1,4 +1,4 @@
-/** A few fake hosts: frames take one millisecond, nothing is lost that a test does not lose, and one clock is everyone's. */
+/** A small network of fake hosts with a shared clock, a latency of 1 ms and no loss unless a test sets `carries`. */
 import type { Protocol, ProtocolNode } from "../../sim/host.ts";
 import { EPOCH_US, FakeHost, type FakeHostOptions } from "./fake-host.ts";
 
@@ -8,7 +8,7 @@ interface InFlight {
   readonly dueUs: number;
   readonly from: number;
   readonly to: number;
-  /** Left out: its sender learns that it has left. */
+  /** If omitted, this entry is the send confirmation for the sender. */
   readonly frame?: Uint8Array;
   readonly token: number;
 }
@@ -19,12 +19,12 @@ export class FakeNetwork {
   readonly #neighbours: readonly (readonly number[])[];
   readonly #inFlight: InFlight[] = [];
   nowUs = EPOCH_US;
-  /** Whether a frame arrives. */
+  /** Whether a frame is delivered. */
   carries: (from: number, to: number, frame: Uint8Array) => boolean = () => true;
 
   /**
-   * @param neighbours for each node the positions of its neighbours
-   * @param optionsOf what each host is made of, beside its name and neighbours
+   * @param neighbours for each node, the indices of its neighbours
+   * @param optionsOf each host's options, in addition to its name and neighbours
    */
   constructor(
     protocol: Protocol,
@@ -38,48 +38,48 @@ export class FakeNetwork {
     for (const node of this.nodes) node.start();
   }
 
-  /** A sample with ordinal 0 is taken now at this node. */
+  /** Takes a sample with ordinal 0 at this node now. */
   sample(index: number, value: number): void {
     const block = { firstOrdinal: 0, values: Float64Array.of(value), labels: Uint8Array.of(0) };
     if (this.nodes[index].scanSamples(block, 0, 1) === 0) this.nodes[index].onSample(block, 0, this.nowUs);
     this.#collect(index);
   }
 
-  /** Lets things happen until nothing is under way, or for so many steps. */
+  /** Runs until no frame or timer is pending. @throws Error if that takes more than `steps` events */
   settle(steps = 100_000): void {
     for (let step = 0; step < steps; step++) if (!this.#step()) return;
     throw new Error(`The network has not come to rest after ${steps} steps.`);
   }
 
-  /** Lets things happen for so long. */
+  /** Runs for the given duration. */
   pass(durationUs: number): void {
     const endUs = this.nowUs + durationUs;
     while (this.#step(endUs));
     this.nowUs = endUs;
   }
 
-  /** The frames that a node has put on the air, whole life long. */
+  /** The total number of frames that a node has sent. */
   transmissionsOf(index: number): number {
     return this.hosts[index].sent.length;
   }
 
-  /** The frames that hosts have sent so far were taken away. */
+  /** Call this after clearing the hosts' `sent` lists. */
   forget(): void {
     this.#collected.clear();
   }
 
-  /** When each node put its frames on the air. */
+  /** Each node's transmission times. */
   readonly sentUs: readonly number[][];
   readonly #collected = new Map<number, number>();
 
-  /** Puts the frames that a node has sent since the last time on their way. */
+  /** Schedules the delivery of the frames that a node has sent since the last call. */
   #collect(index: number): void {
     const host = this.hosts[index];
     for (const { to, frame, token, except } of host.sent.slice(this.#collected.get(index) ?? 0)) {
-      const heard = to === undefined ? this.#neighbours[index] : [to];
+      const receivers = to === undefined ? this.#neighbours[index] : [to];
       const dueUs = this.nowUs + LATENCY_US;
       this.sentUs[index].push(this.nowUs);
-      for (const one of heard)
+      for (const one of receivers)
         if (host.sharedMedium || one !== except || to !== undefined)
           this.#inFlight.push({ dueUs, frame, from: index, to: one, token });
       this.#inFlight.push({ dueUs, from: index, to: index, token });
@@ -113,7 +113,7 @@ export class FakeNetwork {
   }
 }
 
-/** Nodes in a row, each linked with the next. */
+/** Adjacency lists of a line topology. */
 export function lineOf(length: number): number[][] {
   return Array.from({ length }, (_, i) => [i - 1, i + 1].filter((j) => j >= 0 && j < length));
 }

@@ -1,4 +1,4 @@
-/** Remembers when nodes sent frames. */
+/** Records when nodes transmit. */
 import type { Observer } from "../../sim/observer.ts";
 
 export class FrameTimes implements Observer {
@@ -16,7 +16,7 @@ export class FrameTimes implements Observer {
     times.push(atUs);
   }
 
-  /** How many frames a node sent in a time. */
+  /** The number of frames that a node sent in [fromUs, untilUs). */
   readonly between = (name: string, fromUs: number, untilUs: number): number =>
     (this.#times.get(name) ?? []).filter((atUs) => atUs >= fromUs && atUs < untilUs).length;
 }

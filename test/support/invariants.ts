@@ -1,4 +1,4 @@
-/** What must hold in every run, in worlds of tests; and protocols that break it. */
+/** Checks the invariants of a run in a test world, and provides protocols that violate them. */
 
 import type { Protocol } from "../../sim/host.ts";
 import type { Observer } from "../../sim/observer.ts";
@@ -7,7 +7,7 @@ import type { WorldSpec } from "../../sim/world-spec.ts";
 import { Invariants } from "../../src/run/invariants/invariants.ts";
 import { toyProtocol } from "./toy-protocols.ts";
 
-/** Sees time that runs backwards. */
+/** Detects simulated time going backwards. */
 class TimeWatch implements Observer {
   readonly violations: string[] = [];
   private lastUs = 0;
@@ -18,13 +18,17 @@ class TimeWatch implements Observer {
   }
 }
 
-/** Runs a protocol in a world and returns what must not have happened. @param meddle breaks the world before it begins */
-export function violationsOf(spec: WorldSpec, protocol: Protocol, meddle: (world: World) => void = () => {}): string[] {
+/** Runs a protocol in a world and returns the invariant violations. @param corrupt damages the world before the run starts */
+export function violationsOf(
+  spec: WorldSpec,
+  protocol: Protocol,
+  corrupt: (world: World) => void = () => {},
+): string[] {
   const time = new TimeWatch();
   const invariants = new Invariants(spec, protocol);
   const world = new World(spec, protocol, [time, ...invariants.observers]);
   invariants.begin(world);
-  meddle(world);
+  corrupt(world);
   world.runUntil(Math.floor(spec.durationUs / 2));
   invariants.atMidpoint(world);
   world.run();
@@ -34,7 +38,7 @@ export function violationsOf(spec: WorldSpec, protocol: Protocol, meddle: (world
   ];
 }
 
-/** Time running backwards is impossible to stage with a real kernel, so the watch is told of it directly. */
+/** The real kernel cannot move time backwards, so this calls the observer directly. */
 export function brokenObserver(): string {
   const watch = new TimeWatch();
   watch.frameOnAir(0, 10);
@@ -44,9 +48,9 @@ export function brokenObserver(): string {
 
 const everySample = { scanSamples: (_block: unknown, from: number) => from };
 
-/** Protocols that do what must not be done. */
+/** Deliberately broken protocols. */
 export const broken = {
-  /** Delivers what nobody sent. */
+  /** Delivers a message that was never sent. */
   inventor: toyProtocol((host) => ({ ...everySample, onSample: () => host.deliver("node-0", 1, 1, 1) })),
   /** Delivers everything twice. */
   repeater: toyProtocol((host) => ({
@@ -58,7 +62,7 @@ export const broken = {
       host.deliver(host.name, ordinal, 0, 0);
     },
   })),
-  /** Sends what its random stream says, so that a draw taken by someone else shows. */
+  /** Broadcasts values from its RNG stream, so that a draw by other code changes the run. */
   dicer: toyProtocol((host) => ({
     ...everySample,
     onSample: () => host.broadcast(Uint8Array.of(host.random() * 256), 0),

@@ -1,4 +1,4 @@
-/** Worlds of LoRa radios whose powers are given one by one. */
+/** LoRa test networks with an explicit received power for each link. */
 import { createLinearBattery } from "../../models/battery/linear.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { createBernoulli } from "../../models/link/loss-catalogue.ts";
@@ -11,8 +11,8 @@ import type { WorldSpec } from "../../sim/world-spec.ts";
 export const FAST = { spreadingFactor: 7, bandwidthHz: 125_000, codingRate: 5, preambleSymbols: 5 };
 
 /**
- * Nodes of which the first is the gateway; all boot at once.
- * @param aboveNoiseDb how far the signal of one stands above another's noise, dB; `undefined`: it is not heard at all
+ * Node 0 is the gateway; all nodes boot at time 0.
+ * @param aboveNoiseDb the SNR of a directed link, dB; `undefined` if there is no signal at all
  */
 export function loraWorld(
   nodes: number,

@@ -1,7 +1,7 @@
 /**
- * Makes `scenarios/data/machine-temperature-sample.csv` and its windows: a week of a machine's temperature in °F, every
- * five minutes, with a slow drift, a daily cycle, noise that remembers, two failures and one clock that was set back.
- * Nothing in it was measured.
+ * Generates `scenarios/data/machine-temperature-sample.csv` and its windows: a week of a machine's temperature in °F, every
+ * five minutes, with a slow drift, a daily cycle, AR(1) noise, two failures and one backward clock step.
+ * The data is synthetic.
  */
 
 import { normalFromUniforms, sin, TWO_PI } from "../../models/base/maths.ts";
@@ -15,7 +15,7 @@ const STEP_MS = 5 * 60_000;
 const SET_BACK_ROW = 1250;
 const SET_BACK_MS = 40 * 60_000;
 
-/** A failure: from `from` on the value moves by `by`, reached after `ramp` rows, kept, and left in as many rows until `to`. */
+/** A failure from row `from` to row `to`: the value ramps by `by` over `ramp` rows, holds, and ramps back. */
 interface Failure {
   readonly from: number;
   readonly to: number;
@@ -38,7 +38,7 @@ export function machineTemperatureSample(): { readonly csv: string; readonly win
     noise = 0.8 * noise + 0.6 * normalFromUniforms(uniform(key, 2 * k), uniform(key, 2 * k + 1));
     const drift = 2.5 * sin((TWO_PI * k) / (9 * ROWS_PER_DAY));
     const daily = 2 * sin((TWO_PI * (k - 100)) / ROWS_PER_DAY);
-    const failed = FAILURES.reduce((sum, failure) => sum + moved(failure, k), 0);
+    const failed = FAILURES.reduce((sum, failure) => sum + failureOffset(failure, k), 0);
     lines.push(`${stamp(timeMs(k))},${(91.5 + drift + daily + noise + failed).toFixed(3)}`);
   }
   const windows = FAILURES.map(({ from, to }) => [stamp(timeMs(from)), stamp(timeMs(to))]);
@@ -48,7 +48,7 @@ export function machineTemperatureSample(): { readonly csv: string; readonly win
   };
 }
 
-function moved({ from, to, ramp, by }: Failure, k: number): number {
+function failureOffset({ from, to, ramp, by }: Failure, k: number): number {
   return by * Math.max(0, Math.min(1, (k - from + 1) / ramp, (to - k + 1) / ramp));
 }
 

@@ -1,4 +1,4 @@
-/** Made-up studies of any size: what costs and what misses follows from simple formulas. */
+/** Synthetic studies of any size, in which energy and missed events follow simple formulas. */
 import type { Arm, Measures, Parameters, Study, SweptAxis } from "../../src/study/study.ts";
 import { mqttMetrics } from "../reports/sample.ts";
 import { axisOf, combinations, madeStudy, measuresOf } from "./studies.ts";
@@ -6,12 +6,12 @@ import { axisOf, combinations, madeStudy, measuresOf } from "./studies.ts";
 export interface MadeStudy {
   /** Names of the protocols with their kinds. */
   readonly protocols?: readonly (readonly [name: string, kind: string])[];
-  /** Values of a threshold that every protocol has; a larger one saves more and misses more. */
+  /** Values of a threshold that every protocol has; a larger one saves more energy and misses more events. */
   readonly thresholds?: readonly number[];
   readonly circumstances?: readonly SweptAxis[];
   readonly worlds?: number;
-  /** Changes every world of every arm. */
-  readonly change?: (measures: Measures, arm: Omit<Arm, "worlds">, world: number) => Measures | undefined;
+  /** Transforms the metrics of each seed of each arm. */
+  readonly change?: (measures: Measures, arm: Omit<Arm, "worlds">, seedIndex: number) => Measures | undefined;
 }
 
 const PROTOCOLS = [
@@ -20,7 +20,7 @@ const PROTOCOLS = [
   ["resonance", "resonance"],
 ] as const;
 
-/** The study; worlds differ by a few per cent, in the same way for all arms. */
+/** Builds the study. Seeds differ by a few per cent, in the same way for all arms. */
 export function madeUp({
   protocols = PROTOCOLS,
   thresholds = [],
@@ -30,15 +30,17 @@ export function madeUp({
 }: MadeStudy = {}): Study {
   const seeds = Array.from({ length: worlds }, (_, i) => String(i + 1));
   const thresholdAxes = protocols.map(([name]) => axisOf(`protocols.${name}.threshold`, thresholds, true));
-  const arms = combinations(circumstances).flatMap((place, at) =>
+  const arms = combinations(circumstances).flatMap((factors, at) =>
     protocols.flatMap(([protocol, kind], position) =>
       combinations(thresholds.length === 0 ? [] : [thresholdAxes[position]!]).map((choices): Arm => {
-        const arm = { id: JSON.stringify([protocol, choices, place]), protocol, kind, readsTruth: false };
-        const own = { ...arm, choices, circumstances: place };
+        const arm = { id: JSON.stringify([protocol, choices, factors]), protocol, kind, readsTruth: false };
+        const own = { ...arm, choices, circumstances: factors };
         const threshold = Number(Object.values(choices)[0] ?? 0);
         return {
           ...own,
-          worlds: seeds.map((_, world) => change(worldOf(position, at, threshold, world), own, world)),
+          worlds: seeds.map((_, seedIndex) =>
+            change(syntheticMeasures(position, at, threshold, seedIndex), own, seedIndex),
+          ),
         };
       }),
     ),
@@ -46,15 +48,16 @@ export function madeUp({
   return madeStudy({ seeds, arms, axes: [...(thresholds.length === 0 ? [] : thresholdAxes), ...circumstances] });
 }
 
-function worldOf(protocol: number, place: number, threshold: number, world: number): Measures {
-  const weather = 1 + 0.03 * Math.sin(7 * world + 1);
-  const need = (1 + 0.1 * ((protocol + place) % 7)) * (1 - 0.3 * threshold) * weather * (1 + 0.002 * ((world * 5) % 7));
+function syntheticMeasures(protocol: number, factors: number, threshold: number, seedIndex: number): Measures {
+  const seedEffect = 1 + 0.03 * Math.sin(7 * seedIndex + 1);
+  const cost =
+    (1 + 0.1 * ((protocol + factors) % 7)) * (1 - 0.3 * threshold) * seedEffect * (1 + 0.002 * ((seedIndex * 5) % 7));
   const missed = Math.round(200 * Math.max(0, threshold - 0.2));
-  const days = 1500 / need;
+  const days = 1500 / cost;
   return {
     ...measuresOf(mqttMetrics),
-    energyJ: 10 * need,
-    bytesOnAir: Math.round(1e5 * need),
+    energyJ: 10 * cost,
+    bytesOnAir: Math.round(1e5 * cost),
     lifeDays: { firstDead: days, tenthDead: 1.1 * days, median: 1.2 * days, projected: true, atShelfLife: false },
     events: 200,
     trueEvents: 200,
@@ -62,7 +65,7 @@ function worldOf(protocol: number, place: number, threshold: number, world: numb
   };
 }
 
-/** A step of each of so many values for each of these settings of the world. */
+/** Builds factor axes: for each setting path, the values 1 to the given count. */
 export function circumstancesOf(sizes: Parameters): readonly SweptAxis[] {
   return Object.entries(sizes).map(([path, size]) =>
     axisOf(

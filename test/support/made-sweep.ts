@@ -1,13 +1,13 @@
-/** Stores of sweeps with made-up results: no simulation, any number, in any order of arrival. */
+/** Sweep stores with any number of synthetic results, built without simulating. */
 import type { SimulationOutcome } from "../../src/study/job.ts";
 import type { PlannedCell } from "../../src/study/store/sweep-store.ts";
 import { SweepStore } from "../../src/study/store/sweep-store.ts";
 
 export const PLANNED = { fingerprint: "plan", code: "code" };
-/** Cells of one world. */
+/** Cells that share one network configuration. */
 const WORLD_CELLS = 100;
 
-/** Combinations of a threshold, which only Resonance reads, and a number of nodes; of several protocols, the first is a rival. */
+/** Combinations of a node count and a threshold, which only Resonance reads. With several protocols, the first is a baseline. */
 export function* madeCells(
   count: number,
   protocols: readonly string[] = ["mqtt", "resonance"],
@@ -26,12 +26,12 @@ export function* madeCells(
   }
 }
 
-/** "hall", "hall/2" … as sweeps name them. */
+/** Seed names as sweeps generate them: "hall", "hall/2" … */
 export function madeSeeds(count: number): readonly string[] {
   return Array.from({ length: count }, (_, i) => (i === 0 ? "hall" : `hall/${i + 1}`));
 }
 
-/** What a protocol came to: different for every arm and seed, the same whenever it is asked for. */
+/** A synthetic result, deterministic and different for each arm and seed. */
 export function madeResult(
   arm: { readonly id: number; readonly entry: string },
   seed: string,

@@ -25,7 +25,7 @@ const meanOf = (components, channel) =>
   components.reduce((sum, one, i) => (i % 2 === channel ? sum + one : sum), 0) / (components.length / 2);
 const stateAt = (level) => (level > 0.5 ? 0 : level < -0.5 ? 1 : 2);
 
-/** Mixes in the previous window, which is enough to tell whether a protocol passes its smoothing on. */
+/** Mixes in the previous window, which is enough to detect whether a protocol passes on its smoothing setting. */
 function samplesOf(window, smoothing) {
   const [now, before] = [window, Math.max(0, window - 1)].map((one) => {
     const samples = new Float32Array(2 * LENGTH);

@@ -1,7 +1,7 @@
-/** Memory and numbers that tell how often they are used: a second witness beside the counts of a kernel. */
+/** Instrumented arrays that count accesses, as an independent check of the counts that a compute kernel reports. */
 import type { NumericArray } from "../../models/encoder/kernels/counted-kernels.ts";
 
-/** What was seen from outside. */
+/** The measured access counts. */
 export class Meter {
   /** Bytes of elements read or written. */
   bytes = 0;
@@ -9,7 +9,7 @@ export class Meter {
   uses = 0;
 }
 
-/** An array whose elements count when they are read, written or used in arithmetic. */
+/** Wraps an array so that reads, writes and arithmetic uses of its elements are counted. */
 export function metered(array: Int8Array | Int32Array | Uint32Array, meter: Meter): NumericArray {
   const element = (value: number) => ({
     valueOf() {

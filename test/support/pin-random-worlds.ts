@@ -1,4 +1,4 @@
-/** Pins the digests of the random worlds anew, after a change of behaviour that its commit explains. */
+/** Regenerates the pinned digests of the random scenarios. Run it after an intended change of behaviour, and explain that in the commit. */
 import { writeFileSync } from "node:fs";
 import { digestsOf, RANDOM_WORLDS, RANDOM_WORLDS_FILE } from "./random-worlds.ts";
 

@@ -1,4 +1,4 @@
-/** Every protocol, set so that it acts often in the small worlds of `worlds.ts`. */
+/** Every protocol, configured to be active often in the small networks of `worlds.ts`. */
 import { streamKey } from "../../models/base/random.ts";
 import { TextTable } from "../../models/base/text-table.ts";
 import type { Protocol } from "../../sim/host.ts";
@@ -10,8 +10,8 @@ const encoder = builtInCatalogues.encoders["level-hdc"].build(
   { key: streamKey("test", "encoder"), earlyRange: undefined },
 );
 const context = { encoder, epochMs: 1_767_225_600_000, audience: "all" as const };
-/** Of few dimensions, so that many sensors can be aligned. */
-const small = builtInCatalogues.encoders["level-hdc"].build(
+/** An encoder with few dimensions, so that many sensors can be aligned. */
+const smallEncoder = builtInCatalogues.encoders["level-hdc"].build(
   { dimensions: 8, range: [0, 100], levels: undefined },
   { key: streamKey("test", "encoder"), earlyRange: undefined },
 );
@@ -20,7 +20,7 @@ const { resonance, "resonance-por": resonancePor, por, deadband, "send-all": sen
 const { lorawan } = builtInCatalogues.protocols;
 const { asking, inference } = builtInCatalogues.protocols;
 const latentStream = builtInCatalogues.protocols["latent-stream"];
-const resonant = {
+const resonanceSettings = {
   threshold: 0.3,
   vector: "trit5",
   semanticDedup: 0,
@@ -75,7 +75,7 @@ const latent = {
   seal: false,
 } as const;
 
-const observed = {
+const coapSettings = {
   delta: 10,
   batch: "off",
   maxAge: 2_000_000,
@@ -86,7 +86,7 @@ const observed = {
   queueMessages: 2,
 } as const;
 
-/** Everyone talks often, in each role. */
+/** Meshtastic with frequent traffic and nodes in every role. */
 function meshtasticOf(report: object): Protocol {
   const { meshtastic } = builtInCatalogues.protocols;
   const roles = { router: 0.2, routerLate: 0.2, repeater: 0.1, clientMute: 0.1, sensor: 0.1, clientBase: 0.1 };
@@ -97,16 +97,16 @@ function meshtasticOf(report: object): Protocol {
   return meshtastic.build(settings, context);
 }
 
-/** Stands for the readings 0 and 1, which two specialists know. */
+/** Questions for the readings 0 and 1, which two specialist nodes can answer. */
 const lessons = [0, 1].map((text) => ({ text, topic: text, answer: text }));
-const asked = {
+const askingContext = {
   ...context,
   audience: "sink" as const,
   gateways: 1,
   texts: new TextTable(["none", "one"], undefined, lessons),
 };
 
-/** A model so small that two microcontrollers write several tokens a second. */
+/** A model so small that two microcontrollers generate several tokens per second. */
 const model = {
   layers: 4,
   width: 32,
@@ -121,42 +121,45 @@ const model = {
 const speed = { memoryBytes: 1 << 20, bytesPerS: 1e8, operationsPerS: 1e8, layerUs: 0 };
 const machines = () => [0, 1].map((address) => ({ name: `node-${address}`, address, ...speed }));
 
-/** By names that begin with those of the catalogue. */
+/** Each key starts with the protocol's name in the catalogue. */
 export const PROTOCOLS: { readonly [name: string]: Protocol } = {
-  "resonance, own": resonance.build({ ...resonant, route: "flood", filter: { scope: "own" } }, context),
-  "resonance, mesh": resonance.build({ ...resonant, route: "flood", filter: { scope: "mesh" }, jitter: 0 }, context),
+  "resonance, own": resonance.build({ ...resonanceSettings, route: "flood", filter: { scope: "own" } }, context),
+  "resonance, mesh": resonance.build(
+    { ...resonanceSettings, route: "flood", filter: { scope: "mesh" }, jitter: 0 },
+    context,
+  ),
   "resonance, dedup": resonance.build(
-    { ...resonant, route: "flood", filter: { scope: "own" }, semanticDedup: 3 },
+    { ...resonanceSettings, route: "flood", filter: { scope: "own" }, semanticDedup: 3 },
     context,
   ),
   ...Object.fromEntries(
     FORWARDS.map((forward) => [
       `resonance, ${forward.kind}`,
-      resonance.build({ ...resonant, route: "flood", filter: { scope: "own" }, forward }, context),
+      resonance.build({ ...resonanceSettings, route: "flood", filter: { scope: "own" }, forward }, context),
     ]),
   ),
   por: por.build(phase, context),
   "resonance-por": resonancePor.build(
-    { ...resonant, route: "flood", filter: { scope: "own" }, phase: { ...phase, coupling: "kuramoto" } },
+    { ...resonanceSettings, route: "flood", filter: { scope: "own" }, phase: { ...phase, coupling: "kuramoto" } },
     context,
   ),
   "resonance, tree": resonance.build(
-    { ...resonant, route: "tree", filter: { scope: "own" } },
+    { ...resonanceSettings, route: "tree", filter: { scope: "own" } },
     { ...context, audience: "sink" },
   ),
   "resonance-aligned": resonanceAligned.build(
     defaultsOf(resonanceAligned.parameters, { threshold: 0.2, seenCache: 64, heartbeat: "off", alignment }),
-    { ...context, encoder: small, audience: "sink" },
+    { ...context, encoder: smallEncoder, audience: "sink" },
   ),
   "resonance, whole stack": resonance.build(
     {
-      ...{ ...resonant, route: "flood", filter: { scope: "own" }, framing: "v-frame", phase },
+      ...{ ...resonanceSettings, route: "flood", filter: { scope: "own" }, framing: "v-frame", phase },
       alignment: { ...alignment, with: "neighbour", encoders: 2, frame: 104 },
     },
-    { ...context, encoder: small },
+    { ...context, encoder: smallEncoder },
   ),
   "resonance, heartbeat": resonance.build(
-    { ...resonant, route: "flood", filter: { scope: "own" }, heartbeat: 3_000_000 },
+    { ...resonanceSettings, route: "flood", filter: { scope: "own" }, heartbeat: 3_000_000 },
     context,
   ),
   deadband: deadband.build({ delta: 20, ...flood, route: "tree" }, { ...context, audience: "sink" }),
@@ -169,14 +172,14 @@ export const PROTOCOLS: { readonly [name: string]: Protocol } = {
       `asking, ${who}`,
       asking.build(
         defaultsOf(asking.parameters, { who, specialists: who === "gateway" ? [] : ["node-1", "node-2"] }),
-        asked,
+        askingContext,
       ),
     ]),
   ),
   ...Object.fromEntries(
     (["labels", "critiques", "model"] as const).map((from) => [
       `asking, ${from}`,
-      asking.build(defaultsOf(asking.parameters, { who: "gateway", learns: { from, answers: 3 } }), asked),
+      asking.build(defaultsOf(asking.parameters, { who: "gateway", learns: { from, answers: 3 } }), askingContext),
     ]),
   ),
   "latent-stream": latentStream.build(latent, { ...context, audience: "sink" }),
@@ -247,7 +250,7 @@ export const PROTOCOLS: { readonly [name: string]: Protocol } = {
   ...Object.fromEntries(
     [true, false].map((confirmable) => [
       `coap, ${confirmable ? "confirmable" : "not confirmable"}`,
-      builtInCatalogues.protocols.coap.build({ ...observed, confirmable }, { ...context, audience: "sink" }),
+      builtInCatalogues.protocols.coap.build({ ...coapSettings, confirmable }, { ...context, audience: "sink" }),
     ]),
   ),
   ...Object.fromEntries(

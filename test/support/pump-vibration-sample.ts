@@ -1,7 +1,7 @@
 /**
- * Makes `scenarios/data/pump-vibration-sample.csv`: twelve hours of the vibration of twelve pumps in mm/s, every 30 seconds. Each pump has a
- * level of its own, drift and noise; now and then one cavitates, and vibrates much more at once, or its load grows, and it creeps up.
- * Nothing in it was measured.
+ * Generates `scenarios/data/pump-vibration-sample.csv`: twelve hours of vibration of twelve pumps in mm/s, every 30 seconds.
+ * Each pump has its own baseline, drift and noise, and occasional anomalies: cavitation (a step) or a growing load (a slow ramp).
+ * The data is synthetic.
  */
 
 import { normalFromUniforms } from "../../models/base/maths.ts";
@@ -11,16 +11,16 @@ const PUMPS = 12;
 const ROWS = 1440;
 const STEP_S = 30;
 const START_MS = Date.UTC(2024, 2, 4, 6);
-/** How often something happens to a pump. */
+/** Mean time between a pump's anomalies. */
 const EVERY_S = 2.5 * 3600;
 
-/** What happens to a pump: within `ramp` rows its vibration grows by `by` mm/s, stays there for `stays` rows, and sinks as it grew. */
-interface Happening {
+/** Ranges of an anomaly's parameters: vibration rises by `by` mm/s over `ramp` rows, holds for `stays` rows, and ramps back. */
+interface Anomaly {
   readonly ramp: readonly [number, number];
   readonly stays: readonly [number, number];
   readonly by: readonly [number, number];
 }
-const HAPPENINGS: readonly Happening[] = [
+const ANOMALIES: readonly Anomaly[] = [
   { ramp: [1, 1], stays: [1, 6], by: [5, 8] },
   { ramp: [15, 45], stays: [3, 15], by: [4, 5.5] },
 ];
@@ -48,7 +48,7 @@ function vibrationOf(pump: number): readonly number[] {
     drift = 0.95 * drift + 0.05 * normal();
     if (now !== undefined && k >= now.from + 2 * now.ramp + now.stays) now = undefined;
     if (now === undefined && draw([0, 1]) < STEP_S / EVERY_S) {
-      const { ramp, stays, by } = HAPPENINGS[Math.floor(draw([0, HAPPENINGS.length]))]!;
+      const { ramp, stays, by } = ANOMALIES[Math.floor(draw([0, ANOMALIES.length]))]!;
       now = { from: k, ramp: Math.round(draw(ramp)), stays: Math.round(draw(stays)), by: draw(by) };
     }
     const grown =

@@ -1,4 +1,4 @@
-/** Small worlds of radios made at random, beside those of links in `worlds.ts`. */
+/** Small random IEEE 802.15.4 networks; `worlds.ts` has the equivalent with abstract links. */
 
 import fc from "fast-check";
 import { deriveKey, streamKey } from "../../models/base/random.ts";
@@ -14,25 +14,25 @@ import { createMedium } from "../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { nodeOf, PLAIN, type WorldRecipe } from "./worlds.ts";
 
-/** What a random world of radios is made of. Node-0, the gateway, stands at the origin. */
+/** Parameters of a random radio network. Node-0, the gateway, is at the origin. */
 export interface RadioRecipe
   extends Pick<
     WorldRecipe,
     "seed" | "samples" | "periodUs" | "capacityC" | "bootSpreadUs" | "clockDriftPpm" | "queueFrames"
   > {
-  /** Where the other nodes stand, in m from the gateway. Neighbours hear each other up to about 60 m. */
+  /** Positions of the other nodes, in m from the gateway. The radio range is about 60 m. */
   readonly positions: readonly Position[];
   readonly shadowingDb: number;
   readonly listening: "always-on" | "lpl-independent" | "lpl-locked" | "lpl-steered" | "mixed";
-  /** Whether nodes that relay for nobody sleep and poll. */
+  /** Whether leaf nodes sleep and poll their parent. */
   readonly sleepyLeaves: boolean;
 }
 
-const place = fc.record({ x: fc.integer({ min: -60, max: 60 }), y: fc.integer({ min: -40, max: 40 }) });
+const position = fc.record({ x: fc.integer({ min: -60, max: 60 }), y: fc.integer({ min: -40, max: 40 }) });
 
 export const radioRecipe: fc.Arbitrary<RadioRecipe> = fc.record({
   seed: fc.string({ maxLength: 4 }),
-  positions: fc.array(place, { minLength: 1, maxLength: 5 }),
+  positions: fc.array(position, { minLength: 1, maxLength: 5 }),
   shadowingDb: fc.constantFrom(0, 4),
   listening: fc.constantFrom("always-on", "lpl-independent", "lpl-locked", "lpl-steered", "mixed"),
   sleepyLeaves: fc.boolean(),
@@ -44,14 +44,14 @@ export const radioRecipe: fc.Arbitrary<RadioRecipe> = fc.record({
   queueFrames: fc.constantFrom(2, 8),
 });
 
-/** A hundred kilometres away nobody hears anybody. */
+/** A position out of range of all other nodes. */
 const FAR: Position = { x: 1e5, y: 1e5 };
 const SENSITIVITY_DBM = -100;
 const LOCK_THRESHOLD_DB = -5;
 const CCA_ABOVE_SENSITIVITY_DB = 5;
 const LPL_US = 125_000;
 
-/** The world of a recipe. @param unconnected adds a node that nobody can hear */
+/** Builds the world of a recipe. @param unconnected adds a node that is out of range */
 export function radioWorldOf(recipe: RadioRecipe, unconnected = false): WorldSpec {
   const common: WorldRecipe = { ...PLAIN, ...recipe, nodes: recipe.positions.length + 1 };
   const nodes = [
@@ -96,7 +96,7 @@ export function radioWorldOf(recipe: RadioRecipe, unconnected = false): WorldSpe
   };
 }
 
-/** The same world with synchronised leaves instead of those that poll; its relays are to be always on. */
+/** Replaces polling leaves with CSL leaves. The relays must be always on. */
 export function withWindows(spec: WorldSpec, periodUs = 1_000_000): WorldSpec {
   const medium = spec.medium as Ieee802154Spec;
   const listening = medium.listening.map((policy): ListeningSpec => {
@@ -115,10 +115,10 @@ const PHASES = {
 } as const;
 
 /**
- * The gateway is always on; who relays for somebody never sleeps as a leaf does, nor does who has no parent to ask. A
- * stranger listens as some other node does: strobing is agreed upon by the whole network.
+ * The gateway is always on. Relays and nodes without a parent are never sleepy leaves. The unconnected node uses a MAC mode
+ * that another node already has, since strobing is a network-wide setting.
  */
-function listeningOf(recipe: RadioRecipe, medium: Ieee802154Spec, hasStranger: boolean): ListeningSpec[] {
+function listeningOf(recipe: RadioRecipe, medium: Ieee802154Spec, hasUnconnected: boolean): ListeningSpec[] {
   const count = recipe.positions.length + 1;
   const phase = PHASES[recipe.listening];
   const lpl: ListeningSpec = {
@@ -129,7 +129,7 @@ function listeningOf(recipe: RadioRecipe, medium: Ieee802154Spec, hasStranger: b
     spreadUs: 500,
     clockTolerancePpm: recipe.clockDriftPpm,
   };
-  // As if everybody slept, so that whoever does can be woken by its parent.
+  // Compute routes as if all nodes were duty-cycled, so that any sleeping node can be woken by its parent.
   const asleep = medium.listening.map((policy, node) => (node === 0 ? policy : lpl));
   const { graph, meanLoss } = createMedium({ ...medium, listening: asleep }).reachability();
   const routes = new Routes(graph, [0], meanLoss);
@@ -140,6 +140,6 @@ function listeningOf(recipe: RadioRecipe, medium: Ieee802154Spec, hasStranger: b
     const isOn = node === 0 || recipe.listening === "always-on" || (recipe.listening === "mixed" && node % 2 === 1);
     return isOn ? { kind: "always-on" } : lpl;
   });
-  if (hasStranger) policies.push(policies.includes(lpl) ? lpl : { kind: "always-on" });
+  if (hasUnconnected) policies.push(policies.includes(lpl) ? lpl : { kind: "always-on" });
   return policies;
 }

@@ -1,11 +1,11 @@
-/** Worlds drawn at random once, a scenario and its digests a line. */
+/** Randomly generated scenarios with pinned digests, one per line of a JSONL file. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { runText } from "./scenarios.ts";
 
 export const RANDOM_WORLDS_FILE = resolve(import.meta.dirname, "random-worlds.jsonl");
 
-/** A scenario, and what its protocols came to. */
+/** A scenario and the digest of each of its protocols. */
 export interface RandomWorld {
   readonly scenario: { readonly title: string; readonly [setting: string]: unknown };
   readonly digests: { readonly [protocol: string]: string };

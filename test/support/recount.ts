@@ -1,4 +1,4 @@
-/** An account of every node's radio made from nothing but what was observed on the air, beside the ledger's own. */
+/** Recomputes each node's radio times from observed frames alone, as an independent check of the energy ledger. */
 
 import { fromDecibel } from "../../models/base/maths.ts";
 import type { RadioRows } from "../../sim/net/air/power-rows.ts";
@@ -7,24 +7,24 @@ import type { Observer } from "../../sim/observer.ts";
 import type { Ieee802154Spec } from "../../sim/radio/ieee802154/spec.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 
-/** A stretch of time, µs. */
+/** A time interval, µs. */
 export interface Span {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
-/** One transmission, cut by death or the end of the run where these came first. */
+/** One transmission, truncated at the node's death or the end of the run. */
 export interface Sent extends Span {
   readonly node: number;
   /** Whether it was still on the air when the run ended. */
   readonly isOngoing: boolean;
 }
 
-/** aTurnaroundTime (IEEE Std 802.15.4-2006, 6.4.1): deaf before and after each transmission. */
+/** aTurnaroundTime (IEEE Std 802.15.4-2006, 6.4.1): a radio cannot receive for this long before and after a transmission. */
 const TURNAROUND_US = 192;
-const NOBODY = -1;
+const NO_FRAME = -1;
 
-/** Writes down what is on the air. */
+/** Records transmissions, frame outcomes and node deaths. */
 export class AirDiary implements Observer {
   readonly frames: { readonly node: number; readonly fromUs: number; readonly airtimeUs: number }[] = [];
   readonly outcomes: {
@@ -57,7 +57,7 @@ export class AirDiary implements Observer {
     return { fromUs, toUs: this.diedUs[node] };
   }
 
-  /** What the nodes sent, by start. */
+  /** All transmissions, in order of start time. */
   sent(): readonly Sent[] {
     return this.frames.map(({ node, fromUs, airtimeUs }) => ({
       node,
@@ -67,14 +67,14 @@ export class AirDiary implements Observer {
     }));
   }
 
-  /** For how long each node sent, µs. */
+  /** Each node's total transmit time, µs. */
   transmittedUs(): readonly number[] {
     const total = this.spec.nodes.map(() => 0);
     for (const { node, fromUs, toUs } of this.sent()) total[node] += toUs - fromUs;
     return total;
   }
 
-  /** What arrived over links of one latency at a node that was up, whether or not the link's loss took it. */
+  /** Reception intervals at a live node over links of constant latency, including frames dropped by link loss. */
   arrivalsAt(receiver: number, latencyUs: number): readonly Span[] {
     const delayUs = Math.max(1, latencyUs);
     return this.outcomes
@@ -88,7 +88,7 @@ export class AirDiary implements Observer {
   }
 }
 
-/** The measure of the union of some spans, without what others cover, µs. */
+/** The length of the union of `spans`, excluding the time covered by `without`, µs. */
 export function measure(spans: readonly Span[], without: readonly Span[] = []): number {
   const edges = [...spans, ...without].flatMap(({ fromUs, toUs }) => [fromUs, toUs]).sort((a, b) => a - b);
   const covers = (list: readonly Span[], fromUs: number, toUs: number) =>
@@ -102,34 +102,35 @@ export function measure(spans: readonly Span[], without: readonly Span[] = []): 
 }
 
 /**
- * For how long each radio of an always-on network was locked on frames, µs, frames still on the air at the end not counted:
- * played through again from the frames seen and the powers at which nodes hear each other. A radio locks on a frame's first
- * bit where it is up, neither sending nor turning round, idle, and the frame stands above noise and what else is on the air.
+ * The time for which each radio of an always-on network was locked on frames, µs, excluding frames still on the air at the end.
+ * It is replayed from the observed frames and the received powers. A radio locks on a frame's first bit if it is up, idle and
+ * neither transmitting nor in turnaround, and the frame's SINR exceeds the lock threshold.
  */
 export function lockedUs(spec: WorldSpec, diary: AirDiary): readonly number[] {
   const { rows, lockThresholdDb } = spec.medium as Ieee802154Spec;
   const sent = diary.sent();
   const ratio = fromDecibel(lockThresholdDb);
   const powerUnits = spec.nodes.map(() => 0);
-  const lockedOn = spec.nodes.map(() => NOBODY);
+  const lockedOn = spec.nodes.map(() => NO_FRAME);
   const total = spec.nodes.map(() => 0);
   const isDeaf = (node: number, atUs: number) =>
     atUs < spec.nodes[node].bootUs ||
     sent.some((own) => own.node === node && own.fromUs - TURNAROUND_US <= atUs && atUs < own.toUs + TURNAROUND_US);
   const begin = (frame: number) => {
     const { node, fromUs } = sent[frame];
-    for (const { receiver, units, canLock } of heardFrom(rows, node)) {
+    for (const { receiver, units, canLock } of receiversOf(rows, node)) {
       const isAbove = units > ratio * (rows.noise[receiver] + powerUnits[receiver]);
-      if (canLock && isAbove && lockedOn[receiver] === NOBODY && !isDeaf(receiver, fromUs)) lockedOn[receiver] = frame;
+      if (canLock && isAbove && lockedOn[receiver] === NO_FRAME && !isDeaf(receiver, fromUs))
+        lockedOn[receiver] = frame;
       powerUnits[receiver] += units;
     }
   };
   const end = (frame: number) => {
     const { node, fromUs, toUs } = sent[frame];
-    for (const { receiver, units } of heardFrom(rows, node)) {
+    for (const { receiver, units } of receiversOf(rows, node)) {
       powerUnits[receiver] -= units;
       if (lockedOn[receiver] !== frame) continue;
-      lockedOn[receiver] = NOBODY;
+      lockedOn[receiver] = NO_FRAME;
       total[receiver] += toUs - fromUs;
     }
   };
@@ -142,7 +143,7 @@ export function lockedUs(spec: WorldSpec, diary: AirDiary): readonly number[] {
   return total;
 }
 
-function heardFrom(rows: RadioRows, node: number) {
+function receiversOf(rows: RadioRows, node: number) {
   return Array.from({ length: rows.start[node + 1] - rows.start[node] }, (_, i) => {
     const edge = rows.start[node] + i;
     return { receiver: rows.receiver[edge], units: rows.power[edge], canLock: edge < rows.split[node] };

@@ -1,4 +1,4 @@
-/** Scenarios for tests: from text to a result, as the command line would, but without files. */
+/** Loads and runs scenarios for tests as the command line would, but from text instead of files. */
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { RunResult } from "../../src/run/result.ts";
@@ -7,7 +7,7 @@ import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import type { Scenario } from "../../src/scenario/resolved.ts";
 
-/** The checked scenario of a text, or an error that says what is wrong with it. */
+/** Parses and validates a scenario. @throws Error listing its problems */
 export function scenarioOf(text: string, set: readonly string[] = [], file = "test.yaml"): Scenario {
   const loaded = parseScenario(text, { file, set });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
@@ -16,7 +16,7 @@ export function scenarioOf(text: string, set: readonly string[] = [], file = "te
 
 const BEARING_MODEL = resolve(import.meta.dirname, "../../scenarios/data/bearing-encoder.json");
 
-/** Runs a text. Files that it names are empty, except the model of {@link bearings}. */
+/** Runs a scenario given as text. Files that it names are empty, except the model of {@link bearings}. */
 export function runText(text: string, set: readonly string[] = [], options: RunOptions = {}): RunResult {
   const read = (path: string) => (resolve(path) === BEARING_MODEL ? readFileSync(path, "utf8") : "");
   return run(scenarioOf(text, set), read, options).result;
@@ -32,7 +32,7 @@ export function fileOfShipped(name: string): string {
   return resolve(import.meta.dirname, "../../scenarios", `${name}.yaml`);
 }
 
-/** The same with everything that a run gives. */
+/** Runs a shipped scenario and returns the run's full output. */
 export function outputOfShipped(name: string, set: readonly string[] = [], options: RunOptions = {}): RunOutput {
   const file = fileOfShipped(name);
   const scenario = scenarioOf(readFileSync(file, "utf8"), set, file);

@@ -1,4 +1,4 @@
-/** Studies for tests: small scenarios run over some seeds and thresholds, and made-up ones of any size. */
+/** Studies for tests: small scenarios run over some seeds and thresholds, and synthetic ones of any size. */
 import type { Metrics } from "../../src/run/result.ts";
 import { VERSION } from "../../src/run/version.ts";
 import type { Arm, Measures, Parameters, Study, SweptAxis, SweptValue } from "../../src/study/study.ts";
@@ -31,7 +31,7 @@ const KEPT = [
   "nrmse",
 ] as const satisfies readonly (keyof Measures)[];
 
-/** What a study keeps of a protocol's metrics. */
+/** The subset of a protocol's metrics that a study keeps. */
 export function measuresOf(metrics: Metrics): Measures {
   return Object.fromEntries(KEPT.map((name) => [name, metrics[name]])) as unknown as Measures;
 }
@@ -41,7 +41,7 @@ export function axisOf(path: string, values: readonly SweptValue[], isChoice: bo
   return { paths: [path], steps: values.map((value) => [value]), isChoice };
 }
 
-/** Every combination of the steps of these axes; one without settings where there are none. */
+/** The Cartesian product of the axes; without axes, one empty combination. */
 export function combinations(axes: readonly SweptAxis[]): readonly Parameters[] {
   return axes.reduce<readonly Parameters[]>(
     (made, { paths, steps }) =>
@@ -52,7 +52,7 @@ export function combinations(axes: readonly SweptAxis[]): readonly Parameters[] 
   );
 }
 
-/** Runs a scenario with every combination of settings and every seed, as slowly and plainly as can be. */
+/** A naive reference for sweeps: runs a scenario with every combination of settings and every seed. */
 export function studyByRuns(text: string, axes: readonly SweptAxis[], seeds: readonly string[]): Study {
   const arms = new Map<string, Omit<Arm, "worlds"> & { worlds: (Measures | undefined)[] }>();
   let first: ReturnType<typeof runText> | undefined;
@@ -83,7 +83,7 @@ export function studyByRuns(text: string, axes: readonly SweptAxis[], seeds: rea
   });
 }
 
-/** The settings of a cell that a protocol reads: of `protocols.…`, its own. */
+/** Splits a cell's settings into tuned parameters and factors, omitting those of other protocols. */
 function partsOf(cell: Parameters, protocol: string, axes: readonly SweptAxis[]) {
   const isChoice = (path: string) => axes.some((axis) => axis.isChoice && axis.paths.includes(path));
   const read = Object.entries(cell).filter(
@@ -95,7 +95,7 @@ function partsOf(cell: Parameters, protocol: string, axes: readonly SweptAxis[])
   };
 }
 
-/** A study with these parts; the rest is plausible. */
+/** A study with the given fields and plausible defaults for the rest. */
 export function madeStudy(parts: Partial<Study>): Study {
   return {
     title: "Vibration monitoring in a small hall",

@@ -1,4 +1,4 @@
-/** What `resonance sweep` prints of a study. */
+/** The text that `resonance sweep` prints for a study. */
 import { answerText } from "../../reports/answer/terminal.ts";
 import { sweepAnswer } from "../../src/features/compare/sweep-answer.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";

@@ -1,4 +1,4 @@
-/** Counts what was published, who got it and how often, and what was on the air. */
+/** Counts publications, deliveries per receiver and transmitted frames. */
 
 import type { Fact, Protocol } from "../../sim/host.ts";
 import type { Observer } from "../../sim/observer.ts";
@@ -11,7 +11,7 @@ export class Tally {
   /** By receiver: "origin/timestamp" of every message handed to the application, in order. */
   readonly got: string[][];
   readonly facts = new Map<Fact, number>();
-  /** By node: when it last put a frame on the air, µs, or −1. */
+  /** By node: the start of its last transmission, µs, or −1. */
   readonly lastFrameUs: number[];
   frames = 0;
   readonly observer: Observer;
@@ -30,7 +30,7 @@ export class Tally {
     };
   }
 
-  /** What a receiver should have of what others sent, and has, sorted. */
+  /** The messages of other nodes that a receiver should have received, and those that it did receive, both sorted. */
   compare(spec: WorldSpec, node: number): { readonly expected: string[]; readonly got: string[] } {
     const own = `${spec.nodes[node].name}/`;
     return {
@@ -40,7 +40,7 @@ export class Tally {
   }
 }
 
-/** Runs a protocol in a world and counts. */
+/** Runs a protocol in a world and returns the counts. */
 export function tallied(spec: WorldSpec, protocol: Protocol): { readonly world: World; readonly tally: Tally } {
   const tally = new Tally(spec);
   const world = new World(spec, protocol, [tally.observer]);

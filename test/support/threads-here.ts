@@ -1,6 +1,6 @@
 /**
- * Does the work of threads in the test's own: there the code is compiled, and another thread would only take a core from
- * another test. That threads work as well is shown where they are tested.
+ * Runs worker jobs in the test's own thread, where the code is already compiled; a real worker would only take a core from
+ * another test. Real worker threads have their own tests.
  */
 import { EventEmitter } from "node:events";
 import { syncBuiltinESMExports } from "node:module";
@@ -10,17 +10,17 @@ import { type CellCheckJob, checkCells } from "../../src/platform/node/check-cel
 import { simulateJob } from "../../src/platform/node/simulate-job.ts";
 import { poolThreads } from "../../src/platform/node/thread-pool.ts";
 
-/** Like a thread that does jobs, one by one. Jobs and what is told are copied. */
-export function threadHere(work: (job: never, tell: (message: unknown) => void) => unknown) {
+/** An in-process stand-in for a worker thread that runs jobs one at a time. Jobs and replies are cloned. */
+export function threadHere(work: (job: never, reply: (message: unknown) => void) => unknown) {
   const thread = new EventEmitter();
   let isEnded = false;
-  const say = (event: string, what: unknown) => isEnded || thread.emit(event, what);
-  const tell = (message: unknown) => say("message", structuredClone(message));
-  const done = async (job: unknown) => work(job as never, tell);
+  const emitUnlessEnded = (event: string, payload: unknown) => isEnded || thread.emit(event, payload);
+  const reply = (message: unknown) => emitUnlessEnded("message", structuredClone(message));
+  const runJob = async (job: unknown) => work(job as never, reply);
   return Object.assign(thread, {
     postMessage(message: unknown) {
       const job = structuredClone(message);
-      setImmediate(() => isEnded || done(job).catch((error) => say("error", error)));
+      setImmediate(() => isEnded || runJob(job).catch((error) => emitUnlessEnded("error", error)));
     },
     async terminate() {
       if (!isEnded) setImmediate(() => thread.emit("exit", 1));
@@ -33,8 +33,8 @@ export function threadHere(work: (job: never, tell: (message: unknown) => void) 
 const { Worker } = threads;
 
 /**
- * Commands begin threads for a sweep ahead of time. Here no pool would ask for them, and each would load the whole engine and
- * stay to the end of the suite: they fail to begin, which the program forgives.
+ * Commands start sweep workers in advance. Here no pool would use them, and each would load the whole engine and live until
+ * the suite ends. This makes them fail at start-up, which the program tolerates.
  */
 function workerUnlessOfSweep(program: URL | string, options?: WorkerOptions) {
   if (!/\/sweep-worker\.[jt]s$/.test(String(program))) return new Worker(program, options);
@@ -46,18 +46,18 @@ function workerUnlessOfSweep(program: URL | string, options?: WorkerOptions) {
   return thread;
 }
 
-function useAsWorker(made: unknown): void {
-  Object.assign(threads, { Worker: made });
+function useAsWorker(workerClass: unknown): void {
+  Object.assign(threads, { Worker: workerClass });
   syncBuiltinESMExports();
 }
 
-/** Has the sweeps of a file of tests simulate here. */
+/** Makes the sweeps of a test file simulate in the test's own thread. */
 export function sweepHere(): void {
   beforeAll(() => {
     useAsWorker(workerUnlessOfSweep);
     vi.spyOn(poolThreads, "begin").mockImplementation(() =>
-      threadHere((job: Parameters<typeof simulateJob>[0] | CellCheckJob, tell) =>
-        tell("arms" in job ? simulateJob(job) : checkCells(job)),
+      threadHere((job: Parameters<typeof simulateJob>[0] | CellCheckJob, reply) =>
+        reply("arms" in job ? simulateJob(job) : checkCells(job)),
       ),
     );
   });

@@ -1,5 +1,5 @@
 /**
- * Makes `scenarios/data/town-links.csv`: who hears whom in a town of 92 LoRa nodes, and how well. Nobody measured these links;
+ * Generates `scenarios/data/town-links.csv`: the links and their SNR in a town of 92 LoRa nodes. The links are synthetic;
  * their number and the spread of their signal-to-noise ratios are those of a real town (meshtastic/Meshtasticator,
  * docs/batumi_radio_calibration.md, commit cc27875: 296 directed links in 30 days).
  */
@@ -11,13 +11,13 @@ const NODES = 92;
 const PAIRS = 148;
 const WIDTH_KM = 6;
 const HEIGHT_KM = 4;
-/** Roofs and cellars, which help or harm all links of a node; and whatever stands between two of them. Own choice. */
+/** Standard deviations of a per-node gain (roof or cellar) and of per-link shadowing. Own choice. */
 const VANTAGE_DB = 5;
 const SHADOWING_DB = 8;
-/** What two directions differ by: antennas share a path, receivers no noise. Own choice. */
+/** Link asymmetry: both directions share the path, but not the receiver's noise. Own choice. */
 const DIRECTION_DB = 2;
 const LOSS_PER_DECADE_DB = 35;
-/** By the share of links that are no better: the median ratio of a link, dB. */
+/** Quantiles of the links' median SNR, dB. */
 const MEASURED_DB: readonly (readonly [share: number, ratioDb: number])[] = [
   [0, -20.75],
   [0.05, -19.06],
@@ -27,7 +27,7 @@ const MEASURED_DB: readonly (readonly [share: number, ratioDb: number])[] = [
   [0.95, 5.81],
   [1, 6.75],
 ];
-/** Radios report quarters of a decibel. */
+/** Radios report SNR in steps of 0.25 dB. */
 const STEPS_PER_DB = 4;
 
 interface Pair {
@@ -36,9 +36,9 @@ interface Pair {
   readonly gainDb: number;
 }
 
-interface Heard {
+interface DirectedLink {
   readonly receiver: number;
-  readonly heard: number;
+  readonly transmitter: number;
   readonly gainDb: number;
 }
 
@@ -61,31 +61,31 @@ export function townLinks(): string {
     }
   }
   const linked = linkedPairs(pairs.sort((one, other) => other.gainDb - one.gainDb));
-  const directions: Heard[] = linked.flatMap(({ a, b, gainDb }) => [
-    { receiver: a, heard: b, gainDb: gainDb + DIRECTION_DB * normal() },
-    { receiver: b, heard: a, gainDb: gainDb + DIRECTION_DB * normal() },
+  const directions: DirectedLink[] = linked.flatMap(({ a, b, gainDb }) => [
+    { receiver: a, transmitter: b, gainDb: gainDb + DIRECTION_DB * normal() },
+    { receiver: b, transmitter: a, gainDb: gainDb + DIRECTION_DB * normal() },
   ]);
   const nameOf = namesByLinks(linked);
   const rows = directions
     .sort((one, other) => one.gainDb - other.gainDb)
-    .map(({ receiver, heard }, rank) => ({
-      text: `${nameOf(receiver)},${nameOf(heard)}`,
+    .map(({ receiver, transmitter }, rank) => ({
+      text: `${nameOf(receiver)},${nameOf(transmitter)}`,
       ratioDb: ratioAt(rank / (directions.length - 1)),
     }))
     .sort((one, other) => (one.text < other.text ? -1 : 1));
   return ["node,neighbour,snr", ...rows.map(({ text, ratioDb }) => `${text},${ratioDb.toFixed(2)}`), ""].join("\n");
 }
 
-/** The best pairs that join all nodes, and then the best of the others. @param pairs best first */
+/** The maximum spanning tree by gain, followed by the strongest remaining pairs. @param pairs strongest first */
 function linkedPairs(pairs: readonly Pair[]): readonly Pair[] {
-  const piece = Array.from({ length: NODES }, (_, node) => node);
+  const component = Array.from({ length: NODES }, (_, node) => node);
   const joining = new Set<Pair>();
   for (const pair of pairs) {
-    const [kept, joined] = [piece[pair.a], piece[pair.b]];
+    const [kept, joined] = [component[pair.a], component[pair.b]];
     if (kept === joined) continue;
     joining.add(pair);
-    piece.forEach((label, node) => {
-      if (label === joined) piece[node] = kept;
+    component.forEach((label, node) => {
+      if (label === joined) component[node] = kept;
     });
   }
   const others = pairs.filter((pair) => !joining.has(pair));

@@ -1,10 +1,10 @@
-/** Protocols small enough to see through, for tests of the world that hosts them. */
+/** Minimal protocols for tests of the `World` that hosts them. */
 import type { Host, Protocol, ProtocolNode, SampleBlock } from "../../sim/host.ts";
 
-/** What a toy does; the rest is silence. */
-type Reactions = Partial<ProtocolNode>;
+/** The handlers that a toy protocol overrides; the others do nothing. */
+type Handlers = Partial<ProtocolNode>;
 
-function toyNode(reactions: Reactions): ProtocolNode {
+function toyNode(handlers: Handlers): ProtocolNode {
   return {
     start() {},
     scanSamples: (_block: SampleBlock, _from: number, to: number) => to,
@@ -18,12 +18,12 @@ function toyNode(reactions: Reactions): ProtocolNode {
     onStreamWritable() {},
     onStreamClosed() {},
     snapshot: () => null,
-    ...reactions,
+    ...handlers,
   };
 }
 
-/** A protocol whose nodes react as `make` says. @param operations what each sample costs */
-export function toyProtocol(make: (host: Host) => Reactions, operations = 0): Protocol {
+/** A protocol whose nodes have the handlers that `make` returns. @param operations the CPU cost of each sample */
+export function toyProtocol(make: (host: Host) => Handlers, operations = 0): Protocol {
   return {
     sampleWork: { operations, bytes: 0 },
     create: (host) => toyNode(make(host)),
@@ -31,11 +31,11 @@ export function toyProtocol(make: (host: Host) => Reactions, operations = 0): Pr
   };
 }
 
-/** Never acts, but its samples may cost something. */
+/** Never sends; each sample costs the given number of CPU operations. */
 export const silent = (operations: number): Protocol => toyProtocol(() => ({}), operations);
 
 /**
- * Floods the ordinal of every sample above a limit; each node delivers and passes on a message once.
+ * Floods the ordinal of every sample above a limit; each node delivers and forwards a message once.
  * Frame: origin's name, ordinal and hops as JSON, for legibility.
  */
 export function flooder(limit: number, operations = 0): Protocol {
@@ -71,7 +71,7 @@ export function flooder(limit: number, operations = 0): Protocol {
   }, operations);
 }
 
-/** Never sends, and remembers every sample. */
+/** Never sends, and stores every sample, so that its state grows without bound. */
 export const hoarder = toyProtocol(() => {
   const all: number[] = [];
   return {

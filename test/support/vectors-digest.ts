@@ -1,4 +1,4 @@
-/** A digest of vectors that the sentence encoder gives: the same on every machine and Node. */
+/** A digest of the sentence encoder's vectors, which must be the same on every machine and Node.js version. */
 import { createHash } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,10 +7,10 @@ import { openEncoder } from "../../src/addons/text/neural/open-encoder.ts";
 
 export const VECTORS_DIGEST = "1d9086f615835895";
 
-/** Two of them have as many pieces, and are computed together. */
+/** Two of the texts have the same number of tokens, and are therefore encoded in one batch. */
 export const TEXTS = ["Bearing 3 is too hot.", "The third bearing overheats.", "Pump 2 is too loud.", "Öl 🔥"];
 
-/** SHA-256 of all components, in short. */
+/** The truncated SHA-256 of all vector components. */
 export async function vectorsDigest(texts: readonly string[] = TEXTS): Promise<string> {
   const cache = mkdtempSync(join(tmpdir(), "vectors-"));
   try {

@@ -1,4 +1,4 @@
-/** Small worlds made at random, for properties that must hold in every one of them. */
+/** Small random networks for property-based tests. */
 import fc from "fast-check";
 import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
 import { createLinearBattery } from "../../models/battery/linear.ts";
@@ -7,11 +7,11 @@ import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import type { NodeSpec, WorldSpec } from "../../sim/world-spec.ts";
 
-/** What a random world is made of; printed by fast-check where a property fails. */
+/** Parameters of a random network; fast-check prints them when a property fails. */
 export interface WorldRecipe {
   readonly seed: string;
   readonly nodes: number;
-  /** Pairs of positions in a list of all possible edges that are linked, beside the line that connects everyone. */
+  /** Pairs of node indices that are linked in addition to the line through all nodes. */
   readonly chords: readonly (readonly [number, number])[];
   readonly shared: boolean;
   readonly loss: number;
@@ -21,7 +21,7 @@ export interface WorldRecipe {
   readonly queueFrames: number;
   readonly periodUs: number;
   readonly samples: number;
-  /** Charge of every battery, C; small ones end during the run. */
+  /** Capacity of every battery, C; small ones are depleted during the run. */
   readonly capacityC: number;
   readonly bootSpreadUs: number;
   readonly clockDriftPpm: number;
@@ -44,7 +44,7 @@ export const worldRecipe: fc.Arbitrary<WorldRecipe> = fc.record({
   clockDriftPpm: fc.constantFrom(0, 20, 5000),
 });
 
-/** Where a recipe needs whole times and no chance, for analytic checks. */
+/** A recipe with round times and no loss, jitter or drift, for analytic checks. */
 export const PLAIN: WorldRecipe = {
   seed: "plain",
   nodes: 2,
@@ -62,7 +62,7 @@ export const PLAIN: WorldRecipe = {
   clockDriftPpm: 0,
 };
 
-/** The world of a recipe: node-0 is the gateway. @param unconnected adds a node that is linked with nobody */
+/** Builds the world of a recipe; node-0 is the gateway. @param unconnected adds a node without links */
 export function worldOf(recipe: WorldRecipe, unconnected = false): WorldSpec {
   const neighbours = lineWithChords(recipe.nodes, recipe.chords);
   const nodes = neighbours.map((_, index) => nodeOf(recipe, `node-${index}`, index === 0));
@@ -91,7 +91,7 @@ export function worldOf(recipe: WorldRecipe, unconnected = false): WorldSpec {
   };
 }
 
-/** A node with the sensor, battery, clock and boot time that its name draws. */
+/** A node whose samples, clock drift and boot time are drawn from RNG streams keyed by its name. */
 export function nodeOf(recipe: WorldRecipe, name: string, isGateway: boolean): NodeSpec {
   const draw = (purpose: "boot" | "clock") => uniform(deriveKey(streamKey(recipe.seed, purpose), name), 0);
   const bootUs = Math.floor(draw("boot") * recipe.bootSpreadUs);

@@ -1,10 +1,10 @@
-/** What every battery model has to satisfy, whatever its chemistry. */
+/** Properties that every battery model must satisfy, whatever its chemistry. */
 import { type BatteryModel, createFullState, type Load } from "../../../models/battery/battery.ts";
 
 /** Rounding allowed, relative to the capacity. */
 const TOLERANCE = 1e-12;
 
-/** A state after one load: the state given stays as it was. */
+/** Returns the state after one load, without modifying the given state. */
 export function drawn(battery: BatteryModel, state: Float64Array, currentA: number, durationS: number): Float64Array {
   const next = state.slice();
   battery.draw(next, 0, { currentA, durationS });
@@ -18,7 +18,7 @@ export function checkBatteryLaws(battery: BatteryModel, loads: readonly Load[]):
   if (battery.remainingC(state, 0) !== battery.capacityC) throw new Error("a full battery holds its capacity");
   for (const { currentA, durationS } of loads) {
     checkTimeToEmpty(battery, state, currentA);
-    checkPlace(battery, state, { currentA, durationS });
+    checkStateOffset(battery, state, { currentA, durationS });
     const next = drawn(battery, state, currentA, durationS);
     const drawnC = battery.remainingC(state, 0) - battery.remainingC(next, 0);
     if (drawnC < 0) throw new Error("charge rose without being charged");
@@ -31,15 +31,15 @@ export function checkBatteryLaws(battery: BatteryModel, loads: readonly Load[]):
   }
 }
 
-/** A battery among others has a state as it has alone, and touches nothing of theirs. */
-function checkPlace(battery: BatteryModel, state: Float64Array, load: Load): void {
+/** A battery whose state is at an offset in a shared array behaves as it does alone, and writes only its own elements. */
+function checkStateOffset(battery: BatteryModel, state: Float64Array, load: Load): void {
   const alone = drawn(battery, state, load.currentA, load.durationS);
   const column = new Float64Array(battery.stateNumbers + 2).fill(-1);
   column.set(state, 1);
-  const asked = [battery.remainingC(column, 1), battery.secondsToEmpty(column, 1, load.currentA)];
-  const aloneAsked = [battery.remainingC(state, 0), battery.secondsToEmpty(state, 0, load.currentA)];
+  const atOffset = [battery.remainingC(column, 1), battery.secondsToEmpty(column, 1, load.currentA)];
+  const atZero = [battery.remainingC(state, 0), battery.secondsToEmpty(state, 0, load.currentA)];
   if (column.join() !== [-1, ...state, -1].join()) throw new Error("changed by a question");
-  if (asked.join() !== aloneAsked.join()) throw new Error("answers by its place");
+  if (atOffset.join() !== atZero.join()) throw new Error("answers by its place");
   battery.draw(column, 1, load);
   if (column.join() !== [-1, ...alone, -1].join())
     throw new Error("drawn where it has no place, or otherwise than alone");
@@ -74,7 +74,7 @@ function checkTimeToEmpty(battery: BatteryModel, state: Float64Array, currentA: 
   if (seconds > 0 && remainingAfter(currentA, seconds * (1 - 1e-9)) === 0) throw new Error("empty before it should be");
 }
 
-/** @throws Error where charge appears or disappears while a battery is drawn from and (currents below zero) charged in turn */
+/** @throws Error if charge is not conserved over a sequence of discharging and charging (negative currents) */
 export function checkChargingLaws(battery: BatteryModel, flows: readonly Load[]): void {
   const slackC = 1e-9 * battery.capacityC;
   const state = createFullState(battery);

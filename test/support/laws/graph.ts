@@ -1,4 +1,4 @@
-/** What every graph of `models/topology/` has to satisfy. */
+/** Properties that every graph of `models/topology/` must satisfy. */
 import type { Graph } from "../../../models/topology/topology.ts";
 
 /** @throws Error naming the first law that is broken: vertices in range, ascending, no repeats, no loops, symmetric */

@@ -1,4 +1,4 @@
-/** What every loss model has to satisfy. */
+/** Properties that every loss model must satisfy. */
 
 import { deriveKey, streamKey, uniformAt } from "../../../models/base/random.ts";
 import type { LinkRngKeys, LossModel } from "../../../models/link/loss-model.ts";
@@ -7,12 +7,12 @@ const losses = streamKey("loss-laws", "link-loss");
 const frames = deriveKey(losses, "frame");
 const states = deriveKey(losses, "state");
 
-/** The identity of a link: one key for frames, one for its state. */
+/** The RNG keys of a link: one for its frames, one for its state. */
 export function linkNamed(name: string): LinkRngKeys {
   return { frame: deriveKey(frames, name), state: deriveKey(states, name) };
 }
 
-/** @throws Error where asking in another order, or again, gives another answer */
+/** @throws Error if the result of a query depends on earlier queries */
 export function checkPurity(model: LossModel, instantsUs: readonly number[]): void {
   const link = linkNamed("a→b");
   const forwards = instantsUs.map((at) => model.isLost(link, at, 0));
@@ -21,7 +21,7 @@ export function checkPurity(model: LossModel, instantsUs: readonly number[]): vo
   if (forwards.some((lost, i) => lost !== backwards[i])) throw new Error("the answer depends on what was asked before");
 }
 
-/** @throws Error where a rate that frames' own draws decide by says something else than the model */
+/** @throws Error if comparing a frame's random draw with `frameRate` disagrees with `isLost` */
 export function checkFrameRate(model: LossModel, instantsUs: readonly number[]): void {
   const { frameRate } = model;
   if (frameRate === undefined) return;
@@ -35,8 +35,8 @@ export function checkFrameRate(model: LossModel, instantsUs: readonly number[]):
 }
 
 /**
- * The fraction lost over many links at one far-off instant each, which are independent for every model.
- * @throws Error where it is more than four standard errors away from the mean that the model states
+ * Checks the loss rate over many links at one instant each; these samples are independent for every model.
+ * @throws Error if it is more than four standard errors from the model's `meanLoss`
  */
 export function checkMeanLoss(model: LossModel, links = 20_000): void {
   let lost = 0;

@@ -1,4 +1,4 @@
-/** Laws that every sensor series must obey, whatever its model. Each throws where the series breaks it. */
+/** Properties that every sensor series must satisfy, whatever its model. Each check throws on a violation. */
 import { expect } from "vitest";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 
@@ -8,7 +8,7 @@ export interface Samples {
   readonly labels: readonly number[];
 }
 
-/** Reads [from, to) into buffers with room to spare, and sees that the room stays untouched. */
+/** Reads [from, to) and asserts that nothing is written past the end of that range. */
 export function samplesOf(series: SensorSeries, from = 0, to = series.count): Samples {
   const length = to - from;
   const values = new Float64Array(length + 1).fill(12345.678);
@@ -18,7 +18,7 @@ export function samplesOf(series: SensorSeries, from = 0, to = series.count): Sa
   return { values: Array.from(values.subarray(0, length)), labels: Array.from(labels.subarray(0, length)) };
 }
 
-/** Any blocks, read in any order, hold the same numbers as the whole. @param blocks pairs of numbers in [0, 1] */
+/** Reading any blocks in any order gives the same values as one full read. @param blocks pairs of numbers in [0, 1] */
 export function readsAlikeInAnyBlocks(series: SensorSeries, blocks: readonly (readonly [number, number])[]): void {
   const whole = samplesOf(series);
   for (const [a, b] of blocks) {
@@ -30,7 +30,7 @@ export function readsAlikeInAnyBlocks(series: SensorSeries, blocks: readonly (re
   expect(samplesOf(series)).toEqual(whole);
 }
 
-/** Samples are taken at rising whole microseconds of the run; values are numbers, labels are 0 or 1. */
+/** Sample times are increasing whole microseconds within the run; values are finite and labels are 0 or 1. */
 export function takesSamplesInOrder(series: SensorSeries, durationUs: number): void {
   let lastUs = -1;
   const { values, labels } = samplesOf(series);
@@ -44,7 +44,7 @@ export function takesSamplesInOrder(series: SensorSeries, durationUs: number): v
   }
 }
 
-/** `countBefore` counts. @param instantsUs further instants to ask for, beside each sample's own and the next ones */
+/** `countBefore` matches a direct count. @param instantsUs times to check in addition to the first and last 20 sample times */
 export function countsWhatComesBefore(series: SensorSeries, instantsUs: readonly number[]): void {
   const timesUs = Array.from({ length: series.count }, (_, k) => series.timeUs(k));
   for (const timeUs of [...timesUs.slice(0, 20), ...timesUs.slice(-20), ...instantsUs]) {
@@ -56,7 +56,7 @@ export function countsWhatComesBefore(series: SensorSeries, instantsUs: readonly
   }
 }
 
-/** Windows are in order, apart and within the run; a sample is anomalous exactly inside one (nowhere, without truth). */
+/** Anomaly windows are sorted, disjoint and within the run; a sample is labelled anomalous exactly if it is inside one. */
 export function tellsOneTruth(series: SensorSeries, durationUs: number): void {
   const windows = series.windows ?? [];
   let lastEndUs = -1;
@@ -76,7 +76,7 @@ export function tellsOneTruth(series: SensorSeries, durationUs: number): void {
   }
 }
 
-/** Made again, or read after another node's series, it is the same. */
+/** The series is the same when it is rebuilt, or read after another node's series. */
 export function isMadeAlike(make: () => SensorSeries, makeOther: () => SensorSeries): void {
   const first = make();
   const samples = samplesOf(first);

@@ -9,17 +9,17 @@ import { fuzz } from "./fuzz.ts";
 
 const urlOf = (file: string) => new URL(file, import.meta.url).href;
 
-it("gets a result or a typed error from each parser, in bounded time and memory", async () => {
+it("each parser returns a result or throws a typed error, in bounded time and memory", async () => {
   const seed = fc.readConfigureGlobal().seed ?? randomInt(1e9);
   const cases = 30;
   const { counts, findings } = await fuzz({ module: urlOf("targets.ts"), cases, seed });
   expect(findings, `npm run fuzz -- ${cases} ${seed}`).toEqual([]);
   for (const { read, refused } of Object.values(counts)) expect(read + refused).toBe(cases);
-  // The mutations must neither spare nor destroy all examples.
+  // Several parsers must accept some mutated inputs and reject others, or the mutations are too weak or too strong.
   expect(Object.values(counts).filter(({ read, refused }) => read > 0 && refused > 0).length).toBeGreaterThan(4);
 });
 
-it("finds each defect of the broken parsers", async () => {
+it("the fuzzer finds the defect of each broken parser", async () => {
   const outcomes = async (only: readonly string[], limits = {}) => {
     const { findings } = await fuzz({ module: urlOf("broken-targets.ts"), only, cases: 1, seed: 1, ...limits });
     return findings.map(({ outcome }) => outcome);
@@ -29,7 +29,7 @@ it("finds each defect of the broken parsers", async () => {
   expect(await outcomes(["hangs"], { hangMs: 50 })).toEqual(["hang"]);
 });
 
-it("keeps fixed what the fuzzer found", () => {
+it("inputs that the fuzzer once found are handled correctly", () => {
   expect(timeReader({ time: "unix-ns", decimal: "point", order: "oldest-first" })("9".repeat(400))).toBeNaN();
   // Quadratic backtracking would exceed the test's time limit.
   expect(parseDecimal(`${"7".repeat(1e6)}x`, false)).toBeNaN();

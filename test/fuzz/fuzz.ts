@@ -18,7 +18,7 @@ export interface FuzzOptions {
   readonly hangMs?: number;
 }
 
-/** A case; without an outcome when it starts. */
+/** Progress of one case; `outcome` is absent when the case starts. */
 export interface Progress {
   readonly target: string;
   readonly index: number;

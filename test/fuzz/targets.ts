@@ -1,4 +1,4 @@
-/** The parsers that the fuzzer tries, with the project's own examples. */
+/** The parsers under fuzzing, with the project's own example files as the seed corpus. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { zipSync } from "fflate";

@@ -3,16 +3,16 @@ import { DIGESTS } from "../run/digests.ts";
 import { SHIPPED } from "../support/scenarios.ts";
 import { differencesFrom } from "./differences.ts";
 
-describe("differences of digests", () => {
-  it("finds none between equals, and every scenario has digests to be compared with", () => {
+describe("digest comparison", () => {
+  it("reports no differences between equal digests, and every shipped scenario has pinned digests", () => {
     expect(differencesFrom(DIGESTS, structuredClone(DIGESTS), SHIPPED)).toEqual([]);
     for (const name of SHIPPED) expect(Object.keys(DIGESTS[name] ?? {}).length).toBeGreaterThan(0);
   });
 
-  it("finds one digit, a missing protocol, one too many and a scenario that did not run", () => {
-    const wanted = { one: { mqtt: "00", resonance: "01" }, two: { mqtt: "02" } };
-    const got = { one: { mqtt: "10", deadband: "07" } };
-    expect(differencesFrom(wanted, got, ["one", "two"])).toEqual([
+  it("reports a changed digit, a missing protocol, an extra protocol and a missing scenario", () => {
+    const expected = { one: { mqtt: "00", resonance: "01" }, two: { mqtt: "02" } };
+    const actual = { one: { mqtt: "10", deadband: "07" } };
+    expect(differencesFrom(expected, actual, ["one", "two"])).toEqual([
       "one, mqtt: 10 instead of 00",
       "one, resonance: no digest instead of 01",
       "one, deadband: 07 instead of no digest",

@@ -1,7 +1,7 @@
 /**
- * Runs all shipped scenarios in one way and prints their digests as JSON: a list of passes, each scenario → protocol → digest. Vectors
- * of texts stand beside them as if they were a scenario.
- * Words on the command line choose the way; see `ways.ts`.
+ * Runs all shipped scenarios in one configuration and prints their digests as JSON: a list of passes, each scenario → protocol →
+ * digest. The digest of the sentence encoder's vectors is included as if it were a scenario.
+ * Command-line arguments select the configuration; see `configurations.ts`.
  */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -15,11 +15,11 @@ import { engineInFirefox } from "../addons/browser/page/engine/firefox.ts";
 import { fileOfShipped, outputOfShipped, SHIPPED } from "../support/scenarios.ts";
 import { vectorsDigest } from "../support/vectors-digest.ts";
 
-/** An observer with every reaction there is; each does something that a careless engine could notice. */
-function everyReaction(): Required<Observer> {
-  const seen = { reactions: 0 };
+/** An observer that implements every callback, to show that observing a run does not change it. */
+function fullObserver(): Required<Observer> {
+  const seen = { calls: 0 };
   const count = () => {
-    seen.reactions += 1;
+    seen.calls += 1;
   };
   return {
     booted: count,
@@ -35,19 +35,19 @@ function everyReaction(): Required<Observer> {
   };
 }
 
-const ALL_ON: RunOptions = { tables: true, observers: () => [everyReaction(), everyReaction()] };
+const ALL_ON: RunOptions = { tables: true, observers: () => [fullObserver(), fullObserver()] };
 
 type Run = (name: string) => RunResult | Promise<RunResult>;
 
-/** What people run who changed no source: the bundle that `npm ci` made. */
+/** Runs scenarios with the bundle that `npm ci` builds, which is what users run unless they edit the source. */
 async function bundled(): Promise<Run> {
   const library: typeof import("../../src/index.ts") = await import(pathToFileURL(join(BUNDLE, "index.js")).href);
   return (name) => library.run(library.loadScenario(fileOfShipped(name))).result;
 }
 
 /** One pass over all scenarios. */
-async function pass(words: readonly string[], run: Run): Promise<object> {
-  const names = words.includes("reverse") ? [...SHIPPED].reverse() : SHIPPED;
+async function pass(args: readonly string[], run: Run): Promise<object> {
+  const names = args.includes("reverse") ? [...SHIPPED].reverse() : SHIPPED;
   const found: [string, object][] = [];
   for (const name of names) {
     const { protocols } = await run(name);
@@ -57,23 +57,25 @@ async function pass(words: readonly string[], run: Run): Promise<object> {
   return Object.fromEntries(found);
 }
 
-/** A browser's workers, from a page on disk. */
+/** Runs scenarios in a browser's workers, from a page on disk. */
 async function runInBrowser(browser: "chromium" | "firefox"): Promise<{ run: Run; close: () => Promise<void> }> {
   const { run, close } = browser === "chromium" ? await engineInChromium() : await engineInFirefox();
   return { run: (name) => run(askedOfShipped(name)), close };
 }
 
-const words = process.argv.slice(2);
-if (words.includes("worker")) {
-  const inside = words.filter((word) => word !== "worker");
-  new Worker(new URL(import.meta.url), { argv: inside });
+const args = process.argv.slice(2);
+if (args.includes("worker")) {
+  const workerArgs = args.filter((arg) => arg !== "worker");
+  new Worker(new URL(import.meta.url), { argv: workerArgs });
 } else {
-  const options = words.includes("observed") ? ALL_ON : {};
-  const inBrowser = (["chromium", "firefox"] as const).find((browser) => words.includes(browser));
+  const options = args.includes("observed") ? ALL_ON : {};
+  const inBrowser = (["chromium", "firefox"] as const).find((browser) => args.includes(browser));
   const browser = inBrowser && (await runInBrowser(inBrowser));
-  const here: Run = words.includes("bundle") ? await bundled() : (name) => outputOfShipped(name, [], options).result;
+  const runInNode: Run = args.includes("bundle")
+    ? await bundled()
+    : (name) => outputOfShipped(name, [], options).result;
   const passes: object[] = [];
-  for (let i = 0; i < (words.includes("twice") ? 2 : 1); i++) passes.push(await pass(words, browser?.run ?? here));
+  for (let i = 0; i < (args.includes("twice") ? 2 : 1); i++) passes.push(await pass(args, browser?.run ?? runInNode));
   await browser?.close();
   const texts = { "use-lite": await vectorsDigest() };
   console.log(JSON.stringify(passes.map((one) => ({ ...one, texts }))));

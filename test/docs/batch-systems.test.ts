@@ -43,8 +43,8 @@ async function runTask(script: string, variables: { readonly [name: string]: str
   return words[words.indexOf("--out") + 1]!;
 }
 
-describe.skipIf(process.platform === "win32")("the guide to clusters", () => {
-  it("gives a Slurm array and an indexed Job, whose shards join", async () => {
+describe.skipIf(process.platform === "win32")("the guide to batch systems", () => {
+  it("shows a Slurm array and a Kubernetes indexed Job whose shards can be merged", async () => {
     const [script, after] = blocksOf("bash");
     const job = parse(blocksOf("yml")[0]!);
     expect(script).toContain(`--array=1-${job.spec.completions}\n`);

@@ -74,7 +74,7 @@ describe("the guides", () => {
     }
   });
 
-  it("would be caught showing a wrong command", async () => {
+  it("would fail with a wrong command (negative control)", async () => {
     expect((await execute("npx resonance run nowhere.yaml")).code).toBe(2);
   });
 

@@ -7,7 +7,7 @@ import { read, root } from "../house/project.ts";
 const readme = read("README.md");
 
 describe("the README", () => {
-  it("shows the scenario and the four uses that the guides' test runs, and their figure", () => {
+  it("shows the scenario and the four commands that the guides' test runs, and a PNG figure", () => {
     const [, scenario] = /^```yaml\n([\s\S]*?)^```/m.exec(readme)!;
     const uses = [...readme.matchAll(/\| `(npx resonance [^`]+)` \|/g)].map(([, command]) => `${command}\n`);
     expect(uses).toHaveLength(4);
@@ -18,7 +18,7 @@ describe("the README", () => {
     expect(bytes.length).toBeLessThan(200_000);
   });
 
-  it("has an animation, and says how it was made", () => {
+  it("has an animation and the command that generates it", () => {
     const [, picture] = /!\[[^\]]+\]\(([^)]+\.gif)\)/.exec(readme)!;
     const bytes = readFileSync(join(root, picture!));
     expect(bytes.subarray(0, 6).toString("latin1")).toBe("GIF89a");

@@ -1,4 +1,4 @@
-/** The models that published values are compared with, in the order of the page. */
+/** The models that are compared with published values, in page order. */
 
 import { batteries } from "./models/batteries.ts";
 import { benchmark } from "./models/benchmark.ts";

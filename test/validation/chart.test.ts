@@ -13,13 +13,13 @@ const compared = compare({
 const pictureOf = (chart) => renderSvg(chart, "light");
 const widthOf = (svg: string) => Number(/ width="([\d.]+)"/.exec(svg)![1]);
 
-it("charts are as wide as their place on a page, however long the names are, so that text keeps its size", async () => {
+it("an error chart stays under 700 px wide with long row names, so that its text is not scaled down", async () => {
   const broad = await pictureOf(errorChart("M", compared));
   expect(widthOf(broad)).toBeLessThan(700);
   expect(broad).toContain(LONG);
 });
 
-it("on phones, long names take several lines", async () => {
+it("the phone version of an error chart wraps long row names", async () => {
   const phone = await pictureOf(phoneChart("M", compared));
   expect(widthOf(phone)).toBeLessThan(360);
   expect(phone).not.toContain(LONG);

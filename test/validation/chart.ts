@@ -1,33 +1,33 @@
-/** A chart of a model's rows: ours ÷ published, where 1 is agreement. */
+/** A chart of a model's rows: our value ÷ the published value, where 1 is exact agreement. */
 import type { Chart } from "../../reports/charts/chart.ts";
 import { vegaLiteSpec } from "../../reports/charts/spec-helpers.ts";
 import { INK, SOFT_INK } from "../../reports/charts/theme.ts";
 import { wrap } from "../../reports/terminal-text.ts";
 import type { Comparison } from "./compare.ts";
 
-/** The scale shows errors of this size at least, so that rounding does not look like an error. */
+/** The axis spans at least this relative error, so that rounding does not look like an error. */
 const LEAST_SHOWN = 0.02;
-/** Relative errors that may have a number on the axis. */
+/** Candidate tick positions, as relative errors. */
 const TICKS = [-0.9, -0.75, -0.5, -0.25, -0.1, -0.05, -0.02, -0.01, 0, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 3, 9];
 const TICKS_A_SIDE = 2;
 
-/** px, as those below. Pictures are about as wide as pages show them, so that their text keeps its size. */
+/** All lengths are in px. Charts are about as wide as they appear on the page, so that their text is not scaled. */
 const WIDTH = 650;
 const PHONE_WIDTH = 308;
-/** Of a line of text. */
+/** Line height. */
 const LINE = 14;
-/** Of a letter, on average: names stand inside the chart, since the library keeps room for wider ones. */
+/** Mean character width. Names are drawn inside the chart, since the library would reserve too much room for them. */
 const LETTER = 6.2;
-/** Of a dot, with what sets it apart. */
+/** Size of a dot, including padding. */
 const DOT = 18;
 
-/** Names are left of the dots. */
+/** The desktop chart, with names to the left of the dots. */
 export function errorChart(title: string, compared: readonly Comparison[]): Chart {
   const longest = Math.max(...compared.map(({ row }) => row.length));
   return chartOf(title, compared, { width: WIDTH, from: Math.ceil(longest * LETTER) + DOT, textPx: 0 });
 }
 
-/** The picture for phones: names are above the dots, in several lines where they are long. */
+/** The phone chart, with wrapped names above the dots. */
 export function phoneChart(title: string, compared: readonly Comparison[]): Chart {
   const lines = Math.max(...compared.map(({ row }) => linesOf(row).length));
   return chartOf(title, compared, { width: PHONE_WIDTH, from: 0, textPx: lines * LINE });
@@ -35,13 +35,13 @@ export function phoneChart(title: string, compared: readonly Comparison[]): Char
 
 interface Layout {
   readonly width: number;
-  /** Where the scale begins. */
+  /** Left end of the axis. */
   readonly from: number;
-  /** Height of what stands above a dot. */
+  /** Height of the text above a dot. */
   readonly textPx: number;
 }
 
-/** Rows without an answer have no dot. */
+/** Rows without a finite value have no dot. */
 function chartOf(title: string, compared: readonly Comparison[], { width, from, textPx }: Layout): Chart {
   const values = compared.map(({ row, relativeError, isMissed }) => ({
     row,
@@ -84,7 +84,7 @@ function chartOf(title: string, compared: readonly Comparison[], { width, from, 
       height: { step: textPx + DOT },
       layer: [
         {
-          // Where names are beside them, these make one line.
+          // In the desktop chart, these ticks join into one line.
           mark: { type: "tick", orient: "vertical", size, thickness: 1, color: SOFT_INK, opacity: 1, yOffset },
           encoding: { x: { datum: 1, type: "quantitative" }, y },
         },
@@ -106,18 +106,18 @@ function chartOf(title: string, compared: readonly Comparison[], { width, from, 
   };
 }
 
-/** A name in lines that phones have room for. */
+/** Wraps a name to the width of a phone. */
 function linesOf(name: string): readonly string[] {
   return wrap(name, Math.floor(PHONE_WIDTH / LETTER));
 }
 
-/** The same with empty lines before it, so that each name is next to its dot. */
+/** Wraps a name and pads it with leading empty lines, so that it is next to its dot. */
 function linesAbove(name: string, textPx: number): readonly string[] {
   const lines = linesOf(name);
   return [...Array.from({ length: textPx / LINE - lines.length }, () => ""), ...lines];
 }
 
-/** Ratios at which the axis has numbers: agreement, and the two largest errors that fit on either side. */
+/** Tick positions as ratios: 1, and the two largest errors that fit on each side. */
 function ticksWithin(reach: number): readonly number[] {
   const fitting = TICKS.filter((error) => 1 + error > 1 / reach && 1 + error < reach);
   const below = fitting.filter((error) => error < 0).slice(0, TICKS_A_SIDE);

@@ -14,7 +14,7 @@ import { validation } from "./command.ts";
 
 const config = CliConfig.layer({ builtIns: [GlobalFlag.Help] });
 
-/** Does what the words say. It fails after it has said why on stderr; the failure has the exit code. */
+/** Runs the command line. On failure it prints the reason to stderr and fails with the exit code. */
 export function commandLine(words: readonly string[]): Effect.Effect<void, Failure> {
   return runWith(validation, { version: VERSION })(words).pipe(
     Effect.catchTag("ShowHelp", () => Effect.fail(wrongInput())),

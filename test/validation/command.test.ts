@@ -9,13 +9,13 @@ import { commandLine } from "./command-line.ts";
 const folder = mkdtempSync(join(tmpdir(), "validation-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-interface Done {
+interface ProcessResult {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-function validation(...words: string[]): Promise<Done> {
+function validation(...words: string[]): Promise<ProcessResult> {
   const main = join(import.meta.dirname, "./main.ts");
   return new Promise((resolve) => {
     execFile(process.execPath, [main, ...words], (error, stdout, stderr) => {
@@ -27,7 +27,7 @@ function validation(...words: string[]): Promise<Done> {
 const called = (...words: string[]) => outcomeOf(commandLine(words));
 
 describe("npm run validation", () => {
-  it("prints a line of JSON a row", async () => {
+  it("prints one JSON line per row", async () => {
     const { code, stdout } = await called("--json", "--model", "packets");
     expect(code).toBe(0);
     const lines = stdout
@@ -42,7 +42,7 @@ describe("npm run validation", () => {
     }
   });
 
-  it("writes a page that needs nothing else", async () => {
+  it("writes a self-contained page", async () => {
     const { code, stdout, stderr } = await called("--model", "packets", "--out", folder);
     expect([code, stderr]).toEqual([0, `The page is ${join(folder, "report.html")}.\n`]);
     expect(stdout).toMatch(/^15 values that others published/);
@@ -52,13 +52,13 @@ describe("npm run validation", () => {
     expect(page).not.toMatch(/<script|(src|srcset|href)="(?!#|data:)/);
   });
 
-  it("says what is wrong with what was asked", async () => {
+  it("rejects an unknown model and an unwritable output folder with exit code 2", async () => {
     const unknown = await validation("--model", "tides");
     expect(unknown).toEqual(await called("--model", "tides"));
     expect([unknown.code, unknown.stdout]).toEqual([2, ""]);
     expect(unknown.stderr).toMatch(/^There is no model "tides" to compare; there are silence, .*\.\n$/);
-    const nowhere = await called("--model", "packets", "--out", join(import.meta.filename, "below"));
-    expect(nowhere.code).toBe(2);
-    expect(nowhere.stderr).toContain("cannot be written");
+    const unwritable = await called("--model", "packets", "--out", join(import.meta.filename, "below"));
+    expect(unwritable.code).toBe(2);
+    expect(unwritable.stderr).toContain("cannot be written");
   });
 });

@@ -1,4 +1,4 @@
-/** `npm run validation`: published values beside ours, as a page or as lines of JSON. */
+/** `npm run validation`: compares published values with ours, as a page or as JSON lines. */
 
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";

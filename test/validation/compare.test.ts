@@ -10,33 +10,33 @@ const row = (name: string, kind: PublishedRow["kind"], published: string, ours: 
 const modelOf = (...rows: PublishedRow[]): PublishedModel => ({ name: "m", title: "M", about: "", rows });
 const isMissed = (one: PublishedRow) => compare(modelOf(one))[0].isMissed;
 
-describe("a comparison", () => {
-  it("knows the worth of the last printed digit", () => {
+describe("comparison with published values", () => {
+  it("derives the place value of the last printed digit", () => {
     expect(["12", "4.50", "-106.58", "7.38e-14", "5.13e-7"].map(lastDigit)).toEqual([1, 0.01, 0.01, 1e-16, 1e-9]);
   });
 
-  it("misses exact values that round to another last digit, unless more is allowed", () => {
+  it("counts an exact value as missed if it rounds to another last digit, unless the row has a tolerance", () => {
     expect([4.495, 4.505].map((ours) => isMissed(row("a", "exact", "4.50", ours)))).toEqual([false, false]);
     expect([4.494, 4.506].map((ours) => isMissed(row("a", "exact", "4.50", ours)))).toEqual([true, true]);
     expect(isMissed(row("a", "exact", "4.50", 4.506, { within: 0.01 }))).toBe(false);
     expect(isMissed(row("a", "exact", "14", 15))).toBe(true);
   });
 
-  it("misses other values from a share on", () => {
+  it("counts a fitted or measured value as missed beyond a relative error threshold", () => {
     for (const kind of ["fitted", "measured"] as const) {
       expect(isMissed(row("a", kind, "100", 100 * (1 + MISSED_FROM) - 0.1))).toBe(false);
       expect(isMissed(row("a", kind, "100", 100 * (1 - MISSED_FROM) - 0.1))).toBe(true);
     }
   });
 
-  it("takes no answer for the worst miss", () => {
+  it("ranks NaN as the worst miss", () => {
     const compared = compare(modelOf(row("far", "measured", "1", 50), row("none", "measured", "1", Number.NaN)));
     expect(missesOf(compared).map((one) => one.row)).toEqual(["none", "far"]);
     expect(JSON.parse(jsonLine(compared[1]))).toMatchObject({ row: "none", ours: null, relativeError: null });
   });
 });
 
-describe("what is said of comparisons", () => {
+describe("the summary of a comparison", () => {
   const compared = compare(
     modelOf(
       row("a", "exact", "10", 10),
@@ -53,7 +53,7 @@ describe("what is said of comparisons", () => {
     expect(measured.medianError).toBeCloseTo(0.1, 12);
   });
 
-  it("is sentences", () => {
+  it("formats totals, misses and relative errors as text", () => {
     expect(openingOf(compared)).toMatch(/^4 values .*: 3 met, 1 missed\.$/);
     expect(missText(compared[3])).toBe("d: 5 instead of 10 min (−50 %), since half is missing");
     expect([0.1234, -0.0123, 1e-6, Number.NaN].map(errorText)).toEqual(["+12 %", "−1.2 %", "0 %", "n/a"]);

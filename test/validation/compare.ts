@@ -1,4 +1,4 @@
-/** Published values beside ours: how far off, and whether that is a miss. */
+/** Compares published values with ours: the relative error, and whether it counts as a miss. */
 import { medianOf } from "../../src/run/statistics/averages.ts";
 import type { Kind, PublishedModel, PublishedRow, Tags } from "./published.ts";
 
@@ -10,9 +10,9 @@ export interface Comparison extends Pick<PublishedRow, "row" | "kind" | "unit" |
   readonly model: string;
   readonly tags: Tags;
   readonly published: number;
-  /** The same as printed in the source. */
+  /** The published value as printed in the source. */
   readonly printed: string;
-  /** Not finite where the model has no answer. */
+  /** Not finite if the model gives no value. */
   readonly ours: number;
   /** ours ÷ published − 1. */
   readonly relativeError: number;
@@ -33,7 +33,7 @@ export function compare({ name, rows, tags: common }: PublishedModel): readonly 
   });
 }
 
-/** Rounding of the difference itself. */
+/** Allows for floating-point error in the difference. */
 const SLACK = 1 + 1e-9;
 
 function isMet({ kind, published, within }: PublishedRow, ours: number, relativeError: number): boolean {
@@ -41,23 +41,23 @@ function isMet({ kind, published, within }: PublishedRow, ours: number, relative
   return Math.abs(ours - Number(published)) <= (within ?? lastDigit(published) / 2) * SLACK;
 }
 
-/** The worth of the last digit that a number is printed with: 0.01 of "4.50", 10^-16 of "7.38e-14". */
+/** The place value of a number's last printed digit: 0.01 for "4.50", 10^-16 for "7.38e-14". */
 export function lastDigit(printed: string): number {
   const [, decimals = "", exponent = "0"] = /^-?\d+(?:\.(\d+))?(?:e([+-]?\d+))?$/.exec(printed) ?? [];
   return Number(`1e${Number(exponent) - decimals.length}`);
 }
 
-/** How the rows of one kind do. */
+/** Error statistics of the rows of one kind. */
 export interface KindSummary {
   readonly kind: Kind;
   readonly rows: number;
   readonly missed: number;
-  /** Of the sizes of the relative errors. */
+  /** Median of the absolute relative errors. */
   readonly medianError: number;
   readonly worst: Comparison;
 }
 
-/** The kinds that there are rows of, exact ones first. */
+/** One summary for each kind that has rows, exact ones first. */
 export function summaries(compared: readonly Comparison[]): readonly KindSummary[] {
   return (["exact", "fitted", "restated", "measured", "calculated"] as const).flatMap((kind) => {
     const rows = byError(compared.filter((one) => one.kind === kind));
@@ -76,7 +76,7 @@ function byError(compared: readonly Comparison[]): readonly Comparison[] {
   return [...compared].sort((a, b) => errorSize(b) - errorSize(a));
 }
 
-/** A model without an answer is as far off as can be. */
+/** The absolute relative error; a missing value ranks worst. */
 function errorSize({ relativeError }: Comparison): number {
   return Number.isNaN(relativeError) ? Number.POSITIVE_INFINITY : Math.abs(relativeError);
 }

@@ -3,10 +3,10 @@ import { deployments, deploymentsWith } from "./models/deployments.ts";
 
 // The other rows take several seconds, and are left to `npm run validation`.
 const quick = deployments.rows.filter(({ source }) => source.includes("mercator"));
-const where = quick.length > 0 ? "" : "(skipped: RESONANCE_DEPLOYMENTS names no folder with iotlab-grenoble/)";
+const skipNote = quick.length > 0 ? "" : "(skipped: RESONANCE_DEPLOYMENTS names no folder with iotlab-grenoble/)";
 
 it.skipIf(quick.length === 0)(
-  `Grenoble's held-back nodes are predicted within the targets ${where}`,
+  `Grenoble's held-out nodes are predicted within the targets ${skipNote}`,
   { timeout: 120_000 },
   () => {
     for (const { published, within, ours } of quick)

@@ -15,12 +15,12 @@ const modelOf = (...rows) => [
 ];
 
 describe("the errors that results quote", () => {
-  it("are today's: if not, run `npm run validation:table`", { timeout: 120_000 }, async () => {
+  it("are up to date (if not: npm run validation:table)", { timeout: 120_000 }, async () => {
     const lines = errorTable(publishedModels).map((one) => `  ${JSON.stringify(one)}`);
     await expect(`[\n${lines.join(",\n")}\n]\n`).toMatchFileSnapshot("../../src/run/validation/measured-errors.json");
   });
 
-  it("are those of predictions only, with currents turned into lifetimes", () => {
+  it("cover predictions only, with currents converted to lifetimes", () => {
     const table = errorTable(
       modelOf(
         row("measured", "lifetime", "100", 150),
@@ -41,7 +41,7 @@ describe("the errors that results quote", () => {
     expect(after).not.toEqual(before);
   });
 
-  it("have tags that scenarios know", () => {
+  it("are tagged with radios and boards that exist in the catalogues", () => {
     for (const { radio, board } of publishedModels.flatMap(({ tags, rows }) =>
       rows.map((one) => ({ ...tags, ...one.tags })),
     )) {
@@ -52,7 +52,7 @@ describe("the errors that results quote", () => {
 });
 
 describe("lifetime ranges", () => {
-  it("are counted by where the measurement lies, without fitted nodes", () => {
+  it("are counted by whether the measurement is below, inside or above them, excluding fitted nodes", () => {
     const node = (measuredDays, more = {}, kind = "measured") =>
       row(kind, "current", "1", 1, {
         range: () => ({ worstDays: 100, nominalDays: 300, measuredDays, measuredOnWorstCellDays: measuredDays / 2 }),
@@ -68,7 +68,7 @@ describe("lifetime ranges", () => {
     expect(checkRanges(publishedModels).filter(({ measuredDays }) => measuredDays >= 3650)).toEqual([]);
   });
 
-  it("hold as often as the manual states", () => {
+  it("have the coverage that the manual states", () => {
     const manual = readFileSync(new URL("../../docs/models/validation.md", import.meta.url), "utf8");
     expect(manual.replace(/\s+/g, " ")).toContain(coverageText(checkRanges(publishedModels)));
   });

@@ -6,11 +6,11 @@ import { expect, it, onTestFinished } from "vitest";
 import { sweep, train } from "../../src/index.ts";
 
 const file = resolve(process.env.RESONANCE_DATA ?? "", "windows/hapt.csv.gz");
-const isThere = process.env.RESONANCE_DATA !== undefined && existsSync(file);
-const where = isThere ? "" : "(skipped: RESONANCE_DATA, the folder that holds windows/, is not set)";
+const hasData = process.env.RESONANCE_DATA !== undefined && existsSync(file);
+const skipNote = hasData ? "" : "(skipped: RESONANCE_DATA, the folder that holds windows/, is not set)";
 
-it.skipIf(!isThere)(
-  `a ternary encoder classifies 85 % of the windows of held-out people, with more messages than labels and fewer than deadbands ${where}`,
+it.skipIf(!hasData)(
+  `a ternary encoder classifies 85 % of the windows of held-out people, with more messages than labels and fewer than deadbands ${skipNote}`,
   async () => {
     const directory = mkdtempSync(join(tmpdir(), "resonance-hapt-"));
     onTestFinished(() => rmSync(directory, { recursive: true }));

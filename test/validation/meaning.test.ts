@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { compare } from "./compare.ts";
 import { meaning } from "./models/meaning.ts";
 
-it("a turned copy of an encoder's space is aligned as published, whatever data there is", () => {
+it("a rotated copy of an encoder's space is aligned as published, with or without the optional data", () => {
   const [copy] = compare({ ...meaning, rows: meaning.rows.slice(0, 1) });
   expect(copy).toMatchObject({ row: "sentences recognised, turned copy", ours: 1, isMissed: false });
 });

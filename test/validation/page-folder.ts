@@ -1,4 +1,4 @@
-/** The folder that a page is written into. */
+/** The output folder of a page. */
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ import { systemReason } from "../../src/platform/node/system-reason.ts";
 
 const PAGE = "report.html";
 
-/** `--out` and `--json`. @param usual the folder without them @param line what a line of JSON is of */
+/** `--out` and `--json`. @param usual the default folder @param line what one JSON line describes */
 export function pageFlags(usual: string, line: string) {
   const folder = `Write the page into this folder (${usual}; with --json none is written unless this is given)`;
   return {
@@ -20,14 +20,14 @@ export function pageFlags(usual: string, line: string) {
   };
 }
 
-/** The folder that these flags ask for, if any. It is made at once, so that one that cannot be is told before half a minute of work. */
+/** The folder that the flags select, if any. It is created first, so that an error is reported before half a minute of work. */
 export const prepared = Effect.fnUntraced(function* (usual: string, out: Option.Option<string>, json: boolean) {
   const folder = Option.getOrElse(out, () => (json ? undefined : usual));
   if (folder !== undefined) yield* attempt(folder, () => mkdirSync(folder, { recursive: true }));
   return folder;
 });
 
-/** Writes the page, and says where it is. */
+/** Writes the page and prints its path. */
 export const written = Effect.fnUntraced(function* (folder: string, page: string) {
   const path = join(folder, PAGE);
   yield* attempt(path, () => writeFileSync(path, page));

@@ -79,7 +79,7 @@ ${tableHtml(rangeTable(ranges))}
 </section>`;
 }
 
-/** For each model with misses, its worst by name, and how many more there are. @param misses the worst first */
+/** For each model with misses, the name of the worst and the number of others. @param misses sorted worst first */
 function worstOfEach(models: readonly ComparedModel[], misses: readonly Comparison[]): readonly Html[] {
   return [...new Set(misses.map((one) => one.model))].map((name) => {
     const { title } = models.find(({ model }) => model.name === name)!.model;

@@ -1,15 +1,15 @@
 /** Values that others published, and how each is computed here. */
 
 /**
- * What agreement means: `exact` values follow from a published formula, format or program, and every printed digit should
- * agree; `fitted` ones have set constants of the model, so that they test its form only; `measured` ones were obtained by
- * measurement or by a more detailed simulation, and set nothing; `calculated` ones were reckoned by hand, mostly by who sells or built
- * the node, so that agreement shows the same arithmetic; `restated` ones were measured, but ours only reads a constant back or mostly
- * repeats a fitted row. Only `measured` rows are predictions.
+ * What agreement means for each kind of row. `exact`: follows from a published formula, format or program, so every printed digit
+ * should agree. `fitted`: was used to fit the model's constants, so it tests only the model's form. `measured`: comes from a
+ * measurement or a more detailed simulation, and was not used for fitting. `calculated`: was worked out by hand, usually by the
+ * node's vendor or builder, so agreement only confirms the arithmetic. `restated`: was measured, but our value only reads back a
+ * constant or largely repeats a fitted row. Only `measured` rows are predictions.
  */
 export type Kind = "exact" | "fitted" | "restated" | "measured" | "calculated";
 
-/** What was simulated for a row, by its names in a scenario. A tag is left out where the row does not depend on it. */
+/** What was simulated for a row, by scenario names. A tag is omitted if the row does not depend on it. */
 export interface Tags {
   readonly radio?: string;
   readonly board?: string;
@@ -30,9 +30,9 @@ export interface LifetimeRange {
 }
 
 export interface PublishedRow {
-  /** What the value is of; unique in its model. */
+  /** The name of the quantity; unique within its model. */
   readonly row: string;
-  /** As printed in the source: the last digit says how exact it is. */
+  /** As printed in the source; the last digit gives its precision. */
   readonly published: string;
   readonly unit: string;
   /** Author, title, table and year, so that a reader finds it. */
@@ -41,19 +41,19 @@ export interface PublishedRow {
   /** Computes the value with today's models. */
   readonly ours: () => number;
   /**
-   * How far ours may be off, in the value's unit, where the row has a bound of its own or ours has a sampling error. Left out: half of
-   * the last digit printed for exact values, and a common share for others.
+   * Tolerance in the value's unit, if the row has its own bound or our value has a sampling error. Default: half of
+   * the last printed digit for exact values, and a common relative error for the others.
    */
   readonly within?: number;
   /** Why ours differs, where that is known. */
   readonly reason?: string;
-  /** They add to those of the model. */
+  /** Added to the model's tags. */
   readonly tags?: Tags;
   /** Set if the value is a whole outcome. Results then quote the error of a prediction; give it once for each measurement. */
   readonly outcome?: Outcome | undefined;
   /** For a whole node on a battery. */
   readonly range?: () => LifetimeRange;
-  /** The same source has set a constant of either end of the range, which it therefore cannot test. */
+  /** Set if a constant of either end of the range came from the same source, which therefore cannot test the range. */
   readonly setsRange?: true;
 }
 
@@ -73,12 +73,12 @@ export function citedNode(source: string, unit: string) {
 
 /** The rows of one model. */
 export interface PublishedModel {
-  /** By which the command asks for it. */
+  /** Its name for `--model`. */
   readonly name: string;
   readonly title: string;
   /** What is compared, and under which settings: sentences. */
   readonly about: string;
-  /** Makes ready what rows have to wait for, before any of them is computed. */
+  /** Asynchronous set-up, run before any row is computed. */
   readonly prepare?: () => Promise<void>;
   /** Why rows are left out, such as data that is absent: a sentence for stderr. */
   readonly skipped?: string | undefined;
@@ -87,7 +87,7 @@ export interface PublishedModel {
   readonly rows: readonly PublishedRow[];
 }
 
-/** A value that several rows share, computed when the first of them asks. */
+/** Memoises a value that several rows share. */
 export function once<T>(compute: () => T): () => T {
   let made: { readonly value: T } | undefined;
   return () => {

@@ -13,7 +13,7 @@ export interface CheckedRange extends LifetimeRange {
   readonly isInsideOnWorstCell: boolean;
 }
 
-/** The ranges of the measured whole nodes that set no constant, neither of the nominal nor of the worst case. */
+/** The ranges of the measured nodes that were not used to fit any constant of the nominal or the worst case. */
 export function checkRanges(models: readonly PublishedModel[]): readonly CheckedRange[] {
   return models
     .flatMap(({ rows }) => rows)

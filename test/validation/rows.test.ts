@@ -9,7 +9,7 @@ import type { PublishedModel } from "./published.ts";
 const rows = publishedModels.flatMap((model) => model.rows.map((row) => ({ ...row, model: model.name })));
 
 describe("published rows", () => {
-  it("are many, and each is named once", () => {
+  it("number more than 70 and have unique names", () => {
     expect(rows.length).toBeGreaterThan(70);
     expect(new Set(rows.map(({ model, row }) => `${model}/${row}`)).size).toBe(rows.length);
     expect(new Set(publishedModels.map(({ name }) => name)).size).toBe(publishedModels.length);
@@ -23,12 +23,12 @@ describe("published rows", () => {
 });
 
 describe("exact rows", () => {
-  it("of packets agree with every digit, or say why not", () => {
+  it("of packet sizes match to the last digit, or state a reason", () => {
     const missed = missesOf(compare(packets)).filter(({ kind, reason }) => kind === "exact" && reason === undefined);
     expect(missed).toEqual([]);
   });
 
-  it("are missed where the model is a wrong one: a battery that strands no charge", () => {
+  it("are missed by a wrong model: a linear battery without the rate-capacity effect (negative control)", () => {
     const tank = createLinearBattery(330);
     const twin: PublishedModel = {
       ...batteries,

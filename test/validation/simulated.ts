@@ -12,14 +12,14 @@ import { builtInScenario } from "../../src/scenario/load.ts";
 /**
  * Runs a scenario that names no files.
  * @param set changes to it, as `path=value`
- * @throws Error where the text is no scenario
+ * @throws Error if the text is not a valid scenario
  */
 export function simulated(text: string, set: readonly string[] = []): RunResult {
   return run(builtInScenario(text, set), noFiles).result;
 }
 
 /**
- * Runs the first protocol of a scenario for an observer alone: nothing else is measured, which saves most of the time.
+ * Runs a scenario's first protocol with one observer and no metrics, which saves most of the time.
  * @param read gives the content of the files that the scenario names
  */
 export function watched(
@@ -32,12 +32,12 @@ export function watched(
   new World(world, protocols[0]!.protocol, [observer]).run();
 }
 
-/** The world of a scenario that names no files, with every default. @throws Error where the text is no scenario */
+/** The world specification of a scenario that names no files. @throws Error if the text is not a valid scenario */
 export function worldOf(text: string, set: readonly string[] = []): WorldSpec {
   return build(builtInScenario(text, set), noFiles).world;
 }
 
-/** All nodes but gateways broadcast so many bytes again and again, and look at no sample. @param waitUs before each time */
+/** A protocol in which all nodes but gateways repeatedly broadcast a frame and ignore samples. @param waitUs the delay before each frame */
 export function broadcaster(bytes: number, waitUs: (host: Host) => number): Protocol {
   const silent = () => {};
   const create: Protocol["create"] = (host) => ({

@@ -62,21 +62,24 @@ describe("the table of systems", () => {
     expect(scripts).toHaveProperty([command.replace(/^npm (run )?/, "").split(" ")[0]!]);
   });
 
-  it.each(commands.filter((one) => !one.startsWith("npm ")))("names what exists: %s", async (command) => {
-    expect(command).toMatch(/^npx resonance /);
-    expect(await unknownIn(command)).toEqual([]);
-    const words = argumentsOf(command);
-    if (!words[1]?.endsWith(".yaml")) return;
-    const set = words.filter((_, i) => words[i - 1] === "--set");
-    expect(() => loadScenario(words[1]!, { set })).not.toThrow();
-  });
+  it.each(commands.filter((one) => !one.startsWith("npm ")))(
+    "uses existing flags and files, and a valid scenario: %s",
+    async (command) => {
+      expect(command).toMatch(/^npx resonance /);
+      expect(await unknownIn(command)).toEqual([]);
+      const words = argumentsOf(command);
+      if (!words[1]?.endsWith(".yaml")) return;
+      const set = words.filter((_, i) => words[i - 1] === "--set");
+      expect(() => loadScenario(words[1]!, { set })).not.toThrow();
+    },
+  );
 
-  it("would be caught naming a missing file or flag", async () => {
+  it("would fail with a missing file or flag (negative control)", async () => {
     expect(await unknownIn("npx resonance frame inspect frame.vf --nope")).toEqual([join(root, "frame.vf"), "--nope"]);
   });
 });
 
-describe("a command shows what its row says", () => {
+describe("a row's command demonstrates its system", () => {
   it("frames", async () => {
     expect(await outputsOf(24)).toMatchObject([{ problem: null }]);
     const [think, run] = await outputsOf(25);

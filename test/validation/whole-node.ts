@@ -13,7 +13,7 @@ export interface SimulatedNode {
   readonly worstDays: number;
 }
 
-/** A node that is simulated when a row first asks for it. */
+/** A node that is simulated on first use. */
 export interface WholeNode {
   readonly tags: Tags;
   readonly simulate: () => SimulatedNode;

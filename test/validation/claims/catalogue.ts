@@ -1,4 +1,4 @@
-/** All published claims, in the order of the page. */
+/** All published claims, in page order. */
 import type { Chapter } from "./claim.ts";
 import { benchmark } from "./list/benchmark.ts";
 import { frames } from "./list/frames.ts";

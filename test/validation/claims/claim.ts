@@ -1,21 +1,21 @@
-/** What others published about such systems, and how each claim is tried here. */
+/** Types for published claims and the trials that test them. */
 import type { Interval } from "../../../src/run/statistics/confidence-sequence.ts";
 
-/** What a case gave. */
+/** The result of a case, with its interval. */
 export interface Found extends Interval {
   readonly value: number;
-  /** What it is the mean of: nodes, time and seeds of a simulation, number of measurements; left out where it was reckoned. */
+  /** What was averaged: a simulation's nodes, duration and seeds, or the number of measurements. Omitted for a calculation. */
   readonly over?: string;
 }
 
-/** The circumstances in which a claim is tried. */
+/** One set of conditions under which a claim is tested. */
 export interface Case {
   /** A clause that follows "if": "receivers are always on". */
   readonly when: string;
   readonly by: "arithmetic" | "simulation" | "measurement";
-  /** By which a reader repeats it, where there is such a command. */
+  /** The command that reproduces the case, if there is one. */
   readonly command?: string;
-  /** Set where the document states other circumstances: such a case shows where the verdict turns, and decides nothing. */
+  /** Set if the document states other conditions. Such a case shows where the result changes, but does not decide it. */
   readonly isBeside?: boolean;
   readonly find: () => Found | Promise<Found>;
 }
@@ -23,23 +23,23 @@ export interface Case {
 /** The published figure, and on which side of it the claim holds. */
 export interface Figure {
   readonly is: "at least" | "at most" | "about";
-  /** As printed in the source: the last digit says how exact it is. */
+  /** As printed in the source; the last digit gives its precision. */
   readonly printed: string;
-  /** Set where the document gives no number, and this is how we read its words. */
+  /** Set if the document gives no number and this is our interpretation of its text. */
   readonly isReading?: boolean;
 }
 
-/** One quantity of a claim, in several circumstances. */
+/** One quantity of a claim, under several conditions. */
 export interface Trial {
   readonly what: string;
   readonly unit: string;
-  /** The least and the greatest value that there can be: intervals end there. */
+  /** The range of possible values, to which intervals are clipped. */
   readonly within?: readonly [least: number, greatest: number];
-  /** Left out for what is shown beside the claim. */
+  /** Omitted for a quantity that is shown for context only. */
   readonly claimed?: Figure;
-  /** In the order of what differs between them. */
+  /** Ordered by the factor that varies between them. */
   readonly cases: readonly Case[];
-  /** At which value of a condition the figure is just met, where that can be reckoned. */
+  /** The value of a factor at which the figure is just met, if it can be calculated. */
   readonly turn?: { readonly at: string; readonly unit: string; readonly find: () => number };
 }
 
@@ -51,22 +51,22 @@ export interface Untried {
 
 export interface Claim {
   readonly number: number;
-  /** What the document says, in a sentence. */
+  /** The document's claim, in one sentence. */
   readonly says: string;
   /** Repository, file and version. */
   readonly source: string;
-  /** What the document says about the circumstances. */
+  /** The conditions that the document states. */
   readonly conditions: string;
-  /** What later versions of the document say instead. */
+  /** The claim in later versions of the document. */
   readonly later?: string;
-  /** What was tried in place of the claim's subject, as a noun phrase. The verdict is about that alone. */
+  /** What was tested in place of the claim's subject, as a noun phrase. The result applies only to this stand-in. */
   readonly standIn?: string;
   /** Set where its trials are separate statements, so that it can hold in part. */
   readonly hasParts?: boolean;
   /** All of them must hold. */
   readonly trials?: readonly Trial[];
   readonly untried?: Untried;
-  /** What a reader must know to understand our value; figures belong in trials. */
+  /** Context that a reader needs to interpret our value; figures belong in trials. */
   readonly remark?: string;
 }
 

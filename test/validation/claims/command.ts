@@ -1,4 +1,4 @@
-/** `npm run claims`: what others claimed in figures, tried, with a verdict on each. */
+/** `npm run claims`: tests published quantitative claims and reports a result for each. */
 
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
@@ -26,7 +26,7 @@ export const claims = Command.make(
   "claims",
   { ...pageFlags(FOLDER, "claim"), only },
   Effect.fnUntraced(function* (options) {
-    const wanted = yield* wantedOf(Option.getOrUndefined(options.only));
+    const wanted = yield* selectChapters(Option.getOrUndefined(options.only));
     const folder = yield* prepared(FOLDER, options.out, options.json);
     const done: JudgedChapter[] = [];
     for (const { title, claims } of wanted) {
@@ -47,8 +47,8 @@ export const claims = Command.make(
   Command.withDescription("Try what the documents of Resonance, V-Frames and Proof-of-Resonance claim in figures"),
 );
 
-/** The chapters with the claims that were asked for. */
-function wantedOf(only: string | undefined) {
+/** The chapters, filtered to the claims that `--only` selects. */
+function selectChapters(only: string | undefined) {
   if (only === undefined) return Effect.succeed(chapters);
   const numbers = only.split(",").map(Number);
   const known = chapters.flatMap((chapter) => chapter.claims.map(({ number }) => number));

@@ -1,4 +1,4 @@
-/** From what was found to a verdict: the one rule, for all claims. */
+/** The rule that turns the results of trials into a conclusion, the same for all claims. */
 import { EncoderError, UnusableEncoderError } from "../../../models/encoder/encoder-model.ts";
 import { ScenarioError } from "../../../src/platform/node/load-scenario.ts";
 import { lastDigit, MISSED_FROM } from "../compare.ts";
@@ -22,7 +22,7 @@ export type Outcome = "met" | "missed" | "unclear";
 
 export interface TriedCase extends Case {
   readonly found: Found;
-  /** Left out where nothing is claimed. */
+  /** Omitted if nothing is claimed. */
   readonly outcome?: Outcome;
 }
 
@@ -34,34 +34,34 @@ export interface TriedTrial extends Trial {
 export interface JudgedClaim extends Claim {
   readonly trials: readonly TriedTrial[];
   readonly verdict: Verdict;
-  /** The circumstances in which it holds, a clause for each trial that depends on them. */
+  /** The conditions under which it holds: one clause for each trial that depends on them. */
   readonly holdsIf: readonly string[];
-  /** Circumstances next to each other with different outcomes. */
+  /** Adjacent cases with different outcomes. */
   readonly turns: readonly string[];
 }
 
-/** Rounding of what was computed. */
+/** Relative tolerance for floating-point error. */
 const SLACK = 1e-9;
 
-/** Whether all of the interval is on the claimed side, or none of it. "About" is within 15 %, as on the page of validation. */
+/** Whether the whole interval is on the claimed side, or none of it. "About" means within 15 %, as on the validation page. */
 export function outcomeOf({ is, printed, isReading }: Figure, { low, high }: Found): Outcome {
   const claimed = Number(printed);
-  // Who printed a figure may have rounded it; a limit that is our own reading of words is exact.
-  const room = (isReading === true ? 0 : lastDigit(printed) / 2) + SLACK * Math.abs(claimed);
+  // A printed figure may be rounded; a limit that is our own interpretation of the text is exact.
+  const tolerance = (isReading === true ? 0 : lastDigit(printed) / 2) + SLACK * Math.abs(claimed);
   const [least, most] = {
-    "at least": [claimed - room, Number.POSITIVE_INFINITY],
-    "at most": [Number.NEGATIVE_INFINITY, claimed + room],
+    "at least": [claimed - tolerance, Number.POSITIVE_INFINITY],
+    "at most": [Number.NEGATIVE_INFINITY, claimed + tolerance],
     about: [claimed * (1 - MISSED_FROM), claimed * (1 + MISSED_FROM)],
   }[is] as [number, number];
   if (low >= least && high <= most) return "met";
   return high < least || low > most ? "missed" : "unclear";
 }
 
-/** Tries all circumstances of a claim, and judges it. It is not known where an encoder that it takes is not installed. */
+/** Runs all cases of a claim and judges it. The result is "not known" if a required encoder is not installed. */
 export async function judged(claim: Claim): Promise<JudgedClaim> {
   const trials: TriedTrial[] = [];
   try {
-    for (const trial of claim.trials ?? []) trials.push(await tried(trial));
+    for (const trial of claim.trials ?? []) trials.push(await runTrial(trial));
   } catch (error) {
     const reason = unusableEncoder(error);
     if (reason === undefined) throw error;
@@ -69,22 +69,22 @@ export async function judged(claim: Claim): Promise<JudgedClaim> {
   }
   const decisive = trials.filter(({ claimed }) => claimed !== undefined);
   const verdicts = decisive.map(verdictOf);
-  const gravest = claim.untried?.because ?? GRAVEST_FIRST.find((one) => verdicts.includes(one)) ?? "not known";
-  const holdsIf = gravest === "holds if" ? [...new Set(decisive.flatMap((trial) => clauseOf(trial) ?? []))] : [];
-  const verdict = qualified(gravest, claim, verdicts);
+  const worst = claim.untried?.because ?? WORST_FIRST.find((one) => verdicts.includes(one)) ?? "not known";
+  const holdsIf = worst === "holds if" ? [...new Set(decisive.flatMap((trial) => clauseOf(trial) ?? []))] : [];
+  const verdict = qualified(worst, claim, verdicts);
   return { ...claim, trials, verdict, holdsIf, turns: decisive.flatMap(turnsOf) };
 }
 
 const holds = (verdict: Verdict): boolean => verdict === "holds" || verdict === "holds if";
 
-/** Limits a verdict to what was tried, and credits the parts that hold. */
-function qualified(gravest: Verdict, { standIn, hasParts }: Claim, verdicts: readonly Verdict[]): Verdict {
-  if (holds(gravest)) return standIn === undefined ? gravest : "holds for a stand-in";
-  return hasParts === true && verdicts.some(holds) ? "holds in part" : gravest;
+/** Qualifies a result for a claim that was tested with a stand-in or holds in part. */
+function qualified(worst: Verdict, { standIn, hasParts }: Claim, verdicts: readonly Verdict[]): Verdict {
+  if (holds(worst)) return standIn === undefined ? worst : "holds for a stand-in";
+  return hasParts === true && verdicts.some(holds) ? "holds in part" : worst;
 }
 
-/** A claim holds if all of its trials do, so the gravest verdict on one is that on the claim. */
-const GRAVEST_FIRST: readonly Verdict[] = [
+/** A claim holds only if all its trials do, so its result is the worst of theirs. */
+const WORST_FIRST: readonly Verdict[] = [
   "contradicted by arithmetic",
   "contradicted by simulation",
   "not known",
@@ -92,7 +92,7 @@ const GRAVEST_FIRST: readonly Verdict[] = [
   "holds",
 ];
 
-async function tried(trial: Trial): Promise<TriedTrial> {
+async function runTrial(trial: Trial): Promise<TriedTrial> {
   const cases: TriedCase[] = [];
   for (const one of trial.cases) {
     const found = clipped(await one.find(), trial.within);
@@ -106,7 +106,7 @@ function clipped(found: Found, within: Trial["within"]): Found {
   return { ...found, low: Math.max(found.low, within[0]), high: Math.min(found.high, within[1]) };
 }
 
-/** The rule, for one quantity. Circumstances beside the stated ones have no say. */
+/** Judges one quantity. Cases outside the stated conditions are ignored. */
 export function verdictOf({ cases }: Pick<TriedTrial, "cases">): Verdict {
   const stated = cases.filter(({ isBeside }) => !isBeside);
   const some = (outcome: Outcome) => stated.filter((one) => one.outcome === outcome);
@@ -114,7 +114,7 @@ export function verdictOf({ cases }: Pick<TriedTrial, "cases">): Verdict {
   if (some("unclear").length > 0) return "not known";
   const by = (means: Case["by"]) => some("missed").some((one) => one.by === means);
   if (by("arithmetic")) return "contradicted by arithmetic";
-  // A measurement says what this machine does, and contradicts nobody who measured on another.
+  // A measurement on this machine cannot contradict one made on another.
   return by("simulation") ? "contradicted by simulation" : "not known";
 }
 
@@ -136,7 +136,7 @@ function turnsOf({ cases }: TriedTrial): readonly string[] {
   });
 }
 
-/** Why a claim cannot be tried, and what to install; `undefined` for an error that has nothing to do with a missing encoder. */
+/** Why a claim cannot be tested and what to install; `undefined` if the error is not about a missing encoder. */
 function unusableEncoder(error: unknown): string | undefined {
   const problem =
     error instanceof EncoderError

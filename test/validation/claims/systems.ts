@@ -1,9 +1,9 @@
-/** What the published documents describe, and how a user comes to it here. */
+/** The systems that the published documents describe, and the commands that demonstrate them. */
 
 export interface System {
   readonly number: number;
   readonly name: string;
-  /** The POSIX shell command that shows it, run in the repository; left out where there is none. */
+  /** The POSIX shell command that demonstrates it, run in the repository; omitted if there is none. */
   readonly command?: string;
   /** What differs from the document, or why there is no command. */
   readonly note?: string;

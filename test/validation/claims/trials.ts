@@ -1,4 +1,4 @@
-/** Ways to try a claim: reckon, simulate shipped scenarios in several worlds, or measure. */
+/** Ways to test a claim: calculation, simulation of shipped scenarios over several seeds, or measurement. */
 import { fileURLToPath } from "node:url";
 import { duration } from "../../../reports/number-format.ts";
 import { run } from "../../../src/features/run/run.ts";
@@ -7,17 +7,17 @@ import type { Metrics, RunResult } from "../../../src/run/result.ts";
 import { anytimeValidInterval, summarizeSample } from "../../../src/run/statistics/confidence-sequence.ts";
 import type { Case, Found } from "./claim.ts";
 
-/** As few as an interval can follow from: see `statistics/confidence-sequence.ts`. */
+/** The fewest seeds that give an interval: see `statistics/confidence-sequence.ts`. */
 export const SEEDS = ["1", "2", "3", "4", "5", "6"] as const;
-/** The probability with which an interval may miss what is typical. */
+/** The significance level of the intervals. */
 const ALPHA = 0.05;
 
-/** What follows from numbers alone. */
+/** A calculated value, with an interval of zero width. */
 export function reckoned(value: number): Found {
   return { value, low: value, high: value };
 }
 
-/** The mean of several worlds or measurements, with its 95 % interval. @param over what these are */
+/** The mean of several runs or measurements, with its 95 % confidence interval. @param over a description of the sample */
 export function typical(values: readonly number[], over: string): Found {
   const sample = summarizeSample(values);
   return { value: sample.mean, ...anytimeValidInterval(sample, ALPHA), over };
@@ -27,7 +27,7 @@ export function arithmetic(when: string, compute: () => number, more: Partial<Ca
   return { when, by: "arithmetic", find: () => reckoned(compute()), ...more };
 }
 
-/** A shipped scenario with changes as `--set` takes them. */
+/** A shipped scenario with `--set` overrides. */
 export interface Setting {
   /** Its path in `scenarios/`. */
   readonly file: string;
@@ -36,7 +36,7 @@ export interface Setting {
 
 type ByProtocol = { readonly [name: string]: Metrics };
 
-/** Simulates scenarios with the seeds 1 to 6, and takes one number of each world. @param settings what the number compares */
+/** Simulates scenarios with seeds 1 to 6 and takes one value per seed. @param settings the scenarios that the value is computed from */
 export function simulation(
   when: string,
   settings: readonly [Setting, ...Setting[]],
@@ -44,7 +44,7 @@ export function simulation(
   more: Partial<Case> = {},
 ): Case {
   const find = () => {
-    const worlds = settings.map(worldsOf);
+    const worlds = settings.map(runSeeds);
     const { nodes, durationS } = worlds[0]![0]!;
     return typical(
       SEEDS.map((_, i) => value(...worlds.map((results) => metricsOf(results[i]!)))),
@@ -54,7 +54,7 @@ export function simulation(
   return { when, by: "simulation", command: settings.map(commandOf).join(" && "), find, ...more };
 }
 
-/** The command that shows one of the worlds. */
+/** The command that reproduces one of the runs. */
 export function commandOf({ file, set = [] }: Setting): string {
   const changes = set.map((change) => ` --set "${change.replaceAll('"', "'")}"`).join("");
   return `npx resonance run scenarios/${file}${changes} --seed 1`;
@@ -63,13 +63,13 @@ export function commandOf({ file, set = [] }: Setting): string {
 const metricsOf = ({ protocols }: RunResult): ByProtocol =>
   Object.fromEntries(Object.entries(protocols).map(([name, { metrics }]) => [name, metrics]));
 
-/** Results that several claims share. */
-const kept = new Map<string, readonly RunResult[]>();
+/** Cache of the results that several claims share. */
+const cache = new Map<string, readonly RunResult[]>();
 
-function worldsOf({ file, set = [] }: Setting): readonly RunResult[] {
+function runSeeds({ file, set = [] }: Setting): readonly RunResult[] {
   const name = JSON.stringify([file, set]);
   const path = fileURLToPath(new URL(`../../../scenarios/${file}`, import.meta.url));
-  const results = kept.get(name) ?? SEEDS.map((seed) => run(loadScenario(path, { set, seed })).result);
-  kept.set(name, results);
+  const results = cache.get(name) ?? SEEDS.map((seed) => run(loadScenario(path, { set, seed })).result);
+  cache.set(name, results);
   return results;
 }

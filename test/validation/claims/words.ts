@@ -1,4 +1,4 @@
-/** How claims, values and verdicts are put into words. */
+/** Formats claims, values and results as text. */
 import { count } from "../../../reports/number-format.ts";
 import { joinList } from "../../../src/views/protocols/metric-text.ts";
 import { printedText } from "../words.ts";
@@ -25,7 +25,7 @@ export const VERDICT_MEANS: { readonly [V in Verdict]: string } = {
   open: "it belongs to a study that is still to come",
 };
 
-/** The verdict with its circumstances: "holds if receivers are always on". */
+/** The result with its conditions: "holds if receivers are always on". */
 export function verdictText({ verdict, holdsIf, standIn, trials }: JudgedClaim): string {
   const condition = holdsIf.length === 0 ? "" : ` if ${holdsIf.join("; and if ")}`;
   if (verdict === "holds for a stand-in") return `${verdict} (${standIn})${condition}`;
@@ -37,13 +37,13 @@ export function verdictText({ verdict, holdsIf, standIn, trials }: JudgedClaim):
   return `${verdict} (${parts.join("; ")})`;
 }
 
-/** The same with the reason why nothing was computed, where nothing was: "not known: It takes …". */
+/** The result, with the reason if nothing was computed: "not known: It takes …". */
 export function verdictWithReason(claim: JudgedClaim): string {
   const { untried } = claim;
   return `${verdictText(claim)}${untried === undefined ? "" : `: ${untried.reason}`}`;
 }
 
-/** How many claims have each verdict: "Of 50 published claims, 12 hold, …". */
+/** The number of claims with each result: "Of 50 published claims, 12 hold, …". */
 export function countsText(claims: readonly JudgedClaim[]): string {
   const parts = VERDICTS.flatMap((verdict) => {
     const count = claims.filter((claim) => claim.verdict === verdict).length;
@@ -76,7 +76,7 @@ export function foundText({ found }: Pick<TriedCase, "found">, { unit }: Pick<Tr
   return low === high ? withUnit(value, unit) : `${withUnit(value, unit)} (${low} to ${high})`;
 }
 
-/** Our value of a claim: of the first quantity that decides over it, in each of the stated circumstances. */
+/** Our value for a claim: that of its first deciding quantity, under each of the stated conditions. */
 export function oursText({ trials, verdict }: Pick<JudgedClaim, "trials" | "verdict">): string {
   const isQualified = verdict === "holds for a stand-in" || verdict === "holds in part";
   const trial = trials.find((one) => one.claimed !== undefined && (isQualified || verdictOf(one) === verdict));
@@ -91,18 +91,18 @@ export function oursText({ trials, verdict }: Pick<JudgedClaim, "trials" | "verd
   )}`;
 }
 
-/** Where the verdict on a claim changes, a clause each. */
+/** One clause for each point at which a claim's result changes. */
 export function turnTexts({ trials, turns }: Pick<JudgedClaim, "trials" | "turns">): readonly string[] {
-  return [...trials.flatMap(reckonedTurn), ...turns];
+  return [...trials.flatMap(calculatedTurn), ...turns];
 }
 
-function reckonedTurn({ turn, turnsAt }: TriedTrial): readonly string[] {
+function calculatedTurn({ turn, turnsAt }: TriedTrial): readonly string[] {
   return turn === undefined || turnsAt === undefined
     ? []
     : [`at ${withUnit(shortText(turnsAt), turn.unit)} ${turn.at}`];
 }
 
-/** Three digits, or all of a larger whole number. */
+/** Three significant digits, or all digits of a larger whole number. */
 function shortText(value: number): string {
   if (!Number.isFinite(value)) return "n/a";
   const text = Math.abs(value) >= 100 ? count(value) : String(Number(value.toPrecision(3)));

@@ -1,4 +1,4 @@
-/** Lifetimes of batteries under loads that change. */
+/** Battery lifetimes under varying loads. */
 
 import { S_PER_MIN } from "../../../models/base/units.ts";
 import { type BatteryModel, createFullState, type Load } from "../../../models/battery/battery.ts";
@@ -10,7 +10,7 @@ const minutes = (currentMa: number, count: number): Load => ({
   durationS: S_PER_MIN * count,
 });
 
-/** Minutes until a battery is empty under loads that begin again after the last. */
+/** Minutes until a battery is empty under a repeating sequence of loads. */
 function lifeMin(battery: BatteryModel, loads: readonly Load[]): number {
   const state = createFullState(battery);
   for (let elapsedS = 0, i = 0; ; i++) {
@@ -73,7 +73,7 @@ const DUALFOIL =
 /** α of {@link DUALFOIL}'s cell, mA·min. */
 const DUALFOIL_CAPACITY_MA_MIN = 40_027;
 
-/** mA from a minute on, and the lifetime. C14, C18 and C19 are left out: the sources contradict each other on their times. */
+/** Load profiles as [mA, start minute], with the published lifetime. C14, C18 and C19 are omitted: the sources disagree on their times. */
 const PROFILES: readonly (readonly [string, readonly (readonly [mA: number, fromMin: number])[], string])[] = [
   ["C1: 628 mA, a rest of 6.5 min", pause(628, 19.5, 26), "36.2"],
   ["C2: 494.7 mA, a rest of 10.3 min", pause(494.7, 31, 41.3), "55.8"],
@@ -181,7 +181,7 @@ function each(stepMin: number, steps: number, currentMa: (step: number) => numbe
   return Array.from({ length: steps }, (_, step) => [currentMa(step), step * stepMin]);
 }
 
-/** The last load stays. */
+/** The last load continues until the battery is empty. */
 const loadsOf = (profile: readonly (readonly [number, number])[]) =>
   profile.map(([mA, fromMin], i) => minutes(mA, (profile[i + 1]?.[1] ?? Number.POSITIVE_INFINITY) - fromMin));
 

@@ -1,4 +1,4 @@
-/** Bluetooth LE: what beacons draw, and how late and how surely a mesh delivers. */
+/** Bluetooth LE: current draw of beacons, and latency and PDR of a mesh. */
 
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -11,22 +11,22 @@ import { currentRow, tagsOf, type WholeNode } from "../whole-node.ts";
 
 const MICRO = 1e6;
 const PER_CENT = 100;
-/** Simulated for each beacon: one more or less changes its mean current by at most 0.2 %. */
+/** Advertisements simulated per beacon; one more or less changes the mean current by at most 0.2 %. */
 const ADVERTISEMENTS = 500;
 
 interface Tag {
-  /** In the element of its manufacturer. */
+  /** Bytes in the manufacturer-specific data element. */
   readonly messageBytes: number;
   readonly everyMs: number;
-  /** Between two readings of its sensors, ms. */
+  /** Sampling interval of its sensors, ms. */
   readonly sampledMs: number;
   readonly draws: string;
   readonly battery: string;
-  /** Left out: those of the RuuviTag. */
+  /** Default: the RuuviTag's currents. */
   readonly currents?: string;
 }
 
-/** A beacon, which advertises at an interval of its own, whatever its sensors measure. */
+/** A beacon that advertises at a fixed interval, regardless of its readings. */
 function beacon({ messageBytes, everyMs, sampledMs, draws, battery, currents = "{}" }: Tag): WholeNode {
   const text = `
 title: A beacon
@@ -59,10 +59,10 @@ protocols: { send-all: }
 }
 
 const NODES = 12;
-/** The hops from a node to the gateway in the middle of their line. @param node from 0 on */
+/** Hops from a node to the gateway in the middle of the line. @param node a zero-based index */
 const hopsFrom = (node: number) => (node < NODES / 2 ? NODES / 2 - node : node + 1 - NODES / 2);
 
-/** What was sent from so many hops away, and how long it took what arrived. */
+/** Records the messages sent and their latencies, by hop count. */
 class Hops implements Observer {
   readonly sent = new Float64Array(NODES);
   readonly delaysMs: readonly number[][] = Array.from({ length: NODES }, () => []);
@@ -79,8 +79,8 @@ class Hops implements Observer {
 }
 
 /**
- * Six nodes in a line on either side of the gateway: each hears its neighbours alone, since signals fade so fast.
- * They report rarely, so that a message does not wait behind another: the source has one sender.
+ * Six nodes in a line on each side of the gateway; path loss is so steep that each reaches only its neighbours.
+ * They report rarely, so that messages do not queue: the source has one sender.
  */
 function lineWith(set: readonly string[]): Hops {
   const hops = new Hops();
@@ -135,11 +135,11 @@ const arrival = (hops: number, published: string): PublishedRow => ({
   },
 });
 
-/** Its sensors measure by themselves once a second, whatever it sends (ruuvi.com, Power optimizing your application). */
+/** Its sensors sample once a second, independently of advertising (ruuvi.com, Power optimizing your application). */
 const SENSORS = "[bme280, 0.002 mA]";
 const raw = (messageBytes: number, everyMs: number) =>
   beacon({ messageBytes, everyMs, sampledMs: 1000, draws: SENSORS, battery: "cr2477" });
-/** With three bytes of flags beside the data of 14 and 24 bytes; delays up to 10 ms are in the interval. */
+/** Payloads of 14 and 24 bytes plus three bytes of flags; the interval includes the advertising delay of up to 10 ms. */
 const [rawV1, rawV2, slow] = [raw(17, 1285), raw(27, 1285), raw(27, 6425)];
 
 const release = citedNode("ruuvi/ruuvitag_fw, release notes of 2.5.9, at 3 V", "µA");

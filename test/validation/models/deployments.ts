@@ -1,4 +1,4 @@
-/** Channels calibrated on one half of a real deployment, and simulated for the other. The data are no part of the project. */
+/** Channels calibrated on one half of a real deployment and simulated for the other. The data is not part of the project. */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ const cellsOf = (file: string) =>
     .split(/\r?\n/u)
     .map((line) => line.split(","));
 
-/** Delivery ratios of the held-back links. */
+/** Delivery ratios of the held-out links. */
 type Points = readonly { readonly measured: number; readonly after: number }[];
 
 /** Reads converted measurements as a user's file. */
@@ -69,7 +69,7 @@ const K7 = ["iotlab-k7/first-day.k7.gz", "iotlab-k7/measured.csv"];
 function secondDay(): Points {
   const heldBack = readText(textOf(K7[1]).replace("pdr_day2", "pdr"));
   const listed = new Set(cellsOf(K7[1]).map(([from, to]) => `${from},${to}`));
-  // Pairs that never heard each other are trivial to predict, and would dilute the error.
+  // Pairs that never exchanged a frame are trivial to predict, and would dilute the error.
   const links = heldBack.links.filter(({ from, to }) => listed.has(`${from},${to}`));
   return predict(readMeasurements(pathOf(K7[0])), { ...heldBack, links }, 400);
 }
@@ -120,7 +120,7 @@ const BRUN = "K. Brun-Laguna, keomabrun/dense_connectivity_datasets, grenoble/gr
 const ROJAS =
   "M. Rojas Mardones et al., The LR-FHSS frames dataset, doi 10.18709/perscido.2025.04.ds421, urban_lyon, patches2 (ODbL)";
 
-/** A row's relative error is then the mean error in points. */
+/** Builds a row whose relative error equals the mean error in percentage points. */
 function agreement(name: string, source: string, within: number, points: () => Points): PublishedRow {
   const ours = () => 100 - 100 * meanOf(points().map(({ measured, after }) => Math.abs(after - measured)));
   const row = `${name}: 100 less the mean error of delivery (target: ${within} points)`;
@@ -142,7 +142,7 @@ const cases: readonly (readonly [files: readonly string[], ...rows: PublishedRow
   [[LYON_TOTALS], agreement("Lyon, later half, fitted to totals without SNR", ROJAS, 8, lyonTotals)],
 ];
 
-/** The rows whose files are there. */
+/** The rows whose data files exist. */
 export function deploymentsWith(isThere: (file: string) => boolean): PublishedModel {
   const missing = cases.flatMap(([files]) => files.find((file) => !isThere(file)) ?? []);
   const cause =

@@ -1,8 +1,8 @@
-/** How far gossip gets where each node passes a message on to a few others. */
+/** Coverage of gossip in which each node forwards a message to a few random peers. */
 import type { PublishedModel } from "../published.ts";
 import { watched } from "../simulated.ts";
 
-/** Nodes, the gateway included, each linked with all others. */
+/** Number of nodes in the complete graph, including the gateway. */
 const NODES = 300;
 
 /** One message from each node but the gateway. */
@@ -32,14 +32,14 @@ function reached(peers: number): readonly number[] {
 
 const THEORY = "A.-M. Kermarrec, L. Massoulié, A. Ganesh, Probabilistic reliable dissemination, IEEE TPDS 14(3), 2003";
 
-/** Messages that reach all: the share that theory gives is e^(−n e^(−f)). */
+/** The share of messages that reach all nodes; theory gives e^(−n e^(−f)). */
 const atomic = (peers: number, published: string) => ({
   row: `messages that reach all, ${peers} peers`,
   published,
   unit: "",
   source: `${THEORY}: e^(−n e^(−f)), n = ${NODES}`,
   kind: "exact" as const,
-  // Three standard errors of a share of so many messages.
+  // Three standard errors of a proportion at this sample size.
   within: 3 * Math.sqrt((Number(published) * (1 - Number(published))) / NODES),
   ours: () => {
     const messages = reached(peers);

@@ -1,4 +1,4 @@
-/** What leaves of real networks of Thread and Zigbee draw, and how long they last. */
+/** Current draw and lifetime of real Thread and Zigbee end devices. */
 import { partCatalogue } from "../../../models/part/catalogue.ts";
 import type { PublishedModel } from "../published.ts";
 import { currentRow, lifetimeRow, wholeNode } from "../whole-node.ts";
@@ -44,7 +44,7 @@ export const leaves: PublishedModel = {
       source:
         "cnx-software.com, Coin cell-powered OpenThread sensor board, 2021: 3.19 µA asleep, 125 µA for 1.7 s around each report, sensors 54 µA of it; the mean is calculated from them",
       kind: "measured",
-      // The worst case's awake time is this node's.
+      // The worst-case awake time was taken from this node.
       setsRange: true,
       reason: "its processor works for longer around each report, which we do not count unless nodes.awake says so",
     }),

@@ -1,4 +1,4 @@
-/** Meshes of LoRa radios against what others measured and simulated: how busy the channel is, who is reached, what is heard twice. */
+/** LoRa meshes against published measurements and simulations: channel utilisation, coverage and duplicate receptions. */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -16,21 +16,21 @@ interface Sending {
   readonly airtimeS: number;
 }
 
-/** A receiver was taken by the frame, whether or not it could read it in the end. */
-const TAKEN: readonly FrameOutcome[] = ["received", "collision", "below-sensitivity"];
+/** Outcomes in which the frame occupied the receiver, whether or not it was decoded. */
+const OCCUPIES_RECEIVER: readonly FrameOutcome[] = ["received", "collision", "below-sensitivity"];
 
-/** What became of a mesh's packets. */
+/** Records the transmissions and receptions of a mesh's packets. */
 class Mesh implements Observer {
   readonly #nodes: number;
   readonly #durationS: number;
-  /** By node: what it is sending. */
+  /** By node: its current transmission. */
   readonly #sending: Sending[] = [];
-  /** By packet: which nodes have it, its first sender included. */
+  /** By packet: the nodes that have it, including its origin. */
   readonly #having = new Map<string, Set<number>>();
-  /** By node: for how long it sent, and for how long its receiver was taken. */
+  /** By node: transmit time, and time for which its receiver was busy. */
   readonly #sentS: number[];
   readonly #takenS: number[];
-  /** By node: packets that it heard, and those that it heard again. */
+  /** By node: the packets received, and those received more than once. */
   readonly #heard: { readonly once: Set<string>; readonly again: Set<string> }[];
   #received = 0;
   #useful = 0;
@@ -53,7 +53,7 @@ class Mesh implements Observer {
 
   frameOutcome(receiver: number, transmitter: number, _atUs: number, outcome: FrameOutcome): void {
     const { packet, airtimeS } = this.#sending[transmitter];
-    if (TAKEN.includes(outcome)) this.#takenS[receiver] += airtimeS;
+    if (OCCUPIES_RECEIVER.includes(outcome)) this.#takenS[receiver] += airtimeS;
     if (outcome !== "received") return;
     this.#received++;
     const having = this.#having.get(packet)!;
@@ -64,31 +64,31 @@ class Mesh implements Observer {
     heardOnce.add(packet);
   }
 
-  /** Share of the time in which a node sends, on average, %. */
+  /** Mean share of time for which a node transmits, %. */
   get sending(): number {
     return (100 * sumOf(this.#sentS)) / this.#durationS / this.#nodes;
   }
-  /** Share of the time in which each node sends or its receiver is taken, %. */
+  /** By node: share of time for which it transmits or its receiver is busy, %. */
   get channelUse(): readonly number[] {
     return this.#sentS.map((sentS, node) => (100 * (sentS + this.#takenS[node])) / this.#durationS);
   }
-  /** Share of all other nodes that a packet gets to, on average, %. */
+  /** Mean share of the other nodes that a packet reaches, %. */
   get reach(): number {
     const others = sumOf([...this.#having.values()].map(({ size }) => size - 1));
     return (100 * others) / this.#having.size / (this.#nodes - 1);
   }
-  /** Share of all receptions that brought a node something new, %. */
+  /** Share of receptions that were not duplicates, %. */
   get useful(): number {
     return (100 * this.#useful) / this.#received;
   }
-  /** Share of the packets that a node heard which it heard more than once, the median of all nodes, %. */
-  get heardAgain(): number {
+  /** Share of a node's received packets that it received more than once; median over nodes, %. */
+  get duplicateShare(): number {
     return highMedianOf(this.#heard.map(({ once: heardOnce, again }) => (100 * again.size) / heardOnce.size));
   }
 }
 
 const SIMULATED = { nodes: 100, seconds: 600 };
-/** Meshtasticator's defaults; its path loss is that of 3GPP for suburbs, with antennas at one metre, as a line over distance. */
+/** Meshtasticator's defaults; its path loss is the 3GPP suburban model with antennas at 1 m, expressed as log-distance. */
 const MESHTASTICATOR = `
 title: Meshtasticator's default scenario
 seed: validation
@@ -105,7 +105,7 @@ protocols:
 `;
 
 const EVENT = { nodes: 1606, minutes: 5 };
-/** As many packets as one gateway heard, in their mix, from all nodes of the capture on a field of the size of Black Rock City. */
+/** The packet rate and mix captured at one gateway, sent by all nodes of the capture on an area the size of Black Rock City. */
 const BURNING_MAN = `
 title: Burning Man
 seed: validation
@@ -122,7 +122,7 @@ protocols:
     background: { nodeInfo: 6.6 h, position: 7.3 h, deviceMetrics: 10.9 h, text: 86 h }
 `;
 
-/** Four nodes that hear each other well: two sensors, a relay and a gateway. */
+/** Four nodes with strong links to each other: two sensors, a relay and a gateway. */
 const BENCH = `
 title: Four nodes on a bench
 seed: validation
@@ -135,7 +135,7 @@ protocols:
   meshcore: { to: channel, repeaters: [node-2], advert: off, report: { kind: change, delta: 0 Hz } }
 `;
 
-/** A town of the size and with the number of nodes of the measured one; the exponent gives about as many links. */
+/** A town with the area and node count of the measured one; the path-loss exponent gives about as many links. */
 const TOWN = `
 title: A town
 seed: validation
@@ -160,7 +160,7 @@ function meshOf(scenario: string, nodes: number, durationS: number): Mesh {
   return mesh;
 }
 
-/** The first arm of the scenario that ships: as many packets as the event had, in a town whose links are as good as measured ones. */
+/** The first arm of the shipped scenario: the event's packet rate, in a town with the measured distribution of link quality. */
 const shipped = once(() => {
   const folder = join(import.meta.dirname, "../../../scenarios");
   const read = (path: string) => readFileSync(join(folder, path), "utf8");
@@ -169,7 +169,7 @@ const shipped = once(() => {
   return mesh;
 });
 
-/** Signal to noise of all links, dB, ascending. */
+/** SNR of all links, dB, ascending. */
 const townDb = once((): readonly number[] => {
   const { medium } = worldOf(TOWN);
   if (medium.kind !== "lora") throw new Error("The town has LoRa radios.");
@@ -225,12 +225,17 @@ export const loraMeshes: PublishedModel = {
     ofTown("channel utilisation, most", "39", "theirs is of a minute, ours of three hours at the busiest node", () =>
       Math.max(...shipped().channelUse),
     ),
-    ofTown("packets heard more than once", "42", "the same report says 29 % further down", () => shipped().heardAgain),
+    ofTown(
+      "packets heard more than once",
+      "42",
+      "the same report says 29 % further down",
+      () => shipped().duplicateShare,
+    ),
     captured(
       "DEF CON 33: packets heard more than once",
       "42",
       "measured",
-      () => event().heardAgain,
+      () => event().duplicateShare,
       "a node tells its computer of the first copy only, so that the capture has copies of different gateways alone",
     ),
     linkQuality("lower quartile", "-17.50", 0.25),

@@ -1,4 +1,4 @@
-/** Whole LoRa nodes against what others measured on theirs: currents, lives and delays, under the firmware that they ran. */
+/** Complete LoRa nodes against published measurements with the same firmware: current, lifetime and latency. */
 
 import { heltecV3 } from "../../../models/board/lora-boards.ts";
 import { citedNode, once, type PublishedModel, type PublishedRow } from "../published.ts";
@@ -8,7 +8,7 @@ import { currentRow, lifetimeRow, type WholeNode, wholeNode } from "../whole-nod
 const MILLI = 1e3;
 const SIMULATED_S = 3600;
 
-/** One node beside its gateway, with hardly anything to say. @param protocol with its settings, as a scenario has them */
+/** One nearly idle node next to its gateway. @param protocol the protocol and its settings, in scenario syntax */
 const node = (board: string, preset: string, protocol: string): WholeNode =>
   wholeNode(`
 title: One node

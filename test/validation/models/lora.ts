@@ -1,4 +1,4 @@
-/** LoRa radios: what collisions leave of their frames. */
+/** LoRa radios: delivery ratio under collisions. */
 
 import { exponentialFromUniform } from "../../../models/base/maths.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
@@ -11,7 +11,7 @@ import { broadcaster, worldOf } from "../simulated.ts";
 
 const PER_CENT = 100;
 
-/** What became of all frames. */
+/** Counts the outcomes of all frames. */
 class Channel implements Observer {
   frames = 0;
   received = 0;
@@ -24,11 +24,11 @@ class Channel implements Observer {
   }
 }
 
-interface Chatting {
+interface Traffic {
   readonly nodes: number;
   readonly codingRate: number;
   readonly capture: "none" | "lorasim";
-  /** Between two frames of one node, on average. */
+  /** Mean interval between a node's frames. */
   readonly meanUs: number;
 }
 
@@ -36,10 +36,10 @@ const BYTES = 20;
 const FRAMES = 40_000;
 
 /**
- * The part of frames that a gateway of LoRaWAN receives from nodes in its reach, all on one channel at the slowest data rate. The
- * exponent is LoRaSim's 2.08 with the natural logarithm of distance, as its program has it.
+ * The share of frames that a LoRaWAN gateway receives from nodes in range, all on one channel at the slowest data rate. The
+ * path-loss exponent is LoRaSim's 2.08, applied to the natural logarithm of distance as in its source code.
  */
-function heard({ nodes, codingRate, capture, meanUs }: Chatting): number {
+function receivedShare({ nodes, codingRate, capture, meanUs }: Traffic): number {
   const world = worldOf(`
 title: LoRa around a gateway
 seed: validation
@@ -62,7 +62,7 @@ function frameUs(spreadingFactor: number, codingRate: number, bytes: number): nu
   return airtimeUs({ spreadingFactor, bandwidthHz: 125_000, codingRate, preambleSymbols: 8 }, bytes);
 }
 
-/** @param offered how much of the time all frames would take one after the other */
+/** @param offered the offered load: total airtime ÷ elapsed time */
 const aloha = (offered: number, published: string): PublishedRow => ({
   row: `pure ALOHA: throughput where ${offered} is offered`,
   published,
@@ -74,7 +74,7 @@ const aloha = (offered: number, published: string): PublishedRow => ({
   ours: () => {
     const nodes = 400;
     const meanUs = (nodes * frameUs(12, 5, BYTES)) / offered;
-    return offered * heard({ nodes, codingRate: 5, capture: "none", meanUs });
+    return offered * receivedShare({ nodes, codingRate: 5, capture: "none", meanUs });
   },
 });
 
@@ -85,7 +85,7 @@ const lorasim = (nodes: number, codingRate: number, capture: "none" | "lorasim",
   ({
     row: `LoRaSim: ${nodes} nodes, coding rate 4/${codingRate}, ${capture === "none" ? "no capture" : "the stronger survives"}`,
     ...{ published, unit: "%", source: SCALE, kind: "measured" },
-    ours: () => PER_CENT * heard({ nodes, codingRate, capture, meanUs: 1000 * US_PER_S }),
+    ours: () => PER_CENT * receivedShare({ nodes, codingRate, capture, meanUs: 1000 * US_PER_S }),
   }) as const satisfies PublishedRow;
 
 export const lora: PublishedModel = {

@@ -1,4 +1,4 @@
-/** What a device of LoRaWAN draws, and for how long it listens, against what others measured on theirs. */
+/** Current draw and receive windows of a LoRaWAN device against published measurements. */
 import { receiveWindow } from "../../../sim/radio/lora/class-a-timing.ts";
 import { symbolUs } from "../../../sim/radio/lora/modulation.ts";
 import { presetsByRegion } from "../../../sim/radio/lora/presets.ts";
@@ -8,7 +8,7 @@ import { simulated } from "../simulated.ts";
 const SUPPLY_V = 3.3;
 const MILLI = 1e3;
 
-/** One device beside its gateway, which sends a reading a minute. */
+/** One device next to its gateway, sending one reading per minute. */
 const DEVICE = `
 title: A device of LoRaWAN
 duration: 1 h
@@ -20,7 +20,7 @@ audience: sink
 protocols: { lorawan: }
 `;
 
-/** While it transmits, mA. */
+/** Transmit current, mA. */
 function transmittingMa(powerDbm: number): number {
   const { metrics } = simulated(DEVICE, [`radio.txPower=${powerDbm} dBm`]).protocols.lorawan!;
   return (metrics.energyByStateJ.transmit / SUPPLY_V / metrics.airtimeS) * MILLI;

@@ -1,4 +1,4 @@
-/** Whether encoders of texts agree with people, and with each other. */
+/** Agreement of text encoders with human similarity ratings, and with each other. */
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import { openEncoder } from "../../../src/addons/text/neural/open-encoder.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";
 import { cited } from "../published.ts";
 
-/** Where the pairs are looked for: they are no part of the project. */
+/** The folder with the sentence pairs, which are not part of the project. */
 const FOLDER = process.env.RESONANCE_DATA;
 const PAIRS = join(FOLDER ?? "", "sts", "sts-test.tsv");
 const isThere = FOLDER !== undefined && existsSync(PAIRS);
@@ -33,10 +33,10 @@ async function prepare(): Promise<void> {
   measured = await measureEncoders(encoders, { pairs, source: "STS Benchmark", labelledBy: null, mayMiss: 0.05 });
 }
 
-/** Few, since our own messages are few. */
+/** Kept small, since the project has few messages. */
 const DIMENSIONS = 32;
 
-/** One encoder twice, its space turned the second time. */
+/** Recognition rate between an encoder's space and a rotated copy of it. */
 function recognisedInCopy(): number {
   const letters = new LetterGrams(DIMENSIONS);
   const rotation = randomRotation(streamKey("validation", "encoder"), DIMENSIONS);

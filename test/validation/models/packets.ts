@@ -1,4 +1,4 @@
-/** Bytes of packets: MQTT, and the headers below messages. */
+/** Packet sizes of MQTT and of the lower layers' headers. */
 import { encodePacket } from "../../../sim/protocol/baseline/mqtt/codec.ts";
 import { type MqttPacket, PROTOCOL_LEVEL } from "../../../sim/protocol/baseline/mqtt/packet.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";

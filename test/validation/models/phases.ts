@@ -1,4 +1,4 @@
-/** Oscillators that follow each other: the coupling of Proof-of-Resonance. */
+/** Coupled oscillators, as used by Proof-of-Resonance. */
 import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
 import { meanShift } from "../../../sim/protocol/resonance/por/phase-lock.ts";
 import { wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase-math.ts";
@@ -8,7 +8,7 @@ const RINGS = 1000;
 const RING_STEPS = 100;
 const RING_STRENGTH = 0.2;
 
-/** The spread of how often phases wind around a ring of identical oscillators that began anywhere. */
+/** Standard deviation of the winding number on a ring of identical oscillators with random initial phases. */
 function windingDeviation(order: number): number {
   let squares = 0;
   for (let ring = 0; ring < RINGS; ring++) {
@@ -30,7 +30,7 @@ const onRing = (order: number, published: string) => ({
   unit: "",
   source: "P. Groisman, The tentacles landscape, arXiv 2604.20541, 2026: basins of e^(−6q²/n), hence √(n/12)",
   kind: "exact" as const,
-  // Three standard errors of a deviation from so many rings.
+  // Three standard errors of a standard deviation at this sample size.
   within: (3 * Number(published)) / Math.sqrt(2 * RINGS),
   ours: () => windingDeviation(order),
 });

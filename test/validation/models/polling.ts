@@ -1,4 +1,4 @@
-/** What a sleeping node with an nRF52840 draws. */
+/** Current draw of a sleepy end device with an nRF52840. */
 import { S_PER_MIN } from "../../../models/base/units.ts";
 import { cited, citedNode, once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { simulated } from "../simulated.ts";
@@ -9,7 +9,7 @@ const POLLS_A_MINUTE = 60;
 const SUPPLY_V = 3;
 const MICRO = 1e6;
 
-/** It polls each second, and neither sends nor gets anything else: its first sample lies beyond the end. */
+/** It polls every second and has no other traffic: its first sample is due after the run ends. */
 const SLEEPY = `
 title: A sleepy end device
 seed: validation
@@ -49,7 +49,7 @@ const sleepyDevice = (version: string, minute: string, poll: string, asleep: str
   ];
 };
 
-/** It listens for its parent each second, and neither sends nor gets anything else. */
+/** It opens a receive window for its parent every second and has no other traffic. */
 const SYNCHRONISED = SLEEPY.replace(
   "listening: { kind: sleepy-leaf, pollInterval: 1 s }",
   "listening: { kind: csl, period: 1 s, timeout: 20 s }",

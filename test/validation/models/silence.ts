@@ -1,4 +1,4 @@
-/** What silence is worth: lifetimes of a network that sends 1 % of its reports. */
+/** The benefit of report suppression: lifetimes of a network that sends 1 % of its reports. */
 import { once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { simulated } from "../simulated.ts";
 
@@ -20,7 +20,7 @@ audience: sink
 protocols: { send-all: { route: tree } }
 `;
 
-/** Days until the first node is empty. */
+/** Network lifetime (time to first node death), days. */
 function lifeDays(set: readonly string[]): number {
   return simulated(TUNNEL, set).protocols["send-all"]!.metrics.lifeDays?.firstDead ?? Number.NaN;
 }

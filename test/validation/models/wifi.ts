@@ -1,4 +1,4 @@
-/** What a message takes an ESP32 that sleeps between two, and what owners of such nodes tell of their lives. */
+/** Charge per message of an ESP32 that sleeps between messages, and the lifetimes that owners of such nodes report. */
 
 import { S_PER_DAY } from "../../../models/base/units.ts";
 import { esp32 } from "../../../models/board/wifi-boards.ts";
@@ -28,8 +28,8 @@ function readingMc(protocol: string, set: readonly string[] = []): number {
 }
 
 const DHCP = ["radio.address=dhcp"];
-/** Its access point is gone from the first minute on. */
-const UNHEARD = ["faults=[{ who: gateways, at: 1 min }]"];
+/** Its access point fails after one minute. */
+const NO_ACCESS_POINT = ["faults=[{ who: gateways, at: 1 min }]"];
 const CELL = (mah: number) => [`battery={ kind: linear, capacity: ${mah} mAh }`];
 const { tuned } = esp32.otherBoots;
 const node = (protocol: string, set: readonly string[]) => wholeNode(`${DEVICE}protocols: { ${protocol}: }\n`, set);
@@ -57,7 +57,7 @@ export const wifi: PublishedModel = {
   rows: [
     charge("boot", "3.32", "fitted", () => (MILLI * tuned.currentA * tuned.lastsUs) / 1e6),
     message("a message of ESP-NOW that is heard", "7.68", "fitted", "send-all"),
-    message("a message of ESP-NOW that nobody hears", "15.4", "fitted", "send-all", UNHEARD),
+    message("a message of ESP-NOW that nobody hears", "15.4", "fitted", "send-all", NO_ACCESS_POINT),
     message("to join with the address of before; ours sends a packet, too", "100.2", "fitted", "coap"),
     message("the same, and a message of MQTT", "108.6", "restated", "mqtt"),
     message("to join with DHCP; ours sends a packet, too", "204.3", "fitted", "coap", DHCP),

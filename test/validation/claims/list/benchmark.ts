@@ -19,7 +19,7 @@ import {
 } from "./published-hour.ts";
 import { SOURCES } from "./published-sources.ts";
 
-/** Anomalies that no other touches: each takes a packet, unless it is missed. */
+/** The number of anomalies with no adjacent anomaly; each costs a packet unless it is missed. */
 function separateAnomalies(): number {
   const { labels } = publishedSamples(SAMPLES);
   return labels.filter((label, i) => label === 1 && labels[i - 1] !== 1).length;

@@ -1,4 +1,4 @@
-/** Times of a V-Frame on this machine: encoded, decoded, and sent to a socket of our own. */
+/** Times V-Frames on this machine: encoding, decoding and a loopback round trip. */
 import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 import { Agent, createServer, type IncomingMessage, request } from "node:http";
@@ -13,10 +13,10 @@ import { typical } from "../trials.ts";
 
 const VALUES = Float32Array.from({ length: 2048 }, (_, i) => (i % 256) / 256 - 0.5);
 const LOOPBACK = "127.0.0.1";
-/** Rounds that are measured, after as many that warm up. */
+/** Measured rounds, preceded by as many warm-up rounds. */
 const ROUNDS = 30;
-/** Frames in a round: its median counts, since others use the machine, too. */
-const A_ROUND = 50;
+/** Frames per round. Each round's median is used, to resist load from other processes. */
+const FRAMES_PER_ROUND = 50;
 
 const message = think(f16Slice(VALUES, [1, VALUES.length]));
 const encoded = (frameSeq: number) =>
@@ -29,7 +29,7 @@ export function decodingMs(): Promise<Found> {
   return timed(() => decodeFrame(bytes));
 }
 
-/** From values to a frame, by UDP over loopback, back to values, and an answer of one byte. */
+/** Time to encode a frame, send it by UDP over loopback, decode it and receive a one-byte reply. */
 export async function loopbackMs(): Promise<Found> {
   const [sender, receiver] = await Promise.all([bound(), bound()]);
   receiver.on("message", (bytes, from) => {
@@ -51,7 +51,7 @@ export async function loopbackMs(): Promise<Found> {
   }
 }
 
-/** The same as JSON over HTTP on an open connection, divided by that of a frame. */
+/** The time of the same exchange as JSON over an open HTTP connection, divided by that of a frame. */
 export async function jsonAgainstFrame(): Promise<Found> {
   const frame = await loopbackMs();
   const json = await jsonLoopbackMs();
@@ -91,12 +91,12 @@ async function timed(act: (ordinal: number) => unknown): Promise<Found> {
   const medians: number[] = [];
   for (let round = 0; round < 2 * ROUNDS; round++) {
     const times: number[] = [];
-    for (let i = 0; i < A_ROUND; i++) {
+    for (let i = 0; i < FRAMES_PER_ROUND; i++) {
       const start = performance.now();
-      await act(round * A_ROUND + i);
+      await act(round * FRAMES_PER_ROUND + i);
       times.push(performance.now() - start);
     }
-    medians.push(times.sort((a, b) => a - b)[A_ROUND >> 1]!);
+    medians.push(times.sort((a, b) => a - b)[FRAMES_PER_ROUND >> 1]!);
   }
-  return typical(medians.slice(ROUNDS), `${ROUNDS} rounds of ${A_ROUND} frames`);
+  return typical(medians.slice(ROUNDS), `${ROUNDS} rounds of ${FRAMES_PER_ROUND} frames`);
 }

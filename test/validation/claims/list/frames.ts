@@ -25,7 +25,7 @@ function stateBytes(values: ArrayLike<number>, options: EncodeOptions = {}): num
 const frameOfBytes = (values: number): Uint8Array =>
   encodeFrame({ ...think(i8Slice(new Int8Array(values))), streamId: 1, frameSeq: 1n, spaceHash32: 0, modality: 0 });
 
-/** The longest frame that the encoder makes, by halving. */
+/** The longest frame that the encoder accepts, found by bisection. */
 function longestFrame(): number {
   return frameOfBytes(bisectFirst(0, 2 ** 20, (values) => !isFrame(values)) - 1).length;
 }
@@ -40,13 +40,13 @@ function isFrame(values: number): boolean {
   }
 }
 
-/** A state as layers hand it on: normally distributed, here of that seed. */
-function drawnState(seed: string): Float64Array {
+/** A seeded, normally distributed hidden state. */
+function randomState(seed: string): Float64Array {
   const next = setupStream(`claims/${seed}`, "node");
   return Float64Array.from({ length: ELEMENTS }, () => normalFromUniforms(next(), next()));
 }
 
-/** The same with so many steps on either side of zero, up to three standard deviations. */
+/** Quantises a state to `steps` levels on each side of zero, up to three standard deviations. */
 const coarse = (state: Float64Array, steps: number): Float64Array =>
   state.map((value) => Math.round((Math.max(-3, Math.min(3, value)) / 3) * steps) / steps);
 
@@ -105,9 +105,9 @@ const sizes: readonly Claim[] = [
           arithmetic("all values are zero, as the published sender sends them", () =>
             stateBytes(new Float64Array(ELEMENTS), { zstd: "always" }),
           ),
-          compressed("values have 3 levels", (seed) => coarse(drawnState(seed), 1)),
-          compressed("values have 15 levels", (seed) => coarse(drawnState(seed), 7)),
-          compressed("values are normally distributed, with all their digits", drawnState),
+          compressed("values have 3 levels", (seed) => coarse(randomState(seed), 1)),
+          compressed("values have 15 levels", (seed) => coarse(randomState(seed), 7)),
+          compressed("values are normally distributed, with all their digits", randomState),
         ],
       },
     ],

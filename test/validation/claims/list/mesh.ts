@@ -1,11 +1,11 @@
-/** Claims about meshes: who is informed, and how fast. */
+/** Claims about meshes: coverage and latency. */
 import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { Metrics } from "../../../../src/run/result.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
 import { type Setting, simulation } from "../trials.ts";
 import { SOURCES } from "./published-sources.ts";
 
-/** The mesh of the published demonstration, all nodes being there from the start. */
+/** The mesh of the published demonstration, with all nodes up from the start. */
 const byLinks = (ttl: number): Setting => ({
   file: "line-of-ten.yaml",
   set: ["nodes.bootSpread=0 s", `protocols={ resonance: { threshold: 0.35, ttl: ${ttl} } }`],

@@ -12,7 +12,7 @@ import { namedPercent } from "./two-encoders.ts";
 
 const SPECIALISTS = "specialists: { kind: asking, specialists: [node-1, node-5, node-16, node-20] }";
 
-/** Questions in the words of people, as sentence vectors. @param right what has to be right: who answers, or the answer too */
+/** Natural-language questions as sentence vectors. @param right what must be correct: the responding specialist, or the answer too */
 const asking = (right: "topic" | "answer", protocols: string): Setting => ({
   file: "studies/router.yaml",
   set: [
@@ -27,7 +27,7 @@ const RIVALS = asking(
   `${SPECIALISTS}, as-large: { kind: asking, who: gateway }, four-times: { kind: asking, who: gateway, weights: 8192 }`,
 );
 
-/** The study as it is shipped, with vectors that tell letters; and with those that tell sentences. */
+/** The shipped study, which uses letter n-gram vectors, and its variant with sentence vectors. */
 const BY_LETTERS: Setting = { file: "studies/critique.yaml" };
 const BY_SENTENCES: Setting = { ...BY_LETTERS, set: ["encoder.kind=use-lite"] };
 const LEARNING = [
@@ -37,7 +37,7 @@ const LEARNING = [
 
 const rightPercent = ({ missedEvents, trueEvents }: Metrics): number => 100 * (1 - missedEvents! / trueEvents!);
 
-/** A node of the published handshake's example. @param arch what sets its embedding space apart */
+/** A node of the published handshake's example. @param arch identifies its embedding space */
 function nodeOf(arch: string): Capabilities {
   const space = { spaceId: "latent", arch, dataSig: "" };
   return {
@@ -53,7 +53,7 @@ function nodeOf(arch: string): Capabilities {
   };
 }
 
-/** 1 where both agree to exchange states, and 0 where one is refused. */
+/** 1 if both nodes agree to exchange states, 0 if the handshake is refused. */
 const agreed = (one: string, other: string): number => ("code" in negotiate(nodeOf(one), nodeOf(other), false) ? 0 : 1);
 
 const claims: readonly Claim[] = [

@@ -12,10 +12,10 @@ import type { Case, Chapter, Claim, Found } from "../claim.ts";
 import { arithmetic, reckoned, simulation } from "../trials.ts";
 import { SOURCES } from "./published-sources.ts";
 
-/** Studies that several figures share, by their noise. */
+/** Cache of the studies that several figures share, by noise level. */
 const studies = new Map<number, ChainStudy>();
 
-/** A figure of 200 chains, as `resonance por chain` tells it. */
+/** A figure over 200 chains, as `resonance por chain` reports it. */
 const chains = (when: string, noiseLevel: number, figure: (study: ChainStudy) => Mean): Case => ({
   when,
   by: "simulation",
@@ -36,14 +36,14 @@ const atEachNoise = (figure: (study: ChainStudy) => Mean): readonly Case[] => [
   chains(`noise is ${STRONG_NOISE}`, STRONG_NOISE, figure),
 ];
 
-/** Without the rounding of doubles. */
+/** Removes floating-point noise. */
 const rounded = (value: number): number => Math.round(value * 1e9) / 1e9;
 
 /**
- * How far a locking step is from a step down the gradient of the squared differences between neighbours, whose size is a third of the
- * strength: in percent of the larger of both.
+ * The difference between a locking step and a gradient-descent step on the squared differences between neighbours, with a step
+ * size of a third of the coupling strength; in percent of the larger of the two.
  */
-function besideGradientPercent(): number {
+function gradientDeviationPercent(): number {
   const chain = Float64Array.from({ length: REFERENCE_LENGTH }, (_, i) => ((i * i * 7) % 23) / 11 - 1);
   const locked = lockChain(chain, REFERENCE_CHAIN_SETTINGS.strength);
   let [apart, largest] = [0, 0];
@@ -56,8 +56,8 @@ function besideGradientPercent(): number {
   return rounded((100 * apart) / largest);
 }
 
-/** By how much the least alike of 100 related pairs exceeds the most alike of 100 unrelated ones. */
-function toldApart(steps: number): Found {
+/** The margin between the least similar of 100 related pairs and the most similar of 100 unrelated ones. */
+function separationMargin(steps: number): Found {
   const { related, unrelated } = studyVectors({ steps });
   const apart = rounded(related.coherenceAfter.lowest - unrelated.coherenceAfter.highest);
   return { ...reckoned(apart), over: "100 pairs of each kind" };
@@ -137,7 +137,7 @@ const claims: readonly Claim[] = [
         what: "how far a locking step is from a step of gradient descent",
         unit: "%",
         claimed: { is: "at least", printed: "1", isReading: true },
-        cases: [arithmetic("the loss is the sum of squared differences between neighbours", besideGradientPercent)],
+        cases: [arithmetic("the loss is the sum of squared differences between neighbours", gradientDeviationPercent)],
       },
     ],
     remark:
@@ -178,7 +178,7 @@ const claims: readonly Claim[] = [
           when: steps === 1 ? "they make one step towards each other" : `they make ${steps} steps towards each other`,
           by: "simulation",
           command: `npx resonance por vectors --steps ${steps}`,
-          find: () => toldApart(steps),
+          find: () => separationMargin(steps),
           isBeside: steps !== 150,
         })),
       },

@@ -1,10 +1,10 @@
-/** The published benchmark's hour, in its own numbers and in shipped scenarios. */
+/** The published one-hour benchmark: its own figures, and the equivalent shipped scenarios. */
 import type { Metrics } from "../../../../src/run/result.ts";
 import type { Setting } from "../trials.ts";
 
 export const savedPercent = (part: number, whole: number): number => 100 * (1 - part / whole);
 
-// As its program and its result file (results/comparison.json) state it.
+// From its source code and its result file (results/comparison.json).
 export const SAMPLES = 12_000;
 export const REPORTED_PACKETS = 1095;
 export const TABLE_PACKETS = 120;
@@ -17,7 +17,7 @@ export const mqttMah = (SAMPLES * MQTT_BYTES * MAH_PER_KB) / 1024;
 export const resonanceMah = (packets: number): number =>
   (packets * VECTOR_BYTES * MAH_PER_KB) / 1024 + (SAMPLES - packets) * MAH_PER_SILENT_SAMPLE;
 
-/** Resonance with a filter that is told which samples are anomalies, as in the published program. */
+/** Resonance with an oracle filter that reads the anomaly labels, as in the published program. */
 export const ORACLE =
   "resonance-oracle: { kind: resonance, threshold: 0.35, route: tree, encoder: { kind: oracle-label } }";
 
@@ -34,6 +34,6 @@ export const CHECKING = byRadio("{ kind: lpl, interval: 125 ms }");
 
 export const firstDead = ({ lifeDays }: Metrics): number => lifeDays?.firstDead ?? Number.NaN;
 
-/** How many times as long the first battery lasts with Resonance. */
+/** Resonance's network lifetime divided by the baseline's. */
 export const lifeRatio = (found: { readonly [name: string]: Metrics }, rival: string): number =>
   firstDead(found["resonance-oracle"]!) / firstDead(found[rival]!);

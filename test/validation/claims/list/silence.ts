@@ -1,17 +1,17 @@
-/** Claims about silence where a machine is read every 100 ms. */
+/** Claims about report suppression for a machine that is sampled every 100 ms. */
 import type { Metrics } from "../../../../src/run/result.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
 import { arithmetic, type Setting, simulation } from "../trials.ts";
 import { firstDead, lifeRatio, ORACLE, savedPercent } from "./published-hour.ts";
 import { SOURCES } from "./published-sources.ts";
 
-/** A machine that is read every 100 ms, and where something happens now and then. */
+/** A machine that is sampled every 100 ms and has occasional events. */
 const changing = (everyOther: string, more: readonly string[]): Setting => ({
   file: "studies/published-claims.yaml",
   set: [`sensor={ kind: episodes, every: 100 ms, episode: { every: ${everyOther}, lasts: 5 s } }`, ...more],
 });
 
-/** The same quantity of an hour for a machine where little happens, and for one where much does. */
+/** Cases for one quantity over an hour, with rare and with frequent events. */
 const byEvents = (value: (resonance: Metrics) => number): readonly Case[] =>
   [
     ["something happens about 12 times an hour", "5 min"] as const,

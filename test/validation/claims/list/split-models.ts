@@ -1,4 +1,4 @@
-/** Claims about models that are split over several machines, and about the forms in which states travel between them. */
+/** Claims about models that are split over several machines, and about the wire formats of their hidden states. */
 import { streamKey } from "../../../../models/base/random.ts";
 import { MS_PER_S } from "../../../../models/base/units.ts";
 import { publishedRuns } from "../../../../src/addons/language-models/cluster/published/published-runs.ts";
@@ -15,14 +15,14 @@ import { arithmetic, reckoned, type Setting, simulation } from "../trials.ts";
 import { jsonAgainstFrame } from "./frame-times.ts";
 import { SOURCES } from "./published-sources.ts";
 
-/** Bytes of a message with so many numbers, without the network's own. */
+/** Size of a message with the given number of elements, excluding network headers. */
 const messageBytes = (format: Format, numbers: number): number =>
   createStateSizer(streamKey("claims", "encoder"), numbers, { states: "f16", format, kept: 1 })(1);
 
 const ELEMENTS = 2048;
 const HALF_BYTES = 2;
 
-/** Of a state as safetensors: the length of the header, the header, the numbers (huggingface/safetensors, README). */
+/** Size of a state as safetensors: header length, header and data (huggingface/safetensors, README). */
 function safetensorsBytes(numbers: number): number {
   const bytes = HALF_BYTES * numbers;
   const header = JSON.stringify({ state: { dtype: "F16", shape: [1, numbers], data_offsets: [0, bytes] } });
@@ -37,7 +37,7 @@ function tinyLlamaBytes(): number {
 
 const FILE = "studies/cluster.yaml";
 
-/** Two machines with half of TinyLlama each, whose states have 2,048 elements, beside one that has it all. */
+/** TinyLlama (2,048 elements per state) split over two machines, compared with one machine that holds all of it. */
 const halves = (link: string): Setting => {
   const shared = "model: tinyllama-1.1b, prompt: 1";
   const pair = "machines: [pi-1, pi-2], handling: 0 s";
@@ -54,8 +54,8 @@ const halves = (link: string): Setting => {
 type ByProtocol = { readonly [name: string]: Metrics };
 const speedOf = (metrics: Metrics | undefined): number => metrics?.tokensPerS ?? 0;
 
-/** What a token takes longer because its state travels to a second machine, and the token back. */
-const thereAndBackMs = (found: ByProtocol, name: "frames" | "json"): number =>
+/** Extra time per token for sending its state to a second machine and the token back. */
+const roundTripMs = (found: ByProtocol, name: "frames" | "json"): number =>
   MS_PER_S / speedOf(found[name]) - MS_PER_S / speedOf(found.alone);
 
 const NETWORKS = [
@@ -65,9 +65,9 @@ const NETWORKS = [
 ] as const;
 const overNetworks = (value: (found: ByProtocol) => number): readonly Case[] =>
   NETWORKS.map(([when, link]) => simulation(when, [halves(link)], value));
-const quotient = (found: ByProtocol) => thereAndBackMs(found, "json") / thereAndBackMs(found, "frames");
+const quotient = (found: ByProtocol) => roundTripMs(found, "json") / roundTripMs(found, "frames");
 
-/** A cluster that writes with a model. @param nodes settings of the machines @param more further changes */
+/** A cluster that generates text with a model. @param nodes settings of the machines @param more further overrides */
 const writing = (
   when: string,
   nodes: string,
@@ -141,7 +141,7 @@ export const besideOthers: readonly Claim[] = [
         what: "round trip of a state as a frame",
         unit: "ms",
         claimed: { is: "at most", printed: "5" },
-        cases: overNetworks((found) => thereAndBackMs(found, "frames")),
+        cases: overNetworks((found) => roundTripMs(found, "frames")),
       },
       {
         what: "round trip as JSON over HTTP, divided by that as a frame",
@@ -149,7 +149,7 @@ export const besideOthers: readonly Claim[] = [
         claimed: { is: "at least", printed: "10", isReading: true },
         cases: overNetworks(quotient),
       },
-      { what: "round trip as JSON", unit: "ms", cases: overNetworks((found) => thereAndBackMs(found, "json")) },
+      { what: "round trip as JSON", unit: "ms", cases: overNetworks((found) => roundTripMs(found, "json")) },
     ],
     remark: "The network decides, and it is the same for both.",
   },

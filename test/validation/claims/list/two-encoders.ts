@@ -1,4 +1,4 @@
-/** What vectors of texts tell others: a gateway with another encoder, and an observer. */
+/** What others can recover from text vectors: a gateway with another encoder, and an eavesdropper. */
 
 import { streamKey } from "../../../../models/base/random.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
@@ -11,9 +11,9 @@ import { openEncoder } from "../../../../src/addons/text/neural/open-encoder.ts"
 import type { Found } from "../claim.ts";
 import { SEEDS, typical } from "../trials.ts";
 
-/** The texts that `resonance encoders` takes. */
+/** The texts that `resonance encoders` uses. */
 const messages = [...new Set(MESSAGE_PAIRS.flatMap(({ first, second }) => [first, second]))];
-/** All shipped texts, two by two: half of them align the spaces, the others judge. */
+/** All shipped texts in pairs: half are used to align the spaces, the rest to evaluate the alignment. */
 const texts = [...new Set([...messages, ...builtInIntents.flatMap(({ taught, asked }) => [...taught, ...asked])])];
 const pairs = texts.flatMap((first, i) => {
   const second = texts[i + 1];
@@ -23,16 +23,19 @@ const pairs = texts.flatMap((first, i) => {
 const spaceBy = async (name: "letter-grams" | "use-lite", some = texts) =>
   buildEmbeddingSpace(await openEncoder(name), some);
 
-function turned({ name, dimensions, vectors }: EmbeddingSpace): EmbeddingSpace {
+function rotated({ name, dimensions, vectors }: EmbeddingSpace): EmbeddingSpace {
   const rotation = randomRotation(streamKey("claims", "encoder"), dimensions);
   const turn = (vector: Float32Array) => Float32Array.from(rotateVector(vector, rotation));
   return { name, dimensions, vectors: new Map([...vectors].map(([text, vector]) => [text, turn(vector)])) };
 }
 
-/** Share of texts that are nearest to themselves, in percent. @param other what the gateway has, beside the sensor's sentence encoder */
+/**
+ * Top-1 retrieval accuracy of texts after alignment, in percent. @param other the gateway's encoder; the sensor has the sentence
+ * encoder
+ */
 export async function recognisedPercent(other: "a turned copy" | "letters"): Promise<Found> {
   const sentences = await spaceBy("use-lite");
-  const gateway = other === "letters" ? await spaceBy("letter-grams") : turned(sentences);
+  const gateway = other === "letters" ? await spaceBy("letter-grams") : rotated(sentences);
   const results = SEEDS.map((seed) => alignSpaces(sentences, gateway, pairs, seed));
   return typical(
     results.map((result) => 100 * (result?.recognised ?? Number.NaN)),
@@ -41,9 +44,9 @@ export async function recognisedPercent(other: "a turned copy" | "letters"): Pro
 }
 
 /**
- * Share of the other texts that an observer names, in percent, although a secret rotation disguises their vectors:
+ * Share of the remaining texts that an observer identifies despite a secret rotation of their vectors, in percent,
  * as `resonance encoders --observer` prints it.
- * @param known texts whose disguised vectors he knows
+ * @param known the number of texts whose rotated vectors are available to the observer
  * @param travels what a device sends of the vector
  */
 export async function namedPercent(known: number, travels: "the whole vector" | "its signs"): Promise<Found> {

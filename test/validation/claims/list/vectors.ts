@@ -33,7 +33,7 @@ function ternaryAdvantage(accelerator: string): number {
 const DIMENSIONS = 384;
 const ANCHORS = 1000;
 
-/** The cosine distance that is left between a vector and its turned copy, once 1,000 anchors have told the rotation. */
+/** The residual cosine distance between a vector and its rotated copy, after estimating the rotation from 1,000 anchors. */
 function distanceAligned(): number {
   const rotation = randomRotation(streamKey("claims", "encoder"), DIMENSIONS);
   const key = streamKey("claims", "node");
@@ -47,7 +47,7 @@ function distanceAligned(): number {
   const alignment = procrustes(pointSet(turned), pointSet(plain));
   const [one, other] = [plain(ANCHORS), Float32Array.from(applyAlignment(alignment, turned(ANCHORS)))];
   const dot = (a: Float32Array, b: Float32Array) => a.reduce((sum, value, i) => sum + value * b[i]!, 0);
-  // Rounding takes the cosine of equal vectors beyond 1.
+  // Rounding can push the cosine of equal vectors above 1.
   return Math.max(0, 1 - dot(one, other) / Math.sqrt(dot(one, one) * dot(other, other)));
 }
 

@@ -1,4 +1,4 @@
-/** How fast circuits for ternary weights compute, and what they take. */
+/** Speed and energy of accelerators for ternary weights. */
 
 import { workDurationUs } from "../../../../models/accelerator/processor.ts";
 import { BITS_PER_BYTE, US_PER_MS, US_PER_S } from "../../../../models/base/units.ts";
@@ -13,16 +13,16 @@ const tereffic = once(() => processorNamed("tereffic"));
 const tellme = once(() => processorNamed("tellme"));
 const jetson = once(() => processorNamed("jetson-orin-nano"));
 
-/** For work on a model that has been loaded before. */
-const KEPT = { keptBytes: Number.POSITIVE_INFINITY, loadBytesPerS: Number.POSITIVE_INFINITY };
+/** The model is already loaded. */
+const PRELOADED = { keptBytes: Number.POSITIVE_INFINITY, loadBytesPerS: Number.POSITIVE_INFINITY };
 
-/** One token of a model with so many billion weights, each used in one multiply-accumulate. */
+/** One token of a model with the given billions of weights, each used in one multiply-accumulate. */
 const tokenOf = (billions: number, bits: number) => ({
   operations: 2e9 * billions,
   bytes: (1e9 * billions * bits) / BITS_PER_BYTE,
 });
 
-/** µs without waking up: a stream of tokens needs that once. */
+/** Time per token in µs, excluding the wake-up, which a stream of tokens pays only once. */
 const streamedUs = (processor: ReturnType<typeof slimLlama>, billions: number, bits: number): number =>
   workDurationUs(tokenOf(billions, bits), { ...processor, wakeUs: 0 });
 
@@ -83,8 +83,11 @@ export const accelerators: PublishedModel = {
         kind: "measured",
         // The weights are taken from memory once for all tokens of a prompt.
         ours: () =>
-          workDurationUs({ operations, bytes, modelBytes: bytes }, { ...tellme(), wakeUs: 0, models: KEPT }, tokens) /
-          US_PER_S,
+          workDurationUs(
+            { operations, bytes, modelBytes: bytes },
+            { ...tellme(), wakeUs: 0, models: PRELOADED },
+            tokens,
+          ) / US_PER_S,
       };
     }),
     {

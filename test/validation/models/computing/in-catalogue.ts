@@ -1,8 +1,8 @@
-/** Processors of the catalogue as a scenario gets them that names nothing else. */
+/** Processors of the catalogue with their default settings. */
 import type { Processor } from "../../../../models/accelerator/processor.ts";
 import { worldOf } from "../../simulated.ts";
 
-/** The supply of the nodes, which have the default board. */
+/** Supply voltage of the default board. */
 export const SUPPLY_V = 3;
 
 export function processorNamed(kind: string): Processor {

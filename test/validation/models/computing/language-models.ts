@@ -1,9 +1,9 @@
-/** How fast processors write with language models, whose weights are read once for each token: the roofline's memory side. */
+/** Token rates of language models, whose weights are read once per token: the memory-bound side of the roofline model. */
 import { type Processor, workDurationUs } from "../../../../models/accelerator/processor.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../../models/base/units.ts";
 import { once, type PublishedModel, type PublishedRow } from "../../published.ts";
 
-/** A language model, and how fast it was measured. */
+/** A language model and its measured speed. */
 interface Weights {
   readonly billions: number;
   readonly bits: number;
@@ -14,18 +14,18 @@ interface Weights {
 
 const bytesOf = ({ billions, bits }: Weights): number => (billions * 1e9 * bits) / BITS_PER_BYTE;
 /**
- * A token passes layer after layer, and each takes its time to begin. Larger models have more layers and wider ones, so that their
- * number grows about as the root of the weights.
+ * Each layer adds a fixed start-up time per token. Larger models have both more and wider layers, so the
+ * number of layers grows roughly with the square root of the number of weights.
  */
 const layersOf = ({ billions }: Weights): number => Math.sqrt(billions);
 
-/** What a machine's constants are: the time that layers take to begin, and the memory's rate. */
+/** A machine's constants: the start-up time per layer and the memory bandwidth. */
 interface Constants {
   readonly layerS: number;
   readonly bytesPerS: number;
 }
 
-/** The constants that fit the published rates best: least squares of the relative errors of the time per token, which is linear in them. */
+/** Fits the constants to the published rates by least squares on the relative error of the time per token, which is linear in them. */
 function fitted(all: readonly Weights[]): Constants {
   let [aa, ab, bb, a, b] = [0, 0, 0, 0, 0];
   for (const weights of all) {
@@ -42,14 +42,14 @@ function fitted(all: readonly Weights[]): Constants {
   return { layerS: Math.max(0, (a * bb - b * ab) / determinant), bytesPerS: determinant / (b * aa - a * ab) };
 }
 
-/** Tokens per second by the roofline, beginning each layer counted as waking up. */
+/** Tokens per second by the roofline model, with the layers' start-up time counted as wake-up time. */
 function tokensPerS(weights: Weights, { layerS, bytesPerS }: Constants): number {
   const wakeUs = Math.round(layerS * layersOf(weights) * US_PER_S);
   const processor: Processor = { wakeUs, bytesPerS, operationsPerS: Number.POSITIVE_INFINITY, activeA: 0, sleepA: 0 };
   return US_PER_S / workDurationUs({ operations: 0, bytes: bytesOf(weights) }, processor);
 }
 
-/** Every second model sets the machine's constants, beginning with the first; the others are predicted. */
+/** Every second model, starting with the first, is used to fit the machine's constants; the others are predicted. */
 const settingOf = (all: readonly Weights[]): readonly Weights[] => all.filter((_, i) => i % 2 === 0);
 
 function machine(name: string, source: string, all: readonly Weights[]): readonly PublishedRow[] {
@@ -76,7 +76,7 @@ const edge = (bitnet: string, llama4: string, llama2: string): readonly Weights[
 
 const BITNET = "J. Wang et al., 1-bit AI infra, arXiv 2410.16144, 2024, and microsoft/BitNet, README, figures";
 const SIZES = [0.125, 0.35, 0.7, 1, 1.5, 2.5, 3.8, 7, 13, 30, 70, 100];
-/** Models of growing size, as far as they fit into the machine's memory. */
+/** Models of increasing size, up to the largest that fits in the machine's memory. */
 const growing = (what: string, bits: number, published: readonly string[]): readonly Weights[] =>
   published.map((rate, i) => ({ row: `${SIZES[i]}B, ${what}`, billions: SIZES[i]!, bits, published: rate }));
 
@@ -92,11 +92,11 @@ const I7_TERNARY = [
 interface Energy {
   readonly all: readonly Weights[];
   readonly billions: number;
-  /** J a token. */
+  /** J per token. */
   readonly published: string;
 }
 
-/** Energy by the time that the model gives, and one power for all work, which the first row sets. */
+/** Energy as the modelled time multiplied by a constant power, which is fitted to the first row. */
 function energies(name: string, source: string, rows: readonly Energy[]): readonly PublishedRow[] {
   const secondsOf = ({ all, billions }: Energy) =>
     1 / tokensPerS(all.find((one) => one.billions === billions)!, fitted(settingOf(all)));

@@ -1,4 +1,4 @@
-/** What small neural networks take on microcontrollers: MLPerf Tiny, the benchmark that measures time and energy alike. */
+/** Time and energy of small neural networks on microcontrollers, from the MLPerf Tiny benchmark. */
 
 import { workDurationUs } from "../../../../models/accelerator/processor.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
@@ -13,13 +13,13 @@ const ACCUMULATES = {
   "person detection": 7_489_664,
 } as const;
 
-/** Inferences a second, and µJ an inference. */
+/** Inferences per second, and µJ per inference. */
 type Measured = { readonly [network in keyof typeof ACCUMULATES]: readonly [rate: string, microjoules: string] };
 
 const REASON =
   "how many multiply-accumulates a cycle has depends on the layers: convolutions with many channels reach more than the network that set the speed";
 
-/** In STMicroelectronics' measurements, keyword spotting has set speed and power in the catalogue. */
+/** The catalogue's speed and power were fitted to keyword spotting in STMicroelectronics' measurements. */
 function board(
   name: string,
   kind: string,

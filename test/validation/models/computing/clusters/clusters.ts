@@ -1,4 +1,4 @@
-/** Language models on several machines, as others measured them. */
+/** Published measurements of language models on several machines. */
 import { MS_PER_S } from "../../../../../models/base/units.ts";
 import { publishedRuns } from "../../../../../src/addons/language-models/cluster/published/published-runs.ts";
 import type { PublishedModel } from "../../../published.ts";

@@ -1,4 +1,4 @@
-/** Language models on one computer: whether those of the catalogue are as fast as the real ones. */
+/** Language models on one computer: the speed of the catalogue's computers against published measurements. */
 import type { Board } from "../../../../../models/board/board.ts";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
 import type { LanguageModel } from "../../../../../src/addons/language-models/protocol/inference/language-model.ts";
@@ -8,19 +8,19 @@ import { simulatedTokensPerS } from "./simulate-cluster.ts";
 
 type Computer = keyof typeof boardCatalogue;
 type Name = keyof typeof languageModels;
-/** In which form weights were, where that is not the usual one. */
-type Weights = Partial<Pick<LanguageModel, "weightBits" | "outputBits">> & { readonly says: string };
+/** The format of the weights, if it is not the default. */
+type Weights = Partial<Pick<LanguageModel, "weightBits" | "outputBits">> & { readonly labelSuffix: string };
 
-const Q4_0: Weights = { says: " in Q4_0", weightBits: 4.5 };
-const MLC: Weights = { says: " in 4 bits of MLC", weightBits: 4.5, outputBits: 4.5 };
-const Q8: Weights = { says: " in 8 bits", weightBits: 8.5, outputBits: 8.5 };
-const F16: Weights = { says: " in 16 bits", weightBits: 16, outputBits: 16 };
+const Q4_0: Weights = { labelSuffix: " in Q4_0", weightBits: 4.5 };
+const MLC: Weights = { labelSuffix: " in 4 bits of MLC", weightBits: 4.5, outputBits: 4.5 };
+const Q8: Weights = { labelSuffix: " in 8 bits", weightBits: 8.5, outputBits: 8.5 };
+const F16: Weights = { labelSuffix: " in 16 bits", weightBits: 16, outputBits: 16 };
 
 /** All but the experts. */
-const REST_F16: Weights = { says: ", attention in 16 bits", weightBits: 16, outputBits: 16 };
-/** The same model from another maker, or measured by somebody else. */
-const R1: Weights = { says: ", R1's copy" };
-const AGAIN: Weights = { says: ", another machine" };
+const REST_F16: Weights = { labelSuffix: ", attention in 16 bits", weightBits: 16, outputBits: 16 };
+/** The same model from another publisher, or measured by someone else. */
+const R1: Weights = { labelSuffix: ", R1's copy" };
+const AGAIN: Weights = { labelSuffix: ", another machine" };
 
 type Row = Pick<PublishedRow, "source" | "kind" | "reason">;
 
@@ -29,14 +29,14 @@ const rows = (
   row: Row,
   runs: readonly (readonly [model: Name, published: string, weights?: Weights])[],
 ): readonly PublishedRow[] =>
-  runs.map(([name, published, { says, ...weights } = { says: "" }]) => ({
+  runs.map(([name, published, { labelSuffix, ...weights } = { labelSuffix: "" }]) => ({
     ...row,
-    row: `${boardCatalogue[computer].name}: ${languageModels[name].name}${says}`,
+    row: `${boardCatalogue[computer].name}: ${languageModels[name].name}${labelSuffix}`,
     ...{ published, unit: "tokens/s" },
     ours: () => tokensPerS(boardCatalogue[computer], { ...languageModels[name], ...weights }),
   }));
 
-/** As a scenario with one machine would have it. */
+/** The throughput that a scenario with one machine would give. */
 function tokensPerS({ models, memoryBytesPerS, operationsPerS, layerUs = 0 }: Board, model: LanguageModel): number {
   const machine = { memoryBytes: models.keptBytes, bytesPerS: memoryBytesPerS, operationsPerS, layerUs };
   return simulatedTokensPerS({

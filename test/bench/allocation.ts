@@ -1,6 +1,6 @@
 /**
- * Measures what is allocated in steady state, by the engine's own heap profile (objects that were collected included): bytes
- * a delivery, and which functions they come from. The first half of each run compiles and fills pools; the second is measured.
+ * Measures steady-state allocation with V8's sampling heap profiler (including collected objects): bytes per delivery,
+ * and the functions that allocate them. The first half of each run is warm-up; the second is measured.
  * Usage: node test/bench/start.ts allocation [--world gossip|ieee802154|mqtt|resonance|resonance-tree] [--functions 8]
  * `gossip` and `ieee802154` are the worlds of the benches of these names; the others are protocols of
  * `scenarios/battery-hall.yaml`, without fading. Prints one line of JSON.
@@ -19,7 +19,7 @@ import { gossipProtocol, gossipWorld } from "./gossip-world.ts";
 import { choiceOf, numberOf, optionsOf } from "./options.ts";
 
 const HALL = "scenarios/battery-hall.yaml";
-/** Mean bytes between two samples of the profile: own choice, some thousands of samples a run. */
+/** Mean sampling interval of the profiler, bytes. Own choice: it gives a few thousand samples per run. */
 const SAMPLING_BYTES = 1024;
 
 const values = optionsOf({

@@ -1,9 +1,9 @@
-/** Counts the runs of the garbage collector, to show that steady state allocates nothing. */
+/** Counts garbage collections, to show that the steady state allocates nothing. */
 import { PerformanceObserver } from "node:perf_hooks";
 
 /**
- * Starts to count. The function that it returns stops and gives how many collections there were since.
- * (Entries arrive with the event loop, so those of synchronous work are read after a turn of it.)
+ * Starts counting. The returned function stops and gives the number of collections.
+ * (Entries are delivered by the event loop, so it waits one turn for those of synchronous work.)
  */
 export function countCollections(): () => Promise<number> {
   let count = 0;

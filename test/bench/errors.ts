@@ -1,8 +1,8 @@
 /**
- * How often verdicts of studies are wrong when they are asked for after each world, and after how many worlds they settle:
- * on real differences between protocols, moved so that the truth is known.
+ * Measures how often a study's conclusion is wrong when it is checked after every seed, and how many seeds it needs to settle.
+ * It uses real differences between protocols, shifted so that the true value is known.
  * Usage: node test/bench/start.ts errors [--studies 2000] [--worlds 40]
- * Prints tables in Markdown; the exit code is 1 where a verdict about typical worlds is wrong in more than 5 % of the studies.
+ * Prints Markdown tables; exits with code 1 if a conclusion about the median is wrong in more than 5 % of the studies.
  */
 import {
   ALPHA,

@@ -1,5 +1,5 @@
 /**
- * A flood as network simulators are compared by: one message a second from random nodes of an 8-regular random graph,
+ * A standard flooding workload for comparing simulators: one message per second from random nodes of an 8-regular random graph,
  * forwarded at once on first receipt, 1 to 10 ms a hop, 5 % loss, TTL 12. Real Resonance nodes exchange encoded events.
  */
 
@@ -14,12 +14,12 @@ import { resonance } from "../../sim/protocol/resonance/resonance.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 
 const US_PER_S = 1e6;
-/** The graph is the union of so many random rings: each gives every node two neighbours. */
+/** The graph is the union of this many random rings, each of which gives every node two neighbours. */
 const RINGS = 4;
-/** Values in turn, the ends of the encoder's range: every sample is news. */
+/** Samples alternate between the ends of the encoder's range, so that none is suppressed. */
 const VALUES = [20, 80];
 
-/** What a flood is made of. */
+/** Parameters of the workload. */
 export interface GossipSettings {
   readonly nodes: number;
   /** Messages, one a second; the run ends 5 s after the last. */
@@ -27,7 +27,7 @@ export interface GossipSettings {
   readonly seed: string;
 }
 
-/** The world; all nodes boot at its beginning, and the first message sets out after a second. */
+/** Builds the world; all nodes boot at time 0, and the first message is sent after one second. */
 export function gossipWorld({ nodes, messages, seed }: GossipSettings): WorldSpec {
   const random = setupStream(seed, "topology");
   const graph = unionOfRings(nodes, random);
@@ -65,7 +65,7 @@ export function gossipWorld({ nodes, messages, seed }: GossipSettings): WorldSpe
   };
 }
 
-/** Resonance that floods without jitter, as the simulators compared with do. */
+/** Resonance, flooding without jitter as the other simulators do. */
 export function gossipProtocol(seed: string): Protocol {
   const encoder = levelHdc.build(
     { dimensions: 384, range: [20, 80], levels: undefined },
@@ -108,7 +108,7 @@ function seriesAt(timesUs: readonly number[]): SensorSeries {
   };
 }
 
-/** Rings that share an edge leave their nodes one neighbour short: rare, and the lists have no repeats. */
+/** If two rings share an edge, which is rare, its nodes have one neighbour fewer; the lists have no duplicates. */
 function unionOfRings(order: number, random: () => number): Graph {
   const lists: number[][] = Array.from({ length: order }, () => []);
   const ring = Int32Array.from({ length: order }, (_, node) => node);

@@ -1,7 +1,7 @@
 /**
  * Measures a flood of real Resonance events over links, digest on: see {@link gossipWorld}.
  * Usage: node test/bench/start.ts gossip [--nodes 1000] [--messages 60] [--seed bench] [--json]
- * The time is that of the run: building the world and booting its nodes are set-up, told apart. Prints one line of JSON.
+ * The run is timed separately from building the world and booting its nodes. Prints one line of JSON.
  */
 import { World } from "../../sim/world.ts";
 import { gossipProtocol, gossipWorld } from "./gossip-world.ts";

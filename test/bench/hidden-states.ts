@@ -1,4 +1,4 @@
-/** Hidden states to measure with: Gaussian ones, and those of a small transformer with random weights. */
+/** Hidden states for benchmarks: Gaussian ones, and those of a small transformer with random weights. */
 
 const DIMENSIONS = 2048;
 const HEADS = 16;
@@ -24,7 +24,7 @@ export function gaussians(count: number, seed = 12_345): Float32Array {
   );
 }
 
-/** A random matrix (DIMENSIONS × DIMENSIONS) that keeps the size of what it is applied to. */
+/** A random matrix (DIMENSIONS × DIMENSIONS) that preserves a vector's expected norm. */
 function matrix(seed: number): Float32Array {
   const draw = draws(seed);
   const scale = Math.sqrt(12 / DIMENSIONS);
@@ -66,7 +66,7 @@ function attended(query: Float32Array, keys: readonly Float32Array[], values: re
   return output;
 }
 
-/** What a layer of a transformer puts out for the last of a few tokens. */
+/** A transformer layer's output for the last of a few tokens. */
 export interface Activations {
   /** The residual stream after the layer, normalised: what goes to the next layer, or to another machine. */
   readonly normed: Float32Array;

@@ -1,8 +1,8 @@
 /**
- * Measures a town whose nodes run Meshtastic or MeshCore on LoRa radios, with everything that their firmware sends by the clock.
- * Digest on; nobody else watches.
+ * Measures a town of Meshtastic or MeshCore nodes on LoRa radios, including all periodic traffic of their firmware.
+ * The digest is on; tables and traces are off.
  * Usage: node test/bench/start.ts lora-town [--nodes 1600] [--hours 24] [--protocol meshtastic] [--seed bench] [--json]
- * The town grows with the number of nodes, so that each hears about as many others. Prints one line of JSON.
+ * The area grows with the number of nodes, so that the node degree stays about constant. Prints one line of JSON.
  */
 import { World } from "../../sim/world.ts";
 import { build } from "../../src/run/setup/build.ts";
@@ -21,7 +21,7 @@ const nodes = numberOf("nodes", values.nodes, { least: 2, isWhole: true });
 const hours = numberOf("hours", values.hours, { least: 0.1 });
 const protocol = choiceOf("protocol", values.protocol, ["meshtastic", "meshcore"]);
 
-/** Of a square with so many nodes, m: eleven on each km². */
+/** Side of the square area, m, for eleven nodes per km². */
 const side = Math.round(300 * Math.sqrt(nodes));
 const TOWN = `
 title: A town

@@ -1,18 +1,18 @@
-/** What benches measure by: wall time and the memory of the process. */
+/** Time and memory measurements for benchmarks. */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
 const KB_PER_MB = 1024;
 const BYTES_PER_MB = 1_048_576;
 
-/** What a piece of work gave, and how long it took, s. */
+/** Runs a function and returns its result and wall time, s. */
 export function seconds<T>(work: () => T): readonly [T, number] {
   const before = performance.now();
   const result = work();
   return [result, (performance.now() - before) / 1000];
 }
 
-/** Resident memory of this process, MB: at present, and the most so far. */
+/** Current and peak resident memory of this process, MB. */
 export function memoryMb(): { readonly now: number; readonly peak: number } {
   return {
     now: process.memoryUsage.rss() / BYTES_PER_MB,
@@ -20,7 +20,7 @@ export function memoryMb(): { readonly now: number; readonly peak: number } {
   };
 }
 
-/** Processor time of this process so far, all its threads together, s: less at the mercy of the neighbours than wall time. */
+/** CPU time of all threads of this process so far, s; less sensitive to machine load than wall time. */
 export function cpuSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
@@ -28,13 +28,13 @@ export function cpuSeconds(): number {
 
 /** Memory that is in use, bytes. */
 export interface Bytes {
-  /** On the heap of JavaScript. */
+  /** On the JavaScript heap. */
   readonly objects: number;
-  /** What typed arrays hold, outside of it. */
+  /** In typed arrays, outside the heap. */
   readonly arrays: number;
 }
 
-/** What is alive: garbage is collected first, until there is no less. */
+/** Live memory, after collecting garbage until it stops shrinking. */
 export function alive(): Bytes {
   setFlagsFromString("--expose-gc");
   const collect: () => void = runInNewContext("gc");

@@ -1,9 +1,9 @@
 /**
- * Measures what is alive once everything is collected that can be, a node: the description of the world with its sensors,
- * the world as built, and after so many minutes; objects on the heap and the bytes of typed arrays told apart.
+ * Measures live memory per node after garbage collection: of the world's specification with its sensors, of the built world,
+ * and after the given simulated minutes. Heap objects and typed arrays are reported separately.
  * Usage: node test/bench/start.ts memory [--nodes 30000] [--medium links|radio] [--protocol resonance] [--minutes 2] [--seed bench]
  *   [--snapshot FILE] [--json]
- * A small world runs first: code, encoder and catalogues then count for no node. Prints one line of JSON.
+ * A small world runs first, so that code, encoder and catalogues are not counted. Prints one line of JSON.
  */
 import { writeHeapSnapshot } from "node:v8";
 import { World } from "../../sim/world.ts";
@@ -12,7 +12,7 @@ import { choiceOf, numberOf, optionsOf, orRefused } from "./options.ts";
 import { FIELD_MEDIA, FIELD_PROTOCOLS, scaleField } from "./scale-field.ts";
 
 const MINUTE_US = 60e6;
-/** Large enough that what it leaves uncompiled comes to some bytes a node. */
+/** Size of the warm-up world; large enough that code compiled later adds only a few bytes per node. */
 const SMALL = 1000;
 
 const values = optionsOf({
@@ -45,7 +45,7 @@ world.runUntil(minutes * MINUTE_US);
 const after = alive();
 if (values.snapshot !== undefined) writeHeapSnapshot(values.snapshot);
 
-/** What came to be alive between two instants, bytes a node. */
+/** Growth of live memory between two measurements, bytes per node. */
 const aNode = (from: Bytes, to: Bytes) => ({
   objects: Math.round((to.objects - from.objects) / nodes),
   arrays: Math.round((to.arrays - from.arrays) / nodes),

@@ -1,7 +1,7 @@
 /**
- * What looking at a run costs: a shipped scenario, every protocol of it, with a trace, a profile, both or nothing.
+ * Measures the overhead of instrumentation: every protocol of a shipped scenario, with a trace, a profile, both or neither.
  * Usage: node test/bench/start.ts observing [--scenario battery-hall] [--protocol NAME] [--trace] [--profile] [--write]
- * One line of JSON: processor time of the whole process, and of the runs alone. For comparisons, one process each, in turn.
+ * Prints one line of JSON: CPU time of the whole process and of the runs alone. Compare variants in separate, consecutive processes.
  */
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";

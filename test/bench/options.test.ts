@@ -4,32 +4,32 @@ import { read } from "../house/project.ts";
 
 class Exit extends Error {}
 
-/** What a bench says to options that it refuses, and its exit code; it runs in this process, up to there. */
-async function refusal(name: string, words: readonly string[]) {
-  const said: string[] = [];
+/** Runs a benchmark in this process until it rejects its options; returns its error output and exit code. */
+async function runRejected(name: string, args: readonly string[]) {
+  const stderr: string[] = [];
   const before = process.argv;
-  process.argv = [...before.slice(0, 2), ...words];
+  process.argv = [...before.slice(0, 2), ...args];
   const mocks = [
-    vi.spyOn(console, "error").mockImplementation((line) => said.push(String(line))),
+    vi.spyOn(console, "error").mockImplementation((line) => stderr.push(String(line))),
     vi.spyOn(process, "exit").mockImplementation((code) => {
       throw new Exit(String(code));
     }),
   ];
   try {
-    // Each time anew: a module is evaluated once for each of its addresses.
-    const address = new URL(`${name}.ts?${encodeURIComponent(words.join(" "))}`, import.meta.url).href;
+    // The query string forces a fresh evaluation, since a module is evaluated once per URL.
+    const address = new URL(`${name}.ts?${encodeURIComponent(args.join(" "))}`, import.meta.url).href;
     await import(/* @vite-ignore */ address);
   } catch (error) {
-    if (error instanceof Exit) return { code: Number(error.message), said: said.join("\n") };
+    if (error instanceof Exit) return { code: Number(error.message), stderr: stderr.join("\n") };
     throw error;
   } finally {
     process.argv = before;
     for (const mock of mocks) mock.mockRestore();
   }
-  throw new Error(`${name} took ${words.join(" ")}`);
+  throw new Error(`${name} accepted ${args.join(" ")}`);
 }
 
-const WRONG: readonly (readonly [bench: string, words: readonly string[], sentence: string])[] = [
+const INVALID_OPTIONS: readonly (readonly [bench: string, args: readonly string[], expectedError: string])[] = [
   ["phold", ["--n", "0"], "--n: found 0, expected a whole number of at least 1."],
   ["phold", ["--kinds", "9"], "--kinds: found 9, expected a whole number from 1 to 8."],
   ["phold", ["--ticks", "ns"], "--ticks: found ns, expected us or exact."],
@@ -62,18 +62,21 @@ const WRONG: readonly (readonly [bench: string, words: readonly string[], senten
   ["vframe-soak", ["--cases", "0"], "--cases: found 0, expected a whole number of at least 1."],
 ];
 
-describe("the command line of a bench", () => {
-  it.each(WRONG)("%s %j is refused in one line", async (name, words, sentence) => {
-    const { code, said } = await refusal(name, words);
-    expect({ code, said }).toEqual({ code: 2, said: expect.stringMatching(/^.+$/) });
-    expect(said).toContain(sentence);
-  });
+describe("benchmark options", () => {
+  it.each(INVALID_OPTIONS)(
+    "%s %j is rejected with a one-line error and exit code 2",
+    async (name, args, expectedError) => {
+      const { code, stderr } = await runRejected(name, args);
+      expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringMatching(/^.+$/) });
+      expect(stderr).toContain(expectedError);
+    },
+  );
 
-  it("is tried of every bench", () => {
+  it("are tested for every benchmark", () => {
     const benches = readdirSync(import.meta.dirname).filter((name) =>
       / \* Usage: .*start\.ts /.test(read(`test/bench/${name}`)),
     );
-    const tried = new Set(WRONG.map(([name]) => `${name}.ts`));
+    const tried = new Set(INVALID_OPTIONS.map(([name]) => `${name}.ts`));
     expect(benches.filter((name) => name !== "start.ts" && !tried.has(name))).toEqual([]);
     expect(benches.length).toBeGreaterThan(8);
   });

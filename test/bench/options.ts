@@ -1,4 +1,4 @@
-/** The command line of benches. What is wrong with it ends the program with one line and exit code 2, as for `resonance`. */
+/** Option parsing for benchmarks. An invalid option prints one line and exits with code 2, as `resonance` does. */
 import { type ParseArgsOptionsConfig, parseArgs } from "node:util";
 
 const WRONG_USAGE = 2;
@@ -12,16 +12,16 @@ export function optionsOf<const T extends ParseArgsOptionsConfig>(options: T) {
   }
 }
 
-/** What a number on the command line may be. */
+/** Constraints on a numeric option. */
 export interface NumberRule {
   readonly least: number;
-  /** Unbounded where left out. */
+  /** Default: unbounded. */
   readonly most?: number;
   /** Whether fractions are refused. */
   readonly isWhole?: boolean;
 }
 
-/** The number that an option says. @param name of the option */
+/** Parses a numeric option. @param name the option's name */
 export function numberOf(name: string, text: string, { least, most = Number.MAX_VALUE, isWhole }: NumberRule): number {
   const value = text.trim() === "" ? Number.NaN : Number(text);
   if (value >= least && value <= most && (!isWhole || Number.isSafeInteger(value))) return value;
@@ -30,13 +30,13 @@ export function numberOf(name: string, text: string, { least, most = Number.MAX_
   return refuse(`--${name}: found ${text}, expected ${kind} ${range}.`);
 }
 
-/** The word that an option says. @param name of the option */
+/** Parses an option with a fixed set of values. @param name the option's name */
 export function choiceOf<const T extends string>(name: string, text: string, choices: readonly T[]): T {
   const chosen = choices.find((choice) => choice === text);
   return chosen ?? refuse(`--${name}: found ${text}, expected ${choices.join(" or ")}.`);
 }
 
-/** What is made of options that a scenario is to judge; of what it finds wrong, the first. */
+/** Runs a function that builds a scenario from options; if that fails, exits with its first problem. */
 export function orRefused<T>(act: () => T): T {
   try {
     return act();

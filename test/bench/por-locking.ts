@@ -1,10 +1,10 @@
 /**
- * Measures how nodes come to keep step, and whether it pays: the field of `scenarios/por-locking.yaml`.
+ * Measures how fast nodes phase-lock and whether that saves energy, in the network of `scenarios/por-locking.yaml`.
  * Usage: node test/bench/start.ts por-locking [--nodes 24,400,2000] [--coupling mean] [--seeds hall-1,hall-2]
- * Prints two tables in Markdown. First by the number of nodes, in a square grid and without messages, by coupling and by floods
- * from the gateway: seconds until 95 % are in step, their error from then on in ms, and mJ that a node's radio needs for it in
- * the first hour. Then by how far clocks are off and how much there is to say: messages a node and hour, energy with ÷ energy
- * without, delivery ratios without and with.
+ * Prints two Markdown tables. The first is by node count, in a square grid without messages, for coupling and for floods from
+ * the gateway: seconds until 95 % are locked, the phase error afterwards in ms, and the radio energy per node in the first hour
+ * in mJ. The second is by clock drift and traffic: messages per node and hour, energy with ÷ energy without locking,
+ * and delivery ratios without and with it.
  */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";

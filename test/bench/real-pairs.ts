@@ -1,5 +1,5 @@
 /**
- * What protocols need in the same worlds: the differences on which the statistics of studies are tested.
+ * Generates paired results of protocols with the same seeds, on which the statistics of studies are tested.
  * Usage: node test/bench/start.ts real-pairs [--seeds 40] > test/run/statistics/real-pairs.json
  */
 import { resolve } from "node:path";
@@ -10,11 +10,11 @@ import { numberOf, optionsOf } from "./options.ts";
 
 type Quantity = "energyJ" | "bytesOnAir";
 
-/** Scenarios, shortened, and what is compared in them. */
+/** Shortened scenarios, and the protocol pairs compared in each. */
 const SOURCES: readonly {
   readonly scenario: string;
   readonly duration: string;
-  /** Of the channel without fading, on which the stored pairs were measured. */
+  /** Path-loss exponent of the channel without fading on which the stored pairs were measured. */
   readonly exponent: number;
   readonly pairs: readonly (readonly [first: string, second: string, of: Quantity])[];
 }[] = [

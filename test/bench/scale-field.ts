@@ -1,6 +1,6 @@
 /**
- * A field like the factory hall, of any size: sensors 25 m apart, one gateway for each fifty of them, low-power listening,
- * batteries, a sample a minute.
+ * A network like the factory hall, of any size: sensors 25 m apart, one gateway per 50 sensors, low-power listening,
+ * batteries and one sample per minute.
  */
 
 import type { Protocol } from "../../sim/host.ts";
@@ -11,7 +11,7 @@ import { formatProblem } from "../../src/scenario/problem.ts";
 import { linkField } from "./scale-links.ts";
 
 const NODES_A_GATEWAY = 50;
-/** The hall is so many times as wide as it is deep. */
+/** The hall's width ÷ its depth. */
 const ASPECT = 2;
 
 const PROTOCOLS = {
@@ -21,7 +21,7 @@ const PROTOCOLS = {
   "resonance-tree": "{ kind: resonance, threshold: 0.1, route: tree }",
 } as const;
 
-/** What a field can run. */
+/** The protocols that this benchmark supports. */
 export type FieldProtocol = keyof typeof PROTOCOLS;
 export const FIELD_PROTOCOLS = Object.keys(PROTOCOLS) as FieldProtocol[];
 export const FIELD_MEDIA = ["radio", "links"] as const;
@@ -29,10 +29,10 @@ export const FIELD_MEDIA = ["radio", "links"] as const;
 export interface FieldSettings {
   readonly nodes: number;
   readonly protocol: FieldProtocol;
-  /** By radio, or over the links of {@link linkField}, which tell what everything but the radio costs. */
+  /** Radio, or the links of {@link linkField}, which show the cost of everything but the radio. */
   readonly medium: (typeof FIELD_MEDIA)[number];
   readonly minutes: number;
-  /** By radio: hours after the minutes; where there are any, sensors have neither noise nor episodes. */
+  /** Radio only: idle hours simulated after the minutes. If positive, sensors have neither noise nor episodes. */
   readonly silentHours: number;
   readonly seed: string;
 }

@@ -1,6 +1,6 @@
 /**
- * A wide field over links: a grid whose nodes reach the four next to them, a gateway in the middle of each 7 by 7, sensors
- * and batteries as in the factory hall. What a radio costs is not in it; everything else is.
+ * A large grid of abstract links with four neighbours per node, a gateway at the centre of each 7 × 7 block, and the sensors
+ * and batteries of the factory hall. It has every simulation cost except the radio's.
  */
 import { createKibam } from "../../models/battery/kibam.ts";
 import { nrf52840 } from "../../models/board/nrf52-boards.ts";
@@ -66,7 +66,7 @@ function grid(order: number, columns: number): Graph {
   const neighbours = Array.from({ length: order }, (_, node) => {
     const column = node % columns;
     const list = [node - columns, column > 0 ? node - 1 : -1, column < columns - 1 ? node + 1 : -1, node + columns];
-    return [...list.filter((other) => other >= 0 && other < order)]; // a copy has no room to spare
+    return [...list.filter((other) => other >= 0 && other < order)]; // copying drops the array's spare capacity
   });
   return { order, neighbours };
 }

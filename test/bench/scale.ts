@@ -1,10 +1,10 @@
 /**
- * Measures how a field like the factory hall grows: see {@link scaleField}. Digest on; nobody else watches.
+ * Measures how a network like the factory hall scales: see {@link scaleField}. The digest is on; tables and traces are off.
  * Usage: node test/bench/start.ts scale [--nodes 1000] [--protocol resonance] [--medium radio|links] [--minutes 10]
  *   [--silent-hours 0] [--seed bench] [--json]
- * With silent hours (by radio) sensors have neither noise nor episodes, and what an hour costs in which nothing changes is
- * told as well, by hours that follow the minutes.
- * Building the world is told apart from running it. Prints one line of JSON.
+ * With `--silent-hours` (radio only), sensors have neither noise nor episodes, and the cost of an idle hour is
+ * also reported, measured over the hours that follow the minutes.
+ * Building the world is timed separately from running it. Prints one line of JSON.
  */
 import { World } from "../../sim/world.ts";
 import { cpuSeconds, memoryMb, seconds } from "./measure.ts";

@@ -1,7 +1,7 @@
 /**
- * Runs a bench as users run the program: bundled.
+ * Runs a benchmark from a bundle, as users run the program.
  * Usage: node test/bench/start.ts NAME [what the bench takes]
- * It runs in a process of its own, so that what bundles takes none of its time and memory.
+ * It runs in its own process, so that the bundler's time and memory are not counted.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -19,9 +19,9 @@ if (!/^[a-z\d-]+$/.test(name) || !existsSync(source)) {
 }
 
 let bench: ChildProcess | undefined;
-// A signal ends the bench first, if it has begun: what it says then is still heard. Before there is a folder to leave behind.
+// Forward signals to a running benchmark, so that its last output is printed. Registered before the temporary folder exists.
 exitOnSignals((signal) => bench?.kill(signal) ?? false);
-// Two folders below the root, as its source is: benches look for scenarios from there.
+// Two levels below the root, like the source, because benchmarks find scenarios by relative paths.
 const folder = temporaryFolder(resolve(import.meta.dirname, "../../dist/bench-"));
 await bundle([source], folder);
 bench = spawn(process.execPath, [...process.execArgv, join(folder, `${name}.js`), ...words], { stdio: "inherit" });

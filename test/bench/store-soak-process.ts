@@ -1,6 +1,6 @@
 /**
- * A sweep with made-up results, for the soak command to kill: it starts ten times as fast, and does nothing but write. Usage and
- * answers as of sweep-soak-process.ts.
+ * A sweep with synthetic results, for the soak test to kill: it starts ten times as fast as a real one and only writes. Usage and
+ * output are as for sweep-soak-process.ts.
  */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";

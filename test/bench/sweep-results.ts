@@ -1,5 +1,5 @@
 /**
- * A sweep of any size with made-up results: how long it takes to plan, to go on with, to list and to merge, and in how much memory.
+ * Measures the time and memory to plan, resume, list and merge a sweep of any size with synthetic results.
  * Usage: node test/bench/start.ts sweep-results [--cells 10000] [--seeds 100]. Each measurement has a process of its own.
  */
 import { spawnSync } from "node:child_process";
@@ -24,7 +24,7 @@ const cells = numberOf("cells", values.cells, { least: 1, isWhole: true });
 const seeds = madeSeeds(numberOf("seeds", values.seeds, { least: 1, isWhole: true }));
 const SECOND_MS = 1000;
 
-/** What is measured: each does it, and says how many results (or cells) that were. */
+/** The measured operations; each returns the number of results (or cells) that it processed. */
 const PARTS: { readonly [name: string]: () => Promise<number> } = {
   make: async () => {
     (await madeStore(values.file, madeCells(cells, ["resonance"]), seeds, mqttMetrics)).close();

@@ -1,6 +1,6 @@
 /**
- * A sweep for the soak command to kill. Usage: FILE FOLDER SEEDS WORKERS. It says on stdout how many results it has kept, each
- * time that there are more.
+ * A sweep for the soak test to kill. Usage: FILE FOLDER SEEDS WORKERS. It prints the number of stored results to stdout
+ * whenever that number grows.
  */
 import { codeIdentity } from "../../src/bundle/code-identity.ts";
 import { sweep } from "../../src/features/sweep/run-sweep.ts";

@@ -1,8 +1,8 @@
 /**
- * Kills sweeps: whatever the moment, no result is lost or doubled, and in the end all is as if nothing had happened.
+ * Kills sweeps at random times and checks that no result is lost or duplicated, and that the final results equal an uninterrupted sweep's.
  * Usage: node test/bench/sweep-soak.ts [--what sweep|store] [--kills 1000] [--minutes M] [--at-once 2] [--seed N]
- * Of the `store`, results are made up: its processes start ten times as fast, and are killed while they write.
- * It ends with 1, and leaves the folder, where that does not hold.
+ * With `store`, results are synthetic: its processes start ten times as fast, and are killed while they write.
+ * On failure it exits with code 1 and keeps the folder.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -32,7 +32,7 @@ const killsWanted = numberOf("kills", values.kills, { least: 1, isWhole: true })
 const untilMs = performance.now() + numberOf("minutes", values.minutes, { least: 0 }) * 60_000;
 const atOnce = numberOf("at-once", values["at-once"], { least: 1, most: 64, isWhole: true });
 
-/** Four combinations, six simulations a seed, some milliseconds each; the store's program makes as many. */
+/** Four combinations and six simulations per seed, of a few milliseconds each; the `store` process makes as many. */
 const SCENARIO = `title: tiny
 duration: 10 s
 nodes: { count: 2 }
@@ -43,9 +43,9 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
 sweep: { nodes.count: [2, 3], protocols.resonance.threshold: [0.1, 0.2] }
 `;
 const SEEDS = what === "sweep" ? 25 : 1000;
-/** The part of kills that come before a process has added anything: while it starts, reads and plans. */
+/** The share of kills that happen before a process has stored anything, while it starts, reads and plans. */
 const EARLY = 0.3;
-/** Later ones come within so long after its first result, ms. */
+/** The other kills happen within this time after its first result, ms. */
 const WRITING_MS = 150;
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-soak-"));
@@ -68,9 +68,9 @@ process.on("exit", () => {
 });
 exitOnSignals();
 
-/** A sweep at work, which says how many results it has kept. */
+/** A running sweep process, which reports its number of stored results. */
 class Sweeping {
-  /** As told last. */
+  /** The last reported count. */
   kept = 0;
   readonly process: ChildProcess;
   readonly startMs = performance.now();
@@ -85,7 +85,7 @@ class Sweeping {
     this.process.stderr!.on("data", (text) => {
       this.said += text;
     });
-    // The first line tells what was there before.
+    // The first line is the count from before this process started.
     let lines = 0;
     this.first = new Promise<void>((resolve) => {
       this.process.stdout!.on("data", (text) => {
@@ -112,7 +112,7 @@ class Sweeping {
   }
 }
 
-/** How many results a folder holds, each once, in a store that is not damaged. */
+/** Counts a folder's results, checking that the store is intact and has no duplicates. */
 async function countIn(out: string): Promise<number> {
   const store = await openResults(out);
   try {
@@ -138,7 +138,7 @@ async function listIn(out: string): Promise<string> {
 
 let [kills, early, rounds, startMs] = [0, 0, 0, 1000];
 
-/** Kills one sweep again and again until it is done. */
+/** Kills and restarts one sweep until it completes. */
 async function round(out: string, expected: string, random: () => number): Promise<void> {
   for (let kept = 0; ; ) {
     const sweeping = new Sweeping(out, 1 + Math.floor(random() * 2));
@@ -158,10 +158,10 @@ async function round(out: string, expected: string, random: () => number): Promi
       if (isEarly) early++;
     }
     kept = Math.max(kept, sweeping.kept);
-    // Not after every kill: mostly it is the next sweep that has to clear up.
+    // Skip the check after most kills, so that it is usually the next sweep that has to recover the store.
     if (wasKilled && random() < 0.8) continue;
     const found = await countIn(out).catch((error) => {
-      if (wasKilled && kept === 0 && error.name === "SweepStoreError") return 0; // it had not begun
+      if (wasKilled && kept === 0 && error.name === "SweepStoreError") return 0; // killed before it created the store
       throw error;
     });
     if (found < kept) throw new Error(`${kept} results were kept, ${found} are there`);

@@ -16,7 +16,7 @@ const REBOOT = { kind: "down", who: "node-2", at: "2 min", for: "30 s" };
 
 const values = optionsOf({ scenario: { type: "string" }, runs: { type: "string", default: "500" } });
 const runs = numberOf("runs", values.runs, { least: 1, isWhole: true });
-// Sensing nodes only: computers that run a language model are no small run.
+// Skip the inference scenario: running a language model is not a small run.
 const names = readdirSync(FOLDER).flatMap((file) => (file === "inference.yaml" ? [] : [file.replace(".yaml", "")]));
 
 for (const name of values.scenario === undefined ? names : [choiceOf("scenario", values.scenario, names)]) {

@@ -1,8 +1,8 @@
 /**
- * Measures how far zstd shrinks a Think frame of [1, 2048], by what is in it. The published figure is 4143 → 847 bytes,
+ * Measures how far zstd compresses a Think frame of [1, 2048] for different contents. The published figure is 4143 → 847 bytes,
  * and 863 sealed; the published program sends zeros.
  * Usage: node test/bench/start.ts vframe-compression. Prints a line of JSON for each payload: bytes plain, compressed, and the
- * bits an element takes. Then the entropy of such elements, below which no coding of them one by one can go.
+ * bits per element. Then it prints the elements' entropy, the lower bound for any element-wise code.
  */
 import { encodeFrame } from "../../sim/protocol/resonance/vframe/encode.ts";
 import type { TensorSlices } from "../../sim/protocol/resonance/vframe/message.ts";
@@ -18,7 +18,7 @@ const gaussian = gaussians(ELEMENTS);
 const { normed, rectified } = transformerActivations();
 const largest = Math.max(...normed.map(Math.abs));
 
-/** Rounded to so many levels on either side of 0. */
+/** Quantises to the given number of levels on each side of 0. */
 const toLevels = (levels: number) => normed.map((value) => (Math.round((value / largest) * levels) / levels) * largest);
 /** All but the largest magnitudes set to 0. @param share of the elements that stay */
 function pruned(share: number): Float32Array {
@@ -52,10 +52,10 @@ const PAYLOADS: readonly (readonly [what: string, slices: TensorSlices])[] = [
   ["SparseCoo of the largest 10 %", sparseSlice(pruned(0.1), SHAPE)],
 ];
 
-/** Enough for the rarest patterns to be counted. */
+/** Enough samples to count the rarest bit patterns. */
 const MANY = 4_000_000;
 
-/** Bits an element, where elements are coded one by one. */
+/** Zero-order entropy, bits per element. */
 function entropyBits(payload: Uint8Array): number {
   const counts = new Map<number, number>();
   for (let i = 0; i < payload.length; i += 2) {

@@ -1,6 +1,6 @@
 /**
- * Hostile bytes by the million: whatever arrives, decoding of V-Frames keeps its law (see test/sim/protocol/resonance/vframe/hostile.ts).
- * Usage: node test/bench/start.ts vframe-soak [--cases 1000000] [--seed N]. Ends with 1 and the bytes where the law is broken.
+ * Checks the V-Frame decoder's invariant on millions of malformed inputs (see test/sim/protocol/resonance/vframe/hostile.ts).
+ * Usage: node test/bench/start.ts vframe-soak [--cases 1000000] [--seed N]. On a violation it prints the input and exits with code 1.
  */
 import fc from "fast-check";
 import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";

@@ -22,7 +22,7 @@ let frameSeq = 0n;
 
 const frameOf = (): Frame => ({ ...message, streamId: 1, frameSeq: frameSeq++, spaceHash32: 2451163210, modality: 0 });
 
-/** The median and the least of several rounds, µs a call: the least is what others' work on the machine disturbs least. */
+/** Median and minimum over several rounds, µs per call; the minimum is the least affected by machine load. */
 function measured(work: () => unknown, calls: number): { readonly median: number; readonly least: number } {
   const times = Array.from({ length: ROUNDS + 2 }, () => {
     const start = performance.now();

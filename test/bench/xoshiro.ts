@@ -1,6 +1,6 @@
-/** xoshiro128** 1.1 (Blackman and Vigna, 2018), seeded by splitmix32: the generator of the programs compared with. */
+/** xoshiro128** 1.1 (Blackman and Vigna, 2018), seeded by splitmix32: the generator that the reference programs use. */
 export class Xoshiro {
-  /** Typed, because to write an integer of 32 bits into a field of an object costs several times as much. */
+  /** A typed array, because storing a 32-bit integer in an object field is several times slower. */
   private readonly state = new Int32Array(4);
 
   /** @param seed 32 bits */

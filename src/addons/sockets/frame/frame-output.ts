@@ -103,7 +103,7 @@ interface DumpedField {
   readonly meaning: string;
 }
 
-interface FrameDump {
+export interface FrameDump {
   readonly fields: readonly DumpedField[];
   /** The slices of a compressed or sealed body, and warnings. */
   readonly notes: readonly string[];

@@ -9,7 +9,6 @@ export const messages = defineMessages({
   nothingToVary: "No protocol here depends on a setting",
   singleSeedMap: "One seed was simulated",
   seedsDisagree: "seeds disagree in {open} of {cells} cells",
-  ratioColumn: "Small figures are ratios to {reference}",
 
   // Chart captions
   mainsPoweredNodes: "Nodes without a colour are mains-powered",

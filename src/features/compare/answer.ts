@@ -17,9 +17,10 @@ import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
 import { encoderTables } from "../../views/run/encoder-tables.ts";
 import { expectationLines } from "../../views/run/expectation-text.ts";
-import { formatRunWarnings } from "../../views/run/run-notes.ts";
+import { formatRunNotes, formatRunWarnings } from "../../views/run/run-notes.ts";
 import { writeConclusion } from "./conclusion.ts";
 import { type MatchedContext, matchedContext, matchedTable, unreachedWarnings } from "./matched-answer.ts";
+import { metricsTable } from "./metrics-table.ts";
 import { gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 
@@ -95,7 +96,7 @@ export function runAnswer(result: RunResult): Answer {
   const answer = comparisonAnswer(runAsStudy(result));
   return {
     ...answer,
-    tables: [...answer.tables, ...encoderTables(result)],
+    tables: [...answer.tables, ...encoderTables(result), metricsTable(result)],
     sections: [
       ...section("batteries", "Batteries", [...firstBatteries(result), ...peripheralNotes(result)]),
       ...section("energy", "Energy", dominantStates(result), true),
@@ -105,6 +106,21 @@ export function runAnswer(result: RunResult): Answer {
       ...answer.sections,
     ],
     warnings: [...answer.warnings, ...formatRunWarnings(result)],
+  };
+}
+
+/** The answer of one run with the notes on its settings, its digests and its assumptions, which a page shows elsewhere. */
+export function printedRunAnswer(result: RunResult): Answer {
+  const answer = runAnswer(result);
+  const digests = Object.entries(result.protocols).map(([name, { digest }]) => `${name}: ${digest}`);
+  return {
+    ...answer,
+    sections: [
+      ...answer.sections,
+      ...section("settings", "Settings", formatRunNotes(result), true),
+      ...section("digests", `Digests (resonance-sim ${result.version}, the same on every machine)`, digests, true),
+      ...section("assumptions", "Assumptions", result.assumptions, true),
+    ],
   };
 }
 

@@ -10,9 +10,7 @@ import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { describeSavings } from "../../views/conclusion/result-text.ts";
 import { rankRun } from "../../views/conclusion/run-ranking.ts";
 import { isEquivalent } from "../../views/protocols/primary-metric.ts";
-import { metricsMarkdown } from "../../views/run/run-markdown.ts";
-import { metricsText } from "../../views/run/run-table.ts";
-import { runAnswer } from "./answer.ts";
+import { printedRunAnswer, runAnswer } from "./answer.ts";
 
 export { comparisonAnswer, runAnswer } from "./answer.ts";
 export { bestSettingOverrides } from "./best-settings.ts";
@@ -25,16 +23,15 @@ export { interimHeadline, pageAnswer, sweepAnswer } from "./sweep-answer.ts";
 
 /** A run's result as text, in full with all metrics. @param appendix goes before the closing line */
 export function resultText(result: RunResult, options: TerminalOptions, appendix = ""): string {
-  const [body, closing] = splitClosing(runAnswer(result));
-  const metrics = options.isFull ? metricsText(result, options) : "";
-  return answerText(body, options) + metrics + appendix + answerText(closing, options);
+  const [body, closing] = splitClosing(printedRunAnswer(result));
+  return answerText(body, options) + appendix + answerText(closing, options);
 }
 
 /** A run's whole result as Markdown. @param appendix goes before the closing line */
 export function resultMarkdown(result: RunResult, appendix = ""): string {
-  const { validation, ...body } = runAnswer(result);
+  const { validation, ...body } = printedRunAnswer(result);
   const closing = validation === undefined ? "" : `\n${markdownText(validation)}\n`;
-  return `${answerMarkdown(body)}\n${metricsMarkdown(result)}${appendix}${closing}`;
+  return `${answerMarkdown(body)}${appendix}${closing}`;
 }
 
 /** The comparison table and its conclusion, ending with a newline. */

@@ -1,29 +1,11 @@
-/** Builds the rows of a protocol comparison from metrics. */
+/** Reads the rows that metrics declare from the results of all protocols. */
 
-import {
-  count,
-  fittingScale,
-  NOT_AVAILABLE,
-  number,
-  percent,
-  ratio,
-  type UnitScale,
-} from "../../../reports/number-format.ts";
+import type { UnitScale } from "../../../reports/number-format.ts";
+import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
+import { hasRunTimeNames } from "../../run/metrics/metric-columns.ts";
+import type { MetricFormat } from "../../run/metrics/metric-types.ts";
+import { describeMetric } from "../../run/metrics/registry.ts";
 import type { Metrics } from "../../run/result.ts";
-
-/** One quantity for all protocols, in protocol order. */
-export interface Row {
-  readonly label: string;
-  /** "" for plain numbers. */
-  readonly unit: string;
-  readonly values: readonly (number | null)[];
-  /** Formatted values, without the unit. */
-  readonly shown: readonly string[];
-  /** Formatted value ÷ reference; "" if a ratio is meaningless. */
-  readonly ratios: readonly string[];
-}
-
-export type MetricSelector = (metrics: Metrics) => number | null;
 
 export const TIME_UNITS: readonly UnitScale[] = [
   { unit: "s", perBase: 1 },
@@ -40,84 +22,39 @@ export const POWER_UNITS: readonly UnitScale[] = ENERGY_UNITS.map(({ unit, perBa
   perBase,
 }));
 
-/** Builds formatted rows from the metrics of all protocols. */
-export class RowBuilder {
-  readonly metrics: readonly Metrics[];
-  readonly #reference: number;
-
-  /** @param reference index of the protocol that ratios refer to */
-  constructor(metrics: readonly Metrics[], reference: number) {
-    this.metrics = metrics;
-    this.#reference = reference;
-  }
-
-  count(label: string, pick: MetricSelector): Row {
-    return this.row(label, "", pick, count, ratio);
-  }
-  /** A count that describes the scenario, not the protocol; shown without a ratio. */
-  size(label: string, pick: MetricSelector): Row {
-    return this.row(label, "", pick, count, undefined);
-  }
-  /** An event count; the ratio is omitted if events are few. */
-  events(label: string, pick: MetricSelector): Row {
-    return this.row(label, "", pick, count, ratioOfEvents);
-  }
-  percent(label: string, pick: MetricSelector, unit = "%"): Row {
-    return this.row(label, unit, pick, percent, undefined);
-  }
-  number(label: string, unit: string, pick: MetricSelector): Row {
-    return this.row(label, unit, pick, number, ratio);
-  }
-  /** Rows that share the unit that fits their largest value. */
-  scaled(
-    scales: readonly UnitScale[],
-    entries: readonly (readonly [label: string, pick: MetricSelector])[],
-  ): readonly Row[] {
-    const all = entries.flatMap(([, pick]) => this.metrics.map(pick));
-    const { unit, perBase } = fittingScale(all, scales);
-    const show = (value: number | null) => number(value === null ? null : value * perBase);
-    return entries.map(([label, pick]) => this.row(label, unit, pick, show, ratio));
-  }
-  /** Drops rows that are zero for every protocol. */
-  nonZero(rows: readonly Row[]): readonly Row[] {
-    return rows.filter(({ values }) => values.some((value) => value !== 0));
-  }
-  /** Drops rows that are undefined for every protocol. */
-  defined(rows: readonly Row[]): readonly Row[] {
-    return rows.filter(({ values }) => values.some((value) => value !== null));
-  }
-  text(label: string, show: (metrics: Metrics) => string): Row {
-    const shown = this.metrics.map(show);
-    return { label, unit: "", values: shown.map(() => null), shown, ratios: shown.map(() => "") };
-  }
-  /** The sorted union of all protocols' counter names. */
-  names(pick: (metrics: Metrics) => { readonly [name: string]: number }): readonly string[] {
-    return [...new Set(this.metrics.flatMap((metrics) => Object.keys(pick(metrics))))].sort();
-  }
-  row(
-    label: string,
-    unit: string,
-    pick: MetricSelector,
-    show: (value: number | null) => string,
-    divide: Divide | undefined,
-  ): Row {
-    const values = this.metrics.map(pick);
-    const reference = values[this.#reference]!;
-    const ratios = values.map((value) => divide?.(value, reference) ?? "");
-    return { label, unit, values, shown: values.map(show), ratios };
-  }
+/** One number of a result, for all protocols. */
+export interface NumberRow {
+  readonly path: string;
+  readonly label: string;
+  readonly as: MetricFormat;
+  /** In the metric's own unit, in protocol order. */
+  readonly values: readonly (number | null)[];
 }
 
-type Divide = (value: number | null, reference: number | null) => string;
-
-/** A smaller Poisson count has a relative standard deviation above 10 %. */
-const MIN_EVENTS_FOR_RATIO = 100;
-
-function ratioOfEvents(value: number | null, reference: number | null): string {
-  return reference !== null && reference < MIN_EVENTS_FOR_RATIO ? NOT_AVAILABLE : ratio(value, reference);
+/** The rows that these metrics declare; a metric of named counts has one for each name that any protocol uses. */
+export function metricRows(all: readonly Metrics[], ...names: readonly MetricName[]): readonly NumberRow[] {
+  return names.flatMap((metric) => {
+    const { type, rows = [] } = METRICS[metric];
+    const parts = hasRunTimeNames(type)
+      ? [...new Set(all.flatMap((metrics) => Object.keys(metrics[metric] ?? {})))].sort()
+      : undefined;
+    return rows.flatMap(({ at, as, per }) =>
+      (parts ?? [at]).map((part) => {
+        const path = part === undefined ? metric : `${metric}.${part}`;
+        const values = all.map((metrics) => {
+          const value = metricValue(metrics, metric, part) ?? (type === "counts" ? 0 : null);
+          const whole = per === undefined ? 1 : metricValue(metrics, per as MetricName);
+          return value === null || !whole ? null : value / whole;
+        });
+        return { path, label: describeMetric(path).label, as, values };
+      }),
+    );
+  });
 }
 
-/** Returns part ÷ whole, or `null` if either is missing or the whole is zero. */
-export function share(part: number | null, whole: number | null): number | null {
-  return part === null || whole === null || whole === 0 ? null : part / whole;
+/** Stored results may lack metrics added later. */
+function metricValue(metrics: Metrics, metric: MetricName, at?: string): number | null {
+  const value: unknown = metrics[metric] ?? null;
+  if (value === null || at === undefined) return value as number | null;
+  return (value as { readonly [part: string]: number })[at] ?? null;
 }

@@ -16,10 +16,9 @@ import type { RunResult } from "../../run/result.ts";
 import { type RunRanking, rankRun } from "../conclusion/run-ranking.ts";
 import { faultsSection } from "../faults/fault-table.ts";
 import { costColumns, delayColumns, errorColumns, loraColumns, primaryColumns } from "../protocols/columns.ts";
-import { buildComparison } from "./comparison.ts";
 import { type Provenance, reproduceSection } from "./reproduce-section.ts";
 import { formatRunNotes, formatRunSummary } from "./run-notes.ts";
-import { comparisonTable, glossary, protocolTable } from "./tables-and-lists.ts";
+import { glossary, protocolTable } from "./tables-and-lists.ts";
 
 export interface PageInput {
   readonly result: RunResult;
@@ -51,7 +50,6 @@ ${simulatorSection(simulator)}
 ${faultsSection(result.broken)}
 ${protocolSection(ranked, metricsCsv(result, protocols))}
 ${chartSection(protocols, details)}
-${detailsSection(result, protocols)}
 ${assumptionsSection(result)}
 ${reproduceSection(result, provenance)}`,
     chartData: buildClientChartData(
@@ -90,15 +88,6 @@ function chartSection(protocols: readonly NamedProtocol[], charts: readonly Page
   return html`<section class="rest" aria-labelledby="charts"><h2 id="charts">Charts</h2>
 ${renderChartControls(protocols, charts)}
 ${renderFigures(charts)}
-</section>`;
-}
-
-/** The section with all metrics. */
-function detailsSection(result: RunResult, protocols: readonly NamedProtocol[]): Html {
-  const comparison = buildComparison(result);
-  const rows = comparison.sections.reduce((sum, section) => sum + section.rows.length, 0);
-  return html`<section class="rest" aria-labelledby="all"><h2 id="all">All metrics</h2>
-<details><summary>All figures (${String(rows)} rows)</summary>${comparisonTable(comparison, protocols)}</details>
 </section>`;
 }
 

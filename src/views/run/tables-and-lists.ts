@@ -1,46 +1,9 @@
 /** HTML tables and lists of protocols and their metrics. */
-import { NOT_AVAILABLE } from "../../../reports/number-format.ts";
 import type { Html } from "../../../reports/page/html.ts";
 import { html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
-import type { NamedProtocol } from "../../../reports/protocol-names.ts";
 import { glossaryEntries, matchesScenarioName } from "../../../reports/protocol-names.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { TableColumn } from "../protocols/columns.ts";
-import type { Comparison } from "./comparison.ts";
-import type { Row } from "./row-builder.ts";
-
-/**
- * Renders all metrics with protocols side by side and ratios below the values.
- * @param protocols in column order
- */
-export function comparisonTable(comparison: Comparison, protocols: readonly NamedProtocol[]): Html {
-  const { reference, sections } = comparison;
-  const columnOrder = protocols.map(({ protocol }) => comparison.protocols.indexOf(protocol));
-  const heads = protocols.map(
-    ({ name, protocol }) => html`<th scope="col"><bdi>${line(name)}</bdi><small>${line(protocol)}</small></th>`,
-  );
-  const bodies = sections.map(({ title, rows }) => {
-    const head = html`<tr class="section"><th scope="rowgroup" colspan="${String(protocols.length + 1)}"><span>${title}</span></th></tr>`;
-    return html`<tbody>${head}${rows.map((row) => comparisonRow(row, columnOrder, reference))}</tbody>`;
-  });
-  const note = protocols.length > 1 ? ` Small figures are ratios to ${line(comparison.protocols[reference]!)}.` : "";
-  const caption = "All metrics for every protocol";
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table>
-<caption><span>${caption}.${note}</span></caption>
-<thead><tr><td></td>${heads}</tr></thead>
-${bodies}</table></div>`;
-}
-
-function comparisonRow(row: Row, columnOrder: readonly number[], reference: number): Html {
-  const cells = columnOrder.map((index) => {
-    const value = row.shown[index]!;
-    const ratio = index === reference || row.ratios[index] === NOT_AVAILABLE ? "" : row.ratios[index]!;
-    const small = ratio === "" ? "" : html`<small>${ratio}</small>`;
-    return html`<td${value === NOT_AVAILABLE ? html` class="none"` : ""}>${value}${small}</td>`;
-  });
-  const unit = row.unit === "" ? "" : html` <small>${row.unit}</small>`;
-  return html`<tr><th scope="row">${row.label}${unit}</th>${cells}</tr>`;
-}
 
 interface ProtocolTable {
   readonly caption: string;

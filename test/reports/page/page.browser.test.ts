@@ -92,18 +92,16 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
   });
 
   it("shows the numbers of the result", async () => {
-    const { rows } = rankRun(pageResult);
     const headline = runAnswer(pageResult).headline.join(" ");
     expect(await page.locator(".headline").textContent()).toBe(keepUnitsTogether(headline));
     const row = (label: string) =>
       page
-        .locator(".scroll")
-        .last()
+        .locator('[data-table="metrics"]')
         .locator("tbody tr", { has: page.locator(`th:has-text("${label}")`) })
         .locator("td")
-        .evaluateAll((cells) => cells.map((cell) => cell.firstChild?.textContent));
-    // In the order of the answer.
-    const metrics = rows.map(({ arm }) => pageResult.protocols[arm.protocol]!.metrics);
+        .evaluateAll((cells) => cells.map((cell) => cell.textContent).filter((text) => /^[\d,]+$/.test(text!)));
+    // In the order of the scenario, without the ratios.
+    const metrics = Object.values(pageResult.protocols).map(({ metrics }) => metrics);
     expect(await row("samples taken")).toEqual(metrics.map(({ samples }) => count(samples)));
     expect(await row("frames on air")).toEqual(metrics.map(({ framesOnAir }) => count(framesOnAir)));
   });

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { metricsTable } from "../../../src/features/compare/metrics-table.ts";
 import { METRICS } from "../../../src/run/metrics/catalogue.ts";
 import { metricColumn } from "../../../src/run/metrics/metric-columns.ts";
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
-import { buildComparison } from "../../../src/views/run/comparison.ts";
 import { root } from "../../house/project.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 
@@ -75,11 +75,11 @@ const everything: Metrics = {
   directDelayS: quantiles,
 };
 
-/** Section titles, each followed by its rows: label, unit, and one value per protocol. */
+/** Group headings, each followed by its rows. */
 const textOf = (result: RunResult) =>
-  buildComparison(result).sections.flatMap(({ title, rows }) => [
-    title,
-    ...rows.map(({ label, unit, shown }) => `  ${label}${unit && `, ${unit}`}: ${shown.join(" | ")}`),
+  metricsTable(result).groups.flatMap(({ heading, rows }) => [
+    heading,
+    ...rows.map(({ label, cells }) => `  ${label}: ${cells.map((cell) => cell ?? "n/a").join(" | ")}`.trimEnd()),
   ]);
 
 describe("the rows that metrics declare", () => {

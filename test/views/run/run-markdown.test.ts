@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { renderMarkdown } from "../../../src/features/compare/index.ts";
-import { metricsMarkdown } from "../../../src/views/run/run-markdown.ts";
 import { sample } from "../../reports/sample.ts";
 
-/** The number of cells of each table line. */
+/** The number of cells of each line of the table of all metrics. */
 function widths(markdown: string): readonly number[] {
   return markdown
+    .slice(markdown.indexOf("## All metrics"))
     .split("\n")
     .filter((line) => line.startsWith("|"))
     .map((line) => line.replaceAll("\\|", "").split("|").length - 2);
@@ -17,25 +17,25 @@ describe("Markdown", () => {
   const { headline } = runAnswer(sample);
 
   it("has the same numbers as the table", () => {
-    expect(markdown).toContain("|  | resonance | mqtt | resonance ÷ mqtt |\n| --- | ---: | ---: | ---: |");
+    expect(markdown).toContain("|  | resonance | resonance ÷ mqtt | mqtt |\n| --- | ---: | ---: | ---: |");
     expect(markdown).toContain("50 nodes, 6 h, seed hall-1");
-    expect(markdown).toContain("| messages | 1,095 | 12,000 | 0.0912× |");
-    expect(markdown).toContain("| PDR, % | n/a | 100.0 |  |");
+    expect(markdown).toContain("| messages | 1,095 | 0.0912× | 12,000 |");
+    expect(markdown).toContain("| PDR (%) | n/a |  | 100.0 |");
     expect(markdown).toContain("- mqtt: fedcba9876543210");
     expect(markdown).toContain(`\n\n${headline.join(" ")}\n\n`);
     expect(markdown).toContain("- The series has 3 gaps.");
   });
 
   it("is well formed, whatever the names", () => {
-    expect(new Set(widths(metricsMarkdown(sample)))).toEqual(new Set([4]));
+    expect(new Set(widths(markdown))).toEqual(new Set([4]));
     const odd = {
       ...sample,
       scenario: "a | b\n# c",
       protocols: { "x|y": sample.protocols.mqtt!, z: sample.protocols.mqtt! },
     };
     const text = renderMarkdown(odd);
-    expect(new Set(widths(metricsMarkdown(odd)))).toEqual(new Set([4]));
+    expect(new Set(widths(text))).toEqual(new Set([4]));
     expect(text.split("\n")[0]).toBe("# a \\| b \\# c");
-    expect(widths("| a | b |\n| a |")).toEqual([2, 1]);
+    expect(widths("## All metrics\n| a | b |\n| a |")).toEqual([2, 1]);
   });
 });

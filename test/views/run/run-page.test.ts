@@ -6,7 +6,6 @@ import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import { STYLE } from "../../../reports/page/style.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { pageCharts, pageResult, provenance, samplePage } from "../../reports/page/sample-page.ts";
-import { messages } from "../../wording/reports.ts";
 
 const page = samplePage();
 const small = samplePage({ charts: [] });
@@ -59,8 +58,8 @@ describe("the page of a run", () => {
   it("shows no ratios for a single protocol", () => {
     const { mqtt } = pageResult.protocols;
     const alone = samplePage({ result: { ...pageResult, protocols: { mqtt: mqtt! } }, charts: [] });
-    expect(messages.find(markupOf(small), "ratioColumn")).toBeDefined();
-    expect(messages.find(markupOf(alone), "ratioColumn")).toBeUndefined();
+    expect(markupOf(small)).toContain(" ÷ ");
+    expect(markupOf(alone)).not.toContain(" ÷ ");
     expect(markupOf(small)).toMatch(/\d×/);
     expect(markupOf(alone)).not.toMatch(/\d×/);
   });

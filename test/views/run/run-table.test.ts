@@ -1,23 +1,19 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { displayWidth } from "../../../reports/terminal-text.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { renderTable } from "../../../src/features/compare/index.ts";
+import { metricsTable } from "../../../src/features/compare/metrics-table.ts";
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
-import { buildComparison } from "../../../src/views/run/comparison.ts";
 import { mqttMetrics, resonanceMetrics, sample } from "../../reports/sample.ts";
 
 const wide = renderTable(sample, { width: 120, colour: false });
 
 /** The cells of the row with this label. */
 function cells(table: string, label: string): readonly string[] {
-  const line = table.split("\n").find((candidate) => candidate.startsWith(`  ${label}`));
-  return line === undefined
-    ? []
-    : line
-        .slice(label.length + 2)
-        .trim()
-        .split(/\s{2,}/);
+  const lines = table.split("\n").map((line) => line.split(/\s{2,}/));
+  return lines.find(([first]) => first === label)?.slice(1) ?? [];
 }
 
 describe("the table", () => {
@@ -29,16 +25,16 @@ describe("the table", () => {
   it("puts protocols side by side, with ratios to MQTT", () => {
     expect(cells(wide, "messages")).toEqual(["1,095", "0.0912×", "12,000"]);
     expect(cells(wide, "bytes")).toEqual(["120,000", "0.0972×", "1,234,567"]);
-    expect(cells(wide, "airtime, s")).toEqual(["39.50", "1.00×", "39.50"]);
-    expect(cells(wide, "energy, J")).toEqual(["0.3250", "0.100×", "3.250"]);
-    expect(cells(wide, "anomalous samples not sent, %")).toEqual(["2.941", "0"]);
-    expect(cells(wide, "windows without a message, %")).toEqual(["25.00", "0"]);
+    expect(cells(wide, "airtime (s)")).toEqual(["39.50", "1.00×", "39.50"]);
+    expect(cells(wide, "energy (J)")).toEqual(["0.3250", "0.100×", "3.250"]);
+    expect(cells(wide, "anomalous samples not sent (%)")).toEqual(["2.941", "0"]);
+    expect(cells(wide, "windows without a message (%)")).toEqual(["25.00", "0"]);
   });
 
   it("shows what is undefined as n/a, never as zero", () => {
-    expect(cells(wide, "PDR, %")).toEqual(["n/a", "100.0"]);
-    expect(cells(wide, "median latency, s")).toEqual(["n/a", "n/a", "0.01100"]);
-    expect(cells(wide, "lifetime, d")).toEqual(["n/a", "n/a", "100.5"]);
+    expect(cells(wide, "PDR (%)")).toEqual(["n/a", "100.0"]);
+    expect(cells(wide, "median latency (ms)")).toEqual(["n/a", "n/a", "11.00"]);
+    expect(cells(wide, "lifetime (days)")).toEqual(["n/a", "n/a", "100.5"]);
     expect(cells(wide, "seen or projected")).toEqual(["n/a", "projected"]);
     expect(cells(wide, "anomalous samples not sent")).toEqual(["17", "n/a", "0"]);
   });
@@ -69,7 +65,7 @@ describe("the table", () => {
     expect(cells(wide, "transport bytes")).toEqual(["0", "0×", "240,000"]);
     expect(wide).not.toContain("fragmentation bytes");
     expect(wide.match(/repeated frames|repetition bytes/g)).toHaveLength(2);
-    expect(cells(wide, "max channel load, %")).toEqual(["n/a", "0.2500"]);
+    expect(cells(wide, "max channel load (%)")).toEqual(["n/a", "0.2500"]);
   });
 
   it("has a set-up section only if a protocol has set-up traffic", () => {
@@ -84,21 +80,20 @@ describe("the table", () => {
     const table = renderTable(result, { width: 120, colour: false });
     const section = table.slice(table.indexOf("Set-up: joins, handshakes, anchors and probes"));
     expect(cells(section, "set-up bytes")).toEqual(["30,000", "n/a", "0"]);
-    expect(cells(section, "set-up bytes, %")).toEqual(["25.00", "0"]);
-    expect(cells(section, "max alignment time, s")).toEqual(["30.00", "n/a", "n/a"]);
+    expect(cells(section, "set-up bytes (%)")).toEqual(["25.00", "0"]);
+    expect(cells(section, "max alignment time (s)")).toEqual(["30.00", "n/a", "n/a"]);
     expect(section).not.toContain("max alignment residual");
   });
 
-  it("begins with a short section of key metrics", () => {
-    const short = wide.slice(wide.indexOf("In short"), wide.indexOf("\n\nTraffic"));
-    expect(short.split("\n").length).toBeLessThanOrEqual(9);
-    expect(cells(short, "messages")).toEqual(["1,095", "0.0912×", "12,000"]);
-    expect(cells(short, "bytes")).toEqual(["120,000", "0.0972×", "1,234,567"]);
-    expect(cells(short, "PDR, %")).toEqual(["n/a", "100.0"]);
-    expect(cells(short, "energy, J")).toEqual(["0.3250", "0.100×", "3.250"]);
-    expect(cells(short, "idle listening energy, %")).toEqual(["307.7", "30.77"]);
-    expect(cells(short, "median node lifetime, d")).toEqual(["n/a", "n/a", "120.0"]);
-    expect(cells(short, "missed events")).toEqual(["1", "n/a", "0"]);
+  it("gives a metric the label and unit that it has in the other tables", () => {
+    const lifeDays = { firstDead: 2521, tenthDead: 2522, median: 2526, projected: true };
+    const mqtt = { ...sample.protocols.mqtt!, metrics: { ...mqttMetrics, lifeDays, energyJ: 0.44 } };
+    const result = { ...sample, protocols: { mqtt } };
+    const titles = runAnswer(result).tables.flatMap(({ columns }) => columns.map(columnTitle));
+    const labels = metricsTable(result).groups.flatMap(({ rows }) => rows.map(({ label }) => label));
+    const shared = ["PDR (%)", "energy (mJ)", "lifetime (years)", "median node lifetime (years)", "missed alarms (%)"];
+    expect(titles).toEqual(expect.arrayContaining(shared));
+    expect(labels.filter((label) => shared.includes(label))).toEqual(shared);
   });
 
   it("omits redundant rows", () => {
@@ -110,7 +105,7 @@ describe("the table", () => {
     };
     expect(table(1, 10)).not.toMatch(/spread|p10 node lifetime|counter: (duplicate|forwarded)/);
     expect(table(2, 11)).toMatch(/median spread[\s\S]*p10 node lifetime/);
-    expect(table(2, 11)).toContain("subscribers reached of 2");
+    expect(cells(table(2, 11), "subscribers")).toEqual(["2"]);
     expect(table(1, 10)).toContain("counter: suppressed");
   });
 
@@ -130,21 +125,21 @@ describe("the table", () => {
     const protocols = { a: protocol(["Same.", "Own."]), b: protocol(["Same."]) };
     const warnings = ["a: Dropped.", "Gaps.", "b: Dropped."];
     const table = renderTable({ ...sample, protocols, warnings }, { width: 100, colour: false });
-    expect(table).toContain("\na, b: Same.\na: Own.\n");
+    expect(table).toContain("\n  a, b: Same.\n  a: Own.\n");
     expect(table.match(/Dropped/g)).toHaveLength(1);
     expect(table).toContain("Warning: a, b: Dropped.\nWarning: Gaps.");
   });
 
   it("ends with digests, warnings and assumptions", () => {
     const tail = wide.slice(wide.indexOf("Digest"));
-    expect(tail).toMatch(/resonance\s+0123456789abcdef\n\s+mqtt\s+fedcba9876543210/);
+    expect(tail).toMatch(/resonance: 0123456789abcdef\n\s+mqtt: fedcba9876543210/);
     expect(wide).toContain("Warning: The series has 3 gaps.");
-    expect(tail).toContain("- Routing is a static tree");
+    expect(tail).toContain("Routing is a static tree");
     expect(tail.endsWith("\n")).toBe(true);
   });
 
   it("uses no evaluative words in its rows", () => {
-    expect(wide.slice(wide.indexOf("In short"))).not.toMatch(
+    expect(JSON.stringify(metricsTable(sample))).not.toMatch(
       /\b(win|wins|winner|better|best|worse|beats|saves?|good|bad)\b/i,
     );
   });
@@ -152,7 +147,7 @@ describe("the table", () => {
 
 /** A result with `count` protocols with long names. */
 function withProtocols(count: number): RunResult {
-  const names = Array.from({ length: count }, (_, i) => `protocol-with-a-rather-long-name-${i}`);
+  const names = Array.from({ length: count }, (_, i) => `protocol-with-a-long-name-${i}`);
   const metrics = [mqttMetrics, resonanceMetrics];
   const protocols = names.map((name, i) => [
     name,
@@ -169,11 +164,9 @@ describe("the width limit", () => {
       fc.property(fc.integer({ min: 60, max: 200 }), fc.integer({ min: 1, max: 9 }), (width, count) => {
         const table = renderTable(withProtocols(count), { width, colour: false });
         expect(longest(table)).toBeLessThanOrEqual(width);
-        const blocks = table.split("\n").filter((line) => line.startsWith("  frames on air"));
+        const blocks = table.split("\n").filter((line) => line.startsWith("frames on air"));
         const shown = blocks.flatMap((line) => line.match(/24,010|1,125/g) ?? []);
-        // Every protocol once, and the reference again in every further block.
-        expect(shown).toHaveLength(count + blocks.length - 1);
-        for (const line of blocks) expect(line).toMatch(/^ {2}frames on air +24,010/);
+        expect(shown).toHaveLength(count);
       }),
       { numRuns: 50 },
     );
@@ -204,8 +197,9 @@ describe("colour", () => {
 describe("the reference protocol", () => {
   const reference = (...names: string[]) => {
     const protocols = Object.fromEntries(names.map((name) => [name, sample.protocols.mqtt!]));
-    const comparison = buildComparison({ ...sample, protocols });
-    return comparison.protocols[comparison.reference];
+    return metricsTable({ ...sample, protocols })
+      .columns.find(({ title }) => title.includes("÷"))!
+      .title.split(" ÷ ")[1];
   };
 
   it("is mqtt, else send-all, else the first", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { metricsTable } from "../../../src/features/compare/metrics-table.ts";
 import type { BeliefMetrics, RunResult } from "../../../src/run/result.ts";
-import { buildComparison } from "../../../src/views/run/comparison.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 
 const UNDEFINED: BeliefMetrics = {
@@ -27,8 +27,8 @@ const resultOf = (beliefs: Partial<BeliefMetrics>, deaths = 0): RunResult => ({
 });
 
 const labels = (result: RunResult, title: string) =>
-  buildComparison(result)
-    .sections.find((section) => section.title === title)!
+  metricsTable(result)
+    .groups.find(({ heading }) => heading === title)!
     .rows.map(({ label }) => label);
 
 describe("the rows on the cost of suppression", () => {
@@ -43,20 +43,21 @@ describe("the rows on the cost of suppression", () => {
 
   it("omit metrics that no protocol defines, instead of showing zeros", () => {
     const before = labels(resultOf({}), "Cost of suppression");
-    expect(before.at(-1)).toBe("anomalous samples not sent");
+    expect(before.at(-1)).toBe("anomalous samples not sent (%)");
     expect(labels(resultOf({ nrmse: 0 }), "Cost of suppression")).toEqual([...before, "NRMSE"]);
   });
 
   it("include failure detection if nodes died", () => {
     const deathNoticeS = { count: 1, mean: 90, p50: 90, p90: 90, p99: 90, max: 90 };
     const shown = labels(resultOf({ unnoticedDeaths: 0, deathNoticeS }, 1), "Cost of suppression");
-    expect(shown).toContain("median failure detection delay");
+    expect(shown).toContain("median failure detection delay (s)");
     expect(shown).toContain("deaths undetected");
   });
 
-  it("appear in the summary as missed events, or as windows without a message if events are undefined", () => {
-    expect(labels(sample, "In short").at(-1)).toBe("missed events");
-    expect(labels(resultOf({}), "In short").at(-1)).toBe("windows without a message");
-    expect(labels(resultOf({ missedEvents: 0 }), "In short")).not.toContain("windows without a message");
+  it.each([{ missedEvents: 1 }, { unheardEvents: 1 }])("give the share of %o as missed alarms", (missed) => {
+    const { rows } = metricsTable(resultOf({ events: 4, ...missed })).groups.at(-1)!;
+    expect(rows.filter(({ label }) => /(events|alarms).*%/.test(label))).toEqual([
+      { label: "missed alarms (%)", cells: ["25.00"] },
+    ]);
   });
 });

@@ -40,6 +40,7 @@ export const DELIVERY_METRICS = {
     label: "subscribers",
     doc: "number of subscribers",
     compute: ({ subscribers }) => subscribers,
+    rows: [{ as: "size" }],
   }),
   latencyS: optionalMetric("quantiles", "s", {
     label: "latency",

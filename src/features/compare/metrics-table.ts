@@ -1,0 +1,46 @@
+/** The table of all metrics of a run: a column for each protocol, and its ratio to a reference. */
+import type { Row, Table } from "../../../reports/answer/answer.ts";
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
+import { count, number, ratio } from "../../../reports/number-format.ts";
+import type { RunResult } from "../../run/result.ts";
+import { metricGroups } from "../../views/run/comparison.ts";
+import type { NumberRow } from "../../views/run/row-builder.ts";
+import { columnFor } from "./metric-column.ts";
+
+/** Reference protocols for ratios, in order of preference; otherwise the first. */
+const PREFERRED_REFERENCES = ["mqtt", "send-all"];
+/** A smaller Poisson count has a relative standard deviation above 10 %. */
+const MIN_EVENTS_FOR_RATIO = 100;
+
+/** Labels and units are those of the other tables, but counts are exact and other numbers have four digits. */
+export function metricsTable(result: RunResult): Table {
+  const names = Object.keys(result.protocols);
+  const reference = PREFERRED_REFERENCES.map((name) => names.indexOf(name)).find((index) => index >= 0) ?? 0;
+  const withRatios = <T>(values: readonly T[], ratioAt: (index: number) => T) =>
+    values.flatMap((value, i) => (i === reference ? [value] : [value, ratioAt(i)]));
+  const numberRow = ({ path, label, as, values }: NumberRow): Row => {
+    const isCount = as === "count" || as === "size" || as === "events";
+    const known = values.filter((value) => value !== null);
+    const { unit, perBase } = as === "percent" ? { unit: "%", perBase: 100 } : columnFor(path, known);
+    const base = values[reference];
+    const divisor = as === "events" && (base ?? 0) < MIN_EVENTS_FOR_RATIO ? null : base;
+    return {
+      label: isCount ? label : columnTitle({ title: label, unit }),
+      cells: withRatios(
+        values.map((value) => (value === null ? null : isCount ? count(value) : number(value * perBase))),
+        (i) => (as === "size" || as === "percent" ? "" : ratio(values[i], divisor)),
+      ),
+    };
+  };
+  return {
+    id: "metrics",
+    caption: "All metrics",
+    columns: withRatios(names, (i) => `${names[i]} ÷ ${names[reference]}`).map((title) => ({ title, unit: "" })),
+    groups: metricGroups(result).map(({ heading, rows }) => ({
+      heading,
+      rows: rows.map((row) => ("values" in row ? numberRow(row) : { ...row, cells: withRatios(row.cells, () => "") })),
+    })),
+    notes: [],
+    isDetail: true,
+  };
+}

@@ -5,6 +5,7 @@ import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { openScenario } from "../../platform/node/scenario-file.ts";
+import { loadFileHashes } from "../../platform/node/sweep-inputs.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";
@@ -18,7 +19,6 @@ import type { StudyHeader } from "../../study/store/read-study.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import type { CodeSource } from "../simulation/index.ts";
-import { loadFileHashes } from "./input-files.ts";
 import { locateOriginalScenario, withStoredSweep } from "./stored-study.ts";
 
 /** The request that repeats a run, and the run's stored digests. */

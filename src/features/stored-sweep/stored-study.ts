@@ -1,5 +1,7 @@
 /** Read-only access to a folder of sweep results. */
 import { basename, join } from "node:path";
+import { loadStudyHeader, pickRunMetadata } from "../../platform/node/study-header.ts";
+import { InputFiles } from "../../platform/node/sweep-inputs.ts";
 import { checkPlan, translateCorruptionError } from "../../study/store/checksums.ts";
 import { describeGaps, findResultGaps } from "../../study/store/completeness.ts";
 import { readStudy, type StudyHeader } from "../../study/store/read-study.ts";
@@ -8,8 +10,6 @@ import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../study/store/world-facts.ts";
 import type { Study } from "../../study/study.ts";
-import { InputFiles } from "./input-files.ts";
-import { loadStudyHeader, pickRunMetadata } from "./study-header.ts";
 
 /**
  * Loads a study from its folder, without simulating.

@@ -2,6 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import { loadStudyHeader, saveStudyHeader } from "../../platform/node/study-header.ts";
+import { copyFileHashes, differingFiles } from "../../platform/node/sweep-inputs.ts";
 import { checkPlan } from "../../study/store/checksums.ts";
 import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../study/store/completeness.ts";
 import { type DigestConflict, mergeResults, readPlan } from "../../study/store/merge-stores.ts";
@@ -9,13 +11,7 @@ import { type PlanIdentity, readPlanIdentity, STUDY_KEY } from "../../study/stor
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "../../study/store/study-files.ts";
 import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
-import {
-  copyFileHashes,
-  differingFiles,
-  loadStudyHeader,
-  openResults,
-  saveStudyHeader,
-} from "../stored-sweep/index.ts";
+import { openResults } from "../stored-sweep/index.ts";
 
 export interface MergeResult {
   /** Results that differ despite identical inputs, with the folder where each was found. */

@@ -7,6 +7,7 @@ import { withAddonCode } from "../../bundle/code-identity.ts";
 import type { CellCheck } from "../../platform/node/check-cells.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import { saveStudyHeader } from "../../platform/node/study-header.ts";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { EndlessLoopError } from "../../platform/node/user-modules/watchdog.ts";
 import { VERSION } from "../../run/version.ts";
@@ -21,7 +22,6 @@ import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "../../study/store/study-files.ts";
 import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../study/store/world-facts.ts";
-import { saveStudyHeader } from "../stored-sweep/index.ts";
 import { planStudy, type StudyPlan, type StudyRequest } from "./study-plan.ts";
 
 export interface SweepOptions extends Omit<RunStudyOptions, "store" | "executor"> {

@@ -11,6 +11,8 @@ import {
   type ReadFile,
   readScenario,
 } from "../../platform/node/scenario-file.ts";
+import { buildStudyHeader } from "../../platform/node/study-header.ts";
+import { InputFiles } from "../../platform/node/sweep-inputs.ts";
 import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { build } from "../../run/setup/build.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
@@ -29,7 +31,6 @@ import { computeCacheKeys } from "../../study/store/cache-keys.ts";
 import type { PlannedCell } from "../../study/store/sweep-store.ts";
 import { planSensitivity, type SensitivityPlan } from "../../study/variations/sensitivity-plan.ts";
 import { findSensitivityRanges } from "../../study/variations/sensitivity-ranges.ts";
-import { buildStudyHeader, InputFiles } from "../stored-sweep/index.ts";
 
 export interface StudyRequest extends Request, Pick<RunnablePlan, "simulatesOutOfRange"> {
   /** `path=value`, or several values: `path=v1,v2`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { findSuppressionPairs } from "../../../src/features/stored-sweep/study-header.ts";
+import { findSuppressionPairs } from "../../../src/platform/node/study-header.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const pairsIn = (protocols: string) =>

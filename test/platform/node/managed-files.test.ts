@@ -2,8 +2,8 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { saveStudyHeader } from "../../../src/features/stored-sweep/study-header.ts";
 import { claimFiles, writeManaged } from "../../../src/platform/node/managed-files.ts";
+import { saveStudyHeader } from "../../../src/platform/node/study-header.ts";
 import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 
 let base = "";

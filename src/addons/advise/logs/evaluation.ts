@@ -1,6 +1,6 @@
 /** Answers one question within the time limit: searches many settings, then confirms the best on fresh seeds until certain. */
 
-import { sweepCommand } from "../../../features/stored-sweep/study-header.ts";
+import { sweepCommand } from "../../../platform/node/study-header.ts";
 import { concludeStudy } from "../../../study/conclusion/conclusion.ts";
 import type { Arm, Study } from "../../../study/study.ts";
 import { bestPerProtocol } from "./best-settings.ts";

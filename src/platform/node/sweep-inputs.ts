@@ -4,9 +4,9 @@
  */
 import { dirname, relative, resolve, sep } from "node:path";
 import type { GuestKind } from "../../../models/base/parameters.ts";
-import { type ReadFile, readInputFile } from "../../platform/node/scenario-file.ts";
 import type { FileHashes } from "../../study/job.ts";
 import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
+import { type ReadFile, readInputFile } from "./scenario-file.ts";
 
 /** Key in the store's metadata. */
 const FILES_KEY = "files";

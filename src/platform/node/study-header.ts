@@ -2,9 +2,6 @@
 
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
-import type { Request } from "../../platform/node/command.ts";
-import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
-import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
 import { referenceValues } from "../../run/reference-values.ts";
 import { VERSION } from "../../run/version.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
@@ -20,6 +17,9 @@ import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { SweepStore } from "../../study/store/sweep-store.ts";
 import type { SilencePair } from "../../study/study.ts";
 import type { SensitivityPlan } from "../../study/variations/sensitivity-plan.ts";
+import type { Request } from "./command.ts";
+import { displayPath, withDisplayPaths } from "./display-path.ts";
+import type { OpenedScenario } from "./scenario-file.ts";
 
 /** The parts of a plan that its header describes. */
 interface HeaderSource {

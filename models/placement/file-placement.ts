@@ -49,7 +49,7 @@ export const file = defineModel({
  * @throws SettingError if the file is invalid
  */
 export function readPlacedNodeNames(text: string, path: string): readonly string[] {
-  return parseValidPlaces(text, path).map(({ name }) => name);
+  return parseValidPositions(text, path).map(({ name }) => name);
 }
 
 /**
@@ -57,14 +57,14 @@ export function readPlacedNodeNames(text: string, path: string): readonly string
  * @throws SettingError if the file is invalid
  */
 export function readNodePositions(text: string, path: string): ReadonlyMap<string, Position> {
-  const places = parseValidPlaces(text, path);
-  return new Map(toPositions(places).map((position, i) => [places[i]!.name, position]));
+  const positions = parseValidPositions(text, path);
+  return new Map(toPositions(positions).map((position, i) => [positions[i]!.name, position]));
 }
 
-function parseValidPlaces(text: string, path: string): readonly NamedPosition[] {
-  const places = parsePositions(text, path);
+function parseValidPositions(text: string, path: string): readonly NamedPosition[] {
+  const positions = parsePositions(text, path);
   const lines = new Map<string, string>();
-  for (const { name, where } of places) {
+  for (const { name, where } of positions) {
     const first = lines.get(name);
     if (first !== undefined) {
       throw new SettingError({
@@ -76,17 +76,17 @@ function parseValidPlaces(text: string, path: string): readonly NamedPosition[] 
     }
     lines.set(name, where);
   }
-  checkCoordinates(places, path);
-  return places;
+  checkCoordinates(positions, path);
+  return positions;
 }
 
 /** Converts to metres. Missing altitudes default to the median of the given ones. */
-function toPositions(places: readonly NamedPosition[]): readonly Position[] {
-  const heights = places.flatMap(({ heightM }) => heightM ?? []);
-  const projected = projectToPlane(places);
+function toPositions(positions: readonly NamedPosition[]): readonly Position[] {
+  const heights = positions.flatMap(({ heightM }) => heightM ?? []);
+  const projected = projectToPlane(positions);
   if (heights.length === 0) return projected;
   const medianHeightM = highMedianOf(heights);
-  return projected.map((position, i) => ({ ...position, z: places[i]!.heightM ?? medianHeightM }));
+  return projected.map((position, i) => ({ ...position, z: positions[i]!.heightM ?? medianHeightM }));
 }
 
 /** The earth's mean radius, m (H. Moritz, Geodetic Reference System 1980). */
@@ -97,16 +97,16 @@ const OUTLIER_DISTANCE_M = 100_000;
 const OUTLIER_FACTOR = 10;
 
 /** Equirectangular projection around the median position, with x pointing east. The distance error over 100 km is below 1 %. */
-export function projectToPlane(places: readonly MeshPosition[]): readonly Position[] {
-  if (places.some(({ isGeographic }) => !isGeographic)) return places.map(({ x, y }) => ({ x, y }));
-  const [x0, y0] = [highMedianOf(places.map(({ x }) => x)), highMedianOf(places.map(({ y }) => y))];
+export function projectToPlane(positions: readonly MeshPosition[]): readonly Position[] {
+  if (positions.some(({ isGeographic }) => !isGeographic)) return positions.map(({ x, y }) => ({ x, y }));
+  const [x0, y0] = [highMedianOf(positions.map(({ x }) => x)), highMedianOf(positions.map(({ y }) => y))];
   const eastM = EARTH_RADIUS_M * RADIANS * cos(y0 * RADIANS);
-  return places.map(({ x, y }) => ({ x: wrapLongitude(x - x0) * eastM, y: (y - y0) * EARTH_RADIUS_M * RADIANS }));
+  return positions.map(({ x, y }) => ({ x: wrapLongitude(x - x0) * eastM, y: (y - y0) * EARTH_RADIUS_M * RADIANS }));
 }
 
 /** @throws SettingError if a coordinate is out of range or an outlier */
-function checkCoordinates(places: readonly NamedPosition[], path: string): void {
-  for (const { name, where, x, y, isGeographic } of places) {
+function checkCoordinates(positions: readonly NamedPosition[], path: string): void {
+  for (const { name, where, x, y, isGeographic } of positions) {
     if (!isGeographic || (Math.abs(y) <= 90 && Math.abs(x) <= 180)) continue;
     throw new SettingError({
       path: "path",
@@ -115,19 +115,19 @@ function checkCoordinates(places: readonly NamedPosition[], path: string): void 
       ...(Math.abs(x) <= 90 && Math.abs(y) <= 180 && { hint: "they seem to be swapped" }),
     });
   }
-  checkOutliers(places, path);
+  checkOutliers(positions, path);
 }
 
-function checkOutliers(places: readonly NamedPosition[], path: string): void {
+function checkOutliers(positions: readonly NamedPosition[], path: string): void {
   const origin = { x: 0, y: 0 };
-  const distances = projectToPlane(places).map((position) => distanceM(position, origin));
-  if (!places[0]!.isGeographic || places.length < 3) return;
-  const p90DistanceM = distances.toSorted((a, b) => a - b)[Math.floor(0.9 * (places.length - 1))]!;
+  const distances = projectToPlane(positions).map((position) => distanceM(position, origin));
+  if (!positions[0]!.isGeographic || positions.length < 3) return;
+  const p90DistanceM = distances.toSorted((a, b) => a - b)[Math.floor(0.9 * (positions.length - 1))]!;
   const outlierIndex = distances.findIndex(
     (distance) => distance > OUTLIER_DISTANCE_M && distance > OUTLIER_FACTOR * p90DistanceM,
   );
   if (outlierIndex < 0) return;
-  const { name, where, x, y } = places[outlierIndex]!;
+  const { name, where, x, y } = positions[outlierIndex]!;
   throw new SettingError({
     path: "path",
     found: `${quoted(name)} ${Math.round(distances[outlierIndex]! / 1000)} km from the others (${path}, ${where})`,

@@ -98,7 +98,7 @@ function pointsToPositions(
   if (coordinates.length === count) return coordinates.map(([x, y]) => ({ x: x!, y: y! }));
   throw new SettingError({
     path,
-    found: `${coordinates.length} of them for ${count} ${path}`,
+    found: `${coordinates.length} ${coordinates.length === 1 ? "point" : "points"} for ${count} ${path}`,
     expected: "a point for each",
     hint: `set nodes.${path === "nodes" ? "count" : path} to ${coordinates.length}`,
   });

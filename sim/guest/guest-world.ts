@@ -13,8 +13,8 @@ import type { Crash, GuestRecord, LogLine } from "./guest-record.ts";
 const LOG = { lines: 100_000, nodeLinesMin: 10, lineLength: 500 } as const;
 /** Own choice: downtime after a crash. It doubles while crashes follow within the maximum, so that a crash loop does not stall the run. */
 const REBOOT_US = { first: US_PER_S, max: 64 * US_PER_S } as const;
-/** Own choice: crashes at further places are counted together. */
-const PLACES_MAX = 20;
+/** Own choice: crashes at further sites are counted together. */
+const CRASH_SITES_MAX = 20;
 const toLine = (text: string) => labelText(text, LOG.lineLength).toWellFormed();
 
 export class GuestWorld implements GuestRecord {
@@ -71,7 +71,8 @@ export class GuestWorld implements GuestRecord {
     this.nodes[node] = null;
     protocolNodes[node] = DEFAULT_HANDLERS;
     const reason = toLine(message);
-    const place = this.crashes.size < PLACES_MAX || this.crashes.has(toLine(where)) ? toLine(where) : "other places";
+    const place =
+      this.crashes.size < CRASH_SITES_MAX || this.crashes.has(toLine(where)) ? toLine(where) : "other places";
     const first = { place, reason, node: spec.nodes[node].name, atS: kernel.nowUs / US_PER_S, times: 0 };
     (this.crashes.get(place) ?? setAndReturn(this.crashes, place, first)).times++;
     assertions?.report("crash", place, node, kernel.nowUs, () => `crashed: ${reason}`);

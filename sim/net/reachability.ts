@@ -36,7 +36,7 @@ export interface Destinations {
   readonly vertices: readonly { readonly isGateway: boolean }[];
   /** Whether the site is simulated even if most nodes are out of reach. */
   readonly mayBePartitioned?: boolean | undefined;
-  /** Is told which nodes reach their destination only over weak links, if any do. */
+  /** Called with the nodes that reach their destination only over weak links, if any do. */
   warnOfWeakLinks?(nodes: readonly number[]): void;
 }
 

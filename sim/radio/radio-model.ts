@@ -78,7 +78,7 @@ export interface RadioModel<
    * Radio properties exposed to protocols at build time.
    * @throws RadioError
    */
-  toldProtocols?(spec: Spec): RadioProtocolHints;
+  protocolHints?(spec: Spec): RadioProtocolHints;
   /**
    * Whether protocols can drive the radio directly, as firmware does. Their frames go on the air unchanged, so they do their own
    * encryption.

@@ -34,10 +34,22 @@ function parseInstant(flag: string, text: string | undefined) {
 export const explain = Command.make(
   "explain",
   { run, ...flags, set, backend, json, ...codeFlags },
-  Effect.fnUntraced(function* ({ run, event, from, until, mermaid, set, backend, json, trustCode, noCode, ...asked }) {
+  Effect.fnUntraced(function* ({
+    run,
+    event,
+    from,
+    until,
+    mermaid,
+    set,
+    backend,
+    json,
+    trustCode,
+    noCode,
+    ...selection
+  }) {
     const atUs = yield* parseInstant("--event", event);
     const [fromUs, untilUs] = [yield* parseInstant("--from", from), yield* parseInstant("--until", until)];
-    if (mermaid && (json || (asked.message ?? from ?? until) === undefined))
+    if (mermaid && (json || (selection.message ?? from ?? until) === undefined))
       return yield* wrongInput("--mermaid needs --message, --from or --until, and excludes --json.");
     const scenario = yield* attempt(async () =>
       (await import("../features/explain/study-scenario.ts")).findStudyScenario(run),
@@ -47,7 +59,7 @@ export const explain = Command.make(
     yield* approveCode({ trustCode, noCode }, [run], scenario === undefined ? [] : [{ file: scenario }]);
     const path = scenario ?? run;
     const changes = yield* changesOf({ file: path, set, backend }, "run");
-    const question = { ...asked, atUs, fromUs, untilUs, isMermaid: mermaid };
+    const question = { ...selection, atUs, fromUs, untilUs, isMermaid: mermaid };
     yield* printResult(json, yield* inThread("explainPath", { path, set: changes, ...question }));
   }),
 ).pipe(

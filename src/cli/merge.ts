@@ -47,7 +47,7 @@ function missingSentences({ gaps }: MergeResult, command: string): readonly stri
 function differenceSentences({ differences }: MergeResult): readonly string[] {
   const more = differences.length - MAX_DIFFERENCES_SHOWN;
   return [
-    "Machines disagree: the same settings, seed and code gave different digests. These results count as failed, and `resonance sweep` simulates them again.",
+    "Results differ between machines: the same settings, seed and code gave different digests. These results count as failed, and `resonance sweep` simulates them again.",
     ...differences
       .slice(0, MAX_DIFFERENCES_SHOWN)
       .map(

@@ -39,7 +39,7 @@ export const report = Command.make(
     if (existsSync(join(folder, RESULTS_FILE))) {
       const study = yield* attempt(() => loadStoredStudy(folder));
       // Keep an interim page rather than replacing it with an empty one.
-      const hasResults = study.arms.some(({ worlds }) => worlds.some((world) => world !== undefined));
+      const hasResults = study.arms.some(({ worlds }) => worlds.some((run) => run !== undefined));
       if (hasResults || !existsSync(join(folder, REPORT_FILE))) {
         const analysis = yield* analyseStudy(folder, study);
         const logsOf = withLog ? yield* locateLogs(folder, study) : undefined;

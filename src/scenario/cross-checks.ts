@@ -25,7 +25,7 @@ export function checkStructure(root: FreeSettings): InvalidSetting[] {
 }
 
 /**
- * Replaces errors inside a scalar encoder's settings with one about its kind if the sensor is not scalar, so that the user is not asked to
+ * Replaces errors inside a scalar encoder's settings with one about its kind if the sensor is not scalar, so that the user does not have to
  * fix an unusable encoder.
  */
 export function reportIncompatibleEncoders(
@@ -95,7 +95,7 @@ function checkTopologyOrPlacement(root: FreeSettings): InvalidSetting[] {
 function checkPlacedRadio({ radio }: FreeSettings): InvalidSetting[] {
   if (kindOf(radio) !== "link") return [];
   const path = isSettings(radio) ? ["radio", "kind"] : ["radio"];
-  const expected = `${formatAlternatives(Object.keys(radioCatalogue))}, which goes with a placement`;
+  const expected = `${formatAlternatives(Object.keys(radioCatalogue))}, since a placement requires a radio model`;
   return [{ path, about: "value", found: describeValue("link"), expected }];
 }
 
@@ -144,7 +144,7 @@ function checkSensor({ sensor, protocols }: DecodedScenario): InvalidSetting[] {
   const reporting = Object.keys(protocols).find((name) => models[protocols[name]!.kind]!.needsNoSensor !== true);
   if (sensor.kind !== "none" || reporting === undefined) return [];
   const kinds = formatAlternatives(Object.keys(builtInCatalogues.sensors).filter((kind) => kind !== "none"));
-  const hint = `${reporting} reports what nodes measure`;
+  const hint = `${reporting} needs sensor readings to send`;
   return [{ path: ["sensor"], about: "value", expected: `settings of one kind: ${kinds}`, hint }];
 }
 

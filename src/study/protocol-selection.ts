@@ -38,9 +38,9 @@ export function selectProtocols(scenario: Scenario, names: readonly string[]): S
 export function selectionOverrides({ settings }: Scenario, form: FreeSettings, file: string): readonly string[] {
   // Paths in `--set` are relative to the working directory.
   const files = collectFiles(settings, resolve(dirname(file))).filter(({ path }) => path[0] === "protocols");
-  const places = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
+  const filePaths = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
   const expected = settings.expect === undefined ? [] : [`expect=${JSON.stringify(settings.expect)}`];
-  return [`protocols=${JSON.stringify(withFilePaths(form, places).protocols)}`, ...expected];
+  return [`protocols=${JSON.stringify(withFilePaths(form, filePaths).protocols)}`, ...expected];
 }
 
 /** The expectations that apply to these protocols. */

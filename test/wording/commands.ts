@@ -19,7 +19,7 @@ export const messages = defineMessages({
   traceTruncated: "The trace of {protocol} ends after {rows} rows",
   oldDefaults: "Settings omitted from the scenario keep the defaults of resonance-sim {version}",
   pageNotWritten: "The page could not be written to",
-  machinesDisagree: "Machines disagree",
+  machinesDisagree: "Results differ between machines",
   differentInputs: "different versions of {file}",
   resultsReused: "last used: {reused} of {total} results still apply",
   earlierResultsKept: "Earlier results are kept, and the earlier command shows them again",

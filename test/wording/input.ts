@@ -3,9 +3,9 @@ import { defineMessages } from "./catalogue.ts";
 
 export const messages = defineMessages({
   // Log detection.
-  unreadColumns: "{value} is read; if {columns} are sensors of their own, {flag} reads each as a node",
+  unreadColumns: "{value} is read; if {columns} are separate sensors, {flag} reads each as a node",
   binaryStates: "{column} is read as 0 for {zero} and 1 for {one}",
-  textEntity: '"{entity}" of "{column}" {verb} words, not numbers, and {rest}',
+  textEntity: '"{entity}" of "{column}" {verb} text, not numbers, and {rest}',
   mostlyText: "Most rows of {file} contain text, not numbers: those of",
   notUtf8: "are garbled because the file is not UTF-8: save it as UTF-8",
   timezoneIgnored: "--timezone has no effect",

@@ -20,7 +20,7 @@ export const messages = defineMessages({
   runTooShort: 'so that nodes have time to recover. Extend it with --set "{setting}"',
   faultUntested: "Not simulated if {fault}: {protocols}.",
   noAlarmMissed: "misses no alarm, perhaps as none occurred",
-  nodesUnrecovered: "{count} not heard again",
+  nodesUnrecovered: "{count} not recovered",
   noAlternativeRoute: "cut off, with no alternative route",
   rerouted: "{rerouted} of {nodes} {verb} another route",
   staticRoutes: "Routes do not change in this simulation",

@@ -6,7 +6,7 @@ export const messages = defineMessages({
   accelerator: "each sample wakes it ({wakeUp}) and adds {currentMa} mA",
   firstBattery: "The battery of {node} runs out first",
   mainsPowered: "{count} of {total} nodes are mains-powered",
-  nodesWithoutParts: "{count} of {total} battery-powered nodes have none that are counted",
+  nodesWithoutParts: "{count} of {total} battery-powered nodes have no such parts in the energy model",
   noMainsNeeded: "None of the {total} nodes needs mains power",
   partsNotCounted: "other parts is not counted (nodes.draws)",
   partsShare: "Sensors and other parts (nodes.draws) take {share}, independently",
@@ -16,19 +16,20 @@ export const messages = defineMessages({
 
   // Radios and routes
   congestion: "{protocol} needs {percent} % of the channel around {node}: above",
-  cslLeaves: "Synchronised leaves (CSL) hear no broadcasts; every {periodMs} ms",
+  cslLeaves: "Synchronised leaves (CSL) receive no broadcasts; every {periodMs} ms",
   floodRelaying: "In a flood every node forwards",
-  loraAirtime: "is on the air for about {airtime} per hop",
+  loraAirtime: "has an airtime of about {airtime} per hop",
   loraInterval: "a node may send one every {interval} on average",
   lorawanSleeps: "LoRaWAN devices sleep ({protocols}), while mesh nodes always listen",
-  noParent: "has no one to poll",
+  noParent: "has no parent in range to poll",
   noRouteToGateway: "{count} of {total} nodes cannot reach {target} ({nodes}), and what they send",
   outOfReach: "nodes out of reach",
   receiverDutyCycle: "keep the receiver on {percent} % of the time",
   routes: "Routes to and from the gateway",
-  sixLowpan: "Datagrams travel in 6LoWPAN packets",
+  sixLowpan: "Datagrams are sent as 6LoWPAN packets",
   sleepingRelay: "others reach the gateway through",
-  subscribersAsleep: "{protocol}: {count} of {total} nodes subscribe to other nodes but sleep through floods",
+  subscribersAsleep:
+    "{protocol}: {count} of {total} nodes subscribe to other nodes but miss flooded messages while asleep",
   terrainNotModelled: "Hills and buildings are not modelled",
 
   // Protocols

@@ -38,9 +38,9 @@ export function parseMeshHeader(text: string): MeshHeader | undefined {
  */
 export function parseMeshTable(text: string, path: string, parts: { links?: boolean; positions?: boolean }): Mesh {
   const [linkNotes, positionNotes]: [string[], string[]] = [[], []];
-  const places = parts.positions ? parsePositions(text, path, positionNotes) : [];
+  const positions = parts.positions ? parsePositions(text, path, positionNotes) : [];
   const links = (parts.links && neighbourTable(text, path, linkNotes)) || [];
-  const nodes: MeshNode[] = places.map(({ name, where, ...place }) => ({ name, where, place }));
+  const nodes: MeshNode[] = positions.map(({ name, where, ...place }) => ({ name, where, place }));
   const known = new Set(nodes.map(({ name }) => name));
   for (const { where, receiver, heard } of links)
     for (const name of [receiver, heard]) if (!known.has(name) && known.add(name)) nodes.push({ name, where });
@@ -66,7 +66,7 @@ export function completeMesh(mesh: Mesh): Mesh {
     items.length === 0 ? [] : [`${text}: ${shortList([...new Set(items)], 5)}.`];
   const ends = (some: readonly MeshLink[]) => some.map(({ receiver, heard }) => `${heard} → ${receiver}`);
   const usable = new Set(links);
-  const hasPlaces = mesh.nodes.some(({ place }) => place !== undefined);
+  const hasPositions = mesh.nodes.some(({ place }) => place !== undefined);
   const hasHeights = mesh.nodes.some(({ place }) => place?.heightM !== undefined);
   const isAwayFromOrigin = mesh.nodes.some(({ place }) => place && Math.abs(place.x) + Math.abs(place.y) > 1);
   const isBranchingLeaf = ({ name, role }: MeshNode) =>
@@ -90,7 +90,7 @@ export function completeMesh(mesh: Mesh): Mesh {
     ],
     positionNotes: [
       ...(mesh.positionNotes ?? []),
-      ...unplacedNotes(names(({ place }) => hasPlaces && place === undefined)),
+      ...unplacedNotes(names(({ place }) => hasPositions && place === undefined)),
       ...note(
         "At 0, 0, which stands for no GPS fix (correct or remove the position)",
         names(({ place }) => isAwayFromOrigin && place?.isGeographic === true && place.x === 0 && place.y === 0),

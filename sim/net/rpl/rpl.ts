@@ -203,7 +203,7 @@ export interface RplTransport {
 interface RplNodeState {
   readonly candidates: ParentCandidates;
   rank: number;
-  toldRank: number;
+  advertisedRank: number;
   /** When the node lost its parent. */
   lostUs: number;
 }
@@ -253,7 +253,7 @@ export class Rpl {
     const { isGateway, hearsBroadcasts, routes } = this.parts;
     if (this.parts.radio.isDriven === true) return;
     const rank = isGateway(node) ? ETX_UNIT : INFINITE_RANK;
-    const state = { candidates: new ParentCandidates(), rank, toldRank: rank, lostUs: this.parts.kernel.nowUs };
+    const state = { candidates: new ParentCandidates(), rank, advertisedRank: rank, lostUs: this.parts.kernel.nowUs };
     this.states[node] = state;
     if (!hearsBroadcasts(node)) return;
     if (isGateway(node)) {
@@ -343,8 +343,8 @@ export class Rpl {
     state.rank = parent === undefined ? INFINITE_RANK : state.candidates.rankThrough(parent);
     const isLeaf = this.parts.isLeaf(node);
     const hasAttachmentChanged = (oldParent === undefined) !== (parent === undefined);
-    if (!isLeaf && (hasAttachmentChanged || Math.abs(state.rank - state.toldRank) > SIGNIFICANT_CHANGE)) {
-      state.toldRank = state.rank;
+    if (!isLeaf && (hasAttachmentChanged || Math.abs(state.rank - state.advertisedRank) > SIGNIFICANT_CHANGE)) {
+      state.advertisedRank = state.rank;
       this.trickle.reset(node);
     }
     if (hasAttachmentChanged) this.notifySleepyChildren(node);
@@ -373,7 +373,7 @@ export class Rpl {
 
   private broadcastDio(node: number): void {
     const state = this.states[node]!;
-    state.toldRank = state.rank;
+    state.advertisedRank = state.rank;
     this.sendToNeighbour(node, undefined, createDio(state.rank));
   }
 

@@ -39,7 +39,9 @@ export function batchNotes(
 ): readonly string[] {
   if (batch === "off") return [];
   const full =
-    "bytes" in capacity ? `they fill a message of ${capacity.bytes} bytes` : `there are ${capacity.readings} of them`;
+    "bytes" in capacity
+      ? `they fill a message of ${capacity.bytes} bytes`
+      : `the batch holds ${capacity.readings} readings`;
   const what = isSymbolic(context) ? "Samples" : "Readings";
   const wait = `${what} are batched for up to ${batch / US_PER_S} s, or until ${full}.`;
   if (context.alarmOf === undefined) return [wait];

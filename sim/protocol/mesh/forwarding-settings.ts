@@ -247,7 +247,7 @@ export function routeNote(
   const isTree = resolveRoute(route, context) === "tree";
   const routeText = isTree ? "go hop by hop to the gateway" : `are flooded over ${ttl} hops`;
   if (route !== undefined) return `${what} ${routeText}.`;
-  return `${what} ${routeText}, since ${isTree ? "it alone listens" : "nodes besides the gateway subscribe"} (route).`;
+  return `${what} ${routeText}, since ${isTree ? "it is the only subscriber" : "nodes besides the gateway subscribe"} (route).`;
 }
 
 /** The hop limit of floods; a tree's is fixed. */
@@ -258,7 +258,7 @@ export function routeTraits(
   return resolveRoute(route, context) === "flood" ? { hopLimit: { hops: ttl, setting: "ttl" } } : {};
 }
 
-/** Warns if subscribers sleep through floods. */
+/** Warns if sleeping subscribers miss flooded messages. */
 export function routeWarnings(
   { route, ttl = Number.POSITIVE_INFINITY }: { readonly route: RouteSetting; readonly ttl?: number },
   context: ProtocolContext,
@@ -270,6 +270,6 @@ export function routeWarnings(
   if (sleepingMembers === 0) return [];
   const wake = remedies === undefined ? "" : `${remedies.receiversOn.setting}: ${remedies.receiversOn.value}, or `;
   return [
-    `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but sleep through floods: write ${wake}audience: sink.`,
+    `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but miss flooded messages while asleep: write ${wake}audience: sink.`,
   ];
 }

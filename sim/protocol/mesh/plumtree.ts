@@ -112,7 +112,7 @@ type MissingMessage = {
   readonly message: MessageId;
   /** Local time of the next GRAFT, µs. */
   readonly dueUs: number;
-  /** Announcers not yet asked, in order. */
+  /** Announcers that have had no request yet, in order. */
   readonly announcers: readonly Address[];
 };
 
@@ -125,7 +125,7 @@ export interface PlumtreeSettings {
   readonly jitter: number;
   /** Delay from the first IHAVE to GRAFT, µs. */
   readonly graftAfter: number;
-  /** µs until the next announcer is asked. */
+  /** µs until the request to the next announcer. */
   readonly graftRetry: number;
   /** Recent messages cached for GRAFT requests; at least 1. */
   readonly keep: number;
@@ -222,7 +222,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     if (timer === FORWARD_TIMER) this.#queue.onTimer(this);
     if (timer !== GRAFT_TIMER) return;
     const nowUs = this.host.clockUs();
-    // A message is forgotten once its last announcer is asked.
+    // A message is forgotten after the request to its last announcer.
     this.#missing = this.#missing.flatMap((entry) => {
       if (entry.dueUs > nowUs) return entry;
       this.#sendGraft(entry);

@@ -135,5 +135,5 @@ function formatQuantisation(deadband: number, levelWidth: number | undefined, un
   if (levelWidth === undefined) return "";
   const levels = Math.floor(deadband / levelWidth + 1e-9) + 1;
   const mean = (levels - 0.5) * levelWidth;
-  return ` (of about ${Number(mean.toPrecision(3))}${unit}, its levels being ${Number(levelWidth.toPrecision(2))}${unit} wide)`;
+  return ` (of about ${Number(mean.toPrecision(3))}${unit}, with quantisation steps of ${Number(levelWidth.toPrecision(2))}${unit})`;
 }

@@ -95,7 +95,7 @@ export class AdvertisingChannels {
   setMode(node: number, mode: typeof RADIO_MODE.transmitting | typeof RADIO_MODE.down, why: FrameOutcome): void;
   setMode(node: number, mode: RadioMode, why?: FrameOutcome): void {
     this.mode[node] = mode;
-    if (mode === RADIO_MODE.down && this.spec.scans[node] === SCAN.told) this.windowUs[node] = 0;
+    if (mode === RADIO_MODE.down && this.spec.scans[node] === SCAN.onRequest) this.windowUs[node] = 0;
     if (why !== undefined && this.spec.scans[node] !== SCAN.never) this.drop(node, why);
   }
 

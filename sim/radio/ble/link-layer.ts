@@ -112,7 +112,7 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
 
   /** Switches the receiver of a node that scans on demand; no effect on other nodes. */
   listen(node: number, isOn: boolean): void {
-    if (this.spec.scans[node] !== SCAN.told) return;
+    if (this.spec.scans[node] !== SCAN.onRequest) return;
     this.channels.setScanning(node, isOn);
     if (this.parts.ledger.radio(node) !== POWER_STATE.transmit) this.setRadioState(node, this.idleState(node));
   }
@@ -167,7 +167,7 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
 
   /** A node that scans on demand is waiting for a reply and ignores broadcasts. */
   private accepts(node: number, to: number): boolean {
-    return to !== TO_ALL || this.spec.scans[node] !== SCAN.told;
+    return to !== TO_ALL || this.spec.scans[node] !== SCAN.onRequest;
   }
 
   /** Records a packet's outcome unless the message was already received. */

@@ -179,7 +179,10 @@ export const ble = defineRadio({
   carriesStreams: false,
   isDrivable: true,
   // Under the only firmware modelled, sleeping nodes scan on demand.
-  underFirmware: (spec) => ({ ...spec, scans: spec.scans.map((scan) => (scan === SCAN.never ? SCAN.told : scan)) }),
+  underFirmware: (spec) => ({
+    ...spec,
+    scans: spec.scans.map((scan) => (scan === SCAN.never ? SCAN.onRequest : scan)),
+  }),
   withoutFirmware: (spec) => spec.beaconScans && { ...spec, scans: spec.beaconScans },
   decisive: [
     { path: "radio.events", change: "fewer use less energy but increase loss", favours: FEWER_FRAMES },

@@ -3,7 +3,7 @@ import type { LossModel } from "../../../models/link/loss-model.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 
 /** When a node scans: never, always, or on demand from its protocol. */
-export const SCAN = { never: 0, always: 1, told: 2 } as const;
+export const SCAN = { never: 0, always: 1, onRequest: 2 } as const;
 
 /** Connectivity follows from received powers, computed from positions and path loss. */
 export interface BleSpec {

@@ -104,10 +104,10 @@ function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Re
         settings.kind === "csl" ? ["synchronised leaves", "always-on"] : ["sleepy leaves", "lpl or always-on"];
       throw new RadioError(
         [role],
-        `${leaves}, while ${isRelay ? `others reach the gateway through ${name}` : `${name} has no one to poll`}`,
+        `${leaves}, while ${isRelay ? `others reach the gateway through ${name}` : `${name} has no parent in range to poll`}`,
         "relays that listen, and a parent in range of every leaf",
         isRelay
-          ? `keep ${relays} here, and write \`leaves: ${settings.kind}\` for nodes that relay for no one`
+          ? `keep ${relays} here, and write \`leaves: ${settings.kind}\` for nodes that do not relay`
           : `parents lead to a gateway: add one (nodes.gateways), ${leaves === undefined ? "" : "make more nodes mains-powered (nodes.mains), "}or place the nodes closer`,
       );
     }

@@ -65,7 +65,7 @@ function describeCsl(policy: Extract<ListeningSpec, { readonly kind: "csl" }> | 
   if (policy === undefined) return [];
   const { periodUs, timeoutUs } = policy;
   return [
-    `Synchronised leaves (CSL) hear no broadcasts; every ${periodUs / 1000} ms they listen for their parent, the longer the older their last contact, and poll it before they have sent nothing for ${timeoutUs / 1e6} s; the initial synchronisation costs nothing.`,
+    `Synchronised leaves (CSL) receive no broadcasts; every ${periodUs / 1000} ms they listen for their parent, the longer the older their last contact, and poll it before they have sent nothing for ${timeoutUs / 1e6} s; the initial synchronisation costs nothing.`,
   ];
 }
 

@@ -63,7 +63,7 @@ export const ieee802154 = defineRadio({
       const mode = radio[role];
       return [mode?.kind === "lpl" && mode.phase !== "locked", [`${role}.spread`], "it applies with phase: locked"];
     }),
-  toldProtocols: ({ listening }) => ({
+  protocolHints: ({ listening }) => ({
     hasUnsteeredChecks: listening.some((policy) => policy.kind === "lpl" && policy.phase !== "steered"),
   }),
   medium: ieee802154Medium,

@@ -231,7 +231,7 @@ export const lora = defineRadio({
       isAdaptive: isMesh || values.adaptive,
     };
   },
-  toldProtocols: (spec) => ({
+  protocolHints: (spec) => ({
     symbolUs: symbolUs(spec.modulation),
     hearsAfterSending: spec.downlink?.deviceClass === "A",
     lorawanFrameBytes: () => lorawanServer.mediumOf(spec).longestFrameBytes,

@@ -13,7 +13,7 @@ export const GATEWAY_DEMODULATORS = 8;
 /** Scenario settings under `radio`. */
 export const parameters = describe({
   preset: choice(PRESET_NAMES, {
-    doc: "named set of spreading factor, bandwidth, coding rate and preamble: Meshtastic's and MeshCore's for meshes, the data rates DR0 to DR5 for LoRaWAN, whose devices talk to gateways only; default with MQTT or LoRaWAN, unless links are given or a protocol needs a mesh: LoRaWAN's fastest (DR5, in us915 DR3), with ADR",
+    doc: "named set of spreading factor, bandwidth, coding rate and preamble: Meshtastic's and MeshCore's for meshes, the data rates DR0 to DR5 for LoRaWAN, whose devices communicate only with gateways; default with MQTT or LoRaWAN, unless links are given or a protocol needs a mesh: LoRaWAN's fastest (DR5, in us915 DR3), with ADR",
     default: "LongFast",
     source: "Meshtastic: the default preset",
   }),

@@ -261,7 +261,7 @@ export const wifi = defineRadio({
   carriesStreams: true,
   needsAccessPoint: true,
   bootBeforeSample,
-  toldProtocols: ({ sleep, isAlwaysOn }) => {
+  protocolHints: ({ sleep, isAlwaysOn }) => {
     const hasSleepers = isAlwaysOn.includes(false);
     return { forgetsConnections: hasSleepers && sleep === "deep", missesDatagrams: hasSleepers };
   },

@@ -40,7 +40,7 @@ export function buildTestWorld(
       .filter(({ from, to }) => alias.has(from) && alias.has(to))
       .map((link) => ({ ...link, from: alias.get(link.from)!, to: alias.get(link.to)! })),
   ];
-  const places = names.map((name, i) => {
+  const positionRows = names.map((name, i) => {
     const { x, y, z = 0 } = positions?.get(name) ?? { x: 0, y: 0 };
     return `n${i},${x},${y},${z}\n`;
   });
@@ -57,7 +57,8 @@ export function buildTestWorld(
   const loaded = parseScenario(JSON.stringify(scenario), { file: "calibration", set });
   if (!loaded.ok) throw new InputError(...loaded.problems.map(formatProblem));
   const table = linkTable(links);
-  const text = (path: string) => (path.endsWith("links.csv") ? table : `name,x,y,z\n${places.join("")}${HUB},0,0,0\n`);
+  const text = (path: string) =>
+    path.endsWith("links.csv") ? table : `name,x,y,z\n${positionRows.join("")}${HUB},0,0,0\n`;
   try {
     return { world: buildWorld(loaded.scenario, text).world, settings: loaded.scenario.settings };
   } catch (error) {

@@ -21,19 +21,19 @@ export interface Measurements extends LinkLog<MeasuredLink> {
  * Reads a link table, a K7 trace or a LoRaWAN uplink log, packed or not.
  * @throws SettingError if a file is unreadable or invalid, or no link has both ends among the positions
  */
-export function readMeasurements(file: string, placesFile?: string): Measurements {
+export function readMeasurements(file: string, positionsFile?: string): Measurements {
   const log = parseLinkLog(readText(file, "measurements"), file);
   const positions: Measurements["positions"] =
-    placesFile === undefined ? new Map() : readNodePositions(readText(placesFile, "positions"), placesFile);
+    positionsFile === undefined ? new Map() : readNodePositions(readText(positionsFile, "positions"), positionsFile);
   const links = log.links.map((link) => {
     const [from, to] = [positions.get(link.from), positions.get(link.to)];
     return { ...link, distanceM: from && to && distanceM(from, to) };
   });
-  const unplaced = links.flatMap(({ from, to }) => [from, to]).filter((name) => placesFile && !positions.has(name));
+  const unplaced = links.flatMap(({ from, to }) => [from, to]).filter((name) => positionsFile && !positions.has(name));
   const warnings = warningAbout("left-out", "Without a position, and so not used for path loss", unplaced);
   if (warnings.length === 0 || links.some((link) => link.distanceM !== undefined))
     return { ...log, links, positions, warnings: [...log.warnings, ...warnings] };
-  const cause = `No link of ${file} has both ends in ${placesFile}, which lacks ${JSON.stringify(unplaced[0])}`;
+  const cause = `No link of ${file} has both ends in ${positionsFile}, which lacks ${JSON.stringify(unplaced[0])}`;
   throw new LogError({ path: "places", cause, cure: "Use the same node names in both files, gateways included" });
 }
 

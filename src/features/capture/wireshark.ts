@@ -10,7 +10,7 @@ const UDP_DISSECTORS: { readonly [kind: string]: string } = { coap: "coap", "mqt
 export function decodingOptions({ kind, protocol }: BuiltProtocol, usesTls: boolean): readonly string[] {
   if (protocol.drivesRadio) return [];
   const ip = ["-o", "6lowpan.context0:2001:db8::/64", "-d", "loratap.syncword==0,resonance_link"];
-  // A truncated TLS record cannot be told from padding.
+  // A truncated TLS record cannot be distinguished from padding.
   if (!usesTls) ip.push("-d", "wpan.panid==0-65534,resonance_link");
   const udp = Object.hasOwn(protocolFamilies.resonance, kind) ? "resonance" : (UDP_DISSECTORS[kind] ?? "data");
   // Wireshark takes a forwarded segment for a retransmission, and would not decode it.

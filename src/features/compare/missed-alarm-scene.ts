@@ -14,7 +14,7 @@ export function findMissedAlarmScene(
   all: readonly ArmSummary[],
   seeds: readonly string[],
 ): PageScene | undefined {
-  const seedIndex = summary.arm.worlds.findIndex((_, world) => missedAlarms(summary, world) > 0);
+  const seedIndex = summary.arm.worlds.findIndex((_, i) => missedAlarms(summary, i) > 0);
   if (seedIndex < 0) return undefined;
   const better = all.filter((other) => missedAlarms(other, seedIndex) < missedAlarms(summary, seedIndex));
   const factorKey = JSON.stringify(summary.arm.circumstances);
@@ -26,6 +26,6 @@ export function findMissedAlarmScene(
 
 /** 0 for a seed that was not simulated. */
 function missedAlarms({ arm }: ArmSummary, seedIndex: number): number {
-  const world = arm.worlds[seedIndex];
-  return (world && countRunMisses(world)?.missed) ?? 0;
+  const run = arm.worlds[seedIndex];
+  return (run && countRunMisses(run)?.missed) ?? 0;
 }

@@ -83,7 +83,7 @@ export function describeMessage(one: TimedMessage, names: readonly string[], whe
 
 /**
  * Asks what became of a message.
- * @param receiver the subscriber asked about; default: the last one reached, or else the sink
+ * @param receiver the subscriber to explain; default: the last one reached, or else the sink
  */
 export function messageInquiry(built: BuiltScenario, one: TimedMessage, receiver?: number): Inquiry {
   const { message, node, publishedUs, delivery } = one;

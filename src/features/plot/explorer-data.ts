@@ -31,10 +31,10 @@ import { SettingNames } from "../../views/study/setting-names.ts";
 import type { RunCommands } from "../compare/index.ts";
 import { columnFor } from "../compare/index.ts";
 import { chooseLayout } from "./layout.ts";
-import { axisPaths, buildPlot, figureNote, figurePlaces, LINES_MAX, lineColours, pickParameters } from "./plot.ts";
+import { axisPaths, buildPlot, figureNote, figurePositions, LINES_MAX, lineColours, pickParameters } from "./plot.ts";
 
 /** Limits that keep the explorer's data to about 1 MB. Our choices. */
-const MAX = { estimates: 20_000, seedValues: 30_000, places: 12_000, views: 24 };
+const MAX = { estimates: 20_000, seedValues: 30_000, positions: 12_000, views: 24 };
 
 const QUANTILES = [
   ["latencyS.p50", 50],
@@ -80,7 +80,7 @@ export function buildExplorer(fullStudy: Study, { cells }: RunCommands): Explore
     ...pairs.map((pair) => () => views.heat(...pair)),
     ...(axes.length < 3 ? [] : pairs.map((pair) => () => views.lines(...pair))),
   ];
-  const maxViews = Math.min(MAX.views, Math.floor(MAX.places / views.points.length));
+  const maxViews = Math.min(MAX.views, Math.floor(MAX.positions / views.points.length));
   const builtViews = viewFactories
     .slice(0, metrics.length * arms.length > 2 * MAX.estimates ? 0 : maxViews)
     .flatMap((make) => make() ?? []);
@@ -141,7 +141,7 @@ interface LabelledPoint {
 /** Whether each protocol can be placed at every combination, also of parameters that it does not read. */
 function fitsFullGrid({ axes, arms }: Study): boolean {
   const protocols = new Set(arms.map(({ protocol }) => protocol)).size;
-  return axes.reduce((product, { steps }) => product * steps.length, protocols) <= MAX.places / 3;
+  return axes.reduce((product, { steps }) => product * steps.length, protocols) <= MAX.positions / 3;
 }
 
 const has = (parameters: Parameters, { paths }: SweptAxis) => paths.some((path) => path in parameters);
@@ -183,11 +183,13 @@ class ViewBuilder {
     if (x !== undefined && !(isDrawn && fitsFullGrid(study))) return undefined;
     const plot = buildPlot(study, { metric: ANY_METRIC, by, facets: facet?.paths.slice(0, 1) ?? [] });
     if (facet !== undefined && plot.lines.length > LINES_MAX) return undefined;
-    const { x: axis, places } = figurePlaces(plot);
-    const layout = this.#layout(places.map((point) => ({ ...point, point })));
+    const { x: axis, positioned } = figurePositions(plot);
+    const layout = this.#layout(positioned.map((point) => ({ ...point, point })));
     // One mark of each sort gives the figure its layers and its key.
     const marks = [
-      ...new Map(places.map(({ panel, line, x }) => [`${x === null}${line}`, { panel, line, x, mean: 0 }])).values(),
+      ...new Map(
+        positioned.map(({ panel, line, x }) => [`${x === null}${line}`, { panel, line, x, mean: 0 }]),
+      ).values(),
     ];
     const note = figureNote(this.#study, ANY_METRIC);
     const noteOfMissed = figureNote(this.#study, MISSED_ALARMS);
@@ -286,7 +288,7 @@ class ViewBuilder {
   #layout(points: readonly LabelledPoint[]): Pick<ExplorerView, "panels" | "lines" | "places"> & FigureStyle {
     const indices = (names: readonly string[]) => new Map([...new Set(names)].map((name, i) => [name, i]));
     const [panels, lines] = [indices(points.map(({ panel }) => panel)), indices(points.map(({ line }) => line))];
-    const places = points.map(
+    const positions = points.map(
       ({ point, panel, line, x, y = "" }): MarkPosition => [
         this.#arms.get(this.#key(point))!,
         panels.get(panel)!,
@@ -295,7 +297,7 @@ class ViewBuilder {
         y,
       ],
     );
-    const distinct = new Map(places.map((place) => [JSON.stringify(place), place]));
+    const distinct = new Map(positions.map((position) => [JSON.stringify(position), position]));
     const colours = lineColours(
       this.#study,
       points.map(({ line, point }) => ({ line, protocol: point.protocol })),

@@ -178,9 +178,9 @@ export function checkFigureSize({ panels, lines }: Pick<Plot, "panels" | "lines"
 export function plotFigure(plot: Plot): Figure {
   const { study, column, points, panels, lines } = plot;
   checkFigureSize(plot);
-  const { x, places } = figurePlaces(plot);
+  const { x, positioned } = figurePositions(plot);
   const { perBase } = column;
-  const marks = places.flatMap(({ panel, line, x, estimate, hasFailed }) => {
+  const marks = positioned.flatMap(({ panel, line, x, estimate, hasFailed }) => {
     if (estimate === undefined || !Number.isFinite(estimate.mean)) return [];
     const { mean, interval } = estimate;
     const ends = interval && { low: interval.low * perBase, high: interval.high * perBase };
@@ -216,12 +216,12 @@ export function figureNote(study: Study, ...metrics: string[]): string {
 }
 
 /** The x axis, and each point's position on it: `null` for a line that does not depend on x, which has one point. */
-export function figurePlaces({ study, layout: { x }, points, lines }: Plot): {
+export function figurePositions({ study, layout: { x }, points, lines }: Plot): {
   readonly x: Figure["x"];
-  readonly places: readonly (PlacedPoint & Pick<FigureMark, "x">)[];
+  readonly positioned: readonly (PlacedPoint & Pick<FigureMark, "x">)[];
 } {
   if (x === undefined)
-    return { x: { title: "", categories: lines }, places: points.map((point) => ({ ...point, x: point.line })) };
+    return { x: { title: "", categories: lines }, positioned: points.map((point) => ({ ...point, x: point.line })) };
   const settingNames = new SettingNames(study);
   const positions = numericSteps(x.axis, x.path);
   const categories = settingNames.axis(x.axis);
@@ -242,7 +242,7 @@ export function figurePlaces({ study, layout: { x }, points, lines }: Plot): {
             values: positions.values,
             ...(paired.paths.length > 0 && { paired: settingNames.axis(paired) }),
           },
-    places: [...Map.groupBy(points, ({ panel, line }) => pointKey(panel, line, 0)).values()].flatMap(
+    positioned: [...Map.groupBy(points, ({ panel, line }) => pointKey(panel, line, 0)).values()].flatMap(
       (linePoints): (PlacedPoint & Pick<FigureMark, "x">)[] =>
         linePoints.some(readsX)
           ? linePoints.map((point) => ({ ...point, x: steps[point.step] }))

@@ -34,8 +34,8 @@ export function resumeRun(request: Request, isFresh = false): ResumedRun {
     throw new InputError(`${file} holds no checkpoint: ${hint}.`);
   }
   if (!isFresh) checkVersion(file, opened.checkpoint.version);
-  const asked = { request, verb: "resume", isFresh } as const;
-  const stored = { ...opened, asked, checkpoint: opened.checkpoint };
+  const invocation = { request, verb: "resume", isFresh } as const;
+  const stored = { ...opened, invocation, checkpoint: opened.checkpoint };
   const run = isFresh ? restartRun(file, stored) : stored;
   if (changes.set.length === 0 && changes.seed === undefined) return run;
   const { checkpoint } = run;

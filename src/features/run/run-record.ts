@@ -25,38 +25,40 @@ import { copyInputs } from "./input-copies.ts";
 function buildCheckpoint(run: OpenedRun, { copyOf }: InputCopies, saved: SavedState | undefined): string | undefined {
   const state = saved ?? run.checkpoint;
   if (state === undefined) return undefined;
-  const places = run.parts.map(({ opened }) =>
+  const filePaths = run.parts.map(({ opened }) =>
     opened.files.map((file) => ({ path: file.path, place: copyOf(file) ?? file.absolute, sha256: file.sha256 })),
   );
   return checkpointDocument({
     version: VERSION,
     atUs: state.atUs,
     history: run.parts.flatMap(({ fromUs, opened }, i) =>
-      fromUs > state.atUs ? [] : [{ fromUs, scenario: stringify(withFilePaths(opened.scenario.readable, places[i])) }],
+      fromUs > state.atUs
+        ? []
+        : [{ fromUs, scenario: stringify(withFilePaths(opened.scenario.readable, filePaths[i])) }],
     ),
-    files: Object.fromEntries(places.flat().map(({ place, sha256 }) => [place, sha256])),
+    files: Object.fromEntries(filePaths.flat().map(({ place, sha256 }) => [place, sha256])),
     digests: state.digests,
   });
 }
 
 /** The run's request without machine-specific paths. */
 function displayRequest(run: OpenedRun): Request {
-  const { file, seed, set } = run.asked.request;
+  const { file, seed, set } = run.invocation.request;
   const absolute = runInputFiles(run).map((one) => one.absolute);
   return { file: displayPath(file), seed, set: set.map((one) => withDisplayPaths(one, absolute)) };
 }
 
 /** The command that made a run, and the one that repeats it from its folder. */
 function rerunCommands(run: OpenedRun): Pick<Manifest, "command" | "repeat"> {
-  const { asked, parts } = run;
-  const { verb, isFresh } = asked;
+  const { invocation, parts } = run;
+  const { verb, isFresh } = invocation;
   const plain = { seed: undefined, set: [] };
   const repeat =
     parts.length === 1
       ? formatCommand({ ...plain, file: RESOLVED_FILE })
       : formatCommand({ ...plain, file: CHECKPOINT_FILE }, "resume");
   // A scenario in memory has no file but the stored one.
-  if (asked.request.text !== undefined) return { command: repeat, repeat };
+  if (invocation.request.text !== undefined) return { command: repeat, repeat };
   return { command: `${formatCommand(displayRequest(run), verb)}${isFresh ? " --fresh" : ""}`, repeat };
 }
 
@@ -94,7 +96,11 @@ export function recordRun(run: OpenedRun, { result, tables, saved, traces }: Sim
       version: result.version,
       node: process.version,
       platform: `${process.platform}-${process.arch}`,
-      scenario: { path: displayPath(resolve(run.asked.request.file)), sha256: scenario.sha256, copy: SCENARIO_FILE },
+      scenario: {
+        path: displayPath(resolve(run.invocation.request.file)),
+        sha256: scenario.sha256,
+        copy: SCENARIO_FILE,
+      },
       overrides: displayRequest(run).set,
       seed: result.seed,
       resolved: RESOLVED_FILE,

@@ -40,7 +40,7 @@ export interface Invocation {
 
 /** A run that is ready to execute. */
 export interface OpenedRun {
-  readonly asked: Invocation;
+  readonly invocation: Invocation;
   /** At least one. */
   readonly parts: readonly RunPart[];
   readonly checkpoint: Checkpoint | undefined;
@@ -51,7 +51,7 @@ export interface OpenedRun {
 }
 
 /** The part of a run that is read from a folder or checkpoint. */
-type StoredParts = Omit<OpenedRun, "asked">;
+type StoredParts = Omit<OpenedRun, "invocation">;
 
 /**
  * Opens a run by its path.
@@ -65,8 +65,8 @@ export function openRun(path: string, set: readonly string[] = []): OpenedRun {
     throw new InputError(`${path}: not found, expected ${expected}. Looked for ${resolve(path)}.`);
   }
   const request = { file: path, set, seed: undefined };
-  if (entry.isDirectory()) return { asked: plainInvocation(request), ...openFolder(path, set) };
-  if (path.endsWith(".json")) return { asked: plainInvocation(request), ...openCheckpoint(path, set) };
+  if (entry.isDirectory()) return { invocation: plainInvocation(request), ...openFolder(path, set) };
+  if (path.endsWith(".json")) return { invocation: plainInvocation(request), ...openCheckpoint(path, set) };
   return scenarioRun(request);
 }
 
@@ -150,7 +150,7 @@ export function scenarioRun(request: Request): OpenedRun {
 /** Wraps an opened scenario as a run. */
 export function toOpenedRun(request: Request, opened: OpenedScenario): OpenedRun {
   const parts = [{ fromUs: 0, opened, request }];
-  return { asked: plainInvocation(request), parts, checkpoint: undefined, manifest: undefined };
+  return { invocation: plainInvocation(request), parts, checkpoint: undefined, manifest: undefined };
 }
 
 function plainInvocation(request: Request): Invocation {

@@ -48,7 +48,7 @@ export function buildRun(run: OpenedRun): BuiltScenario {
  * @throws {InputError | CheckpointError | SetupError}
  */
 export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Generator<Progress, SimulationOutput> {
-  const { instruments, saveAtUs = run.asked.isFresh ? run.checkpoint?.atUs : undefined, ...rest } = options;
+  const { instruments, saveAtUs = run.invocation.isFresh ? run.checkpoint?.atUs : undefined, ...rest } = options;
   const digests: { [protocol: string]: string } = {};
   const marks = [...checkpointMarks(run, saveAtUs)];
   if (saveAtUs !== undefined) {
@@ -64,12 +64,12 @@ export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Ge
 }
 
 /** A resumed run must reproduce its checkpoint's digests; a fresh restart records new ones. */
-function checkpointMarks({ asked, checkpoint }: OpenedRun, saveAtUs: number | undefined): readonly DigestMark[] {
-  if (asked.verb !== "resume" || checkpoint === undefined) return [];
+function checkpointMarks({ invocation, checkpoint }: OpenedRun, saveAtUs: number | undefined): readonly DigestMark[] {
+  if (invocation.verb !== "resume" || checkpoint === undefined) return [];
   if (saveAtUs !== undefined && saveAtUs < checkpoint.atUs) {
     throw new InputError("--save-at is earlier than the checkpoint being resumed.");
   }
-  if (asked.isFresh) return [];
+  if (invocation.isFresh) return [];
   const reached = (protocol: string, digest: string) => verifyCheckpoint(checkpoint, protocol, digest, VERSION);
   return [{ atUs: checkpoint.atUs, reached }];
 }

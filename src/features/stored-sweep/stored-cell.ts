@@ -128,8 +128,8 @@ function overridesFromStoredArms(arms: readonly ArmRow[], file: string): readonl
   if (!loaded.ok) throw new ScenarioError(loaded.problems);
   // File names in overrides are relative to the working directory.
   const files = collectFiles(loaded.scenario.settings, resolve(dirname(file)));
-  const places = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
-  const { title, description, seed, ...sections } = withFilePaths(loaded.scenario.readable, places);
+  const filePaths = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
+  const { title, description, seed, ...sections } = withFilePaths(loaded.scenario.readable, filePaths);
   const replaced = { sweep: null, repeat: null, encoder: null, ...sections };
   return Object.entries(replaced).map(([name, value]) => `${name}=${JSON.stringify(value ?? null)}`);
 }

@@ -111,7 +111,7 @@ export interface ProvisionalTable {
  * @throws {ScenarioError | SweepStoreError} or the signal's reason
  */
 export async function sweepInFolder(
-  asked: StudyRequest,
+  studyRequest: StudyRequest,
   folder: string,
   { until, faults, workers, shard, onProgress, onProvisional, onNote, signal }: FolderSweepOptions,
 ): Promise<{ readonly study: Study; readonly failed: number; readonly report?: StudyReport }> {
@@ -132,8 +132,8 @@ export async function sweepInFolder(
     onProvisional?.(table && { seeds: study.seeds.length, table });
   };
   const isSequential = until === "certain";
-  const seeds = asked.seeds ?? (isSequential ? SEEDS_UNTIL_CERTAIN : undefined);
-  const request = { ...asked, simulatesOutOfRange: true };
+  const seeds = studyRequest.seeds ?? (isSequential ? SEEDS_UNTIL_CERTAIN : undefined);
+  const request = { ...studyRequest, simulatesOutOfRange: true };
   const { study, counts } = await runSweep({ ...request, seeds }, folder, code, {
     ...common,
     ...(isSequential && { ...UNTIL_CERTAIN, onFirst }),

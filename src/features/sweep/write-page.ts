@@ -46,7 +46,7 @@ function studyPageScenario(folder: string, { study, sites }: StudyView, logsOf?:
 /** For language models: picks the best distributed protocol and, for comparison, the best single machine or else the runner-up. */
 export function pickInferenceProtocols(best: readonly ArmSummary[]): readonly string[] {
   const isDistributed = ({ arm }: ArmSummary) =>
-    isInference(arm) && arm.worlds.some((world) => (world?.bytesOnAir ?? 0) > 0);
+    isInference(arm) && arm.worlds.some((run) => (run?.bytesOnAir ?? 0) > 0);
   const distributed = best.find(isDistributed);
   const other = best.find((one) => !isDistributed(one)) ?? best.find((one) => one !== distributed);
   return distributed === undefined ? [] : [distributed, other].flatMap((one) => one?.arm.protocol ?? []);

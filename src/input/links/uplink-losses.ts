@@ -107,11 +107,11 @@ function toFrames(series: readonly Reception[], found: Findings): readonly Frame
     frame.sort((a, b) => (b.snrDb ?? b.rssiDbm ?? 0) - (a.snrDb ?? a.rssiDbm ?? 0));
     if (frame.some(({ frequencyHz }) => frequencyHz !== frame[0]!.frequencyHz)) found.copies.push(frame[0]!.device);
   }
-  // A gateway that only has a ghost copy did not hear the frame.
+  // A gateway that only has a ghost copy did not receive the frame.
   return frames.map((frame) => frame.filter(({ frequencyHz }) => frequencyHz === frame[0]!.frequencyHz));
 }
 
-/** Adds an empty frame for each missing counter. `lost` is the sample of a gateway that did not hear the frame. */
+/** Adds an empty frame for each missing counter. `lost` is the sample of a gateway that did not receive the frame. */
 function withLosses(frames: readonly Frame[], found: Findings, reserve: (frames: number) => void) {
   const gaps = frames.map(([one], i) => {
     const next = frames[i + 1]?.[0] ?? { ...one, counter: one.counter + 1 };

@@ -187,7 +187,7 @@ export function resolveMixedColumn(
         cure: "Save only the numeric sensors",
       });
     }
-    const note = `${subject} ${textEntities.length === 1 ? "says" : "say"} words, not numbers, and ${textEntities.length === 1 ? "is" : "are"} left out`;
+    const note = `${subject} ${textEntities.length === 1 ? "contains" : "contain"} text, not numbers, and ${textEntities.length === 1 ? "is" : "are"} left out`;
     return { columns: columns.map((one) => (one === readings ? { ...one, kind: "number" } : one)), notes: [note] };
   }
   return { columns, notes: [] };

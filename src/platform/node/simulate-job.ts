@@ -73,8 +73,8 @@ export function* simulateJobStepwise(
     if (shareOf !== undefined) {
       // User code may keep state between protocols, so it is left to the whole job.
       if (userModules.length > 0) return [];
-      const places = job.arms.map(({ id }) => ({ id, name: names[arms.findIndex((arm) => arm.id === id)] }));
-      return [{ outcomes: [], prepared: yield* prepareArms(build(scenario, opened.text), places) }];
+      const namedArms = job.arms.map(({ id }) => ({ id, name: names[arms.findIndex((arm) => arm.id === id)] }));
+      return [{ outcomes: [], prepared: yield* prepareArms(build(scenario, opened.text), namedArms) }];
     }
     const { result } = yield* runStepwise(scenario, opened.text, {
       ownCode: isTrusted ? "trusted" : "repeated",

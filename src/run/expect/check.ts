@@ -57,7 +57,7 @@ function whyUnknown(metric: NamedMetric, metrics: object, total: number | null |
   if (metric === RECOVERY) {
     const unheard = numberAt(metrics, UNHEARD);
     if (typeof unheard !== "number") return "no fault ended before the end of the run";
-    return `${unheard} ${unheard === 1 ? "node was" : "nodes were"} not heard again`;
+    return `${unheard} ${unheard === 1 ? "node" : "nodes"} did not recover`;
   }
   if (total === 0) return metric.withoutAny ?? `there are no ${metric.among}`;
   return "it is undefined here";

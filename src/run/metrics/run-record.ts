@@ -63,7 +63,7 @@ export class RunRecord implements Observer {
   readonly stagesUs = { wakeUp: 0, compute: 0, queueing: 0 };
   /** If unset, all time before publication counts as queueing. */
   processors: Pick<Processors, "encodingUs" | "wakingUs"> | undefined;
-  /** Told of each first delivery, including the warm-up. */
+  /** Called for each first delivery, including the warm-up. */
   listener: { firstDelivery(event: DeliveryEvent): void } | undefined;
   readonly hops = new NumberColumn();
   /** Per quantised hidden state received. */

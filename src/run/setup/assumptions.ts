@@ -53,7 +53,7 @@ const IDEALISED_NOTE =
   "The channel is idealised: links never fade, so most are perfect or dead. Set channel.environment, or fit the channel to measurements with resonance calibrate.";
 
 const UDP_BYTES = `${COMPRESSED_BYTES.udp} bytes of IPv6 and UDP headers (${COMPRESSED_BYTES.udpToAll} to all)`;
-const DATAGRAM_NOTE = `Datagrams travel in 6LoWPAN packets, unless a protocol has frames of its own: ${UDP_BYTES}.`;
+const DATAGRAM_NOTE = `Datagrams are sent as 6LoWPAN packets, unless a protocol defines its own frames: ${UDP_BYTES}.`;
 const STREAM_NOTE = `Datagrams and streams travel in 6LoWPAN packets: ${UDP_BYTES}, ${COMPRESSED_BYTES.tcp} of IPv6 (up to ${COMPRESSED_BYTES.tcpRelayed} over several hops) and ${HEADER_BYTES} of TCP.`;
 
 function describeFlooding(nodes: WorldSpec["nodes"]): string {
@@ -123,7 +123,7 @@ export function describeParts(
     `Sensors and other parts (nodes.draws) take ${range}, independently of the protocol.`,
     ...(withoutParts === 0
       ? []
-      : [`${withoutParts} of ${batteryNodes.length} battery-powered nodes have none that are counted.`]),
+      : [`${withoutParts} of ${batteryNodes.length} battery-powered nodes have no such parts in the energy model.`]),
   ];
 }
 

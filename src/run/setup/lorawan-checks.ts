@@ -18,7 +18,12 @@ export function checkLorawan(
 ): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
   const { kind } = world.medium;
   if (protocol.usesLorawan === true && kind !== "links" && findRadio(kind)?.server === undefined)
-    throw new SetupError(["radio"], kind, "lora, which LoRaWAN is for", "use a board that has it, such as rak4631");
+    throw new SetupError(
+      ["radio"],
+      kind,
+      "lora, which LoRaWAN requires",
+      "use a board with a LoRa radio, such as rak4631",
+    );
   const adapted = withSetupErrors(["radio"], () => adaptWorldToProtocol(world, protocol));
   if (protocol.usesLorawan !== true || adapted.medium === world.medium) return { notes: [], warnings: [] };
   const medium = createMedium(adapted.medium);

@@ -113,7 +113,7 @@ function bandwidthCorrection(
     if (configuredHz === undefined) return undefined;
     throw new SetupError(
       path,
-      `${configuredHz / KHZ} kHz, and radios whose channels are all alike`,
+      `${configuredHz / KHZ} kHz, but this radio has a fixed bandwidth`,
       "nothing",
       "leave it out",
     );

@@ -62,7 +62,7 @@ export function messageAirtimeNotes(
       ? `, so that a node may send one every ${formatInUnit(airtimeUs / dutyCycle, 2, ["min", "s"], 2)} on average`
       : "";
   const notes = [
-    `A message of ${messageBytes} bytes is on the air for about ${formatInUnit(airtimeUs, 2, ["min", "s"], 2)} per hop${limit}.`,
+    `A message of ${messageBytes} bytes has an airtime of about ${formatInUnit(airtimeUs, 2, ["min", "s"], 2)} per hop${limit}.`,
   ];
   if (frames === 1) return { notes, warnings: [] };
   const warnings = [

@@ -48,7 +48,7 @@ export function withSiteNotes<T>({ warnings = [] }: SiteNames, build: () => T): 
  */
 export function readSiteNames(settings: Settings, text: (path: string) => string, isNamed: boolean): SiteNames {
   const { nodes, topology } = settings;
-  const [linksPath, placesPath] = [topology, nodes.placement].map((one) =>
+  const [linksPath, positionsPath] = [topology, nodes.placement].map((one) =>
     one?.kind === "file" ? one.path : undefined,
   );
   const read = (path: string | undefined, part: "links" | "positions"): MeshHeader =>
@@ -56,30 +56,32 @@ export function readSiteNames(settings: Settings, text: (path: string) => string
       ? {}
       : (parseMeshHeader(text(path)) ?? meshHeader(parseMeshTable(text(path), path, { [part]: true })));
   const links = withSetupErrors(["topology"], () => read(linksPath, "links"));
-  const places = withSetupErrors(["nodes", "placement"], () => read(placesPath, "positions"));
-  const marked = [...new Set([...(links.gateways ?? []), ...(places.gateways ?? [])])];
+  const positions = withSetupErrors(["nodes", "placement"], () => read(positionsPath, "positions"));
+  const marked = [...new Set([...(links.gateways ?? []), ...(positions.gateways ?? [])])];
   const site = chooseNames(settings, text, isNamed, marked);
   const warnings = [
     ...(links.linkNotes ?? []).map((note) => `${linksPath}: ${note}`),
-    ...(places.positionNotes ?? []).map((note) => `${placesPath}: ${note}`),
+    ...(positions.positionNotes ?? []).map((note) => `${positionsPath}: ${note}`),
   ];
   const demoted = marked.filter((name) => site.names?.includes(name));
   if (demoted.length > 0)
     warnings.push(
       `Gateways in the file, but ordinary nodes here (nodes.gateways, gatewayNodes): ${shortList(demoted)}.`,
     );
-  if (placesPath === undefined) return { ...site, warnings };
-  const isGeoJson = /^\s*\{/u.test(text(placesPath));
+  if (positionsPath === undefined) return { ...site, warnings };
+  const isGeoJson = /^\s*\{/u.test(text(positionsPath));
   const usesLinks = (topology ?? settings.channel?.links) !== undefined;
-  if (!usesLinks && places.linksOf === undefined && !isGeoJson && isNeighbourTable(text(placesPath)))
+  if (!usesLinks && positions.linksOf === undefined && !isGeoJson && isNeighbourTable(text(positionsPath)))
     warnings.push(
-      `${placesPath}: Its links and radio range are not used, only its positions. To use them, add topology: { kind: file, path: ${placesPath} }.`,
+      `${positionsPath}: Its links and radio range are not used, only its positions. To use them, add topology: { kind: file, path: ${positionsPath} }.`,
     );
-  if (site.names !== undefined && linksPath !== undefined && linksPath !== placesPath) {
+  if (site.names !== undefined && linksPath !== undefined && linksPath !== positionsPath) {
     const simulated = new Set([...site.names, ...(site.gatewayNames ?? [])]);
-    const placed = withSetupErrors(["nodes", "placement"], () => readPlacedNodeNames(text(placesPath), placesPath));
+    const placed = withSetupErrors(["nodes", "placement"], () =>
+      readPlacedNodeNames(text(positionsPath), positionsPath),
+    );
     const unlinked = placed.filter((name) => !simulated.has(name));
-    if (unlinked.length > 0) warnings.push(`${placesPath}: Left out for lack of a link: ${shortList(unlinked)}.`);
+    if (unlinked.length > 0) warnings.push(`${positionsPath}: Left out for lack of a link: ${shortList(unlinked)}.`);
   }
   return { ...site, warnings };
 }

@@ -262,7 +262,7 @@ function nearbyContext(
 
 /** Radio properties exposed to protocols. */
 function radioHints(medium: MediumSpec): RadioProtocolHints | undefined {
-  const hints = findRadio(medium.kind)?.toldProtocols?.(medium);
+  const hints = findRadio(medium.kind)?.protocolHints?.(medium);
   const frameBytes = hints?.lorawanFrameBytes;
   return frameBytes === undefined
     ? hints

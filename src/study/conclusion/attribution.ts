@@ -97,10 +97,10 @@ function choicesAfterEachSeed(
   return tuningSeeds.flatMap((seedIndex) => {
     if (all.some((arm) => isRunning(arm) && arm.worlds[seedIndex] === undefined)) return [];
     for (const [arm, tally] of tallies) {
-      const world = arm.worlds[seedIndex];
-      if (world === undefined) continue;
-      tally.costs.push(runCost(world, kind));
-      tally.reliability.add(world);
+      const run = arm.worlds[seedIndex];
+      if (run === undefined) continue;
+      tally.costs.push(runCost(run, kind));
+      tally.reliability.add(run);
     }
     const best = bestReliability([...tallies.values()].map(({ reliability }) => reliability));
     const eligible = arms.filter(

@@ -83,13 +83,18 @@ export function recommendedArms({ outcome, rivals, third }: Finding): readonly A
 
 /** Claims about one arm's lifetime and miss rate. */
 function armClaims(arm: Arm, seedIndices: readonly number[]): readonly Claim[] {
-  const worlds = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
-  const claim = (quantity: ClaimedQuantity, runs: number, value?: number, range?: Interval): readonly Claim[] =>
+  const runs = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
+  const claim = (quantity: ClaimedQuantity, seeds: number, value?: number, range?: Interval): readonly Claim[] =>
     range === undefined || value === undefined
       ? []
-      : [{ arm: arm.id, quantity, value, range, error: STUDY_ALPHA, worlds: runs }];
+      : [{ arm: arm.id, quantity, value, range, error: STUDY_ALPHA, worlds: seeds }];
   const lifetime = (quantity: ClaimedQuantity, getYears: typeof lifeYears) =>
-    claim(quantity, worlds.length, medianOverRuns({ worlds }, getYears), lifetimeInterval(arm, seedIndices, getYears));
+    claim(
+      quantity,
+      runs.length,
+      medianOverRuns({ worlds: runs }, getYears),
+      lifetimeInterval(arm, seedIndices, getYears),
+    );
   const missed = missStatistics(arm);
   return [
     ...lifetime("life", lifeYears),
@@ -102,15 +107,15 @@ function armClaims(arm: Arm, seedIndices: readonly number[]): readonly Claim[] {
  * Confidence interval of the typical lifetime in years, unbounded above if it reaches the planning horizon; `undefined` with too few runs.
  */
 export function lifetimeInterval(arm: Arm, seedIndices: readonly number[], getYears = lifeYears): Interval | undefined {
-  const worlds = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
-  const years = worlds.flatMap((world) => getYears(world) ?? []).map((life) => Math.min(life, LIFE_HORIZON_YEARS));
+  const runs = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
+  const years = runs.flatMap((run) => getYears(run) ?? []).map((life) => Math.min(life, LIFE_HORIZON_YEARS));
   const { low, high } = widenForLogs(anytimeValidInterval(summarizeSample(years), STUDY_ALPHA), arm);
   if (years.length === 0 || !Number.isFinite(high)) return undefined;
   return { low: Math.max(0, low), high: high >= LIFE_HORIZON_YEARS ? Number.POSITIVE_INFINITY : high };
 }
 
 /** All runs replay the same log but future data will differ, so widen by the margin. */
-function widenForLogs({ low, high }: Interval, { fates }: Arm): Interval {
-  const margin = fates === undefined ? 0 : EQUIVALENCE_MARGIN;
+function widenForLogs({ low, high }: Interval, arm: Arm): Interval {
+  const margin = arm.fates === undefined ? 0 : EQUIVALENCE_MARGIN;
   return { low: low * (1 - margin), high: high * (1 + margin) };
 }

@@ -49,7 +49,7 @@ export function runCost(measures: Measures, kind: CostMetric): number {
 
 /** Returns an arm's mean cost over its runs. */
 export function meanCost(arm: Arm, kind: CostMetric): number {
-  return meanOf(completedRuns(arm).map((world) => runCost(world, kind)));
+  return meanOf(completedRuns(arm).map((run) => runCost(run, kind)));
 }
 
 /** Returns a run's cost without its busiest tenth; `undefined` except for energy and power, and for older results. */

@@ -85,7 +85,7 @@ export function seedsToDecide({ outcome, wanted, error, protocols }: StudyExpect
 }
 
 function evaluateArm(expected: Expectation, arm: Arm, errors: BoundErrors): ExpectedOfArm {
-  const values = completedRuns(arm).map((world) => evaluateExpectation(expected, world));
+  const values = completedRuns(arm).map((run) => evaluateExpectation(expected, run));
   const counts = { holds: values.filter(({ isMet }) => isMet).length, worlds: values.length };
   const share = proportionBounds(counts, errors);
   const { worlds: required } = expected;

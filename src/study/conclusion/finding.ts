@@ -245,7 +245,7 @@ export function logCostRatios(
   b: Arm,
   seedIndices: readonly number[],
   kind: CostMetric,
-  cost: (world: Measures, kind: CostMetric) => number | undefined = runCost,
+  cost: (run: Measures, kind: CostMetric) => number | undefined = runCost,
 ): readonly number[] {
   const costs = ({ worlds }: Arm) => seedIndices.map((seed) => worlds[seed] && cost(worlds[seed], kind));
   return logRatios(costs(a), costs(b));

@@ -42,7 +42,7 @@ export interface MissStatistics {
 /** Computes the statistics; `undefined` without events, and for language models. */
 export function missStatistics(arm: Arm): MissStatistics | undefined {
   if (isInference(arm)) return undefined;
-  const counts = completedRuns(arm).flatMap((world) => countRunMisses(world) ?? []);
+  const counts = completedRuns(arm).flatMap((run) => countRunMisses(run) ?? []);
   const spread = quartiles(counts.map(({ missed, total }) => missed / total));
   if (spread === undefined) return undefined;
   const missed = sumOf(counts.map((one) => one.missed));
@@ -61,8 +61,8 @@ export function missStatistics(arm: Arm): MissStatistics | undefined {
 }
 
 /** Returns a log's distinct alarms in time order; empty for synthetic sensors. */
-export function aggregateLoggedAlarms({ fates = [] }: Pick<Arm, "fates">): readonly LoggedAlarm[] {
-  const all = fates.flatMap((world) => world ?? []);
+export function aggregateLoggedAlarms({ fates: outcomesBySeed = [] }: Pick<Arm, "fates">): readonly LoggedAlarm[] {
+  const all = outcomesBySeed.flatMap((outcomes) => outcomes ?? []);
   const byAlarm = Map.groupBy(all, ({ source, startMs }) => `${startMs} ${source}`);
   const worst = (values: readonly (number | null)[]) => {
     const delays = values.filter((value) => value !== null);

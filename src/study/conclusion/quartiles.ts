@@ -24,10 +24,10 @@ function quantile(sorted: readonly number[], share: number): number {
 
 /** Returns the results of an arm's simulated seeds. */
 export function completedRuns({ worlds }: Pick<Arm, "worlds">): readonly Measures[] {
-  return worlds.filter((world) => world !== undefined);
+  return worlds.filter((run) => run !== undefined);
 }
 
 /** Returns a metric's median over the runs that have it, if any. */
-export function medianOverRuns(arm: Pick<Arm, "worlds">, getValue: (world: Measures) => number | null | undefined) {
-  return quartiles(completedRuns(arm).flatMap((world) => getValue(world) ?? []))?.median;
+export function medianOverRuns(arm: Pick<Arm, "worlds">, getValue: (run: Measures) => number | null | undefined) {
+  return quartiles(completedRuns(arm).flatMap((run) => getValue(run) ?? []))?.median;
 }

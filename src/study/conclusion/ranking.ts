@@ -29,7 +29,7 @@ export function rankArms(
   const entries = arms.map((arm) => ({
     arm,
     isEligible: !failures.has(arm),
-    costs: kinds.map((one) => medianOverRuns(arm, (world) => runCost(world, one)) ?? Number.POSITIVE_INFINITY),
+    costs: kinds.map((one) => medianOverRuns(arm, (run) => runCost(run, one)) ?? Number.POSITIVE_INFINITY),
     missed: pooledMissRate(sumReliability(arm)),
   }));
   return entries

@@ -69,7 +69,7 @@ function isNumeric({ paths, steps }: SweptAxis): boolean {
 
 /** `undefined` if no seed has both arms. */
 function compareArms(periodicArm: Arm, onChangeArm: Arm, { verdict }: Study) {
-  const seeds = periodicArm.worlds.flatMap((world, i) => (world && onChangeArm.worlds[i] ? [i] : []));
+  const seeds = periodicArm.worlds.flatMap((run, i) => (run && onChangeArm.worlds[i] ? [i] : []));
   if (seeds.length === 0) return undefined;
   const factors = seeds.map(
     (i) => runCost(periodicArm.worlds[i]!, "firstBattery") / runCost(onChangeArm.worlds[i]!, "firstBattery"),

@@ -59,7 +59,7 @@ const CANDIDATES_COMPARED = 2;
 
 export function tuneCandidates(arms: readonly Arm[], contest: Contest, rule: TuningRule): TuningResult {
   const realisable = arms.filter(({ readsTruth }) => !readsTruth);
-  const activeArms = realisable.filter((arm) => isRunning(arm) && arm.worlds.some((world) => world !== undefined));
+  const activeArms = realisable.filter((arm) => isRunning(arm) && arm.worlds.some((run) => run !== undefined));
   const seedIndices = [...Array(Math.max(0, ...activeArms.map(({ worlds }) => worlds.length))).keys()];
   const isComplete = (seedIndex: number) => activeArms.every(({ worlds }) => worlds[seedIndex] !== undefined);
   const { isByFamily } = contest;

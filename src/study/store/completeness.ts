@@ -52,7 +52,7 @@ export function findResultGaps(
   dropped: EliminatedArms = {},
 ): ResultGaps {
   const { arms, done, failed } = store.counts(code, seeds);
-  const skipped = Object.values(dropped).reduce((sum, worlds) => sum + Math.max(0, seeds.length - worlds), 0);
+  const skipped = Object.values(dropped).reduce((sum, seedsRun) => sum + Math.max(0, seeds.length - seedsRun), 0);
   const total = arms * seeds.length - skipped;
   const surplus = store.statement(`SELECT count(*) n ${SURPLUS_RESULTS_SQL}`);
   const missing = total - done - failed + Number(surplus.get(JSON.stringify(dropped), JSON.stringify(seeds), code)!.n);

@@ -64,8 +64,8 @@ export function mergeResults(target: SweepStore, from: SweepStore): readonly Dig
           const metrics = row.metrics && numbersOf(row.metrics);
           const sum = failure === null ? metrics && resultChecksum({ arm, seed, digest: digest! }, metrics) : null;
           put.run(...key, digest, failure, row.took_s, metrics, sum);
-          const fates = readOutcomes?.({ code: row.code_id, seed: row.seed_id, arm: row.arm });
-          if (fates !== undefined) storeAlarmOutcomes(target, { code: key[0], seed: key[1], arm }, fates);
+          const outcomes = readOutcomes?.({ code: row.code_id, seed: row.seed_id, arm: row.arm });
+          if (outcomes !== undefined) storeAlarmOutcomes(target, { code: key[0], seed: key[1], arm }, outcomes);
         } else if (digests.length > 1) mark.run(differenceText(digests), existing!.id);
         if (digests.length > 1) conflicts.push({ protocol, seed, digests });
       }
@@ -94,7 +94,7 @@ function collectDigests(...results: readonly (StoredResult | undefined)[]): read
 }
 
 function differenceText(digests: readonly string[]): string {
-  return `Machines disagree: the same settings, seed and code gave the digests ${digests.join(" and ")}.`;
+  return `Results differ between machines: the same settings, seed and code gave the digests ${digests.join(" and ")}.`;
 }
 
 /** Copies the arms; returns their target ids by source id. */

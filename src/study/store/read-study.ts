@@ -29,7 +29,7 @@ const FAILURES_MAX = 20;
  */
 export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: readonly string[] = []): Study {
   const { flip, dropped, ...header } = stored;
-  const { worlds, fates } = readResultsByArm(store, header, extraMetrics);
+  const { runsByArm, outcomesByArm } = readResultsByArm(store, header, extraMetrics);
   const rows = store
     .statement(
       `SELECT a.id, a.key, a.kind, a.entry, a.reads_truth truth, min(c.cell * 1000 + c.place) place, c.protocol,
@@ -45,8 +45,8 @@ export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: 
     entry: String(row.entry),
     readsTruth: row.truth === 1,
     hasFailed: row.failed === 1,
-    worlds: worlds.get(Number(row.id)) ?? header.seeds.map(() => undefined),
-    fates: fates.get(Number(row.id)),
+    worlds: runsByArm.get(Number(row.id)) ?? header.seeds.map(() => undefined),
+    fates: outcomesByArm.get(Number(row.id)),
   }));
   const arms = buildArms(records, readCellArms(store), stored);
   const failures = readFailures(store, header.code);
@@ -76,8 +76,8 @@ function readResultsByArm(
   const { code, seeds } = header;
   const measuresOf = createMeasuresReader(store.columnNames(), header, extraMetrics);
   const seedIndices = new Map(seeds.map((seed, seedIndex) => [seed, seedIndex]));
-  const worlds = new Map<number, (Measures | undefined)[]>();
-  const fates = new Map<number, (readonly AlarmOutcome[] | undefined)[]>();
+  const runsByArm = new Map<number, (Measures | undefined)[]>();
+  const outcomesByArm = new Map<number, (readonly AlarmOutcome[] | undefined)[]>();
   const readOutcomes = createAlarmOutcomeReader(store);
   const damaged: number[] = [];
   const listFor = <A>(lists: Map<number, (A | undefined)[]>, arm: number) =>
@@ -90,15 +90,15 @@ function readResultsByArm(
     .iterate(code);
   for (const row of rows as Iterable<unknown> as Iterable<ResultRow>) {
     const { arm, seed } = row;
-    const place = seedIndices.get(seed);
+    const seedIndex = seedIndices.get(seed);
     if (!isResultIntact(row)) damaged.push(row.id);
-    if (place === undefined) continue;
-    listFor(worlds, arm)[place] = measuresOf(decodeMetricValues(row.metrics));
+    if (seedIndex === undefined) continue;
+    listFor(runsByArm, arm)[seedIndex] = measuresOf(decodeMetricValues(row.metrics));
     const outcomes = readOutcomes?.({ code: row.code, seed: row.seed_id, arm });
-    if (outcomes !== undefined) listFor(fates, arm)[place] = outcomes;
+    if (outcomes !== undefined) listFor(outcomesByArm, arm)[seedIndex] = outcomes;
   }
   if (damaged.length > 0) throw new DamagedResultsError(store, damaged);
-  return { worlds, fates };
+  return { runsByArm, outcomesByArm };
 }
 
 interface ResultRow {

@@ -113,7 +113,7 @@ function findingRemarks(finding: Finding, nameOf: ArmNamer): readonly string[] {
   if (quietRatios.length > 0 && shift(quietRatios) >= Math.max(NOTABLE_SHIFT, Math.abs(comparison.mean) / 2))
     remarks.push(`Without the busiest tenth of the time, the ratio is ${ratio(quietRatios)}.`);
   for (const { arm } of rivals) {
-    const loads = arm.worlds.flatMap((world) => world?.channelLoad?.max ?? []);
+    const loads = arm.worlds.flatMap((run) => run?.channelLoad?.max ?? []);
     const congested = loads.filter((load) => load > CONGESTED).length;
     if (congested > 0 && 2 * congested <= loads.length)
       remarks.push(`The channel is congested with ${nameOf(arm)} in ${congested} of ${formatSeeds(loads.length)}.`);

@@ -55,7 +55,7 @@ function formatMissedAlarms(label: string, { missed, late }: FaultImpact): strin
 function formatRecovery(impact: FaultImpact): string {
   const recovery = formatRecoveryTime(impact);
   if (recovery !== undefined) return `all back in ${recovery}`;
-  return impact.unheard === undefined ? "" : `${count(impact.unheard)} not heard again`;
+  return impact.unheard === undefined ? "" : `${count(impact.unheard)} not recovered`;
 }
 
 /** Battery life lost per occurrence, if at least an hour. */

@@ -55,7 +55,7 @@ export function summariseArms(
     const runs = completedRuns(arm);
     const named = names.get(arm.protocol)!;
     const settings = settingNames.list(arm.choices);
-    const cost = quartiles(runs.flatMap((world) => metric.of(world) ?? []));
+    const cost = quartiles(runs.flatMap((run) => metric.of(run) ?? []));
     return {
       arm,
       named,
@@ -69,7 +69,7 @@ export function summariseArms(
       staleS: medianOverRuns(arm, ({ staleAlarmS }) => staleAlarmS?.max),
       delivered: pooledPdr(sumReliability(arm)),
       energyJ: quartiles(runs.map(({ energyJ }) => energyJ)),
-      powerW: quartiles(runs.map((world) => powerW(world, world.energyJ))),
+      powerW: quartiles(runs.map((run) => powerW(run, run.energyJ))),
       bytes: quartiles(runs.map(({ bytesOnAir }) => bytesOnAir)),
       isAtShelfLife: 2 * runs.filter(endsAtShelfLife).length > runs.length,
     };
@@ -81,7 +81,7 @@ const WORST_CASE_GAP_MIN = 0.1;
 
 /** Median over the seeds. */
 function worstYears(runs: readonly Measures[], cost: Spread | undefined): number | undefined {
-  const worst = quartiles(runs.flatMap((world) => worstLifeYears(world) ?? []))?.median;
+  const worst = quartiles(runs.flatMap((run) => worstLifeYears(run) ?? []))?.median;
   if (worst === undefined || cost === undefined) return undefined;
   return worst < (1 - WORST_CASE_GAP_MIN) * Math.min(cost.median, LIFE_HORIZON_YEARS) ? worst : undefined;
 }

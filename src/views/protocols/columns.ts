@@ -43,7 +43,7 @@ const INFERENCE_COLUMNS: readonly TableColumn[] = [
 /** A column with a metric's median over the seeds. */
 function medianColumn(
   title: string,
-  metric: (world: Measures) => number | null | undefined,
+  metric: (run: Measures) => number | null | undefined,
   show: (value: number) => string,
   fallback = "none",
 ): TableColumn {
@@ -82,7 +82,7 @@ export function answerColumns(metric: PrimaryMetric, rows: readonly ArmSummary[]
 
 /** The median detection delay in the first run, if any alarm was detected. */
 export function delayColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
-  const delayS = ({ arm }: ArmSummary) => arm.worlds.find((world) => world !== undefined)?.detectionDelayS?.p50;
+  const delayS = ({ arm }: ArmSummary) => arm.worlds.find((run) => run !== undefined)?.detectionDelayS?.p50;
   if (rows.every((one) => delayS(one) === undefined || isInference(one.arm))) return [];
   return [{ title: "detection delay", cell: (one) => formatDelay(delayS(one)) }];
 }
@@ -101,7 +101,7 @@ const LORA_KINDS = new Set(["meshtastic", "meshcore", "lorawan"]);
 /** PDR and channel load, if a LoRa protocol is among those compared. */
 export function loraColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
   if (!rows.some(({ arm }) => LORA_KINDS.has(arm.kind))) return [];
-  const isSent = ({ arm }: ArmSummary) => arm.worlds.some((world) => (world?.expectedDeliveries ?? 0) > 0);
+  const isSent = ({ arm }: ArmSummary) => arm.worlds.some((run) => (run?.expectedDeliveries ?? 0) > 0);
   return [
     // Pooled over all seeds, as in the conclusion.
     { title: "PDR", cell: (one) => (isSent(one) ? formatShare(one.delivered) : NOT_KNOWN) },

@@ -52,12 +52,12 @@ const SCALES = { energy: ENERGY_UNITS, power: POWER_UNITS, bytes: BYTES } as con
 
 /** Selects the primary metric of a study. */
 export function primaryMetric(study: Pick<Study, "arms" | "verdict">): PrimaryMetric {
-  const measured = study.arms.flatMap(({ worlds }) => worlds.filter((world) => world !== undefined));
+  const measured = study.arms.flatMap(({ worlds }) => worlds.filter((run) => run !== undefined));
   const kind = chooseCostMetric(study);
   const events = study.arms.every((arm) => eventNoun(arm.kind) === "questions") ? "questions" : "alarms";
   if (kind === "firstBattery" || kind === "batteries") return lifetimeMetric(measured, events);
   if (kind === "tokenTime") return SPEED;
-  const costs = measured.map((world) => runCost(world, kind));
+  const costs = measured.map((run) => runCost(run, kind));
   const scale = fittingScale(costs, SCALES[kind]);
   return {
     kind,
@@ -65,13 +65,13 @@ export function primaryMetric(study: Pick<Study, "arms" | "verdict">): PrimaryMe
     name: NAMES[kind],
     title: `${NAMES[kind]}, ${scale.unit}`,
     perBase: scale.perBase,
-    of: (world) => runCost(world, kind),
+    of: (run) => runCost(run, kind),
     show: (value) => withUnit(value, SCALES[kind]),
   };
 }
 
 function lifetimeMetric(measured: readonly Measures[], events: PrimaryMetric["events"]): PrimaryMetric {
-  const lifetimes = measured.map((world) => lifeYears(world) ?? null);
+  const lifetimes = measured.map((run) => lifeYears(run) ?? null);
   const scale = fittingScale(lifetimes, YEARS);
   return {
     kind: "life",

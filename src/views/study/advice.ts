@@ -51,10 +51,10 @@ export interface AdvisedArm {
 export function selectAdvisedArms(study: Study, { arms, asked }: StudyAdvice): Study | undefined {
   const matching = arms.flatMap(({ id, worlds }) => {
     const arm = study.arms.find((one) => one.id === id);
-    return arm?.worlds.filter((world) => world !== undefined).length === worlds ? [arm] : [];
+    return arm?.worlds.filter((run) => run !== undefined).length === worlds ? [arm] : [];
   });
   if (matching.length < arms.length) return undefined;
-  const last = Math.max(...matching.map((arm) => arm.worlds.findLastIndex((world) => world !== undefined)));
+  const last = Math.max(...matching.map((arm) => arm.worlds.findLastIndex((run) => run !== undefined)));
   // The answers themselves report failures of the other arms.
   const answersCoverFailures = asked !== undefined && !matching.some(({ hasFailed }) => hasFailed);
   const seeds = study.seeds.slice(0, last + 1);

@@ -35,7 +35,7 @@ export function factorGroups(study: Study, verdict: Verdict, metric: PrimaryMetr
   return groupByFactors(study.arms).map((group, i) => {
     const finding = verdict.circumstances[i]!;
     const byArm = new Map(group.map((arm) => [arm, withLifeInterval(all.get(arm)!, verdict, finding)]));
-    const withResults = group.filter(({ worlds }) => worlds.some((world) => world !== undefined));
+    const withResults = group.filter(({ worlds }) => worlds.some((run) => run !== undefined));
     const arms = rankArms(withResults, verdict.kind, finding, mayMiss);
     const failures = findIneligibleArms(arms, mayMiss);
     const eligible = arms.filter((arm) => !failures.has(arm));
@@ -69,7 +69,7 @@ function withLifeInterval(one: ArmSummary, { kind }: Verdict, { judging }: Findi
 function bestSetting(settings: Study["arms"], eligible: readonly Arm[], kind: CostMetric): Arm {
   const [first] = settings as [Arm];
   if (!eligible.includes(first)) return first;
-  const costOf = (arm: Arm) => medianOverRuns(arm, (world) => runCost(world, kind))!;
+  const costOf = (arm: Arm) => medianOverRuns(arm, (run) => runCost(run, kind))!;
   const tied = settings.filter(
     (one) => eligible.includes(one) && compare(costOf(one), costOf(first), POLICIES.tuning) <= 0,
   );

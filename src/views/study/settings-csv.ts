@@ -12,7 +12,7 @@ export const SETTINGS_FILE = "settings.csv";
 
 /** Metrics that get columns for the median and the quartiles. */
 const QUARTILE_METRICS = [
-  ["lifeYears", ({ arm }) => quartiles(arm.worlds.flatMap((world) => (world && lifeYears(world)) ?? []))],
+  ["lifeYears", ({ arm }) => quartiles(arm.worlds.flatMap((run) => (run && lifeYears(run)) ?? []))],
   ["missedShare", ({ missed }) => missed?.spread],
   ["energyJ", ({ energyJ }) => energyJ],
   ["powerW", ({ powerW }) => powerW],

@@ -214,7 +214,7 @@ function build(values: LorawanValues, context: ProtocolContext): Protocol {
 function requireGatewaySink({ audience, gateways }: ProtocolContext): void {
   if (audience !== "sink")
     throw new ProtocolSettingError(
-      "LoRaWAN devices talk to gateways only, so readings reach no other node",
+      "LoRaWAN devices communicate only with gateways, so readings reach no other node",
       [],
       "set audience: sink, or use a mesh such as meshtastic",
     );

@@ -345,7 +345,7 @@ function checkConnection({ connection }: MqttValues, { forgetsConnections, audie
   throw new ProtocolSettingError(
     connection === "kept"
       ? "Nodes in deep sleep cannot keep their connections open."
-      : "Nodes in deep sleep lose their connections, and cannot listen to others.",
+      : "Nodes in deep sleep lose their connections, so they cannot subscribe to other nodes.",
     ["connection"],
     "write radio.sleep: light, which keeps nodes in the network",
   );

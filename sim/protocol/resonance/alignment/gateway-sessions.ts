@@ -167,7 +167,7 @@ type ActiveCollection = {
   readonly session: string;
   /** Requests since the last new chunk. */
   readonly requests: number;
-  /** The last chunk asked for. */
+  /** The last chunk requested. */
   readonly last: number;
   /** All chunks have arrived and the solver is running. */
   readonly isSolving: boolean;

@@ -121,13 +121,13 @@ type Progress = {
   /** The encoder generation last solved for, or `null`. */
   generation: number | null;
   isSolving: boolean;
-  /** The neighbour last asked, or `null`. */
+  /** The neighbour that the last request went to, or `null`. */
   source: Address | null;
   unanswered: number;
   /** Whether a broadcast chunk has ever arrived; a radio that sleeps between polls gets none. */
   hearsBroadcasts: boolean;
   isExpecting: boolean;
-  /** Whether a neighbour asked before this node could serve. */
+  /** Whether a neighbour's request arrived before this node could serve. */
   wasAsked: boolean;
   isSending: boolean;
   /** The space last given up. An offer of it interrupts no other transfer, since it may come over a one-way link. */

@@ -110,7 +110,7 @@ function readHeader(bytes: Uint8Array, locate: OffsetLocator): ZstdHeader {
   const descriptor = bytes[MAGIC_BYTES];
   const isSingleSegment = (descriptor & 0x20) !== 0;
   if ((descriptor & 0x08) !== 0) throw compressionError("a reserved bit set", "it clear", locate(MAGIC_BYTES));
-  if ((descriptor & 0x03) !== 0) throw compressionError("a dictionary asked for", "none", locate(MAGIC_BYTES));
+  if ((descriptor & 0x03) !== 0) throw compressionError("a dictionary ID", "none", locate(MAGIC_BYTES));
   const sizeField = MAGIC_BYTES + 1 + (isSingleSegment ? 0 : 1);
   const sizeBytes = [isSingleSegment ? 1 : 0, 2, 4, 8][descriptor >>> 6];
   const start = sizeField + sizeBytes;

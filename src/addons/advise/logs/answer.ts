@@ -141,7 +141,7 @@ function lifetimeNotes(advice: AdviceResult): readonly string[] {
 
 /** The median detection delay and, if it differs, the maximum: "3 s, at most 40 s". */
 function delayText({ arm }: ArmSummary): string {
-  const delays = arm.worlds.flatMap((world) => world?.detectionDelayS ?? []);
+  const delays = arm.worlds.flatMap((run) => run?.detectionDelayS ?? []);
   const median = quartiles(delays.map(({ p50 }) => p50))?.median;
   if (median === undefined) return "-";
   const all = [median, Math.max(...delays.map(({ max }) => max))].map((one) => duration(Math.max(1, Math.ceil(one))));

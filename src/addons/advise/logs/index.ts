@@ -97,7 +97,7 @@ function blameOptions(error: unknown): never {
 /** A recommendation with its supporting analyses. */
 export interface AdviceResult extends Evaluation {
   /**
-   * The result with battery-powered relays, if mains power was unspecified. `unknown` if time ran out; `undefined` if not asked for or
+   * The result with battery-powered relays, if mains power was unspecified. `unknown` if time ran out; `undefined` if not requested or
    * irrelevant.
    */
   readonly onBatteries: Evaluation | "unknown" | undefined;

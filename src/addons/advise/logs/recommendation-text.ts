@@ -79,7 +79,7 @@ function tieText(recommendation: Recommendation, question: Question): string | u
 /** Names the tied protocols that report an alarm, or its end, much later than the first. */
 function delayNotes([first, ...others]: readonly ArmSummary[]): readonly string[] {
   const isLate = ({ arm, staleS = 0 }: ArmSummary) =>
-    staleS >= STALE_S || arm.worlds.some((world) => (world?.detectionDelayS?.max ?? 0) >= STALE_S);
+    staleS >= STALE_S || arm.worlds.some((run) => (run?.detectionDelayS?.max ?? 0) >= STALE_S);
   const late = isLate(first) ? [] : others.filter(isLate).map(({ label }) => label);
   return late.length === 0 ? [] : [`With ${joinList(late, "or")}, some alarms are raised or cleared much later.`];
 }

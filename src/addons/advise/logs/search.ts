@@ -123,8 +123,8 @@ export async function searchSettings(
 export function findUnbeatable(arms: readonly Arm[], question: Question): Arm | undefined {
   const mqtt = bestPerProtocol(arms, question).find(({ protocol }) => protocol === "mqtt");
   if (mqtt === undefined || findIneligibleArms(arms, question.mayMiss).has(mqtt)) return undefined;
-  const isAtCap = (world: Measures | undefined) =>
-    world === undefined || (lifeYears(world) ?? 0) >= (1 - EQUIVALENCE_MARGIN) * LIFE_HORIZON_YEARS;
+  const isAtCap = (run: Measures | undefined) =>
+    run === undefined || (lifeYears(run) ?? 0) >= (1 - EQUIVALENCE_MARGIN) * LIFE_HORIZON_YEARS;
   return mqtt.worlds.every(isAtCap) ? mqtt : undefined;
 }
 
@@ -165,7 +165,7 @@ async function runRound(
   const scenario = renderScenario(question, { protocols, fixed, varied: applicable, parts, seed: SEARCH_SEED, seeds });
   const { study, isWhole } = await runner.run("look", scenario, { isNeeded });
   const completed = study.arms
-    .filter(({ worlds }) => worlds.some((world) => world !== undefined))
+    .filter(({ worlds }) => worlds.some((run) => run !== undefined))
     .map((arm) => {
       const own = Object.entries(fixed).filter(([path]) => appliesTo(path, arm.protocol));
       return { ...arm, choices: { ...Object.fromEntries(own), ...arm.choices } };

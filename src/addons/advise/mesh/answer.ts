@@ -128,8 +128,8 @@ export function meshPageAdvice(analysis: MeshAnalysis, findings: MeshFindings): 
     settings: describe(one, analysis),
     worlds: one.seeds,
   }));
-  const asked = allQuestions(analysis, findings, MAX_NAMES);
-  return { headline: text, asked, sentences: [formatMeshAssumptions(analysis)], confidence: [], arms };
+  const questions = allQuestions(analysis, findings, MAX_NAMES);
+  return { headline: text, asked: questions, sentences: [formatMeshAssumptions(analysis)], confidence: [], arms };
 }
 
 function toSection({ question, answer, lines = [] }: QuestionAndAnswer, i: number): Section {

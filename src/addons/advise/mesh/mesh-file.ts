@@ -46,15 +46,15 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
   const hardware: Record<string, number> = {};
   for (const { hardware: board } of nodes) if (board !== undefined) hardware[board] = (hardware[board] ?? 0) + 1;
   const withRole = (role: MeshRole) => nodes.filter((node) => node.role === role).map(({ name }) => name);
-  const places = nodes.flatMap(({ place }) => place ?? []);
-  const positions = places.length === 0 ? [] : projectToPlane(places);
+  const meshPositions = nodes.flatMap(({ place }) => place ?? []);
+  const positions = meshPositions.length === 0 ? [] : projectToPlane(meshPositions);
   const span = (axis: "x" | "y") => {
     const sorted = Float64Array.from(positions, (position) => position[axis]).sort();
     return sorted.at(-1)! - sorted[0]!;
   };
   return {
-    ...{ file, kind, nodes: names, placed: places.length },
-    extentM: places.length === 0 ? null : [span("x"), span("y")],
+    ...{ file, kind, nodes: names, placed: meshPositions.length },
+    extentM: meshPositions.length === 0 ? null : [span("x"), span("y")],
     roles: { gateway: withRole("gateway"), relay: withRole("relay"), leaf: withRole("leaf") },
     links: graph.neighbours.reduce((sum, adjacent) => sum + adjacent.length, 0) / 2,
     quality: links.find(({ quality }) => quality !== undefined)?.quality?.kind ?? null,

@@ -75,7 +75,7 @@ export function renderMeshScenario(plan: MeshPlan, options: MeshScenarioOptions)
   const { paths, title, isOpen, relays = [], router, leavesListen } = options;
   const { system, hasLinks, gateways, nodes } = plan;
   const isPlaced = nodes.every(({ place }) => place !== undefined);
-  const places = { kind: "file", path: paths.places ?? paths.mesh };
+  const placement = { kind: "file", path: paths.places ?? paths.mesh };
   const gatewayNodes = { gatewayNodes: gateways };
   const lines = [
     `# Drafted by "resonance advise" from ${JSON.stringify(paths.mesh)}. Adjust the values to your deployment; "resonance list" shows all settings.`,
@@ -86,7 +86,7 @@ export function renderMeshScenario(plan: MeshPlan, options: MeshScenarioOptions)
     `nodes: ${toSweptValue({
       ...equipmentSettings(plan),
       ...(gateways.length > 1 && { gateways: gateways.length }),
-      ...(isPlaced && { placement: hasLinks ? places : { ...places, ...gatewayNodes } }),
+      ...(isPlaced && { placement: hasLinks ? placement : { ...placement, ...gatewayNodes } }),
     })}`,
     `battery: ${toSweptValue(plan.battery)}`,
     ...(hasLinks ? [`topology: ${toSweptValue({ kind: "file", path: paths.mesh, ...gatewayNodes })}`] : []),

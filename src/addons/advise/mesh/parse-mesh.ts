@@ -32,16 +32,16 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   return { ...mesh, kind: isGeoJson ? "GeoJSON" : parts.links ? "a neighbour table" : "a list of positions", nodes };
 }
 
-/** Combines a mesh with a file of positions. Links come from `mesh` and names from `places`; on other conflicts `mesh` wins. */
-export function mergeMeshPositions(mesh: ParsedMesh, places: ParsedMesh): ParsedMesh {
-  const { nodes, links } = applyNodeNames(places, mesh);
-  const byName = new Map<string, MeshNode>(places.nodes.map((node) => [node.name, node]));
+/** Combines a mesh with a file of positions. Links come from `mesh` and names from `positions`; on other conflicts `mesh` wins. */
+export function mergeMeshPositions(mesh: ParsedMesh, positions: ParsedMesh): ParsedMesh {
+  const { nodes, links } = applyNodeNames(positions, mesh);
+  const byName = new Map<string, MeshNode>(positions.nodes.map((node) => [node.name, node]));
   for (const node of nodes) {
     const defined = Object.fromEntries(Object.entries(node).filter(([, value]) => value !== undefined));
     const other = byName.get(node.name);
     byName.set(node.name, other === undefined ? node : { ...other, ...defined });
   }
   const exporterIndex = mesh.nodes.findIndex(({ name }) => name === mesh.linksOf);
-  const { positionNotes } = places;
+  const { positionNotes } = positions;
   return { ...mesh, nodes: [...byName.values()], links, linksOf: nodes[exporterIndex]?.name, positionNotes };
 }

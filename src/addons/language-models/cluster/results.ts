@@ -44,13 +44,13 @@ export function collectResults(
 
 /** Medians over the runs; `undefined` if no token was generated. */
 function measurePart({ worlds }: Arm, { times, split }: StrategyPart, { answer }: TokenCounts) {
-  const productive = worlds.filter((world) => typeof world?.tokensPerS === "number");
+  const productive = worlds.filter((run) => typeof run?.tokensPerS === "number");
   if (productive.length === 0) return undefined;
-  const median = (read: (world: Measures) => number) => medianOf(productive.map((world) => read(world!)));
-  const tokensPerS = median((world) => world.tokensPerS!);
-  const firstTokenS = median((world) => world.firstTokenS?.p50 ?? 0);
+  const median = (read: (run: Measures) => number) => medianOf(productive.map((run) => read(run!)));
+  const tokensPerS = median((run) => run.tokensPerS!);
+  const firstTokenS = median((run) => run.firstTokenS?.p50 ?? 0);
   const perTokenS = split.users / tokensPerS;
-  const tokenJ = median((world) => world.answerTokenJ ?? 0);
+  const tokenJ = median((run) => run.answerTokenJ ?? 0);
   return { tokensPerS: times * tokensPerS, firstTokenS, answerS: firstTokenS + (answer - 1) * perTokenS, tokenJ };
 }
 
@@ -59,7 +59,7 @@ const TOLERANCE = 0.05;
 
 /** Whether more seeds are unnecessary: each arm's speed varies little between runs. */
 export function hasConverged(study: Study): boolean {
-  const speeds = study.arms.map(({ worlds }) => worlds.map((world) => world?.tokensPerS ?? 0));
+  const speeds = study.arms.map(({ worlds }) => worlds.map((run) => run?.tokensPerS ?? 0));
   return speeds.every((all) => {
     const half = (Math.max(...all) - Math.min(...all)) / 2;
     return all.length >= 2 && half <= TOLERANCE * medianOf(all);

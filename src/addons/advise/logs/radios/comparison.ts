@@ -33,7 +33,7 @@ export function findReversals(trials: readonly RadioTrial[], selected: readonly 
 
 function bySeed({ lives }: RadioTrial, rivals: readonly RadioTrial[]): readonly Reversal[] {
   return rivals.flatMap(({ technology, lives: others }) => {
-    const better = lives.filter((life, world) => compareLifetimes(others[world] ?? NO_LIFETIME, life) < 0).length;
+    const better = lives.filter((life, i) => compareLifetimes(others[i] ?? NO_LIFETIME, life) < 0).length;
     const words = `in ${better} of ${lives.length} simulations`;
     return better === 0 ? [] : [{ words, radio: undefined, better: technology.name }];
   });

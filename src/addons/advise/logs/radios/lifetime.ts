@@ -25,12 +25,12 @@ export function isCapped(years: number): boolean {
 
 /**
  * Computes an arm's lifetime.
- * @param world index of a run; by default the median of all
+ * @param seedIndex index of a run; by default the median of all
  */
-export function armLifetime(arm: Arm, mayMiss: number, world?: number): Lifetime {
-  const worlds = arm.worlds.filter((_, i) => world === undefined || world === i);
+export function armLifetime(arm: Arm, mayMiss: number, seedIndex?: number): Lifetime {
+  const runs = arm.worlds.filter((_, i) => seedIndex === undefined || seedIndex === i);
   const median = (metric: (one: Measures) => number | undefined) =>
-    medianOverRuns({ worlds }, (one) => Math.min(LIFE_HORIZON_YEARS, metric(one) ?? LIFE_HORIZON_YEARS));
+    medianOverRuns({ worlds: runs }, (one) => Math.min(LIFE_HORIZON_YEARS, metric(one) ?? LIFE_HORIZON_YEARS));
   const years = median(lifeYears);
   if (years === undefined) return NO_LIFETIME;
   const meetsTarget = !findIneligibleArms([arm], mayMiss).has(arm);

@@ -110,7 +110,7 @@ export async function runRadioTrial(candidate: RadioCandidate, runner: StageRunn
     recommendation,
     summary,
     life: armLifetime(summary.arm, mayMiss),
-    lives: recommendation.study.seeds.map((_, world) => armLifetime(summary.arm, mayMiss, world)),
+    lives: recommendation.study.seeds.map((_, i) => armLifetime(summary.arm, mayMiss, i)),
     baseline: lifetimeWith(),
     variations: varied.isWhole ? variations.map((variation) => ({ variation, life: lifetimeWith(variation) })) : [],
     scenario: runner.scenarioPath("judge"),

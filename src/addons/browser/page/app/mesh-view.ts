@@ -23,7 +23,7 @@ export function requestMeshAnalysis(engine: Engine, mesh: UploadedMesh): Promise
 export class MeshView {
   readonly element: HTMLElement;
   readonly #engine: Engine;
-  readonly #onSpec: (asked: RunSpec | undefined) => void;
+  readonly #onSpec: (spec: RunSpec | undefined) => void;
   readonly #title = make("h2");
   readonly #assumptions = make("p", { role: "status", class: "log-gist" });
   readonly #errorLine = make("p", { role: "alert", class: "log-trouble" });
@@ -41,7 +41,7 @@ export class MeshView {
   #isEnded = false;
 
   /** @param onSpec receives the mesh's scenario, or `undefined` if it cannot be simulated */
-  constructor(engine: Engine, files: readonly UploadedText[], onSpec: (asked: RunSpec | undefined) => void) {
+  constructor(engine: Engine, files: readonly UploadedText[], onSpec: (spec: RunSpec | undefined) => void) {
     this.#engine = engine;
     this.#files = files;
     this.#onSpec = onSpec;
@@ -75,18 +75,26 @@ export class MeshView {
     this.#onSpec(undefined);
   }
 
-  #showDescription({ assumptions, answers, nodes, gateways, files, lacksPositions, asked }: MeshDescription): void {
+  #showDescription({
+    assumptions,
+    answers,
+    nodes,
+    gateways,
+    files,
+    lacksPositions,
+    asked: spec,
+  }: MeshDescription): void {
     const unused = this.#files.filter(({ name }) => !files.includes(name)).map(({ name }) => name);
     const unusedNote = unused.length === 0 ? "" : ` Not used: ${unused.join(", ")}.`;
     this.#assumptions.textContent = `${assumptions}${unusedNote}`;
-    this.#errorLine.textContent = typeof asked === "string" ? replaceMeshOptions(asked) : "";
+    this.#errorLine.textContent = typeof spec === "string" ? replaceMeshOptions(spec) : "";
     this.#answers.replaceChildren(
       ...answers.flatMap(({ question, answer }) => [make("dt", {}, question), make("dd", {}, answer)]),
     );
     if (this.#gateway.options.length === 0) this.#listGateways(nodes, gateways);
     this.#gatewayField.hidden = false;
     this.#positionsField.hidden = !lacksPositions;
-    this.#onSpec(typeof asked === "string" ? undefined : asked);
+    this.#onSpec(typeof spec === "string" ? undefined : spec);
   }
 
   /** The inferred gateway comes first and is selected. */

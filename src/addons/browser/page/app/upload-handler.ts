@@ -61,7 +61,7 @@ export class UploadHandler {
     const [example, mesh] = await Promise.all([findExample(log), requestMeshAnalysis(engine, { files: texts })]);
     if (!isCurrent()) return "";
     if (mesh !== undefined) {
-      const view = new MeshView(engine, texts, (asked) => this.#showMesh(stagePlace, asked));
+      const view = new MeshView(engine, texts, (spec) => this.#showMesh(stagePlace, spec));
       place.replaceChildren(view.element);
       view.show(mesh);
       this.#closeView = () => {
@@ -75,10 +75,10 @@ export class UploadHandler {
   }
 
   /** Opens the animation without scrolling away from the answers. */
-  #showMesh(place: HTMLElement, asked: RunSpec | undefined): void {
+  #showMesh(place: HTMLElement, spec: RunSpec | undefined): void {
     this.#stage.end();
-    if (asked === undefined) return;
-    const splitView = this.#stage.begin(place, asked);
+    if (spec === undefined) return;
+    const splitView = this.#stage.begin(place, spec);
     splitView.addOpenButtons();
     splitView.open("watch");
   }
@@ -87,9 +87,9 @@ export class UploadHandler {
     const stage = this.#stage;
     return {
       restart: () => stage.end(),
-      onAdvice: (asked) => {
-        if (stage.view === undefined) stage.begin(place, asked).addOpenButtons();
-        else stage.view.defaultSpec = asked;
+      onAdvice: (spec) => {
+        if (stage.view === undefined) stage.begin(place, spec).addOpenButtons();
+        else stage.view.defaultSpec = spec;
       },
       watch: (scene) => {
         if (scene === undefined) stage.view?.show("watch");

@@ -45,9 +45,9 @@ export function matchUpdatesBySeeds(
   now: ComparisonProgress,
   before: ComparisonProgress,
 ): { readonly now: ComparisonUpdate; readonly before: ComparisonUpdate } | undefined {
-  const worlds = Math.max(...[...now.answers.keys()].filter((one) => before.answers.has(one)));
-  if (worlds === -Infinity) return undefined;
-  return { now: now.answers.get(worlds)!, before: before.answers.get(worlds)! };
+  const seeds = Math.max(...[...now.answers.keys()].filter((one) => before.answers.has(one)));
+  if (seeds === -Infinity) return undefined;
+  return { now: now.answers.get(seeds)!, before: before.answers.get(seeds)! };
 }
 
 const formatPreviewNote = ({ lasts }: ComparisonUpdate) =>

@@ -208,17 +208,17 @@ export function mountWhatIfPanel(
   /** Changes made before the settings arrived. */
   const pendingUpdates: StateUpdate[] = [];
   const scheduler = new ComparisonScheduler(engine, () => panel?.show());
-  const asked = baselineSpec(initialSpec);
-  const stop = engine.ask({ kind: "settings", asked }, (answer) => {
+  const spec = baselineSpec(initialSpec);
+  const stop = engine.ask({ kind: "settings", asked: spec }, (answer) => {
     if (answer.kind === "refused") status.textContent = answer.problems.join(" ");
     if (answer.kind !== "settings") return;
     status.remove();
-    const baseline = baselineState(asked, answer);
+    const baseline = baselineState(spec, answer);
     panel = startPanel(container, baseline, restoreState(baseline, initialSpec), scheduler, onSpec, onScene);
     for (const change of pendingUpdates.splice(0)) panel.change(change);
   });
   // Start simulating without waiting for the settings.
-  scheduler.schedule(...(asked === initialSpec ? [asked] : [initialSpec, asked]));
+  scheduler.schedule(...(spec === initialSpec ? [spec] : [initialSpec, spec]));
   const end = () => {
     stop();
     panel?.end();

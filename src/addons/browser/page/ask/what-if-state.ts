@@ -22,13 +22,13 @@ export interface WhatIfState {
 export type NodePosition = Pick<SiteNode, "role" | "x" | "y">;
 
 /** Returns the state without changes. */
-export function baselineState(asked: RunSpec, adjustable: AdjustableSettings): WhatIfState {
-  return { asked, adjustable, stepIndices: adjustable.settings.map(({ own }) => own) };
+export function baselineState(spec: RunSpec, adjustable: AdjustableSettings): WhatIfState {
+  return { asked: spec, adjustable, stepIndices: adjustable.settings.map(({ own }) => own) };
 }
 
 /** Removes the what-if overrides from a spec. */
-export function baselineSpec({ moved = 0, ...asked }: RunSpec): RunSpec {
-  return moved === 0 ? asked : { ...asked, set: asked.set!.slice(0, -moved) };
+export function baselineSpec({ moved = 0, ...spec }: RunSpec): RunSpec {
+  return moved === 0 ? spec : { ...spec, set: spec.set!.slice(0, -moved) };
 }
 
 /**

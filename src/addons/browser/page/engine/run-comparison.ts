@@ -165,9 +165,9 @@ function buildRow(summary: ArmSummary, metric: PrimaryMetric): Omit<ComparisonTa
     amount: cost === undefined ? "not known" : formatCostRange(summary, metric),
     leastDays: typicalDays === null ? null : Math.min(typicalDays, (worstYears ?? Infinity) * DAYS_PER_YEAR),
     missedRange: missRateInterval(missed),
-    missedIn: arm.worlds.map((world) => (world && countRunMisses(world)?.missed) ?? null),
-    energiesJ: arm.worlds.map((world) => world?.energyJ ?? null),
-    unheard: Math.max(0, ...arm.worlds.map((world) => world?.unheardAfterFaults ?? 0)),
+    missedIn: arm.worlds.map((run) => (run && countRunMisses(run)?.missed) ?? null),
+    energiesJ: arm.worlds.map((run) => run?.energyJ ?? null),
+    unheard: Math.max(0, ...arm.worlds.map((run) => run?.unheardAfterFaults ?? 0)),
     firstBatteryDays: typicalDays,
   };
 }

@@ -25,25 +25,25 @@ export interface SimulatedRuns {
 export function missedAlarmScene(
   one: ArmSummary,
   all: readonly ArmSummary[],
-  { asked, seeds }: SimulatedRuns,
+  { asked: spec, seeds }: SimulatedRuns,
 ): Scene | null {
   const found = findMissedAlarmScene(one, all, seeds);
   if (found === undefined) return null;
   const { seed, set, protocols } = found;
-  return { asked: { ...asked, seed, set: [...(asked.set ?? []), ...set] }, protocols };
+  return { asked: { ...spec, seed, set: [...(spec.set ?? []), ...set] }, protocols };
 }
 
 /** Returns a run in which Resonance suppresses enough to miss an alarm, paired with the best other protocol. */
-export function suppressionScene(advice: AdviceResult, { asked, seeds }: SimulatedRuns): AdviceView["silence"] {
+export function suppressionScene(advice: AdviceResult, { asked: spec, seeds }: SimulatedRuns): AdviceView["silence"] {
   const lossy = findLossyThreshold(advice);
   const suppressing = advice.best.find(({ arm }) => arm.protocol === SUPPRESSION_PROTOCOL);
   const rival = advice.best.find(({ arm }) => arm.protocol !== SUPPRESSION_PROTOCOL);
   if (lossy === undefined || suppressing === undefined || rival === undefined) return null;
-  const set = [...(asked.set ?? []), formatAssignment(lossy.path, lossy.value)];
+  const set = [...(spec.set ?? []), formatAssignment(lossy.path, lossy.value)];
   const unlike = [describeDeviation(advice, suppressing, lossy.delta), ...describeLogCoverage(advice)].join(" ");
   return {
     words: lossyThresholdText(lossy, advice.question.sensorUnit),
-    scene: { asked: { ...asked, seed: seeds[0]!, set, unlike }, protocols: [SUPPRESSION_PROTOCOL, rival.arm.protocol] },
+    scene: { asked: { ...spec, seed: seeds[0]!, set, unlike }, protocols: [SUPPRESSION_PROTOCOL, rival.arm.protocol] },
   };
 }
 

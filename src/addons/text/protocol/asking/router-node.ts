@@ -22,7 +22,7 @@ type PendingQuestion = {
   /** Stream ID of the expected answer. */
   readonly stream: number;
   readonly question: Question;
-  /** Candidates, asked in turn so that their answers do not collide. */
+  /** Candidates, queried in turn so that their answers do not collide. */
   readonly specialists: readonly Address[];
   /** Answers received so far, in that order. */
   readonly answers: readonly number[];

@@ -64,8 +64,6 @@ tbody th{font-weight:400;white-space:normal;overflow-wrap:anywhere;min-width:8.5
 .estimates:has(thead th:nth-child(7)) th[scope=row]{width:15rem}
 td small{display:block;font-size:.8em;white-space:normal}
 .none{color:var(--soft-ink)}
-.section th{font-weight:600;padding-top:1.4rem;border-top:0}
-.section th span{position:sticky;left:.9rem}
 details{margin:.6rem 0}
 summary{cursor:pointer;padding:.3rem 0}
 details>.scroll{margin-top:.5rem}

@@ -38,7 +38,8 @@ export async function commandHelp(path: readonly string[] = []): Promise<Readonl
   const lines = (heading: string) => blocks.find(([first]) => first === heading)?.slice(1) ?? [];
   const rows = (heading: string) => lines(heading).map((line) => /^(.+?) {2,}(.*)$/.exec(line)!.slice(1));
   const commands = new Map<string, CommandHelp>();
-  for (const [name] of rows("SUBCOMMANDS")) {
+  const groups = blocks.map(([heading]) => heading).filter((heading) => /^(SUBCOMMANDS|[A-Z -]+:)$/.test(heading));
+  for (const [name] of groups.flatMap(rows)) {
     for (const entry of await commandHelp([...path, name!])) commands.set(...entry);
   }
   if (commands.size > 0) return commands;

@@ -24,6 +24,7 @@ const cpuJ = (set: readonly string[], protocol: string) =>
   runText(QUIET, set).protocols[protocol].metrics.energyByStateJ.cpu;
 
 describe("an encoded sample that is suppressed", () => {
+  // Rows: processor, overrides, time per sample (µs), current above sleep (A). One encoding is 1155 operations on 1152 B.
   it.each<[string, readonly string[], number, number]>([
     // µs per sample: ⌈1155 ÷ 128 MOPS⌉; ⌈1152 B ÷ 256 MB/s⌉ against 1155 ÷ 256 MOPS = 4.51 µs; 1 ms + ⌈1152 B ÷ 1.6
     // GB/s⌉
@@ -34,6 +35,7 @@ describe("an encoded sample that is suppressed", () => {
   ])("costs exactly the energy of its computation on %s", (_, set, sampleUs, activeA) => {
     const { metrics } = runText(QUIET, set).protocols.resonance;
     expect(metrics).toMatchObject({ samples: SAMPLES, transmissions: 1 });
+    // The supply is 3 V, here and below.
     const costJ = SAMPLES * sampleUs * 1e-6 * activeA * 3;
     expect(metrics.energyByStateJ.cpu).toBeCloseTo(costJ, 12);
     // The broken twin: charging only what is sent would be off by a factor of a hundred.
@@ -57,6 +59,7 @@ describe("an encoded sample that is suppressed", () => {
       });
     }
     const latency = (result: typeof plain) => result.protocols.resonance.metrics.latencyS!.mean;
+    // The times per sample of the table above.
     expect(latency(slim) - latency(plain)).toBeCloseTo((1001 - 10) * 1e-6, 9);
   });
 
@@ -81,6 +84,7 @@ describe("an accelerator that cannot keep up", () => {
   it("may stay awake, at the cost of its idle current", () => {
     const awake = "nodes.accelerator={ kind: raspberry-pi-5, wakeUp: 0 s, sleepCurrent: 1 A }";
     const { energyByStateJ } = runText(QUIET, [awake]).protocols.resonance.metrics;
+    // 100 s at 3 V, with the accelerator's 1 A and the board's 3.16 µA.
     expect(energyByStateJ.sleep).toBeCloseTo(SAMPLES * 3 * (1 + 3.16e-6), 1);
   });
 });

@@ -48,6 +48,7 @@ describe("channel loss in addition to noise and interference", () => {
     const { losses, facts, deliveries } = lossy.flood.metrics;
     const received = (facts.duplicate ?? 0) + (facts.forwarded ?? 0) + (facts["ttl-expired"] ?? 0) + deliveries;
     const share = losses["link-loss"] / (losses["link-loss"] + received);
+    // The configured 20 %, ± 5 points.
     expect(share).toBeGreaterThan(0.15);
     expect(share).toBeLessThan(0.25);
     expect(lossy.deadband.metrics.deliveryRatio).toBeGreaterThan(0.97);

@@ -41,6 +41,7 @@ protocols: { mqtt: { qos: 1 } }
     expect(metrics.droppedAtSource).toBeGreaterThan(0);
     expect(metrics.expectedDeliveries).toBe(metrics.transmissions + metrics.droppedAtSource);
     expect(metrics.deliveryRatio).toBe(0);
+    // Node names, each node's subscriber (−1: none), and the gateways.
     const record = new RunRecord(["node", "gateway"], Int32Array.of(-1, 1), new Set([1]));
     record.noted(0, "overflow");
     record.noted(1, "overflow");

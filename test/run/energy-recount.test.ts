@@ -78,6 +78,7 @@ describe("transmit, listen and alive times", () => {
   it("are reported if they are off by one microsecond (broken twin)", () => {
     const spec = radioWorldOf({ ...fc.sample(alwaysOn, { seed: 1, numRuns: 1 })[0], samples: 5, capacityC: 7200 });
     const { world, diary } = observe(spec, PROTOCOLS[0]);
+    // Moves 1 µs of node 1 from listening to transmitting, so both states disagree.
     world.ledger.book(1, POWER_STATE.transmit, 1);
     world.ledger.book(1, POWER_STATE.listen, -1);
     expect(disagreements(spec, world, diary)).toHaveLength(2);
@@ -89,6 +90,7 @@ describe("receive time", () => {
     let locks = 0;
     fc.assert(
       fc.property(alwaysOn, protocol, (recipe, run) => {
+        // 7200 C is 2000 mAh, so no node dies.
         const spec = radioWorldOf({ ...recipe, capacityC: 7200 });
         const { world, diary } = observe(spec, run);
         lockedUs(spec, diary).forEach((us, node) => {

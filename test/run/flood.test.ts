@@ -99,6 +99,7 @@ describe("a flood over ideal links", () => {
   });
 
   it("takes hops × latency", () => {
+    // `spreadS` is the time to reach the last node: five hops of 10 ms.
     const { metrics } = floodOnce("kind: line", 6, 255);
     expect(metrics.spreadS!.max).toBeCloseTo(5 * 0.01, 9);
   });

@@ -1,3 +1,4 @@
+// `lorawan` and `modem` join over the air (OTAA) with different device stacks, of which the modem's backs off; `abp` needs no join.
 import { describe, expect, it } from "vitest";
 import { runText } from "../support/scenarios.ts";
 

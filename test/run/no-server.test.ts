@@ -7,6 +7,7 @@ import { runProtocol } from "../../src/run/protocol-run.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
+// A space is defined by anchor vectors, to which each node aligns its encoder. Its introducer is the node that created it.
 const TEXT = `
 title: No server
 duration: 45 min
@@ -155,6 +156,7 @@ describe("nodes without a gateway", () => {
         const topology = `topology={ kind: ${kind}, link: { loss: ${loss} % } }`;
         const run = simulate([`seed=${seed}`, topology, faults(...list)]);
         expect([run.spaces.size, run.metrics.commonSpaces, run.misread, run.violations]).toEqual([6, 1, 0, []]);
+        // Every fault has ended by 10 min.
         expect(run.agreedUs).toBeLessThan((10 + 20) * MINUTE_US);
       }),
       { numRuns: 40 },

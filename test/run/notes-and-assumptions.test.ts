@@ -92,6 +92,7 @@ describe("notes and assumptions of a result", () => {
   it("state the receiver duty cycle that results from the configured channel check", () => {
     const textsFor = (check: string) =>
       runText(RADIO("sink", "{ mqtt: {} }"), [`radio.listening={ kind: lpl, check: ${check} }`]).assumptions.join();
+    // One check every 125 ms.
     expect(messages.find(textsFor("664 us"), "receiverDutyCycle")).toEqual({ percent: "0.53" });
     expect(messages.find(textsFor("1250 us"), "receiverDutyCycle")).toEqual({ percent: "1" });
   });

@@ -106,6 +106,7 @@ describe.each(Object.keys(SCENARIOS))("%s", (scenarioName) => {
 });
 
 it("a log with missing or misordered events is detected (broken twin)", () => {
+  // A strobe is a frame with its copies, as low-power listening repeats it.
   const [log] = observed("strobes");
   expect(mismatches({ ...log, frame: log.frame.filter(({ copy }) => copy === 0) })).toEqual([
     "frames",
@@ -128,6 +129,7 @@ it.each(["instant links", "shared links", "queued links", "switched links"])(
     const pairs = new Set(reception.map(({ frame, receiver }) => `${frame.id} ${receiver}`));
     expect(pairs.size).toBe(reception.length);
     const answered = new Set(reception.map(({ frame }) => frame));
+    // The run lasts 30 s and latency is at most 8 s, so later frames may still be in flight.
     expect(frame.filter((one) => one.atUs < 21e6 && !answered.has(one))).toEqual([]);
     expect(reception.every(({ rssiDbm }) => rssiDbm === undefined)).toBe(true);
   },
@@ -189,10 +191,12 @@ it("LoRaWAN frames use the region's channels, and ADR lowers the RSSI", () => {
   for (const { sender, destination, lora } of frame) {
     if (!lora.isDownlink) uplinksHz.set(sender, lora.frequencyHz);
     else {
+      // US915: the RX1 channels are 600 kHz apart, three times the uplink spacing; RX2 is at 923.3 MHz.
       const rx1Hz = 923.3e6 + 3 * (uplinksHz.get(destination) - 903.9e6);
       expect([Math.round(rx1Hz), 923.3e6]).toContain(lora.frequencyHz);
     }
   }
+  // Eight uplink and eight downlink channels.
   expect(new Set(frame.map(({ lora }) => lora.frequencyHz)).size).toBe(16);
   const uplinks = reception.filter(({ frame }) => frame.sender === "node-1");
   expect(uplinks.at(-1).rssiDbm).toBeLessThan(uplinks[0].rssiDbm - 10);

@@ -29,6 +29,7 @@ describe("the current of peripherals (nodes.draws)", () => {
   it("counts towards energy and lifetime: 19 days instead of 10 years with an always-on GPS", () => {
     const [without, withGps] = [runText(QUIET), run("[gps-never-off]")];
     expect(metricsOf(without).lifeDays!.firstDead).toBeGreaterThan(3600);
+    // 7000 mAh at the GPS's 15 mA.
     expect(metricsOf(withGps).lifeDays!.firstDead).toBeCloseTo(7000 / 15 / 24, 1);
     const { energyJ, energyByStateJ, energyWithoutIdleListeningJ } = metricsOf(withGps);
     const { parts, ...others } = energyByStateJ;
@@ -58,6 +59,7 @@ describe("the current of peripherals (nodes.draws)", () => {
     const [one, all] = [run(`[${sample}]`), run(`[${sample}, 0.1 mA, tpl5111]`)];
     expect(metricsOf(one).samples).toBe(24);
     expect(metricsOf(one).energyByStateJ.parts).toBeCloseTo((2e-6 * 21600 + 24 * 5e-3 * 0.3) * SUPPLY_V, 9);
+    // 0.1 mA, and 35 nA for the TPL5111 timer.
     expect(partsUa(all) - partsUa(one)).toBeCloseTo(100.035, 6);
   });
 

@@ -28,9 +28,11 @@ describe.each(Object.entries(PROTOCOLS))("%s, in any small network", (name, prot
       fc.property(worldRecipe, (recipe) => {
         const spec = worldOf(recipe);
         const checked: World[] = [];
+        // The message invariants among these report a delivery that is repeated or was never sent.
         expect(violationsOf(spec, protocol, (world) => checked.push(world))).toEqual([]);
         const first = spec.nodes.map((_, node) => checked[0].digest.nodeDigest(node));
         // These two comparisons also cover repeatability: both fail if two identical runs differ.
+        // `true` adds the unrelated node. A node's digest is a hash of its activity.
         expect(nodeDigests(worldOf(recipe, true), protocol).slice(0, recipe.nodes)).toEqual(first);
         expect(nodeDigests({ ...spec, everySampleIsAnEvent: true }, protocol, noted)).toEqual(first);
       }),
@@ -48,6 +50,7 @@ test("no protocol keeps a reference to a finished World", async () => {
   };
   const worlds = Object.entries(PROTOCOLS).map(([name, protocol]) => ({ name, world: runToEnd(protocol) }));
   await setImmediate(); // a WeakRef keeps its target alive until the current job ends
+  // Forces a garbage collection.
   alive();
   expect(worlds.filter(({ world }) => world.deref() !== undefined).map(({ name }) => name)).toEqual([]);
 });

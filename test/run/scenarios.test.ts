@@ -1,3 +1,4 @@
+// Results of the shipped scenarios. A digest is a hash of a protocol's whole run; the pinned ones are in digests.ts.
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../src/run/result.ts";
 import { runShipped, runText, SHIPPED } from "../support/scenarios.ts";
@@ -127,6 +128,7 @@ protocols: { deadband: { delta: ${delta} Hz } }
 describe("line-of-ten", () => {
   it("delivers within TTL hops, and no more than the expected deliveries", () => {
     const { metrics } = resultOf("line-of-ten").protocols.resonance;
+    // The scenario's TTL is 3.
     expect(metrics.hops!.max).toBeLessThanOrEqual(3);
     expect(metrics.deliveries).toBeLessThanOrEqual(metrics.expectedDeliveries);
   });

@@ -10,6 +10,7 @@ import { build } from "../../src/run/setup/build.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { fileOfShipped, scenarioOf } from "../support/scenarios.ts";
 
+// Alignment fits a map between two encoders' vector spaces on anchors: inputs that both encode.
 const file = fileOfShipped("no-server");
 const read = (path) => readFileSync(resolve(dirname(file), path), "utf8");
 const TEXT = `

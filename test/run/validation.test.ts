@@ -1,3 +1,5 @@
+// The validation statement quotes the simulator's measured errors (simulated ÷ measured) that apply to a scenario.
+// In the made-up table, r and s are radios, a to c are boards, and the other letters are protocols.
 import { describe, expect, it } from "vitest";
 import { answerHtml } from "../../reports/answer/html.ts";
 import { answerLatex } from "../../reports/answer/latex.ts";
@@ -25,6 +27,7 @@ const find = (radio, boards, kinds) => validationOf([settings(radio, boards, kin
 
 describe("the validation statement of a result", () => {
   it.each([
+    // Title; the scenario's radio, boards and protocols; the errors quoted; what is listed as not measured.
     ["its own board and protocol", "r", ["a"], ["p"], [ap], []],
     ["its board, for another protocol", "r", ["a"], ["p", "x"], [ap, aq], ["x"]],
     ["its radio, for another board", "r", ["c"], ["p"], [ap, aq, bp], ["c"]],
@@ -37,6 +40,7 @@ describe("the validation statement of a result", () => {
   });
 
   it.each([
+    // Boards, protocols, and the numbers and directions in the text. Ratios of 0.25 to 0.5 are 2 to 4 times too short.
     [["a"], ["p"], ["2", "1.1", "2.8"], ["long"]],
     [["a"], ["q"], ["2", "2.0", "4.0"], ["short"]],
     [["a"], ["p", "q"], ["4", "4.0", "2.8"], ["short", "long"]],

@@ -10,6 +10,7 @@ const MQTT = "{ kind: mqtt }";
 const GOSSIP = "{ kind: resonance-por, threshold: 0.15, route: flood, ttl: 4 }";
 /** A scan over all nodes grows tenfold. The mix of frames varies a little with size. */
 const MAX_GROWTH = 3;
+// Work is the number of executed code blocks, from V8's coverage counters.
 const NEGLIGIBLE_BLOCKS_PER_FRAME = 5;
 /** The event queue moves work from its buckets to a heap as it fills, so single functions may grow steeply while its cost is logarithmic. */
 const EVENT_QUEUE = /^event-(ring|queue)\.ts:/;
@@ -34,7 +35,7 @@ beforeAll(async () => {
   works = JSON.parse(stdout);
 });
 
-/** The functions whose work per frame grows with the network. */
+/** The functions whose work per frame grows with the network. @param variant index into `variants` above */
 function growingFunctions(variant: number): string[] {
   const [small, large] = works.slice(2 * variant);
   expect(small.frames).toBeGreaterThan(SIZES[0]);

@@ -17,6 +17,7 @@ protocols: { deadband: { delta: 6 Hz } }
 `;
 
 it.each([
+  // Override, the setting that causes most events, and their number: 8 nodes × 1 h ÷ the interval.
   ["sensor.every=1 min", "sensor.every", 480],
   ["sensor.every=1 µs", "sensor.every", 2.88e10],
   ["reporting.silence=1 s", "reporting.silence", 28_800],

@@ -1,3 +1,5 @@
+// A fork continues a run with changed settings from a given time on. A window digest is a hash of one second of the run here,
+// so windows 0 to 29 precede the fork at 30 s.
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import { buildForked, changesBetween, FORKABLE_SETTINGS } from "../../../src/run/checkpoint/fork.ts";
@@ -114,7 +116,7 @@ describe("an invalid fork", () => {
     );
   });
 
-  it("does not result from a new title, which counts as no change", () => {
+  it("is not caused by a new title, which counts as no change", () => {
     const { settings } = scenarioOf(TEXT);
     const titled = scenarioOf(TEXT, ["title=another"]).settings;
     expect(changesBetween(settings, titled)).toEqual({ seed: false, sensor: false, protocols: [] });

@@ -80,6 +80,7 @@ describe("a run that reaches a checkpoint", () => {
   });
 
   it.each([
+    // Protocol, its digest (a hash of the run so far), simulator version, part of the error.
     ["mqtt", "0123456789abcdee", "0.1.0", "were changed"],
     ["mqtt", "0123456789abcdee", "0.2.0", /0\.1\.0.*0\.2\.0.*--fresh/],
     ["other", "0123456789abcdef", "0.1.0", "was not noted"],

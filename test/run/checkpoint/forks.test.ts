@@ -1,3 +1,5 @@
+// A fork continues a run with changed settings from a given time on. A window digest is a hash of one second of the run here;
+// a digest mark is a callback that receives each protocol's digest at a given time.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
@@ -96,6 +98,7 @@ describe("a fork", () => {
         );
         unforked.forEach((windows, protocol) => {
           expect(until(other[protocol], atUs)).toEqual(until(windows, atUs));
+          // A difference is required only if the batteries last and at least 40 s remain.
           if (!survives || atUs > 60_000_000) return;
           expect(other[protocol]).not.toEqual(windows);
           compared += 1;

@@ -1,3 +1,4 @@
+// A spliced series is a sensor's samples in a forked run: those of one series before the fork, and of another after it.
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { TextTable } from "../../../models/base/text-table.ts";
@@ -28,6 +29,7 @@ function all(one: SensorSeries): number[][] {
   return Array.from(values, (value, i) => [one.timeUs(i), value, labels[i]]);
 }
 
+// [period, phase], in µs.
 const timing = fc.tuple(fc.integer({ min: 1, max: 90 }), fc.nat(89));
 
 it("equals the first series before the splice and the second from then on, for any block that is read", () => {
@@ -40,6 +42,7 @@ it("equals the first series before the splice and the second from then on, for a
       fc.nat(),
       (a, b, atUs, i, n) => {
         const before = series(a[0], a[1], 0, undefined);
+        // The offset of 5000 makes the values of the two series distinct.
         const after = series(b[0], b[1], 5000, undefined);
         const spliced = splicedSeries(before, atUs, after);
         const expected = [...all(before).filter(([us]) => us < atUs), ...all(after).filter(([us]) => us >= atUs)];
@@ -92,6 +95,7 @@ it("preserves the subjects of texts, and keeps the events of the two series dist
     subjects: { at: () => about, nameOf: () => name, isAbout: (text, subject) => (text === 1 ? about : 0) === subject },
   });
   const { subjects, texts: kept } = splicedSeries(of(1, "leak"), 500, of(1, "other leak"));
+  // Samples 4 and 5 are taken at 400 µs and 500 µs, on either side of the splice. Subject 0 means no event.
   const [first, second] = [subjects!.at(4), subjects!.at(5)];
   expect([subjects!.nameOf(first), subjects!.nameOf(second), kept]).toEqual(["leak", "other leak", texts]);
   expect(first).not.toBe(second);

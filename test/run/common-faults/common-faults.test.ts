@@ -1,3 +1,4 @@
+// The common faults are a standard set for any scenario: a gateway outage, jamming and the loss of a relay.
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
@@ -5,7 +6,7 @@ import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
 const NETWORK = { gateways: 1, hasRelays: true };
 const secondsOf = (text) => Number(text.replace(" s", ""));
 
-/** Whether each fault ends before the next starts, and the last two hours before the end of the run. */
+/** Whether each fault ends before the next starts, and the last fault ends at least two hours before the run does. */
 function isApart(faults, durationS) {
   const times = [...new Set(faults.map(({ at, for: lasts = "0 s" }) => `${secondsOf(at)} ${secondsOf(lasts)}`))].map(
     (one) => one.split(" ").map(Number),
@@ -23,6 +24,7 @@ it("leaves time to recover after each fault, for any run duration", () => {
     }),
   );
   const [{ faults }] = commonFaults(86_400, NETWORK);
+  // Broken twin: the same faults five hours later fail the check.
   const late = faults.map((fault) => ({ ...fault, at: `${secondsOf(fault.at) + 5 * 3600} s` }));
   expect(isApart(late, 86_400)).toBe(false);
 });

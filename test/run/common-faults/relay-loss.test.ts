@@ -1,3 +1,5 @@
+// `vital` counts the relays whose loss disconnects a node, `behind` the nodes routed through the main relay, and `stranded` those
+// of them without another path.
 import { expect, it } from "vitest";
 import { relayLoss } from "../../../src/run/common-faults/relay-loss.ts";
 import { buildWorld } from "../../../src/run/setup/world.ts";
@@ -35,6 +37,7 @@ it.each([
   expect(faults[0].who).toHaveLength(1);
   for (const { metrics } of Object.values(protocols))
     expect(metrics.unheardAfterFaults).toBe(lossIn(kind, gateways).behind);
+  // Control: if the leaves fail instead, the prediction does not hold.
   const other = runText(text(kind, gateways), [`faults=[{ who: leaves, at: 10 min }]`]);
   expect(other.protocols.mqtt.metrics.unheardAfterFaults).not.toBe(lossIn(kind, gateways).behind);
 });

@@ -59,6 +59,7 @@ describe("the alarms of a log", () => {
     // The second of two nodes begins at minute 12, two minutes into the second alarm of four.
     const parts = ["sensor.parts=[[0 min, 24 min]]", "nodes.count=2", "nodes.samplingPhase=aligned"];
     const { "send-all": all } = protocolsOf(parts);
+    // Two alarms at each node, of which the split one counts as two events.
     expect(all.metrics.events).toBe(5);
     expect(all.alarms.map((alarm) => [alarm.node, minuteOf(alarm)])).toEqual([
       ["node-1", 3],
@@ -86,6 +87,7 @@ describe("the alarms of a log", () => {
     const { protocols } = run(scenarioOf(scene), (path) => (path.endsWith("w.json") ? windows : SHARED)).result;
     const { "send-all": all, deadband } = protocols;
     expect(all.alarms.slice(0, 2).map(minuteOf)).toEqual([3, 20]);
+    // Two windows at each of three nodes. An event is "unheard" if no reading taken during it arrives in time.
     expect(all.metrics).toMatchObject({ events: 6, unheardEvents: 0, missedEvents: null, staleAlarmS: null });
     const unheard = deadband.alarms.filter(({ delayS }) => delayS === null);
     expect(unheard).toHaveLength(deadband.metrics.unheardEvents);

@@ -1,3 +1,5 @@
+// Metrics of a subscriber's estimate of one sensor, against the ground truth. AoI is the age of information, AoII the age of
+// incorrect information. An `ordinal` is a sample's index; `grace` is how long after its end an event may still be detected.
 import { describe, expect, it } from "vitest";
 import type { Heartbeat } from "../../../sim/protocol/mesh/protocol-model.ts";
 import { evaluateScene, type Scene } from "./scene.ts";
@@ -150,6 +152,7 @@ describe("a sensor that is absent during an alarm", () => {
     expect(metrics).toMatchObject({ events: 1, missedEvents: 0 });
     expect(trace([0], 9).events).toMatchObject([{ startS: 3, endS: 5 }]);
     // No message reports the end of the alarm.
+    // It stays raised from 5 s to the end of the run at 20 s.
     expect(metrics.staleAlarmS!.max).toBe(15);
   });
 
@@ -167,6 +170,7 @@ describe("an alarm that has ended", () => {
     evaluateScene({ ...scene, received: [[received[0], received[1], ...updates]] }).metrics.staleAlarmS;
 
   it("stays raised until a message clears it, the next alarm begins, or the run ends", () => {
+    // The alarm ends at 6 s, and stale times count from then.
     expect(metrics.staleAlarmS).toMatchObject({ count: 1, max: 0.5 });
     expect(staleAlarm()).toMatchObject({ max: 4 });
     // A heartbeat repeats the old value.
@@ -214,6 +218,7 @@ describe("a labelled window without an alarm rule", () => {
 });
 
 describe("a node death reported by a broker", () => {
+  // A status update is [arrival time, whether the node is connected]. The node dies at 7 s.
   const dying = (statusUpdates: readonly (readonly [number, boolean])[], signsOfLife: readonly Heartbeat[] = []) =>
     evaluateScene({ ...scene, diedUs: 7 * S, statusUpdates: [statusUpdates], signsOfLife, isSink: false }).metrics;
 

@@ -8,11 +8,13 @@ import { fileOfShipped, scenarioOf } from "../../support/scenarios.ts";
 
 describe("accuracy by encoders", () => {
   it("pools time within a pair, from sender to receiver, and omits pairs without any", () => {
+    // Each node's encoder index; the names count from 1. `add` takes the sender, the receiver, and the time scored and correct.
     const pairs = new EncoderPairAccuracy([0, 2, 0]);
     pairs.add(0, 1, { evaluatedUs: 10, exactUs: 10 });
     pairs.add(2, 1, { evaluatedUs: 30, exactUs: 0 });
     pairs.add(1, 0, { evaluatedUs: 10, exactUs: 5 });
     pairs.add(0, 2, { evaluatedUs: 0, exactUs: 0 });
+    // 1to3 pools the first two calls: 10 of 40 µs.
     expect(pairs.shares()).toEqual({ "1to3": 0.25, "3to1": 0.5 });
   });
 

@@ -60,6 +60,7 @@ describe("per-node limits", () => {
       const { events, missedEvents, changes } = evaluateScene({ ...scene, ...(rules && { rules }) }).metrics;
       return { events, missedEvents, changes };
     };
+    // The one reading of 8 exceeds only the `own` limits. `perNode` is [the sensor's node, the subscriber].
     expect(evaluated(all)).toEqual({ events: 0, missedEvents: 0, changes: 0 });
     expect(evaluated({ ...all, perNode: [own, undefined] })).toEqual({ events: 1, missedEvents: 1, changes: 1 });
     expect(evaluated({ perNode: [own, undefined] })).toEqual({ events: 1, missedEvents: 1, changes: 1 });

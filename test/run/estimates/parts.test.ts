@@ -6,10 +6,12 @@ import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
 import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
 
 describe("EstimateRecord", () => {
+  // A slot is one evaluated subscriber: node a has none, both gateways share slot 0, and b has slot 1.
   const all = { slotOf: Int32Array.of(-1, 0, 0, 1), slots: 2, members: 2 };
 
   it("treats the gateways of one sink as one subscriber, and keeps only newer updates", () => {
     const record = new EstimateRecord(["a", "gateway-1", "gateway-2", "b"], all);
+    // published(node, sample index, timestamp, sampling time); delivered(receiver, origin, timestamp, value, hops, arrival time).
     record.published(0, 0, 1000, 5);
     record.published(0, 1, 1001, 15);
     record.delivered(1, "a", 1000, 1, 1, 10);
@@ -45,6 +47,7 @@ describe("the evaluated subscribers", () => {
     order.filter((_, i) => slotOf[i] >= 0).map(({ name }) => name);
 
   it("are all subscribers, or as many as the budget allows, and at least one", () => {
+    // "s" is the seed. A subscriber costs 40 nodes × (9 samples + 1) = 400 comparisons, so a budget of 4400 allows 11.
     expect(selectSubscribers(everyone, nodes, "s")).toMatchObject({ slots: 40, members: 40 });
     expect(selectSubscribers(everyone, nodes, "s", 4400)).toMatchObject({ slots: 11, members: 40 });
     expect(selectSubscribers(everyone, nodes, "s", 1)).toMatchObject({ slots: 1, members: 40 });
@@ -67,6 +70,7 @@ describe("the evaluated subscribers", () => {
 });
 
 describe("a time-weighted distribution", () => {
+  // A ramp is [initial value, length]: a value that grows with time, as an age does.
   const ramps = fc.array(fc.tuple(fc.nat(30), fc.nat(30)), { maxLength: 12 });
   const PARTS = 100;
 

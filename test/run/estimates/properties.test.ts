@@ -1,3 +1,5 @@
+// Properties of the metrics that compare a subscriber's estimate with the ground truth. A scene is one sensor's samples and the
+// updates that each subscriber received; `scenes(n)` generates random ones with n subscribers. Times are in µs.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { byArrival, recount } from "./instant-by-instant.ts";
@@ -13,6 +15,7 @@ const alarm = fc.oneof(
 
 /** Updates for some of the samples, each with its own delay, so that they may arrive out of order. */
 function arrivals(values: readonly number[]): fc.Arbitrary<Update[]> {
+  // A delay of −1 is a loss.
   const delay = fc.oneof(fc.integer({ min: 0, max: 3 }), fc.integer({ min: 0, max: 20 }), fc.constant(-1));
   return fc.array(delay, { minLength: values.length, maxLength: values.length }).map((delays) => {
     const updates = delays.map((late, ordinal) => ({ ordinal, atUs: ordinal * PERIOD + late, late }));
@@ -39,6 +42,7 @@ const mean = (values: readonly number[]) => (values.length === 0 ? null : sum(va
 function differences(scene: Scene, isNewer?: typeof byArrival): string[] {
   const { metrics } = evaluateScene(scene);
   const counted = recount(scene, isNewer);
+  // An age grows during each microsecond, so its mean is 0.5 µs above its initial value.
   const ramp = (age: number) => (age < 0 ? 0 : age + 0.5);
   const values = scene.samples.map(([, value]) => value);
   const range = Math.max(...values) - Math.min(...values);

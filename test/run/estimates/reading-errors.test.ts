@@ -14,6 +14,7 @@ const withoutDelay = (...ordinals: number[]) => ordinals.map((ordinal) => ({ ord
 
 describe("the overall NRMSE", () => {
   it("scores time without an estimate at twice the variance, however large the readings", () => {
+    // No estimate for half of the time: √(0.5 × 2 × 25) ÷ 10 = 0.5.
     for (const offset of [0, 1e12])
       expect(errorsOf(withoutDelay(2, 3), offset)).toEqual({ nrmse: 0, unknown: 0.5, overall: expect.closeTo(0.5, 4) });
   });
@@ -24,6 +25,7 @@ describe("the overall NRMSE", () => {
   });
 
   it("equals the NRMSE without such time, and is never below it", () => {
+    // The estimate stays at 10, so it is off by the whole range for a quarter of the time: √0.25.
     const always = errorsOf(withoutDelay(0, 1));
     expect([always.nrmse, always.overall]).toEqual([0.5, 0.5]);
     expect(errorsOf([{ ordinal: 3, atUs: 30, value: 0 }])).toMatchObject({ nrmse: 1, overall: 1 });
@@ -39,6 +41,7 @@ describe("the NRMSE of several quantities", () => {
     errors.observeTruth(low);
     errors.observeTruth(high);
     errors.add(packing.numberOf([1, 700, 9]), low, 5);
+    // For 5 µs the errors are 1 of 10 and 700 of 1000; the third quantity is constant.
     expect(errors.nrmse(5)).toBeCloseTo(Math.sqrt((0.1 ** 2 + 0.7 ** 2) / 2), 12);
   });
 

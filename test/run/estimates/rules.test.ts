@@ -1,3 +1,5 @@
+// Edge cases in comparing a subscriber's estimate with the ground truth. An event is a period of readings outside [40, 60], or a
+// labelled window [start, end]. An `ordinal` is a sample's index.
 import { describe, expect, it } from "vitest";
 import { evaluateScene, type Scene } from "./scene.ts";
 
@@ -47,6 +49,7 @@ describe("detection", () => {
       [3.5 * S, 4.5 * S],
     ] as const;
     const evaluated = evaluate([50, 70, 70, 50, 45], [0, 1, 2, 3, 4], { windows });
+    // The windows around 1 s and 2 s merge into one event. The last is missed, because its reading of 45 raises no alarm.
     expect(evaluated.metrics).toMatchObject({ events: 2, missedEvents: 1, falseAlarms: 0 });
     const apart = evaluate([50, 70, 50, 70, 45], [0, 1, 2, 3, 4], { windows: [...windows.slice(0, 2), windows[4]] });
     expect(apart.metrics).toMatchObject({ events: 2, missedEvents: 1, falseAlarms: 1 });
@@ -98,6 +101,7 @@ describe("an estimate", () => {
 describe("the trace", () => {
   it("shows the ground truth, estimates and events of the first subscriber", () => {
     const evaluated = evaluate([50, 70, 50, 50, 70, 50], [0, 1, 2, 3]);
+    // Node 0, at most 100 events. `beliefs` are the estimates.
     const { truth, beliefs, events } = evaluated.trace([0], 100);
     // Consecutive equal values are one row.
     expect(truth.map(({ atS, value }) => [atS, value])).toEqual([
@@ -120,6 +124,7 @@ describe("the trace", () => {
       Array.from({ length: 400 }, (_, k) => (k % 2 === 0 ? 50 : 70)),
       [0, 1],
     ).trace([0], 50);
+    // Every fourth of 200 events, which are 2 s apart.
     expect(many.events.map(({ startS }) => startS)).toEqual(Array.from({ length: 50 }, (_, i) => 1 + 8 * i));
     expect(many.events.filter(({ isDetected }) => isDetected).length).toBe(1);
   });

@@ -8,6 +8,7 @@ import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 describe("episodes with a position", () => {
   const process = { gapUs: 900, lastsUs: 100, magnitude: [1, 2] } as const;
+  // The episodes within 10 m of (x, y): one per 1000 µs on average.
   const seenAt = (x, y, durationUs = 5e6) =>
     drawNearbyEpisodes({ position: { x, y }, sharedKey: streamKey("s", "sensor") }, 10, process, durationUs);
 
@@ -23,6 +24,7 @@ describe("episodes with a position", () => {
     // The lens of two unit discs one radius apart.
     expect(shared.length / own.size).toBeCloseTo(2 / 3 - Math.sqrt(3) / (2 * Math.PI), 1);
     expect(shared).toEqual(shared.map(({ id }) => own.get(id)));
+    // More than two radii away.
     expect(seenAt(23.1, 4).filter(({ id }) => own.has(id))).toEqual([]);
   });
 
@@ -84,6 +86,7 @@ describe("an episode that several nodes observe", () => {
 
   it("counts once for each subscriber, and not in the warm-up", () => {
     const { trueEvents, events } = metricsOf("audience.who=all", "warmup=3 h", "nodes.samplingPhase=aligned");
+    // Four nodes and the gateway subscribe.
     expect(events).toBe(5 * trueEvents);
     expect(metricsOf("warmup=3 h").trueEvents).toBe(firstSampleWaitsS(3 * 3600e6).length);
   });

@@ -1,3 +1,5 @@
+// Estimate metrics compare what the sink holds with the ground truth. `aoiS` is the age of information, and `aoiiS` the time for
+// which the estimate has been off by more than the tolerance.
 import { describe, expect, it } from "vitest";
 import type { Metrics } from "../../../src/run/result.ts";
 import { build } from "../../../src/run/setup/build.ts";
@@ -80,6 +82,7 @@ describe("estimate metrics of a simulated network", () => {
     expect(noticed("send-all")).toBeGreaterThan(4);
     expect(noticed("send-all")).toBeLessThan(15.1);
     expect(noticed("mqtt")).toBeLessThan(15.1);
+    // Likewise 0.5 to 1.5 times the heartbeat of 1 min, and the keep-alive of 2 min.
     expect(noticed("deadband-beating")).toBeGreaterThan(29);
     expect(noticed("deadband-beating")).toBeLessThan(90.1);
     expect(noticed("mqtt-deadband")).toBeGreaterThan(59);

@@ -1,3 +1,5 @@
+// Evaluation of a classifier's output. Each sample is a signal window of 10 µs with a true state, or −1 if it is unlabelled.
+// An event is a change of the true state.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stateOfValue, stateValue } from "../../../models/base/signal-windows.ts";
@@ -5,7 +7,7 @@ import { evaluateScene, type Scene } from "./scene.ts";
 
 const PERIOD = 10;
 
-/** @param updates [window, arrival time, delivered state] */
+/** @param arrivals [window, arrival time, delivered state] */
 function sceneOf(states, arrivals, more = {}): Scene {
   return {
     durationUs: states.length * PERIOD,
@@ -33,6 +35,7 @@ describe("the evaluation of states", () => {
         [8, 85, 0],
       ]),
     );
+    // Correct during 5–20, 32–40, 50–60 and 85–100 µs, of 80 labelled µs. State 1 begins at 20 µs; state 2 is missed.
     expect(metrics.accuracy).toBe((15 + 8 + 10 + 15) / 80);
     expect(metrics).toMatchObject({ events: 3, missedEvents: 1, falseAlarms: 0, unknownShare: 5 / 80 });
     expect(metrics.detectionDelayS.max).toBeCloseTo(12e-6, 9);
@@ -130,6 +133,7 @@ describe("accuracy, events and false alarms", () => {
     fc.assert(agreesWith(), { numRuns: 500 });
   });
 
+  // The twins score unlabelled time, skip time without an estimate, and accept any state as a detection.
   it.each(["unlabelled", "unknown", "any"])("disagree with the broken twin %s", (defect) => {
     expect(fc.check(agreesWith(defect), { numRuns: 500, endOnFailure: true }).failed).toBe(true);
   });

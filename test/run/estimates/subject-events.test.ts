@@ -5,6 +5,7 @@ import { evaluateScene, type Scene } from "./scene.ts";
 const scene: Scene = {
   durationUs: 100,
   periodUs: 10,
+  // [time in µs, text]; `about` is the subject of each sample. The events are 10–30, 30–40 and 50–60 µs.
   samples: [
     [0, 0],
     [10, 2],

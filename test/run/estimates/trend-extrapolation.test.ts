@@ -16,6 +16,7 @@ it("extrapolates an estimate at every sample, from one update's arrival to the n
     { atUs: 33, takenUs: 30, value: 1 },
   ];
   const trendOf = (i) => (i === 0 ? { perSample: 2, publishedUs: 11 } : undefined);
+  // A sample every 10 µs, up to 100 µs. Points are [time, estimate].
   expect(pointsOf(extrapolateTrends(updateList(updates), trendOf, 10, 100))).toEqual([
     [12, 5],
     [20, 7],

@@ -52,11 +52,12 @@ describe("an expectation", () => {
     ["recovers within 5 min", "recovers within 299 s"],
     ["mqtt, resonance: recovers within 5 min in 80 % of worlds", "all: recovers within 4.99 min"],
     ["bytes sent <= 20 kB", "bytes on air < 20000"],
-  ])("%s, and its twin: %s", (met, not) => {
+  ])("%s is met, and %s is not", (met, not) => {
     expect([isMet(met, metrics), isMet(not, metrics)]).toEqual([true, false]);
   });
 
   it("parses the protocols that it applies to, and the required share of seeds", () => {
+    // `worlds` is the share of seeds, 90 % by default.
     expect(parse("recovers within 5 min")).toMatchObject({ about: undefined, worlds: 0.9 });
     const text = "mqtt and resonance: missedAlarms < 1 % in at least 75 % of all worlds";
     expect(parse(text)).toMatchObject({ about: ["mqtt", "resonance"], worlds: 0.75, limit: 1 });

@@ -14,6 +14,7 @@ import { flooder, hoarder, toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
 const NAMES = ["node-0", "node-1", "node-2"];
+// Node 1 is down from 30 % to 50 % of the run.
 const spec = withOutages(worldOf({ ...PLAIN, nodes: 3, samples: 20, bitRate: 250_000 }), [
   { node: 1, from: 0.3, lasts: 0.2, keepsMemory: true },
 ]);
@@ -114,6 +115,7 @@ protocols: { send-all: }`);
 
 it("the duty-cycle invariant reports a node that exceeds its airtime", () => {
   const limited = { dutyRule: "hour", shares: [0.0001] } as const;
+  // Three LoRa nodes with an SNR of 10 dB. The checker always has the limit; the radios obey it only if `isKept`.
   const found = (isKept: boolean) => {
     const world = loraWorld(3, () => 10, isKept ? limited : {}, 600_000_000);
     const sensors = worldOf({ ...PLAIN, nodes: 3, samples: 500 }).nodes;
@@ -140,6 +142,7 @@ describe("airtime across a reboot", () => {
     // The limit is 36 s an hour.
     const world = loraWorld(3, () => 10, { dutyRule: "hour", shares: [0.01] });
     checker.begin(new World(world, protocolUnderTest));
+    // Node 1 transmits without pause, and reboots at 30 s.
     for (let second = 0; second <= 30 + secondsAfterBoot; second++) {
       if (second === 30) checker.booted(1, second * 1e6);
       checker.frameOnAir(1, second * 1e6, 1e6);
@@ -149,6 +152,7 @@ describe("airtime across a reboot", () => {
 
   it("is not a violation as long as the node has kept the limit since its boot", () => {
     expect(found(5)).toEqual([[], undefined]);
+    // 29 s over the limit in all, but not more than 36 s since the boot.
     expect(found(35)).toEqual([[], { node: 1, bootUs: 30e6, excessUs: expect.closeTo(29e6) }]);
     expect(found(37)[0]).toEqual(["duty-cycle"]);
   });
@@ -169,6 +173,7 @@ it("the memory invariant reports unbounded state, but not a bounded queue of lar
     });
   const found = (protocol: typeof hoarder, samples = 400) => {
     const violations = new Violations(NAMES);
+    // States of up to 40 characters may grow freely.
     const checker = new MemoryChecker(violations, 40);
     const world = new World(worldOf({ ...PLAIN, nodes: 3, samples }), protocol);
     world.runUntil(world.spec.durationUs / 2);
@@ -233,6 +238,7 @@ it("a run is aborted if simulated time stops advancing", () => {
   const spinner = (delayUs: number) =>
     toyProtocol((host) => {
       let turns = 0;
+      // Just above the limit of about a million events at one instant.
       return { start: () => host.setTimer(0, 0), onTimer: () => ++turns < 1_020_000 && host.setTimer(0, delayUs) };
     });
   const alone = worldOf({ ...PLAIN, nodes: 2, samples: 1, bootSpreadUs: 1_000_000 });

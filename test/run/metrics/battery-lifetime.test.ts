@@ -31,6 +31,7 @@ const alive = (days: number, bootUs = 0): LifetimeInput => ({
 
 describe("network lifetime", () => {
   it("is the time until the first node, 10 % and 50 % of the nodes have died", () => {
+    // 1 to 100, shuffled.
     const days = Array.from({ length: 100 }, (_, i) => ((i * 37) % 100) + 1);
     expect(networkLifetimeDays(days.map((one) => dead(one)))).toEqual({
       firstDead: 1,
@@ -90,6 +91,7 @@ describe("network lifetime", () => {
   });
 
   it("includes self-discharge", () => {
+    // The leak equals the load, which halves the 20 days.
     const leaking = createLinearBattery(864, { leakA: 864 / (20 * 86_400), shelfLifeS: 1e9 });
     expect(networkLifetimeDays([{ ...alive(20), battery: leaking }])!.median).toBeCloseTo(10, 9);
   });

@@ -105,6 +105,7 @@ describe("metric columns", () => {
     const all = [mqttMetrics, ...Object.values(stored.protocols).map(({ metrics }) => metrics)];
     for (const metrics of all) {
       const paths = pathsIn(metrics).filter(([path]) => !/^(losses|facts)\./.test(path));
+      // Guards against an empty comparison.
       expect(paths.length).toBeGreaterThan(60);
       const found = new Set(paths.map(([path]) => path));
       expect(paths.map(([path]) => path)).toEqual(known.filter((path) => found.has(path)));

@@ -22,6 +22,7 @@ function line(shared: boolean, bitRate = 250_000): WorldSpec {
 function trafficOf(airtimesUs: readonly number[]): TrafficCounters {
   const traffic = new TrafficCounters(airtimesUs.length);
   airtimesUs.forEach((us, node) => {
+    // Sender, start, airtime, bytes on air, destination (−1: broadcast), payload.
     if (us > 0) traffic.frameOnAir(node, 0, us, 37, -1, FRAME);
   });
   return traffic;
@@ -30,6 +31,7 @@ function trafficOf(airtimesUs: readonly number[]): TrafficCounters {
 describe("channel load", () => {
   it("is a node's own airtime on point-to-point links, and includes its neighbours' on a shared medium", () => {
     const traffic = trafficOf([1 * SECOND_US, 2 * SECOND_US, 0, 4 * SECOND_US]);
+    // 7 s over four nodes and 10 s; `busiest` is a node index.
     expect(computeChannelLoad(line(false), traffic)).toEqual({ mean: 0.175, max: 0.4, busiest: 3 });
     // Along the line: 1 + 2, 1 + 2 + 0, 2 + 0 + 4, 0 + 4 seconds.
     expect(computeChannelLoad(line(true), traffic)).toEqual({ mean: 0.4, max: 0.6, busiest: 2 });
@@ -66,6 +68,7 @@ describe("channel load", () => {
 
   it("counts a strobe from its first copy to its last, and drops as strobes", () => {
     const traffic = trafficOf([1000, 0, 0, 0]);
+    // A strobe repeats a frame for a sleeping receiver: here nine more copies of 1000 µs each.
     traffic.copiesOnAir(0, 0, 9, 9000);
     expect(computeChannelLoad(line(false), traffic)!.max * 10 * SECOND_US).toBeCloseTo(10_000 + 9 * COPY_GAP_US, 6);
     traffic.frameOutcome(0, 0, 0, "channel-access-failure");

@@ -1,3 +1,4 @@
+// Latency and energy of encoding a sample. TeLLMe is an FPGA accelerator that wakes up in 500 ms; Slim-Llama wakes up in 1 ms.
 import { describe, expect, it } from "vitest";
 import { boardProcessor } from "../../../models/accelerator/processor.ts";
 import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
@@ -51,6 +52,7 @@ describe("the components of latency", () => {
     processors.work(0, { operations: 20, bytes: 0 }, 0);
     kernel.runUntil(1000);
     look();
+    // [encoding, waking] in µs. At the job's end: two wake-ups and 10 + 20 operations; later, only the sample's own work.
     expect(seen).toEqual([
       [230, 200],
       [110, 100],

@@ -13,6 +13,7 @@ function busiestOf(parts) {
   const nodes = [{ battery: {}, board }, { board }, { battery: {}, board }];
   const world = { spec: { nodes }, kernel: { nowUs: 1 }, chargeC: (node) => (node === 1 ? 1e9 : drawnC) };
   for (const [part, { reached }] of timeline.instants({ durationUs: 1000 }).entries()) {
+    // Two nodes at 2 V.
     drawnC += parts[part] / 4;
     reached(world);
   }

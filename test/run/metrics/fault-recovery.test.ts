@@ -1,3 +1,5 @@
+// `recoveryS` is the time from the end of a fault until every live node has been heard again; `unheardAfterFaults` counts the
+// nodes that never were. `isMet` is the result of the expectation "recovers within 1 min".
 import { describe, expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
 
@@ -40,6 +42,7 @@ describe("recovery", () => {
     expect(recovered([{ who: ["node-1"], at: "10 min", for: "20 min" }])).toEqual(unknown);
   });
 
+  // A sensor with practically nothing to report.
   const still = {
     duration: "4 h",
     sensor:

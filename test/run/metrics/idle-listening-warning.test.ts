@@ -15,6 +15,7 @@ const idle = (share: number, airtimeS = 1) => ({ energyJ: 1, energyWithoutIdleLi
 
 describe("the idle-listening warning", () => {
   it("is given above 95 % of every protocol's energy, unless bytes are compared", () => {
+    // Each group is the protocols of one run. A run without airtime is compared by bytes.
     const groups = [[idle(0.96), idle(0.99)], [idle(0.94), idle(0.99)], [idle(1, 0)], []];
     expect(groups.map((group) => idleListeningWarnings([group]).length)).toEqual([1, 0, 0, 0]);
   });

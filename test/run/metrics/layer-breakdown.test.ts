@@ -77,6 +77,7 @@ describe("the split of a frame into layers", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 1200 }), fc.boolean(), (bytes, isTcp) => {
         const whole = isTcp ? { transport: 20, network: 7 } : { transport: 0, network: 10 };
+        // At most 116 bytes per frame; 7 is the datagram tag.
         const frames = fragment(compress(isTcp ? tcp(bytes) : udp(bytes)), 116, 7);
         const layers = frames.map((frame) => splitFrameByLayer(frame, frame.length + LINK));
         const total = Object.fromEntries(
@@ -145,6 +146,7 @@ describe("LayerTally", () => {
 
   it("would lose airtime if each layer's share were rounded separately (broken twin)", () => {
     const frame = compress(udp(50));
+    // 1000 µs of airtime over 77 bytes on air.
     const rounded = LAYERS.reduce(
       (sum, layer) => sum + Math.floor((1000 * splitFrameByLayer(frame, 77)[layer]) / 77),
       0,

@@ -1,3 +1,5 @@
+// Phase synchronisation of the nodes' wake-ups. The order parameter is Kuramoto's: 1 if all phases are equal, 0 if they cancel.
+// A node that reports a guard time (`guardUs`) considers itself locked.
 import { describe, expect, it } from "vitest";
 import { COHERENCE_METRICS } from "../../../src/run/metrics/declared/startup-metrics.ts";
 import { computeMetricGroup } from "../../../src/run/metrics/metric-types.ts";
@@ -40,6 +42,7 @@ describe("CoherenceRecord", () => {
 
   it("measures offsets from the mean phase once nearly all nodes are locked", () => {
     const record = recordOf([0.1, 0.1, 0.13, 0.07], 5000);
+    // The last node reports at 1000 + 3 µs.
     expect(computeMetricGroup(COHERENCE_METRICS, record).lockTimeS).toBeCloseTo(0.001003, 12);
     // Two are off by 0.03 of a cycle, 3000 µs, and two are not.
     expect(computeMetricGroup(COHERENCE_METRICS, record).residualJitterUs!).toBeCloseTo(3000 / Math.SQRT2, 6);
@@ -101,6 +104,7 @@ describe("the phase-locking scenario", () => {
   it("fills the coherence and phase tables", () => {
     const { coherence, phases } = tables!;
     expect(new Set(coherence.protocol)).toEqual(new Set(["resonance-por", "beacons-only"]));
+    // One row for each of 25 nodes per snapshot.
     expect(phases.node).toHaveLength(coherence.protocol.length * 25);
     expect(coherence.orderParameter.every((r) => r >= 0 && r <= 1 + 1e-12)).toBe(true);
     expect(Math.min(...coherence.orderParameter)).toBeLessThan(0.6);

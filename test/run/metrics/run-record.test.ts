@@ -1,3 +1,5 @@
+// Arguments: RunRecord(names, each node's subscriber or −1); published(node, sample index, timestampMs, takenUs, publishedUs);
+// delivered(receiver, origin, timestampMs, value, hops, arrivalUs).
 import { describe, expect, it } from "vitest";
 import type { NumberColumn } from "../../../src/run/metrics/number-column.ts";
 import { RunRecord } from "../../../src/run/metrics/run-record.ts";

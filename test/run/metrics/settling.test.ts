@@ -1,3 +1,4 @@
+// The settled packet delivery ratio (PDR) excludes the messages sent so late that they may still be in flight when the run ends.
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { PublishedValues } from "../../../sim/node/published-values.ts";
@@ -50,6 +51,7 @@ describe("the settled PDR", () => {
       random() < 0.2 ? undefined : random() < 0.25 ? Infinity : sentS + 300 * random();
     const runs = Array.from({ length: 40 }, () => settle(arrivalS));
     const mean = (key: "pdr" | "settled") => runs.reduce((sum, run) => sum + run[key], 0) / runs.length;
+    // 20 % are dropped and 25 % of the rest are lost: 0.8 × 0.75.
     expect(mean("settled")).toBeCloseTo(0.6, 2);
     expect(mean("pdr")).toBeLessThan(0.53);
   });
@@ -75,6 +77,7 @@ topology: { kind: complete, link: { kind: ideal, latency: 10 ms } }
 faults: [{ kind: jammed, who: gateways, at: 2 h, for: 10 h }]
 sensor: { kind: vibration, every: 10 min, probability: 0 % }
 protocols: { mqtt-sn: { qos: -1, delta: 30 Hz, payload: value } }`).protocols["mqtt-sn"];
+    // The gateway is jammed for 10 of 48 hours.
     expect(metrics.deliveryRatio).toBeCloseTo(38 / 48, 1);
     expect(metrics).toMatchObject({ inFlightDeliveries: 0, settledDeliveryRatio: metrics.deliveryRatio });
   });
@@ -108,6 +111,7 @@ protocols: { send-all: }
 
   it("excludes messages sent during the warm-up, even if they arrive after it", () => {
     const { metrics } = runText(SLOW, ["warmup=6 min"]).protocols["send-all"];
+    // Each of four nodes sends 28 messages in the last 14 min, of which the last 10 are still in flight.
     expect(metrics).toMatchObject({ expectedDeliveries: 4 * 28, deliveries: 4 * 18, settledDeliveryRatio: 1 });
   });
 

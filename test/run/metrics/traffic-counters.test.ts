@@ -110,6 +110,7 @@ describe("traffic counters, in any small network", () => {
 describe("a strobe", () => {
   it("counts its copies as frames with their bytes and airtime, and occupies the channel during its gaps", () => {
     const traffic = new TrafficCounters(2);
+    // A strobe repeats a frame for a sleeping receiver: here node 1 sends 37 bytes (1184 µs at 250 kbit/s) and three copies.
     traffic.frameOnAir(1, 1000, 1184, 37, -1, new Uint8Array(20));
     traffic.copiesOnAir(1, 1000, 3, 3 * 1184);
     expect([traffic.frames, traffic.copies, traffic.bytes, traffic.airtimeUs]).toEqual([4, 3, 148, 4736]);

@@ -1,3 +1,5 @@
+// The warm-up is the first part of a run, which is simulated but excluded from the metrics. The start-up is the time that a
+// protocol needs to align its encoders and lock its phases.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
@@ -67,6 +69,7 @@ describe("a warm-up", () => {
   it("counts a message published during it neither as sent nor as delivered, however late it arrives", () => {
     const counted = (warmupUs: number) => {
       const record = new RunRecord(["node", "sink"], Int32Array.of(-1, 1), new Set(), undefined, warmupUs);
+      // Two messages, published at 9 s and 11 s, which both arrive at 12 s.
       record.published(0, 0, 1, 9 * S, 9 * S);
       record.noted(0, "message-sent", 9 * S);
       record.published(0, 1, 2, 11 * S, 11 * S);
@@ -96,6 +99,7 @@ describe("a warm-up", () => {
       const forks = [{ atUs: 120 * S, scenario: scenarioOf(FIELD, [`warmup=${warmup}`, "seed=2"]) }];
       return run(scenarioOf(FIELD, ["warmup=5 min"]), () => "", { forks }).result;
     };
+    // Four nodes, with a sample every 10 s for 15 min.
     expect(forked("5 min").protocols.mqtt.metrics.samples).toBe(4 * 90);
     expect(() => forked("6 min")).toThrow(expect.objectContaining({ path: ["warmup"] }));
   });

@@ -1,3 +1,4 @@
+// The worst-case lifetime makes pessimistic assumptions about the hardware that a scenario leaves unspecified ("open").
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -19,12 +20,14 @@ const source: LifetimeInput = {
 
 describe("the worst-case lifetime", () => {
   it("assumes less usable charge and more current", () => {
+    // Half of the 7200 C is usable, 10 µA more flows at rest, and each message costs 3 mA for 60 ms.
     const open = { share: 0.5, restA: 10e-6, awakeA: 3e-3, awakeS: 0.06 };
     // 36 messages an hour: 1.8 µA.
     expect(nodeLifetimeDays(applyWorstCase(source, open, 36))).toBeCloseTo(
       3600 / (20e-6 + 10e-6 + 1.8e-6 + 1e-6) / DAY_S,
       6,
     );
+    // A node can be awake at most all the time: 3600 C at 1 A.
     expect(nodeLifetimeDays(applyWorstCase(source, { ...open, awakeA: 1, awakeS: 1e9 }, 36))).toBeCloseTo(
       3600 / DAY_S,
       0,

@@ -31,6 +31,7 @@ describe("a board with custom currents", () => {
     const [plain, changed] = [[], own].map((set) => runText(TEXT, set).protocols.lorawan);
     expect(changed.digest).toBe(plain.digest);
     const { energyByStateJ, airtimeS } = changed.metrics;
+    // One hour at 3.3 V. The sleep current flows all the time, so transmission is charged only for the rest.
     expect(energyByStateJ.sleep).toBeCloseTo(11e-6 * 3600 * 3.3, 9);
     expect(energyByStateJ.transmit).toBeCloseTo((75e-3 - 11e-6) * airtimeS * 3.3, 9);
     expect(energyByStateJ.transmit).not.toBeCloseTo(plain.metrics.energyByStateJ.transmit, 3);

@@ -56,6 +56,7 @@ describe("a leaf that listens once a second", () => {
   it("draws within 5 % of what Nordic measured, though its polls are shorter than Thread's", () => {
     const { windows, polls } = drawnUc("listening: csl");
     const minuteUc = windows + polls + nrf52840.sleepA * 60 * UC;
+    // The measured values, in µC: 1112.5 per minute, 14.22 per window and 24.9 per poll.
     expect(Math.abs(minuteUc / 1112.5 - 1)).toBeLessThan(0.05);
     expect(Math.abs(windows / 60 / 14.22 - 1)).toBeLessThan(0.05);
     expect((polls * MINUTES) / 59 / 24.9).toBeLessThan(0.65);
@@ -109,6 +110,7 @@ describe("CSL leaves are rejected", () => {
   it("if their windows would overlap", () => {
     const { path, message } = refusal("listening: { kind: csl, period: 10 ms, timeout: 1000 s }");
     expect(path).toEqual(["radio", "listening", "timeout"]);
+    // ±40 ppm between two clocks over 1000 s widens the window by 80 ms.
     expect(message).toMatch(/1000 s.*±20 ppm.* 81 ms.* 10 ms/);
   });
 });

@@ -80,6 +80,7 @@ describe.each(Object.keys(OVER) as (keyof typeof OVER)[])("over %s", (over) => {
   it("a partial jam drops its share of frames, and jamming another node drops none (broken twin)", () => {
     expect(receivedShareInJam(simulate(over, [{ ...jam, who: ["node-7"] }]))).toBeGreaterThan(0.95);
     const part = receivedShareInJam(simulate(over, [{ ...jam, share: "40 %" }]));
+    // About 60 % are received.
     expect(part).toBeGreaterThan(0.5);
     expect(part).toBeLessThan(0.7);
   });
@@ -134,6 +135,7 @@ describe("random link faults", () => {
     const warnings = simulate("radio", [jam]).result.warnings.filter((text) =>
       messages.find(text, "ineffectiveFaults"),
     );
+    // One for each protocol.
     expect(warnings).toHaveLength(2);
     expect(messages.find(warnings, "ineffectiveFaults")).toEqual({ count: "1", total: "1", noun: "fault" });
     expect(warnings[0]).toMatch(/node-7 \w+ 1 s\b/);

@@ -66,6 +66,7 @@ describe("a faulty sensor", () => {
     };
     const gap = (from: number, until: number) =>
       medianOf(off.deliveries.mqtt!, from, until) - medianOf(plain.deliveries.mqtt!, from, until);
+    // Arguments are minutes. The offset grows from 0 at 5 min to 8 °C at 15 min, and ends at 25 min.
     expect(gap(0, 5)).toBe(0);
     expect(gap(9.5, 10.5)).toBeGreaterThan(3);
     expect(gap(9.5, 10.5)).toBeLessThan(5);

@@ -52,6 +52,7 @@ describe("the warning about samples outside the encoder's range", () => {
   const setting = { range: [20, 30], path: PATH, unit: "°C" } as const;
 
   it("gives the share, the samples' span and the range, and appears only above 1 %", () => {
+    // 3 of 25 samples are outside.
     expect(outOfRange(rangeWarnings(sampled([...inside(22), 18.2, 39.1, 31]), setting))).toEqual([
       { percent: "12", span: "18.2 … 39.1 °C", range: "20 … 30 °C" },
     ]);

@@ -44,6 +44,7 @@ describe("a node that is down", () => {
     expect(between("node-3", 0, 10 * 60 * US)).toBeGreaterThan(0);
     expect(between("node-3", 15 * 60 * US, 30 * 60 * US)).toBeGreaterThan(0);
     expect(between("node-5", 20 * 60 * US, 30 * 60 * US)).toBe(0);
+    // Eight nodes for 30 min, less outages of 5 and 10 min, with 1 min of margin.
     expect(result.protocols[protocol]!.metrics.aliveS).toBeLessThan(8 * 30 * 60 - 14 * 60);
   });
 

@@ -42,6 +42,7 @@ describe("subscriptions within a number of hops", () => {
   });
 
   it("are rejected above the limit on pairs", () => {
+    // A line of five has 8 ordered pairs within one hop; the last argument is the limit.
     expect(() => findNearbySubscriptions(line(5), everyone(5), 1, 8)).not.toThrow();
     expect(() => findNearbySubscriptions(line(5), everyone(5), 1, 7)).toThrow(SetupError);
   });
@@ -49,6 +50,7 @@ describe("subscriptions within a number of hops", () => {
   it("use the evaluation budget only for subscribed pairs", () => {
     const nodes = Array.from({ length: 1000 }, (_, i) => ({ name: `n${i}`, samples: 99 }));
     const nearby = findNearbySubscriptions(line(1000), everyone(1000), 3);
+    // `slots` counts the evaluated subscribers. Each costs 100 comparisons per node that it subscribes to: all 1000, or at most 6.
     expect(selectSubscribers(everyone(1000), nodes, "s", 600_000).slots).toBe(6);
     const evaluated = selectSubscribers(everyone(1000), nodes, "s", 600_000, nearby);
     expect(evaluated.slots).toBe(1000);
@@ -77,6 +79,7 @@ describe("a run with audience.hops", () => {
     expect(metrics).toMatchObject({ expectedDeliveries: 30 * PAIRS, settledDeliveryRatio: 1, missedEvents: 0 });
     expect(metrics.deliveries).toBeLessThanOrEqual(30 * PAIRS);
     expect(metrics.hops.max).toBe(2);
+    // An event counts once per subscriber, and each node has two to four.
     expect(metrics.events).toBeGreaterThanOrEqual(2 * metrics.trueEvents);
     expect(metrics.events).toBeLessThanOrEqual(4 * metrics.trueEvents);
   });
@@ -99,6 +102,7 @@ describe("a run with audience.hops", () => {
 
   it("does not diagnose nodes without subscribers as silent", () => {
     const { metrics, diagnoses } = resultOf("audience.who=1", "audience.hops=1");
+    // The one subscriber has one or two neighbours, with 30 samples each.
     expect([30, 60]).toContain(metrics.expectedDeliveries);
     expect(diagnoses).toBeUndefined();
   });

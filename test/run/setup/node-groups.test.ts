@@ -28,7 +28,7 @@ sensor: { kind: vibration, every: 1 min }
 protocols: { send-all: }
 ${more}`);
 const built = (deployment: Deployment) => build(scenario(deployment), () => "");
-/** The hardware of each sensing node, sorted by name. */
+/** Each sensing node as [name, board, battery capacity in C (3.6 per mAh), peripheral current in A], sorted by name. */
 const hardwareOf = (deployment: Deployment) =>
   built(deployment)
     .world.nodes.filter(({ isGateway }) => !isGateway)

@@ -92,6 +92,7 @@ describe.each(Object.entries(PROTOCOLS))("%s", (_, protocol) => {
     const found = violationsOf(world, protocol, ({ failures }) => {
       effective = failures.effectiveFaults;
     });
+    // The message invariant reports any duplicate delivery; the second check shows that the fault did replay frames.
     expect(found).toEqual([]);
     expect(effective.size).toBe(1);
   });
@@ -102,6 +103,7 @@ describe.each(Object.entries(PROTOCOLS))("%s", (_, protocol) => {
       world.runUntil(Math.floor(spec.durationUs * share));
       return nodes.reduce((sum, node) => sum + JSON.stringify(world.protocolNode(node)!.snapshot()).length, 0);
     });
+    // A state that never evicts would double from the middle of the run to its end.
     expect(lengths[1] / lengths[0]).toBeLessThan(2);
     expect(world.failures.effectiveFaults.size).toBe(1);
   });

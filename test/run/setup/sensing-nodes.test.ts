@@ -3,6 +3,7 @@ import { build } from "../../../src/run/setup/build.ts";
 import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 
+// A log of three nodes. The name A-2 collides with the one that the first copy of A would get.
 const rows = Array.from({ length: 240 }, (_, i) => {
   const time = new Date(Date.UTC(2026, 2, 1) + 60_000 * i).toISOString();
   return `${time},A,${i}\n${time},B,${1000 + i}\n${time},A-2,${2000 + i}\n`;

@@ -22,6 +22,7 @@ const PLACES = "name,x,y\na,0,10\nb,0,20\ngateway,0,0\n";
 const LINKS = "channel.links.file=links.csv";
 const RICIAN = "channel.fading={ kind: rician, kFactor: 3 dB }";
 const BURSTS = "{ kind: gilbert-elliott, rate: 30 %, burst: 3 s }";
+// [title, scenario, overrides]: the two ways to supply a table of measured links.
 const SITES = [
   ["a placement", PLACED, [LINKS]],
   ["a topology", LINKED, []],
@@ -71,6 +72,7 @@ describe.each(SITES)("measured links with %s", (_, text, set) => {
 
   it("add the gains of both ends", () => {
     const world = worldOf(text, [...set, "channel.gains={ a: -12 dB, gateway: 5 dB }"], table);
+    // The table's −80, −83 and −70 dBm, with −12 + 5 dB for a and +5 dB for b.
     expect(linkOf(world, "a", "gateway").dbm).toBeCloseTo(-87, 3);
     expect(linkOf(world, "gateway", "a").dbm).toBeCloseTo(-90, 3);
     expect(linkOf(world, "b", "gateway").dbm).toBeCloseTo(-65, 3);
@@ -96,6 +98,7 @@ describe.each(SITES)("measured links with %s", (_, text, set) => {
     const links = "from,to,loss\na,gateway,10 %\nb,gateway,0\na,b,0\n";
     const faded = linkOf(worldOf(text, [...set, RICIAN], links), "a", "gateway");
     const delivery = ({ dbm, noiseDbm }) =>
+      // The reception probability of a 20-byte frame at each faded SNR.
       mean(faded.fadesDb().map((db) => layer.chanceInNoise(20, dbm - noiseDbm + db)));
     expect(Math.abs(delivery(faded) - 0.9)).toBeLessThan(0.015);
     // Broken twin: the power that gives this loss without fading loses far more with it.

@@ -81,7 +81,7 @@ describe("a mesh defined by a neighbour table", () => {
   });
 
   it("connects at a narrower preset with SNRs that are too low for a wider one", () => {
-    // At LongModerate, with half the noise, −20 dB are −17 dB: more than the −17.5 dB that its spreading factor needs.
+    // Reception ends 3 dB below the threshold of −17.5 dB. −21 dB is beyond that, but becomes −18 dB at LongModerate's half bandwidth.
     const faint = "node,neighbour,snr\nroof,hill,-21\nroof,farm,-21\n";
     expect(
       messages.find(built(LORA, faint, ["radio.preset=LongModerate"]).warnings, "noRouteToGateway"),
@@ -169,6 +169,7 @@ describe("nodes placed by a file", () => {
       ["hill", false],
       ["base", true],
     ]);
+    // 0.015° of longitude at 48.14° N, in metres.
     expect(positions![0].x - positions![2].x).toBeCloseTo(1113, -1);
   });
 

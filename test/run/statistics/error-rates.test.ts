@@ -1,3 +1,5 @@
+// Monte Carlo error rates of sequential comparisons, on resampled log cost ratios of real runs. `worlds` are seeds, `judge` is the
+// decision rule, `LIMIT` is the equivalence margin as a log ratio, and `withStorms` makes one seed in ten an outlier.
 import { describe, expect, it } from "vitest";
 import {
   ALPHA,

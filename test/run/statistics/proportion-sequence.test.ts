@@ -1,3 +1,4 @@
+// Anytime-valid bounds on the share of seeds (`worlds`) in which a condition `holds`, with an error of 5 % on each side.
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";

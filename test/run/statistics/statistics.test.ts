@@ -1,3 +1,5 @@
+// Sequential statistics, valid however often they are evaluated. A comparison takes one log cost ratio (first ÷ second) per seed;
+// its outcome is the cheaper side, "equal" within the margin, or "open" if undecided. "Wealth" is the value of a test martingale.
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
@@ -46,6 +48,7 @@ describe("the t-sequence", () => {
     const values = [0.31, 0.12, 0.44, 0.2, 0.27];
     const { mean, deviation } = summarizeSample(values);
     const low = mean - tFactor(values.length, 0.05) * deviation;
+    // 1 / α = 20.
     expect(integrated(values.map((value) => value - low)) / 20).toBeCloseTo(1, 3);
   });
 
@@ -142,6 +145,7 @@ describe("the excess test for shares of missed events", () => {
   };
 
   it("reports no excess for one event in one of five seeds", () => {
+    // Each seed's additional share of missed events, the allowed excess, and α.
     expect(isExcessive([0, 0, 0.5, 0, 0], 0.02, 0.05)).toBe(false);
   });
 
@@ -156,6 +160,7 @@ describe("the excess test for shares of missed events", () => {
     expect(isExcessive([0.3, 0.2, 0.4, 0.3, 0.25, 0.3], 0.02, 0.05)).toBe(true);
     const someSeeds = Array.from({ length: 100 }, (_, i) => (i % 4 === 0 ? 0.6 : 0));
     expect(anytimeValidInterval(summarizeSample(someSeeds), 0.05).low).toBeLessThan(0.02);
+    // 2 / α = 40.
     expect(bettingWealth(someSeeds, 0.02)).toBeGreaterThan(40);
     expect(isExcessive(someSeeds, 0.02, 0.05)).toBe(true);
   });
@@ -167,6 +172,7 @@ describe("the choice of tuned parameters", () => {
   });
 
   it("splits α so that all choices together do not exceed it", () => {
+    // The argument lists the successive choices. The first gets 85 % of α, also when it is chosen again.
     expect(alphaShareOfLastChoice(["a"])).toBe(0.85);
     expect(alphaShareOfLastChoice(["a", "b", "a"])).toBe(0.85);
     const names = Array.from({ length: 30 }, (_, i) => String(i));
@@ -190,6 +196,7 @@ describe("outliers", () => {
   });
 
   it("may go unobserved in a small number of seeds", () => {
+    // An outlier of this frequency is absent from all six seeds with probability 5 %: 1 − 0.05^(1/6).
     expect(unseenShare(6, 0.05)).toBeCloseTo(0.393, 3);
     expect((1 - unseenShare(20, 0.05)) ** 20).toBeCloseTo(0.05, 12);
   });

@@ -27,6 +27,7 @@ describe("the confidence interval of a proportion", () => {
       return { hits: Array.from({ length: 60 }, () => draw() < share).filter(Boolean).length, of: 60 };
     };
     const intervals = Array.from({ length: 1000 }, () => wilsonInterval(Array.from({ length: 6 }, drawSeed))!);
+    // The true share is 15 %, and the nominal coverage 95 %.
     const holding = intervals.filter(({ low, high }) => low <= 0.15 && 0.15 <= high).length;
     expect(holding / intervals.length).toBeGreaterThan(0.92);
   });

@@ -114,6 +114,7 @@ describe("a table in a Parquet file", () => {
       const rows = Uint8Array.of(0x16, 2 * table.frames.length, 0x19);
       return footer[footer.indexOf(rows) + rows.length];
     };
+    // The high four bits are the number of row groups; 0xc is the struct type.
     expect(header({ protocol: [], cause: [], frames: new Float64Array(0) })).toBe(0x0c);
     expect(header(LOSSES)).toBe(0x1c);
   });

@@ -30,6 +30,7 @@ const late = (drawn: NodeSeries, whole: NodeSeries, protocol: number) =>
   }).length;
 
 const series = fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 1, maxLength: 400 });
+// Pseudo-random values from 0 to 100, with two spikes. `beliefs` are the estimates, one series per protocol.
 const values = Array.from({ length: 4000 }, (_, k) => (k === 1777 ? 999 : k === 2222 ? -999 : (k * 7919) % 101));
 const whole = linesOf(values, [() => true, (k) => k % 3 === 0, (k) => k % 50 === 7]);
 

@@ -1,3 +1,4 @@
+// A window is a block of raw signal labelled with the machine's state. The excerpt is the stretch of one node that a result stores.
 import { describe, expect, it } from "vitest";
 import { stateValue } from "../../../models/base/signal-windows.ts";
 import { createEstimateRecord } from "../../../src/features/explain/alarms.ts";
@@ -32,6 +33,7 @@ describe("a run with windows of a signal", () => {
     const { node, name, fromUs, untilUs } = excerpt;
     const record = createEstimateRecord(built);
     const gateway = built.world.nodes.findIndex(({ isGateway }) => isGateway);
+    // [publication time, state]; each arrives 1 s later. State 0 is healthy, and 1 is imbalance.
     const messages = [
       [fromUs - 2e6, 1],
       [fromUs + 1e6, 1],
@@ -58,7 +60,7 @@ describe("a run with windows of a signal", () => {
     expect(statesOf(forked, 0, 1400)).not.toEqual(statesOf(after, 0, 1400));
   });
 
-  it("is summarised with its split", () => {
+  it("is summarised with its split into training and held-out windows", () => {
     const summary = summariseSignalSensor(scenarioOf(), noFiles.text);
     expect(summary).toMatchObject({ file: null, windows: 960, heldOutGroups: ["machine-1"], heldOutWindows: 480 });
     expect(summary.states.reduce((sum, { windows }) => sum + windows, 0)).toBe(960);

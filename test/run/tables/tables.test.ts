@@ -170,6 +170,7 @@ protocols: { deadband: { delta: 10 Hz } }
 `;
     const linksOf = (count: number) => run(scenarioOf(crowd(count)), () => "", { tables: true }).tables!.links;
     const few = linksOf(20);
+    // With the gateway, 21 nodes that all reach each other; each of the 20 routes is listed in both directions.
     expect(few.from).toHaveLength(21 * 20);
     expect(few.isRoute.reduce((sum, is) => sum + is)).toBe(40);
     const many = linksOf(230);
@@ -185,6 +186,7 @@ protocols: { deadband: { delta: 10 Hz } }
     [100_000, 20],
     [1_000_000, 20],
   ])("of %i nodes have %i intervals", (nodes, intervals) => {
+    // A large network merges the timeline's 200 intervals, to limit the number of battery readings.
     expect(intervalsFor(nodes, 200)).toBe(intervals);
   });
 });

@@ -8,6 +8,7 @@ const range = (count: number) => Array.from({ length: count }, (_, i) => i);
 
 describe("the plotted nodes", () => {
   it("are those that missed most events over all protocols, plus evenly spaced ones", () => {
+    // Missed events by protocol and node. Nodes 40 and 41 are chosen for theirs; the other ten are evenly spaced.
     const missed = [new Float64Array(100), new Float64Array(100)];
     missed[0][40] = 3;
     missed[1][41] = 2;
@@ -80,6 +81,7 @@ describe("time-series tables", () => {
         delayS: Float64Array.of(Number.NaN),
       },
     });
+    // Each sensing node is traced once per protocol, with the limit of 4000 events.
     expect(traceCalls).toEqual([0, 2].flatMap((node) => Array(2).fill([[node], 4000])));
   });
 
@@ -99,6 +101,7 @@ describe("time-series tables", () => {
       range(10).map((i) => ({ protocol: `p${i}`, evaluation: long })),
     );
     const rows = truth.node.length + beliefs.node.length;
+    // The page's limits: 15,000 rows and 12 nodes.
     expect(rows).toBeLessThanOrEqual(15_000);
     expect(rows).toBeGreaterThan(10_000);
     expect(new Set(truth.node).size).toBe(12);

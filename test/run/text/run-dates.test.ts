@@ -5,6 +5,7 @@ import { dateToInterval, parseTime } from "../../../src/run/text/time-parser.ts"
 import { explained } from "../../features/explain/explain-scenario.ts";
 
 const H = 3600e6;
+// The run replays two stretches of a log: from 06:00 on 14 December, and after two hours from 03:02:30 on the next day.
 const dates = {
   zone: "UTC",
   stretches: [

@@ -141,6 +141,7 @@ describe("a stored trace", () => {
     await refused(Uint8Array.from(table));
     const circle = new Trace(9);
     const kind = circle.kind("tick", "event");
+    // The fourth argument is the causing row: rows 0 and 1 cause each other.
     circle.add(0, 0, kind, 1, -1, 0, 0);
     circle.add(1, 0, kind, 0, -1, 0, 0);
     await expect(parseTrace(encodeParquetTrace(circle, ["a"]), "f")).rejects.toThrow(/row 0 .* 1\b/);

@@ -7,6 +7,7 @@ const hall: Made = { protocols: ["mqtt", "resonance"], nodes: 12 };
 
 it("the map's caption mentions mains-powered nodes only if there are any", () => {
   const [all, some] = [madeTables(hall), madeTables(hall)];
+  // A node without battery figures is mains-powered.
   for (const column of ["batteryLeft", "lifeDays"] as const) some.nodes[column][2] = Number.NaN;
   const [before, after] = [all, some].map(
     (tables) => buildRunCharts(madeResult(hall), tables).find(({ id }) => id === "map")!.description,

@@ -297,6 +297,7 @@ describe("plotted values", () => {
       data: { values: { protocol: string; t: number[]; value: number[] }[] };
     };
     const expected = tables.timeline.bytesOnAir.slice(0, 200).reduce((a, b) => a + b, 0);
+    // The chart plots bytes per second and merges the 200 intervals of 6 h in threes; the last point, 66, has only two.
     const perPoint = 3 * (21_600 / 200);
     const drawn = data.values
       .find(({ protocol }) => protocol === "MQTT")!

@@ -1,10 +1,12 @@
 import { expect, it } from "vitest";
 import { alarmLines } from "../../../src/views/conclusion/alarm-lines.ts";
 
+// The log's UTC offsets: +1 h, and +2 h from the start of summer time.
 const clock = [
   { fromMs: null, offsetMs: 3_600_000 },
   { fromMs: Date.parse("2026-03-29T01:00:00Z"), offsetMs: 7_200_000 },
 ];
+// `times` is how often the alarm was simulated, and `staleS` how long it stayed raised after its end.
 const alarm = (source: string, time: string, more = {}) => ({
   ...{ source, startMs: Date.parse(time), lastsS: 6 * 3600, times: 10, missed: 0, delayS: 70, staleS: 20 },
   ...more,
@@ -28,6 +30,7 @@ it("missed alarms are listed first, then the slowest, and the rest are counted",
     alarm("c", "2026-06-03T00:00:00Z", { delayS: 600 }),
     alarm("d", "2026-06-04T00:00:00Z"),
   ];
+  // The second argument is the maximum number of lines, including the one that counts the rest.
   const lines = alarmLines(alarms, 3, clock);
   expect(lines.map((line) => line.replace(/^Alarm of /, "").slice(0, 1))).toEqual(["b", "c", "…"]);
   expect(lines[0]).toMatch(/missed 3 of 10 times, else noticed within/);

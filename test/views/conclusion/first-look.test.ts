@@ -9,6 +9,7 @@ describe("the interim headline", () => {
   ];
 
   it("gives the ratio from the first seed, marked as preliminary", () => {
+    // A study of one seed, which has been run. The ratio is 10 J ÷ 30 J.
     const headline = interimHeadline(studyOf(arms, 1, 1));
     expect(headline).toMatch(/^First look: Resonance .*0\.33\d times/);
   });

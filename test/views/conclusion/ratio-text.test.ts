@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { quantityRatio } from "../../../src/views/conclusion/ratio-text.ts";
 
+// A comparison holds the logarithm of a cost ratio. `firstBattery` is the network lifetime.
 const half = { mean: Math.log(0.5), interval: { low: Math.log(0.4), high: Math.log(0.8) } };
 const close = (value: number, low: number, high: number) => ({
   value: expect.closeTo(value),

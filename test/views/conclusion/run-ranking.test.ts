@@ -1,3 +1,4 @@
+// The conclusion of one run, on made-up results. `lives(n)` is a network lifetime of n years; m is MQTT and r is Resonance.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { runAnswer } from "../../../src/features/compare/answer.ts";

@@ -1,3 +1,5 @@
+// Attributes energy savings to design differences: "silence" is suppression, "form" the message format, and "transport" the
+// transport protocol. An arm is one protocol with its settings; the number passed to `studyOf` is the number of seeds.
 import { describe, expect, it } from "vitest";
 import { attributeSavings } from "../../../src/study/conclusion/attribution.ts";
 import { describeSavings } from "../../../src/views/conclusion/result-text.ts";
@@ -26,6 +28,7 @@ const arms: readonly MadeArm[] = [
 describe("the attribution of savings", () => {
   it("compares pairs of protocols that differ in one respect, with intervals", () => {
     const parts = attributeSavings(studyOf(arms, 12));
+    // Energy ratios 50 ÷ 100, 90 ÷ 100 and 40 ÷ 50; the outcome "first" is a significant saving.
     expect(parts.map(({ part, comparison }) => [part, comparison.outcome, Math.exp(comparison.mean)])).toEqual([
       ["silence", "first", expect.closeTo(0.5)],
       ["form", "first", expect.closeTo(0.9)],
@@ -54,6 +57,7 @@ describe("the attribution of savings", () => {
     const settings = [arms[0]!, delta(1, 70, 0), delta(2, 50, 0), delta(9, 20, 40)];
     const [suppression] = attributeSavings(studyOf(settings, 16));
     expect(suppression!.to.choices).toEqual({ "protocols.mqtt-deadband.delta": 2 });
+    // Every fourth of the 16 seeds selects the setting; the other 12 compare.
     expect(suppression!.comparison.worlds).toBe(12);
   });
 

@@ -4,10 +4,12 @@ import { buildFaultTable } from "../../../src/views/faults/fault-table.ts";
 import { faultNotes, faultSentences } from "../../../src/views/faults/fault-text.ts";
 import { messages } from "../../wording/reports.ts";
 
+// Occurrences, alarms missed and late, recovery time, nodes never heard again, and energy as seconds of fault-free operation.
 const impact = (more = {}) => ({
   ...{ strikes: 6, missed: 1, late: 2, heardAgainS: 137, unheard: 0, energyS: 22_900 },
   ...more,
 });
+// `gateway` and `rival` are the impacts of a gateway outage on MQTT and on Resonance.
 const reportOf = (gateway, rival, relayLoss) => ({
   protocols: [
     { id: "a", label: "MQTT", harms: gateway === undefined ? {} : { gateway } },
@@ -42,6 +44,7 @@ it("the notes and sentences state the limits of what was simulated", () => {
     count: "2",
   });
 
+  // Four nodes route through the main relay; `stranded` of them have no other path.
   const relayLoss = (more) => reportOf(undefined, undefined, { relays: 3, vital: 1, behind: 4, ...more });
   expect(sentences(relayLoss({ stranded: 4 }), "noAlternativeRoute")).toBeDefined();
   expect(faultSentences(relayLoss({ stranded: 1 }))[0]).toMatch(/4 of 8 .*, 1 of which/);

@@ -4,6 +4,7 @@ import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { lifeAssumptions, worstCaseNote } from "../../../src/views/protocols/metric-text.ts";
 import { lives, resultOf } from "../conclusion/made.ts";
 
+// The nominal lifetime is 3 years. `leavesOpen` lists the hardware that the scenario does not specify.
 function rowsOf(worstYears: number, leavesOpen: RunResult["leavesOpen"]) {
   const made = resultOf({ mqtt: { kind: "mqtt", ...lives(3), lifeAtWorstDays: lives(worstYears).lifeDays } });
   return rankRun({ ...made, leavesOpen }).rows;

@@ -1,3 +1,5 @@
+// An encoder breaks even if the messages that it suppresses would have cost as much energy as encoding every sample.
+// "cheap" and "dear" are radios, by energy per message; an encoder's energy is per sample, or null if the processor is too slow.
 import { describe, expect, it } from "vitest";
 import { answerText } from "../../../reports/answer/terminal.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";

@@ -40,6 +40,7 @@ describe("the line for an expectation of a study", () => {
       const study = { ...studyOf(arms, seeds), expect: [text] };
       return studyExpectationLines(evaluateExpectations(study), new SettingNames(study))[0];
     };
+    // By default an expectation must hold in 90 % of seeds; 32 successes in a row are the fewest that confirm that.
     expect(lines(8, "missedAlarms = 0")).toBe(
       "Not certain yet in 90 % of seeds: missedAlarms = 0 (8 of 8 with mqtt (keep alive 1 min) and coap, so 66 to 100 % of all, typically 0). If it holds for all other seeds, 32 seeds would confirm it: --seeds 32.",
     );

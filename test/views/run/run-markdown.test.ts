@@ -36,6 +36,7 @@ describe("Markdown", () => {
     const text = renderMarkdown(odd);
     expect(new Set(widths(text))).toEqual(new Set([4]));
     expect(text.split("\n")[0]).toBe("# a \\| b \\# c");
+    // The helper does detect rows of unequal width.
     expect(widths("## All metrics\n| a | b |\n| a |")).toEqual([2, 1]);
   });
 });

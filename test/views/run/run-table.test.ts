@@ -8,6 +8,7 @@ import { metricsTable } from "../../../src/features/compare/metrics-table.ts";
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
 import { mqttMetrics, resonanceMetrics, sample } from "../../reports/sample.ts";
 
+// The sample is a made-up result. A row's cells are Resonance, Resonance ÷ MQTT (for metrics that have a ratio) and MQTT.
 const wide = renderTable(sample, { width: 120, colour: false });
 
 /** The cells of the row with this label. */

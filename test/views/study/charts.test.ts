@@ -1,3 +1,4 @@
+// `CASES` are made-up studies, by name. A "circumstance" is a swept factor, such as the number of nodes.
 import { describe, expect, it } from "vitest";
 import { renderSpec, renderSvg } from "../../../reports/render/svg.ts";
 import { ratioFigures } from "../../../src/features/plot/ratio-figures.ts";

@@ -1,3 +1,6 @@
+// `range(name, ...energies)` varies a setting from 1 s (Resonance uses 80 J) to 2 s, 3 s … with these energies; MQTT always uses 100 J.
+// `varied(ranges, seeds = 12)` is the study. A setting "turns" the conclusion if the other side wins at some value, "ends" it if neither
+// does, and "holds" if no value changes it; "may" and "open" are a change and its absence that are not yet significant.
 import { describe, expect, it } from "vitest";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
@@ -71,6 +74,7 @@ describe("the sensitivity analysis", () => {
     const page = String(files["report.html"]);
     expect(page).toContain('id="flip"');
     expect(page).toContain("&lt;b&gt;soon");
+    // The header, two values of each of two settings, and the empty string after the last line break.
     expect(String(files["data/flip.csv"]).split("\r\n")).toHaveLength(1 + 4 + 1);
     expect(sweepText(study)).toContain(flipOf(study).words.headline);
     const { flip, ...plain } = study;

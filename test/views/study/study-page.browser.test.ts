@@ -115,6 +115,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     const phone = await browser.newPage({ viewport: { width: 390, height: 800 }, javaScriptEnabled: false });
     await phone.goto(pathToFileURL(file).href);
     const boxes = await phone.locator(".flip .steps li").all();
+    // Each setting has its own value and those that were tried.
     expect(boxes).toHaveLength(3 + 4);
     for (const box of boxes) {
       const { x, width, height } = (await box.boundingBox())!;

@@ -1,3 +1,4 @@
+// `CASES` are made-up studies, by name. An arm is one protocol with one combination of settings; its `worlds` are its runs, one per seed.
 import { createHash } from "node:crypto";
 import { parse as parseCsv } from "csv-parse/sync";
 import { describe, expect, it } from "vitest";
@@ -128,6 +129,7 @@ describe("the data of a study", () => {
       expect(row.protocol).toBe(arm.protocol);
       expect(Number(row[`protocols.${arm.protocol}.threshold`])).toBe(Object.values(arm.choices)[0]);
       expect(Number(row.missedEvents)).toBe(runs.reduce((sum, { missedEvents }) => sum + missedEvents!, 0));
+      // The median of ten seeds.
       expect(Number(row["lifeYears.median"])).toBeCloseTo((lives[4]! + lives[5]!) / 2, 4);
     });
     expect(rows.filter(({ isBestSetting }) => isBestSetting === "true")).toHaveLength(3);

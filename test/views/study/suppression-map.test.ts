@@ -40,6 +40,7 @@ const viewIn = (study: Study) => buildStudyView(study, concludeStudy(study));
 describe("the map of lifetime gains from suppression", () => {
   it("classifies the gain for each sampling interval", () => {
     const { silence } = viewIn(studyOf(GAINS));
+    // `silence` is the map's view. `across` indexes the sampling intervals, each with two poll intervals; "pays" is a gain.
     expect(silence!.map.cells.map(({ across, effect }) => [across, effect])).toEqual([
       [0, "pays"],
       [0, "pays"],

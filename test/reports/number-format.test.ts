@@ -58,6 +58,7 @@ describe("duration formatting", () => {
 });
 
 describe("unit selection", () => {
+  // The first unit in which the largest value is at least 1 is chosen, or else the last; all-zero values keep the first.
   const scales = [
     { unit: "J", perBase: 1 },
     { unit: "mJ", perBase: 1000 },

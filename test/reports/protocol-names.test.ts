@@ -1,3 +1,6 @@
+// With a windowed sensor (blocks of samples), `of` is the method: whether a protocol sends the raw channels, features or a class label.
+// `protocol` is the entry's name in the scenario.
+
 import { describe, expect, it } from "vitest";
 import { glossaryEntries, namedProtocols } from "../../reports/protocol-names.ts";
 

@@ -1,3 +1,6 @@
+// `run` decodes an input against a setting's description. It returns the value in internal units (times in µs) with its re-encoded form
+// (`readable`), or errors as "path | found | expected | hint" without the empty parts.
+
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import { SettingsDecoder } from "../../src/scenario/decode.ts";

@@ -33,6 +33,7 @@ describe("the description of scenario files", () => {
     const paths = new Set(all.map(([path]) => path));
     expect(paths.size).toBeGreaterThan(100);
     for (const path of [
+      // In these paths, (x) selects a kind and |1 the second of a setting's alternative forms.
       "nodes.count",
       "topology(line).link(lossy).loss|1(gilbert-elliott).burst",
       "protocols(resonance).encoder(level-hdc).range",

@@ -1,3 +1,6 @@
+// `channel.environment` is a preset for path loss and fading. `readable` is the resolved scenario as it would be written to a file,
+// and a digest is a hash that identifies the outcome of a run.
+
 import { globSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { environments } from "../../models/channel/environments.ts";
@@ -41,6 +44,7 @@ describe("an environment", () => {
 
   it("keeps the reference loss of the radio's frequency", () => {
     const { pathLoss } = channelOf("{ environment: urban, pathLoss: log-distance }", ["radio=lora"]);
+    // Free-space loss over 1 m at 868 MHz.
     expect(Number.parseFloat(pathLoss.referenceLoss)).toBeCloseTo(31.2, 1);
     expect(pathLoss.exponent).toBe(3.19);
   });
@@ -78,6 +82,7 @@ it("a result without fading points to channel.environment, and one with it cites
 it("--flip and advise try the exponents of real sites around the scenario's", () => {
   const ranges = findSensitivityRanges(scenarioOf(`${PLACED}channel: { environment: factory }`));
   const { steps, own } = ranges.find((range) => "channel.pathLoss.exponent" in range.steps[0].parameters);
+  // `own` is the index of the scenario's exponent, 2.9.
   expect([steps.map(({ value }) => value), own]).toEqual([[1.7, 2.9, 4, 5.5], 1]);
   const tried = (channel) => siteExponents({ channel }).map(({ usual, value }) => `${usual}→${value}`);
   expect(tried({ environment: "factory" })).toEqual(["2.9→1.7", "2.9→4", "2.9→5.5"]);

@@ -1,3 +1,5 @@
+// `init` writes a scenario for a log, with alarm limits marked `example: true`. `called` runs the command line.
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -28,6 +30,7 @@ describe("example alarm limits written by init", () => {
     const own = await called("sweep", scenario, ...part, ...out);
     expect(exampleNoteIn(own)).toBeUndefined();
     const { count, total } = messages.find(own.stderr, "cachedResults")!;
+    // Every result of the second sweep came from the cache.
     expect(Number(count)).toBe(Number.parseInt(total, 10));
   });
 });

@@ -1,3 +1,6 @@
+// `include` merges a fragment (a YAML file with a channel or a topology) into a scenario. `open(scenario, fragment)` writes both,
+// and the link table site/links.csv, and loads them.
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -66,6 +69,7 @@ describe("include", () => {
   });
 
   it.each([
+    // [scenario, fragment, [file, line and setting of the problem]]
     [PLACED, CHANNEL.replace("links:", "lnks:"), ["channel.yaml", 3, "channel.lnks"]],
     [PLACED, "channel: { gains: { board: ./code.ts } }", ["channel.yaml", 1, "channel.gains.board"]],
     [PLACED, `${CHANNEL}radio: lora\n`, ["channel.yaml", 1, ""]],

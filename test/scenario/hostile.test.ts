@@ -1,3 +1,6 @@
+// Malformed scenario files must give located problems, never an exception. In the tables, "3:1" is line:column, and the details are
+// substrings of a problem's `found`, `expected` and `hint`.
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";

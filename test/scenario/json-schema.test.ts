@@ -98,7 +98,7 @@ protocols: { send-all: , resonance: { threshold: 0.1 }, narrow: { kind: deadband
 `;
 
 describe("the JSON Schema of scenario files", () => {
-  it("is of draft 2020-12, describes every setting and shows defaults", () => {
+  it("is of draft 2020-12, shows defaults, and is plain JSON below 1 MB", () => {
     expect(schema.$schema).toBe("https://json-schema.org/draft/2020-12/schema");
     const { nodes } = schema.properties as { [key: string]: { [key: string]: unknown } };
     expect(JSON.stringify(nodes)).toContain('"default":"20 ppm"');
@@ -127,6 +127,7 @@ describe("the JSON Schema of scenario files", () => {
     expect(readSweep(sweep)).toMatchObject({ ok: true, axes: { length: 5 }, except: { length: 1 } });
     for (const seeds of Object.values(STUDY_SYNTAX_EXAMPLES.repeat)) {
       expect(accepts(schema, { ...parse(VALID), sweep, repeat: parse(seeds) })).toBe(true);
+      // Only an error has `expected`.
       expect(readRepeat(parse(seeds))).not.toHaveProperty("expected");
     }
   });

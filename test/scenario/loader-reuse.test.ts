@@ -39,6 +39,7 @@ const CHANGES = [
 ] as const;
 
 const changes = fc.array(fc.constantFrom(...CHANGES), { maxLength: 4 });
+// Each load has further overrides and an optional seed.
 const variants = fc.array(fc.tuple(changes, fc.option(fc.constantFrom("a", "b", ""), { nil: undefined })), {
   minLength: 2,
   maxLength: 8,
@@ -70,6 +71,7 @@ describe("a reused ScenarioLoader", () => {
       return result.ok && result.scenario.readable.sensor;
     };
     expect(fileOf(["sensor.file=a.csv"])).toMatchObject({ file: "../a.csv" });
+    // A path in the file is relative to scenarios/, but one in an override is relative to the working directory, hence "../".
     expect(fileOf([])).toMatchObject({ file: "a.csv" });
     expect(fileOf(["sensor.file=a.csv"])).toMatchObject({ file: "../a.csv" });
   });

@@ -12,6 +12,7 @@ encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 protocols: { mqtt: , resonance: }
 `;
 
+// One entry per problem with this override: [undefined] is a problem without a hint, and [] means that the scenario is valid.
 function hintsWith(set: string) {
   const loaded = parseScenario(SCENE, { file: "test.yaml", set: [set] });
   return loaded.ok ? [] : loaded.problems.map(({ hint }) => hint);

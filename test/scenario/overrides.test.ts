@@ -1,3 +1,6 @@
+// Overrides are the `--set path=value` arguments. `settings` has internal units (times in µs), and `readable` is the form written to files.
+// `problemAt` takes a location (the override, or line:column), a setting's path, and substrings of the problem's fields.
+
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { collectFiles } from "../../src/scenario/file-references.ts";
@@ -31,6 +34,7 @@ describe("overrides", () => {
   it("replace values, create missing mappings, and take precedence over earlier overrides", () => {
     const { settings } = scenario(["nodes.count=7", "topology.link.latency=3 ms", "nodes.count=9", "battery=kibam"]);
     expect(settings.nodes.count).toBe(9);
+    // A latency is a [low, high] range.
     expect(settings.topology?.link.latency).toEqual([3000, 3000]);
     expect(settings.battery.kind).toBe("kibam");
   });

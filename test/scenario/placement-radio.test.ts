@@ -1,3 +1,6 @@
+// Nodes have either a placement (positions, with a radio and a channel) or a topology (a graph of links).
+// `settings` has internal units (µs, m, dBm), and `readable` is the form written to files.
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
@@ -71,6 +74,7 @@ describe("nodes with a placement", () => {
 
   it.each([
     ["", 40.05],
+    // Ten times the distance adds 20 dB in free space.
     ["channel: { pathLoss: { referenceDistance: 10 m } }", 60.05],
     ["channel: { pathLoss: { referenceDistance: 10 m, referenceLoss: 46.6777 dB } }", 46.6777],
     ["channel: { pathLoss: { referenceLoss: 46.6777 dB } }", 46.6777],
@@ -90,6 +94,7 @@ describe("nodes with a placement", () => {
 
 describe("inconsistent topology, placement, radio and channel settings are rejected", () => {
   it.each([
+    // [scenario lines, line:column of the problem, its setting, substrings of its fields]
     [[FIELD, "radio: link"], "3:8", "radio", { found: '"link"', expected: RADIOS }],
     [[FIELD, "radio: { kind: link }"], "3:16", "radio.kind", { found: '"link"', expected: RADIOS }],
     [["topology: ring", "radio: { listening: always-on }"], "3:10", "radio.listening", { expected: "kind or txPower" }],

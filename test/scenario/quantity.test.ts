@@ -1,3 +1,6 @@
+// Quantities are parsed to internal units: µs for time, days for age, dBm for power, C for charge, bit/s, bytes and ppm, otherwise SI.
+// The dimension "sensor" is a reading in whatever unit the scenario gives.
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Dimension } from "../../models/base/parameters.ts";

@@ -4,7 +4,7 @@ import type { Settings } from "../../src/scenario/resolved.ts";
 type Part<K extends keyof Settings> = NonNullable<Settings[K]>;
 type KindOf<T, K> = Extract<T, { readonly kind: K }>;
 
-/** Checked by the compiler: loaded settings are usable without casts. */
+/** Loaded settings are usable without casts. These type assertions do nothing at run time: only a type check of this file tests them. */
 describe("the types of a loaded scenario's settings", () => {
   it("are discriminated by kind, with plain values for each kind's settings", () => {
     expectTypeOf<KindOf<Part<"topology">, "grid">["medium"]>().toEqualTypeOf<"point-to-point" | "broadcast">();

@@ -1,3 +1,6 @@
+// A windowed sensor (`bearing`) produces blocks of samples, and a scalar sensor (`vibration`) single values.
+// `of: label` makes a protocol send a window's class label.
+
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { scenarioOf } from "../support/scenarios.ts";

@@ -1,3 +1,6 @@
+// Measured link logs (LoRaWAN uplink logs, K7 traces, link tables) parsed into frames sent and received (`heard`) per link.
+// In an uplink log, losses are inferred from gaps in the frame counter `fcnt`; the default device is "d" and the default gateway "g".
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../models/base/setting-error.ts";
@@ -7,6 +10,7 @@ import { parseMesh } from "../../../src/input/mesh/parse-mesh.ts";
 const START_S = 1_700_000_000;
 const range = (length, from = 0) => Array.from({ length }, (_, i) => from + i);
 const sum = (samples, key) => samples.reduce((total, one) => total + one[key], 0);
+// Per link: { "from>to": [frames sent, frames received] }.
 const totals = ({ links }) =>
   Object.fromEntries(
     links.map(({ from, to, samples }) => [`${from}>${to}`, [sum(samples, "sent"), sum(samples, "heard")]]),
@@ -36,6 +40,7 @@ describe("an uplink log", () => {
   });
 
   it.each([
+    // [case, first counter of five frames, first counter of the next five]; all ten frames are one minute apart.
     ["a restart", 500, 0],
     ["a restart that resembles a wrap", 60_000, 0],
     ["a jump", 500, 5000],
@@ -45,6 +50,7 @@ describe("an uplink log", () => {
   });
 
   it("counts the same counter jump as an outage if enough time has passed", () => {
+    // One counter step per minute: counters 500 to 5004 are 4505 frames sent.
     const log = counted([...range(5, 500), ...range(5, 5000)]);
     expect([totals(log), codes(log)]).toEqual([{ "d>g": [4505, 10] }, []]);
   });
@@ -84,6 +90,7 @@ describe("an uplink log", () => {
   });
 
   it.each([
+    // [data rate, MHz, spreading factor, bandwidth in Hz]; the frequency selects the region's data rate table.
     ["DR3", 868.1, 9, 125e3],
     ["3", 903.9, 7, 125e3],
     ["DR4", 903, 8, 500e3],
@@ -131,6 +138,7 @@ describe("an uplink log", () => {
   });
 
   it("is rejected before its inferred lost frames exhaust memory", () => {
+    // About 624,000 inferred frames for each of 740 gateways, against a limit of 10 million samples.
     const rows = range(40).map((i) => ({ at: i * 16_000, fcnt: i * 16_000, gateway: `g${i}` }));
     expect(() => uplinks([...rows, ...range(700).map((i) => ({ at: 0, fcnt: 0, gateway: `h${i}` }))])).toThrow(
       SettingError,
@@ -157,6 +165,7 @@ describe("a plausibility warning", () => {
     expect(log.links[0].samples.map(({ signalDb }) => signalDb)).toEqual([5, 5, 5]);
   });
 
+  // 60 frames at 868.1 MHz with an SNR of 5 dB, and 40 of 60 frames with a second counter at 868.3 MHz with this SNR.
   const twoCounters = (snr) =>
     uplinks(
       range(60).flatMap((i) => [
@@ -220,6 +229,7 @@ datetime,src,dst,channel,mean_rssi,pdr,tx_count
 
 describe("a link table", () => {
   it("provides PDR and signal level, and infers the number of frames", () => {
+    // A PDR of 0.85 is 17/20, so 20 frames are assumed.
     const log = read("sender,receiver,pdr,rssi\na,b,0.85,-80\nb,a,1,-70\na,c,0,\n");
     expect(totals(log)).toEqual({ "a>b": [20, 17], "b>a": [20, 20], "a>c": [20, 0] });
     expect(log.links.map(({ samples }) => samples[0].signalDb)).toEqual([-80, -70, undefined]);
@@ -237,6 +247,7 @@ describe("a link table", () => {
   });
 
   it.each([
+    // [case, table, expected signal level in dB, expected warning codes]
     ["counts alone", "tx,rx,sent,received\na,b,10,5\n", undefined, []],
     ["a series", "from,to,pdr_channel26,rssi_channel26,pdr_channel11\na,b,0.5,-80,1\n", -80, ["left-out"]],
     ["means, ignoring minima and deviations", "from,to,pdr_min,pdr_avg,rssi_std,rssi_mean\na,b,0,0.5,3,-80\n", -80, []],
@@ -272,6 +283,7 @@ it.each([
   ["more received than sent", "from,to,sent,received,snr\na,b,8,9,1\n"],
   ["received without sent", "from,to,received,snr\na,b,9,1\n"],
   [
+    // 1100 senders × 1100 receivers exceed the limit of a million links.
     "a table that implies too many links",
     `from,to,pdr\n${range(1100)
       .map((i) => `a${i},b${i},1`)

@@ -1,3 +1,5 @@
+// `understood` detects a log's format and returns its summary; `lines` writes one row for each of 12 readings, the largest being 23.1.
+
 import { describe, expect, it } from "vitest";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
 import { messages } from "../../wording/input.ts";

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { messages } from "../../wording/input.ts";
 import { lines, understood } from "./support.ts";
 
+// `understood` detects a log's format and summarises it. `lines` writes 12 rows: `value` peaks at 23.1, `other` at 44.
 describe("columns with the same name", () => {
   const text = `time,Temp,Temp\n${lines((r) => `${r.iso},${r.value},${r.other}`)}`;
 
@@ -34,6 +35,7 @@ describe("a table with a column for each sensor", () => {
     });
     for (const value of ["all", "Loft + Cellar + Hall"]) {
       const log = understood(text, { value });
+      // Two rows of three sensors give 5 readings and 1 empty cell.
       expect([log.value, log.nodes, log.rows, log.leftOut]).toEqual([
         "Loft + Cellar + Hall",
         ["Loft", "Cellar", "Hall"],
@@ -47,6 +49,7 @@ describe("a table with a column for each sensor", () => {
   });
 
   it("is distinguished from a table of different quantities", () => {
+    // `alikeValues` lists the columns that appear to hold the same quantity as the value column.
     for (const names of ["Temperature;Humidity;CO2", "T (°C);p (hPa);RH (%)", "field1;field2;field3", "x;y;z"])
       expect(understood(text.replace("Loft;Cellar;Hall", names)).alikeValues).toEqual([]);
     for (const names of ["temp1;temp2;hum", "A (°C);B (°C);C (%)"])

@@ -1,3 +1,6 @@
+// Logs whose readings are text messages. The German headers are Zeit (time), Gerät and Maschine (device), Meldung (message),
+// Störung (failure), Schicht (shift) and Druck (pressure). `detect` returns undefined if the file is not a text log.
+
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { detectTextLog } from "../../../src/input/log/detect-text-log.ts";
@@ -17,6 +20,7 @@ describe("a text log", () => {
   it("uses the column with the longest texts as the message, whatever the headers", () => {
     const log = detect("Zeit;Gerät;Meldung;Störung", ROWS)!;
     expect(log.columns).toEqual({ timestamp: "Zeit", text: "Meldung", node: "Gerät", event: "Störung" });
+    // Four distinct messages; three rows have an entry in the event column.
     expect([log.different, log.eventRowCount, log.first]).toEqual([4, 3, "Alles in Ordnung"]);
     expect(log.recordings.nodes).toHaveLength(2);
   });

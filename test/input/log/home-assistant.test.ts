@@ -5,6 +5,7 @@ import { messages } from "../../wording/input.ts";
 import { thrownBy } from "../support.ts";
 import { lines, READINGS, understood } from "./support.ts";
 
+// An entity is [name, state for a reading]. Each gets 12 rows; `value` runs from 21.1 to 23.1 and `other` from 40 to 44.
 const history = (entities) =>
   `entity_id,state,last_changed\n${lines((r) => entities.map(([name, state]) => `${name},${state(r)},${r.iso}Z`).join("\n"))}`;
 const loft = ["sensor.loft", (r) => r.value];
@@ -14,6 +15,7 @@ const door = (k) => [`binary_sensor.door_${k}`, (r) => ((r.i + k) % 3 === 0 ? "o
 describe("a Home Assistant history", () => {
   it("uses the numeric entities and warns about the others", () => {
     const log = understood(history([loft, door(1), cellar]));
+    // 2 × 12 rows, less the cellar's "unavailable".
     expect(log).toMatchObject({ node: "entity_id", nodes: ["sensor.loft", "sensor.cellar"], rows: 23, max: 23.1 });
     expect(messages.find(log.warnings, "textEntity")).toMatchObject({
       entity: "binary_sensor.door_1",

@@ -1,3 +1,6 @@
+// `understood` detects a log's format and returns its summary. The fixture (`READINGS`, `lines`) has 12 readings, 600 s apart from
+// 2026-03-14 13:00: `value` starts at 21.4 and ends at 21.1, and `other` runs from 40 to 44.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { forEachRecord } from "../../../models/data/table/records.ts";
@@ -5,6 +8,7 @@ import { messages } from "../../wording/input.ts";
 import { thrownBy } from "../support.ts";
 import { lines, READINGS, understood } from "./support.ts";
 
+// The third key and its value contain braces and a quote, which must not be taken for JSON structure.
 const object = (r: (typeof READINGS)[number]) => ({ time: `${r.iso}Z`, temp: r.value, "a{b": 'x}"' });
 const uplink = (r: (typeof READINGS)[number]) => ({
   end_device_ids: { device_id: "loft" },
@@ -70,6 +74,7 @@ describe("a JSON log", () => {
   it("takes its columns from all leading objects, named by their last key if that is unique", () => {
     const text = '{"a":{"t":1},"b":{"t":2}}\n{"c":{"u":3}} {"a":4}\n';
     const records: unknown[] = [];
+    // The separator "{" selects JSON, and "x" is the file name. Each record is [line number, ...cells], with the header first.
     forEachRecord([text], "{", "x", (cells, line) => {
       records.push([line, ...cells]);
       return undefined;
@@ -96,6 +101,7 @@ describe("a JSON log", () => {
       return records;
     };
     const whole = recordsOf([text]);
+    // The header and 12 readings.
     expect(whole).toHaveLength(13);
     fc.assert(
       fc.property(fc.array(fc.nat(text.length), { maxLength: 20 }), (cuts) => {

@@ -1,3 +1,6 @@
+// Format detection for CSV-like logs. `understood` detects the format and returns a summary. `lines` writes one row for each of 12
+// readings, 600 s apart from 2026-03-14 13:00, with values from 21.4 to 21.1 (`comma`: the same with a decimal comma; `i`: the index).
+
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { formatLogSummary } from "../../../src/features/log-summary/log-summary.ts";
@@ -107,6 +110,7 @@ describe("a log", () => {
   });
 
   it.each([
+    // [header, seconds per unit]
     ["Time (s)", 1],
     ["t/s", 1],
     ["uptime_ms", 0.001],
@@ -179,6 +183,7 @@ describe("a log", () => {
   });
 
   it.each([
+    // [headers, the timestamp without its last digit of seconds, units of the last column per millisecond]
     ["date,time,ms", "2026-03-14,13:00:0", 1],
     ["timestamp,Milliseconds", "2026-03-14T13:00:0", 1],
     ["secs,nsecs", "177349320", 1e6],
@@ -237,6 +242,7 @@ describe("thousands separators", () => {
     understood(`Zeit${separator}P\n${lines((r) => `${r.iso}${separator}${cells[r.i % cells.length]}`)}`);
 
   it.each([
+    // [case, cells, [expected minimum, expected maximum]]
     ["980 beside 1.004", ["980", "1.004"], [980, 1004]],
     ["1.004,5", ["1.004,5", "2.000"], [1004.5, 2000]],
     ["1'004.5", ["1'004.5", "12.25"], [12.25, 1004.5]],
@@ -246,7 +252,7 @@ describe("thousands separators", () => {
     expect(log(cells)).toMatchObject({ min, max, warnings: [] });
   });
 
-  it("do not excuse a --decimal value that contradicts the data", () => {
+  it("are not assumed if --decimal point contradicts the data, which is an error", () => {
     const text = `Zeit;T\n${lines((r) => `${r.iso};${r.comma}`)}`;
     expect(() => understood(text, { decimal: "point" })).toThrow(/"21,4".*Omit --decimal/);
     expect(understood(text, { decimal: "comma" }).first.value).toBe(21.4);

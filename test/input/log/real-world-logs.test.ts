@@ -35,6 +35,7 @@ describe.skipIf(!isThere)(`real-world logs ${HERE}`, () => {
     try {
       log = summarizeLog(detectLog(openLog(join(folder!, name)), name));
     } catch (error) {
+      // An error passes only if expected.json allows it for this file, and only as a LogError.
       expect([refusalIsFine, error instanceof LogError]).toEqual([true, true]);
       return;
     }

@@ -35,9 +35,11 @@ const TIMES: { readonly [name: string]: (date: Date) => string } = {
   unixS: (date) => String(date.getTime() / 1000),
   unixMs: (date) => String(date.getTime()),
   unixNs: (date) => `${date.getTime()}000000`,
+  // Spreadsheets count days, and 1970-01-01 is day 25,569.
   spreadsheet: (date) => (date.getTime() / 86_400_000 + 25_569).toFixed(8),
 };
 
+// The lines above the data. NAMES and UNITS stand for the rows of column names and of units.
 const HEADS: { readonly [name: string]: readonly string[] } = {
   names: ["NAMES"],
   title: ["Cold room", "", "NAMES"],

@@ -5,6 +5,7 @@ import { readRows } from "../../../models/data/recording/rows.ts";
 import { messages } from "../../wording/input.ts";
 import { lines, understood } from "./support.ts";
 
+// `lines` writes one row for each of 12 readings with index `r.i`; `understood` detects the log's format and returns a summary.
 const isOpen = (r) => r.i % 4 === 1;
 const payload = (r) => ({ last_seen: `${r.iso}Z`, battery: 97, contact: !isOpen(r), linkquality: 90 + (r.i % 7) });
 
@@ -35,6 +36,7 @@ describe("a binary state column", () => {
 });
 
 it("rows with a state that the format does not list are skipped", () => {
+  // `names` and `data` are the line numbers of the header and the first row; `states` are the words for 0 and 1.
   const format = {
     separator: "comma",
     names: 1,

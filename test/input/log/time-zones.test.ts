@@ -1,8 +1,10 @@
+// `understood` detects a log's format and returns its summary. In 2026, Berlin's clocks change on 29 March and 25 October.
+
 import { describe, expect, it } from "vitest";
 import { messages } from "../../wording/input.ts";
 import { understood } from "./support.ts";
 
-/** Half-hourly rows in Berlin local time. */
+/** Half-hourly rows in Berlin local time: 12 hours give 24 rows, which span 11.5 h. */
 function berlin(from: string, hours: number): string {
   const format = new Intl.DateTimeFormat("sv", { timeZone: "Europe/Berlin", dateStyle: "short", timeStyle: "medium" });
   const start = Date.parse(from);

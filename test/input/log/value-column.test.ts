@@ -39,6 +39,7 @@ describe("the value column", () => {
     ["errors", "whatever"],
   ])("is not %s, but %s", (other, value) => {
     const log = read([`time,${other},${value}`, ...rows((i) => `${at(i)},${(i * 37) % 11},${temperature(i)}`)]);
+    // `alikeValues` would list columns that appear to hold the same quantity.
     expect([log.columns.value, log.alikeValues]).toEqual([value, []]);
   });
 
@@ -104,12 +105,14 @@ describe("a quality column", () => {
 });
 
 it("a repeated round value far below the rest is dropped as a sentinel, but a plausible low value is kept", () => {
+  // Four of the 24 rows have the low value.
   const log = (low) => read(["time,temperature", ...rows((i) => `${at(i)},${i % 6 === 5 ? low : temperature(i)}`)]);
   expect(log("-200").rows.values).toHaveLength(20);
   expect(log("-12").rows.values).toHaveLength(24);
 });
 
 it("the node column is detected from per-node time offsets, whatever its name", () => {
+  // Three labels take turns, each 900 s apart; `late` times `stepS` is each label's offset in seconds.
   const late = [0, 7, 14];
   const log = (stepS) =>
     read([

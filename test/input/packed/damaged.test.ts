@@ -14,6 +14,7 @@ const SHEET = "xl/worksheets/sheet0.xml";
 /** Changes the size and checksum that a zip directory declares for a file. */
 function declaring(zip: Uint8Array, path: string, size: number, crc?: number): Buffer {
   const bytes = Buffer.from(zip);
+  // A central directory entry has the CRC at byte 16, the uncompressed size at 24 and the name at 46.
   const entry = bytes.lastIndexOf(path) - 46;
   bytes.writeUInt32LE(size, entry + 24);
   if (crc !== undefined) bytes.writeUInt32LE(crc, entry + 16);
@@ -34,7 +35,7 @@ describe("an archive", () => {
     ["zip", archive({ "a.csv": LOG })],
     ["stored zip", zipSync({ "a.csv": Buffer.from(LOG) }, { level: 0 })],
     ["gzip", gzip(Buffer.from(LOG))],
-  ])("with a flipped bit in any byte is refused or gives the same text (%s)", async (_, whole) => {
+  ])("with a flipped bit in any byte after the first four is refused or gives the same text (%s)", async (_, whole) => {
     for (let at = 4; at < whole.length; at++) {
       const outcome = await textIn(whole.with(at, whole[at]! ^ (1 << (at % 8)))).catch((error) => error);
       if (!(outcome instanceof LogError)) expect(outcome, `byte ${at}`).toBe(LOG);
@@ -60,6 +61,7 @@ describe("a workbook", () => {
   });
 
   it.each([
+    // Limits: 16,384 columns (XFD), about 512 MiB per part, 500,000 style elements, 100 levels, and bounded growth from XML to CSV.
     ["a cell beyond XFD", () => book('<row><c r="ZZZZZZZ1"><v>1</v></c></row>'), /XFD/],
     ["a part of 900 MB", () => declaring(book(ROW), SHEET, 9e8), /too large/],
     ["a far cell in each row", () => book('<row><c r="XFD1"><v>1</v></c></row>'.repeat(4000)), /too large/],
@@ -93,6 +95,7 @@ describe("a Parquet file", () => {
   function sevens(rows: number, pageValues: number): Uint8Array {
     const writer = new ByteWriter();
     const append = (hex: string) => writer.appendBytes(Buffer.from(hex, "hex"));
+    // "PAR1", the dictionary page's header, its one value (7), and the start of the data page's header.
     append("50415231" + "1504150815084c150215000000" + "07000000" + "1500150e150e2c15");
     writer.appendVarInt(2 * pageValues);
     append("1510150615060000" + "01");
@@ -116,6 +119,7 @@ describe("a Parquet file", () => {
   });
 
   it.each([
+    // [declared rows, declared values in the page, expected error]
     [1.5e9, 1e9, /declares 1500000000 rows/],
     [3, 1e9, /declares 1000000000 values/],
     [9e7, 9e7, /declares 90000000 values/],

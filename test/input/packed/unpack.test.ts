@@ -1,3 +1,6 @@
+// `textIn` unpacks the bytes of a file named "my.file" to text. Its option `most` is the size limit in bytes, and `part` selects
+// a file in an archive or a sheet in a workbook.
+
 import fc from "fast-check";
 import { compressors } from "hyparquet-compressors";
 import { parquetWriteBuffer } from "hyparquet-writer";
@@ -144,6 +147,7 @@ describe("a workbook", () => {
   });
 
   it("detects dates by cell format, and joins rich-text runs", async () => {
+    // <r> is a rich-text run and <rPh> a phonetic hint, which is dropped. Style 1 is a date, counted from 1904; style 2 is a number.
     const texts = ["<t>ti</t>", "<r><t>te</t></r><r><t>mp &amp; more</t></r><rPh><t>x</t></rPh>"];
     const files = {
       "xl/workbook.xml": '<workbook><workbookPr date1904="1"/><sheets><sheet name="A" r:id="a"/></sheets></workbook>',
@@ -216,6 +220,7 @@ describe("a Parquet file", () => {
     const whole = new Uint8Array(parquetWriteBuffer({ columnData }));
     const text = await textIn(whole, { compressors });
     expect(text.split("\n").slice(0, 4)).toEqual(["v", "0", "1", "2"]);
+    // The header, 5000 rows, and the empty string after the last line break.
     expect(text.split("\n")).toHaveLength(5002);
     await expect(textIn(whole.subarray(0, whole.length >> 1))).rejects.toThrow(/unreadable Parquet file.*truncated/);
   });

@@ -1,3 +1,6 @@
+// Compute time on a processor: its wake-up time plus the longer of arithmetic and memory transfer (a roofline model).
+// `modelBytes` are a neural network's weights; the third argument of `workDurationUs` is the number of samples in one call.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { POWER_SCOPES } from "../../../models/accelerator/accelerator-model.ts";
@@ -73,6 +76,7 @@ describe("several samples in one call", () => {
   });
 
   it("load the model once if it exceeds the retained memory", () => {
+    // The 1000-byte model does not fit into 999 bytes, and takes 10,000 µs to load at 100 kB/s.
     const models = { keptBytes: 999, loadBytesPerS: 1e5 };
     expect(workDurationUs(one, { ...by, models })).toBe(100 + 10_000 + 1010);
     expect(workDurationUs(one, { ...by, models }, 10)).toBe(100 + 10_000 + 1100);
@@ -111,6 +115,7 @@ describe("the catalogue", () => {
         { board: { ...boardCatalogue.nrf52840, supplyV } },
       )!;
     expect(build(3)).toMatchObject({ activeA: 0.011, sleepA: 0.0011 });
+    // 11 mA × 3 V ÷ 3.3 V = 10 mA.
     expect(build(3.3).activeA).toBeCloseTo(0.01, 12);
     expect(build(3.3).sleepA).toBeCloseTo(0.001, 12);
   });
@@ -151,6 +156,7 @@ describe("the accelerators", () => {
     expect(Math.abs(us / 489_000 - 1)).toBeLessThan(0.05);
     expect(Math.abs((us * 1e-6 * slimLlama.activeA * 3) / 40.1e-3 - 1)).toBeLessThan(0.05);
     expect(slimLlama.activeA * 3).toBeCloseTo(0.08207, 5);
+    // 1.31 TOPS/W × 82.07 mW.
     expect(slimLlama.operationsPerS).toBeCloseTo(1.31e12 * 0.08207, -8);
   });
 
@@ -162,6 +168,7 @@ describe("the accelerators", () => {
     // The board's neural network figures already use these instructions, so networks get no speed-up.
     const network: Work = { operations: 1e6, bytes: 1e3, modelBytes: 1e3 };
     expect(workDurationUs(network, dsp)).toBe(workDurationUs(network, own));
+    // Networks reach 0.35 of the board's 128 operations per µs.
     expect(workDurationUs(network, own)).toBe(Math.ceil(1e6 / 0.35 / 128));
     const sleepy = acceleratorCatalogue["mcu-dsp"].build({ ...values, current: 1e-6 }, context)!;
     expect(sleepy.activeA).toBe(0); // the added current is never negative

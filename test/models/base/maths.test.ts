@@ -85,6 +85,7 @@ describe("maths", () => {
 
 const script = fileURLToPath(new URL("./maths-digest.ts", import.meta.url));
 
+// Hashes of our functions (`ours`) and of Math.pow (`engine`) over 20,000 inputs, in a child process with these glibc settings.
 function digests(tunables: string): { ours: string; engine: string } {
   const environment = { ...process.env, GLIBC_TUNABLES: tunables, NODE_OPTIONS: "" };
   return JSON.parse(execFileSync(process.execPath, [script], { env: environment, encoding: "utf8" }));

@@ -1,3 +1,5 @@
+// NameIndex is an open-addressing hash table from names to their array indices; it reads the names through a callback.
+
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { NameIndex } from "../../../models/base/name-index.ts";

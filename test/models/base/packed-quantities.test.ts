@@ -1,3 +1,5 @@
+// Each quantity is quantised to one of `steps` values, `step` apart from `low`; `numberOf` packs one reading of each into a safe integer.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { maxStepsPerQuantity, PackedQuantities } from "../../../models/base/packed-quantities.ts";
@@ -34,8 +36,10 @@ describe("several quantities packed into one number", () => {
       { name: "b", unit: "", range: [0, 100], low: 0, step: 1, steps: 101 },
     ]);
     const change = (one, other) => quantities.largestChange(quantities.numberOf(one), quantities.numberOf(other));
+    // a changes by 2/10 of its range and b by 10/100; then b alone by 30/100.
     expect(change([1, 50], [3, 60])).toBeCloseTo(0.2);
     expect(change([1, 50], [1, 80])).toBeCloseTo(0.3);
+    // Readings are clamped: a's highest value is −5 + 20 = 15, and b's lowest is 0.
     expect(quantities.format(quantities.numberOf([99, -7]))).toBe("a 15 °C, b 0");
   });
 

@@ -1,3 +1,6 @@
+// The counter-based RNG: a draw is a pure function of a key and an ordinal (the draw's index). `streamKey(seed, purpose)` gives a key;
+// "chance" is just a seed. `uniformAt` uses a time as the ordinal, with a repeat index for further draws in the same microsecond.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -49,6 +52,7 @@ function chiSquare(draw: (ordinal: number) => number): number {
 function correlation(a: (ordinal: number) => number, b: (ordinal: number) => number): number {
   let sum = 0;
   for (let i = 0; i < DRAWS; i++) sum += (a(i) - 0.5) * (b(i) - 0.5);
+  // The variance of a uniform draw is 1/12.
   return (sum / DRAWS) * 12;
 }
 
@@ -152,6 +156,7 @@ describe("repeated draws at one instant", () => {
   function batchMatches(keys: readonly RngKey[], from: number, timeUs: number, repeat: number, at: number): boolean {
     const draws = new Float64Array(keys.length - from);
     const columns = Int32Array.from(keys.flatMap(({ k0, k1 }) => [k0, k1]));
+    // The batch uses the time `at`, split into its low and high words; it differs from `timeUs` only in the negative control.
     uniformsAt(columns, from, draws.length, at | 0, Math.floor(at / 2 ** 32), repeat, draws);
     return draws.every((draw, i) => draw === uniformAt(keys[from + i]!, timeUs, repeat));
   }
@@ -226,7 +231,7 @@ describe("keys", () => {
     expect(new Set(names.map((name) => show(deriveKey(parent, name)))).size).toBe(names.length);
   });
 
-  it("would collide if the length were not absorbed", () => {
+  it("differ for names that are equal after padding with NULs", () => {
     // Both pad to the same eight-byte word, so only the length distinguishes "a" from "a\0".
     const padded = (name: string) => new TextEncoder().encode(name.padEnd(8, "\0")).join();
     expect(padded("a")).toBe(padded("a\0"));
@@ -264,6 +269,7 @@ describe("the set-up stream", () => {
 
 it("draws normal deviates in batches as it does singly, also across 2^32 draws", () => {
   const key = { k0: -5, k1: 7 };
+  // A deviate takes two uniform draws, so deviate 2^31 is at draw 2^32.
   for (const first of [0, 2 ** 31 - 20])
     expect([...normals(key, first, 50)]).toEqual(Array.from({ length: 50 }, (_, i) => normal(key, first + i)));
 });

@@ -1,3 +1,5 @@
+// Quoting of the commands that the program prints. `readBy` runs a command in a real shell and returns the arguments that printf got.
+
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -16,7 +18,7 @@ const wordsOf = (units: readonly string[]) =>
 const SPECIAL = [..."a7 '\"`$\\(){}[]<>|&;*?~#!=%-,°€"];
 const NAMES = ["", "$(echo x)", "my log.csv", "</script>", "=ls", ...wordsOf(SPECIAL)];
 
-it("is read back by a shell as the same words", () => {
+it("a quoted command is read back by a shell as the same words", () => {
   expect(readBy("sh", shellCommand(PRINT, ...NAMES))).toEqual(NAMES);
 });
 

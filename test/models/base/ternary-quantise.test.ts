@@ -1,3 +1,6 @@
+// Quantisation of a real vector to trits (−1, 0, 1). Components become 0 below k standard deviations (`quantiseByDeviation`),
+// or if they are among a given share of the smallest (`quantiseByQuantile`).
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { erfc } from "../../../models/base/maths.ts";
@@ -64,6 +67,7 @@ describe("on Gaussian components", () => {
   });
 
   test("a threshold that is 10 % off is detected (broken twin)", () => {
+    // k = 0.6 would leave erf(0.6/√2) = 0.4515 zeros.
     const trits = quantiseByDeviation(gaussian, 0.6 * 1.1);
     expect(Math.abs(zerosOf(trits) - 0.4515)).toBeGreaterThan(1e-3);
   });

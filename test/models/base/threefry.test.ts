@@ -1,3 +1,5 @@
+// `threefry(key0, key1, counter0, counter1)` writes its two output words to the shared array `lanes`.
+
 import { describe, expect, it } from "vitest";
 import { lanes, threefry, threefryEach } from "../../../models/base/threefry.ts";
 

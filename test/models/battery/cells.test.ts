@@ -1,3 +1,5 @@
+// Battery cells modelled from their data sheets. Temperatures are in °C, `cutOff` in V and charges in C (1 mAh = 3.6 C).
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { WORST_CASE_USABLE_SHARE } from "../../../models/battery/battery.ts";
@@ -7,6 +9,7 @@ import { checkBatteryLaws } from "../../support/laws/battery.ts";
 import { loads } from "./loads.ts";
 
 const AGEING = { selfDischarge: 0.01, shelfLife: 3650 };
+// The usable capacity; `minimumV` is the board's minimum supply voltage.
 const mAh = (kind: keyof typeof cells, use: { temperature?: number; cutOff?: number }, minimumV?: number) => {
   const values = { temperature: undefined, cutOff: undefined, ...use, ...AGEING, solar: undefined };
   return cells[kind].build(values, { minimumV }).capacityC / 3.6;
@@ -32,6 +35,7 @@ describe("named cells", () => {
       cells[kind].build({ temperature, cutOff: undefined, ...AGEING, solar: undefined }).leastShare;
     const all = (Object.keys(cells) as (keyof typeof cells)[]).map((kind) => share(kind));
     expect(Math.min(...all)).toBe(WORST_CASE_USABLE_SHARE);
+    // The data sheet's share of capacity at −10 °C.
     expect(share("2-aa-alkaline")).toBeCloseTo(0.58, 9);
     expect(share("2-aa-alkaline", 20)).toBe(1);
   });
@@ -45,6 +49,7 @@ describe("named cells", () => {
   it("in series deliver more charge above the board's minimum voltage", () => {
     expect(mAh("3-aa-alkaline", { cutOff: 3.6 })).toBe(mAh("2-aa-alkaline", { cutOff: 2.4 }));
     expect(mAh("4-aa-lithium", {})).toBe(mAh("2-aa-lithium", {}));
+    // 2, 3 and 4 cells on a board that needs 3 V, as a share of 2850 mAh. Three cells cut off at 1 V each, where the curve gives 0.888.
     const esp32 = [2, 3, 4].map((n) => () => mAh(`${n}-aa-alkaline` as "2-aa-alkaline", {}, 3) / 2850);
     expect(esp32[0]).toThrow("than 3 V");
     expect(esp32[1]!()).toBeCloseTo(0.888, 9);
@@ -74,6 +79,7 @@ describe("named cells", () => {
   });
 
   it("interpolate their curves linearly, and clamp beyond the ends", () => {
+    // The curves are [°C, share of capacity] and [cut-off in V, share of capacity]; 1000 mAh is 3600 C.
     const sheet = {
       capacityMah: 1000,
       byTemperature: [

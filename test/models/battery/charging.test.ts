@@ -1,3 +1,6 @@
+// Rechargeable batteries of 7200 C (2000 mAh). A battery's state is in an array at an offset, here always 0. The kinetic model (KiBaM)
+// has an available and a bound well; the `true` in `createKibam` makes it rechargeable. In load profiles, a negative current charges.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type BatteryModel, createFullState } from "../../../models/battery/battery.ts";
@@ -42,6 +45,7 @@ describe("a kinetic battery", () => {
     const battery = createKibam(CELL, undefined, true);
     const state = createFullState(battery);
     battery.draw(state, 0, { currentA: 0.96, durationS: 5000 });
+    // Euler integration of the available well y1 and the bound well y2.
     let [y1, y2] = [0.625 * 7200, 0.375 * 7200];
     const stepS = 0.1;
     let takenC = 0;
@@ -57,6 +61,7 @@ describe("a kinetic battery", () => {
     run(0.96, 5000);
     takenC = 0;
     run(-0.8, 10_000);
+    // Less than the 8000 C offered, so the available well did fill up.
     expect(takenC).toBeLessThan(7000);
     expect(Math.abs(battery.charge(state, 0, { currentA: 0.8, durationS: 10_000 }) - takenC)).toBeLessThan(0.5);
     expect(Math.abs(battery.remainingC(state, 0) - y1 - y2)).toBeLessThan(0.5);

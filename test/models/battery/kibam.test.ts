@@ -1,3 +1,6 @@
+// The kinetic battery model (KiBaM): loads drain an available well (a share c of the capacity), which a bound well refills at rate k.
+// A battery's state is [total charge, height gap between the wells] in an array at an offset, the argument 0 below.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type BatteryModel, createFullState, type Load } from "../../../models/battery/battery.ts";
@@ -48,6 +51,7 @@ describe("the kinetic battery model", () => {
     expect(lifetimeMin(battery, squareWave(5))).toBeCloseTo(202.93, 1);
   });
 
+  // The paper's loads, in mA: CL is continuous; ILs and ILl are intermittent, with short and long idle periods.
   const profiles = {
     "CL 250": [minutes(250, 1)],
     "CL 500": [minutes(500, 1)],
@@ -58,6 +62,7 @@ describe("the kinetic battery model", () => {
     "ILl 250": [minutes(250, 1), minutes(0, 2)],
     "ILl 500": [minutes(500, 1), minutes(0, 2)],
   };
+  // [load, lifetime of the 5.5 A·min cell, lifetime of the 11 A·min cell]
   const published: [keyof typeof profiles, number, number][] = [
     ["CL 250", 4.526, 12.16],
     ["CL 500", 2.017, 4.526],
@@ -85,6 +90,7 @@ describe("the kinetic battery model", () => {
     }
     const battery = createKibam(rao);
     const [chargeC, gapC] = drawn(battery, createFullState(battery), 0.96, 3000);
+    // The available charge is c · (total − (1 − c) · gap).
     expect(0.625 * (chargeC - 0.375 * gapC)).toBeCloseTo(y1, 1);
   });
 
@@ -115,6 +121,7 @@ describe("the kinetic battery model", () => {
   });
 
   it("takes k' in the units of a scenario: the default cell is Rao et al.'s", () => {
+    // `recoveryTime` is 1/k' in µs, with k' = k / (c(1 − c)).
     const cell = { capacity: 7200, availableFraction: 0.625, recoveryTime: 5208333333 };
     const battery = kibam.build({ ...cell, selfDischarge: 0, shelfLife: 3650 }, undefined);
     expect(battery.secondsToEmpty(createFullState(battery), 0, 0.96) / 60).toBeCloseTo(91.14, 2);

@@ -1,3 +1,6 @@
+// Charges are in C (7200 C = 2000 mAh) and `shelfLife` in days. A battery's state is in an array at an offset, the argument 0 below.
+// `drawn(battery, state, amperes, seconds)` returns the state after a load.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createFullState, type Load } from "../../../models/battery/battery.ts";
@@ -17,6 +20,7 @@ describe("the linear battery", () => {
     const yearS = 365 * 86_400;
     expect(battery.remainingC(drawn(battery, createFullState(battery), 0, yearS), 0)).toBeCloseTo(7200 - 72, 9);
     expect(battery.remainingC(drawn(battery, createFullState(battery), 1e-5, yearS), 0)).toBeCloseTo(
+      // 10 µA for a year is 315.36 C.
       7200 - 72 - 315.36,
       9,
     );
@@ -62,11 +66,11 @@ describe("the battery laws catch", () => {
         states[at] = Math.max(0, states[at] - currentA * durationS - 1e-3);
       },
     },
-    "a battery that empties too late": {
+    "a battery that empties later than it predicts": {
       ...sound,
       secondsToEmpty: (states: Float64Array, at: number, i: number) => 0.999 * sound.secondsToEmpty(states, at, i),
     },
-    "a battery that empties too early": {
+    "a battery that empties earlier than it predicts": {
       ...sound,
       secondsToEmpty: (states: Float64Array, at: number, i: number) => 1.001 * sound.secondsToEmpty(states, at, i),
     },

@@ -1,3 +1,6 @@
+// Fading per frame (Rician with a linear `kFactor`, or log-normal) and slow fading, compared with theory. Nodes are indices, and the link
+// under test is 0 → 1. Samples three correlation times apart are independent.
+
 import { describe, expect, it } from "vitest";
 import { erfc } from "../../../models/base/maths.ts";
 import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
@@ -40,8 +43,10 @@ describe("outage probability", () => {
     ["Rayleigh", { frame: { ...STEADY, kFactor: 0 } }, (db) => 1 - Math.exp(-(10 ** (db / 10)))],
     ["Rician", { frame: { ...STEADY, kFactor: 4 } }, (db) => ricianBelow(4, db)],
     ["log-normal", { frame: { deviationDb: 8 } }, (db) => normalBelow(db / 8)],
+    // Deviations of 3 dB and 4 dB combine to 5 dB.
     ["log-normal and slow", { frame: { deviationDb: 3 }, slow: SLOW }, (db) => normalBelow(db / 5)],
     [
+      // The key of a link is from × nodes + to, so 1 is the link 0 → 1; its 6 dB replace the Rician fading.
       "per-link",
       { frame: { ...STEADY, kFactor: 4 }, linkDeviationsDb: new Map([[1, 6]]) },
       (db) => normalBelow(db / 6),
@@ -54,6 +59,7 @@ describe("outage probability", () => {
       expect(agrees(below(levels, db), outage(db)), `${db} dB`).toBe(true);
       expect(averaged(0, 1, -db)).toBeCloseTo(outage(db), 3);
     }
+    // `marginDb` is the gain that 1 % of frames exceed.
     expect(1 - outage(fading.marginDb)).toBeCloseTo(0.01, 2);
     // The broken twin: an offset of 0.5 dB is detected.
     expect(agrees(below(levels, 0.5), outage(0))).toBe(false);
@@ -82,6 +88,7 @@ describe("slow fading", () => {
     const db = z * SLOW.deviationDb;
     const fades = levels.filter((level, i) => level < db && levels[i - 1] >= db).length;
     const hours = (below(levels, db) * levels.length) / STEPS / fades;
+    // The process has 0.938 independent draws per correlation time, which makes the rate 0.938/4 · e^(−z²/2) per hour.
     const ratio = hours / (normalBelow(z) / ((0.938 / 4) * Math.exp((-z * z) / 2)));
     expect(Math.abs(ratio - 1)).toBeLessThan(0.07);
   });
@@ -93,11 +100,13 @@ describe("fading processes", () => {
 
   it("share the slow component between directions, and are independent between links", () => {
     const fading = fadingOf(both);
+    // The slow component's share of the variance: 4² / (4² + 3²).
     expect(correlation(few(fading, 0, 1), few(fading, 1, 0))).toBeCloseTo(16 / 25, 1);
     expect(correlation(few(fading, 0, 1), few(fading, 0, 2))).toBeCloseTo(0, 1);
   });
 
   it("do not depend on other nodes or earlier draws", () => {
+    // Here "a" is node 3 and "b" is node 1.
     const other = fadingOf(both, ["x", "b", "y", "a"]);
     few(other, 0, 1);
     expect(few(other, 3, 1)).toEqual(few(fadingOf(both), 0, 1));

@@ -1,3 +1,5 @@
+// `lossDb(from, to, metres)` takes node indices. NS3 holds the defaults of ns-3's log-distance model, without shadowing.
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { exp, fromDecibel } from "../../../models/base/maths.ts";
@@ -20,6 +22,7 @@ describe("log-distance loss", () => {
     expect(loss.lossDb(0, 1, 1)).toBe(46.6777);
     expect(loss.lossDb(0, 1, 0)).toBe(46.6777);
     expect(loss.lossDb(0, 1, 10)).toBeCloseTo(76.6777, 10);
+    // 46.6777 + 30 · log10(150)
     expect(loss.lossDb(0, 1, 150)).toBeCloseTo(111.96044, 4);
   });
 

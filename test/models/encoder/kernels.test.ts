@@ -1,3 +1,6 @@
+// Encoders declare their work (operations and bytes), from which time and energy follow. These tests compare it with reference kernels.
+// `metered` wraps an array so that a Meter counts the bytes accessed and the arithmetic uses of its elements. A trit is −1, 0 or 1.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
@@ -49,6 +52,7 @@ describe("the ternary kernel", () => {
         multiplyTernary({ ...packed, planes }, metered(Int8Array.from(input), numbers), output, tally);
         const nonZeros = weights.filter((weight) => weight !== 0).length;
         expect(numbers.uses).toBe(nonZeros);
+        // Find the weight's bit, clear it, and add or subtract the input.
         expect(tally.operations).toBe(3 * nonZeros);
         expect(tally.bytes).toBe(words.bytes + numbers.bytes);
       }),

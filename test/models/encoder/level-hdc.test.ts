@@ -1,3 +1,6 @@
+// Level encoding in hyperdimensional computing: a value is quantised to a level, whose codeword is a vector of ±1. Each level flips
+// further components, so cosine distance grows linearly from 0 to 1. `LevelCodebook` takes (key, dimensions, levels).
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { cosineDistance } from "../../../models/base/cosine-distance.ts";
@@ -100,6 +103,7 @@ describe("the encoder", () => {
     expect([0, 1, 2, 3, 4, 5, 6].map((level) => hdc.valueOf(level))).toEqual([20, 30, 40, 50, 60, 70, 80]);
     expect(hdc.distance(hdc.encode(20), hdc.encode(80))).toBe(1);
     expect(hdc.distance(hdc.encode(30), hdc.encode(61))).toBe(0.5);
+    // 0.35 of the range of 60.
     expect(hdc.distanceInSensorUnits(0.35)).toBe(21);
   });
 
@@ -136,11 +140,13 @@ describe("the encoder", () => {
   });
 
   test("widens the early range by 50 % for range: auto", () => {
+    // The early range (that of the first tenth of the samples) is [40, 60] here.
     const hdc = encoder("auto");
     expect([hdc.low, hdc.high]).toEqual([35, 65]);
   });
 
   test("rejects invalid settings with a path and a hint", () => {
+    // [attempt, setting named in the error, part of the hint]. 97 levels are valid, since 96 steps divide the 192 flips evenly.
     const failing = [
       [() => encoder([20, 80], 100), "levels", "97"],
       [() => encoder([20, 80], undefined, 7), "dimensions", "even"],

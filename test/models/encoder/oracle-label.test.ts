@@ -1,3 +1,5 @@
+// An idealised encoder: `encode(value, label)` ignores the value and encodes the ground-truth label, 0 (normal) or 1 (anomalous).
+
 import { expect, test } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";

@@ -1,3 +1,6 @@
+// The two-state Markov loss model: frames are lost in the bad state. `createGilbertElliott` takes the loss rate π and the mean burst
+// length L in µs; `isLost` takes a link, a time in µs and the index of the frame within that microsecond.
+
 import { describe, expect, it } from "vitest";
 import { streamKey, uniform } from "../../../models/base/random.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
@@ -62,6 +65,7 @@ describe("gilbert-elliott", () => {
   it("has mean dwell times of 100 µs (bad) and 300 µs (good) at a loss rate of 25 %", () => {
     // Sampling misses short visits: a run lasts 1/(1 − P(stay)) samples, with P from the chain's e^(−λ·step).
     const stepUs = 5;
+    // 1/λ = L(1 − π) = 75 µs. The tolerance is four standard errors over 800,000 / 400 = 2000 visits to each state.
     const memory = Math.exp(-stepUs / 75);
     const { bad, good } = meanDwells(createGilbertElliott(0.25, 100), 800_000, stepUs);
     expect(Math.abs(bad - stepUs / (0.75 * (1 - memory)))).toBeLessThan(100 * (4 / Math.sqrt(2000)));
@@ -124,6 +128,7 @@ describe("gilbert-elliott", () => {
     expect(at.some((t) => createGilbertElliott(0, 20_000).isLost(link, t, 0))).toBe(false);
     expect(at.every((t) => createGilbertElliott(1, 20_000).isLost(link, t, 0))).toBe(true);
     const fleeting = at.filter((t) => createGilbertElliott(0.5, 1).isLost(link, t, 0)).length;
+    // Binomial(200, 1/2) has mean 100 and variance 50.
     expect(Math.abs(fleeting - 100)).toBeLessThan(4 * Math.sqrt(50));
     const stuck = createGilbertElliott(0.5, 86_400e6);
     const flips = at.filter((t, i) => i > 0 && stuck.isLost(link, t, 0) !== stuck.isLost(link, at[i - 1], 0)).length;

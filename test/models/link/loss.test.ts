@@ -1,3 +1,6 @@
+// Laws of all loss models. Pure: a result does not depend on earlier queries. `frameRate`: the per-frame loss probability, if declared.
+// `isLost` takes a link, the frame's start in µs, and its repeat index within that microsecond.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { bernoulli, createBernoulli, lossCatalogue, none } from "../../../models/link/loss-catalogue.ts";

@@ -57,6 +57,7 @@ describe("a placement from a file", () => {
 
   const three = "a,48.1,11.5\nb,48.11,11.5\nc,48.12,11.5\n";
   it.each([
+    // [case, file, part of the error message, part of the hint]
     ["a column that is missing", "name,lat\na,48.1\n", "only the columns name, latitude", "first line"],
     ["no header", "a,48.1,11.5\n", "none of the required columns", "first line"],
     ["swapped columns", "name,lat,lon\na,148.1,11.5\n", "latitude 148.1 and longitude 11.5", "swapped"],

@@ -1,3 +1,5 @@
+// An alarm window is a period [start, end) in µs during which the ground truth is anomalous.
+
 import { describe, expect, it } from "vitest";
 import { clipWindows, lazily, mergeWindows, windowsFromLabels } from "../../../models/sensor/alarm-windows.ts";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
@@ -33,6 +35,7 @@ describe("alarm windows", () => {
 
   it("derived from labels last until the next sample, even across read blocks", () => {
     const times = periodicTimes({ periodUs: 2, phaseUs: 1, durationUs: 20_000 });
+    // Sample k is at 2k + 1 µs. Labels are read in blocks of 4096, so samples 4090 to 4099 span two blocks.
     const anomalous = (k: number) => (k >= 4090 && k < 4100) || k === 0 || k === times.count - 1;
     const windows = windowsFromLabels(times, 20_000, (from, to, _values, labels) => {
       for (let k = from; k < to; k++) labels[k - from] = anomalous(k) ? 1 : 0;

@@ -1,3 +1,6 @@
+// A synthetic sensor: a baseline with Gaussian noise, shifted by a random offset during episodes, whose periods are its `windows`.
+// `series` takes (node name, node index, RNG key, phase in µs, duration in µs).
+
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../models/base/random.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
@@ -18,6 +21,7 @@ const build = (changed: Partial<typeof settings> = {}) => sensors.episodes.build
 const mean = (numbers: readonly number[]) => numbers.reduce((sum, x) => sum + x, 0) / numbers.length;
 
 describe("the episode process", () => {
+  // About 4000 episodes, since a gap and an episode together last 32 min on average.
   const { windows, offsets } = drawEpisodes(key, faults, 4000 * 32 * MINUTE);
   const gaps = windows.map(([start], n) => start - (n === 0 ? 0 : windows[n - 1]![1]));
   const lengths = windows.map(([start, end]) => end - start);
@@ -38,6 +42,7 @@ describe("the episode process", () => {
   it("shifts by a uniform magnitude, with either sign equally likely", () => {
     const sizes = Array.from(offsets, Math.abs);
     expect(Math.min(...sizes) >= 15 && Math.max(...sizes) < 30).toBe(true);
+    // U(15, 30) has mean 22.5 and variance 15²/12.
     expect(Math.abs(mean(sizes) - 22.5)).toBeLessThan(5 * Math.sqrt(225 / 12 / sizes.length));
     expect(Math.abs(mean(Array.from(offsets, Math.sign)))).toBeLessThan(5 / Math.sqrt(sizes.length));
   });
@@ -87,6 +92,7 @@ describe("episodes", () => {
       ([start, end]) => series.countBefore(start) === series.countBefore(end),
     ).length;
     const share = unseen / series.windows!.length;
+    // 0.24 is just above the variance p(1 − p) at p = 1/e.
     expect(Math.abs(share - Math.exp(-1))).toBeLessThan(5 * Math.sqrt(0.24 / series.windows!.length));
     expect(build({ every: SECOND }).warnings).toEqual([]);
   });

@@ -1,3 +1,6 @@
+// `obeysSensorLaws` checks that any block of samples reads the same, times increase within the run, `countBefore` is exact, labels agree
+// with the anomaly windows, and rebuilding gives the same series. Its `points` are the blocks to read, as fractions of the series.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../models/base/random.ts";
@@ -86,6 +89,7 @@ describe("sensor series", () => {
   });
 
   it("from files obey the laws when rotated, split by node, sped up and truncated", () => {
+    // A row is [time step in s, value, node]; a window is [start, length] in s.
     const rows = fc.array(fc.tuple(fc.integer({ min: -50, max: 400 }), fc.integer({ min: -9, max: 9 }), fc.nat(2)), {
       minLength: 8,
       maxLength: 120,

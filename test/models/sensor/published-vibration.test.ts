@@ -1,3 +1,6 @@
+// The data set of the published Resonance benchmark, regenerated from MT19937 with seed 42: 50 ± 2 Hz, with 5 % spikes of 15 to 30 Hz.
+// A label of 1 marks a spike, and a window is a stretch of consecutive spikes. u₁, u₂, … are the generator's uniform draws.
+
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
@@ -30,6 +33,7 @@ describe("the published vibration", () => {
     expect(series.count).toBe(12_000);
     expect(labels.filter((label) => label === 1)).toHaveLength(578);
     expect(series.windows).toHaveLength(547);
+    // The first sample, and the start and end of each of the 547 windows.
     expect(1 + changes(labels)).toBe(1095);
   });
 
@@ -37,7 +41,7 @@ describe("the published vibration", () => {
     expect(deadbandSends(values, 5)).toBe(1112);
   });
 
-  it("gives another count for reordered samples (broken twin)", () => {
+  it("gives another count for reversed and partly mirrored samples (broken twin)", () => {
     const twin = values.toReversed().map((value, k) => (k % 2 === 0 ? value : 100 - value));
     expect(deadbandSends(twin, 5)).not.toBe(1112);
   });
@@ -61,6 +65,7 @@ describe("the published vibration", () => {
 
   it("provides its duration, early range and windows", () => {
     expect(sensor.durationUs).toBe(12_000 * SECOND);
+    // The early range is that of the first tenth of the samples.
     expect(sensor.earlyRange).toEqual([Math.min(...values.slice(0, 1200)), Math.max(...values.slice(0, 1200))]);
     expect(series.windows!.slice(0, 2)).toEqual([
       [5 * SECOND, 6 * SECOND],

@@ -28,6 +28,7 @@ describe("cached samples", () => {
   });
 
   it("stay within the cache budget", () => {
+    // The budget is 36 MB, or just under four million samples at 9 bytes each.
     const budget = new SampleCacheBudget();
     expect(budget.allocate(3_000_000)).toBeDefined();
     expect(budget.allocate(3_000_000)).toBeUndefined();

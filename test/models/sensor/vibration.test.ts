@@ -1,3 +1,6 @@
+// A synthetic sensor: uniform noise around a baseline, and independent spikes (label 1). A window is a stretch of consecutive spikes.
+// `series` takes (node name, node index, RNG key, phase in µs, duration in µs).
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../models/base/random.ts";
@@ -32,6 +35,7 @@ describe("vibration", () => {
   it("deviates by the spike size when anomalous, with either sign equally likely", () => {
     const offs = values.filter((_, k) => labels[k] === 1).map((value) => value - 50);
     expect(offs.every((off) => Math.abs(off) >= 15 && Math.abs(off) < 30)).toBe(true);
+    // U(15, 30) has mean 22.5 and variance 15²/12.
     expect(Math.abs(mean(offs.map(Math.abs)) - 22.5)).toBeLessThan(5 * Math.sqrt(225 / 12 / offs.length));
     expect(Math.abs(mean(offs.map(Math.sign)))).toBeLessThan(5 / Math.sqrt(offs.length));
   });

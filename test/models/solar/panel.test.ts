@@ -1,3 +1,6 @@
+// Clearness is the share of extraterrestrial irradiation that reaches the ground; `clearnessOf` takes (day, mean, clear-sky value).
+// `panel` is the rated power in W, and `currentA` takes the index of a 10-minute step.
+
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { batteryCatalogue } from "../../../models/battery/catalogue.ts";
@@ -18,6 +21,7 @@ function sunHours(month: number, change: Partial<typeof settings>): number {
   const steps = 30 * STEPS_A_DAY;
   let sum = 0;
   for (let step = 0; step < steps; step++) sum += panel.currentA(first + step);
+  // 6 steps per hour, 1000 Wh per kWh, 30 days.
   return (sum * CELL_V) / 6 / 1000 / 30;
 }
 
@@ -65,7 +69,7 @@ describe("a panel", () => {
     expect(small.currentA(0)).toBe(0);
   });
 
-  it("delivers at most its own current to the cell, like a linear charger", () => {
+  it("peaks near its own rated current, as with a linear charger", () => {
     const { solar } = batteryCatalogue.linear.parameters;
     const { efficiency } = defaultsOf(solar.members, { panel: 1, latitude: 0 });
     const panel = createPanel({ ...settings, latitude: 0, clearness: 0.75, efficiency }, charging);
@@ -75,7 +79,7 @@ describe("a panel", () => {
     expect(mostA).toBeLessThan(0.2);
   });
 
-  it("yields a fifth of June's energy in December, at 48° north and 40 % clearness", () => {
+  it("yields 40 % of extraterrestrial irradiation in June and December, within 25 %, at 48° north", () => {
     const [june, december] = [sunHours(5, {}), sunHours(11, {})];
     // Extraterrestrial irradiation is 11.6 and 2.4 kWh/m² per day.
     expect(Math.abs(june / (0.4 * 11.6) - 1)).toBeLessThan(0.25);
@@ -91,6 +95,7 @@ describe("a panel", () => {
   it("starts at the epoch's time of day", () => {
     const midnight = createPanel(settings, charging);
     const morning = createPanel(settings, { ...charging, epochMs: JANUARY + 9 * 3_600_000 });
+    // 9 hours are 54 steps.
     for (const step of [0, 20, 100]) expect(morning.currentA(step)).toBe(midnight.currentA(step + 54));
   });
 });

@@ -9,6 +9,7 @@ import {
 /** Days of the year: equinox in March, solstice in June, and in December. */
 const [MARCH, JUNE, DECEMBER] = [81, 172, 355];
 const level = (latitude: number) => ({ latitude, tilt: 0 });
+// The sun's elevation in degrees; `zenith` is the cosine of the zenith angle.
 const heightOf = (latitude: number, day: number, hour: number) =>
   (Math.asin(sunPosition(level(latitude), day, hour).zenith) * 180) / Math.PI;
 

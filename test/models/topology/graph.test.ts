@@ -1,3 +1,6 @@
+// `contextOf(n)` gives n nodes. A node's eccentricity is its largest hop distance to another node; the centre has the smallest.
+// Above 2000 nodes, the centre is found by a bounded number of breadth-first searches.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue as t } from "../../../models/topology/catalogue.ts";
@@ -56,6 +59,7 @@ describe("graph queries", () => {
     expect(eccentricity(ring, graphs.centre(ring))).toBe(1500);
     const grid = t.grid.build({ columns: 51, wrap: false }, contextOf(51 * 51));
     expect(graphs.centre(grid)).toBe(25 * 51 + 25);
+    // Five arms of 500 nodes around node 2500.
     const arms = Array.from({ length: 2500 }, (_, v): [number, number] => [v % 500 === 0 ? 2500 : v - 1, v]);
     const star = graphOf(2501, arms);
     expect(graphs.centre(star)).toBe(2500);
@@ -66,6 +70,7 @@ describe("graph queries", () => {
     const graph = t["random-geometric"].build({ radius: undefined, meanDegree: 25 }, contextOf(100_000));
     expect(graphs.unreachableVertex(graph)).toBeUndefined();
     const middle = eccentricity(graph, graphs.centre(graph));
+    // A double-sweep lower bound of the diameter. No node's eccentricity is below half the diameter.
     const width = eccentricity(graph, graphs.hopDistances(graph, 0).indexOf(eccentricity(graph, 0)));
     expect(middle).toBeGreaterThanOrEqual(Math.ceil(width / 2));
     expect(middle).toBeLessThan(0.55 * width);

@@ -1,3 +1,5 @@
+// `contextOf(n)` gives n nodes, numbered from 0; `centre` returns a node's number. Chords are random links added to a line.
+
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue as t } from "../../../models/topology/catalogue.ts";
 import { centre, edgeCount, unreachableVertex } from "../../../models/topology/graph.ts";
@@ -42,6 +44,7 @@ describe("grid", () => {
       [1, 4],
       [3, 4],
     ]);
+    // 101 nodes get 11 columns, so node 11 is below node 0.
     const graph = t.grid.build({ columns: undefined, wrap: false }, contextOf(101));
     expect(unreachableVertex(graph)).toBeUndefined();
     expect(graph.neighbours[0]).toEqual([1, 11]);
@@ -67,6 +70,7 @@ describe("chords", () => {
     expect(gained / runs).toBeCloseTo(withoutRepeats - repeats, 1);
   });
   it("use the RNG like the published program: one draw per node, and a second only for a chord", () => {
+    // Node 1 draws 0.29 < 0.3 and links to ⌊0.95 · 5⌋ = 4; node 3 draws 0.1 and links to ⌊0.25 · 5⌋ = 1.
     const draws = [0.9, 0.29, 0.95, 0.3, 0.1, 0.25, 0.9];
     let next = 0;
     const graph = t.chords.build({ probability: 0.3 }, { ...contextOf(5), random: () => draws[next++] });

@@ -1,3 +1,5 @@
+// The graph laws: one neighbour list per node (`order` is the node count), strictly ascending, in range, symmetric and without self-loops.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
@@ -63,6 +65,7 @@ describe.each(makers)("%s", (_name, make) => {
 
 describe("the graph laws catch", () => {
   const broken: [string, Graph][] = [
+    // [word expected in the error, graph]
     ["loop", { order: 2, neighbours: [[0], []] }],
     ["symmetric", { order: 2, neighbours: [[1], []] }],
     ["ascending", { order: 3, neighbours: [[2, 1], [0], [0]] }],

@@ -1,3 +1,5 @@
+// `contextOf(n, seed)` gives n nodes. In the titles, k is a degree (`neighbours`), p is `rewire`, m is `links` and d is `degree`.
+
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue as t } from "../../../models/topology/catalogue.ts";
 import { edgeCount } from "../../../models/topology/graph.ts";
@@ -87,12 +89,14 @@ describe("scale-free", () => {
       const share = found.filter((degree) => degree === k).length / order;
       expect(Math.abs(share - expected)).toBeLessThan(5 * Math.sqrt(expected / order));
     }
+    // Hubs exist: the largest degree is over ten times the mean of 2m.
     expect(Math.max(...found)).toBeGreaterThan(10 * links * 2);
   });
 });
 
 describe("random-regular", () => {
   it("gives every node the requested degree, sparse or dense, small or large", () => {
+    // [nodes, degree]
     const sizes = [
       [4, 3],
       [5, 4],
@@ -112,7 +116,7 @@ describe("random-regular", () => {
     }
   });
 
-  it("draws the 70 cubic graphs on six vertices equally often", () => {
+  it("draws prisms as often as a uniform choice among the 70 cubic graphs on six vertices would", () => {
     // 60 labelled prisms and 10 labelled K₃,₃; a prism has two triangles, K₃,₃ none. Uniform would be 6/7 prisms.
     const runs = 3000;
     let prisms = 0;

@@ -4,6 +4,7 @@ import { TopologyError } from "../../../models/topology/topology.ts";
 import { contextOf } from "./support.ts";
 
 const geometric = t["random-geometric"];
+// [case, attempt, setting named in the error, message]; `contextOf(n)` gives n nodes.
 const cases: [string, () => unknown, string[], RegExp][] = [
   ["a ring of two", () => t.ring.build({}, contextOf(2)), [], /2 nodes .* ring/],
   [

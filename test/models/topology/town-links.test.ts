@@ -1,3 +1,5 @@
+// The file is synthetic, but its 92 nodes, 296 directed links and SNR quantiles (dB) follow a real LoRa mesh; the generator cites it.
+
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";

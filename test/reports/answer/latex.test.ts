@@ -1,3 +1,5 @@
+// An answer is the report of a run or a study (headline and tables), here exported as LaTeX.
+
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -51,6 +53,7 @@ describe.skipIf(!hasLatex)(`pdfLaTeX${hasLatex ? "" : " (skipped: not installed)
   }
 
   it("compiles all Latin, Greek and Cyrillic letters and all symbols", () => {
+    // U+0000 to U+045F and U+2000 to U+22FF, in labels of 16 characters.
     const blockStarts = Array.from({ length: 0x2300 / 16 }, (_, i) => 16 * i).filter(
       (at) => at < 0x460 || at >= 0x2000,
     );

@@ -10,6 +10,7 @@ import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
 import { lives, resultOf } from "../../views/conclusion/made.ts";
 
+// A synthetic result for one protocol: network lifetime in years, transmissions, and missed events out of 50. The study has 8 seeds.
 const arm = (protocol: string, years: number, transmissions: number, missedEvents = 0): MadeArm => ({
   protocol,
   energyJ: 100 / years,

@@ -21,6 +21,7 @@ describe("ring layout of nodes without coordinates", () => {
   it("places nodes at distinct points, on rings by hop count", () => {
     const positions = ringLayout(nodes, routes);
     const radius = (name: string) => Math.hypot(positions.get(name)!.x, positions.get(name)!.y);
+    // An unreachable node is two rings beyond the largest hop count.
     expect(["g", "a", "b", "c", "lost"].map((name) => Math.round(radius(name)))).toEqual([0, 1, 1, 2, 4]);
     const points = new Set([...positions.values()].map(({ x, y }) => `${x.toFixed(3)}/${y.toFixed(3)}`));
     expect(points.size).toBe(nodes.length);
@@ -70,6 +71,7 @@ describe("axis labels and ticks", () => {
   });
 
   it("use a time unit that suits the duration", () => {
+    // The largest unit that fits three times: 180 s is 3 min, 10,800 s is 3 h and 259,200 s is 3 d.
     expect([1, 179, 180, 10_800, 259_200].map((s) => chooseTimeUnit(s).unit)).toEqual(["s", "s", "min", "h", "d"]);
   });
 });

@@ -1,3 +1,5 @@
+// Charts of a synthetic result. `size` scales its values, so that the axes need different SI prefixes.
+
 import { describe, expect, it } from "vitest";
 import { renderSvg } from "../../../reports/render/svg.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
@@ -13,6 +15,7 @@ async function textsOf(id: string, made: Made, sensorUnit: string | null = null)
 
 describe("numbers in charts", () => {
   it.each([
+    // [chart, scale, one label that must appear]
     ["energy", 1, "1 J"],
     ["energy", 1e5, "200 kJ"],
     ["energy", 1e-4, "100 µJ"],

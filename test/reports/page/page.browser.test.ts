@@ -1,3 +1,6 @@
+// The HTML report of a sample run. `complaints` collects console messages, page errors and external requests, and must stay empty.
+// `ground` is a figure's background colour and `ink` a chart's text colour; "belief" is the chart of ground truth and the sink's estimate.
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -55,7 +58,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     await expect.poll(() => drawing("energy").evaluate((svg) => svg.getBoundingClientRect().right)).toBeLessThan(width);
   });
 
-  it("is detected if it has an external image, an inline style or overflow (negative control)", async () => {
+  it("fails the checks if it has an external image, an inline style or overflow (negative control)", async () => {
     const twin = join(folder, "twin.html");
     const extra = `<img src="https://example.org/x.png" alt=""><p style="width: 9px">${"w".repeat(9)}</p>`;
     const wide = `<table><tr><td>${"w".repeat(200)}</td></tr></table>`;

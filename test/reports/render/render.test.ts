@@ -30,6 +30,7 @@ describe("a rendered chart", () => {
     for (const scale of [1, 2]) {
       const png = renderPng(svg, scale);
       const view = new DataView(png.buffer, png.byteOffset);
+      // A PNG's header has the width at byte 16 and the height at byte 20.
       expect(view.getUint32(16)).toBe(Number(width) * scale);
       expect(view.getUint32(20)).toBe(Number(height) * scale);
       expect(Buffer.compare(png, renderPng(svg, scale))).toBe(0);

@@ -1,3 +1,6 @@
+// A sweep's axes each list the values (`steps`) of a setting, and a cell is one combination of them. An exclusion is a list of
+// comparisons, and removes the cells for which all of them hold.
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readOverrides } from "../../../src/scenario/overrides.ts";

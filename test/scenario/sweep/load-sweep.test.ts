@@ -1,3 +1,6 @@
+// Each test appends lines to HALL, so they start at line 8. `combinations(lines, ...overrides)` lists the swept values of each combination;
+// [""] is a single one with nothing swept. `isChoice` marks a tuned parameter, as opposed to a factor.
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../../src/scenario/load.ts";
@@ -138,6 +141,7 @@ describe("a sweep", () => {
   });
 
   it.each<[string, string, string, ProblemDetails]>([
+    // [line, line:column of the problem, its setting, substrings of its fields]
     ["sweep: 5", "8:8", "sweep", { found: "5", expected: "settings to vary" }],
     ["sweep: { nodes: { count: [1, 2] } }", "8:17", "sweep.nodes", { found: "(count)", expected: "range" }],
     ["sweep: { nodes.count: [] }", "8:23", "sweep.nodes.count", { expected: "1 to 100000" }],

@@ -1,3 +1,5 @@
+// A sweep range is written from..to, from..to:step, or from..to:xfactor for a geometric series.
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readRange } from "../../../src/scenario/sweep/range.ts";

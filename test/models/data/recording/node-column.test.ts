@@ -1,3 +1,5 @@
+// A CSV sensor warns if an unconfigured column seems to identify nodes. `named(column, n)` is that warning's fields, for n nodes.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { messages } from "../../../wording/input.ts";
@@ -50,7 +52,7 @@ describe("a likely node column that is not configured", () => {
     expect(likelyNodeColumn(["timestamp,value,state", ...unrelated])).toBeUndefined();
   });
 
-  it("does not affect the duration, period or early range", () => {
+  it("does not affect the duration, the period or the range of the first tenth of the samples", () => {
     const rows = fc.array(fc.tuple(fc.nat(50), fc.constantFrom("a", "b")), { minLength: 3, maxLength: 40 });
     fc.assert(
       fc.property(rows, (drawn) => {

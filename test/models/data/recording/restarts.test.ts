@@ -5,6 +5,7 @@ import { joinRestarts } from "../../../../models/data/recording/recording.ts";
 import { understood } from "../../../input/log/support.ts";
 import { messages } from "../../../wording/input.ts";
 
+// Uptimes in seconds, 60 s apart: each argument is the number of rows between two restarts.
 const times = (...runs) => runs.flatMap((length) => Array.from({ length }, (_, i) => i * 60));
 const logged = (seconds, name = "uptime_s") =>
   understood([`${name},temp`, ...seconds.map((s, i) => `${s},${20 + (i % 5)}`)].join("\n"));
@@ -19,6 +20,7 @@ describe("a restart of the logger", () => {
   it("is handled separately for each node", () => {
     const rows = times(8, 5).flatMap((s, i) => [`a,${s},${i % 5}`, `b,${s * 2},${i % 3}`]);
     const log = understood(["node,uptime_s,temp", ...rows].join("\n"));
+    // Node b has 13 rows, 120 s apart.
     expect([log.nodes, log.spanS]).toEqual([["a", "b"], 12 * 120]);
     expect(messages.find(log.warnings, "timeResets")).toEqual({ lines: "lines 18–19" });
   });
@@ -36,6 +38,7 @@ describe("a restart of the logger", () => {
 
   it("is not inferred from interleaved times of several nodes", () => {
     const mixed = Float64Array.from({ length: 30 }, (_, i) => [9000, 500, 20][i % 3] + i);
+    // The result lists the restarts that were found.
     expect(joinRestarts(mixed)).toEqual([]);
   });
 });

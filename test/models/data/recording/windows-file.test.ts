@@ -1,3 +1,6 @@
+// An alarm window is a [start, end] period of a log whose samples are anomalous in the ground truth. Files give dates or Unix seconds,
+// and results are in µs. `readWindows` takes the text, the file's name and the name of the log.
+
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
@@ -91,6 +94,7 @@ describe("an alarm windows file", () => {
     const sensor = csvSensor(texts, { windows: "w.json" });
     const series = sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!);
     expect(samplesOf(series).labels).toEqual([1, 0, 0, 1, 1, 1, 1, 0, 0]);
+    // Relative to the log's start and half-open, so an inclusive end gains 1 µs. The last window contains no sample.
     expect(series.windows).toEqual([
       [0, MINUTE / 2 + 1],
       [3 * MINUTE, 6 * MINUTE + 1],

@@ -1,3 +1,5 @@
+// Tables of measured links. In a row, `node` is the receiver and `neighbour` the transmitter; most rows describe the link b → a.
+
 import { describe, expect, it } from "vitest";
 import { file, readTopologyNodeNames } from "../../../../models/topology/file-topology.ts";
 
@@ -35,6 +37,7 @@ describe("a neighbour table", () => {
     ["node,neighbour,Loss (%)\na,b,50", "loss", 0.5],
     ["src,dst,pdr\nb,a,0.75", "loss", 0.25],
     ["src,dst,PRR %\nb,a,75", "loss", 0.25],
+    // Loss per direction is 1 − 1/√ETX; an LQI of 255 maps to −10 dBm, as in Z-Stack.
     ["node,neighbour,etx\na,b,4", "loss", 0.5],
     ["node,neighbour,lqi\na,b,255", "rssi", -10],
     ["from,to,gateway_id,rssi\nb,^all,a,-90", "rssi", -90],
@@ -48,6 +51,7 @@ describe("a neighbour table", () => {
   });
 
   it("skips relayed packets", () => {
+    // b's packet was relayed: its hop_limit is below its hop_start.
     const rows = "from,to,gateway_id,rssi,hop_start,hop_limit\na,^all,g,-90,3,3\nb,^all,g,-60,3,2";
     expect(read(rows).names).toEqual(["g", "a"]);
   });

@@ -1,3 +1,5 @@
+// Syslog and application log lines, split into [timestamp, host, severity, message]. Dates without a year start in 2024.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { detectLog, logLineReader } from "../../../../models/data/table/log-lines.ts";

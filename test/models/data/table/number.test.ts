@@ -1,3 +1,5 @@
+// The second argument of `parseDecimal` allows a decimal comma.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseDecimal } from "../../../../models/data/table/number.ts";

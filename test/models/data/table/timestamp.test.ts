@@ -1,3 +1,5 @@
+// Timestamps are parsed to µs since 1970, or NaN if invalid. The boolean argument of both parsers allows a decimal comma.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseDecimal } from "../../../../models/data/table/number.ts";
@@ -47,6 +49,7 @@ describe("a timestamp", () => {
     ["0.25", 250_000],
     ["-1.5", -1_500_000],
     ["9000000000", 9000000000 * SECOND],
+    // Read as milliseconds.
     ["100000000000", 100000000 * SECOND],
   ])("%s is read as seconds or milliseconds according to its magnitude", (text, us) => {
     expect(read(text)).toBe(us);

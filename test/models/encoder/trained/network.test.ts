@@ -1,3 +1,6 @@
+// The small neural networks of trained encoders. A window is a block of consecutive samples; the last argument of `resolveArchitecture`
+// is the number of outputs.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { acceleratorCatalogue } from "../../../../models/accelerator/catalogue.ts";
@@ -71,6 +74,7 @@ describe("a network", () => {
   });
 
   it.each([
+    // A waveform needs at least 32 samples at 10 Hz or more.
     [{ rateHz: 25, length: 50 }, "waveform"],
     [{ rateHz: 1, length: 60 }, "features"],
     [{ rateHz: 25, length: 8 }, "features"],
@@ -80,6 +84,7 @@ describe("a network", () => {
   });
 
   it.each([
+    // [settings, samples per window, setting named in the error]
     [{ input: "features", filters: [4] }, 50, "filters"],
     [{ input: "auto", filters: [1024, 1024] }, 4096, "filters"],
     [{ input: "auto" }, 1e6, "kind"],
@@ -93,11 +98,14 @@ describe("the work of a network", () => {
   it("is counted from its layers", () => {
     const layers = [{ kernel: 8, stride: 2, outputs: 24, pool: 22 }, ...denseLayers([32, 16])];
     const shape = { input: { length: 50, channels: 3 }, layers };
+    // The convolution has 8 × 3 inputs and 24 outputs at 22 positions; the dense layers are 24 × 32 and 32 × 16.
     const [weights, products, outputs] = [24 * 24 + 24 * 32 + 32 * 16, 22 * 24 * 24 + 24 * 32 + 32 * 16, 24 + 32 + 16];
     expect(networkWork(shape, "float")).toMatchObject({
+      // Two per multiply-accumulate, and three (bias, ReLU, pooling) per output and position.
       operations: 2 * products + 3 * (22 * 24 + 48),
       modelBytes: 4 * (weights + outputs),
     });
+    // Integer networks store a 4-byte bias and a 4-byte multiplier per output.
     expect(networkWork(shape, "int8").modelBytes).toBe(weights + 8 * outputs);
     expect(networkWork(shape, "ternary").modelBytes).toBe(weights / 4 + 8 * outputs);
   });
@@ -143,10 +151,13 @@ describe("the hand-crafted features", () => {
   };
 
   it("of slow channels are the recent mean and the deviation", () => {
+    // Per channel: the mean of the last quarter and the standard deviation. x steps from 0 to 10 halfway; y is constant at 7.
     expect(featuresOf(1, (t, channel) => (channel === 1 ? 7 : t < 16 ? 0 : 10))).toEqual([10, 5, 7, 0]);
   });
 
   it("of two opposite square waves are their moments and correlation", () => {
+    // Per channel: mean, deviation, mean absolute difference, skewness, kurtosis, peak and correlation.
+    // Normalised features divide by the deviation plus 1, here 100 instead of 99.
     const shrunk = 99 / 100;
     const expected = (mean) =>
       [mean, 99, (31 * 198) / 32, 0, shrunk ** 4, 99, -(shrunk ** 2)].map((one) => expect.closeTo(one, 9));

@@ -1,3 +1,7 @@
+// The fixture is a synthetic two-channel signal in six recordings of 90 windows (blocks of 32 samples, referred to by index), with three
+// states, and a model with random weights. Recordings a and d are held out from training. The argument of `channels`, `features`,
+// `encoder` and `classifier` is the smoothing factor (0 for none); the second argument of `encoder` selects ternary output.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
@@ -57,6 +61,7 @@ describe("a trained encoder", () => {
     expect(other.encode(5)).toBe(one.encode(5));
     other.windowModel.encoder(0, true).encode(5);
     other.windowModel.classifier(0).probabilities(5);
+    // Window 5 was read once, and no other window was read.
     expect([...sensor.reads]).toEqual([[5, 1]]);
     expect(one.recognise(one.encode(5).components.slice())).toBe(one.encode(5));
   });
@@ -86,6 +91,7 @@ describe("a trained encoder", () => {
       const mix = (past, now) => now.map((one, i) => (window % 90 === 0 ? one : 0.7 * past[i] + 0.3 * one));
       features = mix(features, [...model.features(0).describe(window)]);
       vector = mix(vector, direction(model.encoder(0, false).encode(window).components));
+      // The tolerance is a little above the 0.5 of rounding to integers.
       for (const [i, one] of model.features(0.7).describe(window).entries())
         expect(Math.abs(one - features[i])).toBeLessThan(0.57);
       const expected = Int8Array.from(vector, (one) => Math.round(127 * one));
@@ -134,7 +140,7 @@ describe("a trained encoder", () => {
     expect(decode(new Int8Array(7))).toBeNaN();
   });
 
-  it("charges each method for all of its stages", () => {
+  it("declares more operations for each further stage, and only the networks' work for an accelerator", () => {
     const { windowModel: model, work } = encoderFor({ input: "features", filters: undefined });
     const stages = [model.channels(0), model.features(0), { work }, model.classifier(0), model.classifier(0.5)];
     const operations = stages.map((one) => one.work.operations);
@@ -161,6 +167,7 @@ describe("a model file", () => {
   });
 
   it.each([
+    // [text expected in the error, changes to the sensor, changes to the settings]
     ["dimensions 8 instead of 9", {}, { dimensions: 9 }],
     ["weights", {}, { weights: "int8" }],
     ["knownStates", {}, { knownStates: ["fast", "slow"] }],

@@ -1,3 +1,6 @@
+// A sensor that replays a CSV file. `series` takes (node name, node index, RNG key, phase in µs, duration in µs); a label of 1 marks an
+// anomalous sample. `minutely` writes a file with one value per minute.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
@@ -50,6 +53,7 @@ describe("a CSV file", () => {
   it("determines the duration, period and early range", () => {
     const sensor = sensorOf(minutely(Array.from({ length: 40 }, (_, k) => (k === 3 ? -7 : k))));
     expect([sensor.durationUs, sensor.periodUs, sensor.nodeNames]).toEqual([40 * MINUTE, MINUTE, undefined]);
+    // The early range is that of the first tenth of the samples: 0, 1, 2 and −7.
     expect(sensor.earlyRange).toEqual([-7, 2]);
     expect(sensor.warnings).toEqual([]);
   });
@@ -82,6 +86,7 @@ describe("a CSV file", () => {
   });
 
   it("counts gaps of more than three periods, but not of three", () => {
+    // The gap from 120 to 300 is exactly three periods; that from 360 to 541 is one second more.
     const text = "timestamp,value\n0,1\n60,1\n120,1\n300,1\n360,1\n541,1\n601,2\n";
     expect(sensorOf(text).warnings.map((warning) => messages.find(warning, "gaps"))).toMatchObject([
       { count: "1", period: "60 s", longest: "181 s", lines: "line 7" },
@@ -164,6 +169,7 @@ describe("a CSV file that cannot be used", () => {
   });
 
   it.each([
+    // [case, file, setting named in the error, part of its cause]
     ["no content", "", "file", "an empty file"],
     ["only whitespace", " \n\n", "file", "an empty file"],
     ["no rows", "timestamp,value\n", "file", "0 readable rows"],

@@ -1,3 +1,6 @@
+// The `parts` setting replays only the given [from, to) periods of a log. The fixture has the value k at minute k, for ten minutes,
+// and alarm windows (anomalous periods) from 1 to 2.5 min and from 6 to 7 min.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
@@ -41,6 +44,7 @@ describe("parts of a log", () => {
   });
 
   it("keep the state changes detected in the whole log", () => {
+    // In the whole log the value has moved by more than 2 at minutes 3, 6 and 9. Minutes 3 and 6 are replayed at 1 and 2.
     const truth = { change: 2, hold: 0 };
     expect(replay(sensorOf(minutes([2, 4], [6, 7]), { truth })).windows).toEqual([
       [MINUTE, MINUTE + 1],
@@ -51,6 +55,7 @@ describe("parts of a log", () => {
   it("are rotated as a whole when nodes share them, and follow the speedup", () => {
     const sensor = sensorOf(minutes([0, 2], [5, 7]), { speedup: 60 });
     expect(sensor.durationUs).toBe((4 * MINUTE) / 60);
+    // The node with index 1 starts halfway through.
     expect(replay(sensor, 1).values).toEqual([5, 6, 0, 1]);
   });
 

@@ -1,3 +1,5 @@
+// The synthetic data files in scenarios/data. A label of 1 marks a sample inside a failure window.
+
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
@@ -16,6 +18,7 @@ it("the pump sample matches its generator and has 61 alarms", () => {
   const pumps = shipped("pump-vibration-sample.csv");
   expect(pumps).toBe(pumpVibrationSample());
   const rows = pumps.trimEnd().split("\n").slice(1);
+  // One column per pump; an alarm begins where a pump's vibration rises above 7.1 mm/s.
   const alarmed = rows.map((row) =>
     row
       .split(",")
@@ -42,6 +45,7 @@ describe("the machine temperature sample", () => {
       { count: "8", lines: "lines 1252–1259" },
     ]);
     const { values, labels } = samplesOf(series);
+    // The generator's failures cover rows 640 to 712 and 1560 to 1596.
     expect(labels.filter((label) => label === 1)).toHaveLength(73 + 37);
     const healthy = values.filter((_, k) => labels[k] === 0);
     expect(Math.min(...healthy) > 82 && Math.max(...healthy) < 101).toBe(true);

@@ -1,3 +1,6 @@
+// Ground truth derived from a log: a state change is a move of more than `change` that lasts for `hold`.
+// The calls below read changes(values, change, hold, times); samples more than 3 time units apart have a gap between them.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
@@ -64,6 +67,7 @@ describe("a state change", () => {
     const sensor = csvSensor({ "data/readings.csv": minutely([0, 0, 9, 9, 9, 9]) }, { truth, speedup: 60 });
     const series = sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!);
     expect(samplesOf(series).labels).toEqual([0, 0, 1, 1, 1, 0]);
+    // Minutes 2 to 4 at a speedup of 60; the window is half-open, so its end gains 1 µs.
     expect(series.windows).toEqual([[2_000_000, 4_000_001]]);
   });
 });

@@ -1,3 +1,6 @@
+// Nodes that replay the same file each start at their own offset and wrap around: node 0 at the start, node 1 halfway, and so on.
+// `series` takes (node name, node index, RNG key, phase in µs, duration in µs); 1704067200 is the Unix time of `minutely`'s first row.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";

@@ -1,3 +1,6 @@
+// A sensor with several quantities packs them into one number per sample (`numberOf`, `readingsOf`). `subjects` names the fault that
+// is active at each sample, or "" for none.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../../models/base/random.ts";
@@ -94,6 +97,7 @@ describe("several quantities from synthetic machines", () => {
     const series = sensor.series("a", 0, streamKey("a", "sensor"), 0, 400 * HOUR);
     const seen = new Set<string>();
     samplesOf(series).values.forEach((value, ordinal) => {
+      // Without noise, a healthy reading is 50, and a fault shifts it by 10 to 20.
       const shifted = [...sensor.quantities!.readingsOf(value)].map((reading) => Math.abs(reading - 50) > 5);
       seen.add(`${series.subjects!.nameOf(series.subjects!.at(ordinal))}: ${shifted}`);
     });
@@ -118,6 +122,7 @@ describe("the level-bundle encoder", () => {
   it("maps the mean change of all quantities to a distance, from levels or from components", () => {
     const encoder = build();
     const [a, b] = [encoder.encode(at(20, 50)), encoder.encode(at(40, 90))];
+    // The mean of 20 % and 40 % of the range.
     expect(encoder.distance(a, b)).toBeCloseTo(0.3, 1);
     expect(encoder.distance(a, { components: b.components })).toBeCloseTo(encoder.distance(a, b), 12);
     expect(encoder.distance(a, encoder.recognise(a.components.slice()))).toBe(0);

@@ -1,3 +1,6 @@
+// Synthetic vibration of a rolling bearing. BPFO and BPFI are the ball-pass frequencies of the outer and inner race; an order is a
+// multiple of the shaft rate, and a burst is one block of samples.
+
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
@@ -58,6 +61,7 @@ describe("the vibration of a bearing", () => {
 
     it("has no such line otherwise, and a stronger shaft tone when out of balance", () => {
       expect([linesOf("healthy"), linesOf("imbalance")]).toEqual([[], []]);
+      // The waveform's spectrum (not the envelope's) at the shaft rate.
       expect(spectrumOf(machine, "imbalance", false)(1)).toBeGreaterThan(3 * spectrumOf(machine, "healthy", false)(1));
     });
   });
@@ -81,6 +85,7 @@ describe("the bearing sensor", () => {
       const states = recordings.flatMap(({ first, count }) =>
         Array.from({ length: count }, (_, i) => signalLabels.stateOf(first + i)),
       );
+      // 12 recordings are held out, and 24 are for training.
       expect([recordings.length, new Set(states).size]).toEqual([side ? 12 : 24, 4]);
     }
     expect(assumptions(1).join()).toContain("synthetic");

@@ -1,3 +1,7 @@
+// The `windows` sensor cuts recordings into windows of `window` duration, one per `every` (the hop), and its sample values are window
+// indices. Groups (here people) are used for training or held out. With SETTINGS a window has 4 rows and the hop is 2, so each of the
+// four recordings has 4 windows.
+
 import { createHash } from "node:crypto";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -85,6 +89,7 @@ describe("the windows sensor", () => {
 
   it("holds out every third group in natural order, or those listed", () => {
     const heldOut = ({ signal }) => signal.recordings.filter((one) => one.isHeldOut).map(({ group }) => group);
+    // The first and fourth of p1, p2, p3, p10, listed in file order.
     expect(heldOut(plain)).toEqual(["p10", "p1"]);
     expect(heldOut(sensorOf(csv(ROWS), { group: undefined }))).toEqual(["r0", "r3"]);
     expect(
@@ -107,6 +112,7 @@ describe("the windows sensor", () => {
     };
     const values = replay("1", "a");
     expect(values.slice(8)).toEqual(values.slice(0, 8));
+    // The windows of p10 and p1, the first and third recordings.
     expect(values.slice(8).sort((a, b) => a - b)).toEqual([0, 1, 2, 3, 8, 9, 10, 11]);
     const names = Array.from({ length: 60 }, (_, i) => String(i));
     expect(new Set(names.map((node) => replay("1", node)[0])).size).toBe(8);
@@ -185,6 +191,7 @@ describe("the windows sensor", () => {
   });
 
   it.each([
+    // [case, file, changed settings, setting named in the error, part of its message]
     ["a wrong rate", csv(timed(iso)), { rate: 4 }, "rate", "rate: 2 Hz"],
     ["a wrong rate with unitless times", csv(timed((at) => 500 * at)), { rate: 1 }, "rate", "rate: 2 Hz"],
     ["one group", edited(() => ({ who: "p" })), {}, "group", '"p"'],
@@ -239,6 +246,7 @@ const folder = process.env.RESONANCE_DATA;
 
 describe.skipIf(folder === undefined)("public recordings (in windows/ under RESONANCE_DATA)", () => {
   it.each([
+    // [file, channels and other settings, expected windows, expected states, expected held-out groups]
     ["hapt", "[x, y, z], rate: 25 Hz, window: 2 s, every: 1 s", 22_364, 6, "1,4,7,10,13,16,19,22,25,28"],
     ["skab", "[current, voltage], rate: 1 Hz, window: 16 s, every: 2 s", 18_453, 4, "0,3,6,9,12,15,18,21,24,27,30,33"],
     ["room", "[s5_co2], rate: 0.03333 Hz, window: 4 min, every: 30 s", 10_080, 4, "2017-12-22,2017-12-25,2018-01-11"],

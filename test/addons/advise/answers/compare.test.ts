@@ -1,3 +1,7 @@
+/**
+ * Tests the checker of advice (compare.ts). An arm is one simulated configuration. A claim is a stated range for an arm's lifetime in years
+ * ("life"), miss rate ("missed") or cost relative to another arm ("need"); it is false if runs on fresh seeds contradict it.
+ */
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import type { Answer, Claim } from "../../../../src/study/conclusion/claims.ts";
@@ -50,6 +54,7 @@ describe("a claim", () => {
   it("passes if it agrees with fresh seeds, and fails otherwise", () => {
     expect(countFalse(claimOf("life", 3.9, 4.1))).toBe(0);
     expect(countFalse(claimOf("life", 4.2, 4.5))).toBe(1);
+    // Arm a uses 1/4 J and arm b 1/5 J, so the true ratio is 1.25.
     expect(countFalse(claimOf("need", 1.2, 1.3, "b"))).toBe(0);
     expect(countFalse(claimOf("need", 0.8, 0.95, "b"))).toBe(1);
     expect(countFalse(claimOf("missed", 0, 0.02))).toBe(0);
@@ -113,6 +118,7 @@ describe("the better protocol", () => {
 
   it("is undefined if they differ by less, or only one meets the reliability target", () => {
     expect(isNamed(["a"], { a: runsWith({ years: 4.8 }), b: runsWith({ years: 5 }) })).toBeUndefined();
+    // Arm b misses half of its alarms, so it counts only if a miss rate of 0.6 is allowed.
     const unreliable = { a: runsWith({ years: 4 }), b: runsWith({ years: 5, missed: 5 }) };
     expect(isNamed(["b"], unreliable)).toBeUndefined();
     expect(isNamed(["b"], unreliable, 0.6)).toBe(true);
@@ -124,6 +130,7 @@ describe("the goals", () => {
     Object.values(goalsOf({ claims, failed, different, named }));
 
   it("are at most 5 % false claims and at least 90 % correct recommendations", () => {
+    // Arguments: claims, false claims, cases where the protocols differ, and those of them where the better one was named.
     expect(met(100, 5, 10, 9)).toEqual([true, true]);
     expect(met(100, 6, 10, 9)).toEqual([false, true]);
     expect(met(100, 5, 10, 8)).toEqual([true, false]);
@@ -134,6 +141,7 @@ describe("the goals", () => {
 describe("the interval of a median", () => {
   it("has the order statistics of the sign test as bounds", () => {
     const values = Array.from({ length: 20 }, (_, i) => i + 1);
+    // For 20 values, the sign test's 95 % interval runs from the 6th to the 15th. Three values are too few for any bound.
     expect(medianOf(values)).toEqual({ value: 10.5, low: 6, high: 15 });
     expect(medianOf([1, 2, 3])).toEqual({ value: 2, low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY });
     expect(medianOf([])).toBeUndefined();
@@ -144,6 +152,7 @@ describe("the interval of a median", () => {
     const studies = 2000;
     const missing = Array.from({ length: studies }, () => {
       const { low, high } = medianOf(Array.from({ length: 20 }, () => random() ** 3))!;
+      // The median of U³ is 0.5³.
       return low > 0.125 || high < 0.125;
     }).filter(Boolean).length;
     expect(missing / studies).toBeLessThan(0.055);

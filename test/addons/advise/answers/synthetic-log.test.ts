@@ -1,3 +1,4 @@
+/** Logs that test the advice. A log covers one week; its continuation is the next week of the same random process. */
 import { expect, it } from "vitest";
 import { LOG_CASES } from "./log-cases.ts";
 import { SWEEP_CASES } from "./sweep-cases.ts";

@@ -134,6 +134,7 @@ it.each([
 ])("reads one node per column if the column names differ only by a number: %s %j", async (names, flags, isEach) => {
   const rows = Array.from({ length: 9 }, (_, i) => `2026-03-01 10:0${i},${20 + i},${21 + i},${22 + i}`);
   const log = temporary.write("rooms.csv", [`time,${names}`, ...rows].join("\n"));
+  // An unknown board ends it before anything is simulated.
   const { stderr } = await called("advise", log, ...flags, "--board", "abacus", "--out", temporary.folder);
   expect(messages.find(stderr, "numberedColumns")).toEqual(isEach ? { count: "3", example: "room" } : undefined);
   expect(stderr.includes("Only room 1 is read")).toBe(!isEach);

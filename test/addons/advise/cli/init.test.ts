@@ -1,3 +1,4 @@
+/** `resonance init` drafts a scenario from a CSV log: it finds the columns, and suggests an alarm limit and a tolerance. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../../models/base/setting-error.ts";
@@ -71,6 +72,7 @@ describe("the scenario drafted for a log", () => {
   });
 
   it.each([
+    // Each row: description, log, and the expected timestamp, value and node columns.
     ["commas", log("time,value", (time, i) => `${time},${20 + (i % 5)}.5`), "time", "value", undefined],
     [
       "decimal commas",
@@ -163,6 +165,7 @@ describe("settings suggested for a log", () => {
           expect(range[1]).toBeGreaterThan(Math.max(high, limits.above));
           expect(limits.tolerance).toBeGreaterThanOrEqual(tolerance);
         }
+        // The threshold is the tolerance as a fraction of the encoder's range.
         expect((threshold * (range[1] - range[0])) / tolerance).toBeCloseTo(1, 1);
       }),
     );
@@ -194,6 +197,7 @@ describe("settings suggested for a log", () => {
       ["freezer", 0.15],
       ["boiler", 0.3],
     ]);
+    // Each limit lies in the upper half of its node's readings: −18 to −16.1 °C, and 60 to 63.8 °C.
     const [freezer, boiler] = perNode!.map(({ alarm }) => alarm!.above!);
     expect(freezer).toBeGreaterThan(-17);
     expect(freezer).toBeLessThan(-16.1);
@@ -208,6 +212,7 @@ it("warns if the selected column never reaches the alarm limit", async () => {
     called("init", "scenarios/data/pump-vibration-sample.csv", "--alarm", ">7.1", ...flags);
   const { code, stderr } = await init();
   expect([code, stderr]).toEqual([0, expect.stringContaining("--value all")]);
+  // The default column peaks at 6.9; another column exceeds 7.1.
   expect(messages.find(stderr, "alarmNeverReached")?.extreme).toMatch(/ 6\.9$/);
   expect(messages.find((await init("--value", "all")).stderr, "alarmNeverReached")).toBeUndefined();
 });

@@ -14,6 +14,7 @@ afterAll(() => temporary.remove());
 /** Collapses whitespace, to undo line wrapping. */
 const oneLine = (text) => text.replace(/\s+/gu, " ");
 
+/** Roof (1) links to Tower (2) and School (5); Mill (3) and Farm (4) link only to Tower. INFO has the names. */
 const LINKS = `node,neighbour,snr
 !00000001,!00000002,-3
 !00000002,!00000003,-5
@@ -83,6 +84,7 @@ describe("advise for a mesh", () => {
       topology: { critical: [{ node: "!00000002", cutOff: ["!00000003", "!00000004"] }], isolated: [] },
       simulation: { preset: { chosen: { pdr: expect.any(Number) } } },
     });
+    // At an SNR of −25 dB, no link is usable.
     const weak = LINKS.replace(/,-?\d$/gmu, ",-25");
     expect(await json("weak.csv", weak)).toMatchObject({ linkBasis: "all", simulation: null, scenario: null });
   });

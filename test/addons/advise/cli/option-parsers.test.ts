@@ -91,6 +91,7 @@ describe("the battery option", () => {
 
 describe("an alarm that the log never reaches", () => {
   it.each([
+    // Each row: alarm rule, description, and whether the gap to the limit exceeds the readings' range (64.5), which suggests a typo.
     [{ above: "980 °C" }, "the highest reading is 114.5", true],
     [{ above: 120 }, "the highest reading is 114.5", false],
     [{ below: 40 }, "the lowest reading is 50", false],
@@ -133,6 +134,7 @@ describe("nodes that are always in alarm", () => {
 
 it("builds the command for a longer run, with all given options quoted", () => {
   const options = { alarm: ">98 °C", batteryCost: "3 €", time: undefined, nodes: 8 };
+  // The suggested time limit is four times the last one of 180 s.
   expect(longerCommand("npx resonance", "it's.csv", options as never, 180)).toBe(
     String.raw`npx resonance advise 'it'\''s.csv' --alarm '>98 °C' --battery-cost '3 €' --time '12 min' --nodes 8`,
   );

@@ -1,3 +1,7 @@
+/**
+ * An arm is one protocol with one choice of settings; `world` gives its results for a seed. `best` returns [wake-up interval, threshold].
+ * Lifetimes of 5.95 and 6 years count as a tie. The reliability target allows 1 % of the 1000 alarms to be missed.
+ */
 import { expect, it } from "vitest";
 import { bestPerProtocol } from "../../../../src/addons/advise/logs/best-settings.ts";
 import { type MadeArm, studyOf } from "../../../study/conclusion/made-study.ts";

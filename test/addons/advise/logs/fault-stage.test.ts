@@ -1,3 +1,4 @@
+/** The last stage of `advise` reruns the protocols with injected faults, within a budget that is counted in simulation runs. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { planFaultRuns, runFaultStage } from "../../../../src/addons/advise/logs/fault-stage.ts";
@@ -54,6 +55,7 @@ async function runStage(names, isAlike, isWhole = true) {
     ...{ best, selected: best[1], answer: { recommended: names }, study: { durationS: 86_400, seeds: ["1"], arms } },
     ...{ question: { world: SCENARIO, protocols, relays: 0, nodes: 3 }, plan: { fixed: {}, varied: [], seed: "1" } },
   };
+  // The budget is a tenth of the 40 runs so far: 4 runs, or two protocols with two faults each.
   return { result: await runFaultStage(judged, 40, { run, isExpired: false }), plans };
 }
 
@@ -66,6 +68,7 @@ it("simulates protocols with the same radio settings together", async () => {
 });
 
 it("discards partial results, with a note", async () => {
+  // The last argument makes the runner report an incomplete study.
   const part = await runStage(["mqtt", "resonance"], true, false);
   expect(part.result).toBeUndefined();
   const final = { missing: undefined, study: { durationS: 86_400 } };

@@ -1,3 +1,4 @@
+/** A deadband threshold is checked on alarms that it was not chosen on. `logOf` makes a log with one reading a minute and a limit of 24. */
 import { describe, expect, it } from "vitest";
 import {
   crossValidatedMisses,
@@ -17,6 +18,7 @@ describe("the hold-out split", () => {
 
   it("divides the log near its middle, outside any alarm", () => {
     expect(holdoutStartUs({ alarms: alarmsAt(everyFifthHour), durationUs: 100 * HOUR_US })).toBe(50 * HOUR_US);
+    // With alarms of 4 h, hour 50 falls in the alarm from 47 to 51 h; the next one begins at 52 h.
     const over = holdoutStartUs({ alarms: alarmsAt(everyFifthHour, 4), durationUs: 100 * HOUR_US })!;
     expect(over).toBeGreaterThan(51 * HOUR_US);
     expect(over).toBeLessThan(52 * HOUR_US);
@@ -43,6 +45,7 @@ it("counts missed alarms in two-fold cross-validation", () => {
     const chosen = safeThresholds(trials, signal, 0.01).at(-1)!;
     return crossValidatedMisses(trials, signal, 0.01, chosen.delta);
   };
+  // A threshold chosen on the ten large steps misses all ten steps from 23.9 to 24.05, but none from 20 to 24.05.
   expect(lostIn(log(23.9))).toBe(10);
   expect(lostIn(log(20))).toBe(0);
 });

@@ -1,3 +1,4 @@
+/** If a log has more readings than the sample budget, only parts of it are simulated. A part is an interval [from, to] in µs. */
 import { expect, it } from "vitest";
 import { partsLengthUs, relativeActivity, selectParts } from "../../../../src/addons/advise/logs/log-parts.ts";
 import type { LogAlarm, Readings } from "../../../../src/addons/advise/logs/readings.ts";
@@ -26,6 +27,7 @@ it("selects whole days with alarms first, then evenly spaced other days", () => 
   const log = twentyDays(30, 23 + 24 * 17);
   const parts = selectParts(log, { samples: 6000, nodes: 1 })!;
   expect(log.alarms.every((alarm) => holds(parts, alarm))).toBe(true);
+  // A budget of 6000 readings is six days.
   expect(partsLengthUs(parts) / DAY_US).toBeGreaterThan(5.9);
   expect(partsLengthUs(parts) / DAY_US).toBeLessThan(7.1);
   const calm = parts.filter(([from]) => from > 2 * DAY_US && from < 17 * DAY_US);
@@ -45,6 +47,7 @@ it("selects only from the allowed interval", () => {
 it("computes a part's rate of changes relative to the whole log", () => {
   // Half of the time nothing changes.
   const log = logOf(Array.from({ length: 2000 }, (_, i) => (i < 1000 ? i % 2 : 0)));
+  // The first half has all changes above 0.5, so twice the mean rate.
   expect(relativeActivity([[0, 1000 * 60e6]], log, 0.5)).toBeCloseTo(2, 1);
   expect(relativeActivity([[0, 2000 * 60e6]], log, 0.5)).toBe(1);
 });

@@ -1,3 +1,7 @@
+/**
+ * Filters for logs of text messages. A log holds indices into the text table: 0 "All well", 1 "Oil leaks" (the alarm), 2 "Well again". An
+ * alarm is stale from its end until the sink receives the node's next message.
+ */
 import { describe, expect, it } from "vitest";
 import { TextTable } from "../../../../models/base/text-table.ts";
 import { filterLog, isCodable, trafficLines } from "../../../../src/addons/advise/logs/text-question.ts";
@@ -27,6 +31,7 @@ describe("the traffic of a filtered text log", () => {
   it("lists the messages sent, the alarms detected and the longest stale alarm", () => {
     const variations = filterLog(log, (text, last) => text !== last);
     expect([variations.texts, variations.detected, variations.staleUs]).toEqual([[0, 1, 2, 0, 0], [true], 0]);
+    // Nothing follows the alarm message, so the alarm is stale from hour 4 to the log's end at hour 9.
     const urgent = filterLog(log, (text) => text === 1);
     expect([urgent.texts, urgent.detected, urgent.staleUs]).toEqual([[1], [true], 5 * HOUR]);
     expect(filterLog(log, (text) => text === 2).detected).toEqual([false]);

@@ -1,3 +1,4 @@
+/** A power plan says how relays are powered: "direct" (no relays are needed), "mains" or "batteries". */
 import { expect, it } from "vitest";
 import {
   applyPowerPlan,
@@ -19,12 +20,14 @@ const scenarioWith = (spacing: string) => ({
 });
 
 it("counts the nodes that have to relay", () => {
+  // The second argument is the node count. `undefined` means that the gateway is out of reach.
   expect(countRelays(scenarioWith("10 m"), 9, REQUEST)).toBe(0);
   expect(countRelays(scenarioWith("50 m"), 40, REQUEST)).toBeGreaterThan(0);
   expect(countRelays(scenarioWith("9 km"), 9, REQUEST)).toBeUndefined();
 });
 
 it("plans mains power if it is offered, or if relays are needed and it is not ruled out", () => {
+  // Arguments: whether mains power is available (`undefined`: not specified), and the number of relays needed.
   expect(choosePowerPlan(undefined, 0).kind).toBe("direct");
   expect(choosePowerPlan(false, 0).kind).toBe("direct");
   expect(choosePowerPlan(undefined, 3).kind).toBe("mains");

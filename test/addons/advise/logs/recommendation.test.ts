@@ -1,3 +1,7 @@
+/**
+ * Recommendations from made-up results. An arm is one protocol with its settings, and `worlds` is the number of seeds. `mayMiss` is the
+ * allowed miss rate (each run has 100 alarms); `isSpent` means that no more seeds will run.
+ */
 import { describe, expect, it } from "vitest";
 import { recommend } from "../../../../src/addons/advise/logs/recommendation.ts";
 import {
@@ -62,6 +66,7 @@ describe("the advice", () => {
     expect(recommendFor([unreliable, reliable], { mayMiss: 0.05 }).named).toEqual(["resonance"]);
   });
 
+  // Lifetimes within 5 % of each other are a tie.
   const equals = [armWith("deadband", { years: 5.1 }), armWith("resonance", { years: 5 }), reliable];
   const atWorst = [armWith("mqtt", { years: 5, worstYears: 1 }), armWith("resonance", { years: 5, worstYears: 2 })];
 

@@ -9,14 +9,14 @@ const lasting = (protocol: string, years: number): MadeArm => ({
   world: () => ({ lifeDays: { firstDead: years * 365.25, median: years * 365.25, atShelfLife: false } }),
 });
 
-it("keeps MQTT, Resonance and the longest-lived others", () => {
+it("always keeps MQTT, MQTT with a deadband and Resonance in the search, plus the two longest-lived others", () => {
   const years = { mqtt: 1, "mqtt-deadband": 2, "mqtt-sn": 6, coap: 3, deadband: 5, prediction: 7, resonance: 4 };
   const arms = Object.entries(years).map(([protocol, years]) => lasting(protocol, years));
   const left = pickContenders(studyOf(arms, 1).arms, questionFor(Object.keys(years)));
   expect(left.map(({ protocol }) => protocol)).toEqual(["mqtt", "mqtt-deadband", "mqtt-sn", "prediction", "resonance"]);
 });
 
-it("stops if MQTT reaches the shelf life", () => {
+it("finds MQTT unbeatable if it reaches the lifetime cap of 10 years", () => {
   const protocols = ["mqtt", "resonance"];
   const found = (years: number) =>
     findUnbeatable(

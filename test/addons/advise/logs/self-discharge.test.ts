@@ -1,3 +1,6 @@
+/**
+ * `yearsWithLoss(years, rate, newRate)` converts a lifetime to another yearly self-discharge rate: here from 1 % to a Li-ion cell's 30 %.
+ */
 import { expect, it } from "vitest";
 import { computeAgeing, createFullState } from "../../../../models/battery/battery.ts";
 import { createLinearBattery } from "../../../../models/battery/linear.ts";
@@ -5,6 +8,7 @@ import { selfDischargeNotes, yearsWithLoss } from "../../../../src/addons/advise
 
 const PLAIN = { kind: "linear", capacity: "2000 mAh" };
 
+/** The lifetime in the battery model, for 2000 mAh (7200 C) and a shelf life of 3650 days. */
 function modelYears(currentA: number, selfDischarge: number): number {
   const battery = createLinearBattery(7200, computeAgeing(7200, { selfDischarge, shelfLife: 3650 }));
   return battery.secondsToEmpty(createFullState(battery), 0, currentA) / (365 * 86_400);
@@ -19,6 +23,7 @@ it("gives an upper bound where the life ends at the shelf life", () => {
 });
 
 it("names only the radios whose lifetime a Li-ion cell shortens", () => {
+  // At 30 % a year, self-discharge alone empties the cell in 1 / 0.3 = 3.3 years.
   const lives = [10, 10, 8.2, 0.3].map((years, i) => ({ years, radio: "ABCD"[i]! }));
   expect(selfDischargeNotes(PLAIN, lives)).toEqual([
     expect.stringMatching(/about 30 % .* not 1 %.* at most 3\.3 years over A or B, 2\.4 years over C\.$/),

@@ -1,3 +1,4 @@
+/** A question holds the protocols and settings that `advise` will try. `mayMiss` is the allowed share of missed events. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -49,10 +50,12 @@ it("tries no suppression if no events are defined", () => {
 it("includes hand-made baselines: a priority filter and a code per text", () => {
   const byHand = textQuestion("event", 0, { eventValues: ["coolant", "smoke"] });
   expect(byHand.protocols["mqtt-urgent"]).toMatchObject({ kind: "mqtt", only: "urgent" });
+  // "Coolant level low" and "Smoke in the cabinet" have 17 + 20 bytes.
   expect(byHand.traffic![0]).toContain("2 by priority (37 bytes)");
   // Event labels are assigned afterwards, so a node cannot filter by them.
   expect(textQuestion("event", 0).protocols["mqtt-urgent"]).toBeUndefined();
   expect(textQuestion("event", 0).protocols.coap).toEqual({ delta: 0, payload: "compact" });
+  // A code per text is used only if the log's second half has no new text.
   expect(textQuestion("event", 0, {}, [...TEXTS, ...TEXTS]).protocols.coap).toEqual({ delta: 0, payload: "code" });
 });
 
@@ -65,6 +68,7 @@ it("also tries MQTT-SN and CoAP without suppression", () => {
         fixed: { "protocols.coap.delta": delta },
       }),
     ).protocols.coap;
+  // `null` sends every message; 0 suppresses repetitions.
   expect(thresholdParameter(question, "coap")!.values).toEqual([null, 0]);
   expect([toValue(0), toValue(null)]).toEqual([{ delta: 0, payload: "compact" }, { payload: "compact" }]);
 });

@@ -1,3 +1,4 @@
+/** The deadband thresholds that `advise` tries for a log. The alarm limit is 24, and 0.01 is the allowed share of missed alarms. */
 import { describe, expect, it } from "vitest";
 import { gridPlacement } from "../../../../src/addons/advise/logs/deployment.ts";
 import { safeThresholds, signalStats, tryThresholds } from "../../../../src/addons/advise/logs/thresholds.ts";
@@ -52,6 +53,7 @@ describe("thresholds for a log", () => {
 });
 
 it("spreads nodes over an area", () => {
+  // The spacing is √(area in m² / node count).
   expect(gridPlacement([120, 80], 24)).toEqual({ kind: "grid", spacing: "20 m", columns: 6 });
   expect(gridPlacement([1000, 1], 10)).toEqual({ kind: "grid", spacing: "10 m", columns: 10 });
 });

@@ -12,6 +12,7 @@ function reachedWithout({ graph, gateways, isLeaf }, gone) {
   return reached;
 }
 
+/** Random undirected graphs of `order` vertices. A leaf does not forward. */
 const meshes = fc
   .record({
     order: fc.integer({ min: 1, max: 12 }),

@@ -1,3 +1,4 @@
+/** `basis` says which links the analysis uses: "good" (only the usable ones), "all", or "town" (estimated from distances). */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -21,6 +22,7 @@ function analyze(text, options = {}) {
   );
 }
 
+/** The only link of "mill" is too weak, at an SNR of −25 dB. */
 const TABLE = "node,neighbour,snr\nroof,tower,-3\ntower,mill,-25\ntower,farm,4\nfarm,barn,5\n";
 
 describe("analyzeMesh", () => {

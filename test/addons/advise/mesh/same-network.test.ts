@@ -61,7 +61,9 @@ describe("a flaw in a table", () => {
 it("names the settings that make lossy links unusable", () => {
   const table = (pdr: number) => `node,neighbour,pdr\ngateway,a,${pdr}\na,b,${pdr}\ngateway,c,${pdr}`;
   const hint = (part: string) => expect.objectContaining({ hint: expect.stringContaining(part) });
+  // A link with a PDR of 0.89 is below the CCA threshold, so it cannot wake a node in low-power listening (LPL).
   expect(() => simulated(table(0.89), TOPOLOGY, ["radio.listening=lpl"])).toThrow(hint("radio.listening"));
+  // With the radio always on, 0.87 and 0.89 are both usable, but 0.03 is not.
   expect(simulated(table(0.87)).links).toHaveLength(3);
   expect(() => simulated(table(0.03))).toThrow(hint("omit radio"));
   expect(simulated(table(0.89)).links).toHaveLength(3);
@@ -77,6 +79,7 @@ const ZIGBEE = JSON.stringify({
   }).map(([ieeeAddr, type]) => ({ ieeeAddr, type })),
   links: ["hub", "attic", "shed"].map((sourceIeeeAddr) => ({ sourceIeeeAddr, targetIeeeAddr: "plug", lqi: 120 })),
 });
+/** −32 and −128 are placeholders for an unknown SNR. */
 const UNKNOWN_SNR = "node,neighbour,snr\ngateway,roof,14\nroof,barn,-32\nmill,roof,-128\n";
 const DEGREES = "X,Y,name\n8.1,47.1,gateway\n8.1002,47.1,a\n8.1002,47.1001,b\n";
 
@@ -87,6 +90,7 @@ function cooja(medium: string): string {
 }
 const DISK = cooja("cooja.UDGM<transmitting_range>50</transmitting_range><success_ratio_rx>0.2</success_ratio_rx>");
 
+/** A K7 testbed trace. Each row is one burst of frames at one receiver: sender, receiver, channel, RSSI, PDR. */
 function k7(frameBytes: number): string {
   const rows = ["a,b,11,-70,1", "a,b,11,-70,1", "a,b,12,-70,1", "a,b,12,-70,1", "a,c,11,-90,0.5", "b,a,11,-70,1"];
   return [
@@ -144,6 +148,7 @@ describe("the simulated network", () => {
 
   it("delivers nothing over Cooja's missing and dead edges", () => {
     const edges = [
+      // Each edge: from, to, delivery ratio. Of the three sensors, only mote 2 can reach the gateway, mote 1.
       [1, 2, 1],
       [2, 1, 1],
       [1, 3, 1],
@@ -161,12 +166,14 @@ describe("the simulated network", () => {
 
   it("has Cooja's motes once, with the losses of its unit disk", () => {
     expect(inspected(DISK)).toMatchObject({ placed: 4, nodes: { length: 4 }, links: 5, extentM: [75, 0] });
+    // The loss is (distance / 50 m)² · (1 − 0.2), at 25 m and 50 m.
     expect(losses(DISK)["mote-1>mote-2"]).toBeCloseTo(0.2);
     expect(losses(DISK)["mote-1>mote-3"]).toBeCloseTo(0.8);
     expect(simulated(DISK, PLACEMENT).warnings.join()).toContain(TOPOLOGY);
   });
 
   it("counts K7 bursts without any reception as losses, at the trace's frame length", () => {
+    // Of a's four bursts, c received half of one: 1 − 0.5/4. Node b is assumed to send on both channels, and was received on one.
     expect(losses(k7(100))).toEqual({ "a>b": 0, "a>c": 0.875, "b>a": 0.5, "c>a": 1 });
     // A link that loses 20 % of short frames is unusable for long ones.
     const links = (frameBytes: number) => simulated(k7(frameBytes).concat("\nt,b,a,12,-70,0.6")).links;

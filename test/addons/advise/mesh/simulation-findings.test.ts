@@ -1,3 +1,7 @@
+/**
+ * Conclusions from made-up results of a mesh sweep. An arm is one configuration at one LoRa preset. The baseline ("by-the-clock") reports
+ * periodically; an effect compares it with a variant: other intervals, send-on-delta ("changes"), or other node roles.
+ */
 import { describe, expect, it } from "vitest";
 import { meshJson, meshPageAdvice, simulationAnswer } from "../../../../src/addons/advise/mesh/answer.ts";
 import { analyzeSweep } from "../../../../src/addons/advise/mesh/simulation-findings.ts";
@@ -92,6 +96,7 @@ describe("the effect", () => {
   });
 
   it.each([
+    // The baseline misses 7 of 10 alarms per seed. At a channel load of 0.25 or more, Meshtastic sends no telemetry.
     [0.2, 1, "better"],
     [0.3, 1, "congested"],
     [0.2, 6, "uncertain"],
@@ -151,6 +156,7 @@ describe("the page of a mesh", () => {
 describe("a mesh whose time ran out", () => {
   const plan = { mesh: { kind: "a table", nodes: [] }, nodes: [], system: "meshtastic", gateways: ["roof"] };
   const analysis = { plan, basis: "town", router: "tower" };
+  // A complete sweep has eight seeds.
   const all = Array(8).fill(0.9);
   const failed = { ...baseline("ShortFast", []), hasFailed: true };
   function present(...arms) {

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { solarAnswers } from "../../../../src/addons/advise/mesh/solar-answer.ts";
 import { messages } from "../wording.ts";
 
+/** @param lives each battery-powered node's lifetime without a panel, in days */
 function answerAt(
   latitude,
   { lives = [["hut", 12]], hardware, battery = { kind: "linear", capacity: "3000 mAh" } } = {},
@@ -33,6 +34,7 @@ describe("solar panel sizing for winter", () => {
   });
 
   it("reports each board type separately, with the effect of power saving", () => {
+    // 3000 mAh last 13.9 days at 9 mA, and 1.33 days at 94 mA.
     const lives = [
       ["hut", 13.9],
       ["mill", 1.33],

@@ -60,6 +60,7 @@ describe("the graph of a mesh", () => {
 
   it("reports a sole gateway separately, and treats several gateways like other nodes", () => {
     const topology = topologyOf(["roof-tower", "tower-mill", "roof-school"]);
+    // Without the gateway, "school" is separated from the larger part of the mesh.
     expect(analyzeTopology(topology).splitByGateway).toEqual(["school"]);
     expect(analyzeTopology({ ...topology, gateways: [0, 1] })).toMatchObject({
       splitByGateway: null,

@@ -26,5 +26,6 @@ it.each([
 it("the cluster options are parsed without loading the simulator", () => {
   const simulator = (path: string) => path.startsWith("src/features/sweep/") || path === "sim/world.ts";
   expect([...loadedWith("src/addons/language-models/cluster/index.ts")].filter(simulator)).toEqual([]);
+  // Control: the check detects a module that does load it.
   expect([...loadedWith("src/features/sweep/drafted-sweep.ts")].filter(simulator)).not.toEqual([]);
 });

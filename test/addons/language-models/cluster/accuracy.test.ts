@@ -18,6 +18,7 @@ it("prediction errors are computed with the catalogue's machines, as the command
 });
 
 it("tensor parallelism on eight or more machines was always slower than predicted", () => {
+  // 8 is the minimum number of machines. An error of 0.5 means that the prediction was 50 % too fast.
   expect(predictionErrors("tensor", 8).length).toBeGreaterThan(2);
   expect(Math.min(...predictionErrors("tensor", 8))).toBeGreaterThan(0.5);
 });

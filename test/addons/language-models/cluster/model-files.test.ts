@@ -40,6 +40,7 @@ describe("a model file", () => {
   });
 
   it("gives them from config.json alone, or from its folder", () => {
+    // 4 bits per weight, plus a 16-bit scale per group of 32, make 4.5 bits.
     const quantized = { ...CONFIG, quantization_config: { bits: 4, group_size: 32 } };
     const path = file("four/config.json", JSON.stringify(quantized));
     expect(resolveModel(path, undefined).model).toMatchObject({ ...LLAMA, name: "four", weightBits: 4.5 });

@@ -10,6 +10,7 @@ describe("--machines", () => {
   it.each([
     ["mac-mini-m4, 2 raspberry-pi-5", ["1 mac-mini-m4", "2 raspberry-pi-5"]],
     ["Mac mini M4 + 2x Raspberry Pi 5", ["1 mac-mini-m4", "2 raspberry-pi-5"]],
+    // `undefined`: only the first entry is checked.
     ["two rpi5s and a mac mini", undefined],
     ["two Pi 5s and mac mini x3", ["2 raspberry-pi-5", "3 mac-mini-m4"]],
     ["mac mini m4, mac-mini-m4", ["2 mac-mini-m4"]],
@@ -49,6 +50,7 @@ describe("--machines", () => {
 
   it("accepts custom machines", () => {
     const [own, more] = parseMachines("2 my-box: 64 GB, 200 GB/s, 100 W, mac mini m4");
+    // `own.bandwidth` is in bit/s. The usable rate, `bytesPerS`, is 80 % of the nominal 200 GB/s.
     expect(own).toMatchObject({ name: "my-box", count: 2, own: { memory: 64e9, bandwidth: 1600e9, power: 100 } });
     expect(own!.speed).toMatchObject({ memoryBytes: 64e9, bytesPerS: 160e9 });
     expect(more!.board).toBe("mac-mini-m4");
@@ -133,6 +135,7 @@ describe("--model", () => {
 
   it("accepts a quantization suffix, as --quantization does", () => {
     const bits = (name: string, quantization?: string) => resolveModel(name, quantization).model.weightBits;
+    // 8-bit quantization takes 8.5 bits per weight, including the scales.
     expect([bits("llama3:8b-q8_0"), bits("llama-3-8b", "8bit"), bits("llama-3-8b", "f16")]).toEqual([8.5, 8.5, 16]);
     expect(() => bits("llama-3-8b", "q99")).toThrow("expected one of f32, f16");
     expect(() => bits("bitnet-2b", "q4")).toThrow("cannot be requantized");

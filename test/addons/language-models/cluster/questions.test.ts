@@ -74,6 +74,7 @@ describe("users' questions", () => {
 
   it("two users get twice the token rate from one copy per machine", async () => {
     const { text, speed } = await answerTo({ model: "Llama 3.2 3B", machines: "2 mac mini m4", users: 2 });
+    // Nearly twice 40 tokens/s, the reference rate for one machine.
     expect(speed("copies")).toBeGreaterThan(1.9 * 40);
     expect(text).toMatch(/for 2 users together, simplest first: \d\d with a copy on each machine/);
   });

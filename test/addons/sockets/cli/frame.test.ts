@@ -1,3 +1,4 @@
+/** `resonance frame` encodes, decodes and dumps V-Frames, a binary format of a header, tensors ("slices") and a CRC-32. */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -25,6 +26,7 @@ const DESCRIPTION = {
   spaceHash32: 2451163210,
   slices: [{ dtype: "F16", shape: [1, 2], values: [1, -2] }],
 };
+/** DESCRIPTION as a frame, without its CRC. */
 const HEX = "0100000034120000ffffffffffffffff0100000000000000040000004ac81992000102010000000200000000" + "3c00c0";
 const key = "11".repeat(32);
 const salt = "22".repeat(12);
@@ -32,6 +34,7 @@ const salt = "22".repeat(12);
 const described = (fields: object, hasKey = false) =>
   parseFrameDescription(JSON.stringify({ ...DESCRIPTION, ...fields }), hasKey);
 const bytesOf = (fields: object) => encodeFrame(described(fields).frame);
+/** 1 and −2 as little-endian float16. */
 const PAYLOAD = Uint8Array.of(0, 0x3c, 0, 0xc0);
 
 describe("resonance frame", () => {
@@ -154,6 +157,7 @@ describe("a dump", () => {
       salt: new Uint8Array(12).fill(0x22),
       direction: "initiator",
     });
+    // Flag 2 is encryption (XCHACHA); `true` says that a key is available.
     const bytes = encodeFrame(described({ flags: 2 }, true).frame, { sealer });
     const withoutKey = dumpFrame(bytes, undefined);
     expect(withoutKey.problem).toBeNull();

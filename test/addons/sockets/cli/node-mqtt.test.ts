@@ -60,6 +60,7 @@ describe("a login", () => {
   });
 
   it("is retried while the broker is unavailable", () => {
+    // CONNACK return codes: only 0 (accepted) and 3 (server unavailable) are not fatal.
     expect([0, 1, 2, 3, 4, 5].filter((code) => refusalError("node-1", code) === undefined)).toEqual([0, 3]);
   });
 });

@@ -1,3 +1,4 @@
+/** `resonance node` with MQTT over TCP on loopback. A `Mesh` starts one process per node and controls it through stdin. */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
@@ -15,6 +16,7 @@ protocols: { mqtt: }
 `;
 const discard = await openDiscardSocket();
 afterAll(() => discard.close());
+/** A node starts once it has a peer map. MQTT does not use these addresses, so they point to a socket that discards everything. */
 const ABSENT_PEERS = { "node-1": discard.address, gateway: discard.address };
 
 let temporary: Temporary;
@@ -57,6 +59,7 @@ describe("MQTT on real sockets", () => {
     node.command({ end: true });
     expect(await node.exited).toBe(0);
     gateway.signal("SIGINT");
+    // 128 + SIGINT.
     expect(await gateway.exited).toBe(130);
     expect(gateway.stderr).toContain("Interrupted.");
     expect(gateway.ended!.delivered).toBeGreaterThan(5);

@@ -1,3 +1,7 @@
+/**
+ * `resonance node` runs one node of a scenario on real sockets. A `Mesh` starts such processes and controls them through stdin. An address
+ * with "published+" belongs to one of the protocol's reference programs.
+ */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { createNodeOutput } from "../../../../src/addons/sockets/node/output.ts";
 import {
@@ -268,6 +272,7 @@ describe("a node's output", () => {
     const [out, aside] = [sink(), sink()];
     const report = output(false, out, aside);
     report.published(4, 0);
+    // Arguments: origin, timestamp in ms, value, hops and an optional label.
     report.delivered("node-2", 1000, 50.25, 1);
     report.delivered("node-2", 1e300, Number.NaN, 0);
     report.delivered("a55\u001b[2Jff65f", 0, Number.NaN, 1, "A cat\nis walking");
@@ -280,6 +285,7 @@ describe("a node's output", () => {
       "1e+300 ms node-2: something\n",
       "1970-01-01T00:00:00.000Z a55 [2Jff65f: “A cat is walking”, 1 hop\n",
       "node-2 sends a critique: {}.\n",
+      // A line is cut after 400 characters.
       `node-2 ${"x".repeat(393)}…\n`,
     ]);
     expect(aside.lines.join("")).toBe(

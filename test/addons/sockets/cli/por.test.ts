@@ -1,3 +1,7 @@
+/**
+ * `resonance por` examines the claims of Proof of Resonance (PoR): a noisy chain of values that local averaging smooths, two vectors that
+ * move towards each other, and the score gain of two alternating language models over one ("solo").
+ */
 import { afterAll, describe, expect, it } from "vitest";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
@@ -46,6 +50,7 @@ describe("resonance por", () => {
     const res = temporary.write("res.jsonl", `{"mode": "resonance", "task_id": "t1", "turns": ${turns}}\n`);
     const { code, stdout } = await called("por", "gain", solo, res);
     expect(code).toBe(0);
+    // The total is 0.4 · 0.55 (one turn) + 0.3 · 0.97 + 0.3 · 0.98 (text lengths that differ by 3 and 2); empty texts score 1 in both.
     expect(stdout).toMatch(/^t1 +0\.000 .* 0\.805 +0$/m);
     expect(messages.find(stdout, "zeroSoloScores")).toEqual({ count: "1", tasks: "1" });
     expect(messages.find(stdout, "emptyAnswers")).toEqual({ score: "0.820 instead of 0.805" });

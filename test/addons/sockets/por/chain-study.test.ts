@@ -1,3 +1,7 @@
+/**
+ * A Proof-of-Resonance chain is a line of values. Each iteration adds noise, then moves the interior values towards their local mean
+ * ("locking"). `low` and `high` bound a confidence interval over many chains.
+ */
 import { describe, expect, it } from "vitest";
 import { studyChains } from "../../../../src/addons/sockets/por/chain-study.ts";
 

@@ -1,3 +1,4 @@
+/** In each of k steps, two vectors move towards each other by a fraction α of their difference, as in Proof of Resonance. */
 import { describe, expect, it } from "vitest";
 import { studyVectors } from "../../../../src/addons/sockets/por/vector-study.ts";
 

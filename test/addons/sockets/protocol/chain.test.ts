@@ -1,3 +1,7 @@
+/**
+ * The Proof-of-Resonance chain: a line of values. Each step adds noise, then moves each interior value towards its three-point mean by the
+ * fraction `strength` ("locking"). The ends are never averaged.
+ */
 import { describe, expect, it } from "vitest";
 import { normalFromUniforms } from "../../../../models/base/maths.ts";
 import { streamKey, uniform } from "../../../../models/base/random.ts";

@@ -30,6 +30,7 @@ test("64 KiB is the limit", () => {
   const longest = new Uint8Array(65_536);
   expect(new StreamParser().push(withLengthPrefix(longest))).toEqual([longest]);
   expect(() => withLengthPrefix(new Uint8Array(65_537))).toThrow(EventError);
+  // A prefix that announces 65,537 bytes.
   expect(() => new StreamParser().push(Uint8Array.of(0, 1, 0, 1))).toThrow(EventError);
 });
 

@@ -1,3 +1,4 @@
+/** `resonate(a, b, α, steps)` moves two vectors towards each other by a fraction α of their difference per step. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { resonate } from "../../../../src/addons/sockets/protocol/vector-convergence.ts";

@@ -64,6 +64,7 @@ describe("a host on real sockets", () => {
     // Multi-hop datagrams exist only in the simulation.
     const supported = protocols.filter(({ protocol }) => protocol.usesDatagrams === undefined);
     const transmitting = supported.filter(({ protocol }) => framesOf(protocol) > 0).map(({ kind }) => kind);
+    // MQTT needs a TCP stream, which this host lacks, so it sends no frames.
     expect(transmitting).toEqual(supported.map(({ kind }) => kind).filter((kind) => !kind.startsWith("mqtt")));
   });
 });

@@ -1,3 +1,7 @@
+/**
+ * Runs each node as a process on loopback sockets, with clocks stepped in virtual time, and compares the outcome with the simulation of the
+ * same scenario. `facts` are each node's protocol counters.
+ */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { World } from "../../../../sim/world.ts";
 import { openScenario } from "../../../../src/platform/node/scenario-file.ts";

@@ -1,3 +1,4 @@
+/** `advise --radio any` simulates a log over each link technology and ranks them by lifetime; `take` lists the recommended ones. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";

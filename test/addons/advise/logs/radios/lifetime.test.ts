@@ -31,6 +31,7 @@ const trial = (name: string, years: readonly number[], changes: readonly (readon
     })),
   }) as never;
 
+// A reversal is a seed or a variation in which another radio outlives the recommended one (here A, the second argument).
 it("finds reversals by seed, board, setting and distance", () => {
   const far = "with nodes 50 m apart";
   const first = trial("A", [5, 5], [["if nodes poll often", 1, false], [far, 1, true]]); // biome-ignore format: a line a radio

@@ -1,3 +1,4 @@
+/** A node is cut off while a relay on its last recorded route is down. Times are in µs; faults begin at 60 s, and are inspected at 90 s. */
 import { describe, expect, it } from "vitest";
 import { captionAt } from "../../../../../src/addons/browser/page/animation/captions.ts";
 import { findCutOffNodes, formatCutOff } from "../../../../../src/addons/browser/page/animation/cut-off.ts";
@@ -15,6 +16,7 @@ const withDown = (node, untilUs = Infinity, more = {}) => ({
 /** Route 3 → 4 → 5. Node 4 also forwards a frame back to node 3, and node 6 broadcasts. */
 function recorded(more = []) {
   const recording = new Recording(intact.nodes.length, intact.durationUs);
+  // Each row: start, airtime, from, to (−1: broadcast), bytes, source of the reading.
   const frames = [
     [50e6, 2000, 3, 4, 60, 3],
     [51e6, 2000, 4, 5, 60, 4],
@@ -78,6 +80,7 @@ describe("the caption during a fault", () => {
   it("names a current alarm, but not one that ended before the fault", () => {
     const alarm = (beginUs, endUs) => {
       const recording = recorded();
+      // Each row: time, node, event kind (3: alarm begins, 4: alarm ends), value, origin.
       const events = [
         [beginUs, 8, 3, 70, -1],
         [endUs, 8, 4, Number.NaN, -1],

@@ -9,6 +9,7 @@ import { askedOfShipped } from "../engine/engine-page.ts";
 import { chunkOf, fakeSite } from "./fake-engine.ts";
 
 const intact = fakeSite({ nodes: 50, durationUs: 6e8 });
+// Indices into EVENT_KINDS.
 const [sampled, begins, ends, missed] = [0, 3, 4, 6];
 const downAt = (node, fromUs, untilUs = Infinity) => ({
   ...intact,
@@ -18,10 +19,12 @@ const downAt = (node, fromUs, untilUs = Infinity) => ({
 /** Route 3 → 4 → 5. The alarm of node 3 at 60 s is missed. */
 function recorded() {
   const recording = new Recording(intact.nodes.length, intact.durationUs);
+  // Each row: start in µs, airtime, from, to, bytes, source of the reading.
   const frames = [
     [50e6, 2000, 3, 4, 60, 3],
     [51e6, 2000, 4, 5, 60, 3],
   ];
+  // Each row: time in µs, node, kind, value (for a missed alarm, its onset), origin.
   const events = [
     [60e6, 3, sampled, 70, -1],
     [60e6, 3, begins, 70, -1],
@@ -58,6 +61,7 @@ describe("faults in the animation", () => {
       const { faults } = opened(name, [`faults=${JSON.stringify([{ kind: "jammed", who, at: "1 s", for: "1 min" }])}`]);
       return faults.intervals.map((one) => one.node);
     };
+    // Node indices: the hall's grid has ten columns, so these four form its corner.
     expect(jammed("factory-hall", 0)).toEqual([0, 1, 10, 11]);
     expect(jammed("line-of-ten", 4)).toEqual([3, 4, 5]);
   });

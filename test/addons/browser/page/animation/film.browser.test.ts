@@ -1,3 +1,6 @@
+/**
+ * The animation ("film" in class names) on a fake engine with two protocols, Loud and Quiet. A size such as "50,600" is nodes and seconds.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -19,6 +19,7 @@ import { chunkOf, fakeSite } from "./fake-engine.ts";
 
 const site = fakeSite({ nodes: 50, durationUs: 6e8 });
 const gateway = site.nodes.findIndex(({ role }) => role === "gateway");
+// Indices into EVENT_KINDS. An event row is: time in µs, node, kind, value (for "heard" and "missed", the alarm's onset), origin.
 const [sampled, , delivered, begins, ends, heard, missed] = [0, 1, 2, 3, 4, 5, 6];
 
 /** The gateway received 50 from node 3 at 10 s. The node reads 70 from 60 s to 80 s. */
@@ -47,6 +48,7 @@ describe("the text of the animation", () => {
       { protocol: "loud", label: "MQTT", recording: loud },
       { protocol: "silent", label: "Resonance", recording: silent },
     ];
+    // An alarm stays in the caption for 5 s after its end.
     const at = (s: number) => captionAt(site, shown, s * 1e6, 5e6);
     expect(at(30)).toBe("00:30: no alarm. Frames sent: MQTT 0, Resonance 0.");
     expect(at(61)).toBe("01:00: node-3 is in alarm. MQTT: detected after 0.2 s. Resonance: not detected yet.");
@@ -138,6 +140,7 @@ describe("a map", () => {
 
 describe("playback", () => {
   it("plays an alarm in real time, then returns to the previous speed", () => {
+    // A run of 1000 s at speed 3 (60 ×). Real time lasts from 1.5 s before the alarm at 60 s until 5 s after it.
     const head = new Playhead(1e9, 3);
     head.isPlaying = true;
     head.startCloseUp(6e7);
@@ -149,6 +152,7 @@ describe("playback", () => {
   });
 
   it.each([
+    // Each row: description, sampling period in s, duration in s, expected speed-up.
     ["readings every 10 s for 2 h", 10, 7200, 10],
     ["readings every minute for 6 h", 60, 21_600, 60],
     ["a log of 42 h, with a reading every 5 min", 300, 151_200, 600],
@@ -159,6 +163,7 @@ describe("playback", () => {
   });
 
   it("waits for the simulation, and stops at the end of the run", () => {
+    // A run of 100 s at speed 2 (10 ×). `advance(elapsed ms, µs simulated so far)` returns whether the playhead moved.
     const head = new Playhead(1e8, 2);
     head.isPlaying = true;
     // Playback buffers, because playing each chunk as it arrives would stutter.

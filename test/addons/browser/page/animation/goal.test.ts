@@ -1,3 +1,4 @@
+/** A goal is the alarm that the animation should seek to. It is resolved once enough of the run has been simulated. */
 import { describe, expect, it } from "vitest";
 import { AlarmFocus } from "../../../../../src/addons/browser/page/animation/alarm-focus.ts";
 import { Playhead } from "../../../../../src/addons/browser/page/animation/playhead.ts";
@@ -5,6 +6,7 @@ import { Recording } from "../../../../../src/addons/browser/page/animation/reco
 import { chunkOf, fakeSite } from "./fake-engine.ts";
 
 const site = fakeSite({ nodes: 50, durationUs: 6e8 });
+// Indices into EVENT_KINDS. An event row is: time in µs, node, kind, value (for "heard" and "missed", the alarm's onset), origin.
 const [sampled, begins, heard, missed] = [0, 3, 5, 6];
 
 /** Node 3 has an alarm at 60 s, and node 4 one at 90 s. */
@@ -27,6 +29,7 @@ const detecting = (protocol = "mqtt") => shown(protocol, [63e6, 3, heard, 60e6, 
 
 function watching(goal, ...all) {
   const playhead = new Playhead(site.durationUs, 2);
+  // `true`: the page has a what-if panel.
   return { focus: new AlarmFocus(site, playhead, all, goal, true), playhead };
 }
 

@@ -1,3 +1,4 @@
+/** A recording stores the trace that the animation plays. The trace arrives in chunks, which hold tables as flat arrays of numbers. */
 import { describe, expect, it } from "vitest";
 import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
 import { MarkCollector } from "../../../../../src/addons/browser/page/animation/visible-marks.ts";
@@ -14,6 +15,7 @@ function recorded(keepFromUs = 0, rowsMax = 1_000_000): Recording {
   return recording;
 }
 const whole = recorded();
+/** Counts frames directly from the chunks: a frame has six numbers, of which the first is its start time. */
 const framesUntil = (atUs: number) =>
   chunks.flatMap(({ frames }) => [...frames].filter((_, i) => i % 6 === 0)).filter((startUs) => startUs < atUs).length;
 
@@ -42,11 +44,13 @@ describe("a recording", () => {
 
   it("records each frame's outcome at its addressee, ignoring overhearing nodes", () => {
     const recording = new Recording(3, 1e9);
+    // Each row: start in µs, airtime, from, to, bytes, source of the reading.
     const frames = [
       [1000, 500, 0, 1, 60, 0],
       [1692, 352, 1, 0, 11, -1], // the acknowledgement
       [3000, 500, 0, 2, 60, 0],
     ];
+    // Each row: time in µs, receiver, sender, outcome (0: received, 1: collision, 2: lost, 3: asleep).
     const outcomes = [
       [1500, 1, 0, 0],
       [1500, 2, 0, 3],
@@ -63,6 +67,7 @@ describe("a recording", () => {
   it("assigns a late outcome to the right alarm", () => {
     const recording = new Recording(2, 1e9);
     const [begins, ends, heard, missed] = [3, 4, 5, 6];
+    // Each row: time in µs, node, kind, value (for "heard" and "missed", the alarm's onset), origin.
     const events = [
       [1e6, 0, begins, 70, -1],
       [2e6, 0, ends, Number.NaN, -1],
@@ -79,6 +84,7 @@ describe("a recording", () => {
 
   it("sums the energy of battery-powered nodes only", () => {
     const recording = new Recording(2, 1e9);
+    // Node 0 uses 1 J per column. Node 1 uses 10 J, but a charge of NaN marks it as mains-powered.
     const energyJ = [...ENERGY_COLUMNS.map(() => 1), ...ENERGY_COLUMNS.map(() => 10)];
     recording.add(chunkOf(site, { untilUs: 1e6, charge: [0.5, Number.NaN], energyJ }));
     expect(recording.snapshots.interpolate(1e6, "batteriesJ")).toBe(ENERGY_COLUMNS.length);

@@ -1,3 +1,4 @@
+/** The what-if panel, in which a user changes settings and compares the results. It runs on a fake engine, so its figures are made up. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,3 +1,7 @@
+/**
+ * The what-if panel's sentences. `formatChangeEffect(now, before)` compares two results; `update` overrides fields of the row below.
+ * `firstBatteryDays` is the network lifetime and `leastDays` its worst case; `missedIn` has the missed alarms per seed.
+ */
 import { describe, expect, test } from "vitest";
 import { formatChangeEffect, formatChanges } from "../../../../../src/addons/browser/page/ask/change-text.ts";
 import { fakeUpdate } from "./fake-engine.ts";
@@ -61,6 +65,7 @@ describe("the description of a change", () => {
   });
 
   test("gives the lifetime cost of a temporary fault, and the nodes lost to a permanent one", () => {
+    // The first seed uses 25 % more energy than the fault-free 1 J in 24 h, which equals 6 h of operation.
     const now = { amount: "2.1 years", energiesJ: [1.25, 9], alarms: alarms(2) };
     expect(formatChangeEffect(update(now), update({}), "passing")).toBe(
       "alarms missed: 2 instead of 1 of 93; it costs 6 h of lifetime.",

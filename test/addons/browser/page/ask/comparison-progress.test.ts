@@ -1,3 +1,7 @@
+/**
+ * The what-if panel's progress. `fakeUpdate(spec, n)` is a made-up result after n seeds ("worlds") of 24 h each; 0 seeds is the preliminary
+ * result, and 6 seeds are conclusive.
+ */
 import { describe, expect, test } from "vitest";
 import {
   applyResponse,
@@ -72,6 +76,7 @@ describe("the progress of a comparison", () => {
       bar: 1,
       barBefore: null,
     });
+    // Bars are relative to the longest lifetime, which the fake change raises by an eighth.
     expect(beforeAfterRows(now, before)[0]!.barBefore).toBeCloseTo(8 / 9);
     expect(beforeAfterRows(now)[0]!.cost).toEqual({ now: now.rows[0]!.amount });
   });
@@ -81,6 +86,7 @@ describe("the progress of a comparison", () => {
     const now = { ...before, rows: before.rows.map((row) => ({ ...row, amount: "1 year", energiesJ: [1.5] })) };
     const [row] = before.rows;
     const costIn = (broken: "passing" | "lasting") => beforeAfterRows(now, before, broken)[0]!.cost;
+    // A temporary ("passing") fault raises the energy of 24 h from 1 J to 1.5 J, which equals 12 h of operation.
     expect(costIn("passing")).toEqual({ now: row!.amount, note: "12 h shorter" });
     expect(costIn("lasting")).toEqual({ now: row!.amount, note: "if nothing breaks" });
   });

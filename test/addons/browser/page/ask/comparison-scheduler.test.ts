@@ -1,3 +1,7 @@
+/**
+ * The what-if panel shares one engine between the changed scenario ("a=1") and the baseline ("own"): `schedule(changed, baseline)`.
+ * `sendUpdate(name, n)` reports a result after n seeds; 0 is the preliminary result.
+ */
 import { expect, test } from "vitest";
 import { ComparisonScheduler } from "../../../../../src/addons/browser/page/ask/what-if-panel.ts";
 import type { Engine, EngineResponse, RunSpec } from "../../../../../src/addons/browser/page/messages.ts";

@@ -1,3 +1,7 @@
+/**
+ * The state of the what-if panel. A setting has steps (its selectable values), and `own` is the index of the scenario's own step.
+ * `withStep(state, setting, step)` takes indices: (1, 0) polls every 10 s, and (0, 0) puts the relays on batteries.
+ */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
@@ -86,6 +90,7 @@ describe("the what-if state", () => {
   });
 
   test("lists an arbitrary override from a link, and quotes it for the shell", () => {
+    // `moved` is the number of trailing overrides that come from the panel.
     const state = restoreState(own, { scenario: "title: x", set: ["nodes.count=5", "title=';ls'"], moved: 1 });
     expect(listChanges(state)).toEqual([{ doing: "with", label: "title=';ls'" }]);
     expect(toShellCommand(state)).toBe(`${shown.command} --set 'title='\\'';ls'\\'''`);
@@ -93,6 +98,7 @@ describe("the what-if state", () => {
 
   test("adds and removes faults", () => {
     const fault = { kind: "down", who: ["gateway"], at: "1.5 s", for: "1 h" };
+    // Arguments: state, new faults, previous faults. `isPassing` means temporary.
     const state = withFaults(own, [fault], []);
     const set = 'faults=[{"kind":"down","who":["gateway"],"at":"1.5 s","for":"1 h"}]';
     expect(toRunSpec(state)).toMatchObject({ set: ["nodes.count=5", set], moved: 1 });
@@ -122,6 +128,7 @@ describe("the what-if state", () => {
       { role: "relay", x: 0, y: 25 },
     ] as const;
     const state = withPositions(withStep(own, 1, 0), placed);
+    // Positions are shifted by (10, −5), so that the lowest coordinates are 0.
     const placement = "nodes.placement={kind: points,nodes: [[0m,0m],[10m,20m]],gateways: [[12.5m,0m]]}";
     expect(toRunSpec(state).set?.slice(2)).toEqual(["nodes.gateways=1", placement]);
     expect(toShellCommand(state)).toMatch(`10s --set nodes.gateways=1 --set '${placement}'`);

@@ -1,3 +1,4 @@
+/** The settings that the what-if panel offers for a scenario. A step is one selectable value, with the overrides that select it. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { listAdjustableSettings } from "../../../../../src/addons/browser/page/engine/adjustable-settings.ts";

@@ -1,3 +1,7 @@
+/**
+ * The simulator in web workers. Requests: "judge" compares protocols over `worlds` seeds, and "film" records a trace for the animation.
+ * Responses: "judged" is a comparison so far, "site" the node layout, and "reel" a chunk of the trace.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -67,6 +71,7 @@ describe.skipIf(chromiumPath === undefined)("web workers of a standalone page in
       { workers: 1, stopAfter: 2 },
     );
     expect([site!.kind, reel!.kind, more.at(-1)!.kind]).toEqual(["site", "reel", "done"]);
+    // A complete trace has 200 chunks.
     expect(more.length).toBeLessThan(200);
     expect(await engine.answers({ kind: "open", asked: judge.asked })).toMatchObject([
       { kind: "site" },

@@ -19,6 +19,7 @@ test("the site layout lists faults as entries that round-trip", () => {
 test("merges overlapping outages of a node", () => {
   const down = { who: ["node-3"], for: "10 min" };
   const shown = faultsOf({ ...down, at: "1 min" }, { ...down, at: "5 min" }, { who: ["node-4"], at: "1 min" });
+  // `node` is a zero-based index. The outages from 1 to 11 min and from 5 to 15 min become one.
   expect(shown.intervals).toEqual([
     { what: "down", node: 2, fromUs: 60e6, untilUs: 900e6 },
     { what: "down", node: 3, fromUs: 60e6, untilUs: Infinity },
@@ -32,6 +33,7 @@ test("resolves a jammed area to its nodes", () => {
     at: "1 min",
     for: "1 min",
   });
+  // The indices of node-1 and of its two neighbours in a grid of ten columns.
   expect(intervals.map(({ node }) => node)).toEqual([0, 1, 10]);
   expect(intervals[0]).toEqual({ what: "jammed", node: 0, fromUs: 60e6, untilUs: 120e6 });
 });

@@ -1,3 +1,7 @@
+/**
+ * A "judge" request compares protocols over at most `worlds` seeds. Each "judged" response is the result so far; one with 0 seeds is a
+ * preliminary result from the first part of a run.
+ */
 import { expect, test } from "vitest";
 import { handleComparisonRequest } from "../../../../../src/addons/browser/page/engine/run-comparison.ts";
 

@@ -1,3 +1,4 @@
+/** A scene is the run (scenario, seed and protocols) that the page animates when the user asks to watch a missed alarm. */
 import { expect, it } from "vitest";
 import { handleComparisonRequest } from "../../../../../src/addons/browser/page/engine/run-comparison.ts";
 import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
@@ -20,6 +21,7 @@ function missedIn(asked, protocol) {
   const events = answersIn({ kind: "film", asked, protocol }).flatMap((answer) =>
     answer.kind === "reel" ? [...answer.events] : [],
   );
+  // Events are a flat table, whose column 2 is the event kind.
   return events.filter((value, i) => i % EVENT_COLUMNS.length === 2 && EVENT_KINDS[value] === "missed").length;
 }
 

@@ -24,6 +24,7 @@ function siteWith(name: string, ...lines: readonly string[]) {
 it("includes measured links even if nodes have positions, and no links for positions alone", () => {
   const site = siteWith("linked.yaml", PLACED, "topology: { kind: file, path: links.csv }");
   const names = site.links?.map((node) => site.nodes[node]!.name);
+  // `links` is a flat list of node indices: two links with two ends each.
   expect(names).toHaveLength(4);
   expect(new Set(names)).toEqual(new Set(["gateway", "a", "b"]));
   expect(site.nodes.find(({ name }) => name === "b")!.x).toBeGreaterThan(

@@ -1,3 +1,4 @@
+/** What the engine sends to the animation: the node layout ("site"), and then the trace in 200 chunks ("reels") of flat tables. */
 import { describe, expect, it } from "vitest";
 import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
 import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
@@ -91,6 +92,7 @@ describe("the trace for the animation", () => {
     const recording = new Recording(site.nodes.length, site.durationUs);
     for (const reel of reels) recording.add(reel);
     const busy = site.nodes.map((_, node) => Math.round(recording.snapshots.busyShare(node, 5e6)));
+    // At 5 s, one machine is fully busy and the others are idle.
     expect(busy.toSorted((a, b) => b - a)).toEqual([1, ...busy.slice(1).fill(0)]);
     expect(site.nodes[busy.indexOf(1)].machine).toMatch(/^Raspberry Pi/);
     expect(site.writes).toBe(true);

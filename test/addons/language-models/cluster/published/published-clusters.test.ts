@@ -1,3 +1,4 @@
+/** Token rates that others measured on real clusters, compared with the simulator and with its analytical estimate ("formula"). */
 import { describe, expect, it } from "vitest";
 import { fitBandwidth, fitMachine } from "../../../../../src/addons/language-models/cluster/published/machine-fit.ts";
 import {
@@ -51,6 +52,7 @@ describe("published clusters", () => {
         network: { network: "gigabit" },
         settings: { split: "one-machine" },
       } as const;
+      // 200 ms per token are 5 tokens/s.
       expect(simulatedTokensPerS({ ...cluster, model: large })).toBeCloseTo(5, 2);
     }
   });

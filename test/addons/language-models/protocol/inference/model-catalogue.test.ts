@@ -10,6 +10,7 @@ import { parseScenario } from "../../../../../src/scenario/load.ts";
 type Name = keyof typeof languageModels;
 
 const GIB = 2 ** 30;
+/** At 8 bits per weight, bytes equal weights. */
 const OF_8 = { weightBits: 8, expertBits: 8, outputBits: 8 } as const;
 /** Bytes that the whole model takes in memory. */
 const heldBytes = (model: LanguageModel) =>

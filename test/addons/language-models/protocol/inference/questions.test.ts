@@ -33,6 +33,7 @@ const times = (machine: string, count: number) => Array<string>(count).fill(mach
 const ALONE = "split: one-machine";
 const PIPELINE = "split: pipeline";
 const TENSOR = "split: tensor";
+/** Settings for a pipeline that divides the model's layers evenly among the machines. */
 const even = (machines: number, layers: number) => {
   const upTo = (place: number) => Math.floor((place * layers) / machines);
   return `${PIPELINE}, layers: [${Array.from({ length: machines }, (_, i) => upTo(i + 1) - upTo(i))}]`;

@@ -57,6 +57,7 @@ describe("the time per token", () => {
   });
 
   it("in a pipeline is the sum of all compute and message times", () => {
+    // Two messages of 2 ms each, and 1 ms of handling.
     const expected = computingS(pi, 4, 0) + computingS(mini, 28, 1) + 2 * 0.002 + 0.001;
     expect(1 / of("two").tokensPerS!).toBeCloseTo(expected, 4);
   });
@@ -68,6 +69,7 @@ describe("the time per token", () => {
   });
 
   it("includes two messages per all-reduce if it goes through the first machine, which computes the output alone", () => {
+    // 32 layers with 4 all-reduces each make 128.
     const expected = computingS(pi, 32, 1, 1 / 2) + 2 * 128 * 0.002;
     expect(1 / ofTensor("star").tokensPerS!).toBeCloseTo(expected, 3);
   });
@@ -76,6 +78,7 @@ describe("the time per token", () => {
 it("the energy per answer token does not depend on where the run ends", () => {
   const protocols = "pi: { kind: inference, split: one-machine, machines: [machine-2] }";
   const lasting = (duration: string) => runText(scenario(protocols, { duration })).protocols.pi!.metrics;
+  // The short run ends before its first answer is complete. `tokenJ` includes the energy of the prompt; `answerTokenJ` does not.
   const [cut, whole] = [lasting("39 s"), lasting("1 h")];
   expect(cut.facts.answered).toBeUndefined();
   expect(cut.answerTokenJ! / whole.tokenJ!).toBeCloseTo(1, 1);
@@ -115,6 +118,7 @@ describe("a machine that is down for a minute", () => {
 
   it("stalls its pipeline, which resumes afterwards", () => {
     const share = of("two").facts.token! / whole("two").facts.token!;
+    // One of three minutes is lost, which leaves about 2/3.
     expect(share).toBeGreaterThan(0.6);
     expect(share).toBeLessThan(0.68);
   });

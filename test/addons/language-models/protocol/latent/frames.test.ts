@@ -1,3 +1,7 @@
+/**
+ * The latent-stream protocol sends a model's hidden state as a stream of frames. In a `Pair`, node 1 sends one state per `sample()` to the
+ * gateway, node 0. Stream 0 carries the handshake; `seal` turns on encryption.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame, readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -54,6 +58,7 @@ describe("frames", () => {
       pair.sample();
       pair.run();
       const data = pair.transmitted.filter(({ to, frame }) => to === 0 && isData(frame));
+      // Frame types: 0 is Think (one slice), 1 is Cache (two slices), and 3 is Sync (control).
       const states = data.map(({ frame }) => decodeFrame(frame)).filter(({ type }) => type !== 3);
       expect(
         states.every(({ type, slices }) => type === (state === "think" ? 0 : 1) && slices.length === type + 1),

@@ -1,4 +1,7 @@
-/** Robustness of a session against unknown and faulty peers. */
+/**
+ * Robustness of a latent-stream session against unknown and faulty peers. In a `Pair`, node 1 sends one hidden state per `sample()` to
+ * the gateway, node 0. `restart(node, keepsState)` restarts one of them, `seal` turns on encryption, and "agreed" counts handshakes.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
@@ -54,6 +57,7 @@ describe("a network with encryption", () => {
     pair.inject(1, offer.frame);
     pair.loses = () => false;
     pair.run(3);
+    // Flag 2 marks an encrypted frame.
     for (const frame of toGateway(pair).filter(isData)) expect(readHeader(frame).flags & 2).toBe(2);
     pair.run();
     expect(pair.hosts[0].deliveries.length).toBe(1);
@@ -93,6 +97,7 @@ const relay = (settings: Partial<Settings> = {}) => {
 describe("a relay", () => {
   it("forwards states up to the hop limit", () => {
     const { host, receive } = relay();
+    // The second argument is the number of hops so far.
     receive(streamOf(1, 62));
     expect(host.notes).toEqual(["forwarded"]);
     receive(streamOf(2, 63));
@@ -127,6 +132,7 @@ describe("a relay", () => {
     for (const id of [1, 2]) receive(streamOf(id, 1, 40).slice(0, -1));
     const held = state().downlinks[0][1].link.flatMap(([, { wires }]) => wires);
     const bytes = held.reduce((sum, { length }) => sum + length, 0);
+    // A frame of 640 bytes has 43 of overhead and 2 per element; HEAD and TAIL add two frames.
     const frames = Math.ceil((SETTINGS.dimensions * SETTINGS.tokens) / ((640 - 43) >> 1)) + 2;
     expect(bytes).toBeLessThanOrEqual(2 * frames * 640);
     expect(bytes).toBeGreaterThan(2 * (frames - 2) * 640);
@@ -156,6 +162,7 @@ describe("an acknowledgement", () => {
     other.sample();
     other.run(8);
     const openStreams = () => (other.nodes[1].snapshot() as unknown as LatentNodeState).uplink.outgoing.streams.length;
+    // The second argument is the sender: 7 is a stranger, and 0 the next hop.
     other.nodes[1].onFrame(ack, 7);
     expect([openStreams(), other.hosts[1].count("malformed")]).toEqual([1, 1]);
     other.nodes[1].onFrame(ack, 0);
@@ -199,6 +206,7 @@ describe("an acknowledgement", () => {
 describe("a session", () => {
   it("is renewed at its stream limit without losing a state", () => {
     const pair = new Pair(protocolOf({ dimensions: 8, tokens: 1, seal: true, retransmit: false }));
+    // An encrypted session carries at most 1000 streams.
     for (let n = 0; n < 1003; n++) {
       pair.sample();
       pair.run();

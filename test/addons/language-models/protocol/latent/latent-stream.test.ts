@@ -1,3 +1,8 @@
+/**
+ * The latent-stream protocol sends a model's hidden state as a stream of frames. In a `Pair`, node 1 sends one state per `sample()` to the
+ * gateway, node 0. `run(n)` processes n events, `restart(node, keepsState)` restarts a node, and `seal` turns on encryption. The counter
+ * "agreed" counts handshakes, and "incomplete" abandoned streams.
+ */
 import { crc32 } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -23,6 +28,7 @@ const anySettings: fc.Arbitrary<Partial<Settings>> = fc.record({
 const delivered = ({ hosts }: Pair) => hosts[0].deliveries.map(({ origin, timestampMs }) => `${origin}/${timestampMs}`);
 const sent = ({ hosts }: Pair) => hosts[1].publications.map(({ timestampMs }) => `node-1/${timestampMs}`);
 const isData = (frame: Uint8Array) => readHeader(frame).streamId !== 0;
+/** A copy of a frame with one byte replaced, and a valid CRC. */
 const changed = (frame: Uint8Array, at: number, value: number) => {
   const copy = frame.slice();
   copy[at] = value;
@@ -95,6 +101,7 @@ describe("states", () => {
     pair.run();
     expect(pair.hosts[1].count("incomplete")).toBe(1);
     for (let n = 0; n < 30; n++) unreachable.sample();
+    // 31 states were offered, and the queue holds 16.
     expect(unreachable.hosts[1].count("crowded-out")).toBe(31 - 16);
   });
 });
@@ -114,6 +121,7 @@ describe("a receiver that never answers", () => {
 describe("a frame that is always lost", () => {
   it("is not retransmitted forever: the stream is abandoned if feedback shows no progress", () => {
     const pair = new Pair(protocolOf({ attempts: 3 }));
+    // Type 0 (Think) carries the state; HEAD and TAIL still arrive.
     pair.loses = (frame) => isData(frame) && readHeader(frame).type === 0;
     pair.sample();
     pair.run();
@@ -179,6 +187,7 @@ describe("a session", () => {
   it("with encryption cannot be replayed to a restarted gateway, whose salt differs", () => {
     const pair = exchange({ seal: true });
     const fresh = new Pair(protocolOf({ seal: true }));
+    // Advance the RNG, so that this gateway draws another salt.
     fresh.hosts[0].random();
     for (const { to, frame } of pair.transmitted) if (to === 0) fresh.inject(0, frame);
     expect(fresh.hosts[0].deliveries).toEqual([]);
@@ -187,6 +196,7 @@ describe("a session", () => {
   it("rejects frames of another embedding space, and plaintext once encryption is agreed", () => {
     const pair = exchange();
     const data = pair.transmitted.filter(({ to, frame }) => to === 0 && isData(frame) && readHeader(frame).type === 0);
+    // This byte belongs to the header's hash of the embedding space.
     pair.inject(0, changed(data[0].frame, readHeader(data[0].frame).bodyStart - 5, 99));
     expect(pair.hosts[0].count("malformed")).toBe(1);
     const sealed = exchange({ seal: true });
@@ -210,6 +220,7 @@ describe("a session", () => {
         const seen = new Map<string, string>();
         for (const { to, frame } of pair.transmitted) {
           const { flags, streamId, frameSeq, bodyStart } = readHeader(frame);
+          // Flag 2 marks an encrypted frame.
           if ((flags & 2) === 0) continue;
           const bytes = `${Buffer.from(frame.subarray(bodyStart)).toString("hex")}`;
           const nonce = `${to}/${streamId}/${frameSeq}`;

@@ -27,5 +27,6 @@ it("interleaves streams round-robin, also across a snapshot", () => {
     if (order.length === 7)
       streams = new OutgoingStreams(host, network, undefined, () => {}, structuredClone(streams.snapshot()));
   }
+  // With HEAD and TAIL, the streams of 300, 0 and 1000 bytes have 5, 2 and 12 frames.
   expect(order).toEqual([1, 2, 3, 1, 2, 3, 1, 3, 1, 3, 1, ...Array(8).fill(3)]);
 });

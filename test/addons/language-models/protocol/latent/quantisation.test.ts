@@ -50,6 +50,7 @@ describe("elements", () => {
       fc.property(elements, kinds, (values, kind) => {
         const even = encodeFloat16(values.slice(0, values.length & ~1));
         const largest = values.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
+        // The quantisation steps: signed 8-bit values reach 127, and 4-bit values 7.
         const bounds = { f16: 0, i8: largest / 127, q4: largest / 7 };
         for (const precision of PRECISIONS) {
           const { f16Bytes, longest } = roundTrip(even, kind, precision);
@@ -83,6 +84,7 @@ describe("an adaptive node", () => {
   };
 
   it("uses the highest precision that the link sustains, and raises it again when the link improves", () => {
+    // A state must take under 1 s. That holds for f16 at 30 ms per bit, for i8 at 100 ms, and only for q4 at 200 ms.
     const good = afterStates(INITIAL_ADAPTIVE_PRECISION, 50, 30_000);
     expect(PRECISIONS[good.level]).toBe("f16");
     const poor = afterStates(good, 100, 100_000, 1e9);
@@ -95,7 +97,7 @@ describe("an adaptive node", () => {
   it("does not oscillate if the higher precision would barely fit", () => {
     const between = afterStates(INITIAL_ADAPTIVE_PRECISION, 100, 70_000);
     expect(PRECISIONS[between.level]).toBe("i8");
-    // 16 bits would take 0.8 s of each second.
+    // 16 bits would take 0.8 s of each second, but an upgrade needs at most 0.7 s.
     for (let n = 0; n < 50; n++) expect(PRECISIONS[afterStates(between, n, 50_000, 1e8).level]).toBe("i8");
   });
 });

@@ -44,6 +44,7 @@ describe("with burst loss", () => {
 
   it("parity costs more bytes than retransmission alone, and all payload bytes are counted", () => {
     expect(of("both").bytesOnAir).toBeGreaterThan(1.2 * of("retransmission").bytesOnAir);
+    // A default state has 32,768 bytes of float16 values.
     expect(of("retransmission").bytesOnAir).toBeGreaterThan(of("retransmission").deliveries * 32_768);
   });
 });

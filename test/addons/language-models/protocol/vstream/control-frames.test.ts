@@ -1,3 +1,6 @@
+/**
+ * A stream's control frames carry JSON documents: HEAD opens the stream, TAIL ends it, "fec" carries parity, and ACK and NACK answer it.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
@@ -79,6 +82,7 @@ describe("a control frame's document", () => {
       { numRuns: 500 },
     );
     expect(readControl({ method: "ping" }, [])).toBeUndefined();
+    // A range is [first, last], so this one is reversed.
     expect(() => readControl({ method: "nack", missing: [[3, 2]] }, [])).toThrow(StreamError);
   });
 });

@@ -16,6 +16,7 @@ import { frames } from "../../../../sim/protocol/resonance/vframe/support.ts";
 import { chunked } from "./chunked.ts";
 
 const limits = { ...LINK_LIMITS, bytesMax: 700, framesMax: 40, streamsMax: 3 };
+/** The two top bits of a sequence number select its counter: stream, parity, heartbeat or feedback. */
 const smallSeq = fc.tuple(fc.constantFrom(0n, 1n, 2n, 3n), fc.nat(12)).map(([top, seq]) => (top << 62n) + BigInt(seq));
 const field = fc.oneof(
   fc.nat(9),
@@ -42,6 +43,7 @@ const control = fc
 const any = fc
   .tuple(frames, smallSeq, fc.nat(3))
   .map(([frame, frameSeq, streamId]) => encodeFrame({ ...frame, frameSeq, streamId }));
+/** One valid frame of either of two streams that share an ID. */
 const good = fc.nat(9).map((n) => {
   const parity = { data: 3, parity: 2 };
   const common = { streamId: 1, spaceHash32: 0, modality: 0, direction: "initiator" } as const;

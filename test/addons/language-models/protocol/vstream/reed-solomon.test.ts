@@ -39,6 +39,7 @@ describe("parity", () => {
   it("matches its definition", () => {
     const data = [Uint8Array.of(5, 6), Uint8Array.of(7)];
     const inverseOf = (a: number) => Array.from({ length: 256 }, (_, b) => b).find((b) => slowProduct(a, b) === 1)!;
+    // A Cauchy code: in parity shard j, data shard i has the coefficient 1 / ((255 − j) XOR i). Short shards are padded with zeros.
     const expected = [0, 1].map((j) => {
       const [c, d] = [inverseOf(255 - j), inverseOf((255 - j) ^ 1)];
       return [slowProduct(c, 5) ^ slowProduct(d, 7), slowProduct(c, 6)];

@@ -1,3 +1,7 @@
+/**
+ * A `StreamLink` receives interleaved streams from one peer. A "wire" is an encoded frame; `chunked(bytes, frameType, chunkBytes)` splits a
+ * stream's content into messages.
+ */
 import { expect, it } from "vitest";
 import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
@@ -78,6 +82,7 @@ it("parity frames are released once the stream is complete, even if they were us
   const link = new StreamLink();
   const wires: Uint8Array[] = [];
   for (let wire = sender.next(); wire !== undefined; wire = sender.next()) wires.push(wire);
+  // The two top bits of a sequence number are 01 for parity.
   const isParity = (wire: Uint8Array) => readHeader(wire).frameSeq >> 62n === 1n;
   const lost = wires.find((wire) => readHeader(wire).frameSeq === 2n)!;
   for (const wire of wires) if (wire !== lost) link.receive(wire);

@@ -1,3 +1,7 @@
+/**
+ * Sending and reassembling one stream. The default stream has 1000 bytes in 12 frames: HEAD (0), ten of data (1 to 10) and TAIL (11). A
+ * "wire" is an encoded frame. The two top bits of a sequence number select its counter: 0 stream, 1 parity, 2 heartbeat.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { missingRanges } from "../../../../../sim/protocol/resonance/ranges.ts";
@@ -47,6 +51,7 @@ describe("a stream", () => {
     expect(wires).toHaveLength(12);
     const frames = wires.map((wire) => decodeFrame(wire));
     expect(frames.map(({ frameSeq }) => Number(frameSeq))).toEqual(wires.map((_, i) => i));
+    // Flag 4 is "strong tail": the TAIL carries a hash of the content.
     expect(frames.map(({ header }) => header.flags)).toEqual([4, ...new Array(10).fill(0), 4]);
     const receiver = new StreamReceiver();
     take(receiver, wires);
@@ -198,6 +203,7 @@ describe("a receiver", () => {
     });
 
   it.each([
+    // Each row: description, frames, and the error that the last frame causes.
     ["HEAD with a non-zero sequence number", [head({}, 1n)], "bad-control"],
     ["data in the place of HEAD", [dataFrame(0n)], "bad-control"],
     ["HEAD without a hash", [head({ xxh3_64: "12" })], "bad-control"],
@@ -244,6 +250,7 @@ describe("parity", () => {
 
   it("recovers as many lost frames per block as there are parity frames, without feedback", () => {
     const wires = sent({ parity });
+    // Three blocks, each of four stream frames followed by two parity frames.
     expect(wires).toHaveLength(12 + 6);
     fc.assert(
       fc.property(fc.uniqueArray(fc.nat(17), { maxLength: 8 }), fc.boolean(), (lost, isForwards) => {

@@ -47,6 +47,7 @@ describe("a packet", () => {
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         const packet = decodePacket(bytes);
         if (packet === undefined) return;
+        // Two bytes hold the header and the path length.
         expect(packet.path.length + packet.payload.length + 2).toBe(bytes.length);
         for (const read of [decodeReading, decodeAck, decodePathReturn]) read(packet);
       }),
@@ -64,11 +65,13 @@ describe("payloads", () => {
   const reading = { from: 77, timeS: 1_767_225_600, value: 21.5, attempt: 2 };
 
   it("have the length of their encrypted form", () => {
+    // A header of 4 bytes (to a node, here 255) or 3 bytes (to the channel), then cipher blocks of 16 bytes.
     expect(encodeReading(reading, 255)).toHaveLength(4 + 16);
     expect(encodeReading(reading, undefined)).toHaveLength(3 + 16);
     expect(encodePathReturn({ path: [1, 2], extra: { ack: 5 } }, 9)).toHaveLength(4 + 16);
     expect(encodePathReturn({ path: Array(11).fill(1), extra: { ack: 5 } }, 9)).toHaveLength(4 + 32);
     expect(encodeText(77, 1, 30)).toHaveLength(3 + 48);
+    // Key, time and signature take 100 bytes; the rest is limited to 32.
     expect(encodeAdvert(77, "a name that is longer than fits", 1)).toHaveLength(100 + 32);
   });
 

@@ -1,3 +1,7 @@
+/**
+ * MeshCore routing: the first message is flooded, the receiver returns the path that it took, and later messages are sent along that path
+ * ("direct"). Readings travel in packets of type "text".
+ */
 import { describe, expect, it } from "vitest";
 import { meshcore } from "../../../../../src/addons/lora-mesh/protocol/meshcore/meshcore.ts";
 import { decodePacket, TYPE } from "../../../../../src/addons/lora-mesh/protocol/meshcore/packet.ts";
@@ -56,6 +60,7 @@ describe("a reading for the gateway", () => {
     const deliveries = network.hosts.flatMap((host, node) =>
       host.deliveries.map(({ value, hops }) => [node, value, hops]),
     );
+    // A direct packet arrives with its path used up, so it reports 0 hops.
     expect(deliveries).toEqual([
       [GATEWAY, 20, 4],
       [GATEWAY, 30, 0],
@@ -85,6 +90,7 @@ describe("a reading for the gateway", () => {
     };
     network.sample(0, 30);
     network.settle();
+    // Three attempts, each towards both neighbours of node 0.
     expect(direct).toBe(3 * 2);
     expect(takeSentFrames(network).filter((one) => one.endsWith("text"))).toEqual([
       ...Array(3).fill("0: direct text"),

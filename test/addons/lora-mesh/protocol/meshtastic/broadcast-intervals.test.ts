@@ -1,3 +1,4 @@
+/** Meshtastic's periodic broadcasts. A port is a packet's application type; readings and device metrics share the telemetry port. */
 import { describe, expect, it } from "vitest";
 import type { ProtocolNode } from "../../../../../sim/host.ts";
 import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
@@ -37,6 +38,7 @@ describe("a node with constant readings", () => {
   it("broadcasts periodically at the firmware's default intervals", () => {
     const host = new FakeHost();
     const sent = portsSent(host, nodeOf(host), 24);
+    // In 24 h: node info every 3 h, and the position every hour.
     expect(count(sent, PORT.nodeInfo)).toBe(8);
     expect(count(sent, PORT.position)).toBe(24);
     // A report goes out with the first sample after each hour. No device metrics are sent.
@@ -90,6 +92,7 @@ describe("a node with constant readings", () => {
       metrics: near(metrics),
       positions: near(positions),
     });
+    // Counts in 48 h: readings, device metrics, positions.
     expect(sentIn("sensor")).toEqual(all(96, 48, 48));
     // The sensor reads every ten minutes only.
     expect(sentIn("sensor", { publicChannel: false })).toEqual(all(288, 48, 48));
@@ -124,6 +127,7 @@ describe("a node with constant readings", () => {
     for (let from = 1; from <= 199; from++) node.onFrame(encodePacket({ ...rest, from }), 1);
     // 1 + 160 · 0.08192 times an hour (Default.h), while the others are online: two hours.
     expect(count(portsSent(host, node, 2), PORT.position)).toBe(0);
+    // Broadcasts are deferred at a channel utilisation of 25 % or more.
     host.channelUse = 0.3;
     expect(count(portsSent(host, node, 20), PORT.position)).toBe(0);
     expect(host.count("put-off")).toBeGreaterThan(0);

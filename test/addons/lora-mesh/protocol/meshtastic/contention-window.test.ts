@@ -45,6 +45,7 @@ it.each([
   [4, 7],
   [10, 8],
 ])("at an SNR of %i dB, CW is %i: routers draw from 2 CW slots, clients from 2^CW after slot 16", (snrDb, cw) => {
+  // The last argument selects a router (`true`) or a client.
   expectUniform(slotsOf(0, snrDb, true), 0, 2 * cw - 1);
   expectUniform(slotsOf(0, snrDb, false), 16, 16 + 2 ** cw - 1);
 });
@@ -52,6 +53,7 @@ it.each([
 it("a reception and a busy channel each start a new back-off", () => {
   const host = Object.assign(new FakeHost({ draws: [0.25, 0.5, 0.75] }), { isChannelBusy: () => true });
   const queue = queueOf(host);
+  // The three draws select slots 2, 4 and 6 of a window of 8.
   expect(slotsLeft(host)).toBe(2);
   host.nowUs += SLOT_US;
   queue.onFrameReceived();

@@ -33,6 +33,7 @@ function write(network: FakeNetwork): readonly number[] {
   while (sender.count("message-sent") < written) network.pass(1_000_000);
   network.pass(HOUR_US / 60);
   return network.hosts.flatMap((host, i) => {
+    // Port 1 carries text messages, so acknowledgements are left out.
     const own = host.sent.slice(before[i]).filter(({ frame }) => decodePacket(frame)!.port === 1);
     return own.map(() => i);
   });

@@ -1,3 +1,7 @@
+/**
+ * Meshtastic's managed flooding: a node rebroadcasts after a random delay, unless it hears another node do so first ("withheld"). Expected
+ * arrays are indexed by node. The default hop limit is 3.
+ */
 import { describe, expect, it } from "vitest";
 import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";

@@ -8,6 +8,7 @@ test("evicts the least recently heard node when the database is full", () => {
   const online = new OnlineNodes(3);
   const heard = [7, 4_000_000_000, 9, 7, 5];
   for (const [second, node] of heard.entries()) online.markHeard(node, second);
+  // Pairs of [node, time last heard], oldest first.
   const state = [
     [9, 2],
     [7, 3],
@@ -28,5 +29,6 @@ test("counts the node itself and those heard within two hours", () => {
   const online = new OnlineNodes(80);
   for (let node = 1; node <= 60; node++) online.markHeard(node, node < 20 ? 0 : HOUR_US);
   expect(online.count(HOUR_US)).toBe(61);
+  // Nodes 1 to 19 have expired, which leaves 41 and the node itself.
   expect(online.count(2 * HOUR_US)).toBe(42);
 });

@@ -30,6 +30,7 @@ describe("a packet", () => {
       fc.property(draft, (fields) => {
         const frame = encodePacket(fields);
         expect(decodePacket(frame)).toMatchObject(fields);
+        // The payload's length is a protobuf varint, which takes a second byte from 128.
         expect(frame.length - fields.payload.length).toBe(HEADER_BYTES + (fields.payload.length < 128 ? 6 : 7));
         expect(frame.length).toBeLessThanOrEqual(255);
       }),
@@ -61,12 +62,13 @@ describe("a packet", () => {
 describe("a reading", () => {
   it("is encoded as the Telemetry protobuf", () => {
     const reading = { timeS: 1_767_225_600, value: 21.5 };
+    // Protobuf tags: 13 is field 1 with 32 bits, and 26 is field 3, a nested message.
     const telemetry = protobuf.Writer.create().uint32(13).fixed32(reading.timeS);
     telemetry.uint32(26).fork().uint32(13).float(reading.value).ldelim();
     expect([...encodeReading(reading)]).toEqual([...telemetry.finish()]);
   });
 
-  it("is decoded as undefined from any other payload", () => {
+  it("is decoded as undefined from zeros, NaN or a truncated payload, and random bytes cause no exception", () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => void decodeReading(bytes)));
     expect(decodeReading(new Uint8Array(28))).toBeUndefined();
     expect(decodeReading(encodeReading({ timeS: 5, value: Number.NaN }))).toBeUndefined();

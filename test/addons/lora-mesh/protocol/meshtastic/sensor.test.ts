@@ -73,6 +73,7 @@ describe("a sensor with power saving", () => {
       }
       return host.sent.length;
     };
+    // With 80 nodes online, a client's hourly position is not yet due after 90 min.
     expect(sent("clientMute")).toBe(0);
     expect(sent("sensor")).toBe(1);
   });

@@ -47,12 +47,13 @@ describe("a stepped clock", () => {
   it("applies drift to local time and to delays", () => {
     const clock = clockOf(100);
     clock.stepTo(1_000_000);
+    // The epoch of 1 s, plus 1 s of run time that is 100 ppm fast.
     expect(clock.localUs()).toBe(2_000_100);
     clock.after(1_000_100, () => {});
     expect(clock.nextUs).toBe(2_000_000);
   });
 
-  it.each([-1, 4, 5.5, Number.NaN, Number.POSITIVE_INFINITY])("rejects a step to %d µs", (runUs) => {
+  it.each([-1, 4, 5.5, Number.NaN, Number.POSITIVE_INFINITY])("at 5 µs rejects a step to %d µs", (runUs) => {
     const clock = clockOf();
     clock.stepTo(5);
     expect(() => clock.stepTo(runUs)).toThrow(StepError);

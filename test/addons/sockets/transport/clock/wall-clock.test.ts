@@ -21,7 +21,7 @@ describe("the wall clock", () => {
     expect(clock.localUsAt(0)).toBe(clock.localUs());
   });
 
-  it("never fires early, and fires overdue timers asynchronously", async () => {
+  it("fires a timer at most 0.5 ms early, and an overdue timer asynchronously", async () => {
     const clock = new WallClock();
     const scheduledUs = clock.localUs();
     const firedUs = await new Promise<number>((resolve) => clock.after(2500, () => resolve(clock.localUs())));

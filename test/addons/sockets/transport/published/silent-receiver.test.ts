@@ -1,3 +1,4 @@
+/** The protocol's reference receiver sends nothing back, so a link to such a peer (`isPublished`) generates the expected replies itself. */
 import { afterEach, describe, expect, it } from "vitest";
 import { HandshakeInitiator } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
 import { pingDocument, readHandshake } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
@@ -44,6 +45,7 @@ describe("a reference stream receiver, which never replies,", () => {
       space,
     );
     initiator.begin();
+    // Each of the six random bytes is 0x80, because the RNG always returns 0.5.
     expect(sent).toEqual([pingDocument(space, "808080808080", 0)]);
     for (const frame of [
       frameOf(sync(sent[0]), 0),

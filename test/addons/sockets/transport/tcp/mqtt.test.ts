@@ -52,6 +52,10 @@ async function publishAll({ host, node }: Client): Promise<void> {
   node.session.disconnect();
 }
 
+/**
+ * QoS, and the bytes that the publisher sends and receives, as in the simulation. Sent: CONNECT 16, 100 × PUBLISH 50 (52 at QoS 1),
+ * DISCONNECT 2. Received: CONNACK 4, and at QoS 1 also 100 × PUBACK 4.
+ */
 const BYTES = [
   [0, 5018, 4],
   [1, 5218, 404],

@@ -1,3 +1,7 @@
+/**
+ * Links between neighbours over TCP on loopback. Each message has a 4-byte length prefix; the first one, the introduction, names the
+ * sender. `listener.faults` lists the reasons for rejected input, where "stranger" means an unknown peer.
+ */
 import { connect, createServer, type Socket } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
 import { encodeEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
@@ -84,6 +88,7 @@ describe("links over TCP", () => {
     await until("they are linked again", () => one.links.isReady && restarted.links.isReady);
     one.links.send(2, Uint8Array.of(4));
     await until("it has arrived", () => restarted.listener.frames.length === 1);
+    // Connected, disconnected, connected.
     expect(one.listener.changes).toBe(3);
   });
 
@@ -125,6 +130,7 @@ describe("links over TCP", () => {
     socket.write(withLengthPrefix(encodeIntroduction("node-1")));
     socket.write(withLengthPrefix(Uint8Array.of(1)));
     await until("it has arrived", () => listener.frames.length === 1);
+    // A prefix that announces 65,537 bytes.
     socket.write(Uint8Array.of(0, 1, 0, 1, 5));
     await closed(socket);
     expect(listener.faults).toEqual(["too-long"]);

@@ -1,3 +1,7 @@
+/**
+ * An envelope is the V-Frame that wraps a protocol's frame in a UDP datagram, with the sender's address, a sequence number and a hash of
+ * the network (`space`).
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
@@ -55,6 +59,7 @@ describe("a frame in a datagram", () => {
   it("fits the maximum UDP payload, or is rejected on encoding", () => {
     const envelope = { sender: 1, number: 0n, space: 0 };
     const overhead = encodeEnvelope({ ...envelope, frame: new Uint8Array(0) }).length;
+    // 65,535 bytes less the IPv4 and UDP headers.
     const longest = 65_507 - overhead;
     expect(encodeEnvelope({ ...envelope, frame: new Uint8Array(longest) })).toHaveLength(65_507);
     expect(faultOf(() => encodeEnvelope({ ...envelope, frame: new Uint8Array(longest + 1) }))).toBe("too-long");

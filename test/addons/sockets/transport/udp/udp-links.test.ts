@@ -1,3 +1,7 @@
+/**
+ * Links between neighbours over UDP on loopback. `space` identifies a network. `listener.faults` lists the reasons for rejected datagrams,
+ * where "stranger" means an unknown sender or another network.
+ */
 import { createSocket, type Socket } from "node:dgram";
 import { afterEach, describe, expect, it } from "vitest";
 import { ListenError } from "../../../../../src/addons/sockets/transport/links.ts";
@@ -41,6 +45,7 @@ describe("links over UDP", () => {
   it("refuse to send an oversized frame, to an unknown peer, or after stop()", async () => {
     const { links } = await open(1);
     links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.1", port: (await rawSocket()).address().port })]);
+    // The largest UDP payload leaves no room for the envelope.
     expect(links.send(2, new Uint8Array(65_507))).toBe("too-long");
     expect(links.send(3, Uint8Array.of(1))).toBe("unlinked");
     await links.stop();

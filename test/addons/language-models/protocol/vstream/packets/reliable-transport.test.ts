@@ -165,10 +165,12 @@ describe("frames over the reliable transport", () => {
 
 describe("the RTT estimator", () => {
   it("gives the loss delay and probe timeout of RFC 9002", () => {
+    // PTO = smoothed RTT + 4 · variation + maximum ACK delay, doubled for each earlier timeout (the second argument).
     expect(probeTimeoutUs(INITIAL_ROUND_TRIP, 0)).toBe(333_000 + 666_000 + 25_000);
     const first = updateRoundTrip(INITIAL_ROUND_TRIP, 100_000);
     expect(first).toEqual({ latestUs: 100_000, smoothedUs: 100_000, variationUs: 50_000 });
     expect(updateRoundTrip(first, 180_000)).toEqual({ latestUs: 180_000, smoothedUs: 110_000, variationUs: 57_500 });
+    // 9/8 of the RTT.
     expect(lossDelayUs(first)).toBe(112_500);
     expect(probeTimeoutUs(first, 2)).toBe(4 * 325_000);
   });
@@ -178,6 +180,7 @@ describe("a packet", () => {
   it("survives a round trip", () => {
     const packet = { connection: 0xfffffffe, number: 80, ordinal: 70, oldest: 7, frame: Uint8Array.of(1, 2) };
     expect(decodePacket(encodePacket(packet))).toEqual({ kind: "frame", ...packet });
+    // An acknowledgement reaches back 64 from its highest number, so 25 is omitted.
     const numbers = [90, 89, 87, 26];
     expect(decodePacket(encodeAcknowledgement(3, [...numbers, 25]))).toEqual({
       kind: "acknowledgement",

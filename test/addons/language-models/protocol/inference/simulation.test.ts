@@ -78,7 +78,8 @@ describe("the time per token", () => {
 it("the energy per answer token does not depend on where the run ends", () => {
   const protocols = "pi: { kind: inference, split: one-machine, machines: [machine-2] }";
   const lasting = (duration: string) => runText(scenario(protocols, { duration })).protocols.pi!.metrics;
-  // The short run ends before its first answer is complete. `tokenJ` includes the energy of the prompt; `answerTokenJ` does not.
+  // The short run ends within its first answer. `tokenJ` spreads the energy of the prompt over the tokens generated so far, and
+  // `answerTokenJ` over a whole answer.
   const [cut, whole] = [lasting("39 s"), lasting("1 h")];
   expect(cut.facts.answered).toBeUndefined();
   expect(cut.answerTokenJ! / whole.tokenJ!).toBeCloseTo(1, 1);

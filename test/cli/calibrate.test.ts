@@ -33,6 +33,7 @@ it.each([
   expect(code).toBe(0);
   expect(readdirSync(join(temporary.folder, name))).toEqual(["channel-links.csv", "channel.svg", "channel.yaml"]);
   const { channel, fragment } = JSON.parse(stdout);
+  // 6 × 5 directed links. A path loss model is fitted only if there are positions.
   expect([channel.links.length, "pathLoss" in channel]).toEqual([30, nodes !== ""]);
   expect(readFileSync(out, "utf8")).toBe(fragment);
   const text = `title: Site\nduration: 1 min\n${nodes}\nradio: ieee802154\ninclude: ${name}/channel.yaml\nsensor: { kind: vibration, every: 10 s }\nprotocols: { mqtt: }\n`;

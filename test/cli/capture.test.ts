@@ -28,6 +28,7 @@ const FILES = ["a.pcapng", "b.pcapng", "c.pcapng", "d.pcapng", "resonance.lua", 
 const temporary = temporaryFolder();
 const at = (...path: string[]) => join(temporary.folder, ...path);
 const call = (...words: string[]) => calledIn(temporary.folder, ...words);
+// Captures are written to a hidden draft folder first; none may be left behind.
 const drafts = (folder = "") => readdirSync(at(folder)).filter((name) => name.startsWith("."));
 const captured = (folder: string) => FILES.map((name) => readFileSync(at(folder, "capture", name)));
 const copyOfRun = (name: string) => cpSync(at("run"), at(name), { recursive: true });
@@ -64,6 +65,7 @@ describe("run --pcap", () => {
       expect(loaded.filter((row) => !row["ipv6.src"]!.startsWith("2001:db8:") || row["_ws.malformed"])).toEqual([]);
       // Checksums verify only if the padding of low-power listening is left out.
       expect(rows.filter((row) => row["ipv6.src"] && row[checksum] !== "1")).toEqual([]);
+      // A hop limit of 63 marks a packet that a relay has forwarded.
       if (i === 0) expect(loaded.some((row) => row["ipv6.hlim"] === "63")).toBe(true);
     }
   });
@@ -118,6 +120,7 @@ describe("replay --pcap", () => {
     expect(rows.some((row) => row["coap.mid"])).toBe(true);
     for (const row of rows) {
       expect([row["frame.interface_name"], row["coap.mid"] && row["_ws.short"]]).toEqual(["node-1", ""]);
+      // 35 ± 15 s is the selected range, 20 to 50 s.
       expect(Math.abs(Number(row["frame.time_epoch"]) - 35)).toBeLessThanOrEqual(15);
     }
   });

@@ -1,3 +1,4 @@
+// A result folder can contain user code. Commands list those files before they execute them, and --no-code refuses with exit code 2.
 import { createHash } from "node:crypto";
 import { appendFileSync, cpSync, existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -70,11 +71,14 @@ describe.each([
   });
 });
 
-it.each(["sweep", "break-even", "node --name gateway --peers -"])("guards %s", async (line) => {
-  const { folder, module, files } = forwarded();
-  const { code, stderr } = await called(...line.split(" "), join(folder, "resolved.yaml"), "--no-code");
-  expect([code, listed(stderr), hasRun(module)]).toEqual([2, files, false]);
-});
+it.each(["sweep", "break-even", "node --name gateway --peers -"])(
+  "%s lists the code files and runs none with --no-code",
+  async (line) => {
+    const { folder, module, files } = forwarded();
+    const { code, stderr } = await called(...line.split(" "), join(folder, "resolved.yaml"), "--no-code");
+    expect([code, listed(stderr), hasRun(module)]).toEqual([2, files, false]);
+  },
+);
 
 it("lists the code files of both runs before it executes either", async () => {
   const [a, b] = [forwarded(), forwarded("ended")];
@@ -89,6 +93,7 @@ it("lists code outside the folder, even if the scenario is not valid UTF-8", asy
   const hash = () => createHash("sha256").update(readFileSync(resolved)).digest("hex");
   const before = hash();
   writeFileSync(resolved, readFileSync(resolved, "utf8").replace("inputs/code-1/mine.ts", "../outside.ts"));
+  // A YAML comment ("#") with a byte that is invalid in UTF-8.
   appendFileSync(resolved, Buffer.from([0x23, 0xff]));
   writeFileSync(manifest, readFileSync(manifest, "utf8").replace(before, hash()));
   const { stderr } = await called("replay", folder);

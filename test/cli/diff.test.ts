@@ -36,6 +36,7 @@ describe("diff", () => {
     const drawing = ["--set-b", "nodes.draws=[1 mA]"];
     const { code, stdout } = await diff(...drawing, "--json");
     const { same, comparisons } = JSON.parse(stdout);
+    // `first` is the first differing event: there is none.
     expect([code, same, comparisons[0].first]).toEqual([1, false, null]);
     const { values } = comparisons[0].metrics.find(({ metric }: { metric: string }) => metric === "energyJ");
     // 3 nodes × 1 mA × 3 V × 600 s, less the time before they boot.

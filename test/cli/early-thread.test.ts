@@ -1,3 +1,5 @@
+// `beginThreadFor(argv)` starts the worker thread that a command will need, ahead of its first job.
+// Thread ids increase, so they show which thread was started first.
 import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
 import { acquireThread, beginThreadFor } from "../../src/cli/early-thread.ts";
@@ -24,6 +26,7 @@ async function takeLeftovers(): Promise<void> {
 }
 
 describe("a worker thread started early", () => {
+  // This reply shows that a thread runs the page worker and has handled the job.
   const refusal = { kind: "rejected", sentences: [expect.stringContaining("nowhere: found no such folder")] };
 
   it("takes the first job, and later jobs get a new thread", async () => {

@@ -1,3 +1,4 @@
+// Runs are synthetic: each step advances the progress by an equal fraction, and the clock starts at 1000 ms.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EtaEstimator } from "../../src/cli/progress.ts";
@@ -35,6 +36,8 @@ describe("the estimate of the remaining time", () => {
       fc.property(stepMs, (stepMs) => {
         for (const { passedMs, leftMs, trueMs } of estimated([{ steps: 200, stepMs }])) {
           if (leftMs !== undefined) expect(Math.abs(leftMs - trueMs)).toBeLessThan(1);
+          // There is no estimate in the first 3 s, nor while more than 10 times the work of the last half of the elapsed time is left.
+          // After 34 steps, 166 are left and the last half covers 17.
           if (passedMs >= 3000 && passedMs >= 34 * stepMs) expect(leftMs).toBeDefined();
           if (passedMs < 3000) expect(leftMs).toBeUndefined();
         }
@@ -64,6 +67,7 @@ describe("the estimate of the remaining time", () => {
       { steps: 100, stepMs: 100 },
       { steps: 100, stepMs: 1000 },
     ]).map(({ leftMs }) => leftMs !== undefined);
+    // The index is the step; the rate drops at step 100.
     expect(hasEstimate[90]).toBe(true);
     expect(hasEstimate.slice(100, 120)).toContain(false);
     expect(hasEstimate[180]).toBe(true);
@@ -79,6 +83,7 @@ describe("the estimate of the remaining time", () => {
     expect(estimates.length).toBeGreaterThan(0);
     expect(estimates.filter(({ leftMs, trueMs }) => leftMs! > 1.25 * trueMs)).toEqual([]);
     const unbounded = estimateSteps(run, (_, passedMs, done) => (passedMs / done) * (1 - done));
+    // After the 18 slow steps, the overall mean rate predicts 582 × 3.4 s = 33 min.
     expect(unbounded[17].leftMs).toBeGreaterThan(30 * 60_000);
   });
 

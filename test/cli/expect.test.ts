@@ -79,6 +79,7 @@ describe("a scenario's expectations", () => {
     const enough = await sweep("messages > 0 in 50 % of worlds", "--until", "certain", "--json");
     expect(enough.code).toBe(0);
     const { expectations, study } = JSON.parse(enough.stdout) as { expectations: StudyExpectation[]; study: Study };
+    // Three entries: send-all, and deadband with each of its two swept deltas. `holds` counts the seeds that meet the expectation.
     expect(expectations).toMatchObject([{ outcome: "met", protocols: [{ holds: study.seeds.length }, {}, {}] }]);
     // The same seeds, and a message count that only some of them reach.
     const { worlds } = study.arms.find(({ protocol }) => protocol === "deadband")!;

@@ -29,6 +29,7 @@ const command = (...words: readonly string[]) => calledIn(temporary.folder, ...w
 it("lists the worst events, each with the flags that explain it", async () => {
   const { code, stdout, stderr } = await command("explain", "./down.yaml");
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
+  // The row's first two counts are equal: every alarm is missed.
   expect(stdout).toMatch(/^deadband +([1-9]\d*) +\1 /m);
   const [, options] = /missed\. +(--protocol deadband --node \S+ --event '[^']+')\n/.exec(stdout)!;
   const words = Array.from(options!.matchAll(/'([^']+)'|\S+/g), ([word, quoted]) => quoted ?? word);

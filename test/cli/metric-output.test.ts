@@ -33,6 +33,7 @@ describe("--metric", () => {
     const metric = ["--metric", "energyByStateJ.sleep"];
     const swept = await called("sweep", "./three.yaml", "--seeds", "2", "--out", "./out", ...metric, "--format", "csv");
     const rows = swept.stdout.trim().split("\r\n").slice(1);
+    // Two protocols at two swept deltas; column 3 is the mean.
     expect(rows.map((row) => Number(row.split(",")[3]) > 0)).toEqual([true, true, true, true]);
     expect((await called("report", "./out", ...metric, "--format", "csv")).stdout).toBe(swept.stdout);
 

@@ -67,6 +67,7 @@ describe("a run of programs with faults", () => {
   });
 
   it.skipIf(!HAS_TSHARK)("has a capture in which Wireshark finds MQTT", () => {
+    // Message type 3 is PUBLISH.
     const packets = readFields(at("here", "capture", "mqtt-js.pcapng"), ["mqtt.topic"], ["-Y", "mqtt.msgtype == 3"]);
     const topics = new Set(packets.flatMap((packet) => packet["mqtt.topic"].split("|")));
     expect([...topics].sort()).toEqual(["sensors/node-1", "sensors/node-2", "sensors/node-3"]);
@@ -86,6 +87,7 @@ it("a sweep of programs is the same with one worker and with two", async () => {
   const one = await called(...sweep, "--workers", "1", "--out", at("one"));
   const two = resonance([...sweep, "--workers", "2", "--out", at("two")], ELSEWHERE);
   expect([one.code, two.code], one.stderr + two.stderr).toEqual([0, 0]);
+  // Two QoS levels × two seeds.
   expect(new Set(digestsIn("one")).size).toBe(4);
   expect(digestsIn("two")).toEqual(digestsIn("one"));
 });

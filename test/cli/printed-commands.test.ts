@@ -1,3 +1,4 @@
+// Commands that the program suggests can be pasted into a shell, even if names contain quotes, spaces or `$(…)`.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -19,6 +20,7 @@ function wordsIn(text: string, pattern: RegExp): readonly string[] {
 }
 
 it("quotes files and a log's node names in init and explain", async () => {
+  // Two nodes, one reading each per minute. Minutes 6 to 14 read 40, above the alarm limit of 30.
   const rows = Array.from({ length: 40 }, (_, i) => {
     const minute = i >> 1;
     return `2026-03-01 10:${String(minute).padStart(2, "0")},${NAME}${i % 2},${minute > 5 && minute < 15 ? 40 : 20 + (i % 3)}`;

@@ -8,6 +8,7 @@ function terminal(isTTY: boolean) {
   return { stream: stream as unknown as NodeJS.WriteStream, written };
 }
 
+// `done` is the finished fraction of the run. In a terminal, "\r\u001b[K" clears the line.
 const at = (done: number) => ({ name: "simulating", done }) as const;
 
 describe("progress", () => {
@@ -20,6 +21,7 @@ describe("progress", () => {
     for (; nowMs < 70_000; nowMs += 100) progress.show(at(nowMs / 80_000));
     progress.show({ name: "drawing" });
     progress.clear();
+    // The run takes 80 s and the display starts at 5 s, so lines are due at 35 s and 65 s.
     expect(written).toEqual(["Simulating: 43 %, about 45 s left.\n", "Simulating: 81 %, about 15 s left.\n"]);
   });
 
@@ -30,6 +32,7 @@ describe("progress", () => {
     for (; nowMs < 1000; nowMs += 10) progress.show(at(nowMs / 1000));
     progress.show({ name: "drawing" });
     progress.clear();
+    // Ten updates 100 ms apart, the drawing stage, and the final clear.
     expect(written).toHaveLength(12);
     expect(written[1]).toBe("\r\u001b[K10 %, estimating the time left");
     expect(written.at(-2)).toBe("\r\u001b[Krendering the page");
@@ -55,6 +58,7 @@ describe("progress", () => {
     const progress = createProgress(stream, () => nowMs);
     progress.show({ name: "building", nodes: 10 });
     for (nowMs = 300_000; nowMs <= 340_000; nowMs += 1000) progress.show(at((nowMs - 300_000) / 80_000));
+    // The simulation takes 80 s. The last update is 40 s into it on a terminal, and 30 s in a log.
     expect(written.at(-1)).toMatch(isTTY ? /50 %, about 40 s left$/ : /37 %, about 50 s left\.\n$/);
   });
 
@@ -75,6 +79,7 @@ describe("progress", () => {
   }
 
   it("estimates the whole run, also as it moves to the next protocol", () => {
+    // 9 protocols × 100 steps of 0.12 s. The first 30 steps cover the estimator's 3 s warm-up; the display rounds up to seconds.
     const errorsS = secondsLeft(Array(9).fill(120))
       .flat()
       .map((seconds, step) => Math.abs(seconds - 0.12 * (899 - step)));
@@ -82,6 +87,7 @@ describe("progress", () => {
   });
 
   it("estimates the last protocol from its own rate", () => {
+    // Halfway through the second protocol, 50 steps of 200 ms are left.
     expect(secondsLeft([10_000, 200])[1][49]).toBeOneOf([10, 11]);
   });
 
@@ -90,6 +96,7 @@ describe("progress", () => {
     let nowMs = 0;
     const progress = createProgress(stream, () => nowMs);
     for (; nowMs <= 30_000; nowMs += 500) progress.show({ name: "training", network: "n", done: nowMs / 64_000 });
+    // 30 s of 64 s.
     expect(written.at(-1)).toMatch(/46 %, about 34 s left/);
   });
 
@@ -101,6 +108,7 @@ describe("progress", () => {
 });
 
 it("a sweep's progress fits the line, and keeps the leader while there is room", () => {
+  // The text that names the leading protocol.
   const leader = "x".repeat(50);
   const progress = { cells: 1, seedsDone: 3, seeds: 20, simulationsDone: 47, simulations: 220, leftS: 90, leader };
   const shown = [200, 100, 60, 20].map((width) => {

@@ -8,7 +8,7 @@ import { messages } from "../wording/commands.ts";
 import { calledIn } from "./call.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
 
-/** Result folders written by version 0.1.0. */
+/** Result folders written by version 0.1.0. `saved` and `forked` have checkpoints; the tests of --fresh share `fresh`. */
 const FIXTURES = fileURLToPath(new URL("../fixtures/format-1/", import.meta.url));
 
 let temporary: Temporary;
@@ -54,6 +54,7 @@ describe("resume --fresh", () => {
     expect(messages.find(stderr, "resultsWritten")).toEqual({ folder: "fresh", page: "fresh/report.html" });
     const inputs = join(temporary.folder, "traced/inputs/temperature.csv");
     const words = ["run", "./traced/scenario.yaml", "--set", `sensor.file=${inputs}`, "--json"];
+    // The seed and override with which `saved` was run.
     const changed = [
       ...words,
       "--seed",

@@ -1,3 +1,5 @@
+// `run --cell` repeats one cell (combination of swept settings) and seed of a stored sweep.
+// The sweep has cells 0 and 1 (two deadband deltas), and the seeds "three" and "three/2".
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -214,6 +214,7 @@ describe("validate", () => {
   });
 
   it("reports the size of a sweep, and only warns if the sweep section is malformed", async () => {
+    // 3 and 5 nodes, with 10 seeds each.
     const set = ["--set", "sweep={nodes.count: 3..5, except: nodes.count = 4}", "--set", "repeat={seeds: 10}"];
     const size = { combinations: 2, seeds: 10, runs: 20, notes: [] };
     expect(JSON.parse((await called("validate", file, "--json", ...set)).stdout)).toMatchObject({ study: size });

@@ -1,3 +1,5 @@
+// The scenario sweeps two deadband deltas, and these tests add two node counts and two seeds.
+// That makes 8 simulations of deadband and 4 of send-all, which does not depend on the delta.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { planStudyFromText } from "../../src/features/sweep/study-plan.ts";
 import { sweepHere } from "../support/threads-here.ts";
@@ -54,6 +56,7 @@ describe("sweep --only", () => {
   });
 });
 
+// The planned cells (combinations of swept settings). A cell's `world` holds the settings that all its protocols share.
 const cellsOf = (text, only) => [...planStudyFromText(text, { file: "a.yaml", set: [], only }).cells()];
 
 it.each([
@@ -67,7 +70,7 @@ it.each([
     "{ nodes.count: [2, 3], protocols.deadband.delta: [1 Hz, 2 Hz], except: [protocols.deadband.delta = 1 Hz and nodes.count = 2] }",
     [2, 3],
   ],
-])("keeps the other settings' values in the sweep %s", (section, counts) => {
+])("without deadband, the sweep %s keeps the node counts %j", (section, counts) => {
   const text = SCENARIO.replace(/^sweep:.*/m, `sweep: ${section}`).replace("{ delta: 10 Hz }", "");
   expect(cellsOf(text, ["send-all"]).map(({ world }) => world.settings.nodes.count)).toEqual(counts);
 });

@@ -14,6 +14,7 @@ afterEach(() => {
 function terminal(columns, rows) {
   const lines = [""];
   let [row, column] = [0, 0];
+  // § stands for ESC. [K erases to the end of the line, [J to the end of the screen, and [nA moves n rows up.
   const write = (text) => {
     for (const [piece] of text.replaceAll("\u001b", "§").matchAll(/§\[[?\d]*\w|[\r\n]|[^§\r\n]+/g)) {
       if (piece === "\r") column = 0;

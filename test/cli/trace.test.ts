@@ -21,6 +21,7 @@ afterAll(() => temporary.remove());
 
 describe("run --trace --profile", () => {
   it("writes a trace per protocol, reports truncation and the profile, and leaves the result unchanged", () => {
+    // Only send-all exceeds the --trace-limit of 2000 rows.
     expect(traced.code).toBe(0);
     expect(readdirSync(join(out, "trace"))).toEqual(["deadband.parquet", "send-all.parquet"]);
     const truncated = traced.stderr.split("\n").flatMap((line) => messages.find(line, "traceTruncated") ?? []);

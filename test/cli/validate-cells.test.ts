@@ -1,3 +1,4 @@
+// A cell is one combination of swept values. Cells are numbered from 0, with the last setting varying fastest.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -25,6 +26,7 @@ async function validate(file) {
   return { code, ...JSON.parse(stdout) };
 }
 
+// Each row: what is invalid, the sweep section, and the index and values of the invalid cell.
 it.each([
   ["a topology", "{ topology.kind: [grid, random-geometric] }", 1, { "topology.kind": "random-geometric" }],
   ["a protocol", "{ audience: [sink, all] }", 1, { audience: "all" }],
@@ -57,7 +59,9 @@ it("validate accepts excluded cells and nodes out of range", async () => {
 it("validate checks each value of a large sweep first, and stops at its limit", async () => {
   const large = (warmups) => `{ warmup: ${warmups}, nodes.count: [999], nodes.clockDrift: 1 ppm..120 ppm:1 ppm }`;
   const { code, study } = await validate(scenario(large("1 s..50 s:1 s")));
+  // 50 warm-ups × 120 drifts, of which the limit allows 250 to be checked.
   expect([code, study.combinations, study.checked]).toEqual([0, 6000, 250]);
   const few = "{ warmup: [1 s, 2 s, 2 min], nodes.count: 900..939, nodes.clockDrift: 1 ppm..40 ppm:1 ppm }";
+  // 3200 = 2 × 40 × 40 is the first cell whose warm-up (2 min) exceeds the duration.
   expect(await validate(scenario(few))).toMatchObject({ code: 2, problems: [{ cell: { index: 3200 } }] });
 });

@@ -1,4 +1,8 @@
-/** The explorer's data, and the link from a result to the run that produced it. */
+/**
+ * The explorer's data, and the link from a result to the run that produced it.
+ * An arm is one protocol with one combination of settings. A view's `places` are [arm, panel, line, x], and an estimate is
+ * [mean, low, high]. The studies are synthetic.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -49,6 +53,7 @@ describe("the explorer", () => {
 });
 
 describe("outliers", () => {
+  // Every seed has 1000 transmissions, except the fifth.
   const withFifth = (fifth: number, seeds = 8) =>
     studyOf([{ protocol: "mqtt", energyJ: 1, world: (seed) => ({ transmissions: seed === 4 ? fifth : 1000 }) }], seeds);
 

@@ -52,6 +52,7 @@ describe("a plot", () => {
       "statistic",
       "unit",
     ]);
+    // The means. MQTT has no threshold, so each of its two values appears at both thresholds.
     expect(rows.map((row) => row[4])).toEqual([100, 100, 101, 101, 20, 10, 21, 11]);
     const radius = 4.3027 / Math.sqrt(3); // t(0.975, 2) · s / √n
     const [low, high] = [expect.closeTo(11 - radius, 3), expect.closeTo(11 + radius, 3)];
@@ -86,11 +87,13 @@ describe("a plot", () => {
     const svg = await renderSpec(
       figureSpec({ x: { title: "x", values: [1, 2] }, yTitle: "y", panels, lines: ["a"], marks, note: "" }),
     );
+    // 3.5 in × 72 pt/in.
     expect(Number(/ width="(\d+)"/.exec(svg)![1])).toBeLessThanOrEqual(252);
   });
 
   it("counts a counter that a seed omits as zero", () => {
     const { points } = buildPlot(study, { metric: "losses.collision", facets: [] });
+    // (6 + 0 + 0) / 3.
     expect(points[0].estimate).toMatchObject({ mean: 2, n: 3 });
   });
 

@@ -38,6 +38,7 @@ it("inputs that the fuzzer once found are handled correctly", () => {
     return offsetsBetween("Europe/Berlin", us, us + 1e14);
   };
   expect(offsetsAround(9999)).toHaveLength(1);
+  // Berlin's local mean time, before time zones.
   expect(offsetsAround(1800)).toEqual(["+00:53"]);
   expect(parseQuality("3 constructor")).toBeUndefined();
 });

@@ -1,3 +1,4 @@
+// A row compares a published value (a string, whose last digit gives its precision) with ours: `row(name, kind, published, ours)`.
 import { describe, expect, it } from "vitest";
 import { compare, jsonLine, lastDigit, MISSED_FROM, missesOf, summaries } from "./compare.ts";
 import type { PublishedModel, PublishedRow } from "./published.ts";
@@ -50,6 +51,7 @@ describe("the summary of a comparison", () => {
     const [exact, measured] = summaries(compared);
     expect(exact).toMatchObject({ kind: "exact", rows: 1, missed: 0, medianError: 0 });
     expect(measured).toMatchObject({ kind: "measured", rows: 3, missed: 1, worst: { row: "d" } });
+    // The median of 10 %, 5 % and 50 %.
     expect(measured.medianError).toBeCloseTo(0.1, 12);
   });
 

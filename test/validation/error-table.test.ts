@@ -1,3 +1,5 @@
+// The error table gives the range of the ratio ours / published, per quantity and hardware. Only rows of the kind "measured" that name
+// an outcome count as predictions.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
@@ -30,6 +32,7 @@ describe("the errors that results quote", () => {
         ...["fitted", "restated", "calculated", "exact"].map((kind) => row(kind, "lifetime", "1", 99)),
       ),
     );
+    // 150 / 100 = 1.5. A current of 4 instead of 10 is a lifetime 2.5 times as long.
     expect(table).toEqual([
       { quantity: "lifetime", radio: "r", board: "b", protocol: "p", count: 2, lowRatio: 1.5, highRatio: 2.5 },
       { quantity: "latency", radio: "r", protocol: "q", count: 1, lowRatio: 0.5, highRatio: 0.5 },
@@ -58,6 +61,8 @@ describe("lifetime ranges", () => {
         range: () => ({ worstDays: 100, nominalDays: 300, measuredDays, measuredOnWorstCellDays: measuredDays / 2 }),
         ...more,
       });
+    // The range is 100 to 300 days, a width of 3. Of the two nodes inside, only 250 / 2 days stays inside on the worst-case cell.
+    // The last two nodes are excluded: one supplied a constant of the range, and one was fitted.
     const rows = [node(99), node(150), node(250), node(301), node(150, { setsRange: true }), node(150, {}, "fitted")];
     expect(coverageOf(checkRanges(modelOf(...rows)))).toMatchObject({
       ...{ nodes: 4, below: 1, inside: 2, above: 1, insideOnWorstCell: 1, medianWidth: 3 },
@@ -65,6 +70,7 @@ describe("lifetime ranges", () => {
   });
 
   it("are not tested on a measured current that outlasts the shelf life, which any range would contain", () => {
+    // 3650 days: a shelf life of ten years.
     expect(checkRanges(publishedModels).filter(({ measuredDays }) => measuredDays >= 3650)).toEqual([]);
   });
 

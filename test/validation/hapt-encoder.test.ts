@@ -41,6 +41,7 @@ it.skipIf(!hasData)(
     const { at } = await sweep({ ...scenario, ...rivals }, { directory, workers: 1 });
     const [{ arms }] = at.comparison.groups;
     expect([at.metric, at.value >= 0.83]).toEqual(["accuracy", true]);
+    // `rivals.protocols` is in the expected order, from most messages to fewest.
     const byMessages = arms.toSorted((a, b) => b.estimates.transmissions.mean - a.estimates.transmissions.mean);
     expect(byMessages.map(({ protocol }) => protocol)).toEqual(Object.keys(rivals.protocols));
   },

@@ -29,6 +29,7 @@ describe("exact rows", () => {
   });
 
   it("are missed by a wrong model: a linear battery without the rate-capacity effect (negative control)", () => {
+    // 330 C = 5.5 A·min, which lasts 11 min at 0.5 A without the rate-capacity effect.
     const tank = createLinearBattery(330);
     const twin: PublishedModel = {
       ...batteries,

@@ -1,3 +1,6 @@
+// Fits channels to synthetic measurements with known parameters: `SITE` for link tables, `DEVICES` for LoRaWAN uplink logs.
+// A check compares measured PDRs with those predicted `before` and `after` calibration; `errorPoints` is the mean absolute error in
+// percentage points.
 import { describe, expect, it } from "vitest";
 import { fitChannel } from "../../../src/features/calibrate/channel-fit.ts";
 import { calibrateMeasurements } from "../../../src/features/calibrate/index.ts";
@@ -13,12 +16,14 @@ const near = (found: number | undefined, expected: number, within: number) =>
   expect(Math.abs(found! - expected), `${found} for ${expected}`).toBeLessThan(within);
 
 it("the minimiser finds the minimum of a Rosenbrock valley", () => {
+  // The minimum is at (1, 1). The arguments are the start, the first steps, and how often the steps are halved.
   const { point } = minimise(([x, y]) => 1e4 * (y - x * x) ** 2 + 100 * (1 - x) ** 2, [-1, 2], [0.5, 0.5], 12);
   near(point[0], 1, 0.05);
 });
 
 it("the log of the normal CDF stays accurate beyond underflow", () => {
   near(logBelow(-30.0001), logBelow(-30), 0.01);
+  // ln Φ(−x) ≈ −x²/2 − ln(x·√(2π)).
   near(logBelow(-100), -5005.524, 0.01);
 });
 
@@ -44,6 +49,7 @@ describe("a link table with positions", () => {
     const biased = fitted(linkTest({ offsetDb: 6 }));
     near(biased.offsetDb, 6, 1);
     near(biased.pathLoss?.referenceLossDb, SITE.referenceLossDb, 4);
+    // The specified sensitivity is about 6 dB better than that of the radio which generated the table.
     near(fitted(table, ["radio.sensitivity=-106 dBm"]).offsetDb, 6, 1);
   });
 
@@ -56,6 +62,7 @@ describe("a link table with positions", () => {
 
   it("predicts the links of held-out nodes", () => {
     const [check, ...others] = calibrateMeasurements(table).checks;
+    // 25 of the 50 nodes are held out; each point is a directed link between two of them.
     expect([check.split, check.points.length, others]).toEqual(["nodes", 25 * 24, []]);
     expect(check.after.errorPoints).toBeLessThan(check.before.errorPoints / 2);
     near(check.after.goodNeighbours / check.measuredGoodNeighbours, 1, 0.25);
@@ -103,6 +110,7 @@ describe("an uplink log", () => {
 
   it("predicts its held-out second half at each radio setting", () => {
     const [{ split, points, before, after }] = calibrateMeasurements(uplinkLog()).checks;
+    // 3 devices × 2 radio settings share the 1000 held-out frames of each device.
     expect([split, points.map(({ frames }) => frames)]).toEqual(["time", Array(6).fill(500)]);
     expect(after.errorPoints).toBeLessThan(3);
     expect(before.errorPoints).toBeGreaterThan(10);

@@ -18,6 +18,7 @@ const links = file("links.csv.gz", gzipSync("from,to,pdr\na,b,1\na,c,0\n"));
 
 it("computes link distances, and warns of nodes without a position", () => {
   const measured = readMeasurements(links, file("places.csv", "name,x,y,z\na,0,0,0\nb,3,4,12\n"));
+  // √(3² + 4² + 12²) = 13, and c has no position.
   expect(measured.links.map(({ distanceM }) => distanceM)).toEqual([13, undefined]);
   expect(measured.warnings.map(({ code }) => code)).toEqual(["left-out"]);
   expect(readMeasurements(links).warnings).toEqual([]);

@@ -1,3 +1,5 @@
+// `compareRuns` finds the first observable event (boot, frame, delivery …) at which two runs differ, by narrowing down time windows.
+// In its result, `first.here` is that event in each run, `first.before` the 3 preceding ones, and `only` the nodes unique to each run.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ComparedRun, compareRuns, type RunComparison } from "../../../src/features/diff/compare-runs.ts";
@@ -20,6 +22,7 @@ protocols:
   resonance: { threshold: 0.1 }
 `;
 
+// One side of a comparison, with the overrides `set`. From `forkAtUs` on, `forkSet` applies as well.
 function sideOf(
   protocol: string,
   set: readonly string[] = [],
@@ -106,6 +109,7 @@ describe("two runs", () => {
         : { here: [mine[at], theirs[at]], atUs: Math.min(JSON.parse(mine[at]).atUs, JSON.parse(theirs[at]).atUs) };
     });
     const expected = parts.filter((part) => part !== undefined).sort((x, y) => x.atUs - y.atUs)[0];
+    // `windows`: time windows per search step. A window with at most `few` events is compared directly.
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5000 }), fc.constantFrom(0, 1, 5, 50, 1e6), (windows, few) => {
         const { first } = outcome(sideOf("deadband", sets[0]), sideOf("deadband", sets[1]), {
@@ -130,6 +134,7 @@ describe("two runs", () => {
   });
 
   it("with different seeds are compared by events, independent of internal node numbering", () => {
+    // All nodes boot at 0 s, so the runs agree on those events whatever the seed.
     const quiet = ["protocols.deadband.delta=10000 Hz", "nodes.bootSpread=0 s"];
     const { digests, first } = outcome(sideOf("deadband", quiet), sideOf("deadband", [...quiet, "seed=two"]));
     expect(digests[0]).not.toBe(digests[1]);

@@ -1,3 +1,5 @@
+// The scenario (explain-scenario.ts) is the line node-1, node-2, gateway, node-3, node-4. Every node reads 50 °C every 10 s, except that
+// node-1 reads 70 °C from 300 to 420 s, which is the only alarm. The deadband is 5 °C, and a link makes 3 attempts per frame.
 import { describe, expect, it } from "vitest";
 import { explained } from "./explain-scenario.ts";
 

@@ -1,3 +1,5 @@
+// The scenario (explain-scenario.ts) is the line node-1, node-2, gateway, node-3, node-4.
+// The optional last argument of `cutOff` restricts the question to one node.
 import { describe, expect, it } from "vitest";
 import { explained } from "./explain-scenario.ts";
 

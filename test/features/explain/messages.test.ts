@@ -1,3 +1,5 @@
+// The scenario (explain-scenario.ts) is the line node-1, node-2, gateway, node-3, node-4, for 20 min. node-1's reading jumps at 300 s,
+// just after the faults below begin. A story explains one message; its `stages` divide the latency.
 import { describe, expect, it } from "vitest";
 import { QuestionError } from "../../../src/run/input-error.ts";
 import { explained, metricsOf } from "./explain-scenario.ts";
@@ -55,6 +57,7 @@ describe("false reports of dead nodes", () => {
   const WILL = ["protocols.mqtt-deadband.will=status/{node}", "protocols.mqtt-deadband.keepAlive=30 s"];
 
   it.each([
+    // Each row: protocol, overrides, and the number of false reports (`undefined`: at least 2).
     ["deadband", [LONG_CUT, HEARTBEAT], 1],
     ["mqtt-deadband", [LONG_CUT, ...WILL], 1],
     ["flood", [LONG_CUT, HEARTBEAT, ...EVERYONE], undefined],
@@ -64,6 +67,7 @@ describe("false reports of dead nodes", () => {
     const { counts, findings } = explained(set, protocol, {}).survey!;
     expect(counts["false death"]).toBe(metricsOf(set, protocol).falseDeathNotices);
     expect(counts["false death"]).toBe(count ?? Math.max(2, counts["false death"]));
+    // Node 0 is node-1.
     const found = findings.find(({ kind, node, atUs }) => kind === "false death" && node === 0 && atUs > 295e6);
     expect(found === undefined).toBe(count === 0);
     if (found === undefined) return;

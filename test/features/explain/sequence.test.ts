@@ -1,3 +1,5 @@
+// The nodes form the line node-1, node-2, gateway, node-3, node-4, and a link makes 3 attempts per frame.
+// A diagram's step with a `to` is an arrow (a frame); one without is an event at the node `from`.
 import { describe, expect, it } from "vitest";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
@@ -69,6 +71,7 @@ describe("the sequence diagram of a message", () => {
     const { draw, messageAfter, frames } = simulate("mqtt", [CUT, "sensor.every=10 s"]);
     const message = messageAfter(66e6);
     const diagram = draw({ message });
+    // The jamming ends at 85 s.
     const sent = frames.filter(({ from, atUs }) => from === "node-1" && atUs >= message.atUs && atUs < 85e6);
     const lost = arrowsOf(diagram).filter(({ outcome }) => outcome === "link-loss");
     expect(sent.length).toBeGreaterThan(2);
@@ -91,6 +94,7 @@ describe("the sequence diagram of a message", () => {
 
   it("does not mistake a counter named 'published' for a publication", () => {
     const trace = new Trace(10);
+    // At 1 µs, at node 0, without a cause or a message.
     trace.add(1, 0, trace.kind("published", "node"), -1, -1, 0, 0);
     const scope = { title: "", fromUs: 0, untilUs: 2, source: 0, sinks: new Set<number>(), hasRelayed: true };
     expect(drawSequence(trace, ["a"], scope).steps).toMatchObject([{ atUs: 1, from: "a" }]);
@@ -127,6 +131,7 @@ describe("the sequence diagram of a time window", () => {
     const { draw, frames } = simulate("mqtt");
     const { steps } = draw({ fromUs: 0, untilUs: Infinity });
     expect(steps.length).toBe(MAX_STEPS);
+    // The step without a node stands for the omitted ones.
     expect(steps.filter(({ from }) => from === undefined).length).toBe(1);
     expect(steps.map(({ atUs }) => atUs)).toEqual(steps.map(({ atUs }) => atUs).sort((a, b) => a - b));
     expect(frames.at(-1).atUs - steps.at(-1).atUs).toBeLessThan(1e6);

@@ -20,6 +20,7 @@ function traceOf(rows: readonly (readonly [number, number, string, number, numbe
   return trace;
 }
 
+// `receivers` are the nodes in range of a sender. node-9 boots only after the message.
 function failureOf(
   rows: Parameters<typeof traceOf>[0],
   receivers: readonly number[] = [GATEWAY, RELAY],
@@ -39,6 +40,8 @@ function failureOf(
 
 const causeOf = (...args: Parameters<typeof failureOf>) => failureOf(...args).text;
 
+// Row 0 is the publication, so listed rows count from 1; the cause −1 is none. A queued frame's number is its length, and a frame on
+// air has its length and its airtime in µs: sent at 10 µs, it ends at 1010 µs.
 const queued = [0, ORIGIN, "frame queued", 0, GATEWAY, 30] as const;
 const sent = [10, ORIGIN, "frame on air", 1, GATEWAY, 40, 1000] as const;
 const collision = [1010, GATEWAY, "collision", 2, ORIGIN] as const;
@@ -60,6 +63,7 @@ describe("the explanation of an undelivered message", () => {
       [10, ORIGIN, "frame on air", 1, ALL, 40, 1000],
       [1010, RELAY, "received", 2, ORIGIN],
     ] as const;
+    // The filter's distance and threshold, in millionths.
     const refused = [1010, RELAY, "not-accepted", 3, ALL, 110_000, 350_000] as const;
     const expected = "reached node-7, of which none forwarded it; ";
     expect(causeOf([...flood, refused])).toBe(
@@ -110,6 +114,7 @@ describe("the explanation of an undelivered message", () => {
   });
 
   it("counts all attempts between two nodes, but not pings", () => {
+    // An attempt `s` seconds later: the second if `cause` is 0 (rows 4 to 6), otherwise the third (rows 7 to 9).
     const again = (s: number, cause: number, bytes = 30) =>
       [
         [s * 1e6, ORIGIN, "frame queued", cause, GATEWAY, bytes],

@@ -1,3 +1,5 @@
+// A hunt runs trials (variants of a scenario with random faults), and shrinks each distinct failure into a finding.
+// The test protocol's `bug` setting plants a defect. `host.always` asserts a condition; `host.sometimes` counts how often one holds.
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
@@ -62,6 +64,7 @@ protocols: { direct: { from: ./my code/direct.ts } }
 );
 const withBug = (bug: string) => ({ set: [`protocols.direct.bug=${bug}`], runs: 24, throws: false });
 const inFolder = (name: string) => join(temporary.folder, name);
+// The result without its wall-clock time.
 const stable = (result: object) => ({ ...result, tookS: 0 });
 
 describe("a hunt with in-process workers", () => {
@@ -87,6 +90,7 @@ describe("a hunt with in-process workers", () => {
     const result = await hunt(file, { runs: 24, workers: 1 });
     expect(result).toMatchObject({ runs: 24, refused: 0, stoppedBy: "runs", findings: [] });
     expect(result.neverTrue).toEqual(["direct: is hot"]);
+    // 24 trials of 5 min.
     expect(result.coverage).toMatchObject({ simulatedS: 24 * 300, protocols: { direct: 24 } });
     expect(result.coverage.sometimes["direct: reboots"]).toBeGreaterThan(0);
     const { down = 0, added = 0, "uptime-wrap": wraps = 0 } = result.coverage.faults;
@@ -96,6 +100,7 @@ describe("a hunt with in-process workers", () => {
   it("gives the same findings for any number and speed of workers, and other coverage with another seed", async () => {
     const alone = await hunt(file, { ...withBug("always"), workers: 1 });
     const first = alone.findings[0].run - 1;
+    // Delays the first failing trial, so that later ones finish before it.
     beforeJob.mockImplementation(({ task, input }) => task === "judge" && input[0] === first && sleep(200));
     const together = await hunt(file, { ...withBug("always"), workers: 3 }).finally(() => beforeJob.mockReset());
     expect(alone.findings).toMatchObject([{ kind: "always", property: "stays up", faults: 1, isRepeatable: true }]);
@@ -169,7 +174,7 @@ describe("a hunt with in-process workers", () => {
     expect((await called("run", finding.file!, "--check")).code).toBe(1);
   });
 
-  it("draws a run that exceeds its event budget only up to that point", async () => {
+  it("ends a finding's sequence diagram before the time at which the event budget ran out", async () => {
     const set = ["protocols.direct.bug=spins", "check.eventBudget=1000"];
     const [finding] = (await hunt(file, { set, runs: 1, throws: false })).findings;
     expect(finding.kind).toBe("budget");
@@ -190,6 +195,7 @@ describe("a hunt with in-process workers", () => {
     const controller = new AbortController();
     const onProgress = ({ findings }: { findings: number }) => findings > 0 && controller.abort();
     const result = await hunt(file, { ...withBug("names"), workers: 1, signal: controller.signal, onProgress });
+    // Each sample fails an assertion with a new name, so one trial reaches the limit of 20 findings per kind.
     expect([result.runs, result.findings.length]).toEqual([1, 20]);
   });
 

@@ -58,6 +58,7 @@ export default defineProtocol({
 `;
 
 const folder = projects()({ "flood.ts": FLOOD });
+// Jams node-2 from 60 to 150 s, long enough to trigger the bugs. The 4 min allowed for recovery then end at 06:30.
 const JAM = { kind: "jammed", who: ["node-2"], at: "1 min", for: "90 s" };
 const SLEEPING = { radio: { kind: "ieee802154", listening: "lpl" } };
 
@@ -77,6 +78,8 @@ const judge = (bug, changes) => {
   expect(judgement.refused).toBeUndefined();
   return judgement;
 };
+// The kinds of failure found. "recovery": a node is not heard again after the last fault. "current" and "traffic": a node's current,
+// or the traffic, stays high.
 const kindsOf = (bug, changes) => judge(bug, changes).failures.map(({ kind }) => kind);
 const runChecked = (trial, flags = ["--check"]) => {
   writeFileSync(join(folder, "trial.yaml"), JSON.stringify(trial));
@@ -167,6 +170,7 @@ describe("liveness", () => {
   });
 
   it("does not require messages from send-on-delta if a reboot left its reference within delta of all readings", () => {
+    // Readings alternate between 0 and 10, but are 5 around the reboot at 90 s. Both values are within delta = 6 of that reference.
     const rows = Array.from(
       { length: 43 },
       (_, i) => `${new Date(i * 1e4).toISOString()},${i > 5 && i < 16 ? 5 : 10 * (i % 2)}`,
@@ -261,7 +265,7 @@ describe("a failure", () => {
     expect(() => run(scenario, { isChecked: true })).toThrow(expect.objectContaining({ name: "ScenarioError" }));
   });
 
-  it("of the event budget begins at exactly one event over it", () => {
+  it("is reported one event over the event budget, but not at the budget", () => {
     const { events } = judge("none", { faults: [] }).coverage;
     const found = (eventBudget) => kindsOf("none", { faults: [], check: { eventBudget } });
     expect([found(events), found(events - 1)]).toEqual([[], ["budget"]]);

@@ -1,3 +1,5 @@
+// Shrinking reduces a failing trial (a scenario with faults) to a smaller one that fails in the same way.
+// `shrink(kind, fails)` fakes a failure at 450 s: of liveness ("recovery"), of safety ("twice") or of an expectation ("expect").
 import { describe, expect, it } from "vitest";
 import { judgeTrial } from "../../../src/features/hunt/judge.ts";
 import { SearchSpace } from "../../../src/features/hunt/search-space.ts";
@@ -45,6 +47,7 @@ function rebootsWhileJammed({ faults = [], nodes }) {
 
 describe("shrinking", () => {
   it("reduces nodes, faults, their strength and the duration, and keeps the recovery phase and its timers", () => {
+    // `rebootsWhileJammed` needs 3 nodes and a share above 50 %, and the duration must hold the 10 min of recovery.
     const { trial, failure, runs } = shrink("recovery", rebootsWhileJammed);
     expect(trial).toEqual({
       ...TRIAL,
@@ -105,8 +108,9 @@ describe("shrinking", () => {
     expect(faults).toEqual([{ kind: "down", who: ["node-1"], at: "0 s", for: "1 s", memory: "kept" }]);
   });
 
-  it("does not weaken a fault until it fails with one seed only", () => {
+  it("keeps a fault strong enough to fail with other seeds too, if any does", () => {
     const shareOf = (one) => Number.parseInt(one.faults?.find(({ kind }) => kind === "jammed")?.share, 10);
+    // The trial's own seed fails from a share of 10 %, others from 70 %. In the second case, no other seed fails at all.
     expect(shareOf(shrink("recovery", (one) => shareOf(one) >= (one.seed === "s1" ? 10 : 70)).trial)).toBe(70);
     expect(shareOf(shrink("recovery", (one) => shareOf(one) >= 10 && one.seed === "s1").trial)).toBe(10);
   });

@@ -1,3 +1,6 @@
+// Reruns a scenario with the common faults (gateway outage, jamming, loss of the main relay); `harms` holds the effect of each.
+// `unheard` counts nodes never heard again, `behind` the nodes routed through the relay, and `strikes` a fault's occurrences.
+// The code "1" stands for the simulator's code identity, under which results are stored.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -133,6 +136,7 @@ it("a sweep injects faults with each protocol's best radio settings", async () =
     for (const { harms } of protocols) {
       expect(Object.keys(harms)).toEqual(["gateway", "jam"]);
       // The baseline has the same radio settings, so a minute of jamming changes the energy little.
+      // `energyS` is the extra energy, in seconds of fault-free operation.
       expect(Math.abs(harms.jam.energyS)).toBeLessThan(600);
     }
   }

@@ -27,6 +27,7 @@ describe("copies of inputs", () => {
 
   it("are all omitted if their total size exceeds the limit", () => {
     const files = ["/a/small.csv", "/a/large.csv"].map(file);
+    // The limit is 5,000,000 bytes in total. The small file has one byte, and "é" takes two.
     const text = (bytes: number) => (path: string) => (path === "/a/small.csv" ? "1" : "é".repeat(bytes / 2));
     expect(Object.keys(copyInputs(files, text(4_999_998)).copies)).toHaveLength(2);
     const { copies, copyOf } = copyInputs(files, text(5_000_000));

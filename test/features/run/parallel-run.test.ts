@@ -1,3 +1,5 @@
+// The protocols of one run are divided between the main thread and further threads. Those start once the run has taken `threadCostS`
+// seconds of CPU time, so −1 starts them at once.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
@@ -63,6 +65,7 @@ const simulate = (job: ProtocolJob, post: (answer: unknown) => void) => post(sim
 
 it.each([2, 3, 8])("%i workers give the same result and tables as one", async (workers) => {
   const { output, begun, progress, threads } = await withThreads(simulate, { workers, threadCostS: -1 });
+  // The main thread counts as a worker and runs mqtt; the others take protocols from the end of the list.
   expect({ begun, threads }).toEqual({ begun: ["por", "deadband"], threads: Math.min(workers - 1, 2) });
   expect(JSON.stringify(output.result)).toBe(JSON.stringify(sequential.result));
   expect(output.tables).toEqual(sequential.tables);
@@ -83,6 +86,7 @@ it.each([
   [
     "dies",
     (job: ProtocolJob) => {
+      // Reports progress first, so that the job counts as started.
       job.slices[0] = 1;
       throw new Error("out of memory");
     },

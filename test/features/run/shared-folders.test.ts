@@ -56,6 +56,7 @@ function filesWithLocalPath(folder: string): readonly string[] {
 describe("a shared result folder", () => {
   it.each([
     ["with a copy of its log", 0],
+    // Inputs are copied up to 5,000,000 bytes.
     ["whose log is too long to be copied", 5_000_001],
   ])("of a run has no local path, and is replayed after a move: %s", async (_, remark) => {
     const folder = project(`run-${remark}`, remark);

@@ -1,3 +1,5 @@
+// --flip varies assumptions one at a time, to see whether the ranking changes. Each range of values has `steps`, and `own` is the index
+// of the scenario's value. An arm is one protocol with one combination of settings; its `worlds` hold the metrics per seed.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -49,6 +51,7 @@ describe("a sensitivity sweep (--flip)", () => {
     });
     expect(new Set(bytes).size).toBeGreaterThan(1);
     const encoder = ranges.find(({ name }) => name === "encoder range");
+    // The deadband has no encoder, so all steps share its one arm.
     const rival = first.study.arms.find(({ protocol }) => protocol === "deadband").id;
     expect(encoder.steps.every((step) => step.arms.includes(rival))).toBe(true);
     expect((await loadStoredStudy(out)).flip).toEqual(first.study.flip);

@@ -28,6 +28,7 @@ describe("the library's sweep()", () => {
     const study = await sweep(file, { seeds: 2, faults: true, out: at("by-program") });
     expect(asJson(study)).toEqual(JSON.parse(stdout));
     expect(study.study.arms.length).toBeGreaterThan(1);
+    // The results under faults.
     expect(study.broken).toBeDefined();
     const [own, other] = ["by-program", "by-command"].map((name) => readdirSync(at(name), { recursive: true }).sort());
     expect(own).toEqual(other);

@@ -1,3 +1,5 @@
+// A shard is the part of a sweep that one machine runs (--shard 1/3). `code` identifies the simulator's code, and an arm is one protocol
+// with one combination of settings.
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -49,6 +51,7 @@ describe("results with the same key in several stores", () => {
   }
 
   it("merge independently of order and repetition, without losing a result or hiding a conflict", async () => {
+    // `place` picks one of the 9 simulations: 3 arms × 3 seeds.
     const result = fc.record({ place: fc.nat(8), outcome: fc.constantFrom("right", "right", "wrong", "failed") });
     await fc.assert(
       fc.asyncProperty(fc.array(fc.array(result, { maxLength: 8 }), { minLength: 2, maxLength: 4 }), async (parts) => {
@@ -96,6 +99,7 @@ describe("the shards of a sweep", () => {
     set,
     seeds: 3,
   });
+  // The whole sweep has 18 results: 2 node counts × (deadband + 2 Resonance thresholds) × 3 seeds.
   const shards = [1, 2, 3].map((part) => join(folder, `shard-${part}`));
   const [whole, joined] = ["whole", "joined"].map((name) => join(folder, name));
   const code = codeIdentity();

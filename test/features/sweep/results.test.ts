@@ -1,3 +1,5 @@
+// The stores are synthetic. `madeCells(n)` gives n cells (combinations of swept settings) with MQTT and Resonance. They differ in the
+// Resonance threshold, so MQTT's one simulation per seed is listed in every cell.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -52,6 +54,7 @@ describe("the list of a sweep's results", () => {
         all.sort(([a], [b]) => a - b);
         for (let i = 0; i < all.length; i += piece) {
           const results = all.slice(i, i + piece).map(([, result]) => result);
+          // Each simulation is first stored as a failure, which its result must replace.
           store.saveResults(
             PLANNED.code,
             "1",
@@ -126,6 +129,7 @@ describe("the list of a sweep's results", () => {
     expect(Object.keys(tableOf(store)[0])).toEqual(Object.keys(all[0]));
     expect(Object.keys(all[0]).at(-1)).toBe("simulation");
     const list = listResults(store);
+    // 3 cells × 2 seeds × 2 protocols; MQTT's rows in cells 1 and 2 repeat those of cell 0.
     expect([[...list.results()].length, list.repeats]).toEqual([12, 4]);
     const rows = JSON.parse(exported(store, "json", true).toString());
     expect(rows).toHaveLength(8);
@@ -202,6 +206,7 @@ describe("the list of a sweep's results", () => {
     const store = await madeStore(place(), madeCells(2), madeSeeds(3));
     store.note("study", JSON.stringify({ seeds: madeSeeds(2) }));
     expect(new Set(rowsOf(store).map(({ seed }) => seed))).toEqual(new Set(madeSeeds(2)));
+    // The third seed's simulations: one of MQTT and two of Resonance.
     expect(listResults(store).leftOut.map((note) => messages.find(note, "omittedSeeds"))).toEqual([{ count: "3" }]);
     store.close();
   });
@@ -220,6 +225,7 @@ describe("resonance results", () => {
       stderr: expect.stringContaining("--distinct"),
     });
     const distinct = await called("results", place, "--distinct");
+    // 8 rows, less MQTT's 2 repeats.
     expect([distinct.code, distinct.stderr, parse(distinct.stdout, { columns: true }).length]).toEqual([0, "", 6]);
     const file = join(place, "new/all.parquet");
     expect(await called("results", place, "--out", file)).toMatchObject({ code: 0, stdout: "" });

@@ -1,3 +1,5 @@
+// An arm is one protocol with one combination of settings: `choices` are its tuned parameters, and `worlds` its metrics per seed.
+// `simulated` counts the simulations (arm × seed) that a call ran instead of reusing; `code` identifies the simulator's code.
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -67,6 +69,7 @@ describe("a sweep", () => {
   it("simulates only new arms: unaffected protocols once per seed, and no threshold twice", async () => {
     const place = join(folder, "extended");
     const first = await sweep(requestOf([`${threshold}=0.1,0.2`]), place, code, { workers: 1 });
+    // send-all, deadband and two thresholds, with 2 seeds each.
     expect([first.simulated, first.counts.arms]).toEqual([8, 4]);
     const more = await sweep(requestOf([`${threshold}=0.1,0.2,0.3`]), place, code, { workers: 1 });
     expect(more.simulated).toBe(2);
@@ -98,6 +101,7 @@ describe("a sweep", () => {
     const { counts } = await sweep(requestOf(["encoder.range=[20, 80],[0, 100]"], 1), join(folder, "encoders"), code, {
       workers: 1,
     });
+    // Resonance with each encoder range, and the other two protocols once.
     expect([counts.cells, counts.arms]).toEqual([2, 4]);
   });
 
@@ -109,6 +113,7 @@ describe("a sweep", () => {
       Object.fromEntries(
         arms.map(({ protocol, worlds }) => [protocol, worlds.filter((one) => one !== undefined).length]),
       );
+    // A sweep in which send-all counts as dominated whenever `isBeaten` holds, which drops it after 2 seeds.
     const dropping = (place, isBeaten, workers = 1) =>
       sweep(requestOf([], seeds), join(folder, place), code, {
         workers,
@@ -170,6 +175,7 @@ describe("a sweep", () => {
     const ran = parts.map(({ study }) =>
       study.arms[0].worlds.flatMap((one, seed) => (one === undefined ? [] : [seed])),
     );
+    // The indices of the seeds that each shard ran.
     expect(ran).toEqual([[0, 3], [1, 4], [2]]);
   });
 
@@ -212,6 +218,7 @@ sweep: { sensor.file: [a.csv, b.csv] }
     );
     const again = (name, seeds) =>
       sweep({ file: join(project(name), "log.yaml"), seed: undefined, set: [], seeds }, place, code, { workers: 1 });
+    // 2 files × 2 protocols.
     expect((await again("before", 1)).simulated).toBe(4);
     writeFileSync(join(project("before"), "b.csv"), log(60));
     const changed = await again("before", 1);
@@ -239,6 +246,7 @@ sweep: { sensor.file: [a.csv, b.csv] }
     const place = join(folder, "damaged");
     const whole = await sweep(requestOf([], 2), place, code, { workers: 1 });
     const store = await SweepStore.open(join(place, "results.sqlite"));
+    // `sum` is the row's checksum.
     store.statement("UPDATE results SET sum = sum + 1 WHERE id = 2").run();
     store.close();
     await expect(loadStoredStudy(place)).rejects.toThrow("Run the same sweep again");
@@ -273,6 +281,7 @@ describe("the threads of a sweep", () => {
       onProgress: ({ simulationsDone }) => simulationsDone >= 4 && cut.abort(),
     });
     expect(part.isWhole).toBe(false);
+    // 4 arms × 4 seeds.
     expect(part.counts.done).toBeLessThan(16);
     const rest = await sweep(requestOf([`${threshold}=0.1,0.2`], 4), place, code, { workers: 1, threads });
     expect(part.simulated + rest.simulated).toBe(16);

@@ -32,6 +32,7 @@ it("a sweep varies the warm-up, warns once of idle listening and shows the stage
     join(folder, "out"),
   );
   const { arms, warnings, warmupS }: Study = JSON.parse(stdout).study;
+  // 2 nodes × 6 readings per minute, over the 8 and 5 minutes after the warm-up.
   expect(arms.filter(({ kind }) => kind === "send-all").map(({ worlds }) => worlds[0]!.transmissions)).toEqual([
     96, 60,
   ]);

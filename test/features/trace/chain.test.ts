@@ -1,3 +1,5 @@
+// A chain lists the trace rows that caused a delivery, each with its own `row` and that of its `cause`.
+// The tests use the delivery with the longest chain, on a lossy line where only TCP retransmits.
 import { rmSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { traceCauses } from "../../../src/features/trace/index.ts";
@@ -46,6 +48,7 @@ describe("the chain of a retransmitted message", () => {
     const some = JSON.stringify(short.answer);
     const whole = JSON.stringify((await traceCauses(folder, "mqtt", { message, all: true })).answer);
     const rowCount = (text) => text.match(/\d\.\d{6} s/g).length;
+    // The abridged chain replaces omitted rows by their count, as "(N …".
     const hidden = [...some.matchAll(/"\((\d+) /g)].reduce((sum, [, count]) => sum + Number(count), 0);
     for (const { text } of [...causes, ...losses]) expect(whole).toContain(text);
     for (const { text } of timeouts) expect(some).toContain(text);

@@ -1,3 +1,4 @@
+// `madeUpSensor` has 540 windows (segments of a signal) in three states, ten windows at a time. A third of them is held out.
 import { describe, expect, it } from "vitest";
 import { setupStream } from "../../../models/base/random.ts";
 import { stateOfValue } from "../../../models/base/signal-windows.ts";
@@ -39,6 +40,7 @@ const layers = [
 describe("backpropagation", () => {
   it.each(["softmax", "huber"])("matches the numerical gradient of the %s loss", (loss) =>
     onBackend("js", async (tf) => {
+      // Two examples of 12 samples × 2 channels with one-hot targets. `kept: 3` makes the fourth layer the head.
       const batch = { size: 2, inputs: values(48), targets: Float32Array.of(0, 1, 0, 0, 0, 1) };
       const compute = () => lossAndGradients(tf, { input, layers, kept: 3, loss }, batch);
       const { gradients } = compute();
@@ -46,6 +48,7 @@ describe("backpropagation", () => {
         for (const part of ["weights", "biases"]) {
           expect(gradients[at][part].some((one) => Math.abs(one) > 0.003)).toBe(true);
           for (const [i, value] of [...layer[part].entries()]) {
+            // A central difference; the step of 0 restores the value.
             const [up, down] = [1e-3, -1e-3, 0].map((step) => {
               layer[part][i] = value + step;
               return compute().loss;
@@ -96,6 +99,7 @@ describe("training", () => {
     const { model } = await trainOn(madeUpSensor());
     // Each state lasts ten windows.
     for (const isTernary of [false, true]) {
+      // 0.5 is the smoothing factor.
       const { encode, decode } = model.encoder(0.5, isTernary);
       expect([7, 17, 27].map((window) => stateOfValue(decode(encode(window).components)))).toEqual([0, 1, 2]);
     }
@@ -133,6 +137,7 @@ describe("training", () => {
   it("trains the node's networks on the known states only, and the receivers' on all", async () => {
     const changes = { knownStates: ["fast", "slow"] };
     const { scores, file } = await trainOn(madeUpSensor(), changes);
+    // The node never predicts the unknown third state, so at best 2/3 of its labels are right.
     expect(scores.label.confusion.map((row) => row[2])).toEqual([0, 0, 0]);
     expect(scores.label.accuracy).toBeCloseTo(2 / 3, 1);
     for (const method of ["vector", "features", "channels"]) expect(scores[method].accuracy).toBeGreaterThan(0.8);
@@ -148,6 +153,7 @@ describe("training", () => {
     const recordings = [{ name: "a", group: "a", isHeldOut: false, first: 0, count: 1e6 }];
     const signal = { recordings, length: 50, channels: Array(64).fill(""), states: ["common", "rare"] };
     const windows = sampleWindows({ signal, labels: { stateOf: (window) => Number(window === 777) } }, "training", 0);
+    // Windows × samples × channels; the whole recording has 3.2e9 values.
     expect(windows.length * 50 * 64).toBeLessThan(70e6);
     expect([new Set(windows).size, windows.includes(777), Math.max(...windows) > 999e3]).toEqual([
       windows.length,

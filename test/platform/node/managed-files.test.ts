@@ -1,3 +1,5 @@
+// Managed files are those that the program wrote and may replace. `claimFiles` reserves their names before the work begins, and throws if
+// one is the user's; `writeManaged` writes them.
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -69,6 +71,7 @@ describe("managed files in a shared folder", () => {
     writeManaged(base, { "report.html": "newer" });
     write("report.html", "older");
     expect(() => claimFiles(base, NAMES)).toThrow("report.html");
+    // An older version writes the study header without a checksum.
     store.note("study", JSON.stringify({ seeds: [] }));
     store.close();
     claimFiles(base, NAMES);

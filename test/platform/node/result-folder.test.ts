@@ -1,3 +1,5 @@
+// `reserveFolder` creates a hidden staging folder (a draft), and `publishFolder` moves it into place. A draft's `.draft` file, the owner
+// mark, names the host and process that write it.
 import { spawnSync } from "node:child_process";
 import {
   existsSync,
@@ -32,6 +34,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(base, { recursive: true }));
 
+// The files of a minimal result folder, with `mark` as their content to tell versions apart.
 const files = (mark: string) => ({
   ...Object.fromEntries(REQUIRED_FILES.map((name) => [name, mark])),
   "inputs/readings.csv": mark,

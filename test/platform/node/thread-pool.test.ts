@@ -51,8 +51,9 @@ it("does not reuse a thread that has died while idle", async () => {
   expect(await run(pool, "answer")).toEqual([{ outcomes: [] }]);
 });
 
-it("throws if a thread dies and the caller reports no failures", async () => {
+it("throws if a thread dies and the caller treats that as fatal", async () => {
   fakeThreads();
+  // `true` is `isDeathFatal`.
   await expect(new ThreadPool().run({ does: "crash" }, new AbortController().signal, true)).rejects.toThrow("memory");
 });
 

@@ -1,3 +1,4 @@
+// Node can crash if a thread is terminated while it loads its modules, so `startThread` defers termination until they are loaded.
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -30,6 +31,7 @@ describe("a thread", () => {
     const ours = slowProgram("ours");
     await startThread(ours.program).terminate();
     expect(ours.isLoaded()).toBe(true);
+    // Control: a plain Worker is terminated before it has loaded.
     const plain = slowProgram("plain");
     await new Worker(plain.program).terminate();
     expect(plain.isLoaded()).toBe(false);
@@ -40,6 +42,7 @@ describe("a thread", () => {
     const codes = programs.map(({ program }) => new Promise((resolve) => startThread(program).once("exit", resolve)));
     await endThreads();
     expect(programs.map(({ isLoaded }) => isLoaded())).toEqual([true, true]);
+    // 1 is the exit code of a terminated worker.
     expect(await Promise.all(codes)).toEqual([1, 1]);
   });
 });

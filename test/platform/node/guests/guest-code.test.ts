@@ -1,3 +1,4 @@
+// A guest is the user's code that simulated nodes run. `readGuest` bundles a Node program with its packages, or gives a reason why not.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

@@ -17,6 +17,7 @@ describe("a user protocol", () => {
 
   it("keeps its own setting named accelerator", async () => {
     const own = 'accelerator: { type: "integer", doc: "A factor.", default: 1 }, fanout: {';
+    // The 3 goes to the protocol's own parameter, so the node has no accelerator.
     expect(await shareWith(gossipWith("fanout: {", own), "3")).toBeNull();
   });
 });

@@ -1,3 +1,5 @@
+// The tests edit the example protocol scenarios/own/my-protocol.ts (`GOSSIP`), which runs as gossip.ts.
+// Most table rows hold a passage, its replacement, and words expected in the error. `nix` is an undefined name.
 import { describe, expect, it } from "vitest";
 import { calledIn } from "../../../cli/call.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
@@ -121,6 +123,7 @@ describe("nondeterministic code", () => {
   });
 
   it("is detected if state kept between runs has an effect only late in the run", async () => {
+    // Sample 27 of 30 is near the end. The four nodes raise `late` to 4 in one run, so only a second run behaves differently.
     const { code, stderr } = await runOf(`let late = 0;\n${sometimes("block.firstOrdinal === 27 && ++late > 4")}`);
     expect(messages.find(stderr, "stateOutsideNode")).toBeDefined();
     expect(code).toBe(2);

@@ -46,6 +46,7 @@ describe("resonance new", () => {
   });
 
   it.each([
+    // Each row: a passage of the manual's code, its replacement, and the violations as [invariant, property].
     ["best < 256", "best < 256", []],
     ["best < 256", "best < 1", [["always", "the draw fits a byte"]]],
     ["Math.max(best, frame[0]!)", "best", [["eventually", "all agree"]]],
@@ -55,6 +56,7 @@ describe("resonance new", () => {
     const { code, stdout } = await calledIn(folder, "run", "./s.yaml", "--json", "--check");
     const { violations, sometimes } = JSON.parse(stdout).protocols.mine;
     expect(violations.map(({ invariant, property }) => [invariant, property])).toEqual(expected);
+    // The exit code is 1 with a violation, and 0 without.
     expect([code, sometimes["a larger draw arrives"] > 0]).toEqual([expected.length, true]);
   });
 

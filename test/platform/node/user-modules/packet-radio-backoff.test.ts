@@ -51,6 +51,7 @@ it("retransmits after a uniform back-off from the ACK timeout", () => {
   // The frame, the receiver's turnaround, its ACK, 1 µs until the timeout, and the sender's turnaround.
   const fixedUs = 2 * (AIRTIME_US + TURNAROUND_US) + 1;
   const gapsUs = starts.slice(1).map((us, i) => us - starts[i] - fixedUs);
+  // Longer gaps lead to the next period's frame, not to a retransmission.
   const backoffsUs = gapsUs.filter((us) => us < PERIOD_US / 3);
   expectUniform(backoffsUs, 3000, 8000);
 });

@@ -46,6 +46,7 @@ protocols: { mine: { from: ./sender.ts, gapUs: 20000 } }`,
   const { metrics, violations } = run(loadScenario(join(folder, "s.yaml"), { set }), { isChecked: true }).result
     .protocols.mine!;
   expect(violations).toEqual([]);
+  // `share` is the packet delivery ratio.
   return { ...metrics, share: (metrics.facts.got ?? 0) / metrics.facts.sent! };
 }
 
@@ -72,6 +73,8 @@ describe("many senders", () => {
 
 describe("one leaf", () => {
   // Charge above the radio's sleep current, in mA × ms.
+  // Wake-up is 2 ms at 1 mA, a frame 1 ms at 20 mA, and `listen` is per ms at 10 mA. Listening covers turnarounds (0.1 ms each),
+  // the linger time, an ACK (0.36 ms), or back-off and CCA (0.45 ms).
   const [wake, send, listen] = [2 * 0.999, 1 * 19.999, 9.999];
   it.each([
     ["", "0 s", wake + 0.1 * listen + send],
@@ -80,6 +83,7 @@ describe("one leaf", () => {
     ["listenBeforeTalk: { backoffUs: [400, 400], listenUs: 50, attempts: 1 }", "0 s", wake + 0.55 * listen + send],
   ])("draws the hand-calculated charge per message: %s, linger %s", (members, linger, microC) => {
     const { energyJ, facts } = metricsOf(members, `radio.linger=${linger}`, "duration=1.019 s");
+    // The board's and the radio's sleep currents; the supply is 3 V.
     const asleepC = 1.019 * (3.16e-6 + 1e-6);
     expect((1e6 * (energyJ! / 3 - asleepC)) / facts.sent!).toBeCloseTo(microC, 6);
   });
@@ -105,11 +109,13 @@ describe("one leaf", () => {
 
   it("retransmits lost and unacknowledged frames, and delivers each once", () => {
     const { share, facts } = metricsOf(ACKNOWLEDGED, "channel.loss=40 %");
+    // Three attempts. A frame is delivered unless all are lost, and reported lost unless one attempt's frame and ACK both arrive.
     expect(Math.abs(share - (1 - 0.4 ** 3))).toBeLessThan(0.025);
     expect(Math.abs(facts.lost! / facts.sent! - (1 - 0.6 ** 2) ** 3)).toBeLessThan(0.04);
   });
 
   it("drops frames when its queue is full", () => {
+    // A frame is offered every 0.55 ms and takes 1.1 ms with its turnaround, so half of about 1800 are dropped.
     const { share, losses } = metricsOf("", "protocols.mine.gapUs=550", "duration=1 s", "radio.queue=8");
     expect([share, losses["queue-full"]! > 800]).toEqual([expect.closeTo(0.5, 1), true]);
   });

@@ -1,3 +1,5 @@
+// A family is a kind of user-defined model (board, battery, radio …). Each has an example, scenarios/own/my-FAMILY.ts, which the tests
+// edit: table rows hold the family, a passage, its replacement, and the expected effect or error.
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -113,6 +115,7 @@ it.each(["board", "battery", "accelerator"])("a group can have its own %s", (fam
     const { energyJ, lifeDays } = resultIn(folder, groups || "seed=first").metrics;
     return `${energyJ} ${lifeDays!.median} ${lifeDays!.firstDead}`;
   };
+  // No group, one node and all leaves give three different results.
   expect(new Set(["", "[node-1]", "leaves"].map(figuresOf)).size).toBe(3);
 });
 
@@ -123,6 +126,7 @@ it("a sweep varies user models and their settings, and its page runs no user cod
   const { stdout, stderr } = resonance(words, { cwd });
   expect(stderr).not.toContain("expected");
   const { arms } = JSON.parse(stdout).study;
+  // 2 boards × 2 rates, each with a different energy.
   expect(new Set(arms.map(({ worlds }) => worlds[0].energyJ)).size).toBe(4);
   expect(messages.find(readFileSync(join(cwd, "out/report.html"), "utf8"), "pageRunsNoCode")).toBeDefined();
 });

@@ -14,6 +14,7 @@ it("a fake host without uptime and assertions compiles, and so does a protocol t
 it("such a protocol runs on the fake host, with an uptime that starts at its creation and wraps", () => {
   let nowUs = 5e12;
   const node = asserting.build({}, { nodes: 1 }).create(plainHost(() => nowUs));
+  // The uptime is a 32-bit count of ms, so the second step wraps it to the same value.
   for (const stepMs of [1500, 2 ** 32]) {
     nowUs += stepMs * 1000;
     node.onTimer(0);

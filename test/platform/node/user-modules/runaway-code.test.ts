@@ -43,15 +43,18 @@ describe("the watchdog", () => {
   /** Watches a thread that is in user code at each of 20 polls. */
   function watch(cpuSPerPoll: number, callsPerPoll: number) {
     const record = createCallRecord();
+    // Element 0 counts the starts and ends of calls, so it is odd during a call.
     record[0] = 1;
     let polls = 0;
     const thread = {
       get threadId() {
         record[0] += 2 * callsPerPoll;
+        // −1 is the id of a thread that has ended.
         return ++polls > 20 ? -1 : 1;
       },
       cpuUsage: async () => ({ user: polls * cpuSPerPoll * 1e6, system: 0 }),
     };
+    // Polls every millisecond.
     return watchThread(thread, record, 1);
   }
 

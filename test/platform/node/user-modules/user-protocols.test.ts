@@ -1,3 +1,5 @@
+// `project()` makes a folder with gossip.ts (the example protocol `GOSSIP`) and s.yaml, which runs it as `mine` beside `deadband` on four
+// nodes and a gateway. `FOUR` is that scenario without `mine`.
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -101,6 +103,7 @@ describe("a sweep with a user protocol", () => {
     expect(existsSync(join(cwd, "ran"))).toBe(false);
     const page = readFileSync(join(cwd, "out/report.html"), "utf8");
     expect(messages.find(page, "pageRunsNoCode")).toBeDefined();
+    // A name from the module's source shows whether the page embeds it.
     expect([GOSSIP.includes("newestMs"), page.includes("newestMs")]).toEqual([true, false]);
   });
 
@@ -146,6 +149,7 @@ describe("a program that uses the library", () => {
 
   it("runs a protocol that it defines itself, with defaults or with settings", () => {
     const wordsOf = ({ result }: ReturnType<typeof run>) => result.protocols.silent!.metrics.facts.word;
+    // Each of the five nodes counts `words` words.
     expect(wordsOf(run(loadScenario(four()), { protocols: { silent } }))).toBe(5);
     expect(wordsOf(run(loadScenario(four(), { protocols: { silent }, set: ["protocols.silent.words=3"] })))).toBe(15);
   });

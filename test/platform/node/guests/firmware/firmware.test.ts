@@ -1,3 +1,4 @@
+// The fixtures are handlers.c and sketch.c; the setting CASE selects their behaviour. `budget` limits the instructions per instant.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -42,6 +43,7 @@ const digestOf = ({ stdout }) => JSON.parse(stdout).protocols.fw.digest;
 describe.skipIf(!hasClang)(titled("event-driven firmware"), () => {
   beforeAll(() => void buildFixture("handlers", "CFLAGS=-O2 -mbulk-memory"));
   const withCase = (CASE, more) => simulate("handlers", { env: { CASE }, budget: 100_000 }, more);
+  // Once a second, each node adds its address + 1 to a counter and logs it.
   const ticks = (step) => Array.from({ length: 19 }, (_, i) => `ticks ${step * (i + 1)}`);
 
   it("gives each node its own memory and timers", () => {
@@ -52,8 +54,10 @@ describe.skipIf(!hasClang)(titled("event-driven firmware"), () => {
 
   it("sends and receives, reports send outcomes after the handler returns, and evaluates assertions", () => {
     const { log, violations, sometimes } = withCase(1);
+    // "hello" is read into 3 bytes, from address 0; a second read finds nothing.
     expect(log("gateway")).toEqual(["length 5", "hel 0", "then 0"]);
     expect(log("node-1")[0]).toBe("neighbours end -2");
+    // Outcome 3 is DROPPED (there is no node 99), and 1 is SENT.
     expect(log("node-1").slice(1).join()).toMatch(/to 99,outcome 3/);
     expect(log("node-1").slice(1).join()).toMatch(/to 1,outcome 1/);
     expect(violations.map(({ property, node }) => [property, node])).toEqual([["is false", "node-1"]]);
@@ -64,6 +68,7 @@ describe.skipIf(!hasClang)(titled("event-driven firmware"), () => {
     ["lost", 0],
     ["kept", 3],
   ])("keeps flash across an outage, and RAM if memory is %s", (memory, count) => {
+    // Each boot logs the bytes read from flash, the boot count kept there, and the tick counter in RAM.
     const lines = ["read 0", "boots 1", "ticks 0", "read 4", "boots 2", `ticks ${count}`];
     expect(withCase(2, outage(memory)).log("node-1")).toEqual(lines);
   });
@@ -77,6 +82,7 @@ describe.skipIf(!hasClang)(titled("event-driven firmware"), () => {
 
   it("logs what printf writes", () => expect(withCase(4).log("node-1")).toEqual(["é 1.50", "two", "lines"]));
 
+  // 11 frames are sent to an inbox of 8.
   it("counts the frames that it leaves unread", () => expect(withCase(5).metrics.facts["inbox-full"]).toBe(3));
 
   it("draws random numbers that depend on seed and node", () => {
@@ -105,7 +111,7 @@ describe.skipIf(!hasClang)(titled("event-driven firmware"), () => {
       ["a wild function pointer", /misbehave/],
       ["sending without end", /budget/],
       ["endless recursion", /recurse/],
-    ].map((row, i) => [...row, 10 + i]),
+    ].map((row, i) => [...row, 10 + i]), // CASE 10 and up: node-1 misbehaves at its second tick
   )("reboots only the node with %s", (_, reason, number) => {
     const { crashes, violations, log } = withCase(number);
     expect(crashes).toMatchObject([{ node: "node-1", reason: expect.stringMatching(reason) }]);
@@ -126,6 +132,7 @@ describe.skipIf(!hasBinaryen)(titled("a sketch that blocks", hasBinaryen), () =>
 
   it("keeps its stack and heap while other nodes and its own handlers run", () => {
     const { log, violations } = withCase(0, { sensor: { kind: "none" } });
+    // Each loop() logs millis(), a heap total that grows by 6 × (address + 1), and the number of timer interrupts.
     expect(log("node-1").slice(0, 2)).toEqual(["1250 6 1", "2750 12 1"]);
     expect(log("node-2").slice(0, 2)).toEqual(["1250 18 1", "2750 36 1"]);
     expect(violations).toEqual([]);
@@ -141,10 +148,12 @@ describe.skipIf(!hasBinaryen)(titled("a sketch that blocks", hasBinaryen), () =>
 
   it("calls loop() at the poll interval", () => {
     const { log } = simulate("sketch", { env: { CASE: 3 }, poll: "100 ms" }, { sensor: { kind: "none" } });
+    // The fifth call: 250 ms in setup(), then 4 × 100 ms.
     expect(log("node-1")).toEqual(["650"]);
   });
 
   it.each([
+    // 1: delay() in a timer handler. 2: delay() 40 calls deep. 4: an endless loop of delay(0).
     [1, /outside setup/],
     [2, /DELAY_BYTES/],
     [4, /budget/],

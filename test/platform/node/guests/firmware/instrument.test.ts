@@ -1,3 +1,5 @@
+// Instrumentation adds an instruction counter ("fuel") and a check of stores against the end of RAM to a WebAssembly module.
+// The modules are assembled by hand; the arguments of `start` are the module, its fuel and the end of its RAM.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -51,6 +53,7 @@ describe("instrumented code", () => {
   });
 
   it("stores only between the null page and the end of RAM, offset included", () => {
+    // i32.store8 at the argument + 8.
     const { setup } = start(assemble([0x20, 0, 0x41, 1, 0x3a, 0, 8]), 1e9, 1000);
     const addresses = [0, NULL_BYTES - 1, NULL_BYTES, 999, 1000, 65536].map((address) => Math.max(0, address - 8));
     expect([...addresses, -4].map((at) => traps(() => setup(at)))).toEqual([
@@ -65,11 +68,13 @@ describe("instrumented code", () => {
   });
 
   it("fills memory only up to the end of RAM", () => {
+    // memory.fill from address 100, with the argument as length: 900 bytes reach the end of RAM.
     const { setup } = start(assemble([0x41, 0xe4, 0, 0x41, 1, 0x20, 0, 0xfc, 11, 0]), 1e9, 1000);
     expect([900, 901, -1].map((length) => traps(() => setup(length)))).toEqual([false, true, true]);
   });
 
   it("cannot grow its memory, and exports a marker if it has a heap", () => {
+    // memory.grow by the argument.
     const growing = start(assemble([0x20, 0, 0x40, 0, 0x1a]));
     growing.setup(1);
     expect([growing.memory.buffer.byteLength, "#heap" in growing, "#heap" in start(countdown)]).toEqual([
@@ -92,7 +97,7 @@ describe("firmware is refused", () => {
     ["with data outside its memory", assemble([], { after: section(11, [0, 0x41, 0x7f, 0x0b, 1, 1]) }), "data"],
   ])("%s", (_, bytes, word) => expect(checkFirmware(bytes).found).toContain(word));
 
-  it("or accepted, with a well-formed reason for any corrupted byte", () => {
+  it("with a well-formed reason, or else accepted, if any one byte is corrupted", () => {
     const sound = assemble([0x20, 0, 0x41, 1, 0x3a, 0, 8], { imported: "timer_stop" });
     expect(checkFirmware(sound)).toBeUndefined();
     const damage = fc.property(fc.nat(sound.length - 1), fc.nat(255), (at, byte) => {

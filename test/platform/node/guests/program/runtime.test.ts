@@ -1,3 +1,5 @@
+// `runCode` runs JavaScript on a simulated network of four nodes: a string on node-1, or code by node name ("*" for all).
+// `lines` is what node-1 logged, and `logs` what each node logged.
 import { createRequire } from "node:module";
 import { setImmediate as realLoop } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
@@ -27,6 +29,7 @@ describe("the event loop", () => {
       setTimeout(at, 2 ** 31, "overflow");
       setTimeout(() => log(process.hrtime([1, 5e8]), process.hrtime.bigint(), process.uptime()), 3250);`);
     expect(lines).toEqual([
+      // As in Node, a delay of 2³¹ ms or more becomes 1 ms.
       "overflow 1 1",
       "interval 1000 1000",
       "refreshed 1200 1200",
@@ -67,7 +70,7 @@ describe("a program has no access", () => {
     expect(lines.map((ms, i) => [CASES[i][0], Number(ms)])).toEqual(CASES);
   });
 
-  it("except through a promise of the host process (broken twin)", () => {
+  it("to the real event loop, so awaiting a promise of the host process never resumes (negative control)", () => {
     expect(runCode(`await Buffer.from.constructor("return Promise.resolve()")(); log("done")`).lines).toEqual([]);
   });
 
@@ -112,6 +115,7 @@ describe("a program has no access", () => {
     const draw = (seed) => runCode({ "*": draws.map((one) => `log(${one})`).join(";") }, { seed }).logs;
     const [first, again, other] = ["a", "a", "b"].map(draw);
     expect(again).toEqual(first);
+    // All values differ: 2 seeds × 4 nodes × each kind of draw.
     expect(new Set([first, other].flatMap(Object.values).flat()).size).toBe(2 * 4 * draws.length);
     expect(first["node-1"][1]).toMatch(/^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);
   });
@@ -221,6 +225,7 @@ it.each([
   [true, ["1", "2", "3"]],
   [false, ["1", "1", "2"]],
 ])("an outage that keeps the memory (%s) keeps the heap and restarts the timers", (isKept, counts) => {
+  // node-1 is down from 1.5 to 3 s, so the interval fires at 1, 4 and 5 s.
   const faults = outage(1, 1.5, 3, isKept);
   expect(runCode(`let n = 0; setInterval(() => log(++n), 1000)`, { seconds: 5.5, faults }).lines).toEqual(counts);
 });

@@ -1,7 +1,10 @@
+// `runCode` runs JavaScript on a simulated network, where `net`, `dgram` and `dns` are simulated too; `lines` is what node-1 logged.
+// The gateway is 10.0.0.1, and node-1 to node-3 are 10.0.0.2 to 10.0.0.4.
 import { describe, expect, it } from "vitest";
 import { outage } from "../../../../sim/guest/toy-guest.ts";
 import { runCode } from "./run-code.ts";
 
+// node-1 waits a second, so that a server on another node is listening by then.
 const NET = `const net = require("net"); await require("timers/promises").setTimeout(sim.name === "node-1" ? 1000 : 1);`;
 const watch = `(socket) => { for (const event of ["connect", "timeout", "end", "error", "close"]) socket.on(event, (error) => log(error?.code ?? event)); return socket.resume(); }`;
 /** A client on node-1 and a server on `at`. */
@@ -49,6 +52,7 @@ describe.each(["node-3", "node-1"])("a stream to %s", (at) => {
 
 it("an outage that keeps the memory resets streams and keeps ports", () => {
   const client = `watch(net.connect(80, "node-3")).on("close", () => setTimeout(() => watch(net.connect(80, "node-3")), 1000))`;
+  // node-1 and node-3 are both down from 2 to 3 s; `true` keeps their memory.
   const [[down1, up1], [down3, up3]] = [1, 3].map((node) => outage(node, 2, 3, true));
   const { lines } = converse("node-3", `net.createServer().listen(80)`, client, { faults: [down1, down3, up1, up3] });
   expect(lines).toEqual(["connect", "ECONNRESET", "close", "connect"]);
@@ -60,6 +64,7 @@ it("DNS resolves node names to their nodes, and all other names to the gateway",
   expect(lines).toEqual(["10.0.0.2 10.0.0.1 10.0.0.1", "10.0.0.4", "10.0.0.3", ...Array(3).fill("10.0.0.1")]);
 });
 
+// 1233 bytes is one more than the largest UDP payload in an IPv6 MTU of 1280.
 it("ports in use, invalid ports and missing nodes are errors", () => {
   const { lines } = runCode(`const net = require("net"), dgram = require("dgram"), report = (error) => log(error.code);
     for (const port of [70000, "/run/a.sock"]) try { net.connect(port); } catch (error) { report(error); }

@@ -1,4 +1,7 @@
-/** The digest covers every observable event, in each node's order, and nothing else. */
+/**
+ * The digest covers every observable event, in each node's order, and nothing else.
+ * The digest is a hash of a run's events, kept in total, per node and per time window (WINDOW_US).
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NameIndex } from "../../models/base/name-index.ts";
@@ -89,6 +92,7 @@ describe("the digest", () => {
       emit(new ObserverHub({ nowUs: 5 }, digest, KEYS, INDEX, []));
       return digest.total();
     };
+    // The pairs below differ in the hop count (2, 3) and in the bytes on air (20, 21).
     const frame = Uint8Array.of(1, 2, 3);
     expect(one((hub) => hub.delivered(0, "a", 7, 1, 2))).not.toBe(one((hub) => hub.delivered(0, "a", 7, 1, 3)));
     expect(one((hub) => hub.frameOnAir(0, 9, 20, 1, frame))).not.toBe(one((hub) => hub.frameOnAir(0, 9, 21, 1, frame)));

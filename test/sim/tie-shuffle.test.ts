@@ -1,3 +1,4 @@
+/** A tie is a set of simultaneous events. With a `tieShuffle` key, a run shuffles their order among nodes, which exposes races. */
 import { describe, expect, it } from "vitest";
 import type { Protocol } from "../../sim/host.ts";
 import { World } from "../../sim/world.ts";
@@ -37,6 +38,7 @@ describe("a run with shuffled ties", () => {
   it("exposes a protocol in which the first claim received wins", () => {
     const first = (tieShuffle: string | undefined) => leaderBy((present) => present, tieShuffle);
     expect(first(undefined)).toBe("node-1");
+    // Each of the three nodes wins under some key.
     expect(new Set(KEYS.map(first)).size).toBe(3);
     for (const key of KEYS) expect(first(key)).toBe(first(key));
   });

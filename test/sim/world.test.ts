@@ -1,3 +1,7 @@
+/**
+ * Invariants of small random networks of abstract links. `flooder(LIMIT, n)` floods each sample above LIMIT, at n CPU operations a sample.
+ * A digest is a hash of a run's events, and `violationsOf` runs the simulator's invariant checks.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../sim/energy/ledger.ts";
@@ -37,6 +41,7 @@ describe("every run", () => {
           const endUs = Math.min(world.diedUs[index], world.kernel.nowUs);
           const aliveUs = Math.max(0, endUs - node.bootUs);
           const of = (state: PowerState) => world.ledger.residency(index, state, endUs);
+          // The sleep current is a floor that is drawn throughout the uptime.
           expect(of(POWER_STATE.sleep)).toBe(aliveUs);
           expect(of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit)).toBe(aliveUs);
           for (let state = 0; state < POWER_STATE_COUNT; state++)

@@ -1,3 +1,4 @@
+/** After originating a message, a node's MCU stays awake for a while. Here each sample is sent, and costs 3 mA for 0.2 s. */
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { AwakeOverhead } from "../../../sim/energy/awake-overhead.ts";
@@ -39,6 +40,7 @@ describe("MCU awake overhead around messages", () => {
 
   it("counts overlapping awake periods once", () => {
     const awake = AwakeOverhead.of([{ awake: AWAKE }, {}])!;
+    // Node 0 is awake from 1 s to 1.2 s, and then until 1.35 s. Node 1 has no overhead.
     awake.extend(0, 1_000_000);
     awake.extend(0, 1_000_000);
     expect(awake.drawnC(0)).toBeCloseTo(0.0006, 15);

@@ -1,3 +1,4 @@
+/** Node 0 is a mains-powered gateway; node 1 runs on a battery and listens all the time. `silent(n)` costs n CPU operations per sample. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
@@ -38,6 +39,7 @@ describe("battery depletion", () => {
     const run = new World({ ...spec, nodes: spec.nodes.with(1, { ...spec.nodes[1], battery }) }, silent(0));
     run.runUntil(60_000_000);
     expect(run.chargeC(1, 60_000_000)).toBeCloseTo(60 * receiveA, 12);
+    // 60 s at 1.1 times the receive current.
     expect(run.depletion.remainingC(1)).toBeCloseTo(1 - 66 * receiveA, 12);
     run.run();
     expect(run.diedUs[1]).toBe(Math.ceil((1 / (receiveA + leakA)) * 1e6));
@@ -82,6 +84,7 @@ describe("battery depletion", () => {
       start: () => host.setTimer(1, 1_000_000),
     }));
     const airtimeUs = ((100 + 7 + 17) * 8 * 1e6) / 250_000; // with multicast IPv6, UDP and link-layer headers
+    // One second of listening, and 101 % or 99 % of the frame.
     const enough = receiveA * 1 + (transmitA * airtimeUs * 1.01) / 1e6;
     const tooLittle = receiveA * 1 + (transmitA * airtimeUs * 0.99) / 1e6;
     for (const [capacityC, outcome] of [

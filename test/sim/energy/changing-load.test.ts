@@ -1,3 +1,7 @@
+/**
+ * Compares a node's time of death with a numerical integration of its load, which must leave no available charge at that time.
+ * KiBaM is the kinetic battery model: charge flows from a bound well into an available well, and the node dies when the latter is empty.
+ */
 import { describe, expect, it } from "vitest";
 import type { BatteryModel } from "../../../models/battery/battery.ts";
 import { createKibam } from "../../../models/battery/kibam.ts";
@@ -95,6 +99,7 @@ describe("a node with a time-varying radio and CPU load", () => {
 
   it("dies within the stated error bound if early load changes are aggregated", () => {
     for (const recoveryPerS of [1 / 50, 1 / 500]) {
+      // (1 − c)(1 + k'S)/8 of what the largest current draws in S = 1 s, the longest aggregation; see battery-depletion.ts.
       const bound = (0.5 * (1 + recoveryPerS) * LARGEST_A * (STRETCH_US / 1e6)) / 8;
       const left = leftC({ capacityC: 3, availableFraction: 0.5, recoveryPerS });
       expect(Math.abs(left)).toBeLessThan(bound + inTwoMicrosecondsC);

@@ -1,3 +1,4 @@
+/** The ledger holds each node's time and charge per power state; the meter sums them. Node 0 is an nRF52840, node 1 a TelosB. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -109,6 +110,7 @@ test("a wake-up adds its charge to the listen state and takes no time", () => {
 test("transmit current follows the transmit power setting", () => {
   const ledger = new EnergyLedger(BOARDS, [PROCESSOR, PROCESSOR], 0, () => 0);
   ledger.powerUp(1, 0);
+  // One second each at full power, 20 dB below it, and full power again.
   const currentsA = [0, 20, 0].map((lessDb, second) => {
     ledger.setRadio(1, POWER_STATE.off, second * 1e6);
     ledger.setPowerBelowFull(1, lessDb);

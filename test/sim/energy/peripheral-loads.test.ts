@@ -1,3 +1,4 @@
+/** Peripherals (`parts`) draw a steady current, and a further one for a while at each sample. Node 0 is the gateway and has none. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
@@ -88,6 +89,7 @@ describe("peripheral loads", () => {
       const world = simulate({ ...spec, everySampleIsAnEvent });
       return world.chargeC(1, world.diedUs[1]);
     });
+    // The node dies with some of its 200 C left in the bound well. One sample draws 0.05 A for 30 s.
     expect(perSampleC).toBeLessThan(190);
     expect(Math.abs(aggregatedC - perSampleC)).toBeLessThan((1 - 0.6) * 0.05 * 30);
   });
@@ -100,6 +102,7 @@ describe("peripheral loads", () => {
     // Two samples are over, and the third is 0.1 s old.
     expect(world.partsChargeC(1)).toBeCloseTo(2.1e-4 + 5e-3 * 0.7, 12);
     world.run();
+    // Ten samples of 0.3 s each.
     expect(world.partsChargeC(1)).toBeCloseTo((1e-4 * spec.durationUs) / S + 5e-3 * 3, 12);
     expect(world.partsChargeC(0)).toBe(0);
   });

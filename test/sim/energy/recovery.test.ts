@@ -1,3 +1,7 @@
+/**
+ * Time of death under given load profiles, against a numerical integration that must leave no available charge at that time.
+ * KiBaM is the kinetic battery model: charge flows from a bound well into an available well, and the node dies when the latter is empty.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
@@ -92,7 +96,7 @@ describe("a linear battery", () => {
 });
 
 describe("an instantaneous load", () => {
-  // Without bookings: 0.01 C in the first second, the other 0.99 C in 198 s.
+  // Without it, the battery lasts 199 s: 0.01 C in the first second, the other 0.99 C in 198 s.
   const profile: Profile = [
     { ms: 1000, currentA: 0.01 },
     { ms: 3_600_000, currentA: 0.005 },
@@ -101,6 +105,7 @@ describe("an instantaneous load", () => {
     deathUs(createLinearBattery(1), profile, FOREVER_US, "always", new Map([[atUs, chargeC]]));
 
   it("advances depletion according to its charge, also if it empties the battery", () => {
+    // At 5 mA, 0.005 C is 1 s of life and 0.25 C is 50 s. The last load exceeds what is left.
     for (const [atUs, chargeC, diedUs] of [
       [2_000_000, 0.005, 198_000_000],
       [120_000_000, 0.25, 149_000_000],

@@ -127,6 +127,7 @@ describe("a node whose battery is empty", () => {
   });
 
   it("stays down if self-discharge exceeds the harvest", () => {
+    // The panel gives 0.1 mA at most; the linear battery leaks 1 mA.
     const dim = withSolar({ ...worldOf(PLAIN), durationUs: 40 * S }, 4 * receiveA, panelOf(1e-4, 20), false, 1e-3);
     const [outage, another] = simulate(dim, silent(0)).depletion.outages.of(1);
     expect(outage.toUs).toBe(Number.POSITIVE_INFINITY);

@@ -17,6 +17,7 @@ function peakDutyCycle(dutyRule: "hour" | "none", restarts: number): number {
   const spec = loraWorld(NODES, () => 10, { dutyRule, shares: [SHARE] }, 2 * HOUR_US);
   const recipe = { ...PLAIN, nodes: NODES, periodUs: 10_000_000, samples: 700 };
   const nodes = spec.nodes.map((node, i) => ({ ...nodeOf(recipe, node.name, i === 0), board: node.board }));
+  // Nodes 1 and 2 reboot in turn, all within the first hour; `from` and `lasts` are fractions of the run.
   const drawn = [1, 2, 1, 2]
     .slice(0, 2 * restarts)
     .map((node, i) => ({ node, from: 0.1 + 0.1 * i, lasts: 0.001, keepsMemory: i > 1 }));
@@ -32,6 +33,7 @@ function peakDutyCycle(dutyRule: "hour" | "none", restarts: number): number {
 it("nodes obey the duty-cycle limit, but a reboot resets their budget", () => {
   expect(peakDutyCycle("hour", 0)).toBeLessThanOrEqual(SHARE);
   expect(peakDutyCycle("hour", 2)).toBeGreaterThan(SHARE);
+  // Two reboots give a node three budgets.
   expect(peakDutyCycle("hour", 2)).toBeLessThanOrEqual(3 * SHARE);
   expect(peakDutyCycle("none", 0)).toBeGreaterThan(3 * SHARE);
 });

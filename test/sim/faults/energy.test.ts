@@ -1,4 +1,7 @@
-/** Energy accounting for nodes that fail during a transmission and reboot. */
+/**
+ * Energy accounting for nodes that fail during a transmission and reboot.
+ * `violationsOf` includes the energy invariant: a battery loses exactly the charge recomputed from its node's uptime and airtime.
+ */
 import { expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import { violationsOf } from "../../support/invariants.ts";
@@ -6,7 +9,7 @@ import { loraWorld } from "../../support/lora-worlds.ts";
 import { radioWorldOf } from "../../support/radio-worlds.ts";
 import { flooder, silent } from "../../support/toy-protocols.ts";
 
-it("an interrupted strobe is charged up to the interruption", () => {
+it("the energy invariant holds if a node goes down during a strobe", () => {
   const spec = radioWorldOf({
     ...{
       seed: "cut",
@@ -17,6 +20,7 @@ it("an interrupted strobe is charged up to the interruption", () => {
     },
     ...{ samples: 12, periodUs: 1_000_000, capacityC: 7200, bootSpreadUs: 0, clockDriftPpm: 0, queueFrames: 8 },
   });
+  // A strobe is the train of copies that wakes a low-power listener. A first run finds when node 1 starts one.
   const strobes: { node: number; startUs: number }[] = [];
   const copiesOnAir = (node: number, startUs: number) => strobes.push({ node, startUs });
   new World(spec, flooder(10), [{ copiesOnAir }]).run();
@@ -31,7 +35,7 @@ it("an interrupted strobe is charged up to the interruption", () => {
   }
 });
 
-it("radio start-up is charged at each boot", () => {
+it("the energy invariant holds across reboots, each of which starts the LoRa radio", () => {
   const spec = loraWorld(2, () => 10);
   const faults = [20, 30, 40].flatMap((s) => [
     { kind: "down", atUs: s * 1e6, node: 1, isForGood: false } as const,

@@ -1,3 +1,7 @@
+/**
+ * A guest is a user's program or firmware that runs on a simulated node. `treeOf()` is the line 1 – 0 – 2 – 3, run for 300 s.
+ * `outage(node, from, to, keepsMemory)` takes times in seconds.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../models/base/setting-error.ts";
@@ -28,6 +32,7 @@ describe("a crash", () => {
 
   it("reboots only its node, and does not count as an injected fault", () => {
     const { bootsS, world } = bootsOf(crashAfter(100));
+    // A crashed node is down for 1 s.
     expect(bootsS).toEqual([101, 202]);
     expect(world.guests.result().crashes).toEqual([
       { place: "oops", reason: "oops", node: "node-1", atS: 100, times: 2 },
@@ -43,6 +48,7 @@ describe("a crash", () => {
       return { start: expect.unreachable, onSample: expect.unreachable };
     });
     const { bootsS, world } = bootsOf(protocol);
+    // The downtime doubles from 1 s up to 64 s.
     expect(bootsS).toEqual([1, 3, 7, 15, 31, 63, 127, 191, 255]);
     expect(world.guests.result().crashes).toMatchObject([{ reason: "first", times: 10 }]);
   });
@@ -55,6 +61,7 @@ describe("a crash", () => {
     });
     const faults = [...outage(1, 2, 3, true), ...outage(1, 13.5, 20, true)];
     expect(bootsOf(protocol, treeOf({ faults, durationUs: 25 * S })).bootsS).toEqual([3, 20]);
+    // The count survives the first outage, but not the crash at 13 s.
     expect(starts).toEqual([1, 2, 1]);
   });
 
@@ -62,6 +69,7 @@ describe("a crash", () => {
     let count = 0;
     const protocol = onOne((host) => ({ start: () => host.crash(`\x1b${count++}`) }));
     const { crashes } = simulate(treeOf({ durationUs: 3000 * S }), protocol).guests.result();
+    // Twenty sites, and one entry for all others. The escape character in the reason becomes a space.
     expect([crashes.length, crashes.reduce((sum, { times }) => sum + times, 0)]).toEqual([21, count]);
     expect(crashes[0].reason).toBe(" 0");
   });
@@ -98,6 +106,7 @@ describe("storage", () => {
       },
     }));
     for (const _ of [1, 2]) simulate(treeOf({ faults: outage(1, 1, 2) }), protocol);
+    // In each run, four nodes boot; node 1 boots again after its outage, and a third time after its crash.
     expect(counts).toEqual([1, 1, 1, 1, 2, 3, 1, 1, 1, 1, 2, 3]);
   });
 
@@ -105,6 +114,7 @@ describe("storage", () => {
     let results = [];
     const protocol = onOne((host) => {
       const store = (key, size) => host.store(key, size && new Uint8Array(size));
+      // The key takes one byte.
       const full = STORAGE_BYTES - 1;
       results = [store("a", full), store("a", full), store("a", full + 1), store("b", 1), host.load("a").length];
       results.push(store("a", undefined), store("b", full), host.load("a"));
@@ -148,6 +158,7 @@ describe("the log", () => {
     });
     const world = simulate(spec, chatty);
     const texts = world.guests.logLines().map(({ text }) => text);
+    // Each of four nodes keeps 25,000 lines of up to 500 characters. Of 25,004, four are dropped, and a first line reports that.
     expect(texts).toHaveLength(25_001);
     expect([texts[0], texts[1], texts.at(-2), texts.at(-1).length]).toEqual([
       expect.stringContaining("4 "),

@@ -1,9 +1,13 @@
+/** TCP and UDP sockets of guests (users' programs on simulated nodes), on the line 1 – 0 – 2 – 3, whose gateway is node 0. */
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { RESERVED_PORTS, UDP_BYTES_MAX } from "../../../sim/guest/guest-host.ts";
 import { outage, S, simulate, toyGuest, treeOf } from "./toy-guest.ts";
 
-/** Node 1 connects to port 80 of node 3 after a second. Returns the events at each end. */
+/**
+ * Node 1 connects to port 80 of node 3 after a second. Returns the events at each end ("open", a count of received bytes, or a close
+ * reason), and the number of connections left at each. 2,000 bytes arrive as 1,220 (the MSS) and 780.
+ */
 function converse(client, server, spec = treeOf()) {
   const events = { 1: [], 3: [] };
   const protocol = toyGuest((host) => {
@@ -92,7 +96,7 @@ describe("streams", () => {
   });
 });
 
-/** Runs `send` on one node after a minute. Returns the datagrams that arrived. */
+/** Runs `send` on one node after a minute. Returns each arrival as [receiver, sender, source port, destination port, bytes]. */
 function arrivals(sender, send, spec = treeOf()) {
   const arrived = [];
   const protocol = toyGuest((host) => ({
@@ -138,6 +142,7 @@ describe("datagrams", () => {
       for (const port of RESERVED_PORTS) results.push(host.sendUdp(bytes(1), 1, port, 9));
     };
     expect(arrivals(0, send, { ...spec, nodes })).toEqual([]);
+    // A datagram and a connection to each of three addresses, and a datagram to each of two reserved ports.
     expect(results).toEqual(Array(8).fill(false));
     expect(arrivals(3, (host) => host.sendUdp(bytes(0), host.gateway, 9, 9), { ...spec, nodes })).toEqual([
       [2, 3, 9, 9, []],

@@ -1,4 +1,7 @@
-/** The cost of scanning empty buckets when the load changes after the queue has grown. */
+/**
+ * The cost of scanning empty buckets when the load changes after the queue has grown.
+ * The event queue is a calendar queue: events lie in time buckets, whose width it retunes, and a bitmap marks the buckets in use.
+ */
 import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../sim/kernel/event-queue.ts";
 

@@ -1,3 +1,7 @@
+/**
+ * The event queue is a calendar queue, ordered by time, node and insertion. A "ring" of equal-width buckets holds the near future and a
+ * heap the rest. The next buckets are opened into a sorted array, the "run"; events that would be slow to sort in go to the heap.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../sim/kernel/event-queue.ts";
@@ -114,7 +118,7 @@ function firstDifference(commands: readonly Command[], queue: Queue): string | u
   return pair.difference;
 }
 
-/** The hold model, run long enough for the queue to grow and retune its bucket width several times. */
+/** The hold model (fire one event, schedule one), long enough for the queue to grow and retune. Returns the first difference. */
 function hold(queue: Queue, pending: number, events: number, delayOf: (draw: number) => number): string | undefined {
   const pair = new Pair(queue);
   let state = 1;
@@ -133,7 +137,7 @@ function hold(queue: Queue, pending: number, events: number, delayOf: (draw: num
 }
 
 describe("EventQueue", () => {
-  it("agrees with a sorted array under any pushes, bursts, cancellations, cascades and runs to a time", () => {
+  it("agrees with a sorted array under any pushes, bursts, cancellations, events that schedule others, and time limits", () => {
     fc.assert(
       fc.property(fc.array(command, { maxLength: 60 }), fc.constantFrom(1, 2, 64), (commands, capacity) => {
         expect(firstDifference(commands, new EventQueue(capacity))).toBeUndefined();
@@ -184,7 +188,8 @@ describe("EventQueue", () => {
     expect(firstDifference(commands, new Unsorted())).toBe("200 instead of 5 µs");
   });
 
-  it("the comparison detects a queue that drops the overflow of a full run", () => {
+  it("the comparison detects a queue that drops the events that overflow from an opened bucket into the heap", () => {
+    // More simultaneous events than the 128 that insertion sort handles.
     const commands = Array.from({ length: 200 }, (): Command => (pair) => pair.push(900, 0));
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
     class DropsOverflow extends EventQueue {
@@ -197,6 +202,7 @@ describe("EventQueue", () => {
   });
 
   it("the comparison detects a ring that is one bucket too long", () => {
+    // A capacity of 64 gives 512 buckets of 256 µs, so 131,072 µs is the first time beyond the ring.
     const commands = [131_072, 0, 20_000].map(
       (timeUs): Command =>
         (pair) =>

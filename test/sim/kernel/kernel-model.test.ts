@@ -1,4 +1,4 @@
-/** Compares the kernel with a sorted array, inside and between handlers, at all bucket boundaries. */
+/** Compares the kernel with a sorted array, inside and between handlers, at the boundaries of its calendar queue's time buckets. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../sim/kernel/event-queue.ts";

@@ -1,3 +1,4 @@
+/** `schedule(time, node, kind, id)` and `after(delay, node, kind, id)` take µs; the handler of `kind` receives the node and the id. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Kernel, NO_EVENT } from "../../../sim/kernel/kernel.ts";
@@ -73,13 +74,14 @@ describe("Kernel", () => {
     kernel.after(10, 0, kind, 2);
     kernel.after(0, 2, kind, 3);
     while (kernel.step());
+    // Event 3 is due first. The others tie: node 0 precedes node 1, whose events keep their order.
     expect(fired).toEqual([3, 2, 0, 1]);
     expect(kernel.nowUs).toBe(5_000_000_010);
     for (const delayUs of [-1, 0.5, Number.NaN, Number.POSITIVE_INFINITY])
       expect(() => kernel.after(delayUs, 0, kind)).toThrow(RangeError);
   });
 
-  it("fires and cancels events with handles stored in a column like ordinary events", () => {
+  it("treats events whose handles it stores in a typed array (a column) like ordinary events", () => {
     const step = fc.record({ index: fc.nat(3), delayUs: fc.nat(30), what: fc.constantFrom("plan", "cancel", "run") });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {

@@ -32,6 +32,7 @@ describe("ProfilingKernel", () => {
     const clock = new Clock();
     const kernel = new ProfilingKernel(clock.read);
     load(kernel, clock);
+    // "quick" fires at 0, 10, 20 and 30 µs, "slow" at 5 µs. `advancedUs` sums the time since each event's predecessor.
     expect(kernel.profile()).toEqual([
       { name: "slow", fired: 1, advancedUs: 5, realNs: 70 },
       { name: "quick", fired: 4, advancedUs: 25, realNs: 20 },

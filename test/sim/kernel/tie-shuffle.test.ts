@@ -1,3 +1,4 @@
+/** A tie is a set of simultaneous events. Given a key, the kernel shuffles their order among nodes, which exposes races. */
 import { describe, expect, it } from "vitest";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 

@@ -144,6 +144,7 @@ describe("the duplicate filter", () => {
   });
 
   it("does not confuse messages, however many there are", () => {
+    // `ignore(node, identity)` makes that node drop copies of the message (`isEcho`) until `heed`. The table holds 4,096 identities.
     const echoes = new DuplicateFilter(2, (datagram) => String(new DataView(datagram.buffer).getUint32(0)));
     const messageOf = (identity: number) => {
       const payload = new Uint8Array(4);

@@ -1,3 +1,4 @@
+/** Routing by ETX (expected transmission count). `etxTree(graph, roots, loss)` returns each node's parent, or −1 if it has none. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue as t } from "../../../models/topology/catalogue.ts";
@@ -108,6 +109,7 @@ describe("the ETX tree", () => {
     ]);
     const loss = (a: number, b: number) => (a + b === 2 ? (a > b ? 0.1 : 0.5) : 0.04);
     expect([...etxTree(graph, [0], loss)]).toEqual([-1, 0, 1]);
+    // With 0.48 in reverse, the direct link costs 2.14, less than the 2.17 of two hops.
     expect([...etxTree(graph, [0], (a, b) => (a + b === 2 ? (a > b ? 0.1 : 0.48) : 0.04))]).toEqual([-1, 0, 0]);
   });
 
@@ -154,6 +156,7 @@ describe("a leaf on a fading channel", () => {
   };
 
   it("prefers the nearest relay with a good link to a marginal link to the root", () => {
+    // The direct link has an ETX of 1.56, against 2 through relay 1. Under fading, a leaf's link must be within 0.05 of its best.
     expect(parentOfLeaf(0.2, true)).toBe(1);
   });
 

@@ -1,3 +1,4 @@
+/** A flight is a frame on its way to its receivers. Its buffer returns to the pool after `references` calls of `release`. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { FlightPool } from "../../../sim/net/instant-links.ts";
@@ -27,6 +28,7 @@ it("hands out only free buffers, and reuses those of ended frames", () => {
           if (ended !== undefined) for (let i = 0; i < references; i++) pool.release(ended.flight);
         }
       }
+      // For each size, the pool made only as many buffers as were in flight at once.
       expect(buffersBySize.map((set) => set.size)).toEqual(peak);
     }),
   );

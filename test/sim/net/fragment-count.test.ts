@@ -14,5 +14,6 @@ it("the predicted frame count of a datagram matches 6LoWPAN fragmentation", () =
     const frames = fragment(packet, MAX_PAYLOAD_BYTES, 0).length;
     expect([bytes, countDatagramFrames(bytes, { payloadBytes: MAX_PAYLOAD_BYTES })]).toEqual([bytes, frames]);
   }
+  // Abstract links have no frame size limit.
   expect(countDatagramFrames(1200, createMedium(worldOf(PLAIN).medium))).toBe(1);
 });

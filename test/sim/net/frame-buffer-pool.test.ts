@@ -173,6 +173,7 @@ describe("pooled frame buffers", () => {
 
   /** A frame without receivers is released at once, but the next frame at that time must still count as a new one. */
   it.each([0, 2])("give distinct digests for simultaneous frames without receivers, with %i retries", (retries) => {
+    // `true` adds a node without links, named "a-stranger".
     const spec = worldOf({ ...PLAIN, shared: true, retries }, true);
     const lonely = (second: number) =>
       toyProtocol((host) => ({

@@ -45,6 +45,7 @@ describe("several gateways", () => {
         if (links.medium.kind !== "links") throw new Error("links expected");
         const spec = withGateways({ ...links, medium: { ...links.medium, loss: createBernoulli(0.2) } }, gateways);
         const { tally } = tallied(spec, mqtt({ qos: 1 }));
+        // Six samples from each node but the two gateways.
         expect(tally.sent).toHaveLength((some.nodes - 2) * 6);
         for (const { expected, got } of compare(spec, gateways, tally)) expect(got).toEqual(expected);
       }),

@@ -60,7 +60,7 @@ function framesOf(text: string, source?: string): { frames: SentFrame[]; deliver
   return { frames, delivered };
 }
 
-/** Labels a frame of a TCP connection: a MAC acknowledgement, or a segment's flags and payload length. */
+/** Labels a frame of a TCP connection: a MAC acknowledgement, or a segment's flags (SYN, PSH, ACK by initial) and payload length. */
 function label({ frame }: SentFrame): string {
   if (frame.length === 0) return "mac-ack";
   const packet = decompressWithoutAddresses(frame);
@@ -117,6 +117,7 @@ describe("one CONNECT and one PUBLISH of QoS 1 over three hops of radio", () => 
     const { trace, delivered } = traceOf(LINE(3, mqtt));
     // The sample of the first instant waits for the connection: PUBLISH acknowledges CONNACK.
     expect(trace).toEqual([...HANDSHAKE, ...REPORT]);
+    // Seven segments over three hops, each frame with its MAC acknowledgement.
     expect(trace).toHaveLength(7 * 3 * 2);
     expect(trace.slice(0, 6).map(([, , bytes]) => bytes)).toEqual([46, 11, 49, 11, 47, 11]);
     expect(delivered).toEqual(["node-3 at gateway"]);
@@ -154,6 +155,7 @@ describe("a Resonance event", () => {
       .map(({ bytes }) => bytes);
 
   it("fits one frame as trit5, unicast or broadcast", () => {
+    // trit5 packs five ternary components into a byte, ternary2 four. The 17 bytes below are FRAME's overhead.
     expect([eventBytes(77), eventBytes(77) + UDP_UNICAST]).toEqual([99, 105]);
     expect(sizes(LINE(1, "resonance: { threshold: 0.15, vector: trit5, route: tree }"))).toEqual([17 + 105]);
     expect(sizes(LINE(1, "resonance: { threshold: 0.15, vector: trit5, route: flood }"))[0]).toBe(17 + 106);

@@ -1,3 +1,4 @@
+/** `InstantLinks` is the fast path for abstract links with an infinite bit rate and no retries; `QueuedLinks` is the general model. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { selectProcessor } from "../../../models/accelerator/processor.ts";

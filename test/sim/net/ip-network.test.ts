@@ -1,4 +1,7 @@
-/** The network layer over a fake link layer that the test controls. */
+/**
+ * The network layer over a fake link layer that the test controls.
+ * `net.send(from, to, payload, token)` reports its outcome under that token. A node's short address is its index plus one.
+ */
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
@@ -90,6 +93,7 @@ describe("a datagram of two fragments", () => {
     const line = new Line(2);
     line.net.send(1, 0, EVENT, 7);
     run(line);
+    // Fragment header 4, IPv6 and UDP headers 6, and 104 bytes of payload; then fragment header 5 and the other 14.
     expect(line.onAir.map(({ frame }) => frame.length)).toEqual([114, 19]);
     expect(line.received).toEqual(["0: 118 bytes, 0…117"]);
     expect(line.outcomes).toEqual([[7, "acknowledged"]]);
@@ -184,6 +188,7 @@ describe("a stream over many hops", () => {
       [24 + 3 + 4 + 1, 4, 1, 63],
       [24 + 3 + 2 + 1, 4, 1, 62],
     ]);
+    // As [node, whether the stream is incoming].
     expect(line.opened).toEqual([
       [3, false],
       [0, true],

@@ -1,3 +1,4 @@
+/** RNG keys of a link: `frame` for each direction's draws, and `state` for those that both directions share. */
 import { expect, it } from "vitest";
 import { deriveKey, deriveKeyFrom, RngKeyArray, streamKey } from "../../../models/base/random.ts";
 import { LinkKeys, undirectedKey } from "../../../sim/net/link-keys.ts";

@@ -96,6 +96,7 @@ function energyViolations(spec: WorldSpec, protocol: Protocol, tamper: (world: W
     const aliveUs = Math.max(0, endUs - bootUs);
     const of = (state: PowerState) => world.ledger.residency(node, state, endUs);
     const radioUs = of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit) + offUs[node];
+    // The sleep current is a floor that is drawn throughout the uptime.
     if (of(POWER_STATE.sleep) !== aliveUs)
       violations.push(`${name} was alive for ${aliveUs}, floor ${of(POWER_STATE.sleep)}`);
     if (radioUs !== aliveUs) violations.push(`${name} was alive for ${aliveUs}, its radio for ${radioUs}`);
@@ -126,7 +127,7 @@ function expectAccountedAndSame(spec: WorldSpec, protocol: Protocol): string[] {
 }
 
 describe.each(Object.entries(PROTOCOLS))("%s in small random radio networks", (_name, protocol) => {
-  it("delivers only what was sent, nothing twice, and time never runs backwards", () => {
+  it("violates no invariant: it delivers only what was sent, nothing twice, and time never runs backwards", () => {
     fc.assert(
       fc.property(radioRecipe, (recipe) => {
         expect(violationsOf(radioWorldOf(recipe), protocol)).toEqual([]);
@@ -142,6 +143,7 @@ describe.each(Object.entries(PROTOCOLS))("%s in small random radio networks", (_
         const first = expectAccountedAndSame(spec, protocol);
         const observer: Observer = { frameOnAir() {}, frameOutcome() {}, copiesOnAir() {}, delivered() {}, noted() {} };
         expect(runDigests(spec, protocol, [observer, observer])).toEqual(first);
+        // `true` below adds the out-of-range node.
         const nodes = recipe.positions.length + 1;
         expect(runDigests(radioWorldOf(recipe, true), protocol).slice(0, nodes)).toEqual(first.slice(0, nodes));
       }),
@@ -252,6 +254,7 @@ describe("the invariant checks", () => {
       start: () => host.setTimer(0, 60_000_000),
       onTimer: () => host.setTimer(0, 60_000_000),
     }));
+    // The pending event is the timer of the mains-powered gateway.
     expect(violationsAfterDepletion(recipe, 0.001, ticking)).toEqual(["1 events are pending"]);
   });
 

@@ -1,3 +1,7 @@
+/**
+ * Which links routing may use. Below, the SNR is 4 dB unless given, so a CCA threshold of 5.4 dB misses the signal and 3.9 dB detects it.
+ * LPL is low-power listening: a node wakes only if its CCA detects a sender.
+ */
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { buildRows } from "../../../sim/net/air/power-rows.ts";

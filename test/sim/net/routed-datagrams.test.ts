@@ -4,7 +4,7 @@ import { World } from "../../../sim/world.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf, worldRecipe } from "../../support/worlds.ts";
 
-/** Every node sends a datagram to its gateway, which echoes it. Arrivals are logged in `at`. */
+/** Every node sends a datagram to its gateway, which echoes it. Logs each arrival in `at` as "receiver length isOwnReplyOrAtGateway". */
 function echoes(bytes: number, at: string[]) {
   return toyProtocol((host) => ({
     start: () => host.setTimer(0, 1_000_000),
@@ -28,7 +28,7 @@ describe("a datagram to the gateway", () => {
     );
   });
 
-  it("arrives at most once in small random networks", () => {
+  it("causes no more than one arrival and one reply per node in total, in small random networks", () => {
     fc.assert(
       fc.property(worldRecipe, fc.constantFrom(10, 200), (recipe, bytes) => {
         const at: string[] = [];

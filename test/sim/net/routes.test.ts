@@ -115,6 +115,7 @@ describe("routes in a connected graph", () => {
     expect([0, 1, 2, 3, 4].map((node) => routes.gatewayOf(node))).toEqual([0, 0, 0, 4, 4]);
     // Addresses count from 1 in each network, the gateway first.
     expect([0, 1, 2, 3, 4].map((node) => routes.addressOf(node))).toEqual([1, 2, 3, 2, 1]);
+    // `nodeWith(address, node)` looks the address up in that node's network.
     expect([routes.nodeWith(2, 1), routes.nodeWith(2, 4), routes.nodeWith(3, 3)]).toEqual([1, 3, undefined]);
   });
 });

@@ -5,7 +5,7 @@ import { type RadioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
-/** The RSSI that each receiver gets for the sender of a frame, and for a node that is out of range. */
+/** The RSSI that each receiver gets for the sender of a frame, and for a node that is out of range; undefined prints as nothing. */
 function rssiReports(spec: WorldSpec): ReadonlySet<string> {
   const reports = new Set<string>();
   const outOfRange = spec.nodes.length - 1;
@@ -36,6 +36,7 @@ describe("a neighbour's RSSI", () => {
       sleepyLeaves: false,
     };
     // 46.6777 dB at 1 m, exponent 3: 76.7 dB at 10 m, 94.7 at 40 m, 95.1 at 41.2 m.
+    // `true` adds the out-of-range node. Nodes boot at different times, so only some of the expected reports occur.
     const reports = [...rssiReports(radioWorldOf(recipe, true))];
     const between = { "node-0 node-1": -77, "node-0 node-2": -95, "node-1 node-2": -95 };
     const expected = Object.entries(between).flatMap(([pair, dbm]) => {

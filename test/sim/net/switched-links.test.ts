@@ -1,3 +1,7 @@
+/**
+ * A wired or Wi-Fi LAN that carries messages over an abstract model of TCP. A full packet is 1,538 bytes on the wire, 1,460 of them data.
+ * The RTO is 200 ms, and `act` is a message's index among the actions.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
@@ -115,6 +119,7 @@ describe("a switched LAN", () => {
       { ...pair, from: 0, to: 1 },
       { ...pair, from: 2, to: 3 },
     ]);
+    // 1 µs per byte at 8 Mbit/s, and half the RTT.
     expect(arrived.map(({ atUs }) => atUs)).toEqual([2 * 1538 + 1000, 4 * 1538 + 1000]);
   });
 

@@ -141,6 +141,7 @@ describe("MQTT over a lossy line of radios", () => {
       { frameOutcome: (_to, _from, _at, outcome) => (lost += outcome === "below-sensitivity" ? 1 : 0) },
     ]).run();
     expect(lost).toBeGreaterThanOrEqual(least);
+    // Node 3 is the gateway; each of the other three takes 30 samples.
     expectAll(spec, tally, [3]);
     expect(tally.sent).toHaveLength(90);
   });
@@ -238,6 +239,7 @@ protocols: { mqtt: { qos: 1, queueMessages: 100 } }
     const audienceNodes = spec.nodes.flatMap((_, node) => (members[node] >= 0 ? [node] : []));
     expect(audienceNodes.length).toBe(audience === "all" ? 6 : 2);
     expectAll(spec, tally, audienceNodes);
+    // Five nodes take 30 samples each.
     expect(tally.sent).toHaveLength(150);
     spec.nodes.forEach(({ isGateway }, node) => {
       if (members[node] < 0 && !isGateway) expect(tally.got[node]).toEqual([]);
@@ -251,6 +253,7 @@ describe("a gateway that is unreachable for minutes", () => {
     ["b", 3],
     ["c", 4],
   ])("eventually receives everything, over new connections (seed %s, %i nodes)", (seed, nodes) => {
+    // Bursty loss: links are down for 40 % of the time, in bursts of 180 s on average.
     const loss = createGilbertElliott(0.4, 180 * S);
     const spec = quietAfter({ seed, nodes, samples: 40, periodUs: 30 * S, retries: 2 }, loss, 4 * 3600 * S);
     let opened = 0;

@@ -1,3 +1,4 @@
+/** Assertions that a protocol makes about itself. Failures are listed as [kind, name, node, time in s]; each run lasts 100 s. */
 import { describe, expect, it } from "vitest";
 import { Assertions } from "../../../sim/node/assertions.ts";
 import { defineProtocol } from "../../../sim/protocol/custom/define-protocol.ts";
@@ -17,7 +18,7 @@ function outcomeOf(definition, { faults = [], nodes = 2, isChecked = true, ...re
   return { failures, timesTrue: Object.fromEntries(world.assertions?.timesTrue ?? []), digest: world.digest.total() };
 }
 
-/** Nodes whose state is true between the given times, in s. */
+/** Nodes whose state turns true and false in turn at the given times, in s. */
 const raised = (periods) => (host) => {
   let isRaised = false;
   return {
@@ -49,6 +50,7 @@ describe("a node's assertions", () => {
   it.each([
     (host) => host.always("a function", () => false),
     (host) => host.sometimes(true),
+    // The limit is 1,000 names.
     (host) => Array.from({ length: 1001 }, (_, i) => host.always(`value ${i}`, true)),
   ])("refuse %s", (call) => {
     expect(() => outcomeOf({ node: (host) => ({ start: () => call(host) }) })).toThrow(/\(\) takes/);
@@ -110,6 +112,7 @@ describe("a network-wide check", () => {
       always("none", raisedCount(nodes) === 0);
     };
     const { failures } = outcomeOf({ node: raised({ "node-7": [99] }), check }, { nodes: 320, samples: 0 });
+    // With 320 nodes, every tenth callback is checked: 32 of the boots, and then the final state.
     expect([calls, failures]).toEqual([33, [["always", "none", 7, 100]]]);
   });
 
@@ -120,6 +123,7 @@ describe("a network-wide check", () => {
 
 describe("eventually", () => {
   const check = (nodes, { eventually }) => eventually("calm", raisedCount(nodes) === 0, 10 * S);
+  // The deadlines, in s, that node-1 misses by staying true for over 10 s.
   const lateAtS = (periods, faults = []) =>
     outcomeOf({ node: raised({ "node-1": periods }), check }, { faults, nodes: 3 }).failures.map((one) => one[3]);
   const jam = (atS, untilS) => {

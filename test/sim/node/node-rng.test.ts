@@ -25,6 +25,7 @@ describe("per-node RNG streams", () => {
     const all = [0, 1, 2].flatMap((node) => drawn(new NodeRng(keys, "seed"), node, 50));
     const others = drawn(new NodeRng(keys, "another"), 0, 50);
     expect([...all, ...others].every((draw) => draw >= 0 && draw < 1)).toBe(true);
+    // All 4 × 50 draws are distinct.
     expect(new Set([...all, ...others]).size).toBe(200);
   });
 

@@ -1,3 +1,4 @@
+/** A worker thread registers a fictional radio (trial/radio.ts), runs scenarios with it, and posts the results that are checked here. */
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
@@ -16,6 +17,7 @@ describe("a new radio, added by one folder and one catalogue entry", () => {
 
   it("carries datagrams and streams", () => {
     const { mqtt, "send-all": plain } = results.small.protocols;
+    // Three nodes sample every 10 s for 10 minutes.
     expect(mqtt.metrics).toMatchObject({ samples: 180, deliveries: 180 });
     // Frames to a gateway that has not booted are lost, and not retransmitted.
     expect(plain.metrics.deliveries + plain.metrics.losses["receiver-down"]).toBe(180);

@@ -1,3 +1,4 @@
+/** `new Trace(row limit, start time)` is a run's event log. A row is (time, node, kind, causing row, subject, and two numbers a and b). */
 import { describe, expect, it } from "vitest";
 import { NO_ROW, NOBODY, Trace } from "../../../sim/trace/trace.ts";
 

@@ -1,3 +1,4 @@
+/** Traces of a flood of all samples above LIMIT. Each row names the row that caused it; in a "delivered" row, `a` is the hop count. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NO_ROW, Trace } from "../../../sim/trace/trace.ts";

@@ -1,3 +1,7 @@
+/**
+ * Clear channel assessment (CCA). `rows` is the matrix of received powers; `airOver` takes the CCA threshold in dB above the noise.
+ * `beginCca(node, µs)` opens the CCA window after that delay, and `endCca` returns whether the channel was busy.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromDecibel } from "../../../../models/base/maths.ts";
@@ -28,6 +32,7 @@ test.each([
   air.beginCca(1, 100);
   send(110, 120);
   expect(air.endCca(1)).toBe(true);
+  // This window would open at 200 µs, after the frame.
   air.beginCca(1, 200 - clock.nowUs);
   send(150, 160);
   expect(air.endCca(1)).toBe(false);
@@ -102,5 +107,6 @@ test.each([
     }),
     { numRuns: 60 },
   );
+  // Both busy and clear results occurred.
   expect(seen.size).toBe(2);
 });

@@ -1,3 +1,4 @@
+/** Fading on IEEE 802.15.4 links. The harness takes each link's mean SNR in dB and each node's MAC mode; `SILENT` is no link. */
 import { describe, expect, it } from "vitest";
 import { createFading } from "../../../../models/channel/fading.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
@@ -22,6 +23,7 @@ function broadcasts(snrDb, policies, fading) {
 }
 
 describe("a faded link", () => {
+  // Title, mean SNR in dB, MAC modes, and 1 if the signal must also wake the receiver.
   it.each([
     ["below the lock threshold", -7, [ALWAYS_ON, ALWAYS_ON], 0],
     ["with a link margin", 5, [ALWAYS_ON, ALWAYS_ON], 0],
@@ -33,6 +35,7 @@ describe("a faded link", () => {
     const { rows, ccaUnits } = harness.medium.air;
     const field = { layer, rows, wakeUnits: () => sleeps * ccaUnits };
     const expected = 1 - radioReachability(field, LOSSLESS, BYTES + MAC_OVERHEAD_BYTES).meanLoss(0, 1);
+    // 0.04 is at least three standard errors for 1,500 frames.
     const isNear = (each) => Math.abs(each.of("delivered", 1).length / FRAMES - expected) < 0.04;
     expect(isNear(harness)).toBe(true);
     expect(harness.count("outcome", "collision")).toBe(0);
@@ -66,6 +69,7 @@ describe("a faded link", () => {
       for (let i = 0; i < 30; i++) harness.sendAt(1_900_003 * i, i % 2, 1 - (i % 2));
       return harness.run(60e6);
     };
+    // The fast paths run steps without kernel events while nothing else is due; `passed` counts those steps.
     let passed = 0;
     class Counting extends Kernel {
       override pass(delayUs) {
@@ -84,7 +88,7 @@ describe("a faded link", () => {
 });
 
 describe("weak links", () => {
-  /** A star around gateway 0, with these SNRs. */
+  /** The usable neighbours of gateway 0 in a star, given the SNRs of nodes 1, 2, … in dB. */
   function neighboursOfGateway(snrsDb, fading, mayBePartitioned = false) {
     const snrDb = (from, to) => (from * to === 0 ? snrsDb[from + to - 1] : SILENT);
     const policies = [0, ...snrsDb].map(() => ALWAYS_ON);
@@ -94,6 +98,7 @@ describe("weak links", () => {
   }
 
   it("are used without fading only if the site would otherwise be rejected as partitioned", () => {
+    // −2 dB is a weak link and −4.5 dB is unusable. A site is rejected if at least half of its nodes are unreachable.
     expect(neighboursOfGateway([20, -2, -4.5], undefined)).toEqual([1, 2]);
     expect(neighboursOfGateway([20, -2, -4.5], undefined, true)).toEqual([1]);
     expect(neighboursOfGateway([20, -2, 20], undefined)).toEqual([1, 3]);

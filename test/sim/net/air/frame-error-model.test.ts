@@ -1,3 +1,7 @@
+/**
+ * A frame is received (`isClear`) if a uniform draw is below its success probability, which is given as a logarithm.
+ * `rows` is the matrix of received powers, with one row per transmitter.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { deriveKeyFrom, uniform } from "../../../../models/base/random.ts";

@@ -1,4 +1,7 @@
-/** Frame outcomes at the end of a transmission: complete or aborted, broadcast or unicast, sequential or nested. */
+/**
+ * Frame outcomes at the end of a transmission: complete or aborted, broadcast or unicast, sequential or nested.
+ * `rows` lists each transmitter's links: from `start` to `split` those whose receivers can lock on. `air.end(node, false)` aborts a frame.
+ */
 import { expect, test } from "vitest";
 import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";

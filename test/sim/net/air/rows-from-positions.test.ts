@@ -1,3 +1,7 @@
+/**
+ * Compares the sparse matrix of received powers (`rows`), built from node positions, with a direct computation for every pair.
+ * Culling omits links far below the noise, and adds their mean power to it.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromDecibel, toDecibel } from "../../../../models/base/maths.ts";

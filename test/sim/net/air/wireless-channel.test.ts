@@ -1,3 +1,7 @@
+/**
+ * `field` gives the received powers among 60 random nodes, as integers relative to the noise, in one sparse row per transmitter.
+ * An added isolated node makes the channel keep its power sums incrementally, instead of computing them on demand.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
@@ -207,6 +211,7 @@ describe("link loss", () => {
   const BYTES = 50;
 
   /** The link and outcome of each reported reception, for non-overlapping broadcasts from every node. */
+  // `isTaken` injects a link loss.
   function broadcastOutcomes(
     isTaken: (transmitter: number, receiver: number) => boolean,
   ): [edge: number, outcome: string][] {
@@ -247,6 +252,7 @@ test("the range of a 1,000-byte frame uses its full length, not the length modul
   const long = { ...layer, longestFrameBytes: 1500 };
   const reach = new PowerThresholds(long);
   const least = reach.inRangeUnits(1000);
+  // This power is in range for 232 bytes but not for 1,000, so no loss may be reported.
   const between = toDecibel((least + reach.inRangeUnits(1000 % 256)) / 2 / NOISE_UNITS);
   const pairsOf: RowSource["pairsOf"] = (node, add) => node === 0 && add(1, between, between);
   const rows = buildRows({ nodes: 2, pairsOf, noiseDbm: () => 0, lockThresholdDb: -5 });

@@ -1,3 +1,4 @@
+/** RPL against static routes (`routing: "known"`). Graphs are neighbour lists, and fault times are in minutes. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Routes } from "../../../../sim/net/routes.ts";
@@ -47,6 +48,7 @@ function run(spec, observers = []) {
 
 const fromTo = (from, to) => Array.from({ length: to - from }, (_, i) => from + i);
 
+// The minutes in which the gateway received nothing from the node.
 function missed(node, spec) {
   const minutes = run(spec).minutesOf(node);
   return fromTo(1, LAST_MINUTE).filter((minute) => !minutes.includes(minute));
@@ -72,6 +74,7 @@ describe("when a relay goes down", () => {
 
   it("nodes without another path are disconnected until it returns", () => {
     const lost = missed(2, network([[1], [0, 2], [1]], { faults }));
+    // One unbroken gap: the 60 minutes of the outage, and the time to rejoin.
     expect(lost).toEqual(fromTo(30, 90 + lost.length - 60));
     expect(lost.length - 60).toBeLessThanOrEqual(BOUND_MIN);
   });
@@ -89,6 +92,7 @@ describe("when a relay goes down", () => {
       world.runUntil(minute * MINUTE_US);
       return world.network.nextHopToGateway(4);
     };
+    // Node 4's parent before, during and long after the outage of relay 1.
     expect([19, 39, 200].map(parentAt)).toEqual([1, 3, 1]);
   });
 });
@@ -122,6 +126,7 @@ it("without faults, RPL adds control traffic and leaves the data traffic unchang
     );
     return { frames, received: [1, 2, 3].map(minutesOf) };
   });
+  // Each minute, nodes 1 and 2 report over one hop and node 3 over two.
   expect(known.frames).toEqual({ reports: 4 * LAST_MINUTE, others: 0 });
   expect(rpl).toEqual({ ...known, frames: { reports: 4 * LAST_MINUTE, others: expect.any(Number) } });
   expect(rpl.frames.others).toBeGreaterThan(4 * 10);

@@ -72,6 +72,7 @@ describe("a sleepy leaf", () => {
   ])("finds another parent if its own %s", (_, failed) => {
     const { received, answered } = minutesOf(worldWith(failed));
     for (const missed of [missing(received), missing(answered)]) {
+      // The relay is down from minute 10.5 to 40.5. Static routes ("known") lose nearly all of those 30 minutes.
       expect(missed.length).toBeLessThanOrEqual(2);
       expect([10, 11, 12]).toEqual(expect.arrayContaining(missed));
     }

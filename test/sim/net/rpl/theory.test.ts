@@ -20,7 +20,7 @@ afterEach(() => {
 });
 
 describe("MRHOF's hysteresis", () => {
-  /** PARENT_SWITCH_THRESHOLD (RFC 6719 §5). */
+  /** PARENT_SWITCH_THRESHOLD (RFC 6719 §5): 1.5 ETX, in units of 1/128. */
   const THRESHOLD = 192;
   const withHysteresis = (candidates, parent, nowUs) => candidates.chooseParent(parent, nowUs, () => false);
   /** Negative control: the current parent has no advantage. */
@@ -105,6 +105,7 @@ describe("Trickle", () => {
     kernel.runUntil(15 * S);
     trickle.reset(0);
     kernel.runUntil(20 * S);
+    // With a draw of 0, a node sends in the middle of each interval. Only the reset at 15 s has an effect.
     expect(sentUs[0]).toEqual([MIN_US / 2, 2 * MIN_US, 15 * S + MIN_US / 2]);
   });
 });
@@ -113,6 +114,7 @@ describe("a link estimate", () => {
   it("converges to the transmissions per frame, and adds 12 for a lost one", () => {
     const candidates = new ParentCandidates();
     candidates.updateRank(1, 0, ETX_UNIT);
+    // frameEnded(neighbour, acknowledged, time, transmissions); the latest frame has a weight of 0.1.
     for (let frame = 0; frame < 100; frame++) candidates.frameEnded(1, true, 0, 3);
     expect(candidates.rankThrough(1) / ETX_UNIT).toBeCloseTo(3, 0);
     candidates.updateRank(2, 0, ETX_UNIT);

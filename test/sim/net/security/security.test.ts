@@ -62,6 +62,7 @@ describe("TLS over a byte stream", () => {
         fc.integer({ min: 1, max: 400 }),
         (writes, room, pieces) => {
           const { client, server, events, carry } = pair(room);
+          // Nothing is accepted before the handshake, whose messages are TLS's "flights".
           expect(client.write(Uint8Array.of(1))).toBe(0);
           expect(carry(pieces)).toBe(TLS.flights.reduce((sum, bytes) => sum + bytes));
           for (const bytes of writes) {

@@ -1,3 +1,7 @@
+/**
+ * 6LoWPAN header compression (RFC 6282) and fragmentation (RFC 4944). The calls are `compress(packet, MAC source, MAC destination)`,
+ * `fragment(packet, frame size, tag)` and `accept(sender, frame, time in µs)`.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ADDRESS_MAX, ALL_NODES } from "../../../../sim/net/sixlowpan/address-and-checksum.ts";
@@ -61,6 +65,7 @@ describe("header compression", () => {
     const lengths = [UDP, tcp, { ...UDP, destination: ALL_NODES }, { ...UDP, hopLimit: 63 }].map(
       (p) => compress(p).length,
     );
+    // Each includes 2 bytes of payload.
     expect(lengths).toEqual([12, 9, 11, 13]);
   });
 
@@ -141,6 +146,7 @@ describe("fragmentation", () => {
   });
 
   it("rejects packets above the MTU", () => {
+    // The uncompressed IPv6 and UDP headers take 48 bytes of the MTU.
     expect(() => fragment(compress({ ...UDP, payload: counting(MTU_BYTES - 47) }), 116, 0)).toThrow(SixlowpanError);
     expect(fragment(compress({ ...UDP, payload: counting(MTU_BYTES - 48) }), 116, 0).length).toBe(12);
   });
@@ -212,6 +218,7 @@ describe("reassembly", () => {
 
   it("discards a timed-out packet only when a new one starts", () => {
     const frames = fragment(compress({ ...UDP, payload: counting(200) }), MAX_PAYLOAD_BYTES, 1);
+    // The default timeout is 500 ms.
     const late = (isDisturbed: boolean) => {
       const reassembler = new Reassembler();
       reassembler.accept(1, frames[0], 0);

@@ -1,3 +1,4 @@
+/** Hand-derived TCP segments of an MQTT session, as [direction, flags, bytes]. The flags are SYN, FIN, PSH and ACK, by their initials. */
 import { describe, expect, it } from "vitest";
 import { fragment } from "../../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress, INITIAL_HOP_LIMIT } from "../../../../sim/net/sixlowpan/iphc.ts";

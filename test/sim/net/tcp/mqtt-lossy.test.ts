@@ -28,6 +28,7 @@ function runSamples(delays: readonly CopyDelays[], qos: 0 | 1) {
   return { delivered: gatewayHost.deliveries.map(({ value }) => value), node, gatewayHost, host };
 }
 
+// For one datagram, the delay of each copy that arrives, µs: lost, normal, or late and possibly duplicated.
 const anyDelays: fc.Arbitrary<CopyDelays> = fc.oneof(
   { arbitrary: fc.constant([]), weight: 4 },
   { arbitrary: fc.constant([HOP_US]), weight: 3 },

@@ -1,3 +1,4 @@
+/** `longest` is the MSS, at most 1,220 bytes (the IPv6 MTU less the IPv6 and TCP headers); `framed` is the data that fits one frame. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fragment } from "../../../../sim/net/sixlowpan/fragmentation.ts";

@@ -17,6 +17,7 @@ describe("segments", () => {
   it("round-trip, and are rejected with a flipped bit or a wrong address", () => {
     fc.assert(
       fc.property(segment, fc.nat(), fc.integer({ min: 0, max: 7 }), (sent, at, bit) => {
+        // 5 and 6 are the source and destination addresses, which the checksum covers.
         const bytes = encodeSegment(sent, 5, 6);
         expect(decodeSegment(bytes, 5, 6)).toEqual(sent);
         expect(() => decodeSegment(bytes, 5, 7)).toThrow(TcpError);

@@ -1,3 +1,7 @@
+/**
+ * TCP between a client (stack 0) and a server (stack 1). `delays` gives, for each datagram in turn, the delays of its copies in µs;
+ * an empty list loses it. Flags are written as initials: SYN, FIN, RST, PSH, ACK. The MSS is 89 bytes, one IEEE 802.15.4 frame.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -22,7 +26,10 @@ interface Outcome {
   readonly serverReasons: string[];
 }
 
-/** The client sends `up`, and the server sends `down` on opening. The client closes once both are complete. */
+/**
+ * The client sends `up` in writes of `chunk` bytes, and the server sends `down` on opening. The client closes once both are complete.
+ * @param draw replaces every random number, which makes the initial sequence numbers constant
+ */
 function transfer(
   delays: readonly CopyDelays[],
   up: Uint8Array,
@@ -126,7 +133,7 @@ describe("a byte stream over an arbitrary channel", () => {
     expect(transfer(delays, counting(1), counting(0), 1).atServer).toEqual([0]);
   });
 
-  it("has at most one segment with data or FIN in flight from each end", () => {
+  it("has at most one data segment in flight from each end", () => {
     const { channel } = transfer([], counting(2000), counting(1000), 500);
     for (const from of [0, 1]) {
       let acknowledged = -1;
@@ -185,6 +192,7 @@ describe("a TCP reset", () => {
     client.open(1, 1883);
     client.open(1, 1883);
     channel.run();
+    // Connection 1 went to a closed port; 2 was accepted, and 3 exceeded the limit.
     expect(why).toEqual(["1 refused", "3 refused"]);
     expect(channel.carried.map(({ segment }) => letters(segment))).toEqual(["S", "RA", "S", "S", "SA", "RA", "A"]);
   });

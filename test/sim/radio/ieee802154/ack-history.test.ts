@@ -1,3 +1,4 @@
+/** Under low-power listening, a sender predicts a neighbour's wake-ups from the time of its last ACK. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { AckHistory } from "../../../../sim/radio/ieee802154/wake-predictor.ts";
@@ -46,6 +47,7 @@ function matchesModel(
 }
 
 const later = fc.constantFrom(0, 1000, 2_000_000, MISSING_US);
+// Each step is [whether acknowledged, sender, receiver, µs since the previous step].
 const steps = fc.array(fc.tuple(fc.boolean(), node, node, later), { maxLength: 60 });
 /** Consecutive misses on one link, so that the limit of sixteen is reached. */
 const misses = fc.tuple(node, node, fc.nat(20)).map(([from, to, count]) => {

@@ -1,4 +1,8 @@
-/** Back-off windows against IEEE Std 802.15.4-2006 (7.5.1.4) and Contiki 3.0 (csma.c). The figures are theirs, not the model's constants. */
+/**
+ * Back-off windows against IEEE Std 802.15.4-2006 (7.5.1.4) and Contiki 3.0 (csma.c). The figures are theirs, not the model's constants.
+ * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ * A strobe is the train of copies that wakes a low-power listener; its start is logged as "air" and its end as "copies".
+ */
 import { describe, expect, it } from "vitest";
 import { expectUniform } from "../../../support/uniform.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
@@ -47,6 +51,7 @@ describe("unslotted CSMA-CA", () => {
     // 50 bytes of payload and 17 of headers.
     const exchangeUs = TURNAROUND_US + 67 * 32 + ACK_WAIT_US;
     const periods = endsUs.map((us, i) => (us - CCA_US - exchangeUs - endsUs[i - 1]) / UNIT_US);
+    // Each transmission takes three CCAs, so the fourth of a frame's six is the first of its retransmission.
     expectUniform(everyNth(periods, 6, 3), 0, 7);
   });
 });

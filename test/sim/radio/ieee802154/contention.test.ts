@@ -1,3 +1,4 @@
+/** The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted. */
 import { describe, expect, test } from "vitest";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 
@@ -43,12 +44,14 @@ describe("unslotted CSMA-CA", () => {
   );
 
   test("has a collision rate that is distinguishable from that of BE = 4", () => {
+    // Two contenders tie with a probability of 1/16 at BE = 4, and 1/8 at BE = 3.
     const ofBe4 = 1 / 16;
     const tolerance = 4 * Math.sqrt((ofBe4 * (1 - ofBe4)) / ROUNDS);
     expect(Math.abs(firstCollisions(2) - ofBe4)).toBeGreaterThan(tolerance);
   });
 });
 
+// The standard's default is three retries.
 test.each([
   [undefined, 4],
   [0, 1],

@@ -1,4 +1,9 @@
-/** Coordinated sampled listening (CSL): hand-derived windows, and invariants of frames between a parent and its leaves. */
+/**
+ * Coordinated sampled listening (CSL): hand-derived windows, and invariants of frames between a parent and its leaves.
+ * A leaf listens in a short window once per period, and widens it for clock drift since the last contact with its parent, node 0.
+ * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ * In the log, "delivered" has the token as `detail`, "ended" has it as `other`, and the `detail` of "air" ends with the bytes on air.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
@@ -92,6 +97,7 @@ describe("a CSL leaf", () => {
     for (const [token, to] of [1, 1, 1, 2, 2, 3, 3, 3].entries()) harness.sendAt(100_000, 0, to, 50, token);
     harness.run(5 * S);
     const dropped = harness.of("ended", 0).filter(({ detail }) => detail === "dropped");
+    // The tokens of the third frame for leaf 1 and the third for node 3.
     expect(dropped.map(({ other }) => other)).toEqual([2, 7]);
     expect(harness.of("delivered")).toHaveLength(6);
   });

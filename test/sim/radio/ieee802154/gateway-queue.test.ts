@@ -27,6 +27,7 @@ it("a gateway forwards a message to more subscribers than a node's queue could h
 it("a gateway with a node's queue size loses many of these messages (negative control)", () => {
   const { push } = FrameQueue.prototype;
   vi.spyOn(FrameQueue.prototype, "push").mockImplementation(function (this: FrameQueue, node, to, frame, token) {
+    // Limits every queue to 8 frames.
     return this.size(node) < 8 && push.call(this, node, to, frame, token);
   });
   expect(delivered()).toBeLessThan(0.7);

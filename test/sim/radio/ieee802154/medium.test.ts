@@ -1,3 +1,8 @@
+/**
+ * The IEEE 802.15.4 MAC with always-on radios. Times: back-off period 320 µs, CCA 128, turnaround 192, ACK 352, default frame 2,144.
+ * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ * In the log, "air" has "start airtime bytes" as `detail`; `other` is the sender for "delivered" and "outcome", and the token for "ended".
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
@@ -64,6 +69,7 @@ describe("one frame", () => {
     for (let i = 0; i < 2000; i++) harness.sendAt(i * 20_000, 0);
     harness.run(2000 * 20_000);
     const expected = 2000 * (1 - 0.0255152) ** (536 / 160);
+    // Four standard deviations; 0.083 is the loss probability.
     expect(Math.abs(harness.of("delivered").length - expected)).toBeLessThan(4 * Math.sqrt(expected * 0.083));
     expect(harness.count("outcome", "below-sensitivity")).toBe(2000 - harness.of("delivered").length);
   });
@@ -114,7 +120,7 @@ describe("several frames", () => {
     const harness = new Harness(loud, three);
     for (let i = 0; i < 200; i++) for (let node = 0; node < 2; node++) harness.sendAt(i * 50_000 + node * 700, node);
     harness.run(200 * 50_000);
-    // Two back-offs may end within one turnaround: about one pair in ten collides.
+    // Two back-offs may end within one turnaround: about one pair in ten collides, of 400 frames.
     expect(harness.of("delivered", 2).length).toBeGreaterThan(340);
     expect(harness.of("ended").every(({ detail }) => detail === "sent")).toBe(true);
   });
@@ -125,6 +131,7 @@ describe("several frames", () => {
     harness.sendAt(10, 1, -1, 10);
     harness.run(1_000_000);
     const dropped = harness.of("ended", 0).filter(({ detail }) => detail === "dropped");
+    // The harness's queues hold 8 frames.
     expect(dropped).toHaveLength(30 - 8);
     expect(harness.count("outcome", "queue-full")).toBe(30 - 8);
   });
@@ -149,6 +156,7 @@ describe("power loss", () => {
     const harness = new Harness(loud, three);
     harness.at(0, () => harness.medium.powerDown(2));
     harness.sendAt(1, 0);
+    // 100 µs after the latest possible start of the frame.
     harness.at(1 + 7 * 320 + 128 + 192 + 100, () => {
       const [air] = harness.of("air");
       harness.medium.powerDown(air.atUs + 2144 > harness.kernel.nowUs ? 0 : 1);

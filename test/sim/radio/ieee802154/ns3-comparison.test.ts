@@ -1,3 +1,4 @@
+/** The experiment: a square grid, 30 m apart, in which each node broadcasts 100 bytes once a second. */
 import { describe, expect, test } from "vitest";
 import { type GridOptions, type GridResult, prepareGrid } from "./ns3-grid.ts";
 
@@ -47,6 +48,7 @@ describe("against ns-3 3.37's lr-wpan", () => {
   });
 
   test("culling weak interferers changes little if their mean power is added to the noise", () => {
+    // `activity` is the fraction of time for which a node transmits: 3,744 µs per second.
     const culling = { kind: "cut-off", belowNoiseDb: 15, activity: 0.003744 } as const;
     const culled = run(400, { culling });
     const { links, received } = baseline(400);

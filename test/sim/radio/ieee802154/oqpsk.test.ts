@@ -1,3 +1,4 @@
+/** The error model of the 2.4 GHz O-QPSK PHY. Frames of 20 and 127 bytes have 160 and 1,016 bits. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { exp, fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
@@ -13,6 +14,7 @@ const chunkSuccess = (sinr: number, bits: number): number => exp(bits * logBitSu
 describe("bit error rate", () => {
   test("matches the values of ns-3's lr-wpan error model test", () => {
     // src/lr-wpan/test/lr-wpan-error-model-test.cc and the curve of IEEE Std 802.15.4-2006, annex E.
+    // SNR in dB, bit error rate, tolerance.
     const published: readonly (readonly [number, number, number])[] = [
       [5, 7.38e-14, 0.01e-14],
       [2, 5.13e-7, 0.01e-7],
@@ -94,6 +96,7 @@ describe("the success probability table", () => {
   test("gives a log probability of zero beyond its end, where losses are negligible", () => {
     expect(success.logPerUs(success.certainRatio)).toBe(0);
     expect(success.logPerUs(1e9)).toBe(0);
+    // The longest frame has 1,064 bits with its PHY header.
     expect(1064 * bitErrorRate(success.certainRatio)).toBeLessThan(1e-13);
   });
 

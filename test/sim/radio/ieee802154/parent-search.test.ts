@@ -1,9 +1,11 @@
+/** A sleepy leaf that loses its parent searches for it with back-off, as in OpenThread. */
 import { expect, it } from "vitest";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "../../../../sim/radio/ieee802154/parent-search.ts";
 import { runText } from "../../../support/scenarios.ts";
 
 it("a leaf detaches after four consecutive losses, and doubles the pause between attach attempts up to 20 minutes", () => {
   const search = new ParentSearch(2);
+  // `recordOutcome` returns whether a search starts or ends; `end` resets the leaf and returns whether it was searching.
   const miss = (times: number) => Array.from({ length: times }, () => search.recordOutcome(1, "lost"));
   expect(miss(3)).toEqual([false, false, false]);
   expect(search.end(1)).toBe(false);
@@ -13,6 +15,7 @@ it("a leaf detaches after four consecutive losses, and doubles the pause between
     search.recordFailedAttempt(1);
     return search.pauseUs(1) / 1e6;
   });
+  // The initial pause of 251 ms has already doubled once.
   expect(pausesS.slice(0, 3)).toEqual([0.502, 1.004, 2.008]);
   expect(pausesS.slice(-3)).toEqual([1200, 1200, 1200]);
   expect(search.end(1)).toBe(true);

@@ -1,3 +1,4 @@
+/** While no other event is due, the fast path runs the steps of a sleepy leaf's poll without kernel events. Results must not change. */
 import { expect, test } from "vitest";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
@@ -74,11 +75,13 @@ test("battery depletion during a poll is the same with and without the fast path
       periodUs: 5_000_000,
       capacityC: 1e-4 + i * 3e-6,
     });
+    // Profiling disables the fast path.
     const [fastPath, stepped] = [spec, { ...spec, profileClock: () => 0 }].map((each) => new World(each, flooder(0)));
     for (const world of [fastPath, stepped]) world.run();
     expect(fastPath.diedUs).toEqual(stepped.diedUs);
     expect(fastPath.digest.total()).toBe(stepped.digest.total());
     for (const diedUs of stepped.diedUs) if (diedUs < spec.durationUs) ended.add(diedUs);
   }
+  // The batteries ran out at many different times.
   expect(ended.size).toBeGreaterThan(60);
 });

@@ -1,3 +1,8 @@
+/**
+ * Indirect transmission: a parent (node 0) holds frames until its sleepy leaf (node 1) polls. `isTaken` injects frame losses.
+ * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ * The `detail` of an "air" entry ends with the bytes on air: 18 for a poll, 67 for a data frame with the default 50 bytes of payload.
+ */
 import { expect, test } from "vitest";
 import { FAST_POLL_US, FRAME_WAIT_US } from "../../../../sim/radio/ieee802154/polling.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
@@ -107,6 +112,7 @@ test("a leaf polls fast while it expects an answer, for 8 polls at most", () => 
   const first = polls.filter((atUs) => atUs < 10_000_000);
   expect(first).toHaveLength(8);
   for (let i = 1; i < first.length; i++) expect(first[i] - first[i - 1]).toBeCloseTo(FAST_POLL_US, -4);
+  // The second wait is cancelled after 0.3 s, so it adds only two polls.
   expect(polls).toHaveLength(8 + 2);
 });
 

@@ -113,6 +113,7 @@ describe("FrameQueue", () => {
         const queued: Uint8Array[][] = [[], [], []];
         const theirs = new Set<Uint8Array>();
         for (const { node, bytes, isOurs, what } of steps) {
+          // `what` below 3 removes a frame, 9 clears the queue, and the rest enqueue one.
           if (what < 3 && queue.size(node) > 0) {
             queue.remove(node, queue.firstHead(node));
             queued[node].shift();

@@ -26,6 +26,6 @@ test.each([
   ["listening: sleepy-leaf", 15],
   ["listening: always-on, errorRule: ns3", 3],
   ["listening: lpl, retries: 2", 2],
-])("with %s a frame is retransmitted up to %d times", (radio, retries) => {
+])("with %s the retry limit is %d", (radio, retries) => {
   expect(retriesOf(radio)).toBe(retries);
 });

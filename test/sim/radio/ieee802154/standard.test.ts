@@ -31,6 +31,7 @@ test("timing constants, in µs, are those of ns-3's LrWpanMac and LrWpanPhy", ()
   expect(phy.SHORT_INTERFRAME_US).toBe(192);
   expect(phy.LONG_INTERFRAME_US).toBe(640);
   expect(phy.ACK_WAIT_US).toBe(864);
+  // Frames of up to 18 bytes (aMaxSIFSFrameSize) are followed by the short interframe space.
   expect(phy.interframeUs(18)).toBe(192);
   expect(phy.interframeUs(19)).toBe(640);
 });

@@ -1,4 +1,8 @@
-/** Steered LPL: channel checks that follow the node's drifting clock and a phase set by the protocol. */
+/**
+ * Steered LPL: channel checks that follow the node's drifting clock and a phase set by the protocol.
+ * A sender repeats its frame (a strobe) only for a guard time around the expected check, or for a whole interval without a guard time.
+ * `keepRhythm(node, time of a check, guard time, now)` sets the phase. A "copies" entry's `other` is the number of copies less one.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
@@ -100,6 +104,7 @@ describe("a broadcast with a guard time", () => {
 
   test("is lost once clocks have drifted apart by more than the guard time", () => {
     // Half a minute at 2 × 20 ppm is 1.2 ms; at 2 × 400 ppm it is 24 ms.
+    // broadcast(receivers' offsets in µs, guard time in µs, drift in ppm)
     expect(broadcast([0], 3000, 20).got).toEqual([1]);
     expect(broadcast([0], 3000, 400)).toMatchObject({ got: [], missed: 1 });
     expect(broadcast([0], 30_000, 400).got).toEqual([1]);

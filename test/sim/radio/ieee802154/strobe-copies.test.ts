@@ -1,4 +1,8 @@
-/** Receivers of a strobe's copies: retries, shared events, and nodes that go down during a copy. */
+/**
+ * Receivers of a strobe's copies: retries, shared events, and nodes that go down during a copy.
+ * Under low-power listening (LPL), a sender repeats its frame (a strobe) until the receivers wake. `isTaken` injects frame losses.
+ * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";

@@ -1,3 +1,4 @@
+/** A strobe is the train of copies of a frame that wakes a low-power listener. `hold` pauses it, and `release` resumes it. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";

@@ -1,4 +1,9 @@
-/** Low-power listening (LPL): ageing of learnt phases, channel checks, strobe length and strobe termination. */
+/**
+ * Low-power listening (LPL): ageing of learnt phases, channel checks, strobe length and strobe termination.
+ * A strobe repeats a frame until its receiver wakes: by default 2,144 µs per copy, one every 2,544 µs.
+ * The log's "copies" entry ends a strobe, and its `other` is the number of copies less one.
+ * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ListenTimeAccount } from "../../../../sim/radio/ieee802154/listen-time-account.ts";
@@ -44,6 +49,7 @@ describe("a learnt wake phase", () => {
     // Twice 20 ppm: 2.4 ms after a minute, 24 ms after ten, and after 26 the uncertainty spans the 125 ms interval.
     const costs = [1, 60, 300, 600, 1200].map((seconds) => meanCopies(seconds * 1e6));
     for (let i = 1; i < costs.length; i++) expect(costs[i]).toBeGreaterThan(costs[i - 1]);
+    // The 24 ms after 600 s, in copies.
     expect(costs[3] - costs[0]).toBeCloseTo((2 * 20 * 600) / 2544, -1);
     const saturated = meanCopies(3600e6);
     expect(saturated).toBe(meanCopies(7200e6));
@@ -86,6 +92,7 @@ describe("the length of a broadcast strobe", () => {
     harness.sendAt(0, 2, -1);
     harness.run(1_000_000);
     expect(harness.of("copies", 0)).toEqual([]);
+    // One interval of node 3, and 2,488 µs for two channel checks.
     expect(harness.of("copies", 2)[0].other + 1).toBe(Math.ceil((20_000 + 2488 + COPY_GAP_US) / 2544));
     expect(harness.of("delivered")).toHaveLength(2);
   });
@@ -108,6 +115,7 @@ describe("a lost broadcast copy", () => {
 });
 
 describe("a unicast strobe", () => {
+  // The copies of a full strobe, which lasts one interval and 2,488 µs for two channel checks.
   const WHOLE = Math.ceil((INTERVAL_US + 2488 + COPY_GAP_US) / 2544);
 
   test("ends with the ACK, one turnaround and 352 µs after the received copy", () => {
@@ -193,6 +201,7 @@ describe("radio-on time", () => {
     clock.nowUs = 300;
     account.book(0, 70, 100);
     account.book(0, 100, 0, 40);
+    // book(node, length, µs since its end, cap) charges 100–150 µs, nothing, 150–200 µs, and 200–300 µs capped at 40.
     expect(booked).toEqual([50, 50, 40]);
   });
 });

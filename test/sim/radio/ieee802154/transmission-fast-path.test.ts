@@ -1,3 +1,4 @@
+/** While no other event is due, the fast path runs the steps of a transmission without kernel events. Results must not change. */
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { setupStream } from "../../../../models/base/random.ts";

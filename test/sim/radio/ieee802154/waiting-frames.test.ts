@@ -1,4 +1,9 @@
-/** Frames queued for sleeping receivers: bursts, per-neighbour queues and learnt wake phases. */
+/**
+ * Frames queued for sleeping receivers: bursts, per-neighbour queues and learnt wake phases.
+ * A strobe repeats a frame until its receiver wakes: by default 2,144 µs per copy, one every 2,544 µs.
+ * The log's "copies" entry ends a strobe, and its `other` is the number of copies less one.
+ * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Mac } from "../../../../sim/radio/ieee802154/mac.ts";
@@ -62,7 +67,7 @@ describe("a burst", () => {
 
 describe("frames for several neighbours", () => {
   test("have no head-of-line blocking", () => {
-    // Node 1 never answers; node 2 sleeps, node 3 is always on.
+    // Node 2 sleeps, and its frame is queued first; node 3 is always on.
     const harness = new Harness((from, to) => (from === 1 || to === 1 ? SILENT : 20), [ALWAYS_ON, LPL, LPL, ALWAYS_ON]);
     harness.sendAt(0, 0, 2);
     harness.sendAt(3_000_000, 0, 2, 50, 2);
@@ -123,6 +128,7 @@ describe("a learnt wake phase", () => {
     harness.sendAt(5_000_000, 0, 1);
     harness.run(60_000_000);
     const strobes = harness.of("copies", 0).slice(1);
+    // One attempt and three retries, each far shorter than the interval of 1 s.
     expect(strobes).toHaveLength(4);
     for (const { other } of strobes) expect((other + 1) * 2544).toBeLessThan(30_000);
   });

@@ -1,3 +1,9 @@
+/**
+ * Low-power listening (LPL) and sleepy leaves.
+ * A strobe repeats a frame until its receiver wakes: by default 2,144 µs per copy, one every 2,544 µs.
+ * The log's "copies" entry ends a strobe, and its `other` is the number of copies less one.
+ * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { telosb } from "../../../../models/board/telosb.ts";
@@ -75,7 +81,7 @@ describe("strobing to sleeping receivers", () => {
       expect(other + 1).toBe(Math.ceil((INTERVAL_US + 2488 + COPY_GAP_US) / 2544));
   });
 
-  test("the first unicast strobes until the receiver wakes; later ones use the learnt phase", () => {
+  test("unicasts after the first use the learnt phase, and need at most four copies", () => {
     const harness = new Harness(loud, [LPL, LPL]);
     for (let i = 0; i < 40; i++) harness.sendAt(i * 1_000_000 + 7919 * i, 0, 1);
     harness.run(45_000_000);
@@ -201,13 +207,13 @@ describe("energy against Dunkels 2011 (TelosB, CC2420: receive 18.8 mA, transmit
     expect(energy() / published).toBeLessThan(2);
   });
 
-  test("a phase-locked unicast (120 µJ) costs up to four times that, for its guard and backoff", () => {
+  test("a unicast to a known phase costs 1 to 4 times the published 120 µJ, for its guard time and back-off", () => {
     const [sender] = exchange(1);
     expect(sender).toBeGreaterThan(120);
     expect(sender).toBeLessThan(4 * 120);
   });
 
-  test("a broadcast costs an interval of transmitting: 1,790 µJ is that of 32 checks a second, not 8", () => {
+  test("a broadcast costs the published 1,790 µJ at 32 checks a second, and over three times as much at 8", () => {
     const [atEight] = exchange(-1);
     const [atThirtyTwo] = exchange(-1, { ...LPL, intervalUs: 31_250 });
     expect(atThirtyTwo / 1790).toBeGreaterThan(0.8);
@@ -216,6 +222,7 @@ describe("energy against Dunkels 2011 (TelosB, CC2420: receive 18.8 mA, transmit
   });
 
   test("an idle radio is on 0.51 % of the time at 8 checks a second (0.4 to 0.8 % measured), without an event", () => {
+    // 640 µs per check, every 125 ms.
     expect(samplingFraction(INTERVAL_US, checkOnUs(telosb))).toBeCloseTo(0.00512, 5);
     const harness = new Harness(loud, [LPL]).run(1_000_000);
     expect(harness.kernel.fired).toBe(0);
@@ -249,6 +256,7 @@ describe("sleepy leaves", () => {
     harness.run(2_000_000);
     expect(harness.of("delivered")).toMatchObject([{ node: 1, other: 0, detail: "7" }]);
     expect(harness.of("delivered")[0].atUs).toBeGreaterThan(1_000_000);
+    // As [token, outcome].
     expect(harness.of("ended").map(({ other, detail }) => [other, detail])).toEqual([
       [8, "sent"],
       [7, "acknowledged"],

@@ -1,3 +1,4 @@
+/** The charge of one channel check of low-power listening. */
 import { expect, test } from "vitest";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { checkC, checkOnUs } from "../../../../sim/radio/ieee802154/wake-up-charge.ts";
@@ -8,11 +9,13 @@ const PAUSE_US = 500;
 const US_PER_S = 1e6;
 
 test("a channel check keeps the receiver on for two CCAs of 8 symbols, each after a ramp-up", () => {
+  // A CCA takes 128 µs; the ramp-up takes 40 µs on an nRF52840 and 192 µs on a TelosB.
   expect(checkOnUs(nrf52840)).toBe(2 * (40 + 128));
   expect(checkOnUs(telosb)).toBe(2 * (192 + 128));
 });
 
 test("a whole check costs an nRF52840 3.4 µC: receiver 2.2, crystal 0.5, processor 0.7", () => {
+  // µs × A for the receiver, the crystal and the processor.
   const parts = [336 * 6.53e-3, (300 + PAUSE_US) * 0.646e-3, 2 * 110 * 3.3e-3];
   expect(parts.map((part) => Number(part.toFixed(1)))).toEqual([2.2, 0.5, 0.7]);
   const asleepUc = (336 + 300 + PAUSE_US + 2 * 110) * nrf52840.sleepA;

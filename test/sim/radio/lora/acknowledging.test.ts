@@ -1,3 +1,4 @@
+/** The log shows bytes on air: 30 for a payload of 20 with its headers, 5 for an ACK from the gateway (node 0). 7 is the send's token. */
 import { expect, it } from "vitest";
 import { World } from "../../../../sim/world.ts";
 import { loraWorld } from "../../../support/lora-worlds.ts";

@@ -1,3 +1,4 @@
+/** LoRa reception and capture at SF7, whose demodulation threshold is −7.5 dB. Link levels are SNRs in dB, and node 0 is the gateway. */
 import { describe, expect, it } from "vitest";
 import { captureRules } from "../../../../sim/radio/lora/capture.ts";
 import { World } from "../../../../sim/world.ts";
@@ -11,7 +12,7 @@ const AIRTIME_US = 48_384;
 /** The time by which all nodes have booted. */
 const FIRST_US = 1_000_000;
 
-/** Nodes send at the given times, µs. Returns each frame's outcomes as `receiver←transmitter outcome`. */
+/** Nodes send at the given times (node: µs). Returns each frame's outcomes as `receiver←transmitter outcome`. */
 function outcomesOf(spec: WorldSpec, timesUs: { readonly [node: number]: number }, to?: number): readonly string[] {
   const outcomes: string[] = [];
   const protocol = toyProtocol((host) => ({
@@ -31,7 +32,7 @@ function outcomesOf(spec: WorldSpec, timesUs: { readonly [node: number]: number 
 }
 
 const loud = () => 20;
-/** Node 0 receives the others, which are hidden from each other. */
+/** Node 0 receives the others, which are hidden from each other. `levels` is indexed by transmitter. */
 const star = (levels: readonly number[]) => (from: number, to: number) => (to === 0 ? levels[from] : undefined);
 
 describe("a frame", () => {
@@ -54,6 +55,7 @@ describe("a frame", () => {
   it("survives interference that is 6 dB weaker on average over its airtime", () => {
     const pair = (secondDb: number, secondUs: number) =>
       outcomesOf(loraWorld(3, star([0, 20, secondDb])), { 1: 0, 2: secondUs }).at(-1);
+    // The wanted frame has 20 dB, so the limit is 14 dB.
     expect(pair(13.9, 100)).toBe("0←1 received");
     expect(pair(14.1, 100)).toBe("0←1 collision");
     // An overlap of half the frame counts 3 dB less.
@@ -113,5 +115,6 @@ it("the host reports a neighbour's SNR, frame airtime and channel utilisation", 
   }));
   const powers = (from: number, to: number) => (from === 1 || to === 1 ? 5.25 : undefined);
   new World(loraWorld(3, powers), { ...protocol, drivesRadio: true }).run();
+  // Node 0 is out of range; the utilisation is one frame in a minute.
   expect(readings).toEqual([5.25, undefined, AIRTIME_US, AIRTIME_US / 60e6]);
 });

@@ -35,6 +35,7 @@ test("airtime matches ns-3's lorawan module", () => {
 });
 
 test("LoRaWAN airtime matches AN1200.13 to the µs, with low data rate optimisation where required", () => {
+  // Bytes, and the airtime in ms at SF7 to SF12.
   const tableMs = [
     [1, 25.856, 51.712, 103.424, 206.848, 413.696, 827.392],
     [13, 46.336, 82.432, 164.864, 288.768, 577.536, 1155.072],

@@ -1,3 +1,7 @@
+/**
+ * LoRaWAN class A: the receive windows RX1 and RX2 open 1 s and 2 s after an uplink. Node 0 is the gateway and node 1 the device.
+ * `receiveWindow` takes the symbol time: 1,024 µs at SF7 (RX1 here) and 32,768 µs at SF12 (RX2).
+ */
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
 import { receiveWindow } from "../../../../sim/radio/lora/class-a-timing.ts";

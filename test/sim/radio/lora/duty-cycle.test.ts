@@ -1,3 +1,4 @@
+/** `createDutyCycle(rule, nodes, limit of each band)`; `recordTx` and `nextAllowedUs` take (node, band, airtime, now), in µs. */
 import { expect, it } from "vitest";
 import { createDutyCycle } from "../../../../sim/radio/lora/duty-cycle.ts";
 import { World } from "../../../../sim/world.ts";
@@ -9,6 +10,7 @@ const HOUR_US = 60 * MINUTE_US;
 
 it("after a frame, a 1 % band is closed for 99 times its airtime, only for that band and node", () => {
   const duty = createDutyCycle("silence", 2, [0.01, 0.1]);
+  // The airtime of 20 bytes at SF12.
   duty.recordTx(1, 0, 1_318_912, 0);
   expect(duty.nextAllowedUs(1, 0, 1, 0)).toBe(1_318_912 + 130_572_288);
   expect([duty.nextAllowedUs(1, 1, 1, 0), duty.nextAllowedUs(0, 0, 1, 0)]).toEqual([0, 0]);
@@ -52,6 +54,7 @@ it("a power loss resets the duty-cycle state of that node only", () => {
   for (const rule of ["allowance", "hour", "silence"] as const) {
     const duty = createDutyCycle(rule, 3, [0.01, 0.1]);
     const second = 1_000_000;
+    // Whether each node still has to wait.
     const opens = () => [0, 1, 2].map((node) => duty.nextAllowedUs(node, 0, second, MINUTE_US) > MINUTE_US);
     for (let node = 0; node < 3; node++) duty.recordTx(node, 0, 36 * second, 0);
     expect(opens()).toEqual([true, true, true]);
@@ -78,7 +81,7 @@ function threeAtOnce(isPatient: boolean): { readonly startsS: readonly number[];
 }
 
 it("frames blocked by the duty-cycle limit are deferred or dropped, as configured", () => {
-  // 20 bytes last for 53.504 ms.
+  // 20 bytes last for 53.504 ms, so at 1 % frames start 5.3504 s apart.
   const waiting = threeAtOnce(true);
   expect(waiting.startsS).toEqual([0, 5.3504, 10.7008]);
   expect(waiting.ends).toEqual(["0 sent", "1 sent", "2 sent"]);

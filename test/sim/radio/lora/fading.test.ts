@@ -1,3 +1,4 @@
+/** Fading on LoRa links at SF7. Link levels are SNRs in dB above a noise floor of −117 dBm, and node 0 is the gateway. */
 import { describe, expect, it } from "vitest";
 import { deriveKey, RngKeyArray, streamKey } from "../../../../models/base/random.ts";
 import { createFading } from "../../../../models/channel/fading.ts";
@@ -28,7 +29,7 @@ const rayleigh = (nodes) =>
     frame: { kFactor: 0, deviationDb: 0 },
   });
 
-/** The given nodes broadcast simultaneously. */
+/** The given nodes broadcast simultaneously. Returns outcomes, each reception's [SNR, RSSI], and whether each other node senses a frame. */
 function broadcasts(spec, senders, frames = 1) {
   const [outcomes, signals, busy] = [[], [], []];
   const protocol = toyProtocol((host) => {
@@ -90,6 +91,7 @@ describe("a fading LoRa link", () => {
         ),
         [1, 2],
       ).outcomes.at(-1);
+    // Fades in dB by transmitter. Node 1's frame needs a lead of 6 dB over node 2's.
     expect(outcome([0, 0, 0])).toBe("0←1 collision");
     expect(outcome([0, 4, 0])).toBe("0←1 collision");
     expect(outcome([0, 0, -4])).toBe("0←1 collision");
@@ -137,6 +139,7 @@ it("the gateway that received an uplink best answers it", () => {
       scheduler.onUplink(gateway, { transmitter: 2, endUs: kernel.nowUs, spreadingFactor: 7, channel: 0 });
       scheduler.enqueue(gateway, 2, 0);
     }
+    // Reversed after the uplink: the quality at the time of reception must decide.
     qualities.reverse();
     for (const [atUs, ...event] of due.splice(0)) {
       kernel.nowUs = atUs;
@@ -147,6 +150,7 @@ it("the gateway that received an uplink best answers it", () => {
 });
 
 describe("links that lose most frames", () => {
+  // The usable neighbours of the gateway in a star, given the SNRs of nodes 1, 2, …; reception fails below −10.5 dB.
   const neighboursOfGateway = (levels, fading) => {
     const star = loraWorld(levels.length + 1, (from, to) => (from * to === 0 ? levels[from + to - 1] : undefined));
     return withWeakLinks(faded(star, fading).medium, { vertices: star.nodes }, loraReachability)[1].graph.neighbours[0];

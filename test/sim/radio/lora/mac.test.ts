@@ -1,3 +1,4 @@
+/** LoRa channel access at SF7, where a symbol lasts 1,024 µs. A protocol with `drivesRadio` bypasses the link and network layers. */
 import { describe, expect, it } from "vitest";
 import type { Host } from "../../../../sim/host.ts";
 import type { LoraSpec } from "../../../../sim/radio/lora/spec.ts";
@@ -94,6 +95,7 @@ it("a frame can be withdrawn until it is on the air", () => {
       for (const token of [1, 2, 3]) host.broadcast(new Uint8Array(20), token);
       host.setTimer(0, 1000);
     },
+    // After 1 ms, frame 1 is on the air and frame 3 is queued; there is no frame 9.
     onTimer: () => log.push([host.withdraw!(1), host.withdraw!(3), host.withdraw!(9)]),
     onSendOutcome: (token: number, outcome: string) => log.push(`${token} ${outcome}`),
   });

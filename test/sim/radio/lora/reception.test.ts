@@ -22,6 +22,7 @@ test("the reception probability rises from 0 to 1 over the 3 dB below the thresh
 });
 
 test("capture ratios match the published values", () => {
+  // captureRatioDb(rule, SF of the frame, SF of the interferer) is the least SIR at which the frame survives.
   const { goursaud, croce, lorasim, none } = captureRules;
   expect([captureRatioDb(goursaud, 7, 12), captureRatioDb(goursaud, 12, 7)]).toEqual([-20, -36]);
   expect([captureRatioDb(croce, 7, 12), captureRatioDb(croce, 12, 7), captureRatioDb(croce, 9, 9)]).toEqual([

@@ -101,13 +101,13 @@ describe("the contention window", () => {
 it("a saturated station needs DIFS, half of CWmin, the frame, SIFS and the ACK for each frame", () => {
   const sent = runCell(2000);
   const cycleUs = DIFS_US + (SLOT_US * WINDOWS[0]!) / 2 + FRAME_US + SIFS_US + ACK_US;
-  // Three standard errors of the back-off.
+  // Three standard errors of the back-off, whose standard deviation is 185 µs (uniform on 32 slots).
   expect(Math.abs(sent.at(-1)!.atUs / (sent.length - 1) - cycleUs)).toBeLessThan((3 * 185) / Math.sqrt(2000));
 });
 
 it("saturated stations share the channel equally", () => {
   const first = runCell(600, { stations: 5 }).slice(0, 2000);
-  // Four standard deviations of a binomial count.
+  // Four standard deviations of a binomial count with n = 2,000 and p = 1/5: mean 400, variance 320.
   for (let node = 1; node <= 5; node++)
     expect(Math.abs(first.filter((one) => one.node === node).length - 400)).toBeLessThan(4 * Math.sqrt(320));
 });

@@ -43,6 +43,7 @@ describe("a device in deep sleep", () => {
   const fixed = simulate({ protocols, radio: "{ kind: wifi, boot: tuned, address: fixed }" });
 
   it("uses the measured charge of an ESP32 per message, within 20 %", () => {
+    // Simulated and measured charge, mC. `send-all` uses ESP-NOW, without association.
     const measured = [
       [chargePerReadingMc(dhcp["send-all"]!.metrics), 7.68],
       [chargePerReadingMc(fixed.mqtt!.metrics), 108.6],

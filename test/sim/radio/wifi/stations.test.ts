@@ -31,7 +31,7 @@ const extraS = (protocol: string, ...set: string[]) => (chargeC(protocol, ...set
 const outage = (kind: string, lasts = "5 min") => `faults=[{ ${kind} who: gateways, at: 599 s, for: ${lasts} }]`;
 
 describe.each(["mqtt", "coap", "mqtt-sn"])("%s without an access point", (protocol) => {
-  it("costs a few scans, whether the access point is down or jammed", () => {
+  it("costs less than 20 scans, whether the access point is down or jammed", () => {
     for (const kind of ["", "kind: jammed,"]) {
       const awakeS = extraS(protocol, outage(kind));
       expect(awakeS).toBeGreaterThan(-JOIN_S);
@@ -41,6 +41,7 @@ describe.each(["mqtt", "coap", "mqtt-sn"])("%s without an access point", (protoc
 
   it("does not keep a device in light sleep awake", () => {
     const light = "radio.sleep=light";
+    // Under a tenth of the outage's 1,800 s.
     expect(extraS(protocol, light, outage("", "30 min")) - extraS(protocol, light)).toBeLessThan(0.1 * 1800);
   });
 });
@@ -55,6 +56,7 @@ describe("the search for an access point", () => {
     "happens once per sample in deep sleep, however often %s retries",
     (protocol) => {
       const down = (timeout: string) => chargeC(protocol, outage("", "25 min"), `radio.joinTimeout=${timeout}`);
+      // Three samples fall into the outage, and each search lasts 0.5 s longer.
       expect((down("0.6 s") - down("0.1 s")) / RECEIVE_A / 0.5).toBeCloseTo(3, 1);
     },
   );
@@ -70,6 +72,7 @@ describe("the search for an access point", () => {
   });
 
   it("ends within a scan of the access point's return", () => {
+    // The access point returns 8 s after the sample at 600 s.
     const set = [outage("", "9 s"), "radio.joinTimeout=60 s"];
     expect(extraS("mqtt", ...set)).toBeGreaterThan(8);
     expect(extraS("mqtt", ...set)).toBeLessThan(8 + SCAN_S + 0.5);
@@ -88,6 +91,7 @@ describe("a line whose second node is beyond the access point", () => {
     "nodes.placement=null",
     "topology={ kind: line, gateway: first }",
   ];
+  // A delivery ratio of 0.5 means that only the first of the two nodes gets through.
   const pdr = (protocol: string, ...set: string[]) => metricsOf(protocol, ...line, ...set).deliveryRatio;
 
   it("carries no IP through a station, even one that listens", () => {
@@ -111,6 +115,7 @@ it("does not let RPL route IP through a station while the access point is down",
     world.runUntil(minute * 60e6);
     for (const node of [0, 1, 2]) parents.add(world.network.nextHopToGateway(node));
   }
+  // Node 3 is the access point.
   expect([...parents].filter((parent) => parent !== undefined)).toEqual([3]);
 });
 
@@ -162,12 +167,14 @@ describe("security", () => {
 
   it("lengthens ESP-NOW frames by 10 bytes on the link", () => {
     const transmitJ = (...set: string[]) => metricsOf("send-all", ...set).energyByStateJ.transmit;
+    // The transmitter draws 0.379 A, and 10 bytes take 80 µs at 1 Mbit/s.
     expect((1e6 * (transmitJ("security=link") - transmitJ())) / SUPPLY_V / 0.379 / SAMPLES).toBeCloseTo(80, 1);
   });
 });
 
 it("draws in light sleep what the listen interval and the sleep current imply", () => {
   const meanMa = (...set: string[]) => (1000 * chargeC("send-all", "radio.sleep=light", ...set)) / 3600;
+  // The ESP32's figures in models/board/wifi-boards.ts, mA.
   expect(meanMa()).toBeCloseTo(2.33, 1);
   expect(meanMa("radio.beacons=102.4 ms")).toBeCloseTo(3.34, 1);
   expect(meanMa("nodes.currents.sleep=4 mA")).toBeCloseTo(2.33 + 4, 1);

@@ -3,6 +3,7 @@ import type { Processor } from "../../models/accelerator/processor.ts";
 import { computeBreakEven, decisionEnergyJ } from "../../src/features/break-even/compute.ts";
 import { pricedProtocols } from "../../src/features/break-even/message-cost.ts";
 import { run } from "../../src/run/run.ts";
+import { ifKind } from "../support/kinds.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 describe("the energy per send-or-suppress decision", () => {
@@ -36,7 +37,11 @@ describe("message costs are measured for the payload formats that the scenario s
 
   it.each([
     ["numbers", "radio: ieee802154, sensor: { kind: vibration, every: 1 min }", ["number", "mqtt"]],
-    ["texts", `radio: ieee802154, sensor: { kind: text, machine: ${machine} }, encoder: letter-grams`, ["mqtt"]],
+    ...ifKind("text", [
+      "texts",
+      `radio: ieee802154, sensor: { kind: text, machine: ${machine} }, encoder: letter-grams`,
+      ["mqtt"],
+    ]),
     [
       "several quantities",
       `radio: ieee802154, sensor: { kind: quantities, quantities: [{ name: a, range: [0, 1] }, { name: b, range: [0, 1] }], machine: { every: 1 min, fault: { every: 6 h, lasts: 5 min, shift: [0.1, 0.2] } } }, encoder: level-bundle`,
@@ -103,14 +108,6 @@ audience: sink
       expect(energyJ[1] / onAirJ[i]!).toBeGreaterThan(1);
       expect(energyJ[1] / onAirJ[i]!).toBeLessThan(1.5);
     }
-  });
-
-  it("measures the cost of a text message by suppressing repeated texts", () => {
-    const machine = "{ every: 10 s, reworded: 0, fault: { every: 1 h, lasts: 1 min } }";
-    const written = studyOf(text.replace(/^sensor.*$/m, `sensor: { kind: text, machine: ${machine} }`)).study;
-    const [own] = written.messages;
-    expect(own).toMatchObject({ from: "scenario", source: "simulated in “Two nodes”: MQTT" });
-    expect(own!.energyJ[0]).toBeGreaterThan(study.messages[0]!.energyJ[0]); // longer than a number
   });
 
   it("has no simulated message cost if transmission costs no energy", () => {

@@ -23,19 +23,6 @@ it("the assumptions for LoRa omit TCP, keep-alives and clock drift, which do not
   const assumptionsOf = (protocols: string) => runText(FIELD("lora", protocols)).assumptions.join("\n");
   const inapplicable = /TCP|segmentSize|clockDrift|keepAlive/;
   expect(assumptionsOf("{ mqtt: }")).not.toMatch(inapplicable);
-  const mesh = assumptionsOf("{ meshtastic: }");
-  expect(mesh).not.toMatch(inapplicable);
-  for (const code of ["sixLowpan", "floodRelaying", "routes"] as const)
-    expect(messages.find(mesh, code)).toBeUndefined();
-  const both = assumptionsOf("{ meshtastic: , send-all: }");
-  expect(both).not.toMatch(inapplicable);
-  expect(messages.find(both, "sixLowpan")).toBeDefined();
-});
-
-it("warns if MeshCore's repeaters are chosen at random", () => {
-  const warningsOf = (settings: string) => runText(FIELD("lora", `{ meshcore: ${settings} }`)).warnings;
-  expect(messages.find(warningsOf(""), "randomRepeaters")).toMatchObject({ protocol: "meshcore", percent: "20" });
-  expect(messages.find(warningsOf("{ repeaters: [node-1] }"), "randomRepeaters")).toBeUndefined();
 });
 
 it("warns that CoAP's timeouts do not suit nodes that receive only after an uplink", () => {

@@ -1,7 +1,9 @@
 /** LoRa settings in scenarios. */
+
 import { describe, expect, it } from "vitest";
 import type { LoraSpec } from "../../sim/radio/lora/spec.ts";
 import { build } from "../../src/run/setup/build.ts";
+import { hasKind } from "../support/kinds.ts";
 import { runShipped, runText, scenarioOf } from "../support/scenarios.ts";
 import { messages } from "../wording/run.ts";
 import { setupErrorOf } from "./setup-errors.ts";
@@ -66,7 +68,7 @@ describe("settings", () => {
     expect(presetOf("send-all: , resonance: ")).toBe("LongFast");
     expect(presetOf("usual: { kind: mqtt }, send-all: ")).toBe("DR5");
     expect(presetOf("lorawan: ", "radio.region=us915")).toBe("DR3");
-    expect(presetOf("mqtt: , meshtastic: ")).toBe("LongFast");
+    if (hasKind("meshtastic")) expect(presetOf("mqtt: , meshtastic: ")).toBe("LongFast");
     expect(presetOf("mqtt: ", "radio.preset=MediumFast")).toBe("MediumFast");
     const { warnings } = built("protocols={ mqtt: }", "radio.preset=DR5", "nodes.placement.spacing=300 m");
     expect(warnings.join()).toContain("radio.preset (DR0)");

@@ -1,9 +1,11 @@
 /** Phase locking under protocols other than Resonance. */
+
 import { describe, expect, it } from "vitest";
 import { defineProtocol } from "../../sim/protocol/custom/define-protocol.ts";
 import { VERSION } from "../../sim/protocol/resonance/vframe/frame-format.ts";
 import { loadScenario, run } from "../../src/index.ts";
 import { SetupError } from "../../src/run/setup/setup-error.ts";
+import { ifKind } from "../support/kinds.ts";
 import { runText } from "../support/scenarios.ts";
 
 const TEXT = `
@@ -18,15 +20,19 @@ protocols: { p: send-all }
 const resultOf = (entry, ...set) => runText(TEXT, [`protocols.p={ ${entry} }`, ...set]).protocols.p;
 
 describe("phase locking", () => {
-  it.each(["mqtt", "mqtt-sn", "coap", "send-all", "prediction, delta: 0.1", "latent-stream, dimensions: 16"])(
-    "locks the nodes under %s, which send beacons without loss of delivery ratio",
-    (kind) => {
-      const [{ metrics: without }, { metrics }] = [resultOf(`kind: ${kind}`), resultOf(`kind: ${kind}, phase: {}`)];
-      expect([without.lockedShare, metrics.lockedShare, metrics.facts.malformed ?? 0]).toEqual([null, 1, 0]);
-      expect(metrics.facts.beacon).toBeGreaterThan(0);
-      expect(metrics.deliveryRatio).toBeGreaterThan(without.deliveryRatio - 0.02);
-    },
-  );
+  it.each([
+    "mqtt",
+    "mqtt-sn",
+    "coap",
+    "send-all",
+    "prediction, delta: 0.1",
+    ...ifKind("latent-stream", "latent-stream, dimensions: 16"),
+  ])("locks the nodes under %s, which send beacons without loss of delivery ratio", (kind) => {
+    const [{ metrics: without }, { metrics }] = [resultOf(`kind: ${kind}`), resultOf(`kind: ${kind}, phase: {}`)];
+    expect([without.lockedShare, metrics.lockedShare, metrics.facts.malformed ?? 0]).toEqual([null, 1, 0]);
+    expect(metrics.facts.beacon).toBeGreaterThan(0);
+    expect(metrics.deliveryRatio).toBeGreaterThan(without.deliveryRatio - 0.02);
+  });
 
   it("saves energy for floods of plain values, as it does for vectors", () => {
     const [without, locked] = ["", ", phase: {}"].map(
@@ -64,7 +70,7 @@ describe("phase locking", () => {
 
   it.each([
     ["kind: mqtt", "radio=wifi"],
-    ["kind: meshtastic", "radio=lora"],
+    ...ifKind("meshtastic", ["kind: meshtastic", "radio=lora"]),
     ["kind: por", "seed=1"],
   ])("is rejected for %s with %s", (entry, change) => {
     expect(() => resultOf(`${entry}, phase: {}`, change)).toThrow(SetupError);

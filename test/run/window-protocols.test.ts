@@ -1,4 +1,5 @@
 /** Every method and transport on the sensor `bearing`, with a briefly trained model. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -7,6 +8,7 @@ import { train } from "../../src/features/train/index.ts";
 import { runProtocol } from "../../src/run/protocol-run.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { SetupError } from "../../src/run/setup/setup-error.ts";
+import { ifKind } from "../support/kinds.ts";
 import { samplesOf } from "../support/laws/sensor.ts";
 import { expectedMessages } from "../support/made-up-windows.ts";
 import { scenarioOf } from "../support/scenarios.ts";
@@ -120,7 +122,7 @@ describe("bearings on radios", () => {
   it.each([
     ["ble", { kind: "send-all" }],
     ["lora", { kind: "lorawan", payload: "json" }],
-    ["lora", { kind: "meshtastic" }],
+    ...ifKind("meshtastic", ["lora", { kind: "meshtastic" }]),
   ])("%s rejects %j", (radio, entry) => {
     expect(() => buildWith(entry, ...onRadio(radio))).toThrow(SetupError);
   });

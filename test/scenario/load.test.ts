@@ -45,22 +45,6 @@ function isFrozenInDepth(value: unknown): boolean {
   return Object.isFrozen(value) && Object.values(value).every(isFrozenInDepth);
 }
 
-describe("a scenario without a sensor", () => {
-  const computing = (protocols: string) =>
-    `title: A model\nduration: 1 min\nnodes: { count: 2, board: raspberry-pi-5 }\ntopology: complete\nprotocols: ${protocols}\n`;
-
-  it("is valid if its protocols only compute, and defaults to no gateway", () => {
-    const { settings } = load(computing("{ pipeline: { kind: inference } }"));
-    expect(settings).toMatchObject({ sensor: { kind: "none" }, audience: { who: "all" }, nodes: { gateways: 0 } });
-  });
-
-  it("is rejected if a protocol reports readings, and the error names the protocol", () => {
-    expect(problems(computing("{ pipeline: { kind: inference }, mqtt: }"))).toEqual([
-      problemAt("1:1", "sensor", { found: "nothing", expected: "vibration, ", hint: "mqtt" }),
-    ]);
-  });
-});
-
 describe("a valid scenario", () => {
   it("resolves to SI units with every default", () => {
     const { settings } = load(HALL);

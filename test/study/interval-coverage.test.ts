@@ -1,7 +1,6 @@
 /** Measures how often each kind of printed 95 % interval contains the true value, in seeded studies of five seeds. */
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { correlation, correlationInterval } from "../../src/addons/text/encoders/filter-error-rates.ts";
 import { METRIC_ENTRIES } from "../../src/run/metrics/registry.ts";
 import { wilsonInterval } from "../../src/run/statistics/wilson-interval.ts";
 import { estimateMetric, estimateRatio, meanEstimate } from "../../src/study/estimate.ts";
@@ -204,19 +203,5 @@ describe("the other intervals", () => {
       return matched.comparison.groups[0].pairs[0].ratios.energyJ.interval;
     };
     expect(coverage(1 / 3, interval, 200)).toBeGreaterThanOrEqual(0.91);
-  });
-
-  it("cover a correlation", () => {
-    const interval = ({ normal }) => {
-      const x = Array.from({ length: 30 }, normal);
-      return correlationInterval(
-        correlation(
-          x,
-          x.map((value) => 0.6 * value + 0.8 * normal()),
-        ),
-        x.length,
-      );
-    };
-    expectNominal(coverage(0.6, interval));
   });
 });

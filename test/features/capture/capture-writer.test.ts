@@ -1,4 +1,5 @@
 /** Captures as Wireshark reads them: an independent check of the writer, and of the simulator's encoders. */
+
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,6 +10,7 @@ import { CaptureWriter } from "../../../src/features/capture/capture-writer.ts";
 import { ENCODERS } from "../../../src/features/capture/encapsulations.ts";
 import { StandInFinder } from "../../../src/features/capture/stand-ins.ts";
 import { observing } from "../../../src/run/observers.ts";
+import { hasKind, ifKind } from "../../support/kinds.ts";
 import { runText } from "../../support/scenarios.ts";
 import { HAS_TSHARK, readFields } from "./tshark.ts";
 
@@ -35,7 +37,7 @@ const CASES = {
   dtls: [`${wpan()}\nsecurity: tls`, "coap"],
   babble: [`${wpan()}\nfaults: [{ kind: babbling, who: [node-1], at: 10 s, for: 5 s, interval: 1 s }]`, "send-all"],
   lorawan: [lora("preset: DR5"), "lorawan: { confirmed: true }"],
-  meshtastic: [MESH, "meshtastic"],
+  ...(hasKind("meshtastic") && { meshtastic: [MESH, "meshtastic"] }),
   loraIp: [MESH, "coap"],
   loraSecured: [`${MESH}\nsecurity: link\nrouting: rpl`, "coap"],
   graph: [GRAPH, "mqtt"],
@@ -139,7 +141,7 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
 
   it.each([
     ...WPAN.map((name) => [name, 6]),
-    ...["lorawan", "meshtastic", "loraIp", "loraSecured"].map((name) => [name, -15]),
+    ...["lorawan", ...ifKind("meshtastic", "meshtastic"), "loraIp", "loraSecured"].map((name) => [name, -15]),
     ["ble", -4],
     ["espNow", 0],
   ])("%s: each frame length matches its on-air length, up to %i bytes of PHY or capture header", (name, offset) => {
@@ -202,7 +204,7 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
       runs.lorawan.events.frame.filter(isUplink).map(({ lora, payload }) => [4, lora.frequencyHz, 7, payload[6]]),
     );
     expect(uplinks.length).toBeGreaterThanOrEqual(9);
-    expect(packets.meshtastic.filter(has("lorawan"))).toEqual([]);
+    if (hasKind("meshtastic")) expect(packets.meshtastic.filter(has("lorawan"))).toEqual([]);
   });
 
   it.each(WHOLE)("%s: a truncated packet has a comment, and no run of zeros stands in for content", (name) => {

@@ -2,44 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { headingUnitWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
-import { inspectLogText } from "../../../src/addons/advise/draft/inspect-log.ts";
 import { detectLog } from "../../../src/input/log/detect-log.ts";
-import { LogError } from "../../../src/input/log/log-error.ts";
 import { lines, type Reading, understood } from "./support.ts";
-
-function refusal(text: string): LogError {
-  try {
-    inspectLogText(toLogText(text), "my.csv", {});
-  } catch (error) {
-    if (error instanceof LogError) return error;
-    throw error;
-  }
-  throw new Error("The text was accepted.");
-}
 
 const json = (make: (reading: Reading) => unknown) => lines((r) => JSON.stringify(make(r)));
 
 describe("a time, counter, ID or receiver column", () => {
-  it.each<[string, (reading: Reading) => number]>([
-    ["Epoch_UTC", (r) => r.date.getTime() / 1000],
-    ["stored", (r) => r.date.getTime()],
-    ["run time (s)", (r) => 600 * r.i],
-    ["fCntUp", (r) => 3 * r.i],
-    ["msg_count", (r) => 3 * r.i],
-    ["n", (r) => r.i],
-    ["messageId", (r) => 7919 * r.i],
-    ["gateway_lat", (r) => r.value],
-    ["rxInfo.0.rssi", (r) => -r.other],
-  ])("%s is used as the value column only on request", (name, cell) => {
-    expect(understood(`time,${name},Loft\n${lines((r) => `${r.iso},${cell(r)},${r.value}`)}`)).toMatchObject({
-      value: "Loft",
-      warnings: [],
-    });
-    const alone = `time,${name}\n${lines((r) => `${r.iso},${cell(r)}`)}`;
-    expect(refusal(alone)).toMatchObject({ path: "value", expected: expect.stringContaining(name) });
-    expect(understood(alone, { value: name }).rows).toBe(12);
-  });
-
   it.each(["response time (ms)", "particle count", "count", "reading", "humid", "grid", "hopper", "distance", "rssi"])(
     "is not detected in %s, whose values rise and fall",
     (name) => {
@@ -148,23 +116,5 @@ describe("the unit in a column header", () => {
       expect(headingUnitWarnings(value, "°C")).toHaveLength(1);
     for (const value of ["Temp (deg C)", "temp_c", "tank_a", "Temp"])
       expect(headingUnitWarnings(value, "°C")).toEqual([]);
-  });
-});
-
-describe("an unsupported file type", () => {
-  it.each([
-    ["Graphviz", 'digraph G {\n  "a" -> "b" [label="112"]\n}\n'],
-    ["GraphML", '<?xml version="1.0"?>\n<graphml xmlns="x">\n<node id="0"/>\n</graphml>\n'],
-    ["XML", '<network version="1">\n<node id="0"/>\n</network>\n'],
-    ["pcap", "\xd4\xc3\xb2\xa1\x02\0\x04\0"],
-    ["INI", "[General]\n**.numberOfNodes = 2\n**.x = 120m\n"],
-    ["YAML", "nodes:\n  - id: 1\n    pos: [100, 100, 0]\n  - id: 2\n    pos: [200, 120, 0]\n"],
-    ["4 unnamed columns", "gain\t0\t1\t-71.5\ngain\t1\t0\t-73.25\ngain\t1\t2\t-80.5\n"],
-    ["x_location", "moteid x_location y_location\n1 2.5 3\n2 8.5 4\n3 14.5 9\n"],
-    ["text", "Dear all,\nno numbers here\n"],
-  ])("is identified (%s) in an error that lists the accepted formats", (kind, text) => {
-    const { found, expected } = refusal(text);
-    expect(found).toContain(kind);
-    for (const header of ["time,value", "node,neighbour,snr", "name,x,y"]) expect(expected).toContain(header);
   });
 });

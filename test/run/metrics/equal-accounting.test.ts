@@ -27,15 +27,6 @@ describe("updates and keep-alives", () => {
       expect(counts(["warmup=150 min"])).toMatchObject({ updates: 0, keepAlives: 4 * 3 });
     },
   );
-
-  it("count a mesh's heartbeat as a keep-alive although its sample is new, but not a periodic report", () => {
-    const protocols =
-      "meshcore: { report: { kind: change, delta: 30 Hz } }, meshtastic: { report: { kind: clock, interval: 1 h } }";
-    const { meshcore, meshtastic } = runText(quiet(protocols, "lora")).protocols;
-    expect(meshcore.metrics.transmissions).toBeGreaterThan(20);
-    expect(meshcore.metrics).toMatchObject({ updates: 4, keepAlives: meshcore.metrics.transmissions - 4 });
-    expect(meshtastic.metrics).toMatchObject({ updates: meshtastic.metrics.transmissions, keepAlives: 0 });
-  });
 });
 
 describe("the start-up warning", () => {

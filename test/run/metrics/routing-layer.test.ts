@@ -38,14 +38,6 @@ protocols: { send-all: }`),
     expect(plumtree.bytesByLayer.application / plumtree.transmissions / messageBytes).toBeLessThan(11);
   });
 
-  it("includes MeshCore's adverts", () => {
-    const { bytesByLayer } = metricsOf(`nodes: { count: 4, board: rak4631, placement: { kind: grid, spacing: 50 m } }
-radio: lora
-protocols: { meshcore: }`);
-    expect(bytesByLayer.routing).toBeGreaterThan(100);
-    expect(bytesByLayer.application).toBeGreaterThan(0);
-  });
-
   it("includes all fragments of a routing packet, but none of a later packet with the same size and tag", () => {
     const tally = new LayerTally();
     for (const port of [RPL_PORT, UDP_PORT_BASE]) {

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { build } from "../../../src/run/setup/build.ts";
 import { requireNode } from "../../../src/run/setup/node-names.ts";
 import { scenarioDescription } from "../../../src/scenario/description.ts";
+import { ifKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const LINKS = "tower hill -5 dB\nhill church -6 dB\nchurch school -7 dB\n";
@@ -22,8 +23,11 @@ protocols: ${protocols}
 
 describe("a node name in a setting", () => {
   it.each([
-    [{ protocols: "{ mesh: { kind: meshtastic, roles: { router: [hill, towre] } } }" }, "mesh.roles.router.1"],
-    [{ protocols: "{ meshcore: { repeaters: [towre] } }" }, "meshcore.repeaters.0"],
+    ...ifKind("meshtastic", [
+      { protocols: "{ mesh: { kind: meshtastic, roles: { router: [hill, towre] } } }" },
+      "mesh.roles.router.1",
+    ]),
+    ...ifKind("meshcore", [{ protocols: "{ meshcore: { repeaters: [towre] } }" }, "meshcore.repeaters.0"]),
     [{ audience: "{ perNode: [{ node: towre, tolerance: 1 Hz }] }" }, "audience.perNode.0.node"],
     [{ topology: ", gatewayNodes: [towre]" }, "topology.gatewayNodes.0"],
   ])("is rejected if there is no such node: %j", (settings, path) => {
@@ -43,11 +47,6 @@ describe("a node name in a setting", () => {
       }) as never,
     );
     expect(() => requireNode("9", ["nodes"], names)).toThrow("node-1 to node-8");
-  });
-
-  it("may be a gateway's", () => {
-    const settings = { topology: ", gatewayNodes: [tower]", protocols: "{ meshcore: { repeaters: [tower] } }" };
-    expect(() => built(settings)).not.toThrow();
   });
 
   it("is marked as a node name in every setting documented as one, so that it is validated", () => {

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
+import { ifKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { messages } from "../../wording/run.ts";
 import { setupErrorOf } from "../setup-errors.ts";
@@ -188,8 +189,8 @@ describe("a leaf in a network with mains-powered relays", () => {
     "{ resonance: { threshold: 0.05, route: flood } }",
     "{ resonance: { threshold: 0.05, route: flood, forward: counter } }",
     "{ send-all: { route: flood } }",
-    "{ meshtastic: { report: { interval: 1 min } } }",
-    "{ meshcore: { repeaters: 100 %, to: channel, report: { interval: 1 min } } }",
+    ...ifKind("meshtastic", "{ meshtastic: { report: { interval: 1 min } } }"),
+    ...ifKind("meshcore", "{ meshcore: { repeaters: 100 %, to: channel, report: { interval: 1 min } } }"),
   ])("does not forward floods, unlike the same node in an all-battery network: %s", (protocols) => {
     const own = (mains: string) => {
       const { frames } = sent({ nodes: `mains: ${mains}`, network: MESH, protocols });
@@ -252,27 +253,5 @@ describe("floods with sleeping leaves", () => {
   it("get no warning if only the gateway subscribes, or if the protocol does not flood", () => {
     expect(floodResult("", "sink", "{ send-all: }").warning).toBeUndefined();
     expect(floodResult("", "all", "{ mqtt: }").warning).toBeUndefined();
-  });
-});
-
-describe("MeshCore's repeaters with mains-powered nodes", () => {
-  const MESH = "topology: { kind: line, medium: broadcast }";
-  const warningsOf = (repeaters: string, mains: string) =>
-    built({
-      nodes: `mains: ${mains}`,
-      network: MESH,
-      protocols: `{ meshcore: { repeaters: ${repeaters}, to: channel } }`,
-    }).warnings.join("\n");
-
-  it("are drawn from the relays, in a number given by the share of all nodes", () => {
-    expect(messages.find(warningsOf("20 %", "none"), "randomRepeaters")).toMatchObject({ percent: "20" });
-    // One of five nodes is one of the three relays, including the gateway.
-    expect(messages.find(warningsOf("20 %", "[node-2, node-3]"), "randomRepeaters")).toMatchObject({ percent: "33.3" });
-    expect(warningsOf("60 %", "[node-2, node-3]")).toBe("");
-  });
-
-  it("exclude leaves, even if they are listed by name", () => {
-    expect(warningsOf("[node-1, node-2]", "[node-2, node-3]")).toMatch(/node-1 .*leaf/);
-    expect(warningsOf("[node-2]", "[node-2, node-3]")).toBe("");
   });
 });

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { ifKind } from "../../support/kinds.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const run = (set: readonly string[]) =>
@@ -24,7 +25,7 @@ it("warns of RPL's channel load on LoRa, with an estimate close to the measured 
   expect(shareIn(warnings) / max).toBeLessThan(1.1);
 });
 
-it.each(["routing=known", "radio.preset=ShortFast", "protocols={ meshtastic: }"])(
+it.each(["routing=known", "radio.preset=ShortFast", ...ifKind("meshtastic", "protocols={ meshtastic: }")])(
   "gives no such warning with %s",
   (change) => {
     expect(shareIn(run([change]).warnings)).toBe(0);

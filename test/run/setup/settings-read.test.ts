@@ -7,6 +7,7 @@ import { sensors } from "../../../models/sensor/catalogue.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioDescription } from "../../../src/scenario/description.ts";
 import { acceptsDecoded } from "../../../src/scenario/shape.ts";
+import { ifKind } from "../../support/kinds.ts";
 import { bearings, scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `
@@ -102,16 +103,19 @@ const SCENARIOS: readonly string[][] = [
   ["sensor={ kind: episodes, every: 5 s, episode: { every: 1 min, lasts: 9 s } }"],
   ["sensor={ kind: csv, file: log.csv, format: {}, truth: { change: 1, hold: 9 s } }"],
   ["sensor={ kind: csv, file: log.csv }"],
-  ...each(
-    "sensor",
-    [`{ kind: text, ${MACHINE} }`, "{ kind: text, file: log.csv, event: event, eventValues: [stop] }"],
-    ...TEXTS,
+  ...ifKind(
+    "text",
+    ...each(
+      "sensor",
+      [`{ kind: text, ${MACHINE} }`, "{ kind: text, file: log.csv, event: event, eventValues: [stop] }"],
+      ...TEXTS,
+    ),
   ),
-  [
+  ...ifKind("asking", [
     ...TEXTS,
     "sensor={ kind: text, questions: { every: 5 s } }",
     "protocols.p={ kind: asking, who: gateway, learns: { from: labels } }",
-  ],
+  ]),
   ...each(
     "sensor",
     [`{ ${QUANTITIES}, ${MACHINE} }`, `{ ${QUANTITIES}, file: log.csv, event: event }`],
@@ -126,15 +130,15 @@ const SCENARIOS: readonly string[][] = [
     "mqtt",
     "mqtt-sn",
     "coap",
-    "{ kind: latent-stream, dimensions: 64, parity: { data: 2, parity: 1 } }",
+    ...ifKind("latent-stream", "{ kind: latent-stream, dimensions: 64, parity: { data: 2, parity: 1 } }"),
     ...["mqtt-deadband", "deadband", "prediction"].map((kind) => `{ kind: ${kind}, delta: 1 }`),
   ]),
   [...bearings("5 s").map((one) => one.replace(/^encoder=(.*)/, "encoder=[$1]")), "protocols.p=label-on-change"],
   ["protocols.p={ kind: mqtt, phase: {} }"],
   ["radio=lora", "protocols.p=lorawan"],
   ...[
-    ["lora", "meshtastic, background: { position: 1 h, deviceMetrics: 1 h }"],
-    ["lora", "meshcore"],
+    ...ifKind("meshtastic", ["lora", "meshtastic, background: { position: 1 h, deviceMetrics: 1 h }"]),
+    ...ifKind("meshcore", ["lora", "meshcore"]),
     ["ble", "bluetooth-mesh, processing: 1 ms, buffers: 8"],
   ].flatMap(([radio, kind]) =>
     each(
@@ -144,14 +148,14 @@ const SCENARIOS: readonly string[][] = [
       `protocols.p={ kind: ${kind} }`,
     ),
   ),
-  [
+  ...ifKind("inference", [
     "sensor=",
     "encoder=",
     "duration=50 ms",
     "nodes={ count: 2, board: raspberry-pi-5, bootSpread: 0 s, groups: [{ who: [node-1], machine: {} }] }",
     "topology={ kind: complete, link: switched }",
     `protocols.p={ kind: inference, split: tensor, model: { ${MODEL} } }`,
-  ],
+  ]),
 ];
 
 /** Read by the loader, by studies, in their written form, or by neural encoders, which are slow to load. */
@@ -161,8 +165,7 @@ const READ_ELSEWHERE = [
   "nodes.boardFrom",
   "channel.environment",
   "include",
-  "encoder.use-lite.projection",
-  "encoder.use-lite.backend",
+  ...ifKind("use-lite", "encoder.use-lite.projection", "encoder.use-lite.backend"),
   "encoder.network.model",
   "faults.down.recovery",
   "check.recovery",

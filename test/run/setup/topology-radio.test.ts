@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
-import { buildSiteLayout } from "../../../src/addons/browser/page/engine/site-layout.ts";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { networkConnectivity } from "../../../src/run/setup/connectivity.ts";
@@ -114,10 +113,6 @@ describe("a generated topology with a radio", () => {
     };
     expect(digestOf([])).toBe(digestOf());
     expect(digestOf(["seed=other"])).not.toBe(digestOf());
-  });
-
-  it("is drawn with its edges in the page", () => {
-    expect(buildSiteLayout(built([])).links).toHaveLength(2 * 12);
   });
 });
 

@@ -4,6 +4,7 @@ import { simulateJob } from "../../../src/platform/node/simulate-job.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { findUnusedSettings } from "../../../src/run/setup/unused-settings.ts";
 import { withStudyWarnings } from "../../../src/study/warnings.ts";
+import { ifKind } from "../../support/kinds.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `
@@ -64,7 +65,7 @@ describe("an explicit setting", () => {
     ],
     ["radio.codingRate=8", ["radio={ kind: lora, spreadingFactor: 9 }", "protocols.p=lorawan"], ["radio.preset=DR3"]],
     ["radio.adaptive=true", ["radio=lora"], ["radio.preset=DR5", "protocols.p=lorawan"]],
-    ["radio.retries=2", ["radio=lora", "protocols.p=meshtastic"], ["protocols.p=send-all"]],
+    ...ifKind("meshtastic", ["radio.retries=2", ["radio=lora", "protocols.p=meshtastic"], ["protocols.p=send-all"]]),
     ["radio.dutyCycle=silence", ["radio={ kind: lora, region: none, preset: LongSlow }"], ["radio.region=eu868"]],
     ["nodes.segmentSize=20 B", [], ["protocols.p=mqtt"]],
     ["security=link", ["radio=lora", "protocols.p=lorawan"], ["protocols.p=send-all"]],

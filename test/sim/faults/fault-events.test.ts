@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import { NO_ROW, Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
+import { hasKind } from "../../support/kinds.ts";
 import { PROTOCOLS } from "../../support/protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
@@ -58,6 +59,6 @@ it("a duplication fault has no effect on a protocol if the duplicate filter drop
     return [world.failures.effectiveFaults.has(fault), world.copies!.effectiveFaults.has(fault)];
   };
   expect(isEffectiveIn("send-all", twice)).toEqual([true, false]);
-  expect(isEffectiveIn("latent-stream", twice)).toEqual([true, true]);
+  if (hasKind("latent-stream")) expect(isEffectiveIn("latent-stream", twice)).toEqual([true, true]);
   expect(isEffectiveIn("send-all", late)).toEqual([true, false]);
 });

@@ -1,7 +1,5 @@
 import { expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
-import { SteppedClock } from "../../../src/addons/sockets/transport/clock/stepped-clock.ts";
-import { SocketHost } from "../../../src/addons/sockets/transport/socket-host.ts";
 import { silent, toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
@@ -74,16 +72,4 @@ it("wrap and clock faults have no effect if the protocol never reads the time", 
   for (const world of worlds) world.run();
   expect(worlds[1].failures.effectiveFaults.size).toBe(0);
   expect(worlds[1].digest.total()).toBe(worlds[0].digest.total());
-});
-
-it("on real sockets, uptime also counts from boot, and failed assertions become counters", () => {
-  const clock = new SteppedClock({ epochMs: 5, driftPpm: 0 });
-  const counters = [];
-  const host = new SocketHost({ name: "a", clock, random: () => 0, observer: { noted: (one) => counters.push(one) } });
-  clock.stepTo(S);
-  host.run(silent(0).create(host));
-  clock.stepTo(S + (WRAP + 7) * 1000);
-  host.always("kept", true);
-  host.always("lost", false);
-  expect([host.uptimeMs(), counters]).toEqual([7, [expect.stringContaining("lost")]]);
 });

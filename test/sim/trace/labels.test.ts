@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import { defineProtocol } from "../../../sim/protocol/custom/define-protocol.ts";
-import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
 import { Instruments } from "../../../src/run/trace/instruments.ts";
+import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
+import { hasKind, ifKind } from "../../support/kinds.ts";
 import { runShipped, runText } from "../../support/scenarios.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
@@ -66,19 +66,22 @@ const RUNS = [
   prediction: { delta: 1 Hz }
   resonance: { route: flood, forward: { kind: plumtree }, framing: v-frame }
   resonance-aligned:
-  latent-stream: { transport: quic, dimensions: 64 }
 `),
+  ...ifKind("latent-stream", text(`${lossy(10, 1)}protocols: { latent-stream: { transport: quic, dimensions: 64 } }`)),
   text(`${WPAN}security: tls\nprotocols: { mqtt: , coap: , por: , resonance-por: }`.replace("3 min", "1 min")),
-  text(`${LORA}protocols: { lorawan: , meshtastic: , meshcore: }`),
+  text(`${LORA}protocols: { lorawan: ${hasKind("meshtastic") ? ", meshtastic: , meshcore: " : ""}}`),
   text(`${WPAN.replace("ieee802154", "ble")}protocols: { bluetooth-mesh: }`),
   shipped("bearing-faults", "duration=90 s", "nodes.count=1"),
-  shipped("studies/router", "duration=30 s"),
-  text(`title: Cluster
+  ...ifKind("asking", shipped("studies/router", "duration=30 s")),
+  ...ifKind(
+    "inference",
+    text(`title: Cluster
 seed: names
 duration: 20 s
 nodes: { count: 2, prefix: pi, board: raspberry-pi-5, mains: [pi-1, pi-2], bootSpread: 0 s }
 topology: { kind: complete, link: { kind: switched, network: gigabit } }
 protocols: { inference: { split: pipeline } }`),
+  ),
 ];
 
 describe("the built-in protocols", () => {
@@ -92,7 +95,7 @@ describe("the built-in protocols", () => {
         if (named(all[i], "frame on air").length > 0) kinds.add(kind);
       });
     }
-    const others = Object.keys({ ...baselineProtocols, ...resonanceProtocols }).filter((kind) => !kinds.has(kind));
+    const others = Object.keys(builtInCatalogues.protocols).filter((kind) => !kinds.has(kind));
     // The other MQTT variants are built by the same function.
     expect(others.filter((kind) => !kind.startsWith("mqtt-"))).toEqual([]);
   });

@@ -1,20 +1,24 @@
 import { expect, it } from "vitest";
 import { computeCacheKeys } from "../../../src/study/store/cache-keys.ts";
+import { ifKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
-it("the encoder is part of the cache key of Resonance and of any protocol with a semantic filter", () => {
-  const text = `
+it.each(["bluetooth-mesh", ...ifKind("meshtastic", "meshtastic")])(
+  "the encoder is part of the cache key of Resonance and of %s with a semantic filter",
+  (mesh) => {
+    const text = `
 title: mesh
 nodes: { count: 3 }
 topology: line
 sensor: vibration
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: sink
-protocols: { resonance: {}, mqtt: {}, meshtastic: {}, filtered: { kind: meshtastic, report: { kind: semantic } } }
+protocols: { resonance: {}, mqtt: {}, ${mesh}: {}, filtered: { kind: ${mesh}, report: { kind: semantic } } }
 `;
-  const { arms } = computeCacheKeys(scenarioOf(text), []);
-  expect(arms.filter(({ entry }) => entry.encoder !== undefined).map(({ protocol }) => protocol)).toEqual([
-    "resonance",
-    "filtered",
-  ]);
-});
+    const { arms } = computeCacheKeys(scenarioOf(text), []);
+    expect(arms.filter(({ entry }) => entry.encoder !== undefined).map(({ protocol }) => protocol)).toEqual([
+      "resonance",
+      "filtered",
+    ]);
+  },
+);

@@ -2,8 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { glossaryEntries, namedProtocols } from "../../../reports/protocol-names.ts";
-import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
-import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
+import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
 import type { MissStatistics } from "../../../src/study/conclusion/missed-alarms.ts";
 import type { ArmSummary } from "../../../src/views/protocols/arm-summary.ts";
 import { capital, formatMissed, formatShare, missedClause } from "../../../src/views/protocols/metric-text.ts";
@@ -37,7 +36,7 @@ describe("names of protocols", () => {
   });
 
   it("exist for every kind that a scenario may name", () => {
-    const kinds = Object.keys({ ...baselineProtocols, ...resonanceProtocols });
+    const kinds = Object.keys(builtInCatalogues.protocols);
     expect(glossaryEntries(kinds)).toHaveLength(kinds.length);
   });
 });

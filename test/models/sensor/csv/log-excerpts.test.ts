@@ -4,7 +4,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
-import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { messages } from "../../../wording/input.ts";
 import { csvSensor, MINUTE, minutely } from "../support.ts";
@@ -76,16 +75,6 @@ describe("parts of a log", () => {
     const sensor = csvSensor({ "data/readings.csv": log }, { node: "room", parts: minutes([0, 2]) });
     expect([replay(sensor, 0, "a").values, replay(sensor, 1, "b").values]).toEqual([[1, 2], []]);
     expect(messages.find(sensor.warnings, "nodeWithoutReadings")).toEqual({ node: '"b"' });
-  });
-
-  it("keep the event labels of text messages", () => {
-    const rows = ["All well,", "Oil leaks,leak", "Oil leaks,leak", "All well,", "Belt slips,belt", "All well,"];
-    const log = ["timestamp,text,event", ...rows.map((row, k) => `${60 * k},${row}`)].join("\n");
-    const settings = { file: "log.csv", timestamp: "timestamp", text: "text", event: "event", speedup: 1 };
-    const sensor = sensors.text.build({ ...settings, parts: minutes([2, 3], [4, 6]) }, { text: () => log });
-    const series = sensor.series("a", 0, key, 0, sensor.durationUs);
-    expect([0, 1, 2].map((k) => series.subjects.nameOf(series.subjects.at(k)))).toEqual(["leak", "belt", ""]);
-    expect(series.windows).toEqual([[0, 2 * MINUTE]]);
   });
 
   it("obey the sensor laws", () => {

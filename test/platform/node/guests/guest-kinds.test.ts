@@ -1,7 +1,6 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { hasUserCode } from "../../../../src/addons/browser/embed/page-scenario.ts";
 import { loadScenario } from "../../../../src/platform/node/load-scenario.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
@@ -86,11 +85,6 @@ describe("the program and firmware keys", () => {
     );
     const { code, stderr } = await calledIn(programProject({ "s.yaml": text }), "validate", "./s.yaml");
     expect([code, stderr.includes("protocols.mine.program")], stderr).toEqual([expected, expected === 2]);
-  });
-
-  it("count as user code in browser pages", () => {
-    const entries = ["{ program: a.ts }", "{ firmware: a.wasm }", "{ kind: mqtt }"];
-    expect(entries.map((entry) => hasUserCode(scenarioWith(entry), []))).toEqual([true, true, false]);
   });
 });
 

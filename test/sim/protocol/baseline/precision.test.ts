@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { run } from "../../../../src/run/run.ts";
+import { hasKind } from "../../../support/kinds.ts";
 import { scenarioOf } from "../../../support/scenarios.ts";
 
 /** Every other reading lies just above the limit, and one in between is equal to it. */
@@ -46,8 +47,9 @@ describe("readings just above a limit", () => {
 
   it("also raise alarms over LoRa", () => {
     const report = "report: { kind: change, delta: 0.01 }";
+    const meshes = hasKind("meshtastic") ? `meshtastic: { ${report} }, meshcore: { ${report} }, ` : "";
     const protocols = runProtocols(
-      `{ meshtastic: { ${report} }, meshcore: { ${report} }, lorawan: , mqtt: }`,
+      `{ ${meshes}lorawan: , mqtt: }`,
       "nodes: { count: 1, board: rak4631, bootSpread: 0 s, placement: { kind: line, spacing: 50 m } }\nradio: lora",
     );
     for (const [name, { metrics }] of Object.entries(protocols)) {

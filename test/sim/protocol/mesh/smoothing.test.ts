@@ -4,6 +4,7 @@ import { TextTable } from "../../../../models/base/text-table.ts";
 import { ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
 import { withSmoothing } from "../../../../sim/protocol/mesh/smoothing.ts";
 import { World } from "../../../../sim/world.ts";
+import { ifKind } from "../../../support/kinds.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
 import { PROTOCOLS } from "../../../support/protocols.ts";
 import { runText } from "../../../support/scenarios.ts";
@@ -79,8 +80,8 @@ describe("smoothing", () => {
     "lorawan, delta: 2",
     "prediction, delta: 2",
     "resonance, threshold: 0.02",
-    "meshtastic, report: { kind: change, delta: 2 }",
-    "meshcore, report: { kind: change, delta: 2 }",
+    ...ifKind("meshtastic", "meshtastic, report: { kind: change, delta: 2 }"),
+    ...ifKind("meshcore", "meshcore, report: { kind: change, delta: 2 }"),
     "bluetooth-mesh, report: { kind: change, delta: 2 }",
   ])("saves messages of a noisy sensor, and is off at 0: %s", (entry) => {
     const { protocols } = runText(

@@ -1,4 +1,5 @@
 /** The Resonance stack with its optional parts, in whole networks. */
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Host, Protocol } from "../../../../sim/host.ts";
@@ -9,6 +10,7 @@ import { DTYPE, TYPE } from "../../../../sim/protocol/resonance/vframe/frame-for
 import { World } from "../../../../sim/world.ts";
 import { runProtocol } from "../../../../src/run/protocol-run.ts";
 import { build } from "../../../../src/run/setup/build.ts";
+import { ifKind } from "../../../support/kinds.ts";
 import { runShipped, runText, scenarioOf } from "../../../support/scenarios.ts";
 
 const BASE = {
@@ -337,7 +339,7 @@ describe("the whole stack", () => {
   });
 
   it.each([
-    ["machine-messages", ["encoder.dimensions=64", "duration=6 h"], 0.7],
+    ...ifKind("text", ["machine-messages", ["encoder.dimensions=64", "duration=6 h"], 0.7]),
     ["studies/several-quantities", ["encoder.dimensions=96", "duration=2 h"], 0.1],
   ])("decodes the same states in %s as with a shared encoder", (name, set, threshold) => {
     const values = (alignment: string) => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { bitErrorRate } from "../../../../sim/radio/ble/phy.ts";
+import { ifKind } from "../../../support/kinds.ts";
 import { runText } from "../../../support/scenarios.ts";
 
 /** A scenario with one BLE sensor beside a gateway. */
@@ -98,7 +99,7 @@ describe("nodes that do not relay", () => {
 describe("settings that BLE advertising cannot support are rejected before the run:", () => {
   it.each([
     ["mqtt", "", "", { found: "IP packets", expected: expect.stringContaining("27 bytes") }],
-    ["meshtastic", "", "", { found: "LoRa frames" }],
+    ...ifKind("meshtastic", ["meshtastic", "", "", { found: "LoRa frames" }]),
     ["send-all", "{ batch: 1 min }", "", { hint: expect.stringContaining("batch: off") }],
     [
       "resonance",

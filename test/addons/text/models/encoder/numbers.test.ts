@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { streamKey } from "../../../../../models/base/random.ts";
 import { TextTable } from "../../../../../models/base/text-table.ts";
-import { encoders } from "../../../../../models/encoder/catalogue.ts";
 import { withoutNumbers } from "../../../../../src/addons/text/models/encoder/catalogue.ts";
+import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
 
 it("masks numbers in a text, but not identifiers", () => {
   expect(withoutNumbers("Mill 7: -45.7 °C at 12:30, 1,204 parts; E218, T-1000 and M5x20 stay")).toBe(
@@ -14,7 +14,10 @@ it("encodes texts that differ only in numbers identically if numbers is false", 
   const texts = new TextTable(["Temperature 45.7 °C", "Temperature 95.4 °C", "Pressure 45.7 bar"]);
   const distances = (numbers?: boolean) => {
     const context = { key: streamKey("any", "encoder"), earlyRange: undefined, texts };
-    const encoder = encoders["letter-grams"].build({ dimensions: 384, form: "ternary", numbers }, context);
+    const encoder = builtInCatalogues.encoders["letter-grams"].build(
+      { dimensions: 384, form: "ternary", numbers },
+      context,
+    );
     return [1, 2].map((text) => encoder.distance(encoder.encode(0), encoder.encode(text)));
   };
   const [number, word] = distances(false);

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../models/base/random.ts";
 import { TextTable } from "../../../../../models/base/text-table.ts";
 import { encoders } from "../../../../../models/encoder/catalogue.ts";
+import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
 
 const texts = new TextTable([
   "Oil leaks at the valve",
@@ -12,7 +13,7 @@ const texts = new TextTable([
 ]);
 const context = { key: streamKey("", "encoder"), earlyRange: undefined, texts };
 const build = (settings = {}) =>
-  encoders["letter-grams"].build({ dimensions: 384, form: "ternary", ...settings }, context);
+  builtInCatalogues.encoders["letter-grams"].build({ dimensions: 384, form: "ternary", ...settings }, context);
 
 describe("a text encoder", () => {
   it("round-trips the index of each text in every vector form", () => {
@@ -45,7 +46,9 @@ describe("a text encoder", () => {
 
   it("rejects numeric readings, and numeric encoders reject texts", () => {
     const readings = { ...context, texts: undefined };
-    expect(() => encoders["letter-grams"].build({ dimensions: 384, form: "ternary" }, readings)).toThrow("takes text,");
+    expect(() =>
+      builtInCatalogues.encoders["letter-grams"].build({ dimensions: 384, form: "ternary" }, readings),
+    ).toThrow("takes text,");
     const range = [0, 1] as const;
     expect(() => encoders["level-hdc"].build({ dimensions: 384, range, levels: undefined }, context)).toThrow(
       "takes single readings",

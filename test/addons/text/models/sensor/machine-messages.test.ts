@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../../../models/base/random.ts";
-import { sensors } from "../../../../../models/sensor/catalogue.ts";
+import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
 import { HOUR, MINUTE, noFiles } from "../../../../models/sensor/support.ts";
 import { obeysSensorLaws, samplesOf } from "../../../../support/laws/sensor.ts";
 import { errorText, messages } from "../../wording.ts";
 
 const DAY = 24 * HOUR;
 const build = (machine = {}) =>
-  sensors.text.build(
+  builtInCatalogues.sensors.text.build(
     {
       machine: {
         every: 10 * MINUTE,
@@ -66,7 +66,8 @@ describe("synthetic machine messages", () => {
   });
 
   it("are an alternative to a log: exactly one of the two must be set", () => {
-    const codesFor = (settings) => messages.codes(errorText(() => sensors.text.build(settings, noFiles)));
+    const codesFor = (settings) =>
+      messages.codes(errorText(() => builtInCatalogues.sensors.text.build(settings, noFiles)));
     expect(codesFor({})).toEqual(["noTextSource"]);
     expect(codesFor({ file: "a.csv", machine: { every: 1 } })).toEqual(["twoTextSources"]);
   });

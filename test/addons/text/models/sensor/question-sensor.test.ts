@@ -2,16 +2,17 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { streamKey, uniform } from "../../../../../models/base/random.ts";
-import { sensors } from "../../../../../models/sensor/catalogue.ts";
 import { builtInIntents, topics } from "../../../../../src/addons/text/models/sensor/question-sensor.ts";
 import { openEncoder } from "../../../../../src/addons/text/neural/open-encoder.ts";
 import { CentroidClassifier } from "../../../../../src/addons/text/protocol/asking/centroid-classifier.ts";
+import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
 import { isInstalled } from "../../../../support/installed.ts";
 import { errorText, messages } from "../../wording.ts";
 
 const noFiles = { text: () => "" };
 const HOUR_US = 3_600e6;
-const sensorOf = (right: "topic" | "answer") => sensors.text.build({ questions: { every: HOUR_US, right } }, noFiles);
+const sensorOf = (right: "topic" | "answer") =>
+  builtInCatalogues.sensors.text.build({ questions: { every: HOUR_US, right } }, noFiles);
 const seriesOf = (right: "topic" | "answer") =>
   sensorOf(right).series("node-1", 0, streamKey("test", "sensor"), 0, 400 * HOUR_US);
 
@@ -46,7 +47,10 @@ describe("the built-in questions", () => {
 
 describe("a file of questions", () => {
   const builtFrom = (content: string) =>
-    sensors.text.build({ questions: { every: HOUR_US, right: "topic", file: "own.csv" } }, { text: () => content });
+    builtInCatalogues.sensors.text.build(
+      { questions: { every: HOUR_US, right: "topic", file: "own.csv" } },
+      { text: () => content },
+    );
 
   it("uses every second text of each answer for training", () => {
     const rows = [

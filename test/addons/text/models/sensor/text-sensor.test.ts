@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../models/base/random.ts";
-import { sensors } from "../../../../../models/sensor/catalogue.ts";
+import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
 import { MINUTE } from "../../../../models/sensor/support.ts";
 import { obeysSensorLaws, samplesOf } from "../../../../support/laws/sensor.ts";
 
@@ -17,7 +17,7 @@ const LOG = `timestamp,machine,text,event
 `;
 
 const build = (text = LOG, settings = {}) =>
-  sensors.text.build(
+  builtInCatalogues.sensors.text.build(
     { file: "log.csv", timestamp: "timestamp", text: "text", event: "event", node: "machine", speedup: 1, ...settings },
     { text: () => text },
   );

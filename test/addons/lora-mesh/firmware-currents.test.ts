@@ -1,8 +1,8 @@
 /** A board's current draw depends on the mesh firmware that runs on it. */
 import { describe, expect, it } from "vitest";
-import { adaptWorldToProtocol } from "../../../../sim/protocol-world-spec.ts";
-import { build } from "../../../../src/run/setup/build.ts";
-import { scenarioOf } from "../../../support/scenarios.ts";
+import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
+import { build } from "../../../src/run/setup/build.ts";
+import { scenarioOf } from "../../support/scenarios.ts";
 
 const FIELD = `title: field
 duration: 10 min

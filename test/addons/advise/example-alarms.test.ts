@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { called } from "../cli/call.ts";
-import { messages } from "../wording/input.ts";
+import { called } from "../../cli/call.ts";
+import { messages } from "../../wording/input.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-examples-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

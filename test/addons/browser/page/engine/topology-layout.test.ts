@@ -1,0 +1,20 @@
+import { describe, expect, it } from "vitest";
+import { buildSiteLayout } from "../../../../../src/addons/browser/page/engine/site-layout.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
+import { scenarioOf } from "../../../../support/scenarios.ts";
+
+const TEXT = `title: topology with a radio
+duration: 10 min
+nodes: { count: 11 }
+topology: { kind: ring }
+radio: { kind: ieee802154 }
+sensor: { kind: vibration, every: 2 min }
+protocols: { send-all: }`;
+
+const built = (set: readonly string[], file = "") => build(scenarioOf(TEXT, set), () => file);
+
+describe("a generated topology with a radio", () => {
+  it("is drawn with its edges in the page", () => {
+    expect(buildSiteLayout(built([])).links).toHaveLength(2 * 12);
+  });
+});

@@ -12,7 +12,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import seedrandom from "seedrandom";
 import { bundle } from "../../src/bundle/bundle.ts";
-import { codeIdentity } from "../../src/bundle/code-identity.ts";
+import { codeHashes } from "../../src/bundle/code-identity.ts";
 import { temporaryFolder } from "../../src/bundle/folders.ts";
 import { exitOnSignals } from "../../src/bundle/signals.ts";
 import { openResults } from "../../src/features/stored-sweep/stored-study.ts";
@@ -57,7 +57,7 @@ await bundle(
   [join(import.meta.dirname, `${what}-soak-process.ts`), join(root, "src/platform/node/sweep-worker.ts")],
   programs,
   {
-    BUNDLED_CODE_IDENTITY: await codeIdentity(),
+    BUNDLED_CODE_HASHES: JSON.stringify(await codeHashes()),
   },
 );
 const environment = { ...process.env, NODE_COMPILE_CACHE: join(programs, "cache") };

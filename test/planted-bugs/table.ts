@@ -14,6 +14,7 @@ function bugsIn(file: string, test: string, ...edits: Edit[]): PlantedBug[] {
 }
 
 const BASELINE = "sim/protocol/baseline";
+const LORA_MESH = "addons/lora-mesh/protocol";
 
 export const PLANTED_BUGS: readonly PlantedBug[] = [
   bugsIn(
@@ -86,25 +87,25 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     ["Bluetooth mesh: no advDelay", "this.#host.random() * ADV_DELAY_MAX_US", "0"],
   ),
   bugsIn(
-    `${BASELINE}/meshtastic/contention-window.ts`,
-    `${BASELINE}/meshtastic/contention-window`,
+    `src/${LORA_MESH}/meshtastic/contention-window.ts`,
+    `${LORA_MESH}/meshtastic/contention-window`,
     ["Meshtastic: the window ignores utilisation", "utilisation * (CW_MAX - CW_MIN)", "0"],
     ["Meshtastic: the window ignores SNR", "fraction * (CW_MAX - CW_MIN)", "0"],
     ["Meshtastic: no jitter for routers", "draw * 2 * window", "window"],
     ["Meshtastic: clients do not wait for routers", "2 * CW_MAX + Math.floor(draw", "Math.floor(draw"],
   ),
-  bugsIn(`${BASELINE}/meshtastic/transmit-queue.ts`, `${BASELINE}/meshtastic/contention-window`, [
+  bugsIn(`src/${LORA_MESH}/meshtastic/transmit-queue.ts`, `${LORA_MESH}/meshtastic/contention-window`, [
     "Meshtastic: no new back-off after a reception",
     "if (this.#packets.length > 0) this.#startBackoff();",
     "",
   ]),
   bugsIn(
-    `${BASELINE}/meshcore/meshcore-node.ts`,
-    `${BASELINE}/meshcore/backoff`,
+    `src/${LORA_MESH}/meshcore/meshcore-node.ts`,
+    `${LORA_MESH}/meshcore/backoff`,
     ["MeshCore: no relay jitter", "this.#host.random() * maxDelayUs", "maxDelayUs / 2"],
     ["MeshCore: one window for floods and paths", "TX_DELAY_FACTOR[route]", "TX_DELAY_FACTOR.flood"],
   ),
-  bugsIn(`${BASELINE}/meshcore/send-queue.ts`, `${BASELINE}/meshcore/backoff`, [
+  bugsIn(`src/${LORA_MESH}/meshcore/send-queue.ts`, `${LORA_MESH}/meshcore/backoff`, [
     "MeshCore: no jitter on a busy channel",
     "this.#host.random() * CAD_RETRY_SLOTS_MAX",
     "1",

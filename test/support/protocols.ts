@@ -1,9 +1,11 @@
 /** Every protocol, configured to be active often in the small networks of `worlds.ts`. */
+
 import { streamKey } from "../../models/base/random.ts";
 import { TextTable } from "../../models/base/text-table.ts";
 import type { Protocol } from "../../sim/host.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { defaultsOf } from "./defaults.ts";
+import { hasKind } from "./kinds.ts";
 
 const encoder = builtInCatalogues.encoders["level-hdc"].build(
   { dimensions: 384, range: [0, 100], levels: undefined },
@@ -167,61 +169,68 @@ export const PROTOCOLS: { readonly [name: string]: Protocol } = {
     { delta: 20, patience: 1, window: 4, edge: 1, ...flood, route: "flood", heartbeat: 3_000_000 },
     context,
   ),
-  ...Object.fromEntries(
-    (["most-alike", "all", "gateway"] as const).map((who) => [
-      `asking, ${who}`,
-      asking.build(
-        defaultsOf(asking.parameters, { who, specialists: who === "gateway" ? [] : ["node-1", "node-2"] }),
-        askingContext,
-      ),
-    ]),
-  ),
-  ...Object.fromEntries(
-    (["labels", "critiques", "model"] as const).map((from) => [
-      `asking, ${from}`,
-      asking.build(defaultsOf(asking.parameters, { who: "gateway", learns: { from, answers: 3 } }), askingContext),
-    ]),
-  ),
-  "latent-stream": latentStream.build(latent, { ...context, audience: "sink" }),
-  "latent-stream, tcp": latentStream.build(
-    { ...latent, transport: "tcp", precision: "adaptive" },
-    { ...context, audience: "sink" },
-  ),
-  "latent-stream, sealed": latentStream.build(
-    { ...latent, seal: true, parity: { data: 2, parity: 1 }, state: "cache" },
-    { ...context, audience: "sink" },
-  ),
-  ...Object.fromEntries(
-    (["pipeline", "tensor"] as const).map((split) => [
-      `inference, ${split}`,
-      inference.build(defaultsOf(inference.parameters, { model, split, users: 3, batch: 2, prompt: 5, answer: 4 }), {
-        ...context,
-        machines,
-      }),
-    ]),
-  ),
-  ...Object.fromEntries(
-    (
-      [
-        { kind: "clock", interval: 9_000_000 },
-        { kind: "semantic", threshold: 0.2, heartbeat: "off" },
-      ] as const
-    ).map((report) => [`meshtastic, ${report.kind}`, meshtasticOf(report)]),
-  ),
-  ...Object.fromEntries(
-    (["gateway", "channel"] as const).map((to) => [
-      `meshcore, ${to}`,
-      builtInCatalogues.protocols.meshcore.build(
-        defaultsOf(builtInCatalogues.protocols.meshcore.parameters, {
-          to,
-          repeaters: 0.7,
-          report: { kind: "change", delta: 20, heartbeat: 9_000_000 },
-          ...{ advert: 20_000_000, localAdvert: 15_000_000, text: 10_000_000 },
+  ...(hasKind("asking") &&
+    Object.fromEntries(
+      (["most-alike", "all", "gateway"] as const).map((who) => [
+        `asking, ${who}`,
+        asking.build(
+          defaultsOf(asking.parameters, { who, specialists: who === "gateway" ? [] : ["node-1", "node-2"] }),
+          askingContext,
+        ),
+      ]),
+    )),
+  ...(hasKind("asking") &&
+    Object.fromEntries(
+      (["labels", "critiques", "model"] as const).map((from) => [
+        `asking, ${from}`,
+        asking.build(defaultsOf(asking.parameters, { who: "gateway", learns: { from, answers: 3 } }), askingContext),
+      ]),
+    )),
+  ...(hasKind("latent-stream") && {
+    "latent-stream": latentStream.build(latent, { ...context, audience: "sink" }),
+    "latent-stream, tcp": latentStream.build(
+      { ...latent, transport: "tcp", precision: "adaptive" },
+      { ...context, audience: "sink" },
+    ),
+    "latent-stream, sealed": latentStream.build(
+      { ...latent, seal: true, parity: { data: 2, parity: 1 }, state: "cache" },
+      { ...context, audience: "sink" },
+    ),
+  }),
+  ...(hasKind("inference") &&
+    Object.fromEntries(
+      (["pipeline", "tensor"] as const).map((split) => [
+        `inference, ${split}`,
+        inference.build(defaultsOf(inference.parameters, { model, split, users: 3, batch: 2, prompt: 5, answer: 4 }), {
+          ...context,
+          machines,
         }),
-        { ...context, audience: "sink" },
-      ),
-    ]),
-  ),
+      ]),
+    )),
+  ...(hasKind("meshtastic") &&
+    Object.fromEntries(
+      (
+        [
+          { kind: "clock", interval: 9_000_000 },
+          { kind: "semantic", threshold: 0.2, heartbeat: "off" },
+        ] as const
+      ).map((report) => [`meshtastic, ${report.kind}`, meshtasticOf(report)]),
+    )),
+  ...(hasKind("meshcore") &&
+    Object.fromEntries(
+      (["gateway", "channel"] as const).map((to) => [
+        `meshcore, ${to}`,
+        builtInCatalogues.protocols.meshcore.build(
+          defaultsOf(builtInCatalogues.protocols.meshcore.parameters, {
+            to,
+            repeaters: 0.7,
+            report: { kind: "change", delta: 20, heartbeat: 9_000_000 },
+            ...{ advert: 20_000_000, localAdvert: 15_000_000, text: 10_000_000 },
+          }),
+          { ...context, audience: "sink" },
+        ),
+      ]),
+    )),
   "bluetooth-mesh": builtInCatalogues.protocols["bluetooth-mesh"].build(
     defaultsOf(builtInCatalogues.protocols["bluetooth-mesh"].parameters, {
       relays: 0.7,

@@ -2,12 +2,14 @@
  * A sweep adds many variants of a protocol to one scenario under generated names, and runs them on one built world. A
  * protocol's result must not depend on its name or on the other protocols.
  */
+
 import { describe, expect, it } from "vitest";
 import { runProtocol } from "../../src/run/protocol-run.ts";
 import type { ProtocolResult } from "../../src/run/result.ts";
 import { build } from "../../src/run/setup/build.ts";
 import type { BuiltProtocol } from "../../src/run/setup/protocol.ts";
 import type { BuiltWorld } from "../../src/run/setup/world.ts";
+import { hasKind } from "../support/kinds.ts";
 import { RANDOM_WORLDS, type RandomWorld } from "../support/random-worlds.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 import { toyProtocol } from "../support/toy-protocols.ts";
@@ -32,12 +34,12 @@ const NEIGHBOURS: Protocols = {
 };
 
 /** Scenarios with one gateway (MQTT needs one), each of which adds a protocol kind that the earlier ones lack. */
-const WORLDS = RANDOM_WORLDS.filter(({ scenario }) => (scenario.nodes as { gateways: number }).gateways === 1).filter(
-  (world, i, all) => {
+const WORLDS = RANDOM_WORLDS.filter(({ scenario }) => (scenario.nodes as { gateways: number }).gateways === 1)
+  .filter((world) => hasKind("latent-stream") || !kindsOf(world).includes("latent-stream"))
+  .filter((world, i, all) => {
     const before = new Set(all.slice(0, i).flatMap(kindsOf));
     return kindsOf(world).some((kind) => !before.has(kind));
-  },
-);
+  });
 
 function kindsOf({ scenario }: RandomWorld): readonly string[] {
   return Object.values(scenario.protocols as { readonly [name: string]: { readonly kind: string } }).map(

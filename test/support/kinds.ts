@@ -1,4 +1,5 @@
 /** Lets a table over many kinds omit those of an absent add-on (`npm run test:core`). */
+
 import { ADDONS } from "../../src/addons/assembled.ts";
 
 const ADDON_OF_KIND = {
@@ -9,6 +10,7 @@ const ADDON_OF_KIND = {
   asking: "text",
   text: "text",
   "use-lite": "text",
+  network: "text",
 } as const;
 
 type AddonKind = keyof typeof ADDON_OF_KIND;

@@ -148,6 +148,10 @@ const SCENARIOS: readonly string[][] = [
       `protocols.p={ kind: ${kind} }`,
     ),
   ),
+  [
+    "nodes={ count: 2, board: raspberry-pi-5, groups: [{ who: [node-1], machine: {} }] }",
+    "topology={ kind: complete, link: switched }",
+  ],
   ...ifKind("inference", [
     "sensor=",
     "encoder=",
@@ -166,7 +170,7 @@ const READ_ELSEWHERE = [
   "channel.environment",
   "include",
   ...ifKind("use-lite", "encoder.use-lite.projection", "encoder.use-lite.backend"),
-  "encoder.network.model",
+  ...ifKind("network", "encoder.network.model"),
   "faults.down.recovery",
   "check.recovery",
   "check.eventBudget",

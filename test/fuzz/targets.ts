@@ -1,18 +1,15 @@
 /** The parsers under fuzzing, with the project's own example files as the seed corpus. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { zipSync } from "fflate";
 import { SettingError } from "../../models/base/setting-error.ts";
 import { neighbourTable } from "../../models/data/site/neighbour-table.ts";
 import { parsePositions } from "../../models/data/site/position-table.ts";
 import { toLogText } from "../../models/data/table/sample.ts";
 import { TIME_FORMS, timeReader } from "../../models/data/table/time-format.ts";
-import { readGguf } from "../../src/addons/language-models/cluster/gguf.ts";
-import { ModelFileError } from "../../src/addons/language-models/cluster/model-config.ts";
 import { detectTextLog } from "../../src/input/log/detect-text-log.ts";
 import { parseMesh } from "../../src/input/mesh/parse-mesh.ts";
 import { packedKind } from "../../src/input/packed/signatures.ts";
-import { gguf, nestedGguf } from "../addons/language-models/cluster/gguf-example.ts";
 import { lines, READINGS, understood } from "../input/log/support.ts";
 import { EXAMPLES } from "../input/mesh/examples.ts";
 import { archive, gzip, textIn, workbookFiles } from "../input/packed/support.ts";
@@ -63,6 +60,9 @@ const textTarget = (examples: readonly string[], parse: (text: string) => unknow
 const meshes = Object.values(EXAMPLES).map(({ text }) => text);
 const isXml = (text: string) => text.startsWith("<");
 
+const ADDON_TARGETS = new URL("../addons/language-models/fuzz-targets.ts", import.meta.url);
+const addonTargets: Targets = existsSync(ADDON_TARGETS) ? (await import(ADDON_TARGETS.href)).TARGETS : {};
+
 export const TARGETS: Targets = {
   logs: textTarget(LOGS, (text) => detectTextLog(toLogText(text), "my.csv") ?? understood(text)),
   dates: textTarget(DATES, (text) => {
@@ -95,16 +95,5 @@ export const TARGETS: Targets = {
       archive(Object.fromEntries(Object.keys({ ...BOOK, ...SHARED }).map((path, at) => [path, parts[at] ?? ""]))),
     );
   }),
-  gguf: {
-    examples: [gguf({ tokens: 4, scores: 4 }), gguf({ tokens: 30, scores: 1 }), nestedGguf(3)],
-    parse: (bytes) =>
-      readGguf({
-        at(from, length) {
-          assert(Number.isSafeInteger(from), "a file cannot be read at this position");
-          if (from + length > bytes.length) throw new ModelFileError("it is truncated");
-          return bytes.subarray(from, from + length);
-        },
-      }),
-    typedError: ModelFileError,
-  },
+  ...addonTargets,
 };

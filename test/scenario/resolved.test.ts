@@ -4,15 +4,15 @@ import type { Settings } from "../../src/scenario/resolved.ts";
 type Part<K extends keyof Settings> = NonNullable<Settings[K]>;
 type KindOf<T, K> = Extract<T, { readonly kind: K }>;
 
-/** Loaded settings are usable without casts. These type assertions do nothing at run time: only a type check of this file tests them. */
+/** Loaded settings are usable without casts. `npm run check` tests these type assertions; they do nothing at run time. */
 describe("the types of a loaded scenario's settings", () => {
   it("are discriminated by kind, with plain values for each kind's settings", () => {
     expectTypeOf<KindOf<Part<"topology">, "grid">["medium"]>().toEqualTypeOf<"point-to-point" | "broadcast">();
     expectTypeOf<KindOf<Part<"topology">["link"], "lossy">["bitRate"]>().toEqualTypeOf<number | "unlimited">();
-    expectTypeOf<Part<"topology">["link"]["latency"]>().toEqualTypeOf<readonly [number, number]>();
-    expectTypeOf<Part<"radio">["kind"]>().toEqualTypeOf<"link" | "ieee802154">();
+    expectTypeOf<KindOf<Part<"topology">["link"], "lossy">["latency"]>().toEqualTypeOf<readonly [number, number]>();
+    expectTypeOf<Part<"radio">["kind"]>().toEqualTypeOf<"link" | "ieee802154" | "lora" | "wifi" | "ble">();
     expectTypeOf<KindOf<Part<"radio">, "ieee802154">["listening"]["kind"]>().toEqualTypeOf<
-      "always-on" | "lpl" | "sleepy-leaf"
+      "always-on" | "lpl" | "csl" | "sleepy-leaf"
     >();
     expectTypeOf<KindOf<NonNullable<Part<"nodes">["placement"]>, "grid">["spacing"]>().toEqualTypeOf<number>();
     expectTypeOf<Part<"channel">["pathLoss"]["kind"]>().toEqualTypeOf<"log-distance">();

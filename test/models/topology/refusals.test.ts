@@ -71,7 +71,7 @@ describe("an impossible topology is rejected with a path and a hint", () => {
     if (!(error instanceof TopologyError)) return;
     expect(error.message).toMatch(message);
     expect(error.path).toEqual(path);
-    expect(error.hint).not.toBe("");
+    expect(error.hint).toMatch(/\S/);
   });
 
   it("but the nearest possible one is built", () => {

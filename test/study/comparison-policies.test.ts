@@ -1,8 +1,12 @@
+/**
+ * A policy sets the margin below which two results tie. `compare(a, b, policy)` returns −1, 0 (a tie) or 1; arrays hold a value per seed.
+ */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { compare, POLICIES } from "../../src/study/comparison-policies.ts";
 
 it.each([
+  // [policy, base value, a value just within its margin, a value just beyond it]
   ["conclusion", 100, 95.1, 94.9],
   ["tuning", 100, 101.9, 102.1],
   ["radio", 100, 95.1, 94.9],

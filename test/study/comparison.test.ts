@@ -1,3 +1,4 @@
+/** Estimates over seeds, and the comparison of a study. An arm is one protocol at one setting; `worlds` are seeds. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatMeasured } from "../../reports/answer/cell-text.ts";
@@ -47,6 +48,7 @@ describe("an estimate over seeds", () => {
 
   it("pairs ratios by seed, so that common variation cancels", () => {
     const { mean, interval, n } = ratioEstimate([2, 20, 200, 7], [1, 10, 100, undefined], "student");
+    // The ratio is 2 on all three complete pairs, so the interval has no width.
     expect([mean, interval.low, interval.high, n].map((value) => Number(value.toFixed(9)))).toEqual([2, 2, 2, 3]);
   });
 
@@ -69,6 +71,7 @@ describe("the comparison of a study", () => {
     const { groups } = compareStudy(
       madeUp({ thresholds: [0.1, 0.35], circumstances: circumstancesOf({ "nodes.count": 2 }), worlds: 5 }),
     );
+    // One group for each of the two node counts.
     expect(groups.map(({ arms }) => arms.length)).toEqual([6, 6]);
     for (const arm of groups.flatMap(({ arms }) => arms)) {
       expect([arm.n, arm.estimates[LIFETIME].n, Object.keys(arm.settings).length]).toEqual([5, 5, 1]);
@@ -103,6 +106,7 @@ describe("the comparison of a study", () => {
     const result = runShipped("studies/published-claims", ["duration=1 min"]);
     const { groups } = comparisonAnswer(runAsStudy(result)).tables.find(({ id }) => id === "references");
     const values = groups[0].rows.map(({ cells }) => cells.map(({ value }) => Number(value.toPrecision(4))));
+    // The scenario's references for MQTT and Resonance: messages, kB, mAh, days.
     expect(values.slice(0, 2)).toEqual([
       [12000, 1500, 75, 1.1],
       [120, 180, 7.2, 11.6],

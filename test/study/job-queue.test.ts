@@ -1,3 +1,7 @@
+/**
+ * An arm is one protocol at one setting, and a job is some arms on one seed. If workers share the first seed, they simulate its arms
+ * ahead of its job, which then receives them as `prepared`.
+ */
 import { expect, it } from "vitest";
 import { planStudyFromText } from "../../src/features/sweep/study-plan.ts";
 import { simulateJob } from "../../src/platform/node/simulate-job.ts";
@@ -39,6 +43,7 @@ it.each([5, 9, 16])("keeps sixteen workers busy with five seeds of %i arms, and 
 });
 
 it.each([
+  // [workers, jobs]: one job for each of the five seeds, and one more if the last is split in two.
   [1, 5],
   [2, 6],
 ])("splits no more than the last seed for %i workers", (workers, count) => {
@@ -75,6 +80,7 @@ async function studyWith(workers, simulate = simulateJob) {
 it("gives the same results, digests, warnings and assumptions if workers share the first seed", async () => {
   const whole = await studyWith(1);
   expect(whole.results.study.failures).toEqual([]);
+  // The scenario has four arms: mqtt, send-all, and two deadbands.
   expect(await studyWith(16)).toEqual({ ...whole, prepared: 4 });
   const losingOne = (job) => (job.shareOf && job.arms[0].protocol === "mqtt" ? [] : simulateJob(job));
   expect(await studyWith(16, losingOne)).toEqual({ ...whole, prepared: 3 });

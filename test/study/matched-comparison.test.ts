@@ -1,3 +1,8 @@
+/**
+ * Comparisons at equal error, interpolated along each protocol's curve of energy against error (NRMSE) over a swept setting.
+ * MQTT's three settings have errors of 0.01 to 0.04 and Resonance's 0.02 to 0.08, times 1, 1.05, 1.1 and 1.15 on the four seeds.
+ * At equal error, Resonance uses 1/4 of MQTT's energy. An arm is one protocol at one setting.
+ */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { curveSpec } from "../../reports/figure/vega-specs.ts";
@@ -39,6 +44,7 @@ const ratiosOf = ({ groups }) => groups[0].pairs.map(({ ratios }) => ratios.ener
 describe("a comparison at equal error", () => {
   it("recovers the ratio of two power laws anywhere in their common range", () => {
     fc.assert(
+      // Both curves cover 0.02 × 1.15 to 0.04 on every seed.
       fc.property(fc.double({ min: 0.0231, max: 0.04, noNaN: true }), (error) => {
         const { comparison, unreached } = at(error);
         const { mean, interval, n } = comparison.groups[0].pairs[0].ratios.energyJ;
@@ -51,11 +57,13 @@ describe("a comparison at equal error", () => {
   });
 
   it("differs from the comparison of the best settings", () => {
+    // The cheapest settings: (1 / 0.08) ÷ (4 / 0.04).
     expect(ratiosOf(compareStudy(study))[0]).toBeCloseTo(0.125, 9);
   });
 
   it("gives the interpolated settings", () => {
     const [delta] = Object.values(at(0.03).settings);
+    // The mean over the seeds of the delta that gives an error of 0.03.
     const expected = [1, 1.05, 1.1, 1.15].reduce((sum, scale) => sum + 3 / scale / 4, 0);
     expect(delta).toEqual({ path: DELTA, unit: "Hz", value: expect.closeTo(expected, 9) });
   });
@@ -77,6 +85,7 @@ describe("a comparison at equal error", () => {
   });
 
   it("works for a metric that falls with the setting", () => {
+    // Resonance uses 20 J at an error of 1/20. MQTT never uses less than 80 J.
     const { matched } = compareAt(study, { metric: "energyJ", value: 20 });
     expect(matched.unreached).toMatchObject([{ path: DELTA, extend: "above" }]);
     expect(matched.comparison.groups[0].arms[0].estimates.nrmse.mean).toBeCloseTo(0.05, 9);
@@ -126,6 +135,7 @@ describe("a comparison at equal error", () => {
 });
 
 describe("the conclusion", () => {
+  // The decimal numbers in the first headline sentence.
   const numbersIn = (subject) =>
     comparisonAnswer(subject)
       .headline[0].match(/\d+\.\d+/g)
@@ -138,12 +148,14 @@ describe("the conclusion", () => {
 
   it("states both errors without curves, unless they are within 10 %", () => {
     const pair = (error) => studyOf([filter("mqtt-deadband", {}, 0.02, 4), filter("resonance", {}, error, 1)], 1);
+    // The energy ratio (1 / 0.05) ÷ (4 / 0.02), and both errors; then only the ratio (1 / 0.021) ÷ (4 / 0.02).
     expect(numbersIn(pair(0.05))).toEqual([0.1, 0.05, 0.02]);
     expect(numbersIn(pair(0.021))).toEqual([0.238]);
   });
 
   it("leads with the ratio of the setting whose error equals that of an unswept MQTT", () => {
     const oneCurve = { ...studyOf([filter("mqtt-deadband", {}, 0.02, 4), ...curves.slice(3)], 1), axes: axes.slice(1) };
+    // Threshold 0.1, which has MQTT's error of 0.02, and the ratio there.
     expect(numbersIn(oneCurve).slice(0, 2)).toEqual([0.1, 0.25]);
   });
 
@@ -208,6 +220,7 @@ describe("a plot against a metric", () => {
     const figure = curveFigure(buildCurvePlot(study, "energyJ", "nrmse"));
     expect([figure.panels.length, figure.lines.length]).toEqual([1, 2]);
     expect(figure.marks.map(({ order }) => order)).toEqual([0, 1, 2, 0, 1, 2]);
+    // 0.01075 is 0.01 times the mean of the seeds' factors.
     expect(figure.marks.map(({ x }) => x)).toEqual([1, 2, 4, 2, 4, 8].map((x) => expect.closeTo(0.01075 * x, 9)));
     for (const { x, xLow, mean, high } of figure.marks) expect(xLow < x && mean < high).toBe(true);
     expect((await renderSpec(curveSpec(figure))).match(/aria-roledescription="line mark"/g)).toHaveLength(2);
@@ -264,6 +277,7 @@ describe("a comparison at equal accuracy", () => {
   // Hysteresis first raises the accuracy, then lowers it.
   const arms = [
     ...[
+      // [setting, accuracy, energy in J]
       [1, 0.86, 80],
       [2, 0.92, 40],
       [4, 0.8, 20],
@@ -278,6 +292,7 @@ describe("a comparison at equal accuracy", () => {
 
   it("takes the coarsest setting that gives the accuracy", () => {
     const { matched } = compareAt(classified, { metric: "accuracy", value: 0.88 });
+    // 0.88 lies between the last two settings of both curves, where Resonance uses half the energy.
     expect(ratiosOf(matched.comparison)).toEqual([expect.closeTo(0.5, 9)]);
   });
 
@@ -289,6 +304,7 @@ describe("a comparison at equal accuracy", () => {
   });
 
   it("counts accuracies as equal if their error rates are within 10 %", () => {
+    // Error rates of 9.5 % and 5 %, against 10 %.
     expect([0.905, 0.95].map((mean) => isEqualError("accuracy", { mean }, { mean: 0.9 }))).toEqual([true, false]);
   });
 });

@@ -1,3 +1,4 @@
+/** The study runner, on a plan of four arms (protocol settings) and eight seeds. `isWhole` is false if the study was cut short. */
 import fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { runStudy } from "../../src/study/runner.ts";
@@ -49,6 +50,7 @@ const rules = {
 
 it("gives the same study for any number and timing of workers, and simulates nothing twice", async () => {
   const { study } = await run(fakeExecutor(1), rules);
+  // Arm a is eliminated after the minimum of two seeds; b catches up once it no longer appears beaten.
   expect(seedCounts(study)).toEqual([2, 7, 7, 7]);
   await fc.assert(
     fc.asyncProperty(
@@ -69,6 +71,7 @@ it("resumes an aborted study with the missing simulations only", async () => {
   const control = new AbortController();
   const onProgress = ({ seedsDone }) => seedsDone === 3 && control.abort();
   const first = await run(fakeExecutor(1), { signal: control.signal, onProgress }, cache);
+  // 3 seeds × 4 arms, and then the other 5 × 4.
   expect(first).toMatchObject({ isWhole: false, simulated: 12 });
   expect(await run(fakeExecutor(2), {}, cache)).toMatchObject({ isWhole: true, simulated: 20 });
 });
@@ -85,10 +88,12 @@ it("propagates a callback's error and cancels the running jobs", async () => {
     throw new Error("broken rule");
   };
   await expect(run(fakeExecutor(2, [0, 5]), { isEnough }, cache)).rejects.toThrow("broken rule");
+  // Only the first seed was stored; the slow second job was cancelled.
   expect(cache.size).toBe(ARMS.length);
 });
 
 it.each([
+  // [seeds, workers, the arms of each job in order]
   [["1", "1/2", "1/3"], 3, ["abcd", "ac", "bd", "ad", "b", "c"]],
   [["1", "1/2", "1/3"], 2, ["abcd", "abcd", "ac", "bd"]],
   [["1", "1/2"], 1, ["abcd", "abcd"]],
@@ -122,6 +127,7 @@ it("reports interim results after each seed but the last, less often if reportin
     return seen;
   };
   try {
+    // Interim reports may take 3 % of the elapsed time, so one of 140 ms must be followed by a pause of over 4 s.
     expect(await interimSeeds(1)).toEqual([1, 2, 3, 4, 5, 6, 7]);
     expect(await interimSeeds(140)).toEqual([1, 5]);
   } finally {

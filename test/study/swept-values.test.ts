@@ -1,3 +1,4 @@
+/** Swept values such as "500 ms" get an extra column of plain numbers in one unit, for CSV tables and plot axes. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { metricsCsv } from "../../src/features/plot/metrics-csv.ts";

@@ -1,4 +1,7 @@
-/** Whole networks whose nodes sense windows of a synthetic signal. */
+/**
+ * Whole networks whose nodes sense windows (short stretches) of a synthetic signal, and deliver each as a state: its class.
+ * The offline rule, `expectedMessages`, computes without a network which windows a node should send, and their states.
+ */
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { ProtocolSettingError } from "../../../sim/protocol/mesh/protocol-model.ts";
@@ -11,6 +14,7 @@ import { expectedMessages, madeUpModel, SIGNAL } from "../../support/made-up-win
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
 const [WINDOWS, PERIOD_US] = [60, 1_000_000];
+/** The indices of the windows that a node senses, one per period. */
 const windowsOf = (node) => Array.from({ length: WINDOWS }, (_, i) => 20 * node + i);
 
 /** A gateway and two nodes in a line. Sampling begins once the sessions are up. */
@@ -67,6 +71,7 @@ const CARRIERS = [
   ["mqtt-sn", { payload: "value" }],
   ["coap", { payload: "compact" }],
 ];
+/** [protocol, its settings, the equivalent offline rule] */
 const CASES = [
   ...[0, 0.5].flatMap((smoothing) => [
     ...RULES.flatMap((rule) =>
@@ -93,9 +98,11 @@ describe("windows on lossless links", () => {
   it.each(CASES)("%s %j delivers the states of its offline rule, also when restored midway", (kind, settings, rule) => {
     const expected = [1, 2].map((node) => expectedMessages(madeUpModel(), SIGNAL, windowsOf(node), rule));
     expect(expected[0].length).toBeGreaterThan(3);
+    // Windows are suppressed exactly if the rule has a threshold.
     expect(expected[0].length < WINDOWS).toBe(rule.delta !== undefined);
     for (const changes of [[], [{ atUs: 33_500_000, protocol: build(kind, settings) }]])
       expect(Object.values(simulate(build(kind, settings), changes).received)).toEqual(expected);
+    // The run also keeps the general invariants of `--check`.
     expect(violationsOf(spec, build(kind, settings))).toEqual([]);
   });
 
@@ -123,6 +130,7 @@ describe("a node that needs 2.5 periods for a window", () => {
     const processed = windowsOf(1).filter((_, i) => i % 3 === 0);
     const expected = expectedMessages(model, SIGNAL, processed, { of: "label", delta: 0.2 });
     expect(received["node-1"]).toEqual(expected.map(([position, value]) => [3 * position, value]));
+    // Each of the two nodes processes 20 of its 60 windows, and drops 40.
     expect(counters["window-dropped"]).toBe(2 * 40);
     expect(world.processors.busyUs(1, spec.durationUs) / PERIOD_US).toBeCloseTo(20 * 2.5, 3);
     expect(world.spec.nodes[1].sensor.count).toBe(WINDOWS);

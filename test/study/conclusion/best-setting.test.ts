@@ -24,6 +24,7 @@ function nullStudy(name: string): Study {
   return studyOf([{ protocol: "mqtt", energyJ: 100 }, ...settings], SEEDS);
 }
 
+/** The study as it stood after `count` seeds. `worlds` holds an arm's results by seed. */
 const firstSeeds = (study: Study, count: number): Study => ({
   ...study,
   arms: study.arms.map((arm) => ({ ...arm, worlds: arm.worlds.map((world, i) => (i < count ? world : undefined)) })),

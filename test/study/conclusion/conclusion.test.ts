@@ -1,3 +1,8 @@
+/**
+ * Conclusions of synthetic studies. An arm is one protocol at one setting, `position` a seed's index, and `world` overrides that seed's
+ * metrics. `circumstances` has one finding per factor combination. Outcomes besides a winner or "equal": "open" (needs more seeds),
+ * "undecided" (no seeds left), "alone" (only one side meets the reliability target), and "none" (nothing to compare or recommend).
+ */
 import { describe, expect, it } from "vitest";
 import { type ConclusionOptions, concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
@@ -11,6 +16,7 @@ const mqtt: MadeArm = { protocol: "mqtt", energyJ: 100 };
 const resonance: MadeArm = { protocol: "resonance", energyJ: 80 };
 const findingOf = (arms: readonly MadeArm[], seedsRun: number, seedsPlanned?: number) =>
   conclusionOf(studyOf(arms, seedsRun, seedsPlanned)).circumstances[0]!;
+/** Settings of Resonance, from [threshold, energy in J, share of events missed]. */
 const thresholds = [
   ["0.1", 90, 0],
   ["0.2", 80, 0],
@@ -41,6 +47,7 @@ describe("the conclusion of a study", () => {
   });
 
   it("is open with too few seeds, and undecided once the seed budget is spent", () => {
+    // 4 of 20 planned seeds have run. A conclusion needs at least 6; `moreWorlds` is the number still needed.
     const early = findingOf([mqtt, resonance], 4, 20);
     expect([early.outcome, early.isSettled, early.moreWorlds]).toEqual(["open", false, 2]);
     expect(findingOf([mqtt, resonance], 1).moreWorlds).toBe(5);
@@ -64,6 +71,7 @@ describe("the conclusion of a study", () => {
   it("reports outlier seeds in a remark", () => {
     const withOutliers = { ...mqtt, energyJ: (position: number) => (position % 10 === 3 ? 300 : 100) };
     const { remarks } = findingOf([withOutliers, resonance], 20);
+    // Seeds 3 and 13 are the outliers; without them the ratio is 80/100.
     expect(remarks).toEqual([expect.stringMatching(/2 outliers.* 0\.(79|80)/)]);
   });
 
@@ -71,6 +79,7 @@ describe("the conclusion of a study", () => {
     const busy = (busiestTenthJ: number) => (position: number) => ({ energyJ: 100 + position / 10, busiestTenthJ });
     const even = { ...resonance, world: (position: number) => ({ energyJ: 80 + position / 10, busiestTenthJ: 8 }) };
     const found = findingOf([{ ...mqtt, world: busy(25) }, even], 7);
+    // (80 − 8) ÷ (100 − 25) = 0.96.
     expect(found.remarks.join()).toMatch(/busiest tenth.* 0\.96/);
     expect(findingOf([{ ...mqtt, world: busy(10) }, even], 7).remarks).toEqual([]);
   });
@@ -90,6 +99,7 @@ describe("the conclusion of a study", () => {
     const found = findingOf([mqtt, resonance, deadband], 10);
     expect(found.outcome).toBe("Resonance");
     expect(found.third).toMatchObject({ arm: { protocol: "deadband" }, comparison: { outcome: "first" } });
+    // 60 J ÷ 80 J = 0.75.
     expect(found.remarks).toEqual([expect.stringMatching(/^Raw UDP.* 0\.7[45]/)]);
   });
 
@@ -108,6 +118,7 @@ describe("the best setting of each protocol", () => {
   it("is selected on held-out seeds, among the settings that meet the reliability target", () => {
     const found = findingOf([mqtt, ...thresholds], 8);
     expect(found.rivals.map(({ arm }) => arm.choices)).toEqual([{ "protocols.resonance.threshold": "0.2" }, {}]);
+    // Every fourth seed selects the setting (`choosingWorlds`); the other six evaluate it.
     expect(found).toMatchObject({ outcome: "Resonance", choosingWorlds: 2, comparison: { worlds: 6 } });
   });
 
@@ -142,6 +153,7 @@ describe("missed events", () => {
   it("do not disqualify a protocol that misses one event in six seeds", () => {
     const found = findingOf([mqtt, missing((position) => (position === 2 ? 1 : 0))], 6);
     expect(found.outcome).toBe("Resonance");
+    // "counts": it meets the target. Six seeds have 60 events.
     expect(found.rivals[0]).toMatchObject({ state: "counts", missedShare: 1 / 60 });
   });
 
@@ -211,6 +223,7 @@ describe("several factor combinations", () => {
   });
 
   it("have one conclusion each, and share the error probability", () => {
+    // Six seeds settle one combination, but not three.
     expect(conclusionOf(studyOf(losses, 6)).isSettled).toBe(false);
     const conclusion = conclusionOf(studyOf(losses, 8));
     expect(conclusion.isSettled).toBe(true);

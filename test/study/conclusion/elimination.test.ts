@@ -1,3 +1,7 @@
+/**
+ * A sweep stops simulating an arm (one protocol at one setting) that costs at least 1.5 times as much as another on every seed, once
+ * two seeds have run. The second argument of `studyOf` is the number of seeds.
+ */
 import { describe, expect, it } from "vitest";
 import { ELIMINATION_MIN_SEEDS } from "../../../src/run/statistics/paired-comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
@@ -50,6 +54,7 @@ describe("early elimination", () => {
 
   it("keeps a protocol whose results show that another misses the reliability target", () => {
     // Resonance would meet the target relative to MQTT with deadband, but not relative to plain MQTT, which misses nothing.
+    // The target allows 2 percentage points more misses than the best: 3.3 % is within that of 1.5 %, but not of 0.
     const missing = (share: number) => () => ({ missedEvents: 1000 * share, events: 1000, trueEvents: 1000 });
     const arms = [
       periodic,
@@ -76,6 +81,7 @@ describe("early elimination", () => {
     expect(now!.savings.map(({ part, from, to }) => [part, from, to])).toEqual(
       before!.savings.map(({ part, from, to }) => [part, from, to]),
     );
+    // A comparison with the eliminated arm has only its two seeds.
     expect(now!.savings.map(({ comparison }) => comparison.worlds)).toContain(2);
     expect(now!.confidence).toHaveLength(before!.confidence.length + 1);
   });

@@ -1,3 +1,4 @@
+/** An expectation is a condition on a metric that must hold on a share of the seeds (`worlds`), by default 90 %. */
 import { describe, expect, it } from "vitest";
 import {
   areExpectationsDecided,
@@ -10,6 +11,7 @@ const missing = (share: number) => (position: number) => ({
   events: 10,
   missedEvents: position % 10 < share * 10 ? 1 : 0,
 });
+/** Evaluates an expectation over this many seeds; Resonance misses an alarm on `share` of them, and MQTT on none. */
 const evaluate = (seeds: number, share: number, text = "missedAlarms = 0") => {
   const arms = [
     { protocol: "mqtt", energyJ: 1 },
@@ -21,6 +23,7 @@ const evaluate = (seeds: number, share: number, text = "missedAlarms = 0") => {
 
 describe("an expectation over several seeds", () => {
   it("is open until it has held on enough seeds, and is then met", () => {
+    // It takes 32 seeds without a failure to establish 90 %, so 22 more after 10.
     expect(evaluate(31, 0)).toMatchObject({ one: { outcome: "open" }, isDecided: false });
     expect(seedsToDecide(evaluate(10, 0).one)).toBe(22);
     expect(evaluate(32, 0)).toMatchObject({ one: { outcome: "met", wanted: 0.9 }, isDecided: true });

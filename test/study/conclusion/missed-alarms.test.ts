@@ -9,6 +9,7 @@ import {
 import type { Arm } from "../../../src/study/study.ts";
 import { studyOf } from "./made-study.ts";
 
+/** One alarm at one node; a delay of null means that it was missed. An arm's `fates` list these by seed. */
 const outcome = (node: string, startMs: number, delayS: number | null): AlarmOutcome => ({
   node,
   source: "",
@@ -37,6 +38,7 @@ function armOf(missing: (seed: number, node: number) => boolean): Arm {
 describe("alarms from a recorded log", () => {
   it("count once, however many nodes and seeds replay them", () => {
     const none = missStatistics(armOf(() => false))!;
+    // 2 alarms × 8 nodes × 10 seeds = 160 events.
     expect(none).toMatchObject({ missed: 0, events: 160, alarms: 2, everMissed: 0 });
     // Two distinct alarms give a wide interval; 160 independent ones would give a narrow one.
     expect(none.interval!.high).toBeGreaterThan(0.6);
@@ -59,5 +61,6 @@ it("an arm with an accuracy metric may miss 20 percentage points more than the b
     const totals = sumReliability(studyOf([{ protocol: "mqtt", energyJ: 1, world }], 5).arms[0]);
     return absoluteMissLimit(totals, bestReliability([totals]), mayMiss);
   };
+  // The arm misses 30 %, and is itself the best: the fixed limit of 10 %, then 30 + 20 %, then the given 20 %.
   expect([limitOf({}), limitOf({ accuracy: 0.8 }), limitOf({ accuracy: 0.8 }, 0.2)]).toEqual([0.1, 0.5, 0.2]);
 });

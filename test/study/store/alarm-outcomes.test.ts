@@ -10,6 +10,7 @@ import { madeCells, madeResult, madeSeeds, PLANNED } from "../../support/made-sw
 const folder = mkdtempSync(join(tmpdir(), "resonance-alarms-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const open = (name) => SweepStore.open(join(folder, name));
+/** "hall", "hall/2" and "hall/3". An arm's `fates` are its alarm outcomes by seed. */
 const seeds = madeSeeds(3);
 const studyIn = (store) => readStudy(store, { warnings: [], axes: [], seeds, code: PLANNED.code });
 
@@ -44,6 +45,7 @@ describe("stored alarm outcomes", () => {
       const [mqtt, resonance] = studyIn(one).arms;
       expect(mqtt.fates).toEqual([outcomesOf("hall"), undefined, outcomesOf("hall/3")]);
       expect(resonance).not.toHaveProperty("fates");
+      // One row for each of the two runs with outcomes.
       expect(one.statement("SELECT count(*) n FROM alarms").get().n).toBe(2);
       one.close();
     }

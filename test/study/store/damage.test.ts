@@ -121,6 +121,7 @@ describe("a file with one flipped bit", () => {
       }),
       { numRuns: 150 },
     );
+    // Both cases occurred often enough for the test to mean something.
     expect(Math.min(found.same, found.refused)).toBeGreaterThan(10);
   });
 });

@@ -48,6 +48,7 @@ protocols: { send-all: { route: flood, ttl: 3 } }
   );
   const request = { file, set: ["nodes.count=3,4,5"], seed: undefined, seeds: 1 };
   const { study } = await sweep(request, join(folder, "chain"), await codeIdentity(), { workers: 1 });
+  // With a TTL of 3, node-4 is the first that cannot reach the gateway.
   expect(study.warnings.filter((one) => one.includes("node-4"))).toEqual([expect.stringContaining("nodes.count=4")]);
   expect((await inMemory(request)).warnings).toEqual(study.warnings);
 });

@@ -1,3 +1,7 @@
+/**
+ * The SQLite store of a sweep. A cell is one combination of swept values, and an arm one protocol at one setting in it.
+ * `missing(code, seeds, armsMax, baselineCells)` lists the jobs without results for a code version, with up to `armsMax` arms in each.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -89,6 +93,7 @@ describe("the result store", () => {
           const of = (state) => [...expected].filter(([key, value]) => key.startsWith(code) && value === state).length;
           expect([done, failed]).toEqual([of("done"), of("failed")]);
           const missing = [...store.missing(code, ["s1", "s2"], 16)].reduce((sum, { arms }) => sum + arms.length, 0);
+          // 4 arms × 2 seeds; a failed run counts as missing.
           expect(missing).toBe(8 - done);
         }
         store.close();

@@ -1,3 +1,7 @@
+/**
+ * The impact of an injected fault. `worlds` holds the metrics by seed, `fates` the alarm outcomes (a null delay is a miss), and
+ * `strikes` the number of injections in a run. `energyS` is the energy cost of one injection, in seconds of normal operation.
+ */
 import { describe, expect, it } from "vitest";
 import { measureFaultImpact } from "../../../src/study/variations/faults.ts";
 
@@ -28,6 +32,7 @@ const OPTIONS = { strikes: 2, durationS: DAY_S };
 describe("the impact of a fault", () => {
   it("is the difference between runs with and without it, paired by seed", () => {
     const impact = measureFaultImpact(FAULTED, BASELINE, OPTIONS);
+    // Missed: the first alarm of the first seed. Late: 300 s, slower than any alarm without the fault. 90 s is the worst recovery.
     expect(impact).toMatchObject({ strikes: 4, missed: 1, late: 1, heardAgainS: 90, unheard: 0 });
     // 10 % more energy for two fault injections in a day.
     expect(impact.energyS).toBeCloseTo(0.05 * DAY_S);

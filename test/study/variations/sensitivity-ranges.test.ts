@@ -33,6 +33,7 @@ describe("the ranges of the sensitivity analysis", () => {
       "board",
     ]);
     expect(valuesOf(found["listening interval"]!)).toEqual(["125 ms", "500 ms", "1 s", "2 s", "4 s"]);
+    // `own` is the index of the scenario's own value among the steps: "1 s" is the third, and the keep-alive of 60 s the first.
     expect([found["listening interval"]!.own, found["keep-alive"]!.own]).toEqual([2, 0]);
     expect(valuesOf(found["encoder range"]!)).toEqual([
       "[35 Hz, 65 Hz]",

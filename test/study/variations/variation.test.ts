@@ -1,3 +1,4 @@
+/** A variation changes one setting from its usual value. A one-at-a-time sweep is the full grid, less the exclusions in `except`. */
 import { expect, it } from "vitest";
 import { stringify } from "yaml";
 import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
@@ -37,5 +38,6 @@ it.each([true, false])("a one-at-a-time sweep has exactly one arm per variation 
 
 it("the sweep would contain all combinations without its exclusions", () => {
   const sweep = oneAtATime(VARIATIONS);
+  // 2 spacings × 2 boards × 3 periods, less the baseline, which the first exclusion removes.
   expect(studyOf({ ...sweep, except: sweep.except.slice(0, 1) }).arms).toHaveLength(11);
 });

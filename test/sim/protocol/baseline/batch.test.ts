@@ -1,3 +1,4 @@
+/** Batching in the baseline protocols. In the metrics, `transmissions` counts the readings that nodes published, not frames. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeReadings, encodeReadings } from "../../../../sim/protocol/baseline/payload.ts";
@@ -28,10 +29,11 @@ describe("batched readings", () => {
       `{ alone: { kind: ${kind}, ${setting} }, together: { kind: ${kind}, ${setting}, batch: 10 min } }`,
     );
     const [one, many] = [alone.metrics, together.metrics];
-    // The last batch may still wait when the run ends.
+    // The last batch may still wait when the run ends: up to 11 readings at each of 3 nodes.
     expect(one.deliveries - many.deliveries).toBeLessThanOrEqual(3 * 11);
     expect(many.deliveries).toBe(many.transmissions);
     expect(many.bytesOnAir).toBeLessThan(0.85 * one.bytesOnAir);
+    // The first reading of a batch waits for the whole 10 min.
     expect(many.latencyS.max).toBeGreaterThan(590);
     expect(many.latencyS.max).toBeLessThan(660);
     expect(one.latencyS.max).toBeLessThan(60);
@@ -39,6 +41,7 @@ describe("batched readings", () => {
 
   it("are sent as soon as the batch fills a packet", () => {
     const { mqtt } = runProtocols("{ mqtt: { payload: json, batch: 3 h } }");
+    // Of 540 readings. Without the size limit, they would all wait for 3 h.
     expect(mqtt.metrics.deliveries).toBeGreaterThan(300);
     expect(mqtt.metrics.latencyS.max).toBeLessThan(20 * 60);
   });
@@ -107,7 +110,7 @@ protocols:
       reporter.onTimer(BATCH_TIMER, outlet);
       outlet.isFull = false;
     }
-    // The first is dropped, the second replaces it, and the third is suppressed.
+    // Three equal readings: the full queue drops the first, so the second is sent, and the deadband suppresses the third.
     expect(published).toHaveLength(1);
   });
 

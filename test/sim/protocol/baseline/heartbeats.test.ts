@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { build } from "../../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 
+/** The thresholds are so wide that only first readings and heartbeats are sent. */
 const QUIET = `
 title: nothing new
 duration: 4 h
@@ -55,6 +56,7 @@ describe("the heartbeat interval", () => {
   it("is respected in a run", () => {
     const sent = (set: readonly string[]) =>
       Object.entries(runText(QUIET, set).protocols).map(([name, { metrics }]) => [name, metrics.transmissions]);
+    // These send pings as heartbeats, which do not count as transmissions: only the two first readings do.
     const pinging = ["mqtt-deadband", "mqtt-sn"];
     // Two nodes, each with its first reading and one heartbeat per full hour after it.
     for (const [name, transmissions] of sent([]))

@@ -1,3 +1,4 @@
+/** Node names with characters that MQTT topics or CoAP URIs reserve. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeMessage, encodeMessage } from "../../../../sim/protocol/baseline/coap/message.ts";
@@ -67,6 +68,7 @@ ${radio}
 audience: ${audience}
 sensor: { kind: vibration, every: 2 min }
 protocols: { ${protocols} }`);
+    // `unknownShare` is the share of time in which a subscriber has no value of a node.
     for (const { metrics } of Object.values(run(scenario, () => POSITIONS).result.protocols))
       expect(metrics).toMatchObject({ settledDeliveryRatio: 1, unknownShare: 0 });
   });

@@ -7,6 +7,7 @@ it("only a later timestamp counts as newer, unless the stored one is far in the 
   expect(isNewer(nowMs, nowMs - 1)).toBe(true);
   expect(isNewer(nowMs, nowMs)).toBe(false);
   expect(isNewer(nowMs - 1, nowMs)).toBe(false);
+  // Up to 10 min ahead of the receiver's clock counts as clock skew; an hour ahead does not.
   expect(isNewer(nowMs, nowMs + 60_000)).toBe(false);
   expect(isNewer(nowMs, nowMs + 3_600_000)).toBe(true);
   expect(isNewer(nowMs + 3_600_000, nowMs + 3_600_000)).toBe(false);

@@ -17,6 +17,7 @@ function mqttClient(draw: number): Lose {
     const stream = host.openedStreams.length;
     if (wasAccepted) {
       node.onStreamOpen(stream, false);
+      // A CONNACK that accepts the connection.
       node.onStreamData(stream, Uint8Array.of(0x20, 2, 0, 0));
     }
     node.onStreamClosed(stream, "refused");
@@ -50,6 +51,7 @@ describe.each([
   ["MQTT-SN", mqttSnClient],
 ])("%s", (_, clientOf) => {
   it("doubles its pause from 1 s to 2 min, and starts again after an accepted connection", () => {
+    // A draw of 0 gives the shortest pause, half the limit. Only the tenth connection is accepted.
     const lose = clientOf(0);
     const pausesS = Array.from({ length: 11 }, (_, i) => lose(i === 9) / S);
     expect(pausesS).toEqual([1, 2, 4, 8, 16, 32, 64, 120, 120, 1, 2].map((limitS) => limitS / 2));

@@ -1,3 +1,6 @@
+/**
+ * Payloads of samples that are not a single number: texts and sets of quantities. A reading's `value` is then an index or a packed number.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PackedQuantities } from "../../../../models/base/packed-quantities.ts";
@@ -24,6 +27,7 @@ describe("a text payload", () => {
       '{"t":1767225600000,"v":"All well"}',
       "All well",
     ]);
+    // Binary: timestamp, length, text.
     expect(payloads[3]).toHaveLength(6 + 2 + 8);
   });
 
@@ -57,9 +61,11 @@ describe("a payload of text codes", () => {
       const readings = [0, 7, count - 1].map((value, i) => ({ origin: "n", timestampMs: 7 + i, value }));
       const payload = encodeReadings(readings, { form: "binary", decimals: 2, unit: "", samples: coded });
       const decoded = (sent) => decodeReadings(sent, { form: "binary", samples: coded }, "n", () => 0);
+      // Three readings, each a 6-byte timestamp and a code.
       expect(payload).toHaveLength(3 * (6 + bytes));
       expect(decoded(payload)).toEqual(readings);
       expect(decoded(payload.subarray(0, -1))).toBeUndefined();
+      // `texts` has the codes 0 to 4.
       expect(new TextIndexCodec(texts).fromBytes(Uint8Array.of(5))).toEqual({ value: undefined, length: 1 });
     }
   });
@@ -81,10 +87,12 @@ describe("a payload of several quantities", () => {
       '{"t":7,"v":[21.5,40]}',
       "21.5,40",
     ]);
+    // Two quantities of 4 bytes; only the binary form has a 6-byte timestamp.
     expect([of("binary").length, of("float").length]).toEqual([6 + 8, 8]);
   });
 
   it("round-trips, and is rejected if a quantity is missing", () => {
+    // The packed number: temperature step + 400 × humidity step.
     const number = fc.tuple(fc.nat(399), fc.nat(100)).map(([a, b]) => a + 400 * b);
     fc.assert(
       fc.property(fc.constantFrom("json", "compact", "value", "binary", "float"), number, (form, value) => {

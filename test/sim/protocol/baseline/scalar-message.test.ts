@@ -1,3 +1,4 @@
+/** The raw UDP message of the scalar baselines. `perSample` is an optional trend, and `earlier` holds the other readings of a batch. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
@@ -23,7 +24,7 @@ const message = fc.record({
 
 test("encodes to hand-computed bytes", () => {
   const bytes = encodeScalar({ nodeId: "n1", timestampMs: 1_767_225_600_000, ttl: 2, value: -2.5 });
-  // 2, "n1", 0x019b76daa800, 2, 0xc0200000
+  // Name length 2, "n1", timestamp 0x019b76daa800, TTL 2, float32 0xc0200000.
   expect(Buffer.from(bytes).toString("hex")).toBe("026e31019b76daa80002c0200000");
 });
 
@@ -76,6 +77,7 @@ test("arbitrary and truncated bytes decode to a canonical message or throw a Sca
 test("rejects invalid names and out-of-range fields", () => {
   const good = { nodeId: "n", timestampMs: 0, ttl: 0, value: 0 };
   expect(errorCodeOf(() => encodeScalar({ ...good, nodeId: "" }))).toBe("bad-name");
+  // 256 bytes of UTF-8, one more than the length byte can state.
   expect(errorCodeOf(() => encodeScalar({ ...good, nodeId: "ä".repeat(128) }))).toBe("bad-name");
   expect(errorCodeOf(() => encodeScalar({ ...good, nodeId: "\ud800" }))).toBe("bad-name");
   expect(errorCodeOf(() => encodeScalar({ ...good, timestampMs: 2 ** 48 }))).toBe("out-of-range");

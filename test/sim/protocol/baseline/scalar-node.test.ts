@@ -1,3 +1,4 @@
+/** The raw UDP baselines, send-all and deadband, on fake hosts. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { publishedSamples } from "../../../../models/sensor/published-vibration.ts";
@@ -25,6 +26,7 @@ const blockOf = (values: readonly number[]) => ({
 });
 const withDelta = (delta: number) => deadband.build({ ...settings, delta }, context);
 
+/** The indices of the values that a node sends. */
 function sentOf(protocol: Protocol, values: readonly number[]): number[] {
   const host = new FakeHost();
   const node = protocol.create(host);
@@ -59,7 +61,7 @@ describe("sample selection", () => {
     expect(sentOf(withDelta(5), [50, 55, 45, 55.5])).toEqual([0, 3]);
   });
 
-  test("a 5 Hz deadband sends 1,112 of the 12,000 published samples", () => {
+  test("a 5 Hz deadband sends 1,112 of the published benchmark's 12,000 samples", () => {
     expect(sentOf(withDelta(5), [...publishedSamples(12_000).values]).length).toBe(1112);
   });
 
@@ -100,6 +102,7 @@ describe("routing", () => {
     const flood = new FakeNetwork(sendAll.build({ ...settings, route: "flood" }, sink), lineOf(3), towardsZero);
     flood.sample(2, 42.5);
     flood.settle();
+    // A flood is delivered at the relay too.
     expect(flood.hosts.map((host) => host.deliveries.length)).toEqual([1, 1, 0]);
   });
 });
@@ -121,6 +124,7 @@ test("a node restored from a snapshot behaves identically", () => {
         });
         return [host.sent, host.deliveries, host.notes, host.publications, [...host.timers]];
       };
+      // −1: never restored.
       expect(run(at)).toEqual(run(-1));
     }),
   );

@@ -1,3 +1,4 @@
+/** Payloads without a timestamp. To measure latency, the simulator recovers it from the origin's record of published values. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
@@ -32,6 +33,7 @@ describe("a reading sent as a bare number", () => {
       expect(value.metrics).toMatchObject({ deliveries, nrmse, facts: {} });
       expect(value.metrics.latencyS.p50).toBeCloseTo(latencyS.p50, 2);
       expect(value.metrics.aoiS.mean).toBeCloseTo(aoiS.mean, 1);
+      // The JSON around the number, {"t":…,"v":}, takes more than 20 bytes.
       expect(value.metrics.bytesOnAir).toBeLessThan(compact.metrics.bytesOnAir - 20 * deliveries);
     },
   );
@@ -57,6 +59,7 @@ describe("a reading sent as a bare number", () => {
 
   it("gets the current time if no publication is recorded, and always a later time than its predecessor", () => {
     const host = new FakeHost();
+    // Origin, value, and the predecessor's timestamp in ms. The second call passes one far in the future.
     expect(recoverTimestamp(host, "a", 1, 0)).toBe(host.nowUs / 1000);
     expect(recoverTimestamp(host, "a", 1, host.nowUs)).toBe(host.nowUs + 1);
   });
@@ -65,6 +68,7 @@ describe("a reading sent as a bare number", () => {
 describe("timestamp recovery for untimed payloads", () => {
   it("searches forward from the last timestamp, and resynchronises after a loss once the value changes", () => {
     const published = new PublishedValues();
+    // Timestamps 10 to 14. `findTimestamp` takes the origin, the value, and the last timestamp found.
     for (const [i, value] of [7, 7, 7, 8, 7].entries()) published.add("a", 10 + i, value);
     expect(published.findTimestamp("a", 7, 0)).toBe(10);
     expect(published.findTimestamp("a", 7, 10)).toBe(11);

@@ -1,3 +1,7 @@
+/**
+ * A window is a short stretch of a multi-channel signal; a reading's `value` is its index. It is sent as its samples (`channels`),
+ * its `features` or its `label` (the description), and the receiver decodes that to a state: the class of the window.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stateOfValue, stateValue } from "../../../../models/base/signal-windows.ts";
@@ -19,6 +23,7 @@ const anyWindow = fc.nat(SIGNAL.count - 1);
 const isState = (value) => SIGNAL.states[stateOfValue(value)] !== undefined;
 
 describe.each([
+  // [description, its length in bytes]
   ["channels", 8],
   ["features", 2],
   ["label", 1],
@@ -47,6 +52,7 @@ describe.each([
       fc.property(anyWindow, anyWindow, (value, before) => {
         const draft = { nodeId: "pump", timestampMs: 99, ttl: 3, value, earlier: [{ agoMs: 5, value: before }] };
         const frame = encodeScalar(draft, codec);
+        // Header, "pump", description; then age and description of the earlier reading.
         expect(frame.length).toBe(8 + 4 + length + 4 + length);
         const copy = forwardedCopy(decode(frame)).slice();
         expect(copy).toEqual(encodeScalar({ ...draft, ttl: 2 }, codec));
@@ -73,6 +79,7 @@ describe("the window codec", () => {
   it("sends the view's bytes, and rejects labels and components that do not exist", () => {
     const [features, label] = ["features", "label"].map((of) => resolveWindowCodec({ of }, context));
     expect(new Int8Array(features.bytes(30))).toEqual(model.features(0).describe(30));
+    // The signal has the states 0 to 2.
     expect([2, 3, 255].map((byte) => label.decodeBare(Uint8Array.of(byte), false))).toEqual([
       stateValue(2),
       undefined,
@@ -83,6 +90,7 @@ describe("the window codec", () => {
 
   it("distinguishes untimed messages of one state, so that a loss does not shift later latencies", () => {
     const format = resolvePayloadFormat({ of: "features", payload: "float" }, context);
+    // Windows 0 and 1 have the same state but different features. A key's index stands in for the recovered timestamp.
     const keys = [0, 1].map((window) => untimedPayloadValue(window, format));
     const [first, second] = [0, 1].map((value) => {
       const payload = encodeReadings([{ origin: "a", timestampMs: 0, value }], format);
@@ -91,8 +99,9 @@ describe("the window codec", () => {
     expect([first.timestampMs, second.timestampMs, second.value]).toEqual([0, 1, first.value]);
   });
 
-  it("charges the description, the comparison only with a deadband, and the network to the accelerator", () => {
+  it("counts the work per window, adds a comparison if there is a deadband, and assigns the classifier to the accelerator", () => {
     const workOf = (settings) => resolveWindowCodec(settings, context).work;
+    // The test model takes 10 operations for channels, 100 for features and 1,000 for the label. The rest is the comparison.
     expect(workOf({})).toEqual({ operations: 10, bytes: 0 });
     expect(workOf({ of: "features", delta: 1 })).toEqual({ operations: 106, bytes: 4 });
     expect(workOf({ of: "label", delta: 0.5 })).toEqual({ operations: 1003, bytes: 2, forAccelerator: true });

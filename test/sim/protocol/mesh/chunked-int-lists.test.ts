@@ -1,3 +1,7 @@
+/**
+ * Integer lists stored as linked chunks of 7 numbers in one pool. The caller keeps each list's head (its newest chunk) and length,
+ * and passes both: `push(head, length, number)` and `remove(head, length, number)` return the new head.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { ChunkedIntLists, NO_CHUNK, NOT_FOUND } from "../../../../sim/protocol/mesh/seen-cache.ts";
@@ -56,6 +60,7 @@ test("freed chunks are reused, so the pool stays bounded", () => {
     if (round % 2 === 0) chunks.drop(head);
     else for (let length = 30; length > 0; length--) head = chunks.remove(head, length, length);
   }
+  // 30 numbers take 5 chunks, which are numbered from 1.
   expect(highest).toBeLessThanOrEqual(5);
 });
 

@@ -1,3 +1,4 @@
+/** Counter-based gossip: a node waits for a random back-off, and rebroadcasts only if it heard fewer than `threshold` copies. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { FORWARD_TIMER } from "../../../../sim/protocol/mesh/forward-queue.ts";
@@ -30,6 +31,7 @@ test("a message is rebroadcast unless the copy count reaches the threshold durin
       const copiesOf = (number: number) => numbers.filter((one) => one === number).length;
       const all = [...new Set(numbers)];
       const passed = all.filter((number) => copiesOf(number) < threshold);
+      // [message number, decremented TTL, the excluded neighbour: 7, which sent it]
       expect(host.sent.map(({ frame, except }) => [...frame, except])).toEqual(passed.map((number) => [number, 1, 7]));
       expect([host.count("forwarded"), host.count("withheld")]).toEqual([passed.length, all.length - passed.length]);
     }),
@@ -37,6 +39,7 @@ test("a message is rebroadcast unless the copy count reaches the threshold durin
 });
 
 test("the rebroadcast follows a random back-off, and a message with TTL 0 is not queued", () => {
+  // Back-offs of 250 and 750 µs.
   const host = new FakeHost({ draws: [0.25, 0.75] });
   const relay = new CounterGossip(host, codec, settings);
   relay.onAccepted(messageOf(1, 0), 7);

@@ -39,6 +39,7 @@ describe("fanout forwarding", () => {
         fanoutForwarding(2).send(host, frame, 4);
         for (const { to } of host.sent) counts.set(to!, (counts.get(to!) ?? 0) + 1);
       }
+    // 24² pairs × 2 peers ÷ 4 candidates = 288. Neighbour 4 is the sender.
     expect(Object.fromEntries(counts)).toEqual({ 1: 288, 3: 288, 6: 288, 9: 288 });
   });
 });
@@ -48,12 +49,14 @@ describe("the forwarding probability", () => {
   const message: Message = { nodeId: "other", timestampMs: 1, identity: "1/other", ttl: 1 };
 
   it("applies to relayed messages, and not to a node's own", () => {
+    // Only a draw below the probability of 0.3 forwards.
     const host = new FakeHost({ draws: [0.3, 0.31, 0.29] });
     const relay = new Gossip(host, codec, { ttl: 3, jitter: 0 }, probabilisticForwarding(0.3));
     relay.originate(frame);
     expect([host.sent.length, host.notes]).toEqual([1, []]);
     for (let copy = 0; copy < 3; copy++) relay.onAccepted(message, 5);
     expect(host.notes).toEqual(["withheld", "withheld", "forwarded"]);
+    // The node's own message excludes no neighbour; the relayed one excludes its sender, 5.
     expect(host.sent.map(({ except }) => except)).toEqual([undefined, 5]);
   });
 

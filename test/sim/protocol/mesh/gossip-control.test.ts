@@ -1,3 +1,4 @@
+/** Plumtree's control messages: IHAVE announces a message, GRAFT requests it, and PRUNE removes a link from the tree. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventError } from "../../../../sim/protocol/mesh/event-error.ts";
@@ -27,6 +28,7 @@ describe("a gossip control message", () => {
         expect(decodeControlOrError(frame)).toEqual(original);
       }),
     );
+    // A marker byte 0, then protobuf fields: 0x08 kind (1 IHAVE, 3 PRUNE), 0x12 node ID, 0x18 timestamp (300 as a varint).
     expect([...encodeControl({ kind: "prune" })]).toEqual([0, 0x08, 3]);
     const ihave = encodeControl({ kind: "ihave", message: { nodeId: "ab", timestampMs: 300 } });
     expect([...ihave]).toEqual([0, 0x08, 1, 0x12, 2, 0x61, 0x62, 0x18, 0xac, 2]);

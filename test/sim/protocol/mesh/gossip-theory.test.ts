@@ -68,6 +68,7 @@ function finalCoverage(lambda: number): number {
 
 describe("infect-and-die gossip on a complete graph (`fanout`)", () => {
   it.each([
+    // [fanout f, loss q, the solution s]
     [2, 0, 0.796812],
     [3, 0, 0.94048],
     [3, 0.2, 0.878],
@@ -89,6 +90,7 @@ describe("infect-and-die gossip on a complete graph (`fanout`)", () => {
     expect(Math.max(...spread(complete(300), 0.6, { kind: "fanout", peers: 2 }).coverages)).toBeLessThan(0.2);
     const result = spread(complete(300), 0.3, { kind: "fanout", peers: 2 }, 150);
     const died = 1 - outbreaks(result).length / result.coverages.length;
+    // z = (0.3 + 0.7 z)² gives z = 9/49.
     expect(Math.abs(died - 0.18367)).toBeLessThan(0.08);
   });
 });
@@ -113,6 +115,7 @@ describe("a flood", () => {
     for (let round = 0; round < 500; round++) u = 1 - open + open * u * u * u;
     const result = spread(regular(600, 4), 1 - open, { kind: "flood" });
     expect(Math.abs(mean(outbreaks(result)) - (1 - u ** 4))).toBeLessThan(0.03);
+    // The share of the 25 messages that spread has the same expected value.
     expect(Math.abs(outbreaks(result).length / 25 - (1 - u ** 4))).toBeLessThan(0.15);
   });
 
@@ -128,6 +131,7 @@ describe("a flood", () => {
       neighbours: Array.from({ length: 300 }, (_, i) => [i - 1, i + 1].filter((j) => j >= 0 && j < 300)),
     };
     const reached = mean(spread(line, 0.1, { kind: "flood" }, 100).coverages) * 300;
+    // The origin, and p/(1 − p) = 9 nodes on each side for p = 0.9.
     expect(Math.abs(reached - (1 + 2 * 9))).toBeLessThan(4);
   });
 });

@@ -16,6 +16,7 @@ const codec: MessageCodec<Message> = {
   forwardedCopy: (message) => Uint8Array.of(message.timestampMs, message.ttl - 1),
 };
 
+/** A flooding relay with TTL 3 and a duplicate cache of 8. `receive` takes message number, TTL and sender. */
 function gossip(host: FakeHost, jitterUs: number) {
   const filter = new DuplicateFilter(host, codec, { seenCache: 8, identities: new MessageIdTable() });
   const relay = new Gossip(host, codec, { ttl: 3, jitter: jitterUs }, flooding);
@@ -51,6 +52,7 @@ test("matches a reference model: each new message with TTL left is forwarded onc
 
 describe("jitter", () => {
   test("copies are sent in order of their random due times, not of arrival", () => {
+    // Messages 1, 2 and 3 are due after 18, 2 and 10 ms.
     const host = new FakeHost({ draws: [0.9, 0.1, 0.5] });
     const { relay, receive } = gossip(host, 20_000);
     const node = { onTimer: (timer: number) => relay.onTimer(timer) } as never;
@@ -73,6 +75,7 @@ describe("jitter", () => {
   });
 
   test("a full queue sends its earliest copy at once; nothing is lost", () => {
+    // The queue holds 16 copies. The draws fall, so message 15 is due first.
     const host = new FakeHost({ draws: [...Array.from({ length: 16 }, (_, i) => 1 - (i + 1) / 25), 0.99] });
     const { relay, receive } = gossip(host, 20_000);
     for (let number = 0; number < 16; number++) receive(number, 1, 0);
@@ -97,6 +100,7 @@ describe("jitter", () => {
     restored.start();
     expect(later.timers.get(FORWARD_TIMER)).toBe(later.nowUs);
     later.advance(0, { onTimer: (timer: number) => restored.onTimer(timer) } as never);
+    // [message number, decremented TTL, excluded sender]
     expect(later.sent.map(({ frame, except }) => [...frame, except])).toEqual([[1, 1, 7]]);
   });
 
@@ -108,6 +112,7 @@ describe("jitter", () => {
     queue.enqueue({ dueUs: forwarder.host.nowUs, frame, from: 2 }, forwarder);
     const [shown] = queue.pending;
     queue.onTimer(forwarder);
+    // The frame was sent, the snapshot still has it, the entry kept for reuse does not, and the queue is empty.
     expect([left, shown.frame, queue.spare!.frame.length, queue.size]).toEqual([[frame], frame, 0, 0]);
   });
 

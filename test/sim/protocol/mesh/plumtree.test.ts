@@ -41,6 +41,7 @@ type Step =
   | { readonly do: "wait"; readonly us: number };
 
 const number = fc.nat(7);
+/** 9 is not a neighbour. */
 const from = fc.constantFrom(...NEIGHBOURS, 9);
 const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ do: fc.constant("message" as const), number, ttl: fc.nat(3), from }),
@@ -185,6 +186,7 @@ describe("a Plumtree node", () => {
     for (let stranger = 0; stranger < 500; stranger++)
       relay.handleControl(encodeControl({ kind: "prune" }), stranger, nothing);
     const { lazy, kept, missing } = relay.snapshot();
+    // Only neighbours become lazy peers; `keep` is 3; at most 64 announced messages are awaited.
     expect([lazy, kept.length, missing.length]).toEqual([NEIGHBOURS, 3, 64]);
   });
 });
@@ -222,6 +224,7 @@ describe("a network", () => {
     const reached = network.hosts.filter(
       ({ deliveries }, i) => i === origin || deliveries.length > before[i][1],
     ).length;
+    // Control frames begin with 0.
     return { reached, payloads: sent.filter(({ frame }) => frame[0] !== 0).length };
   };
 
@@ -233,6 +236,7 @@ describe("a network", () => {
         const edges = neighbours.reduce((sum, { length }) => sum + length, 0) / 2;
         const first = spread(network, at % order, 25);
         expect(first.reached).toBe(order);
+        // The first message is flooded: each node sends it on every link but the one it came from.
         expect(first.payloads).toBe(2 * edges - (order - 1));
         expect(spread(network, at % order, 75)).toEqual({ reached: order, payloads: order - 1 });
         expect(spread(network, (at * 7) % order, 25).reached).toBe(order);
@@ -265,6 +269,7 @@ describe("a network", () => {
     const ring = Array.from({ length: 8 }, (_, i) => [(i + 7) % 8, (i + 1) % 8].sort((a, b) => a - b));
     for (const [losesAnnouncements, reached] of [
       [false, 8],
+      // Without IHAVE, the four nodes of the branch behind the link 0 → 1 are not reached.
       [true, 4],
     ] as const) {
       const network = networkOf(ring);

@@ -1,3 +1,7 @@
+/**
+ * The urgency of a reading: "now" if an alarm begins or ends, "soon" if it may be sent or batched, "later" if it is rate-limited.
+ * `apartUs` is the minimum interval between reports. With alarm limits, the first reading is always "now".
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type AlarmLimits, ReportRateLimiter } from "../../../../sim/protocol/mesh/report-rate-limit.ts";
@@ -41,6 +45,7 @@ describe("the report rate limiter", () => {
   });
 
   it("detects a rate-of-change alarm", () => {
+    // 61 is more than 10 above the 50 of two seconds before.
     expect(urgencies([50, 52, 61, 62], { limits: RATE })).toEqual(["now", "soon", "now", "soon"]);
   });
 

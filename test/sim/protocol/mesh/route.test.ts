@@ -10,7 +10,7 @@ const KINDS = [
   ["send-all", "ttl: 3"],
 ] as const;
 
-/** Runs a protocol on a line of three nodes and a gateway, once per route. */
+/** Runs a protocol on a line of three nodes and a gateway, once per route; `open` sets none. Equal digests mean identical runs. */
 function digestsOf(kind: string, settings: string, audience: string) {
   const { protocols, warnings } = runText(`
 title: which way

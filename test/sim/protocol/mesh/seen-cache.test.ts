@@ -1,3 +1,4 @@
+/** The LRU cache for duplicate detection. Caches share a table that maps message identities to reference-counted integer IDs. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MessageIdTable, SeenCache } from "../../../../sim/protocol/mesh/seen-cache.ts";
@@ -48,6 +49,7 @@ function expectMatchesModel(
 }
 
 test("matches a reference LRU cache while it shares its ID table with another", () => {
+  // Capacities on both sides of 64, the limit for a linear search.
   fc.assert(fc.property(fc.integer({ min: 1, max: 5 }), steps, expectMatchesModel));
   fc.assert(fc.property(fc.integer({ min: 6, max: 150 }), steps, expectMatchesModel));
 });
@@ -78,6 +80,7 @@ describe("the message ID table", () => {
     }
     caches[0].add("other");
     expect(numbers.size).toBe(6);
+    // Released IDs are reused, so they stay small after 1,000 identities.
     expect(Math.max(numbers.acquire("yet another"), numbers.acquire("and another"))).toBeLessThan(10);
   });
 
@@ -94,6 +97,7 @@ describe("the message ID table", () => {
     numbers.release(number);
     expect(numbers.find("a")).toBe(number);
     numbers.release(number);
+    // 0 means not found.
     expect(numbers.find("a")).toBe(0);
     expect(numbers.identityOf(numbers.acquire("b"))).toBe("b");
   });

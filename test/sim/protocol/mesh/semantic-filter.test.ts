@@ -1,3 +1,4 @@
+/** The semantic filter sends a sample if the cosine distance of its vector (its state) from the last one sent exceeds a threshold. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
@@ -37,6 +38,7 @@ class Model {
 const values = fc.array(fc.integer({ min: -4, max: 4 }), { maxLength: 40 });
 const threshold = fc.constantFrom(0, 0.1, 0.35, 1, 1.5, 2);
 
+/** The indices of the samples that are sent. */
 function sentBy(rule: SemanticFilterRule, samples: readonly number[]): number[] {
   const block = { firstOrdinal: 0, values: Float64Array.from(samples), labels: new Uint8Array(samples.length) };
   const sent: number[] = [];
@@ -63,6 +65,7 @@ test("a distance equal to the threshold neither exceeds it nor is within it", ()
   const at = (components: readonly number[]) => ({ components: Int8Array.from(components) });
   const rule = { encoder, threshold: 0.5 };
   const last = at([1, 1, 1, 1]);
+  // One flipped sign of four is a cosine distance of 0.5; two are 1.
   expect(exceedsThreshold(rule, at([1, 1, 1, -1]), last)).toBe(false);
   expect(isWithinThreshold(rule, at([1, 1, 1, -1]), last)).toBe(false);
   expect(exceedsThreshold(rule, at([1, 1, -1, -1]), last)).toBe(true);

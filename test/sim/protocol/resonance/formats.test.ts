@@ -1,3 +1,4 @@
+/** The .proto schemas and the examples in docs/reference/wire-formats.md agree with the exported codecs. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import fc from "fast-check";

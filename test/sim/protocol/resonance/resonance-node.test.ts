@@ -1,3 +1,8 @@
+/**
+ * One Resonance node, by default "node-1" with TTL 3. It sends a sample's vector (its state) if that is far enough from the last one
+ * sent: about 21 in sensor units. `scanSamples(block, from, to)` returns the index of the next sample to send, or `to` if there is none.
+ * The second argument of `onFrame` is the neighbour that sent the frame.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hashName } from "../../../../models/base/name-index.ts";
@@ -19,6 +24,7 @@ describe("own samples", () => {
   test("the first is sent, and those within the threshold are suppressed", () => {
     const host = new FakeHost();
     const node = protocolOf().create(host);
+    // No labels; the samples are numbered from 10.
     const block = blockOf([50, 60, 29, 71.5, 71.5], [], 10);
     const seen: number[] = [];
     for (let at = node.scanSamples(block, 0, 5); at < 5; at = node.scanSamples(block, at + 1, 5)) {
@@ -64,6 +70,7 @@ describe("own samples", () => {
     protocolOf()
       .create(host)
       .onSample(blockOf([50]), 0, EPOCH_US);
+    // The MAC header and the FCS take 11 bytes.
     expect(host.sent[0].frame.length).toBeLessThanOrEqual(127 - 11);
   });
 
@@ -86,10 +93,12 @@ describe("a received event", () => {
     node.onFrame(frame, 5);
     node.onFrame(eventOf(50, "node-1"), 5);
     node.onFrame(eventOf(50, "far", EPOCH_MS, 9), 5);
+    // Hops are 3 minus the remaining TTL, or 0 (unknown) if that TTL is too large for this network.
     expect(host.deliveries.map(({ origin, value, hops }) => [origin, value, hops])).toEqual([
       ["other", 50, 2],
       ["far", 50, 0],
     ]);
+    // The second copy, and the event with the node's own name.
     expect(host.count("duplicate")).toBe(2);
   });
 
@@ -121,6 +130,7 @@ describe("a received event", () => {
     mesh.onFrame(eventOf(50), 4);
     expect(host.rescans).toBe(1);
     expect(mesh.scanSamples(blockOf([50]), 0, 1)).toBe(1);
+    // 60 is near the reference of 50, so it is neither delivered nor forwarded; 80 is both.
     mesh.onFrame(eventOf(60, "third"), 4);
     expect([host.count("not-accepted"), host.deliveries.length, host.sent.length]).toEqual([1, 1, 1]);
     mesh.onFrame(eventOf(80, "third", EPOCH_MS + 1), 4);
@@ -140,6 +150,7 @@ describe("a received event", () => {
     const host = new FakeHost();
     const protocol = protocolOf({ semanticDedup: 8, semanticDedupFor: 30e6 });
     let node = protocol.create(host);
+    // Events at 0, 29, 30 and 59 s; those at 0 and 30 s are each remembered for 30 s.
     for (const [i, afterUs] of [0, 29e6, 1e6, 29e6].entries()) {
       host.advance(afterUs, node);
       node = protocol.restore(host, node.snapshot());
@@ -151,6 +162,7 @@ describe("a received event", () => {
   test("an invalid vector is counted as malformed, and does not mask an intact copy", () => {
     const host = new FakeHost();
     const node = protocolOf().create(host);
+    // 255 is no code of five trits (0 to 242); `short` has the wrong number of dimensions.
     const bad = encodeEvent({
       nodeId: "other",
       timestampMs: EPOCH_MS,

@@ -68,6 +68,7 @@ const steps = fc.array(step, { minLength: 1, maxLength: 25 });
 test("a node restored from a snapshot behaves identically", () => {
   fc.assert(
     fc.property(settings, steps, fc.nat(24), (changes, all, at) => {
+      // −1: never restored.
       expect(run(changes, all, at, structuredClone)).toEqual(run(changes, all, -1, structuredClone));
     }),
     { numRuns: 200 },

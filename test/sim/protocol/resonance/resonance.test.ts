@@ -17,6 +17,7 @@ describe("on the data of the published benchmark, θ = 0.35", () => {
   const { values, labels } = publishedSamples(12_000);
   const block: SampleBlock = { firstOrdinal: 0, values, labels };
 
+  /** The indices of the samples that a node with this encoder sends. */
   function transmissions(made: Encoder): number[] {
     const host = new FakeHost();
     const node = resonance.build(defaults, { ...context, encoder: made }).create(host);
@@ -25,6 +26,7 @@ describe("on the data of the published benchmark, θ = 0.35", () => {
     return host.publications.map(({ ordinal }) => ordinal);
   }
 
+  /** The share of anomalous samples that are not sent, with this encoder range in Hz. */
   function missedPart(range: readonly [number, number]): number {
     const made = levelHdc.build({ dimensions: 384, range, levels: undefined }, { key, earlyRange: undefined });
     const sent = new Set(transmissions(made));
@@ -34,6 +36,7 @@ describe("on the data of the published benchmark, θ = 0.35", () => {
   }
 
   test("the range decides how many anomalous samples are never sent", () => {
+    // Anomalies are 15 to 30 Hz from the baseline. θ is a deadband of 35 % of the range: 21, 10.5 and 35 Hz.
     expect(missedPart([20, 80])).toBeGreaterThan(0.37);
     expect(missedPart([20, 80])).toBeLessThan(0.43);
     expect(missedPart([35, 65])).toBeGreaterThan(0.02);
@@ -50,6 +53,7 @@ describe("settings", () => {
   test("the notes state the vector size, the equivalent deadband and the route", () => {
     const notes = resonance.notes(defaults, { ...context, sensorUnit: "Hz" });
     expect(notes.map(messages.codes)).toEqual([["vectorSize"], ["scalarDeadband", "deadbandLevels"], ["floodRoute"]]);
+    // 384 trits at five per byte.
     expect(messages.find(notes, "vectorSize")).toEqual({ size: "77", packing: "trit5" });
     // 193 levels over 60 Hz: 0.35 × 192 = 67.2, so 68 levels or more, 67.5 on average.
     expect(messages.find(notes, "scalarDeadband")).toEqual({ threshold: "0.35", amount: "21 Hz" });
@@ -68,6 +72,7 @@ describe("settings", () => {
   });
 
   test("a vector too large for an event is rejected", () => {
+    // As float32, this vector alone takes the 64 KiB that an event may have.
     const large = levelHdc.build({ dimensions: 16_384, range: [0, 1], levels: 2 }, { key, earlyRange: undefined });
     const build = (vector: "float32" | "trit5") =>
       resonance.build({ ...defaults, vector }, { ...context, encoder: large });

@@ -1,3 +1,4 @@
+/** The two protobuf event formats: sep.SemanticEvent for the mesh, and resonance.SemanticEvent (a point event) between two nodes. */
 import fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, test } from "vitest";
@@ -202,6 +203,7 @@ describe("sep.SemanticEvent", () => {
   });
 
   test("deeply nested groups do not overflow the stack", () => {
+    // 0x7b opens a protobuf group (field 15).
     expect(errorCodeOf(() => decodeEvent(new Uint8Array(60_000).fill(0x7b)))).toBe("malformed");
   });
 });

@@ -14,7 +14,7 @@ import { runText } from "../../../../support/scenarios.ts";
 
 const context = { encoder: undefined, epochMs: 0, audience: "sink", gateways: 1 } as const;
 
-/** A line with the gateway at its end. */
+/** A line with the gateway at its end. `sample(i, value)` takes a reading at node i, and `settle()` runs until the network is idle. */
 function networkOf(settings: object = {}, nodes = 5): FakeNetwork {
   const given = defaultsOf(bluetoothMesh.parameters, {
     report: { kind: "change", delta: 1, heartbeat: "off" },
@@ -50,6 +50,7 @@ describe("a Bluetooth Mesh message", () => {
   });
 
   it("is not relayed once its TTL has expired", () => {
+    // By default, a node transmits each message three times.
     const network = networkOf({ ttl: 2 });
     network.sample(0, 20);
     network.settle();
@@ -94,6 +95,7 @@ describe("the advertiser", () => {
   const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => from + i);
 
   it("buffers 32 relayed and 6 local messages, and sends local ones first", () => {
+    // Message 0 starts at once, before the local ones (40 to 49) are offered.
     expect(sentOf(undefined)).toEqual([0, ...range(40, 46), ...range(1, 32)]);
   });
 
@@ -111,6 +113,7 @@ sensor: { kind: vibration, every: 200 ms }
 audience: sink
 protocols: { bluetooth-mesh: { report: { kind: change, delta: 0 Hz }, buffers: 1 } }
 `).protocols["bluetooth-mesh"];
+    // The counter "crowded-out" includes relayed messages that found no buffer.
     expect(metrics.droppedAtSource).toBeGreaterThan(0);
     expect(metrics.droppedAtSource).toBeLessThan(metrics.facts["crowded-out"]);
     expect(metrics.droppedAtSource).toBeLessThanOrEqual(metrics.transmissions - metrics.deliveries);

@@ -1,3 +1,4 @@
+/** Bluetooth Mesh friendship: a Low Power node sleeps, and polls a Friend node that queues messages for it. */
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
 import {
@@ -45,6 +46,7 @@ describe("Low Power nodes", () => {
     expect(metricsOf(...sink).energyByStateJ.receive).toBeLessThan(0.001);
     const { receive, idleListening } = metricsOf(...sink, "protocols.bluetooth-mesh.poll=30 s").energyByStateJ;
     const { supplyV, sleepA, radios } = boardCatalogue.nrf52840;
+    // Listening time per poll: energy ÷ receive power ÷ the number of polls (120 per hour for 6 h).
     const listenedMs = (1000 * (receive + idleListening)) / (supplyV * (radios.ble.receiveA - sleepA)) / (6 * 120);
     // A fifth of the receive window plus the early wake-up, up to 20 ms until the response is sent, and some missed responses.
     expect(listenedMs).toBeGreaterThan(61);
@@ -62,6 +64,7 @@ function fire(host: FakeHost, timer: number, act: () => void): void {
 it("a Low Power node switches to the next Friend after six unanswered polls", () => {
   const host = new FakeHost({ neighbours: [3, 5] });
   const bearer = new AdvertisingBearer(host, { buffers: 6 });
+  // Address 1, polling every 30 s. The loop restores the node from its snapshot before each timer.
   let lowPower = new LowPowerNode(host, bearer, 1, 30_000_000);
   lowPower.start();
   while (host.sent.length < 14) {
@@ -70,7 +73,7 @@ it("a Low Power node switches to the next Friend after six unanswered polls", ()
     if (next === POLL_TIMER) fire(host, next, () => lowPower.onTimer());
     else fire(host, BEARER_TIMER, () => lowPower.onSent(bearer.onTimer() ?? new Uint8Array(0)));
   }
-  // Each poll is transmitted twice.
+  // Each poll is transmitted twice: six polls to neighbour 3, then one to neighbour 5.
   expect(host.sent.map(({ to }) => to)).toEqual([...Array(12).fill(3), 5, 5]);
 });
 
@@ -85,7 +88,9 @@ describe("a Friend node", () => {
     return fsns.map((fsn, i) => {
       friend = new Friend(host, bearer, structuredClone(friend.snapshot()));
       friend.onPoll(1, { from: 7, fsn });
+      // Timer 4 is the Friend's response timer.
       fire(host, 4, () => friend.onTimer());
+      // After the first poll, queue a message from node 9 and one from the poller, node 7.
       if (i === 0) for (const from of [9, 7]) friend.enqueue({ ...reading, from });
       while (host.timers.has(BEARER_TIMER)) fire(host, BEARER_TIMER, () => bearer.onTimer());
       const { frame } = host.sent.at(-1)!;
@@ -94,6 +99,7 @@ describe("a Friend node", () => {
   }
 
   it("returns queued messages except the poller's own, and repeats one until the FSN toggles", () => {
+    // "9/4" is source 9, sequence number 4; "nothing" is a Friend Update.
     expect(responsesTo([0, 1, 1, 0])).toEqual(["nothing", "9/4", "9/4", "nothing"]);
   });
 });

@@ -1,3 +1,4 @@
+/** The CoAP message format (RFC 7252 §3), checked against the independent library coap-packet. */
 import { generate, parse } from "coap-packet";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -16,6 +17,7 @@ const option = fc.record({
   number: fc.oneof(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 65_535 })),
   value: fc.oneof(
     { arbitrary: bytes(14), weight: 9 },
+    // From 269 bytes on, an option's length takes two extension bytes.
     { arbitrary: fc.uint8Array({ minLength: 268, maxLength: 300 }), weight: 1 },
   ),
 });
@@ -85,6 +87,7 @@ describe("a CoAP message", () => {
   });
 
   it("has four bytes if it is Empty", () => {
+    // The first byte holds version 1, the type (0x70: RST, 0x60: ACK) and a token length of 0.
     expect([...encodeMessage(emptyMessage("rst", 0x1234))]).toEqual([0x70, 0, 0x12, 0x34]);
     expect(decodeMessage(Uint8Array.of(0x60, 0, 0, 7))).toMatchObject({ type: "ack", code: 0, id: 7 });
   });

@@ -1,3 +1,4 @@
+/** CoAP in full simulations; node 0 is the gateway. A tally lists the messages published (`sent`) and delivered to each node (`got`). */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
@@ -53,6 +54,7 @@ describe("CoAP between nodes and their gateway", () => {
 
   it.each([true, false])("resumes from a snapshot with the same digest (confirmable: %s)", (confirmable) => {
     const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.2 }, 900);
+    // A change restores all nodes from their snapshots at `atUs`, under the given protocol. The digest is a hash of the run.
     const digestOf = (...changes) => {
       const world = new World(spec, protocol({ confirmable }), [], changes);
       world.run();
@@ -75,6 +77,7 @@ audience: sink
 protocols: { coap: { queueMessages: 2, maxAge: 1 d } }
 `);
     const { metrics } = protocols.coap;
+    // "crowded-out" counts the readings that a full queue dropped.
     expect(metrics.facts["crowded-out"]).toBeGreaterThan(0);
     expect(metrics.droppedAtSource).toBe(metrics.facts["crowded-out"]);
     expect(metrics.expectedDeliveries).toBe(metrics.transmissions);
@@ -90,6 +93,7 @@ audience: sink
 protocols: { coap: }
 `;
 
+  // In both tests, a stale RTT estimate would hold notifications back, which would show as drops and latency.
   it("measures the RTT again if the registration was retransmitted", () => {
     const { metrics } = runText(EVERY_SECOND, ["faults=[{ who: gateways, at: 0 s, for: 5 s }]"]).protocols.coap;
     expect([metrics.deliveryRatio, metrics.droppedAtSource]).toEqual([1, 0]);
@@ -107,6 +111,7 @@ protocols: { coap: }
   it("counts each reading of a dropped batch", () => {
     const set = ["faults=[{ who: gateways, at: 0 s }]", "protocols.coap={ batch: 2500 ms, queueMessages: 1 }"];
     const { metrics } = runText(EVERY_SECOND, set).protocols.coap;
+    // The gateway never answers, so all is dropped but the one batch of three readings that the queue still holds.
     expect(metrics.droppedAtSource).toBe(metrics.transmissions - 3);
   });
 

@@ -1,3 +1,7 @@
+/**
+ * A CoAP sensor node and the gateway that observes it (RFC 7641). In a `Pair`, `report` takes a reading, `wait` takes seconds,
+ * `isCut` drops all datagrams, and `takeSent` lists type and code of the messages since its last call. Every random draw is 0.5.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { coap } from "../../../../../sim/protocol/baseline/coap/coap.ts";
@@ -29,6 +33,7 @@ describe("the first reading", () => {
     expect([readUriPath(registration), text(registration.payload)]).toEqual(["rd", "</reading>;obs"]);
     expect(text(registration.options.find(({ number }) => number === OPTION.uriQuery).value)).toBe("ep=vib_01");
     expect(created.id).toBe(registration.id);
+    // Observe 0 registers an observer; the token has 4 bytes.
     expect([readUriPath(get), readUintOption(get, OPTION.observe), get.token.length]).toEqual(["reading", 0, 4]);
     expect([readUintOption(content, OPTION.observe), readUintOption(content, OPTION.maxAge)]).toEqual([1, 600]);
     expect([...content.token]).toEqual([...get.token]);
@@ -111,6 +116,7 @@ describe("a later reading", () => {
 describe("the Max-Age refresh", () => {
   it("resends the last value when Max-Age expires", () => {
     const pair = observed();
+    // Max-Age is 600 s, of which `observed` has spent 1 s.
     pair.wait(598);
     expect(pair.takeSent()).toEqual([]);
     pair.wait(2);
@@ -141,12 +147,14 @@ describe("the Max-Age refresh", () => {
     const pair = observed({ maxAge: 86_400 * S });
     pair.wait(3 * 86_400 + 60, 60);
     expect(pair.takeSent().filter((summary) => summary === "con get")).toHaveLength(3);
+    // The first reading, and one refresh on each of three days.
     expect(pair.host.publications).toHaveLength(1 + 3);
     expect(pair.gatewayHost.deliveries).toHaveLength(1 + 3);
   });
 
   it("is not triggered by a repeated GET until some time has passed", () => {
     const pair = observed();
+    // Sends a GET with this message ID, and returns the number of publications so far.
     const sendGet = (id) => {
       const options = [uintOption(OPTION.observe, 0), ...pathOptions("reading")];
       pair.node.onDatagram(encodeMessage({ ...request(CODE.get, id, options), token: Uint8Array.of(1) }), 0);
@@ -169,6 +177,7 @@ describe("the Max-Age refresh", () => {
     }
     const pauses = requestMinutes.slice(1).map((minute, i) => minute - requestMinutes[i]);
     expect(pauses.length).toBeGreaterThan(3);
+    // Each pause is about twice the previous one.
     for (const [i, pause] of pauses.slice(1).entries()) expect(pause).toBeGreaterThan(1.8 * pauses[i]);
     expect(pair.gatewayHost.timers.size).toBe(0);
   });
@@ -188,6 +197,7 @@ describe("the Max-Age refresh", () => {
         if (pair.takeSent().includes("con content")) confirmedH.push(minute / 60);
       }
       const pausesH = confirmedH.slice(1).map((hour, i) => hour - confirmedH[i]);
+      // 80 h hold three periods of 24 h.
       expect(pausesH).toHaveLength(3);
       expect(Math.min(...pausesH)).toBeGreaterThan(23);
       expect(Math.max(...pausesH)).toBeLessThanOrEqual(24);
@@ -228,6 +238,7 @@ describe("CoAP nodes", () => {
       }),
     );
     const steps = ["sample", "settle", "sample", "settle"];
+    // Control: the comparison fails if the nodes are recreated without their state.
     expect(run({}, steps, true, true)).not.toBe(run({}, steps, false));
   });
 

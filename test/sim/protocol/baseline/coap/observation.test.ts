@@ -1,3 +1,4 @@
+/** The gateway's ordering of CoAP notifications (RFC 7641 §3.4). `report` takes a reading at the node, and `wait` takes seconds. */
 import { describe, expect, it } from "vitest";
 import { encodeMessage } from "../../../../../sim/protocol/baseline/coap/message.ts";
 import { Pair, S } from "./support.ts";
@@ -36,6 +37,7 @@ describe("an observer", () => {
     const [first] = pair.sent;
     for (const seconds of [1, 129]) {
       pair.wait(seconds);
+      // 7 is the node's address.
       pair.gateway.onDatagram(encodeMessage(first), 7);
     }
     expect(valuesAt(pair)).toEqual([0, 1, 2]);

@@ -22,7 +22,10 @@ const LORAWAN: Partial<LoraSpec> = {
   rateRange: { slowest: 12, fastest: 7, longestFrameBytes: [], weakestPower: 7, joinShares: [1, 2, 3, 4, 4, 6] },
 };
 
-/** Runs one device and its gateway, and returns the airtime of each frame, ms. */
+/**
+ * Runs one device and its gateway at this SNR for this many readings, and returns the airtime of each frame, ms.
+ * A 17-byte uplink takes 1319 ms at SF12, 165 at SF9, 93 at SF8 and 51 at SF7. `settlingUs` is the extra airtime until ADR converges.
+ */
 function run(aboveNoiseDb: number, samples: number, settings: object = {}, changes: Partial<LoraSpec> = {}) {
   const plain = worldOf({ ...PLAIN, nodes: 2, periodUs: 60 * US_PER_S, samples, bootSpreadUs: 0 });
   const { medium, nodes } = loraWorld(2, () => aboveNoiseDb, { ...LORAWAN, ...changes });
@@ -81,6 +84,7 @@ describe("a device with ADR", () => {
     const closed = { dutyRule: "silence", shares: [0.01, 1], downlink: { ...LORAWAN.downlink!, second } } as const;
     const answers = (networkServer: string) => run(5, 4, { confirmed: true, networkServer }, closed).gateway;
     // The first downlink uses RX1, whose duty cycle limit then blocks the next.
+    // The second uses RX2: 144 ms at SF9, or 1155 ms at SF12.
     expect(answers("the-things-stack").slice(0, 2)).toEqual([1319, 144]);
     expect(answers("chirpstack").slice(0, 2)).toEqual([1319, 1155]);
   });
@@ -92,7 +96,7 @@ describe("a device with ADR", () => {
     expect(settlingUs).toBe(0);
   });
 
-  it("sets ADRACKReq after 64 uplinks without a downlink", () => {
+  it("gets one downlink in 70 uplinks, as ADRACKReq is set after 64 without one", () => {
     const { gateway } = run(-5, 70);
     expect(gateway).toHaveLength(1);
   });
@@ -111,6 +115,7 @@ describe("a device that joins", () => {
   it("sends its Join-Request at the slowest data rate, and uplinks after the Join-Accept", () => {
     const { device, gateway } = run(5, 4, { joins: true });
     // The first reading is taken during the join, and is lost.
+    // At SF12, a Join-Request takes 1483 ms and a Join-Accept 1810 ms.
     expect(device).toEqual([1483, 1319, 185, 165]);
     expect(gateway).toEqual([1810, 1319]);
   });
@@ -122,6 +127,7 @@ describe("a device that joins", () => {
   it("counts only the uplinks that it would have sent as lost while not joined", () => {
     const lost = (settings: object) =>
       run(-30, 30, { joins: true, ...settings }).facts.filter((fact) => fact === "not-joined").length;
+    // At −30 dB the join never succeeds. The wide deadband would have sent only the first of the 30 readings.
     expect([lost({}), lost({ delta: 1e6 })]).toEqual([30, 1]);
   });
 
@@ -130,11 +136,13 @@ describe("a device that joins", () => {
     expect(new Set(device).size).toBeGreaterThan(3);
     const airtimeMs = device.reduce((sum, ms) => sum + ms, 0);
     expect(airtimeMs).toBeGreaterThan(20_000);
+    // The join airtime budget of the first hour is 36 s.
     expect(airtimeMs).toBeLessThan(36_000);
   });
 
   it("retries without gateway coverage until its join airtime budget is spent", () => {
     const { device, gateway } = run(-30, 30, { joins: true, deviceStack: "loramac-node" });
+    // 24 Join-Requests of 1483 ms fit into the budget of 36 s.
     expect(device).toEqual(new Array(24).fill(1483));
     expect(gateway).toEqual([]);
   });

@@ -43,16 +43,18 @@ describe("ADR back-off", () => {
   });
 
   it("starts its count again with any downlink", () => {
+    // A downlink every 90 uplinks comes before the first step at 96.
     expect(changesOf(90)).toEqual([[0, 3, 4]]);
   });
 });
 
 // TheThingsNetwork/lorawan-stack v3, pkg/networkserver/mac/adr.go.
 it.each([
+  // [uplinks lost, the next NbTrans if it is now 1, 2 or 3]. The losses are 0, 9 and 13 %.
   [0, [1, 1, 2]],
   [2, [1, 2, 3]],
   [3, [2, 3, 3]],
-])("The Things Stack keeps NbTrans only between 5 and 10 %% loss: %i lost beside 20 received", (lost, expected) => {
+])("The Things Stack leaves NbTrans unchanged only at 5 to 10 %% loss: %i lost, 20 received", (lost, expected) => {
   const history = Array.from({ length: 20 }, (_, i) => [i === 0 ? 0 : i + lost, 0] as const);
   const next = [1, 2, 3].map((transmissions) => {
     const link = { current: { dataRate: 0, power: 0, transmissions }, history };

@@ -1,3 +1,7 @@
+/**
+ * LoRaWAN class A on fake hosts. `sample(i, value)` takes a reading at node i, `carries` decides whether a frame arrives,
+ * and `notes` lists the counters that a node incremented. The setting `transmissions` is NbTrans.
+ */
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
 import { lorawan } from "../../../../../sim/protocol/baseline/lorawan/lorawan.ts";
@@ -23,16 +27,19 @@ describe("a class A device", () => {
     network.sample(1, 20.5);
     network.settle();
     expect(delivered(network)).toEqual(["node-1 20.5"]);
+    // 13 bytes of overhead and a float32.
     expect(network.hosts.map(({ sent }) => sent.map(({ frame }) => frame.length))).toEqual([[], [17], []]);
   });
 
   it("sends the next uplink only after its receive windows have closed", () => {
     const network = networkOf({ queueMessages: 2 });
+    // The first is sent at once, two are queued, and the fourth overflows.
     for (const value of [1, 2, 3, 4]) network.sample(1, value);
     network.settle();
     expect(delivered(network)).toEqual(["node-1 1", "node-1 2", "node-1 3"]);
     expect(network.hosts[1].notes).toEqual(["overflow"]);
     const [first, second] = network.sentUs[1];
+    // RX2 opens 2 s after the uplink.
     expect(second - first).toBeGreaterThan(2 * S);
     expect(second - first).toBeLessThan(2.5 * S);
   });
@@ -62,6 +69,7 @@ describe("a confirmed uplink", () => {
   });
 
   it("is retransmitted after 3 to 5 s until it is acknowledged, and delivered once", () => {
+    // The two draws give the shortest and the longest pause; the first two acknowledgements are lost.
     const network = networkOf({ confirmed: true, transmissions: 8 }, [0, 0.999]);
     let lost = 0;
     network.carries = (from) => from !== 0 || ++lost > 2;
@@ -87,6 +95,7 @@ describe("a confirmed uplink", () => {
 
   it("is abandoned after the maximum number of transmissions", () => {
     const network = networkOf({ confirmed: true, transmissions: 8 });
+    // Only the second uplink (FCnt 1) arrives, and no acknowledgement, so both are sent 8 times.
     network.carries = (from, _to, frame) => from !== 0 && decodeFrame(frame)!.counter === 1;
     network.sample(1, 7);
     network.sample(1, 8);

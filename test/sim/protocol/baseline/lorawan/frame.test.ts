@@ -44,6 +44,7 @@ describe("a LoRaWAN frame", () => {
 
   it("is one byte shorter as a bare acknowledgement", () => {
     const frame = { ...up, direction: "down", port: undefined, acknowledges: true, counter: 9, payload: bytesOf("") };
+    // Without a payload there is no FPort.
     expect(encodeFrame(frame)).toHaveLength(12);
     expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
   });

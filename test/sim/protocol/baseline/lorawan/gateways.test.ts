@@ -51,7 +51,9 @@ describe("several gateways", () => {
   it("acknowledge an uplink only through the gateway with the highest SNR", () => {
     const { tally, delivered, published } = run({ confirmed: true });
     expect(delivered).toEqual(published);
+    // Two devices, each with one uplink and one acknowledgement per sample.
     expect(tally.frames).toBe(4 * SAMPLES);
+    // Which nodes ever transmitted: all but gateway 4.
     expect(tally.lastFrameUs.map((us) => us >= 0)).toEqual([true, true, true, true, false]);
   });
 
@@ -65,6 +67,7 @@ describe("several gateways", () => {
   });
 
   it("and their devices resume from a snapshot with the same digest", () => {
+    // A change restores all nodes from their snapshots at `atUs`, under the given protocol. The digest is a hash of the run.
     const digestOf = (...changes) => {
       const world = new World(worldSpec(0.3), protocolOf({ confirmed: true }), [], changes);
       world.run();

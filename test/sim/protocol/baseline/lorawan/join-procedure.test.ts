@@ -25,7 +25,9 @@ describe("Join-Requests", () => {
   it("are limited to 36 s of airtime in the first hour, 36 s in the next ten, and then 8.7 s a day", () => {
     const hours = requestHours(59);
     const within = (from: number, to: number) => hours.filter((hour) => hour >= from && hour < to).length;
+    // At 1.48 s each, 24 requests fit into 36 s, and 5 into 8.7 s.
     expect([within(0, 1), within(1, 11), within(11, 35), within(35, 59)]).toEqual([24, 24, 5, 5]);
+    // The 25th request waits for the second hour.
     expect(hours[24]).toBe(1);
   });
 });
@@ -39,6 +41,7 @@ it("Join-Request data rates are drawn without replacement, in proportion to thei
     counts[taken.dataRate]++;
     left = taken.left;
   }
+  // The shares sum to 20, so 40 draws use each share exactly twice.
   expect(counts).toEqual(shares.map((share) => 2 * share));
 });
 

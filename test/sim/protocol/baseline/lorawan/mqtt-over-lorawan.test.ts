@@ -6,6 +6,7 @@ import { FakeNetwork } from "../../../../support/fake-network.ts";
 import { messages } from "../../../../wording/protocols.ts";
 
 const wired = { encoder: undefined, epochMs: 0, audience: "sink" } as const;
+/** A symbol time marks the radio as LoRa. */
 const onLora = { ...wired, symbolUs: 1024 };
 const { mqtt, "mqtt-deadband": deadband } = MQTT_PROTOCOLS;
 
@@ -22,6 +23,7 @@ describe("MQTT on LoRa", () => {
         network.settle();
       }
       const frames = network.hosts[1].sent.map(({ frame }) => decodeFrame(frame)!);
+      // Two uplinks of one float32 each: 24 is within the deadband around 20.
       expect(frames.map(({ payload, isConfirmed }) => [payload.length, isConfirmed])).toEqual([
         [4, isConfirmed],
         [4, isConfirmed],

@@ -1,3 +1,4 @@
+/** MQTT-SN in full simulations; node 0 is the gateway. A tally lists the messages published (`sent`) and delivered to each node (`got`). */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
@@ -42,7 +43,7 @@ const recipe = fc.record({
 });
 
 describe("MQTT-SN", () => {
-  it("with QoS 1 delivers every sample to the gateway exactly once, in order", () => {
+  it("with QoS 1 delivers every sample to the gateway exactly once", () => {
     fc.assert(
       fc.property(recipe, fc.constantFrom("off", 30 * S), (one, sleep) => {
         const spec = lossyLine(one);
@@ -85,6 +86,7 @@ describe("MQTT-SN", () => {
     for (const sleep of ["off", 30 * S]) {
       const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.1 }, 600);
       const settings = { qos: 1, sleep };
+      // The second run restores all nodes from their snapshots at 31 s. The digest is a hash of the run.
       const digests = [[], [{ atUs: 31 * S, protocol: protocol(settings, "all") }]].map((changes) => {
         const world = new World(spec, protocol(settings, "all"), [], changes);
         world.run();
@@ -104,6 +106,7 @@ describe("MQTT-SN", () => {
     const change = { atUs: 95 * S, protocol: protocol({ qos: after }) };
     new World(spec, protocol({ qos: before }), [tally.observer], [change]).run();
     const { expected, got } = tally.compare(spec, 0);
+    // Two sensor nodes with 20 samples each.
     expect(expected).toHaveLength(40);
     expect(got).toEqual(expected);
   });

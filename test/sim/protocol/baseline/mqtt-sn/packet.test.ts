@@ -35,6 +35,7 @@ describe("an MQTT-SN packet", () => {
   });
 
   it("uses the three-byte Length field above 255 bytes (§5.2.1)", () => {
+    // With the 7-byte PUBLISH header, a payload of 248 bytes makes exactly 255.
     for (const size of [248, 249, 1000]) {
       const packet = { ...publish, topicKind: "registered", payload: new Uint8Array(size).fill(7) };
       const bytes = encodeSn(packet);

@@ -1,3 +1,4 @@
+/** MQTT-SN sessions of one client, which subscribes to its own topic and so receives what it publishes. */
 import { describe, expect, it } from "vitest";
 import { SnClient } from "../../../../../sim/protocol/baseline/mqtt-sn/client.ts";
 import { SnGateway } from "../../../../../sim/protocol/baseline/mqtt-sn/gateway.ts";
@@ -107,6 +108,7 @@ describe("a sleeping subscriber", () => {
       runTo(minute * 60 * S);
       client.publish(PAYLOAD);
     }
+    // One poll every 5 min; the sixth is due at the very end.
     expect(bench.sent.filter((cmd) => cmd === "pingreq").length).toBeGreaterThanOrEqual(5);
   });
 
@@ -114,6 +116,7 @@ describe("a sleeping subscriber", () => {
     const { client, runTo, bench } = pair({ sleepUs: 300 * S });
     runTo(0);
     runTo(300 * S - 1);
+    // Mute the gateway just before the poll, and send a packet every 9 s in its place: within the retry timeout of 10 s.
     const held = bench.gateway;
     bench.gateway = { onPacket: () => {}, onTimer: () => {} };
     for (let i = 0; i < 12; i++) {

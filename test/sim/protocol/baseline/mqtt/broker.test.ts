@@ -1,3 +1,7 @@
+/**
+ * The MQTT broker, driven packet by packet. A step's first argument is the stream (the client's connection); the keep-alive is 10 s.
+ * `application` lists what the broker delivers locally. A received PUBLISH reads "topic payload qN", with "again" for DUP.
+ */
 import { describe, expect, it } from "vitest";
 import { Broker } from "../../../../../sim/protocol/baseline/mqtt/broker.ts";
 import { encodePacket, PacketDecoder } from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
@@ -90,6 +94,7 @@ class Bench {
 
 describe("a will", () => {
   const will = message("status/a", "gone", { qos: 1 });
+  // Client 1 has the will, and client 2 subscribes to it with QoS 1.
   const watched = () => new Bench().connect(1, { will }).connect(2).subscribe(2, "status/+", 1).clear(2);
 
   it("is published when the connection breaks", () => {
@@ -100,6 +105,7 @@ describe("a will", () => {
   it("is published after 1.5 keep-alive intervals without a packet, and not before", () => {
     const bench = watched();
     bench.nowUs = 14 * S;
+    // Keeps the subscriber's own connection alive.
     bench.send(2, { cmd: "pingreq" }).clear(2);
     expect(bench.step((broker) => broker.onTimer()).received(2)).toEqual([]);
     bench.nowUs = 15 * S;
@@ -167,6 +173,7 @@ it("the broker keeps a limited number of offline sessions, and evicts the oldest
   const bench = new Bench();
   bench.isRecording = false;
   bench.step((broker) => {
+    // One more than the limit of 65,536 sessions.
     for (let client = 0; client <= 65_536; client++) {
       const settings = { clientId: `c${client}`, keepAliveS: 10, cleanSession: false, protocolLevel: 4 };
       broker.onOpen(1);

@@ -109,6 +109,7 @@ describe("MQTT 3.1.1 packets", () => {
     // CONNECT: 2 + 10 + 2 + client identifier.
     expect([0, 2, 10, 23].map((n) => size(connect("c".repeat(n))))).toEqual([14, 16, 24, 37]);
     // PUBLISH: 2 (3 from 128 on) + 2 + topic + (2 with QoS 1) + payload.
+    // [topic bytes, payload bytes, size with QoS 0, size with QoS 1]
     const rows = [
       [10, 10, 24, 26],
       [20, 20, 44, 46],
@@ -122,6 +123,7 @@ describe("MQTT 3.1.1 packets", () => {
       expect(size(publish(t, p, 1))).toBe(qos1);
     }
     const subscriptions = [{ filter: "sensors/+", qos: 0 }];
+    // Fixed header, packet identifier, filter length, filter, QoS.
     expect(size({ cmd: "subscribe", messageId: 1, subscriptions })).toBe(2 + 2 + 2 + 9 + 1);
     expect(size({ cmd: "suback", messageId: 1, granted: [0] })).toBe(5);
   });
@@ -165,6 +167,7 @@ describe("MQTT 3.1.1 packets", () => {
         const { failure } = decoder.push(stream);
         expect(failure === undefined || failure instanceof MqttError).toBe(true);
         expect(decoder.pending.length).toBeLessThan(PACKET_LIMIT);
+        // After a failure, even a valid PINGREQ is refused.
         if (failure !== undefined) expect(decoder.push(Uint8Array.of(0xc0, 0))).toEqual({ packets: [], failure });
       }),
       { numRuns: 1000 },

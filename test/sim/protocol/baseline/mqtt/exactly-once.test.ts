@@ -96,6 +96,7 @@ const step = fc.tuple(
   fc.nat(1),
 );
 
+/** Whether broker and subscriber receive exactly the published list in 200 random schedules of [action, client]. */
 function deliversExactlyOnce(qos, cleanSession) {
   const property = fc.property(fc.array(step, { minLength: 40, maxLength: 90 }), (steps) => {
     const bench = new Bench(qos, cleanSession);
@@ -118,6 +119,7 @@ it("is not exactly-once with QoS 1, or with clean sessions", () => {
 it("accepts a packet identifier again in a new session", () => {
   const bench = new Bench(2, true);
   const [publisher, subscriber] = bench.links;
+  // The subscriber receives the PUBLISH, but loses its session before PUBREL releases the identifier.
   bench.publish();
   bench.up(publisher);
   bench.down(subscriber);

@@ -9,6 +9,7 @@ function exchange(qos: 0 | 1 | 2): Network {
   const network = new Network(protocol({ ...GOLDEN, qos }));
   const member = network.add("n1");
   network.connect(member);
+  // 50.00001, 50.00003, …: all five decimals are needed, so every payload has the same length.
   const block = samples(Array.from({ length: 100 }, (_, i) => (5_000_001 + 2 * i) / 100_000));
   for (let i = 0; i < 100; i++) {
     member.host.nowUs += 1_000_000;

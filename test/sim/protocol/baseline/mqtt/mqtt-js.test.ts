@@ -18,6 +18,7 @@ const FIRST_ID_ONE = `protocols.mqtt-js.program=${temporary.write(
   `Math.random = () => 0;\nawait import(${JSON.stringify(join(dirname(FILE), "sensor.ts"))});\n`,
 )}`;
 
+/** The first attempt of a frame that ends in PINGREQ (c0 00). */
 const isPing = ({ type, attempt, payload }: FrameEvent) =>
   type === "data" && attempt === 1 && payload.at(-2) === 0xc0 && payload.at(-1) === 0;
 
@@ -36,6 +37,7 @@ function compare({ qos = 1, keepAliveS = 60, seed = "first" }, ...changes: strin
     },
   });
   const { protocols } = run(loadScenario(FILE, { set }), { observers }).result;
+  // `real` is MQTT.js. The digest is a hash of the run.
   const [real, ours] = ["mqtt-js", "mqtt"].map((name) => {
     const { metrics, digest, crashes } = protocols[name];
     expect(crashes).toBeUndefined();
@@ -76,12 +78,13 @@ describe("MQTT.js differs from the built-in MQTT", () => {
 
   it("in that publishing with QoS 0 does not postpone its ping", () => {
     const { real, ours } = compare({ qos: 0 });
+    // With a keep-alive of 60 s, four pings per node fall within the 5 min.
     expect([real.pings, ours.pings]).toEqual([4 * NODES, 0]);
     expect(real.deliveries).toBe(ours.deliveries);
     expect(real.energyJ).toBeGreaterThan(ours.energyJ);
   });
 
-  it("in timing its ping from the answer, which costs a poll if the keep-alive is a multiple of the poll interval", () => {
+  it("in timing its ping from the last response, which costs a poll if the keep-alive is a multiple of the poll interval", () => {
     const extraFramesPerPing = (keepAliveS: number) => {
       const { real, ours } = compare({ keepAliveS, seed: "c" }, "duration=30 min", "sensor.every=100 s");
       expect(real.pings).toBe(ours.pings);

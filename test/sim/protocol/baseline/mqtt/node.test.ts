@@ -1,3 +1,7 @@
+/**
+ * MQTT client nodes and their gateway (the broker) on an in-memory pipe. A member is one client; its connections are streams 1, 2, ….
+ * `report` takes a reading one second later, `cut` breaks the connection, and `settle` transfers all pending bytes.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { mqtt } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
@@ -58,6 +62,7 @@ describe("report by exception", () => {
       fc.property(fc.array(value, { maxLength: 60 }), fc.integer({ min: 0, max: 40 }), (values, delta) => {
         const host = new FakeHost();
         const node = protocol({ delta, queueMessages: 100 }).create(host);
+        // The samples are numbered from 7. `scanSamples` returns the index of the next one to publish.
         const block = samples(values, 7);
         for (let i = node.scanSamples(block, 0, values.length); i < values.length; ) {
           node.onSample(block, i, EPOCH_US + i * S);
@@ -108,6 +113,7 @@ describe("a lost connection", () => {
     report(network, member, 1);
     member.host.nowUs += S;
     member.node.onSample(samples([2]), 0, member.host.nowUs);
+    // The PUBLISH arrives, but its PUBACK is lost.
     network.carryUp();
     network.cut(member);
     expect(member.node.session.outstanding).toBe(1);
@@ -181,6 +187,7 @@ describe("keep-alive", () => {
 
   it("makes the broker disconnect a client after 1.5 idle intervals", () => {
     const { network } = quiet();
+    // 1.5 × 60 s = 90 s.
     network.gatewayHost.advance(89 * S, network.gateway);
     expect(network.gateway.broker.clientCount).toBe(1);
     network.gatewayHost.advance(2 * S, network.gateway);
@@ -259,6 +266,7 @@ describe("a last will", () => {
 });
 
 describe("a persistent session", () => {
+  // The values that b receives after it was offline while a published 7.
   const away = (cleanSession: boolean) => {
     const network = new Network(protocol({ qos: 1, cleanSession }, "all"));
     const [a, b] = ["a", "b"].map((name) => network.add(name));

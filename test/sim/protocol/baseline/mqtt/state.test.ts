@@ -54,6 +54,7 @@ describe("an MQTT node", () => {
       }),
     );
     const steps = ["settle", "sample", "settle"];
+    // Control: the comparison fails if the nodes are recreated without their state.
     expect(run(steps, true, true)).not.toBe(run(steps, false));
   });
 
@@ -61,8 +62,10 @@ describe("an MQTT node", () => {
     const network = new Network(protocol());
     const member = network.add("a");
     network.connect(member);
+    // Packet type 0 is reserved.
     member.node.onStreamData(1, Uint8Array.of(0x00, 0x00));
     expect([member.host.count("malformed"), member.host.closedStreams]).toEqual([1, [1]]);
+    // A new connection, stream 7, begins with PINGREQ instead of CONNECT.
     network.gateway.onStreamOpen(7, true);
     network.gateway.onStreamData(7, Uint8Array.of(0xc0, 0x00));
     expect([network.gatewayHost.count("malformed"), network.gatewayHost.closedStreams]).toEqual([1, [7]]);
@@ -72,6 +75,7 @@ describe("an MQTT node", () => {
     const network = new Network(protocol());
     const member = network.add("a");
     network.connect(member);
+    // The socket accepts only 10 more bytes.
     member.host.streamRoom = 10;
     report(network, member, 1);
     report(network, member, 2);

@@ -1,3 +1,4 @@
+/** Dual prediction: a node reports a value and a slope (`perSample`), and again only when its samples leave that line. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { LinearPredictionRule } from "../../../../../sim/protocol/baseline/prediction/prediction.ts";
@@ -5,6 +6,7 @@ import { ValueRule } from "../../../../../sim/protocol/baseline/report-rule.ts";
 import { run } from "../../../../../src/run/run.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";
 
+/** `patience`: deviations in a row before a report. The slope is fitted to `window` samples, averaging `edge` at each end. */
 const settings = { tolerance: 1, patience: 1, window: 8, edge: 2 };
 
 /** Feeds the values to a rule, and returns its reports with their sample index. */
@@ -21,7 +23,7 @@ describe("the linear prediction rule", () => {
     const sent = reports(new LinearPredictionRule(settings, undefined), climb);
     expect(sent.length).toBeLessThan(4);
     expect(sent.at(-1)).toMatchObject({ sample: 10, perSample: 0.25 });
-    // A deadband keeps reporting on a ramp.
+    // A deadband of 1 keeps reporting on this ramp: every fifth of the 200 samples.
     expect(reports(new ValueRule(1), climb).length).toBe(40);
   });
 

@@ -1,3 +1,7 @@
+/**
+ * A gateway decodes a sensor's vectors (states) only after aligning their spaces from anchors: reference vectors that both encode.
+ * Probes repeat that check later. `Exchange` is a line of gateway, relay and sensor; `settle(forUs, stepUs)` runs it without loss.
+ */
 import { describe, expect, it } from "vitest";
 import type { GatewayAlignedState } from "../../../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
 import { isEnvelope } from "../../../../../sim/protocol/resonance/alignment/session-routes.ts";
@@ -47,6 +51,7 @@ describe("a gateway", () => {
       exchange.deliver(0);
       exchange.completePending();
     }
+    // Restore the gateway as if it had all 40 chunks of the corrupt set and were solving. `false`: it keeps its timers.
     exchange.restart(GATEWAY, false, (state) => {
       const { gateway, ...rest } = state as GatewayAlignedState;
       const active = { ...gateway!.active!, isSolving: true };
@@ -56,6 +61,7 @@ describe("a gateway", () => {
       });
       return { ...rest, gateway: { ...gateway!, active, sessions } };
     });
+    // 13 is the token of the solver's work.
     exchange.nodes[GATEWAY].onWorkDone(13);
     expect(exchange.gateway.count("drifted")).toBe(1);
     expect(exchange.session?.aligned).toBeNull();
@@ -65,7 +71,7 @@ describe("a gateway", () => {
   });
 });
 
-/** A third of the anchors read 0: too few are left. */
+/** Every third anchor (32 bytes each) reads 0: too few are left. */
 function withHoles(f16Bytes: Uint8Array): Uint8Array {
   return f16Bytes.map((byte, i) => (i % 96 < 32 ? 0 : byte));
 }
@@ -115,6 +121,7 @@ describe("a sensor that has lost its state", () => {
 
 describe("an encoder that is replaced", () => {
   const HOUR_US = 3_600_000_000;
+  // Runs until just after the encoder is replaced at 1.5 h; the next hourly probe is still to come.
   const drifting = (residual: number) => {
     const exchange = new Exchange({ replaced: HOUR_US * 1.5, residual, probe: HOUR_US });
     exchange.settle(HOUR_US * 1.4, 60_000_000);

@@ -1,3 +1,7 @@
+/**
+ * A sensor sends its anchors (reference vectors) in chunks, so that the gateway can align their vector spaces.
+ * `Exchange` is a line of gateway, relay and sensor. A frame delivered with `keeps` stays in flight, and so arrives twice.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { anchorPlan, planBytes } from "../../../../../sim/protocol/resonance/alignment/anchor-chunks.ts";
@@ -116,6 +120,7 @@ describe("an anchor exchange", () => {
 
 describe("without faults", () => {
   it.each([
+    // 20 anchors of 16 float16 components (32 bytes). After 43 bytes of overhead, a frame holds half an anchor, one, or three.
     [64, 40],
     [96, 20],
     [160, 7],

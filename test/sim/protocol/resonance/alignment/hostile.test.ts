@@ -1,4 +1,7 @@
-/** Alignment with unknown senders, resource limits, and nodes that lose their state. */
+/**
+ * Alignment with unknown senders, resource limits, and nodes that lose their state. `Exchange` is a line of gateway, relay and sensor;
+ * `settle(forUs)` runs it without loss. Anchors are the reference vectors that a sensor sends in chunks; probes check for drift later.
+ */
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
 import type { GatewayAlignedState } from "../../../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
@@ -31,6 +34,7 @@ describe("a gateway", () => {
     exchange.settle(60_000_000);
     const before = namesOf(exchange);
     receive(exchange, up("stranger", Uint8Array.of(1, 2, 3)));
+    // A name may have 1,024 bytes.
     receive(exchange, up("s".repeat(1025), exchange.hosts[SENSOR].sent[0].frame));
     expect(namesOf(exchange)).toEqual(before);
     expect(exchange.gateway.count("malformed")).toBe(2);
@@ -96,6 +100,7 @@ describe("a gateway", () => {
     const held = () => exchange.session!.collecting!.anchors.held.reduce((sum, one) => sum + one, 0);
     const before = held();
     const space = exchange.session!.responder.agreed!.peer.spaceHash32;
+    // The last of the 20 chunks, first with a wrong space hash and then with the right one.
     const chunk = { kind: "set", number: 19 } as const;
     receive(exchange, up("sensor", anchorFrame(chunk, new Float64Array(16), (space ^ 1) >>> 0)));
     expect([held(), exchange.gateway.count("not-aligned")]).toEqual([before, 1]);
@@ -130,6 +135,7 @@ describe("a sensor that has lost its probe counter", () => {
     exchange.settle(HOUR_US, 60_000_000);
     expect(exchange.isAligned).toBe(true);
     exchange.settle(HOUR_US * 1.5, 60_000_000);
+    // At the start, after the restart, and after the encoder was replaced at 6.5 h.
     expect(exchange.hosts[SENSOR].count("aligned")).toBe(3);
     exchange.sample(70);
     exchange.settle(60_000_000);
@@ -146,6 +152,7 @@ describe("a sensor whose queue drops a chunk", () => {
       exchange.deliver(0);
       if (encoded() === 0) exchange.completePending();
     }
+    // 11 is the token both of encoding a chunk and of sending it.
     exchange.nodes[SENSOR].onWorkDone(11);
     exchange.nodes[SENSOR].onSendOutcome(11, "dropped");
     expect(encoded()).toBe(1);

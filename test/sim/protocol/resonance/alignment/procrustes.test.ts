@@ -1,3 +1,4 @@
+/** Orthogonal Procrustes: the rotation that best maps one set of vectors (anchors) onto another. The residual is the relative misfit. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { solvingWork } from "../../../../../sim/protocol/resonance/alignment/alignment-network.ts";
@@ -52,6 +53,7 @@ describe("a random rotation", () => {
 
   it("is uniform: a component's square has mean 1/d, and its fourth power 3/(d(d + 2))", () => {
     const d = 4;
+    // Element 5 of a 4 × 4 matrix lies on the diagonal.
     const all = Array.from({ length: 2000 }, (_, i) => rotation(d, `haar-${i}`)[5]);
     const mean = (power: number) => all.reduce((sum, x) => sum + x ** power, 0) / all.length;
     expect(mean(1)).toBeCloseTo(0, 1);
@@ -88,11 +90,12 @@ describe("an alignment", () => {
   });
 
   it.each([
+    // [n, d, σ, reference value of ‖found − true rotation‖², its theoretical value d(d − 1)σ²/2n]
     [200, 16, 0.1, 0.00614, 0.006],
     [1000, 64, 0.2, 0.0824, 0.0806],
     [1000, 64, 0.5, 0.52, 0.504],
   ])(
-    "of %i noisy anchors of %i dimensions (σ = %d) has the theoretical error",
+    "of %i noisy anchors of %i dimensions (σ = %d) has an error near the theoretical one",
     (n, dimensions, sigma, measured, theory) => {
       expect(theory).toBeCloseTo((dimensions * (dimensions - 1) * sigma * sigma) / (2 * n), 3);
       const trueRotation = rotation(dimensions, "noisy");
@@ -148,6 +151,7 @@ describe("an alignment", () => {
   });
 
   it("fails with an error code if the anchors do not determine it", () => {
+    // These anchors span only d − 1 dimensions.
     const flat = pointsOf(rowsOf(a).map((row) => [...row.slice(0, d - 1), 0]));
     expect(errorCodeOf(flat, rotated(flat, by))).toBe("rank-deficient");
     expect(errorCodeOf(asFloat16(flat), asFloat16(rotated(flat, by)), { precision: HALF_PRECISION })).toBe(
@@ -179,6 +183,7 @@ describe("the work of an alignment", () => {
     expect(cachedProcrustes(anchors(40, 8), b, {})).toBe(first);
     expect(cachedProcrustes(a, b, { scaling: true })).not.toBe(first);
     expect(first).toEqual(procrustes(a, b));
+    // The cache holds 64 solutions.
     for (let i = 0; i < 70; i++) cachedProcrustes(a, rotated(a, rotation(8, `other-${i}`)), {});
     expect(cachedProcrustes(a, b, {})).not.toBe(first);
     expect(cachedProcrustes(a, b, {})).toEqual(first);

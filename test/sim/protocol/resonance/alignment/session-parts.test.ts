@@ -1,3 +1,7 @@
+/**
+ * Parts of an alignment session. `anchorPlan(count, dimensions, frameBytes)` splits the anchors (float16 reference vectors) into
+ * chunks, each in a frame with 43 bytes of overhead. An envelope adds direction, hop limit and the sensor's name for routing.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type ProtocolContext, ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
@@ -77,6 +81,7 @@ describe("an anchor plan", () => {
   });
 
   it("shares the expected set until a chunk differs, and saves only what it received", () => {
+    // 51 − 43 = 8 bytes: one anchor per chunk.
     const plan = anchorPlan(3, 4, 51);
     const expected = new Uint8Array(24).fill(7);
     const chunk = (byte: number) => new Array(8).fill(byte);
@@ -91,6 +96,7 @@ describe("an anchor plan", () => {
   });
 
   it("rejects invalid chunks and invalid plan sizes", () => {
+    // This plan has the chunks 0 and 1; chunk 0 has 16 bytes.
     const collection = new AnchorCollection(anchorPlan(3, 4, 64));
     for (const chunk of [-1, 0.5, 2, Number.NaN]) expect(collection.addChunk(chunk, new Uint8Array(16))).toBe(false);
     expect(collection.addChunk(0, new Uint8Array(15))).toBe(false);
@@ -131,6 +137,7 @@ describe("an envelope", () => {
         if (!isEnvelope(bytes)) expect(envelope).toBeUndefined();
       }),
     );
+    // The one-byte name is not UTF-8.
     expect(decodeEnvelope(Uint8Array.of(2, 0, 0, 1, 0xff))).toBeUndefined();
   });
 });
@@ -147,6 +154,7 @@ describe("session routes", () => {
     expect(routes.receive(up("a"), 4)).toBeUndefined();
     const restored = new SessionRoutes(host, structuredClone(routes.state));
     expect(restored.receive(down("a"), 9)).toBeUndefined();
+    // [next hop, hops left]. Up goes to the parent, 9; down goes to the neighbour that last sent up, 3 and then 4.
     expect(host.sent.map(({ to, frame }) => [to, decodeEnvelope(frame)!.hops])).toEqual([
       [9, 4],
       [3, 4],
@@ -176,6 +184,7 @@ describe("session routes", () => {
     const routes = new SessionRoutes(host);
     for (let i = 0; i < 4200; i++) routes.receive(up(`n${i}`), 3);
     expect(routes.state.length).toBe(4096);
+    // The oldest 4,200 − 4,096 = 104 were evicted.
     expect(routes.state[0][0]).toBe("n104");
   });
 });

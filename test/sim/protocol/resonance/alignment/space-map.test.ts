@@ -1,3 +1,4 @@
+/** Maps between the vector spaces of two encoders, fitted to anchors: the same inputs encoded in both. `resized` pads or truncates. */
 import fc from "fast-check";
 import { Matrix, solve } from "ml-matrix";
 import { describe, expect, it } from "vitest";
@@ -47,6 +48,7 @@ describe("a map between spaces", () => {
   });
 
   it("is, if linear, the ridge regression in each direction", () => {
+    // Reference solution by ml-matrix, with the source's penalty of 0.03 √(number of anchors).
     const ridge = (from, to, vector) => {
       const a = new Matrix(from);
       const gram = a
@@ -78,7 +80,7 @@ describe("an advertisement of a space", () => {
     );
   });
 
-  it("gives a whole number of milliseconds or a FrameError for any payload", () => {
+  it("decodes from any payload with an integer `introducedMs`, or throws a FrameError", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 40 }), fc.boolean(), (bytes, isFramed) => {
         const frame = isFramed ? encodeOnStream(think(byteSlice(bytes)), STREAM.spaces, 0, 0) : bytes;

@@ -1,4 +1,4 @@
-/** The processor work of alignment. */
+/** The processor work of alignment in a line of gateway, relay and sensor. Anchors are reference vectors that both sides encode. */
 import { expect, it } from "vitest";
 import { rotationWork, solvingWork } from "../../../../../sim/protocol/resonance/alignment/alignment-network.ts";
 import { Exchange, encoder, GATEWAY, SENSOR, settings } from "./exchange.ts";
@@ -24,6 +24,7 @@ it("charges both sides for encoding anchors, and the gateway for each solution, 
   exchange.settle(30_000_000);
   const reading = each(rotationWork(DIMENSIONS));
   expect(worked(GATEWAY).slice(3)).toEqual([reading]);
+  // Just over an hour: the sensor and the relay each send one probe.
   exchange.settle(3_700_000_000, 60_000_000);
   const probing = [each(encodingWork(1)), reading];
   expect(worked(GATEWAY).slice(4)).toEqual([...probing, ...probing]);
@@ -31,6 +32,7 @@ it("charges both sides for encoding anchors, and the gateway for each solution, 
 });
 
 it("encodes an anchor twice if it spans two frames", () => {
+  // The default frames of 64 bytes hold half an anchor.
   const exchange = new Exchange();
   exchange.settle(60_000_000);
   expect(exchange.hosts[SENSOR].worked.length).toBe(2 * anchors);

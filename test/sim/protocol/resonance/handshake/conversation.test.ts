@@ -1,3 +1,7 @@
+/**
+ * The handshake between an initiator and a responder under random schedules. `index` selects a message in flight; with `keeps`, it is
+ * delivered and stays in flight. `violationsOf` below defines the four invariants.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey, uniform } from "../../../../../models/base/random.ts";
@@ -82,6 +86,7 @@ describe("a handshake with loss, duplication and reordering", () => {
       }
     }
     const stubborn = (...parts: ConstructorParameters<typeof HandshakeResponder>) => new Stubborn(...parts);
+    // The ping and the offer arrive, but the initiator's confirmation is lost.
     const lost = [
       { do: "begin" },
       { do: "deliver", index: 0, keeps: false },

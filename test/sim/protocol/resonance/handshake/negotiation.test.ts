@@ -1,3 +1,7 @@
+/**
+ * The handshake: the initiator sends a ping, the responder offers terms, and the initiator confirms with "ready". Both sides default to
+ * `CAPABILITIES`: a vector space of 384 dimensions (`dModel`) with hash 7. The last argument of `negotiate` is whether there is a salt.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { admitFrame, sessionSalt } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
@@ -22,6 +26,7 @@ import { CAPABILITIES, Conversation } from "./conversation.ts";
 
 const half = () => 0.5;
 
+/** Runs a lossless handshake with these changes to the initiator's and the responder's capabilities. */
 function agreedWith(own: Partial<Capabilities>, theirs: Partial<Capabilities> = {}): Conversation {
   const peers = new Conversation(half, [
     { ...CAPABILITIES, ...own },
@@ -177,6 +182,7 @@ describe("an offer", () => {
     peers.initiator.begin();
     peers.deliver(0);
     peers.deliver(0);
+    // The ping and the offer have arrived; the confirmation comes too late.
     peers.nowUs += OFFER_LIFETIME_US + 1;
     peers.deliver(0);
     expect(peers.responder.agreement).toBeUndefined();
@@ -279,6 +285,7 @@ describe("frame admission", () => {
     expect(admitFrame({ type: TYPE.sync, spaceHash32: 1 }, undefined)).toBe("control");
     expect(admitFrame(data, undefined)).toBe("no-session");
     expect(admitFrame(data, agreement)).toBe("data");
+    // Data must be in the peer's space, 7; 8 is the initiator's own.
     expect(admitFrame({ ...data, spaceHash32: 8 }, agreement)).toBe("wrong-space");
   });
 });

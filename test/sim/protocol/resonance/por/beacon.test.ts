@@ -1,3 +1,4 @@
+/** The beacon of phase locking carries the sender's cycle count. Its space hash is derived from the period, in µs. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {

@@ -1,3 +1,7 @@
+/**
+ * The coupling rules of phase locking against theory. Phases are in cycles; r is Kuramoto's order parameter, K the coupling strength,
+ * and γ the half-width of the distribution of natural frequencies, here 1.
+ */
 import { describe, expect, it } from "vitest";
 import { normalFromUniforms, vectorAngle } from "../../../../../models/base/maths.ts";
 import { streamKey, uniform } from "../../../../../models/base/random.ts";
@@ -90,6 +94,7 @@ describe("Kuramoto's coupling", () => {
     ["Lorentzian, K = 2.5 γ", lorentz, 2.5, Math.sqrt(1 - 2 / 2.5)],
     ["Lorentzian, K = 3 γ", lorentz, 3, Math.sqrt(1 - 2 / 3)],
     ["Lorentzian, K = 4 γ", lorentz, 4, Math.sqrt(1 - 2 / 4)],
+    // These solve r = (√(1 − x²) + asin(x)/x)/2 with x = γ/(K r).
     ["uniform, K = 1.4 γ", uniformly, 1.4, 0.87308],
     ["uniform, K = 2 γ", uniformly, 2, 0.95187],
   ])("reaches r(K): %s", (_, frequencies, coupling, expected) => {
@@ -174,6 +179,7 @@ describe("mean coupling", () => {
 
 describe("pulse coupling", () => {
   it("advances an oscillator, except during its refractory period", () => {
+    // The arguments are strength and phase. The shift stops at the end of the cycle.
     expect(pulseShift(0.3, 0.99)).toBeCloseTo(0.01, 12);
     expect(pulseShift(0.3, REFRACTORY - 1e-9)).toBe(0);
     // α = e^0.9, β = (e^0.9 − 1)/(e³ − 1).

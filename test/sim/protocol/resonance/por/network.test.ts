@@ -27,6 +27,7 @@ describe("a network of oscillators", () => {
     expect(lockTimeS!).toBeLessThan(120);
     // Uncompensated latencies of 30 ms would exceed this bound.
     expect(residualJitterUs!).toBeLessThan(5000);
+    // This counts lock acquisitions: at least one for each of the 8 nodes.
     expect(facts["in-step"]).toBeGreaterThanOrEqual(8);
   });
 
@@ -52,6 +53,7 @@ describe("a network of oscillators", () => {
     const spec = worldOf({ ...PLAIN, nodes: 2, samples: 0 });
     const protocol = por.build(settings, { encoder: undefined, epochMs: spec.epochMs, audience: "all" });
     const beats = [Number.NaN, Number.NaN];
+    // The phase difference after each update of a node, divided by that before.
     const moves: number[] = [];
     const world = new World({ ...spec, durationUs: 15e6 }, protocol, [
       {

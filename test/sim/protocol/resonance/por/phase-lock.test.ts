@@ -1,3 +1,7 @@
+/**
+ * One node's phase lock. It collects its neighbours' beacons during a round, and then corrects its phase and sends its own.
+ * A round lasts about `searchUs` until it locks, and then up to `beaconUs`. `onFrame` takes a beacon, its age in µs, and the sender.
+ */
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
 import { BeaconCodecs, encodeBeacon } from "../../../../../sim/protocol/resonance/por/beacon.ts";
@@ -49,6 +53,7 @@ function beaconAhead(host: FakeHost, byUs: number, { ageUs = 0, wantsReply = fal
   return encodeBeacon({ cycles, wantsReply, ordinal: 0 }, space.hash);
 }
 
+/** How far the node has advanced its phase, from the schedule (`rhythm`) that it last gave to its radio. */
 const aheadUs = (host: TimedHost) => ORIGIN_US - host.rhythm.beatUs;
 
 /** Advances to the end of the round. */
@@ -89,6 +94,7 @@ describe("a round", () => {
     lock.onFrame(beaconAhead(host, 4800), undefined);
     lock.onFrame(beaconAhead(host, 1200), undefined);
     lock.onTimer();
+    // 0.5 × the mean of 4800 and 1200.
     expect(aheadUs(host)).toBeCloseTo(1500, 0);
     // Without a new beacon the phase is unchanged.
     endRound(host, lock);
@@ -115,6 +121,7 @@ describe("a round", () => {
       lock.onTimer();
       expect(host.sent).toEqual([expect.objectContaining({ to: undefined, token: BEACON_TOKEN })]);
       expect(space.decodeOrError(host.sent[0].frame)).toMatchObject({
+        // The count started 10 periods before the test, and 25 ms is a quarter of a period.
         cycles: expect.closeTo(10.25, 6),
         wantsReply: true,
       });
@@ -124,6 +131,7 @@ describe("a round", () => {
 
   it("suppresses its beacon after three consistent ones, but not if one lagged", () => {
     for (const [lastUs, sent] of [
+      // [offset of the third beacon, beacons sent]. The guard time is 5000 µs.
       [0, 0],
       [-6000, 1],
     ] as const) {
@@ -166,11 +174,13 @@ describe("a node", () => {
       rounds(host, lock, 1, 0);
       return roundOf(host, lock) / network.searchUs;
     });
+    // The length doubles up to `beaconUs`, which is 12 × `searchUs`.
     expect(lengths).toEqual([4, 8, 12, 12]);
   });
 
   it("locks only within half the guard time, and stays locked up to the full guard time", () => {
     const host = new TimedHost();
+    // With almost no coupling, the offsets stay as given.
     const lock = lockAt(host, { strength: 1e-9 });
     rounds(host, lock, 6, 0.6 * network.guardUs);
     expect(lock.isLocked).toBe(false);
@@ -224,6 +234,7 @@ describe("a node", () => {
     const before = aheadUs(host);
     host.nowUs += 10_000_000;
     lock.onTimer();
+    // 20 ppm of 10 s.
     expect(aheadUs(host) - before).toBeCloseTo(200, -1);
     expect(Math.abs(aheadUs(host) - fast())).toBeLessThan(50);
   });
@@ -247,6 +258,7 @@ describe("a node", () => {
     const host = new TimedHost();
     const lock = lockAt(host);
     lock.onFrame(Uint8Array.of(1, 2, 3), 0);
+    // A valid beacon with a foreign space hash.
     lock.onFrame(encodeBeacon({ cycles: 0, wantsReply: false, ordinal: 0 }, 1), 0);
     expect(host.count("malformed")).toBe(2);
     expect(lock.snapshot().aheadUs).toEqual([]);

@@ -1,3 +1,4 @@
+/** `withPhaseLock` adds phase locking to another protocol; here to one that only records what it is passed. */
 import { expect, it } from "vitest";
 import type { Protocol, SendOutcome } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";

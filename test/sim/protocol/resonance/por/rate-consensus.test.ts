@@ -1,3 +1,4 @@
+/** Consensus on the clock rate between phase-locked neighbours. A node's `rate` is the relative correction of its own clock. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeBeacon, encodeBeacon } from "../../../../../sim/protocol/resonance/por/beacon.ts";
@@ -37,7 +38,7 @@ describe("clock rates", () => {
     expect(fc.check(staysInRange(overreact)).failed).toBe(true);
   });
 
-  it("agree within 2 ppm per hop after one round more than the network has hops", () => {
+  it("agree within 2.1 ppm per hop after one round more than the network has hops", () => {
     fc.assert(
       fc.property(drifts, (ppm) => {
         const senders = Array.from({ length: ppm.length * (ppm.length + 1) }, (_, i) => i);
@@ -49,8 +50,10 @@ describe("clock rates", () => {
 
   it("ignore a replayed beacon, and remember a bounded number of neighbours", () => {
     const pairs = [];
+    // The same [neighbour, its clock, own clock] reading arrives again 10 s later by the own clock.
     const rates = [0, 10e6].map((atUs) => updateRate(0, pairs, [1, 5, atUs], 0, 1e6));
     for (let neighbour = 0; neighbour < 100; neighbour++) updateRate(0, pairs, [neighbour, 0, 20e6], 0, 1e6);
+    // The table holds 32 neighbours, with 4 numbers each.
     expect([rates, pairs.length]).toEqual([[0, 0], 32 * 4]);
   });
 });

@@ -1,3 +1,4 @@
+/** The byte encodings of vectors. A trit is −1, 0 or 1: trit5 packs five into a byte, ternary2 four, and sparse lists the non-zero ones. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
@@ -105,17 +106,21 @@ describe("packings of signs and real numbers", () => {
 
 describe("invalid bytes", () => {
   test.each([
+    // [packing, bytes, dimensions, error]. First: a byte above 3⁵ − 1, a digit too many, an unused code, and non-zero padding.
     ["trit5", "f3", 5, "bad-code"],
     ["trit5", "09", 2, "bad-code"],
     ["ternary2", "03", 1, "bad-code"],
     ["ternary2", "04", 1, "bad-code"],
+    // Falling indices, an index out of range, a sign bit too many, and no sign byte.
     ["sparse", "0300020000", 9, "bad-code"],
     ["sparse", "090000", 9, "bad-code"],
     ["sparse", "000002", 9, "bad-code"],
     ["sparse", "0000", 9, "wrong-length"],
+    // Non-zero padding, and two infinities.
     ["binary", "02", 1, "bad-code"],
     ["float32", "0000807f", 1, "bad-code"],
     ["f16", "007c", 1, "bad-code"],
+    // A component of −128, a negative scale, and a NaN scale.
     ["i8", "0000803f80", 1, "bad-code"],
     ["i8", "000080bf00", 1, "bad-code"],
     ["i8", "0000c07f00", 1, "bad-code"],

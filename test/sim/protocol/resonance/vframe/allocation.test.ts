@@ -25,6 +25,7 @@ function claiming(
 const all = (from: number, to: number) =>
   Object.fromEntries(Array.from({ length: to - from }, (_, i) => [from + i, 255]));
 const zeros = zstdCompressSync(new Uint8Array(50_000_000), { params: { [constants.ZSTD_c_contentSizeFlag]: 0 } });
+/** Offsets: 2 flags (1 is ZSTD), 16 slice count, 24 slice length, 33 body, 34 rank, 35 first dimension. `all` fills a range with 255. */
 const CLAIMS: readonly (readonly [string, Uint8Array])[] = [
   ["2^64 − 1 slices", claiming(all(16, 24))],
   ["2^32 − 1 slices", claiming(all(16, 20))],
@@ -73,6 +74,7 @@ describe("decoding", () => {
   });
 
   it("exceeds the bound with a decoder that trusts the declared sizes", () => {
+    // They allocate only 1/4096 of the declared size, about 1 MB, to keep the test cheap.
     const naiveDecoders = [
       (bytes: Uint8Array) => new Uint8Array(new DataView(bytes.buffer).getUint32(16, true) >>> 12),
       (bytes: Uint8Array) => new Uint8Array(new DataView(bytes.buffer).getUint32(24, true) >>> 12),
@@ -86,6 +88,7 @@ describe("decoding", () => {
     const bytes = encodeFrame(frameOf({ slices }));
     const frame = decodeFrame(bytes);
     expect(frame.slices.every(({ payload }) => payload.buffer === bytes.buffer)).toBe(true);
+    // At most 1,000 bytes per slice.
     expect(medianAllocation(decodeFrame, bytes)).toBeLessThan(4000 * 1000);
   });
 });

@@ -1,3 +1,7 @@
+/**
+ * V-Frame encryption (sealing) with XChaCha20-Poly1305. The test frame has stream ID 7 and sequence number 3;
+ * its header takes 33 bytes, and its CRC the last 4.
+ */
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -52,6 +56,7 @@ describe("a sealed frame", () => {
 
   it("authenticates its header: a changed byte fails even with a valid CRC", async () => {
     const { crc32 } = await import("node:zlib");
+    // Type, stream ID, sequence number, slice length, space hash, modality, ciphertext, tag.
     for (const at of [1, 4, 8, 24, 28, 32, 33, 50]) {
       const bytes = encodeFrame(frame, { sealer: new Sealer(session) });
       bytes[at] ^= 1;
@@ -76,6 +81,7 @@ describe("a sealer", () => {
     const sealer = new Sealer(session);
     seal(sealer, 5n);
     for (const number of [5n, 4n, 0n]) expect(() => seal(sealer, number)).toThrow(/^sequence-reused/);
+    // None of these throws: each stream, and each value of the top two bits, has its own counter.
     seal(sealer, 6n);
     seal(sealer, 5n, 8);
     seal(sealer, 1n << 62n);
@@ -100,6 +106,7 @@ describe("a sealer", () => {
 
   it("uses no sequence number for a frame that is too long", () => {
     const sealer = new Sealer(session);
+    // With header, slice header and CRC this fills 64 KiB, and leaves no room for the 16-byte tag.
     const bytes = new Uint8Array(65_536 - 33 - 6 - 4);
     const long = frameOf({ slices: [{ dtype: 2, shape: [bytes.length], payload: bytes }] });
     expect(() => encodeFrame(long, { sealer })).toThrow(/^too-long/);

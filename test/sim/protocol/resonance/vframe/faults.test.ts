@@ -1,4 +1,7 @@
-/** The error code and byte offset of each decoding and encoding error. */
+/**
+ * The error code and byte offset of each V-Frame decoding and encoding error. A slice is a tensor in the body. Header offsets with one
+ * slice: 0 version, 1 type, 2 flags (1 ZSTD, 2 encrypted), 16 slice count, 24 slice length, 28 space hash, 32 modality.
+ */
 import { crc32 } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { decodeFrame, readHeader, UNCOMPRESSED_WARNING } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -42,6 +45,7 @@ const zstdThink = compress(THINK.subarray(33, -4));
 
 describe("decoding", () => {
   const CASES: readonly (readonly [string, Uint8Array, FrameErrorCode | undefined, number | undefined])[] = [
+    // [name, bytes, error code, offset of the error]
     ["the frame itself", changed(THINK, {}), undefined, undefined],
     ["nothing", new Uint8Array(0), "too-short", 0],
     ["a byte too few for any frame", THINK.subarray(0, 32), "too-short", 32],
@@ -92,6 +96,7 @@ describe("decoding", () => {
     const body = [2, 3, ...new Uint8Array(Uint32Array.from(shape).buffer)];
     const bytes = changed(THINK, { 24: 0 }, Uint8Array.from([...THINK.subarray(0, 33), ...body]));
     expect(errorOf(() => decodeFrame(bytes))).toEqual(["shape-overflow", 33]);
+    // With its third dimension set to 0, the same shape has no elements and is valid.
     const none = changed(
       THINK,
       { 24: 0, 43: 0, 44: 0, 45: 0, 46: 0 },
@@ -108,6 +113,7 @@ describe("decoding", () => {
   it("refuses another space, but not in a Sync", () => {
     const options = { spaceHash32: 1 };
     expect(errorOf(() => decodeFrame(THINK, options))).toEqual(["space-mismatch", 28]);
+    // Type 3 is Sync. The hash in the next line is the frame's own.
     expect(errorOf(() => decodeFrame(changed(THINK, { 1: 3 }), options))[0]).toBeUndefined();
     expect(errorOf(() => decodeFrame(THINK, { spaceHash32: 0x9219_be0a }))[0]).toBeUndefined();
   });
@@ -131,6 +137,7 @@ describe("decoding", () => {
 describe("encoding", () => {
   const slice = f16Slice([1]);
   const CASES: readonly (readonly [FrameErrorCode | undefined, Partial<Frame>])[] = [
+    // The largest payload: 64 KiB less header, slice header and CRC.
     [undefined, { slices: [byteSlice(new Uint8Array(65_536 - 33 - 6 - 4))] }],
     ["too-long", { slices: [byteSlice(new Uint8Array(65_536 - 33 - 6 - 3))] }],
     ["unknown-type", { type: 5 as 0 }],

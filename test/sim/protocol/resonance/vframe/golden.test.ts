@@ -116,6 +116,7 @@ function lengthsOf({ slices }: Frame) {
 
 it("a Think frame of one F16 slice [1, 2048] takes 4143 bytes", () => {
   const frame = frameOf({ slices: [f16Slice(new Float32Array(2048), [1, 2048])] });
+  // Header 33, slice header 10, payload 4096, CRC 4.
   expect(encodeFrame(frame)).toHaveLength(4143);
 });
 

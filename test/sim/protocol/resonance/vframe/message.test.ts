@@ -1,3 +1,4 @@
+/** The V-Frame message types (0 Think, 1 Cache, 2 Ask, 3 Sync, 4 Critique) and the slices (tensors) that each holds. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { JSON_DEPTH_MAX, jsonSlice, tryReadJson } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
@@ -34,6 +35,7 @@ describe("a message", () => {
   });
 
   it("may carry Q4 with its scales", () => {
+    // Q4 holds 4-bit integers times a scale. With a scale per two values, 3.5 is exact; with one scale of 1 for all, it rounds to 4.
     const values = [7, -7, 3.5, 0];
     const { keys, values: second } = viewOf("cache", cache(scaledQ4(values, [2, 2], 2), a));
     expect([...tensorValues(keys)]).toEqual([7, -7, 3.5, 0]);

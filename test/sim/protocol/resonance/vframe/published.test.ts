@@ -16,6 +16,7 @@ const common = { streamId: 77, spaceHash32: PUBLISHED_SPACE };
 const hidden = f16Slice(new Float32Array(2048), [1, 2048]);
 
 it.each<readonly [string, 0 | 3 | 4, bigint, readonly Slice[], number, number]>([
+  // [name, type, sequence number, slices, length in bytes, CRC-32]
   ["ping", 3, 0n, [text('{"method": "ping", "ts": 1730616000}')], 79, 0x9a58a00d],
   [
     "critique",

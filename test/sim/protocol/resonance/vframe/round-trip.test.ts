@@ -22,6 +22,7 @@ test("every frame round-trips with any compression, encryption and buffer offset
       });
       expect(read).toEqual(frame);
       expect(warnings).toEqual([]);
+      // 1 is ZSTD, 2 XCHACHA (encrypted), and 4 STRONG_TAIL.
       const flags =
         (zstd === "always" && frame.slices.length > 0 ? 1 : 0) | (isSealed ? 2 : 0) | (frame.strongTail ? 4 : 0);
       if (zstd !== "when-smaller") expect(header.flags).toBe(flags);
@@ -38,6 +39,7 @@ test("compression is skipped if it does not shrink the frame", () => {
     ...plain,
     slices: [{ ...slice, payload: Uint8Array.from({ length: 64 }, (_, i) => (i * 167) ^ (i >> 2)) }],
   };
+  // Flag 1 is ZSTD.
   expect(decodeFrame(encodeFrame(zeros, { zstd: "when-smaller" })).header.flags).toBe(1);
   expect(decodeFrame(encodeFrame(noise, { zstd: "when-smaller" })).header.flags).toBe(0);
 });

@@ -1,3 +1,4 @@
+/** The slices (tensors) of a V-Frame in their four data types: float16, 8-bit integers, 4-bit integers (Q4), and sparse. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fromFloat16Bits, toFloat16Bits } from "../../../../../sim/protocol/resonance/vector/float16.ts";
@@ -17,16 +18,19 @@ describe("table-based float16 conversions", () => {
   const bitsOf = (bytes: Uint8Array) => bytes[0] | (bytes[1] << 8);
 
   it("match the scalar conversion for all 65,536 values", () => {
+    // Every 16-bit pattern in order, as two little-endian bytes.
     const all = Uint8Array.from({ length: 131_072 }, (_, i) => (i & 1 ? i >>> 9 : (i >>> 1) & 0xff));
     const values = decodeFloat16(all);
     for (let bits = 0; bits < 65_536; bits++) {
       if (!Object.is(values[bits], fromFloat16Bits(bits))) expect.fail(`${bits}`);
+      // An exponent of all ones is infinity or NaN.
       const isNumber = (bits & 0x7c00) !== 0x7c00;
       if (isNumber && bitsOf(encodeFloat16([values[bits]])) !== bits) expect.fail(`${bits} does not survive`);
     }
   });
 
   it("round to nearest, ties to even, between any two adjacent values", () => {
+    // Control: a conversion that drops the last bit must differ somewhere. 0x7bff is the largest finite value.
     const truncated = (value: number) => bitsOf(encodeFloat16([value])) & 0xfffe;
     let differences = 0;
     for (let bits = 0; bits < 0x7bff; bits++) {
@@ -48,6 +52,7 @@ describe("table-based float16 conversions", () => {
     );
   });
 
+  // 65,520 is the smallest value that rounds to infinity.
   it.each([65_520, -1e9, Number.POSITIVE_INFINITY, Number.NaN])("reject %s", (value) => {
     expect(() => encodeFloat16([0, value])).toThrow(/^out-of-range: found element 1/);
     expect(encodeFloat16([65_519])).toHaveLength(2);
@@ -93,6 +98,7 @@ describe("a slice", () => {
       fc.property(fc.array(fc.oneof(fc.constant(0), halves)), (values) => {
         const slice = sparseSlice(values);
         expect([...sliceValues(slice)]).toEqual(values.map((value) => value));
+        // A 4-byte count, then a 4-byte index and a float16 for each element.
         expect(slice.payload).toHaveLength(4 + 6 * values.filter((value) => value !== 0).length);
       }),
     );

@@ -1,3 +1,4 @@
+/** The compressed body of a V-Frame. `decompress` takes the bytes, the largest allowed size, and the offset to report in errors. */
 import { constants, crc32, zstdCompressSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -52,6 +53,7 @@ describe("a zstd body", () => {
       const whole = unhex(text);
       for (let end = 4; end < whole.length; end++)
         expect(() => decompress(whole.subarray(0, end), 100, 0)).toThrow(/^bad-compression/);
+      // A stray byte, a second frame, and an empty skippable frame.
       for (const more of [[0], [...whole], [0x50, 0x2a, 0x4d, 0x18, 0, 0, 0, 0]])
         expect(() => decompress(Uint8Array.from([...whole, ...more]), 100, 0)).toThrow(/^bad-compression.*after/);
     }
@@ -69,6 +71,7 @@ describe("a zstd body", () => {
   });
 
   it("is rejected above the frame size limit, regardless of the slice lengths", () => {
+    // A frame with the ZSTD flag and one I8 slice of this many zeros. The limit is 65,536 bytes, including the 6-byte slice header.
     const of = (elements: number) => {
       const body = new Uint8Array(2 + 4 + elements);
       body.set([2, 1]);
@@ -92,6 +95,7 @@ describe("a zstd body", () => {
     expect(() => decompress(unhex("28b52ffd2101000000000000"), 100, 0)).toThrow(/^bad-compression.*dictionary/);
     const params = { [constants.ZSTD_c_windowLog]: 27, [constants.ZSTD_c_contentSizeFlag]: 0 };
     const roomy = zstdCompressSync(new Uint8Array(10), { params });
+    // Without the Single_Segment flag, byte 5 is the Window_Descriptor, with log₂(size) − 10 in its upper five bits (RFC 8878).
     const hasWindow = (roomy[4] & 0x20) === 0;
     if (hasWindow) roomy[5] = (27 - 10) << 3;
     expect(hasWindow).toBe(true);

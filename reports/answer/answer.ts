@@ -23,6 +23,8 @@ export interface Column {
   readonly hasPlainRatios?: true;
   /** Its cells are words, aligned to the left. */
   readonly isText?: true;
+  /** A terminal does not start a new block with it. */
+  readonly staysWithPrevious?: true;
 }
 
 export interface Row {

@@ -82,8 +82,9 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const labelWidth = Math.min(longestLabel, freeWidth >= LABEL_WIDTH_MIN ? freeWidth : Math.floor(0.4 * width));
   const blocks: (typeof columns)[] = [[]];
   let usedWidth = labelWidth;
-  for (const column of columns) {
-    if (usedWidth > labelWidth && usedWidth + gap.length + column.width > width) {
+  for (const [i, column] of columns.entries()) {
+    const nextWidth = table.columns[i + 1]?.staysWithPrevious ? gap.length + columns[i + 1].width : 0;
+    if (usedWidth > labelWidth && usedWidth + gap.length + column.width + nextWidth > width) {
       blocks.push([]);
       usedWidth = labelWidth;
     }

@@ -44,7 +44,7 @@ describe("run", () => {
   it("--full prints all metrics", async () => {
     const { code, stdout } = await called("run", file, "--full");
     expect(code).toBe(0);
-    expect(stdout).toMatch(/send-all +deadband +deadband ÷\s+send-all/);
+    expect(stdout).toMatch(/send-all +deadband +÷\s+send-all/);
     expect(stdout).toContain("the same on every machine");
   });
 

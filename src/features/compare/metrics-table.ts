@@ -1,5 +1,5 @@
 /** The table of all metrics of a run: a column for each protocol, and its ratio to a reference. */
-import type { Row, Table } from "../../../reports/answer/answer.ts";
+import type { Column, Row, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { count, number, ratio } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
@@ -35,7 +35,10 @@ export function metricsTable(result: RunResult): Table {
   return {
     id: "metrics",
     caption: "All metrics",
-    columns: withRatios(names, (i) => `${names[i]} ÷ ${names[reference]}`).map((title) => ({ title, unit: "" })),
+    columns: withRatios<Column>(
+      names.map((title) => ({ title, unit: "" })),
+      () => ({ title: `÷ ${names[reference]}`, unit: "", staysWithPrevious: true }),
+    ),
     groups: metricGroups(result).map(({ heading, rows }) => ({
       heading,
       rows: rows.map((row) => ("values" in row ? numberRow(row) : { ...row, cells: withRatios(row.cells, () => "") })),

@@ -17,7 +17,7 @@ describe("Markdown", () => {
   const { headline } = runAnswer(sample);
 
   it("has the same numbers as the table", () => {
-    expect(markdown).toContain("|  | resonance | resonance ÷ mqtt | mqtt |\n| --- | ---: | ---: | ---: |");
+    expect(markdown).toContain("|  | resonance | ÷ mqtt | mqtt |\n| --- | ---: | ---: | ---: |");
     expect(markdown).toContain("50 nodes, 6 h, seed hall-1");
     expect(markdown).toContain("| messages | 1,095 | 0.0912× | 12,000 |");
     expect(markdown).toContain("| PDR (%) | n/a |  | 100.0 |");

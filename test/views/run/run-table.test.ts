@@ -200,7 +200,7 @@ describe("the reference protocol", () => {
     const protocols = Object.fromEntries(names.map((name) => [name, sample.protocols.mqtt!]));
     return metricsTable({ ...sample, protocols })
       .columns.find(({ title }) => title.includes("÷"))!
-      .title.split(" ÷ ")[1];
+      .title.split("÷ ")[1];
   };
 
   it("is mqtt, else send-all, else the first", () => {

@@ -8,7 +8,7 @@ import { messages } from "../../../wording/protocols.ts";
 
 const runProtocols = (protocols) =>
   runText(`
-title: an runProtocols
+title: an alarm
 duration: 3 h
 nodes: { count: 3 }
 topology: { kind: line }

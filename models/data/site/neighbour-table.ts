@@ -137,7 +137,7 @@ function rejectMessageLog({ columns, rows }: NamedTable<Column>, path: string): 
   throw new SettingError({
     path: "path",
     found: `messages and their destinations (${row.cells.receiver} in ${path}, line ${row.line})`,
-    expected: "who heard whom",
+    expected: "the transmitter and receiver of each link",
     hint: "use a log with the receiving node in a column named gateway_id, or the nodes' neighbour tables",
   });
 }

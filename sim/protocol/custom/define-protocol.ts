@@ -230,7 +230,8 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
 ): OwnProtocol<G> {
   if (typeof protocol?.node !== "function") throw new Error("defineProtocol() takes { summary, node(host) { … } }");
   const unknown = Object.keys(protocol).find((name) => !MEMBERS.includes(name));
-  if (unknown !== undefined) throw new Error(`defineProtocol() knows no ${unknown}, only ${MEMBERS.join(", ")}`);
+  if (unknown !== undefined)
+    throw new Error(`defineProtocol() has an unknown member ${unknown}; expected one of ${MEMBERS.join(", ")}`);
   const { source = "own definition", notes = () => [], signsOfLife = () => [], facts = {} } = protocol;
   const definedAt = new Error().stack ?? "";
   const build = (settings: Values<G>, context: ProtocolContext): Protocol => {

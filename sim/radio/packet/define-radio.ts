@@ -45,7 +45,7 @@ function describeAssumptions(spec: PacketSpec): readonly string[] {
     sensitivityDbm === undefined
       ? `A receiver locks onto a frame that starts ${captureDb} dB above noise (${layer.thermalNoiseDbm} dBm) and interference, and loses it on any bit error.`
       : `A frame arrives if it is stronger than ${sensitivityDbm} dBm, and stays ${captureDb} dB above noise and interference. Links have no partial loss unless channel.loss or topology.link.loss is set.`,
-    `${listenBeforeTalk ? `Nodes back off and listen before they send, up to ${listenBeforeTalk.attempts} times` : "Nodes send without listening first"}. ${acknowledgements ? `A unicast frame is acknowledged, or retried up to ${acknowledgements.retries} times` : "No frame is acknowledged or repeated"}.`,
+    `${listenBeforeTalk ? `Nodes use carrier sensing with back-off (listen before talk), for up to ${listenBeforeTalk.attempts} attempts` : "Nodes transmit without carrier sensing"}. ${acknowledgements ? `A unicast frame is acknowledged, or retried up to ${acknowledgements.retries} times` : "No frame is acknowledged or repeated"}.`,
     sleeping === 0
       ? "All nodes listen when not transmitting."
       : `${sleeping} leaves sleep unless they have just sent. Frames are not buffered for them: what arrives while they sleep is lost, which favours protocols that send in one direction.`,

@@ -65,7 +65,7 @@ describe("a neighbour table", () => {
     ["node,neighbour,snr\na,b,-101", "a signal-to-noise ratio in dB"],
     ["node,neighbour,loss\na,b,12", "loss_percent"],
     ["node,neighbour,snr\na,b,good", "a signal-to-noise ratio in dB"],
-    ["from,to,rssi\na,^all,-90", "who heard whom"],
+    ["from,to,rssi\na,^all,-90", /transmitter.*receiver/],
     ["node,neighbour,snr\na,a,1", "two different nodes"],
     ["node,neighbour,snr\na,b,", "a signal-to-noise ratio in dB"],
     ["node,neighbour,snr,SNR\na,b,1,2", "one column per field"],

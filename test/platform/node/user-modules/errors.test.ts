@@ -47,7 +47,7 @@ describe("an error in a user module", () => {
 
   it.each([
     ["onFrame(", "onMessage(", "onMessage is never called"],
-    ["parameters: {", "trait: 1, parameters: {", "knows no trait"],
+    ["parameters: {", "trait: 1, parameters: {", "unknown member trait"],
     ["onFrame(", "async onFrame(", "onFrame is async"],
     ["snapshot: ()", "scanSamples: () => -1, snapshot: ()", "has to return an index"],
   ])("names the definition if no single line is the cause: %s as %s", async (passage, instead, words) => {

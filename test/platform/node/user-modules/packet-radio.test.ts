@@ -152,7 +152,7 @@ encoder: { kind: level-hdc, range: [10 Hz, 90 Hz] }`,
     const set = ["duration=1 min", "faults=[{ who: [node-1], at: 40 s }]"].flatMap((one) => ["--set", one]);
     const flags = ["--only", "deadband", "--out", "./out", "--trace", "--json", ...set];
     const { assumptions } = JSON.parse((await calledIn(folder, "run", "./s.yaml", ...flags)).stdout);
-    expect(assumptions.join()).toMatch(/stronger than -94 dBm.*listen before they send.*leaves sleep/);
+    expect(assumptions.join()).toMatch(/stronger than -94 dBm.*listen before talk.*leaves sleep/);
     expect((await calledIn(folder, "trace", "./out", "--node", "node-1", "--at", "30 s")).stdout).toContain("node-1");
     expect((await calledIn(folder, "explain", "./out", "--node", "node-1")).stdout).toContain("node-1");
   });

@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
+import { stripVTControlCharacters } from "node:util";
 import * as Effect from "effect/Effect";
 import { afterAll, describe, expect, it } from "vitest";
 import { withFailureDocument } from "../../src/cli/failure-document.ts";
@@ -93,10 +94,21 @@ describe("a module's prints go to stderr", () => {
     onTimer: 'for (let i = 0; i < 2000; i++) console.log("PRINT", i); process.stdout.write("PRINT last\\n")',
   });
 
+  const printsOfTimer = [...Array.from({ length: 2000 }, (_, i) => `PRINT ${i}`), "PRINT last"];
+
+  // The timer fires once on each of two nodes, and a module is run twice to check that it is deterministic.
+  const expected = Array(2 * 2)
+    .fill(printsOfTimer)
+    .flat()
+    .sort();
+
   it.each(["run", "sweep", "hunt --runs 1"])("in %s --json, and none is lost", (line) => {
     const { stdout, stderr } = launch(...line.split(" "), file, "--json");
     expect(JSON.parse(stdout)).not.toHaveProperty("error");
-    expect(stderr).toContain("PRINT last");
+    expect(stderr).toContain("PRINT top");
+    const prints = stripVTControlCharacters(stderr).match(/PRINT (\d+|last)/g);
+    expect(prints.length).toBe(expected.length);
+    expect(prints.sort()).toEqual(expected);
   });
 
   it.each(["validate", "sweep --format csv"])("in %s", (line) => {

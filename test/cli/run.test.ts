@@ -94,9 +94,22 @@ describe("run", () => {
 
   it("shuffles simultaneous events only with tieShuffle, lists that assumption, and reproduces the run from its folder", async () => {
     const out = join(temporary.folder, "shuffled");
-    const shuffled = await called("run", file, "--json", "--out", out, "--set", "tieShuffle=7");
+    // Nodes that sample at the same instants and contend for one radio channel.
+    const tied = temporary.write(
+      "tied.yaml",
+      `title: contended
+duration: 20 s
+nodes: { count: 8, bootSpread: 0 s, samplingPhase: aligned, clockDrift: 0 ppm, placement: { kind: grid, spacing: 30 m, columns: 4 } }
+radio: { kind: ieee802154, listening: always-on }
+sensor: { kind: vibration, every: 2 s }
+protocols: { send-all: }
+`,
+    );
+    const shuffled = await called("run", tied, "--json", "--out", out, "--set", "tieShuffle=7");
+    const plain = rerun(tied);
+    expect(digests(shuffled.stdout)).not.toEqual(digests(plain));
     expect(messages.find(result(shuffled.stdout).assumptions, "tieShuffle")).toEqual({ seed: "7" });
-    expect(messages.find(result(rerun(file)).assumptions, "tieShuffle")).toBeUndefined();
+    expect(messages.find(result(plain).assumptions, "tieShuffle")).toBeUndefined();
     expect(readFileSync(join(out, "resolved.yaml"), "utf8")).toMatch(/^tieShuffle: 7$/m);
     expect(rerun(join(out, "resolved.yaml"))).toBe(stored(shuffled.stdout));
   });

@@ -20,7 +20,10 @@ describe("usage", () => {
   });
 
   it("errors suggest the closest command", async () => {
-    expect((await called("lst")).stderr).toMatch(/list/);
+    const commandsNamed = async (typo: string) => (await called(typo)).stderr.match(/\b(list|sweep|validate)\b/g);
+    expect(await commandsNamed("lst")).toEqual(["list"]);
+    expect(await commandsNamed("swep")).toEqual(["sweep"]);
+    expect(await commandsNamed("qqqqqqqq")).toBeNull();
   });
 
   it("is printed on stdout with --help", async () => {

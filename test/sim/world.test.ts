@@ -22,6 +22,23 @@ function run(spec: WorldSpec, protocol: Protocol, observers: readonly Observer[]
   return world;
 }
 
+function expectEnergyConserved(spec: WorldSpec, world: World): void {
+  spec.nodes.forEach((node, index) => {
+    const endUs = Math.min(world.diedUs[index], world.kernel.nowUs);
+    const aliveUs = Math.max(0, endUs - node.bootUs);
+    const of = (state: PowerState) => world.ledger.residency(index, state, endUs);
+    // The sleep current is a floor that is drawn throughout the uptime.
+    expect(of(POWER_STATE.sleep)).toBe(aliveUs);
+    expect(of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit)).toBe(aliveUs);
+    for (let state = 0; state < POWER_STATE_COUNT; state++) expect(of(state as PowerState)).toBeGreaterThanOrEqual(0);
+    if (node.battery !== undefined) {
+      const drawnC = world.chargeC(index, endUs);
+      expect(drawnC).toBeLessThanOrEqual(node.battery.capacityC + 1e-7);
+      expect(Math.abs(drawnC + world.depletion.remainingC(index)! - node.battery.capacityC)).toBeLessThan(1e-7);
+    }
+  });
+}
+
 describe("every run", () => {
   it("delivers only what was sent, nothing twice, and time never runs backwards", () => {
     fc.assert(
@@ -36,22 +53,7 @@ describe("every run", () => {
     fc.assert(
       fc.property(worldRecipe, (recipe) => {
         const spec = worldOf(recipe);
-        const world = run(spec, flooder(LIMIT, 100_000));
-        spec.nodes.forEach((node, index) => {
-          const endUs = Math.min(world.diedUs[index], world.kernel.nowUs);
-          const aliveUs = Math.max(0, endUs - node.bootUs);
-          const of = (state: PowerState) => world.ledger.residency(index, state, endUs);
-          // The sleep current is a floor that is drawn throughout the uptime.
-          expect(of(POWER_STATE.sleep)).toBe(aliveUs);
-          expect(of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit)).toBe(aliveUs);
-          for (let state = 0; state < POWER_STATE_COUNT; state++)
-            expect(of(state as PowerState)).toBeGreaterThanOrEqual(0);
-          if (node.battery !== undefined) {
-            const drawnC = world.chargeC(index, endUs);
-            expect(drawnC).toBeLessThanOrEqual(node.battery.capacityC + 1e-7);
-            expect(Math.abs(drawnC + world.depletion.remainingC(index)! - node.battery.capacityC)).toBeLessThan(1e-7);
-          }
-        });
+        expectEnergyConserved(spec, run(spec, flooder(LIMIT, 100_000)));
       }),
       RUNS,
     );
@@ -116,12 +118,11 @@ describe("the invariant checks", () => {
 
   it("detect a ledger that loses time", () => {
     const world = run(spec, flooder(LIMIT));
+    expectEnergyConserved(spec, world);
     world.ledger.book(1, POWER_STATE.listen, -1);
-    const endUs = world.kernel.nowUs;
-    const radioUs = [POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit].reduce(
-      (sum, state) => sum + world.ledger.residency(1, state, endUs),
-      0,
+    const uptimeUs = world.kernel.nowUs - spec.nodes[1].bootUs;
+    expect(() => expectEnergyConserved(spec, world)).toThrow(
+      expect.objectContaining({ actual: uptimeUs - 1, expected: uptimeUs }),
     );
-    expect(radioUs).not.toBe(world.ledger.residency(1, POWER_STATE.sleep, endUs));
   });
 });

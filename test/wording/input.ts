@@ -31,6 +31,12 @@ export const messages = defineMessages({
   noWindowOverlaps: "{file}: no window ({windows}) overlaps {log} ({span}); nothing in it counts as anomalous.",
   nodeWithoutReadings: "from {node} in the simulated parts",
 
+  // Link logs.
+  noLinkMeasurement: "has no measurement of a link",
+  invalidDelivery: "The delivery ratio or the number of frames is not valid ({file}, line {line})",
+  invalidLinkCell: "The {field} {value} is not valid ({file}, line {line})",
+  linkLogTooLarge: "The measurements exceed {samples} samples or {links} links",
+
   // Scenarios.
   exampleAlarms: "The alarm limits are examples",
   cachedResults: "{count} of {total} results still apply",

@@ -118,8 +118,7 @@ describe("two runs", () => {
         });
         expect(first!.atUs).toBe(expected.atUs);
         const here = first!.here.map((one) => one && JSON.stringify(observableDocument(one)));
-        if (here[0] !== undefined) expect(here[0]).toBe(expected.here[0]);
-        if (here[1] !== undefined) expect(here[1]).toBe(expected.here[1]);
+        expect(here).toEqual(expected.here);
       }),
       { numRuns: 12 },
     );

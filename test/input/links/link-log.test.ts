@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { parseLinkLog } from "../../../src/input/links/link-tests.ts";
 import { parseMesh } from "../../../src/input/mesh/parse-mesh.ts";
+import { messages } from "../../wording/input.ts";
 
 const START_S = 1_700_000_000;
 const range = (length, from = 0) => Array.from({ length }, (_, i) => from + i);
@@ -17,6 +18,19 @@ const totals = ({ links }) =>
   );
 const codes = ({ warnings }) => warnings.map(({ code }) => code);
 const read = (text) => parseLinkLog(text, "test");
+
+/** Expects a SettingError with the catalogued message `code` and its `fields`. */
+function expectRefusal(parse, code, fields = {}) {
+  let error: unknown;
+  try {
+    parse();
+  } catch (thrown) {
+    error = thrown;
+  }
+  expect(error).toBeInstanceOf(SettingError);
+  expect(messages.codes(error.message)).toContain(code);
+  expect(messages.find(error.message, code)).toMatchObject(fields);
+}
 
 /** Rows of an uplink log; `at` is in minutes. */
 function uplinks(rows) {
@@ -140,9 +154,8 @@ describe("an uplink log", () => {
   it("is rejected before its inferred lost frames exhaust memory", () => {
     // About 624,000 inferred frames for each of 740 gateways, against a limit of 10 million samples.
     const rows = range(40).map((i) => ({ at: i * 16_000, fcnt: i * 16_000, gateway: `g${i}` }));
-    expect(() => uplinks([...rows, ...range(700).map((i) => ({ at: 0, fcnt: 0, gateway: `h${i}` }))])).toThrow(
-      SettingError,
-    );
+    const others = range(700).map((i) => ({ at: 0, fcnt: 0, gateway: `h${i}` }));
+    expectRefusal(() => uplinks([...rows, ...others]), "linkLogTooLarge", { samples: "10000000" });
   });
 });
 
@@ -274,25 +287,27 @@ describe("a link table", () => {
 });
 
 it.each([
-  ["an empty file", ""],
-  ["a sensor log", "time,value\n1,2\n"],
-  ["other JSON", '{"a": 1}'],
-  ["a list of edges", "from,to\na,b\n"],
-  ["dead links alone", "from,to,pdr\na,b,0\n"],
-  ["a ratio above 1", "from,to,pdr,rssi\na,b,7,-80\n"],
-  ["more received than sent", "from,to,sent,received,snr\na,b,8,9,1\n"],
-  ["received without sent", "from,to,received,snr\na,b,9,1\n"],
+  ["an empty file", "", "noLinkMeasurement", {}],
+  ["a sensor log", "time,value\n1,2\n", "noLinkMeasurement", {}],
+  ["other JSON", '{"a": 1}', "noLinkMeasurement", {}],
+  ["a list of edges", "from,to\na,b\n", "noLinkMeasurement", {}],
+  ["dead links alone", "from,to,pdr\na,b,0\n", "noLinkMeasurement", {}],
+  ["a ratio above 1", "from,to,pdr,rssi\na,b,7,-80\n", "invalidDelivery", { line: "2" }],
+  ["more received than sent", "from,to,sent,received,snr\na,b,8,9,1\n", "invalidDelivery", { line: "2" }],
+  ["received without sent", "from,to,received,snr\na,b,9,1\n", "invalidDelivery", { line: "2" }],
   [
     // 1100 senders × 1100 receivers exceed the limit of a million links.
     "a table that implies too many links",
     `from,to,pdr\n${range(1100)
       .map((i) => `a${i},b${i},1`)
       .join("\n")}`,
+    "linkLogTooLarge",
+    { links: "1000000" },
   ],
-  ["no frames", "from,to,pdr,sent\na,b,1,0\n"],
-  ["a negative counter", "fcnt,snr\n-1,3\n"],
-  ["an unreadable time", "fcnt,time\n1,noon\n"],
-  ["an impossible SNR", "fcnt,snr\n1,300\n"],
-])("%s is refused", (_, text) => {
-  expect(() => read(text)).toThrow(SettingError);
+  ["no frames", "from,to,pdr,sent\na,b,1,0\n", "invalidDelivery", { line: "2" }],
+  ["a negative counter", "fcnt,snr\n-1,3\n", "invalidLinkCell", { field: "counter", value: '"-1"' }],
+  ["an unreadable time", "fcnt,time\n1,noon\n", "invalidLinkCell", { field: "time", value: '"noon"' }],
+  ["an impossible SNR", "fcnt,snr\n1,300\n", "invalidLinkCell", { field: "snr", value: '"300"' }],
+])("%s is refused", (_, text, code, fields) => {
+  expectRefusal(() => read(text), code, fields);
 });

@@ -144,13 +144,16 @@ describe("LayerTally", () => {
     expect(inPlace.bytesByLayer()).toEqual(apart.bytesByLayer());
   });
 
-  it("would lose airtime if each layer's share were rounded separately (broken twin)", () => {
+  it("keeps the airtime that rounding each layer's share separately would lose (broken twin)", () => {
     const frame = compress(udp(50));
     // 1000 µs of airtime over 77 bytes on air.
     const rounded = LAYERS.reduce(
       (sum, layer) => sum + Math.floor((1000 * splitFrameByLayer(frame, 77)[layer]) / 77),
       0,
     );
-    expect(rounded).not.toBe(1000);
+    expect(rounded).toBeLessThan(1000);
+    const tally = new LayerTally();
+    tally.add(frame, 0, 77, 1000);
+    expect(sumOf(tally.airtimeByLayerS()) * 1e6).toBeCloseTo(1000, 6);
   });
 });

@@ -66,7 +66,9 @@ describe("a table in a Parquet file", () => {
     const rows = 150_000;
     const frames = Float64Array.from({ length: rows }, (_, i) => i);
     const table = { protocol: Array(rows).fill("p"), cause: Array.from(frames, (i) => `c${i % 7}`), frames };
-    const back = await readParquetTable("losses", encodeParquetTable("losses", table), "x");
+    const bytes = encodeParquetTable("losses", table);
+    expect(parquetMetadata(bytes.buffer).row_groups.length).toBeGreaterThan(1);
+    const back = await readParquetTable("losses", bytes, "x");
     expect(Buffer.compare(Buffer.from(back.frames.buffer), Buffer.from(frames.buffer))).toBe(0);
     expect(back.cause.join() === table.cause.join()).toBe(true);
   });

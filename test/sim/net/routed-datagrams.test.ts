@@ -1,19 +1,29 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf, worldRecipe } from "../../support/worlds.ts";
 
-/** Every node sends a datagram to its gateway, which echoes it. Logs each arrival in `at` as "receiver length isOwnReplyOrAtGateway". */
+/** Every node sends a datagram filled with its number to its gateway, which echoes it. Logs each arrival in `at` as "receiver length origin". */
 function echoes(bytes: number, at: string[]) {
   return toyProtocol((host) => ({
     start: () => host.setTimer(0, 1_000_000),
-    onTimer: () => !host.isGateway && host.sendDatagram!(new Uint8Array(bytes).fill(host.name.length)),
+    onTimer: () =>
+      !host.isGateway && host.sendDatagram!(new Uint8Array(bytes).fill(Number(host.name.slice("node-".length)))),
     onDatagram: (datagram, from) => {
-      at.push(`${host.name} ${datagram.length} ${datagram[0] === host.name.length || host.isGateway}`);
+      at.push(`${host.name} ${datagram.length} node-${datagram[0]}`);
       if (host.isGateway) host.sendDatagram!(datagram, from);
     },
   }));
+}
+
+/** The log of `echoes` if nothing is lost or duplicated. */
+function allArrivals({ nodes }: WorldSpec, bytes: number): string[] {
+  const gateway = nodes.find(({ isGateway }) => isGateway)!.name;
+  return nodes.flatMap(({ name, isGateway }) =>
+    isGateway ? [] : [`${gateway} ${bytes} ${name}`, `${name} ${bytes} ${name}`],
+  );
 }
 
 describe("a datagram to the gateway", () => {
@@ -21,20 +31,17 @@ describe("a datagram to the gateway", () => {
     const at: string[] = [];
     const spec = worldOf({ ...PLAIN, nodes: 5 });
     new World(spec, echoes(bytes, at)).run();
-    const names = spec.nodes.filter(({ isGateway }) => !isGateway).map(({ name }) => name);
-    const gateway = spec.nodes.find(({ isGateway }) => isGateway)!.name;
-    expect(at.sort()).toEqual(
-      [...names.map(() => `${gateway} ${bytes} true`), ...names.map((name) => `${name} ${bytes} true`)].sort(),
-    );
+    expect(at.sort()).toEqual(allArrivals(spec, bytes).sort());
   });
 
-  it("causes no more than one arrival and one reply per node in total, in small random networks", () => {
+  it("arrives at most once, and its reply at most once and only at its sender, in small random networks", () => {
     fc.assert(
       fc.property(worldRecipe, fc.constantFrom(10, 200), (recipe, bytes) => {
         const at: string[] = [];
-        new World(worldOf(recipe), echoes(bytes, at)).run();
-        expect(at.filter((one) => one.endsWith("false"))).toEqual([]);
-        expect(at.length).toBeLessThanOrEqual(2 * (recipe.nodes - 1));
+        const spec = worldOf(recipe);
+        new World(spec, echoes(bytes, at)).run();
+        expect(allArrivals(spec, bytes)).toEqual(expect.arrayContaining(at));
+        expect(at).toEqual([...new Set(at)]);
       }),
       { numRuns: 30 },
     );

@@ -153,18 +153,22 @@ describe("random draws", () => {
 
 describe("power loss", () => {
   test("a receiver that is down gets nothing, and a frame whose sender dies is not delivered", () => {
-    const harness = new Harness(loud, three);
-    harness.at(0, () => harness.medium.powerDown(2));
-    harness.sendAt(1, 0);
-    // 100 µs after the latest possible start of the frame.
-    harness.at(1 + 7 * 320 + 128 + 192 + 100, () => {
-      const [air] = harness.of("air");
-      harness.medium.powerDown(air.atUs + 2144 > harness.kernel.nowUs ? 0 : 1);
-    });
-    harness.run(20_000);
-    expect(harness.count("outcome", "receiver-down")).toBe(1);
-    const isCut = harness.count("outcome", "sender-died") === 1;
-    expect(harness.of("delivered")).toHaveLength(isCut ? 0 : 1);
+    const broadcast = () => {
+      const harness = new Harness(loud, three);
+      harness.at(0, () => harness.medium.powerDown(2));
+      harness.sendAt(1, 0);
+      return harness;
+    };
+    const whole = broadcast().run(20_000);
+    expect(whole.of("delivered")).toMatchObject([{ node: 1, other: 0 }]);
+    expect(whole.count("outcome", "receiver-down")).toBe(1);
+    // The same seed gives the same back-off, so the sender dies in the middle of its frame.
+    const cut = broadcast();
+    cut.at(whole.of("air")[0].atUs + 2144 / 2, () => cut.medium.powerDown(0));
+    cut.run(20_000);
+    expect(cut.of("air")).toHaveLength(1);
+    expect(cut.count("outcome", "sender-died")).toBe(1);
+    expect(cut.of("delivered")).toEqual([]);
   });
 
   test("a node that goes down cancels its pending transmission, even if it restarts before that was due", () => {

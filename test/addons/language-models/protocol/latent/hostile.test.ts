@@ -46,20 +46,30 @@ describe("a network with encryption", () => {
   });
 
   it("sends no plaintext to a gateway that offers no cipher", () => {
-    const open = toGateway(exchange({ seal: false }));
-    expect(open.filter(isData).length).toBeGreaterThan(0);
-    const pair = new Pair(protocolOf({ seal: true }));
-    // A downgrade: the offer arrives without its ciphers and salts.
-    const gateway = exchange();
-    const offer = gateway.transmitted.find(({ to, frame }) => to === 1 && !isData(frame))!;
-    pair.loses = () => true;
-    pair.sample();
-    pair.inject(1, offer.frame);
-    pair.loses = () => false;
-    pair.run(3);
+    // A downgrade: the sensor node receives the replies of a gateway without encryption, and its own frames are lost.
+    const replies = exchange({ seal: false }).transmitted.filter(({ to, frame }) => to === 1 && !isData(frame));
+    const downgraded = (seal: boolean) => {
+      const pair = new Pair(protocolOf({ seal }));
+      pair.loses = () => true;
+      pair.sample();
+      for (const { frame } of replies) pair.inject(1, frame);
+      pair.loses = () => false;
+      return pair;
+    };
     // Flag 2 marks an encrypted frame.
-    for (const frame of toGateway(pair).filter(isData)) expect(readHeader(frame).flags & 2).toBe(2);
+    const encryptionFlags = (pair: Pair) =>
+      new Set(
+        toGateway(pair)
+          .filter(isData)
+          .map((frame) => readHeader(frame).flags & 2),
+      );
+    // Without encryption, the same replies start a plaintext stream.
+    expect(encryptionFlags(downgraded(false))).toEqual(new Set([0]));
+    const pair = downgraded(true);
+    expect(encryptionFlags(pair)).toEqual(new Set());
+    // The real gateway then answers.
     pair.run();
+    expect(encryptionFlags(pair)).toEqual(new Set([2]));
     expect(pair.hosts[0].deliveries.length).toBe(1);
   });
 });

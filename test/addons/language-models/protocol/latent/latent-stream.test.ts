@@ -158,7 +158,8 @@ describe("a session", () => {
   };
 
   it("must be established before any data is accepted", () => {
-    const { transmitted } = exchange();
+    const original = exchange();
+    const { transmitted } = original;
     expect(transmitted.slice(0, 3).map(({ frame }) => isData(frame))).toEqual([false, false, false]);
     const data = transmitted.filter(({ to, frame }) => to === 0 && isData(frame));
     expect(data.length).toBeGreaterThan(5);
@@ -168,7 +169,9 @@ describe("a session", () => {
     expect(fresh.hosts[0].count("no-session")).toBe(data.length);
     // After the handshake the same frames are accepted.
     for (const { to, frame } of transmitted) if (to === 0) fresh.inject(0, frame);
-    expect(fresh.hosts[0].deliveries.length + fresh.hosts[0].count("no-session")).toBeGreaterThan(data.length);
+    expect(delivered(fresh)).toEqual(sent(original));
+    expect(delivered(fresh)).toHaveLength(1);
+    expect(fresh.hosts[0].count("no-session")).toBe(data.length);
   });
 
   it("delivers no duplicates when replayed, with or without encryption", () => {

@@ -1,3 +1,5 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
 import type { Protocol } from "../../../../../sim/host.ts";
 import type { MqttClientNode } from "../../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
@@ -20,6 +22,15 @@ async function until(what: string, holds: () => boolean): Promise<void> {
     await new Promise((resolve) => setTimeout(resolve, 5));
   }
   throw new Error(`Waited in vain until ${what}.`);
+}
+
+/** A loopback port that was open a moment ago, and now refuses connections. */
+async function closedPort(): Promise<number> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
 }
 
 interface Client {
@@ -115,7 +126,7 @@ describe("MQTT over the operating system's TCP", () => {
     const host = new SocketHost({
       name: "n1",
       clock: new WallClock(),
-      gateway: { hostname: "127.0.0.1", port: 1 },
+      gateway: { hostname: "127.0.0.1", port: await closedPort() },
       random: () => 0,
     });
     cleanUp.push(() => host.stop());

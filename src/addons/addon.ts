@@ -33,6 +33,8 @@ export interface ReportScenario {
 }
 
 export interface ReportSections {
+  /** Loads all that it needs, so that a long run can end after the program on disk has changed. */
+  preload(): Promise<unknown>;
   /** The simulator of a report page, or the reason why it has none. */
   simulator(scenario: ReportScenario): Promise<PageSimulator | string | undefined>;
 }

@@ -37,3 +37,8 @@ export async function reportSimulator(scenario: ReportScenario | undefined) {
   const load = ADDONS.find(({ reportSections }) => reportSections)?.reportSections;
   return scenario && load && (await load()).simulator(scenario);
 }
+
+/** Loads the code of the add-ons' report sections. */
+export async function preloadReportSections(): Promise<void> {
+  for (const { reportSections } of ADDONS) await (await reportSections?.())?.preload();
+}

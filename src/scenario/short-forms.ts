@@ -159,7 +159,7 @@ function hasWindows({ sensor }: MutableSettings): boolean {
 /** Trained encoders leave a large residual even where they lose no accuracy, do not drift, and have anchors that are costly to send. */
 function inferAlignment(root: MutableSettings): void {
   if (!hasWindows(root)) return;
-  changeProtocols(root, ({ alignment }) => {
+  changeProtocols(root, ({ kind, alignment = kind === "resonance-aligned" ? {} : undefined }) => {
     if (!isSettings(alignment)) return false;
     const { from = "recordings" } = alignment;
     return {

@@ -2,7 +2,7 @@
 import { parse } from "yaml";
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import type { ReportScenario } from "../../addons/addon.ts";
-import { reportSimulator } from "../../addons/assembled.ts";
+import { preloadReportSections, reportSimulator } from "../../addons/assembled.ts";
 import { chartFile } from "../../platform/node/result-folder.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { type FolderFiles, REPORT_FILE } from "../../run/store/result-folder.ts";
@@ -39,6 +39,7 @@ export async function loadRenderers() {
   const { renderPage } = await import("../../views/run/run-page.ts");
   const { rankRun } = await import("../../views/conclusion/run-ranking.ts");
   const { runAnswer, findMissedAlarmScene } = await import("../compare/index.ts");
+  await preloadReportSections();
   return { buildRunCharts, renderSvg, renderPage, runAnswer, rankRun, findMissedAlarmScene };
 }
 

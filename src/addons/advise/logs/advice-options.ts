@@ -12,9 +12,9 @@ import {
 } from "../../../features/parse-amounts.ts";
 import { formatProblem, type ScenarioProblem } from "../../../scenario/problem.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
-import { RADIO_OPTIONS, type RadioOption } from "../../../scenario/radio-options.ts";
 import { ALARM_EXPECTED, type ParsedAlarm, parseAlarm } from "../draft/alarm-option.ts";
 import type { Deployment } from "./deployment.ts";
+import { RADIO_OPTIONS, type RadioOption } from "./radio-options.ts";
 
 /** Raw values of the command-line options of the same names. */
 export interface AdviceInput {

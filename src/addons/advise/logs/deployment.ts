@@ -2,7 +2,7 @@
 
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import type { RadioOption } from "../../../scenario/radio-options.ts";
+import type { RadioOption } from "./radio-options.ts";
 
 /** Omitted fields stay as drafted. Quantities use scenario notation. */
 export interface Deployment {

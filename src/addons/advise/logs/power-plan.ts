@@ -5,9 +5,9 @@ import { openScenarioText } from "../../../platform/node/scenario-file.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
 import { type BuiltWorld, buildWorld } from "../../../run/setup/world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import type { DeviceSetting } from "../../../scenario/radio-options.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
+import type { DeviceSetting } from "./radio-options.ts";
 import type { TunedParameter } from "./search-space.ts";
 
 /** How a network's nodes are powered, and their radio's options. */

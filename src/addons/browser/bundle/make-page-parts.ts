@@ -1,8 +1,8 @@
 /** Builds the scripts of pages that simulate. */
 import { resolve } from "node:path";
 import { cspHash, escapeInlineScript } from "../../../../reports/page/content-security-policy.ts";
-import { packForPage } from "../../../../reports/page/pack.ts";
 import { bundledPackages, licenceNotices } from "../../../bundle/bundle.ts";
+import { packForPage } from "./pack.ts";
 import { classicScript, engineChunk, type PageKind } from "./page-engine.ts";
 
 export interface PageParts {

@@ -1,14 +1,14 @@
 /** Builds the standalone simulator page, which holds the package's examples instead of a study. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { packForPage } from "../../../../reports/page/pack.ts";
-import { type PageExample, renderStandalonePage } from "../../../../reports/page/standalone-page.ts";
 import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
 import { makeFolder } from "../../../platform/node/fs-helpers.ts";
 import { systemReason } from "../../../platform/node/system-reason.ts";
 import { InputError } from "../../../run/input-error.ts";
+import { packForPage } from "../bundle/pack.ts";
 import { pageParts } from "../bundle/page-parts.ts";
 import { pageScenario } from "./page-scenario.ts";
+import { type PageExample, renderStandalonePage } from "./standalone-page.ts";
 
 const SCENARIOS = join(PACKAGE_ROOT, "scenarios");
 

@@ -19,3 +19,6 @@ export async function simulator(source: ReportScenario): Promise<PageSimulator |
   const data = { ...scenario, ...(protocols.length > 0 && { protocols }) };
   return { starter, hashes: [results.hash], packed: results.packed, data, scenes };
 }
+
+/** Loads the scripts that pages embed. */
+export const preload = pageParts;

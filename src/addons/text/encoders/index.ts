@@ -4,7 +4,6 @@ import type { Backend, MeaningEncoder } from "../../../../models/encoder/text-en
 import { count } from "../../../../reports/number-format.ts";
 import type { CommandResult } from "../../../features/command-result.ts";
 import { normalizeDecimalCommas } from "../../../features/parse-amounts.ts";
-import { requirePageFolderFree, writePageFiles } from "../../../features/sweep/page-folder.ts";
 import { InputError, inputErrorLines, noNeuralEncoderError } from "../../../run/input-error.ts";
 import { REPORT_FILE } from "../../../run/store/result-folder.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
@@ -14,6 +13,7 @@ import type { EncodersResult } from "./encoder-results.ts";
 import { encodersAnswer } from "./encoder-text.ts";
 import { measureEncoders } from "./measure-encoders.ts";
 import { MESSAGE_PAIRS } from "./message-pairs.ts";
+import { requirePageFolderFree, writePageFiles } from "./page-folder.ts";
 import { readPairs } from "./pairs-file.ts";
 import { uniqueTexts } from "./text-pair.ts";
 

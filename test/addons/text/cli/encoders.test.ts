@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { requirePageFolderFree } from "../../../../src/features/sweep/page-folder.ts";
+import { requirePageFolderFree } from "../../../../src/addons/text/encoders/page-folder.ts";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { messages } from "../wording.ts";

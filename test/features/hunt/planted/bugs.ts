@@ -98,7 +98,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   "repeat-delivered": {
     title: "Meshtastic: a retransmission reaches the application again",
     source: "meshtastic/firmware 40bc04b",
-    edits: editsOf(`${BASELINE}/meshtastic/router.ts`, [
+    edits: editsOf("src/addons/lora-mesh/protocol/meshtastic/router.ts", [
       "if (hopStart > 0 && hopStart === hopLimit) {",
       "$& this.#onNewPacket(packet);",
     ]),
@@ -106,7 +106,7 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
   "altered-payload": {
     title: "MeshCore: an altered payload circles",
     source: "meshcore-dev/MeshCore, `loop.detect`",
-    edits: editsOf(`${BASELINE}/meshcore/meshcore-node.ts`, [LOOP_DETECTION, ""]),
+    edits: editsOf("src/addons/lora-mesh/protocol/meshcore/meshcore-node.ts", [LOOP_DETECTION, ""]),
   },
   "uptime-wrap": {
     title: "Reports stop when the uptime wraps",

@@ -49,9 +49,9 @@ export const SOUND_EDITS: readonly SourceEdit[] = [
     `$& this.host.always("the ID cache is bounded", (this.largeSet?.size ?? this.length) <= this.shared.seenCache);`,
   ]),
   // Repeaters cannot check the end-to-end code, so a `corrupted` node stands for the repeater that alters payloads.
-  editsOf(`${BASELINE}/meshcore/meshcore.ts`, ["hasIntegrityCode: true,", ""]),
+  editsOf("src/addons/lora-mesh/protocol/meshcore/meshcore.ts", ["hasIntegrityCode: true,", ""]),
   // Our model has the firmware's default, `loop.detect off`. The copy has `strict`; four passes are a loop even to `minimal`.
-  editsOf(`${BASELINE}/meshcore/meshcore-node.ts`, [
+  editsOf("src/addons/lora-mesh/protocol/meshcore/meshcore-node.ts", [
     "if (path.length >= hopsMax)",
     `${LOOP_DETECTION}
       this.#host.always("floods do not circle", path.filter((hash) => hash === nodeHash(this.#nodeId)).length < 4); $&`,

@@ -9,7 +9,7 @@ import { buildProtocol } from "../../../../run/setup/protocol.ts";
 import { SetupError } from "../../../../run/setup/setup-error.ts";
 import { type BuiltWorld, buildWorld } from "../../../../run/setup/world.ts";
 import type { FreeSettings } from "../../../../scenario/description.ts";
-import type { RadioOption } from "../../../../scenario/radio-options.ts";
+import type { RadioOption } from "../radio-options.ts";
 import type { Readings } from "../readings.ts";
 import { appliesTo, type SearchSpace, thresholdParameter } from "../search-space.ts";
 

@@ -2,7 +2,6 @@
 
 import { builtInCatalogues } from "../../../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../../../scenario/description.ts";
-import type { RadioOption } from "../../../../scenario/radio-options.ts";
 import type { Parameters } from "../../../../scenario/sweep/axis.ts";
 import type { Arm } from "../../../../study/study.ts";
 import {
@@ -17,6 +16,7 @@ import { boardName } from "../assumptions.ts";
 import { bestPerProtocol } from "../best-settings.ts";
 import { planConfirmation } from "../evaluation.ts";
 import type { Question } from "../question.ts";
+import type { RadioOption } from "../radio-options.ts";
 import { type Recommendation, recommend } from "../recommendation.ts";
 import { renderScenario } from "../scenario.ts";
 import { searchSettings } from "../search.ts";

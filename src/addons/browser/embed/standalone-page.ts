@@ -1,9 +1,9 @@
 /** Standalone simulator page, which simulates a user's log or a bundled example in the browser. */
 
-import { buildContentSecurityPolicy } from "./content-security-policy.ts";
-import { type PageSimulator, packedParts } from "./embedded-simulator.ts";
-import { Html, html, pageStart } from "./html.ts";
-import { STYLE } from "./style.ts";
+import { buildContentSecurityPolicy } from "../../../../reports/page/content-security-policy.ts";
+import { type PageSimulator, packedParts } from "../../../../reports/page/embedded-simulator.ts";
+import { Html, html, pageStart } from "../../../../reports/page/html.ts";
+import { STYLE } from "../../../../reports/page/style.ts";
 
 /** A bundled example for users without a log. */
 export interface PageExample {

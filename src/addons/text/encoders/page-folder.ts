@@ -1,8 +1,8 @@
 /** Writes a report page into a folder without overwriting user files. */
 import { readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
-import { replaceFile } from "../../platform/node/fs-helpers.ts";
-import { FolderError } from "../../platform/node/result-folder.ts";
+import { replaceFile } from "../../../platform/node/fs-helpers.ts";
+import { FolderError } from "../../../platform/node/result-folder.ts";
 
 /**
  * Rejects a folder that holds anything but an earlier page.

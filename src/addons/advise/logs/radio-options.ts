@@ -1,8 +1,8 @@
 /** The network technologies that advice can compare, collected from all radios. Each runs on a commercial board. */
-import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import type { RadioModel, RadioUseCase } from "../../sim/radio/radio-model.ts";
+import { radioCatalogue } from "../../../../sim/radio/catalogue.ts";
+import type { RadioModel, RadioUseCase } from "../../../../sim/radio/radio-model.ts";
 
-export type { DeviceSetting } from "../../sim/radio/radio-model.ts";
+export type { DeviceSetting } from "../../../../sim/radio/radio-model.ts";
 
 export interface RadioOption extends RadioUseCase {
   /** The radio's name in scenarios. */

@@ -158,8 +158,16 @@ function hasWindows({ sensor }: MutableSettings): boolean {
 
 /** Trained encoders leave a large residual even where they lose no accuracy, do not drift, and have anchors that are costly to send. */
 function inferAlignment(root: MutableSettings): void {
-  if (!hasWindows(root)) return;
-  changeProtocols(root, ({ kind, alignment = kind === "resonance-aligned" ? {} : undefined }) => {
+  const { protocols } = root;
+  if (!isSettings(protocols) || !hasWindows(root)) return;
+  // This preset aligns even if the scenario has no such setting.
+  const entries = Object.entries(protocols).map(([name, written]) => {
+    const entry = typeof written === "string" ? { kind: written } : (written ?? {});
+    const isPreset = isSettings(entry) && (entry.kind ?? name) === "resonance-aligned";
+    return [name, isPreset ? { alignment: {}, ...entry } : written];
+  });
+  root.protocols = Object.fromEntries(entries);
+  changeProtocols(root, ({ alignment }) => {
     if (!isSettings(alignment)) return false;
     const { from = "recordings" } = alignment;
     return {

@@ -32,7 +32,7 @@ function write(home: string, path: string, text: string): string {
 }
 
 describe("a bundle", () => {
-  it("runs as its sources do, with the packages they import, and tells whose licences are in it", async () => {
+  it("runs as its sources do, with the packages they import, and lists their licences", async () => {
     const home = join(folder, "made");
     write(
       home,
@@ -71,7 +71,7 @@ describe("a bundle", () => {
     );
   });
 
-  it("of what is not there is refused", async () => {
+  it("of a missing source is refused", async () => {
     const program = write(folder, "lost.ts", `import "./nowhere.ts";`);
     await expect(bundle([program], join(folder, "lost"))).rejects.toThrow("nowhere.ts");
   });
@@ -107,7 +107,7 @@ describe("what runs", () => {
     expect(await taken()).toBe(bundled);
   });
 
-  it("is the bundle also where files were only dated anew, as those of a copy are", async () => {
+  it("is the bundle also where files have only new timestamps, as in a copy", async () => {
     for (const path of ["reports/a.ts", "package-lock.json", source]) utimesSync(join(home, path), 1, 1);
     expect(await taken()).toBe(bundled);
   });

@@ -31,7 +31,7 @@ function begun(code: string) {
 /** What lies beside the processes' own programs. */
 const left = () => readdirSync(home).filter((name) => !name.endsWith(".ts"));
 
-describe("a folder for the time of a process", () => {
+describe("a temporary folder", () => {
   it.runIf(process.platform !== "win32").each([
     ["SIGINT", 130],
     ["SIGTERM", 143],
@@ -52,7 +52,7 @@ describe("a folder for the time of a process", () => {
 });
 
 describe("a folder that several replace at once", () => {
-  it("is one of theirs in the end, whole, and nobody fails", async () => {
+  it("ends as the complete folder of one process, and none fails", async () => {
     const code = (name: string) => `
       import { writeFileSync } from "node:fs";
       process.setMaxListeners(0); // each folder has one

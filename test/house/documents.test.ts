@@ -28,14 +28,14 @@ function deadLinks(path: string, text: string): readonly string[] {
 }
 
 describe("the manual", () => {
-  it("links to what is there", () => {
+  it("has no broken link", () => {
     expect(pages.flatMap((path) => deadLinks(path, read(path)).map((link) => `${path}: ${link}`))).toEqual([]);
     const twin =
       "# One, two\n[a](#one-two) [b](#three) [c](README.md) [d](nowhere.md) [e](README.md#nowhere) [f](https://x.org)";
     expect(deadLinks("README.md", twin)).toEqual(["#three", "nowhere.md", "README.md#nowhere"]);
   });
 
-  it("is found from the README", () => {
+  it("is reachable from the README", () => {
     const reached = new Set(["README.md"]);
     for (const path of reached) {
       for (const link of linksOf(read(path))) {

@@ -20,7 +20,7 @@ function comparisons(path: string, source: string): readonly string[] {
   });
 }
 
-it("nobody asks which radio there is: each answers for itself", () => {
+it("no code outside a radio's folder branches on the kind of radio", () => {
   // What is compared with published values of one radio may ask for it.
   const code = projectFiles().filter(
     (path) => isCode(path) && /^(sim|models|src(?!\/validation)|reports)\//.test(path),
@@ -38,7 +38,7 @@ it.each([
   expect(comparisons("sim/protocol-world-spec.ts", source.replace(/"\w+"/, '"links"'))).toEqual([]);
 });
 
-it("a radio may ask for itself", () => {
+it("a radio's own code may name its kind", () => {
   expect(comparisons("sim/radio/lora/radio.ts", `kind === "lora"`)).toEqual([]);
   expect(comparisons("sim/radio/lora/radio.ts", `kind === "ieee802154"`)).toHaveLength(1);
 });

@@ -6,7 +6,7 @@ import { unwanted } from "./words.ts";
 const files = projectFiles();
 
 describe("a file", () => {
-  it("says nothing that does not belong into the project", () => {
+  it("contains no banned word", () => {
     const texts = files.filter((path) => path !== "package-lock.json");
     expect(texts.flatMap((path) => unwanted(path, read(path)))).toEqual([]);
   });
@@ -22,7 +22,7 @@ describe("a file", () => {
     expect(unwanted("src/x.ts", pieces.join(""))).toHaveLength(1);
   });
 
-  it("may say what merely looks alike", () => {
+  it("may contain words that only resemble banned ones", () => {
     expect(unwanted("src/x.ts", "homework/mainland, the world. mdash, shared/data, a registry")).toEqual([]);
     expect(unwanted(".ci/run", ["../sha", "red/data"].join(""))).toEqual([]);
   });
@@ -31,12 +31,12 @@ describe("a file", () => {
 describe("the lock file", () => {
   const downloads = (text: string) => text.split("\n").filter((line) => /"resolved"\s*:/.test(line));
 
-  it("does not say where packages were downloaded", () => {
+  it("names no registry host", () => {
     expect(downloads(read("package-lock.json"))).toEqual([]);
     expect(downloads(`{ "${"resolved"}": "https://example.org/x.tgz" }`)).toHaveLength(1);
   });
 
-  it("knows every package that one in it may ask for, on whatever machine", () => {
+  it("lists the optional dependencies of every platform", () => {
     expect(unlocked(JSON.parse(read("package-lock.json")).packages)).toEqual([]);
     const twin = {
       "node_modules/a": { dependencies: { b: "1" }, optionalDependencies: { c: "1" } },
@@ -87,7 +87,7 @@ function sorted(value: unknown): unknown {
 describe("package.json", () => {
   const manifest = JSON.parse(read("package.json"));
 
-  it("asks for the Node that the libraries need, and pins every version", () => {
+  it("requires the Node version that the libraries need, and pins every version", () => {
     expect(manifest.engines).toEqual({ node: ">=22.19" });
     const loose = (dependencies: object) =>
       Object.entries(dependencies).filter(
@@ -103,7 +103,7 @@ describe("package.json", () => {
     expect(manifest.version).toBe(VERSION);
   });
 
-  it("points to files that are there", () => {
+  it("names only existing files", () => {
     for (const path of Object.values(manifest.bin as { [name: string]: string })) expect(has(path)).toBe(true);
     expect(has("./bin/nowhere.mjs")).toBe(false);
   });
@@ -119,7 +119,7 @@ describe("README.md", () => {
     expect(commands("```sh\nnpm i\n```")).not.toEqual(["npm ci && npm start", "npm ci && npm test"]);
   });
 
-  it("offers what package.json has", () => {
+  it("names only scripts that package.json has", () => {
     const { scripts } = JSON.parse(read("package.json"));
     for (const name of ["start", "test", "check", "build"]) expect(scripts).toHaveProperty(name);
     // Tests of the package take what was built before.

@@ -17,6 +17,12 @@ describe("protocols with a windowed sensor", () => {
     expect(payloads("vibration")).toEqual(["json", "json", "json", "float"]);
   });
 
+  it("align from recordings in the aligned preset, with or without an alignment setting", () => {
+    const protocols = "{ resonance-aligned: , a: resonance-aligned, b: { kind: resonance-aligned, alignment: {} } }";
+    const entries = Object.values(scenarioOf(textOf("bearing", protocols)).settings.protocols);
+    expect(entries.map(({ alignment }) => alignment.from)).toEqual(["recordings", "recordings", "recordings"]);
+  });
+
   it.each(["{ label-on-change: { over: mqtt } }", "{ mqtt-sn: { margin: 0.8 } }"])(
     "reject %s with a hint to use of: label",
     (protocols) => {

@@ -46,12 +46,16 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     "Math.min(limit, high)",
     "high",
   ]),
-  bugsIn(
-    "src/run/statistics/wilson-interval.ts",
-    "study/interval-coverage",
-    ["statistics: a design effect without n / (n − 1)", "(squares * count) / (count - 1)", "squares"],
-    ["statistics: Wilson's limit for few hits", "hits >= POISSON_LIMITS.length", "hits >= 0"],
-  ),
+  bugsIn("src/run/statistics/wilson-interval.ts", "study/interval-coverage", [
+    "statistics: a design effect without n / (n − 1)",
+    "(squares * count) / (count - 1)",
+    "squares",
+  ]),
+  bugsIn("src/run/statistics/wilson-interval.ts", "run/statistics/wilson-interval", [
+    "statistics: Wilson's limit for few hits",
+    "hits >= POISSON_LIMITS.length",
+    "hits >= 0",
+  ]),
   bugsIn("sim/radio/wifi/mac.ts", "sim/radio/wifi/backoff", ["Wi-Fi: the window never grows", " << doublings", ""]),
   bugsIn(
     "sim/net/rpl/parent-candidates.ts",

@@ -13,6 +13,11 @@ describe("the confidence interval of a proportion", () => {
     expect(none.high).toBeCloseTo(0.0385, 4);
   });
 
+  it("takes its lower limit from the Poisson distribution for a single hit", () => {
+    // A Poisson count of mean −ln 0.95 is at least one with probability 5 %.
+    expect(1000 * wilsonInterval([{ hits: 1, of: 1000 }]).low).toBeCloseTo(-Math.log(0.95), 3);
+  });
+
   it("is wider if the hits are clustered in a few seeds", () => {
     const even = wilsonInterval(Array.from({ length: 10 }, () => ({ hits: 2, of: 20 })))!;
     const uneven = wilsonInterval(Array.from({ length: 10 }, (_, i) => ({ hits: i === 0 ? 20 : 0, of: 20 })))!;

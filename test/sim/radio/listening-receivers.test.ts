@@ -1,4 +1,7 @@
-/** Bluetooth LE and Wi-Fi visit only the receivers that listen, which must give the same results as visiting all in range. */
+/**
+ * Bluetooth LE and Wi-Fi visit only the receivers that listen (`beginAmong`), which must give the same results as visiting all in
+ * range (`begin`). The scenarios are those of test/bench, scaled down. A digest is a hash of a run's events.
+ */
 import { readFileSync } from "node:fs";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { WirelessChannel } from "../../../sim/net/air/wireless-channel.ts";
@@ -7,8 +10,8 @@ import { runText } from "../../support/scenarios.ts";
 const OUTAGE = "faults=[{ who: gateways, at: 8 s, for: 3 s }]";
 const { begin, beginAmong } = WirelessChannel.prototype;
 
-function runBench(name: string, set: readonly string[]) {
-  return runText(readFileSync(new URL(`../../bench/${name}.yaml`, import.meta.url), "utf8"), set).protocols;
+function runBench(name: string, overrides: readonly string[]) {
+  return runText(readFileSync(new URL(`../../bench/${name}.yaml`, import.meta.url), "utf8"), overrides).protocols;
 }
 
 afterEach(() => {
@@ -16,19 +19,19 @@ afterEach(() => {
 });
 
 describe("Wi-Fi", () => {
-  const set = ["nodes.count=100", "duration=20s", "sensor.every=2s", "radio.sleep=light", OUTAGE];
+  const overrides = ["nodes.count=100", "duration=20s", "sensor.every=2s", "radio.sleep=light", OUTAGE];
 
   it("gives the same result as a channel that visits the sleeping devices too", () => {
     const spy = vi.spyOn(WirelessChannel.prototype, "beginAmong");
-    const { mqtt } = runBench("wifi", set);
+    const { mqtt } = runBench("wifi", overrides);
     expect(spy.mock.calls.length).toBeGreaterThan(mqtt.metrics.framesOnAir / 2);
     spy.mockImplementation(begin);
-    expect(runBench("wifi", set).mqtt).toEqual(mqtt);
+    expect(runBench("wifi", overrides).mqtt).toEqual(mqtt);
     // Negative control: one listener is left out.
     spy.mockImplementation(function (this: WirelessChannel, from, bytes, to, links, count) {
       beginAmong.call(this, from, bytes, to, links, Math.max(0, count - 1));
     });
-    expect(runBench("wifi", set).mqtt.digest).not.toBe(mqtt.digest);
+    expect(runBench("wifi", overrides).mqtt.digest).not.toBe(mqtt.digest);
   });
 });
 
@@ -44,7 +47,7 @@ describe("Bluetooth LE", () => {
       ["nodes.placement.spacing=8m", "radio.scanWindow=20ms", "channel.loss=0.1"],
       "ed29adc2547fa025",
     ],
-  ])("keeps the digest of a mesh with %s", (_, set, digest) => {
-    expect(runBench("bluetooth-mesh", [...small, ...set])["bluetooth-mesh"].digest).toBe(digest);
+  ])("keeps the digest of a mesh with %s", (_, overrides, digest) => {
+    expect(runBench("bluetooth-mesh", [...small, ...overrides])["bluetooth-mesh"].digest).toBe(digest);
   });
 });

@@ -6,8 +6,8 @@ import { AckHistory } from "../../../../sim/radio/ieee802154/wake-predictor.ts";
 const NODES = 4;
 const node = fc.nat(NODES - 1);
 /** Limits after which a neighbour's wake phase is discarded: Contiki 3.0, phase.c. */
-const MISSES = 16;
-const MISSING_US = 30_000_000;
+const MAX_MISSES = 16;
+const MAX_MISSING_US = 30_000_000;
 
 interface Entry {
   readonly atUs: number;
@@ -15,15 +15,19 @@ interface Entry {
   missingSinceUs: number;
 }
 
+/** A transmission from `from` to `to`, `laterUs` after the previous one. */
+interface Step {
+  readonly isAcked: boolean;
+  readonly from: number;
+  readonly to: number;
+  readonly laterUs: number;
+}
+
 /** Records ACKs and misses, and compares all pairs with a map model after each step. */
-function matchesModel(
-  history: AckHistory,
-  clock: { nowUs: number },
-  steps: readonly (readonly [boolean, number, number, number])[],
-): boolean {
+function matchesModel(history: AckHistory, clock: { nowUs: number }, steps: readonly Step[]): boolean {
   const expected = new Map<string, Entry>();
   clock.nowUs = 0;
-  return steps.every(([isAcked, from, to, laterUs]) => {
+  return steps.every(({ isAcked, from, to, laterUs }) => {
     clock.nowUs += laterUs;
     const { nowUs } = clock;
     const entry = expected.get(`${from} ${to}`);
@@ -34,7 +38,8 @@ function matchesModel(
       history.recordMiss(from, to);
       if (entry !== undefined) {
         if (entry.misses++ === 0) entry.missingSinceUs = nowUs;
-        if (entry.misses >= MISSES || nowUs - entry.missingSinceUs >= MISSING_US) expected.delete(`${from} ${to}`);
+        if (entry.misses >= MAX_MISSES || nowUs - entry.missingSinceUs >= MAX_MISSING_US)
+          expected.delete(`${from} ${to}`);
       }
     }
     for (let a = 0; a < NODES; a++)
@@ -46,13 +51,12 @@ function matchesModel(
   });
 }
 
-const later = fc.constantFrom(0, 1000, 2_000_000, MISSING_US);
-// Each step is [whether acknowledged, sender, receiver, µs since the previous step].
-const steps = fc.array(fc.tuple(fc.boolean(), node, node, later), { maxLength: 60 });
+const laterUs = fc.constantFrom(0, 1000, 2_000_000, MAX_MISSING_US);
+const steps = fc.array(fc.record({ isAcked: fc.boolean(), from: node, to: node, laterUs }), { maxLength: 60 });
 /** Consecutive misses on one link, so that the limit of sixteen is reached. */
 const misses = fc.tuple(node, node, fc.nat(20)).map(([from, to, count]) => {
-  const missed = Array.from({ length: count }, () => [false, from, to, 1000] as const);
-  return [[true, from, to, 0] as const, ...missed];
+  const missed = Array.from({ length: count }, () => ({ isAcked: false, from, to, laterUs: 1000 }));
+  return [{ isAcked: true, from, to, laterUs: 0 }, ...missed];
 });
 const anyHistory = fc.tuple(steps, misses, steps).map((parts) => parts.flat());
 
@@ -64,7 +68,7 @@ test("AckHistory keeps the last ACK time per link until too many ACKs are missed
 test("the comparison detects an entry that expires after a single miss", () => {
   class ExpiresAtOnce extends AckHistory {
     override recordMiss(transmitter: number, receiver: number): void {
-      for (let i = 0; i < MISSES; i++) super.recordMiss(transmitter, receiver);
+      for (let i = 0; i < MAX_MISSES; i++) super.recordMiss(transmitter, receiver);
     }
   }
   const clock = { nowUs: 0 };

@@ -1,4 +1,7 @@
-/** The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted. */
+/**
+ * Collisions and retries of unslotted CSMA-CA. `Harness` runs the MAC, given each link's SNR in dB and each node's MAC mode.
+ * It logs "air" when a transmission starts and "ended" with a send's outcome. `sendAt(µs, from, to)` broadcasts without `to`.
+ */
 import { describe, expect, test } from "vitest";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 
@@ -53,14 +56,15 @@ describe("unslotted CSMA-CA", () => {
 
 // The standard's default is three retries.
 test.each([
-  [undefined, 4],
-  [0, 1],
-  [15, 16],
-])("with `retries` of %s, an unacknowledged frame is transmitted %i times", (retries, times) => {
+  { retries: undefined, times: 4 },
+  { retries: 0, times: 1 },
+  { retries: 15, times: 16 },
+])("with `retries` of $retries, an unacknowledged frame is transmitted $times times", ({ retries, times }) => {
+  const [sender, receiver] = [0, 1];
   const harness = new Harness(() => 20, [ALWAYS_ON, ALWAYS_ON], { retries });
-  harness.at(1, () => harness.medium.powerDown(1));
-  harness.sendAt(1000, 0, 1);
+  harness.at(1, () => harness.medium.powerDown(receiver));
+  harness.sendAt(1000, sender, receiver);
   harness.run(1_000_000);
-  expect(harness.of("air", 0)).toHaveLength(times);
-  expect(harness.of("ended", 0)).toMatchObject([{ detail: "lost" }]);
+  expect(harness.of("air", sender)).toHaveLength(times);
+  expect(harness.of("ended", sender)).toMatchObject([{ detail: "lost" }]);
 });

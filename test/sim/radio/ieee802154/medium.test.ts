@@ -1,6 +1,6 @@
 /**
  * The IEEE 802.15.4 MAC with always-on radios. Times: back-off period 320 µs, CCA 128, turnaround 192, ACK 352, default frame 2,144.
- * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ * `Harness` runs the MAC, given each link's SNR in dB and each node's MAC mode. `of(kind, node)` and `count(kind, detail)` query its log.
  * In the log, "air" has "start airtime bytes" as `detail`; `other` is the sender for "delivered" and "outcome", and the token for "ended".
  */
 import fc from "fast-check";
@@ -9,16 +9,24 @@ import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import * as phy from "../../../../sim/radio/ieee802154/standard.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 
-const two = [ALWAYS_ON, ALWAYS_ON];
-const three = [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON];
-const loud = (): number => 20;
+const TWO_NODES = [ALWAYS_ON, ALWAYS_ON];
+const THREE_NODES = [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON];
+const strongSnrDb = (): number => 20;
 /** Nodes 0 and 2 are hidden from each other. Node 1 receives both, and node 2 more strongly. */
-const hidden = (from: number, to: number): number => (from + to === 2 && from !== 1 ? SILENT : from === 2 ? 40 : 20);
+function hidden(from: number, to: number): number {
+  if (from !== 1 && to !== 1) return SILENT;
+  return from === 2 ? 40 : 20;
+}
+
+/** Queues a frame, by default a broadcast. The token identifies it in the log. */
+function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
+  harness.sendAt(atUs, from, to, bytes, token);
+}
 
 describe("one frame", () => {
   test("arrives after back-off, CCA, turnaround and airtime", () => {
-    const harness = new Harness(loud, two);
-    harness.sendAt(1000, 0, -1, 50);
+    const harness = new Harness(strongSnrDb, TWO_NODES);
+    send(harness, { atUs: 1000, from: 0, bytes: 50 });
     harness.run(20_000);
     const [delivered] = harness.of("delivered");
     const [air] = harness.of("air");
@@ -32,8 +40,8 @@ describe("one frame", () => {
   });
 
   test("a unicast is acknowledged on the air, and reported as acknowledged", () => {
-    const harness = new Harness(loud, three);
-    harness.sendAt(0, 0, 1);
+    const harness = new Harness(strongSnrDb, THREE_NODES);
+    send(harness, { atUs: 0, from: 0, to: 1 });
     harness.run(20_000);
     const [data, ack] = harness.of("air");
     expect(ack.node).toBe(1);
@@ -45,8 +53,8 @@ describe("one frame", () => {
   });
 
   test("a unicast to an unreachable node is transmitted four times and reported as lost", () => {
-    const harness = new Harness((from, to) => (from === 0 && to === 1 ? SILENT : 20), two);
-    harness.sendAt(0, 0, 1);
+    const harness = new Harness((from, to) => (from === 0 && to === 1 ? SILENT : 20), TWO_NODES);
+    send(harness, { atUs: 0, from: 0, to: 1 });
     harness.run(200_000);
     expect(harness.of("air")).toHaveLength(4);
     expect(harness.of("ended")[0].detail).toBe("lost");
@@ -54,8 +62,8 @@ describe("one frame", () => {
   });
 
   test("is retransmitted if its ACK is lost, but delivered once", () => {
-    const harness = new Harness((from, to) => (from === 1 && to === 0 ? SILENT : 20), two);
-    harness.sendAt(0, 0, 1);
+    const harness = new Harness((from, to) => (from === 1 && to === 0 ? SILENT : 20), TWO_NODES);
+    send(harness, { atUs: 0, from: 0, to: 1 });
     harness.run(200_000);
     expect(harness.of("air", 0)).toHaveLength(4);
     expect(harness.of("air", 1)).toHaveLength(4);
@@ -65,8 +73,8 @@ describe("one frame", () => {
 
   test("is lost to noise at the rate of the error model", () => {
     // 50 + 11 + 6 bytes at 0 dB: 1 − BER as in the error model's golden values, (1 − .0255152)^(536/160).
-    const harness = new Harness(() => 0, two);
-    for (let i = 0; i < 2000; i++) harness.sendAt(i * 20_000, 0);
+    const harness = new Harness(() => 0, TWO_NODES);
+    for (let i = 0; i < 2000; i++) send(harness, { atUs: i * 20_000, from: 0 });
     harness.run(2000 * 20_000);
     const expected = 2000 * (1 - 0.0255152) ** (536 / 160);
     // Four standard deviations; 0.083 is the loss probability.
@@ -77,9 +85,9 @@ describe("one frame", () => {
 
 describe("several frames", () => {
   test("a stronger hidden terminal destroys a frame, and the receiver stays locked on it until it ends", () => {
-    const harness = new Harness(hidden, three, { access: "aloha" });
-    harness.sendAt(0, 0);
-    harness.sendAt(500, 2);
+    const harness = new Harness(hidden, THREE_NODES, { access: "aloha" });
+    send(harness, { atUs: 0, from: 0 });
+    send(harness, { atUs: 500, from: 2 });
     harness.run(20_000);
     expect(harness.of("delivered")).toHaveLength(0);
     expect(harness.of("outcome", 1)).toMatchObject([
@@ -89,18 +97,18 @@ describe("several frames", () => {
   });
 
   test("a much stronger frame survives interference", () => {
-    const harness = new Harness(hidden, three, { access: "aloha" });
-    harness.sendAt(0, 2);
-    harness.sendAt(500, 0);
+    const harness = new Harness(hidden, THREE_NODES, { access: "aloha" });
+    send(harness, { atUs: 0, from: 2 });
+    send(harness, { atUs: 500, from: 0 });
     harness.run(20_000);
     expect(harness.of("delivered")).toMatchObject([{ node: 1, other: 2 }]);
   });
 
   test("interference that ends within a frame counts, but not by ns-3's rule", () => {
     const collide = (errorRule: "physical" | "ns3"): Harness => {
-      const harness = new Harness(hidden, three, { access: "aloha", errorRule });
-      harness.sendAt(0, 0, -1, 100);
-      harness.sendAt(500, 2, -1, 1);
+      const harness = new Harness(hidden, THREE_NODES, { access: "aloha", errorRule });
+      send(harness, { atUs: 0, from: 0, bytes: 100 });
+      send(harness, { atUs: 500, from: 2, bytes: 1 });
       return harness.run(20_000);
     };
     expect(collide("physical").of("delivered")).toHaveLength(0);
@@ -108,17 +116,18 @@ describe("several frames", () => {
   });
 
   test("a transmitting node receives nothing (half duplex)", () => {
-    const harness = new Harness(loud, two, { access: "aloha" });
-    harness.sendAt(0, 0);
-    harness.sendAt(500, 1);
+    const harness = new Harness(strongSnrDb, TWO_NODES, { access: "aloha" });
+    send(harness, { atUs: 0, from: 0 });
+    send(harness, { atUs: 500, from: 1 });
     harness.run(20_000);
     expect(harness.of("delivered")).toHaveLength(0);
     expect(harness.count("outcome", "half-duplex")).toBe(2);
   });
 
   test("carrier sensing avoids most collisions between nodes in range", () => {
-    const harness = new Harness(loud, three);
-    for (let i = 0; i < 200; i++) for (let node = 0; node < 2; node++) harness.sendAt(i * 50_000 + node * 700, node);
+    const harness = new Harness(strongSnrDb, THREE_NODES);
+    for (let i = 0; i < 200; i++)
+      for (let node = 0; node < 2; node++) send(harness, { atUs: i * 50_000 + node * 700, from: node });
     harness.run(200 * 50_000);
     // Two back-offs may end within one turnaround: about one pair in ten collides, of 400 frames.
     expect(harness.of("delivered", 2).length).toBeGreaterThan(340);
@@ -126,9 +135,9 @@ describe("several frames", () => {
   });
 
   test("frames beyond the queue capacity are dropped", () => {
-    const harness = new Harness(loud, two);
-    for (let i = 0; i < 30; i++) harness.sendAt(i, 0, -1, 116);
-    harness.sendAt(10, 1, -1, 10);
+    const harness = new Harness(strongSnrDb, TWO_NODES);
+    for (let i = 0; i < 30; i++) send(harness, { atUs: i, from: 0, bytes: 116 });
+    send(harness, { atUs: 10, from: 1, bytes: 10 });
     harness.run(1_000_000);
     const dropped = harness.of("ended", 0).filter(({ detail }) => detail === "dropped");
     // The harness's queues hold 8 frames.
@@ -138,10 +147,12 @@ describe("several frames", () => {
 });
 
 describe("random draws", () => {
+  /** Broadcasts and unicasts among nodes 0 to 3. Any further nodes are out of range. */
   const traffic = (nodes: number, seed: string): Harness => {
     const snr = (from: number, to: number): number => (Math.max(from, to) > 3 ? SILENT : 1);
     const harness = new Harness(snr, new Array(nodes).fill(ALWAYS_ON), { seed });
-    for (let i = 0; i < 300; i++) harness.sendAt(i * 1700, i % 4, i % 3 === 0 ? (i + 1) % 4 : -1);
+    for (let i = 0; i < 300; i++)
+      send(harness, { atUs: i * 1700, from: i % 4, to: i % 3 === 0 ? (i + 1) % 4 : TO_ALL });
     return harness.run(1_000_000);
   };
 
@@ -154,9 +165,9 @@ describe("random draws", () => {
 describe("power loss", () => {
   test("a receiver that is down gets nothing, and a frame whose sender dies is not delivered", () => {
     const broadcast = () => {
-      const harness = new Harness(loud, three);
+      const harness = new Harness(strongSnrDb, THREE_NODES);
       harness.at(0, () => harness.medium.powerDown(2));
-      harness.sendAt(1, 0);
+      send(harness, { atUs: 1, from: 0 });
       return harness;
     };
     const whole = broadcast().run(20_000);
@@ -174,11 +185,11 @@ describe("power loss", () => {
   test("a node that goes down cancels its pending transmission, even if it restarts before that was due", () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 6000 }), fc.integer({ min: 1, max: 3000 }), (downUs, awayUs) => {
-        const harness = new Harness(loud, three);
-        harness.sendAt(1, 0, TO_ALL, 50, 7);
+        const harness = new Harness(strongSnrDb, THREE_NODES);
+        send(harness, { atUs: 1, from: 0, token: 7 });
         harness.at(downUs, () => harness.medium.powerDown(0));
         harness.at(downUs + awayUs, () => harness.medium.powerUp(0));
-        harness.sendAt(downUs + awayUs + 1, 0, TO_ALL, 50, 8);
+        send(harness, { atUs: downUs + awayUs + 1, from: 0, token: 8 });
         harness.run(30_000);
         const since = harness.of("air", 0).filter(({ atUs }) => atUs > downUs);
         expect(since).toHaveLength(1);
@@ -194,8 +205,8 @@ describe("power loss", () => {
     const call = fc.record({ at: fc.nat(300_000), node: fc.nat(3), to: fc.integer({ min: -1, max: 3 }) });
     fc.assert(
       fc.property(fc.array(call, { maxLength: 60 }), (calls) => {
-        const harness = new Harness(loud, [...three, ALWAYS_ON]);
-        for (const { at, node, to } of calls) if (to !== node) harness.sendAt(at, node, to);
+        const harness = new Harness(strongSnrDb, [...THREE_NODES, ALWAYS_ON]);
+        for (const { at, node, to } of calls) if (to !== node) send(harness, { atUs: at, from: node, to });
         harness.run(1_000_000);
         for (let node = 0; node < 4; node++) {
           expect(harness.spentUs(node, "listen") + harness.spentUs(node, "transmit")).toBe(1_000_000);

@@ -1,4 +1,4 @@
-/** The error model of the 2.4 GHz O-QPSK PHY. Frames of 20 and 127 bytes have 160 and 1,016 bits. */
+/** The error model of the 2.4 GHz O-QPSK PHY of IEEE 802.15.4. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { exp, fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
@@ -7,23 +7,26 @@ import { SuccessTable } from "../../../../sim/net/air/success-table.ts";
 import { bitErrorRate, layer, logBitSuccess } from "../../../../sim/radio/ieee802154/phy.ts";
 import { BIT_US } from "../../../../sim/radio/ieee802154/standard.ts";
 
+/** Table of the log probability of surviving one µs, by linear SINR. */
 const { success } = layer;
-const ratioForSuccess = (bits: number, chance: number): number => success.ratioFor(bits * BIT_US, chance);
+const SHORT_BITS = 20 * 8;
+const LONG_BITS = 127 * 8;
+const ratioForSuccess = (bits: number, probability: number): number => success.ratioFor(bits * BIT_US, probability);
+/** Probability that a chunk, a stretch of bits at constant SINR, has no error. */
 const chunkSuccess = (sinr: number, bits: number): number => exp(bits * logBitSuccess(sinr));
 
 describe("bit error rate", () => {
   test("matches the values of ns-3's lr-wpan error model test", () => {
     // src/lr-wpan/test/lr-wpan-error-model-test.cc and the curve of IEEE Std 802.15.4-2006, annex E.
-    // SNR in dB, bit error rate, tolerance.
-    const published: readonly (readonly [number, number, number])[] = [
-      [5, 7.38e-14, 0.01e-14],
-      [2, 5.13e-7, 0.01e-7],
-      [-1, 0.00114, 0.00001],
-      [-4, 0.0391, 0.0001],
-      [-7, 0.175, 0.001],
+    const published = [
+      { snrDb: 5, ber: 7.38e-14, tolerance: 0.01e-14 },
+      { snrDb: 2, ber: 5.13e-7, tolerance: 0.01e-7 },
+      { snrDb: -1, ber: 0.00114, tolerance: 0.00001 },
+      { snrDb: -4, ber: 0.0391, tolerance: 0.0001 },
+      { snrDb: -7, ber: 0.175, tolerance: 0.001 },
     ];
-    for (const [db, rate, tolerance] of published)
-      expect(Math.abs(bitErrorRate(fromDecibel(db)) - rate)).toBeLessThan(tolerance);
+    for (const { snrDb, ber, tolerance } of published)
+      expect(Math.abs(bitErrorRate(fromDecibel(snrDb)) - ber)).toBeLessThan(tolerance);
   });
 
   test("is one half without a signal and falls as the signal grows", () => {
@@ -38,19 +41,21 @@ describe("bit error rate", () => {
 
 describe("frame error rate", () => {
   // Closed form of the same equation, 20 and 127 bytes. (Success probabilities multiply: 1 − (1 − .929263)^(127/20) = .99999995.)
-  const golden: readonly (readonly [number, number, number])[] = [
-    [-3, 0.929263, 0.99999995],
-    [-2, 0.565556, 0.994978],
-    [-1, 0.168012, 0.689011],
-    [0, 0.0255152, 0.151364],
-    [0.5, 0.00787168, 0.0489446],
-    [1, 0.00206378, 0.0130329],
-    [2, 8.20989e-5, 5.21214e-4],
+  const golden = [
+    { snrDb: -3, shortLoss: 0.929263, longLoss: 0.99999995 },
+    { snrDb: -2, shortLoss: 0.565556, longLoss: 0.994978 },
+    { snrDb: -1, shortLoss: 0.168012, longLoss: 0.689011 },
+    { snrDb: 0, shortLoss: 0.0255152, longLoss: 0.151364 },
+    { snrDb: 0.5, shortLoss: 0.00787168, longLoss: 0.0489446 },
+    { snrDb: 1, shortLoss: 0.00206378, longLoss: 0.0130329 },
+    { snrDb: 2, shortLoss: 8.20989e-5, longLoss: 5.21214e-4 },
   ];
-  test.each(golden)("at %f dB", (db, short, long) => {
-    expect(1 - chunkSuccess(fromDecibel(db), 160)).toBeCloseTo(short, 6);
-    expect(1 - chunkSuccess(fromDecibel(db), 1016)).toBeCloseTo(long, 6);
-    expect(1 - exp(1016 * BIT_US * success.logPerUs(fromDecibel(db)))).toBeCloseTo(long, 5);
+  test.each(golden)("at $snrDb dB", ({ snrDb, shortLoss, longLoss }) => {
+    const snr = fromDecibel(snrDb);
+    expect(1 - chunkSuccess(snr, SHORT_BITS)).toBeCloseTo(shortLoss, 6);
+    expect(1 - chunkSuccess(snr, LONG_BITS)).toBeCloseTo(longLoss, 6);
+    const successByTable = exp(LONG_BITS * BIT_US * success.logPerUs(snr));
+    expect(1 - successByTable).toBeCloseTo(longLoss, 5);
   });
 
   test("the success probability of a frame is the product of those of its chunks", () => {
@@ -63,12 +68,12 @@ describe("frame error rate", () => {
   });
 
   test("the signal-to-noise ratio for 1, 10 and 50 % loss", () => {
-    expect(toDecibel(ratioForSuccess(160, 0.99))).toBeCloseTo(0.4035, 3);
-    expect(toDecibel(ratioForSuccess(160, 0.9))).toBeCloseTo(-0.6889, 3);
-    expect(toDecibel(ratioForSuccess(160, 0.5))).toBeCloseTo(-1.8626, 3);
-    expect(toDecibel(ratioForSuccess(1016, 0.99))).toBeCloseTo(1.0924, 3);
-    expect(toDecibel(ratioForSuccess(1016, 0.9))).toBeCloseTo(0.1944, 3);
-    expect(toDecibel(ratioForSuccess(1016, 0.5))).toBeCloseTo(-0.7079, 3);
+    expect(toDecibel(ratioForSuccess(SHORT_BITS, 0.99))).toBeCloseTo(0.4035, 3);
+    expect(toDecibel(ratioForSuccess(SHORT_BITS, 0.9))).toBeCloseTo(-0.6889, 3);
+    expect(toDecibel(ratioForSuccess(SHORT_BITS, 0.5))).toBeCloseTo(-1.8626, 3);
+    expect(toDecibel(ratioForSuccess(LONG_BITS, 0.99))).toBeCloseTo(1.0924, 3);
+    expect(toDecibel(ratioForSuccess(LONG_BITS, 0.9))).toBeCloseTo(0.1944, 3);
+    expect(toDecibel(ratioForSuccess(LONG_BITS, 0.5))).toBeCloseTo(-0.7079, 3);
   });
 });
 
@@ -125,7 +130,10 @@ describe("noise", () => {
   test("at its sensitivity a receiver loses 1 % of frames of 20 bytes", () => {
     fc.assert(
       fc.property(fc.double({ min: -110, max: -80, noNaN: true }), (sensitivity) => {
-        expect(chunkSuccess(fromDecibel(sensitivity - noiseFloorDbm(layer, sensitivity)), 160)).toBeCloseTo(0.99, 4);
+        expect(chunkSuccess(fromDecibel(sensitivity - noiseFloorDbm(layer, sensitivity)), SHORT_BITS)).toBeCloseTo(
+          0.99,
+          4,
+        );
       }),
     );
   });

@@ -3,23 +3,36 @@ import { expect, it } from "vitest";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "../../../../sim/radio/ieee802154/parent-search.ts";
 import { runText } from "../../../support/scenarios.ts";
 
-it("a leaf detaches after four consecutive losses, and doubles the pause between attach attempts up to 20 minutes", () => {
+const [OTHER_LEAF, LEAF] = [0, 1];
+
+/** Records lost frames of the leaf. Returns, for each, whether it started a search. */
+const loseFrames = (search: ParentSearch, count: number) =>
+  Array.from({ length: count }, () => search.recordOutcome(LEAF, "lost"));
+
+it("a leaf detaches after four consecutive losses", () => {
   const search = new ParentSearch(2);
-  // `recordOutcome` returns whether a search starts or ends; `end` resets the leaf and returns whether it was searching.
-  const miss = (times: number) => Array.from({ length: times }, () => search.recordOutcome(1, "lost"));
-  expect(miss(3)).toEqual([false, false, false]);
-  expect(search.end(1)).toBe(false);
-  expect(miss(5)).toEqual([false, false, false, true, false]);
-  expect([search.isSearching(0), search.isSearching(1)]).toEqual([false, true]);
+  expect(loseFrames(search, 3)).toEqual([false, false, false]);
+  // `end` resets the leaf's count of losses.
+  const wasSearching = search.end(LEAF);
+  expect(wasSearching).toBe(false);
+  expect(loseFrames(search, 5)).toEqual([false, false, false, true, false]);
+  expect(search.isSearching(LEAF)).toBe(true);
+  expect(search.isSearching(OTHER_LEAF)).toBe(false);
+});
+
+it("a detached leaf doubles the pause between attach attempts up to 20 minutes, until its search ends", () => {
+  const search = new ParentSearch(2);
+  loseFrames(search, 5);
   const pausesS = Array.from({ length: 16 }, () => {
-    search.recordFailedAttempt(1);
-    return search.pauseUs(1) / 1e6;
+    search.recordFailedAttempt(LEAF);
+    return search.pauseUs(LEAF) / 1e6;
   });
   // The initial pause of 251 ms has already doubled once.
   expect(pausesS.slice(0, 3)).toEqual([0.502, 1.004, 2.008]);
   expect(pausesS.slice(-3)).toEqual([1200, 1200, 1200]);
-  expect(search.end(1)).toBe(true);
-  expect(search.isSearching(1)).toBe(false);
+  const wasSearching = search.end(LEAF);
+  expect(wasSearching).toBe(true);
+  expect(search.isSearching(LEAF)).toBe(false);
 });
 
 it("each attach attempt costs a leaf receive energy", () => {

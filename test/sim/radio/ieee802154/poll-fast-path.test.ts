@@ -1,4 +1,7 @@
-/** While no other event is due, the fast path runs the steps of a sleepy leaf's poll without kernel events. Results must not change. */
+/**
+ * While no other event is due, the fast path runs the steps of a sleepy leaf's poll without kernel events. Results must not change.
+ * `Harness` runs the MAC alone and logs its events in `reports`. A digest is a hash of the events of a whole simulation.
+ */
 import { expect, test } from "vitest";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
@@ -14,7 +17,7 @@ const UNTIL_US = 120_000_000;
 const STEPS = 5;
 
 /** Counts the steps that the fast path executes without an event. */
-class Counting extends Kernel {
+class CountingKernel extends Kernel {
   passed = 0;
 
   override pass(delayUs: number): void {
@@ -23,33 +26,38 @@ class Counting extends Kernel {
   }
 }
 
-class StepByStep extends Kernel {
+/** Never reports a time without events, which disables the fast path. */
+class StepByStepKernel extends Kernel {
   override isQuietFor(): boolean {
     return false;
   }
 }
 
 /** A parent, an overhearing neighbour, and leaves that poll often enough to contend. Some links lose frames to noise. */
-function polled(kernel: Kernel, seed: string): Harness {
+function runPolling(kernel: Kernel, seed: string): Harness {
   const leaf: ListeningPolicy = { kind: "sleepy-leaf", pollIntervalUs: 300_000, parent: 0 };
   const policies = [ALWAYS_ON, ALWAYS_ON, ...Array.from({ length: LEAVES }, () => leaf)];
-  const harness = new Harness((from, to) => -1 + ((from + to) % 9), policies, {
+  const snrDb = (from: number, to: number) => -1 + ((from + to) % 9);
+  const harness = new Harness(snrDb, policies, {
     seed,
     kernel,
     clockDriftPpm: (node) => node * 40,
+    // Drops about 1 % of the frames.
     isTaken: (from, to, startUs) => (startUs + from + to) % 97 === 0,
   });
-  for (let i = 0; i < 60; i++) {
-    harness.sendAt(1_900_003 * i + 17, 0, 2 + (i % LEAVES), 60, i);
-    harness.sendAt(1_900_003 * i + 1_200_000, 2 + ((i * 5) % LEAVES), 0, 40, i);
+  const [parent, firstLeaf, downlinkBytes, uplinkBytes] = [0, 2, 60, 40];
+  for (let round = 0; round < 60; round++) {
+    const startUs = 1_900_003 * round;
+    harness.sendAt(startUs + 17, parent, firstLeaf + (round % LEAVES), downlinkBytes, round);
+    harness.sendAt(startUs + 1_200_000, firstLeaf + ((round * 5) % LEAVES), parent, uplinkBytes, round);
   }
   return harness.run(UNTIL_US);
 }
 
 test.each(["a", "b", "c"])("the fast path for polls matches event-by-event simulation (seed %s)", (seed) => {
-  const kernel = new Counting();
-  const fastPath = polled(kernel, seed);
-  const stepped = polled(new StepByStep(), seed);
+  const kernel = new CountingKernel();
+  const fastPath = runPolling(kernel, seed);
+  const stepped = runPolling(new StepByStepKernel(), seed);
   expect(kernel.passed).toBeGreaterThan(1000 * STEPS);
   expect(fastPath.kernel.fired).toBe(stepped.kernel.fired);
   expect(fastPath.reports).toEqual(stepped.reports);
@@ -62,7 +70,7 @@ test.each(["a", "b", "c"])("the fast path for polls matches event-by-event simul
 });
 
 test("battery depletion during a poll is the same with and without the fast path", () => {
-  const ended = new Set<number>();
+  const deathTimesUs = new Set<number>();
   for (let i = 0; i < 60; i++) {
     const positions = [20, 25, 30, 35].map((x) => ({ x, y: x % 2 === 0 ? 10 : -10 }));
     const spec = radioWorldOf({
@@ -80,8 +88,8 @@ test("battery depletion during a poll is the same with and without the fast path
     for (const world of [fastPath, stepped]) world.run();
     expect(fastPath.diedUs).toEqual(stepped.diedUs);
     expect(fastPath.digest.total()).toBe(stepped.digest.total());
-    for (const diedUs of stepped.diedUs) if (diedUs < spec.durationUs) ended.add(diedUs);
+    for (const diedUs of stepped.diedUs) if (diedUs < spec.durationUs) deathTimesUs.add(diedUs);
   }
   // The batteries ran out at many different times.
-  expect(ended.size).toBeGreaterThan(60);
+  expect(deathTimesUs.size).toBeGreaterThan(60);
 });

@@ -1,4 +1,7 @@
-/** Radio frame buffers are reused, so reading a frame after its release must not affect a run. */
+/**
+ * Radio frame buffers are pooled and reused, so nothing may read a frame after its release. The tests overwrite ("poison") released
+ * buffers and compare digests, the hashes of a run's events. `radioRecipe` generates random IEEE 802.15.4 networks of 2 to 6 nodes.
+ */
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../../sim/host.ts";
@@ -30,7 +33,7 @@ function poison(): void {
 
 interface RunSummary {
   readonly digest: string;
-  readonly given: number;
+  readonly releasedBuffers: number;
 }
 
 /** A run's digest, and the number of pooled buffers that were released. */
@@ -38,9 +41,9 @@ function summarise(spec: WorldSpec, protocol: Protocol): RunSummary {
   const isGiven = vi.spyOn(FrameBufferPool.prototype, "isGiven");
   const world = new World(spec, protocol);
   world.run();
-  const given = isGiven.mock.results.filter(({ value }) => value === true).length;
+  const releasedBuffers = isGiven.mock.results.filter(({ value }) => value === true).length;
   isGiven.mockRestore();
-  return { digest: world.digest.total(), given };
+  return { digest: world.digest.total(), releasedBuffers };
 }
 
 /** Broadcasts its name periodically; each name is forwarded for three hops. */
@@ -84,7 +87,8 @@ describe("the comparison", () => {
   });
 
   it("is exercised: the runs release pooled buffers", () => {
-    for (const protocol of Object.values(PROTOCOLS)) expect(summarise(spec, protocol).given).toBeGreaterThan(5);
+    for (const protocol of Object.values(PROTOCOLS))
+      expect(summarise(spec, protocol).releasedBuffers).toBeGreaterThan(5);
   });
 
   it("detects a queue that releases a buffer on enqueuing instead of after sending", () => {
@@ -99,9 +103,21 @@ describe("the comparison", () => {
   });
 });
 
+/** For pushes whose destination and token do not matter. */
+const [ANY_DESTINATION, ANY_TOKEN] = [0, 0];
+
 /** Random queue operations, on pooled buffers and on buffers of the caller. */
 const anySteps = fc.array(
-  fc.record({ node: fc.nat(2), bytes: fc.integer({ min: 1, max: 2 }), isOurs: fc.boolean(), what: fc.nat(9) }),
+  fc.record({
+    node: fc.nat(2),
+    bytes: fc.integer({ min: 1, max: 2 }),
+    isPooled: fc.boolean(),
+    action: fc.oneof(
+      { arbitrary: fc.constant("push"), weight: 6 },
+      { arbitrary: fc.constant("remove"), weight: 3 },
+      { arbitrary: fc.constant("clear"), weight: 1 },
+    ),
+  }),
   { maxLength: 60 },
 );
 
@@ -111,21 +127,20 @@ describe("FrameQueue", () => {
       fc.property(anySteps, (steps) => {
         const queue = new FrameQueue(Uint16Array.of(4, 4, 4));
         const queued: Uint8Array[][] = [[], [], []];
-        const theirs = new Set<Uint8Array>();
-        for (const { node, bytes, isOurs, what } of steps) {
-          // `what` below 3 removes a frame, 9 clears the queue, and the rest enqueue one.
-          if (what < 3 && queue.size(node) > 0) {
+        const callersBuffers = new Set<Uint8Array>();
+        for (const { node, bytes, isPooled, action } of steps) {
+          if (action === "remove" && queue.size(node) > 0) {
             queue.remove(node, queue.firstHead(node));
             queued[node].shift();
-          } else if (what === 9) {
+          } else if (action === "clear") {
             queue.clear(node);
             queued[node] = [];
           } else {
-            const frame = isOurs ? queue.buffer(bytes) : new Uint8Array(bytes);
+            const frame = isPooled ? queue.buffer(bytes) : new Uint8Array(bytes);
             expect(queued.flat()).not.toContain(frame);
-            expect(theirs.has(frame)).toBe(false);
-            if (!isOurs) theirs.add(frame);
-            if (queue.push(node, 0, frame, 0)) queued[node].push(frame);
+            expect(callersBuffers.has(frame)).toBe(false);
+            if (!isPooled) callersBuffers.add(frame);
+            if (queue.push(node, ANY_DESTINATION, frame, ANY_TOKEN)) queued[node].push(frame);
           }
           queued.forEach((frames, one) => {
             expect(queue.bytesOf(queue.firstHead(one))).toBe(frames[0] ?? queue.bytesOf(NO_FRAME));
@@ -137,13 +152,14 @@ describe("FrameQueue", () => {
   });
 
   it("reuses the buffer of a sent frame, but not that of an aborted one", () => {
+    const node = 0;
     const queue = new FrameQueue(Uint16Array.of(2));
     const frame = queue.buffer(5);
-    queue.push(0, 0, frame, 0);
-    queue.remove(0, queue.firstHead(0));
+    queue.push(node, ANY_DESTINATION, frame, ANY_TOKEN);
+    queue.remove(node, queue.firstHead(node));
     expect(queue.buffer(5)).toBe(frame);
-    queue.push(0, 0, frame, 0);
-    queue.clear(0);
+    queue.push(node, ANY_DESTINATION, frame, ANY_TOKEN);
+    queue.clear(node);
     expect(queue.buffer(5)).not.toBe(frame);
   });
 });

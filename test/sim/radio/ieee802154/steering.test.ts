@@ -1,7 +1,7 @@
 /**
  * Steered LPL: channel checks that follow the node's drifting clock and a phase set by the protocol.
  * A sender repeats its frame (a strobe) only for a guard time around the expected check, or for a whole interval without a guard time.
- * `keepRhythm(node, time of a check, guard time, now)` sets the phase. A "copies" entry's `other` is the number of copies less one.
+ * `Harness` runs the MAC with node 0 as the sender. It logs each strobe as "copies", with the number of copies less one as `other`.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -18,9 +18,15 @@ const STEERED: ListeningPolicy = {
   spreadUs: 0,
   clockTolerancePpm: 20,
 };
-const loud = (): number => 20;
+const strongSnrDb = (): number => 20;
 
-const listeningOf = (driftPpm: number): WakeSchedule =>
+/** Lets a node check the channel at `checkAtUs` and once per interval from then on. */
+function setPhase(harness: Harness, node: number, { checkAtUs, guardUs }): void {
+  harness.medium.listening.keepRhythm(node, checkAtUs, guardUs, harness.kernel.nowUs);
+}
+
+/** The wake schedule of a steered node 0. Its `keepRhythm(node, time of a check, guard time, now)` sets the phase. */
+const scheduleWithDrift = (driftPpm: number): WakeSchedule =>
   new WakeSchedule([STEERED, ALWAYS_ON], radioKeys("steered", 2).listeningPhase, () => driftPpm);
 
 describe("steered channel checks", () => {
@@ -30,12 +36,12 @@ describe("steered channel checks", () => {
         fc.double({ min: -500, max: 500, noNaN: true }),
         fc.double({ min: 0, max: 1e9, noNaN: true }),
         fc.integer({ min: 0, max: 1e10 }),
-        (driftPpm, beatUs, nowUs) => {
-          const listening = listeningOf(driftPpm);
-          listening.keepRhythm(0, beatUs, undefined, 0);
+        (driftPpm, checkAtUs, nowUs) => {
+          const listening = scheduleWithDrift(driftPpm);
+          listening.keepRhythm(0, checkAtUs, undefined, 0);
           const interval = INTERVAL_US / (1 + driftPpm / 1e6);
           const next = listening.nextWakeUs(0, nowUs);
-          const cycles = (next - beatUs) / interval;
+          const cycles = (next - checkAtUs) / interval;
           expect(Number.isInteger(next) && next >= nowUs).toBe(true);
           // Rounded up to a whole µs, plus the floating-point error of 10⁵ cycles.
           expect((cycles - Math.floor(cycles + 1e-4)) * interval).toBeLessThan(1.1);
@@ -48,11 +54,11 @@ describe("steered channel checks", () => {
   });
 
   test("shift with clock drift", () => {
-    const drifting = listeningOf(100);
-    const right = listeningOf(0);
-    for (const one of [drifting, right]) one.keepRhythm(0, 0, undefined, 0);
+    const drifting = scheduleWithDrift(100);
+    const exact = scheduleWithDrift(0);
+    for (const one of [drifting, exact]) one.keepRhythm(0, 0, undefined, 0);
     // 100 ppm of an hour are 360 ms, which is not a multiple of the interval.
-    const apart = right.nextWakeUs(0, 3600e6) - drifting.nextWakeUs(0, 3600e6);
+    const apart = exact.nextWakeUs(0, 3600e6) - drifting.nextWakeUs(0, 3600e6);
     expect(apart % INTERVAL_US).not.toBe(0);
   });
 
@@ -62,22 +68,26 @@ describe("steered channel checks", () => {
   });
 });
 
-/**
- * Node 0 broadcasts 30 s after all phases were set. Returns the receivers, the misses and the number of copies.
- * @param offUs each receiver's phase offset from the sender
- * @param guardUs the phase error that the sender allows for
- */
-function broadcast(offUs: readonly number[], guardUs: number | undefined, driftPpm = 0, sender = STEERED) {
+interface BroadcastOptions {
+  /** Each receiver's phase offset from the sender. */
+  offsetsUs: readonly number[];
+  /** The phase error that the sender allows for. */
+  guardUs?: number;
+  /** The sender's clock drift; the receivers drift the opposite way. */
+  driftPpm?: number;
+  sender?: ListeningPolicy;
+}
+
+/** Node 0 broadcasts 30 s after all phases were set. Returns the receivers, the misses and the number of copies. */
+function broadcast({ offsetsUs, guardUs, driftPpm = 0, sender = STEERED }: BroadcastOptions) {
   const drift = (node: number) => (node === 0 ? driftPpm : -driftPpm);
-  const harness = new Harness(loud, [sender, ...offUs.map(() => STEERED)], { clockDriftPpm: drift });
-  harness.medium.listening.keepRhythm(0, 1_000_000, guardUs, harness.kernel.nowUs);
-  offUs.forEach((off, i) => {
-    harness.medium.listening.keepRhythm(i + 1, 1_000_000 + off, guardUs, harness.kernel.nowUs);
-  });
+  const harness = new Harness(strongSnrDb, [sender, ...offsetsUs.map(() => STEERED)], { clockDriftPpm: drift });
+  for (const [node, offsetUs] of [0, ...offsetsUs].entries())
+    setPhase(harness, node, { checkAtUs: 1_000_000 + offsetUs, guardUs });
   harness.sendAt(30_000_123, 0);
   harness.run(31_000_000);
   return {
-    got: harness.of("delivered").map(({ node }) => node),
+    receivers: harness.of("delivered").map(({ node }) => node),
     missed: harness.of("outcome").filter(({ detail }) => detail === "not-listening").length,
     copies: harness.of("copies", 0)[0].other + 1,
   };
@@ -87,42 +97,40 @@ describe("a broadcast with a guard time", () => {
   const NEAR = [-2900, -1000, 0, 1000, 2900];
 
   test("reaches all receivers within the guard time, with under a fifth of the copies", () => {
-    const short = broadcast(NEAR, 3000);
-    const whole = broadcast(NEAR, undefined);
-    expect([...short.got].sort()).toEqual([1, 2, 3, 4, 5]);
-    expect([...whole.got].sort()).toEqual([1, 2, 3, 4, 5]);
+    const short = broadcast({ offsetsUs: NEAR, guardUs: 3000 });
+    const whole = broadcast({ offsetsUs: NEAR });
+    expect([...short.receivers].sort()).toEqual([1, 2, 3, 4, 5]);
+    expect([...whole.receivers].sort()).toEqual([1, 2, 3, 4, 5]);
     expect(short.copies).toBeLessThan(whole.copies / 5);
   });
 
   test("misses receivers far outside the guard time, which a full-interval strobe reaches", () => {
     const far = [0, 40_000, 60_000];
-    expect(broadcast(far, 3000).got).toEqual([1]);
-    expect(broadcast(far, 3000).missed).toBe(2);
-    expect([...broadcast(far, undefined).got].sort()).toEqual([1, 2, 3]);
-    expect([...broadcast(far, 62_000).got].sort()).toEqual([1, 2, 3]);
+    expect(broadcast({ offsetsUs: far, guardUs: 3000 }).receivers).toEqual([1]);
+    expect(broadcast({ offsetsUs: far, guardUs: 3000 }).missed).toBe(2);
+    expect([...broadcast({ offsetsUs: far }).receivers].sort()).toEqual([1, 2, 3]);
+    expect([...broadcast({ offsetsUs: far, guardUs: 62_000 }).receivers].sort()).toEqual([1, 2, 3]);
   });
 
   test("is lost once clocks have drifted apart by more than the guard time", () => {
     // Half a minute at 2 × 20 ppm is 1.2 ms; at 2 × 400 ppm it is 24 ms.
-    // broadcast(receivers' offsets in µs, guard time in µs, drift in ppm)
-    expect(broadcast([0], 3000, 20).got).toEqual([1]);
-    expect(broadcast([0], 3000, 400)).toMatchObject({ got: [], missed: 1 });
-    expect(broadcast([0], 30_000, 400).got).toEqual([1]);
+    expect(broadcast({ offsetsUs: [0], guardUs: 3000, driftPpm: 20 }).receivers).toEqual([1]);
+    expect(broadcast({ offsetsUs: [0], guardUs: 3000, driftPpm: 400 })).toMatchObject({ receivers: [], missed: 1 });
+    expect(broadcast({ offsetsUs: [0], guardUs: 30_000, driftPpm: 400 }).receivers).toEqual([1]);
   });
 
   test("is also timed to the neighbours' checks if an always-on gateway sends it", () => {
-    expect(broadcast(NEAR, 3000, 0, ALWAYS_ON as typeof STEERED).got).toHaveLength(5);
-    expect(broadcast(NEAR, 3000, 0, ALWAYS_ON as typeof STEERED).copies).toBeLessThan(
-      broadcast(NEAR, undefined).copies / 5,
-    );
+    const fromGateway = broadcast({ offsetsUs: NEAR, guardUs: 3000, sender: ALWAYS_ON });
+    expect(fromGateway.receivers).toHaveLength(5);
+    expect(fromGateway.copies).toBeLessThan(broadcast({ offsetsUs: NEAR }).copies / 5);
   });
 
   test("lasts a full interval if the guard time exceeds half of it, or a neighbour is not steered", () => {
-    const whole = broadcast([0], undefined).copies;
-    expect(broadcast([0], INTERVAL_US / 2 + 1).copies).toBe(whole);
+    const whole = broadcast({ offsetsUs: [0] }).copies;
+    expect(broadcast({ offsetsUs: [0], guardUs: INTERVAL_US / 2 + 1 }).copies).toBe(whole);
     const independent: ListeningPolicy = { ...STEERED, phase: "independent" } as ListeningPolicy;
-    const harness = new Harness(loud, [STEERED, STEERED, independent]);
-    for (const node of [0, 1]) harness.medium.listening.keepRhythm(node, 1_000_000, 3000, harness.kernel.nowUs);
+    const harness = new Harness(strongSnrDb, [STEERED, STEERED, independent]);
+    for (const node of [0, 1]) setPhase(harness, node, { checkAtUs: 1_000_000, guardUs: 3000 });
     harness.sendAt(30_000_123, 0);
     harness.run(31_000_000);
     expect(harness.of("delivered")).toHaveLength(2);
@@ -131,10 +139,10 @@ describe("a broadcast with a guard time", () => {
 });
 
 describe("a unicast with a guard time", () => {
-  const unicast = (offUs: number) => {
-    const harness = new Harness(loud, [STEERED, STEERED]);
-    harness.medium.listening.keepRhythm(0, 1_000_000, 3000, harness.kernel.nowUs);
-    harness.medium.listening.keepRhythm(1, 1_000_000 + offUs, 3000, harness.kernel.nowUs);
+  const unicast = ({ offsetUs }: { offsetUs: number }) => {
+    const harness = new Harness(strongSnrDb, [STEERED, STEERED]);
+    setPhase(harness, 0, { checkAtUs: 1_000_000, guardUs: 3000 });
+    setPhase(harness, 1, { checkAtUs: 1_000_000 + offsetUs, guardUs: 3000 });
     harness.sendAt(30_000_123, 0, 1);
     harness.sendAt(40_000_123, 0, 1);
     harness.run(50_000_000);
@@ -145,13 +153,13 @@ describe("a unicast with a guard time", () => {
   };
 
   test("needs few copies if the receiver is within the guard time", () => {
-    const { acknowledged, copies } = unicast(2000);
+    const { acknowledged, copies } = unicast({ offsetUs: 2000 });
     expect(acknowledged).toBe(2);
     for (const count of copies) expect(count).toBeLessThan(8);
   });
 
   test("otherwise falls back to a full-interval strobe after the first failure, and is delivered", () => {
-    const { acknowledged, copies } = unicast(60_000);
+    const { acknowledged, copies } = unicast({ offsetUs: 60_000 });
     expect(acknowledged).toBe(2);
     expect(copies.length).toBeGreaterThan(2);
     expect(Math.max(...copies)).toBeGreaterThan(10);

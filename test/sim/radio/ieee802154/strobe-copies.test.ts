@@ -1,7 +1,7 @@
 /**
  * Receivers of a strobe's copies: retries, shared events, and nodes that go down during a copy.
  * Under low-power listening (LPL), a sender repeats its frame (a strobe) until the receivers wake. `isTaken` injects frame losses.
- * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ * `Harness` runs the MAC, given the SNR of each link in dB and the MAC mode of each node; `of(kind, node)` queries its event log.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -24,18 +24,24 @@ const LOCKED = { ...LPL, phase: "locked" } as const;
 const COPY_US = 2144;
 const PERIOD_US = COPY_US + COPY_GAP_US;
 const RUN_US = 1_000_000;
-const loud = () => 20;
+const strongSnrDb = () => 20;
+
+/** Queues a frame, by default a broadcast. The token identifies it in the log. */
+function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
+  harness.sendAt(atUs, from, to, bytes, token);
+}
 const outcomesAt = (harness: Harness, node: number) => harness.of("outcome", node).map(({ detail }) => detail);
 const KINDS = [
   ["broadcast", TO_ALL],
   ["unicast", 1],
 ] as const;
 
+// Node 0 sends and node 1 receives.
 describe.each(KINDS)("the receiver of a %s", (_, to) => {
   const afterLosing = (copies: number) => {
     let left = copies;
-    const harness = new Harness(loud, [LPL, LPL], { isTaken: (from) => from === 0 && left-- > 0 });
-    harness.sendAt(0, 0, to);
+    const harness = new Harness(strongSnrDb, [LPL, LPL], { isTaken: (from) => from === 0 && left-- > 0 });
+    send(harness, { atUs: 0, from: 0, to });
     return harness.run(RUN_US);
   };
 
@@ -44,19 +50,20 @@ describe.each(KINDS)("the receiver of a %s", (_, to) => {
     expect(outcomesAt(retried, 1)).toEqual(["received"]);
     expect(retried.of("delivered")[0].atUs - direct.of("delivered")[0].atUs).toBe(copies * PERIOD_US);
     expect(retried.spentUs(1, "listen") - direct.spentUs(1, "listen")).toBe(copies * PERIOD_US);
-    expect([direct.wakeUps[1], retried.wakeUps[1]]).toEqual([1, 1]);
+    expect(direct.wakeUps[1]).toBe(1);
+    expect(retried.wakeUps[1]).toBe(1);
   });
 
   test("wakes up again for the next strobe", () => {
-    const harness = new Harness(loud, [LPL, LPL]);
-    harness.sendAt(0, 0, to);
-    harness.sendAt(500_000, 0, to);
+    const harness = new Harness(strongSnrDb, [LPL, LPL]);
+    send(harness, { atUs: 0, from: 0, to });
+    send(harness, { atUs: 500_000, from: 0, to });
     expect(harness.run(RUN_US).wakeUps[1]).toBe(2);
   });
 
   test("sleeps again if the sender goes down during its copy", () => {
-    const harness = new Harness(loud, [LPL, LPL]);
-    harness.sendAt(0, 0, to);
+    const harness = new Harness(strongSnrDb, [LPL, LPL]);
+    send(harness, { atUs: 0, from: 0, to });
     harness.at(afterLosing(0).of("delivered")[0].atUs - 1000, () => harness.medium.powerDown(0));
     harness.run(RUN_US);
     expect(outcomesAt(harness, 1)).toEqual(["sender-died"]);
@@ -65,11 +72,13 @@ describe.each(KINDS)("the receiver of a %s", (_, to) => {
 
   test("sleeps again if the sender goes down while it waits out a jammed copy", () => {
     // Node 2 receives nothing, and its strobe for node 3 jams node 0's at node 1.
-    const snrDb = (from: number, at: number) => (at === 1 ? (from === 2 ? 40 : 20) : SILENT);
-    const reaches = (from: number, at: number) => (from === 2 && at === 3 ? 20 : snrDb(from, at));
-    const harness = new Harness(reaches, [LPL, LPL, LPL, LPL]);
-    harness.sendAt(0, 0, to);
-    harness.sendAt(0, 2, 3);
+    const snrDb = (from: number, to: number) => {
+      if (to === 1) return from === 2 ? 40 : 20;
+      return from === 2 && to === 3 ? 20 : SILENT;
+    };
+    const harness = new Harness(snrDb, [LPL, LPL, LPL, LPL]);
+    send(harness, { atUs: 0, from: 0, to });
+    send(harness, { atUs: 0, from: 2, to: 3 });
     const downUs = afterLosing(0).of("delivered")[0].atUs - 1000;
     harness.run(downUs);
     expect(harness.medium.air.mode[1]).toBe(RADIO_MODE.listening);
@@ -80,9 +89,10 @@ describe.each(KINDS)("the receiver of a %s", (_, to) => {
 });
 
 describe("a broadcast", () => {
+  /** A broadcast by node 0 in a phase-locked network, not yet run. */
   const broadcast = (receivers: number) => {
-    const harness = new Harness(loud, new Array(receivers + 1).fill(LOCKED));
-    harness.sendAt(0, 0);
+    const harness = new Harness(strongSnrDb, new Array(receivers + 1).fill(LOCKED));
+    send(harness, { atUs: 0, from: 0 });
     return harness;
   };
 
@@ -103,8 +113,8 @@ describe("a broadcast", () => {
 
   test("reaches a receiver that restarts during a copy with the whole next copy", () => {
     const build = () => {
-      const harness = new Harness(loud, [LPL, ALWAYS_ON, LPL]);
-      harness.sendAt(0, 0);
+      const harness = new Harness(strongSnrDb, [LPL, ALWAYS_ON, LPL]);
+      send(harness, { atUs: 0, from: 0 });
       return harness;
     };
     const { atUs } = build().run(RUN_US).of("delivered", 1)[0];
@@ -114,7 +124,7 @@ describe("a broadcast", () => {
     expect(harness.run(RUN_US).of("delivered", 1)).toMatchObject([{ atUs: atUs + PERIOD_US }]);
   });
 
-  test("arrives at most once, at the end of a copy, and leaves no radio on, under outages and shuffled ties", () => {
+  test("arrives at most once, at the end of a copy, and leaves no radio on, under outages and any order of ties", () => {
     const node = fc.nat(5);
     const outage = fc.record({ node, atUs: fc.integer({ min: 110_000, max: 150_000 }), forUs: fc.nat(5000) });
     let delivered = 0;
@@ -132,15 +142,18 @@ describe("a broadcast", () => {
             kernel: new Kernel(key),
             isTaken: (from, to, atUs) => (from + to + atUs) % 3 === 0,
           });
-          for (const sender of senders) harness.sendAt(50_000, sender);
+          for (const sender of senders) send(harness, { atUs: 50_000, from: sender });
           for (const { node, atUs, forUs } of outages) {
             harness.at(atUs, () => harness.medium.powerDown(node));
             harness.at(atUs + forUs, () => harness.medium.powerUp(node));
           }
           const deliveries = harness.run(10 * RUN_US).of("delivered");
-          expect(new Set(deliveries.map(({ node, other }) => `${node} ${other}`)).size).toBe(deliveries.length);
-          for (const { atUs, other } of deliveries)
-            expect((atUs - harness.of("air", other)[0].atUs) % PERIOD_US).toBe(COPY_US);
+          const links = new Set(deliveries.map(({ node: receiver, other: sender }) => `${sender} to ${receiver}`));
+          expect(links.size).toBe(deliveries.length);
+          for (const { atUs, other: sender } of deliveries) {
+            const strobeStartUs = harness.of("air", sender)[0].atUs;
+            expect((atUs - strobeStartUs) % PERIOD_US).toBe(COPY_US);
+          }
           expect([...harness.medium.air.mode]).toEqual(new Array(6).fill(RADIO_MODE.asleep));
           delivered += deliveries.length;
         },
@@ -157,15 +170,18 @@ test("a schedule yields each receiver at its first copy and at each retry, and n
   fc.assert(
     fc.property(fc.array(fc.record({ first: fc.nat(12), retries: fc.nat(3) }), { maxLength: 20 }), (receivers) => {
       schedule.clear();
-      for (const [edge, { first }] of receivers.entries()) schedule.add(edge, first);
+      for (const [receiver, { first }] of receivers.entries()) schedule.add(receiver, first);
       const copies: number[][] = receivers.map(() => []);
       while (schedule.nextCopy() !== NO_COPY) {
         const { retryCount } = schedule;
         const count = schedule.take(taken);
         expect(count).toBeGreaterThan(0);
-        for (const [i, edge] of taken.subarray(0, count).entries()) {
-          expect(i < retryCount).toBe(copies[edge].length > 0);
-          if (copies[edge].push(schedule.copy) <= receivers[edge].retries) schedule.retry(edge);
+        for (const [i, receiver] of taken.subarray(0, count).entries()) {
+          // Receivers that retry come first.
+          const isRetry = copies[receiver].length > 0;
+          expect(i < retryCount).toBe(isRetry);
+          copies[receiver].push(schedule.copy);
+          if (copies[receiver].length <= receivers[receiver].retries) schedule.retry(receiver);
         }
       }
       expect(copies).toEqual(

@@ -5,6 +5,8 @@ import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import { TURNAROUND_US } from "../../../../sim/radio/ieee802154/standard.ts";
 import { NO_EDGE, StrobeTable } from "../../../../sim/radio/ieee802154/strobing.ts";
 
+const [IDLE_NODE, SENDER] = [0, 1];
+
 /** A strobe, the copy before which it is paused, and the length of the pause. */
 const strobe = fc.record({
   copyUs: fc.integer({ min: 500, max: 4_300 }),
@@ -18,33 +20,35 @@ test("StrobeTable counts only the copies sent outside pauses, over consecutive s
   fc.assert(
     fc.property(fc.array(strobe, { minLength: 1, maxLength: 4 }), (strobes) => {
       const clock = { nowUs: 1000 };
-      const trains = new StrobeTable(2, clock);
+      const table = new StrobeTable(2, clock);
       for (const { copyUs, copies, heldBefore, heldForUs } of strobes) {
         const startUs = clock.nowUs;
         const periodUs = copyUs + COPY_GAP_US;
-        const lastsUs = copies * periodUs - COPY_GAP_US;
+        const durationUs = copies * periodUs - COPY_GAP_US;
         const holdUs = startUs + heldBefore * periodUs - TURNAROUND_US;
         let sent = 0;
         const events = [
           ...Array.from({ length: copies }, (_, i) => ({
             atUs: startUs + i * periodUs,
-            happens: () => {
-              if (trains.sendsNow(1)) sent++;
+            action: () => {
+              if (table.sendsNow(SENDER)) sent++;
             },
           })),
-          { atUs: holdUs, happens: () => trains.hold(1) },
-          { atUs: holdUs + heldForUs, happens: () => expect(trains.release(1)).toBe(true) },
-        ].filter(({ atUs }) => atUs <= startUs + lastsUs);
-        trains.begin(1, copyUs, lastsUs, NO_EDGE);
-        for (const { atUs, happens } of events.toSorted((a, b) => a.atUs - b.atUs)) {
+          { atUs: holdUs, action: () => table.hold(SENDER) },
+          { atUs: holdUs + heldForUs, action: () => expect(table.release(SENDER)).toBe(true) },
+        ].filter(({ atUs }) => atUs <= startUs + durationUs);
+        table.begin(SENDER, copyUs, durationUs, NO_EDGE);
+        for (const { atUs, action } of events.toSorted((a, b) => a.atUs - b.atUs)) {
           clock.nowUs = atUs;
-          happens();
+          action();
         }
-        clock.nowUs = startUs + lastsUs;
-        expect(trains.copiesSent(1, lastsUs)).toBe(sent);
+        clock.nowUs = startUs + durationUs;
+        expect(table.copiesSent(SENDER, durationUs)).toBe(sent);
         skipped += copies - sent;
-        trains.end(1);
-        expect([trains.isActive(1), trains.copyUs(1), trains.isActive(0)]).toEqual([false, copyUs, false]);
+        table.end(SENDER);
+        expect(table.isActive(SENDER)).toBe(false);
+        expect(table.copyUs(SENDER)).toBe(copyUs);
+        expect(table.isActive(IDLE_NODE)).toBe(false);
         clock.nowUs++;
       }
     }),

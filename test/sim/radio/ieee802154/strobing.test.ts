@@ -1,11 +1,11 @@
 /**
  * Low-power listening (LPL): ageing of learnt phases, channel checks, strobe length and strobe termination.
- * A strobe repeats a frame until its receiver wakes: by default 2,144 µs per copy, one every 2,544 µs.
- * The log's "copies" entry ends a strobe, and its `other` is the number of copies less one.
- * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ * A strobe repeats a frame until its receiver wakes; the log's "copies" entry marks its end.
+ * `Harness` runs the MAC, given the SNR of each link in dB and the MAC mode of each node; `of(kind, node)` queries its event log.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { ListenTimeAccount } from "../../../../sim/radio/ieee802154/listen-time-account.ts";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
@@ -28,33 +28,45 @@ const LOCKED: ListeningPolicy = {
   spreadUs: 500,
   clockTolerancePpm: 20,
 };
-const loud = (): number => 20;
+/** Airtime of one copy of the default frame, and the time from one copy to the next. */
+const COPY_US = 2144;
+const COPY_PERIOD_US = 2544;
+const strongSnrDb = (): number => 20;
+
+/** Queues a frame, by default a broadcast. The token identifies it in the log. */
+function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
+  harness.sendAt(atUs, from, to, bytes, token);
+}
+
+/** The number of copies in each strobe of a node, or of all nodes. The log records one less. */
+const copiesOf = (harness: Harness, node?: number) => harness.of("copies", node).map(({ other }) => other + 1);
 
 describe("a learnt wake phase", () => {
   /** Mean number of copies, over seeds, of a unicast sent `pauseUs` after the previous one. */
   const meanCopies = (pauseUs: number, policy: ListeningPolicy = LPL): number => {
     let copies = 0;
     for (let run = 0; run < 30; run++) {
-      const harness = new Harness(loud, [policy, policy], { seed: `age-${run}` });
-      harness.sendAt(0, 0, 1);
-      harness.sendAt(1_000_000 + pauseUs + 7919 * run, 0, 1);
+      const harness = new Harness(strongSnrDb, [policy, policy], { seed: `age-${run}` });
+      send(harness, { atUs: 0, from: 0, to: 1 });
+      // The prime offset moves the send to another point of the wake interval in each run.
+      send(harness, { atUs: 1_000_000 + pauseUs + 7919 * run, from: 0, to: 1 });
       harness.run(3_000_000 + pauseUs);
       expect(harness.count("ended", "acknowledged")).toBe(2);
-      copies += harness.of("copies", 0)[1].other + 1;
+      copies += copiesOf(harness, 0)[1];
     }
     return copies / 30;
   };
 
   test("ages: strobes grow with the time since the last ACK, up to their length for an unknown phase", () => {
     // Twice 20 ppm: 2.4 ms after a minute, 24 ms after ten, and after 26 the uncertainty spans the 125 ms interval.
-    const costs = [1, 60, 300, 600, 1200].map((seconds) => meanCopies(seconds * 1e6));
-    for (let i = 1; i < costs.length; i++) expect(costs[i]).toBeGreaterThan(costs[i - 1]);
+    const copiesByAge = [1, 60, 300, 600, 1200].map((seconds) => meanCopies(seconds * 1e6));
+    for (let i = 1; i < copiesByAge.length; i++) expect(copiesByAge[i]).toBeGreaterThan(copiesByAge[i - 1]);
     // The 24 ms after 600 s, in copies.
-    expect(costs[3] - costs[0]).toBeCloseTo((2 * 20 * 600) / 2544, -1);
+    expect(copiesByAge[3] - copiesByAge[0]).toBeCloseTo((2 * 20 * 600) / COPY_PERIOD_US, -1);
     const saturated = meanCopies(3600e6);
     expect(saturated).toBe(meanCopies(7200e6));
-    expect((saturated * 2544) / INTERVAL_US).toBeGreaterThan(0.35);
-    expect((saturated * 2544) / INTERVAL_US).toBeLessThan(0.65);
+    expect((saturated * COPY_PERIOD_US) / INTERVAL_US).toBeGreaterThan(0.35);
+    expect((saturated * COPY_PERIOD_US) / INTERVAL_US).toBeLessThan(0.65);
   });
 
   test("does not age with perfect clocks or locked phases", () => {
@@ -69,16 +81,17 @@ describe("a channel check", () => {
   test("detects only signals above the CCA threshold", () => {
     // 6 dB above noise are plenty for an error-free frame, once the receiver is awake.
     const faint = (): number => 6;
-    const deaf = new Harness(faint, [LPL, LPL]);
-    deaf.sendAt(0, 0, 1);
-    deaf.sendAt(2_000_000, 0, -1);
-    deaf.run(4_000_000);
-    expect(deaf.of("delivered")).toEqual([]);
-    expect(deaf.spentUs(1, "listen")).toBe(0);
-    const keen = new Harness(faint, [LPL, LPL], { ccaAboveNoiseDb: 5.4 });
-    keen.sendAt(0, 0, 1);
-    keen.run(4_000_000);
-    expect(keen.of("delivered")).toHaveLength(1);
+    // The default threshold is 10.4 dB above noise.
+    const highThreshold = new Harness(faint, [LPL, LPL]);
+    send(highThreshold, { atUs: 0, from: 0, to: 1 });
+    send(highThreshold, { atUs: 2_000_000, from: 0 });
+    highThreshold.run(4_000_000);
+    expect(highThreshold.of("delivered")).toEqual([]);
+    expect(highThreshold.spentUs(1, "listen")).toBe(0);
+    const lowThreshold = new Harness(faint, [LPL, LPL], { ccaAboveNoiseDb: 5.4 });
+    send(lowThreshold, { atUs: 0, from: 0, to: 1 });
+    lowThreshold.run(4_000_000);
+    expect(lowThreshold.of("delivered")).toHaveLength(1);
   });
 });
 
@@ -88,12 +101,12 @@ describe("the length of a broadcast strobe", () => {
     // 0 reaches only 1, which is always on; 2 reaches only 3, which wakes every 20 ms; 4 (125 ms) is isolated.
     const pairs = (from: number, to: number): number => (from < 4 && to === (from ^ 1) ? 20 : SILENT);
     const harness = new Harness(pairs, [LPL, ALWAYS_ON, LPL, quick, LPL]);
-    harness.sendAt(0, 0, -1);
-    harness.sendAt(0, 2, -1);
+    send(harness, { atUs: 0, from: 0 });
+    send(harness, { atUs: 0, from: 2 });
     harness.run(1_000_000);
     expect(harness.of("copies", 0)).toEqual([]);
     // One interval of node 3, and 2,488 µs for two channel checks.
-    expect(harness.of("copies", 2)[0].other + 1).toBe(Math.ceil((20_000 + 2488 + COPY_GAP_US) / 2544));
+    expect(copiesOf(harness, 2)[0]).toBe(Math.ceil((20_000 + 2488 + COPY_GAP_US) / COPY_PERIOD_US));
     expect(harness.of("delivered")).toHaveLength(2);
   });
 });
@@ -104,7 +117,7 @@ describe("a lost broadcast copy", () => {
     const faint = (_from: number, to: number): number => (to === 1 ? -0.9 : 20);
     const deliveredWith = (third: ListeningPolicy): number => {
       const harness = new Harness(faint, [ALWAYS_ON, ALWAYS_ON, third]);
-      for (let i = 0; i < 40; i++) harness.sendAt(i * 500_000, 0, -1);
+      for (let i = 0; i < 40; i++) send(harness, { atUs: i * 500_000, from: 0 });
       harness.run(21_000_000);
       return harness.of("delivered", 1).length;
     };
@@ -116,27 +129,27 @@ describe("a lost broadcast copy", () => {
 
 describe("a unicast strobe", () => {
   // The copies of a full strobe, which lasts one interval and 2,488 µs for two channel checks.
-  const WHOLE = Math.ceil((INTERVAL_US + 2488 + COPY_GAP_US) / 2544);
+  const FULL_STROBE = Math.ceil((INTERVAL_US + 2488 + COPY_GAP_US) / COPY_PERIOD_US);
 
   test("ends with the ACK, one turnaround and 352 µs after the received copy", () => {
-    const harness = new Harness(loud, [LPL, LPL]);
-    harness.sendAt(0, 0, 1);
+    const harness = new Harness(strongSnrDb, [LPL, LPL]);
+    send(harness, { atUs: 0, from: 0, to: 1 });
     harness.run(1_000_000);
     const [delivered] = harness.of("delivered");
     expect(harness.of("ended")[0].atUs).toBe(delivered.atUs + 192 + 352);
     expect(harness.of("copies")[0].atUs).toBe(delivered.atUs + 192 + 352);
-    const copies = harness.of("copies")[0].other + 1;
-    expect(harness.spentUs(0, "transmit")).toBe(copies * 2144);
-    expect(harness.of("air", 0)[0].atUs + copies * 2544 - COPY_GAP_US).toBe(delivered.atUs);
+    const copies = copiesOf(harness)[0];
+    expect(harness.spentUs(0, "transmit")).toBe(copies * COPY_US);
+    expect(harness.of("air", 0)[0].atUs + copies * COPY_PERIOD_US - COPY_GAP_US).toBe(delivered.atUs);
   });
 
   test("runs to its full length four times if ACKs are lost, and is delivered once", () => {
     const oneWay = (from: number): number => (from === 0 ? 20 : SILENT);
     const harness = new Harness(oneWay, [LPL, LPL]);
-    harness.sendAt(0, 0, 1);
+    send(harness, { atUs: 0, from: 0, to: 1 });
     harness.run(5_000_000);
-    expect(harness.of("copies", 0).map(({ other }) => other + 1)).toEqual([WHOLE, WHOLE, WHOLE, WHOLE]);
-    expect(harness.spentUs(0, "transmit")).toBe(4 * WHOLE * 2144);
+    expect(copiesOf(harness, 0)).toEqual([FULL_STROBE, FULL_STROBE, FULL_STROBE, FULL_STROBE]);
+    expect(harness.spentUs(0, "transmit")).toBe(4 * FULL_STROBE * COPY_US);
     expect(harness.of("delivered")).toHaveLength(1);
     expect(harness.of("ended")).toMatchObject([{ node: 0, detail: "lost" }]);
     expect(harness.count("outcome", "no-acknowledgement")).toBe(1);
@@ -146,15 +159,15 @@ describe("a unicast strobe", () => {
     // The sender locks on to the ACK, but nearly always loses it to noise.
     const nearlyOneWay = (from: number): number => (from === 0 ? 20 : -4.5);
     const harness = new Harness(nearlyOneWay, [LPL, LPL]);
-    harness.sendAt(0, 0, 1);
+    send(harness, { atUs: 0, from: 0, to: 1 });
     harness.run(5_000_000);
-    const copies = harness.of("copies", 0).map(({ other }) => other + 1);
+    const copies = copiesOf(harness, 0);
     expect(copies).toHaveLength(4);
     for (const sent of copies) {
-      expect(sent).toBeLessThan(WHOLE);
-      expect(sent).toBeGreaterThanOrEqual(WHOLE - 2);
+      expect(sent).toBeLessThan(FULL_STROBE);
+      expect(sent).toBeGreaterThanOrEqual(FULL_STROBE - 2);
     }
-    expect(harness.spentUs(0, "transmit")).toBe(copies.reduce((sum, sent) => sum + sent, 0) * 2144);
+    expect(harness.spentUs(0, "transmit")).toBe(copies.reduce((sum, sent) => sum + sent, 0) * COPY_US);
     expect(harness.of("delivered")).toHaveLength(1);
   });
 });
@@ -172,11 +185,11 @@ describe("radio-on time", () => {
         fc.string({ maxLength: 3 }),
         (calls, intervalUs, bootUs, seed) => {
           const policy: ListeningPolicy = { ...LPL, intervalUs };
-          const harness = new Harness(loud, [policy, policy, policy, policy, ALWAYS_ON], { seed });
+          const harness = new Harness(strongSnrDb, [policy, policy, policy, policy, ALWAYS_ON], { seed });
           harness.at(0, () => harness.medium.powerDown(3));
           harness.at(bootUs, () => harness.medium.powerUp(3));
           for (const { at, node, to } of calls)
-            if (to !== node) harness.sendAt(node === 3 ? bootUs + at : at, node, to);
+            if (to !== node) send(harness, { atUs: node === 3 ? bootUs + at : at, from: node, to });
           harness.run(RUN_US);
           for (let node = 0; node < 5; node++) {
             const awakeUs = harness.spentUs(node, "listen") + harness.spentUs(node, "transmit");
@@ -194,14 +207,15 @@ describe("radio-on time", () => {
     const booked: number[] = [];
     const clock = { nowUs: 100 };
     const account = new ListenTimeAccount(1, clock, { book: (_node, _state, durationUs) => booked.push(durationUs) });
+    const listen = ({ durationUs, endedAgoUs = 0, capUs = undefined }) =>
+      account.book(0, durationUs, endedAgoUs, capUs);
     account.recordSleep(0);
     clock.nowUs = 150;
-    account.book(0, 100);
-    account.book(0, 20, 10);
+    listen({ durationUs: 100 }); // Charges 100 to 150 µs, the time since the radio went to sleep.
+    listen({ durationUs: 20, endedAgoUs: 10 }); // Already charged.
     clock.nowUs = 300;
-    account.book(0, 70, 100);
-    account.book(0, 100, 0, 40);
-    // book(node, length, µs since its end, cap) charges 100–150 µs, nothing, 150–200 µs, and 200–300 µs capped at 40.
+    listen({ durationUs: 70, endedAgoUs: 100 }); // Charges 150 to 200 µs.
+    listen({ durationUs: 100, capUs: 40 }); // Charges 40 µs of 200 to 300 µs.
     expect(booked).toEqual([50, 50, 40]);
   });
 });

@@ -1,4 +1,7 @@
-/** While no other event is due, the fast path runs the steps of a transmission without kernel events. Results must not change. */
+/**
+ * While no other event is due, the fast path runs the steps of a transmission without kernel events. Results must not change.
+ * `Harness` runs the IEEE 802.15.4 MAC alone and logs its events in `reports`.
+ */
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { setupStream } from "../../../../models/base/random.ts";
@@ -11,7 +14,7 @@ const NODES = 12;
 const FRAMES = 900;
 const UNTIL_US = 60_000_000;
 /** Frames are forwarded up to this hop count. */
-const MOST_HOPS = 4;
+const MAX_HOPS = 4;
 
 const MAC_MODES: { readonly [kind: string]: ListeningPolicy } = {
   "always-on": ALWAYS_ON,
@@ -28,7 +31,7 @@ const MAC_MODES: { readonly [kind: string]: ListeningPolicy } = {
 };
 
 /** Counts the steps that the fast path executes without an event. */
-class Counting extends Kernel {
+class CountingKernel extends Kernel {
   passed = 0;
 
   override pass(delayUs: number): void {
@@ -37,7 +40,8 @@ class Counting extends Kernel {
   }
 }
 
-class StepByStep extends Kernel {
+/** Never reports a time without events, which disables the fast path. */
+class StepByStepKernel extends Kernel {
   override isQuietFor(): boolean {
     return false;
   }
@@ -46,26 +50,31 @@ class StepByStep extends Kernel {
 /** Nodes with random link SNRs, many of them hidden from each other, that forward each frame on reception. */
 function simulate(kernel: Kernel, kind: string, seed: string): Harness {
   const draw = setupStream(seed, "placement");
-  const below = (bound: number) => Math.floor(draw() * bound);
-  const snrDb = Array.from({ length: NODES * NODES }, () => below(40) - 10);
+  const randomBelow = (bound: number) => Math.floor(draw() * bound);
+  const snrDb = Array.from({ length: NODES * NODES }, () => randomBelow(40) - 10);
   const policies = Array.from({ length: NODES }, (_, node) => (node > NODES / 3 ? MAC_MODES[kind] : ALWAYS_ON));
   const harness = new Harness((from, to) => snrDb[from * NODES + to], policies, {
     seed,
     kernel,
+    // Drops about 1 % of the frames.
     isTaken: (from, to, startUs) => (startUs + from + to) % 97 === 0,
   });
   harness.answer = (receiver, [token, hops], from) => {
-    if (hops < MOST_HOPS)
-      harness.medium.send(receiver, (from + token) % NODES, Uint8Array.of(token, hops + 1, 0, 0), token);
+    if (hops >= MAX_HOPS) return;
+    const nextHop = (from + token) % NODES;
+    harness.medium.send(receiver, nextHop, Uint8Array.of(token, hops + 1, 0, 0), token);
   };
   for (let i = 0; i < FRAMES; i++) {
-    const node = below(NODES);
-    const to = below(8) === 0 ? TO_ALL : (node + 1 + below(NODES - 1)) % NODES;
-    harness.sendAt(below(UNTIL_US), node, to, 2 + below(100), i % 256);
+    const node = randomBelow(NODES);
+    const to = randomBelow(8) === 0 ? TO_ALL : (node + 1 + randomBelow(NODES - 1)) % NODES;
+    const atUs = randomBelow(UNTIL_US);
+    const bytes = 2 + randomBelow(100);
+    const token = i % 256;
+    harness.sendAt(atUs, node, to, bytes, token);
   }
-  for (let i = 0; i < 20; i++) {
-    const node = below(NODES);
-    const downUs = below(UNTIL_US);
+  for (let outage = 0; outage < 20; outage++) {
+    const node = randomBelow(NODES);
+    const downUs = randomBelow(UNTIL_US);
     harness.at(downUs, () => harness.medium.powerDown(node));
     harness.at(downUs + 100_000, () => harness.medium.powerUp(node));
   }
@@ -75,9 +84,9 @@ function simulate(kernel: Kernel, kind: string, seed: string): Harness {
 const CASES = Object.keys(MAC_MODES).flatMap((kind) => ["a", "b", "c", "d"].map((seed) => [kind, seed] as const));
 
 test.each(CASES)("the fast path for transmissions matches event-by-event simulation (%s, %s)", (kind, seed) => {
-  const kernel = new Counting();
+  const kernel = new CountingKernel();
   const fastPath = simulate(kernel, kind, seed);
-  const stepped = simulate(new StepByStep(), kind, seed);
+  const stepped = simulate(new StepByStepKernel(), kind, seed);
   if (kind === "always-on" || kind === "sleepy-leaf") expect(kernel.passed).toBeGreaterThan(FRAMES);
   expect(fastPath.kernel.fired).toBe(stepped.kernel.fired);
   // Node compares so many reports much faster than `toEqual` does.

@@ -1,11 +1,11 @@
 /**
  * Frames queued for sleeping receivers: bursts, per-neighbour queues and learnt wake phases.
- * A strobe repeats a frame until its receiver wakes: by default 2,144 µs per copy, one every 2,544 µs.
- * The log's "copies" entry ends a strobe, and its `other` is the number of copies less one.
- * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
+ * A strobe repeats a frame until its receiver wakes; the log's "copies" entry marks its end.
+ * `Harness` runs the MAC, given the SNR of each link in dB and the MAC mode of each node; `of(kind, node)` queries its event log.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { Mac } from "../../../../sim/radio/ieee802154/mac.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 
@@ -18,13 +18,24 @@ const LPL = {
   spreadUs: 0,
   clockTolerancePpm: 20,
 } as const;
-const loud = (): number => 20;
+/** The time from one copy of the default frame to the next. */
+const COPY_PERIOD_US = 2544;
+const strongSnrDb = (): number => 20;
+
+/** Queues a frame, by default a broadcast. The token identifies it in the log. */
+function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
+  harness.sendAt(atUs, from, to, bytes, token);
+}
+
+/** The number of copies in each strobe of a node, or of all nodes. The log records one less. */
+const copiesOf = (harness: Harness, node?: number) => harness.of("copies", node).map(({ other }) => other + 1);
 
 /** Queues four frames for an LPL node with a known phase. Returns the time from the first to the last delivery, µs. */
-function fourAtOnce(): number {
-  const harness = new Harness(loud, [ALWAYS_ON, LPL]);
-  harness.sendAt(0, 0, 1, 50, 9);
-  for (let token = 0; token < 4; token++) harness.sendAt(5_000_000, 0, 1, 100, token);
+function burstDurationUs(): number {
+  const harness = new Harness(strongSnrDb, [ALWAYS_ON, LPL]);
+  // A first frame, from whose ACK the sender learns the phase.
+  send(harness, { atUs: 0, from: 0, to: 1, token: 9 });
+  for (let token = 0; token < 4; token++) send(harness, { atUs: 5_000_000, from: 0, to: 1, bytes: 100, token });
   harness.run(20_000_000);
   const delivered = harness.of("delivered", 1).slice(1);
   expect(delivered.map(({ detail }) => detail)).toEqual(["0", "1", "2", "3"]);
@@ -35,28 +46,28 @@ function fourAtOnce(): number {
 describe("a burst", () => {
   test("delivers all frames queued for a neighbour within one wake-up", () => {
     // Three more frames of 3.7 ms, each with its acknowledgement and spacing.
-    expect(fourAtOnce()).toBeLessThan(20_000);
+    expect(burstDurationUs()).toBeLessThan(20_000);
   });
 
   test("needs one wake-up per frame without the frame-pending bit (negative control)", () => {
     const { hasMoreFrames } = Mac.prototype;
     Mac.prototype.hasMoreFrames = () => false;
     try {
-      expect(fourAtOnce()).toBeGreaterThan(2 * INTERVAL_US);
+      expect(burstDurationUs()).toBeGreaterThan(2 * INTERVAL_US);
     } finally {
       Mac.prototype.hasMoreFrames = hasMoreFrames;
     }
   });
 
   test("keeps its receiver on for 31 ms if the next frame does not arrive", () => {
-    const harness = new Harness(loud, [ALWAYS_ON, LPL]);
-    harness.sendAt(0, 0, 1, 50, 1);
-    harness.sendAt(0, 0, 1, 50, 2);
+    const harness = new Harness(strongSnrDb, [ALWAYS_ON, LPL]);
+    send(harness, { atUs: 0, from: 0, to: 1, token: 1 });
+    send(harness, { atUs: 0, from: 0, to: 1, token: 2 });
     harness.run(2_000_000);
     const inBurstUs = harness.spentUs(1, "listen");
-    const cut = new Harness(loud, [ALWAYS_ON, LPL]);
-    cut.sendAt(0, 0, 1, 50, 1);
-    cut.sendAt(0, 0, 1, 50, 2);
+    const cut = new Harness(strongSnrDb, [ALWAYS_ON, LPL]);
+    send(cut, { atUs: 0, from: 0, to: 1, token: 1 });
+    send(cut, { atUs: 0, from: 0, to: 1, token: 2 });
     cut.at(harness.of("delivered", 1)[0].atUs + 800, () => cut.medium.powerDown(0));
     cut.run(2_000_000);
     expect(cut.of("delivered", 1)).toHaveLength(1);
@@ -68,10 +79,11 @@ describe("a burst", () => {
 describe("frames for several neighbours", () => {
   test("have no head-of-line blocking", () => {
     // Node 2 sleeps, and its frame is queued first; node 3 is always on.
-    const harness = new Harness((from, to) => (from === 1 || to === 1 ? SILENT : 20), [ALWAYS_ON, LPL, LPL, ALWAYS_ON]);
-    harness.sendAt(0, 0, 2);
-    harness.sendAt(3_000_000, 0, 2, 50, 2);
-    harness.sendAt(3_000_001, 0, 3, 50, 3);
+    const snrDb = (from: number, to: number) => (from === 1 || to === 1 ? SILENT : 20);
+    const harness = new Harness(snrDb, [ALWAYS_ON, LPL, LPL, ALWAYS_ON]);
+    send(harness, { atUs: 0, from: 0, to: 2 });
+    send(harness, { atUs: 3_000_000, from: 0, to: 2, token: 2 });
+    send(harness, { atUs: 3_000_001, from: 0, to: 3, token: 3 });
     harness.run(10_000_000);
     const [, toSleeper] = harness.of("delivered", 2);
     const [toAwake] = harness.of("delivered", 3);
@@ -82,10 +94,10 @@ describe("frames for several neighbours", () => {
   test("are not starved by a busy neighbour that wakes just before their receiver", () => {
     // With these seeds node 2 wakes 16, 13, 20 and 10 ms after node 1, for which there is a frame at every wake.
     for (const seed of ["20", "37", "65", "67"]) {
-      const harness = new Harness(loud, [ALWAYS_ON, LPL, LPL], { seed });
-      for (const node of [1, 2]) harness.sendAt(0, 0, node);
-      for (let atUs = 5_000_000; atUs < 30_000_000; atUs += INTERVAL_US / 2) harness.sendAt(atUs, 0, 1);
-      harness.sendAt(10_000_000, 0, 2, 50, 9);
+      const harness = new Harness(strongSnrDb, [ALWAYS_ON, LPL, LPL], { seed });
+      for (const node of [1, 2]) send(harness, { atUs: 0, from: 0, to: node });
+      for (let atUs = 5_000_000; atUs < 30_000_000; atUs += INTERVAL_US / 2) send(harness, { atUs, from: 0, to: 1 });
+      send(harness, { atUs: 10_000_000, from: 0, to: 2, token: 9 });
       harness.run(30_000_000);
       const [arrived] = harness.of("delivered", 2).filter(({ detail }) => detail === "9");
       expect(arrived.atUs).toBeLessThan(10_000_000 + 2 * INTERVAL_US);
@@ -98,18 +110,19 @@ describe("frames for several neighbours", () => {
     const inOrder = (snrDb: () => number, calls: readonly { at: number; node: number; to: number }[]): boolean => {
       const harness = new Harness(snrDb, policies, { queueFrames: 40 });
       const sent = calls.filter(({ node, to }) => node !== to).sort((a, b) => a.at - b.at);
-      for (const [token, { at, node, to }] of sent.entries()) harness.sendAt(at, node, to, 50, token);
+      for (const [token, { at, node, to }] of sent.entries()) send(harness, { atUs: at, from: node, to, token });
       harness.run(60_000_000);
-      const seen = new Map<string, number>();
-      return harness.of("delivered").every(({ node, other, detail }) => {
-        const last = seen.get(`${other} ${node}`) ?? -1;
-        seen.set(`${other} ${node}`, Number(detail));
-        return Number(detail) > last;
+      const lastTokenByLink = new Map<string, number>();
+      return harness.of("delivered").every(({ node: receiver, other: sender, detail: token }) => {
+        const link = `${sender} to ${receiver}`;
+        const lastToken = lastTokenByLink.get(link) ?? -1;
+        lastTokenByLink.set(link, Number(token));
+        return Number(token) > lastToken;
       });
     };
     const calls = fc.array(call, { maxLength: 30 });
     fc.assert(
-      fc.property(calls, (all) => inOrder(loud, all)),
+      fc.property(calls, (all) => inOrder(strongSnrDb, all)),
       { numRuns: 60 },
     );
     // At 2 dB frames and acknowledgements get lost, and are repeated.
@@ -122,49 +135,48 @@ describe("frames for several neighbours", () => {
 
 describe("a learnt wake phase", () => {
   test("survives a missed ACK, so the next strobe is still short", () => {
-    const harness = new Harness(loud, [ALWAYS_ON, LPL]);
-    harness.sendAt(0, 0, 1);
+    const harness = new Harness(strongSnrDb, [ALWAYS_ON, LPL]);
+    send(harness, { atUs: 0, from: 0, to: 1 });
     harness.at(4_000_000, () => harness.medium.powerDown(1));
-    harness.sendAt(5_000_000, 0, 1);
+    send(harness, { atUs: 5_000_000, from: 0, to: 1 });
     harness.run(60_000_000);
-    const strobes = harness.of("copies", 0).slice(1);
+    const strobes = copiesOf(harness, 0).slice(1);
     // One attempt and three retries, each far shorter than the interval of 1 s.
     expect(strobes).toHaveLength(4);
-    for (const { other } of strobes) expect((other + 1) * 2544).toBeLessThan(30_000);
+    for (const copies of strobes) expect(copies * COPY_PERIOD_US).toBeLessThan(30_000);
   });
 
   test("is discarded after 30 s of missed ACKs", () => {
-    const harness = new Harness(loud, [ALWAYS_ON, LPL]);
-    harness.sendAt(0, 0, 1);
+    const harness = new Harness(strongSnrDb, [ALWAYS_ON, LPL]);
+    send(harness, { atUs: 0, from: 0, to: 1 });
     harness.at(4_000_000, () => harness.medium.powerDown(1));
-    harness.sendAt(5_000_000, 0, 1);
-    harness.sendAt(50_000_000, 0, 1);
+    send(harness, { atUs: 5_000_000, from: 0, to: 1 });
+    send(harness, { atUs: 50_000_000, from: 0, to: 1 });
     harness.run(100_000_000);
-    const whole = harness.of("copies", 0).filter(({ other }) => (other + 1) * 2544 > INTERVAL_US);
+    const whole = copiesOf(harness, 0).filter((copies) => copies * COPY_PERIOD_US > INTERVAL_US);
     // The second frame's first attempt is still short, because the phase is discarded only on a miss.
     expect(whole).toHaveLength(3);
   });
 
   test("is refreshed only by that neighbour's ACKs", () => {
-    const harness = new Harness(loud, [LPL, LPL, ALWAYS_ON]);
-    harness.sendAt(0, 0, 1);
+    const harness = new Harness(strongSnrDb, [LPL, LPL, ALWAYS_ON]);
+    send(harness, { atUs: 0, from: 0, to: 1 });
     // ACKs from an always-on receiver do not refresh the phase of the LPL node, whose clock keeps drifting.
-    for (let s = 1; s < 1500; s++) harness.sendAt(s * 10_000_000, 0, 2);
-    harness.sendAt(15_000_000_000, 0, 1);
+    for (let s = 1; s < 1500; s++) send(harness, { atUs: s * 10_000_000, from: 0, to: 2 });
+    send(harness, { atUs: 15_000_000_000, from: 0, to: 1 });
     harness.run(15_010_000_000);
-    const strobes = harness.of("copies", 0);
-    const last = strobes[strobes.length - 1];
+    const lastStrobeUs = copiesOf(harness, 0).at(-1)! * COPY_PERIOD_US;
     // Both clocks may be off by 20 ppm: after 15,000 s a wake may be anywhere, and the strobe lasts until it comes.
-    expect((last.other + 1) * 2544).toBeGreaterThan(400_000);
+    expect(lastStrobeUs).toBeGreaterThan(400_000);
   });
 });
 
 describe("a channel that strobes keep busy", () => {
   /** The outcome of a frame to an always-on receiver while another node strobes for five full intervals. */
   function besideStrobes() {
-    const harness = new Harness(loud, [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON, LPL]);
-    for (let i = 0; i < 5; i++) harness.sendAt(0, 0);
-    harness.sendAt(100_000, 1, 2);
+    const harness = new Harness(strongSnrDb, [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON, LPL]);
+    for (let i = 0; i < 5; i++) send(harness, { atUs: 0, from: 0 });
+    send(harness, { atUs: 100_000, from: 1, to: 2 });
     harness.run(60_000_000);
     return harness.of("ended", 1)[0];
   }

@@ -15,11 +15,17 @@ test("a channel check keeps the receiver on for two CCAs of 8 symbols, each afte
 });
 
 test("a whole check costs an nRF52840 3.4 µC: receiver 2.2, crystal 0.5, processor 0.7", () => {
-  // µs × A for the receiver, the crystal and the processor.
-  const parts = [336 * 6.53e-3, (300 + PAUSE_US) * 0.646e-3, 2 * 110 * 3.3e-3];
-  expect(parts.map((part) => Number(part.toFixed(1)))).toEqual([2.2, 0.5, 0.7]);
-  const asleepUc = (336 + 300 + PAUSE_US + 2 * 110) * nrf52840.sleepA;
-  expect(checkC(nrf52840, PAUSE_US) * US_PER_S).toBeCloseTo(parts[0] + parts[1] + parts[2] - asleepUc, 9);
+  // µs × A = µC.
+  const [receiverUs, crystalUs, processorUs] = [336, 300 + PAUSE_US, 2 * 110];
+  const receiverUc = receiverUs * 6.53e-3;
+  const crystalUc = crystalUs * 0.646e-3;
+  const processorUc = processorUs * 3.3e-3;
+  expect(receiverUc).toBeCloseTo(2.2, 1);
+  expect(crystalUc).toBeCloseTo(0.5, 1);
+  expect(processorUc).toBeCloseTo(0.7, 1);
+  // `checkC` is the charge beyond that of sleeping for the same time.
+  const asleepUc = (receiverUs + crystalUs + processorUs) * nrf52840.sleepA;
+  expect(checkC(nrf52840, PAUSE_US) * US_PER_S).toBeCloseTo(receiverUc + crystalUc + processorUc - asleepUc, 9);
 });
 
 test("overriding the receiver's on-time leaves the rest of the wake-up charge unchanged", () => {

@@ -1,15 +1,26 @@
+/** LoRa time on air, against ns-3's lorawan module and Semtech's AN1200.13. */
 import { expect, test } from "vitest";
 import { airtimeUs, symbolsOnAir } from "../../../../sim/radio/lora/airtime.ts";
 
-const modulation = (spreadingFactor: number, bandwidthKhz = 125, codingRate = 5, preambleSymbols = 8) => ({
+const modulation = ({ spreadingFactor, bandwidthKhz = 125, codingRate = 5, preambleSymbols = 8 }) => ({
   spreadingFactor,
   bandwidthHz: bandwidthKhz * 1000,
   codingRate,
   preambleSymbols,
 });
 
-// The time-on-air test of ns-3's module lorawan: bytes, SF, kHz, coding rate, preamble, header, checksum, optimised, s.
-const NS3: readonly (readonly [number, number, number, number, number, boolean, boolean, boolean, number])[] = [
+// The time-on-air test of ns-3's module lorawan. A coding rate of 5 is 4/5; `isOptimised` is low data rate optimisation.
+const NS3: readonly [
+  bytes: number,
+  spreadingFactor: number,
+  bandwidthKhz: number,
+  codingRate: number,
+  preambleSymbols: number,
+  hasHeader: boolean,
+  hasChecksum: boolean,
+  isOptimised: boolean,
+  seconds: number,
+][] = [
   [10, 7, 125, 5, 8, true, true, false, 0.041216],
   [10, 8, 125, 5, 8, true, true, false, 0.072192],
   [10, 8, 125, 5, 8, false, true, false, 0.072192],
@@ -28,9 +39,20 @@ const NS3: readonly (readonly [number, number, number, number, number, boolean, 
 ];
 
 test("airtime matches ns-3's lorawan module", () => {
-  for (const [bytes, factor, khz, rate, preamble, hasHeader, hasChecksum, isOptimised, seconds] of NS3) {
-    const format = { hasHeader, hasChecksum, isOptimised };
-    expect(airtimeUs(modulation(factor, khz, rate, preamble), bytes, format)).toBe(Math.round(seconds * 1e6));
+  for (const row of NS3) {
+    const [
+      bytes,
+      spreadingFactor,
+      bandwidthKhz,
+      codingRate,
+      preambleSymbols,
+      hasHeader,
+      hasChecksum,
+      isOptimised,
+      seconds,
+    ] = row;
+    const settings = modulation({ spreadingFactor, bandwidthKhz, codingRate, preambleSymbols });
+    expect(airtimeUs(settings, bytes, { hasHeader, hasChecksum, isOptimised })).toBe(Math.round(seconds * 1e6));
   }
 });
 
@@ -43,22 +65,26 @@ test("LoRaWAN airtime matches AN1200.13 to the µs, with low data rate optimisat
     [242, 379.136, 666.112, 1188.864, 2172.928, 4755.456, 8691.712],
     [255, 399.616, 707.072, 1250.304, 2295.808, 5001.216, 9019.392],
   ];
-  for (const [bytes, ...times] of tableMs)
-    expect(times.map((_, i) => airtimeUs(modulation(7 + i), bytes) / 1000)).toEqual(times);
+  for (const [bytes, ...publishedMs] of tableMs) {
+    const computedMs = [7, 8, 9, 10, 11, 12].map(
+      (spreadingFactor) => airtimeUs(modulation({ spreadingFactor }), bytes) / 1000,
+    );
+    expect(computedMs).toEqual(publishedMs);
+  }
 });
 
 test("at spreading factors 5 and 6 the two families of chips differ", () => {
-  const fast = modulation(6);
-  const [sx126x, sx127x] = (["sx126x", "sx127x"] as const).map((chip) =>
-    symbolsOnAir(fast, 10, { chip, hasHeader: false }),
-  );
-  // 72 and 80 bits in blocks of 24; 6.25 and 4.25 symbols of synchronisation.
-  expect(sx126x).toBe(8 + 6.25 + 8 + 3 * 5);
-  expect(sx127x).toBe(8 + 4.25 + 8 + 4 * 5);
-  expect(airtimeUs(modulation(5), 0)).toBe((8 + 6.25 + 8 + 5) * 256);
+  const symbolsFor10Bytes = (chip: "sx126x" | "sx127x") =>
+    symbolsOnAir(modulation({ spreadingFactor: 6 }), 10, { chip, hasHeader: false });
+  // Preamble + synchronisation + first block + further blocks of 5 symbols. These hold 72 and 80 bits, 24 in each.
+  expect(symbolsFor10Bytes("sx126x")).toBe(8 + 6.25 + 8 + 3 * 5);
+  expect(symbolsFor10Bytes("sx127x")).toBe(8 + 4.25 + 8 + 4 * 5);
+  const sf5SymbolUs = 256;
+  expect(airtimeUs(modulation({ spreadingFactor: 5 }), 0)).toBe((8 + 6.25 + 8 + 5) * sf5SymbolUs);
 });
 
 test("the time on air is a whole number of µs", () => {
-  for (const khz of [31.25, 62.5, 125, 250, 500])
-    for (let factor = 5; factor <= 12; factor++) expect(airtimeUs(modulation(factor, khz), 37) % 1).toBe(0);
+  for (const bandwidthKhz of [31.25, 62.5, 125, 250, 500])
+    for (let spreadingFactor = 5; spreadingFactor <= 12; spreadingFactor++)
+      expect(airtimeUs(modulation({ spreadingFactor, bandwidthKhz }), 37) % 1).toBe(0);
 });

@@ -1,4 +1,7 @@
-/** LoRa's contention window against Meshtastic (RadioInterface.cpp), and its ACK timeout against RadioHead (RHReliableDatagram.cpp). */
+/**
+ * LoRa's contention window against Meshtastic (RadioInterface.cpp), and its ACK timeout against RadioHead (RHReliableDatagram.cpp).
+ * `loraWorld(nodes, SNR of each link in dB, changes, duration in µs)` builds a network at SF7. CAD is channel activity detection.
+ */
 import { describe, it } from "vitest";
 import type { Host } from "../../../../sim/host.ts";
 import type { LoraSpec } from "../../../../sim/radio/lora/spec.ts";
@@ -9,7 +12,7 @@ import { expectUniform } from "../../../support/uniform.ts";
 
 /** At SF7: 2.5 symbols, and 7.6 ms more for a slot. */
 const [CAD_US, SLOT_US] = [2560, 10_160];
-const S = 1_000_000;
+const SECOND_US = 1_000_000;
 
 interface Frame {
   readonly startUs: number;
@@ -32,42 +35,59 @@ function framesOf(spec: ReturnType<typeof loraWorld>, pauseUs: number, send: (ho
 
 describe("with channel activity detection", () => {
   const cad: Partial<LoraSpec> = { access: "cad" };
+  /** The back-off before each frame but the first, in slots. */
   const slotsOf = (frames: readonly Frame[], pauseUs: number) =>
     frames.slice(1).map(({ startUs }, i) => {
       const readyUs = frames[i].startUs + frames[i].airtimeUs + pauseUs;
       return (startUs - readyUs - CAD_US) / SLOT_US;
     });
 
-  it.each([
-    ["a unicast", 20, 8, (host: Host) => host.send(1, new Uint8Array(10), 0)],
-    ["a broadcast", 2, 8, (host: Host) => host.broadcast(new Uint8Array(10), 0)],
-    ["a broadcast", 20, 32, (host: Host) => host.broadcast(new Uint8Array(10), 0)],
-  ])("%s among %i neighbours draws from %i slots on an idle channel", (_, neighbours, window, send) => {
-    const spec = loraWorld(1 + neighbours, () => 20, cad, 400 * S);
-    expectUniform(slotsOf(framesOf(spec, S, send), S), 0, window - 1);
-  });
+  const senders = {
+    unicast: (host: Host) => host.send(1, new Uint8Array(10), 0),
+    broadcast: (host: Host) => host.broadcast(new Uint8Array(10), 0),
+  };
 
   it.each([
-    [16, 20, 600_000],
-    [32, 40, 150_000],
-  ])("the window is %i slots at a channel utilisation in the 20-point band from %i %%", (window, percent, pauseUs) => {
-    const percents: number[] = [];
-    const spec = loraWorld(2, () => 20, cad, 400 * S);
-    const frames = framesOf(spec, pauseUs, (host) => {
-      percents.push(100 * host.channelUtilisation!());
-      host.send(1, new Uint8Array(200), 0);
-    });
-    const slots = slotsOf(frames, pauseUs).filter(
-      (_, i) => percents[i + 1] >= percent && percents[i + 1] < percent + 20,
-    );
-    expectUniform(slots, 0, window - 1);
-  });
+    { kind: "unicast", neighbours: 20, window: 8 },
+    { kind: "broadcast", neighbours: 2, window: 8 },
+    { kind: "broadcast", neighbours: 20, window: 32 },
+  ])(
+    "a $kind among $neighbours neighbours draws from $window slots on an idle channel",
+    ({ kind, neighbours, window }) => {
+      const spec = loraWorld(1 + neighbours, () => 20, cad, 400 * SECOND_US);
+      const pauseUs = SECOND_US;
+      const frames = framesOf(spec, pauseUs, senders[kind]);
+      expectUniform(slotsOf(frames, pauseUs), 0, window - 1);
+    },
+  );
+
+  it.each([
+    { window: 16, percent: 20, pauseUs: 600_000 },
+    { window: 32, percent: 40, pauseUs: 150_000 },
+  ])(
+    "the window is $window slots at a utilisation in the 20-point band from $percent per cent",
+    ({ window, percent, pauseUs }) => {
+      const percents: number[] = [];
+      const spec = loraWorld(2, () => 20, cad, 400 * SECOND_US);
+      const frames = framesOf(spec, pauseUs, (host) => {
+        percents.push(100 * host.channelUtilisation!());
+        host.send(1, new Uint8Array(200), 0);
+      });
+      const slots = slotsOf(frames, pauseUs).filter(
+        (_, i) => percents[i + 1] >= percent && percents[i + 1] < percent + 20,
+      );
+      expectUniform(slots, 0, window - 1);
+    },
+  );
 });
 
 it("an unacknowledged frame is repeated after one to two timeouts of three airtimes", () => {
-  const spec = loraWorld(2, (from) => (from === 0 ? 20 : undefined), { retries: 1 }, 200 * S);
-  const frames = framesOf(spec, 1, (host) => host.send(1, new Uint8Array(10), 0));
+  const oneWaySnrDb = (from: number) => (from === 0 ? 20 : undefined);
+  const spec = loraWorld(2, oneWaySnrDb, { retries: 1 }, 200 * SECOND_US);
+  const pauseUs = 1;
+  const frames = framesOf(spec, pauseUs, (host) => host.send(1, new Uint8Array(10), 0));
   const { airtimeUs } = frames[0];
+  // Every second frame is a retransmission.
   const waitsUs = frames.flatMap(({ startUs }, i) =>
     i % 2 === 1 ? [startUs - frames[i - 1].startUs - airtimeUs] : [],
   );

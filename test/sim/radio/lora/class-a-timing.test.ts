@@ -1,6 +1,6 @@
 /**
  * LoRaWAN class A: the receive windows RX1 and RX2 open 1 s and 2 s after an uplink. Node 0 is the gateway and node 1 the device.
- * `receiveWindow` takes the symbol time: 1,024 µs at SF7 (RX1 here) and 32,768 µs at SF12 (RX2).
+ * `loraWorld(nodes, SNR of each link in dB, changes)` builds the network. RX1 uses SF7 here, and RX2 SF12.
  */
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
@@ -10,6 +10,8 @@ import { World } from "../../../../sim/world.ts";
 import { FAST, loraWorld } from "../../../support/lora-worlds.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 
+const SF7_SYMBOL_US = 1024;
+const SF12_SYMBOL_US = 32_768;
 const LORAWAN: Partial<LoraSpec> = {
   modulation: { ...FAST, preambleSymbols: 8 },
   isDevice: Uint8Array.of(0, 1),
@@ -25,18 +27,20 @@ interface Scene {
   readonly changes?: Partial<LoraSpec>;
   /** When the device sends, s. */
   readonly uplinksS: readonly number[];
-  /** The gateway's delay between an uplink and its reply, s; −1 queues a downlink before any uplink. */
+  /** The gateway's delay between an uplink and its reply, s. */
   readonly answerAfterS?: number;
+  /** Whether the gateway queues a downlink before any uplink. */
+  readonly queuesAtStart?: boolean;
   readonly answerBytes?: number;
 }
 
 /** The device's downlink arrival times, in s after the end of its last uplink, and its total listening time. */
-function answers({ changes = {}, uplinksS, answerAfterS, answerBytes = 10 }: Scene) {
-  const got: number[] = [];
+function answers({ changes = {}, uplinksS, answerAfterS, queuesAtStart = false, answerBytes = 10 }: Scene) {
+  const arrivalsS: number[] = [];
   let sentS = 0;
   const protocol = toyProtocol((host) => ({
     start: () => {
-      if (host.isGateway && answerAfterS === -1) host.send(1, new Uint8Array(answerBytes), 0);
+      if (host.isGateway && queuesAtStart) host.send(1, new Uint8Array(answerBytes), 0);
       for (const [i, atS] of host.isGateway ? [] : uplinksS.entries()) host.setTimer(i, atS * 1e6);
     },
     onTimer: () => {
@@ -45,8 +49,8 @@ function answers({ changes = {}, uplinksS, answerAfterS, answerBytes = 10 }: Sce
     },
     onFrame: () => {
       const nowS = world.kernel.nowUs / 1e6;
-      if (!host.isGateway) got.push(nowS - sentS);
-      else if (answerAfterS !== undefined && answerAfterS >= 0) host.setTimer(0, answerAfterS * 1e6);
+      if (!host.isGateway) arrivalsS.push(nowS - sentS);
+      else if (answerAfterS !== undefined) host.setTimer(0, answerAfterS * 1e6);
     },
     onSendOutcome: () => {
       if (!host.isGateway) sentS = world.kernel.nowUs / 1e6;
@@ -58,39 +62,40 @@ function answers({ changes = {}, uplinksS, answerAfterS, answerBytes = 10 }: Sce
   );
   world.run();
   return {
-    got: got.map((s) => Number(s.toFixed(3))),
+    arrivalsS: arrivalsS.map((s) => Number(s.toFixed(3))),
     listenedUs: world.ledger.residency(1, POWER_STATE.listen, 60_000_000),
   };
 }
 
 describe("a class A device", () => {
   it("sleeps except for two receive windows after each uplink", () => {
-    const windowsUs = receiveWindow(1024).lengthUs + receiveWindow(32_768).lengthUs;
+    const windowsUs = receiveWindow(SF7_SYMBOL_US).lengthUs + receiveWindow(SF12_SYMBOL_US).lengthUs;
     expect(answers({ uplinksS: [] }).listenedUs).toBe(0);
     expect(answers({ uplinksS: [1, 10] }).listenedUs).toBe(2 * windowsUs);
   });
 
   it("receives a reply in RX1, or in RX2 if the gateway is late", () => {
     // 10 bytes and the headers of link and network: 56.6 ms at SF7, 1,319 ms at SF12.
-    expect(answers({ uplinksS: [1], answerAfterS: 0 }).got).toEqual([1.057]);
-    expect(answers({ uplinksS: [1], answerAfterS: 1.5 }).got).toEqual([3.319]);
+    expect(answers({ uplinksS: [1], answerAfterS: 0 }).arrivalsS).toEqual([1.057]);
+    expect(answers({ uplinksS: [1], answerAfterS: 1.5 }).arrivalsS).toEqual([3.319]);
   });
 
   it("receives a downlink that missed both windows after its next uplink", () => {
-    expect(answers({ uplinksS: [1], answerAfterS: 3 }).got).toEqual([]);
-    expect(answers({ uplinksS: [1, 10], answerAfterS: 3 }).got).toEqual([1.057]);
-    expect(answers({ uplinksS: [5], answerAfterS: -1 }).got).toEqual([1.057]);
+    expect(answers({ uplinksS: [1], answerAfterS: 3 }).arrivalsS).toEqual([]);
+    expect(answers({ uplinksS: [1, 10], answerAfterS: 3 }).arrivalsS).toEqual([1.057]);
+    expect(answers({ uplinksS: [5], queuesAtStart: true }).arrivalsS).toEqual([1.057]);
   });
 
   it("receives a reply in RX2 if the gateway's duty-cycle limit blocks RX1", () => {
     const changes: Partial<LoraSpec> = {
+      // The band of RX1 closes for 99 airtimes after each frame; the band of RX2 has no limit.
       dutyRule: "silence",
       shares: [0.01, 1],
       downlink: { ...LORAWAN.downlink!, second: { ...LORAWAN.downlink!.second, band: 1 } },
     };
     // 159 ms at SF7, after which the band is closed for 16 s, and 3,613 ms at SF12.
-    const { got } = answers({ uplinksS: [1, 10], answerAfterS: 0, answerBytes: 80, changes });
-    expect(got).toEqual([1.159, 5.613]);
+    const { arrivalsS } = answers({ uplinksS: [1, 10], answerAfterS: 0, answerBytes: 80, changes });
+    expect(arrivalsS).toEqual([1.159, 5.613]);
   });
 });
 
@@ -105,40 +110,41 @@ it("of two gateways with a reply, the one with the stronger uplink transmits", (
       if (host.name !== "node-1") host.send(from, new Uint8Array(10), 0);
     },
   }));
+  // Nodes 0 and 2 act as gateways.
   const changes = { ...LORAWAN, isDevice: Uint8Array.of(0, 1, 0), demodulators: Uint8Array.of(8, 1, 8) };
-  const levels = (from: number, to: number) => (from === 2 || to === 2 ? 12 : 10);
-  new World(loraWorld(3, levels, changes), protocol, [
+  const snrDb = (from: number, to: number) => (from === 2 || to === 2 ? 12 : 10);
+  new World(loraWorld(3, snrDb, changes), protocol, [
     { frameOutcome: (receiver, transmitter, _, outcome) => outcomes.push(`${receiver}←${transmitter} ${outcome}`) },
   ]).run();
   expect(outcomes).toEqual(["0←1 received", "2←1 received", "1←2 received"]);
 });
 
 it("a gateway drops broadcasts to class A devices, and still receives their uplinks", () => {
-  const frames: number[] = [];
-  const got: string[] = [];
-  const ends: string[] = [];
-  const protocol = toyProtocol((host) => ({
-    start: () => host.broadcast(new Uint8Array(20), 7),
-    onFrame: () => got.push(host.name),
-    onSendOutcome: (token, outcome) => ends.push(`${host.name} ${token} ${outcome}`),
-  }));
+  /** Both nodes broadcast at the start. */
   const run = (deviceClass: "A" | "C") => {
-    for (const list of [frames, got, ends]) list.length = 0;
-    const changes = { ...LORAWAN, downlink: { ...LORAWAN.downlink!, deviceClass } };
-    new World(
-      loraWorld(2, () => 10, changes),
-      protocol,
-      [{ frameOnAir: (node) => frames.push(node) }],
-    ).run();
-    return { frames: frames.toSorted(), got: [...got], ends: ends.toSorted() };
+    const transmitters: number[] = [];
+    const receivers: string[] = [];
+    const outcomes: string[] = [];
+    const protocol = toyProtocol((host) => ({
+      start: () => host.broadcast(new Uint8Array(20), 7),
+      onFrame: () => receivers.push(host.name),
+      onSendOutcome: (token, outcome) => outcomes.push(`${host.name} token ${token} ${outcome}`),
+    }));
+    const spec = loraWorld(2, () => 10, { ...LORAWAN, downlink: { ...LORAWAN.downlink!, deviceClass } });
+    new World(spec, protocol, [{ frameOnAir: (node) => transmitters.push(node) }]).run();
+    return { transmitters: transmitters.toSorted(), receivers, outcomes: outcomes.toSorted() };
   };
-  expect(run("A")).toEqual({ frames: [1], got: ["node-0"], ends: ["node-0 7 dropped", "node-1 7 sent"] });
+  expect(run("A")).toEqual({
+    transmitters: [1],
+    receivers: ["node-0"],
+    outcomes: ["node-0 token 7 dropped", "node-1 token 7 sent"],
+  });
   // With class C the broadcast is sent. Here both nodes transmit at once, so neither receives.
-  expect(run("C").frames).toEqual([0, 1]);
+  expect(run("C").transmitters).toEqual([0, 1]);
 });
 
 it("a receive window has LoRaMac-node's offset and length", () => {
   // Four symbols and 20 ms, six symbols at least: SF7 and SF12 at 125 kHz.
-  expect(receiveWindow(1024)).toEqual({ opensAfterUs: -7952, lengthUs: 24_096 });
-  expect(receiveWindow(32_768)).toEqual({ opensAfterUs: 32_768, lengthUs: 196_608 });
+  expect(receiveWindow(SF7_SYMBOL_US)).toEqual({ opensAfterUs: -7952, lengthUs: 24_096 });
+  expect(receiveWindow(SF12_SYMBOL_US)).toEqual({ opensAfterUs: 32_768, lengthUs: 196_608 });
 });

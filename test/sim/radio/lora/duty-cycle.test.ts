@@ -1,91 +1,100 @@
-/** `createDutyCycle(rule, nodes, limit of each band)`; `recordTx` and `nextAllowedUs` take (node, band, airtime, now), in µs. */
+/** The three rules for regulatory duty-cycle limits: "silence" after each frame, a sliding "hour", and a fixed hourly "allowance". */
 import { expect, it } from "vitest";
 import { createDutyCycle } from "../../../../sim/radio/lora/duty-cycle.ts";
 import { World } from "../../../../sim/world.ts";
 import { loraWorld } from "../../../support/lora-worlds.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 
-const MINUTE_US = 60_000_000;
+const SECOND_US = 1_000_000;
+const MINUTE_US = 60 * SECOND_US;
 const HOUR_US = 60 * MINUTE_US;
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** Three nodes; band 0 is limited to 1 % (36 s per hour) and band 1 to 10 %. By default, node 1 sends for 1 s in band 0. */
+function dutyCycle(rule: "silence" | "hour" | "allowance") {
+  const duty = createDutyCycle(rule, 3, [0.01, 0.1]);
+  return {
+    transmit: ({ node = 1, band = 0, airtimeUs = SECOND_US, nowUs }) => duty.recordTx(node, band, airtimeUs, nowUs),
+    nextAllowedUs: ({ node = 1, band = 0, airtimeUs = SECOND_US, nowUs }) =>
+      duty.nextAllowedUs(node, band, airtimeUs, nowUs),
+    reset: (node: number) => duty.reset(node),
+  };
+}
 
 it("after a frame, a 1 % band is closed for 99 times its airtime, only for that band and node", () => {
-  const duty = createDutyCycle("silence", 2, [0.01, 0.1]);
+  const { transmit, nextAllowedUs } = dutyCycle("silence");
   // The airtime of 20 bytes at SF12.
-  duty.recordTx(1, 0, 1_318_912, 0);
-  expect(duty.nextAllowedUs(1, 0, 1, 0)).toBe(1_318_912 + 130_572_288);
-  expect([duty.nextAllowedUs(1, 1, 1, 0), duty.nextAllowedUs(0, 0, 1, 0)]).toEqual([0, 0]);
+  const airtimeUs = 1_318_912;
+  transmit({ airtimeUs, nowUs: 0 });
+  expect(nextAllowedUs({ nowUs: 0 })).toBe(airtimeUs + 99 * airtimeUs);
+  expect(nextAllowedUs({ band: 1, nowUs: 0 })).toBe(0);
+  expect(nextAllowedUs({ node: 0, nowUs: 0 })).toBe(0);
 });
 
 it("a sliding hourly budget may be spent at once, and is restored minute by minute an hour later", () => {
-  const duty = createDutyCycle("hour", 1, [0.01]);
-  const second = 1_000_000;
-  for (let i = 0; i < 35; i++) {
-    expect(duty.nextAllowedUs(0, 0, second, i * second)).toBe(i * second);
-    duty.recordTx(0, 0, second, i * second);
+  const { transmit, nextAllowedUs } = dutyCycle("hour");
+  for (let nowUs = 0; nowUs < 35 * SECOND_US; nowUs += SECOND_US) {
+    expect(nextAllowedUs({ nowUs })).toBe(nowUs);
+    transmit({ nowUs });
   }
-  duty.recordTx(0, 0, second, 2 * MINUTE_US);
-  // 36 s are 1 % of an hour: the next frame has to wait until the first minute does not count any more.
-  expect(duty.nextAllowedUs(0, 0, second, 3 * MINUTE_US)).toBe(HOUR_US);
-  expect(duty.nextAllowedUs(0, 0, 36 * second, 3 * MINUTE_US)).toBe(HOUR_US + 2 * MINUTE_US);
-  expect(duty.nextAllowedUs(0, 0, second, HOUR_US)).toBe(HOUR_US);
-  expect(duty.nextAllowedUs(0, 0, 37 * second, 0)).toBe(Number.POSITIVE_INFINITY);
+  transmit({ nowUs: 2 * MINUTE_US });
+  // All 36 s are spent: the next frame has to wait until the first minute does not count any more.
+  expect(nextAllowedUs({ nowUs: 3 * MINUTE_US })).toBe(HOUR_US);
+  expect(nextAllowedUs({ airtimeUs: 36 * SECOND_US, nowUs: 3 * MINUTE_US })).toBe(HOUR_US + 2 * MINUTE_US);
+  expect(nextAllowedUs({ nowUs: HOUR_US })).toBe(HOUR_US);
+  expect(nextAllowedUs({ airtimeUs: 37 * SECOND_US, nowUs: 0 })).toBe(NEVER);
 });
 
 it("a fixed hourly allowance may be spent at once, and is renewed an hour after its first frame", () => {
-  const duty = createDutyCycle("allowance", 2, [0.01, 0.1]);
-  const second = 1_000_000;
+  const { transmit, nextAllowedUs } = dutyCycle("allowance");
   const beganUs = 10 * MINUTE_US;
-  for (let i = 0; i < 36; i++) {
-    expect(duty.nextAllowedUs(1, 0, second, beganUs + i * second)).toBe(beganUs + i * second);
-    duty.recordTx(1, 0, second, beganUs + i * second);
+  const renewalUs = beganUs + HOUR_US;
+  for (let nowUs = beganUs; nowUs < beganUs + 36 * SECOND_US; nowUs += SECOND_US) {
+    expect(nextAllowedUs({ nowUs })).toBe(nowUs);
+    transmit({ nowUs });
   }
-  const laterUs = beganUs + 40 * second;
-  expect(duty.nextAllowedUs(1, 0, second, laterUs)).toBe(beganUs + HOUR_US);
-  expect([duty.nextAllowedUs(1, 1, second, laterUs), duty.nextAllowedUs(0, 0, second, laterUs)]).toEqual([
-    laterUs,
-    laterUs,
-  ]);
-  duty.recordTx(1, 0, second, beganUs + HOUR_US);
-  expect(duty.nextAllowedUs(1, 0, 35 * second, beganUs + HOUR_US)).toBe(beganUs + HOUR_US);
-  expect(duty.nextAllowedUs(1, 0, 37 * second, laterUs)).toBe(Number.POSITIVE_INFINITY);
+  const laterUs = beganUs + 40 * SECOND_US;
+  expect(nextAllowedUs({ nowUs: laterUs })).toBe(renewalUs);
+  expect(nextAllowedUs({ band: 1, nowUs: laterUs })).toBe(laterUs);
+  expect(nextAllowedUs({ node: 0, nowUs: laterUs })).toBe(laterUs);
+  transmit({ nowUs: renewalUs });
+  expect(nextAllowedUs({ airtimeUs: 35 * SECOND_US, nowUs: renewalUs })).toBe(renewalUs);
+  expect(nextAllowedUs({ airtimeUs: 37 * SECOND_US, nowUs: laterUs })).toBe(NEVER);
 });
 
-it("a power loss resets the duty-cycle state of that node only", () => {
-  for (const rule of ["allowance", "hour", "silence"] as const) {
-    const duty = createDutyCycle(rule, 3, [0.01, 0.1]);
-    const second = 1_000_000;
-    // Whether each node still has to wait.
-    const opens = () => [0, 1, 2].map((node) => duty.nextAllowedUs(node, 0, second, MINUTE_US) > MINUTE_US);
-    for (let node = 0; node < 3; node++) duty.recordTx(node, 0, 36 * second, 0);
-    expect(opens()).toEqual([true, true, true]);
-    duty.reset(1);
-    expect(opens()).toEqual([true, false, true]);
-  }
+it.each(["allowance", "hour", "silence"] as const)("a power loss resets the state of that node only (%s)", (rule) => {
+  const { transmit, nextAllowedUs, reset } = dutyCycle(rule);
+  const nodes = [0, 1, 2];
+  const blockedNodes = () => nodes.filter((node) => nextAllowedUs({ node, nowUs: MINUTE_US }) > MINUTE_US);
+  for (const node of nodes) transmit({ node, airtimeUs: 36 * SECOND_US, nowUs: 0 });
+  expect(blockedNodes()).toEqual([0, 1, 2]);
+  reset(1);
+  expect(blockedNodes()).toEqual([0, 2]);
 });
 
-/** Node-1 queues three frames at once. Returns their start times, s, and their outcomes. */
-function threeAtOnce(isPatient: boolean): { readonly startsS: readonly number[]; readonly ends: readonly string[] } {
+/** Node-1 queues three frames at once in a 1 % band. Returns their start times and outcomes. `isPatient` defers blocked frames. */
+function threeAtOnce({ isPatient }: { isPatient: boolean }) {
   const startsS: number[] = [];
-  const ends: string[] = [];
+  const outcomes: string[] = [];
   const protocol = toyProtocol((host) => ({
     start: () => {
       if (host.name === "node-1") for (let i = 0; i < 3; i++) host.broadcast(new Uint8Array(20), i);
     },
-    onSendOutcome: (token, outcome) => ends.push(`${token} ${outcome}`),
+    onSendOutcome: (token, outcome) => outcomes.push(`${token} ${outcome}`),
   }));
   const spec = loraWorld(2, () => 10, { dutyRule: "silence", shares: [0.01], isPatient });
   new World(spec, { ...protocol, drivesRadio: true }, [
     { frameOnAir: (_node, startUs) => startsS.push(startUs / 1e6) },
   ]).run();
-  return { startsS, ends };
+  return { startsS, outcomes };
 }
 
 it("frames blocked by the duty-cycle limit are deferred or dropped, as configured", () => {
   // 20 bytes last for 53.504 ms, so at 1 % frames start 5.3504 s apart.
-  const waiting = threeAtOnce(true);
+  const waiting = threeAtOnce({ isPatient: true });
   expect(waiting.startsS).toEqual([0, 5.3504, 10.7008]);
-  expect(waiting.ends).toEqual(["0 sent", "1 sent", "2 sent"]);
-  const dropping = threeAtOnce(false);
+  expect(waiting.outcomes).toEqual(["0 sent", "1 sent", "2 sent"]);
+  const dropping = threeAtOnce({ isPatient: false });
   expect(dropping.startsS).toEqual([0]);
-  expect(dropping.ends.toSorted()).toEqual(["0 sent", "1 dropped", "2 dropped"]);
+  expect(dropping.outcomes.toSorted()).toEqual(["0 sent", "1 dropped", "2 dropped"]);
 });

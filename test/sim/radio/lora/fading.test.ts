@@ -1,4 +1,7 @@
-/** Fading on LoRa links at SF7. Link levels are SNRs in dB above a noise floor of −117 dBm, and node 0 is the gateway. */
+/**
+ * Fading on LoRa links at SF7, above a noise floor of −117 dBm. Node 0 is the gateway.
+ * `loraWorld(nodes, mean SNR of each link in dB, changes, duration in µs)` builds the network.
+ */
 import { describe, expect, it } from "vitest";
 import { deriveKey, RngKeyArray, streamKey } from "../../../../models/base/random.ts";
 import { createFading } from "../../../../models/channel/fading.ts";
@@ -29,8 +32,11 @@ const rayleigh = (nodes) =>
     frame: { kFactor: 0, deviationDb: 0 },
   });
 
-/** The given nodes broadcast simultaneously. Returns outcomes, each reception's [SNR, RSSI], and whether each other node senses a frame. */
-function broadcasts(spec, senders, frames = 1) {
+/**
+ * The senders broadcast simultaneously. Returns the outcomes as `receiver←transmitter outcome`, each reception's signal,
+ * and whether each other node senses the first frame.
+ */
+function broadcasts(spec, { senders, frames = 1 }) {
   const [outcomes, signals, busy] = [[], [], []];
   const protocol = toyProtocol((host) => {
     const isSender = senders.includes(Number(host.name.slice(5)));
@@ -42,7 +48,8 @@ function broadcasts(spec, senders, frames = 1) {
         host.broadcast(new Uint8Array(16), 0);
         if (--left > 0) host.setTimer(0, EVERY_US);
       },
-      onFrame: (_frame, from) => signals.push([host.signalToNoiseDb(from), host.signalStrengthDbm(from)]),
+      onFrame: (_frame, from) =>
+        signals.push({ snrDb: host.signalToNoiseDb(from), rssiDbm: host.signalStrengthDbm(from) }),
     };
   });
   const observer = { frameOutcome: (to, from, _, outcome) => outcomes.push(`${to}←${from} ${outcome}`) };
@@ -60,7 +67,8 @@ describe("a fading LoRa link", () => {
       const frames = 3000;
       const steady = loraWorld(2, () => meanDb, {}, FIRST_US + frames * EVERY_US);
       const spec = faded(steady, rayleigh(2));
-      const errorOf = (one) => Math.abs(broadcasts(one, [1], frames).signals.length / frames - expected);
+      const errorOf = (network) =>
+        Math.abs(broadcasts(network, { senders: [1], frames }).signals.length / frames - expected);
       const bound = 3.5 * Math.sqrt((expected * (1 - expected)) / frames);
       expect(errorOf(spec)).toBeLessThan(bound);
       expect(errorOf(steady)).toBeGreaterThan(bound);
@@ -70,48 +78,32 @@ describe("a fading LoRa link", () => {
 
   it("fades for each receiver separately, and a frame that fades away counts as lost", () => {
     const fading = scripted((_, to) => (to === 0 ? -20 : 0));
-    const { outcomes, busy } = broadcasts(
-      faded(
-        loraWorld(3, () => 0),
-        fading,
-      ),
-      [1],
-    );
+    const steady = loraWorld(3, () => 0);
+    const { outcomes, busy } = broadcasts(faded(steady, fading), { senders: [1] });
     expect(outcomes).toEqual(["0←1 below-sensitivity", "2←1 received"]);
     expect(busy).toEqual([false, true]);
   });
 
   it("decides capture by the fades of both frames", () => {
     const star = loraWorld(3, (_, to) => (to === 0 ? 20 : undefined));
-    const outcome = (levels) =>
-      broadcasts(
-        faded(
-          star,
-          scripted((from) => levels[from]),
-        ),
-        [1, 2],
-      ).outcomes.at(-1);
-    // Fades in dB by transmitter. Node 1's frame needs a lead of 6 dB over node 2's.
-    expect(outcome([0, 0, 0])).toBe("0←1 collision");
-    expect(outcome([0, 4, 0])).toBe("0←1 collision");
-    expect(outcome([0, 0, -4])).toBe("0←1 collision");
-    expect(outcome([0, 4, -4])).toBe("0←1 received");
+    const outcomeWithFades = ({ wantedDb, interfererDb }) => {
+      const fading = scripted((from) => (from === 1 ? wantedDb : interfererDb));
+      return broadcasts(faded(star, fading), { senders: [1, 2] }).outcomes.at(-1);
+    };
+    // Node 1's frame needs a lead of 6 dB over node 2's.
+    expect(outcomeWithFades({ wantedDb: 0, interfererDb: 0 })).toBe("0←1 collision");
+    expect(outcomeWithFades({ wantedDb: 4, interfererDb: 0 })).toBe("0←1 collision");
+    expect(outcomeWithFades({ wantedDb: 0, interfererDb: -4 })).toBe("0←1 collision");
+    expect(outcomeWithFades({ wantedDb: 4, interfererDb: -4 })).toBe("0←1 received");
   });
 
   it("reports the SNR and RSSI of each frame", () => {
     const fading = scripted((_from, _to, startUs) => (startUs < FIRST_US + EVERY_US ? 3 : -5));
-    expect(
-      broadcasts(
-        faded(
-          loraWorld(2, () => 10),
-          fading,
-        ),
-        [1],
-        2,
-      ).signals,
-    ).toEqual([
-      [13, -104],
-      [5, -112],
+    const steady = loraWorld(2, () => 10);
+    const { signals } = broadcasts(faded(steady, fading), { senders: [1], frames: 2 });
+    expect(signals).toEqual([
+      { snrDb: 13, rssiDbm: -104 },
+      { snrDb: 5, rssiDbm: -112 },
     ]);
   });
 });
@@ -119,6 +111,7 @@ describe("a fading LoRa link", () => {
 it("the gateway that received an uplink best answers it", () => {
   const [due, answered] = [[], []];
   const handlers = [];
+  // A stub of the event kernel, whose events the test fires by hand.
   const kernel = {
     nowUs: 0,
     register: (_, handler) => handlers.push(handler),
@@ -126,18 +119,21 @@ it("the gateway that received an uplink best answers it", () => {
   };
   let qualities = [];
   const scheduler = new DownlinkScheduler({
-    ...{ kernel, queueFrames: 4, windows: { laterUs: () => 0 }, dropsIfMissed: () => true, drop: () => {} },
+    kernel,
+    queueFrames: 4,
+    windows: { laterUs: () => 0 },
+    dropsIfMissed: () => true,
+    drop: () => {},
     quality: (gateway) => qualities[gateway],
     answer: (gateway) => answered.push(gateway) > 0,
   });
-  for (qualities of [
-    [2, 1],
-    [1, 2],
-  ]) {
+  const device = 2;
+  const uplinkAndReply = (qualityByGateway) => {
+    qualities = qualityByGateway;
     kernel.nowUs += 10_000_000;
     for (const gateway of [0, 1]) {
-      scheduler.onUplink(gateway, { transmitter: 2, endUs: kernel.nowUs, spreadingFactor: 7, channel: 0 });
-      scheduler.enqueue(gateway, 2, 0);
+      scheduler.onUplink(gateway, { transmitter: device, endUs: kernel.nowUs, spreadingFactor: 7, channel: 0 });
+      scheduler.enqueue(gateway, device, 0);
     }
     // Reversed after the uplink: the quality at the time of reception must decide.
     qualities.reverse();
@@ -145,15 +141,20 @@ it("the gateway that received an uplink best answers it", () => {
       kernel.nowUs = atUs;
       handlers[0](...event);
     }
-  }
+  };
+  uplinkAndReply([2, 1]);
+  expect(answered).toEqual([0]);
+  uplinkAndReply([1, 2]);
   expect(answered).toEqual([0, 1]);
 });
 
 describe("links that lose most frames", () => {
   // The usable neighbours of the gateway in a star, given the SNRs of nodes 1, 2, …; reception fails below −10.5 dB.
   const neighboursOfGateway = (levels, fading) => {
-    const star = loraWorld(levels.length + 1, (from, to) => (from * to === 0 ? levels[from + to - 1] : undefined));
-    return withWeakLinks(faded(star, fading).medium, { vertices: star.nodes }, loraReachability)[1].graph.neighbours[0];
+    const snrDb = (from, to) => (from === 0 || to === 0 ? levels[Math.max(from, to) - 1] : undefined);
+    const star = loraWorld(levels.length + 1, snrDb);
+    const [, { graph }] = withWeakLinks(faded(star, fading).medium, { vertices: star.nodes }, loraReachability);
+    return graph.neighbours[0];
   };
 
   it("are used if half the nodes would otherwise be unreachable, unless they deliver nothing", () => {

@@ -1,4 +1,7 @@
-/** LoRa channel access at SF7, where a symbol lasts 1,024 µs. A protocol with `drivesRadio` bypasses the link and network layers. */
+/**
+ * LoRa channel access at SF7, where a symbol lasts 1,024 µs. A protocol with `drivesRadio` bypasses the link and network layers.
+ * `loraWorld(nodes, SNR of each link in dB, changes)` builds the network; node 0 is the gateway.
+ */
 import { describe, expect, it } from "vitest";
 import type { Host } from "../../../../sim/host.ts";
 import type { LoraSpec } from "../../../../sim/radio/lora/spec.ts";
@@ -12,8 +15,10 @@ interface Sent {
   readonly endUs: number;
 }
 
-/** Ten nodes in mutual range: the gateway broadcasts, and all others reply at once. */
-function crowd(changes: Partial<LoraSpec>, drivesRadio = false): readonly Sent[] {
+const strongSnrDb = () => 20;
+
+/** Ten nodes in mutual range: the gateway broadcasts after 1 s, and all others reply at once. */
+function crowd(changes: Partial<LoraSpec>, { drivesRadio = false } = {}): readonly Sent[] {
   const sent: Sent[] = [];
   const protocol = toyProtocol((host) => ({
     start: () => {
@@ -24,7 +29,7 @@ function crowd(changes: Partial<LoraSpec>, drivesRadio = false): readonly Sent[]
       if (from === 0) host.broadcast(new Uint8Array(30), 0);
     },
   }));
-  const spec = loraWorld(10, () => 20, changes);
+  const spec = loraWorld(10, strongSnrDb, changes);
   new World(spec, drivesRadio ? { ...protocol, drivesRadio } : protocol, [
     { frameOnAir: (node, startUs, airtimeUs) => sent.push({ node, startUs, endUs: startUs + airtimeUs }) },
   ]).run();
@@ -45,16 +50,19 @@ describe("with channel activity detection (CAD)", () => {
   });
 
   it("a protocol that drives the radio itself has no back-off on an idle channel", () => {
-    const [first, second] = crowd({ access: "cad" }, true);
+    const [first, second] = crowd({ access: "cad" }, { drivesRadio: true });
     // One CAD of 2.5 symbols precedes each frame.
-    expect([first.startUs, second.startUs - first.endUs]).toEqual([1_002_560, 2560]);
+    const cadUs = 2560;
+    expect(first.startUs).toBe(1_000_000 + cadUs);
+    expect(second.startUs - first.endUs).toBe(cadUs);
   });
 });
 
 it("firmware without frame detection senses a frame that it is receiving, but not one whose preamble it missed", () => {
   /** The ms at which node 2 senses node 1's frame. With `isLate`, node 2 is transmitting when that frame starts. */
-  const busyMs = (detectsFrames: undefined | false, isLate: boolean) => {
+  const busyMs = ({ detectsFrames, isLate }: { detectsFrames: boolean; isLate: boolean }) => {
     const log: number[] = [];
+    // Timer 0 makes node 1 send. Timers 1 to 100 make node 2 sense the channel, once per ms.
     const protocol = toyProtocol((host) => ({
       start: () => {
         if (host.name === "node-1") host.setTimer(0, 1_002_000);
@@ -72,7 +80,7 @@ it("firmware without frame detection senses a frame that it is receiving, but no
       sleepOf: () => "light" as const,
       ...(detectsFrames === false && { detectsFrames }),
     };
-    const spec = loraWorld(3, () => 20, {
+    const spec = loraWorld(3, strongSnrDb, {
       access: "cad",
       isAccessLeft: true,
       modulation: { ...FAST, preambleSymbols: 16 },
@@ -81,10 +89,10 @@ it("firmware without frame detection senses a frame that it is receiving, but no
     return log;
   };
   // The frame begins after 2 ms, or with a detection before it after 4.6; five symbols last 5.1 ms.
-  expect(busyMs(false, false)[0]).toBe(9);
-  expect(busyMs(undefined, false)[0]).toBe(9);
-  expect(busyMs(false, true)).toEqual([]);
-  expect(busyMs(undefined, true).length).toBeGreaterThan(50);
+  expect(busyMs({ detectsFrames: false, isLate: false })[0]).toBe(9);
+  expect(busyMs({ detectsFrames: true, isLate: false })[0]).toBe(9);
+  expect(busyMs({ detectsFrames: false, isLate: true })).toEqual([]);
+  expect(busyMs({ detectsFrames: true, isLate: true }).length).toBeGreaterThan(50);
 });
 
 it("a frame can be withdrawn until it is on the air", () => {
@@ -96,26 +104,22 @@ it("a frame can be withdrawn until it is on the air", () => {
       host.setTimer(0, 1000);
     },
     // After 1 ms, frame 1 is on the air and frame 3 is queued; there is no frame 9.
-    onTimer: () => log.push([host.withdraw!(1), host.withdraw!(3), host.withdraw!(9)]),
+    onTimer: () =>
+      log.push({ withdrawn: { onAir: host.withdraw!(1), queued: host.withdraw!(3), unknown: host.withdraw!(9) } }),
     onSendOutcome: (token: number, outcome: string) => log.push(`${token} ${outcome}`),
   });
-  new World(
-    loraWorld(2, () => 20),
-    toyProtocol(react),
-  ).run();
-  expect(log).toEqual(["3 dropped", [false, true, false], "1 sent", "2 sent"]);
+  new World(loraWorld(2, strongSnrDb), toyProtocol(react)).run();
+  expect(log).toEqual(["3 dropped", { withdrawn: { onAir: false, queued: true, unknown: false } }, "1 sent", "2 sent"]);
 });
 
 it("a broadcast is 11 bytes shorter without link and network headers", () => {
-  const bytes: number[] = [];
   const protocol = toyProtocol((host) => ({ start: () => host.isGateway && host.broadcast(new Uint8Array(20), 0) }));
-  for (const drivesRadio of [undefined, true] as const) {
-    const one = drivesRadio === undefined ? protocol : { ...protocol, drivesRadio };
-    new World(
-      loraWorld(2, () => 20),
-      one,
-      [{ frameOnAir: (_n, _s, _a, onAir) => bytes.push(onAir) }],
-    ).run();
-  }
-  expect(bytes).toEqual([31, 20]);
+  const lengthsOnAir = (variant: typeof protocol) => {
+    const lengths: number[] = [];
+    const observer = { frameOnAir: (_node, _startUs, _airtimeUs, bytes) => lengths.push(bytes) };
+    new World(loraWorld(2, strongSnrDb), variant, [observer]).run();
+    return lengths;
+  };
+  expect(lengthsOnAir(protocol)).toEqual([31]);
+  expect(lengthsOnAir({ ...protocol, drivesRadio: true })).toEqual([20]);
 });

@@ -1,3 +1,4 @@
+/** LoRa sensitivity, demodulation and capture by spreading factor (SF), against published values. */
 import { expect, test } from "vitest";
 import { captureRatioDb, captureRules } from "../../../../sim/radio/lora/capture.ts";
 import {
@@ -7,10 +8,15 @@ import {
   successProbability,
 } from "../../../../sim/radio/lora/demodulation.ts";
 
+const NOISE_FIGURE_DB = 6;
+
 test("sensitivity is what the SX127x data sheet implies at 125 kHz and a noise figure of 6 dB", () => {
-  const sensitivities = [7, 8, 9, 10, 11, 12].map((factor) => sensitivityDbm(factor, 125_000, 6));
+  const sensitivities = [7, 8, 9, 10, 11, 12].map((factor) => sensitivityDbm(factor, 125_000, NOISE_FIGURE_DB));
   expect(sensitivities.map((dbm) => Number(dbm.toFixed(1)))).toEqual([-124.5, -127, -129.5, -132, -134.5, -137]);
-  expect(noiseFloorDbm(250_000, 6) - noiseFloorDbm(125_000, 6)).toBeCloseTo(3.01, 2);
+});
+
+test("twice the bandwidth raises the noise floor by 3 dB", () => {
+  expect(noiseFloorDbm(250_000, NOISE_FIGURE_DB) - noiseFloorDbm(125_000, NOISE_FIGURE_DB)).toBeCloseTo(3.01, 2);
 });
 
 test("the reception probability rises from 0 to 1 over the 3 dB below the threshold", () => {
@@ -21,19 +27,26 @@ test("the reception probability rises from 0 to 1 over the 3 dB below the thresh
   }
 });
 
-test("capture ratios match the published values", () => {
-  // captureRatioDb(rule, SF of the frame, SF of the interferer) is the least SIR at which the frame survives.
-  const { goursaud, croce, lorasim, none } = captureRules;
-  expect([captureRatioDb(goursaud, 7, 12), captureRatioDb(goursaud, 12, 7)]).toEqual([-20, -36]);
-  expect([captureRatioDb(croce, 7, 12), captureRatioDb(croce, 12, 7), captureRatioDb(croce, 9, 9)]).toEqual([
-    -9, -25, 1,
-  ]);
-  expect([captureRatioDb(lorasim, 8, 8), captureRatioDb(lorasim, 8, 9)]).toEqual([6, Number.NEGATIVE_INFINITY]);
-  expect(captureRatioDb(none, 8, 8)).toBe(Number.POSITIVE_INFINITY);
-});
+// The capture ratio is the least signal-to-interference ratio at which a frame survives. Rules are named after their sources.
+test.each([
+  { rule: "goursaud", frameSf: 7, interfererSf: 12, ratioDb: -20 },
+  { rule: "goursaud", frameSf: 12, interfererSf: 7, ratioDb: -36 },
+  { rule: "croce", frameSf: 7, interfererSf: 12, ratioDb: -9 },
+  { rule: "croce", frameSf: 12, interfererSf: 7, ratioDb: -25 },
+  { rule: "croce", frameSf: 9, interfererSf: 9, ratioDb: 1 },
+  { rule: "lorasim", frameSf: 8, interfererSf: 8, ratioDb: 6 },
+  { rule: "lorasim", frameSf: 8, interfererSf: 9, ratioDb: Number.NEGATIVE_INFINITY },
+  { rule: "none", frameSf: 8, interfererSf: 8, ratioDb: Number.POSITIVE_INFINITY },
+])(
+  "by rule $rule, SF $frameSf needs $ratioDb dB against SF $interfererSf",
+  ({ rule, frameSf, interfererSf, ratioDb }) => {
+    expect(captureRatioDb(captureRules[rule], frameSf, interfererSf)).toBe(ratioDb);
+  },
+);
 
 test("spreading factors below 7 use the capture ratios of SF7, but remain distinct from it", () => {
-  const { goursaud } = captureRules;
-  expect([captureRatioDb(goursaud, 5, 5), captureRatioDb(goursaud, 5, 12)]).toEqual([6, -20]);
-  expect(captureRatioDb(goursaud, 5, 7)).toBe(-16);
+  const ratioOfSf5Against = (interfererSf: number) => captureRatioDb(captureRules.goursaud, 5, interfererSf);
+  expect(ratioOfSf5Against(5)).toBe(6);
+  expect(ratioOfSf5Against(12)).toBe(-20);
+  expect(ratioOfSf5Against(7)).toBe(-16);
 });

@@ -1,3 +1,4 @@
+/** LoRa's regional limits. A band's `share` is its duty-cycle limit; `findBand` takes a channel's centre and bandwidth in Hz. */
 import { expect, test } from "vitest";
 import { airtimeUs } from "../../../../sim/radio/lora/airtime.ts";
 import { findPreset, PRESET_NAMES, presetsByRegion } from "../../../../sim/radio/lora/presets.ts";
@@ -26,7 +27,8 @@ test("every preset is selectable by name, and all LoRaWAN channels lie within ba
 });
 
 test("the longest LoRaWAN frames in US915 meet the dwell time limit", () => {
+  const lorawanOverheadBytes = 13;
   const { DR0, DR1, DR2, DR3, DR4 } = presetsByRegion.us915;
   for (const rate of [DR0, DR1, DR2, DR3, DR4])
-    expect(airtimeUs(rate, rate.payloadBytes! + 13)).toBeLessThanOrEqual(regions.us915.dwellUs);
+    expect(airtimeUs(rate, rate.payloadBytes! + lorawanOverheadBytes)).toBeLessThanOrEqual(regions.us915.dwellUs);
 });

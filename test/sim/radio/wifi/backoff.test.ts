@@ -7,20 +7,21 @@ import { WifiMac } from "../../../../sim/radio/wifi/mac.ts";
 import { wifiRates } from "../../../../sim/radio/wifi/rates.ts";
 
 const [SLOT_US, SIFS_US, DIFS_US, ACK_US] = [20, 10, 50, 304];
+/** The contention window of each attempt, in slots: from CWmin to CWmax. */
 const WINDOWS = [31, 63, 127, 255, 511, 1023, 1023, 1023];
 const [FRAME_BYTES, FRAME_US] = [100, 992];
 const ACCESS_POINT = 0;
 
-interface CellOptions {
+interface NetworkOptions {
   readonly stations?: number;
   readonly isAccessPointOn?: boolean;
-  /** Planted bugs. */
+  /** These two make the MAC deliberately faulty: a window that does not grow, and another CWmin. */
   readonly backsOff?: boolean;
   readonly window?: number;
 }
 
-/** Stations around an access point, each of which gets `frames` frames; the next as soon as one is finished. */
-function runCell(frames: number, options: CellOptions = {}) {
+/** Stations around an access point, each of which sends `frames` frames back to back. Returns the start of each transmission. */
+function runStations({ frames, ...options }: NetworkOptions & { frames: number }) {
   const { stations = 1, isAccessPointOn = true, backsOff = true } = options;
   const rate = { ...wifiRates["1 Mbit/s"], ...(options.window && { window: options.window }) };
   const nodes = Array.from({ length: stations + 1 }, (_, node) => node);
@@ -65,25 +66,32 @@ function runCell(frames: number, options: CellOptions = {}) {
   return sent;
 }
 
+/** The Kolmogorov–Smirnov distance of the sorted draws from the uniform distribution on 0 to `window`. */
+function distanceFromUniform(sorted: readonly number[], window: number): number {
+  const gaps = Array.from({ length: window + 1 }, (_, slot) => {
+    const observed = (sorted.findLastIndex((draw) => draw <= slot) + 1) / sorted.length;
+    return Math.abs(observed - (slot + 1) / (window + 1));
+  });
+  return Math.max(...gaps);
+}
+
 /** For each attempt of unacknowledged frames: whether its back-off is uniform on its contention window. */
-function uniformAttempts(options: CellOptions): boolean[] {
+function uniformAttempts(options: NetworkOptions): boolean[] {
   const frames = 1000;
-  const sent = runCell(frames, { ...options, isAccessPointOn: false });
+  const sent = runStations({ frames, ...options, isAccessPointOn: false });
   expect(sent).toHaveLength(frames * WINDOWS.length);
   const busyUs = FRAME_US + SIFS_US + ACK_US + SLOT_US;
-  const slots = sent.map(({ atUs }, i) => (atUs - (i === 0 ? 0 : sent[i - 1]!.atUs + busyUs) - DIFS_US) / SLOT_US);
+  const slots = sent.map(({ atUs }, i) => {
+    const idleSinceUs = i === 0 ? 0 : sent[i - 1]!.atUs + busyUs;
+    return (atUs - idleSinceUs - DIFS_US) / SLOT_US;
+  });
   return WINDOWS.map((window, attempt) => {
     const drawn = slots.filter((_, i) => i % WINDOWS.length === attempt).sort((a, b) => a - b);
-    // Kolmogorov–Smirnov at a level of 0.1 %.
-    const distance = Math.max(
-      ...Array.from({ length: window + 1 }, (_, slot) =>
-        Math.abs((drawn.findLastIndex((one) => one <= slot) + 1) / frames - (slot + 1) / (window + 1)),
-      ),
-    );
+    // The critical value at a level of 0.1 %.
+    const isUniform = distanceFromUniform(drawn, window) < 1.95 / Math.sqrt(frames);
+    // A thousand draws need not hit both ends of a larger window.
     const reachesEnds = window > 127 || (drawn[0] === 0 && drawn.at(-1) === window);
-    return (
-      drawn.every(Number.isInteger) && drawn.at(-1)! <= window && reachesEnds && distance < 1.95 / Math.sqrt(frames)
-    );
+    return drawn.every(Number.isInteger) && drawn.at(-1)! <= window && reachesEnds && isUniform;
   });
 }
 
@@ -99,15 +107,18 @@ describe("the contention window", () => {
 });
 
 it("a saturated station needs DIFS, half of CWmin, the frame, SIFS and the ACK for each frame", () => {
-  const sent = runCell(2000);
+  const sent = runStations({ frames: 2000 });
   const cycleUs = DIFS_US + (SLOT_US * WINDOWS[0]!) / 2 + FRAME_US + SIFS_US + ACK_US;
+  const meanCycleUs = sent.at(-1)!.atUs / (sent.length - 1);
   // Three standard errors of the back-off, whose standard deviation is 185 µs (uniform on 32 slots).
-  expect(Math.abs(sent.at(-1)!.atUs / (sent.length - 1) - cycleUs)).toBeLessThan((3 * 185) / Math.sqrt(2000));
+  expect(Math.abs(meanCycleUs - cycleUs)).toBeLessThan((3 * 185) / Math.sqrt(2000));
 });
 
 it("saturated stations share the channel equally", () => {
-  const first = runCell(600, { stations: 5 }).slice(0, 2000);
+  const first = runStations({ frames: 600, stations: 5 }).slice(0, 2000);
   // Four standard deviations of a binomial count with n = 2,000 and p = 1/5: mean 400, variance 320.
-  for (let node = 1; node <= 5; node++)
-    expect(Math.abs(first.filter((one) => one.node === node).length - 400)).toBeLessThan(4 * Math.sqrt(320));
+  for (let station = 1; station <= 5; station++) {
+    const transmissions = first.filter(({ node }) => node === station).length;
+    expect(Math.abs(transmissions - 400)).toBeLessThan(4 * Math.sqrt(320));
+  }
 });

@@ -1,11 +1,11 @@
-/** Wi-Fi devices in complete scenarios. */
+/** ESP32 devices on Wi-Fi in complete scenarios. MQTT and CoAP use IP; `send-all` uses ESP-NOW, which needs no association. */
 import { describe, expect, it } from "vitest";
 import { runText } from "../../../support/scenarios.ts";
 
 interface ScenarioOptions {
   readonly radio?: string;
   readonly protocols?: string;
-  readonly more?: string;
+  readonly extraYaml?: string;
   readonly count?: number;
   readonly spacing?: string;
   readonly every?: string;
@@ -13,7 +13,7 @@ interface ScenarioOptions {
 const simulate = ({
   radio = "{ kind: wifi }",
   protocols,
-  more = "",
+  extraYaml = "",
   count = 1,
   spacing = "10 m",
   every = "5 min",
@@ -26,7 +26,7 @@ nodes: { count: ${count}, gateways: 1, board: esp32, placement: { kind: line, sp
 radio: ${radio}
 sensor: { kind: vibration, every: ${every} }
 audience: sink
-${more}
+${extraYaml}
 protocols: ${protocols}
 `).protocols;
 
@@ -43,14 +43,14 @@ describe("a device in deep sleep", () => {
   const fixed = simulate({ protocols, radio: "{ kind: wifi, boot: tuned, address: fixed }" });
 
   it("uses the measured charge of an ESP32 per message, within 20 %", () => {
-    // Simulated and measured charge, mC. `send-all` uses ESP-NOW, without association.
-    const measured = [
-      [chargePerReadingMc(dhcp["send-all"]!.metrics), 7.68],
-      [chargePerReadingMc(fixed.mqtt!.metrics), 108.6],
+    const cases = [
+      { metrics: dhcp["send-all"]!.metrics, measuredMc: 7.68 },
+      { metrics: fixed.mqtt!.metrics, measuredMc: 108.6 },
       // Association with DHCP, plus the MQTT exchange.
-      [chargePerReadingMc(dhcp.mqtt!.metrics), 204.3 + 8.4],
-    ] as const;
-    for (const [ours, published] of measured) expect(Math.abs(ours / published - 1)).toBeLessThan(0.2);
+      { metrics: dhcp.mqtt!.metrics, measuredMc: 204.3 + 8.4 },
+    ];
+    for (const { metrics, measuredMc } of cases)
+      expect(Math.abs(chargePerReadingMc(metrics) / measuredMc - 1)).toBeLessThan(0.2);
   });
 
   it("reassociates for each reading over IP, and reconnects for each MQTT message", () => {
@@ -71,20 +71,21 @@ describe("a device in deep sleep", () => {
 });
 
 it("an access point outage costs MQTT the join timeout per reading, and ESP-NOW only its retries", () => {
-  const more = "faults: [{ who: gateways, at: 1 h, for: 2 h }]";
-  const { mqtt, "send-all": plain } = simulate({
+  const extraYaml = "faults: [{ who: gateways, at: 1 h, for: 2 h }]";
+  const { mqtt, "send-all": espNow } = simulate({
     protocols: "{ mqtt: , send-all: }",
     radio: "{ kind: wifi, joinTimeout: 60 s }",
-    more,
+    extraYaml,
   });
   const withoutOutage = simulate({ protocols: "{ mqtt: , send-all: }" });
   // Half of the readings fall into the two hours, each with a minute of the receiver's 112 mA.
-  expect(2 * chargePerReadingMc(mqtt!.metrics)).toBeGreaterThan(60 * 112 * 0.9);
-  expect(2 * chargePerReadingMc(mqtt!.metrics)).toBeLessThan(60 * 112 * 1.2);
+  const perFailedReadingMc = 2 * chargePerReadingMc(mqtt!.metrics);
+  expect(perFailedReadingMc).toBeGreaterThan(60 * 112 * 0.9);
+  expect(perFailedReadingMc).toBeLessThan(60 * 112 * 1.2);
   // The queued readings are delivered once the access point is back.
   expect(mqtt!.metrics.deliveries).toBe(mqtt!.metrics.samples);
   // An ESP-NOW message is retried for about 26 ms.
-  const extraMc = chargePerReadingMc(plain!.metrics) - chargePerReadingMc(withoutOutage["send-all"]!.metrics);
+  const extraMc = chargePerReadingMc(espNow!.metrics) - chargePerReadingMc(withoutOutage["send-all"]!.metrics);
   expect(extraMc * 2).toBeGreaterThan(4);
   expect(extraMc * 2).toBeLessThan(9);
 });
@@ -98,10 +99,8 @@ it("in light sleep a device stays associated, and beacons announce its pending p
 });
 
 it("30 contending devices deliver over 99.9 % of their messages", () => {
-  const more = "";
-  const text = { protocols: "{ send-all: }", count: 30, spacing: "2 m", every: "10 s", more };
-  const { "send-all": plain } = simulate(text);
-  expect(plain!.metrics.deliveryRatio).toBeGreaterThan(0.999);
+  const { "send-all": espNow } = simulate({ protocols: "{ send-all: }", count: 30, spacing: "2 m", every: "10 s" });
+  expect(espNow!.metrics.deliveryRatio).toBeGreaterThan(0.999);
 });
 
 it("persistent MQTT connections are rejected for devices in deep sleep", () => {
@@ -114,7 +113,7 @@ it("persistent MQTT connections are rejected for devices in deep sleep", () => {
 });
 
 it("MQTT recovers from an outage that overflows its queue", () => {
-  const more = "faults: [{ who: gateways, at: 1 h, for: 1 h }]";
-  const { mqtt } = simulate({ protocols: "{ mqtt: }", more, every: "1 min" });
+  const extraYaml = "faults: [{ who: gateways, at: 1 h, for: 1 h }]";
+  const { mqtt } = simulate({ protocols: "{ mqtt: }", extraYaml, every: "1 min" });
   expect(mqtt!.metrics.deliveryRatio).toBeGreaterThan(0.75);
 });

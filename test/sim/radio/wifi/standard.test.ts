@@ -1,39 +1,40 @@
+/** Airtime and sensitivity of the Wi-Fi rates, against IEEE 802.11 and the ESP32's data sheet. */
 import { describe, expect, it } from "vitest";
 import { wifiRates } from "../../../../sim/radio/wifi/rates.ts";
 import { ESP_NOW_HEADER_BYTES } from "../../../../sim/radio/wifi/standard.ts";
 
 describe("Wi-Fi frames", () => {
   it.each([
-    [1, 544],
-    [50, 936],
-    [100, 1336],
-    [250, 2536],
-  ])("have the airtime of ESP-NOW messages: %i bytes", (bytes, us) => {
-    expect(wifiRates["1 Mbit/s"].layer.airtimeUs(ESP_NOW_HEADER_BYTES + bytes)).toBe(us);
+    { bytes: 1, airtimeUs: 544 },
+    { bytes: 50, airtimeUs: 936 },
+    { bytes: 100, airtimeUs: 1336 },
+    { bytes: 250, airtimeUs: 2536 },
+  ])("have the airtime of ESP-NOW messages: $bytes bytes", ({ bytes, airtimeUs }) => {
+    expect(wifiRates["1 Mbit/s"].layer.airtimeUs(ESP_NOW_HEADER_BYTES + bytes)).toBe(airtimeUs);
   });
 
   it.each([
-    ["MCS0", 200, 294],
-    ["MCS3", 200, 106],
-    ["MCS7", 200, 70],
-    ["MCS0", 1500, 1894],
-    ["MCS3", 1500, 506],
-    ["MCS7", 1500, 230],
-  ])("have the airtime that the standard gives: %s, %i bytes", (rate, bytes, us) => {
-    expect(wifiRates[rate].layer.airtimeUs(bytes)).toBe(us);
+    { rate: "MCS0", bytes: 200, airtimeUs: 294 },
+    { rate: "MCS3", bytes: 200, airtimeUs: 106 },
+    { rate: "MCS7", bytes: 200, airtimeUs: 70 },
+    { rate: "MCS0", bytes: 1500, airtimeUs: 1894 },
+    { rate: "MCS3", bytes: 1500, airtimeUs: 506 },
+    { rate: "MCS7", bytes: 1500, airtimeUs: 230 },
+  ])("have the airtime that the standard gives: $rate, $bytes bytes", ({ rate, bytes, airtimeUs }) => {
+    expect(wifiRates[rate].layer.airtimeUs(bytes)).toBe(airtimeUs);
   });
 
   it.each([
-    ["1 Mbit/s", 1024, 0.08],
-    ["11 Mbit/s", 1024, 0.08],
-    ["MCS0", 4096, 0.1],
-    ["MCS7", 4096, 0.1],
-  ])("have the error rate that defines the data sheet sensitivity: %s", (rate, bytes, lost) => {
+    { rate: "1 Mbit/s", bytes: 1024, errorRate: 0.08 },
+    { rate: "11 Mbit/s", bytes: 1024, errorRate: 0.08 },
+    { rate: "MCS0", bytes: 4096, errorRate: 0.1 },
+    { rate: "MCS7", bytes: 4096, errorRate: 0.1 },
+  ])("have the error rate that defines the data sheet sensitivity: $rate", ({ rate, bytes, errorRate }) => {
     const { layer } = wifiRates[rate];
-    const chance = layer.chanceInNoise(bytes, layer.idealSensitivityDbm - layer.thermalNoiseDbm);
+    const success = layer.chanceInNoise(bytes, layer.idealSensitivityDbm - layer.thermalNoiseDbm);
     // The preamble counts as if it were data.
-    expect(1 - chance).toBeGreaterThan(lost * 0.95);
-    expect(1 - chance).toBeLessThan(lost * 1.3);
+    expect(1 - success).toBeGreaterThan(errorRate * 0.95);
+    expect(1 - success).toBeLessThan(errorRate * 1.3);
   });
 
   it("need the same additional signal at higher rates as an ESP32", () => {

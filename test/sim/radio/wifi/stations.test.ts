@@ -19,21 +19,30 @@ audience: sink
 protocols: { mqtt: }
 `;
 const SAMPLES = 6;
-const [SUPPLY_V, RECEIVE_A, SCAN_S, JOIN_S] = [3.3, 0.112, 1.56, 1.56];
+const SUPPLY_V = 3.3;
+const RECEIVE_A = 0.112;
+/** The durations of a scan for access points, and of joining one. */
+const SCAN_S = 1.56;
+const JOIN_S = 1.56;
 
-function metricsOf(protocol: string, ...set: string[]) {
-  return Object.values(runText(SCENARIO, [`protocols={ ${protocol}: }`, ...set]).protocols)[0]!.metrics;
+/** `overrides` are `key=value` settings, as for `--set`. */
+function metricsOf(protocol: string, ...overrides: string[]) {
+  return Object.values(runText(SCENARIO, [`protocols={ ${protocol}: }`, ...overrides]).protocols)[0]!.metrics;
 }
-const chargeC = (protocol: string, ...set: string[]) => metricsOf(protocol, ...set).energyJ / SUPPLY_V;
-/** The additional charge of these settings, as seconds of the receiver. */
-const extraS = (protocol: string, ...set: string[]) => (chargeC(protocol, ...set) - chargeC(protocol)) / RECEIVE_A;
-/** A fault of the gateway around the second sample. */
-const outage = (kind: string, lasts = "5 min") => `faults=[{ ${kind} who: gateways, at: 599 s, for: ${lasts} }]`;
+const chargeC = (protocol: string, ...overrides: string[]) => metricsOf(protocol, ...overrides).energyJ / SUPPLY_V;
+/** The additional charge of these settings, expressed as seconds of receiving. */
+const extraAwakeS = (protocol: string, ...overrides: string[]) =>
+  (chargeC(protocol, ...overrides) - chargeC(protocol)) / RECEIVE_A;
+/** The access point is down or jammed from one second before the second sample. */
+const outage = ({ isJammed = false, lasts = "5 min" }) =>
+  `faults=[{ ${isJammed ? "kind: jammed," : ""} who: gateways, at: 599 s, for: ${lasts} }]`;
+/** The charge per sample, in mC, that an energy amounts to. */
+const perSampleMc = (energyJ: number, samples: number) => (1000 * energyJ) / SUPPLY_V / samples;
 
 describe.each(["mqtt", "coap", "mqtt-sn"])("%s without an access point", (protocol) => {
   it("costs less than 20 scans, whether the access point is down or jammed", () => {
-    for (const kind of ["", "kind: jammed,"]) {
-      const awakeS = extraS(protocol, outage(kind));
+    for (const isJammed of [false, true]) {
+      const awakeS = extraAwakeS(protocol, outage({ isJammed }));
       expect(awakeS).toBeGreaterThan(-JOIN_S);
       expect(awakeS).toBeLessThan(20 * SCAN_S);
     }
@@ -42,20 +51,22 @@ describe.each(["mqtt", "coap", "mqtt-sn"])("%s without an access point", (protoc
   it("does not keep a device in light sleep awake", () => {
     const light = "radio.sleep=light";
     // Under a tenth of the outage's 1,800 s.
-    expect(extraS(protocol, light, outage("", "30 min")) - extraS(protocol, light)).toBeLessThan(0.1 * 1800);
+    expect(extraAwakeS(protocol, light, outage({ lasts: "30 min" })) - extraAwakeS(protocol, light)).toBeLessThan(
+      0.1 * 1800,
+    );
   });
 });
 
 describe("the search for an access point", () => {
   it("lasts joinTimeout on a jammed link", () => {
-    const jammed = (timeout: string) => extraS("mqtt", outage("kind: jammed,"), `radio.joinTimeout=${timeout}`);
+    const jammed = (timeout: string) => extraAwakeS("mqtt", outage({ isJammed: true }), `radio.joinTimeout=${timeout}`);
     expect(jammed("100 s") - jammed("40 s")).toBeCloseTo(60, 0);
   });
 
   it.each(["mqtt", "coap", "mqtt-sn"])(
     "happens once per sample in deep sleep, however often %s retries",
     (protocol) => {
-      const down = (timeout: string) => chargeC(protocol, outage("", "25 min"), `radio.joinTimeout=${timeout}`);
+      const down = (timeout: string) => chargeC(protocol, outage({ lasts: "25 min" }), `radio.joinTimeout=${timeout}`);
       // Three samples fall into the outage, and each search lasts 0.5 s longer.
       expect((down("0.6 s") - down("0.1 s")) / RECEIVE_A / 0.5).toBeCloseTo(3, 1);
     },
@@ -73,14 +84,14 @@ describe("the search for an access point", () => {
 
   it("ends within a scan of the access point's return", () => {
     // The access point returns 8 s after the sample at 600 s.
-    const set = [outage("", "9 s"), "radio.joinTimeout=60 s"];
-    expect(extraS("mqtt", ...set)).toBeGreaterThan(8);
-    expect(extraS("mqtt", ...set)).toBeLessThan(8 + SCAN_S + 0.5);
-    expect(metricsOf("mqtt", ...set).latencyS!.max).toBeLessThan(12);
+    const overrides = [outage({ lasts: "9 s" }), "radio.joinTimeout=60 s"];
+    expect(extraAwakeS("mqtt", ...overrides)).toBeGreaterThan(8);
+    expect(extraAwakeS("mqtt", ...overrides)).toBeLessThan(8 + SCAN_S + 0.5);
+    expect(metricsOf("mqtt", ...overrides).latencyS!.max).toBeLessThan(12);
   });
 
   it("is followed by sleep if MQTT has given up meanwhile", () => {
-    expect(extraS("mqtt", outage("", "41 s"), "radio.joinTimeout=60 s")).toBeLessThan(40 + SCAN_S + 0.5);
+    expect(extraAwakeS("mqtt", outage({ lasts: "41 s" }), "radio.joinTimeout=60 s")).toBeLessThan(40 + SCAN_S + 0.5);
   });
 });
 
@@ -92,7 +103,7 @@ describe("a line whose second node is beyond the access point", () => {
     "topology={ kind: line, gateway: first }",
   ];
   // A delivery ratio of 0.5 means that only the first of the two nodes gets through.
-  const pdr = (protocol: string, ...set: string[]) => metricsOf(protocol, ...line, ...set).deliveryRatio;
+  const pdr = (protocol: string, ...overrides: string[]) => metricsOf(protocol, ...line, ...overrides).deliveryRatio;
 
   it("carries no IP through a station, even one that listens", () => {
     for (const protocol of ["mqtt", "coap"]) expect(pdr(protocol, "radio.sleep=off")).toBe(0.5);
@@ -107,7 +118,12 @@ describe("a line whose second node is beyond the access point", () => {
 });
 
 it("does not let RPL route IP through a station while the access point is down", () => {
-  const scenario = scenarioOf(SCENARIO, ["nodes.count=3", "radio.sleep=off", "routing=rpl", outage("", "50 min")]);
+  const scenario = scenarioOf(SCENARIO, [
+    "nodes.count=3",
+    "radio.sleep=off",
+    "routing=rpl",
+    outage({ lasts: "50 min" }),
+  ]);
   const { world: spec, protocols } = build(scenario, () => "");
   const world = new World(spec, protocols[0]!.protocol);
   const parents = new Set<number | undefined>();
@@ -136,15 +152,18 @@ describe("booting", () => {
     ["micropython", 3.32 + 14.2 + 23.6],
   ])("%s firmware takes its measured charge, as processor energy", (firmware, bootMc) => {
     const { energyByStateJ } = metricsOf("send-all", `radio.boot=${firmware}`);
-    expect((1000 * energyByStateJ.cpu) / SUPPLY_V / SAMPLES).toBeCloseTo(bootMc, 1);
+    expect(perSampleMc(energyByStateJ.cpu, SAMPLES)).toBeCloseTo(bootMc, 1);
     expect(energyByStateJ.parts).toBeUndefined();
   });
 
   it("is that of standard firmware by default, and is kept apart from parts across a power loss", () => {
-    const set = ["nodes.draws=[{ sample: 10 mA, for: 1 s }]", "faults=[{ who: [node-1], at: 5 min, for: 10 min }]"];
-    const { energyByStateJ, samples } = metricsOf("send-all", ...set);
-    expect((1000 * energyByStateJ.cpu) / SUPPLY_V / samples).toBeCloseTo(17.52, 1);
-    expect((1000 * energyByStateJ.parts!) / SUPPLY_V / samples).toBeCloseTo(10, 6);
+    const overrides = [
+      "nodes.draws=[{ sample: 10 mA, for: 1 s }]",
+      "faults=[{ who: [node-1], at: 5 min, for: 10 min }]",
+    ];
+    const { energyByStateJ, samples } = metricsOf("send-all", ...overrides);
+    expect(perSampleMc(energyByStateJ.cpu, samples)).toBeCloseTo(17.52, 1);
+    expect(perSampleMc(energyByStateJ.parts!, samples)).toBeCloseTo(10, 6);
   });
 
   it("rejects firmware that was not measured on the board", () => {
@@ -159,21 +178,22 @@ describe("security", () => {
     ["mqtt", SAMPLES],
     ["coap", 1],
   ])("costs %s 1.2 s for each of %i handshakes, and nothing with a pre-shared key", (protocol, handshakes) => {
-    const preSharedS = extraS(protocol, "security=tls", "radio.tlsHandshake=0 s");
+    const preSharedS = extraAwakeS(protocol, "security=tls", "radio.tlsHandshake=0 s");
     expect(preSharedS).toBeLessThan(0.05 * SAMPLES);
-    expect((extraS(protocol, "security=tls") - preSharedS) / handshakes).toBeCloseTo(1.2, 1);
+    expect((extraAwakeS(protocol, "security=tls") - preSharedS) / handshakes).toBeCloseTo(1.2, 1);
     expect(metricsOf(protocol, "security=tls").deliveryRatio).toBe(1);
   });
 
   it("lengthens ESP-NOW frames by 10 bytes on the link", () => {
-    const transmitJ = (...set: string[]) => metricsOf("send-all", ...set).energyByStateJ.transmit;
+    const transmitJ = (...overrides: string[]) => metricsOf("send-all", ...overrides).energyByStateJ.transmit;
     // The transmitter draws 0.379 A, and 10 bytes take 80 µs at 1 Mbit/s.
-    expect((1e6 * (transmitJ("security=link") - transmitJ())) / SUPPLY_V / 0.379 / SAMPLES).toBeCloseTo(80, 1);
+    const extraAirtimeS = (transmitJ("security=link") - transmitJ()) / SUPPLY_V / 0.379;
+    expect((1e6 * extraAirtimeS) / SAMPLES).toBeCloseTo(80, 1);
   });
 });
 
 it("draws in light sleep what the listen interval and the sleep current imply", () => {
-  const meanMa = (...set: string[]) => (1000 * chargeC("send-all", "radio.sleep=light", ...set)) / 3600;
+  const meanMa = (...overrides: string[]) => (1000 * chargeC("send-all", "radio.sleep=light", ...overrides)) / 3600;
   // The ESP32's figures in models/board/wifi-boards.ts, mA.
   expect(meanMa()).toBeCloseTo(2.33, 1);
   expect(meanMa("radio.beacons=102.4 ms")).toBeCloseTo(3.34, 1);
@@ -181,6 +201,7 @@ it("draws in light sleep what the listen interval and the sleep current imply", 
 });
 
 it("sends the frames of a babbling station", () => {
+  // A babbling node sends 100 frames a second by default.
   const babbling = metricsOf("send-all", "faults=[{ kind: babbling, who: [node-1], at: 20 s, for: 1 s }]");
   expect(babbling.framesOnAir - metricsOf("send-all").framesOnAir).toBe(100);
 });

@@ -4,12 +4,14 @@ import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
 import { DatagramTracker } from "../../../sim/net/ip-network.ts";
 
+/** From best to worst. */
 const OUTCOMES: readonly SendOutcome[] = ["acknowledged", "sent", "lost", "dropped"];
 
 /** The part of the tracker that the tests use, so that faulty variants can replace it. */
 type Tracker = Pick<DatagramTracker, "begin" | "frameEnded" | "forget">;
 type Ended = (node: number, token: number, outcome: SendOutcome) => void;
 
+/** A node begins a datagram, one frame of some open datagram ends, or a node goes down. Only datagrams with a token are reported. */
 type Step =
   | { readonly kind: "begin"; readonly node: number; readonly hasToken: boolean; readonly frames: number }
   | { readonly kind: "end"; readonly pick: number; readonly outcome: SendOutcome }
@@ -74,10 +76,10 @@ function compare(make: (ended: Ended) => Tracker, script: readonly Step[]) {
       expected.push(`${datagram.node} ${datagram.token} ${worst}`);
     }
   });
-  const isShared = datagrams.some((a) =>
+  const isHandleShared = datagrams.some((a) =>
     datagrams.some((b) => a !== b && a.handle === b.handle && a.framesLeft > 0 && b.framesLeft > 0),
   );
-  return { reported, expected, isShared };
+  return { reported, expected, isHandleShared };
 }
 
 const real = (ended: Ended): Tracker => new DatagramTracker(ended);
@@ -86,9 +88,9 @@ describe("DatagramTracker", () => {
   it("reports each datagram once, with the worst outcome of its frames, unless its sender went down", () => {
     fc.assert(
       fc.property(steps, (script) => {
-        const { reported, expected, isShared } = compare(real, script);
+        const { reported, expected, isHandleShared } = compare(real, script);
         expect(reported).toEqual(expected);
-        expect(isShared).toBe(false);
+        expect(isHandleShared).toBe(false);
       }),
       { numRuns: 300 },
     );
@@ -96,12 +98,18 @@ describe("DatagramTracker", () => {
 
   it("lets a sender start its next datagram from the outcome callback", () => {
     const reported: string[] = [];
+    const [sender, frames] = [5, 1];
     const tracker: DatagramTracker = new DatagramTracker((node, token, outcome) => {
-      reported.push(`${node} ${token} ${outcome}`);
-      if (token < 3) tracker.frameEnded(tracker.begin(node, token + 1, 1), "sent");
+      reported.push(`node ${node} token ${token} ${outcome}`);
+      if (token < 3) tracker.frameEnded(tracker.begin(node, token + 1, frames), "sent");
     });
-    tracker.frameEnded(tracker.begin(5, 0, 1), "acknowledged");
-    expect(reported).toEqual(["5 0 acknowledged", "5 1 sent", "5 2 sent", "5 3 sent"]);
+    tracker.frameEnded(tracker.begin(sender, 0, frames), "acknowledged");
+    expect(reported).toEqual([
+      "node 5 token 0 acknowledged",
+      "node 5 token 1 sent",
+      "node 5 token 2 sent",
+      "node 5 token 3 sent",
+    ]);
   });
 });
 
@@ -109,15 +117,15 @@ describe("the reference model", () => {
   const differs = (make: (ended: Ended) => Tracker) =>
     fc.check(
       fc.property(steps, (script) => {
-        const { reported, expected, isShared } = compare(make, script);
-        return !isShared && reported.join() === expected.join();
+        const { reported, expected, isHandleShared } = compare(make, script);
+        return !isHandleShared && reported.join() === expected.join();
       }),
       { seed: 1, numRuns: 300 },
     ).failed;
 
   it("detects the last outcome in place of the worst, reports to a dead node, and early reuse of a handle", () => {
     /** Reports the last outcome, ignores `forget`, or frees handles too early. */
-    const broken =
+    const faultyTracker =
       (fault: "last" | "remembers" | "reuses") =>
       (ended: Ended): Tracker => {
         const inner = new DatagramTracker((node, token, outcome) =>
@@ -137,7 +145,7 @@ describe("the reference model", () => {
         };
       };
     for (const fault of ["last", "remembers", "reuses"] as const)
-      expect([fault, differs(broken(fault))]).toEqual([fault, true]);
+      expect(differs(faultyTracker(fault)), fault).toBe(true);
     expect(differs(real)).toBe(false);
   });
 });

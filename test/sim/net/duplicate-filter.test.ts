@@ -1,4 +1,7 @@
-/** The duplicate filter is an optimisation: dropping duplicates before they reach the protocol must not change a run. */
+/**
+ * The duplicate filter is an optimisation: dropping duplicates before they reach the protocol must not change a run.
+ * The fixture is ten nodes that flood messages with the Resonance protocol. A digest is a hash of a run's events.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
@@ -83,6 +86,7 @@ function observe(config: Settings, protocol: Protocol, changes: readonly WorldCh
   return { output: JSON.stringify([calls, rows]), digest: world.digest.total() };
 }
 
+/** The filter works only for a protocol that identifies its messages with `identityIn`. */
 const withoutFilter = ({ identityIn: _, ...protocol }: Protocol): Protocol => protocol;
 
 describe("the duplicate filter", () => {
@@ -99,9 +103,9 @@ describe("the duplicate filter", () => {
     const [config] = fc.sample(settings, { numRuns: 1, seed: 3 });
     const flood: Settings = { ...config, longestUs: 4_000_000, forward: { kind: "flood" } };
     const counter: Settings = { ...flood, forward: { kind: "counter", threshold: 2, backoff: 30_000 } };
-    const output = (protocolFor: (of: Settings) => Protocol) =>
+    const output = (protocolFor: (config: Settings) => Protocol) =>
       observe(flood, protocolFor(flood), [{ atUs: 4_500_000, protocol: protocolFor(counter) }]);
-    expect(output(protocolOf)).toEqual(output((of) => withoutFilter(protocolOf(of))));
+    expect(output(protocolOf)).toEqual(output((each) => withoutFilter(protocolOf(each))));
   });
 
   it("cuts the number of onFrame calls in a flood to under a third", () => {
@@ -145,25 +149,25 @@ describe("the duplicate filter", () => {
 
   it("does not confuse messages, however many there are", () => {
     // `ignore(node, identity)` makes that node drop copies of the message (`isEcho`) until `heed`. The table holds 4,096 identities.
-    const echoes = new DuplicateFilter(2, (datagram) => String(new DataView(datagram.buffer).getUint32(0)));
+    const filter = new DuplicateFilter(2, (datagram) => String(new DataView(datagram.buffer).getUint32(0)));
     const messageOf = (identity: number) => {
       const payload = new Uint8Array(4);
       new DataView(payload.buffer).setUint32(0, identity);
       const ports = { sourcePort: UDP_PORT_BASE, destinationPort: UDP_PORT_BASE };
       const frame = new Uint8Array(1);
       cachePacket(frame, { kind: "udp", source: 1, destination: 2, hopLimit: 64, ...ports, payload });
-      return echoes.messageIn(frame);
+      return filter.messageIn(frame);
     };
-    echoes.ignore(0, "1");
-    expect(echoes.isEcho(0, messageOf(1))).toBe(true);
+    filter.ignore(0, "1");
+    expect(filter.isEcho(0, messageOf(1))).toBe(true);
     for (let identity = 2; identity < 10_000; identity++) {
-      echoes.ignore(1, String(identity));
-      expect(echoes.isEcho(1, messageOf(identity))).toBe(true);
-      expect(echoes.isEcho(0, messageOf(identity))).toBe(false);
+      filter.ignore(1, String(identity));
+      expect(filter.isEcho(1, messageOf(identity))).toBe(true);
+      expect(filter.isEcho(0, messageOf(identity))).toBe(false);
     }
     // Its id has been recycled, so the duplicate reaches the protocol, which detects it itself.
-    expect(echoes.isEcho(0, messageOf(1))).toBe(false);
-    echoes.heed(1);
-    expect(echoes.isEcho(1, messageOf(9999))).toBe(false);
+    expect(filter.isEcho(0, messageOf(1))).toBe(false);
+    filter.heed(1);
+    expect(filter.isEcho(1, messageOf(9999))).toBe(false);
   });
 });

@@ -1,7 +1,7 @@
 /** Routing by ETX (expected transmission count). `etxTree(graph, roots, loss)` returns each node's parent, or −1 if it has none. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { topologyCatalogue as t } from "../../../models/topology/catalogue.ts";
+import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { etxTree, type LinkLoss } from "../../../sim/net/etx-tree.ts";
 import { contextOf } from "../../models/topology/support.ts";
@@ -10,14 +10,21 @@ import { graphOf } from "../../support/laws/graph.ts";
 const ideal: LinkLoss = () => 0;
 const etx = (loss: LinkLoss, a: number, b: number) => 1 / ((1 - loss(a, b)) * (1 - loss(b, a)));
 
-/** Reference: minimum (cost, hops) to a root, by Bellman–Ford. */
-function leastCosts(graph: Graph, roots: readonly number[], loss: LinkLoss): [number, number][] {
-  const best = graph.neighbours.map((_, v): [number, number] => (roots.includes(v) ? [0, 0] : [Infinity, 0]));
+interface Path {
+  readonly cost: number;
+  readonly hops: number;
+}
+
+/** Reference: each vertex's path to a root with the least cost, then the fewest hops, by Bellman–Ford. */
+function bestPaths(graph: Graph, roots: readonly number[], loss: LinkLoss): Path[] {
+  const best = graph.neighbours.map((_, vertex) => ({ cost: roots.includes(vertex) ? 0 : Infinity, hops: 0 }));
   for (let round = 0; round < graph.order; round++) {
-    for (const [v, list] of graph.neighbours.entries()) {
-      for (const u of list) {
-        const offer: [number, number] = [best[u][0] + etx(loss, v, u), best[u][1] + 1];
-        if (offer[0] < best[v][0] || (offer[0] === best[v][0] && offer[1] < best[v][1])) best[v] = offer;
+    for (const [vertex, neighbours] of graph.neighbours.entries()) {
+      for (const via of neighbours) {
+        const cost = best[via].cost + etx(loss, vertex, via);
+        const hops = best[via].hops + 1;
+        if (cost < best[vertex].cost || (cost === best[vertex].cost && hops < best[vertex].hops))
+          best[vertex] = { cost, hops };
       }
     }
   }
@@ -26,13 +33,13 @@ function leastCosts(graph: Graph, roots: readonly number[], loss: LinkLoss): [nu
 
 /** @throws Error where the tree is not the one of least cost, then hops, then index */
 function checkTree(parents: Int32Array, graph: Graph, roots: readonly number[], loss: LinkLoss): void {
-  const best = leastCosts(graph, roots, loss);
-  for (let v = 0; v < graph.order; v++) {
-    const optimal = graph.neighbours[v].filter(
-      (u) => best[u][0] + etx(loss, v, u) === best[v][0] && best[u][1] + 1 === best[v][1] && best[v][0] < Infinity,
-    );
-    const expected = roots.includes(v) ? -1 : (optimal[0] ?? -1);
-    if (parents[v] !== expected) throw new Error(`vertex ${v} has parent ${parents[v]}, not ${expected}`);
+  const best = bestPaths(graph, roots, loss);
+  for (const [vertex, { cost, hops }] of best.entries()) {
+    const isOptimal = (via: number) =>
+      cost < Infinity && best[via].cost + etx(loss, vertex, via) === cost && best[via].hops + 1 === hops;
+    const expected = roots.includes(vertex) ? -1 : (graph.neighbours[vertex].find(isOptimal) ?? -1);
+    if (parents[vertex] !== expected)
+      throw new Error(`vertex ${vertex} has parent ${parents[vertex]}, not ${expected}`);
   }
 }
 
@@ -62,7 +69,7 @@ describe("the ETX tree", () => {
   });
 
   it("never routes through a leaf", () => {
-    const passed = { leaves: 0, withoutLeafFlags: 0 };
+    const routedThroughLeaves = { withLeafFlags: 0, withoutLeafFlags: 0 };
     fc.assert(
       fc.property(cases, fc.infiniteStream(fc.boolean()), ({ graph, roots, losses }, coins) => {
         const loss = lossOf(graph.order, losses);
@@ -71,16 +78,16 @@ describe("the ETX tree", () => {
         );
         const isThrough = (parent) => isLeaf[parent] === 1;
         const tree = etxTree(graph, roots, loss, isLeaf);
-        passed.leaves += tree.filter(isThrough).length;
-        passed.withoutLeafFlags += etxTree(graph, roots, loss).filter(isThrough).length;
+        routedThroughLeaves.withLeafFlags += tree.filter(isThrough).length;
+        routedThroughLeaves.withoutLeafFlags += etxTree(graph, roots, loss).filter(isThrough).length;
         // The tree equals that of a graph without outgoing links at leaves.
         const others = { ...graph, neighbours: graph.neighbours.map((all, at) => (isLeaf[at] ? [] : all)) };
         expect([...tree]).toEqual([...etxTree(others, roots, loss)]);
       }),
       { numRuns: 200 },
     );
-    expect(passed.leaves).toBe(0);
-    expect(passed.withoutLeafFlags).toBeGreaterThan(0);
+    expect(routedThroughLeaves.withLeafFlags).toBe(0);
+    expect(routedThroughLeaves.withoutLeafFlags).toBeGreaterThan(0);
   });
 
   it("the check rejects a minimum-hop tree and wrong tie-breaking", () => {
@@ -89,7 +96,7 @@ describe("the ETX tree", () => {
       [1, 2],
       [0, 2],
     ]);
-    const poor: LinkLoss = (a, b) => (a + b === 2 ? 0.5 : 0);
+    const poor: LinkLoss = (from, to) => (from !== 1 && to !== 1 ? 0.5 : 0);
     expect(() => checkTree(etxTree(detour, [0], ideal), detour, [0], poor)).toThrow("vertex 2 has parent 0, not 1");
     const diamond = graphOf(4, [
       [0, 1],
@@ -107,10 +114,15 @@ describe("the ETX tree", () => {
       [1, 2],
       [0, 2],
     ]);
-    const loss = (a: number, b: number) => (a + b === 2 ? (a > b ? 0.1 : 0.5) : 0.04);
-    expect([...etxTree(graph, [0], loss)]).toEqual([-1, 0, 1]);
+    const lossWithReverse =
+      (reverse: number): LinkLoss =>
+      (from, to) => {
+        if (from === 1 || to === 1) return 0.04;
+        return from === 2 ? 0.1 : reverse;
+      };
+    expect([...etxTree(graph, [0], lossWithReverse(0.5))]).toEqual([-1, 0, 1]);
     // With 0.48 in reverse, the direct link costs 2.14, less than the 2.17 of two hops.
-    expect([...etxTree(graph, [0], (a, b) => (a + b === 2 ? (a > b ? 0.1 : 0.48) : 0.04))]).toEqual([-1, 0, 0]);
+    expect([...etxTree(graph, [0], lossWithReverse(0.48))]).toEqual([-1, 0, 0]);
   });
 
   it("omits unreachable nodes, including those behind one-way links", () => {
@@ -132,7 +144,7 @@ describe("the ETX tree", () => {
   });
 
   it("spans 100,000 nodes", () => {
-    const graph = t["small-world"].build({ neighbours: 6, rewire: 0.1 }, contextOf(100_000));
+    const graph = topologyCatalogue["small-world"].build({ neighbours: 6, rewire: 0.1 }, contextOf(100_000));
     const parents = etxTree(graph, [7], (a, b) => ((a * 31 + b * 17) % 64) / 128);
     expect(parents.filter((parent) => parent < 0)).toHaveLength(1);
     expect(parents[7]).toBe(-1);
@@ -150,26 +162,28 @@ describe("a leaf on a fading channel", () => {
       [1, 2],
     ],
   };
-  const parentOfLeaf = (lossToRoot, isFaded, isLeaf = [0, 0, 1, 0]) => {
-    const loss = (a, b) => (a * b === 0 && a + b === 2 ? lossToRoot : 0);
-    return etxTree(graph, [0], Object.assign(loss, { isFaded }), isLeaf)[2];
+  const [ROOT, RELAY, LEAF] = [0, 1, 2];
+  const parentOfLeaf = ({ lossToRoot, isFaded, leaves = [LEAF] }) => {
+    const loss = (from, to) => ([from, to].includes(ROOT) && [from, to].includes(LEAF) ? lossToRoot : 0);
+    const isLeaf = graph.neighbours.map((_, vertex) => Number(leaves.includes(vertex)));
+    return etxTree(graph, [ROOT], Object.assign(loss, { isFaded }), isLeaf)[LEAF];
   };
 
   it("prefers the nearest relay with a good link to a marginal link to the root", () => {
     // The direct link has an ETX of 1.56, against 2 through relay 1. Under fading, a leaf's link must be within 0.05 of its best.
-    expect(parentOfLeaf(0.2, true)).toBe(1);
+    expect(parentOfLeaf({ lossToRoot: 0.2, isFaded: true })).toBe(RELAY);
   });
 
   it("keeps a link that is almost as good as its best", () => {
-    expect(parentOfLeaf(0.01, true)).toBe(0);
+    expect(parentOfLeaf({ lossToRoot: 0.01, isFaded: true })).toBe(ROOT);
   });
 
   it("never attaches to another leaf", () => {
-    expect(parentOfLeaf(0.2, true, [0, 1, 1, 0])).toBe(0);
+    expect(parentOfLeaf({ lossToRoot: 0.2, isFaded: true, leaves: [RELAY, LEAF] })).toBe(ROOT);
   });
 
   it("takes the path of least ETX without fading, or as a relay", () => {
-    expect(parentOfLeaf(0.2, false)).toBe(0);
-    expect(parentOfLeaf(0.2, true, [0, 0, 0, 0])).toBe(0);
+    expect(parentOfLeaf({ lossToRoot: 0.2, isFaded: false })).toBe(ROOT);
+    expect(parentOfLeaf({ lossToRoot: 0.2, isFaded: true, leaves: [] })).toBe(ROOT);
   });
 });

@@ -3,6 +3,8 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { FlightPool } from "../../../sim/net/instant-links.ts";
 
+const [SENDER, MESSAGE_ID] = [7, 3];
+
 /** Each step starts a frame, then ends the in-flight frames at the given indices. */
 const anySteps = fc.array(fc.record({ bytes: fc.integer({ min: 1, max: 3 }), ends: fc.array(fc.nat(20)) }), {
   minLength: 1,
@@ -20,7 +22,7 @@ it("hands out only free buffers, and reuses those of ended frames", () => {
         const frame = pool.buffer(bytes);
         expect(frame).toHaveLength(bytes);
         expect(inFlight.some((other) => other.frame === frame)).toBe(false);
-        inFlight.push({ flight: pool.allocate(7, frame, 3, references), frame });
+        inFlight.push({ flight: pool.allocate(SENDER, frame, MESSAGE_ID, references), frame });
         buffersBySize[bytes].add(frame);
         peak[bytes] = Math.max(peak[bytes], inFlight.filter((other) => other.frame.length === bytes).length);
         for (const end of ends) {
@@ -36,7 +38,8 @@ it("hands out only free buffers, and reuses those of ended frames", () => {
 
 it("never hands out a buffer that it does not own", () => {
   const pool = new FlightPool();
-  const theirs = new Uint8Array(5);
-  pool.release(pool.allocate(1, theirs, 3, 1));
-  expect(pool.buffer(5)).not.toBe(theirs);
+  const callersBuffer = new Uint8Array(5);
+  const references = 1;
+  pool.release(pool.allocate(SENDER, callersBuffer, MESSAGE_ID, references));
+  expect(pool.buffer(5)).not.toBe(callersBuffer);
 });

@@ -12,8 +12,10 @@ it("the predicted frame count of a datagram matches 6LoWPAN fragmentation", () =
     const payload = new Uint8Array(bytes);
     const packet = compress({ kind: "udp", source: 1, destination: 2, hopLimit: 63, ...ports, payload });
     const frames = fragment(packet, MAX_PAYLOAD_BYTES, 0).length;
-    expect([bytes, countDatagramFrames(bytes, { payloadBytes: MAX_PAYLOAD_BYTES })]).toEqual([bytes, frames]);
+    expect(countDatagramFrames(bytes, { payloadBytes: MAX_PAYLOAD_BYTES }), `${bytes} bytes`).toBe(frames);
   }
-  // Abstract links have no frame size limit.
+});
+
+it("a datagram takes one frame over abstract links, which have no frame size limit", () => {
   expect(countDatagramFrames(1200, createMedium(worldOf(PLAIN).medium))).toBe(1);
 });

@@ -1,4 +1,8 @@
-/** Frame buffers are reused, so none may be read before it is filled or after it is released. */
+/**
+ * Frame buffers are reused, so none may be read before it is filled or after it is released. The tests overwrite ("poison") such
+ * buffers and compare the runs. `worldOf` builds a line of nodes with extra links (`chords`); `PLAIN` is its lossless default,
+ * and `worldRecipe` a random one. A digest is a hash of a run's events.
+ */
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
@@ -12,7 +16,8 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { flooder, toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf, worldRecipe } from "../../support/worlds.ts";
 
-const LIMIT = 60;
+/** Floods every sample above 60; samples are uniform between 0 and 100. */
+const flooding = flooder(60);
 const TRACE_ROWS = 20_000;
 const POISON = 0xee;
 /** Buffers released since the counter was reset. */
@@ -26,7 +31,7 @@ function poisonFrame(frame: Uint8Array): void {
 }
 
 /** Poisons buffers on allocation and release; with `isTooEarly`, already after the first reception. */
-function poison(isTooEarly = false): void {
+function poison({ isTooEarly = false } = {}): void {
   const { give, takeBack } = FrameBufferPool.prototype;
   vi.spyOn(FrameBufferPool.prototype, "give").mockImplementation(function (this: FrameBufferPool, bytes) {
     const given = give.call(this, bytes);
@@ -74,12 +79,9 @@ const echoProtocol = toyProtocol((host) => {
       if (!incoming) host.writeStream(stream, new TextEncoder().encode(host.name.repeat(150)));
     },
     onStreamData(stream, bytes) {
-      host.deliver(
-        host.name,
-        bytes.length,
-        bytes.reduce((sum, byte, at) => sum + byte * (at + 1), 0),
-        1,
-      );
+      // Reports the length and a checksum to observers, so that corrupted bytes change the run.
+      const checksum = bytes.reduce((sum, byte, at) => sum + byte * (at + 1), 0);
+      host.deliver(host.name, bytes.length, checksum, 1);
       if (isGateway) host.writeStream(stream, bytes);
     },
   };
@@ -98,27 +100,22 @@ describe("pooled frame buffers", () => {
   it.each([
     ["over instant links", instant],
     ["over links with a finite bit rate", timed],
-  ])("are not read before they are filled or after the last reception, %s", (_where, kinds) => {
-    let all = 0;
+  ])("are not read before they are filled or after the last reception, %s", (_where, recipes) => {
+    let totalReleased = 0;
     fc.assert(
-      fc.property(
-        kinds,
-        fc.boolean(),
-        fc.constantFrom(flooder(LIMIT), echoProtocol),
-        (recipe, unconnected, protocol) => {
-          const spec = worldOf(recipe, unconnected);
-          const clean = observe(spec, protocol);
-          poison();
-          released = 0;
-          const poisoned = observe(spec, protocol);
-          vi.restoreAllMocks();
-          expect(poisoned).toBe(clean);
-          all += released;
-        },
-      ),
+      fc.property(recipes, fc.boolean(), fc.constantFrom(flooding, echoProtocol), (recipe, unconnected, protocol) => {
+        const spec = worldOf(recipe, unconnected);
+        const clean = observe(spec, protocol);
+        poison();
+        released = 0;
+        const poisoned = observe(spec, protocol);
+        vi.restoreAllMocks();
+        expect(poisoned).toBe(clean);
+        totalReleased += released;
+      }),
       { numRuns: 60 },
     );
-    expect(all).toBeGreaterThan(1000);
+    expect(totalReleased).toBeGreaterThan(1000);
   });
 
   it("are not used for stream data, which the receiver may keep", () => {
@@ -148,7 +145,7 @@ describe("pooled frame buffers", () => {
     // A ring, so that every forwarding node has a next neighbour.
     const recipe = { ...PLAIN, nodes: 5, chords: [[0, 4]] as const, samples: 20, bitRate, queueFrames: 99 };
     for (const shared of [true, false]) {
-      new World(worldOf({ ...recipe, shared }), flooder(LIMIT)).run();
+      new World(worldOf({ ...recipe, shared }), flooding).run();
       expect(give.mock.calls.length).toBeGreaterThan(20);
       expect(takeBack).toHaveBeenCalledTimes(give.mock.calls.length);
     }
@@ -166,25 +163,26 @@ describe("pooled frame buffers", () => {
       samples: 20,
       latencyUs: [1000, 9000],
     });
-    poison(true);
+    poison({ isTooEarly: true });
     // The second receiver gets poisoned bytes, which the toy protocol cannot parse.
-    expect(() => observe(spec, flooder(LIMIT))).toThrow(SyntaxError);
+    expect(() => observe(spec, flooding)).toThrow(SyntaxError);
   });
 
   /** A frame without receivers is released at once, but the next frame at that time must still count as a new one. */
   it.each([0, 2])("give distinct digests for simultaneous frames without receivers, with %i retries", (retries) => {
-    // `true` adds a node without links, named "a-stranger".
-    const spec = worldOf({ ...PLAIN, shared: true, retries }, true);
-    const lonely = (second: number) =>
+    // The extra node has no links, and is named "a-stranger".
+    const hasUnconnectedNode = true;
+    const spec = worldOf({ ...PLAIN, shared: true, retries }, hasUnconnectedNode);
+    const lonely = (secondByte: number) =>
       toyProtocol((host) => ({
         start() {
           if (host.name !== "a-stranger") return;
           host.broadcast(Uint8Array.of(1), 0);
-          host.broadcast(Uint8Array.of(second), 0);
+          host.broadcast(Uint8Array.of(secondByte), 0);
         },
       }));
-    const digestOf = (second: number): string => {
-      const world = new World(spec, lonely(second), []);
+    const digestOf = (secondByte: number): string => {
+      const world = new World(spec, lonely(secondByte), []);
       world.run();
       return world.digest.total();
     };

@@ -17,6 +17,7 @@ import type { LinkLayerParts } from "../../../sim/net/medium.ts";
 import { QueuedLinks } from "../../../sim/net/queued-links.ts";
 
 const NODES = 4;
+/** The neighbours of each node in a ring of four. */
 const SQUARE = [
   [1, 3],
   [0, 2],
@@ -81,8 +82,10 @@ function listenerCalls(
     const { what } = actions[index];
     if (!ledger.isUp(node)) return;
     const frame = linkLayer.buffer(1 + (index % 2)).fill(index);
-    if (what === "send") linkLayer.send(node, SQUARE[node][0], frame, 0);
-    else if (what === "broadcast") linkLayer.broadcast(node, frame, 0, SQUARE[node][1]);
+    const [neighbour, exceptNeighbour] = SQUARE[node];
+    const token = 0;
+    if (what === "send") linkLayer.send(node, neighbour, frame, token);
+    else if (what === "broadcast") linkLayer.broadcast(node, frame, token, exceptNeighbour);
     else {
       linkLayer.nodeDown(node);
       ledger.powerDown(node, kernel.nowUs);

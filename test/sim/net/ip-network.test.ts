@@ -1,6 +1,7 @@
 /**
  * The network layer over a fake link layer that the test controls.
  * `net.send(from, to, payload, token)` reports its outcome under that token. A node's short address is its index plus one.
+ * `received` describes each delivered datagram by its receiver, its length, and its first and last byte.
  */
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
@@ -12,6 +13,7 @@ import { compress, decompress } from "../../../sim/net/sixlowpan/iphc.ts";
 import { decodeSegment, encodeSegment, FLAG } from "../../../sim/net/tcp/segment.ts";
 import { graphOf } from "../../support/laws/graph.ts";
 
+const [GATEWAY, SENDER] = [0, 1];
 const FRAME_BYTES = 116;
 const HOP_US = 1000;
 
@@ -24,9 +26,9 @@ class Line {
   readonly net: IpNetwork;
   readonly onAir: { readonly node: number; readonly to: number; readonly frame: Uint8Array }[] = [];
   readonly received: string[] = [];
-  readonly outcomes: [number, SendOutcome][] = [];
-  readonly opened: [node: number, incoming: boolean][] = [];
-  readonly streamBytes: [node: number, bytes: number][] = [];
+  readonly outcomes: { token: number; outcome: SendOutcome }[] = [];
+  readonly opened: { node: number; incoming: boolean }[] = [];
+  readonly streamBytes: { node: number; bytes: number }[] = [];
   malformed = 0;
   tooLong = 0;
   private readonly frames: Uint8Array[] = [];
@@ -71,11 +73,11 @@ class Line {
       listener: {
         frameArrived: (node, frame) =>
           this.received.push(`${node}: ${frame.length} bytes, ${frame[0]}…${frame.at(-1)}`),
-        sendEnded: (_node, token, outcome) => this.outcomes.push([token, outcome]),
+        sendEnded: (_node, token, outcome) => this.outcomes.push({ token, outcome }),
         malformed: () => this.malformed++,
         tooLong: () => this.tooLong++,
-        streamOpened: (node, _stream, incoming) => this.opened.push([node, incoming]),
-        streamData: (node, _stream, bytes) => this.streamBytes.push([node, bytes.length]),
+        streamOpened: (node, _stream, incoming) => this.opened.push({ node, incoming }),
+        streamData: (node, _stream, bytes) => this.streamBytes.push({ node, bytes: bytes.length }),
         streamWritable() {},
         streamClosed() {},
         random: () => 0.5,
@@ -84,43 +86,44 @@ class Line {
   }
 }
 
-/** Bytes of an event whose 384 components are packed four to a byte. */
-const EVENT = Uint8Array.from({ length: 118 }, (_, i) => i);
-const run = (line: Line, seconds = 60) => line.kernel.runUntil(line.kernel.nowUs + seconds * 1e6);
+/** A payload that is just too long for one frame. */
+const PAYLOAD = Uint8Array.from({ length: 118 }, (_, i) => i);
+const run = (line: Line, { seconds = 60 } = {}) => line.kernel.runUntil(line.kernel.nowUs + seconds * 1e6);
 
 describe("a datagram of two fragments", () => {
   it("is delivered once both fragments arrive", () => {
     const line = new Line(2);
-    line.net.send(1, 0, EVENT, 7);
+    line.net.send(SENDER, GATEWAY, PAYLOAD, 7);
     run(line);
     // Fragment header 4, IPv6 and UDP headers 6, and 104 bytes of payload; then fragment header 5 and the other 14.
     expect(line.onAir.map(({ frame }) => frame.length)).toEqual([114, 19]);
     expect(line.received).toEqual(["0: 118 bytes, 0…117"]);
-    expect(line.outcomes).toEqual([[7, "acknowledged"]]);
+    expect(line.outcomes).toEqual([{ token: 7, outcome: "acknowledged" }]);
   });
 
   it.each([0, 1])("is lost if fragment %i is, and the loss is reported to the sender once", (lost) => {
     const line = new Line(2, (ordinal) => ordinal !== lost);
-    line.net.send(1, 0, EVENT, 7);
+    line.net.send(SENDER, GATEWAY, PAYLOAD, 7);
     run(line);
     expect(line.received).toEqual([]);
-    expect(line.outcomes).toEqual([[7, "lost"]]);
+    expect(line.outcomes).toEqual([{ token: 7, outcome: "lost" }]);
   });
 
   it("is not completed by a fragment of another", () => {
     const line = new Line(2, (ordinal) => ordinal !== 1 && ordinal !== 2);
-    line.net.send(1, 0, EVENT, 7);
-    line.net.send(1, 0, EVENT.toReversed(), 8); // the first fragment of the first, the second of the second
+    line.net.send(SENDER, GATEWAY, PAYLOAD, 7);
+    // Only the first fragment of the first datagram and the second fragment of this one arrive.
+    line.net.send(SENDER, GATEWAY, PAYLOAD.toReversed(), 8);
     run(line);
     expect(line.received).toEqual([]);
-    line.net.send(1, 0, EVENT, 9);
+    line.net.send(SENDER, GATEWAY, PAYLOAD, 9);
     run(line);
     expect(line.received).toEqual(["0: 118 bytes, 0…117"]);
   });
 
   it("reaches every neighbour as a broadcast", () => {
     const line = new Line(3);
-    line.net.broadcast(1, EVENT, 3, undefined);
+    line.net.broadcast(SENDER, PAYLOAD, 3, undefined);
     run(line);
     expect(line.onAir).toHaveLength(2);
     expect(line.received.sort()).toEqual(["0: 118 bytes, 0…117", "2: 118 bytes, 0…117"]);
@@ -128,8 +131,8 @@ describe("a datagram of two fragments", () => {
 
   it("has no send outcome if its sender goes down", () => {
     const line = new Line(2);
-    line.net.send(1, 0, EVENT, 7);
-    line.net.nodeDown(1);
+    line.net.send(SENDER, GATEWAY, PAYLOAD, 7);
+    line.net.nodeDown(SENDER);
     run(line);
     expect(line.outcomes).toEqual([]);
   });
@@ -137,10 +140,10 @@ describe("a datagram of two fragments", () => {
   it("is lost if the receiver goes down between its fragments", () => {
     for (const dies of [false, true]) {
       const line = new Line(2, (ordinal) => ordinal !== 1);
-      line.net.send(1, 0, EVENT, 7);
-      run(line, 1);
-      if (dies) line.net.nodeDown(0);
-      line.net.frameArrived(0, line.onAir[1].frame, 1);
+      line.net.send(SENDER, GATEWAY, PAYLOAD, 7);
+      run(line, { seconds: 1 });
+      if (dies) line.net.nodeDown(GATEWAY);
+      line.net.frameArrived(GATEWAY, line.onAir[1].frame, SENDER);
       expect(line.received).toHaveLength(dies ? 0 : 1);
     }
   });
@@ -150,55 +153,55 @@ describe("a datagram as long as the MTU", () => {
   it("is delivered; one byte more is dropped, reported to the sender and counted", () => {
     const line = new Line(2);
     const longest = 1280 - 40 - 8; // IPv6 and UDP headers
-    line.net.send(1, 0, new Uint8Array(longest), 1);
-    line.net.send(1, 0, new Uint8Array(longest + 1), 2);
-    expect(line.outcomes).toEqual([[2, "dropped"]]);
-    line.net.broadcast(1, new Uint8Array(longest + 1), 3, undefined);
+    line.net.send(SENDER, GATEWAY, new Uint8Array(longest), 1);
+    line.net.send(SENDER, GATEWAY, new Uint8Array(longest + 1), 2);
+    expect(line.outcomes).toEqual([{ token: 2, outcome: "dropped" }]);
+    line.net.broadcast(SENDER, new Uint8Array(longest + 1), 3, undefined);
     run(line);
     expect(line.received).toEqual([`0: ${longest} bytes, 0…0`]);
     expect(line.outcomes).toEqual([
-      [2, "dropped"],
-      [3, "dropped"],
-      [1, "acknowledged"],
+      { token: 2, outcome: "dropped" },
+      { token: 3, outcome: "dropped" },
+      { token: 1, outcome: "acknowledged" },
     ]);
     expect(line.tooLong).toBe(2);
   });
 });
 
 describe("a stream over many hops", () => {
-  const hops = (nodes: number) => {
+  /** The last node of a line opens a stream to the gateway and writes 50 bytes. */
+  const streamOverLine = (nodes: number) => {
     const line = new Line(nodes);
     const last = nodes - 1;
     const stream = line.net.openStream(last, 1883);
     run(line);
-    line.net.writeStream(last, stream, EVENT.subarray(0, 50));
+    line.net.writeStream(last, stream, PAYLOAD.subarray(0, 50));
     run(line);
     return line;
   };
 
   it("has its hop limit decremented at each relay, and then carried inline in one byte", () => {
-    const line = hops(4);
+    const line = streamOverLine(4);
     const [first, second, third] = line.onAir.map(({ node, to, frame }) => {
       const { source, destination, hopLimit } = decompress(frame, node + 1, to + 1);
-      return [frame.length, source, destination, hopLimit];
+      return { bytes: frame.length, source, destination, hopLimit };
     });
     // 24 bytes of TCP; an address takes 2 bytes unless the MAC header implies it.
     expect([first, second, third]).toEqual([
-      [24 + 3 + 2, 4, 1, 64],
-      [24 + 3 + 4 + 1, 4, 1, 63],
-      [24 + 3 + 2 + 1, 4, 1, 62],
+      { bytes: 24 + 3 + 2, source: 4, destination: 1, hopLimit: 64 },
+      { bytes: 24 + 3 + 4 + 1, source: 4, destination: 1, hopLimit: 63 },
+      { bytes: 24 + 3 + 2 + 1, source: 4, destination: 1, hopLimit: 62 },
     ]);
-    // As [node, whether the stream is incoming].
     expect(line.opened).toEqual([
-      [3, false],
-      [0, true],
+      { node: 3, incoming: false },
+      { node: GATEWAY, incoming: true },
     ]);
-    expect(line.streamBytes).toEqual([[0, 50]]);
+    expect(line.streamBytes).toEqual([{ node: GATEWAY, bytes: 50 }]);
   });
 
   it("reaches a gateway 64 hops away, which a hop limit of 64 allows, and none beyond", () => {
-    expect(hops(65).streamBytes).toEqual([[0, 50]]);
-    const beyond = hops(66);
+    expect(streamOverLine(65).streamBytes).toEqual([{ node: GATEWAY, bytes: 50 }]);
+    const beyond = streamOverLine(66);
     expect(beyond.streamBytes).toEqual([]);
     expect(beyond.malformed).toBeGreaterThan(0);
   });
@@ -206,9 +209,9 @@ describe("a stream over many hops", () => {
   it("stops its timer when its node dies", () => {
     const line = new Line(2, () => false);
     line.net.openStream(1, 1883);
-    run(line, 1 / 2);
+    run(line, { seconds: 1 / 2 });
     expect(line.kernel.pending).toBe(1); // the handshake's timeout
-    line.net.nodeDown(1);
+    line.net.nodeDown(SENDER);
     expect(line.kernel.pending).toBe(0);
   });
 
@@ -224,20 +227,18 @@ describe("a stream over many hops", () => {
     line.net.frameArrived(1, compress({ kind: "tcp", source: node2, destination: node1, hopLimit: 64, payload }), 2);
     run(line);
     const [{ frame }, ...rest] = line.onAir.slice(before);
-    expect(decodeSegment(decompress(frame, node1, node2).payload, node1, node2).flags).toBe(FLAG.rst | FLAG.ack);
+    const reply = decodeSegment(decompress(frame, node1, node2).payload, node1, node2);
+    expect(reply.flags).toBe(FLAG.rst | FLAG.ack);
     expect(rest).toEqual([]);
-    expect(line.opened.filter(([, incoming]) => incoming)).toEqual([
-      [0, true],
-      [0, true],
-    ]);
+    expect(line.opened.filter(({ incoming }) => incoming).map(({ node }) => node)).toEqual([GATEWAY, GATEWAY]);
   });
 });
 
 describe("a malformed or unroutable packet", () => {
   it("is counted and dropped", () => {
     const line = new Line(2);
-    line.net.frameArrived(0, Uint8Array.of(), 1);
-    line.net.frameArrived(0, Uint8Array.of(0xff, 1, 2), 1);
+    line.net.frameArrived(GATEWAY, Uint8Array.of(), SENDER);
+    line.net.frameArrived(GATEWAY, Uint8Array.of(0xff, 1, 2), SENDER);
     const toUnknownAddress = {
       kind: "tcp",
       source: 2,
@@ -245,9 +246,10 @@ describe("a malformed or unroutable packet", () => {
       hopLimit: 64,
       payload: new Uint8Array(20),
     } as const;
-    line.net.frameArrived(0, compress(toUnknownAddress), 1);
+    line.net.frameArrived(GATEWAY, compress(toUnknownAddress), SENDER);
     run(line);
     expect(line.malformed).toBe(3);
-    expect([line.received, line.onAir]).toEqual([[], []]);
+    expect(line.received).toEqual([]);
+    expect(line.onAir).toEqual([]);
   });
 });

@@ -1,4 +1,8 @@
-/** Invariants of small random IEEE 802.15.4 networks, for every protocol. */
+/**
+ * Invariants of small random IEEE 802.15.4 networks, for every protocol. `radioRecipe` generates 2 to 6 nodes with various MAC modes
+ * and batteries; node 0 is the gateway. A digest is a hash of the events of a node or a run.
+ * `broken` holds deliberately faulty protocols: `inventor` and `repeater` deliver wrongly, and `dicer` broadcasts random numbers.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
@@ -9,7 +13,12 @@ import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
-import { type RadioRecipe, radioRecipe, radioWorldOf, withWindows } from "../../support/radio-worlds.ts";
+import {
+  type RadioRecipe,
+  radioRecipe,
+  radioWorldOf,
+  withWindows as withCslLeaves,
+} from "../../support/radio-worlds.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
 import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 
@@ -28,7 +37,7 @@ const phase = {
   guard: 5000,
   period: 125_000,
 } as const;
-const resonant = {
+const resonanceSettings = {
   threshold: 0.2,
   semanticDedup: 0,
   framing: "protobuf",
@@ -43,15 +52,16 @@ const PROTOCOLS: { readonly [name: string]: Protocol } = {
   "mqtt, QoS 0": mqtt({ qos: 0, keepAlive: 5_000_000 }),
   "mqtt, QoS 1, all": mqtt({ qos: 1 }, "all"),
   "mqtt-deadband": mqtt({ qos: 1, delta: 20 }),
-  "resonance, flood": resonance.build({ ...resonant, vector: "trit5", route: "flood" }, context),
-  "resonance-por": resonancePor.build({ ...resonant, vector: "trit5", route: "flood", phase }, context),
-  "resonance, two fragments": resonance.build({ ...resonant, vector: "ternary2", route: "flood" }, context),
-  "resonance, tree": resonance.build({ ...resonant, vector: "trit5", route: "tree" }, toSink),
+  "resonance, flood": resonance.build({ ...resonanceSettings, vector: "trit5", route: "flood" }, context),
+  "resonance-por": resonancePor.build({ ...resonanceSettings, vector: "trit5", route: "flood", phase }, context),
+  "resonance, two fragments": resonance.build({ ...resonanceSettings, vector: "ternary2", route: "flood" }, context),
+  "resonance, tree": resonance.build({ ...resonanceSettings, vector: "trit5", route: "tree" }, toSink),
   deadband: deadband.build({ delta: 20, ...flood, route: "flood" }, context),
 };
 
 const RUNS = { numRuns: 12 };
 
+/** The digest of each node, followed by that of the whole run. */
 function runDigests(spec: WorldSpec, protocol: Protocol, observers: readonly Observer[] = []): string[] {
   const world = new World(spec, protocol, observers);
   world.run();
@@ -94,14 +104,16 @@ function energyViolations(spec: WorldSpec, protocol: Protocol, tamper: (world: W
   spec.nodes.forEach(({ bootUs, battery, name }, node) => {
     const endUs = Math.min(world.diedUs[node], world.kernel.nowUs);
     const aliveUs = Math.max(0, endUs - bootUs);
-    const of = (state: PowerState) => world.ledger.residency(node, state, endUs);
-    const radioUs = of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit) + offUs[node];
+    const timeInUs = (state: PowerState) => world.ledger.residency(node, state, endUs);
+    const radioUs =
+      timeInUs(POWER_STATE.listen) + timeInUs(POWER_STATE.sample) + timeInUs(POWER_STATE.transmit) + offUs[node];
     // The sleep current is a floor that is drawn throughout the uptime.
-    if (of(POWER_STATE.sleep) !== aliveUs)
-      violations.push(`${name} was alive for ${aliveUs}, floor ${of(POWER_STATE.sleep)}`);
+    if (timeInUs(POWER_STATE.sleep) !== aliveUs)
+      violations.push(`${name} was alive for ${aliveUs}, floor ${timeInUs(POWER_STATE.sleep)}`);
     if (radioUs !== aliveUs) violations.push(`${name} was alive for ${aliveUs}, its radio for ${radioUs}`);
     for (let state = 0; state < POWER_STATE_COUNT; state++) {
-      if (of(state as PowerState) < 0) violations.push(`${name} was in state ${state} for ${of(state as PowerState)}`);
+      if (timeInUs(state as PowerState) < 0)
+        violations.push(`${name} was in state ${state} for ${timeInUs(state as PowerState)}`);
     }
     if (battery === undefined) return;
     const missingC = world.chargeC(node, endUs) + world.depletion.remainingC(node)! - battery.capacityC;
@@ -115,15 +127,15 @@ function energyViolations(spec: WorldSpec, protocol: Protocol, tamper: (world: W
 /** Late-booked charge that a depleted battery may have missed: 30 ms of listening at 6.53 mA, or a strobe's gaps. */
 const UNSETTLED_C = 0.03 * 6.53e-3;
 
-/** Checks a run's energy, and that `everySampleIsAnEvent` does not change the run. @returns its digests */
+/** Checks a run's energy, and that it is the same with one kernel event per sample as with bulk scans. @returns its digests */
 function expectAccountedAndSame(spec: WorldSpec, protocol: Protocol): string[] {
-  let first: string[] = [];
+  let digests: string[] = [];
   const violations = energyViolations(spec, protocol, (world) => {
-    first = digestsOf(spec, world);
+    digests = digestsOf(spec, world);
   });
   expect(violations).toEqual([]);
-  expect(runDigests({ ...spec, everySampleIsAnEvent: true }, protocol)).toEqual(first);
-  return first;
+  expect(runDigests({ ...spec, everySampleIsAnEvent: true }, protocol)).toEqual(digests);
+  return digests;
 }
 
 describe.each(Object.entries(PROTOCOLS))("%s in small random radio networks", (_name, protocol) => {
@@ -140,12 +152,13 @@ describe.each(Object.entries(PROTOCOLS))("%s in small random radio networks", (_
     fc.assert(
       fc.property(radioRecipe, (recipe) => {
         const spec = radioWorldOf(recipe);
-        const first = expectAccountedAndSame(spec, protocol);
+        const digests = expectAccountedAndSame(spec, protocol);
         const observer: Observer = { frameOnAir() {}, frameOutcome() {}, copiesOnAir() {}, delivered() {}, noted() {} };
-        expect(runDigests(spec, protocol, [observer, observer])).toEqual(first);
-        // `true` below adds the out-of-range node.
+        expect(runDigests(spec, protocol, [observer, observer])).toEqual(digests);
         const nodes = recipe.positions.length + 1;
-        expect(runDigests(radioWorldOf(recipe, true), protocol).slice(0, nodes)).toEqual(first.slice(0, nodes));
+        const hasOutOfRangeNode = true;
+        const withExtraNode = runDigests(radioWorldOf(recipe, hasOutOfRangeNode), protocol);
+        expect(withExtraNode.slice(0, nodes)).toEqual(digests.slice(0, nodes));
       }),
       RUNS,
     );
@@ -159,7 +172,7 @@ describe("CSL leaves in small random radio networks", () => {
     const protocol = PROTOCOLS[name];
     fc.assert(
       fc.property(recipes, fc.constantFrom(100_000, 1_000_000), (recipe, periodUs) => {
-        const spec = withWindows(radioWorldOf(recipe), periodUs);
+        const spec = withCslLeaves(radioWorldOf(recipe), periodUs);
         expect(violationsOf(spec, protocol)).toEqual([]);
         expectAccountedAndSame(spec, protocol);
       }),
@@ -228,7 +241,8 @@ describe("the invariant checks", () => {
     for (const [name, protocol] of Object.entries(PROTOCOLS)) {
       let [frames, deliveries] = [0, 0];
       new World(spec, protocol, [{ frameOnAir: () => frames++, delivered: () => deliveries++ }]).run();
-      expect([name, frames > 5, deliveries > 0]).toEqual([name, true, true]);
+      expect(frames, name).toBeGreaterThan(5);
+      expect(deliveries, name).toBeGreaterThan(0);
     }
     const dying = new World(radioWorldOf({ ...recipe, capacityC: 0.001, listening: "always-on" }), PROTOCOLS.deadband);
     dying.run();
@@ -242,7 +256,8 @@ describe("the invariant checks", () => {
 
   it("detect an error of 1 µs in the energy ledger", () => {
     for (const state of [POWER_STATE.sleep, POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit]) {
-      const tamper = (world: World) => world.ledger.book(1, state, 1);
+      const [node, extraUs] = [1, 1];
+      const tamper = (world: World) => world.ledger.book(node, state, extraUs);
       expect(energyViolations(spec, PROTOCOLS.deadband, tamper)).not.toEqual([]);
     }
     expect(energyViolations(spec, PROTOCOLS.deadband)).toEqual([]);
@@ -258,11 +273,14 @@ describe("the invariant checks", () => {
     expect(violationsAfterDepletion(recipe, 0.001, ticking)).toEqual(["1 events are pending"]);
   });
 
-  it("detect an observer that draws random numbers, and an extra node in range", () => {
-    const first = runDigests(spec, broken.dicer);
+  it("detect an observer that draws random numbers", () => {
+    const digests = runDigests(spec, broken.dicer);
     const perturbed: World = new World(spec, broken.dicer, [{ frameOnAir: (node) => perturbed.draws.next(node) }]);
     perturbed.run();
-    expect(perturbed.digest.total()).not.toBe(first.at(-1));
+    expect(perturbed.digest.total()).not.toBe(digests.at(-1));
+  });
+
+  it("detect an extra node in range", () => {
     const nearer = radioWorldOf({ ...recipe, positions: [...recipe.positions, { x: 10, y: 10 }] });
     expect(runDigests(nearer, PROTOCOLS.deadband).slice(0, 3)).not.toEqual(
       runDigests(spec, PROTOCOLS.deadband).slice(0, 3),

@@ -1,6 +1,6 @@
 /**
- * Which links routing may use. Below, the SNR is 4 dB unless given, so a CCA threshold of 5.4 dB misses the signal and 3.9 dB detects it.
- * LPL is low-power listening: a node wakes only if its CCA detects a sender.
+ * Which links routing may use. LPL is low-power listening: a node wakes only if its CCA detects a sender.
+ * By default the SNR is 4 dB, which is enough to receive a frame but below the CCA threshold of 5.4 dB.
  */
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
@@ -20,8 +20,15 @@ const LPL: ListeningSpec = {
   clockTolerancePpm: 20,
 };
 
-/** Neighbour lists of three nodes in a line, with the given SNR between adjacent nodes. */
-function neighbours(listening: readonly ListeningSpec[], ccaAboveNoiseDb: number, snrDb = 4): readonly number[][] {
+const BOTH_LINKS = [[1], [0, 2], [1]];
+const FIRST_LINK_ONLY = [[1], [0], []];
+const NO_LINKS = [[], [], []];
+
+/** Neighbour lists of three nodes in a line with the given MAC modes. The SNR is that between adjacent nodes. */
+function neighbours(
+  listening: readonly ListeningSpec[],
+  { ccaAboveNoiseDb = 5.4, snrDb = 4 } = {},
+): readonly number[][] {
   const rows = buildRows({
     nodes: 3,
     pairsOf: (node, add) => {
@@ -49,18 +56,18 @@ function neighbours(listening: readonly ListeningSpec[], ccaAboveNoiseDb: number
 
 describe("a radio link", () => {
   it("is usable if a maximum-length frame is usually received", () => {
-    expect(neighbours([ON, ON, ON], 5.4)).toEqual([[1], [0, 2], [1]]);
-    expect(neighbours([ON, ON, ON], 5.4, -2)).toEqual([[], [], []]);
+    expect(neighbours([ON, ON, ON])).toEqual(BOTH_LINKS);
+    expect(neighbours([ON, ON, ON], { snrDb: -2 })).toEqual(NO_LINKS);
   });
 
   it("to an LPL node is usable only if the signal reaches the CCA threshold", () => {
-    expect(neighbours([ON, ON, LPL], 5.4)).toEqual([[1], [0], []]);
-    expect(neighbours([ON, LPL, ON], 5.4)).toEqual([[], [], []]);
-    expect(neighbours([ON, ON, LPL], 3.9)).toEqual([[1], [0, 2], [1]]);
+    expect(neighbours([ON, ON, LPL])).toEqual(FIRST_LINK_ONLY);
+    expect(neighbours([ON, LPL, ON])).toEqual(NO_LINKS);
+    expect(neighbours([ON, ON, LPL], { ccaAboveNoiseDb: 3.9 })).toEqual(BOTH_LINKS);
   });
 
   it("to a polling leaf must reach the CCA threshold only if the network has LPL nodes", () => {
-    expect(neighbours([ON, ON, LEAF], 5.4)).toEqual([[1], [0, 2], [1]]);
-    expect(neighbours([LPL, ON, LEAF], 5.4)).toEqual([[], [], []]);
+    expect(neighbours([ON, ON, LEAF])).toEqual(BOTH_LINKS);
+    expect(neighbours([LPL, ON, LEAF])).toEqual(NO_LINKS);
   });
 });

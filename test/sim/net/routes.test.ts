@@ -5,6 +5,8 @@ import type { Graph } from "../../../models/topology/topology.ts";
 import { Routes } from "../../../sim/net/routes.ts";
 import { graphOf } from "../../support/laws/graph.ts";
 
+const lossless = () => 0;
+
 interface Case {
   readonly graph: Graph;
   readonly gateways: readonly number[];
@@ -34,11 +36,11 @@ const connected: fc.Arbitrary<Case> = fc.integer({ min: 1, max: 14 }).chain((ord
 type Router = Pick<Routes, "nextHop" | "nextHopToGateway" | "gatewayOf" | "addressOf" | "nodeWith">;
 
 /** The path of a packet, including both ends. */
-function pathOf(routes: Router, from: number, to: number, most: number): number[] {
+function pathOf(routes: Router, from: number, to: number, maxLength: number): number[] {
   const path = [from];
   for (let at = from; at !== to; path.push(at)) {
     const next = routes.nextHop(at, to);
-    if (next === undefined || path.length > most)
+    if (next === undefined || path.length > maxLength)
       throw new Error(`the path from ${from} to ${to} ends at ${at}: ${path}`);
     at = next;
   }
@@ -78,45 +80,42 @@ const routesOf = ({ graph, gateways, loss }: Case) => new Routes(graph, gateways
 describe("routes in a connected graph", () => {
   it("are symmetric, stay within their gateway's network, and give its nodes unique addresses", () => {
     fc.assert(
-      fc.property(connected, (it) => checkRoutes(routesOf(it), it)),
+      fc.property(connected, (network) => checkRoutes(routesOf(network), network)),
       { numRuns: 200 },
     );
   });
 
   it("make an unreachable node its own gateway, without a next hop", () => {
-    const routes = new Routes(
-      graphOf(5, [
-        [0, 1],
-        [2, 3],
-        [3, 4],
-      ]),
-      [0],
-      () => 0,
-    );
-    expect([2, 3, 4].map((node) => [routes.gatewayOf(node), routes.nextHopToGateway(node)])).toEqual([
-      [2, undefined],
-      [3, undefined],
-      [4, undefined],
+    const graph = graphOf(5, [
+      [0, 1],
+      [2, 3],
+      [3, 4],
     ]);
+    const gateways = [0];
+    const routes = new Routes(graph, gateways, lossless);
+    for (const node of [2, 3, 4]) {
+      expect(routes.gatewayOf(node)).toBe(node);
+      expect(routes.nextHopToGateway(node)).toBeUndefined();
+    }
     expect(routes.nextHop(2, 2)).toBeUndefined();
   });
 
   it("split a line between the gateways at its ends, with the tie going to the lower index", () => {
-    const routes = new Routes(
-      graphOf(5, [
-        [0, 1],
-        [1, 2],
-        [2, 3],
-        [3, 4],
-      ]),
-      [0, 4],
-      () => 0,
-    );
+    const graph = graphOf(5, [
+      [0, 1],
+      [1, 2],
+      [2, 3],
+      [3, 4],
+    ]);
+    const gateways = [0, 4];
+    const routes = new Routes(graph, gateways, lossless);
     expect([0, 1, 2, 3, 4].map((node) => routes.gatewayOf(node))).toEqual([0, 0, 0, 4, 4]);
     // Addresses count from 1 in each network, the gateway first.
     expect([0, 1, 2, 3, 4].map((node) => routes.addressOf(node))).toEqual([1, 2, 3, 2, 1]);
-    // `nodeWith(address, node)` looks the address up in that node's network.
-    expect([routes.nodeWith(2, 1), routes.nodeWith(2, 4), routes.nodeWith(3, 3)]).toEqual([1, 3, undefined]);
+    const lookUp = ({ address, seenFrom }) => routes.nodeWith(address, seenFrom);
+    expect(lookUp({ address: 2, seenFrom: 1 })).toBe(1);
+    expect(lookUp({ address: 2, seenFrom: 4 })).toBe(3);
+    expect(lookUp({ address: 3, seenFrom: 3 })).toBeUndefined();
   });
 });
 
@@ -130,7 +129,7 @@ describe("the route check", () => {
     gateways: [0],
     loss: () => 0,
   };
-  const broken = (fault: Partial<Router>): Router => {
+  const routesWith = (fault: Partial<Router>): Router => {
     const routes = routesOf(line);
     const bound: Router = {
       nextHop: (from, to) => routes.nextHop(from, to),
@@ -143,7 +142,7 @@ describe("the route check", () => {
   };
 
   it("accepts correct routes", () => {
-    checkRoutes(broken({}), line);
+    checkRoutes(routesWith({}), line);
   });
 
   it.each<[string, Partial<Router>, RegExp]>([
@@ -153,6 +152,6 @@ describe("the route check", () => {
     ["a node without a gateway", { gatewayOf: () => 1 }, /no gateway/],
     ["a wrong address lookup", { nodeWith: () => 0 }, /wrongly/],
   ])("detects %s", (_what, fault, message) => {
-    expect(() => checkRoutes(broken(fault), line)).toThrow(message);
+    expect(() => checkRoutes(routesWith(fault), line)).toThrow(message);
   });
 });

@@ -1,6 +1,7 @@
 /**
  * A wired or Wi-Fi LAN that carries messages over an abstract model of TCP. A full packet is 1,538 bytes on the wire, 1,460 of them data.
- * The RTO is 200 ms, and `act` is a message's index among the actions.
+ * The RTO is 200 ms. `switchedSpec(machines, link)` is gigabit Ethernet by default, and `runActions` sends messages over it for an hour.
+ * In its log, `act` is a message's index among the actions.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -11,6 +12,8 @@ import type { SwitchedChoice } from "../../../src/run/setup/link-network.ts";
 import { type Action, type NetworkLog, runActions, switchedSpec } from "./switched-network.ts";
 
 const MACHINES = 4;
+const PACKET_BYTES = 1538;
+const DATA_BYTES = 1460;
 const MINUTE_US = 60e6;
 
 type Message = Extract<Action, { readonly from: number }>;
@@ -29,7 +32,7 @@ const messages: fc.Arbitrary<Message[]> = fc.array(
 
 const link: fc.Arbitrary<Partial<SwitchedChoice>> = fc.record({
   network: fc.constantFrom("gigabit", "200-gigabit", "wifi", "thunderbolt"),
-  buffer: fc.constantFrom(undefined, 1538, 8000, 60_000),
+  buffer: fc.constantFrom(undefined, PACKET_BYTES, 8000, 60_000),
 });
 
 const losses: fc.Arbitrary<FrameLossFault[]> = fc.array(
@@ -48,28 +51,28 @@ const losses: fc.Arbitrary<FrameLossFault[]> = fc.array(
 
 /** Violations of TCP's guarantees: each message arrives once, complete, and in order for each pair of machines. */
 function tcpViolations({ arrived }: NetworkLog, sent: readonly Message[]): string[] {
-  const broken: string[] = [];
+  const violations: string[] = [];
   const order = sent.map((_, i) => i).sort((a, b) => sent[a]!.atUs - sent[b]!.atUs || a - b);
   for (let from = 0; from < MACHINES; from++) {
     for (let to = 0; to < MACHINES; to++) {
       const due = order.filter((i) => sent[i]!.from === from && sent[i]!.to === to);
       const got = arrived.filter(({ act }) => due.includes(act));
-      if (got.length !== due.length) broken.push("missing");
-      else if (got.some(({ act }, i) => act !== due[i])) broken.push("out of order");
-      if (got.some(({ act, bytes }) => bytes !== sent[act]!.bytes)) broken.push("in pieces");
+      if (got.length !== due.length) violations.push("missing");
+      else if (got.some(({ act }, i) => act !== due[i])) violations.push("out of order");
+      if (got.some(({ act, bytes }) => bytes !== sent[act]!.bytes)) violations.push("in pieces");
     }
   }
-  return broken;
+  return violations;
 }
 
 describe("a switched LAN", () => {
   // 78 header bytes per 1,460-byte packet, 8 ns per byte, store-and-forward switching, and half the RTT of 250 µs.
   it.each([
-    [2, 126.28],
-    [1460, 149.608],
-    [4096, 171.944],
-    [1_000_000, 8564.744],
-  ])("delivers a message of %i bytes over gigabit Ethernet in %d µs", (bytes, us) => {
+    { bytes: 2, us: 126.28 },
+    { bytes: DATA_BYTES, us: 149.608 },
+    { bytes: 4096, us: 171.944 },
+    { bytes: 1_000_000, us: 8564.744 },
+  ])("delivers a message of $bytes bytes over gigabit Ethernet in $us µs", ({ bytes, us }) => {
     const { arrived } = runActions(switchedSpec(2), [{ atUs: 0, from: 0, to: 1, bytes }]);
     expect(arrived).toEqual([{ atUs: Math.ceil(us), act: 0, to: 1, bytes }]);
   });
@@ -103,58 +106,68 @@ describe("a switched LAN", () => {
   });
 
   it("never carries more over a port than its rate allows", () => {
-    const sent = Array.from({ length: 60 }, (_, i) => ({ atUs: 0, from: 1 + (i % 3), to: 0, bytes: 14_600 }));
+    const sent = Array.from({ length: 60 }, (_, i) => ({ atUs: 0, from: 1 + (i % 3), to: 0, bytes: 10 * DATA_BYTES }));
     const { arrived, outcomes } = runActions(switchedSpec(MACHINES), sent);
     const last = Math.max(...arrived.map(({ atUs }) => atUs));
     // Three connections with ten packets in flight each fit the buffer of a cheap switch, whatever their backlog.
     expect(outcomes.every(({ what }) => what === "received")).toBe(true);
     // 60 messages of ten packets, one packet of store and forward, and half of 250 µs.
-    expect(last).toBe(Math.ceil(60 * 10 * 1538 * 0.008 + 1538 * 0.008 + 125));
+    const packetUs = PACKET_BYTES * 0.008;
+    expect(last).toBe(Math.ceil(60 * 10 * packetUs + packetUs + 125));
   });
 
   it("shares one Wi-Fi channel among all machines, which each message crosses twice", () => {
-    const pair = { atUs: 0, bytes: 1460 };
+    const pair = { atUs: 0, bytes: DATA_BYTES };
     const spec = switchedSpec(MACHINES, { network: "wifi", roundTrip: 2000, bitRate: 8e6 });
     const { arrived } = runActions(spec, [
       { ...pair, from: 0, to: 1 },
       { ...pair, from: 2, to: 3 },
     ]);
     // 1 µs per byte at 8 Mbit/s, and half the RTT.
-    expect(arrived.map(({ atUs }) => atUs)).toEqual([2 * 1538 + 1000, 4 * 1538 + 1000]);
+    expect(arrived.map(({ atUs }) => atUs)).toEqual([2 * PACKET_BYTES + 1000, 4 * PACKET_BYTES + 1000]);
   });
 
   describe("with a small switch buffer", () => {
+    /** Three machines each send machine 0 a message at once. */
     const burst = (bytes: number) => [1, 2, 3].map((from) => ({ atUs: 0, from, to: 0, bytes }));
     const lastUs = ({ arrived }: NetworkLog) => Math.max(...arrived.map(({ atUs }) => atUs));
     const lostBy = ({ outcomes }: NetworkLog) => outcomes.filter(({ what }) => what === "switch-full").length;
 
     it("drops part of a burst from three senders only if it exceeds the buffer", () => {
-      expect(lostBy(runActions(switchedSpec(MACHINES, { buffer: 2 * 15_380 }), burst(14_600)))).toBe(1);
-      expect(lostBy(runActions(switchedSpec(MACHINES, { buffer: 2 * 15_380 + 1538 }), burst(14_600)))).toBe(0);
+      const lossesWith = (buffer: number) =>
+        lostBy(runActions(switchedSpec(MACHINES, { buffer }), burst(10 * DATA_BYTES)));
+      expect(lossesWith(20 * PACKET_BYTES)).toBe(1);
+      expect(lossesWith(21 * PACKET_BYTES)).toBe(0);
     });
 
-    it("recovers a single packet after the RTO, and a tail loss after a probe", () => {
-      const lone = runActions(switchedSpec(MACHINES, { buffer: 1538 }), burst(1460));
+    it("recovers a single packet after the RTO", () => {
+      const lone = runActions(switchedSpec(MACHINES, { buffer: PACKET_BYTES }), burst(DATA_BYTES));
       expect(lostBy(lone)).toBeGreaterThan(0);
       expect(lastUs(lone)).toBeGreaterThan(200_000);
-      const several = runActions(switchedSpec(MACHINES, { buffer: 1538 }), burst(14_600).slice(0, 2));
+    });
+
+    it("recovers a tail loss after a probe", () => {
+      const several = runActions(switchedSpec(MACHINES, { buffer: PACKET_BYTES }), burst(10 * DATA_BYTES).slice(0, 2));
       expect(lostBy(several)).toBe(1);
       expect(lastUs(several)).toBeGreaterThan(8000);
       expect(lastUs(several)).toBeLessThan(20_000);
     });
 
     it("loses at most one window of a long message, and recovers quickly", () => {
-      const log = runActions(switchedSpec(MACHINES, { buffer: 12 * 1538 }), burst(1_000_000));
+      const log = runActions(switchedSpec(MACHINES, { buffer: 12 * PACKET_BYTES }), burst(1_000_000));
       expect(lostBy(log)).toBe(1);
       // Each sends ten packets at once; the buffer holds twelve besides the one being forwarded.
-      expect(log.onAir.slice(3).map(({ bytes }) => bytes)).toEqual([9 * 1538]);
+      expect(log.onAir.slice(3).map(({ bytes }) => bytes)).toEqual([9 * PACKET_BYTES]);
       // Three messages take the port 25.3 ms.
       expect(lastUs(log)).toBeLessThan(26_000);
     });
 
     it("recovers within a few RTTs if a later packet gets through", () => {
-      const later = { atUs: 1000, from: 2, to: 0, bytes: 1460 };
-      const log = runActions(switchedSpec(MACHINES, { buffer: 1538 }), [...burst(1460).slice(0, 2), later]);
+      const later = { atUs: 1000, from: 2, to: 0, bytes: DATA_BYTES };
+      const log = runActions(switchedSpec(MACHINES, { buffer: PACKET_BYTES }), [
+        ...burst(DATA_BYTES).slice(0, 2),
+        later,
+      ]);
       expect(lostBy(log)).toBe(1);
       expect(lastUs(log)).toBeLessThan(2000);
     });

@@ -1,4 +1,8 @@
-/** MQTT over TCP between simulated nodes, with loss, node deaths, outages and many clients. */
+/**
+ * MQTT over TCP between simulated nodes, with loss, node deaths, outages and many clients. `worldOf` builds a line of abstract links,
+ * with extra links (`chords`) and the gateway as node 0. `tallied` runs a network, and lists the messages, as "origin/timestamp",
+ * that were `sent` and that each node `got`.
+ */
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -16,7 +20,8 @@ import { type Tally, tallied } from "../../support/tally.ts";
 import { PLAIN, type WorldRecipe, worldOf } from "../../support/worlds.ts";
 import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 
-const S = 1_000_000;
+const SECOND_US = 1_000_000;
+const GATEWAY = 0;
 
 /** A network of abstract links that runs long enough after the last sample for all retransmissions. */
 function quietAfter(recipe: Partial<WorldRecipe>, loss: LossModel, quietUs: number): WorldSpec {
@@ -26,19 +31,20 @@ function quietAfter(recipe: Partial<WorldRecipe>, loss: LossModel, quietUs: numb
 }
 
 /** Expects every subscriber to receive each message once, in order for each origin. */
-function expectAll(spec: WorldSpec, tally: Tally, members: readonly number[]): void {
+function expectCompleteDelivery(spec: WorldSpec, tally: Tally, subscribers: readonly number[]): void {
   expect(tally.facts.get("overflow")).toBeUndefined();
   expect(tally.sent.length).toBeGreaterThan(0);
-  for (const member of members) {
-    const { expected, got } = tally.compare(spec, member);
+  for (const subscriber of subscribers) {
+    const { expected, got } = tally.compare(spec, subscriber);
     expect(got).toEqual(expected);
-    expectInOrder(tally, member);
+    expectInOrder(tally, subscriber);
   }
 }
 
-function expectInOrder(tally: Tally, member: number): void {
-  for (const origin of new Set(tally.got[member].map((message) => message.split("/")[0]))) {
-    const times = tally.got[member].filter((it) => it.startsWith(`${origin}/`)).map((it) => Number(it.split("/")[1]));
+function expectInOrder(tally: Tally, subscriber: number): void {
+  for (const origin of new Set(tally.got[subscriber].map((message) => message.split("/")[0]))) {
+    const fromOrigin = tally.got[subscriber].filter((message) => message.startsWith(`${origin}/`));
+    const times = fromOrigin.map((message) => Number(message.split("/")[1]));
     for (let i = 1; i < times.length; i++) expect(times[i]).toBeGreaterThan(times[i - 1]);
   }
 }
@@ -52,8 +58,8 @@ const lossy = fc.record({
   latencyUs: fc.constantFrom([0, 0] as const, [1000, 10_000] as const),
   bitRate: fc.constantFrom(Number.POSITIVE_INFINITY, 250_000),
   samples: fc.constant(12),
-  periodUs: fc.constantFrom(2 * S, 10 * S),
-  bootSpreadUs: fc.constantFrom(0, S),
+  periodUs: fc.constantFrom(2 * SECOND_US, 10 * SECOND_US),
+  bootSpreadUs: fc.constantFrom(0, SECOND_US),
 });
 
 describe("MQTT over lossy links", () => {
@@ -62,9 +68,9 @@ describe("MQTT over lossy links", () => {
       fc.property(lossy, fc.constantFrom(0.1, 0.2, 0.3), (recipe, rate) => {
         // Without link retries, four hops lose too much for TCP's eight retransmissions, so the loss is reduced.
         const loss = createBernoulli(recipe.retries === 0 ? rate / 3 : rate);
-        const spec = quietAfter(recipe, loss, 1800 * S);
-        const { tally } = tallied(spec, mqtt({ qos: 1, keepAlive: 60 * S, queueMessages: 100 }));
-        expectAll(spec, tally, [0]);
+        const spec = quietAfter(recipe, loss, 1800 * SECOND_US);
+        const { tally } = tallied(spec, mqtt({ qos: 1, keepAlive: 60 * SECOND_US, queueMessages: 100 }));
+        expectCompleteDelivery(spec, tally, [GATEWAY]);
         expect(tally.sent).toHaveLength((recipe.nodes - 1) * 12);
       }),
       { numRuns: 30 },
@@ -74,24 +80,24 @@ describe("MQTT over lossy links", () => {
   it("with QoS 0 delivers no sample twice or out of order", () => {
     fc.assert(
       fc.property(lossy, fc.constantFrom(0.1, 0.3, 0.6), (recipe, rate) => {
-        const spec = quietAfter(recipe, createBernoulli(rate), 300 * S);
+        const spec = quietAfter(recipe, createBernoulli(rate), 300 * SECOND_US);
         const { tally } = tallied(spec, mqtt({ qos: 0 }));
-        expect(new Set(tally.got[0]).size).toBe(tally.got[0].length);
-        for (const message of tally.got[0]) expect(tally.sent).toContain(message);
-        expectInOrder(tally, 0);
+        expect(new Set(tally.got[GATEWAY]).size).toBe(tally.got[GATEWAY].length);
+        for (const message of tally.got[GATEWAY]) expect(tally.sent).toContain(message);
+        expectInOrder(tally, GATEWAY);
       }),
       { numRuns: 30 },
     );
   });
 
   it("the check detects a protocol that delivers everything twice", () => {
-    const twice = (of: Protocol): Protocol => ({
-      ...of,
-      create: (host) => of.create(host.isGateway ? doubling(host) : host),
+    const twice = (inner: Protocol): Protocol => ({
+      ...inner,
+      create: (host) => inner.create(host.isGateway ? doubling(host) : host),
     });
-    const spec = quietAfter({ samples: 12 }, createBernoulli(0.1), 60 * S);
+    const spec = quietAfter({ samples: 12 }, createBernoulli(0.1), 60 * SECOND_US);
     const { tally } = tallied(spec, twice(mqtt({ qos: 1 })));
-    expect(() => expectAll(spec, tally, [0])).toThrow();
+    expect(() => expectCompleteDelivery(spec, tally, [GATEWAY])).toThrow();
   });
 });
 
@@ -125,34 +131,42 @@ protocols: { mqtt: { qos: 1, keepAlive: 60 s, queueMessages: 100 } }
 describe("MQTT over a lossy line of radios", () => {
   // An LPL node wakes only for signals that its channel check detects, so its links are no weaker than the sensitivity.
   it.each([
-    ["63.5 m", 30, "listening: always-on"],
-    ["59.8 m", 3, "ccaThreshold: 0 dB, listening: { kind: lpl, interval: 125 ms }"],
-    ["59.8 m", 3, "ccaThreshold: 0 dB, listening: { kind: lpl, phase: locked }"],
-    ["63.5 m", 30, "listening: always-on, leaves: { kind: sleepy-leaf, pollInterval: 5 s }"],
-    ["59.8 m", 3, "ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf"],
-    ["63.5 m", 30, "listening: always-on, leaves: csl"],
-  ])("delivers every sample exactly once: %s, at least %i frames lost, %s", (spacing, least, listening) => {
-    const { world, protocols } = build(scenarioOf(RADIO_LINE(spacing, listening)), () => "");
-    let lost = 0;
-    const spec = { ...world, durationUs: world.durationUs + 1200 * S };
-    const nodes = spec.nodes.map((node) => ({ ...node, sensor: node.sensor && { ...node.sensor, count: 30 } }));
-    const tally = tallied({ ...spec, nodes }, protocols[0].protocol).tally;
-    new World({ ...spec, nodes }, protocols[0].protocol, [
-      { frameOutcome: (_to, _from, _at, outcome) => (lost += outcome === "below-sensitivity" ? 1 : 0) },
-    ]).run();
-    expect(lost).toBeGreaterThanOrEqual(least);
-    // Node 3 is the gateway; each of the other three takes 30 samples.
-    expectAll(spec, tally, [3]);
-    expect(tally.sent).toHaveLength(90);
-  });
+    { spacing: "63.5 m", minLost: 30, listening: "listening: always-on" },
+    { spacing: "59.8 m", minLost: 3, listening: "ccaThreshold: 0 dB, listening: { kind: lpl, interval: 125 ms }" },
+    { spacing: "59.8 m", minLost: 3, listening: "ccaThreshold: 0 dB, listening: { kind: lpl, phase: locked }" },
+    {
+      spacing: "63.5 m",
+      minLost: 30,
+      listening: "listening: always-on, leaves: { kind: sleepy-leaf, pollInterval: 5 s }",
+    },
+    { spacing: "59.8 m", minLost: 3, listening: "ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf" },
+    { spacing: "63.5 m", minLost: 30, listening: "listening: always-on, leaves: csl" },
+  ])(
+    "delivers every sample exactly once: $spacing, at least $minLost frames lost, $listening",
+    ({ spacing, minLost, listening }) => {
+      const { world, protocols } = build(scenarioOf(RADIO_LINE(spacing, listening)), () => "");
+      let lost = 0;
+      const spec = { ...world, durationUs: world.durationUs + 1200 * SECOND_US };
+      const nodes = spec.nodes.map((node) => ({ ...node, sensor: node.sensor && { ...node.sensor, count: 30 } }));
+      const tally = tallied({ ...spec, nodes }, protocols[0].protocol).tally;
+      new World({ ...spec, nodes }, protocols[0].protocol, [
+        { frameOutcome: (_to, _from, _at, outcome) => (lost += outcome === "below-sensitivity" ? 1 : 0) },
+      ]).run();
+      expect(lost).toBeGreaterThanOrEqual(minLost);
+      // Node 3 is the gateway; each of the other three takes 30 samples.
+      expectCompleteDelivery(spec, tally, [3]);
+      expect(tally.sent).toHaveLength(90);
+    },
+  );
 });
 
 describe("a node that dies in mid-stream", () => {
-  const dying = (capacityC: number, shared: boolean, retries: number) => {
+  /** A line of four, whose last node has a battery of `capacityC`; the relays have twice as much. */
+  const dying = ({ capacityC, shared, retries }: { capacityC: number; shared: boolean; retries: number }) => {
     const spec = quietAfter(
       { nodes: 4, samples: 50, shared, retries, bitRate: 250_000 },
       createBernoulli(0.1),
-      7200 * S,
+      7200 * SECOND_US,
     );
     const nodes = spec.nodes.map((node, index) =>
       index === 0 ? node : { ...node, battery: createLinearBattery(index === 3 ? capacityC : capacityC * 2) },
@@ -163,10 +177,10 @@ describe("a node that dies in mid-stream", () => {
   it("sends nothing more, and leaves no timer pending at itself or at the gateway", () => {
     fc.assert(
       fc.property(fc.constantFrom(0.05, 0.1, 0.15, 0.21), fc.boolean(), fc.nat(2), (capacityC, shared, retries) => {
-        const spec = dying(capacityC, shared, retries);
-        const { world, tally } = tallied(spec, mqtt({ qos: 1, keepAlive: 60 * S }));
+        const spec = dying({ capacityC, shared, retries });
+        const { world, tally } = tallied(spec, mqtt({ qos: 1, keepAlive: 60 * SECOND_US }));
         for (const node of [1, 2, 3]) {
-          expect(world.diedUs[node]).toBeLessThan(120 * S);
+          expect(world.diedUs[node]).toBeLessThan(120 * SECOND_US);
           expect(tally.lastFrameUs[node]).toBeLessThanOrEqual(world.diedUs[node]);
         }
         // The broker has disconnected all clients, TCP has given up, and no other node is alive.
@@ -177,11 +191,13 @@ describe("a node that dies in mid-stream", () => {
   });
 
   it("is eventually disconnected by the broker", () => {
-    const spec = dying(0.1, false, 3);
-    const world = new World(spec, mqtt({ qos: 1, keepAlive: 60 * S }));
-    const clients = () => (world.protocolNode(0) as MqttGatewayNode).broker.clientCount;
-    world.kernel.runUntil(12 * S);
-    expect([clients(), Number.isFinite(world.diedUs[3])]).toEqual([3, false]);
+    const spec = dying({ capacityC: 0.1, shared: false, retries: 3 });
+    const world = new World(spec, mqtt({ qos: 1, keepAlive: 60 * SECOND_US }));
+    const clients = () => (world.protocolNode(GATEWAY) as MqttGatewayNode).broker.clientCount;
+    world.kernel.runUntil(12 * SECOND_US);
+    expect(clients()).toBe(3);
+    // The last node, which has the smallest battery, is still alive.
+    expect(Number.isFinite(world.diedUs[3])).toBe(false);
     world.kernel.runUntil(spec.durationUs);
     expect(clients()).toBe(0);
   });
@@ -189,7 +205,7 @@ describe("a node that dies in mid-stream", () => {
 
 describe("a gateway with many clients", () => {
   it("serves them all", () => {
-    const star = worldOf({ ...PLAIN, nodes: 2, samples: 5, bootSpreadUs: S });
+    const star = worldOf({ ...PLAIN, nodes: 2, samples: 5, bootSpreadUs: SECOND_US });
     if (star.medium.kind !== "links") throw new Error("links expected");
     const clients = 300;
     const [gateway, client] = star.nodes;
@@ -200,15 +216,16 @@ describe("a gateway with many clients", () => {
     const neighbours = nodes.map((_, i) => (i === 0 ? Array.from({ length: clients }, (_n, k) => k + 1) : [0]));
     const graph = { order: nodes.length, neighbours };
     const medium = { ...star.medium, graph, loss: createBernoulli(0.1), retries: 1 };
-    const spec = { ...star, nodes, medium, durationUs: 400 * S };
+    const spec = { ...star, nodes, medium, durationUs: 400 * SECOND_US };
     const { world, tally } = tallied(spec, mqtt({ qos: 1 }));
-    expectAll(spec, tally, [0]);
+    expectCompleteDelivery(spec, tally, [GATEWAY]);
     expect(tally.sent).toHaveLength(clients * 5);
-    expect((world.protocolNode(0) as MqttGatewayNode).broker.clientCount).toBe(clients);
+    expect((world.protocolNode(GATEWAY) as MqttGatewayNode).broker.clientCount).toBe(clients);
   });
 });
 
 describe("subscribers", () => {
+  /** The audience is the nodes that subscribe: all of them, or that many. `members[node]` is negative for the others. */
   const MESH = (audience: string) => `title: Subscribers
 seed: subscribers
 duration: 20 min
@@ -229,8 +246,8 @@ protocols: { mqtt: { qos: 1, queueMessages: 100 } }
         sensor: sensor && {
           ...sensor,
           count: 30,
-          timeUs: (ordinal: number) => sensor.timeUs(ordinal) + 120 * S,
-          countBefore: (timeUs: number) => Math.min(30, sensor.countBefore(Math.max(0, timeUs - 120 * S))),
+          timeUs: (ordinal: number) => sensor.timeUs(ordinal) + 120 * SECOND_US,
+          countBefore: (timeUs: number) => Math.min(30, sensor.countBefore(Math.max(0, timeUs - 120 * SECOND_US))),
         },
       };
     });
@@ -238,7 +255,7 @@ protocols: { mqtt: { qos: 1, queueMessages: 100 } }
     const { tally } = tallied(spec, protocols[0].protocol);
     const audienceNodes = spec.nodes.flatMap((_, node) => (members[node] >= 0 ? [node] : []));
     expect(audienceNodes.length).toBe(audience === "all" ? 6 : 2);
-    expectAll(spec, tally, audienceNodes);
+    expectCompleteDelivery(spec, tally, audienceNodes);
     // Five nodes take 30 samples each.
     expect(tally.sent).toHaveLength(150);
     spec.nodes.forEach(({ isGateway }, node) => {
@@ -254,14 +271,18 @@ describe("a gateway that is unreachable for minutes", () => {
     ["c", 4],
   ])("eventually receives everything, over new connections (seed %s, %i nodes)", (seed, nodes) => {
     // Bursty loss: links are down for 40 % of the time, in bursts of 180 s on average.
-    const loss = createGilbertElliott(0.4, 180 * S);
-    const spec = quietAfter({ seed, nodes, samples: 40, periodUs: 30 * S, retries: 2 }, loss, 4 * 3600 * S);
+    const loss = createGilbertElliott(0.4, 180 * SECOND_US);
+    const spec = quietAfter(
+      { seed, nodes, samples: 40, periodUs: 30 * SECOND_US, retries: 2 },
+      loss,
+      4 * 3600 * SECOND_US,
+    );
     let opened = 0;
-    const of = mqtt({ qos: 1, queueMessages: 100 });
+    const inner = mqtt({ qos: 1, queueMessages: 100 });
     const counting: Protocol = {
-      ...of,
+      ...inner,
       create: (host) => {
-        const node = of.create(host);
+        const node = inner.create(host);
         const open = node.onStreamOpen.bind(node);
         node.onStreamOpen = (stream, incoming) => {
           if (!incoming) opened++;
@@ -271,7 +292,7 @@ describe("a gateway that is unreachable for minutes", () => {
       },
     };
     const { tally } = tallied(spec, counting);
-    expectAll(spec, tally, [0]);
+    expectCompleteDelivery(spec, tally, [GATEWAY]);
     expect(opened).toBeGreaterThan(nodes - 1);
   });
 });

@@ -1,3 +1,4 @@
+/** Each node's transmit queue is a linked list of indices into one shared pool of transmissions. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../../sim/net/transmission-pool.ts";
@@ -5,8 +6,13 @@ import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../../
 const NODES = 3;
 const FRAME = new Uint8Array(1);
 
-/** Each step enqueues a transmission at `node`, or asks `node` to remove one that is in the queue of `of`. */
-const step = fc.record({ node: fc.nat(NODES - 1), leaves: fc.boolean(), of: fc.nat(NODES - 1), place: fc.nat(9) });
+/** Each step enqueues a transmission at `node`, or asks `node` to remove the one at `position` in the queue of `owner`. */
+const step = fc.record({
+  node: fc.nat(NODES - 1),
+  isRemoval: fc.boolean(),
+  owner: fc.nat(NODES - 1),
+  position: fc.nat(9),
+});
 
 test("transmission queues match an array model, and remove only their own entries", () => {
   fc.assert(
@@ -14,17 +20,17 @@ test("transmission queues match an array model, and remove only their own entrie
       const pool = new TransmissionPool();
       const queues = new TransmissionQueues(NODES, pool);
       const models: number[][] = Array.from({ length: NODES }, () => []);
-      for (const { node, leaves, of, place } of steps) {
-        if (!leaves) {
+      for (const { node, isRemoval, owner, position } of steps) {
+        if (!isRemoval) {
           const index = pool.allocate(node, 0, FRAME, 0, 0);
           queues.push(node, index);
           models[node].push(index);
-        } else if (place < models[of].length) {
-          const index = models[of][place];
-          expect(queues.has(node, index)).toBe(node === of);
+        } else if (position < models[owner].length) {
+          const index = models[owner][position];
+          expect(queues.has(node, index)).toBe(node === owner);
           queues.remove(node, index);
-          if (node === of) {
-            models[of].splice(place, 1);
+          if (node === owner) {
+            models[owner].splice(position, 1);
             pool.release(index);
           }
         }

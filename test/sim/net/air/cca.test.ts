@@ -1,6 +1,7 @@
 /**
- * Clear channel assessment (CCA). `rows` is the matrix of received powers; `airOver` takes the CCA threshold in dB above the noise.
+ * Clear channel assessment (CCA). `rows` is the matrix of received powers; `field` makes one for 60 randomly placed nodes.
  * `beginCca(node, µs)` opens the CCA window after that delay, and `endCca` returns whether the channel was busy.
+ * An isolated node makes the channel keep its power sums incrementally, instead of computing them on demand.
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -10,6 +11,10 @@ import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { buildRows, NOISE_UNITS } from "../../../../sim/net/air/power-rows.ts";
 import { airOver, field, NODES, NOISE_DBM, sourcesOf, withIsolatedNode } from "./air-field.ts";
 
+const FRAME_BYTES = 5;
+const IS_COMPLETE = true;
+
+/** Two nodes that receive each other 20 dB above the noise. */
 const pair = buildRows({
   nodes: 2,
   pairsOf: (node, add) => node === 0 && add(1, NOISE_DBM + 20, NOISE_DBM + 20),
@@ -22,46 +27,53 @@ test.each([
   ["one node is isolated", withIsolatedNode(pair)],
 ])("CCA detects a peak within its window and ignores an earlier one, when %s", (_, rows) => {
   const clock = { nowUs: 0 };
-  const air = airOver(rows, 10, clock);
-  const send = (fromUs: number, toUs: number): void => {
+  const [sender, listener, ccaAboveNoiseDb] = [0, 1, 10];
+  const air = airOver(rows, ccaAboveNoiseDb, clock);
+  const send = ({ fromUs, toUs }): void => {
     clock.nowUs = fromUs;
-    air.begin(0, 5, TO_ALL);
+    air.begin(sender, FRAME_BYTES, TO_ALL);
     clock.nowUs = toUs;
-    air.end(0, true);
+    air.end(sender, IS_COMPLETE);
   };
-  air.beginCca(1, 100);
-  send(110, 120);
-  expect(air.endCca(1)).toBe(true);
+  air.beginCca(listener, 100);
+  send({ fromUs: 110, toUs: 120 });
+  expect(air.endCca(listener)).toBe(true);
   // This window would open at 200 µs, after the frame.
-  air.beginCca(1, 200 - clock.nowUs);
-  send(150, 160);
-  expect(air.endCca(1)).toBe(false);
-  expect(air.endCca(1)).toBe(false);
+  air.beginCca(listener, 200 - clock.nowUs);
+  send({ fromUs: 150, toUs: 160 });
+  expect(air.endCca(listener)).toBe(false);
+  expect(air.endCca(listener)).toBe(false);
 });
 
-/** Transmissions at even times, assessments at odd ones. */
-const spans = fc.uniqueArray(
-  fc.record({ node: fc.nat(NODES - 1), fromUs: fc.nat(500), lastsUs: fc.integer({ min: 1, max: 100 }) }),
-  { selector: ({ node }) => node, minLength: NODES / 2, maxLength: NODES },
-);
-type Span = { readonly node: number; readonly fromUs: number; readonly lastsUs: number };
+/** One transmission or CCA of a node. */
+type Span = { readonly node: number; readonly isCca: boolean; readonly startUs: number; readonly endUs: number };
 
-/** Every third node performs a CCA while the others transmit. Returns the results by node. */
+/** Every third node performs a CCA, at odd times. The others transmit at even times, so that no two of different kinds coincide. */
+const span = fc
+  .record({ node: fc.nat(NODES - 1), start: fc.nat(500), length: fc.integer({ min: 1, max: 100 }) })
+  .map(({ node, start, length }): Span => {
+    const isCca = node % 3 === 0;
+    const startUs = 2 * start + (isCca ? 1 : 0);
+    return { node, isCca, startUs, endUs: startUs + 2 * length };
+  });
+const spans = fc.uniqueArray(span, { selector: ({ node }) => node, minLength: NODES / 2, maxLength: NODES });
+
+/** Whether each CCA finds the channel busy, by node. */
 function ccaResults(rows: RadioRows, ccaDb: number, all: readonly Span[], rule: "physical" | "ns3") {
   const clock = { nowUs: 0 };
   const air = airOver(rows, ccaDb, clock, rule);
   air.mode.fill(RADIO_MODE.asleep);
   const found = new Map<number, boolean>();
-  const steps = all.flatMap(({ node, fromUs, lastsUs }) => {
-    if (node % 3 !== 0)
+  const steps = all.flatMap(({ node, isCca, startUs, endUs }) => {
+    if (!isCca)
       return [
-        { atUs: 2 * fromUs, run: () => air.begin(node, 5, TO_ALL) },
-        { atUs: 2 * (fromUs + lastsUs), run: () => air.end(node, true) },
+        { atUs: startUs, run: () => air.begin(node, FRAME_BYTES, TO_ALL) },
+        { atUs: endUs, run: () => air.end(node, IS_COMPLETE) },
       ];
     return [
-      // Requested in advance.
-      { atUs: 2 * fromUs - 199, run: () => air.beginCca(node, 200) },
-      { atUs: 2 * (fromUs + lastsUs) + 1, run: () => void found.set(node, air.endCca(node)) },
+      // Requested 200 µs in advance.
+      { atUs: startUs - 200, run: () => air.beginCca(node, 200) },
+      { atUs: endUs, run: () => void found.set(node, air.endCca(node)) },
     ];
   });
   for (const { atUs, run } of steps.sort((a, b) => a.atUs - b.atUs)) {
@@ -78,16 +90,14 @@ function referenceCcaResults(rows: RadioRows, ccaDb: number, all: readonly Span[
     powers[source * rows.nodes + rows.receiver[edge]] = rows.power[edge];
   });
   const powerAt = (node: number, atUs: number): number => {
-    const onAir = all.filter(
-      ({ node: from, fromUs, lastsUs }) => from % 3 !== 0 && atUs >= 2 * fromUs && atUs < 2 * (fromUs + lastsUs),
-    );
+    const onAir = all.filter(({ isCca, startUs, endUs }) => !isCca && atUs >= startUs && atUs < endUs);
     return onAir.reduce((sum, { node: from }) => sum + powers[from * rows.nodes + node], 0);
   };
   const found = new Map<number, boolean>();
-  for (const { node, fromUs, lastsUs } of all) {
-    if (node % 3 !== 0) continue;
-    const times = all.map((other) => 2 * other.fromUs).filter((at) => at > 2 * fromUs && at <= 2 * (fromUs + lastsUs));
-    const peak = Math.max(...[2 * fromUs + 1, ...times].map((atUs) => powerAt(node, atUs)));
+  for (const { node, startUs, endUs } of all.filter(({ isCca }) => isCca)) {
+    // The power rises only when a transmission starts.
+    const laterStartsUs = all.map((other) => other.startUs).filter((atUs) => atUs > startUs && atUs < endUs);
+    const peak = Math.max(...[startUs, ...laterStartsUs].map((atUs) => powerAt(node, atUs)));
     found.set(node, peak >= fromDecibel(ccaDb) * NOISE_UNITS);
   }
   return found;

@@ -1,7 +1,11 @@
-/** Fading on IEEE 802.15.4 links. The harness takes each link's mean SNR in dB and each node's MAC mode; `SILENT` is no link. */
+/**
+ * Fading on IEEE 802.15.4 links, and its effect on routing. `Harness` runs the MAC, given each link's mean SNR in dB (`SILENT` is no
+ * link) and each node's MAC mode; `sendAt(µs, from, to, bytes)` queues a frame. A digest is a hash of a run's events.
+ */
 import { describe, expect, it } from "vitest";
 import { createFading } from "../../../../models/channel/fading.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
+import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { radioReachability, withWeakLinks } from "../../../../sim/net/reachability.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { MAC_OVERHEAD_BYTES } from "../../../../sim/radio/ieee802154/standard.ts";
@@ -13,51 +17,54 @@ const FRAMES = 1500;
 const BYTES = 50;
 const LOSSLESS = { meanLoss: 0, isLost: () => false };
 const LPL = { kind: "lpl", intervalUs: 125_000, guardUs: 0, phase: "independent", spreadUs: 0, clockTolerancePpm: 0 };
+/** By default, log-normal fading of 6 dB from frame to frame. */
 const fadingOf = (nodes, options = { frame: { deviationDb: 6 } }) =>
   createFading({ nodeKeys: radioKeys("fades", nodes).frameError, ...options });
 
+/** Node 0 broadcasts to node 1. Any further nodes are out of range. */
 function broadcasts(snrDb, policies, fading) {
   const harness = new Harness((from, to) => (from + to === 1 ? snrDb : SILENT), policies, { fading });
-  for (let i = 0; i < FRAMES; i++) harness.sendAt(i * 300_007, 0, undefined, BYTES);
+  for (let i = 0; i < FRAMES; i++) harness.sendAt(i * 300_007, 0, TO_ALL, BYTES);
   return harness.run(FRAMES * 300_007);
 }
 
 describe("a faded link", () => {
-  // Title, mean SNR in dB, MAC modes, and 1 if the signal must also wake the receiver.
   it.each([
-    ["below the lock threshold", -7, [ALWAYS_ON, ALWAYS_ON], 0],
-    ["with a link margin", 5, [ALWAYS_ON, ALWAYS_ON], 0],
-    ["in a sparse field", 5, [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON], 0],
-    ["too weak to wake on average", 8, [LPL, LPL], 1],
-    ["to a sleeping receiver", 14, [LPL, LPL], 1],
-  ])("%s has the delivery ratio that routing assumes", (_, snrDb, policies, sleeps) => {
+    { link: "below the lock threshold", snrDb: -7, policies: [ALWAYS_ON, ALWAYS_ON] },
+    { link: "with a link margin", snrDb: 5, policies: [ALWAYS_ON, ALWAYS_ON] },
+    { link: "in a sparse field", snrDb: 5, policies: [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON] },
+    { link: "too weak to wake on average", snrDb: 8, policies: [LPL, LPL], mustWake: true },
+    { link: "to a sleeping receiver", snrDb: 14, policies: [LPL, LPL], mustWake: true },
+  ])("$link has the delivery ratio that routing assumes", ({ snrDb, policies, mustWake }) => {
     const harness = broadcasts(snrDb, policies, fadingOf(policies.length));
     const { rows, ccaUnits } = harness.medium.air;
-    const field = { layer, rows, wakeUnits: () => sleeps * ccaUnits };
+    const field = { layer, rows, wakeUnits: () => (mustWake ? ccaUnits : 0) };
     const expected = 1 - radioReachability(field, LOSSLESS, BYTES + MAC_OVERHEAD_BYTES).meanLoss(0, 1);
     // 0.04 is at least three standard errors for 1,500 frames.
     const isNear = (each) => Math.abs(each.of("delivered", 1).length / FRAMES - expected) < 0.04;
     expect(isNear(harness)).toBe(true);
     expect(harness.count("outcome", "collision")).toBe(0);
-    expect(isNear(broadcasts(snrDb, policies, undefined))).toBe(false);
+    const withoutFading = broadcasts(snrDb, policies, undefined);
+    expect(isNear(withoutFading)).toBe(false);
   });
 
   it("has the same slow fades for any traffic", () => {
     const fading = fadingOf(2, { frame: { deviationDb: 0 }, slow: { deviationDb: 10, correlationUs: 10e6 } });
-    for (const [periodUs, bytes] of [
-      [300_007, 20],
-      [410_000, 90],
+    for (const { periodUs, bytes } of [
+      { periodUs: 300_007, bytes: 20 },
+      { periodUs: 410_000, bytes: 90 },
     ]) {
       const harness = new Harness(() => 0, [ALWAYS_ON, ALWAYS_ON], { fading });
-      for (let i = 0; i < 800; i++) harness.sendAt(i * periodUs, 0, undefined, bytes);
-      const heardUs = harness
-        .run(800 * periodUs)
-        .of("delivered")
-        .map(({ atUs }) => atUs);
-      const strong = harness.of("air").filter(({ atUs }) => fading.gain(0, 1, atUs) > 2);
+      for (let i = 0; i < 800; i++) harness.sendAt(i * periodUs, 0, TO_ALL, bytes);
+      harness.run(800 * periodUs);
+      const heardUs = harness.of("delivered").map(({ atUs }) => atUs);
+      const gainAt = (atUs) => fading.gain(0, 1, atUs);
+      const wasDelivered = ({ atUs }) => heardUs.some((endUs) => endUs > atUs && endUs < atUs + 5000);
+      // At a mean SNR of 0 dB, frames at +3 dB all arrive, and none at −5 dB.
+      const strong = harness.of("air").filter(({ atUs }) => gainAt(atUs) > 2);
       expect(strong.length).toBeGreaterThan(100);
-      expect(strong.every(({ atUs }) => heardUs.some((endUs) => endUs > atUs && endUs < atUs + 5000))).toBe(true);
-      expect(heardUs.filter((atUs) => fading.gain(0, 1, atUs) < 0.3)).toEqual([]);
+      expect(strong.every(wasDelivered)).toBe(true);
+      expect(heardUs.filter((atUs) => gainAt(atUs) < 0.3)).toEqual([]);
     }
   });
 
@@ -77,43 +84,44 @@ describe("a faded link", () => {
         super.pass(delayUs);
       }
     }
-    const atOnce = play(new Counting());
+    const fastPath = play(new Counting());
     const stepped = play(Object.assign(new Kernel(), { isQuietFor: () => false }));
     expect(passed).toBeGreaterThan(1000);
     expect(stepped.count("outcome", "below-sensitivity")).toBeGreaterThan(10);
-    expect(atOnce.reports).toEqual(stepped.reports);
+    expect(fastPath.reports).toEqual(stepped.reports);
     const locked = ({ medium }) => policies.map((_, node) => medium.air.lockedUs(node));
-    expect(locked(atOnce)).toEqual(locked(stepped));
+    expect(locked(fastPath)).toEqual(locked(stepped));
   });
 });
 
 describe("weak links", () => {
   /** The usable neighbours of gateway 0 in a star, given the SNRs of nodes 1, 2, … in dB. */
-  function neighboursOfGateway(snrsDb, fading, mayBePartitioned = false) {
-    const snrDb = (from, to) => (from * to === 0 ? snrsDb[from + to - 1] : SILENT);
+  function neighboursOfGateway(snrsDb, { fading = undefined, mayBePartitioned = false } = {}) {
+    const snrDb = (from, to) => (from === 0 || to === 0 ? snrsDb[Math.max(from, to) - 1] : SILENT);
     const policies = [0, ...snrsDb].map(() => ALWAYS_ON);
     const { rows } = new Harness(snrDb, policies, { fading }).medium.air;
     const site = { vertices: policies.map((_, node) => ({ isGateway: node === 0 })), mayBePartitioned };
-    return withWeakLinks({ layer, rows }, site, (field) => radioReachability(field, LOSSLESS))[1].graph.neighbours[0];
+    const [, { graph }] = withWeakLinks({ layer, rows }, site, (field) => radioReachability(field, LOSSLESS));
+    return graph.neighbours[0];
   }
 
   it("are used without fading only if the site would otherwise be rejected as partitioned", () => {
     // −2 dB is a weak link and −4.5 dB is unusable. A site is rejected if at least half of its nodes are unreachable.
-    expect(neighboursOfGateway([20, -2, -4.5], undefined)).toEqual([1, 2]);
-    expect(neighboursOfGateway([20, -2, -4.5], undefined, true)).toEqual([1]);
-    expect(neighboursOfGateway([20, -2, 20], undefined)).toEqual([1, 3]);
+    expect(neighboursOfGateway([20, -2, -4.5])).toEqual([1, 2]);
+    expect(neighboursOfGateway([20, -2, -4.5], { mayBePartitioned: true })).toEqual([1]);
+    expect(neighboursOfGateway([20, -2, 20])).toEqual([1, 3]);
   });
 
   it("are used with fading by any node without a good path", () => {
-    expect(neighboursOfGateway([20, -7, 20, 20, -14], fadingOf(6))).toEqual([1, 2, 3, 4]);
+    expect(neighboursOfGateway([20, -7, 20, 20, -14], { fading: fadingOf(6) })).toEqual([1, 2, 3, 4]);
   });
 });
 
 describe.each([
-  ["ieee802154", "nrf52840", "mqtt", 70],
-  ["ble", "nrf52840", "bluetooth-mesh", 60],
-  ["wifi", "esp32", "mqtt", 250],
-])("a scenario with %s", (radio, board, kind, spacing) => {
+  { radio: "ieee802154", board: "nrf52840", kind: "mqtt", spacing: 70 },
+  { radio: "ble", board: "nrf52840", kind: "bluetooth-mesh", spacing: 60 },
+  { radio: "wifi", board: "esp32", kind: "mqtt", spacing: 250 },
+])("a scenario with $radio", ({ radio, board, kind, spacing }) => {
   const text = `
 title: One link
 duration: 5 min

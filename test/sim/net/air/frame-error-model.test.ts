@@ -1,6 +1,6 @@
 /**
  * A frame is received (`isClear`) if a uniform draw is below its success probability, which is given as a logarithm.
- * `rows` is the matrix of received powers, with one row per transmitter.
+ * `rows` is the matrix of received powers. A transmitter's links from `start` to `split` are those whose receivers can lock on.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -16,7 +16,7 @@ const NODES = 64;
 const NOISE_DBM = -100;
 
 describe("the frame error model", () => {
-  const rows = gridRows({ nodes: NODES, spacingM: 30, culling: { kind: "none" } });
+  const sparseRows = gridRows({ nodes: NODES, spacingM: 30, culling: { kind: "none" } });
 
   /** Many nodes, all one hop apart. */
   const denseRows = buildRows({
@@ -28,74 +28,63 @@ describe("the frame error model", () => {
     lockThresholdDb: -5,
   });
   const BYTES = 50;
-  const logs = fc.double({ min: -40, max: 0, noNaN: true });
+  const anyLogProbability = fc.double({ min: -40, max: 0, noNaN: true });
 
-  const modelOver = (over: RadioRows) => {
-    const keys = radioKeys("air", over.nodes).frameError;
-    return { over, keys, model: new FrameErrorModel(layer, over, keys) };
+  const createModel = (rows: RadioRows) => {
+    const keys = radioKeys("air", rows.nodes).frameError;
+    return { rows, keys, model: new FrameErrorModel(layer, rows, keys) };
   };
 
   /** The decision for a frame at each receiver, and whether it would have been received without interference. */
   function decideReceptions(
-    { over, model }: ReturnType<typeof modelOver>,
-    from: number,
-    startUs: number,
-    logProbabilities: readonly number[],
+    { rows, model }: ReturnType<typeof createModel>,
+    { from, startUs, logProbabilities }: { from: number; startUs: number; logProbabilities: readonly number[] },
   ) {
-    const first = over.start[from];
-    const nodes = Int32Array.from(
-      over.receiver.subarray(first, Math.min(over.split[from], first + logProbabilities.length)),
-    );
+    const first = rows.start[from];
+    const end = Math.min(rows.split[from], first + logProbabilities.length);
+    const nodes = Int32Array.from(rows.receiver.subarray(first, end));
     const finished = { ...allocateEndedReceptions(nodes.length), nodes, links: nodes.map((_, i) => first + i) };
     finished.logSuccess.set(logProbabilities.slice(0, nodes.length));
     finished.sinceUs.fill(startUs);
     model.decideAll(from, finished, 0, nodes.length);
     return Array.from(nodes, (node, i) => ({
       node,
-      log: logProbabilities[i],
+      logSuccess: logProbabilities[i],
       isClear: finished.isClear[i] === 1,
       arrivesAlone: model.survivesNoiseAlone(from, finished, i, BYTES),
-      aloneLog: layer.airtimeUs(BYTES) * layer.success.logPerUs(over.power[first + i] / over.noise[node]),
+      logSuccessAlone: layer.airtimeUs(BYTES) * layer.success.logPerUs(rows.power[first + i] / rows.noise[node]),
     }));
   }
 
   test.each([
-    ["few", modelOver(rows)],
-    ["many", modelOver(denseRows)],
+    ["few", createModel(sparseRows)],
+    ["many", createModel(denseRows)],
   ])("uses the documented random draw for (transmitter, receiver, start time), with %s links", (_, field) => {
-    const { over, keys } = field;
-    const some = fc.array(logs, { minLength: 1, maxLength: 20 });
+    const { rows, keys } = field;
+    const anyLogProbabilities = fc.array(anyLogProbability, { minLength: 1, maxLength: 20 });
     fc.assert(
-      fc.property(fc.nat(over.nodes - 1), fc.nat(2 ** 40), some, (from, startUs, logProbabilities) => {
-        for (const { node, log, isClear, arrivesAlone, aloneLog } of decideReceptions(
-          field,
-          from,
-          startUs,
-          logProbabilities,
-        )) {
+      fc.property(fc.nat(rows.nodes - 1), fc.nat(2 ** 40), anyLogProbabilities, (from, startUs, logProbabilities) => {
+        const receptions = decideReceptions(field, { from, startUs, logProbabilities });
+        for (const { node, logSuccess, isClear, arrivesAlone, logSuccessAlone } of receptions) {
           const draw = uniform(deriveKeyFrom(keys.at(from), keys.at(node)), startUs);
-          expect(isClear).toBe(draw < Math.exp(log));
-          expect(arrivesAlone).toBe(draw < Math.exp(aloneLog));
+          expect(isClear).toBe(draw < Math.exp(logSuccess));
+          expect(arrivesAlone).toBe(draw < Math.exp(logSuccessAlone));
         }
       }),
     );
   });
 
   test("a frame that is received with interference is also received with less", () => {
-    const field = modelOver(rows);
+    const field = createModel(sparseRows);
     fc.assert(
       fc.property(
         fc.nat(NODES - 1),
         fc.nat(1e9),
-        fc.array(logs, { minLength: NODES }),
+        fc.array(anyLogProbability, { minLength: NODES }),
         (from, startUs, logProbabilities) => {
-          const better = decideReceptions(
-            field,
-            from,
-            startUs,
-            logProbabilities.map((log) => log / 2),
-          );
-          decideReceptions(field, from, startUs, logProbabilities).forEach(({ isClear }, i) => {
+          const higher = logProbabilities.map((logSuccess) => logSuccess / 2);
+          const better = decideReceptions(field, { from, startUs, logProbabilities: higher });
+          decideReceptions(field, { from, startUs, logProbabilities }).forEach(({ isClear }, i) => {
             if (isClear) expect(better[i].isClear).toBe(true);
           });
         },

@@ -1,6 +1,6 @@
 /**
  * Frame outcomes at the end of a transmission: complete or aborted, broadcast or unicast, sequential or nested.
- * `rows` lists each transmitter's links: from `start` to `split` those whose receivers can lock on. `air.end(node, false)` aborts a frame.
+ * `rows` lists the links among 60 random nodes, by transmitter: from `start` to `split` those whose receivers can lock on.
  */
 import { expect, test } from "vitest";
 import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
@@ -14,8 +14,9 @@ import { field, NODES } from "./air-field.ts";
 
 const rows = field({ kind: "none" });
 const BYTES = 50;
+const [COMPLETE, ABORTED] = [true, false];
 
-/** A channel that passes the reported outcomes of each ended frame to `onEnded`. */
+/** A channel that passes the reported outcomes of each ended frame to `onEnded`. It calls `before` first. */
 function createChannel(
   onEnded: (from: number, all: readonly { node: number; outcome: string }[]) => void,
   before?: () => void,
@@ -48,58 +49,60 @@ test("an aborted frame is never received, whatever the outcome of the previous f
   };
   let received = 0;
   for (let node = 0; node < NODES; node++) {
-    if (outcomesOf(node, true).has("received")) received++;
-    expect(outcomesOf(node, false)).not.toContain("received");
+    if (outcomesOf(node, COMPLETE).has("received")) received++;
+    expect(outcomesOf(node, ABORTED)).not.toContain("received");
   }
   expect(received).toBeGreaterThan(NODES / 2);
 });
 
 test("a unicast frame's outcome is reported only for its addressee, whether received or lost", () => {
   const found = new Set<string>();
-  let to = 0;
+  let addressee = 0;
   const { air, clock } = createChannel((_from, all) => {
-    expect(all.map(({ node }) => node)).toEqual([rows.receiver[to]]);
+    expect(all.map(({ node }) => node)).toEqual([addressee]);
     found.add(all[0].outcome);
   });
   for (let from = 0; from < NODES; from++) {
-    for (to = rows.start[from]; to < rows.split[from]; to++) {
+    for (let link = rows.start[from]; link < rows.split[from]; link++) {
+      addressee = rows.receiver[link];
       air.mode.fill(RADIO_MODE.listening);
-      air.begin(from, BYTES, rows.receiver[to]);
+      air.begin(from, BYTES, addressee);
       clock.nowUs += airtimeUs(BYTES);
-      air.end(from, true);
+      air.end(from, COMPLETE);
     }
   }
   expect(found).toEqual(new Set(["received", "below-sensitivity"]));
 });
 
 test("ending a frame inside another's end callback gives the same outcomes as ending them in sequence", () => {
-  const outcomeLog = (isNested: boolean) => {
+  const outcomeLog = ({ isNested }: { isNested: boolean }) => {
     const log: string[] = [];
-    let next = -1;
-    const endNext = () => {
-      const node = next;
-      next = -1;
-      if (node >= 0) air.end(node, true);
+    // The sender of a simultaneous frame, until that frame has ended.
+    let secondSender: number | undefined;
+    const endSecondFrame = () => {
+      const node = secondSender;
+      secondSender = undefined;
+      if (node !== undefined) air.end(node, COMPLETE);
     };
     const { air, clock } = createChannel(
       (from, all) => {
         for (const { node, outcome } of all) log.push(`${clock.nowUs} ${from} ${node} ${outcome}`);
       },
-      isNested ? endNext : undefined,
+      isNested ? endSecondFrame : undefined,
     );
     for (let from = 0; from < NODES; from++) {
       air.mode.fill(RADIO_MODE.listening);
-      next = (from + 7) % NODES;
+      secondSender = (from + 7) % NODES;
       air.begin(from, BYTES, TO_ALL);
-      air.dropLock(next, "half-duplex");
-      air.begin(next, BYTES, TO_ALL);
+      air.dropLock(secondSender, "half-duplex");
+      air.begin(secondSender, BYTES, TO_ALL);
       clock.nowUs += airtimeUs(BYTES);
-      air.end(from, true);
-      endNext();
+      air.end(from, COMPLETE);
+      endSecondFrame();
     }
     return log.toSorted();
   };
-  const sequential = outcomeLog(false);
-  expect(outcomeLog(true)).toEqual(sequential);
+  const sequential = outcomeLog({ isNested: false });
+  expect(outcomeLog({ isNested: true })).toEqual(sequential);
   for (const outcome of ["received", "collision"]) expect(sequential.join()).toContain(outcome);
 });

@@ -1,6 +1,6 @@
 /**
  * Compares the sparse matrix of received powers (`rows`), built from node positions, with a direct computation for every pair.
- * Culling omits links far below the noise, and adds their mean power to it.
+ * Powers are integers, in which the noise is `NOISE_UNITS`. Culling omits links far below the noise, and adds their mean power to it.
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -63,17 +63,20 @@ function pathLossOf(nodes: number, asymmetry: number): PathLoss {
 }
 
 const cullings = fc.constantFrom<Culling>({ kind: "none" }, { kind: "cut-off", belowNoiseDb: 6, activity: 0.01 });
-const places = fc.array(fc.record({ x: fc.integer({ min: 0, max: 120 }), y: fc.integer({ min: 0, max: 120 }) }), {
+const anyPositions = fc.array(fc.record({ x: fc.integer({ min: 0, max: 120 }), y: fc.integer({ min: 0, max: 120 }) }), {
   minLength: 2,
   maxLength: 25,
 });
 
-function fieldOf(
-  positions: readonly Position[],
-  noiseStepDb: number,
-  asymmetry: number,
-  culling: Culling,
-): PositionedField {
+interface FieldOptions {
+  readonly positions: readonly Position[];
+  /** The noise floors of the nodes have three levels, this far apart. */
+  readonly noiseStepDb: number;
+  readonly asymmetry: number;
+  readonly culling: Culling;
+}
+
+function fieldOf({ positions, noiseStepDb, asymmetry, culling }: FieldOptions): PositionedField {
   return {
     positions,
     pathLoss: pathLossOf(positions.length, asymmetry),
@@ -85,28 +88,26 @@ function fieldOf(
 }
 
 test("each direction of a link has its own received power, with symmetric or asymmetric path loss", () => {
+  const options = fc.record({
+    positions: anyPositions,
+    noiseStepDb: fc.constantFrom(0, 4),
+    asymmetry: fc.constantFrom(0, 3),
+    culling: cullings,
+  });
   fc.assert(
-    fc.property(
-      places,
-      fc.constantFrom(0, 4),
-      fc.constantFrom(0, 3),
-      cullings,
-      (positions, step, asymmetry, culling) => {
-        const field = fieldOf(positions, step, asymmetry, culling);
-        const rows = buildRowsFromPositions(field);
-        expect(linksOf(rows)).toEqual(expectedLinks(field));
-        positions.forEach((_, node) => {
-          expect(rows.noise[node]).toBe(expectedNoise(field, node));
-        });
-      },
-    ),
+    fc.property(options, (drawn) => {
+      const field = fieldOf(drawn);
+      const rows = buildRowsFromPositions(field);
+      expect(linksOf(rows)).toEqual(expectedLinks(field));
+      for (let node = 0; node < rows.nodes; node++) expect(rows.noise[node]).toBe(expectedNoise(field, node));
+    }),
     { numRuns: 60 },
   );
 });
 
 test("the comparison detects asymmetric path loss that is treated as symmetric", () => {
   const positions = Array.from({ length: 12 }, (_, i) => ({ x: i * 20, y: 0 }));
-  const field = fieldOf(positions, 0, 3, { kind: "none" });
+  const field = fieldOf({ positions, noiseStepDb: 0, asymmetry: 3, culling: { kind: "none" } });
   const mistaken = { ...field, pathLoss: { ...field.pathLoss, isSymmetric: true } };
   expect(linksOf(buildRowsFromPositions(mistaken))).not.toEqual(expectedLinks(field));
 });

@@ -1,5 +1,6 @@
 /**
- * `field` gives the received powers among 60 random nodes, as integers relative to the noise, in one sparse row per transmitter.
+ * Received powers and interference on the shared channel. `field` gives the powers among 60 random nodes, as integers in which the
+ * noise is `NOISE_UNITS`. Each transmitter has a row of links (edges): up to `split` those whose receivers can lock on to its frames.
  * An added isolated node makes the channel keep its power sums incrementally, instead of computing them on demand.
  */
 import fc from "fast-check";
@@ -16,15 +17,18 @@ import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 import { airOver, field, NODES, sourcesOf, withIsolatedNode } from "./air-field.ts";
 
+const BYTES = 50;
+const IS_COMPLETE = true;
+
 /**
  * Starts one frame per node at the given times; returns the outcomes at the receivers, in order.
- * @param asTrains whether each frame is a copy in a strobe train, on to which receivers lock one by one
+ * With `asTrains`, each frame is a copy in a strobe train (low-power listening), on to which receivers lock one by one.
  */
 function outcomeLog(
   rows: RadioRows,
   errorRule: "physical" | "ns3",
   startsUs: readonly number[],
-  asTrains = false,
+  { asTrains = false } = {},
 ): string[] {
   const log: string[] = [];
   const missed = (node: number, from: number, why: string): void => {
@@ -51,14 +55,14 @@ function outcomeLog(
     const links = asTrains
       ? Array.from({ length: rows.split[node] - rows.start[node] }, (_, i) => i + rows.start[node])
       : [];
-    if (begins && !asTrains) air.begin(node, 50, TO_ALL);
+    if (begins && !asTrains) air.begin(node, BYTES, TO_ALL);
     else if (begins) {
-      air.beginTrain(node, 50, TO_ALL);
+      air.beginTrain(node, BYTES, TO_ALL);
       for (const link of links) air.catchCopy(node, link);
     } else {
       air.mode[node] = RADIO_MODE.listening;
       for (const link of links) if (air.lockOf(rows.receiver[link]) === node) air.endCopy(rows.receiver[link]);
-      air.end(node, true);
+      air.end(node, IS_COMPLETE);
     }
   }
   return log;
@@ -82,16 +86,18 @@ describe("the sparse matrix of received powers", () => {
     const rows = field({ kind: "none" });
     const sources = sourcesOf(rows);
     for (let edge = 0; edge < sources.length; edge++) {
-      const isNear = edge < rows.split[sources[edge]];
+      const canLock = edge < rows.split[sources[edge]];
+      // `findLink` finds only links whose receivers can lock on.
       const back = findLink(rows, rows.receiver[edge], sources[edge]);
-      expect(back >= 0).toBe(isNear);
-      if (isNear) expect(rows.power[back]).toBe(rows.power[edge]);
+      expect(back >= 0).toBe(canLock);
+      if (canLock) expect(rows.power[back]).toBe(rows.power[edge]);
     }
   });
 
   test("a cut-off culls exactly the weak links, and adds their mean power to the noise", () => {
     const whole = field({ kind: "none" });
-    const culled = field({ kind: "cut-off", belowNoiseDb: 10, activity: 0.01 });
+    const activity = 0.01;
+    const culled = field({ kind: "cut-off", belowNoiseDb: 10, activity });
     const limit = toPowerUnits(-10);
     const strong = (rows: RadioRows): string[] =>
       Array.from(sourcesOf(rows), (source, edge) => [source, rows.receiver[edge], rows.power[edge]] as const)
@@ -100,29 +106,33 @@ describe("the sparse matrix of received powers", () => {
     expect(strong(culled)).toEqual(strong(whole));
     expect(culled.receiver.length).toBe(strong(whole).length);
     expect(culled.receiver.length).toBeLessThan(0.8 * whole.receiver.length);
-    const lost = new Float64Array(NODES);
+    const culledPower = new Float64Array(NODES);
     sourcesOf(whole).forEach((_source, edge) => {
-      if (whole.power[edge] <= limit) lost[whole.receiver[edge]] += whole.power[edge];
+      if (whole.power[edge] <= limit) culledPower[whole.receiver[edge]] += whole.power[edge];
     });
     for (let node = 0; node < NODES; node++) {
       const added = culled.noise[node] - NOISE_UNITS;
-      // Distant cells are approximated by their centres, without shadowing, so the sum is accurate to a few dB.
-      expect(added).toBeGreaterThan(0.01 * lost[node] * 0.2);
-      expect(added).toBeLessThan(0.01 * lost[node] * 5);
+      // Distant groups of nodes are approximated by their centres, without shadowing, so the sum is accurate to a few dB.
+      expect(added).toBeGreaterThan(activity * culledPower[node] * 0.2);
+      expect(added).toBeLessThan(activity * culledPower[node] * 5);
     }
   });
 
   test("powers below half a unit round to zero, and sums of the largest powers are exact", () => {
+    // `toPowerUnits` takes dB above the noise, and saturates at about 69 dB.
     expect(toPowerUnits(-90)).toBe(0);
     expect(toPowerUnits(0)).toBe(NOISE_UNITS);
     expect(toPowerUnits(300) * 63).toBeLessThan(Number.MAX_SAFE_INTEGER);
     expect(toPowerUnits(69)).toBeLessThan(toPowerUnits(300));
-    const rowsOver = (thereDbm: number) => {
-      const pairsOf: RowSource["pairsOf"] = (node, add) => node === 0 && add(1, thereDbm, -400);
+  });
+
+  test("omits links whose power rounds to zero", () => {
+    const oneWayLink = (dbm: number) => {
+      const pairsOf: RowSource["pairsOf"] = (node, add) => node === 0 && add(1, dbm, -400);
       return buildRows({ nodes: 2, pairsOf, noiseDbm: () => 0, lockThresholdDb: 0 });
     };
-    expect(rowsOver(-400).receiver).toHaveLength(0);
-    expect(sourcesOf(rowsOver(-50))).toEqual(Uint16Array.of(0));
+    expect(oneWayLink(-400).receiver).toHaveLength(0);
+    expect(sourcesOf(oneWayLink(-50))).toEqual(Uint16Array.of(0));
   });
 });
 
@@ -130,17 +140,18 @@ describe("interference", () => {
   /** Starts transmissions in one order and ends them in another; returns whether node 0 then senses zero power. */
   function isGoneAfter(rows: RadioRows, begins: readonly number[], ends: readonly number[]): boolean {
     // Any power at all makes the channel busy.
+    const ccaAboveNoiseDb = -1000;
     const clock = { nowUs: 0 };
-    const air = airOver(rows, -1000, clock);
+    const air = airOver(rows, ccaAboveNoiseDb, clock);
     for (const node of begins) {
       clock.nowUs++;
-      air.begin(node, 50, TO_ALL);
+      air.begin(node, BYTES, TO_ALL);
     }
     air.beginCca(0, 0);
     expect(air.endCca(0)).toBe(true);
     for (const node of ends) {
       clock.nowUs++;
-      air.end(node, true);
+      air.end(node, IS_COMPLETE);
       air.mode[node] = RADIO_MODE.listening;
     }
     air.beginCca(0, 1);
@@ -197,7 +208,7 @@ describe("a copy in a strobe train", () => {
     const withoutMisses = (log: readonly string[]) => log.filter((line) => !line.includes("missed"));
     fc.assert(
       fc.property(rows, starts, fc.constantFrom("physical", "ns3"), (over, startsUs, rule) => {
-        const caught = withoutMisses(outcomeLog(over, rule, startsUs, true));
+        const caught = withoutMisses(outcomeLog(over, rule, startsUs, { asTrains: true }));
         expect(caught).toEqual(withoutMisses(outcomeLog(over, rule, startsUs)));
         expect(caught.some((line) => line.includes("collision"))).toBe(true);
       }),
@@ -208,10 +219,8 @@ describe("a copy in a strobe train", () => {
 
 describe("link loss", () => {
   const rows = field({ kind: "none" });
-  const BYTES = 50;
 
-  /** The link and outcome of each reported reception, for non-overlapping broadcasts from every node. */
-  // `isTaken` injects a link loss.
+  /** The link and outcome of each reported reception, for non-overlapping broadcasts from every node. `isTaken` injects a loss. */
   function broadcastOutcomes(
     isTaken: (transmitter: number, receiver: number) => boolean,
   ): [edge: number, outcome: string][] {
@@ -233,7 +242,7 @@ describe("link loss", () => {
         clock.nowUs += 10_000;
         air.begin(node, BYTES, TO_ALL);
         clock.nowUs += 2_000;
-        air.end(node, true);
+        air.end(node, IS_COMPLETE);
       }
     }
     return reported;
@@ -250,11 +259,11 @@ describe("link loss", () => {
 
 test("the range of a 1,000-byte frame uses its full length, not the length modulo 256, when losses are reported", () => {
   const long = { ...layer, longestFrameBytes: 1500 };
-  const reach = new PowerThresholds(long);
-  const least = reach.inRangeUnits(1000);
+  const thresholds = new PowerThresholds(long);
+  const least = thresholds.inRangeUnits(1000);
   // This power is in range for 232 bytes but not for 1,000, so no loss may be reported.
-  const between = toDecibel((least + reach.inRangeUnits(1000 % 256)) / 2 / NOISE_UNITS);
-  const pairsOf: RowSource["pairsOf"] = (node, add) => node === 0 && add(1, between, between);
+  const betweenDb = toDecibel((least + thresholds.inRangeUnits(1000 % 256)) / 2 / NOISE_UNITS);
+  const pairsOf: RowSource["pairsOf"] = (node, add) => node === 0 && add(1, betweenDb, betweenDb);
   const rows = buildRows({ nodes: 2, pairsOf, noiseDbm: () => 0, lockThresholdDb: -5 });
   const clock = { nowUs: 0 };
   const reported: string[] = [];
@@ -268,7 +277,7 @@ test("the range of a 1,000-byte frame uses its full length, not the length modul
     air.mode.fill(RADIO_MODE.listening);
     air.begin(0, 1000, TO_ALL);
     clock.nowUs += layer.airtimeUs(1000);
-    air.end(0, true);
+    air.end(0, IS_COMPLETE);
   }
   expect(new Set(reported)).toEqual(new Set(["nothing", "received"]));
 });

@@ -1,4 +1,7 @@
-/** RPL against static routes (`routing: "known"`). Graphs are neighbour lists, and fault times are in minutes. */
+/**
+ * RPL against static routes (`routing: "known"`), over abstract links that are lossless by default.
+ * Graphs are neighbour lists, and times are in minutes.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Routes } from "../../../../sim/net/routes.ts";
@@ -9,8 +12,10 @@ import { PLAIN, worldOf } from "../../../support/worlds.ts";
 
 const MINUTE_US = 60_000_000;
 const LAST_MINUTE = 100;
+/** Fills each report, which distinguishes it from control traffic. */
+const REPORT_BYTE = 7;
 /** Neighbours expire after 5 min, a DIS follows within 45 s and a DIO within 5 s; then comes the next report. */
-const BOUND_MIN = 7;
+const MAX_REPAIR_MIN = 7;
 
 /** Each node sends its gateway a datagram every minute; logs the sender and minute of each arrival. */
 function reports(received) {
@@ -18,9 +23,10 @@ function reports(received) {
     start: () => host.setTimer(0, MINUTE_US),
     onTimer: () => {
       host.setTimer(0, MINUTE_US);
-      if (!host.isGateway) host.sendDatagram(new Uint8Array(20).fill(7));
+      if (!host.isGateway) host.sendDatagram(new Uint8Array(20).fill(REPORT_BYTE));
     },
-    onDatagram: (_datagram, from) => received.push([from, Math.round((host.clockUs() - EPOCH_US) / MINUTE_US)]),
+    onDatagram: (_datagram, from) =>
+      received.push({ from, minute: Math.round((host.clockUs() - EPOCH_US) / MINUTE_US) }),
   }));
 }
 
@@ -33,9 +39,17 @@ function network(neighbours, changes = {}, recipe = {}) {
 
 const EPOCH_US = network([[]]).epochMs * 1000;
 
-const down = (node, from, to) => [
+const down = ({ node, from, to }) => [
   { kind: "down", atUs: from * MINUTE_US, node, isForGood: false },
   { kind: "up", atUs: to * MINUTE_US, node, keepsMemory: false },
+];
+
+/** Node 3's parent is relay 1; relay 2 is equally good. */
+const diamond = [
+  [1, 2],
+  [0, 3],
+  [0, 3],
+  [1, 2],
 ];
 
 /** Runs a world; `minutesOf` gives the minutes in which the gateway received from a node. */
@@ -43,40 +57,34 @@ function run(spec, observers = []) {
   const received = [];
   const world = new World(spec, reports(received), observers);
   world.run();
-  return { world, minutesOf: (node) => received.filter(([from]) => from === node).map(([, minute]) => minute) };
+  return { world, minutesOf: (node) => received.filter(({ from }) => from === node).map(({ minute }) => minute) };
 }
 
-const fromTo = (from, to) => Array.from({ length: to - from }, (_, i) => from + i);
+const range = (from, to) => Array.from({ length: to - from }, (_, i) => from + i);
 
 // The minutes in which the gateway received nothing from the node.
-function missed(node, spec) {
+function missedMinutes(node, spec) {
   const minutes = run(spec).minutesOf(node);
-  return fromTo(1, LAST_MINUTE).filter((minute) => !minutes.includes(minute));
+  return range(1, LAST_MINUTE).filter((minute) => !minutes.includes(minute));
 }
 
 describe("when a relay goes down", () => {
-  /** Node 3's parent is relay 1; relay 2 is equally good. */
-  const diamond = [
-    [1, 2],
-    [0, 3],
-    [0, 3],
-    [1, 2],
-  ];
-  const faults = down(1, 30, 90);
+  const faults = down({ node: 1, from: 30, to: 90 });
 
   it.each([[{}], [{ retries: 0, bitRate: Infinity }]])(
     "its leaf switches to another parent, over links with %o",
     (recipe) => {
-      expect(missed(3, network(diamond, { routing: "known", faults }, recipe))).toEqual(fromTo(30, 90));
-      expect(missed(3, network(diamond, { faults }, recipe))).toEqual([30]);
+      expect(missedMinutes(3, network(diamond, { routing: "known", faults }, recipe))).toEqual(range(30, 90));
+      expect(missedMinutes(3, network(diamond, { faults }, recipe))).toEqual([30]);
     },
   );
 
   it("nodes without another path are disconnected until it returns", () => {
-    const lost = missed(2, network([[1], [0, 2], [1]], { faults }));
+    const lost = missedMinutes(2, network([[1], [0, 2], [1]], { faults }));
     // One unbroken gap: the 60 minutes of the outage, and the time to rejoin.
-    expect(lost).toEqual(fromTo(30, 90 + lost.length - 60));
-    expect(lost.length - 60).toBeLessThanOrEqual(BOUND_MIN);
+    const rejoinMin = lost.length - 60;
+    expect(lost).toEqual(range(30, 90 + rejoinMin));
+    expect(rejoinMin).toBeLessThanOrEqual(MAX_REPAIR_MIN);
   });
 
   it("its leaf takes a longer path, and switches back once the link estimate has recovered", () => {
@@ -88,42 +96,38 @@ describe("when a relay goes down", () => {
       [1, 3],
     ];
     const parentAt = (minute) => {
-      const world = new World(network(longer, { faults: down(1, 20, 40), durationUs: 200 * MINUTE_US }), reports([]));
+      const world = new World(
+        network(longer, { faults: down({ node: 1, from: 20, to: 40 }), durationUs: 200 * MINUTE_US }),
+        reports([]),
+      );
       world.runUntil(minute * MINUTE_US);
       return world.network.nextHopToGateway(4);
     };
-    // Node 4's parent before, during and long after the outage of relay 1.
-    expect([19, 39, 200].map(parentAt)).toEqual([1, 3, 1]);
+    expect({ before: parentAt(19), during: parentAt(39), longAfter: parentAt(200) }).toEqual({
+      before: 1,
+      during: 3,
+      longAfter: 1,
+    });
   });
 });
 
 it("when a gateway goes down, its nodes join another", () => {
   const line = [[1], [0, 2], [1, 3], [2]];
-  const spec = network(line, { faults: down(0, 30, 90) });
+  const spec = network(line, { faults: down({ node: 0, from: 30, to: 90 }) });
   const nodes = spec.nodes.map((node, i) => (i === 3 ? { ...node, isGateway: true, battery: undefined } : node));
-  const lost = missed(1, { ...spec, nodes });
-  expect(lost).toEqual(fromTo(30, 30 + lost.length));
-  expect(lost.length).toBeLessThanOrEqual(BOUND_MIN);
-  expect(missed(1, { ...spec, nodes, routing: "known" })).toEqual(fromTo(30, 90));
+  const lost = missedMinutes(1, { ...spec, nodes });
+  expect(lost).toEqual(range(30, 30 + lost.length));
+  expect(lost.length).toBeLessThanOrEqual(MAX_REPAIR_MIN);
+  expect(missedMinutes(1, { ...spec, nodes, routing: "known" })).toEqual(range(30, 90));
 });
 
 it("without faults, RPL adds control traffic and leaves the data traffic unchanged", () => {
   const [known, rpl] = ["known", "rpl"].map((routing) => {
     const frames = { reports: 0, others: 0 };
+    const isReport = (bytes) => bytes.subarray(-20).every((byte) => byte === REPORT_BYTE);
     const frameOnAir = (_node, _startUs, _airtimeUs, _onAirBytes, _to, bytes) =>
-      frames[bytes.subarray(-20).every((byte) => byte === 7) ? "reports" : "others"]++;
-    const { minutesOf } = run(
-      network(
-        [
-          [1, 2],
-          [0, 3],
-          [0, 3],
-          [1, 2],
-        ],
-        { routing },
-      ),
-      [{ frameOnAir }],
-    );
+      frames[isReport(bytes) ? "reports" : "others"]++;
+    const { minutesOf } = run(network(diamond, { routing }), [{ frameOnAir }]);
     return { frames, received: [1, 2, 3].map(minutesOf) };
   });
   // Each minute, nodes 1 and 2 report over one hop and node 3 over two.
@@ -132,11 +136,13 @@ it("without faults, RPL adds control traffic and leaves the data traffic unchang
   expect(rpl.frames.others).toBeGreaterThan(4 * 10);
 });
 
+/** An outage without `lasts` is permanent, except at the gateway. */
 const outage = fc.record({
   node: fc.nat(7),
   from: fc.integer({ min: 5, max: 55 }),
   lasts: fc.constantFrom(1, 3, 20, undefined),
 });
+/** Links in addition to a line through all nodes. */
 const chords = fc.array(fc.tuple(fc.nat(7), fc.nat(7)), { maxLength: 8 });
 
 describe("with random outages", () => {
@@ -152,7 +158,7 @@ describe("with random outages", () => {
           const gone = new Set();
           const faults = outages.flatMap(({ node, from, lasts }) => {
             const failed = node % nodes;
-            if (lasts !== undefined || failed === 0) return down(failed, from, from + (lasts ?? 5));
+            if (lasts !== undefined || failed === 0) return down({ node: failed, from, to: from + (lasts ?? 5) });
             gone.add(failed);
             return [{ kind: "down", atUs: from * MINUTE_US, node: failed, isForGood: true }];
           });
@@ -164,8 +170,9 @@ describe("with random outages", () => {
             for (let node = 0; node < nodes; node++) expect(hopsOf(world, node)).toBeLessThan(nodes);
           }
           const healed = Math.ceil(faults.at(-1).atUs / MINUTE_US);
-          const soon = received.filter(([, minute]) => minute > healed + 1 && minute <= healed + 1 + BOUND_MIN);
-          expect([...new Set(soon.map(([node]) => node))].sort()).toEqual(connected(graph, gone));
+          const soon = received.filter(({ minute }) => minute > healed + 1 && minute <= healed + 1 + MAX_REPAIR_MIN);
+          const senders = new Set(soon.map(({ from }) => from));
+          expect([...senders].sort()).toEqual(connected(graph, gone));
         },
       ),
       { numRuns: 40 },
@@ -176,6 +183,7 @@ describe("with random outages", () => {
   const advertisements = fc.array(fc.tuple(fc.nat(7), fc.nat(7), fc.integer({ min: 128, max: 1500 })), {
     maxLength: 40,
   });
+  /** Nodes choose parents from these advertisements. `turnTo` throws if a choice closes a loop. */
   const parentChoice = (isDescendant) =>
     fc.property(chords, advertisements, (links, all) => {
       const { graph } = worldOf({ ...PLAIN, nodes: 8, chords: links }).medium;
@@ -197,9 +205,9 @@ describe("with random outages", () => {
 });
 
 /** The hop count to the end of the route, capped at 100. */
-function hopsOf({ network: { nextHopToGateway }, network: all }, node) {
+function hopsOf(world, node) {
   let hops = 0;
-  for (let at = node; at !== undefined && hops < 100; hops++) at = nextHopToGateway.call(all, at);
+  for (let at = node; at !== undefined && hops < 100; hops++) at = world.network.nextHopToGateway(at);
   return hops - 1;
 }
 

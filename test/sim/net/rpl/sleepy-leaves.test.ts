@@ -1,3 +1,4 @@
+/** RPL repair for a sleepy leaf, which polls its parent, in an IEEE 802.15.4 network with the gateway at the origin. */
 import { describe, expect, it } from "vitest";
 import { createMedium } from "../../../../sim/radio/medium-factory.ts";
 import { World } from "../../../../sim/world.ts";
@@ -32,6 +33,7 @@ const positions = [
   { x: 110, y: 0 },
 ];
 
+/** One hour of that network, in which the given relay is down from minute 10.5 to 40.5. */
 function worldWith(failed, routing = "rpl") {
   const recipe = { ...PLAIN, samples: 0, positions, shadowingDb: 0, listening: "always-on", sleepyLeaves: true };
   const faults = [
@@ -56,6 +58,7 @@ function minutesOf(spec) {
   return minutes;
 }
 
+/** Those of the minutes 1 to 58 that are not in the set. */
 const missing = (minutes) => Array.from({ length: 58 }, (_, i) => i + 1).filter((minute) => !minutes.has(minute));
 
 describe("a sleepy leaf", () => {
@@ -72,10 +75,11 @@ describe("a sleepy leaf", () => {
   ])("finds another parent if its own %s", (_, failed) => {
     const { received, answered } = minutesOf(worldWith(failed));
     for (const missed of [missing(received), missing(answered)]) {
-      // The relay is down from minute 10.5 to 40.5. Static routes ("known") lose nearly all of those 30 minutes.
       expect(missed.length).toBeLessThanOrEqual(2);
       expect([10, 11, 12]).toEqual(expect.arrayContaining(missed));
     }
-    expect(missing(minutesOf(worldWith(failed, "known")).received).length).toBeGreaterThan(28);
+    // Static routes lose nearly all 30 minutes of the outage.
+    const withStaticRoutes = minutesOf(worldWith(failed, "known"));
+    expect(missing(withStaticRoutes.received).length).toBeGreaterThan(28);
   });
 });

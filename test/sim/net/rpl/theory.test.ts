@@ -1,4 +1,7 @@
-/** RPL's parent selection, link estimates and Trickle timer against RFC 6719, RFC 6206 and the geometric distribution. */
+/**
+ * RPL's parent selection, link estimates and Trickle timer against RFC 6719, RFC 6206 and the geometric distribution.
+ * `updateRank(neighbour, rank, initial link cost)` records an advertisement. Ranks and costs are in 1/128 ETX (`ETX_UNIT`).
+ */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { streamKey, uniform } from "../../../../models/base/random.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
@@ -6,7 +9,7 @@ import { ETX_UNIT, ParentCandidates } from "../../../../sim/net/rpl/parent-candi
 import { Trickle } from "../../../../sim/net/rpl/trickle.ts";
 import { runText } from "../../../support/scenarios.ts";
 
-const S = 1_000_000;
+const SECOND_US = 1_000_000;
 const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 function randomStream(seed) {
@@ -40,21 +43,24 @@ describe("MRHOF's hysteresis", () => {
 
   it("switches at once only for a gain of 1.5 ETX, in either direction", () => {
     const advantages = [1, THRESHOLD - 1, THRESHOLD, 0, 1 - THRESHOLD, -THRESHOLD];
-    expect(parents(withHysteresis, advantages, S)).toEqual([1, 1, 2, 2, 2, 1]);
-    expect(parents(greedy, advantages, S)).toEqual([2, 2, 2, 1, 1, 1]);
+    expect(parents(withHysteresis, advantages, SECOND_US)).toEqual([1, 1, 2, 2, 2, 1]);
+    expect(parents(greedy, advantages, SECOND_US)).toEqual([2, 2, 2, 1, 1, 1]);
   });
 
   it("switches for a smaller gain once it has lasted over 10 minutes without a break", () => {
-    expect(parents(withHysteresis, [1, 1, 1, 1], 300 * S)).toEqual([1, 1, 1, 2]);
-    expect(parents(withHysteresis, [1, 1, 0, 1, 1, 1, 1], 300 * S)).toEqual([1, 1, 1, 1, 1, 1, 2]);
+    expect(parents(withHysteresis, [1, 1, 1, 1], 300 * SECOND_US)).toEqual([1, 1, 1, 2]);
+    expect(parents(withHysteresis, [1, 1, 0, 1, 1, 1, 1], 300 * SECOND_US)).toEqual([1, 1, 1, 1, 1, 1, 2]);
   });
 
   // With a gain uniform in ±a, a step switches with probability (a − threshold) / 2a.
   it.each([150, 384])("switches as often as theory predicts when ranks fluctuate by ±%d", (amplitude) => {
     const random = randomStream("ranks");
     const advantages = Array.from({ length: 4000 }, () => Math.round(amplitude * (2 * random() - 1)));
-    const switchRate = (choose) =>
-      mean(parents(choose, advantages, S).map((parent, step, all) => (parent === (all[step - 1] ?? 1) ? 0 : 1)));
+    const switchRate = (choose) => {
+      const chosen = parents(choose, advantages, SECOND_US);
+      const hasSwitched = chosen.map((parent, step) => parent !== (chosen[step - 1] ?? 1));
+      return mean(hasSwitched.map(Number));
+    };
     const expected = Math.max(0, amplitude - THRESHOLD) / (2 * amplitude);
     expect(Math.abs(switchRate(withHysteresis) - expected)).toBeLessThan(0.025);
     expect(Math.abs(switchRate(greedy) - expected)).toBeGreaterThan(0.2);
@@ -82,6 +88,7 @@ describe("Trickle", () => {
     kernel.runUntil(startOf(INTERVALS_US.length));
     expect(new Set(sentUs.map(({ length }) => length))).toEqual(new Set([INTERVALS_US.length]));
     const distances = INTERVALS_US.flatMap((intervalUs, interval) => {
+      // Where in the second half of the interval each node transmitted, from 0 to 1.
       const shares = sentUs.map((times) => (2 * (times[interval] - startOf(interval))) / intervalUs - 1);
       expect(shares.filter((share) => share < 0 || share >= 1)).toEqual([]);
       return shares.sort((a, b) => a - b).map((share, rank) => Math.abs(share - (rank + 0.5) / NODES) + 0.5 / NODES);
@@ -100,26 +107,37 @@ describe("Trickle", () => {
 
   it("returns to the minimum interval on a reset, which does nothing within that interval (rule 6)", () => {
     const { kernel, trickle, sentUs } = start(() => 0);
-    kernel.runUntil(S);
+    kernel.runUntil(SECOND_US);
     trickle.reset(0);
-    kernel.runUntil(15 * S);
+    kernel.runUntil(15 * SECOND_US);
     trickle.reset(0);
-    kernel.runUntil(20 * S);
+    kernel.runUntil(20 * SECOND_US);
     // With a draw of 0, a node sends in the middle of each interval. Only the reset at 15 s has an effect.
-    expect(sentUs[0]).toEqual([MIN_US / 2, 2 * MIN_US, 15 * S + MIN_US / 2]);
+    expect(sentUs[0]).toEqual([MIN_US / 2, 2 * MIN_US, 15 * SECOND_US + MIN_US / 2]);
   });
 });
 
 describe("a link estimate", () => {
-  it("converges to the transmissions per frame, and adds 12 for a lost one", () => {
+  const NEIGHBOUR = 1;
+
+  /** The estimate, in 1/128 ETX, after these frames. It starts at 1 ETX, and the latest frame has a weight of 0.1. */
+  function estimateAfter({ frames, isAcknowledged, transmissions }) {
     const candidates = new ParentCandidates();
-    candidates.updateRank(1, 0, ETX_UNIT);
-    // frameEnded(neighbour, acknowledged, time, transmissions); the latest frame has a weight of 0.1.
-    for (let frame = 0; frame < 100; frame++) candidates.frameEnded(1, true, 0, 3);
-    expect(candidates.rankThrough(1) / ETX_UNIT).toBeCloseTo(3, 0);
-    candidates.updateRank(2, 0, ETX_UNIT);
-    candidates.frameEnded(2, false, 0, 4);
-    expect(candidates.rankThrough(2)).toBe(Math.floor((0.9 + 0.1 * (4 + 12)) * ETX_UNIT));
+    candidates.updateRank(NEIGHBOUR, 0, ETX_UNIT);
+    const nowUs = 0;
+    for (let frame = 0; frame < frames; frame++) candidates.frameEnded(NEIGHBOUR, isAcknowledged, nowUs, transmissions);
+    return candidates.rankThrough(NEIGHBOUR);
+  }
+
+  it("converges to the transmissions per frame", () => {
+    expect(estimateAfter({ frames: 100, isAcknowledged: true, transmissions: 3 }) / ETX_UNIT).toBeCloseTo(3, 0);
+  });
+
+  it("adds 12 transmissions for a lost frame", () => {
+    const expectedEtx = 0.9 + 0.1 * (4 + 12);
+    expect(estimateAfter({ frames: 1, isAcknowledged: false, transmissions: 4 })).toBe(
+      Math.floor(expectedEtx * ETX_UNIT),
+    );
   });
 
   const JAMMED = "{ kind: jammed, who: gateways, share: 40 %, at: 0 s }";
@@ -138,7 +156,7 @@ describe("a link estimate", () => {
     ],
     ["Wi-Fi", [LINE, "nodes.board=esp32", "radio={ kind: wifi, sleep: off, retries: 7 }"]],
     ["LoRa", [LINE, "radio={ kind: lora, preset: ShortFast, retries: 7 }"]],
-  ])("counts the retries of %s", (_, set) => {
+  ])("counts the retries of %s", (_, overrides) => {
     const spy = vi.spyOn(ParentCandidates.prototype, "frameEnded");
     runText(
       `
@@ -151,11 +169,12 @@ audience: sink
 protocols: { send-all: }
 faults: [${JAMMED}]
 `,
-      set,
+      overrides,
     );
+    const [firstNeighbour] = spy.mock.calls[0];
     const transmissions = spy.mock.calls
-      .filter(([neighbour]) => neighbour === spy.mock.calls[0][0])
-      .map((call) => call[3] ?? 1);
+      .filter(([neighbour]) => neighbour === firstNeighbour)
+      .map(([_neighbour, _isAcknowledged, _nowUs, count]) => count ?? 1);
     expect(transmissions.length).toBeGreaterThan(350);
     expect(Math.abs(mean(transmissions) - 1 / 0.6)).toBeLessThan(0.17);
   });

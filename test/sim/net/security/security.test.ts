@@ -1,3 +1,7 @@
+/**
+ * Link-layer security, TLS and DTLS, modelled as handshakes and extra bytes. `worldOf(PLAIN)` is a line of abstract links with the
+ * gateway as node 0. `tallied` runs it; `compare(spec, node)` lists the messages that a node should get and those that it got.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
@@ -12,9 +16,11 @@ import { PLAIN, worldOf } from "../../../support/worlds.ts";
 import { messages } from "../../../wording/engine.ts";
 import { protocol as mqtt } from "../../protocol/baseline/mqtt/support.ts";
 
-const S = 1_000_000;
+const SECOND_US = 1_000_000;
 
 describe("TLS over a byte stream", () => {
+  const IS_SERVER = true;
+
   /** A client and a server, connected by sockets that accept at most `room` bytes per write. */
   function pair(room) {
     const events = { client: [], server: [] };
@@ -30,17 +36,18 @@ describe("TLS over a byte stream", () => {
       data: (bytes) => events[side].push(...bytes),
       writable: () => {},
     });
-    ends.server = new TlsStream(portOf("server"), true);
-    ends.client = new TlsStream(portOf("client"), false);
+    ends.server = new TlsStream(portOf("server"), IS_SERVER);
+    ends.client = new TlsStream(portOf("client"), !IS_SERVER);
     let carried = 0;
-    const carry = (pieces) => {
+    /** Moves bytes both ways, `chunkBytes` at a time, until nothing moves for three rounds. Returns the total carried so far. */
+    const carry = (chunkBytes) => {
       for (let idle = 0; idle < 3; ) {
         idle++;
         for (const [from, to] of [
           ["client", "server"],
           ["server", "client"],
         ]) {
-          const bytes = wires[from].splice(0, pieces);
+          const bytes = wires[from].splice(0, chunkBytes);
           if (bytes.length > 0) {
             carried += bytes.length;
             idle = 0;
@@ -60,17 +67,17 @@ describe("TLS over a byte stream", () => {
         fc.array(fc.uint8Array({ minLength: 1, maxLength: 50 }), { maxLength: 5 }),
         fc.integer({ min: 1, max: 400 }),
         fc.integer({ min: 1, max: 400 }),
-        (writes, room, pieces) => {
+        (writes, room, chunkBytes) => {
           const { client, server, events, carry } = pair(room);
           // Nothing is accepted before the handshake, whose messages are TLS's "flights".
           expect(client.write(Uint8Array.of(1))).toBe(0);
-          expect(carry(pieces)).toBe(TLS.flights.reduce((sum, bytes) => sum + bytes));
+          expect(carry(chunkBytes)).toBe(TLS.flights.reduce((sum, bytes) => sum + bytes));
           for (const bytes of writes) {
             expect(client.write(bytes)).toBe(bytes.length);
-            carry(pieces);
+            carry(chunkBytes);
           }
           expect(server.write(Uint8Array.of(7))).toBe(1);
-          carry(pieces);
+          carry(chunkBytes);
           expect(events.server).toEqual(["open", ...writes.flatMap((bytes) => [...bytes])]);
           expect(events.client).toEqual(["open", 7]);
         },
@@ -80,34 +87,46 @@ describe("TLS over a byte stream", () => {
 });
 
 const recipe = fc.record({ nodes: fc.integer({ min: 2, max: 4 }), loss: fc.constantFrom(0, 0.1, 0.3) });
+/** Six samples per node, and half an hour more for retransmissions. */
 function lossy({ nodes, loss }, security) {
-  const spec = worldOf({ ...PLAIN, nodes, samples: 6, periodUs: 10 * S, retries: 1 });
+  const spec = worldOf({ ...PLAIN, nodes, samples: 6, periodUs: 10 * SECOND_US, retries: 1 });
   return {
     ...spec,
     security,
-    durationUs: spec.durationUs + 1800 * S,
+    durationUs: spec.durationUs + 1800 * SECOND_US,
     medium: { ...spec.medium, loss: createBernoulli(loss) },
   };
 }
 
 describe("security", () => {
   it.each(["link", "tls"])("of kind %s preserves QoS 1: every reading is delivered once", (security) => {
-    const sn = builtInCatalogues.protocols["mqtt-sn"].build(
+    const mqttSn = builtInCatalogues.protocols["mqtt-sn"].build(
       {
-        ...{ qos: 1, delta: undefined, sleep: "off", keepAlive: 60 * S, topic: "sensors/{node}", payload: "compact" },
-        ...{ unit: "Hz", decimals: 5, batch: "off", queueMessages: 100, retryAfter: 10 * S, retries: 3 },
-        ...{ reconnectMin: S, reconnectMax: 120 * S },
+        qos: 1,
+        delta: undefined,
+        sleep: "off",
+        keepAlive: 60 * SECOND_US,
+        topic: "sensors/{node}",
+        payload: "compact",
+        unit: "Hz",
+        decimals: 5,
+        batch: "off",
+        queueMessages: 100,
+        retryAfter: 10 * SECOND_US,
+        retries: 3,
+        reconnectMin: SECOND_US,
+        reconnectMax: 120 * SECOND_US,
       },
       { encoder: undefined, epochMs: 0, audience: "sink" },
     );
     fc.assert(
       fc.property(
         recipe,
-        fc.constantFrom(sn, mqtt({ qos: 1, keepAlive: 60 * S, queueMessages: 100 })),
-        (one, protocol) => {
-          const spec = lossy(one, security);
+        fc.constantFrom(mqttSn, mqtt({ qos: 1, keepAlive: 60 * SECOND_US, queueMessages: 100 })),
+        (network, protocol) => {
+          const spec = lossy(network, security);
           const { expected, got } = tallied(spec, protocol).tally.compare(spec, 0);
-          expect(expected).toHaveLength(6 * (one.nodes - 1));
+          expect(expected).toHaveLength(6 * (network.nodes - 1));
           expect(got).toEqual(expected);
         },
       ),
@@ -120,13 +139,14 @@ describe("security", () => {
       start: () => host.broadcast(new Uint8Array(20), 0),
       onTimer: () => {},
     }));
-    const lengths = ["none", "link", "tls"].map((security) => {
+    const frameBytes = (security) => {
       const seen = [];
       const observer = { frameOnAir: (_node, _atUs, _airtimeUs, bytes) => seen.push(bytes) };
       new World({ ...worldOf({ ...PLAIN, shared: true }), security }, broadcaster, [observer]).run();
       return seen[0];
-    });
-    expect(lengths.map((length) => length - lengths[0])).toEqual([0, LINK_SECURITY_BYTES, DTLS.recordBytes]);
+    };
+    expect(frameBytes("link") - frameBytes("none")).toBe(LINK_SECURITY_BYTES);
+    expect(frameBytes("tls") - frameBytes("none")).toBe(DTLS.recordBytes);
   });
 
   it("adds bytes for every protocol, and is listed in the result's assumptions", () => {

@@ -24,7 +24,11 @@ const UDP = {
   destinationPort: 0xf0b0,
   payload: Uint8Array.of(0x68, 0x69),
 } as const;
+/** The bytes 0, 1, 2 and so on. */
 const counting = (length: number) => Uint8Array.from({ length }, (_, i) => i);
+/** The first bytes of a compressed packet. */
+const head = (bytes: Uint8Array, length: number) => [...bytes.subarray(0, length)];
+const SENDER = 9;
 
 const base = {
   source: fc.integer({ min: 0, max: ADDRESS_MAX }),
@@ -59,14 +63,14 @@ describe("header compression", () => {
 
   it("takes 7 bytes before TCP, 9 for multicast UDP, and one more for an inline hop limit", () => {
     const tcp = { ...UDP, kind: "tcp", destination: 0x1234, source: 0xabcd } as const;
-    expect([...compress(tcp)].slice(0, 7)).toEqual([0x7a, 0x66, 6, 0xab, 0xcd, 0x12, 0x34]);
-    expect([...compress({ ...UDP, destination: ALL_NODES })].slice(0, 7)).toEqual([0x7e, 0x6b, 0, 1, 1, 0xf3, 0x10]);
-    expect([...compress({ ...UDP, hopLimit: 63 })].slice(0, 3)).toEqual([0x7c, 0x66, 63]);
-    const lengths = [UDP, tcp, { ...UDP, destination: ALL_NODES }, { ...UDP, hopLimit: 63 }].map(
-      (p) => compress(p).length,
-    );
-    // Each includes 2 bytes of payload.
-    expect(lengths).toEqual([12, 9, 11, 13]);
+    expect(head(compress(tcp), 7)).toEqual([0x7a, 0x66, 6, 0xab, 0xcd, 0x12, 0x34]);
+    expect(head(compress({ ...UDP, destination: ALL_NODES }), 7)).toEqual([0x7e, 0x6b, 0, 1, 1, 0xf3, 0x10]);
+    expect(head(compress({ ...UDP, hopLimit: 63 }), 3)).toEqual([0x7c, 0x66, 63]);
+    const headerBytes = (packet: Packet) => compress(packet).length - packet.payload.length;
+    expect(headerBytes(UDP)).toBe(10);
+    expect(headerBytes(tcp)).toBe(7);
+    expect(headerBytes({ ...UDP, destination: ALL_NODES })).toBe(9);
+    expect(headerBytes({ ...UDP, hopLimit: 63 })).toBe(11);
   });
 
   it("elides addresses that the MAC header implies: over one hop, 6 bytes before UDP and 3 before TCP", () => {
@@ -74,11 +78,11 @@ describe("header compression", () => {
     expect([...compress(UDP, 1, 0)]).toEqual([0x7e, 0x77, 0xf3, 0x10, 0x5c, 0x9b, 0x68, 0x69]);
     const tcp = { ...UDP, kind: "tcp" } as const;
     expect([...compress(tcp, 1, 0)]).toEqual([0x7a, 0x77, 6, 0x68, 0x69]);
-    expect([...compress({ ...UDP, destination: ALL_NODES }, 1)].slice(0, 4)).toEqual([0x7e, 0x7b, 1, 0xf3]);
+    expect(head(compress({ ...UDP, destination: ALL_NODES }, 1), 4)).toEqual([0x7e, 0x7b, 1, 0xf3]);
     // On a multi-hop path: first hop, between relays, last hop.
-    expect([...compress(tcp, 1, 5)].slice(0, 5)).toEqual([0x7a, 0x76, 6, 0, 0]);
-    expect([...compress(tcp, 5, 6)].slice(0, 7)).toEqual([0x7a, 0x66, 6, 0, 1, 0, 0]);
-    expect([...compress(tcp, 6, 0)].slice(0, 5)).toEqual([0x7a, 0x67, 6, 0, 1]);
+    expect(head(compress(tcp, 1, 5), 5)).toEqual([0x7a, 0x76, 6, 0, 0]);
+    expect(head(compress(tcp, 5, 6), 7)).toEqual([0x7a, 0x66, 6, 0, 1, 0, 0]);
+    expect(head(compress(tcp, 6, 0), 5)).toEqual([0x7a, 0x67, 6, 0, 1]);
   });
 
   it("round-trips whether or not the MAC addresses match those of the packet", () => {
@@ -98,7 +102,7 @@ describe("header compression", () => {
   it("fails to decompress with missing or wrong MAC addresses", () => {
     const bytes = compress(UDP, 1, 0);
     expect(() => decompress(bytes)).toThrow(SixlowpanError);
-    expect(() => decompress(bytes, 1, 3)).toThrow("checksum");
+    expect(() => decompress(bytes, 1, 3)).toThrow(expect.objectContaining({ fault: "bad-checksum" }));
   });
 
   it("detects a flipped bit in a UDP packet", () => {
@@ -139,16 +143,19 @@ describe("fragmentation", () => {
     const packet = compress({ ...UDP, payload: counting(250) });
     const frames = fragment(packet, MAX_PAYLOAD_BYTES, 0xbeef);
     expect(frames.map((f) => f.length)).toEqual([110, 109, 55]);
-    expect([...frames[0].subarray(0, 8)]).toEqual([0xc1, 0x2a, 0xbe, 0xef, 0x7e, 0x66, 0x00, 0x01]);
+    // Dispatch and size (2 bytes), tag (2), and in later fragments the offset in units of 8; then the data.
+    expect(head(frames[0], 8)).toEqual([0xc1, 0x2a, 0xbe, 0xef, 0x7e, 0x66, 0x00, 0x01]);
     expect([...frames[0].subarray(14)]).toEqual([...counting(96)]);
-    expect([...frames[1].subarray(0, 6)]).toEqual([0xe1, 0x2a, 0xbe, 0xef, 18, 96]);
-    expect([...frames[2].subarray(0, 6)]).toEqual([0xe1, 0x2a, 0xbe, 0xef, 31, 200]);
+    expect(head(frames[1], 6)).toEqual([0xe1, 0x2a, 0xbe, 0xef, 18, 96]);
+    expect(head(frames[2], 6)).toEqual([0xe1, 0x2a, 0xbe, 0xef, 31, 200]);
   });
 
   it("rejects packets above the MTU", () => {
     // The uncompressed IPv6 and UDP headers take 48 bytes of the MTU.
-    expect(() => fragment(compress({ ...UDP, payload: counting(MTU_BYTES - 47) }), 116, 0)).toThrow(SixlowpanError);
-    expect(fragment(compress({ ...UDP, payload: counting(MTU_BYTES - 48) }), 116, 0).length).toBe(12);
+    const fragmentsOf = (payloadBytes: number) =>
+      fragment(compress({ ...UDP, payload: counting(payloadBytes) }), MAX_PAYLOAD_BYTES, 0);
+    expect(() => fragmentsOf(MTU_BYTES - 47)).toThrow(SixlowpanError);
+    expect(fragmentsOf(MTU_BYTES - 48)).toHaveLength(12);
   });
 
   it("respects any frame size, and the fragments reassemble", () => {
@@ -157,11 +164,11 @@ describe("fragmentation", () => {
         const bytes = compress(packet);
         const frames = fragment(bytes, maxBytes, 3);
         expect(Math.max(...frames.map((f) => f.length))).toBeLessThanOrEqual(maxBytes);
-        const together = new Reassembler();
-        const out = frames.map((frame) => together.accept(9, frame, 0));
+        const reassembler = new Reassembler();
+        const out = frames.map((frame) => reassembler.accept(SENDER, frame, 0));
         expect(out.at(-1)).toEqual(bytes);
         expect(out.slice(0, -1).every((o) => o === undefined)).toBe(true);
-        expect(together.pending).toBe(0);
+        expect(reassembler.pending).toBe(0);
       }),
     );
   });
@@ -186,7 +193,7 @@ describe("reassembly", () => {
         const partsOf = (tag: number) => frames.flatMap((f, i) => (parseFragment(f)?.tag === tag ? [i] : []));
         for (const i of order) {
           const tag = parseFragment(frames[i])?.tag;
-          const packet = reassembler.accept(9, frames[i], 0);
+          const packet = reassembler.accept(SENDER, frames[i], 0);
           if (tag === undefined) {
             expect(sent).toContainEqual(packet);
             continue;
@@ -207,7 +214,7 @@ describe("reassembly", () => {
     frames.forEach((_, lost) => {
       const reassembler = new Reassembler({ packets: 2, timeoutUs: 1_000 });
       for (const frame of frames.filter((_f, i) => i !== lost)) {
-        expect(reassembler.accept(9, frame, 0)).toBeUndefined();
+        expect(reassembler.accept(SENDER, frame, 0)).toBeUndefined();
       }
       reassembler.expire(999);
       expect(reassembler.pending).toBe(1);
@@ -219,13 +226,14 @@ describe("reassembly", () => {
   it("discards a timed-out packet only when a new one starts", () => {
     const frames = fragment(compress({ ...UDP, payload: counting(200) }), MAX_PAYLOAD_BYTES, 1);
     // The default timeout is 500 ms.
-    const late = (isDisturbed: boolean) => {
+    const completeLate = ({ isDisturbed }: { isDisturbed: boolean }) => {
       const reassembler = new Reassembler();
       reassembler.accept(1, frames[0], 0);
       if (isDisturbed) reassembler.accept(2, frames[0], 500_000);
       return reassembler.accept(1, frames[1], 600_000);
     };
-    expect([late(false) === undefined, late(true) === undefined]).toEqual([false, true]);
+    expect(completeLate({ isDisturbed: false })).toBeDefined();
+    expect(completeLate({ isDisturbed: true })).toBeUndefined();
   });
 
   it("limits the number of pending packets, and keeps senders apart", () => {
@@ -240,10 +248,11 @@ describe("reassembly", () => {
   it("handles garbage and corrupted fragments in bounded memory", () => {
     const frame = fc.oneof(
       fc.uint8Array({ maxLength: 30 }),
-      fc.tuple(packets, fc.nat(), fc.integer({ min: 0, max: 255 }), fc.nat()).map(([packet, at, by, which]) => {
+      // A valid fragment with one of its first six bytes corrupted.
+      fc.tuple(packets, fc.nat(), fc.integer({ min: 0, max: 255 }), fc.nat()).map(([packet, at, mask, which]) => {
         const frames = fragment(compress(packet), MAX_PAYLOAD_BYTES, which % 3).map((f) => f.slice());
         const chosen = frames[which % frames.length];
-        chosen[at % Math.min(chosen.length, 6)] ^= by;
+        chosen[at % Math.min(chosen.length, 6)] ^= mask;
         return chosen;
       }),
     );
@@ -258,10 +267,10 @@ describe("reassembly", () => {
     fc.assert(
       fc.property(fc.array(frame, { maxLength: 30 }), (frames) => {
         const limits = { packets: 3, timeoutUs: 20 };
-        const steady = new Reassembler(limits);
+        const reassembler = new Reassembler(limits);
         frames.forEach((bytes, i) => {
-          outcome(steady, bytes, i);
-          expect(steady.pending).toBeLessThanOrEqual(3);
+          outcome(reassembler, bytes, i);
+          expect(reassembler.pending).toBeLessThanOrEqual(3);
         });
       }),
     );

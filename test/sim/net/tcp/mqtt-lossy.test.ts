@@ -1,3 +1,4 @@
+/** An MQTT client and its broker, each on a TCP stack, joined by a `Channel` that loses, delays and duplicates datagrams. `S` is 1 s. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { MqttClientNode } from "../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
@@ -9,13 +10,13 @@ const COUNT = 20;
 const PERIOD_US = 10 * S;
 
 /** Twenty samples, ten seconds apart, over a channel that impairs the first datagrams and is reliable afterwards. */
-function runSamples(delays: readonly CopyDelays[], qos: 0 | 1) {
+function runSamples(delays: readonly CopyDelays[], { qos }: { qos: 0 | 1 }) {
   const channel = new Channel(delays);
-  const of = protocol({ qos, keepAlive: 60 * S, queueMessages: 2 * COUNT });
+  const mqtt = protocol({ qos, keepAlive: 60 * S, queueMessages: 2 * COUNT });
   const gatewayHost = new StackHost(channel, GATEWAY, "gateway");
   const host = new StackHost(channel, NODE, "n1");
-  const gateway = of.create(gatewayHost);
-  const node = of.create(host) as MqttClientNode;
+  const gateway = mqtt.create(gatewayHost);
+  const node = mqtt.create(host) as MqttClientNode;
   gatewayHost.node = gateway;
   host.node = node;
   channel.add(() => reactionsOf(gateway)).listening.add(1883);
@@ -35,15 +36,16 @@ const anyDelays: fc.Arbitrary<CopyDelays> = fc.oneof(
   { arbitrary: fc.array(fc.integer({ min: 1_000, max: 4 * S }), { minLength: 1, maxLength: 3 }), weight: 2 },
 );
 const anyChannel = fc.array(anyDelays, { maxLength: 80 });
-const everything = Array.from({ length: COUNT }, (_, i) => i);
+const allSamples = Array.from({ length: COUNT }, (_, i) => i);
 
 describe("MQTT over small-device TCP over an arbitrary channel", () => {
   it("with QoS 1 delivers every sample once and in order, despite timeouts and reconnections", () => {
     fc.assert(
       fc.property(anyChannel, (delays) => {
-        const { delivered, node } = runSamples(delays, 1);
-        expect(delivered).toEqual(everything);
-        expect([node.session.isConnected, node.session.outstanding]).toEqual([true, 0]);
+        const { delivered, node } = runSamples(delays, { qos: 1 });
+        expect(delivered).toEqual(allSamples);
+        expect(node.session.isConnected).toBe(true);
+        expect(node.session.outstanding).toBe(0);
       }),
       { numRuns: 60 },
     );
@@ -52,9 +54,10 @@ describe("MQTT over small-device TCP over an arbitrary channel", () => {
   it("with QoS 0 delivers no sample twice or out of order", () => {
     fc.assert(
       fc.property(anyChannel, (delays) => {
-        const { delivered, node } = runSamples(delays, 0);
-        expect(delivered).toEqual(everything.filter((i) => delivered.includes(i)));
-        expect([node.session.isConnected, node.session.outstanding]).toEqual([true, 0]);
+        const { delivered, node } = runSamples(delays, { qos: 0 });
+        expect(delivered).toEqual(allSamples.filter((i) => delivered.includes(i)));
+        expect(node.session.isConnected).toBe(true);
+        expect(node.session.outstanding).toBe(0);
       }),
       { numRuns: 60 },
     );
@@ -63,7 +66,7 @@ describe("MQTT over small-device TCP over an arbitrary channel", () => {
   it("with QoS 0 loses the data of an aborted connection, unlike QoS 1", () => {
     // SYN, SYN-ACK, CONNECT, CONNACK and ACK pass; the next 21 datagrams are lost, so TCP aborts the connection.
     const delays: CopyDelays[] = Array.from({ length: 26 }, (_, i) => (i < 5 ? [HOP_US] : []));
-    expect(runSamples(delays, 0).delivered.length).toBeLessThan(COUNT);
-    expect(runSamples(delays, 1).delivered).toEqual(everything);
+    expect(runSamples(delays, { qos: 0 }).delivered.length).toBeLessThan(COUNT);
+    expect(runSamples(delays, { qos: 1 }).delivered).toEqual(allSamples);
   });
 });

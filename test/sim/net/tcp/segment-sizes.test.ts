@@ -10,7 +10,7 @@ import { MAX_PAYLOAD_BYTES } from "../../../../sim/radio/ieee802154/standard.ts"
 import { createMedium } from "../../../../sim/radio/medium-factory.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
 
-const radio = (queueFrames: number) => ({ payloadBytes: MAX_PAYLOAD_BYTES, queueFrames });
+const radio = ({ queueFrames }: { queueFrames: number }) => ({ payloadBytes: MAX_PAYLOAD_BYTES, queueFrames });
 
 /** The number of fragments of a segment between two relays. */
 function framesOf(dataBytes: number): number {
@@ -22,13 +22,15 @@ function framesOf(dataBytes: number): number {
 
 describe("TCP segment sizes", () => {
   it("over radio: 88 bytes fit a frame, and the longest segment leaves one slot of the queue free", () => {
-    expect(computeSegmentSizes(radio(1024))).toEqual({ longest: 1220, framed: 88 });
-    expect(computeSegmentSizes(radio(1024), 60)).toEqual({ longest: 60, framed: 88 });
+    expect(computeSegmentSizes(radio({ queueFrames: 1024 }))).toEqual({ longest: 1220, framed: 88 });
+    const configuredMss = 60;
+    expect(computeSegmentSizes(radio({ queueFrames: 1024 }), configuredMss)).toEqual({ longest: 60, framed: 88 });
     for (const queueFrames of [3, 4, 8, 12]) {
-      const { longest } = computeSegmentSizes(radio(queueFrames));
-      expect([framesOf(longest), framesOf(longest + 1)]).toEqual([queueFrames - 1, queueFrames]);
+      const { longest } = computeSegmentSizes(radio({ queueFrames }));
+      expect(framesOf(longest)).toBe(queueFrames - 1);
+      expect(framesOf(longest + 1)).toBe(queueFrames);
     }
-    for (const queueFrames of [1, 2]) expect(computeSegmentSizes(radio(queueFrames)).longest).toBe(88);
+    for (const queueFrames of [1, 2]) expect(computeSegmentSizes(radio({ queueFrames })).longest).toBe(88);
   });
 
   it("over abstract links are not limited by a frame size", () => {
@@ -41,20 +43,27 @@ describe("TCP segment sizes", () => {
 
 describe("the predicted cost of a write", () => {
   it("matches the frame count of 6LoWPAN fragmentation", () => {
-    const sizes = computeSegmentSizes(radio(1024));
+    const sizes = computeSegmentSizes(radio({ queueFrames: 1024 }));
     for (let bytes = 1; bytes <= 1220; bytes++)
-      expect([bytes, tcpWriteCost(bytes, sizes)]).toEqual([bytes, { segments: 1, frames: framesOf(bytes) }]);
-    expect(tcpWriteCost(94, computeSegmentSizes(radio(8), 88))).toEqual({ segments: 2, frames: 2 });
+      expect(tcpWriteCost(bytes, sizes), `${bytes} bytes`).toEqual({ segments: 1, frames: framesOf(bytes) });
+  });
+
+  it("is two segments for a write just above the MSS", () => {
+    const configuredMss = 88;
+    expect(tcpWriteCost(94, computeSegmentSizes(radio({ queueFrames: 8 }), configuredMss))).toEqual({
+      segments: 2,
+      frames: 2,
+    });
   });
 });
 
 describe("the payload of the next segment", () => {
   const writes = (...lengths: number[]): SendBuffer => lengths.map((length, i) => new Uint8Array(length).fill(i + 1));
   /** The lengths of successive segments. */
-  const segments = (unsent: SendBuffer, longest = 1220): number[] => {
+  const segments = (unsent: SendBuffer, { longest = 1220 } = {}): number[] => {
     if (unsent.length === 0) return [];
     const [data, left] = takeSegmentPayload(unsent, { longest, framed: 88 });
-    return [data.length, ...segments(left, longest)];
+    return [data.length, ...segments(left, { longest })];
   };
 
   it("is one long write, or short writes coalesced up to one frame", () => {
@@ -62,7 +71,7 @@ describe("the payload of the next segment", () => {
     expect(segments(writes(40, 40, 40))).toEqual([88, 32]);
     expect(segments(writes(40, 94))).toEqual([88, 46]);
     expect(segments(writes(1300, 10))).toEqual([1220, 88, 2]);
-    expect(segments(writes(94), 50)).toEqual([50, 44]);
+    expect(segments(writes(94), { longest: 50 })).toEqual([50, 44]);
   });
 
   it("is never empty, and successive payloads carry all written bytes in order", () => {

@@ -2,7 +2,10 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeSegment, encodeSegment, TcpError } from "../../../../sim/net/tcp/segment.ts";
 
-describe("segments", () => {
+/** Short addresses, which the TCP checksum covers. */
+const [SOURCE, DESTINATION, OTHER_NODE] = [5, 6, 7];
+
+describe("TCP segments", () => {
   const segment = fc.record({
     sourcePort: fc.integer({ min: 0, max: 65_535 }),
     destinationPort: fc.integer({ min: 0, max: 65_535 }),
@@ -17,12 +20,11 @@ describe("segments", () => {
   it("round-trip, and are rejected with a flipped bit or a wrong address", () => {
     fc.assert(
       fc.property(segment, fc.nat(), fc.integer({ min: 0, max: 7 }), (sent, at, bit) => {
-        // 5 and 6 are the source and destination addresses, which the checksum covers.
-        const bytes = encodeSegment(sent, 5, 6);
-        expect(decodeSegment(bytes, 5, 6)).toEqual(sent);
-        expect(() => decodeSegment(bytes, 5, 7)).toThrow(TcpError);
+        const bytes = encodeSegment(sent, SOURCE, DESTINATION);
+        expect(decodeSegment(bytes, SOURCE, DESTINATION)).toEqual(sent);
+        expect(() => decodeSegment(bytes, SOURCE, OTHER_NODE)).toThrow(TcpError);
         bytes[at % bytes.length] ^= 1 << bit;
-        expect(() => decodeSegment(bytes, 5, 6)).toThrow(TcpError);
+        expect(() => decodeSegment(bytes, SOURCE, DESTINATION)).toThrow(TcpError);
       }),
     );
   });

@@ -17,7 +17,9 @@ describe("expm1", () => {
       fc.property(anywhere, (x) => x === 0 || relativeError(expm1(x), x) < 1e-15),
       { numRuns: 2000 },
     );
-    expect([expm1(0), expm1(-1e-300), expm1(-1e9)]).toEqual([0, -1e-300, -1]);
+    expect(expm1(0)).toBe(0);
+    expect(expm1(-1e-300)).toBe(-1e-300);
+    expect(expm1(-1e9)).toBe(-1);
   });
 
   it("is better than the naive form", () => {

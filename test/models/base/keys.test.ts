@@ -1,3 +1,4 @@
+/** An RNG key is two 32-bit words; `uniform(key, n)` is the nth draw of its stream. `RngKeyArray` packs keys into one typed array. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { deriveKey, type RngKey, RngKeyArray, uniform } from "../../../models/base/random.ts";

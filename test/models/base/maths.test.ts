@@ -1,3 +1,4 @@
+/** The simulator's own elementary functions, ports of FreeBSD's msun, must give the same bits on every machine. */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -45,21 +46,21 @@ const GOLDEN: readonly (readonly [what: string, ours: number, truth: string, hex
 
 describe("maths", () => {
   it.each(GOLDEN)("%s is within one unit in the last place, and has the bits expected", (_, ours, truth, hex) => {
-    expect(Math.abs(Number(BigInt(`0x${bits(ours)}`) - BigInt(`0x${bits(Number(truth))}`)))).toBeLessThanOrEqual(1);
+    const unitsInLastPlace = Number(BigInt(`0x${bits(ours)}`) - BigInt(`0x${bits(Number(truth))}`));
+    expect(Math.abs(unitsInLastPlace)).toBeLessThanOrEqual(1);
     expect(bits(ours)).toBe(hex);
   });
 
-  it("detects an error of one bit (broken twin)", () => {
+  it("the comparison of bits detects an error in the last place", () => {
     expect(bits(ln(2) + Number.EPSILON / 2)).not.toBe("3fe62e42fefa39ef");
   });
 
   it("keeps the exact identities", () => {
     expect(bits(PI)).toBe("400921fb54442d18");
     expect(TWO_PI).toBe(2 * PI);
-    expect([exp(0), ln(1), log10(1), sin(0), cos(0), erfc(0)]).toEqual([1, 0, 0, 0, 1, 1]);
-    expect(Array.from({ length: 15 }, (_, n) => pow(10, n))).toEqual(
-      Array.from({ length: 15 }, (_, n) => Number(`1e${n}`)),
-    );
+    for (const zero of [ln(1), log10(1), sin(0)]) expect(zero).toBe(0);
+    for (const one of [exp(0), cos(0), erfc(0)]) expect(one).toBe(1);
+    for (let n = 0; n < 15; n++) expect(pow(10, n)).toBe(Number(`1e${n}`));
     expect(fromDecibel(30)).toBe(1000);
   });
 
@@ -103,7 +104,7 @@ describe("a CPU without FMA", () => {
     const here = digests("");
     const older = digests("glibc.cpu.hwcaps=-FMA,-AVX2,-FMA4");
     expect(older.ours).toBe(here.ours);
-    // The broken twin: it applies only where glibc can be configured to ignore FMA.
+    // Negative control, only where glibc can be configured to ignore fused multiply-add (FMA).
     if (hasFma && process.versions.node.startsWith("24.")) expect(older.engine).not.toBe(here.engine);
   });
 });

@@ -4,12 +4,12 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { NameIndex } from "../../../models/base/name-index.ts";
 
-const alike = fc.integer({ min: 0, max: 300 }).map((n) => `node-${n}`);
-const any = fc.oneof(alike, fc.string({ unit: "grapheme" }));
+const similarName = fc.integer({ min: 0, max: 300 }).map((n) => `node-${n}`);
+const anyName = fc.oneof(similarName, fc.string({ unit: "grapheme" }));
 
 test("looks up names like a Map", () => {
   fc.assert(
-    fc.property(fc.uniqueArray(any, { maxLength: 200 }), fc.array(any), (known, queries) => {
+    fc.property(fc.uniqueArray(anyName, { maxLength: 200 }), fc.array(anyName), (known, queries) => {
       const index = NameIndex.of(known.length, (at) => known[at]);
       const map = new Map(known.map((name, at) => [name, at]));
       for (const name of [...known, ...queries]) expect(index.get(name)).toBe(map.get(name));
@@ -17,7 +17,7 @@ test("looks up names like a Map", () => {
   );
 });
 
-/** Adds and removes names. @returns whether the index agreed with a Map throughout */
+/** Each turn picks a name, and adds it or, if it is present, removes it. @returns whether the index agreed with a Map throughout */
 function isLikeMap(index: NameIndex, names: readonly string[], turns: readonly number[]): boolean {
   const map = new Map<string, number>();
   return turns.every((turn) => {
@@ -32,22 +32,24 @@ function isLikeMap(index: NameIndex, names: readonly string[], turns: readonly n
   });
 }
 
-/** A broken twin that clears a slot without moving the entries probed after it. */
-class Torn extends NameIndex {
+/** A deliberately faulty index that clears a slot without moving the entries probed after it. */
+class FaultyIndex extends NameIndex {
   override remove(name: string): void {
     const inner = this as unknown as { slots: Int32Array; findSlot(name: string): number };
     inner.slots[inner.findSlot(name)] = 0;
   }
 }
 
-const names = fc.uniqueArray(alike, { minLength: 1, maxLength: 60 });
+const names = fc.uniqueArray(similarName, { minLength: 1, maxLength: 60 });
 const turns = fc.array(fc.nat(1000), { maxLength: 300 });
 
 test("agrees with a Map through insertions and removals", () => {
   fc.assert(fc.property(names, turns, (known, order) => isLikeMap(new NameIndex((at) => known[at]), known, order)));
 });
 
-test("clearing a slot without repair hides other names (broken twin)", () => {
-  const torn = fc.property(names, turns, (known, order) => isLikeMap(new Torn((at) => known[at]), known, order));
-  expect(fc.check(torn, { numRuns: 200 }).failed).toBe(true);
+test("the comparison fails for an index that clears a slot without repair", () => {
+  const property = fc.property(names, turns, (known, order) =>
+    isLikeMap(new FaultyIndex((at) => known[at]), known, order),
+  );
+  expect(fc.check(property, { numRuns: 200 }).failed).toBe(true);
 });

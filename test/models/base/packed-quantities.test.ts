@@ -46,10 +46,17 @@ describe("several quantities packed into one number", () => {
   it("are refused where one number cannot hold them", () => {
     for (const count of [1, 2, 3, 6, 8]) {
       const steps = maxStepsPerQuantity(count);
-      const of = (many) =>
-        Array.from({ length: count }, () => ({ name: "q", unit: "", range: [0, 1], low: 0, step: 1, steps: many }));
-      expect(new PackedQuantities(of(steps)).all).toHaveLength(count);
-      if (count > 1) expect(() => new PackedQuantities(of(steps + 1))).toThrow(RangeError);
+      const withSteps = (stepsEach) =>
+        Array.from({ length: count }, () => ({
+          name: "q",
+          unit: "",
+          range: [0, 1],
+          low: 0,
+          step: 1,
+          steps: stepsEach,
+        }));
+      expect(new PackedQuantities(withSteps(steps)).all).toHaveLength(count);
+      if (count > 1) expect(() => new PackedQuantities(withSteps(steps + 1))).toThrow(RangeError);
     }
   });
 });

@@ -1,5 +1,5 @@
-// The counter-based RNG: a draw is a pure function of a key and an ordinal (the draw's index). `streamKey(seed, purpose)` gives a key;
-// "chance" is just a seed. `uniformAt` uses a time as the ordinal, with a repeat index for further draws in the same microsecond.
+// The counter-based RNG: a draw is a pure function of a key and an ordinal (the draw's index). `streamKey(seed, purpose)` gives a key.
+// `uniformAt(key, time, repeat)` uses a time as the ordinal, with a repeat index for further draws in the same microsecond.
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -37,6 +37,7 @@ const PURPOSES: readonly RngPurpose[] = [
   "faults",
 ];
 
+const SEED = "chance";
 const DRAWS = 20_000;
 const BINS = 64;
 
@@ -66,19 +67,19 @@ const show = (key: RngKey) => `${key.k0},${key.k1}`;
 describe("draws", () => {
   it("are uniform, whatever the purpose", () => {
     for (const purpose of PURPOSES) {
-      const key = streamKey("chance", purpose);
+      const key = streamKey(SEED, purpose);
       expect(chiSquare((i) => uniform(key, i))).toBeLessThan(CHI_SQUARE_LIMIT);
-      expect(chiSquare((i) => bits32(key, i) / 4294967296)).toBeLessThan(CHI_SQUARE_LIMIT);
+      expect(chiSquare((i) => bits32(key, i) / 2 ** 32)).toBeLessThan(CHI_SQUARE_LIMIT);
     }
   });
 
-  it("fail the uniformity test if biased (broken twin)", () => {
-    const key = streamKey("chance", "node");
+  it("fail the uniformity test if biased (negative control)", () => {
+    const key = streamKey(SEED, "node");
     expect(chiSquare((i) => uniform(key, i) * 0.98)).toBeGreaterThan(CHI_SQUARE_LIMIT);
   });
 
   it("for different purposes are uncorrelated", () => {
-    const keys = PURPOSES.map((purpose) => streamKey("chance", purpose));
+    const keys = PURPOSES.map((purpose) => streamKey(SEED, purpose));
     expect(new Set(keys.map(show)).size).toBe(PURPOSES.length);
     for (let i = 1; i < keys.length; i++) {
       const r = correlation(
@@ -89,14 +90,14 @@ describe("draws", () => {
     }
   });
 
-  it("fail the correlation test if two purposes share a key (broken twin)", () => {
-    const key = streamKey("chance", "sensor");
+  it("fail the correlation test if two purposes share a key (negative control)", () => {
+    const key = streamKey(SEED, "sensor");
     const draw = (n: number) => uniform(key, n);
     expect(correlation(draw, draw)).toBeGreaterThan(CORRELATION_LIMIT);
   });
 
   it("with adjacent ordinals are uncorrelated", () => {
-    const key = streamKey("chance", "link-loss");
+    const key = streamKey(SEED, "link-loss");
     const r = correlation(
       (n) => uniform(key, n),
       (n) => uniform(key, n + 1),
@@ -105,28 +106,28 @@ describe("draws", () => {
   });
 
   it("lie in [0, 1), are repeatable, and distinguish ordinals beyond 32 bits", () => {
-    const key = streamKey("chance", "boot");
+    const key = streamKey(SEED, "boot");
     fc.assert(
       fc.property(fc.nat({ max: Number.MAX_SAFE_INTEGER }), (ordinal) => {
         const u = uniform(key, ordinal);
         expect(u).toBeGreaterThanOrEqual(0);
         expect(u).toBeLessThan(1);
         expect(uniform(key, ordinal)).toBe(u);
-        const other = ordinal >= 4294967296 ? ordinal - 4294967296 : ordinal + 4294967296;
+        const other = ordinal >= 2 ** 32 ? ordinal - 2 ** 32 : ordinal + 2 ** 32;
         expect(uniform(key, other)).not.toBe(u);
       }),
     );
   });
 
   it("from uniformBelow cover exactly the integers below the bound", () => {
-    const key = streamKey("chance", "faults");
+    const key = streamKey(SEED, "faults");
     const seen = new Set(Array.from({ length: 500 }, (_, i) => uniformBelow(key, i, 7)));
     expect([...seen].sort()).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 });
 
 describe("repeated draws at one instant", () => {
-  const key = streamKey("chance", "link-loss");
+  const key = streamKey(SEED, "link-loss");
   const instants = fc.nat({ max: Number.MAX_SAFE_INTEGER });
 
   /** Draws for several repeat indices at many times, including ten years and the largest safe integer. */
@@ -153,19 +154,20 @@ describe("repeated draws at one instant", () => {
   const someKeys = fc.array(fc.record({ k0: word, k1: word }), { minLength: 1, maxLength: 100 });
 
   /** Whether batched draws equal the individual draws for each key, starting at index `from`. */
-  function batchMatches(keys: readonly RngKey[], from: number, timeUs: number, repeat: number, at: number): boolean {
+  function batchMatches({ keys, from, timeUs, repeat, batchTimeUs }): boolean {
     const draws = new Float64Array(keys.length - from);
     const columns = Int32Array.from(keys.flatMap(({ k0, k1 }) => [k0, k1]));
-    // The batch uses the time `at`, split into its low and high words; it differs from `timeUs` only in the negative control.
-    uniformsAt(columns, from, draws.length, at | 0, Math.floor(at / 2 ** 32), repeat, draws);
+    // The batch takes its time as a low and a high word.
+    uniformsAt(columns, from, draws.length, batchTimeUs | 0, Math.floor(batchTimeUs / 2 ** 32), repeat, draws);
     return draws.every((draw, i) => draw === uniformAt(keys[from + i]!, timeUs, repeat));
   }
 
   it("are the same when batched over several keys", () => {
     fc.assert(
       fc.property(someKeys, fc.nat(), instants, fc.nat(3), (keys, pick, timeUs, repeat) => {
-        expect(batchMatches(keys, pick % keys.length, timeUs, repeat, timeUs)).toBe(true);
-        expect(batchMatches(keys, pick % keys.length, timeUs, repeat, timeUs + 1)).toBe(false);
+        const batch = { keys, from: pick % keys.length, timeUs, repeat };
+        expect(batchMatches({ ...batch, batchTimeUs: timeUs })).toBe(true);
+        expect(batchMatches({ ...batch, batchTimeUs: timeUs + 1 })).toBe(false);
       }),
     );
   });
@@ -175,7 +177,7 @@ describe("repeated draws at one instant", () => {
     expect(new Set(draws).size).toBe(draws.length);
   });
 
-  it("collide if the repeat index is added to the time (broken twin)", () => {
+  it("collide if the repeat index is added to the time (negative control)", () => {
     const draws = drawsOf((k, timeUs, repeat) => uniform(k, timeUs + repeat));
     expect(new Set(draws).size).toBeLessThan(draws.length);
   });
@@ -220,7 +222,7 @@ describe("keys", () => {
   });
 
   it("differ for names with a common prefix or trailing NULs", () => {
-    const parent = streamKey("chance", "node");
+    const parent = streamKey(SEED, "node");
     fc.assert(
       fc.property(fc.string(), fc.string({ minLength: 1 }), (name, more) => {
         expect(deriveKey(parent, name)).not.toEqual(deriveKey(parent, name + more));
@@ -235,12 +237,12 @@ describe("keys", () => {
     // Both pad to the same eight-byte word, so only the length distinguishes "a" from "a\0".
     const padded = (name: string) => new TextEncoder().encode(name.padEnd(8, "\0")).join();
     expect(padded("a")).toBe(padded("a\0"));
-    const parent = streamKey("chance", "node");
+    const parent = streamKey(SEED, "node");
     expect(deriveKey(parent, "a")).not.toEqual(deriveKey(parent, "a\0"));
   });
 
   it("derived from a and then b differ from those derived from ab", () => {
-    const parent = streamKey("chance", "node");
+    const parent = streamKey(SEED, "node");
     fc.assert(
       fc.property(fc.string({ minLength: 1 }), fc.string({ minLength: 1 }), (a, b) => {
         expect(deriveKey(deriveKey(parent, a), b)).not.toEqual(deriveKey(parent, a + b));
@@ -249,7 +251,7 @@ describe("keys", () => {
   });
 
   it("of a pair depend on the order", () => {
-    const parent = streamKey("chance", "link-loss");
+    const parent = streamKey(SEED, "link-loss");
     const [a, b] = [deriveKey(parent, "n1"), deriveKey(parent, "n2")];
     expect(deriveKeyFrom(a, b)).not.toEqual(deriveKeyFrom(b, a));
   });

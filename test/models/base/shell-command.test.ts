@@ -27,7 +27,7 @@ it("keeps control characters through terminal output", () => {
   expect(readBy("bash", printable(shellCommand(PRINT, ...words)))).toEqual(words);
 });
 
-it("double quotes do not prevent command substitution (broken twin)", () => {
+it("the check would detect mere double quotes, which do not prevent command substitution", () => {
   expect(readBy("sh", `${PRINT} ${JSON.stringify("$(echo x)")}`)).toEqual(["x"]);
 });
 

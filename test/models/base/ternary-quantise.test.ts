@@ -34,29 +34,29 @@ function cosine(a: ArrayLike<number>, b: ArrayLike<number>): number {
   return dot / Math.sqrt(aa * bb);
 }
 
-/** On Gaussian components: k, zeros = erf(k/√2), cosine of x and T(x) = 2φ(k)/√(2Q(k)). */
+/** For a threshold k: the share of zeros is erf(k/√2), and the cosine between the vector and its trits is 2φ(k)/√(2Q(k)). */
 const TABLE = [
-  [0, 0, 0.79788],
-  [0.25, 0.197, 0.86322],
-  [0.43, 0.333, 0.89056],
-  [0.5, 0.383, 0.89636],
-  [0.612, 0.459, 0.8999],
-  [0.6745, 0.5, 0.89881],
-  [0.8416, 0.6, 0.88532],
-  [0.9346, 0.65, 0.87144],
-  [1, 0.683, 0.85911],
-  [1.0364, 0.7, 0.85138],
-  [1.2816, 0.8, 0.78484],
+  { k: 0, zeros: 0, cos: 0.79788 },
+  { k: 0.25, zeros: 0.197, cos: 0.86322 },
+  { k: 0.43, zeros: 0.333, cos: 0.89056 },
+  { k: 0.5, zeros: 0.383, cos: 0.89636 },
+  { k: 0.612, zeros: 0.459, cos: 0.8999 },
+  { k: 0.6745, zeros: 0.5, cos: 0.89881 },
+  { k: 0.8416, zeros: 0.6, cos: 0.88532 },
+  { k: 0.9346, zeros: 0.65, cos: 0.87144 },
+  { k: 1, zeros: 0.683, cos: 0.85911 },
+  { k: 1.0364, zeros: 0.7, cos: 0.85138 },
+  { k: 1.2816, zeros: 0.8, cos: 0.78484 },
 ] as const;
 
 describe("on Gaussian components", () => {
-  test.each(TABLE)("k = %f standard deviations leaves %f zeros and a cosine of %f", (k, zeros, cos) => {
+  test.each(TABLE)("k = $k standard deviations leaves $zeros zeros and a cosine of $cos", ({ k, zeros, cos }) => {
     const trits = quantiseByDeviation(gaussian, k);
     expect(Math.abs(zerosOf(trits) - zeros)).toBeLessThan(1e-3);
     expect(Math.abs(cosine(gaussian, trits) - cos)).toBeLessThan(1e-3);
   });
 
-  test.each(TABLE)("the quantile rule does the same at that sparsity (k = %f, zeros %f)", (_k, zeros, cos) => {
+  test.each(TABLE)("the quantile rule does the same at that sparsity (k = $k, zeros $zeros)", ({ zeros, cos }) => {
     const trits = quantiseByQuantile(gaussian, zeros);
     expect(zerosOf(trits)).toBeCloseTo(zeros, 3);
     expect(Math.abs(cosine(gaussian, trits) - cos)).toBeLessThan(1e-3);
@@ -66,7 +66,7 @@ describe("on Gaussian components", () => {
     expect(zerosOf(quantiseByDeviation(gaussian, 0.3))).toBeCloseTo(0.236, 3);
   });
 
-  test("a threshold that is 10 % off is detected (broken twin)", () => {
+  test("a threshold that is 10 % off is detected (negative control)", () => {
     // k = 0.6 would leave erf(0.6/√2) = 0.4515 zeros.
     const trits = quantiseByDeviation(gaussian, 0.6 * 1.1);
     expect(Math.abs(zerosOf(trits) - 0.4515)).toBeGreaterThan(1e-3);

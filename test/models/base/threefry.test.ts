@@ -39,7 +39,7 @@ describe("Threefry-2x32-20", () => {
     expect([...quadruples.slice(-4)]).toEqual([1, 2, 3, 4]);
   });
 
-  it("fails the known answers with key and counter swapped (broken twin)", () => {
+  it("fails the known answers with key and counter swapped (negative control)", () => {
     expect(agreeing((k0, k1, c0, c1) => threefry(c0, c1, k0, k1))).toBeLessThan(KNOWN_ANSWERS.length);
   });
 });

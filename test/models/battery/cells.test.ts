@@ -10,10 +10,21 @@ import { loads } from "./loads.ts";
 
 const AGEING = { selfDischarge: 0.01, shelfLife: 3650 };
 // The usable capacity; `minimumV` is the board's minimum supply voltage.
-const mAh = (kind: keyof typeof cells, use: { temperature?: number; cutOff?: number }, minimumV?: number) => {
+const mAh = (
+  kind: keyof typeof cells,
+  { minimumV, ...use }: { temperature?: number; cutOff?: number; minimumV?: number } = {},
+) => {
   const values = { temperature: undefined, cutOff: undefined, ...use, ...AGEING, solar: undefined };
   return cells[kind].build(values, { minimumV }).capacityC / 3.6;
 };
+
+/** The error for a cut-off that even a full battery does not exceed. */
+const cutOffError = ({ found, limit }: { found: string; limit: string }) =>
+  expect.objectContaining({
+    path: "cutOff",
+    found: expect.stringContaining(found),
+    expected: expect.stringContaining(` ${limit}`),
+  });
 
 describe("named cells", () => {
   it.each(Object.keys(cells) as (keyof typeof cells)[])("%s obeys the battery laws", (kind) => {
@@ -22,11 +33,11 @@ describe("named cells", () => {
   });
 
   it("have the capacities in their data sheets", () => {
-    expect(mAh("cr2032", {})).toBeCloseTo(225, 9);
-    expect(mAh("cr2477", {})).toBeCloseTo(1000, 9);
-    expect(mAh("cr2032", { temperature: -10 }) / mAh("cr2032", {})).toBeCloseTo(1109 / 1150, 2); // hours at 15 kΩ
+    expect(mAh("cr2032")).toBeCloseTo(225, 9);
+    expect(mAh("cr2477")).toBeCloseTo(1000, 9);
+    expect(mAh("cr2032", { temperature: -10 }) / mAh("cr2032")).toBeCloseTo(1109 / 1150, 2); // hours at 15 kΩ
     expect(mAh("2-aa-lithium", { temperature: -40 })).toBeCloseTo(3395, 0);
-    expect(mAh("2-aa-alkaline", { temperature: -18 })).toBeLessThan(0.25 * mAh("2-aa-alkaline", {}));
+    expect(mAh("2-aa-alkaline", { temperature: -18 })).toBeLessThan(0.25 * mAh("2-aa-alkaline"));
     expect(mAh("2-aa-alkaline", { cutOff: 2.4 })).toBeCloseTo((2850 * 35) / 52.6, -1); // hours at 50 mA
   });
 
@@ -41,23 +52,23 @@ describe("named cells", () => {
   });
 
   it("cut off at the board's minimum voltage unless cutOff is set", () => {
-    expect(mAh("2-aa-alkaline", {}, 2.1)).toBe(mAh("2-aa-alkaline", { cutOff: 2.1 }));
-    expect(mAh("2-aa-alkaline", { cutOff: 2.4 }, 1.7)).toBe(mAh("2-aa-alkaline", { cutOff: 2.4 }));
-    expect(() => mAh("cr2032", {}, 3.1)).toThrow(/3\.1 V.*less than 2\.97 V/);
+    expect(mAh("2-aa-alkaline", { minimumV: 2.1 })).toBe(mAh("2-aa-alkaline", { cutOff: 2.1 }));
+    expect(mAh("2-aa-alkaline", { cutOff: 2.4, minimumV: 1.7 })).toBe(mAh("2-aa-alkaline", { cutOff: 2.4 }));
+    expect(() => mAh("cr2032", { minimumV: 3.1 })).toThrow(cutOffError({ found: "3.1 V", limit: "2.97 V" }));
   });
 
   it("in series deliver more charge above the board's minimum voltage", () => {
     expect(mAh("3-aa-alkaline", { cutOff: 3.6 })).toBe(mAh("2-aa-alkaline", { cutOff: 2.4 }));
-    expect(mAh("4-aa-lithium", {})).toBe(mAh("2-aa-lithium", {}));
-    // 2, 3 and 4 cells on a board that needs 3 V, as a share of 2850 mAh. Three cells cut off at 1 V each, where the curve gives 0.888.
-    const esp32 = [2, 3, 4].map((n) => () => mAh(`${n}-aa-alkaline` as "2-aa-alkaline", {}, 3) / 2850);
-    expect(esp32[0]).toThrow("than 3 V");
-    expect(esp32[1]!()).toBeCloseTo(0.888, 9);
-    expect(esp32[2]!()).toBe(1);
+    expect(mAh("4-aa-lithium")).toBe(mAh("2-aa-lithium"));
+    const shareAt3V = (kind: keyof typeof cells) => mAh(kind, { minimumV: 3 }) / 2850;
+    expect(() => shareAt3V("2-aa-alkaline")).toThrow(cutOffError({ found: "3 V", limit: "3 V" }));
+    // Three cells cut off at 1 V each, where the discharge curve gives 0.888 of the 2850 mAh.
+    expect(shareAt3V("3-aa-alkaline")).toBeCloseTo(0.888, 9);
+    expect(shareAt3V("4-aa-alkaline")).toBe(1);
   });
 
   it("of LiPo type cut off at their protection voltage", () => {
-    expect(mAh("lipo-1200", {}, 2.5)).toBeCloseTo(1200, 9);
+    expect(mAh("lipo-1200", { minimumV: 2.5 })).toBeCloseTo(1200, 9);
     expect(mAh("lipo-500", { cutOff: 3.4 }) / 500).toBeCloseTo(0.982, 3);
   });
 
@@ -70,12 +81,11 @@ describe("named cells", () => {
       "ls14500",
       "li-ion-18650",
     );
-    const holds = (usable: (kind: keyof typeof cells, cutOff: number) => number) =>
-      fc.check(
-        fc.property(kinds, volts, volts, (kind, a, b) => usable(kind, Math.min(a, b)) >= usable(kind, Math.max(a, b))),
-      ).failed === false;
-    expect(holds((kind, cutOff) => mAh(kind, { cutOff }))).toBe(true);
-    expect(holds((_, cutOff) => cutOff)).toBe(false); // the broken twin: a cut-off taken for a charge
+    const neverRises = (usable: (kind: keyof typeof cells, cutOff: number) => number) =>
+      fc.property(kinds, volts, volts, (kind, a, b) => usable(kind, Math.min(a, b)) >= usable(kind, Math.max(a, b)));
+    fc.assert(neverRises((kind, cutOff) => mAh(kind, { cutOff })));
+    // Negative control: the property fails for a charge that rises with the cut-off.
+    expect(fc.check(neverRises((_, cutOff) => cutOff)).failed).toBe(true);
   });
 
   it("interpolate their curves linearly, and clamp beyond the ends", () => {

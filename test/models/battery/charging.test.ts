@@ -1,5 +1,5 @@
-// Rechargeable batteries of 7200 C (2000 mAh). A battery's state is in an array at an offset, here always 0. The kinetic model (KiBaM)
-// has an available and a bound well; the `true` in `createKibam` makes it rechargeable. In load profiles, a negative current charges.
+// Rechargeable batteries of 7200 C (2000 mAh). The kinetic model (KiBaM) has an available well and a bound well that refills it.
+// `loads` and `flows` are random current profiles; in `flows`, a negative current charges. The laws are invariants that throw if violated.
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -9,13 +9,16 @@ import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { checkBatteryLaws, checkChargingLaws } from "../../support/laws/battery.ts";
 import { flows, loads } from "./loads.ts";
 
+/** The offset of a battery's state in a state array. */
+const AT = 0;
+const IS_RECHARGEABLE = true;
 const CELL = { capacityC: 7200, availableFraction: 0.625, recoveryPerS: 4.5e-5 / (0.625 * 0.375) };
 const LEAKING = { leakA: 1e-4, shelfLifeS: 1e9 };
 const batteries = {
   linear: createLinearBattery(7200),
   "linear, losing charge": createLinearBattery(7200, LEAKING),
-  kinetic: createKibam(CELL, undefined, true),
-  "kinetic, losing charge": createKibam(CELL, LEAKING, true),
+  kinetic: createKibam(CELL, undefined, IS_RECHARGEABLE),
+  "kinetic, losing charge": createKibam(CELL, LEAKING, IS_RECHARGEABLE),
 };
 
 describe.each(Object.entries(batteries))("a battery that is charged: %s", (_name, battery) => {
@@ -32,30 +35,30 @@ describe.each(Object.entries(batteries))("a battery that is charged: %s", (_name
 
   it("recharges from empty to full, and then accepts only its self-discharge", () => {
     const state = createFullState(battery);
-    battery.draw(state, 0, { currentA: 1, durationS: 1e5 });
-    expect(battery.remainingC(state, 0)).toBe(0);
-    battery.charge(state, 0, { currentA: 0.1, durationS: 1e6 });
-    expect(battery.remainingC(state, 0)).toBeCloseTo(7200, 6);
-    expect(battery.charge(state, 0, { currentA: 1, durationS: 1000 })).toBeCloseTo(battery.leakA * 1000, 6);
+    battery.draw(state, AT, { currentA: 1, durationS: 1e5 });
+    expect(battery.remainingC(state, AT)).toBe(0);
+    battery.charge(state, AT, { currentA: 0.1, durationS: 1e6 });
+    expect(battery.remainingC(state, AT)).toBeCloseTo(7200, 6);
+    expect(battery.charge(state, AT, { currentA: 1, durationS: 1000 })).toBeCloseTo(battery.leakA * 1000, 6);
   });
 });
 
 describe("a kinetic battery", () => {
   it("charges like a numerical integration of its two wells, including after the first is full", () => {
-    const battery = createKibam(CELL, undefined, true);
+    const battery = createKibam(CELL, undefined, IS_RECHARGEABLE);
     const state = createFullState(battery);
-    battery.draw(state, 0, { currentA: 0.96, durationS: 5000 });
-    // Euler integration of the available well y1 and the bound well y2.
-    let [y1, y2] = [0.625 * 7200, 0.375 * 7200];
+    battery.draw(state, AT, { currentA: 0.96, durationS: 5000 });
+    // Euler integration of the two wells.
+    let [availableC, boundC] = [0.625 * 7200, 0.375 * 7200];
     const stepS = 0.1;
     let takenC = 0;
     const run = (currentA: number, durationS: number) => {
       for (let t = 0; t < durationS; t += stepS) {
-        const flow = 4.5e-5 * (y2 / 0.375 - y1 / 0.625) * stepS;
-        const next = Math.min(0.625 * 7200, y1 + flow - currentA * stepS);
-        takenC += next - y1 - flow;
-        y1 = next;
-        y2 -= flow;
+        const flow = 4.5e-5 * (boundC / 0.375 - availableC / 0.625) * stepS;
+        const next = Math.min(0.625 * 7200, availableC + flow - currentA * stepS);
+        takenC += next - availableC - flow;
+        availableC = next;
+        boundC -= flow;
       }
     };
     run(0.96, 5000);
@@ -63,38 +66,38 @@ describe("a kinetic battery", () => {
     run(-0.8, 10_000);
     // Less than the 8000 C offered, so the available well did fill up.
     expect(takenC).toBeLessThan(7000);
-    expect(Math.abs(battery.charge(state, 0, { currentA: 0.8, durationS: 10_000 }) - takenC)).toBeLessThan(0.5);
-    expect(Math.abs(battery.remainingC(state, 0) - y1 - y2)).toBeLessThan(0.5);
+    expect(Math.abs(battery.charge(state, AT, { currentA: 0.8, durationS: 10_000 }) - takenC)).toBeLessThan(0.5);
+    expect(Math.abs(battery.remainingC(state, AT) - availableC - boundC)).toBeLessThan(0.5);
   });
 });
 
 describe("the charging laws catch", () => {
-  const sound = createLinearBattery(7200);
+  const correct = createLinearBattery(7200);
   const profile = [
     { currentA: 1, durationS: 1000 },
     { currentA: -1, durationS: 500 },
     { currentA: -1, durationS: 1000 },
   ];
-  const twins: { readonly [name: string]: BatteryModel } = {
+  const faultyBatteries: { readonly [name: string]: BatteryModel } = {
     "a battery that charges beyond its capacity": {
-      ...sound,
+      ...correct,
       charge: (states, at, { currentA, durationS }) => {
         states[at] += currentA * durationS;
         return currentA * durationS;
       },
     },
     "a battery that loses part of the accepted charge": {
-      ...sound,
+      ...correct,
       charge: (states, at, source) => {
-        const takenC = sound.charge(states, at, source);
+        const takenC = correct.charge(states, at, source);
         states[at] -= takenC / 100;
         return takenC;
       },
     },
-    "a battery that stops early": { ...sound, charge: () => 0 },
+    "a battery that stops early": { ...correct, charge: () => 0 },
   };
-  it("nothing in the correct battery", () => checkChargingLaws(sound, profile));
-  it.each(Object.entries(twins))("%s", (_name, twin) => {
-    expect(() => checkChargingLaws(twin, profile)).toThrow();
+  it("nothing in the correct battery", () => checkChargingLaws(correct, profile));
+  it.each(Object.entries(faultyBatteries))("%s", (_name, faulty) => {
+    expect(() => checkChargingLaws(faulty, profile)).toThrow();
   });
 });

@@ -1,3 +1,4 @@
+/** The board catalogue. Currents are in A; a radio's `transmitA` lists [transmit power in dBm, current] pairs. */
 import { describe, expect, it } from "vitest";
 import { type Board, boardRadio, radioFiguresForMedium } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -9,8 +10,9 @@ function checkBoardLaws(board: Board): void {
   const { lora, wired } = board.radios;
   for (const { transmitA, receiveA } of Object.values(board.radios)) {
     for (let i = 1; i < transmitA.length; i++) {
-      if (transmitA[i][0] <= transmitA[i - 1][0]) throw new Error("powers do not ascend");
-      if (transmitA[i][1] < transmitA[i - 1][1]) throw new Error("current falls as transmit power rises");
+      const [[lowerDbm, lowerA], [higherDbm, higherA]] = [transmitA[i - 1], transmitA[i]];
+      if (higherDbm <= lowerDbm) throw new Error("powers do not ascend");
+      if (higherA < lowerA) throw new Error("current falls as transmit power rises");
     }
     // An idle computer keeps receiving, so its idle current includes the network interface.
     const isLess = wired === undefined ? board.sleepA < receiveA : board.sleepA === receiveA;
@@ -25,7 +27,7 @@ function checkBoardLaws(board: Board): void {
 describe("the boards", () => {
   it.each(Object.entries(boardCatalogue))("%s is consistent", (_name, board) => checkBoardLaws(board));
 
-  it("fail the consistency check with reversed power levels or implausible currents (broken twins)", () => {
+  it("fail the consistency check if given reversed power levels or implausible currents", () => {
     const { nrf52840, "t-beam": tBeam } = boardCatalogue;
     const radio = nrf52840.radios.ieee802154;
     expect(() =>
@@ -38,15 +40,18 @@ describe("the boards", () => {
 
   it("have the currents in their data sheets", () => {
     const { nrf52840, telosb } = boardCatalogue;
-    expect([nrf52840.sleepA, nrf52840.cpuA, nrf52840.radios.ieee802154.receiveA]).toEqual([3.16e-6, 3.3e-3, 6.53e-3]);
+    expect(nrf52840).toMatchObject({ sleepA: 3.16e-6, cpuA: 3.3e-3, radios: { ieee802154: { receiveA: 6.53e-3 } } });
     expect(nrf52840.radios.ieee802154.transmitA).toContainEqual([0, 6.4e-3]);
-    expect([telosb.sleepA, telosb.cpuA, telosb.radios.ieee802154.receiveA]).toEqual([20e-6, 1.8e-3, 18.8e-3]);
+    expect(telosb).toMatchObject({ sleepA: 20e-6, cpuA: 1.8e-3, radios: { ieee802154: { receiveA: 18.8e-3 } } });
     expect(telosb.radios.ieee802154.transmitA).toContainEqual([0, 17.4e-3]);
   });
 
   it("use V · I · t to send a 127-byte IEEE 802.15.4 frame: 81.7 µJ and 222 µJ", () => {
-    const energyUj = (board: Board) =>
-      board.supplyV * new Map(boardRadio(board, "ieee802154").transmitA).get(0)! * 4256;
+    const airtimeUs = 4256;
+    const energyUj = (board: Board) => {
+      const currentAt0DbmA = new Map(boardRadio(board, "ieee802154").transmitA).get(0)!;
+      return board.supplyV * currentAt0DbmA * airtimeUs;
+    };
     expect(energyUj(boardCatalogue.nrf52840)).toBeCloseTo(81.7, 1);
     expect(energyUj(boardCatalogue.telosb)).toBeCloseTo(222.2, 1);
   });
@@ -62,10 +67,12 @@ describe("the boards", () => {
 
   it("use the currents measured with a mesh firmware, including when transmitting", () => {
     const { rak4631, nrf52840 } = boardCatalogue;
-    const drawn = (sleep: "none" | "light") => boardRadio(withFirmwareCurrents(rak4631, "meshcore", sleep), "lora");
-    expect([drawn("none").receiveA, drawn("light").receiveA]).toEqual([12e-3, 7.5e-3]);
+    const meshcoreRadio = (sleep: "none" | "light") =>
+      boardRadio(withFirmwareCurrents(rak4631, "meshcore", sleep), "lora");
+    expect(meshcoreRadio("none").receiveA).toBe(12e-3);
+    expect(meshcoreRadio("light").receiveA).toBe(7.5e-3);
     const addedA = 12e-3 - rak4631.radios.lora.receiveA;
-    expect(new Map(drawn("none").transmitA).get(22)).toBeCloseTo(117.9e-3 + 3.16e-6 + addedA, 12);
+    expect(new Map(meshcoreRadio("none").transmitA).get(22)).toBeCloseTo(117.9e-3 + 3.16e-6 + addedA, 12);
     expect(withFirmwareCurrents(rak4631, "another", "none")).toBe(rak4631);
     expect(withFirmwareCurrents(nrf52840, "meshcore", "none")).toBe(nrf52840);
   });
@@ -73,14 +80,19 @@ describe("the boards", () => {
   it("apply user-measured currents, whatever the firmware", () => {
     const own = withCurrents(boardCatalogue.rak4631, { receive: 6e-3 });
     expect(boardRadio(withFirmwareCurrents(own, "meshcore", "none"), "lora").receiveA).toBe(6e-3);
-    const thirsty = withCurrents(boardCatalogue.rak4631, { sleep: boardCatalogue.rak4631.sleepA + 1e-3 });
-    expect(boardRadio(withFirmwareCurrents(thirsty, "meshcore", "none"), "lora").receiveA).toBeCloseTo(13e-3, 12);
+    const oneMaMoreAsleep = withCurrents(boardCatalogue.rak4631, { sleep: boardCatalogue.rak4631.sleepA + 1e-3 });
+    expect(boardRadio(withFirmwareCurrents(oneMaMoreAsleep, "meshcore", "none"), "lora").receiveA).toBeCloseTo(
+      13e-3,
+      12,
+    );
   });
 
   it("use their first radio for abstract links, and throw for a radio that they lack", () => {
     const { rak4631, "t-beam": tBeam } = boardCatalogue;
     expect(radioFiguresForMedium(rak4631, "links")).toBe(boardCatalogue.nrf52840.radios.ieee802154);
     expect(radioFiguresForMedium(tBeam, "links")).toBe(tBeam.radios.lora);
-    expect(() => boardRadio(tBeam, "ieee802154")).toThrow("without a radio");
+    expect(() => boardRadio(tBeam, "ieee802154")).toThrow(
+      expect.objectContaining({ name: "RangeError", message: expect.stringContaining("ieee802154") }),
+    );
   });
 });

@@ -9,21 +9,24 @@ import { createFading } from "../../../models/channel/fading.ts";
 const STEADY = { deviationDb: 0 };
 const HOUR_US = 3.6e9;
 const SLOW = { deviationDb: 4, correlationUs: HOUR_US };
-const N = 60_000;
+const SAMPLES = 60_000;
 
 function fadingOf(options, names = ["a", "b", "c"]) {
   const key = streamKey("test", "fading");
   const nodeKeys = new RngKeyArray(names.length, (node) => deriveKey(key, names[node]));
   return createFading({ nodeKeys, frame: STEADY, ...options });
 }
-const levelsDb = (fading, stepUs, from = 0, to = 1, length = N) =>
+/** The link's gain in dB at regular times. */
+const levelsDb = (fading, stepUs, { from = 0, to = 1, length = SAMPLES } = {}) =>
   Array.from({ length }, (_, i) => 10 * Math.log10(fading.gain(from, to, i * stepUs)));
 const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
-const below = (levels, db) => mean(levels.map((level) => +(level < db)));
+const shareBelow = (levels, db) => mean(levels.map((level) => +(level < db)));
+/** The outage probability as `fading.average` computes it, for a link whose mean SNR is `-db` and a receiver that needs 0 dB. */
+const averagedBelow = (fading, db) => fading.average((snrDb) => (snrDb === 0 ? 0.5 : +(snrDb < 0)))(0, 1, -db);
 const normalBelow = (z) => erfc(-z / Math.SQRT2) / 2;
 const correlation = (a, b) => mean(a.map((x, i) => x * b[i])) / mean(a.map((x) => x * x));
 /** Within four standard errors. */
-const agrees = (share, p) => Math.abs(share - p) < 4 * Math.sqrt((p * (1 - p)) / N);
+const agrees = (share, p) => Math.abs(share - p) < 4 * Math.sqrt((p * (1 - p)) / SAMPLES);
 
 /** 1 − Q₁(√(2K), √(2(K + 1)g)), as a Poisson mixture of gamma distributions. */
 function ricianBelow(k, db) {
@@ -54,62 +57,68 @@ describe("outage probability", () => {
   ])("of %s fading matches the closed form, both sampled and averaged", (_, options, outage) => {
     const fading = fadingOf(options);
     const levels = levelsDb(fading, 3 * HOUR_US);
-    const averaged = fading.average((snrDb) => (snrDb === 0 ? 0.5 : +(snrDb < 0)));
     for (const db of [-15, -10, -3, 0, 3]) {
-      expect(agrees(below(levels, db), outage(db)), `${db} dB`).toBe(true);
-      expect(averaged(0, 1, -db)).toBeCloseTo(outage(db), 3);
+      expect(agrees(shareBelow(levels, db), outage(db)), `${db} dB`).toBe(true);
+      expect(averagedBelow(fading, db)).toBeCloseTo(outage(db), 3);
     }
     // `marginDb` is the gain that 1 % of frames exceed.
     expect(1 - outage(fading.marginDb)).toBeCloseTo(0.01, 2);
-    // The broken twin: an offset of 0.5 dB is detected.
-    expect(agrees(below(levels, 0.5), outage(0))).toBe(false);
+    // Negative control: an offset of 0.5 dB is detected.
+    expect(agrees(shareBelow(levels, 0.5), outage(0))).toBe(false);
   });
 
   it("of combined Rician and slow fading is the same sampled and averaged", () => {
     const fading = fadingOf({ frame: { ...STEADY, kFactor: 4 }, slow: SLOW });
-    const averaged = fading.average((snrDb) => (snrDb === 0 ? 0.5 : +(snrDb < 0)));
-    expect(agrees(below(levelsDb(fading, 3 * HOUR_US), -6), averaged(0, 1, 6))).toBe(true);
+    const sampled = shareBelow(levelsDb(fading, 3 * HOUR_US), -6);
+    expect(agrees(sampled, averagedBelow(fading, -6))).toBe(true);
   });
 });
 
 describe("slow fading", () => {
-  const STEPS = 20;
-  const levels = levelsDb(fadingOf({ slow: SLOW }), HOUR_US / STEPS, 0, 1, 200_000);
+  const STEPS_PER_HOUR = 20;
+  const levels = levelsDb(fadingOf({ slow: SLOW }), HOUR_US / STEPS_PER_HOUR, { length: 200_000 });
 
   it("has a correlation of 1/e at the correlation time, and none after three", () => {
-    const at = (lag) => correlation(levels.slice(lag), levels);
-    expect(Math.abs(at(STEPS) - 1 / Math.E)).toBeLessThan(0.03);
-    expect(Math.abs(at(3 * STEPS))).toBeLessThan(0.04);
-    expect(at(1)).toBeGreaterThan(0.99);
+    const autocorrelation = (lag) => correlation(levels.slice(lag), levels);
+    expect(Math.abs(autocorrelation(STEPS_PER_HOUR) - 1 / Math.E)).toBeLessThan(0.03);
+    expect(Math.abs(autocorrelation(3 * STEPS_PER_HOUR))).toBeLessThan(0.04);
+    expect(autocorrelation(1)).toBeGreaterThan(0.99);
   });
 
   // Rice's formula: a level of z deviations is crossed downwards at the rate √(−ρ″(0)) e^(−z²/2) / 2π.
   it.each([0, -1, -1.5])("has the mean fade duration of Rice's formula at %d standard deviations", (z) => {
     const db = z * SLOW.deviationDb;
     const fades = levels.filter((level, i) => level < db && levels[i - 1] >= db).length;
-    const hours = (below(levels, db) * levels.length) / STEPS / fades;
+    const hours = (shareBelow(levels, db) * levels.length) / STEPS_PER_HOUR / fades;
     // The process has 0.938 independent draws per correlation time, which makes the rate 0.938/4 · e^(−z²/2) per hour.
-    const ratio = hours / (normalBelow(z) / ((0.938 / 4) * Math.exp((-z * z) / 2)));
+    const fadesPerHour = (0.938 / 4) * Math.exp((-z * z) / 2);
+    const ratio = hours / (normalBelow(z) / fadesPerHour);
     expect(Math.abs(ratio - 1)).toBeLessThan(0.07);
   });
 });
 
 describe("fading processes", () => {
   const both = { frame: { deviationDb: 3 }, slow: SLOW };
-  const few = (fading, from, to) => levelsDb(fading, 3 * HOUR_US, from, to, 5000);
+  const linkLevels = (fading, { from, to }) => levelsDb(fading, 3 * HOUR_US, { from, to, length: 5000 });
 
   it("share the slow component between directions, and are independent between links", () => {
     const fading = fadingOf(both);
     // The slow component's share of the variance: 4² / (4² + 3²).
-    expect(correlation(few(fading, 0, 1), few(fading, 1, 0))).toBeCloseTo(16 / 25, 1);
-    expect(correlation(few(fading, 0, 1), few(fading, 0, 2))).toBeCloseTo(0, 1);
+    expect(correlation(linkLevels(fading, { from: 0, to: 1 }), linkLevels(fading, { from: 1, to: 0 }))).toBeCloseTo(
+      16 / 25,
+      1,
+    );
+    expect(correlation(linkLevels(fading, { from: 0, to: 1 }), linkLevels(fading, { from: 0, to: 2 }))).toBeCloseTo(
+      0,
+      1,
+    );
   });
 
   it("do not depend on other nodes or earlier draws", () => {
     // Here "a" is node 3 and "b" is node 1.
     const other = fadingOf(both, ["x", "b", "y", "a"]);
-    few(other, 0, 1);
-    expect(few(other, 3, 1)).toEqual(few(fadingOf(both), 0, 1));
+    linkLevels(other, { from: 0, to: 1 });
+    expect(linkLevels(other, { from: 3, to: 1 })).toEqual(linkLevels(fadingOf(both), { from: 0, to: 1 }));
   });
 
   it("are not created if all deviations are zero", () => {

@@ -48,7 +48,8 @@ describe("log-distance loss", () => {
 });
 
 describe("shadowing values", () => {
-  const fades = (loss: PathLoss, reversed = false): number[] => {
+  /** The shadowing of about 5,000 node pairs, in dB. */
+  const fades = (loss: PathLoss, { reversed = false } = {}): number[] => {
     const found: number[] = [];
     for (let a = 0; a < 100; a++)
       for (let b = a + 1; b < 200; b += 3) found.push(loss.lossDb(reversed ? b : a, reversed ? a : b, 1) - 46.6777);
@@ -66,10 +67,10 @@ describe("shadowing values", () => {
   });
 
   test("are the same in both directions unless asymmetry is set", () => {
-    expect(fades(lossWith({ shadowing: 4 }))).toEqual(fades(lossWith({ shadowing: 4 }), true));
+    expect(fades(lossWith({ shadowing: 4 }))).toEqual(fades(lossWith({ shadowing: 4 }), { reversed: true }));
     const loss = lossWith({ shadowing: 4, asymmetry: 1 });
     const there = fades(loss);
-    const back = fades(loss, true);
+    const back = fades(loss, { reversed: true });
     const difference = deviation(there.map((value, i) => value - back[i]));
     expect(difference).toBeGreaterThan(0.96);
     expect(difference).toBeLessThan(1.04);

@@ -39,22 +39,22 @@ describe("the ternary kernel", () => {
     fc.assert(
       fc.property(matrix, ({ rows, columns, weights, input }) => {
         const packed = new TernaryMatrix(weights, rows, columns);
-        const tally = new WorkCounter();
-        const [words, numbers] = [new Meter(), new Meter()];
+        const counter = new WorkCounter();
+        const [weightMeter, valueMeter] = [new Meter(), new Meter()];
         // Words are plain numbers to the kernel's loops, so their reads alone are counted.
         const planes = new Proxy(packed.planes as Uint32Array, {
           get(target, name) {
-            if (typeof name === "string" && /^\d+$/.test(name)) words.bytes += 4;
+            if (typeof name === "string" && /^\d+$/.test(name)) weightMeter.bytes += 4;
             return Reflect.get(target, name);
           },
         });
-        const output = metered(new Int32Array(rows), numbers);
-        multiplyTernary({ ...packed, planes }, metered(Int8Array.from(input), numbers), output, tally);
+        const output = metered(new Int32Array(rows), valueMeter);
+        multiplyTernary({ ...packed, planes }, metered(Int8Array.from(input), valueMeter), output, counter);
         const nonZeros = weights.filter((weight) => weight !== 0).length;
-        expect(numbers.uses).toBe(nonZeros);
+        expect(valueMeter.uses).toBe(nonZeros);
         // Find the weight's bit, clear it, and add or subtract the input.
-        expect(tally.operations).toBe(3 * nonZeros);
-        expect(tally.bytes).toBe(words.bytes + numbers.bytes);
+        expect(counter.operations).toBe(3 * nonZeros);
+        expect(counter.bytes).toBe(weightMeter.bytes + valueMeter.bytes);
       }),
     );
   });
@@ -75,8 +75,10 @@ describe("an encoder's declared work matches its kernel", () => {
     const { work } = levelHdc.build({ dimensions, range: [0, 1], levels: undefined }, context);
     const meter = new Meter();
     const scale = { low: 0, levelsPerUnit: 192, flipsPerLevel: 1 };
-    const dot = encodeAndCompare(0.5, scale, vector(meter), vector(meter), vector(meter), new WorkCounter());
-    expect(dot).toBe(384 - 2 * 96); // 96 of 192 levels up: as many signs differ
+    // The value 0.5 is 96 of 192 levels up, so 96 signs differ.
+    const [base, last, output] = [vector(meter), vector(meter), vector(meter)];
+    const dot = encodeAndCompare(0.5, scale, base, last, output, new WorkCounter());
+    expect(dot).toBe(384 - 2 * 96);
     expect(work.bytes).toBe(meter.bytes);
     // Of the three operations a component, a negation and a multiplication take an element's value, and the addition does not.
     expect(work.operations).toBe(3 + meter.uses + dimensions);
@@ -91,19 +93,19 @@ describe("an encoder's declared work matches its kernel", () => {
 
   it("a small transformer", () => {
     const [layers, width, inner, tokens] = [2, 6, 10, 3];
-    const tally = new WorkCounter();
-    const times = (outputs: number, inputs: number) => {
-      for (let i = 0; i < outputs; i++) dotProduct(new Int8Array(inputs), new Int8Array(inputs), tally);
+    const counter = new WorkCounter();
+    const multiplyMatrix = (outputs: number, inputs: number) => {
+      for (let i = 0; i < outputs; i++) dotProduct(new Int8Array(inputs), new Int8Array(inputs), counter);
     };
     for (let token = 0; token < layers * tokens; token++) {
-      times(4 * width, width); // queries, keys, values, output
-      times(inner, width);
-      times(width, inner);
-      times(tokens, width); // attention scores
-      times(width, tokens); // weighted sum of the values
+      multiplyMatrix(4 * width, width); // queries, keys, values, output
+      multiplyMatrix(inner, width);
+      multiplyMatrix(width, inner);
+      multiplyMatrix(tokens, width); // attention scores
+      multiplyMatrix(width, tokens); // weighted sum of the values
     }
     const work = transformerWork({ layers, width, inner, bitsPerWeight: 8 }, tokens);
-    expect(work.operations).toBe(tally.operations);
+    expect(work.operations).toBe(counter.operations);
     expect(work.modelBytes).toBe(layers * (4 * width * width + 2 * width * inner));
   });
 });

@@ -1,5 +1,5 @@
 // Level encoding in hyperdimensional computing: a value is quantised to a level, whose codeword is a vector of ±1. Each level flips
-// further components, so cosine distance grows linearly from 0 to 1. `LevelCodebook` takes (key, dimensions, levels).
+// further components, so cosine distance grows linearly from 0 to 1.
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -11,9 +11,15 @@ import { type LevelHdcEncoder, levelHdc } from "../../../models/encoder/level-hd
 
 const key = streamKey("any", "encoder");
 
-function encoder(range: readonly [number, number] | "auto", levels?: number, dimensions = 384): LevelHdcEncoder {
+/** `earlyRange` is the range of the first tenth of the samples, from which `range: "auto"` is derived. */
+function encoder(
+  range: readonly [number, number] | "auto",
+  { levels = undefined, dimensions = 384 } = {},
+): LevelHdcEncoder {
   return levelHdc.build({ dimensions, range, levels }, { key, earlyRange: [40, 60] });
 }
+
+const codebookOf = ({ dimensions = 384, levels = 193 } = {}) => new LevelCodebook(key, dimensions, levels);
 
 /** Even dimensions, and a number of levels that shares them equally. */
 const shape = fc
@@ -37,16 +43,17 @@ describe("the codebook", () => {
     );
   });
 
-  test("the distance law fails for a codebook that flips a position twice (broken twin)", () => {
-    const codebook = new LevelCodebook(key, 384, 193);
-    const broken = codebook.codeword(100).components.slice();
-    broken[broken.findIndex((sign, i) => sign !== codebook.codeword(0).components[i])] *= -1;
-    expect(cosineDistance(codebook.codeword(0).components, broken)).not.toBe(100 / 192);
+  test("the distance law fails for a faulty codeword in which one flip is undone", () => {
+    const codebook = codebookOf();
+    const faulty = codebook.codeword(100).components.slice();
+    faulty[faulty.findIndex((sign, i) => sign !== codebook.codeword(0).components[i])] *= -1;
+    expect(cosineDistance(codebook.codeword(0).components, faulty)).not.toBe(100 / 192);
   });
 
   test("is determined by its key", () => {
-    const [a, b] = [new LevelCodebook(key, 64, 5), new LevelCodebook(key, 64, 5)];
-    const other = new LevelCodebook(streamKey("other", "encoder"), 64, 5);
+    const [dimensions, levels] = [64, 5];
+    const [a, b] = [codebookOf({ dimensions, levels }), codebookOf({ dimensions, levels })];
+    const other = new LevelCodebook(streamKey("other", "encoder"), dimensions, levels);
     for (let level = 0; level < 5; level++) {
       expect(a.codeword(level).components).toEqual(b.codeword(level).components);
       expect(a.codeword(level).components).not.toEqual(other.codeword(level).components);
@@ -54,13 +61,13 @@ describe("the codebook", () => {
   });
 
   test("codewords are interned and bipolar", () => {
-    const codebook = new LevelCodebook(key, 384, 193);
+    const codebook = codebookOf();
     expect(codebook.codeword(7)).toBe(codebook.codeword(7));
     expect([...codebook.codeword(7).components].every((x) => x === 1 || x === -1)).toBe(true);
   });
 
   test("recognises a copy of a codeword as the interned object", () => {
-    const codebook = new LevelCodebook(key, 384, 193);
+    const codebook = codebookOf();
     fc.assert(
       fc.property(fc.nat(192), (level) => {
         const components = codebook.codeword(level).components.slice();
@@ -70,7 +77,7 @@ describe("the codebook", () => {
   });
 
   test("finds the same nearest level as an exhaustive search", () => {
-    const codebook = new LevelCodebook(key, 48, 25);
+    const codebook = codebookOf({ dimensions: 48, levels: 25 });
     const components = fc.array(fc.integer({ min: -2, max: 2 }), { minLength: 48, maxLength: 48 });
     fc.assert(
       fc.property(components, (values) => {
@@ -88,16 +95,16 @@ describe("the codebook", () => {
   });
 
   test("rejects dimensions that do not divide evenly among levels, and levels out of range", () => {
-    expect(() => new LevelCodebook(key, 384, 194)).toThrow(RangeError);
-    expect(() => new LevelCodebook(key, 7, 2)).toThrow(RangeError);
-    expect(() => new LevelCodebook(key, 384, 1)).toThrow(RangeError);
-    expect(() => new LevelCodebook(key, 384, 193).codeword(193)).toThrow(RangeError);
+    expect(() => codebookOf({ dimensions: 384, levels: 194 })).toThrow(RangeError);
+    expect(() => codebookOf({ dimensions: 7, levels: 2 })).toThrow(RangeError);
+    expect(() => codebookOf({ dimensions: 384, levels: 1 })).toThrow(RangeError);
+    expect(() => codebookOf().codeword(193)).toThrow(RangeError);
   });
 });
 
 describe("the encoder", () => {
   test("matches a hand-calculated grid: 7 levels over [20, 80] are 10 apart", () => {
-    const hdc = encoder([20, 80], 7);
+    const hdc = encoder([20, 80], { levels: 7 });
     const levels = [-1e9, 19, 20, 24.9, 25, 34.9, 50, 54.9, 55, 75, 79, 80, 81].map((x) => hdc.levelOf(x));
     expect(levels).toEqual([0, 0, 0, 0, 1, 1, 3, 3, 4, 6, 6, 6, 6]);
     expect([0, 1, 2, 3, 4, 5, 6].map((level) => hdc.valueOf(level))).toEqual([20, 30, 40, 50, 60, 70, 80]);
@@ -140,29 +147,22 @@ describe("the encoder", () => {
   });
 
   test("widens the early range by 50 % for range: auto", () => {
-    // The early range (that of the first tenth of the samples) is [40, 60] here.
     const hdc = encoder("auto");
-    expect([hdc.low, hdc.high]).toEqual([35, 65]);
+    expect(hdc).toMatchObject({ low: 35, high: 65 });
   });
 
   test("rejects invalid settings with a path and a hint", () => {
-    // [attempt, setting named in the error, part of the hint]. 97 levels are valid, since 96 steps divide the 192 flips evenly.
+    const autoRange = (earlyRange?: readonly [number, number]) =>
+      levelHdc.build({ dimensions: 8, range: "auto", levels: undefined }, { key, earlyRange });
     const failing = [
-      [() => encoder([20, 80], 100), "levels", "97"],
-      [() => encoder([20, 80], undefined, 7), "dimensions", "even"],
-      [() => encoder([20, 20]), "range", "lower value first"],
-      [
-        () => levelHdc.build({ dimensions: 8, range: "auto", levels: undefined }, { key, earlyRange: undefined }),
-        "range",
-        "Give",
-      ],
-      [
-        () => levelHdc.build({ dimensions: 8, range: "auto", levels: undefined }, { key, earlyRange: [5, 5] }),
-        "range",
-        "Give",
-      ],
-    ] as const;
-    for (const [make, path, hint] of failing) {
+      // 97 levels are valid, since 96 steps divide the 192 flips evenly.
+      { make: () => encoder([20, 80], { levels: 100 }), path: "levels", hint: "97" },
+      { make: () => encoder([20, 80], { dimensions: 7 }), path: "dimensions", hint: "even" },
+      { make: () => encoder([20, 20]), path: "range", hint: "lower value first" },
+      { make: () => autoRange(undefined), path: "range", hint: "Give" },
+      { make: () => autoRange([5, 5]), path: "range", hint: "Give" },
+    ];
+    for (const { make, path, hint } of failing) {
       const error = errorOf(make);
       expect(error).toBeInstanceOf(EncoderError);
       expect((error as EncoderError).path).toEqual([path]);

@@ -8,12 +8,14 @@ import { oracleLabel } from "../../../models/encoder/oracle-label.ts";
 const context = { key: streamKey("any", "encoder"), earlyRange: undefined };
 const encoder = oracleLabel.build({ dimensions: 384 }, context);
 
+const [NORMAL, ANOMALOUS] = [0, 1];
+
 test("two orthogonal codewords, chosen by the label alone", () => {
-  expect(encoder.encode(50, 0)).toBe(encoder.encode(20, 0));
-  expect(encoder.encode(50, 1)).toBe(encoder.encode(20, 1));
-  expect(encoder.distance(encoder.encode(50, 0), encoder.encode(50, 1))).toBe(1);
-  expect(encoder.distance(encoder.encode(50, 0), encoder.encode(50, 0))).toBe(0);
-  expect(encoder.recognise(encoder.encode(50, 1).components.slice())).toBe(encoder.encode(50, 1));
+  expect(encoder.encode(50, NORMAL)).toBe(encoder.encode(20, NORMAL));
+  expect(encoder.encode(50, ANOMALOUS)).toBe(encoder.encode(20, ANOMALOUS));
+  expect(encoder.distance(encoder.encode(50, NORMAL), encoder.encode(50, ANOMALOUS))).toBe(1);
+  expect(encoder.distance(encoder.encode(50, NORMAL), encoder.encode(50, NORMAL))).toBe(0);
+  expect(encoder.recognise(encoder.encode(50, ANOMALOUS).components.slice())).toBe(encoder.encode(50, ANOMALOUS));
 });
 
 test("does not decode to sensor values", () => {

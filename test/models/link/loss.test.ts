@@ -31,17 +31,13 @@ describe("every loss model", () => {
 describe("the loss laws catch", () => {
   it("a model whose state advances per call instead of with time", () => {
     let calls = 0;
-    const twin: LossModel = { meanLoss: 0.5, isLost: () => calls++ % 3 === 0 };
-    expect(() => checkPurity(twin, [1, 2, 3, 4])).toThrow("asked before");
+    const faulty: LossModel = { meanLoss: 0.5, isLost: () => calls++ % 3 === 0 };
+    expect(() => checkPurity(faulty, [1, 2, 3, 4])).toThrow("asked before");
   });
   it("a model with a wrong frameRate", () => {
-    const twin: LossModel = { ...createBernoulli(0.5), frameRate: 0.4 };
-    expect(() =>
-      checkFrameRate(
-        twin,
-        Array.from({ length: 100 }, (_, i) => i),
-      ),
-    ).toThrow("something else");
+    const faulty: LossModel = { ...createBernoulli(0.5), frameRate: 0.4 };
+    const timesUs = Array.from({ length: 100 }, (_, i) => i);
+    expect(() => checkFrameRate(faulty, timesUs)).toThrow("something else");
   });
   it("a model whose loss is slightly above its declared mean", () => {
     expect(() => checkMeanLoss({ ...createBernoulli(0.32), meanLoss: 0.3 })).toThrow("model says");

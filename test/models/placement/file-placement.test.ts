@@ -1,7 +1,9 @@
+/** Node positions from a CSV or GeoJSON file, in metres or as latitude and longitude. */
 import { describe, expect, it } from "vitest";
 import { file, readPlacedNodeNames } from "../../../models/placement/file-placement.ts";
 import { distanceM } from "../../../models/placement/placement.ts";
 
+/** Reads a file's text. Rows with one of `gatewayNames` are gateways, and the others nodes. */
 function placed(text: string, gatewayNames: readonly string[] = ["gateway"]) {
   const all = readPlacedNodeNames(text, "nodes.csv");
   const names = all.filter((name) => !gatewayNames.includes(name));

@@ -1,46 +1,53 @@
+/** The placement models, which give the positions of nodes and gateways in metres. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { setupStream } from "../../../models/base/random.ts";
 import { distanceM, type Placement } from "../../../models/placement/placement.ts";
 import { placements } from "../../../models/placement/placements.ts";
 
-function context(count: number, gateways = 1, seed = "s") {
+function context({ count, gateways = 1, seed = "s" }: { count: number; gateways?: number; seed?: string }) {
   return { count, gateways, random: setupStream(seed, "placement") };
 }
 
-const made: readonly (readonly [string, (count: number, gateways: number, seed?: string) => Placement])[] = [
-  ["grid", (n, g, seed) => placements.grid.build({ spacing: 30, columns: undefined }, context(n, g, seed))],
-  ["line", (n, g, seed) => placements.line.build({ spacing: 30, gateway: "middle" }, context(n, g, seed))],
-  ["random", (n, g, seed) => placements.random.build({ width: 200, height: 100 }, context(n, g, seed))],
+const made: readonly (readonly [string, (size: Parameters<typeof context>[0]) => Placement])[] = [
+  ["grid", (size) => placements.grid.build({ spacing: 30, columns: undefined }, context(size))],
+  ["line", (size) => placements.line.build({ spacing: 30, gateway: "middle" }, context(size))],
+  ["random", (size) => placements.random.build({ width: 200, height: 100 }, context(size))],
 ];
 
 describe.each(made)("%s", (name, place) => {
   test("positions every node and gateway, deterministically for a seed", () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 80 }), fc.integer({ min: 0, max: 9 }), fc.string(), (n, g, seed) => {
-        const first = place(n, g, seed);
-        expect(first.nodes).toHaveLength(n);
-        expect(first.gateways).toHaveLength(g);
-        expect(place(n, g, seed)).toEqual(first);
-        for (const { x, y } of [...first.nodes, ...first.gateways]) {
-          expect(Number.isFinite(x) && Number.isFinite(y)).toBe(true);
-        }
-      }),
+      fc.property(
+        fc.integer({ min: 1, max: 80 }),
+        fc.integer({ min: 0, max: 9 }),
+        fc.string(),
+        (count, gateways, seed) => {
+          const first = place({ count, gateways, seed });
+          expect(first.nodes).toHaveLength(count);
+          expect(first.gateways).toHaveLength(gateways);
+          expect(place({ count, gateways, seed })).toEqual(first);
+          for (const { x, y } of [...first.nodes, ...first.gateways]) {
+            expect(Number.isFinite(x) && Number.isFinite(y)).toBe(true);
+          }
+        },
+      ),
     );
   });
 
   // A square grid gains a column, which moves its nodes.
   test.skipIf(name === "grid")("adding a node does not move the others", () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 50 }), (n) => {
-        expect(place(n + 1, 0).nodes.slice(0, n)).toEqual(place(n, 0).nodes);
+      fc.property(fc.integer({ min: 1, max: 50 }), (count) => {
+        const withOneMore = place({ count: count + 1, gateways: 0 });
+        expect(withOneMore.nodes.slice(0, count)).toEqual(place({ count, gateways: 0 }).nodes);
       }),
     );
   });
 });
 
 test("a grid of 5 nodes in 2 columns has its gateway at the centre", () => {
-  const { nodes, gateways } = placements.grid.build({ spacing: 10, columns: 2 }, context(5));
+  const { nodes, gateways } = placements.grid.build({ spacing: 10, columns: 2 }, context({ count: 5 }));
   expect(nodes).toEqual([
     { x: 0, y: 0 },
     { x: 10, y: 0 },
@@ -52,12 +59,12 @@ test("a grid of 5 nodes in 2 columns has its gateway at the centre", () => {
 });
 
 test("a line's gateway can be placed at its end", () => {
-  const { gateways } = placements.line.build({ spacing: 10, gateway: "end" }, context(3));
+  const { gateways } = placements.line.build({ spacing: 10, gateway: "end" }, context({ count: 3 }));
   expect(gateways).toEqual([{ x: -10, y: 0 }]);
 });
 
 test("three gateways divide the area into two rows", () => {
-  const { gateways } = placements.random.build({ width: 200, height: 100 }, context(9, 3));
+  const { gateways } = placements.random.build({ width: 200, height: 100 }, context({ count: 9, gateways: 3 }));
   expect(gateways).toEqual([
     { x: 50, y: 25 },
     { x: 150, y: 25 },
@@ -66,7 +73,7 @@ test("three gateways divide the area into two rows", () => {
 });
 
 test("random positions are uniform over the rectangle", () => {
-  const { nodes } = placements.random.build({ width: 200, height: 100 }, context(4000));
+  const { nodes } = placements.random.build({ width: 200, height: 100 }, context({ count: 4000 }));
   const inLeftHalf = nodes.filter(({ x }) => x < 100).length;
   const inLowerHalf = nodes.filter(({ y }) => y < 50).length;
   // Binomial(4000, 1/2): four standard deviations are 126.
@@ -87,12 +94,12 @@ test("explicit points are used as given, and must match the node and gateway cou
     ],
     gateways: [{ x: 12.5, y: 5 }],
   };
-  expect(placements.points.build({ nodes: points, gateways: undefined }, context(2))).toEqual(placed);
-  expect(placements.points.build({ nodes: points, gateways: [[12.5, 5]] }, context(2))).toEqual(placed);
-  expect(() => placements.points.build({ nodes: points, gateways: undefined }, context(3))).toThrow(
+  expect(placements.points.build({ nodes: points, gateways: undefined }, context({ count: 2 }))).toEqual(placed);
+  expect(placements.points.build({ nodes: points, gateways: [[12.5, 5]] }, context({ count: 2 }))).toEqual(placed);
+  expect(() => placements.points.build({ nodes: points, gateways: undefined }, context({ count: 3 }))).toThrow(
     expect.objectContaining({ path: "nodes", hint: expect.stringContaining("nodes.count to 2") }),
   );
-  expect(() => placements.points.build({ nodes: points, gateways: points }, context(2))).toThrow(
+  expect(() => placements.points.build({ nodes: points, gateways: points }, context({ count: 2 }))).toThrow(
     expect.objectContaining({ path: "gateways", hint: expect.stringContaining("nodes.gateways to 2") }),
   );
 });
@@ -102,6 +109,9 @@ test("distance is Euclidean", () => {
 });
 
 test.each([placements.grid, placements.line])("a single node is placed one spacing from its gateway", (model) => {
-  const { nodes, gateways } = model.build({ spacing: 800_000, columns: undefined, gateway: "middle" }, context(1));
+  const { nodes, gateways } = model.build(
+    { spacing: 800_000, columns: undefined, gateway: "middle" },
+    context({ count: 1 }),
+  );
   expect(distanceM(nodes[0]!, gateways[0]!)).toBe(800_000);
 });

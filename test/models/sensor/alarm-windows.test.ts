@@ -55,6 +55,9 @@ describe("a lazy value", () => {
       made++;
       return undefined;
     });
-    expect([made, value(), value(), made]).toEqual([0, undefined, undefined, 1]);
+    expect(made).toBe(0);
+    expect(value()).toBeUndefined();
+    expect(value()).toBeUndefined();
+    expect(made).toBe(1);
   });
 });

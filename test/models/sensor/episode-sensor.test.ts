@@ -1,5 +1,4 @@
 // A synthetic sensor: a baseline with Gaussian noise, shifted by a random offset during episodes, whose periods are its `windows`.
-// `series` takes (node name, node index, RNG key, phase in µs, duration in µs).
 
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../models/base/random.ts";
@@ -10,7 +9,7 @@ import { samplesOf } from "../../support/laws/sensor.ts";
 import { HOUR, MINUTE, noFiles, SECOND } from "./support.ts";
 
 const key = streamKey("episodes", "sensor");
-const faults = { gapUs: 30 * MINUTE, lastsUs: 2 * MINUTE, magnitude: [15, 30] as const };
+const episodeSettings = { gapUs: 30 * MINUTE, lastsUs: 2 * MINUTE, magnitude: [15, 30] as const };
 const settings = {
   every: 10 * SECOND,
   baseline: 50,
@@ -18,11 +17,14 @@ const settings = {
   episode: { every: 30 * MINUTE, lasts: 2 * MINUTE, magnitude: [15, 30] as const },
 };
 const build = (changed: Partial<typeof settings> = {}) => sensors.episodes.build({ ...settings, ...changed }, noFiles);
+/** The samples of a sensor at the first node. */
+const seriesOf = (sensor, { rngKey = key, phaseUs = 0, durationUs }) =>
+  sensor.series("a", 0, rngKey, phaseUs, durationUs);
 const mean = (numbers: readonly number[]) => numbers.reduce((sum, x) => sum + x, 0) / numbers.length;
 
 describe("the episode process", () => {
   // About 4000 episodes, since a gap and an episode together last 32 min on average.
-  const { windows, offsets } = drawEpisodes(key, faults, 4000 * 32 * MINUTE);
+  const { windows, offsets } = drawEpisodes(key, episodeSettings, 4000 * 32 * MINUTE);
   const gaps = windows.map(([start], n) => start - (n === 0 ? 0 : windows[n - 1]![1]));
   const lengths = windows.map(([start, end]) => end - start);
 
@@ -48,25 +50,25 @@ describe("the episode process", () => {
   });
 
   it("generates a prefix of the same episodes in a shorter run", () => {
-    const shorter = drawEpisodes(key, faults, 50 * HOUR);
+    const shorter = drawEpisodes(key, episodeSettings, 50 * HOUR);
     expect(shorter.windows).toEqual(windows.slice(0, shorter.windows.length));
     expect(shorter.windows.length).toBe(windows.filter(([start]) => start < 50 * HOUR).length);
   });
 
   it("rejects settings that would generate too many episodes", () => {
-    expect(() => drawEpisodes(key, { ...faults, gapUs: 1, lastsUs: 1 }, 1e9)).toThrow(SettingError);
+    expect(() => drawEpisodes(key, { ...episodeSettings, gapUs: 1, lastsUs: 1 }, 1e9)).toThrow(SettingError);
   });
 });
 
 describe("episodes", () => {
   it("add their offset to the Gaussian noise at exactly the samples inside them", () => {
     const durationUs = 100 * HOUR;
-    const noisy = build().series("a", 0, key, 4 * SECOND, durationUs);
-    const silent = build({ noise: 0 }).series("a", 0, key, 4 * SECOND, durationUs);
-    const { windows, offsets } = drawEpisodes(deriveKey(key, "episodes"), faults, durationUs);
-    const clean = samplesOf(silent);
-    for (let k = 0; k < silent.count; k++) {
-      const n = windows.findIndex(([start, end]) => start <= silent.timeUs(k) && silent.timeUs(k) < end);
+    const noisy = seriesOf(build(), { phaseUs: 4 * SECOND, durationUs });
+    const noiseless = seriesOf(build({ noise: 0 }), { phaseUs: 4 * SECOND, durationUs });
+    const { windows, offsets } = drawEpisodes(deriveKey(key, "episodes"), episodeSettings, durationUs);
+    const clean = samplesOf(noiseless);
+    for (let k = 0; k < noiseless.count; k++) {
+      const n = windows.findIndex(([start, end]) => start <= noiseless.timeUs(k) && noiseless.timeUs(k) < end);
       if (clean.values[k] !== 50 + (n < 0 ? 0 : offsets[n]!)) throw new Error(`Sample ${k} is ${clean.values[k]}.`);
     }
     const noise = samplesOf(noisy).values.map((value, k) => value - clean.values[k]!);
@@ -78,16 +80,19 @@ describe("episodes", () => {
   });
 
   it("occur at the same times for any sampling period", () => {
-    const often = build({ every: SECOND }).series("a", 0, key, 0, 10 * HOUR);
-    expect(build().series("a", 0, key, 7, 10 * HOUR).windows).toEqual(often.windows);
-    expect(build().series("a", 0, deriveKey(key, "b"), 7, 10 * HOUR).windows).not.toEqual(often.windows);
+    const durationUs = 10 * HOUR;
+    const often = seriesOf(build({ every: SECOND }), { durationUs });
+    expect(seriesOf(build(), { phaseUs: 7, durationUs }).windows).toEqual(often.windows);
+    expect(seriesOf(build(), { rngKey: deriveKey(key, "b"), phaseUs: 7, durationUs }).windows).not.toEqual(
+      often.windows,
+    );
   });
 
   it("produce a warning with the share that falls between samples, which matches the measured share", () => {
     const sensor = build({ every: 2 * MINUTE });
     // lasts = period: 1 − (1 − 1/e) = 1/e.
     expect(sensor.warnings).toEqual([expect.stringContaining("36.8 %")]);
-    const series = sensor.series("a", 0, key, 30 * SECOND, 2000 * HOUR);
+    const series = seriesOf(sensor, { phaseUs: 30 * SECOND, durationUs: 2000 * HOUR });
     const unseen = series.windows!.filter(
       ([start, end]) => series.countBefore(start) === series.countBefore(end),
     ).length;

@@ -11,7 +11,9 @@ import { noFiles, SECOND } from "./support.ts";
 
 const key = streamKey("any", "sensor");
 const sensor = sensors["published-vibration"].build({ every: SECOND, samples: 12_000 }, noFiles);
-const series = sensor.series("vib_01", 0, key, 0, sensor.durationUs!);
+const seriesOf = ({ name = "vib_01", index = 0, phaseUs = 0, durationUs }) =>
+  sensor.series(name, index, key, phaseUs, durationUs);
+const series = seriesOf({ durationUs: sensor.durationUs! });
 const { values, labels } = samplesOf(series);
 
 /** The number of samples that a deadband of `delta` sends. */
@@ -41,9 +43,9 @@ describe("the published vibration", () => {
     expect(deadbandSends(values, 5)).toBe(1112);
   });
 
-  it("gives another count for reversed and partly mirrored samples (broken twin)", () => {
-    const twin = values.toReversed().map((value, k) => (k % 2 === 0 ? value : 100 - value));
-    expect(deadbandSends(twin, 5)).not.toBe(1112);
+  it("would give another count for reversed and partly mirrored samples (negative control)", () => {
+    const scrambled = values.toReversed().map((value, k) => (k % 2 === 0 ? value : 100 - value));
+    expect(deadbandSends(scrambled, 5)).not.toBe(1112);
   });
 
   it("matches hand-calculated values for the first draws", () => {
@@ -74,12 +76,13 @@ describe("the published vibration", () => {
   });
 
   it("ends with its data, and a longer series begins with the same samples", () => {
-    expect(sensor.series("a", 0, key, 7, 10 * sensor.durationUs!).count).toBe(12_000);
+    expect(seriesOf({ name: "a", phaseUs: 7, durationUs: 10 * sensor.durationUs! }).count).toBe(12_000);
     expect(Array.from(publishedSamples(20_000).values.subarray(0, 12_000))).toEqual(values);
   });
 
   it("rejects a second node", () => {
-    expect(() => sensor.series("vib_02", 1, key, 0, SECOND)).toThrow(SettingError);
-    expect(() => sensor.series("vib_02", 1, key, 0, SECOND)).toThrow("vib_02");
+    const secondNode = () => seriesOf({ name: "vib_02", index: 1, durationUs: SECOND });
+    expect(secondNode).toThrow(SettingError);
+    expect(secondNode).toThrow("vib_02");
   });
 });

@@ -1,3 +1,4 @@
+/** A topology file is an edge list with two node names per line. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { file } from "../../../models/topology/file-topology.ts";
@@ -5,6 +6,7 @@ import { TopologyError } from "../../../models/topology/topology.ts";
 import { edgesOf, graphOf } from "../../support/laws/graph.ts";
 import { contextOf } from "./support.ts";
 
+/** Reads the text as the links among `order` nodes, named n0, n1 and so on. */
 const read = (order: number, text: string) => file.build({ path: "edges.txt" }, contextOf(order, "file", text));
 
 describe("a topology file", () => {

@@ -3,7 +3,7 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { topologyCatalogue as t } from "../../../models/topology/catalogue.ts";
+import { topologyCatalogue as topologies } from "../../../models/topology/catalogue.ts";
 import * as graphs from "../../../models/topology/graph.ts";
 import { graphOf } from "../../support/laws/graph.ts";
 import { contextOf } from "./support.ts";
@@ -53,11 +53,11 @@ describe("graph queries", () => {
   });
 
   it("find the exact centre of large lines, rings, grids and stars, above the limit for exhaustive search", () => {
-    const line = t.line.build({}, contextOf(3001));
+    const line = topologies.line.build({}, contextOf(3001));
     expect(graphs.centre(line)).toBe(1500);
-    const ring = t.ring.build({}, contextOf(3000));
+    const ring = topologies.ring.build({}, contextOf(3000));
     expect(eccentricity(ring, graphs.centre(ring))).toBe(1500);
-    const grid = t.grid.build({ columns: 51, wrap: false }, contextOf(51 * 51));
+    const grid = topologies.grid.build({ columns: 51, wrap: false }, contextOf(51 * 51));
     expect(graphs.centre(grid)).toBe(25 * 51 + 25);
     // Five arms of 500 nodes around node 2500.
     const arms = Array.from({ length: 2500 }, (_, v): [number, number] => [v % 500 === 0 ? 2500 : v - 1, v]);
@@ -67,12 +67,12 @@ describe("graph queries", () => {
   });
 
   it("approximate the centre of a graph with 100,000 nodes", () => {
-    const graph = t["random-geometric"].build({ radius: undefined, meanDegree: 25 }, contextOf(100_000));
+    const graph = topologies["random-geometric"].build({ radius: undefined, meanDegree: 25 }, contextOf(100_000));
     expect(graphs.unreachableVertex(graph)).toBeUndefined();
-    const middle = eccentricity(graph, graphs.centre(graph));
+    const centreEccentricity = eccentricity(graph, graphs.centre(graph));
     // A double-sweep lower bound of the diameter. No node's eccentricity is below half the diameter.
-    const width = eccentricity(graph, graphs.hopDistances(graph, 0).indexOf(eccentricity(graph, 0)));
-    expect(middle).toBeGreaterThanOrEqual(Math.ceil(width / 2));
-    expect(middle).toBeLessThan(0.55 * width);
+    const diameterBound = eccentricity(graph, graphs.hopDistances(graph, 0).indexOf(eccentricity(graph, 0)));
+    expect(centreEccentricity).toBeGreaterThanOrEqual(Math.ceil(diameterBound / 2));
+    expect(centreEccentricity).toBeLessThan(0.55 * diameterBound);
   });
 });

@@ -1,29 +1,39 @@
 // The graph laws: one neighbour list per node (`order` is the node count), strictly ascending, in range, symmetric and without self-loops.
+// `contextOf(order, seed)` gives a topology model its nodes and its RNG.
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
+import { topologyCatalogue as topologies } from "../../../models/topology/catalogue.ts";
 import type { Graph, TopologyContext } from "../../../models/topology/topology.ts";
 import { TopologyError } from "../../../models/topology/topology.ts";
 import { checkGraphLaws, degrees, graphOf } from "../../support/laws/graph.ts";
 import { contextOf } from "./support.ts";
 
-const t = topologyCatalogue;
 const makers: [string, (context: TopologyContext) => Graph][] = [
-  ["line", (c) => t.line.build({}, c)],
-  ["ring", (c) => t.ring.build({}, c)],
-  ["grid", (c) => t.grid.build({ columns: undefined, wrap: false }, c)],
-  ["random-geometric by radius", (c) => t["random-geometric"].build({ radius: 0.3, meanDegree: undefined }, c)],
-  ["random-geometric by degree", (c) => t["random-geometric"].build({ radius: undefined, meanDegree: 1.5 }, c)],
-  ["small-world", (c) => t["small-world"].build({ neighbours: 4, rewire: 0.3 }, c)],
+  ["line", (context) => topologies.line.build({}, context)],
+  ["ring", (context) => topologies.ring.build({}, context)],
+  ["grid", (context) => topologies.grid.build({ columns: undefined, wrap: false }, context)],
+  [
+    "random-geometric by radius",
+    (context) => topologies["random-geometric"].build({ radius: 0.3, meanDegree: undefined }, context),
+  ],
+  [
+    "random-geometric by degree",
+    (context) => topologies["random-geometric"].build({ radius: undefined, meanDegree: 1.5 }, context),
+  ],
+  ["small-world", (context) => topologies["small-world"].build({ neighbours: 4, rewire: 0.3 }, context)],
   [
     "small-world, dense",
-    (c) => t["small-world"].build({ neighbours: 2 * Math.floor((c.order - 1) / 2), rewire: 1 }, c),
+    (context) =>
+      topologies["small-world"].build({ neighbours: 2 * Math.floor((context.order - 1) / 2), rewire: 1 }, context),
   ],
-  ["scale-free", (c) => t["scale-free"].build({ links: 2 }, c)],
-  ["random-regular", (c) => t["random-regular"].build({ degree: 4 }, c)],
-  ["random-regular, dense", (c) => t["random-regular"].build({ degree: 2 * Math.floor((c.order - 1) / 2) }, c)],
-  ["chords", (c) => t.chords.build({ probability: 0.5 }, c)],
+  ["scale-free", (context) => topologies["scale-free"].build({ links: 2 }, context)],
+  ["random-regular", (context) => topologies["random-regular"].build({ degree: 4 }, context)],
+  [
+    "random-regular, dense",
+    (context) => topologies["random-regular"].build({ degree: 2 * Math.floor((context.order - 1) / 2) }, context),
+  ],
+  ["chords", (context) => topologies.chords.build({ probability: 0.5 }, context)],
 ];
 const sizes = fc.integer({ min: 5, max: 60 });
 /** A degenerate RNG that always returns the same number. */

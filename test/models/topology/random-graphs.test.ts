@@ -1,7 +1,7 @@
 // `contextOf(n, seed)` gives n nodes. In the titles, k is a degree (`neighbours`), p is `rewire`, m is `links` and d is `degree`.
 
 import { describe, expect, it } from "vitest";
-import { topologyCatalogue as t } from "../../../models/topology/catalogue.ts";
+import { topologyCatalogue as topologies } from "../../../models/topology/catalogue.ts";
 import { edgeCount } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { degrees, graphOf } from "../../support/laws/graph.ts";
@@ -32,7 +32,7 @@ describe("random-geometric", () => {
           if ((ax - bx) * (ax - bx) + (ay - by) * (ay - by) <= radius * radius) pairs.push([a, b]);
         }
       }
-      const graph = t["random-geometric"].build({ radius, meanDegree: undefined }, contextOf(order));
+      const graph = topologies["random-geometric"].build({ radius, meanDegree: undefined }, contextOf(order));
       expect(graph).toEqual(graphOf(order, pairs));
     }
   });
@@ -40,17 +40,17 @@ describe("random-geometric", () => {
   it("has the requested mean degree, including border effects", () => {
     for (const meanDegree of [3, 12, 60]) {
       const found = Array.from({ length: 60 }, (_, seed) =>
-        mean(degrees(t["random-geometric"].build({ radius: undefined, meanDegree }, contextOf(120, seed)))),
+        mean(degrees(topologies["random-geometric"].build({ radius: undefined, meanDegree }, contextOf(120, seed)))),
       );
-      const spread = Math.sqrt(mean(found.map((x) => (x - mean(found)) ** 2)) / found.length);
-      expect(Math.abs(mean(found) - meanDegree)).toBeLessThan(4 * spread);
+      const standardError = Math.sqrt(mean(found.map((x) => (x - mean(found)) ** 2)) / found.length);
+      expect(Math.abs(mean(found) - meanDegree)).toBeLessThan(4 * standardError);
     }
   });
 });
 
 describe("small-world", () => {
   it("without rewiring is the ring lattice, with clustering 3(k − 2)/(4(k − 1))", () => {
-    const graph = t["small-world"].build({ neighbours: 6, rewire: 0 }, contextOf(20));
+    const graph = topologies["small-world"].build({ neighbours: 6, rewire: 0 }, contextOf(20));
     const lattice = [1, 2, 3].flatMap((step) => graph.neighbours.map((_, v): [number, number] => [v, (v + step) % 20]));
     expect(graph).toEqual(graphOf(20, lattice));
     expect(clustering(graph)).toBeCloseTo((3 * 4) / (4 * 5), 12);
@@ -58,7 +58,7 @@ describe("small-world", () => {
 
   it("keeps nk/2 edges and at least k/2 links a node, however much is rewired", () => {
     for (const rewire of [0.1, 0.5, 1]) {
-      const graph = t["small-world"].build({ neighbours: 8, rewire }, contextOf(500));
+      const graph = topologies["small-world"].build({ neighbours: 8, rewire }, contextOf(500));
       expect(edgeCount(graph)).toBe(2000);
       expect(Math.min(...degrees(graph))).toBeGreaterThanOrEqual(4);
     }
@@ -66,7 +66,7 @@ describe("small-world", () => {
 
   it("loses its triangles as (1 − p)³ (Barrat & Weigt, Eur. Phys. J. B 13, 2000)", () => {
     for (const rewire of [0.05, 0.2, 0.5]) {
-      const graph = t["small-world"].build({ neighbours: 10, rewire }, contextOf(4000));
+      const graph = topologies["small-world"].build({ neighbours: 10, rewire }, contextOf(4000));
       expect(Math.abs(clustering(graph) - ((3 * 8) / (4 * 9)) * (1 - rewire) ** 3)).toBeLessThan(0.015);
     }
   });
@@ -75,7 +75,7 @@ describe("small-world", () => {
 describe("scale-free", () => {
   it("has m(m + 1)/2 + m(n − m − 1) edges and no node with fewer than m", () => {
     for (const links of [1, 3, 7]) {
-      const graph = t["scale-free"].build({ links }, contextOf(400));
+      const graph = topologies["scale-free"].build({ links }, contextOf(400));
       expect(edgeCount(graph)).toBe((links * (links + 1)) / 2 + links * (400 - links - 1));
       expect(Math.min(...degrees(graph))).toBe(links);
     }
@@ -83,7 +83,7 @@ describe("scale-free", () => {
 
   it("has degrees spread as 2m(m + 1)/(k(k + 1)(k + 2)) (Bollobás et al., Random Struct. Alg. 18, 2001)", () => {
     const [order, links] = [40_000, 3];
-    const found = degrees(t["scale-free"].build({ links }, contextOf(order)));
+    const found = degrees(topologies["scale-free"].build({ links }, contextOf(order)));
     for (const k of [3, 4, 5, 8, 12]) {
       const expected = (2 * links * (links + 1)) / (k * (k + 1) * (k + 2));
       const share = found.filter((degree) => degree === k).length / order;
@@ -111,7 +111,7 @@ describe("random-regular", () => {
       [1000, 7],
     ];
     for (const [order, degree] of sizes) {
-      const graph = t["random-regular"].build({ degree }, contextOf(order));
+      const graph = topologies["random-regular"].build({ degree }, contextOf(order));
       expect(new Set(degrees(graph))).toEqual(new Set([degree]));
     }
   });
@@ -121,7 +121,7 @@ describe("random-regular", () => {
     const runs = 3000;
     let prisms = 0;
     for (let seed = 0; seed < runs; seed++) {
-      if (clustering(t["random-regular"].build({ degree: 3 }, contextOf(6, seed))) > 0) prisms++;
+      if (clustering(topologies["random-regular"].build({ degree: 3 }, contextOf(6, seed))) > 0) prisms++;
     }
     expect(Math.abs(prisms / runs - 6 / 7)).toBeLessThan(4 * Math.sqrt(6 / 49 / runs));
   });
@@ -130,7 +130,7 @@ describe("random-regular", () => {
     const runs = 150;
     let triangles = 0;
     for (let seed = 0; seed < runs; seed++) {
-      const { neighbours } = t["random-regular"].build({ degree: 4 }, contextOf(400, seed));
+      const { neighbours } = topologies["random-regular"].build({ degree: 4 }, contextOf(400, seed));
       for (const [a, list] of neighbours.entries()) {
         for (const b of list) for (const c of list) if (a < b && b < c && neighbours[b].includes(c)) triangles++;
       }

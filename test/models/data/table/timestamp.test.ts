@@ -1,12 +1,13 @@
-// Timestamps are parsed to µs since 1970, or NaN if invalid. The boolean argument of both parsers allows a decimal comma.
+// Timestamps are parsed to µs since 1970, and numbers to doubles. Both give NaN for invalid text.
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseDecimal } from "../../../../models/data/table/number.ts";
 import { daysFromCivil, parseTimestampUs, timestampText } from "../../../../models/data/table/timestamp.ts";
 
+const [DECIMAL_COMMA, NO_DECIMAL_COMMA] = [true, false];
 const SECOND = 1_000_000;
-const read = (text: string) => parseTimestampUs(text, false);
+const read = (text: string) => parseTimestampUs(text, NO_DECIMAL_COMMA);
 
 describe("a timestamp", () => {
   it("in ISO 8601 agrees with Date", () => {
@@ -65,7 +66,7 @@ describe("a timestamp", () => {
   });
 
   it("may have a decimal comma if the separator is not a comma", () => {
-    expect(parseTimestampUs("1386018900,5", true)).toBe(1386018900 * SECOND + 500_000);
+    expect(parseTimestampUs("1386018900,5", DECIMAL_COMMA)).toBe(1386018900 * SECOND + 500_000);
     expect(read("1386018900,5")).toBeNaN();
   });
 
@@ -116,23 +117,23 @@ describe("a number", () => {
     ["-1.5e-3", -0.0015],
     ["+.5", 0.5],
     ["7.", 7],
-  ])("%s is read", (text, value) => expect(parseDecimal(text, false)).toBe(value));
+  ])("%s is read", (text, value) => expect(parseDecimal(text, NO_DECIMAL_COMMA)).toBe(value));
 
   it("round-trips through String", () => {
     fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
-        expect(parseDecimal(String(value), false)).toBe(value + 0);
-        expect(parseDecimal(String(value).replace(".", ","), true)).toBe(value + 0);
+        expect(parseDecimal(String(value), NO_DECIMAL_COMMA)).toBe(value + 0);
+        expect(parseDecimal(String(value).replace(".", ","), DECIMAL_COMMA)).toBe(value + 0);
       }),
     );
   });
 
   it.each(["", "NaN", "inf", "1e999", "0x10", "1,5", "12 Hz", "1.234,5", "--1", "1_000"])("“%s” is invalid", (text) => {
-    expect(parseDecimal(text, false)).toBeNaN();
+    expect(parseDecimal(text, NO_DECIMAL_COMMA)).toBeNaN();
   });
 
   it("with both a comma and a point is invalid, since either may be a thousands separator", () => {
-    expect(parseDecimal("1.234,5", true)).toBeNaN();
-    expect(parseDecimal("1,5", true)).toBe(1.5);
+    expect(parseDecimal("1.234,5", DECIMAL_COMMA)).toBeNaN();
+    expect(parseDecimal("1,5", DECIMAL_COMMA)).toBe(1.5);
   });
 });

@@ -1,6 +1,6 @@
 // The fixture is a synthetic two-channel signal in six recordings of 90 windows (blocks of 32 samples, referred to by index), with three
-// states, and a model with random weights. Recordings a and d are held out from training. The argument of `channels`, `features`,
-// `encoder` and `classifier` is the smoothing factor (0 for none); the second argument of `encoder` selects ternary output.
+// states, and a model with random weights. Recordings a and d are held out from training. A model offers each window as samples
+// (`channels`), features, a vector (`encoder`) or state probabilities (`classifier`); each takes an exponential smoothing factor.
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -11,6 +11,8 @@ import { stateOfValue } from "../../../../models/base/signal-windows.ts";
 import { formatModelFile, parseModelFile } from "../../../../models/encoder/trained/model-file.ts";
 import { buildEncoder, isHeldOut, madeUpSensor, randomModel, sampleOf } from "../../../support/made-up-models.ts";
 
+const UNSMOOTHED = 0;
+const [TERNARY, NOT_TERNARY] = [true, false];
 const WINDOWS = Array.from({ length: 120 }, (_, window) => window);
 
 function encoderFor(changes = {}, sensor = madeUpSensor()) {
@@ -57,10 +59,11 @@ describe("a trained encoder", () => {
     const sensor = madeUpSensor();
     const text = randomModel(sensor);
     sensor.reads.clear();
+    // An equal text, but another string.
     const [one, other] = [buildEncoder(sensor, text), buildEncoder(sensor, ` ${text}`.slice(1))];
     expect(other.encode(5)).toBe(one.encode(5));
-    other.windowModel.encoder(0, true).encode(5);
-    other.windowModel.classifier(0).probabilities(5);
+    other.windowModel.encoder(UNSMOOTHED, TERNARY).encode(5);
+    other.windowModel.classifier(UNSMOOTHED).probabilities(5);
     // Window 5 was read once, and no other window was read.
     expect([...sensor.reads]).toEqual([[5, 1]]);
     expect(one.recognise(one.encode(5).components.slice())).toBe(one.encode(5));
@@ -70,7 +73,7 @@ describe("a trained encoder", () => {
     "gives the same encoding from transmitted samples: %j",
     (changes) => {
       const encoder = encoderFor(changes);
-      const { describe } = encoder.windowModel.channels(0);
+      const { describe } = encoder.windowModel.channels(UNSMOOTHED);
       for (const window of WINDOWS)
         expect(encoder.encodeSamples(describe(window).slice())).toBe(encoder.encode(window));
       expect(new Set(WINDOWS.map((window) => encoder.encode(window))).size).toBeGreaterThan(100);
@@ -89,13 +92,13 @@ describe("a trained encoder", () => {
     let [features, vector] = [[], []];
     for (const window of WINDOWS) {
       const mix = (past, now) => now.map((one, i) => (window % 90 === 0 ? one : 0.7 * past[i] + 0.3 * one));
-      features = mix(features, [...model.features(0).describe(window)]);
-      vector = mix(vector, direction(model.encoder(0, false).encode(window).components));
+      features = mix(features, [...model.features(UNSMOOTHED).describe(window)]);
+      vector = mix(vector, direction(model.encoder(UNSMOOTHED, NOT_TERNARY).encode(window).components));
       // The tolerance is a little above the 0.5 of rounding to integers.
       for (const [i, one] of model.features(0.7).describe(window).entries())
         expect(Math.abs(one - features[i])).toBeLessThan(0.57);
       const expected = Int8Array.from(vector, (one) => Math.round(127 * one));
-      expect(cosineDistance(model.encoder(0.7, false).encode(window).components, expected)).toBeLessThan(2e-4);
+      expect(cosineDistance(model.encoder(0.7, NOT_TERNARY).encode(window).components, expected)).toBeLessThan(2e-4);
     }
   });
 
@@ -105,7 +108,7 @@ describe("a trained encoder", () => {
     const windows = WINDOWS.slice(0, 20);
     const averages = [];
     for (const window of windows)
-      for (const [i, sample] of model.channels(0).describe(window).entries()) {
+      for (const [i, sample] of model.channels(UNSMOOTHED).describe(window).entries()) {
         const at = 2 * hop * window + i;
         averages[at] = at < 2 ? sample : 0.9 * averages[at - 2] + 0.1 * sample;
       }
@@ -118,7 +121,8 @@ describe("a trained encoder", () => {
     const [fast, slow, still] = encoderFor({ knownStates: ["still", "fast"] })
       .windowModel.classifier(0.5)
       .probabilities(40);
-    expect([slow, fast + still]).toEqual([0, expect.closeTo(1, 5)]);
+    expect(slow).toBe(0);
+    expect(fast + still).toBeCloseTo(1, 5);
   });
 
   it("decodes any components to a valid state", () => {
@@ -129,8 +133,8 @@ describe("a trained encoder", () => {
         fc.int8Array({ minLength: 8, maxLength: 8 }),
         (any, vector) => {
           for (const state of [
-            model.channels(0).classify(any),
-            model.features(0).classify(any),
+            model.channels(UNSMOOTHED).classify(any),
+            model.features(UNSMOOTHED).classify(any),
             stateOfValue(decode(vector)),
           ])
             expect([0, 1, 2]).toContain(state);
@@ -142,18 +146,25 @@ describe("a trained encoder", () => {
 
   it("declares more operations for each further stage, and only the networks' work for an accelerator", () => {
     const { windowModel: model, work } = encoderFor({ input: "features", filters: undefined });
-    const stages = [model.channels(0), model.features(0), { work }, model.classifier(0), model.classifier(0.5)];
-    const operations = stages.map((one) => one.work.operations);
-    expect(operations).toEqual([...new Set(operations)].sort((a, b) => a - b));
-    expect(stages.map((one) => one.work.forAccelerator)).toEqual([undefined, undefined, true, true, true]);
+    const stages = [
+      model.channels(UNSMOOTHED),
+      model.features(UNSMOOTHED),
+      { work },
+      model.classifier(UNSMOOTHED),
+      model.classifier(0.5),
+    ];
+    const operations = stages.map((stage) => stage.work.operations);
+    for (let i = 1; i < operations.length; i++) expect(operations[i]).toBeGreaterThan(operations[i - 1]);
+    expect(stages.map((stage) => stage.work.forAccelerator)).toEqual([undefined, undefined, true, true, true]);
   });
 });
 
 describe("a model file", () => {
   const text = randomModel(madeUpSensor());
-  const refusalOf = (...words) => {
+  /** The SettingError with which a model file is refused, or undefined if it is accepted. */
+  const refusalOf = (sensor, modelText, settings?) => {
     try {
-      buildEncoder(...words);
+      buildEncoder(sensor, modelText, settings);
     } catch (error) {
       if (error instanceof SettingError) return error;
       throw error;
@@ -167,21 +178,23 @@ describe("a model file", () => {
   });
 
   it.each([
-    // [text expected in the error, changes to the sensor, changes to the settings]
-    ["dimensions 8 instead of 9", {}, { dimensions: 9 }],
-    ["weights", {}, { weights: "int8" }],
-    ["knownStates", {}, { knownStates: ["fast", "slow"] }],
-    ["seed", {}, { seed: 2 }],
-    ["hidden", {}, { hidden: [13] }],
-    ["channels", { channels: ["y", "x"] }, {}],
-    ["rate", { rateHz: 20 }, {}],
-    ["window", { length: 40 }, {}],
-    ["states", { states: ["a", "b", "c"] }, {}],
-    ["training groups", { heldOut: "a" }, {}],
-    ["held-out group b", { heldOut: "abd" }, {}],
-    ["samples", { value: (window, ...rest) => sampleOf(window, ...rest) + Number(inTraining(window)) }, {}],
-    ["labels", { stateOf: (window) => (inTraining(window) ? -1 : Math.floor(window / 10) % 3) }, {}],
-  ])("is refused for a difference in %s", (difference, sensor, settings) => {
+    { difference: "dimensions 8 instead of 9", settings: { dimensions: 9 } },
+    { difference: "weights", settings: { weights: "int8" } },
+    { difference: "knownStates", settings: { knownStates: ["fast", "slow"] } },
+    { difference: "seed", settings: { seed: 2 } },
+    { difference: "hidden", settings: { hidden: [13] } },
+    { difference: "channels", sensor: { channels: ["y", "x"] } },
+    { difference: "rate", sensor: { rateHz: 20 } },
+    { difference: "window", sensor: { length: 40 } },
+    { difference: "states", sensor: { states: ["a", "b", "c"] } },
+    { difference: "training groups", sensor: { heldOut: "a" } },
+    { difference: "held-out group b", sensor: { heldOut: "abd" } },
+    {
+      difference: "samples",
+      sensor: { value: (window, ...rest) => sampleOf(window, ...rest) + Number(inTraining(window)) },
+    },
+    { difference: "labels", sensor: { stateOf: (window) => (inTraining(window) ? -1 : Math.floor(window / 10) % 3) } },
+  ])("is refused for a difference in $difference", ({ difference, sensor = {}, settings = {} }) => {
     expect(refusalOf(madeUpSensor(sensor), text, settings)).toMatchObject({
       path: "model",
       found: expect.stringContaining(difference),
@@ -218,7 +231,8 @@ describe("a model file", () => {
     );
     const property = fc.property(fc.constantFrom(...pathsOf(JSON.parse(text))), values, (path, value) => {
       const file = JSON.parse(text);
-      path.slice(0, -1).reduce((owner, name) => owner[name], file)[path.at(-1)] = value;
+      const owner = path.slice(0, -1).reduce((object, name) => object[name], file);
+      owner[path.at(-1)] = value;
       const damaged = JSON.stringify(file);
       if (refusalOf(sensor, damaged) === undefined)
         expect(outputsOf(buildEncoder(sensor, damaged), 3, 0.5).every(Number.isFinite)).toBe(true);

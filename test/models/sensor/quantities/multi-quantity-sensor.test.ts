@@ -1,5 +1,5 @@
 // A sensor with several quantities packs them into one number per sample (`numberOf`, `readingsOf`). `subjects` names the fault that
-// is active at each sample, or "" for none.
+// is active at each sample, or "" for none. `series` takes (node name, node index, RNG key, phase in µs, duration in µs).
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -19,7 +19,7 @@ const LOG = `timestamp,temperature,humidity,fault
 2026-01-01T00:04Z,31.25,61,leak
 2026-01-01T00:05Z,21.5,40,
 `;
-const two = [
+const TWO_QUANTITIES = [
   { name: "temperature", unit: "°C", range: [0, 100] },
   { name: "humidity", unit: undefined, range: [0, 100] },
 ];
@@ -29,10 +29,10 @@ const machine = {
   fault: { every: 2 * HOUR, lasts: 10 * MINUTE, shift: [0.1, 0.2], together: 0.5 },
 };
 const synthetic = (changes = {}) =>
-  sensors.quantities.build({ quantities: two, machine: { ...machine, ...changes } }, noFiles);
+  sensors.quantities.build({ quantities: TWO_QUANTITIES, machine: { ...machine, ...changes } }, noFiles);
 const log = (text = LOG, settings = {}) =>
   sensors.quantities.build(
-    { quantities: two, file: "a.csv", timestamp: "timestamp", event: "fault", speedup: 1, ...settings },
+    { quantities: TWO_QUANTITIES, file: "a.csv", timestamp: "timestamp", event: "fault", speedup: 1, ...settings },
     { text: () => text },
   );
 
@@ -73,7 +73,7 @@ describe("several quantities from a log", () => {
       path: "quantities",
       found: expect.stringContaining('"humidity"'),
     });
-    expect(thrownBy(() => sensors.quantities.build({ quantities: two }, noFiles))).toMatchObject({
+    expect(thrownBy(() => sensors.quantities.build({ quantities: TWO_QUANTITIES }, noFiles))).toMatchObject({
       path: "file",
       expected: expect.stringContaining("machine"),
     });
@@ -117,18 +117,23 @@ describe("the level-bundle encoder", () => {
       { dimensions: 384, ...settings },
       { key: streamKey("", "encoder"), earlyRange: undefined, quantities, ...context },
     );
-  const at = (...readings) => quantities!.numberOf(readings);
+  const packed = (...readings) => quantities!.numberOf(readings);
 
   it("maps the mean change of all quantities to a distance, from levels or from components", () => {
     const encoder = build();
-    const [a, b] = [encoder.encode(at(20, 50)), encoder.encode(at(40, 90))];
+    const [a, b] = [encoder.encode(packed(20, 50)), encoder.encode(packed(40, 90))];
     // The mean of 20 % and 40 % of the range.
     expect(encoder.distance(a, b)).toBeCloseTo(0.3, 1);
     expect(encoder.distance(a, { components: b.components })).toBeCloseTo(encoder.distance(a, b), 12);
     expect(encoder.distance(a, encoder.recognise(a.components.slice()))).toBe(0);
     const [temperature, humidity] = quantities!.readingsOf(encoder.decode(b.components));
-    expect([Math.abs(temperature! - 40) < 1.1, Math.abs(humidity! - 90) < 1.1]).toEqual([true, true]);
-    expect([encoder.decode(new Int8Array(384)), encoder.decode(new Int8Array(7))]).toEqual([Number.NaN, Number.NaN]);
+    expect(Math.abs(temperature! - 40)).toBeLessThan(1.1);
+    expect(Math.abs(humidity! - 90)).toBeLessThan(1.1);
+  });
+
+  it("decodes a zero vector, and one of the wrong length, to NaN", () => {
+    expect(build().decode(new Int8Array(384))).toBeNaN();
+    expect(build().decode(new Int8Array(7))).toBeNaN();
   });
 
   it("divides its dimensions equally, and rejects unsuitable settings and sensors", () => {

@@ -19,7 +19,7 @@ const RATE_HZ = 4000;
 const [BPFO, BPFI] = [3.5848, 5.4152];
 
 /** The RMS amplitude at a multiple of the shaft rate over twenty bursts, of the waveform or of its squared envelope. */
-function spectrumOf(machine, state, isEnvelope) {
+function spectrumOf(machine, state, { isEnvelope }) {
   const condition = { state, severity: 0.8, load: 0.6 };
   const bursts = Array.from({ length: 20 }, (_, burst) => {
     const samples = new Float32Array(2048);
@@ -46,9 +46,11 @@ describe("the vibration of a bearing", () => {
     const machine = drawMachine(streamKey(name, "sensor"));
     /** The orders at which the envelope spectrum is three times above its surroundings. */
     const linesOf = (state) => {
-      const at = spectrumOf(machine, state, true);
+      const amplitudeAt = spectrumOf(machine, state, { isEnvelope: true });
       const orders = [BPFO, 2 * BPFO, BPFO - 1, BPFI - 1, BPFI, BPFI + 1];
-      return orders.filter((order) => at(order) > 3 * Math.max(at(order - 0.35), at(order + 0.35)));
+      return orders.filter(
+        (order) => amplitudeAt(order) > 3 * Math.max(amplitudeAt(order - 0.35), amplitudeAt(order + 0.35)),
+      );
     };
 
     it("has envelope lines at BPFO and its harmonic, without sidebands, for an outer-race defect", () => {
@@ -60,15 +62,17 @@ describe("the vibration of a bearing", () => {
     });
 
     it("has no such line otherwise, and a stronger shaft tone when out of balance", () => {
-      expect([linesOf("healthy"), linesOf("imbalance")]).toEqual([[], []]);
-      // The waveform's spectrum (not the envelope's) at the shaft rate.
-      expect(spectrumOf(machine, "imbalance", false)(1)).toBeGreaterThan(3 * spectrumOf(machine, "healthy", false)(1));
+      expect(linesOf("healthy")).toEqual([]);
+      expect(linesOf("imbalance")).toEqual([]);
+      const shaftTone = (state) => spectrumOf(machine, state, { isEnvelope: false })(1);
+      expect(shaftTone("imbalance")).toBeGreaterThan(3 * shaftTone("healthy"));
     });
   });
 });
 
 describe("the bearing sensor", () => {
   const build = (settings = {}) => sensors.bearing.build(defaultsOf(sensors.bearing.parameters, settings), noFiles);
+  /** A hash of the samples of the bursts with these indices. */
   const digestOf = ({ signal }, windows) => {
     const [hash, samples] = [createHash("sha256"), new Float32Array(signal.length)];
     for (const window of windows) {
@@ -78,15 +82,16 @@ describe("the bearing sensor", () => {
     return hash.digest("hex").slice(0, 16);
   };
 
-  it("has all four states on both sides of the split, and is declared synthetic", () => {
+  it("has all four states in both training and held-out recordings, and is declared synthetic", () => {
     const { signal, signalLabels, assumptions } = build();
-    for (const side of [true, false]) {
-      const recordings = signal.recordings.filter(({ isHeldOut }) => isHeldOut === side);
+    for (const heldOut of [true, false]) {
+      const recordings = signal.recordings.filter(({ isHeldOut }) => isHeldOut === heldOut);
       const states = recordings.flatMap(({ first, count }) =>
         Array.from({ length: count }, (_, i) => signalLabels.stateOf(first + i)),
       );
       // 12 recordings are held out, and 24 are for training.
-      expect([recordings.length, new Set(states).size]).toEqual([side ? 12 : 24, 4]);
+      expect(recordings).toHaveLength(heldOut ? 12 : 24);
+      expect(new Set(states).size).toBe(4);
     }
     expect(assumptions(1).join()).toContain("synthetic");
   });
@@ -99,7 +104,7 @@ describe("the bearing sensor", () => {
   });
 
   it("refuses overlapping bursts and an oversized pool", () => {
-    expect(() => build({ every: 100_000 })).toThrow(/^every:/);
-    expect(() => build({ recorded: 1e6 * MINUTE })).toThrow(/^recorded:/);
+    expect(() => build({ every: 100_000 })).toThrow(expect.objectContaining({ path: "every" }));
+    expect(() => build({ recorded: 1e6 * MINUTE })).toThrow(expect.objectContaining({ path: "recorded" }));
   });
 });

@@ -1,7 +1,5 @@
-/**
- * The digest covers every observable event, in each node's order, and nothing else.
- * The digest is a hash of a run's events, kept in total, per node and per time window (WINDOW_US).
- */
+// The digest is a hash of a run's events, kept in total, per node and per time window (WINDOW_US).
+// It must cover every observable event, in each node's order, and nothing else. Events reach it through the `ObserverHub`.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NameIndex } from "../../models/base/name-index.ts";
@@ -22,8 +20,9 @@ interface ObservedEvent {
   readonly atUs: number;
   readonly node: number;
   readonly kind: "frame" | "copies" | "outcome" | "delivery" | "death";
-  readonly other: number;
+  readonly peer: number;
   readonly bytes: readonly number[];
+  /** Stands for the integer fields of each kind: a size, count, timestamp or outcome. */
   readonly number: number;
   readonly value: number;
 }
@@ -32,74 +31,82 @@ const anyEvent: fc.Arbitrary<ObservedEvent> = fc.record({
   atUs: fc.nat(END_US - 1),
   node: fc.nat(2),
   kind: fc.constantFrom("frame", "copies", "outcome", "delivery", "death"),
-  other: fc.nat(2),
+  peer: fc.nat(2),
   bytes: fc.array(fc.nat(255), { minLength: 1, maxLength: 9 }),
   number: fc.integer({ min: 1, max: 1e6 }),
   value: fc.double({ noNaN: true }),
 });
-const history = fc.array(anyEvent, { minLength: 1, maxLength: 12 });
+const anyHistory = fc.array(anyEvent, { minLength: 1, maxLength: 12 });
 
-function digestOf(all: readonly ObservedEvent[]): Digest {
+function digestOf(events: readonly ObservedEvent[]): Digest {
   const clock = { nowUs: 0 };
   const digest = new Digest(KEYS, WINDOW_US, END_US);
   const hub = new ObserverHub(clock, digest, KEYS, INDEX, []);
-  for (const one of all) {
-    clock.nowUs = one.atUs;
-    emitEvent(hub, one);
+  for (const event of events) {
+    clock.nowUs = event.atUs;
+    emitEvent(hub, event);
   }
   return digest;
 }
 
-function emitEvent(hub: ObserverHub, { node, kind, other, bytes, number, value }: ObservedEvent): void {
-  if (kind === "frame") hub.frameOnAir(node, 1, number, other, Uint8Array.from(bytes));
+function emitEvent(hub: ObserverHub, { node, kind, peer, bytes, number, value }: ObservedEvent): void {
+  const airtimeUs = 1;
+  const hops = 1 + (number % 3);
+  if (kind === "frame") hub.frameOnAir(node, airtimeUs, number, peer, Uint8Array.from(bytes));
   else if (kind === "copies") hub.copiesOnAir(node, number, number, number);
-  else if (kind === "outcome") hub.frameOutcome(node, other, number % 2 === 0 ? "received" : "link-loss");
-  else if (kind === "delivery") hub.delivered(node, NAMES[other], number, value, 1 + (number % 3));
+  else if (kind === "outcome") hub.frameOutcome(node, peer, number % 2 === 0 ? "received" : "link-loss");
+  else if (kind === "delivery") hub.delivered(node, NAMES[peer], number, value, hops);
   else hub.died(node);
 }
 
-const inOrder = (all: readonly ObservedEvent[]) => all.toSorted((x, y) => x.atUs - y.atUs);
+const sortedByTime = (events: readonly ObservedEvent[]) => events.toSorted((x, y) => x.atUs - y.atUs);
 const windowsOf = (digest: Digest) =>
   Array.from({ length: digest.windows }, (_, window) => digest.windowDigest(window));
 
 /** Mutations of one field of an event. */
-const CHANGES: { readonly [way: string]: (one: ObservedEvent) => ObservedEvent } = {
-  "its time": (one) => ({ ...one, atUs: one.atUs + 1 }),
-  "its node": (one) => ({ ...one, node: (one.node + 1) % 3 }),
-  "its peer": (one) => (one.kind === "copies" || one.kind === "death" ? one : { ...one, other: (one.other + 1) % 3 }),
-  "a bit of its bytes": (one) =>
-    one.kind === "frame" ? { ...one, bytes: [one.bytes[0] ^ 1, ...one.bytes.slice(1)] } : one,
-  "its number": (one) => (one.kind === "death" ? one : { ...one, number: one.number + 1 }),
-  "its value": (one) => (one.kind === "delivery" ? { ...one, value: one.value === 1.5 ? 2.5 : 1.5 } : one),
+const CHANGES: { readonly [way: string]: (event: ObservedEvent) => ObservedEvent } = {
+  "its time": (event) => ({ ...event, atUs: event.atUs + 1 }),
+  "its node": (event) => ({ ...event, node: (event.node + 1) % 3 }),
+  "its peer": (event) =>
+    event.kind === "copies" || event.kind === "death" ? event : { ...event, peer: (event.peer + 1) % 3 },
+  "a bit of its bytes": (event) =>
+    event.kind === "frame" ? { ...event, bytes: [event.bytes[0] ^ 1, ...event.bytes.slice(1)] } : event,
+  "its number": (event) => (event.kind === "death" ? event : { ...event, number: event.number + 1 }),
+  "its value": (event) => (event.kind === "delivery" ? { ...event, value: event.value === 1.5 ? 2.5 : 1.5 } : event),
 };
 
 describe("the digest", () => {
   it.each(Object.entries(CHANGES))("changes when one event differs in %s", (_, change) => {
     fc.assert(
-      fc.property(history, fc.nat(), (all, pick) => {
-        const at = pick % all.length;
-        const changed = change(all[at]);
-        fc.pre(JSON.stringify(changed) !== JSON.stringify(all[at]));
-        const other = all.map((one, i) => (i === at ? changed : one));
-        expect(digestOf(inOrder(other)).total()).not.toBe(digestOf(inOrder(all)).total());
+      fc.property(anyHistory, fc.nat(), (events, pick) => {
+        const at = pick % events.length;
+        const changed = change(events[at]);
+        fc.pre(JSON.stringify(changed) !== JSON.stringify(events[at]));
+        const other = events.map((event, i) => (i === at ? changed : event));
+        expect(digestOf(sortedByTime(other)).total()).not.toBe(digestOf(sortedByTime(events)).total());
       }),
     );
   });
 
   it("covers hop counts, header bytes, boots and deaths, but not counters", () => {
-    const one = (emit: (hub: ObserverHub) => void) => {
+    const digestAfter = (emit: (hub: ObserverHub) => void) => {
       const digest = new Digest(KEYS, WINDOW_US, END_US);
       emit(new ObserverHub({ nowUs: 5 }, digest, KEYS, INDEX, []));
       return digest.total();
     };
-    // The pairs below differ in the hop count (2, 3) and in the bytes on air (20, 21).
-    const frame = Uint8Array.of(1, 2, 3);
-    expect(one((hub) => hub.delivered(0, "a", 7, 1, 2))).not.toBe(one((hub) => hub.delivered(0, "a", 7, 1, 3)));
-    expect(one((hub) => hub.frameOnAir(0, 9, 20, 1, frame))).not.toBe(one((hub) => hub.frameOnAir(0, 9, 21, 1, frame)));
-    expect(one((hub) => hub.booted(0))).not.toBe(one(() => undefined));
-    expect(one((hub) => hub.booted(0))).not.toBe(one((hub) => hub.died(0)));
-    // Counters are not part of the digest.
-    expect(one((hub) => hub.noted(0, "duplicate"))).toBe(one(() => undefined));
+    const [node, peer, timestampMs, value, airtimeUs] = [0, 1, 7, 1, 9];
+    const withHops = (hops: number) => digestAfter((hub) => hub.delivered(node, "a", timestampMs, value, hops));
+    const withBytesOnAir = (bytes: number) =>
+      digestAfter((hub) => hub.frameOnAir(node, airtimeUs, bytes, peer, Uint8Array.of(1, 2, 3)));
+    const empty = digestAfter(() => undefined);
+    const withBoot = digestAfter((hub) => hub.booted(node));
+    const withDeath = digestAfter((hub) => hub.died(node));
+    const withCounter = digestAfter((hub) => hub.noted(node, "duplicate"));
+    expect(withHops(2)).not.toBe(withHops(3));
+    expect(withBytesOnAir(20)).not.toBe(withBytesOnAir(21));
+    expect(withBoot).not.toBe(empty);
+    expect(withBoot).not.toBe(withDeath);
+    expect(withCounter).toBe(empty);
   });
 
   it("hashes the current contents of a reused frame buffer", () => {
@@ -107,9 +114,10 @@ describe("the digest", () => {
       const clock = { nowUs: 5 };
       const digest = new Digest(KEYS, WINDOW_US, END_US);
       const hub = new ObserverHub(clock, digest, KEYS, INDEX, []);
-      hub.frameOnAir(0, 0, 3, 1, first);
+      const [node, airtimeUs, bytesOnAir, peer] = [0, 0, 3, 1];
+      hub.frameOnAir(node, airtimeUs, bytesOnAir, peer, first);
       clock.nowUs = 6;
-      hub.frameOnAir(0, 0, 3, 1, second(first));
+      hub.frameOnAir(node, airtimeUs, bytesOnAir, peer, second(first));
       return digest.total();
     };
     const overwriteInPlace = (before: Uint8Array) => before.fill(9);
@@ -122,8 +130,8 @@ describe("the digest", () => {
     fc.assert(
       fc.property(anyEvent, anyEvent, (x, y) => {
         const first = { ...x, atUs: 5, node: 0 };
-        const apart = { ...y, atUs: 5, node: 1 };
-        expect(digestOf([first, apart]).total()).toBe(digestOf([apart, first]).total());
+        const atOtherNode = { ...y, atUs: 5, node: 1 };
+        expect(digestOf([first, atOtherNode]).total()).toBe(digestOf([atOtherNode, first]).total());
         const second = { ...y, atUs: 5, node: 0 };
         fc.pre(digestOf([first]).nodeDigest(0) !== digestOf([second]).nodeDigest(0));
         expect(digestOf([first, second]).total()).not.toBe(digestOf([second, first]).total());
@@ -140,7 +148,7 @@ describe("the digest", () => {
           const calls: unknown[] = [];
           const observer: Observer = { frameOutcome: (...args) => calls.push(args) };
           emitAll(new ObserverHub({ nowUs }, digest, KEYS, INDEX, [observer]));
-          return [digest.total(), windowsOf(digest), calls];
+          return { total: digest.total(), windows: windowsOf(digest), calls };
         };
         const receivers = Int32Array.from(outcomes, ({ node }) => node);
         const numbers = Int32Array.from(outcomes, ({ number }) => number);
@@ -155,11 +163,11 @@ describe("the digest", () => {
 
   it("assigns each event to the window that contains its time, start inclusive", () => {
     fc.assert(
-      fc.property(history, anyEvent, fc.boolean(), (all, one, isAtEdge) => {
-        const atUs = isAtEdge ? one.atUs - (one.atUs % WINDOW_US) : one.atUs;
-        const before = all.filter((other) => other.atUs <= atUs);
-        const without = windowsOf(digestOf(inOrder(before)));
-        const withIt = windowsOf(digestOf([...inOrder(before), { ...one, atUs }]));
+      fc.property(anyHistory, anyEvent, fc.boolean(), (events, event, isAtEdge) => {
+        const atUs = isAtEdge ? event.atUs - (event.atUs % WINDOW_US) : event.atUs;
+        const before = events.filter((other) => other.atUs <= atUs);
+        const without = windowsOf(digestOf(sortedByTime(before)));
+        const withIt = windowsOf(digestOf([...sortedByTime(before), { ...event, atUs }]));
         const differing = withIt.flatMap((sum, window) => (sum === without[window] ? [] : [window]));
         expect(differing).toEqual([Math.floor(atUs / WINDOW_US)]);
       }),

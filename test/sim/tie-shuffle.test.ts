@@ -8,7 +8,7 @@ import { PLAIN, worldOf } from "../support/worlds.ts";
 const KEYS = Array.from({ length: 12 }, (_, index) => `${index}`);
 const GATEWAY = "node-0";
 
-/** Three nodes around a gateway claim leadership at the same time. */
+/** Three nodes claim leadership at the same time. Chords add to the lossless line 0 – 1 – 2 – 3, so each has a link to the gateway. */
 const spec = worldOf({
   ...PLAIN,
   nodes: 4,
@@ -19,7 +19,7 @@ const spec = worldOf({
 });
 
 /** The gateway's final leader, where `decide` chooses between the current leader and each new claim. */
-function leaderBy(decide: (present: string, claim: string) => string, tieShuffle: string | undefined): string {
+function leaderBy(decide: (current: string, claim: string) => string, tieShuffle: string | undefined): string {
   let leader = "";
   const protocol: Protocol = toyProtocol((host) => ({
     start() {
@@ -36,15 +36,15 @@ function leaderBy(decide: (present: string, claim: string) => string, tieShuffle
 
 describe("a run with shuffled ties", () => {
   it("exposes a protocol in which the first claim received wins", () => {
-    const first = (tieShuffle: string | undefined) => leaderBy((present) => present, tieShuffle);
-    expect(first(undefined)).toBe("node-1");
+    const firstClaimWins = (tieShuffle: string | undefined) => leaderBy((current) => current, tieShuffle);
+    expect(firstClaimWins(undefined)).toBe("node-1");
     // Each of the three nodes wins under some key.
-    expect(new Set(KEYS.map(first)).size).toBe(3);
-    for (const key of KEYS) expect(first(key)).toBe(first(key));
+    expect(new Set(KEYS.map(firstClaimWins)).size).toBe(3);
+    for (const key of KEYS) expect(firstClaimWins(key)).toBe(firstClaimWins(key));
   });
 
   it("does not affect a protocol in which the lowest name wins", () => {
-    const least = (tieShuffle: string | undefined) => leaderBy((...claims) => claims.sort()[0], tieShuffle);
-    for (const key of [undefined, ...KEYS]) expect(least(key)).toBe("node-1");
+    const lowestNameWins = (tieShuffle: string | undefined) => leaderBy((...claims) => claims.sort()[0], tieShuffle);
+    for (const key of [undefined, ...KEYS]) expect(lowestNameWins(key)).toBe("node-1");
   });
 });

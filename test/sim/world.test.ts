@@ -1,7 +1,6 @@
-/**
- * Invariants of small random networks of abstract links. `flooder(LIMIT, n)` floods each sample above LIMIT, at n CPU operations a sample.
- * A digest is a hash of a run's events, and `violationsOf` runs the simulator's invariant checks.
- */
+// Invariants of small random networks: `worldRecipe` draws 2 to 7 nodes with link loss, batteries and clock drift, `worldOf` turns that
+// into a specification, and a `World` simulates it. `flooder` floods each sample (uniform, 0 to 100) above a threshold.
+// A digest is a hash of a run's events. `violationsOf` runs a protocol and lists what the simulator's invariant checks find.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../sim/energy/ledger.ts";
@@ -13,7 +12,8 @@ import { broken, brokenObserver, violationsOf } from "../support/invariants.ts";
 import { flooder } from "../support/toy-protocols.ts";
 import { worldOf, worldRecipe } from "../support/worlds.ts";
 
-const LIMIT = 60;
+const THRESHOLD = 60;
+const CPU_OPERATIONS_PER_SAMPLE = 100_000;
 const RUNS = { numRuns: 60 };
 
 function run(spec: WorldSpec, protocol: Protocol, observers: readonly Observer[] = []): World {
@@ -26,11 +26,12 @@ function expectEnergyConserved(spec: WorldSpec, world: World): void {
   spec.nodes.forEach((node, index) => {
     const endUs = Math.min(world.diedUs[index], world.kernel.nowUs);
     const aliveUs = Math.max(0, endUs - node.bootUs);
-    const of = (state: PowerState) => world.ledger.residency(index, state, endUs);
+    const timeInUs = (state: PowerState) => world.ledger.residency(index, state, endUs);
     // The sleep current is a floor that is drawn throughout the uptime.
-    expect(of(POWER_STATE.sleep)).toBe(aliveUs);
-    expect(of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit)).toBe(aliveUs);
-    for (let state = 0; state < POWER_STATE_COUNT; state++) expect(of(state as PowerState)).toBeGreaterThanOrEqual(0);
+    expect(timeInUs(POWER_STATE.sleep)).toBe(aliveUs);
+    expect(timeInUs(POWER_STATE.listen) + timeInUs(POWER_STATE.sample) + timeInUs(POWER_STATE.transmit)).toBe(aliveUs);
+    for (let state = 0; state < POWER_STATE_COUNT; state++)
+      expect(timeInUs(state as PowerState)).toBeGreaterThanOrEqual(0);
     if (node.battery !== undefined) {
       const drawnC = world.chargeC(index, endUs);
       expect(drawnC).toBeLessThanOrEqual(node.battery.capacityC + 1e-7);
@@ -43,7 +44,7 @@ describe("every run", () => {
   it("delivers only what was sent, nothing twice, and time never runs backwards", () => {
     fc.assert(
       fc.property(worldRecipe, (recipe) => {
-        expect(violationsOf(worldOf(recipe), flooder(LIMIT, 100_000))).toEqual([]);
+        expect(violationsOf(worldOf(recipe), flooder(THRESHOLD, CPU_OPERATIONS_PER_SAMPLE))).toEqual([]);
       }),
       RUNS,
     );
@@ -53,7 +54,7 @@ describe("every run", () => {
     fc.assert(
       fc.property(worldRecipe, (recipe) => {
         const spec = worldOf(recipe);
-        expectEnergyConserved(spec, run(spec, flooder(LIMIT, 100_000)));
+        expectEnergyConserved(spec, run(spec, flooder(THRESHOLD, CPU_OPERATIONS_PER_SAMPLE)));
       }),
       RUNS,
     );
@@ -65,7 +66,7 @@ describe("every run", () => {
         const spec = worldOf(recipe);
         const counting: Observer = { frameOnAir: () => {}, delivered: () => {}, noted: () => {}, died: () => {} };
         const digests = [[], [], [counting], [counting, counting]].map((observers) => {
-          const world = run(spec, flooder(LIMIT), observers);
+          const world = run(spec, flooder(THRESHOLD), observers);
           return [world.digest.total(), ...spec.nodes.map((_, node) => world.digest.nodeDigest(node))];
         });
         for (const digest of digests) expect(digest).toEqual(digests[0]);
@@ -77,8 +78,9 @@ describe("every run", () => {
   it("keeps every node's digest when an isolated node is added", () => {
     fc.assert(
       fc.property(worldRecipe, (recipe) => {
-        const alone = run(worldOf(recipe), flooder(LIMIT));
-        const joined = run(worldOf(recipe, true), flooder(LIMIT));
+        const alone = run(worldOf(recipe), flooder(THRESHOLD));
+        const addsIsolatedNode = true;
+        const joined = run(worldOf(recipe, addsIsolatedNode), flooder(THRESHOLD));
         for (let node = 0; node < recipe.nodes; node++)
           expect(joined.digest.nodeDigest(node)).toBe(alone.digest.nodeDigest(node));
       }),
@@ -89,12 +91,13 @@ describe("every run", () => {
   it("has a different digest for a different seed if it involves randomness", () => {
     const recipe = fc.sample(worldRecipe, { seed: 1, numRuns: 1 })[0];
     const busy = { ...recipe, samples: 30, capacityC: 7200, loss: 0.2, bootSpreadUs: 1_000_000 };
-    expect(run(worldOf({ ...busy, seed: "a" }), flooder(LIMIT)).digest.total()).not.toBe(
-      run(worldOf({ ...busy, seed: "b" }), flooder(LIMIT)).digest.total(),
+    expect(run(worldOf({ ...busy, seed: "a" }), flooder(THRESHOLD)).digest.total()).not.toBe(
+      run(worldOf({ ...busy, seed: "b" }), flooder(THRESHOLD)).digest.total(),
     );
   });
 });
 
+// Deliberately faulty protocols: `inventor` delivers a message that was never sent, and `repeater` delivers each one twice.
 describe("the invariant checks", () => {
   const spec = worldOf({
     ...fc.sample(worldRecipe, { seed: 2, numRuns: 1 })[0],
@@ -110,15 +113,17 @@ describe("the invariant checks", () => {
   });
 
   it("detect an observer that draws random numbers", () => {
-    const meddler = (world: () => World): Observer => ({ frameOnAir: (node) => world().draws.next(node) });
-    const watched: World = new World(spec, broken.dicer, [meddler(() => watched)]);
+    // `dicer` broadcasts random numbers, so a draw by anything else changes its frames.
+    const drawingObserver = (world: () => World): Observer => ({ frameOnAir: (node) => world().draws.next(node) });
+    const watched: World = new World(spec, broken.dicer, [drawingObserver(() => watched)]);
     watched.run();
     expect(watched.digest.total()).not.toBe(run(spec, broken.dicer).digest.total());
   });
 
   it("detect a ledger that loses time", () => {
-    const world = run(spec, flooder(LIMIT));
+    const world = run(spec, flooder(THRESHOLD));
     expectEnergyConserved(spec, world);
+    // Takes 1 µs from the listening time of node 1.
     world.ledger.book(1, POWER_STATE.listen, -1);
     const uptimeUs = world.kernel.nowUs - spec.nodes[1].bootUs;
     expect(() => expectEnergyConserved(spec, world)).toThrow(

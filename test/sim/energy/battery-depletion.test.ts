@@ -13,8 +13,12 @@ const { cpuA, sleepA, operationsPerS, radios } = boardCatalogue.nrf52840;
 const { receiveA } = radios.ieee802154;
 const transmitA = new Map(radios.ieee802154.transmitA).get(0)!;
 
-/** A world with the given battery capacity and duration. */
-function world(recipe: Partial<WorldRecipe>, capacityC: number, durationUs: number): WorldSpec {
+/** Two nodes on a lossless link, with a linear battery at node 1. By default it takes one sample per second. */
+function twoNodes({
+  capacityC,
+  durationUs,
+  ...recipe
+}: Partial<WorldRecipe> & { capacityC: number; durationUs: number }): WorldSpec {
   const spec = worldOf({ ...PLAIN, ...recipe });
   const nodes = spec.nodes.map((node) =>
     node.isGateway ? node : { ...node, battery: createLinearBattery(capacityC) },
@@ -24,7 +28,7 @@ function world(recipe: Partial<WorldRecipe>, capacityC: number, durationUs: numb
 
 describe("battery depletion", () => {
   it("occurs after capacity ÷ current, to the microsecond, under a constant load", () => {
-    const spec = world({ samples: 0 }, 1, 400_000_000);
+    const spec = twoNodes({ samples: 0, capacityC: 1, durationUs: 400_000_000 });
     const run = new World(spec, silent(0));
     run.run();
     expect(run.diedUs[1]).toBe(Math.ceil((1 / receiveA) * 1e6));
@@ -34,7 +38,7 @@ describe("battery depletion", () => {
 
   it("occurs earlier with self-discharge, which is not counted as the node's consumption", () => {
     const leakA = receiveA / 10;
-    const spec = world({ samples: 0 }, 1, 400_000_000);
+    const spec = twoNodes({ samples: 0, capacityC: 1, durationUs: 400_000_000 });
     const battery = createLinearBattery(1, { leakA, shelfLifeS: 1e9 });
     const run = new World({ ...spec, nodes: spec.nodes.with(1, { ...spec.nodes[1], battery }) }, silent(0));
     run.runUntil(60_000_000);
@@ -47,6 +51,7 @@ describe("battery depletion", () => {
   });
 
   it("matches a load-by-load sum that includes suppressed samples", () => {
+    // Each sample keeps the CPU busy for 20 ms.
     const operations = 0.02 * operationsPerS;
     const sampleUs = 20_000;
     fc.assert(
@@ -54,20 +59,20 @@ describe("battery depletion", () => {
         fc.double({ min: 0.001, max: 0.5, noNaN: true }),
         fc.constantFrom(50_000, 333_333),
         (capacityC, periodUs) => {
-          const spec = world({ samples: 2000, periodUs }, capacityC, 200_000_000);
+          const spec = twoNodes({ samples: 2000, periodUs, capacityC, durationUs: 200_000_000 });
           const run = new World(spec, silent(operations));
           run.run();
-          // Reference: add up the loads one by one.
+          // Reference: in each period, subtract the charge of computing and then that of listening only.
           let leftC = capacityC;
           let diedUs = Number.NaN;
-          for (let k = 0; k < 2000 && Number.isNaN(diedUs); k++) {
+          for (let period = 0; period < 2000 && Number.isNaN(diedUs); period++) {
             for (const [currentA, spanUs] of [
               [receiveA + cpuA - sleepA, sampleUs],
               [receiveA, periodUs - sampleUs],
             ]) {
               const drawnC = (currentA * spanUs) / 1e6;
               if (drawnC >= leftC && Number.isNaN(diedUs))
-                diedUs = k * periodUs + (spanUs === sampleUs ? 0 : sampleUs) + (leftC / currentA) * 1e6;
+                diedUs = period * periodUs + (spanUs === sampleUs ? 0 : sampleUs) + (leftC / currentA) * 1e6;
               leftC -= drawnC;
             }
           }
@@ -79,20 +84,21 @@ describe("battery depletion", () => {
   });
 
   it("aborts a frame in mid-transmission, so that it is not received", () => {
-    const sends = toyProtocol((host) => ({
+    const sendsAfterOneSecond = toyProtocol((host) => ({
       onTimer: () => host.broadcast(new Uint8Array(100), 0),
       start: () => host.setTimer(1, 1_000_000),
     }));
     const airtimeUs = ((100 + 7 + 17) * 8 * 1e6) / 250_000; // with multicast IPv6, UDP and link-layer headers
     // One second of listening, and 101 % or 99 % of the frame.
-    const enough = receiveA * 1 + (transmitA * airtimeUs * 1.01) / 1e6;
-    const tooLittle = receiveA * 1 + (transmitA * airtimeUs * 0.99) / 1e6;
+    const enoughC = receiveA * 1 + (transmitA * airtimeUs * 1.01) / 1e6;
+    const tooLittleC = receiveA * 1 + (transmitA * airtimeUs * 0.99) / 1e6;
     for (const [capacityC, outcome] of [
-      [enough, "received"],
-      [tooLittle, "sender-died"],
+      [enoughC, "received"],
+      [tooLittleC, "sender-died"],
     ] as const) {
       const outcomes: string[] = [];
-      const run = new World(world({ samples: 0, bitRate: 250_000, latencyUs: [1, 1] }, capacityC, 3_000_000), sends, [
+      const spec = twoNodes({ samples: 0, bitRate: 250_000, latencyUs: [1, 1], capacityC, durationUs: 3_000_000 });
+      const run = new World(spec, sendsAfterOneSecond, [
         { frameOutcome: (_receiver, transmitter, _at, result) => transmitter === 1 && outcomes.push(result) },
       ]);
       run.run();
@@ -103,7 +109,7 @@ describe("battery depletion", () => {
 
   it("conserves charge: drawn plus remaining equals the capacity", () => {
     for (const capacityC of [0.01, 0.1, 7200]) {
-      const run = new World(world({ samples: 30 }, capacityC, 32_000_000), silent(1e6));
+      const run = new World(twoNodes({ samples: 30, capacityC, durationUs: 32_000_000 }), silent(1e6));
       run.run();
       const drawnC = run.chargeC(1, Math.min(run.diedUs[1], 32_000_000));
       expect(Math.abs(drawnC + run.depletion.remainingC(1)! - capacityC)).toBeLessThan(2e-8); // the charge of one µs

@@ -10,6 +10,7 @@ const BOARDS = [boardCatalogue.nrf52840, boardCatalogue.telosb].map(({ sleepA, r
   ...radios.ieee802154,
   sleepA,
 }));
+const TRANSMIT_POWER_DBM = 0;
 const PROCESSOR = { wakeUs: 0, operationsPerS: 1e6, bytesPerS: 1e6, sleepA: 1e-6, activeA: 3e-3 };
 
 /** Charge for one radio wake-up of the second node. */
@@ -20,7 +21,7 @@ type Inspector = (ledger: EnergyLedger, node: number, atUs: number) => void;
 interface Step {
   readonly node: number;
   readonly afterUs: number;
-  readonly what: "up" | "down" | "radio" | "power" | "book" | "wake";
+  readonly action: "up" | "down" | "radio" | "power" | "book" | "wake";
   readonly state: PowerState;
 }
 
@@ -28,35 +29,33 @@ interface Step {
 const step: fc.Arbitrary<Step> = fc.record({
   node: fc.nat(1),
   afterUs: fc.integer({ min: 0, max: 1e9 }),
-  what: fc.constantFrom<Step["what"]>("up", "down", "radio", "power", "book", "wake"),
+  action: fc.constantFrom<Step["what"]>("up", "down", "radio", "power", "book", "wake"),
   state: fc.constantFrom<PowerState>(POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit, POWER_STATE.off),
 });
 const anySteps = fc.array(step, { maxLength: 40 });
 
 /** Applies the steps to two nodes and inspects both after each step. */
 function replay(steps: readonly Step[], inspect: Inspector): void {
-  const ledger = new EnergyLedger(
-    BOARDS,
-    [PROCESSOR, PROCESSOR],
-    0,
-    (node) => node / 1000,
-    (node) => node * WAKE_C,
-  );
+  const channelChecksA = (node: number) => node / 1000;
+  const wakeUpC = (node: number) => node * WAKE_C;
+  const ledger = new EnergyLedger(BOARDS, [PROCESSOR, PROCESSOR], TRANSMIT_POWER_DBM, channelChecksA, wakeUpC);
   let nowUs = 0;
-  for (const { node, afterUs, what, state } of steps) {
+  for (const { node, afterUs, action, state } of steps) {
     nowUs += afterUs;
-    if (what === "up" && !ledger.isUp(node)) ledger.powerUp(node, nowUs);
-    else if (what === "down" && ledger.isUp(node)) ledger.powerDown(node, nowUs);
-    else if (what === "radio" && ledger.isUp(node)) ledger.setRadio(node, state, nowUs);
-    else if (what === "power" && ledger.radio(node) !== POWER_STATE.transmit) ledger.setPowerBelowFull(node, 5 * state);
-    else if (what === "book") ledger.book(node, POWER_STATE.cpu, afterUs);
-    else if (what === "wake") ledger.bookWakeUp(node);
-    for (const one of [0, 1]) inspect(ledger, one, nowUs + 17);
+    if (action === "up" && !ledger.isUp(node)) ledger.powerUp(node, nowUs);
+    else if (action === "down" && ledger.isUp(node)) ledger.powerDown(node, nowUs);
+    else if (action === "radio" && ledger.isUp(node)) ledger.setRadio(node, state, nowUs);
+    else if (action === "power" && ledger.radio(node) !== POWER_STATE.transmit)
+      ledger.setPowerBelowFull(node, 5 * state);
+    else if (action === "book") ledger.book(node, POWER_STATE.cpu, afterUs);
+    else if (action === "wake") ledger.bookWakeUp(node);
+    // Slightly later, so that the present state has already drawn some charge.
+    for (const inspected of [0, 1]) inspect(ledger, inspected, nowUs + 17);
   }
 }
 
 /** Total charge according to the meter, given the CPU's busy time. */
-const chargeC = (ledger: EnergyLedger, node: number, atUs: number, busyUs: number) => {
+const meteredC = (ledger: EnergyLedger, node: number, atUs: number, { busyUs }: { busyUs: number }) => {
   const computing = {
     readBusy: (_node: number, reading: ChargeReading) => {
       reading.busyUs = busyUs;
@@ -65,7 +64,7 @@ const chargeC = (ledger: EnergyLedger, node: number, atUs: number, busyUs: numbe
   return new ChargeMeter(ledger, computing).drawnC(node, atUs);
 };
 
-const summed = (ledger: EnergyLedger, node: number, atUs: number, busyUs: number) => {
+const sumOfStatesC = (ledger: EnergyLedger, node: number, atUs: number, { busyUs }: { busyUs: number }) => {
   let sumC = 0;
   for (let state = 0; state < POWER_STATE_COUNT; state++) {
     let stateC = ledger.stateChargeC(node, state as PowerState, atUs);
@@ -79,36 +78,37 @@ test("total charge equals the sum over power states exactly", () => {
   fc.assert(
     fc.property(anySteps, fc.nat(1e9), (steps, busyUs) => {
       replay(steps, (ledger, node, atUs) => {
-        expect(chargeC(ledger, node, atUs, busyUs)).toBe(summed(ledger, node, atUs, busyUs));
+        expect(meteredC(ledger, node, atUs, { busyUs })).toBe(sumOfStatesC(ledger, node, atUs, { busyUs }));
       });
     }),
   );
 });
 
 test("the comparison detects omitted CPU charge, and a node that is powered up draws more", () => {
-  replay([{ node: 1, afterUs: 1e6, what: "up", state: POWER_STATE.off }], (ledger, node, atUs) => {
-    expect(chargeC(ledger, node, atUs, 0)).not.toBe(summed(ledger, node, atUs, 1e6));
-    if (node === 1) expect(chargeC(ledger, 1, atUs, 0)).toBeGreaterThan(chargeC(ledger, 0, atUs, 0));
+  replay([{ node: 1, afterUs: 1e6, action: "up", state: POWER_STATE.off }], (ledger, node, atUs) => {
+    expect(meteredC(ledger, node, atUs, { busyUs: 0 })).not.toBe(sumOfStatesC(ledger, node, atUs, { busyUs: 1e6 }));
+    if (node === 1)
+      expect(meteredC(ledger, 1, atUs, { busyUs: 0 })).toBeGreaterThan(meteredC(ledger, 0, atUs, { busyUs: 0 }));
   });
 });
 
 test("a wake-up adds its charge to the listen state and takes no time", () => {
-  const wake: Step = { node: 1, afterUs: 0, what: "wake", state: POWER_STATE.off };
-  const drawnC = (steps: readonly Step[]) => {
+  const wake: Step = { node: 1, afterUs: 0, action: "wake", state: POWER_STATE.off };
+  const listeningOfNode1 = (steps: readonly Step[]) => {
     let [listenC, listenUs] = [0, 0];
     replay(steps, (ledger, node, atUs) => {
       if (node === 0) return;
       listenC = ledger.stateChargeC(1, POWER_STATE.listen, atUs);
       listenUs = ledger.residency(1, POWER_STATE.listen, atUs);
     });
-    return [listenC, listenUs];
+    return { listenC, listenUs };
   };
-  expect(drawnC([wake, wake, wake])).toEqual([3 * WAKE_C, 0]);
-  expect(drawnC([{ ...wake, node: 0 }])).toEqual([0, 0]);
+  expect(listeningOfNode1([wake, wake, wake])).toEqual({ listenC: 3 * WAKE_C, listenUs: 0 });
+  expect(listeningOfNode1([{ ...wake, node: 0 }])).toEqual({ listenC: 0, listenUs: 0 });
 });
 
 test("transmit current follows the transmit power setting", () => {
-  const ledger = new EnergyLedger(BOARDS, [PROCESSOR, PROCESSOR], 0, () => 0);
+  const ledger = new EnergyLedger(BOARDS, [PROCESSOR, PROCESSOR], TRANSMIT_POWER_DBM, () => 0);
   ledger.powerUp(1, 0);
   // One second each at full power, 20 dB below it, and full power again.
   const currentsA = [0, 20, 0].map((lessDb, second) => {
@@ -120,5 +120,5 @@ test("transmit current follows the transmit power setting", () => {
   const [full, weaker, again] = currentsA;
   expect(weaker).toBeLessThan(0.9 * full!);
   expect(again).toBe(full);
-  expect(chargeC(ledger, 1, 3e6, 0)).toBeCloseTo(full! + weaker! + again!, 12);
+  expect(meteredC(ledger, 1, 3e6, { busyUs: 0 })).toBeCloseTo(full! + weaker! + again!, 12);
 });

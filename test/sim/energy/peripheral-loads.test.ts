@@ -1,4 +1,6 @@
-/** Peripherals (`parts`) draw a steady current, and a further one for a while at each sample. Node 0 is the gateway and has none. */
+// Peripherals (`parts`) draw a steady current, and a further one for a while at each sample. Node 0 is the gateway and has none.
+// By default there is one other node, which samples once a second, always listens and never sends (`silent`).
+// KiBaM is the kinetic battery model, with an available and a bound well of charge. The digest is a hash of the run's events.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
@@ -14,13 +16,13 @@ import { PLAIN, type WorldRecipe, worldOf } from "../../support/worlds.ts";
 const { receiveA } = boardCatalogue.nrf52840.radios.ieee802154;
 const S = 1_000_000;
 
-function equipped(
+function networkWithParts(
   recipe: Partial<WorldRecipe>,
   parts: readonly PeripheralDraw[],
-  more: Partial<WorldSpec["nodes"][0]> = {},
+  nodeChanges: Partial<WorldSpec["nodes"][0]> = {},
 ) {
   const spec = worldOf({ ...PLAIN, ...recipe });
-  return { ...spec, nodes: spec.nodes.map((node) => (node.isGateway ? node : { ...node, parts, ...more })) };
+  return { ...spec, nodes: spec.nodes.map((node) => (node.isGateway ? node : { ...node, parts, ...nodeChanges })) };
 }
 
 function simulate(spec: WorldSpec, protocol = silent(0)): World {
@@ -68,7 +70,9 @@ describe("peripheral loads", () => {
         fc.double({ min: 0.001, max: 2, noNaN: true }),
         fc.constantFrom(500_000, S),
         (parts, capacityC, periodUs) => {
-          const spec = equipped({ samples: 2000, periodUs }, parts, { battery: createLinearBattery(capacityC) });
+          const spec = networkWithParts({ samples: 2000, periodUs }, parts, {
+            battery: createLinearBattery(capacityC),
+          });
           const world = simulate({ ...spec, durationUs: 1000 * S });
           expect(Math.abs(world.diedUs[1] - referenceDeathUs(parts, capacityC, periodUs))).toBeLessThanOrEqual(2);
         },
@@ -81,10 +85,11 @@ describe("peripheral loads", () => {
   });
 
   it("deplete a KiBaM battery equally with aggregated and per-sample events, within a fraction of one sample's charge", () => {
-    const cell = { capacityC: 200, availableFraction: 0.6, recoveryPerS: 0.001 };
-    const battery = createKibam(cell, { leakA: 0, shelfLifeS: 1e9 }, true);
+    const wells = { capacityC: 200, availableFraction: 0.6, recoveryPerS: 0.001 };
+    const isRechargeable = true;
+    const battery = createKibam(wells, { leakA: 0, shelfLifeS: 1e9 }, isRechargeable);
     const parts = [{ steadyA: 1e-4, sample: { currentA: 0.05, lastsUs: 30 * S } }];
-    const spec = equipped({ samples: 200, periodUs: 60 * S }, parts, { battery });
+    const spec = networkWithParts({ samples: 200, periodUs: 60 * S }, parts, { battery });
     const [aggregatedC, perSampleC] = [false, true].map((everySampleIsAnEvent) => {
       const world = simulate({ ...spec, everySampleIsAnEvent });
       return world.chargeC(1, world.diedUs[1]);
@@ -96,11 +101,11 @@ describe("peripheral loads", () => {
 
   it("draw a steady current while the node is up, plus a charge per sample", () => {
     const parts = [{ steadyA: 1e-4 }, { steadyA: 0, sample: { currentA: 5e-3, lastsUs: 300_000 } }];
-    const spec = equipped({ samples: 10 }, parts);
+    const spec = networkWithParts({ samples: 10 }, parts);
     const world = new World(spec, silent(0));
     world.runUntil(2_100_000);
     // Two samples are over, and the third is 0.1 s old.
-    expect(world.partsChargeC(1)).toBeCloseTo(2.1e-4 + 5e-3 * 0.7, 12);
+    expect(world.partsChargeC(1)).toBeCloseTo(1e-4 * 2.1 + 5e-3 * (0.3 + 0.3 + 0.1), 12);
     world.run();
     // Ten samples of 0.3 s each.
     expect(world.partsChargeC(1)).toBeCloseTo((1e-4 * spec.durationUs) / S + 5e-3 * 3, 12);
@@ -109,9 +114,10 @@ describe("peripheral loads", () => {
 
   it("change neither the traffic nor the other energy consumption", () => {
     const recipe = { samples: 30, nodes: 4, loss: 0.2 };
-    const [without, withParts] = [[], [{ steadyA: 0.01, sample: { currentA: 5e-3, lastsUs: S } }]].map((parts) =>
-      simulate(equipped(recipe, parts), flooder(50)),
-    );
+    const parts = [{ steadyA: 0.01, sample: { currentA: 5e-3, lastsUs: S } }];
+    const floodsHalfTheSamples = flooder(50);
+    const without = simulate(networkWithParts(recipe, []), floodsHalfTheSamples);
+    const withParts = simulate(networkWithParts(recipe, parts), floodsHalfTheSamples);
     expect(withParts.digest.total()).toEqual(without.digest.total());
     const nowUs = without.kernel.nowUs;
     expect(withParts.chargeC(1, nowUs) - withParts.partsChargeC(1)).toBeCloseTo(without.chargeC(1, nowUs), 12);
@@ -122,7 +128,7 @@ describe("peripheral loads", () => {
     const panel: Panel = { stepUs: S, restart: 0.2, currentA: (step) => (step % 10 >= 5 ? 0.05 : 0) };
     const parts = [{ steadyA: 0.005, sample: { currentA: 0.02, lastsUs: 300_000 } }];
     const battery = createLinearBattery(0.05);
-    const world = simulate({ ...equipped({ samples: 80 }, parts, { battery, panel }), durationUs: 90 * S });
+    const world = simulate({ ...networkWithParts({ samples: 80 }, parts, { battery, panel }), durationUs: 90 * S });
     const { depletion } = world;
     expect(depletion.outages.of(1).length).toBeGreaterThan(3);
     const balanceC = (drawnC: number) => 0.05 + depletion.harvestedC(1) - drawnC - depletion.remainingC(1)!;

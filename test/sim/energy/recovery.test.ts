@@ -1,7 +1,6 @@
-/**
- * Time of death under given load profiles, against a numerical integration that must leave no available charge at that time.
- * KiBaM is the kinetic battery model: charge flows from a bound well into an available well, and the node dies when the latter is empty.
- */
+// Time of death under repeating load profiles (`deathUs`), against a numerical integration (`availableAfter`) that must leave no
+// available charge at that time. KiBaM is the kinetic battery model: charge flows from a bound well into an available well, and the node
+// dies when the latter is empty. Far from depletion, the simulator averages the load over intervals of up to STRETCH_US.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
@@ -10,6 +9,7 @@ import { STRETCH_US } from "../../../sim/energy/battery-depletion.ts";
 import { availableAfter, deathUs, type LoadReporting, type Profile, type Wells } from "./profile.ts";
 
 const LARGEST_A = 0.02;
+const INTEGRATION_STEP_MS = 100;
 const FOREVER_US = 1e12;
 
 /** Error bound of `BatteryDepletion` for the available charge at death, plus the charge of 2 µs, C. */
@@ -22,17 +22,17 @@ function errorBoundC({ availableFraction, recoveryPerS }: Wells): number {
 function leftAtDeathC(wells: Wells, profile: Profile, reporting: LoadReporting = "always"): number {
   const died = deathUs(createKibam(wells), profile, FOREVER_US, reporting);
   expect(died).toBeLessThan(FOREVER_US);
-  return availableAfter(wells, profile, died, 100);
+  return availableAfter(wells, profile, died, INTEGRATION_STEP_MS);
 }
 
-const wellsOf = fc.record({
+const anyWells = fc.record({
   capacityC: fc.constantFrom(2, 10, 40),
   availableFraction: fc.constantFrom(0.2, 0.625, 0.9),
   recoveryPerS: fc.constantFrom(1 / 60, 1 / 600, 1 / 5208),
 });
-const currentOf = fc.constantFrom(1e-5, 0.001, 0.005, LARGEST_A);
-const profileOf = fc
-  .array(fc.record({ ms: fc.constantFrom(100, 300, 700, 1000, 5000, 60_000, 600_000), currentA: currentOf }), {
+const anyCurrentA = fc.constantFrom(1e-5, 0.001, 0.005, LARGEST_A);
+const anyProfile = fc
+  .array(fc.record({ ms: fc.constantFrom(100, 300, 700, 1000, 5000, 60_000, 600_000), currentA: anyCurrentA }), {
     minLength: 1,
     maxLength: 12,
   })
@@ -41,7 +41,7 @@ const profileOf = fc
 describe("a KiBaM battery", () => {
   it("is depleted within the error bound for any load profile", () => {
     fc.assert(
-      fc.property(wellsOf, profileOf, (wells, profile) => {
+      fc.property(anyWells, anyProfile, (wells, profile) => {
         expect(Math.abs(leftAtDeathC(wells, profile))).toBeLessThanOrEqual(errorBoundC(wells));
       }),
       { numRuns: 40 },
@@ -54,6 +54,7 @@ describe("a KiBaM battery", () => {
       { ms: 1_200_000, currentA: 1e-5 },
       { ms: 600_000, currentA: LARGEST_A },
     ];
+    // "near the end": load changes are reported to the battery only when it is almost empty.
     expect(Math.abs(leftAtDeathC(wells, profile, "near the end"))).toBeGreaterThan(10 * errorBoundC(wells));
     expect(Math.abs(leftAtDeathC(wells, profile))).toBeLessThanOrEqual(errorBoundC(wells));
   });
@@ -61,34 +62,38 @@ describe("a KiBaM battery", () => {
   it("treats self-discharge as an additional constant load", () => {
     const leakA = 1e-4;
     fc.assert(
-      fc.property(wellsOf, profileOf, (wells, profile) => {
+      fc.property(anyWells, anyProfile, (wells, profile) => {
         const died = deathUs(createKibam(wells, { leakA, shelfLifeS: 1e9 }), profile, FOREVER_US);
         const drawn = profile.map(({ ms, currentA }) => ({ ms, currentA: currentA + leakA }));
-        expect(Math.abs(availableAfter(wells, drawn, died, 100))).toBeLessThanOrEqual(errorBoundC(wells));
+        expect(Math.abs(availableAfter(wells, drawn, died, INTEGRATION_STEP_MS))).toBeLessThanOrEqual(
+          errorBoundC(wells),
+        );
       }),
       { numRuns: 20 },
     );
   });
 
   it("delivers more charge under an intermittent load (recovery effect)", () => {
-    const cell = { capacityC: 10, availableFraction: 0.5, recoveryPerS: 1 / 100 };
+    const wells = { capacityC: 10, availableFraction: 0.5, recoveryPerS: 1 / 100 };
     const loaded = { ms: 10_000, currentA: LARGEST_A };
-    const without = deathUs(createKibam(cell), [loaded], FOREVER_US);
-    const withRests = deathUs(createKibam(cell), [loaded, { ms: 90_000, currentA: 0 }], FOREVER_US);
-    // Time under load: every tenth stretch of 10 s is one of it.
+    const continuousUs = deathUs(createKibam(wells), [loaded], FOREVER_US);
+    const withRests = deathUs(createKibam(wells), [loaded, { ms: 90_000, currentA: 0 }], FOREVER_US);
+    // The load is on for the first 10 s of every 100 s.
     const underLoadUs = (died: number) => Math.floor(died / 100e6) * 10e6 + Math.min(died % 100e6, 10e6);
-    expect(underLoadUs(withRests)).toBeGreaterThan(1.2 * without);
-    expect(underLoadUs(withRests)).toBeLessThanOrEqual((cell.capacityC / LARGEST_A) * 1e6);
+    expect(underLoadUs(withRests)).toBeGreaterThan(1.2 * continuousUs);
+    expect(underLoadUs(withRests)).toBeLessThanOrEqual((wells.capacityC / LARGEST_A) * 1e6);
   });
 });
 
 describe("a linear battery", () => {
   it("is depleted within 2 µs of the time at which the drawn charge reaches its capacity", () => {
     fc.assert(
-      fc.property(fc.constantFrom(2, 10, 40), profileOf, (capacityC, profile) => {
+      fc.property(fc.constantFrom(2, 10, 40), anyProfile, (capacityC, profile) => {
         const died = deathUs(createLinearBattery(capacityC), profile, FOREVER_US);
         const wells: Wells = { capacityC, availableFraction: 1, recoveryPerS: 1 };
-        expect(Math.abs(availableAfter(wells, profile, died, 1e9))).toBeLessThanOrEqual(LARGEST_A * 2e-6);
+        // Without recovery, one integration step per load is exact.
+        const stepMs = 1e9;
+        expect(Math.abs(availableAfter(wells, profile, died, stepMs))).toBeLessThanOrEqual(LARGEST_A * 2e-6);
       }),
       { numRuns: 40 },
     );
@@ -101,23 +106,23 @@ describe("an instantaneous load", () => {
     { ms: 1000, currentA: 0.01 },
     { ms: 3_600_000, currentA: 0.005 },
   ];
-  const died = (atUs: number, chargeC: number) =>
+  const deathWithLoadUs = (atUs: number, chargeC: number) =>
     deathUs(createLinearBattery(1), profile, FOREVER_US, "always", new Map([[atUs, chargeC]]));
 
   it("advances depletion according to its charge, also if it empties the battery", () => {
     // At 5 mA, 0.005 C is 1 s of life and 0.25 C is 50 s. The last load exceeds what is left.
-    for (const [atUs, chargeC, diedUs] of [
-      [2_000_000, 0.005, 198_000_000],
-      [120_000_000, 0.25, 149_000_000],
-      [148_000_000, 0.25, 149_000_000],
-      [198_000_000, 0.25, 198_000_000],
-    ] as const) {
-      expect(Math.abs(died(atUs, chargeC) - diedUs)).toBeLessThanOrEqual(1);
+    for (const { atUs, chargeC, diedUs } of [
+      { atUs: 2_000_000, chargeC: 0.005, diedUs: 198_000_000 },
+      { atUs: 120_000_000, chargeC: 0.25, diedUs: 149_000_000 },
+      { atUs: 148_000_000, chargeC: 0.25, diedUs: 149_000_000 },
+      { atUs: 198_000_000, chargeC: 0.25, diedUs: 198_000_000 },
+    ]) {
+      expect(Math.abs(deathWithLoadUs(atUs, chargeC) - diedUs)).toBeLessThanOrEqual(1);
     }
   });
 
   it("postpones depletion if its charge is negative (a refund)", () => {
     for (const atUs of [2_000_000, 120_000_000, 198_000_000])
-      expect(Math.abs(died(atUs, -0.005) - 200_000_000)).toBeLessThanOrEqual(1);
+      expect(Math.abs(deathWithLoadUs(atUs, -0.005) - 200_000_000)).toBeLessThanOrEqual(1);
   });
 });

@@ -8,7 +8,7 @@ import { World } from "../../../sim/world.ts";
 import { radioWorldOf } from "../../support/radio-worlds.ts";
 import { silent } from "../../support/toy-protocols.ts";
 
-const UC = 1e6;
+const UC_PER_C = 1e6;
 const RADIO = nrf52840.radios.ieee802154;
 const POLLS = 60;
 const MINUTE_US = POLLS * 1_000_000;
@@ -47,16 +47,17 @@ function minuteOfPollsUc(frameWorkUs = RADIO.frameWorkUs): { minuteUc: number; p
   const world = new World({ ...spec, nodes, durationUs: MINUTE_US + 100_000 }, silent(0));
   world.run();
   const longerUc = POLLS * THREAD_BYTES * BYTE_US * (TRANSMIT_A - nrf52840.sleepA);
-  const sleepUc = world.stateChargeC(1, POWER_STATE.sleep, world.kernel.nowUs) * UC;
-  const pollsUc = world.chargeC(1, world.kernel.nowUs) * UC - sleepUc + longerUc;
+  const sleepUc = world.stateChargeC(1, POWER_STATE.sleep, world.kernel.nowUs) * UC_PER_C;
+  const pollsUc = world.chargeC(1, world.kernel.nowUs) * UC_PER_C - sleepUc + longerUc;
   return { minuteUc: pollsUc + nrf52840.sleepA * MINUTE_US, pollUc: pollsUc / POLLS };
 }
 
 test("an idle CSL window costs the 14.2 µC from which the CPU time was derived", () => {
   // OpenThread, `CslReceiver::DetermineWindow`, with the SDK's settings: 20 ppm each side, synchronised up to 19 s ago.
+
   const guardUs = 40e-6 * 10e6 + 2 * 120;
   const windowUs = 2 * guardUs + 104;
-  const receptionUc = frameWakeC(nrf52840, 0) * UC + windowUs * (RADIO.receiveA - nrf52840.sleepA);
+  const receptionUc = frameWakeC(nrf52840, 0) * UC_PER_C + windowUs * (RADIO.receiveA - nrf52840.sleepA);
   expect(receptionUc).toBeCloseTo(14.2, 1);
 });
 

@@ -1,4 +1,6 @@
-/** Invariants of small random networks with node outages, for every protocol. */
+// Invariants of small random networks with one to six random node outages, for every protocol. `worldRecipe` draws a network of abstract
+// links, and `radioRecipe` one of IEEE 802.15.4 radios; `withWindows` makes its leaves use CSL. `violationsOf` runs a protocol and lists
+// what the simulator's invariant checks find, such as a duplicate delivery or charge that is unaccounted for.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
@@ -13,7 +15,7 @@ import { hoarder } from "../../support/toy-protocols.ts";
 import { PLAIN, type WorldRecipe, worldOf, worldRecipe } from "../../support/worlds.ts";
 
 const RUNS = { numRuns: 6 };
-/** Its sealer keeps state for each of a session's up to 1,000 streams (session.ts). */
+/** Exempt from the growth check: its encryption keeps state for each of a session's up to 1,000 streams (session.ts). */
 const GROWS_FOR_LONG = "latent-stream, sealed";
 /** One protocol of each kind, since duty cycling is independent of the protocol. */
 const OVER_RADIO = ["resonance, own", "resonance, tree", "resonance-por", "mqtt-sn", "coap, confirmable"];
@@ -22,15 +24,16 @@ const OVER_RADIO = ["resonance, own", "resonance, tree", "resonance-por", "mqtt-
 function loraWorldOf(recipe: WorldRecipe, spreadingFactor: number, retries: number | undefined): WorldSpec {
   const { durationUs, nodes } = worldOf({ ...recipe, periodUs: recipe.periodUs * 10 });
   const changes = { modulation: { ...FAST, spreadingFactor }, ...(retries !== undefined && { retries }) };
-  const spec = loraWorld(recipe.nodes, (a, b) => (Math.abs(a - b) < 3 ? 10 : undefined), changes, durationUs);
+  const snrDb = (from: number, to: number) => (Math.abs(from - to) < 3 ? 10 : undefined);
+  const spec = loraWorld(recipe.nodes, snrDb, changes, durationUs);
   return { ...spec, seed: recipe.seed, nodes: nodes.map((node, i) => ({ ...node, board: spec.nodes[i].board })) };
 }
 
 describe.each(Object.entries(PROTOCOLS))("%s with node outages", (name, protocol) => {
   it("keeps the delivery and energy invariants", () => {
     fc.assert(
-      fc.property(worldRecipe, outages, (recipe, drawn) => {
-        expect(violationsOf(withOutages(worldOf(recipe), drawn), protocol)).toEqual([]);
+      fc.property(worldRecipe, outages, (recipe, drawnOutages) => {
+        expect(violationsOf(withOutages(worldOf(recipe), drawnOutages), protocol)).toEqual([]);
       }),
       RUNS,
     );
@@ -43,8 +46,10 @@ describe.each(Object.entries(PROTOCOLS))("%s with node outages", (name, protocol
         outages,
         fc.constantFrom(7, 11),
         fc.constantFrom(undefined, 2),
-        (recipe, drawn, factor, retries) => {
-          expect(violationsOf(withOutages(loraWorldOf(recipe, factor, retries), drawn), protocol)).toEqual([]);
+        (recipe, drawnOutages, spreadingFactor, retries) => {
+          expect(
+            violationsOf(withOutages(loraWorldOf(recipe, spreadingFactor, retries), drawnOutages), protocol),
+          ).toEqual([]);
         },
       ),
       RUNS,
@@ -53,32 +58,33 @@ describe.each(Object.entries(PROTOCOLS))("%s with node outages", (name, protocol
 
   it("keeps the invariants with RPL", () => {
     fc.assert(
-      fc.property(worldRecipe, radioRecipe, outages, fc.boolean(), (links, radio, drawn, isCsl) => {
+      fc.property(worldRecipe, radioRecipe, outages, fc.boolean(), (links, radio, drawnOutages, isCsl) => {
         const leaves = radioWorldOf({ ...radio, listening: "always-on", sleepyLeaves: true });
         for (const spec of [worldOf(links), isCsl ? withWindows(leaves) : leaves])
-          expect(violationsOf({ ...withOutages(spec, drawn), routing: "rpl" }, protocol)).toEqual([]);
+          expect(violationsOf({ ...withOutages(spec, drawnOutages), routing: "rpl" }, protocol)).toEqual([]);
       }),
       RUNS,
     );
   });
 
   it.skipIf(name === GROWS_FOR_LONG)("keeps its state bounded", () => {
-    expect(growth(protocol)).toBeLessThan(1.5);
+    expect(stateGrowth(protocol)).toBeLessThan(1.5);
   });
 });
 
 it.each(OVER_RADIO)("%s keeps the invariants in every MAC mode", (name) => {
   fc.assert(
-    fc.property(radioRecipe, outages, fc.boolean(), (recipe, drawn, hasWindows) => {
-      const spec = radioWorldOf(hasWindows ? { ...recipe, listening: "always-on", sleepyLeaves: true } : recipe);
-      expect(violationsOf(withOutages(hasWindows ? withWindows(spec) : spec, drawn), PROTOCOLS[name])).toEqual([]);
+    fc.property(radioRecipe, outages, fc.boolean(), (recipe, drawnOutages, isCsl) => {
+      const spec = radioWorldOf(isCsl ? { ...recipe, listening: "always-on", sleepyLeaves: true } : recipe);
+      expect(violationsOf(withOutages(isCsl ? withWindows(spec) : spec, drawnOutages), PROTOCOLS[name])).toEqual([]);
     }),
     RUNS,
   );
 });
 
 /** Ratio of the total state size at the end to that at half time, when caches are already full. */
-function growth(protocol: Protocol): number {
+function stateGrowth(protocol: Protocol): number {
+  // `from` and `lasts` are fractions of the run.
   const spec = withOutages(worldOf({ ...PLAIN, nodes: 4, samples: 160, bitRate: 250_000, latencyUs: [1000, 9000] }), [
     { node: 0, from: 0.2, lasts: 0.02, keepsMemory: false },
     { node: 2, from: 0.3, lasts: 0.05, keepsMemory: true },
@@ -92,5 +98,5 @@ function growth(protocol: Protocol): number {
 }
 
 it("the growth check detects a protocol with unbounded state", () => {
-  expect(growth(hoarder)).toBeGreaterThan(1.5);
+  expect(stateGrowth(hoarder)).toBeGreaterThan(1.5);
 });

@@ -41,15 +41,15 @@ function missingOrigins(
   runText(JSON.stringify(scenario), [], {
     observers: (protocol, { world }) => {
       const names = world.nodes.filter(({ isGateway }) => !isGateway).map(({ name }) => name);
-      const left = new Set(names);
-      missing[protocol] = left;
+      const unheard = new Set(names);
+      missing[protocol] = unheard;
       const delivered = (_node: number, origin: string, _ms: number, _value: number, _hops: number, atUs: number) => {
-        if (atUs > HEALED_US && atUs < HEALED_US + withinUs) left.delete(origin);
+        if (atUs > HEALED_US && atUs < HEALED_US + withinUs) unheard.delete(origin);
       };
       return [{ delivered }];
     },
   });
-  return Object.fromEntries(Object.entries(missing).map(([protocol, left]) => [protocol, [...left]]));
+  return Object.fromEntries(Object.entries(missing).map(([protocol, unheard]) => [protocol, [...unheard]]));
 }
 
 const noneMissing = Object.fromEntries(Object.keys(PROTOCOLS).map((protocol) => [protocol, []]));

@@ -13,8 +13,10 @@ type Queue = Pick<
   "dueUs" | "timeOf" | "nodeOf" | "aOf" | "handleOf" | "push" | "cancel" | "peek" | "pop" | "size"
 >;
 
+const ANY_KIND = 7;
+
 /** The queue, its reference model, and the first difference between them. */
-class Pair {
+class QueueAndModel {
   difference: string | undefined;
   readonly model = new SortedArray();
   readonly handles: EventHandle[] = [];
@@ -27,7 +29,9 @@ class Pair {
   push(timeUs: number, node: number): void {
     const id = this.handles.length;
     this.queue.dueUs = timeUs;
-    this.handles.push(this.queue.handleOf(this.queue.push(node, 7, id, 0)));
+    // The id is the event's first argument, which `aOf` returns.
+    const slot = this.queue.push(node, ANY_KIND, id, 0);
+    this.handles.push(this.queue.handleOf(slot));
     this.model.add({ timeUs, node, id });
   }
 
@@ -35,11 +39,15 @@ class Pair {
     if (this.queue.cancel(this.handles[id]) !== this.model.cancel(id)) this.difference ??= `cancelling ${id}`;
   }
 
-  /** Fires at most `most` events before `endUs`. Each may schedule another, with a delay from `delaysUs`. */
-  fire(endUs: number, most: number, delaysUs: readonly number[] = []): void {
+  /** Fires up to `maxEvents` events before `endUs`. Each may schedule another, with a delay from `delaysUs`. */
+  fire({
+    endUs = Number.POSITIVE_INFINITY,
+    maxEvents = Number.POSITIVE_INFINITY,
+    delaysUs = [] as readonly number[],
+  } = {}): void {
     const { queue, model } = this;
     let left = Math.min(delaysUs.length, 40);
-    for (let fired = 0; fired < most; fired++) {
+    for (let fired = 0; fired < maxEvents; fired++) {
       const expected = model.next(endUs);
       const slot = queue.peek();
       const timeUs = slot >= 0 ? queue.timeOf(slot) : Number.POSITIVE_INFINITY;
@@ -58,7 +66,7 @@ class Pair {
 }
 
 const LAST_US = Number.MAX_SAFE_INTEGER;
-type Command = (pair: Pair) => void;
+type Command = (pair: QueueAndModel) => void;
 
 const delayUs = fc.oneof(
   fc.constant(0),
@@ -98,29 +106,38 @@ const command: fc.Arbitrary<Command> = fc.oneof(
   {
     weight: 2,
     arbitrary: fc.nat(30).map(
-      (most): Command =>
+      (maxEvents): Command =>
         (pair) =>
-          pair.fire(Number.POSITIVE_INFINITY, most),
+          pair.fire({ maxEvents }),
     ),
   },
   {
     weight: 2,
     arbitrary: fc.tuple(delayUs, fc.array(delayUs, { maxLength: 40 })).map(([span, delays]): Command => {
-      return (pair) => pair.fire(pair.model.nowUs + span, 200, delays);
+      return (pair) => pair.fire({ endUs: pair.model.nowUs + span, maxEvents: 200, delaysUs: delays });
     }),
   },
 );
 
+const pushEvent =
+  ({ timeUs, node = 0 }: { timeUs: number; node?: number }): Command =>
+  (pair) =>
+    pair.push(timeUs, node);
+
 function firstDifference(commands: readonly Command[], queue: Queue): string | undefined {
-  const pair = new Pair(queue);
+  const pair = new QueueAndModel(queue);
   for (const each of commands) each(pair);
-  pair.fire(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
+  pair.fire();
   return pair.difference;
 }
 
 /** The hold model (fire one event, schedule one), long enough for the queue to grow and retune. Returns the first difference. */
-function hold(queue: Queue, pending: number, events: number, delayOf: (draw: number) => number): string | undefined {
-  const pair = new Pair(queue);
+function hold(
+  queue: Queue,
+  { pending, events }: { pending: number; events: number },
+  delayOf: (draw: number) => number,
+): string | undefined {
+  const pair = new QueueAndModel(queue);
   let state = 1;
   const draw = (): number => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -128,14 +145,15 @@ function hold(queue: Queue, pending: number, events: number, delayOf: (draw: num
   };
   for (let i = 0; i < pending; i++) pair.push(delayOf(draw()), draw() % 4);
   for (let i = 0; i < events; i++) {
-    pair.fire(Number.POSITIVE_INFINITY, 1);
+    pair.fire({ maxEvents: 1 });
     pair.push(pair.model.nowUs + delayOf(draw()), (draw() >>> 8) % 4);
     if (i % 5 === 0) pair.cancel(draw() % pair.handles.length);
   }
-  pair.fire(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
+  pair.fire();
   return pair.difference;
 }
 
+// The argument of `new EventQueue` is its initial capacity; small ones make it grow and reuse slots.
 describe("EventQueue", () => {
   it("agrees with a sorted array under any pushes, bursts, cancellations, events that schedule others, and time limits", () => {
     fc.assert(
@@ -153,22 +171,22 @@ describe("EventQueue", () => {
     ["the same instant for all", (draw) => 1_000_000 - (draw % 1)],
     ["delays over fifteen decades", (draw) => Math.floor(2 ** (draw % 50) * (1 + (draw % 3) / 4))],
   ])("agrees with a sorted array while its buckets adapt to the load: %s", (_, delayOf) => {
-    expect(hold(new EventQueue(2), 60, 2000, delayOf)).toBeUndefined();
+    expect(hold(new EventQueue(2), { pending: 60, events: 2000 }, delayOf)).toBeUndefined();
   });
 
   it("agrees when a dense phase follows a sparse one and when thousands are cancelled", () => {
-    const pair = new Pair(new EventQueue(4));
+    const pair = new QueueAndModel(new EventQueue(4));
     for (let day = 0; day < 40; day++) pair.push(day * 86_400_000_000, day % 4);
-    pair.fire(Number.POSITIVE_INFINITY, 30);
+    pair.fire({ maxEvents: 30 });
     for (let i = 0; i < 3000; i++) pair.push(pair.model.nowUs + ((i * 7919) % 997), i % 4);
     for (let i = 0; i < 2500; i++) pair.cancel(40 + ((i * 31) % 3000));
     expect(pair.queue.size).toBe(pair.model.size);
-    pair.fire(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
+    pair.fire();
     expect(pair.difference).toBeUndefined();
   });
 
   it("the comparison detects a queue that fires simultaneous events in insertion order", () => {
-    const commands: Command[] = [(pair) => pair.push(5, 3), (pair) => pair.push(5, 1)];
+    const commands: Command[] = [pushEvent({ timeUs: 5, node: 3 }), pushEvent({ timeUs: 5, node: 1 })];
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
     class InsertionOrder extends EventQueue {
       constructor() {
@@ -180,7 +198,7 @@ describe("EventQueue", () => {
   });
 
   it("the comparison detects a queue that does not sort its buckets", () => {
-    const commands: Command[] = [(pair) => pair.push(200, 0), (pair) => pair.push(5, 0)];
+    const commands: Command[] = [pushEvent({ timeUs: 200 }), pushEvent({ timeUs: 5 })];
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
     class Unsorted extends EventQueue {
       override sink(): void {}
@@ -190,7 +208,7 @@ describe("EventQueue", () => {
 
   it("the comparison detects a queue that drops the events that overflow from an opened bucket into the heap", () => {
     // More simultaneous events than the 128 that insertion sort handles.
-    const commands = Array.from({ length: 200 }, (): Command => (pair) => pair.push(900, 0));
+    const commands = Array.from({ length: 200 }, () => pushEvent({ timeUs: 900 }));
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
     class DropsOverflow extends EventQueue {
       override open(ahead: number): void {
@@ -203,11 +221,7 @@ describe("EventQueue", () => {
 
   it("the comparison detects a ring that is one bucket too long", () => {
     // A capacity of 64 gives 512 buckets of 256 µs, so 131,072 µs is the first time beyond the ring.
-    const commands = [131_072, 0, 20_000].map(
-      (timeUs): Command =>
-        (pair) =>
-          pair.push(timeUs, 0),
-    );
+    const commands = [131_072, 0, 20_000].map((timeUs) => pushEvent({ timeUs }));
     expect(firstDifference(commands, new EventQueue(64))).toBeUndefined();
     class OffByOneRing extends EventQueue {
       /** Wraps the first bucket beyond the ring onto the ring's first bucket. */
@@ -259,18 +273,18 @@ describe("EventQueue", () => {
         return true;
       }
     }
-    const commands: Command[] = [(pair) => pair.push(5, 3), (pair) => pair.cancel(0)];
+    const commands: Command[] = [pushEvent({ timeUs: 5, node: 3 }), (pair) => pair.cancel(0)];
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
     expect(firstDifference(commands, new IgnoresCancel())).toBe("unexpected event");
   });
 
   it("does not let a stale handle cancel the event that took its slot", () => {
-    const pair = new Pair(new EventQueue(1));
+    const pair = new QueueAndModel(new EventQueue(1));
     pair.push(1, 0);
-    pair.fire(2, 1);
+    pair.fire({ endUs: 2, maxEvents: 1 });
     pair.push(2, 0);
     pair.cancel(0);
-    pair.fire(10, 5);
+    pair.fire({ endUs: 10, maxEvents: 5 });
     expect(pair.difference).toBeUndefined();
   });
 });

@@ -35,6 +35,21 @@ class KernelWithQueue extends Kernel {
   }
 }
 
+/** What a step does between events. Repeated entries are drawn more often. */
+const ACTIONS = [
+  "schedule few",
+  "schedule some",
+  "schedule many",
+  "burst",
+  "cancel some",
+  "cancel most",
+  "step",
+  "step",
+  "peek",
+  "run",
+  "run",
+] as const;
+
 /** Drives a kernel and its model with the same random operations, and records the first difference. */
 class ModelCheck {
   difference: string | undefined;
@@ -59,7 +74,7 @@ class ModelCheck {
       if (this.draw(4) === 0) this.load = this.draw(LOADS.length);
       if (this.draw(8) === 0) this.nodes = [1, 2, 5, 1000][this.draw(4)];
       this.budget = this.draw(300);
-      this.act(this.draw(11));
+      this.act(ACTIONS[this.draw(ACTIONS.length)]);
       this.compare("pending", this.kernel.pending, this.model.size);
     }
     this.budget = 0;
@@ -68,18 +83,24 @@ class ModelCheck {
     return this.difference;
   }
 
-  private act(what: number): void {
-    if (what <= 2) this.schedule(this.draw([40, 120, 400][what]));
-    else if (what === 3) this.burst(this.draw(500));
-    else if (what === 4) for (let left = this.draw(30); left >= 0; left--) this.cancel();
-    else if (what === 5) this.cancelMost();
-    else if (what <= 7) {
+  private act(action: (typeof ACTIONS)[number]): void {
+    if (action === "schedule few") this.schedule(this.draw(40));
+    else if (action === "schedule some") this.schedule(this.draw(120));
+    else if (action === "schedule many") this.schedule(this.draw(400));
+    else if (action === "burst") this.burst(this.draw(500));
+    else if (action === "cancel some") for (let left = this.draw(30); left >= 0; left--) this.cancel();
+    else if (action === "cancel most") this.cancelMost();
+    else if (action === "step") {
       for (let left = this.draw(200); left >= 0 && this.difference === undefined; left--) {
-        const isOne = this.model.size > 0;
-        this.compare("step", this.kernel.step(), isOne);
+        const hasEvent = this.model.size > 0;
+        this.compare("step", this.kernel.step(), hasEvent);
       }
-    } else if (what === 8) this.compare("next", this.kernel.nextTimeUs(), this.nextUs());
-    else this.runTo(Math.max(0, (this.model.at(this.draw(60))?.timeUs ?? this.kernel.nowUs) + this.draw(3) - 1));
+    } else if (action === "peek") this.compare("next", this.kernel.nextTimeUs(), this.nextUs());
+    else {
+      // Runs to within 1 µs of one of the next 60 events.
+      const eventUs = this.model.at(this.draw(60))?.timeUs ?? this.kernel.nowUs;
+      this.runTo(Math.max(0, eventUs + this.draw(3) - 1));
+    }
   }
 
   private schedule(count: number): void {
@@ -133,6 +154,7 @@ class ModelCheck {
     this.compare("node", node, expected.node);
     this.compare("event", id, expected.id);
     if (this.difference !== undefined) return;
+    // Half of the handlers schedule one or two events. Others schedule for the present instant, cancel, or query the kernel.
     const what = this.draw(12);
     if (what < 6 && this.budget > 0) {
       this.budget -= 2;
@@ -147,8 +169,8 @@ class ModelCheck {
     return this.model.at(0)?.timeUs ?? Number.POSITIVE_INFINITY;
   }
 
-  private compare<T>(what: string, is: T, expected: T): void {
-    if (is !== expected) this.difference ??= `${what}: ${is} instead of ${expected}`;
+  private compare<T>(what: string, actual: T, expected: T): void {
+    if (actual !== expected) this.difference ??= `${what}: ${actual} instead of ${expected}`;
   }
 
   /** A random integer below a bound: xorshift (Marsaglia, 2003), since thousands of draws per case are too many to shrink. */
@@ -190,7 +212,7 @@ describe("the kernel", () => {
     );
   });
 
-  class TooFar extends Kernel {
+  class RunsTooFar extends Kernel {
     override runUntil(endUs: number): void {
       super.runUntil(endUs + 1);
       this.nowUs = Math.max(this.nowUs - 1, endUs);
@@ -208,7 +230,7 @@ describe("the kernel", () => {
     }
   }
   it.each<[string, () => Kernel]>([
-    ["also fires what is due at the end of a run", () => new TooFar()],
+    ["also fires what is due at the end of a run", () => new RunsTooFar()],
     ["fires a node's last event first", () => new KernelWithQueue(new LastFirst(1))],
     ["forgets what lies far ahead when its queue grows", () => new KernelWithQueue(new DropsFarEvents(1))],
   ])("the comparison detects a kernel that %s", (_what, make) => {

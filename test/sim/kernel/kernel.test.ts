@@ -12,8 +12,9 @@ describe("Kernel", () => {
         const fired: { timeUs: number; node: number; id: number }[] = [];
         const kind = kernel.register("hold", (node, id) => {
           fired.push({ timeUs: kernel.nowUs, node, id });
-          const spawn = (id * 13) % 7;
-          if (id < 60 && spawn < 3) kernel.schedule(kernel.nowUs + spawn, node, kind, id + 100);
+          // Some events schedule a further one, 0 to 2 µs later, with an id from 100 on.
+          const delayUs = (id * 13) % 7;
+          if (id < 60 && delayUs < 3) kernel.schedule(kernel.nowUs + delayUs, node, kind, id + 100);
         });
         for (const [id, { timeUs, node }] of events.entries()) kernel.schedule(timeUs, node, kind, id);
         while (kernel.step());
@@ -82,28 +83,28 @@ describe("Kernel", () => {
   });
 
   it("treats events whose handles it stores in a typed array (a column) like ordinary events", () => {
-    const step = fc.record({ index: fc.nat(3), delayUs: fc.nat(30), what: fc.constantFrom("plan", "cancel", "run") });
+    const step = fc.record({ index: fc.nat(3), delayUs: fc.nat(30), action: fc.constantFrom("plan", "cancel", "run") });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
-        const [columned, plain] = [new Kernel(), new Kernel()];
+        const [withColumn, plain] = [new Kernel(), new Kernel()];
         const column = new Float64Array(4).fill(NO_EVENT);
         const handles = [NO_EVENT, NO_EVENT, NO_EVENT, NO_EVENT];
-        const [fired, wanted]: [number[], number[]] = [[], []];
-        const kind = columned.register("note", (_, id) => fired.push(columned.nowUs, id));
-        plain.register("note", (_, id) => wanted.push(plain.nowUs, id));
-        for (const [id, { index, delayUs, what }] of steps.entries()) {
-          if (what === "plan") {
-            columned.afterInto(column, index, delayUs, index, kind, id);
+        const [fired, firedByPlain]: [number[], number[]] = [[], []];
+        const kind = withColumn.register("note", (_, id) => fired.push(withColumn.nowUs, id));
+        plain.register("note", (_, id) => firedByPlain.push(plain.nowUs, id));
+        for (const [id, { index, delayUs, action }] of steps.entries()) {
+          if (action === "plan") {
+            withColumn.afterInto(column, index, delayUs, index, kind, id);
             handles[index] = plain.schedule(plain.nowUs + delayUs, index, kind, id);
-          } else if (what === "cancel") {
-            columned.cancelIn(column, index);
+          } else if (action === "cancel") {
+            withColumn.cancelIn(column, index);
             plain.cancel(handles[index]);
             expect(column[index]).toBe(NO_EVENT);
-          } else for (const kernel of [columned, plain]) kernel.runUntil(kernel.nowUs + delayUs);
-          expect(columned.pending).toBe(plain.pending);
+          } else for (const kernel of [withColumn, plain]) kernel.runUntil(kernel.nowUs + delayUs);
+          expect(withColumn.pending).toBe(plain.pending);
         }
-        for (const kernel of [columned, plain]) while (kernel.step());
-        expect(fired).toEqual(wanted);
+        for (const kernel of [withColumn, plain]) while (kernel.step());
+        expect(fired).toEqual(firedByPlain);
       }),
     );
     const kernel = new Kernel();

@@ -1,4 +1,5 @@
-/** Assertions that a protocol makes about itself. Failures are listed as [kind, name, node, time in s]; each run lasts 100 s. */
+// Assertions that a protocol makes about itself. `node` gives each node's callbacks; `check` sees the snapshots of all live nodes.
+// Each run lasts 100 s (S is one second in µs), on a lossless line whose gateway is node 0. The digest is a hash of the run's events.
 import { describe, expect, it } from "vitest";
 import { Assertions } from "../../../sim/node/assertions.ts";
 import { defineProtocol } from "../../../sim/protocol/custom/define-protocol.ts";
@@ -12,25 +13,27 @@ function outcomeOf(definition, { faults = [], nodes = 2, isChecked = true, ...re
   const world = new World({ ...worldOf({ ...PLAIN, nodes, ...recipe }), durationUs: 100 * S, faults }, protocol);
   const failures = [];
   if (isChecked)
-    world.assertions = new Assertions(world, (kind, name, node, atUs) => failures.push([kind, name, node, atUs / S]));
+    world.assertions = new Assertions(world, (kind, name, node, atUs) =>
+      failures.push({ kind, name, node, atS: atUs / S }),
+    );
   world.run();
   world.assertions?.end();
   return { failures, timesTrue: Object.fromEntries(world.assertions?.timesTrue ?? []), digest: world.digest.total() };
 }
 
 /** Nodes whose state turns true and false in turn at the given times, in s. */
-const raised = (periods) => (host) => {
+const togglingAt = (toggleTimesS) => (host) => {
   let isRaised = false;
   return {
-    start: () => periods[host.name]?.forEach((atS, timer) => void host.setTimer(timer, atS * S)),
+    start: () => toggleTimesS[host.name]?.forEach((atS, timer) => void host.setTimer(timer, atS * S)),
     onTimer: (timer) => {
       isRaised = timer % 2 === 0;
     },
     snapshot: () => isRaised,
   };
 };
-const raisedCount = (nodes) => nodes.filter(({ state }) => state).length;
-const down = (node, atS) => ({ kind: "down", node, atUs: atS * S, isForGood: true });
+const countTrue = (nodes) => nodes.filter(({ state }) => state).length;
+const down = ({ node, atS }) => ({ kind: "down", node, atUs: atS * S, isForGood: true });
 
 describe("a node's assertions", () => {
   it("report failures of always(), and count successes of sometimes()", () => {
@@ -43,7 +46,7 @@ describe("a node's assertions", () => {
       },
     });
     const { failures, timesTrue } = outcomeOf({ node }, { nodes: 3 });
-    expect(failures).toEqual([1, 2].map((at) => ["always", "gateway", at, 0]));
+    expect(failures).toEqual([1, 2].map((node) => ({ kind: "always", name: "gateway", node, atS: 0 })));
     expect(timesTrue).toEqual({ gateway: 1, never: 0 });
   });
 
@@ -58,19 +61,19 @@ describe("a node's assertions", () => {
 });
 
 describe("a network-wide check", () => {
-  const exclusive = (nodes, { always }) => always("one", raisedCount(nodes) <= 1);
+  const atMostOneTrue = (nodes, { always }) => always("one", countTrue(nodes) <= 1);
 
   it("detects a state that lasts one microsecond", () => {
     const failuresWith = (fromS) =>
-      outcomeOf({ node: raised({ "node-0": [1, 5], "node-1": [fromS, 9] }), check: exclusive }).failures;
+      outcomeOf({ node: togglingAt({ "node-0": [1, 5], "node-1": [fromS, 9] }), check: atMostOneTrue }).failures;
     expect(failuresWith(5)).toEqual([]);
-    expect(failuresWith(4.999999)).toEqual([["always", "one", 1, 4.999999]]);
+    expect(failuresWith(4.999999)).toEqual([{ kind: "always", name: "one", node: 1, atS: 4.999999 }]);
   });
 
   it("leaves out nodes that are down", () => {
-    const definition = { node: raised({ "node-0": [1], "node-1": [5] }), check: exclusive };
-    expect(outcomeOf(definition, { faults: [down(0, 3)] }).failures).toEqual([]);
-    expect(outcomeOf(definition).failures[0]).toEqual(["always", "one", 1, 5]);
+    const definition = { node: togglingAt({ "node-0": [1], "node-1": [5] }), check: atMostOneTrue };
+    expect(outcomeOf(definition, { faults: [down({ node: 0, atS: 3 })] }).failures).toEqual([]);
+    expect(outcomeOf(definition).failures[0]).toEqual({ kind: "always", name: "one", node: 1, atS: 5 });
   });
 
   it("does not run inside a callback, even when a full queue reports a drop there", () => {
@@ -93,7 +96,8 @@ describe("a network-wide check", () => {
       sometimes("nested", nodes.at(-1).state.drops > 0);
     };
     const { failures, timesTrue } = outcomeOf({ node, check }, { queueFrames: 1, bitRate: 5000 });
-    expect([failures, timesTrue.nested > 0]).toEqual([[], true]);
+    expect(failures).toEqual([]);
+    expect(timesTrue.nested).toBeGreaterThan(0);
   });
 
   it("changes no digest, even if it modifies the states", () => {
@@ -109,46 +113,49 @@ describe("a network-wide check", () => {
     let calls = 0;
     const check = (nodes, { always }) => {
       calls++;
-      always("none", raisedCount(nodes) === 0);
+      always("none", countTrue(nodes) === 0);
     };
-    const { failures } = outcomeOf({ node: raised({ "node-7": [99] }), check }, { nodes: 320, samples: 0 });
+    const { failures } = outcomeOf({ node: togglingAt({ "node-7": [99] }), check }, { nodes: 320, samples: 0 });
     // With 320 nodes, every tenth callback is checked: 32 of the boots, and then the final state.
-    expect([calls, failures]).toEqual([33, [["always", "none", 7, 100]]]);
+    expect(calls).toBe(33);
+    expect(failures).toEqual([{ kind: "always", name: "none", node: 7, atS: 100 }]);
   });
 
   it("needs snapshots", () => {
-    expect(() => outcomeOf({ node: () => ({}), check: exclusive })).toThrow("snapshot()");
+    expect(() => outcomeOf({ node: () => ({}), check: atMostOneTrue })).toThrow("snapshot()");
   });
 });
 
 describe("eventually", () => {
-  const check = (nodes, { eventually }) => eventually("calm", raisedCount(nodes) === 0, 10 * S);
-  // The deadlines, in s, that node-1 misses by staying true for over 10 s.
-  const lateAtS = (periods, faults = []) =>
-    outcomeOf({ node: raised({ "node-1": periods }), check }, { faults, nodes: 3 }).failures.map((one) => one[3]);
-  const jam = (atS, untilS) => {
+  const check = (nodes, { eventually }) => eventually("calm", countTrue(nodes) === 0, 10 * S);
+  // Node-1 toggles its state at the given times. Returns the deadlines that it misses by staying true for over 10 s; all in s.
+  const missedDeadlinesS = (toggleTimesS, faults = []) =>
+    outcomeOf({ node: togglingAt({ "node-1": toggleTimesS }), check }, { faults, nodes: 3 }).failures.map(
+      ({ atS }) => atS,
+    );
+  const jamBetween = (atS, untilS) => {
     const span = { nodes: [0], atUs: atS * S, untilUs: untilS * S };
     return { kind: "loss", ...span, others: "all", isInwards: true, isOutwards: false, share: 1 };
   };
 
   it("fails once for each period that is too long, even if no callback runs in it", () => {
-    expect(lateAtS([5, 15, 20, 30, 95])).toEqual([]);
-    expect(lateAtS([5, 16, 20, 30, 40])).toEqual([15, 50]);
+    expect(missedDeadlinesS([5, 15, 20, 30, 95])).toEqual([]);
+    expect(missedDeadlinesS([5, 16, 20, 30, 40])).toEqual([15, 50]);
   });
 
   it("restarts its time when a fault ends or a node fails", () => {
-    expect(lateAtS([5, 49], [jam(10, 20), jam(25, 40)])).toEqual([]);
-    expect(lateAtS([5], [jam(10, 20), jam(25, 40), jam(60, 70)])).toEqual([50]);
-    expect(lateAtS([5], [jam(10, Infinity)])).toEqual([]);
-    expect(lateAtS([5], [down(2, 12)])).toEqual([22]);
+    expect(missedDeadlinesS([5, 49], [jamBetween(10, 20), jamBetween(25, 40)])).toEqual([]);
+    expect(missedDeadlinesS([5], [jamBetween(10, 20), jamBetween(25, 40), jamBetween(60, 70)])).toEqual([50]);
+    expect(missedDeadlinesS([5], [jamBetween(10, Infinity)])).toEqual([]);
+    expect(missedDeadlinesS([5], [down({ node: 2, atS: 12 })])).toEqual([22]);
   });
 
   it("is met when the offending node goes down", () => {
-    expect(lateAtS([5], [down(1, 12)])).toEqual([]);
+    expect(missedDeadlinesS([5], [down({ node: 1, atS: 12 })])).toEqual([]);
   });
 
   it("needs a deadline", () => {
     const timeless = (_, { eventually }) => eventually("calm", true);
-    expect(() => outcomeOf({ node: raised({}), check: timeless })).toThrow("eventually()");
+    expect(() => outcomeOf({ node: togglingAt({}), check: timeless })).toThrow("eventually()");
   });
 });

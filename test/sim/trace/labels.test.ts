@@ -1,3 +1,5 @@
+// Labels of frames and timers in a trace. A trace is a run's event log: each row has a `name` (such as "frame on air"), a `node`, the
+// other node that it is `about`, the index of the row that is its `cause`, and a `label` with a `text` (such as "MQTT PUBLISH 3").
 import { describe, expect, it } from "vitest";
 import { defineProtocol } from "../../../sim/protocol/custom/define-protocol.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
@@ -18,8 +20,8 @@ sensor: { kind: vibration, every: 20 s }
 encoder: { kind: level-hdc, dimensions: 64, range: [20 Hz, 80 Hz] }
 audience: sink
 `;
-const lossy = (loss, retries = 0) =>
-  `${BASE}topology: { kind: line, gateway: first, link: { kind: lossy, retries: ${retries}, loss: ${loss} % } }\n`;
+const lossyLine = ({ lossPercent, retries = 0 }) =>
+  `${BASE}topology: { kind: line, gateway: first, link: { kind: lossy, retries: ${retries}, loss: ${lossPercent} % } }\n`;
 const WPAN = `${BASE.replace("nrf52840", "nrf52840, placement: { kind: grid, spacing: 10 m }")}radio: { kind: ieee802154 }\n`;
 
 function rowsOf(trace) {
@@ -31,17 +33,18 @@ function rowsOf(trace) {
 
 /** The rows of each protocol, and the result. */
 function traced(run) {
-  const all = [];
+  const rowsByProtocol = [];
   const write = (trace) => {
-    all.push(rowsOf(trace));
+    rowsByProtocol.push(rowsOf(trace));
     return new Uint8Array();
   };
   const result = run({ instruments: new Instruments({ trace: { rows: 8000, write } }) });
-  return { all, rows: all[0], result };
+  return { rowsByProtocol, rows: rowsByProtocol[0], result };
 }
 
 const tracedText = (text, set = []) => traced((options) => runText(text, set, options));
 const named = (rows, name) => rows.filter((row) => row.name === name);
+/** Frames and timers that have no label, or only a generic one. */
 const unnamed = (rows) =>
   rows.filter(
     ({ group, name, text }) =>
@@ -55,8 +58,9 @@ const shipped =
   (options) =>
     runShipped(name, set, options);
 const LORA = `${BASE.replace("nrf52840", "rak4631, placement: { kind: grid, spacing: 100 m }").replace("20 s", "60 s")}radio: { kind: lora }\n`;
+/** Runs that together use every built-in protocol. `ifKind` leaves out those of add-ons that are not installed. */
 const RUNS = [
-  text(`${lossy(10, 1)}protocols:
+  text(`${lossyLine({ lossPercent: 10, retries: 1 })}protocols:
   mqtt: { qos: 1 }
   mqtt-deadband: { delta: 1 Hz }
   mqtt-sn:
@@ -67,7 +71,12 @@ const RUNS = [
   resonance: { route: flood, forward: { kind: plumtree }, framing: v-frame }
   resonance-aligned:
 `),
-  ...ifKind("latent-stream", text(`${lossy(10, 1)}protocols: { latent-stream: { transport: quic, dimensions: 64 } }`)),
+  ...ifKind(
+    "latent-stream",
+    text(
+      `${lossyLine({ lossPercent: 10, retries: 1 })}protocols: { latent-stream: { transport: quic, dimensions: 64 } }`,
+    ),
+  ),
   text(`${WPAN}security: tls\nprotocols: { mqtt: , coap: , por: , resonance-por: }`.replace("3 min", "1 min")),
   text(`${LORA}protocols: { lorawan: ${hasKind("meshtastic") ? ", meshtastic: , meshcore: " : ""}}`),
   text(`${WPAN.replace("ieee802154", "ble")}protocols: { bluetooth-mesh: }`),
@@ -88,11 +97,11 @@ describe("the built-in protocols", () => {
   it("name every frame and timer, and give the result of an untraced run", () => {
     const kinds = new Set();
     for (const run of RUNS) {
-      const { all, result } = traced(run);
+      const { rowsByProtocol, result } = traced(run);
       expect(JSON.stringify(result)).toBe(JSON.stringify(run({})));
       Object.values(result.protocols).forEach(({ kind }, i) => {
-        expect([kind, unnamed(all[i])[0]]).toEqual([kind, undefined]);
-        if (named(all[i], "frame on air").length > 0) kinds.add(kind);
+        expect(unnamed(rowsByProtocol[i])[0], kind).toBeUndefined();
+        if (named(rowsByProtocol[i], "frame on air").length > 0) kinds.add(kind);
       });
     }
     const others = Object.keys(builtInCatalogues.protocols).filter((kind) => !kinds.has(kind));
@@ -102,9 +111,10 @@ describe("the built-in protocols", () => {
 });
 
 describe("TCP", () => {
-  const { rows } = tracedText(`${lossy(20)}protocols: { mqtt: { qos: 1 } }`);
+  const { rows } = tracedText(`${lossyLine({ lossPercent: 20 })}protocols: { mqtt: { qos: 1 } }`);
 
   it("counts a segment's retransmissions, each caused by an RTO", () => {
+    // Follows the causes back through RTO timers to the first transmission.
     const countAt = (row) => {
       const timer = rows[row.cause];
       if (timer.text !== "TCP RTO") return 0;
@@ -133,7 +143,9 @@ describe("TCP", () => {
 
 describe("the link layer", () => {
   it("numbers its retries, and an outcome has the label of its transmission", () => {
-    const { rows } = tracedText(`${lossy(30, 3)}protocols: { send-all: { route: tree } }`);
+    const { rows } = tracedText(
+      `${lossyLine({ lossPercent: 30, retries: 3 })}protocols: { send-all: { route: tree } }`,
+    );
     const attempts = new Map();
     for (const { cause, label } of named(rows, "frame on air").filter(({ label }) => !label.isLinkControl)) {
       const retry = attempts.get(cause) ?? 0;
@@ -175,7 +187,7 @@ describe("the link layer", () => {
 });
 
 describe("a user's protocol", () => {
-  const run = (frameName, timerName, trace) => {
+  const run = ({ frameName, timerName, trace }) => {
     const model = defineProtocol({
       summary: "Says hello.",
       traits: () => ({ frameName }),
@@ -191,24 +203,29 @@ describe("a user's protocol", () => {
   };
 
   it("names frames and timers, in one short line", () => {
-    const { rows } = run((bytes) => `HELLO\n\u001b${bytes[1]}`, "x".repeat(500), new Trace(999));
+    const { rows } = run({
+      frameName: (bytes) => `HELLO\n\u001b${bytes[1]}`,
+      timerName: "x".repeat(500),
+      trace: new Trace(999),
+    });
     expect(named(rows, "frame on air")[0].text).toBe("HELLO  7");
     expect(named(rows, "timer")[0].text).toHaveLength(80);
     expect(unnamed(rows)).toEqual([]);
   });
 
   it("need not name its frames or timers", () => {
-    const { rows } = run(undefined, undefined, new Trace(999));
+    const { rows } = run({ trace: new Trace(999) });
     expect(new Set(unnamed(rows).map(({ text }) => text))).toEqual(new Set([undefined, "data"]));
   });
 
   it("has frameName called only in a traced run, and cannot change the run through it", () => {
-    const untraced = run(() => expect.unreachable(), "hello");
-    expect(run((bytes) => `${bytes.fill(0)}`, "hello", new Trace(999)).digest).toBe(untraced.digest);
+    const untraced = run({ frameName: () => expect.unreachable(), timerName: "hello" });
+    const overwritesFrame = (bytes) => `${bytes.fill(0)}`;
+    expect(run({ frameName: overwritesFrame, timerName: "hello", trace: new Trace(999) }).digest).toBe(untraced.digest);
   });
 
   it("gets an error for a name that is not a string", () => {
-    expect(() => run(() => 5, "hello", new Trace(9))).toThrow(/frameName/);
-    expect(() => run(undefined, 5)).toThrow(/setTimer/);
+    expect(() => run({ frameName: () => 5, timerName: "hello", trace: new Trace(9) })).toThrow(/frameName/);
+    expect(() => run({ timerName: 5 })).toThrow(/setTimer/);
   });
 });

@@ -33,7 +33,8 @@ describe("Trace", () => {
     const kind = trace.kind("tick", "event");
     const rows = [10, 20, 30, 40, 50].map((timeUs) => trace.add(timeUs, 0, kind, NO_ROW, NOBODY, 0, 0));
     expect(rows).toEqual([0, 1, 2, NO_ROW, NO_ROW]);
-    expect([trace.length, trace.stoppedUs, trace.counts[kind]]).toEqual([3, 40, 5]);
+    expect(trace).toMatchObject({ length: 3, stoppedUs: 40 });
+    expect(trace.counts[kind]).toBe(5);
     expect(trace.row(2).timeUs).toBe(30);
   });
 
@@ -42,7 +43,9 @@ describe("Trace", () => {
     const kind = trace.kind("tick", "event");
     const rows = [10, 20, 30, 40, 50].map((timeUs) => trace.add(timeUs, 0, kind, NO_ROW, NOBODY, 0, 0));
     expect(rows).toEqual([NO_ROW, NO_ROW, 0, 1, 2]);
-    expect([trace.length, trace.stoppedUs, trace.counts[kind]]).toEqual([3, undefined, 5]);
+    expect(trace.length).toBe(3);
+    expect(trace.stoppedUs).toBeUndefined();
+    expect(trace.counts[kind]).toBe(5);
     expect([0, 30, 31, 50, 51].map((timeUs) => trace.firstFrom(timeUs))).toEqual([0, 0, 1, 2, 3]);
   });
 

@@ -1,4 +1,6 @@
-/** Traces of a flood of all samples above LIMIT. Each row names the row that caused it; in a "delivered" row, `a` is the hop count. */
+// Traces (event logs) of a protocol that floods all samples above LIMIT, on small random networks of abstract links or of radios.
+// Each row names the row that caused it, and `causalityViolations` lists impossible causes. A row is `about` another node or a message;
+// in a "delivered" row, `a` is the hop count. The digest is a hash of the run's events.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NO_ROW, Trace } from "../../../sim/trace/trace.ts";
@@ -34,42 +36,43 @@ describe.each([
       fc.property(specs, (spec) => {
         const plain = untraced(spec);
         const { world, trace } = traced(spec);
-        const cut = traced(spec, 5);
+        const truncated = traced(spec, 5);
         const profiled = traced({ ...spec, profileClock: () => 0 });
-        for (const other of [world, cut.world, profiled.world]) {
-          expect(other.digest.total()).toBe(plain.digest.total());
-          expect(other.kernel.fired).toBe(plain.kernel.fired);
+        for (const lastPublished of [world, truncated.world, profiled.world]) {
+          expect(lastPublished.digest.total()).toBe(plain.digest.total());
+          expect(lastPublished.kernel.fired).toBe(plain.kernel.fired);
         }
-        expect(cut.trace.counts).toEqual(trace.counts);
+        expect(truncated.trace.counts).toEqual(trace.counts);
       }),
       { numRuns },
     );
   });
 
   it("records every event once, and a valid cause for every row", () => {
-    let farthest = 0;
+    let mostHops = 0;
     fc.assert(
       fc.property(specs, (spec) => {
         const { world, trace } = traced(spec);
         const rows = rowsOf(trace);
         expect(rows.filter(({ group }) => group === "event")).toHaveLength(world.kernel.fired);
         expect(causalityViolations(rows)).toEqual([]);
-        for (const { name, a } of rows) if (name === "delivered") farthest = Math.max(farthest, a);
+        for (const { name, a } of rows) if (name === "delivered") mostHops = Math.max(mostHops, a);
       }),
       { numRuns },
     );
-    expect(farthest).toBeGreaterThan(1);
+    expect(mostHops).toBeGreaterThan(1);
   });
 });
 
 describe("recorded causes", () => {
+  // A lossless line of four nodes.
   const spec = worldOf({ ...PLAIN, nodes: 4, samples: 20, bitRate: 5000, queueFrames: 8, periodUs: 100_000 });
   const rows = rowsOf(traced(spec).trace);
 
   it("lead back from a delivery over every hop to the sample", () => {
-    const far = rows.findLast(({ name, a }) => name === "delivered" && a === 3);
+    const afterThreeHops = rows.findLast(({ name, a }) => name === "delivered" && a === 3);
     const names: string[] = [];
-    for (let row = far; row !== undefined; row = row.cause === NO_ROW ? undefined : rows[row.cause])
+    for (let row = afterThreeHops; row !== undefined; row = row.cause === NO_ROW ? undefined : rows[row.cause])
       names.push(row.name);
     const hop = ["frame queued", "frame on air", "received"];
     expect(names.reverse()).toEqual(["sample", "published", ...hop, ...hop, ...hop, "delivered"]);
@@ -77,20 +80,20 @@ describe("recorded causes", () => {
 
   it("fail the causality check if they are corrupted", () => {
     const receptions = rows.flatMap(({ name }, i) => (name === "received" ? [i] : []));
-    const at = receptions[receptions.length - 1];
+    const lastReception = receptions[receptions.length - 1];
     const mutations = [
-      { ...rows[at], cause: at },
-      { ...rows[at], cause: rows[rows[at].cause].cause },
-      { ...rows[at], cause: NO_ROW },
-      { ...rows[at], about: rows[at].node },
-      { ...rows[at], timeUs: 0 },
+      { ...rows[lastReception], cause: lastReception },
+      { ...rows[lastReception], cause: rows[rows[lastReception].cause].cause },
+      { ...rows[lastReception], cause: NO_ROW },
+      { ...rows[lastReception], about: rows[lastReception].node },
+      { ...rows[lastReception], timeUs: 0 },
     ];
-    for (const mutation of mutations) expect(causalityViolations(rows.with(at, mutation))).not.toEqual([]);
+    for (const mutation of mutations) expect(causalityViolations(rows.with(lastReception, mutation))).not.toEqual([]);
     const delivered = rows.findIndex(({ name }) => name === "delivered");
-    const other = rows.findLastIndex(({ name }) => name === "published");
-    expect(causalityViolations(rows.with(delivered, { ...rows[delivered], about: rows[other].about + 1 }))).not.toEqual(
-      [],
-    );
+    const lastPublished = rows.findLastIndex(({ name }) => name === "published");
+    expect(
+      causalityViolations(rows.with(delivered, { ...rows[delivered], about: rows[lastPublished].about + 1 })),
+    ).not.toEqual([]);
     expect(causalityViolations(rows.with(delivered, { ...rows[delivered], a: 9 }))).not.toEqual([]);
   });
 });

@@ -28,15 +28,15 @@ describe("batched readings", () => {
     const { alone, together } = runProtocols(
       `{ alone: { kind: ${kind}, ${setting} }, together: { kind: ${kind}, ${setting}, batch: 10 min } }`,
     );
-    const [one, many] = [alone.metrics, together.metrics];
+    const [unbatched, batched] = [alone.metrics, together.metrics];
     // The last batch may still wait when the run ends: up to 11 readings at each of 3 nodes.
-    expect(one.deliveries - many.deliveries).toBeLessThanOrEqual(3 * 11);
-    expect(many.deliveries).toBe(many.transmissions);
-    expect(many.bytesOnAir).toBeLessThan(0.85 * one.bytesOnAir);
+    expect(unbatched.deliveries - batched.deliveries).toBeLessThanOrEqual(3 * 11);
+    expect(batched.deliveries).toBe(batched.transmissions);
+    expect(batched.bytesOnAir).toBeLessThan(0.85 * unbatched.bytesOnAir);
     // The first reading of a batch waits for the whole 10 min.
-    expect(many.latencyS.max).toBeGreaterThan(590);
-    expect(many.latencyS.max).toBeLessThan(660);
-    expect(one.latencyS.max).toBeLessThan(60);
+    expect(batched.latencyS.max).toBeGreaterThan(590);
+    expect(batched.latencyS.max).toBeLessThan(660);
+    expect(unbatched.latencyS.max).toBeLessThan(60);
   });
 
   it("are sent as soon as the batch fills a packet", () => {
@@ -53,9 +53,9 @@ describe("batched readings", () => {
     ["send-all", "batchCountLimit", { readings: "60" }],
   ] as const)("have a note on the size limit of a %s batch", (kind, code, limit) => {
     const notes = (batch) => runProtocols(`{ ${kind}: { batch: ${batch} } }`)[kind].notes;
-    const batched = notes("3 h");
-    expect(messages.find(batched, "batching")).toEqual({ seconds: "10800" });
-    expect(messages.find(batched, code)).toEqual(limit);
+    const batchedNotes = notes("3 h");
+    expect(messages.find(batchedNotes, "batching")).toEqual({ seconds: "10800" });
+    expect(messages.find(batchedNotes, code)).toEqual(limit);
     expect(messages.find(notes("off"), "batching")).toBeUndefined();
   });
 
@@ -91,11 +91,11 @@ protocols:
   });
 
   it("are not flushed at a node whose own alarm limits are not crossed", () => {
-    const others = alarmMetrics(["audience.perNode=[{ node: node-1, alarm: { above: 1000 Hz } }]"]);
+    const withWideLimits = alarmMetrics(["audience.perNode=[{ node: node-1, alarm: { above: 1000 Hz } }]"]);
     for (const [i, { framesOnAir }] of alarmMetrics([]).entries())
-      expect(others[i]!.framesOnAir).toBeLessThan(framesOnAir);
+      expect(withWideLimits[i]!.framesOnAir).toBeLessThan(framesOnAir);
     // Per-node limits apply to every protocol, so all protocols miss the same number of events.
-    expect(new Set(others.map(({ missedEvents }) => missedEvents)).size).toBe(1);
+    expect(new Set(withWideLimits.map(({ missedEvents }) => missedEvents)).size).toBe(1);
   });
 
   it("do not update the deadband reference if the queue drops them", () => {
@@ -119,7 +119,7 @@ protocols:
     const form = fc.constantFrom("json", "compact", "binary");
     fc.assert(
       fc.property(fc.array(reading, { minLength: 1, maxLength: 9 }), form, fc.uint8Array(), (list, form, garbage) => {
-        const readings = list.map((one) => ({ ...one, origin: "n" }));
+        const readings = list.map((fields) => ({ ...fields, origin: "n" }));
         const payload = encodeReadings(readings, { form, decimals: 2, unit: "Hz" });
         expect(decodeReadings(payload, { form }, "n")).toEqual(readings);
         if (form !== "binary") expect(decodeReadings(payload.subarray(1), { form }, "n")).toBeUndefined();

@@ -1,3 +1,5 @@
+// A heartbeat is what a node sends when it has had nothing to report for the time `reporting.silence`; by default one hour.
+// In the metrics, `transmissions` counts the readings that nodes published, not frames.
 import { describe, expect, it } from "vitest";
 import { build } from "../../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
@@ -13,7 +15,7 @@ encoder: { kind: level-hdc, range: [0 Hz, 1000 Hz] }
 protocols:
   mqtt-deadband: { delta: 900 Hz }
   mqtt-sn: { delta: 900 Hz }
-  loose: { kind: mqtt-sn, qos: -1, delta: 900 Hz }
+  connectionless: { kind: mqtt-sn, qos: -1, delta: 900 Hz }
   coap: { delta: 900 Hz }
   deadband: { delta: 900 Hz }
   prediction: { delta: 900 Hz }
@@ -55,15 +57,16 @@ describe("the heartbeat interval", () => {
 
   it("is respected in a run", () => {
     const sent = (set: readonly string[]) =>
-      Object.entries(runText(QUIET, set).protocols).map(([name, { metrics }]) => [name, metrics.transmissions]);
+      Object.entries(runText(QUIET, set).protocols).map(
+        ([name, { metrics }]) => [name, metrics.transmissions] as const,
+      );
     // These send pings as heartbeats, which do not count as transmissions: only the two first readings do.
     const pinging = ["mqtt-deadband", "mqtt-sn"];
     // Two nodes, each with its first reading and one heartbeat per full hour after it.
-    for (const [name, transmissions] of sent([]))
-      expect([name, transmissions]).toEqual([name, pinging.includes(name as string) ? 2 : 8]);
+    for (const [name, transmissions] of sent([])) expect(transmissions, name).toBe(pinging.includes(name) ? 2 : 8);
     // Pings reach only the broker, so with other subscribers the heartbeat is a repeated reading.
     const toAll = sent(["audience=all", "protocols.coap={ kind: deadband, delta: 900 Hz }"]);
-    for (const [name, transmissions] of toAll) expect([name, transmissions]).toEqual([name, 8]);
+    for (const [name, transmissions] of toAll) expect(transmissions, name).toBe(8);
   });
 
   it("adds no messages if readings are sent at the same interval", () => {
@@ -71,9 +74,9 @@ describe("the heartbeat interval", () => {
       "sensor.every=1 h",
       "duration=10 h",
       "protocols.deadband.delta=0 Hz",
-      "protocols.loose={ kind: mqtt-sn, qos: -1 }",
+      "protocols.connectionless={ kind: mqtt-sn, qos: -1 }",
     ]);
-    for (const name of ["deadband", "loose"])
+    for (const name of ["deadband", "connectionless"])
       expect(hourly.protocols[name]!.metrics.transmissions).toBe(hourly.protocols[name]!.metrics.samples);
   });
 });
@@ -98,10 +101,12 @@ protocols:
 `;
 
   it("respect the scenario's minimum interval, except for alarms", () => {
-    const [close, apart] = [[], ["reporting.apart=5 min"]].map((set) => runText(BUSY, set).protocols);
-    for (const [name, { metrics }] of Object.entries(apart!)) {
-      const { transmissions, missedEvents } = close![name]!.metrics;
-      expect([name, metrics.missedEvents, missedEvents]).toEqual([name, 0, 0]);
+    const unlimited = runText(BUSY).protocols;
+    const limited = runText(BUSY, ["reporting.apart=5 min"]).protocols;
+    for (const [name, { metrics }] of Object.entries(limited)) {
+      const { transmissions, missedEvents } = unlimited[name]!.metrics;
+      expect(missedEvents, name).toBe(0);
+      expect(metrics.missedEvents, name).toBe(0);
       if (name === "send-all") expect(metrics.transmissions).toBe(transmissions);
       else expect(metrics.transmissions).toBeLessThan(0.3 * transmissions);
     }

@@ -20,11 +20,9 @@ describe("a node's name", () => {
       fc.property(anyName, fc.constantFrom("{node}", "sensors/{node}", "{node}/status", "a/{node}/b"), (name, text) => {
         const template = templateOf(text);
         const topic = template.topicFor(name);
-        expect([isTopicName(topic), topicMatches(template.filter, topic), template.parseSender(topic)]).toEqual([
-          true,
-          true,
-          name,
-        ]);
+        expect(isTopicName(topic)).toBe(true);
+        expect(topicMatches(template.filter, topic)).toBe(true);
+        expect(template.parseSender(topic)).toBe(name);
       }),
       { numRuns: 2000 },
     );
@@ -43,7 +41,8 @@ describe("a node's name", () => {
   it("survives a CoAP registration", () => {
     fc.assert(
       fc.property(anyName, (name) => {
-        expect(readEndpointName(decodeMessage(encodeMessage(buildRegistration(1, name, "reading")))!)).toBe(name);
+        const datagram = encodeMessage(buildRegistration(1, name, "reading"));
+        expect(readEndpointName(decodeMessage(datagram)!)).toBe(name);
       }),
     );
   });

@@ -1,12 +1,14 @@
+// Payloads must keep enough digits for an alarm limit, here 0.1. In the metrics, `events` counts the true alarms.
 import { describe, expect, it } from "vitest";
 import { run } from "../../../../src/run/run.ts";
 import { hasKind } from "../../../support/kinds.ts";
 import { scenarioOf } from "../../../support/scenarios.ts";
 
-/** Every other reading lies just above the limit, and one in between is equal to it. */
+/** One hour of readings: two lie just above the limit, and one is equal to it. */
 const READINGS = [0.0704, 0.1004, 0.0688, 0.1, 0.0786, 0.1001];
 const HOURS = 24;
 const ALARMS = HOURS * 2;
+const ALL_DETECTED = { events: ALARMS, missedEvents: 0, falseAlarms: 0 };
 const LOG = `time,value\n${Array.from({ length: HOURS * READINGS.length }, (_, i) => {
   const time = new Date(Date.UTC(2026, 4, 4) + i * 600_000).toISOString();
   return `${time},${READINGS[i % READINGS.length]}`;
@@ -35,13 +37,13 @@ protocols: ${protocols}
 
 describe("readings just above a limit", () => {
   it("raise alarms at the sink with every protocol and payload, and a reading equal to the limit does not", () => {
-    const settings = KINDS.map(([kind, more], i) => `p${i}: { kind: ${kind}${more === "" ? "" : `, ${more}`} }`);
+    const settings = KINDS.map(
+      ([kind, setting], i) => `p${i}: { kind: ${kind}${setting === "" ? "" : `, ${setting}`} }`,
+    );
     const protocols = runProtocols(`{ ${settings.join(", ")} }`);
-    for (const [i, [kind, more]] of KINDS.entries()) {
+    for (const [i, [kind, setting]] of KINDS.entries()) {
       const { events, missedEvents, falseAlarms } = protocols[`p${i}`]!.metrics;
-      expect({ kind, more, events, missedEvents, falseAlarms }).toEqual({
-        ...{ kind, more, events: ALARMS, missedEvents: 0, falseAlarms: 0 },
-      });
+      expect({ events, missedEvents, falseAlarms }, `${kind}, ${setting}`).toEqual(ALL_DETECTED);
     }
   });
 
@@ -54,9 +56,7 @@ describe("readings just above a limit", () => {
     );
     for (const [name, { metrics }] of Object.entries(protocols)) {
       const { events, missedEvents, falseAlarms } = metrics;
-      expect({ name, events, missedEvents, falseAlarms }).toEqual({
-        ...{ name, events: ALARMS, missedEvents: 0, falseAlarms: 0 },
-      });
+      expect({ events, missedEvents, falseAlarms }, name).toEqual(ALL_DETECTED);
     }
   });
 

@@ -7,9 +7,10 @@ import { evenDraws, expectUniform } from "../../../support/uniform.ts";
 import { protocol, S } from "./mqtt/support.ts";
 
 /** Loses a connection, which the server has accepted or not, and returns the pause before the next attempt, µs. */
-type Lose = (wasAccepted: boolean) => number;
+type LoseConnection = (wasAccepted: boolean) => number;
 
-function mqttClient(draw: number): Lose {
+// Both clients get `draw` whenever they ask for a random number in [0, 1).
+function mqttClient(draw: number): LoseConnection {
   const host = new FakeHost({ draws: [draw] });
   const node = protocol().create(host);
   node.start();
@@ -27,7 +28,7 @@ function mqttClient(draw: number): Lose {
   };
 }
 
-function mqttSnClient(draw: number): Lose {
+function mqttSnClient(draw: number): LoseConnection {
   const timersUs: number[] = [];
   const pauses = { reconnectMinUs: S, reconnectMaxUs: 120 * S, retryAfterUs: 10 * S, retries: 0 };
   const settings = { qos: 0, keepAliveUs: 0, sleepUs: undefined, queueMessages: 1, filters: [] } as const;
@@ -52,8 +53,8 @@ describe.each([
 ])("%s", (_, clientOf) => {
   it("doubles its pause from 1 s to 2 min, and starts again after an accepted connection", () => {
     // A draw of 0 gives the shortest pause, half the limit. Only the tenth connection is accepted.
-    const lose = clientOf(0);
-    const pausesS = Array.from({ length: 11 }, (_, i) => lose(i === 9) / S);
+    const loseConnection = clientOf(0);
+    const pausesS = Array.from({ length: 11 }, (_, i) => loseConnection(i === 9) / S);
     expect(pausesS).toEqual([1, 2, 4, 8, 16, 32, 64, 120, 120, 1, 2].map((limitS) => limitS / 2));
   });
 

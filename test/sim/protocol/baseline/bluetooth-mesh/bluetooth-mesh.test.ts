@@ -1,3 +1,5 @@
+// Bluetooth Mesh managed flooding: on fake hosts without a radio (lossless, 1 ms per hop), and in full simulations.
+// A host's `notes` lists the counters that its node incremented; "crowded-out" counts messages that found no buffer.
 import { describe, expect, it } from "vitest";
 import { AdvertisingBearer } from "../../../../../sim/protocol/baseline/bluetooth-mesh/advertising-bearer.ts";
 import { bluetoothMesh } from "../../../../../sim/protocol/baseline/bluetooth-mesh/bluetooth-mesh.ts";
@@ -15,7 +17,7 @@ import { runText } from "../../../../support/scenarios.ts";
 const context = { encoder: undefined, epochMs: 0, audience: "sink", gateways: 1 } as const;
 
 /** A line with the gateway at its end. `sample(i, value)` takes a reading at node i, and `settle()` runs until the network is idle. */
-function networkOf(settings: object = {}, nodes = 5): FakeNetwork {
+function networkOf(settings: object = {}, { nodes } = { nodes: 5 }): FakeNetwork {
   const given = defaultsOf(bluetoothMesh.parameters, {
     report: { kind: "change", delta: 1, heartbeat: "off" },
     ...settings,
@@ -66,7 +68,7 @@ describe("a Bluetooth Mesh message", () => {
   });
 
   it.each([0, 23_000])("holds the advertiser for 20 + 3 × 30 ms, after %d µs of processing", (processing) => {
-    const network = networkOf({ processing }, 2);
+    const network = networkOf({ processing }, { nodes: 2 });
     const startUs = network.nowUs;
     network.sample(0, 20);
     network.sample(0, 30);
@@ -78,7 +80,7 @@ describe("a Bluetooth Mesh message", () => {
   });
 
   it("is dropped if no buffer is free", () => {
-    const network = networkOf({ buffers: 1 }, 2);
+    const network = networkOf({ buffers: 1 }, { nodes: 2 });
     network.sample(0, 20);
     network.sample(0, 30);
     expect(network.hosts[0]!.notes).toContain("crowded-out");
@@ -89,7 +91,10 @@ describe("the advertiser", () => {
   /** Offers 40 relayed messages and then 10 local ones; returns the numbers of those sent, in order. */
   function sentOf(buffers: number | undefined): number[] {
     const bearer = new AdvertisingBearer(new FakeHost(), { buffers });
-    for (let i = 0; i < 50; i++) bearer.add(Uint8Array.of(i), { times: 1, interval: 20_000 }, i < 40);
+    for (let i = 0; i < 50; i++) {
+      const isRelayed = i < 40;
+      bearer.add(Uint8Array.of(i), { times: 1, interval: 20_000 }, isRelayed);
+    }
     return Array.from({ length: 100 }, () => [...(bearer.onTimer() ?? [])]).flat();
   }
   const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => from + i);

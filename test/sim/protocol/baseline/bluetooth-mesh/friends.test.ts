@@ -64,13 +64,14 @@ function fire(host: FakeHost, timer: number, act: () => void): void {
 it("a Low Power node switches to the next Friend after six unanswered polls", () => {
   const host = new FakeHost({ neighbours: [3, 5] });
   const bearer = new AdvertisingBearer(host, { buffers: 6 });
-  // Address 1, polling every 30 s. The loop restores the node from its snapshot before each timer.
-  let lowPower = new LowPowerNode(host, bearer, 1, 30_000_000);
+  const [address, pollIntervalUs] = [1, 30_000_000];
+  // The loop restores the node from its snapshot before each timer.
+  let lowPower = new LowPowerNode(host, bearer, address, pollIntervalUs);
   lowPower.start();
   while (host.sent.length < 14) {
-    lowPower = new LowPowerNode(host, bearer, 1, 30_000_000, structuredClone(lowPower.snapshot()));
-    const next = [...host.timers].sort(([, a], [, b]) => a - b)[0]![0];
-    if (next === POLL_TIMER) fire(host, next, () => lowPower.onTimer());
+    lowPower = new LowPowerNode(host, bearer, address, pollIntervalUs, structuredClone(lowPower.snapshot()));
+    const nextTimer = [...host.timers].sort(([, dueUs], [, otherDueUs]) => dueUs - otherDueUs)[0]![0];
+    if (nextTimer === POLL_TIMER) fire(host, nextTimer, () => lowPower.onTimer());
     else fire(host, BEARER_TIMER, () => lowPower.onSent(bearer.onTimer() ?? new Uint8Array(0)));
   }
   // Each poll is transmitted twice: six polls to neighbour 3, then one to neighbour 5.
@@ -107,6 +108,9 @@ describe("a Friend node", () => {
 it("Friend Poll and Friend Update have the standard's lengths, and are not decoded as other PDUs", () => {
   const poll = encodePoll({ from: 300, fsn: 1 });
   expect(decodePoll(poll)).toEqual({ from: 300, fsn: 1 });
-  expect([poll.length, encodeUpdate().length]).toEqual([19, 24]);
-  expect([decodePoll(encodeUpdate()), decodePacket(poll), isUpdate(poll)]).toEqual([undefined, undefined, false]);
+  expect(poll).toHaveLength(19);
+  expect(encodeUpdate()).toHaveLength(24);
+  expect(decodePoll(encodeUpdate())).toBeUndefined();
+  expect(decodePacket(poll)).toBeUndefined();
+  expect(isUpdate(poll)).toBe(false);
 });

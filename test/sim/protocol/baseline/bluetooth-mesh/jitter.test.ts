@@ -4,12 +4,13 @@ import { AdvertisingBearer } from "../../../../../sim/protocol/baseline/bluetoot
 import { FakeHost } from "../../../../support/fake-host.ts";
 import { evenDraws, expectUniform } from "../../../../support/uniform.ts";
 
-/** For each draw: the delay before the nth transmission of a relayed message, from 0. */
+/** For 200 random draws spread evenly over [0, 1): the delay before a relayed message's transmission number 0, 1 or 2. */
 function delaysUs(transmission: number): number[] {
   return evenDraws(200).map((draw) => {
     const host = new FakeHost({ draws: [draw] });
     const bearer = new AdvertisingBearer(host, { buffers: 1 });
-    bearer.add(Uint8Array.of(1), { times: 3, interval: 30_000 }, true);
+    const isRelayed = true;
+    bearer.add(Uint8Array.of(1), { times: 3, interval: 30_000 }, isRelayed);
     while (host.sent.length < transmission) {
       host.nowUs = host.earliestTimer()!.dueUs;
       bearer.onTimer();

@@ -38,7 +38,8 @@ const NAMES = new Map(
   }),
 );
 const codeText = (code) => `${code >> 5}.${String(code & 31).padStart(2, "0")}`;
-const plain = ({ type, code, id, token, options, payload }) => ({
+/** A message with plain arrays, so that a Buffer and a Uint8Array compare equal. */
+const comparable = ({ type, code, id, token, options, payload }) => ({
   type,
   code: codeText(code),
   id,
@@ -55,11 +56,11 @@ describe("a CoAP message", () => {
         const { messageId, token, payload, code, options, ...flags } = parse(Buffer.from(encodeMessage(original)));
         const read = options.map(({ name, value }) => ({ number: NAMES.get(name) ?? Number(name), value }));
         expect({
-          ...plain({ ...original, token, payload, options: read }),
+          ...comparable({ ...original, token, payload, options: read }),
           code,
           type: typeOf(flags),
           id: messageId,
-        }).toEqual(plain(original));
+        }).toEqual(comparable(original));
       }),
     );
   });
@@ -81,7 +82,7 @@ describe("a CoAP message", () => {
           10_000,
         );
         expect(Buffer.from(encodeMessage(original)).equals(written)).toBe(true);
-        expect(plain(decodeMessage(written))).toEqual(plain(original));
+        expect(comparable(decodeMessage(written))).toEqual(comparable(original));
       }),
     );
   });
@@ -104,16 +105,16 @@ describe("a CoAP message", () => {
 
 describe("a malformed datagram", () => {
   it("never throws, and any decoded message round-trips", () => {
-    const cut = fc.tuple(message, fc.nat(60), fc.nat(255)).map(([one, at, value]) => {
+    const damaged = fc.tuple(message, fc.nat(60), fc.nat(255)).map(([one, at, value]) => {
       const whole = encodeMessage(one);
       whole[at % whole.length] = value;
       return whole.subarray(0, whole.length - (at % 3));
     });
     fc.assert(
-      fc.property(fc.oneof(bytes(60), cut), (garbage) => {
+      fc.property(fc.oneof(bytes(60), damaged), (garbage) => {
         const read = decodeMessage(garbage);
         // Integers have several encodings, so compare decoded messages, not bytes.
-        if (read !== undefined) expect(plain(decodeMessage(encodeMessage(read)))).toEqual(plain(read));
+        if (read !== undefined) expect(comparable(decodeMessage(encodeMessage(read)))).toEqual(comparable(read));
       }),
       { numRuns: 1000 },
     );

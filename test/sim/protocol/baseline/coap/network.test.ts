@@ -1,4 +1,5 @@
-/** CoAP in full simulations; node 0 is the gateway. A tally lists the messages published (`sent`) and delivered to each node (`got`). */
+// CoAP in full simulations; node 0 is the gateway. `tallied` runs one and lists the messages published (`sent`) and delivered to each
+// node (`got`). In the metrics, `transmissions` counts published readings, not frames. S is one second in µs.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
@@ -9,14 +10,14 @@ import { PLAIN, worldOf } from "../../../../support/worlds.ts";
 import { protocol, S } from "./support.ts";
 
 /** A line topology with lossy links, and idle time at the end for retransmissions. */
-function lossyLine({ nodes, samples, loss }, quietS = 3600) {
+function lossyLine({ nodes, samples, loss, quietS = 3600 }) {
   const spec = worldOf({ ...PLAIN, nodes, samples, periodUs: 10 * S });
   const durationUs = spec.durationUs + quietS * S;
   return { ...spec, durationUs, medium: { ...spec.medium, loss: createBernoulli(loss) } };
 }
 /** Max-Age exceeds the run, so no value is refreshed and the set of publications is predictable. */
 const noRefresh = { maxAge: 86_400 * S };
-const recipe = fc.record({
+const anyLine = fc.record({
   nodes: fc.integer({ min: 2, max: 5 }),
   samples: fc.integer({ min: 1, max: 10 }),
   loss: fc.constantFrom(0, 0.05, 0.2),
@@ -25,11 +26,11 @@ const recipe = fc.record({
 describe("CoAP between nodes and their gateway", () => {
   it("delivers every confirmable reading exactly once, despite frame loss", () => {
     fc.assert(
-      fc.property(recipe, (one) => {
-        const spec = lossyLine(one);
+      fc.property(anyLine, (line) => {
+        const spec = lossyLine(line);
         const { tally } = tallied(spec, protocol({ ...noRefresh, confirmable: true }));
         const { expected, got } = tally.compare(spec, 0);
-        expect(expected.length).toBe((one.nodes - 1) * one.samples);
+        expect(expected.length).toBe((line.nodes - 1) * line.samples);
         expect(got).toEqual(expected);
       }),
       { numRuns: 30 },
@@ -39,12 +40,12 @@ describe("CoAP between nodes and their gateway", () => {
   it("loses non-confirmable readings on lossy links, and delivers no duplicates", () => {
     let lost = 0;
     fc.assert(
-      fc.property(recipe, (one) => {
-        const { tally } = tallied(lossyLine(one, 900), protocol(noRefresh));
+      fc.property(anyLine, (line) => {
+        const { tally } = tallied(lossyLine({ ...line, quietS: 900 }), protocol(noRefresh));
         expect(tally.sent).toEqual(expect.arrayContaining(tally.got[0]));
         expect(new Set(tally.got[0]).size).toBe(tally.got[0].length);
         lost += tally.sent.length - tally.got[0].length;
-        if (one.loss === 0) expect(tally.got[0]).toHaveLength(tally.sent.length);
+        if (line.loss === 0) expect(tally.got[0]).toHaveLength(tally.sent.length);
       }),
       { numRuns: 30 },
     );
@@ -53,7 +54,7 @@ describe("CoAP between nodes and their gateway", () => {
   });
 
   it.each([true, false])("resumes from a snapshot with the same digest (confirmable: %s)", (confirmable) => {
-    const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.2 }, 900);
+    const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.2, quietS: 900 });
     // A change restores all nodes from their snapshots at `atUs`, under the given protocol. The digest is a hash of the run.
     const digestOf = (...changes) => {
       const world = new World(spec, protocol({ confirmable }), [], changes);
@@ -96,7 +97,7 @@ protocols: { coap: }
   // In both tests, a stale RTT estimate would hold notifications back, which would show as drops and latency.
   it("measures the RTT again if the registration was retransmitted", () => {
     const { metrics } = runText(EVERY_SECOND, ["faults=[{ who: gateways, at: 0 s, for: 5 s }]"]).protocols.coap;
-    expect([metrics.deliveryRatio, metrics.droppedAtSource]).toEqual([1, 0]);
+    expect(metrics).toMatchObject({ deliveryRatio: 1, droppedAtSource: 0 });
     expect(metrics.latencyS.p50).toBeLessThan(0.02);
   });
 
@@ -104,7 +105,8 @@ protocols: { coap: }
     const slowStart = "faults=[{ kind: delayed, who: gateways, by: 1800 ms, at: 0 s, for: 3 s }]";
     const { metrics } = runText(EVERY_SECOND, [slowStart]).protocols.coap;
     // The fault reorders one notification.
-    expect([metrics.deliveries + metrics.facts.outdated, metrics.droppedAtSource]).toEqual([metrics.transmissions, 0]);
+    expect(metrics.deliveries + metrics.facts.outdated).toBe(metrics.transmissions);
+    expect(metrics.droppedAtSource).toBe(0);
     expect(metrics.latencyS.p50).toBeLessThan(0.02);
   });
 

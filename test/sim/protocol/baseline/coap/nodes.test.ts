@@ -1,7 +1,6 @@
-/**
- * A CoAP sensor node and the gateway that observes it (RFC 7641). In a `Pair`, `report` takes a reading, `wait` takes seconds,
- * `isCut` drops all datagrams, and `takeSent` lists type and code of the messages since its last call. Every random draw is 0.5.
- */
+// A CoAP sensor node and the gateway that observes it (RFC 7641). In a `Pair`, `report` takes a reading, `wait(seconds, step)` passes time,
+// `isCut` drops all datagrams, and `takeSent` lists type and code of the messages since its last call. Every random draw is 0.5.
+// Defaults: non-confirmable JSON notifications, Max-Age 600 s. `host.count` reads a counter, and S is one second in µs.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { coap } from "../../../../../sim/protocol/baseline/coap/coap.ts";
@@ -21,8 +20,9 @@ import { EPOCH_US } from "../../../../support/fake-host.ts";
 import { messages } from "../../../../wording/protocols.ts";
 import { CONTEXT, DEFAULTS, Pair, protocol, S, summaryOf } from "./support.ts";
 
+const [GATEWAY_ADDRESS, NODE_ADDRESS] = [0, 7];
 const text = (bytes) => new TextDecoder().decode(bytes);
-const valuesAt = ({ gatewayHost }) => gatewayHost.deliveries.map(({ value }) => value);
+const deliveredValues = ({ gatewayHost }) => gatewayHost.deliveries.map(({ value }) => value);
 
 describe("the first reading", () => {
   it("triggers the node's registration and the gateway's Observe request", () => {
@@ -30,12 +30,16 @@ describe("the first reading", () => {
     pair.report(50.2345);
     const [registration, created, get, content] = pair.sent;
     expect(pair.takeSent()).toEqual(["con post", "ack created", "con get", "ack content"]);
-    expect([readUriPath(registration), text(registration.payload)]).toEqual(["rd", "</reading>;obs"]);
+    expect(readUriPath(registration)).toBe("rd");
+    expect(text(registration.payload)).toBe("</reading>;obs");
     expect(text(registration.options.find(({ number }) => number === OPTION.uriQuery).value)).toBe("ep=vib_01");
     expect(created.id).toBe(registration.id);
-    // Observe 0 registers an observer; the token has 4 bytes.
-    expect([readUriPath(get), readUintOption(get, OPTION.observe), get.token.length]).toEqual(["reading", 0, 4]);
-    expect([readUintOption(content, OPTION.observe), readUintOption(content, OPTION.maxAge)]).toEqual([1, 600]);
+    expect(readUriPath(get)).toBe("reading");
+    // Observe 0 registers an observer.
+    expect(readUintOption(get, OPTION.observe)).toBe(0);
+    expect(get.token).toHaveLength(4);
+    expect(readUintOption(content, OPTION.observe)).toBe(1);
+    expect(readUintOption(content, OPTION.maxAge)).toBe(600);
     expect([...content.token]).toEqual([...get.token]);
     expect(text(content.payload)).toBe(
       `{"sensor_id":"vib_01","timestamp":${EPOCH_US / 1000},"value":50.23,"unit":"Hz"}`,
@@ -89,11 +93,12 @@ describe("a later reading", () => {
     }
     // (1 + 0.5 · 0.5) of 2 s, doubled each time.
     expect(atS).toEqual([0, 2.5, 7.5, 17.5, 37.5]);
-    expect([pair.host.count("given-up"), pair.node.isObserved]).toEqual([1, false]);
+    expect(pair.host.count("given-up")).toBe(1);
+    expect(pair.node.isObserved).toBe(false);
     pair.isCut = false;
     pair.report(2);
     pair.wait(100);
-    expect(valuesAt(pair)).toEqual([0, 1, 2]);
+    expect(deliveredValues(pair)).toEqual([0, 1, 2]);
   });
 
   it("replaces the oldest one in a full queue", () => {
@@ -103,13 +108,13 @@ describe("a later reading", () => {
     expect(pair.host.count("crowded-out")).toBe(2);
     pair.isCut = false;
     pair.wait(60);
-    expect(valuesAt(pair)).toEqual([2, 3, 4]);
+    expect(deliveredValues(pair)).toEqual([2, 3, 4]);
   });
 
   it("is suppressed within the deadband", () => {
     const pair = observed({ delta: 5 });
     for (const value of [4, 5, 6, 10, 12]) pair.report(value);
-    expect(valuesAt(pair)).toEqual([0, 6, 12]);
+    expect(deliveredValues(pair)).toEqual([0, 6, 12]);
   });
 });
 
@@ -121,12 +126,11 @@ describe("the Max-Age refresh", () => {
     expect(pair.takeSent()).toEqual([]);
     pair.wait(2);
     expect(pair.takeSent()).toEqual(["non content"]);
-    expect(pair.gatewayHost.deliveries.map(({ value, timestampMs }) => [value, timestampMs - EPOCH_US / 1000])).toEqual(
-      [
-        [0, 0],
-        [0, 600_000],
-      ],
-    );
+    expect(pair.gatewayHost.deliveries).toMatchObject([
+      { value: 0, timestampMs: EPOCH_US / 1000 },
+      { value: 0, timestampMs: EPOCH_US / 1000 + 600_000 },
+    ]);
+    // Both publications are of sample number 0.
     expect(pair.host.publications.map(({ ordinal }) => ordinal)).toEqual([0, 0]);
   });
 
@@ -137,9 +141,9 @@ describe("the Max-Age refresh", () => {
     pair.report(2);
     // The gateway repeats its GET, as it would if a notification were overdue.
     const [get] = pair.sent.filter((message) => summaryOf(message) === "con get");
-    pair.node.onDatagram(encodeMessage({ ...get, id: get.id + 1 }), 0);
+    pair.node.onDatagram(encodeMessage({ ...get, id: get.id + 1 }), GATEWAY_ADDRESS);
     pair.wait(61);
-    expect(valuesAt(pair)).toEqual([1, 2]);
+    expect(deliveredValues(pair)).toEqual([1, 2]);
     expect(pair.host.publications).toHaveLength(2);
   });
 
@@ -155,14 +159,17 @@ describe("the Max-Age refresh", () => {
   it("is not triggered by a repeated GET until some time has passed", () => {
     const pair = observed();
     // Sends a GET with this message ID, and returns the number of publications so far.
-    const sendGet = (id) => {
+    const publicationsAfterGet = (id) => {
       const options = [uintOption(OPTION.observe, 0), ...pathOptions("reading")];
-      pair.node.onDatagram(encodeMessage({ ...request(CODE.get, id, options), token: Uint8Array.of(1) }), 0);
+      pair.node.onDatagram(
+        encodeMessage({ ...request(CODE.get, id, options), token: Uint8Array.of(1) }),
+        GATEWAY_ADDRESS,
+      );
       return pair.host.publications.length;
     };
-    expect([sendGet(1), sendGet(1), sendGet(2)]).toEqual([1, 1, 1]);
+    expect([publicationsAfterGet(1), publicationsAfterGet(1), publicationsAfterGet(2)]).toEqual([1, 1, 1]);
     pair.wait(100);
-    expect([sendGet(3), sendGet(3)]).toEqual([2, 2]);
+    expect([publicationsAfterGet(3), publicationsAfterGet(3)]).toEqual([2, 2]);
   });
 
   it("is requested from an unreachable node with exponential back-off, until the registration expires", () => {
@@ -209,19 +216,19 @@ describe("CoAP nodes", () => {
   it("behave identically when restored from a snapshot at any step", () => {
     const step = fc.constantFrom("sample", "settle", "cut", "mend", "wait");
     const setting = fc.record({ confirmable: fc.boolean(), batch: fc.constantFrom("off", 4 * S) });
-    const run = (settings, steps, isRestoring, isForgetful = false) => {
+    const run = (settings, steps, { isRestoring = false, isForgetful = false } = {}) => {
       const pair = new Pair({ ...settings, queueMessages: 2, maxAge: 5 * S });
-      steps.forEach((what, i) => {
+      steps.forEach((action, i) => {
         if (isRestoring) pair.restore(isForgetful);
-        if (what === "sample")
+        if (action === "sample")
           pair.node.onSample(
             { firstOrdinal: i, values: Float64Array.of(i), labels: new Uint8Array(1) },
             0,
             pair.host.nowUs,
           );
-        if (what === "settle") pair.settle();
-        if (what === "cut" || what === "mend") pair.isCut = what === "cut";
-        if (what === "wait") pair.wait(3);
+        if (action === "settle") pair.settle();
+        if (action === "cut" || action === "mend") pair.isCut = action === "cut";
+        if (action === "wait") pair.wait(3);
       });
       const hosts = [pair.host, pair.gatewayHost];
       return JSON.stringify([
@@ -234,23 +241,24 @@ describe("CoAP nodes", () => {
     };
     fc.assert(
       fc.property(setting, fc.array(step, { maxLength: 30 }), (settings, steps) => {
-        expect(run(settings, steps, true)).toBe(run(settings, steps, false));
+        expect(run(settings, steps, { isRestoring: true })).toBe(run(settings, steps));
       }),
     );
     const steps = ["sample", "settle", "sample", "settle"];
     // Control: the comparison fails if the nodes are recreated without their state.
-    expect(run({}, steps, true, true)).not.toBe(run({}, steps, false));
+    expect(run({}, steps, { isRestoring: true, isForgetful: true })).not.toBe(run({}, steps));
   });
 
   it("never throw on arbitrary datagrams, and count malformed ones", () => {
     const pair = observed();
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 30 }), (garbage) => {
-        pair.node.onDatagram(garbage, 0);
-        pair.gateway.onDatagram(garbage, 7);
+        pair.node.onDatagram(garbage, GATEWAY_ADDRESS);
+        pair.gateway.onDatagram(garbage, NODE_ADDRESS);
       }),
     );
-    expect([pair.host.count("malformed") > 0, pair.gatewayHost.count("malformed") > 0]).toEqual([true, true]);
+    expect(pair.host.count("malformed")).toBeGreaterThan(0);
+    expect(pair.gatewayHost.count("malformed")).toBeGreaterThan(0);
   });
 
   it.each([
@@ -263,7 +271,7 @@ describe("CoAP nodes", () => {
     ["gateway", "a notification with an unknown token", { ...request(CODE.content, 1, []) }, "rst empty"],
   ])("a %s responds correctly to %s", (receiver, _, message, answer) => {
     const pair = observed();
-    pair[receiver].onDatagram(encodeMessage(message), 7);
+    pair[receiver].onDatagram(encodeMessage(message), NODE_ADDRESS);
     pair.settle();
     expect(summaryOf(pair.sent[0])).toBe(answer);
   });

@@ -13,12 +13,13 @@ const S = 1_000_000;
 const HOUR_US = 3600 * S;
 
 describe("ADR back-off", () => {
-  /** Each change as [uplinks before it, data rate, power index], starting from DR3 at reduced power. */
-  function changesOf(downlinkEvery: number): number[][] {
-    const changes: number[][] = [];
+  /** Each change of data rate or power index (0 is full power) in 300 uplinks, starting from DR3 at reduced power. */
+  function changesOf({ downlinkEvery }: { downlinkEvery: number }) {
+    const changes: { afterUplinks: number; dataRate: number; power: number }[] = [];
     let uplinks = 0;
     const set = (dataRate: number, power: number) => {
-      if (`${changes.at(-1)?.slice(1)}` !== `${[dataRate, power]}`) changes.push([uplinks, dataRate, power]);
+      const last = changes.at(-1);
+      if (last?.dataRate !== dataRate || last.power !== power) changes.push({ afterUplinks: uplinks, dataRate, power });
     };
     const lorawan = { dataRates: { thresholdsDb: [], weakestPower: 7 }, set, dataRateOf: () => 0 };
     const settings = { isConfirmed: false, transmissions: 1, payloadBytes: undefined, queueMessages: 1 };
@@ -33,18 +34,18 @@ describe("ADR back-off", () => {
   }
 
   it("restores full power after 64 + 32 unanswered uplinks, and then lowers the data rate every 32", () => {
-    expect(changesOf(Number.POSITIVE_INFINITY)).toEqual([
-      [0, 3, 4],
-      [96, 3, 0],
-      [128, 2, 0],
-      [160, 1, 0],
-      [192, 0, 0],
+    expect(changesOf({ downlinkEvery: Number.POSITIVE_INFINITY })).toEqual([
+      { afterUplinks: 0, dataRate: 3, power: 4 },
+      { afterUplinks: 96, dataRate: 3, power: 0 },
+      { afterUplinks: 128, dataRate: 2, power: 0 },
+      { afterUplinks: 160, dataRate: 1, power: 0 },
+      { afterUplinks: 192, dataRate: 0, power: 0 },
     ]);
   });
 
   it("starts its count again with any downlink", () => {
     // A downlink every 90 uplinks comes before the first step at 96.
-    expect(changesOf(90)).toEqual([[0, 3, 4]]);
+    expect(changesOf({ downlinkEvery: 90 })).toEqual([{ afterUplinks: 0, dataRate: 3, power: 4 }]);
   });
 });
 
@@ -55,6 +56,7 @@ it.each([
   [2, [1, 2, 3]],
   [3, [2, 3, 3]],
 ])("The Things Stack leaves NbTrans unchanged only at 5 to 10 %% loss: %i lost, 20 received", (lost, expected) => {
+  // Pairs of frame counter and SNR, with a gap after the first.
   const history = Array.from({ length: 20 }, (_, i) => [i === 0 ? 0 : i + lost, 0] as const);
   const next = [1, 2, 3].map((transmissions) => {
     const link = { current: { dataRate: 0, power: 0, transmissions }, history };
@@ -69,6 +71,7 @@ describe("joining", () => {
   const [RX2_US, ACCEPT_US] = [6 * S, 1_810_432];
   const timerUs = (host: FakeHost) => host.earliestTimer()!.dueUs - host.nowUs;
 
+  /** A device whose every random number in [0, 1) is `draw`. */
   function boot(stack: DeviceStackName, draw: number) {
     const host = Object.assign(new FakeHost({ draws: [draw] }), { airtimeUs: () => AIRTIME_US });
     const join = new JoinProcedure(host, 1, stack, initialJoinState(false));

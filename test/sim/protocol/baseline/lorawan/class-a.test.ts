@@ -12,9 +12,10 @@ const S = 1_000_000;
 const context = { encoder: undefined, epochMs: 0, audience: "sink" } as const;
 
 /** Two devices in reach of one gateway, node 0. */
-function networkOf(settings: object = {}, draws: readonly number[] = [0.5]) {
+function networkOf(settings: object = {}, { draws } = { draws: [0.5] }) {
   const protocol = lorawan.build(defaultsOf(lorawan.parameters, settings), context);
-  return new FakeNetwork(protocol, [[1, 2], [0], [0]], (i) => ({ isGateway: i === 0, draws }));
+  const neighbours = [[1, 2], [0], [0]];
+  return new FakeNetwork(protocol, neighbours, (i) => ({ isGateway: i === 0, draws }));
 }
 
 /** Each value that the gateway delivered, with its device. */
@@ -62,23 +63,29 @@ describe("a confirmed uplink", () => {
     network.settle();
     expect(delivered(network)).toEqual(["node-1 7", "node-2 8"]);
     expect(network.hosts.map(({ sent }) => sent.length)).toEqual([2, 1, 1]);
-    expect(network.hosts[0].sent.map(({ to, frame }) => [to, frame.length, decodeFrame(frame)?.acknowledges])).toEqual([
-      [1, 12, true],
-      [2, 12, true],
+    const downlinks = network.hosts[0].sent.map(({ to, frame }) => ({
+      to,
+      bytes: frame.length,
+      acknowledges: decodeFrame(frame)?.acknowledges,
+    }));
+    expect(downlinks).toEqual([
+      { to: 1, bytes: 12, acknowledges: true },
+      { to: 2, bytes: 12, acknowledges: true },
     ]);
   });
 
   it("is retransmitted after 3 to 5 s until it is acknowledged, and delivered once", () => {
     // The two draws give the shortest and the longest pause; the first two acknowledgements are lost.
-    const network = networkOf({ confirmed: true, transmissions: 8 }, [0, 0.999]);
+    const network = networkOf({ confirmed: true, transmissions: 8 }, { draws: [0, 0.999] });
     let lost = 0;
     network.carries = (from) => from !== 0 || ++lost > 2;
     network.sample(1, 7);
     network.settle();
     expect(delivered(network)).toEqual(["node-1 7"]);
-    const pauses = network.sentUs[1].slice(1).map((atUs, i) => Math.round((atUs - network.sentUs[1][i]) / 1e5) / 10);
+    const uplinksUs = network.sentUs[1];
+    const pausesS = uplinksUs.slice(1).map((atUs, i) => Number(((atUs - uplinksUs[i]) / S).toFixed(1)));
     // An acknowledgement in the second window would take until 3.2 s.
-    expect(pauses).toEqual([3.2, 5]);
+    expect(pausesS).toEqual([3.2, 5]);
     expect(network.hosts[0].notes).toEqual(["duplicate", "duplicate"]);
   });
 

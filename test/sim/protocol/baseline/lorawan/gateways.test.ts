@@ -1,3 +1,5 @@
+// A LoRaWAN line of three gateways and two devices. `tallied` runs it, and lists the messages published (`sent`), those delivered at each
+// node (`got`), the number of `frames` on air, and the counters (`facts`).
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
 import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
@@ -15,9 +17,10 @@ const US_PER_S = 1e6;
 const protocolOf = (settings: object) => lorawan.build(defaultsOf(lorawan.parameters, settings), context);
 
 /** Gateways 0 and 2 receive device 1, and gateways 2 and 4 device 3; the first of each pair has the higher SNR. */
-function worldSpec(loss = 0) {
+function worldSpec({ loss }) {
   const plain = worldOf({ ...PLAIN, nodes: 5, periodUs: 60 * US_PER_S, samples: SAMPLES, bootSpreadUs: 20 * US_PER_S });
-  const { medium } = loraWorld(5, (from, to) => (Math.abs(from - to) > 1 ? undefined : from < to ? 10 : 12), {
+  const snrDb = (from: number, to: number) => (Math.abs(from - to) > 1 ? undefined : from < to ? 10 : 12);
+  const { medium } = loraWorld(5, snrDb, {
     isDevice: Uint8Array.of(0, 1, 0, 1, 0),
     demodulators: Uint8Array.of(8, 1, 8, 1, 8),
     downlink: {
@@ -34,8 +37,8 @@ function worldSpec(loss = 0) {
   return { ...plain, durationUs: plain.durationUs + 60 * US_PER_S, nodes, medium };
 }
 
-function run(settings: object, loss = 0) {
-  const { tally } = tallied(worldSpec(loss), protocolOf(settings));
+function run(settings: object, { loss } = { loss: 0 }) {
+  const { tally } = tallied(worldSpec({ loss }), protocolOf(settings));
   return { tally, delivered: tally.got.flat().sort(), published: tally.sent.toSorted() };
 }
 
@@ -58,10 +61,10 @@ describe("several gateways", () => {
   });
 
   it("deliver each confirmed uplink once despite frame loss, but lose some unconfirmed ones", () => {
-    const confirmed = run({ confirmed: true, transmissions: 8 }, 0.3);
+    const confirmed = run({ confirmed: true, transmissions: 8 }, { loss: 0.3 });
     expect(confirmed.delivered).toEqual(confirmed.published);
     expect(confirmed.tally.facts.get("repeated")).toBeGreaterThan(0);
-    const { delivered, published } = run({}, 0.3);
+    const { delivered, published } = run({}, { loss: 0.3 });
     expect(delivered.length).toBeLessThan(published.length);
     expect(published).toEqual(expect.arrayContaining(delivered));
   });
@@ -69,7 +72,7 @@ describe("several gateways", () => {
   it("and their devices resume from a snapshot with the same digest", () => {
     // A change restores all nodes from their snapshots at `atUs`, under the given protocol. The digest is a hash of the run.
     const digestOf = (...changes) => {
-      const world = new World(worldSpec(0.3), protocolOf({ confirmed: true }), [], changes);
+      const world = new World(worldSpec({ loss: 0.3 }), protocolOf({ confirmed: true }), [], changes);
       world.run();
       return world.digest.total();
     };

@@ -1,3 +1,4 @@
+// The uplinks of a LoRaWAN class A device on a fake host, against a simple model of its queue. `transmissions` is NbTrans.
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
@@ -7,7 +8,7 @@ import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
 
 const AIRTIME_US = 50_000;
 /** Two seconds to the second window, and six symbols of spreading factor 12. */
-const WINDOWS_US = 2_196_608;
+const RECEIVE_WINDOWS_US = 2_196_608;
 
 interface Case {
   /** Sample times, µs; each sample's value is its index. */
@@ -16,55 +17,61 @@ interface Case {
   readonly queueMessages: number;
 }
 
-/** The uplinks of a class A device as "time value", in µs since boot. */
-function sent({ samplesUs, transmissions, queueMessages }: Case): string[] {
+/** The time is in µs since boot. */
+interface Uplink {
+  readonly atUs: number;
+  readonly value: number;
+}
+
+function actualUplinks({ samplesUs, transmissions, queueMessages }: Case): Uplink[] {
   const settings = defaultsOf(lorawan.parameters, { transmissions, queueMessages });
   const host = new FakeHost();
   const node = lorawan.build(settings, { encoder: undefined, epochMs: 0, audience: "sink" }).create(host);
-  const log: string[] = [];
+  const log: Uplink[] = [];
   let completed = 0;
   /** Advances the clock, and completes each transmission after its airtime. */
-  const until = (timeUs: number) => {
+  const runUntil = (timeUs: number) => {
     for (;;) {
       const timerUs = host.earliestTimer()?.dueUs ?? Number.POSITIVE_INFINITY;
       const { frame, token } = host.sent[completed] ?? {};
-      const overUs =
-        frame === undefined ? Number.POSITIVE_INFINITY : Number(log.at(-1)!.split(" ")[0]) + EPOCH_US + AIRTIME_US;
-      const nextUs = Math.min(timerUs, overUs);
+      const transmissionEndUs =
+        frame === undefined ? Number.POSITIVE_INFINITY : log.at(-1)!.atUs + EPOCH_US + AIRTIME_US;
+      const nextUs = Math.min(timerUs, transmissionEndUs);
       if (nextUs > timeUs) break;
       host.advance(nextUs - host.nowUs, node);
-      if (overUs === nextUs) {
+      if (transmissionEndUs === nextUs) {
         completed++;
         node.onSendOutcome(token!, "sent");
       }
-      note();
+      logNewUplinks();
     }
     host.advance(Math.max(0, timeUs - host.nowUs), node);
   };
-  const note = () => {
+  const logNewUplinks = () => {
     for (const { frame } of host.sent.slice(log.length)) {
       const { payload } = decodeFrame(frame)!;
-      log.push(`${host.nowUs - EPOCH_US} ${new DataView(payload.buffer, payload.byteOffset).getFloat32(0)}`);
+      const value = new DataView(payload.buffer, payload.byteOffset).getFloat32(0);
+      log.push({ atUs: host.nowUs - EPOCH_US, value });
     }
   };
   node.start();
   samplesUs.forEach((atUs, i) => {
-    until(EPOCH_US + atUs);
+    runUntil(EPOCH_US + atUs);
     node.onSample({ firstOrdinal: i, values: Float64Array.of(i), labels: Uint8Array.of(0) }, 0, host.nowUs);
-    note();
+    logNewUplinks();
   });
-  until(EPOCH_US + 1e9);
+  runUntil(EPOCH_US + 1e9);
   return log;
 }
 
 /** Reference model: uplinks are sent in order, each `transmissions` times. */
-function expected({ samplesUs, transmissions, queueMessages }: Case): string[] {
-  const log: string[] = [];
+function modelUplinks({ samplesUs, transmissions, queueMessages }: Case): Uplink[] {
+  const log: Uplink[] = [];
   const waiting: number[] = [];
   let freeUs = 0;
   const send = (value: number, atUs: number) => {
-    for (let i = 0; i < transmissions; i++) log.push(`${atUs + i * (AIRTIME_US + WINDOWS_US)} ${value}`);
-    freeUs = atUs + transmissions * (AIRTIME_US + WINDOWS_US);
+    for (let i = 0; i < transmissions; i++) log.push({ atUs: atUs + i * (AIRTIME_US + RECEIVE_WINDOWS_US), value });
+    freeUs = atUs + transmissions * (AIRTIME_US + RECEIVE_WINDOWS_US);
   };
   samplesUs.forEach((atUs, value) => {
     while (waiting.length > 0 && freeUs <= atUs) send(waiting.shift()!, freeUs);
@@ -88,12 +95,12 @@ it("a class A device's uplinks and their times match a reference model", () => {
           nowUs += pauseUs;
           return nowUs;
         });
-        const one = { samplesUs, transmissions, queueMessages };
-        expect(sent(one)).toEqual(expected(one));
+        const testCase = { samplesUs, transmissions, queueMessages };
+        expect(actualUplinks(testCase)).toEqual(modelUplinks(testCase));
       },
     ),
   );
   // The comparison detects a wrong queue length.
-  const one = { samplesUs: [1, 2, 3, 4], transmissions: 1 };
-  expect(sent({ ...one, queueMessages: 1 })).not.toEqual(expected({ ...one, queueMessages: 2 }));
+  const testCase = { samplesUs: [1, 2, 3, 4], transmissions: 1 };
+  expect(actualUplinks({ ...testCase, queueMessages: 1 })).not.toEqual(modelUplinks({ ...testCase, queueMessages: 2 }));
 });

@@ -1,3 +1,4 @@
+// On a LoRa radio, the MQTT protocols use LoRaWAN, and MQTT itself starts at the network server. Node 0 is the gateway.
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
 import { MQTT_PROTOCOLS } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
@@ -24,10 +25,8 @@ describe("MQTT on LoRa", () => {
       }
       const frames = network.hosts[1].sent.map(({ frame }) => decodeFrame(frame)!);
       // Two uplinks of one float32 each: 24 is within the deadband around 20.
-      expect(frames.map(({ payload, isConfirmed }) => [payload.length, isConfirmed])).toEqual([
-        [4, isConfirmed],
-        [4, isConfirmed],
-      ]);
+      expect(frames.map(({ payload }) => payload.length)).toEqual([4, 4]);
+      expect(frames).toMatchObject([{ isConfirmed }, { isConfirmed }]);
       expect(network.hosts[0].deliveries.map(({ value }) => value)).toEqual([20, 26]);
     }
   });

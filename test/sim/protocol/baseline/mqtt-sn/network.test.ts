@@ -11,7 +11,7 @@ import { PLAIN, worldOf } from "../../../../support/worlds.ts";
 import { messages } from "../../../../wording/protocols.ts";
 
 const S = 1_000_000;
-const SN = {
+const DEFAULTS = {
   qos: 0,
   delta: undefined,
   sleep: "off",
@@ -27,16 +27,17 @@ const SN = {
   reconnectMin: S,
   reconnectMax: 120 * S,
 };
+/** The audience is who subscribes: the gateway ("sink"), or "all" nodes. */
 const protocol = (settings = {}, audience = "sink") =>
-  mqttSn.build({ ...SN, ...settings }, { encoder: undefined, epochMs: 0, audience });
+  mqttSn.build({ ...DEFAULTS, ...settings }, { encoder: undefined, epochMs: 0, audience });
 
 /** A line topology with lossy links, and idle time at the end for retransmissions. */
-function lossyLine({ nodes, samples, loss }, quietS = 1800) {
+function lossyLine({ nodes, samples, loss, quietS = 1800 }) {
   const spec = worldOf({ ...PLAIN, nodes, samples, periodUs: 10 * S });
   const durationUs = spec.durationUs + quietS * S;
   return { ...spec, durationUs, medium: { ...spec.medium, loss: createBernoulli(loss) } };
 }
-const recipe = fc.record({
+const anyLine = fc.record({
   nodes: fc.integer({ min: 2, max: 5 }),
   samples: fc.integer({ min: 1, max: 10 }),
   loss: fc.constantFrom(0, 0.05, 0.2),
@@ -45,11 +46,11 @@ const recipe = fc.record({
 describe("MQTT-SN", () => {
   it("with QoS 1 delivers every sample to the gateway exactly once", () => {
     fc.assert(
-      fc.property(recipe, fc.constantFrom("off", 30 * S), (one, sleep) => {
-        const spec = lossyLine(one);
+      fc.property(anyLine, fc.constantFrom("off", 30 * S), (line, sleep) => {
+        const spec = lossyLine(line);
         const { tally } = tallied(spec, protocol({ qos: 1, sleep }));
         const { expected, got } = tally.compare(spec, 0);
-        expect(expected.length).toBe((one.nodes - 1) * one.samples);
+        expect(expected.length).toBe((line.nodes - 1) * line.samples);
         expect(got).toEqual(expected);
       }),
       { numRuns: 30 },
@@ -58,11 +59,11 @@ describe("MQTT-SN", () => {
 
   it("with QoS 0 and −1 delivers no duplicates, and everything on lossless links", () => {
     fc.assert(
-      fc.property(recipe, fc.constantFrom(-1, 0), (one, qos) => {
-        const { tally } = tallied(lossyLine(one, 300), protocol({ qos }));
+      fc.property(anyLine, fc.constantFrom(-1, 0), (line, qos) => {
+        const { tally } = tallied(lossyLine({ ...line, quietS: 300 }), protocol({ qos }));
         expect(tally.sent).toEqual(expect.arrayContaining(tally.got[0]));
         expect(new Set(tally.got[0]).size).toBe(tally.got[0].length);
-        if (one.loss === 0) expect(tally.got[0]).toHaveLength(tally.sent.length);
+        if (line.loss === 0) expect(tally.got[0]).toHaveLength(tally.sent.length);
       }),
       { numRuns: 30 },
     );
@@ -84,7 +85,7 @@ describe("MQTT-SN", () => {
 
   it("resumes from a snapshot with the same digest", () => {
     for (const sleep of ["off", 30 * S]) {
-      const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.1 }, 600);
+      const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.1, quietS: 600 });
       const settings = { qos: 1, sleep };
       // The second run restores all nodes from their snapshots at 31 s. The digest is a hash of the run.
       const digests = [[], [{ atUs: 31 * S, protocol: protocol(settings, "all") }]].map((changes) => {
@@ -101,7 +102,7 @@ describe("MQTT-SN", () => {
     [-1, 1],
     [1, -1],
   ])("resumes from a snapshot with another QoS: %s, then %s", (before, after) => {
-    const spec = lossyLine({ nodes: 3, samples: 20, loss: 0 }, 60);
+    const spec = lossyLine({ nodes: 3, samples: 20, loss: 0, quietS: 60 });
     const tally = new Tally(spec);
     const change = { atUs: 95 * S, protocol: protocol({ qos: after }) };
     new World(spec, protocol({ qos: before }), [tally.observer], [change]).run();
@@ -124,7 +125,7 @@ sensor: { kind: vibration, every: 60 s }
 audience: ${audience}
 protocols: { awake: { kind: mqtt-sn, keepAlive: 1 min }, loose: { kind: mqtt-sn, qos: -1, keepAlive: 1 min } }
 `);
-    expect(assumptions.flatMap((one) => messages.find(one, "keepAliveAssumption") ?? [])).toEqual([{ protocols }]);
+    expect(assumptions.flatMap((line) => messages.find(line, "keepAliveAssumption") ?? [])).toEqual([{ protocols }]);
   });
 
   it("sends fewer bytes than MQTT for the same readings", () => {

@@ -15,10 +15,13 @@ const SETTINGS = {
   reconnectMaxUs: 120 * S,
   filters: ["sensors/+"],
 };
-const GATEWAY = "gateway";
+const GATEWAY_TIMER = "gateway";
 const PAYLOAD = new Uint8Array([1]);
 
-/** A client and a gateway on a link without delay, with a manually advanced clock. */
+/**
+ * A client and a gateway on a link without delay. `runTo` advances the clock, and `resetGateway` erases the gateway's sessions.
+ * `bench.sent` lists the client's packet types, and `bench.received` counts the messages delivered to it.
+ */
 function pair(settings) {
   const bench = { nowUs: 0, timers: new Map(), sent: [], received: 0, gateway: undefined };
   const startTimer = (key, delayUs) => bench.timers.set(key, bench.nowUs + delayUs);
@@ -27,8 +30,8 @@ function pair(settings) {
       { retryAfterUs: 10 * S, retries: 3, queueMessages: 1000 },
       {
         clockUs: () => bench.nowUs,
-        send: (_, packet) => queue.push(() => client.onPacket(packet)),
-        startTimer: (delayUs) => startTimer(GATEWAY, delayUs),
+        send: (_, packet) => inFlight.push(() => client.onPacket(packet)),
+        startTimer: (delayUs) => startTimer(GATEWAY_TIMER, delayUs),
         message: () => {},
         predefinedTopic: () => "sensors/a",
         overflow: () => {},
@@ -36,7 +39,7 @@ function pair(settings) {
       undefined,
     );
   };
-  const queue = [];
+  const inFlight = [];
   const client = new SnClient(
     { ...SETTINGS, ...settings },
     {
@@ -45,7 +48,7 @@ function pair(settings) {
       random: () => 0.5,
       send: (packet) => {
         bench.sent.push(packet.cmd);
-        queue.push(() => bench.gateway.onPacket(packet, 1));
+        inFlight.push(() => bench.gateway.onPacket(packet, 1));
       },
       startTimer,
       stopTimer: (timer) => bench.timers.delete(timer),
@@ -57,17 +60,17 @@ function pair(settings) {
     undefined,
   );
   const settle = () => {
-    while (queue.length > 0) queue.shift()();
+    while (inFlight.length > 0) inFlight.shift()();
   };
   const runTo = (untilUs) => {
     settle();
     for (;;) {
-      const next = [...bench.timers].sort((a, b) => a[1] - b[1])[0];
-      if (next === undefined || next[1] > untilUs) break;
-      bench.timers.delete(next[0]);
-      bench.nowUs = next[1];
-      if (next[0] === GATEWAY) bench.gateway.onTimer();
-      else client.onTimer(next[0]);
+      const [timer, dueUs] = [...bench.timers].sort(([, oneUs], [, otherUs]) => oneUs - otherUs)[0] ?? [];
+      if (dueUs === undefined || dueUs > untilUs) break;
+      bench.timers.delete(timer);
+      bench.nowUs = dueUs;
+      if (timer === GATEWAY_TIMER) bench.gateway.onTimer();
+      else client.onTimer(timer);
       settle();
     }
     bench.nowUs = untilUs;
@@ -117,13 +120,13 @@ describe("a sleeping subscriber", () => {
     runTo(0);
     runTo(300 * S - 1);
     // Mute the gateway just before the poll, and send a packet every 9 s in its place: within the retry timeout of 10 s.
-    const held = bench.gateway;
+    const realGateway = bench.gateway;
     bench.gateway = { onPacket: () => {}, onTimer: () => {} };
     for (let i = 0; i < 12; i++) {
       runTo(300 * S + i * 9 * S);
       client.onPacket({ cmd: "register", topicId: 1, messageId: i, topic: "sensors/b" });
     }
-    bench.gateway = held;
+    bench.gateway = realGateway;
     expect(bench.sent.filter((cmd) => cmd === "connect")).toHaveLength(1);
     expect(bench.sent.filter((cmd) => cmd === "pingreq")).toHaveLength(1);
   });

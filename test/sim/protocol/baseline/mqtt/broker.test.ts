@@ -69,11 +69,11 @@ class Bench {
     return this.step((broker) => broker.onData(stream, encodePacket(packet)));
   }
 
-  subscribe(stream: number, filter: string, qos = 0): this {
+  subscribe(stream: number, filter: string, { qos = 0 } = {}): this {
     return this.send(stream, { cmd: "subscribe", messageId: 1, subscriptions: [{ filter, qos }] });
   }
 
-  publish(stream: number, one: Message, messageId = 0): this {
+  publish(stream: number, one: Message, { messageId = 0 } = {}): this {
     return this.send(stream, { cmd: "publish", ...one, dup: false, messageId });
   }
 
@@ -95,15 +95,17 @@ class Bench {
 describe("a will", () => {
   const will = message("status/a", "gone", { qos: 1 });
   // Client 1 has the will, and client 2 subscribes to it with QoS 1.
-  const watched = () => new Bench().connect(1, { will }).connect(2).subscribe(2, "status/+", 1).clear(2);
+  const withWillSubscriber = () =>
+    new Bench().connect(1, { will }).connect(2).subscribe(2, "status/+", { qos: 1 }).clear(2);
 
   it("is published when the connection breaks", () => {
-    const bench = watched().step((broker) => broker.onClose(1));
-    expect([bench.received(2), bench.application]).toEqual([["status/a gone q1"], ["status/a gone"]]);
+    const bench = withWillSubscriber().step((broker) => broker.onClose(1));
+    expect(bench.received(2)).toEqual(["status/a gone q1"]);
+    expect(bench.application).toEqual(["status/a gone"]);
   });
 
   it("is published after 1.5 keep-alive intervals without a packet, and not before", () => {
-    const bench = watched();
+    const bench = withWillSubscriber();
     bench.nowUs = 14 * S;
     // Keeps the subscriber's own connection alive.
     bench.send(2, { cmd: "pingreq" }).clear(2);
@@ -113,15 +115,17 @@ describe("a will", () => {
   });
 
   it("is published on a protocol violation, or when another client takes over the client ID", () => {
-    const broken = watched().send(1, { cmd: "connack", sessionPresent: false, returnCode: 0 });
-    expect([broken.received(2), broken.malformed]).toEqual([["status/a gone q1"], 1]);
-    expect(watched().connect(3, { clientId: "c1" }).received(2)).toEqual(["status/a gone q1"]);
+    const broken = withWillSubscriber().send(1, { cmd: "connack", sessionPresent: false, returnCode: 0 });
+    expect(broken.received(2)).toEqual(["status/a gone q1"]);
+    expect(broken.malformed).toBe(1);
+    expect(withWillSubscriber().connect(3, { clientId: "c1" }).received(2)).toEqual(["status/a gone q1"]);
   });
 
   it("is not published after DISCONNECT or a broker restart", () => {
-    const left = watched().send(1, { cmd: "disconnect" });
-    expect([left.received(2), left.application, left.closed]).toEqual([[], [], [1]]);
-    expect(watched().step((broker) => broker.start()).application).toEqual([]);
+    const left = withWillSubscriber().send(1, { cmd: "disconnect" });
+    expect(left.received(2)).toEqual([]);
+    expect(left).toMatchObject({ application: [], closed: [1] });
+    expect(withWillSubscriber().step((broker) => broker.start()).application).toEqual([]);
   });
 });
 
@@ -130,16 +134,19 @@ describe("a retained message", () => {
 
   it("is sent to new subscribers with RETAIN (the latest per topic), and to existing ones without", () => {
     const bench = new Bench().connect(1).connect(2).subscribe(2, "#").clear(2);
-    bench.publish(1, retained("a", "1"), 1).publish(1, retained("b", "2"), 2).publish(1, retained("a", "3"), 3);
+    bench
+      .publish(1, retained("a", "1"), { messageId: 1 })
+      .publish(1, retained("b", "2"), { messageId: 2 })
+      .publish(1, retained("a", "3"), { messageId: 3 });
     expect(bench.received(2)).toEqual(["a 1 q0", "b 2 q0", "a 3 q0"]);
-    bench.connect(3).subscribe(3, "+", 1);
+    bench.connect(3).subscribe(3, "+", { qos: 1 });
     expect(bench.received(3)).toEqual(["suback 1", "b 2 q1 retained", "a 3 q1 retained"]);
   });
 
   it("is deleted by an empty retained message, and not replaced by a non-retained one", () => {
-    const bench = new Bench().connect(1).publish(1, retained("a", "1"), 1).publish(1, message("a", "2"));
+    const bench = new Bench().connect(1).publish(1, retained("a", "1"), { messageId: 1 }).publish(1, message("a", "2"));
     expect(bench.connect(2).subscribe(2, "a").received(2)).toEqual(["suback 1", "a 1 q0 retained"]);
-    bench.publish(1, retained("a", ""), 2);
+    bench.publish(1, retained("a", ""), { messageId: 2 });
     expect(bench.connect(3).subscribe(3, "a").received(3)).toEqual(["suback 1"]);
   });
 });
@@ -147,14 +154,17 @@ describe("a retained message", () => {
 it("a retransmitted QoS 2 message is delivered once until PUBREL releases its identifier", () => {
   const bench = new Bench().connect(1);
   const one = message("a", "1", { qos: 2 });
-  bench.publish(1, one, 7).publish(1, one, 7).send(1, { cmd: "pubrel", messageId: 7 });
-  expect([bench.received(1), bench.application]).toEqual([["pubrec 7", "pubrec 7", "pubcomp 7"], ["a 1"]]);
-  expect(bench.publish(1, one, 7).application).toHaveLength(2);
+  bench.publish(1, one, { messageId: 7 }).publish(1, one, { messageId: 7 }).send(1, { cmd: "pubrel", messageId: 7 });
+  expect(bench.received(1)).toEqual(["pubrec 7", "pubrec 7", "pubcomp 7"]);
+  expect(bench.application).toEqual(["a 1"]);
+  expect(bench.publish(1, one, { messageId: 7 }).application).toHaveLength(2);
 });
 
 it("a reconnecting QoS 2 subscriber gets the unacknowledged packets again, and no message twice", () => {
-  const bench = new Bench().connect(1).connect(2, { cleanSession: false }).subscribe(2, "a", 2).clear(2);
-  bench.publish(1, message("a", "1", { qos: 2 }), 1).publish(1, message("a", "2", { qos: 2 }), 2);
+  const bench = new Bench().connect(1).connect(2, { cleanSession: false }).subscribe(2, "a", { qos: 2 }).clear(2);
+  bench
+    .publish(1, message("a", "1", { qos: 2 }), { messageId: 1 })
+    .publish(1, message("a", "2", { qos: 2 }), { messageId: 2 });
   expect(bench.received(2)).toEqual(["a 1 q2", "a 2 q2"]);
   expect(bench.send(2, { cmd: "pubrec", messageId: 1 }).received(2).at(-1)).toBe("pubrel 1");
   bench.step((broker) => broker.onClose(2)).step((broker) => broker.onOpen(3));
@@ -183,11 +193,12 @@ it("the broker keeps a limited number of offline sessions, and evicts the oldest
   });
   bench.isRecording = true;
   // Bypasses `step`, because a snapshot of so many sessions is slow.
-  const isKnown = (clientId: string, stream: number) => {
+  const hasSession = (clientId: string, stream: number) => {
     const settings = { clientId, keepAliveS: 10, cleanSession: false, protocolLevel: 4 };
     bench.broker.onOpen(stream);
     bench.broker.onData(stream, encodePacket({ cmd: "connect", ...settings }));
     return (bench.written.get(stream)![0] as { readonly sessionPresent: boolean }).sessionPresent;
   };
-  expect([isKnown("c1", 2), isKnown("c0", 3)]).toEqual([true, false]);
+  expect(hasSession("c1", 2)).toBe(true);
+  expect(hasSession("c0", 3)).toBe(false);
 });

@@ -15,7 +15,15 @@ const connect = (clientId: string): MqttPacket => ({
   cleanSession: true,
   protocolLevel: 4,
 });
-const publish = (topicLength: number, payloadLength: number, qos: 0 | 1): MqttPacket => ({
+const publish = ({
+  topicLength,
+  payloadLength,
+  qos,
+}: {
+  topicLength: number;
+  payloadLength: number;
+  qos: 0 | 1;
+}): MqttPacket => ({
   cmd: "publish",
   topic: "t".repeat(topicLength),
   payload: new Uint8Array(payloadLength),
@@ -23,6 +31,8 @@ const publish = (topicLength: number, payloadLength: number, qos: 0 | 1): MqttPa
   dup: false,
   messageId: qos,
 });
+
+const ascii = (text: string) => new TextEncoder().encode(text);
 
 const messageId = fc.integer({ min: 1, max: 65_535 });
 const text = fc.oneof(
@@ -84,20 +94,62 @@ const packets: fc.Arbitrary<MqttPacket> = fc.oneof(
 describe("MQTT 3.1.1 packets", () => {
   it("match the byte layout of the standard", () => {
     // Figures 3.2 to 3.13 of the standard: fixed header, "MQTT", level 4, flags, keep-alive, client identifier.
-    expect([...encodePacket(connect("n1"))]).toEqual([0x10, 14, 0, 4, 77, 81, 84, 84, 4, 0x02, 0, 60, 0, 2, 110, 49]);
-    expect([...encodePacket({ ...publish(3, 0, 1), payload: Uint8Array.of(7), messageId: 10 } as MqttPacket)]).toEqual([
-      0x32, 8, 0, 3, 116, 116, 116, 0, 10, 7,
+    expect([...encodePacket(connect("n1"))]).toEqual([
+      0x10,
+      14,
+      0,
+      4,
+      ...ascii("MQTT"),
+      4,
+      0x02,
+      0,
+      60,
+      0,
+      2,
+      ...ascii("n1"),
     ]);
+    const published = {
+      cmd: "publish",
+      topic: "ttt",
+      payload: Uint8Array.of(7),
+      qos: 1,
+      dup: false,
+      messageId: 10,
+    } as const;
+    expect([...encodePacket(published)]).toEqual([0x32, 8, 0, 3, ...ascii("ttt"), 0, 10, 7]);
     expect([...encodePacket({ cmd: "puback", messageId: 258 })]).toEqual([0x40, 2, 1, 2]);
     expect([...encodePacket({ cmd: "pubrel", messageId: 258 })]).toEqual([0x62, 2, 1, 2]);
     expect([...encodePacket({ cmd: "unsubscribe", messageId: 258, filters: ["t"] })]).toEqual([
-      0xa2, 5, 1, 2, 0, 1, 116,
+      0xa2,
+      5,
+      1,
+      2,
+      0,
+      1,
+      ...ascii("t"),
     ]);
     expect([...encodePacket({ cmd: "unsuback", messageId: 258 })]).toEqual([0xb0, 2, 1, 2]);
     // Will flag, QoS 1 and retain: 0x04, 0x08 and 0x20 beside the clean session's 0x02.
     const will = { topic: "w", payload: Uint8Array.of(7), qos: 1, retain: true } as const;
     expect([...encodePacket({ ...connect("n1"), will } as MqttPacket)]).toEqual([
-      0x10, 20, 0, 4, 77, 81, 84, 84, 4, 0x2e, 0, 60, 0, 2, 110, 49, 0, 1, 119, 0, 1, 7,
+      0x10,
+      20,
+      0,
+      4,
+      ...ascii("MQTT"),
+      4,
+      0x2e,
+      0,
+      60,
+      0,
+      2,
+      ...ascii("n1"),
+      0,
+      1,
+      ...ascii("w"),
+      0,
+      1,
+      7,
     ]);
     expect([...encodePacket({ cmd: "pingreq" })]).toEqual([0xc0, 0]);
     expect([...encodePacket({ cmd: "disconnect" })]).toEqual([0xe0, 0]);
@@ -118,9 +170,9 @@ describe("MQTT 3.1.1 packets", () => {
       [30, 200, 235, 237],
       [14, 32, 50, 52],
     ] as const;
-    for (const [t, p, qos0, qos1] of rows) {
-      expect(size(publish(t, p, 0))).toBe(qos0);
-      expect(size(publish(t, p, 1))).toBe(qos1);
+    for (const [topicLength, payloadLength, qos0, qos1] of rows) {
+      expect(size(publish({ topicLength, payloadLength, qos: 0 }))).toBe(qos0);
+      expect(size(publish({ topicLength, payloadLength, qos: 1 }))).toBe(qos1);
     }
     const subscriptions = [{ filter: "sensors/+", qos: 0 }];
     // Fixed header, packet identifier, filter length, filter, QoS.
@@ -160,9 +212,9 @@ describe("MQTT 3.1.1 packets", () => {
     const chunk = fc.oneof(fc.uint8Array({ maxLength: 40 }), packets.map(encodePacket));
     const corrupted = fc.tuple(fc.array(chunk, { maxLength: 6 }), fc.nat(), fc.integer({ min: 0, max: 255 }));
     fc.assert(
-      fc.property(corrupted, ([chunks, where, by]) => {
+      fc.property(corrupted, ([chunks, position, flippedBits]) => {
         const stream = Uint8Array.from(chunks.flatMap((c) => [...c]));
-        if (stream.length > 0) stream[where % stream.length] ^= by;
+        if (stream.length > 0) stream[position % stream.length] ^= flippedBits;
         const decoder = new PacketDecoder();
         const { failure } = decoder.push(stream);
         expect(failure === undefined || failure instanceof MqttError).toBe(true);
@@ -185,31 +237,45 @@ describe("MQTT 3.1.1 packets", () => {
     };
     const corrupted = fc
       .tuple(packets.map(encodePacket), fc.nat(), fc.integer({ min: 0, max: 255 }), fc.boolean())
-      .map(([one, where, by, isCut]) => {
-        one[where % one.length] ^= by;
-        return isCut ? one.subarray(0, where % one.length) : one;
+      .map(([one, position, flippedBits, isCut]) => {
+        one[position % one.length] ^= flippedBits;
+        return isCut ? one.subarray(0, position % one.length) : one;
       });
-    // The library's parser would retain trailing bytes.
-    const followed = fc
+    // The codec wraps mqtt-packet, whose parser would retain trailing bytes.
+    const withTrailingBytes = fc
       .tuple(packets.map(encodePacket), fc.uint8Array({ minLength: 1, maxLength: 3 }))
       .map(([one, behind]) => Uint8Array.of(...one, ...behind));
     // It would also keep the protocol version of an earlier CONNECT.
     const connectOf = (level: number, ...properties: number[]) =>
-      Uint8Array.of(0x10, 14 + properties.length, 0, 4, 77, 81, 84, 84, level, 2, 0, 60, ...properties, 0, 2, 110, 49);
+      Uint8Array.of(
+        0x10,
+        14 + properties.length,
+        0,
+        4,
+        ...ascii("MQTT"),
+        level,
+        2,
+        0,
+        60,
+        ...properties,
+        0,
+        2,
+        ...ascii("n1"),
+      );
     const any = fc.oneof(
       corrupted,
-      followed,
+      withTrailingBytes,
       packets.map(encodePacket),
       fc.constantFrom(connectOf(4), connectOf(5, 0)),
     );
     fc.assert(
       fc.property(fc.array(any, { minLength: 2, maxLength: 8 }), (all) => {
-        const inTurn = all.map(decodeOrError);
+        const inSequence = all.map(decodeOrError);
         const alone = all.map((one) => {
           decodeOrError(connectOf(4));
           return decodeOrError(one);
         });
-        expect(inTurn).toEqual(alone);
+        expect(inSequence).toEqual(alone);
       }),
       { numRuns: 500 },
     );
@@ -218,14 +284,18 @@ describe("MQTT 3.1.1 packets", () => {
   it.each([
     ["a length of five bytes", [0x30, 0xff, 0xff, 0xff, 0xff], "malformed"],
     ["a packet longer than the limit", [0x30, 0xff, 0xff, 0x03], "too-long"],
-    ["a message of QoS 3", [0x36, 6, 0, 1, 116, 0, 1, 7], "malformed"],
+    ["a message of QoS 3", [0x36, 6, 0, 1, ...ascii("t"), 0, 1, 7], "malformed"],
     ["a PUBACK without its identifier", [0x40, 0], "malformed"],
-    ["a PUBLISH whose identifier is cut off", [0x32, 3, 0, 1, 116], "malformed"],
+    ["a PUBLISH whose identifier is cut off", [0x32, 3, 0, 1, ...ascii("t")], "malformed"],
     ["a PUBLISH whose topic is longer than the packet", [0x30, 3, 0, 9, 116], "malformed"],
-    ["a PUBLISH to a wildcard", [0x30, 3, 0, 1, 43], "malformed"],
+    ["a PUBLISH to a wildcard", [0x30, 3, 0, 1, ...ascii("+")], "malformed"],
     ["an UNSUBSCRIBE without filters", [0xa2, 2, 0, 1], "malformed"],
     ["an AUTH of MQTT 5", [0xf0, 0], "malformed"],
-    ["a will for a wildcard", [0x10, 18, 0, 4, 77, 81, 84, 84, 4, 6, 0, 60, 0, 0, 0, 1, 43, 0, 1, 7], "malformed"],
+    [
+      "a will for a wildcard",
+      [0x10, 18, 0, 4, ...ascii("MQTT"), 4, 6, 0, 60, 0, 0, 0, 1, ...ascii("+"), 0, 1, 7],
+      "malformed",
+    ],
     ["a reserved packet type", [0x00, 0], "malformed"],
   ] as const)("are rejected by the decoder: %s", (_what, input, kind) => {
     expect(new PacketDecoder().push(Uint8Array.from(input)).failure?.fault).toBe(kind);
@@ -244,7 +314,7 @@ describe("MQTT 3.1.1 packets", () => {
   });
 
   it("cannot be encoded above the size limit", () => {
-    expect(() => encodePacket(publish(2, PACKET_LIMIT, 0))).toThrow(MqttError);
+    expect(() => encodePacket(publish({ topicLength: 2, payloadLength: PACKET_LIMIT, qos: 0 }))).toThrow(MqttError);
   });
 });
 

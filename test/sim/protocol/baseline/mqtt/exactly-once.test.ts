@@ -11,14 +11,14 @@ const nothing = () => {};
 const IDLE_PORT = { clockUs: () => 0, random: () => 0, startTimer: nothing, stopTimer: nothing, open: nothing };
 const fail = () => expect.unreachable();
 
-/** A publisher (0) and a subscriber (1), whose packets travel one at a time. */
+/** A publisher (link 0), a subscriber (link 1) and their broker. `up` moves one packet to the broker, and `down` one to the client. */
 class Bench {
   published = [];
   atBroker = [];
   atSubscriber = [];
   lastStream = 0;
 
-  constructor(qos, cleanSession) {
+  constructor({ qos, cleanSession }) {
     this.qos = qos;
     this.links = [[], [{ filter: "a", qos }]].map((subscriptions, index) => {
       const link = { settings: { ...LIMITS, ...TIMES, cleanSession, subscriptions } };
@@ -97,27 +97,29 @@ const step = fc.tuple(
 );
 
 /** Whether broker and subscriber receive exactly the published list in 200 random schedules of [action, client]. */
-function deliversExactlyOnce(qos, cleanSession) {
+function deliversExactlyOnce(settings) {
   const property = fc.property(fc.array(step, { minLength: 40, maxLength: 90 }), (steps) => {
-    const bench = new Bench(qos, cleanSession);
+    const bench = new Bench(settings);
     for (const [action, link] of steps) bench[action](bench.links[link]);
     bench.settle();
-    expect([bench.atBroker, bench.atSubscriber]).toEqual([bench.published, bench.published]);
+    expect(bench.atBroker).toEqual(bench.published);
+    expect(bench.atSubscriber).toEqual(bench.published);
     expect(bench.links[0].client.outstanding).toBe(0);
   });
   return !fc.check(property, { seed: 1, numRuns: 200, endOnFailure: true }).failed;
 }
 
 it("delivers each message once and in order, wherever connections break", () => {
-  expect(deliversExactlyOnce(2, false)).toBe(true);
+  expect(deliversExactlyOnce({ qos: 2, cleanSession: false })).toBe(true);
 });
 
 it("is not exactly-once with QoS 1, or with clean sessions", () => {
-  expect([deliversExactlyOnce(1, false), deliversExactlyOnce(2, true)]).toEqual([false, false]);
+  expect(deliversExactlyOnce({ qos: 1, cleanSession: false })).toBe(false);
+  expect(deliversExactlyOnce({ qos: 2, cleanSession: true })).toBe(false);
 });
 
 it("accepts a packet identifier again in a new session", () => {
-  const bench = new Bench(2, true);
+  const bench = new Bench({ qos: 2, cleanSession: true });
   const [publisher, subscriber] = bench.links;
   // The subscriber receives the PUBLISH, but loses its session before PUBREL releases the identifier.
   bench.publish();
@@ -131,7 +133,7 @@ it("accepts a packet identifier again in a new session", () => {
 });
 
 it.each(["kept", "brief"])("runs in a scenario with %s connections, with more frames than QoS 1", (connection) => {
-  const { one, two } = runText(`
+  const { qos1, qos2 } = runText(`
 title: The cost of exactly once
 duration: 10 min
 nodes: { count: 2, bootSpread: 0 s }
@@ -139,9 +141,10 @@ topology: { kind: line }
 sensor: { kind: vibration, every: 1 min }
 audience: sink
 protocols:
-  one: { kind: mqtt, qos: 1, connection: ${connection} }
-  two: { kind: mqtt, qos: 2, connection: ${connection} }
+  qos1: { kind: mqtt, qos: 1, connection: ${connection} }
+  qos2: { kind: mqtt, qos: 2, connection: ${connection} }
 `).protocols;
-  expect([two.metrics.deliveryRatio, two.metrics.facts.malformed]).toEqual([1, undefined]);
-  expect(two.metrics.framesOnAir).toBeGreaterThan(one.metrics.framesOnAir);
+  expect(qos2.metrics.deliveryRatio).toBe(1);
+  expect(qos2.metrics.facts.malformed).toBeUndefined();
+  expect(qos2.metrics.framesOnAir).toBeGreaterThan(qos1.metrics.framesOnAir);
 });

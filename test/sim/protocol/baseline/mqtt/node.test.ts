@@ -1,7 +1,6 @@
-/**
- * MQTT client nodes and their gateway (the broker) on an in-memory pipe. A member is one client; its connections are streams 1, 2, ….
- * `report` takes a reading one second later, `cut` breaks the connection, and `settle` transfers all pending bytes.
- */
+// MQTT client nodes and their gateway (the broker) on an in-memory pipe; by default QoS 0, JSON payloads and no subscriber but the gateway.
+// A client's connections are streams 1, 2, and so on. `report` takes a reading one second (S, in µs) later, `cut` breaks the connection,
+// and `settle` transfers all pending bytes. Each `host` records what its node wrote, published, delivered and counted (`notes`).
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { mqtt } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
@@ -10,21 +9,21 @@ import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-
 import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
 import { context, DEFAULTS, type Member, Network, protocol, S, samples } from "./support.ts";
 
-const report = (network: Network, member: Member, value: number): void => {
-  member.host.nowUs += S;
-  member.node.onSample(samples([value]), 0, member.host.nowUs);
+const report = (network: Network, client: Member, value: number): void => {
+  client.host.nowUs += S;
+  client.node.onSample(samples([value]), 0, client.host.nowUs);
   network.settle();
 };
 const commands = (bytes: Uint8Array) => new PacketDecoder().push(bytes).packets.map(({ cmd }) => cmd);
-const sentOn = (member: Member, stream: number) => new PacketDecoder().push(member.host.writtenTo(stream)).packets;
+const sentOn = (client: Member, stream: number) => new PacketDecoder().push(client.host.writtenTo(stream)).packets;
 
 describe("a sample's message", () => {
   it("is telemetry JSON, and the application receives the published value", () => {
     const network = new Network(protocol());
-    const member = network.add("vib_01");
-    network.connect(member);
-    report(network, member, 50.2345);
-    const [, packet] = sentOn(member, 1);
+    const client = network.add("vib_01");
+    network.connect(client);
+    report(network, client, 50.2345);
+    const [, packet] = sentOn(client, 1);
     const text = packet.cmd === "publish" ? new TextDecoder().decode(packet.payload) : "";
     expect(text).toBe(`{"sensor_id":"vib_01","timestamp":${EPOCH_US / 1000 + 1000},"value":50.23,"unit":"Hz"}`);
     expect(network.gatewayHost.deliveries).toEqual([
@@ -34,19 +33,19 @@ describe("a sample's message", () => {
 
   it("gets a unique timestamp even within one millisecond", () => {
     const network = new Network(protocol());
-    const member = network.add("a");
-    network.connect(member);
-    for (let i = 0; i < 3; i++) member.node.onSample(samples([i], i), 0, EPOCH_US + i);
+    const client = network.add("a");
+    network.connect(client);
+    for (let i = 0; i < 3; i++) client.node.onSample(samples([i], i), 0, EPOCH_US + i);
     network.settle();
-    expect(member.host.publications.map((p) => p.timestampMs - EPOCH_US / 1000)).toEqual([0, 1, 2]);
+    expect(client.host.publications.map((p) => p.timestampMs - EPOCH_US / 1000)).toEqual([0, 1, 2]);
     expect(network.gatewayHost.deliveries.map((d) => d.value)).toEqual([0, 1, 2]);
   });
 
   it.each(["json", "compact", "binary"] as const)("is decoded from a %s payload", (payload) => {
     const network = new Network(protocol({ payload }));
-    const member = network.add("a");
-    network.connect(member);
-    report(network, member, -12.5);
+    const client = network.add("a");
+    network.connect(client);
+    report(network, client, -12.5);
     expect(network.gatewayHost.deliveries.map((d) => [d.origin, d.value])).toEqual([["a", -12.5]]);
   });
 });
@@ -70,9 +69,9 @@ describe("report by exception", () => {
         }
         const expected: number[] = [];
         let last: number | undefined;
-        values.forEach((v, i) => {
-          if (Number.isNaN(v) || (last !== undefined && Math.abs(v - last) <= delta)) return;
-          last = v;
+        values.forEach((reading, i) => {
+          if (Number.isNaN(reading) || (last !== undefined && Math.abs(reading - last) <= delta)) return;
+          last = reading;
           expected.push(i + 7);
         });
         expect(host.publications.map((p) => p.ordinal)).toEqual(expected);
@@ -108,85 +107,85 @@ describe("a lost connection", () => {
 
   it("causes a QoS 1 retransmission with DUP and the same identifier, which the gateway counts as a duplicate", () => {
     const network = new Network(protocol({ qos: 1 }));
-    const member = network.add("a");
-    network.connect(member);
-    report(network, member, 1);
-    member.host.nowUs += S;
-    member.node.onSample(samples([2]), 0, member.host.nowUs);
+    const client = network.add("a");
+    network.connect(client);
+    report(network, client, 1);
+    client.host.nowUs += S;
+    client.node.onSample(samples([2]), 0, client.host.nowUs);
     // The PUBLISH arrives, but its PUBACK is lost.
     network.carryUp();
-    network.cut(member);
-    expect(member.node.session.outstanding).toBe(1);
-    member.host.advance(2 * S, member.node);
-    network.connect(member);
-    const again = sentOn(member, 2);
+    network.cut(client);
+    expect(client.node.session.outstanding).toBe(1);
+    client.host.advance(2 * S, client.node);
+    network.connect(client);
+    const again = sentOn(client, 2);
     expect(again.map(({ cmd }) => cmd)).toEqual(["connect", "publish"]);
     expect(again[1]).toMatchObject({ dup: true, messageId: 2 });
-    expect(member.node.session.outstanding).toBe(0);
+    expect(client.node.session.outstanding).toBe(0);
     expect(network.gatewayHost.deliveries.map((d) => d.value)).toEqual([1, 2]);
     expect(network.gatewayHost.count("duplicate")).toBe(1);
   });
 
   it("silently loses QoS 0 messages already written to the socket", () => {
     const network = new Network(protocol());
-    const member = network.add("a");
-    network.connect(member);
-    member.node.onSample(samples([2]), 0, member.host.nowUs);
-    network.cut(member);
-    member.host.advance(2 * S, member.node);
-    network.connect(member);
-    expect(sentOn(member, 2).map(({ cmd }) => cmd)).toEqual(["connect"]);
+    const client = network.add("a");
+    network.connect(client);
+    client.node.onSample(samples([2]), 0, client.host.nowUs);
+    network.cut(client);
+    client.host.advance(2 * S, client.node);
+    network.connect(client);
+    expect(sentOn(client, 2).map(({ cmd }) => cmd)).toEqual(["connect"]);
     expect(network.gatewayHost.deliveries).toEqual([]);
   });
 
   it("fills the queue to its limit; further readings count as overflow and are not published", () => {
     const network = new Network(protocol({ queueMessages: 3 }));
-    const member = network.add("a");
-    for (let i = 0; i < 5; i++) report(network, member, i);
-    expect(member.host.publications).toHaveLength(3);
-    expect(member.host.count("overflow")).toBe(2);
-    network.connect(member);
+    const client = network.add("a");
+    for (let i = 0; i < 5; i++) report(network, client, i);
+    expect(client.host.publications).toHaveLength(3);
+    expect(client.host.count("overflow")).toBe(2);
+    network.connect(client);
     expect(network.gatewayHost.deliveries.map((d) => d.value)).toEqual([0, 1, 2]);
   });
 });
 
 describe("keep-alive", () => {
-  const quiet = (keepAlive = 60 * S) => {
+  const idleClient = (keepAlive = 60 * S) => {
     const network = new Network(protocol({ keepAlive }));
-    const member = network.add("a");
-    network.connect(member);
-    return { network, member };
+    const client = network.add("a");
+    network.connect(client);
+    return { network, client };
   };
 
   it("sends PINGREQ only after an idle keep-alive interval", () => {
-    const { network, member } = quiet();
-    member.host.advance(59 * S, member.node);
-    report(network, member, 1);
-    member.host.advance(59 * S, member.node);
-    expect(commands(member.host.writtenTo(1))).toEqual(["connect", "publish"]);
-    member.host.advance(1 * S, member.node);
-    expect(commands(member.host.writtenTo(1))).toEqual(["connect", "publish", "pingreq"]);
+    const { network, client } = idleClient();
+    client.host.advance(59 * S, client.node);
+    report(network, client, 1);
+    client.host.advance(59 * S, client.node);
+    expect(commands(client.host.writtenTo(1))).toEqual(["connect", "publish"]);
+    client.host.advance(1 * S, client.node);
+    expect(commands(client.host.writtenTo(1))).toEqual(["connect", "publish", "pingreq"]);
     network.settle();
-    member.host.advance(40 * S, member.node);
-    expect(member.node.session.isConnected).toBe(true);
+    client.host.advance(40 * S, client.node);
+    expect(client.node.session.isConnected).toBe(true);
   });
 
   it.each([
     ["the next keep-alive", 60, 60],
     ["the response timeout of 30 s, where that is later", 10, 30],
   ])("closes the connection if no PINGRESP arrives by %s", (_, keepAliveS, waitsS) => {
-    const { member } = quiet(keepAliveS * S);
-    member.host.advance(keepAliveS * S, member.node);
-    member.host.advance((waitsS - 1) * S, member.node);
-    expect(member.host.closedStreams).toEqual([]);
-    member.host.advance(1 * S, member.node);
-    expect(member.host.closedStreams).toEqual([1]);
-    member.host.advance(1 * S, member.node);
-    expect(member.host.openedStreams).toHaveLength(2);
+    const { client } = idleClient(keepAliveS * S);
+    client.host.advance(keepAliveS * S, client.node);
+    client.host.advance((waitsS - 1) * S, client.node);
+    expect(client.host.closedStreams).toEqual([]);
+    client.host.advance(1 * S, client.node);
+    expect(client.host.closedStreams).toEqual([1]);
+    client.host.advance(1 * S, client.node);
+    expect(client.host.openedStreams).toHaveLength(2);
   });
 
   it("makes the broker disconnect a client after 1.5 idle intervals", () => {
-    const { network } = quiet();
+    const { network } = idleClient();
     // 1.5 × 60 s = 90 s.
     network.gatewayHost.advance(89 * S, network.gateway);
     expect(network.gateway.broker.clientCount).toBe(1);
@@ -200,17 +199,18 @@ describe("subscribers", () => {
   it("with `audience: all` receive every message except their own", () => {
     const network = new Network(protocol({ qos: 1 }, "all"));
     const [a, b, c] = ["a", "b", "c"].map((name) => network.add(name));
-    for (const member of [a, b, c]) network.connect(member);
+    for (const client of [a, b, c]) network.connect(client);
     report(network, a, 7);
     expect([a, b, c].map(({ host }) => host.deliveries.map((d) => d.origin))).toEqual([[], ["a"], ["a"]]);
     expect(network.gatewayHost.deliveries).toHaveLength(1);
   });
 
   it("in a subset are the only nodes to send SUBSCRIBE, and must be specified", () => {
+    // `context(1)` has one subscriber.
     const some = mqtt.build(DEFAULTS, { ...context(1), isAudienceMember: (name) => name === "b" });
     const network = new Network(some);
     const [a, b] = ["a", "b"].map((name) => network.add(name));
-    for (const member of [a, b]) network.connect(member);
+    for (const client of [a, b]) network.connect(client);
     expect(commands(a.host.writtenTo(1))).toEqual(["connect"]);
     expect(commands(b.host.writtenTo(1))).toEqual(["connect", "subscribe"]);
     expect(() => mqtt.build(DEFAULTS, context(1))).toThrow(ProtocolSettingError);
@@ -219,15 +219,15 @@ describe("subscribers", () => {
 
 describe("a last will", () => {
   const will = "sensors/{node}/status";
-  const watched = (settings = {}) => {
+  const withWills = (settings = {}) => {
     const network = new Network(protocol({ will, ...settings }, "all"));
     const [a, b] = ["a", "b"].map((name) => network.add(name));
-    for (const member of [b, a]) network.connect(member);
+    for (const client of [b, a]) network.connect(client);
     return { network, a, b };
   };
 
   it("notifies the gateway and subscribers of a lost node, and a reconnection is also published", () => {
-    const { network, a, b } = watched();
+    const { network, a, b } = withWills();
     network.cut(a);
     network.settle();
     expect(b.host.connections).toEqual(["a connected", "a lost"]);
@@ -236,27 +236,29 @@ describe("a last will", () => {
     report(network, a, 7);
     expect(b.host.connections.slice(2)).toEqual(["a connected"]);
     expect(network.gatewayHost.connections.slice(-2)).toEqual(["a lost", "a connected"]);
-    expect([b.host.notes, b.host.deliveries.length]).toEqual([[], 1]);
+    expect(b.host.notes).toEqual([]);
+    expect(b.host.deliveries).toHaveLength(1);
   });
 
   it("is not published after DISCONNECT, and no node receives its own status", () => {
-    const { network, a, b } = watched();
+    const { network, a, b } = withWills();
     a.node.session.disconnect();
     network.settle();
-    expect([a.host.connections, b.host.connections]).toEqual([[], ["a connected"]]);
+    expect(a.host.connections).toEqual([]);
+    expect(b.host.connections).toEqual(["a connected"]);
   });
 
   it("reaches later subscribers if retained, as does the last reading", () => {
-    const late = (retain: boolean) => {
-      const { network, a } = watched({ retain });
+    const seenByLateSubscriber = ({ retain }: { retain: boolean }) => {
+      const { network, a } = withWills({ retain });
       report(network, a, 7);
       network.cut(a);
       const c = network.add("c");
       network.connect(c);
-      return [c.host.connections, c.host.deliveries.map(({ value }) => value)];
+      return { statuses: c.host.connections, values: c.host.deliveries.map(({ value }) => value) };
     };
-    expect(late(true)).toEqual([["b connected", "a lost"], [7]]);
-    expect(late(false)).toEqual([[], []]);
+    expect(seenByLateSubscriber({ retain: true })).toEqual({ statuses: ["b connected", "a lost"], values: [7] });
+    expect(seenByLateSubscriber({ retain: false })).toEqual({ statuses: [], values: [] });
   });
 
   it("needs a topic of its own with the node's name in it", () => {
@@ -267,10 +269,10 @@ describe("a last will", () => {
 
 describe("a persistent session", () => {
   // The values that b receives after it was offline while a published 7.
-  const away = (cleanSession: boolean) => {
+  const receivedAfterAbsence = ({ cleanSession }: { cleanSession: boolean }) => {
     const network = new Network(protocol({ qos: 1, cleanSession }, "all"));
     const [a, b] = ["a", "b"].map((name) => network.add(name));
-    for (const member of [a, b]) network.connect(member);
+    for (const client of [a, b]) network.connect(client);
     network.cut(b);
     report(network, a, 7);
     b.host.advance(2 * S, b.node);
@@ -279,18 +281,20 @@ describe("a persistent session", () => {
   };
 
   it("queues messages for an offline subscriber, unlike a clean session", () => {
-    expect([away(false), away(true)]).toEqual([[7], []]);
+    expect(receivedAfterAbsence({ cleanSession: false })).toEqual([7]);
+    expect(receivedAfterAbsence({ cleanSession: true })).toEqual([]);
   });
 
   it("is taken over by a client's new connection, and the old one is closed", () => {
     const network = new Network(protocol({ qos: 1 }, "all"));
     const [a, b] = ["a", "b"].map((name) => network.add(name));
-    for (const member of [a, b]) network.connect(member);
+    for (const client of [a, b]) network.connect(client);
     const older = b.gatewayStream;
     b.node.start();
     network.connect(b);
     expect(network.gatewayHost.closedStreams).toEqual([older]);
     report(network, a, 7);
-    expect([network.gateway.broker.clientCount, b.host.deliveries.length]).toEqual([2, 1]);
+    expect(network.gateway.broker.clientCount).toBe(2);
+    expect(b.host.deliveries).toHaveLength(1);
   });
 });

@@ -1,3 +1,5 @@
+// Energy and delay of encoding samples on the board's processor or on an accelerator (`nodes.accelerator`; slim-llama is a preset).
+// Of the three protocols only resonance has an encoder. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../models/battery/linear.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
@@ -9,9 +11,10 @@ import { PLAIN, worldOf } from "../support/worlds.ts";
 import { messages } from "../wording/run.ts";
 
 const SAMPLES = 100;
+const DURATION_S = SAMPLES;
 /** One sensing node next to the gateway, with a threshold so high that only its first sample is sent. */
 const QUIET = `title: One quiet node
-duration: ${SAMPLES} s
+duration: ${DURATION_S} s
 nodes: { count: 1, bootSpread: 0 s, clockDrift: 0 ppm }
 topology: line
 sensor: { kind: vibration, every: 1 s, probability: 0 % }
@@ -19,40 +22,51 @@ encoder: { kind: level-hdc, range: [0 Hz, 1000 Hz] }
 protocols: { resonance: { threshold: 0.5 }, deadband: { delta: 500 Hz }, send-all: }
 `;
 
-const SLIM = ["nodes.accelerator=slim-llama"];
+const SUPPLY_V = 3;
+/** The currents of the nRF52840's processor. */
+const CPU_A = 3.3e-3;
+const SLEEP_A = 3.16e-6;
+const SLIM_LLAMA_A = 27.357e-3;
+
+const SLIM_LLAMA = ["nodes.accelerator=slim-llama"];
 const cpuJ = (set: readonly string[], protocol: string) =>
   runText(QUIET, set).protocols[protocol].metrics.energyByStateJ.cpu;
 
 describe("an encoded sample that is suppressed", () => {
-  // Rows: processor, overrides, time per sample (µs), current above sleep (A). One encoding is 1155 operations on 1152 B.
-  it.each<[string, readonly string[], number, number]>([
-    // µs per sample: ⌈1155 ÷ 128 MOPS⌉; ⌈1152 B ÷ 256 MB/s⌉ against 1155 ÷ 256 MOPS = 4.51 µs; 1 ms + ⌈1152 B ÷ 1.6
-    // GB/s⌉
-    ["the board's processor", [], 10, 3.3e-3 - 3.16e-6],
-    ["DSP instructions", ["nodes.accelerator=mcu-dsp"], 5, 3.3e-3 - 3.16e-6],
-    ["an accelerator", SLIM, 1001, 27.357e-3],
-    ["a slower one", ["nodes.accelerator={ kind: slim-llama, wakeUp: 5 ms, memory: 1152 kB/s }"], 6000, 27.357e-3],
-  ])("costs exactly the energy of its computation on %s", (_, set, sampleUs, activeA) => {
+  // One encoding is 1155 operations on 1152 B. `activeA` is the current above that of sleep.
+  it.each([
+    // ⌈1155 ÷ 128 MOPS⌉
+    { processor: "the board's processor", set: [], sampleUs: 10, activeA: CPU_A - SLEEP_A },
+    // ⌈1155 ÷ 256 MOPS⌉
+    { processor: "DSP instructions", set: ["nodes.accelerator=mcu-dsp"], sampleUs: 5, activeA: CPU_A - SLEEP_A },
+    // 1 ms to wake up + ⌈1152 B ÷ 1.6 GB/s⌉
+    { processor: "an accelerator", set: SLIM_LLAMA, sampleUs: 1001, activeA: SLIM_LLAMA_A },
+    {
+      processor: "a slower one",
+      set: ["nodes.accelerator={ kind: slim-llama, wakeUp: 5 ms, memory: 1152 kB/s }"],
+      sampleUs: 6000,
+      activeA: SLIM_LLAMA_A,
+    },
+  ])("costs exactly the energy of its computation on $processor", ({ set, sampleUs, activeA }) => {
     const { metrics } = runText(QUIET, set).protocols.resonance;
     expect(metrics).toMatchObject({ samples: SAMPLES, transmissions: 1 });
-    // The supply is 3 V, here and below.
-    const costJ = SAMPLES * sampleUs * 1e-6 * activeA * 3;
+    const costJ = SAMPLES * sampleUs * 1e-6 * activeA * SUPPLY_V;
     expect(metrics.energyByStateJ.cpu).toBeCloseTo(costJ, 12);
-    // The broken twin: charging only what is sent would be off by a factor of a hundred.
+    // The tolerance is tight enough to notice if only the one transmitted sample were charged.
     expect(metrics.energyByStateJ.cpu).not.toBeCloseTo(costJ / SAMPLES, 12);
   });
 
   it("does not wake the accelerator under a protocol without an encoder", () => {
-    expect(cpuJ(SLIM, "send-all")).toBe(0);
-    expect(cpuJ(SLIM, "deadband")).toBeGreaterThan(0);
-    expect(cpuJ(SLIM, "deadband")).toBe(cpuJ([], "deadband"));
+    expect(cpuJ(SLIM_LLAMA, "send-all")).toBe(0);
+    expect(cpuJ(SLIM_LLAMA, "deadband")).toBeGreaterThan(0);
+    expect(cpuJ(SLIM_LLAMA, "deadband")).toBe(cpuJ([], "deadband"));
   });
 
   it("is delayed by the accelerator, which leaves protocols without an encoder unchanged", () => {
-    const [plain, slim] = [[], SLIM].map((set) => runText(QUIET, set));
+    const [plain, accelerated] = [[], SLIM_LLAMA].map((set) => runText(QUIET, set));
     for (const name of ["deadband", "send-all"]) {
-      expect(slim.protocols[name].digest).toBe(plain.protocols[name].digest);
-      expect(slim.protocols[name].metrics).toEqual({
+      expect(accelerated.protocols[name].digest).toBe(plain.protocols[name].digest);
+      expect(accelerated.protocols[name].metrics).toEqual({
         ...plain.protocols[name].metrics,
         acceleratorJ: 0,
         acceleratorShare: 0,
@@ -60,15 +74,15 @@ describe("an encoded sample that is suppressed", () => {
     }
     const latency = (result: typeof plain) => result.protocols.resonance.metrics.latencyS!.mean;
     // The times per sample of the table above.
-    expect(latency(slim) - latency(plain)).toBeCloseTo((1001 - 10) * 1e-6, 9);
+    expect(latency(accelerated) - latency(plain)).toBeCloseTo((1001 - 10) * 1e-6, 9);
   });
 
   it("adds the accelerator's sleep current under every protocol", () => {
     const set = ["nodes.accelerator={ kind: slim-llama, sleepCurrent: 10 uA }"];
-    const [plain, leaky] = [SLIM, set].map((one) => runText(QUIET, one));
+    const [plain, leaky] = [SLIM_LLAMA, set].map((one) => runText(QUIET, one));
     for (const name of ["resonance", "send-all"]) {
       const sleepJ = (result: typeof plain) => result.protocols[name].metrics.energyByStateJ.sleep;
-      expect(sleepJ(leaky) - sleepJ(plain)).toBeCloseTo(100 * 10e-6 * 3, 12);
+      expect(sleepJ(leaky) - sleepJ(plain)).toBeCloseTo(DURATION_S * 10e-6 * SUPPLY_V, 12);
     }
   });
 });
@@ -84,15 +98,14 @@ describe("an accelerator that cannot keep up", () => {
   it("may stay awake, at the cost of its idle current", () => {
     const awake = "nodes.accelerator={ kind: raspberry-pi-5, wakeUp: 0 s, sleepCurrent: 1 A }";
     const { energyByStateJ } = runText(QUIET, [awake]).protocols.resonance.metrics;
-    // 100 s at 3 V, with the accelerator's 1 A and the board's 3.16 µA.
-    expect(energyByStateJ.sleep).toBeCloseTo(SAMPLES * 3 * (1 + 3.16e-6), 1);
+    expect(energyByStateJ.sleep).toBeCloseTo(DURATION_S * SUPPLY_V * (1 + SLEEP_A), 1);
   });
 });
 
 describe("a scenario", () => {
   it("lists the processor's parameters, and states an accelerator's among the assumptions", () => {
     expect(scenarioOf(QUIET).readable.nodes).toMatchObject({ accelerator: { kind: "cpu" } });
-    expect(scenarioOf(QUIET, SLIM).readable.nodes).toMatchObject({
+    expect(scenarioOf(QUIET, SLIM_LLAMA).readable.nodes).toMatchObject({
       accelerator: {
         kind: "slim-llama",
         wakeUp: "1 ms",
@@ -103,7 +116,7 @@ describe("a scenario", () => {
       },
     });
     expect(runText(QUIET).assumptions.join()).not.toContain("accelerator");
-    expect(messages.find(runText(QUIET, SLIM).assumptions, "accelerator")).toEqual({
+    expect(messages.find(runText(QUIET, SLIM_LLAMA).assumptions, "accelerator")).toEqual({
       wakeUp: "1 ms",
       currentMa: "27.357",
     });
@@ -112,33 +125,38 @@ describe("a scenario", () => {
 
 describe("energy on an accelerator", () => {
   const accelerator = { wakeUs: 10_000, operationsPerS: 1e6, bytesPerS: 1e6, activeA: 0.02, sleepA: 5e-6 };
-  const protocol = { ...silent(0), sampleWork: { operations: 10_000, bytes: 0, forAccelerator: true } } as const;
-  const { receiveA } = boardCatalogue.nrf52840.radios.ieee802154;
+  const sendsNothing = { ...silent(0), sampleWork: { operations: 10_000, bytes: 0, forAccelerator: true } } as const;
+  /** Per sample: 10 ms to wake up and 10 ms to compute. */
+  const WORK_S = 0.02;
+  /** The receiver is always on. */
+  const IDLE_A = boardCatalogue.nrf52840.radios.ieee802154.receiveA + accelerator.sleepA;
+  const END_US = DURATION_S * 1e6;
+  const [GATEWAY, SENSOR] = [0, 1];
 
-  function runOf(capacityC: number): World {
-    const spec = worldOf({ ...PLAIN, samples: 100 });
+  /** Runs a gateway and one node that takes a sample each second. */
+  function runWith({ capacityC }): World {
+    const spec = worldOf({ ...PLAIN, samples: SAMPLES });
     const nodes = spec.nodes.map((node) =>
       node.isGateway ? node : { ...node, accelerator, battery: createLinearBattery(capacityC) },
     );
-    const run = new World({ ...spec, nodes, durationUs: 100_000_000 }, protocol);
+    const run = new World({ ...spec, nodes, durationUs: END_US }, sendsNothing);
     run.run();
     return run;
   }
 
-  it("is Σ residency × current", () => {
-    const run = runOf(7200);
-    // 100 s asleep with the receiver on, and 100 samples of 10 ms wake-up and 10 ms computing
-    expect(run.stateChargeC(1, POWER_STATE.cpu, 100_000_000)).toBeCloseTo(100 * 0.02 * 0.02, 12);
-    expect(run.chargeC(1, 100_000_000)).toBeCloseTo(100 * (receiveA + 5e-6) + 100 * 0.02 * 0.02, 9);
-    expect(run.stateChargeC(0, POWER_STATE.cpu, 100_000_000)).toBe(0); // the gateway
+  it("is the sum of time × current over the power states", () => {
+    const run = runWith({ capacityC: 7200 });
+    const workC = SAMPLES * WORK_S * accelerator.activeA;
+    expect(run.stateChargeC(SENSOR, POWER_STATE.cpu, END_US)).toBeCloseTo(workC, 12);
+    expect(run.chargeC(SENSOR, END_US)).toBeCloseTo(DURATION_S * IDLE_A + workC, 9);
+    expect(run.stateChargeC(GATEWAY, POWER_STATE.cpu, END_US)).toBe(0);
   });
 
   it("depletes a battery at the time given by the sum of all loads", () => {
-    const idleA = receiveA + 5e-6;
-    const inSample = 0.02 * (idleA + 0.02);
-    const inSecond = inSample + 0.98 * idleA;
+    const duringWorkC = WORK_S * (IDLE_A + accelerator.activeA);
+    const perSecondC = duringWorkC + (1 - WORK_S) * IDLE_A;
     // Ten whole seconds, and half of the work of the eleventh sample.
-    const run = runOf(10 * inSecond + inSample / 2);
-    expect(Math.abs(run.diedUs[1] - 10_010_000)).toBeLessThanOrEqual(2);
+    const run = runWith({ capacityC: 10 * perSecondC + duringWorkC / 2 });
+    expect(Math.abs(run.diedUs[SENSOR] - 10_010_000)).toBeLessThanOrEqual(2);
   });
 });

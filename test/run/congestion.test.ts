@@ -16,21 +16,18 @@ protocols:
   mqtt-deadband: { delta: 6 Hz }
 `;
 
-/** Mean channel load and packet delivery ratio. */
-function loadAndDelivery(): readonly [number, number] {
-  const { channelLoad, deliveryRatio } = runText(FIELD).protocols["mqtt-deadband"].metrics;
-  return [channelLoad.mean, deliveryRatio];
-}
+const runField = () => runText(FIELD).protocols["mqtt-deadband"].metrics;
 
 it("hidden-terminal collisions do not cause congestion", () => {
-  const [load, delivered] = loadAndDelivery();
-  expect(load).toBeLessThan(0.1);
-  expect(delivered).toBeGreaterThan(0.98);
+  const { channelLoad, deliveryRatio } = runField();
+  expect(channelLoad.mean).toBeLessThan(0.1);
+  expect(deliveryRatio).toBeGreaterThan(0.98);
 });
 
-it("broken twin: the network congests if senders do not learn their neighbours' wake-up times", () => {
-  const note = vi.spyOn(AckHistory.prototype, "note").mockImplementation(() => {});
-  const [load] = loadAndDelivery();
-  note.mockRestore();
-  expect(load).toBeGreaterThan(0.1);
+it("the same network congests if senders are deliberately kept from learning their neighbours' wake-up times", () => {
+  // A sender predicts wake-up times from the ACKs that it has recorded.
+  const recordAck = vi.spyOn(AckHistory.prototype, "note").mockImplementation(() => {});
+  const { channelLoad } = runField();
+  recordAck.mockRestore();
+  expect(channelLoad.mean).toBeGreaterThan(0.1);
 });

@@ -1,14 +1,16 @@
+// Delivery over IEEE 802.15.4 with unreachable nodes and with extra frame loss (`channel.loss`). `deadband: { delta: 0 }` sends
+// every changed reading by unicast with MAC retries. `metrics.facts` are a protocol's event counters.
 import { describe, expect, it } from "vitest";
 import { runText } from "../support/scenarios.ts";
 import { messages } from "../wording/run.ts";
 
 /** A 3 × 3 grid with the gateway in the middle; shadowing determines which nodes are disconnected. */
-const FIELD = (spacing: string, more = "") => `
+const field = ({ spacing = "20 m", loss = "" } = {}) => `
 title: a field
 duration: 20 min
 nodes: { count: 9, placement: { kind: grid, spacing: ${spacing}, columns: 3 } }
 radio: { kind: ieee802154, listening: always-on }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 6 dB }${more} }
+channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 6 dB }${loss && `, loss: ${loss}`} }
 sensor: { kind: vibration, every: 30 s }
 audience: sink
 protocols: { mqtt: {} }
@@ -19,7 +21,7 @@ describe("a deployment with coverage gaps", () => {
     const seeds = Array.from({ length: 12 }, (_, i) => `seed=${i}`);
     const results = seeds.flatMap((seed) => {
       try {
-        return [runText(FIELD("125 m"), [seed, "protocols={ mqtt: {}, deadband: { delta: 0 } }"])];
+        return [runText(field({ spacing: "125 m" }), [seed, "protocols={ mqtt: {}, deadband: { delta: 0 } }"])];
       } catch (error) {
         expect(messages.find(String(error), "outOfReach")).toBeDefined();
         return [];
@@ -35,15 +37,15 @@ describe("a deployment with coverage gaps", () => {
   });
 
   it("is rejected if most nodes are unreachable", () => {
-    expect(() => runText(FIELD("2 km"))).toThrow("out of reach");
+    expect(() => runText(field({ spacing: "2 km" }))).toThrow(messages.templates.outOfReach);
   });
 });
 
 describe("channel loss in addition to noise and interference", () => {
   it("drops the configured share of frames, and retries recover most of them", () => {
     const set = ["protocols={ deadband: { delta: 0 }, flood: { kind: send-all, route: flood, ttl: 6 } }"];
-    const clean = runText(FIELD("20 m"), set).protocols;
-    const lossy = runText(FIELD("20 m", ", loss: 20 %"), set).protocols;
+    const clean = runText(field(), set).protocols;
+    const lossy = runText(field({ loss: "20 %" }), set).protocols;
     expect(clean.flood.metrics.losses["link-loss"] ?? 0).toBe(0);
     const { losses, facts, deliveries } = lossy.flood.metrics;
     const received = (facts.duplicate ?? 0) + (facts.forwarded ?? 0) + (facts["ttl-expired"] ?? 0) + deliveries;
@@ -56,10 +58,10 @@ describe("channel loss in addition to noise and interference", () => {
   });
 
   it("defeats retries if it is bursty (Gilbert-Elliott)", () => {
-    const bursts = ", loss: { kind: gilbert-elliott, rate: 20 %, burst: 20 s }";
     const deadbandOf = (loss: string) =>
-      runText(FIELD("20 m", loss), ["protocols={ deadband: { delta: 0 } }"]).protocols.deadband.metrics;
-    const [independent, inBursts] = [", loss: 20 %", bursts].map(deadbandOf);
+      runText(field({ loss }), ["protocols={ deadband: { delta: 0 } }"]).protocols.deadband.metrics;
+    const independent = deadbandOf("20 %");
+    const inBursts = deadbandOf("{ kind: gilbert-elliott, rate: 20 %, burst: 20 s }");
     expect(inBursts.deliveryRatio).toBeLessThan(independent.deliveryRatio! - 0.05);
   });
 });

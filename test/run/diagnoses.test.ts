@@ -1,3 +1,6 @@
+// A diagnosis explains why some nodes' messages do not arrive, or which practical limit is exceeded: its `kind`, the `setting` to
+// change and the affected `nodes`. Some are predicted before the run, others found after it. Each test applies overrides (as
+// `--set` does) to SCENARIO, whose protocol is named `p`. In `line(n)` node-k is k hops from the gateway.
 import { describe, expect, it } from "vitest";
 import { PREDICTED_CAUSES } from "../../src/run/diagnoses/diagnosis.ts";
 import { build } from "../../src/run/setup/build.ts";
@@ -6,7 +9,7 @@ import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { formatRunWarnings } from "../../src/views/run/run-notes.ts";
 import { bearings, runText, scenarioOf } from "../support/scenarios.ts";
 
-const SCENE = `
+const SCENARIO = `
 title: Diagnoses
 duration: 8 min
 nodes: { count: 2 }
@@ -18,13 +21,13 @@ protocols: { p: { kind: send-all } }
 
 const protocol = (kind: string, settings = "") => `protocols={ p: { kind: ${kind}, ${settings} } }`;
 const line = (count: number) => [`nodes.count=${count}`, "topology={ kind: line, gateway: first }"];
-const placed = (metres: number, kind = "line") => `nodes.placement={ kind: ${kind}, spacing: ${metres} m }`;
-const built = (set: readonly string[]) => build(scenarioOf(SCENE, set), () => "");
+const metresApart = (metres: number, kind = "line") => `nodes.placement={ kind: ${kind}, spacing: ${metres} m }`;
+const built = (set: readonly string[]) => build(scenarioOf(SCENARIO, set), () => "");
 const beforeRun = (...set: string[]) => built(set).protocols[0].diagnoses.map(({ text: _, ...data }) => data);
 
 /** Also checks that each diagnosis appears as a warning, unless the set-up already warns of it for all protocols. */
 function afterRun(...set: string[]) {
-  const { protocols, warnings } = runText(SCENE, set);
+  const { protocols, warnings } = runText(SCENARIO, set);
   return (protocols.p!.diagnoses ?? []).map(({ text, ...data }) => {
     expect(warnings.includes(`p: ${text}`)).toBe(data.kind !== "out-of-range");
     return data;
@@ -64,13 +67,13 @@ describe("every pair of radio and protocol", () => {
 
   it.each(protocols)("%s { %s } is rejected, delivers, or gets a warning before the run", (kind, settings) => {
     const outcomes = RADIOS.flatMap((radio) => {
-      const set = [placed(3), `radio=${radio}`, protocol(kind, settings), ...(SENSORS[kind] ?? [])];
+      const set = [metresApart(3), `radio=${radio}`, protocol(kind, settings), ...(SENSORS[kind] ?? [])];
       try {
-        const { diagnoses = [], metrics } = runText(SCENE, set).protocols.p!;
+        const { diagnoses = [], metrics } = runText(SCENARIO, set).protocols.p!;
         const isWarned = diagnoses.some((one) => PREDICTED_CAUSES.has(one.kind));
-        // The first hour's airtime allowance lets a few messages through.
-        const few = diagnoses.some((one) => one.kind === "duty-cycle") ? 0.25 : 0;
-        return [{ radio, isWarned, isSilent: !(metrics.deliveryRatio! > few) }];
+        // Under a duty-cycle limit, the first hour's airtime allowance lets a few messages through.
+        const negligibleRatio = diagnoses.some((one) => one.kind === "duty-cycle") ? 0.25 : 0;
+        return [{ radio, isWarned, isSilent: !(metrics.deliveryRatio! > negligibleRatio) }];
       } catch (error) {
         if (error instanceof SetupError) return [];
         throw error;
@@ -83,12 +86,17 @@ describe("every pair of radio and protocol", () => {
 
 describe("nodes whose messages never arrive", () => {
   it.each([
-    ["send-all", "route: flood, ttl: 3", "ttl", "route: flood, ttl: 4"],
-    ["resonance", "route: flood, ttl: 3", "ttl", "route: flood, ttl: 4"],
-    ["bluetooth-mesh", "ttl: 3", "ttl", "ttl: 4"],
-    ["meshtastic", "hopLimit: 2", "hopLimit", "hopLimit: 3"],
-    ["meshcore", "repeaters: 100 %, floodMax: 2", "floodMax", "repeaters: 100 %, floodMax: 3"],
-  ])("beyond the hop limit of %s", (kind, short, setting, enough) => {
+    { kind: "send-all", setting: "ttl", short: "route: flood, ttl: 3", enough: "route: flood, ttl: 4" },
+    { kind: "resonance", setting: "ttl", short: "route: flood, ttl: 3", enough: "route: flood, ttl: 4" },
+    { kind: "bluetooth-mesh", setting: "ttl", short: "ttl: 3", enough: "ttl: 4" },
+    { kind: "meshtastic", setting: "hopLimit", short: "hopLimit: 2", enough: "hopLimit: 3" },
+    {
+      kind: "meshcore",
+      setting: "floodMax",
+      short: "repeaters: 100 %, floodMax: 2",
+      enough: "repeaters: 100 %, floodMax: 3",
+    },
+  ])("beyond the hop limit of $kind", ({ kind, short, setting, enough }) => {
     const set = [...line(4), "duration=1 h"];
     expect(afterRun(...set, protocol(kind, short))).toEqual([
       { kind: "hop-limit", setting: `protocols.*.${setting}`, nodes: ["node-4"] },
@@ -124,25 +132,26 @@ describe("nodes whose messages never arrive", () => {
   it("beyond the access point get one warning, or two if another protocol could use relays", () => {
     const set = [...line(5), "radio=wifi", "nodes.mains=[node-1, node-2]"];
     const count = (protocols: string) => built([...set, protocols]).warnings.filter((one) => /node-5/.test(one)).length;
-    expect([count("protocols={ mqtt: }"), count("protocols={ mqtt: , send-all: }")]).toEqual([1, 2]);
+    expect(count("protocols={ mqtt: }")).toBe(1);
+    expect(count("protocols={ mqtt: , send-all: }")).toBe(2);
   });
 
   it("that have a relay only under Bluetooth mesh, which does not affect other protocols' runs", () => {
     const both = "protocols={ p: { kind: send-all }, bluetooth-mesh: }";
-    const digest = (...set: string[]) => runText(SCENE, ["radio=ble", placed(5), ...set]).protocols.p!.digest;
+    // A digest is a hash of all events of a run.
+    const digest = (...set: string[]) => runText(SCENARIO, ["radio=ble", metresApart(5), ...set]).protocols.p!.digest;
     expect(digest(both)).toBe(digest());
     expect(digest(both, "nodes.mains=[node-1]")).toBe(digest("nodes.mains=[node-1]"));
     expect(afterRun(...line(3), "radio=ble", both)).toEqual([
       { kind: "no-scanner", setting: "radio.scan", nodes: ["node-2", "node-3"] },
     ]);
-    expect(beforeRun(placed(5), "radio=ble", both, "audience=all", "nodes.gateways=1").map(({ kind }) => kind)).toEqual(
-      ["deaf-subscribers"],
-    );
+    const withSubscribers = beforeRun(metresApart(5), "radio=ble", both, "audience=all", "nodes.gateways=1");
+    expect(withSubscribers.map(({ kind }) => kind)).toEqual(["deaf-subscribers"]);
     expect(afterRun(...line(3), "radio={ kind: ble, scan: relays }", both)).toEqual([]);
   });
 
   it("out of range", () => {
-    const set = ["nodes.count=5", placed(3000), "radio={ kind: lora, preset: DR5 }"];
+    const set = ["nodes.count=5", metresApart(3000), "radio={ kind: lora, preset: DR5 }"];
     expect(afterRun(...set)).toEqual([
       { kind: "out-of-range", setting: "nodes.placement", nodes: ["node-1", "node-5"] },
     ]);
@@ -156,14 +165,14 @@ describe("nodes whose messages never arrive", () => {
 
   it("behind a relay that is down, which is named first", () => {
     const set = [...line(4), "protocols.p.ttl=9", "faults=[{ who: [node-2], at: 0 s }]"];
-    const result = runText(SCENE, set);
+    const result = runText(SCENARIO, set);
     expect(result.protocols.p!.diagnoses).toMatchObject([{ kind: "relay-down", nodes: ["node-3", "node-4"] }]);
     expect(formatRunWarnings(result)[0]).toContain("node-2");
     expect(afterRun(...set, "faults=[{ who: [node-2], at: 4 min }]")).toEqual([]);
   });
 
   it("on a link that loses every frame, with the cause", () => {
-    const { diagnoses } = runText(SCENE, [...line(1), "topology.link={ kind: lossy, loss: 99.99 % }"]).protocols.p!;
+    const { diagnoses } = runText(SCENARIO, [...line(1), "topology.link={ kind: lossy, loss: 99.99 % }"]).protocols.p!;
     expect(diagnoses).toMatchObject([{ kind: "lost", text: expect.stringContaining("link-loss") }]);
   });
 
@@ -181,7 +190,7 @@ describe("warnings about defaults and limits", () => {
   });
 
   it("more than 50 children per parent", () => {
-    const crowd = (count: number) => beforeRun(`nodes.count=${count}`, "nodes.mains=relays", placed(1, "grid"));
+    const crowd = (count: number) => beforeRun(`nodes.count=${count}`, "nodes.mains=relays", metresApart(1, "grid"));
     expect(crowd(51)).toMatchObject([{ kind: "children", nodes: ["gateway"] }]);
     expect(crowd(50)).toEqual([]);
   });
@@ -190,7 +199,7 @@ describe("warnings about defaults and limits", () => {
     const device = (preset: string, settings = "") =>
       afterRun(
         "nodes.count=1",
-        placed(100),
+        metresApart(100),
         "duration=2 h",
         "sensor.every=5 min",
         `radio={ kind: lora, preset: ${preset} }`,
@@ -205,42 +214,51 @@ describe("warnings about defaults and limits", () => {
 
   it("fair use is stated once for protocols with different figures", () => {
     const protocols = "protocols={ a: { kind: lorawan }, b: { kind: lorawan, confirmed: true } }";
-    const result = runText(SCENE, [placed(100), "duration=30 min", "radio={ kind: lora, preset: DR3 }", protocols]);
+    const result = runText(SCENARIO, [
+      metresApart(100),
+      "duration=30 min",
+      "radio={ kind: lora, preset: DR3 }",
+      protocols,
+    ]);
     const count = (warnings: readonly string[]) => warnings.filter((one) => one.includes("fair use")).length;
-    expect([result.warnings, formatRunWarnings(result)].map(count)).toEqual([2, 1]);
+    expect(count(result.warnings)).toBe(2);
+    expect(count(formatRunWarnings(result))).toBe(1);
   });
 
   it("Zephyr's limits on friendships and the replay list", () => {
-    const kinds = (count: number) =>
+    const diagnosesWithNodes = (count: number) =>
       beforeRun(
         `nodes.count=${count}`,
         "nodes.mains=relays",
-        placed(1, "grid"),
+        metresApart(1, "grid"),
         "radio=ble",
         protocol("bluetooth-mesh", "poll: 30 s"),
       ).map(({ kind }) => kind);
-    expect([2, 3, 10, 11].map(kinds)).toEqual([[], ["friends"], ["friends"], ["friends", "replay-list"]]);
+    expect(diagnosesWithNodes(2)).toEqual([]);
+    expect(diagnosesWithNodes(3)).toEqual(["friends"]);
+    expect(diagnosesWithNodes(10)).toEqual(["friends"]);
+    expect(diagnosesWithNodes(11)).toEqual(["friends", "replay-list"]);
   });
 
   it("a stream faster than TCP's square-root law allows (87 kB/s here)", () => {
-    const stream = (count: number, settings: string) =>
+    const stream = ({ hops, transport, dimensions }) =>
       beforeRun(
-        ...line(count),
+        ...line(hops),
         "topology.link={ kind: lossy, latency: 50 ms, bitRate: 10 Mbit/s, retries: 0, loss: 3 % }",
         "sensor.every=20 ms",
-        protocol("latent-stream", `tokens: 1, ${settings}`),
+        protocol("latent-stream", `tokens: 1, transport: ${transport}, dimensions: ${dimensions}`),
       );
     const exceeded = [{ kind: "congestion-window", setting: "protocols.*.transport", nodes: ["node-1"] }];
-    expect(stream(1, "transport: quic, dimensions: 1024")).toEqual(exceeded);
-    expect(stream(1, "transport: quic, dimensions: 512")).toEqual([]);
-    expect(stream(2, "transport: tcp, dimensions: 512")).toEqual(exceeded);
-    expect(stream(1, "transport: udp, dimensions: 1024")).toEqual([]);
+    expect(stream({ hops: 1, transport: "quic", dimensions: 1024 })).toEqual(exceeded);
+    expect(stream({ hops: 1, transport: "quic", dimensions: 512 })).toEqual([]);
+    expect(stream({ hops: 2, transport: "tcp", dimensions: 512 })).toEqual(exceeded);
+    expect(stream({ hops: 1, transport: "udp", dimensions: 1024 })).toEqual([]);
   });
 });
 
 describe("hints", () => {
   const lora = (region: string, preset: string) => [
-    placed(100),
+    metresApart(100),
     `radio={ kind: lora, region: ${region}, preset: ${preset} }`,
   ];
 

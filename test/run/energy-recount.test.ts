@@ -1,4 +1,6 @@
-/** Compares the energy ledger with an independent recount from the observed frames. */
+// Compares the energy ledger (the simulator's time per node and power state) with an independent recount from a log of all frames
+// (`AirDiary`). A recipe holds the parameters of a random network of 2 to 7 nodes, on abstract links (`worldOf`) or on IEEE 802.15.4
+// (`radioWorldOf`); some batteries run out. In the ledger "sleep" is the base load, which runs whenever a node is alive.
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -12,42 +14,43 @@ import { RunRecord } from "../../src/run/metrics/run-record.ts";
 import { protocol as mqtt } from "../sim/protocol/baseline/mqtt/support.ts";
 import { observedMetrics } from "../support/observed-metrics.ts";
 import { radioRecipe, radioWorldOf } from "../support/radio-worlds.ts";
-import { AirDiary, lockedUs, measure, type Span } from "../support/recount.ts";
+import { AirDiary, measure as coveredUsExcluding, lockedUs, type Span } from "../support/recount.ts";
 import { flooder } from "../support/toy-protocols.ts";
 import { worldOf, worldRecipe } from "../support/worlds.ts";
 
 const RUNS = { numRuns: 40 };
-const PROTOCOLS: readonly Protocol[] = [flooder(40, 100_000), mqtt({ qos: 1, keepAlive: 3_000_000 })];
-const protocol = fc.constantFrom(...PROTOCOLS);
+const [PAYLOAD_BYTES, JITTER_US] = [40, 100_000];
+const PROTOCOLS: readonly Protocol[] = [flooder(PAYLOAD_BYTES, JITTER_US), mqtt({ qos: 1, keepAlive: 3_000_000 })];
+const anyProtocol = fc.constantFrom(...PROTOCOLS);
 /** All receivers are always on, including the gateways', as they are on wired links. */
 const alwaysOn = radioRecipe.map((recipe) => ({ ...recipe, listening: "always-on" as const, sleepyLeaves: false }));
 
-function observe(spec: WorldSpec, run: Protocol) {
-  const diary = new AirDiary(spec);
+function observe(spec: WorldSpec, protocol: Protocol) {
+  const frameLog = new AirDiary(spec);
   const record = new RunRecord(
     spec.nodes.map(({ name }) => name),
     Int32Array.from(spec.nodes.keys()),
   );
-  const world = new World(spec, run, [diary, record]);
+  const world = new World(spec, protocol, [frameLog, record]);
   world.run();
-  return { world, diary, record };
+  return { world, frameLog, record };
 }
 
 /** Describes each state residency in the ledger that differs from the frame log. */
-function disagreements(spec: WorldSpec, world: World, diary: AirDiary): string[] {
-  const transmittedUs = diary.transmittedUs();
+function disagreements(spec: WorldSpec, world: World, frameLog: AirDiary): string[] {
+  const transmittedUs = frameLog.transmittedUs();
   return spec.nodes.flatMap(({ name }, node) => {
-    const { fromUs, toUs } = diary.aliveOf(node);
-    const of = (state: PowerState) => world.ledger.residency(node, state, world.kernel.nowUs);
+    const { fromUs, toUs } = frameLog.aliveOf(node);
+    const ledgerUs = (state: PowerState) => world.ledger.residency(node, state, world.kernel.nowUs);
     const expected = {
       sleep: toUs - fromUs,
       transmit: transmittedUs[node],
       listen: toUs - fromUs - transmittedUs[node],
     };
     return (["sleep", "transmit", "listen"] as const).flatMap((state) =>
-      of(POWER_STATE[state]) === expected[state]
+      ledgerUs(POWER_STATE[state]) === expected[state]
         ? []
-        : [`${name} ${state} ${of(POWER_STATE[state])}, seen ${expected[state]}`],
+        : [`${name} ${state} ${ledgerUs(POWER_STATE[state])}, seen ${expected[state]}`],
     );
   });
 }
@@ -55,10 +58,10 @@ function disagreements(spec: WorldSpec, world: World, diary: AirDiary): string[]
 describe("transmit, listen and alive times", () => {
   it("match the observed frames exactly on links, including nodes that die", () => {
     fc.assert(
-      fc.property(worldRecipe, protocol, (recipe, run) => {
+      fc.property(worldRecipe, anyProtocol, (recipe, protocol) => {
         const spec = worldOf(recipe);
-        const { world, diary } = observe(spec, run);
-        expect(disagreements(spec, world, diary)).toEqual([]);
+        const { world, frameLog } = observe(spec, protocol);
+        expect(disagreements(spec, world, frameLog)).toEqual([]);
       }),
       RUNS,
     );
@@ -66,55 +69,55 @@ describe("transmit, listen and alive times", () => {
 
   it("match the observed frames exactly on radios, including nodes that die", () => {
     fc.assert(
-      fc.property(alwaysOn, protocol, (recipe, run) => {
+      fc.property(alwaysOn, anyProtocol, (recipe, protocol) => {
         const spec = radioWorldOf(recipe);
-        const { world, diary } = observe(spec, run);
-        expect(disagreements(spec, world, diary)).toEqual([]);
+        const { world, frameLog } = observe(spec, protocol);
+        expect(disagreements(spec, world, frameLog)).toEqual([]);
       }),
       RUNS,
     );
   });
 
-  it("are reported if they are off by one microsecond (broken twin)", () => {
+  it("fail the comparison if the ledger is deliberately off by one microsecond", () => {
     const spec = radioWorldOf({ ...fc.sample(alwaysOn, { seed: 1, numRuns: 1 })[0], samples: 5, capacityC: 7200 });
-    const { world, diary } = observe(spec, PROTOCOLS[0]);
+    const { world, frameLog } = observe(spec, PROTOCOLS[0]);
     // Moves 1 µs of node 1 from listening to transmitting, so both states disagree.
     world.ledger.book(1, POWER_STATE.transmit, 1);
     world.ledger.book(1, POWER_STATE.listen, -1);
-    expect(disagreements(spec, world, diary)).toHaveLength(2);
+    expect(disagreements(spec, world, frameLog)).toHaveLength(2);
   });
 });
 
 describe("receive time", () => {
   it("on radios equals the time for which observed frames lock the receiver", () => {
-    let locks = 0;
+    let totalLockedUs = 0;
     fc.assert(
-      fc.property(alwaysOn, protocol, (recipe, run) => {
+      fc.property(alwaysOn, anyProtocol, (recipe, protocol) => {
         // 7200 C is 2000 mAh, so no node dies.
         const spec = radioWorldOf({ ...recipe, capacityC: 7200 });
-        const { world, diary } = observe(spec, run);
-        lockedUs(spec, diary).forEach((us, node) => {
-          locks += us;
+        const { world, frameLog } = observe(spec, protocol);
+        lockedUs(spec, frameLog).forEach((us, node) => {
+          totalLockedUs += us;
           expect(world.receivingChargeC(node)).toBe(world.ledger.chargeOfC(node, POWER_STATE.listen, us));
         });
       }),
       RUNS,
     );
-    expect(locks).toBeGreaterThan(0);
+    expect(totalLockedUs).toBeGreaterThan(0);
   });
 
   it("on fixed-latency links equals the arrival time outside the node's own transmissions, or less if receptions overlap", () => {
     let exact = 0;
     let overlapped = 0;
     fc.assert(
-      fc.property(worldRecipe, protocol, fc.constantFrom(250_000, 5000), (recipe, run, bitRate) => {
+      fc.property(worldRecipe, anyProtocol, fc.constantFrom(250_000, 5000), (recipe, protocol, bitRate) => {
         const spec = worldOf({ ...recipe, bitRate, latencyUs: [5000, 5000] });
-        const { world, diary } = observe(spec, run);
+        const { world, frameLog } = observe(spec, protocol);
         spec.nodes.forEach((_, node) => {
-          const arrivals = diary.arrivalsAt(node, (spec.medium as LinkMediumSpec).latencyUs[0]);
-          const own = diary.sent().filter((sent) => sent.node === node);
-          const { fromUs } = diary.aliveOf(node);
-          const trueUs = measure(arrivals, [...own, { fromUs: 0, toUs: fromUs }]);
+          const arrivals = frameLog.arrivalsAt(node, (spec.medium as LinkMediumSpec).latencyUs[0]);
+          const own = frameLog.sent().filter((sent) => sent.node === node);
+          const { fromUs } = frameLog.aliveOf(node);
+          const trueUs = coveredUsExcluding(arrivals, [...own, { fromUs: 0, toUs: fromUs }]);
           const receivingUs = (world.receivingChargeC(node) / world.ledger.chargeOfC(node, POWER_STATE.listen, 1)) | 0;
           const bound = overlapUs(arrivals, own);
           if (bound === 0) exact++;
@@ -146,15 +149,15 @@ function overlapUs(arrivals: readonly Span[], own: readonly Span[]): number {
 describe("the energy of a run", () => {
   it("is residency times the board's currents, and equals the sum over all states", () => {
     fc.assert(
-      fc.property(fc.boolean(), worldRecipe, alwaysOn, protocol, (isRadio, recipe, radio, run) => {
+      fc.property(fc.boolean(), worldRecipe, alwaysOn, anyProtocol, (isRadio, recipe, radio, protocol) => {
         const spec = isRadio ? radioWorldOf(radio) : worldOf(recipe);
-        const { world, diary, record } = observe(spec, run);
+        const { world, frameLog, record } = observe(spec, protocol);
         const metrics = observedMetrics(world, record, new Int32Array(spec.nodes.length).fill(-1));
-        const transmittedUs = diary.transmittedUs();
+        const transmittedUs = frameLog.transmittedUs();
         let totalJ = 0;
         let aliveUs = 0;
         spec.nodes.forEach(({ board, battery }, node) => {
-          const { fromUs, toUs } = diary.aliveOf(node);
+          const { fromUs, toUs } = frameLog.aliveOf(node);
           const { transmitA, receiveA } = radioFiguresForMedium(board, spec.medium.kind);
           const sendA = transmitA.find(([dbm]) => dbm >= spec.medium.transmitPowerDbm)![1];
           const computedUs = world.ledger.residency(node, POWER_STATE.cpu, toUs) + world.processors.busyUs(node, toUs);

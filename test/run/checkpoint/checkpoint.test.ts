@@ -1,3 +1,5 @@
+// A checkpoint is a JSON file from which a run is replayed up to `atUs`. It holds the scenario texts in force over time (`history`)
+// and each protocol's digest, a hash of its run so far. "Drift" is a replay that arrives at another digest.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -18,7 +20,7 @@ const CHECKPOINT = {
   digests: { mqtt: "0123456789abcdef" },
 };
 
-const messageOf = (document: string): string => {
+const parseErrorOf = (document: string): string => {
   try {
     parseCheckpoint(document, "there.json");
     return "none";
@@ -52,8 +54,8 @@ describe("a checkpoint", () => {
     ["with a fractional time", changed({ atUs: 1.5 }), "integer"],
     ["with a time of NaN", changed({ atUs: Number.NaN }), "number"],
   ])("%s is rejected", (_, document, part) => {
-    expect(messageOf(document)).toMatch(/^there\.json is not a checkpoint: /);
-    expect(messageOf(document)).toMatch(part);
+    expect(parseErrorOf(document)).toMatch(/^there\.json is not a checkpoint: /);
+    expect(parseErrorOf(document)).toMatch(part);
   });
 
   it("is rejected with a CheckpointError if it is arbitrary JSON or truncated", () => {
@@ -65,7 +67,7 @@ describe("a checkpoint", () => {
           fc.nat(whole.length).map((end) => whole.slice(0, end)),
         ),
         (document) => {
-          if (document.trim() !== whole.trim()) expect(messageOf(document)).toContain("is not a checkpoint");
+          if (document.trim() !== whole.trim()) expect(parseErrorOf(document)).toContain("is not a checkpoint");
         },
       ),
     );
@@ -80,12 +82,23 @@ describe("a run that reaches a checkpoint", () => {
   });
 
   it.each([
-    // Protocol, its digest (a hash of the run so far), simulator version, part of the error.
-    ["mqtt", "0123456789abcdee", "0.1.0", "were changed"],
-    ["mqtt", "0123456789abcdee", "0.2.0", /0\.1\.0.*0\.2\.0.*--fresh/],
-    ["other", "0123456789abcdef", "0.1.0", "was not noted"],
-  ])("fails if its digest differs or is missing (%s %s %s)", (protocol, digest, version, part) => {
-    expect(() => verifyCheckpoint(checkpoint, protocol, digest, version)).toThrow(part);
+    { problem: "differs", protocol: "mqtt", digest: "0123456789abcdee", version: "0.1.0", error: "were changed" },
+    {
+      problem: "differs under a newer simulator",
+      protocol: "mqtt",
+      digest: "0123456789abcdee",
+      version: "0.2.0",
+      error: /0\.1\.0.*0\.2\.0.*--fresh/,
+    },
+    {
+      problem: "is not in the checkpoint",
+      protocol: "other",
+      digest: "0123456789abcdef",
+      version: "0.1.0",
+      error: "was not noted",
+    },
+  ])("fails if its digest $problem", ({ protocol, digest, version, error }) => {
+    expect(() => verifyCheckpoint(checkpoint, protocol, digest, version)).toThrow(error);
     expect(() => verifyCheckpoint(checkpoint, protocol, digest, version)).toThrow(CheckpointError);
   });
 });

@@ -11,6 +11,8 @@ import type { BuiltScenario } from "../../../src/run/setup/build.ts";
 import type { Scenario } from "../../../src/scenario/resolved.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
+const noFiles = () => "";
+
 /** One of each kind of fault that has a duration and ends during the run. */
 const FAULTS = `
   - { kind: jammed, every: 30 s, for: 20 s, share: 50 % }
@@ -21,8 +23,8 @@ const FAULTS = `
   - { kind: clock, pick: 1, at: 30 s, for: 30 s, behind: 10 s, drift: 90 ppm }
   - { pick: 1, every: 60 s, for: 5 s }`;
 
-/** A small random scenario; together they cover every source of randomness in a run. */
-const small = fc
+/** A random 100 s scenario with three protocols, and a time `atUs` within it. Together they cover every source of randomness. */
+const smallScenario = fc
   .record({
     seed: fc.constantFrom("a", "b", "c"),
     nodes: fc.integer({ min: 2, max: 4 }),
@@ -59,15 +61,23 @@ protocols:
   });
 
 const digestsOf = (scenario: Scenario, forks: readonly Fork[] = [], marks: readonly DigestMark[] = []) =>
-  Object.entries(run(scenario, () => "", { forks, marks }).result.protocols).map(([, { digest }]) => digest);
+  Object.entries(run(scenario, noFiles, { forks, marks }).result.protocols).map(([, { digest }]) => digest);
 
 /** The window digests of each protocol. */
-function windowsOf({ world, protocols }: BuiltScenario): string[][] {
+function windowDigests(
+  world: BuiltScenario["world"],
+  protocols: readonly Pick<BuiltScenario["protocols"][number], "protocol" | "changes">[],
+): string[][] {
   return protocols.map(({ protocol, changes }) => {
     const one = new World(world, protocol, [], changes);
     one.run();
     return Array.from({ length: one.digest.windows }, (_, window) => one.digest.windowDigest(window));
   });
+}
+
+function windowDigestsWith(scenario: Scenario, forks: readonly Fork[]): string[][] {
+  const { world, protocols } = buildForked(scenario, noFiles, forks);
+  return windowDigests(world, protocols);
 }
 
 /** Windows that end at or before the given time. */
@@ -76,7 +86,7 @@ const until = (windows: readonly string[], atUs: number) => windows.slice(0, Mat
 describe("a fork", () => {
   it("without changes equals the unforked run, even with digest marks", () => {
     fc.assert(
-      fc.property(small, ({ text, atUs }) => {
+      fc.property(smallScenario, ({ text, atUs }) => {
         const scenario = scenarioOf(text);
         const seen: string[] = [];
         const marks = [atUs, atUs].map((at) => ({ atUs: at, reached: (name: string) => seen.push(name) }));
@@ -90,12 +100,10 @@ describe("a fork", () => {
   it("with another seed is identical before the fork and differs after it", () => {
     let compared = 0;
     fc.assert(
-      fc.property(small, ({ text, atUs, survives }) => {
+      fc.property(smallScenario, ({ text, atUs, survives }) => {
         const scenario = scenarioOf(text);
-        const unforked = windowsOf(buildForked(scenario, () => "", []));
-        const other = windowsOf(
-          buildForked(scenario, () => "", [{ atUs, scenario: scenarioOf(text, ["seed=other"]) }]),
-        );
+        const unforked = windowDigestsWith(scenario, []);
+        const other = windowDigestsWith(scenario, [{ atUs, scenario: scenarioOf(text, ["seed=other"]) }]);
         unforked.forEach((windows, protocol) => {
           expect(until(other[protocol], atUs)).toEqual(until(windows, atUs));
           // A difference is required only if the batteries last and at least 40 s remain.
@@ -109,12 +117,12 @@ describe("a fork", () => {
     expect(compared).toBeGreaterThan(5);
   });
 
-  it("that changes earlier windows is detected (broken twin)", () => {
-    const scenario = scenarioOf(fc.sample(small, { seed: 1, numRuns: 1 })[0].text);
-    const { world, protocols } = buildForked(scenario, () => "", []);
+  it("that is deliberately applied at 20 s fails the comparison of the windows before 60 s", () => {
+    const scenario = scenarioOf(fc.sample(smallScenario, { seed: 1, numRuns: 1 })[0].text);
+    const { world, protocols } = buildForked(scenario, noFiles, []);
     const early: WorldChange = { atUs: 20_000_000, seed: "other" };
-    const built = (changes: readonly WorldChange[]) => ({ world, protocols: [{ ...protocols[0], changes }] }) as never;
-    const [unforked, forked] = [windowsOf(built([]))[0], windowsOf(built([early]))[0]];
+    const [unforked] = windowDigests(world, [{ ...protocols[0], changes: [] }]);
+    const [forked] = windowDigests(world, [{ ...protocols[0], changes: [early] }]);
     expect(until(forked, 60_000_000)).not.toEqual(until(unforked, 60_000_000));
   });
 });
@@ -122,27 +130,27 @@ describe("a fork", () => {
 describe("nodes restored from their own snapshots", () => {
   it("continue mid-run exactly as without the restore", () => {
     fc.assert(
-      fc.property(small, ({ text, atUs }) => {
+      fc.property(smallScenario, ({ text, atUs }) => {
         const scenario = scenarioOf(text);
-        const { world, protocols } = buildForked(scenario, () => "", []);
-        const fresh = buildForked(scenario, () => "", []).protocols;
-        const swapped = protocols.map((one, i) => ({ ...one, changes: [{ atUs, protocol: fresh[i].protocol }] }));
-        const built = (these: typeof protocols) => ({ world, protocols: these }) as never;
-        expect(windowsOf(built(swapped))).toEqual(windowsOf(built(protocols)));
+        const { world, protocols } = buildForked(scenario, noFiles, []);
+        // Replacing a protocol mid-run restores each node from its snapshot, here under an identical protocol.
+        const fresh = buildForked(scenario, noFiles, []).protocols;
+        const restored = protocols.map((one, i) => ({ ...one, changes: [{ atUs, protocol: fresh[i].protocol }] }));
+        expect(windowDigests(world, restored)).toEqual(windowDigests(world, protocols));
       }),
       { numRuns: 12 },
     );
   });
 
-  it("are detected if the restore loses state (broken twin)", () => {
-    const scenario = scenarioOf(fc.sample(small, { seed: 1, numRuns: 1 })[0].text);
-    const { world, protocols } = buildForked(scenario, () => "", []);
+  it("continue differently under a deliberately faulty restore that discards the snapshot", () => {
+    const scenario = scenarioOf(fc.sample(smallScenario, { seed: 1, numRuns: 1 })[0].text);
+    const { world, protocols } = buildForked(scenario, noFiles, []);
     const forgetful = protocols.map((one) => {
       const protocol = { ...one.protocol, restore: (host) => one.protocol.create(host) };
       return { ...one, changes: [{ atUs: 50_000_000, protocol }] };
     });
-    const built = (these: typeof protocols) => ({ world, protocols: these }) as never;
-    const [unforked, forked] = [windowsOf(built(protocols)), windowsOf(built(forgetful))];
+    const unforked = windowDigests(world, protocols);
+    const forked = windowDigests(world, forgetful);
     unforked.forEach((windows, protocol) => {
       expect(forked[protocol]).not.toEqual(windows);
       expect(until(forked[protocol], 50_000_000)).toEqual(until(windows, 50_000_000));

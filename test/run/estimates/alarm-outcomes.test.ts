@@ -1,3 +1,5 @@
+// `alarms` lists, per protocol, each alarm in a replayed CSV log at each node, with its detection delay (`delayS`; null if missed).
+// Nodes that share a log replay it from different offsets. `sensor.parts` selects the spans of the log that are replayed.
 import { describe, expect, it } from "vitest";
 import { MAX_ALARMS } from "../../../src/run/estimates/alarm-outcomes.ts";
 import { run } from "../../../src/run/run.ts";
@@ -11,11 +13,11 @@ const MINUTE_MS = 60_000;
  * second.
  */
 const VALUES = Array.from({ length: 40 }, (_, k) => (k >= 10 && k < 14 ? 20 : (k >= 3 && k < 5) || k >= 38 ? 6 : 0));
-const ALARMS = [3, 10, 38];
+const ALARM_MINUTES = [3, 10, 38];
 const timeAt = (k) => new Date(START_MS + k * MINUTE_MS).toISOString();
-const SHARED = ["timestamp,value", ...VALUES.map((value, k) => `${timeAt(k)},${value}`)].join("\n");
+const LOG = ["timestamp,value", ...VALUES.map((value, k) => `${timeAt(k)},${value}`)].join("\n");
 
-const SCENE = `
+const SCENARIO = `
 title: Alarms of a log
 nodes: { count: 3, bootSpread: 0 s }
 topology: line
@@ -24,44 +26,47 @@ audience: { alarm: { above: 5 } }
 protocols: { send-all: , deadband: { delta: 10 } }
 `;
 
-function protocolsOf(set = [], log = SHARED, scene = SCENE) {
-  return run(scenarioOf(scene, set), () => log).result.protocols;
+function protocolsOf(set = [], log = LOG, scenario = SCENARIO) {
+  return run(scenarioOf(scenario, set), () => log).result.protocols;
 }
 const minuteOf = ({ startMs }) => (startMs - START_MS) / MINUTE_MS;
 
 describe("the alarms of a log", () => {
   it("are the same at every node that replays it, at any offset, each with its own outcome", () => {
-    const { "send-all": all, deadband } = protocolsOf();
+    const { "send-all": sendAll, deadband } = protocolsOf();
     for (const node of ["node-1", "node-2", "node-3"]) {
-      const own = all.alarms.filter((alarm) => alarm.node === node);
-      expect(own.map(minuteOf)).toEqual(ALARMS);
+      const own = sendAll.alarms.filter((alarm) => alarm.node === node);
+      expect(own.map(minuteOf)).toEqual(ALARM_MINUTES);
       expect(own.map(({ lastsS }) => lastsS)).toEqual([120, 240, 120]);
       expect(own.every(({ source, delayS }) => source === "" && delayS !== null && delayS < 1)).toBe(true);
-      const behind = deadband.alarms.filter((alarm) => alarm.node === node && alarm.delayS !== null);
-      expect(behind.map(minuteOf)).toEqual([10]);
+      const detectedByDeadband = deadband.alarms.filter((alarm) => alarm.node === node && alarm.delayS !== null);
+      expect(detectedByDeadband.map(minuteOf)).toEqual([10]);
     }
-    expect(all.alarms).toHaveLength(9);
+    expect(sendAll.alarms).toHaveLength(9);
     // If no alarm is split, missed alarms equal missed events.
     expect(deadband.alarms.filter(({ delayS }) => delayS === null)).toHaveLength(deadband.metrics.missedEvents);
   });
 
   it("keep their log times under sensor.parts, speed-up and a shorter run", () => {
     const minutes = (set) => protocolsOf(set)["send-all"].alarms.map((alarm) => [alarm.node, minuteOf(alarm)]);
-    const each = (...starts) => ["node-1", "node-2", "node-3"].flatMap((node) => starts.map((start) => [node, start]));
-    expect(minutes(["sensor.speedup=7"])).toEqual(each(3, 10, 38));
+    const atEachNode = (...starts) =>
+      ["node-1", "node-2", "node-3"].flatMap((node) => starts.map((start) => [node, start]));
+    expect(minutes(["sensor.speedup=7"])).toEqual(atEachNode(3, 10, 38));
     // The second alarm is already active when its part begins.
-    expect(minutes(["sensor.parts=[[0 min, 7 min], [12 min, 30 min]]"])).toEqual(each(3, 10));
-    expect(minutes(["sensor.parts=[[0 min, 7 min], [12 min, 30 min]]", "sensor.speedup=60"])).toEqual(each(3, 10));
+    expect(minutes(["sensor.parts=[[0 min, 7 min], [12 min, 30 min]]"])).toEqual(atEachNode(3, 10));
+    expect(minutes(["sensor.parts=[[0 min, 7 min], [12 min, 30 min]]", "sensor.speedup=60"])).toEqual(
+      atEachNode(3, 10),
+    );
     expect(minutes(["duration=8 min", "nodes.count=1"])).toEqual([["node-1", 3]]);
   });
 
   it("have one outcome if a node's replay offset splits them, that of the longer piece", () => {
     // The second of two nodes begins at minute 12, two minutes into the second alarm of four.
     const parts = ["sensor.parts=[[0 min, 24 min]]", "nodes.count=2", "nodes.samplingPhase=aligned"];
-    const { "send-all": all } = protocolsOf(parts);
+    const { "send-all": sendAll } = protocolsOf(parts);
     // Two alarms at each node, of which the split one counts as two events.
-    expect(all.metrics.events).toBe(5);
-    expect(all.alarms.map((alarm) => [alarm.node, minuteOf(alarm)])).toEqual([
+    expect(sendAll.metrics.events).toBe(5);
+    expect(sendAll.alarms.map((alarm) => [alarm.node, minuteOf(alarm)])).toEqual([
       ["node-1", 3],
       ["node-1", 10],
       ["node-2", 3],
@@ -75,7 +80,7 @@ describe("the alarms of a log", () => {
     const { alarms } = protocolsOf(["sensor.node=machine", "nodes.count=3"], log)["send-all"];
     const sources = new Set(alarms.map(({ node, source }) => `${node} of ${source}`));
     expect([...sources]).toEqual(["pump of pump", "fan of fan", "pump-2 of pump"]);
-    expect(alarms.map(minuteOf)).toEqual([...ALARMS, ...ALARMS, ...ALARMS]);
+    expect(alarms.map(minuteOf)).toEqual([...ALARM_MINUTES, ...ALARM_MINUTES, ...ALARM_MINUTES]);
   });
 
   it("are the labelled windows if there is no alarm rule, detected by any reading from them", () => {
@@ -83,12 +88,12 @@ describe("the alarms of a log", () => {
       [timeAt(3), timeAt(4)],
       [timeAt(20), timeAt(22)],
     ]);
-    const scene = SCENE.replace("{ alarm: { above: 5 } }", "sink").replace("log.csv", "log.csv, windows: w.json");
-    const { protocols } = run(scenarioOf(scene), (path) => (path.endsWith("w.json") ? windows : SHARED)).result;
-    const { "send-all": all, deadband } = protocols;
-    expect(all.alarms.slice(0, 2).map(minuteOf)).toEqual([3, 20]);
+    const scenario = SCENARIO.replace("{ alarm: { above: 5 } }", "sink").replace("log.csv", "log.csv, windows: w.json");
+    const { protocols } = run(scenarioOf(scenario), (path) => (path.endsWith("w.json") ? windows : LOG)).result;
+    const { "send-all": sendAll, deadband } = protocols;
+    expect(sendAll.alarms.slice(0, 2).map(minuteOf)).toEqual([3, 20]);
     // Two windows at each of three nodes. An event is "unheard" if no reading taken during it arrives in time.
-    expect(all.metrics).toMatchObject({ events: 6, unheardEvents: 0, missedEvents: null, staleAlarmS: null });
+    expect(sendAll.metrics).toMatchObject({ events: 6, unheardEvents: 0, missedEvents: null, staleAlarmS: null });
     const unheard = deadband.alarms.filter(({ delayS }) => delayS === null);
     expect(unheard).toHaveLength(deadband.metrics.unheardEvents);
     expect(unheard.length).toBeGreaterThanOrEqual(4);
@@ -97,11 +102,11 @@ describe("the alarms of a log", () => {
   it("are omitted without a definition, above MAX_ALARMS, and without a log", () => {
     expect(protocolsOf(["audience.alarm=null"])["send-all"]).not.toHaveProperty("alarms");
     expect(protocolsOf(["audience.alarm.above=100"])["send-all"].alarms).toEqual([]);
-    const restless = Array.from({ length: 2 * MAX_ALARMS + 2 }, (_, k) => `${k},${k % 2 === 0 ? 0 : 9}`);
+    const alternating = Array.from({ length: 2 * MAX_ALARMS + 2 }, (_, k) => `${k},${k % 2 === 0 ? 0 : 9}`);
     const many = (rows) => protocolsOf(["nodes.count=1"], ["timestamp,value", ...rows].join("\n"))["send-all"].alarms;
-    expect(many(restless.slice(0, 100))).toHaveLength(50);
-    expect(many(restless)).toBeUndefined();
-    const vibration = SCENE.replace(/sensor:.*/, "sensor: { kind: vibration }\nduration: 1 min");
+    expect(many(alternating.slice(0, 100))).toHaveLength(50);
+    expect(many(alternating)).toBeUndefined();
+    const vibration = SCENARIO.replace(/sensor:.*/, "sensor: { kind: vibration }\nduration: 1 min");
     expect(protocolsOf([], "", vibration)["send-all"]).not.toHaveProperty("alarms");
   });
 });

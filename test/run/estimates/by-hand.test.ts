@@ -73,84 +73,102 @@ describe("estimate metrics, calculated by hand", () => {
     expect(silent).toMatchObject({ changes: 1, unfollowedChanges: 1, changeLatencyS: null, missedEvents: 1 });
     expect(silent.aoiiS!.max).toBe(3);
   });
+});
 
-  it("deathNoticeS, unnoticedDeaths, falseDeathNotices: the timeout is 1.5 heartbeat intervals after the last message", () => {
-    const dying = (everyUs: number | "sample", carriedBy: "messages" | "connection", isSink = true) =>
-      evaluateScene({ ...scene, diedUs: 7 * S, signsOfLife: [{ everyUs, carriedBy }], isSink }).metrics;
-    // Last message at 6.5 s, interval 2 s: timeout at 9.5 s. There is one false timeout between 0.5 s and 4 s.
-    expect(dying(2 * S, "messages")).toMatchObject({ unnoticedDeaths: 0, falseDeathNotices: 1 });
-    expect(dying(2 * S, "messages").deathNoticeS).toMatchObject({ count: 1, max: 2.5 });
-    // Interval 3 s: timeout at 11 s, after the end of the run.
-    expect(dying(3 * S, "messages")).toMatchObject({ unnoticedDeaths: 1, deathNoticeS: null, falseDeathNotices: 0 });
-    // A message with every sample: false timeouts up to 5.5 s, and the real one at 8 s.
-    expect(dying("sample", "messages").deathNoticeS!.max).toBe(1);
-    // Only the peer sees a connection's keep-alives: the last at 6.9 s (6.5 s plus two pings of 0.2 s), timeout at 7.2
-    // s.
-    expect(dying(0.2 * S, "connection").deathNoticeS!.max).toBeCloseTo(0.2, 9);
-    expect(dying(0.2 * S, "connection").falseDeathNotices).toBeNull();
-    expect(dying(0.2 * S, "connection", false)).toMatchObject({ unnoticedDeaths: 1, deathNoticeS: null });
-    // Without heartbeats a death goes unnoticed.
+describe("detecting a node's death at 7 s by a timeout of 1.5 heartbeat intervals after its last message, at 6.5 s", () => {
+  /** Heartbeats are carried by messages, or by the keep-alives of a connection to the gateway. */
+  const dying = (heartbeat: Heartbeat, { isSink = true } = {}) =>
+    evaluateScene({ ...scene, diedUs: 7 * S, signsOfLife: [heartbeat], isSink }).metrics;
+
+  it("succeeds if the timeout falls within the run, and counts timeouts of a live node as false notices", () => {
+    // Timeout at 9.5 s. There is one false timeout between 0.5 s and 4 s.
+    const every2S = dying({ everyUs: 2 * S, carriedBy: "messages" });
+    expect(every2S).toMatchObject({ unnoticedDeaths: 0, falseDeathNotices: 1, deathNoticeS: { count: 1, max: 2.5 } });
+    // Timeout at 11 s, after the end of the run.
+    const every3S = dying({ everyUs: 3 * S, carriedBy: "messages" });
+    expect(every3S).toMatchObject({ unnoticedDeaths: 1, deathNoticeS: null, falseDeathNotices: 0 });
+    // False timeouts up to 5.5 s, and the real one at 8 s.
+    const everySample = dying({ everyUs: "sample", carriedBy: "messages" });
+    expect(everySample.deathNoticeS!.max).toBe(1);
+  });
+
+  it("uses a connection's keep-alives only at the gateway", () => {
+    const keepAlive = { everyUs: 0.2 * S, carriedBy: "connection" } as const;
+    // The last keep-alive is at 6.9 s, so the timeout is at 7.2 s.
+    expect(dying(keepAlive).deathNoticeS!.max).toBeCloseTo(0.2, 9);
+    expect(dying(keepAlive).falseDeathNotices).toBeNull();
+    expect(dying(keepAlive, { isSink: false })).toMatchObject({ unnoticedDeaths: 1, deathNoticeS: null });
+  });
+
+  it("fails without heartbeats", () => {
     expect(evaluateScene({ ...scene, diedUs: 7 * S }).metrics.unnoticedDeaths).toBe(1);
-    // A subscriber that dies before the timeout detects nothing.
+  });
+
+  it("fails if the subscriber dies before the timeout at 8 s, and is undefined if it dies before the node", () => {
     const watched = { ...scene, diedUs: 7 * S, signsOfLife: [{ everyUs: S, carriedBy: "messages" }] } as const;
     expect(evaluateScene(watched).metrics.unnoticedDeaths).toBe(0);
     expect(evaluateScene({ ...watched, subscribersDiedUs: 7.1 * S }).metrics.unnoticedDeaths).toBe(1);
     expect(evaluateScene({ ...watched, subscribersDiedUs: 6 * S }).metrics.unnoticedDeaths).toBeNull();
+  });
+
+  it("is undefined if no node dies", () => {
     expect(metrics).toMatchObject({ unnoticedDeaths: null, deathNoticeS: null, falseDeathNotices: null });
   });
 });
 
 describe("readings that oscillate around the limit", () => {
-  const values = [50, 62, 60, 70, 50, 50];
-  const metricsOf = (...ordinals: readonly number[]) => metricsFor(values, ...ordinals);
-  const metricsFor = (readings: readonly number[], ...ordinals: readonly number[]) => {
+  const metricsOf = ({ readings = [50, 62, 60, 70, 50, 50], delivered }) => {
     const samples = readings.map((value, k) => [k * S, value] as const);
-    const updates = ordinals.map((ordinal) => ({ ordinal, atUs: ordinal * S + 1000 }));
+    const updates = delivered.map((ordinal) => ({ ordinal, atUs: ordinal * S + 1000 }));
     return evaluateScene({ ...scene, durationUs: 6 * S, samples, received: [updates] }).metrics;
   };
 
   it("are two alarms, both detected if readings of both arrive, even if the end of the first is not reported", () => {
-    expect(metricsOf(0, 1, 2, 3, 4)).toMatchObject({ events: 2, missedEvents: 0, falseAlarms: 0 });
-    expect(metricsOf(0, 1, 3, 4)).toMatchObject({ events: 2, missedEvents: 0, falseAlarms: 0 });
+    expect(metricsOf({ delivered: [0, 1, 2, 3, 4] })).toMatchObject({ events: 2, missedEvents: 0, falseAlarms: 0 });
+    expect(metricsOf({ delivered: [0, 1, 3, 4] })).toMatchObject({ events: 2, missedEvents: 0, falseAlarms: 0 });
   });
 
   it("are detected once if the estimate stays in alarm without updates", () => {
-    expect(metricsOf(0, 1)).toMatchObject({ events: 2, missedEvents: 1, falseAlarms: 0 });
+    expect(metricsOf({ delivered: [0, 1] })).toMatchObject({ events: 2, missedEvents: 1, falseAlarms: 0 });
   });
 
   it("are detected once if the estimate was wrong between the two alarms", () => {
-    expect(metricsFor([50, 70, 50, 70, 50, 50], 0, 1, 3, 4)).toMatchObject({ events: 2, missedEvents: 1 });
+    expect(metricsOf({ readings: [50, 70, 50, 70, 50, 50], delivered: [0, 1, 3, 4] })).toMatchObject({
+      events: 2,
+      missedEvents: 1,
+    });
   });
 });
 
 describe("a sensor that is absent during an alarm", () => {
   /** 70 Hz at 3 s and 4 s, then nothing until 14 s. */
-  const absent = (back: number, received: Scene["received"][number]): Scene => ({
+  const absent = ({ valueAfterGap, received }): Scene => ({
     ...scene,
     durationUs: 20 * S,
     samples: [
       [0, 50],
       [3 * S, 70],
       [4 * S, 70],
-      [14 * S, back],
+      [14 * S, valueAfterGap],
       [15 * S, 50],
       [16 * S, 50],
     ],
     received: [received],
   });
   const alarm = { ordinal: 1, atUs: 3.5 * S };
+  const [SENSOR, MAX_EVENTS] = [0, 9];
 
   it("has one alarm if it is active before and after the gap, ending with the first normal reading", () => {
     const over = { ordinal: 4, atUs: 15.25 * S };
-    const { metrics, trace } = evaluateScene(absent(70, [alarm, over]));
+    const { metrics, trace } = evaluateScene(absent({ valueAfterGap: 70, received: [alarm, over] }));
     expect(metrics).toMatchObject({ events: 1, missedEvents: 0, falseAlarms: 0, staleAlarmS: { max: 0.25 } });
-    expect(trace([0], 9).events).toMatchObject([{ startS: 3, endS: 15 }]);
+    expect(trace([SENSOR], MAX_EVENTS).events).toMatchObject([{ startS: 3, endS: 15 }]);
   });
 
   it("has an alarm until the gap starts if the first reading after it is normal", () => {
-    const { metrics, trace } = evaluateScene(absent(50, [alarm]));
+    const { metrics, trace } = evaluateScene(absent({ valueAfterGap: 50, received: [alarm] }));
     expect(metrics).toMatchObject({ events: 1, missedEvents: 0 });
-    expect(trace([0], 9).events).toMatchObject([{ startS: 3, endS: 5 }]);
+    expect(trace([SENSOR], MAX_EVENTS).events).toMatchObject([{ startS: 3, endS: 5 }]);
     // No message reports the end of the alarm.
     // It stays raised from 5 s to the end of the run at 20 s.
     expect(metrics.staleAlarmS!.max).toBe(15);
@@ -161,7 +179,7 @@ describe("a sensor that is absent during an alarm", () => {
       [3 * S, 5 * S],
       [14 * S, 15 * S],
     ] as const;
-    expect(evaluateScene({ ...absent(70, []), windows }).metrics.events).toBe(1);
+    expect(evaluateScene({ ...absent({ valueAfterGap: 70, received: [] }), windows }).metrics.events).toBe(1);
   });
 });
 
@@ -218,51 +236,26 @@ describe("a labelled window without an alarm rule", () => {
 });
 
 describe("a node death reported by a broker", () => {
-  // A status update is [arrival time, whether the node is connected]. The node dies at 7 s.
+  // The node dies at 7 s.
+  const connectedAt = (seconds: number) => [seconds * S, true] as const;
+  const lostAt = (seconds: number) => [seconds * S, false] as const;
   const dying = (statusUpdates: readonly (readonly [number, boolean])[], signsOfLife: readonly Heartbeat[] = []) =>
     evaluateScene({ ...scene, diedUs: 7 * S, statusUpdates: [statusUpdates], signsOfLife, isSink: false }).metrics;
 
   it("is detected when the subscriber receives the notice, which is a false notice for a live node", () => {
-    const reported = dying([
-      [0, true],
-      [2 * S, false],
-      [3 * S, true],
-      [8 * S, false],
-      [9 * S, false],
-    ]);
+    const reported = dying([connectedAt(0), lostAt(2), connectedAt(3), lostAt(8), lostAt(9)]);
     expect(reported).toMatchObject({ unnoticedDeaths: 0, falseDeathNotices: 1, deathNoticeS: { count: 1, max: 1 } });
     // First, already reported lost at its death; then reported lost and reconnected before its death.
-    expect(dying([[5 * S, false]])).toMatchObject({ falseDeathNotices: 1, deathNoticeS: { max: 0 } });
-    expect(
-      dying([
-        [5 * S, false],
-        [6 * S, true],
-      ]),
-    ).toMatchObject({ unnoticedDeaths: 1, deathNoticeS: null });
+    expect(dying([lostAt(5)])).toMatchObject({ falseDeathNotices: 1, deathNoticeS: { max: 0 } });
+    expect(dying([lostAt(5), connectedAt(6)])).toMatchObject({ unnoticedDeaths: 1, deathNoticeS: null });
   });
 
   it("is detected by timeout if that is earlier, and overlapping false notices count once", () => {
     const heartbeats = [{ everyUs: 2 * S, carriedBy: "messages" }] as const;
     // By timeout alone: a false notice between 3.5 s and 4 s, and the real one at 9.5 s.
-    expect(dying([[9.9 * S, false]], heartbeats)).toMatchObject({ falseDeathNotices: 1, deathNoticeS: { max: 2.5 } });
-    expect(
-      dying(
-        [
-          [3.6 * S, false],
-          [5 * S, true],
-        ],
-        heartbeats,
-      ).falseDeathNotices,
-    ).toBe(1);
-    expect(
-      dying(
-        [
-          [5 * S, false],
-          [6 * S, true],
-        ],
-        heartbeats,
-      ).falseDeathNotices,
-    ).toBe(2);
+    expect(dying([lostAt(9.9)], heartbeats)).toMatchObject({ falseDeathNotices: 1, deathNoticeS: { max: 2.5 } });
+    expect(dying([lostAt(3.6), connectedAt(5)], heartbeats).falseDeathNotices).toBe(1);
+    expect(dying([lostAt(5), connectedAt(6)], heartbeats).falseDeathNotices).toBe(2);
   });
 });
 

@@ -1,3 +1,5 @@
+// `accuracyByEncoders` is the share of time for which a subscriber's estimate of a bearing's state is correct, by the encoders of
+// sender and receiver: "1to2" is from encoder 1 to encoder 2. Nodes take the listed encoders in turn; the gateway has the first.
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -8,12 +10,13 @@ import { fileOfShipped, scenarioOf } from "../../support/scenarios.ts";
 
 describe("accuracy by encoders", () => {
   it("pools time within a pair, from sender to receiver, and omits pairs without any", () => {
-    // Each node's encoder index; the names count from 1. `add` takes the sender, the receiver, and the time scored and correct.
+    const [A, B, C] = [0, 1, 2];
+    // Nodes A and C have encoder 1 (index 0), and B has encoder 3. `add` takes the sender, then the receiver.
     const pairs = new EncoderPairAccuracy([0, 2, 0]);
-    pairs.add(0, 1, { evaluatedUs: 10, exactUs: 10 });
-    pairs.add(2, 1, { evaluatedUs: 30, exactUs: 0 });
-    pairs.add(1, 0, { evaluatedUs: 10, exactUs: 5 });
-    pairs.add(0, 2, { evaluatedUs: 0, exactUs: 0 });
+    pairs.add(A, B, { evaluatedUs: 10, exactUs: 10 });
+    pairs.add(C, B, { evaluatedUs: 30, exactUs: 0 });
+    pairs.add(B, A, { evaluatedUs: 10, exactUs: 5 });
+    pairs.add(A, C, { evaluatedUs: 0, exactUs: 0 });
     // 1to3 pools the first two calls: 10 of 40 µs.
     expect(pairs.shares()).toEqual({ "1to3": 0.25, "3to1": 0.5 });
   });
@@ -54,7 +57,11 @@ protocols: { resonance: { threshold: 0.05, vector: i8 }, label-on-change: }
   it("is a table of senders by receivers, for the protocols that have it", () => {
     const result = resultOf();
     const shares = result.protocols.resonance.metrics.accuracyByEncoders;
-    const tables = encoderTables(result).map(({ groups }) => groups[0].rows.map(({ cells }) => cells.map(Number)));
-    expect(tables).toEqual([[[expect.closeTo(100 * shares["1to1"], 0)], [expect.closeTo(100 * shares["2to1"], 0)]]]);
+    const tables = encoderTables(result);
+    expect(tables).toHaveLength(1);
+    // Only the gateway receives, so there is one column.
+    const rows = tables[0].groups[0].rows.map(({ cells }) => cells.map(Number));
+    const percent = (pair: string) => expect.closeTo(100 * shares[pair], 0);
+    expect(rows).toEqual([[percent("1to1")], [percent("2to1")]]);
   });
 });

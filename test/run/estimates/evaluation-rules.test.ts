@@ -1,3 +1,5 @@
+// `audience.perNode` gives single nodes their own alarm limit and tolerance (the error up to which an estimate counts as correct).
+// The log has two nodes, freezer and boiler; a scenario with more nodes adds copies of them.
 import { describe, expect, it } from "vitest";
 import { build } from "../../../src/run/setup/build.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
@@ -9,7 +11,7 @@ const rows = Array.from({ length: 60 }, (_, i) => {
   return `${time},freezer,${-18 + (i % 10)}\n${time},boiler,${60 + (i % 10)}\n`;
 });
 
-function built(audience: string, count = 2) {
+function built(audience: string, { count = 2 } = {}) {
   const text = `
 title: limits
 nodes: { count: ${count}, placement: { kind: grid, spacing: 10 m } }
@@ -26,7 +28,7 @@ describe("per-node limits", () => {
   it("override the global limits, also for copies of the node", () => {
     const audience =
       "{ tolerance: 1 °C, alarm: { above: 65 °C }, perNode: [{ node: freezer, alarm: { above: -12 °C } }] }";
-    const { names, rules, assumptions } = built(audience, 4);
+    const { names, rules, assumptions } = built(audience, { count: 4 });
     const own = { tolerance: 1, alarm: { above: -12 } };
     expect(names.map((name, node) => [name, rules.perNode?.[node]])).toEqual([
       ["freezer", own],
@@ -48,22 +50,27 @@ describe("per-node limits", () => {
   });
 
   it("determine the events and when an estimate is wrong", () => {
+    // One sensor with a reading every 10 µs, of which the subscriber receives only the first.
     const scene: Scene = {
       durationUs: 100,
       periodUs: 10,
       samples: Array.from({ length: 10 }, (_, i) => [i * 10, i === 5 ? 8 : 1]),
       received: [[{ ordinal: 0, atUs: 1 }]],
     };
-    const all = { alarm: { above: 100 } as never, tolerance: 50 };
+    const globalLimits = { alarm: { above: 100 } as never, tolerance: 50 };
     const own = { alarm: { above: 5 } as never, tolerance: 2 };
     const evaluated = (rules: Scene["rules"]) => {
       const { events, missedEvents, changes } = evaluateScene({ ...scene, ...(rules && { rules }) }).metrics;
       return { events, missedEvents, changes };
     };
     // The one reading of 8 exceeds only the `own` limits. `perNode` is [the sensor's node, the subscriber].
-    expect(evaluated(all)).toEqual({ events: 0, missedEvents: 0, changes: 0 });
-    expect(evaluated({ ...all, perNode: [own, undefined] })).toEqual({ events: 1, missedEvents: 1, changes: 1 });
+    expect(evaluated(globalLimits)).toEqual({ events: 0, missedEvents: 0, changes: 0 });
+    expect(evaluated({ ...globalLimits, perNode: [own, undefined] })).toEqual({
+      events: 1,
+      missedEvents: 1,
+      changes: 1,
+    });
     expect(evaluated({ perNode: [own, undefined] })).toEqual({ events: 1, missedEvents: 1, changes: 1 });
-    expect(evaluated({ ...all, perNode: [undefined, own] })).toEqual(evaluated(all));
+    expect(evaluated({ ...globalLimits, perNode: [undefined, own] })).toEqual(evaluated(globalLimits));
   });
 });

@@ -1,3 +1,4 @@
+// Building blocks of the comparison between subscribers' estimates and the sensors' true readings. Times are in µs.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { AlarmIntervals } from "../../../src/run/estimates/alarm-intervals.ts";
@@ -6,101 +7,117 @@ import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
 import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
 
 describe("EstimateRecord", () => {
-  // A slot is one evaluated subscriber: node a has none, both gateways share slot 0, and b has slot 1.
-  const all = { slotOf: Int32Array.of(-1, 0, 0, 1), slots: 2, members: 2 };
+  // A slot is one evaluated subscriber: node a has none, both gateways share one, and b has its own.
+  const [A, GATEWAY_1, GATEWAY_2, B] = [0, 1, 2, 3];
+  const [SINK_SLOT, B_SLOT] = [0, 1];
+  const subscribers = { slotOf: Int32Array.of(-1, SINK_SLOT, SINK_SLOT, B_SLOT), slots: 2, members: 2 };
 
   it("treats the gateways of one sink as one subscriber, and keeps only newer updates", () => {
-    const record = new EstimateRecord(["a", "gateway-1", "gateway-2", "b"], all);
-    // published(node, sample index, timestamp, sampling time); delivered(receiver, origin, timestamp, value, hops, arrival time).
-    record.published(0, 0, 1000, 5);
-    record.published(0, 1, 1001, 15);
-    record.delivered(1, "a", 1000, 1, 1, 10);
-    record.delivered(2, "a", 1000, 1, 1, 11);
-    record.delivered(2, "a", 1001, 2, 1, 20);
-    record.delivered(1, "a", 1000, 1, 1, 30);
-    record.delivered(3, "a", 1001, 2, 1, 25);
-    // Ignored: a receiver that is not a subscriber, a node's own message, and a message that was never published.
-    record.delivered(0, "b", 1, 1, 1, 40);
-    record.delivered(3, "b", 1, 1, 1, 40);
-    record.delivered(1, "a", 7777, 1, 1, 40);
-    const updatesOf = (slot: number, node: number) => {
-      const updates = record.updates(slot, node);
-      return Array.from({ length: updates.length }, (_, i) => [updates.atUs(i), updates.takenUs(i), updates.value(i)]);
+    const record = new EstimateRecord(["a", "gateway-1", "gateway-2", "b"], subscribers);
+    const publish = ({ ordinal, timestamp, takenUs }) => record.published(A, ordinal, timestamp, takenUs);
+    const deliver = ({ timestamp, value }, { from = "a", to, atUs, hops = 1 }) =>
+      record.delivered(to, from, timestamp, value, hops, atUs);
+    const updatesOf = (slot: number, origin: number) => {
+      const updates = record.updates(slot, origin);
+      return Array.from({ length: updates.length }, (_, i) => ({
+        atUs: updates.atUs(i),
+        takenUs: updates.takenUs(i),
+        value: updates.value(i),
+      }));
     };
-    expect(updatesOf(0, 0)).toEqual([
-      [10, 5, 1],
-      [20, 15, 2],
+    const first = { ordinal: 0, timestamp: 1000, takenUs: 5, value: 1 };
+    const second = { ordinal: 1, timestamp: 1001, takenUs: 15, value: 2 };
+    const third = { ordinal: 2, timestamp: 1002, takenUs: 50, value: 3 };
+
+    publish(first);
+    publish(second);
+    deliver(first, { to: GATEWAY_1, atUs: 10 });
+    deliver(first, { to: GATEWAY_2, atUs: 11 });
+    deliver(second, { to: GATEWAY_2, atUs: 20 });
+    deliver(first, { to: GATEWAY_1, atUs: 30 });
+    deliver(second, { to: B, atUs: 25 });
+    // Ignored: a receiver that is not a subscriber, a node's own message, and a message that was never published.
+    deliver({ timestamp: 1, value: 1 }, { from: "b", to: A, atUs: 40 });
+    deliver({ timestamp: 1, value: 1 }, { from: "b", to: B, atUs: 40 });
+    deliver({ timestamp: 7777, value: 1 }, { to: GATEWAY_1, atUs: 40 });
+    expect(updatesOf(SINK_SLOT, A)).toEqual([
+      { atUs: 10, takenUs: 5, value: 1 },
+      { atUs: 20, takenUs: 15, value: 2 },
     ]);
-    expect(updatesOf(1, 0)).toEqual([[25, 15, 2]]);
-    expect(updatesOf(0, 3)).toEqual([]);
+    expect(updatesOf(B_SLOT, A)).toEqual([{ atUs: 25, takenUs: 15, value: 2 }]);
+    expect(updatesOf(SINK_SLOT, B)).toEqual([]);
     // Updates recorded after a query are included too.
-    record.published(0, 2, 1002, 50);
-    record.delivered(1, "a", 1002, 3, 1, 60);
-    expect(updatesOf(0, 0).length).toBe(3);
+    publish(third);
+    deliver(third, { to: GATEWAY_1, atUs: 60 });
+    expect(updatesOf(SINK_SLOT, A)).toHaveLength(3);
   });
 });
 
 describe("the evaluated subscribers", () => {
   const nodes = Array.from({ length: 40 }, (_, i) => ({ name: `node-${i}`, samples: 9 }));
   const everyone = Int32Array.from(nodes.keys());
-  const namesOf = (order: readonly { readonly name: string }[], slotOf: Int32Array) =>
-    order.filter((_, i) => slotOf[i] >= 0).map(({ name }) => name);
+  const select = ({
+    subscribers = everyone,
+    order = nodes,
+    seed = "s",
+    budget = undefined as number | undefined,
+  } = {}) => selectSubscribers(subscribers, order, seed, budget);
 
   it("are all subscribers, or as many as the budget allows, and at least one", () => {
-    // "s" is the seed. A subscriber costs 40 nodes × (9 samples + 1) = 400 comparisons, so a budget of 4400 allows 11.
-    expect(selectSubscribers(everyone, nodes, "s")).toMatchObject({ slots: 40, members: 40 });
-    expect(selectSubscribers(everyone, nodes, "s", 4400)).toMatchObject({ slots: 11, members: 40 });
-    expect(selectSubscribers(everyone, nodes, "s", 1)).toMatchObject({ slots: 1, members: 40 });
-    expect(
-      selectSubscribers(
-        everyone.map(() => -1),
-        nodes,
-        "s",
-      ),
-    ).toMatchObject({ slots: 0, members: 0 });
+    // `slots` of the `members` subscribers are evaluated. Each costs 40 nodes × (9 samples + 1) = 400 comparisons.
+    expect(select()).toMatchObject({ slots: 40, members: 40 });
+    expect(select({ budget: 11 * 400 })).toMatchObject({ slots: 11, members: 40 });
+    expect(select({ budget: 1 })).toMatchObject({ slots: 1, members: 40 });
+    expect(select({ subscribers: everyone.map(() => -1) })).toMatchObject({ slots: 0, members: 0 });
   });
 
   it("are selected by seed and name, independently of the order of nodes", () => {
-    const chosen = namesOf(nodes, selectSubscribers(everyone, nodes, "s", 4000).slotOf);
-    const reversed = [...nodes].reverse();
-    const again = namesOf(reversed, selectSubscribers(everyone, reversed, "s", 4000).slotOf);
-    expect([...again].sort()).toEqual([...chosen].sort());
-    expect(namesOf(nodes, selectSubscribers(everyone, nodes, "t", 4000).slotOf)).not.toEqual(chosen);
+    const selectedNames = ({ order = nodes, seed = "s" } = {}) => {
+      const { slotOf } = select({ order, seed, budget: 10 * 400 });
+      return order
+        .filter((_, i) => slotOf[i] >= 0)
+        .map(({ name }) => name)
+        .sort();
+    };
+    expect(selectedNames({ order: nodes.toReversed() })).toEqual(selectedNames());
+    expect(selectedNames({ seed: "t" })).not.toEqual(selectedNames());
   });
 });
 
 describe("a time-weighted distribution", () => {
   // A ramp is [initial value, length]: a value that grows with time, as an age does.
   const ramps = fc.array(fc.tuple(fc.nat(30), fc.nat(30)), { maxLength: 12 });
-  const PARTS = 100;
+  const STEPS_PER_US = 100;
 
   it("matches a finely sampled approximation", () => {
     fc.assert(
-      fc.property(ramps, fc.nat(40), (pieces, zero) => {
+      fc.property(ramps, fc.nat(40), (pieces, timeAtZero) => {
         const exact = new TimeDistribution();
-        const many: number[] = Array.from({ length: zero * PARTS }, () => 0);
-        exact.addZero(zero);
+        const sampled: number[] = Array.from({ length: timeAtZero * STEPS_PER_US }, () => 0);
+        exact.addZero(timeAtZero);
         for (const [low, length] of pieces) {
           exact.addRamp(low, low + length);
-          for (let i = 0; i < length * PARTS; i++) many.push(low + (i + 0.5) / PARTS);
+          for (let i = 0; i < length * STEPS_PER_US; i++) sampled.push(low + (i + 0.5) / STEPS_PER_US);
         }
         const found = exact.quantiles(1);
-        if (many.length === 0) {
+        if (sampled.length === 0) {
           expect(found).toBeNull();
           return;
         }
-        many.sort((a, b) => a - b);
-        expect(found!.mean).toBeCloseTo(many.reduce((sum, one) => sum + one, 0) / many.length, 6);
+        sampled.sort((a, b) => a - b);
+        expect(found!.mean).toBeCloseTo(sampled.reduce((sum, one) => sum + one, 0) / sampled.length, 6);
         expect(found!.max).toBe(Math.max(0, ...pieces.filter(([, length]) => length > 0).map(([a, b]) => a + b)));
         // If no mass lies between two values, either is a valid quantile.
-        const about = (rank: number) => many[Math.max(0, Math.min(many.length - 1, rank))];
+        const sampleAtRank = (rank: number) => sampled[Math.max(0, Math.min(sampled.length - 1, rank))];
         for (const [name, share] of [
           ["p50", 0.5],
           ["p90", 0.9],
           ["p99", 0.99],
         ] as const) {
-          expect(found![name]).toBeGreaterThanOrEqual(about(Math.floor(share * many.length) - 1) - 2 / PARTS);
-          expect(found![name]).toBeLessThanOrEqual(about(Math.ceil(share * many.length)) + 2 / PARTS);
+          expect(found![name]).toBeGreaterThanOrEqual(
+            sampleAtRank(Math.floor(share * sampled.length) - 1) - 2 / STEPS_PER_US,
+          );
+          expect(found![name]).toBeLessThanOrEqual(sampleAtRank(Math.ceil(share * sampled.length)) + 2 / STEPS_PER_US);
         }
       }),
       { numRuns: 40 },
@@ -117,15 +134,15 @@ describe("a rate-of-change alarm", () => {
       [15, 3],
       [46, 250],
     ] as const) {
-      const runs = new AlarmIntervals({ rate: { change, within } } as never);
-      for (const [t, value] of signal.entries()) runs.step(t, value);
-      runs.end(signal.length);
+      const intervals = new AlarmIntervals({ rate: { change, within } } as never);
+      for (const [t, value] of signal.entries()) intervals.step(t, value);
+      intervals.end(signal.length);
       const alarmed = signal.map((value, t) =>
         signal.slice(Math.max(0, t - within), t).some((before) => Math.abs(before - value) >= change),
       );
       const starts = [...alarmed.keys()].filter((t) => alarmed[t] && !(alarmed[t - 1] ?? false));
       expect(starts.length).toBeGreaterThan(1);
-      expect([...runs.startUs.values()]).toEqual(starts);
+      expect([...intervals.startUs.values()]).toEqual(starts);
     }
   });
 });

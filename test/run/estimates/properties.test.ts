@@ -1,5 +1,6 @@
 // Properties of the metrics that compare a subscriber's estimate with the ground truth. A scene is one sensor's samples and the
 // updates that each subscriber received; `scenes(n)` generates random ones with n subscribers. Times are in µs.
+// AoI is the age of information, AoII the age of incorrect information; an `ordinal` is a sample's index.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { byArrival, recount } from "./instant-by-instant.ts";
@@ -51,22 +52,22 @@ function differences(scene: Scene, isNewer?: typeof byArrival): string[] {
     ["events", metrics.events, counted.events],
     ["missedEvents", metrics.missedEvents, counted.missedEvents],
     ["falseAlarms", metrics.falseAlarms, counted.falseAlarms],
-    ["detectionDelayS", metrics.detectionDelayS?.mean, scaled(mean(counted.delaysUs))],
-    ["staleAlarmS", metrics.staleAlarmS?.mean, scaled(mean(counted.staleUs))],
-    ["aoiS", metrics.aoiS?.mean, scaled(mean(counted.aoiUs.map(ramp)))],
-    ["aoiS max", metrics.aoiS?.max, scaled(Math.max(...counted.aoiUs) + 1)],
-    ["aoiiS", metrics.aoiiS?.mean, scaled(mean(counted.aoiiUs.map(ramp)))],
-    ["aoiiS max", metrics.aoiiS?.max, scaled(Math.max(...counted.aoiiUs) + 1)],
+    ["detectionDelayS", metrics.detectionDelayS?.mean, toSeconds(mean(counted.delaysUs))],
+    ["staleAlarmS", metrics.staleAlarmS?.mean, toSeconds(mean(counted.staleUs))],
+    ["aoiS", metrics.aoiS?.mean, toSeconds(mean(counted.aoiUs.map(ramp)))],
+    ["aoiS max", metrics.aoiS?.max, toSeconds(Math.max(...counted.aoiUs) + 1)],
+    ["aoiiS", metrics.aoiiS?.mean, toSeconds(mean(counted.aoiiUs.map(ramp)))],
+    ["aoiiS max", metrics.aoiiS?.max, toSeconds(Math.max(...counted.aoiiUs) + 1)],
     ["nrmse", metrics.nrmse, hasError ? Math.sqrt(counted.squareUs / counted.knownUs) / range : null],
     ["unknownShare", metrics.unknownShare, 1 - counted.knownUs / scene.durationUs],
     ["changes", metrics.changes, counted.changes],
     ["unfollowedChanges", metrics.unfollowedChanges, counted.changes - counted.followedUs.length],
-    ["changeLatencyS", metrics.changeLatencyS?.mean, scaled(mean(counted.followedUs))],
+    ["changeLatencyS", metrics.changeLatencyS?.mean, toSeconds(mean(counted.followedUs))],
   ];
   return pairs.filter(([, found, expected]) => !isNear(found ?? null, expected)).map(([name]) => name);
 }
 
-function scaled(us: number | null): number | null {
+function toSeconds(us: number | null): number | null {
   return us === null ? null : us * US;
 }
 
@@ -82,7 +83,9 @@ describe("the evaluation of estimates", () => {
       }),
       { numRuns: 300 },
     );
-    // Broken twin: a recount that uses the last update to arrive differs in each of these metrics.
+  });
+
+  it("differs from a deliberately faulty recount that uses the last update to arrive instead of the newest", () => {
     const found = fc.sample(scenes(1), 300).flatMap((scene) => differences(scene, byArrival));
     for (const name of ["missedEvents", "staleAlarmS", "aoiS", "aoiiS", "nrmse", "changes"])
       expect(found).toContain(name);
@@ -95,36 +98,44 @@ describe("the evaluation of estimates", () => {
     });
     const errors = (scene: Scene) => {
       const { missedEvents, falseAlarms, aoiiS, nrmse, changes, unknownShare } = evaluateScene(scene).metrics;
-      return [missedEvents, falseAlarms, aoiiS!.max, nrmse ?? 0, changes, unknownShare].map(Number);
+      return { missedEvents, falseAlarms, maxAoiiS: aoiiS!.max, nrmse: nrmse ?? 0, changes, unknownShare };
     };
     fc.assert(
       fc.property(scenes(1), (scene) => {
-        expect(errors(perfect(scene))).toEqual([0, 0, 0, 0, 0, 0]);
+        expect(errors(perfect(scene))).toEqual({
+          missedEvents: 0,
+          falseAlarms: 0,
+          maxAoiiS: 0,
+          nrmse: 0,
+          changes: 0,
+          unknownShare: 0,
+        });
       }),
     );
-    // Broken twin: a channel with delay does produce errors.
-    expect(fc.sample(scenes(1), 50).some((scene) => errors(scene).some((error) => error > 0))).toBe(true);
+    // Control: a channel with delay does produce errors.
+    const hasErrors = (scene: Scene) => Object.values(errors(scene)).some((error) => Number(error) > 0);
+    expect(fc.sample(scenes(1), 50).some(hasErrors)).toBe(true);
   });
 
   it("never gives a lower age of information if a message is removed", () => {
     const ages = (scene: Scene, without: number) => {
-      const less = {
+      const reduced = {
         ...scene,
         received: scene.received.map((updates) => updates.filter(({ ordinal }) => ordinal !== without)),
       };
-      return [evaluateScene(scene).metrics.aoiS!, evaluateScene(less).metrics.aoiS!] as const;
+      return [evaluateScene(scene).metrics.aoiS!, evaluateScene(reduced).metrics.aoiS!] as const;
     };
     const scene = fc.tuple(scenes(1), fc.nat(15));
     fc.assert(
       fc.property(scene, ([all, without]) => {
-        const [more, less] = ages(all, without);
+        const [complete, reduced] = ages(all, without);
         for (const part of ["mean", "p50", "p90", "p99", "max"] as const)
-          expect(less[part]).toBeGreaterThanOrEqual(more[part] - 1e-12);
+          expect(reduced[part]).toBeGreaterThanOrEqual(complete[part] - 1e-12);
       }),
     );
     const isOlder = fc.sample(scene, 100).some(([all, without]) => {
-      const [more, less] = ages(all, without);
-      return less.mean > more.mean;
+      const [complete, reduced] = ages(all, without);
+      return reduced.mean > complete.mean;
     });
     expect(isOlder).toBe(true);
   });
@@ -135,8 +146,11 @@ describe("the evaluation of estimates", () => {
         ...scene,
         isSink: false,
       }).metrics;
-      const rounded = [aoiS!.mean * 1e6, aoiS!.p50 * 1e6, nrmse ?? -1].map((value) => Number(value.toPrecision(10)));
-      return [events, missedEvents, falseAlarms, changes, ...rounded];
+      // Rounded, because the order of summation changes the last digits.
+      const [meanAoiUs, medianAoiUs, error] = [aoiS!.mean * 1e6, aoiS!.p50 * 1e6, nrmse ?? -1].map((value) =>
+        Number(value.toPrecision(10)),
+      );
+      return { events, missedEvents, falseAlarms, changes, meanAoiUs, medianAoiUs, error };
     };
     fc.assert(
       fc.property(scenes(3), (scene) => {
@@ -172,7 +186,7 @@ describe("the evaluation of estimates", () => {
     fc.assert(
       fc.property(dying, ({ scene, died, every }) => {
         const { metrics, delayUs, diedUs } = noticed(scene, died, every);
-        expect(isNear(metrics.deathNoticeS?.mean ?? null, scaled(delayUs))).toBe(true);
+        expect(isNear(metrics.deathNoticeS?.mean ?? null, toSeconds(delayUs))).toBe(true);
         expect(metrics.deathNoticeS?.mean ?? 0).toBeGreaterThanOrEqual(0);
         if (diedUs < scene.durationUs) expect(metrics.unnoticedDeaths).toBe(delayUs === null ? 1 : 0);
       }),

@@ -1,3 +1,5 @@
+// NRMSE is the RMS error of a subscriber's estimate over time, divided by the range of the true readings. `nrmse` covers only
+// the time with an estimate; `overallNrmse` also scores the time without one (`unknownShare`). An `ordinal` is a sample's index.
 import { describe, expect, it } from "vitest";
 import { PackedQuantities } from "../../../models/base/packed-quantities.ts";
 import { ReadingErrors } from "../../../src/run/estimates/reading-errors.ts";
@@ -40,9 +42,11 @@ describe("the NRMSE of several quantities", () => {
     const [low, high] = [packing.numberOf([0, 0, 7]), packing.numberOf([10, 1000, 7])];
     errors.observeTruth(low);
     errors.observeTruth(high);
-    errors.add(packing.numberOf([1, 700, 9]), low, 5);
-    // For 5 µs the errors are 1 of 10 and 700 of 1000; the third quantity is constant.
-    expect(errors.nrmse(5)).toBeCloseTo(Math.sqrt((0.1 ** 2 + 0.7 ** 2) / 2), 12);
+    // Three quantities are packed into one number. The errors are 1 of 10 and 700 of 1000; the third quantity is constant.
+    const estimate = packing.numberOf([1, 700, 9]);
+    const durationUs = 5;
+    errors.add(estimate, low, durationUs);
+    expect(errors.nrmse(durationUs)).toBeCloseTo(Math.sqrt((0.1 ** 2 + 0.7 ** 2) / 2), 12);
   });
 
   it("grows with the filter's threshold, for a deadband and for vectors", () => {

@@ -19,8 +19,11 @@ import { flooder } from "../support/toy-protocols.ts";
 import { worldOf, worldRecipe } from "../support/worlds.ts";
 
 const RUNS = { numRuns: 40 };
-const [PAYLOAD_BYTES, JITTER_US] = [40, 100_000];
-const PROTOCOLS: readonly Protocol[] = [flooder(PAYLOAD_BYTES, JITTER_US), mqtt({ qos: 1, keepAlive: 3_000_000 })];
+const [FLOOD_ABOVE, OPERATIONS_PER_SAMPLE] = [40, 100_000];
+const PROTOCOLS: readonly Protocol[] = [
+  flooder(FLOOD_ABOVE, OPERATIONS_PER_SAMPLE),
+  mqtt({ qos: 1, keepAlive: 3_000_000 }),
+];
 const anyProtocol = fc.constantFrom(...PROTOCOLS);
 /** All receivers are always on, including the gateways', as they are on wired links. */
 const alwaysOn = radioRecipe.map((recipe) => ({ ...recipe, listening: "always-on" as const, sleepyLeaves: false }));

@@ -1,17 +1,15 @@
+// Flooding against results from graph theory, on n nodes with E links of 10 ms. `transmissions` counts the messages originated,
+// `framesOnAir` also the forwarded copies, and `spreadS` is the time that a message takes to reach its last node.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../sim/observer.ts";
 import { runText } from "../support/scenarios.ts";
 
 /** Each node floods one message to all others, without jitter, over ideal links. */
-function floodOnce(topology: string, count: number, ttl: number, medium = "point-to-point") {
+function floodOnce({ topology, count, ttl = 255, medium = "point-to-point" }) {
   const deliveries: { node: number; hops: number; atUs: number }[] = [];
-  let firstUs = Number.NaN;
   const observer: Observer = {
     delivered: (node, _origin, _stamp, _value, hops, atUs) => deliveries.push({ node, hops, atUs }),
-    frameOnAir: (_node, startUs) => {
-      if (Number.isNaN(firstUs)) firstUs = startUs;
-    },
   };
   const { metrics } = runText(
     `
@@ -27,14 +25,14 @@ protocols: { resonance: { threshold: 2, ttl: ${ttl}, jitter: 0 s } }
     [],
     { observers: () => [observer] },
   ).protocols.resonance;
-  return { metrics, deliveries, firstUs };
+  return { metrics, deliveries };
 }
 
 describe("a flood over ideal links", () => {
   it("reaches all nodes of a ring with n + 1 transmissions per message, the farthest after ⌊n/2⌋ hops", () => {
     fc.assert(
       fc.property(fc.integer({ min: 3, max: 25 }), (n) => {
-        const { metrics } = floodOnce("kind: ring", n, 255);
+        const { metrics } = floodOnce({ topology: "kind: ring", count: n });
         expect(metrics.transmissions).toBe(n);
         expect(metrics.deliveryRatio).toBe(1);
         // Each node except the originator forwards to all neighbours but one: n (D − 1) + 1 with degree D = 2.
@@ -50,7 +48,7 @@ describe("a flood over ideal links", () => {
   it("sends n − 1 frames per message along a line, without duplicates", () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 25 }), (n) => {
-        const { metrics } = floodOnce("kind: line", n, 255);
+        const { metrics } = floodOnce({ topology: "kind: line", count: n });
         expect(metrics.framesOnAir).toBe(n * (n - 1));
         expect(metrics.duplicates).toBe(0);
         expect(metrics.hops!.max).toBe(n - 1);
@@ -69,7 +67,7 @@ describe("a flood over ideal links", () => {
     ] as const) {
       const n = columns * rows;
       const edges = columns * (rows - 1) + rows * (columns - 1);
-      const { metrics } = floodOnce(`kind: grid, columns: ${columns}`, n, 255);
+      const { metrics } = floodOnce({ topology: `kind: grid, columns: ${columns}`, count: n });
       expect(metrics.framesOnAir).toBe(n * (2 * edges - n + 1));
       expect(metrics.duplicates).toBe(n * (2 * edges - 2 * n + 2));
       expect(metrics.hops!.max).toBe(columns + rows - 2);
@@ -78,7 +76,7 @@ describe("a flood over ideal links", () => {
   });
 
   it("sends one frame per node and message on a shared medium", () => {
-    const { metrics } = floodOnce("kind: grid, columns: 4", 12, 255, "broadcast");
+    const { metrics } = floodOnce({ topology: "kind: grid, columns: 4", count: 12, medium: "broadcast" });
     expect(metrics.framesOnAir).toBe(12 * 12);
     expect(metrics.deliveryRatio).toBe(1);
   });
@@ -87,7 +85,7 @@ describe("a flood over ideal links", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 9 }), fc.constantFrom("point-to-point", "broadcast"), (ttl, medium) => {
         const n = 12;
-        const { metrics, deliveries } = floodOnce("kind: line", n, ttl, medium);
+        const { metrics, deliveries } = floodOnce({ topology: "kind: line", count: n, ttl, medium });
         let pairs = 0;
         for (let a = 0; a < n; a++) for (let b = 0; b < n; b++) if (a !== b && Math.abs(a - b) <= ttl) pairs++;
         expect(deliveries.length).toBe(pairs);
@@ -99,8 +97,7 @@ describe("a flood over ideal links", () => {
   });
 
   it("takes hops × latency", () => {
-    // `spreadS` is the time to reach the last node: five hops of 10 ms.
-    const { metrics } = floodOnce("kind: line", 6, 255);
+    const { metrics } = floodOnce({ topology: "kind: line", count: 6 });
     expect(metrics.spreadS!.max).toBeCloseTo(5 * 0.01, 9);
   });
 });

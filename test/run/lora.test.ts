@@ -1,4 +1,5 @@
-/** LoRa settings in scenarios. */
+// LoRa settings in scenarios. A preset is a Meshtastic modem preset (LongFast is the default), which gives a mesh, or a LoRaWAN
+// data rate (DR0 is the slowest). Tests apply overrides (as `--set` does) to FIELD; the default region is eu868.
 
 import { describe, expect, it } from "vitest";
 import type { LoraSpec } from "../../sim/radio/lora/spec.ts";
@@ -20,19 +21,19 @@ protocols: { send-all: }
 const built = (...set: string[]) => build(scenarioOf(FIELD, set), () => "");
 const mediumOf = (...set: string[]) => built(...set).world.medium as LoraSpec;
 
-it("the factory hall runs on both radios", () => {
+it("the shipped scenario battery-hall delivers on IEEE 802.15.4 and on LoRa", () => {
   const short = [
     "duration=10 min",
     "protocols={ deadband: { delta: 6 Hz }, resonance-tree: { kind: resonance, route: tree, threshold: 0.1 } }",
   ];
-  const usual = runShipped("battery-hall", short).protocols;
+  const ieee802154 = runShipped("battery-hall", short).protocols;
   const lora = runShipped("battery-hall", [
     ...short,
     "radio=lora",
     "radio.preset=ShortFast",
     "nodes.board=rak4631",
   ]).protocols;
-  for (const protocols of [usual, lora]) {
+  for (const protocols of [ieee802154, lora]) {
     for (const { metrics } of Object.values(protocols)) expect(metrics.deliveryRatio).toBeGreaterThan(0.9);
   }
 });
@@ -70,6 +71,9 @@ describe("settings", () => {
     expect(presetOf("lorawan: ", "radio.region=us915")).toBe("DR3");
     if (hasKind("meshtastic")) expect(presetOf("mqtt: , meshtastic: ")).toBe("LongFast");
     expect(presetOf("mqtt: ", "radio.preset=MediumFast")).toBe("MediumFast");
+  });
+
+  it("get a warning that suggests a slower data rate if nodes are out of range", () => {
     const { warnings } = built("protocols={ mqtt: }", "radio.preset=DR5", "nodes.placement.spacing=300 m");
     expect(warnings.join()).toContain("radio.preset (DR0)");
   });

@@ -1,3 +1,5 @@
+// On a LoRa radio with a mesh preset, client-server protocols such as MQTT still run over LoRaWAN, while the others (here send-all,
+// which sends every reading) use the mesh. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
 import { runText } from "../support/scenarios.ts";
 import { messages } from "../wording/run.ts";

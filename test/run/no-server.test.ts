@@ -1,4 +1,6 @@
-/** Agreement on one embedding space in networks without a gateway. */
+// Agreement on one embedding space in networks without a gateway. A space is defined by anchor vectors, to which each node aligns
+// its encoder; its introducer is the node that created it. `commonSpaces` counts the spaces in use at the end, and `alignedShare`
+// is the share of nodes that are aligned. `misread` counts the deliveries that were decoded to a wrong value.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { peekStreamId, STREAM } from "../../sim/protocol/resonance/stream-ids.ts";
@@ -7,8 +9,7 @@ import { runProtocol } from "../../src/run/protocol-run.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
-// A space is defined by anchor vectors, to which each node aligns its encoder. Its introducer is the node that created it.
-const TEXT = `
+const SCENARIO = `
 title: No server
 duration: 45 min
 nodes: { count: 6, gateways: 0 }
@@ -21,11 +22,11 @@ protocols: { p: { kind: resonance, threshold: 0.1, ttl: 8, alignment: { anchors:
 `;
 const MINUTE_US = 60e6;
 const faults = (...list) => `faults=[${list.join(", ")}]`;
-const SPLIT = "{ kind: partition, who: [node-1, node-2, node-3], at: 0 s, for: 10 min }";
+const PARTITION = "{ kind: partition, who: [node-1, node-2, node-3], at: 0 s, for: 10 min }";
 
 /** A checked run, with each node's last space, the introducers, and the deliveries whose value is not the one that was sent. */
 function simulate(set, alter = (protocol) => protocol) {
-  const built = build(scenarioOf(TEXT, set), () => "");
+  const built = build(scenarioOf(SCENARIO, set), () => "");
   const [one] = built.protocols;
   const { nodes } = built.world;
   const { encoder } = one.encoder;
@@ -61,32 +62,42 @@ const withNodes = (change) => (protocol) => ({ ...protocol, create: (host) => ch
 
 describe("nodes without a gateway", () => {
   it("adopt the space of the node that booted first, and no other node introduces one", () => {
-    const { world } = build(scenarioOf(TEXT), () => "");
+    const { world } = build(scenarioOf(SCENARIO), () => "");
     const oldest = world.nodes.reduce((a, b) => (b.bootUs < a.bootUs ? b : a));
     const { introducers, metrics, misread } = simulate([]);
-    expect([introducers, metrics.commonSpaces, metrics.alignedShare, misread]).toEqual([[oldest.name], 1, 1, 0]);
+    expect(introducers).toEqual([oldest.name]);
+    expect(metrics.commonSpaces).toBe(1);
+    expect(metrics.alignedShare).toBe(1);
+    expect(misread).toBe(0);
   });
 
   it("keep the space after its introducer has died, and pass it to a node that joins later", () => {
     const late = "{ kind: added, who: [node-6], at: 20 min }";
     const run = simulate(["nodes.bootSpread=0 s", faults("{ who: [node-1], at: 10 min }", late)]);
-    expect([run.introducers, run.spaces.size, new Set(run.spaces.values()).size]).toEqual([["node-1"], 6, 1]);
+    expect(run.introducers).toEqual(["node-1"]);
+    expect(run.spaces.size).toBe(6);
+    expect(new Set(run.spaces.values()).size).toBe(1);
     expect(run.agreedUs).toBeLessThan(21 * MINUTE_US);
   });
 
   it.each(["20 s", "43 s"])("elect another node if the oldest fails at %s, before any node has its anchors", (at) => {
     const { introducers, metrics } = simulate(["nodes.bootSpread=0 s", faults(`{ who: [node-1], at: ${at} }`)]);
-    expect([introducers.at(-1) !== "node-1", metrics.commonSpaces, metrics.alignedShare]).toEqual([true, 1, 1]);
+    expect(introducers.at(-1) !== "node-1").toBe(true);
+    expect(metrics.commonSpaces).toBe(1);
+    expect(metrics.alignedShare).toBe(1);
   });
 
   it("form one space in each partition", () => {
-    const { metrics } = simulate(["duration=9 min", faults(SPLIT)]);
-    expect([metrics.commonSpaces, metrics.alignedShare]).toEqual([2, 0.5]);
+    const { metrics } = simulate(["duration=9 min", faults(PARTITION)]);
+    expect(metrics.commonSpaces).toBe(2);
+    expect(metrics.alignedShare).toBe(0.5);
   });
 
   it.each(["protobuf", "v-frame"])("reject the other partition's %s events until both have one space", (framing) => {
-    const run = simulate([faults(SPLIT), `protocols.p.framing=${framing}`, "reporting.silence=5 s"]);
-    expect([run.introducers.length, run.metrics.commonSpaces, run.misread]).toEqual([2, 1, 0]);
+    const run = simulate([faults(PARTITION), `protocols.p.framing=${framing}`, "reporting.silence=5 s"]);
+    expect(run.introducers.length).toBe(2);
+    expect(run.metrics.commonSpaces).toBe(1);
+    expect(run.misread).toBe(0);
     expect(run.rejected).toBeGreaterThan(0);
   });
 
@@ -96,7 +107,7 @@ describe("nodes without a gateway", () => {
     const dense = [
       "nodes.count=12",
       "topology=complete",
-      faults(SPLIT.replace("node-3", "node-3, node-4, node-5, node-6")),
+      faults(PARTITION.replace("node-3", "node-3, node-4, node-5, node-6")),
     ];
     const run = simulate([
       `seed=${seed}`,
@@ -106,7 +117,8 @@ describe("nodes without a gateway", () => {
       "protocols.p.ttl=1",
       "duration=30 min",
     ]);
-    expect([run.introducers.length, run.metrics.commonSpaces]).toEqual([2, 1]);
+    expect(run.introducers.length).toBe(2);
+    expect(run.metrics.commonSpaces).toBe(1);
     expect(run.metrics.orderParameter).toBeGreaterThan(0.99);
   });
 
@@ -116,7 +128,7 @@ describe("nodes without a gateway", () => {
     expect(metrics.unknownShare).toBe(0);
   });
 
-  it("would misread events of another space if they ignored the space ID (broken twin)", () => {
+  it("misread events of another space if they are deliberately made to ignore the space ID", () => {
     const ignoreSpace = withNodes((node) => {
       Object.assign(node.inner.network.vectors, { spaceIn: () => node.inner.network.vectors.spaceHash32 });
       const onFrame = node.onFrame.bind(node);
@@ -124,18 +136,22 @@ describe("nodes without a gateway", () => {
       const hasSpace = () => node.inner.network.vectors.dimensions !== undefined;
       return Object.assign(node, { onFrame: (frame, from) => (!isEvent(frame) || hasSpace()) && onFrame(frame, from) });
     });
-    expect(simulate([faults(SPLIT), "reporting.silence=5 s"], ignoreSpace).misread).toBeGreaterThan(0);
+    expect(simulate([faults(PARTITION), "reporting.silence=5 s"], ignoreSpace).misread).toBeGreaterThan(0);
   });
 
   it("send no set-up traffic with preloaded anchors", () => {
     const { metrics, introducers, misread } = simulate(["protocols.p.alignment.preloaded=true"]);
-    expect([metrics.setUp.frames, introducers, metrics.alignedShare, misread]).toEqual([0, [], 1, 0]);
+    expect(metrics.setUp.frames).toBe(0);
+    expect(introducers).toEqual([]);
+    expect(metrics.alignedShare).toBe(1);
+    expect(misread).toBe(0);
     expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
   });
 
   it("read every event correctly with a linear map", () => {
     const { metrics, misread } = simulate(["protocols.p.alignment.map=linear"]);
-    expect([metrics.alignedShare, misread]).toEqual([1, 0]);
+    expect(metrics.alignedShare).toBe(1);
+    expect(misread).toBe(0);
   });
 
   const node = fc.integer({ min: 1, max: 6 }).map((number) => `node-${number}`);
@@ -155,7 +171,10 @@ describe("nodes without a gateway", () => {
       fc.property(fc.nat(), network, fc.array(fault, { maxLength: 5 }), (seed, [kind, loss], list) => {
         const topology = `topology={ kind: ${kind}, link: { loss: ${loss} % } }`;
         const run = simulate([`seed=${seed}`, topology, faults(...list)]);
-        expect([run.spaces.size, run.metrics.commonSpaces, run.misread, run.violations]).toEqual([6, 1, 0, []]);
+        expect(run.spaces.size).toBe(6);
+        expect(run.metrics.commonSpaces).toBe(1);
+        expect(run.misread).toBe(0);
+        expect(run.violations).toEqual([]);
         // Every fault has ended by 10 min.
         expect(run.agreedUs).toBeLessThan((10 + 20) * MINUTE_US);
       }),
@@ -169,7 +188,7 @@ describe("nodes without a gateway", () => {
       const isIgnored = (frame) => peekStreamId(frame) === STREAM.spaces && host.clockUs() > bootUs + 9 * MINUTE_US;
       return Object.assign(node, { onFrame: (frame, from) => isIgnored(frame) || onFrame(frame, from) });
     });
-    expect(simulate([faults(SPLIT)], deaf).violations.map(({ property }) => property)).toContain(ONE_SPACE);
-    expect(simulate([faults(SPLIT)]).unchecked).not.toContain("eventually");
+    expect(simulate([faults(PARTITION)], deaf).violations.map(({ property }) => property)).toContain(ONE_SPACE);
+    expect(simulate([faults(PARTITION)]).unchecked).not.toContain("eventually");
   });
 });

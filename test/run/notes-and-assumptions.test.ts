@@ -1,9 +1,12 @@
+// The texts that accompany a result: each protocol's `notes`, and the run's `assumptions` and `warnings`.
+// `messages.find(texts, code)` returns the fields of the message with that code, or `undefined` if there is none.
 import { describe, expect, it } from "vitest";
 import { run } from "../../src/run/run.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 import { messages } from "../wording/run.ts";
 
-const RADIO = (audience: string, protocols: string) => `
+/** Two sensors on the default radio: IEEE 802.15.4 with low-power listening. */
+const scenario = ({ audience = "sink", protocols = "{ mqtt: {} }" } = {}) => `
 title: sentences
 duration: 5 min
 nodes: { count: 2, placement: { kind: line, spacing: 20 m } }
@@ -17,7 +20,7 @@ describe("notes and assumptions of a result", () => {
   it("state the segments and frames per report, depending on the segment size", () => {
     const protocols = "{ mqtt: {}, small: { kind: mqtt, payload: compact } }";
     const textsFor = (set: readonly string[]) => {
-      const { mqtt, small } = runText(RADIO("sink", protocols), set).protocols;
+      const { mqtt, small } = runText(scenario({ protocols }), set).protocols;
       return [mqtt.notes.join(), small.notes.join()];
     };
     // PUBLISH: 2 + 2 + topic "sensors/node-10" 15 + {"sensor_id":"node-10","timestamp":1767225600000,"value":50.23187,"unit":"Hz"} 78.
@@ -31,7 +34,7 @@ describe("notes and assumptions of a result", () => {
 
   it("state correctly how many bytes more or less would change the frame count", () => {
     const frames = (topic: string) => {
-      const { notes } = runText(RADIO("sink", `{ mqtt: { topic: "${topic}", decimals: 2 } }`)).protocols.mqtt;
+      const { notes } = runText(scenario({ protocols: `{ mqtt: { topic: "${topic}", decimals: 2 } }` })).protocols.mqtt;
       const [, count, nearby] = /segment in (\w+) frames?(.*?)\./.exec(notes.join()) ?? [];
       return {
         count,
@@ -40,26 +43,27 @@ describe("notes and assumptions of a result", () => {
       };
     };
     const { count, fewer } = frames("sensors/long/{node}");
-    expect([count, frames(`${"sensors/long/".slice(fewer)}{node}`).count]).toEqual(["2", "one"]);
-    expect(frames(`${"sensors/long/".slice(fewer - 1)}{node}`)).toMatchObject({ count: "2", fewer: 1 });
-    expect(frames(`${"sensors/long/".slice(fewer)}{node}`).more).toBe(1);
+    const withTopicShorterBy = (bytes: number) => frames(`${"sensors/long/".slice(bytes)}{node}`);
+    expect(count).toBe("2");
+    expect(withTopicShorterBy(fewer)).toMatchObject({ count: "one", more: 1 });
+    expect(withTopicShorterBy(fewer - 1)).toMatchObject({ count: "2", fewer: 1 });
   });
 
   it("state that nothing is encrypted, for any protocol", () => {
     for (const protocols of ["{ mqtt: {} }", "{ resonance: { threshold: 0.3 } }"])
-      expect(messages.find(runText(RADIO("sink", protocols)).assumptions, "unencrypted")).toBeDefined();
+      expect(messages.find(runText(scenario({ protocols })).assumptions, "unencrypted")).toBeDefined();
   });
 
   it("define an event, and warn that a grace period has no effect without events", () => {
     const textsFor = (audience: string) => {
-      const { warnings, assumptions } = runText(RADIO(audience, "{ mqtt: {} }"));
+      const { warnings, assumptions } = runText(scenario({ audience }));
       return [...warnings, ...assumptions].join();
     };
     expect(messages.find(textsFor("sink"), "eventDefinition")).toBeUndefined();
     expect(messages.find(textsFor("sink"), "graceUnused")).toBeUndefined();
     // This sensor labels windows, so the grace period applies to them.
     expect(messages.find(textsFor("{ who: sink, grace: 5 s }"), "graceUnused")).toBeUndefined();
-    const log = RADIO("{ who: sink, grace: 5 s }", "{ mqtt: {} }").replace(
+    const log = scenario({ audience: "{ who: sink, grace: 5 s }" }).replace(
       /sensor: .*/,
       "sensor: { kind: csv, file: a }",
     );
@@ -73,33 +77,33 @@ describe("notes and assumptions of a result", () => {
 
   it("name the settings that can decide a close comparison, with the source of each default", () => {
     const textsFor = (set: readonly string[]) =>
-      runText(RADIO("sink", "{ mqtt: {}, slow: { kind: mqtt, keepAlive: 1 h } }"), set).assumptions;
-    const found = (sentences: readonly string[], start: string) => sentences.filter((one) => one.startsWith(start));
+      runText(scenario({ protocols: "{ mqtt: {}, slow: { kind: mqtt, keepAlive: 1 h } }" }), set).assumptions;
+    const startingWith = (sentences: readonly string[], start: string) =>
+      sentences.filter((one) => one.startsWith(start));
     const defaults = textsFor([]);
     for (const path of ["radio.listening.interval", "radio.listening.guard", "nodes.clockDrift", "nodes.segmentSize"]) {
-      const [sentence] = found(defaults, `${path} is `);
+      const [sentence] = startingWith(defaults, `${path} is `);
       expect(sentence).toMatch(/ \(.{10,}\): .* favours /);
     }
-    expect(found(defaults, "channel.pathLoss.")).toHaveLength(2);
-    expect(found(defaults, "keepAlive of ").map((one) => one.split(" is ")[0])).toEqual(["keepAlive of slow"]);
-    expect(found(defaults, "reporting.silence is 1 h (")).toHaveLength(1);
-    const [set] = found(textsFor(["radio.listening.guard=2 ms"]), "radio.listening.guard");
+    expect(startingWith(defaults, "channel.pathLoss.")).toHaveLength(2);
+    expect(startingWith(defaults, "keepAlive of ").map((one) => one.split(" is ")[0])).toEqual(["keepAlive of slow"]);
+    expect(startingWith(defaults, "reporting.silence is 1 h (")).toHaveLength(1);
+    const [set] = startingWith(textsFor(["radio.listening.guard=2 ms"]), "radio.listening.guard");
     expect(set).toContain("2 ms");
     expect(messages.find(set, "setInScenario")).toBeDefined();
-    expect(found(textsFor(["radio.listening=always-on"]), "radio.listening.")).toEqual([]);
+    expect(startingWith(textsFor(["radio.listening=always-on"]), "radio.listening.")).toEqual([]);
   });
 
   it("state the receiver duty cycle that results from the configured channel check", () => {
     const textsFor = (check: string) =>
-      runText(RADIO("sink", "{ mqtt: {} }"), [`radio.listening={ kind: lpl, check: ${check} }`]).assumptions.join();
+      runText(scenario(), [`radio.listening={ kind: lpl, check: ${check} }`]).assumptions.join();
     // One check every 125 ms.
     expect(messages.find(textsFor("664 us"), "receiverDutyCycle")).toEqual({ percent: "0.53" });
     expect(messages.find(textsFor("1250 us"), "receiverDutyCycle")).toEqual({ percent: "1" });
   });
 
   it("use the board's channel check if the scenario sets none", () => {
-    const textsFor = (board: string) =>
-      runText(RADIO("sink", "{ mqtt: {} }"), [`nodes.board=${board}`]).assumptions.join();
+    const textsFor = (board: string) => runText(scenario(), [`nodes.board=${board}`]).assumptions.join();
     expect(messages.find(textsFor("nrf52840"), "receiverDutyCycle")).toEqual({ percent: "0.27" });
     expect(messages.find(textsFor("telosb"), "receiverDutyCycle")).toEqual({ percent: "0.51" });
     expect(textsFor("nrf52840")).toMatch(/radio\.listening\.check \w+ 336 us \(Nordic nRF52840/);
@@ -108,8 +112,9 @@ describe("notes and assumptions of a result", () => {
 
   it("agree with the ledger: idle listening grows linearly with the check duration, plus a fixed wake-up cost", () => {
     const idleJ = (check: string) => {
-      const { metrics } = runText(RADIO("sink", "{ send-all: {} }"), [`radio.listening={ kind: lpl, check: ${check} }`])
-        .protocols["send-all"];
+      const { metrics } = runText(scenario({ protocols: "{ send-all: {} }" }), [
+        `radio.listening={ kind: lpl, check: ${check} }`,
+      ]).protocols["send-all"];
       return metrics.energyByStateJ.idleListening;
     };
     const [short, middle, long] = ["336 us", "672 us", "1008 us"].map(idleJ);

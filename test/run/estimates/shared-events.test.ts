@@ -1,3 +1,5 @@
+// An episode is a period in which a sensor's value is shifted: an event to detect. With `episode.radius` it has a position, and all
+// nodes within that radius observe it. `trueEvents` counts each event once, `events` once per subscriber.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
@@ -9,27 +11,29 @@ import { runText, scenarioOf } from "../../support/scenarios.ts";
 describe("episodes with a position", () => {
   const process = { gapUs: 900, lastsUs: 100, magnitude: [1, 2] } as const;
   // The episodes within 10 m of (x, y): one per 1000 µs on average.
-  const seenAt = (x, y, durationUs = 5e6) =>
+  const seenAt = ({ x, y, durationUs = 5e6 }) =>
     drawNearbyEpisodes({ position: { x, y }, sharedKey: streamKey("s", "sensor") }, 10, process, durationUs);
 
   it("occur at any position at the same rate as independent episodes", () => {
     // 5,000 are expected, with a standard deviation of 71.
-    for (const seen of [seenAt(0, 0), seenAt(-13, 25), seenAt(1e4, 9.99)])
+    for (const seen of [seenAt({ x: 0, y: 0 }), seenAt({ x: -13, y: 25 }), seenAt({ x: 1e4, y: 9.99 })])
       expect(Math.abs(seen.length - 5000)).toBeLessThan(250);
   });
 
   it("are shared in proportion to the overlap of two nodes' discs", () => {
-    const own = new Map(seenAt(3, 4).map((one) => [one.id, one]));
-    const shared = seenAt(13, 4).filter(({ id }) => own.has(id));
+    const own = new Map(seenAt({ x: 3, y: 4 }).map((one) => [one.id, one]));
+    const shared = seenAt({ x: 13, y: 4 }).filter(({ id }) => own.has(id));
     // The lens of two unit discs one radius apart.
     expect(shared.length / own.size).toBeCloseTo(2 / 3 - Math.sqrt(3) / (2 * Math.PI), 1);
     expect(shared).toEqual(shared.map(({ id }) => own.get(id)));
     // More than two radii away.
-    expect(seenAt(23.1, 4).filter(({ id }) => own.has(id))).toEqual([]);
+    expect(seenAt({ x: 23.1, y: 4 }).filter(({ id }) => own.has(id))).toEqual([]);
   });
 
   it("of a shorter run are a prefix of those of a longer run", () => {
-    expect(seenAt(3, 4).filter(({ startUs }) => startUs < 1e5)).toEqual(seenAt(3, 4, 1e5));
+    expect(seenAt({ x: 3, y: 4 }).filter(({ startUs }) => startUs < 1e5)).toEqual(
+      seenAt({ x: 3, y: 4, durationUs: 1e5 }),
+    );
   });
 
   it("shift a node's value by the active one that began last", () => {
@@ -49,6 +53,7 @@ describe("episodes with a position", () => {
   });
 });
 
+/** Four nodes that all observe every episode. */
 const SCENARIO = `
 title: shared
 seed: shared
@@ -61,7 +66,8 @@ audience: { who: sink, alarm: { outside: [40, 60] }, grace: 1 min }
 protocols: { send-all: }
 `;
 const metricsOf = (...set: string[]) => runText(SCENARIO, set).protocols["send-all"].metrics;
-const down = (...numbers: number[]) => `faults=[{ kind: down, who: [${numbers.map((n) => `node-${n}`)}], at: 1 s }]`;
+const nodesDown = (...numbers: number[]) =>
+  `faults=[{ kind: down, who: [${numbers.map((n) => `node-${n}`)}], at: 1 s }]`;
 
 /** For each episode that a node samples, the wait for the first such sample. */
 function firstSampleWaitsS(fromUs = 0) {
@@ -80,7 +86,10 @@ describe("an episode that several nodes observe", () => {
     const waits = firstSampleWaitsS();
     const { trueEvents, events, missedEvents, falseAlarms, detectionDelayS } = metricsOf();
     expect(waits.length).toBeGreaterThan(5);
-    expect([trueEvents, events, missedEvents, falseAlarms]).toEqual([waits.length, waits.length, 0, 0]);
+    expect(trueEvents).toEqual(waits.length);
+    expect(events).toEqual(waits.length);
+    expect(missedEvents).toBe(0);
+    expect(falseAlarms).toBe(0);
     expect(detectionDelayS.mean).toBeCloseTo(waits.reduce((a, b) => a + b) / waits.length, 1);
   });
 
@@ -92,9 +101,10 @@ describe("an episode that several nodes observe", () => {
   });
 
   it("is missed only if no node reports it", () => {
-    expect(metricsOf("nodes.samplingPhase=aligned", down(1, 2, 3)).missedEvents).toBe(0);
-    const { events, missedEvents, settledMissedEvents } = metricsOf(down(1, 2, 3, 4));
-    expect([missedEvents, settledMissedEvents]).toEqual([events, events]);
+    expect(metricsOf("nodes.samplingPhase=aligned", nodesDown(1, 2, 3)).missedEvents).toBe(0);
+    const { events, missedEvents, settledMissedEvents } = metricsOf(nodesDown(1, 2, 3, 4));
+    expect(missedEvents).toEqual(events);
+    expect(settledMissedEvents).toEqual(events);
   });
 
   it("is rejected without node positions", () => {

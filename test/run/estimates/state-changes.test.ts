@@ -7,14 +7,14 @@ import { evaluateScene, type Scene } from "./scene.ts";
 
 const PERIOD = 10;
 
-/** @param arrivals [window, arrival time, delivered state] */
+/** @param arrivals the messages received: the `window` that each reports on, its arrival time and the state that it claims */
 function sceneOf(states, arrivals, more = {}): Scene {
   return {
     durationUs: states.length * PERIOD,
     periodUs: PERIOD,
     samples: states.map((_, window) => [window * PERIOD, window]),
     states,
-    received: [arrivals.map(([ordinal, atUs, state]) => ({ ordinal, atUs, value: stateValue(state) }))],
+    received: [arrivals.map(({ window, atUs, state }) => ({ ordinal: window, atUs, value: stateValue(state) }))],
     ...more,
   };
 }
@@ -30,9 +30,9 @@ describe("the evaluation of states", () => {
   it("scores labelled time only, and time without an estimate as wrong", () => {
     const metrics = evaluate(
       sceneOf(states, [
-        [0, 5, 0],
-        [3, 32, 1],
-        [8, 85, 0],
+        { window: 0, atUs: 5, state: 0 },
+        { window: 3, atUs: 32, state: 1 },
+        { window: 8, atUs: 85, state: 0 },
       ]),
     );
     // Correct during 5–20, 32–40, 50–60 and 85–100 µs, of 80 labelled µs. State 1 begins at 20 µs; state 2 is missed.
@@ -44,12 +44,12 @@ describe("the evaluation of states", () => {
   });
 
   it("does not count a message with the wrong state as a detection", () => {
-    const metrics = evaluate(sceneOf([0, 1, 1], [[1, 11, 2]]));
+    const metrics = evaluate(sceneOf([0, 1, 1], [{ window: 1, atUs: 11, state: 2 }]));
     expect(metrics).toMatchObject({ events: 1, missedEvents: 1, falseAlarms: 1, accuracy: 0 });
   });
 
   it("counts a late but correct state as a detection within the grace period, and never as a false alarm", () => {
-    const late = (grace) => evaluate(sceneOf([0, 1, 2, 2], [[1, 25, 1]], { rules: { grace } }));
+    const late = (grace) => evaluate(sceneOf([0, 1, 2, 2], [{ window: 1, atUs: 25, state: 1 }], { rules: { grace } }));
     expect(late(0)).toMatchObject({ missedEvents: 2, falseAlarms: 0 });
     expect(late(5)).toMatchObject({ missedEvents: 1, falseAlarms: 0 });
   });
@@ -61,18 +61,21 @@ describe("the evaluation of states", () => {
 
   it("has no accuracy for readings", () => {
     expect(
-      evaluate({ ...sceneOf([0, 1], [[0, 0, 0]]), states: undefined, rules: { tolerance: 0 } }).accuracy,
+      evaluate({ ...sceneOf([0, 1], [{ window: 0, atUs: 0, state: 0 }]), states: undefined, rules: { tolerance: 0 } })
+        .accuracy,
     ).toBeNull();
   });
 });
 
-/** The definitions, applied to every microsecond. */
+/** The definitions of the metrics, applied to every microsecond. @param defect a deliberate error, for the last test */
 function bruteForce({ states, received: [updates], durationUs, warmupUs, rules: { grace } }, defect = "") {
   const truthAt = (us) => states[Math.floor(us / PERIOD)];
-  const heldAt = (us) => stateOfValue(updates.findLast(({ atUs }) => atUs <= us)?.value ?? 0);
+  const estimateAt = (us) => stateOfValue(updates.findLast(({ atUs }) => atUs <= us)?.value ?? 0);
   const instants = (from, to) => Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i);
   const scored = instants(warmupUs, durationUs).filter(
-    (us) => (truthAt(us) >= 0 || defect === "unlabelled") && (heldAt(us) >= 0 || defect !== "unknown"),
+    (us) =>
+      (truthAt(us) >= 0 || defect === "scores unlabelled time") &&
+      (estimateAt(us) >= 0 || defect !== "skips time without an estimate"),
   );
   const labelled = instants(0, durationUs).filter((us) => truthAt(us) >= 0);
   const starts = labelled.filter((us, i) => i > 0 && truthAt(us) !== truthAt(labelled[i - 1]));
@@ -84,19 +87,21 @@ function bruteForce({ states, received: [updates], durationUs, warmupUs, rules: 
   const delays = events
     .filter(({ start }) => start >= warmupUs)
     .map(({ start, end, state }) =>
-      instants(start, end + 1).findIndex((us) => (defect === "any" ? heldAt(us) >= 0 : heldAt(us) === state)),
+      instants(start, end + 1).findIndex((us) =>
+        defect === "accepts any state as a detection" ? estimateAt(us) >= 0 : estimateAt(us) === state,
+      ),
     );
   const falseAlarms = instants(warmupUs, durationUs).filter((us) => {
-    if (heldAt(us) === heldAt(us - 1)) return false;
+    if (estimateAt(us) === estimateAt(us - 1)) return false;
     const label = states[updates.findLast(({ atUs }) => atUs <= us).ordinal];
-    const isCurrent = events.some(({ start, end, state }) => start <= us && us <= end && state === heldAt(us));
-    return label >= 0 && label !== heldAt(us) && !isCurrent;
+    const isCurrent = events.some(({ start, end, state }) => start <= us && us <= end && state === estimateAt(us));
+    return label >= 0 && label !== estimateAt(us) && !isCurrent;
   });
   return {
     accuracy:
       scored.length === 0
         ? null
-        : scored.filter((us) => heldAt(us) === truthAt(us) && heldAt(us) >= 0).length / scored.length,
+        : scored.filter((us) => estimateAt(us) === truthAt(us) && estimateAt(us) >= 0).length / scored.length,
     events: delays.length,
     missedEvents: delays.filter((delay) => delay < 0).length,
     falseAlarms: falseAlarms.length,
@@ -116,7 +121,7 @@ const agreesWith = (defect?) =>
     let atUs = 0;
     const arrivals = windows.flatMap(({ sent }, window) => {
       atUs = Math.max(atUs, window * PERIOD + (sent?.delayUs ?? 0));
-      return sent === null || atUs >= windows.length * PERIOD ? [] : [[window, atUs, sent.state]];
+      return sent === null || atUs >= windows.length * PERIOD ? [] : [{ window, atUs, state: sent.state }];
     });
     const scene = sceneOf(
       windows.map(({ state }) => state),
@@ -133,8 +138,10 @@ describe("accuracy, events and false alarms", () => {
     fc.assert(agreesWith(), { numRuns: 500 });
   });
 
-  // The twins score unlabelled time, skip time without an estimate, and accept any state as a detection.
-  it.each(["unlabelled", "unknown", "any"])("disagree with the broken twin %s", (defect) => {
-    expect(fc.check(agreesWith(defect), { numRuns: 500, endOnFailure: true }).failed).toBe(true);
-  });
+  it.each(["scores unlabelled time", "skips time without an estimate", "accepts any state as a detection"])(
+    "disagree with a deliberately faulty model that %s",
+    (defect) => {
+      expect(fc.check(agreesWith(defect), { numRuns: 500, endOnFailure: true }).failed).toBe(true);
+    },
+  );
 });

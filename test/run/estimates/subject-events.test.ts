@@ -1,3 +1,5 @@
+// Event detection for a sensor that emits texts. An event is a run of samples about the same subject (0: none). Each test lists the
+// messages that one subscriber received: the sample's index (`ordinal`), the arrival time and, if decoded as another text, its `value`.
 import { describe, expect, it } from "vitest";
 import { evaluateScene, type Scene } from "./scene.ts";
 
@@ -23,7 +25,9 @@ const evaluateWith = (...received: Scene["received"][number]) => evaluateScene({
 describe("an event described by texts", () => {
   it("is detected by any text about it, and each occurrence counts separately", () => {
     const { metrics } = evaluateWith({ ordinal: 0, atUs: 1 }, { ordinal: 2, atUs: 22 }, { ordinal: 5, atUs: 51 });
-    expect([metrics.events, metrics.missedEvents, metrics.falseAlarms]).toEqual([3, 1, 0]);
+    expect(metrics.events).toBe(3);
+    expect(metrics.missedEvents).toBe(1);
+    expect(metrics.falseAlarms).toBe(0);
     expect(metrics.detectionDelayS!.max).toBeCloseTo(12e-6);
   });
 
@@ -34,30 +38,37 @@ describe("an event described by texts", () => {
   });
 
   it("stays raised until a text taken after its end arrives", () => {
-    const stale = (...updates) => evaluateWith({ ordinal: 1, atUs: 11 }, ...updates).metrics.staleAlarmS.max * 1e6;
+    const staleUsOfFirstEvent = (...updates) =>
+      evaluateWith({ ordinal: 1, atUs: 11 }, ...updates).metrics.staleAlarmS.max * 1e6;
     // It ends at 30, when the next one begins; that one ends at 40.
-    expect(stale()).toBeCloseTo(0);
-    const last = (...updates) => evaluateWith({ ordinal: 5, atUs: 51 }, ...updates).metrics.staleAlarmS.max * 1e6;
-    expect(last()).toBeCloseTo(40);
-    expect(last({ ordinal: 6, atUs: 63 })).toBeCloseTo(3);
+    expect(staleUsOfFirstEvent()).toBeCloseTo(0);
+    const staleUsOfLastEvent = (...updates) =>
+      evaluateWith({ ordinal: 5, atUs: 51 }, ...updates).metrics.staleAlarmS.max * 1e6;
+    expect(staleUsOfLastEvent()).toBeCloseTo(40);
+    expect(staleUsOfLastEvent({ ordinal: 6, atUs: 63 })).toBeCloseTo(3);
   });
 
   it("is missed if its text is decoded as one about another event", () => {
     const { metrics } = evaluateWith({ ordinal: 1, atUs: 11, value: 3 }, { ordinal: 3, atUs: 31, value: 2 });
-    expect([metrics.missedEvents, metrics.falseAlarms]).toEqual([2, 1]);
+    expect(metrics.missedEvents).toBe(2);
+    expect(metrics.falseAlarms).toBe(1);
     expect(evaluateWith({ ordinal: 1, atUs: 11, value: 0 }).metrics.falseAlarms).toBe(0);
   });
 
   it("does not expose text indices as readings in the trace or the NRMSE", () => {
     const evaluation = evaluateWith({ ordinal: 1, atUs: 11 });
-    const { truth, beliefs, events } = evaluation.trace([0], 10);
-    expect([truth, beliefs, evaluation.metrics.nrmse]).toEqual([[], [], null]);
+    const [sensorNodes, maxEvents] = [[0], 10];
+    const { truth, beliefs, events } = evaluation.trace(sensorNodes, maxEvents);
+    expect(truth).toEqual([]);
+    expect(beliefs).toEqual([]);
+    expect(evaluation.metrics.nrmse).toBe(null);
     expect(events.map(({ isDetected }) => isDetected)).toEqual([true, false, false]);
   });
 
   it("corrects the estimate when a text about the current state arrives", () => {
     const { metrics } = evaluateWith({ ordinal: 0, atUs: 0 }, { ordinal: 2, atUs: 22 }, { ordinal: 4, atUs: 40 });
     // Wrong from 10 to 22 and from 30 to 40, and from 50 to 60.
-    expect([metrics.changes, metrics.unfollowedChanges]).toEqual([3, 1]);
+    expect(metrics.changes).toBe(3);
+    expect(metrics.unfollowedChanges).toBe(1);
   });
 });

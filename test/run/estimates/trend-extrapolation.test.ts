@@ -1,6 +1,10 @@
+// An update may carry a trend (the change per sample), from which the subscriber extrapolates its estimate at each sampling time.
+// An update's reading is taken at `takenUs`, sent at `publishedUs` and received at `atUs`.
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { extrapolateTrends } from "../../../src/run/estimates/estimate-record.ts";
+
+const PERIOD_US = 10;
 
 const updateList = (updates) => ({
   length: updates.length,
@@ -8,7 +12,12 @@ const updateList = (updates) => ({
   takenUs: (i) => updates[i].takenUs,
   value: (i) => updates[i].value,
 });
-const pointsOf = (estimate) => Array.from({ length: estimate.length }, (_, i) => [estimate.atUs(i), estimate.value(i)]);
+
+/** The estimate as points [time in µs, value]. @param trendOf the trend of the update with a given index */
+function estimateOf(updates, { trendOf, untilUs }) {
+  const estimate = extrapolateTrends(updateList(updates), trendOf, PERIOD_US, untilUs);
+  return Array.from({ length: estimate.length }, (_, i) => [estimate.atUs(i), estimate.value(i)]);
+}
 
 it("extrapolates an estimate at every sample, from one update's arrival to the next", () => {
   const updates = [
@@ -16,8 +25,7 @@ it("extrapolates an estimate at every sample, from one update's arrival to the n
     { atUs: 33, takenUs: 30, value: 1 },
   ];
   const trendOf = (i) => (i === 0 ? { perSample: 2, publishedUs: 11 } : undefined);
-  // A sample every 10 µs, up to 100 µs. Points are [time, estimate].
-  expect(pointsOf(extrapolateTrends(updateList(updates), trendOf, 10, 100))).toEqual([
+  expect(estimateOf(updates, { trendOf, untilUs: 100 })).toEqual([
     [12, 5],
     [20, 7],
     [30, 9],
@@ -27,12 +35,14 @@ it("extrapolates an estimate at every sample, from one update's arrival to the n
 
 it("includes samples taken while the update was in flight, and restarts from a repeated message", () => {
   const late = [{ atUs: 35, takenUs: 10, value: 5 }];
-  expect(pointsOf(extrapolateTrends(updateList(late), () => ({ perSample: 2, publishedUs: 11 }), 10, 50))).toEqual([
+  const estimateIfSentAt = (publishedUs) =>
+    estimateOf(late, { trendOf: () => ({ perSample: 2, publishedUs }), untilUs: 50 });
+  expect(estimateIfSentAt(11)).toEqual([
     [35, 9],
     [40, 11],
   ]);
   // Repeated at 28: the value is that of the sample at 20.
-  expect(pointsOf(extrapolateTrends(updateList(late), () => ({ perSample: 2, publishedUs: 28 }), 10, 50))).toEqual([
+  expect(estimateIfSentAt(28)).toEqual([
     [35, 7],
     [40, 9],
   ]);
@@ -49,10 +59,10 @@ it("equals the linear trend of the latest update at all times", () => {
         perSample,
       }));
       const trendOf = (i) => ({ perSample: updates[i].perSample, publishedUs: updates[i].takenUs + 1 });
-      const estimate = pointsOf(extrapolateTrends(updateList(updates), trendOf, 10, 300));
+      const estimate = estimateOf(updates, { trendOf, untilUs: 300 });
       for (let atUs = 0; atUs < 300; atUs++) {
         const newest = updates.findLast((one) => one.atUs <= atUs);
-        const line = newest && newest.value + newest.perSample * Math.floor((atUs - newest.takenUs) / 10);
+        const line = newest && newest.value + newest.perSample * Math.floor((atUs - newest.takenUs) / PERIOD_US);
         expect(estimate.findLast(([fromUs]) => fromUs <= atUs)?.[1]).toBe(line);
       }
     }),

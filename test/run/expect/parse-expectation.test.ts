@@ -1,3 +1,5 @@
+// An expectation is a pass/fail condition on a metric, written as text under a scenario's `expect` key. `mqttMetrics` is a complete
+// sample of one protocol's metrics; tests override the values that they check. In the syntax, "worlds" is a synonym of "seeds".
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { evaluateExpectation } from "../../../src/run/expect/check.ts";
@@ -33,7 +35,6 @@ describe("an expectation", () => {
     bytesOnAir: 20_000,
   };
 
-  // Each is paired with a twin that narrowly fails.
   it.each([
     ["deliveryRatio >= 0.95", "deliveryRatio > 0.95"],
     ["delivered ≥ 95 %", "delivery ratio > 95 %"],
@@ -52,8 +53,9 @@ describe("an expectation", () => {
     ["recovers within 5 min", "recovers within 299 s"],
     ["mqtt, resonance: recovers within 5 min in 80 % of worlds", "all: recovers within 4.99 min"],
     ["bytes sent <= 20 kB", "bytes on air < 20000"],
-  ])("%s is met, and %s is not", (met, not) => {
-    expect([isMet(met, metrics), isMet(not, metrics)]).toEqual([true, false]);
+  ])("%s is met, and %s is not", (met, narrowlyMissed) => {
+    expect(isMet(met, metrics)).toBe(true);
+    expect(isMet(narrowlyMissed, metrics)).toBe(false);
   });
 
   it("parses the protocols that it applies to, and the required share of seeds", () => {

@@ -1,4 +1,6 @@
-/** Each invariant with a network or protocol that violates it. `test/sim/faults/` checks that correct ones do not. */
+// Invariants are checks that watch a whole run. Each is tested here with a deliberately faulty protocol, battery or energy ledger.
+// `violationsOf(network, protocol, tamper?)` runs a network and returns its violations as "invariant: description"; `tamper`
+// alters the simulation beforehand. `test/sim/faults/` checks that correct protocols violate nothing.
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
@@ -14,11 +16,14 @@ import { flooder, hoarder, toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
 const NAMES = ["node-0", "node-1", "node-2"];
-// Node 1 is down from 30 % to 50 % of the run.
+/** A lossless line of a gateway and two sensors with 20 samples each. Node 1 is down from 30 % to 50 % of the run. */
 const spec = withOutages(worldOf({ ...PLAIN, nodes: 3, samples: 20, bitRate: 250_000 }), [
   { node: 1, from: 0.3, lasts: 0.2, keepsMemory: true },
 ]);
-const protocolUnderTest = flooder(50);
+/** A correct toy protocol that floods every reading above 50. */
+const correctProtocol = flooder(50);
+/** Three LoRa nodes with an SNR of 10 dB on every link. */
+const loraNetwork = (settings, { durationUs = 60e6 } = {}) => loraWorld(3, () => 10, settings, durationUs);
 
 /** The invariants that a scenario with one protocol violates, and the rest of its result. */
 function check(text: string) {
@@ -28,7 +33,7 @@ function check(text: string) {
 }
 
 it("reports no violation for a correct run", () => {
-  expect(violationsOf(spec, protocolUnderTest)).toEqual([]);
+  expect(violationsOf(spec, correctProtocol)).toEqual([]);
 });
 
 describe("the message invariants", () => {
@@ -41,7 +46,7 @@ describe("the message invariants", () => {
     const violations = new Violations(NAMES);
     const checker = new MessageChecker(spec, violations);
     // A node that is really down emits nothing, so the checker is denied the boot events instead.
-    new World(spec, protocolUnderTest, [
+    new World(spec, correctProtocol, [
       {
         published: (...args) => checker.published(...args),
         delivered: (...args) => checker.delivered(...args),
@@ -56,7 +61,7 @@ describe("the message invariants", () => {
 
 describe("the energy invariant", () => {
   it("is violated if transmissions cost nothing", () => {
-    const found = violationsOf(spec, protocolUnderTest, ({ ledger }) => {
+    const found = violationsOf(spec, correctProtocol, ({ ledger }) => {
       const setRadio = ledger.setRadio.bind(ledger);
       ledger.setRadio = (node, state, atUs) =>
         setRadio(node, state === POWER_STATE.transmit ? POWER_STATE.listen : state, atUs);
@@ -72,29 +77,29 @@ describe("the energy invariant", () => {
         battery.draw(states, at, { currentA: 1.001 * currentA, durationS });
       return { ...node, battery: { ...battery, draw } };
     });
-    expect(violationsOf({ ...spec, nodes }, protocolUnderTest).join()).toMatch(
+    expect(violationsOf({ ...spec, nodes }, correctProtocol).join()).toMatch(
       /^energy: node-\d drew .* mC.* lost .* mC/,
     );
   });
 
   it("allows stranded charge in an empty KiBaM battery, up to the content of its bound well", () => {
     const battery = createKibam({ capacityC: 0.05, availableFraction: 0.6, recoveryPerS: 1e-4 });
-    const found = (draw: typeof battery.draw) => {
+    const violationsWithDraw = (draw: typeof battery.draw) => {
       let world: World | undefined;
       const nodes = spec.nodes.map((node) => ({ ...node, battery: node.battery && { ...battery, draw } }));
-      const violations = violationsOf({ ...spec, nodes, faults: [] }, protocolUnderTest, (one) => {
+      const violations = violationsOf({ ...spec, nodes, faults: [] }, correctProtocol, (one) => {
         world = one;
       });
       expect(world!.diedUs[2]).toBeLessThan(spec.durationUs);
       return violations;
     };
-    expect(found(battery.draw)).toEqual([]);
+    expect(violationsWithDraw(battery.draw)).toEqual([]);
     /** Correct until it suddenly empties, with nine tenths of its charge left. */
     const collapsing: typeof battery.draw = (states, at, load) => {
       battery.draw(states, at, load);
       if (battery.remainingC(states, at) < 0.9 * battery.capacityC) states.fill(0, at, at + battery.stateNumbers);
     };
-    expect(found(collapsing).join()).toMatch(/^energy/);
+    expect(violationsWithDraw(collapsing).join()).toMatch(/^energy/);
   });
 
   it("tolerates the rounding of depletion to a microsecond on a high-power board", () => {
@@ -108,59 +113,57 @@ protocols: { send-all: }`);
   });
 
   it("is violated if a node is charged for a radio that is off", () => {
-    const found = violationsOf(spec, protocolUnderTest, ({ ledger }) => ledger.book(1, POWER_STATE.listen, 1));
+    const found = violationsOf(spec, correctProtocol, ({ ledger }) => ledger.book(1, POWER_STATE.listen, 1));
     expect(found.join()).toContain("energy: node-1 was up for");
   });
 });
 
 it("the duty-cycle invariant reports a node that exceeds its airtime", () => {
   const limited = { dutyRule: "hour", shares: [0.0001] } as const;
-  // Three LoRa nodes with an SNR of 10 dB. The checker always has the limit; the radios obey it only if `isKept`.
-  const found = (isKept: boolean) => {
-    const world = loraWorld(3, () => 10, isKept ? limited : {}, 600_000_000);
+  // The checker always applies the limit, whether or not the radios obey it.
+  const violatedBy = ({ obeysLimit }) => {
+    const world = loraNetwork(obeysLimit ? limited : {}, { durationUs: 600e6 });
     const sensors = worldOf({ ...PLAIN, nodes: 3, samples: 500 }).nodes;
     const nodes = world.nodes.map((node, i) => ({ ...node, sensor: sensors[i].sensor }));
     const violations = new Violations(NAMES);
     const checker = new DutyCycleChecker(violations);
-    checker.begin(
-      new World(
-        loraWorld(3, () => 10, limited),
-        protocolUnderTest,
-      ),
-    );
-    new World({ ...world, nodes }, protocolUnderTest, [checker]).run();
+    checker.begin(new World(loraNetwork(limited), correctProtocol));
+    new World({ ...world, nodes }, correctProtocol, [checker]).run();
     return violations.all().map(({ invariant }) => invariant);
   };
-  expect(found(true)).toEqual([]);
-  expect(found(false)).toEqual(["duty-cycle"]);
+  expect(violatedBy({ obeysLimit: true })).toEqual([]);
+  expect(violatedBy({ obeysLimit: false })).toEqual(["duty-cycle"]);
 });
 
 describe("airtime across a reboot", () => {
-  const found = (secondsAfterBoot: number) => {
+  const transmitFor = ({ secondsAfterBoot }) => {
     const violations = new Violations(NAMES);
     const checker = new DutyCycleChecker(violations);
     // The limit is 36 s an hour.
-    const world = loraWorld(3, () => 10, { dutyRule: "hour", shares: [0.01] });
-    checker.begin(new World(world, protocolUnderTest));
+    const world = loraNetwork({ dutyRule: "hour", shares: [0.01] });
+    checker.begin(new World(world, correctProtocol));
     // Node 1 transmits without pause, and reboots at 30 s.
     for (let second = 0; second <= 30 + secondsAfterBoot; second++) {
       if (second === 30) checker.booted(1, second * 1e6);
       checker.frameOnAir(1, second * 1e6, 1e6);
     }
-    return [violations.all().map(({ invariant }) => invariant), checker.rebootExcess];
+    return { violated: violations.all().map(({ invariant }) => invariant), excess: checker.rebootExcess };
   };
 
   it("is not a violation as long as the node has kept the limit since its boot", () => {
-    expect(found(5)).toEqual([[], undefined]);
+    expect(transmitFor({ secondsAfterBoot: 5 })).toEqual({ violated: [], excess: undefined });
     // 29 s over the limit in all, but not more than 36 s since the boot.
-    expect(found(35)).toEqual([[], { node: 1, bootUs: 30e6, excessUs: expect.closeTo(29e6) }]);
-    expect(found(37)[0]).toEqual(["duty-cycle"]);
+    expect(transmitFor({ secondsAfterBoot: 35 })).toEqual({
+      violated: [],
+      excess: { node: 1, bootUs: 30e6, excessUs: expect.closeTo(29e6) },
+    });
+    expect(transmitFor({ secondsAfterBoot: 37 }).violated).toEqual(["duty-cycle"]);
   });
 });
 
 it("the memory invariant reports unbounded state, but not a bounded queue of large messages that is still filling", () => {
-  /** Appends a buffer for each sample and keeps the newest, as a list or as one buffer. */
-  const keeper = (capacity: number, isJoined: boolean) =>
+  /** A protocol whose state grows by a 100-byte message every fourth sample up to `capacity`, as a list or joined into one buffer. */
+  const queueing = ({ capacity, isJoined = false }) =>
     toyProtocol(() => {
       let count = 0;
       return {
@@ -171,7 +174,7 @@ it("the memory invariant reports unbounded state, but not a bounded queue of lar
         snapshot: () => (isJoined ? new Uint8Array(100 * count) : Array(count).fill(new Uint8Array(100))),
       };
     });
-  const found = (protocol: typeof hoarder, samples = 400) => {
+  const violatedBy = (protocol: typeof hoarder, { samples = 400 } = {}) => {
     const violations = new Violations(NAMES);
     // States of up to 40 characters may grow freely.
     const checker = new MemoryChecker(violations, 40);
@@ -182,15 +185,16 @@ it("the memory invariant reports unbounded state, but not a bounded queue of lar
     checker.end(world);
     return violations.all().map(({ invariant }) => invariant);
   };
-  expect(found(PROTOCOLS.deadband)).toEqual([]);
-  expect(found(hoarder)).toEqual(["memory"]);
-  expect(found(keeper(16, false), 60)).toEqual([]);
-  expect(found(keeper(Number.POSITIVE_INFINITY, false))).toEqual(["memory"]);
-  expect(found(keeper(Number.POSITIVE_INFINITY, true))).toEqual(["memory"]);
+  expect(violatedBy(PROTOCOLS.deadband)).toEqual([]);
+  expect(violatedBy(hoarder)).toEqual(["memory"]);
+  expect(violatedBy(queueing({ capacity: 16 }), { samples: 60 })).toEqual([]);
+  expect(violatedBy(queueing({ capacity: Infinity }))).toEqual(["memory"]);
+  expect(violatedBy(queueing({ capacity: Infinity, isJoined: true }))).toEqual(["memory"]);
 });
 
 describe("the recovery invariant", () => {
-  const long = withOutages(worldOf({ ...PLAIN, nodes: 2, samples: 1000 }), [
+  // The gateway is down from 10 % to 20 % of the run, and reboots without its state.
+  const withGatewayReboot = withOutages(worldOf({ ...PLAIN, nodes: 2, samples: 1000 }), [
     { node: 0, from: 0.1, lasts: 0.1, keepsMemory: false },
   ]);
 
@@ -213,7 +217,7 @@ describe("the recovery invariant", () => {
         },
       };
     });
-    expect(violationsOf(long, greetOnce).join()).toMatch(/^recovery: node-\d published \d+ messages/);
+    expect(violationsOf(withGatewayReboot, greetOnce).join()).toMatch(/^recovery: node-\d published \d+ messages/);
   });
 
   it("holds if the gateway would also filter the messages without the fault", () => {
@@ -230,7 +234,7 @@ faults: [{ kind: jammed, who: node-1, at: 10 min, for: 1 s }]`);
   });
 
   it("holds if all nodes deliver again", () => {
-    expect(violationsOf(long, protocolUnderTest)).toEqual([]);
+    expect(violationsOf(withGatewayReboot, correctProtocol)).toEqual([]);
   });
 });
 

@@ -1,3 +1,5 @@
+// The catalogue declares every metric of a result; `METRIC_COLUMNS` flattens them into table columns such as "latencyS.p50".
+// They are compared with a fresh run, a result stored by version 0.1.0, and a hand-written sample (`mqttMetrics`).
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -109,8 +111,7 @@ describe("metric columns", () => {
       expect(paths.length).toBeGreaterThan(60);
       const found = new Set(paths.map(([path]) => path));
       expect(paths.map(([path]) => path)).toEqual(known.filter((path) => found.has(path)));
-      for (const [path, value] of paths)
-        expect([path, metricColumn(path)!.isFlag]).toEqual([path, value === true || value === false]);
+      for (const [path, value] of paths) expect(metricColumn(path)!.isFlag, path).toBe(typeof value === "boolean");
     }
   });
 

@@ -21,9 +21,11 @@ const tellme = runText(FIELD, ["nodes.accelerator=tellme"]);
 
 describe("the components of latency", () => {
   it("sum to the total, and include TeLLMe's wake-up", () => {
-    for (const { metrics: m } of [plain, tellme].flatMap(({ protocols }) => Object.values(protocols))) {
-      expect(m.encodingLatencyS!.mean + m.networkLatencyS!.mean).toBeCloseTo(m.latencyS!.mean, 9);
-      expect(m.encodingWakeUpS! + m.encodingComputeS! + m.encodingQueueingS!).toBeCloseTo(m.encodingLatencyS!.mean, 9);
+    for (const { metrics } of [plain, tellme].flatMap(({ protocols }) => Object.values(protocols))) {
+      const { latencyS, networkLatencyS, encodingLatencyS, encodingWakeUpS, encodingComputeS, encodingQueueingS } =
+        metrics;
+      expect(encodingLatencyS!.mean + networkLatencyS!.mean).toBeCloseTo(latencyS!.mean, 9);
+      expect(encodingWakeUpS! + encodingComputeS! + encodingQueueingS!).toBeCloseTo(encodingLatencyS!.mean, 9);
     }
     expect(tellme.protocols.resonance.metrics).toMatchObject({ encodingWakeUpS: 0.5, encodingQueueingS: 0 });
     expect(tellme.protocols.mqtt.metrics.encodingWakeUpS).toBe(0);
@@ -39,23 +41,20 @@ describe("the components of latency", () => {
   it("include a processor job only for a message published at its end", () => {
     const kernel = new Kernel(1);
     const processor = { ...boardProcessor(nrf52840), wakeUs: 100, operationsPerS: 1e6 };
-    const seen: number[][] = [];
-    const look = () => void seen.push([processors.encodingUs(0), processors.wakingUs(0)]);
+    const NODE = 0;
+    const seen: object[] = [];
+    const look = () => void seen.push({ encodingUs: processors.encodingUs(NODE), wakingUs: processors.wakingUs(NODE) });
     const listener = { beforeLoadChange() {}, afterLoadChange() {}, workDone: look };
-    const processors = new Processors(
-      kernel,
-      [processor],
-      [{ sensor: undefined }],
-      { operations: 10, bytes: 0 },
-      listener,
-    );
-    processors.work(0, { operations: 20, bytes: 0 }, 0);
+    const workPerSample = { operations: 10, bytes: 0 };
+    const job = { operations: 20, bytes: 0 };
+    const processors = new Processors(kernel, [processor], [{ sensor: undefined }], workPerSample, listener);
+    processors.work(NODE, job, 0);
     kernel.runUntil(1000);
     look();
-    // [encoding, waking] in µs. At the job's end: two wake-ups and 10 + 20 operations; later, only the sample's own work.
+    // At the job's end: two wake-ups and 10 + 20 operations of 1 µs; later, only the sample's own work.
     expect(seen).toEqual([
-      [230, 200],
-      [110, 100],
+      { encodingUs: 230, wakingUs: 200 },
+      { encodingUs: 110, wakingUs: 100 },
     ]);
   });
 });
@@ -73,26 +72,32 @@ describe("an accelerator's energy", () => {
 
   it("is its sleep energy if it is unused, and null without an accelerator", () => {
     const { metrics } = runText(FIELD, ["nodes.accelerator={ kind: tellme, sleepCurrent: 1 mA }"]).protocols.mqtt;
+    // 1 mA at 3 V.
     expect(metrics.acceleratorJ).toBeCloseTo(metrics.aliveS * 0.001 * 3, 6);
     expect(plain.protocols.resonance.metrics).toMatchObject({ acceleratorJ: null, acceleratorShare: null });
   });
 
   it("adds the latency table to the summary only if there is an accelerator", () => {
-    expect(
-      [plain, tellme].map((result) => runAnswer(result).tables.filter(({ id }) => id === "latency").length),
-    ).toEqual([0, 1]);
+    const latencyTables = (result) => runAnswer(result).tables.filter(({ id }) => id === "latency");
+    expect(latencyTables(plain)).toHaveLength(0);
+    expect(latencyTables(tellme)).toHaveLength(1);
   });
 });
 
 describe("a protocol's own accelerator", () => {
   it("gives the same result as nodes.accelerator, and does not affect other protocols", () => {
-    const own =
-      "protocols={ a: { kind: resonance, threshold: 0.1, accelerator: cpu }, b: { kind: resonance, threshold: 0.1, accelerator: tellme }, c: { kind: resonance, threshold: 0.1 } }";
-    const { a, b, c } = runText(FIELD, ["nodes.accelerator=slim-llama", own], { isChecked: true }).protocols;
-    const [cpu, fpga] = [plain, tellme].map(({ protocols: { resonance } }) => resonance);
-    expect(a).toMatchObject({ digest: cpu.digest, metrics: cpu.metrics, violations: [] });
-    expect(b).toMatchObject({ digest: fpga.digest, metrics: fpga.metrics, violations: [] });
-    expect(c.metrics.encodingWakeUpS).toBeCloseTo(0.001, 9);
+    const protocols = `protocols={
+      onCpu: { kind: resonance, threshold: 0.1, accelerator: cpu },
+      onFpga: { kind: resonance, threshold: 0.1, accelerator: tellme },
+      onDefault: { kind: resonance, threshold: 0.1 } }`.replaceAll("\n", "");
+    // `isChecked` turns the invariant checks on. A digest is a hash of all events of a run.
+    const { onCpu, onFpga, onDefault } = runText(FIELD, ["nodes.accelerator=slim-llama", protocols], {
+      isChecked: true,
+    }).protocols;
+    const [cpu, fpga] = [plain.protocols.resonance, tellme.protocols.resonance];
+    expect(onCpu).toMatchObject({ digest: cpu.digest, metrics: cpu.metrics, violations: [] });
+    expect(onFpga).toMatchObject({ digest: fpga.digest, metrics: fpga.metrics, violations: [] });
+    expect(onDefault.metrics.encodingWakeUpS).toBeCloseTo(0.001, 9);
   });
 
   it("satisfies the energy invariants with a sleep current", () => {
@@ -106,9 +111,10 @@ describe("a protocol's own accelerator", () => {
     );
   });
 
-  it("is preserved by a fork, and cannot be changed by one", () => {
-    const at = (...set: string[]) => scenarioOf(FIELD, ["protocols.resonance.accelerator=tellme", ...set]);
-    const forked = (change: string) => run(at(), () => "", { forks: [{ atUs: 60e6, scenario: at(change) }] }).result;
+  it("is preserved by a fork (a change of settings in mid-run), and cannot be changed by one", () => {
+    const scenarioWith = (...set: string[]) => scenarioOf(FIELD, ["protocols.resonance.accelerator=tellme", ...set]);
+    const forked = (change: string) =>
+      run(scenarioWith(), () => "", { forks: [{ atUs: 60e6, scenario: scenarioWith(change) }] }).result;
     expect(forked("protocols.resonance.threshold=0.2").protocols.resonance.metrics.encodingWakeUpS).toBe(0.5);
     expect(() => forked("protocols.resonance.accelerator=cpu")).toThrow(
       expect.objectContaining({ name: "SetupError" }),

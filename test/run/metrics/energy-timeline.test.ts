@@ -2,19 +2,18 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EnergyTimeline } from "../../../src/run/metrics/energy-timeline.ts";
 
-/**
- * Energy of the busiest tenth, given the energy (J) that two battery nodes draw in each of 50 intervals. The gateway is
- * ignored.
- */
-function busiestOf(parts) {
+/** The energy of a run's busiest tenth, given the energy (J) that all battery nodes together draw in each of its 50 intervals. */
+function busiestOf(intervalsJ) {
   const timeline = new EnergyTimeline();
   let drawnC = 0;
   const board = { supplyV: 2 };
+  // A stand-in for the simulation: two battery nodes, and a mains-powered gateway whose large consumption must be ignored.
+  const GATEWAY = 1;
   const nodes = [{ battery: {}, board }, { board }, { battery: {}, board }];
-  const world = { spec: { nodes }, kernel: { nowUs: 1 }, chargeC: (node) => (node === 1 ? 1e9 : drawnC) };
-  for (const [part, { reached }] of timeline.instants({ durationUs: 1000 }).entries()) {
-    // Two nodes at 2 V.
-    drawnC += parts[part] / 4;
+  const world = { spec: { nodes }, kernel: { nowUs: 1 }, chargeC: (node) => (node === GATEWAY ? 1e9 : drawnC) };
+  // `reached` is the callback for the end of an interval.
+  for (const [interval, { reached }] of timeline.instants({ durationUs: 1000 }).entries()) {
+    drawnC += intervalsJ[interval] / 2 / board.supplyV;
     reached(world);
   }
   return timeline.busiestTenthJ;
@@ -23,9 +22,9 @@ function busiestOf(parts) {
 describe("the energy of a run's busiest tenth", () => {
   it("is the sum of the five largest of fifty intervals, wherever they lie", () => {
     fc.assert(
-      fc.property(fc.array(fc.nat(1000), { minLength: 50, maxLength: 50 }), (parts) => {
-        const most = parts.toSorted((a, b) => b - a).slice(0, 5);
-        expect(busiestOf(parts)).toBeCloseTo(
+      fc.property(fc.array(fc.nat(1000), { minLength: 50, maxLength: 50 }), (intervalsJ) => {
+        const most = intervalsJ.toSorted((a, b) => b - a).slice(0, 5);
+        expect(busiestOf(intervalsJ)).toBeCloseTo(
           most.reduce((a, b) => a + b),
           6,
         );

@@ -1,3 +1,5 @@
+// All protocols count updates, keep-alives and start-up traffic by the same rules, so that a quiet network favours none of them.
+// The warm-up is the first part of a run, which is excluded from the metrics.
 import { describe, expect, it } from "vitest";
 import { findIneligibleArms } from "../../../src/study/conclusion/ranking.ts";
 import { runAsStudy } from "../../../src/study/conclusion/single-run-study.ts";
@@ -53,16 +55,19 @@ describe("the start-up warning", () => {
 });
 
 describe("a protocol that sends nothing after the warm-up", () => {
-  const { arms } = runAsStudy(runText(quiet(`${MQTT}, ${RESONANCE}, send-all: `), ["duration=35 min", "warmup=5 min"]));
-  const failures = (changes: object) => [
-    ...findIneligibleArms(
-      [{ ...arms[0], worlds: [{ ...arms[0].worlds[0]!, ...changes }] }, ...arms.slice(1)],
-      undefined,
-    ).values(),
-  ];
+  // The ranking reads a run as a study: one arm per protocol, whose `worlds` hold the metrics of each seed.
+  const result = runText(quiet(`${MQTT}, ${RESONANCE}, send-all: `), ["duration=35 min", "warmup=5 min"]);
+  const [mqtt, resonance, sendAll] = runAsStudy(result).arms;
+  /** The reasons for which protocols are excluded from the ranking, if MQTT's metrics are changed. */
+  const failures = (changes: object) => {
+    const changedMqtt = { ...mqtt, worlds: [{ ...mqtt.worlds[0]!, ...changes }] };
+    return [...findIneligibleArms([changedMqtt, resonance, sendAll], undefined).values()];
+  };
 
   it("meets the reliability target", () => {
-    expect(arms.map(({ worlds }) => worlds[0]!.transmissions)).toEqual([0, 0, 120]);
+    expect(mqtt.worlds[0]!.transmissions).toBe(0);
+    expect(resonance.worlds[0]!.transmissions).toBe(0);
+    expect(sendAll.worlds[0]!.transmissions).toBe(4 * 30);
     expect(failures({})).toEqual([]);
   });
 

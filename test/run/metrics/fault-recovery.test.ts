@@ -3,10 +3,15 @@
 import { describe, expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
 
-const sent = { protocol: "send-all", settings: "", duration: "30 min", sensor: "{ kind: vibration, every: 1 min }" };
+const SEND_ALL = {
+  protocol: "send-all",
+  settings: "",
+  duration: "30 min",
+  sensor: "{ kind: vibration, every: 1 min }",
+};
 
 /** One protocol over links without loss. */
-const recovered = (faults: readonly object[], { protocol, settings, duration, sensor } = sent) => {
+const recovered = (faults: readonly object[], { protocol, settings, duration, sensor } = SEND_ALL) => {
   const text = `
 title: Recovery
 duration: ${duration}
@@ -43,7 +48,7 @@ describe("recovery", () => {
   });
 
   // A sensor with practically nothing to report.
-  const still = {
+  const quietSensor = {
     duration: "4 h",
     sensor:
       "{ kind: episodes, every: 1 min, noise: 0.01, episode: { every: 1000 d, lasts: 20 min, magnitude: [20, 25] } }",
@@ -53,18 +58,18 @@ describe("recovery", () => {
   it.each(["mqtt-deadband", "mqtt-sn", "coap"])(
     "counts the keep-alives of %s when there is nothing to report",
     (protocol) => {
-      const { recoveryS, unheardAfterFaults } = recovered([jammed], { protocol, settings: "delta: 5", ...still });
+      const { recoveryS, unheardAfterFaults } = recovered([jammed], { protocol, settings: "delta: 5", ...quietSensor });
       expect(unheardAfterFaults).toBe(0);
       expect(recoveryS).toBeLessThanOrEqual(3600);
       // Without keep-alives nothing arrives, and recovery is not assumed.
       if (protocol !== "mqtt-deadband") return;
-      const silent = recovered([jammed], { protocol, settings: "delta: 5, keepAlive: 0 s", ...still });
+      const silent = recovered([jammed], { protocol, settings: "delta: 5, keepAlive: 0 s", ...quietSensor });
       expect(silent).toMatchObject({ recoveryS: null, unheardAfterFaults: 4 });
     },
   );
 
   it("is that of the worst fault, not of the last", () => {
-    const deadband = { protocol: "deadband", settings: "delta: 5", ...still };
+    const deadband = { protocol: "deadband", settings: "delta: 5", ...quietSensor };
     const [late, soon] = [jammed, { ...jammed, at: "119 min" }];
     const [first, second] = [late, soon].map((fault) => recovered([fault], deadband).recoveryS!);
     expect(Math.abs(first! - second!)).toBeGreaterThan(60);

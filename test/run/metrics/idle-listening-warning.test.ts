@@ -11,35 +11,55 @@ topology: { kind: ring, link: { kind: lossy, bitRate: 250 kbit/s } }
 sensor: { kind: vibration, every: 10 s }
 protocols: { mqtt: , send-all: }
 `;
-const idle = (share: number, airtimeS = 1) => ({ energyJ: 1, energyWithoutIdleListeningJ: 1 - share, airtimeS });
+/** The metrics of a protocol that spends `share` of its energy on idle listening. */
+const idle = (share: number, { airtimeS = 1 } = {}) => ({
+  energyJ: 1,
+  energyWithoutIdleListeningJ: 1 - share,
+  airtimeS,
+});
 
 describe("the idle-listening warning", () => {
   it("is given above 95 % of every protocol's energy, unless bytes are compared", () => {
-    // Each group is the protocols of one run. A run without airtime is compared by bytes.
-    const groups = [[idle(0.96), idle(0.99)], [idle(0.94), idle(0.99)], [idle(1, 0)], []];
-    expect(groups.map((group) => idleListeningWarnings([group]).length)).toEqual([1, 0, 0, 0]);
+    const warningsFor = (...protocolsOfOneRun) => idleListeningWarnings([protocolsOfOneRun]);
+    expect(warningsFor(idle(0.96), idle(0.99))).toHaveLength(1);
+    expect(warningsFor(idle(0.94), idle(0.99))).toEqual([]);
+    // A run without airtime is compared by bytes.
+    expect(warningsFor(idle(1, { airtimeS: 0 }))).toEqual([]);
+    expect(warningsFor()).toEqual([]);
   });
 
   it("offers only the settings of the radio in use", () => {
     const settingsOf = (radio: string) => idleListeningWarnings([[idle(1)]], radio)[0]!.match(/radio\.\w+/g);
-    expect(["ieee802154", "wifi", "ble"].map(settingsOf)).toEqual([
-      ["radio.listening"],
-      ["radio.sleep"],
-      ["radio.scan"],
-    ]);
+    expect(settingsOf("ieee802154")).toEqual(["radio.listening"]);
+    expect(settingsOf("wifi")).toEqual(["radio.sleep"]);
+    expect(settingsOf("ble")).toEqual(["radio.scan"]);
   });
 
   it("appears in a run over a link topology, and disappears with its remedy", () => {
     const count = (...set: string[]) => runText(RING, set).warnings.filter((one) => /^Idle listening/.test(one)).length;
-    expect([count(), count("topology.link=ideal", "radio={ kind: ieee802154 }")]).toEqual([1, 0]);
+    expect(count()).toBe(1);
+    expect(count("topology.link=ideal", "radio={ kind: ieee802154 }")).toBe(0);
   });
 
   it("is given for a sweep in which any combination of factors has it", () => {
-    const arm = (count: number, share: number) =>
-      ({ circumstances: { "nodes.count": count }, worlds: [idle(share), undefined] }) as unknown as Arm;
+    // An arm is one protocol under one combination of factors (`circumstances`); `worlds` holds its metrics per seed, if any.
+    const arm = ({ nodes, idleShare }) =>
+      ({ circumstances: { "nodes.count": nodes }, worlds: [idle(idleShare), undefined] }) as unknown as Arm;
     const warningsOf = (arms: Arm[]) =>
       withStudyWarnings({ arms, seeds: [], warnings: [] } as unknown as Study).warnings;
-    expect(warningsOf([arm(1, 0.5), arm(2, 0.99), arm(2, 0.98)])).toHaveLength(1);
-    expect(warningsOf([arm(1, 0.5), arm(1, 0.99), arm(2, 0.5)])).toEqual([]);
+    expect(
+      warningsOf([
+        arm({ nodes: 1, idleShare: 0.5 }),
+        arm({ nodes: 2, idleShare: 0.99 }),
+        arm({ nodes: 2, idleShare: 0.98 }),
+      ]),
+    ).toHaveLength(1);
+    expect(
+      warningsOf([
+        arm({ nodes: 1, idleShare: 0.5 }),
+        arm({ nodes: 1, idleShare: 0.99 }),
+        arm({ nodes: 2, idleShare: 0.5 }),
+      ]),
+    ).toEqual([]);
   });
 });

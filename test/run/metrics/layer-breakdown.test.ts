@@ -1,3 +1,5 @@
+// Attribution of bytes and airtime to protocol layers, for 6LoWPAN frames. `splitFrameByLayer(frame, bytesOnAir)` splits one frame;
+// `LayerTally` sums over frames. `udp(n)` and `tcp(n)` are packets with n bytes of application data.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
@@ -28,7 +30,7 @@ const udp = (bytes: number): Packet => ({
   payload: new Uint8Array(bytes),
 });
 
-function tcp(bytes: number, mss = 0, hopLimit = 64): Packet {
+function tcp(bytes: number, { mss = 0, hopLimit = 64 } = {}): Packet {
   const ports = { sourcePort: 49152, destinationPort: 1883 };
   const segment = { ...ports, seq: 1, ack: 2, flags: FLAG.ack, window: 512, mss, payload: new Uint8Array(bytes) };
   return { kind: "tcp", ...addressed, hopLimit, payload: encodeSegment(segment, 2, 1) };
@@ -54,14 +56,14 @@ describe("the split of a frame into layers", () => {
       network: 7,
       link: LINK,
     });
-    expect(splitFrameByLayer(compress(tcp(0, 64)), 31 + LINK)).toEqual({
+    expect(splitFrameByLayer(compress(tcp(0, { mss: 64 })), 31 + LINK)).toEqual({
       ...NONE,
       transport: 24,
       network: 7,
       link: LINK,
     });
     // IPHC cannot elide a hop limit of 63, which takes one more byte.
-    expect(splitFrameByLayer(compress(tcp(0, 0, 63)), 28 + LINK).network).toBe(8);
+    expect(splitFrameByLayer(compress(tcp(0, { hopLimit: 63 })), 28 + LINK).network).toBe(8);
   });
 
   it("assigns a frame without a packet entirely to acknowledgements or to the link layer", () => {
@@ -77,8 +79,8 @@ describe("the split of a frame into layers", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 1200 }), fc.boolean(), (bytes, isTcp) => {
         const whole = isTcp ? { transport: 20, network: 7 } : { transport: 0, network: 10 };
-        // At most 116 bytes per frame; 7 is the datagram tag.
-        const frames = fragment(compress(isTcp ? tcp(bytes) : udp(bytes)), 116, 7);
+        const [maxFrameBytes, datagramTag] = [116, 7];
+        const frames = fragment(compress(isTcp ? tcp(bytes) : udp(bytes)), maxFrameBytes, datagramTag);
         const layers = frames.map((frame) => splitFrameByLayer(frame, frame.length + LINK));
         const total = Object.fromEntries(
           LAYERS.map((name) => [name, layers.reduce((sum, layer) => sum + layer[name], 0)]),
@@ -101,6 +103,8 @@ describe("the split of a frame into layers", () => {
 });
 
 describe("LayerTally", () => {
+  const add = (tally: LayerTally, frame: Uint8Array, { id = 0, bytesOnAir, airtimeUs = 0 }) =>
+    tally.add(frame, id, bytesOnAir, airtimeUs);
   const frames = fc.array(
     fc.record({ bytes: fc.integer({ min: 1, max: 200 }), isTcp: fc.boolean(), airtimeUs: fc.nat(10_000_000) }),
     { maxLength: 20 },
@@ -115,17 +119,18 @@ describe("LayerTally", () => {
         let applicationUs = 0;
         for (const { bytes: payload, isTcp, airtimeUs } of list) {
           const frame = compress(isTcp ? tcp(payload) : udp(payload));
-          tally.add(frame, 0, frame.length + LINK, airtimeUs);
+          add(tally, frame, { bytesOnAir: frame.length + LINK, airtimeUs });
           bytes += frame.length + LINK;
           us += airtimeUs;
           applicationUs += (airtimeUs * payload) / (frame.length + LINK);
         }
-        tally.addRepetitions(100, 3201);
-        expect(sumOf(tally.bytesByLayer())).toBe(bytes + 100);
+        const repeated = { bytes: 100, us: 3201 };
+        tally.addRepetitions(repeated.bytes, repeated.us);
+        expect(sumOf(tally.bytesByLayer())).toBe(bytes + repeated.bytes);
         const airtimeS = Object.entries(tally.airtimeByLayerS());
         const airtimeUs = Object.fromEntries(airtimeS.map(([layer, s]) => [layer, Math.round(s * 1e6)]));
-        expect(sumOf(airtimeUs)).toBe(us + 3201);
-        expect(airtimeUs.repetitions).toBe(3201);
+        expect(sumOf(airtimeUs)).toBe(us + repeated.us);
+        expect(airtimeUs.repetitions).toBe(repeated.us);
         expect(Math.abs(airtimeUs.application - applicationUs)).toBeLessThanOrEqual(list.length);
       }),
     );
@@ -135,16 +140,16 @@ describe("LayerTally", () => {
     const [first, second] = [compress(udp(50)), compress(tcp(33))];
     expect(first.length).toBe(second.length);
     const apart = new LayerTally();
-    apart.add(first.slice(), 1, 100, 0);
-    apart.add(second, 2, 100, 0);
+    add(apart, first.slice(), { id: 1, bytesOnAir: 100 });
+    add(apart, second, { id: 2, bytesOnAir: 100 });
     const inPlace = new LayerTally();
-    inPlace.add(first, 1, 100, 0);
+    add(inPlace, first, { id: 1, bytesOnAir: 100 });
     first.set(second);
-    inPlace.add(first, 2, 100, 0);
+    add(inPlace, first, { id: 2, bytesOnAir: 100 });
     expect(inPlace.bytesByLayer()).toEqual(apart.bytesByLayer());
   });
 
-  it("keeps the airtime that rounding each layer's share separately would lose (broken twin)", () => {
+  it("keeps the airtime that rounding each layer's share separately would lose", () => {
     const frame = compress(udp(50));
     // 1000 µs of airtime over 77 bytes on air.
     const rounded = LAYERS.reduce(
@@ -153,7 +158,7 @@ describe("LayerTally", () => {
     );
     expect(rounded).toBeLessThan(1000);
     const tally = new LayerTally();
-    tally.add(frame, 0, 77, 1000);
+    add(tally, frame, { bytesOnAir: 77, airtimeUs: 1000 });
     expect(sumOf(tally.airtimeByLayerS()) * 1e6).toBeCloseTo(1000, 6);
   });
 });

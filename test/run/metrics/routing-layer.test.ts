@@ -1,3 +1,5 @@
+// Control traffic of routing protocols is counted in its own layer, not as application data. `routing: known` gives nodes their
+// routes without any traffic; send-all sends every reading.
 import { describe, expect, it } from "vitest";
 import { RPL_PORT } from "../../../sim/net/rpl/rpl.ts";
 import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
@@ -6,6 +8,7 @@ import { LayerTally } from "../../../src/run/metrics/layer-breakdown.ts";
 import { METRIC_COLUMNS } from "../../../src/run/metrics/metric-columns.ts";
 import { runText } from "../../support/scenarios.ts";
 
+/** Runs a scenario with one protocol, and checks that its layers sum to the totals. */
 function metricsOf(settings: string) {
   const text = `title: routing\nduration: 20 min\nsensor: { kind: vibration, every: 60 s }\n${settings}`;
   const [{ metrics }] = Object.values(runText(text).protocols);
@@ -49,8 +52,9 @@ protocols: { send-all: }`),
         sourcePort: port,
         destinationPort: port,
       } as const;
-      for (const frame of fragment(compress({ ...header, payload: new Uint8Array(73) }), 40, 7))
-        tally.add(frame, 0, frame.length, 100);
+      const [maxFrameBytes, datagramTag, airtimeUs] = [40, 7, 100];
+      for (const frame of fragment(compress({ ...header, payload: new Uint8Array(73) }), maxFrameBytes, datagramTag))
+        tally.add(frame, 0, frame.length, airtimeUs);
     }
     expect(tally.bytesByLayer()).toMatchObject({ routing: 73, application: 73 });
   });

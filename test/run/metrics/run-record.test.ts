@@ -1,30 +1,41 @@
-// Arguments: RunRecord(names, each node's subscriber or −1); published(node, sample index, timestampMs, takenUs, publishedUs);
-// delivered(receiver, origin, timestampMs, value, hops, arrivalUs).
+// The latency of a message, as the record of a run computes it. A message is identified by its origin and its timestamp.
 import { describe, expect, it } from "vitest";
 import type { NumberColumn } from "../../../src/run/metrics/number-column.ts";
 import { RunRecord } from "../../../src/run/metrics/run-record.ts";
 import { runText } from "../../support/scenarios.ts";
 
-const latencies = (record: RunRecord) => Array.from((record.latencyS as NumberColumn).values());
+/** A record of sensors with these names and one sink. Times are in µs. */
+function recordOf(sensors: readonly string[]) {
+  const sink = sensors.length;
+  const subscriberOfNode = Int32Array.of(...sensors.map(() => -1), sink);
+  const record = new RunRecord([...sensors, "sink"], subscriberOfNode);
+  return {
+    publish: ({ from, sample, timestampMs, takenUs, sentUs }) =>
+      record.published(sensors.indexOf(from), sample, timestampMs, takenUs, sentUs),
+    deliver: ({ from, timestampMs, atUs, value = 1, hops = 1 }) =>
+      record.delivered(sink, from, timestampMs, value, hops, atUs),
+    latenciesS: () => Array.from((record.latencyS as NumberColumn).values()),
+  };
+}
 
 describe("latency", () => {
   it("counts from the sample time, or from publication for a message that repeats a sample", () => {
-    const record = new RunRecord(["node", "sink"], Int32Array.of(-1, 1));
-    record.published(0, 7, 1000, 1_000_000, 1_200_000);
-    record.delivered(1, "node", 1000, 1, 1, 1_500_000);
-    record.published(0, 7, 9000, 1_000_000, 9_000_000);
-    record.delivered(1, "node", 9000, 1, 1, 9_250_000);
-    record.published(0, 8, 9500, 9_400_000, 9_500_000);
-    record.delivered(1, "node", 9500, 1, 1, 9_600_000);
-    expect(latencies(record)).toEqual([0.5, 0.25, 0.2]);
+    const { publish, deliver, latenciesS } = recordOf(["a"]);
+    publish({ from: "a", sample: 7, timestampMs: 1000, takenUs: 1_000_000, sentUs: 1_200_000 });
+    deliver({ from: "a", timestampMs: 1000, atUs: 1_500_000 });
+    publish({ from: "a", sample: 7, timestampMs: 9000, takenUs: 1_000_000, sentUs: 9_000_000 });
+    deliver({ from: "a", timestampMs: 9000, atUs: 9_250_000 });
+    publish({ from: "a", sample: 8, timestampMs: 9500, takenUs: 9_400_000, sentUs: 9_500_000 });
+    deliver({ from: "a", timestampMs: 9500, atUs: 9_600_000 });
+    expect(latenciesS()).toEqual([0.5, 0.25, 0.2]);
   });
 
   it("distinguishes the samples of different nodes", () => {
-    const record = new RunRecord(["a", "b", "sink"], Int32Array.of(-1, -1, 2));
-    record.published(0, 7, 1000, 1_000_000, 1_500_000);
-    record.published(1, 7, 1000, 1_000_000, 1_500_000);
-    record.delivered(2, "b", 1000, 1, 1, 2_000_000);
-    expect(latencies(record)).toEqual([1]);
+    const { publish, deliver, latenciesS } = recordOf(["a", "b"]);
+    for (const from of ["a", "b"])
+      publish({ from, sample: 7, timestampMs: 1000, takenUs: 1_000_000, sentUs: 1_500_000 });
+    deliver({ from: "b", timestampMs: 1000, atUs: 2_000_000 });
+    expect(latenciesS()).toEqual([1]);
   });
 
   it("does not include the age of a sample that a heartbeat repeats", () => {

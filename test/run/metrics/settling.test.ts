@@ -9,24 +9,27 @@ import { runAsStudy } from "../../../src/study/conclusion/single-run-study.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const S = 1e6;
-const MEMBERS = Int32Array.of(-1, 1);
+const [SENSOR, SINK] = [0, 1];
+/** For each node, the subscriber that it is, or −1. */
+const SUBSCRIBERS = Int32Array.of(-1, SINK);
 
 /**
  * One message per second for 1,000 s. `arrivalS` gives a message's arrival time, `Infinity` for a loss, or `undefined`
  * for a full queue.
  */
 function settle(arrivalS: (sentS: number) => number | undefined) {
-  const record = new RunRecord(["node", "sink"], MEMBERS);
+  const record = new RunRecord(["node", "sink"], SUBSCRIBERS);
   for (let sentS = 0; sentS < 1000; sentS++) {
     const atS = arrivalS(sentS);
-    if (atS === undefined) record.noted(0, "overflow", sentS * S);
-    else record.published(0, sentS, sentS, sentS * S, sentS * S);
-    if (atS !== undefined && atS < 1000) record.delivered(1, "node", sentS, 0, 1, atS * S);
+    const [sample, timestamp, sentUs, value, hops] = [sentS, sentS, sentS * S, 0, 1];
+    if (atS === undefined) record.noted(SENSOR, "overflow", sentUs);
+    else record.published(SENSOR, sample, timestamp, sentUs, sentUs);
+    if (atS !== undefined && atS < 1000) record.delivered(SINK, "node", timestamp, value, hops, atS * S);
   }
   const { expected, delivered } = countInFlight(
     record,
     { spec: { durationUs: 1000 * S }, observers: { publishedValues: new PublishedValues() } },
-    MEMBERS,
+    SUBSCRIBERS,
   );
   return {
     inFlight: expected,
@@ -117,18 +120,19 @@ protocols: { send-all: }
 
   it("excludes events too recent to be detected, but not those whose grace period is over", () => {
     const brief = SLOW.replace("every: 4 min", "every: 15 min").replace("count: 4", "count: 30");
-    const [patient, strict] = [brief, brief.replace("6 min", "0 s")].map(
+    const [withGrace, withoutGrace] = [brief, brief.replace("6 min", "0 s")].map(
       (text) => runText(text).protocols["send-all"].metrics,
     );
-    const young = patient.events! - patient.settledEvents!;
-    expect(young).toBeGreaterThan(3);
-    expect(patient.settledMissedEvents).toBeGreaterThanOrEqual(patient.missedEvents! - young);
-    expect(patient.settledMissedEvents).toBeLessThan(patient.missedEvents! / 2);
-    expect(strict.events! - strict.settledEvents!).toBeLessThan(young / 2);
-    expect(strict.settledMissedEvents).toBeGreaterThan(0.9 * strict.settledEvents!);
+    const tooRecent = withGrace.events! - withGrace.settledEvents!;
+    expect(tooRecent).toBeGreaterThan(3);
+    expect(withGrace.settledMissedEvents).toBeGreaterThanOrEqual(withGrace.missedEvents! - tooRecent);
+    expect(withGrace.settledMissedEvents).toBeLessThan(withGrace.missedEvents! / 2);
+    expect(withoutGrace.events! - withoutGrace.settledEvents!).toBeLessThan(tooRecent / 2);
+    expect(withoutGrace.settledMissedEvents).toBeGreaterThan(0.9 * withoutGrace.settledEvents!);
   });
 
   it("meets the reliability target when compared with fast links, unless the result lacks the settled metrics", () => {
+    // The ranking compares arms: one protocol each, with its metrics per seed in `worlds`.
     const withoutEvents = SLOW.replace("every: 4 min", "every: 100 d");
     const [slow, fast] = [withoutEvents, withoutEvents.replace("5 min", "5 ms")].map(
       (text) => runAsStudy(runText(text)).arms[0],

@@ -1,3 +1,5 @@
+// Set-up traffic aligns the nodes' encoders: nodes exchange the vectors of shared reference inputs ("anchors") and fit a rotation
+// between them. Its messages are wrapped in an envelope, by which `SetUpRecord` tells them from data.
 import { describe, expect, it } from "vitest";
 import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress } from "../../../sim/net/sixlowpan/iphc.ts";
@@ -22,48 +24,57 @@ function packetOf(payload: Uint8Array): Uint8Array {
   });
 }
 
-const session = (bytes: number) =>
+const setUpPacket = (bytes: number) =>
   packetOf(encodeEnvelope({ isToGateway: true, hops: 3, name: "n", frame: new Uint8Array(bytes) }));
-const event = (bytes: number) => packetOf(new Uint8Array(bytes).fill(0x0a));
+const dataPacket = (bytes: number) => packetOf(new Uint8Array(bytes).fill(0x0a));
+const ACK = new Uint8Array(0);
+const fragmentsOf = (packet: Uint8Array, { tag, maxBytes = 90 }) => fragment(packet, maxBytes, tag);
+
+/** A record of two nodes that send to each other, with all frames starting at time 0. */
+function twoNodes() {
+  const record = new SetUpRecord(2, { isSetUp: isEnvelope });
+  return {
+    send: (frame: Uint8Array, { from = 0, airtimeUs = 1, bytes = 1 } = {}) =>
+      record.frameOnAir(from, 0, airtimeUs, bytes, 1 - from, frame),
+    repeatLast: ({ from = 0, copies, airtimeUs }) => record.copiesOnAir(from, 0, copies, airtimeUs),
+    counted: () => computeMetricGroup(SET_UP_METRICS, record).setUp,
+  };
+}
 
 describe("set-up traffic", () => {
   it("is recognised by its envelopes, and includes their fragments, ACKs and copies", () => {
-    const record = new SetUpRecord(2, { isSetUp: isEnvelope });
-    const whole = session(20);
-    record.frameOnAir(0, 0, 100, 50, 1, whole);
-    record.copiesOnAir(0, 0, 3, 300);
-    record.frameOnAir(1, 0, 10, 11, 0, new Uint8Array(0));
-    expect(computeMetricGroup(SET_UP_METRICS, record).setUp).toEqual({
-      frames: 5,
-      bytes: 50 + 150 + 11,
-      airtimeS: 410e-6,
-    });
-    const parts = fragment(session(300), 90, 7);
+    const { send, repeatLast, counted } = twoNodes();
+    send(setUpPacket(20), { airtimeUs: 100, bytes: 50 });
+    repeatLast({ copies: 3, airtimeUs: 300 });
+    send(ACK, { from: 1, airtimeUs: 10, bytes: 11 });
+    expect(counted()).toEqual({ frames: 5, bytes: 50 + 150 + 11, airtimeS: 410e-6 });
+    const parts = fragmentsOf(setUpPacket(300), { tag: 7 });
     expect(parts.length).toBeGreaterThan(2);
-    for (const part of parts) record.frameOnAir(0, 0, 1, 1, 1, part);
-    expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(5 + parts.length);
+    for (const part of parts) send(part);
+    expect(counted().frames).toBe(5 + parts.length);
   });
 
   it("excludes data messages and their ACKs, copies and fragments", () => {
-    const record = new SetUpRecord(2, { isSetUp: isEnvelope });
-    record.frameOnAir(0, 0, 1, 1, 1, session(20));
-    record.frameOnAir(0, 0, 1, 1, 1, event(20));
-    record.frameOnAir(1, 0, 1, 1, 0, new Uint8Array(0));
-    record.copiesOnAir(0, 0, 3, 3);
-    for (const part of fragment(event(300), 90, 8)) record.frameOnAir(0, 0, 1, 1, 1, part);
+    const { send, repeatLast, counted } = twoNodes();
+    send(setUpPacket(20));
+    send(dataPacket(20));
+    send(ACK, { from: 1 });
+    repeatLast({ copies: 3, airtimeUs: 3 });
+    for (const part of fragmentsOf(dataPacket(300), { tag: 8 })) send(part);
     // A fragment whose first fragment was never seen, and bytes that are not a packet.
-    record.frameOnAir(1, 0, 1, 1, 0, fragment(session(300), 90, 9)[1]);
-    record.frameOnAir(1, 0, 1, 1, 0, Uint8Array.of(4));
-    expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(1);
+    send(fragmentsOf(setUpPacket(300), { tag: 9 })[1], { from: 1 });
+    send(Uint8Array.of(4), { from: 1 });
+    expect(counted().frames).toBe(1);
   });
 
   it("measures each alignment from its first start to its completion", () => {
     const record = new SetUpRecord(2);
-    record.noted(0, "aligned", 1e6, 0.5);
-    record.noted(1, "aligning", 1e6);
-    record.noted(1, "aligning", 2e6);
-    record.noted(1, "aligned", 4e6, 0.1);
-    record.noted(1, "drifted", 5e6, 0.2);
+    const note = (event: string, { node, atS, residual = undefined }) => record.noted(node, event, atS * 1e6, residual);
+    note("aligned", { node: 0, atS: 1, residual: 0.5 });
+    note("aligning", { node: 1, atS: 1 });
+    note("aligning", { node: 1, atS: 2 });
+    note("aligned", { node: 1, atS: 4, residual: 0.1 });
+    note("drifted", { node: 1, atS: 5, residual: 0.2 });
     const { alignmentS, alignmentResidual } = computeMetricGroup(SET_UP_METRICS, record);
     expect(alignmentS).toMatchObject({ count: 1, max: 3 });
     expect(alignmentResidual).toMatchObject({ count: 2, max: 0.5 });
@@ -93,7 +104,8 @@ describe("a network in which each node has its own encoder", () => {
     const { shared, aligned } = { shared: protocols.shared.metrics, aligned: protocols.aligned.metrics };
     expect(aligned.alignmentResidual).toMatchObject({ count: 3 });
     // Both sides see anchors with noise σ. The d(d − 1)/2 angles of the rotation absorb their share of the n·d errors.
-    const theory = 0.01 * Math.sqrt(2 * (1 - 63 / (2 * 100)));
+    const [sigma, d, n] = [0.01, 64, 100];
+    const theory = sigma * Math.sqrt(2 * (1 - (d - 1) / (2 * n)));
     expect(aligned.alignmentResidual!.mean / theory).toBeGreaterThan(0.98);
     expect(aligned.alignmentResidual!.mean / theory).toBeLessThan(1.02);
     expect(aligned.facts.aligned).toBe(3);
@@ -121,6 +133,7 @@ describe("a network in which each node has its own encoder", () => {
     ]);
     const build = () => buildForked(scenario, () => "", []);
     const { world, protocols } = build();
+    // Replacing the protocol in mid-run restores each node from its snapshot. A digest is a hash of all events of the run.
     const digestWith = (changes: readonly WorldChange[]) => {
       const one = new World(world, protocols[1].protocol, [], changes);
       one.run();
@@ -130,6 +143,7 @@ describe("a network in which each node has its own encoder", () => {
     const fresh = build().protocols[1].protocol;
     for (const atUs of [2_000_000, 7_000_000, 40_000_000, 1_900_000_000])
       expect(digestWith([{ atUs, protocol: fresh }])).toBe(uninterrupted);
+    // Control: a restore that discards the snapshot does change the run.
     const forgetful = { ...fresh, restore: fresh.create };
     expect(digestWith([{ atUs: 7_000_000, protocol: forgetful }])).not.toBe(uninterrupted);
   });

@@ -1,3 +1,5 @@
+// The counters of frames, bytes and airtime, against a naive count in random networks of up to seven nodes. A strobe repeats a
+// frame for a sleeping receiver; the repetitions are its "copies". `flooder(40)` floods every reading above 40.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
@@ -16,11 +18,20 @@ import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
 import { flooder } from "../../support/toy-protocols.ts";
 import { worldOf, worldRecipe } from "../../support/worlds.ts";
 
-const protocol = fc.constantFrom<Protocol>(flooder(40), mqtt({ qos: 1 }));
-const spec = fc.oneof(
+const anyProtocol = fc.constantFrom<Protocol>(flooder(40), mqtt({ qos: 1 }));
+const anyNetwork = fc.oneof(
   worldRecipe.map((recipe) => worldOf(recipe)),
   radioRecipe.map((recipe) => radioWorldOf(recipe)),
 );
+
+/** 37 bytes take 1184 µs at 250 kbit/s. */
+const FRAME = { bytes: 37, airtimeUs: 1184, payload: new Uint8Array(20) };
+const BROADCAST = -1;
+
+function sendStrobe(observer: Observer, { node, startUs, copies }) {
+  observer.frameOnAir(node, startUs, FRAME.airtimeUs, FRAME.bytes, BROADCAST, FRAME.payload);
+  observer.copiesOnAir(node, startUs, copies, copies * FRAME.airtimeUs);
+}
 
 /** A naive count of everything transmitted, as a reference. */
 class ReferenceCounter implements Observer {
@@ -49,7 +60,7 @@ class ReferenceCounter implements Observer {
 
 function run(
   world: WorldSpec,
-  of: Protocol,
+  protocol: Protocol,
 ): { readonly metrics: ObservedMetrics; readonly reference: ReferenceCounter } {
   const reference = new ReferenceCounter();
   const members = Int32Array.from(world.nodes.keys());
@@ -57,7 +68,7 @@ function run(
     world.nodes.map(({ name }) => name),
     members,
   );
-  const running = new World(world, of, [record, reference]);
+  const running = new World(world, protocol, [record, reference]);
   running.run();
   return { metrics: observedMetrics(running, record, members), reference };
 }
@@ -68,8 +79,8 @@ describe("traffic counters, in any small network", () => {
   it("count every frame and copy, and the layers sum to the totals exactly", () => {
     let copies = 0;
     fc.assert(
-      fc.property(spec, protocol, (world, of) => {
-        const { metrics, reference } = run(world, of);
+      fc.property(anyNetwork, anyProtocol, (world, protocol) => {
+        const { metrics, reference } = run(world, protocol);
         copies += reference.copies;
         expect(metrics.framesOnAir).toBe(reference.frames + reference.copies);
         expect(metrics.copiesOnAir).toBe(reference.copies);
@@ -87,8 +98,8 @@ describe("traffic counters, in any small network", () => {
 
   it("count a loss, by cause, for every outcome other than received", () => {
     fc.assert(
-      fc.property(spec, protocol, (world, of) => {
-        const { metrics, reference } = run(world, of);
+      fc.property(anyNetwork, anyProtocol, (world, protocol) => {
+        const { metrics, reference } = run(world, protocol);
         const { received: _, ...lost } = Object.fromEntries(reference.outcomes);
         expect(metrics.losses).toEqual(lost);
       }),
@@ -96,13 +107,11 @@ describe("traffic counters, in any small network", () => {
     );
   });
 
-  it("differ from the reference if a copy is omitted (broken twin)", () => {
-    const frame = new Uint8Array(20);
+  it("differ from the reference if a copy is deliberately omitted", () => {
     const traffic = new TrafficCounters(1);
     const reference = new ReferenceCounter();
-    for (const observer of [traffic, reference]) observer.frameOnAir(0, 0, 1184, 37, -1, frame);
-    traffic.copiesOnAir(0, 0, 2, 2368);
-    reference.copiesOnAir(0, 0, 3, 3552);
+    sendStrobe(traffic, { node: 0, startUs: 0, copies: 2 });
+    sendStrobe(reference, { node: 0, startUs: 0, copies: 3 });
     expect(traffic.bytes).not.toBe(reference.bytes);
   });
 });
@@ -110,11 +119,9 @@ describe("traffic counters, in any small network", () => {
 describe("a strobe", () => {
   it("counts its copies as frames with their bytes and airtime, and occupies the channel during its gaps", () => {
     const traffic = new TrafficCounters(2);
-    // A strobe repeats a frame for a sleeping receiver: here node 1 sends 37 bytes (1184 µs at 250 kbit/s) and three copies.
-    traffic.frameOnAir(1, 1000, 1184, 37, -1, new Uint8Array(20));
-    traffic.copiesOnAir(1, 1000, 3, 3 * 1184);
-    expect([traffic.frames, traffic.copies, traffic.bytes, traffic.airtimeUs]).toEqual([4, 3, 148, 4736]);
-    expect(traffic.layers.bytesByLayer()).toMatchObject({ link: 37, repetitions: 111 });
-    expect(traffic.occupiedUs[1]).toBe(4 * 1184 + 3 * COPY_GAP_US);
+    sendStrobe(traffic, { node: 1, startUs: 1000, copies: 3 });
+    expect(traffic).toMatchObject({ frames: 4, copies: 3, bytes: 4 * FRAME.bytes, airtimeUs: 4 * FRAME.airtimeUs });
+    expect(traffic.layers.bytesByLayer()).toMatchObject({ link: FRAME.bytes, repetitions: 3 * FRAME.bytes });
+    expect(traffic.occupiedUs[1]).toBe(4 * FRAME.airtimeUs + 3 * COPY_GAP_US);
   });
 });

@@ -1,5 +1,5 @@
 // The warm-up is the first part of a run, which is simulated but excluded from the metrics. The start-up is the time that a
-// protocol needs to align its encoders and lock its phases.
+// protocol needs to align its encoders and lock its phases. A digest is a hash of all events of a run.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
@@ -40,7 +40,7 @@ describe("a warm-up", () => {
           const [before, after] = [first, rest].map(({ protocols }) => protocols[name].metrics);
           expect(rest.protocols[name].digest).toBe(digest);
           for (const key of [...counts, "anomalousSamples"] as const)
-            expect([key, before[key]! + after[key]!]).toEqual([key, metrics[key]]);
+            expect(before[key]! + after[key]!, key).toBe(metrics[key]);
           for (const key of ["energyJ", "aliveS"] as const)
             expect(before[key] + after[key]).toBeCloseTo(metrics[key], 6);
           expect(after.warmupEnergyJ).toBeCloseTo(before.energyJ, 9);
@@ -68,18 +68,23 @@ describe("a warm-up", () => {
 
   it("counts a message published during it neither as sent nor as delivered, however late it arrives", () => {
     const counted = (warmupUs: number) => {
-      const record = new RunRecord(["node", "sink"], Int32Array.of(-1, 1), new Set(), undefined, warmupUs);
-      // Two messages, published at 9 s and 11 s, which both arrive at 12 s.
-      record.published(0, 0, 1, 9 * S, 9 * S);
-      record.noted(0, "message-sent", 9 * S);
-      record.published(0, 1, 2, 11 * S, 11 * S);
-      record.delivered(1, "node", 1, 0, 1, 12 * S);
-      record.delivered(1, "node", 2, 0, 1, 12 * S);
-      record.noted(1, "message-arrived", 12 * S, 3);
-      return [record.transmissions, record.deliveries, record.latencyS.quantiles()!.max, record.counters.size];
+      const [SENSOR, SINK] = [0, 1];
+      const record = new RunRecord(["node", "sink"], Int32Array.of(-1, SINK), new Set(), undefined, warmupUs);
+      const publish = ({ sample, timestamp, atS }) => record.published(SENSOR, sample, timestamp, atS * S, atS * S);
+      const deliver = ({ timestamp, atS, value = 0, hops = 1 }) =>
+        record.delivered(SINK, "node", timestamp, value, hops, atS * S);
+      publish({ sample: 0, timestamp: 1, atS: 9 });
+      record.noted(SENSOR, "message-sent", 9 * S);
+      publish({ sample: 1, timestamp: 2, atS: 11 });
+      deliver({ timestamp: 1, atS: 12 });
+      deliver({ timestamp: 2, atS: 12 });
+      const delayS = 3;
+      record.noted(SINK, "message-arrived", 12 * S, delayS);
+      const { transmissions, deliveries, latencyS, counters } = record;
+      return { transmissions, deliveries, maxLatencyS: latencyS.quantiles()!.max, counters: counters.size };
     };
-    expect(counted(10 * S)).toEqual([1, 1, 1, 0]);
-    expect(counted(0)).toEqual([2, 2, 3, 2]);
+    expect(counted(10 * S)).toEqual({ transmissions: 1, deliveries: 1, maxLatencyS: 1, counters: 0 });
+    expect(counted(0)).toEqual({ transmissions: 2, deliveries: 2, maxLatencyS: 3, counters: 2 });
   });
 
   it("is excluded from the node table, but included in the timeline", () => {
@@ -87,14 +92,14 @@ describe("a warm-up", () => {
     const { metrics } = result.protocols["resonance-aligned"];
     const { nodes, timeline, events } = tables!;
     for (const key of ["samples", "transmissions", "deliveries", "bytesOnAir", "missedEvents"] as const)
-      expect([key, sum(nodes[key])]).toEqual([key, metrics[key]]);
+      expect(sum(nodes[key]), key).toBe(metrics[key]);
     expect(sum(nodes.transmitJ)).toBeCloseTo(metrics.energyByStateJ.transmit, 9);
     expect(events.startS.length).toBe(metrics.events);
     expect(sum(timeline.bytesOnAir)).toBe(metrics.bytesOnAir + metrics.warmupBytes!);
     expect(metrics.setUp.bytes).toBe(0);
   });
 
-  it("applies in a forked run, and cannot change at the fork", () => {
+  it("applies in a forked run, whose settings change in mid-run, but cannot itself change", () => {
     const forked = (warmup: string) => {
       const forks = [{ atUs: 120 * S, scenario: scenarioOf(FIELD, [`warmup=${warmup}`, "seed=2"]) }];
       return run(scenarioOf(FIELD, ["warmup=5 min"]), () => "", { forks }).result;
@@ -104,7 +109,7 @@ describe("a warm-up", () => {
     expect(() => forked("6 min")).toThrow(expect.objectContaining({ path: ["warmup"] }));
   });
 
-  it("contains none of the common faults", () => {
+  it("contains none of the common faults (the standard set of outages for any scenario)", () => {
     const firstS = (warmupS: number) =>
       Math.min(
         ...commonFaults(86_400, { gateways: 1, hasRelays: true }, warmupS).flatMap(({ faults }) =>
@@ -123,7 +128,8 @@ describe("a lifetime after a warm-up", () => {
     const small = ["nodes.count=1", "battery.capacity=0.1 mAh"];
     const seen = metricsOf(...small, "duration=6 h").lifeDays!;
     const projected = metricsOf(...small, "warmup=5 min").lifeDays!;
-    expect([seen.projected, projected.projected]).toEqual([false, true]);
+    expect(seen.projected).toBe(false);
+    expect(projected.projected).toBe(true);
     expect(Math.abs(projected.firstDead / seen.firstDead - 1)).toBeLessThan(0.02);
     expect(metricsOf(...small).lifeDays!.firstDead / seen.firstDead).toBeLessThan(0.9);
   });
@@ -139,7 +145,7 @@ describe("the start-up", () => {
    * One node that aligns after 10 s and locks after 20 s. It uses 1 B and 1 J per second, plus `extra` of each during
    * start-up.
    */
-  function started(extra: number, isAligned = true) {
+  function started({ extra, isAligned = true }) {
     const [alignment, coherence] = [new AlignmentRecord(1, new Set()), new CoherenceRecord(1)];
     let nowS = 0;
     const startup = new StartupRecord(alignment, coherence, Infinity, () => ({
@@ -150,23 +156,30 @@ describe("the start-up", () => {
     const observers = [alignment, startup];
     for (const one of observers) one.noted(0, "aligning", 0);
     nowS = 10;
-    for (const one of observers) one.noted(0, "alignment-error", nowS * S, isAligned ? 0 : 1, 0.1);
-    for (nowS of [20, 30]) for (const one of [coherence, startup]) one.keptRhythm(0, 0, S, 1, nowS * S);
+    const [error, limit] = [isAligned ? 0 : 1, 0.1];
+    for (const one of observers) one.noted(0, "alignment-error", nowS * S, error, limit);
+    // Reporting a wake-up schedule with a guard time means that the node is locked.
+    const [wakeUs, periodUs, guardUs] = [0, S, 1];
+    for (nowS of [20, 30])
+      for (const one of [coherence, startup]) one.keptRhythm(0, wakeUs, periodUs, guardUs, nowS * S);
     nowS = 100;
     return startup;
   }
-  const warnings = (startup: StartupRecord, warmupUs?: number) =>
-    startupWarnings("p", startup, { durationUs: 100 * S, ...(warmupUs && { warmupUs }) }).length;
+  const warnings = (startup: StartupRecord, { warmupUs = 0 } = {}) =>
+    startupWarnings("p", startup, { durationUs: 100 * S, ...(warmupUs && { warmupUs }) });
 
   it("ends when nodes are both aligned and locked", () => {
-    expect(started(5).completed).toEqual({ endUs: 20 * S, bytes: 25, energyJ: 25 });
-    expect(started(5, false).completed).toBeUndefined();
+    expect(started({ extra: 5 }).completed).toEqual({ endUs: 20 * S, bytes: 25, energyJ: 25 });
+    expect(started({ extra: 5, isAligned: false }).completed).toBeUndefined();
   });
 
   it("gets a warning only if it dominates, outlasts the warm-up or never ends", () => {
-    expect([warnings(started(5)), warnings(started(100))]).toEqual([0, 1]);
-    expect([warnings(started(100), 20 * S), warnings(started(100), 19 * S)]).toEqual([0, 1]);
-    expect(warnings(started(5, false), 90 * S)).toBe(1);
+    const [cheap, costly] = [started({ extra: 5 }), started({ extra: 100 })];
+    expect(warnings(cheap)).toHaveLength(0);
+    expect(warnings(costly)).toHaveLength(1);
+    expect(warnings(costly, { warmupUs: 20 * S })).toHaveLength(0);
+    expect(warnings(costly, { warmupUs: 19 * S })).toHaveLength(1);
+    expect(warnings(started({ extra: 5, isAligned: false }), { warmupUs: 90 * S })).toHaveLength(1);
   });
 
   it("costs the same as a warm-up of its length", () => {
@@ -180,10 +193,11 @@ describe("the start-up", () => {
   });
 
   it("gets a warning in a short run only if the protocol aligns", () => {
-    const about = (text: string, name: string) =>
+    const startupWarningsFor = (text: string, name: string) =>
       runText(text, ["duration=4 min"]).warnings.filter(
         (one) => messages.find(one, "startupDominates")?.protocol === name,
       );
-    expect([about(ALIGNED, "resonance-aligned").length, about(FIELD, "resonance").length]).toEqual([1, 0]);
+    expect(startupWarningsFor(ALIGNED, "resonance-aligned").length).toBe(1);
+    expect(startupWarningsFor(FIELD, "resonance").length).toBe(0);
   });
 });

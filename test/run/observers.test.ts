@@ -1,4 +1,6 @@
-/** Observer events of the library match the metrics, arrive in time order and do not affect the run. */
+// A library user can observe a run through the callbacks in CALLBACKS. Their events must add up to the metrics, arrive in time order
+// and not affect the run. The scenarios have four sensors and 25 % frame loss, and cover every radio and MAC mode. A strobe is a
+// frame with its copies, as low-power listening repeats it.
 import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
 import { observing } from "../../src/run/observers.ts";
@@ -105,8 +107,7 @@ describe.each(Object.keys(SCENARIOS))("%s", (scenarioName) => {
   });
 });
 
-it("a log with missing or misordered events is detected (broken twin)", () => {
-  // A strobe is a frame with its copies, as low-power listening repeats it.
+it("the consistency checks fail for a log with deliberately missing or misordered events", () => {
   const [log] = observed("strobes");
   expect(mismatches({ ...log, frame: log.frame.filter(({ copy }) => copy === 0) })).toEqual([
     "frames",
@@ -144,7 +145,8 @@ it.each(["always on", "polling", "strobes", "LoRa with retries", "Wi-Fi", "queue
       const key = `${frame.sender} ${frame.destination}`;
       if (frame.attempt > 1) {
         retries++;
-        expect([frame.attempt - 1, frame.payload]).toEqual([latest.get(key).attempt, latest.get(key).payload]);
+        expect(frame.attempt - 1).toEqual(latest.get(key).attempt);
+        expect(frame.payload).toEqual(latest.get(key).payload);
       }
       latest.set(key, frame);
     }
@@ -163,6 +165,7 @@ it("polls have sequence numbers, and an ACK echoes the number and sets the frame
       continue;
     }
     if (one.type === "poll" && one.attempt === 1) expect(one.sequence).not.toBe(latest.get(one.sender)?.sequence);
+    // The parent has address 1, and sends only to children for which it has announced a frame.
     if (one.senderAddress === 1) expect(announced).toContain(one.destination);
     latest.set(one.sender, one);
   }
@@ -170,19 +173,17 @@ it("polls have sequence numbers, and an ACK echoes the number and sets the frame
 });
 
 it("frames carry their encapsulation, payload format and security overhead", () => {
-  const kinds = (scenarioName, protocol = 0) =>
-    [
-      ...new Set(
-        observed(scenarioName)[protocol].frame.map(
-          (one) => `${one.type} ${one.encapsulation} ${one.payloadFormat} ${one.securityBytes}`,
-        ),
-      ),
-    ].sort();
+  /** The distinct frames of a protocol, as "type encapsulation payloadFormat securityBytes". */
+  const kinds = (scenarioName, { protocolIndex = 0 } = {}) => {
+    const frames = observed(scenarioName)[protocolIndex].frame;
+    const described = frames.map((one) => `${one.type} ${one.encapsulation} ${one.payloadFormat} ${one.securityBytes}`);
+    return [...new Set(described)].sort();
+  };
   expect(kinds("always on")).toEqual(["ack wpan 6lowpan 0", "data wpan 6lowpan 10"]);
   expect(kinds("LoRaWAN")).toEqual(["data lora-phy lorawan 0"]);
   expect(kinds("Bluetooth")).toEqual(["data le-advertising protocol 0"]);
   expect(kinds("Wi-Fi")).toEqual(["ack wlan 6lowpan 0", "data ip 6lowpan 0"]);
-  expect(kinds("Wi-Fi", 1)).toContain("data wlan 6lowpan 0");
+  expect(kinds("Wi-Fi", { protocolIndex: 1 })).toContain("data wlan 6lowpan 0");
 });
 
 it("LoRaWAN frames use the region's channels, and ADR lowers the RSSI", () => {
@@ -232,6 +233,7 @@ it("events after the warm-up add up to the metrics", () => {
 });
 
 describe("the library's run", () => {
+  /** A shipped example scenario that uses a user-defined radio or protocol. */
   const own = (name) => loadScenario(fileOfShipped(`own/${name}`), { set: ["duration=10 min"] });
 
   it("observes a user's radio", () => {
@@ -239,8 +241,9 @@ describe("the library's run", () => {
     const observers = ({ protocol, nodes }) => {
       frames[protocol] = 0;
       return {
-        frame: ({ encapsulation, sender }) =>
-          (frames[protocol] += +(encapsulation === "opaque" && nodes.includes(sender))),
+        frame({ encapsulation, sender }) {
+          if (encapsulation === "opaque" && nodes.includes(sender)) frames[protocol]++;
+        },
       };
     };
     const { protocols } = run(own("my-radio"), { observers }).result;

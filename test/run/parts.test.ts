@@ -1,3 +1,4 @@
+// Parts are a node's peripherals, such as sensors or a GPS receiver, listed in `nodes.draws` by catalogue name or by current.
 import { describe, expect, it } from "vitest";
 import { partCatalogue } from "../../models/part/catalogue.ts";
 import { buildForked } from "../../src/run/checkpoint/fork.ts";
@@ -15,19 +16,19 @@ protocols: { lorawan: { delta: 50 °C } }
 `;
 const SUPPLY_V = 3.3;
 
-const run = (draws: string, set: readonly string[] = []) => runText(QUIET, [`nodes.draws=${draws}`, ...set]);
-const metricsOf = (result: ReturnType<typeof run>) => result.protocols.lorawan.metrics;
-const aboutParts = ({ assumptions }: ReturnType<typeof run>) =>
+const runWithParts = (draws: string, set: readonly string[] = []) => runText(QUIET, [`nodes.draws=${draws}`, ...set]);
+const metricsOf = (result: ReturnType<typeof runWithParts>) => result.protocols.lorawan.metrics;
+const aboutParts = ({ assumptions }: ReturnType<typeof runWithParts>) =>
   assumptions.filter((sentence) => sentence.includes("nodes.draws"));
 /** Mean current of the parts, µA. */
-const partsUa = (result: ReturnType<typeof run>) => {
+const partsUa = (result: ReturnType<typeof runWithParts>) => {
   const { energyByStateJ, aliveS } = metricsOf(result);
   return (energyByStateJ.parts! / SUPPLY_V / aliveS) * 1e6;
 };
 
 describe("the current of peripherals (nodes.draws)", () => {
   it("counts towards energy and lifetime: 19 days instead of 10 years with an always-on GPS", () => {
-    const [without, withGps] = [runText(QUIET), run("[gps-never-off]")];
+    const [without, withGps] = [runText(QUIET), runWithParts("[gps-never-off]")];
     expect(metricsOf(without).lifeDays!.firstDead).toBeGreaterThan(3600);
     // 7000 mAh at the GPS's 15 mA.
     expect(metricsOf(withGps).lifeDays!.firstDead).toBeCloseTo(7000 / 15 / 24, 1);
@@ -36,44 +37,51 @@ describe("the current of peripherals (nodes.draws)", () => {
     expect(others).toEqual(metricsOf(without).energyByStateJ);
     expect(energyJ).toBeCloseTo(metricsOf(without).energyJ + parts!, 9);
     expect(energyWithoutIdleListeningJ).toBeCloseTo(energyJ - others.idleListening, 9);
+    // The digest, a hash of all events of the run, shows that the traffic is the same.
     expect(withGps.protocols.lorawan.digest).toBe(without.protocols.lorawan.digest);
   });
 
   it("is listed among the assumptions, with its energy share or as not counted", () => {
     expect(aboutParts(runText(QUIET)).map(messages.codes)).toEqual([["partsNotCounted"]]);
-    const sharesOf = (result: ReturnType<typeof run>) =>
+    const sharesOf = (result: ReturnType<typeof runWithParts>) =>
       aboutParts(result).map((text) => messages.find(text, "partsShare")?.share);
-    expect(sharesOf(run("[gps]"))).toEqual([expect.stringMatching(/ 99 %.* lorawan$/)]);
-    expect(sharesOf(run("[gps]", ["protocols.send-all={}"]))).toEqual([
+    expect(sharesOf(runWithParts("[gps]"))).toEqual([expect.stringMatching(/ 99 %.* lorawan$/)]);
+    expect(sharesOf(runWithParts("[gps]", ["protocols.send-all={}"]))).toEqual([
       expect.stringMatching(/ 99 %(?!.*(lorawan|send-all))/),
     ]);
-    const two = run("[5 uA]", ["protocols.send-all={}"]);
+    const twoProtocols = runWithParts("[5 uA]", ["protocols.send-all={}"]);
     const share = ({ energyByStateJ, energyJ }) => Math.round((100 * energyByStateJ.parts) / energyJ);
-    const [quiet, loud] = ["lorawan", "send-all"].map((name) => share(two.protocols[name].metrics));
-    expect(quiet).toBeGreaterThan(loud);
-    expect(sharesOf(two)).toEqual([expect.stringMatching(` ${loud} %.* send-all .*${quiet} %.* lorawan$`)]);
+    const [lorawanPercent, sendAllPercent] = ["lorawan", "send-all"].map((name) =>
+      share(twoProtocols.protocols[name].metrics),
+    );
+    expect(lorawanPercent).toBeGreaterThan(sendAllPercent);
+    expect(sharesOf(twoProtocols)).toEqual([
+      expect.stringMatching(` ${sendAllPercent} %.* send-all .*${lorawanPercent} %.* lorawan$`),
+    ]);
   });
 
   it("is the sum of catalogue parts, steady currents and per-sample currents", () => {
     const sample = "{ steady: 2 uA, sample: 5 mA, for: 300 ms }";
-    const [one, all] = [run(`[${sample}]`), run(`[${sample}, 0.1 mA, tpl5111]`)];
+    const [one, all] = [runWithParts(`[${sample}]`), runWithParts(`[${sample}, 0.1 mA, tpl5111]`)];
     expect(metricsOf(one).samples).toBe(24);
-    expect(metricsOf(one).energyByStateJ.parts).toBeCloseTo((2e-6 * 21600 + 24 * 5e-3 * 0.3) * SUPPLY_V, 9);
+    expect(metricsOf(one).energyByStateJ.parts).toBeCloseTo((2e-6 * 6 * 3600 + 24 * 5e-3 * 0.3) * SUPPLY_V, 9);
     // 0.1 mA, and 35 nA for the TPL5111 timer.
     expect(partsUa(all) - partsUa(one)).toBeCloseTo(100.035, 6);
   });
 
   it("is continuous if a measurement lasts longer than the sampling interval", () => {
     const short = ["sensor.every=10 s", "nodes.samplingPhase=aligned"];
-    expect(partsUa(run("[{ sample: 40 mA, for: 35 s }]", short))).toBeCloseTo(40_000, -1);
+    expect(partsUa(runWithParts("[{ sample: 40 mA, for: 35 s }]", short))).toBeCloseTo(40_000, -1);
   });
 
   it("needs both a current and a duration per sample", () => {
-    expect(() => run("[bme280, { sample: 5 mA }]")).toThrow(
+    expect(() => runWithParts("[bme280, { sample: 5 mA }]")).toThrow(
       expect.objectContaining({ path: ["nodes", "draws", 1, "for"] }),
     );
-    expect(() => run("[{ for: 1 s }]")).toThrow(expect.objectContaining({ path: ["nodes", "draws", 0, "sample"] }));
-    expect(() => run("[bme290]")).toThrow("bme280");
+    expect(() => runWithParts("[{ for: 1 s }]")).toThrow(
+      expect.objectContaining({ path: ["nodes", "draws", 0, "sample"] }),
+    );
+    expect(() => runWithParts("[bme290]")).toThrow("bme280");
   });
 
   it("is preserved in a forked run", () => {
@@ -87,7 +95,7 @@ describe("the current of peripherals (nodes.draws)", () => {
 
 describe("a part that is not in the catalogue", () => {
   it("is rejected with a list of the catalogue, suggesting parts of the same kind", () => {
-    expect(() => run("[co2]")).toThrow(/scd41, ee895 \(CO2\).*did you mean scd41 or ee895\?/is);
+    expect(() => runWithParts("[co2]")).toThrow(/scd41, ee895 \(CO2\).*did you mean scd41 or ee895\?/is);
   });
 });
 
@@ -98,21 +106,21 @@ describe("published values", () => {
     ["bme280", 3.6],
   ])("%s draws its data sheet's mean current at one sample a second", (part, meanUa) => {
     expect(Object.keys(partCatalogue)).toContain(part);
-    expect(partsUa(run(`[${part}]`, ["sensor.every=1 s", "duration=10 min"]))).toBeCloseTo(meanUa, 2);
+    expect(partsUa(runWithParts(`[${part}]`, ["sensor.every=1 s", "duration=10 min"]))).toBeCloseTo(meanUa, 2);
   });
 
   // github.com/devbis/z03mmc, issue 11: a Xiaomi LYWSD03MMC that polls every 10 s, 30 ms at 4.28 mA, 6.2 µA asleep; 19
   // µA measured.
   it("a Zigbee thermometer draws 19 µA", () => {
     const draws = "[{ steady: 6.2 uA, sample: 4.28 mA, for: 30 ms }]";
-    expect(partsUa(run(draws, ["sensor.every=10 s"]))).toBeCloseTo(19, 0);
+    expect(partsUa(runWithParts(draws, ["sensor.every=10 s"]))).toBeCloseTo(19, 0);
   });
 
   // github.com/jdesbonnet/Underground_Sensor_Experiment_1: 1.5 Ah, 100 mA for 1 s every 143 s. Its author estimated 90
   // days; after 85 days and 49,460 messages the cell was nearly empty.
   it("a buried thermometer lasts 90 days", () => {
     const set = ["sensor.every=143 s", "battery.capacity=1500 mAh", "duration=2 d"];
-    const { firstDead } = metricsOf(run("[{ sample: 100 mA, for: 1 s }]", set)).lifeDays!;
+    const { firstDead } = metricsOf(runWithParts("[{ sample: 100 mA, for: 1 s }]", set)).lifeDays!;
     expect(firstDead).toBeGreaterThan(85);
     expect(firstDead).toBeLessThan(91);
   });

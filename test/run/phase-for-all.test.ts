@@ -1,4 +1,5 @@
-/** Phase locking under protocols other than Resonance. */
+// Phase locking (`phase: {}`) aligns the wake-ups of low-power listening through beacons. It comes from the Resonance protocol;
+// these tests add it to others. `lockedShare` is the share of nodes that lock, and `metrics.facts` are event counters.
 
 import { describe, expect, it } from "vitest";
 import { defineProtocol } from "../../sim/protocol/custom/define-protocol.ts";
@@ -29,7 +30,9 @@ describe("phase locking", () => {
     ...ifKind("latent-stream", "latent-stream, dimensions: 16"),
   ])("locks the nodes under %s, which send beacons without loss of delivery ratio", (kind) => {
     const [{ metrics: without }, { metrics }] = [resultOf(`kind: ${kind}`), resultOf(`kind: ${kind}, phase: {}`)];
-    expect([without.lockedShare, metrics.lockedShare, metrics.facts.malformed ?? 0]).toEqual([null, 1, 0]);
+    expect(without.lockedShare).toBe(null);
+    expect(metrics.lockedShare).toBe(1);
+    expect(metrics.facts.malformed ?? 0).toBe(0);
     expect(metrics.facts.beacon).toBeGreaterThan(0);
     expect(metrics.deliveryRatio).toBeGreaterThan(without.deliveryRatio - 0.02);
   });
@@ -65,12 +68,14 @@ describe("phase locking", () => {
     });
     const scenario = loadScenario({ text: TEXT }, { protocols: { mine }, set: ["protocols.mine.phase={}"] });
     const { metrics } = run(scenario, { check: true }).result.protocols.mine;
-    expect([metrics.lockedShare, [...states]]).toEqual([1, [false, true]]);
+    expect(metrics.lockedShare).toBe(1);
+    expect([...states]).toEqual([false, true]);
   });
 
   it.each([
     ["kind: mqtt", "radio=wifi"],
     ...ifKind("meshtastic", ["kind: meshtastic", "radio=lora"]),
+    // por is phase locking on its own, so it needs no other change to be rejected.
     ["kind: por", "seed=1"],
   ])("is rejected for %s with %s", (entry, change) => {
     expect(() => resultOf(`${entry}, phase: {}`, change)).toThrow(SetupError);

@@ -1,6 +1,6 @@
 /**
- * A sweep adds many variants of a protocol to one scenario under generated names, and runs them on one built world. A
- * protocol's result must not depend on its name or on the other protocols.
+ * A protocol's result must not depend on its name or on the other protocols of its scenario: a sweep runs many variants of one
+ * protocol in one scenario, under generated names. RANDOM_WORLDS is a fixed list of small, randomly generated scenarios.
  */
 
 import { describe, expect, it } from "vitest";
@@ -28,13 +28,13 @@ function resultOf(world: BuiltWorld, one: BuiltProtocol): ProtocolResult {
 }
 
 /** Two unrelated protocols that run before the ones under test. */
-const NEIGHBOURS: Protocols = {
+const OTHER_PROTOCOLS: Protocols = {
   "resonance-2": { kind: "resonance", threshold: 0.02 },
   "mqtt-2": { kind: "mqtt", qos: 1, keepAlive: "7 s" },
 };
 
 /** Scenarios with one gateway (MQTT needs one), each of which adds a protocol kind that the earlier ones lack. */
-const WORLDS = RANDOM_WORLDS.filter(({ scenario }) => (scenario.nodes as { gateways: number }).gateways === 1)
+const SCENARIOS = RANDOM_WORLDS.filter(({ scenario }) => (scenario.nodes as { gateways: number }).gateways === 1)
   .filter((world) => hasKind("latent-stream") || !kindsOf(world).includes("latent-stream"))
   .filter((world, i, all) => {
     const before = new Set(all.slice(0, i).flatMap(kindsOf));
@@ -48,27 +48,34 @@ function kindsOf({ scenario }: RandomWorld): readonly string[] {
 }
 
 describe("a protocol", () => {
-  it.each(WORLDS)(
+  it.each(SCENARIOS)(
     "gives the same result under any name and alongside other protocols: $scenario.title",
     ({ scenario }) => {
       const protocols = scenario.protocols as Protocols;
-      const renamed = Object.entries(protocols).map(([name, settings], i) => [`resonance-${i + 3}`, settings, name]);
-      const among = builtOf(scenario, { ...NEIGHBOURS, ...Object.fromEntries(renamed) });
-      const results = new Map(among.protocols.map((one) => [one.name, resultOf(among, one)]));
-      for (const [generatedName, settings, name] of renamed) {
-        const alone = builtOf(scenario, { [name as string]: settings as object });
-        expect(results.get(generatedName as string)).toEqual(resultOf(alone, alone.protocols[0]));
+      const renamed = Object.entries(protocols).map(([name, settings], i) => ({
+        name,
+        settings,
+        generatedName: `resonance-${i + 3}`,
+      }));
+      const underGeneratedNames = Object.fromEntries(
+        renamed.map(({ generatedName, settings }) => [generatedName, settings]),
+      );
+      const together = builtOf(scenario, { ...OTHER_PROTOCOLS, ...underGeneratedNames });
+      const results = new Map(together.protocols.map((one) => [one.name, resultOf(together, one)]));
+      for (const { name, settings, generatedName } of renamed) {
+        const alone = builtOf(scenario, { [name]: settings });
+        expect(results.get(generatedName)).toEqual(resultOf(alone, alone.protocols[0]));
       }
     },
   );
 
-  it("that keeps state between runs is detected (broken twin)", () => {
+  it("that deliberately keeps state between runs gives different results, so the comparison can fail", () => {
     let runs = 0;
     const remembering = toyProtocol((host) => {
       const isFirst = runs++ === 0;
       return { start: () => (isFirst ? host.broadcast(new Uint8Array(9), 0) : undefined) };
     });
-    const built = builtOf(WORLDS[0].scenario, NEIGHBOURS);
+    const built = builtOf(SCENARIOS[0].scenario, OTHER_PROTOCOLS);
     const one = { ...built.protocols[0], protocol: remembering };
     expect(resultOf(built, one)).not.toEqual(resultOf(built, one));
   });

@@ -1,3 +1,6 @@
+// Properties that every built-in protocol (PROTOCOLS, keyed "kind, variant") must have in random networks of 2 to 7 nodes.
+// `worldOf(recipe)` builds such a network, and a `World` simulates it. A node's digest is a hash of its activity. Normally a
+// protocol skips suppressed samples in bulk (`scanSamples`); `everySampleIsAnEvent` hands them over one by one instead.
 import { setImmediate } from "node:timers/promises";
 import fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
@@ -5,7 +8,7 @@ import type { Protocol } from "../../sim/host.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
-import { alive } from "../bench/measure.ts";
+import { alive as collectGarbage } from "../bench/measure.ts";
 import { violationsOf } from "../support/invariants.ts";
 import { PROTOCOLS } from "../support/protocols.ts";
 import { toyProtocol } from "../support/toy-protocols.ts";
@@ -20,7 +23,7 @@ function nodeDigests(spec: WorldSpec, protocol: Protocol, noted = new Set<string
 }
 
 describe.each(Object.entries(PROTOCOLS))("%s, in any small network", (name, protocol) => {
-  const { facts } = Object.entries(builtInCatalogues.protocols).find(([kind]) => kind === name.split(",")[0])![1];
+  const { facts: declaredCounters } = builtInCatalogues.protocols[name.split(",")[0]];
 
   it("delivers only sent messages, once; is unaffected by an unrelated node or per-sample events; uses only declared counters", () => {
     const noted = new Set<string>();
@@ -30,15 +33,16 @@ describe.each(Object.entries(PROTOCOLS))("%s, in any small network", (name, prot
         const checked: World[] = [];
         // The message invariants among these report a delivery that is repeated or was never sent.
         expect(violationsOf(spec, protocol, (world) => checked.push(world))).toEqual([]);
-        const first = spec.nodes.map((_, node) => checked[0].digest.nodeDigest(node));
+        const baseline = spec.nodes.map((_, node) => checked[0].digest.nodeDigest(node));
         // These two comparisons also cover repeatability: both fail if two identical runs differ.
-        // `true` adds the unrelated node. A node's digest is a hash of its activity.
-        expect(nodeDigests(worldOf(recipe, true), protocol).slice(0, recipe.nodes)).toEqual(first);
-        expect(nodeDigests({ ...spec, everySampleIsAnEvent: true }, protocol, noted)).toEqual(first);
+        const addsUnconnectedNode = true;
+        const withUnrelatedNode = worldOf(recipe, addsUnconnectedNode);
+        expect(nodeDigests(withUnrelatedNode, protocol).slice(0, recipe.nodes)).toEqual(baseline);
+        expect(nodeDigests({ ...spec, everySampleIsAnEvent: true }, protocol, noted)).toEqual(baseline);
       }),
       RUNS,
     );
-    expect(Object.keys(facts)).toEqual(expect.arrayContaining([...noted]));
+    expect(Object.keys(declaredCounters)).toEqual(expect.arrayContaining([...noted]));
   });
 });
 
@@ -50,13 +54,12 @@ test("no protocol keeps a reference to a finished World", async () => {
   };
   const worlds = Object.entries(PROTOCOLS).map(([name, protocol]) => ({ name, world: runToEnd(protocol) }));
   await setImmediate(); // a WeakRef keeps its target alive until the current job ends
-  // Forces a garbage collection.
-  alive();
+  collectGarbage();
   expect(worlds.filter(({ world }) => world.deref() !== undefined).map(({ name }) => name)).toEqual([]);
 });
 
 describe("bulk evaluation of suppressed samples", () => {
-  it("differs from per-sample evaluation if scanSamples has side effects (broken twin)", () => {
+  it("differs from per-sample evaluation for a deliberately faulty protocol whose scanSamples has side effects", () => {
     let scans = 0;
     const impure = toyProtocol((host) => ({
       scanSamples: (_block, from, to) => (++scans % 3 === 0 ? from : to),

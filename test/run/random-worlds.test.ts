@@ -1,7 +1,7 @@
 /**
- * Pinned digests of forty random scenarios (radios and links, MAC modes, losses, battery depletion, shuffled ties,
- * every kind of flood). They cover corner cases that the shipped scenarios miss, such as an optimisation that changes
- * only frame loss at a sleeping node. `node test/support/pin-random-worlds.ts` regenerates the digests.
+ * Regression test: forty fixed, randomly generated scenarios must reproduce their stored digests (a hash of all events of each
+ * protocol's run). They vary radios, MAC modes, losses, battery depletion and flooding, and so cover corner cases that the shipped
+ * scenarios miss. `node test/support/pin-random-worlds.ts` regenerates the digests.
  */
 import { describe, expect, it } from "vitest";
 import { digestsOf, RANDOM_WORLDS } from "../support/random-worlds.ts";

@@ -1,3 +1,4 @@
+// Each release lists how it changed simulation results, so that a reader of results stored by another version can be told.
 import { describe, expect, it } from "vitest";
 import { changesSince, isNewer, versionSentence } from "../../src/run/result-changes.ts";
 import { VERSION } from "../../src/run/version.ts";
@@ -11,7 +12,8 @@ describe("the list of result changes", () => {
   });
 
   it("compares versions numerically, not alphabetically", () => {
-    expect(["0.1.0", "0.1.10", VERSION, "0.10.0", "10.0.0"].map(isNewer)).toEqual([false, false, false, true, true]);
+    for (const version of ["0.1.0", "0.1.10", VERSION]) expect(isNewer(version), version).toBe(false);
+    for (const version of ["0.10.0", "10.0.0"]) expect(isNewer(version), version).toBe(true);
   });
 
   it("is mentioned only for results written by another version", () => {

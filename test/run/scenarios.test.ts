@@ -50,21 +50,24 @@ describe("a shipped scenario", () => {
 });
 
 describe("the published benchmark", () => {
+  // Reproduces the benchmark published for the Resonance protocol. Its oracle encoder reads the samples' true labels, and
+  // θ is the change of the encoded vector above which a sample is sent.
+  const ANOMALOUS_SAMPLES = 578;
   const { protocols } = resultOf("published-benchmark");
-  const of = (name: string) => protocols[name].metrics;
+  const metricsOf = (name: string) => protocols[name].metrics;
 
   it("reproduces the published counts with the oracle encoder, and similar counts with a deadband", () => {
     for (const { metrics } of Object.values(protocols)) {
       expect(metrics.samples).toBe(12_000);
-      expect(metrics.anomalousSamples).toBe(578);
+      expect(metrics.anomalousSamples).toBe(ANOMALOUS_SAMPLES);
     }
-    expect(of("send-all").transmissions).toBe(12_000);
-    expect(of("resonance-oracle").transmissions).toBe(1_095);
-    expect(of("deadband").transmissions).toBe(1_112);
+    expect(metricsOf("send-all").transmissions).toBe(12_000);
+    expect(metricsOf("resonance-oracle").transmissions).toBe(1_095);
+    expect(metricsOf("deadband").transmissions).toBe(1_112);
   });
 
   it("misses about 40 % of the anomalous samples with the real encoder at θ = 0.35 over [20 Hz, 80 Hz]", () => {
-    const missed = of("resonance").missedAnomalousSamples! / 578;
+    const missed = metricsOf("resonance").missedAnomalousSamples! / ANOMALOUS_SAMPLES;
     expect(missed).toBeGreaterThan(0.37);
     expect(missed).toBeLessThan(0.43);
   });
@@ -73,7 +76,7 @@ describe("the published benchmark", () => {
     const alone = "protocols={ resonance: { threshold: 0.35, route: tree } }";
     const missedOver = (range: string) => {
       const { metrics } = runShipped("published-benchmark", [alone, `encoder.range=${range}`]).protocols.resonance;
-      return metrics.missedAnomalousSamples! / 578;
+      return metrics.missedAnomalousSamples! / ANOMALOUS_SAMPLES;
     };
     const narrow = missedOver("[35 Hz, 65 Hz]");
     expect(narrow).toBeLessThan(0.05);
@@ -85,7 +88,7 @@ describe("the published benchmark", () => {
 describe("deadband", () => {
   it("transmits as often as an offline deadband over the sensor's samples", () => {
     const delta = 5;
-    const seen: number[][] = [];
+    const samplesByNode: number[][] = [];
     const { metrics } = runText(
       `
 title: deadband
@@ -104,22 +107,22 @@ protocols: { deadband: { delta: ${delta} Hz } }
             const first = sensor.countBefore(bootUs);
             const values = new Float64Array(sensor.count - first);
             sensor.read(first, sensor.count, values, new Uint8Array(values.length));
-            seen.push([...values]);
+            samplesByNode.push([...values]);
           }
           return [];
         },
       },
     ).protocols.deadband;
     let expected = 0;
-    for (const values of seen) {
-      let last = Number.NaN;
+    for (const values of samplesByNode) {
+      let lastSent = Number.NaN;
       for (const value of values) {
-        if (Math.abs(value - last) <= delta) continue;
-        last = value;
+        if (Math.abs(value - lastSent) <= delta) continue;
+        lastSent = value;
         expected++;
       }
     }
-    expect(seen.length).toBe(3);
+    expect(samplesByNode.length).toBe(3);
     expect(expected).toBeGreaterThan(10);
     expect(metrics.transmissions).toBe(expected);
   });

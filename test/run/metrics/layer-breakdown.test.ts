@@ -103,8 +103,8 @@ describe("the split of a frame into layers", () => {
 });
 
 describe("LayerTally", () => {
-  const add = (tally: LayerTally, frame: Uint8Array, { id = 0, bytesOnAir, airtimeUs = 0 }) =>
-    tally.add(frame, id, bytesOnAir, airtimeUs);
+  const add = (tally: LayerTally, frame: Uint8Array, { startUs = 0, bytesOnAir, airtimeUs = 0 }) =>
+    tally.add(frame, startUs, bytesOnAir, airtimeUs);
   const frames = fc.array(
     fc.record({ bytes: fc.integer({ min: 1, max: 200 }), isTcp: fc.boolean(), airtimeUs: fc.nat(10_000_000) }),
     { maxLength: 20 },
@@ -140,12 +140,12 @@ describe("LayerTally", () => {
     const [first, second] = [compress(udp(50)), compress(tcp(33))];
     expect(first.length).toBe(second.length);
     const apart = new LayerTally();
-    add(apart, first.slice(), { id: 1, bytesOnAir: 100 });
-    add(apart, second, { id: 2, bytesOnAir: 100 });
+    add(apart, first.slice(), { startUs: 1, bytesOnAir: 100 });
+    add(apart, second, { startUs: 2, bytesOnAir: 100 });
     const inPlace = new LayerTally();
-    add(inPlace, first, { id: 1, bytesOnAir: 100 });
+    add(inPlace, first, { startUs: 1, bytesOnAir: 100 });
     first.set(second);
-    add(inPlace, first, { id: 2, bytesOnAir: 100 });
+    add(inPlace, first, { startUs: 2, bytesOnAir: 100 });
     expect(inPlace.bytesByLayer()).toEqual(apart.bytesByLayer());
   });
 

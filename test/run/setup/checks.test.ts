@@ -1,3 +1,5 @@
+// Checks of a scenario before it runs. `runLog(lines, overrides)` runs one sensor that replays LOG to a gateway, with further lines
+// of YAML and overrides as `--set` takes them. `messages.find(texts, code)` gives the fields of the message with that code.
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import type { RunResult } from "../../../src/run/result.ts";
@@ -60,17 +62,17 @@ describe("the assumptions of a log", () => {
 
 describe("a transmit power", () => {
   it.each([
-    ["nrf52840", 8, 8.5],
-    ["telosb", 0, 1],
-  ])("above the maximum of the %s is rejected", (board, most, above) => {
+    { board: "nrf52840", maxDbm: 8, tooHighDbm: 8.5 },
+    { board: "telosb", maxDbm: 0, tooHighDbm: 1 },
+  ])("above the maximum of the $board is rejected", ({ board, maxDbm, tooHighDbm }) => {
     const power = (dBm: number) => runLog("", [`nodes.board=${board}`, `radio.txPower=${dBm} dBm`]);
-    expect(setupErrorOf(() => power(above))).toMatchObject({
+    expect(setupErrorOf(() => power(tooHighDbm))).toMatchObject({
       path: ["radio", "txPower"],
-      found: `${above} dBm`,
-      expected: expect.stringMatching(` ${most} dBm.*${board}`),
+      found: `${tooHighDbm} dBm`,
+      expected: expect.stringMatching(` ${maxDbm} dBm.*${board}`),
     });
-    // Ideal links draw no transmit current.
-    expect(power(most).warnings).toEqual([expect.stringMatching(/^radio\.txPower /)]);
+    // The maximum is accepted, with a warning because ideal links draw no transmit current.
+    expect(power(maxDbm).warnings).toEqual([expect.stringMatching(/^radio\.txPower /)]);
   });
 });
 
@@ -84,7 +86,8 @@ describe("tree routing", () => {
   });
 });
 
-describe("short addresses", () => {
+describe("16-bit short addresses", () => {
+  /** A star of `order` nodes with node 0 at its centre. */
   const star = (order: number) => ({
     kind: "links" as const,
     graph: { order, neighbours: [Array.from({ length: order - 1 }, (_, i) => i + 1), ...Array(order - 1).fill([0])] },
@@ -104,15 +107,22 @@ describe("short addresses", () => {
     expect(() => checkAddresses(star(65_535), around(65_535))).toThrow("65535 nodes");
   });
 
-  it("are checked before anything is built, also for radios", () => {
+  it("are checked from the numbers of nodes: one address space per gateway, but one in total with RPL", () => {
+    const check =
+      ({ sensors, gateways, routing = undefined }) =>
+      () =>
+        checkAddressCount(sensors, gateways, routing);
     for (const gateways of [1, 2, 7]) {
       const most = gateways * 65_534 - gateways;
-      expect(() => checkAddressCount(most, gateways)).not.toThrow();
-      expect(() => checkAddressCount(most + 1, gateways)).toThrow("short addresses");
+      expect(check({ sensors: most, gateways })).not.toThrow();
+      expect(check({ sensors: most + 1, gateways })).toThrow("short addresses");
     }
-    expect(() => checkAddressCount(1e6, 0)).not.toThrow();
-    expect(() => checkAddressCount(70_000, 2, "known")).not.toThrow();
-    expect(() => checkAddressCount(70_000, 2, "rpl")).toThrow(/rpl.* 70002 nodes/);
+    expect(check({ sensors: 1e6, gateways: 0 })).not.toThrow();
+    expect(check({ sensors: 70_000, gateways: 2, routing: "known" })).not.toThrow();
+    expect(check({ sensors: 70_000, gateways: 2, routing: "rpl" })).toThrow(/rpl.* 70002 nodes/);
+  });
+
+  it("are checked before anything is built, also for radios", () => {
     // All nodes are out of range here, so computing the links first would give a different error.
     const field = `title: field
 nodes: { count: 100000, placement: { kind: line, spacing: 100 km } }
@@ -122,7 +132,7 @@ protocols: { send-all: }
 `;
     const built = (set: readonly string[]) => run(scenarioOf(field, ["duration=1 s", ...set]), () => "");
     expect(() => built([])).toThrow(/^nodes\.gateways: .*100000 nodes.* 65534/);
-    expect(() => built(["nodes.count=50"])).toThrow("out of reach");
+    expect(() => built(["nodes.count=50"])).toThrow(messages.templates.outOfReach);
   });
 });
 

@@ -9,12 +9,13 @@ import { scenarioOf } from "../../support/scenarios.ts";
 import { messages } from "../../wording/run.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 
-const UC = 1e6;
+const UC_PER_C = 1e6;
 const MINUTES = 19;
 
-const PAIR = "count: 1, placement: { kind: line, spacing: 5 m }";
+const ONE_LEAF = "count: 1, placement: { kind: line, spacing: 5 m }";
+const TWO_LEAVES = "count: 2, placement: { kind: line, spacing: 5 m }";
 
-const text = (radio: string, nodes = PAIR, audience = "sink") => `title: Leaves
+const text = (radio: string, nodes = ONE_LEAF, audience = "sink") => `title: Leaves
 seed: leaves
 duration: ${MINUTES} min
 nodes: { board: nrf52840, bootSpread: 0 s, ${nodes} }
@@ -33,40 +34,43 @@ function drawnUc(radio: string): { windows: number; polls: number } {
   const world = new World(spec, protocols[0].protocol);
   world.run();
   const { idleListening, receive, transmit } = nodeEnergyByState(world, 0);
-  const perMinute = UC / nrf52840.supplyV / MINUTES;
+  const perMinute = UC_PER_C / nrf52840.supplyV / MINUTES;
   return { windows: idleListening * perMinute, polls: (receive + transmit) * perMinute };
 }
 
 describe("a leaf that listens once a second", () => {
-  // By hand: crystal 300 µs, ramp-up 40 µs, work 1,430 µs, and the receiver's window.
+  // The currents of the nRF52840, above that of sleep.
+  const SLEEP_A = 3.16e-6;
+  const [crystalA, cpuA, transmitA] = [646e-6 - SLEEP_A, 3.3e-3 - SLEEP_A, 6.4e-3 - SLEEP_A];
   const listenA = nrf52840.radios.ieee802154.receiveA - nrf52840.sleepA;
-  const wakeC = 300e-6 * (646e-6 - 3.16e-6) + 40e-6 * listenA + 1430e-6 * (3.3e-3 - 3.16e-6);
+  /** Each wake-up: the crystal starts, the receiver ramps up, and the processor works. */
+  const wakeC = 300e-6 * crystalA + 40e-6 * listenA + 1430e-6 * cpuA;
   /** 584 µs, plus ±40 ppm of the time since the last poll, which averages 9 to 10 s with a poll every 19 s. */
   const windowC = (ageS: number) => wakeC + (584e-6 + 2 * 40e-6 * ageS) * listenA;
 
   it("draws the hand-calculated charge for its windows and polls", () => {
     const { windows, polls } = drawnUc("listening: csl");
-    expect(Math.abs(windows / (60 * windowC(9.5) * UC) - 1)).toBeLessThan(0.02);
+    expect(Math.abs(windows / (60 * windowC(9.5) * UC_PER_C) - 1)).toBeLessThan(0.02);
     // The crystal runs during a mean back-off of 1,120 µs; 18 bytes are sent and 11 received.
-    const pollC = wakeC + 1120e-6 * (646e-6 - 3.16e-6) + 864e-6 * listenA + 576e-6 * (6.4e-3 - 3.16e-6);
+    const pollC = wakeC + 1120e-6 * crystalA + 864e-6 * listenA + 576e-6 * transmitA;
     // The sixtieth poll would come just after the end of the run.
-    expect(polls).toBeCloseTo((59 / MINUTES) * pollC * UC, 6);
+    expect(polls).toBeCloseTo((59 / MINUTES) * pollC * UC_PER_C, 6);
   });
 
   it("draws within 5 % of what Nordic measured, though its polls are shorter than Thread's", () => {
     const { windows, polls } = drawnUc("listening: csl");
-    const minuteUc = windows + polls + nrf52840.sleepA * 60 * UC;
-    // The measured values, in µC: 1112.5 per minute, 14.22 per window and 24.9 per poll.
-    expect(Math.abs(minuteUc / 1112.5 - 1)).toBeLessThan(0.05);
-    expect(Math.abs(windows / 60 / 14.22 - 1)).toBeLessThan(0.05);
-    expect((polls * MINUTES) / 59 / 24.9).toBeLessThan(0.65);
+    const minuteUc = windows + polls + nrf52840.sleepA * 60 * UC_PER_C;
+    const measuredUc = { perMinute: 1112.5, perWindow: 14.22, perPoll: 24.9 };
+    expect(Math.abs(minuteUc / measuredUc.perMinute - 1)).toBeLessThan(0.05);
+    expect(Math.abs(windows / 60 / measuredUc.perWindow - 1)).toBeLessThan(0.05);
+    expect((polls * MINUTES) / 59 / measuredUc.perPoll).toBeLessThan(0.65);
   });
 
   it("has longer windows if it polls less often, and fewer with a longer period", () => {
     const rare = drawnUc("listening: { kind: csl, timeout: 115 s }").windows;
-    expect(Math.abs(rare / (60 * windowC(57) * UC) - 1)).toBeLessThan(0.02);
+    expect(Math.abs(rare / (60 * windowC(57) * UC_PER_C) - 1)).toBeLessThan(0.02);
     const half = drawnUc("listening: { kind: csl, period: 2 s }").windows;
-    expect(Math.abs(half / (30 * windowC(9.5) * UC) - 1)).toBeLessThan(0.02);
+    expect(Math.abs(half / (30 * windowC(9.5) * UC_PER_C) - 1)).toBeLessThan(0.02);
   });
 
   it("is among the assumptions", () => {
@@ -88,13 +92,13 @@ describe("CSL leaves are rejected", () => {
   });
 
   it("if there is no gateway and hence no parent", () => {
-    const { message, hint } = refusal("listening: csl", PAIR.replace("1", "2"), "all");
+    const { message, hint } = refusal("listening: csl", TWO_LEAVES, "all");
     expect(messages.find(message, "noParent")).toBeDefined();
     expect(hint).toContain("nodes.gateways");
   });
 
   it("at the path of the setting that the scenario uses", () => {
-    const pathOf = (radio: string) => refusal(radio, PAIR.replace("1", "2"), "all").path;
+    const pathOf = (radio: string) => refusal(radio, TWO_LEAVES, "all").path;
     expect(pathOf("listening: csl")).toEqual(["radio", "listening"]);
     expect(pathOf("listening: always-on, leaves: csl")).toEqual(["radio", "leaves"]);
     expect(pathOf("listening: always-on, leaves: sleepy-leaf")).toEqual(["radio", "leaves"]);

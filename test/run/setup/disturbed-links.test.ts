@@ -1,3 +1,5 @@
+// Injected link faults (jamming, partitions, babbling nodes) on a grid of eight sensors and a gateway, over two radios and two kinds
+// of abstract link. A digest is a hash of all events of one protocol's run.
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
 import { runText } from "../../support/scenarios.ts";
@@ -5,20 +7,26 @@ import { messages } from "../../wording/run.ts";
 
 const MIN = 60e6;
 
-const OVER = {
+/** The period of the faults, in minutes of the 30 min run. */
+const DURING = { fromMin: 10, untilMin: 20 };
+const BEFORE = { fromMin: 0, untilMin: 10 };
+const AFTER = { fromMin: 20, untilMin: 30 };
+const toGateway = (_from: string, to: string) => to === "gateway";
+
+const MEDIA = {
   // Always on: with low-power listening a broadcast has many copies, of which one is enough.
   radio: "radio: { kind: ieee802154, listening: always-on }",
   lora: "radio: { kind: lora, preset: ShortFast }",
   links: "topology: { kind: grid, columns: 4, link: { kind: lossy, latency: 2 ms, bitRate: 250 kbit/s, retries: 2 } }",
-  instant: "topology: { kind: grid, columns: 4, link: { kind: lossy, latency: 2 ms, loss: 1 % } }",
+  instantLinks: "topology: { kind: grid, columns: 4, link: { kind: lossy, latency: 2 ms, loss: 1 % } }",
 };
 
-const scenario = (over: keyof typeof OVER, faults: readonly object[]) => `
+const scenario = (medium: keyof typeof MEDIA, faults: readonly object[]) => `
 title: Faults
 duration: 30 min
-nodes: { count: 8, gateways: 1${over === "radio" || over === "lora" ? ", placement: { kind: grid, spacing: 30 m, columns: 4 }" : ""} }
-${OVER[over]}
-sensor: { kind: vibration, every: ${over === "lora" ? "1 min" : "30 s"} }
+nodes: { count: 8, gateways: 1${medium === "radio" || medium === "lora" ? ", placement: { kind: grid, spacing: 30 m, columns: 4 }" : ""} }
+${MEDIA[medium]}
+sensor: { kind: vibration, every: ${medium === "lora" ? "1 min" : "30 s"} }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 protocols: { coap: { delta: 0 Hz }, deadband: { delta: 0 Hz, route: flood } }
 faults: ${JSON.stringify(faults)}`;
@@ -38,15 +46,15 @@ class Arrivals implements Observer {
     if (outcome === "received") this.all.push({ from: this.#names[from]!, to: this.#names[to]!, atUs });
   }
 
-  count(isCounted: (from: string, to: string) => boolean, fromMin: number, untilMin: number): number {
+  count(isCounted: (from: string, to: string) => boolean, { fromMin, untilMin }): number {
     const isInInterval = (atUs: number) => atUs >= fromMin * MIN && atUs < untilMin * MIN;
     return this.all.filter(({ from, to, atUs }) => isInInterval(atUs) && isCounted(from, to)).length;
   }
 }
 
-function simulate(over: keyof typeof OVER, faults: readonly object[]) {
+function simulate(medium: keyof typeof MEDIA, faults: readonly object[]) {
   const arrivals: { [protocol: string]: Arrivals } = {};
-  const result = runText(scenario(over, faults), [], {
+  const result = runText(scenario(medium, faults), [], {
     observers: (protocol, { world }) => {
       arrivals[protocol] = new Arrivals(world.nodes.map(({ name }) => name));
       return [arrivals[protocol]];
@@ -58,28 +66,28 @@ function simulate(over: keyof typeof OVER, faults: readonly object[]) {
 /** The share of frames that the gateway receives during the jam, over all protocols. */
 function receivedShareInJam({ arrivals }: ReturnType<typeof simulate>): number {
   const all = Object.values(arrivals);
-  const received = all.reduce((sum, of) => sum + of.count((_, to) => to === "gateway", 10, 20), 0);
+  const received = all.reduce((sum, log) => sum + log.count(toGateway, DURING), 0);
   const isMissed = ({ to, atUs }: { to: string; atUs: number }) =>
     to === "gateway" && atUs >= 10 * MIN && atUs < 20 * MIN;
   return received / (received + all.reduce((sum, { lost }) => sum + lost.filter(isMissed).length, 0));
 }
 
-describe.each(Object.keys(OVER) as (keyof typeof OVER)[])("over %s", (over) => {
+describe.each(Object.keys(MEDIA) as (keyof typeof MEDIA)[])("over %s", (medium) => {
   const jam = { kind: "jammed", who: ["gateway"], at: "10 min", for: "10 min" };
-  const jammed = simulate(over, [jam]);
+  const jammed = simulate(medium, [jam]);
 
   it("a jammed node receives nothing during the jam, but does before and after", () => {
     expect(receivedShareInJam(jammed)).toBe(0);
-    for (const of of Object.values(jammed.arrivals)) {
-      expect(of.count((_, to) => to === "gateway", 0, 10)).toBeGreaterThan(0);
-      expect(of.count((_, to) => to === "gateway", 20, 30)).toBeGreaterThan(0);
+    for (const log of Object.values(jammed.arrivals)) {
+      expect(log.count(toGateway, BEFORE)).toBeGreaterThan(0);
+      expect(log.count(toGateway, AFTER)).toBeGreaterThan(0);
     }
     expect(messages.find(jammed.result.warnings, "ineffectiveFaults")).toBeUndefined();
   });
 
-  it("a partial jam drops its share of frames, and jamming another node drops none (broken twin)", () => {
-    expect(receivedShareInJam(simulate(over, [{ ...jam, who: ["node-7"] }]))).toBeGreaterThan(0.95);
-    const part = receivedShareInJam(simulate(over, [{ ...jam, share: "40 %" }]));
+  it("a partial jam drops its share of frames, and jamming another node drops none", () => {
+    expect(receivedShareInJam(simulate(medium, [{ ...jam, who: ["node-7"] }]))).toBeGreaterThan(0.95);
+    const part = receivedShareInJam(simulate(medium, [{ ...jam, share: "40 %" }]));
     // About 60 % are received.
     expect(part).toBeGreaterThan(0.5);
     expect(part).toBeLessThan(0.7);
@@ -101,18 +109,18 @@ describe("a partition", () => {
     const names = result.faults![0]!.who;
     expect(names.filter(isLeft)).toEqual(names);
     const { deadband } = arrivals;
-    expect(deadband!.count(into, 10, 20) + deadband!.count(outOf, 10, 20)).toBe(0);
-    expect(deadband!.count(outOf, 0, 10)).toBeGreaterThan(0);
-    expect(deadband!.count(within, 10, 20)).toBeGreaterThan(0);
+    expect(deadband!.count(into, DURING) + deadband!.count(outOf, DURING)).toBe(0);
+    expect(deadband!.count(outOf, BEFORE)).toBeGreaterThan(0);
+    expect(deadband!.count(within, DURING)).toBeGreaterThan(0);
   });
 
   it("can be one-way, or limited to some peers", () => {
     const oneWay = partitioned({ way: "in" }).arrivals.deadband!;
-    expect(oneWay.count(into, 10, 20)).toBe(0);
-    expect(oneWay.count(outOf, 10, 20)).toBeGreaterThan(0);
+    expect(oneWay.count(into, DURING)).toBe(0);
+    expect(oneWay.count(outOf, DURING)).toBeGreaterThan(0);
     const fromOne = partitioned({ from: ["gateway"] }).arrivals.deadband!;
-    expect(fromOne.count((from, to) => from === "gateway" && isLeft(to), 10, 20)).toBe(0);
-    expect(fromOne.count(into, 10, 20)).toBeGreaterThan(0);
+    expect(fromOne.count((from, to) => from === "gateway" && isLeft(to), DURING)).toBe(0);
+    expect(fromOne.count(into, DURING)).toBeGreaterThan(0);
   });
 });
 
@@ -149,14 +157,14 @@ describe("random link faults", () => {
   });
 });
 
-describe.each(Object.keys(OVER) as (keyof typeof OVER)[])("a babbling node over %s", (over) => {
-  const babbling = simulate(over, [{ kind: "babbling", who: ["node-2"], at: "10 min", for: "30 s" }]);
-  const received = (from: number, until: number) =>
-    babbling.arrivals.coap!.count((from, to) => from === "node-2" && to === "gateway", from, until);
+describe.each(Object.keys(MEDIA) as (keyof typeof MEDIA)[])("a babbling node over %s", (medium) => {
+  const babbling = simulate(medium, [{ kind: "babbling", who: ["node-2"], at: "10 min", for: "30 s" }]);
+  const received = (period: typeof DURING) =>
+    babbling.arrivals.coap!.count((from, to) => from === "node-2" && to === "gateway", period);
 
   it("floods the channel during the fault, and sends normally afterwards", () => {
-    expect(received(10, 10.5)).toBeGreaterThan(3 * received(10.5, 11));
-    expect(received(12, 30)).toBeGreaterThan(0);
+    expect(received({ fromMin: 10, untilMin: 10.5 })).toBeGreaterThan(3 * received({ fromMin: 10.5, untilMin: 11 }));
+    expect(received({ fromMin: 12, untilMin: 30 })).toBeGreaterThan(0);
     expect(messages.find(babbling.result.warnings, "ineffectiveFaults")).toBeUndefined();
   });
 });

@@ -1,3 +1,5 @@
+// Injected node faults (sensor errors, wrong clocks, duplicated or delayed frames) on a line of six sensors, compared with the run
+// without faults (`faultless`). The sensors' episodes are the events to detect. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
 import { runText } from "../../support/scenarios.ts";
@@ -24,7 +26,7 @@ class DeliveryLog implements Observer {
     this.all.push({ origin, value, stampMs, atUs });
   }
 
-  of(name: string, fromMin: number, untilMin: number) {
+  of(name: string, { fromMin, untilMin }) {
     return this.all.filter(({ origin, atUs }) => origin === name && atUs >= fromMin * MIN && atUs < untilMin * MIN);
   }
 }
@@ -40,47 +42,47 @@ function simulate(faults: readonly object[], change = (text: string) => text) {
   return { deliveries, result, digests: Object.values(result.protocols).map(({ digest }) => digest) };
 }
 
-const plain = simulate([]);
+const faultless = simulate([]);
 const PROTOCOLS = ["mqtt", "deadband", "resonance"] as const;
-const metricsOf = ({ result }: typeof plain, protocol: string) => result.protocols[protocol]!.metrics;
+const metricsOf = ({ result }: typeof faultless, protocol: string) => result.protocols[protocol]!.metrics;
 
 describe("a faulty sensor", () => {
   const stuck = simulate([{ kind: "sensor-stuck", at: "1 min" }]);
-  const off = simulate([{ kind: "sensor-drift", at: "5 min", for: "20 min", offset: "8 °C", within: "10 min" }]);
+  const drifting = simulate([{ kind: "sensor-drift", at: "5 min", for: "20 min", offset: "8 °C", within: "10 min" }]);
 
   it.each(PROTOCOLS)("misses all ground-truth events if it is stuck: %s", (protocol) => {
-    expect(metricsOf(plain, protocol).missedEvents).toBe(0);
+    expect(metricsOf(faultless, protocol).missedEvents).toBe(0);
     expect(metricsOf(stuck, protocol).missedEvents).toBe(metricsOf(stuck, protocol).trueEvents);
-    expect(metricsOf(stuck, protocol).trueEvents).toBe(metricsOf(plain, protocol).trueEvents);
+    expect(metricsOf(stuck, protocol).trueEvents).toBe(metricsOf(faultless, protocol).trueEvents);
   });
 
   it.each(PROTOCOLS)("raises false alarms if it drifts: %s", (protocol) => {
-    expect(metricsOf(plain, protocol).falseAlarms).toBe(0);
-    expect(metricsOf(off, protocol).falseAlarms).toBeGreaterThan(0);
+    expect(metricsOf(faultless, protocol).falseAlarms).toBe(0);
+    expect(metricsOf(drifting, protocol).falseAlarms).toBeGreaterThan(0);
   });
 
   it("drifts linearly to its offset, and is correct again after the fault", () => {
-    const medianOf = (deliveries: DeliveryLog, from: number, until: number) => {
-      const values = deliveries.of("node-1", from, until).map(({ value }) => value);
+    const medianOf = (deliveries: DeliveryLog, period) => {
+      const values = deliveries.of("node-1", period).map(({ value }) => value);
       return values.sort((a, b) => a - b)[Math.floor(values.length / 2)]!;
     };
-    const gap = (from: number, until: number) =>
-      medianOf(off.deliveries.mqtt!, from, until) - medianOf(plain.deliveries.mqtt!, from, until);
-    // Arguments are minutes. The offset grows from 0 at 5 min to 8 °C at 15 min, and ends at 25 min.
-    expect(gap(0, 5)).toBe(0);
-    expect(gap(9.5, 10.5)).toBeGreaterThan(3);
-    expect(gap(9.5, 10.5)).toBeLessThan(5);
-    expect(gap(16, 25)).toBeCloseTo(8, 0);
-    expect(gap(26, 30)).toBe(0);
+    const offsetIn = (period) =>
+      medianOf(drifting.deliveries.mqtt!, period) - medianOf(faultless.deliveries.mqtt!, period);
+    // The offset grows from 0 at 5 min to 8 °C at 15 min, and ends at 25 min.
+    expect(offsetIn({ fromMin: 0, untilMin: 5 })).toBe(0);
+    expect(offsetIn({ fromMin: 9.5, untilMin: 10.5 })).toBeGreaterThan(3);
+    expect(offsetIn({ fromMin: 9.5, untilMin: 10.5 })).toBeLessThan(5);
+    expect(offsetIn({ fromMin: 16, untilMin: 25 })).toBeCloseTo(8, 0);
+    expect(offsetIn({ fromMin: 26, untilMin: 30 })).toBe(0);
   });
 
   it("adds noise that does not change if the fault also covers another node", () => {
     const noisy = { kind: "sensor-noise", who: ["node-1"], at: "5 min", noise: "2 °C" };
     const valuesOf = (faults: readonly object[]) =>
       simulate(faults)
-        .deliveries.mqtt!.of("node-1", 6, 30)
-        .map((t) => t.value);
-    const correct = plain.deliveries.mqtt!.of("node-1", 6, 30).map(({ value }) => value);
+        .deliveries.mqtt!.of("node-1", { fromMin: 6, untilMin: 30 })
+        .map(({ value }) => value);
+    const correct = faultless.deliveries.mqtt!.of("node-1", { fromMin: 6, untilMin: 30 }).map(({ value }) => value);
     const wrong = valuesOf([noisy]);
     const spread = Math.sqrt(wrong.reduce((sum, value, i) => sum + (value - correct[i]!) ** 2, 0) / wrong.length);
     expect(spread).toBeGreaterThan(1.5);
@@ -92,14 +94,14 @@ describe("a faulty sensor", () => {
 describe("a faulty clock", () => {
   it("shifts timestamps, and messages are still delivered in order after it is reset", () => {
     const { deliveries } = simulate([{ kind: "clock", who: ["node-2"], at: "10 min", for: "10 min", ahead: "1 h" }]);
-    const gaps = (from: number, until: number) => {
-      const correct = plain.deliveries.mqtt!.of("node-2", from, until);
-      return deliveries.mqtt!.of("node-2", from, until).map(({ stampMs }, i) => stampMs - correct[i]!.stampMs);
+    const shiftsMsIn = (period) => {
+      const correct = faultless.deliveries.mqtt!.of("node-2", period);
+      return deliveries.mqtt!.of("node-2", period).map(({ stampMs }, i) => stampMs - correct[i]!.stampMs);
     };
-    expect(new Set(gaps(0, 10))).toEqual(new Set([0]));
-    expect(new Set(gaps(10.5, 20))).toEqual(new Set([3_600_000]));
-    const after = deliveries.mqtt!.of("node-2", 20.5, 30).map(({ stampMs }) => stampMs);
-    expect(after).toHaveLength(plain.deliveries.mqtt!.of("node-2", 20.5, 30).length);
+    expect(new Set(shiftsMsIn({ fromMin: 0, untilMin: 10 }))).toEqual(new Set([0]));
+    expect(new Set(shiftsMsIn({ fromMin: 10.5, untilMin: 20 }))).toEqual(new Set([3_600_000]));
+    const after = deliveries.mqtt!.of("node-2", { fromMin: 20.5, untilMin: 30 }).map(({ stampMs }) => stampMs);
+    expect(after).toHaveLength(faultless.deliveries.mqtt!.of("node-2", { fromMin: 20.5, untilMin: 30 }).length);
     expect(after).toEqual([...new Set(after)].sort((a, b) => a - b));
   });
 });
@@ -129,17 +131,17 @@ describe("duplicated and delayed frames", () => {
   it("show up as duplicates and as latency", () => {
     const twice = simulate([{ kind: "duplicated", who: "gateways", at: "0 s" }]);
     const late = simulate([{ kind: "delayed", who: "gateways", at: "0 s", by: "5 s", share: "50 %" }]);
-    expect(metricsOf(plain, "deadband").duplicates).toBe(0);
+    expect(metricsOf(faultless, "deadband").duplicates).toBe(0);
     expect(metricsOf(twice, "deadband").duplicates).toBeGreaterThan(0);
-    expect(metricsOf(twice, "deadband").deliveryRatio).toBe(metricsOf(plain, "deadband").deliveryRatio);
-    expect(metricsOf(plain, "deadband").latencyS!.max).toBeLessThan(1);
+    expect(metricsOf(twice, "deadband").deliveryRatio).toBe(metricsOf(faultless, "deadband").deliveryRatio);
+    expect(metricsOf(faultless, "deadband").latencyS!.max).toBeLessThan(1);
     expect(metricsOf(late, "deadband").latencyS!.max).toBeGreaterThan(5);
     // Only a share of the frames is delayed, so the mean stays well below the delay.
     expect(metricsOf(late, "deadband").latencyS!.mean).toBeLessThan(4);
   });
 });
 
-it("random node faults replay identically from the result's fault list, and ineffective ones are reported", () => {
+it("random node faults replay identically from the result's fault list", () => {
   const randomFaults = [
     { kind: "sensor-noise", pick: 2, every: "5 min", for: "3 min", noise: "3 °C" },
     { kind: "sensor-drift", pick: 1, every: "4 min", gain: 1.1, offset: "-2 °C" },
@@ -152,6 +154,9 @@ it("random node faults replay identically from the result's fault list, and inef
   const replayed = simulate(result.faults!);
   expect(replayed.result.faults).toEqual(result.faults);
   expect(replayed.digests).toEqual(digests);
+});
+
+it("a fault without effect, a stuck sensor at a gateway that has none, is reported", () => {
   const { warnings } = simulate([{ kind: "sensor-stuck", who: "gateways", at: "1 min" }]).result;
   expect(messages.find(warnings, "ineffectiveFaults")).toEqual({ count: "1", total: "1", noun: "fault" });
   expect(warnings.join()).toMatch(/gateway \w+ 1 min/);

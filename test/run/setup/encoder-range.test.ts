@@ -1,3 +1,4 @@
+// An encoder maps readings within its `range` to vectors. Before a run, a subset of the sensors' samples is compared with that range.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -10,6 +11,7 @@ import { setupErrorOf } from "../setup-errors.ts";
 const PATH = ["encoder", "range"];
 const outOfRange = (warnings: readonly string[]) =>
   warnings.flatMap((text) => messages.find(text, "outsideEncoderRange") ?? []);
+/** A node whose sensor takes these values, one per microsecond. */
 
 function nodeOf(values: readonly number[], bootUs = 0): NodeSpec {
   const count = values.length;
@@ -28,18 +30,18 @@ describe("the sampled values", () => {
   it("are an evenly strided subset of all samples taken after boot", () => {
     const nodes = fc.array(fc.record({ count: fc.nat(30), bootUs: fc.nat(35) }), { maxLength: 6 });
     fc.assert(
-      fc.property(nodes, fc.integer({ min: 1, max: 60 }), (shapes, most) => {
+      fc.property(nodes, fc.integer({ min: 1, max: 60 }), (shapes, maxValues) => {
         const all: number[] = [];
         const specs = shapes.map(({ count, bootUs }, n) => {
           const values = Array.from({ length: count }, (_, k) => 100 * n + k);
           all.push(...values.slice(bootUs));
           return nodeOf(values, bootUs);
         });
-        const step = Math.max(1, Math.ceil(all.length / most));
-        const { values, isComplete } = sampledValues(specs, most);
+        const step = Math.max(1, Math.ceil(all.length / maxValues));
+        const { values, isComplete } = sampledValues(specs, maxValues);
         expect([...values]).toEqual(all.filter((_, i) => i % step === 0));
-        expect(values.length).toBeLessThanOrEqual(most);
-        expect(isComplete).toBe(all.length <= most);
+        expect(values.length).toBeLessThanOrEqual(maxValues);
+        expect(isComplete).toBe(all.length <= maxValues);
       }),
       { numRuns: 200 },
     );
@@ -47,7 +49,10 @@ describe("the sampled values", () => {
 });
 
 describe("the warning about samples outside the encoder's range", () => {
-  const sampled = (values: readonly number[], isComplete = true) => ({ values: Float64Array.from(values), isComplete });
+  const sampled = (values: readonly number[], { isComplete = true } = {}) => ({
+    values: Float64Array.from(values),
+    isComplete,
+  });
   const inside = (count: number) => new Array<number>(count).fill(25);
   const setting = { range: [20, 30], path: PATH, unit: "°C" } as const;
 
@@ -65,7 +70,7 @@ describe("the warning about samples outside the encoder's range", () => {
   it("names the protocol, marks the share as an estimate, and never rounds up to 100 %", () => {
     const values = [25, ...new Array<number>(9999).fill(40)];
     const own = { range: [20, 30], path: ["protocols", "fine", "encoder", "range"], unit: undefined } as const;
-    const warnings = rangeWarnings(sampled(values, false), own);
+    const warnings = rangeWarnings(sampled(values, { isComplete: false }), own);
     expect(outOfRange(warnings)).toEqual([{ percent: "99.9", span: "25 … 40", range: "20 … 30" }]);
     expect(warnings).toEqual([expect.stringMatching(/^fine: about /)]);
   });
@@ -87,10 +92,10 @@ sensor: { kind: vibration, every: 1 s, baseline: 50 Hz, noise: 2 Hz, probability
 encoder: { kind: level-hdc, range: ${range} }
 protocols: ${protocols}
 `;
-  const two = "{ resonance: { threshold: 0.1 }, again: { kind: resonance, threshold: 0.2 } }";
+  const twoWithEncoder = "{ resonance: { threshold: 0.1 }, again: { kind: resonance, threshold: 0.2 } }";
 
   it("gets one warning, however many protocols share the encoder", () => {
-    expect(outOfRange(runText(scenario("[50 Hz, 80 Hz]", two)).warnings)).toEqual([
+    expect(outOfRange(runText(scenario("[50 Hz, 80 Hz]", twoWithEncoder)).warnings)).toEqual([
       {
         percent: expect.stringMatching(/^\d\d$/),
         span: expect.stringMatching(/^48\.\d+ … 51\.\d+ Hz$/),
@@ -100,10 +105,10 @@ protocols: ${protocols}
   });
 
   it("is rejected if no sample is in range, but only if a protocol uses the encoder", () => {
-    expect(() => runText(scenario("[60 Hz, 80 Hz]", two))).toThrow(/^encoder\.range: .*60 … 80 Hz/);
+    expect(() => runText(scenario("[60 Hz, 80 Hz]", twoWithEncoder))).toThrow(/^encoder\.range: .*60 … 80 Hz/);
     const own = `{ send-all: , r: { kind: resonance, threshold: 0.1, encoder: { kind: level-hdc, range: [1 Hz, 2 Hz] } } }`;
     expect(() => runText(scenario("[60 Hz, 80 Hz]", own))).toThrow(/^protocols\.r\.encoder\.range: found/);
     expect(runText(scenario("[60 Hz, 80 Hz]", "{ send-all: }")).warnings).toEqual([expect.stringMatching(/^encoder /)]);
-    expect(runText(scenario("[20 Hz, 80 Hz]", two)).warnings).toEqual([]);
+    expect(runText(scenario("[20 Hz, 80 Hz]", twoWithEncoder)).warnings).toEqual([]);
   });
 });

@@ -1,7 +1,9 @@
+// A fault's start (`at`) may be a date, which is resolved to the time since the start of the run.
 import { expect, it } from "vitest";
 import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
+/** A reading every half hour of 14 December 2026. */
 const LOG = [
   "timestamp,value",
   ...Array.from(

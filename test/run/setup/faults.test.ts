@@ -1,9 +1,11 @@
+// Injected outages on a grid of eight sensors. A fault's default kind is `down`; `at` gives its start, `every` a random recurrence,
+// `for` its duration, and `pick` a number of random nodes. A digest is a hash of all events of one protocol's run.
 import { describe, expect, it } from "vitest";
 import { FrameTimes } from "../../support/frame-times.ts";
 import { runText } from "../../support/scenarios.ts";
 import { messages } from "../../wording/run.ts";
 
-const US = 1e6;
+const MINUTE_US = 60e6;
 const MQTT_ALONE = "protocols={ mqtt: }";
 /** Enough for faults that begin after a minute and last for one. */
 const SHORT = ["duration=3 min"];
@@ -39,11 +41,12 @@ describe("a node that is down", () => {
   ]);
 
   it.each(["mqtt", "coap", "deadband", "resonance"])("sends nothing until it boots again: %s", (protocol) => {
-    const { between } = frames[protocol]!;
-    expect(between("node-3", 10 * 60 * US, 15 * 60 * US)).toBe(0);
-    expect(between("node-3", 0, 10 * 60 * US)).toBeGreaterThan(0);
-    expect(between("node-3", 15 * 60 * US, 30 * 60 * US)).toBeGreaterThan(0);
-    expect(between("node-5", 20 * 60 * US, 30 * 60 * US)).toBe(0);
+    const framesSent = (node: string, { fromMin, untilMin }) =>
+      frames[protocol]!.between(node, fromMin * MINUTE_US, untilMin * MINUTE_US);
+    expect(framesSent("node-3", { fromMin: 10, untilMin: 15 })).toBe(0);
+    expect(framesSent("node-3", { fromMin: 0, untilMin: 10 })).toBeGreaterThan(0);
+    expect(framesSent("node-3", { fromMin: 15, untilMin: 30 })).toBeGreaterThan(0);
+    expect(framesSent("node-5", { fromMin: 20, untilMin: 30 })).toBe(0);
     // Eight nodes for 30 min, less outages of 5 and 10 min, with 1 min of margin.
     expect(result.protocols[protocol]!.metrics.aliveS).toBeLessThan(8 * 30 * 60 - 14 * 60);
   });
@@ -111,6 +114,10 @@ it("counts a fault as effective if it delays a boot or prolongs an outage, but n
   expect(ineffectiveWarnings([{ who, at: "0 s", for: "5 min" }])).toEqual([]);
   expect(ineffectiveWarnings([{ who: "gateways", at: "0 s" }])).toEqual([]);
   expect(ineffectiveWarnings([5, 8].map((at) => ({ who, at: `${at} min`, for: "5 min" })))).toEqual([]);
-  const within = [5, 2, 1].map((lasts, i) => ({ who, at: `${5 + i} min`, for: `${lasts} min` }));
+  const within = [
+    { who, at: "5 min", for: "5 min" },
+    { who, at: "6 min", for: "2 min" },
+    { who, at: "7 min", for: "1 min" },
+  ];
   expect(messages.find(ineffectiveWarnings(within), "ineffectiveFaults")).toMatchObject({ count: "2", total: "3" });
 });

@@ -33,9 +33,9 @@ function simulate(faults: readonly object[], nodes = LINE) {
       return [{ delivered: (_, name, _ms, _value, _hops, atUs) => all.push({ name, atMin: atUs / MIN }) }];
     },
   });
-  const between = (protocol: string, fromMin: number, untilMin: number) =>
+  const nodesHeard = (protocol: string, { fromMin, untilMin }) =>
     new Set(received[protocol]!.filter(({ atMin }) => atMin >= fromMin && atMin < untilMin).map(({ name }) => name));
-  return { result, between, protocols: Object.keys(received) };
+  return { result, nodesHeard, protocols: Object.keys(received) };
 }
 
 describe("a node that is added", () => {
@@ -44,8 +44,8 @@ describe("a node that is added", () => {
 
   it("sends nothing, uses no energy and misses no events before it joins", () => {
     for (const protocol of later.protocols) {
-      expect([...later.between(protocol, 0, 20)]).not.toContain("node-5");
-      expect([...later.between(protocol, 23, 40)]).toContain("node-5");
+      expect([...later.nodesHeard(protocol, { fromMin: 0, untilMin: 20 })]).not.toContain("node-5");
+      expect([...later.nodesHeard(protocol, { fromMin: 23, untilMin: 40 })]).toContain("node-5");
       const [before, after] = [plain, later].map(({ result }) => result.protocols[protocol]!.metrics);
       expect(after!.trueEvents).toBeLessThan(before!.trueEvents);
       expect(after!.missedEvents).toBe(before!.missedEvents);
@@ -55,14 +55,13 @@ describe("a node that is added", () => {
   });
 
   it("relays once it has joined, and nodes with an alternative route use that until then", () => {
-    const { between, protocols } = simulate([{ kind: "added", who: ["node-14", "node-17"], at: "20 min" }], FIELD);
+    const { nodesHeard, protocols } = simulate([{ kind: "added", who: ["node-14", "node-17"], at: "20 min" }], FIELD);
     const all = Array.from({ length: 24 }, (_, i) => `node-${i + 1}`);
-    const without = (protocol: string, fromMin: number, untilMin: number) =>
-      all.filter((name) => !between(protocol, fromMin, untilMin).has(name));
+    const unheard = (protocol: string, period) => all.filter((name) => !nodesHeard(protocol, period).has(name));
     // Resonance may suppress all of a node's samples for a while.
     for (const protocol of protocols.filter((name) => name !== "resonance")) {
-      expect(without(protocol, 0, 20)).toEqual(["node-14", "node-17", "node-20", "node-21"]);
-      expect(without(protocol, 20, 40)).toEqual([]);
+      expect(unheard(protocol, { fromMin: 0, untilMin: 20 })).toEqual(["node-14", "node-17", "node-20", "node-21"]);
+      expect(unheard(protocol, { fromMin: 20, untilMin: 40 })).toEqual([]);
     }
   });
 });

@@ -1,3 +1,5 @@
+// With `audience.hops`, a node subscribes only to the nodes within that many hops. `findNearbySubscriptions(graph, members, hops)`
+// lists these pairs; `members` holds each node's own index if it subscribes, and −1 if not.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
@@ -25,14 +27,14 @@ describe("subscriptions within a number of hops", () => {
     const vertex = fc.nat(7);
     const inputs = [fc.array(fc.tuple(vertex, vertex)), fc.array(vertex), fc.integer({ min: 1, max: 8 })] as const;
     fc.assert(
-      fc.property(...inputs, (edges, others, hops) => {
+      fc.property(...inputs, (edges, nonSubscribers, hops) => {
         const graph = graphOf(8, edges);
         const all = [...graph.neighbours.keys()];
         const distance = all.map((a) => all.map((b) => (graph.neighbours[a].includes(b) ? 1 : Infinity)));
         for (const via of all)
           for (const a of all)
             for (const b of all) distance[a][b] = Math.min(distance[a][b], distance[a][via] + distance[via][b]);
-        const members = everyone(8).map((node) => (others.includes(node) ? -1 : node));
+        const members = everyone(8).map((node) => (nonSubscribers.includes(node) ? -1 : node));
         const wants = (a, b) => a !== b && members[a] >= 0 && distance[a][b] <= hops;
         const { originsOf, subscribersOf } = findNearbySubscriptions(graph, members, hops);
         expect(originsOf.map((list) => [...list])).toEqual(all.map((a) => all.filter((b) => wants(a, b))));
@@ -42,23 +44,29 @@ describe("subscriptions within a number of hops", () => {
   });
 
   it("are rejected above the limit on pairs", () => {
-    // A line of five has 8 ordered pairs within one hop; the last argument is the limit.
-    expect(() => findNearbySubscriptions(line(5), everyone(5), 1, 8)).not.toThrow();
-    expect(() => findNearbySubscriptions(line(5), everyone(5), 1, 7)).toThrow(SetupError);
+    // A line of five has 8 ordered pairs within one hop.
+    const find = ({ hops, maxPairs }) => findNearbySubscriptions(line(5), everyone(5), hops, maxPairs);
+    expect(() => find({ hops: 1, maxPairs: 8 })).not.toThrow();
+    expect(() => find({ hops: 1, maxPairs: 7 })).toThrow(SetupError);
   });
 
   it("use the evaluation budget only for subscribed pairs", () => {
     const nodes = Array.from({ length: 1000 }, (_, i) => ({ name: `n${i}`, samples: 99 }));
-    const nearby = findNearbySubscriptions(line(1000), everyone(1000), 3);
+    const hops = 3;
+    const nearby = findNearbySubscriptions(line(1000), everyone(1000), hops);
+    const select = ({ budget, subscriptions = undefined }) =>
+      selectSubscribers(everyone(1000), nodes, "s", budget, subscriptions);
     // `slots` counts the evaluated subscribers. Each costs 100 comparisons per node that it subscribes to: all 1000, or at most 6.
-    expect(selectSubscribers(everyone(1000), nodes, "s", 600_000).slots).toBe(6);
-    const evaluated = selectSubscribers(everyone(1000), nodes, "s", 600_000, nearby);
+    expect(select({ budget: 600_000 }).slots).toBe(6);
+    const evaluated = select({ budget: 600_000, subscriptions: nearby });
     expect(evaluated.slots).toBe(1000);
+    // Ordered pairs that are one, two and three hops apart.
     expect(evaluated.nearbySlots.flat()).toHaveLength(2 * (999 + 998 + 997));
-    expect(selectSubscribers(everyone(1000), nodes, "s", 6000, nearby).slots).toBe(10);
+    expect(select({ budget: 6000, subscriptions: nearby }).slots).toBe(10);
   });
 });
 
+/** Eight nodes in a line, each of which floods 30 samples. */
 const SCENARIO = `
 title: nearby
 seed: nearby
@@ -119,7 +127,8 @@ describe("a run with audience.hops", () => {
       const observers = () => [{ delivered: (node, origin) => delivered.add(`${node} ${origin}`) }];
       const { metrics } = runText(SCENARIO, set, { observers }).protocols.p;
       // The gateway, in the middle of the line, gets the messages of all eight. Its neighbours are two hops apart.
-      expect(delivered.size).toBe(8 + 2 * 2 * (3 + 2) + 2);
+      const [toGateway, pairsOnOneSide, pairsAcrossGateway] = [8, 2 * (3 + 2), 2];
+      expect(delivered.size).toBe(toGateway + 2 * pairsOnOneSide + pairsAcrossGateway);
       expect(metrics.settledDeliveryRatio).toBeGreaterThan(0.97);
     },
   );

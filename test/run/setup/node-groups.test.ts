@@ -1,4 +1,5 @@
-/** Node groups with different hardware: membership, overrides, and the absence of side effects. */
+// `nodes.groups` gives some nodes other hardware: board, battery, or peripherals (`draws`). The network is a line of four sensors
+// with the gateway in the middle. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
@@ -28,12 +29,16 @@ sensor: { kind: vibration, every: 1 min }
 protocols: { send-all: }
 ${more}`);
 const built = (deployment: Deployment) => build(scenario(deployment), () => "");
-/** Each sensing node as [name, board, battery capacity in C (3.6 per mAh), peripheral current in A], sorted by name. */
-const hardwareOf = (deployment: Deployment) =>
-  built(deployment)
-    .world.nodes.filter(({ isGateway }) => !isGateway)
-    .map(({ name, board, battery, parts }) => [name, board.name, battery?.capacityC, parts?.[0]?.steadyA])
-    .toSorted();
+/** The hardware of each sensor, by name. A battery holds 3.6 C per mAh. */
+function hardwareOf(deployment: Deployment) {
+  const sensors = built(deployment).world.nodes.filter(({ isGateway }) => !isGateway);
+  return Object.fromEntries(
+    sensors.map(({ name, board, battery, parts }) => [
+      name,
+      { board: board.name, capacityC: battery?.capacityC, drawsA: parts?.[0]?.steadyA },
+    ]),
+  );
+}
 const outcome = (deployment: Deployment) => {
   const { digest, metrics } = run(scenario(deployment), () => "").result.protocols["send-all"]!;
   return { digest, metrics };
@@ -55,7 +60,7 @@ describe("nodes.groups", () => {
       expect(outcome({ ...place, groups: `[{ who: leaves, ${same} }, { who: relays, draws: [0.1 mA] }]` })).toEqual(
         plain,
       );
-      // Broken twin: one different current is detected.
+      // Control: one different current does change the outcome.
       expect(outcome({ ...place, groups: `[{ who: leaves, ${same.replace("0.1", "0.2")} }]` })).not.toEqual(plain);
     }
   });
@@ -63,20 +68,16 @@ describe("nodes.groups", () => {
   it("apply to relays and leaves, and later entries override them for single nodes", () => {
     const groups =
       "[{ who: relays, board: telosb }, { who: leaves, battery: { kind: kibam, capacity: 1000 mAh }, draws: [] }, { who: [node-4], battery: { capacity: 500 mAh } }]";
-    const expected = [
-      ["node-1", NRF, 3600, undefined],
-      ["node-2", TELOS, 7200, 1e-4],
-      ["node-3", TELOS, 7200, 1e-4],
-      ["node-4", NRF, 1800, undefined],
-    ];
+    const expected = {
+      "node-1": { board: NRF, capacityC: 3600, drawsA: undefined },
+      "node-2": { board: TELOS, capacityC: 7200, drawsA: 1e-4 },
+      "node-3": { board: TELOS, capacityC: 7200, drawsA: 1e-4 },
+      "node-4": { board: NRF, capacityC: 1800, drawsA: undefined },
+    };
     expect(hardwareOf({ groups })).toEqual(expected);
     expect(hardwareOf({ groups, network: RADIO, nodes: `${COMMON}, ${LINE}` })).toEqual(expected);
-    const onMains = expected.map(([name, board, charge, parts]) => [
-      name,
-      board,
-      board === NRF ? charge : undefined,
-      parts,
-    ]);
+    const mainsRelay = { board: TELOS, capacityC: undefined, drawsA: 1e-4 };
+    const onMains = { ...expected, "node-2": mainsRelay, "node-3": mainsRelay };
     expect(hardwareOf({ groups, nodes: `${COMMON}, mains: relays` })).toEqual(onMains);
   });
 
@@ -103,16 +104,18 @@ describe("nodes.groups", () => {
   });
 
   it.each([
-    ["[{ who: [nod-1], draws: [] }]", "", 'nodes.groups.0.who.0: found no node "nod-1"'],
-    ["[{ who: [gateway], draws: [] }]", "", "nodes.groups.0.who: found gateway"],
-    ["[{ who: [node-1], board: t-beam }]", RADIO, "nodes.groups.0.board: found t-beam"],
-    ["[{ who: leaves }, { who: relays, battery: linear }]", "mains", /^nodes\.groups\.1\.battery: .*node-2/],
-    ["[{ who: [node-1], currents: { cpu: 1 uA } }]", "", "nodes.groups.0.currents:"],
-    ["[{ who: [node-1], draws: [{ sample: 1 mA }] }]", "", "nodes.groups.0.draws.0.for: found nothing"],
-  ])("are rejected if invalid: %s", (groups, where, message) => {
-    const place =
-      where === RADIO ? { network: RADIO, nodes: LINE } : where === "mains" ? { nodes: "mains: relays" } : {};
-    expect(() => built({ ...place, groups })).toThrow(message);
+    ["[{ who: [nod-1], draws: [] }]", {}, 'nodes.groups.0.who.0: found no node "nod-1"'],
+    ["[{ who: [gateway], draws: [] }]", {}, "nodes.groups.0.who: found gateway"],
+    ["[{ who: [node-1], board: t-beam }]", { network: RADIO, nodes: LINE }, "nodes.groups.0.board: found t-beam"],
+    [
+      "[{ who: leaves }, { who: relays, battery: linear }]",
+      { nodes: "mains: relays" },
+      /^nodes\.groups\.1\.battery: .*node-2/,
+    ],
+    ["[{ who: [node-1], currents: { cpu: 1 uA } }]", {}, "nodes.groups.0.currents:"],
+    ["[{ who: [node-1], draws: [{ sample: 1 mA }] }]", {}, "nodes.groups.0.draws.0.for: found nothing"],
+  ])("are rejected if invalid: %s", (groups, deployment, message) => {
+    expect(() => built({ ...deployment, groups })).toThrow(message);
   });
 
   it("get a warning if a group is empty with this seed", () => {

@@ -1,3 +1,5 @@
+// Settings that name nodes are validated against the network, here one with the nodes tower, hill, church and school.
+// `ifKind(kind, row)` includes a row only if the add-on that provides that protocol is installed.
 import { describe, expect, it } from "vitest";
 import { build } from "../../../src/run/setup/build.ts";
 import { requireNode } from "../../../src/run/setup/node-names.ts";

@@ -1,4 +1,5 @@
-/** Mains-powered nodes: which they are, that only they relay, and that battery metrics exclude them. */
+// Node roles: mains-powered nodes (`nodes.mains`), battery-powered relays (`nodes.relays`) and leaves, which relay nothing.
+// The network is a line of four sensors with the gateway in the middle. A digest is a hash of all events of a run.
 
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
@@ -34,7 +35,7 @@ audience: ${audience}
 protocols: ${protocols}
 `);
 const built = (deployment: Deployment) => build(scenario(deployment), () => "");
-const powered = (deployment: Deployment) =>
+const mainsPoweredNodes = (deployment: Deployment) =>
   built(deployment)
     .world.nodes.filter(({ battery }) => battery === undefined)
     .map(({ name }) => name);
@@ -45,7 +46,7 @@ describe("nodes.mains", () => {
     ["relays", ["node-2", "gateway", "node-3"]],
     ["[node-2, node-3, node-4]", ["node-2", "gateway", "node-3", "node-4"]],
   ])("%s: these have no battery", (mains, names) => {
-    expect(powered({ nodes: `mains: ${mains}` })).toEqual(names);
+    expect(mainsPoweredNodes({ nodes: `mains: ${mains}` })).toEqual(names);
   });
 
   it("changes nothing if it is none", () => {
@@ -56,12 +57,9 @@ describe("nodes.mains", () => {
   });
 
   it("boots relays before their leaves", () => {
-    const booted = built({ nodes: "mains: relays" }).world.nodes.map(({ isLeaf = false, bootUs }) => [
-      isLeaf,
-      bootUs > 0,
-    ]);
-    for (const [isLeaf, isLater] of booted) expect(isLater).toBe(isLeaf);
-    expect(new Set(booted.map(String)).size).toBe(2);
+    const { nodes } = built({ nodes: "mains: relays" }).world;
+    for (const { isLeaf = false, bootUs } of nodes) expect(bootUs > 0).toBe(isLeaf);
+    expect(new Set(nodes.map(({ isLeaf = false }) => isLeaf))).toEqual(new Set([true, false]));
   });
 
   it("states the number of mains-powered nodes among the assumptions", () => {
@@ -142,24 +140,27 @@ describe("MAC modes with mains-powered relays", () => {
   const listening = (radio: string) => {
     const { nodes, medium } = built(radios(radio)).world;
     if (medium.kind !== "ieee802154") throw new Error("another radio");
-    return nodes.map(({ name }, node) => `${name} ${medium.listening[node].kind}`).toSorted();
+    return Object.fromEntries(nodes.map(({ name }, node) => [name, medium.listening[node].kind]));
   };
 
   it("are always-on for mains-powered nodes, and sleepy-leaf for others by default", () => {
-    const [one, two] = ["node-2", "node-3"].map((name) => `${name} always-on`);
-    expect(listening("")).toEqual(["gateway always-on", "node-1 sleepy-leaf", one, two, "node-4 sleepy-leaf"]);
-    expect(listening(", leaves: csl")).toEqual(["gateway always-on", "node-1 csl", one, two, "node-4 csl"]);
-    expect(listening(", leaves: always-on")).toContain("node-1 always-on");
-    expect(listening(", leaves: { pollInterval: 30 s }")).toContain("node-1 sleepy-leaf");
+    const onMains = { gateway: "always-on", "node-2": "always-on", "node-3": "always-on" };
+    expect(listening("")).toEqual({ ...onMains, "node-1": "sleepy-leaf", "node-4": "sleepy-leaf" });
+    expect(listening(", leaves: csl")).toEqual({ ...onMains, "node-1": "csl", "node-4": "csl" });
+    expect(listening(", leaves: always-on")["node-1"]).toBe("always-on");
+    expect(listening(", leaves: { pollInterval: 30 s }")["node-1"]).toBe("sleepy-leaf");
   });
 
   it("get a warning if battery-powered relays are always on while leaves sleep", () => {
-    const warningsWith = (radio: string, mains: string) => built(radios(radio, mains)).warnings.join("\n");
+    const warningsWith = (radio: string, { mains }) => built(radios(radio, mains)).warnings.join("\n");
     const thread = ", listening: always-on, leaves: csl";
-    expect(messages.find(warningsWith(thread, "none"), "relaysAlwaysOn")).toEqual({ count: "2", total: "4" });
-    expect(warningsWith(thread, "relays")).toBe("");
-    expect(warningsWith(", listening: always-on", "none")).toBe("");
-    expect(warningsWith(", ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf", "none")).toBe("");
+    expect(messages.find(warningsWith(thread, { mains: "none" }), "relaysAlwaysOn")).toEqual({
+      count: "2",
+      total: "4",
+    });
+    expect(warningsWith(thread, { mains: "relays" })).toBe("");
+    expect(warningsWith(", listening: always-on", { mains: "none" })).toBe("");
+    expect(warningsWith(", ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf", { mains: "none" })).toBe("");
   });
 
   it("are rejected if mains-powered relays would sleep, with a remedy", () => {
@@ -192,12 +193,12 @@ describe("a leaf in a network with mains-powered relays", () => {
     ...ifKind("meshtastic", "{ meshtastic: { report: { interval: 1 min } } }"),
     ...ifKind("meshcore", "{ meshcore: { repeaters: 100 %, to: channel, report: { interval: 1 min } } }"),
   ])("does not forward floods, unlike the same node in an all-battery network: %s", (protocols) => {
-    const own = (mains: string) => {
+    const framesSent = (mains: string) => {
       const { frames } = sent({ nodes: `mains: ${mains}`, network: MESH, protocols });
       return { leaf: frames.get("node-1")!, relay: frames.get("node-2")! };
     };
-    const deployment = own("[node-2, node-3]");
-    const batteries = own("none");
+    const deployment = framesSent("[node-2, node-3]");
+    const batteries = framesSent("none");
     expect(deployment.leaf).toBeLessThan(deployment.relay);
     expect(deployment.leaf).toBeLessThan(batteries.leaf / 2);
   });
@@ -218,18 +219,19 @@ protocols: { send-all: }
         ),
         () => "",
       ).result.protocols["send-all"].metrics;
-    const [some, none] = [drained("relays"), drained("none")];
-    expect([some.deaths, none.deaths]).toEqual([2, 4]);
-    expect(some.aliveS / none.aliveS).toBeCloseTo(0.5, 2);
-    expect(some.energyJ / none.energyJ).toBeCloseTo(0.5, 2);
-    expect(some.lifeDays!.median).toBeLessThan(0.1);
+    const [mainsRelays, allBatteries] = [drained("relays"), drained("none")];
+    expect(mainsRelays.deaths).toBe(2);
+    expect(allBatteries.deaths).toBe(4);
+    expect(mainsRelays.aliveS / allBatteries.aliveS).toBeCloseTo(0.5, 2);
+    expect(mainsRelays.energyJ / allBatteries.energyJ).toBeCloseTo(0.5, 2);
+    expect(mainsRelays.lifeDays!.median).toBeLessThan(0.1);
     // Mains-powered nodes keep running, and their airtime counts.
-    expect(some.airtimeS / none.airtimeS).toBeGreaterThan(1.3);
+    expect(mainsRelays.airtimeS / allBatteries.airtimeS).toBeGreaterThan(1.3);
   });
 });
 
 describe("floods with sleeping leaves", () => {
-  const floodResult = (radio: string, audience: string, protocols: string) => {
+  const floodResult = ({ radio = "", audience, protocols }) => {
     const scene = scenario({
       nodes: `${LINE}mains: relays, gateways: 1`,
       network: `radio: { kind: ieee802154${radio} }\n${FIELD}`,
@@ -238,20 +240,24 @@ describe("floods with sleeping leaves", () => {
     });
     const { result } = run(scene, () => "");
     const [{ metrics }] = Object.values(result.protocols);
-    return { share: metrics.deliveryRatio!, warning: messages.find(result.warnings, "subscribersAsleep") };
+    return { pdr: metrics.deliveryRatio!, warning: messages.find(result.warnings, "subscribersAsleep") };
   };
 
   it("get a warning that they miss the leaves, with a remedy that works", () => {
-    const asleep = floodResult("", "all", "{ send-all: }");
+    const asleep = floodResult({ audience: "all", protocols: "{ send-all: }" });
     expect(asleep.warning).toEqual({ protocol: "send-all", count: "2", total: "5" });
-    expect(asleep.share).toBeLessThan(0.7);
-    const awake = floodResult(", leaves: lpl, ccaThreshold: 0 dB", "all", "{ send-all: }");
+    expect(asleep.pdr).toBeLessThan(0.7);
+    const awake = floodResult({
+      radio: ", leaves: lpl, ccaThreshold: 0 dB",
+      audience: "all",
+      protocols: "{ send-all: }",
+    });
     expect(awake.warning).toBeUndefined();
-    expect(awake.share).toBeGreaterThan(0.9);
+    expect(awake.pdr).toBeGreaterThan(0.9);
   });
 
   it("get no warning if only the gateway subscribes, or if the protocol does not flood", () => {
-    expect(floodResult("", "sink", "{ send-all: }").warning).toBeUndefined();
-    expect(floodResult("", "all", "{ mqtt: }").warning).toBeUndefined();
+    expect(floodResult({ audience: "sink", protocols: "{ send-all: }" }).warning).toBeUndefined();
+    expect(floodResult({ audience: "all", protocols: "{ mqtt: }" }).warning).toBeUndefined();
   });
 });

@@ -1,4 +1,5 @@
-/** Protocols under the faults `replaying` (old frames are sent again) and `corrupted` (received bytes are altered). */
+// Protocols under the faults `replaying` (old frames are sent again) and `corrupted` (received bytes are altered): first in whole
+// scenarios of eight sensors, then each built-in protocol (PROTOCOLS) on a line of six nodes. A digest is a hash of a run's events.
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -10,33 +11,33 @@ import { messages } from "../../wording/run.ts";
 
 const MIN = 60e6;
 
-const OVER = {
+const MEDIA = {
   radio: "radio: { kind: ieee802154, leaves: sleepy-leaf }",
   lora: "radio: { kind: lora, preset: ShortFast }",
   links: "topology: { kind: grid, columns: 4, link: { kind: lossy, latency: 2 ms, bitRate: 250 kbit/s, retries: 2 } }",
 };
-const TCP =
+const NOT_OVER_LORA =
   "mqtt: { qos: 1, keepAlive: 1 min, payload: binary }, resonance-aligned: { threshold: 0.01, alignment: { anchors: 96 } }";
 
-const scenario = (over: keyof typeof OVER, faults: readonly object[], more: string) => `
+const scenario = (medium: keyof typeof MEDIA, faults: readonly object[], more: string) => `
 title: Faults
 duration: 25 min
-nodes: { count: 8, gateways: 1, mains: relays${over === "radio" || over === "lora" ? ", placement: { kind: grid, spacing: 30 m, columns: 4 }" : ""} }
-${OVER[over]}
+nodes: { count: 8, gateways: 1, mains: relays${medium === "radio" || medium === "lora" ? ", placement: { kind: grid, spacing: 30 m, columns: 4 }" : ""} }
+${MEDIA[medium]}
 ${more}
-sensor: { kind: vibration, every: ${over === "lora" ? "1 min" : "30 s"} }
+sensor: { kind: vibration, every: ${medium === "lora" ? "1 min" : "30 s"} }
 encoder: { kind: level-hdc, dimensions: 64, range: [20 Hz, 80 Hz] }
 audience: { who: sink }
-protocols: { ${over === "lora" ? "lorawan: " : TCP}, mqtt-sn: , coap: { confirmable: true, payload: binary }, deadband: { delta: 1 Hz }, resonance: { threshold: 0.01, route: tree } }
+protocols: { ${medium === "lora" ? "lorawan: " : NOT_OVER_LORA}, mqtt-sn: , coap: { confirmable: true, payload: binary }, deadband: { delta: 1 Hz }, resonance: { threshold: 0.01, route: tree } }
 faults: ${JSON.stringify(faults)}`;
 
 /** When all faults are over. */
 const HEALED_MIN = 15;
 
 /** Runs the scenario and records the nodes whose messages each protocol delivered after the faults. */
-function simulate(over: keyof typeof OVER, faults: readonly object[], more = "", set: readonly string[] = []) {
+function simulate(medium: keyof typeof MEDIA, faults: readonly object[], more = "", set: readonly string[] = []) {
   const origins: { [protocol: string]: Set<string> } = {};
-  const result = runText(scenario(over, faults, more), set, {
+  const result = runText(scenario(medium, faults, more), set, {
     observers: (protocol) => {
       const names = new Set<string>();
       origins[protocol] = names;
@@ -49,18 +50,18 @@ function simulate(over: keyof typeof OVER, faults: readonly object[], more = "",
   return { origins, result, digests: Object.values(result.protocols).map(({ digest }) => digest) };
 }
 
-const overAll = Object.keys(OVER) as (keyof typeof OVER)[];
+const allMedia = Object.keys(MEDIA) as (keyof typeof MEDIA)[];
 
-it.each(overAll)(
+it.each(allMedia)(
   "over %s, protocols survive replayed and corrupted frames, and deliver from every node afterwards",
-  (over) => {
-    const { origins, result } = simulate(over, [
+  (medium) => {
+    const { origins, result } = simulate(medium, [
       { kind: "replaying", at: "5 min", for: "10 min", interval: "5 s", age: "3 min" },
       { kind: "corrupted", at: "5 min", for: "5 min", share: "50 %" },
       { kind: "corrupted", who: "gateways", at: "10 min", for: "5 min", share: "50 %" },
     ]);
-    const allNodes = Object.keys(origins).map((protocol) => [protocol, 8]);
-    expect(Object.entries(origins).map(([protocol, names]) => [protocol, names.size])).toEqual(allNodes);
+    for (const [protocol, names] of Object.entries(origins)) expect(names.size, protocol).toBe(8);
+    // At most one of the three faults may be without effect.
     expect(result.warnings.filter((text) => Number(messages.find(text, "ineffectiveFaults")?.count) > 1)).toEqual([]);
   },
 );
@@ -78,14 +79,14 @@ it("random faults replay identically from the result's fault list, with link sec
   }
 });
 
-const specOf = (samples: number) => worldOf({ ...PLAIN, nodes: 6, samples, bitRate: 250_000, latencyUs: [1000, 9000] });
-const spec = specOf(45);
+const lineOfSix = ({ samples }) => worldOf({ ...PLAIN, nodes: 6, samples, bitRate: 250_000, latencyUs: [1000, 9000] });
+const spec = lineOfSix({ samples: 45 });
 const nodes = spec.nodes.map((_, node) => node);
 const always = { nodes, atUs: 0, untilUs: Number.POSITIVE_INFINITY };
 describe.each(Object.entries(PROTOCOLS))("%s", (_, protocol) => {
   it("does not deliver a replayed message twice", () => {
     const world: WorldSpec = {
-      ...specOf(20),
+      ...lineOfSix({ samples: 20 }),
       faults: [{ kind: "replay", ...always, ageUs: 5e6, intervalUs: 700_000 }],
     };
     let effective = new Set();

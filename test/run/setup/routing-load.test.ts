@@ -1,3 +1,4 @@
+// RPL routing over slow LoRa links, where its own control traffic can fill the channel. Tests apply overrides as `--set` does.
 import { expect, it } from "vitest";
 import { ifKind } from "../../support/kinds.ts";
 import { runText } from "../../support/scenarios.ts";
@@ -16,19 +17,21 @@ protocols: { deadband: { delta: 5 Hz, route: tree } }
 `,
     set,
   );
-const shareIn = (warnings: readonly string[]) => Number(/routing: rpl\D*(\d+) %/.exec(warnings.join())?.[1] ?? 0) / 100;
+/** The channel load that the warning about RPL predicts; 0 without that warning. */
+const predictedLoad = (warnings: readonly string[]) =>
+  Number(/routing: rpl\D*(\d+) %/.exec(warnings.join())?.[1] ?? 0) / 100;
 
 it("warns of RPL's channel load on LoRa, with an estimate close to the measured load", () => {
   const { warnings, protocols } = run([]);
   const { max } = protocols.deadband.metrics.channelLoad!;
-  expect(shareIn(warnings) / max).toBeGreaterThan(0.7);
-  expect(shareIn(warnings) / max).toBeLessThan(1.1);
+  expect(predictedLoad(warnings) / max).toBeGreaterThan(0.7);
+  expect(predictedLoad(warnings) / max).toBeLessThan(1.1);
 });
 
 it.each(["routing=known", "radio.preset=ShortFast", ...ifKind("meshtastic", "protocols={ meshtastic: }")])(
   "gives no such warning with %s",
   (change) => {
-    expect(shareIn(run([change]).warnings)).toBe(0);
+    expect(predictedLoad(run([change]).warnings)).toBe(0);
   },
 );
 
@@ -39,7 +42,8 @@ it.each([
 ])("a LoRaWAN device with listening: %s delivers again after %s", (listening, fault) => {
   const set = ["nodes={ count: 1, placement: line }", `radio={ kind: lora, preset: DR5, listening: ${listening} }`];
   const { protocols, warnings } = run([...set, "sensor.every=1 min", "protocols={ send-all: }", `faults=[${fault}]`]);
+  // Of 60 samples, the longest outage loses about ten.
   expect(protocols["send-all"].metrics.deliveries).toBeGreaterThanOrEqual(48);
-  // Class A devices do not run RPL, so a warning is expected.
+  // Class A devices (listening: windows) do not run RPL, so a warning is expected.
   expect(warnings.some((warning) => warning.includes("routing: rpl"))).toBe(listening === "windows");
 });

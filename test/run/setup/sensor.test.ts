@@ -15,6 +15,7 @@ it("a sensor is cached across runs, and rebuilt if its settings or files change"
   const faster = settingsOf("{ kind: csv, file: log.csv, speedup: 2 }");
   const minutes = (count: number) => () =>
     `timestamp,value\n${Array.from({ length: count }, (_, i) => `${i * 60},${i}`).join("\n")}`;
+  // An unchanged sensor is returned as the same object. `minutes(n)` reads a log file of n minutes.
   const first = buildSensor(log, minutes(10));
   expect(first.durationUs).toBe(600e6);
   expect(buildSensor(settingsOf("{ kind: csv, file: log.csv }"), minutes(10))).toBe(first);

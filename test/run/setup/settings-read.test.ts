@@ -1,4 +1,6 @@
-/** Records which described settings the models read, so that none can be described and then forgotten. */
+// Every setting that the scenario format describes must be read by some model, or it would be ignored silently. The test runs
+// scenarios that together use every option, with their settings wrapped in a Proxy that records each read. A scenario is a list of
+// overrides (as `--set` takes them) of TEXT; `ifKind` includes one only if the add-on that it needs is installed.
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
@@ -34,6 +36,7 @@ const ROOT: Parameter = {
 };
 
 const kindsOf = ({ catalogue }: { readonly catalogue: object }) => Object.keys(catalogue);
+/** One list of overrides per value: those in `before`, then `path=value`. */
 const each = (path: string, values: readonly string[], ...before: string[]) =>
   values.map((value) => [...before, `${path}=${value}`]);
 /** Combines independent overrides, so that fewer runs are needed. */
@@ -261,7 +264,7 @@ describe("every described setting", () => {
     expect(unread(ROOT, readBy(SCENARIOS, ROOT))).toEqual(READ_ELSEWHERE);
   });
 
-  it("is reported if no model reads it (broken twin)", () => {
+  it("is reported if no model reads it, as with this deliberately unused one", () => {
     const forgotten = { type: "boolean", doc: "", optional: true } as const;
     const nodes = { ...settings.nodes, members: { ...settings.nodes.members, forgotten } };
     const root = { ...ROOT, members: { ...ROOT.members, nodes } };

@@ -1,3 +1,5 @@
+// The radio channel of a real site: a CSV table of measured links, antenna gains per node, and fading. The nodes are a, b and the
+// gateway; the default transmit power is 0 dBm. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
@@ -8,6 +10,7 @@ import { findUnusedSettings } from "../../../src/run/setup/unused-settings.ts";
 import { buildWorld } from "../../../src/run/setup/world.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
+import { setupErrorOf } from "../setup-errors.ts";
 
 const COMMON = `
 title: a site
@@ -22,10 +25,10 @@ const PLACES = "name,x,y\na,0,10\nb,0,20\ngateway,0,0\n";
 const LINKS = "channel.links.file=links.csv";
 const RICIAN = "channel.fading={ kind: rician, kFactor: 3 dB }";
 const BURSTS = "{ kind: gilbert-elliott, rate: 30 %, burst: 3 s }";
-// [title, scenario, overrides]: the two ways to supply a table of measured links.
+/** The two ways to supply a table of measured links. */
 const SITES = [
-  ["a placement", PLACED, [LINKS]],
-  ["a topology", LINKED, []],
+  { title: "a placement", text: PLACED, set: [LINKS], linksPath: ["channel", "links", "file"] },
+  { title: "a topology", text: LINKED, set: [], linksPath: ["topology", "path"] },
 ];
 
 const filesOf =
@@ -44,17 +47,9 @@ function linkOf({ world: { nodes, medium } }, sender, receiver) {
   return { dbm: edge < 0 ? -Infinity : receivedDbm(rows, edge), noiseDbm: rows.noiseDbm[to], fadesDb };
 }
 
-function errorOf(build) {
-  try {
-    build();
-  } catch (error) {
-    return error;
-  }
-}
-
 const mean = (values) => values.reduce((a, b) => a + b) / values.length;
 
-describe.each(SITES)("measured links with %s", (_, text, set) => {
+describe.each(SITES)("measured links with $title", ({ text, set, linksPath }) => {
   const table = "from,to,pathLoss,deviation\na,gateway,80 dB,5\ngateway,a,83,\nb,gateway,70,2 dB\n";
 
   it("have a strength per direction, and use the reverse direction if one is missing", () => {
@@ -80,14 +75,10 @@ describe.each(SITES)("measured links with %s", (_, text, set) => {
 
   it("fade by their own deviation, or else by the channel's", () => {
     const world = worldOf(text, [...set, "channel.fading={ kind: log-normal, deviation: 8 dB }"], table);
-    const deviation = (...ends) =>
-      Math.sqrt(
-        mean(
-          linkOf(world, ...ends)
-            .fadesDb()
-            .map((db) => db * db),
-        ),
-      );
+    const deviation = (sender, receiver) => {
+      const fadesDb = linkOf(world, sender, receiver).fadesDb();
+      return Math.sqrt(mean(fadesDb.map((db) => db * db)));
+    };
     expect(deviation("a", "gateway") / 5).toBeCloseTo(1, 1);
     expect(deviation("gateway", "a") / 8).toBeCloseTo(1, 1);
     expect(deviation("gateway", "b") / 2).toBeCloseTo(1, 1);
@@ -101,7 +92,7 @@ describe.each(SITES)("measured links with %s", (_, text, set) => {
       // The reception probability of a 20-byte frame at each faded SNR.
       mean(faded.fadesDb().map((db) => layer.chanceInNoise(20, dbm - noiseDbm + db)));
     expect(Math.abs(delivery(faded) - 0.9)).toBeLessThan(0.015);
-    // Broken twin: the power that gives this loss without fading loses far more with it.
+    // Control: the power that gives this loss without fading loses far more with it.
     expect(delivery(linkOf(worldOf(text, set, links), "a", "gateway"))).toBeLessThan(0.6);
   });
 
@@ -111,12 +102,12 @@ describe.each(SITES)("measured links with %s", (_, text, set) => {
   });
 
   it.each([MAX_DEVIATION_DB + 0.1, "-1", "wide"])("reject a deviation of %s", (cell) => {
-    const { path } = errorOf(() => worldOf(text, set, `from,to,rssi,deviation\na,gateway,-70,${cell}\n`));
-    expect(path).toEqual(set.length > 0 ? ["channel", "links", "file"] : ["topology", "path"]);
+    const { path } = setupErrorOf(() => worldOf(text, set, `from,to,rssi,deviation\na,gateway,-70,${cell}\n`));
+    expect(path).toEqual(linksPath);
   });
 
   it("reject a gain for an unknown node", () => {
-    const { path } = errorOf(() => worldOf(text, [...set, "channel.gains.celar=1 dB"], table));
+    const { path } = setupErrorOf(() => worldOf(text, [...set, "channel.gains.celar=1 dB"], table));
     expect(path).toEqual(["channel", "gains", "celar"]);
   });
 
@@ -137,17 +128,15 @@ describe("channel.links", () => {
     const rows = "from,to,rssi\na,b,-70\nb,a,-70\n";
     const count = (links) => worldOf(PLACED, [LINKS], links).warnings.length;
     expect(count(`${rows}a,z,-70\nz,a,-70\n`)).toBe(count(rows) + 1);
-    expect(errorOf(() => count("from,to,rssi\ny,z,-70\n")).path).toEqual(["channel", "links", "file"]);
+    expect(setupErrorOf(() => count("from,to,rssi\ny,z,-70\n")).path).toEqual(["channel", "links", "file"]);
   });
 
   it("is exempt from link pruning in a large network, as are gains", () => {
     const far = Array.from({ length: 2001 }, (_, i) => `n${i},${30 * i + 30},0\n`).join("");
-    const dbm = (set) =>
-      linkOf(
-        worldOf(PLACED, set, "from,to,pathLoss\nn60,gateway,90\n", `name,x,y\n${far}gateway,0,0\n`),
-        "n60",
-        "gateway",
-      ).dbm;
+    const places = `name,x,y\n${far}gateway,0,0\n`;
+    const links = "from,to,pathLoss\nn60,gateway,90\n";
+    // n60 is 1.8 km from the gateway.
+    const dbm = (set) => linkOf(worldOf(PLACED, set, links, places), "n60", "gateway").dbm;
     expect(dbm([])).toBe(-Infinity);
     expect(dbm([LINKS])).toBeCloseTo(-90, 3);
     expect(dbm(["channel.gains={ n60: 20 dB, gateway: 20 dB }"])).toBeGreaterThan(-100);

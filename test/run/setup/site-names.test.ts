@@ -1,3 +1,5 @@
+// Networks read from a file with named nodes: a neighbour table (SNR, RSSI or loss per link) or a list of positions.
+// `built(network, file, overrides)` builds a scenario from YAML lines; every file that it names has the content `file`.
 import { describe, expect, it } from "vitest";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { run } from "../../../src/run/run.ts";
@@ -23,7 +25,7 @@ const built = (network: string, file: string, set: readonly string[] = []) =>
   build(scenarioOf(text(network), set), () => file);
 const LORA = "topology: { kind: file, path: mesh.csv }\nradio: lora";
 
-/** The received power of each directed link, in dBm. */
+/** The received power of each directed link in dBm, by "sender receiver". In a table's row, the first node is the receiver. */
 function levels({ world }: ReturnType<typeof built>, spec = world.medium) {
   const medium = createMedium(spec);
   const found = new Map<string, number>();
@@ -86,7 +88,7 @@ describe("a mesh defined by a neighbour table", () => {
     expect(
       messages.find(built(LORA, faint, ["radio.preset=LongModerate"]).warnings, "noRouteToGateway"),
     ).toBeUndefined();
-    expect(() => built(LORA, faint)).toThrow("out of reach");
+    expect(() => built(LORA, faint)).toThrow(messages.templates.outOfReach);
     const ieee802154 = "topology: { kind: file, path: x, snrBandwidth: 250 kHz }\nradio: ieee802154";
     expect(() => built(ieee802154, faint)).toThrow("topology.snrBandwidth");
   });

@@ -1,3 +1,5 @@
+// A topology says which nodes are neighbours. With a radio it takes the place of positions; with `radio=link` its edges are abstract
+// ("plain") links without a MAC. Tests apply overrides (as `--set` does) to TEXT. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
@@ -69,7 +71,7 @@ describe("a generated topology with a radio", () => {
     expect(outcomes["below-sensitivity"]).toBeUndefined();
   });
 
-  it("would detect receptions outside the graph (broken twin)", () => {
+  it("shows receptions outside the grid if the topology is deliberately another, so the previous test can fail", () => {
     const { pairs } = observed(["topology.kind=complete", FLOOD]);
     expect(pairs.difference(edgesOf(["topology.kind=grid"])).size).toBeGreaterThan(0);
   });
@@ -107,12 +109,12 @@ describe("a generated topology with a radio", () => {
 
   it("continues from a checkpoint with the same digest, and forks with another seed", () => {
     const set = ["topology.link={ kind: lossy, loss: { kind: gilbert-elliott, rate: 20 %, burst: 1 s } }"];
-    const digestOf = (...forked: (readonly string[])[]) => {
-      const forks = forked.map((more) => ({ atUs: 300e6, scenario: scenarioOf(TEXT, [...set, ...more]) }));
-      return run(scenarioOf(TEXT, set), () => "", { forks }).result.protocols["send-all"]!.digest;
-    };
-    expect(digestOf([])).toBe(digestOf());
-    expect(digestOf(["seed=other"])).not.toBe(digestOf());
+    // A fork continues the run from 5 min on with changed settings.
+    const digestOf = (forks) => run(scenarioOf(TEXT, set), () => "", { forks }).result.protocols["send-all"]!.digest;
+    const forkWith = (...more: string[]) => [{ atUs: 300e6, scenario: scenarioOf(TEXT, [...set, ...more]) }];
+    const unforked = digestOf([]);
+    expect(digestOf(forkWith())).toBe(unforked);
+    expect(digestOf(forkWith("seed=other"))).not.toBe(unforked);
   });
 });
 

@@ -1,6 +1,6 @@
 // Agreement on one embedding space in networks without a gateway. A space is defined by anchor vectors, to which each node aligns
 // its encoder; its introducer is the node that created it. `commonSpaces` counts the spaces in use at the end, and `alignedShare`
-// is the share of nodes that are aligned. `misread` counts the deliveries that were decoded to a wrong value.
+// is the share of nodes aligned to the most used one. `misread` counts the deliveries that were decoded to a wrong value.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { peekStreamId, STREAM } from "../../sim/protocol/resonance/stream-ids.ts";

@@ -1,3 +1,4 @@
+// A smoke test of the scenarios in scenarios/studies, most of them shortened to 5 min.
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -19,12 +20,13 @@ const SHORT = {
 
 describe("a shipped study", () => {
   it.each(studies)("%s runs and is cited in docs/findings.md", (name) => {
-    const isWhole = name === "published-claims" || /^(cluster|ternary-model)/.test(name);
-    const duration = SHORT[name] ?? (isWhole ? undefined : "5 min");
+    const keepsOwnDuration = name === "published-claims" || /^(cluster|ternary-model)/.test(name);
+    const duration = SHORT[name] ?? (keepsOwnDuration ? undefined : "5 min");
     const { protocols } = runShipped(`studies/${name}`, [
       ...(duration === undefined ? [] : [`duration=${duration}`]),
       ...(["ablation", "all-subscribe", "server-failure"].includes(name) ? ["warmup=1 min", "nodes.count=4"] : []),
     ]);
+    // Sensor studies take samples; language-model studies generate tokens.
     for (const { metrics } of Object.values(protocols))
       expect(metrics.samples || metrics.tokensPerS).toBeGreaterThan(0);
     expect(read("docs/findings.md")).toContain(`\`${name}.yaml\``);

@@ -1,4 +1,5 @@
-/** Under contention the order of simultaneous events acts as randomness: it changes single runs, but favours no result. */
+// `tieShuffle` permutes the order of simultaneous events. Under contention that order acts as randomness: it changes single runs,
+// but must favour no result. The test is a paired t-test over 20 seeds.
 import { expect, it } from "vitest";
 import type { Metrics } from "../../src/run/result.ts";
 import { runText } from "../support/scenarios.ts";

@@ -1,4 +1,6 @@
-/** Alignment of the three shipped encoders, over lossless links. */
+// Nodes with three independently trained encoders (those of the shipped scenario no-server) classify bearing faults over lossless
+// links. Alignment fits a map between two encoders' vector spaces on anchors: inputs that both encode. `accuracy` is the share of
+// time for which subscribers hold the true state, and `alignedShare` the share of nodes that are aligned at the end.
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -10,9 +12,9 @@ import { build } from "../../src/run/setup/build.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { fileOfShipped, scenarioOf } from "../support/scenarios.ts";
 
-// Alignment fits a map between two encoders' vector spaces on anchors: inputs that both encode.
 const file = fileOfShipped("no-server");
 const read = (path) => readFileSync(resolve(dirname(file), path), "utf8");
+const THREE_ENCODERS = /^encoder:.*\n(?: {2}- .*\n)+/m.exec(read(file))![0];
 const TEXT = `
 title: Three encoders
 duration: 40 min
@@ -21,7 +23,7 @@ nodes: { count: 6, gateways: 0 }
 topology: complete
 sensor: { kind: bearing, every: 10 s }
 audience: all
-${/^encoder:.*\n(?: {2}- .*\n)+/m.exec(read(file))![0]}protocols: { p: { kind: resonance, threshold: 0.1, vector: i8, ttl: 1 } }
+${THREE_ENCODERS}protocols: { p: { kind: resonance, threshold: 0.1, vector: i8, ttl: 1 } }
 `;
 const scenarioWith = (alignment, ...set) => scenarioOf(TEXT, [`protocols.p.alignment=${alignment}`, ...set], file);
 const metricsOf = (alignment, ...set) => run(scenarioWith(alignment, ...set), read).result.protocols.p.metrics;
@@ -58,7 +60,8 @@ describe("independently trained encoders", () => {
     const { processors } = new World(world, protocols[0].protocol, []);
     const timesUs = world.nodes.map((_, node) => processors.sampleUs(node));
     expect(protocols[0].encoderOfNode).toEqual([0, 1, 2, 0, 1, 2]);
-    expect([new Set(timesUs).size, timesUs.slice(3)]).toEqual([3, timesUs.slice(0, 3)]);
+    expect(new Set(timesUs).size).toBe(3);
+    expect(timesUs.slice(3)).toEqual(timesUs.slice(0, 3));
   });
 
   it("take their anchors from the training groups only", () => {
@@ -66,13 +69,15 @@ describe("independently trained encoders", () => {
     const { signal } = context;
     const [first] = protocols[0].encoder.encoder.list;
     const view = first.windowModel.channels(0);
+    // Wraps the first encoder so as to log the windows of the recordings that it is asked to encode.
     const requested = [];
     const watched = { ...view, describe: (window) => requested.push(window) && view.describe(window) };
     const local = { ...first, windowModel: { channels: () => watched } };
     const settings = { encoders: [{ local }], indexOf: () => 0, signal, networkKey: streamKey("a", "encoder") };
     new TrainedSpaces({ ...settings, anchors: 300, from: "recordings" }).anchorBytes("node-1");
     const recordings = requested.map((window) => signal.recordings.findLast((one) => one.first <= window));
-    expect([recordings.length, recordings.filter(({ isHeldOut }) => isHeldOut)]).toEqual([300, []]);
+    expect(recordings.length).toBe(300);
+    expect(recordings.filter(({ isHeldOut }) => isHeldOut)).toEqual([]);
   });
 
   it.each([

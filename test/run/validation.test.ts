@@ -1,5 +1,5 @@
 // The validation statement quotes the simulator's measured errors (simulated ÷ measured) that apply to a scenario.
-// In the made-up table, r and s are radios, a to c are boards, and the other letters are protocols.
+// Most tests use a made-up table of such errors, with placeholder names for radios, boards and protocols.
 import { describe, expect, it } from "vitest";
 import { answerHtml } from "../../reports/answer/html.ts";
 import { answerLatex } from "../../reports/answer/latex.ts";
@@ -10,48 +10,88 @@ import { validationOf } from "../../src/run/validation/statement.ts";
 import { builtInScenario } from "../../src/scenario/load.ts";
 import { runText } from "../support/scenarios.ts";
 
-const lifetime = (board, protocol, lowRatio, highRatio = lowRatio) => ({
-  ...{ quantity: "lifetime", radio: "r", board, protocol, count: 2, lowRatio, highRatio },
-});
-const [ap, aq, bp] = [lifetime("a", "p", 1.1, 2.8), lifetime("a", "q", 0.25, 0.5), lifetime("b", "p", 3)];
-const latency = { quantity: "latency", radio: "r", protocol: "m", count: 1, lowRatio: 0.2, highRatio: 0.2 };
-const tokens = { quantity: "tokenRate", protocol: "i", count: 1, lowRatio: 2, highRatio: 2 };
-const TABLE = [ap, aq, bp, latency, tokens];
+const lifetime = (fields) => ({ quantity: "lifetime", radio: "radioR", count: 2, ...fields });
+const lifetimeAP = lifetime({ board: "boardA", protocol: "protoP", lowRatio: 1.1, highRatio: 2.8 });
+const lifetimeAQ = lifetime({ board: "boardA", protocol: "protoQ", lowRatio: 0.25, highRatio: 0.5 });
+const lifetimeBP = lifetime({ board: "boardB", protocol: "protoP", lowRatio: 3, highRatio: 3 });
+const latencyM = { quantity: "latency", radio: "radioR", protocol: "protoM", count: 1, lowRatio: 0.2, highRatio: 0.2 };
+const tokenRateI = { quantity: "tokenRate", protocol: "protoI", count: 1, lowRatio: 2, highRatio: 2 };
+const TABLE = [lifetimeAP, lifetimeAQ, lifetimeBP, latencyM, tokenRateI];
 
-const settings = (radio, [board, ...others], kinds) => ({
-  radio: { kind: radio },
-  nodes: { board, groups: others.map((one) => ({ board: one })) },
-  protocols: Object.fromEntries(kinds.map((kind) => [`my-${kind}`, { kind }])),
-});
-const find = (radio, boards, kinds) => validationOf([settings(radio, boards, kinds)] as never, TABLE as never);
+/** The statement for a scenario. Boards after the first are those of node groups. */
+function statementFor({ radio = "radioR", boards: [board, ...others], protocols }) {
+  const settings = {
+    radio: { kind: radio },
+    nodes: { board, groups: others.map((one) => ({ board: one })) },
+    protocols: Object.fromEntries(protocols.map((kind) => [`my-${kind}`, { kind }])),
+  };
+  return validationOf([settings] as never, TABLE as never);
+}
 
 describe("the validation statement of a result", () => {
   it.each([
-    // Title; the scenario's radio, boards and protocols; the errors quoted; what is listed as not measured.
-    ["its own board and protocol", "r", ["a"], ["p"], [ap], []],
-    ["its board, for another protocol", "r", ["a"], ["p", "x"], [ap, aq], ["x"]],
-    ["its radio, for another board", "r", ["c"], ["p"], [ap, aq, bp], ["c"]],
-    ["the boards of groups", "r", ["a", "b"], ["p"], [ap, bp], []],
-    ["latencies of its protocol, on any board", "r", ["b"], ["m"], [bp, latency], []],
-    ["token rates, over any radio", "s", ["c"], ["i"], [tokens], []],
-    ["nothing of another radio", "s", ["a"], ["p", "m"], [], ["a"]],
-  ])("quotes %s", (_, radio, boards, kinds, errors, unmeasured) => {
-    expect(find(radio, boards, kinds)).toMatchObject({ errors, unmeasured });
+    [
+      "its own board and protocol",
+      { boards: ["boardA"], protocols: ["protoP"] },
+      { errors: [lifetimeAP], unmeasured: [] },
+    ],
+    [
+      "its board, for another protocol",
+      { boards: ["boardA"], protocols: ["protoP", "protoX"] },
+      { errors: [lifetimeAP, lifetimeAQ], unmeasured: ["protoX"] },
+    ],
+    [
+      "its radio, for another board",
+      { boards: ["boardC"], protocols: ["protoP"] },
+      { errors: [lifetimeAP, lifetimeAQ, lifetimeBP], unmeasured: ["boardC"] },
+    ],
+    [
+      "the boards of groups",
+      { boards: ["boardA", "boardB"], protocols: ["protoP"] },
+      { errors: [lifetimeAP, lifetimeBP], unmeasured: [] },
+    ],
+    [
+      "latencies of its protocol, on any board",
+      { boards: ["boardB"], protocols: ["protoM"] },
+      { errors: [lifetimeBP, latencyM], unmeasured: [] },
+    ],
+    [
+      "token rates, over any radio",
+      { radio: "radioS", boards: ["boardC"], protocols: ["protoI"] },
+      { errors: [tokenRateI], unmeasured: [] },
+    ],
+    [
+      "nothing of another radio",
+      { radio: "radioS", boards: ["boardA"], protocols: ["protoP", "protoM"] },
+      { errors: [], unmeasured: ["boardA"] },
+    ],
+  ])("quotes %s", (_, scenario, expected) => {
+    expect(statementFor(scenario)).toMatchObject(expected);
   });
 
+  // Ratios of 0.25 to 0.5 are 2 to 4 times too short.
   it.each([
-    // Boards, protocols, and the numbers and directions in the text. Ratios of 0.25 to 0.5 are 2 to 4 times too short.
-    [["a"], ["p"], ["2", "1.1", "2.8"], ["long"]],
-    [["a"], ["q"], ["2", "2.0", "4.0"], ["short"]],
-    [["a"], ["p", "q"], ["4", "4.0", "2.8"], ["short", "long"]],
-    [["b"], ["p"], ["2", "3.0"], ["long"]],
-  ])("gives the count, the factors and their direction: %j, %j", (boards, kinds, numbers, directions) => {
-    const { text } = find("r", boards, kinds);
-    expect([text.match(/\d+(\.\d)?/g), text.match(/short|long/g)]).toEqual([numbers, directions]);
-  });
+    { boards: ["boardA"], protocols: ["protoP"], count: "2", factors: ["1.1", "2.8"], directions: ["long"] },
+    { boards: ["boardA"], protocols: ["protoQ"], count: "2", factors: ["2.0", "4.0"], directions: ["short"] },
+    {
+      boards: ["boardA"],
+      protocols: ["protoP", "protoQ"],
+      count: "4",
+      factors: ["4.0", "2.8"],
+      directions: ["short", "long"],
+    },
+    { boards: ["boardB"], protocols: ["protoP"], count: "2", factors: ["3.0"], directions: ["long"] },
+  ])(
+    "gives the count, the factors and their direction: $boards, $protocols",
+    ({ boards, protocols, count, factors, directions }) => {
+      const { text } = statementFor({ boards, protocols });
+      expect(text.match(/\d+(\.\d)?/g)).toEqual([count, ...factors]);
+      expect(text.match(/short|long/g)).toEqual(directions);
+    },
+  );
 
   it("names boards as products, and lists what was not measured", () => {
-    const { text } = find("r", ["a", "esp32"], ["k1", "k2", "k3"]);
+    const { text } = statementFor({ boards: ["boardA", "esp32"], protocols: ["k1", "k2", "k3"] });
     for (const name of ["Espressif ESP32", "k1", "k2", "k3"]) expect(text).toContain(name);
   });
 
@@ -92,6 +132,7 @@ protocols: { mqtt: }
     const unmeasured = (set) =>
       planStudyFromText(SCENARIO, { file: "a.yaml", seed: undefined, set, seeds: 1 }).header(["1"], "", undefined)
         .validation!.unmeasured;
-    expect([unmeasured([]), unmeasured(["nodes.board=esp8266,esp32"])]).toEqual([[], ["esp32"]]);
+    expect(unmeasured([])).toEqual([]);
+    expect(unmeasured(["nodes.board=esp8266,esp32"])).toEqual(["esp32"]);
   });
 });

@@ -1,4 +1,6 @@
-/** Every method and transport on the sensor `bearing`, with a briefly trained model. */
+// The sensor `bearing` produces windows (blocks of raw signal), from which a briefly trained model infers a machine's state.
+// A rule says when a node reports: when the window's channels, features, label or encoded vector (`of`) change by more than `delta`.
+// `expectedMessages` applies such a rule offline to all windows; the simulated protocols must deliver the same states.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -54,35 +56,30 @@ function simulate(built) {
 }
 
 const filter = { smoothing: 0.5 };
-const RULES = [
-  { of: "channels", delta: 3 },
-  { of: "features", delta: 0.4 },
-  { of: "label", delta: 0.05 },
-];
+const BY_CHANNELS = { of: "channels", delta: 3 };
+const BY_FEATURES = { of: "features", delta: 0.4 };
+const BY_LABEL = { of: "label", delta: 0.05 };
+const DEADBAND_KINDS = ["deadband", "mqtt-deadband", "mqtt-sn"];
 
 it("boots the gateway first, so that no node's first state is lost", () => {
   const { nodes } = buildWith("send-all", "nodes.bootSpread=10 s").world;
-  expect(nodes.map(({ isGateway, bootUs }) => isGateway === (bootUs === 0))).toEqual([true, true, true]);
+  expect(nodes).toHaveLength(3);
+  for (const { isGateway, bootUs } of nodes) expect(bootUs === 0).toBe(isGateway);
 });
 
 describe("bearings on lossless links", () => {
   it.each([
-    ...RULES.flatMap((rule) =>
-      ["deadband", "mqtt-deadband", "mqtt-sn"].flatMap((kind) => [
-        [{ kind, ...rule }, rule],
-        ...(rule.of === "channels"
-          ? []
-          : [
-              [
-                { kind, ...rule, filter },
-                { ...rule, ...filter },
-              ],
-            ]),
+    // Rows: the protocol's settings, and the equivalent offline rule.
+    ...DEADBAND_KINDS.flatMap((kind) => [
+      ...[BY_CHANNELS, BY_FEATURES, BY_LABEL].map((rule) => [{ kind, ...rule }, rule]),
+      ...[BY_FEATURES, BY_LABEL].map((rule) => [
+        { kind, ...rule, filter },
+        { ...rule, ...filter },
       ]),
-    ),
+    ]),
     [{ kind: "send-all" }, {}],
     [{ kind: "mqtt" }, {}],
-    [{ kind: "label-on-change", margin: 0.05 }, RULES[2]],
+    [{ kind: "label-on-change", margin: 0.05 }, BY_LABEL],
     [
       { kind: "resonance", threshold: 0.1 },
       { of: "vector", delta: 0.1, isTernary: true },
@@ -108,11 +105,11 @@ describe("bearings on radios", () => {
   const onRadio = (radio) => ["topology=", "nodes.placement={ kind: line, spacing: 5 m }", `radio=${radio}`];
 
   it.each([
-    ["ieee802154", { kind: "coap", ...RULES[1] }],
+    ["ieee802154", { kind: "coap", ...BY_FEATURES }],
     ["wifi", { kind: "mqtt" }],
     ["ble", { kind: "label-on-change" }],
-    ["lora", { kind: "mqtt-deadband", ...RULES[1], filter }],
-    ["lora", { kind: "lorawan", ...RULES[2] }],
+    ["lora", { kind: "mqtt-deadband", ...BY_FEATURES, filter }],
+    ["lora", { kind: "lorawan", ...BY_LABEL }],
   ])("%s carries %j", (radio, entry) => {
     const { metrics, violations } = simulate(buildWith(entry, ...onRadio(radio)));
     expect(metrics.accuracy).toBeGreaterThan(0.3);

@@ -1,4 +1,5 @@
-import { expect, it } from "vitest";
+// The number of events of a run is estimated beforehand, so that a mistyped interval gets a warning instead of an endless run.
+import { describe, expect, it } from "vitest";
 import { createProgress } from "../../src/cli/progress.ts";
 import { toOpenedRun } from "../../src/features/simulation/opened-run.ts";
 import { buildingStage } from "../../src/features/simulation/simulation.ts";
@@ -25,22 +26,30 @@ it.each([
   expect(estimateWorkload(loadScenario({ text }, { set: [change] }).scenario.settings)).toEqual({ setting, events });
 });
 
-it.each([
-  ["1 µs", 1],
-  ["1 s", 0],
-])("with a sample every %s, gives %i warnings in validate, before a run and before a sweep", (every, warnings) => {
+describe.each([
+  { every: "1 µs", warnings: 1 },
+  { every: "1 s", warnings: 0 },
+])("a sample every $every gives $warnings warnings", ({ every, warnings }) => {
   const count = (lines: readonly string[]) => lines.filter((line) => line.includes("sensor.every asks")).length;
   const loaded = loadScenario({ text }, { set: [`sensor.every=${every}`] });
-  expect(count(checkScenario(loaded.request).warnings)).toBe(warnings);
-  const early: string[] = [];
-  checkScenario(loaded.request, (warning) => early.push(warning));
-  expect(count(early)).toBe(warnings);
 
-  const lines: string[] = [];
-  const progress = createProgress({ isTTY: false, write: (line) => lines.push(line) }, () => 0);
-  for (const _ of [1, 2]) progress.show(buildingStage(toOpenedRun(loaded.request, loaded)));
-  expect(count(lines)).toBe(warnings);
+  it("in validation, both in its result and through its callback for early warnings", () => {
+    expect(count(checkScenario(loaded.request).warnings)).toBe(warnings);
+    const early: string[] = [];
+    checkScenario(loaded.request, (warning) => early.push(warning));
+    expect(count(early)).toBe(warnings);
+  });
 
-  const plan = planStudy({ ...loaded.request, set: [`sensor.every=1 min,${every}`], seeds: 1 });
-  expect(count(plan.workloadWarnings())).toBe(warnings);
+  it("in the progress output before a run, even if that stage is shown twice", () => {
+    const lines: string[] = [];
+    const clock = () => 0;
+    const progress = createProgress({ isTTY: false, write: (line) => lines.push(line) }, clock);
+    for (const _ of [1, 2]) progress.show(buildingStage(toOpenedRun(loaded.request, loaded)));
+    expect(count(lines)).toBe(warnings);
+  });
+
+  it("before a sweep that includes it", () => {
+    const plan = planStudy({ ...loaded.request, set: [`sensor.every=1 min,${every}`], seeds: 1 });
+    expect(count(plan.workloadWarnings())).toBe(warnings);
+  });
 });

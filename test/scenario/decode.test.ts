@@ -1,4 +1,4 @@
-// `run` decodes an input against a setting's description. It returns the value in internal units (times in µs) with its re-encoded form
+// `decode` decodes an input against a setting's description. It returns the value in internal units (times in µs) with its re-encoded form
 // (`readable`), or errors as "path | found | expected | hint" without the empty parts.
 
 import { describe, expect, it } from "vitest";
@@ -15,7 +15,7 @@ const shapes = {
   square: { summary: "square", parameters: { side: { type: "number", doc: "Its side.", default: 2 } } },
 } as const;
 
-function run(parameter: Parameter, input: unknown) {
+function decode(parameter: Parameter, input: unknown) {
   const decoder = new SettingsDecoder();
   const value = decoder.decode(parameter, input);
   if (decoder.errors.length === 0) return { value, readable: encodeSetting(parameter, value, decoder.sensorUnit) };
@@ -26,8 +26,8 @@ function run(parameter: Parameter, input: unknown) {
   return { errors };
 }
 
-function runGroup(members: Parameters, input: unknown) {
-  return run({ type: "group", doc: "A group.", members }, input);
+function decodeGroup(members: Parameters, input: unknown) {
+  return decode({ type: "group", doc: "A group.", members }, input);
 }
 
 describe("single values", () => {
@@ -40,7 +40,7 @@ describe("single values", () => {
     [{ type: "choice", doc: ".", options: ["a", "b"] }, "b", "b"],
     [{ type: "file", doc: "." }, "a.csv", "a.csv"],
   ])("decodes and re-encodes %o", (parameter, input, value) => {
-    expect(run(parameter, input)).toEqual({ value, readable: input });
+    expect(decode(parameter, input)).toEqual({ value, readable: input });
   });
 
   it.each<[Parameter, unknown, string]>([
@@ -60,7 +60,7 @@ describe("single values", () => {
     [{ type: "file", doc: "." }, "", "the path of a file"],
     [{ type: "file", doc: "." }, "a\0b", "the path of a file"],
   ])("refuses %o: %o", (parameter, input, error) => {
-    expect(run(parameter, input)).toEqual({ errors: [error] });
+    expect(decode(parameter, input)).toEqual({ errors: [error] });
   });
 });
 
@@ -68,45 +68,40 @@ describe("groups", () => {
   it("fill in defaults, omit optional members and encode every default", () => {
     const members = { count, every: { ...time, default: "1 min" }, label: { type: "text", doc: ".", optional: true } };
     const all = { value: { count: 3, every: 60_000_000 }, readable: { count: 3, every: "1 min" } };
-    expect(runGroup(members as Parameters, {})).toEqual(all);
-    expect(runGroup(members as Parameters, null)).toEqual(all);
+    expect(decodeGroup(members as Parameters, {})).toEqual(all);
+    expect(decodeGroup(members as Parameters, null)).toEqual(all);
   });
 
   it("report all errors at once, with paths and suggestions", () => {
-    expect(runGroup({ every: time, count }, { evry: "1 s", count: 12 })).toEqual({
+    expect(decodeGroup({ every: time, count }, { evry: "1 s", count: 12 })).toEqual({
       errors: [
+        "evry | an unknown key | every or count | did you mean every?",
         "every | nothing | a time such as 10 s | A time.",
         "count | a whole number from 1 to 9",
-        "evry | an unknown key | every or count | did you mean every?",
-      ].sort((a, b) => order(a) - order(b)),
+      ],
     });
   });
 
   it("report a missing setting of a nested group with its full path", () => {
     const inner: Parameter = { type: "group", doc: ".", members: { every: time } };
-    expect(runGroup({ inner }, {})).toEqual({ errors: ["inner.every | nothing | a time such as 10 s | A time."] });
+    expect(decodeGroup({ inner }, {})).toEqual({ errors: ["inner.every | nothing | a time such as 10 s | A time."] });
   });
 
   it("omit an optional group entirely", () => {
     const inner: Parameter = { type: "group", doc: ".", optional: true, members: { count } };
-    expect(runGroup({ inner }, {})).toEqual({ value: {}, readable: {} });
-    expect(runGroup({ inner }, { inner: {} })).toEqual({
+    expect(decodeGroup({ inner }, {})).toEqual({ value: {}, readable: {} });
+    expect(decodeGroup({ inner }, { inner: {} })).toEqual({
       value: { inner: { count: 3 } },
       readable: { inner: { count: 3 } },
     });
   });
 });
 
-/** Sort key for the order in which the decoder reports errors: unknown keys first. */
-function order(error: string): number {
-  return error.includes("unknown") ? 0 : 1;
-}
-
 describe("pairs and lists", () => {
   const pair: Parameter = { type: "interval", doc: ".", of: time };
   it("decode entry by entry", () => {
-    expect(run(pair, ["1 s", "2 s"])).toEqual({ value: [1_000_000, 2_000_000], readable: ["1 s", "2 s"] });
-    expect(run({ type: "list", doc: ".", of: count }, [1, 2])).toEqual({ value: [1, 2], readable: [1, 2] });
+    expect(decode(pair, ["1 s", "2 s"])).toEqual({ value: [1_000_000, 2_000_000], readable: ["1 s", "2 s"] });
+    expect(decode({ type: "list", doc: ".", of: count }, [1, 2])).toEqual({ value: [1, 2], readable: [1, 2] });
   });
 
   it.each<[Parameter, unknown, string[]]>([
@@ -123,25 +118,28 @@ describe("pairs and lists", () => {
       ["[0] | a whole number from 1 to 9", "[2] | a whole number from 1 to 9"],
     ],
   ])("refuse %o: %o", (parameter, input, errors) => {
-    expect(run(parameter, input)).toEqual({ errors });
+    expect(decode(parameter, input)).toEqual({ errors });
   });
 
   it("accept equal bounds if the pair is not strict", () => {
-    expect(run(pair, ["1 s", "1 s"])).toHaveProperty("value", [1_000_000, 1_000_000]);
+    expect(decode(pair, ["1 s", "1 s"])).toHaveProperty("value", [1_000_000, 1_000_000]);
   });
 });
 
 describe("variants", () => {
   const shape: Parameter = { type: "variant", doc: "A shape.", catalogue: shapes };
   it("decode the settings of the selected kind, and accept a bare kind name", () => {
-    expect(run(shape, { kind: "circle", radius: "2 m" })).toHaveProperty("value", { kind: "circle", radius: 2 });
-    expect(run(shape, "square")).toEqual({ value: { kind: "square", side: 2 }, readable: { kind: "square", side: 2 } });
+    expect(decode(shape, { kind: "circle", radius: "2 m" })).toHaveProperty("value", { kind: "circle", radius: 2 });
+    expect(decode(shape, "square")).toEqual({
+      value: { kind: "square", side: 2 },
+      readable: { kind: "square", side: 2 },
+    });
   });
 
   it("use the default kind if none is given", () => {
     const assumed: Parameter = { ...shape, default: "square" } as Parameter;
-    expect(runGroup({ assumed }, {})).toHaveProperty("value", { assumed: { kind: "square", side: 2 } });
-    expect(run(assumed, { side: 5 })).toHaveProperty("value", { kind: "square", side: 5 });
+    expect(decodeGroup({ assumed }, {})).toHaveProperty("value", { assumed: { kind: "square", side: 2 } });
+    expect(decode(assumed, { side: 5 })).toHaveProperty("value", { kind: "square", side: 5 });
   });
 
   it.each<[unknown, string]>([
@@ -153,7 +151,7 @@ describe("variants", () => {
     [[], "settings of one kind: circle or square"],
     [{ kind: "square", radius: 2 }, "radius | an unknown key | kind or side"],
   ])("refuse %o", (input, error) => {
-    expect(run(shape, input)).toEqual({ errors: [error] });
+    expect(decode(shape, input)).toEqual({ errors: [error] });
   });
 });
 
@@ -168,7 +166,7 @@ describe("one of several forms", () => {
     ],
     ["auto", "auto"],
   ])("decodes %o by its shape, and re-encodes it in the same form", (input, value) => {
-    expect(run(either, input)).toEqual({ value, readable: input });
+    expect(decode(either, input)).toEqual({ value, readable: input });
   });
 
   it.each<[unknown, string]>([
@@ -177,19 +175,19 @@ describe("one of several forms", () => {
     [["1 ms", "x"], "[1] | a time such as 10 s"],
     [{}, "a time such as 10 s, or a pair [low, high], each a time such as 10 s, or auto"],
   ])("refuses %o", (input, error) => {
-    expect(run(either, input)).toEqual({ errors: [error] });
+    expect(decode(either, input)).toEqual({ errors: [error] });
   });
 });
 
 describe("the sensor's unit", () => {
   it("is the first unit given; other units must match, and bare numbers adopt it", () => {
     const members = { a: celsius, b: celsius, c: celsius };
-    expect(runGroup(members, { a: 20, b: "21 °C", c: "22.5" }).readable).toEqual({
+    expect(decodeGroup(members, { a: 20, b: "21 °C", c: "22.5" }).readable).toEqual({
       a: "20 °C",
       b: "21 °C",
       c: "22.5 °C",
     });
-    const { errors } = runGroup(members, { a: 20, b: "21 °C", c: "22.5 K" });
+    const { errors } = decodeGroup(members, { a: 20, b: "21 °C", c: "22.5 K" });
     expect(errors).toEqual([expect.stringContaining("c | a sensor value in °C")]);
   });
 });

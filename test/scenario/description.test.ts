@@ -1,3 +1,5 @@
+// The description is the schema of scenario files: a tree of settings, each with a type, documentation and perhaps a default.
+// A variant is a setting with several kinds, each of which has its own settings.
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import { withSharedSettings } from "../../src/scenario/catalogues.ts";

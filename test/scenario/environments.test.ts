@@ -82,8 +82,9 @@ it("a result without fading points to channel.environment, and one with it cites
 it("--flip and advise try the exponents of real sites around the scenario's", () => {
   const ranges = findSensitivityRanges(scenarioOf(`${PLACED}channel: { environment: factory }`));
   const { steps, own } = ranges.find((range) => "channel.pathLoss.exponent" in range.steps[0].parameters);
+  expect(steps.map(({ value }) => value)).toEqual([1.7, 2.9, 4, 5.5]);
   // `own` is the index of the scenario's exponent, 2.9.
-  expect([steps.map(({ value }) => value), own]).toEqual([[1.7, 2.9, 4, 5.5], 1]);
+  expect(own).toBe(1);
   const tried = (channel) => siteExponents({ channel }).map(({ usual, value }) => `${usual}→${value}`);
   expect(tried({ environment: "factory" })).toEqual(["2.9→1.7", "2.9→4", "2.9→5.5"]);
   expect(tried({ environment: "factory", pathLoss: { exponent: 4 } })).toEqual(["4→1.7", "4→5.5"]);

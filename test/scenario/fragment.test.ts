@@ -26,7 +26,7 @@ function open(text, fragment, { set = [], links = "from,to,pathLoss\nnode-1,gate
   writeFileSync(join(folder, "site/links.csv"), links);
   return openScenario({ file, set, seed: undefined });
 }
-const placesOf = ({ problems }) => problems.map(({ file, line, path }) => [basename(file), line, path]);
+const placesOf = ({ problems }) => problems.map(({ file, line, path }) => ({ file: basename(file), line, path }));
 
 describe("include", () => {
   it("gives a self-contained text, with paths relative to the fragment and overrides on top", () => {
@@ -47,7 +47,8 @@ describe("include", () => {
     `{ "include": "site/channel.yaml", ${REST.trim().replaceAll("\n", ", ")} }`,
   ])("merges a topology and a channel into %j", (text) => {
     const { topology, channel } = open(text, BOTH).scenario.settings;
-    expect([topology.path, channel.loss.rate]).toEqual(["site/links.csv", 0.05]);
+    expect(topology.path).toBe("site/links.csv");
+    expect(channel.loss.rate).toBe(0.05);
   });
 
   it("works in a scenario given as text", () => {
@@ -69,14 +70,18 @@ describe("include", () => {
   });
 
   it.each([
-    // [scenario, fragment, [file, line and setting of the problem]]
-    [PLACED, CHANNEL.replace("links:", "lnks:"), ["channel.yaml", 3, "channel.lnks"]],
-    [PLACED, "channel: { gains: { board: ./code.ts } }", ["channel.yaml", 1, "channel.gains.board"]],
-    [PLACED, `${CHANNEL}radio: lora\n`, ["channel.yaml", 1, ""]],
-    [PLACED, "", ["channel.yaml", 1, ""]],
-    [PLACED.replace("channel.yaml", "none.yaml"), CHANNEL, ["scenario.yaml", 1, "include"]],
-    [`${PLACED}channel: {}`, CHANNEL, ["scenario.yaml", 8, "channel"]],
-    [PLACED.replace("1 min", "1 m"), CHANNEL, ["scenario.yaml", 3, "duration"]],
+    // Rows: scenario, fragment, and the location of the problem.
+    [PLACED, CHANNEL.replace("links:", "lnks:"), { file: "channel.yaml", line: 3, path: "channel.lnks" }],
+    [
+      PLACED,
+      "channel: { gains: { board: ./code.ts } }",
+      { file: "channel.yaml", line: 1, path: "channel.gains.board" },
+    ],
+    [PLACED, `${CHANNEL}radio: lora\n`, { file: "channel.yaml", line: 1, path: "" }],
+    [PLACED, "", { file: "channel.yaml", line: 1, path: "" }],
+    [PLACED.replace("channel.yaml", "none.yaml"), CHANNEL, { file: "scenario.yaml", line: 1, path: "include" }],
+    [`${PLACED}channel: {}`, CHANNEL, { file: "scenario.yaml", line: 8, path: "channel" }],
+    [PLACED.replace("1 min", "1 m"), CHANNEL, { file: "scenario.yaml", line: 3, path: "duration" }],
   ])("names the file and line of problem %#", (text, fragment, place) => {
     expect(placesOf(open(text, fragment))).toEqual([place]);
   });

@@ -1,3 +1,5 @@
+// The JSON Schema that editors use for scenario files must accept what the loader accepts, and refuse typical mistakes.
+// The first part of this file is a small validator, `accepts(schema, value)`; `scenarios()` generates random valid scenarios.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
@@ -170,7 +172,9 @@ describe("the JSON Schema with user modules", () => {
   it("validates the settings of the modules passed to it", () => {
     const { $defs } = scenarioJsonSchema(scenarioDescription, [{ model: gossip, name: "my-gossip" }]);
     const accepted = (entry: object) => accepts(($defs as JsonSchema).module, entry);
-    expect([mine, { ...mine, fanout: 0 }, { ...mine, fanot: 3 }].map(accepted)).toEqual([true, false, false]);
+    expect(accepted(mine)).toBe(true);
+    expect(accepted({ ...mine, fanout: 0 })).toBe(false);
+    expect(accepted({ ...mine, fanot: 3 })).toBe(false);
     expect(accepted({ from: "./other.ts", fanot: 3 })).toBe(true);
   });
 });

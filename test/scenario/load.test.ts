@@ -1,3 +1,6 @@
+// Loading a scenario file. `settings` has internal units (times in µs, otherwise mostly SI), and `readable` is the same with units,
+// as it is written to files. `problemAt("line:column", path, details)` matches a problem by its place and by substrings of its
+// `found`, `expected` and `hint`. `scenarios()` generates random valid scenarios.
 import { createHash } from "node:crypto";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -31,7 +34,7 @@ function load(text: string | Uint8Array, set: readonly string[] = [], seed?: str
 const problems = (text: string | Uint8Array, set: readonly string[] = []) =>
   problemsIn(parseScenario(text, { file: "hall.yaml", set }));
 
-/** The lines of {@link HALL} with some replaced. */
+/** {@link HALL} with the line of each given key replaced by the given text. */
 function hall(changes: { readonly [key: string]: string }): string {
   const lines = HALL.split("\n").map((line) => {
     const key = Object.keys(changes).find((start) => line.startsWith(`${start}:`));

@@ -1,3 +1,5 @@
+// A sweep reuses one `ScenarioLoader`, which parses the file once, for many sets of overrides (as `--set` takes them).
+// `scenarios()` generates random valid scenarios.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ScenarioLoader } from "../../src/scenario/load.ts";
@@ -51,12 +53,12 @@ describe("a reused ScenarioLoader", () => {
       fc.property(scenarios(), changes, variants, (scenario, set, requests) => {
         const text = JSON.stringify(scenario);
         const file = "scenarios/hall.yaml";
-        const family = new ScenarioLoader(text, { file, set });
-        const alone = requests.map(([more, seed]) =>
+        const reused = new ScenarioLoader(text, { file, set });
+        const fresh = requests.map(([more, seed]) =>
           new ScenarioLoader(text, { file, set: [...set, ...more] }).load([], seed),
         );
         for (let round = 0; round < 2; round++) {
-          expect(requests.map(([more, seed]) => family.load(more, seed))).toStrictEqual(alone);
+          expect(requests.map(([more, seed]) => reused.load(more, seed))).toStrictEqual(fresh);
         }
       }),
       { numRuns: 15 },
@@ -65,9 +67,9 @@ describe("a reused ScenarioLoader", () => {
 
   it("does not leak overrides between loads", () => {
     const text = "{title: a, topology: ring, sensor: {kind: csv, file: a.csv}, protocols: {send-all: }}";
-    const family = new ScenarioLoader(text, { file: "scenarios/a.yaml", workingDirectory: "/work" });
+    const reused = new ScenarioLoader(text, { file: "scenarios/a.yaml", workingDirectory: "/work" });
     const fileOf = (set: readonly string[]) => {
-      const result = family.load(set);
+      const result = reused.load(set);
       return result.ok && result.scenario.readable.sensor;
     };
     expect(fileOf(["sensor.file=a.csv"])).toMatchObject({ file: "../a.csv" });

@@ -98,7 +98,7 @@ describe("parsing quantities", () => {
         expect(readAs("time", `${inSeconds(us)} s`)).toBe(us);
       }),
     );
-    // The broken twin: multiplying doubles misses some.
+    // Control: parsing to a double and multiplying gets some wrong.
     expect(Array.from({ length: 1000 }, (_, i) => 1_000_003 * i + 1).some(misread)).toBe(true);
   });
 

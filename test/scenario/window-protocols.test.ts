@@ -10,11 +10,13 @@ const textOf = (sensor, protocols) =>
 
 describe("protocols with a windowed sensor", () => {
   it("default to a binary payload, unlike with a scalar sensor", () => {
-    const protocols = "{ mqtt: , a: mqtt-sn, b: { kind: coap, payload: json }, lorawan: }";
-    const payloads = (sensor) =>
-      Object.values(scenarioOf(textOf(sensor, protocols)).settings.protocols).map((one) => one.payload);
-    expect(payloads("bearing")).toEqual(["binary", "binary", "json", "float"]);
-    expect(payloads("vibration")).toEqual(["json", "json", "json", "float"]);
+    const protocols = "{ mqtt: , sn: mqtt-sn, explicit: { kind: coap, payload: json }, lorawan: }";
+    const payloads = (sensor) => {
+      const entries = Object.entries(scenarioOf(textOf(sensor, protocols)).settings.protocols);
+      return Object.fromEntries(entries.map(([name, { payload }]) => [name, payload]));
+    };
+    expect(payloads("bearing")).toEqual({ mqtt: "binary", sn: "binary", explicit: "json", lorawan: "float" });
+    expect(payloads("vibration")).toEqual({ mqtt: "json", sn: "json", explicit: "json", lorawan: "float" });
   });
 
   it("align from recordings in the aligned preset, with or without an alignment setting", () => {

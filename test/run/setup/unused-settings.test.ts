@@ -1,3 +1,5 @@
+// A setting that a scenario gives but that has no effect gets a warning. Tests apply overrides (as `--set` does) to TEXT; an empty
+// value removes a setting. A digest is a hash of all events of a run, and a cell is one combination of a sweep's values.
 import { describe, expect, it } from "vitest";
 import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
 import { simulateJob } from "../../../src/platform/node/simulate-job.ts";
@@ -25,7 +27,7 @@ const outcome = (set: readonly string[]) => {
 };
 
 describe("an explicit setting", () => {
-  // The setting, settings that make it inactive, and further ones under which it applies.
+  // Rows: the setting; overrides under which it has no effect; further overrides under which it does.
   it.each<[string, string[], string[]]>([
     ["protocols.p.ttl=1", [...TOPOLOGY, "topology.gateway=first"], ["protocols.p.route=flood"]],
     ["protocols.p.jitter=1 s", [], ["protocols.p.route=flood"]],
@@ -125,6 +127,7 @@ describe("a sweep", () => {
 
   it("does not repeat that warning for an individual cell", () => {
     const { protocols, ...world } = scenarioOf(TEXT, ["protocols.p.ttl=9"]).readable;
+    // A job is what a sweep's worker runs: the scenario without its protocols (`world`), and protocol variants (`arms`).
     const arms = [{ id: 1, protocol: "p", entry: JSON.stringify(protocols.p) }];
     const [{ metadata }] = simulateJob({ world: JSON.stringify(world), arms, seed: "1", directory: ".", hashes: {} });
     expect(metadata.warnings).toEqual([]);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
 
-/** The nodes that the weak-link warning names if node-2 has this gain. */
+/** The nodes that the weak-link warning names if node-2 has this antenna gain. All nodes are within a few metres. */
 const named = (gainDb) =>
   runText(`
 title: Weak links
@@ -14,5 +14,8 @@ protocols: { send-all: }
 `).warnings.flatMap((warning) => (warning.includes("weak link") ? warning.match(/node-\d/g) : []));
 
 it("names the nodes that depend on weak links, but none with good or dead ones", () => {
-  expect([0, -65, -100].map(named)).toEqual([[], ["node-2"], []]);
+  const [good, weak, dead] = [0, -65, -100];
+  expect(named(good)).toEqual([]);
+  expect(named(weak)).toEqual(["node-2"]);
+  expect(named(dead)).toEqual([]);
 });

@@ -1,5 +1,6 @@
-// Monte Carlo error rates of sequential comparisons, on resampled log cost ratios of real runs. `worlds` are seeds, `judge` is the
-// decision rule, `LIMIT` is the equivalence margin as a log ratio, and `withStorms` makes one seed in ten an outlier.
+// Monte Carlo error rates of comparing two protocols after every seed. `REAL_PAIRS` holds log cost ratios of real runs; `recentred`
+// shifts their median (or mean) to a known `truth`, and `errorRate` is the share of resampled studies that ever conclude wrongly.
+// `judge` is the product's decision rule, `ALPHA` is 5 %, and `worlds` is the number of seeds per study.
 import { describe, expect, it } from "vitest";
 import {
   ALPHA,
@@ -7,22 +8,23 @@ import {
   errorRate,
   judge,
   judgeWithDrops,
-  LIMIT,
+  LIMIT as LOG_EQUIVALENCE_MARGIN,
   ordinaryTInterval,
   REAL_PAIRS,
   recentred,
+  worldsToSettle as seedsToDecide,
   tSequenceAlone,
-  withStorms,
-  worldsToSettle,
+  withStorms as withOutliers,
 } from "./error-rates.ts";
 
 const size = { worlds: 30, studies: 400 };
-const truths = [0, LIMIT];
-const variants = [(values: readonly number[]) => values, withStorms];
+const truths = [0, LOG_EQUIVALENCE_MARGIN];
+/** Each population as it is, and with one seed in ten made an outlier. */
+const variants = [(values: readonly number[]) => values, withOutliers];
 const cases = REAL_PAIRS.flatMap(({ name, logRatios }) =>
   truths.flatMap((truth) =>
     variants.map((variant) => ({
-      name: `${name}, ${truth === 0 ? "no difference" : "a difference of the margin"}${variant === withStorms ? ", with outliers" : ""}`,
+      name: `${name}, ${truth === 0 ? "no difference" : "a difference of the margin"}${variant === withOutliers ? ", with outliers" : ""}`,
       truth,
       population: recentred(variant(logRatios), truth),
     })),
@@ -39,8 +41,8 @@ describe("a comparison that is evaluated after every seed", () => {
     expect(errorRate({ ...size, truth, population, judge: judgeWithDrops })).toBeLessThanOrEqual(ALPHA);
   });
 
-  it("would exceed it with elimination after one seed (broken twin)", () => {
-    const population = recentred(withStorms(REAL_PAIRS[0]!.logRatios), 0);
+  it("exceeds it with a deliberately faulty rule: elimination after one seed", () => {
+    const population = recentred(withOutliers(REAL_PAIRS[0]!.logRatios), 0);
     expect(errorRate({ ...size, truth: 0, population, judge: droppingAfter(1) })).toBeGreaterThan(ALPHA);
   });
 
@@ -54,12 +56,12 @@ describe("a comparison that is evaluated after every seed", () => {
     },
   );
 
-  it("would exceed it with an ordinary t-interval (broken twin)", () => {
+  it("exceeds it with a deliberately faulty rule: an ordinary t-interval", () => {
     const population = recentred(REAL_PAIRS[1]!.logRatios, 0);
     expect(errorRate({ ...size, truth: 0, population, judge: ordinaryTInterval })).toBeGreaterThan(2 * ALPHA);
   });
 
-  it("would exceed it with the t-sequence alone on bimodal data (broken twin)", () => {
+  it("exceeds it with a deliberately faulty rule: the t-sequence alone on bimodal data", () => {
     const worst = cases.map(({ truth, population }) =>
       errorRate({ ...size, truth, population, judge: tSequenceAlone }),
     );
@@ -68,8 +70,8 @@ describe("a comparison that is evaluated after every seed", () => {
 
   it("decides a 20 % difference in a median of six seeds", () => {
     for (const { logRatios } of REAL_PAIRS.filter(({ name }) => name.includes("energyJ"))) {
-      const settled = worldsToSettle({ ...size, population: recentred(logRatios, Math.log(0.8)), judge });
-      expect(settled[settled.length / 2]).toBe(6);
+      const sortedSeedCounts = seedsToDecide({ ...size, population: recentred(logRatios, Math.log(0.8)), judge });
+      expect(sortedSeedCounts[sortedSeedCounts.length / 2]).toBe(6);
     }
   });
 });

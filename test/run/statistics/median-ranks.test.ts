@@ -1,4 +1,5 @@
-/** The order statistics that bound the median, against exact binomial probabilities. */
+// The confidence sequence for a median is valid however often it is evaluated. Its bounds are order statistics, widened to a
+// t-interval where that is wider. These tests check the ranks of the bounds against exact binomial probabilities.
 import { describe, expect, it } from "vitest";
 import {
   anytimeValidInterval,
@@ -8,11 +9,14 @@ import {
 
 const MAX_SEEDS = 120;
 
-/** How many values lie below and above the interval; −1 if it is unbounded. Zero deviation switches the t-interval off. */
-function excludedOf(observed: number, alpha: number, count = observed): [below: number, above: number] {
-  const sorted = Array.from({ length: observed }, (_, i) => i);
-  const { low, high } = anytimeValidInterval({ sorted, mean: (observed - 1) / 2, deviation: 0 }, alpha, count);
-  return [Math.max(-1, low), Math.max(-1, observed - 1 - high)];
+/**
+ * How many of `seeds` values lie below and above the interval; −1 if it is unbounded. Zero deviation switches the t-interval off.
+ * @param forecastFor asks for the interval that this larger number of seeds would give
+ */
+function excludedOf({ seeds, alpha, forecastFor = seeds }) {
+  const sorted = Array.from({ length: seeds }, (_, i) => i);
+  const { low, high } = anytimeValidInterval({ sorted, mean: (seeds - 1) / 2, deviation: 0 }, alpha, forecastFor);
+  return { below: Math.max(-1, low), above: Math.max(-1, seeds - 1 - high) };
 }
 
 /**
@@ -30,10 +34,10 @@ function everMisses(excluded: (count: number) => number): number {
 
 describe.each([0.01, 0.05, 0.1])("at α = %d", (alpha) => {
   it.each([
-    ["lower", 0],
-    ["upper", 1],
+    ["lower", "below"],
+    ["upper", "above"],
   ])("the %s bound ever misses with probability at most α/2, but not if it were one rank tighter", (_, side) => {
-    const excluded = (count: number) => excludedOf(count, alpha)[side];
+    const excluded = (seeds: number) => excludedOf({ seeds, alpha })[side];
     expect(everMisses(excluded)).toBeLessThanOrEqual(alpha / 2);
     expect(everMisses((count) => excluded(count) + Number(excluded(count) >= 0))).toBeGreaterThan(alpha / 2);
   });
@@ -41,22 +45,21 @@ describe.each([0.01, 0.05, 0.1])("at α = %d", (alpha) => {
   it("both bounds exclude as many values as the sequential sign test allows", () => {
     for (let count = 1; count <= MAX_SEEDS; count++) {
       let allowed = -1;
+      // The test rejects when its martingale ("wealth") reaches 2 / α.
       while (signTestWealth(count - allowed - 1, allowed + 1) >= 2 / alpha) allowed++;
-      expect([count, ...excludedOf(count, alpha)]).toEqual([count, allowed, allowed]);
+      expect(excludedOf({ seeds: count, alpha }), `${count} seeds`).toEqual({ below: allowed, above: allowed });
     }
   });
 });
 
 it("five seeds bound nothing at 95 %, since they agree once in 16; six give their range, which misses once in 32", () => {
-  expect([excludedOf(5, 0.05), excludedOf(6, 0.05)]).toEqual([
-    [-1, -1],
-    [0, 0],
-  ]);
+  expect(excludedOf({ seeds: 5, alpha: 0.05 })).toEqual({ below: -1, above: -1 });
+  expect(excludedOf({ seeds: 6, alpha: 0.05 })).toEqual({ below: 0, above: 0 });
 });
 
 it("a forecast excludes the same share of values as the larger sample would", () => {
   // 32 of 100.
-  expect(excludedOf(25, 0.05, 100)).toEqual([8, 8]);
+  expect(excludedOf({ seeds: 25, alpha: 0.05, forecastFor: 100 })).toEqual({ below: 8, above: 8 });
 });
 
 it("the ranks decide where the t-interval is narrower", () => {

@@ -5,38 +5,40 @@ import { describe, expect, it } from "vitest";
 import { proportionBounds } from "../../../src/run/statistics/proportion-sequence.ts";
 
 const errors = { low: 0.05, high: 0.05 };
-const bounds = (holds: number, seeds: number) => proportionBounds({ holds, worlds: seeds }, errors);
+const bounds = (successes: number, { of: seeds }) => proportionBounds({ holds: successes, worlds: seeds }, errors);
 
 describe("the confidence sequence for a proportion of seeds", () => {
   it("has a lower bound of 90 % after 32 successes, and an upper bound below 90 % after three failures", () => {
-    expect([bounds(31, 31).low >= 0.9, bounds(32, 32).low >= 0.9]).toEqual([false, true]);
-    expect([bounds(0, 2).high < 0.9, bounds(0, 3).high < 0.9]).toEqual([false, true]);
-    expect(bounds(0, 0)).toEqual({ low: 0, high: 1 });
+    expect(bounds(31, { of: 31 }).low).toBeLessThan(0.9);
+    expect(bounds(32, { of: 32 }).low).toBeGreaterThanOrEqual(0.9);
+    expect(bounds(0, { of: 2 }).high).toBeGreaterThanOrEqual(0.9);
+    expect(bounds(0, { of: 3 }).high).toBeLessThan(0.9);
+    expect(bounds(0, { of: 0 })).toEqual({ low: 0, high: 1 });
   });
 
   it("contains the observed proportion, and narrows with more seeds", () => {
     fc.assert(
-      fc.property(fc.nat(60), fc.nat(60), (holds, misses) => {
-        const worlds = holds + misses;
-        if (worlds === 0) return;
-        const { low, high } = bounds(holds, worlds);
-        expect(low).toBeLessThanOrEqual(holds / worlds);
-        expect(high).toBeGreaterThanOrEqual(holds / worlds);
-        const more = bounds(20 * holds, 20 * worlds);
+      fc.property(fc.nat(60), fc.nat(60), (successes, misses) => {
+        const seeds = successes + misses;
+        if (seeds === 0) return;
+        const { low, high } = bounds(successes, { of: seeds });
+        expect(low).toBeLessThanOrEqual(successes / seeds);
+        expect(high).toBeGreaterThanOrEqual(successes / seeds);
+        const more = bounds(20 * successes, { of: 20 * seeds });
         expect(more.high - more.low).toBeLessThan(high - low);
       }),
     );
   });
 
   /** The share of 2000 studies in which a rule errs at least once when it is evaluated after each of 100 seeds. */
-  function wrong(share: number, errs: (holds: number, worlds: number) => boolean): number {
+  function errorRate(share: number, errs: (successes: number, seeds: number) => boolean): number {
     const draw = seedrandom("shares");
     let studies = 0;
     for (let study = 0; study < 2000; study++) {
-      let holds = 0;
-      for (let worlds = 1; worlds <= 100; worlds++) {
-        if (draw() < share) holds++;
-        if (!errs(holds, worlds)) continue;
+      let successes = 0;
+      for (let seeds = 1; seeds <= 100; seeds++) {
+        if (draw() < share) successes++;
+        if (!errs(successes, seeds)) continue;
         studies++;
         break;
       }
@@ -46,17 +48,17 @@ describe("the confidence sequence for a proportion of seeds", () => {
 
   it("keeps its error rate under repeated looks, unlike the Wald interval", () => {
     const known = new Map<string, ReturnType<typeof bounds>>();
-    const isOutside = (share: number) => (holds: number, worlds: number) => {
-      const key = `${holds}/${worlds}`;
-      if (!known.has(key)) known.set(key, bounds(holds, worlds));
+    const isOutside = (share: number) => (successes: number, seeds: number) => {
+      const key = `${successes}/${seeds}`;
+      if (!known.has(key)) known.set(key, bounds(successes, { of: seeds }));
       const { low, high } = known.get(key)!;
       return low > share || high < share;
     };
-    for (const share of [0.5, 0.9]) expect(wrong(share, isOutside(share))).toBeLessThan(0.05);
-    const usual = (holds: number, worlds: number) => {
-      const seen = holds / worlds;
-      return worlds >= 10 && Math.abs(seen - 0.9) > 1.96 * Math.sqrt((seen * (1 - seen)) / worlds);
+    for (const share of [0.5, 0.9]) expect(errorRate(share, isOutside(share))).toBeLessThan(0.05);
+    const isOutsideWald = (successes: number, seeds: number) => {
+      const seen = successes / seeds;
+      return seeds >= 10 && Math.abs(seen - 0.9) > 1.96 * Math.sqrt((seen * (1 - seen)) / seeds);
     };
-    expect(wrong(0.9, usual)).toBeGreaterThan(0.1);
+    expect(errorRate(0.9, isOutsideWald)).toBeGreaterThan(0.1);
   });
 });

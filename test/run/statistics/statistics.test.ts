@@ -20,7 +20,8 @@ import {
 import { PRIOR_PRECISION, tFactor } from "../../../src/run/statistics/t-sequence.ts";
 import { alphaShareOfLastChoice, isTuningSeed } from "../../../src/study/conclusion/tuning.ts";
 
-const rule = { alpha: 0.05, margin: 0.05 };
+const ALPHA = 0.05;
+const rule = { alpha: ALPHA, margin: 0.05 };
 const normal = (draw: () => number) => Math.sqrt(-2 * Math.log(1 - draw())) * Math.cos(2 * Math.PI * draw());
 
 describe("the t-sequence", () => {
@@ -47,15 +48,14 @@ describe("the t-sequence", () => {
   it("has its bound where the averaged likelihood ratio reaches 1 / α", () => {
     const values = [0.31, 0.12, 0.44, 0.2, 0.27];
     const { mean, deviation } = summarizeSample(values);
-    const low = mean - tFactor(values.length, 0.05) * deviation;
-    // 1 / α = 20.
-    expect(integrated(values.map((value) => value - low)) / 20).toBeCloseTo(1, 3);
+    const low = mean - tFactor(values.length, ALPHA) * deviation;
+    expect(integrated(values.map((value) => value - low)) * ALPHA).toBeCloseTo(1, 3);
   });
 
   it("is unbounded for up to two values, and narrows with each further one", () => {
-    expect(tFactor(1, 0.05)).toBe(Number.POSITIVE_INFINITY);
-    expect(tFactor(2, 0.05)).toBe(Number.POSITIVE_INFINITY);
-    const factors = Array.from({ length: 50 }, (_, i) => tFactor(i + 4, 0.05));
+    expect(tFactor(1, ALPHA)).toBe(Number.POSITIVE_INFINITY);
+    expect(tFactor(2, ALPHA)).toBe(Number.POSITIVE_INFINITY);
+    const factors = Array.from({ length: 50 }, (_, i) => tFactor(i + 4, ALPHA));
     expect(factors).toEqual(factors.toSorted((a, b) => b - a));
     expect(factors.every(Number.isFinite)).toBe(true);
   });
@@ -73,10 +73,10 @@ describe("the sequential sign test", () => {
   });
 
   it("needs six seeds that agree, and tolerates exceptions in larger samples", () => {
-    expect(requiredMajority(5, 0.05)).toBe(6);
-    expect(requiredMajority(6, 0.05)).toBe(6);
-    expect(requiredMajority(20, 0.05)).toBe(18);
-    expect(requiredMajority(100, 0.05)).toBe(68);
+    expect(requiredMajority(5, ALPHA)).toBe(6);
+    expect(requiredMajority(6, ALPHA)).toBe(6);
+    expect(requiredMajority(20, ALPHA)).toBe(18);
+    expect(requiredMajority(100, ALPHA)).toBe(68);
   });
 });
 
@@ -106,7 +106,8 @@ describe("a comparison", () => {
   it("is symmetric if the two sides are swapped", () => {
     const ratios = [0.21, 0.19, 0.25, 0.2, 0.22, 0.18];
     const [ahead, behind] = [ratios, ratios.map((ratio) => -ratio)].map((one) => comparePaired(one, rule));
-    expect([ahead!.outcome, behind!.outcome]).toEqual(["second", "first"]);
+    expect(ahead!.outcome).toBe("second");
+    expect(behind!.outcome).toBe("first");
     expect(behind!.interval.low).toBeCloseTo(-ahead!.interval.high, 12);
   });
 
@@ -131,6 +132,8 @@ describe("a comparison", () => {
 });
 
 describe("the excess test for shares of missed events", () => {
+  // The test takes each seed's additional share of missed events, and asks whether their mean exceeds the allowed one.
+  const ALLOWED = 0.02;
   /** The share of studies in which the test ever reports an excess, when evaluated after each of 60 seeds. */
   const rejectionRate = (excess: (draw: () => number) => number) => {
     const draw = seedrandom("missed");
@@ -138,15 +141,14 @@ describe("the excess test for shares of missed events", () => {
     let found = 0;
     for (let study = 0; study < studies; study++) {
       const seen: number[] = [];
-      while (seen.length < 60 && !isExcessive(seen, 0.02, 0.05)) seen.push(excess(draw));
+      while (seen.length < 60 && !isExcessive(seen, ALLOWED, ALPHA)) seen.push(excess(draw));
       if (seen.length < 60) found++;
     }
     return found / studies;
   };
 
   it("reports no excess for one event in one of five seeds", () => {
-    // Each seed's additional share of missed events, the allowed excess, and α.
-    expect(isExcessive([0, 0, 0.5, 0, 0], 0.02, 0.05)).toBe(false);
+    expect(isExcessive([0, 0, 0.5, 0, 0], ALLOWED, ALPHA)).toBe(false);
   });
 
   it.each([
@@ -157,12 +159,11 @@ describe("the excess test for shares of missed events", () => {
   });
 
   it("detects an excess, whether it is in most seeds or in only some", () => {
-    expect(isExcessive([0.3, 0.2, 0.4, 0.3, 0.25, 0.3], 0.02, 0.05)).toBe(true);
+    expect(isExcessive([0.3, 0.2, 0.4, 0.3, 0.25, 0.3], ALLOWED, ALPHA)).toBe(true);
     const someSeeds = Array.from({ length: 100 }, (_, i) => (i % 4 === 0 ? 0.6 : 0));
-    expect(anytimeValidInterval(summarizeSample(someSeeds), 0.05).low).toBeLessThan(0.02);
-    // 2 / α = 40.
-    expect(bettingWealth(someSeeds, 0.02)).toBeGreaterThan(40);
-    expect(isExcessive(someSeeds, 0.02, 0.05)).toBe(true);
+    expect(anytimeValidInterval(summarizeSample(someSeeds), ALPHA).low).toBeLessThan(ALLOWED);
+    expect(bettingWealth(someSeeds, ALLOWED)).toBeGreaterThan(2 / ALPHA);
+    expect(isExcessive(someSeeds, ALLOWED, ALPHA)).toBe(true);
   });
 });
 
@@ -181,7 +182,7 @@ describe("the choice of tuned parameters", () => {
   });
 
   it("leaves enough α for six agreeing seeds to decide the first choice", () => {
-    const alpha = 0.05 * alphaShareOfLastChoice(["a"]);
+    const alpha = ALPHA * alphaShareOfLastChoice(["a"]);
     expect(comparePaired(Array(6).fill(-0.2), { ...rule, alpha }).outcome).toBe("first");
   });
 });
@@ -197,7 +198,7 @@ describe("outliers", () => {
 
   it("may go unobserved in a small number of seeds", () => {
     // An outlier of this frequency is absent from all six seeds with probability 5 %: 1 − 0.05^(1/6).
-    expect(unseenShare(6, 0.05)).toBeCloseTo(0.393, 3);
-    expect((1 - unseenShare(20, 0.05)) ** 20).toBeCloseTo(0.05, 12);
+    expect(unseenShare(6, ALPHA)).toBeCloseTo(0.393, 3);
+    expect((1 - unseenShare(20, ALPHA)) ** 20).toBeCloseTo(0.05, 12);
   });
 });

@@ -1,3 +1,4 @@
+// A 95 % interval for a proportion, such as that of missed events. Its input has one entry per seed: `hits` among `of` cases.
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { wilsonInterval } from "../../../src/run/statistics/wilson-interval.ts";

@@ -1,3 +1,4 @@
+// The Parquet tables of a stored run, read by an independent implementation: DuckDB. `output` is a short run of a shipped scenario.
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { type DuckDBConnection, DuckDBInstance } from "@duckdb/node-api";
@@ -42,7 +43,7 @@ describe("DuckDB", () => {
       expect(Number(counts.rows)).toBe(Object.values(table)[0].length);
       for (const [column, data] of Object.entries(table)) {
         const missing = data instanceof Float64Array ? data.filter(Number.isNaN).length : 0;
-        expect([column, Number(counts[column])]).toEqual([column, missing]);
+        expect(Number(counts[column]), column).toBe(missing);
       }
     },
   );
@@ -56,17 +57,16 @@ describe("DuckDB", () => {
     expect(nodes).toHaveLength(Object.keys(output.result.protocols).length);
     for (const { protocol, bytes, samples, energyJ, expected, gateways } of nodes) {
       const { metrics } = output.result.protocols[String(protocol)];
-      expect([bytes, samples, expected, gateways].map(Number)).toEqual([
-        metrics.bytesOnAir,
-        metrics.samples,
-        metrics.expectedDeliveries,
-        1,
-      ]);
+      expect(Number(bytes)).toBe(metrics.bytesOnAir);
+      expect(Number(samples)).toBe(metrics.samples);
+      expect(Number(expected)).toBe(metrics.expectedDeliveries);
+      expect(Number(gateways)).toBe(1);
       expect(Number(energyJ)).toBeCloseTo(metrics.energyJ, 9);
     }
     for (const { protocol, transmissions, deliveries, energyJ } of timeline) {
       const { metrics } = output.result.protocols[String(protocol)];
-      expect([transmissions, deliveries].map(Number)).toEqual([metrics.transmissions, metrics.deliveries]);
+      expect(Number(transmissions)).toBe(metrics.transmissions);
+      expect(Number(deliveries)).toBe(metrics.deliveries);
       expect(Number(energyJ)).toBeCloseTo(metrics.energyJ, 9);
     }
   });

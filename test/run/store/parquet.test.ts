@@ -1,3 +1,5 @@
+// Writing and reading a run's tables as Parquet. In memory a table maps each column to strings or a Float64Array, with NaN for a
+// missing value; TABLES describes the columns. The last argument of `readParquetTable` is the file name for error messages.
 import fc from "fast-check";
 import { parquetMetadata } from "hyparquet";
 import { parquetWriteBuffer } from "hyparquet-writer";
@@ -105,7 +107,8 @@ describe("a table in a Parquet file", () => {
       const { key_value_metadata: pairs } = parquetMetadata(encodeParquetTable("truth", truth, unit).buffer);
       return JSON.parse(pairs?.find(({ key }) => key === COLUMNS_KEY)?.value ?? "").value.unit;
     };
-    expect([unitOf("°C"), unitOf(null)]).toEqual(["°C", undefined]);
+    expect(unitOf("°C")).toBe("°C");
+    expect(unitOf(null)).toBe(undefined);
   });
 
   it("declares row groups as structs even without rows, as strict readers require", () => {

@@ -21,6 +21,7 @@ const excerpt = selectExcerpt(built);
 describe("a run with windows of a signal", () => {
   it("stores an excerpt of one node after the warm-up, with a change of state", () => {
     const { startS, endS, state, low, high } = buildSignalTable(excerpt);
+    // 500 windows after the warm-up of 600 s; `low` and `high` are the extremes of the signal in each.
     expect(startS).toHaveLength(500);
     expect(startS[0]).toBeGreaterThanOrEqual(600);
     expect(endS.subarray(0, -1)).toEqual(startS.subarray(1));
@@ -33,16 +34,18 @@ describe("a run with windows of a signal", () => {
     const { node, name, fromUs, untilUs } = excerpt;
     const record = createEstimateRecord(built);
     const gateway = built.world.nodes.findIndex(({ isGateway }) => isGateway);
-    // [publication time, state]; each arrives 1 s later. State 0 is healthy, and 1 is imbalance.
+    const [HEALTHY, IMBALANCE, OTHER] = [0, 1, 2];
+    // Each arrives 1 s later. The first is sent before the excerpt, and the last at its end.
     const messages = [
-      [fromUs - 2e6, 1],
-      [fromUs + 1e6, 1],
-      [fromUs + 2e6, 0],
-      [untilUs, 2],
+      { sentUs: fromUs - 2e6, state: IMBALANCE },
+      { sentUs: fromUs + 1e6, state: IMBALANCE },
+      { sentUs: fromUs + 2e6, state: HEALTHY },
+      { sentUs: untilUs, state: OTHER },
     ];
-    messages.forEach(([atUs, state], i) => {
-      record.published(node, i, i, atUs, atUs);
-      record.delivered(gateway, name, i, stateValue(state), 1, atUs + 1e6);
+    messages.forEach(({ sentUs, state }, sample) => {
+      const [timestamp, hops] = [sample, 1];
+      record.published(node, sample, timestamp, sentUs, sentUs);
+      record.delivered(gateway, name, timestamp, stateValue(state), hops, sentUs + 1e6);
     });
     const [states, sends] = [new TableBuilder("states"), new TableBuilder("sends")];
     appendStateRows(excerpt, "p", record, states, sends);
@@ -52,6 +55,7 @@ describe("a run with windows of a signal", () => {
   });
 
   it("keeps the meaning of states across a fork with another seed", () => {
+    // A fork splices the sensor's windows: the first 700 from the original seed, the rest from the other.
     const after = buildWorld(scenarioOf(), noFiles.text, "other").world.nodes[excerpt.node].sensor;
     const forked = splicedSeries(excerpt.sensor, excerpt.sensor.timeUs(700), after);
     const statesOf = (series, from, to) => Array.from({ length: to - from }, (_, i) => series.subjects.at(from + i));

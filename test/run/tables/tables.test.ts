@@ -1,3 +1,5 @@
+// A run's tables (one row per node, link, time interval and so on, for each protocol) must agree with its metrics. Tables are stored
+// by column, with NaN for a missing value and 0 or 1 for a flag.
 import { describe, expect, it } from "vitest";
 import type { Metrics } from "../../../src/run/result.ts";
 import { run } from "../../../src/run/run.ts";
@@ -80,14 +82,14 @@ describe.each(cases)("the tables of $title", ({ result, tables }) => {
     for (const [protocol, { metrics }] of protocols) expectAgreement(tables, protocol, metrics);
   });
 
-  it("would disagree with the metrics if a value were missing (broken twin)", () => {
+  it("fail the comparison with the metrics if a value is deliberately altered", () => {
     const [protocol, { metrics }] = protocols[0];
     const { nodes, timeline } = tables;
     const first = nodes.framesOnAir.findIndex((frames) => frames > 0);
-    const less = { ...nodes, framesOnAir: nodes.framesOnAir.with(first, nodes.framesOnAir[first] - 1) };
-    expect(() => expectAgreement({ ...tables, nodes: less }, protocol, metrics)).toThrow();
-    const colder = { ...timeline, energyJ: timeline.energyJ.with(0, 0) };
-    expect(() => expectAgreement({ ...tables, timeline: colder }, protocol, metrics)).toThrow();
+    const fewerFrames = { ...nodes, framesOnAir: nodes.framesOnAir.with(first, nodes.framesOnAir[first] - 1) };
+    expect(() => expectAgreement({ ...tables, nodes: fewerFrames }, protocol, metrics)).toThrow();
+    const lessEnergy = { ...timeline, energyJ: timeline.energyJ.with(0, 0) };
+    expect(() => expectAgreement({ ...tables, timeline: lessEnergy }, protocol, metrics)).toThrow();
   });
 
   it("have columns of equal length, and contiguous intervals that cover the run", () => {
@@ -106,9 +108,12 @@ describe.each(cases)("the tables of $title", ({ result, tables }) => {
       const rows = [...latencies.protocol.keys()].filter((row) => latencies.protocol[row] === name);
       if (metrics.latencyS === null) expect(rows).toEqual([]);
       else {
-        const at = (share: number) => latencies.latencyS[rows.find((row) => latencies.share[row] === share)!];
+        const quantile = (share: number) => latencies.latencyS[rows.find((row) => latencies.share[row] === share)!];
         const { p50, p90, p99, max } = metrics.latencyS;
-        expect([at(0.5), at(0.9), at(0.99), at(1)]).toEqual([p50, p90, p99, max]);
+        expect(quantile(0.5)).toEqual(p50);
+        expect(quantile(0.9)).toEqual(p90);
+        expect(quantile(0.99)).toEqual(p99);
+        expect(quantile(1)).toEqual(max);
         for (const row of rows.slice(1)) {
           expect(latencies.share[row]).toBeGreaterThan(latencies.share[row - 1]);
           expect(latencies.latencyS[row]).toBeGreaterThanOrEqual(latencies.latencyS[row - 1]);
@@ -131,15 +136,15 @@ describe.each(cases)("the tables of $title", ({ result, tables }) => {
 
 describe("the tables", () => {
   it("have positions and RSSI for radios, but not for abstract links", () => {
-    const { nodes, links } = cases[0].tables;
+    const { nodes, links } = hall.tables!;
     expect(nodes.xM.some(Number.isNaN) || links.rssiDbm.some(Number.isNaN)).toBe(false);
     expect(Math.max(...links.rssiDbm)).toBeLessThan(0);
-    const other = cases[1].tables;
+    const other = dying.tables!;
     expect(other.nodes.xM.every(Number.isNaN) && other.links.rssiDbm.every(Number.isNaN)).toBe(true);
   });
 
   it("track battery levels and node deaths", () => {
-    const { timeline, nodes } = cases[1].tables;
+    const { timeline, nodes } = dying.tables!;
     const deaths = nodes.diedS.filter((at) => !Number.isNaN(at));
     expect(deaths.length).toBeGreaterThan(2);
     timeline.protocol.forEach((protocol, row) => {
@@ -175,7 +180,8 @@ protocols: { deadband: { delta: 10 Hz } }
     expect(few.isRoute.reduce((sum, is) => sum + is)).toBe(40);
     const many = linksOf(230);
     expect(231 * 230).toBeGreaterThan(EVERY_LINK_MAX);
-    expect([many.from.length, Math.min(...many.isRoute)]).toEqual([460, 1]);
+    expect(many.from.length).toBe(460);
+    expect(Math.min(...many.isRoute)).toBe(1);
   });
 
   it.each([

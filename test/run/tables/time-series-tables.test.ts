@@ -1,3 +1,4 @@
+// The time series that a report plots for up to twelve nodes: true readings (`truth`), each protocol's estimates (`beliefs`) and events.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -26,8 +27,8 @@ describe("the plotted nodes", () => {
         expect(chosen).toHaveLength(Math.min(12, missed.length));
         expect([...new Set(chosen)].sort((a, b) => a - b)).toEqual(chosen);
         const worst = Math.max(0, ...missed);
-        const losers = nodes.filter((node) => missed[node] === worst && worst > 0).slice(0, 8);
-        expect(chosen).toEqual(expect.arrayContaining(losers));
+        const worstNodes = nodes.filter((node) => missed[node] === worst && worst > 0).slice(0, 8);
+        expect(chosen).toEqual(expect.arrayContaining(worstNodes));
       }),
     );
   });
@@ -41,6 +42,7 @@ describe("time-series tables", () => {
   const spec = (name: string) => ({ name, sensor: name === "gateway" ? undefined : {} }) as NodeSpec;
   const nodes = [spec("a"), spec("gateway"), spec("b")];
   const traceCalls: [readonly number[], number][] = [];
+  /** A stand-in for one protocol's evaluation, which returns these rows and logs the calls of `trace`. */
   const evaluation = (trace: Partial<EstimateTrace>): Evaluation => ({
     metrics: {} as Evaluation["metrics"],
     events: Float64Array.of(1, Number.NaN, 0),

@@ -9,6 +9,7 @@ const H = 3600e6;
 const dates = {
   zone: "UTC",
   stretches: [
+    // The log's date at the start of each stretch.
     { fromUs: 0, logMs: Date.UTC(2026, 11, 14, 6) },
     { fromUs: 2 * H, logMs: Date.UTC(2026, 11, 15, 3, 2, 30) },
   ],
@@ -22,25 +23,19 @@ describe("a time in a run is formatted", () => {
   it("as the log's date and time, omitting a day that was just mentioned", () => {
     expect(dated.at(2.5 * H)).toBe("at 2026-12-15 03:32 UTC");
     const near = dated.near(2 * H);
-    expect([near.at(2.5 * H), near.from(2.5 * H), near.at(0)]).toEqual([
-      "at 03:32",
-      "from 03:32 on",
-      "at 2026-12-14 06:00 UTC",
-    ]);
+    // `near` formats times in a sentence that has already named the day of the given time.
+    expect(near.at(2.5 * H)).toBe("at 03:32");
+    expect(near.from(2.5 * H)).toBe("from 03:32 on");
+    expect(near.at(0)).toBe("at 2026-12-14 06:00 UTC");
   });
 
   it("as a duration if there are no dates, never as a clock time", () => {
     expect(undated.at(21 * H + 2428e6)).toBe("after 21 h 40 min 28 s");
     expect(undated.from(240e6, 300e6)).toBe("after 4 min, for 60 s");
     fc.assert(
-      fc.property(
-        fc.nat(1e9),
-        (s) =>
-          !undated
-            .near(0)
-            .at(s * 1e6)
-            .includes(":"),
-      ),
+      fc.property(fc.nat(1e9), (seconds) => {
+        expect(undated.near(0).at(seconds * 1e6)).not.toContain(":");
+      }),
     );
   });
 });
@@ -58,18 +53,23 @@ describe("time parsing", () => {
   });
 
   it("accepts clock notation, and rejects invalid text", () => {
-    expect(["1:12:03", "12:03", "after 2 h", "1 d 01:00:00"].map(parseTime)).toEqual([4323e6, 723e6, 2 * H, 25 * H]);
-    expect(["soon", "", "after", "5", "2026-13-45 03:40"].map(parseTime)).toEqual(Array(5).fill(undefined));
+    expect(parseTime("1:12:03")).toBe(H + (12 * 60 + 3) * 1e6);
+    expect(parseTime("12:03")).toBe((12 * 60 + 3) * 1e6);
+    expect(parseTime("after 2 h")).toBe(2 * H);
+    expect(parseTime("1 d 01:00:00")).toBe(25 * H);
+    for (const text of ["soon", "", "after", "5", "2026-13-45 03:40"]) expect(parseTime(text), text).toBeUndefined();
   });
 
   it("resolves a date between two readings, but not one outside the run", () => {
     const at = (text: string) => dateToInterval(dates, parseTime(text) as never);
     expect(at("2026-12-14 06:15 UTC")).toEqual({ atUs: 900e6, untilUs: 960e6 });
-    expect([at("2026-12-14 05:00"), at("2026-12-14 20:00")]).toEqual([undefined, undefined]);
+    expect(at("2026-12-14 05:00")).toBe(undefined);
+    expect(at("2026-12-14 20:00")).toBe(undefined);
   });
 });
 
 describe("explaining a run at a date", () => {
+  // `explained(overrides, protocol, question)` runs the explain command on a 20 min scenario that starts on 1 January 2026.
   const explainAt = (text: string, set: readonly string[] = []) =>
     explained(set, "deadband", { node: "node-1", atUs: parseTime(text) }).stories[0]!.sentences[0];
 

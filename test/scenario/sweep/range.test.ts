@@ -48,11 +48,12 @@ describe("a range", () => {
       steps: fc.integer({ min: 0, max: 50 }),
     });
     fc.assert(
-      fc.property(parts, fc.integer({ min: 0, max: 9 }), fc.nat(), ({ from, step, steps }, digits, more) => {
+      fc.property(parts, fc.integer({ min: 0, max: 9 }), fc.nat(), ({ from, step, steps }, digits, overshoot) => {
         const typed = (number: number) => decimalText(number, digits);
-        const to = from + step * steps + (more % step);
+        const to = from + step * steps + (overshoot % step);
         const expected = Array.from({ length: steps + 1 }, (_, index) => typed(from + index * step));
         const range = readRange(`${typed(from)}..${typed(to)}:${typed(step)}`);
+        // A step larger than the range is refused.
         expect(range).toEqual(
           steps === 0 && to > from
             ? expect.objectContaining({ ok: false })

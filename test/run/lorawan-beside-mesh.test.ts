@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { runText } from "../support/scenarios.ts";
 import { messages } from "../wording/run.ts";
+import { setupErrorOf } from "./setup-errors.ts";
 
 /** Ten nodes around a gateway, on LoRa. */
 const scenario = (radio: string, protocols: string, spacing = "25 m") => `
@@ -75,7 +76,10 @@ describe("LoRaWAN compared with a LoRa mesh", () => {
 
   it("rejects a payload too long for the slowest device, and suggests one that fits", () => {
     const wide = (payload: string) => scenario("lora", `{ lorawan: { payload: ${payload} } }`, "1770 m");
-    expect(() => runText(wide("json"))).toThrow(/takes \d+ bytes, and LoRaWAN allows 51 .*|payload: float/);
+    expect(setupErrorOf(() => runText(wide("json")))).toMatchObject({
+      found: expect.stringMatching(/\d+ bytes.* 51 /),
+      hint: expect.stringContaining("payload: float"),
+    });
     expect(runText(wide("float")).protocols.lorawan.metrics.deliveryRatio).toBeGreaterThan(0.9);
     expect(
       runText(scenario("lora", "{ lorawan: { payload: json } }")).protocols.lorawan.metrics.deliveryRatio,

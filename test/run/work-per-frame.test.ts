@@ -16,7 +16,7 @@ const VARIANTS = {
 /** A scan over all nodes grows tenfold. The mix of frames varies a little with size. */
 const MAX_GROWTH = 3;
 const NEGLIGIBLE_BLOCKS_PER_FRAME = 5;
-/** The event queue moves work from its buckets to a heap as it fills, so single functions may grow steeply while its cost is logarithmic. */
+/** The event queue moves work from its buckets to a heap as it fills, so one function may grow steeply while the total is logarithmic. */
 const EVENT_QUEUE = /^event-(ring|queue)\.ts:/;
 
 let works: readonly Work[];

@@ -66,8 +66,11 @@ describe("nodes.groups", () => {
   });
 
   it("apply to relays and leaves, and later entries override them for single nodes", () => {
-    const groups =
-      "[{ who: relays, board: telosb }, { who: leaves, battery: { kind: kibam, capacity: 1000 mAh }, draws: [] }, { who: [node-4], battery: { capacity: 500 mAh } }]";
+    const groups = JSON.stringify([
+      { who: "relays", board: "telosb" },
+      { who: "leaves", battery: { kind: "kibam", capacity: "1000 mAh" }, draws: [] },
+      { who: ["node-4"], battery: { capacity: "500 mAh" } },
+    ]);
     const expected = {
       "node-1": { board: NRF, capacityC: 3600, drawsA: undefined },
       "node-2": { board: TELOS, capacityC: 7200, drawsA: 1e-4 },

@@ -16,19 +16,22 @@ const MEDIA = {
   lora: "radio: { kind: lora, preset: ShortFast }",
   links: "topology: { kind: grid, columns: 4, link: { kind: lossy, latency: 2 ms, bitRate: 250 kbit/s, retries: 2 } }",
 };
+const GRID = "placement: { kind: grid, spacing: 30 m, columns: 4 }";
+const OVER_ALL_MEDIA =
+  "mqtt-sn: , coap: { confirmable: true, payload: binary }, deadband: { delta: 1 Hz }, resonance: { threshold: 0.01, route: tree }";
 const NOT_OVER_LORA =
   "mqtt: { qos: 1, keepAlive: 1 min, payload: binary }, resonance-aligned: { threshold: 0.01, alignment: { anchors: 96 } }";
 
 const scenario = (medium: keyof typeof MEDIA, faults: readonly object[], more: string) => `
 title: Faults
 duration: 25 min
-nodes: { count: 8, gateways: 1, mains: relays${medium === "radio" || medium === "lora" ? ", placement: { kind: grid, spacing: 30 m, columns: 4 }" : ""} }
+nodes: { count: 8, gateways: 1, mains: relays${medium === "links" ? "" : `, ${GRID}`} }
 ${MEDIA[medium]}
 ${more}
 sensor: { kind: vibration, every: ${medium === "lora" ? "1 min" : "30 s"} }
 encoder: { kind: level-hdc, dimensions: 64, range: [20 Hz, 80 Hz] }
 audience: { who: sink }
-protocols: { ${medium === "lora" ? "lorawan: " : NOT_OVER_LORA}, mqtt-sn: , coap: { confirmable: true, payload: binary }, deadband: { delta: 1 Hz }, resonance: { threshold: 0.01, route: tree } }
+protocols: { ${medium === "lora" ? "lorawan: " : NOT_OVER_LORA}, ${OVER_ALL_MEDIA} }
 faults: ${JSON.stringify(faults)}`;
 
 /** When all faults are over. */

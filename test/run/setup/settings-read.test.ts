@@ -46,7 +46,8 @@ const TEXTS = ["encoder={ kind: letter-grams, form: steps, dimensions: 16 }", "p
 const MACHINE = "machine: { every: 5 s, fault: { every: 1 min, lasts: 9 s } }";
 const QUANTITIES = "kind: quantities, quantities: [{ name: value, range: [0, 9] }, { name: a, range: [0, 9] }]";
 const MODEL =
-  "layers: 4, width: 64, keyWidth: 64, keyHeads: 4, hidden: 64, vocabulary: 100, queryWidth: 64, tables: 1, expertBits: 4, outputBits: 8, experts: { all: 4, active: 2 }";
+  "layers: 4, width: 64, keyWidth: 64, keyHeads: 4, hidden: 64, vocabulary: 100, queryWidth: 64, " +
+  "tables: 1, expertBits: 4, outputBits: 8, experts: { all: 4, active: 2 }";
 const FAULTS = [
   "added",
   "jammed",

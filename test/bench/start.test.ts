@@ -1,3 +1,4 @@
+/** start.ts bundles a benchmark into a temporary folder and runs it. "phold" and "gossip" are two of the benchmarks. */
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -15,14 +16,16 @@ function start(...args: readonly string[]) {
 const NUMBER = expect.any(Number);
 
 /** Temporary benchmark bundles left in `dist/`. */
-const leftoverBundles = () => (existsSync(join(root, "dist")) ? readdirSync(join(root, "dist")) : []).filter(isOfBench);
-const isOfBench = (name: string) => name.startsWith("bench-");
+const leftoverBundles = () =>
+  (existsSync(join(root, "dist")) ? readdirSync(join(root, "dist")) : []).filter(isBenchBundle);
+const isBenchBundle = (name: string) => name.startsWith("bench-");
 
 describe("a benchmark started by name", () => {
   it("receives its options, passes on its exit code and leaves no temporary files", () => {
     const before = leftoverBundles();
     const good = start("phold", "--n", "100", "--events", "1000", "--json");
-    expect({ ...good, stdout: JSON.parse(good.stdout).deliveries }).toEqual({ code: 0, stdout: 1000, stderr: "" });
+    expect(good).toMatchObject({ code: 0, stderr: "" });
+    expect(JSON.parse(good.stdout).deliveries).toBe(1000);
     expect(good.stdout).toMatch(/^.+\n$/);
     expect(JSON.parse(good.stdout)).toMatchObject({ eventsPerSecond: NUMBER, wallSeconds: NUMBER, peakRssMb: NUMBER });
     const bad = start("phold", "--n", "0");

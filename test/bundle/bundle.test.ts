@@ -1,3 +1,4 @@
+/** Bundling the program, and the choice at start-up between an up-to-date bundle and the TypeScript sources. */
 import { spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -34,6 +35,7 @@ function write(home: string, path: string, text: string): string {
 describe("a bundle", () => {
   it("runs as its sources do, with the packages they import, and lists their licences", async () => {
     const home = join(folder, "made");
+    // Two packages: one with licence files, and one whose licence is only in its README.
     write(
       home,
       "node_modules/thrice/package.json",
@@ -50,18 +52,19 @@ describe("a bundle", () => {
       "# Ado\n\n## License change\n\nNone.\n\n## License (ISC)\n\nAs you like it.\n",
     );
     write(home, "common.ts", `import thrice from "thrice";\nexport const common = (x: number): number => thrice(x);`);
-    const programs = ["one", "two"].map((name) =>
-      write(home, `${name}.ts`, `import { common } from "./common.ts";\nconsole.log("${name}", common(14));`),
-    );
-    write(
-      home,
-      "two.ts",
-      `import { ado } from "@much/ado";\nimport { common } from "./common.ts";\nconsole.log(common(ado));`,
-    );
+    const programs = [
+      write(home, "one.ts", `import { common } from "./common.ts";\nconsole.log("one", common(14));`),
+      write(
+        home,
+        "two.ts",
+        `import { ado } from "@much/ado";\nimport { common } from "./common.ts";\nconsole.log(common(ado));`,
+      ),
+    ];
     const packages = await bundle(programs, join(home, "out"));
     const printed = (name: string) =>
       spawnSync(process.execPath, [join(home, "out", name)], { encoding: "utf8" }).stdout;
-    expect([printed("one.js"), printed("two.js")]).toEqual(["one 42\n", "12\n"]);
+    expect(printed("one.js")).toBe("one 42\n");
+    expect(printed("two.js")).toBe("12\n");
     expect(packages.map((path) => path.slice(home.length + 1))).toEqual([
       "node_modules/@much/ado",
       "node_modules/thrice",
@@ -77,20 +80,21 @@ describe("a bundle", () => {
   });
 });
 
-describe("what runs", () => {
+describe("the entry point", () => {
   const source = "src/cli/main.ts";
   let home = "";
   let rounds = 0;
 
-  /** Which of the two is taken by a copy of the module: it decides for the folder in which it lies. */
-  async function taken(): Promise<string> {
+  /** The path that the test project's copy of bundled.mjs chooses to run. */
+  async function chosenEntry(): Promise<string> {
     const { bundledOrSource } = await import(pathToFileURL(join(home, "src/bundle/bundled.mjs")).href);
     return fileURLToPath(bundledOrSource(source))
       .slice(home.length + 1)
       .replaceAll("\\", "/");
   }
 
-  async function makeNew(where: string): Promise<void> {
+  /** Creates a minimal project whose bundle is up to date. */
+  async function createProject(where: string): Promise<void> {
     home = join(folder, where, `${++rounds}`);
     for (const path of ["models/a.ts", "reports/a.ts", "sim/deep/a.ts", "src/index.ts", source]) write(home, path, "1");
     write(home, "package-lock.json", "{}");
@@ -99,49 +103,50 @@ describe("what runs", () => {
     write(home, `dist/program/${STATE}`, stateOfSources());
   }
 
-  beforeEach(() => makeNew("clone"));
+  beforeEach(() => createProject("clone"));
 
   const bundled = "dist/program/main.js";
 
-  it("is the bundle, where nothing changed since it was made", async () => {
-    expect(await taken()).toBe(bundled);
+  it("is the bundle if nothing has changed since it was built", async () => {
+    expect(await chosenEntry()).toBe(bundled);
   });
 
-  it("is the bundle also where files have only new timestamps, as in a copy", async () => {
+  it("is the bundle if files only have new timestamps, as in a copy", async () => {
     for (const path of ["reports/a.ts", "package-lock.json", source]) utimesSync(join(home, path), 1, 1);
-    expect(await taken()).toBe(bundled);
+    expect(await chosenEntry()).toBe(bundled);
   });
 
   it.each<[string, () => void]>([
     ["a file is longer", () => write(home, "sim/deep/a.ts", "12")],
-    ["a file has as many bytes, but others", () => write(home, "reports/a.ts", "2")],
-    ["there is one more", () => write(home, "models/new/b.ts", "")],
-    ["one has another name", () => renameSync(join(home, "models/a.ts"), join(home, "models/b.ts"))],
-    ["there is one less", () => rmSync(join(home, "models/a.ts"))],
-    ["packages are others", () => write(home, "package-lock.json", "{ }")],
+    ["a file has other content of the same length", () => write(home, "reports/a.ts", "2")],
+    ["a file is added", () => write(home, "models/new/b.ts", "")],
+    ["a file is renamed", () => renameSync(join(home, "models/a.ts"), join(home, "models/b.ts"))],
+    ["a file is removed", () => rmSync(join(home, "models/a.ts"))],
+    ["the lock file has changed", () => write(home, "package-lock.json", "{ }")],
     ["there is no bundle", () => rmSync(join(home, "dist"), { recursive: true })],
-    ["the bundle does not say what it was made of", () => rmSync(join(home, "dist/program/made-of.txt"))],
-  ])("are the sources, where %s", async (_, change) => {
+    ["the bundle has no record of its inputs", () => rmSync(join(home, "dist/program/made-of.txt"))],
+  ])("is the source file if %s", async (_, change) => {
     change();
-    expect(await taken()).toBe(source);
+    expect(await chosenEntry()).toBe(source);
   });
 
-  it("is the bundle, where there are no sources to run", async () => {
+  it("is the bundle if the sources are incomplete, or lie in node_modules", async () => {
     write(home, "models/a.ts", "changed");
     rmSync(join(home, "src/index.ts"));
-    expect(await taken()).toBe(bundled);
-    await makeNew("node_modules/resonance-sim");
+    expect(await chosenEntry()).toBe(bundled);
+    await createProject("node_modules/resonance-sim");
     write(home, "models/a.ts", "changed");
-    expect(await taken()).toBe(bundled);
+    expect(await chosenEntry()).toBe(bundled);
   });
 });
 
 describe("the bundle of the program", () => {
-  it("is made of everything that a bundle depends on", () => {
+  it("lists every top-level code folder among its inputs", () => {
     const text = readFileSync(join(root, "src/bundle/bundled.mjs"), "utf8");
-    const madeOf = JSON.parse(/INPUTS = (\[.*\])/.exec(text)![1]!) as readonly string[];
-    const code = readdirSync(root, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    const others = [".ci", ".git", "dist", "docs", "node_modules", "out", "scenarios", "test"];
-    expect(code.map(({ name }) => name).filter((name) => !others.includes(name) && !madeOf.includes(name))).toEqual([]);
+    const inputs = JSON.parse(/INPUTS = (\[.*\])/.exec(text)![1]!) as readonly string[];
+    const folders = readdirSync(root, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+    const notCode = [".ci", ".git", "dist", "docs", "node_modules", "out", "scenarios", "test"];
+    const codeFolders = folders.map(({ name }) => name).filter((name) => !notCode.includes(name));
+    expect(inputs).toEqual(expect.arrayContaining(codeFolders));
   });
 });

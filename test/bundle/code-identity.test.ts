@@ -1,3 +1,7 @@
+/**
+ * The code identity is a hash of the code that can affect simulation results; cached results are valid only while it stays the same.
+ * Most tests change one file of a miniature project.
+ */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,13 +18,13 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const PARTS = ["bundle.ts", "bundled.mjs", "cache.ts", "code-identity.ts"].map((name) => `src/bundle/${name}`);
+const HASHING_CODE = ["bundle.ts", "bundled.mjs", "cache.ts", "code-identity.ts"].map((name) => `src/bundle/${name}`);
 const LOSS = `
 export const loss = { doc: "How much is lost.", default: 0.25 };
 export const halved = (share: number): number => { const half = share / 2; return half; };
 `;
 /** A small simulator. */
-const SMALL: { readonly [path: string]: string } = {
+const MINIATURE: { readonly [path: string]: string } = {
   "package-lock.json": "{}",
   "models/loss.ts": LOSS,
   "reports/page.ts": `export const page = "<p>";`,
@@ -51,11 +55,11 @@ function linkPackages(home: string, which: (name: string) => boolean): void {
   }
 }
 
-/** A clone of the small simulator, beside the code that identifies it. */
+/** A copy of the miniature project, with the real code that computes the identity. */
 function clone(name: string, { bundler = true } = {}): string {
   const home = join(folder, name);
-  for (const [path, text] of Object.entries(SMALL)) write(home, path, text);
-  for (const path of PARTS) cpSync(join(root, path), join(home, path));
+  for (const [path, text] of Object.entries(MINIATURE)) write(home, path, text);
+  for (const path of HASHING_CODE) cpSync(join(root, path), join(home, path));
   if (bundler) linkPackages(home, (name) => name === "rolldown");
   return home;
 }
@@ -73,7 +77,7 @@ describe("the identity of simulation code", () => {
     original = await identityOf(home);
   });
   beforeEach(() => {
-    for (const [path, text] of Object.entries(SMALL)) write(home, path, text);
+    for (const [path, text] of Object.entries(MINIATURE)) write(home, path, text);
   });
 
   it.each<[string, string, string]>([
@@ -94,10 +98,10 @@ describe("the identity of simulation code", () => {
       "models/loss.ts",
       LOSS.replace("How much is lost.", 'The `share` that\'s lost: \\"all\\"?'),
     ],
-    ["what no run uses", "models/loss.ts", `${LOSS}export const other = 1;`],
+    ["unused code", "models/loss.ts", `${LOSS}export const other = 1;`],
     ["a report", "reports/page.ts", `export const page = "<b>";`],
-    ["a release", "src/run/version.ts", `export const VERSION = "1.0.1";`],
-    ["another package", "package-lock.json", `{ "packages": {} }`],
+    ["the version number", "src/run/version.ts", `export const VERSION = "1.0.1";`],
+    ["an unused package", "package-lock.json", `{ "packages": {} }`],
   ])("is unaffected by a change of %s", async (_, path, text) => {
     write(home, path, text);
     expect(await identityOf(home)).toBe(original);
@@ -110,7 +114,7 @@ describe("the identity of simulation code", () => {
       "models/loss.ts",
       LOSS.replace("default:", 'label: "x", default:'),
     ],
-    ["a formula", "sim/world.ts", `${SMALL["sim/world.ts"]!.slice(0, -1)} + 1;`],
+    ["a formula", "sim/world.ts", `${MINIATURE["sim/world.ts"]!.slice(0, -1)} + 1;`],
     ["a package", "node_modules/thrice/index.js", "module.exports = (x) => 3.1 * x;"],
   ])("changes with %s", async (_, path, text) => {
     write(home, path, text);
@@ -122,7 +126,8 @@ describe("the identity of simulation code", () => {
     const [withMesh, withText] = [await identityOf(home, ["mesh"]), await identityOf(home, ["text"])];
     write(home, "src/addons/mesh/kinds.ts", "export const kinds = { hops: 7 };");
     expect(await identityOf(home, ["mesh"])).not.toBe(withMesh);
-    expect([await identityOf(home), await identityOf(home, ["text"])]).toEqual([original, withText]);
+    expect(await identityOf(home)).toBe(original);
+    expect(await identityOf(home, ["text"])).toBe(withText);
   });
 
   it("is the same in another folder", async () => {
@@ -146,7 +151,7 @@ describe("the identity of this simulator's code", () => {
     writeFileSync(program, `import { codeIdentity } from "${identity}";\nconsole.log(await codeIdentity());`);
     await bundle([program], join(folder, "made"), { BUNDLED_CODE_HASHES: JSON.stringify(await codeHashes()) });
     const { stdout, stderr } = spawnSync(process.execPath, [join(folder, "made/print.js")], { encoding: "utf8" });
-    expect([stdout, stderr]).toEqual([`${await codeIdentity()}\n`, ""]);
+    expect({ stdout, stderr }).toEqual({ stdout: `${await codeIdentity()}\n`, stderr: "" });
   });
 
   it("stays when every file gets a comment, and changes with a constant of a model or the engine", async () => {

@@ -18,40 +18,39 @@ const IMPORTS = ["folders", "signals"].map((name) => {
   return `import * as ${name} from ${JSON.stringify(url)};\n`;
 });
 
-/** A process that runs code, and how it ends. */
-function begun(code: string) {
+/** Runs code in a new process, which has the modules `folders` and `signals` imported. */
+function startProcess(code: string) {
   const path = join(home, `${Math.random()}.ts`.slice(2));
   writeFileSync(path, IMPORTS.join("") + code);
   const child = spawn(process.execPath, [path], { cwd: home, stdio: ["ignore", "pipe", "inherit"] });
-  const said = new Promise((resolve) => child.stdout.once("data", resolve));
-  const ended = new Promise((resolve) => child.on("close", (code, signal) => resolve(shellExitCode(code, signal))));
-  return { child, said, ended };
+  const firstOutput = new Promise((resolve) => child.stdout.once("data", resolve));
+  const exitCode = new Promise((resolve) => child.on("close", (code, signal) => resolve(shellExitCode(code, signal))));
+  return { child, firstOutput, exitCode };
 }
 
-/** What lies beside the processes' own programs. */
-const left = () => readdirSync(home).filter((name) => !name.endsWith(".ts"));
+const outputEntries = () => readdirSync(home).filter((name) => !name.endsWith(".ts"));
 
 describe("a temporary folder", () => {
   it.runIf(process.platform !== "win32").each([
     ["SIGINT", 130],
     ["SIGTERM", 143],
     ["SIGHUP", 129],
-  ] as const)("is gone after %s, too", async (signal, code) => {
-    const { child, said, ended } = begun(`
+  ] as const)("is removed when its process exits on %s", async (signal, code) => {
+    const { child, firstOutput, exitCode } = startProcess(`
       signals.exitOnSignals();
       console.log(folders.temporaryFolder("sub/made-"));
       setInterval(() => {}, 1000);
     `);
-    await said;
+    await firstOutput;
     expect(readdirSync(join(home, "sub"))).toHaveLength(1);
     child.kill(signal);
-    expect(await ended).toBe(code);
+    expect(await exitCode).toBe(code);
     expect(readdirSync(join(home, "sub"))).toEqual([]);
     rmSync(join(home, "sub"), { recursive: true });
   });
 });
 
-describe("a folder that several replace at once", () => {
+describe("a folder that several processes replace at once", () => {
   it("ends as the complete folder of one process, and none fails", async () => {
     const code = (name: string) => `
       import { writeFileSync } from "node:fs";
@@ -63,9 +62,9 @@ describe("a folder that several replace at once", () => {
       }
     `;
     mkdirSync(join(home, "whole"));
-    const ends = ["one", "two", "three"].map((name) => begun(code(name)).ended);
-    expect(await Promise.all(ends)).toEqual([0, 0, 0]);
-    expect(left()).toEqual(["whole"]);
+    const exitCodes = ["one", "two", "three"].map((name) => startProcess(code(name)).exitCode);
+    expect(await Promise.all(exitCodes)).toEqual([0, 0, 0]);
+    expect(outputEntries()).toEqual(["whole"]);
     expect(readdirSync(join(home, "whole"))).toEqual(["a", "b"]);
   });
 });

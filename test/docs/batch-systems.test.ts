@@ -1,3 +1,4 @@
+/** Runs the job scripts from the code blocks of the guide to batch systems. Each task simulates one shard of a sweep. */
 import { spawnSync } from "node:child_process";
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
@@ -45,7 +46,7 @@ async function runTask(script: string, variables: { readonly [name: string]: str
 
 describe.skipIf(process.platform === "win32")("the guide to batch systems", () => {
   it("shows a Slurm array and a Kubernetes indexed Job whose shards can be merged", async () => {
-    const [script, after] = blocksOf("bash");
+    const [script, mergeCommands] = blocksOf("bash");
     const job = parse(blocksOf("yml")[0]!);
     expect(script).toContain(`--array=1-${job.spec.completions}\n`);
     const [container] = job.spec.template.spec.containers;
@@ -56,6 +57,6 @@ describe.skipIf(process.platform === "win32")("the guide to batch systems", () =
     expect((await calledIn(temporary.folder, "merge", "./all", ...shards)).code).toBe(0);
     const { stdout } = await calledIn(temporary.folder, "results", "./all");
     expect(stdout.trim().split("\n")).toHaveLength(3); // the header and both seeds
-    expect(after).toMatch(/^npx resonance merge out\/all shards\/\*$/m);
+    expect(mergeCommands).toMatch(/^npx resonance merge out\/all shards\/\*$/m);
   });
 });

@@ -1,3 +1,4 @@
+/** Runs the commands and checks the scenarios that the code blocks of the guides show. */
 import { copyFileSync, existsSync, symlinkSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -67,8 +68,9 @@ describe("the guides", () => {
   it.each(pages.filter((page) => commandsOf(page).length > 0))("%s shows commands that work", async (page) => {
     for (const line of commandsOf(page)) {
       const { code, stderr } = await execute(line);
-      const expected = line.includes(" diff ") ? 1 : 0;
-      expect({ line, code, stderr: code === expected ? "" : stderr }).toEqual({ line, code: expected, stderr: "" });
+      // `resonance diff` exits with 1 if it finds a difference.
+      const expectedCode = line.includes(" diff ") ? 1 : 0;
+      expect(code, `${line}\n${stderr}`).toBe(expectedCode);
       const out = / --out (\S+)/.exec(line)?.[1];
       if (out !== undefined) expect(existsSync(join(temporary.folder, out)), line).toBe(true);
     }

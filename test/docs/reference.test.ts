@@ -21,6 +21,7 @@ describe("the reference", () => {
     const lines = pages.flatMap((path) => read(path).match(/npx resonance [a-z][^`\n]*/g) ?? []);
     expect(lines.length).toBeGreaterThan(30);
     expect(lines.filter((line) => !isValid(line))).toEqual([]);
+    // Control: an unknown command and an unknown flag are detected.
     expect(["npx resonance rum x", "npx resonance run x --seeds 3"].filter(isValid)).toEqual([]);
   });
 });

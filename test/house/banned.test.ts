@@ -1,13 +1,14 @@
+/** Simulated code must be deterministic. `offences` scans source text for clocks, randomness, asynchrony and platform-dependent maths. */
 import { describe, expect, it } from "vitest";
 import { offences } from "./banned.ts";
 import { isDeterministic } from "./imports.ts";
 import { isCode, projectFiles, read } from "./project.ts";
 
-/** May wait once, for a library's code to be compiled as the module is loaded: nothing of a run is going on yet. */
-const WAITS_AS_IT_LOADS = "models/base/hashes.ts";
+/** Awaits the compilation of a library once, at import time and so before any run. */
+const AWAITS_ON_IMPORT = "models/base/hashes.ts";
 
 /** Contains `crypto`, the name of a field of the capability document on the wire. */
-const NAMES_A_FIELD = "sim/protocol/resonance/handshake/";
+const HAS_CRYPTO_FIELD = "sim/protocol/resonance/handshake/";
 
 /** These encode all texts before a run begins, and may wait for files meanwhile. */
 const BEFORE_A_RUN = [
@@ -18,9 +19,9 @@ const BEFORE_A_RUN = [
 
 /** Whether an offence is one of those that are allowed. */
 function isAllowed(path: string, sentence: string): boolean {
-  if (path.startsWith(NAMES_A_FIELD)) return sentence.startsWith("crypto: ");
+  if (path.startsWith(HAS_CRYPTO_FIELD)) return sentence.startsWith("crypto: ");
   if (BEFORE_A_RUN.some((part) => path.startsWith(part))) return sentence.endsWith(": use synchronous code");
-  return path === WAITS_AS_IT_LOADS && sentence === "await: use synchronous code";
+  return path === AWAITS_ON_IMPORT && sentence === "await: use synchronous code";
 }
 
 describe("simulated code", () => {
@@ -63,7 +64,7 @@ describe("simulated code", () => {
     "import.meta.url",
     "const t = x ? process : y;",
     `const s = \`\${Math.cos(1)}\`;`,
-  ])("would be caught saying %s", (source) => {
+  ])("is reported if it contains %s", (source) => {
     expect(offences(source).length).toBeGreaterThan(0);
   });
 
@@ -75,7 +76,7 @@ describe("simulated code", () => {
     "interface A { readonly process: number; performance?: string }",
     "state.process + this.crypto",
     "const re = /Math.sin(x) ** 2/;",
-  ])("may say %s", (source) => {
+  ])("may contain %s", (source) => {
     expect(offences(source)).toEqual([]);
   });
 });

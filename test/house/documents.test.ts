@@ -30,9 +30,12 @@ function deadLinks(path: string, text: string): readonly string[] {
 describe("the manual", () => {
   it("has no broken link", () => {
     expect(pages.flatMap((path) => deadLinks(path, read(path)).map((link) => `${path}: ${link}`))).toEqual([]);
-    const twin =
+  });
+
+  it("would be reported for a link to a missing file or heading", () => {
+    const page =
       "# One, two\n[a](#one-two) [b](#three) [c](README.md) [d](nowhere.md) [e](README.md#nowhere) [f](https://x.org)";
-    expect(deadLinks("README.md", twin)).toEqual(["#three", "nowhere.md", "README.md#nowhere"]);
+    expect(deadLinks("README.md", page)).toEqual(["#three", "nowhere.md", "README.md#nowhere"]);
   });
 
   it("is reachable from the README", () => {

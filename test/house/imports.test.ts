@@ -1,3 +1,4 @@
+/** The layering of the source tree: `MAY_IMPORT` lists what each folder may import. Each check is also tried on a faulty example. */
 import { describe, expect, it } from "vitest";
 import { ADDONS } from "../../src/addons/assembled.ts";
 import { circular, featureGraph, forbiddenImports, importsOf, unreachable } from "./imports.ts";
@@ -24,7 +25,7 @@ describe("imports", () => {
     ]);
   });
 
-  it("run one way", () => {
+  it("follow the layering rules", () => {
     expect([...sources].flatMap(([path, source]) => forbiddenImports(path, source))).toEqual([]);
   });
 
@@ -70,22 +71,22 @@ describe("imports", () => {
 
   it("between features form no cycle", () => {
     expect(circular(featureGraph(sources))).toEqual([]);
-    const twin = new Map([
+    const withCycle = new Map([
       ["src/features/a/one.ts", `import "../b/index.ts"`],
       ["src/features/b/other.ts", `import "../a/index.ts"`],
     ]);
-    expect(circular(featureGraph(twin))).toEqual(["a.ts", "b.ts"]);
+    expect(circular(featureGraph(withCycle))).toEqual(["a.ts", "b.ts"]);
   });
 
   it("between files form no cycle", () => {
     expect(circular(sources)).toEqual([]);
-    const twin = new Map([
+    const withCycle = new Map([
       ["src/a.ts", `import "./b.ts"`],
       ["src/b.ts", `import type { C } from "./c.ts"; import "./d.ts"`],
       ["src/c.ts", `const b = await import("./b.ts")`],
       ["src/d.ts", ""],
     ]);
-    expect(circular(twin)).toEqual(["src/b.ts", "src/c.ts"]);
+    expect(circular(withCycle)).toEqual(["src/b.ts", "src/c.ts"]);
   });
 
   it("resolve to existing files", () => {
@@ -142,12 +143,12 @@ describe("files", () => {
   });
 
   it("are reported if nothing imports them", () => {
-    const twin = new Map([
+    const withDeadFile = new Map([
       ["src/a.ts", `import "./b.ts"`],
       ["src/b.ts", `new Worker(new URL("./c.ts", import.meta.url))`],
       ["src/c.ts", ""],
       ["src/dead.ts", `import "./b.ts"`],
     ]);
-    expect(unreachable(twin, ["src/a.ts"])).toEqual(["src/dead.ts"]);
+    expect(unreachable(withDeadFile, ["src/a.ts"])).toEqual(["src/dead.ts"]);
   });
 });

@@ -12,16 +12,16 @@ function comparisons(path: string, source: string): readonly string[] {
   return tokens.flatMap(({ kind, text, line }, i) => {
     if (kind !== "string" || !radios.includes(text) || path.startsWith(`sim/radio/${text}/`)) return [];
     const [before, beforeThat] = [tokens[i - 1]?.text ?? "", tokens[i - 2]?.text ?? ""];
-    const isAsked =
+    const isComparison =
       [before, tokens[i + 1]?.text ?? ""].some((mark) => EQUALS.includes(mark)) ||
       before === "case" ||
       (before === "(" && ["includes", "has", "startsWith"].includes(beforeThat));
-    return isAsked ? [`${path}:${line} asks for the radio ${text}: let sim/radio/${text}/radio.ts answer`] : [];
+    return isComparison ? [`${path}:${line} asks for the radio ${text}: let sim/radio/${text}/radio.ts answer`] : [];
   });
 }
 
 it("no code outside a radio's folder branches on the kind of radio", () => {
-  // What is compared with published values of one radio may ask for it.
+  // Validation code is exempt, because it compares specific radios with published values.
   const code = projectFiles().filter(
     (path) => isCode(path) && /^(sim|models|src(?!\/validation)|reports)\//.test(path),
   );
@@ -33,7 +33,7 @@ it.each([
   `const isSlow = "lora" !== medium.kind;`,
   `switch (kind) { case "ieee802154": break; }`,
   `if (kinds.includes("lora")) slow();`,
-])("who asks is caught: %s", (source) => {
+])("the check detects a branch on the kind of radio: %s", (source) => {
   expect(comparisons("sim/protocol-world-spec.ts", source)).toHaveLength(1);
   expect(comparisons("sim/protocol-world-spec.ts", source.replace(/"\w+"/, '"links"'))).toEqual([]);
 });

@@ -1,3 +1,4 @@
+/** Checks of the repository's own files: banned words (such as to-do markers and local paths), the lock file, package.json and README. */
 import { describe, expect, it } from "vitest";
 import { VERSION } from "../../src/run/version.ts";
 import { has, projectFiles, read } from "./project.ts";
@@ -11,6 +12,7 @@ describe("a file", () => {
     expect(texts.flatMap((path) => unwanted(path, read(path)))).toEqual([]);
   });
 
+  // Each example is split in two, so that this file does not contain it.
   it.each([
     ["TO", "DO: later"],
     ["see /wo", "rk/main/src"],
@@ -18,7 +20,7 @@ describe("a file", () => {
     ["Co-Auth", "ored-By: someone"],
     ["https://registry.", "npmjs.org/x"],
     ["../sha", "red/data"],
-  ])("would be caught saying %s…", (...pieces) => {
+  ])("is reported if it contains %s…", (...pieces) => {
     expect(unwanted("src/x.ts", pieces.join(""))).toHaveLength(1);
   });
 
@@ -37,12 +39,12 @@ describe("the lock file", () => {
   });
 
   it("lists the optional dependencies of every platform", () => {
-    expect(unlocked(JSON.parse(read("package-lock.json")).packages)).toEqual([]);
-    const twin = {
+    expect(missingFromLock(JSON.parse(read("package-lock.json")).packages)).toEqual([]);
+    const lackingC = {
       "node_modules/a": { dependencies: { b: "1" }, optionalDependencies: { c: "1" } },
       "node_modules/b": {},
     };
-    expect(unlocked(twin)).toEqual(["node_modules/a: c"]);
+    expect(missingFromLock(lackingC)).toEqual(["node_modules/a: c"]);
   });
 
   it("agrees with package.json", () => {
@@ -63,7 +65,7 @@ interface Locked {
 }
 
 /** Dependencies that `npm ci` would miss: looked for as Node does, from the innermost folder outwards. */
-function unlocked(packages: { readonly [path: string]: Locked }): readonly string[] {
+function missingFromLock(packages: { readonly [path: string]: Locked }): readonly string[] {
   const isThere = (path: string, name: string): boolean => {
     if (Object.hasOwn(packages, `${path}${path === "" ? "" : "/"}node_modules/${name}`)) return true;
     return path !== "" && isThere(path.slice(0, Math.max(0, path.lastIndexOf("node_modules/") - 1)), name);
@@ -89,14 +91,14 @@ describe("package.json", () => {
 
   it("requires the Node version that the libraries need, and pins every version", () => {
     expect(manifest.engines).toEqual({ node: ">=22.19" });
-    const loose = (dependencies: object) =>
+    const unpinned = (dependencies: object) =>
       Object.entries(dependencies).filter(
         ([, version]) => !/^(npm:[\w-]+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version as string),
       );
-    expect(loose({ ...manifest.dependencies, ...manifest.devDependencies, ...manifest.optionalDependencies })).toEqual(
-      [],
-    );
-    expect(loose({ x: "^1.0.0" })).toHaveLength(1);
+    expect(
+      unpinned({ ...manifest.dependencies, ...manifest.devDependencies, ...manifest.optionalDependencies }),
+    ).toEqual([]);
+    expect(unpinned({ x: "^1.0.0" })).toHaveLength(1);
   });
 
   it("has the version that results carry", () => {

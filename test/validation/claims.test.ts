@@ -1,3 +1,8 @@
+/**
+ * `npm run claims` checks published claims. A claim has trials, each with a claimed figure; a trial has cases, each of which finds an
+ * interval under one condition (`when`). The test claims state "at least 10". `turns` lists where the outcome changes between cases.
+ * A stand-in is something tested in place of the claim's real subject.
+ */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,14 +22,22 @@ const folder = mkdtempSync(join(tmpdir(), "claims-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const called = (...words: string[]) => calledOutcome(commandLine(["claims", ...words]));
+const jsonLines = (text: string) =>
+  text
+    .trimEnd()
+    .split("\n")
+    .map((line) => JSON.parse(line));
 
 const between = (low: number, high: number): Found => ({ value: (low + high) / 2, low, high });
-const simulated = (when: string, low: number, high: number, more: Partial<Case> = {}): Case => ({
+const simulated = (when: string, [low, high]: readonly [number, number], more: Partial<Case> = {}): Case => ({
   when,
   by: "simulation",
   find: () => between(low, high),
   ...more,
 });
+const met = simulated("much", [11, 12]);
+const missed = simulated("little", [1, 2]);
+/** Each argument is one trial: a list of cases. */
 const claimOf = (...trials: readonly (readonly Case[])[]): Claim => ({
   number: 1,
   says: "Ten at least.",
@@ -45,41 +58,41 @@ describe("judging a claim", () => {
   });
 
   it("distinguishes claims that hold always, conditionally and never", async () => {
-    const [most, few] = [simulated("much", 11, 12), simulated("little", 1, 2)];
-    expect(await judged(claimOf([most]))).toMatchObject({ verdict: "holds", turns: [] });
-    expect(await judged(claimOf([few, most]))).toMatchObject({
+    expect(await judged(claimOf([met]))).toMatchObject({ verdict: "holds", turns: [] });
+    expect(await judged(claimOf([missed, met]))).toMatchObject({
       verdict: "holds if",
       holdsIf: ["much"],
       turns: ["met if much, missed if little"],
     });
-    expect((await judged(claimOf([few]))).verdict).toBe("contradicted by simulation");
-    expect((await judged(claimOf([few, arithmetic("reckoned", () => 3)]))).verdict).toBe("contradicted by arithmetic");
-    expect((await judged(claimOf([few], [most]))).verdict).toBe("contradicted by simulation");
+    expect((await judged(claimOf([missed]))).verdict).toBe("contradicted by simulation");
+    expect((await judged(claimOf([missed, arithmetic("reckoned", () => 3)]))).verdict).toBe(
+      "contradicted by arithmetic",
+    );
+    expect((await judged(claimOf([missed], [met]))).verdict).toBe("contradicted by simulation");
   });
 
   it("qualifies the result for a stand-in, and reports a claim that holds in part", async () => {
-    const [most, few] = [simulated("much", 11, 12), simulated("little", 1, 2)];
     const verdict = async (claim: Claim, more: Partial<Claim>) => (await judged({ ...claim, ...more })).verdict;
-    expect(await judged({ ...claimOf([few, most]), standIn: "another" })).toMatchObject({
+    expect(await judged({ ...claimOf([missed, met]), standIn: "another" })).toMatchObject({
       verdict: "holds for a stand-in",
       holdsIf: ["much"],
     });
-    expect(await verdict(claimOf([few]), { standIn: "another" })).toBe("contradicted by simulation");
-    expect(await verdict(claimOf([few], [most]), { hasParts: true })).toBe("holds in part");
-    expect(await verdict(claimOf([few], [few]), { hasParts: true })).toBe("contradicted by simulation");
-    expect(await verdict(claimOf([most], [most]), { hasParts: true })).toBe("holds");
+    expect(await verdict(claimOf([missed]), { standIn: "another" })).toBe("contradicted by simulation");
+    expect(await verdict(claimOf([missed], [met]), { hasParts: true })).toBe("holds in part");
+    expect(await verdict(claimOf([missed], [missed]), { hasParts: true })).toBe("contradicted by simulation");
+    expect(await verdict(claimOf([met], [met]), { hasParts: true })).toBe("holds");
   });
 
   it("gives 'not known' for an inconclusive interval, a missed measurement or no trials", async () => {
-    expect((await judged(claimOf([simulated("some", 1, 20)]))).verdict).toBe("not known");
-    expect((await judged(claimOf([simulated("here", 1, 2, { by: "measurement" })]))).verdict).toBe("not known");
+    expect((await judged(claimOf([simulated("some", [1, 20])]))).verdict).toBe("not known");
+    expect((await judged(claimOf([simulated("here", [1, 2], { by: "measurement" })]))).verdict).toBe("not known");
     expect((await judged(claimOf())).verdict).toBe("not known");
   });
 
   describe("when an encoder is unusable", () => {
     const [message, hint] = ["It is not installed.", "Install it: npm install it"];
     const failing = (error: Error) =>
-      claimOf([simulated("known", 11, 12), simulated("new", 0, 0, { find: () => Promise.reject(error) })]);
+      claimOf([simulated("known", [11, 12]), simulated("new", [0, 0], { find: () => Promise.reject(error) })]);
     const { found, expected } = new UnusableEncoderError(message, [], hint);
     const inScenario = { file: "study.yaml", line: 1, column: 1, path: "encoder", found, expected, hint };
 
@@ -101,8 +114,8 @@ describe("judging a claim", () => {
   });
 
   it("does not let cases outside the stated conditions decide the result", async () => {
-    const beside = simulated("otherwise", 11, 12, { isBeside: true });
-    expect(await judged(claimOf([simulated("as stated", 1, 2), beside]))).toMatchObject({
+    const beside = simulated("otherwise", [11, 12], { isBeside: true });
+    expect(await judged(claimOf([simulated("as stated", [1, 2]), beside]))).toMatchObject({
       verdict: "contradicted by simulation",
       turns: ["met if otherwise, missed if as stated"],
     });
@@ -118,34 +131,30 @@ describe("npm run claims", () => {
   it("evaluates the claims selected with --only", async () => {
     const { code, stdout } = await called("--json", "--only", "1,12");
     expect(code).toBe(0);
-    const [first, second] = stdout
-      .trimEnd()
-      .split("\n")
-      .map((line) => JSON.parse(line));
+    const [first, second] = jsonLines(stdout);
     expect(first).toMatchObject({ number: 1, verdict: "contradicted by arithmetic" });
     expect(first.trials[0].cases[0].found.value).toBe(50);
     expect(second).toMatchObject({ number: 12, verdict: "cannot be tested here", trials: [] });
   });
 
   it("computes the values that follow from the published formats", async () => {
-    const { stdout } = await called("--json", "--only", "20,25,27,28,30,35,36,43");
-    const found = stdout
-      .trimEnd()
-      .split("\n")
-      .map((line) => {
-        const { verdict, trials } = JSON.parse(line);
-        return [verdict, trials[0].cases[0].found.value];
-      });
-    expect(found).toEqual([
-      ["contradicted by arithmetic", 10_000 / 8],
-      ["holds for a stand-in", expect.closeTo(90, -1)],
-      ["holds", 64 * 1024],
-      ["holds", 4143],
-      ["holds", 16],
-      ["holds in part", 49],
-      ["holds", expect.closeTo(4.14, 1)],
-      ["holds", 0],
-    ]);
+    const expected = [
+      { number: 20, verdict: "contradicted by arithmetic", value: 10_000 / 8 }, // bytes of a binary vector
+      { number: 25, verdict: "holds for a stand-in", value: expect.closeTo(90, -1) }, // MB of encoder weights
+      { number: 27, verdict: "holds", value: 64 * 1024 }, // bytes of the longest frame
+      { number: 28, verdict: "holds", value: 4143 }, // bytes of a frame
+      { number: 30, verdict: "holds", value: 16 }, // additional bytes
+      { number: 35, verdict: "holds in part", value: 49 }, // bytes of a frame
+      { number: 36, verdict: "holds", value: expect.closeTo(4.14, 1) }, // kB of one state as a frame
+      { number: 43, verdict: "holds", value: 0 }, // share of handshakes after which states are exchanged
+    ];
+    const { stdout } = await called("--json", "--only", expected.map(({ number }) => number).join(","));
+    const found = jsonLines(stdout).map(({ number, verdict, trials }) => ({
+      number,
+      verdict,
+      value: trials[0].cases[0].found.value,
+    }));
+    expect(found).toEqual(expected);
   });
 
   it("finds that volunteers can run a large model together only under some conditions", async () => {
@@ -177,19 +186,19 @@ describe("npm run claims", () => {
   );
 
   it("simulates shipped scenarios with several seeds", async () => {
-    const reached = (ttl: number) => {
+    const pdrWithTtl = (ttl: number) => {
       const set = ["duration=1 min", "nodes.bootSpread=0 s", `protocols={ send-all: { ttl: ${ttl} } }`];
       return simulation("all speak", [{ file: "line-of-ten.yaml", set }], (found) => found["send-all"]!.deliveryRatio!);
     };
-    const [one, nine] = [await reached(1).find(), await reached(9).find()];
-    expect(one.high).toBeLessThan(nine.low);
-    expect(nine.over).toBe("10 nodes for 1 min, seeds 1 to 6");
-    expect(reached(1).command).toMatch(/^npx resonance run scenarios\/line-of-ten\.yaml --set "duration=1 min" /);
+    const [oneHop, nineHops] = [await pdrWithTtl(1).find(), await pdrWithTtl(9).find()];
+    expect(oneHop.high).toBeLessThan(nineHops.low);
+    expect(nineHops.over).toBe("10 nodes for 1 min, seeds 1 to 6");
+    expect(pdrWithTtl(1).command).toMatch(/^npx resonance run scenarios\/line-of-ten\.yaml --set "duration=1 min" /);
   });
 
   it("writes a self-contained page", async () => {
     const { code, stderr } = await called("--only", "1", "--out", folder);
-    expect([code, stderr]).toEqual([0, `The page is ${join(folder, "report.html")}.\n`]);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: `The page is ${join(folder, "report.html")}.\n` });
     const page = readFileSync(join(folder, "report.html"), "utf8");
     for (const text of ["contradicted by arithmetic", "quick_demo.py", "50\u00a0%"]) expect(page).toContain(text);
     expect(page).not.toMatch(/<script|(src|srcset|href)="(?!#|data:)/);

@@ -1,3 +1,4 @@
+/** `npm run validation` compares the models with published values, one row per value. The model "packets" has 15 rows of packet sizes. */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +16,7 @@ interface ProcessResult {
   readonly stderr: string;
 }
 
-function validation(...words: string[]): Promise<ProcessResult> {
+function runAsProcess(...words: string[]): Promise<ProcessResult> {
   const main = join(import.meta.dirname, "./main.ts");
   return new Promise((resolve) => {
     execFile(process.execPath, [main, ...words], (error, stdout, stderr) => {
@@ -24,11 +25,11 @@ function validation(...words: string[]): Promise<ProcessResult> {
   });
 }
 
-const called = (...words: string[]) => outcomeOf(commandLine(words));
+const runInProcess = (...words: string[]) => outcomeOf(commandLine(words));
 
 describe("npm run validation", () => {
   it("prints one JSON line per row", async () => {
-    const { code, stdout } = await called("--json", "--model", "packets");
+    const { code, stdout } = await runInProcess("--json", "--model", "packets");
     expect(code).toBe(0);
     const lines = stdout
       .trimEnd()
@@ -43,8 +44,8 @@ describe("npm run validation", () => {
   });
 
   it("writes a self-contained page", async () => {
-    const { code, stdout, stderr } = await called("--model", "packets", "--out", folder);
-    expect([code, stderr]).toEqual([0, `The page is ${join(folder, "report.html")}.\n`]);
+    const { code, stdout, stderr } = await runInProcess("--model", "packets", "--out", folder);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: `The page is ${join(folder, "report.html")}.\n` });
     expect(stdout).toMatch(/^15 values that others published/);
     const page = readFileSync(join(folder, "report.html"), "utf8");
     for (const text of ["MQTT: PUBLISH of nothing", "2,057", "empty publish", "data:image/svg+xml"])
@@ -53,11 +54,11 @@ describe("npm run validation", () => {
   });
 
   it("rejects an unknown model and an unwritable output folder with exit code 2", async () => {
-    const unknown = await validation("--model", "tides");
-    expect(unknown).toEqual(await called("--model", "tides"));
-    expect([unknown.code, unknown.stdout]).toEqual([2, ""]);
+    const unknown = await runAsProcess("--model", "tides");
+    expect(unknown).toEqual(await runInProcess("--model", "tides"));
+    expect(unknown).toMatchObject({ code: 2, stdout: "" });
     expect(unknown.stderr).toMatch(/^There is no model "tides" to compare; there are silence, .*\.\n$/);
-    const unwritable = await called("--model", "packets", "--out", join(import.meta.filename, "below"));
+    const unwritable = await runInProcess("--model", "packets", "--out", join(import.meta.filename, "below"));
     expect(unwritable.code).toBe(2);
     expect(unwritable.stderr).toContain("cannot be written");
   });

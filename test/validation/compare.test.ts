@@ -1,13 +1,11 @@
-// A row compares a published value (a string, whose last digit gives its precision) with ours: `row(name, kind, published, ours)`.
+/** A row compares a published value (a string, whose last digit gives its precision) with ours. It is missed if they differ too much. */
 import { describe, expect, it } from "vitest";
 import { compare, jsonLine, lastDigit, MISSED_FROM, missesOf, summaries } from "./compare.ts";
 import type { PublishedModel, PublishedRow } from "./published.ts";
 import { errorText, missText, openingOf } from "./words.ts";
 
-const row = (name: string, kind: PublishedRow["kind"], published: string, ours: number, more = {}): PublishedRow => ({
-  ...{ row: name, kind, published, unit: "min", source: "nobody's table", ours: () => ours },
-  ...more,
-});
+const row = ({ name = "a", ours, ...fields }): PublishedRow =>
+  ({ row: name, unit: "min", source: "nobody's table", ours: () => ours, ...fields }) as PublishedRow;
 const modelOf = (...rows: PublishedRow[]): PublishedModel => ({ name: "m", title: "M", about: "", rows });
 const isMissed = (one: PublishedRow) => compare(modelOf(one))[0].isMissed;
 
@@ -17,21 +15,32 @@ describe("comparison with published values", () => {
   });
 
   it("counts an exact value as missed if it rounds to another last digit, unless the row has a tolerance", () => {
-    expect([4.495, 4.505].map((ours) => isMissed(row("a", "exact", "4.50", ours)))).toEqual([false, false]);
-    expect([4.494, 4.506].map((ours) => isMissed(row("a", "exact", "4.50", ours)))).toEqual([true, true]);
-    expect(isMissed(row("a", "exact", "4.50", 4.506, { within: 0.01 }))).toBe(false);
-    expect(isMissed(row("a", "exact", "14", 15))).toBe(true);
+    expect([4.495, 4.505].map((ours) => isMissed(row({ kind: "exact", published: "4.50", ours })))).toEqual([
+      false,
+      false,
+    ]);
+    expect([4.494, 4.506].map((ours) => isMissed(row({ kind: "exact", published: "4.50", ours })))).toEqual([
+      true,
+      true,
+    ]);
+    expect(isMissed(row({ kind: "exact", published: "4.50", ours: 4.506, within: 0.01 }))).toBe(false);
+    expect(isMissed(row({ kind: "exact", published: "14", ours: 15 }))).toBe(true);
   });
 
   it("counts a fitted or measured value as missed beyond a relative error threshold", () => {
     for (const kind of ["fitted", "measured"] as const) {
-      expect(isMissed(row("a", kind, "100", 100 * (1 + MISSED_FROM) - 0.1))).toBe(false);
-      expect(isMissed(row("a", kind, "100", 100 * (1 - MISSED_FROM) - 0.1))).toBe(true);
+      expect(isMissed(row({ kind, published: "100", ours: 100 * (1 + MISSED_FROM) - 0.1 }))).toBe(false);
+      expect(isMissed(row({ kind, published: "100", ours: 100 * (1 - MISSED_FROM) - 0.1 }))).toBe(true);
     }
   });
 
   it("ranks NaN as the worst miss", () => {
-    const compared = compare(modelOf(row("far", "measured", "1", 50), row("none", "measured", "1", Number.NaN)));
+    const compared = compare(
+      modelOf(
+        row({ name: "far", kind: "measured", published: "1", ours: 50 }),
+        row({ name: "none", kind: "measured", published: "1", ours: Number.NaN }),
+      ),
+    );
     expect(missesOf(compared).map((one) => one.row)).toEqual(["none", "far"]);
     expect(JSON.parse(jsonLine(compared[1]))).toMatchObject({ row: "none", ours: null, relativeError: null });
   });
@@ -40,10 +49,10 @@ describe("comparison with published values", () => {
 describe("the summary of a comparison", () => {
   const compared = compare(
     modelOf(
-      row("a", "exact", "10", 10),
-      row("b", "measured", "10", 11),
-      row("c", "measured", "10", 9.5),
-      row("d", "measured", "10", 5, { reason: "half is missing" }),
+      row({ kind: "exact", published: "10", ours: 10 }),
+      row({ name: "b", kind: "measured", published: "10", ours: 11 }),
+      row({ name: "c", kind: "measured", published: "10", ours: 9.5 }),
+      row({ name: "d", kind: "measured", published: "10", ours: 5, reason: "half is missing" }),
     ),
   );
 

@@ -8,10 +8,7 @@ import { publishedModels } from "./catalogue.ts";
 import { errorTable } from "./error-table.ts";
 import { checkRanges, coverageOf, coverageText } from "./ranges.ts";
 
-const row = (kind, outcome, published, ours, more = {}) => ({
-  ...{ row: "", unit: "", source: "", kind, outcome, published, ours: () => ours },
-  ...more,
-});
+const row = ({ ours, ...fields }) => ({ row: "", unit: "", source: "", kind: "measured", ours: () => ours, ...fields });
 const modelOf = (...rows) => [
   { name: "m", title: "", about: "", tags: { radio: "r", board: "b", protocol: "p" }, rows },
 ];
@@ -25,11 +22,13 @@ describe("the errors that results quote", () => {
   it("cover predictions only, with currents converted to lifetimes", () => {
     const table = errorTable(
       modelOf(
-        row("measured", "lifetime", "100", 150),
-        row("measured", "current", "10", 4),
-        row("measured", "latency", "10", 5, { tags: { protocol: "q" } }),
-        row("measured", undefined, "1", 99),
-        ...["fitted", "restated", "calculated", "exact"].map((kind) => row(kind, "lifetime", "1", 99)),
+        row({ outcome: "lifetime", published: "100", ours: 150 }),
+        row({ outcome: "current", published: "10", ours: 4 }),
+        row({ outcome: "latency", published: "10", ours: 5, tags: { protocol: "q" } }),
+        row({ outcome: undefined, published: "1", ours: 99 }),
+        ...["fitted", "restated", "calculated", "exact"].map((kind) =>
+          row({ kind, outcome: "lifetime", published: "1", ours: 99 }),
+        ),
       ),
     );
     // 150 / 100 = 1.5. A current of 4 instead of 10 is a lifetime 2.5 times as long.
@@ -40,14 +39,13 @@ describe("the errors that results quote", () => {
   });
 
   it("change with a model", () => {
-    const [before, after] = [150, 152].map((ours) => errorTable(modelOf(row("measured", "lifetime", "100", ours))));
-    expect(after).not.toEqual(before);
+    const tableFor = (ours) => errorTable(modelOf(row({ outcome: "lifetime", published: "100", ours })));
+    expect(tableFor(152)).not.toEqual(tableFor(150));
   });
 
   it("are tagged with radios and boards that exist in the catalogues", () => {
-    for (const { radio, board } of publishedModels.flatMap(({ tags, rows }) =>
-      rows.map((one) => ({ ...tags, ...one.tags })),
-    )) {
+    const allTags = publishedModels.flatMap(({ tags, rows }) => rows.map((one) => ({ ...tags, ...one.tags })));
+    for (const { radio, board } of allTags) {
       if (radio !== undefined) expect(radioCatalogue).toHaveProperty([radio]);
       if (board !== undefined) expect(boardCatalogue).toHaveProperty([board]);
     }
@@ -56,16 +54,31 @@ describe("the errors that results quote", () => {
 
 describe("lifetime ranges", () => {
   it("are counted by whether the measurement is below, inside or above them, excluding fitted nodes", () => {
-    const node = (measuredDays, more = {}, kind = "measured") =>
-      row(kind, "current", "1", 1, {
+    const node = (measuredDays, more = {}) =>
+      row({
+        outcome: "current",
+        published: "1",
+        ours: 1,
         range: () => ({ worstDays: 100, nominalDays: 300, measuredDays, measuredOnWorstCellDays: measuredDays / 2 }),
         ...more,
       });
     // The range is 100 to 300 days, a width of 3. Of the two nodes inside, only 250 / 2 days stays inside on the worst-case cell.
     // The last two nodes are excluded: one supplied a constant of the range, and one was fitted.
-    const rows = [node(99), node(150), node(250), node(301), node(150, { setsRange: true }), node(150, {}, "fitted")];
+    const rows = [
+      node(99),
+      node(150),
+      node(250),
+      node(301),
+      node(150, { setsRange: true }),
+      node(150, { kind: "fitted" }),
+    ];
     expect(coverageOf(checkRanges(modelOf(...rows)))).toMatchObject({
-      ...{ nodes: 4, below: 1, inside: 2, above: 1, insideOnWorstCell: 1, medianWidth: 3 },
+      nodes: 4,
+      below: 1,
+      inside: 2,
+      above: 1,
+      insideOnWorstCell: 1,
+      medianWidth: 3,
     });
   });
 

@@ -1,4 +1,7 @@
-/** The default encoder on the HAPT recordings (J. Reyes-Ortiz, D. Anguita, L. Oneto, X. Parra; UCI 341), reduced to 25 Hz. */
+/**
+ * The default trained encoder on the HAPT recordings of human activity (J. Reyes-Ortiz, D. Anguita, L. Oneto, X. Parra; UCI 341), reduced
+ * to 25 Hz. A window is 2 s of accelerometer samples, and a group is one person. The sweep compares protocols (`arms`) at equal accuracy.
+ */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -40,7 +43,8 @@ it.skipIf(!hasData)(
     };
     const { at } = await sweep({ ...scenario, ...rivals }, { directory, workers: 1 });
     const [{ arms }] = at.comparison.groups;
-    expect([at.metric, at.value >= 0.83]).toEqual(["accuracy", true]);
+    expect(at.metric).toBe("accuracy");
+    expect(at.value).toBeGreaterThanOrEqual(0.83);
     // `rivals.protocols` is in the expected order, from most messages to fewest.
     const byMessages = arms.toSorted((a, b) => b.estimates.transmissions.mean - a.estimates.transmissions.mean);
     expect(byMessages.map(({ protocol }) => protocol)).toEqual(Object.keys(rivals.protocols));

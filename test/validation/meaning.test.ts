@@ -1,3 +1,4 @@
+/** `meaning` lists published results about text encoders. Its first row is the share of sentences recognised after aligning two spaces. */
 import { expect, it } from "vitest";
 import { compare } from "./compare.ts";
 import { meaning } from "./models/meaning.ts";

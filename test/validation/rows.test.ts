@@ -1,3 +1,4 @@
+/** A row pairs a published value with our model's. A row of the kind "exact" is missed unless both agree to the last printed digit. */
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../models/battery/linear.ts";
 import { publishedModels } from "./catalogue.ts";
@@ -30,23 +31,20 @@ describe("exact rows", () => {
 
   it("are missed by a wrong model: a linear battery without the rate-capacity effect (negative control)", () => {
     // 330 C = 5.5 A·min, which lasts 11 min at 0.5 A without the rate-capacity effect.
-    const tank = createLinearBattery(330);
-    const twin: PublishedModel = {
+    const battery = createLinearBattery(330);
+    const row = {
+      row: "CL 500, 5.5 A·min",
+      published: "2.02",
+      unit: "min",
+      source: "Jongerden et al. 2009",
+      kind: "exact",
+    } as const;
+    const [fullState, currentA] = [Float64Array.of(330), 0.5];
+    const faultyModel: PublishedModel = {
       ...batteries,
-      rows: [
-        {
-          ...{
-            row: "CL 500, 5.5 A·min",
-            published: "2.02",
-            unit: "min",
-            source: "Jongerden et al. 2009",
-            kind: "exact",
-          },
-          ours: () => tank.secondsToEmpty(Float64Array.of(330), 0, 0.5) / 60,
-        },
-      ],
+      rows: [{ ...row, ours: () => battery.secondsToEmpty(fullState, 0, currentA) / 60 }],
     };
-    const [missed] = missesOf(compare(twin));
+    const [missed] = missesOf(compare(faultyModel));
     expect(missed).toMatchObject({ row: "CL 500, 5.5 A·min", published: 2.02, ours: 11, isMissed: true });
   });
 });

@@ -1,4 +1,4 @@
-/** The commands in the table of systems of `npm run claims`. */
+/** `npm run claims` has a numbered table of the features ("systems") that published documents describe, with a command to try each. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import * as Effect from "effect/Effect";
@@ -31,6 +31,9 @@ async function unknownIn(command: string): Promise<readonly string[]> {
   expect(stdout).toContain("USAGE");
   return words.filter((word) => (isInput(word) ? !existsSync(word) : word.startsWith("--") && !stdout.includes(word)));
 }
+
+/** Row numbers in the table. */
+const ROW = { frames: 24, think: 25, cache: 26, zstd: 31, encryption: 32, streams: 41, edgeAndCloud: 51, porGain: 60 };
 
 const commandOf = (row: number) => systems[row - 1]!.command!;
 
@@ -81,46 +84,58 @@ describe("the table of systems", () => {
 
 describe("a row's command demonstrates its system", () => {
   it("frames", async () => {
-    expect(await outputsOf(24)).toMatchObject([{ problem: null }]);
-    const [think, run] = await outputsOf(25);
+    expect(await outputsOf(ROW.frames)).toMatchObject([{ problem: null }]);
+    const [think, run] = await outputsOf(ROW.think);
     expect(think.typeName).toBe("Think");
     expect(run.protocols.plain.metrics.deliveryRatio).toBeGreaterThan(0.9);
-    expect(await outputsOf(26)).toMatchObject([{ typeName: "Cache" }]);
+    expect(await outputsOf(ROW.cache)).toMatchObject([{ typeName: "Cache" }]);
   });
 
   it("compression, sealing and concurrent streams", async () => {
-    const [compressed, sealed, streams] = [await metricsOf(31), await metricsOf(32), await metricsOf(41)];
+    const [compressed, sealed, streams] = [
+      await metricsOf(ROW.zstd),
+      await metricsOf(ROW.encryption),
+      await metricsOf(ROW.streams),
+    ];
     expect(compressed.zstd.bytesOnAir).toBeLessThan(compressed.plain.bytesOnAir);
     expect(sealed.sealed.bytesOnAir).toBeGreaterThan(sealed.plain.bytesOnAir);
     expect(streams["four-streams"].deliveryRatio).toBeGreaterThan(1.2 * streams["one-stream"].deliveryRatio);
   });
 
   it("edge and cloud, and PoR-Gain", async () => {
-    const { edge, hybrid } = await metricsOf(51);
+    const { edge, hybrid } = await metricsOf(ROW.edgeAndCloud);
     expect(hybrid.tokensPerS).toBeGreaterThan(edge.tokensPerS);
-    expect(await outputsOf(60)).toMatchObject([{ meanGain: expect.closeTo(0.1) }]);
+    expect(await outputsOf(ROW.porGain)).toMatchObject([{ meanGain: expect.closeTo(0.1) }]);
   });
 
   it.each([
-    [9, true],
-    [30, false],
-    [36, true],
-    [37, true],
-  ])("two nodes on sockets, row %i", async (row, isDelivered) => {
+    { row: 9, feature: "Protobuf events over TCP", isDelivered: true },
+    { row: 30, feature: "rejection of another embedding space", isDelivered: false },
+    { row: 36, feature: "V-Frames over UDP", isDelivered: true },
+    { row: 37, feature: "V-Frames over TCP", isDelivered: true },
+  ])("two nodes on sockets: $feature", async ({ row, isDelivered }) => {
     const lines = commandOf(row).split(" & ").map(argumentsOf);
     // Free ports and a shorter run, so that tests neither collide nor wait.
-    const printed = lines[0]![lines[0]!.indexOf("--peers") + 1]!;
+    const shippedPeers = lines[0]![lines[0]!.indexOf("--peers") + 1]!;
     const [one, other] = await Promise.all([freePort(), freePort()]);
-    const text = readFileSync(printed, "utf8").replace("4710", `${one}`).replace("4711", `${other}`);
-    const peers = temporary.write(basename(printed), text);
+    const text = readFileSync(shippedPeers, "utf8").replace("4710", `${one}`).replace("4711", `${other}`);
+    const peers = temporary.write(basename(shippedPeers), text);
     const nodes = lines.map((words) =>
-      runCommandLine([...words.map((word) => (word === printed ? peers : word)), "--json", "--set", "duration=1.5 s"]),
+      runCommandLine([
+        ...words.map((word) => (word === shippedPeers ? peers : word)),
+        "--json",
+        "--set",
+        "duration=1.5 s",
+      ]),
     );
     const { code, stdout } = await outcomeOf(Effect.all(nodes, { concurrency: 2, discard: true }));
     const events = stdout
       .trimEnd()
       .split("\n")
       .map((line) => JSON.parse(line).event);
-    expect([code, events.includes("delivered"), events.includes("told")]).toEqual([0, isDelivered, !isDelivered]);
+    expect(code).toBe(0);
+    expect(events.includes("delivered")).toBe(isDelivered);
+    // A "told" event is a notice about a peer, here about its embedding space.
+    expect(events.includes("told")).toBe(!isDelivered);
   });
 });

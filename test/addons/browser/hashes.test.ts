@@ -1,3 +1,4 @@
+/** The hash functions that replace Node's in browsers. `describeHashes` checks them against published test vectors. */
 import { expect, it } from "vitest";
 import * as inNode from "../../../models/base/hashes.ts";
 import * as inPages from "../../../src/addons/browser/platform/substitutes/hashes.ts";

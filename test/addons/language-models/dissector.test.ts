@@ -1,3 +1,4 @@
+/** The Wireshark dissector, run by tshark. `sampleVFrames` gives binary frames, the fields to read from them, and their expected values. */
 import { expect, it } from "vitest";
 import { encodePacket } from "../../../src/addons/language-models/protocol/vstream/packets/packet-codec.ts";
 import { dissect, sampleVFrames } from "../../features/capture/dissect.ts";

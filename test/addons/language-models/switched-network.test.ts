@@ -1,3 +1,4 @@
+/** Two Raspberry Pis run a language model with tensor parallelism, which needs a message exchange in every layer. */
 import { describe, expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
 
@@ -13,13 +14,16 @@ protocols: { inference: { split: tensor, answer: 10, prompt: 1 } }
 
 describe("a switched network in a scenario", () => {
   it("slows tensor parallelism by its round trip", () => {
-    const perToken = (network: string) => {
+    const msPerToken = (network: string) => {
       const { inference } = runText(cluster, [`topology.link.network=${network}`]).protocols;
       return 1000 / (inference!.metrics.tokensPerS as number);
     };
-    // 64 per-layer sums and the output each wait for one message: half a round trip of 0.25 ms, or of 0.04 ms.
-    const gigabit = perToken("gigabit");
-    expect(gigabit - perToken("thunderbolt-rdma")).toBeGreaterThan(65 * 0.105);
-    expect(perToken("wifi")).toBeGreaterThan(gigabit + 65 * 2.45);
+    // 64 per-layer sums and the output each wait for one message, which takes half a round trip.
+    const messages = 65;
+    const rdmaSavingMs = (0.25 - 0.04) / 2;
+    const wifiExtraMs = 2.45;
+    const gigabit = msPerToken("gigabit");
+    expect(gigabit - msPerToken("thunderbolt-rdma")).toBeGreaterThan(messages * rdmaSavingMs);
+    expect(msPerToken("wifi")).toBeGreaterThan(gigabit + messages * wifiExtraMs);
   });
 });

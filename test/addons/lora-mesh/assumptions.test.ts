@@ -1,18 +1,19 @@
+/** The modelling assumptions and warnings that a run reports for LoRa mesh protocols. "send-all" is raw UDP over 6LoWPAN. */
 import { expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
 import { messages } from "../../wording/run.ts";
 
-const FIELD = (radio: string, protocols: string) => `title: field
+const loraScenario = (protocols: string) => `title: field
 duration: 10 min
 nodes: { count: 3, board: rak4631, gateways: 1, placement: { kind: line, spacing: 200 m } }
-radio: ${radio}
+radio: lora
 sensor: { kind: vibration, every: 5 min }
 encoder: { kind: level-hdc, dimensions: 384, range: [0 Hz, 100 Hz] }
 protocols: ${protocols}
 `;
 
 it("the assumptions for Meshtastic also omit 6LoWPAN, flooding and routes, unless another protocol uses them", () => {
-  const assumptionsOf = (protocols: string) => runText(FIELD("lora", protocols)).assumptions.join("\n");
+  const assumptionsOf = (protocols: string) => runText(loraScenario(protocols)).assumptions.join("\n");
   const inapplicable = /TCP|segmentSize|clockDrift|keepAlive/;
   const mesh = assumptionsOf("{ meshtastic: }");
   expect(mesh).not.toMatch(inapplicable);
@@ -24,7 +25,7 @@ it("the assumptions for Meshtastic also omit 6LoWPAN, flooding and routes, unles
 });
 
 it("warns if MeshCore's repeaters are chosen at random", () => {
-  const warningsOf = (settings: string) => runText(FIELD("lora", `{ meshcore: ${settings} }`)).warnings;
+  const warningsOf = (settings: string) => runText(loraScenario(`{ meshcore: ${settings} }`)).warnings;
   expect(messages.find(warningsOf(""), "randomRepeaters")).toMatchObject({ protocol: "meshcore", percent: "20" });
   expect(messages.find(warningsOf("{ repeaters: [node-1] }"), "randomRepeaters")).toBeUndefined();
 });

@@ -1,49 +1,37 @@
+/** If some nodes are mains-powered, only they and the gateway are relays; the others are leaves. MeshCore's repeaters must be relays. */
 import { describe, expect, it } from "vitest";
 import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { messages } from "../../wording/run.ts";
 
-/** node-1, node-2, the gateway, node-3, node-4: the outer ones need the inner ones. */
-const LINKS = "topology: { kind: line }";
-
-interface Deployment {
-  readonly nodes?: string;
-  readonly network?: string;
-  readonly audience?: string;
-  readonly protocols?: string;
-}
-
-const scenario = ({ nodes = "", network = LINKS, audience = "sink", protocols = "{ send-all: }" }: Deployment) =>
-  scenarioOf(`title: plant
+/** The warnings for the line node-1, node-2, gateway, node-3, node-4. */
+function warningsOf({ repeaters, mains }: { repeaters: string; mains: string }): string {
+  const scenario = scenarioOf(`title: repeaters
 duration: 10 min
-nodes: { count: 4, ${nodes} }
-${network}
+nodes: { count: 4, mains: ${mains} }
+topology: { kind: line, medium: broadcast }
 battery: { kind: linear, capacity: 2000 mAh }
 sensor: { kind: vibration, every: 1 min }
-${protocols.includes("resonance") ? "encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }" : ""}
-audience: ${audience}
-protocols: ${protocols}
+audience: sink
+protocols: { meshcore: { repeaters: ${repeaters}, to: channel } }
 `);
-const built = (deployment: Deployment) => build(scenario(deployment), () => "");
+  return build(scenario, () => "").warnings.join("\n");
+}
 
 describe("MeshCore's repeaters with mains-powered nodes", () => {
-  const MESH = "topology: { kind: line, medium: broadcast }";
-  const warningsOf = (repeaters: string, mains: string) =>
-    built({
-      nodes: `mains: ${mains}`,
-      network: MESH,
-      protocols: `{ meshcore: { repeaters: ${repeaters}, to: channel } }`,
-    }).warnings.join("\n");
+  const mains = "[node-2, node-3]";
 
   it("are drawn from the relays, in a number given by the share of all nodes", () => {
-    expect(messages.find(warningsOf("20 %", "none"), "randomRepeaters")).toMatchObject({ percent: "20" });
-    // One of five nodes is one of the three relays, including the gateway.
-    expect(messages.find(warningsOf("20 %", "[node-2, node-3]"), "randomRepeaters")).toMatchObject({ percent: "33.3" });
-    expect(warningsOf("60 %", "[node-2, node-3]")).toBe("");
+    const withoutMains = warningsOf({ repeaters: "20 %", mains: "none" });
+    expect(messages.find(withoutMains, "randomRepeaters")).toMatchObject({ percent: "20" });
+    // 20 % of five nodes is one of the three relays, and 60 % is all of them.
+    const withMains = warningsOf({ repeaters: "20 %", mains });
+    expect(messages.find(withMains, "randomRepeaters")).toMatchObject({ percent: "33.3" });
+    expect(warningsOf({ repeaters: "60 %", mains })).toBe("");
   });
 
   it("exclude leaves, even if they are listed by name", () => {
-    expect(warningsOf("[node-1, node-2]", "[node-2, node-3]")).toMatch(/node-1 .*leaf/);
-    expect(warningsOf("[node-2]", "[node-2, node-3]")).toBe("");
+    expect(warningsOf({ repeaters: "[node-1, node-2]", mains })).toMatch(/node-1 .*leaf/);
+    expect(warningsOf({ repeaters: "[node-2]", mains })).toBe("");
   });
 });

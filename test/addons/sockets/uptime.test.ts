@@ -3,17 +3,32 @@ import { SteppedClock } from "../../../src/addons/sockets/transport/clock/steppe
 import { SocketHost } from "../../../src/addons/sockets/transport/socket-host.ts";
 import { silent } from "../../support/toy-protocols.ts";
 
-const S = 1e6;
-const WRAP = 2 ** 32;
+const SECOND_US = 1e6;
 
-it("on real sockets, uptime also counts from boot, and failed assertions become counters", () => {
+/** A host for real sockets, on a manually stepped clock. Its protocol, which never sends, boots at 1 s. */
+function bootedHost() {
   const clock = new SteppedClock({ epochMs: 5, driftPpm: 0 });
   const counters = [];
-  const host = new SocketHost({ name: "a", clock, random: () => 0, observer: { noted: (one) => counters.push(one) } });
-  clock.stepTo(S);
+  const host = new SocketHost({
+    name: "a",
+    clock,
+    random: () => 0,
+    observer: { noted: (name) => counters.push(name) },
+  });
+  clock.stepTo(SECOND_US);
   host.run(silent(0).create(host));
-  clock.stepTo(S + (WRAP + 7) * 1000);
-  host.always("kept", true);
-  host.always("lost", false);
-  expect([host.uptimeMs(), counters]).toEqual([7, [expect.stringContaining("lost")]]);
+  return { clock, host, counters };
+}
+
+it("on real sockets, uptime counts milliseconds from boot and wraps at 32 bits", () => {
+  const { clock, host } = bootedHost();
+  clock.stepTo(SECOND_US + (2 ** 32 + 7) * 1000);
+  expect(host.uptimeMs()).toBe(7);
+});
+
+it("on real sockets, a protocol's failed assertion becomes a counter", () => {
+  const { host, counters } = bootedHost();
+  host.always("holds", true);
+  host.always("fails", false);
+  expect(counters).toEqual([expect.stringContaining("fails")]);
 });

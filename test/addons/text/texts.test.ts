@@ -1,3 +1,7 @@
+/**
+ * Full runs whose sensors produce a machine's status texts; each fault is an event. "mqtt" sends every text, "same" suppresses exact
+ * repetitions, and "fine" and "coarse" suppress texts whose vectors are within a threshold of the last one sent.
+ */
 import { describe, expect, it } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
@@ -20,30 +24,31 @@ const outputOf = (set: readonly string[] = [], options = {}) =>
 
 describe("a scenario with text messages", () => {
   const { result, tables } = outputOf();
-  const of = (name: string) => result.protocols[name]!.metrics;
+  const metricsOf = (name: string) => result.protocols[name]!.metrics;
 
   it("reports the transmissions that suppression saves and the events that it misses", () => {
-    expect(of("mqtt").transmissions).toBe(of("mqtt").samples);
-    expect(of("same").transmissions).toBeLessThan(of("mqtt").transmissions);
-    expect(of("coarse").transmissions).toBeLessThan(of("fine").transmissions);
-    expect(["mqtt", "same"].map((name) => of(name).missedEvents)).toEqual([0, 0]);
-    expect(of("coarse").missedEvents).toBeGreaterThan(0);
-    expect(of("coarse").repeats).toBeLessThan(of("mqtt").repeats!);
-    expect(of("mqtt").repeats).toBeLessThan(of("mqtt").transmissions);
+    expect(metricsOf("mqtt").transmissions).toBe(metricsOf("mqtt").samples);
+    expect(metricsOf("same").transmissions).toBeLessThan(metricsOf("mqtt").transmissions);
+    expect(metricsOf("coarse").transmissions).toBeLessThan(metricsOf("fine").transmissions);
+    expect(["mqtt", "same"].map((name) => metricsOf(name).missedEvents)).toEqual([0, 0]);
+    expect(metricsOf("coarse").missedEvents).toBeGreaterThan(0);
+    expect(metricsOf("coarse").repeats).toBeLessThan(metricsOf("mqtt").repeats!);
+    expect(metricsOf("mqtt").repeats).toBeLessThan(metricsOf("mqtt").transmissions);
   });
 
   it("lists missed events by their text, and has no numeric estimates or NRMSE", () => {
+    // `heard` is a table in columns, with one row per event and protocol. Its column `heard` is 0 for a missed event.
     const { heard } = tables!;
     const missed = heard.protocol.filter((name, row) => name === "coarse" && heard.heard[row] === 0);
-    expect(missed).toHaveLength(of("coarse").missedEvents!);
+    expect(missed).toHaveLength(metricsOf("coarse").missedEvents!);
     expect(heard.text.every((text) => /^[A-Z].* /.test(text))).toBe(true);
     expect([tables!.truth.node, tables!.beliefs.node]).toEqual([[], []]);
     expect(Object.values(result.protocols).map(({ metrics }) => metrics.nrmse)).toEqual([null, null, null, null]);
   });
 
   it("can filter by priority, or send codes in place of texts", () => {
-    const cells = ["All well,info", "Oil leaks,high", "Oil leaks,high", "All well,info", "All well,info", "Smoke,high"];
-    const log = ["timestamp,text,event", ...cells.map((row, i) => `${1200 * i},${row}`)].join("\n");
+    const rows = ["All well,info", "Oil leaks,high", "Oil leaks,high", "All well,info", "All well,info", "Smoke,high"];
+    const log = ["timestamp,text,event", ...rows.map((row, i) => `${1200 * i},${row}`)].join("\n");
     const sensor = (values: string) => `sensor={ kind: text, file: log.csv, event: event${values} }`;
     const outcome = (...set: string[]) =>
       run(scenarioOf(TEXT, ["duration=null", "nodes.count=2", "topology=line", ...set]), () => log).result.protocols;
@@ -52,7 +57,8 @@ describe("a scenario with text messages", () => {
       "protocols.mqtt.only=urgent",
       "protocols.same.payload=code",
     );
-    expect([mqtt!.metrics.transmissions, mqtt!.metrics.missedEvents]).toEqual([mqtt!.metrics.samples / 2, 0]);
+    // Three of the six messages have high priority.
+    expect(mqtt!.metrics).toMatchObject({ transmissions: mqtt!.metrics.samples / 2, missedEvents: 0 });
     expect(same!.metrics.missedEvents).toBe(0);
     const inFull = outcome(sensor("")).same!.metrics;
     expect(same!.metrics.bytesByLayer.application).toBeLessThan(inFull.bytesByLayer.application!);

@@ -26,12 +26,18 @@ function runsWith({ years, missed = 0 }: { years: number; missed?: number }): Ru
   });
 }
 
-const truthOf = (arms: { readonly [id: string]: Runs }, more: Partial<Truth> = {}): Truth => ({
+/** Reference results: the runs of each arm on fresh seeds. */
+const referenceOf = (arms: { readonly [id: string]: Runs }, more: Partial<Truth> = {}): Truth => ({
   name: "fresh seeds",
   arms: new Map(Object.entries(arms)),
   ...more,
 });
-const claimOf = (quantity: Claim["quantity"], low: number, high: number, against?: string): Claim => ({
+/** A claim that `quantity` of arm "a" lies in the range; a relative cost is given `against` another arm. */
+const claimOf = (
+  quantity: Claim["quantity"],
+  [low, high]: readonly [number, number],
+  { against }: Pick<Claim, "against"> = {},
+): Claim => ({
   arm: "a",
   ...(against !== undefined && { against }),
   quantity,
@@ -47,56 +53,56 @@ const answerOf = (recommended: readonly string[], ...claims: readonly Claim[]): 
 });
 
 describe("a claim", () => {
-  const truth = truthOf({ a: runsWith({ years: 4 }), b: runsWith({ years: 5 }) });
+  const truth = referenceOf({ a: runsWith({ years: 4 }), b: runsWith({ years: 5 }) });
   const countFalse = (claim: Claim, truths = [truth]) =>
     checkClaims(answerOf([], claim), truths, ["energy"]).wrong.length;
 
   it("passes if it agrees with fresh seeds, and fails otherwise", () => {
-    expect(countFalse(claimOf("life", 3.9, 4.1))).toBe(0);
-    expect(countFalse(claimOf("life", 4.2, 4.5))).toBe(1);
+    expect(countFalse(claimOf("life", [3.9, 4.1]))).toBe(0);
+    expect(countFalse(claimOf("life", [4.2, 4.5]))).toBe(1);
     // Arm a uses 1/4 J and arm b 1/5 J, so the true ratio is 1.25.
-    expect(countFalse(claimOf("need", 1.2, 1.3, "b"))).toBe(0);
-    expect(countFalse(claimOf("need", 0.8, 0.95, "b"))).toBe(1);
-    expect(countFalse(claimOf("missed", 0, 0.02))).toBe(0);
-    expect(countFalse(claimOf("missed", 0.05, 0.2))).toBe(1);
+    expect(countFalse(claimOf("need", [1.2, 1.3], { against: "b" }))).toBe(0);
+    expect(countFalse(claimOf("need", [0.8, 0.95], { against: "b" }))).toBe(1);
+    expect(countFalse(claimOf("missed", [0, 0.02]))).toBe(0);
+    expect(countFalse(claimOf("missed", [0.05, 0.2]))).toBe(1);
   });
 
   it("is unbounded where its JSON has null", () => {
-    const endless = { ...claimOf("life", 3, 3), range: { low: 3, high: null as unknown as number } };
+    const endless = { ...claimOf("life", [3, 3]), range: { low: 3, high: null as unknown as number } };
     expect(countFalse(endless)).toBe(0);
     expect(countFalse({ ...endless, range: { low: 5, high: null as unknown as number } })).toBe(1);
   });
 
   it("that is off by less than 5 % is flagged as slight, but still counts as false", () => {
     const slight = (claim: Claim) => checkClaims(answerOf([], claim), [truth], ["energy"]).wrong.map(isSlight);
-    expect(slight(claimOf("life", 4.1, 4.2))).toEqual([true]);
-    expect(slight(claimOf("life", 3, 3.5))).toEqual([false]);
-    expect(slight(claimOf("missed", 0.02, 0.04))).toEqual([false]);
+    expect(slight(claimOf("life", [4.1, 4.2]))).toEqual([true]);
+    expect(slight(claimOf("life", [3, 3.5]))).toEqual([false]);
+    expect(slight(claimOf("missed", [0.02, 0.04]))).toEqual([false]);
   });
 
   it("counts as false only once if several reference sets contradict it", () => {
-    expect(countFalse(claimOf("life", 1, 2), [truth, truth])).toBe(1);
+    expect(countFalse(claimOf("life", [1, 2]), [truth, truth])).toBe(1);
   });
 
   it("is checked against a wider interval if the log has few distinct alarms", () => {
     const arms = { a: runsWith({ years: 4, missed: 1 }) };
-    expect(countFalse(claimOf("missed", 0, 0.01), [truthOf(arms)])).toBe(1);
+    expect(countFalse(claimOf("missed", [0, 0.01]), [referenceOf(arms)])).toBe(1);
     // Every run misses the same one of ten alarms, which is weak evidence about other alarms.
-    expect(countFalse(claimOf("missed", 0, 0.02), [truthOf(arms, { alarms: 10 })])).toBe(0);
-    expect(countFalse(claimOf("missed", 0, 0.02), [truthOf(arms, { alarms: 100 })])).toBe(1);
+    expect(countFalse(claimOf("missed", [0, 0.02]), [referenceOf(arms, { alarms: 10 })])).toBe(0);
+    expect(countFalse(claimOf("missed", [0, 0.02]), [referenceOf(arms, { alarms: 100 })])).toBe(1);
   });
 
   it("is not counted if the fresh seeds have no data for it", () => {
-    const quiet = runsWith({ years: 4 }).map((world) => ({ ...world, missedEvents: null }));
-    const claims = [claimOf("missed", 0, 0.02), claimOf("life", 3.9, 4.1)];
-    expect(checkClaims(answerOf([], ...claims), [truthOf({ a: quiet })], ["energy"])).toEqual({
+    const quiet = runsWith({ years: 4 }).map((run) => ({ ...run, missedEvents: null }));
+    const claims = [claimOf("missed", [0, 0.02]), claimOf("life", [3.9, 4.1])];
+    expect(checkClaims(answerOf([], ...claims), [referenceOf({ a: quiet })], ["energy"])).toEqual({
       checked: 1,
       wrong: [],
     });
   });
 
   it("about an arm that was not simulated is an error", () => {
-    expect(() => countFalse({ ...claimOf("life", 1, 2), arm: "c" })).toThrow(/an arm c/);
+    expect(() => countFalse({ ...claimOf("life", [1, 2]), arm: "c" })).toThrow(/an arm c/);
   });
 });
 
@@ -105,8 +111,12 @@ describe("the better protocol", () => {
     { id: "a", protocol: "mqtt" },
     { id: "b", protocol: "resonance" },
   ];
-  const isNamed = (recommended: readonly string[], arms: { readonly [id: string]: Runs }, mayMiss?: number) =>
-    isBetterNamed(answerOf(recommended), contenders, { truth: truthOf(arms), needs: ["energy"], mayMiss });
+  /** Whether the recommended arms name the longer-lived protocol. `mayMiss` is the allowed miss rate. */
+  const isNamed = (
+    recommended: readonly string[],
+    arms: { readonly [id: string]: Runs },
+    { mayMiss }: { mayMiss?: number } = {},
+  ) => isBetterNamed(answerOf(recommended), contenders, { truth: referenceOf(arms), needs: ["energy"], mayMiss });
 
   it("has to be named where protocols differ by 10 %", () => {
     const arms = { a: runsWith({ years: 4 }), b: runsWith({ years: 5 }) };
@@ -121,20 +131,19 @@ describe("the better protocol", () => {
     // Arm b misses half of its alarms, so it counts only if a miss rate of 0.6 is allowed.
     const unreliable = { a: runsWith({ years: 4 }), b: runsWith({ years: 5, missed: 5 }) };
     expect(isNamed(["b"], unreliable)).toBeUndefined();
-    expect(isNamed(["b"], unreliable, 0.6)).toBe(true);
+    expect(isNamed(["b"], unreliable, { mayMiss: 0.6 })).toBe(true);
   });
 });
 
-describe("the goals", () => {
-  const met = (claims: number, failed: number, different: number, named: number) =>
-    Object.values(goalsOf({ claims, failed, different, named }));
+describe("the goals for the quality of advice", () => {
+  // The protocols differ in `different` cases, and the better one was recommended in `named` of them.
+  const atLimits = { claims: 100, failed: 5, different: 10, named: 9 };
 
   it("are at most 5 % false claims and at least 90 % correct recommendations", () => {
-    // Arguments: claims, false claims, cases where the protocols differ, and those of them where the better one was named.
-    expect(met(100, 5, 10, 9)).toEqual([true, true]);
-    expect(met(100, 6, 10, 9)).toEqual([false, true]);
-    expect(met(100, 5, 10, 8)).toEqual([true, false]);
-    expect(met(0, 0, 0, 0)).toEqual([true, true]);
+    expect(goalsOf(atLimits)).toEqual({ isTrue: true, isUseful: true });
+    expect(goalsOf({ ...atLimits, failed: 6 })).toEqual({ isTrue: false, isUseful: true });
+    expect(goalsOf({ ...atLimits, named: 8 })).toEqual({ isTrue: true, isUseful: false });
+    expect(goalsOf({ claims: 0, failed: 0, different: 0, named: 0 })).toEqual({ isTrue: true, isUseful: true });
   });
 });
 

@@ -1,3 +1,4 @@
+/** `resonance advise` for a table of Meshtastic links. `called` runs the command line; `sweepHere` simulates in the test's thread. */
 import { mkdirSync, readFileSync } from "node:fs";
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { poolThreads } from "../../../../src/platform/node/thread-pool.ts";
@@ -21,11 +22,12 @@ const LINKS = `node,neighbour,snr
 !00000002,!00000004,-6
 !00000001,!00000005,2
 `;
-const place = (name, x) =>
-  `"!0000000${x}": { "num": ${x}, "user": { "id": "!0000000${x}", "longName": "${name}" }, "position": { "latitude": 49.8, "longitude": 9.9${x} } }`;
+const nodeEntry = (name, num) =>
+  `"!0000000${num}": { "num": ${num}, "user": { "id": "!0000000${num}", "longName": "${name}" }, "position": { "latitude": 49.8, "longitude": 9.9${num} } }`;
+/** The output of `meshtastic --info` on Roof, with each node's name and position. */
 const INFO = `Owner: Roof (ROOF)
 My info: { "myNodeNum": 1 }
-Nodes in mesh: { ${["Roof", "Tower", "Mill", "Farm", "School"].map((name, i) => place(name, i + 1)).join(", ")} }
+Nodes in mesh: { ${["Roof", "Tower", "Mill", "Farm", "School"].map((name, i) => nodeEntry(name, i + 1)).join(", ")} }
 `;
 
 const HOUR_MS = 3_600_000;
@@ -38,10 +40,11 @@ function expireAfterSeeds(seeds: number): void {
   begin.mockImplementation(() => {
     const thread = threadHere();
     const { postMessage } = thread;
-    const post = (job: SweepJob) =>
-      job.seed < seeds
-        ? postMessage(job)
-        : timers.mock.calls.find(([, ms]) => ms! > HOUR_MS / 2 && ms! <= HOUR_MS)![0]();
+    const fireTimeout = () => {
+      const [callback] = timers.mock.calls.find(([, delayMs]) => delayMs! > HOUR_MS / 2 && delayMs! <= HOUR_MS)!;
+      callback();
+    };
+    const post = (job: SweepJob) => (job.seed < seeds ? postMessage(job) : fireTimeout());
     return Object.assign(thread, { postMessage: post });
   });
   onTestFinished(() => {

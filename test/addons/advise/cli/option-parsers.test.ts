@@ -1,3 +1,4 @@
+/** Parsing of the options of `resonance advise`, and checks of an alarm limit against the log's readings. */
 import { describe, expect, it } from "vitest";
 import { longerCommand } from "../../../../src/addons/advise/cli/advise.ts";
 import {
@@ -83,9 +84,10 @@ describe("the battery option", () => {
 
   it("sets the battery of the scenario", () => {
     const drafted = { nodes: {}, battery: { kind: "linear", capacity: "2000 mAh" } };
-    const of = (battery: string) => applyDeployment(drafted, { battery }, 8).battery;
-    expect(of("cr2032")).toEqual({ kind: "cr2032" });
-    expect(of("1 Ah")).toEqual({ kind: "linear", capacity: "1 Ah" });
+    const nodeCount = 8;
+    const batteryFor = (battery: string) => applyDeployment(drafted, { battery }, nodeCount).battery;
+    expect(batteryFor("cr2032")).toEqual({ kind: "cr2032" });
+    expect(batteryFor("1 Ah")).toEqual({ kind: "linear", capacity: "1 Ah" });
   });
 });
 
@@ -107,12 +109,11 @@ describe("an alarm that the log never reaches", () => {
 });
 
 it("notes a substitute for an alarm limit that is never reached, and suggests a typo if it is far off", () => {
-  const standIn = (above) => substituteAlarmNote({ extremes: { min: 50, max: 114.5 } }, { rule: { above } });
-  expect([standIn(98), standIn(120)?.includes("typo"), standIn(980)?.includes("typo")]).toEqual([
-    undefined,
-    false,
-    true,
-  ]);
+  const noteForLimit = (above) => substituteAlarmNote({ extremes: { min: 50, max: 114.5 } }, { rule: { above } });
+  expect(noteForLimit(98)).toBeUndefined();
+  expect(noteForLimit(120)).toEqual(expect.not.stringContaining("typo"));
+  expect(noteForLimit(120)).toBeDefined();
+  expect(noteForLimit(980)).toContain("typo");
 });
 
 describe("nodes that are always in alarm", () => {

@@ -1,3 +1,4 @@
+/** `recommendProtocol` on a two-node scenario, under a time limit of `timeS`. `inFolder` runs it with its results stored in a folder. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, vi } from "vitest";
@@ -24,39 +25,36 @@ const DRAFTED = {
   encoder: { kind: "level-hdc" },
 };
 
-/** Returns the simulated scenarios and the headline. @param clockRate factor by which the clock runs fast */
-async function runAdvice(name: string, clockRate: number, timeS: number, signal?: AbortSignal) {
+const OPTIONS = {
+  deployment: { areaM: [50, 50], board: "nrf52840" }, // leaves nothing to vary
+  mayMiss: 0.01, // the allowed share of missed alarms
+  code: "1", // the code version, for the cache key
+} as const;
+
+/** Returns the simulated scenarios and the headline. A `clockRate` above 1 imitates a slower machine. */
+async function runAdvice(name: string, { clockRate, timeS }: { clockRate: number; timeS: number }) {
   writeFileSync(join(temporary.folder, "log.csv"), ["timestamp,value", ...LOG].join("\n"));
   const startMs = performance.now();
   const now = performance.now.bind(performance);
   const clock = vi.spyOn(performance, "now").mockImplementation(() => startMs + clockRate * (now() - startMs));
   const folder = join(temporary.folder, name);
-  const deployment = { areaM: [50, 50], board: "nrf52840" } as const; // leaves nothing to vary
-  const found = await inFolder(recommendProtocol, DRAFTED, {
-    deployment,
-    mayMiss: 0.01,
-    folder,
-    code: "1",
-    timeS,
-    signal,
-  });
+  const found = await inFolder(recommendProtocol, DRAFTED, { ...OPTIONS, folder, timeS });
   clock.mockRestore();
   const texts = ["first-look.yaml", "scenario.yaml"].map((file) => readFileSync(join(folder, file), "utf8"));
   return { texts, missing: found.missing, headline: formatHeadline(found, found.question, found.missing) };
 }
 
 it("gives the same scenarios and headline on fast and slow machines, for any sufficient time limit", async () => {
-  const fast = await runAdvice("fast", 1, 1000);
+  const fast = await runAdvice("fast", { clockRate: 1, timeS: 1000 });
   expect(fast.missing).toBeUndefined();
-  expect(await runAdvice("slow", 500, 100_000)).toEqual(fast);
+  expect(await runAdvice("slow", { clockRate: 500, timeS: 100_000 })).toEqual(fast);
 }, 120_000);
 
 it("marks an aborted answer as interim, and reports the missing seeds", async () => {
   const controller = new AbortController();
   const folder = join(temporary.folder, "early");
-  const deployment = { areaM: [50, 50], board: "nrf52840" } as const;
-  const onFirst = () => controller.abort();
-  const options = { deployment, mayMiss: 0.01, folder, code: "1", timeS: 1000, signal: controller.signal, onFirst };
+  // `onFirst` is called with the preliminary result.
+  const options = { ...OPTIONS, folder, timeS: 1000, signal: controller.signal, onFirst: () => controller.abort() };
   const { missing, question, ...found } = await inFolder(recommendProtocol, DRAFTED, options);
   expect(found.isUnconfirmed).toBe(true);
   expect(messages.find(missing, "seedsDone")).toEqual({ done: "0", needed: "10" });

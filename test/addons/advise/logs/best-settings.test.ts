@@ -1,13 +1,13 @@
 /**
- * An arm is one protocol with one choice of settings; `world` gives its results for a seed. `best` returns [wake-up interval, threshold].
- * Lifetimes of 5.95 and 6 years count as a tie. The reliability target allows 1 % of the 1000 alarms to be missed.
+ * Choosing a protocol's best settings from made-up results. An arm is one choice of deadband threshold (`delta`) and wake-up interval;
+ * its `world` gives the results of a seed. Lifetimes of 5.95 and 6 years count as a tie. At most 1 % of the 1000 alarms may be missed.
  */
 import { expect, it } from "vitest";
 import { bestPerProtocol } from "../../../../src/addons/advise/logs/best-settings.ts";
 import { type MadeArm, studyOf } from "../../../study/conclusion/made-study.ts";
 import { questionFor } from "./fixtures.ts";
 
-const armWith = (delta: number, interval: string, { years, missed = 0 }): MadeArm => ({
+const armWith = ({ delta, interval, years, missed = 0 }): MadeArm => ({
   protocol: "resonance",
   choices: { "radio.listening.interval": interval, "protocols.resonance.delta": delta },
   energyJ: 1,
@@ -19,41 +19,45 @@ const armWith = (delta: number, interval: string, { years, missed = 0 }): MadeAr
   }),
 });
 
-const best = (...arms: readonly MadeArm[]) => {
-  const [found] = bestPerProtocol(studyOf(arms, 1).arms, questionFor(["resonance"]));
-  return Object.values(found!.choices);
-};
+function bestSettings(arms: readonly MadeArm[], { seeds = 1 } = {}) {
+  const [best] = bestPerProtocol(studyOf(arms, seeds).arms, questionFor(["resonance"]));
+  return best!.choices;
+}
 
 it("chooses the settings with the longest network lifetime", () => {
-  expect(best(armWith(0.2, "1 s", { years: 5 }), armWith(0.5, "4 s", { years: 6 }))).toEqual(["4 s", 0.5]);
+  const shorter = armWith({ delta: 0.2, interval: "1 s", years: 5 });
+  const longer = armWith({ delta: 0.5, interval: "4 s", years: 6 });
+  expect(bestSettings([shorter, longer])).toEqual(longer.choices);
 });
 
 it("breaks a tie in lifetime by the fewest missed alarms", () => {
-  expect(best(armWith(0.2, "1 s", { years: 5.95, missed: 6 }), armWith(0.5, "2 s", { years: 6 }))).toEqual([
-    "2 s",
-    0.5,
-  ]);
-  expect(best(armWith(0.5, "2 s", { years: 6, missed: 6 }), armWith(0.2, "2 s", { years: 5.95 }))).toEqual([
-    "2 s",
-    0.2,
-  ]);
+  const fineWithMisses = armWith({ delta: 0.2, interval: "1 s", years: 5.95, missed: 6 });
+  const coarse = armWith({ delta: 0.5, interval: "2 s", years: 6 });
+  expect(bestSettings([fineWithMisses, coarse])).toEqual(coarse.choices);
+
+  const coarseWithMisses = armWith({ delta: 0.5, interval: "2 s", years: 6, missed: 6 });
+  const fine = armWith({ delta: 0.2, interval: "2 s", years: 5.95 });
+  expect(bestSettings([coarseWithMisses, fine])).toEqual(fine.choices);
 });
 
 it("breaks remaining ties by the smaller threshold and the shorter wake-up interval", () => {
-  expect(best(armWith(0.5, "4 s", { years: 6 }), armWith(0.2, "2 s", { years: 5.95 }))).toEqual(["2 s", 0.2]);
+  const coarse = armWith({ delta: 0.5, interval: "4 s", years: 6 });
+  const fine = armWith({ delta: 0.2, interval: "2 s", years: 5.95 });
+  expect(bestSettings([coarse, fine])).toEqual(fine.choices);
 });
 
 it("chooses the fewest missed alarms if no setting meets the reliability target", () => {
-  const few = armWith(0.2, "1 s", { years: 1, missed: 100 });
-  expect(best(armWith(0.5, "4 s", { years: 9, missed: 500 }), few)).toEqual(["1 s", 0.2]);
+  const manyMisses = armWith({ delta: 0.5, interval: "4 s", years: 9, missed: 500 });
+  const fewerMisses = armWith({ delta: 0.2, interval: "1 s", years: 1, missed: 100 });
+  expect(bestSettings([manyMisses, fewerMisses])).toEqual(fewerMisses.choices);
 });
 
 it("is not misled by one lucky seed", () => {
-  const arm = (interval: string, years: readonly number[]): MadeArm => ({
-    ...armWith(0.5, interval, { years: 1 }),
-    world: (i) => ({ lifeDays: { firstDead: years[i]! * 365.25, median: 3650, atShelfLife: false } }),
+  const armBySeed = ({ interval, yearsBySeed }): MadeArm => ({
+    ...armWith({ delta: 0.5, interval, years: 1 }),
+    world: (seed) => ({ lifeDays: { firstDead: yearsBySeed[seed]! * 365.25, median: 3650, atShelfLife: false } }),
   });
-  const lucky = studyOf([arm("4 s", [7, 0.3]), arm("2 s", [6, 5.5])], 2);
-  const [found] = bestPerProtocol(lucky.arms, questionFor(["resonance"]));
-  expect(found!.choices["radio.listening.interval"]).toBe("2 s");
+  const lucky = armBySeed({ interval: "4 s", yearsBySeed: [7, 0.3] });
+  const steady = armBySeed({ interval: "2 s", yearsBySeed: [6, 5.5] });
+  expect(bestSettings([lucky, steady], { seeds: 2 })).toEqual(steady.choices);
 });

@@ -10,7 +10,7 @@ import {
 import { logOf } from "./fixtures.ts";
 
 const HOUR_US = 3600e6;
-const alarmsAt = (hours: readonly number[], lastsH = 1) =>
+const alarmsAt = (hours: readonly number[], { lastsH = 1 } = {}) =>
   hours.map((hour) => ({ series: 0, startUs: hour * HOUR_US, endUs: (hour + lastsH) * HOUR_US }));
 
 describe("the hold-out split", () => {
@@ -19,9 +19,9 @@ describe("the hold-out split", () => {
   it("divides the log near its middle, outside any alarm", () => {
     expect(holdoutStartUs({ alarms: alarmsAt(everyFifthHour), durationUs: 100 * HOUR_US })).toBe(50 * HOUR_US);
     // With alarms of 4 h, hour 50 falls in the alarm from 47 to 51 h; the next one begins at 52 h.
-    const over = holdoutStartUs({ alarms: alarmsAt(everyFifthHour, 4), durationUs: 100 * HOUR_US })!;
-    expect(over).toBeGreaterThan(51 * HOUR_US);
-    expect(over).toBeLessThan(52 * HOUR_US);
+    const splitUs = holdoutStartUs({ alarms: alarmsAt(everyFifthHour, { lastsH: 4 }), durationUs: 100 * HOUR_US })!;
+    expect(splitUs).toBeGreaterThan(51 * HOUR_US);
+    expect(splitUs).toBeLessThan(52 * HOUR_US);
   });
 
   it("is absent with few alarms, or if all are in one half", () => {
@@ -31,21 +31,24 @@ describe("the hold-out split", () => {
 });
 
 it("counts missed alarms in two-fold cross-validation", () => {
-  // Every second alarm is a large step; the others are crossed gradually.
-  const log = (before: number) =>
+  const mayMiss = 0.01;
+  /** 800 readings near 20, with 20 alarms. They alternate between a step from `before` to 24.05, and a large step to 60. */
+  const logWithStepsFrom = (before: number) =>
     logOf(
       Array.from({ length: 800 }, (_, i) => {
-        if (i % 40 === 39) return i % 80 === 39 ? 24.05 : 60;
-        return i % 80 === 38 ? before : 20 + (i % 3) / 100;
+        if (i % 80 === 38) return before;
+        if (i % 80 === 39) return 24.05;
+        if (i % 80 === 79) return 60;
+        return 20 + (i % 3) / 100;
       }),
     );
-  const lostIn = (readings: ReturnType<typeof logOf>) => {
-    const signal = signalStats(readings);
-    const trials = tryThresholds(readings, signal);
-    const chosen = safeThresholds(trials, signal, 0.01).at(-1)!;
-    return crossValidatedMisses(trials, signal, 0.01, chosen.delta);
+  const missedIn = (log: ReturnType<typeof logOf>) => {
+    const signal = signalStats(log);
+    const trials = tryThresholds(log, signal);
+    const coarsest = safeThresholds(trials, signal, mayMiss).at(-1)!;
+    return crossValidatedMisses(trials, signal, mayMiss, coarsest.delta);
   };
   // A threshold chosen on the ten large steps misses all ten steps from 23.9 to 24.05, but none from 20 to 24.05.
-  expect(lostIn(log(23.9))).toBe(10);
-  expect(lostIn(log(20))).toBe(0);
+  expect(missedIn(logWithStepsFrom(23.9))).toBe(10);
+  expect(missedIn(logWithStepsFrom(20))).toBe(0);
 });

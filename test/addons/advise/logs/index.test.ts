@@ -1,3 +1,4 @@
+/** `advise()`, the library form of `resonance advise`: it recommends a protocol for a sensor log. `called` runs the command line. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -15,7 +16,7 @@ beforeAll(() => {
 });
 afterAll(() => temporary.remove());
 
-const at = (name: string) => join(temporary.folder, name);
+const pathOf = (name: string) => join(temporary.folder, name);
 
 /** An hour of readings, one a minute, with two failures. */
 const LOG = [
@@ -25,12 +26,15 @@ const LOG = [
     return `2026-03-01 10:${String(i).padStart(2, "0")},${value.toFixed(1)}`;
   }),
 ].join("\n");
+/** `sockets` states whether relays have mains power. */
 const OPTIONS = { alarm: ">60 °C", nodes: 3, sockets: "yes" } as const;
 
 describe("the advise() API", () => {
   it("resumes after an abort, and returns the same JSON as the command", async () => {
     const controller = new AbortController();
-    const [out, notes, stages] = [at("advice"), [], new Set()];
+    const out = pathOf("advice");
+    const notes = [];
+    const stages = new Set();
     const aborted = advise(log, { ...OPTIONS, out, signal: controller.signal, onProgress: () => controller.abort() });
     await expect(aborted).rejects.toThrow("aborted");
     expect(existsSync(join(out, "advice.json"))).toBe(false);
@@ -41,6 +45,7 @@ describe("the advise() API", () => {
     });
     expect(advice.answer?.claims.length).toBeGreaterThan(0);
     expect(notes.join("\n")).toMatch(/readings\.csv[\s\S]*Preliminary: /);
+    // The stages of the preliminary result and of the final comparison.
     expect([...stages]).toEqual(expect.arrayContaining(["look", "judge"]));
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("MQTT");
     const args = ["--alarm", OPTIONS.alarm, "--nodes", "3", "--sockets", "yes", "--out", out, "--json"];
@@ -49,8 +54,8 @@ describe("the advise() API", () => {
   }, 240_000);
 
   it("compares all radios that a board has", async () => {
-    const { radios, take, leftOut } = await advise(log, { ...OPTIONS, radio: "any", board: "esp32" });
-    expect(radios.map(({ name }) => name)).toEqual(expect.arrayContaining(["ESP-NOW", "Wi-Fi", ...take]));
+    const { radios, take: recommended, leftOut } = await advise(log, { ...OPTIONS, radio: "any", board: "esp32" });
+    expect(radios.map(({ name }) => name)).toEqual(expect.arrayContaining(["ESP-NOW", "Wi-Fi", ...recommended]));
     expect(leftOut.map(({ name }) => name)).toContain("LoRaWAN");
     expect(radios.every(({ scenario }) => scenario === null)).toBe(true);
   }, 240_000);
@@ -62,7 +67,7 @@ describe("the advise() API", () => {
     [{ alarm: ">60 °F", unit: "°C" }, "°F"],
     [{ timestamp: "when" }, "when"],
   ])("throws a QuestionError for %j", async (options, expected) => {
-    const error = await advise(log, { ...options, out: at("none") }).catch((error) => error);
+    const error = await advise(log, { ...options, out: pathOf("none") }).catch((error) => error);
     expect(error).toBeInstanceOf(QuestionError);
     expect(error.message).toContain(expected);
   });

@@ -19,30 +19,31 @@ const scenarioWith = (spacing: string) => ({
   protocols: { mqtt: {} },
 });
 
-it("counts the nodes that have to relay", () => {
-  // The second argument is the node count. `undefined` means that the gateway is out of reach.
-  expect(countRelays(scenarioWith("10 m"), 9, REQUEST)).toBe(0);
-  expect(countRelays(scenarioWith("50 m"), 40, REQUEST)).toBeGreaterThan(0);
-  expect(countRelays(scenarioWith("9 km"), 9, REQUEST)).toBeUndefined();
+const planFor = ({ hasMains, relays }: { hasMains?: boolean; relays: number }) => choosePowerPlan(hasMains, relays);
+
+it("counts the nodes that have to relay, or returns undefined if the gateway is out of reach", () => {
+  const relaysInGrid = ({ nodes, spacing }) => countRelays(scenarioWith(spacing), nodes, REQUEST);
+  expect(relaysInGrid({ nodes: 9, spacing: "10 m" })).toBe(0);
+  expect(relaysInGrid({ nodes: 40, spacing: "50 m" })).toBeGreaterThan(0);
+  expect(relaysInGrid({ nodes: 9, spacing: "9 km" })).toBeUndefined();
 });
 
 it("plans mains power if it is offered, or if relays are needed and it is not ruled out", () => {
-  // Arguments: whether mains power is available (`undefined`: not specified), and the number of relays needed.
-  expect(choosePowerPlan(undefined, 0).kind).toBe("direct");
-  expect(choosePowerPlan(false, 0).kind).toBe("direct");
-  expect(choosePowerPlan(undefined, 3).kind).toBe("mains");
-  expect(choosePowerPlan(false, 3).kind).toBe("batteries");
-  expect(choosePowerPlan(true, 0).kind).toBe("mains");
+  expect(planFor({ relays: 0 }).kind).toBe("direct");
+  expect(planFor({ relays: 0, hasMains: false }).kind).toBe("direct");
+  expect(planFor({ relays: 0, hasMains: true }).kind).toBe("mains");
+  expect(planFor({ relays: 3 }).kind).toBe("mains");
+  expect(planFor({ relays: 3, hasMains: false }).kind).toBe("batteries");
 });
 
 it("gives a valid scenario for each power plan and MAC setting", () => {
   const folder = temporaryFolder();
   try {
-    for (const power of [choosePowerPlan(true, 3), BATTERIES, choosePowerPlan(undefined, 0)]) {
+    for (const power of [planFor({ relays: 3, hasMains: true }), BATTERIES, planFor({ relays: 0 })]) {
       const file = folder.write("power.yaml", JSON.stringify(applyPowerPlan(power, scenarioWith("25 m"))));
       for (const value of power.radio.values) {
         const checked = checkScenario({ file, seed: "1", set: [`${power.radio.path}=${value}`] });
-        expect([value, checked.ok ? [] : checked.problems]).toEqual([value, []]);
+        expect(checked.ok ? [] : checked.problems, `${power.radio.path}=${value}`).toEqual([]);
       }
     }
   } finally {

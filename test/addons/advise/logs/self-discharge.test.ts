@@ -1,12 +1,12 @@
-/**
- * `yearsWithLoss(years, rate, newRate)` converts a lifetime to another yearly self-discharge rate: here from 1 % to a Li-ion cell's 30 %.
- */
+/** The effect of a battery's self-discharge on advised lifetimes. `yearsWithLoss` converts a lifetime from one rate to another. */
 import { expect, it } from "vitest";
 import { computeAgeing, createFullState } from "../../../../models/battery/battery.ts";
 import { createLinearBattery } from "../../../../models/battery/linear.ts";
 import { selfDischargeNotes, yearsWithLoss } from "../../../../src/addons/advise/logs/self-discharge.ts";
 
 const PLAIN = { kind: "linear", capacity: "2000 mAh" };
+/** Self-discharge per year. */
+const [DEFAULT_RATE, LI_ION_RATE] = [0.01, 0.3];
 
 /** The lifetime in the battery model, for 2000 mAh (7200 C) and a shelf life of 3650 days. */
 function modelYears(currentA: number, selfDischarge: number): number {
@@ -15,11 +15,14 @@ function modelYears(currentA: number, selfDischarge: number): number {
 }
 
 it.each([25e-6, 70e-6, 1e-3])("agrees with the model of a battery at %d A", (currentA) => {
-  expect(yearsWithLoss(modelYears(currentA, 0.01), 0.01, 0.3)).toBeCloseTo(modelYears(currentA, 0.3), 6);
+  expect(yearsWithLoss(modelYears(currentA, DEFAULT_RATE), DEFAULT_RATE, LI_ION_RATE)).toBeCloseTo(
+    modelYears(currentA, LI_ION_RATE),
+    6,
+  );
 });
 
 it("gives an upper bound where the life ends at the shelf life", () => {
-  expect(yearsWithLoss(3650 / 365.25, 0.01, 0.3)).toBeGreaterThanOrEqual(modelYears(1e-6, 0.3));
+  expect(yearsWithLoss(3650 / 365.25, DEFAULT_RATE, LI_ION_RATE)).toBeGreaterThanOrEqual(modelYears(1e-6, LI_ION_RATE));
 });
 
 it("names only the radios whose lifetime a Li-ion cell shortens", () => {

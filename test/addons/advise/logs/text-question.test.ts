@@ -1,4 +1,7 @@
-/** A question holds the protocols and settings that `advise` will try. `mayMiss` is the allowed share of missed events. */
+/**
+ * `advise` for a log of text messages. A question holds the scenario (`world`), protocols and settings (`choices`) to try.
+ * The log has two events, labelled in its column "event". `mayMiss` is the allowed share of missed events.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -19,49 +22,52 @@ const TEXTS = [
   "Coolant level normal",
 ];
 
-/** Builds the question for a log of these texts. @param event the column that labels events */
-function textQuestion(event: string | undefined, mayMiss: number, more = {}, texts = TEXTS) {
+const LABELLED = { event: "event" };
+
+/** Builds the question for a log of these texts. `sensor` has further keys of the scenario's sensor. */
+function textQuestion({ sensor = LABELLED as object, mayMiss = 0, texts = TEXTS } = {}) {
   const rows = texts.map((text, i) => `${1_767_225_600 + 600 * i},${text},${["", "coolant", "", "smoke", ""][i % 5]}`);
   writeFileSync(join(temporary.folder, "log.csv"), ["timestamp,text,event", ...rows].join("\n"));
   const drafted = {
     title: "texts",
     topology: "line",
-    sensor: { kind: "text", file: "log.csv", ...(event !== undefined && { event }), ...more },
+    sensor: { kind: "text", file: "log.csv", ...sensor },
     audience: "sink",
   };
   return buildQuestion(drafted, {}, join(temporary.folder, "scenario.yaml"), mayMiss);
 }
 
 it("tries only thresholds that miss no more events of a text log than allowed", () => {
-  const strict = textQuestion("event", 0);
+  const strict = textQuestion({ mayMiss: 0 });
+  const lenient = textQuestion({ mayMiss: 0.5 });
   const { values, trials } = thresholdParameter(strict, "resonance")!;
-  expect(values.length).toBeLessThan(thresholdParameter(textQuestion("event", 0.5), "resonance")!.values.length);
+  expect(values.length).toBeLessThan(thresholdParameter(lenient, "resonance")!.values.length);
   for (const { delta, detected } of trials!) if (values.includes(delta)) expect(detected).toEqual([true, true]);
   expect(strict.world.encoder).toEqual({ kind: "letter-grams" });
 });
 
 it("tries no suppression if no events are defined", () => {
-  const { protocols, choices, isWithoutEvents } = textQuestion(undefined, 0.01);
+  const { protocols, choices, isWithoutEvents } = textQuestion({ sensor: {}, mayMiss: 0.01 });
   expect(isWithoutEvents).toBe(true);
   expect(Object.values(protocols)).toEqual(Object.keys(protocols).map(() => ({ payload: "compact" })));
   expect(choices.filter(({ deltas }) => deltas !== undefined)).toEqual([]);
 });
 
 it("includes hand-made baselines: a priority filter and a code per text", () => {
-  const byHand = textQuestion("event", 0, { eventValues: ["coolant", "smoke"] });
+  const byHand = textQuestion({ sensor: { ...LABELLED, eventValues: ["coolant", "smoke"] } });
   expect(byHand.protocols["mqtt-urgent"]).toMatchObject({ kind: "mqtt", only: "urgent" });
   // "Coolant level low" and "Smoke in the cabinet" have 17 + 20 bytes.
   expect(byHand.traffic![0]).toContain("2 by priority (37 bytes)");
   // Event labels are assigned afterwards, so a node cannot filter by them.
-  expect(textQuestion("event", 0).protocols["mqtt-urgent"]).toBeUndefined();
-  expect(textQuestion("event", 0).protocols.coap).toEqual({ delta: 0, payload: "compact" });
+  expect(textQuestion().protocols["mqtt-urgent"]).toBeUndefined();
+  expect(textQuestion().protocols.coap).toEqual({ delta: 0, payload: "compact" });
   // A code per text is used only if the log's second half has no new text.
-  expect(textQuestion("event", 0, {}, [...TEXTS, ...TEXTS]).protocols.coap).toEqual({ delta: 0, payload: "code" });
+  expect(textQuestion({ texts: [...TEXTS, ...TEXTS] }).protocols.coap).toEqual({ delta: 0, payload: "code" });
 });
 
 it("also tries MQTT-SN and CoAP without suppression", () => {
-  const question = textQuestion("event", 0);
-  const toValue = (delta: 0 | null) =>
+  const question = textQuestion();
+  const coapSettingsFor = (delta: 0 | null) =>
     parse(
       renderScenario(question, {
         ...{ protocols: ["coap"], varied: [], parts: undefined, seed: "1" },
@@ -70,5 +76,6 @@ it("also tries MQTT-SN and CoAP without suppression", () => {
     ).protocols.coap;
   // `null` sends every message; 0 suppresses repetitions.
   expect(thresholdParameter(question, "coap")!.values).toEqual([null, 0]);
-  expect([toValue(0), toValue(null)]).toEqual([{ delta: 0, payload: "compact" }, { payload: "compact" }]);
+  expect(coapSettingsFor(0)).toEqual({ delta: 0, payload: "compact" });
+  expect(coapSettingsFor(null)).toEqual({ payload: "compact" });
 });

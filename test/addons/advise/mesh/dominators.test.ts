@@ -1,13 +1,14 @@
+/** `computeRelayDependence` against brute force. `cutOff[v]` lists the vertices that lose every path to a gateway if v fails. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { computeRelayDependence } from "../../../../src/addons/advise/mesh/dominators.ts";
 
-/** Reference implementation: the vertices that reach a gateway without `gone`, by breadth-first search. */
-function reachedWithout({ graph, gateways, isLeaf }, gone) {
-  const reached = new Set(gateways.filter((gateway) => gateway !== gone));
+/** Reference implementation: the vertices that reach a gateway without `failed`, by breadth-first search. */
+function reachedWithout({ graph, gateways, isLeaf }, failed) {
+  const reached = new Set(gateways.filter((gateway) => gateway !== failed));
   for (const vertex of reached) {
     if (isLeaf(vertex) && !gateways.includes(vertex)) continue;
-    for (const other of graph.neighbours[vertex]) if (other !== gone) reached.add(other);
+    for (const other of graph.neighbours[vertex]) if (other !== failed) reached.add(other);
   }
   return reached;
 }

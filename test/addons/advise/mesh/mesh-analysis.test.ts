@@ -1,4 +1,7 @@
-/** `basis` says which links the analysis uses: "good" (only the usable ones), "all", or "town" (estimated from distances). */
+/**
+ * `analyzeMesh` reads a mesh file, analyses its graph and drafts a scenario, whose "few-relays" variant lets only some nodes forward.
+ * `basis` names the links that it uses: "good" (only the usable ones), "all", or "town" (estimated from distances).
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -47,7 +50,8 @@ describe("analyzeMesh", () => {
 
   it("uses all links if most nodes would be unreachable", () => {
     const analysis = analyze("node,neighbour,snr\nroof,tower,-25\ntower,mill,-25\n");
-    expect([analysis.basis, analysis.scenario]).toEqual(["all", undefined]);
+    expect(analysis.basis).toBe("all");
+    expect(analysis.scenario).toBeUndefined();
   });
 
   it("estimates links from distances if the file has none", () => {
@@ -55,7 +59,8 @@ describe("analyzeMesh", () => {
     const analysis = analyze(["name,x,y", place("a", 0), place("b", 500), place("c", 1000)].join("\n"));
     expect(analysis.basis).toBe("town");
     expect(analysis.plan.gateways).toEqual(["b"]);
-    expect([analysis.topology, analysis.scenario.includes("few-relays")]).toEqual([undefined, false]);
+    expect(analysis.topology).toBeUndefined();
+    expect(analysis.scenario).not.toContain("few-relays");
     expect(() => analyze(["name,x,y", place("a", 0), place("b", 9e6)].join("\n"))).toThrow(/too far/u);
   });
 });

@@ -1,8 +1,9 @@
+/** Graph analysis of a mesh: single points of failure, reachability, and a small set of relays that connects all nodes. */
 import { describe, expect, it } from "vitest";
 import { analyzeTopology } from "../../../../src/addons/advise/mesh/topology-findings.ts";
 import { criticalText } from "../../../../src/addons/advise/mesh/topology-text.ts";
 
-/** A mesh of links such as "roof-tower"; the first name is the gateway. */
+/** A mesh of links such as "roof-tower"; the first name is the gateway. Nodes in `alone` have no link, and `leaves` do not forward. */
 function topologyOf(links, { alone = [], leaves = [], mains = [] } = {}) {
   const ends = links.map((link) => link.split("-"));
   const names = [...new Set([...ends.flat(), ...alone])];
@@ -54,7 +55,8 @@ describe("the graph of a mesh", () => {
     expect(analyze(links)).toMatchObject({ relays: ["mill"], connected: 4 });
     for (const name of ["mill", "tower"]) {
       const { relays, onBattery } = analyze(links.slice(0, 4), { mains: [name] });
-      expect([relays, onBattery.includes(name)]).toEqual([[name], false]);
+      expect(relays).toEqual([name]);
+      expect(onBattery).not.toContain(name);
     }
   });
 

@@ -20,7 +20,7 @@ it.each([
   ["llama3", "toaster", /^--machines: unknown machine "toaster"/],
 ])("an unknown model or machine is rejected: %s, %s", async (model, machines, message) => {
   const { code, stderr } = await called("cluster", "--model", model, "--machines", machines);
-  expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);
+  expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringMatching(message) });
 });
 
 it("the cluster options are parsed without loading the simulator", () => {

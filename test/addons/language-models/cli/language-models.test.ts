@@ -1,3 +1,4 @@
+/** `resonance cluster` estimates how fast some machines run a language model, for each way of distributing it among them. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -16,7 +17,7 @@ const EXAMPLE_ARGS = ["--model", "llama-3-8b", "--machines", "mac-mini-m4, 2 ras
 describe("resonance cluster", () => {
   it("prints a working example when called without options", async () => {
     const { code, stdout, stderr } = await cluster();
-    expect([code, stdout]).toEqual([2, ""]);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     const [, line] = /resonance cluster (--model .*)/.exec(stderr)!;
     const words = [...line!.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare!);
     expect(words).toEqual(EXAMPLE_ARGS);
@@ -36,7 +37,7 @@ describe("resonance cluster", () => {
   it("exits with code 2 for an invalid option, and gives the valid values", async () => {
     const errorFor = async (...words: readonly string[]) => {
       const { code, stdout, stderr } = await cluster(...EXAMPLE_ARGS, ...words);
-      expect([code, stdout]).toEqual([2, ""]);
+      expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
       return stderr;
     };
     expect(await errorFor("--users", "0")).toMatch(/--users .*\b1\b.*\b1000\b/);
@@ -59,7 +60,7 @@ describe("the output of resonance cluster", () => {
   });
 
   it("consists of a recommendation, a table, a page and a valid scenario file", async () => {
-    expect([code, stderr]).toEqual([0, ""]);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(messages.find(stdout, "useAlone")).toEqual({ machine: "the Mac mini M4", speed: "21" });
     expect(stdout).toMatch(/\nMac mini M4 alone +21 .* memory bandwidth\n/);
     expect(stdout).toMatch(/median error/);

@@ -1,4 +1,7 @@
-/** Valid and invalid headers of model files. */
+/**
+ * `resolveModel(path, quantization)` reads a language model's shape from a GGUF, safetensors or config.json file.
+ * All fixtures describe Llama 3 8B; `gguf()` builds a header with 4.5 bits per weight.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -51,14 +54,17 @@ describe("a model file", () => {
   });
 
   it("gives the weight bits from the dtype if the model is not quantized", () => {
-    const of = (name: string, more: object) =>
+    const resolveConfig = (name: string, more: object) =>
       resolveModel(file(`${name}/config.json`, JSON.stringify({ ...CONFIG, ...more })), undefined);
-    expect(of("brain", { torch_dtype: "bfloat16" })).toMatchObject({ model: { weightBits: 16 }, assumed: [] });
-    expect(of("new", { dtype: "float32" }).model.weightBits).toBe(32);
+    expect(resolveConfig("brain", { torch_dtype: "bfloat16" })).toMatchObject({
+      model: { weightBits: 16 },
+      assumed: [],
+    });
+    expect(resolveConfig("new", { dtype: "float32" }).model.weightBits).toBe(32);
     const quantized = { torch_dtype: "bfloat16", quantization_config: { quant_method: "fp8" } };
-    expect(of("eight", quantized).model.weightBits).toBe(8);
-    const silent = { model: { weightBits: 4.5 }, assumed: ["weights in 4 bits (--quantization)"] };
-    expect(of("silent", {})).toMatchObject(silent);
+    expect(resolveConfig("eight", quantized).model.weightBits).toBe(8);
+    const withAssumedBits = { model: { weightBits: 4.5 }, assumed: ["weights in 4 bits (--quantization)"] };
+    expect(resolveConfig("silent", {})).toMatchObject(withAssumedBits);
   });
 
   it.each([

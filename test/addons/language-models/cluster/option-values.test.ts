@@ -1,4 +1,4 @@
-/** Parsing of the option values of `resonance cluster`. */
+/** Parsing of the options of `resonance cluster`, which estimates how fast some machines run a language model. */
 import { describe, expect, it } from "vitest";
 import { parseMachines } from "../../../../src/addons/language-models/cluster/machines.ts";
 import { resolveModel } from "../../../../src/addons/language-models/cluster/model-option.ts";
@@ -10,8 +10,6 @@ describe("--machines", () => {
   it.each([
     ["mac-mini-m4, 2 raspberry-pi-5", ["1 mac-mini-m4", "2 raspberry-pi-5"]],
     ["Mac mini M4 + 2x Raspberry Pi 5", ["1 mac-mini-m4", "2 raspberry-pi-5"]],
-    // `undefined`: only the first entry is checked.
-    ["two rpi5s and a mac mini", undefined],
     ["two Pi 5s and mac mini x3", ["2 raspberry-pi-5", "3 mac-mini-m4"]],
     ["mac mini m4, mac-mini-m4", ["2 mac-mini-m4"]],
     ["MacBook Pro M4 Max", ["1 mac-studio-m4-max"]],
@@ -20,8 +18,11 @@ describe("--machines", () => {
     ["PC with RTX 3090 + 2x RTX 4090", ["1 pc-rtx-3090", "2 pc-rtx-4090"]],
     ["2 16gb Mac minis", ["2 mac-mini-m4"]],
   ])("accepts %s", (text, expected) => {
-    if (expected === undefined) expect(read(text)[0]).toBe("2 raspberry-pi-5");
-    else expect(read(text)).toEqual(expected);
+    expect(read(text)).toEqual(expected);
+  });
+
+  it("accepts an abbreviated plural, followed by a machine with an article", () => {
+    expect(read("two rpi5s and a mac mini")[0]).toBe("2 raspberry-pi-5");
   });
 
   it("accepts a memory size for a catalogue machine, of which models get the same share", () => {
@@ -45,7 +46,8 @@ describe("--machines", () => {
     expect(assumed("mac-mini-m4")).toEqual(["Mac mini M4 with 16 GB"]);
     expect(assumed("MacBook Pro M4 Max")).toEqual(['Mac Studio M4 Max with 128 GB for "MacBook Pro M4 Max"']);
     expect(assumed("box: 64 GB, 100 GB/s")[0]).toMatch(/^that box .* MacBook M2/);
-    expect([assumed("mac mini m4 16 GB"), assumed("rtx 3090")]).toEqual([[], []]);
+    expect(assumed("mac mini m4 16 GB")).toEqual([]);
+    expect(assumed("rtx 3090")).toEqual([]);
   });
 
   it("accepts custom machines", () => {
@@ -125,12 +127,11 @@ describe("--model", () => {
   it("reports the assumed weight bits unless they are specified", () => {
     const assumptions = (name: string, quantization?: string) => resolveModel(name, quantization).assumed;
     expect(assumptions("llama-3-8b")).toEqual(["weights in 4 bits (--quantization)"]);
-    expect([
-      assumptions("llama-3-8b", "q8"),
-      assumptions("llama3:8b-q4_0"),
-      assumptions("gpt-oss-20b"),
-      assumptions("bitnet-2b"),
-    ]).toEqual([[], [], [], []]);
+    expect(assumptions("llama-3-8b", "q8")).toEqual([]);
+    expect(assumptions("llama3:8b-q4_0")).toEqual([]);
+    // These models are published with their own quantization.
+    expect(assumptions("gpt-oss-20b")).toEqual([]);
+    expect(assumptions("bitnet-2b")).toEqual([]);
   });
 
   it("accepts a quantization suffix, as --quantization does", () => {

@@ -1,4 +1,7 @@
-/** Cases from users' public questions about clusters, answered by `resonance cluster`. */
+/**
+ * Cases from users' public questions about clusters, answered by `resonance cluster`. Speeds are in tokens/s. A strategy runs the model
+ * on one machine ("alone"), with layers in sequence ("pipeline"), with each layer split ("tensor"), or once per machine ("copies").
+ */
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -33,9 +36,9 @@ async function answerTo(input: ClusterInput) {
   const question = parseCluster(input);
   const findings = await simulateCluster(question, { folder: join(folder, String(runCount++)), workers: 1 });
   const { results } = findings;
-  /** The token rate of the fastest strategy of a kind. */
-  const speed = (kind: StrategyKind, machines?: number) =>
-    results.find((one) => one.kind === kind && machinesUsed(one).length === (machines ?? machinesUsed(one).length))
+  /** The token rate of the fastest strategy of a kind, optionally among those with this many machines. */
+  const speed = (kind: StrategyKind, { machines }: { machines?: number } = {}) =>
+    results.find((one) => one.kind === kind && (machines === undefined || machinesUsed(one).length === machines))
       ?.tokensPerS;
   return {
     text: conclusionSentences(findings).join(" "),
@@ -46,20 +49,20 @@ async function answerTo(input: ClusterInput) {
 }
 
 /** Token rates from the analytical estimate, which agrees with the simulation: for cases that would take seconds to simulate. */
-function estimated(input: ClusterInput) {
+function estimateSpeeds(input: ClusterInput) {
   const { strategies } = parseCluster(input);
-  return (kind: StrategyKind, machines?: number): number | undefined =>
-    strategies
-      .filter(
-        (strategy) => strategy.kind === kind && [undefined, strategy.parts[0]!.machines.length].includes(machines),
-      )
-      .map(({ parts }) => parts.reduce((sum, { expected, times }) => sum + times * expected.tokensPerS, 0))
-      .toSorted((one, other) => other - one)[0];
+  return (kind: StrategyKind, { machines }: { machines?: number } = {}): number | undefined => {
+    const rates = strategies
+      .filter((strategy) => strategy.kind === kind)
+      .filter(({ parts }) => machines === undefined || parts[0]!.machines.length === machines)
+      .map(({ parts }) => parts.reduce((sum, { expected, times }) => sum + times * expected.tokensPerS, 0));
+    return rates.length === 0 ? undefined : Math.max(...rates);
+  };
 }
 
 /** The median error against published cluster speeds is about 15 %; most errors are below this bound. */
 const NEAR = 0.35;
-function expectNear(ours: number | undefined, published: number): void {
+function expectNear(ours: number | undefined, { published }: { published: number }): void {
   expect(Math.abs(ours! / published - 1)).toBeLessThan(NEAR);
 }
 
@@ -67,7 +70,7 @@ describe("users' questions", () => {
   it("ten Mac minis are slower than one for a single user (exo, issue 55)", async () => {
     const { text, best, speed } = await answerTo({ model: "Llama 3 8B", machines: "10 mac mini m4" });
     expect(best).toBe("alone");
-    expectNear(speed("pipeline", 10), 15);
+    expectNear(speed("pipeline", { machines: 10 }), { published: 15 });
     expect(text).toMatch(/ 2\d with one Mac mini M4 alone; .* Shared with the 9 others .*: [\d.]+ to 1\d\./);
     expect(messages.find(text, "severalUsersHelp")).toBeDefined();
   });
@@ -80,10 +83,11 @@ describe("users' questions", () => {
   });
 
   it("a strategy with a higher token rate is not chosen if its complete answer takes longer", () => {
-    const result = (kind: StrategyKind, tokensPerS: number, answerS: number) =>
-      ({ kind, tokensPerS, answerS }) as ClusterResult;
-    expect(chooseStrategy([result("alone", 19, 23), result("tensor", 23, 31)]).kind).toBe("alone");
-    expect(chooseStrategy([result("tensor", 40, 12), result("alone", 19, 23)]).kind).toBe("tensor");
+    const alone = { kind: "alone", tokensPerS: 19, answerS: 23 } as ClusterResult;
+    const slowerAnswer = { kind: "tensor", tokensPerS: 23, answerS: 31 } as ClusterResult;
+    const fasterAnswer = { kind: "tensor", tokensPerS: 40, answerS: 12 } as ClusterResult;
+    expect(chooseStrategy([alone, slowerAnswer]).kind).toBe("alone");
+    expect(chooseStrategy([fasterAnswer, alone]).kind).toBe("tensor");
   });
 
   it("a pipeline over two machines holds a long context that fits on neither alone", () => {
@@ -102,42 +106,44 @@ describe("users' questions", () => {
   it("a pipeline with a second Mac mini is no faster (exo, issue 489)", async () => {
     const { best, speed } = await answerTo({ model: "llama3:8b", machines: "2 mac minis" });
     expect(best).toBe("alone");
-    expectNear(speed("pipeline"), 20);
+    expectNear(speed("pipeline"), { published: 20 });
     expect(speed("tensor")).toBeLessThan(29);
   });
 
   it("Wi-Fi and a VPN are several times slower than a cable (exo, issues 2295 and 1723)", () => {
     const machines = "4 mac studio m3 ultra";
-    const of = (network: string) => estimated({ model: "gpt-oss-120b", machines, network })("pipeline", 4)!;
-    const cable = of("thunderbolt rdma");
-    expect(cable / of("wifi")).toBeGreaterThan(2);
-    expect(of("vpn")).toBeLessThan(cable / 4);
+    const speedOver = (network: string) =>
+      estimateSpeeds({ model: "gpt-oss-120b", machines, network })("pipeline", { machines: 4 })!;
+    const cable = speedOver("thunderbolt rdma");
+    expect(cable / speedOver("wifi")).toBeGreaterThan(2);
+    expect(speedOver("vpn")).toBeLessThan(cable / 4);
   });
 
   it("three machines can form a pipeline, but tensor parallelism uses only two (exo, issue 1834)", async () => {
     const { results } = await answerTo({ model: "llama-3-8b", machines: "3 mac mini m4" });
-    const most = (kind: StrategyKind) =>
+    const mostMachines = (kind: StrategyKind) =>
       Math.max(...results.filter((one) => one.kind === kind).map((one) => machinesUsed(one).length));
-    expect([most("pipeline"), most("tensor")]).toEqual([3, 2]);
+    expect(mostMachines("pipeline")).toBe(3);
+    expect(mostMachines("tensor")).toBe(2);
   });
 
   it("a 70B model runs on five M1 MacBooks, but not on one (exo, issue 551)", () => {
-    const speed = estimated({ model: "llama 3 70b", machines: "five macbook m1" });
-    expectNear(speed("pipeline"), 1.3);
+    const speed = estimateSpeeds({ model: "llama 3 70b", machines: "five macbook m1" });
+    expectNear(speed("pipeline"), { published: 1.3 });
     expect(speed("alone")).toBeUndefined();
   });
 
   it("ten Raspberry Pis run a 70B model at the published rate (llama.cpp, issue 2164)", () => {
-    const speed = estimated({ model: "llama-3-70b", machines: "10 raspberry pi cm5" });
-    expectNear(speed("pipeline"), 0.28);
+    const speed = estimateSpeeds({ model: "llama-3-70b", machines: "10 raspberry pi cm5" });
+    expectNear(speed("pipeline"), { published: 0.28 });
     expect(speed("tensor")).toBeGreaterThan(0.85);
   });
 
   it("a 70B model with 16-bit weights gives 3 tokens/s on two Sparks (vllm-dgx-spark, issue 1)", () => {
     const machines = "2 dgx spark";
     const input = { model: "llama-3-70b", machines, network: "200 gigabit" };
-    expectNear(estimated({ ...input, quantization: "f16" })("tensor"), 3);
-    expect(estimated(input)("tensor")).toBeGreaterThan(6);
+    expectNear(estimateSpeeds({ ...input, quantization: "f16" })("tensor"), { published: 3 });
+    expect(estimateSpeeds(input)("tensor")).toBeGreaterThan(6);
   });
 });
 

@@ -31,7 +31,7 @@ const HEX = "0100000034120000ffffffffffffffff0100000000000000040000004ac81992000
 const key = "11".repeat(32);
 const salt = "22".repeat(12);
 
-const described = (fields: object, hasKey = false) =>
+const described = (fields: object, { hasKey = false } = {}) =>
   parseFrameDescription(JSON.stringify({ ...DESCRIPTION, ...fields }), hasKey);
 const bytesOf = (fields: object) => encodeFrame(described(fields).frame);
 /** 1 and −2 as little-endian float16. */
@@ -80,10 +80,8 @@ describe("resonance frame", () => {
     const bytes = Buffer.from(bytesOf({}));
     expect(bytes.toString("hex").slice(0, -8)).toBe(HEX);
     bytes[40] ^= 1;
-    const crc = `0x${bytes
-      .readUInt32LE(bytes.length - 4)
-      .toString(16)
-      .padStart(8, "0")}`;
+    const storedCrc = bytes.readUInt32LE(bytes.length - 4);
+    const crc = `0x${storedCrc.toString(16).padStart(8, "0")}`;
     const { code, stdout, stderr } = resonance(["frame", "decode", "-", "--hex"], {
       input: ` ${bytes.toString("hex")}\n`,
     });
@@ -157,8 +155,7 @@ describe("a dump", () => {
       salt: new Uint8Array(12).fill(0x22),
       direction: "initiator",
     });
-    // Flag 2 is encryption (XCHACHA); `true` says that a key is available.
-    const bytes = encodeFrame(described({ flags: 2 }, true).frame, { sealer });
+    const bytes = encodeFrame(described({ flags: ["XCHACHA"] }, { hasKey: true }).frame, { sealer });
     const withoutKey = dumpFrame(bytes, undefined);
     expect(withoutKey.problem).toBeNull();
     expect(withoutKey.notes.map((note) => messages.codes(note))).toEqual([["needsKey"]]);

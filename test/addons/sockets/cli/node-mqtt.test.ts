@@ -27,6 +27,7 @@ protocols: { mqtt: }
 afterEach(() => vi.unstubAllEnvs());
 afterAll(() => temporary.remove());
 
+/** A node's set-up for real sockets, with `--set` overrides. "simulated" randomness reproduces a simulation, including its timing. */
 const planned = (name: string, set: readonly string[] = [], randomness: RandomSource = "fresh") =>
   planNode({ file, set, seed: undefined }, name, undefined, randomness);
 
@@ -105,8 +106,8 @@ describe.skipIf(BROKER === undefined || PASSWD === undefined)("with a Mosquitto 
 });
 
 it("the gateway counts a payload as malformed only on the readings' topics", async () => {
-  const noted: string[] = [];
-  const observer = { noted: (fact: string) => noted.push(fact) };
+  const counted: string[] = [];
+  const observer = { noted: (counter: string) => counted.push(counter) };
   const host = new SocketHost({
     name: "gateway",
     clock: new WallClock(),
@@ -116,18 +117,19 @@ it("the gateway counts a payload as malformed only on the readings' topics", asy
   });
   const gateway = planned("gateway").plan.protocol.create(host);
   host.run(gateway);
-  gateway.onStreamOpen(1, true);
-  gateway.onStreamData(
-    1,
-    encodePacket({ cmd: "connect", clientId: "a", keepAliveS: 0, cleanSession: true, protocolLevel: 4 }),
-  );
-  const counts = ["lights/hall", "sensors/node-1/status", "sensors/node-1"].map((topic) => {
-    gateway.onStreamData(
-      1,
-      encodePacket({ cmd: "publish", topic, payload: Buffer.from("on"), qos: 0, dup: false, messageId: 0 }),
-    );
-    return [...noted];
-  });
-  await host.stop();
-  expect(counts).toEqual([[], [], ["malformed"]]);
+  const connection = 1;
+  const receive = (packet) => gateway.onStreamData(connection, encodePacket(packet));
+  gateway.onStreamOpen(connection, true);
+  receive({ cmd: "connect", clientId: "a", keepAliveS: 0, cleanSession: true, protocolLevel: 4 });
+  const countersAfterPublishing = (topic: string) => {
+    receive({ cmd: "publish", topic, payload: Buffer.from("on"), qos: 0, dup: false, messageId: 0 });
+    return [...counted];
+  };
+  try {
+    expect(countersAfterPublishing("lights/hall")).toEqual([]);
+    expect(countersAfterPublishing("sensors/node-1/status")).toEqual([]);
+    expect(countersAfterPublishing("sensors/node-1")).toEqual(["malformed"]);
+  } finally {
+    await host.stop();
+  }
 });

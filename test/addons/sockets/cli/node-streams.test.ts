@@ -1,4 +1,7 @@
-/** `resonance node` with MQTT over TCP on loopback. A `Mesh` starts one process per node and controls it through stdin. */
+/**
+ * `resonance node` with MQTT over TCP on loopback. A `Mesh` starts one process per node and controls it through stdin. A process has its
+ * broker's address in `serves` once it listens, and its final counters in `ended`.
+ */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
@@ -31,7 +34,7 @@ afterEach(async () => {
 });
 afterAll(() => temporary.remove());
 
-function mesh(name: string, ...args: readonly string[]): Mesh {
+function startNode(name: string, ...args: readonly string[]): Mesh {
   const made = new Mesh(file, [name], args);
   meshes.push(made);
   return made;
@@ -49,10 +52,10 @@ async function freePort(): Promise<number> {
 
 describe("MQTT on real sockets", () => {
   it("delivers a node's messages to its gateway, which serves until it is interrupted", async () => {
-    const serving = mesh("gateway", "--streams", "tcp://127.0.0.1:0");
+    const serving = startNode("gateway", "--streams", "tcp://127.0.0.1:0");
     const gateway = serving.nodes[0];
     await serving.until("it serves", () => gateway.serves !== undefined);
-    const node = mesh("node-1", "--streams", gateway.serves!).nodes[0];
+    const node = startNode("node-1", "--streams", gateway.serves!).nodes[0];
     gateway.command({ peers: ABSENT_PEERS });
     node.command({ peers: ABSENT_PEERS });
     await serving.until("six states have arrived", () => gateway.deliveryCount > 5);
@@ -68,12 +71,12 @@ describe("MQTT on real sockets", () => {
 
   it("needs no address on one machine, and a node warns once while the gateway is unreachable", async () => {
     const port = `protocols.mqtt.port=${await freePort()}`;
-    const waiting = mesh("node-1", "--set", port);
+    const waiting = startNode("node-1", "--set", port);
     const node = waiting.nodes[0];
     node.command({ peers: ABSENT_PEERS });
     await waiting.until("it warns", () => node.stderr.includes("cannot reach a gateway at tcp://127.0.0.1:"));
     expect(node.stderr).toContain("--streams");
-    const serving = mesh("gateway", "--set", port);
+    const serving = startNode("gateway", "--set", port);
     serving.nodes[0].command({ peers: ABSENT_PEERS });
     await serving.until("a state has arrived", () => serving.nodes[0].deliveryCount > 0);
     expect(node.stderr.match(/cannot reach a gateway/g)).toHaveLength(1);

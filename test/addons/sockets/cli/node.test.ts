@@ -1,6 +1,7 @@
 /**
  * `resonance node` runs one node of a scenario on real sockets. A `Mesh` starts such processes and controls them through stdin. An address
- * with "published+" belongs to one of the protocol's reference programs.
+ * with "published+" belongs to one of the protocol's reference programs. A process has its address in `at` once it listens, and its final
+ * counters in `ended`. A plan is a node's set-up: its role, neighbours and protocol.
  */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { createNodeOutput } from "../../../../src/addons/sockets/node/output.ts";
@@ -33,6 +34,7 @@ protocols:
 const DURATION_MS = 500;
 const discard = await openDiscardSocket();
 afterAll(() => discard.close());
+/** Peers that never answer. */
 const ABSENT_PEERS = { "node-1": discard.address, gateway: discard.address };
 const RADIO = `title: Radio
 seed: radio
@@ -55,13 +57,13 @@ afterEach(async () => {
 });
 afterAll(() => temporary.remove());
 
-function mesh(names: readonly string[], ...args: readonly string[]): Mesh {
+function startNodes(names: readonly string[], ...args: readonly string[]): Mesh {
   const made = new Mesh(file, names, args);
   meshes.push(made);
   return made;
 }
 
-function planned(name: string, protocol?: string, scenario = file) {
+function planOf(name: string, protocol?: string, scenario = file) {
   return planNode({ file: scenario, set: [], seed: undefined }, name, protocol);
 }
 
@@ -79,7 +81,7 @@ function errorText(act: () => unknown): string {
 
 describe("resonance node", () => {
   it("runs for the scenario's duration in wall-clock time, starting when it receives its peers", async () => {
-    const short = mesh(["node-1"], "--set", `duration=${DURATION_MS} ms`);
+    const short = startNodes(["node-1"], "--set", `duration=${DURATION_MS} ms`);
     const node = short.nodes[0];
     await short.until("it listens", () => node.at !== undefined);
     await new Promise((resolve) => setTimeout(resolve, 1.2 * DURATION_MS));
@@ -91,7 +93,7 @@ describe("resonance node", () => {
   });
 
   it("runs until the end command, and the gateway receives every frame sent", async () => {
-    const [receiving, sending] = ["gateway", "node-1"].map((name) => mesh([name], "--protocol", "resonance"));
+    const [receiving, sending] = ["gateway", "node-1"].map((name) => startNodes([name], "--protocol", "resonance"));
     const [gateway, node] = [...receiving.nodes, ...sending.nodes];
     await receiving.until("it listens", () => gateway.at !== undefined);
     await sending.until("it listens", () => node.at !== undefined);
@@ -110,24 +112,24 @@ describe("resonance node", () => {
   });
 
   it("exits with code 2 and a message if its port is in use or a command is invalid", async () => {
-    const first = mesh(["node-1"]);
+    const first = startNodes(["node-1"]);
     await first.until("it listens", () => first.nodes[0].at !== undefined);
-    const second = mesh(["gateway"], "--listen", first.nodes[0].at!);
+    const second = startNodes(["gateway"], "--listen", first.nodes[0].at!);
     expect(await second.nodes[0].exited).toBe(2);
     expect(second.nodes[0].stderr).toBe(`Cannot listen on ${first.nodes[0].at}: the address is already in use.\n`);
     first.nodes[0].command({ stepTo: "soon" });
     expect(await first.nodes[0].exited).toBe(2);
-    expect(first.nodes[0].stderr).toContain("is not a command such as");
+    expect(messages.find(first.nodes[0].stderr, "invalidCommand")).toBeDefined();
   });
 });
 
 describe("a node's plan", () => {
   it("has the node's role, neighbours and next hop from the scenario", () => {
-    const { plan } = planned("node-1");
+    const { plan } = planOf("node-1");
     expect(plan).toMatchObject({ name: "node-1", isGateway: false });
     expect(plan.neighbours).toEqual([{ name: "gateway", address: plan.nextHopToGateway }]);
-    expect(planned("gateway").plan).toMatchObject({ isGateway: true, nextHopToGateway: undefined, space: plan.space });
-    expect(planned("node-1", "mqtt").plan.space).not.toBe(plan.space);
+    expect(planOf("gateway").plan).toMatchObject({ isGateway: true, nextHopToGateway: undefined, space: plan.space });
+    expect(planOf("node-1", "mqtt").plan.space).not.toBe(plan.space);
   });
 
   it("uses the simulation's RNG stream only on request, so that a restarted process draws new salts", () => {
@@ -141,28 +143,28 @@ describe("a node's plan", () => {
   });
 
   it.each([
-    ["an unknown node", () => planned("node-9"), "unknownNode", { name: "node-9" }],
+    ["an unknown node", () => planOf("node-9"), "unknownNode", { name: "node-9" }],
     [
       "an unknown protocol",
-      () => planned("node-1", "tcp"),
+      () => planOf("node-1", "tcp"),
       "unknownProtocol",
       { name: "tcp", known: "mqtt, resonance" },
     ],
     ...["coap", "mqtt-sn"].map((kind) => [
       `${kind}, which needs routing`,
-      () => planned("node-1", kind, temporary.write("routed.yaml", `${SCENARIO}  ${kind}:\n`)),
+      () => planOf("node-1", kind, temporary.write("routed.yaml", `${SCENARIO}  ${kind}:\n`)),
       "needsRouting",
       { protocol: kind },
     ]),
     [
       "lorawan, which needs a network server",
-      () => planned("node-1", "lorawan", temporary.write("server.yaml", `${SCENARIO}  lorawan:\n`)),
+      () => planOf("node-1", "lorawan", temporary.write("server.yaml", `${SCENARIO}  lorawan:\n`)),
       "needsNetworkServer",
       { protocol: "lorawan" },
     ],
     [
       "a scenario with a radio",
-      () => planned("node-1", undefined, temporary.write("radio.yaml", RADIO)),
+      () => planOf("node-1", undefined, temporary.write("radio.yaml", RADIO)),
       "needsTopologyWithoutRadio",
       {},
     ],
@@ -171,7 +173,7 @@ describe("a node's plan", () => {
   });
 
   it("is rejected for a missing scenario file", () => {
-    expect(errorText(() => planned("node-1", undefined, "nowhere.yaml"))).toContain("a scenario file");
+    expect(errorText(() => planOf("node-1", undefined, "nowhere.yaml"))).toContain("a scenario file");
   });
 });
 
@@ -182,7 +184,7 @@ describe("the peer map", () => {
   it("is read from YAML", () => {
     const path = temporary.write("peers.yaml", "node-1: udp://127.0.0.1:4001\ngateway: 'udp://[::1]:4002'\n");
     const peers = readPeersFile(path, names);
-    expect(resolveNeighbours(peers, planned("node-1"), udp)).toMatchObject([
+    expect(resolveNeighbours(peers, planOf("node-1"), udp)).toMatchObject([
       { name: "gateway", endpoint: { transport: "udp", ip: "::1", port: 4002 } },
     ]);
   });
@@ -201,13 +203,13 @@ describe("the peer map", () => {
     ["an invalid address", () => parsePeers({ gateway: 4711 }, "peers", names), "invalidAddress", { text: '"4711"' }],
     [
       "a missing neighbour",
-      () => resolveNeighbours(new Map(), planned("node-1"), udp),
+      () => resolveNeighbours(new Map(), planOf("node-1"), udp),
       "missingNeighbours",
       { names: "gateway" },
     ],
     [
       "mixed transports",
-      () => resolveNeighbours(parsePeers({ gateway: "tcp://127.0.0.1:1" }, "peers", names), planned("node-1"), udp),
+      () => resolveNeighbours(parsePeers({ gateway: "tcp://127.0.0.1:1" }, "peers", names), planOf("node-1"), udp),
       "transportMismatch",
       {},
     ],
@@ -215,20 +217,20 @@ describe("the peer map", () => {
       `MQTT with a reference program over ${transport}`,
       () => {
         const peers = parsePeers({ gateway: `published+${transport}://127.0.0.1:1` }, "peers", names);
-        return resolveNeighbours(peers, planned("node-1", "mqtt"), requireEndpoint(`${transport}://127.0.0.1:2`));
+        return resolveNeighbours(peers, planOf("node-1", "mqtt"), requireEndpoint(`${transport}://127.0.0.1:2`));
       },
       "publishedPeerNeedsVectors",
       { peer: "gateway" },
     ]),
     [
       "a local address with published+",
-      () => resolveNeighbours(new Map(), planned("node-1"), requireEndpoint("published+udp://127.0.0.1:1")),
+      () => resolveNeighbours(new Map(), planOf("node-1"), requireEndpoint("published+udp://127.0.0.1:1")),
       "ownAddressIsPublished",
       {},
     ],
     [
       "port 0",
-      () => resolveNeighbours(parsePeers({ gateway: "udp://127.0.0.1:0" }, "peers", names), planned("node-1"), udp),
+      () => resolveNeighbours(parsePeers({ gateway: "udp://127.0.0.1:0" }, "peers", names), planOf("node-1"), udp),
       "portZero",
       {},
     ],
@@ -255,12 +257,12 @@ describe("commands on stdin", () => {
 });
 
 describe("a node's output", () => {
-  /** A stream that records its lines, and reports `waits` bytes as buffered. */
-  function sink(waits = 0) {
+  /** A stream that records its lines. */
+  function sink({ bufferedBytes = 0 } = {}) {
     const lines: string[] = [];
-    return { lines, writableLength: waits, write: (line: string | Uint8Array) => lines.push(String(line)) > 0 };
+    return { lines, writableLength: bufferedBytes, write: (line: string | Uint8Array) => lines.push(String(line)) > 0 };
   }
-  const output = (isJson: boolean, stdout: ReturnType<typeof sink>, stderr = sink()) =>
+  const output = ({ isJson, stdout, stderr = sink() }) =>
     createNodeOutput({ isJson, stdout, stderr, name: "node-1", unit: "Hz", symbols: {} });
   const counts = {
     ...{ published: 1, delivered: 2, framesSent: 3, bytesSent: 4, framesReceived: 5, bytesReceived: 6 },
@@ -269,8 +271,8 @@ describe("a node's output", () => {
   };
 
   it("is readable text by default", () => {
-    const [out, aside] = [sink(), sink()];
-    const report = output(false, out, aside);
+    const [stdout, stderr] = [sink(), sink()];
+    const report = output({ isJson: false, stdout, stderr });
     report.published(4, 0);
     // Arguments: origin, timestamp in ms, value, hops and an optional label.
     report.delivered("node-2", 1000, 50.25, 1);
@@ -279,7 +281,7 @@ describe("a node's output", () => {
     report.told("node-2", "sends a critique: {}");
     report.told("node-2", "x".repeat(10_000));
     report.ended(counts);
-    expect(out.lines).toEqual([
+    expect(stdout.lines).toEqual([
       "1970-01-01T00:00:00.000Z node-1 publishes sample 5\n",
       "1970-01-01T00:00:01.000Z node-2: 50.25 Hz, 1 hop\n",
       "1e+300 ms node-2: something\n",
@@ -288,30 +290,28 @@ describe("a node's output", () => {
       // A line is cut after 400 characters.
       `node-2 ${"x".repeat(393)}…\n`,
     ]);
-    expect(aside.lines.join("")).toBe(
+    expect(stderr.lines.join("")).toBe(
       "node-1: messages originated 1, states received 2, frames out 3 (4 B), frames in 5 (6 B), duplicate 7, stranger 8.\n",
     );
   });
 
   it("is JSON lines with --json", () => {
-    const out = sink();
-    const report = output(true, out);
+    const stdout = sink();
+    const report = output({ isJson: true, stdout });
     report.delivered("node-2", 1000, Number.NaN, 1);
     report.told("node-2", "sends a critique: {}");
     report.ended(counts);
-    expect(out.lines.map((line) => JSON.parse(line))).toEqual([
+    expect(stdout.lines.map((line) => JSON.parse(line))).toEqual([
       { event: "delivered", origin: "node-2", timestampMs: 1000, value: null, hops: 1 },
       { event: "told", about: "node-2", words: "sends a critique: {}" },
       {
-        ...{
-          event: "ended",
-          published: 1,
-          delivered: 2,
-          framesSent: 3,
-          bytesSent: 4,
-          framesReceived: 5,
-          bytesReceived: 6,
-        },
+        event: "ended",
+        published: 1,
+        delivered: 2,
+        framesSent: 3,
+        bytesSent: 4,
+        framesReceived: 5,
+        bytesReceived: 6,
         facts: { duplicate: 7 },
         refused: { stranger: 8 },
         leftOut: 0,
@@ -320,11 +320,11 @@ describe("a node's output", () => {
   });
 
   it("drops and counts lines while the reader is stalled", () => {
-    const out = sink(1e9);
-    const report = output(true, out);
+    const stdout = sink({ bufferedBytes: 1e9 });
+    const report = output({ isJson: true, stdout });
     report.published(1, 1);
-    out.writableLength = 0;
+    stdout.writableLength = 0;
     report.ended(counts);
-    expect(out.lines.map((line) => JSON.parse(line))).toMatchObject([{ event: "ended", leftOut: 1 }]);
+    expect(stdout.lines.map((line) => JSON.parse(line))).toMatchObject([{ event: "ended", leftOut: 1 }]);
   });
 });

@@ -16,29 +16,27 @@ describe("resonance por", () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(messages.codes(stdout)).toEqual(["smoother", "endsDrift"]);
     expect(messages.find(stdout, "endsDrift")).toEqual({ trend: "rises" });
-    const still = await called("por", "chain", "--noise-level", "0", "--chains", "20");
-    expect(messages.codes(still.stdout)).toEqual(["smoother", "endsStable"]);
+    const noiseless = await called("por", "chain", "--noise-level", "0", "--chains", "20");
+    expect(messages.codes(noiseless.stdout)).toEqual(["smoother", "endsStable"]);
     const unlocked = await called("por", "chain", "--lock-strength", "0", "--noise-level", "0.1");
     expect(messages.codes(unlocked.stdout)).toEqual(["notSmoother", "endsDrift"]);
   });
 
   it("reports whether coherence distinguishes related from unrelated vectors", async () => {
-    const drawn = await called("por", "vectors");
-    expect(messages.codes(drawn.stdout)).toEqual(["coherenceInconclusive"]);
-    const short = await called("por", "vectors", "--steps", "1");
-    expect(messages.codes(short.stdout)).toEqual(["coherenceDistinguishes"]);
+    const byDefault = await called("por", "vectors");
+    expect(messages.codes(byDefault.stdout)).toEqual(["coherenceInconclusive"]);
+    const afterOneStep = await called("por", "vectors", "--steps", "1");
+    expect(messages.codes(afterOneStep.stdout)).toEqual(["coherenceDistinguishes"]);
   });
 
   it("reads vectors from NumPy text files and from JSON", async () => {
     const rows = [0, 1].map((row) => Array.from({ length: 40 }, (_, i) => ((i * 7 + row) % 11) - 5));
     const lines = temporary.write("pair.txt", `${rows.map((row) => row.join(" ")).join("\n")}\n`);
     const array = temporary.write("pair.json", JSON.stringify(rows));
-    const [one, other] = [
-      await called("por", "vectors", lines, "--json"),
-      await called("por", "vectors", array, "--json"),
-    ];
-    expect(one).toEqual(other);
-    expect(JSON.parse(one.stdout)).toMatchObject({ dimensions: 40, isGiven: true });
+    const fromText = await called("por", "vectors", lines, "--json");
+    const fromJson = await called("por", "vectors", array, "--json");
+    expect(fromText).toEqual(fromJson);
+    expect(JSON.parse(fromText.stdout)).toMatchObject({ dimensions: 40, isGiven: true });
   });
 
   it("computes the gain from the runners' files", async () => {
@@ -47,32 +45,32 @@ describe("resonance por", () => {
       '{"mode": "solo", "task_id": "t1", "response": "5", "task_score": 0.0}\n',
     );
     const turns = '[{"step": 0, "input": "3 + 2?", "a_output": "5", "b_output": "Five"}]';
-    const res = temporary.write("res.jsonl", `{"mode": "resonance", "task_id": "t1", "turns": ${turns}}\n`);
-    const { code, stdout } = await called("por", "gain", solo, res);
+    const alternating = temporary.write("res.jsonl", `{"mode": "resonance", "task_id": "t1", "turns": ${turns}}\n`);
+    const { code, stdout } = await called("por", "gain", solo, alternating);
     expect(code).toBe(0);
     // The total is 0.4 · 0.55 (one turn) + 0.3 · 0.97 + 0.3 · 0.98 (text lengths that differ by 3 and 2); empty texts score 1 in both.
     expect(stdout).toMatch(/^t1 +0\.000 .* 0\.805 +0$/m);
     expect(messages.find(stdout, "zeroSoloScores")).toEqual({ count: "1", tasks: "1" });
     expect(messages.find(stdout, "emptyAnswers")).toEqual({ score: "0.820 instead of 0.805" });
-    const even = temporary.write(
-      "even.jsonl",
-      `{"task_id": "t1", "turns": ${turns.replace(/: "[^"]*"/g, ': "same"')}}\n`,
-    );
-    expect(messages.find((await called("por", "gain", solo, even)).stdout, "emptyAnswers")).toEqual({ score: "too" });
-    const wrong = await called("por", "gain", res, solo);
-    expect(wrong.code).toBe(2);
-    expect(wrong.stderr).toMatch(/^Line 1 of .*solo\.jsonl .*task_id.*turns/);
+    // If all texts have the same length, empty answers would give the same total score "too".
+    const equalTurns = '[{"step": 0, "input": "same", "a_output": "same", "b_output": "same"}]';
+    const equalLengths = temporary.write("even.jsonl", `{"task_id": "t1", "turns": ${equalTurns}}\n`);
+    const withEqualLengths = await called("por", "gain", solo, equalLengths);
+    expect(messages.find(withEqualLengths.stdout, "emptyAnswers")).toEqual({ score: "too" });
+    const swapped = await called("por", "gain", alternating, solo);
+    expect(swapped.code).toBe(2);
+    expect(swapped.stderr).toMatch(/^Line 1 of .*solo\.jsonl .*task_id.*turns/);
   });
 
   it("rejects too few chains, and gives the minimum", async () => {
     const { code, stdout, stderr } = await called("por", "chain", "--chains", "2");
-    expect([code, stdout]).toEqual([2, ""]);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(messages.find(stderr, "tooFewChains")).toEqual({ chains: "2", minimum: "10" });
   });
 
   it("rejects a missing vector file", async () => {
     const { code, stdout, stderr } = await called("por", "vectors", "nowhere.txt");
-    expect([code, stdout]).toEqual([2, ""]);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(stderr).toMatch(/nowhere\.txt .*no such file/);
   });
 });

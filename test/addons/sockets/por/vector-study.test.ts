@@ -1,4 +1,7 @@
-/** In each of k steps, two vectors move towards each other by a fraction α of their difference, as in Proof of Resonance. */
+/**
+ * In each of k steps, two vectors move towards each other by a fraction α of their difference, as in Proof of Resonance. The study compares
+ * related with unrelated pairs: `distanceLeft` is the share of their distance that remains, and `coherenceBefore` their initial similarity.
+ */
 import { describe, expect, it } from "vitest";
 import { studyVectors } from "../../../../src/addons/sockets/por/vector-study.ts";
 
@@ -15,7 +18,7 @@ describe("a study of two vectors", () => {
   it("compares a given pair with shuffled copies of itself", () => {
     const first = Array.from({ length: 50 }, (_, i) => i - 20);
     const { isGiven, dimensions, related, unrelated } = studyVectors({ pair: [first, first], steps: 1, pairs: 20 });
-    expect([isGiven, dimensions]).toEqual([true, 50]);
+    expect({ isGiven, dimensions }).toEqual({ isGiven: true, dimensions: 50 });
     expect(related.coherenceBefore.lowest).toBeCloseTo(1, 12);
     expect(related.distanceLeft).toEqual({ lowest: 0, highest: 0 });
     expect(unrelated.coherenceBefore.highest).toBeLessThan(0.9);

@@ -29,7 +29,7 @@ const GOLDEN = [
   {
     steps: 1,
     values: [-1.014535, 0.7989850000000001, -0.4098, 0.36718, 0.27975, -0.252105, -0.339535],
-    metrics: [0.8482948461909745, 0.7218440821871321, 0.04000921951568045],
+    metrics: { stable: 0.8482948461909745, coherent: 0.7218440821871321, drift: 0.04000921951568045 },
   },
   {
     steps: 10,
@@ -37,7 +37,7 @@ const GOLDEN = [
       -1.1251000000000002, 0.15995486040394485, -0.45477410407980423, 0.3621496513708817, 0.30015806649589244,
       -0.24948800706698074, -0.30429999999999996,
     ],
-    metrics: [0.9328871725338997, 0.8403041729729714, 0.027959898243384268],
+    metrics: { stable: 0.9328871725338997, coherent: 0.8403041729729714, drift: 0.027959898243384268 },
   },
   {
     steps: 200,
@@ -45,10 +45,10 @@ const GOLDEN = [
       -0.9549999999999998, -0.8118007550838331, -0.3282706007529665, 0.2691190242622563, 0.23861053728415638,
       -0.20402772346445835, -0.25219,
     ],
-    metrics: [0.9921500887137026, 0.8604661377520801, 0.026527532214959407],
+    metrics: { stable: 0.9921500887137026, coherent: 0.8604661377520801, drift: 0.026527532214959407 },
   },
 ] as const;
-const SHOWN = [0, 1, 17, 31, 32, 62, 63];
+const GOLDEN_INDICES = [0, 1, 17, 31, 32, 62, 63];
 
 function referenceRun(steps: number, step = stepChain) {
   let before: Float64Array = new Float64Array(REFERENCE_LENGTH);
@@ -64,8 +64,8 @@ function referenceRun(steps: number, step = stepChain) {
 describe("the published chain", () => {
   it.each(GOLDEN)("matches the reference to the last digit after $steps steps", ({ steps, values, metrics }) => {
     const { chain, before } = referenceRun(steps);
-    expect(SHOWN.map((i) => chain[i])).toEqual(values);
-    const [stable, coherent, drift] = metrics;
+    expect(GOLDEN_INDICES.map((i) => chain[i])).toEqual(values);
+    const { stable, coherent, drift } = metrics;
     expect(stability(chain)).toBeCloseTo(stable, 12);
     expect(coherence(chain)).toBeCloseTo(coherent, 12);
     expect(phaseDrift(before, chain)).toBeCloseTo(drift, 12);
@@ -85,9 +85,9 @@ describe("the published chain", () => {
       return x;
     };
     const expected = GOLDEN[2].values as readonly number[];
-    for (const broken of [otherOrder, inPlace]) {
-      const { chain } = referenceRun(200, broken);
-      expect(SHOWN.map((i) => chain[i])).not.toEqual(expected);
+    for (const faultyStep of [otherOrder, inPlace]) {
+      const { chain } = referenceRun(200, faultyStep);
+      expect(GOLDEN_INDICES.map((i) => chain[i])).not.toEqual(expected);
     }
   });
 
@@ -101,8 +101,12 @@ describe("the published chain", () => {
   });
 
   it("has finite metrics for constant and single-value chains", () => {
-    expect([stability([2, 2, 2]), coherence([2, 2, 2])]).toEqual([1, 0]);
-    expect([stability([5]), coherence([5]), phaseDrift([], [])]).toEqual([1, 0, 0]);
+    const [constant, single] = [[2, 2, 2], [5]];
+    for (const chain of [constant, single]) {
+      expect(stability(chain)).toBe(1);
+      expect(coherence(chain)).toBe(0);
+    }
+    expect(phaseDrift([], [])).toBe(0);
     expect(stability([0, 4, 0, 4])).toBe(0);
   });
 });
@@ -113,7 +117,7 @@ const draws = (purpose: string) => {
   return () => uniform(key, drawn++);
 };
 
-function drawnChain(seed: string, settings: typeof REFERENCE_CHAIN_SETTINGS, length: number): ResonanceChain {
+function randomChain(seed: string, settings: typeof REFERENCE_CHAIN_SETTINGS, length: number): ResonanceChain {
   const next = draws(seed);
   return ResonanceChain.createRandom(settings, length, next, () => normalFromUniforms(next(), next()));
 }
@@ -133,7 +137,7 @@ const RUNS = 400;
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /**
- * With m = n − 1 and λ_k = 1 − (4s/3) sin²(πk/2m): the mean of the chord's error after t steps is
+ * For a chain of n values, locking strength s and noise σ, let m = n − 1 and λ_k = 1 − (4s/3) sin²(πk/2m). The mean error after t steps is
  * 1/(n − 2) Σ w_k [v₀ λ_k^{2t} + σ² λ_k² (1 − λ_k^{2t})/(1 − λ_k²)], w_k = 1 + cot²(πk/2m)/m, v₀ = 1/3.
  */
 function expectedChordError(
@@ -159,16 +163,16 @@ describe("the chain's statistics", () => {
   it.each([
     [64, { 50: 0.27804, 200: 0.31752 }],
     [16, { 200: 0.14719 }],
-  ])("follow the closed form for %i values (error by step: %o)", (length, published) => {
-    const found = new Map(Object.keys(published).map((steps) => [Number(steps), [] as number[]]));
+  ])("follow the closed form for %i values (error by step: %o)", (length, errorByStep) => {
+    const found = new Map(Object.keys(errorByStep).map((steps) => [Number(steps), [] as number[]]));
     for (let run = 0; run < RUNS; run++) {
-      const chain = drawnChain(`chain/${length}/${run}`, REFERENCE_CHAIN_SETTINGS, length);
+      const chain = randomChain(`chain/${length}/${run}`, REFERENCE_CHAIN_SETTINGS, length);
       for (let step = 1; step <= 200; step++) {
         chain.step();
         found.get(step)?.push(chordError(chain.values));
       }
     }
-    for (const [steps, error] of Object.entries(published)) {
+    for (const [steps, error] of Object.entries(errorByStep)) {
       const expected = expectedChordError(length, REFERENCE_CHAIN_SETTINGS, Number(steps));
       expect(expected).toBeCloseTo(error, 5);
       const measured = mean(found.get(Number(steps))!);
@@ -188,7 +192,7 @@ describe("the chain's statistics", () => {
     const squares = (steps: number) =>
       mean(
         Array.from({ length: 2000 }, (_, run) => {
-          const chain = drawnChain(`ends/${run}`, settings, 3);
+          const chain = randomChain(`ends/${run}`, settings, 3);
           for (let step = 0; step < steps; step++) chain.step();
           return chain.values[0] ** 2;
         }),

@@ -3,13 +3,14 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { resonate } from "../../../../src/addons/sockets/protocol/vector-convergence.ts";
 
-const norm = (a: ArrayLike<number>, b: ArrayLike<number>) =>
+const distanceBetween = (a: ArrayLike<number>, b: ArrayLike<number>) =>
   Math.sqrt(Array.from(a).reduce((sum, value, i) => sum + (value - b[i]) ** 2, 0));
 
 describe("two vectors", () => {
   it("converge as in the reference implementation", () => {
     // SemeAIPletinnya/proof-of-resonance-online at 7871bb9, MultimodalResonance(alpha=0.1, steps=5), numpy 2.4.6.
-    const { a, b, distances } = resonate([1, -2, 0.5], [0.25, 3, -1.5], 0.1, 5);
+    const [alpha, steps] = [0.1, 5];
+    const { a, b, distances } = resonate([1, -2, 0.5], [0.25, 3, -1.5], alpha, steps);
     expect([...a]).toEqual([0.74788, -0.31920000000000004, -0.17232000000000003]);
     expect([...b]).toEqual([0.50212, 1.3192, -0.82768]);
     const golden = [4.349712634186309, 3.4797701073490477, 2.783816085879238, 2.22705286870339, 1.781642294962712];
@@ -27,9 +28,9 @@ describe("two vectors", () => {
     fc.assert(
       fc.property(pair, fc.double({ min: 0, max: 1, noNaN: true }), ([first, second], alpha) => {
         const { a, b, distances } = resonate(first, second, alpha, 12);
-        const scale = norm(first, second) + 1;
+        const scale = distanceBetween(first, second) + 1;
         distances.forEach((distance, step) => {
-          const expected = Math.abs(1 - 2 * alpha) ** (step + 1) * norm(first, second);
+          const expected = Math.abs(1 - 2 * alpha) ** (step + 1) * distanceBetween(first, second);
           expect(Math.abs(distance - expected)).toBeLessThan(1e-9 * (scale + 1e3));
         });
         first.forEach((value, i) => {

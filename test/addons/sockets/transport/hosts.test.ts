@@ -1,3 +1,4 @@
+/** Protocols use only the `Host` interface, so they run unchanged in the simulation (`VirtualHost`) and on real sockets (`SocketHost`). */
 import { afterAll, beforeAll, describe, expect, expectTypeOf, it } from "vitest";
 import type { Host, Protocol, ProtocolNode } from "../../../../sim/host.ts";
 import type { VirtualHost } from "../../../../sim/node/virtual-host.ts";
@@ -8,15 +9,15 @@ import { build } from "../../../../src/run/setup/build.ts";
 import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
 
-type All = typeof builtInCatalogues.protocols;
+type Protocols = typeof builtInCatalogues.protocols;
 /** The host type that a protocol's factory accepts. */
 type HostFor<P extends Pick<Protocol, "create">> = Parameters<P["create"]>[0];
 /** The protocols that do not run on a host of this type. */
-type Refusing<H> = {
-  [Name in keyof All]: H extends HostFor<ReturnType<All[Name]["build"]>> ? never : Name;
-}[keyof All];
+type ProtocolsRejecting<H> = {
+  [Name in keyof Protocols]: H extends HostFor<ReturnType<Protocols[Name]["build"]>> ? never : Name;
+}[keyof Protocols];
 /** A protocol that requires more than the Host interface. */
-type Greedy = { create: (host: Host & { reboot(): void }) => ProtocolNode };
+type NeedsMoreThanHost = { create: (host: Host & { reboot(): void }) => ProtocolNode };
 
 describe("the types of the socket host and the virtual host", () => {
   it("both implement Host", () => {
@@ -26,10 +27,10 @@ describe("the types of the socket host and the virtual host", () => {
   });
 
   it("are both accepted by every protocol", () => {
-    expectTypeOf<Refusing<SocketHost>>().toBeNever();
-    expectTypeOf<Refusing<VirtualHost>>().toBeNever();
-    expectTypeOf<Refusing<Omit<SocketHost, "clockUs">>>().not.toBeNever();
-    expectTypeOf<SocketHost>().not.toExtend<HostFor<Greedy>>();
+    expectTypeOf<ProtocolsRejecting<SocketHost>>().toBeNever();
+    expectTypeOf<ProtocolsRejecting<VirtualHost>>().toBeNever();
+    expectTypeOf<ProtocolsRejecting<Omit<SocketHost, "clockUs">>>().not.toBeNever();
+    expectTypeOf<SocketHost>().not.toExtend<HostFor<NeedsMoreThanHost>>();
   });
 });
 

@@ -1,6 +1,7 @@
 /**
  * Runs each node as a process on loopback sockets, with clocks stepped in virtual time, and compares the outcome with the simulation of the
- * same scenario. `facts` are each node's protocol counters.
+ * same scenario. `facts` are each node's protocol counters: "aligned" counts alignments of its embedding space with another node's,
+ * "in-step" phase locks, and "agreed" handshakes.
  */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { World } from "../../../../sim/world.ts";
@@ -122,7 +123,8 @@ describe("a mesh of real processes", () => {
     expect(real).toEqual(expected);
   });
 
-  const stackWith = (parts: string) =>
+  /** Writes a variant of SCENARIO with two nodes and 20 s, whose protocol sends binary V-Frames and has these further settings. */
+  const vFrameScenarioWith = (parts: string) =>
     temporary.write(
       "stack.yaml",
       SCENARIO.replace("duration: 4 s", "duration: 20 s")
@@ -134,19 +136,19 @@ describe("a mesh of real processes", () => {
     );
 
   it("aligns with neighbours and gossips V-Frames as its simulation does", async () => {
-    const stack = stackWith("route: flood, alignment: { anchors: 16 }");
-    const expected = simulated([], stack);
+    const scenario = vFrameScenarioWith("route: flood, alignment: { anchors: 16 }");
+    const expected = simulated([], scenario);
     expect(expected.facts["node-2"]).toMatchObject({ aligned: 1 });
     expect(expected.deliveries.length).toBeGreaterThan(3);
-    expect(await runProcesses("udp", stack, 20_000_000)).toEqual(expected);
+    expect(await runProcesses("udp", scenario, 20_000_000)).toEqual(expected);
   });
 
   // Sockets do not time-stamp beacons, so the guard has to exceed the links' delay, and the simulation differs.
   it("aligns with the gateway and locks its phases", async () => {
-    const stack = stackWith(
+    const scenario = vFrameScenarioWith(
       "vector: i8, alignment: { anchors: 16, with: gateway }, phase: { search: 2 s, guard: 30 ms }",
     );
-    const { facts, deliveries } = await runProcesses("udp", stack, 20_000_000);
+    const { facts, deliveries } = await runProcesses("udp", scenario, 20_000_000);
     expect(facts["node-2"]).toMatchObject({ aligned: 1, "in-step": 1 });
     expect(deliveries.length).toBeGreaterThan(3);
   });
@@ -164,7 +166,7 @@ describe("a mesh of real processes", () => {
     const { deliveries, bytesSent } = simulated();
     for (const set of ["protocols.flood.ttl=1", "protocols.flood.threshold=0.1", "topology.link.latency=6 ms"]) {
       const other = simulated([set]);
-      expect([other.deliveries, other.bytesSent]).not.toEqual([deliveries, bytesSent]);
+      expect({ deliveries: other.deliveries, bytesSent: other.bytesSent }).not.toEqual({ deliveries, bytesSent });
     }
   });
 });

@@ -1,3 +1,7 @@
+/**
+ * `--backend` selects how TensorFlow.js runs neural text encoders, such as use-lite: as "wasm" or "native". The scenario's encoder is a
+ * small neural network; letter-grams is not neural. `backendChanges` gives the `--set` overrides that the option stands for.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -30,7 +34,7 @@ describe("--backend", () => {
     ["encoders", "--encoder", "letter-grams"],
   ])("is rejected by %s without a neural encoder", async (...words) => {
     const { code, stdout, stderr } = await called(...words, "--backend", "native");
-    expect([code, stdout]).toEqual([2, ""]);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(stderr).toContain("--backend native");
   });
 
@@ -44,7 +48,8 @@ describe("--backend", () => {
       "encoder.backend=native",
       "--json",
     );
-    expect([code, JSON.parse(stdout).problems[0].path]).toEqual([2, "encoder.backend"]);
+    expect(code).toBe(2);
+    expect(JSON.parse(stdout).problems[0].path).toBe("encoder.backend");
   });
 });
 
@@ -52,7 +57,7 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a native back end that cann
   const out = join(folder, "out");
 
   /** Runs a command in a process where loading the package fails with this code, whatever is installed. */
-  function failing(code: string, ...words: string[]) {
+  function runWithLoadError(code: string, ...words: string[]) {
     const hook = `process.getBuiltinModule("module").registerHooks({ resolve(name, context, next) {
       if (name === "@tensorflow/tfjs-node") throw Object.assign(new Error("${code}"), { code: "${code}" });
       return next(name, context);
@@ -66,13 +71,21 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a native back end that cann
     ["ERR_DLOPEN_FAILED", "sweep", file, "--set", "encoder.backend=wasm,native", "--out", out],
     ["MODULE_NOT_FOUND", "encoders", "--backend", "native"],
   ])("(%s) stops %s with the command that installs it", (reason, ...words) => {
-    const { code, stdout, stderr } = failing(reason, ...words);
-    expect([code, stdout, existsSync(out)]).toEqual([2, "", false]);
+    const { code, stdout, stderr } = runWithLoadError(reason, ...words);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
+    expect(existsSync(out)).toBe(false);
     expect(stderr).toMatch(/npm install .*@tensorflow\/tfjs-node@4\.22\.0/);
   });
 
   it("is not needed by the default back end", () => {
-    const { code, stdout } = failing("MODULE_NOT_FOUND", "encoders", "--encoder", `${folder}/model.json:8`, "--json");
-    expect([code, JSON.parse(stdout).encoders[0].backend]).toEqual([0, "wasm"]);
+    const { code, stdout } = runWithLoadError(
+      "MODULE_NOT_FOUND",
+      "encoders",
+      "--encoder",
+      `${folder}/model.json:8`,
+      "--json",
+    );
+    expect(code).toBe(0);
+    expect(JSON.parse(stdout).encoders[0].backend).toBe("wasm");
   });
 });

@@ -1,3 +1,7 @@
+/**
+ * `resonance encoders` rates text encoders on labelled sentence pairs: how many changes of meaning a distance threshold misses, and how
+ * many repeats of the same meaning it still sends.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -53,21 +57,29 @@ describe("resonance encoders", () => {
   it("does not overwrite another file with its page", async () => {
     temporary.write("report.html", "of a run");
     const { code, stdout, stderr } = await called("encoders", "--out", temporary.folder);
-    expect([code, stdout]).toEqual([2, ""]);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(stderr).toContain("it holds other files");
   });
 
   it.each([
-    [["--may-miss", "120 %"], '--may-miss "120 %": expected a share such as 5 %.'],
-    [
-      ["--pairs", "nowhere.tsv"],
-      "nowhere.tsv could not be read: no such file or directory.\nGive the path of a table of pairs.",
-    ],
-    [["--encoder", "glove"], 'There is no encoder "glove" for texts.\nUse letter-grams, use-lite'],
-  ])("rejects %j", async (words, sentence) => {
-    const { code, stdout, stderr } = await called("encoders", ...words);
-    expect([code, stdout]).toEqual([2, ""]);
-    expect(stderr).toContain(sentence);
+    { args: ["--may-miss", "120 %"], cause: '--may-miss "120 %":', remedy: "expected a share such as 5 %." },
+    {
+      args: ["--pairs", "nowhere.tsv"],
+      cause: "nowhere.tsv could not be read: no such file or directory.",
+      remedy: "Give the path of a table of pairs.",
+    },
+  ])("rejects $args with cause and remedy", async ({ args, cause, remedy }) => {
+    const { code, stdout, stderr } = await called("encoders", ...args);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
+    expect(stderr).toContain(cause);
+    expect(stderr).toContain(remedy);
+  });
+
+  it("rejects an unknown encoder, and lists the known ones", async () => {
+    const { code, stdout, stderr } = await called("encoders", "--encoder", "glove");
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
+    expect(messages.find(stderr, "unknownEncoder")).toEqual({ name: '"glove"' });
+    expect(stderr).toContain("letter-grams, use-lite");
   });
 
   it.skipIf(!hasDataset)(

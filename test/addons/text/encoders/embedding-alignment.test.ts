@@ -1,3 +1,8 @@
+/**
+ * `alignSpaces(from, to, pairs)` fits a rotation between two encoders' vectors on half of the text pairs (the anchors), and tests it on
+ * the rest. `residual` is 0 for a perfect fit, and `recognised` is the share of texts that land nearest to their own vector.
+ * `correlation` compares the pairs' similarity scores with similarity across both spaces, and `correlationWithin` within one.
+ */
 import { describe, expect, it } from "vitest";
 import { normals, streamKey } from "../../../../models/base/random.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
@@ -6,7 +11,7 @@ import { alignSpaces, type EmbeddingSpace } from "../../../../src/addons/text/en
 const DIMENSIONS = 8;
 const key = streamKey("alignment of encoders", "encoder");
 const texts = Array.from({ length: 120 }, (_, i) => `text ${i}`);
-/** Every second text is a noisy copy of the one before it. */
+/** Consecutive texts form 60 pairs, whose similarity scores cycle from 0 to 5. */
 const pairs = texts.flatMap((first, i) => (i % 2 === 0 ? [{ first, second: texts[i + 1]!, score: (i / 2) % 6 }] : []));
 
 function spaceOf(name: string, vectorOf: (i: number) => ArrayLike<number>): EmbeddingSpace {
@@ -17,39 +22,42 @@ function spaceOf(name: string, vectorOf: (i: number) => ArrayLike<number>): Embe
   };
 }
 
-const drawn = (i: number) => normals(key, i * DIMENSIONS, DIMENSIONS);
-const one = spaceOf("one", (i) => {
-  const likeness = ((i >> 1) % 6) / 6;
-  return drawn(i).map((noise, at) => (i % 2 === 0 ? noise : likeness * drawn(i - 1)[at]! + (1 - likeness) * noise));
+const randomVector = (i: number) => normals(key, i * DIMENSIONS, DIMENSIONS);
+/** The second text of a pair is a noisy copy of the first: the higher their score, the less noise. */
+const original = spaceOf("original", (i) => {
+  if (i % 2 === 0) return randomVector(i);
+  const likeness = pairs[(i - 1) / 2]!.score / 6;
+  const first = randomVector(i - 1);
+  return randomVector(i).map((noise, at) => likeness * first[at]! + (1 - likeness) * noise);
 });
 
 describe("alignment of two embedding spaces", () => {
   it("is exact for a rotated copy", () => {
     const rotation = randomRotation(key, DIMENSIONS);
-    const rotated = spaceOf("rotated", (i) => rotateVector(one.vectors.get(texts[i]!)!, rotation));
-    const found = alignSpaces(rotated, one, pairs)!;
-    expect(found.residual).toBeLessThan(1e-6);
-    expect(found.recognised).toBe(1);
-    expect(found.correlation).toBeCloseTo(found.correlationWithin, 5);
-    expect(found.correlationWithin).toBeGreaterThan(0.6);
-    expect(found).toMatchObject({ from: "rotated", to: "one", anchors: 60, pairs: 30, texts: 60 });
+    const rotated = spaceOf("rotated", (i) => rotateVector(original.vectors.get(texts[i]!)!, rotation));
+    const alignment = alignSpaces(rotated, original, pairs)!;
+    expect(alignment.residual).toBeLessThan(1e-6);
+    expect(alignment.recognised).toBe(1);
+    expect(alignment.correlation).toBeCloseTo(alignment.correlationWithin, 5);
+    expect(alignment.correlationWithin).toBeGreaterThan(0.6);
+    expect(alignment).toMatchObject({ from: "rotated", to: "original", anchors: 60, pairs: 30, texts: 60 });
   });
 
   it("is no better than chance for independent spaces", () => {
-    const other = spaceOf("other", (i) => drawn(1000 + i));
-    const found = alignSpaces(other, one, pairs)!;
-    expect(found.residual).toBeGreaterThan(0.9);
-    expect(found.recognised).toBeLessThan(0.15);
-    expect(found.correlationInterval.low).toBeLessThan(0.1);
+    const other = spaceOf("other", (i) => randomVector(1000 + i));
+    const alignment = alignSpaces(other, original, pairs)!;
+    expect(alignment.residual).toBeGreaterThan(0.9);
+    expect(alignment.recognised).toBeLessThan(0.15);
+    expect(alignment.correlationInterval.low).toBeLessThan(0.1);
   });
 
   it("is evaluated on similar and dissimilar pairs, even if they alternate", () => {
     const [like, unlike] = [pairs.filter(({ score }) => score > 2), pairs.filter(({ score }) => score <= 2)];
     const inTurn = like.flatMap((pair, i) => [pair, unlike[i]!]);
-    expect(alignSpaces(one, one, inTurn)!.correlationWithin).toBeGreaterThan(0.6);
+    expect(alignSpaces(original, original, inTurn)!.correlationWithin).toBeGreaterThan(0.6);
   });
 
   it("is undefined with too few texts", () => {
-    expect(alignSpaces(one, one, pairs.slice(0, 10))).toBeUndefined();
+    expect(alignSpaces(original, original, pairs.slice(0, 10))).toBeUndefined();
   });
 });

@@ -1,3 +1,7 @@
+/**
+ * A semantic filter sends a text only if its distance from the previous one exceeds a threshold. It is rated on pairs of texts with
+ * similarity scores: up to 2 is a change of meaning, which should be sent, and from 4 a repeat, which should not.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -9,14 +13,14 @@ import {
 } from "../../../../src/addons/text/encoders/filter-error-rates.ts";
 
 const pair = (score: number) => ({ first: "a", second: "b", score });
-/** Four changes, four repeats, and a pair that is neither. */
+/** The distances of four changes and four repeats. The pair with a score of 3 is neither. */
 const scores = [0, 1, 2, 2, 3, 4, 4, 5, 5];
 const distances = [0.9, 0.6, 0.3, 0.1, 0.0, 0.5, 0.2, 0.1, 0.0];
-const parted = splitDistances(scores.map(pair), distances);
+const classes = splitDistances(scores.map(pair), distances);
 
 describe("a semantic filter", () => {
   it("misses changes within its threshold, and sends repeats beyond it", () => {
-    const at = (threshold: number) => errorTradeoffCurve(parted).find((one) => one.threshold === threshold);
+    const at = (threshold: number) => errorTradeoffCurve(classes).find((one) => one.threshold === threshold);
     expect(at(0)).toMatchObject({ changesMissed: 0, repeatsSent: 0.75 });
     expect(at(0.1)).toMatchObject({ changesMissed: 0.25, repeatsSent: 0.5 });
     expect(at(0.35)).toMatchObject({ changesMissed: 0.5, repeatsSent: 0.25 });
@@ -24,12 +28,12 @@ describe("a semantic filter", () => {
   });
 
   it("uses the largest threshold that meets the target miss rate", () => {
-    expect(findTargetOperatingPoint(0.25, parted)).toMatchObject({
+    expect(findTargetOperatingPoint(0.25, classes)).toMatchObject({
       threshold: 0.299,
       changesMissed: 0.25,
       repeatsSent: 0.25,
     });
-    expect(findTargetOperatingPoint(0.05, parted)).toMatchObject({
+    expect(findTargetOperatingPoint(0.05, classes)).toMatchObject({
       threshold: 0.099,
       changesMissed: 0,
       repeatsSent: 0.75,
@@ -37,27 +41,28 @@ describe("a semantic filter", () => {
     const share = fc.double({ min: 0, max: 1, noNaN: true });
     fc.assert(
       fc.property(share, fc.array(share, { minLength: 1 }), (mayMiss, different) => {
-        const part = { different: different.toSorted((a, b) => a - b), same: [0.5] };
-        const { threshold, changesMissed } = findTargetOperatingPoint(mayMiss, part);
+        const sample = { different: different.toSorted((a, b) => a - b), same: [0.5] };
+        const { threshold, changesMissed } = findTargetOperatingPoint(mayMiss, sample);
         expect(changesMissed).toBeLessThanOrEqual(mayMiss);
-        const more = different.filter((distance) => distance <= threshold + 0.001).length / different.length;
-        expect(more > mayMiss || threshold > 1).toBe(true);
+        const missedAtNextThreshold =
+          different.filter((distance) => distance <= threshold + 0.001).length / different.length;
+        expect(missedAtNextThreshold > mayMiss || threshold > 1).toBe(true);
       }),
     );
   });
 
   it("has a wider interval for repeats sent if few changes determine the threshold", () => {
     const evenly = (count: number) => Array.from({ length: count }, (_, i) => (i + 0.5) / count);
-    const widthBy = (changes: number) => {
+    const intervalWidthFor = (changes: number) => {
       const { repeatsSentInterval } = findTargetOperatingPoint(0.2, { different: evenly(changes), same: evenly(1000) });
       return repeatsSentInterval.high - repeatsSentInterval.low;
     };
-    expect(widthBy(100_000)).toBeCloseTo(0.05, 2); // Wilson's, of a thousand repeats
-    expect(widthBy(50)).toBeGreaterThan(0.2); // the threshold has an interval of its own
+    expect(intervalWidthFor(100_000)).toBeCloseTo(0.05, 2); // Wilson's, of a thousand repeats
+    expect(intervalWidthFor(50)).toBeGreaterThan(0.2); // the threshold has an interval of its own
   });
 
   it("has a wide interval for the miss rate with few pairs", () => {
-    const { changesMissedInterval } = findTargetOperatingPoint(0, parted);
+    const { changesMissedInterval } = findTargetOperatingPoint(0, classes);
     expect(changesMissedInterval.low).toBe(0);
     expect(changesMissedInterval.high).toBeCloseTo(0.49, 2); // Wilson's, none of four
   });

@@ -1,3 +1,7 @@
+/**
+ * Opening a neural text encoder: the built-in "use-lite", or a user's TensorFlow.js model. The test model (GRAPH) averages the vectors of
+ * a text's words: "hot" is [1, 0], "cold" is [0, 1], and any other word is [0.5, 0.5]. Its weights take 40 bytes.
+ */
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,7 +19,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const cache = join(folder, "cache");
 
 let count = 0;
-/** A folder with the small network in it, changed. */
+/** Writes the test model to a new folder, optionally with other graph nodes, applies `change` to the folder, and returns its model.json. */
 function network(node?: readonly object[], change: (inside: string) => void = () => {}): string {
   const inside = join(folder, `network-${count++}`);
   mkdirSync(inside);

@@ -1,3 +1,7 @@
+/**
+ * The scenario's node sends a text only if its vector differs enough from the last one sent. Its model averages the vectors of the words
+ * "hot" and "cold", with 40 bytes of weights. Its log is "hot", "Hot!", "cold", "COLD cold", "hot", "hot cold".
+ */
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -25,7 +29,7 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a TensorFlow.js model in a 
     const loaded = loadScenario(scenario);
     const { metrics, encoderBackend } = run(loaded).result.protocols.resonance!;
     expect(encoderBackend).toBe("wasm");
-    // "hot", "cold", "hot": the mean of both is nearer than θ.
+    // "hot", "cold" and "hot". The final "hot cold" is within the threshold of "hot".
     expect(metrics.transmissions).toBe(3);
     const hash = () => loadScenario(scenario).files.find(({ written }) => written === "model.json")!.sha256;
     const before = hash();

@@ -19,7 +19,9 @@ describe("withFileLock", () => {
     };
     const failing = withFileLock(file, () => Promise.reject(new Error("broken"))).catch((error) => error.message);
     await Promise.all([withFileLock(file, work), withFileLock(file, work), withFileLock(file, work)]);
-    expect([maxRunning, await failing, existsSync(file)]).toEqual([1, "broken", false]);
+    expect(maxRunning).toBe(1);
+    expect(await failing).toBe("broken");
+    expect(existsSync(file)).toBe(false);
   });
 
   it("proceeds despite a stale lock file, or one that cannot be created", async () => {

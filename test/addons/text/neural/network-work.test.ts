@@ -1,69 +1,29 @@
+/** The cost of a neural network's inference, from the tensor shapes of the TensorFlow.js kernels that it ran. */
 import { expect, it } from "vitest";
 import { countInferenceWork } from "../../../../src/addons/text/neural/embedding-network.ts";
 
-const kernel = (name: string, inputShapes: number[][], ...outputShapes: number[][]) => ({
-  name,
-  inputShapes,
-  outputShapes,
-});
+/** "3x4" is the shape [3, 4]. */
+const shapeOf = (text: string) => text.split("x").map(Number);
+
+// A product of 3x4 and 4x5 takes 60 multiplications and 60 additions, and moves 12 + 20 + 15 numbers of four bytes.
+const PRODUCT = { operations: 120, bytes: 188 };
 
 it.each([
-  // 3 × 4 by 4 × 5: 60 multiply-accumulates; 12 + 20 + 15 numbers of four bytes
-  [
-    "a matrix product",
-    kernel(
-      "BatchMatMul",
-      [
-        [3, 4],
-        [4, 5],
-      ],
-      [3, 5],
-    ),
-    120,
-    188,
-  ],
-  [
-    "a product with a transposed matrix",
-    kernel(
-      "_FusedMatMul",
-      [
-        [3, 4],
-        [5, 4],
-      ],
-      [3, 5],
-    ),
-    120,
-    188,
-  ],
-  [
-    "a batch of two products",
-    kernel(
-      "BatchMatMul",
-      [
-        [2, 3, 4],
-        [2, 4, 5],
-      ],
-      [2, 3, 5],
-    ),
-    240,
-    376,
-  ],
-  [
-    "a 1 × 1 convolution",
-    kernel(
-      "Conv2D",
-      [
-        [1, 3, 1, 4],
-        [1, 1, 4, 5],
-      ],
-      [1, 3, 1, 5],
-    ),
-    120,
-    188,
-  ],
-  ["a sum of rows", kernel("Sum", [[3, 4]], [3]), 12, 60],
-  ["an embedding lookup", kernel("GatherV2", [[8000, 256], [3]], [3, 256]), 0, 6144],
-  ["a reshape", kernel("Reshape", [[3, 4]], [12]), 0, 0],
-])("counts the operations and bytes of %s", (_, run, operations, bytes) => {
-  expect(countInferenceWork([run])).toEqual({ operations, bytes, forAccelerator: true });
+  { what: "a matrix product", name: "BatchMatMul", inputs: ["3x4", "4x5"], output: "3x5", ...PRODUCT },
+  { what: "a transposed product", name: "_FusedMatMul", inputs: ["3x4", "5x4"], output: "3x5", ...PRODUCT },
+  {
+    what: "two products",
+    name: "BatchMatMul",
+    inputs: ["2x3x4", "2x4x5"],
+    output: "2x3x5",
+    operations: 240,
+    bytes: 376,
+  },
+  { what: "a 1 × 1 convolution", name: "Conv2D", inputs: ["1x3x1x4", "1x1x4x5"], output: "1x3x1x5", ...PRODUCT },
+  { what: "a sum of rows", name: "Sum", inputs: ["3x4"], output: "3", operations: 12, bytes: 60 },
+  { what: "a lookup", name: "GatherV2", inputs: ["8000x256", "3"], output: "3x256", operations: 0, bytes: 6144 },
+  { what: "a reshape", name: "Reshape", inputs: ["3x4"], output: "12", operations: 0, bytes: 0 },
+])("counts the operations and bytes of $what", ({ name, inputs, output, operations, bytes }) => {
+  const kernel = { name, inputShapes: inputs.map(shapeOf), outputShapes: [shapeOf(output)] };
+  expect(countInferenceWork([kernel])).toEqual({ operations, bytes, forAccelerator: true });
 });

@@ -1,3 +1,4 @@
+/** The disk cache of text vectors. It has a folder per encoder, in which the texts are spread over many files. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,13 +8,14 @@ import { defaultCacheFolder, VectorCache } from "../../../../src/addons/text/neu
 const folder = mkdtempSync(join(tmpdir(), "vectors-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
+const DIMENSIONS = 2;
 const encoded = (first: number) => ({
   vector: Float32Array.of(first, -0.5),
   work: { operations: 7, bytes: 3, forAccelerator: true as const },
 });
 
 describe("the vector cache", () => {
-  const cache = new VectorCache(folder, "some", 2);
+  const cache = new VectorCache(folder, "encoder-a", DIMENSIONS);
   const texts = Array.from({ length: 600 }, (_, i) => `text ${i}`);
 
   it("returns stored vectors unchanged, separately for each encoder", async () => {
@@ -23,12 +25,12 @@ describe("the vector cache", () => {
     expect(known.size).toBe(601);
     expect(known.get("text 7")).toEqual(encoded(7));
     expect(known.get("late")).toEqual(encoded(-1));
-    expect(new VectorCache(folder, "other", 2).load(texts).size).toBe(0);
+    expect(new VectorCache(folder, "encoder-b", DIMENSIONS).load(texts).size).toBe(0);
   });
 
   it("treats a corrupt or deleted file as a miss", () => {
-    const [one, other] = readdirSync(join(folder, "vectors", "some")).map((name) =>
-      join(folder, "vectors", "some", name),
+    const [one, other] = readdirSync(join(folder, "vectors", "encoder-a")).map((name) =>
+      join(folder, "vectors", "encoder-a", name),
     );
     const bytes = readFileSync(one!);
     bytes[bytes.length - 1]! ^= 1;
@@ -42,7 +44,7 @@ describe("the vector cache", () => {
   it("returns an error instead of throwing if its folder cannot be written", async () => {
     const file = join(folder, "file");
     writeFileSync(file, "");
-    const error = await new VectorCache(file, "some", 2).store(new Map([["a", encoded(1)]]));
+    const error = await new VectorCache(file, "encoder-a", DIMENSIONS).store(new Map([["a", encoded(1)]]));
     expect(error?.message).toMatch(/could not be written: .*folder|not a directory/);
   });
 });

@@ -1,7 +1,10 @@
-/** `advise --radio any` simulates a log over each link technology and ranks them by lifetime; `take` lists the recommended ones. */
+/**
+ * `advise --radio any` simulates a log over each link technology and ranks them by lifetime; `take` lists the recommended ones.
+ * A question holds the scenario (`world`), protocols and settings (`choices`) to try. `inFolder` runs a ranking with stored results.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
 import { answerText } from "../../../../../reports/answer/terminal.ts";
 import { parseRadio } from "../../../../../src/addons/advise/logs/advice-options.ts";
@@ -20,8 +23,11 @@ sweepHere();
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
 
-/** A scenario for half an hour of readings with one alarm. @param everyS sampling period */
-function drafted(everyS: number) {
+/** The allowed share of missed alarms. */
+const MAY_MISS = 0.01;
+
+/** A two-node scenario for half an hour of readings with one alarm. */
+function drafted({ everyS }: { everyS: number }) {
   const rows = Array.from({ length: 1800 / everyS }, (_, i) => {
     const time = new Date(Date.UTC(2026, 2, 1, 10) + i * everyS * 1000).toISOString().slice(0, 19).replace("T", " ");
     return `${time},${(i % 2 === 0 ? 40 : 50) + (i * everyS > 1200 ? 20 : 0)}`;
@@ -44,17 +50,21 @@ const REQUEST = { file: join(temporary.folder, "synthetic.yaml"), seed: "1", set
 it.each(RADIO_OPTIONS)(
   "$name has a matching board, at least one protocol, and a range that follows the path loss",
   (technology) => {
-    expect(Object.keys(boardCatalogue[technology.board as keyof typeof boardCatalogue].radios)).toContain(
-      technology.radio,
+    const board = boardCatalogue[technology.board as keyof typeof boardCatalogue];
+    expect(Object.keys(board.radios)).toContain(technology.radio);
+    const { protocols, power, world } = buildQuestion(
+      drafted({ everyS: 60 }),
+      { technologies: [technology] },
+      REQUEST.file,
+      MAY_MISS,
     );
-    const { protocols, power, world } = buildQuestion(drafted(60), { technologies: [technology] }, REQUEST.file, 0.01);
     expect(Object.keys(protocols)).not.toEqual([]);
-    expect(power.radio.labels!.every((words) => words !== "")).toBe(true);
-    const far = reachM(world, REQUEST);
-    expect(far).toBeGreaterThan(25);
+    expect(power.radio.labels).not.toContain("");
+    const rangeM = reachM(world, REQUEST);
+    expect(rangeM).toBeGreaterThan(25);
     const behindWalls = { ...world, channel: { pathLoss: { kind: "log-distance", exponent: 4 } } };
-    // The same loss: 30 times the logarithm of one distance, and 40 times that of the other.
-    expect(Math.log(reachM(behindWalls, REQUEST)) / Math.log(far)).toBeCloseTo(0.75, 1);
+    // For the same link budget, the logarithm of the range is inversely proportional to the path-loss exponent.
+    expect(Math.log(reachM(behindWalls, REQUEST)) / Math.log(rangeM)).toBeCloseTo(3 / 4, 1);
   },
 );
 
@@ -66,65 +76,76 @@ it("parses the names of radios and link technologies", () => {
 });
 
 it("detects infeasible loads before simulating", () => {
-  const lora = parseRadio("lora")!;
-  const questionWith = (everyS: number, spacing: string) => () => {
-    const { nodes, ...others } = drafted(everyS);
-    const far = { ...nodes, placement: { kind: "grid", spacing } };
-    return buildQuestion({ ...others, nodes: far }, { technologies: lora }, REQUEST.file, 0.01);
+  const loraQuestion = ({ everyS, spacing = "25 m" }) => {
+    const scenario = drafted({ everyS });
+    const nodes = { ...scenario.nodes, placement: { kind: "grid", spacing } };
+    return buildQuestion({ ...scenario, nodes }, { technologies: parseRadio("lora")! }, REQUEST.file, MAY_MISS);
   };
-  expect(questionWith(60, "25 m")().choices.find(({ path }) => path === "protocols.mqtt.batch")?.values).toHaveLength(
-    2,
-  );
+  const batchOptions = ({ choices }) => choices.find(({ path }) => path === "protocols.mqtt.batch")?.values;
+  expect(batchOptions(loraQuestion({ everyS: 60 }))).toHaveLength(2);
   // One message per second exceeds the duty-cycle limit, so readings have to be batched.
-  expect(questionWith(1, "25 m")().choices.find(({ path }) => path === "protocols.mqtt.batch")?.values).toEqual([
-    "1 h",
-  ]);
-  expect(questionWith(60, "100 km")).toThrow(ScenarioError);
+  expect(batchOptions(loraQuestion({ everyS: 1 }))).toEqual(["1 h"]);
+  expect(() => loraQuestion({ everyS: 60, spacing: "100 km" })).toThrow(ScenarioError);
 });
 
-it("compares all radios, and excludes those that the board lacks", async () => {
-  const options = { deployment: {}, mayMiss: 0.01, code: "1", timeS: 1000 };
-  const excluded: string[] = [];
-  const compare = async (folder: string, board?: string) => {
-    const found = await inFolder(rankRadios, drafted(60), {
-      ...{ ...options, folder: join(temporary.folder, folder), deployment: { board } },
-      onLeftOut: (leftOut) => excluded.push(...leftOut.map(({ technology }) => technology.name)),
-    });
-    const { radios, ...document } = comparisonJson(found);
-    const text = answerText(comparisonAnswer(found, "resonance"));
-    return { document: { ...document, radios: radios.map(({ scenario: _, ...one }) => one) }, text };
-  };
-  const { document, text } = await compare("any");
-  expect(document.radios.map(({ name }) => name).toSorted()).toEqual(RADIO_OPTIONS.map(({ name }) => name).toSorted());
-  expect(document.take[0]).toBe(document.radios[0]!.name);
-  expect(document.radios.map(({ lifeYears }) => lifeYears.typical)).toEqual(
-    document.radios.map(({ lifeYears }) => lifeYears.typical).toSorted((a, b) => b - a),
-  );
-  expect(text.replace(/\s+/g, " ")).toContain(`: take ${document.take.join(" or ")}`);
-  expect(text).toMatch(/^ESP-NOW +Espressif ESP32 +11 EUR +another such board +11 EUR$/m);
-  expect(text).toMatch(/^Wi-Fi +Espressif ESP32 +11 EUR +a Wi-Fi router +not known$/m);
-  const flat = text.replace(/\s+/g, " ");
-  for (const { prices } of document.radios) expect(flat).toContain(`(${prices.board!.source}, ${prices.board!.year})`);
-  expect(document.caveats).toEqual(["Li-ion", "DevKitC", "boots"].map((word) => expect.stringContaining(word)));
-  for (const caveat of document.caveats) expect(flat).toContain(caveat);
-  expect(
-    Math.max(
-      ...text
-        .split("\n")
-        // Commands are not wrapped.
-        .filter((line) => !line.includes(temporary.folder))
-        .map((line) => line.length),
-    ),
-  ).toBeLessThanOrEqual(100);
-  expect(messages.codes(text).includes("radiosTied")).toBe(document.take.length > 1);
-  expect(text).toContain(`: resonance report ${join(temporary.folder, "any")}`);
-  expect(excluded).toEqual([]);
-  // In the same folder, which holds the results of this board already.
-  const own = await compare("any", "esp32");
-  expect(own.document.radios.every(({ board }) => board === "esp32")).toBe(true);
-  expect(own.document.leftOut.map(({ name }) => name)).toEqual(excluded);
-  expect(excluded).toContain("LoRaWAN");
-}, 240_000);
+describe("a comparison of all radios", () => {
+  const folder = join(temporary.folder, "any");
+  const namesOf = (radios) => radios.map(({ name }) => name);
+
+  /** Returns the JSON output, the terminal output, and the radios that were reported as excluded. */
+  async function compare(deployment: { board?: string }) {
+    const excluded: string[] = [];
+    const onLeftOut = (leftOut) => excluded.push(...leftOut.map(({ technology }) => technology.name));
+    const options = { deployment, mayMiss: MAY_MISS, code: "1", timeS: 1000, folder, onLeftOut };
+    const ranking = await inFolder(rankRadios, drafted({ everyS: 60 }), options);
+    const text = answerText(comparisonAnswer(ranking, "resonance"));
+    return { json: comparisonJson(ranking), text, unwrapped: text.replace(/\s+/g, " "), excluded };
+  }
+
+  let all: Awaited<ReturnType<typeof compare>>;
+  beforeAll(async () => {
+    all = await compare({});
+  }, 240_000);
+
+  it("excludes none if no board is given", () => {
+    expect(namesOf(all.json.radios).toSorted()).toEqual(namesOf(RADIO_OPTIONS).toSorted());
+    expect(all.excluded).toEqual([]);
+  });
+
+  it("sorts by lifetime, recommends the first, and reports a tie", () => {
+    const { radios, take } = all.json;
+    const lifetimes = radios.map(({ lifeYears }) => lifeYears.typical);
+    expect(lifetimes).toEqual(lifetimes.toSorted((a, b) => b - a));
+    expect(take[0]).toBe(radios[0]!.name);
+    expect(all.unwrapped).toContain(`: take ${take.join(" or ")}`);
+    expect(messages.codes(all.text).includes("radiosTied")).toBe(take.length > 1);
+  });
+
+  it("lists the prices of node and gateway, with their sources", () => {
+    expect(all.text).toMatch(/^ESP-NOW +Espressif ESP32 +11 EUR +another such board +11 EUR$/m);
+    expect(all.text).toMatch(/^Wi-Fi +Espressif ESP32 +11 EUR +a Wi-Fi router +not known$/m);
+    for (const { prices } of all.json.radios)
+      expect(all.unwrapped).toContain(`(${prices.board!.source}, ${prices.board!.year})`);
+  });
+
+  it("prints its caveats and the command for the report", () => {
+    expect(all.json.caveats).toEqual(["Li-ion", "DevKitC", "boots"].map((word) => expect.stringContaining(word)));
+    for (const caveat of all.json.caveats) expect(all.unwrapped).toContain(caveat);
+    expect(all.text).toContain(`: resonance report ${folder}`);
+  });
+
+  it("wraps all lines but commands at 100 characters", () => {
+    const prose = all.text.split("\n").filter((line) => !line.includes(temporary.folder));
+    expect(prose.filter((line) => line.length > 100)).toEqual([]);
+  });
+
+  it("excludes the radios that a given board lacks", async () => {
+    const { json, excluded } = await compare({ board: "esp32" });
+    for (const { board } of json.radios) expect(board).toBe("esp32");
+    expect(namesOf(json.leftOut)).toEqual(excluded);
+    expect(excluded).toContain("LoRaWAN");
+  }, 240_000);
+});
 
 it("does not reject a radio because a threshold tuned on the first half fails on the second", async () => {
   // Twenty alarms: ten large steps that any threshold detects, then ten that barely cross the limit.
@@ -133,13 +154,14 @@ it("does not reject a radio because a threshold tuned on the first half fails on
     return `${new Date(Date.UTC(2026, 2, 1) + i * 30_000).toISOString()},${value}`;
   });
   const file = temporary.write("creeping.csv", ["timestamp,value", ...rows].join("\n"));
-  const log = { ...drafted(60), sensor: { kind: "csv", file } };
-  const options = { deployment: { board: "esp32" }, mayMiss: 0.01, code: "1", timeS: 1000 };
+  const log = { ...drafted({ everyS: 60 }), sensor: { kind: "csv", file } };
+  const options = { deployment: { board: "esp32" }, mayMiss: MAY_MISS, code: "1", timeS: 1000 };
   const found = await inFolder(rankRadios, log, { ...options, folder: join(temporary.folder, "creeping") });
   const { radios, headline } = comparisonJson(found);
-  expect(radios.map(({ name, doesWork }) => [name, doesWork])).toEqual([
-    ["ESP-NOW", true],
-    ["Wi-Fi", true],
+  // `doesWork`: the radio meets the reliability target.
+  expect(radios).toMatchObject([
+    { name: "ESP-NOW", doesWork: true },
+    { name: "Wi-Fi", doesWork: true },
   ]);
   expect(radios[0]!.changesAbove).toBe(1);
   expect(headline).not.toContain("missed");

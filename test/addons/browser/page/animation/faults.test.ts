@@ -1,3 +1,7 @@
+/**
+ * Injected faults in the animation. A site is the layout (here 50 nodes) with its faults, and a recording is the trace of one protocol.
+ * Times are in µs, so 60e6 is shown as 01:00.
+ */
 import { describe, expect, it } from "vitest";
 import { jammedArea } from "../../../../../src/addons/browser/page/animation/fault-menu.ts";
 import { formatFaultEntry, formatNodeFaults } from "../../../../../src/addons/browser/page/animation/fault-text.ts";
@@ -11,7 +15,7 @@ import { chunkOf, fakeSite } from "./fake-engine.ts";
 const intact = fakeSite({ nodes: 50, durationUs: 6e8 });
 // Indices into EVENT_KINDS.
 const [sampled, begins, ends, missed] = [0, 3, 4, 6];
-const downAt = (node, fromUs, untilUs = Infinity) => ({
+const withDown = ({ node, fromUs, untilUs = Infinity }) => ({
   ...intact,
   faults: { entries: [], intervals: [{ what: "down", node, fromUs, untilUs }] },
 });
@@ -47,18 +51,23 @@ describe("faults in the animation", () => {
   });
 
   it("appear in a node's status while they last", () => {
-    const site = downAt(3, 60e6, 120e6);
-    expect(formatNodeFaults(site, 3, 60e6)).toBe("; down since 01:00, until 02:00");
-    expect([formatNodeFaults(site, 3, 120e6), formatNodeFaults(site, 4, 60e6)]).toEqual(["", ""]);
-    expect(formatNodeFaults(downAt(3, 60e6), 3, 5e8)).toBe("; down since 01:00, permanently");
+    const temporary = withDown({ node: 3, fromUs: 60e6, untilUs: 120e6 });
+    const statusOf = (site, { node, atUs }) => formatNodeFaults(site, node, atUs);
+    expect(statusOf(temporary, { node: 3, atUs: 60e6 })).toBe("; down since 01:00, until 02:00");
+    expect(statusOf(temporary, { node: 3, atUs: 120e6 })).toBe("");
+    expect(statusOf(temporary, { node: 4, atUs: 60e6 })).toBe("");
+    const permanent = withDown({ node: 3, fromUs: 60e6 });
+    expect(statusOf(permanent, { node: 3, atUs: 500e6 })).toBe("; down since 01:00, permanently");
   });
 
   it("jam the area around a node, or its neighbours if nodes have no positions", () => {
-    const opened = (name, set) =>
+    const siteOfExample = (name, set) =>
       [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
     const jammed = (name, node) => {
-      const who = jammedArea(opened(name), node);
-      const { faults } = opened(name, [`faults=${JSON.stringify([{ kind: "jammed", who, at: "1 s", for: "1 min" }])}`]);
+      const who = jammedArea(siteOfExample(name), node);
+      const { faults } = siteOfExample(name, [
+        `faults=${JSON.stringify([{ kind: "jammed", who, at: "1 s", for: "1 min" }])}`,
+      ]);
       return faults.intervals.map((one) => one.node);
     };
     // Node indices: the hall's grid has ten columns, so these four form its corner.
@@ -67,31 +76,32 @@ describe("faults in the animation", () => {
   });
 
   it("stop a node from sampling while it is down", () => {
-    expect(nodeStatusAt(recorded(), intact, 3, 70e6).measured?.value).toBe(70);
-    expect(nodeStatusAt(recorded(), downAt(3, 55e6), 3, 70e6).measured).toBeUndefined();
+    const [node, atUs] = [3, 70e6];
+    expect(nodeStatusAt(recorded(), intact, node, atUs).measured?.value).toBe(70);
+    expect(nodeStatusAt(recorded(), withDown({ node, fromUs: 55e6 }), node, atUs).measured).toBeUndefined();
   });
 
   it("explain a missed alarm if a relay on its route was down during the alarm", () => {
     const recording = recorded();
     const explanationFor = (site) => explainRelayOutage(site, recording, recording.alarms.list[0]);
-    expect(explanationFor(downAt(4, 55e6, 120e6))).toMatch(/^node-4, .*00:55 to 02:00/);
-    expect(explanationFor(downAt(5, 55e6))).toMatch(/^node-5, .* 00:55 on /);
-    expect([
-      explanationFor(intact),
-      explanationFor(downAt(6, 55e6)),
-      explanationFor(downAt(4, 10e6, 60e6)),
-      explanationFor(downAt(4, 80e6)),
-    ]).toEqual(Array(4).fill(undefined));
+    expect(explanationFor(withDown({ node: 4, fromUs: 55e6, untilUs: 120e6 }))).toMatch(/^node-4, .*00:55 to 02:00/);
+    expect(explanationFor(withDown({ node: 5, fromUs: 55e6 }))).toMatch(/^node-5, .* 00:55 on /);
+    expect(explanationFor(intact)).toBeUndefined();
+    const offRoute = withDown({ node: 6, fromUs: 55e6 });
+    const beforeAlarm = withDown({ node: 4, fromUs: 10e6, untilUs: 60e6 });
+    const afterAlarm = withDown({ node: 4, fromUs: 80e6 });
+    for (const site of [offRoute, beforeAlarm, afterAlarm]) expect(explanationFor(site)).toBeUndefined();
   });
 
   it("are left to the engine's explanation if they affect the source or a sink", () => {
     const recording = recorded();
     const gateway = intact.nodes.findIndex(({ role }) => role === "gateway");
-    const alsoDown = (node) => {
-      const intervals = [4, node].flatMap((one) => downAt(one, 55e6).faults.intervals);
+    const explanationWithRelayAnd = (node) => {
+      const intervals = [4, node].flatMap((one) => withDown({ node: one, fromUs: 55e6 }).faults.intervals);
       return explainRelayOutage({ ...intact, faults: { entries: [], intervals } }, recording, recording.alarms.list[0]);
     };
-    expect(alsoDown(6)).toMatch(/^node-4/);
-    expect([alsoDown(3), alsoDown(gateway)]).toEqual([undefined, undefined]);
+    expect(explanationWithRelayAnd(6)).toMatch(/^node-4/);
+    expect(explanationWithRelayAnd(3)).toBeUndefined();
+    expect(explanationWithRelayAnd(gateway)).toBeUndefined();
   });
 });

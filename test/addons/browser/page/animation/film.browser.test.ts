@@ -1,5 +1,5 @@
 /**
- * The animation ("film" in class names) on a fake engine with two protocols, Loud and Quiet. A size such as "50,600" is nodes and seconds.
+ * The animation ("film" in class names) in Chromium, on a fake engine with two protocols, Loud and Quiet. The tests share one page.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,9 +13,9 @@ import { STYLE } from "../../../../../reports/page/style.ts";
 import { bundleScript, chromiumPath, launch } from "../../../../reports/page/browser.ts";
 import { LOSSLESS } from "./fake-engine.ts";
 
-const found = chromiumPath !== undefined;
+const hasChromium = chromiumPath !== undefined;
 /** The frame time at 30 frames per second. */
-const PICTURE_MS = 33;
+const FRAME_BUDGET_MS = 33;
 
 /** Polls with a long timeout, because other tests share the machine. */
 const eventually: typeof expect.poll = (look, options) => expect.poll(look, { timeout: 20_000, ...options });
@@ -45,161 +45,169 @@ const cornerOf = ({ x, y, height }: { readonly x: number; readonly y: number; re
   y: y + height - 30,
 });
 
-describe.skipIf(!found)(found ? "animation in Chromium" : "animation (skipped: no Chromium is installed)", () => {
-  const folder = mkdtempSync(join(tmpdir(), "resonance-film-"));
-  const file = join(folder, "film.html");
-  const complaints: string[] = [];
-  let browser: Browser;
-  let page: Page;
+describe.skipIf(!hasChromium)(
+  hasChromium ? "animation in Chromium" : "animation (skipped: no Chromium is installed)",
+  () => {
+    const folder = mkdtempSync(join(tmpdir(), "resonance-film-"));
+    const file = join(folder, "film.html");
+    const consoleMessages: string[] = [];
+    let browser: Browser;
+    let page: Page;
 
-  /** Loads an animation of another size into the same page. */
-  const open = async (size: string) => {
-    await page.goto(`${pathToFileURL(file).href}?${size}#${size}`, { waitUntil: "commit" });
-  };
-  const sent = async () =>
-    Number((await page.locator(".film-counters dd").first().textContent())!.replaceAll(",", "").trim());
-  const said = () => page.locator(".film-said").textContent();
-
-  beforeAll(async () => {
-    writeFileSync(file, await pageWithFilm());
-    browser = await launch();
-    page = await browser.newPage({ viewport: { width: 1280, height: 900 }, hasTouch: true });
-    page.on("console", (message) => complaints.push(message.text()));
-    page.on("pageerror", (error) => complaints.push(error.message));
-    await open("50,600");
-  });
-  afterEach(() => expect(complaints.splice(0)).toEqual([]));
-  afterAll(async () => {
-    await browser?.close();
-    rmSync(folder, { recursive: true, force: true });
-  });
-
-  it("plays, pauses, steps and shows a caption", async () => {
-    await eventually(() => sent()).toBeGreaterThan(20);
-    await eventually(said).toMatch(/^\d\d:\d\d: .*Loud.*Quiet/);
-    await page.getByRole("button", { name: "Pause" }).press("Enter");
-    await page.waitForTimeout(300); // the counters follow the picture
-    const paused = await sent();
-    await page.waitForTimeout(300);
-    expect(await sent()).toBe(paused);
-    await page.getByRole("button", { name: "Step" }).press("Enter");
-    await eventually(() => sent()).toBe(paused + 1);
-  });
-
-  it("seeks to a missed alarm, and replays it with other settings", async () => {
-    await page.evaluate('film.watch({ asked: { scenario: "", seed: "3" }, protocols: ["loud", "quiet"] })');
-    const became = page.locator(".film-became").first();
-    const story = page.locator(".film-story").first();
-    await eventually(() => became.textContent()).toMatch(/^node-\d+ at \d\d:\d\d: missed\.$/);
-    expect(await story.textContent()).toMatch(/^Why it was missed.*Alarm of node.*a collision/s);
-    expect(await became.getAttribute("data-now")).toBe("missed");
-    await story.locator("summary").click();
-    expect(await story.locator("svg text", { hasText: "<b>sink</b>" }).first().isVisible()).toBe(true);
-    const alarm = (await became.textContent())!.replace(": missed.", "");
-    await page.evaluate(`film.show({ scenario: "", set: ["${LOSSLESS}"] })`);
-    await eventually(() => became.textContent()).toMatch(/Before: missed\. Now: detected after \d+ ms\.$/);
-    expect(await became.textContent()).toContain(alarm);
-    expect([await became.getAttribute("data-now"), await story.getAttribute("data-now")]).toEqual(["heard", "heard"]);
-    expect(await story.textContent()).toMatch(/^How it was detected/);
-    // With none missed, the button leads to the detected ones.
-    const detected = await became.textContent();
-    await page.locator(".film-panel").first().locator(".film-missed").click();
-    await eventually(() => became.textContent()).not.toBe(detected);
-  });
-
-  it("moves a node by keyboard and by dragging", async () => {
-    const first = async () => JSON.parse((await page.evaluate<string>("document.body.dataset.placed")) ?? "[{}]")[0];
-    const placed = async () => (await first()).x;
-    // Reload, because an animation that follows an alarm keeps selecting that alarm's node.
-    await page.reload();
-    await page.getByRole("button", { name: "Pause" }).press("Enter");
-    await page.getByLabel("Inspect node").selectOption("node-0");
-    const firstFilm = await page.locator(".film-panels").elementHandle();
-    await page.getByRole("button", { name: "Move the node right" }).press("Enter");
-    await eventually(placed).toBeGreaterThan(0);
-    const { x: byKey, y: before } = await first();
-    // A new animation replaces it, and grows until the simulation is complete.
-    await firstFilm!.waitForElementState("hidden");
-    await eventually(said).not.toBe("");
-    await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
-    await eventually(() => page.evaluate("document.activeElement.textContent")).toBe("→");
-    const map = await restingBox(page.getByRole("img", { name: /Loud/ }));
-    const corner = cornerOf(map);
-    await page.mouse.move(corner.x, corner.y);
-    await page.mouse.down();
-    await page.mouse.move(corner.x + 100, corner.y - 30, { steps: 3 });
-    await page.mouse.up();
-    await eventually(placed).toBeGreaterThan(byKey + 10);
-    expect((await first()).y).toBeGreaterThan(before);
-    expect(await page.getByLabel("Inspect node").inputValue()).toBe("0");
-  });
-
-  it("injects a power-off fault by keyboard, resumes at the same time, and removes the fault", async () => {
-    const time = () => page.getByRole("slider", { name: "Time" }).inputValue();
-    await page.getByRole("slider", { name: "Time" }).fill("1000");
-    await page.getByRole("button", { name: "Inject a fault" }).press("Enter");
-    await page.getByLabel("For").selectOption("8 h");
-    await page.getByRole("button", { name: "Power off node-0" }).press("Enter");
-    const card = page.locator(".film-card h4");
-    await eventually(() => card.textContent()).toMatch(/down since 05:0\d, permanently$/);
-    expect(Number(await time())).toBeGreaterThanOrEqual(1000);
-    expect(await page.locator(".film-legend").textContent()).toContain("down");
-    await page.getByRole("button", { name: /^Remove: node-0 down from 05:0\d for 8 h/ }).press("Enter");
-    await eventually(() => card.textContent()).not.toContain("down");
-  });
-
-  it("fits a phone screen in dark mode, supports touch, and respects reduced motion", async () => {
-    await page.setViewportSize({ width: 390, height: 800 });
-    await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
-    await open("50,60");
-    await eventually(() => page.getByRole("button", { name: "Play" }).count()).toBe(1);
-    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
-    expect(await sent()).toBe(0);
-    const map = page.getByRole("img", { name: /Loud/ });
-    const corner = cornerOf(await restingBox(map));
-    await page.touchscreen.tap(corner.x, corner.y);
-    const chosen = page.getByLabel("Inspect node");
-    await eventually(() => chosen.inputValue()).toBe("0");
-    // The node's card may have shifted the map.
-    const held = cornerOf(await restingBox(map));
-    const fingers = await page.context().newCDPSession(page);
-    const touch = async (
-      ...kinds: readonly (readonly [type: "touchStart" | "touchMove" | "touchEnd", by?: number])[]
-    ) => {
-      for (const [type, by] of kinds) {
-        const touchPoints = by === undefined ? [] : [{ x: held.x + by, y: held.y }];
-        await fingers.send("Input.dispatchTouchEvent", { type, touchPoints });
-      }
+    /** Loads an animation of another size into the same page. */
+    const open = async ({ nodes, seconds }: { nodes: number; seconds: number }) => {
+      const size = `${nodes},${seconds}`;
+      await page.goto(`${pathToFileURL(file).href}?${size}#${size}`, { waitUntil: "commit" });
     };
-    // The selected node follows the touch, and the page does not scroll.
-    await touch(["touchStart", 0], ["touchMove", 20], ["touchMove", 60], ["touchEnd"]);
-    await eventually(() => page.evaluate("document.body.dataset.placed")).toBeTruthy();
-  });
+    const framesSent = async () =>
+      Number((await page.locator(".film-counters dd").first().textContent())!.replaceAll(",", "").trim());
+    const caption = () => page.locator(".film-said").textContent();
 
-  it("draws 2,000 nodes at 30 frames per second", async () => {
-    await page.setViewportSize({ width: 1280, height: 900 });
-    await page.emulateMedia({ reducedMotion: "no-preference" });
-    await open("2000,60");
-    await eventually(() => sent(), { timeout: 60_000 }).toBeGreaterThan(1000);
-    // The frame rate is lower until the simulation is complete.
-    await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
-    const system = await browser.newBrowserCDPSession();
-    const spentMs = async () => {
-      const { processInfo } = await system.send("SystemInfo.getProcessInfo");
-      return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0);
-    };
-    const beforeMs = await spentMs();
-    const pictures = await page.evaluate<number>(`new Promise((resolve) => {
-      let pictures = 0;
+    beforeAll(async () => {
+      writeFileSync(file, await pageWithFilm());
+      browser = await launch();
+      page = await browser.newPage({ viewport: { width: 1280, height: 900 }, hasTouch: true });
+      page.on("console", (message) => consoleMessages.push(message.text()));
+      page.on("pageerror", (error) => consoleMessages.push(error.message));
+      await open({ nodes: 50, seconds: 600 });
+    });
+    afterEach(() => expect(consoleMessages.splice(0)).toEqual([]));
+    afterAll(async () => {
+      await browser?.close();
+      rmSync(folder, { recursive: true, force: true });
+    });
+
+    it("plays, pauses, steps and shows a caption", async () => {
+      await eventually(() => framesSent()).toBeGreaterThan(20);
+      await eventually(caption).toMatch(/^\d\d:\d\d: .*Loud.*Quiet/);
+      await page.getByRole("button", { name: "Pause" }).press("Enter");
+      await page.waitForTimeout(300); // the counters follow the picture
+      const paused = await framesSent();
+      await page.waitForTimeout(300);
+      expect(await framesSent()).toBe(paused);
+      await page.getByRole("button", { name: "Step" }).press("Enter");
+      await eventually(() => framesSent()).toBe(paused + 1);
+    });
+
+    it("seeks to a missed alarm, and replays it with other settings", async () => {
+      await page.evaluate('film.watch({ asked: { scenario: "", seed: "3" }, protocols: ["loud", "quiet"] })');
+      const outcome = page.locator(".film-became").first();
+      const explanation = page.locator(".film-story").first();
+      await eventually(() => outcome.textContent()).toMatch(/^node-\d+ at \d\d:\d\d: missed\.$/);
+      expect(await explanation.textContent()).toMatch(/^Why it was missed.*Alarm of node.*a collision/s);
+      expect(await outcome.getAttribute("data-now")).toBe("missed");
+      await explanation.locator("summary").click();
+      expect(await explanation.locator("svg text", { hasText: "<b>sink</b>" }).first().isVisible()).toBe(true);
+      const alarm = (await outcome.textContent())!.replace(": missed.", "");
+      await page.evaluate(`film.show({ scenario: "", set: ["${LOSSLESS}"] })`);
+      await eventually(() => outcome.textContent()).toMatch(/Before: missed\. Now: detected after \d+ ms\.$/);
+      expect(await outcome.textContent()).toContain(alarm);
+      expect([await outcome.getAttribute("data-now"), await explanation.getAttribute("data-now")]).toEqual([
+        "heard",
+        "heard",
+      ]);
+      expect(await explanation.textContent()).toMatch(/^How it was detected/);
+      // With none missed, the button leads to the detected ones.
+      const detected = await outcome.textContent();
+      await page.locator(".film-panel").first().locator(".film-missed").click();
+      await eventually(() => outcome.textContent()).not.toBe(detected);
+    });
+
+    it("moves a node by keyboard and by dragging", async () => {
+      const firstNodePosition = async () =>
+        JSON.parse((await page.evaluate<string>("document.body.dataset.placed")) ?? "[{}]")[0];
+      const firstNodeX = async () => (await firstNodePosition()).x;
+      // Reload, because an animation that follows an alarm keeps selecting that alarm's node.
+      await page.reload();
+      await page.getByRole("button", { name: "Pause" }).press("Enter");
+      await page.getByLabel("Inspect node").selectOption("node-0");
+      const firstFilm = await page.locator(".film-panels").elementHandle();
+      await page.getByRole("button", { name: "Move the node right" }).press("Enter");
+      await eventually(firstNodeX).toBeGreaterThan(0);
+      const { x: xAfterKey, y: before } = await firstNodePosition();
+      // A new animation replaces it, and grows until the simulation is complete.
+      await firstFilm!.waitForElementState("hidden");
+      await eventually(caption).not.toBe("");
+      await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
+      await eventually(() => page.evaluate("document.activeElement.textContent")).toBe("→");
+      const map = await restingBox(page.getByRole("img", { name: /Loud/ }));
+      const corner = cornerOf(map);
+      await page.mouse.move(corner.x, corner.y);
+      await page.mouse.down();
+      await page.mouse.move(corner.x + 100, corner.y - 30, { steps: 3 });
+      await page.mouse.up();
+      await eventually(firstNodeX).toBeGreaterThan(xAfterKey + 10);
+      expect((await firstNodePosition()).y).toBeGreaterThan(before);
+      expect(await page.getByLabel("Inspect node").inputValue()).toBe("0");
+    });
+
+    it("injects a power-off fault by keyboard, resumes at the same time, and removes the fault", async () => {
+      const time = () => page.getByRole("slider", { name: "Time" }).inputValue();
+      await page.getByRole("slider", { name: "Time" }).fill("1000");
+      await page.getByRole("button", { name: "Inject a fault" }).press("Enter");
+      await page.getByLabel("For").selectOption("8 h");
+      await page.getByRole("button", { name: "Power off node-0" }).press("Enter");
+      const card = page.locator(".film-card h4");
+      await eventually(() => card.textContent()).toMatch(/down since 05:0\d, permanently$/);
+      expect(Number(await time())).toBeGreaterThanOrEqual(1000);
+      expect(await page.locator(".film-legend").textContent()).toContain("down");
+      await page.getByRole("button", { name: /^Remove: node-0 down from 05:0\d for 8 h/ }).press("Enter");
+      await eventually(() => card.textContent()).not.toContain("down");
+    });
+
+    it("fits a phone screen in dark mode, supports touch, and respects reduced motion", async () => {
+      await page.setViewportSize({ width: 390, height: 800 });
+      await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
+      await open({ nodes: 50, seconds: 60 });
+      await eventually(() => page.getByRole("button", { name: "Play" }).count()).toBe(1);
+      expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+      expect(await framesSent()).toBe(0);
+      const map = page.getByRole("img", { name: /Loud/ });
+      const corner = cornerOf(await restingBox(map));
+      await page.touchscreen.tap(corner.x, corner.y);
+      const chosen = page.getByLabel("Inspect node");
+      await eventually(() => chosen.inputValue()).toBe("0");
+      // The node's card may have shifted the map.
+      const held = cornerOf(await restingBox(map));
+      const devTools = await page.context().newCDPSession(page);
+      const touch = async (
+        ...kinds: readonly (readonly [type: "touchStart" | "touchMove" | "touchEnd", by?: number])[]
+      ) => {
+        for (const [type, by] of kinds) {
+          const touchPoints = by === undefined ? [] : [{ x: held.x + by, y: held.y }];
+          await devTools.send("Input.dispatchTouchEvent", { type, touchPoints });
+        }
+      };
+      // The selected node follows the touch, and the page does not scroll.
+      await touch(["touchStart", 0], ["touchMove", 20], ["touchMove", 60], ["touchEnd"]);
+      await eventually(() => page.evaluate("document.body.dataset.placed")).toBeTruthy();
+    });
+
+    it("draws 2,000 nodes at 30 frames per second", async () => {
+      await page.setViewportSize({ width: 1280, height: 900 });
+      await page.emulateMedia({ reducedMotion: "no-preference" });
+      await open({ nodes: 2000, seconds: 60 });
+      await eventually(() => framesSent(), { timeout: 60_000 }).toBeGreaterThan(1000);
+      // The frame rate is lower until the simulation is complete.
+      await eventually(() => page.locator(".film-progress span").textContent()).toBe("");
+      const system = await browser.newBrowserCDPSession();
+      const cpuMs = async () => {
+        const { processInfo } = await system.send("SystemInfo.getProcessInfo");
+        return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0);
+      };
+      const beforeMs = await cpuMs();
+      const frames = await page.evaluate<number>(`new Promise((resolve) => {
+      let frames = 0;
       const end = performance.now() + 1000;
       requestAnimationFrame(function next() {
-        pictures++;
+        frames++;
         if (performance.now() < end) requestAnimationFrame(next);
-        else resolve(pictures);
+        else resolve(frames);
       });
     })`);
-    // CPU time, not wall-clock time, because other tests share the machine.
-    const pictureMs = ((await spentMs()) - beforeMs) / pictures;
-    expect(pictureMs).toBeLessThan(PICTURE_MS);
-  });
-});
+      // CPU time, not wall-clock time, because other tests share the machine.
+      const cpuMsPerFrame = ((await cpuMs()) - beforeMs) / frames;
+      expect(cpuMsPerFrame).toBeLessThan(FRAME_BUDGET_MS);
+    });
+  },
+);

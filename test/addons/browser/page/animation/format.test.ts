@@ -1,3 +1,7 @@
+/**
+ * Captions, map geometry and playback of the animation. A site is the layout (here 50 nodes), and a recording is the trace of one
+ * protocol. Times are in µs, so 60e6 is shown as 01:00.
+ */
 import { describe, expect, it } from "vitest";
 import { captionAt } from "../../../../../src/addons/browser/page/animation/captions.ts";
 import {
@@ -39,21 +43,23 @@ function recordingWith(rows: {
   recording.add(chunkOf(site, { untilUs: 1e8, ...rows, events }));
   return recording;
 }
-const silent = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
+const withMissedAlarm = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
 
 describe("the text of the animation", () => {
   it("shows the current alarm and its outcome for each protocol", () => {
-    const loud = recordingWith({ events: [[60.2e6, 3, heard, 60e6, -1]] });
+    const withDetectedAlarm = recordingWith({ events: [[60.2e6, 3, heard, 60e6, -1]] });
     const shown = [
-      { protocol: "loud", label: "MQTT", recording: loud },
-      { protocol: "silent", label: "Resonance", recording: silent },
+      { protocol: "loud", label: "MQTT", recording: withDetectedAlarm },
+      { protocol: "silent", label: "Resonance", recording: withMissedAlarm },
     ];
     // An alarm stays in the caption for 5 s after its end.
-    const at = (s: number) => captionAt(site, shown, s * 1e6, 5e6);
-    expect(at(30)).toBe("00:30: no alarm. Frames sent: MQTT 0, Resonance 0.");
-    expect(at(61)).toBe("01:00: node-3 is in alarm. MQTT: detected after 0.2 s. Resonance: not detected yet.");
-    expect(at(82)).toBe("01:00: node-3 was in alarm. MQTT: detected after 0.2 s. Resonance: missed.");
-    expect(at(90)).toMatch(/no alarm/);
+    const captionAtSecond = (second: number) => captionAt(site, shown, second * 1e6, 5e6);
+    expect(captionAtSecond(30)).toBe("00:30: no alarm. Frames sent: MQTT 0, Resonance 0.");
+    expect(captionAtSecond(61)).toBe(
+      "01:00: node-3 is in alarm. MQTT: detected after 0.2 s. Resonance: not detected yet.",
+    );
+    expect(captionAtSecond(82)).toBe("01:00: node-3 was in alarm. MQTT: detected after 0.2 s. Resonance: missed.");
+    expect(captionAtSecond(90)).toMatch(/no alarm/);
     // An alarm in any recording is shown, even if another protocol has not been simulated that far.
     const behind = { protocol: "new", label: "CoAP", recording: new Recording(site.nodes.length, site.durationUs) };
     expect(captionAt(site, [behind, ...shown], 61e6, 5e6)).toMatch(/^01:00: node-3 is in alarm. CoAP: not known\./);
@@ -61,8 +67,8 @@ describe("the text of the animation", () => {
 
   it("uses the engine's explanation of a missed alarm", () => {
     const sentences = ["Alarm of 01:00 at node-3: never heard.", "Its message was lost."];
-    const [alarm] = silent.alarms.list;
-    expect(silent.explanationOf(alarm!)).toBeUndefined();
+    const [alarm] = withMissedAlarm.alarms.list;
+    expect(withMissedAlarm.explanationOf(alarm!)).toBeUndefined();
     const explained = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
     explained.add({ ...chunkOf(site, { untilUs: 1.1e8 }), stories: [{ node: 3, beginUs: 60e6, sentences }] });
     expect(explained.explanationOf(alarm!)?.sentences).toEqual(sentences);
@@ -70,14 +76,15 @@ describe("the text of the animation", () => {
   });
 
   it("has no node status for a time before the recording window", () => {
-    const later = new Recording(site.nodes.length, site.durationUs, 90e6);
+    const keepFromUs = 90e6;
+    const later = new Recording(site.nodes.length, site.durationUs, keepFromUs);
     expect(nodeStatusAt(later, site, 3, 70e6).recordedFromUs).toBeUndefined();
   });
 
   it("gives a node's last reading and the sink's estimate", () => {
-    const facts = nodeStatusAt(silent, site, 3, 70e6);
-    expect(facts.measured).toEqual({ value: 70, atUs: 60e6 });
-    expect(facts.estimate).toEqual({ value: 50, atUs: 10e6 });
+    const status = nodeStatusAt(withMissedAlarm, site, 3, 70e6);
+    expect(status.measured).toEqual({ value: 70, atUs: 60e6 });
+    expect(status.estimate).toEqual({ value: 50, atUs: 10e6 });
   });
 
   it.each([
@@ -115,39 +122,46 @@ it("shows a replayed log's own timestamps, also in its second part", () => {
 
 describe("a map", () => {
   it("places every node inside the canvas, and hit-tests it at that position", () => {
-    const height = mapHeightPx(site.nodes, 390);
-    const places = projectNodes(site.nodes, 390, height);
-    site.nodes.forEach((_, node) => {
-      expect(places.x[node]! > 0 && places.x[node]! < 390 && places.y[node]! > 0 && places.y[node]! < height).toBe(
-        true,
-      );
-      expect(nodeAt(places, places.x[node]!, places.y[node]!)).toBe(node);
-    });
+    const width = 390;
+    const height = mapHeightPx(site.nodes, width);
+    const places = projectNodes(site.nodes, width, height);
+    for (const node of site.nodes.keys()) {
+      const [x, y] = [places.x[node]!, places.y[node]!];
+      expect(Math.min(x, y)).toBeGreaterThan(0);
+      expect(x).toBeLessThan(width);
+      expect(y).toBeLessThan(height);
+      expect(nodeAt(places, x, y)).toBe(node);
+    }
     expect(nodeAt(places, -100, -100)).toBeUndefined();
     expect(projectNodes([site.nodes[0]!], 100, 50)).toMatchObject({ x: Float32Array.of(50), y: Float32Array.of(25) });
   });
 
   it("adds a new gateway beside the node farthest from the existing one", () => {
     const added = withGateway(site.nodes).at(-1)!;
-    const way = (a: typeof added, b: typeof added) => Math.hypot(a.x - b.x, a.y - b.y);
-    const ways = site.nodes.map((node) => way(node, site.nodes[gateway]!));
-    const farthest = site.nodes[ways.indexOf(Math.max(...ways))]!;
-    const next = site.nodes.toSorted((a, b) => way(a, added) - way(b, added));
-    expect(next[0]).toBe(farthest);
-    expect(way(added, farthest)).toBeGreaterThan(5);
+    const distance = (a: typeof added, b: typeof added) => Math.hypot(a.x - b.x, a.y - b.y);
+    const distancesToGateway = site.nodes.map((node) => distance(node, site.nodes[gateway]!));
+    const farthest = site.nodes[distancesToGateway.indexOf(Math.max(...distancesToGateway))]!;
+    const byDistanceToAdded = site.nodes.toSorted((a, b) => distance(a, added) - distance(b, added));
+    expect(byDistanceToAdded[0]).toBe(farthest);
+    expect(distance(added, farthest)).toBeGreaterThan(5);
   });
 });
 
 describe("playback", () => {
+  /** Indices into PLAYBACK_SPEEDS. A playhead's `factor` is its current speed-up. */
+  const [SPEED_10X, SPEED_60X] = [2, 3];
+
   it("plays an alarm in real time, then returns to the previous speed", () => {
-    // A run of 1000 s at speed 3 (60 ×). Real time lasts from 1.5 s before the alarm at 60 s until 5 s after it.
-    const head = new Playhead(1e9, 3);
+    const durationUs = 1000e6;
+    const head = new Playhead(durationUs, SPEED_60X);
+    const playForMs = (elapsedMs: number) => head.advance(elapsedMs, durationUs);
     head.isPlaying = true;
-    head.startCloseUp(6e7);
-    expect([head.atUs, head.factor]).toEqual([58.5e6, 1]);
-    head.advance(5000, 1e9);
+    // Real time lasts from 1.5 s before the alarm at 60 s until 5 s after it.
+    head.startCloseUp(60e6);
+    expect(head).toMatchObject({ atUs: 58.5e6, factor: 1 });
+    playForMs(5000);
     expect(head.factor).toBe(1);
-    head.advance(2000, 1e9);
+    playForMs(2000);
     expect(head.factor).toBe(60);
   });
 
@@ -163,14 +177,18 @@ describe("playback", () => {
   });
 
   it("waits for the simulation, and stops at the end of the run", () => {
-    // A run of 100 s at speed 2 (10 ×). `advance(elapsed ms, µs simulated so far)` returns whether the playhead moved.
-    const head = new Playhead(1e8, 2);
+    const head = new Playhead(100e6, SPEED_10X);
     head.isPlaying = true;
+    const advance = ({ elapsedMs, simulatedS }) => {
+      const hasMoved = head.advance(elapsedMs, simulatedS * 1e6);
+      return { hasMoved, atS: head.atUs / 1e6, isPlaying: head.isPlaying };
+    };
     // Playback buffers, because playing each chunk as it arrives would stutter.
-    expect([head.advance(100, 5e5), head.atUs]).toEqual([false, 0]);
-    expect([head.advance(100, 1e7), head.atUs]).toEqual([true, 1e6]);
-    expect([head.advance(1000, 1e7), head.atUs, head.isPlaying]).toEqual([true, 1e7, true]);
-    expect([head.advance(100, 1.9e7), head.advance(100, 2e7), head.atUs]).toEqual([false, true, 1.1e7]);
-    expect([head.advance(1e6, 1e8), head.atUs, head.isPlaying]).toEqual([true, 1e8, false]);
+    expect(advance({ elapsedMs: 100, simulatedS: 0.5 })).toMatchObject({ hasMoved: false, atS: 0 });
+    expect(advance({ elapsedMs: 100, simulatedS: 10 })).toMatchObject({ hasMoved: true, atS: 1 });
+    expect(advance({ elapsedMs: 1000, simulatedS: 10 })).toEqual({ hasMoved: true, atS: 10, isPlaying: true });
+    expect(advance({ elapsedMs: 100, simulatedS: 19 })).toMatchObject({ hasMoved: false });
+    expect(advance({ elapsedMs: 100, simulatedS: 20 })).toMatchObject({ hasMoved: true, atS: 11 });
+    expect(advance({ elapsedMs: 1e6, simulatedS: 100 })).toEqual({ hasMoved: true, atS: 100, isPlaying: false });
   });
 });

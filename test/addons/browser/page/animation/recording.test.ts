@@ -1,4 +1,7 @@
-/** A recording stores the trace that the animation plays. The trace arrives in chunks, which hold tables as flat arrays of numbers. */
+/**
+ * A recording stores the trace that the animation plays. The trace arrives in chunks, which hold tables as flat arrays of numbers.
+ * The fixture is a made-up trace of 50 nodes over 600 s.
+ */
 import { describe, expect, it } from "vitest";
 import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
 import { MarkCollector } from "../../../../../src/addons/browser/page/animation/visible-marks.ts";
@@ -9,11 +12,12 @@ const SIZE = { nodes: 50, durationUs: 600_000_000 };
 const site = fakeSite(SIZE);
 const chunks = [...fakeChunks(site, "loud")];
 
-function recorded(keepFromUs = 0, rowsMax = 1_000_000): Recording {
+function recorded({ keepFromUs = 0, rowsMax = 1_000_000 } = {}): Recording {
   const recording = new Recording(site.nodes.length, site.durationUs, keepFromUs, rowsMax);
   for (const chunk of chunks) recording.add(chunk);
   return recording;
 }
+const emptyRecording = ({ nodes }) => new Recording(nodes, 1000e6);
 const whole = recorded();
 /** Counts frames directly from the chunks: a frame has six numbers, of which the first is its start time. */
 const framesUntil = (atUs: number) =>
@@ -25,7 +29,7 @@ describe("a recording", () => {
   });
 
   it("that retains only a later window still counts earlier frames", () => {
-    const later = recorded(300_000_000);
+    const later = recorded({ keepFromUs: 300_000_000 });
     expect(later.window).toEqual({ fromUs: 300_000_000, untilUs: 600_000_000 });
     expect(later.frames.length).toBeLessThan(0.51 * whole.frames.length);
     expect(later.sentAt(400_000_000)).toBe(framesUntil(400_000_000));
@@ -34,7 +38,7 @@ describe("a recording", () => {
   });
 
   it("stops storing frames at its row limit, sets isFull, and keeps all alarms", () => {
-    const short = recorded(0, 1000);
+    const short = recorded({ rowsMax: 1000 });
     expect(short.isFull).toBe(true);
     expect(short.frames.length).toBeLessThan(1000 + framesUntil(site.durationUs) / 100);
     expect(short.window.untilUs).toBeLessThan(site.durationUs / 2);
@@ -43,29 +47,30 @@ describe("a recording", () => {
   });
 
   it("records each frame's outcome at its addressee, ignoring overhearing nodes", () => {
-    const recording = new Recording(3, 1e9);
+    const recording = emptyRecording({ nodes: 3 });
     // Each row: start in µs, airtime, from, to, bytes, source of the reading.
     const frames = [
       [1000, 500, 0, 1, 60, 0],
-      [1692, 352, 1, 0, 11, -1], // the acknowledgement
+      [1692, 352, 1, 0, 11, -1], // the acknowledgement, which is not stored
       [3000, 500, 0, 2, 60, 0],
     ];
-    // Each row: time in µs, receiver, sender, outcome (0: received, 1: collision, 2: lost, 3: asleep).
+    const [received, collision, lost, asleep] = [0, 1, 2, 3];
     const outcomes = [
-      [1500, 1, 0, 0],
-      [1500, 2, 0, 3],
-      [2044, 0, 1, 0],
-      [3500, 1, 0, 2],
-      [3500, 2, 0, 1],
-    ];
+      { atUs: 1500, from: 0, receiver: 1, outcome: received },
+      { atUs: 1500, from: 0, receiver: 2, outcome: asleep }, // not the addressee
+      { atUs: 2044, from: 1, receiver: 0, outcome: received },
+      { atUs: 3500, from: 0, receiver: 1, outcome: lost }, // not the addressee
+      { atUs: 3500, from: 0, receiver: 2, outcome: collision },
+    ].map(({ atUs, from, receiver, outcome }) => [atUs, receiver, from, outcome]);
     recording.add(chunkOf(site, { untilUs: 10_000, frames, outcomes }));
     expect(recording.frames.length).toBe(2);
-    expect([...recording.frames.columns.became.subarray(0, 2)]).toEqual([0, 1]);
+    const storedOutcomes = [...recording.frames.columns.became.subarray(0, 2)];
+    expect(storedOutcomes).toEqual([received, collision]);
     expect(recording.losses.length).toBe(1);
   });
 
   it("assigns a late outcome to the right alarm", () => {
-    const recording = new Recording(2, 1e9);
+    const recording = emptyRecording({ nodes: 2 });
     const [begins, ends, heard, missed] = [3, 4, 5, 6];
     // Each row: time in µs, node, kind, value (for "heard" and "missed", the alarm's onset), origin.
     const events = [
@@ -83,7 +88,7 @@ describe("a recording", () => {
   });
 
   it("sums the energy of battery-powered nodes only", () => {
-    const recording = new Recording(2, 1e9);
+    const recording = emptyRecording({ nodes: 2 });
     // Node 0 uses 1 J per column. Node 1 uses 10 J, but a charge of NaN marks it as mains-powered.
     const energyJ = [...ENERGY_COLUMNS.map(() => 1), ...ENERGY_COLUMNS.map(() => 10)];
     recording.add(chunkOf(site, { untilUs: 1e6, charge: [0.5, Number.NaN], energyJ }));
@@ -113,12 +118,10 @@ describe("the marks on the map", () => {
 
   it("include alarms while they last", () => {
     const [alarm] = whole.alarms.list;
-    const during = (us: number) => viewer.at(us, glowUs).alarms.includes(alarm!);
-    expect([alarm!.beginUs - 1, alarm!.beginUs, alarm!.endUs - 1, alarm!.endUs].map(during)).toEqual([
-      false,
-      true,
-      true,
-      false,
-    ]);
+    const isMarkedAt = (us: number) => viewer.at(us, glowUs).alarms.includes(alarm!);
+    expect(isMarkedAt(alarm!.beginUs - 1)).toBe(false);
+    expect(isMarkedAt(alarm!.beginUs)).toBe(true);
+    expect(isMarkedAt(alarm!.endUs - 1)).toBe(true);
+    expect(isMarkedAt(alarm!.endUs)).toBe(false);
   });
 });

@@ -1,3 +1,7 @@
+/**
+ * The standalone page that `resonance page` writes, in Chromium: the user drops in a log, a mesh or a scenario, and it is simulated there.
+ * `complaints` collects the browser's errors. In selectors, "film" is the animation, "ask" the what-if panel and "said" a status line.
+ */
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parquetWriteBuffer } from "hyparquet-writer";
@@ -14,7 +18,7 @@ sweepHere();
 
 const SIZE_MAX = 2_000_000;
 /** The engine starts first, perhaps on a busy machine. */
-const PATIENT = { timeout: 30_000 };
+const LONG_WAIT = { timeout: 30_000 };
 /** Two hours with two alarms. Both are smaller steps than the initial warm-up, so a deadband of that size misses them. */
 const LOG = `time,<b>value</b>\n${Array.from({ length: 120 }, (_, i) => {
   const time = new Date(Date.UTC(2024, 2, 4) + i * 60_000).toISOString();
@@ -48,7 +52,7 @@ const PLACES =
   "name,latitude,longitude\nGateway,50.001,10.001\nHall,50.002,10.001\nAttic,50.003,10.002\nRoof,50.004,10.003\n";
 
 /** Drags and drops files onto the window. */
-function dropped(page: Page, files: { readonly [name: string]: string }): Promise<void> {
+function dropFiles(page: Page, files: { readonly [name: string]: string }): Promise<void> {
   return page.evaluate(`{
     const files = new DataTransfer();
     for (const [name, text] of Object.entries(${JSON.stringify(files)})) files.items.add(new File([text], name));
@@ -88,29 +92,29 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     const log = join(temporary.folder, "<i>.csv");
     writeFileSync(log, LOG);
     await page.setInputFiles("#log-file", log);
-    const facts = page.locator(".log-shown pre");
-    await expect.poll(() => facts.textContent(), PATIENT).toBe((await called("inspect", log)).stdout.trimEnd());
+    const summary = page.locator(".log-shown pre");
+    await expect.poll(() => summary.textContent(), LONG_WAIT).toBe((await called("inspect", log)).stdout.trimEnd());
     await page.fill("[name=alarm]", ">20.8");
     await page.fill("[name=nodes]", "2");
     await page.click(".log-go");
-    await expect.poll(() => page.textContent(".headline"), PATIENT).toMatch(/^Still comparing/);
+    await expect.poll(() => page.textContent(".headline"), LONG_WAIT).toMatch(/^Still comparing/);
     await page.click("text=Stop with");
-    await page.waitForSelector(".log-course[data-state=ended]", PATIENT);
+    await page.waitForSelector(".log-course[data-state=ended]", LONG_WAIT);
     expect(await page.textContent(".log-course")).toContain("You stopped");
     expect(await page.textContent(".headline")).toMatch(/^Interim answer: /);
     await page.click("text=Continue until");
-    await page.waitForSelector(".log-course:has-text('further seeds')", PATIENT);
-    await page.waitForSelector(".log-course[data-state=final]", PATIENT);
-    const asked = ["advise", log, "--alarm", ">20.8", "--nodes", "2", "--out", join(temporary.folder, "a")];
-    const { stdout } = await called(...asked);
-    const words = (text: string | null) => text!.replace(/\s+/g, " ");
-    expect(words(stdout)).toContain(words(await page.textContent(".headline")));
+    await page.waitForSelector(".log-course:has-text('further seeds')", LONG_WAIT);
+    await page.waitForSelector(".log-course[data-state=final]", LONG_WAIT);
+    const args = ["advise", log, "--alarm", ">20.8", "--nodes", "2", "--out", join(temporary.folder, "a")];
+    const { stdout } = await called(...args);
+    const oneLine = (text: string | null) => text!.replace(/\s+/g, " ");
+    expect(oneLine(stdout)).toContain(oneLine(await page.textContent(".headline")));
     await page.click(".verdict button");
     const map = page.locator(".film-map").first();
-    await map.waitFor(PATIENT);
+    await map.waitFor(LONG_WAIT);
     expect((await map.boundingBox())!.y).toBeLessThan(page.viewportSize()!.height / 2);
-    await expect.poll(() => page.textContent(".film-said"), PATIENT).toContain("missed");
-    await page.waitForSelector(".ask input", PATIENT);
+    await expect.poll(() => page.textContent(".film-said"), LONG_WAIT).toContain("missed");
+    await page.waitForSelector(".ask input", LONG_WAIT);
     expect(await overflowOf(page)).toBe(0);
     await page.click("[aria-label='Close “What if?”']");
     await page.click("[aria-label='Close “The network at work”']");
@@ -121,9 +125,9 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
   it("uses the first of several logs, names it, and does not mistake it for an example of the same name", async () => {
     const { page } = opened;
     const name = await page.getAttribute("[data-known*=alarm]", "data-name");
-    await dropped(page, { [name!]: LOG, "two.csv": LOG });
-    await expect.poll(() => page.textContent(".live-said"), PATIENT).toContain(`using ${name}`);
-    await page.waitForSelector(".log-form", PATIENT);
+    await dropFiles(page, { [name!]: LOG, "two.csv": LOG });
+    await expect.poll(() => page.textContent(".live-said"), LONG_WAIT).toContain(`using ${name}`);
+    await page.waitForSelector(".log-form", LONG_WAIT);
     expect(await page.textContent(".log-shown h2")).toBe(name);
     expect(await page.inputValue("[name=alarm]")).toBe("");
   });
@@ -131,7 +135,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
   it("shows an error and no form for an invalid log", async () => {
     const { page } = opened;
     await page.setInputFiles("#log-file", temporary.write("none.csv", "a,b\nx,y\n"));
-    await expect.poll(() => page.textContent(".log-trouble"), PATIENT).toContain("none.csv");
+    await expect.poll(() => page.textContent(".log-trouble"), LONG_WAIT).toContain("none.csv");
     expect(await page.locator(".log-go").isVisible()).toBe(false);
     expect(await page.locator(".log-shown pre").isVisible()).toBe(false);
   });
@@ -141,20 +145,22 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     const rows = Array.from({ length: 9 }, (_, k) => `2026-03-01 10:0${k},${20 + k / 10},${22 + k / 10}`);
     await page.setInputFiles("#log-file", temporary.write("rooms.csv", ["time,Office,Workshop", ...rows].join("\n")));
     await page.click(".log-gist button");
-    await expect.poll(() => page.textContent(".log-gist"), PATIENT).toContain("18 readings");
+    await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("18 readings");
     expect(await page.locator(".log-gist button").count()).toBe(0);
   });
 
   it("analyses and animates a mesh from a link file and a position file", async () => {
     const { page, complaints } = opened;
-    await dropped(page, { "where.csv": PLACES, "heard.csv": LINKS });
+    await dropFiles(page, { "where.csv": PLACES, "heard.csv": LINKS });
     const answers = page.locator(".log-shown dl");
-    await expect.poll(() => answers.textContent(), PATIENT).toContain("Without Hall, 2 nodes are cut off from Gateway");
+    await expect
+      .poll(() => answers.textContent(), LONG_WAIT)
+      .toContain("Without Hall, 2 nodes are cut off from Gateway");
     expect(await page.textContent(".log-shown h2")).toBe("heard.csv and where.csv");
     expect(await page.locator(".log-shown input[type=file]").isVisible()).toBe(false);
-    await page.waitForSelector(".film-map", PATIENT);
+    await page.waitForSelector(".film-map", LONG_WAIT);
     await page.selectOption("[name=gateway]", "Hall");
-    await expect.poll(() => answers.textContent(), PATIENT).toContain("Without Attic, 1 node is cut off from Hall");
+    await expect.poll(() => answers.textContent(), LONG_WAIT).toContain("Without Attic, 1 node is cut off from Hall");
     expect(await overflowOf(page)).toBe(0);
     expect(complaints).toEqual([]);
   });
@@ -162,40 +168,46 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
   it("requests positions for a mesh that cannot be simulated without them", async () => {
     const { page } = opened;
     await page.setInputFiles("#log-file", temporary.write("unrated.json", UNRATED));
-    await expect.poll(() => page.textContent(".log-trouble"), PATIENT).toContain("Nothing was simulated");
+    await expect.poll(() => page.textContent(".log-trouble"), LONG_WAIT).toContain("Nothing was simulated");
     expect(await page.locator(".film-map").count()).toBe(0);
     await page.setInputFiles(".log-shown input[type=file]", temporary.write("where.csv", PLACES));
-    await expect.poll(() => page.textContent(".log-shown h2"), PATIENT).toBe("unrated.json and where.csv");
+    await expect.poll(() => page.textContent(".log-shown h2"), LONG_WAIT).toBe("unrated.json and where.csv");
   });
 
   it("reads compressed and Parquet files, offers a choice among an archive's tables, and rejects a truncated file", async () => {
     const { page, complaints } = opened;
-    const give = (name: string, bytes: Uint8Array) =>
+    const chooseFile = (name: string, bytes: Uint8Array) =>
       page.setInputFiles("#log-file", { name, mimeType: "", buffer: Buffer.from(bytes) });
-    await give("logs.zip", archive({ "attic.csv": LOG, "cellar.csv.gz": gzip(Buffer.from(LOG.replace("15", "14"))) }));
+    await chooseFile(
+      "logs.zip",
+      archive({ "attic.csv": LOG, "cellar.csv.gz": gzip(Buffer.from(LOG.replace("15", "14"))) }),
+    );
     await page.click("text=cellar.csv.gz");
-    await expect.poll(() => page.textContent(".log-gist"), PATIENT).toContain("120 readings");
+    await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("120 readings");
     expect(await page.textContent(".log-gist")).toContain("from 14 to 21");
     expect(await page.textContent(".log-shown h2")).toBe("logs.zip#cellar.csv.gz");
     const values = Array.from({ length: 50 }, (_, i) => 20 + (i % 5));
     const time = values.map((_, i) => new Date(Date.UTC(2024, 2, 4) + i * 60_000));
-    const columnData = [{ name: "time", data: time }, ...[{ name: "value", data: values, type: "DOUBLE" as const }]];
-    await give("log.parquet", new Uint8Array(parquetWriteBuffer({ columnData })));
-    await expect.poll(() => page.textContent(".log-gist"), PATIENT).toContain("50 readings");
-    await give("cut.gz", gzip(Buffer.from(LOG)).subarray(0, 200));
-    await expect.poll(() => page.textContent(".log-trouble"), PATIENT).toContain("cut.gz cannot be unpacked");
+    const columnData = [
+      { name: "time", data: time },
+      { name: "value", data: values, type: "DOUBLE" as const },
+    ];
+    await chooseFile("log.parquet", new Uint8Array(parquetWriteBuffer({ columnData })));
+    await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("50 readings");
+    await chooseFile("cut.gz", gzip(Buffer.from(LOG)).subarray(0, 200));
+    await expect.poll(() => page.textContent(".log-trouble"), LONG_WAIT).toContain("cut.gz cannot be unpacked");
     expect(complaints).toEqual([]);
   });
 
   it("shows a scenario once it has the files that it names", async () => {
     const { page } = opened;
-    await dropped(page, { "log.yaml": WITH_LOG });
-    await expect.poll(() => page.textContent(".log-shown"), PATIENT).toContain("needs log.csv");
-    await dropped(page, { "renamed.csv": LOG });
-    await page.waitForSelector(".film-map", PATIENT);
-    await dropped(page, { "log.yaml": WITH_LOG, "log.csv": LOG });
-    await page.waitForSelector(".film-map", { ...PATIENT, state: "detached" });
-    await page.waitForSelector(".film-map", PATIENT);
+    await dropFiles(page, { "log.yaml": WITH_LOG });
+    await expect.poll(() => page.textContent(".log-shown"), LONG_WAIT).toContain("needs log.csv");
+    await dropFiles(page, { "renamed.csv": LOG });
+    await page.waitForSelector(".film-map", LONG_WAIT);
+    await dropFiles(page, { "log.yaml": WITH_LOG, "log.csv": LOG });
+    await page.waitForSelector(".film-map", { ...LONG_WAIT, state: "detached" });
+    await page.waitForSelector(".film-map", LONG_WAIT);
   });
 
   it("opens every example, with the files that it names", async () => {
@@ -206,9 +218,9 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     for (const example of examples.toReversed()) {
       await example.click();
       const title = page.locator(".log-shown h2", { hasText: (await example.textContent())! });
-      await title.waitFor(PATIENT);
+      await title.waitFor(LONG_WAIT);
       const isScenario = (await example.getAttribute("data-name"))!.endsWith(".yaml");
-      await page.waitForSelector(isScenario ? ".film-map" : ".log-form", PATIENT);
+      await page.waitForSelector(isScenario ? ".film-map" : ".log-form", LONG_WAIT);
       expect(await page.textContent(".log-shown")).not.toContain("does not include");
     }
     expect(await page.inputValue("[name=alarm]")).not.toBe("");
@@ -218,16 +230,16 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
   it("previews a scenario from a share link, simulates it on request, and clears the link for a new file", async () => {
     await opened.page.close(); // frees its workers
     const { page } = await openPage(browser, file, "#ask=nonsense");
-    await expect.poll(() => page.textContent(".live-place"), PATIENT).toContain("damaged");
+    await expect.poll(() => page.textContent(".live-place"), LONG_WAIT).toContain("damaged");
     await page.evaluate(`location.hash = ${JSON.stringify(await encodeShareLink({ scenario: SCENARIO }))}`);
-    await page.waitForSelector("text=Nothing has been simulated yet", PATIENT);
+    await page.waitForSelector("text=Nothing has been simulated yet", LONG_WAIT);
     expect(await page.textContent(".live-place")).not.toContain("damaged");
     await page.click("text=Simulate it");
-    await page.waitForSelector(".ask input", PATIENT);
+    await page.waitForSelector(".ask input", LONG_WAIT);
     expect(await page.locator("text=Watch the network").count()).toBe(1);
     expect(await page.evaluate("location.hash")).toMatch(/^#ask=/);
-    await dropped(page, { "another.csv": LOG });
-    await page.waitForSelector(".log-form", PATIENT);
+    await dropFiles(page, { "another.csv": LOG });
+    await page.waitForSelector(".log-form", LONG_WAIT);
     expect(await page.evaluate("location.hash")).toBe("");
   });
 });

@@ -1,3 +1,7 @@
+/**
+ * The report.html of `resonance run`, in Chromium. It embeds the simulator, and with --with-log also the sensor log (secret.csv).
+ * `complaints` collects the browser's errors. In selectors, "film" is the animation and "ask" the what-if panel.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
@@ -17,8 +21,8 @@ sensor: { kind: csv, file: secret.csv, timestamp: time, value: value }
 audience: { alarm: { above: 25 } }
 protocols: { send-all: , deadband: { delta: 4 } }
 `;
-/** The most that the simulator may add to a page, B. */
-const GAIN_MAX = 900_000;
+/** The most bytes that the simulator may add to a page. */
+const SIMULATOR_BYTES_MAX = 900_000;
 
 describe.skipIf(chromiumPath === undefined)("the report page", () => {
   let temporary: Temporary;
@@ -44,14 +48,14 @@ describe.skipIf(chromiumPath === undefined)("the report page", () => {
 
   it("embeds the simulator in under 900 kB, and does not start it before the user interacts", async () => {
     const { page } = opened;
-    const parts = await page.evaluate<number>(
+    const simulatorBytes = await page.evaluate<number>(
       `[...document.querySelectorAll("[id^=packed-]")].reduce((sum, { textContent }) => sum + textContent.length, 0)`,
     );
-    expect(parts).toBeGreaterThan(GAIN_MAX / 2); // else nothing was measured
-    expect(parts).toBeLessThan(GAIN_MAX);
-    expect(await page.evaluate("resonanceLive === undefined").catch((error: Error) => error.message)).toContain(
-      "not defined",
-    );
+    expect(simulatorBytes).toBeGreaterThan(SIMULATOR_BYTES_MAX / 2); // else nothing was measured
+    expect(simulatorBytes).toBeLessThan(SIMULATOR_BYTES_MAX);
+    // The simulator's script defines this global, so reading it fails until the script runs.
+    const outcome = await page.evaluate("resonanceLive === undefined").catch((error: Error) => error.message);
+    expect(outcome).toContain("not defined");
   });
 
   it("gives the CLI's results when opened from disk under its Content Security Policy", async () => {
@@ -94,8 +98,8 @@ describe.skipIf(chromiumPath === undefined)("the report page", () => {
     expect(without).toContain("It does not embed secret.csv");
     expect(withLog).toContain("It also embeds secret.csv");
     const { page, complaints } = await openPage(browser, pageOf("without"));
-    const held = () => page.evaluate<string>(`document.getElementById("live-data").textContent`);
-    expect(await held()).not.toContain("2024-03-04");
+    const embeddedData = () => page.evaluate<string>(`document.getElementById("live-data").textContent`);
+    expect(await embeddedData()).not.toContain("2024-03-04");
     await page.click("[data-live=watch]");
     await page.setInputFiles("#live input[type=file]", temporary.write("renamed.csv", LOG));
     await page.waitForSelector(".film canvas");

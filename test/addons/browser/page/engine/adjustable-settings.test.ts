@@ -12,25 +12,26 @@ const files = Object.fromEntries(
   ["data/town-links.csv"].map((name) => [name, readFileSync(`scenarios/${name}`, "utf8")]),
 );
 
-function shown(name: string, more: Partial<RunSpec> = {}) {
+/** The panel's settings for the example scenario of this name in scenarios/. `set` holds overrides, as for `--set`. */
+function panelFor(name: string, more: Partial<RunSpec> = {}) {
   const asked = { scenario: readFileSync(`scenarios/${name}.yaml`, "utf8"), files, ...more };
   return { asked, ...listAdjustableSettings(asked) };
 }
 
 /** Unchanged example scenarios, shared by several tests. */
-const SHIPPED = { "factory-hall": shown("factory-hall"), "town-mesh": shown("town-mesh") };
+const EXAMPLES = { "factory-hall": panelFor("factory-hall"), "town-mesh": panelFor("town-mesh") };
 
 /** The labels of a setting's steps, with the current one in brackets. */
-function labels({ settings }: ReturnType<typeof shown>, name: string) {
+function labels({ settings }: ReturnType<typeof panelFor>, name: string) {
   const found = settings.find((one) => one.name === name);
   return found?.steps.map(({ label }, i) => (i === found.own ? `[${label}]` : label));
 }
 
-const namesIn = ({ settings }: ReturnType<typeof shown>) => settings.map(({ name }) => name);
+const namesIn = ({ settings }: ReturnType<typeof panelFor>) => settings.map(({ name }) => name);
 
 describe("adjustable settings", () => {
   test("are the scenario's settings, in round steps around their current values", () => {
-    const hall = SHIPPED["factory-hall"];
+    const hall = EXAMPLES["factory-hall"];
     expect(namesIn(hall)[0]).toBe("listening interval");
     expect(labels(hall, "listening interval")).toEqual([
       "every 5 s",
@@ -42,12 +43,12 @@ describe("adjustable settings", () => {
     expect(labels(hall, "what is reported")?.slice(1, 3)).toEqual(["changes above 3 Hz", "[changes above 6 Hz]"]);
     expect(labels(hall, "nodes that relay")).toEqual(["on batteries", "[on mains power]"]);
     expect(labels(hall, "radio preset")).toBeUndefined();
-    expect(labels(shown("machine-messages"), "what is reported")?.[2]).toBe("[what differs by more than 70 %]");
+    expect(labels(panelFor("machine-messages"), "what is reported")?.[2]).toBe("[what differs by more than 70 %]");
   });
 
   test("are labelled as in the CLI for values that advise writes", () => {
     const set = ["radio.leaves.pollInterval=236s"];
-    expect(labels(shown("factory-hall", { set }), "listening interval")?.slice(1, 3)).toEqual([
+    expect(labels(panelFor("factory-hall", { set }), "listening interval")?.slice(1, 3)).toEqual([
       "every 2 min",
       "[every 4 min]",
     ]);
@@ -74,19 +75,19 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
       "radio.listening={kind: lpl, interval: 125 ms}",
       "radio.leaves={kind: sleepy-leaf, pollInterval: 236 s}",
     ];
-    const near = shown("factory-hall", { set });
+    const near = panelFor("factory-hall", { set });
     expect(near.settings[0]).toMatchObject({ name: "listening interval", doing: "Polling" });
     expect(labels(near, "listening interval")?.slice(1, 4)).toEqual(["every 2 min", "[every 4 min]", "every 8 min"]);
   });
 
   test("omit settings without effect, and invalid steps", () => {
-    const near = shown("factory-hall", { set: ["nodes.placement.spacing=2m"] });
+    const near = panelFor("factory-hall", { set: ["nodes.placement.spacing=2m"] });
     expect(namesIn(near)).not.toContain("nodes that relay");
-    expect(namesIn(shown("line-of-ten"))).toEqual(["what is reported", "number of sensors"]);
+    expect(namesIn(panelFor("line-of-ten"))).toEqual(["what is reported", "number of sensors"]);
     // Its data are those of one node.
-    expect(namesIn(shown("published-benchmark"))).not.toContain("number of sensors");
+    expect(namesIn(panelFor("published-benchmark"))).not.toContain("number of sensors");
     // Wider channels fit into no European band.
-    expect(labels(SHIPPED["town-mesh"], "radio preset")).toEqual([
+    expect(labels(EXAMPLES["town-mesh"], "radio preset")).toEqual([
       "MediumSlow",
       "[LongFast]",
       "LongModerate",
@@ -95,7 +96,7 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
   });
 
   test("start from earlier overrides", () => {
-    const changed = shown("factory-hall", {
+    const changed = panelFor("factory-hall", {
       set: ["radio.leaves.pollInterval=10s", "channel.loss=15%"],
       seed: "it's 1",
     });
@@ -107,27 +108,28 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
   });
 
   test("are available for networks too large to animate", () => {
-    const large = shown("factory-hall", { set: ["nodes.count=1000000"] });
+    const large = panelFor("factory-hall", { set: ["nodes.count=1000000"] });
     expect(large.nodes).toBe(1_000_000);
     expect(namesIn(large)).toContain("listening interval");
   });
 
-  test.each(Object.entries(SHIPPED))(
+  test.each(Object.entries(EXAMPLES))(
     "the extreme steps of each setting of %s give valid, different scenarios",
     (_, { asked, settings }) => {
-      const readable = (set: readonly string[]) => {
+      const resolve = (set: readonly string[]) => {
         const { scenario, text } = openRunSpec({ ...asked, set }).opened;
-        build(scenario, text);
+        build(scenario, text); // throws for an invalid scenario
         return scenario.readable;
       };
-      const unchanged = readable([]);
-      for (const { steps, own: place, onlyWith } of settings) {
-        const before = onlyWith === undefined ? [] : settings[onlyWith.setting]!.steps[onlyWith.step]!.set;
-        expect(steps[place]!.set).toEqual([]);
-        const own = before.length === 0 ? unchanged : readable(before);
-        const others = steps.toSpliced(place, 1);
+      const unchanged = resolve([]);
+      for (const { steps, own: currentIndex, onlyWith } of settings) {
+        // Some settings apply only with a certain step of another one.
+        const prerequisite = onlyWith === undefined ? [] : settings[onlyWith.setting]!.steps[onlyWith.step]!.set;
+        expect(steps[currentIndex]!.set).toEqual([]);
+        const current = prerequisite.length === 0 ? unchanged : resolve(prerequisite);
+        const others = steps.toSpliced(currentIndex, 1);
         for (const { set, label } of new Set([others[0]!, others.at(-1)!]))
-          expect(readable([...before, ...set]), label).not.toEqual(own);
+          expect(resolve([...prerequisite, ...set]), label).not.toEqual(current);
       }
     },
   );

@@ -1,6 +1,7 @@
 /**
  * The simulator in web workers. Requests: "judge" compares protocols over `worlds` seeds, and "film" records a trace for the animation.
  * Responses: "judged" is a comparison so far, "site" the node layout, and "reel" a chunk of the trace.
+ * `askedOfShipped` loads an example of scenarios/, and `runShipped` runs it in Node.js. A digest is a hash of a run's events.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

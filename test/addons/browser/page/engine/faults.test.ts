@@ -1,3 +1,4 @@
+/** The faults that the engine reports to the animation, for the example factory-hall: scenario `entries`, and `intervals` per node. */
 import { expect, test } from "vitest";
 import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
 import { askedOfShipped } from "./engine-page.ts";

@@ -9,13 +9,14 @@ const textIn = async (bytes: Uint8Array) =>
 it("decompresses concatenated gzip members, and rejects truncation or a wrong checksum or size", async () => {
   const text = fc.string({ unit: "grapheme", minLength: 1, maxLength: 200 }).map((one) => one.repeat(900));
   await fc.assert(
-    fc.asyncProperty(fc.array(text, { minLength: 1, maxLength: 3 }), fc.nat(), async (texts, at) => {
+    // `offset` selects where to cut or corrupt the data.
+    fc.asyncProperty(fc.array(text, { minLength: 1, maxLength: 3 }), fc.nat(), async (texts, offset) => {
       const whole = Buffer.concat(texts.map((one) => gzipSync(one)));
       expect(await textIn(whole)).toBe(texts.join(""));
-      await expect(textIn(whole.subarray(0, -1 - (at % 12)))).rejects.toThrow();
+      await expect(textIn(whole.subarray(0, -1 - (offset % 12)))).rejects.toThrow();
       // Corrupt the first member's trailer: a flipped bit in the compressed data may decode to the same text.
       const checksum = gzipSync(texts[0]!).length - 8;
-      whole[checksum + (at % 8)]! ^= 0x10;
+      whole[checksum + (offset % 8)]! ^= 0x10;
       await expect(textIn(whole)).rejects.toThrow();
     }),
     { numRuns: 60 },

@@ -17,6 +17,7 @@ protocols: { coarse: { kind: deadband, delta: 25 Hz }, fine: { kind: deadband, d
 
 const answersIn = (task) => [...handleSimulationRequest({ id: 1, ...task })].filter((answer) => answer !== undefined);
 
+/** Counts the missed alarms in the animation's trace ("film"), which arrives in chunks ("reel"). */
 function missedIn(asked, protocol) {
   const events = answersIn({ kind: "film", asked, protocol }).flatMap((answer) =>
     answer.kind === "reel" ? [...answer.events] : [],

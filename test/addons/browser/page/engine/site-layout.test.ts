@@ -1,3 +1,4 @@
+/** The node layout that the animation draws, for the chain gateway – a – b. */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { buildSiteLayout } from "../../../../../src/addons/browser/page/engine/site-layout.ts";
 import { loadScenario } from "../../../../../src/platform/node/load-scenario.ts";
@@ -27,8 +28,7 @@ it("includes measured links even if nodes have positions, and no links for posit
   // `links` is a flat list of node indices: two links with two ends each.
   expect(names).toHaveLength(4);
   expect(new Set(names)).toEqual(new Set(["gateway", "a", "b"]));
-  expect(site.nodes.find(({ name }) => name === "b")!.x).toBeGreaterThan(
-    site.nodes.find(({ name }) => name === "a")!.x,
-  );
+  const xOf = (name: string) => site.nodes.find((node) => node.name === name)!.x;
+  expect(xOf("b")).toBeGreaterThan(xOf("a"));
   expect(siteWith("placed.yaml", PLACED)).not.toHaveProperty("links");
 });

@@ -11,10 +11,11 @@ radio: { kind: ieee802154 }
 sensor: { kind: vibration, every: 2 min }
 protocols: { send-all: }`;
 
-const built = (set: readonly string[], file = "") => build(scenarioOf(TEXT, set), () => file);
-
 describe("a generated topology with a radio", () => {
   it("is drawn with its edges in the page", () => {
-    expect(buildSiteLayout(built([])).links).toHaveLength(2 * 12);
+    const readNoFile = () => "";
+    const layout = buildSiteLayout(build(scenarioOf(TEXT, []), readNoFile));
+    // A ring of 11 nodes and the gateway has 12 edges. `links` is a flat list of their end points.
+    expect(layout.links).toHaveLength(2 * 12);
   });
 });

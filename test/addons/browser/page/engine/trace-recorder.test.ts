@@ -1,4 +1,7 @@
-/** What the engine sends to the animation: the node layout ("site"), and then the trace in 200 chunks ("reels") of flat tables. */
+/**
+ * What the engine sends to the animation: the node layout ("site"), and then the trace in 200 chunks ("reels") of flat tables.
+ * The fixtures are examples of scenarios/, with `--set` overrides; `runShipped` runs one without tracing.
+ */
 import { describe, expect, it } from "vitest";
 import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
 import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
@@ -51,7 +54,7 @@ describe("the site layout", () => {
       const time = new Date(Date.UTC(2024, 0, 8) + i * 600_000).toISOString().slice(0, 16);
       return `${time},hall,${i === 150 ? 30 : 20}\n${time},office,20`;
     });
-    const logIn = (more = "") => {
+    const timeBaseWith = (more = "") => {
       const scenario = `
 title: Heating
 sensor: { kind: csv, file: log.csv, timestamp: time, value: value, node: node${more} }
@@ -63,14 +66,14 @@ protocols: { mqtt: {} }`;
       return [...handleSimulationRequest({ id: 1, kind: "open", asked })][0].log;
     };
     const atHour = (hours) => Date.UTC(2024, 0, 8, hours);
-    const rhythm = { periodMs: 600_000, speedup: 1, zone: "UTC" };
-    expect(logIn()).toEqual({ ...rhythm, stretches: [{ fromUs: 0, logMs: atHour(0) }] });
-    expect(logIn(", parts: [[0 h, 2 h], [24 h, 30 h]]").stretches).toEqual([
+    const common = { periodMs: 600_000, speedup: 1, zone: "UTC" };
+    expect(timeBaseWith()).toEqual({ ...common, stretches: [{ fromUs: 0, logMs: atHour(0) }] });
+    expect(timeBaseWith(", parts: [[0 h, 2 h], [24 h, 30 h]]").stretches).toEqual([
       { fromUs: 0, logMs: atHour(0) },
       { fromUs: 7200e6, logMs: atHour(24) },
     ]);
     // With a fixed UTC offset, the log's local timestamps are shown without a zone.
-    const local = logIn(", format: { zone: ['+01:00'] }");
+    const local = timeBaseWith(", format: { zone: ['+01:00'] }");
     expect([local.zone, local.stretches]).toEqual(["", [{ fromUs: 0, logMs: atHour(0) }]]);
   });
 
@@ -104,8 +107,8 @@ describe("the trace for the animation", () => {
   it("has the same alarm counts as the run's metrics", () => {
     const protocols = '{"mqtt-sn": {"qos": -1, "delta": "6 Hz"}, "resonance": {"threshold": 0.1, "route": "tree"}}';
     const set = ["duration=20 min", "channel.loss=60%", "radio.retries=0", "nodes.count=20", `protocols=${protocols}`];
-    const judged = runShipped("factory-hall", set).protocols;
-    const missed = Object.entries(judged).map(([protocol, { metrics }]) => {
+    const results = runShipped("factory-hall", set).protocols;
+    const missed = Object.entries(results).map(([protocol, { metrics }]) => {
       const { count, reels, answers } = recordTrace("factory-hall", protocol, set);
       expect(answers.at(-1)).toEqual({ id: 7, kind: "done" });
       expect(reels.length).toBe(200);
@@ -134,15 +137,16 @@ describe("the trace for the animation", () => {
   it("records the origin of a frame's reading on every hop", () => {
     const { frames, site, events } = recordTrace("factory-hall", "deadband", ["duration=5 min"]);
     const gateway = site.nodes.findIndex(({ role }) => role === "gateway");
-    const carrying = frames.filter(({ origin }) => origin >= 0);
-    expect(carrying.some(({ from, origin }) => from !== origin)).toBe(true);
+    const dataFrames = frames.filter(({ origin }) => origin >= 0);
+    expect(dataFrames.some(({ from, origin }) => from !== origin)).toBe(true);
     expect(frames.filter(({ from }) => from === gateway).every(({ origin }) => origin === -1)).toBe(true);
     const published = new Set(events.filter(({ what }) => what === "published").map(({ node }) => node));
-    expect(carrying.every(({ origin }) => published.has(origin))).toBe(true);
+    expect(dataFrames.every(({ origin }) => published.has(origin))).toBe(true);
     expect(events).toEqual(events.toSorted((a, b) => a.atUs - b.atUs));
-    const learnt = events.filter(({ what }) => what === "delivered");
-    expect(
-      learnt.every(({ origin, atUs }) => carrying.some((one) => one.origin === origin && one.startUs < atUs)),
-    ).toBe(true);
+    const deliveries = events.filter(({ what }) => what === "delivered");
+    for (const { origin, atUs } of deliveries) {
+      const wasSentEarlier = dataFrames.some((frame) => frame.origin === origin && frame.startUs < atUs);
+      expect(wasSentEarlier).toBe(true);
+    }
   });
 });

@@ -13,7 +13,7 @@ import {
 } from "../../../../validation/models/computing/clusters/prediction-errors.ts";
 import { simulatedTokensPerS } from "../../../../validation/models/computing/clusters/simulate-cluster.ts";
 
-const ofOneUser = publishedRuns.filter(({ cluster }) => (cluster.settings.users ?? 1) === 1);
+const singleUserRuns = publishedRuns.filter(({ cluster }) => (cluster.settings.users ?? 1) === 1);
 
 const simulated = new Map<Cluster, number>();
 
@@ -24,19 +24,22 @@ function tokensPerSOf(cluster: Cluster): number {
 }
 
 describe("published clusters", () => {
-  it.each(ofOneUser)("simulator and formula agree within 5 %%: $row", ({ cluster }) => {
+  it.each(singleUserRuns)("simulator and formula agree within 5 %%: $row", ({ cluster }) => {
     expect(Math.abs(estimateTokensPerS(cluster) / tokensPerSOf(cluster) - 1)).toBeLessThan(0.05);
   });
 
   it("have the prediction errors that the validation page states, excluding fitted runs", () => {
     for (const split of ["pipeline", "tensor"] as const) {
-      const predicted = ofOneUser.filter(({ cluster, isFitted }) => cluster.settings.split === split && !isFitted);
+      const predicted = singleUserRuns.filter(({ cluster, isFitted }) => cluster.settings.split === split && !isFitted);
       const errors = predicted.map((run) => Math.abs(tokensPerSOf(run.cluster) / publishedTokensPerS(run) - 1));
-      const { runs, median, worst } = clusterErrors(split);
-      expect(runs).toBe(errors.length);
-      expect(worst).toBeCloseTo(Math.max(...errors), 0);
-      expect(errors.filter((error) => error < median - 0.05).length).toBeLessThanOrEqual(runs / 2);
-      expect(errors.filter((error) => error > median + 0.05).length).toBeLessThanOrEqual(runs / 2);
+      const stated = clusterErrors(split);
+      expect(stated.runs).toBe(errors.length);
+      expect(stated.worst).toBeCloseTo(Math.max(...errors), 0);
+      // The stated median is right within 0.05 if at most half of the errors lie beyond that on either side.
+      const below = errors.filter((error) => error < stated.median - 0.05);
+      const above = errors.filter((error) => error > stated.median + 0.05);
+      expect(below.length).toBeLessThanOrEqual(stated.runs / 2);
+      expect(above.length).toBeLessThanOrEqual(stated.runs / 2);
     }
   });
 

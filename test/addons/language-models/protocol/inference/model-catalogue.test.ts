@@ -1,3 +1,4 @@
+/** The catalogue of language models, against published file sizes and parameter counts. */
 import { describe, expect, it } from "vitest";
 import {
   type LanguageModel,
@@ -11,15 +12,15 @@ type Name = keyof typeof languageModels;
 
 const GIB = 2 ** 30;
 /** At 8 bits per weight, bytes equal weights. */
-const OF_8 = { weightBits: 8, expertBits: 8, outputBits: 8 } as const;
+const EIGHT_BITS = { weightBits: 8, expertBits: 8, outputBits: 8 } as const;
 /** Bytes that the whole model takes in memory. */
 const heldBytes = (model: LanguageModel) =>
   model.layers * layerCost(model).residentBytes + outputCost(model).residentBytes;
 /** Billions of weights: all, and those that a token uses. */
 const weightsOf = (model: LanguageModel) => {
-  const bytes: LanguageModel = { ...model, ...OF_8 };
-  const [layer, output] = [layerCost(bytes), outputCost(bytes)];
-  return [heldBytes(bytes), bytes.layers * layer.readBytes + output.readBytes].map((one) => one / 1e9);
+  const bytePerWeight: LanguageModel = { ...model, ...EIGHT_BITS };
+  const activeBytes = model.layers * layerCost(bytePerWeight).readBytes + outputCost(bytePerWeight).readBytes;
+  return { all: heldBytes(bytePerWeight) / 1e9, active: activeBytes / 1e9 };
 };
 
 describe("language models", () => {
@@ -46,14 +47,14 @@ describe("language models", () => {
     ["gpt-oss-120b", 116.8, 5.1],
     ["deepseek-r1", 671, 37],
   ])("%s has the published %d billion parameters, of which %d billion are active per token", (name, all, active) => {
-    const [ours, oursActive] = weightsOf(languageModels[name]);
-    expect(Math.abs(ours! / all - 1)).toBeLessThan(0.02);
+    const ours = weightsOf(languageModels[name]);
+    expect(Math.abs(ours.all / all - 1)).toBeLessThan(0.02);
     // Publishers differ on whether the input embeddings count as active.
-    expect(Math.abs(oursActive! / active - 1)).toBeLessThan(0.1);
+    expect(Math.abs(ours.active / active - 1)).toBeLessThan(0.1);
   });
 
   it.each(Object.entries<LanguageModel>(languageModels))("%s can be specified inline in a scenario", (_, model) => {
-    const { name: __, source: ___, isTernary: ____, ...shape } = model;
+    const { name: _name, source: _source, isTernary: _isTernary, ...shape } = model;
     const text = `
 title: A model of one's own
 duration: 1 min

@@ -1,6 +1,7 @@
 /**
- * Robustness of a latent-stream session against unknown and faulty peers. In a `Pair`, node 1 sends one hidden state per `sample()` to
- * the gateway, node 0. `restart(node, keepsState)` restarts one of them, `seal` turns on encryption, and "agreed" counts handshakes.
+ * Robustness of a latent-stream session against unknown and faulty peers. In a `Pair`, a sensor node sends one hidden state of a model per
+ * `sample()` to the gateway, as a stream of frames (HEAD, data, TAIL). `run(n)` processes n events, and `seal` turns on encryption.
+ * `count(name)` reads a node's counter: "agreed" counts handshakes, and "incomplete" abandoned streams.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -19,58 +20,61 @@ import { StreamSender } from "../../../../../src/addons/language-models/protocol
 import { FakeHost } from "../../../../support/fake-host.ts";
 import { Pair, protocolOf, SETTINGS, type Settings } from "./pair.ts";
 
+const [GATEWAY, SENSOR] = [0, 1] as const;
+/** Whether a restarted node keeps its state. */
+const [FROM_SNAPSHOT, FROM_SCRATCH] = [true, false];
+const ENCRYPTED_FLAG = 2;
+
+/** A pair that has completed its handshake and transferred one state. */
 const exchange = (settings: Partial<Settings> = {}) => {
   const pair = new Pair(protocolOf(settings));
   pair.sample();
   pair.run();
   return pair;
 };
-const toGateway = ({ transmitted }: Pair) => transmitted.flatMap(({ to, frame }) => (to === 0 ? [frame] : []));
+const toGateway = ({ transmitted }: Pair) => transmitted.flatMap(({ to, frame }) => (to === GATEWAY ? [frame] : []));
 const isData = (frame: Uint8Array) => readHeader(frame).streamId !== 0;
-const document = (content: JsonObject) =>
+const controlFrame = (content: JsonObject) =>
   encodeFrame({ ...sync(content), streamId: 0, frameSeq: 0n, spaceHash32: 0, modality: MODALITY.mixed });
 
 describe("a network with encryption", () => {
   /** An unknown peer pings like the reference programs, without cipher or salt, and then sends plaintext data. */
-  const intruded = (seal: boolean) => {
+  const deliveriesFromStranger = ({ seal }: { seal: boolean }) => {
     const pair = new Pair(protocolOf({ seal }));
-    pair.inject(0, document({ method: "ping", ts: 1 }));
-    for (const frame of toGateway(exchange()).filter(isData)) pair.inject(0, frame);
-    return pair.hosts[0].deliveries.length;
+    pair.inject(GATEWAY, controlFrame({ method: "ping", ts: 1 }));
+    for (const frame of toGateway(exchange()).filter(isData)) pair.inject(GATEWAY, frame);
+    return pair.hosts[GATEWAY].deliveries.length;
   };
 
   it("accepts no plaintext data after a handshake without a cipher", () => {
-    expect(intruded(true)).toBe(0);
+    expect(deliveriesFromStranger({ seal: true })).toBe(0);
     // Without encryption, the same frames are accepted.
-    expect(intruded(false)).toBe(1);
+    expect(deliveriesFromStranger({ seal: false })).toBe(1);
   });
 
   it("sends no plaintext to a gateway that offers no cipher", () => {
     // A downgrade: the sensor node receives the replies of a gateway without encryption, and its own frames are lost.
-    const replies = exchange({ seal: false }).transmitted.filter(({ to, frame }) => to === 1 && !isData(frame));
-    const downgraded = (seal: boolean) => {
+    const replies = exchange({ seal: false }).transmitted.filter(({ to, frame }) => to === SENSOR && !isData(frame));
+    const downgraded = ({ seal }: { seal: boolean }) => {
       const pair = new Pair(protocolOf({ seal }));
       pair.loses = () => true;
       pair.sample();
-      for (const { frame } of replies) pair.inject(1, frame);
+      for (const { frame } of replies) pair.inject(SENSOR, frame);
       pair.loses = () => false;
       return pair;
     };
-    // Flag 2 marks an encrypted frame.
-    const encryptionFlags = (pair: Pair) =>
-      new Set(
-        toGateway(pair)
-          .filter(isData)
-          .map((frame) => readHeader(frame).flags & 2),
-      );
+    const encryptionFlags = (pair: Pair) => {
+      const dataFrames = toGateway(pair).filter(isData);
+      return new Set(dataFrames.map((frame) => readHeader(frame).flags & ENCRYPTED_FLAG));
+    };
     // Without encryption, the same replies start a plaintext stream.
-    expect(encryptionFlags(downgraded(false))).toEqual(new Set([0]));
-    const pair = downgraded(true);
+    expect(encryptionFlags(downgraded({ seal: false }))).toEqual(new Set([0]));
+    const pair = downgraded({ seal: true });
     expect(encryptionFlags(pair)).toEqual(new Set());
     // The real gateway then answers.
     pair.run();
-    expect(encryptionFlags(pair)).toEqual(new Set([2]));
-    expect(pair.hosts[0].deliveries.length).toBe(1);
+    expect(encryptionFlags(pair)).toEqual(new Set([ENCRYPTED_FLAG]));
+    expect(pair.hosts[GATEWAY].deliveries.length).toBe(1);
   });
 });
 
@@ -81,9 +85,10 @@ const withDownlink = (state: PlainData, change: Partial<SessionReceiverState>): 
   return { ...rest, downlinks: changed } as unknown as PlainData;
 };
 
-const { spaceHash32 } = latentCapabilities(SETTINGS.dimensions, false, false);
-/** All frames of a plaintext stream. */
-const streamOf = (streamId: number, hops: number, tokens: number = SETTINGS.tokens) => {
+const [compresses, encrypts] = [false, false];
+const { spaceHash32 } = latentCapabilities(SETTINGS.dimensions, compresses, encrypts);
+/** All frames of a plaintext stream, whose state has travelled `hops` hops. */
+const streamOf = (streamId: number, { hops = 1, tokens = SETTINGS.tokens } = {}) => {
   const f16Bytes = new Uint8Array(2 * SETTINGS.dimensions * tokens);
   const latent = { origin: "far", timestampMs: streamId, hops, f16Bytes };
   const common = { streamId, spaceHash32, modality: MODALITY.mixed, direction: "initiator" } as const;
@@ -92,12 +97,12 @@ const streamOf = (streamId: number, hops: number, tokens: number = SETTINGS.toke
   for (let wire = sender.next(); wire !== undefined; wire = sender.next()) frames.push(wire);
   return frames;
 };
-/** A relay that has received a ping like that of the reference programs. */
+/** A relay between node 5 and the gateway. It has received a ping from node 5, which opens a session. */
 const relay = (settings: Partial<Settings> = {}) => {
   const host = new FakeHost({ name: "relay", neighbours: [0, 5], nextHopToGateway: 0 });
   const node = protocolOf(settings).create(host);
   node.start();
-  node.onFrame(document({ method: "ping", ts: 1 }), 5);
+  node.onFrame(controlFrame({ method: "ping", ts: 1 }), 5);
   const receive = (frames: readonly Uint8Array[], from = 5) => {
     for (const frame of frames) node.onFrame(frame, from);
   };
@@ -107,18 +112,17 @@ const relay = (settings: Partial<Settings> = {}) => {
 describe("a relay", () => {
   it("forwards states up to the hop limit", () => {
     const { host, receive } = relay();
-    // The second argument is the number of hops so far.
-    receive(streamOf(1, 62));
+    receive(streamOf(1, { hops: 62 }));
     expect(host.notes).toEqual(["forwarded"]);
-    receive(streamOf(2, 63));
+    receive(streamOf(2, { hops: 63 }));
     expect(host.notes).toEqual(["forwarded", "ttl-expired"]);
   });
 
   it("tracks at most 256 senders, and evicts the least recently heard", () => {
     const { node, state } = relay();
-    for (let peer = 1000; peer < 1255; peer++) node.onFrame(document({ method: "ping", ts: 1 }), peer);
-    node.onFrame(document({ method: "ping", ts: 1 }), 5);
-    node.onFrame(document({ method: "ping", ts: 1 }), 9);
+    for (let peer = 1000; peer < 1255; peer++) node.onFrame(controlFrame({ method: "ping", ts: 1 }), peer);
+    node.onFrame(controlFrame({ method: "ping", ts: 1 }), 5);
+    node.onFrame(controlFrame({ method: "ping", ts: 1 }), 9);
     const peers = state().downlinks.map(([peer]) => peer);
     expect(peers.length).toBe(256);
     expect(peers).not.toContain(1000);
@@ -127,7 +131,7 @@ describe("a relay", () => {
 
   it("drops a sender's oldest stream if it opens too many", () => {
     const { host, receive } = relay({ streams: 2 });
-    const [first, second, third] = [1, 2, 3].map((id) => streamOf(id, 1));
+    const [first, second, third] = [1, 2, 3].map((id) => streamOf(id));
     for (const stream of [first, second, third]) receive(stream.slice(0, 2));
     expect(host.notes).toEqual(["incomplete"]);
     receive(second.slice(2));
@@ -139,16 +143,17 @@ describe("a relay", () => {
 
   it("buffers no more per sender than the maximum size of its streams", () => {
     const { host, receive, state } = relay({ streams: 2 });
-    for (const id of [1, 2]) receive(streamOf(id, 1, 40).slice(0, -1));
-    const held = state().downlinks[0][1].link.flatMap(([, { wires }]) => wires);
+    for (const id of [1, 2]) receive(streamOf(id, { tokens: 40 }).slice(0, -1));
+    const [[_peer, downlink]] = state().downlinks;
+    const held = downlink.link.flatMap(([, { wires }]) => wires);
     const bytes = held.reduce((sum, { length }) => sum + length, 0);
     // A frame of 640 bytes has 43 of overhead and 2 per element; HEAD and TAIL add two frames.
     const frames = Math.ceil((SETTINGS.dimensions * SETTINGS.tokens) / ((640 - 43) >> 1)) + 2;
     expect(bytes).toBeLessThanOrEqual(2 * frames * 640);
     expect(bytes).toBeGreaterThan(2 * (frames - 2) * 640);
     // Streams of the regular length are still forwarded.
-    receive(streamOf(3, 1));
-    receive(streamOf(4, 1));
+    receive(streamOf(3));
+    receive(streamOf(4));
     expect(host.count("forwarded")).toBe(2);
   });
 });
@@ -166,50 +171,51 @@ describe("an acknowledgement", () => {
     const pair = new Pair(protocolOf());
     pair.sample();
     pair.run();
-    const ack = pair.transmitted.find(({ to, frame }) => to === 1 && isData(frame))!.frame;
+    const ack = pair.transmitted.find(({ to, frame }) => to === SENSOR && isData(frame))!.frame;
     const other = new Pair(protocolOf());
     other.loses = (frame) => isData(frame);
     other.sample();
     other.run(8);
-    const openStreams = () => (other.nodes[1].snapshot() as unknown as LatentNodeState).uplink.outgoing.streams.length;
-    // The second argument is the sender: 7 is a stranger, and 0 the next hop.
-    other.nodes[1].onFrame(ack, 7);
-    expect([openStreams(), other.hosts[1].count("malformed")]).toEqual([1, 1]);
-    other.nodes[1].onFrame(ack, 0);
-    expect([openStreams(), other.hosts[1].count("malformed")]).toEqual([0, 1]);
+    const openStreams = () =>
+      (other.nodes[SENSOR].snapshot() as unknown as LatentNodeState).uplink.outgoing.streams.length;
+    const stranger = 7;
+    other.nodes[SENSOR].onFrame(ack, stranger);
+    expect(openStreams()).toBe(1);
+    expect(other.hosts[SENSOR].count("malformed")).toBe(1);
+    other.nodes[SENSOR].onFrame(ack, GATEWAY);
+    expect(openStreams()).toBe(0);
+    expect(other.hosts[SENSOR].count("malformed")).toBe(1);
   });
 
   it("from an earlier session does not close a stream of the current one", () => {
     const pair = new Pair(protocolOf({ streams: 1 }));
     pair.sample();
     pair.run();
-    const ack = pair.transmitted.find(({ to, frame }) => to === 1 && isData(frame))!;
-    pair.restart(0, false);
+    const ack = pair.transmitted.find(({ to, frame }) => to === SENSOR && isData(frame))!;
+    pair.restart(GATEWAY, FROM_SCRATCH);
     // A frame of the next stream needs a retransmission, which accepting the old acknowledgement would prevent.
     pair.loses = (frame) => isData(frame) && readHeader(frame).frameSeq === 2n;
     pair.sample();
-    while (pair.hosts[1].count("agreed") < 2) pair.run(1);
-    pair.inject(1, ack.frame);
+    while (pair.hosts[SENSOR].count("agreed") < 2) pair.run(1);
+    pair.inject(SENSOR, ack.frame);
     pair.loses = () => false;
     pair.run();
-    expect(pair.hosts[0].deliveries.length).toBe(2);
+    expect(pair.hosts[GATEWAY].deliveries.length).toBe(2);
   });
 
   it("that cannot be encrypted because the nonce table is full fails only its stream", () => {
     const pair = new Pair(protocolOf({ seal: true }));
     pair.sample();
     pair.run();
-    const full = Array.from({ length: 4096 }, (_, id) => [`${id + 5000}:3`, `${3n << 62n}`] as const);
-    pair.restart(0, true, (state) => {
-      return withDownlink(state, { sealer: full });
-    });
+    const fullNonceTable = Array.from({ length: 4096 }, (_, id) => [`${id + 5000}:3`, `${3n << 62n}`] as const);
+    pair.restart(GATEWAY, FROM_SNAPSHOT, (state) => withDownlink(state, { sealer: fullNonceTable }));
     let data = 0;
     // The HEAD of the next state is lost, so that a NACK is due when the timer fires.
     pair.loses = (frame) => isData(frame) && data++ === 0;
     pair.sample();
     expect(() => pair.run()).not.toThrow();
-    expect(pair.hosts[0].count("malformed")).toBeGreaterThan(0);
-    expect(pair.hosts[1].count("incomplete")).toBe(1);
+    expect(pair.hosts[GATEWAY].count("malformed")).toBeGreaterThan(0);
+    expect(pair.hosts[SENSOR].count("incomplete")).toBe(1);
   });
 });
 
@@ -221,39 +227,40 @@ describe("a session", () => {
       pair.sample();
       pair.run();
     }
-    expect(pair.hosts[1].count("agreed")).toBe(2);
-    expect(pair.hosts[0].deliveries.length).toBe(1003);
+    expect(pair.hosts[SENSOR].count("agreed")).toBe(2);
+    expect(pair.hosts[GATEWAY].deliveries.length).toBe(1003);
   });
 
   it("causes no duplicate delivery when it is lost", () => {
     const pair = new Pair(protocolOf());
     // All acknowledgements are lost; then the gateway loses its sessions, but not its duplicate filter.
-    pair.loses = (frame) => readHeader(frame).frameSeq >> 62n === 3n;
+    const isFeedback = (frame: Uint8Array) => readHeader(frame).frameSeq >> 62n === 3n;
+    pair.loses = isFeedback;
     pair.sample();
-    while (pair.hosts[0].deliveries.length === 0) pair.run(1);
-    pair.restart(0, true, (state) => {
+    while (pair.hosts[GATEWAY].deliveries.length === 0) pair.run(1);
+    pair.restart(GATEWAY, FROM_SNAPSHOT, (state) => {
       return withDownlink(state, { responder: { offered: null, agreed: null, suspended: null } });
     });
     pair.loses = () => false;
     pair.run();
-    expect(pair.hosts[1].count("agreed")).toBe(2);
-    expect(pair.hosts[0].deliveries.length).toBe(1);
-    expect(pair.hosts[0].count("duplicate")).toBeGreaterThan(0);
+    expect(pair.hosts[SENSOR].count("agreed")).toBe(2);
+    expect(pair.hosts[GATEWAY].deliveries.length).toBe(1);
+    expect(pair.hosts[GATEWAY].count("duplicate")).toBeGreaterThan(0);
   });
 
   it("continues after a restore from a snapshot, including its nonces", () => {
     fc.assert(
-      fc.property(fc.nat(60), fc.constantFrom(0 as const, 1 as const), (pause, position) => {
+      fc.property(fc.nat(60), fc.constantFrom(GATEWAY, SENSOR), (eventsBeforeRestart, restarted) => {
         const protocol = protocolOf({ seal: true });
         const pair = new Pair(protocol);
         for (let n = 0; n < 3; n++) pair.sample();
-        pair.run(pause);
-        const state = structuredClone(pair.nodes[position].snapshot());
-        expect(protocol.restore(pair.hosts[position], state).snapshot()).toEqual(state);
-        pair.restart(position, true);
+        pair.run(eventsBeforeRestart);
+        const state = structuredClone(pair.nodes[restarted].snapshot());
+        expect(protocol.restore(pair.hosts[restarted], state).snapshot()).toEqual(state);
+        pair.restart(restarted, FROM_SNAPSHOT);
         pair.run();
         expect(pair.hosts.map((host) => host.count("malformed"))).toEqual([0, 0]);
-        expect(pair.hosts[0].deliveries.length).toBe(3);
+        expect(pair.hosts[GATEWAY].deliveries.length).toBe(3);
       }),
       { numRuns: 20 },
     );

@@ -1,3 +1,4 @@
+/** The sender's open streams. Each stream carries one hidden state of a model, in a HEAD frame, data frames and a TAIL frame. */
 import { expect, it } from "vitest";
 import type { Host } from "../../../../../sim/host.ts";
 import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -9,7 +10,8 @@ import {
 
 it("interleaves streams round-robin, also across a snapshot", () => {
   const host = { clockUs: () => 0 } as Host;
-  const capabilities = latentCapabilities(2, false, false);
+  const [dimensions, compresses, encrypts] = [2, false, false];
+  const capabilities = latentCapabilities(dimensions, compresses, encrypts);
   // Leaves 100 bytes of payload per frame.
   const network = {
     kind: "think",
@@ -18,14 +20,14 @@ it("interleaves streams round-robin, also across a snapshot", () => {
     probeTimeoutUs: 1,
     capabilities,
   } as LatentNetwork;
-  let streams = new OutgoingStreams(host, network, undefined, () => {});
+  const createStreams = (snapshot?) => new OutgoingStreams(host, network, undefined, () => {}, snapshot);
+  let streams = createStreams();
   for (const [index, bytes] of [300, 0, 1000].entries())
     streams.open(index + 1, { origin: "a", timestampMs: index, hops: 0, f16Bytes: new Uint8Array(bytes) }, "f16");
   const order: number[] = [];
   for (let wire = streams.next(); wire !== undefined; wire = streams.next()) {
     order.push(readHeader(wire).streamId);
-    if (order.length === 7)
-      streams = new OutgoingStreams(host, network, undefined, () => {}, structuredClone(streams.snapshot()));
+    if (order.length === 7) streams = createStreams(structuredClone(streams.snapshot()));
   }
   // With HEAD and TAIL, the streams of 300, 0 and 1000 bytes have 5, 2 and 12 frames.
   expect(order).toEqual([1, 2, 3, 1, 2, 3, 1, 3, 1, 3, 1, ...Array(8).fill(3)]);

@@ -1,4 +1,7 @@
-/** Quantisation: its error, the bytes it saves, and the adaptive choice of precision. */
+/**
+ * A model's hidden state is sent with 16 ("f16"), 8 ("i8") or 4 ("q4") bits per element. The tests cover the rounding error, the bytes
+ * saved, and the adaptive choice of precision, whose `level` is an index into PRECISIONS.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -48,18 +51,20 @@ describe("elements", () => {
   it("are exact in float16 and within half a quantisation step otherwise, and no frame is too long", () => {
     fc.assert(
       fc.property(elements, kinds, (values, kind) => {
-        const even = encodeFloat16(values.slice(0, values.length & ~1));
+        const evenCount = values.slice(0, values.length - (values.length % 2));
+        const original = encodeFloat16(evenCount);
         const largest = values.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
-        // The quantisation steps: signed 8-bit values reach 127, and 4-bit values 7.
-        const bounds = { f16: 0, i8: largest / 127, q4: largest / 7 };
+        // Signed 8-bit values reach 127, and 4-bit values 7.
+        const steps = { f16: 0, i8: largest / 127, q4: largest / 7 };
         for (const precision of PRECISIONS) {
-          const { f16Bytes, longest } = roundTrip(even, kind, precision);
+          const { f16Bytes, longest } = roundTrip(original, kind, precision);
           expect(longest).toBeLessThanOrEqual(640);
-          expect(f16Bytes.length).toBe(even.length);
-          // Half a step per element, plus the rounding to float16.
-          const length = Math.sqrt(even.length / 2) * (0.51 * bounds[precision] + largest / 1000);
-          const norm = Math.hypot(...values.slice(0, values.length & ~1));
-          expect(relativeError(f16Bytes, even) * norm).toBeLessThanOrEqual(precision === "f16" ? 0 : length + 1e-6);
+          expect(f16Bytes.length).toBe(original.length);
+          // Half a step, plus the rounding to float16.
+          const boundPerElement = 0.51 * steps[precision] + largest / 1000;
+          const bound = precision === "f16" ? 0 : Math.sqrt(evenCount.length) * boundPerElement + 1e-6;
+          const errorNorm = relativeError(f16Bytes, original) * Math.hypot(...evenCount);
+          expect(errorNorm).toBeLessThanOrEqual(bound);
         }
       }),
       { numRuns: 100 },
@@ -72,33 +77,34 @@ describe("elements", () => {
 });
 
 describe("an adaptive node", () => {
-  /** Offers one state per second, whose transfer takes `usPerBit` times the bits per element. */
-  const afterStates = (pace: AdaptivePrecisionState, states: number, usPerBit: number, nowUs = 0) => {
+  /** Offers `count` states, one per second from `fromS`. A transfer takes `msPerBit` times the bits per element. */
+  const afterStates = (initial: AdaptivePrecisionState, { count, msPerBit, fromS = 0 }) => {
     const bits = { f16: 16, i8: 8, q4: 4.5 };
-    let now = pace;
-    for (let n = 1; n <= states; n++) {
-      now = recordOffer(now, nowUs + n * 1_000_000);
-      now = recordTransfer(now, usPerBit * bits[PRECISIONS[now.level]]);
+    let state = initial;
+    for (let n = 1; n <= count; n++) {
+      state = recordOffer(state, (fromS + n) * 1e6);
+      state = recordTransfer(state, 1000 * msPerBit * bits[PRECISIONS[state.level]]);
     }
-    return now;
+    return state;
   };
 
   it("uses the highest precision that the link sustains, and raises it again when the link improves", () => {
     // A state must take under 1 s. That holds for f16 at 30 ms per bit, for i8 at 100 ms, and only for q4 at 200 ms.
-    const good = afterStates(INITIAL_ADAPTIVE_PRECISION, 50, 30_000);
+    const good = afterStates(INITIAL_ADAPTIVE_PRECISION, { count: 50, msPerBit: 30 });
     expect(PRECISIONS[good.level]).toBe("f16");
-    const poor = afterStates(good, 100, 100_000, 1e9);
+    const poor = afterStates(good, { count: 100, msPerBit: 100, fromS: 1000 });
     expect(PRECISIONS[poor.level]).toBe("i8");
-    const bad = afterStates(poor, 100, 200_000, 2e9);
+    const bad = afterStates(poor, { count: 100, msPerBit: 200, fromS: 2000 });
     expect(PRECISIONS[bad.level]).toBe("q4");
-    expect(PRECISIONS[afterStates(bad, 100, 30_000, 3e9).level]).toBe("f16");
+    expect(PRECISIONS[afterStates(bad, { count: 100, msPerBit: 30, fromS: 3000 }).level]).toBe("f16");
   });
 
   it("does not oscillate if the higher precision would barely fit", () => {
-    const between = afterStates(INITIAL_ADAPTIVE_PRECISION, 100, 70_000);
+    const between = afterStates(INITIAL_ADAPTIVE_PRECISION, { count: 100, msPerBit: 70 });
     expect(PRECISIONS[between.level]).toBe("i8");
     // 16 bits would take 0.8 s of each second, but an upgrade needs at most 0.7 s.
-    for (let n = 0; n < 50; n++) expect(PRECISIONS[afterStates(between, n, 50_000, 1e8).level]).toBe("i8");
+    for (let n = 0; n < 50; n++)
+      expect(PRECISIONS[afterStates(between, { count: n, msPerBit: 50, fromS: 100 }).level]).toBe("i8");
   });
 });
 

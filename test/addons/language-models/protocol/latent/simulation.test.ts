@@ -1,4 +1,7 @@
-/** Hidden-state streams in full simulations, over links with burst loss. */
+/**
+ * Streams of a model's hidden states over a lossy line of two nodes and a gateway. The four protocols are named after their recovery
+ * mechanisms. `facts` are counters: "recovered" (by parity), "asked-again" (NACKs), "sent-again", "incomplete" and "agreed" (handshakes).
+ */
 import { describe, expect, it } from "vitest";
 import { runText } from "../../../../support/scenarios.ts";
 
@@ -16,45 +19,42 @@ protocols:
   retransmission: { kind: latent-stream${more} }
   both: { kind: latent-stream, parity: { data: 8, parity: 3 }${more} }
 `;
-const metricsOf = (text: string) => {
-  const { protocols } = runText(text);
-  return (name: string) => protocols[name].metrics;
-};
+const metricsOf = (text: string) =>
+  Object.fromEntries(Object.entries(runText(text).protocols).map(([name, { metrics }]) => [name, metrics]));
 
 describe("with burst loss", () => {
-  const of = metricsOf(scenario("{ kind: gilbert-elliott, rate: 5 %, burst: 30 ms }"));
+  const metrics = metricsOf(scenario("{ kind: gilbert-elliott, rate: 5 %, burst: 30 ms }"));
 
   it("the PDR is 100 % with retransmission, and below 60 % without retransmission or parity", () => {
-    expect([of("retransmission"), of("both")].map(({ deliveryRatio }) => deliveryRatio)).toEqual([1, 1]);
-    expect(of("neither").deliveryRatio!).toBeLessThan(0.6);
-    expect(of("parity").deliveryRatio!).toBeGreaterThan(of("neither").deliveryRatio! + 0.2);
+    expect(metrics.retransmission.deliveryRatio).toBe(1);
+    expect(metrics.both.deliveryRatio).toBe(1);
+    expect(metrics.neither.deliveryRatio!).toBeLessThan(0.6);
+    expect(metrics.parity.deliveryRatio!).toBeGreaterThan(metrics.neither.deliveryRatio! + 0.2);
   });
 
   it("the counters show which recovery mechanism was used", () => {
-    const nonZeroCounters = (name: string) => {
-      const { facts } = of(name);
-      return ["recovered", "asked-again", "sent-again", "incomplete"].map((counter) => (facts[counter] ?? 0) > 0);
-    };
-    expect(nonZeroCounters("neither")).toEqual([false, false, false, true]);
-    expect(nonZeroCounters("parity")).toEqual([true, false, false, true]);
-    expect(nonZeroCounters("retransmission")).toEqual([false, true, true, false]);
-    expect(nonZeroCounters("both")).toEqual([true, true, true, false]);
-    expect(of("both").facts["sent-again"]!).toBeLessThan(of("retransmission").facts["sent-again"]!);
+    const nonZeroCounters = ({ facts }) =>
+      ["recovered", "asked-again", "sent-again", "incomplete"].filter((counter) => facts[counter] > 0);
+    expect(nonZeroCounters(metrics.neither)).toEqual(["incomplete"]);
+    expect(nonZeroCounters(metrics.parity)).toEqual(["recovered", "incomplete"]);
+    expect(nonZeroCounters(metrics.retransmission)).toEqual(["asked-again", "sent-again"]);
+    expect(nonZeroCounters(metrics.both)).toEqual(["recovered", "asked-again", "sent-again"]);
+    expect(metrics.both.facts["sent-again"]!).toBeLessThan(metrics.retransmission.facts["sent-again"]!);
   });
 
   it("parity costs more bytes than retransmission alone, and all payload bytes are counted", () => {
-    expect(of("both").bytesOnAir).toBeGreaterThan(1.2 * of("retransmission").bytesOnAir);
+    expect(metrics.both.bytesOnAir).toBeGreaterThan(1.2 * metrics.retransmission.bytesOnAir);
     // A default state has 32,768 bytes of float16 values.
-    expect(of("retransmission").bytesOnAir).toBeGreaterThan(of("retransmission").deliveries * 32_768);
+    expect(metrics.retransmission.bytesOnAir).toBeGreaterThan(metrics.retransmission.deliveries * 32_768);
   });
 });
 
 describe("without losses", () => {
-  const of = metricsOf(scenario("none", ", tokens: 2"));
+  const metrics = metricsOf(scenario("none", ", tokens: 2"));
 
   it("every state is delivered over two hops, without recovery or retransmission", () => {
     for (const name of ["neither", "parity", "retransmission", "both"]) {
-      const { deliveryRatio, hops, facts, setUp } = of(name);
+      const { deliveryRatio, hops, facts, setUp } = metrics[name];
       expect(deliveryRatio).toBe(1);
       expect(hops!.max).toBe(2);
       expect(Object.keys(facts).sort()).toEqual(["agreed", "forwarded"]);

@@ -16,45 +16,52 @@ import {
 } from "../../../../../src/addons/language-models/protocol/vstream/control-frames.ts";
 import { StreamError } from "../../../../../src/addons/language-models/protocol/vstream/stream-error.ts";
 
-const digits = (length: number) =>
+const hexDigits = (length: number) =>
   fc.array(fc.constantFrom(..."0123456789abcdef"), { minLength: length, maxLength: length }).map((all) => all.join(""));
 const count = fc.maxSafeInteger().map((n) => Math.abs(n));
 const range = fc
   .tuple(count, fc.nat(99))
   .map(([first, more]) => [first, Math.min(first + more, Number.MAX_SAFE_INTEGER)] as const);
-const named = fc.dictionary(
-  digits(3).map((name) => `x-${name}`),
+const extensionFields = fc.dictionary(
+  hexDigits(3).map((name) => `x-${name}`),
   fc.jsonValue(),
   { minKeys: 1, maxKeys: 2 },
 );
 const head = fc.record(
   {
-    ...{ totalBytes: count, frames: count, xxh3: digits(16), md5: digits(32) },
+    totalBytes: count,
+    frames: count,
+    xxh3: hexDigits(16),
+    md5: hexDigits(32),
     direction: fc.constantFrom("initiator" as const, "responder" as const),
-    extensions: named.map((fields) => fields as JsonObject),
+    extensions: extensionFields.map((fields) => fields as JsonObject),
   },
   { requiredKeys: ["totalBytes", "frames", "xxh3", "direction"] },
 );
-const tail = fc.record({ frames: count, xxh3: digits(16) }, { requiredKeys: ["frames"] });
+const tail = fc.record({ frames: count, xxh3: hexDigits(16) }, { requiredKeys: ["frames"] });
 const parity = fc.record({ first: count, count, index: count, shard: fc.uint8Array({ maxLength: 20 }) });
 
 /** A round trip through JSON text. */
 const viaJson = (document: JsonObject): JsonObject => JSON.parse(JSON.stringify(document));
-
-const controls: fc.Arbitrary<readonly [StreamControl, JsonObject, Uint8Array | undefined]> = fc.oneof(
-  head.map((control) => [{ kind: "head", head: control }, headDocument(control), undefined] as const),
-  tail.map((control) => [{ kind: "tail", tail: control }, tailDocument(control), undefined] as const),
-  parity.map((control) => [{ kind: "parity", parity: control }, parityDocument(control), control.shard] as const),
+/** A control message, the document that encodes it, and for parity the shard that accompanies the document. */
+const controls: fc.Arbitrary<{ control: StreamControl; document: JsonObject; shard?: Uint8Array }> = fc.oneof(
+  head.map((head) => ({ control: { kind: "head", head }, document: headDocument(head) })),
+  tail.map((tail) => ({ control: { kind: "tail", tail }, document: tailDocument(tail) })),
+  parity.map((parity) => ({
+    control: { kind: "parity", parity },
+    document: parityDocument(parity),
+    shard: parity.shard,
+  })),
   fc
     .array(range, { maxLength: 5 })
-    .map((missing) => [{ kind: "nack", missing }, nackDocument(missing), undefined] as const),
-  fc.constant([{ kind: "ack" }, ackDocument(), undefined] as const),
+    .map((missing) => ({ control: { kind: "nack", missing }, document: nackDocument(missing) })),
+  fc.constant({ control: { kind: "ack" }, document: ackDocument() }),
 );
 
 describe("a control frame's document", () => {
   it("survives a round trip", () => {
     fc.assert(
-      fc.property(controls, ([control, document, shard]) => {
+      fc.property(controls, ({ control, document, shard }) => {
         const decoded = readControl(viaJson(document), shard === undefined ? [] : [byteSlice(shard)]);
         expect(decoded).toEqual(control);
       }),
@@ -71,7 +78,7 @@ describe("a control frame's document", () => {
         methods,
         fc.constantFrom(...fields),
         fc.jsonValue(),
-        ([, document], method, name, value) => {
+        ({ document }, method, name, value) => {
           try {
             readControl({ ...viaJson(document), method, [name]: value } as JsonObject, []);
           } catch (error) {

@@ -1,4 +1,7 @@
-/** For any sequence of frames, a link throws only its own error types and stays within its memory limits. */
+/**
+ * A `StreamLink` reassembles streams from encoded frames ("wires"). For any sequence of frames, it must throw only its own error types
+ * and stay within its memory limits. The generators favour small numbers, so that frames often refer to the same stream and position.
+ */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
@@ -23,6 +26,7 @@ const field = fc.oneof(
   fc.constantFrom(-1, 1e9, 255, null, "x", "0".repeat(16), "initiator"),
   fc.constant([[0, 3]]),
 );
+/** The JSON document of a control frame, with plausible and invalid fields. */
 const document = fc
   .record(
     {
@@ -34,23 +38,27 @@ const document = fc
     { requiredKeys: ["method"] },
   )
   .map((given) => given as unknown as JsonObject);
-const control = fc
-  .tuple(document, smallSeq, fc.nat(3), fc.uint8Array({ maxLength: 60 }))
-  .map(([json, frameSeq, streamId, shard]) => {
+const header = { frameSeq: smallSeq, streamId: fc.nat(3) };
+const controlFrame = fc
+  .record({ json: document, shard: fc.uint8Array({ maxLength: 60 }), ...header })
+  .map(({ json, frameSeq, streamId, shard }) => {
     const message = sync(json, json.method === "fec" ? [byteSlice(shard)] : []);
     return encodeFrame({ ...message, streamId, frameSeq, spaceHash32: 0, modality: 0 });
   });
-const any = fc
-  .tuple(frames, smallSeq, fc.nat(3))
-  .map(([frame, frameSeq, streamId]) => encodeFrame({ ...frame, frameSeq, streamId }));
+const arbitraryFrame = fc
+  .record({ frame: frames, ...header })
+  .map(({ frame, frameSeq, streamId }) => encodeFrame({ ...frame, frameSeq, streamId }));
 /** One valid frame of either of two streams that share an ID. */
-const good = fc.nat(9).map((n) => {
+const validFrame = fc.nat(9).map((index) => {
   const parity = { data: 3, parity: 2 };
   const common = { streamId: 1, spaceHash32: 0, modality: 0, direction: "initiator" } as const;
-  const sender = new StreamSender(chunked(new Uint8Array(50).fill(n & 1), 1, 10), { ...common, parity });
-  return sender.state.frames[n][1];
+  const content = new Uint8Array(50).fill(index % 2);
+  const [frameType, chunkBytes] = [1, 10];
+  const sender = new StreamSender(chunked(content, frameType, chunkBytes), { ...common, parity });
+  const [, wire] = sender.state.frames[index];
+  return wire;
 });
-const arrivals = fc.array(fc.oneof(control, any, good, good), { maxLength: 30 });
+const arrivals = fc.array(fc.oneof(controlFrame, arbitraryFrame, validFrame, validFrame), { maxLength: 30 });
 
 interface Receiving {
   receive(wire: Uint8Array): unknown;
@@ -90,5 +98,6 @@ it("the check detects a link without limits, and one that throws other errors", 
     return findViolation({ receive, streamIds: [], receiver: () => undefined }, wires);
   };
   const samples = fc.sample(arrivals, 300);
-  for (const twin of [unlimited, throwing]) expect(samples.some((wires) => twin(wires) !== undefined)).toBe(true);
+  expect(samples.some((wires) => unlimited(wires) !== undefined)).toBe(true);
+  expect(samples.some((wires) => throwing(wires) !== undefined)).toBe(true);
 });

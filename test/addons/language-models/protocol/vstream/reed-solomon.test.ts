@@ -1,3 +1,4 @@
+/** The erasure code that protects streams: any k of a block's k data shards and its parity shards restore the data. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -47,16 +48,16 @@ describe("parity", () => {
     expect(parityShards(data, 2).map((shard) => [...shard])).toEqual(expected);
   });
 
-  /** Recovers the `lost` shards from as many parity shards, starting at index `from`. */
+  /** Recovers the `lost` shards from as many parity shards, starting at index `firstParity`. */
   function restored(
     data: readonly Uint8Array[],
     parity: readonly Uint8Array[],
     lost: ReadonlySet<number>,
-    from: number,
+    firstParity: number,
   ) {
-    const there = data.map((shard, i) => (lost.has(i) ? undefined : shard));
-    const came = parity.map((shard, j) => [j, shard] as const).slice(from, from + lost.size);
-    return recoverShards(there, new Map(came));
+    const withErasures = data.map((shard, i) => (lost.has(i) ? undefined : shard));
+    const indexedParity = parity.map((shard, j) => [j, shard] as const).slice(firstParity, firstParity + lost.size);
+    return recoverShards(withErasures, new Map(indexedParity));
   }
 
   it("recovers every erasure pattern of a small code up to the number of parity shards", () => {
@@ -64,8 +65,8 @@ describe("parity", () => {
     const parity = parityShards(data, 4);
     for (let mask = 0; mask < 32; mask++) {
       const lost = new Set([0, 1, 2, 3, 4].filter((i) => mask & (1 << i)));
-      for (let from = 0; from + lost.size <= 4; from++)
-        for (const [i, shard] of restored(data, parity, lost, from)) expect(shard).toEqual(data[i]);
+      for (let firstParity = 0; firstParity + lost.size <= 4; firstParity++)
+        for (const [i, shard] of restored(data, parity, lost, firstParity)) expect(shard).toEqual(data[i]);
       if (lost.size > 4) expect(() => restored(data, parity, lost, 0)).toThrow(RangeError);
     }
   });
@@ -73,13 +74,13 @@ describe("parity", () => {
   it("recovers erasures in a large code, but not from a corrupted shard", () => {
     const losses = fc.uniqueArray(fc.nat(199), { minLength: 1, maxLength: 20 });
     fc.assert(
-      fc.property(losses, fc.nat(36), (indices, from) => {
+      fc.property(losses, fc.nat(36), (indices, firstParity) => {
         const data = Array.from({ length: 200 }, (_, i) => Uint8Array.from({ length: 9 }, (_, n) => i * n + (i >>> n)));
         const parity = parityShards(data, 56);
         const lost = new Set(indices);
-        for (const [i, shard] of restored(data, parity, lost, from)) expect(shard).toEqual(data[i]);
-        parity[from][0] ^= 1;
-        const wrong = [...restored(data, parity, lost, from)].some(([i, shard]) => shard[0] !== data[i][0]);
+        for (const [i, shard] of restored(data, parity, lost, firstParity)) expect(shard).toEqual(data[i]);
+        parity[firstParity][0] ^= 1;
+        const wrong = [...restored(data, parity, lost, firstParity)].some(([i, shard]) => shard[0] !== data[i][0]);
         expect(wrong).toBe(true);
       }),
       { numRuns: 20 },

@@ -1,6 +1,6 @@
 /**
- * A `StreamLink` receives interleaved streams from one peer. A "wire" is an encoded frame; `chunked(bytes, frameType, chunkBytes)` splits a
- * stream's content into messages.
+ * A `StreamLink` receives interleaved streams from one peer. A "wire" is an encoded frame, and a Sync frame carries a JSON document.
+ * The fixture has streams 1, 2 and 3, of 300, 0 and 1000 bytes, in chunks of 100 bytes.
  */
 import { expect, it } from "vitest";
 import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -14,11 +14,12 @@ import {
 } from "../../../../../src/addons/language-models/protocol/vstream/stream-multiplexer.ts";
 import { chunked, contentOf } from "./chunked.ts";
 
+const FRAME_TYPE = 1;
 const common = { spaceHash32: 1, modality: 0, direction: "initiator" } as const;
 const content = [300, 0, 1000].map((length, n) => Uint8Array.from({ length }, (_, i) => i * (n + 3)));
 const senders = () =>
-  content.map((bytes, n) => new StreamSender(chunked(bytes, 1, 100), { ...common, streamId: n + 1 }));
-const syncFrame = (document: Parameters<typeof sync>[0], streamId: number, frameSeq: bigint) =>
+  content.map((bytes, n) => new StreamSender(chunked(bytes, FRAME_TYPE, 100), { ...common, streamId: n + 1 }));
+const syncFrame = (document: Parameters<typeof sync>[0], { streamId, frameSeq }) =>
   encodeFrame({ ...common, ...sync(document), streamId, frameSeq });
 
 it("interleaved streams are demultiplexed, also across a snapshot", () => {
@@ -39,8 +40,13 @@ it("interleaved streams are demultiplexed, also across a snapshot", () => {
 
 it("non-stream messages and feedback are passed to the caller", () => {
   const link = new StreamLink();
-  expect(link.receive(syncFrame({ method: "ping" }, 9, 0n))).toMatchObject({ kind: "message", frame: { streamId: 9 } });
-  expect(link.receive(syncFrame({ method: "nack", missing: [[1, 2]] }, 9, FEEDBACK_BASE))).toEqual({
+  expect(link.receive(syncFrame({ method: "ping" }, { streamId: 9, frameSeq: 0n }))).toMatchObject({
+    kind: "message",
+    frame: { streamId: 9 },
+  });
+  expect(
+    link.receive(syncFrame({ method: "nack", missing: [[1, 2]] }, { streamId: 9, frameSeq: FEEDBACK_BASE })),
+  ).toEqual({
     kind: "feedback",
     streamId: 9,
     control: { kind: "nack", missing: [[1, 2]] },
@@ -48,7 +54,7 @@ it("non-stream messages and feedback are passed to the caller", () => {
   expect(link.streamIds).toEqual([]);
 });
 
-it("a link enforces its limits on streams and bytes", () => {
+it("a link enforces its limit on open streams", () => {
   const [one, two, three] = senders();
   const narrow = new StreamLink({ ...LINK_LIMITS, streamsMax: 2 });
   narrow.receive(one.next()!);
@@ -56,6 +62,9 @@ it("a link enforces its limits on streams and bytes", () => {
   expect(narrow.receive(three.next()!)).toMatchObject({ outcome: "refused" });
   narrow.close(1);
   expect(narrow.receive(three.next()!)).toMatchObject({ outcome: "accepted" });
+});
+
+it("a link enforces its limit on buffered bytes", () => {
   const small = new StreamLink({ ...LINK_LIMITS, bytesMax: 500 });
   const outcomes: string[] = [];
   for (const sender of senders())
@@ -74,7 +83,7 @@ it("a link enforces its limits on streams and bytes", () => {
 });
 
 it("parity frames are released once the stream is complete, even if they were used for recovery", () => {
-  const sender = new StreamSender(chunked(content[0], 1, 50), {
+  const sender = new StreamSender(chunked(content[0], FRAME_TYPE, 50), {
     ...common,
     streamId: 1,
     parity: { data: 4, parity: 2 },

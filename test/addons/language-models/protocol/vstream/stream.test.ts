@@ -35,10 +35,13 @@ function drain(sender: StreamSender): Uint8Array[] {
   return wires;
 }
 
-const sent = (more: Partial<StreamOptions> = {}, content = bytes) =>
-  drain(new StreamSender(chunked(content, 1, 100), { ...options, ...more }));
+/** Splits content into messages of 100 bytes, in frames of type 1. */
+const messagesOf = (content: Uint8Array) => chunked(content, 1, 100);
+const encodeStream = (more: Partial<StreamOptions> = {}, content = bytes) =>
+  drain(new StreamSender(messagesOf(content), { ...options, ...more }));
 
-function take(receiver: StreamReceiver, wires: readonly Uint8Array[], opener?: Opener) {
+/** Passes frames to a receiver, and returns the outcome of each. `opener` decrypts them. */
+function feed(receiver: StreamReceiver, wires: readonly Uint8Array[], opener?: Opener) {
   return wires.map((wire) => receiver.receive(wire, decodeFrame(wire, opener === undefined ? {} : { opener })));
 }
 
@@ -47,14 +50,14 @@ const arrivals = (count: number) => fc.array(fc.nat(count - 1), { maxLength: 3 *
 
 describe("a stream", () => {
   it("is HEAD, data and TAIL", () => {
-    const wires = sent();
+    const wires = encodeStream();
     expect(wires).toHaveLength(12);
     const frames = wires.map((wire) => decodeFrame(wire));
     expect(frames.map(({ frameSeq }) => Number(frameSeq))).toEqual(wires.map((_, i) => i));
     // Flag 4 is "strong tail": the TAIL carries a hash of the content.
     expect(frames.map(({ header }) => header.flags)).toEqual([4, ...new Array(10).fill(0), 4]);
     const receiver = new StreamReceiver();
-    take(receiver, wires);
+    feed(receiver, wires);
     expect(receiver.report()).toMatchObject({ state: "complete", missing: [], held: 12 });
     expect(contentOf(receiver)).toEqual(bytes);
     expect(receiver.feedback()).toEqual({ method: "ack" });
@@ -62,35 +65,32 @@ describe("a stream", () => {
 
   it("may be empty, or consist of tensor messages", () => {
     const receiver = new StreamReceiver();
-    take(receiver, drain(new StreamSender([], options)));
+    feed(receiver, drain(new StreamSender([], options)));
     expect(contentOf(receiver)).toHaveLength(0);
     const states = new StreamReceiver();
-    take(states, drain(new StreamSender([think(f16Slice([1])), think(f16Slice([2, 3]))], options)));
+    feed(states, drain(new StreamSender([think(f16Slice([1])), think(f16Slice([2, 3]))], options)));
     expect(states.frames().map(({ slices }) => slices[0].shape)).toEqual([[1], [2]]);
   });
 
   it("is reassembled in any order and reports exactly the missing frames, also across a snapshot", () => {
-    const wires = sent();
+    const wires = encodeStream();
     fc.assert(
-      fc.property(arrivals(wires.length), fc.nat(40), (order, pause) => {
+      fc.property(arrivals(wires.length), fc.nat(40), (order, snapshotAt) => {
         let receiver = new StreamReceiver();
-        take(
-          receiver,
-          order.slice(0, pause).map((i) => wires[i]),
-        );
+        const arriving = order.map((i) => wires[i]);
+        feed(receiver, arriving.slice(0, snapshotAt));
         receiver = new StreamReceiver(RECEIVER_LIMITS, {}, structuredClone(receiver.state));
-        take(
-          receiver,
-          order.slice(pause).map((i) => wires[i]),
-        );
-        const came = new Set(order);
-        const isEndKnown = came.has(0) || came.has(11);
-        const end = isEndKnown ? 12 : Math.max(-1, ...came) + 1;
-        const missing = wires.map((_, i) => i).filter((i) => i < end && !came.has(i));
+        feed(receiver, arriving.slice(snapshotAt));
+        const arrived = new Set(order);
+        // HEAD and TAIL both state the length. Without them, only gaps below the highest frame are known.
+        const isEndKnown = arrived.has(0) || arrived.has(11);
+        const end = isEndKnown ? 12 : Math.max(-1, ...arrived) + 1;
+        const missing = wires.map((_, i) => i).filter((i) => i < end && !arrived.has(i));
         const report = receiver.report();
-        expect(report.missing.flatMap(([a, b]) => Array.from({ length: b - a + 1 }, (_, i) => a + i))).toEqual(missing);
-        expect(report).toMatchObject({ held: came.size, duplicates: order.length - came.size });
-        if (came.size === 12) expect(contentOf(receiver)).toEqual(bytes);
+        const expandRange = ([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
+        expect(report.missing.flatMap(expandRange)).toEqual(missing);
+        expect(report).toMatchObject({ held: arrived.size, duplicates: order.length - arrived.size });
+        if (arrived.size === 12) expect(contentOf(receiver)).toEqual(bytes);
         else expect(() => contentOf(receiver)).toThrow(/missing/);
       }),
     );
@@ -100,9 +100,9 @@ describe("a stream", () => {
     const seq = fc.uniqueArray(fc.nat(11), { maxLength: 12 });
     fc.assert(
       fc.property(seq, fc.boolean(), (lost, isRestored) => {
-        let sender = new StreamSender(chunked(bytes, 1, 100), options);
+        let sender = new StreamSender(messagesOf(bytes), options);
         const receiver = new StreamReceiver();
-        take(
+        feed(
           receiver,
           drain(sender).filter((_, i) => !lost.includes(i)),
         );
@@ -113,7 +113,7 @@ describe("a stream", () => {
           sender.onFeedback(readControl(answer, [])!);
           const again = drain(sender);
           expect(again.length).toBeGreaterThan(0);
-          expect(take(receiver, again)).not.toContain("duplicate");
+          expect(feed(receiver, again)).not.toContain("duplicate");
         }
         expect(contentOf(receiver)).toEqual(bytes);
         sender.onFeedback({ kind: "ack" });
@@ -125,7 +125,7 @@ describe("a stream", () => {
   });
 
   it("may be encrypted and compressed, and retransmits identical bytes", () => {
-    const sender = new StreamSender(chunked(bytes, 1, 100), {
+    const sender = new StreamSender(messagesOf(bytes), {
       ...options,
       zstd: "always",
       sealer: new Sealer(session),
@@ -136,7 +136,7 @@ describe("a stream", () => {
     const receiver = new StreamReceiver();
     const sealer = new Sealer(session);
     const heartbeat = (n: bigint) => encodeFrame({ ...options, ...heart(), frameSeq: (2n << 62n) + n }, { sealer });
-    const outcomes = take(receiver, [heartbeat(0n), ...wires, heartbeat(1n)], new Opener(session));
+    const outcomes = feed(receiver, [heartbeat(0n), ...wires, heartbeat(1n)], new Opener(session));
     expect(contentOf(receiver)).toEqual(bytes);
     expect(outcomes).toEqual(["ignored", ...wires.map(() => "accepted"), "ignored"]);
   });
@@ -144,9 +144,9 @@ describe("a stream", () => {
   it("is corrupt if its content does not match the announced hash", () => {
     const other = bytes.slice();
     other[500] ^= 1;
-    const [mine, foreign] = [sent(), sent({}, other)];
+    const [mine, foreign] = [encodeStream(), encodeStream({}, other)];
     const receiver = new StreamReceiver();
-    take(
+    feed(
       receiver,
       mine.map((wire, i) => (i === 6 ? foreign[6] : wire)),
     );
@@ -161,11 +161,11 @@ describe("a stream", () => {
     ["HEAD's MD5", 0, { md5: "0123456789abcdef0123456789abcdef" }],
     ["TAIL's xxh3-64", 11, { xxh3_64: "0123456789abcdef" }],
   ])("is corrupt if only %s is wrong", (_, seq, fields) => {
-    const wires = sent();
+    const wires = encodeStream();
     const { header, slices, ...frame } = decodeFrame(wires[seq]);
     const receiver = new StreamReceiver();
     const changed = encodeFrame({ ...frame, ...sync({ ...readJson(slices[0]), ...fields }) });
-    take(
+    feed(
       receiver,
       wires.map((wire, i) => (i === seq ? changed : wire)),
     );
@@ -174,7 +174,7 @@ describe("a stream", () => {
 });
 
 describe("a receiver", () => {
-  const faultOf = (work: () => unknown) => {
+  const errorCodeOf = (work: () => unknown) => {
     try {
       work();
       return undefined;
@@ -182,20 +182,16 @@ describe("a receiver", () => {
       return (error as StreamError).fault;
     }
   };
-  const head = (fields: object, frameSeq = 0n) =>
-    encodeFrame({
-      ...options,
-      ...sync({
-        ...headDocument({ totalBytes: 1, frames: 3, xxh3: "0".repeat(16), direction: "initiator" }),
-        ...fields,
-      }),
-      frameSeq,
-    });
-  const tail = (fields: object, frameSeq: bigint, strongTail = false) =>
-    encodeFrame({ ...options, ...sync({ method: "tail", frames: 3, ...fields }), frameSeq, strongTail });
-  const dataFrame = (frameSeq: bigint, value = 0) => encodeFrame({ ...options, ...think(f16Slice([value])), frameSeq });
-
-  const parityFrame = (first: number) =>
+  /** By default, HEAD announces three data frames, so TAIL belongs at sequence number 4. */
+  const head = ({ seq = 0n, ...fields } = {}) => {
+    const valid = headDocument({ totalBytes: 1, frames: 3, xxh3: "0".repeat(16), direction: "initiator" });
+    return encodeFrame({ ...options, ...sync({ ...valid, ...fields }), frameSeq: seq });
+  };
+  const tail = ({ seq = 4n, frames = 3, strongTail = false } = {}) =>
+    encodeFrame({ ...options, ...sync({ method: "tail", frames }), frameSeq: seq, strongTail });
+  const dataFrame = ({ seq, value = 0 }) => encodeFrame({ ...options, ...think(f16Slice([value])), frameSeq: seq });
+  /** Parity for three frames, from sequence number `first`. */
+  const parityFrame = ({ first }) =>
     encodeFrame({
       ...options,
       ...sync(parityDocument({ first, count: 3, index: 0 }), [byteSlice(new Uint8Array(60))]),
@@ -204,43 +200,47 @@ describe("a receiver", () => {
 
   it.each([
     // Each row: description, frames, and the error that the last frame causes.
-    ["HEAD with a non-zero sequence number", [head({}, 1n)], "bad-control"],
-    ["data in the place of HEAD", [dataFrame(0n)], "bad-control"],
+    ["HEAD with a non-zero sequence number", [head({ seq: 1n })], "bad-control"],
+    ["data in the place of HEAD", [dataFrame({ seq: 0n })], "bad-control"],
     ["HEAD without a hash", [head({ xxh3_64: "12" })], "bad-control"],
     ["HEAD without a direction", [head({ direction: "up" })], "bad-control"],
     ["HEAD with a negative length", [head({ total_len: -1 })], "bad-control"],
     ["HEAD with too many bytes", [head({ total_len: 1e9 })], "too-long"],
     ["HEAD with too many frames", [head({ frames: 1e9 })], "too-long"],
-    ["HEAD with fewer frames than were received", [dataFrame(9n), head({})], "conflict"],
-    ["two HEADs", [head({}), head({ total_len: 2 })], "conflict"],
-    ["HEAD and TAIL of different lengths", [head({}), tail({ frames: 2 }, 3n)], "conflict"],
-    ["TAIL with the wrong sequence number", [tail({}, 3n)], "bad-control"],
-    ["a strong TAIL without a hash", [tail({}, 4n, true)], "bad-control"],
-    ["data after the TAIL", [tail({}, 4n), dataFrame(5n)], "beyond-end"],
-    ["data with a huge sequence number", [dataFrame((1n << 62n) - 1n)], "too-long"],
-    ["different data with the same sequence number", [dataFrame(1n), dataFrame(1n, 2)], "conflict"],
-    ["a data frame in the parity sequence space", [dataFrame(1n << 62n)], "bad-control"],
-    ["parity for huge sequence numbers", [parityFrame(1e15)], "too-long"],
-    ["parity for frames after the TAIL", [tail({}, 4n), parityFrame(3)], "beyond-end"],
-    ["a good parity frame", [tail({}, 4n), parityFrame(2)], undefined],
+    ["HEAD with fewer frames than were received", [dataFrame({ seq: 9n }), head()], "conflict"],
+    ["two HEADs", [head(), head({ total_len: 2 })], "conflict"],
+    ["HEAD and TAIL of different lengths", [head(), tail({ frames: 2, seq: 3n })], "conflict"],
+    ["TAIL with the wrong sequence number", [tail({ seq: 3n })], "bad-control"],
+    ["a strong TAIL without a hash", [tail({ strongTail: true })], "bad-control"],
+    ["data after the TAIL", [tail(), dataFrame({ seq: 5n })], "beyond-end"],
+    ["data with a huge sequence number", [dataFrame({ seq: (1n << 62n) - 1n })], "too-long"],
+    [
+      "different data with the same sequence number",
+      [dataFrame({ seq: 1n }), dataFrame({ seq: 1n, value: 2 })],
+      "conflict",
+    ],
+    ["a data frame in the parity sequence space", [dataFrame({ seq: 1n << 62n })], "bad-control"],
+    ["parity for huge sequence numbers", [parityFrame({ first: 1e15 })], "too-long"],
+    ["parity for frames after the TAIL", [tail(), parityFrame({ first: 3 })], "beyond-end"],
+    ["a good parity frame", [tail(), parityFrame({ first: 2 })], undefined],
     ["a good HEAD", [head({ unknown: 1 })], undefined],
   ] as const)("validates %s", (_, wires, fault) => {
     const receiver = new StreamReceiver();
-    take(receiver, wires.slice(0, -1));
+    feed(receiver, wires.slice(0, -1));
     const before = JSON.stringify(receiver.report());
-    expect(faultOf(() => take(receiver, wires.slice(-1)))).toBe(fault);
+    expect(errorCodeOf(() => feed(receiver, wires.slice(-1)))).toBe(fault);
     if (fault !== undefined) expect(JSON.stringify(receiver.report())).toBe(before);
   });
 
   it("refuses frames beyond its byte limit", () => {
-    const wires = sent();
+    const wires = encodeStream();
     const bytesMax = 800;
     const receiver = new StreamReceiver({ bytesMax, framesMax: 100 });
     const data = wires.slice(1);
-    expect(take(receiver, data)).toContain("refused");
+    expect(feed(receiver, data)).toContain("refused");
     expect(receiver.report().heldBytes).toBeLessThanOrEqual(bytesMax);
     const roomy = new StreamReceiver();
-    take(roomy, data);
+    feed(roomy, data);
     expect(roomy.report().heldBytes).toBeGreaterThan(bytesMax);
   });
 });
@@ -249,45 +249,45 @@ describe("parity", () => {
   const parity = { data: 4, parity: 2 };
 
   it("recovers as many lost frames per block as there are parity frames, without feedback", () => {
-    const wires = sent({ parity });
+    const wires = encodeStream({ parity });
     // Three blocks, each of four stream frames followed by two parity frames.
     expect(wires).toHaveLength(12 + 6);
     fc.assert(
       fc.property(fc.uniqueArray(fc.nat(17), { maxLength: 8 }), fc.boolean(), (lost, isForwards) => {
         const receiver = new StreamReceiver();
-        const came = wires.filter((_, i) => !lost.includes(i));
-        take(receiver, isForwards ? came : came.toReversed());
+        const arrived = wires.filter((_, i) => !lost.includes(i));
+        feed(receiver, isForwards ? arrived : arrived.toReversed());
         const lossesOf = (block: number) => lost.filter((i) => Math.floor(i / 6) === block).length;
         const dataLost = lost.filter((i) => i % 6 < 4);
-        const isWhole = [0, 1, 2].every((block) => lossesOf(block) <= 2);
-        if (isWhole) {
+        const isRecoverable = [0, 1, 2].every((block) => lossesOf(block) <= 2);
+        if (isRecoverable) {
           expect(contentOf(receiver)).toEqual(bytes);
           // In reverse order, parity arrives first and recovers frames that were only late.
           if (isForwards) expect(receiver.report().recovered).toBe(dataLost.length);
         }
-        const beyond = dataLost.filter((i) => lossesOf(Math.floor(i / 6)) > 2);
-        expect(receiver.report().state === "complete").toBe(beyond.length === 0);
+        const unrecoverable = dataLost.filter((i) => lossesOf(Math.floor(i / 6)) > 2);
+        expect(receiver.report().state === "complete").toBe(unrecoverable.length === 0);
       }),
     );
   });
 
   it("covers encrypted frames, and survives a snapshot", () => {
-    const wires = sent({ parity, sealer: new Sealer(session) });
+    const wires = encodeStream({ parity, sealer: new Sealer(session) });
     const opener = new Opener(session);
     const receiver = new StreamReceiver(RECEIVER_LIMITS, { opener });
-    take(receiver, wires.slice(2, 5), opener);
+    feed(receiver, wires.slice(2, 5), opener);
     const after = new StreamReceiver(RECEIVER_LIMITS, { opener }, structuredClone(receiver.state));
     expect(after.report()).toEqual(receiver.report());
-    take(after, wires.slice(5), opener);
+    feed(after, wires.slice(5), opener);
     expect(contentOf(after)).toEqual(bytes);
   });
 
   it("from another stream recovers nothing and corrupts nothing", () => {
-    const [mine, foreign] = [sent({ parity }), sent({ parity }, bytes.toReversed())];
+    const [mine, foreign] = [encodeStream({ parity }), encodeStream({ parity }, bytes.toReversed())];
     const receiver = new StreamReceiver();
-    take(receiver, [...mine.slice(0, 3), ...foreign.slice(4, 6)]);
+    feed(receiver, [...mine.slice(0, 3), ...foreign.slice(4, 6)]);
     expect(receiver.report()).toMatchObject({ recovered: 0, held: 3 });
-    take(receiver, mine.slice(3));
+    feed(receiver, mine.slice(3));
     expect(contentOf(receiver)).toEqual(bytes);
   });
 });

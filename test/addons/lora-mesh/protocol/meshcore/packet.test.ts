@@ -1,3 +1,4 @@
+/** MeshCore's packet format: a header byte, the path's length, the path (one byte per repeater), and the payload. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -52,9 +53,12 @@ describe("a packet", () => {
         for (const read of [decodeReading, decodeAck, decodePathReturn]) read(packet);
       }),
     );
-    expect([[], [9], [9, 1], [0xc9, 0], [9, 0x41]].map((bytes) => decodePacket(Uint8Array.from(bytes)))).toEqual(
-      Array(5).fill(undefined),
-    );
+    const truncated = [[], [9], [9, 1]];
+    const unsupported = [
+      [0xc9, 0],
+      [9, 0x41],
+    ];
+    for (const bytes of [...truncated, ...unsupported]) expect(decodePacket(Uint8Array.from(bytes))).toBeUndefined();
     expect(() =>
       encodePacket({ route: "flood", type: 1, path: Array(64).fill(1), payload: new Uint8Array(0) }),
     ).toThrow(RangeError);
@@ -63,25 +67,27 @@ describe("a packet", () => {
 
 describe("payloads", () => {
   const reading = { from: 77, timeS: 1_767_225_600, value: 21.5, attempt: 2 };
+  const [TO_NODE, TO_CHANNEL] = [255, undefined];
 
   it("have the length of their encrypted form", () => {
-    // A header of 4 bytes (to a node, here 255) or 3 bytes (to the channel), then cipher blocks of 16 bytes.
-    expect(encodeReading(reading, 255)).toHaveLength(4 + 16);
-    expect(encodeReading(reading, undefined)).toHaveLength(3 + 16);
-    expect(encodePathReturn({ path: [1, 2], extra: { ack: 5 } }, 9)).toHaveLength(4 + 16);
-    expect(encodePathReturn({ path: Array(11).fill(1), extra: { ack: 5 } }, 9)).toHaveLength(4 + 32);
-    expect(encodeText(77, 1, 30)).toHaveLength(3 + 48);
+    // A header of 4 bytes (to a node) or 3 bytes (to the channel), then cipher blocks of 16 bytes.
+    expect(encodeReading(reading, TO_NODE)).toHaveLength(4 + 16);
+    expect(encodeReading(reading, TO_CHANNEL)).toHaveLength(3 + 16);
+    expect(encodePathReturn({ path: [1, 2], extra: { ack: 5 } }, TO_NODE)).toHaveLength(4 + 16);
+    expect(encodePathReturn({ path: Array(11).fill(1), extra: { ack: 5 } }, TO_NODE)).toHaveLength(4 + 32);
+    const [from, serial, textBytes] = [77, 1, 30];
+    expect(encodeText(from, serial, textBytes)).toHaveLength(3 + 48);
     // Key, time and signature take 100 bytes; the rest is limited to 32.
-    expect(encodeAdvert(77, "a name that is longer than fits", 1)).toHaveLength(100 + 32);
+    expect(encodeAdvert(from, "a name that is longer than fits", serial)).toHaveLength(100 + 32);
   });
 
   it("round-trip", () => {
-    expect(decodeReading(roundTrip(TYPE.text, encodeReading(reading, 255)))).toEqual(reading);
-    expect(decodeReading(roundTrip(TYPE.groupData, encodeReading(reading, undefined)))).toEqual(reading);
+    expect(decodeReading(roundTrip(TYPE.text, encodeReading(reading, TO_NODE)))).toEqual(reading);
+    expect(decodeReading(roundTrip(TYPE.groupData, encodeReading(reading, TO_CHANNEL)))).toEqual(reading);
     expect(decodeAck(roundTrip(TYPE.ack, encodeAck(4_000_000_000)))).toBe(4_000_000_000);
     for (const extra of [{ ack: 0 }, { from: 77 }]) {
       const pathReturn = { path: [3, 200], extra };
-      expect(decodePathReturn(roundTrip(TYPE.path, encodePathReturn(pathReturn, 9)))).toEqual(pathReturn);
+      expect(decodePathReturn(roundTrip(TYPE.path, encodePathReturn(pathReturn, TO_NODE)))).toEqual(pathReturn);
     }
   });
 });

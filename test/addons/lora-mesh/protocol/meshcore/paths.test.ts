@@ -1,6 +1,7 @@
 /**
  * MeshCore routing: the first message is flooded, the receiver returns the path that it took, and later messages are sent along that path
- * ("direct"). Readings travel in packets of type "text".
+ * ("direct"). Readings travel in packets of type "text". `sample(node, value)` takes a reading, `settle()` runs until the network is idle,
+ * and `carries` decides which frames a link delivers.
  */
 import { describe, expect, it } from "vitest";
 import { meshcore } from "../../../../../src/addons/lora-mesh/protocol/meshcore/meshcore.ts";
@@ -12,7 +13,7 @@ const GATEWAY = 4;
 const context = { encoder: undefined, epochMs: 0, audience: "sink", gateways: 1 } as const;
 const names = (...nodes: number[]) => nodes.map((node) => `node-${node}`);
 
-/** A line of five nodes with the gateway at its end, and a sixth beside the first. */
+/** The line 5 – 0 – 1 – 2 – 3 – 4, with repeaters 1 to 3 and the gateway at its end. */
 function networkOf(settings: object = {}): FakeNetwork {
   const given = defaultsOf(meshcore.parameters, {
     advert: "off",
@@ -58,12 +59,12 @@ describe("a reading for the gateway", () => {
       "4: direct ack",
     ]);
     const deliveries = network.hosts.flatMap((host, node) =>
-      host.deliveries.map(({ value, hops }) => [node, value, hops]),
+      host.deliveries.map(({ value, hops }) => ({ node, value, hops })),
     );
     // A direct packet arrives with its path used up, so it reports 0 hops.
     expect(deliveries).toEqual([
-      [GATEWAY, 20, 4],
-      [GATEWAY, 30, 0],
+      { node: GATEWAY, value: 20, hops: 4 },
+      { node: GATEWAY, value: 30, hops: 0 },
     ]);
   });
 
@@ -74,7 +75,8 @@ describe("a reading for the gateway", () => {
     expect(network.hosts[GATEWAY].deliveries).toEqual([]);
     // Four failed attempts, each a flood because no path is known.
     expect(takeSentFrames(network).filter((one) => one !== "0: flood text")).toEqual(Array(4).fill("1: flood text"));
-    expect([network.hosts[0].count("repeated"), network.hosts[0].count("given-up")]).toEqual([3, 1]);
+    expect(network.hosts[0].count("repeated")).toBe(3);
+    expect(network.hosts[0].count("given-up")).toBe(1);
   });
 
   it("is flooded again if its path breaks, and is delivered once", () => {
@@ -104,13 +106,14 @@ it("delivers a reading sent to a channel to every node", () => {
   const network = networkOf({ to: "channel" });
   network.sample(0, 20);
   network.settle();
-  expect(network.hosts.map((host) => host.deliveries.map(({ hops }) => hops))).toEqual([[], [1], [2], [3], [4], [1]]);
+  const hopsByNode = network.hosts.map((host) => host.deliveries.map(({ hops }) => hops));
+  expect(hopsByNode).toEqual([[], [1], [2], [3], [4], [1]]);
 });
 
 describe("a direct message", () => {
   const HOUR_US = 3_600_000_000;
   /** Runs until node 0 has sent one more message and the exchange has ended. */
-  const write = (network: FakeNetwork) => {
+  const sendMessage = (network: FakeNetwork) => {
     const written = network.hosts[0].count("message-sent") + 1;
     while (network.hosts[0].count("message-sent") < written) network.pass(1_000_000);
     network.pass(HOUR_US / 60);
@@ -119,8 +122,8 @@ describe("a direct message", () => {
 
   it("is flooded once, then follows the returned path", () => {
     const network = networkOf({ messages: { to: "node-3", from: ["node-0"], every: HOUR_US } });
-    expect(write(network)).toContain("1: flood text");
-    const later = write(network);
+    expect(sendMessage(network)).toContain("1: flood text");
+    const later = sendMessage(network);
     expect(later).toEqual([
       "0: direct text",
       ...[1, 2].flatMap((node) => [`${node}: direct ack`, `${node}: direct text`]),
@@ -134,7 +137,7 @@ describe("a direct message", () => {
   it("is retransmitted three times without an acknowledgement", () => {
     const network = networkOf({ messages: { to: "node-3", from: ["node-0"], every: HOUR_US } });
     network.carries = (from) => from !== 3;
-    write(network);
+    sendMessage(network);
     expect(network.hosts[0].count("message-repeated")).toBe(3);
     expect(network.hosts[3].count("message-arrived")).toBe(1);
     expect(network.hosts[0].count("message-acknowledged")).toBe(0);

@@ -9,7 +9,7 @@ import { messages } from "../../wording.ts";
 
 const HOUR_US = 3_600_000_000;
 const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
-const quiet = { nodeInfo: "off", position: "off", deviceMetrics: "off", text: "off" };
+const NO_BACKGROUND = { nodeInfo: "off", position: "off", deviceMetrics: "off", text: "off" };
 
 function nodeOf(host: FakeHost, settings: object = {}): ProtocolNode {
   const node = meshtastic.build(defaultsOf(meshtastic.parameters, settings), context).create(host);
@@ -18,7 +18,7 @@ function nodeOf(host: FakeHost, settings: object = {}): ProtocolNode {
 }
 
 /** Runs a node with an ideal radio and a reading of 20 every ten minutes. Returns the port of each packet sent. */
-function portsSent(host: FakeHost, node: ProtocolNode, hours: number): readonly number[] {
+function portsSent(host: FakeHost, node: ProtocolNode, { hours }: { hours: number }): readonly number[] {
   const before = host.sent.length;
   let confirmed = before;
   for (let ordinal = 0; ordinal < hours * 60; ordinal++) {
@@ -32,12 +32,12 @@ function portsSent(host: FakeHost, node: ProtocolNode, hours: number): readonly 
   return host.sent.slice(before).map(({ frame }) => decodePacket(frame)!.port);
 }
 
-const count = (of: readonly number[], port: number) => of.filter((one) => one === port).length;
+const count = (ports: readonly number[], port: number) => ports.filter((one) => one === port).length;
 
 describe("a node with constant readings", () => {
   it("broadcasts periodically at the firmware's default intervals", () => {
     const host = new FakeHost();
-    const sent = portsSent(host, nodeOf(host), 24);
+    const sent = portsSent(host, nodeOf(host), { hours: 24 });
     // In 24 h: node info every 3 h, and the position every hour.
     expect(count(sent, PORT.nodeInfo)).toBe(8);
     expect(count(sent, PORT.position)).toBe(24);
@@ -48,59 +48,57 @@ describe("a node with constant readings", () => {
   });
 
   it("sends every reading if the report interval equals the sampling period, except on the public channel", () => {
-    const settings = { background: quiet, report: { kind: "clock", interval: HOUR_US / 6 } };
-    const published = (publicChannel: boolean) => {
+    const settings = { background: NO_BACKGROUND, report: { kind: "clock", interval: HOUR_US / 6 } };
+    const published = ({ publicChannel }) => {
       const host = new FakeHost();
-      portsSent(host, nodeOf(host, { ...settings, publicChannel }), 24);
+      portsSent(host, nodeOf(host, { ...settings, publicChannel }), { hours: 24 });
       return host.publications.length;
     };
-    expect(published(false)).toBeGreaterThanOrEqual(24 * 6 - 1);
+    expect(published({ publicChannel: false })).toBeGreaterThanOrEqual(24 * 6 - 1);
     // Every half hour.
-    expect(Math.abs(published(true) - 48)).toBeLessThanOrEqual(1);
+    expect(Math.abs(published({ publicChannel: true }) - 48)).toBeLessThanOrEqual(1);
   });
 
   it("warns of intervals below the minimum of the public channel", () => {
     const settings = {
-      background: { ...quiet, position: HOUR_US / 2 },
+      background: { ...NO_BACKGROUND, position: HOUR_US / 2 },
       report: { kind: "clock", interval: HOUR_US / 4 },
     };
-    const warningsFor = (publicChannel: boolean) =>
+    const warningsFor = ({ publicChannel }) =>
       meshtastic.warnings!(defaultsOf(meshtastic.parameters, { ...settings, publicChannel }), context).join();
     const routers = { ...settings, roles: { router: ["roof"] } };
     expect(meshtastic.warnings!(defaultsOf(meshtastic.parameters, routers), context).join()).toContain(
       "and a router send a reading every 12 h, not every 15 min, its position every 12 h, not every 30 min",
     );
-    expect(warningsFor(true)).toContain(
+    expect(warningsFor({ publicChannel: true })).toContain(
       "a reading every 30 min, not every 15 min, its position every 60 min, not every 30 min",
     );
-    expect(warningsFor(false)).toBe("");
+    expect(warningsFor({ publicChannel: false })).toBe("");
     expect(meshtastic.warnings!(defaultsOf(meshtastic.parameters, {}), context)).toEqual([]);
   });
 
   it("uses the default intervals of its role, and keeps configured ones on a private channel", () => {
-    const sentIn = (role: string, settings: object = {}) => {
+    const sentIn48Hours = (role: string, settings: object = {}) => {
       const host = new FakeHost();
       const node = nodeOf(host, { roles: { [role]: [host.name] }, ...settings });
-      const sent = portsSent(host, node, 48);
+      const sent = portsSent(host, node, { hours: 48 });
       const readings = host.publications.length;
       return { readings, metrics: count(sent, PORT.telemetry) - readings, positions: count(sent, PORT.position) };
     };
-    /** One more or less. */
-    const near = (each: number) => expect.closeTo(each, -0.5);
-    const all = (readings: number, metrics: number, positions: number) => ({
-      readings: near(readings),
-      metrics: near(metrics),
-      positions: near(positions),
-    });
-    // Counts in 48 h: readings, device metrics, positions.
-    expect(sentIn("sensor")).toEqual(all(96, 48, 48));
+    const plusMinusOne = (counts: { readings: number; metrics: number; positions: number }) =>
+      Object.fromEntries(Object.entries(counts).map(([name, expected]) => [name, expect.closeTo(expected, -0.5)]));
+    expect(sentIn48Hours("sensor")).toEqual(plusMinusOne({ readings: 96, metrics: 48, positions: 48 }));
     // The sensor reads every ten minutes only.
-    expect(sentIn("sensor", { publicChannel: false })).toEqual(all(288, 48, 48));
-    expect(sentIn("router")).toEqual(all(4, 4, 4));
-    expect(sentIn("routerLate")).toEqual(all(4, 2, 4));
+    expect(sentIn48Hours("sensor", { publicChannel: false })).toEqual(
+      plusMinusOne({ readings: 288, metrics: 48, positions: 48 }),
+    );
+    expect(sentIn48Hours("router")).toEqual(plusMinusOne({ readings: 4, metrics: 4, positions: 4 }));
+    expect(sentIn48Hours("routerLate")).toEqual(plusMinusOne({ readings: 4, metrics: 2, positions: 4 }));
     const hourly = { report: { kind: "clock", interval: HOUR_US } };
-    expect(sentIn("router", hourly)).toEqual(all(4, 4, 4));
-    expect(sentIn("router", { ...hourly, publicChannel: false })).toEqual(all(48, 4, 4));
+    expect(sentIn48Hours("router", hourly)).toEqual(plusMinusOne({ readings: 4, metrics: 4, positions: 4 }));
+    expect(sentIn48Hours("router", { ...hourly, publicChannel: false })).toEqual(
+      plusMinusOne({ readings: 48, metrics: 4, positions: 4 }),
+    );
   });
 
   it("warns that intervals are stretched in a large mesh", () => {
@@ -115,40 +113,45 @@ describe("a node with constant readings", () => {
 
   it("sends one reading, node info and position with send-on-delta and one-off broadcasts", () => {
     const host = new FakeHost();
-    const background = { ...quiet, nodeInfo: "once", position: "once" };
-    const sent = portsSent(host, nodeOf(host, { background, report: { kind: "change", delta: 1 } }), 24);
+    const background = { ...NO_BACKGROUND, nodeInfo: "once", position: "once" };
+    const sent = portsSent(host, nodeOf(host, { background, report: { kind: "change", delta: 1 } }), { hours: 24 });
     expect(sent.toSorted((a, b) => a - b)).toEqual([PORT.position, PORT.nodeInfo, PORT.telemetry]);
   });
 
   it("stretches its intervals in a large mesh, and defers broadcasts at high channel utilisation", () => {
     const host = new FakeHost();
-    const node = nodeOf(host, { background: { ...quiet, position: HOUR_US }, nodeDatabase: 250 });
+    const node = nodeOf(host, { background: { ...NO_BACKGROUND, position: HOUR_US }, nodeDatabase: 250 });
     const rest = { id: 1, hopLimit: 0, hopStart: 3, port: PORT.position, payload: new Uint8Array(0) };
     for (let from = 1; from <= 199; from++) node.onFrame(encodePacket({ ...rest, from }), 1);
     // 1 + 160 · 0.08192 times an hour (Default.h), while the others are online: two hours.
-    expect(count(portsSent(host, node, 2), PORT.position)).toBe(0);
+    expect(count(portsSent(host, node, { hours: 2 }), PORT.position)).toBe(0);
     // Broadcasts are deferred at a channel utilisation of 25 % or more.
     host.channelUse = 0.3;
-    expect(count(portsSent(host, node, 20), PORT.position)).toBe(0);
+    expect(count(portsSent(host, node, { hours: 20 }), PORT.position)).toBe(0);
     expect(host.count("put-off")).toBeGreaterThan(0);
     host.channelUse = 0.2;
-    expect(count(portsSent(host, node, 10), PORT.position)).toBeGreaterThanOrEqual(10);
+    expect(count(portsSent(host, node, { hours: 10 }), PORT.position)).toBeGreaterThanOrEqual(10);
   });
 });
 
 describe("retransmission", () => {
-  const background = { ...quiet, text: 10 * HOUR_US };
+  const background = { ...NO_BACKGROUND, text: 10 * HOUR_US };
 
   it("sends a packet three times if no neighbour rebroadcasts it", () => {
     const host = new FakeHost({ draws: [0.05] });
     const node = nodeOf(host, { background, report: { kind: "change", delta: 1 }, repeatReadings: true });
-    const sent = portsSent(host, node, 1);
-    expect([count(sent, PORT.text), count(sent, PORT.telemetry)]).toEqual([3, 3]);
+    const sent = portsSent(host, node, { hours: 1 });
+    expect(count(sent, PORT.text)).toBe(3);
+    expect(count(sent, PORT.telemetry)).toBe(3);
   });
 
   it("stops once a neighbour rebroadcasts the packet (implicit acknowledgement)", () => {
     const host = new FakeHost({ draws: [0.9] });
-    const node = nodeOf(host, { background: quiet, report: { kind: "change", delta: 1 }, repeatReadings: true });
+    const node = nodeOf(host, {
+      background: NO_BACKGROUND,
+      report: { kind: "change", delta: 1 },
+      repeatReadings: true,
+    });
     const block = { firstOrdinal: 0, values: Float64Array.of(20), labels: Uint8Array.of(0) };
     node.onSample(block, 0, host.nowUs);
     host.advance(1_000_000, node);

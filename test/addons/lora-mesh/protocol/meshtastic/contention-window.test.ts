@@ -7,9 +7,12 @@ import { evenDraws, expectUniform } from "../../../../support/uniform.ts";
 
 const SLOT_US = 28_000;
 
-/** A queue with one packet: the node's own, or one that was received with this SNR. */
-function queueOf(host: FakeHost, signalToNoiseDb?: number, isEarly = false): TransmitQueue {
-  const queue = new TransmitQueue(host, SLOT_US, { isEarly } as Role);
+/** A queue with one packet: the node's own, or one that was received with this SNR. Routers rebroadcast early. */
+function queueOf(
+  host: FakeHost,
+  { signalToNoiseDb, isRouter = false }: { signalToNoiseDb?: number; isRouter?: boolean } = {},
+) {
+  const queue = new TransmitQueue(host, SLOT_US, { isEarly: isRouter } as Role);
   const packet = { frame: Uint8Array.of(1), identity: "a", priority: PRIORITY.default, hopLimit: 3, lateUs: 0 };
   queue.add({ ...packet, signalToNoiseDb, isOwn: signalToNoiseDb === undefined });
   return queue;
@@ -17,11 +20,11 @@ function queueOf(host: FakeHost, signalToNoiseDb?: number, isEarly = false): Tra
 
 const slotsLeft = (host: FakeHost) => (host.earliestTimer()!.dueUs - host.nowUs) / SLOT_US;
 
-/** The first back-off for each draw. */
-function slotsOf(channelUse: number, signalToNoiseDb?: number, isEarly?: boolean): number[] {
+/** The first back-off, in slots, for each of 512 evenly spaced random draws. */
+function slotsOf({ channelUse = 0, ...packet }): number[] {
   return evenDraws(512).map((draw) => {
     const host = new FakeHost({ draws: [draw], channelUse });
-    queueOf(host, signalToNoiseDb, isEarly);
+    queueOf(host, packet);
     return slotsLeft(host);
   });
 }
@@ -34,7 +37,7 @@ it.each([
   [80, 128],
   [100, 256],
 ])("at %i %% channel utilisation, a node's own packet draws from %i slots", (percent, window) => {
-  expectUniform(slotsOf(percent / 100), 0, window - 1);
+  expectUniform(slotsOf({ channelUse: percent / 100 }), 0, window - 1);
 });
 
 it.each([
@@ -45,9 +48,8 @@ it.each([
   [4, 7],
   [10, 8],
 ])("at an SNR of %i dB, CW is %i: routers draw from 2 CW slots, clients from 2^CW after slot 16", (snrDb, cw) => {
-  // The last argument selects a router (`true`) or a client.
-  expectUniform(slotsOf(0, snrDb, true), 0, 2 * cw - 1);
-  expectUniform(slotsOf(0, snrDb, false), 16, 16 + 2 ** cw - 1);
+  expectUniform(slotsOf({ signalToNoiseDb: snrDb, isRouter: true }), 0, 2 * cw - 1);
+  expectUniform(slotsOf({ signalToNoiseDb: snrDb, isRouter: false }), 16, 16 + 2 ** cw - 1);
 });
 
 it("a reception and a busy channel each start a new back-off", () => {
@@ -60,5 +62,6 @@ it("a reception and a busy channel each start a new back-off", () => {
   expect(slotsLeft(host)).toBe(4);
   host.nowUs += 4 * SLOT_US;
   queue.onTimer();
-  expect([slotsLeft(host), host.sent]).toEqual([6, []]);
+  expect(slotsLeft(host)).toBe(6);
+  expect(host.sent).toEqual([]);
 });

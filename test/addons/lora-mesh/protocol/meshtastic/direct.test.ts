@@ -1,3 +1,4 @@
+/** Meshtastic's next-hop routing of text messages to one node. `carries` decides which frames a link of the fake network delivers. */
 import { describe, expect, it } from "vitest";
 import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
 import { decodePacket } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/packet.ts";
@@ -6,7 +7,7 @@ import { FakeNetwork } from "../../../../support/fake-network.ts";
 
 const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
 const HOUR_US = 3_600_000_000;
-/** Node 0 sends to node 4, via node 1 or via nodes 2 and 3. */
+/** Each node's neighbours. Node 0 sends to node 4, via node 1 or via nodes 2 and 3. */
 const NEIGHBOURS = [
   [1, 2],
   [0, 4],
@@ -26,7 +27,7 @@ function networkOf(settings: object = {}) {
 }
 
 /** Runs until one more message is sent and the exchange has ended. Returns the sender of each of its frames. */
-function write(network: FakeNetwork): readonly number[] {
+function sendersOfNextMessage(network: FakeNetwork): readonly number[] {
   const sender = network.hosts[0];
   const written = sender.count("message-sent") + 1;
   const before = network.hosts.map((_, i) => network.transmissionsOf(i));
@@ -42,19 +43,19 @@ function write(network: FakeNetwork): readonly number[] {
 describe("a direct message", () => {
   it("is flooded first, then follows the route of its acknowledgement", () => {
     const network = networkOf();
-    expect(write(network)).toEqual([0, 1, 2]);
-    expect(write(network)).toEqual([0, 1]);
+    expect(sendersOfNextMessage(network)).toEqual([0, 1, 2]);
+    expect(sendersOfNextMessage(network)).toEqual([0, 1]);
     expect(network.hosts[4].count("message-arrived")).toBe(2);
     expect(network.hosts[0].count("message-acknowledged")).toBe(2);
   });
 
   it("is retransmitted and then flooded if its route breaks, after which a new route is used", () => {
     const network = networkOf();
-    write(network);
-    write(network);
+    sendersOfNextMessage(network);
+    sendersOfNextMessage(network);
     network.carries = (from, to) => from !== 1 && to !== 1;
-    expect(write(network)).toEqual([0, 0, 0, 2, 3]);
-    expect(write(network)).toEqual([0, 2, 3]);
+    expect(sendersOfNextMessage(network)).toEqual([0, 0, 0, 2, 3]);
+    expect(sendersOfNextMessage(network)).toEqual([0, 2, 3]);
     expect(network.hosts[4].count("message-arrived")).toBe(4);
     expect(network.hosts[0].count("message-acknowledged")).toBe(4);
     expect(network.hosts[0].count("message-repeated")).toBe(2);

@@ -11,7 +11,7 @@ import { messages } from "../../wording.ts";
 const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
 const quiet = { nodeInfo: "off", position: "off", deviceMetrics: "off", text: "off" };
 
-function networkOf(neighbours: readonly (readonly number[])[], settings: object = {}, snrDb = (_from: number) => -5) {
+function networkOf(neighbours: readonly (readonly number[])[], settings: object = {}, { snrDb = -5 } = {}) {
   const given = defaultsOf(meshtastic.parameters, {
     background: quiet,
     report: { kind: "change", delta: 1, heartbeat: "off" },
@@ -20,7 +20,7 @@ function networkOf(neighbours: readonly (readonly number[])[], settings: object 
   // Node n always draws n/10, so that no two nodes transmit at once.
   return new FakeNetwork(meshtastic.build(given, context), neighbours, (i) => ({
     draws: [i / 10],
-    signalToNoiseDb: snrDb,
+    signalToNoiseDb: () => snrDb,
   }));
 }
 
@@ -30,7 +30,7 @@ const cliqueOf = (length: number) =>
   Array.from({ length }, (_, i) => Array.from({ length }, (_, j) => j).filter((j) => j !== i));
 
 /** The transmissions per node after node 0 has reported one reading. */
-function sentAfter(network: FakeNetwork): readonly number[] {
+function transmissionsPerNode(network: FakeNetwork): readonly number[] {
   network.sample(0, 20);
   network.settle();
   return network.hosts.map((_, i) => network.transmissionsOf(i));
@@ -39,7 +39,7 @@ function sentAfter(network: FakeNetwork): readonly number[] {
 describe("a managed flood", () => {
   it("is rebroadcast by each node of a line up to the hop limit", () => {
     const network = networkOf(lineOf(7));
-    expect(sentAfter(network)).toEqual([1, 1, 1, 1, 0, 0, 0]);
+    expect(transmissionsPerNode(network)).toEqual([1, 1, 1, 1, 0, 0, 0]);
     expect(network.hosts.map((host) => host.deliveries[0]?.hops)).toEqual([
       undefined,
       1,
@@ -54,26 +54,26 @@ describe("a managed flood", () => {
 
   it("is rebroadcast by only one node of a clique", () => {
     const network = networkOf(cliqueOf(8));
-    expect(sentAfter(network)).toEqual([1, 1, 0, 0, 0, 0, 0, 0]);
+    expect(transmissionsPerNode(network)).toEqual([1, 1, 0, 0, 0, 0, 0, 0]);
     expect(network.hosts.map((host) => host.count("withheld"))).toEqual([0, 0, 1, 1, 1, 1, 1, 1]);
   });
 
   it("is not rebroadcast by the node at which the two directions of a ring meet", () => {
-    expect(sentAfter(networkOf(ringOf(6), { hopLimit: 7 }))).toEqual([1, 1, 1, 0, 1, 1]);
+    expect(transmissionsPerNode(networkOf(ringOf(6), { hopLimit: 7 }))).toEqual([1, 1, 1, 0, 1, 1]);
   });
 
   it("is rebroadcast by the receiver with the lowest SNR", () => {
-    const network = networkOf(cliqueOf(5), {}, () => 10);
-    const far = networkOf(cliqueOf(5), {}, () => 10);
-    Object.assign(far.hosts[4], { signalToNoiseDb: () => -20 });
-    expect(sentAfter(network)).toEqual([1, 1, 0, 0, 0]);
-    expect(sentAfter(far)).toEqual([1, 0, 0, 0, 1]);
+    const network = networkOf(cliqueOf(5), {}, { snrDb: 10 });
+    const withDistantNode4 = networkOf(cliqueOf(5), {}, { snrDb: 10 });
+    Object.assign(withDistantNode4.hosts[4], { signalToNoiseDb: () => -20 });
+    expect(transmissionsPerNode(network)).toEqual([1, 1, 0, 0, 0]);
+    expect(transmissionsPerNode(withDistantNode4)).toEqual([1, 0, 0, 0, 1]);
   });
 
   it("is always rebroadcast by routers first and by late routers last, and never by muted clients", () => {
     const roles = { router: ["node-4", "node-5"], routerLate: ["node-3"], clientMute: ["node-1"], repeater: 0 };
     const network = networkOf(cliqueOf(7), { roles });
-    expect(sentAfter(network)).toEqual([1, 0, 0, 1, 1, 1, 0]);
+    expect(transmissionsPerNode(network)).toEqual([1, 0, 0, 1, 1, 1, 0]);
     const order = [3, 4, 5].toSorted((a, b) => lastSentUs(network, a) - lastSentUs(network, b));
     expect(order).toEqual([4, 5, 3]);
   });
@@ -82,7 +82,7 @@ describe("a managed flood", () => {
 describe("the role clientBase", () => {
   it("always relays for its favourites, and for other nodes only like a client", () => {
     const sent = (favourites: readonly string[]) =>
-      sentAfter(networkOf(cliqueOf(5), { roles: { clientBase: ["node-3"] }, favourites }));
+      transmissionsPerNode(networkOf(cliqueOf(5), { roles: { clientBase: ["node-3"] }, favourites }));
     expect(sent(["node-0"])).toEqual([1, 1, 0, 1, 0]);
     expect(sent(["node-2"])).toEqual([1, 1, 0, 0, 0]);
     const warningsFor = (favourites: readonly string[]) =>
@@ -90,7 +90,8 @@ describe("the role clientBase", () => {
         defaultsOf(meshtastic.parameters, { roles: { clientBase: ["node-3"] }, favourites }),
         context,
       );
-    expect([warningsFor([]).length, warningsFor(["node-0"]).length]).toEqual([1, 0]);
+    expect(warningsFor([])).toHaveLength(1);
+    expect(warningsFor(["node-0"])).toEqual([]);
     expect(messages.codes(warningsFor([]))).toEqual(["baseWithoutFavourites"]);
   });
 });
@@ -101,7 +102,7 @@ describe("routers that are favourites", () => {
   it("do not decrement the hop limit between them, so packets travel further", () => {
     const reached = (favourites: readonly string[]) => {
       const network = networkOf(lineOf(10), { roles, favourites });
-      sentAfter(network);
+      transmissionsPerNode(network);
       return network.hosts.filter((host) => host.deliveries.length > 0).length;
     };
     expect(reached([])).toBe(4);

@@ -5,9 +5,10 @@ import { OnlineNodes } from "../../../../../src/addons/lora-mesh/protocol/meshta
 const HOUR_US = 3_600_000_000;
 
 test("evicts the least recently heard node when the database is full", () => {
-  const online = new OnlineNodes(3);
+  const capacity = 3;
+  const online = new OnlineNodes(capacity);
   const heard = [7, 4_000_000_000, 9, 7, 5];
-  for (const [second, node] of heard.entries()) online.markHeard(node, second);
+  for (const [atUs, node] of heard.entries()) online.markHeard(node, atUs);
   // Pairs of [node, time last heard], oldest first.
   const state = [
     [9, 2],
@@ -15,7 +16,7 @@ test("evicts the least recently heard node when the database is full", () => {
     [5, 4],
   ];
   expect(online.snapshot()).toEqual(state);
-  const restored = new OnlineNodes(3, state);
+  const restored = new OnlineNodes(capacity, state);
   restored.markHeard(9, 5);
   restored.markHeard(8, 6);
   expect(restored.snapshot()).toEqual([

@@ -1,3 +1,4 @@
+/** Meshtastic's sensor role, which with power saving sleeps between its reports. */
 import { describe, expect, it } from "vitest";
 import { World } from "../../../../../sim/world.ts";
 import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
@@ -28,13 +29,16 @@ function runOf(name: string, board = "rak4631") {
   const { world: spec, protocols } = build(scenarioOf(FIELD.replace("BOARD", board)), () => "");
   const { protocol } = protocols.find((one) => one.name === name)!;
   const sensor = spec.nodes.findIndex((node) => node.name === "node-1");
-  const count = { own: 0, relayed: 0 };
-  const world = new World(spec, protocol, [
-    {
-      delivered: (node, origin) => spec.nodes[node].isGateway && origin === "node-1" && count.own++,
-      noted: (node, fact) => node === sensor && fact === "forwarded" && count.relayed++,
+  const count = { delivered: 0, relayed: 0 };
+  const observer = {
+    delivered: (node, origin) => {
+      if (spec.nodes[node].isGateway && origin === "node-1") count.delivered++;
     },
-  ]);
+    noted: (node, counter) => {
+      if (node === sensor && counter === "forwarded") count.relayed++;
+    },
+  };
+  const world = new World(spec, protocol, [observer]);
   world.run();
   return { ...count, meanMa: (world.chargeC(sensor, world.kernel.nowUs) / (HOURS * 3600)) * 1000 };
 }
@@ -42,7 +46,7 @@ function runOf(name: string, board = "rak4631") {
 describe("a sensor with power saving", () => {
   it("still delivers every report, and relays less than half as many packets", () => {
     const [awake, asleep] = ["awake", "asleep"].map((name) => runOf(name));
-    for (const { own } of [awake, asleep]) expect(own).toBeGreaterThanOrEqual(2 * HOURS);
+    for (const { delivered } of [awake, asleep]) expect(delivered).toBeGreaterThanOrEqual(2 * HOURS);
     expect(awake.relayed).toBeGreaterThanOrEqual(10);
     expect(asleep.relayed).toBeLessThan(awake.relayed / 2);
   });
@@ -51,14 +55,14 @@ describe("a sensor with power saving", () => {
     const awakeShare = 80 / 1800;
     expect(runOf("awake").meanMa).toBeGreaterThan(9);
     for (const [board, awakeMa] of [["rak4631", 12] as const, ["heltec-v3", 94] as const]) {
-      const besideMa = runOf("asleep", board).meanMa - awakeMa * awakeShare;
-      expect(besideMa).toBeGreaterThan(0.05);
-      expect(besideMa).toBeLessThan(0.8);
+      const remainderMa = runOf("asleep", board).meanMa - awakeMa * awakeShare;
+      expect(remainderMa).toBeGreaterThan(0.05);
+      expect(remainderMa).toBeLessThan(0.8);
     }
   });
 
   it("does not stretch its intervals in a large mesh, unlike a client", () => {
-    const sent = (role: string) => {
+    const packetsIn90Minutes = (role: string) => {
       const roles = { [role]: ["node-1"] };
       const given = defaultsOf(meshtastic.parameters, { roles, background: { ...QUIET, position: HOUR_US } });
       const host = new FakeHost();
@@ -74,7 +78,7 @@ describe("a sensor with power saving", () => {
       return host.sent.length;
     };
     // With 80 nodes online, a client's hourly position is not yet due after 90 min.
-    expect(sent("clientMute")).toBe(0);
-    expect(sent("sensor")).toBe(1);
+    expect(packetsIn90Minutes("clientMute")).toBe(0);
+    expect(packetsIn90Minutes("sensor")).toBe(1);
   });
 });

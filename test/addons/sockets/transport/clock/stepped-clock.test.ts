@@ -1,3 +1,4 @@
+/** A clock in virtual time that advances only by `stepTo`. `runUs` is the time since the start, and `nextUs` when a timer is next due. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { StepError, SteppedClock } from "../../../../../src/addons/sockets/transport/clock/stepped-clock.ts";

@@ -3,6 +3,9 @@
  * ryssroad/resonant.layer-chan.tun builds them, here for stream 0x1234 and shorter vectors; the answer to a ping is that of
  * its specs/capability_handshake.md, without the cipher, which needs a salt from each side. Events are as
  * reference_impl/python/basic/sender.py of nick-yudin/resonance-protocol writes them.
+ *
+ * A Think frame carries a state vector. `listener` records what a node receives, and in `faults` why it rejects input ("stranger": an
+ * unknown peer). An address with "published+" marks a reference program, and `outlet` describes the node's embedding space to it.
  */
 import { createSocket, type Socket as UdpSocket } from "node:dgram";
 import { connect, createServer, type Server } from "node:net";
@@ -68,14 +71,14 @@ const FRAME = encodeEvent({
   ...{ nodeId: "node-1", timestampMs: 1_730_616_000_999, ttl: 3 },
   ...{ vector: trit5.encode([1, 0, -1, 1, 1]), dimensions: 5 },
 });
-const outlet = outletOf(5);
+const outlet = outletOf(5); // five dimensions, in space 7
 
 const cleanUp: (() => unknown)[] = [];
 afterEach(async () => {
   for (const end of cleanUp.splice(0)) await end();
 });
 
-async function udp(isGateway: boolean) {
+async function udpNode({ isGateway }: { isGateway: boolean }) {
   const listener = new EventRecorder();
   const links = await UdpLinks.open({ endpoint: anyPort("udp"), address: 1, space: 3, isGateway, outlet }, listener);
   cleanUp.push(() => links.stop());
@@ -83,16 +86,16 @@ async function udp(isGateway: boolean) {
 }
 
 /** A socket that stands in for a reference program, and the datagrams that it received. */
-async function program(): Promise<{ socket: UdpSocket; got: Buffer[] }> {
+async function referenceProgram(): Promise<{ socket: UdpSocket; received: Buffer[] }> {
   const socket = createSocket("udp4");
-  const got: Buffer[] = [];
-  socket.on("message", (datagram) => got.push(datagram));
+  const received: Buffer[] = [];
+  socket.on("message", (datagram) => received.push(datagram));
   cleanUp.push(() => new Promise<void>((resolve) => socket.close(resolve)));
   await new Promise<void>((resolve) => socket.bind(0, "127.0.0.1", resolve));
-  return { socket, got };
+  return { socket, received };
 }
 
-async function tcp(isGateway: boolean) {
+async function tcpNode({ isGateway }: { isGateway: boolean }) {
   const listener = new EventRecorder();
   const links = await TcpLinks.open(
     { endpoint: anyPort("tcp"), name: "node-1", address: 1, isGateway, outlet },
@@ -104,11 +107,11 @@ async function tcp(isGateway: boolean) {
 
 describe("reference programs over UDP", () => {
   it("are received and answered by a gateway, from any port of a peer's host", async () => {
-    const { listener, links } = await udp(true);
+    const { listener, links } = await udpNode({ isGateway: true });
     links.linkTo([peer(2, parseEndpoint("published+udp://127.0.0.1:0")!)]);
-    const { socket, got } = await program();
+    const { socket, received } = await referenceProgram();
     for (const datagram of [PING, THINK, CRITIQUE]) socket.send(datagram, links.endpoint.port, "127.0.0.1");
-    await until("all have arrived", () => listener.messages.length === 3 && got.length === 1);
+    await until("all have arrived", () => listener.messages.length === 3 && received.length === 1);
     expect(listener.messages).toEqual([
       { kind: "greeting" },
       { kind: "state", source: "0x00001234", timestampMs: undefined, label: undefined },
@@ -117,40 +120,43 @@ describe("reference programs over UDP", () => {
         explanation: '{"note":"divergence at dims [3, 17]","magnitude":0.042}',
       },
     ]);
-    expect(got).toEqual([CAPABILITY]);
-    expect([listener.faults, links.counts.framesReceived]).toEqual([[], 3]);
+    expect(received).toEqual([CAPABILITY]);
+    expect(listener.faults).toEqual([]);
+    expect(links.counts.framesReceived).toBe(3);
   });
 
   it("get SPACE_MISMATCH for another embedding space, which the gateway also reports", async () => {
-    const { listener, links } = await udp(true);
-    const { socket, got } = await program();
+    const { listener, links } = await udpNode({ isGateway: true });
+    const { socket, received } = await referenceProgram();
     links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.1", port: socket.address().port })]);
     socket.send(THINK_IN_SPACE_7, links.endpoint.port, "127.0.0.1");
-    await until("it is answered", () => got.length === 1);
+    await until("it is answered", () => received.length === 1);
     const own = "universal-llm-v3 (4096 dimensions, hash 0x9219c84a)";
     expect(listener.messages).toEqual([{ kind: "other-space", source: "node-2", theirs: "0x00000007", own }]);
-    expect(got[0].toString("latin1")).toContain(`"code":"SPACE_MISMATCH"`);
-    expect(got[0].toString("latin1")).toContain(`"expected":"${own}","got":"0x00000007"`);
+    expect(received[0].toString("latin1")).toContain(`"code":"SPACE_MISMATCH"`);
+    expect(received[0].toString("latin1")).toContain(`"expected":"${own}","got":"0x00000007"`);
   });
 
   it("are rejected by non-gateway nodes, and if they come from an unknown host", async () => {
-    const [gateway, node] = [await udp(true), await udp(false)];
+    const [gateway, node] = [await udpNode({ isGateway: true }), await udpNode({ isGateway: false })];
     gateway.links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.2", port: 9 })]);
     node.links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.1", port: 9 })]);
-    const { socket, got } = await program();
+    const { socket, received } = await referenceProgram();
     for (const { links } of [gateway, node]) socket.send(PING, links.endpoint.port, "127.0.0.1");
     await until("both refuse", () => gateway.listener.faults.length + node.listener.faults.length === 2);
-    expect([gateway.listener.faults, node.listener.faults, got]).toEqual([["stranger"], ["stranger"], []]);
+    expect(gateway.listener.faults).toEqual(["stranger"]);
+    expect(node.listener.faults).toEqual(["stranger"]);
+    expect(received).toEqual([]);
   });
 
   it("are sent a ping and states, and their reply is processed", async () => {
-    const { listener, links } = await udp(false);
-    const { socket, got } = await program();
+    const { listener, links } = await udpNode({ isGateway: false });
+    const { socket, received } = await referenceProgram();
     links.linkTo([peer(2, parseEndpoint(`published+udp://127.0.0.1:${socket.address().port}`)!)]);
     expect(links.send(2, FRAME)).toBe("sent");
     expect(links.send(2, Uint8Array.of(255))).toBe("untranslatable");
-    await until("both have arrived", () => got.length === 2);
-    expect(got).toEqual([OUR_PING, OUR_THINK]);
+    await until("both have arrived", () => received.length === 2);
+    expect(received).toEqual([OUR_PING, OUR_THINK]);
     expect(links.counts).toMatchObject({ framesSent: 2, bytesSent: OUR_PING.length + OUR_THINK.length });
     socket.send(CAPABILITY, links.endpoint.port, "127.0.0.1");
     await until("the answer has arrived", () => listener.messages.length === 1);
@@ -193,14 +199,14 @@ describe("arbitrary input from a reference program", () => {
 
 describe("reference programs over TCP", () => {
   it("are received by a gateway without a reply, and disconnected after a malformed message", async () => {
-    const { listener, links } = await tcp(true);
+    const { listener, links } = await tcpNode({ isGateway: true });
     links.linkTo([peer(2, parseEndpoint("published+tcp://127.0.0.1:0")!)]);
     expect(links.isReady).toBe(true);
     const socket = connect({ host: "127.0.0.1", port: links.endpoint.port });
     cleanUp.push(() => socket.destroy());
-    let got = 0;
+    let received = 0;
     socket.on("data", ({ length }) => {
-      got += length;
+      received += length;
     });
     socket.write(Buffer.concat([EVENT, EVENT]));
     await until("both have arrived", () => listener.messages.length === 2);
@@ -208,30 +214,31 @@ describe("reference programs over TCP", () => {
     expect(listener.messages).toEqual([state, state]);
     socket.write(bytes("00000001ff"));
     await new Promise((resolve) => socket.once("close", resolve));
-    expect([listener.faults, got]).toEqual([["malformed"], 0]);
+    expect(listener.faults).toEqual(["malformed"]);
+    expect(received).toBe(0);
   });
 
   it("are rejected by non-gateway nodes, and if they come from an unknown host", async () => {
-    for (const [isGateway, ip] of [
-      [false, "127.0.0.1"],
-      [true, "127.0.0.2"],
-    ] as const) {
-      const { listener, links } = await tcp(isGateway);
+    const notGateway = { isGateway: false, ip: "127.0.0.1" };
+    const otherHost = { isGateway: true, ip: "127.0.0.2" };
+    for (const { isGateway, ip } of [notGateway, otherHost]) {
+      const { listener, links } = await tcpNode({ isGateway });
       links.linkTo([peer(2, { transport: "tcp", ip, port: 0 })]);
       const socket = connect({ host: "127.0.0.1", port: links.endpoint.port });
       cleanUp.push(() => socket.destroy());
       socket.end(EVENT);
       await until("it is refused", () => listener.faults.length === 1);
-      expect([listener.faults, listener.messages]).toEqual([["stranger"], []]);
+      expect(listener.faults).toEqual(["stranger"]);
+      expect(listener.messages).toEqual([]);
     }
   });
 
   it("are connected to and sent states, including those queued before the connection", async () => {
-    const { links } = await tcp(false);
-    let got = Buffer.alloc(0);
+    const { links } = await tcpNode({ isGateway: false });
+    let received = Buffer.alloc(0);
     const receiver: Server = createServer((socket) => {
       socket.on("data", (data) => {
-        got = Buffer.concat([got, data]);
+        received = Buffer.concat([received, data]);
       });
       cleanUp.push(() => socket.destroy());
     });
@@ -243,10 +250,10 @@ describe("reference programs over TCP", () => {
     expect(links.send(0, FRAME)).toBe("waited-for-link");
     await until("it is called", () => links.isReady);
     expect(links.send(0, FRAME)).toBe("sent");
-    await until("both have arrived", () => got.length === 2 * OUR_EVENT.length);
-    expect(got).toEqual(Buffer.concat([OUR_EVENT, OUR_EVENT]));
+    await until("both have arrived", () => received.length === 2 * OUR_EVENT.length);
+    expect(received).toEqual(Buffer.concat([OUR_EVENT, OUR_EVENT]));
     // Excluding the 4-byte length prefixes.
-    expect(links.counts).toMatchObject({ framesSent: 2, bytesSent: got.length - 2 * 4 });
+    expect(links.counts).toMatchObject({ framesSent: 2, bytesSent: received.length - 2 * 4 });
     expect(links.unsent).toBe(0);
   });
 });

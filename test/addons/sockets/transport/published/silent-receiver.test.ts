@@ -18,9 +18,10 @@ afterEach(async () => {
   for (const end of cleanUp.splice(0)) await end();
 });
 
-const space = latentCapabilities(2048, false, false);
+const [dimensions, compresses, encrypts] = [2048, false, false];
+const space = latentCapabilities(dimensions, compresses, encrypts);
 
-function frameOf(message: Message, streamId: number): Uint8Array {
+function frameOf(message: Message, { streamId }: { streamId: number }): Uint8Array {
   return encodeFrame({ ...message, streamId, frameSeq: 0n, spaceHash32: space.spaceHash32, modality: 0 });
 }
 
@@ -47,16 +48,16 @@ describe("a reference stream receiver, which never replies,", () => {
     initiator.begin();
     // Each of the six random bytes is 0x80, because the RNG always returns 0.5.
     expect(sent).toEqual([pingDocument(space, "808080808080", 0)]);
-    for (const frame of [
-      frameOf(sync(sent[0]), 0),
-      frameOf(think(f16Slice([1])), 1),
-      frameOf(sync(tailDocument({ frames: 1 })), 1),
-    ])
-      expect(links.send(2, frame)).toBe("sent");
+    const ping = frameOf(sync(sent[0]), { streamId: 0 });
+    const data = frameOf(think(f16Slice([1])), { streamId: 1 });
+    const endOfStream = frameOf(sync(tailDocument({ frames: 1 })), { streamId: 1 });
+    for (const frame of [ping, data, endOfStream]) expect(links.send(2, frame)).toBe("sent");
+
     await until("two are answered", () => listener.frames.length === 2);
     const [[from, capability], [, ack]] = listener.frames;
     expect(from).toBe(2);
-    initiator.receive(readHandshake((readMessage(decodeFrame(capability)) as { document: JsonObject }).document)!);
+    const { document: reply } = readMessage(decodeFrame(capability)) as { document: JsonObject };
+    initiator.receive(readHandshake(reply)!);
     expect(initiator.agreement).toMatchObject({ session: null, peer: { spaceId: "latent-stream" } });
     expect(readMessage(decodeFrame(ack))).toMatchObject({ document: { method: "ack" } });
     expect(sequenceSpace(decodeFrame(ack).frameSeq)).toBe("feedback");

@@ -1,3 +1,7 @@
+/**
+ * mosquitto_sub and mosquitto_pub against our broker on loopback. Their flags: -t topic, -q QoS, -m message, -n empty message, -r retain,
+ * -U unsubscribe, -C exit after so many messages, and -F the output format (%q QoS, %r retain flag, %t topic, %p payload).
+ */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { promisify } from "node:util";
@@ -48,7 +52,6 @@ async function subscriber(...args: string[]) {
   return { program, until, ended };
 }
 
-/** Interoperability of our broker with the standard clients. */
 describe.skipIf([SUB, PUB, BY_LINES].includes(undefined))("Mosquitto's clients with the gateway's broker", () => {
   it.each([0, 1, 2])("publish and receive with QoS %i", async (qos) => {
     const { until, ended } = await subscriber("-t", `q/${qos}`, "-q", `${qos}`, "-C", "2", "-F", "heard %q %p");
@@ -56,7 +59,8 @@ describe.skipIf([SUB, PUB, BY_LINES].includes(undefined))("Mosquitto's clients w
     await publish("-t", `q/${qos}`, "-q", `${qos}`, "-m", "second");
     const out = await until(/second/);
     expect(out.match(/^heard .*/gm)).toEqual([`heard ${qos} first`, `heard ${qos} second`]);
-    expect(await ended).toEqual([0, null]);
+    const [exitCode, signal] = await ended;
+    expect({ exitCode, signal }).toEqual({ exitCode: 0, signal: null });
   });
 
   it("receive a retained message, and none after it is cleared", async () => {

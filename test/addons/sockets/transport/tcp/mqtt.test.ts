@@ -1,3 +1,4 @@
+/** The simulator's MQTT client and broker on loopback sockets. `protocol(settings, "all")` makes clients subscribe as well as publish. */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
@@ -8,7 +9,8 @@ import { SocketHost } from "../../../../../src/addons/sockets/transport/socket-h
 import { protocol, samples } from "../../../../sim/protocol/baseline/mqtt/support.ts";
 import { findMosquitto, startMosquitto } from "./mosquitto.ts";
 
-const GOLDEN = { topic: "sensors/{node}/val", payload: "compact", decimals: 5, queueMessages: 200 } as const;
+/** With these settings and values of seven digits, every PUBLISH has the same length. */
+const SETTINGS = { topic: "sensors/{node}/val", payload: "compact", decimals: 5, queueMessages: 200 } as const;
 const VALUES = Array.from({ length: 100 }, (_, i) => (5_000_001 + 2 * i) / 100_000);
 const cleanUp: (() => Promise<void>)[] = [];
 
@@ -39,7 +41,7 @@ interface Client {
   readonly heard: number[];
 }
 
-async function client(name: string, of: Protocol, port: number): Promise<Client> {
+async function client(name: string, mqtt: Protocol, port: number): Promise<Client> {
   const heard: number[] = [];
   const host = new SocketHost({
     name,
@@ -49,7 +51,7 @@ async function client(name: string, of: Protocol, port: number): Promise<Client>
     observer: { delivered: (_origin, _timestampMs, value) => heard.push(value) },
   });
   cleanUp.push(() => host.stop());
-  const node = of.create(host) as MqttClientNode;
+  const node = mqtt.create(host) as MqttClientNode;
   host.run(node);
   await until(`${name} is connected`, () => node.session.isConnected);
   return { host, node, heard };
@@ -80,19 +82,20 @@ describe("MQTT over the operating system's TCP", () => {
       if (program === undefined) return test.skip("Mosquitto is not installed on this machine.");
       const broker = await startMosquitto(program);
       cleanUp.push(broker.stop);
-      const listener = await client("n2", protocol({ ...GOLDEN, qos }, "all"), broker.port);
+      const listener = await client("n2", protocol({ ...SETTINGS, qos }, "all"), broker.port);
       // The listener sends SUBSCRIBE after CONNACK; the 5-byte SUBACK confirms the subscription.
       await until("the subscription stands", () => listener.host.streams.bytesReceived === 4 + 5);
-      const publisher = await client("n1", protocol({ ...GOLDEN, qos }), broker.port);
+      const publisher = await client("n1", protocol({ ...SETTINGS, qos }), broker.port);
       await publishAll(publisher);
-      expect([publisher.host.streams.bytesSent, publisher.host.streams.bytesReceived]).toEqual([sent, received]);
+      expect(publisher.host.streams.bytesSent).toBe(sent);
+      expect(publisher.host.streams.bytesReceived).toBe(received);
       await until("everything has been heard", () => listener.heard.length === VALUES.length);
       expect(listener.heard).toEqual(VALUES);
     },
   );
 
   it.for(BYTES)("exchanges the same number of bytes with our own broker, QoS %i", async ([qos, sent, received]) => {
-    const of = protocol({ ...GOLDEN, qos });
+    const mqtt = protocol({ ...SETTINGS, qos });
     const heard: number[] = [];
     const gateway = new SocketHost({
       name: "gateway",
@@ -102,12 +105,13 @@ describe("MQTT over the operating system's TCP", () => {
       observer: { delivered: (_origin, _timestampMs, value) => heard.push(value) },
     });
     cleanUp.push(() => gateway.stop());
-    gateway.run(of.create(gateway));
+    gateway.run(mqtt.create(gateway));
     const port = await gateway.streams.listen(0, "127.0.0.1");
-    const publisher = await client("n1", of, port);
+    const publisher = await client("n1", mqtt, port);
     await publishAll(publisher);
     await until("everything has been heard", () => heard.length === VALUES.length);
-    expect([publisher.host.streams.bytesSent, publisher.host.streams.bytesReceived]).toEqual([sent, received]);
+    expect(publisher.host.streams.bytesSent).toBe(sent);
+    expect(publisher.host.streams.bytesReceived).toBe(received);
     expect(heard).toEqual(VALUES);
   });
 
@@ -122,7 +126,7 @@ describe("MQTT over the operating system's TCP", () => {
   });
 
   it("reports a refused connection, and retries", async () => {
-    const of = protocol({ reconnectMin: 10_000, reconnectMax: 10_000 });
+    const mqtt = protocol({ reconnectMin: 10_000, reconnectMax: 10_000 });
     const host = new SocketHost({
       name: "n1",
       clock: new WallClock(),
@@ -130,15 +134,15 @@ describe("MQTT over the operating system's TCP", () => {
       random: () => 0,
     });
     cleanUp.push(() => host.stop());
-    const node = of.create(host);
-    const why: string[] = [];
+    const node = mqtt.create(host);
+    const closeReasons: string[] = [];
     const onStreamClosed = node.onStreamClosed.bind(node);
     node.onStreamClosed = (stream, closure) => {
-      why.push(closure);
+      closeReasons.push(closure);
       onStreamClosed(stream, closure);
     };
     host.run(node);
-    await until("it was refused twice", () => why.length >= 2);
-    expect(why.slice(0, 2)).toEqual(["refused", "refused"]);
+    await until("it was refused twice", () => closeReasons.length >= 2);
+    expect(closeReasons.slice(0, 2)).toEqual(["refused", "refused"]);
   });
 });

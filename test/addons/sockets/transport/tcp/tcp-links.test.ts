@@ -36,7 +36,7 @@ async function pair() {
 }
 
 /** Node 2, which waits for node 1 to connect, and a raw socket that stands in for node 1. */
-async function caller() {
+async function nodeWithRawPeer() {
   const { links, listener } = await open(2);
   // Node 2 has the higher address and never connects, so the peer's endpoint is a placeholder.
   links.linkTo([peer(1, links.endpoint)]);
@@ -69,13 +69,13 @@ describe("links over TCP", () => {
   });
 
   it("drop frames instead of buffering without limit if the peer does not read", async () => {
-    const { links, socket } = await caller();
+    const { links, socket } = await nodeWithRawPeer();
     socket.pause();
     socket.write(withLengthPrefix(encodeIntroduction("node-1")));
     await until("it is linked", () => links.isReady);
-    const handovers = Array.from({ length: 400 }, () => links.send(1, new Uint8Array(65_536)));
-    expect(handovers).toContain("overflow");
-    expect(handovers.filter((handover) => handover === "sent").length).toBeLessThan(200);
+    const outcomes = Array.from({ length: 400 }, () => links.send(1, new Uint8Array(65_536)));
+    expect(outcomes).toContain("overflow");
+    expect(outcomes.filter((outcome) => outcome === "sent").length).toBeLessThan(200);
   });
 
   it("reconnect after the connection breaks", async () => {
@@ -99,12 +99,13 @@ describe("links over TCP", () => {
     await later.links.stop();
     links.linkTo([peer(2, endpoint)]);
     for (let n = 0; n < 62; n++) expect(links.send(2, Uint8Array.of(n))).toBe("waited-for-link");
-    expect([links.unsent, links.counts.framesSent]).toEqual([62, 0]);
+    expect({ unsent: links.unsent, sent: links.counts.framesSent }).toEqual({ unsent: 62, sent: 0 });
     const restarted = await open(2, endpoint);
     restarted.links.linkTo([peer(1, links.endpoint)]);
     await until("they have arrived", () => restarted.listener.frames.length === 60);
-    expect(restarted.listener.frames.map(([, [n]]) => n)).toEqual(Array.from({ length: 60 }, (_, n) => n + 2));
-    expect([links.unsent, links.counts.framesSent]).toEqual([2, 60]);
+    const payloads = restarted.listener.frames.map(([_sender, frame]) => frame[0]);
+    expect(payloads).toEqual(Array.from({ length: 60 }, (_, n) => n + 2));
+    expect({ unsent: links.unsent, sent: links.counts.framesSent }).toEqual({ unsent: 2, sent: 60 });
   });
 
   it.each([
@@ -118,7 +119,7 @@ describe("links over TCP", () => {
     ],
     ["stranger", withLengthPrefix(encodeIntroduction("node-7"))],
   ] as const)("are closed if the first message is rejected as %s", async (reason, bytes) => {
-    const { listener, socket, links } = await caller();
+    const { listener, socket, links } = await nodeWithRawPeer();
     socket.write(bytes);
     await closed(socket);
     expect(listener.faults).toEqual([reason]);
@@ -126,7 +127,7 @@ describe("links over TCP", () => {
   });
 
   it("are closed on a length above the limit, after delivering the earlier frames", async () => {
-    const { listener, socket, links } = await caller();
+    const { listener, socket, links } = await nodeWithRawPeer();
     socket.write(withLengthPrefix(encodeIntroduction("node-1")));
     socket.write(withLengthPrefix(Uint8Array.of(1)));
     await until("it has arrived", () => listener.frames.length === 1);
@@ -138,7 +139,7 @@ describe("links over TCP", () => {
   });
 
   it("replace the old connection if a neighbour reconnects", async () => {
-    const { links, listener, socket } = await caller();
+    const { links, listener, socket } = await nodeWithRawPeer();
     socket.write(withLengthPrefix(encodeIntroduction("node-1")));
     await until("it is linked", () => links.isReady);
     const again = connect({ host: "127.0.0.1", port: links.endpoint.port });

@@ -56,23 +56,24 @@ describe("links over UDP", () => {
   it("reject datagrams from unknown senders or other networks, and malformed ones", async () => {
     const [{ links, listener }, neighbour, stranger] = [await open(1), await rawSocket(), await rawSocket()];
     links.linkTo([peer(2, { transport: "udp", ip: "127.0.0.1", port: neighbour.address().port })]);
-    const to = (socket: Socket, bytes: Uint8Array) => socket.send(bytes, links.endpoint.port, "127.0.0.1");
+    const sendFrom = (socket: Socket, bytes: Uint8Array) => socket.send(bytes, links.endpoint.port, "127.0.0.1");
     const envelope = { frame: Uint8Array.of(5), sender: 2, number: 0n, space: SPACE };
+    const valid = encodeEnvelope(envelope);
     const damaged = encodeEnvelope(envelope);
     damaged[20] ^= 1;
-    to(stranger, encodeEnvelope(envelope));
+    sendFrom(stranger, valid);
     await until("the stranger is refused", () => listener.faults.length === 1);
-    for (const bytes of [
-      new Uint8Array(0),
-      Uint8Array.of(1, 2, 3),
-      damaged,
-      encodeEnvelope({ ...envelope, sender: 3 }),
-      encodeEnvelope({ ...envelope, space: SPACE + 1 }),
-      encodeEnvelope(envelope),
-    ])
-      to(neighbour, bytes);
+    const invalid = [
+      { bytes: new Uint8Array(0), reason: "malformed" },
+      { bytes: Uint8Array.of(1, 2, 3), reason: "malformed" },
+      { bytes: damaged, reason: "malformed" },
+      { bytes: encodeEnvelope({ ...envelope, sender: 3 }), reason: "stranger" },
+      { bytes: encodeEnvelope({ ...envelope, space: SPACE + 1 }), reason: "stranger" },
+    ];
+    for (const { bytes } of invalid) sendFrom(neighbour, bytes);
+    sendFrom(neighbour, valid);
     await until("the good one has arrived", () => listener.frames.length === 1);
-    expect(listener.faults).toEqual(["stranger", "malformed", "malformed", "malformed", "stranger", "stranger"]);
+    expect(listener.faults).toEqual(["stranger", ...invalid.map(({ reason }) => reason)]);
     expect(listener.frames).toEqual([[2, Uint8Array.of(5)]]);
   });
 

@@ -1,3 +1,4 @@
+/** Neural encoders get their vectors from the context's `encoded`, by name. A suffix ":N" requests a random projection to N dimensions. */
 import { expect, it } from "vitest";
 import { streamKey } from "../../../../../models/base/random.ts";
 import { TextTable } from "../../../../../models/base/text-table.ts";

@@ -12,17 +12,20 @@ it("masks numbers in a text, but not identifiers", () => {
 
 it("encodes texts that differ only in numbers identically if numbers is false", () => {
   const texts = new TextTable(["Temperature 45.7 °C", "Temperature 95.4 °C", "Pressure 45.7 bar"]);
-  const distances = (numbers?: boolean) => {
+  /** The distances from the first text to the other two. `encode` takes an index into the table. */
+  const distances = ({ numbers }: { numbers?: boolean }) => {
     const context = { key: streamKey("any", "encoder"), earlyRange: undefined, texts };
     const encoder = builtInCatalogues.encoders["letter-grams"].build(
       { dimensions: 384, form: "ternary", numbers },
       context,
     );
-    return [1, 2].map((text) => encoder.distance(encoder.encode(0), encoder.encode(text)));
+    const distanceTo = (index: number) => encoder.distance(encoder.encode(0), encoder.encode(index));
+    return { otherNumber: distanceTo(1), otherWords: distanceTo(2) };
   };
-  const [number, word] = distances(false);
-  expect(number).toBe(0);
-  expect(word).toBeGreaterThan(0.3);
-  expect(distances()[0]).toBeGreaterThan(0.1);
-  expect(distances(true)).toEqual(distances());
+  const masked = distances({ numbers: false });
+  expect(masked.otherNumber).toBe(0);
+  expect(masked.otherWords).toBeGreaterThan(0.3);
+  const byDefault = distances({});
+  expect(byDefault.otherNumber).toBeGreaterThan(0.1);
+  expect(distances({ numbers: true })).toEqual(byDefault);
 });

@@ -4,34 +4,31 @@ import { LetterGrams } from "../../../../../models/encoder/letter-grams.ts";
 import { quantiseByDeviation, quantiseByQuantile, quantiseToInt8 } from "../../../../../models/encoder/quantise.ts";
 import { ProjectedEncoder } from "../../../../../src/addons/text/models/encoder/random-projection.ts";
 
-describe("a projection", () => {
+describe("a random projection of text vectors from 128 to 2000 dimensions", () => {
   const plain = new LetterGrams(128);
   const projected = new ProjectedEncoder(plain, 2000);
   const texts = ["Bearing 3 is too hot", "Bearing 3 is hot", "Oil pump low"];
 
-  it("preserves angles approximately, and their order under both ternary quantisers", async () => {
-    const before = await plain.vectorsOf(texts);
-    const after = await projected.vectorsOf(texts);
+  it("preserves cosine distances approximately", async () => {
+    const before = (await plain.vectorsOf(texts)).map((vector) => quantiseToInt8(vector));
+    const after = (await projected.vectorsOf(texts)).map((vector) => quantiseToInt8(vector));
     expect(after[0]).toHaveLength(2000);
-    const distance = ([a, b]: readonly Int8Array[]) => cosineDistance(a!, b!);
-    for (const [one, other] of [
-      [0, 1],
-      [0, 2],
-    ] as const) {
-      const pairOf = (vectors: readonly Float32Array[]) => [vectors[one]!, vectors[other]!];
-      const steps = (vectors: readonly Float32Array[]) => pairOf(vectors).map(quantiseToInt8);
+    for (const other of [1, 2]) {
+      const change = cosineDistance(after[0]!, after[other]!) - cosineDistance(before[0]!, before[other]!);
       // Two standard deviations of a cosine are √(2 · 2 / 2000).
-      expect(Math.abs(distance(steps(after)) - distance(steps(before)))).toBeLessThan(0.045);
+      expect(Math.abs(change)).toBeLessThan(0.045);
     }
-    for (const quantise of [
-      (vector: Float32Array) => quantiseByDeviation(vector, 0.612),
-      (vector: Float32Array) => quantiseByQuantile(vector, 0.459),
-    ]) {
-      const [a, b, c] = after.map(quantise);
-      expect(distance([a!, b!])).toBeLessThan(distance([a!, c!]));
-      const zeros = a!.filter((trit) => trit === 0).length / 2000;
-      expect(zeros).toBeCloseTo(0.459, 1); // erf(0.612 / √2)
-    }
+  });
+
+  // Of normally distributed components, a share of erf(0.612 / √2) = 0.459 lies within 0.612 standard deviations, and becomes zero.
+  it.each([
+    { by: "deviation", quantise: (vector: Float32Array) => quantiseByDeviation(vector, 0.612) },
+    { by: "quantile", quantise: (vector: Float32Array) => quantiseByQuantile(vector, 0.459) },
+  ])("preserves their order after ternary quantisation by $by", async ({ quantise }) => {
+    const [text, similar, unrelated] = (await projected.vectorsOf(texts)).map(quantise);
+    expect(cosineDistance(text!, similar!)).toBeLessThan(cosineDistance(text!, unrelated!));
+    const zeroShare = text!.filter((trit) => trit === 0).length / 2000;
+    expect(zeroShare).toBeCloseTo(0.459, 1);
   });
 
   it("adds operations for a third of its weights to the encoder's work", () => {

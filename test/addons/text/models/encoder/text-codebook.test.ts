@@ -1,3 +1,4 @@
+/** The letter-grams encoder maps texts to vectors by their letter n-grams. `encode` and `decode` refer to a text by its index below. */
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../models/base/random.ts";
 import { TextTable } from "../../../../../models/base/text-table.ts";
@@ -31,7 +32,8 @@ describe("a text encoder", () => {
     const encoder = build();
     const damaged = encoder.encode(0).components.map((component, i) => (i % 9 === 0 ? 0 : component));
     expect(encoder.decode(damaged)).toBe(0);
-    expect(encoder.decode(new Int8Array(384))).toBe(3);
+    const emptyText = 3;
+    expect(encoder.decode(new Int8Array(384))).toBe(emptyText);
     expect(encoder.decode(new Int8Array(7))).toBeNaN();
   });
 

@@ -1,3 +1,8 @@
+/**
+ * A sensor that generates a machine's status texts, with occasional faults. A sample's value is an index into the text table, and its
+ * subject identifies the fault that it reports (0: none); `windows` are the times of faults. The sensor laws are the checks that every
+ * sensor must pass, such as ordered samples and reproducible reads.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../../../models/base/random.ts";
@@ -25,18 +30,21 @@ const seriesOf = (sensor, durationUs = 60 * DAY) => sensor.series("a", 0, stream
 describe("synthetic machine messages", () => {
   it("obey the sensor laws", () => {
     const hours = fc.integer({ min: 1, max: 50 });
+    const cases = fc.record({
+      seed: fc.string(),
+      everyH: hours,
+      lastsH: hours,
+      reworded: fc.double({ min: 0, max: 1, noNaN: true }),
+    });
+    const [nodeIndex, phaseUs, durationUs] = [0, 77, 3 * DAY];
+    const partialRead = [0.3, 0.6] as const;
     fc.assert(
-      fc.property(
-        fc.string(),
-        hours,
-        hours,
-        fc.double({ min: 0, max: 1, noNaN: true }),
-        (seed, gap, lasts, reworded) => {
-          const sensor = build({ fault: { every: gap * HOUR, lasts: lasts * HOUR }, reworded });
-          const make = (name) => () => sensor.series(name, 0, deriveKey(streamKey(seed, "sensor"), name), 77, 3 * DAY);
-          obeysSensorLaws(make("a"), make("b"), 3 * DAY, [[0.3, 0.6]]);
-        },
-      ),
+      fc.property(cases, ({ seed, everyH, lastsH, reworded }) => {
+        const sensor = build({ fault: { every: everyH * HOUR, lasts: lastsH * HOUR }, reworded });
+        const seriesFactory = (node) => () =>
+          sensor.series(node, nodeIndex, deriveKey(streamKey(seed, "sensor"), node), phaseUs, durationUs);
+        obeysSensorLaws(seriesFactory("a"), seriesFactory("b"), durationUs, [partialRead]);
+      }),
       { numRuns: 20 },
     );
   });
@@ -56,13 +64,15 @@ describe("synthetic machine messages", () => {
   });
 
   it("use one wording or several, as reworded specifies", () => {
-    const rare = { matter: 1000 * DAY, fault: { every: 1e6 * DAY, lasts: 1 } };
-    const wordings = (reworded) => {
-      const sensor = build({ ...rare, reworded });
+    // Neither a change of routine topic (`matter`) nor a fault falls within the run.
+    const oneTopic = { matter: 1000 * DAY, fault: { every: 1e6 * DAY, lasts: 1 } };
+    const countWordings = ({ reworded }) => {
+      const sensor = build({ ...oneTopic, reworded });
       const { values } = samplesOf(seriesOf(sensor));
       return new Set(values.map((text) => sensor.texts.textOf(text).replace(/\d+/, "#"))).size;
     };
-    expect([wordings(0), wordings(1)]).toEqual([1, 4]);
+    expect(countWordings({ reworded: 0 })).toBe(1);
+    expect(countWordings({ reworded: 1 })).toBe(4);
   });
 
   it("are an alternative to a log: exactly one of the two must be set", () => {

@@ -1,3 +1,8 @@
+/**
+ * A sensor that produces help-desk questions. An intent is one answer, with training texts (`taught`, or `lessons`) and test texts
+ * (`asked`). A sample is an index into the text table; its subject identifies the answer that it needs. `right` sets whether a reply
+ * must match only the topic, or the exact answer.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -39,9 +44,13 @@ describe("the built-in questions", () => {
   it("are scored by topic or by exact answer, as the setting right specifies", () => {
     const { lessons } = sensorOf("topic").texts!;
     const [first, second] = [0, 1].map((answer) => lessons!.find((one) => one.answer === answer)!);
-    const subject = 1 + 2 * first!.answer;
-    const isRight = (right: "topic" | "answer") => seriesOf(right).subjects!.isAbout(second!.text, subject);
-    expect([first!.topic, isRight("topic"), isRight("answer")]).toEqual([second!.topic, true, false]);
+    expect(second!.topic).toBe(first!.topic);
+    // Each answer has two subject IDs, counted from 1.
+    const firstSubject = 1 + 2 * first!.answer;
+    const acceptsSecondForFirst = (right: "topic" | "answer") =>
+      seriesOf(right).subjects!.isAbout(second!.text, firstSubject);
+    expect(acceptsSecondForFirst("topic")).toBe(true);
+    expect(acceptsSecondForFirst("answer")).toBe(false);
   });
 });
 
@@ -61,10 +70,10 @@ describe("a file of questions", () => {
       "Tap leaks,water,",
     ];
     const { lessons, texts } = builtFrom(["text,topic,answer", ...rows].join("\n")).texts!;
-    expect(lessons!.map(({ text, topic, answer }) => [texts[text], topic, answer])).toEqual([
-      ["Lamp out", 0, 0],
-      ["Lamp flickers", 0, 1],
-      ["Tap drips", 1, 2],
+    expect(lessons!.map(({ text, topic, answer }) => ({ text: texts[text], topic, answer }))).toEqual([
+      { text: "Lamp out", topic: 0, answer: 0 },
+      { text: "Lamp flickers", topic: 0, answer: 1 },
+      { text: "Tap drips", topic: 1, answer: 2 },
     ]);
   });
 

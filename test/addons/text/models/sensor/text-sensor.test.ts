@@ -1,3 +1,7 @@
+/**
+ * A sensor that replays a log of text messages. A sample is an index into the text table. Its subject is the ID of the event that it
+ * belongs to (0: none), and `isAbout(text, subject)` is true if any node used that text for that event.
+ */
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../models/base/random.ts";
 import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
@@ -44,10 +48,12 @@ describe("a log of messages", () => {
   it("maps each message to its subject, and each subject to its texts", () => {
     const sensor = build();
     const { subjects, texts } = seriesOf(sensor);
-    expect([0, 1, 2, 3, 4, 5].map((ordinal) => subjects.at(ordinal))).toEqual([0, 0, 1, 1, 2, 0]);
-    expect(subjects.isAbout(texts.numberOf("Oil leaks"), 1)).toBe(true);
-    expect(subjects.isAbout(texts.numberOf("Oil leaks"), 2)).toBe(false);
-    expect(subjects.isAbout(texts.numberOf("All well"), 2)).toBe(true);
+    const [none, leak, belt] = [0, 1, 2];
+    expect([0, 1, 2, 3, 4, 5].map((sample) => subjects.at(sample))).toEqual([none, none, leak, leak, belt, none]);
+    expect(subjects.isAbout(texts.numberOf("Oil leaks"), leak)).toBe(true);
+    expect(subjects.isAbout(texts.numberOf("Oil leaks"), belt)).toBe(false);
+    // The last row of machine b.
+    expect(subjects.isAbout(texts.numberOf("All well"), belt)).toBe(true);
   });
 
   it("starts a new event after a long pause for a priority label, but not for an incident number", () => {
@@ -55,42 +61,47 @@ describe("a log of messages", () => {
       const rows = [0, 1, 3, 3.5, 27].map((hour) => `${3600 * hour},a,Emergency stop,${event}`);
       return ["timestamp,machine,text,event", ...rows].join("\n");
     };
-    const eventsOf = (event) => {
-      const { subjects } = seriesOf(build(log(event)));
-      const numbers = [0, 1, 2, 3, 4].map(subjects.at);
-      expect(numbers.map(subjects.nameOf)).toEqual(Array(5).fill(event));
-      expect(numbers.every((number) => subjects.isAbout(0, number))).toBe(true);
-      return numbers.map((number) => numbers.indexOf(number));
+    /** For each message, the index of the first message of its event. */
+    const eventStarts = (label) => {
+      const { subjects } = seriesOf(build(log(label)));
+      const ids = [0, 1, 2, 3, 4].map(subjects.at);
+      expect(ids.map(subjects.nameOf)).toEqual(Array(5).fill(label));
+      expect(ids.every((id) => subjects.isAbout(0, id))).toBe(true);
+      return ids.map((id) => ids.indexOf(id));
     };
-    expect(eventsOf("high")).toEqual([0, 0, 0, 0, 4]);
-    expect(eventsOf("incident 7")).toEqual([0, 0, 0, 0, 0]);
+    expect(eventStarts("high")).toEqual([0, 0, 0, 0, 4]);
+    expect(eventStarts("incident 7")).toEqual([0, 0, 0, 0, 0]);
   });
 
   it("counts only the listed eventValues as events, and starts a new one after a pause", () => {
-    const cells = [
-      [0, "B2"],
-      [1, "b2"],
-      [2, "high"],
-      [6, "B2"],
-      [9, "b2"],
+    const entries = [
+      { hour: 0, label: "B2" },
+      { hour: 1, label: "b2" },
+      { hour: 2, label: "high" },
+      { hour: 6, label: "B2" },
+      { hour: 9, label: "b2" },
     ];
-    const rows = cells.map(([hour, event]) => `${3600 * Number(hour)},a,Oil leaks,${event}`);
+    const rows = entries.map(({ hour, label }) => `${3600 * hour},a,Oil leaks,${label}`);
     const sensor = build(["timestamp,machine,text,event", ...rows].join("\n"), { eventValues: ["b2"] });
-    const numbers = cells.map((_, ordinal) => seriesOf(sensor).subjects.at(ordinal));
-    expect(numbers.map((number) => number && numbers.indexOf(number) + 1)).toEqual([1, 1, 0, 1, 5]);
+    const ids = entries.map((_, sample) => seriesOf(sensor).subjects.at(sample));
+    const eventStartHours = ids.map((id) => (id === 0 ? "no event" : entries[ids.indexOf(id)].hour));
+    expect(eventStartHours).toEqual([0, 0, "no event", 0, 9]);
   });
 
   it("has no events without an event column", () => {
     const series = seriesOf(build(LOG, { event: undefined }));
-    expect([series.windows, series.subjects]).toEqual([undefined, undefined]);
+    expect(series.windows).toBeUndefined();
+    expect(series.subjects).toBeUndefined();
   });
 
   it("obeys the sensor laws when rotated or truncated", () => {
     for (const settings of [{}, { node: undefined }, { event: undefined, speedup: 7 }]) {
       const sensor = build(LOG, settings);
-      const make = (node: string, index: number) => () =>
-        sensor.series(node, index, streamKey("", "sensor"), 7, sensor.durationUs * 0.8);
-      obeysSensorLaws(make("a", 3), make("b", 1), sensor.durationUs * 0.8, [[0.2, 0.7]]);
+      const [phaseUs, durationUs] = [7, sensor.durationUs * 0.8];
+      const partialRead = [0.2, 0.7] as const;
+      const seriesFactory = (node: string, nodeIndex: number) => () =>
+        sensor.series(node, nodeIndex, streamKey("", "sensor"), phaseUs, durationUs);
+      obeysSensorLaws(seriesFactory("a", 3), seriesFactory("b", 1), durationUs, [partialRead]);
     }
   });
 

@@ -1,3 +1,8 @@
+/**
+ * Nodes send help-desk questions, which small classifiers answer: on the gateway, or on four specialist nodes, one per topic. `who` selects
+ * how the specialist is found: by the question's vector (the default, sent as signs or as floats), by keywords, or by a vote of all.
+ * Each question is an event; a wrong answer counts as a missed event and as a false alarm.
+ */
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { CentroidClassifier } from "../../../../../src/addons/text/protocol/asking/centroid-classifier.ts";
@@ -26,58 +31,62 @@ const outcomeOf = (...set: string[]) => run(scenarioOf(TEXT, set), () => "").res
 
 describe("the question protocol (asking)", () => {
   const protocols = outcomeOf();
-  const of = (name: string) => protocols[name]!.metrics;
+  const metricsOf = (name: string) => protocols[name]!.metrics;
 
   it("delivers each question and returns an answer", () => {
     for (const name of Object.keys(protocols)) {
-      expect(of(name).transmissions).toBe(of(name).events);
-      expect(of(name).deliveries).toBeGreaterThan(0.98 * of(name).transmissions);
-      expect(of(name).facts.answered).toBe(of(name).deliveries);
+      expect(metricsOf(name).transmissions).toBe(metricsOf(name).events);
+      expect(metricsOf(name).deliveries).toBeGreaterThan(0.98 * metricsOf(name).transmissions);
+      expect(metricsOf(name).facts.answered).toBe(metricsOf(name).deliveries);
     }
   });
 
   it("routes to the right one of four topics in 50 to 95 % of cases", () => {
     for (const name of Object.keys(protocols)) {
-      const right = 1 - of(name).missedEvents! / of(name).events!;
+      const right = 1 - metricsOf(name).missedEvents! / metricsOf(name).events!;
       expect(right).toBeGreaterThan(0.5);
       expect(right).toBeLessThan(0.95);
-      expect(of(name).falseAlarms).toBe(of(name).missedEvents! - (of(name).transmissions - of(name).deliveries));
+      expect(metricsOf(name).falseAlarms).toBe(
+        metricsOf(name).missedEvents! - (metricsOf(name).transmissions - metricsOf(name).deliveries),
+      );
     }
   });
 
   it("sends more bytes with longer vectors and with more recipients", () => {
-    const bytes = ["gateway", "signs", "all"].map((name) => of(name).bytesOnAir);
+    const bytes = ["gateway", "signs", "all"].map((name) => metricsOf(name).bytesOnAir);
     expect(bytes).toEqual(bytes.toSorted((a, b) => a - b));
-    expect(of("floats").bytesOnAir).toBeGreaterThan(2 * of("signs").bytesOnAir);
+    expect(metricsOf("floats").bytesOnAir).toBeGreaterThan(2 * metricsOf("signs").bytesOnAir);
   });
 
   it("is more accurate with a larger model, for the same bytes", () => {
-    expect(of("large-gateway").missedEvents).toBeLessThan(of("gateway").missedEvents!);
-    expect(of("large-gateway").bytesOnAir / of("gateway").bytesOnAir).toBeCloseTo(1, 2);
+    expect(metricsOf("large-gateway").missedEvents).toBeLessThan(metricsOf("gateway").missedEvents!);
+    expect(metricsOf("large-gateway").bytesOnAir / metricsOf("gateway").bytesOnAir).toBeCloseTo(1, 2);
   });
 
   it("can train nodes to answer locally, and critiques train them better than labels", () => {
-    const learnt = outcomeOf(
-      "protocols={ gateway: { kind: asking, who: gateway, weights: 8192 } }",
-      ...["labels", "critiques", "model"].map(
-        (from) =>
-          `protocols.${from}={ kind: asking, who: gateway, weights: 8192, learns: { from: ${from}, answers: 20 } }`,
-      ),
+    const largeGateway = "kind: asking, who: gateway, weights: 8192";
+    const answersToLearn = 20;
+    // Nodes learn from the gateway's labels, from critiques (a label and the offset from its centroid), or by receiving its model.
+    const learners = ["labels", "critiques", "model"].map(
+      (from) => `protocols.${from}={ ${largeGateway}, learns: { from: ${from}, answers: ${answersToLearn} } }`,
     );
-    const metrics = (name: string) => learnt[name]!.metrics;
-    const missed = ["gateway", "critiques", "labels"].map((name) => metrics(name).missedEvents!);
-    expect(missed).toEqual(missed.toSorted((a, b) => a - b));
-    expect(missed[2]).toBeGreaterThan(missed[1]!);
+    const results = outcomeOf(`protocols={ gateway: { ${largeGateway} } }`, ...learners);
+    const [gateway, labels, critiques, model] = ["gateway", "labels", "critiques", "model"].map(
+      (name) => results[name]!.metrics,
+    );
+    expect(gateway.missedEvents).toBeLessThanOrEqual(critiques.missedEvents!);
+    expect(critiques.missedEvents).toBeLessThan(labels.missedEvents!);
     // Sending the model as float16 changes hardly any answer.
-    expect(Math.abs(metrics("model").missedEvents! - missed[0]!)).toBeLessThan(0.02 * metrics("model").events!);
-    expect(metrics("labels").facts["answered-here"]).toBe(metrics("labels").transmissions - 6 * 20);
-    expect(metrics("labels").bytesOnAir).toBeLessThan(metrics("critiques").bytesOnAir);
+    expect(Math.abs(model.missedEvents! - gateway.missedEvents!)).toBeLessThan(0.02 * model.events!);
+    const nodes = 6;
+    expect(labels.facts["answered-here"]).toBe(labels.transmissions - nodes * answersToLearn);
+    expect(labels.bytesOnAir).toBeLessThan(critiques.bytesOnAir);
   });
 
   it("misses more if the exact answer is required", () => {
     const alone = "protocols={ signs: { kind: asking, specialists: [node-1, node-2, node-3, node-4] } }";
     const { signs } = outcomeOf("sensor.questions.right=answer", alone);
-    expect(signs!.metrics.missedEvents).toBeGreaterThan(of("signs").missedEvents!);
+    expect(signs!.metrics.missedEvents).toBeGreaterThan(metricsOf("signs").missedEvents!);
   });
 
   it.each([
@@ -129,22 +138,22 @@ describe("the keyword router", () => {
 
 describe("a long question", () => {
   const query = Uint8Array.from({ length: 2048 }, (_, i) => i % 251);
+  /** Two fragments of 1024 bytes. */
   const frames = questionFrames({ stream: 5, id: "12/node-1", query }).map((bytes) => decodeFrame(bytes));
+  const [SENDER, OTHER_SENDER] = [3, 4];
 
   it("is fragmented and reassembled", () => {
-    const parts = new QuestionReassembler();
-    expect(frames.map((frame) => parts.add(frame, 3))).toEqual([
-      undefined,
-      { from: 3, stream: 5, id: "12/node-1", query },
-    ]);
-    expect(parts.snapshot()).toEqual([]);
+    const reassembler = new QuestionReassembler();
+    const results = frames.map((frame) => reassembler.add(frame, SENDER));
+    expect(results).toEqual([undefined, { from: SENDER, stream: 5, id: "12/node-1", query }]);
+    expect(reassembler.snapshot()).toEqual([]);
   });
 
   it("is not merged with another node's fragments, or with an incomplete earlier question", () => {
-    const parts = new QuestionReassembler();
-    const [other] = questionFrames({ stream: 6, id: "13/node-1", query: query.subarray(0, 9) });
-    parts.add(frames[0]!, 3);
-    expect(parts.add(frames[1]!, 4)!.query).toHaveLength(1024);
-    expect(parts.add(decodeFrame(other!), 3)!.query).toEqual(query.subarray(0, 9));
+    const reassembler = new QuestionReassembler();
+    const [nextQuestion] = questionFrames({ stream: 6, id: "13/node-1", query: query.subarray(0, 9) });
+    reassembler.add(frames[0]!, SENDER);
+    expect(reassembler.add(frames[1]!, OTHER_SENDER)!.query).toHaveLength(1024);
+    expect(reassembler.add(decodeFrame(nextQuestion!), SENDER)!.query).toEqual(query.subarray(0, 9));
   });
 });

@@ -1,4 +1,7 @@
-/** The two ends of a connection over a channel that loses, duplicates and delays packets. */
+/**
+ * A reliable transport over a channel that loses, duplicates and delays packets. In ordered mode it delivers like TCP, and otherwise like
+ * QUIC with independent streams. Each frame is one byte, which identifies it.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -22,8 +25,9 @@ import { FakeHost } from "../../../../../support/fake-host.ts";
 
 const TIMER = 1;
 const DELAY_US = 50_000;
+const [SENDER, RECEIVER] = [0, 1] as const;
 
-/** A sender (0) and a receiver (1), 50 ms apart. */
+/** A sender and a receiver, 50 ms apart. */
 class Channel {
   readonly hosts = [new FakeHost({ draws: [0.3, 0.8] }), new FakeHost({ draws: [0.6] })] as const;
   readonly ends: [ReliableTransport, ReliableTransport];
@@ -37,7 +41,7 @@ class Channel {
   #sent = 0;
 
   /** @param copyCounts the number of copies that arrive of each of the first packets, in both directions */
-  constructor(isOrdered: boolean, copyCounts: readonly (0 | 1 | 2)[]) {
+  constructor({ isOrdered, copyCounts = [] }: { isOrdered: boolean; copyCounts?: readonly (0 | 1 | 2)[] }) {
     this.#isOrdered = isOrdered;
     this.#copyCounts = copyCounts;
     this.ends = [
@@ -99,22 +103,22 @@ class Channel {
   }
 }
 
-const count = (channel: Channel) => channel.received.map(({ byte }) => byte);
+const receivedBytes = (channel: Channel) => channel.received.map(({ byte }) => byte);
 const upTo = (length: number) => Array.from({ length }, (_, i) => i);
 
 describe("frames over the reliable transport", () => {
   it("arrive exactly once despite loss, duplication and a restore from a snapshot, and in order in ordered mode", () => {
     const copyCounts = fc.array(fc.constantFrom(0 as const, 1 as const, 1 as const, 2 as const), { maxLength: 80 });
     fc.assert(
-      fc.property(copyCounts, fc.boolean(), fc.constantFrom(0, 1), (lossy, isOrdered, end) => {
-        const channel = new Channel(isOrdered, lossy);
+      fc.property(copyCounts, fc.boolean(), fc.constantFrom(SENDER, RECEIVER), (lossy, isOrdered, end) => {
+        const channel = new Channel({ isOrdered, copyCounts: lossy });
         for (const byte of upTo(100)) {
           channel.send(byte);
           channel.run(5000);
-          if (byte === 50) channel.restart(end as 0 | 1, structuredClone(channel.ends[end].snapshot()));
+          if (byte === 50) channel.restart(end, structuredClone(channel.ends[end].snapshot()));
         }
         channel.run();
-        expect(isOrdered ? count(channel) : count(channel).sort((a, b) => a - b)).toEqual(upTo(100));
+        expect(isOrdered ? receivedBytes(channel) : receivedBytes(channel).sort((a, b) => a - b)).toEqual(upTo(100));
         expect(channel.hosts.every(({ timers }) => timers.size === 0)).toBe(true);
       }),
       { numRuns: 60 },
@@ -122,9 +126,10 @@ describe("frames over the reliable transport", () => {
   });
 
   it("suffer head-of-line blocking only in ordered mode", () => {
-    const times = (isOrdered: boolean) => {
+    /** Sends bytes 0 to 9, 10 ms apart, and returns the arrival time of each. */
+    const arrivalsMs = ({ isOrdered }) => {
       // The third packet is lost: it is sent before any acknowledgement.
-      const channel = new Channel(isOrdered, [1, 1, 0]);
+      const channel = new Channel({ isOrdered, copyCounts: [1, 1, 0] });
       for (const byte of upTo(10)) {
         channel.send(byte);
         channel.run(10_000);
@@ -132,7 +137,8 @@ describe("frames over the reliable transport", () => {
       channel.run();
       return new Map(channel.received.map(({ byte, atUs }) => [byte, atUs / 1000]));
     };
-    const [quic, tcp] = [times(false), times(true)];
+    const quic = arrivalsMs({ isOrdered: false });
+    const tcp = arrivalsMs({ isOrdered: true });
     // Sent at 20 ms, and lost once the next packet is acknowledged and 9/8 of a round trip of 100 ms have passed: at 132.5 ms.
     expect([quic.get(2), tcp.get(2)]).toEqual([182.5, 182.5]);
     expect([3, 4, 9].map((byte) => quic.get(byte))).toEqual([80, 90, 140]);
@@ -140,22 +146,22 @@ describe("frames over the reliable transport", () => {
   });
 
   it("are still delivered after the receiver or the sender restarts without state", () => {
-    const channel = new Channel(true, []);
+    const channel = new Channel({ isOrdered: true });
     for (const byte of upTo(5)) channel.send(byte);
     channel.run();
-    channel.restart(1);
+    channel.restart(RECEIVER);
     channel.send(5);
     channel.run();
-    channel.restart(0);
+    channel.restart(SENDER);
     channel.send(6);
     channel.run();
-    expect(count(channel)).toEqual(upTo(7));
+    expect(receivedBytes(channel)).toEqual(upTo(7));
   });
 
   it("are limited to one window without acknowledgements, and retransmitted with exponential back-off", () => {
-    const channel = new Channel(false, new Array(5000).fill(0));
+    const channel = new Channel({ isOrdered: false, copyCounts: new Array(5000).fill(0) });
     for (const byte of upTo(WINDOW + 10)) channel.send(byte);
-    const { sent } = channel.hosts[0];
+    const { sent } = channel.hosts[SENDER];
     expect(sent.length).toBe(WINDOW);
     channel.run(600_000_000);
     // After 1, 2, 4 … 32 s, then each minute.

@@ -1,7 +1,6 @@
-/**
- * Whole networks whose nodes sense windows (short stretches) of a synthetic signal, and deliver each as a state: its class.
- * The offline rule, `expectedMessages`, computes without a network which windows a node should send, and their states.
- */
+// Whole networks whose nodes sense windows (short stretches) of a synthetic signal, and deliver each as a state: its class.
+// `of` selects what is sent of a window, and `delta` how much that must change. `madeUpModel(operations)` is a small classifier.
+// The offline rule, `expectedMessages`, computes without a network which windows a node should send, as [ordinal, state].
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { ProtocolSettingError } from "../../../sim/protocol/mesh/protocol-model.ts";
@@ -62,7 +61,7 @@ const RULES = [
   { of: "features", delta: 0.3 },
   { of: "label", delta: 0.4 },
 ];
-const CARRIERS = [
+const DEADBAND_PROTOCOLS = [
   ["deadband", {}],
   ["deadband", { route: "flood" }],
   ["deadband", { batch: 5_000_000 }],
@@ -75,7 +74,7 @@ const CARRIERS = [
 const CASES = [
   ...[0, 0.5].flatMap((smoothing) => [
     ...RULES.flatMap((rule) =>
-      CARRIERS.map(([kind, settings]) => [
+      DEADBAND_PROTOCOLS.map(([kind, settings]) => [
         kind,
         { ...settings, ...rule, filter: { smoothing } },
         { ...rule, smoothing },
@@ -100,8 +99,11 @@ describe("windows on lossless links", () => {
     expect(expected[0].length).toBeGreaterThan(3);
     // Windows are suppressed exactly if the rule has a threshold.
     expect(expected[0].length < WINDOWS).toBe(rule.delta !== undefined);
-    for (const changes of [[], [{ atUs: 33_500_000, protocol: build(kind, settings) }]])
-      expect(Object.values(simulate(build(kind, settings), changes).received)).toEqual(expected);
+    const restoreMidway = { atUs: 33_500_000, protocol: build(kind, settings) };
+    for (const changes of [[], [restoreMidway]]) {
+      const { received } = simulate(build(kind, settings), changes);
+      expect([received["node-1"], received["node-2"]]).toEqual(expected);
+    }
     // The run also keeps the general invariants of `--check`.
     expect(violationsOf(spec, build(kind, settings))).toEqual([]);
   });

@@ -1,6 +1,5 @@
-/**
- * Payloads of samples that are not a single number: texts and sets of quantities. A reading's `value` is then an index or a packed number.
- */
+// Payloads of samples that are not a single number: texts and sets of quantities. A reading's `value` is then an index or a packed number.
+// `samples` is the codec for such values. The last two arguments of `decodeReadings` supply origin and timestamp to forms that lack them.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PackedQuantities } from "../../../../models/base/packed-quantities.ts";
@@ -13,7 +12,7 @@ import {
   TextIndexCodec,
 } from "../../../../sim/protocol/baseline/payload.ts";
 
-const texts = new TextTable(["All well", 'He textOf "=1+1",\n<b>', "\ufeffÖl läuft aus", "", "7"]);
+const texts = new TextTable(["All well", 'He wrote "=1+1",\n<b>', "\ufeffÖl läuft aus", "", "7"]);
 const samples = new TextCodec(texts);
 const forms = ["json", "compact", "value", "binary"] as const;
 const textOf = (payload: Uint8Array) => new TextDecoder().decode(payload);
@@ -80,20 +79,21 @@ describe("a payload of several quantities", () => {
   const value = quantities.numberOf([21.5, 40]);
 
   it("lists each quantity by name or by position", () => {
-    const of = (form) =>
+    const payloadAs = (form) =>
       encodeReadings([{ origin: "n", timestampMs: 7, value }], { form, decimals: 2, unit: "", samples });
-    expect(["json", "compact", "value"].map(of).map(textOf)).toEqual([
+    expect(["json", "compact", "value"].map(payloadAs).map(textOf)).toEqual([
       '{"sensor_id":"n","timestamp":7,"values":{"temperature":21.5,"humidity":40}}',
       '{"t":7,"v":[21.5,40]}',
       "21.5,40",
     ]);
     // Two quantities of 4 bytes; only the binary form has a 6-byte timestamp.
-    expect([of("binary").length, of("float").length]).toEqual([6 + 8, 8]);
+    expect(payloadAs("binary")).toHaveLength(6 + 8);
+    expect(payloadAs("float")).toHaveLength(8);
   });
 
   it("round-trips, and is rejected if a quantity is missing", () => {
     // The packed number: temperature step + 400 × humidity step.
-    const number = fc.tuple(fc.nat(399), fc.nat(100)).map(([a, b]) => a + 400 * b);
+    const number = fc.tuple(fc.nat(399), fc.nat(100)).map(([temperature, humidity]) => temperature + 400 * humidity);
     fc.assert(
       fc.property(fc.constantFrom("json", "compact", "value", "binary", "float"), number, (form, value) => {
         const reading = { origin: "n", timestampMs: 7, value };

@@ -1,4 +1,6 @@
-/** The raw UDP baselines, send-all and deadband, on fake hosts. */
+// The raw UDP baselines, send-all and deadband, on fake hosts that record what a node sends, delivers and counts (`notes`).
+// `scanSamples(block, from, to)` returns the index of the next sample to send, or `to`. In a lossless `FakeNetwork`,
+// `sample(node, value)` takes a reading, and `settle()` runs until the network is idle.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { publishedSamples } from "../../../../models/sensor/published-vibration.ts";
@@ -87,8 +89,15 @@ describe("routing", () => {
     const network = new FakeNetwork(sendAll.build(settings, context), lineOf(6));
     network.sample(0, 42.5);
     network.settle();
-    const delivered = network.hosts.map((host) => host.deliveries.map(({ value, hops }) => [value, hops]));
-    expect(delivered).toEqual([[], [[42.5, 1]], [[42.5, 2]], [[42.5, 3]], [], []]);
+    const delivered = network.hosts.map((host) => host.deliveries.map(({ value, hops }) => ({ value, hops })));
+    expect(delivered).toEqual([
+      [],
+      [{ value: 42.5, hops: 1 }],
+      [{ value: 42.5, hops: 2 }],
+      [{ value: 42.5, hops: 3 }],
+      [],
+      [],
+    ]);
   });
 
   test("uses the tree by default if only the sink subscribes", () => {
@@ -111,7 +120,7 @@ test("a node restored from a snapshot behaves identically", () => {
   const step = fc.tuple(fc.constantFrom("sample", "frame", "wait"), fc.nat(9));
   fc.assert(
     fc.property(fc.array(step, { maxLength: 20 }), fc.nat(19), (steps, at) => {
-      const run = (restoreAt: number) => {
+      const run = ({ restoreAt }: { restoreAt?: number }) => {
         const protocol = withDelta(3);
         const host = new FakeHost({ draws: [0.3, 0.9] });
         let node = protocol.create(host);
@@ -124,8 +133,7 @@ test("a node restored from a snapshot behaves identically", () => {
         });
         return [host.sent, host.deliveries, host.notes, host.publications, [...host.timers]];
       };
-      // −1: never restored.
-      expect(run(at)).toEqual(run(-1));
+      expect(run({ restoreAt: at })).toEqual(run({}));
     }),
   );
 });

@@ -13,7 +13,7 @@ import { protocol } from "./mqtt/support.ts";
 const S = 1_000_000;
 const runHour = (protocols) =>
   runText(`
-title: an runHour
+title: an hour
 duration: 1 h
 nodes: { count: 3 }
 topology: { kind: line }
@@ -44,6 +44,7 @@ describe("a reading sent as a bare number", () => {
         const plain = worldOf({ ...PLAIN, nodes, samples: 12, periodUs: 5 * S, retries: 1 });
         const medium = { ...plain.medium, loss: createBernoulli(loss) };
         const spec = { ...plain, durationUs: plain.durationUs + 1800 * S, medium };
+        // `compare` lists the messages that node 0, the gateway, should have received and those that it got.
         const { tally } = tallied(spec, protocol({ qos: 1, payload: "value", keepAlive: 60 * S, queueMessages: 100 }));
         const { expected, got } = tally.compare(spec, 0);
         expect(expected).toHaveLength(12 * (nodes - 1));
@@ -59,28 +60,34 @@ describe("a reading sent as a bare number", () => {
 
   it("gets the current time if no publication is recorded, and always a later time than its predecessor", () => {
     const host = new FakeHost();
-    // Origin, value, and the predecessor's timestamp in ms. The second call passes one far in the future.
-    expect(recoverTimestamp(host, "a", 1, 0)).toBe(host.nowUs / 1000);
-    expect(recoverTimestamp(host, "a", 1, host.nowUs)).toBe(host.nowUs + 1);
+    const recoverAfter = (previousMs) => recoverTimestamp(host, "a", 1, previousMs);
+    const nowMs = host.nowUs / 1000;
+    expect(recoverAfter(0)).toBe(nowMs);
+    const farFutureMs = 1000 * nowMs;
+    expect(recoverAfter(farFutureMs)).toBe(farFutureMs + 1);
   });
 });
 
 describe("timestamp recovery for untimed payloads", () => {
   it("searches forward from the last timestamp, and resynchronises after a loss once the value changes", () => {
     const published = new PublishedValues();
-    // Timestamps 10 to 14. `findTimestamp` takes the origin, the value, and the last timestamp found.
+    const find = ({ origin = "a", value, afterMs }) => published.findTimestamp(origin, value, afterMs);
+    // Timestamps 10 to 14.
     for (const [i, value] of [7, 7, 7, 8, 7].entries()) published.add("a", 10 + i, value);
-    expect(published.findTimestamp("a", 7, 0)).toBe(10);
-    expect(published.findTimestamp("a", 7, 10)).toBe(11);
+    expect(find({ value: 7, afterMs: 0 })).toBe(10);
+    expect(find({ value: 7, afterMs: 10 })).toBe(11);
     // The one at 12 was lost.
-    expect(published.findTimestamp("a", 8, 11)).toBe(13);
-    expect(published.findTimestamp("a", 7, 13)).toBe(14);
-    expect([published.findTimestamp("a", 7, 14), published.findTimestamp("b", 7, 0)]).toEqual([undefined, undefined]);
+    expect(find({ value: 8, afterMs: 11 })).toBe(13);
+    expect(find({ value: 7, afterMs: 13 })).toBe(14);
+    expect(find({ value: 7, afterMs: 14 })).toBeUndefined();
+    expect(find({ origin: "b", value: 7, afterMs: 0 })).toBeUndefined();
   });
 
   it("discards old publications", () => {
     const published = new PublishedValues();
     for (let i = 1; i <= 10_000; i++) published.add("a", i, i);
-    expect([published.findTimestamp("a", 1, 0), published.findTimestamp("a", 9999, 0)]).toEqual([undefined, 9999]);
+    const timestampOf = (value) => published.findTimestamp("a", value, 0);
+    expect(timestampOf(1)).toBeUndefined();
+    expect(timestampOf(9999)).toBe(9999);
   });
 });

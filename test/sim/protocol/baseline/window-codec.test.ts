@@ -1,7 +1,6 @@
-/**
- * A window is a short stretch of a multi-channel signal; a reading's `value` is its index. It is sent as its samples (`channels`),
- * its `features` or its `label` (the description), and the receiver decodes that to a state: the class of the window.
- */
+// A window is a short stretch of a multi-channel signal; a reading's `value` is its index. The setting `of` selects its description on the
+// air: its samples (`channels`), its `features` or its `label`. The receiver decodes that to a state: the class of the window.
+// SIGNAL is synthetic, with three states; `madeUpModel` is a small classifier for it, and `expectedMessages` applies that directly.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stateOfValue, stateValue } from "../../../../models/base/signal-windows.ts";
@@ -27,8 +26,11 @@ describe.each([
   ["channels", 8],
   ["features", 2],
   ["label", 1],
-])("a window as its %s", (of, length) => {
-  const valueOfWindow = (window) => expectedMessages(model, SIGNAL, [window], { of })[0][1];
+])("a window as its %s", (of, descriptionBytes) => {
+  const stateOfWindow = (window) => {
+    const [[_ordinal, stateAsValue]] = expectedMessages(model, SIGNAL, [window], { of });
+    return stateAsValue;
+  };
   const codec = resolveWindowCodec({ of }, context);
 
   it.each(FORMS)("decodes to the classifier's state in the form %s, and garbage to a state or nothing", (payload) => {
@@ -38,7 +40,7 @@ describe.each([
       fc.property(anyWindow, edits, fc.uint8Array({ maxLength: 16 }), (value, changes, noise) => {
         const bytes = encodeReadings([{ origin: "a", timestampMs: 7, value }], format).slice();
         const decode = (one) => decodeReadings(one, format, "a", () => 7);
-        expect(decode(bytes)).toEqual([{ origin: "a", timestampMs: 7, value: valueOfWindow(value) }]);
+        expect(decode(bytes)).toEqual([{ origin: "a", timestampMs: 7, value: stateOfWindow(value) }]);
         for (const [at, byte] of changes) bytes[at % bytes.length] = byte;
         for (const garbage of [bytes, bytes.subarray(1), noise])
           expect((decode(garbage) ?? []).every((one) => isState(one.value))).toBe(true);
@@ -53,11 +55,11 @@ describe.each([
         const draft = { nodeId: "pump", timestampMs: 99, ttl: 3, value, earlier: [{ agoMs: 5, value: before }] };
         const frame = encodeScalar(draft, codec);
         // Header, "pump", description; then age and description of the earlier reading.
-        expect(frame.length).toBe(8 + 4 + length + 4 + length);
+        expect(frame.length).toBe(8 + 4 + descriptionBytes + 4 + descriptionBytes);
         const copy = forwardedCopy(decode(frame)).slice();
         expect(copy).toEqual(encodeScalar({ ...draft, ttl: 2 }, codec));
-        const earlier = [{ agoMs: 5, value: valueOfWindow(before) }];
-        expect(decode(copy)).toMatchObject({ ...draft, ttl: 2, value: valueOfWindow(value), earlier });
+        const earlier = [{ agoMs: 5, value: stateOfWindow(before) }];
+        expect(decode(copy)).toMatchObject({ ...draft, ttl: 2, value: stateOfWindow(value), earlier });
       }),
     );
   });
@@ -79,12 +81,9 @@ describe("the window codec", () => {
   it("sends the view's bytes, and rejects labels and components that do not exist", () => {
     const [features, label] = ["features", "label"].map((of) => resolveWindowCodec({ of }, context));
     expect(new Int8Array(features.bytes(30))).toEqual(model.features(0).describe(30));
-    // The signal has the states 0 to 2.
-    expect([2, 3, 255].map((byte) => label.decodeBare(Uint8Array.of(byte), false))).toEqual([
-      stateValue(2),
-      undefined,
-      undefined,
-    ]);
+    const decodeLabel = (byte) => label.decodeBare(Uint8Array.of(byte), false);
+    expect(decodeLabel(2)).toEqual(stateValue(2));
+    for (const unknownState of [3, 255]) expect(decodeLabel(unknownState)).toBeUndefined();
     for (const json of [[1], [1, 128], [1, 0.5], [1, "2"], null]) expect(features.fromJson(json)).toBeUndefined();
   });
 
@@ -96,7 +95,9 @@ describe("the window codec", () => {
       const payload = encodeReadings([{ origin: "a", timestampMs: 0, value }], format);
       return decodeReadings(payload, format, "a", (_, key) => keys.indexOf(key))[0];
     });
-    expect([first.timestampMs, second.timestampMs, second.value]).toEqual([0, 1, first.value]);
+    expect(first.timestampMs).toBe(0);
+    expect(second.timestampMs).toBe(1);
+    expect(second.value).toBe(first.value);
   });
 
   it("counts the work per window, adds a comparison if there is a deadband, and assigns the classifier to the accelerator", () => {

@@ -11,7 +11,7 @@ const LISTS = 3;
 /** An operation on one list: `use` moves or appends a number to the end, `forget` removes the oldest, `drop` removes all. */
 const step = fc.record({
   list: fc.nat(LISTS - 1),
-  what: fc.constantFrom("use", "use", "use", "use", "forget", "drop"),
+  action: fc.constantFrom("use", "use", "use", "use", "forget", "drop"),
   number: fc.integer({ min: 1, max: 40 }),
 });
 
@@ -21,27 +21,27 @@ test("lists that share a pool match an array model", () => {
       const chunks = new ChunkedIntLists();
       const models: number[][] = Array.from({ length: LISTS }, () => []);
       const heads = new Array<number>(LISTS).fill(NO_CHUNK);
-      for (const { list, what, number } of steps) {
+      for (const { list, action, number } of steps) {
         const model = models[list];
-        if (what === "drop") {
+        if (action === "drop") {
           chunks.drop(heads[list]);
           heads[list] = NO_CHUNK;
           model.length = 0;
-        } else if (what === "use" || model.length > 0) {
-          const target = what === "use" ? number : model[0];
-          if (what === "forget") expect(chunks.oldest(heads[list])).toBe(target);
-          const left = chunks.remove(heads[list], model.length, target);
-          const place = model.indexOf(target);
-          expect(left === NOT_FOUND).toBe(place < 0);
-          if (place >= 0) {
-            model.splice(place, 1);
-            heads[list] = left;
+        } else if (action === "use" || model.length > 0) {
+          const target = action === "use" ? number : model[0];
+          if (action === "forget") expect(chunks.oldest(heads[list])).toBe(target);
+          const newHead = chunks.remove(heads[list], model.length, target);
+          const position = model.indexOf(target);
+          expect(newHead === NOT_FOUND).toBe(position < 0);
+          if (position >= 0) {
+            model.splice(position, 1);
+            heads[list] = newHead;
           }
-          if (what === "use") heads[list] = chunks.push(heads[list], model.push(target) - 1, target);
+          if (action === "use") heads[list] = chunks.push(heads[list], model.push(target) - 1, target);
         }
         // Strings compare much faster than arrays.
-        const held = models.map((one, at) => Array.from(chunks.numbers(heads[at], one.length)).join());
-        expect(held.join("; ")).toBe(models.map((one) => one.join()).join("; "));
+        const actual = models.map((one, at) => Array.from(chunks.numbers(heads[at], one.length)).join());
+        expect(actual.join("; ")).toBe(models.map((one) => one.join()).join("; "));
         models.forEach((one, at) => {
           if (one.length === 0) expect(heads[at]).toBe(NO_CHUNK);
         });

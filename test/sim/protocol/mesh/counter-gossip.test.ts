@@ -6,34 +6,41 @@ import { CounterGossip } from "../../../../sim/protocol/mesh/gossip.ts";
 import type { Message, MessageCodec } from "../../../../sim/protocol/mesh/relay.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
 
+/** The neighbour from which every message arrives. */
+const SENDER = 7;
+/** A forwarded frame has two bytes: the message's number and its decremented TTL. */
 const codec: MessageCodec<Message> = {
   decode: () => undefined,
   forwardedCopy: (message) => Uint8Array.of(message.timestampMs, message.ttl - 1),
 };
-const messageOf = (number: number, ttl = 2): Message => ({
-  ...{ nodeId: "other", timestampMs: number, identity: `${number}/other`, ttl },
+const messageOf = (number: number, { ttl = 2 } = {}): Message => ({
+  nodeId: "other",
+  timestampMs: number,
+  identity: `${number}/other`,
+  ttl,
 });
 const settings = { ttl: 3, threshold: 3, backoff: 1000 };
 
 test("a message is rebroadcast unless the copy count reaches the threshold during the back-off, also across a snapshot", () => {
   const received = fc.array(fc.nat(4), { maxLength: 25 });
   fc.assert(
-    fc.property(received, fc.nat(25), fc.integer({ min: 2, max: 4 }), (numbers, at, threshold) => {
+    fc.property(received, fc.nat(25), fc.integer({ min: 2, max: 4 }), (numbers, restoreAt, threshold) => {
       const host = new FakeHost({ draws: [0.5] });
       let relay = new CounterGossip(host, codec, { ...settings, threshold });
       numbers.forEach((number, i) => {
-        if (i === at)
+        if (i === restoreAt)
           relay = new CounterGossip(host, codec, { ...settings, threshold }, structuredClone(relay.snapshot()));
-        if (numbers.indexOf(number) === i) relay.onAccepted(messageOf(number), 7);
+        if (numbers.indexOf(number) === i) relay.onAccepted(messageOf(number), SENDER);
         else relay.onDuplicate(messageOf(number));
       });
       host.advance(1000, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
       const copiesOf = (number: number) => numbers.filter((one) => one === number).length;
-      const all = [...new Set(numbers)];
-      const passed = all.filter((number) => copiesOf(number) < threshold);
-      // [message number, decremented TTL, the excluded neighbour: 7, which sent it]
-      expect(host.sent.map(({ frame, except }) => [...frame, except])).toEqual(passed.map((number) => [number, 1, 7]));
-      expect([host.count("forwarded"), host.count("withheld")]).toEqual([passed.length, all.length - passed.length]);
+      const distinct = [...new Set(numbers)];
+      const belowThreshold = distinct.filter((number) => copiesOf(number) < threshold);
+      const sent = host.sent.map(({ frame, except }) => ({ bytes: [...frame], except }));
+      expect(sent).toEqual(belowThreshold.map((number) => ({ bytes: [number, 1], except: SENDER })));
+      expect(host.count("forwarded")).toBe(belowThreshold.length);
+      expect(host.count("withheld")).toBe(distinct.length - belowThreshold.length);
     }),
   );
 });
@@ -42,11 +49,11 @@ test("the rebroadcast follows a random back-off, and a message with TTL 0 is not
   // Back-offs of 250 and 750 µs.
   const host = new FakeHost({ draws: [0.25, 0.75] });
   const relay = new CounterGossip(host, codec, settings);
-  relay.onAccepted(messageOf(1, 0), 7);
+  relay.onAccepted(messageOf(1, { ttl: 0 }), SENDER);
   expect(host.notes).toEqual(["ttl-expired"]);
   expect(host.timers.has(FORWARD_TIMER)).toBe(false);
-  relay.onAccepted(messageOf(2), 7);
-  relay.onAccepted(messageOf(3), 7);
+  relay.onAccepted(messageOf(2), SENDER);
+  relay.onAccepted(messageOf(3), SENDER);
   const node = { onTimer: (timer: number) => relay.onTimer(timer) } as never;
   host.advance(249, node);
   expect(host.sent).toEqual([]);

@@ -1,9 +1,12 @@
+// To whom a gossip relay forwards. A fake host returns the given `draws` as its random numbers, and records the frames `sent` and the
+// counters incremented (`notes`). `onAccepted` hands the relay a new message and the neighbour that sent it.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "../../../../sim/protocol/mesh/gossip.ts";
 import type { Message, MessageCodec } from "../../../../sim/protocol/mesh/relay.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
 
+const SENDER = 5;
 const frame = Uint8Array.of(7);
 const draw = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 
@@ -53,18 +56,19 @@ describe("the forwarding probability", () => {
     const host = new FakeHost({ draws: [0.3, 0.31, 0.29] });
     const relay = new Gossip(host, codec, { ttl: 3, jitter: 0 }, probabilisticForwarding(0.3));
     relay.originate(frame);
-    expect([host.sent.length, host.notes]).toEqual([1, []]);
-    for (let copy = 0; copy < 3; copy++) relay.onAccepted(message, 5);
+    expect(host.sent).toHaveLength(1);
+    expect(host.notes).toEqual([]);
+    for (let copy = 0; copy < 3; copy++) relay.onAccepted(message, SENDER);
     expect(host.notes).toEqual(["withheld", "withheld", "forwarded"]);
-    // The node's own message excludes no neighbour; the relayed one excludes its sender, 5.
-    expect(host.sent.map(({ except }) => except)).toEqual([undefined, 5]);
+    // The node's own message excludes no neighbour; the relayed one excludes its sender.
+    expect(host.sent.map(({ except }) => except)).toEqual([undefined, SENDER]);
   });
 
   it("does not apply to flooding", () => {
     const host = new FakeHost({ draws: [0.999] });
     const relay = new Gossip(host, codec, { ttl: 3, jitter: 0 }, flooding);
-    relay.onAccepted(message, 5);
-    relay.onAccepted({ ...message, ttl: 0 }, 5);
+    relay.onAccepted(message, SENDER);
+    relay.onAccepted({ ...message, ttl: 0 }, SENDER);
     expect(host.notes).toEqual(["forwarded", "ttl-expired"]);
   });
 });

@@ -1,4 +1,5 @@
-/** Coverage and cost of gossip against theory, in full simulations over links that are ideal except for loss. */
+// Coverage and cost of gossip against theory, in full simulations over links that are ideal except for loss.
+// A graph's order is its number of nodes. In the formulas, f is the fanout, q the loss probability, and p = 1 − q.
 import { describe, expect, it } from "vitest";
 import { setupStream } from "../../../../models/base/random.ts";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
@@ -20,7 +21,8 @@ const complete = (order: number): Graph => ({
   order,
   neighbours: Array.from({ length: order }, (_, i) => Array.from({ length: order - 1 }, (_, k) => (k < i ? k : k + 1))),
 });
-const regular = (order: number, degree: number) => randomRegular.build({ degree }, context(order));
+const regular = ({ order, degree }: { order: number; degree: number }) =>
+  randomRegular.build({ degree }, context(order));
 const torus = (side: number) => grid.build({ columns: side, wrap: true }, context(side * side));
 
 interface Spread {
@@ -31,7 +33,10 @@ interface Spread {
 }
 
 /** Sends messages from random nodes, spaced so that they rarely overlap. */
-function spread(graph: Graph, loss: number, forward: Settings["forward"], messages = 25): Spread {
+function spread(
+  graph: Graph,
+  { loss, forward, messages = 25 }: { loss: number; forward: Settings["forward"]; messages?: number },
+): Spread {
   const spec = gossipWorld({ nodes: graph.order, messages, seed: "theory" });
   const medium = { ...spec.medium, graph, loss: createBernoulli(loss) } as typeof spec.medium;
   const reached = new Map<string, number>();
@@ -73,11 +78,11 @@ describe("infect-and-die gossip on a complete graph (`fanout`)", () => {
     [3, 0, 0.94048],
     [3, 0.2, 0.878],
     [2, 0.2, 0.642],
-  ])("with fanout %i and loss %d reaches the coverage s = 1 − e^(−f(1−q)s)", (peers, loss, tabled) => {
-    expect(finalCoverage(peers * (1 - loss))).toBeCloseTo(tabled, 2);
-    const result = spread(complete(300), loss, { kind: "fanout", peers });
+  ])("with fanout %i and loss %d reaches the coverage s = 1 − e^(−f(1−q)s)", (peers, loss, expectedCoverage) => {
+    expect(finalCoverage(peers * (1 - loss))).toBeCloseTo(expectedCoverage, 2);
+    const result = spread(complete(300), { loss, forward: { kind: "fanout", peers } });
     const covered = mean(outbreaks(result));
-    expect(Math.abs(covered - tabled)).toBeLessThan(0.02);
+    expect(Math.abs(covered - expectedCoverage)).toBeLessThan(0.02);
     // Each covered node sends f frames, received or not.
     expect(result.frames / (300 * mean(result.coverages) * result.coverages.length)).toBeCloseTo(peers, 1);
     // The tolerance is tight enough to distinguish no loss, or twice the loss.
@@ -87,11 +92,13 @@ describe("infect-and-die gossip on a complete graph (`fanout`)", () => {
   });
 
   it("dies out below the threshold f(1−q) = 1, and above it with probability z = (q + (1−q) z)^f", () => {
-    expect(Math.max(...spread(complete(300), 0.6, { kind: "fanout", peers: 2 }).coverages)).toBeLessThan(0.2);
-    const result = spread(complete(300), 0.3, { kind: "fanout", peers: 2 }, 150);
-    const died = 1 - outbreaks(result).length / result.coverages.length;
+    expect(
+      Math.max(...spread(complete(300), { loss: 0.6, forward: { kind: "fanout", peers: 2 } }).coverages),
+    ).toBeLessThan(0.2);
+    const result = spread(complete(300), { loss: 0.3, forward: { kind: "fanout", peers: 2 }, messages: 150 });
+    const diedOutShare = 1 - outbreaks(result).length / result.coverages.length;
     // z = (0.3 + 0.7 z)² gives z = 9/49.
-    expect(Math.abs(died - 0.18367)).toBeLessThan(0.08);
+    expect(Math.abs(diedOutShare - 0.18367)).toBeLessThan(0.08);
   });
 });
 
@@ -100,7 +107,11 @@ describe("a flood", () => {
     for (const degree of [4, 8]) {
       const messages = 5;
       const order = 200;
-      const { coverages, frames, duplicates } = spread(regular(order, degree), 0, { kind: "flood" }, messages);
+      const { coverages, frames, duplicates } = spread(regular({ order, degree }), {
+        loss: 0,
+        forward: { kind: "flood" },
+        messages,
+      });
       expect(coverages).toEqual(new Array(messages).fill(1));
       expect(frames).toBe(messages * (order * (degree - 1) + 1));
       expect(duplicates).toBe(frames - messages * (order - 1));
@@ -108,19 +119,25 @@ describe("a flood", () => {
   });
 
   it("follows bond percolation, with the threshold 1 − q = 1/3 at degree 4", () => {
-    expect(mean(spread(regular(600, 4), 0.75, { kind: "flood" }).coverages)).toBeLessThan(0.05);
+    expect(
+      mean(spread(regular({ order: 600, degree: 4 }), { loss: 0.75, forward: { kind: "flood" } }).coverages),
+    ).toBeLessThan(0.05);
     // A branch dies out with probability u = q + (1 − q) u³, and all four of a node with u⁴.
-    const open = 0.5;
+    const linkProbability = 0.5;
     let u = 0;
-    for (let round = 0; round < 500; round++) u = 1 - open + open * u * u * u;
-    const result = spread(regular(600, 4), 1 - open, { kind: "flood" });
+    for (let round = 0; round < 500; round++) u = 1 - linkProbability + linkProbability * u * u * u;
+    const result = spread(regular({ order: 600, degree: 4 }), {
+      loss: 1 - linkProbability,
+      forward: { kind: "flood" },
+    });
     expect(Math.abs(mean(outbreaks(result)) - (1 - u ** 4))).toBeLessThan(0.03);
     // The share of the 25 messages that spread has the same expected value.
     expect(Math.abs(outbreaks(result).length / 25 - (1 - u ** 4))).toBeLessThan(0.15);
   });
 
   it("percolates on a square lattice only above a link probability of 1/2", () => {
-    const covered = (open: number) => mean(spread(torus(24), 1 - open, { kind: "flood" }).coverages);
+    const covered = (linkProbability: number) =>
+      mean(spread(torus(24), { loss: 1 - linkProbability, forward: { kind: "flood" } }).coverages);
     expect(covered(0.4)).toBeLessThan(0.15);
     expect(covered(0.62)).toBeGreaterThan(0.75);
   });
@@ -130,7 +147,7 @@ describe("a flood", () => {
       order: 300,
       neighbours: Array.from({ length: 300 }, (_, i) => [i - 1, i + 1].filter((j) => j >= 0 && j < 300)),
     };
-    const reached = mean(spread(line, 0.1, { kind: "flood" }, 100).coverages) * 300;
+    const reached = mean(spread(line, { loss: 0.1, forward: { kind: "flood" }, messages: 100 }).coverages) * 300;
     // The origin, and p/(1 − p) = 9 nodes on each side for p = 0.9.
     expect(Math.abs(reached - (1 + 2 * 9))).toBeLessThan(4);
   });
@@ -139,7 +156,7 @@ describe("a flood", () => {
 describe("other strategies", () => {
   it("`probabilistic` is site percolation: a square lattice is crossed above 0.593, and not below", () => {
     const covered = (probability: number) =>
-      mean(spread(torus(24), 0, { kind: "probabilistic", probability }).coverages);
+      mean(spread(torus(24), { loss: 0, forward: { kind: "probabilistic", probability } }).coverages);
     expect(covered(0.45)).toBeLessThan(0.25);
     expect(covered(0.75)).toBeGreaterThan(0.85);
   });
@@ -163,16 +180,16 @@ describe("other strategies", () => {
 
   it("`plumtree` floods once, then sends n − 1 payloads per message and an IHAVE each way on non-tree links", () => {
     const [order, degree, messages] = [100, 4, 12];
-    const graph = regular(order, degree);
+    const graph = regular({ order, degree });
     const forward = { kind: "plumtree", graftAfter: 500_000, graftRetry: 100_000, keep: 64 } as const;
-    const one = spread(graph, 0, forward, 1);
-    const all = spread(graph, 0, forward, messages);
-    expect(all.coverages).toEqual(new Array(messages).fill(1));
+    const firstMessage = spread(graph, { loss: 0, forward, messages: 1 });
+    const allMessages = spread(graph, { loss: 0, forward, messages });
+    expect(allMessages.coverages).toEqual(new Array(messages).fill(1));
     // Only the first message causes duplicates.
-    expect(all.duplicates).toBe(one.duplicates);
+    expect(allMessages.duplicates).toBe(firstMessage.duplicates);
     const otherLinks = (order * degree) / 2 - (order - 1);
-    expect(all.frames - one.frames).toBe((messages - 1) * (order - 1 + 2 * otherLinks));
-    const flood = spread(graph, 0, { kind: "flood" }, messages);
-    expect(flood.duplicates).toBeGreaterThan(10 * all.duplicates);
+    expect(allMessages.frames - firstMessage.frames).toBe((messages - 1) * (order - 1 + 2 * otherLinks));
+    const flood = spread(graph, { loss: 0, forward: { kind: "flood" }, messages });
+    expect(flood.duplicates).toBeGreaterThan(10 * allMessages.duplicates);
   });
 });

@@ -1,3 +1,4 @@
+// A set of positive integers in insertion order: `push` appends, `remove` deletes anywhere, and `shift` takes the oldest.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { OrderedIntSet } from "../../../../sim/protocol/mesh/seen-cache.ts";

@@ -1,4 +1,5 @@
-/** Plumtree against a reference model of one node, and in small networks with failures. */
+// Plumtree against a reference model of one node, and in small networks with failures. A node sends payloads to its eager peers and only
+// announcements (IHAVE) to its lazy ones. A duplicate makes a link lazy (PRUNE); requesting a missed message makes it eager (GRAFT).
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DuplicateFilter } from "../../../../sim/protocol/mesh/duplicate-filter.ts";
@@ -16,11 +17,12 @@ import { FakeHost } from "../../../support/fake-host.ts";
 import { FakeNetwork } from "../../../support/fake-network.ts";
 import { protocolOf } from "../resonance/support.ts";
 
+const PAYLOAD_MARKER = 9;
 /** A message has three bytes: marker, number and TTL. */
 const codec: MessageCodec<Message> = {
   decode: ([mark, number, ttl]) =>
-    mark === 9 ? { nodeId: "other", timestampMs: number, identity: `${number}/other`, ttl } : undefined,
-  forwardedCopy: (message) => Uint8Array.of(9, message.timestampMs, message.ttl - 1),
+    mark === PAYLOAD_MARKER ? { nodeId: "other", timestampMs: number, identity: `${number}/other`, ttl } : undefined,
+  forwardedCopy: (message) => Uint8Array.of(PAYLOAD_MARKER, message.timestampMs, message.ttl - 1),
 };
 
 const SETTINGS: PlumtreeSettings = { ttl: 9, jitter: 0, graftAfter: 100, graftRetry: 40, keep: 3 };
@@ -136,7 +138,7 @@ function runNode(
 }
 
 function frameOf(one: Exclude<Step, { readonly do: "wait" }>): Uint8Array {
-  if (one.do === "message") return Uint8Array.of(9, one.number, one.ttl);
+  if (one.do === "message") return Uint8Array.of(PAYLOAD_MARKER, one.number, one.ttl);
   if (one.do === "prune") return encodeControl({ kind: "prune" });
   return encodeControl({ kind: one.do, message: { nodeId: "other", timestampMs: one.number } });
 }
@@ -165,29 +167,30 @@ describe("a Plumtree node", () => {
     class NeverGrafts extends Plumtree<Message> {
       override onTimer(): void {}
     }
-    for (const Twin of [NeverPrunes, NeverGrafts]) {
-      const twin = (...parts: ConstructorParameters<typeof Plumtree<Message>>) => new Twin(...parts);
-      const differs = fc
-        .sample(steps, 60)
-        .some((all) => runNode(all, twin).frames.join() !== modelled(all).frames.join());
-      expect(differs).toBe(true);
+    for (const Faulty of [NeverPrunes, NeverGrafts]) {
+      const makeFaulty = (...parts: ConstructorParameters<typeof Plumtree<Message>>) => new Faulty(...parts);
+      const differsFromModel = (all: readonly Step[]) =>
+        runNode(all, makeFaulty).frames.join() !== modelled(all).frames.join();
+      expect(fc.sample(steps, 60).some(differsFromModel)).toBe(true);
     }
   });
 
   it("keeps bounded state under any control traffic", () => {
     const host = new FakeHost({ neighbours: NEIGHBOURS, sharedMedium: false });
     const relay = new Plumtree(host, codec, SETTINGS);
-    const nothing = { knows: () => false };
+    const emptyCache = { knows: () => false };
     for (let n = 0; n < 500; n++) {
       const message = { nodeId: `n${n}`, timestampMs: n };
-      relay.handleControl(encodeControl({ kind: "ihave", message }), 1 + (n % 4), nothing);
-      relay.originate(Uint8Array.of(9, n % 256, 1), n);
+      relay.handleControl(encodeControl({ kind: "ihave", message }), 1 + (n % 4), emptyCache);
+      relay.originate(Uint8Array.of(PAYLOAD_MARKER, n % 256, 1), n);
     }
     for (let stranger = 0; stranger < 500; stranger++)
-      relay.handleControl(encodeControl({ kind: "prune" }), stranger, nothing);
+      relay.handleControl(encodeControl({ kind: "prune" }), stranger, emptyCache);
     const { lazy, kept, missing } = relay.snapshot();
     // Only neighbours become lazy peers; `keep` is 3; at most 64 announced messages are awaited.
-    expect([lazy, kept.length, missing.length]).toEqual([NEIGHBOURS, 3, 64]);
+    expect(lazy).toEqual(NEIGHBOURS);
+    expect(kept).toHaveLength(3);
+    expect(missing).toHaveLength(64);
   });
 });
 
@@ -215,14 +218,16 @@ describe("a network", () => {
   const plumtree = { kind: "plumtree", graftAfter: 50_000, graftRetry: 20_000, keep: 16 } as const;
   const networkOf = (neighbours: number[][]) =>
     new FakeNetwork(protocolOf({ forward: plumtree, ttl: 64, jitter: 0 }), neighbours, () => ({ sharedMedium: false }));
+  /** Readings so far apart that a node's filter sends each after the other. */
+  const [LOW, HIGH] = [25, 75];
   /** Publishes a message; returns the number of payloads sent and of nodes reached, including the origin. */
   const spread = (network: FakeNetwork, origin: number, value: number) => {
-    const before = network.hosts.map(({ sent, deliveries }) => [sent.length, deliveries.length]);
+    const before = network.hosts.map(({ sent, deliveries }) => ({ sent: sent.length, deliveries: deliveries.length }));
     network.sample(origin, value);
     network.settle();
-    const sent = network.hosts.flatMap(({ sent: all }, i) => all.slice(before[i][0]));
+    const sent = network.hosts.flatMap(({ sent: all }, i) => all.slice(before[i].sent));
     const reached = network.hosts.filter(
-      ({ deliveries }, i) => i === origin || deliveries.length > before[i][1],
+      ({ deliveries }, i) => i === origin || deliveries.length > before[i].deliveries,
     ).length;
     // Control frames begin with 0.
     return { reached, payloads: sent.filter(({ frame }) => frame[0] !== 0).length };
@@ -234,12 +239,12 @@ describe("a network", () => {
         const network = networkOf(neighbours);
         const order = neighbours.length;
         const edges = neighbours.reduce((sum, { length }) => sum + length, 0) / 2;
-        const first = spread(network, at % order, 25);
+        const first = spread(network, at % order, LOW);
         expect(first.reached).toBe(order);
         // The first message is flooded: each node sends it on every link but the one it came from.
         expect(first.payloads).toBe(2 * edges - (order - 1));
-        expect(spread(network, at % order, 75)).toEqual({ reached: order, payloads: order - 1 });
-        expect(spread(network, (at * 7) % order, 25).reached).toBe(order);
+        expect(spread(network, at % order, HIGH)).toEqual({ reached: order, payloads: order - 1 });
+        expect(spread(network, (at * 7) % order, LOW).reached).toBe(order);
       }),
       { numRuns: 60 },
     );
@@ -251,14 +256,14 @@ describe("a network", () => {
         const network = networkOf(neighbours);
         const order = neighbours.length;
         const origin = at % order;
-        spread(network, origin, 25);
+        spread(network, origin, LOW);
         const dead = new Set(
           Array.from({ length: order }, (_, i) => i).filter((i) => i !== origin && (i * 7 + at) % 3 === 0),
         );
         network.carries = (from, to) => !dead.has(from) && !dead.has(to);
         const reachable = new Set([origin]);
         for (const one of reachable) for (const next of neighbours[one]) if (!dead.has(next)) reachable.add(next);
-        expect(spread(network, origin, 75).reached).toBe(reachable.size);
+        expect(spread(network, origin, HIGH).reached).toBe(reachable.size);
       }),
       { numRuns: 60 },
     );
@@ -273,15 +278,15 @@ describe("a network", () => {
       [true, 4],
     ] as const) {
       const network = networkOf(ring);
-      spread(network, 0, 25);
-      let isCut = true;
+      spread(network, 0, LOW);
+      let dropsNextFrame = true;
       network.carries = (from, to, frame) => {
         if (losesAnnouncements && frame[0] === 0) return false;
-        if (!(isCut && from === 0 && to === 1)) return true;
-        isCut = false;
+        if (!(dropsNextFrame && from === 0 && to === 1)) return true;
+        dropsNextFrame = false;
         return false;
       };
-      expect(spread(network, 0, 75).reached).toBe(reached);
+      expect(spread(network, 0, HIGH).reached).toBe(reached);
     }
   });
 });

@@ -6,6 +6,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type AlarmLimits, ReportRateLimiter } from "../../../../sim/protocol/mesh/report-rate-limit.ts";
 
+// The call is `classify(value, takenAtUs, lastReportMs)`, and "n" is the node's name.
+
 const S = 1e6;
 const LIMITS: AlarmLimits = { low: 40, high: 60 };
 const RATE: AlarmLimits = { change: 10, withinUs: 60 * S };

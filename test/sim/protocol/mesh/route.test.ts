@@ -10,7 +10,7 @@ const KINDS = [
   ["send-all", "ttl: 3"],
 ] as const;
 
-/** Runs a protocol on a line of three nodes and a gateway, once per route; `open` sets none. Equal digests mean identical runs. */
+/** Runs a protocol on a line of three nodes and a gateway, once per route; `unset` has none. Equal digests mean identical runs. */
 function digestsOf(kind: string, settings: string, audience: string) {
   const { protocols, warnings } = runText(`
 title: which way
@@ -21,25 +21,25 @@ sensor: { kind: vibration, every: 10 s, probability: 0.3 }
 encoder: { kind: level-hdc, dimensions: 64, range: [20 Hz, 80 Hz] }
 audience: ${audience}
 protocols:
-  open: { kind: ${kind}, ${settings} }
+  unset: { kind: ${kind}, ${settings} }
   flood: { kind: ${kind}, ${settings}, route: flood }
 ${audience === "sink" ? `  tree: { kind: ${kind}, ${settings}, route: tree }` : ""}
 `);
-  const { open, flood, tree } = protocols;
-  return { open: open!.digest, flood: flood!.digest, tree: tree?.digest, notes: open!.notes, warnings };
+  const { unset, flood, tree } = protocols;
+  return { unset: unset!.digest, flood: flood!.digest, tree: tree?.digest, notes: unset!.notes, warnings };
 }
 
 describe("the default route", () => {
   it.each(KINDS)("of %s is the tree if only the sink subscribes", (kind, settings) => {
-    const { open, flood, tree, notes } = digestsOf(kind, settings, "sink");
-    expect(open).toBe(tree);
-    expect(open).not.toBe(flood);
+    const { unset, flood, tree, notes } = digestsOf(kind, settings, "sink");
+    expect(unset).toBe(tree);
+    expect(unset).not.toBe(flood);
     expect(messages.codes(notes)).toEqual(expect.arrayContaining(["treeRoute", "sinkOnlyReason"]));
   });
 
   it.each(KINDS)("of %s is a flood if other nodes subscribe too", (kind, settings) => {
-    const { open, flood, notes } = digestsOf(kind, settings, "all");
-    expect(open).toBe(flood);
+    const { unset, flood, notes } = digestsOf(kind, settings, "all");
+    expect(unset).toBe(flood);
     expect(messages.find(notes, "floodRoute")).toEqual({ hops: "3" });
     expect(messages.codes(notes)).toContain("subscribersReason");
   });
@@ -47,7 +47,7 @@ describe("the default route", () => {
   it("causes a warning about unused flood settings if it is the tree", () => {
     const warningsFor = (audience: string) =>
       digestsOf("resonance", "threshold: 0.2, forward: { kind: counter }", audience).warnings.join("\n");
-    expect(warningsFor("sink")).toContain("protocols.open.forward");
-    expect(warningsFor("all")).not.toContain("protocols.open.forward");
+    expect(warningsFor("sink")).toContain("protocols.unset.forward");
+    expect(warningsFor("all")).not.toContain("protocols.unset.forward");
   });
 });

@@ -17,22 +17,26 @@ describe("the schemas", () => {
   it("describe semantic events as they are sent and read", () => {
     const type = typeOf("semantic-event.proto", "sep.SemanticEvent");
     const event = fc.record({
-      ...{ nodeId: text, timestampMs: fc.nat(2 ** 45), vector: fc.uint8Array({ maxLength: 30 }) },
-      ...{
-        dimensions: fc.nat(2 ** 31),
-        ttl: fc.nat(255),
-        label: text,
-        meta: fc.dictionary(text, text, { maxKeys: 3 }),
-      },
+      nodeId: text,
+      timestampMs: fc.nat(2 ** 45),
+      vector: fc.uint8Array({ maxLength: 30 }),
+      dimensions: fc.nat(2 ** 31),
+      ttl: fc.nat(255),
+      label: text,
+      meta: fc.dictionary(text, text, { maxKeys: 3 }),
     });
     fc.assert(
-      fc.property(event, ({ meta, ...one }) => {
-        const bytes = formats.encodeEvent({ ...one, meta: Object.entries(meta) });
+      fc.property(event, ({ meta, ...fields }) => {
+        const bytes = formats.encodeEvent({ ...fields, meta: Object.entries(meta) });
         const { hdcVector, timestamp, ...rest } = plain(type.decode(bytes), type);
-        expect([...hdcVector]).toEqual([...one.vector]);
+        expect([...hdcVector]).toEqual([...fields.vector]);
         expect({ ...rest, timestamp }).toMatchObject({
-          ...{ nodeId: one.nodeId, timestamp: one.timestampMs, dimensions: one.dimensions },
-          ...{ ttl: one.ttl, label: one.label, meta: { ...meta } },
+          nodeId: fields.nodeId,
+          timestamp: fields.timestampMs,
+          dimensions: fields.dimensions,
+          ttl: fields.ttl,
+          label: fields.label,
+          meta: { ...meta },
         });
         expect(formats.decodeEvent(type.encode(type.decode(bytes)).finish())).toEqual(formats.decodeEvent(bytes));
       }),
@@ -49,7 +53,10 @@ describe("the schemas", () => {
     };
     const bytes = formats.encodePointEvent(event);
     expect(plain(type.decode(bytes), type)).toEqual({
-      ...{ sourceId: "pump-7", createdAt: 1_767_225_600, embedding: [0.5, -2], debugLabel: "hot" },
+      sourceId: "pump-7",
+      createdAt: 1_767_225_600,
+      embedding: [0.5, -2],
+      debugLabel: "hot",
     });
     expect(formats.decodePointEvent(type.encode(type.decode(bytes)).finish())).toEqual(event);
   });

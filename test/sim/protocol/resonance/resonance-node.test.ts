@@ -1,8 +1,6 @@
-/**
- * One Resonance node, by default "node-1" with TTL 3. It sends a sample's vector (its state) if that is far enough from the last one
- * sent: about 21 in sensor units. `scanSamples(block, from, to)` returns the index of the next sample to send, or `to` if there is none.
- * The second argument of `onFrame` is the neighbour that sent the frame.
- */
+// One Resonance node, by default "node-1" with TTL 3. It sends a sample's vector (its state) as an event if that is far enough from the
+// last one sent: about 21 in sensor units. `scanSamples(block, from, to)` returns the index of the next sample to send, or `to` if there is
+// none; `onSample(block, index, timeUs)` takes it. A fake host records what the node sends, delivers and counts (`notes`).
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hashName } from "../../../../models/base/name-index.ts";
@@ -13,12 +11,16 @@ import { FakeNetwork, lineOf } from "../../../support/fake-network.ts";
 import { blockOf, encoder, protocolOf } from "./support.ts";
 
 const EPOCH_MS = EPOCH_US / 1000;
+/** The addresses from which frames arrive. */
+const [NEIGHBOUR, OTHER_NEIGHBOUR] = [4, 5];
 
 /** An event of another node, as bytes. */
-function eventOf(value: number, nodeId = "other", timestampMs = EPOCH_MS, ttl = 2): Uint8Array {
+function eventOf(value: number, { nodeId = "other", timestampMs = EPOCH_MS, ttl = 2 } = {}): Uint8Array {
   const vector = packings.trit5.encode(encoder.encode(value).components);
   return encodeEvent({ nodeId, timestampMs, vector, dimensions: 384, ttl });
 }
+
+const outcomeAt = (host: FakeHost) => ({ delivered: host.deliveries.length, sent: host.sent.length });
 
 describe("own samples", () => {
   test("the first is sent, and those within the threshold are suppressed", () => {
@@ -88,15 +90,15 @@ describe("a received event", () => {
   test("is delivered once with its hop count, and never to its origin", () => {
     const host = new FakeHost();
     const node = protocolOf().create(host);
-    const frame = eventOf(50, "other", EPOCH_MS, 1);
-    node.onFrame(frame, 4);
-    node.onFrame(frame, 5);
-    node.onFrame(eventOf(50, "node-1"), 5);
-    node.onFrame(eventOf(50, "far", EPOCH_MS, 9), 5);
+    const frame = eventOf(50, { ttl: 1 });
+    node.onFrame(frame, NEIGHBOUR);
+    node.onFrame(frame, OTHER_NEIGHBOUR);
+    node.onFrame(eventOf(50, { nodeId: "node-1" }), OTHER_NEIGHBOUR);
+    node.onFrame(eventOf(50, { nodeId: "far", ttl: 9 }), OTHER_NEIGHBOUR);
     // Hops are 3 minus the remaining TTL, or 0 (unknown) if that TTL is too large for this network.
-    expect(host.deliveries.map(({ origin, value, hops }) => [origin, value, hops])).toEqual([
-      ["other", 50, 2],
-      ["far", 50, 0],
+    expect(host.deliveries).toMatchObject([
+      { origin: "other", value: 50, hops: 2 },
+      { origin: "far", value: 50, hops: 0 },
     ]);
     // The second copy, and the event with the node's own name.
     expect(host.count("duplicate")).toBe(2);
@@ -107,8 +109,8 @@ describe("a received event", () => {
     expect(hashName(other)).toBe(hashName(name));
     const host = new FakeHost({ name });
     const node = protocolOf().create(host);
-    node.onFrame(eventOf(50, other), 4);
-    node.onFrame(eventOf(50, name), 4);
+    node.onFrame(eventOf(50, { nodeId: other }), NEIGHBOUR);
+    node.onFrame(eventOf(50, { nodeId: name }), NEIGHBOUR);
     expect(host.deliveries.map(({ origin }) => origin)).toEqual([other]);
   });
 
@@ -116,31 +118,35 @@ describe("a received event", () => {
     const host = new FakeHost();
     protocolOf({ jitter: 0 })
       .create(host)
-      .onFrame(eventOf(50, "other", EPOCH_MS, 0), 4);
-    expect([host.sent.length, host.count("ttl-expired"), host.deliveries.length]).toEqual([0, 1, 1]);
+      .onFrame(eventOf(50, { ttl: 0 }), NEIGHBOUR);
+    expect(outcomeAt(host)).toEqual({ delivered: 1, sent: 0 });
+    expect(host.count("ttl-expired")).toBe(1);
   });
 
   test("updates the filter's reference in scope `mesh`, but not in scope `own`", () => {
     const own = protocolOf().create(new FakeHost());
-    own.onFrame(eventOf(50), 4);
+    own.onFrame(eventOf(50), NEIGHBOUR);
     expect(own.scanSamples(blockOf([50]), 0, 1)).toBe(0);
 
     const host = new FakeHost();
     const mesh = protocolOf({ filter: { scope: "mesh" }, jitter: 0 }).create(host);
-    mesh.onFrame(eventOf(50), 4);
+    mesh.onFrame(eventOf(50), NEIGHBOUR);
     expect(host.rescans).toBe(1);
     expect(mesh.scanSamples(blockOf([50]), 0, 1)).toBe(1);
     // 60 is near the reference of 50, so it is neither delivered nor forwarded; 80 is both.
-    mesh.onFrame(eventOf(60, "third"), 4);
-    expect([host.count("not-accepted"), host.deliveries.length, host.sent.length]).toEqual([1, 1, 1]);
-    mesh.onFrame(eventOf(80, "third", EPOCH_MS + 1), 4);
-    expect([host.count("not-accepted"), host.deliveries.length, host.sent.length]).toEqual([1, 2, 2]);
+    mesh.onFrame(eventOf(60, { nodeId: "third" }), NEIGHBOUR);
+    expect(outcomeAt(host)).toEqual({ delivered: 1, sent: 1 });
+    expect(host.count("not-accepted")).toBe(1);
+    mesh.onFrame(eventOf(80, { nodeId: "third", timestampMs: EPOCH_MS + 1 }), NEIGHBOUR);
+    expect(outcomeAt(host)).toEqual({ delivered: 2, sent: 2 });
+    expect(host.count("not-accepted")).toBe(1);
   });
 
   test("semantic dedup drops what is near one of the last accepted states, and counts it", () => {
     const host = new FakeHost();
     const node = protocolOf({ semanticDedup: 2 }).create(host);
-    for (const [i, value] of [50, 80, 51, 20, 51].entries()) node.onFrame(eventOf(value, `n${i}`), 4);
+    for (const [i, value] of [50, 80, 51, 20, 51].entries())
+      node.onFrame(eventOf(value, { nodeId: `n${i}` }), NEIGHBOUR);
     // 51 is near 50; after 80 and 20 have pushed 50 out it is far from both.
     expect(host.deliveries.map(({ origin }) => origin)).toEqual(["n0", "n1", "n3", "n4"]);
     expect(host.count("suppressed")).toBe(1);
@@ -154,7 +160,7 @@ describe("a received event", () => {
     for (const [i, afterUs] of [0, 29e6, 1e6, 29e6].entries()) {
       host.advance(afterUs, node);
       node = protocol.restore(host, node.snapshot());
-      node.onFrame(eventOf(50, `n${i}`), 4);
+      node.onFrame(eventOf(50, { nodeId: `n${i}` }), NEIGHBOUR);
     }
     expect(host.deliveries.map(({ origin }) => origin)).toEqual(["n0", "n2"]);
   });
@@ -177,7 +183,7 @@ describe("a received event", () => {
       dimensions: 10,
       ttl: 2,
     });
-    for (const frame of [bad, short, eventOf(50)]) node.onFrame(frame, 4);
+    for (const frame of [bad, short, eventOf(50)]) node.onFrame(frame, NEIGHBOUR);
     expect(host.notes).toEqual(["malformed", "malformed"]);
     expect(host.deliveries.length).toBe(1);
   });
@@ -185,12 +191,14 @@ describe("a received event", () => {
 
 test("a restored node sends its queued copies on start", () => {
   const before = protocolOf().create(new FakeHost());
-  before.onFrame(eventOf(50), 4);
+  before.onFrame(eventOf(50), NEIGHBOUR);
   const host = new FakeHost({ nowUs: EPOCH_US + 5_000_000 });
   const node = protocolOf().restore(host, before.snapshot());
   node.start();
   host.advance(0, node);
-  expect(host.sent.map(({ frame, except }) => [decodeEvent(frame).ttl, except])).toEqual([[1, 4]]);
+  expect(host.sent.map(({ frame, except }) => ({ ttl: decodeEvent(frame).ttl, except }))).toEqual([
+    { ttl: 1, except: NEIGHBOUR },
+  ]);
 });
 
 test("undecodable bytes are counted as malformed, and left unmodified", () => {
@@ -203,7 +211,7 @@ test("undecodable bytes are counted as malformed, and left unmodified", () => {
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 100 }), altered), (bytes) => {
       const host = new FakeHost();
       const before = bytes.slice();
-      protocolOf({ jitter: 0 }).create(host).onFrame(bytes, 1);
+      protocolOf({ jitter: 0 }).create(host).onFrame(bytes, NEIGHBOUR);
       if (host.deliveries.length === 0) expect(host.notes).toEqual(["malformed"]);
       expect(bytes).toEqual(before);
     }),
@@ -222,11 +230,9 @@ describe("heartbeat", () => {
     expect(host.sent).toEqual([]);
     node.onSample(blockOf([50], [], 7), 0, host.nowUs);
     host.advance(2 * PERIOD, node);
-    expect(host.publications.map(({ ordinal, timestampMs }) => [ordinal, timestampMs - EPOCH_MS])).toEqual([
-      [7, 60_000],
-      [7, 120_000],
-      [7, 180_000],
-    ]);
+    expect(host.publications).toEqual(
+      [60_000, 120_000, 180_000].map((afterMs) => ({ ordinal: 7, timestampMs: EPOCH_MS + afterMs })),
+    );
     const vectors = host.sent.map(({ frame }) => decodeEvent(frame).vector);
     expect(vectors[1]).toEqual(vectors[0]);
   });
@@ -272,16 +278,17 @@ describe("route tree", () => {
   test("the gateway forwards nothing, and accepts a TTL of 0", () => {
     const host = new FakeHost({ isGateway: true });
     const node = protocolOf({ route: "tree" }).create(host);
-    node.onFrame(eventOf(50, "other", EPOCH_MS, 0), 3);
+    node.onFrame(eventOf(50, { ttl: 0 }), NEIGHBOUR);
     node.onSample(blockOf([50]), 0, EPOCH_US);
-    expect([host.deliveries.length, host.sent.length, host.notes]).toEqual([1, 0, []]);
+    expect(outcomeAt(host)).toEqual({ delivered: 1, sent: 0 });
+    expect(host.notes).toEqual([]);
   });
 
   test("without a route, both origin and relay count the loss", () => {
     const host = new FakeHost();
     const node = protocolOf({ route: "tree" }).create(host);
     node.onSample(blockOf([50]), 0, EPOCH_US);
-    node.onFrame(eventOf(50), 3);
+    node.onFrame(eventOf(50), NEIGHBOUR);
     expect(host.notes).toEqual(["not-routed", "not-routed"]);
   });
 
@@ -293,7 +300,8 @@ describe("route tree", () => {
     const host = new FakeHost({ nextHopToGateway: 2 });
     protocolOf({ route: "tree" })
       .create(host)
-      .onFrame(eventOf(50, "other", EPOCH_MS, 0), 3);
-    expect([host.sent.length, host.count("ttl-expired")]).toEqual([0, 1]);
+      .onFrame(eventOf(50, { ttl: 0 }), NEIGHBOUR);
+    expect(host.sent).toEqual([]);
+    expect(host.count("ttl-expired")).toBe(1);
   });
 });

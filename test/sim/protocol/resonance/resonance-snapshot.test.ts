@@ -1,3 +1,4 @@
+// A Resonance node on a fake host takes samples, receives events and waits. Restoring it from its snapshot must change nothing.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { PlainData, ProtocolNode } from "../../../../sim/host.ts";
@@ -50,14 +51,18 @@ const observed = ({ sent, deliveries, publications, notes, timers, rescans }: Fa
   rescans,
 });
 
-/** Runs the steps, replacing the node by one restored from `through` of its snapshot before step `at`. */
-function run(changes: Partial<Settings>, steps: readonly Step[], at: number, through: (state: PlainData) => PlainData) {
+/** Runs the steps. Before step `restoreAt`, if given, the node is restored from its snapshot, which `through` copies or damages. */
+function run(
+  changes: Partial<Settings>,
+  steps: readonly Step[],
+  { restoreAt, through = structuredClone }: { restoreAt?: number; through?: (state: PlainData) => PlainData } = {},
+) {
   const protocol = protocolOf(changes);
   const host = new FakeHost({ nextHopToGateway: 1, draws: [0.3, 0.9, 0.1] });
   let node = protocol.create(host);
   node.start();
   steps.forEach((one, i) => {
-    if (i === at) node = protocol.restore(host, through(node.snapshot()));
+    if (i === restoreAt) node = protocol.restore(host, through(node.snapshot()));
     act(host, node, one);
   });
   return { observed: observed(host), state: node.snapshot() };
@@ -67,21 +72,20 @@ const steps = fc.array(step, { minLength: 1, maxLength: 25 });
 
 test("a node restored from a snapshot behaves identically", () => {
   fc.assert(
-    fc.property(settings, steps, fc.nat(24), (changes, all, at) => {
-      // −1: never restored.
-      expect(run(changes, all, at, structuredClone)).toEqual(run(changes, all, -1, structuredClone));
+    fc.property(settings, steps, fc.nat(24), (changes, schedule, at) => {
+      expect(run(changes, schedule, { restoreAt: at })).toEqual(run(changes, schedule));
     }),
     { numRuns: 200 },
   );
 });
 
 test("the comparison detects a snapshot that omits the last state", () => {
-  const all: Step[] = [
+  const schedule: Step[] = [
     { kind: "sample", value: 50 },
     { kind: "sample", value: 50 },
   ];
-  const forgetful = (state: PlainData) => ({ ...(state as { [key: string]: PlainData }), last: null });
-  expect(run({}, all, 1, forgetful)).not.toEqual(run({}, all, -1, structuredClone));
+  const withoutLastState = (state: PlainData) => ({ ...(state as { [key: string]: PlainData }), last: null });
+  expect(run({}, schedule, { restoreAt: 1, through: withoutLastState })).not.toEqual(run({}, schedule));
 });
 
 test("taking a snapshot changes nothing", () => {

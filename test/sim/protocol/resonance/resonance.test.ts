@@ -1,3 +1,5 @@
+// Resonance encodes each sample as a vector, and sends it if its cosine distance from the last one sent exceeds the threshold θ.
+// Defaults here: θ = 0.35, 384 ternary components for 20 to 80 Hz, flooded with TTL 3. Notes are the remarks in a run's report.
 import { describe, expect, test } from "vitest";
 import type { Encoder } from "../../../../models/base/encoder.ts";
 import { streamKey } from "../../../../models/base/random.ts";
@@ -18,18 +20,18 @@ describe("on the data of the published benchmark, θ = 0.35", () => {
   const block: SampleBlock = { firstOrdinal: 0, values, labels };
 
   /** The indices of the samples that a node with this encoder sends. */
-  function transmissions(made: Encoder): number[] {
+  function transmissions(sampleEncoder: Encoder): number[] {
     const host = new FakeHost();
-    const node = resonance.build(defaults, { ...context, encoder: made }).create(host);
+    const node = resonance.build(defaults, { ...context, encoder: sampleEncoder }).create(host);
     for (let at = node.scanSamples(block, 0, 12_000); at < 12_000; at = node.scanSamples(block, at + 1, 12_000))
       node.onSample(block, at, EPOCH_US + at * 300_000);
     return host.publications.map(({ ordinal }) => ordinal);
   }
 
   /** The share of anomalous samples that are not sent, with this encoder range in Hz. */
-  function missedPart(range: readonly [number, number]): number {
-    const made = levelHdc.build({ dimensions: 384, range, levels: undefined }, { key, earlyRange: undefined });
-    const sent = new Set(transmissions(made));
+  function missedShare(range: readonly [number, number]): number {
+    const sampleEncoder = levelHdc.build({ dimensions: 384, range, levels: undefined }, { key, earlyRange: undefined });
+    const sent = new Set(transmissions(sampleEncoder));
     const anomalies = labels.reduce((sum, label) => sum + label, 0);
     expect(anomalies).toBe(578);
     return labels.reduce((missed, label, i) => missed + (label === 1 && !sent.has(i) ? 1 : 0), 0) / anomalies;
@@ -37,11 +39,11 @@ describe("on the data of the published benchmark, θ = 0.35", () => {
 
   test("the range decides how many anomalous samples are never sent", () => {
     // Anomalies are 15 to 30 Hz from the baseline. θ is a deadband of 35 % of the range: 21, 10.5 and 35 Hz.
-    expect(missedPart([20, 80])).toBeGreaterThan(0.37);
-    expect(missedPart([20, 80])).toBeLessThan(0.43);
-    expect(missedPart([35, 65])).toBeGreaterThan(0.02);
-    expect(missedPart([35, 65])).toBeLessThan(0.04);
-    expect(missedPart([0, 100])).toBeGreaterThan(0.97);
+    expect(missedShare([20, 80])).toBeGreaterThan(0.37);
+    expect(missedShare([20, 80])).toBeLessThan(0.43);
+    expect(missedShare([35, 65])).toBeGreaterThan(0.02);
+    expect(missedShare([35, 65])).toBeLessThan(0.04);
+    expect(missedShare([0, 100])).toBeGreaterThan(0.97);
   });
 
   test("choosing the codeword by the ground truth gives the published 1,095 transmissions", () => {
@@ -59,12 +61,15 @@ describe("settings", () => {
     expect(messages.find(notes, "scalarDeadband")).toEqual({ threshold: "0.35", amount: "21 Hz" });
     expect(messages.find(notes, "deadbandLevels")).toEqual({ deadband: "21.1 Hz", width: "0.31 Hz" });
     expect(messages.find(notes, "floodRoute")).toEqual({ hops: "3" });
+  });
+
+  test("the notes follow the threshold, the packing, semantic dedup and the encoder", () => {
     expect(messages.codes(resonance.notes({ ...defaults, threshold: 1 }, context))).toContain("onlyFirstSamples");
     const sparseNotes = resonance.notes({ ...defaults, vector: "sparse" }, context);
     expect(messages.find(sparseNotes, "vectorSize")).toEqual({ size: "at most 816", packing: "sparse" });
     expect(messages.codes(resonance.notes({ ...defaults, semanticDedup: 3 }, context))).toContain("semanticDedup");
-    const blind = oracleLabel.build({ dimensions: 384 }, { key, earlyRange: undefined });
-    expect(resonance.notes(defaults, { ...context, encoder: blind }).join()).not.toContain("deadband");
+    const labelEncoder = oracleLabel.build({ dimensions: 384 }, { key, earlyRange: undefined });
+    expect(resonance.notes(defaults, { ...context, encoder: labelEncoder }).join()).not.toContain("deadband");
   });
 
   test("a missing encoder is rejected", () => {

@@ -1,5 +1,6 @@
-/** The Resonance stack with its optional parts, in whole networks. */
-
+// Resonance in whole networks, with its optional parts: V-Frame framing, phase locking (`phase`), and alignment. Nodes send readings as
+// vectors; with different encoders, they must first align their vector spaces from anchors (reference vectors that both encode).
+// `alignedShare` and `lockedShare` are the shares of nodes that are aligned and phase-locked. Equal digests mean identical runs.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Host, Protocol } from "../../../../sim/host.ts";
@@ -35,9 +36,9 @@ const ALL_PARTS = { threshold: 0.15, route: "flood", ttl: 8, framing: "v-frame",
 /** The encoder's levels are 10 Hz wide: a value that was read correctly is within half of that. */
 const HALF_LEVEL_HZ = 5;
 
-const textOf = (resonance: object, changes: object = {}) =>
+const scenarioText = (resonance: object, changes: object = {}) =>
   JSON.stringify({ ...BASE, ...changes, protocols: { resonance } });
-const resultOf = (resonance: object, changes?: object) => runText(textOf(resonance, changes)).protocols.resonance;
+const resultOf = (resonance: object, changes?: object) => runText(scenarioText(resonance, changes)).protocols.resonance;
 
 function sampleOf(sensor, ordinal: number): number {
   const values = new Float64Array(1);
@@ -106,7 +107,7 @@ const networks = fc.record({
   faults: fc.uniqueArray(fault, { maxLength: 2 }),
 });
 
-function worldOf({ seed, kind, count, gateways, hasRadio, faults }) {
+function networkSettings({ seed, kind, count, gateways, hasRadio, faults }) {
   return {
     seed,
     duration: "14 min",
@@ -122,7 +123,7 @@ describe("any combination of parts, topology and faults", () => {
     let deliveries = 0;
     fc.assert(
       fc.property(parts, networks, (resonance, network) => {
-        const found = runChecked(textOf(resonance, worldOf(network)));
+        const found = runChecked(scenarioText(resonance, networkSettings(network)));
         deliveries += found.deliveries;
         // The recovery invariant needs a delivery from each node, which a short TTL rules out.
         expect(found.violations.filter(({ invariant }) => invariant !== "recovery")).toEqual([]);
@@ -137,35 +138,37 @@ describe("any combination of parts, topology and faults", () => {
   });
 
   /** Wraps a protocol so that its nodes see a modified host. */
-  const through = (change: (host: Host) => object) => (protocol: Protocol) => ({
+  const withHost = (change: (host: Host) => object) => (protocol: Protocol) => ({
     ...protocol,
     create: (host: Host) => protocol.create(Object.assign(Object.create(host), change(host))),
   });
 
   it("fails the checks if vectors are decoded in the wrong space", () => {
-    const replaced = runChecked(textOf({ ...ALL_PARTS, alignment: { ...ALIGNMENT, replaced: "2 min", probe: "off" } }));
+    const replaced = runChecked(
+      scenarioText({ ...ALL_PARTS, alignment: { ...ALIGNMENT, replaced: "2 min", probe: "off" } }),
+    );
     expect(replaced.misread).toBeGreaterThan(0);
     expect(replaced.metrics.alignedShare).toBe(0);
   });
 
   it("fails the checks on a duplicate delivery, or one that was never sent", () => {
-    const kinds = (shiftMs: number) =>
+    const violatedByCopyShifted = (shiftMs: number) =>
       runChecked(
-        textOf(ALL_PARTS),
-        through((host) => ({
+        scenarioText(ALL_PARTS),
+        withHost((host) => ({
           deliver(origin, timestampMs, value, hops) {
             host.deliver(origin, timestampMs, value, hops);
             host.deliver(origin, timestampMs + shiftMs, value, hops);
           },
         })),
       ).violations.map(({ invariant }) => invariant);
-    expect(kinds(0)).toContain("twice");
-    expect(kinds(-7)).toContain("unsent");
+    expect(violatedByCopyShifted(0)).toContain("twice");
+    expect(violatedByCopyShifted(-7)).toContain("unsent");
   });
 
   it("shows in the checked metrics if a TTL is exceeded, or a node never aligns or locks", () => {
-    expect(runChecked(textOf({ ...ALL_PARTS, ttl: 2 })).hopsMax).toBe(2);
-    expect(runChecked(textOf(ALL_PARTS)).hopsMax).toBeGreaterThan(2);
+    expect(runChecked(scenarioText({ ...ALL_PARTS, ttl: 2 })).hopsMax).toBe(2);
+    expect(runChecked(scenarioText(ALL_PARTS)).hopsMax).toBeGreaterThan(2);
     const { metrics } = resultOf(ALL_PARTS, { faults: [{ kind: "jammed", who: "node-5", at: "0 s" }] });
     expect(metrics.alignedShare).toBeLessThan(1);
     expect(metrics.lockedShare).toBeLessThan(1);
@@ -189,7 +192,7 @@ describe("the presets", () => {
 
 describe("alignment with neighbours", () => {
   it("lets every node decode every other's vectors, with an error that stays small over 20 hops", () => {
-    const text = textOf(
+    const text = scenarioText(
       { threshold: 0.15, ttl: 40, alignment: { anchors: 32 } },
       { nodes: { count: 40, gateways: 1 }, audience: { who: "all" }, warmup: "6 min" },
     );
@@ -203,7 +206,7 @@ describe("alignment with neighbours", () => {
   });
 
   it("serves many neighbours with one broadcast", () => {
-    const bytes = (count: number) =>
+    const metricsWith = (count: number) =>
       resultOf(
         { threshold: 0.15, alignment: { anchors: 128 } },
         {
@@ -213,7 +216,7 @@ describe("alignment with neighbours", () => {
           duration: "1 min",
         },
       ).metrics;
-    const [few, many] = [bytes(2), bytes(20)];
+    const [few, many] = [metricsWith(2), metricsWith(20)];
     expect(many.alignedShare).toBe(1);
     expect(many.setUp.bytes).toBeLessThan(4 * few.setUp.bytes);
   });
@@ -233,19 +236,27 @@ describe("alignment with neighbours", () => {
   it("realigns a replaced encoder without extra set-up bytes, and charges CPU energy for each solution", () => {
     const once = resultOf({ threshold: 0.15, alignment: { ...ALIGNMENT, probe: "1 min" } }).metrics;
     const twice = resultOf({ threshold: 0.15, alignment: { ...ALIGNMENT, probe: "1 min", replaced: "5 min" } }).metrics;
-    expect([twice.alignedShare, twice.facts.drifted, twice.facts.aligned]).toEqual([1, 6, 12]);
+    expect(twice.alignedShare).toBe(1);
+    // Each of the six nodes drifts once and aligns twice.
+    expect(twice.facts).toMatchObject({ drifted: 6, aligned: 12 });
     expect(twice.setUp.bytes).toBe(once.setUp.bytes);
     expect(twice.energyByStateJ.cpu).toBeGreaterThan(once.energyByStateJ.cpu);
   });
 
   it("has as many vector spaces as there are encoders", () => {
+    // Each space has its own alignment error, so the distinct errors count the spaces.
     const spaces = (encoders?: number) => {
       const errors = new Set<number>();
       const noted = (_node, fact, _atUs, amount) => fact === "alignment-error" && errors.add(amount);
-      runText(textOf({ threshold: 0.15, alignment: { anchors: 32, encoders } }), [], { observers: () => [{ noted }] });
+      runText(scenarioText({ threshold: 0.15, alignment: { anchors: 32, encoders } }), [], {
+        observers: () => [{ noted }],
+      });
       return errors.size;
     };
-    expect([spaces(1), spaces(3), spaces()]).toEqual([1, 3, 6]);
+    expect(spaces(1)).toBe(1);
+    expect(spaces(3)).toBe(3);
+    // By default, each of the six nodes has its own encoder.
+    expect(spaces()).toBe(6);
   });
 
   it("relays at nodes that are not aligned yet", () => {
@@ -260,7 +271,7 @@ describe("alignment with neighbours", () => {
         return node;
       },
     });
-    const built = build(scenarioOf(textOf(ALL_PARTS, { topology: "ring" })), () => "");
+    const built = build(scenarioOf(scenarioText(ALL_PARTS, { topology: "ring" })), () => "");
     const facts: string[] = [];
     const noted = (node, fact) => built.world.nodes[node].name === "node-1" && facts.push(fact);
     new World(built.world, dropAnchors(built.protocols[0].protocol), [{ noted }]).runUntil(built.world.durationUs);
@@ -292,22 +303,25 @@ describe("V-Frames as framing", () => {
 
   it("of another space are rejected and counted", () => {
     const resonance = { threshold: 0.15, framing: "v-frame" };
-    const [ours, theirs] = ["stack", "other"].map((seed) => build(scenarioOf(textOf(resonance, { seed })), () => ""));
+    const [ours, theirs] = ["stack", "other"].map((seed) =>
+      build(scenarioOf(scenarioText(resonance, { seed })), () => ""),
+    );
     const foreign = (protocol: Protocol) => ({
       ...protocol,
       create: (host: Host) => (host.isGateway ? theirs.protocols[0].protocol : protocol).create(host),
     });
-    const { metrics } = runChecked(textOf(resonance), foreign);
+    const { metrics } = runChecked(scenarioText(resonance), foreign);
     expect(ours.protocols[0].protocol.messageBytes).toBeGreaterThan(43);
     expect(metrics.deliveries).toBe(0);
     expect(metrics.facts["unknown-space"]).toBeGreaterThan(0);
-    expect(metrics.facts["unknown-space"]).toBe(runChecked(textOf(resonance)).metrics.deliveries);
+    expect(metrics.facts["unknown-space"]).toBe(runChecked(scenarioText(resonance)).metrics.deliveries);
   });
 
   it("leave a node's state unchanged if malformed, as do anchor frames", () => {
-    const built = build(scenarioOf(textOf(ALL_PARTS)), () => "");
+    const built = build(scenarioOf(scenarioText(ALL_PARTS)), () => "");
     const world = new World(built.world, built.protocols[0].protocol);
     world.runUntil(20_000_000);
+    // No prefix, or the first bytes of a V-Frame: version, type, flags and stream ID.
     const head = fc.constantFrom([], [1, 0, 0, 0, 3, 0, 0, 0], [1, 0, 0, 0, 4, 0, 0, 0], [1, 2, 0, 0, 5, 0, 0, 0]);
     const before = world.protocolNode(1).snapshot();
     fc.assert(
@@ -321,17 +335,19 @@ describe("V-Frames as framing", () => {
 
 describe("the whole stack", () => {
   it("warns if the radio is incompatible with a part", () => {
-    const warnings = (resonance: object, changes: object) =>
-      build(scenarioOf(textOf(resonance, changes)), () => "").protocols[0].warnings.length;
+    const warningCount = (resonance: object, changes: object) =>
+      build(scenarioOf(scenarioText(resonance, changes)), () => "").protocols[0].warnings.length;
     const wifi = (sleep: string) => ({
       topology: "complete",
       nodes: { count: 3, board: "esp32" },
       radio: { kind: "wifi", sleep },
     });
-    expect([LPL, "ieee802154"].map((radio) => warnings(ALL_PARTS, { radio }))).toEqual([0, 1]);
+    expect(warningCount(ALL_PARTS, { radio: LPL })).toBe(0);
+    expect(warningCount(ALL_PARTS, { radio: "ieee802154" })).toBe(1);
+    expect(warningCount(ALL_PARTS, wifi("off"))).toBe(0);
     // Sleep defeats both phase locking and the handshake of alignment.
-    expect(["off", "light", "deep"].map((sleep) => warnings(ALL_PARTS, wifi(sleep)))).toEqual([0, 2, 2]);
-    expect(warnings({ threshold: 0.15 }, wifi("deep"))).toBe(0);
+    for (const sleep of ["light", "deep"]) expect(warningCount(ALL_PARTS, wifi(sleep))).toBe(2);
+    expect(warningCount({ threshold: 0.15 }, wifi("deep"))).toBe(0);
   });
 
   it("counts nodes as aligned without a filter too", () => {

@@ -1,7 +1,7 @@
-/**
- * A sensor sends its anchors (reference vectors) in chunks, so that the gateway can align their vector spaces.
- * `Exchange` is a line of gateway, relay and sensor. A frame delivered with `keeps` stays in flight, and so arrives twice.
- */
+// A sensor sends its anchors (reference vectors) in chunks, so that the gateway can align their vector spaces. `Exchange` is a line of
+// gateway, relay and sensor. `deliver(index, keeps, damagedByte)` delivers a frame in flight; with `keeps`, it arrives again later.
+// `completePending()` finishes CPU work and transmissions, and `settle(forUs)` runs without loss, by default past every timeout.
+// `session` is the gateway's record of the sensor. Sample values that the sensor sends are called states.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { anchorPlan, planBytes } from "../../../../../sim/protocol/resonance/alignment/anchor-chunks.ts";
@@ -10,6 +10,10 @@ import { decodeEnvelope } from "../../../../../sim/protocol/resonance/alignment/
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { deliveredValues, Exchange, encoder, expectedAnchorBytes, GATEWAY, SENSOR } from "./exchange.ts";
+
+const SECOND_US = 1_000_000;
+/** `restart` restores a node from its snapshot; its second argument is whether the node crashes and loses its timers. */
+const KEEPING_TIMERS = false;
 
 type Step =
   | { readonly kind: "deliver"; readonly index: number; readonly keeps: boolean }
@@ -29,7 +33,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 8, arbitrary: fc.record({ kind: fc.constant("complete" as const) }) },
   {
     weight: 2,
-    arbitrary: fc.record({ kind: fc.constant("wait" as const), us: fc.integer({ min: 1, max: 20_000_000 }) }),
+    arbitrary: fc.record({ kind: fc.constant("wait" as const), us: fc.integer({ min: 1, max: 20 * SECOND_US }) }),
   },
   { weight: 2, arbitrary: fc.record({ kind: fc.constant("sample" as const), value }) },
   {
@@ -56,25 +60,25 @@ function isAnchors(frame: Uint8Array): boolean {
 }
 
 describe("an anchor exchange", () => {
-  const truth = expectedAnchorBytes();
+  const expectedBytes = expectedAnchorBytes();
 
   it("completes with the correct anchors despite loss, duplication, corruption, reordering and restarts", () => {
     fc.assert(
-      fc.property(steps, value, (all, last) => {
+      fc.property(steps, value, (schedule, lastValue) => {
         const exchange = new Exchange();
-        for (const one of all) {
+        for (const one of schedule) {
           act(exchange, one);
           const aligned = exchange.session?.aligned;
-          if (aligned) expect(aligned.f16Bytes).toEqual(truth);
+          if (aligned) expect(aligned.f16Bytes).toEqual(expectedBytes);
         }
         exchange.settle();
-        exchange.sample(last);
-        exchange.settle(30_000_000);
+        exchange.sample(lastValue);
+        exchange.settle(30 * SECOND_US);
         expect(exchange.isAligned).toBe(true);
-        expect(exchange.session!.aligned!.f16Bytes).toEqual(truth);
+        expect(exchange.session!.aligned!.f16Bytes).toEqual(expectedBytes);
         // The last sample was delivered, as a new state or as a repeat of the previous one.
         const delivered = deliveredValues(exchange);
-        expect(delivered[delivered.length - 1]).toBeCloseTo(encoder.decode(encoder.encode(last).components), 6);
+        expect(delivered[delivered.length - 1]).toBeCloseTo(encoder.decode(encoder.encode(lastValue).components), 6);
       }),
       { numRuns: 60 },
     );
@@ -87,34 +91,35 @@ describe("an anchor exchange", () => {
         return { sent, deliveries, notes, due };
       });
     fc.assert(
-      fc.property(steps, fc.nat(149), fc.nat(2), (all, at, node) => {
-        const [reference, other] = [new Exchange(), new Exchange()];
-        all.forEach((one, i) => {
-          if (i === at % all.length) other.restart(node, false);
+      fc.property(steps, fc.nat(149), fc.nat(2), (schedule, at, node) => {
+        const [reference, restored] = [new Exchange(), new Exchange()];
+        schedule.forEach((one, i) => {
+          if (i === at % schedule.length) restored.restart(node, KEEPING_TIMERS);
           act(reference, one);
-          act(other, one);
+          act(restored, one);
         });
-        expect(observed(other)).toEqual(observed(reference));
-        expect([0, 1, 2].map((i) => other.stateOf(i))).toEqual([0, 1, 2].map((i) => reference.stateOf(i)));
+        expect(observed(restored)).toEqual(observed(reference));
+        expect([0, 1, 2].map((i) => restored.stateOf(i))).toEqual([0, 1, 2].map((i) => reference.stateOf(i)));
       }),
       { numRuns: 40 },
     );
   });
 
   it("differs if a snapshot omits the collected anchors", () => {
-    const [reference, other] = [new Exchange(), new Exchange()];
-    for (const exchange of [reference, other]) {
-      while (!(exchange.session?.collecting?.anchors.held.some((held) => held === 1) ?? false)) {
+    const [reference, restored] = [new Exchange(), new Exchange()];
+    for (const exchange of [reference, restored]) {
+      const holdsAChunk = () => exchange.session?.collecting?.anchors.held.includes(1);
+      while (!holdsAChunk()) {
         exchange.deliver(0);
         exchange.completePending();
       }
     }
-    other.restart(GATEWAY, false, (state) => {
+    restored.restart(GATEWAY, KEEPING_TIMERS, (state) => {
       const { gateway, ...rest } = state as GatewayAlignedState;
       const sessions = gateway!.sessions.map(([name, one]) => [name, { ...one, collecting: null }] as const);
       return { ...rest, gateway: { ...gateway!, sessions } };
     });
-    expect(other.session).not.toEqual(reference.session);
+    expect(restored.session).not.toEqual(reference.session);
   });
 });
 
@@ -126,14 +131,15 @@ describe("without faults", () => {
     [160, 7],
   ])("with %i-byte frames, each of the %i chunks is sent once, and the bytes match the plan", (frame, chunks) => {
     const exchange = new Exchange({ frame });
-    exchange.settle(600_000_000);
+    exchange.settle(600 * SECOND_US);
     expect(exchange.isAligned).toBe(true);
     const sent = exchange.hosts[SENSOR].sent.map((one) => decodeEnvelope(one.frame)!.frame);
     const anchors = sent.filter((bytes) => decodeFrame(bytes).type === TYPE.think);
     expect(anchors.length).toBe(chunks);
     const bytes = anchors.reduce((sum, one) => sum + one.length, 0);
-    expect(bytes).toBe(planBytes(anchorPlan(20, 16, frame)));
-    expect(bytes).toBe(20 * 16 * 2 + chunks * 43);
+    const [anchorCount, dimensions] = [20, 16];
+    expect(bytes).toBe(planBytes(anchorPlan(anchorCount, dimensions, frame)));
+    expect(bytes).toBe(anchorCount * dimensions * 2 + chunks * 43);
     // Ping and ready, without retransmissions.
     expect(sent.length - anchors.length).toBe(2);
   });
@@ -165,7 +171,7 @@ describe("retransmission", () => {
       if (isToSensor) exchange.deliver(0);
       exchange.completePending();
     }
-    exchange.settle(60_000_000);
+    exchange.settle(60 * SECOND_US);
     expect(exchange.hosts[SENSOR].count("aligned")).toBe(1);
     expect(deliveredValues(exchange)).toEqual([20]);
   });

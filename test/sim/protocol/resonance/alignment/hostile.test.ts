@@ -1,7 +1,7 @@
-/**
- * Alignment with unknown senders, resource limits, and nodes that lose their state. `Exchange` is a line of gateway, relay and sensor;
- * `settle(forUs)` runs it without loss. Anchors are the reference vectors that a sensor sends in chunks; probes check for drift later.
- */
+// Alignment with unknown senders, resource limits, and nodes that lose their state. A sensor sends its anchors (reference vectors) in
+// chunks, so that the gateway can align their vector spaces; probes check for drift later. `Exchange` is a line of gateway, relay and
+// sensor; `settle(forUs, stepUs)` runs it without loss. By hand, `deliver(0)` delivers the oldest frame in flight, and `completePending()`
+// finishes CPU work and transmissions. `session` is the gateway's record of the sensor, and `count` reads a counter.
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
 import type { GatewayAlignedState } from "../../../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
@@ -21,53 +21,57 @@ import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.
 import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { deliveredValues, Exchange, GATEWAY, RELAY, SENSOR } from "./exchange.ts";
 
-const HOUR_US = 3_600_000_000;
+const SECOND_US = 1_000_000;
+/** `restart` restores a node from its snapshot, which a test may edit. After a crash, its timers and pending work are lost. */
+const [AFTER_CRASH, KEEPING_TIMERS] = [true, false];
+
+const HOUR_US = 3_600 * SECOND_US;
 const SESSIONS_MAX = 4096;
 
-const up = (name: string, frame: Uint8Array) => encodeEnvelope({ isToGateway: true, hops: 5, name, frame });
-const namesOf = (exchange: Exchange) => exchange.stateOf(GATEWAY).gateway!.sessions.map(([name]) => name);
-const receive = (exchange: Exchange, frame: Uint8Array) => exchange.nodes[GATEWAY].onFrame(frame, RELAY);
+const envelopeFrom = (name: string, frame: Uint8Array) => encodeEnvelope({ isToGateway: true, hops: 5, name, frame });
+const sessionNames = (exchange: Exchange) => exchange.stateOf(GATEWAY).gateway!.sessions.map(([name]) => name);
+const receiveAtGateway = (exchange: Exchange, frame: Uint8Array) => exchange.nodes[GATEWAY].onFrame(frame, RELAY);
 
 describe("a gateway", () => {
   it("opens no session for a malformed frame or an overlong name", () => {
     const exchange = new Exchange();
-    exchange.settle(60_000_000);
-    const before = namesOf(exchange);
-    receive(exchange, up("stranger", Uint8Array.of(1, 2, 3)));
+    exchange.settle(60 * SECOND_US);
+    const before = sessionNames(exchange);
+    receiveAtGateway(exchange, envelopeFrom("stranger", Uint8Array.of(1, 2, 3)));
     // A name may have 1,024 bytes.
-    receive(exchange, up("s".repeat(1025), exchange.hosts[SENSOR].sent[0].frame));
-    expect(namesOf(exchange)).toEqual(before);
+    receiveAtGateway(exchange, envelopeFrom("s".repeat(1025), exchange.hosts[SENSOR].sent[0].frame));
+    expect(sessionNames(exchange)).toEqual(before);
     expect(exchange.gateway.count("malformed")).toBe(2);
-    expect(decodeEnvelope(up("s".repeat(1024), new Uint8Array()))?.name.length).toBe(1024);
+    expect(decodeEnvelope(envelopeFrom("s".repeat(1024), new Uint8Array()))?.name.length).toBe(1024);
   });
 
   it("limits its sessions, and evicts unaligned ones first", () => {
     const exchange = new Exchange();
-    exchange.settle(60_000_000);
+    exchange.settle(60 * SECOND_US);
     const ping = decodeEnvelope(exchange.hosts[SENSOR].sent[0].frame)!.frame;
-    for (let n = 0; n < SESSIONS_MAX + 10; n++) receive(exchange, up(`stranger-${n}`, ping));
-    const names = namesOf(exchange);
+    for (let n = 0; n < SESSIONS_MAX + 10; n++) receiveAtGateway(exchange, envelopeFrom(`stranger-${n}`, ping));
+    const names = sessionNames(exchange);
     expect(names.length).toBe(SESSIONS_MAX);
     expect(names).toEqual(expect.arrayContaining(["relay", "sensor", `stranger-${SESSIONS_MAX + 9}`]));
     expect(names).not.toContain("stranger-0");
     exchange.sample(20);
-    exchange.settle(30_000_000);
+    exchange.settle(30 * SECOND_US);
     expect(deliveredValues(exchange)).toEqual([20]);
     // A sensor that starts a new session now can still align.
-    exchange.restart(SENSOR, true, (state) => ({ ...(state as GatewayAlignedState), sensor: null }));
-    exchange.settle(60_000_000);
+    exchange.restart(SENSOR, AFTER_CRASH, (state) => ({ ...(state as GatewayAlignedState), sensor: null }));
+    exchange.settle(60 * SECOND_US);
     expect(exchange.isAligned).toBe(true);
   });
 
   it("queues at most 1,024 events for its processor", () => {
     const exchange = new Exchange();
-    exchange.settle(60_000_000);
+    exchange.settle(60 * SECOND_US);
     exchange.sample(20);
     const event = exchange.inFlight.find(({ frame }) => !isEnvelope(frame))!.frame;
-    for (let n = 0; n < 1030; n++) receive(exchange, event);
+    for (let n = 0; n < 1030; n++) receiveAtGateway(exchange, event);
     expect(exchange.stateOf(GATEWAY).pending.length).toBe(1024);
     expect(exchange.gateway.count("overflow")).toBe(6);
-    exchange.settle(30_000_000);
+    exchange.settle(30 * SECOND_US);
     expect(exchange.stateOf(GATEWAY).pending.length).toBe(0);
     expect(deliveredValues(exchange)).toEqual([20]);
   });
@@ -78,16 +82,17 @@ describe("a gateway", () => {
       const envelope = decodeEnvelope(frame);
       return envelope?.name === "relay" && decodeFrame(envelope.frame).type === TYPE.think;
     };
-    for (let tens = 0; tens < 90; tens++) {
+    for (let step = 0; step < 90; step++) {
       while (exchange.inFlight.length > 0) {
         if (isRelayAnchors(exchange.inFlight[0].frame)) exchange.lose(0);
         else exchange.deliver(0);
         exchange.completePending();
       }
-      exchange.advance(10_000_000);
+      exchange.advance(10 * SECOND_US);
     }
     const aligned = (node: number) => exchange.hosts[node].count("aligned");
-    expect([aligned(RELAY), aligned(SENSOR)]).toEqual([0, 1]);
+    expect(aligned(RELAY)).toBe(0);
+    expect(aligned(SENSOR)).toBe(1);
   });
 
   it("rejects anchors from a space other than the negotiated one", () => {
@@ -97,15 +102,16 @@ describe("a gateway", () => {
       exchange.deliver(0);
       exchange.completePending();
     }
-    const held = () => exchange.session!.collecting!.anchors.held.reduce((sum, one) => sum + one, 0);
-    const before = held();
+    const chunksHeld = () => exchange.session!.collecting!.anchors.held.reduce((sum, one) => sum + one, 0);
+    const before = chunksHeld();
     const space = exchange.session!.responder.agreed!.peer.spaceHash32;
     // The last of the 20 chunks, first with a wrong space hash and then with the right one.
     const chunk = { kind: "set", number: 19 } as const;
-    receive(exchange, up("sensor", anchorFrame(chunk, new Float64Array(16), (space ^ 1) >>> 0)));
-    expect([held(), exchange.gateway.count("not-aligned")]).toEqual([before, 1]);
-    receive(exchange, up("sensor", anchorFrame(chunk, new Float64Array(16), space)));
-    expect(held()).toBe(before + 1);
+    receiveAtGateway(exchange, envelopeFrom("sensor", anchorFrame(chunk, new Float64Array(16), (space ^ 1) >>> 0)));
+    expect(chunksHeld()).toBe(before);
+    expect(exchange.gateway.count("not-aligned")).toBe(1);
+    receiveAtGateway(exchange, envelopeFrom("sensor", anchorFrame(chunk, new Float64Array(16), space)));
+    expect(chunksHeld()).toBe(before + 1);
   });
 
   it("continues with the next sensor if the session being solved is lost", () => {
@@ -115,30 +121,30 @@ describe("a gateway", () => {
       if (!exchange.stateOf(GATEWAY).gateway?.active?.isSolving) exchange.completePending();
     }
     const { name } = exchange.stateOf(GATEWAY).gateway!.active!;
-    exchange.restart(GATEWAY, false, (state) => {
+    exchange.restart(GATEWAY, KEEPING_TIMERS, (state) => {
       const { gateway, ...rest } = state as GatewayAlignedState;
       const sessions = gateway!.sessions.filter(([one]) => one !== name);
       return { ...rest, gateway: { ...gateway!, sessions } } as PlainData;
     });
     exchange.settle();
     expect(exchange.isAligned).toBe(true);
-    expect(namesOf(exchange).sort()).toEqual(["relay", "sensor"]);
+    expect(sessionNames(exchange).sort()).toEqual(["relay", "sensor"]);
   });
 });
 
 describe("a sensor that has lost its probe counter", () => {
   it("still has its drift detected by the next probe", () => {
     const exchange = new Exchange({ probe: HOUR_US, replaced: HOUR_US * 6.5 });
-    exchange.settle(HOUR_US * 5.2, 60_000_000);
+    exchange.settle(HOUR_US * 5.2, 60 * SECOND_US);
     expect(exchange.session!.probing!.probe).toBeGreaterThan(3);
-    exchange.restart(SENSOR, true, (state) => ({ ...(state as GatewayAlignedState), sensor: null }));
-    exchange.settle(HOUR_US, 60_000_000);
+    exchange.restart(SENSOR, AFTER_CRASH, (state) => ({ ...(state as GatewayAlignedState), sensor: null }));
+    exchange.settle(HOUR_US, 60 * SECOND_US);
     expect(exchange.isAligned).toBe(true);
-    exchange.settle(HOUR_US * 1.5, 60_000_000);
+    exchange.settle(HOUR_US * 1.5, 60 * SECOND_US);
     // At the start, after the restart, and after the encoder was replaced at 6.5 h.
     expect(exchange.hosts[SENSOR].count("aligned")).toBe(3);
     exchange.sample(70);
-    exchange.settle(60_000_000);
+    exchange.settle(60 * SECOND_US);
     expect(deliveredValues(exchange).at(-1)).toBe(70);
   });
 });
@@ -147,20 +153,21 @@ describe("a sensor whose queue drops a chunk", () => {
   it("waits one second before the next chunk, and still aligns", () => {
     const exchange = new Exchange({ frame: 96 });
     const sensor = exchange.hosts[SENSOR];
-    const encoded = () => sensor.worked.length;
-    for (let n = 0; n < 1000 && encoded() === 0; n++) {
+    const chunksEncoded = () => sensor.worked.length;
+    for (let n = 0; n < 1000 && chunksEncoded() === 0; n++) {
       exchange.deliver(0);
-      if (encoded() === 0) exchange.completePending();
+      if (chunksEncoded() === 0) exchange.completePending();
     }
-    // 11 is the token both of encoding a chunk and of sending it.
-    exchange.nodes[SENSOR].onWorkDone(11);
-    exchange.nodes[SENSOR].onSendOutcome(11, "dropped");
-    expect(encoded()).toBe(1);
+    // One token stands for both encoding a chunk and sending it.
+    const chunkToken = 11;
+    exchange.nodes[SENSOR].onWorkDone(chunkToken);
+    exchange.nodes[SENSOR].onSendOutcome(chunkToken, "dropped");
+    expect(chunksEncoded()).toBe(1);
     exchange.advance(999_999);
-    expect(encoded()).toBe(1);
+    expect(chunksEncoded()).toBe(1);
     exchange.advance(1);
-    expect(encoded()).toBe(2);
-    exchange.settle(120_000_000);
+    expect(chunksEncoded()).toBe(2);
+    exchange.settle(120 * SECOND_US);
     expect(exchange.isAligned).toBe(true);
   });
 });

@@ -1,4 +1,6 @@
-/** Orthogonal Procrustes: the rotation that best maps one set of vectors (anchors) onto another. The residual is the relative misfit. */
+// Orthogonal Procrustes: the rotation that best maps one set of vectors (anchors) onto another. The residual is the relative misfit.
+// `anchors(count, dimensions)` is a fixed set of random vectors, `rotation(dimensions, seed)` a random rotation, and
+// `noisy(set, σ, seed)` adds Gaussian noise. `rowsOf` and `pointsOf` convert between a set and an array of its vectors.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { solvingWork } from "../../../../../sim/protocol/resonance/alignment/alignment-network.ts";
@@ -26,15 +28,15 @@ import {
 } from "./support.ts";
 
 /** The largest cosine distance of vectors that were not among the anchors. */
-function worstDistance(alignment: Alignment, by: Float64Array): number {
+function worstDistance(alignment: Alignment, trueRotation: Float64Array): number {
   const fresh = rowsOf(anchors(2100, alignment.dimensions)).slice(2000);
-  const truth = rowsOf(rotated(pointsOf(fresh), by));
+  const truth = rowsOf(rotated(pointsOf(fresh), trueRotation));
   return Math.max(...fresh.map((row, i) => cosineDistance(applyAlignment(alignment, row), truth[i])));
 }
 
-function errorCodeOf(a: PointSet, b: PointSet, options = {}): string {
+function errorCodeOf(source: PointSet, target: PointSet, options = {}): string {
   try {
-    procrustes(a, b, options);
+    procrustes(source, target, options);
   } catch (error) {
     if (error instanceof AlignmentError) return error.fault;
     throw error;
@@ -44,9 +46,9 @@ function errorCodeOf(a: PointSet, b: PointSet, options = {}): string {
 
 describe("a random rotation", () => {
   it("is orthogonal", () => {
-    const by = rotation(24);
+    const trueRotation = rotation(24);
     for (const row of rowsOf(anchors(3, 24))) {
-      const back = rotateVectorBack(rowsOf(rotated(pointsOf([row]), by))[0], by);
+      const back = rotateVectorBack(rowsOf(rotated(pointsOf([row]), trueRotation))[0], trueRotation);
       expect(cosineDistance(back, row)).toBeLessThan(1e-28);
     }
   });
@@ -67,26 +69,26 @@ describe("a random rotation", () => {
 
 describe("an alignment", () => {
   const d = 64;
-  const by = rotation(d);
-  const a = anchors(200, d);
-  const b = rotated(a, by);
+  const trueRotation = rotation(d);
+  const source = anchors(200, d);
+  const target = rotated(source, trueRotation);
 
   it("of exact anchors leaves a cosine distance below 1e-10", () => {
-    const alignment = procrustes(a, b);
-    expect(worstDistance(alignment, by)).toBeLessThan(1e-10);
+    const alignment = procrustes(source, target);
+    expect(worstDistance(alignment, trueRotation)).toBeLessThan(1e-10);
     expect(alignment.residual).toBeLessThan(1e-6);
-    expect(alignmentResidual(alignment, a, b)).toBeLessThan(1e-13);
+    expect(alignmentResidual(alignment, source, target)).toBeLessThan(1e-13);
   });
 
   it("of float16 anchors leaves a cosine distance below 1e-5", () => {
-    const alignment = procrustes(asFloat16(a), asFloat16(b), { precision: HALF_PRECISION });
-    expect(worstDistance(alignment, by)).toBeLessThan(1e-5);
+    const alignment = procrustes(asFloat16(source), asFloat16(target), { precision: HALF_PRECISION });
+    expect(worstDistance(alignment, trueRotation)).toBeLessThan(1e-5);
   });
 
   it("of unrelated vectors has a large residual", () => {
-    const alignment = procrustes(a, noisy({ ...b, values: new Float64Array(200 * d) }, 1, "unrelated"));
+    const alignment = procrustes(source, noisy({ ...target, values: new Float64Array(200 * d) }, 1, "unrelated"));
     expect(alignment.residual).toBeGreaterThan(0.5);
-    expect(worstDistance(alignment, by)).toBeGreaterThan(0.1);
+    expect(worstDistance(alignment, trueRotation)).toBeGreaterThan(0.1);
   });
 
   it.each([
@@ -112,23 +114,23 @@ describe("an alignment", () => {
   );
 
   it("recovers the scale if scaling is enabled", () => {
-    const moved = { ...b, values: Float64Array.from(b.values, (value) => 2.5 * value) };
-    const alignment = procrustes(a, moved, { scaling: true });
+    const scaled = { ...target, values: Float64Array.from(target.values, (value) => 2.5 * value) };
+    const alignment = procrustes(source, scaled, { scaling: true });
     expect(alignment.scale).toBeCloseTo(2.5, 10);
-    expect(squareDistance(alignment.rotation, by)).toBeLessThan(1e-20);
-    const [row] = rowsOf(a);
-    expect(cosineDistance(applyAlignment(alignment, row), rowsOf(moved)[0])).toBeLessThan(1e-20);
-    expect(procrustes(a, moved).residual).toBeGreaterThan(0.5);
+    expect(squareDistance(alignment.rotation, trueRotation)).toBeLessThan(1e-20);
+    const [row] = rowsOf(source);
+    expect(cosineDistance(applyAlignment(alignment, row), rowsOf(scaled)[0])).toBeLessThan(1e-20);
+    expect(procrustes(source, scaled).residual).toBeGreaterThan(0.5);
   });
 
   it("detects drift from the residual of a few probe anchors", () => {
-    const alignment = procrustes(a, b);
-    const few = pointsOf(rowsOf(a).slice(0, 8));
-    expect(alignmentResidual(alignment, few, pointsOf(rowsOf(b).slice(0, 8)))).toBeLessThan(1e-12);
+    const alignment = procrustes(source, target);
+    const probes = pointsOf(rowsOf(source).slice(0, 8));
+    const probeTargets = pointsOf(rowsOf(target).slice(0, 8));
+    expect(alignmentResidual(alignment, probes, probeTargets)).toBeLessThan(1e-12);
     // Unrelated vectors of equal length are √2 times that length apart.
-    expect(
-      alignmentResidual(alignment, rotated(few, rotation(d, "drifted")), pointsOf(rowsOf(b).slice(0, 8))),
-    ).toBeCloseTo(1.4, 0);
+    const drifted = rotated(probes, rotation(d, "drifted"));
+    expect(alignmentResidual(alignment, drifted, probeTargets)).toBeCloseTo(1.4, 0);
   });
 
   it("has a residual no larger than that of any other rotation", () => {
@@ -152,41 +154,47 @@ describe("an alignment", () => {
 
   it("fails with an error code if the anchors do not determine it", () => {
     // These anchors span only d − 1 dimensions.
-    const flat = pointsOf(rowsOf(a).map((row) => [...row.slice(0, d - 1), 0]));
-    expect(errorCodeOf(flat, rotated(flat, by))).toBe("rank-deficient");
-    expect(errorCodeOf(asFloat16(flat), asFloat16(rotated(flat, by)), { precision: HALF_PRECISION })).toBe(
+    const flat = pointsOf(rowsOf(source).map((row) => [...row.slice(0, d - 1), 0]));
+    expect(errorCodeOf(flat, rotated(flat, trueRotation))).toBe("rank-deficient");
+    expect(errorCodeOf(asFloat16(flat), asFloat16(rotated(flat, trueRotation)), { precision: HALF_PRECISION })).toBe(
       "rank-deficient",
     );
-    const same = pointsOf(Array.from({ length: 100 }, () => rowsOf(a)[0]));
+    const same = pointsOf(Array.from({ length: 100 }, () => rowsOf(source)[0]));
     expect(errorCodeOf(same, same)).toBe("rank-deficient");
     const none = { count: 100, dimensions: d, values: new Float64Array(100 * d) };
     expect(errorCodeOf(none, none)).toBe("rank-deficient");
+  });
+
+  it("needs as many anchors as dimensions, equal shapes and finite values", () => {
     expect(errorCodeOf(anchors(63, d), anchors(63, d))).toBe("too-few-anchors");
     expect(errorCodeOf(anchors(64, d), anchors(64, d))).toBe("none");
-    expect(errorCodeOf(a, anchors(199, d))).toBe("wrong-shape");
-    expect(errorCodeOf({ ...a, count: 201 }, b)).toBe("wrong-shape");
+    expect(errorCodeOf(source, anchors(199, d))).toBe("wrong-shape");
+    expect(errorCodeOf({ ...source, count: 201 }, target)).toBe("wrong-shape");
     expect(errorCodeOf({ count: 0, dimensions: 0, values: [] }, { count: 0, dimensions: 0, values: [] })).toBe(
       "wrong-shape",
     );
-    expect(errorCodeOf(a, { ...b, values: b.values && Float64Array.from(b.values).fill(Number.NaN, 0, 1) })).toBe(
-      "not-finite",
-    );
-    expect(() => applyAlignment(procrustes(a, b), [1])).toThrow(AlignmentError);
+    expect(
+      errorCodeOf(source, {
+        ...target,
+        values: target.values && Float64Array.from(target.values).fill(Number.NaN, 0, 1),
+      }),
+    ).toBe("not-finite");
+    expect(() => applyAlignment(procrustes(source, target), [1])).toThrow(AlignmentError);
   });
 });
 
 describe("the work of an alignment", () => {
   it("is cached per process in a bounded cache, with the same result", () => {
-    const a = anchors(40, 8);
-    const b = rotated(a, rotation(8));
-    const first = cachedProcrustes(a, b, {});
-    expect(cachedProcrustes(anchors(40, 8), b, {})).toBe(first);
-    expect(cachedProcrustes(a, b, { scaling: true })).not.toBe(first);
-    expect(first).toEqual(procrustes(a, b));
+    const source = anchors(40, 8);
+    const target = rotated(source, rotation(8));
+    const first = cachedProcrustes(source, target, {});
+    expect(cachedProcrustes(anchors(40, 8), target, {})).toBe(first);
+    expect(cachedProcrustes(source, target, { scaling: true })).not.toBe(first);
+    expect(first).toEqual(procrustes(source, target));
     // The cache holds 64 solutions.
-    for (let i = 0; i < 70; i++) cachedProcrustes(a, rotated(a, rotation(8, `other-${i}`)), {});
-    expect(cachedProcrustes(a, b, {})).not.toBe(first);
-    expect(cachedProcrustes(a, b, {})).toEqual(first);
+    for (let i = 0; i < 70; i++) cachedProcrustes(source, rotated(source, rotation(8, `other-${i}`)), {});
+    expect(cachedProcrustes(source, target, {})).not.toBe(first);
+    expect(cachedProcrustes(source, target, {})).toEqual(first);
   });
 
   it("is 2 N d² + 23 d³ operations", () => {

@@ -71,7 +71,9 @@ describe("an anchor plan", () => {
           if (isRestored) collection = new AnchorCollection(plan, structuredClone(collection.state));
           expect(collection.isComplete).toBe(held.size === plan.chunks);
         }
-        const missing = collection.missing().flatMap(([a, b]) => Array.from({ length: b - a + 1 }, (_, i) => a + i));
+        const missing = collection
+          .missing()
+          .flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
         expect([...held, ...missing].sort((a, b) => a - b)).toEqual(Array.from({ length: plan.chunks }, (_, i) => i));
         for (const chunk of missing) collection.addChunk(chunk, part(chunk));
         expect(collection.isComplete).toBe(true);
@@ -101,12 +103,12 @@ describe("an anchor plan", () => {
     for (const chunk of [-1, 0.5, 2, Number.NaN]) expect(collection.addChunk(chunk, new Uint8Array(16))).toBe(false);
     expect(collection.addChunk(0, new Uint8Array(15))).toBe(false);
     const bad = [
-      [0, 4, 64],
-      [4, 0, 64],
-      [3, 4, 44],
-      [1e6, 1e6, 64],
+      { count: 0, dimensions: 4, frame: 64 },
+      { count: 4, dimensions: 0, frame: 64 },
+      { count: 3, dimensions: 4, frame: 44 },
+      { count: 1e6, dimensions: 1e6, frame: 64 },
     ];
-    for (const [count, dimensions, frame] of bad)
+    for (const { count, dimensions, frame } of bad)
       expect(() => anchorPlan(count, dimensions, frame)).toThrow(AlignmentError);
   });
 });
@@ -143,46 +145,45 @@ describe("an envelope", () => {
 });
 
 describe("session routes", () => {
-  const up = (name: string, hops = 5) => encodeEnvelope({ isToGateway: true, hops, name, frame: Uint8Array.of(1) });
-  const down = (name: string, hops = 5) => encodeEnvelope({ isToGateway: false, hops, name, frame: Uint8Array.of(1) });
+  // Addresses of the relay's neighbours. `receive` returns an envelope only if it is for this node.
+  const [PARENT, CHILD, OTHER_CHILD] = [9, 3, 4];
+  const up = (name: string, { hops = 5 } = {}) =>
+    encodeEnvelope({ isToGateway: true, hops, name, frame: Uint8Array.of(1) });
+  const down = (name: string, { hops = 5 } = {}) =>
+    encodeEnvelope({ isToGateway: false, hops, name, frame: Uint8Array.of(1) });
 
   it("go up the tree, and down the reverse path of the latest upward frame", () => {
-    const host = new FakeHost({ name: "relay", nextHopToGateway: 9 });
+    const host = new FakeHost({ name: "relay", nextHopToGateway: PARENT });
     const routes = new SessionRoutes(host);
-    expect(routes.receive(up("a"), 3)).toBeUndefined();
-    expect(routes.receive(down("a"), 9)).toBeUndefined();
-    expect(routes.receive(up("a"), 4)).toBeUndefined();
+    expect(routes.receive(up("a"), CHILD)).toBeUndefined();
+    expect(routes.receive(down("a"), PARENT)).toBeUndefined();
+    expect(routes.receive(up("a"), OTHER_CHILD)).toBeUndefined();
     const restored = new SessionRoutes(host, structuredClone(routes.state));
-    expect(restored.receive(down("a"), 9)).toBeUndefined();
-    // [next hop, hops left]. Up goes to the parent, 9; down goes to the neighbour that last sent up, 3 and then 4.
-    expect(host.sent.map(({ to, frame }) => [to, decodeEnvelope(frame)!.hops])).toEqual([
-      [9, 4],
-      [3, 4],
-      [9, 4],
-      [4, 4],
-    ]);
-    expect(routes.receive(down("relay"), 9)?.name).toBe("relay");
+    expect(restored.receive(down("a"), PARENT)).toBeUndefined();
+    const forwarded = host.sent.map(({ to, frame }) => ({ to, hopsLeft: decodeEnvelope(frame)!.hops }));
+    expect(forwarded).toEqual([PARENT, CHILD, PARENT, OTHER_CHILD].map((to) => ({ to, hopsLeft: 4 })));
+    expect(routes.receive(down("relay"), PARENT)?.name).toBe("relay");
     expect(host.notes).toEqual([]);
   });
 
   it("end at a missing route, at the hop limit, and at the gateway", () => {
     const host = new FakeHost({ name: "relay" });
     const routes = new SessionRoutes(host);
-    routes.receive(down("a"), 9);
-    routes.receive(up("a"), 3);
-    routes.receive(down("a", 0), 3);
-    routes.receive(Uint8Array.of(2, 0), 3);
+    routes.receive(down("a"), PARENT);
+    routes.receive(up("a"), CHILD);
+    routes.receive(down("a", { hops: 0 }), CHILD);
+    routes.receive(Uint8Array.of(2, 0), CHILD);
     expect(routes.sendUp(Uint8Array.of(1))).toBe(false);
     expect(host.notes).toEqual(["not-routed", "not-routed", "ttl-expired", "malformed", "not-routed"]);
     expect(host.sent).toEqual([]);
     const gateway = new SessionRoutes(new FakeHost({ name: "gateway", isGateway: true }));
-    expect(gateway.receive(up("a", 0), 3)?.name).toBe("a");
+    expect(gateway.receive(up("a", { hops: 0 }), CHILD)?.name).toBe("a");
   });
 
   it("are stored for at most 4,096 sensors", () => {
-    const host = new FakeHost({ name: "relay", nextHopToGateway: 9 });
+    const host = new FakeHost({ name: "relay", nextHopToGateway: PARENT });
     const routes = new SessionRoutes(host);
-    for (let i = 0; i < 4200; i++) routes.receive(up(`n${i}`), 3);
+    for (let i = 0; i < 4200; i++) routes.receive(up(`n${i}`), CHILD);
     expect(routes.state.length).toBe(4096);
     // The oldest 4,200 − 4,096 = 104 were evicted.
     expect(routes.state[0][0]).toBe("n104");
@@ -221,6 +222,7 @@ describe("a request for anchors", () => {
 });
 
 describe("settings that cannot be satisfied", () => {
+  /** The path of the rejected setting, or the message if the error names none. */
   const rejectionOf = (alignment: Partial<AlignedSettings["alignment"]>, changes: Partial<ProtocolContext> = {}) => {
     try {
       const changed = { ...settings, alignment: { ...settings.alignment, ...alignment } };

@@ -15,7 +15,7 @@ import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-e
 import { think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 
-const rows = (seed, count, width) =>
+const randomVectors = (seed, count, width) =>
   Array.from({ length: count }, (_, row) => [...normals(streamKey(`${seed}`, "encoder"), row * width, width)]);
 const setOf = (all) => ({ count: all.length, dimensions: all[0].length, values: all.flatMap((row) => [...row]) });
 const distance = (a, b) => Math.hypot(...Array.from(a, (one, i) => one - b[i]));
@@ -24,15 +24,15 @@ const width = fc.integer({ min: 2, max: 12 });
 describe("a map between spaces", () => {
   it("recovers, by Procrustes, an embedding into more dimensions and its inverse", () => {
     fc.assert(
-      fc.property(fc.nat(), width, fc.nat(8), (seed, narrow, more) => {
-        const wide = narrow + more;
+      fc.property(fc.nat(), width, fc.nat(8), (seed, narrow, extraDimensions) => {
+        const wide = narrow + extraDimensions;
         const embed = (row) => rotateVector(resized(row, wide), randomRotation(streamKey(`${seed}`, "boot"), wide));
-        const [unseen, ...anchors] = rows(seed, 3 * narrow, narrow);
-        const up = fitSpaceMap("procrustes", setOf(anchors), setOf(anchors.map(embed)));
-        const down = fitSpaceMap("procrustes", setOf(anchors.map(embed)), setOf(anchors));
-        expect(distance(applyAlignment(up, resized(unseen, wide)), embed(unseen))).toBeLessThan(1e-6);
-        expect(distance(unseen, mapBack(up, embed(unseen)))).toBeLessThan(1e-6);
-        expect(distance(unseen, applyAlignment(down, embed(unseen)))).toBeLessThan(1e-6);
+        const [unseen, ...anchors] = randomVectors(seed, 3 * narrow, narrow);
+        const toWide = fitSpaceMap("procrustes", setOf(anchors), setOf(anchors.map(embed)));
+        const toNarrow = fitSpaceMap("procrustes", setOf(anchors.map(embed)), setOf(anchors));
+        expect(distance(applyAlignment(toWide, resized(unseen, wide)), embed(unseen))).toBeLessThan(1e-6);
+        expect(distance(unseen, mapBack(toWide, embed(unseen)))).toBeLessThan(1e-6);
+        expect(distance(unseen, applyAlignment(toNarrow, embed(unseen)))).toBeLessThan(1e-6);
       }),
     );
   });
@@ -40,7 +40,7 @@ describe("a map between spaces", () => {
   it("is the identity between equal spaces, however few the anchors", () => {
     fc.assert(
       fc.property(fc.nat(), width, fc.integer({ min: 1, max: 4 }), (seed, dimensions, count) => {
-        const [unseen, ...anchors] = rows(seed, count + 1, dimensions);
+        const [unseen, ...anchors] = randomVectors(seed, count + 1, dimensions);
         const map = fitSpaceMap("procrustes", setOf(anchors), setOf(anchors));
         expect(distance(applyAlignment(map, unseen), unseen)).toBeLessThan(1e-3);
       }),
@@ -60,11 +60,14 @@ describe("a map between spaces", () => {
         .getRow(0);
     };
     fc.assert(
-      fc.property(fc.nat(), width, width, fc.integer({ min: 1, max: 30 }), (seed, m, n, count) => {
-        const [[x, ...from], [y, ...to]] = [rows(seed, count + 1, m), rows(`other ${seed}`, count + 1, n)];
+      fc.property(fc.nat(), width, width, fc.integer({ min: 1, max: 30 }), (seed, fromWidth, toWidth, count) => {
+        const [unseenFrom, ...from] = randomVectors(seed, count + 1, fromWidth);
+        const [unseenTo, ...to] = randomVectors(`other ${seed}`, count + 1, toWidth);
         const map = fitSpaceMap("linear", setOf(from), setOf(to));
-        expect(distance(ridge(from, to, x), applyAlignment(map, resized(x, map.dimensions)))).toBeLessThan(1e-6);
-        expect(distance(ridge(to, from, y), mapBack(map, resized(y, map.dimensions)))).toBeLessThan(1e-6);
+        expect(
+          distance(ridge(from, to, unseenFrom), applyAlignment(map, resized(unseenFrom, map.dimensions))),
+        ).toBeLessThan(1e-6);
+        expect(distance(ridge(to, from, unseenTo), mapBack(map, resized(unseenTo, map.dimensions)))).toBeLessThan(1e-6);
       }),
     );
   });

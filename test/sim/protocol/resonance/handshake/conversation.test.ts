@@ -1,7 +1,6 @@
-/**
- * The handshake between an initiator and a responder under random schedules. `index` selects a message in flight; with `keeps`, it is
- * delivered and stays in flight. `violationsOf` below defines the four invariants.
- */
+// The handshake (ping, offer, confirmation) between an initiator and a responder under random schedules. `index` selects a message in
+// flight; with `keeps`, it is delivered and stays in flight. "wait" fires the initiator's timer, `settle()` runs on without loss, and
+// `taken` lists the data messages that either side accepted. `violationsOf` below defines the four invariants.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey, uniform } from "../../../../../models/base/random.ts";
@@ -38,9 +37,9 @@ function violationsOf(steps: readonly Step[], makeResponder = defaultResponder):
   const checkInvariants = () => {
     const [atInitiator, atResponder] = [peers.initiator.agreement, peers.responder.agreement];
     if (atInitiator?.session) initiatorHeld.set(atInitiator.session, atInitiator);
-    const same = atResponder?.session ? initiatorHeld.get(atResponder.session) : undefined;
-    if (atResponder !== undefined && same === undefined) violations.push("unconfirmed-agreement");
-    if (same !== undefined && JSON.stringify(same.terms) !== JSON.stringify(atResponder?.terms))
+    const initiatorsCopy = atResponder?.session ? initiatorHeld.get(atResponder.session) : undefined;
+    if (atResponder !== undefined && initiatorsCopy === undefined) violations.push("unconfirmed-agreement");
+    if (initiatorsCopy !== undefined && JSON.stringify(initiatorsCopy.terms) !== JSON.stringify(atResponder?.terms))
       violations.push("different-terms");
   };
   for (const one of steps) {
@@ -69,32 +68,32 @@ describe("a handshake with loss, duplication and reordering", () => {
   });
 
   it("violates an invariant if the responder treats an offer as an agreement", () => {
-    class Hasty extends HandshakeResponder {
+    class AgreesOnOffer extends HandshakeResponder {
       override get agreement(): Agreement | undefined {
         return super.agreement ?? this.state.offered?.agreement;
       }
     }
-    const hasty = (...parts: ConstructorParameters<typeof HandshakeResponder>) => new Hasty(...parts);
-    const found = violationsOf([{ do: "begin" }, { do: "deliver", index: 0, keeps: false }], hasty);
+    const agreesOnOffer = (...parts: ConstructorParameters<typeof HandshakeResponder>) => new AgreesOnOffer(...parts);
+    const found = violationsOf([{ do: "begin" }, { do: "deliver", index: 0, keeps: false }], agreesOnOffer);
     expect(found).toContain("unconfirmed-agreement");
   });
 
   it("violates invariants if the responder accepts data without a session", () => {
-    class Stubborn extends HandshakeResponder {
+    class AcceptsAnyData extends HandshakeResponder {
       override onDataWithoutSession(): boolean {
         return true;
       }
     }
-    const stubborn = (...parts: ConstructorParameters<typeof HandshakeResponder>) => new Stubborn(...parts);
+    const acceptsAnyData = (...parts: ConstructorParameters<typeof HandshakeResponder>) => new AcceptsAnyData(...parts);
     // The ping and the offer arrive, but the initiator's confirmation is lost.
-    const lost = [
+    const confirmationLost = [
       { do: "begin" },
       { do: "deliver", index: 0, keeps: false },
       { do: "deliver", index: 0, keeps: false },
       { do: "drop", index: 0 },
     ] as const;
-    expect(violationsOf(lost, stubborn)).toContain("data-before-agreement");
-    expect(violationsOf(lost, stubborn)).toContain("one-sided-agreement");
-    expect(violationsOf(lost)).toEqual([]);
+    expect(violationsOf(confirmationLost, acceptsAnyData)).toContain("data-before-agreement");
+    expect(violationsOf(confirmationLost, acceptsAnyData)).toContain("one-sided-agreement");
+    expect(violationsOf(confirmationLost)).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
-/**
- * The handshake: the initiator sends a ping, the responder offers terms, and the initiator confirms with "ready". Both sides default to
- * `CAPABILITIES`: a vector space of 384 dimensions (`dModel`) with hash 7. The last argument of `negotiate` is whether there is a salt.
- */
+// The handshake: the initiator sends a ping, the responder offers terms, and the initiator confirms with "ready". Each side contributes
+// a salt; a published peer sends none. Both default to `CAPABILITIES`: version 1, zstd, XChaCha20-Poly1305, and a vector space of
+// 384 dimensions (`dModel`) with hash 7. In a `Conversation`, `deliver(i)` delivers the message `inFlight[i]`, `wait()` fires the
+// initiator's timer, and `settle()` runs on without loss.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { admitFrame, sessionSalt } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
@@ -24,11 +24,12 @@ import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.
 import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { CAPABILITIES, Conversation } from "./conversation.ts";
 
-const half = () => 0.5;
+const [WITH_SALT, WITHOUT_SALT] = [true, false];
+const constantRandom = () => 0.5;
 
 /** Runs a lossless handshake with these changes to the initiator's and the responder's capabilities. */
-function agreedWith(own: Partial<Capabilities>, theirs: Partial<Capabilities> = {}): Conversation {
-  const peers = new Conversation(half, [
+function afterHandshake(own: Partial<Capabilities>, theirs: Partial<Capabilities> = {}): Conversation {
+  const peers = new Conversation(constantRandom, [
     { ...CAPABILITIES, ...own },
     { ...CAPABILITIES, ...theirs },
   ]);
@@ -39,14 +40,17 @@ function agreedWith(own: Partial<Capabilities>, theirs: Partial<Capabilities> = 
 
 describe("the terms of a session", () => {
   it("are the best options that both sides support", () => {
-    const peers = agreedWith({ protocols: [1, 2], crypto: [], dtypes: ["i8", "q4", "odd"] }, { protocols: [2, 1, 3] });
+    const peers = afterHandshake(
+      { protocols: [1, 2], crypto: [], dtypes: ["i8", "q4", "odd"] },
+      { protocols: [2, 1, 3] },
+    );
     const terms = { protocol: 2, compress: "zstd", crypto: "none", critique: true, dtypes: ["i8"], align: false };
     expect(peers.initiator.agreement?.terms).toEqual(terms);
     expect(peers.responder.agreement?.terms).toEqual(terms);
   });
 
   it("include a salt from both sides", () => {
-    const { initiator, responder } = agreedWith({});
+    const { initiator, responder } = afterHandshake({});
     const salt = sessionSalt(initiator.agreement!);
     expect(salt.length).toBe(12);
     expect(sessionSalt(responder.agreement!)).toEqual(salt);
@@ -54,24 +58,24 @@ describe("the terms of a session", () => {
   });
 
   it("are refused without a common protocol version", () => {
-    const { initiator, responder } = agreedWith({ protocols: [2] });
+    const { initiator, responder } = afterHandshake({ protocols: [2] });
     expect(initiator.state).toEqual({ phase: "failed", why: "refused", code: "VERSION_MISMATCH" });
     expect(responder.agreement).toBeUndefined();
   });
 
   it("are refused for different spaces, unless both sides can align", () => {
     for (const aligning of [{ align: false }, { align: true }]) {
-      const { initiator } = agreedWith({ ...aligning, spaceHash32: 8 }, { align: false });
+      const { initiator } = afterHandshake({ ...aligning, spaceHash32: 8 }, { align: false });
       expect(initiator.state).toEqual({ phase: "failed", why: "space-mismatch", code: "SPACE_MISMATCH" });
     }
-    const { initiator } = agreedWith({ align: true, spaceHash32: 8 }, { align: true });
+    const { initiator } = afterHandshake({ align: true, spaceHash32: 8 }, { align: true });
     expect(initiator.agreement?.terms.align).toBe(true);
     expect(initiator.agreement?.peer.spaceHash32).toBe(7);
-    expect(agreedWith({ align: true, dModel: 64 }, { align: true }).initiator.state.phase).toBe("failed");
+    expect(afterHandshake({ align: true, dModel: 64 }, { align: true }).initiator.state.phase).toBe("failed");
   });
 
   it("are refused with the expected and the received space", () => {
-    const refusal = negotiate(CAPABILITIES, { ...CAPABILITIES, spaceHash32: 8 }, true);
+    const refusal = negotiate(CAPABILITIES, { ...CAPABILITIES, spaceHash32: 8 }, WITH_SALT);
     const [own, theirs] = [7, 8].map((hash) => `space (384 dimensions, hash 0x0000000${hash})`);
     expect(refusal).toMatchObject({ code: "SPACE_MISMATCH", expected: own, got: theirs });
   });
@@ -81,7 +85,7 @@ describe("the terms of a session", () => {
       "space (64 dimensions, hash 0x00000008)",
       "space (384 dimensions, hash 0x00000007)",
     ];
-    const { differences } = agreedWith({ dModel: 64, spaceHash32: 8 });
+    const { differences } = afterHandshake({ dModel: 64, spaceHash32: 8 });
     expect(differences).toEqual([
       { side: "responder", theirs: initiatorSpace, own: responderSpace },
       { side: "initiator", theirs: responderSpace, own: initiatorSpace },
@@ -100,31 +104,36 @@ describe("the terms of a session", () => {
 
   it("are encrypted or refused if one side requires encryption", () => {
     const sealedOnly = { sealedOnly: true };
-    expect(agreedWith(sealedOnly).initiator.agreement?.terms.crypto).toBe("xchacha20poly1305");
-    const responderRequires = agreedWith({ crypto: [] }, sealedOnly);
+    expect(afterHandshake(sealedOnly).initiator.agreement?.terms.crypto).toBe("xchacha20poly1305");
+    const responderRequires = afterHandshake({ crypto: [] }, sealedOnly);
     expect(responderRequires.initiator.state).toEqual({ phase: "failed", why: "refused", code: "SEAL_REQUIRED" });
     expect(responderRequires.responder.agreement).toBeUndefined();
-    const initiatorRequires = agreedWith(sealedOnly, { crypto: [] });
+    const initiatorRequires = afterHandshake(sealedOnly, { crypto: [] });
     expect(initiatorRequires.initiator.state).toMatchObject({ phase: "failed", why: "bad-offer" });
     expect(initiatorRequires.responder.agreement).toBeUndefined();
-    // A peer without ciphers and salt, like the published programs, is refused only if encryption is required.
-    const own = { ...CAPABILITIES, ...sealedOnly };
-    expect(negotiate(own, CAPABILITIES, false)).toMatchObject({ code: "SEAL_REQUIRED", expected: "xchacha20poly1305" });
-    expect(negotiate(CAPABILITIES, { ...CAPABILITIES, crypto: [] }, false)).toMatchObject({ crypto: "none" });
+  });
+
+  it("are refused to a peer without salt only if encryption is required, which the ping does not reveal", () => {
+    const own = { ...CAPABILITIES, sealedOnly: true };
+    expect(negotiate(own, CAPABILITIES, WITHOUT_SALT)).toMatchObject({
+      code: "SEAL_REQUIRED",
+      expected: "xchacha20poly1305",
+    });
+    expect(negotiate(CAPABILITIES, { ...CAPABILITIES, crypto: [] }, WITHOUT_SALT)).toMatchObject({ crypto: "none" });
     expect(JSON.stringify(pingDocument(own, "0123456789ab", 5))).toBe(
       JSON.stringify(pingDocument(CAPABILITIES, "0123456789ab", 5)),
     );
   });
 
   it("include encryption only if there is a salt", () => {
-    expect(negotiate(CAPABILITIES, CAPABILITIES, false)).toMatchObject({ crypto: "none" });
-    expect(negotiate(CAPABILITIES, CAPABILITIES, true)).toMatchObject({ crypto: "xchacha20poly1305" });
+    expect(negotiate(CAPABILITIES, CAPABILITIES, WITHOUT_SALT)).toMatchObject({ crypto: "none" });
+    expect(negotiate(CAPABILITIES, CAPABILITIES, WITH_SALT)).toMatchObject({ crypto: "xchacha20poly1305" });
   });
 });
 
 describe("the initiator", () => {
   it("retries with exponential back-off, and then times out", () => {
-    const peers = new Conversation(half);
+    const peers = new Conversation(constantRandom);
     peers.initiator.begin();
     const waits: number[] = [];
     while (peers.timerUs !== undefined) {
@@ -137,7 +146,7 @@ describe("the initiator", () => {
   });
 
   it("rejects terms that it does not support", () => {
-    const { initiator } = agreedWith({ compress: [] });
+    const { initiator } = afterHandshake({ compress: [] });
     const offer = { ...CAPABILITIES, compress: ["zstd"] };
     const terms = { protocol: 1, compress: "zstd", crypto: "none", critique: true, dtypes: [], align: false } as const;
     expect(initiator.agreement?.terms.compress).toBe("none");
@@ -153,7 +162,7 @@ describe("the initiator", () => {
   ])("rejects an offer of %s", (_, other) => {
     const terms = { protocol: 1, compress: "none", crypto: "none", critique: false, dtypes: [], align: false } as const;
     const phaseWith = (changed: object) => {
-      const { initiator } = new Conversation(half);
+      const { initiator } = new Conversation(constantRandom);
       initiator.begin();
       const salts = { echo: initiator.state.salt, salt: "0123456789ab" };
       const offer = { kind: "capability", offer: CAPABILITIES, ...salts } as const;
@@ -167,7 +176,7 @@ describe("the initiator", () => {
 
 describe("the responder", () => {
   it("returns to its earlier agreement after a late or stray ping", () => {
-    const { responder } = agreedWith({});
+    const { responder } = afterHandshake({});
     const before = responder.agreement;
     responder.receive({ kind: "ping", offer: CAPABILITIES, salt: "ffffffffffff" });
     expect(responder.agreement).toBeUndefined();
@@ -178,7 +187,7 @@ describe("the responder", () => {
 
 describe("an offer", () => {
   it("expires", () => {
-    const peers = new Conversation(half);
+    const peers = new Conversation(constantRandom);
     peers.initiator.begin();
     peers.deliver(0);
     peers.deliver(0);
@@ -191,7 +200,7 @@ describe("an offer", () => {
   });
 
   it("is confirmed by the first data from a peer without salt", () => {
-    const peers = new Conversation(half);
+    const peers = new Conversation(constantRandom);
     peers.inFlight.push({ to: "responder", document: { method: "ping", ts: 1 } });
     peers.deliver(0);
     expect(peers.inFlight[0]).toMatchObject({ to: "initiator", document: { method: "capability", agreed_proto: 1 } });
@@ -203,12 +212,19 @@ describe("an offer", () => {
   });
 
   it("from a peer without salt is accepted immediately", () => {
-    const peers = new Conversation(half);
+    const peers = new Conversation(constantRandom);
     peers.initiator.begin();
     const { protocols: _, ...published } = CAPABILITIES;
     const document = readHandshake({
-      ...{ method: "capability", v: 1, agreed_proto: 1, d_model: published.dModel, embedding_space_id: "space" },
-      ...{ space_hash32: 7, compress: ["zstd"], crypto: [], supports: { critique: true, dtype: ["f16"] } },
+      method: "capability",
+      v: 1,
+      agreed_proto: 1,
+      d_model: published.dModel,
+      embedding_space_id: "space",
+      space_hash32: 7,
+      compress: ["zstd"],
+      crypto: [],
+      supports: { critique: true, dtype: ["f16"] },
     });
     peers.initiator.receive(document!);
     expect(peers.initiator.agreement).toMatchObject({ session: null, terms: { compress: "zstd", crypto: "none" } });
@@ -238,20 +254,25 @@ describe("a handshake document", () => {
     const word = fc.string({ maxLength: 20 });
     const offer: fc.Arbitrary<Capabilities> = fc.record({
       protocols: fc.array(fc.nat(9), { maxLength: 4 }),
-      ...{ dModel: fc.nat(), spaceId: word, spaceHash32: fc.nat({ max: 0xffff_ffff }) },
-      ...{ compress: fc.array(word, { maxLength: 3 }), crypto: fc.array(word, { maxLength: 3 }) },
-      ...{ critique: fc.boolean(), dtypes: fc.array(word, { maxLength: 5 }), align: fc.boolean() },
+      dModel: fc.nat(),
+      spaceId: word,
+      spaceHash32: fc.nat({ max: 0xffff_ffff }),
+      compress: fc.array(word, { maxLength: 3 }),
+      crypto: fc.array(word, { maxLength: 3 }),
+      critique: fc.boolean(),
+      dtypes: fc.array(word, { maxLength: 5 }),
+      align: fc.boolean(),
     });
     const roundTrip = (document: JsonObject) => readHandshake(JSON.parse(JSON.stringify(document)));
     fc.assert(
-      fc.property(offer, salt, fc.boolean(), (own, mine, isSalted) => {
-        expect(roundTrip(pingDocument(own, mine, 5))).toEqual({ kind: "ping", offer: own, salt: mine });
+      fc.property(offer, salt, fc.boolean(), (own, ownSalt, isSalted) => {
+        expect(roundTrip(pingDocument(own, ownSalt, 5))).toEqual({ kind: "ping", offer: own, salt: ownSalt });
         const terms = negotiate({ ...own, protocols: [1] }, { ...own, protocols: [1] }, isSalted) as Terms;
-        const parsed = roundTrip(capabilityDocument(own, terms, { echo: mine, salt: mine }));
-        expect(parsed).toMatchObject({ kind: "capability", terms, echo: mine, salt: mine });
-        expect(roundTrip(readyDocument(mine + mine))).toEqual({ kind: "ready", session: mine + mine });
+        const parsed = roundTrip(capabilityDocument(own, terms, { echo: ownSalt, salt: ownSalt }));
+        expect(parsed).toMatchObject({ kind: "capability", terms, echo: ownSalt, salt: ownSalt });
+        expect(roundTrip(readyDocument(ownSalt + ownSalt))).toEqual({ kind: "ready", session: ownSalt + ownSalt });
         const refusal = { code: "X", message: own.spaceId, expected: own.dModel, got: own.spaceId };
-        expect(roundTrip(errorDocument(refusal, mine))).toEqual({ kind: "error", refusal, echo: mine });
+        expect(roundTrip(errorDocument(refusal, ownSalt))).toEqual({ kind: "error", refusal, echo: ownSalt });
       }),
     );
   });
@@ -278,7 +299,7 @@ describe("a handshake document", () => {
 });
 
 describe("frame admission", () => {
-  const { agreement } = agreedWith({ align: true, spaceHash32: 8 }, { align: true }).initiator;
+  const { agreement } = afterHandshake({ align: true, spaceHash32: 8 }, { align: true }).initiator;
 
   it("always admits control frames, and data only in a session with the negotiated space", () => {
     const data = { type: TYPE.think, spaceHash32: 7 };

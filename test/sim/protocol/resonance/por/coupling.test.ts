@@ -43,17 +43,15 @@ describe("phases", () => {
       worst = Math.max(worst, Math.abs(found - Math.atan2(Math.sin(angle), Math.cos(angle))));
     }
     expect(worst).toBeLessThan(1e-15);
-    expect([vectorAngle(0, 0), vectorAngle(3, 0), vectorAngle(-1, 0), vectorAngle(0, -2)]).toEqual([
-      0,
-      0,
-      Math.PI,
-      -Math.PI / 2,
-    ]);
+    expect(vectorAngle(0, 0)).toBe(0);
+    expect(vectorAngle(3, 0)).toBe(0);
+    expect(vectorAngle(-1, 0)).toBe(Math.PI);
+    expect(vectorAngle(0, -2)).toBe(-Math.PI / 2);
   });
 });
 
 /** r at the end of the mean-field model, averaged over its last third; angles in cycles, K in radians as in the rule. */
-function meanField(coupling: number, frequencies: readonly number[], steps = 1500, stepLength = 0.05): number {
+function meanFieldOrder(coupling: number, frequencies: readonly number[], steps = 1500, stepLength = 0.05): number {
   let phases = frequencies.map((_, i) => wrapPhase(i * 0.618034));
   let sum = 0;
   for (let step = 0; step < steps; step++) {
@@ -98,12 +96,12 @@ describe("Kuramoto's coupling", () => {
     ["uniform, K = 1.4 γ", uniformly, 1.4, 0.87308],
     ["uniform, K = 2 γ", uniformly, 2, 0.95187],
   ])("reaches r(K): %s", (_, frequencies, coupling, expected) => {
-    expect(Math.abs(meanField(coupling, frequencies) - expected)).toBeLessThan(0.02);
+    expect(Math.abs(meanFieldOrder(coupling, frequencies) - expected)).toBeLessThan(0.02);
   });
 
   it("does not lock below K_c = 2γ (Lorentzian), and misses r(K) at half the strength", () => {
-    expect(meanField(1, lorentz)).toBeLessThan(0.15);
-    expect(Math.abs(meanField(3 / 2, lorentz) - Math.sqrt(1 - 2 / 3))).toBeGreaterThan(0.2);
+    expect(meanFieldOrder(1, lorentz)).toBeLessThan(0.15);
+    expect(Math.abs(meanFieldOrder(3 / 2, lorentz) - Math.sqrt(1 - 2 / 3))).toBeGreaterThan(0.2);
   });
 });
 
@@ -123,7 +121,8 @@ function ringRound(phases: readonly number[], strength: number): number[] {
 }
 
 describe("mean coupling", () => {
-  // Of two neighbours, s of the way to their mean is 3s/2 of the way to the mean of all three: W = I − (s/2) L.
+  // Each round, a node moves the share s (the strength) towards the mean of its two neighbours: W = I − (s/2) L, with the Laplacian L.
+  // Mode k is a cosine with k periods around the ring.
   const eigenvalue = (strength: number, count: number, k: number) =>
     1 - 2 * strength * Math.sin((Math.PI * k) / count) ** 2;
 
@@ -142,11 +141,11 @@ describe("mean coupling", () => {
   });
 
   it("converges by a factor of 1,000 in the number of rounds that the slowest mode predicts", () => {
-    // s = 1/3 of the way to two is 1/2 of the way to three: 106 rounds for 10, 420 for 20.
-    for (const [count, rounds] of [
-      [10, 106],
-      [20, 420],
-    ] as const) {
+    // rounds = ln(1/1000) ÷ ln(eigenvalue of mode 1), rounded up, for s = 1/3.
+    for (const { count, rounds } of [
+      { count: 10, rounds: 106 },
+      { count: 20, rounds: 420 },
+    ]) {
       let phases = Array.from({ length: count }, (_, i) => 0.01 * Math.cos((2 * Math.PI * i) / count));
       let taken = 0;
       for (; Math.abs(phases[0]) > 1e-5; taken++) phases = ringRound(phases, 1 / 3);
@@ -155,7 +154,8 @@ describe("mean coupling", () => {
   });
 
   it("has the stationary variance predicted from noise and eigenvalues", () => {
-    // n = 10, s = 0.5 of three, noise after averaging: V/σ² = 2.756186.
+    // A ring of 10 with s = 1/3, and noise of σ = 1e-4 after each round. The variance around the mean phase is then 2.756186 σ².
+    const predictedVariance = 2.756186 * 1e-4 ** 2;
     const key = streamKey("ring noise", "node");
     let drawn = 0;
     const normal = () => normalFromUniforms(uniform(key, drawn++), uniform(key, drawn++));
@@ -168,8 +168,8 @@ describe("mean coupling", () => {
       if (round >= 0) sum += phases.reduce((squares, phase) => squares + (phase - middle) ** 2, 0) / 10;
     }
     // About 2 × 40,000 / 30 independent values of each of the slow modes: 2 % is over three standard errors.
-    expect(sum / rounds / 1e-8 / 2.756186).toBeGreaterThan(0.95);
-    expect(sum / rounds / 1e-8 / 2.756186).toBeLessThan(1.05);
+    expect(sum / rounds / predictedVariance).toBeGreaterThan(0.95);
+    expect(sum / rounds / predictedVariance).toBeLessThan(1.05);
   });
 
   it("gives no shift without neighbours", () => {

@@ -1,4 +1,5 @@
-/** Phase locking in full simulations with drifting clocks. */
+// Phase locking in full simulations with drifting clocks. Nodes exchange beacons to align their periodic schedules, and count as locked
+// while their offsets stay within the guard time. The order parameter is Kuramoto's: 1 if all phases are equal.
 import { describe, expect, it } from "vitest";
 import { wrapPhaseDifference } from "../../../../../sim/protocol/resonance/por/phase-math.ts";
 import { por } from "../../../../../sim/protocol/resonance/por/por-protocol.ts";
@@ -8,7 +9,7 @@ import { PLAIN, worldOf } from "../../../../support/worlds.ts";
 
 const RULES = ["mean", "kuramoto", "pulse"] as const;
 
-const ring = (settings: string, drift = "20 ppm", latency = "30 ms") => `
+const ring = (settings: string, { drift = "20 ppm", latency = "30 ms" } = {}) => `
 title: A ring in step
 seed: a
 duration: 20 min
@@ -32,13 +33,13 @@ describe("a network of oscillators", () => {
   });
 
   it("keeps the error from drifting clocks far below the guard time", () => {
-    const jitter = (ppm: number) =>
-      metricsOf(ring("{ coupling: pulse, guard: 20 ms }", `${ppm} ppm`)).residualJitterUs!;
-    const [still, usual, bad] = [0, 20, 80].map(jitter);
-    expect(still).toBeLessThan(10);
-    expect(usual).toBeGreaterThan(2 * still);
-    expect(usual).toBeLessThan(100);
-    expect(bad).toBeLessThan(1000);
+    const jitterUs = (ppm: number) =>
+      metricsOf(ring("{ coupling: pulse, guard: 20 ms }", { drift: `${ppm} ppm` })).residualJitterUs!;
+    const [withoutDrift, at20Ppm, at80Ppm] = [0, 20, 80].map(jitterUs);
+    expect(withoutDrift).toBeLessThan(10);
+    expect(at20Ppm).toBeGreaterThan(2 * withoutDrift);
+    expect(at20Ppm).toBeLessThan(100);
+    expect(at80Ppm).toBeLessThan(1000);
   });
 
   it("of two nodes without drift halves the phase difference with each received beacon", () => {
@@ -54,21 +55,22 @@ describe("a network of oscillators", () => {
     const protocol = por.build(settings, { encoder: undefined, epochMs: spec.epochMs, audience: "all" });
     const beats = [Number.NaN, Number.NaN];
     // The phase difference after each update of a node, divided by that before.
-    const moves: number[] = [];
+    const ratios: number[] = [];
     const world = new World({ ...spec, durationUs: 15e6 }, protocol, [
       {
+        // Called when a node sets its schedule; `beatUs` is the start of one of its periods.
         keptRhythm(node, beatUs, periodUs, guardUs) {
-          const apart = () => Math.abs(wrapPhaseDifference((beats[0] - beats[1]) / periodUs));
-          const before = apart();
+          const phaseDifference = () => Math.abs(wrapPhaseDifference((beats[0] - beats[1]) / periodUs));
+          const before = phaseDifference();
           beats[node] = beatUs;
           // Once locked, nodes also correct their clock rates.
-          if (before > 1e-4 && guardUs === undefined) moves.push(apart() / before);
+          if (before > 1e-4 && guardUs === undefined) ratios.push(phaseDifference() / before);
         },
       },
     ]);
     world.run();
     // A round without a new beacon leaves the difference unchanged.
-    const shares = new Set(moves.map((share) => share.toFixed(2)));
+    const shares = new Set(ratios.map((share) => share.toFixed(2)));
     expect([...shares].sort()).toEqual(["0.50", "1.00"]);
   });
 

@@ -1,7 +1,6 @@
-/**
- * One node's phase lock. It collects its neighbours' beacons during a round, and then corrects its phase and sends its own.
- * A round lasts about `searchUs` until it locks, and then up to `beaconUs`. `onFrame` takes a beacon, its age in µs, and the sender.
- */
+// One node's phase lock. It collects its neighbours' beacons during a round, and then corrects its phase and sends its own.
+// A round lasts about `searchUs` until it locks, and then up to `beaconUs`. A beacon carries the sender's cycle count.
+// A `TimedHost` records the wake-up schedule (`rhythm`) that the node gives its radio; the guard time is set there only while locked.
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
 import { BeaconCodecs, encodeBeacon } from "../../../../../sim/protocol/resonance/por/beacon.ts";
@@ -16,6 +15,8 @@ import { por } from "../../../../../sim/protocol/resonance/por/por-protocol.ts";
 import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
 import { TimedHost } from "./timed-host.ts";
 
+/** The second argument of `onFrame`: how long ago the beacon was timestamped, µs. */
+const [AGE_ZERO, AGE_UNKNOWN] = [0, undefined];
 const PERIOD = 100_000;
 const network: PhaseNetwork = {
   rule: "mean",
@@ -26,11 +27,11 @@ const network: PhaseNetwork = {
   periodUs: PERIOD,
   codecs: new BeaconCodecs(),
 };
-const space = network.codecs.of(PERIOD);
+const codec = network.codecs.of(PERIOD);
 /** The time at which the cycle count starts, on all clocks. */
 const ORIGIN_US = EPOCH_US - 10 * PERIOD;
 
-function lockAt(host: FakeHost, settings: Partial<PhaseNetwork> = {}): PhaseLock {
+function newPhaseLock(host: FakeHost, settings: Partial<PhaseNetwork> = {}): PhaseLock {
   const state: PhaseState = {
     originUs: ORIGIN_US,
     asOfUs: host.nowUs,
@@ -50,7 +51,7 @@ function lockAt(host: FakeHost, settings: Partial<PhaseNetwork> = {}): PhaseLock
 /** A beacon sent `ageUs` ago by a neighbour that is `byUs` ahead of that origin. */
 function beaconAhead(host: FakeHost, byUs: number, { ageUs = 0, wantsReply = false } = {}): Uint8Array {
   const cycles = (host.nowUs - ageUs - ORIGIN_US + byUs) / PERIOD;
-  return encodeBeacon({ cycles, wantsReply, ordinal: 0 }, space.hash);
+  return encodeBeacon({ cycles, wantsReply, ordinal: 0 }, codec.hash);
 }
 
 /** How far the node has advanced its phase, from the schedule (`rhythm`) that it last gave to its radio. */
@@ -62,25 +63,25 @@ function endRound(host: FakeHost, lock: PhaseLock): void {
   lock.onTimer();
 }
 
-/** Runs rounds with a neighbour whose phase offset is `offUs`. */
-function rounds(host: TimedHost, lock: PhaseLock, count: number, offUs: number): void {
+/** Runs rounds with a neighbour whose phase offset is `offsetUs`. */
+function runRounds(host: TimedHost, lock: PhaseLock, { count, offsetUs }: { count: number; offsetUs: number }): void {
   for (let round = 0; round < count; round++) {
     host.nowUs = Math.max(host.nowUs, lock.snapshot().roundEndUs);
-    lock.onFrame(beaconAhead(host, offUs), 0);
+    lock.onFrame(beaconAhead(host, offsetUs), AGE_ZERO);
     lock.onTimer();
     lock.onSent();
   }
 }
 
 /** The length of a round that has just begun, µs. */
-function roundOf(host: FakeHost, lock: PhaseLock): number {
+function roundLengthUs(host: FakeHost, lock: PhaseLock): number {
   return lock.snapshot().roundEndUs - host.nowUs;
 }
 
 function lockedNode(settings: Partial<PhaseNetwork> = {}) {
   const host = new TimedHost();
-  const lock = lockAt(host, settings);
-  rounds(host, lock, 3, 0);
+  const lock = newPhaseLock(host, settings);
+  runRounds(host, lock, { count: 3, offsetUs: 0 });
   expect(lock.isLocked).toBe(true);
   host.sent.length = 0;
   return { host, lock };
@@ -89,10 +90,10 @@ function lockedNode(settings: Partial<PhaseNetwork> = {}) {
 describe("a round", () => {
   it("moves the phase by `strength` towards the mean of the received beacons", () => {
     const host = new TimedHost();
-    const lock = lockAt(host);
+    const lock = newPhaseLock(host);
     host.nowUs += 1_000_000;
-    lock.onFrame(beaconAhead(host, 4800), undefined);
-    lock.onFrame(beaconAhead(host, 1200), undefined);
+    lock.onFrame(beaconAhead(host, 4800), AGE_UNKNOWN);
+    lock.onFrame(beaconAhead(host, 1200), AGE_UNKNOWN);
     lock.onTimer();
     // 0.5 × the mean of 4800 and 1200.
     expect(aheadUs(host)).toBeCloseTo(1500, 0);
@@ -104,7 +105,7 @@ describe("a round", () => {
   it("compensates for a beacon's age, if that is known", () => {
     const ahead = (reportedAgeUs: number | undefined) => {
       const host = new TimedHost();
-      const lock = lockAt(host, { strength: 1, guardUs: PERIOD });
+      const lock = newPhaseLock(host, { strength: 1, guardUs: PERIOD });
       host.nowUs += 1_000_000;
       lock.onFrame(beaconAhead(host, 2000, { ageUs: 60_000 }), reportedAgeUs);
       lock.onTimer();
@@ -116,11 +117,11 @@ describe("a round", () => {
 
   it("sends a beacon, with or without radio timestamping", () => {
     for (const host of [new FakeHost(), new TimedHost()]) {
-      const lock = lockAt(host);
+      const lock = newPhaseLock(host);
       host.nowUs += 25_000;
       lock.onTimer();
       expect(host.sent).toEqual([expect.objectContaining({ to: undefined, token: BEACON_TOKEN })]);
-      expect(space.decodeOrError(host.sent[0].frame)).toMatchObject({
+      expect(codec.decodeOrError(host.sent[0].frame)).toMatchObject({
         // The count started 10 periods before the test, and 25 ms is a quarter of a period.
         cycles: expect.closeTo(10.25, 6),
         wantsReply: true,
@@ -130,14 +131,14 @@ describe("a round", () => {
   });
 
   it("suppresses its beacon after three consistent ones, but not if one lagged", () => {
-    for (const [lastUs, sent] of [
-      // [offset of the third beacon, beacons sent]. The guard time is 5000 µs.
-      [0, 0],
-      [-6000, 1],
-    ] as const) {
+    // The guard time is 5000 µs.
+    for (const { thirdOffsetUs, sent } of [
+      { thirdOffsetUs: 0, sent: 0 },
+      { thirdOffsetUs: -6000, sent: 1 },
+    ]) {
       const host = new TimedHost();
-      const lock = lockAt(host);
-      for (const offUs of [0, 100, lastUs]) lock.onFrame(beaconAhead(host, offUs), 0);
+      const lock = newPhaseLock(host);
+      for (const offsetUs of [0, 100, thirdOffsetUs]) lock.onFrame(beaconAhead(host, offsetUs), AGE_ZERO);
       lock.onTimer();
       expect(host.sent).toHaveLength(sent);
     }
@@ -153,26 +154,28 @@ describe("a round", () => {
 describe("a node", () => {
   it("adopts the cycle count of a neighbour that leads by more than the guard time, but not of one that lags", () => {
     const host = new TimedHost();
-    const lock = lockAt(host);
-    lock.onFrame(beaconAhead(host, 7.3 * PERIOD), 0);
+    const lock = newPhaseLock(host);
+    lock.onFrame(beaconAhead(host, 7.3 * PERIOD), AGE_ZERO);
     expect(aheadUs(host)).toBeCloseTo(7.3 * PERIOD, 0);
-    lock.onFrame(beaconAhead(host, 0), 0);
+    lock.onFrame(beaconAhead(host, 0), AGE_ZERO);
     lock.onTimer();
     expect(aheadUs(host)).toBeCloseTo(7.3 * PERIOD, 0);
   });
 
   it("locks after three steady rounds, sets the radio's guard time, and then lengthens its rounds", () => {
     const host = new TimedHost({ draws: [0.5] });
-    const lock = lockAt(host);
-    rounds(host, lock, 2, 1000);
-    expect([lock.isLocked, host.rhythm.guardUs]).toEqual([false, undefined]);
-    expect(roundOf(host, lock)).toBe(network.searchUs);
-    rounds(host, lock, 1, 1000);
-    expect([lock.isLocked, host.rhythm.guardUs]).toEqual([true, network.guardUs]);
+    const lock = newPhaseLock(host);
+    runRounds(host, lock, { count: 2, offsetUs: 1000 });
+    expect(lock.isLocked).toBe(false);
+    expect(host.rhythm.guardUs).toBeUndefined();
+    expect(roundLengthUs(host, lock)).toBe(network.searchUs);
+    runRounds(host, lock, { count: 1, offsetUs: 1000 });
+    expect(lock.isLocked).toBe(true);
+    expect(host.rhythm.guardUs).toBe(network.guardUs);
     expect(host.count("in-step")).toBe(1);
     const lengths = [1, 2, 3, 4].map(() => {
-      rounds(host, lock, 1, 0);
-      return roundOf(host, lock) / network.searchUs;
+      runRounds(host, lock, { count: 1, offsetUs: 0 });
+      return roundLengthUs(host, lock) / network.searchUs;
     });
     // The length doubles up to `beaconUs`, which is 12 × `searchUs`.
     expect(lengths).toEqual([4, 8, 12, 12]);
@@ -181,41 +184,44 @@ describe("a node", () => {
   it("locks only within half the guard time, and stays locked up to the full guard time", () => {
     const host = new TimedHost();
     // With almost no coupling, the offsets stay as given.
-    const lock = lockAt(host, { strength: 1e-9 });
-    rounds(host, lock, 6, 0.6 * network.guardUs);
+    const lock = newPhaseLock(host, { strength: 1e-9 });
+    runRounds(host, lock, { count: 6, offsetUs: 0.6 * network.guardUs });
     expect(lock.isLocked).toBe(false);
-    rounds(host, lock, 3, 0.4 * network.guardUs);
+    runRounds(host, lock, { count: 3, offsetUs: 0.4 * network.guardUs });
     expect(lock.isLocked).toBe(true);
-    rounds(host, lock, 3, 0.6 * network.guardUs);
+    runRounds(host, lock, { count: 3, offsetUs: 0.6 * network.guardUs });
     expect(lock.isLocked).toBe(true);
   });
 
   it("without neighbours never locks", () => {
     const host = new TimedHost();
-    const lock = lockAt(host);
+    const lock = newPhaseLock(host);
     for (let round = 0; round < 10; round++) endRound(host, lock);
     expect(lock.isLocked).toBe(false);
   });
 
   it("loses lock immediately if a neighbour leads by more than the guard time", () => {
     const { host, lock } = lockedNode();
-    lock.onFrame(beaconAhead(host, network.guardUs - 100), 0);
+    lock.onFrame(beaconAhead(host, network.guardUs - 100), AGE_ZERO);
     expect(lock.isLocked).toBe(true);
-    lock.onFrame(beaconAhead(host, network.guardUs + 100), 0);
-    expect([lock.isLocked, host.rhythm.guardUs, host.count("out-of-step")]).toEqual([false, undefined, 1]);
+    lock.onFrame(beaconAhead(host, network.guardUs + 100), AGE_ZERO);
+    expect(lock.isLocked).toBe(false);
+    expect(host.rhythm.guardUs).toBeUndefined();
+    expect(host.count("out-of-step")).toBe(1);
     expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
   });
 
   it.each([
     ["requests a reply", 0, true],
     ["is behind", -PERIOD, false],
-  ])("that is locked replies soon to a neighbour that %s, without assuming its phase", (_, offUs, wantsReply) => {
+  ])("that is locked replies soon to a neighbour that %s, without assuming its phase", (_, offsetUs, wantsReply) => {
     const { host, lock } = lockedNode();
-    lock.onFrame(beaconAhead(host, offUs, { wantsReply }), 0);
+    lock.onFrame(beaconAhead(host, offsetUs, { wantsReply }), AGE_ZERO);
     expect(lock.isLocked).toBe(true);
     expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
     endRound(host, lock);
-    expect([host.sent.length, host.rhythm.guardUs]).toEqual([1, undefined]);
+    expect(host.sent).toHaveLength(1);
+    expect(host.rhythm.guardUs).toBeUndefined();
     lock.onSent();
     expect(host.rhythm.guardUs).toBe(network.guardUs);
   });
@@ -223,12 +229,13 @@ describe("a node", () => {
   it("estimates its clock rate, and corrects the radio's schedule between rounds", () => {
     const { host, lock } = lockedNode();
     // The neighbour's clock gains 20 µs in a second.
-    const fast = () => (host.nowUs - EPOCH_US) * 20e-6;
+    const neighbourLeadUs = () => (host.nowUs - EPOCH_US) * 20e-6;
     for (let round = 0; round < 60; round++) {
       host.nowUs = lock.snapshot().roundEndUs;
-      const cycles = (host.nowUs - ORIGIN_US + fast()) / PERIOD;
-      const clock = { us: host.nowUs + Math.round(fast()), rate: 0 };
-      lock.onFrame(encodeBeacon({ cycles, wantsReply: false, ordinal: 0, clock }, space.hash), 0, 7);
+      const cycles = (host.nowUs - ORIGIN_US + neighbourLeadUs()) / PERIOD;
+      const clock = { us: host.nowUs + Math.round(neighbourLeadUs()), rate: 0 };
+      const neighbour = 7;
+      lock.onFrame(encodeBeacon({ cycles, wantsReply: false, ordinal: 0, clock }, codec.hash), AGE_ZERO, neighbour);
       lock.onTimer();
     }
     const before = aheadUs(host);
@@ -236,7 +243,7 @@ describe("a node", () => {
     lock.onTimer();
     // 20 ppm of 10 s.
     expect(aheadUs(host) - before).toBeCloseTo(200, -1);
-    expect(Math.abs(aheadUs(host) - fast())).toBeLessThan(50);
+    expect(Math.abs(aheadUs(host) - neighbourLeadUs())).toBeLessThan(50);
   });
 
   it("without beacons requests replies from the second round, and loses lock after the third", () => {
@@ -244,32 +251,32 @@ describe("a node", () => {
     const seen = [1, 2, 3].map(() => {
       endRound(host, lock);
       lock.onSent();
-      const { wantsReply } = space.decodeOrError(host.sent.at(-1)!.frame) as { wantsReply: boolean };
-      return [wantsReply, lock.isLocked];
+      const { wantsReply } = codec.decodeOrError(host.sent.at(-1)!.frame) as { wantsReply: boolean };
+      return { wantsReply, isLocked: lock.isLocked };
     });
     expect(seen).toEqual([
-      [false, true],
-      [true, true],
-      [true, false],
+      { wantsReply: false, isLocked: true },
+      { wantsReply: true, isLocked: true },
+      { wantsReply: true, isLocked: false },
     ]);
   });
 
   it("counts invalid beacons as malformed, and ignores them", () => {
     const host = new TimedHost();
-    const lock = lockAt(host);
-    lock.onFrame(Uint8Array.of(1, 2, 3), 0);
+    const lock = newPhaseLock(host);
+    lock.onFrame(Uint8Array.of(1, 2, 3), AGE_ZERO);
     // A valid beacon with a foreign space hash.
-    lock.onFrame(encodeBeacon({ cycles: 0, wantsReply: false, ordinal: 0 }, 1), 0);
+    lock.onFrame(encodeBeacon({ cycles: 0, wantsReply: false, ordinal: 0 }, 1), AGE_ZERO);
     expect(host.count("malformed")).toBe(2);
     expect(lock.snapshot().aheadUs).toEqual([]);
   });
 
   it("with pulse coupling shifts its phase on reception, and only forward", () => {
     const host = new TimedHost();
-    const lock = lockAt(host, { rule: "pulse" });
-    lock.onFrame(beaconAhead(host, 1000), 0);
+    const lock = newPhaseLock(host, { rule: "pulse" });
+    lock.onFrame(beaconAhead(host, 1000), AGE_ZERO);
     expect(aheadUs(host)).toBeCloseTo(1000, 0);
-    lock.onFrame(beaconAhead(host, -1000), 0);
+    lock.onFrame(beaconAhead(host, -1000), AGE_ZERO);
     expect(aheadUs(host)).toBeCloseTo(1000, 0);
   });
 
@@ -283,17 +290,17 @@ describe("a node", () => {
     for (let ordinal = 0; ordinal < 5; ordinal++) {
       host.nowUs += 1_000_000;
       const cycles = (host.nowUs - ORIGIN_US) / PERIOD;
-      node.onFrame(encodeBeacon({ cycles, wantsReply: false, ordinal }, space.hash), 4, 0);
+      node.onFrame(encodeBeacon({ cycles, wantsReply: false, ordinal }, codec.hash), 4, 0);
     }
     const state = structuredClone(node.snapshot()) as PlainData;
-    const twin = new TimedHost({ draws: [0.9], nowUs: host.nowUs });
-    const restored = protocol.restore(twin, state);
+    const restoredHost = new TimedHost({ draws: [0.9], nowUs: host.nowUs });
+    const restored = protocol.restore(restoredHost, state);
     expect(restored.snapshot()).toEqual(state);
-    for (const one of [host, twin]) one.nowUs += network.beaconUs;
+    for (const one of [host, restoredHost]) one.nowUs += network.beaconUs;
     host.sent.length = 0;
     node.onTimer(BEACON_TIMER);
     restored.onTimer(BEACON_TIMER);
-    expect(twin.sent.map(({ frame }) => frame)).toEqual(host.sent.map(({ frame }) => frame));
-    expect(twin.rhythm).toEqual(host.rhythm);
+    expect(restoredHost.sent.map(({ frame }) => frame)).toEqual(host.sent.map(({ frame }) => frame));
+    expect(restoredHost.rhythm).toEqual(host.rhythm);
   });
 });

@@ -15,13 +15,13 @@ class Inner extends BaseNode {
   }
   onSample(): void {}
   onFrame(frame: Uint8Array): void {
-    passedOn.push(frame);
+    passedOn.push({ frame });
   }
   onTimer(timer: number): void {
-    passedOn.push(timer);
+    passedOn.push({ timer });
   }
   override onSendOutcome(token: number, outcome: SendOutcome): void {
-    passedOn.push([token, outcome]);
+    passedOn.push({ token, outcome });
   }
   snapshot(): null {
     return null;
@@ -49,7 +49,7 @@ it("hides beacons, their timer and their send outcomes from the wrapped protocol
   node.onSendOutcome(0, "sent");
   const event = Uint8Array.of(10);
   node.onFrame(event, 1);
-  expect(passedOn).toEqual([1, [0, "sent"], event]);
+  expect(passedOn).toEqual([{ timer: 1 }, { token: 0, outcome: "sent" }, { frame: event }]);
 });
 
 it("randomises the round length by ±50 %, so that the order of beacons varies", () => {

@@ -1,4 +1,6 @@
-/** Consensus on the clock rate between phase-locked neighbours. A node's `rate` is the relative correction of its own clock. */
+// Consensus on the clock rate between phase-locked neighbours. A node's `rate` is the relative correction of its own clock.
+// `updateRate` takes that rate, the node's table of earlier clock readings (`pairs`), a new reading [neighbour, its clock, own clock],
+// the neighbour's rate, and the shortest interval over which to compare clocks.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeBeacon, encodeBeacon } from "../../../../../sim/protocol/resonance/por/beacon.ts";
@@ -8,7 +10,7 @@ import { runText } from "../../../../support/scenarios.ts";
 const EPOCH_US = 1.7e15;
 const drifts = fc.array(fc.integer({ min: -100, max: 100 }), { minLength: 2, maxLength: 8 });
 
-/** Nodes in a line; a beacon reaches both neighbours. Returns the range of the corrected clock rates, ppm, after each beacon. */
+/** Nodes in a line send a beacon every 10 s, in the order of `senders`. Returns the range of corrected rates after each, ppm. */
 function rateRanges(driftsPpm, senders, update = updateRate) {
   const nodes = driftsPpm.map((ppm) => ({ speed: 1 + ppm / 1e6, rate: 0, pairs: [] }));
   return senders.map((number, step) => {
@@ -53,8 +55,9 @@ describe("clock rates", () => {
     // The same [neighbour, its clock, own clock] reading arrives again 10 s later by the own clock.
     const rates = [0, 10e6].map((atUs) => updateRate(0, pairs, [1, 5, atUs], 0, 1e6));
     for (let neighbour = 0; neighbour < 100; neighbour++) updateRate(0, pairs, [neighbour, 0, 20e6], 0, 1e6);
+    expect(rates).toEqual([0, 0]);
     // The table holds 32 neighbours, with 4 numbers each.
-    expect([rates, pairs.length]).toEqual([[0, 0], 32 * 4]);
+    expect(pairs).toHaveLength(32 * 4);
   });
 });
 
@@ -68,10 +71,10 @@ radio: { kind: ieee802154, listening: { kind: lpl, phase: steered } }
 sensor: vibration
 protocols: { por: {} }
 `;
-  const resultAt = (ppm, ...set) => runText(TEXT, [`nodes.clockDrift=${ppm} ppm`, ...set]);
+  const runWithDriftPpm = (ppm, ...set) => runText(TEXT, [`nodes.clockDrift=${ppm} ppm`, ...set]);
 
   it("is 1 at 100 ppm, with one warning about the setting", () => {
-    const [usual, poor] = [resultAt(20), resultAt(100)];
+    const [usual, poor] = [runWithDriftPpm(20), runWithDriftPpm(100)];
     expect([usual, poor].map(({ protocols }) => protocols.por.metrics.withinGuardShare)).toEqual([1, 1]);
     expect(poor.warnings.length - usual.warnings.length).toBe(1);
   });
@@ -81,13 +84,14 @@ protocols: { por: {} }
     [20, "{ kind: delayed, at: 10 min, for: 10 min }"],
     [450, ""],
   ])("is 1 with crystals of %i ppm after the fault %s", (ppm, fault) => {
-    expect(resultAt(ppm, `faults=[${fault}]`, "warmup=40 min").protocols.por.metrics.withinGuardShare).toBe(1);
+    expect(runWithDriftPpm(ppm, `faults=[${fault}]`, "warmup=40 min").protocols.por.metrics.withinGuardShare).toBe(1);
   });
 
   it("reveals a loss of lock that the nodes do not detect", () => {
     const fault = "faults=[{ kind: clock, who: [node-2], drift: 100 ppm, at: 55 min }]";
-    const { lockedShare, withinGuardShare } = resultAt(20, fault, "protocols.por.beacon=1 h", "warmup=58 min").protocols
-      .por.metrics;
+    const { protocols } = runWithDriftPpm(20, fault, "protocols.por.beacon=1 h", "warmup=58 min");
+    // `lockedShare` is each node's own criterion; `withinGuardShare` compares their true phases.
+    const { lockedShare, withinGuardShare } = protocols.por.metrics;
     expect(lockedShare).toBe(1);
     expect(withinGuardShare).toBeLessThan(0.8);
   });

@@ -6,36 +6,46 @@ import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode
 import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 import { frameOf } from "./support.ts";
 
-const HEADER = encodeFrame(frameOf({ slices: [byteSlice(new Uint8Array(4))] })).subarray(0, -4);
+/** Byte offsets in a V-Frame with one slice (tensor). */
+const AT = { flags: 2, sliceCount: 16, sliceLength: 24, body: 33, rank: 34, firstDimension: 35 };
+const ZSTD_FLAG = 1;
+const FRAME_WITHOUT_CRC = encodeFrame(frameOf({ slices: [byteSlice(new Uint8Array(4))] })).subarray(0, -4);
 
-/** The frame with changed bytes, appended bytes, and a valid CRC. */
+/** A frame of one 4-byte slice, with changed bytes, optionally another body, and a valid CRC. */
 function claiming(
   changes: { readonly [offset: number]: number },
-  more: Uint8Array = new Uint8Array(0),
-  end = HEADER.length,
+  body: Uint8Array = FRAME_WITHOUT_CRC.subarray(AT.body),
 ) {
-  const bytes = new Uint8Array(end + more.length + 4);
-  bytes.set(HEADER.subarray(0, end));
+  const bytes = new Uint8Array(AT.body + body.length + 4);
+  bytes.set(FRAME_WITHOUT_CRC.subarray(0, AT.body));
+  bytes.set(body, AT.body);
   for (const [offset, value] of Object.entries(changes)) bytes[Number(offset)] = value;
-  bytes.set(more, end);
+
   new DataView(bytes.buffer).setUint32(bytes.length - 4, crc32(bytes.subarray(0, -4)), true);
   return bytes;
 }
 
-const all = (from: number, to: number) =>
-  Object.fromEntries(Array.from({ length: to - from }, (_, i) => [from + i, 255]));
+const allOnes = (offset: number, { bytes }: { bytes: number }) =>
+  Object.fromEntries(Array.from({ length: bytes }, (_, i) => [offset + i, 255]));
 const zeros = zstdCompressSync(new Uint8Array(50_000_000), { params: { [constants.ZSTD_c_contentSizeFlag]: 0 } });
-/** Offsets: 2 flags (1 is ZSTD), 16 slice count, 24 slice length, 33 body, 34 rank, 35 first dimension. `all` fills a range with 255. */
+const MANY_SLICES = claiming(allOnes(AT.sliceCount, { bytes: 4 }));
+const HUGE_PAYLOAD = claiming(allOnes(AT.sliceLength, { bytes: 4 }));
 const CLAIMS: readonly (readonly [string, Uint8Array])[] = [
-  ["2^64 − 1 slices", claiming(all(16, 24))],
-  ["2^32 − 1 slices", claiming(all(16, 20))],
-  ["a payload of 4 GiB", claiming(all(24, 28))],
-  ["a dimension of 2^32 − 1", claiming(all(35, 39))],
-  ["255 dimensions", claiming({ 34: 255 })],
-  ["50 MB in a zstd body of a few KB", claiming({ 2: 1, ...all(24, 28) }, zeros, 33)],
+  ["2^64 − 1 slices", claiming(allOnes(AT.sliceCount, { bytes: 8 }))],
+  ["2^32 − 1 slices", MANY_SLICES],
+  ["a payload of 4 GiB", HUGE_PAYLOAD],
+  ["a dimension of 2^32 − 1", claiming(allOnes(AT.firstDimension, { bytes: 4 }))],
+  ["255 dimensions", claiming({ [AT.rank]: 255 })],
+  [
+    "50 MB in a zstd body of a few KB",
+    claiming({ [AT.flags]: ZSTD_FLAG, ...allOnes(AT.sliceLength, { bytes: 4 }) }, zeros),
+  ],
   [
     "a zstd body that states 2^64 − 1 bytes",
-    claiming({ 2: 1 }, Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0xe0, ...new Array(8).fill(255), 1, 0, 0), 33),
+    claiming(
+      { [AT.flags]: ZSTD_FLAG },
+      Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0xe0, ...new Array(8).fill(255), 1, 0, 0),
+    ),
   ],
 ];
 
@@ -74,13 +84,11 @@ describe("decoding", () => {
   });
 
   it("exceeds the bound with a decoder that trusts the declared sizes", () => {
-    // They allocate only 1/4096 of the declared size, about 1 MB, to keep the test cheap.
-    const naiveDecoders = [
-      (bytes: Uint8Array) => new Uint8Array(new DataView(bytes.buffer).getUint32(16, true) >>> 12),
-      (bytes: Uint8Array) => new Uint8Array(new DataView(bytes.buffer).getUint32(24, true) >>> 12),
-    ];
-    expect(medianAllocation(naiveDecoders[0], CLAIMS[1][1])).toBeGreaterThan(LIMIT_BYTES);
-    expect(medianAllocation(naiveDecoders[1], CLAIMS[2][1])).toBeGreaterThan(LIMIT_BYTES);
+    // It allocates only 1/4096 of the declared size, about 1 MB, to keep the test cheap.
+    const trusting = (offset: number) => (bytes: Uint8Array) =>
+      new Uint8Array(new DataView(bytes.buffer).getUint32(offset, true) >>> 12);
+    expect(medianAllocation(trusting(AT.sliceCount), MANY_SLICES)).toBeGreaterThan(LIMIT_BYTES);
+    expect(medianAllocation(trusting(AT.sliceLength), HUGE_PAYLOAD)).toBeGreaterThan(LIMIT_BYTES);
   });
 
   it("of a plain frame copies no payload, and allocates in proportion to the number of slices", () => {

@@ -10,15 +10,21 @@ import { directionKey, Opener, Sealer } from "../../../../../sim/protocol/resona
 import { f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 import { frameOf, hexOf, unhex } from "./support.ts";
 
-const counting = (length: number, from = 0) => Uint8Array.from({ length }, (_, i) => from + i);
-const session = { key: counting(32), salt: counting(12), direction: "initiator" } as const;
+const errorWithCode = (fault: string) => expect.objectContaining({ fault });
+
+const countingBytes = (length: number, from = 0) => Uint8Array.from({ length }, (_, i) => from + i);
+const session = { key: countingBytes(32), salt: countingBytes(12), direction: "initiator" } as const;
 const frame = frameOf({ slices: [f16Slice([1, 2, 3])] });
 
 describe("the cipher", () => {
   it("matches the test vector of draft-irtf-cfrg-xchacha-03, A.3.1", () => {
     const text =
       "Ladies and Gentlemen of the class of '99: If I could offer you only one tip for the future, sunscreen would be it.";
-    const cipher = xchacha20poly1305(counting(32, 0x80), counting(24, 0x40), unhex("50515253c0c1c2c3c4c5c6c7"));
+    const cipher = xchacha20poly1305(
+      countingBytes(32, 0x80),
+      countingBytes(24, 0x40),
+      unhex("50515253c0c1c2c3c4c5c6c7"),
+    );
     const sealed = cipher.encrypt(new TextEncoder().encode(text));
     expect(hexOf(sealed)).toBe(
       "bd6d179d3e83d43b9576579493c0e939572a1700252bfaccbed2902c21396cbb731c7f1b0b4aa6440bf3a82f4eda7e39" +
@@ -49,9 +55,11 @@ describe("a sealed frame", () => {
     const bytes = encodeFrame(frame, { sealer: new Sealer(session) });
     const opening = (other: object) => () => decodeFrame(bytes, { opener: new Opener({ ...session, ...other }) });
     expect(opening({})().slices).toEqual(frame.slices);
-    expect(opening({ key: counting(32, 1) })).toThrow(/^bad-seal at offset 33/);
-    expect(opening({ salt: counting(12, 1) })).toThrow(/^bad-seal/);
-    expect(opening({ direction: "responder" })).toThrow(/^bad-seal/);
+    expect(opening({ key: countingBytes(32, 1) })).toThrow(
+      expect.objectContaining({ fault: "bad-seal", details: expect.objectContaining({ offset: 33 }) }),
+    );
+    expect(opening({ salt: countingBytes(12, 1) })).toThrow(errorWithCode("bad-seal"));
+    expect(opening({ direction: "responder" })).toThrow(errorWithCode("bad-seal"));
   });
 
   it("authenticates its header: a changed byte fails even with a valid CRC", async () => {
@@ -61,7 +69,9 @@ describe("a sealed frame", () => {
       const bytes = encodeFrame(frame, { sealer: new Sealer(session) });
       bytes[at] ^= 1;
       new DataView(bytes.buffer).setUint32(bytes.length - 4, crc32(bytes.subarray(0, -4)), true);
-      expect(() => decodeFrame(bytes, { opener: new Opener(session) }), `offset ${at}`).toThrow(/^bad-seal/);
+      expect(() => decodeFrame(bytes, { opener: new Opener(session) }), `offset ${at}`).toThrow(
+        errorWithCode("bad-seal"),
+      );
     }
   });
 
@@ -74,34 +84,33 @@ describe("a sealed frame", () => {
 });
 
 describe("a sealer", () => {
-  const seal = (sealer: Sealer, frameSeq: bigint, streamId = 7) =>
+  const seal = (sealer: Sealer, frameSeq: bigint, { streamId = 7 } = {}) =>
     encodeFrame({ ...frame, frameSeq, streamId }, { sealer });
 
   it("rejects a repeated or lower sequence number", () => {
     const sealer = new Sealer(session);
     seal(sealer, 5n);
-    for (const number of [5n, 4n, 0n]) expect(() => seal(sealer, number)).toThrow(/^sequence-reused/);
+    for (const number of [5n, 4n, 0n]) expect(() => seal(sealer, number)).toThrow(errorWithCode("sequence-reused"));
     // None of these throws: each stream, and each value of the top two bits, has its own counter.
     seal(sealer, 6n);
-    seal(sealer, 5n, 8);
+    seal(sealer, 5n, { streamId: 8 });
     seal(sealer, 1n << 62n);
     seal(sealer, 7n);
     // Without that state, two sealers reuse the nonce, which would expose both plaintexts.
-    const [a, b] = [new Sealer(session), new Sealer(session)].map((twin) => seal(twin, 5n));
-    expect(a).toEqual(b);
+    expect(seal(new Sealer(session), 5n)).toEqual(seal(new Sealer(session), 5n));
   });
 
   it("resumes from its saved state", () => {
     const sealer = new Sealer(session);
     seal(sealer, 5n);
     const after = new Sealer(session, structuredClone(sealer.state));
-    expect(() => seal(after, 5n)).toThrow(/^sequence-reused/);
+    expect(() => seal(after, 5n)).toThrow(errorWithCode("sequence-reused"));
     seal(after, 6n);
   });
 
   it("requires keys and salts of the right length", () => {
-    expect(() => new Sealer({ ...session, key: counting(31) })).toThrow(/^out-of-range/);
-    expect(() => new Opener({ ...session, salt: counting(24) })).toThrow(/^out-of-range/);
+    expect(() => new Sealer({ ...session, key: countingBytes(31) })).toThrow(errorWithCode("out-of-range"));
+    expect(() => new Opener({ ...session, salt: countingBytes(24) })).toThrow(errorWithCode("out-of-range"));
   });
 
   it("uses no sequence number for a frame that is too long", () => {
@@ -109,7 +118,7 @@ describe("a sealer", () => {
     // With header, slice header and CRC this fills 64 KiB, and leaves no room for the 16-byte tag.
     const bytes = new Uint8Array(65_536 - 33 - 6 - 4);
     const long = frameOf({ slices: [{ dtype: 2, shape: [bytes.length], payload: bytes }] });
-    expect(() => encodeFrame(long, { sealer })).toThrow(/^too-long/);
+    expect(() => encodeFrame(long, { sealer })).toThrow(errorWithCode("too-long"));
     expect(sealer.state).toEqual([]);
   });
 });

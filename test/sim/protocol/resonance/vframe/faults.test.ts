@@ -1,7 +1,6 @@
-/**
- * The error code and byte offset of each V-Frame decoding and encoding error. A slice is a tensor in the body. Header offsets with one
- * slice: 0 version, 1 type, 2 flags (1 ZSTD, 2 encrypted), 16 slice count, 24 slice length, 28 space hash, 32 modality.
- */
+// The error code and byte offset of each V-Frame decoding and encoding error. A V-Frame is a header, a body of slices (tensors) and a CRC.
+// Header offsets with one slice: 0 version, 1 type, 2 flags (1 ZSTD, 2 encrypted), 16 slice count, 24 slice length, 28 space hash,
+// 32 modality. `changed(frame, { offset: byte })` edits a frame and repairs its CRC.
 import { crc32 } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { decodeFrame, readHeader, UNCOMPRESSED_WARNING } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
@@ -30,14 +29,14 @@ function withBody(bytes: Uint8Array, body: Uint8Array) {
   return changed(bytes, { 2: 1 }, Uint8Array.from([...bytes.subarray(0, readHeader(bytes).bodyStart), ...body]));
 }
 
-function errorOf(work: () => unknown): readonly [FrameErrorCode | undefined, number | undefined] {
+function errorOf(work: () => unknown): { code: FrameErrorCode; offset: number | undefined } | undefined {
   try {
     work();
-    return [undefined, undefined];
+    return undefined;
   } catch (error) {
     expect(error).toBeInstanceOf(FrameError);
     const { fault, details } = error as FrameError;
-    return [fault, details.offset];
+    return { code: fault, offset: details.offset };
   }
 }
 
@@ -86,23 +85,25 @@ describe("decoding", () => {
   ];
 
   it.each(CASES)("%s", (name, bytes, fault, offset) => {
-    const [found, at] = errorOf(() => decodeFrame(bytes));
-    expect(found).toBe(fault);
-    if (!/behind|two/.test(name)) expect(at).toBe(offset);
+    const error = errorOf(() => decodeFrame(bytes));
+    expect(error?.code).toBe(fault);
+    // The offset is not checked for the two cases with data after a complete zstd frame.
+    if (!/behind|two/.test(name)) expect(error?.offset).toBe(offset);
   });
 
   it("rejects a shape whose element count overflows", () => {
     const shape = [0xffff_ffff, 0xffff_ffff, 2];
+    // Data type I8, rank 3, and the dimensions.
     const body = [2, 3, ...new Uint8Array(Uint32Array.from(shape).buffer)];
     const bytes = changed(THINK, { 24: 0 }, Uint8Array.from([...THINK.subarray(0, 33), ...body]));
-    expect(errorOf(() => decodeFrame(bytes))).toEqual(["shape-overflow", 33]);
+    expect(errorOf(() => decodeFrame(bytes))).toEqual({ code: "shape-overflow", offset: 33 });
     // With its third dimension set to 0, the same shape has no elements and is valid.
     const none = changed(
       THINK,
       { 24: 0, 43: 0, 44: 0, 45: 0, 46: 0 },
       Uint8Array.from([...THINK.subarray(0, 33), ...body]),
     );
-    expect(errorOf(() => decodeFrame(none))).toEqual([undefined, undefined]);
+    expect(errorOf(() => decodeFrame(none))).toBeUndefined();
   });
 
   it("accepts an uncompressed body with the ZSTD flag, with a warning", () => {
@@ -112,10 +113,10 @@ describe("decoding", () => {
 
   it("refuses another space, but not in a Sync", () => {
     const options = { spaceHash32: 1 };
-    expect(errorOf(() => decodeFrame(THINK, options))).toEqual(["space-mismatch", 28]);
+    expect(errorOf(() => decodeFrame(THINK, options))).toEqual({ code: "space-mismatch", offset: 28 });
     // Type 3 is Sync. The hash in the next line is the frame's own.
-    expect(errorOf(() => decodeFrame(changed(THINK, { 1: 3 }), options))[0]).toBeUndefined();
-    expect(errorOf(() => decodeFrame(THINK, { spaceHash32: 0x9219_be0a }))[0]).toBeUndefined();
+    expect(errorOf(() => decodeFrame(changed(THINK, { 1: 3 }), options))).toBeUndefined();
+    expect(errorOf(() => decodeFrame(THINK, { spaceHash32: 0x9219_be0a }))).toBeUndefined();
   });
 
   it("reports the found value, the expected value and a hint", () => {
@@ -154,6 +155,6 @@ describe("encoding", () => {
     ["out-of-range", { frameSeq: 2n ** 64n }],
   ];
   it.each(CASES)("%s", (fault, fields) => {
-    expect(errorOf(() => encodeFrame(frameOf(fields)))[0]).toBe(fault);
+    expect(errorOf(() => encodeFrame(frameOf(fields)))?.code).toBe(fault);
   });
 });

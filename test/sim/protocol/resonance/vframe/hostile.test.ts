@@ -1,9 +1,10 @@
-/** Any input decodes to a frame or throws a FrameError, and the decoded size is bounded by the input. */
+// Any input decodes to a V-Frame or throws a FrameError, and the decoded size is bounded by the input.
+// `hostileBytes` generates random bytes and damaged frames; `violationBy` describes how a decoder breaks that rule, if it does.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import { type Decode, hostileBytes, verdict } from "./hostile.ts";
+import { type Decode, hostileBytes, verdict as violationBy } from "./hostile.ts";
 
 const RUNS = 3000;
 
@@ -11,22 +12,22 @@ describe("malformed input", () => {
   it("decodes to a bounded frame with a valid CRC, or throws a FrameError", () => {
     fc.assert(
       fc.property(hostileBytes, (bytes) => {
-        expect(verdict(decodeFrame, bytes)).toBeUndefined();
+        expect(violationBy(decodeFrame, bytes)).toBeUndefined();
       }),
       { numRuns: RUNS },
     );
   });
 
   it("exposes a decoder that throws another error, ignores the CRC, or returns too much", () => {
-    const careless: readonly Decode[] = [
+    const faultyDecoders: readonly Decode[] = [
       () => {
         throw new RangeError("Invalid array length");
       },
       (bytes) => decodeFrame(repaired(bytes)),
       (bytes) => ({ ...decodeFrame(bytes), slices: [{ dtype: 2, shape: [1e6], payload: new Uint8Array(1e6) }] }),
     ];
-    for (const decode of careless) {
-      const found = fc.sample(hostileBytes, RUNS / 10).some((bytes) => verdict(decode, bytes) !== undefined);
+    for (const decode of faultyDecoders) {
+      const found = fc.sample(hostileBytes, RUNS / 10).some((bytes) => violationBy(decode, bytes) !== undefined);
       expect(found).toBe(true);
     }
   });

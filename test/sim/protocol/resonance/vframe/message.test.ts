@@ -16,8 +16,10 @@ import {
 import { spaceHash32 } from "../../../../../sim/protocol/resonance/vframe/space-hash.ts";
 import { byteSlice, f16Slice, scaledQ4 } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 
-const a = f16Slice([1, 2], [1, 2]);
-const b = f16Slice([3]);
+const errorWithCode = (fault: string) => expect.objectContaining({ fault });
+
+const pair = f16Slice([1, 2], [1, 2]);
+const single = f16Slice([3]);
 const explanation = { note: "divergence at dims [3, 17]", magnitude: 0.042 };
 
 /** Reads a message and asserts its kind. */
@@ -29,7 +31,7 @@ function viewOf<Kind extends MessageView["kind"]>(kind: Kind, message: Parameter
 
 describe("a message", () => {
   it("of type Think holds a latent state", () => {
-    const { hidden } = viewOf("think", think(a));
+    const { hidden } = viewOf("think", think(pair));
     expect(hidden.shape).toEqual([1, 2]);
     expect([...tensorValues(hidden)]).toEqual([1, 2]);
   });
@@ -37,9 +39,9 @@ describe("a message", () => {
   it("may carry Q4 with its scales", () => {
     // Q4 holds 4-bit integers times a scale. With a scale per two values, 3.5 is exact; with one scale of 1 for all, it rounds to 4.
     const values = [7, -7, 3.5, 0];
-    const { keys, values: second } = viewOf("cache", cache(scaledQ4(values, [2, 2], 2), a));
+    const { keys, values: second } = viewOf("cache", cache(scaledQ4(values, [2, 2], 2), pair));
     expect([...tensorValues(keys)]).toEqual([7, -7, 3.5, 0]);
-    expect(second.slice).toBe(a);
+    expect(second.slice).toBe(pair);
     const { query, context } = viewOf("ask", ask(scaledQ4(values)));
     expect([...tensorValues(query)]).toEqual([7, -7, 4, 0]);
     expect(context).toBeUndefined();
@@ -49,39 +51,39 @@ describe("a message", () => {
   });
 
   it("of type Ask has an optional context", () => {
-    expect(viewOf("ask", ask(a)).context).toBeUndefined();
-    expect(viewOf("ask", ask(a, b)).context?.slice).toBe(b);
+    expect(viewOf("ask", ask(pair)).context).toBeUndefined();
+    expect(viewOf("ask", ask(pair, single)).context?.slice).toBe(single);
   });
 
   it("of type Sync holds a document and attachments, or is a heartbeat", () => {
     expect(viewOf("sync", sync({ method: "ping", ts: 1 })).document).toEqual({ method: "ping", ts: 1 });
-    expect(viewOf("sync", sync({}, [b])).attachments).toEqual([b]);
+    expect(viewOf("sync", sync({}, [single])).attachments).toEqual([single]);
     expect(readMessage(heart())).toEqual({ kind: "heart" });
   });
 
   it("of type Critique has an optional mask and explanation", () => {
-    expect(viewOf("critique", critique(a))).not.toHaveProperty("mask");
-    expect(viewOf("critique", critique(a, [true, false])).mask).toEqual([true, false]);
-    expect(viewOf("critique", critique(a, undefined, explanation))).toMatchObject({ explanation });
-    expect(viewOf("critique", critique(a, [true, false], explanation))).toMatchObject({
+    expect(viewOf("critique", critique(pair))).not.toHaveProperty("mask");
+    expect(viewOf("critique", critique(pair, [true, false])).mask).toEqual([true, false]);
+    expect(viewOf("critique", critique(pair, undefined, explanation))).toMatchObject({ explanation });
+    expect(viewOf("critique", critique(pair, [true, false], explanation))).toMatchObject({
       mask: [true, false],
       explanation,
     });
   });
 
   it.each([
-    ["a Think of two states", { type: 0, slices: [a, b] }],
-    ["a Cache without values", { type: 1, slices: [a] }],
-    ["an Ask of three slices", { type: 2, slices: [a, b, b] }],
-    ["a Sync without JSON", { type: 3, slices: [a] }],
+    ["a Think of two states", { type: 0, slices: [pair, single] }],
+    ["a Cache without values", { type: 1, slices: [pair] }],
+    ["an Ask of three slices", { type: 2, slices: [pair, single, single] }],
+    ["a Sync without JSON", { type: 3, slices: [pair] }],
     ["a Sync that is a list", { type: 3, slices: [byteSlice(Uint8Array.of(0x5b, 0x5d))] }],
     ["a Sync with invalid UTF-8", { type: 3, slices: [byteSlice(Uint8Array.of(0x7b, 0xff, 0x7d))] }],
-    ["a mask of another length", { type: 4, slices: [a, byteSlice(Uint8Array.of(1))] }],
-    ["a mask with values other than 0 and 1", { type: 4, slices: [a, byteSlice(Uint8Array.of(1, 2))] }],
-    ["an explanation that is not JSON", { type: 4, slices: [a, byteSlice(Uint8Array.of(1, 0)), b] }],
+    ["a mask of another length", { type: 4, slices: [pair, byteSlice(Uint8Array.of(1))] }],
+    ["a mask with values other than 0 and 1", { type: 4, slices: [pair, byteSlice(Uint8Array.of(1, 2))] }],
+    ["an explanation that is not JSON", { type: 4, slices: [pair, byteSlice(Uint8Array.of(1, 0)), single] }],
     ["Q4 followed by invalid scales", { type: 0, slices: [scaledQ4([1])[0], byteSlice(Uint8Array.of(1))] }],
   ] as const)("is rejected if it is %s", (_, message) => {
-    expect(() => readMessage(message)).toThrow(/^bad-message/);
+    expect(() => readMessage(message)).toThrow(errorWithCode("bad-message"));
   });
 });
 

@@ -1,11 +1,9 @@
-/**
- * What the published sender sends (ryssroad/resonant.layer-chan.tun, python/send_think.py, for stream 77): its frames,
- * written here, are the same bytes. A CRC-32 of the published program's own stands for each.
- */
+// The V-Frames of the published sender (ryssroad/resonant.layer-chan.tun, python/send_think.py, for stream 77), rebuilt with our encoder.
+// Each is compared by its length and by the CRC-32 that the published program computed.
 import { expect, it } from "vitest";
 import { decodeFrame, UNCOMPRESSED_WARNING } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import type { Slice } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+
 import { readMessage } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice, f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 import { frameOf } from "./support.ts";
@@ -15,24 +13,33 @@ const text = (words: string) => byteSlice(new TextEncoder().encode(words));
 const common = { streamId: 77, spaceHash32: PUBLISHED_SPACE };
 const hidden = f16Slice(new Float32Array(2048), [1, 2048]);
 
-it.each<readonly [string, 0 | 3 | 4, bigint, readonly Slice[], number, number]>([
-  // [name, type, sequence number, slices, length in bytes, CRC-32]
-  ["ping", 3, 0n, [text('{"method": "ping", "ts": 1730616000}')], 79, 0x9a58a00d],
-  [
-    "critique",
-    4,
-    2n,
-    [f16Slice(new Float32Array(16)), text('{"note": "divergence at dims [3, 17]", "magnitude": 0.042}')],
-    143,
-    0x9e9de1b0,
-  ],
-])("the published %s frame is reproduced byte for byte", (kind, type, frameSeq, slices, length, crc32) => {
-  const bytes = encodeFrame(frameOf({ ...common, type, frameSeq, slices }));
-  expect(bytes).toHaveLength(length);
-  const decoded = decodeFrame(bytes);
-  expect(decoded.header.crc32).toBe(crc32);
-  expect(readMessage(decoded).kind).toBe(kind === "ping" ? "sync" : "critique");
-});
+it.each([
+  {
+    kind: "ping",
+    type: 3,
+    frameSeq: 0n,
+    slices: [text('{"method": "ping", "ts": 1730616000}')],
+    length: 79,
+    crc32: 0x9a58a00d,
+  },
+  {
+    kind: "critique",
+    type: 4,
+    frameSeq: 2n,
+    slices: [f16Slice(new Float32Array(16)), text('{"note": "divergence at dims [3, 17]", "magnitude": 0.042}')],
+    length: 143,
+    crc32: 0x9e9de1b0,
+  },
+] as const)(
+  "the published $kind frame is reproduced byte for byte",
+  ({ kind, type, frameSeq, slices, length, crc32 }) => {
+    const bytes = encodeFrame(frameOf({ ...common, type, frameSeq, slices }));
+    expect(bytes).toHaveLength(length);
+    const decoded = decodeFrame(bytes);
+    expect(decoded.header.crc32).toBe(crc32);
+    expect(readMessage(decoded).kind).toBe(kind === "ping" ? "sync" : "critique");
+  },
+);
 
 it("the published Think frame, uncompressed despite its ZSTD flag, is accepted with a warning", () => {
   const bytes = encodeFrame(frameOf({ ...common, frameSeq: 1n, slices: [hidden] }));

@@ -14,6 +14,8 @@ import {
 } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 import { hexOf } from "./support.ts";
 
+const errorWithCode = (fault: string) => expect.objectContaining({ fault });
+
 describe("table-based float16 conversions", () => {
   const bitsOf = (bytes: Uint8Array) => bytes[0] | (bytes[1] << 8);
 
@@ -54,7 +56,12 @@ describe("table-based float16 conversions", () => {
 
   // 65,520 is the smallest value that rounds to infinity.
   it.each([65_520, -1e9, Number.POSITIVE_INFINITY, Number.NaN])("reject %s", (value) => {
-    expect(() => encodeFloat16([0, value])).toThrow(/^out-of-range: found element 1/);
+    expect(() => encodeFloat16([0, value])).toThrow(
+      expect.objectContaining({
+        fault: "out-of-range",
+        details: expect.objectContaining({ found: expect.stringMatching(/^element 1/) }),
+      }),
+    );
     expect(encodeFloat16([65_519])).toHaveLength(2);
   });
 });
@@ -80,16 +87,16 @@ describe("a slice", () => {
       }),
       { numRuns: 200 },
     );
-    expect(() => scaledQ4([1, 2, 3], [3], 2)).toThrow(/^out-of-range/);
-    expect(() => sliceValues(q4Slice([1, 2, 3]), new Float32Array(2))).toThrow(/^slice-length-mismatch/);
-    expect(() => sliceValues(q4Slice([1, 2, 3]), new Float32Array(0))).toThrow(/^slice-length-mismatch/);
+    expect(() => scaledQ4([1, 2, 3], [3], 2)).toThrow(errorWithCode("out-of-range"));
+    expect(() => sliceValues(q4Slice([1, 2, 3]), new Float32Array(2))).toThrow(errorWithCode("slice-length-mismatch"));
+    expect(() => sliceValues(q4Slice([1, 2, 3]), new Float32Array(0))).toThrow(errorWithCode("slice-length-mismatch"));
     expect(scaledQ4([], [0])[0].payload).toHaveLength(0);
   });
 
   it("of I8 holds signed bytes", () => {
     expect([...sliceValues(i8Slice([-128, -1, 0, 127]))]).toEqual([-128, -1, 0, 127]);
-    for (const wrong of [128, -129, 0.5]) expect(() => i8Slice([wrong])).toThrow(/^out-of-range/);
-    for (const wrong of [8, -9, 0.5]) expect(() => q4Slice([wrong])).toThrow(/^out-of-range/);
+    for (const wrong of [128, -129, 0.5]) expect(() => i8Slice([wrong])).toThrow(errorWithCode("out-of-range"));
+    for (const wrong of [8, -9, 0.5]) expect(() => q4Slice([wrong])).toThrow(errorWithCode("out-of-range"));
   });
 
   it("that is sparse stores only non-zero elements", () => {
@@ -97,24 +104,24 @@ describe("a slice", () => {
     fc.assert(
       fc.property(fc.array(fc.oneof(fc.constant(0), halves)), (values) => {
         const slice = sparseSlice(values);
-        expect([...sliceValues(slice)]).toEqual(values.map((value) => value));
+        expect([...sliceValues(slice)]).toEqual(values);
         // A 4-byte count, then a 4-byte index and a float16 for each element.
         expect(slice.payload).toHaveLength(4 + 6 * values.filter((value) => value !== 0).length);
       }),
     );
     expect(sparseValues(sparseSlice([0, 0, 2]))).toEqual({ indices: Uint32Array.of(2), values: Float32Array.of(2) });
-    expect(() => sparseValues(f16Slice([1]))).toThrow(/^bad-payload/);
+    expect(() => sparseValues(f16Slice([1]))).toThrow(errorWithCode("bad-payload"));
   });
 
   it("that is sparse is not expanded if the dense form would be far larger", () => {
     const huge = { ...sparseSlice([1]), shape: [65_536, 65_536] };
-    expect(() => sliceValues(huge)).toThrow(/^out-of-range/);
+    expect(() => sliceValues(huge)).toThrow(errorWithCode("out-of-range"));
     expect(sparseValues(huge).indices).toHaveLength(1);
   });
 
   it("has as many elements as its shape", () => {
     for (const make of [f16Slice, i8Slice, q4Slice, sparseSlice])
-      expect(() => make([1, 2], [3])).toThrow(/^slice-length-mismatch/);
+      expect(() => make([1, 2], [3])).toThrow(errorWithCode("slice-length-mismatch"));
     expect(f16Slice([], [0, 0xffff_ffff, 0xffff_ffff]).payload).toHaveLength(0);
   });
 });

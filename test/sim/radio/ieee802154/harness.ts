@@ -160,3 +160,11 @@ export class Harness {
     this.residencyUs[node].set(state, this.spentUs(node, state) + durationUs);
   }
 }
+
+/** {@link Harness.sendAt} with named arguments. By default it broadcasts 50 bytes. */
+export function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
+  harness.sendAt(atUs, from, to, bytes, token);
+}
+
+/** The number of copies in each strobe of a node, or of all nodes. The log records one less. */
+export const copiesOf = (harness: Harness, node?: number) => harness.of("copies", node).map(({ other }) => other + 1);

@@ -7,7 +7,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import * as phy from "../../../../sim/radio/ieee802154/standard.ts";
-import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
+import { ALWAYS_ON, Harness, SILENT, send } from "./harness.ts";
 
 const TWO_NODES = [ALWAYS_ON, ALWAYS_ON];
 const THREE_NODES = [ALWAYS_ON, ALWAYS_ON, ALWAYS_ON];
@@ -16,11 +16,6 @@ const strongSnrDb = (): number => 20;
 function hidden(from: number, to: number): number {
   if (from !== 1 && to !== 1) return SILENT;
   return from === 2 ? 40 : 20;
-}
-
-/** Queues a frame, by default a broadcast. The token identifies it in the log. */
-function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
-  harness.sendAt(atUs, from, to, bytes, token);
 }
 
 describe("one frame", () => {

@@ -9,7 +9,7 @@ import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { CopySchedule, NO_COPY } from "../../../../sim/radio/ieee802154/copy-schedule.ts";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
-import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
+import { ALWAYS_ON, Harness, SILENT, send } from "./harness.ts";
 
 const LPL = {
   kind: "lpl",
@@ -26,10 +26,6 @@ const PERIOD_US = COPY_US + COPY_GAP_US;
 const RUN_US = 1_000_000;
 const strongSnrDb = () => 20;
 
-/** Queues a frame, by default a broadcast. The token identifies it in the log. */
-function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
-  harness.sendAt(atUs, from, to, bytes, token);
-}
 const outcomesAt = (harness: Harness, node: number) => harness.of("outcome", node).map(({ detail }) => detail);
 const KINDS = [
   ["broadcast", TO_ALL],

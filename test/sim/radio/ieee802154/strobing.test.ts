@@ -5,11 +5,10 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { ListenTimeAccount } from "../../../../sim/radio/ieee802154/listen-time-account.ts";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
-import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
+import { ALWAYS_ON, copiesOf, Harness, SILENT, send } from "./harness.ts";
 
 const INTERVAL_US = 125_000;
 const LPL = {
@@ -32,14 +31,6 @@ const LOCKED: ListeningPolicy = {
 const COPY_US = 2144;
 const COPY_PERIOD_US = 2544;
 const strongSnrDb = (): number => 20;
-
-/** Queues a frame, by default a broadcast. The token identifies it in the log. */
-function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
-  harness.sendAt(atUs, from, to, bytes, token);
-}
-
-/** The number of copies in each strobe of a node, or of all nodes. The log records one less. */
-const copiesOf = (harness: Harness, node?: number) => harness.of("copies", node).map(({ other }) => other + 1);
 
 describe("a learnt wake phase", () => {
   /** Mean number of copies, over seeds, of a unicast sent `pauseUs` after the previous one. */

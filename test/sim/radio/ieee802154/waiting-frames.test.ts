@@ -5,9 +5,8 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { Mac } from "../../../../sim/radio/ieee802154/mac.ts";
-import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
+import { ALWAYS_ON, copiesOf, Harness, SILENT, send } from "./harness.ts";
 
 const INTERVAL_US = 1_000_000;
 const LPL = {
@@ -21,14 +20,6 @@ const LPL = {
 /** The time from one copy of the default frame to the next. */
 const COPY_PERIOD_US = 2544;
 const strongSnrDb = (): number => 20;
-
-/** Queues a frame, by default a broadcast. The token identifies it in the log. */
-function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
-  harness.sendAt(atUs, from, to, bytes, token);
-}
-
-/** The number of copies in each strobe of a node, or of all nodes. The log records one less. */
-const copiesOf = (harness: Harness, node?: number) => harness.of("copies", node).map(({ other }) => other + 1);
 
 /** Queues four frames for an LPL node with a known phase. Returns the time from the first to the last delivery, µs. */
 function burstDurationUs(): number {

@@ -10,7 +10,7 @@ import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { CCA_ON_US, CHECK_US, COPY_GAP_US, samplingFraction } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { checkOnUs } from "../../../../sim/radio/ieee802154/wake-up-charge.ts";
-import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
+import { ALWAYS_ON, copiesOf, Harness, SILENT, send } from "./harness.ts";
 import { radioKeys } from "./ns3-grid.ts";
 
 const INTERVAL_US = 125_000;
@@ -35,14 +35,6 @@ const LEAF: ListeningPolicy = { kind: "sleepy-leaf", pollIntervalUs: 1_000_000, 
 const COPY_US = 2144;
 const COPY_PERIOD_US = 2544;
 const strongSnrDb = (): number => 20;
-
-/** Queues a frame, by default a broadcast. The token identifies it in the log. */
-function send(harness: Harness, { atUs, from, to = TO_ALL, bytes = 50, token = 0 }): void {
-  harness.sendAt(atUs, from, to, bytes, token);
-}
-
-/** The number of copies in each strobe of a node, or of all nodes. The log records one less. */
-const copiesOf = (harness: Harness, node?: number) => harness.of("copies", node).map(({ other }) => other + 1);
 
 describe("LPL wake-ups", () => {
   test("occur once per interval at a fixed phase, and next and last wake-up times agree", () => {

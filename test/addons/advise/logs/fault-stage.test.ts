@@ -21,7 +21,7 @@ it("keeps the fault runs within the budget", () => {
   );
 });
 
-it("studySizes the faults of the first protocol first", () => {
+it("plans the faults of the first protocol first", () => {
   const budget = 2;
   expect(planFaultRuns(["mqtt", "resonance"], FAULTS, budget).pairs).toMatchObject([
     { protocol: "mqtt", fault: { name: "gateway" } },
@@ -29,7 +29,7 @@ it("studySizes the faults of the first protocol first", () => {
   ]);
 });
 
-it("studySizes as many seeds as the budget allows", () => {
+it("plans as many seeds as the budget allows", () => {
   const budget = 6;
   const plan = planFaultRuns(["mqtt"], FAULTS, budget);
   expect(runCount({ ...plan, seedCount: plan.seedCount + 1 })).toBeGreaterThan(budget);

@@ -79,7 +79,7 @@ describe("MQTT over the operating system's TCP", () => {
     "exchanges the same number of bytes with Mosquitto as in the simulation, QoS %i",
     async ([qos, sent, received], test) => {
       const program = findMosquitto();
-      if (program === undefined) return test.skip("Mosquitto is not installed on this machine.");
+      if (program === undefined) return test.skip("Mosquitto is not installed.");
       const broker = await startMosquitto(program);
       cleanUp.push(broker.stop);
       const listener = await client("n2", protocol({ ...SETTINGS, qos }, "all"), broker.port);

@@ -20,7 +20,7 @@ export const channelSetting = setting({
   optional: true,
   members: {
     environment: choice(Object.keys(environments) as EnvironmentName[], {
-      doc: "Sets exponent, shadowing, fading and slowFading from published measurements, unless they are given. With a topology, only the fading. Left out: an idealised channel.",
+      doc: "Sets exponent, shadowing, fading and slowFading to typical values, unless they are given. With a topology, only the fading. Left out: an idealised channel.",
       optional: true,
     }),
     pathLoss: variant(pathLosses, { doc: "Path loss model.", default: "log-distance" }),

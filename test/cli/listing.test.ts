@@ -4,7 +4,12 @@ import { describe as defineParameters } from "../../models/base/parameters.ts";
 import { createAnswer } from "../../reports/answer/answer.ts";
 import { answerText } from "../../reports/answer/terminal.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import { type Catalogue, type CatalogueName, catalogueNames } from "../../src/features/list/catalogue-names.ts";
+import {
+  type Catalogue,
+  type CatalogueName,
+  catalogueNames,
+  sectionPath,
+} from "../../src/features/list/catalogue-names.ts";
 import { CATALOGUES } from "../../src/features/list/catalogues.ts";
 import { kindSections, listKinds, listMatchingKinds } from "../../src/features/list/listing.ts";
 import { lookUp } from "../../src/features/list/query.ts";
@@ -95,6 +100,12 @@ describe("a listing", () => {
       expect(listKinds(real).length).toBeGreaterThan(0);
       expect(formatCatalogue(real, { width: 80 })).not.toMatch(/undefined|\[object/);
     }
+  });
+
+  it("covers every top-level key of a scenario", () => {
+    const sections = catalogueNames.map((name) => sectionPath(name, "any").split(".")[0]);
+    const listed = [...sections, ...Object.keys(CATALOGUES.scenario.scenario.parameters)];
+    expect(Object.keys(scenarioDescription.settings).filter((key) => !listed.includes(key))).toEqual([]);
   });
 });
 

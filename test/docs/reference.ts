@@ -96,7 +96,7 @@ function catalogueBlocks(name: CatalogueName): readonly string[] {
   // Guests join the catalogue only when a scenario uses them.
   const guests = Object.fromEntries(Object.values(GUEST_KINDS).map((guest) => [guest.name, guest.model]));
   const kinds = listKinds({ ...CATALOGUES[name], ...(name === "protocols" && guests) });
-  const heading = `## ${name[0]!.toUpperCase()}${name.slice(1)}`;
+  const heading = name === "rpl" ? "## RPL" : `## ${name[0]!.toUpperCase()}${name.slice(1)}`;
   const under = (place: string) => (place === "" ? "" : `Under ${code(place)}.`);
   const common = name === "protocols" ? "protocols.NAME" : sectionPath(name, "");
   const owners = new Map<string, string>();

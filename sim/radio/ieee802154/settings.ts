@@ -85,7 +85,7 @@ export const parameters = describe({
     source: MAC_ATTRIBUTES,
   }),
   retries: integer({
-    doc: "retransmissions of an unacknowledged frame; default: 7 with lpl (Contiki), 15 elsewhere (OpenThread), and 3 with errorRule ns3. Frames for sleepy or CSL leaves get 4 attempts, one per poll or window, regardless of this setting",
+    doc: "retransmissions of an unacknowledged frame; default: 7 with lpl or tsch (Contiki), 15 elsewhere (OpenThread), and 3 with errorRule ns3. Frames for sleepy or CSL leaves get 4 attempts, one per poll or window, regardless of this setting",
     optional: true,
     minimum: 0,
     maximum: 15,

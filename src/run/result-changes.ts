@@ -133,6 +133,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "A lasting clock drift that TSCH cannot follow no longer violates the invariant `recovery`.",
     "The invariant `recovery` does not expect messages that arrive in the control run only because they are replayed, or that a lasting one-way cut stops amid lasting partial loss.",
     "Two readings that share a timestamp because of a `clock` fault no longer violate the invariant `twice`.",
+    "The command `calibrate` takes its intervals from the scatter between links, weights bursts of frames less, and reads omitted zeros and relayed uplinks in servers' logs correctly.",
   ],
 };
 

@@ -61,9 +61,9 @@ function toContest(at: MatchTarget, resonance: Arm, rival: Arm): Contest {
 }
 
 /** Compares two protocols without swept filters. @throws unless their errors count as equal */
-export function compareFixed(study: Study, resonance: string, rival: string): Contest {
+export function compareFixed(study: Study, resonance: string, rival: string, where: Parameters = {}): Contest {
   const metric = "overallNrmse";
-  const arms = [resonance, rival].map((name) => findArm(study, name));
+  const arms = [resonance, rival].map((name) => findArm(study, name, where));
   const [own, other] = arms.map((arm) => meanOf(arm, metric));
   assert.ok(isEqualError(metric, own, other), `The errors of ${resonance} and ${rival} differ.`);
   return toContest({ metric, value: own.mean }, arms[0], arms[1]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { projectFiles, read } from "../house/project.ts";
 import { chooseWinner } from "./contest.ts";
-import { renderPaper, renderReadme } from "./paper.ts";
+import { renderPages } from "./paper.ts";
 import { STUDIES } from "./studies.ts";
 import { findStale, readResults, SOURCES, SUMMARY_NAMES } from "./summary.ts";
 
@@ -16,8 +16,16 @@ describe("the summaries of the findings", () => {
     expect(stale.map(({ name }) => name)).toEqual(["anchors"]);
   });
 
+  const changes = [...SOURCES.changes, "Radios draw less."];
+
+  it("of absent recordings are kept after a change of results, but not of their scenario", () => {
+    const edited = (path: string) => read(path) + (path === STUDIES.skab.file ? "duration: 1 h\n" : "");
+    const stale = findStale({ read: edited, changes, findRecording: () => undefined }).map(({ name }) => name);
+    expect(SUMMARY_NAMES.filter((name) => !stale.includes(name))).toEqual(["hapt", "hapt-anchors"]);
+  });
+
   it("are all stale after a change of results", () => {
-    const stale = findStale({ ...SOURCES, changes: [...SOURCES.changes, "Radios draw less."] });
+    const stale = findStale({ ...SOURCES, changes, findRecording: (path) => path });
     expect(stale.filter(({ cause }) => cause === "resultChanges").map(({ name }) => name)).toEqual(SUMMARY_NAMES);
   });
 });
@@ -25,16 +33,15 @@ describe("the summaries of the findings", () => {
 describe("the paper", () => {
   const [paper, readme] = [read("docs/findings.md"), read("README.md")];
 
-  it("and the README's finding are what the summaries give", () => {
+  it("and the generated parts of other pages are what the summaries give", () => {
     const remedy = "Edit test/findings/paper.ts, and run `npm run findings -- paper`";
-    expect(paper, remedy).toBe(renderPaper(readResults()));
-    expect(readme, remedy).toBe(renderReadme(readme, readResults()));
+    for (const [path, text] of Object.entries(renderPages(readResults(), read))) expect(read(path), remedy).toBe(text);
   });
 
   it("is refused if the results contradict a sentence", () => {
     const results = readResults();
     const mobility = { ...results.mobility, cells: results.mobility.cells.toReversed() };
-    expect(() => renderPaper({ ...results, mobility })).toThrow(/gossip wins where all move/);
+    expect(() => renderPages({ ...results, mobility }, read)).toThrow(/gossip wins where all move/);
   });
 
   it("has at most 1,800 words", () => {

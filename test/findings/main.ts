@@ -1,16 +1,19 @@
-/** Reruns the studies behind docs/findings.md, and rewrites their summaries, the paper, its figures and the README's finding. */
+/** Reruns the studies behind docs/findings.md, and rewrites their summaries, the figures and the pages that quote them. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { read, root } from "../house/project.ts";
 import { summariseClaims } from "./claims.ts";
 import { forestSpec, writeFigure } from "./figures.ts";
-import { forestPlots, renderPaper, renderReadme } from "./paper.ts";
+import { forestPlots, renderPages } from "./paper.ts";
 import { summariseStudy } from "./run-study.ts";
-import { findStale, readResults, SUMMARY_NAMES, summaryPath } from "./summary.ts";
+import { findStale, missingRecording, readResults, SUMMARY_NAMES, type SummaryName, summaryPath } from "./summary.ts";
 
 const USAGE = `Usage: npm run findings -- [NAME...] [--workers N]
 Names: ${SUMMARY_NAMES.join(", ")}; "paper" only rewrites the pages from the stored summaries.`;
+
+const needsRecording = (name: SummaryName) =>
+  `The study ${name} needs ${missingRecording(name)} in the folder that RESONANCE_DATA names; CONTRIBUTING.md describes the file.`;
 
 function parseOptions() {
   try {
@@ -18,6 +21,8 @@ function parseOptions() {
     const unknown = positionals.find((name) => ![...SUMMARY_NAMES, "paper"].includes(name));
     if (unknown !== undefined) throw new Error(`There is no study "${unknown}".`);
     if (!/^[1-9]\d*$/.test(values.workers ?? "1")) throw new Error("--workers must be a whole number of at least 1.");
+    const lacking = SUMMARY_NAMES.find((name) => positionals.includes(name) && missingRecording(name));
+    if (lacking !== undefined) throw new Error(needsRecording(lacking));
     return {
       names: SUMMARY_NAMES.filter((name) => positionals.length === 0 || positionals.includes(name)),
       workers: values.workers === undefined ? undefined : Number(values.workers),
@@ -34,6 +39,10 @@ const round = (_: string, value: unknown) => (typeof value === "number" ? Number
 
 const { names, workers } = parseOptions();
 for (const name of names) {
+  if (missingRecording(name)) {
+    console.error(`${needsRecording(name)} Its stored summary is kept.`);
+    continue;
+  }
   console.error(`Running ${name}.`);
   const before = process.cpuUsage();
   const summary = name === "claims" ? await summariseClaims() : await summariseStudy(name, workers);
@@ -48,8 +57,7 @@ if (stale.size > 0) {
   process.exit(1);
 }
 const results = readResults();
-const [paper, readme] = [renderPaper(results), renderReadme(read("README.md"), results)];
+const pages = renderPages(results, read);
 for (const { name, title, rows } of forestPlots(results)) await writeFigure(name, forestSpec(title, rows));
-write("docs/findings.md", paper);
-write("README.md", readme);
-console.log("Wrote docs/findings.md, docs/figures/ and README.md.");
+for (const [path, text] of Object.entries(pages)) write(path, text);
+console.log(`Wrote ${Object.keys(pages).join(", ")} and docs/figures/.`);

@@ -5,19 +5,24 @@ import { join } from "node:path";
 import { sweepInFolder } from "../../src/features/sweep/index.ts";
 import { root } from "../house/project.ts";
 import { writeFigure } from "./figures.ts";
+import { findRecording, trainInFolder } from "./recordings.ts";
 import { STUDIES, type StudyDefinition, type StudyName } from "./studies.ts";
 import { computeHashes, type Summary } from "./summary.ts";
 
 /** Simulates what `out/findings/NAME` lacks, and draws the study's figure. */
 export async function summariseStudy(name: StudyName, workers: number | undefined): Promise<Summary> {
-  const { file, flags, figure, measure }: StudyDefinition = STUDIES[name];
+  const { file, recording, flags, figure, measure }: StudyDefinition = STUDIES[name];
   const hashes = computeHashes(name, [file]);
   const folder = join(root, "out/findings", name);
   mkdirSync(folder, { recursive: true });
-  const request = { file: join(root, file), set: [], seed: undefined, seeds: undefined, ...flags };
+  const inputs =
+    recording === undefined
+      ? { file: join(root, file), models: [] }
+      : await trainInFolder(join(root, file), findRecording(recording)!, `${folder}-inputs`);
+  const request = { file: inputs.file, set: [], seed: undefined, seeds: undefined, ...flags };
   const { study, failed } = await sweepInFolder(request, folder, { workers, onNote: console.error });
   assert.equal(failed, 0, `${failed} simulations of ${name} failed.`);
-  const results = { file, nodes: study.nodes, seeds: study.seeds.length, ...measure(study) };
+  const results = { file, nodes: study.nodes, seeds: study.seeds.length, ...measure(study, inputs.models) };
   if (figure !== undefined) await writeFigure(name, figure(study));
   return { hashes, files: [file], results };
 }

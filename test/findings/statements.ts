@@ -10,6 +10,9 @@ const endIn = (winner: Winner, ...contests: Contest[]) => contests.every((one) =
 export function checkStatements(results: Results): void {
   const { "factory-hall": hall, "all-subscribe": all, "server-failure": server, ablation, anchors, mobility } = results;
   const { radios } = results["bearing-radios"];
+  const { sizes } = results.scale;
+  const { hapt, skab, "hapt-anchors": haptAnchors } = results;
+  const [skabFloat, skabTernary] = skab.encoders;
   const { filter, ...parts } = ablation.parts;
   const [standing, , someSlow, someFast, allSlow, allFast] = mobility.cells;
   const locking = parts["phase locking"].lifetime;
@@ -22,7 +25,15 @@ export function checkStatements(results: Results): void {
       ({ features }) => features.ratio.high < 1,
     ),
     "labels tie or win": Object.values(radios).every(({ labels }) => endIn("tie", labels) || endIn("rival", labels)),
-    "gossip loses in a static network": endIn("rival", standing, ablation.full) && parts.gossip.lifetime.high < 1,
+    "gossip loses in a static network": endIn("rival", standing, ...sizes.map(({ full }) => full)),
+    "the more so the larger it is": sizes.slice(1).every(({ full }, i) => full.ratio.high < sizes[i].full.ratio.low),
+    "MQTT's lifetime hardly changes with the size": sizes.every(
+      ({ full }) => full.rivalDays!.mean * TIE_FACTOR > sizes[0].full.rivalDays!.mean,
+    ),
+    "on recordings, vectors beat features": endIn("Resonance", hapt.features, skab.features),
+    "and lose to labels": endIn("rival", hapt.labels, skab.labels),
+    "ternary weights miss the accuracy on the pump": skabTernary.vector < skabFloat.features,
+    "a rotation does not align unlike encoders": haptAnchors.recordings.high < haptAnchors.linear.low,
     "no clear winner where all subscribe": endIn("not known", all.mqtt, all.mqttSn),
     "gossip is faster, but its median node dies sooner": all.latencyRatio.high < 1 && all.medianNodeRatio.high < 1,
     "only gossip survives the broker": server.failure.mqttPdr.mean === 0 && server.failure.resonancePdr.low > 0.9,
@@ -32,14 +43,13 @@ export function checkStatements(results: Results): void {
       overlap(cell.resonanceDays, standing.resonanceDays),
     ),
     "only gossip reaches the error where all move fast": allFast.rivalDays === null && endIn("not known", allFast),
-    "no winner where some move": endIn("not known", someSlow, someFast),
     "MQTT does better at the higher speed": (someFast.rivalDays?.low ?? 0) > (someSlow.rivalDays?.high ?? 0),
     "V-Frames cost little": isTie(parts["V-Frames"].lifetime),
     "recordings and noise align": [anchors.recordings, anchors.noise].every(({ accuracy }) => accuracy.low > 0.9),
     "random vectors do not": overlap(anchors.vectors.accuracy, anchors.unaligned),
     "alignment costs only at start-up":
       isTie(parts.alignment.lifetime) && ablation.startupS.low > ablation.unalignedStartupS.high,
-    "phase locking extends the lifetime": locking.low > 1,
+    "phase locking repays part of gossip's cost": locking.low > 1 && parts.gossip.lifetime.high < 1,
     "the filter gains most": Object.values(parts).every(({ lifetime }) => lifetime.high < filter.lifetime.low),
     "the accelerator gains nothing": isTie(parts.accelerator.lifetime) && parts.accelerator.lifetime.low <= 1,
     "rotated copies align": verdictOf(17) === "holds",

@@ -3,17 +3,20 @@ import type { TopLevelSpec } from "vega-lite";
 import { curveSpec } from "../../reports/figure/vega-specs.ts";
 import { buildCurvePlot, curveFigure } from "../../src/features/plot/curve-plot.ts";
 import { buildOutput } from "../../src/features/plot/index.ts";
+import type { TrainedFile } from "../../src/features/train/index.ts";
 import { compareAt } from "../../src/study/matched-comparison.ts";
 import { axisCombinations } from "../../src/study/series.ts";
-import type { Study } from "../../src/study/study.ts";
+import type { Arm, Study } from "../../src/study/study.ts";
 import { compareCurves, compareFixed, findArm, LIFETIME, meanOf, ratioOf } from "./contest.ts";
 
 export interface StudyDefinition {
   readonly file: string;
+  /** A public recording under `RESONANCE_DATA`, on which the encoders are trained first. */
+  readonly recording?: string;
   /** As the flags of `sweep`. */
   readonly flags?: { readonly only: readonly string[]; readonly seeds: number };
   readonly figure?: (study: Study) => TopLevelSpec;
-  readonly measure: (study: Study) => object;
+  readonly measure: (study: Study, models: readonly TrainedFile[]) => object;
 }
 
 /** Every combination of the values of some swept settings, in the order of the sweep. */
@@ -27,6 +30,26 @@ function lifetimeCurves(study: Study, by: string, titles?: readonly string[]): T
   const marks = figure.marks.map((mark) => ({ ...mark, panel: panels[figure.panels.indexOf(mark.panel)] }));
   return curveSpec({ ...figure, panels, marks });
 }
+
+/** Vectors against features and labels on a recording, and each encoder's held-out accuracy without a filter. */
+const measureRecording = (accuracy: number) => (study: Study, models: readonly TrainedFile[]) => {
+  const at = { metric: "accuracy", value: accuracy };
+  const matched = compareAt(study, at).study;
+  return {
+    features: compareCurves(study, at, "features"),
+    labels: compareCurves(study, at, "label-on-change"),
+    messageRatio: ratioOf(findArm(matched, "resonance"), findArm(matched, "features"), "transmissions"),
+    encoders: models.map(({ settings: { weights }, scores: { label, vector, features, channels } }) => ({
+      weights,
+      label: label.accuracy,
+      vector: vector.accuracy,
+      features: features.accuracy,
+      samples: channels.accuracy,
+    })),
+  };
+};
+
+const forwardsPerMessage = (arm: Arm) => meanOf(arm, "forwards").mean / meanOf(arm, "transmissions").mean;
 
 export const STUDIES = {
   "factory-hall": {
@@ -110,8 +133,6 @@ export const STUDIES = {
         return { lifetime: ratioOf(full, without), bytes: ratioOf(full, without, "bytesOnAir") };
       };
       return {
-        full: compareFixed(study, "full", "mqtt-deadband"),
-        bare: compareFixed(study, "bare", "mqtt-deadband"),
         parts: {
           filter: effectOf("filter"),
           gossip: effectOf("gossip"),
@@ -143,6 +164,36 @@ export const STUDIES = {
         ),
       };
     },
+  },
+  skab: {
+    file: "test/findings/scenarios/skab.yaml",
+    recording: "windows/skab.csv.gz",
+    measure: measureRecording(0.78),
+  },
+  hapt: {
+    file: "test/findings/scenarios/hapt.yaml",
+    recording: "windows/hapt.csv.gz",
+    measure: measureRecording(0.85),
+  },
+  "hapt-anchors": {
+    file: "test/findings/scenarios/hapt-anchors.yaml",
+    recording: "windows/hapt.csv.gz",
+    measure(study) {
+      const accuracyOf = (name: string) => meanOf(findArm(study, name), "accuracy");
+      return { noise: accuracyOf("noise"), recordings: accuracyOf("recordings"), linear: accuracyOf("linear") };
+    },
+  },
+  scale: {
+    file: "scenarios/studies/scale.yaml",
+    measure: (study) => ({
+      sizes: cellsOf(study, "nodes.count").map((cell) => ({
+        nodes: Number(cell["nodes.count"]),
+        full: compareFixed(study, "full", "mqtt-deadband", cell),
+        tree: compareFixed(study, "tree", "mqtt-deadband", cell),
+        treeMqttSn: compareFixed(study, "tree", "mqtt-sn", cell),
+        forwardsPerMessage: forwardsPerMessage(findArm(study, "full", cell)),
+      })),
+    }),
   },
 } satisfies { readonly [name: string]: StudyDefinition };
 

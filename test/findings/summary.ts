@@ -4,6 +4,7 @@ import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { changesSince } from "../../src/run/result-changes.ts";
 import { hashData } from "../../src/study/store/canonical-json.ts";
 import { has, read, root } from "../house/project.ts";
+import { findRecording } from "./recordings.ts";
 import { STUDIES, type StudyDefinition, type StudyName } from "./studies.ts";
 
 export interface ClaimResult {
@@ -27,7 +28,7 @@ export type SummaryName = keyof Results;
 export const SUMMARY_NAMES = ["claims", ...Object.keys(STUDIES)] as readonly SummaryName[];
 
 export interface Hashes {
-  /** Of the scenarios' texts, their input files and the flags of the sweep. */
+  /** Of the scenarios' texts, their shipped input files and the flags of the sweep. */
   readonly scenario: string;
   readonly resultChanges: string;
 }
@@ -43,8 +44,9 @@ export interface Summary {
 export interface Sources {
   readonly read: (path: string) => string;
   readonly changes: readonly string[];
+  readonly findRecording: typeof findRecording;
 }
-export const SOURCES: Sources = { read, changes: changesSince("0") };
+export const SOURCES: Sources = { read, changes: changesSince("0"), findRecording };
 
 export const summaryPath = (name: SummaryName) => `test/findings/summaries/${name}.json`;
 const readSummary = (name: SummaryName): Summary => JSON.parse(read(summaryPath(name)));
@@ -53,11 +55,19 @@ export function readResults(): Results {
   return Object.fromEntries(SUMMARY_NAMES.map((name) => [name, readSummary(name).results])) as Results;
 }
 
+const studyOf = (name: SummaryName): StudyDefinition | undefined => (name === "claims" ? undefined : STUDIES[name]);
+
+/** The public recording that a study needs, if it is absent. */
+export function missingRecording(name: SummaryName, sources = SOURCES): string | undefined {
+  const recording = studyOf(name)?.recording;
+  return recording !== undefined && sources.findRecording(recording) === undefined ? recording : undefined;
+}
+
 export function computeHashes(name: SummaryName, files: readonly string[], sources = SOURCES): Hashes {
-  const study: StudyDefinition | undefined = name === "claims" ? undefined : STUDIES[name];
+  const study = studyOf(name);
   const contents = files.map((file) => [
     sources.read(file),
-    loadScenario(join(root, file)).files.map(({ sha256 }) => sha256),
+    study?.recording ?? loadScenario(join(root, file)).files.map(({ sha256 }) => sha256),
   ]);
   return { scenario: hashData([contents, study?.flags ?? null]), resultChanges: hashData(sources.changes) };
 }
@@ -68,7 +78,8 @@ export function findStale(sources = SOURCES): readonly { name: SummaryName; caus
     if (!has(summaryPath(name))) return [{ name, cause: "missing" }];
     const { hashes, files } = readSummary(name);
     const current = computeHashes(name, name === "claims" ? files : [STUDIES[name].file], sources);
-    const causes = ["scenario", "resultChanges"] as const;
+    // A contributor without the recording cannot rerun its study, and must still be able to change a model.
+    const causes: (keyof Hashes)[] = missingRecording(name, sources) ? ["scenario"] : ["scenario", "resultChanges"];
     return causes.filter((cause) => hashes[cause] !== current[cause]).map((cause) => ({ name, cause }));
   });
 }

@@ -30,7 +30,9 @@ describe("a shipped study", () => {
     const duration = SHORT[name] ?? (keepsOwnDuration ? undefined : "5 min");
     const { protocols } = runShipped(`studies/${name}`, [
       ...(duration === undefined ? [] : [`duration=${duration}`]),
-      ...(["ablation", "all-subscribe", "server-failure"].includes(name) ? ["warmup=1 min", "nodes.count=4"] : []),
+      ...(["ablation", "all-subscribe", "scale", "server-failure"].includes(name)
+        ? ["warmup=1 min", "nodes.count=4"]
+        : []),
     ]);
     // Sensor studies take samples; language-model studies generate tokens.
     for (const { metrics } of Object.values(protocols))

@@ -1,0 +1,32 @@
+title: Does the size of the network change the winner?
+description: >
+  The network of ablation.yaml, grown to a campus with 50 nodes per gateway. All relays run on batteries. `full` has all five parts of
+  the Resonance stack, and `tree` the semantic filter alone. The hour after the warm-up holds one heartbeat of each idle node.
+seed: scale
+duration: 80 min
+warmup: 20 min
+nodes: { count: 50, gateways: 1, board: nrf52840, clockDrift: 20 ppm, placement: { kind: grid, spacing: 25 m } }
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: steered } }
+channel: { environment: office, loss: { kind: gilbert-elliott, rate: 5 %, burst: 200 ms } }
+battery: cr2032
+sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+protocols:
+  mqtt-deadband: { delta: 9 Hz, payload: compact } # the change that a threshold of 0.15 stands for
+  mqtt-sn: { delta: 9 Hz, payload: binary }
+  tree: { kind: resonance, threshold: 0.15, route: tree }
+  full:
+    kind: resonance
+    threshold: 0.15
+    route: flood
+    ttl: 3
+    forward: { kind: probabilistic, probability: 0.4 }
+    framing: v-frame
+    alignment: { anchors: 192, encoders: 3, with: neighbour }
+    phase: { coupling: mean }
+sweep:
+  together:
+    nodes.count: [50, 300, 2000]
+    nodes.gateways: [1, 6, 40]
+repeat: { seeds: 4 }

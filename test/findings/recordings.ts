@@ -1,0 +1,42 @@
+/** Public recordings and the encoders trained on them. Their licences keep both out of the project. */
+import { createHash } from "node:crypto";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import { parse } from "yaml";
+import { type TrainedFile, train } from "../../src/features/train/index.ts";
+import { writeAtomically } from "../../src/platform/node/atomic-file.ts";
+import { changesSince } from "../../src/run/result-changes.ts";
+import { hashData } from "../../src/study/store/canonical-json.ts";
+
+/** The path of a recording under `RESONANCE_DATA`, if it is there. */
+export function findRecording(recording: string): string | undefined {
+  const folder = process.env.RESONANCE_DATA;
+  return folder !== undefined && existsSync(resolve(folder, recording)) ? resolve(folder, recording) : undefined;
+}
+
+/** Copies a scenario and its recording to a folder, and trains its encoders there, unless an earlier call has. */
+export async function trainInFolder(
+  scenario: string,
+  recording: string,
+  folder: string,
+): Promise<{ readonly file: string; readonly models: readonly TrainedFile[] }> {
+  mkdirSync(folder, { recursive: true });
+  for (const path of [scenario, recording]) {
+    // The copy of a read-only file cannot be overwritten.
+    rmSync(join(folder, basename(path)), { force: true });
+    copyFileSync(path, join(folder, basename(path)));
+  }
+  const file = join(folder, basename(scenario));
+  const { sensor, encoder, protocols } = parse(readFileSync(file, "utf8"));
+  const encoders = Object.values<{ encoder?: object } | null>(protocols).flatMap((one) => one?.encoder ?? []);
+  const data = createHash("sha256").update(readFileSync(recording)).digest("hex");
+  const key = hashData([data, sensor, encoder, encoders, changesSince("0")]);
+
+  const record = join(folder, "training.json");
+  const earlier = existsSync(record) ? JSON.parse(readFileSync(record, "utf8")) : undefined;
+  if (earlier?.key === key) return { file, models: earlier.models };
+  rmSync(record, { force: true });
+  const { models } = await train(file);
+  await writeAtomically(record, [JSON.stringify({ key, models })]);
+  return { file, models };
+}

@@ -35,16 +35,20 @@ function lifetimeCurves(study: Study, by: string, titles?: readonly string[]): T
 const measureRecording = (accuracy: number) => (study: Study, models: readonly TrainedFile[]) => {
   const at = { metric: "accuracy", value: accuracy };
   const matched = compareAt(study, at).study;
+  const heldOut = (score: { readonly accuracy: number | null }) => {
+    if (score.accuracy === null) throw new Error("An encoder was trained without held-out windows.");
+    return score.accuracy;
+  };
   return {
     features: compareCurves(study, at, "features"),
     labels: compareCurves(study, at, "label-on-change"),
     messageRatio: ratioOf(findArm(matched, "resonance"), findArm(matched, "features"), "transmissions"),
     encoders: models.map(({ settings: { weights }, scores: { label, vector, features, channels } }) => ({
       weights,
-      label: label.accuracy,
-      vector: vector.accuracy,
-      features: features.accuracy,
-      samples: channels.accuracy,
+      label: heldOut(label),
+      vector: heldOut(vector),
+      features: heldOut(features),
+      samples: heldOut(channels),
     })),
   };
 };

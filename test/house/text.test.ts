@@ -8,7 +8,8 @@ const files = projectFiles();
 
 describe("a file", () => {
   it("contains no banned word", () => {
-    const texts = files.filter((path) => path !== "package-lock.json");
+    // The compressed bytes of an image can spell any short word.
+    const texts = files.filter((path) => path !== "package-lock.json" && !/\.(png|gif)$/.test(path));
     expect(texts).toEqual(expect.arrayContaining(["README.md", "sim/world.ts"]));
     expect(texts.flatMap((path) => unwanted(path, read(path)))).toEqual([]);
   });

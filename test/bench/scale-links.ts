@@ -30,6 +30,7 @@ export function linkField(nodes: number, minutes: number, seed: string): WorldSp
     },
     { text: () => "" },
   );
+  const sources = { main: sensor, of: () => ({ sensor, path: ["sensor"] }) };
   const battery = createKibam({ capacityC: COULOMBS, availableFraction: 0.625, recoveryPerS: 1e-4 });
   const vertices = Array.from({ length: nodes }, (_, node) => ({
     name: `node-${node + 1}`,
@@ -39,7 +40,7 @@ export function linkField(nodes: number, minutes: number, seed: string): WorldSp
     seed,
     durationUs,
     epochMs: 1_767_225_600_000,
-    nodes: buildNodes(vertices, sensor, () => ({ board: nrf52840, battery }), {
+    nodes: buildNodes(vertices, sources, () => ({ board: nrf52840, battery }), {
       seed,
       bootSpreadUs: 10 * US_PER_S,
       clockDriftPpm: 20,

@@ -60,3 +60,17 @@ describe("a benchmark started by name", () => {
     expect(stderr).toBe(`There is no bench ${JSON.stringify(name)}: give the name of a file in test/bench.\n`);
   });
 });
+
+describe("the benchmarks that build their world without a scenario file", () => {
+  // The type checker does not read them, so nothing else notices when an interface that they use changes.
+  it.each([
+    ["scale", "--nodes 100 --minutes 1 --medium links"],
+    ["scale", "--nodes 100 --minutes 1 --medium radio"],
+    ["gossip", "--nodes 50"],
+    ["ieee802154", "--nodes 9 --seconds 5"],
+  ])("%s %s simulates events", (name, options) => {
+    const { code, stdout, stderr } = start(name, ...options.split(" "));
+    expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
+    expect(JSON.parse(stdout).events).toBeGreaterThan(0);
+  });
+});

@@ -18,6 +18,8 @@ import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { runShipped } from "../support/scenarios.ts";
 import { lives as lifetimeYears, resultOf } from "../views/conclusion/made.ts";
 import { CASES } from "../views/study/cases.ts";
+import { messages } from "../wording/reports.ts";
+import { studyOf } from "./conclusion/made-study.ts";
 
 describe("an estimate over seeds", () => {
   it("has Student's interval, as R's t.test gives for the sleep data of Student (1908)", () => {
@@ -132,6 +134,21 @@ describe("the comparison report", () => {
         expect(render(answer)).not.toMatch(/NaN|undefined|Infinity/);
     },
   );
+
+  it("counts the combinations in which the winner is within the equivalence margin of the next", () => {
+    // `a` uses 10 J. With 10 nodes `b` is 2 % behind, and with 20 nodes it uses twice as much.
+    const energiesJ = { 10: { a: 10, b: 10.2, c: 30 }, 20: { a: 10, b: 20, c: 30 } };
+    const arms = Object.entries(energiesJ).flatMap(([nodes, byProtocol]) =>
+      Object.entries(byProtocol).map(([protocol, energyJ]) => ({
+        protocol,
+        energyJ,
+        circumstances: { "nodes.count": Number(nodes) },
+      })),
+    );
+    const axes = [{ paths: ["nodes.count"], steps: [[10], [20]], isChoice: false }];
+    const { headline } = comparisonAnswer({ ...studyOf(arms, 4), axes });
+    expect(messages.find(headline, "narrowWins")).toEqual({ margin: "5", count: "1" });
+  });
 
   it("escapes user text in every output format", () => {
     const answer = comparisonAnswer({ ...madeUp(), title: "a_b & 5% \\input{x} <i>|\u001b[2J" });

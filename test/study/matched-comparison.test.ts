@@ -9,6 +9,7 @@ import { describe, expect, it } from "vitest";
 import { curveSpec } from "../../reports/figure/vega-specs.ts";
 import { renderSpec } from "../../reports/render/svg.ts";
 import { comparisonAnswer } from "../../src/features/compare/index.ts";
+import { unreachedWarnings } from "../../src/features/compare/matched-answer.ts";
 import { buildCurvePlot, curveFigure } from "../../src/features/plot/curve-plot.ts";
 import { PlotError, parseTarget } from "../../src/features/plot/layout.ts";
 import { buildOutput } from "../../src/features/plot/output.ts";
@@ -18,6 +19,7 @@ import { findBeatenArms } from "../../src/study/conclusion/elimination.ts";
 import { isEqualError } from "../../src/study/error-metric.ts";
 import { compareAt, compareAtEqualError } from "../../src/study/matched-comparison.ts";
 import { UNTIL_CERTAIN } from "../../src/study/until-certain.ts";
+import { messages } from "../wording/reports.ts";
 import { studyOf } from "./conclusion/made-study.ts";
 
 const DELTA = "protocols.mqtt-deadband.delta";
@@ -301,6 +303,14 @@ describe("a comparison at equal accuracy", () => {
     const { matched } = compareAt(classified, { metric: "accuracy", value: 0.88 });
     // 0.88 lies between the last two settings of both curves, where Resonance uses half the energy.
     expect(ratiosOf(matched.comparison)).toEqual([expect.closeTo(0.5, 9)]);
+  });
+
+  it("asks for a coarser filter if a curve stays above the accuracy", () => {
+    const { matched } = compareAt(classified, { metric: "accuracy", value: 0.7 });
+    const { swept } = unreachedWarnings(classified, matched);
+    expect(swept.map((warning) => messages.find(warning, "aboveTarget")?.path)).toEqual(
+      axes.map(({ paths }) => paths[0]),
+    );
   });
 
   it("is the default for a sweep with an accuracy metric", () => {

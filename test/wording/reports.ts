@@ -9,6 +9,8 @@ export const messages = defineMessages({
   nothingToVary: "No protocol here depends on a setting",
   singleSeedMap: "One seed was simulated",
   seedsDisagree: "seeds disagree in {open} of {cells} cells",
+  narrowWins: "but the next is within {margin} % in {count} of them",
+  aboveTarget: "stays above {target}: {range}. Choose a value in that range, or sweep {path} towards a coarser filter",
 
   // Chart captions
   mainsPoweredNodes: "Nodes without a colour are mains-powered",

@@ -342,21 +342,28 @@ function bestSentence(context: ComparisonContext): string | undefined {
   }
   const qualifier = arms.some(({ failing }) => failing) ? "among those that meet the reliability target, " : "";
   const { best } = TERMS[primary];
+  const value = ({ estimates }: ComparedArm) => estimates[primary]?.mean ?? Number.NaN;
+  const isTied = (a: number, b: number) => a === b || Math.abs(a - b) <= EQUIVALENCE_MARGIN * Math.max(a, b);
+  const margin = wholePercent(EQUIVALENCE_MARGIN);
   if (groups.length > 1) {
     if (groups.every((group) => group.arms.length <= 2) && rangeSentence(context) !== undefined) return undefined;
-    const winners = eligible.flatMap((subset) => subset.slice(0, 1)).map((arm) => names.name(arm));
-    const [[name, won]] = [...Map.groupBy(winners, (one) => one)].toSorted((a, b) => b[1].length - a[1].length);
+    const byWinner = Map.groupBy(
+      eligible.filter(({ length }) => length > 0),
+      ([winner]) => names.name(winner),
+    );
+    const [[name, won]] = [...byWinner].toSorted((a, b) => b[1].length - a[1].length);
     const share = `${count(won.length)} of ${count(groups.length)}`;
-    return capital(`${qualifier}${name} has the ${best} in ${share} combinations.`);
+    const narrow = won.filter(([first, second]) => second !== undefined && isTied(value(first), value(second))).length;
+    const where = narrow === won.length ? "" : ` in ${count(narrow)} of them`;
+    const close = narrow === 0 ? "" : `, but the next is within ${margin}${where}`;
+    return capital(`${qualifier}${name} has the ${best} in ${share} combinations${close}.`);
   }
   if (arms.length === 2) return undefined;
-  const value = ({ estimates }: ComparedArm) => estimates[primary]?.mean ?? Number.NaN;
   const [[first, ...others]] = eligible;
-  const isTied = (a: number, b: number) => a === b || Math.abs(a - b) <= EQUIVALENCE_MARGIN * Math.max(a, b);
   const tied = others.filter((arm) => isTied(value(arm), value(first)));
   const named = tied.slice(0, tied.length > MAX_LISTED ? MAX_LISTED - 1 : MAX_LISTED).map((arm) => names.name(arm));
   const rest = tied.length > named.length ? [`${count(tied.length - named.length)} more`] : [];
-  const within = `${tied.length === 1 ? "is" : "are"} within ${wholePercent(EQUIVALENCE_MARGIN)}`;
+  const within = `${tied.length === 1 ? "is" : "are"} within ${margin}`;
   const close = tied.length === 0 ? "" : `; ${joinList([...named, ...rest])} ${within}`;
   const { error } = comparison;
   const errorOf = ({ estimates }: ComparedArm) => estimates[error ?? ""];

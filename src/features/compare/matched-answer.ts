@@ -68,6 +68,9 @@ export function unreachedWarnings(
     const reached = range
       ? `the range common to all seeds is ${range}`
       : `its ${describeMetric(metric).label} differs more between seeds than along the curve`;
+    // Accuracy can rise with a coarser filter, so the curve's slope is no guide here.
+    if (metric === "accuracy" && reach !== null && matched.value < reach.low)
+      return `${names.name(curve)} stays above ${targetLabel(matched)}: ${reached}. Choose a value in that range, or sweep ${path} towards a coarser filter.`;
     const values =
       extend === null
         ? "a wider range, or a setting that moves it more, such as delta or threshold"

@@ -51,6 +51,11 @@ const METHOD_NAMES: { readonly [method in Method]: string } = {
   channels: "samples",
 };
 
+/** Most held-out groups that are named. */
+const GROUPS_MAX = 6;
+
+const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
+
 /** For each model, the accuracy of each method and the confusion matrix of the vectors. */
 export function trainingAnswer({ models, warnings }: Training): Answer {
   return createAnswer({
@@ -65,27 +70,33 @@ function modelTables({ file, settings, input, modelBytes, states, training, held
     `${count(windows)} windows of ${count(groups.length)} ${groups.length === 1 ? "group" : "groups"}`;
   const perState = scores.vector.confusion.map((row) => row.reduce((sum, windows) => sum + windows, 0));
   const commonest = Math.max(...perState);
-  const baseline = `Always answering ${states[perState.indexOf(commonest)]} would give ${((100 * commonest) / heldOut.windows).toFixed(1)} %.`;
+  const baseline = `Always answering ${states[perState.indexOf(commonest)]} would give ${percent(commonest / heldOut.windows)}.`;
+  const named = heldOut.groups.slice(0, GROUPS_MAX).join(", ") + (heldOut.groups.length > GROUPS_MAX ? " …" : "");
   const accuracy = simpleTable(
     "accuracy",
     ["Message", "Held-out accuracy", "Node's operations"],
     Object.entries(scores).map(([method, { accuracy, operations }]) => [
       METHOD_NAMES[method as Method],
-      accuracy === null ? null : `${(100 * accuracy).toFixed(1)} %`,
+      accuracy === null ? null : percent(accuracy),
       count(operations),
     ]),
     {
       caption: `${file}: ${settings.weights} weights (${count(modelBytes)} bytes), ${input} to ${settings.dimensions} dimensions`,
       notes: [
         `Trained on ${split(training)}; scored on ${split(heldOut)}, with one message for each window.`,
+        `Held out: ${named}. All seeds replay these; to test other groups, set sensor.heldOut and train again.`,
         ...(commonest > 0 ? [baseline] : []),
       ],
     },
   );
   const confusion = simpleTable(
     "confusion",
-    ["True state", ...states],
-    scores.vector.confusion.map((row, state) => [states[state], ...row.map((windows) => count(windows))]),
+    ["True state", ...states, "Recall"],
+    scores.vector.confusion.map((row, state) => [
+      states[state],
+      ...row.map((windows) => count(windows)),
+      perState[state] === 0 ? null : percent(row[state] / perState[state]),
+    ]),
     { caption: "Held-out windows, by the state that the receiver of int8 vectors gives" },
   );
   return [accuracy, confusion];

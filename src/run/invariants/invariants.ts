@@ -377,7 +377,15 @@ export class MessageChecker implements Observer {
     else if (earlier.takenAtUs !== takenAtUs && this.#wasClockSet(node, earlier.takenAtUs, atUs)) {
       earlier.count++;
       earlier.takenAtUs = takenAtUs;
-    } else this.#violations.add("twice", node, atUs, () => `sent its message of ${formatTimestamp(timestampMs)} twice`);
+    } else {
+      const cause = earlier.takenAtUs === takenAtUs ? "" : ", for different samples; give each a later timestamp";
+      this.#violations.add(
+        "twice",
+        node,
+        atUs,
+        () => `sent its message of ${formatTimestamp(timestampMs)} twice${cause}`,
+      );
+    }
     if (!this.#isUp[node]) this.#violations.add("down", node, atUs, () => "published a message while it was down");
   }
 

@@ -81,6 +81,25 @@ describe("resonance new", () => {
   });
 
   it.each([
+    ["the manual's protocol", MANUAL_PROTOCOL!],
+    ["the template", read("scenarios/own/my-protocol.ts")],
+  ])("keeps the invariants with %s if two samples fall in one millisecond", async (_, module) => {
+    // One gap in ten is shorter than a millisecond.
+    const scenario = `title: Dense samples
+duration: 2 s
+nodes: { count: 1, bootSpread: 0 s }
+topology: line
+sensor: { kind: vibration, every: 10 ms, arrivals: poisson }
+protocols: { mine: { from: ./mine.ts } }
+`;
+    const folder = project({ "mine.ts": module, "s.yaml": scenario });
+    const { stdout } = await calledIn(folder, "run", "./s.yaml", "--json", "--check");
+    const { metrics, violations } = JSON.parse(stdout).protocols.mine;
+    expect(violations).toEqual([]);
+    expect(metrics.deliveries).toBeGreaterThan(100);
+  });
+
+  it.each([
     ["./s.yaml/x", "could not be used"],
     ["./My Gossip", "is not a valid name"],
     ["./mqtt", "is not a valid name"],

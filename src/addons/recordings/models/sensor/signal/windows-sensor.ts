@@ -28,7 +28,10 @@ const parameters = describe({
     of: { type: "text", doc: "A column of numbers." },
     doc: "Columns of the signal.",
   },
-  rate: quantity("frequency", { exclusiveMinimum: 0, doc: "Rows per second in a recording." }),
+  rate: quantity("frequency", {
+    exclusiveMinimum: 0,
+    doc: "Rows per second in a recording. It may be rounded: 0.03333 Hz for a row every 30 s.",
+  }),
   window: quantity("time", { minimum: 1, doc: "Length of a window; a whole number of samples." }),
   every: quantity("time", {
     minimum: 1,

@@ -8,7 +8,7 @@ duration: 80 min
 warmup: 60 min
 nodes: { count: 1000, gateways: 0, placement: { kind: grid, spacing: 40 m } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: steered } }
-channel: { environment: factory, pathLoss: { shadowing: 0 dB } } # fading, but no shadowing, so that hops are alike
+channel: { environment: factory, pathLoss: { shadowing: 0 dB } } # with shadowing, three hops span so many nodes that the flood congests the channel
 battery: cr2032
 sensor: { kind: bearing, every: 10 s }
 encoder: # dealt to the nodes in turn

@@ -1,5 +1,5 @@
 # Debian: apt install make clang lld wasi-libc libclang-rt-dev-wasm32; binaryen for delay(), wait() and CASTS;
-# libc++-dev-wasm32 for the C++ standard library.
+# libc++-dev-wasm32 and libc++abi-dev-wasm32 for the C++ standard library.
 CC = clang --target=wasm32-wasi
 CXX = $(CC) $(CFLAGS) -fno-exceptions -fno-rtti
 CFLAGS = -O2 -Wall

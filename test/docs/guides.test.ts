@@ -1,6 +1,6 @@
 /** Runs the commands and checks the scenarios that the code blocks of the guides show. */
 import { copyFileSync, existsSync, symlinkSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { checkScenario, problemLines } from "../../src/platform/node/scenario-file.ts";
@@ -30,9 +30,7 @@ const examples = pages.flatMap((page) => blocksOf(page, "yaml"));
 /** Top-level settings that make the guides' scenarios quick to run. */
 const SMALLER: { readonly [file: string]: object } = {
   "study.yaml": { nodes: { count: 4 }, repeat: { seeds: 3 } },
-  "compare.yaml": { duration: "2 min" },
   "hall.yaml": { duration: "125 min", sensor: { kind: "vibration", every: "10 min" } },
-  "mesh.yaml": { duration: "5 min" },
 };
 
 sweepHere();
@@ -91,11 +89,5 @@ describe("the guides", () => {
     }
     expect(problemsOf(hall.replace("nodes", "nods"))).not.toEqual([]);
     expect(problemsOf(`${hall}sweep: { sensor.evry: [1 s, 2 s] }\n`)).not.toEqual([]);
-  });
-
-  it("list every shipped scenario", () => {
-    const listed = [...read("docs/guides/scenarios.md").matchAll(/^\| `([\w-]+\.yaml)` \|/gm)].map(([, name]) => name);
-    const shipped = projectFiles().filter((path) => /^scenarios\/[^/]+\.yaml$/.test(path));
-    expect(listed.sort()).toEqual(shipped.map((path) => basename(path)).sort());
   });
 });

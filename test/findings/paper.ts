@@ -112,7 +112,7 @@ It wins where all nodes move slowly, and it survives the loss of the broker. A l
 ${tableRows(winners)}
 
 Lifetime is the time to the first node death, projected from the mean current. Error is the overall NRMSE, which also counts time without an estimate. MQTT and MQTT-SN use a deadband;
-features and labels are sent by raw UDP. "Tree" is the filter alone, on MQTT's routes. The rows on mains relays and battery nodes use fixed filters of nearly equal error; the others [interpolate curves](guides/comparison.md#compare-at-equal-error).
+features and labels are sent by raw UDP. "Tree" is the filter alone, on MQTT's routes; "full stack" has all five parts. The rows on mains relays and battery nodes use fixed filters of nearly equal error; the others [interpolate curves](guides/comparison.md#compare-at-equal-error).
 
 Ranges are [95 % confidence intervals](statistics.md), and ratios are paired by seed. An interval within ${Math.round(100 * (TIE_FACTOR - 1))} % of equality is a tie. Otherwise the winner's interval excludes equality, "narrowly" if it reaches into that band.
 With ≥, MQTT misses the error in some or all seeds, and is credited with its longest-lived setting.
@@ -129,7 +129,7 @@ ${figure("bearing-radios", "Lifetime against accuracy for features, labels and v
 ## Gossip
 
 **Gossip costs lifetime, but needs no broker.** Its cost grows with the network (${link(scale)}, 50 nodes per gateway, ${scale.seeds} seeds): a message is forwarded ${Math.round(smallest.forwardsPerMessage)} times among ${smallest.nodes} nodes,
-and ${Math.round(largest.forwardsPerMessage)} times among ${count(largest.nodes)}, while MQTT's lifetime hardly changes.
+and ${Math.round(largest.forwardsPerMessage)} times among ${count(largest.nodes)}, while MQTT's lifetime hardly changes. Its TTL and forwarding probability are not tuned, and with one sink our default is the tree.
 Where every node subscribes (figure; ${source(all)}), a broker sends one copy per subscriber, while gossip floods once. The curves cross near the table's error, where neither clearly loses its first node sooner. Resonance has
 ${ratio(all.latencyRatio)} of MQTT's median latency, but its median node has ${ratio(all.medianNodeRatio)} of the lifetime. MQTT uses \`retain\`; gossip retains nothing, so at the coarsest threshold subscribers lack an estimate for
 ${percent(all.coarsestUnknownShare)} of the time. After the gateway fails (${source(server)}), gossip's PDR is ${percent(server.failure.resonancePdr)}, and MQTT, without a standby broker, delivers nothing.
@@ -154,7 +154,7 @@ ${figure("parts-bytes", "Effect of each part on the bytes on air")}
 
 ## Procrustes alignment
 
-**Alignment needs real inputs as anchors; the published random vectors fail**, since they are no encoder's input (${source(anchors)}). On bearings, accuracy is ${percent(anchors.unaligned)} without alignment,
+**Recorded anchors can align independently trained encoders; the published random vectors cannot**, since they are no encoder's input (${source(anchors)}). On bearings, accuracy is ${percent(anchors.unaligned)} without alignment,
 ${percent(anchors.vectors.accuracy)} with ${count(anchors.vectors.anchors)} random vectors, and ${percent(anchors.recordings.accuracy)} with ${anchors.recordings.anchors} recorded windows. Noise serves too, since vibration resembles it.
 In the ablation, alignment hardly changes the lifetime, but lengthens start-up from ${whole(ablation.unalignedStartupS)} to ${whole(ablation.startupS)} seconds. A shared encoder avoids that cost. In the figure, "linear" replaces the rotation by a linear map.
 

@@ -14,16 +14,17 @@ type Backoff = readonly [number, number];
 
 /** Data-sheet figures. Currents are the radio's alone, in A; the board's are added. */
 export interface PacketFigures {
-  /** Including the header. Longer packets are fragmented. */
+  /** Including the header, beside which 25 bytes must fit. Longer packets are fragmented. */
   readonly longestFrameBytes: number;
   /** Per-frame overhead: addresses and checksum. Also the size of an ACK. */
   readonly headerBytes: number;
-  /** Weaker frames are lost, stronger ones arrive unless they collide. Give this or `bitErrors`. */
+  /** Also the CCA threshold. Weaker frames are lost, stronger ones arrive unless they collide. Give this or `bitErrors`. */
   readonly sensitivityDbm?: number | undefined;
   /** The noise floor, and the bit error rate as a function of SINR. */
   readonly bitErrors?: { readonly noiseDbm: number; rateAt(snrDb: number): number } | undefined;
-  /** Minimum SINR: the co-channel rejection in a data sheet. */
+  /** Minimum SINR: the co-channel rejection in a data sheet. With `bitErrors`, it applies at the first bit only. */
   readonly captureDb: number;
+  /** Also drawn during back-offs and waits. */
   readonly receiveA: number;
   readonly sleepA: number;
   /** Time and current from sleep to receive. */
@@ -43,7 +44,7 @@ export type RadioDefinition<G extends Parameters> = WithSettings<G> &
   BySettings<PacketFigures, G> & {
     /** Determines the path loss at 1 m. */
     readonly frequencyHz: number;
-    /** `[dBm, A]` in ascending power. Selected by `radio.txPower`; default: the highest. */
+    /** `[dBm, A]` in ascending power. Selected by `radio.txPower`, by default the highest; a power in between draws the next higher current. */
     readonly transmitA: readonly (readonly [powerDbm: number, currentA: number])[];
     /** Time on air, including the preamble, of a frame whose length includes the header. */
     airtimeUs(frameBytes: number, settings: Values<G>): number;

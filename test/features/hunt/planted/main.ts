@@ -1,5 +1,5 @@
 /**
- * Prints the manual's table of planted bugs: `[NAME] [--seeds N]`. Each bug is planted alone and hunted from the whole general scenario.
+ * Prints the README's table of planted bugs: `[NAME] [--seeds N]`. Each bug is planted alone and hunted from the whole general scenario.
  * A finding counts if its scenario fails under `run --check` with the bug and passes without it. The name `sound` hunts the sound copies.
  * Exits with 1 if a bug is missed unexpectedly, a scenario stays too large, or the sound copies yield a finding.
  */

@@ -16,11 +16,11 @@ function applyAll(edits: readonly SourceEdit[]): void {
   for (const [file, own] of Map.groupBy(edits, (edit) => edit.file)) applyEdits(read(file), own);
 }
 
-it("each bug can be planted in the present sources, and has its row in the manual", () => {
-  const manual = read("docs/guides/hunt.md");
+it("each bug can be planted in the present sources, and has its row in the README", () => {
+  const readme = read("test/features/hunt/planted/README.md");
   for (const [name, { title, source }] of Object.entries(BUGS)) {
     applyAll(editsFor([name]));
-    expect(manual).toContain(`| ${title} | ${source} |`);
+    expect(readme).toContain(`| ${title} | ${source} |`);
   }
   const [edit] = BUGS["ids-kept"].edits;
   // An edit must match exactly one passage.

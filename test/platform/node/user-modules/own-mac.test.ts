@@ -1,4 +1,4 @@
-/** Protocols with their own MAC, from a scenario on: the guide's TDMA and the example CSMA-CA. */
+/** Protocols with their own MAC, from a scenario on: the examples of TDMA and CSMA-CA. */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { hunt, loadScenario, run } from "../../../../src/index.ts";
@@ -6,7 +6,7 @@ import { called } from "../../../cli/call.ts";
 import { read } from "../../../house/project.ts";
 import { projects } from "./project.ts";
 
-const TDMA = /```ts\n(.*?)```/s.exec(read("docs/guides/custom-macs.md"))![1];
+const TDMA = read("scenarios/own/tdma.ts");
 const CSMA = read("scenarios/own/csma-ca.ts");
 const SCENARIO = `title: A star
 duration: 2 min
@@ -25,7 +25,7 @@ const resultOf = (module: string, ...set: string[]) =>
 const starting = (code: string, traits = "usesPhy: true") => `import { defineProtocol } from "resonance-sim/protocol";
 export default defineProtocol({ summary: "s", traits: () => ({ ${traits} }), node: (host) => ({ start() { ${code}; } }) });`;
 
-describe("the guide's TDMA", () => {
+describe("the example TDMA", () => {
   it("delivers while its nodes sleep, unless the guard is too short for the drift", () => {
     const { metrics, violations } = resultOf(TDMA).protocols.mine;
     expect(violations).toEqual([]);

@@ -91,9 +91,7 @@ describe("the example", () => {
     expect((await calledIn(elsewhere, "resume", "./out", "--json")).stdout).toContain(digest);
   });
 
-  it("makes a project whose types and test work, as does the manual's radio in it", async () => {
-    const manual = /^```ts\n([\s\S]*?)^```/m.exec(read("docs/guides/custom-models.md"))![1]!;
-    expect(resultIn(example("radio", { files: { "my-radio.ts": manual } })).metrics.deliveryRatio).toBe(1);
+  it("makes a project whose types and test work", async () => {
     const outer = project();
     expect((await calledIn(outer, "new", "radio", "./nrf24")).code).toBe(0);
     const cwd = join(outer, "nrf24");

@@ -79,7 +79,7 @@ const sizes: readonly Claim[] = [
   },
   {
     number: 28,
-    says: "A state of 2,048 halves takes 4,143 bytes.",
+    says: "A state of 2,048 float16 values takes 4,143 bytes.",
     source: SOURCES.pitch,
     conditions: "one slice [1, 2048], F16",
     trials: [

@@ -17,7 +17,7 @@ function applyAll(edits: readonly SourceEdit[]): void {
 }
 
 it("each bug can be planted in the present sources, and has its row in the README", () => {
-  const readme = read("test/features/hunt/planted/README.md");
+  const readme = read("test/features/hunt/planted/README.md").replaceAll(/ +/g, " ");
   for (const [name, { title, source }] of Object.entries(BUGS)) {
     applyAll(editsFor([name]));
     expect(readme).toContain(`| ${title} | ${source} |`);

@@ -313,6 +313,18 @@ describe("a comparison at equal accuracy", () => {
     );
   });
 
+  it("reports a flat curve above the accuracy as exceeding it", () => {
+    const flat = [0.1, 0.2, 0.4].map((value) => ({
+      ...classifier("resonance", THRESHOLD, { value, accuracy: 1, energyJ: 10 }),
+      world: (seed) => ({ nrmse: null, accuracy: 0.999 - 0.001 * seed, energyJ: 1 / value }),
+    }));
+    const study = { ...studyOf([...arms.slice(0, 3), ...flat], 2), axes };
+    const { matched } = compareAt(study, { metric: "accuracy", value: 0.88 });
+    expect(matched.unreached).toMatchObject([{ protocol: "resonance", reach: null }]);
+    const { swept } = unreachedWarnings(study, matched);
+    expect(swept.map((warning) => messages.find(warning, "alwaysAboveTarget"))).toEqual([{ path: THRESHOLD }]);
+  });
+
   it("is the default for a sweep with an accuracy metric", () => {
     expect(compareAtEqualError(classified, compareStudy(classified)).matched).toMatchObject({
       metric: "accuracy",

@@ -10,6 +10,7 @@ export const messages = defineMessages({
   singleSeedMap: "One seed was simulated",
   seedsDisagree: "seeds disagree in {open} of {cells} cells",
   narrowWins: "but the next is within {margin} % in {count} of them",
+  alwaysAboveTarget: "at every setting. Sweep {path} towards a coarser filter",
   aboveTarget: "stays above {target}: {range}. Choose a value in that range, or sweep {path} towards a coarser filter",
 
   // Chart captions

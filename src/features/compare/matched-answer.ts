@@ -4,6 +4,7 @@ import { count } from "../../../reports/number-format.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import { ownerOf } from "../../study/curves.ts";
+import { estimateMetric } from "../../study/estimate.ts";
 import type { MatchedComparison, MatchedStudy, UnreachedCurve } from "../../study/matched-comparison.ts";
 import type { Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -63,14 +64,26 @@ export function unreachedWarnings(
 ): { readonly swept: readonly string[]; readonly fixed: readonly string[] } {
   const names = new ArmNames(study);
   const { metric, unreached } = matched;
+  const isAlwaysAbove = (protocol: string) =>
+    study.arms.every(
+      (arm) => arm.protocol !== protocol || (estimateMetric(arm, metric, "none")?.mean ?? 0) > matched.value,
+    );
+  /** An end of a range that misses the target can be rounded to it. */
+  const endText = (end: number) => {
+    const text = valueText(metric, end);
+    if (end === matched.value || text !== valueText(metric, matched.value)) return text;
+    return `just ${end < matched.value ? "below" : "above"} ${text}`;
+  };
   const explain = ({ path, reach, extend, ...curve }: UnreachedCurve) => {
-    const range = reach && `${valueText(metric, reach.low)} to ${valueText(metric, reach.high)}`;
+    const range = reach && `${endText(reach.low)} to ${endText(reach.high)}`;
     const reached = range
       ? `the range common to all seeds is ${range}`
       : `its ${describeMetric(metric).label} differs more between seeds than along the curve`;
     // Accuracy can rise with a coarser filter, so the curve's slope is no guide here.
     if (metric === "accuracy" && reach !== null && matched.value < reach.low)
       return `${names.name(curve)} stays above ${targetLabel(matched)}: ${reached}. Choose a value in that range, or sweep ${path} towards a coarser filter.`;
+    if (metric === "accuracy" && reach === null && isAlwaysAbove(curve.protocol))
+      return `${names.name(curve)} exceeds ${targetLabel(matched)} at every setting. Sweep ${path} towards a coarser filter.`;
     const values =
       extend === null
         ? "a wider range, or a setting that moves it more, such as delta or threshold"

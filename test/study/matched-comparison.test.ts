@@ -325,6 +325,13 @@ describe("a comparison at equal accuracy", () => {
     expect(swept.map((warning) => messages.find(warning, "alwaysAboveTarget"))).toEqual([{ path: THRESHOLD }]);
   });
 
+  it("does not round the end of a curve's range to a target that it misses", () => {
+    const { matched } = compareAt(classified, { metric: "accuracy", value: 0.9301 });
+    const { swept } = unreachedWarnings(classified, matched);
+    // The curves end at 92 % and 93 %.
+    expect(swept.map((warning) => messages.find(warning, "roundedRangeEnd")?.value)).toEqual([undefined, "93"]);
+  });
+
   it("is the default for a sweep with an accuracy metric", () => {
     expect(compareAtEqualError(classified, compareStudy(classified)).matched).toMatchObject({
       metric: "accuracy",

@@ -11,6 +11,7 @@ export const messages = defineMessages({
   seedsDisagree: "seeds disagree in {open} of {cells} cells",
   narrowWins: "but the next is within {margin} % in {count} of them",
   alwaysAboveTarget: "at every setting. Sweep {path} towards a coarser filter",
+  roundedRangeEnd: "just below {value} %",
   aboveTarget: "stays above {target}: {range}. Choose a value in that range, or sweep {path} towards a coarser filter",
 
   // Chart captions

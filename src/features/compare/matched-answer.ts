@@ -71,8 +71,8 @@ export function unreachedWarnings(
   /** An end of a range that misses the target can be rounded to it. */
   const endText = (end: number) => {
     const text = valueText(metric, end);
-    if (end === matched.value || text !== valueText(metric, matched.value)) return text;
-    return `just ${end < matched.value ? "below" : "above"} ${text}`;
+    if (end === matched.value || targetLabel({ metric, value: end }) !== targetLabel(matched)) return text;
+    return end < matched.value ? `just below ${text}` : `just above ${text}`;
   };
   const explain = ({ path, reach, extend, ...curve }: UnreachedCurve) => {
     const range = reach && `${endText(reach.low)} to ${endText(reach.high)}`;

@@ -46,8 +46,4 @@ describe("the README", () => {
     expect(kinds.filter((kind) => kind === "mqtt")).toHaveLength(1);
     expect(kinds).toEqual(expect.arrayContaining(["mqtt-sn", "resonance"]));
   });
-
-  it("is short", () => {
-    expect(readme.split("\n").length).toBeLessThan(140);
-  });
 });

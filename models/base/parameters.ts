@@ -31,6 +31,13 @@ export type Dimension =
   | "temperature"
   | "sensor";
 
+/**
+ * How a sweep treats a network setting that an operator configures. `tuned`: each protocol is compared at its best value.
+ * `tuned-listed-as-factor`: the same, but CSV files keep their released rows for each value. `factor`: each value is compared separately,
+ * because the model does not charge for the better one.
+ */
+export type Tuning = "tuned" | "tuned-listed-as-factor" | "factor";
+
 interface ParameterBase {
   /** One-sentence description. */
   readonly doc: string;
@@ -38,6 +45,8 @@ interface ParameterBase {
   readonly source?: string;
   /** The setting has no default; if it is omitted, the model receives `undefined`. */
   readonly optional?: true;
+  /** Lets a protocol override this setting of `radio`, `routing` or `rpl`, and those inside it. Without it, they are common factors. */
+  readonly tuning?: Tuning;
 }
 
 /** A number with a unit, written as in a scenario file ("125 ms"). Bounds are in the unit that the model receives. */

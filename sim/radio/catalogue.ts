@@ -7,6 +7,7 @@ import { wifi } from "./wifi/radio.ts";
 export { defineRadio } from "./packet/define-radio.ts";
 // For user-defined radios.
 export type { RadioDefinition } from "./packet/definition.ts";
+export { PACKET_RADIO_SETTINGS } from "./packet/definition.ts";
 
 export const radioCatalogue = { ieee802154, lora, wifi, ble };
 

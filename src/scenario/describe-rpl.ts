@@ -9,26 +9,31 @@ const { objective, trickle } = RPL_DEFAULTS;
 
 export const rplSetting = setting({
   type: "group",
+  tuning: "tuned-listed-as-factor",
   doc: "Settings of `routing: rpl`.",
   optional: true,
   members: {
     objective: choice(["mrhof", "of0"], {
+      tuning: "tuned-listed-as-factor",
       doc: "The objective function. mrhof: least ETX, with hysteresis, over links of at most 4 ETX (RFC 6719); of0: fewest hops over any link, by a constant rank step (RFC 6552).",
       default: objective,
       source,
     }),
     start: choice(["known", "cold"], {
+      tuning: "factor",
       doc: "known: nodes first boot with their parent on the least-ETX tree, whatever the objective; cold: they wait for a DIO, except sleeping leaves.",
       default: "known",
       source: "own choice: the same initial routes as with routing: known",
     }),
     minInterval: quantity("time", {
+      tuning: "tuned-listed-as-factor",
       doc: "Trickle's minimum interval between DIOs, Imin.",
       default: `${trickle.minIntervalUs / US_PER_MS} ms`,
       minimum: US_PER_MS,
       source,
     }),
     doublings: integer({
+      tuning: "tuned-listed-as-factor",
       doc: "How often Trickle's interval doubles.",
       default: trickle.doublings,
       minimum: 0,
@@ -36,6 +41,7 @@ export const rplSetting = setting({
       source,
     }),
     redundancy: integer({
+      tuning: "tuned-listed-as-factor",
       doc: "Trickle's redundancy constant k: a node suppresses its DIO if it has received this many in the interval. 0: never.",
       default: trickle.redundancy,
       minimum: 0,

@@ -72,11 +72,13 @@ function wakeC(board: Board, transmitPowerDbm: number): number {
 /** Scenario settings under `radio`. */
 const parameters = describe({
   txPower: quantity("power", {
+    tuning: "tuned",
     doc: "transmit power, unless nodes.groups sets another",
     default: "0 dBm",
     source: "Nordic's SoftDevices and Zephyr: the default",
   }),
   events: integer({
+    tuning: "tuned-listed-as-factor",
     doc: "advertising events per message, each on all three channels; a newer message replaces it. Bluetooth mesh has its own settings",
     default: 3,
     minimum: 1,
@@ -84,6 +86,7 @@ const parameters = describe({
     source: "own choice: beacons are not acknowledged, and Bluetooth mesh sends three times too",
   }),
   interval: quantity("time", {
+    tuning: "tuned-listed-as-factor",
     doc: "advertising interval; each event adds a random delay of up to 10 ms",
     default: "100 ms",
     minimum: 20_000,
@@ -92,11 +95,13 @@ const parameters = describe({
       "Bluetooth Core Specification 4.2, volume 6, part B, 4.4.2.2: the minimum for beacons; since 5.0 it is 20 ms",
   }),
   scan: choice(["gateways", "relays", "mesh"], {
+    tuning: "tuned-listed-as-factor",
     doc: "which nodes scan. gateways: only gateways, as for beacons; relays: every node that may forward messages, as in a mesh; mesh: relays for bluetooth-mesh, gateways for other protocols. Left out: relays where some nodes are mains-powered, otherwise mesh with bluetooth-mesh",
     default: "gateways",
     source: "own choice: as thermometers and other beacons do",
   }),
   scanInterval: quantity("time", {
+    tuning: "factor",
     doc: "the time after which a scanner moves to the next of the three channels",
     default: "30 ms",
     minimum: 2500,
@@ -104,12 +109,14 @@ const parameters = describe({
     source: "zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/adv.h, BT_MESH_SCAN_INTERVAL_MS",
   }),
   scanWindow: quantity("time", {
+    tuning: "factor",
     doc: "listening time per scan interval; default: the whole interval. An ESP32 that also has Wi-Fi listens for 30 ms of 320 ms with ESPHome's usual settings",
     optional: true,
     minimum: 2500,
     maximum: 10_240_000,
   }),
   queue: integer({
+    tuning: "factor",
     doc: "transmit queue capacity, in messages",
     default: 16,
     minimum: 1,

@@ -8,6 +8,7 @@ import { CCA_ABOVE_SENSITIVITY_DB, DEFAULT_CSMA } from "./standard.ts";
 
 /** The nodes' MAC mode; gateways are always on. */
 export const listening = variant(macModes, {
+  tuning: "tuned",
   doc: "MAC mode (duty cycling); gateways and mains-powered nodes (nodes.mains) always listen, except with tsch",
   default: "lpl",
   source: "own choice: an nRF52840 that always listens empties 2000 mAh in 13 days whatever it sends",
@@ -18,6 +19,7 @@ const { tsch: _, ...leafModes } = macModes;
 
 /** MAC mode of nodes that do not relay. */
 export const leaves = variant(leafModes, {
+  tuning: "tuned",
   doc: "MAC mode of leaves, which do not relay; left out: as all nodes or, where relays are mains-powered (nodes.mains), as sleepy-leaf",
   optional: true,
 });
@@ -27,6 +29,7 @@ const MAC_ATTRIBUTES = "IEEE 802.15.4-2006, 7.4.2, table 86";
 /** Scenario settings under `radio`. */
 export const parameters = describe({
   txPower: quantity("power", {
+    tuning: "tuned",
     doc: "transmit power, unless nodes.groups sets another",
     default: "0 dBm",
     minimum: -40,
@@ -45,6 +48,7 @@ export const parameters = describe({
     maximum: -60,
   }),
   ccaThreshold: quantity("decibel", {
+    tuning: "tuned-listed-as-factor",
     doc: "CCA threshold above the sensitivity; also the level that wakes a duty-cycled node",
     default: "5 dB",
     minimum: 0,
@@ -64,6 +68,7 @@ export const parameters = describe({
     source: "own choice; `ns3` is for comparisons with ns-3",
   }),
   minBackoffExponent: integer({
+    tuning: "tuned-listed-as-factor",
     doc: "macMinBE: the first back-off of a transmission lasts 0 to 2^BE − 1 periods of 320 us; at most maxBackoffExponent",
     default: DEFAULT_CSMA.minBackoffExponent,
     minimum: 0,
@@ -71,6 +76,7 @@ export const parameters = describe({
     source: MAC_ATTRIBUTES,
   }),
   maxBackoffExponent: integer({
+    tuning: "tuned-listed-as-factor",
     doc: "macMaxBE: each busy CCA raises the back-off exponent by one, up to this",
     default: DEFAULT_CSMA.maxBackoffExponent,
     minimum: 3,
@@ -78,6 +84,7 @@ export const parameters = describe({
     source: MAC_ATTRIBUTES,
   }),
   maxBackoffs: integer({
+    tuning: "tuned-listed-as-factor",
     doc: "macMaxCSMABackoffs: further back-offs after a busy CCA, before the frame is dropped as a channel access failure",
     default: DEFAULT_CSMA.maxBackoffs,
     minimum: 0,
@@ -85,12 +92,14 @@ export const parameters = describe({
     source: MAC_ATTRIBUTES,
   }),
   retries: integer({
+    tuning: "tuned-listed-as-factor",
     doc: "retransmissions of an unacknowledged frame; default: 7 with lpl or tsch (Contiki), 15 elsewhere (OpenThread), and 3 with errorRule ns3. Frames for sleepy or CSL leaves get 4 attempts, one per poll or window, regardless of this setting",
     optional: true,
     minimum: 0,
     maximum: 15,
   }),
   queue: integer({
+    tuning: "factor",
     doc: "transmit queue capacity, in frames; a parent buffers as many again per sleeping leaf. Gateways run Linux and queue at least 300",
     default: 8,
     minimum: 1,

@@ -13,6 +13,7 @@ export const GATEWAY_DEMODULATORS = 8;
 /** Scenario settings under `radio`. */
 export const parameters = describe({
   preset: choice(PRESET_NAMES, {
+    tuning: "tuned",
     doc: "named set of spreading factor, bandwidth, coding rate and preamble: Meshtastic's and MeshCore's for meshes, the data rates DR0 to DR5 for LoRaWAN, whose devices communicate only with gateways; default with MQTT or LoRaWAN, unless links are given or a protocol needs a mesh: LoRaWAN's fastest (DR5, in us915 DR3), with ADR",
     default: "LongFast",
     source: "Meshtastic: the default preset",
@@ -25,29 +26,34 @@ export const parameters = describe({
     source: "own choice: the stricter one",
   }),
   txPower: quantity("power", {
+    tuning: "tuned",
     doc: "transmit power, unless nodes.groups sets another; default: in meshes the maximum that region and boards allow, as in their firmware, and 14 dBm in LoRaWAN",
     optional: true,
     minimum: -9,
     maximum: 30,
   }),
   spreadingFactor: integer({
+    tuning: "tuned",
     doc: "spreading factor (bits per symbol); in LoRaWAN it fixes the data rate, or with adaptive the fastest one; default: the preset's",
     optional: true,
     minimum: SPREADING_FACTORS.least,
     maximum: SPREADING_FACTORS.most,
   }),
   bandwidth: quantity("frequency", {
+    tuning: "tuned",
     doc: "channel bandwidth: 31.25, 62.5, 125, 250 or 500 kHz; default: the preset's",
     optional: true,
     exclusiveMinimum: 0,
   }),
   codingRate: integer({
+    tuning: "tuned",
     doc: "coding rate denominator: 5 means 4/5. It changes airtime, not sensitivity; default: the preset's",
     optional: true,
     minimum: 5,
     maximum: 8,
   }),
   preamble: integer({
+    tuning: "tuned-listed-as-factor",
     doc: "preamble length in symbols; default: the preset's",
     optional: true,
     minimum: 6,
@@ -60,15 +66,18 @@ export const parameters = describe({
     maximum: 960e6,
   }),
   adaptive: flag({
+    tuning: "tuned-listed-as-factor",
     doc: "adaptive data rate (ADR), up to the preset's: devices start at the slowest rate and full power, and the LoRaWAN network server adjusts them by SNR; protocols without a server start at the fastest data rate that leaves a 15 dB margin at a gateway, as The Things Stack would set it",
     default: false,
     source: "own choice: the same rate for all nodes",
   }),
   access: choice(["cad", "aloha"], {
+    tuning: "tuned-listed-as-factor",
     doc: "channel access: channel activity detection with random back-off, or ALOHA; default: cad in meshes, aloha in LoRaWAN; MeshCore nodes defer only while receiving a frame",
     optional: true,
   }),
   retries: integer({
+    tuning: "tuned-listed-as-factor",
     doc: "unicast retransmission limit; 0: no link-layer ACKs. Not for LoRaWAN or protocols that drive the radio, which have their own ACKs",
     default: 0,
     minimum: 0,
@@ -76,6 +85,7 @@ export const parameters = describe({
     source: "Meshtastic and MeshCore, which have no link-layer ACKs",
   }),
   listening: choice(["always-on", "windows"], {
+    tuning: "tuned",
     doc: "receiver always on or, in LoRaWAN, on only in RX1 and RX2 after each uplink (class A); gateways are always on; default: windows in LoRaWAN",
     optional: true,
   }),
@@ -100,6 +110,7 @@ export const parameters = describe({
     source: "Semtech AN1200.22, 3.4",
   }),
   queue: integer({
+    tuning: "factor",
     doc: "transmit queue capacity, in frames",
     default: 16,
     minimum: 1,

@@ -80,26 +80,35 @@ export const VARYING_FIGURE_RULES = {
 const time = { type: "quantity", dimension: "time", maximum: 1e9 } as const;
 
 export const PACKET_RADIO_SETTINGS = describe({
-  txPower: quantity("power", { doc: "Transmit power. Default: the highest.", optional: true }),
+  txPower: quantity("power", { tuning: "tuned", doc: "Transmit power. Default: the highest.", optional: true }),
   frequency: quantity("frequency", {
     doc: "Carrier frequency; sets the path loss at 1 m. Default: the radio's own.",
     minimum: 1e5,
     optional: true,
   }),
   queue: integer({
+    tuning: "factor",
     doc: "Transmit queue capacity, in frames; must hold all fragments of a packet.",
     default: 64,
     minimum: 8,
     source: "own choice: the longest packet, in frames with 32 bytes of payload",
   }),
   leaves: choice(["sleep", "listen"], {
+    tuning: "tuned",
     doc: "Behaviour of leaves, which do not relay (nodes.mains, nodes.relays). All others listen all the time.",
     default: "sleep",
     source: "own choice",
   }),
-  linger: { ...time, doc: "How long a leaf listens after its last frame.", default: "0 s", source: "own choice" },
+  linger: {
+    ...time,
+    tuning: "tuned-listed-as-factor",
+    doc: "How long a leaf listens after its last frame.",
+    default: "0 s",
+    source: "own choice",
+  },
   answerWait: {
     ...time,
+    tuning: "tuned-listed-as-factor",
     doc: "How long a leaf listens while it awaits a reply, such as a TCP ACK, or after a frame-pending bit.",
     default: "1 s",
     source: "own choice",

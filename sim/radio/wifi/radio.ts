@@ -110,17 +110,20 @@ const RATES = Object.keys(wifiRates) as [WifiRateName, ...WifiRateName[]];
 /** Scenario settings under `radio`. */
 const parameters = describe({
   rate: choice(RATES, {
+    tuning: "tuned-listed-as-factor",
     doc: "the data rate of all frames: DSSS up to 11 Mbit/s, or one of 802.11n's in a channel of 20 MHz (MCS0: 6.5 Mbit/s, MCS7: 65)",
     default: "1 Mbit/s",
     source: "ESP-IDF Programming Guide, ESP-NOW: the default; longest range",
   }),
   txPower: quantity("power", {
+    tuning: "tuned",
     doc: "transmit power, unless nodes.groups sets another; default: the maximum that all boards support, as firmware uses",
     optional: true,
     minimum: 2,
     maximum: 20,
   }),
   sleep: choice(["deep", "light", "off"], {
+    tuning: "tuned-listed-as-factor",
     doc: "sleep mode of battery-powered devices between messages. deep: only a clock runs, so a device boots for each sample and reassociates before sending an IP packet; light: it stays associated and wakes for the access point's beacons; off: its receiver stays on",
     default: "deep",
     source: "own choice: usual for battery-powered devices",
@@ -136,6 +139,7 @@ const parameters = describe({
     source: "the default of ESP-IDF, Arduino and MicroPython",
   }),
   joinTimeout: quantity("time", {
+    tuning: "tuned-listed-as-factor",
     doc: "how long a device searches for an access point that is down, jammed or out of range; it then drops its packets and sleeps, in deep sleep until its next sample",
     default: "1.56 s",
     exclusiveMinimum: 0,
@@ -147,12 +151,14 @@ const parameters = describe({
     minimum: 0,
   }),
   linger: quantity("time", {
+    tuning: "tuned-listed-as-factor",
     doc: "how long a device stays awake after its last IP packet, to receive replies; after ESP-NOW it sleeps at once",
     default: "20 ms",
     minimum: 1000,
     source: "own choice: several round trips in a local network",
   }),
   retries: integer({
+    tuning: "tuned-listed-as-factor",
     doc: "ESP-NOW retransmission limit; IP packets always get 7 retries. Each retry doubles the contention window",
     default: 7,
     minimum: 0,
@@ -161,12 +167,14 @@ const parameters = describe({
       "fitted to the charge that an unacknowledged message took on an ESP32, 15.4 mC (glenn20/upy-esp32-experiments, ESPNowvsWifiEnergyUsage)",
   }),
   beacons: quantity("time", {
+    tuning: "tuned-listed-as-factor",
     doc: "beacon listen interval in light sleep; the access point buffers packets until the next wake-up, and each wake-up draws charge",
     default: "307.2 ms",
     exclusiveMinimum: 0,
     source: "beacons come every 102.4 ms, and devices wake for each third (DTIM 3)",
   }),
   queue: integer({
+    tuning: "factor",
     doc: "transmit queue capacity, in frames",
     default: 32,
     minimum: 1,

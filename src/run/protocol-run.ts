@@ -45,6 +45,7 @@ import { StartupRecord, startupWarnings } from "./metrics/startup-cost.ts";
 import { AirtimeRecord, computeThroughput } from "./metrics/throughput.ts";
 import type { DeliveryEvent } from "./observer-events.ts";
 import type { ProtocolResult } from "./result.ts";
+import { partOf } from "./setup/build.ts";
 import type { BuiltProtocol } from "./setup/protocol.ts";
 import type { BuiltWorld } from "./setup/world.ts";
 import { runInSlices, SLICES, type TimedCallback } from "./slices.ts";
@@ -109,19 +110,21 @@ export interface ProtocolOutcome {
 }
 
 /**
- * Runs a protocol in slices, yielding the fraction done (0 … 1); the caller may stop at any yield. `built` is not modified and can be
+ * Runs a protocol in slices, yielding the fraction done (0 … 1); the caller may stop at any yield. `whole` is not modified and can be
  * reused for other protocols.
  */
 export function* runProtocol(
-  built: BuiltWorld,
+  whole: BuiltWorld,
   one: BuiltProtocol,
   options: ProtocolRunOptions = {},
 ): Generator<number, ProtocolOutcome> {
   const { observers = [], observe, tabulation, instruments, marks = [], isChecked, instants = [], sliceEnds } = options;
-  const { world: spec, members, audience, check } = built;
+  const built = partOf(whole, one.name);
+  const { world: spec, members, audience } = built;
+  const { check } = whole;
   const { nodes, durationUs, warmupUs } = spec;
   const { nearby } = audience.rules;
-  const collector = tabulation?.createCollector();
+  const collector = tabulation?.createCollector(spec);
   const names = nodes.map(({ name }) => name);
   const gateways = new Set(nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
   const record = new RunRecord(names, members, gateways, collector?.onDelivery, warmupUs, nearby);

@@ -5,6 +5,7 @@ import type { Observer } from "../../sim/observer.ts";
 import type { CustomKindUse } from "../scenario/custom-modules.ts";
 import { findCustomKindUses } from "../scenario/custom-modules.ts";
 import { hasExampleAlarms } from "../scenario/example-alarms.ts";
+import { overriddenPaths } from "../scenario/network-overrides.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { findUnspecifiedInputs } from "../scenario/unspecified.ts";
 import type { Fork } from "./checkpoint/fork.ts";
@@ -19,6 +20,7 @@ import { referenceValues } from "./reference-values.ts";
 import type { ProtocolResult, RunResult } from "./result.ts";
 import { describeAssumptions, describeParts } from "./setup/assumptions.ts";
 import type { BuiltScenario } from "./setup/build.ts";
+import { attributeTexts, partOf } from "./setup/build.ts";
 import { decisiveSettings } from "./setup/decisive-settings.ts";
 import type { FileTexts } from "./setup/file-texts.ts";
 import { SetupError } from "./setup/setup-error.ts";
@@ -179,7 +181,7 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
     });
     let outcome = delegated && (yield* mapYields(delegated(one.name), toProgress));
     if (outcome === undefined) {
-      const extraObservers = observers?.(one.name, built) ?? [];
+      const extraObservers = observers?.(one.name, partOf(built, one.name)) ?? [];
       const own = { observers: extraObservers, observe, tabulation, instruments, marks, isChecked };
       outcome = yield* mapYields(runProtocol(built, one, own), toProgress);
     } else if (outcome.tabulated) tabulation?.append(one.name, outcome.tabulated);
@@ -221,15 +223,21 @@ function assembleResult(built: BuiltScenario, protocols: RunResult["protocols"],
     ],
     assumptions: [
       ...describeParts(world, protocols),
-      ...describeAssumptions(
-        world,
-        built.protocols.map(({ protocol }) => protocol),
-      ),
-      ...decisiveSettings(
-        scenario,
-        built.protocols.some(({ protocol }) => !protocol.usesPhy),
-      ),
-      ...built.assumptions,
+      ...attributeTexts(built.parts ?? [built], (part) => networkAssumptions(part, scenario)),
     ],
   };
+}
+
+function networkAssumptions(part: BuiltScenario, whole: Scenario): readonly string[] {
+  const protocols = part.protocols.map(({ protocol }) => protocol);
+  const own = part.scenario === whole ? [] : overriddenPaths(whole, part.protocols[0].name);
+  return [
+    ...(own.length === 0 ? [] : [`Settings under protocols replace the scenario's ${own.join(", ")}.`]),
+    ...describeAssumptions(part.world, protocols),
+    ...decisiveSettings(
+      part.scenario,
+      protocols.some(({ usesPhy }) => !usesPhy),
+    ),
+    ...part.assumptions,
+  ];
 }

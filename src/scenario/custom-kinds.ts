@@ -2,7 +2,7 @@
 import { describe, type VariantCatalogue } from "../../models/base/parameters.ts";
 import type { CustomFamily, CustomKind } from "../../sim/protocol/custom/custom-kind.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
-import { scenarioDescription, sharedProtocolSettings } from "./description.ts";
+import { REDEFINABLE_SETTINGS, scenarioDescription, sharedProtocolSettings } from "./description.ts";
 
 export interface CustomKindEntry {
   readonly model: CustomKind;
@@ -74,11 +74,9 @@ function familyParameters(family: CustomFamily): VariantCatalogue[string]["param
   return { ...FROM_SETTING, ...Object.fromEntries(shared) };
 }
 
-/** Whether a custom protocol defines `accelerator` or `phase` itself. That is allowed, since such modules predate the shared settings. */
+/** Whether a custom protocol defines one of the {@link REDEFINABLE_SETTINGS} itself. */
 export function redefines(model: (CustomKind & Partial<VariantCatalogue[string]>) | undefined, name: string): boolean {
-  return (
-    model?.ownKind === "protocol" && ["accelerator", "phase"].includes(name) && model.parameters?.[name] !== undefined
-  );
+  return model?.ownKind === "protocol" && REDEFINABLE_SETTINGS.includes(name) && model.parameters?.[name] !== undefined;
 }
 
 /** Returns the shared settings that a kind receives. */

@@ -127,6 +127,7 @@ const radios = {
       "No radio of its own: the links of the topology carry the frames, without collisions; receivers are always on.",
     parameters: describe({
       txPower: quantity("power", {
+        tuning: "tuned",
         doc: "Transmit power; determines the transmit current.",
         default: "0 dBm",
         minimum: -40,
@@ -332,6 +333,7 @@ const settings = describe({
     source: "own choice: as in the published comparisons; every result lists it as an assumption",
   }),
   routing: choice(["known", "rpl"], {
+    tuning: "factor",
     doc: "Routing to the gateway. known: static routes, at no cost; rpl: nodes choose another parent when theirs fails, and RPL's control traffic is counted.",
     default: "known",
     source: "own choice: as in the published comparisons; every result lists it as an assumption",
@@ -364,18 +366,41 @@ const protocolAccelerator = variant(builtInCatalogues.accelerators, {
   optional: true,
 });
 
+/** The sections that a protocol may override. They are decoded by the scenario's descriptions, after merging (network-overrides.ts). */
+export const networkOverrideSettings = describe({
+  radio: {
+    type: "group",
+    doc: "This protocol's MAC, power and retries, merged over the scenario's radio.",
+    members: {},
+    optional: true,
+  },
+  routing: choice(settings.routing.options, {
+    doc: "This protocol's routing, in place of the scenario's.",
+    optional: true,
+  }),
+  rpl: { ...rplSetting, doc: "This protocol's RPL settings, merged over the scenario's." },
+});
+
+/** Shared settings that a protocol may define itself instead, since some protocols predate them. */
+export const REDEFINABLE_SETTINGS: readonly string[] = [
+  "accelerator",
+  "phase",
+  ...Object.keys(networkOverrideSettings),
+];
+
 /** The settings of every protocol. Resonance has a `phase` of its own. */
 export const sharedProtocolSettings = describe({
   encoder: encoderSetting,
   accelerator: protocolAccelerator,
   phase: { ...PHASE_GROUP, optional: true },
+  ...networkOverrideSettings,
 });
 
 /** One entry of `protocols`: its own settings and the shared ones. */
 const protocol = setting({
   type: "variant",
   doc: "A protocol with its settings; left empty, its defaults apply.",
-  catalogue: withSharedSettings(builtInCatalogues.protocols, sharedProtocolSettings, ["phase"]),
+  catalogue: withSharedSettings(builtInCatalogues.protocols, sharedProtocolSettings, REDEFINABLE_SETTINGS),
 });
 
 export const scenarioDescription = { settings, protocol } as const;

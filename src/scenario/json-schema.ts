@@ -8,8 +8,10 @@ import type {
   VariantCatalogue,
 } from "../../models/base/parameters.ts";
 import { CUSTOM_FAMILIES } from "../../sim/protocol/custom/custom-kind.ts";
+import { PACKET_RADIO_SETTINGS } from "../../sim/radio/catalogue.ts";
 import { allParameters, type CustomKindEntry } from "./custom-kinds.ts";
 import { PROTOCOLS_DOC, settingDefault } from "./decode.ts";
+import { networkOverrideSettings, scenarioDescription } from "./description.ts";
 import { acceptedUnits } from "./quantity.ts";
 
 import { STUDY_SCHEMAS } from "./sweep/describe-sweep.ts";
@@ -207,17 +209,42 @@ function anyKindSchema(parameter: Variant): JsonSchema {
   return { description: parameter.doc, anyOf };
 }
 
+/** The kinds are inherited, so this allows the settings of any kind, and unknown ones for a custom radio. */
+function radioOverrideSchema(): JsonSchema {
+  const radios: VariantCatalogue = scenarioDescription.settings.radio.catalogue;
+  const partial = (one: Parameter): JsonSchema => {
+    if (one.type !== "variant") return orNull(settingSchema(one));
+    const kind = { enum: Object.keys(one.catalogue) };
+    const members = {
+      type: "object",
+      properties: { kind, ...membersOf(one.catalogue, partial) },
+      additionalProperties: false,
+    };
+    return { description: one.doc, ...orNull({ anyOf: [kind, members] }) };
+  };
+  const membersOf = (catalogue: VariantCatalogue, schemaOf: (one: Parameter) => JsonSchema | false) => {
+    const byName = Map.groupBy(
+      Object.values(catalogue).flatMap(({ parameters }) => Object.entries(parameters)),
+      ([name]) => name,
+    );
+    return Object.fromEntries([...byName].map(([name, all]) => [name, { anyOf: all.map(([, one]) => schemaOf(one)) }]));
+  };
+  const custom = { summary: "", parameters: PACKET_RADIO_SETTINGS };
+  const properties = membersOf({ ...radios, custom }, (one) => one.tuning !== undefined && partial(one));
+  return { description: networkOverrideSettings.radio.doc, type: ["object", "string", "null"], properties };
+}
+
 /** Any entry can have any kind, so each kind is defined once in `$defs`. */
 const definitionName = (kind: string): string => `protocol-${kind}`;
 const protocolRef = (kind: string): JsonSchema => ({ $ref: `#/$defs/${definitionName(kind)}` });
 
-/** Definitions of all protocol kinds. The long schemas of the accelerator and the encoder are shared. */
+/** Definitions of all protocol kinds. The long schemas of shared settings are defined once. */
 function protocolDefs(catalogue: VariantCatalogue): { readonly [name: string]: JsonSchema } {
   const defs: { [name: string]: JsonSchema } = {};
   for (const [kind, { parameters }] of Object.entries(catalogue)) {
     const others = { ...parameters };
     const shared: { [name: string]: JsonSchema } = {};
-    for (const name of ["encoder", "accelerator"].filter((one) => one in others)) {
+    for (const name of ["encoder", "accelerator", "radio", "rpl"].filter((one) => one in others)) {
       defs[name] ??= propertySchemas({ [name]: parameters[name]! })[name]!;
       shared[name] = { $ref: `#/$defs/${name}` };
       delete others[name];
@@ -238,6 +265,7 @@ function objectSchema(members: Parameters, extra: { readonly [name: string]: Jso
 
 function propertySchemas(members: Parameters): { readonly [name: string]: JsonSchema } {
   const schemas = Object.entries(members).map(([name, member]) => {
+    if (member === networkOverrideSettings.radio) return [name, radioOverrideSchema()];
     const mayBeModule = CUSTOM_FAMILIES.some((family) => family === name && family !== "protocol");
     return [name, mayBeModule ? orModule(settingSchema(member)) : settingSchema(member)];
   });

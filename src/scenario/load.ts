@@ -11,6 +11,7 @@ import { SettingsDecoder } from "./decode.ts";
 import { type DecodedScenario, type MutableSettings, scenarioDescription } from "./description.ts";
 import { encodeScenario } from "./encode.ts";
 import { rebaseFiles } from "./file-references.ts";
+import { resolveNetworkOverrides, takeNetworkOverrides } from "./network-overrides.ts";
 import {
   applyOverride,
   findOverrideOf,
@@ -104,6 +105,7 @@ export class ScenarioLoader {
     const written = { ...root };
     countNamedGateways(root);
     expandScenario(root);
+    const networkOverrides = takeNetworkOverrides(root);
     const decoder = new SettingsDecoder();
     const decoded = decoder.decodeScenario(root);
     const invalid =
@@ -122,6 +124,9 @@ export class ScenarioLoader {
     const { epoch, sweep, repeat, ...rest } = decoded;
     const settings = { ...rest, epochMs: parseEpochMs(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
     const scenario = { text, sha256, written, replacesProtocols, readable, settings, sensorUnit, sweep, repeat };
+    const unmerged = resolveNetworkOverrides(networkOverrides, scenario).slice(0, MAXIMUM_PROBLEMS);
+    if (unmerged.length > 0)
+      return failure(unmerged.map((one) => toProblem(one, written, { file, locator, overrides })));
     return { ok: true, scenario: deepFreeze(scenario) };
   }
 
@@ -258,6 +263,7 @@ function misplacedKeyHint(path: SettingPath): string | undefined {
   const key = String(path.at(-1));
   const { settings, protocol } = scenarioDescription;
   if (path[0] === "protocols") {
+    if (path.length > 3 && ["radio", "rpl"].includes(String(path[2]))) return undefined;
     const kinds = Object.entries(protocol.catalogue).filter(([, { parameters }]) => Object.hasOwn(parameters, key));
     if (kinds.length > 0) return `${key} is a setting of ${formatAlternatives(kinds.map(([kind]) => kind))}`;
   }

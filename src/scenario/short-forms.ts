@@ -29,6 +29,7 @@ export function expandShortForm(path: SettingPath, value: unknown): unknown {
 function isVariantPath(path: SettingPath): boolean {
   const [first, ...rest] = path;
   if (first !== "protocols") return leadsToVariant(scenarioDescription.settings, path);
+  if (rest[1] === "radio" && isVariantPath(rest.slice(1))) return true;
   const { protocol } = scenarioDescription;
   return rest.length === 1 || leadsToVariant({ protocol }, ["protocol", ...rest.slice(1)]);
 }
@@ -66,13 +67,18 @@ export function expandScenario(root: MutableSettings): void {
   if (root.expect !== undefined) root.expect = expandExpect(root.expect);
   expandEncoderLists(root);
   inferGateways(root);
-  inferRadio(root);
+  expandRadio(root);
   inferBoard(root);
-  inferListening(root);
-  inferNetworkMode(root);
   inferPayloads(root);
   inferAlignment(root);
   if (isSettings(root.channel) && topology === undefined) inferReferenceLoss(root.channel, root.radio);
+}
+
+/** Fills in the radio's defaults that depend on other settings. It replaces sections of `root`, and changes none in place. */
+export function expandRadio(root: MutableSettings): void {
+  inferRadio(root);
+  inferListening(root);
+  inferNetworkMode(root);
 }
 
 /** Fills in the settings that the channel's environment defines and the scenario omits. A model of another kind stays as written. */

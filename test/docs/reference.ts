@@ -87,6 +87,7 @@ function settingBlocks(): readonly string[] {
   return [
     "# Settings",
     "Every key of a [scenario file](../guides/scenarios.md). `npx resonance list NAME` adds the source of each default and the figures of the hardware.",
+    "A protocol may [override](../guides/scenarios.md#per-protocol-radio-and-routing) the settings marked (tuned) or (factor), and those inside them. A [sweep](../guides/sweeps.md) tunes those marked (tuned) and the protocols' own settings; all others are factors.",
     catalogueNames.map((name) => `[${name}](#${name})`).join(" · "),
     ...catalogueNames.flatMap(catalogueBlocks),
   ];
@@ -138,14 +139,14 @@ function kindBlocks({ kind, summary, source, settings, facts = {} }: ListedKind,
   ];
 }
 
-function settingCells({ path, expects, default: value, required, where, doc }: SettingRow): readonly string[] {
+function settingCells({ path, expects, default: value, required, where, doc, tuning }: SettingRow): readonly string[] {
   const [, group] = /^(.+) is given$/.exec(where ?? "") ?? [];
   const requirement = group === undefined ? "required" : `required in ${code(group)}`;
   const written = typeof value === "string" ? value : JSON.stringify(value);
   const fallback = required ? requirement : value === undefined ? "" : code(written);
   return [
     code(path),
-    expects,
+    tuning === undefined ? expects : `${expects} (${tuning})`,
     fallback,
     where === undefined || group !== undefined ? doc : `With ${code(where)}: ${doc}`,
   ];

@@ -184,3 +184,14 @@ describe("the JSON Schema with user modules", () => {
     expect(accepted({ from: "./other.ts", fanot: 3 })).toBe(true);
   });
 });
+
+it.each([
+  ["{ radio: { listening: { period: 2 s }, retries: 1 }, routing: rpl, rpl: { doublings: 2 } }", true],
+  ["{ radio: { listening: { kind: tsch, schedule: minimal }, leaves: null } }", true],
+  ["{ radio: { listening: { perod: 2 s } } }", false],
+  ["{ radio: { sensitivity: -90 dBm } }", false],
+  ["{ routing: aodv }", false],
+])("agrees with the loader on the overrides %s", (entry, isValid) => {
+  const text = `{ title: t, topology: line, radio: { kind: ieee802154, listening: csl }, sensor: vibration, protocols: { coap: ${entry} } }`;
+  expect([accepts(schema, parse(text)), parseScenario(text, { file: "test.yaml" }).ok]).toEqual([isValid, isValid]);
+});

@@ -104,10 +104,12 @@ function settingText(row: SettingRow, width: number): readonly string[] {
       : ` = ${formatValue(row.default)}`;
   const where = row.where === undefined || row.required ? "" : `Where ${row.where}. `;
   const source = row.source === undefined ? "" : ` Source of the default: ${row.source}.`;
+  const role = row.tuning === "tuned" ? "a tuned parameter" : "a factor";
+  const tuning = row.tuning === undefined ? "" : ` A protocol may override it; in a sweep it is ${role}.`;
   return [
     "",
     ...wrap(`${row.fullPath ?? row.path}${state}: ${row.expects}`, width, "    "),
-    ...wrap(`${where}${sentence(row.doc)}${source}`, width - 4).map((line) => `    ${line}`),
+    ...wrap(`${where}${sentence(row.doc)}${source}${tuning}`, width - 4).map((line) => `    ${line}`),
     ...(row.choices ?? []).flatMap(({ name, doc }) =>
       doc === undefined ? [] : wrap(`${name}: ${sentence(doc)}`, width - 6, "  ").map((line) => `      ${line}`),
     ),

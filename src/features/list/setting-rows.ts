@@ -18,6 +18,8 @@ export interface SettingRow {
   readonly doc: string;
   /** Where the default comes from. */
   readonly source?: string;
+  /** How a sweep treats it, and the settings inside it. Only on network settings that a protocol may override. */
+  readonly tuning?: "tuned" | "factor";
   /** Its possible kinds, forms or values. */
   readonly choices?: readonly Choice[];
 }
@@ -95,6 +97,7 @@ function toRow(path: string, parameter: Parameter, where: string | undefined): S
     required: fallback === undefined && parameter.optional !== true && parameter.type !== "group",
     doc: parameter.doc,
     ...(parameter.source !== undefined && { source: parameter.source }),
+    ...(parameter.tuning && { tuning: parameter.tuning === "factor" ? "factor" : "tuned" }),
     ...describeChoices(parameter),
   };
 }

@@ -91,11 +91,13 @@ export function* simulateJobStepwise(
       const metrics = job.simulatesOutOfRange ? metricsWithOutOfRange(own) : own.metrics;
       return { arm: id, seed: job.seed, tookS, digest, metrics, notes, readsTruth, ...(alarms && { alarms }) };
     });
-    const { nodes, durationS, warmupS, assumptions } = result;
+    const { nodes, durationS, warmupS } = result;
+    const restore = (text: string) => restoreProtocolNames(text, names, arms);
+    const assumptions = result.assumptions.map(restore);
     // The study derives these warnings from all its results and cells instead.
     const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)], result.radio);
     const derived = [...idle, ...unusedSettingWarnings([opened.scenario])];
-    const warnings = result.warnings.filter((one) => !derived.includes(one));
+    const warnings = result.warnings.filter((one) => !derived.includes(one)).map(restore);
     const diagnoses = arms.flatMap(({ key, protocol }, i) =>
       (result.protocols[names[i]!]!.diagnoses ?? []).map(({ kind, text }) => ({ arm: key, protocol, kind, text })),
     );
@@ -136,6 +138,13 @@ const OUT_OF_RANGE_KINDS = ["out-of-range", "beyond-access-point", "no-scanner"]
 function metricsWithOutOfRange({ metrics, diagnoses = [] }: ProtocolResult): object {
   const names = new Set(diagnoses.flatMap(({ kind, nodes }) => (OUT_OF_RANGE_KINDS.includes(kind) ? nodes : [])));
   return names.size === 0 ? metrics : { ...metrics, [OUT_OF_RANGE_COLUMN]: names.size };
+}
+
+/** Undoes {@link uniqueProtocolNames} in the list of names that starts a text about some of the protocols. */
+function restoreProtocolNames(text: string, names: readonly string[], arms: readonly JobArm[]): string {
+  return text.replace(/^[\w, -]+(?=: )/u, (list) =>
+    [...new Set(list.split(", ").map((name) => arms[names.indexOf(name)]?.protocol ?? name))].join(", "),
+  );
 }
 
 /** Keeps the scenario's protocol names for messages, numbering duplicates. */

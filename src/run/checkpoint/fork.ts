@@ -9,11 +9,13 @@ import type { SensorSeries, SharedEpisode, Subjects } from "../../../models/sens
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { findCustomKind, redefines } from "../../scenario/custom-kinds.ts";
+import { REDEFINABLE_SETTINGS } from "../../scenario/description.ts";
+import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { buildEvaluationSetup } from "../estimates/evaluation-setup.ts";
 import type { BuiltScenario } from "../setup/build.ts";
-import { build } from "../setup/build.ts";
+import { build, joinParts } from "../setup/build.ts";
 import type { FileTexts } from "../setup/file-texts.ts";
 import { buildProtocol } from "../setup/protocol.ts";
 import { SetupError } from "../setup/setup-error.ts";
@@ -75,7 +77,7 @@ function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings
   if (first === "protocols") {
     // Nodes of user-defined protocols are recreated with the new settings.
     const customKind = findCustomKind("protocol", protocols[name]?.kind);
-    if (inner[0] === "accelerator" || inner[0] === "phase") return redefines(customKind?.model, inner[0]);
+    if (REDEFINABLE_SETTINGS.includes(inner[0])) return redefines(customKind?.model, inner[0]);
     const isCustom = inner.length > 0 && customKind !== undefined;
     return isCustom
       ? !["kind", "from", "encoder", ...(customKind.isGuest ? FIXED_GUEST_SETTINGS : [])].includes(inner[0])
@@ -208,6 +210,10 @@ export function buildForked(scenario: Scenario, text: FileTexts, forks: readonly
 
 /** @param before the scenario just before the fork */
 function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: FileTexts): BuiltScenario {
+  if (built.parts !== undefined) {
+    const parts = built.parts.map((part) => applyFork(part, before, fork, text));
+    return { ...joinParts(built.scenario, parts), warnings: built.warnings };
+  }
   const { world, audience, members } = built;
   const { atUs, scenario: after } = fork;
   checkInstant(atUs, world.durationUs);
@@ -222,7 +228,8 @@ function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: Fil
       atUs,
       ...(changes.seed && { seed: after.settings.seed }),
       ...(changes.protocols.includes(one.name) && {
-        protocol: buildProtocol(built, one.name, { ...after.settings, encoder }).protocol,
+        protocol: buildProtocol(built, one.name, { ...scenarioOfProtocols(after, [one.name]).settings, encoder })
+          .protocol,
       }),
     };
     if (change.protocol !== undefined && change.protocol.usesPhy !== one.protocol.usesPhy)

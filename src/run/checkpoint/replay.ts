@@ -2,6 +2,7 @@
 import { World } from "../../../sim/world.ts";
 import type { ProtocolRunOptions } from "../protocol-run.ts";
 import type { BuiltScenario } from "../setup/build.ts";
+import { partOf } from "../setup/build.ts";
 import { runInSlices, SLICES } from "../slices.ts";
 
 /**
@@ -15,8 +16,9 @@ export function* replayDigests(
 ): Generator<number, { readonly [protocol: string]: string }> {
   const digests: [string, string][] = [];
   for (const one of built.protocols) {
-    const observation = observe?.(built.world, one);
-    const world = new World(built.world, one.protocol, observation ? [observation] : [], one.changes);
+    const spec = partOf(built, one.name).world;
+    const observation = observe?.(spec, one);
+    const world = new World(spec, one.protocol, observation ? [observation] : [], one.changes);
     if (observation) observation.world = world;
     for (const slice of runInSlices(world, untilUs)) {
       observation?.intervalEnds();

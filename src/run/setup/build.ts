@@ -3,6 +3,7 @@
 import type { Protocol } from "../../../sim/host.ts";
 import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
+import { isWithin, overriddenPaths, splitByNetwork } from "../../scenario/network-overrides.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { referenceCurves, referenceValues } from "../reference-values.ts";
 import type { FileTexts } from "./file-texts.ts";
@@ -12,6 +13,7 @@ import { orFasterPreset } from "./message-fit.ts";
 import { isReachWarning } from "./node-placement.ts";
 import { ownMacWarnings } from "./own-mac.ts";
 import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
+import { SetupError } from "./setup-error.ts";
 import { unusedSettingWarnings } from "./unused-settings.ts";
 import { type BuiltWorld, buildWorld } from "./world.ts";
 
@@ -22,6 +24,8 @@ export interface BuiltScenario extends BuiltWorld {
   readonly scenario: Scenario;
   /** The scenario at its end, if the run is forked. */
   readonly lastFork?: Scenario;
+  /** One for each network, if protocols override `radio`, `routing` or `rpl`. A protocol must run in its own: see {@link partOf}. */
+  readonly parts?: readonly BuiltScenario[];
 }
 
 /**
@@ -32,7 +36,10 @@ export interface BuiltScenario extends BuiltWorld {
 export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): BuiltScenario {
   // Only reports use them, but an error should come before the simulation.
   for (const check of [referenceValues, referenceCurves]) check(scenario.settings);
-  const built = withAdrFallback(scenario, (one) => buildExactly(one, text, dataSeed));
+  const parts = splitByNetwork(scenario).map((part) =>
+    withOverrideErrors(scenario, part, () => withAdrFallback(part, (one) => buildExactly(one, text, dataSeed))),
+  );
+  const built = parts[0].scenario === scenario ? parts[0] : joinParts(scenario, parts);
   return { ...built, warnings: [...unusedSettingWarnings([scenario]), ...built.warnings] };
 }
 
@@ -50,6 +57,61 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
     ...protocols.flatMap((one) => one.warnings),
   ]);
   return { ...world, protocols, warnings: [...warnings], scenario };
+}
+
+/** The part of a built scenario with the network in which a protocol runs. */
+export function partOf<Built extends BuiltWorld & Pick<BuiltScenario, "parts">>(
+  built: Built,
+  protocol: string,
+): Built | BuiltScenario {
+  return built.parts?.find(({ protocols }) => protocols.some(({ name }) => name === protocol)) ?? built;
+}
+
+/** Joins the parts of a scenario. The first provides what they have in common, such as positions and samples. */
+export function joinParts(scenario: Scenario, parts: readonly BuiltScenario[]): BuiltScenario {
+  const byName = new Map(parts.flatMap(({ protocols }) => protocols.map((one) => [one.name, one])));
+  const protocols = Object.keys(scenario.settings.protocols).map((name) => byName.get(name)!);
+  const roles = ({ world, faults }: BuiltScenario) => JSON.stringify([world.nodes.map((one) => !one.battery), faults]);
+  const unequal = `its radio settings change which nodes are mains-powered or fail, compared with ${parts[0].protocols[0].name}. Name those nodes (nodes.mains, faults) to keep them equal.`;
+  const meshes = parts.flatMap((part) =>
+    part.context.hearsAfterSending ? [] : part.protocols.filter(({ protocol }) => !protocol.usesLorawan),
+  );
+  const warnings = attributeTexts(parts, (part) => [
+    ...part.warnings,
+    ...mixedNetworkWarnings(part, [...part.protocols, ...meshes]),
+    ...(roles(part) === roles(parts[0]) ? [] : [unequal]),
+  ]);
+  return { ...parts[0], scenario, parts, protocols, warnings };
+}
+
+/** Lists the parts' warnings or assumptions once each. Those that hold only for some protocols start with their names. */
+export function attributeTexts(
+  parts: readonly BuiltScenario[],
+  textsOf: (part: BuiltScenario) => readonly string[],
+): readonly string[] {
+  const lists = parts.map(textsOf);
+  if (parts.length === 1) return lists[0];
+  return [...new Set(lists.flat())].map((text) => {
+    const holders = parts.filter((_, i) => lists[i].includes(text));
+    const names = holders.flatMap(({ protocols }) => protocols.map(({ name }) => name));
+    const isClear = holders.length === parts.length || names.some((name) => text.startsWith(`${name}:`));
+    return isClear ? text : `${names.join(", ")}: ${text}`;
+  });
+}
+
+/** Builds a part of a scenario. An error points to the override at fault, or else names the overrides in effect. */
+function withOverrideErrors<T>(scenario: Scenario, part: Scenario, build: () => T): T {
+  try {
+    return build();
+  } catch (error) {
+    const [name] = Object.keys(part.settings.protocols);
+    const paths = part === scenario ? [] : overriddenPaths(scenario, name);
+    if (!(error instanceof SetupError) || paths.length === 0 || error.path[0] === "protocols") throw error;
+    const { path, found, expected, hint } = error;
+    if (paths.some((one) => isWithin(path.join("."), one) || isWithin(one, path.join("."))))
+      throw new SetupError(["protocols", name, ...path], found, expected, hint);
+    throw new SetupError(path, `${found}, with ${name}'s own ${paths.join(", ")}`, expected, hint);
+  }
 }
 
 /** Channel share that triggers a warning. Our choice: a tenth of the congestion level (`channel-load.ts`). */

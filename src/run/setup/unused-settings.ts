@@ -3,6 +3,7 @@
 import { SettingsDecoder, settingDefault } from "../../scenario/decode.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import { encodeSetting } from "../../scenario/encode.ts";
+import { isWithin, overriddenPaths, scenarioOfProtocols, splitByNetwork } from "../../scenario/network-overrides.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { isSettings } from "../../scenario/shape.ts";
 import { findSetting } from "./find-setting.ts";
@@ -10,13 +11,34 @@ import { findInactiveSettings, type InactiveSetting } from "./inactive-settings.
 
 /** Lists the written settings that have no effect in any of the scenarios: those of a run, or the cells of a sweep. */
 export function findUnusedSettings(scenarios: readonly Scenario[]): InactiveSetting[] {
-  const inactive = scenarios.map((scenario) => findInactiveSettings(withOmittedProtocols(scenario)));
+  const inactive = scenarios.map(findInactiveWithOverrides);
   const written = inactive.flatMap((found, i) => found.filter(({ path }) => isWritten(scenarios[i], path.split("."))));
   return [...Map.groupBy(written, ({ path }) => path)].flatMap(([path, [first]]) => {
     const isActive = ({ readable }: Scenario, i: number) =>
       valueAt(readable, path.split(".")) !== undefined && !inactive[i].some((one) => one.path === path);
     return scenarios.some(isActive) ? [] : [first];
   });
+}
+
+/** An override is judged in its protocol's network. A common setting is inactive if each protocol ignores or overrides it. */
+function findInactiveWithOverrides(scenario: Scenario): InactiveSetting[] {
+  if (splitByNetwork(scenario)[0] === scenario) return findInactiveSettings(withOmittedProtocols(scenario));
+  const own: InactiveSetting[] = [];
+  const lists = Object.keys(scenario.settings.protocols).map((name) => {
+    const found = findInactiveSettings(scenarioOfProtocols(scenario, [name]).settings);
+    const overridden = overriddenPaths(scenario, name);
+    for (const { path, reason } of found) {
+      if (isWithin(path, "protocols")) own.push({ path, reason });
+      else if (overridden.some((one) => isWithin(path, one) || isWithin(one, path)))
+        own.push({ path: `protocols.${name}.${path}`, reason });
+    }
+    // A repeated kind still inherits the common kind's settings.
+    const replaced = overridden.filter((path) => !path.endsWith(".kind"));
+    return [...replaced.map((path) => ({ path, reason: "each protocol that would use it has its own" })), ...found];
+  });
+  if (scenario.replacesProtocols) lists.push(findInactiveSettings(withOmittedProtocols(scenario)));
+  const common = lists.flat().filter(({ path }) => lists.every((list) => list.some((one) => isWithin(path, one.path))));
+  return [...common, ...own];
 }
 
 /** Formats {@link findUnusedSettings} as one warning per cause. */

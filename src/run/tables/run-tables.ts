@@ -90,8 +90,8 @@ export class Tabulation {
   }
 
   /** Creates the observer for one protocol's run. */
-  createCollector(): RunCollector {
-    return new RunCollector(this.built.world, this.intervals, this.slicesPerInterval);
+  createCollector(spec = this.built.world): RunCollector {
+    return new RunCollector(spec, this.intervals, this.slicesPerInterval);
   }
 
   /** Adds a finished run. */

@@ -20,4 +20,6 @@ export interface SweptAxis {
    * rate).
    */
   readonly isChoice: boolean;
+  /** Set on a tuned axis that released CSV files list as a factor. */
+  readonly isListedAsFactor?: true;
 }

@@ -1,10 +1,13 @@
 /** Loads a sweep from a scenario file and the command line: its axes, its seeds and the scenario of each cell. */
 import { type LoadOptions, type LoadResult, ScenarioLoader } from "../load.ts";
+import { isWithin, overriddenPaths } from "../network-overrides.ts";
 import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "../problem.ts";
+import type { Scenario } from "../resolved.ts";
 import { isSettings } from "../shape.ts";
 import type { Parameters } from "./axis.ts";
 import { cellOverrides, sampleCells } from "./cells.ts";
+import { classifyAxis } from "./classify-axis.ts";
 import { formatAssignment } from "./format-value.ts";
 import { readSweep, type SweepDefinition } from "./read-sweep.ts";
 import { expandSeeds, MAXIMUM_SEEDS, readRepeat } from "./seeds.ts";
@@ -52,7 +55,22 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
       : { ok: false, problems: sortProblems(loaded.problems.map((one) => relocateProblem(locations, one))) };
   };
   const invalid = checkSweptValues(sweep, scenario);
-  return invalid.length > 0 ? { ok: false, problems: invalid } : { ...sweep, seeds, scenario };
+  if (invalid.length > 0) return { ok: false, problems: invalid };
+  // Modules describe their own settings, and are known only once a cell is loaded.
+  const [cell] = sampleCells(sweep.axes, sweep.except);
+  const first = scenario(cell.parameters);
+  if (!first.ok) return first;
+  const axes = sweep.axes.map((axis) => classifyAxis(axis, first.scenario.settings));
+  return { ...sweep, axes, notes: [...sweep.notes, ...overriddenAxisNotes(sweep, first.scenario)], seeds, scenario };
+}
+
+function overriddenAxisNotes({ axes }: SweepDefinition, scenario: Scenario): readonly string[] {
+  const swept = axes.flatMap(({ paths }) => paths);
+  return Object.keys(scenario.settings.protocols).flatMap((name) =>
+    overriddenPaths(scenario, name)
+      .filter((own) => swept.some((path) => isWithin(path, own)))
+      .map((own) => `${name} keeps its own ${own} while the scenario's is swept.`),
+  );
 }
 
 /** Numeric seeds are taken as written. */

@@ -6,6 +6,7 @@ import { isSettings } from "../shape.ts";
 import { describeValue, type InvalidValue, type SettingPath } from "../value-error.ts";
 import type { Parameters, SweptAxis } from "./axis.ts";
 import { countCells, indexAxisColumns } from "./cells.ts";
+import { classifyAxis } from "./classify-axis.ts";
 import { toComparisonKeys } from "./comparison-keys.ts";
 import { type Exclusion, readExclusion } from "./exclusion.ts";
 import { applySetOptions } from "./set-options.ts";
@@ -145,10 +146,6 @@ function checkSize(axes: readonly SweptAxis[]): InvalidValue | undefined {
   };
 }
 
-/** Paths, with their children, that are tuned parameters rather than factors. */
-const TUNED_PARAMETER =
-  /^(protocols|radio\.(listening|leaves|preset|spreadingFactor|bandwidth|codingRate|txPower))(\.|\[|$)/u;
-
 /** An axis and the number of duplicate steps removed, or an error. */
 type GroupAxis = { readonly axis: SweptAxis; readonly repeated: number } | InvalidValue;
 
@@ -169,6 +166,6 @@ function buildAxis(group: ZippedSettings): GroupAxis {
     return [group.map(({ values }) => values[step]!)];
   });
   const paths = group.map(({ path }) => path);
-  const axis = { paths, steps, isChoice: paths.every((path) => TUNED_PARAMETER.test(path)) };
+  const axis = classifyAxis({ paths, steps });
   return { axis, repeated: first.values.length - steps.length };
 }

@@ -225,6 +225,7 @@ const READ_ELSEWHERE = [
   "check.recovery",
   "check.eventBudget",
   "verdict",
+  ...["radio", "routing", "rpl"].map((key) => `protocols.p.resonance.${key}`),
 ];
 
 /** Code that visits every setting regardless of its meaning. */

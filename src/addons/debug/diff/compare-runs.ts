@@ -16,6 +16,7 @@ import { World } from "../../../../sim/world.ts";
 import { runProtocol } from "../../../run/protocol-run.ts";
 import type { ProtocolResult } from "../../../run/result.ts";
 import type { BuiltScenario } from "../../../run/setup/build.ts";
+import { partOf } from "../../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../../run/setup/protocol.ts";
 import { mapYields, runInSlices, SLICES } from "../../../run/slices.ts";
 import { compareMetrics, type MetricDifference } from "./compare-metrics.ts";
@@ -38,7 +39,7 @@ export class ComparedRun {
   private readonly protocol: BuiltProtocol;
 
   constructor(built: BuiltScenario, protocol: BuiltProtocol) {
-    this.built = built;
+    this.built = partOf(built, protocol.name);
     this.protocol = protocol;
     this.names = built.world.nodes.map(({ name }) => name);
     this.durationUs = built.world.durationUs;

@@ -9,6 +9,7 @@ import { type LoadedScenario, withSetupErrors } from "../../../platform/node/loa
 import { QuestionError } from "../../../run/input-error.ts";
 import { versionSentence } from "../../../run/result-changes.ts";
 import type { BuiltScenario } from "../../../run/setup/build.ts";
+import { partOf } from "../../../run/setup/build.ts";
 import { explainAnswer } from "./explain-answer.ts";
 import { type Explained, explainRun, type Question } from "./explain-run.ts";
 
@@ -88,7 +89,9 @@ function explainProtocols(built: BuiltScenario, protocol: string | undefined, qu
     const names = built.protocols.map(({ name }) => name).join(", ");
     throw new QuestionError(`found no protocol ${protocol}, expected one of ${names}.`);
   }
-  const all = selected.map((one, i) => runPart(explainRun(built, one, question), i, selected.length, onStage));
+  const all = selected.map((one, i) =>
+    runPart(explainRun(partOf(built, one.name), one, question), i, selected.length, onStage),
+  );
   if (question.message === undefined || all.some(({ stories }) => stories.length > 0)) return all;
   throw new QuestionError(
     `found no message ${question.message} in this run; \`explain --node NAME\` lists some of a node's.`,

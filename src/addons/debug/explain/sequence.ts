@@ -5,6 +5,7 @@ import { Trace, type TracedMessage } from "../../../../sim/trace/trace.ts";
 import { World } from "../../../../sim/world.ts";
 import { QuestionError } from "../../../run/input-error.ts";
 import type { BuiltScenario } from "../../../run/setup/build.ts";
+import { partOf } from "../../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../../run/setup/protocol.ts";
 import { runInSlices, SLICES } from "../../../run/slices.ts";
 import { messageName } from "../trace/trace-text.ts";
@@ -30,7 +31,7 @@ export function* buildSequenceDiagram(
   { name, protocol, changes }: BuiltProtocol,
   query: SequenceQuery,
 ): Generator<number, SequenceDiagram | undefined> {
-  const { world: spec } = built;
+  const { world: spec } = partOf(built, name);
   const names = spec.nodes.map((one) => one.name);
   const node = query.node === undefined ? undefined : names.indexOf(query.node);
   if (node === -1) throw new QuestionError(`found no node ${query.node}, expected one such as ${names[0]}.`);

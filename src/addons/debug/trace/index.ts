@@ -8,6 +8,7 @@ import { InputError } from "../../../run/input-error.ts";
 import { buildWorld } from "../../../run/setup/world.ts";
 import { StoreError } from "../../../run/store/store-error.ts";
 import { formatElapsedTime } from "../../../run/text/run-dates.ts";
+import { splitByNetwork } from "../../../scenario/network-overrides.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import type { OpenedTrace, StoredTrace } from "./read-trace.ts";
 import { causeChain, findLastRow, findLosses, findMessageRows, openTrace } from "./read-trace.ts";
@@ -137,7 +138,7 @@ function loadSampleFormatter(folder: string): ((node: string, ordinal: number) =
   }
   const { scenario } = run.parts[0]!.opened;
   if (!["text", "quantities", "windows", "bearing"].includes(scenario.settings.sensor.kind)) return undefined;
-  const { world, context } = buildWorld(scenario, runFileTexts(run));
+  const { world, context } = buildWorld(splitByNetwork(scenario)[0], runFileTexts(run));
   if (!isSymbolic(context)) return undefined;
   const sensors = new Map(world.nodes.map(({ name, sensor }) => [name, sensor]));
   return (node, ordinal) => {

@@ -1,6 +1,7 @@
 /** Finds the settings that a scenario writes and real sockets cannot apply. */
 import type { Request } from "../../../platform/node/command.ts";
 import { ScenarioLoader } from "../../../scenario/load.ts";
+import { overriddenPaths } from "../../../scenario/network-overrides.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 
@@ -25,7 +26,11 @@ const SIMULATED = [
 const STEPPED = ["epoch", "nodes.clockDrift", "nodes.accelerator", "topology.link"];
 
 /** The paths of the ignored settings, from the file or from `--set`. */
-export function ignoredSettings({ file, set }: Request, { text, settings }: Scenario, isStepped: boolean): string[] {
+export function ignoredSettings(
+  { file, set }: Request,
+  { text, settings, readable }: Scenario,
+  isStepped: boolean,
+): string[] {
   const loader = new ScenarioLoader(text, { file, set });
   const isWritten = (path: string): boolean => {
     const [section, key] = path.split(".");
@@ -39,5 +44,8 @@ export function ignoredSettings({ file, set }: Request, { text, settings }: Scen
       ? STEPPED.filter((path) => path !== "topology.link" || settings.topology?.link.kind === "ideal")
       : []),
   ];
-  return [...SIMULATED, ...STEPPED].filter((path) => isWritten(path) && !applied.includes(path));
+  const overrides = Object.keys(settings.protocols).flatMap((name) =>
+    overriddenPaths({ readable }, name).map((path) => `protocols.${name}.${path}`),
+  );
+  return [...SIMULATED, ...STEPPED].filter((path) => isWritten(path) && !applied.includes(path)).concat(overrides);
 }

@@ -5,6 +5,7 @@ import { relayLoss } from "../../../run/common-faults/relay-loss.ts";
 import type { AlarmOutcome } from "../../../run/result.ts";
 import { buildWorld } from "../../../run/setup/world.ts";
 import { sumOf } from "../../../run/statistics/averages.ts";
+import { splitByNetwork } from "../../../scenario/network-overrides.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
 import { countRunMisses } from "../../../study/conclusion/miss-count.ts";
@@ -16,8 +17,8 @@ import { type CommonFault, commonFaults } from "./common-faults.ts";
 export const MAX_FAULT_SEEDS = 3;
 
 /** Returns the common faults that fit a study of a scenario, and the facts about its network that a report needs. */
-export function planFaults({ durationS, warmupS, nodes }: Study, ...scenario: Parameters<typeof buildWorld>) {
-  const { world } = buildWorld(...scenario);
+export function planFaults({ durationS, warmupS, nodes }: Study, ...[scenario, text]: Parameters<typeof buildWorld>) {
+  const { world } = buildWorld(splitByNetwork(scenario)[0], text);
   const network = { relayLoss: relayLoss(world), nodes, gateways: world.nodes.filter((one) => one.isGateway).length };
   const faults = commonFaults(durationS, { ...network, hasRelays: network.relayLoss.relays > 0 }, warmupS);
   return { faults, network };

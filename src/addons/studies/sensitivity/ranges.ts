@@ -3,6 +3,7 @@
 import { SITE_EXPONENTS } from "../../../../models/channel/environments.ts";
 import { type FoundSetting, findSetting } from "../../../run/setup/find-setting.ts";
 import { scenarioDescription } from "../../../scenario/description.ts";
+import { isWithin, overriddenPaths, scenarioOfProtocols } from "../../../scenario/network-overrides.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import type { Parameters, SweptValue } from "../../../scenario/sweep/axis.ts";
 import { toComparisonKeys } from "../../../scenario/sweep/comparison-keys.ts";
@@ -90,11 +91,11 @@ type Entries = { readonly [protocol: string]: { readonly kind: string } };
  * @param sweptPaths paths that are already swept
  */
 export function findSensitivityRanges(
-  { readable }: Pick<Scenario, "readable">,
+  scenario: Scenario,
   sweptPaths: ReadonlySet<string> = new Set(),
 ): readonly SensitivityRange[] {
   return PLAUSIBLE_RANGES.flatMap((range) => {
-    const found = locate(range, readable);
+    const found = locate(range, scenario);
     if (found.length === 0 || found.some(([path]) => sweptPaths.has(path))) return [];
     return buildSteps(range, found) ?? [];
   });
@@ -103,11 +104,24 @@ export function findSensitivityRanges(
 type Located = readonly [path: string, setting: FoundSetting];
 
 /** The settings of a range that the scenario has. */
-function locate(range: PlausibleRange, readable: Scenario["readable"]): readonly Located[] {
+function locate(range: PlausibleRange, scenario: Scenario): readonly Located[] {
+  const { readable } = scenario;
   const { settings, protocol } = scenarioDescription;
   const at = (path: string, found: FoundSetting | undefined): Located[] => (found ? [[path, found]] : []);
+  const inOverrides = (path: string) =>
+    Object.keys(readable.protocols as Entries)
+      .filter((name) => overriddenPaths(scenario, name).some((own) => isWithin(path, own)))
+      .flatMap((name) =>
+        at(
+          `protocols.${name}.${path}`,
+          findSetting(path.split("."), settings, scenarioOfProtocols(scenario, [name]).readable),
+        ),
+      );
   if ("paths" in range)
-    return range.paths.flatMap((path) => at(path, findSetting(path.split("."), settings, readable)));
+    return range.paths.flatMap((path) => [
+      ...at(path, findSetting(path.split("."), settings, readable)),
+      ...inOverrides(path),
+    ]);
   return Object.entries(readable.protocols as Entries).flatMap(([name, entry]) => {
     const { parameters } = protocol.catalogue[entry.kind as keyof typeof protocol.catalogue];
     return at(`protocols.${name}.${range.ofProtocols}`, findSetting([range.ofProtocols], parameters, entry));

@@ -11,6 +11,7 @@ import { writeConclusion } from "../../../../features/compare/conclusion.ts";
 import { planStudyFromText, type StudyPlan } from "../../../../features/sweep/study-plan.ts";
 import { buildWorld } from "../../../../run/setup/world.ts";
 import { wilsonInterval } from "../../../../run/statistics/wilson-interval.ts";
+import { splitByNetwork } from "../../../../scenario/network-overrides.ts";
 import { compareStudy } from "../../../../study/comparison.ts";
 import { concludeStudy } from "../../../../study/conclusion/conclusion.ts";
 import { DAYS_PER_YEAR } from "../../../../study/conclusion/cost-metric.ts";
@@ -90,7 +91,7 @@ const PREVIEW_SAMPLES = 2000;
 /** @throws {Refusal} once if the world cannot be built, instead of one failure per protocol */
 function buildWorldOrRefuse({ opened, request }: StudyPlan): WorldSpec {
   try {
-    return buildWorld(opened.scenario, opened.text).world;
+    return buildWorld(splitByNetwork(opened.scenario)[0], opened.text).world;
   } catch (error) {
     throw setupErrorToRefusal(error, { opened, request });
   }

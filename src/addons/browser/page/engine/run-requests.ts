@@ -5,7 +5,7 @@ import { problemLines } from "../../../../platform/node/scenario-file.ts";
 import { simulateJobStepwise } from "../../../../platform/node/simulate-job.ts";
 import { runProtocol } from "../../../../run/protocol-run.ts";
 import { runBuilt } from "../../../../run/run.ts";
-import { type BuiltScenario, build } from "../../../../run/setup/build.ts";
+import { type BuiltScenario, build, partOf } from "../../../../run/setup/build.ts";
 import { withComparison } from "../../../../study/comparison.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type { EngineRequest, EngineResponse, TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
@@ -51,7 +51,7 @@ function* dispatch(task: SimulationRequest): Generator<ResponseBody, void> {
       };
     else if (task.kind === "run")
       yield { kind: "ran", result: withComparison((yield* withProgress(runBuilt(built))).result) };
-    else yield* streamTrace(built, task.protocol);
+    else yield* streamTrace(partOf(built, task.protocol), task.protocol);
   } catch (error) {
     throw setupErrorToRefusal(error, spec);
   }

@@ -1,0 +1,44 @@
+/** Decides from the settings' descriptions whether an axis is a tuned parameter or a factor. */
+
+import type { Tuning } from "../../../models/base/parameters.ts";
+import { isNetworkOverride } from "../network-overrides.ts";
+import { readOverrides } from "../overrides.ts";
+import type { Settings } from "../resolved.ts";
+import { isSettings } from "../shape.ts";
+import { findTuning } from "../tuning.ts";
+import type { SweptAxis } from "./axis.ts";
+import { formatAssignment } from "./format-value.ts";
+
+/**
+ * Classifies an axis: it is tuned if all its settings are.
+ * @param settings of one cell, for the descriptions of its custom radio and protocols
+ */
+export function classifyAxis({ paths, steps }: Pick<SweptAxis, "paths" | "steps">, settings?: Settings): SweptAxis {
+  const tunings = paths.flatMap((path, i) => {
+    // Only mappings have settings inside, and a range may have thousands of values to parse.
+    const texts = steps.map((step) => (String(step[i]).startsWith("{") ? [formatAssignment(path, step[i])] : []));
+    const values = texts.map((text) => readOverrides(text, undefined).overrides[0]?.value);
+    return variedPaths(path.split(/[.[]/u), values).map((one) => tuningAt(one, settings));
+  });
+  const isChoice = !tunings.includes("factor");
+  const isListedAsFactor = isChoice && tunings.includes("tuned-listed-as-factor");
+  return { paths, steps, isChoice, ...(isListedAsFactor && { isListedAsFactor }) };
+}
+
+/** A path, and those inside it at which the values differ: `rpl` as a whole is a factor if it varies `start`. */
+function variedPaths(path: readonly string[], values: readonly unknown[]): (readonly string[])[] {
+  const keys = new Set(values.filter(isSettings).flatMap(Object.keys));
+  const inside = [...keys].flatMap((key) => {
+    const inner = values.map((value) => (isSettings(value) ? value[key] : undefined));
+    return new Set(inner.map((one) => JSON.stringify(one))).size > 1 ? variedPaths([...path, key], inner) : [];
+  });
+  return [path, ...inside];
+}
+
+function tuningAt(path: readonly string[], settings: Settings | undefined): Tuning {
+  const [section, name, ...inner] = path;
+  if (section !== "protocols") return findTuning(path, settings?.radio.kind) ?? "factor";
+  const kind = settings?.protocols[name]?.kind;
+  const isOverride = kind === undefined || isNetworkOverride(kind, inner[0]);
+  return isOverride && findTuning(inner, settings?.radio.kind) === "factor" ? "factor" : "tuned";
+}

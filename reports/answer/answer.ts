@@ -151,3 +151,8 @@ export function listing(id: string, title: string, lines: readonly string[]): Se
 export function diagramSection(id: string, diagram: SequenceDiagram): Section {
   return { ...listing(id, diagram.title, []), diagram };
 }
+
+/** A section; none without lines. */
+export function section(id: string, title: string, lines: readonly string[], isDetail = false): readonly Section[] {
+  return lines.length === 0 ? [] : [{ id, title, lines, ...(isDetail && { isDetail }) }];
+}

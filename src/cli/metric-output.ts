@@ -92,7 +92,7 @@ export const printOutput = Effect.fnUntraced(function* (
   isJson = false,
 ) {
   const { study, metrics, output } = yield* loadOutput(folder, request);
-  const { answer, at } = output;
+  const { answer, at, conclusion } = output;
   const terminal = yield* terminalStyle;
   const { text, warnings } = yield* attempt(async () => {
     if (format === "csv") {
@@ -107,7 +107,7 @@ export const printOutput = Effect.fnUntraced(function* (
     const { answerLatex } = await import("../../reports/answer/latex.ts");
     const { answerMarkdown } = await import("../../reports/answer/markdown.ts");
     const { answerText } = await import("../../reports/answer/terminal.ts");
-    if (isJson) return { text: jsonText({ ...answer, ...(at && { at }) }), warnings: [] };
+    if (isJson) return { text: jsonText({ ...answer, ...(at && { at, conclusion }) }), warnings: [] };
     // In LaTeX, warnings are only comments.
     if (format === "latex") return { text: answerLatex(answer), warnings: answer.warnings };
     const text = format === "markdown" ? answerMarkdown(answer) : answerText(answer, { ...terminal, isFull: true });

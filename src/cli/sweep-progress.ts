@@ -51,6 +51,7 @@ export function sweepDisplay(stream: Stream = process.stderr, now = () => perfor
   return {
     onProvisional: stream.isTTY && process.env.TERM !== "dumb" ? onProvisional : undefined,
     onProgress(progress: SweepProgress): void {
+      if (progress.phase !== undefined) provisional = undefined;
       latest = { progress, atMs: now() };
       draw();
     },
@@ -91,7 +92,7 @@ export function progressText(progress: SweepProgress, width: number): string {
   const cellsText = cells === 1 ? "" : ` over ${count(cells)} combinations`;
   const etaText = maxLeftS === undefined ? timeLeftText(leftS) : timeLeftText(maxLeftS, "up to about");
   const leaderText = leader === undefined ? "" : `; ${leader}`;
-  const seedsText = `${count(seedsDone)} of ${count(seeds)} seeds`;
+  const seedsText = `${progress.phase ? `${progress.phase}: ` : ""}${count(seedsDone)} of ${count(seeds)} seeds`;
   const long = `${seedsText}${cellsText}, ${count(simulationsDone)} of ${count(simulations)} simulations, ${etaText}`;
   const short = `${seedsText}, ${etaText}`;
   return (

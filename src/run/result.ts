@@ -128,6 +128,19 @@ export interface Reference {
   readonly supplyV: number;
 }
 
+/** The scenario's comparison criteria (`verdict`). */
+export interface VerdictSettings {
+  readonly by: string;
+  /** Present if the scenario leaves `by` out, so that the workload decides. */
+  readonly isByDefault?: true;
+  readonly require?: readonly string[] | undefined;
+  /**
+   * Share of alarms that a protocol may miss. Default: slightly more than the best protocol, at most 10 %; `as-the-best`: the same without
+   * the cap.
+   */
+  readonly mayMiss?: number | "as-the-best" | undefined;
+}
+
 /** The result of one run of a scenario: every protocol, with the same seed. */
 export interface RunResult {
   /** The title. */
@@ -155,6 +168,8 @@ export interface RunResult {
   readonly faults?: readonly DrawnFault[];
   /** Descriptions of the first few injected faults, one sentence each. */
   readonly happened?: readonly string[];
+  /** The scenario's objective and limits, if it states any. */
+  readonly verdict?: VerdictSettings;
   /** Outcomes of the scenario's `expect`, if any. */
   readonly expectations?: readonly CheckedExpectation[];
   /** Fault impact: each protocol's results under the common faults, if these were simulated. */

@@ -13,6 +13,7 @@ import { buildForked, checkInstant } from "./checkpoint/fork.ts";
 import { describeFaults } from "./common-faults/fault-descriptions.ts";
 import { checkExpectations } from "./expect/check.ts";
 import { parseExpectations } from "./expect/parse-expectation.ts";
+import { verdictField } from "./expect/parse-verdict.ts";
 import { idleListeningWarnings } from "./metrics/idle-listening-warning.ts";
 import type { ProtocolOutcome, ProtocolRunOptions } from "./protocol-run.ts";
 import { runProtocol } from "./protocol-run.ts";
@@ -212,6 +213,7 @@ function assembleResult(built: BuiltScenario, protocols: RunResult["protocols"],
     ...(hasExampleAlarms(scenario.settings.audience) && { hasExampleAlarms: true }),
     ...(built.faults && { faults: built.faults, happened: describeFaults(built.faults, durationS) }),
     ...(expect && { expectations: checkExpectations(parseExpectations(expect), protocols) }),
+    ...verdictField((lastFork ?? scenario).settings),
     ...referenceValues((lastFork ?? scenario).settings),
     leavesOpen: findUnspecifiedInputs(scenario.settings),
     validation: validationOf([scenario.settings]),

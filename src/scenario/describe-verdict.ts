@@ -1,16 +1,26 @@
 /** The `verdict` section: the question that a comparison answers. */
 import { choice, quantity, setting } from "../../models/base/parameters.ts";
 
+/** Our choice. */
+const MAX_LIMITS = 100;
+
 export const verdictSetting = setting({
   type: "group",
-  doc: "The criteria by which a sweep compares protocols. They change no simulation, and a single run ignores them.",
+  doc: "The question that runs and sweeps answer: which protocol is best in one metric, within limits on others.",
   optional: true,
   members: {
-    by: choice(["energy", "battery-life"], {
-      doc: "Total energy of all nodes, or network lifetime: time to first node death, with ties broken by the median node.",
-      default: "battery-life",
-      source: "own choice: what owners of sensors notice",
-    }),
+    by: {
+      type: "text",
+      doc: "The objective: a metric with a direction, such as lifetime, energy or p90 latency; min NAME or max NAME for any metric; or battery-life, which counts lifetime up to 10 years. Left out: throughput with generated traffic, otherwise lifetime.",
+      optional: true,
+    },
+    require: {
+      type: "list",
+      doc: "Limits on the means of other metrics: [nrmse <= 0.04, pdr >= 95 %]. A sweep chooses each protocol's best setting within them, and confirms it on fresh seeds. They change no exit code.",
+      of: { type: "text", doc: "A metric, a comparison and a value, as in expect." },
+      maximumLength: MAX_LIMITS,
+      optional: true,
+    },
     mayMiss: {
       type: "one-of",
       doc: "Reliability target: the share of alarms that a protocol may miss. Left out: 2 % more than the best protocol misses, and no more than 10 %.",

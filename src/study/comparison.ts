@@ -1,12 +1,16 @@
 /** The comparison of a study's protocols, as data: estimates for each arm, ratios to MQTT, and what causes them. */
 
-import { describeMetric, LATENCY, LIFETIME, MISSED_ALARMS } from "../run/metrics/registry.ts";
+import { LATENCY, LIFETIME, MISSED_ALARMS } from "../run/metrics/registry.ts";
 import type { RunResult } from "../run/result.ts";
 import { protocolFamily } from "./conclusion/candidates.ts";
-import { type CostMetric, chooseCostMetric } from "./conclusion/cost-metric.ts";
+import type { GroupDecision } from "./conclusion/conclusion.ts";
+import { type Conclusion, concludeRun } from "./conclusion/conclusion-data.ts";
+import { chooseCostMetric } from "./conclusion/cost-metric.ts";
+import { type DecisionRule, type Entry, isEligible } from "./conclusion/decision.ts";
 import { completedRuns } from "./conclusion/quartiles.ts";
-import { findIneligibleArms } from "./conclusion/ranking.ts";
-import { pooledMissRate, pooledPdr, sumReliability, type TargetFailure } from "./conclusion/reliability-target.ts";
+import { poseQuestion } from "./conclusion/question.ts";
+import { rankArms } from "./conclusion/ranking.ts";
+import type { TargetFailure } from "./conclusion/reliability-target.ts";
 import { runAsStudy } from "./conclusion/single-run-study.ts";
 import { factorBetween, trafficProfile } from "./conclusion/traffic.ts";
 import { ownerOf } from "./curves.ts";
@@ -101,8 +105,8 @@ export interface ComparedArm {
   /** Seeds that it was simulated with. */
   readonly n: number;
   readonly estimates: Estimates;
-  /** Why it misses the reliability target, by its totals; `oracle`: it reads the ground truth. Left out where it meets it. */
-  readonly failing?: TargetFailure | "oracle";
+  /** Why it misses the reliability target, by its totals; `oracle`: it reads the ground truth; `limit`: a mean misses a stated limit. */
+  readonly failing?: TargetFailure | "oracle" | "limit";
   /** Present if runs failed, which the estimates lack. */
   readonly hasFailed?: true;
 }
@@ -159,16 +163,6 @@ const GENERATED: { readonly [metric: string]: readonly string[] } = {
 };
 const INFERENCE = ["tokensPerS", "firstTokenS.p50", "answerS", "answerTokenJ"];
 
-/** With `power`, nodes died during the run, so energy would mislead: dead nodes draw none. */
-const PRIMARY: { readonly [kind in CostMetric]: string } = {
-  firstBattery: LIFETIME,
-  batteries: LIFETIME,
-  power: LIFETIME,
-  energy: "energyJ",
-  bytes: "bytesOnAir",
-  tokenTime: "tokensPerS",
-};
-
 /** With more Resonance arms than this, only the best gets a row of ratios. Our choice. */
 const PAIRS_MAX = 3;
 /** A PDR that messages under way lower by less than this prints the same. */
@@ -201,41 +195,38 @@ function subjectColumns({ arms, axes }: Study): readonly string[] {
   return variesRpl ? ["routeHops.mean", ...means] : means;
 }
 
-/** Throughputs within this factor are a tie, as at a light load, where all protocols deliver what is offered. Our choice. */
-const THROUGHPUT_TIE = 1.01;
-
-/** Whether the arms of every group tie in throughput, so that only their cost can rank them. */
-function isThroughputTied(study: Study): boolean {
-  return groupArms(study).every(({ arms }) => {
-    const means = arms.map((arm) => estimateMetric(arm, "throughputBps", "none")?.mean ?? 0);
-    const lowest = means.reduce((a, b) => Math.min(a, b));
-    return arms.length > 1 && means.every((mean) => mean <= THROUGHPUT_TIE * lowest);
-  });
-}
-
 export interface ComparisonOptions {
   /** A metric in which all arms are equal. It is one of the columns. */
   readonly matched?: string;
+  /** Replaces the study's own question and method. */
+  readonly rule?: DecisionRule;
   /** Replaces the default columns. */
   readonly columns?: readonly string[] | undefined;
 }
 
 /** Compares all arms of a study that have results. No seed is set aside for choosing settings. */
 export function compareStudy(study: Study, options: ComparisonOptions = {}): StudyComparison {
-  const method = intervalMethod(study);
+  const method = options.rule?.method ?? intervalMethod(study);
   const kind = chooseCostMetric(study);
   const isDefined = (metric: string) => study.arms.some((arm) => estimateMetric(arm, metric, "none") !== undefined);
   const hasTraffic = isDefined("throughputBps");
-  const primary =
-    hasTraffic && study.verdict === undefined && !isThroughputTied(study) ? "throughputBps" : PRIMARY[kind];
-  const isMoreBetter = describeMetric(primary).better === "more";
+  const posed = options.rule?.question ?? poseQuestion(study);
+  const question = { ...posed, limits: posed.limits.filter(({ metric }) => metric !== options.matched) };
+  // Power is no metric of the results. It is the objective where nodes died, so lifetime shows it best.
+  const { metric: primary, isMoreBetter } =
+    question.objective.kind === "power" ? { metric: LIFETIME, isMoreBetter: true } : question.objective;
   // Links on which transmissions take no time cost no energy.
   const released =
     kind === "tokenTime" ? INFERENCE : [...TRAFFIC, ...(kind === "bytes" ? [] : ["energyJ", LIFETIME]), MISSED_ALARMS];
   const subjects = subjectColumns(study);
   const isUnused = (metric: string) => metric === "transmissions" && subjects.length > 0 && !isDefined("deliveryRatio");
   const shown = released.flatMap((metric) => (isUnused(metric) ? [] : (hasTraffic && GENERATED[metric]) || metric));
-  const usual = [...chooseColumns(study, shown), ...subjects].filter(isDefined);
+  const usual = [
+    ...chooseColumns(study, shown),
+    ...subjects,
+    primary,
+    ...question.limits.map(({ metric }) => metric),
+  ].filter(isDefined);
   const columns = [...new Set([options.columns ?? usual, options.matched ?? []].flat())].filter(isDefined);
   const metrics = [...new Set([...released.filter(isDefined), ...usual, ...columns])];
   const error = chooseErrorMetric(study);
@@ -245,10 +236,9 @@ export function compareStudy(study: Study, options: ComparisonOptions = {}): Stu
     );
 
   const groups = groupArms(study).map(({ factors, arms }): ComparedGroup => {
-    const failures = findIneligibleArms(arms, study.verdict?.mayMiss);
+    const failures = new Map(rankArms(arms, question).map(({ arm, failure }) => [arm, failure]));
     const compareArm = (arm: Arm): ComparedArm => {
-      // Throughput already counts what was lost.
-      const reason = primary === "throughputBps" && failures.get(arm) !== "silent" ? undefined : failures.get(arm);
+      const reason = failures.get(arm);
       const failing = reason === "reads truth" ? "oracle" : reason;
       const settings = Object.fromEntries(Object.entries(parametersOf(arm)).filter(([path]) => !(path in factors)));
       const { id, protocol, kind, hasFailed } = arm;
@@ -266,20 +256,7 @@ export function compareStudy(study: Study, options: ComparisonOptions = {}): Stu
       };
     };
     const compared = new Map(arms.map((arm) => [arm, compareArm(arm)]));
-    const rank = (arm: Arm) => {
-      const { failing, estimates } = compared.get(arm)!;
-      const value = estimates[primary]?.mean;
-      const tier = failing === undefined ? 0 : failing === "oracle" || failing === "silent" ? 2 : 1;
-      // An arm that delivers less also spends less, so cost must not rank those that miss the target.
-      const totals = tier === 1 && sumReliability(arm);
-      const shortfall = totals ? 1 - pooledPdr(totals) + pooledMissRate(totals) : 0;
-      const cost = value === undefined ? Number.POSITIVE_INFINITY : isMoreBetter ? -value : value;
-      return { arm, tier, shortfall, cost };
-    };
-    const ranked = arms
-      .map(rank)
-      .sort((a, b) => a.tier - b.tier || a.shortfall - b.shortfall || a.cost - b.cost || 0)
-      .map(({ arm }) => arm);
+    const ranked = [...failures.keys()];
     const errorOf = (arm: Arm) => compared.get(arm)!.estimates[error ?? ""];
     const hasEqualError = (a: Arm, b: Arm) => errorOf(a) !== undefined && isEqualError(error, errorOf(a), errorOf(b));
     const cells = splitTiedCells(study, ranked).map((cell) => ({
@@ -310,6 +287,20 @@ export function compareStudy(study: Study, options: ComparisonOptions = {}): Stu
   });
   const statistic = statisticOf(method);
   return { method, statistic, metrics, columns, ...(error && { error }), primary, isMoreBetter, groups };
+}
+
+/** Compares the protocols of a decision at their chosen settings, by default the eligible ones. Their ids are their protocols' names. */
+export function compareEntries(
+  study: Study,
+  group: GroupDecision,
+  entries: readonly Entry[] = group.entries.filter(isEligible),
+): ComparedGroup | undefined {
+  const arms = [...new Set(group.arms.map(({ protocol }) => protocol))].flatMap((protocol) => {
+    const quoted = entries.find(({ arm }) => arm.protocol === protocol)?.quoted;
+    return quoted === undefined ? [] : { ...quoted, id: protocol, choices: {}, circumstances: {} };
+  });
+  const [compared] = compareStudy({ ...study, arms, axes: [] }, { rule: group.rule }).groups;
+  return compared && { ...compared, factors: group.factors };
 }
 
 /** The arms of each cell of the axes that tie settings of several protocols; one cell if there are none. */
@@ -350,9 +341,11 @@ function choosePairs(
   return pairs;
 }
 
-/** A run's result with its comparison: what `resonance run --json` prints. */
-export function withComparison(result: RunResult): RunResult & { readonly comparison: StudyComparison } {
-  return { ...result, comparison: compareStudy(runAsStudy(result)) };
+/** A run's result with its comparison and conclusion: what `resonance run --json` prints. */
+export function withComparison(
+  result: RunResult,
+): RunResult & { readonly comparison: StudyComparison; readonly conclusion: Conclusion } {
+  return { ...result, comparison: compareStudy(runAsStudy(result)), conclusion: concludeRun(result) };
 }
 
 /** The scenario's first MQTT protocol that sends every reading, else its first of any kind; at its best setting. */

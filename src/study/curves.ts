@@ -23,13 +23,25 @@ export interface Curve {
   readonly setting: CurveSetting | undefined;
   /** The other swept settings. */
   readonly fixed: Parameters;
-  /** In ascending order of the setting. */
+  /** In ascending order of the setting; of the error, once dominated settings are dropped. */
   readonly points: readonly { readonly arm: Arm; readonly value: number }[];
 }
 
 /** The protocol whose setting a path is; `undefined` if all share it. */
 export function ownerOf(path: string): string | undefined {
   return /^protocols\.([^.]+)\./.exec(path)?.[1];
+}
+
+/** An arm's tuned settings, without those that it overrides, and those of other protocols that `together` or `except` ties to them. */
+export function ownSettings({ protocol, choices, overridden }: Arm): Parameters {
+  return Object.fromEntries(
+    Object.entries(omitPaths(choices, overridden)).filter(([path]) => (ownerOf(path) ?? protocol) === protocol),
+  );
+}
+
+/** Whether a path is the setting by which a protocol's filter trades messages for error. */
+export function isFilterSetting(path: string): boolean {
+  return /^protocols\.[^.]+\.(report\.)?(threshold|delta|margin)$/u.test(path);
 }
 
 /**
@@ -67,7 +79,8 @@ export function buildCurves(study: Study, metric: string, kept: readonly SweptAx
   return widest(ordered, undefined) ?? curvesAlong(ordered, undefined);
 }
 
-function omitPaths(parameters: Parameters, paths: readonly string[] = []): Parameters {
+/** The parameters without those at some paths. */
+export function omitPaths(parameters: Parameters, paths: readonly string[] = []): Parameters {
   return Object.fromEntries(Object.entries(parameters).filter(([path]) => !paths.includes(path)));
 }
 
@@ -89,7 +102,6 @@ function curvesAlong(arms: readonly Arm[], setting: CurveSetting | undefined): r
 
 interface SeedPoint {
   readonly arm: Arm;
-  readonly measures: Measures;
   /** The values of the setting and of the metric. */
   readonly value: number;
   readonly x: number;
@@ -100,9 +112,8 @@ function seedCurves({ points }: Curve, metric: string): readonly (readonly SeedP
   return points[0].arm.worlds.map((_, seed) => {
     if (points.some(({ arm }) => arm.worlds[seed] === undefined)) return undefined;
     return points.flatMap(({ arm, value }) => {
-      const measures = arm.worlds[seed]!;
-      const x = metricValue(measures, metric);
-      return x === undefined || !Number.isFinite(x) ? [] : { arm, measures, value, x };
+      const x = metricValue(arm.worlds[seed]!, metric);
+      return x === undefined || !Number.isFinite(x) ? [] : { arm, value, x };
     });
   });
 }
@@ -117,25 +128,54 @@ export function reachOf(curve: Curve, metric: string): Interval {
   };
 }
 
-/** A curve at one value of a metric. */
-export interface InterpolatedCurve {
-  /** Its runs are interpolated between those of two neighbouring settings. */
-  readonly arm: Arm;
-  /** The mean over the seeds of the setting that gives the value. */
-  readonly value: number;
+/** One simulated setting in place of its curve. */
+export function armAtPoint({ points, setting }: Curve, index: number): Arm {
+  const { arm, value } = points[index];
+  return {
+    ...arm,
+    match: { simulated: arm, ...(setting && { setting: { path: setting.path, value, unit: setting.unit } }) },
+  };
 }
 
 /**
  * Interpolates each seed's curve at its last crossing of a value: if several settings of a filter give it, the coarsest.
  * @returns `undefined` unless every seed reaches the value: leaving out the others would bias the mean
  */
-export function interpolateCurve(curve: Curve, metric: string, target: number): InterpolatedCurve | undefined {
+export function interpolateCurve(curve: Curve, metric: string, target: number): Arm | undefined {
   const { low, high } = reachOf(curve, metric);
   if (!(low <= target && target <= high)) return undefined;
   const crossings = seedCurves(curve, metric).map((points) => points && findCrossing(points, target));
+  return armAtCrossings(curve, crossings, meanCrossing(curve, metric, target) ?? crossings.find(Boolean)!);
+}
+
+/** Interpolates all seeds at the one setting where the curve of their means crosses a value; `undefined` if it does not. */
+export function interpolateMeans(curve: Curve, metric: string, target: number): Arm | undefined {
+  const crossing = meanCrossing(curve, metric, target);
+  if (crossing === undefined) return undefined;
+  const { from, to } = crossing;
+  return armAtCrossings(
+    curve,
+    from.arm.worlds.map((run, seed) => run && to.arm.worlds[seed] && crossing),
+    crossing,
+  );
+}
+
+function meanCrossing({ points }: Curve, metric: string, target: number): Crossing | undefined {
+  const means = points.flatMap(({ arm, value }) => {
+    const x = estimateMetric(arm, metric, "none")?.mean;
+    return x === undefined || !Number.isFinite(x) ? [] : { arm, value, x };
+  });
+  const isReached = means.some(({ x }) => x <= target) && means.some(({ x }) => x >= target);
+  return isReached ? findCrossing(means, target) : undefined;
+}
+
+/** @param crossings by seed */
+function armAtCrossings(curve: Curve, crossings: readonly (Crossing | undefined)[], { from, to }: Crossing): Arm {
+  const value = meanOf(crossings.flatMap((one) => (one ? [blend(one.from.value, one.to.value, one) as number] : [])));
+  const setting = curve.setting && { setting: { path: curve.setting.path, value, unit: curve.setting.unit } };
   const { protocol, kind, of, readsTruth, choices, circumstances, fates } = curve.points[0].arm;
   const paths = curve.setting?.axis.paths;
-  const arm: Arm = {
+  return {
     id: JSON.stringify([protocol, curve.fixed]),
     protocol,
     kind,
@@ -143,15 +183,17 @@ export function interpolateCurve(curve: Curve, metric: string, target: number): 
     readsTruth,
     choices: omitPaths(choices, paths),
     circumstances: omitPaths(circumstances, paths),
-    worlds: crossings.map((one) => one && (blend(one.from.measures, one.to.measures, one) as Measures)),
+    ...(from.arm.overridden && { overridden: from.arm.overridden }),
+    worlds: crossings.map(
+      (one, seed) => one && (blend(one.from.arm.worlds[seed], one.to.arm.worlds[seed], one) as Measures),
+    ),
+    match: { simulated: from.arm, between: [from.arm, to.arm], ...setting },
     ...(curve.points.some(({ arm }) => arm.hasFailed) && { hasFailed: true }),
     // A logged alarm must still count once, so the nearer run supplies the outcomes.
     ...(fates && {
       fates: crossings.map((one, seed) => (one && one.linear < 0.5 ? one.from : one?.to)?.arm.fates?.[seed]),
     }),
   };
-  const values = crossings.flatMap((one) => (one ? [blend(one.from.value, one.to.value, one) as number] : []));
-  return { arm, value: meanOf(values) };
 }
 
 /** The target's position between two points, from 0 to 1, on a linear and on a logarithmic scale of the metric. */

@@ -1,11 +1,9 @@
-/** Estimates of metrics and their ratios over seeds, with 95 % intervals. The seed is the unit of replication. */
-import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp, ln } from "../../models/base/maths.ts";
 import { splitGroupPath } from "../run/metrics/metric-columns.ts";
 import { describeMetric, MISSED_ALARMS } from "../run/metrics/registry.ts";
 import { meanOf, medianOf, sumOf } from "../run/statistics/averages.ts";
 import { anytimeValidInterval, type Interval, summarizeSample } from "../run/statistics/confidence-sequence.ts";
-import { logRatios } from "../run/statistics/paired-comparison.ts";
+import { logRatios, studentInterval } from "../run/statistics/paired-comparison.ts";
 import { type HitCount, wilsonInterval } from "../run/statistics/wilson-interval.ts";
 import { countRunMisses } from "./conclusion/miss-count.ts";
 import { missStatistics } from "./conclusion/missed-alarms.ts";
@@ -33,25 +31,26 @@ export interface Estimate {
   readonly n: number;
 }
 
-/** The method that holds for a study. Older folders record their stopping rule only by the protocols that it eliminated. */
-export function intervalMethod({ seeds, arms, isUntilCertain }: Study): IntervalMethod {
-  if (seeds.length < 2) return "none";
-  const isSequential = isUntilCertain === true || arms.some(({ droppedAfter }) => droppedAfter !== undefined);
-  return isSequential ? "anytime-valid" : "student";
+/** Whether the results decided when a study stopped. Older folders record that only by the protocols that were eliminated. */
+export function isSequentialStudy({ arms, isUntilCertain }: Study): boolean {
+  return isUntilCertain === true || arms.some(({ droppedAfter }) => droppedAfter !== undefined);
+}
+
+/** The method that holds for a study's grid. With added runs, only the number of fresh seeds depends on the comparison. */
+export function intervalMethod(study: Study): IntervalMethod {
+  if (study.seeds.length < 2) return "none";
+  return isSequentialStudy(study) && study.added?.choosingSeeds !== study.seeds.length ? "anytime-valid" : "student";
 }
 
 /** The method's statistic of per-seed values; `undefined` if there are none. */
 export function meanEstimate(bySeed: readonly (number | undefined)[], method: IntervalMethod): Estimate | undefined {
   const sample = summarizeSample(bySeed.filter((value) => value !== undefined));
-  const { sorted, deviation } = sample;
+  const { sorted } = sample;
   const n = sorted.length;
   if (n === 0 || Number.isNaN(sample.mean)) return undefined;
   const mean = statisticOf(method) === "median" ? medianOf(sorted) : sample.mean;
   if (n < 2 || method === "none" || !Number.isFinite(mean)) return { mean, n };
-  // `deviation` uses the divisor n, so the standard error is deviation / √(n − 1).
-  const radius = (tQuantile(1 - ALPHA / 2, n - 1) * deviation) / Math.sqrt(n - 1);
-  const interval =
-    method === "student" ? { low: mean - radius, high: mean + radius } : anytimeValidInterval(sample, ALPHA);
+  const interval = (method === "student" ? studentInterval : anytimeValidInterval)(sample, ALPHA);
   return Number.isFinite(interval.high) ? { mean, interval, n } : { mean, n };
 }
 

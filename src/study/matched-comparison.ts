@@ -1,20 +1,14 @@
 /** The comparison of protocols at one value of a metric, usually at equal error. */
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
 import { compareStudy, type StudyComparison } from "./comparison.ts";
-import { protocolFamily } from "./conclusion/candidates.ts";
-import { buildCurves, type Curve, interpolateCurve, ownerOf, reachOf } from "./curves.ts";
-import { isEqualError, isErrorMetric } from "./error-metric.ts";
+import { poseQuestion } from "./conclusion/question.ts";
+import { type Curve, reachOf } from "./curves.ts";
 import { estimateMetric } from "./estimate.ts";
+import { type Matching, type MatchTarget, matchCurves } from "./matching.ts";
 import { withZeroCounts } from "./series.ts";
 import type { Parameters, Study } from "./study.ts";
 
-/** A metric's path, and a value in its own unit. */
-export interface MatchTarget {
-  readonly metric: string;
-  readonly value: number;
-}
-
-/** A curve that does not reach the target in every seed, and so has no row. */
+/** A curve that does not reach the target, and so has no row. */
 export interface UnreachedCurve {
   readonly protocol: string;
   /** Its other swept settings. */
@@ -29,10 +23,12 @@ export interface UnreachedCurve {
 
 export interface MatchedComparison extends MatchTarget {
   readonly comparison: StudyComparison;
-  /** By the id of each interpolated arm, the setting that gives the value: its mean over the seeds. */
+  /** By the id of each arm with a curve, the setting that gives the value: its mean over the seeds. */
   readonly settings: {
     readonly [arm: string]: { readonly path: string; readonly value: number; readonly unit: string };
   };
+  /** Ids of the arms that are not interpolated, since their best setting does better than the value, or they have only one. */
+  readonly bounds: readonly string[];
   readonly unreached: readonly UnreachedCurve[];
 }
 
@@ -47,32 +43,30 @@ export interface MatchedStudy {
  * @param metrics the table's columns; default: those of the study's own comparison
  */
 export function compareAt(original: Study, target: MatchTarget, metrics?: readonly string[]): MatchedStudy {
-  const { metric, value } = target;
-  const arms = [metric, ...(metrics ?? [])].reduce(withZeroCounts, original.arms);
-  const curves = buildCurves({ ...original, arms }, metric);
-  // A protocol without a curve takes part as it is, if its error happens to be the same.
-  const asItIs = ({ setting, points: [{ arm }] }: Curve) => {
-    const own = estimateMetric(arm, metric, "none");
-    const isEqual = setting === undefined && isErrorMetric(metric) && own && isEqualError(metric, own, { mean: value });
-    return isEqual ? { arm, value: 0 } : undefined;
-  };
-  const results = curves.map((curve) => ({ curve, at: interpolateCurve(curve, metric, value) ?? asItIs(curve) }));
-  const followed = new Set(curves.map(({ setting }) => setting?.axis));
-  const { references: _, ...rest } = original;
-  const study: Study = {
-    ...rest,
-    axes: original.axes.filter((axis) => !followed.has(axis)),
-    arms: results.flatMap(({ at }) => at?.arm ?? []),
-  };
-  const settings = results.flatMap(({ curve: { setting }, at }) =>
-    at && setting ? [[at.arm.id, { path: setting.path, value: at.value, unit: setting.unit }] as const] : [],
+  const arms = (metrics ?? []).reduce(withZeroCounts, original.arms);
+  return compareMatched(
+    original,
+    matchCurves({ ...original, arms }, target, poseQuestion(original).objective),
+    metrics,
   );
+}
+
+/** {@link compareAt} for curves that are already matched. */
+export function compareMatched(
+  original: Study,
+  { target, curves }: Matching,
+  metrics?: readonly string[],
+): MatchedStudy {
+  const followed = new Set(curves.map(({ curve }) => curve.setting?.axis));
+  const arms = curves.flatMap(({ arm }) => arm ?? []);
+  const { references: _, ...rest } = original;
+  const study: Study = { ...rest, axes: original.axes.filter((axis) => !followed.has(axis)), arms };
   const matched: MatchedComparison = {
-    metric,
-    value,
-    comparison: compareStudy(study, { matched: metric, columns: metrics }),
-    settings: Object.fromEntries(settings),
-    unreached: results.flatMap(({ curve, at }) => (at ? [] : describeUnreached(curve, target))),
+    ...target,
+    comparison: compareStudy(study, { matched: target.metric, columns: metrics }),
+    settings: Object.fromEntries(arms.flatMap(({ id, match }) => (match?.setting ? [[id, match.setting]] : []))),
+    bounds: arms.flatMap(({ id, match }) => (match?.between ? [] : id)),
+    unreached: curves.flatMap(({ curve, arm }) => (arm ? [] : describeUnreached(curve, target))),
   };
   return { matched, study };
 }
@@ -91,47 +85,4 @@ function describeUnreached(curve: Curve, { metric, value }: MatchTarget): Unreac
     reach: isSteep ? reach : null,
     extend: !isSteep ? null : slope * side > 0 ? "above" : slope * side < 0 ? "below" : null,
   };
-}
-
-/**
- * Compares at an error that the protocols' own settings reach: the one that most curves reach, in the middle of their common range.
- * @returns `undefined` unless that leaves a comparison for every combination of factors, of MQTT and Resonance if the study has both
- */
-export function compareAtEqualError(study: Study, { error, groups }: StudyComparison): MatchedStudy | undefined {
-  if (error === undefined || study.axes.length === 0) return undefined;
-  const curves = buildCurves(study, error).filter(({ setting }) => setting && ownerOf(setting.path) !== undefined);
-  const reaches = curves.map((curve) => ({ curve, ...reachOf(curve, error) })).filter(({ low, high }) => low < high);
-  const familiesOf = (arms: readonly { readonly kind: string }[]) =>
-    new Set(arms.flatMap(({ kind }) => protocolFamily(kind) ?? [])).size;
-  const isComparison = (arms: readonly { readonly protocol: string; readonly kind: string }[]) =>
-    new Set(arms.map(({ protocol }) => protocol)).size > 1 && (familiesOf(study.arms) < 2 || familiesOf(arms) === 2);
-  const covering = [...new Set(reaches.map(({ low }) => low))]
-    .map((value) => reaches.filter(({ low, high }) => low <= value && value < high))
-    .filter((subset) => isComparison(subset.map(({ curve }) => curve.points[0].arm)))
-    .sort((a, b) => b.length - a.length)
-    .at(0);
-  if (covering === undefined) return undefined;
-  const common = {
-    low: Math.max(...covering.map(({ low }) => low)),
-    high: Math.min(...covering.map(({ high }) => high)),
-  };
-  // The error of the best protocol without a curve, if it lies there, lets that one take part too.
-  const swept = new Set(curves.map(({ protocol }) => protocol));
-  const fixed = groups[0].ranking
-    .map((id) => groups[0].arms.find(({ arm }) => arm === id)!)
-    .flatMap(({ protocol, estimates }) => (swept.has(protocol) ? [] : (estimates[error]?.mean ?? [])))
-    .map((mean) => Number(mean.toPrecision(2)))
-    .find((mean) => common.low <= mean && mean <= common.high);
-  const result = compareAt(study, { metric: error, value: fixed ?? roundMiddle(common) });
-  const matchedGroups = result.matched.comparison.groups;
-  return matchedGroups.length === groups.length && matchedGroups.every(({ arms }) => isComparison(arms))
-    ? result
-    : undefined;
-}
-
-/** The geometric middle of a range, with as few digits as keep it inside. */
-function roundMiddle({ low, high }: Interval): number {
-  const middle = low > 0 ? Math.sqrt(low * high) : high / 2;
-  const rounded = [1, 2, 3].map((digits) => Number(middle.toPrecision(digits)));
-  return rounded.find((value) => low <= value && value <= high) ?? middle;
 }

@@ -41,3 +41,9 @@ export function splitUnit(written: unknown): { readonly value: number; readonly 
     typeof written === "object" ? null : /^([+-]?[\d.]+(?:e[+-]?\d+)?) *([\p{L}%‰°/]*)$/iu.exec(String(written));
   return match !== null && Number.isFinite(Number(match[1])) ? { value: Number(match[1]), unit: match[2] } : undefined;
 }
+
+/** A number as a swept value, rounded to four digits. */
+export function toSweptValue(value: number, unit: string): SweptValue {
+  const rounded = Number(value.toPrecision(4));
+  return unit === "" ? rounded : `${rounded} ${unit}`;
+}

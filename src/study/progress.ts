@@ -1,5 +1,7 @@
 /** Progress of a sweep and its estimated remaining time. */
 export interface SweepProgress {
+  /** Present for the runs that stated limits add after the grid; the counts are then those of one step. */
+  readonly phase?: "refining" | "confirming";
   /** Number of parameter combinations. */
   readonly cells: number;
   /** Seeds for which all simulations have ended. */

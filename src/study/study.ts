@@ -3,7 +3,7 @@
  * A seed gives all arms the same sensor data, losses and fading (common random numbers), so comparisons are paired.
  */
 
-import type { AlarmOutcome, Metrics, Reference, ReferenceCurve } from "../run/result.ts";
+import type { AlarmOutcome, Metrics, Reference, ReferenceCurve, VerdictSettings } from "../run/result.ts";
 import type { Validation } from "../run/validation/statement.ts";
 import type { Parameters, SweptAxis, SweptValue } from "../scenario/sweep/axis.ts";
 import type { UnspecifiedInput } from "../scenario/unspecified.ts";
@@ -115,21 +115,56 @@ export interface Arm {
   readonly droppedAfter?: number;
   /** Outcomes of the log's alarms by seed index, if recorded. */
   readonly fates?: readonly (readonly AlarmOutcome[] | undefined)[];
+  /** The paths among `choices` that are swept for all protocols, but that this one overrides, if any. */
+  readonly overridden?: readonly string[];
+  /** Present if another protocol has the same settings: the id of its arm, whose runs these are. */
+  readonly sameAs?: string;
+  /** Present if it stands for a curve at one value of a metric. Such an arm is never among a sweep's results. */
+  readonly match?: CurveMatch;
+}
+
+/** Where on its curve a matched arm lies. */
+export interface CurveMatch {
+  /** The simulated setting at or before that place. */
+  readonly simulated: Arm;
+  /** The neighbouring settings, if it is interpolated. */
+  readonly between?: readonly [Arm, Arm];
+  /** The value of the curve's setting there: its mean over the seeds. */
+  readonly setting?: { readonly path: string; readonly value: number; readonly unit: string };
+}
+
+/** The runs that `verdict.require` adds to a grid. */
+export interface AddedRuns {
+  /** How many of the study's seeds chose the settings. */
+  readonly choosingSeeds: number;
+  /** Settings between those of the grid, on those seeds. */
+  readonly refined: readonly Arm[];
+  /** The fresh seeds, and the chosen settings on them. */
+  readonly seeds: readonly string[];
+  readonly confirmed: readonly Arm[];
+}
+
+/** An arm with only the runs of the seeds at these positions. */
+export function onSeeds(arm: Arm, positions: readonly number[]): Arm {
+  if (positions.length === arm.worlds.length) return arm;
+  const kept = new Set(positions);
+  const select = <T>(bySeed: readonly T[]) => bySeed.map((one, position) => (kept.has(position) ? one : undefined));
+  return { ...arm, worlds: select(arm.worlds), ...(arm.fates && { fates: select(arm.fates) }) };
+}
+
+/** Identifies a protocol's setting across the grid and the added runs. */
+export function armKey({ id, sameAs = id, protocol }: Pick<Arm, "id" | "sameAs" | "protocol">): string {
+  return `${sameAs}:${protocol}`;
+}
+
+/** A key for some swept values, whatever their order. */
+export function parametersKey(parameters: Parameters): string {
+  return JSON.stringify(Object.entries(parameters).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** All swept settings that an arm reads. */
 export function parametersOf({ circumstances, choices }: Pick<Arm, "circumstances" | "choices">): Parameters {
   return { ...circumstances, ...choices };
-}
-
-/** The scenario's comparison criteria (`verdict`). */
-export interface VerdictSettings {
-  readonly by: "energy" | "battery-life";
-  /**
-   * Share of alarms that a protocol may miss. Default: slightly more than the best protocol, at most 10 %; `as-the-best`: the same without
-   * the cap.
-   */
-  readonly mayMiss?: number | "as-the-best" | undefined;
 }
 
 /** One value of a one-at-a-time variation. */
@@ -187,6 +222,8 @@ export interface Study {
   readonly arms: readonly Arm[];
   /** Sensitivity analysis, if requested. */
   readonly flip?: Flip;
+  /** Present if stated limits added runs to the grid. */
+  readonly added?: AddedRuns;
   /** Description of the missing results, if any. */
   readonly missing?: string;
   /** One message per failed run. */

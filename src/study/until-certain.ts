@@ -1,21 +1,39 @@
-/** The rules of `--until certain`, which the page applies too. */
-import { compareStudy } from "./comparison.ts";
-import { concludeStudy, type Verdict } from "./conclusion/conclusion.ts";
+import { CHOOSING_SEEDS } from "./added-runs.ts";
+import { type ConclusionOptions, concludeStudy, type Decision, needsAddedRuns } from "./conclusion/conclusion.ts";
 import { findBeatenArms } from "./conclusion/elimination.ts";
 import { areExpectationsDecided, evaluateExpectations } from "./conclusion/expectations.ts";
-import { compareAtEqualError } from "./matched-comparison.ts";
+import { isCertain } from "./conclusion/finding.ts";
+import { poseQuestion } from "./conclusion/question.ts";
+import { chooseMatchTarget } from "./matching.ts";
 import type { Study } from "./study.ts";
+
+export interface StoppingOptions extends Pick<ConclusionOptions, "at"> {
+  /** A further condition, such as that of a sensitivity analysis. */
+  readonly isAnalysisSettled?: ((decision: Decision) => boolean) | undefined;
+}
 
 /** Options of `runStudy`: stop once conclusion and expectations are settled, and eliminate beaten arms. */
 export const UNTIL_CERTAIN = {
-  /** @param isAnalysisSettled a further condition, such as that of a sensitivity analysis */
-  isEnough(study: Study, isAnalysisSettled = (_study: Study, _verdict: Verdict) => true): boolean {
-    const verdict = concludeStudy(study, { isSpent: false });
+  isEnough(study: Study, { at, isAnalysisSettled }: StoppingOptions = {}): boolean {
+    const decision = concludeStudy(study, { isSpent: false, isSequential: true, at });
     return (
-      verdict.isSettled && isAnalysisSettled(study, verdict) && areExpectationsDecided(evaluateExpectations(study))
+      isCertain(decision) &&
+      (isAnalysisSettled?.(decision) ?? true) &&
+      areExpectationsDecided(evaluateExpectations(study))
     );
   },
   // A fine filter costs far more than a coarse one, but its curve needs it.
   beatenIn: (study: Study, minSeeds: number): ReadonlySet<string> =>
-    compareAtEqualError(study, compareStudy(study)) === undefined ? findBeatenArms(study, minSeeds) : new Set(),
+    chooseMatchTarget(study, poseQuestion(study)) === undefined ? findBeatenArms(study, minSeeds) : new Set(),
 };
+
+/** The stopping rule of a sweep that adds runs: its grid ends once it has chosen, and the fresh seeds once the conclusion is certain. */
+export function isStageEnough(study: Study, options: StoppingOptions): boolean {
+  if (!needsAddedRuns(study)) return UNTIL_CERTAIN.isEnough(study, options);
+  if (study.added !== undefined) return isCertain(concludeStudy(study));
+  return (
+    study.seeds.length >= CHOOSING_SEEDS &&
+    areExpectationsDecided(evaluateExpectations(study)) &&
+    (options.isAnalysisSettled?.(concludeStudy(study)) ?? true)
+  );
+}

@@ -27,7 +27,8 @@ beforeAll(() => {
 afterAll(() => temporary.remove());
 
 /** The printed JSON document, reduced to what `result.json` holds. */
-const asResultJson = (stdout: string) => formatJsonDocument({ ...JSON.parse(stdout), comparison: undefined });
+const asResultJson = (stdout: string) =>
+  formatJsonDocument({ ...JSON.parse(stdout), comparison: undefined, conclusion: undefined });
 /** The `result.json` of a scenario file, computed in this process by the library. */
 const resultJsonOf = (path: string) => formatJsonDocument(run(loadScenario(path)).result);
 const result = (stdout: string) => JSON.parse(stdout) as RunResult;

@@ -1,8 +1,10 @@
-/** Paired comparisons of lifetime, and the rule that names a winner. */
+/** Paired comparisons of lifetime, with the winner of their conclusion. */
 import assert from "node:assert/strict";
+import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
+import type { Entry } from "../../src/study/conclusion/decision.ts";
 import { isEqualError } from "../../src/study/error-metric.ts";
 import { type Estimate, estimateMetric, estimateRatio, ratioEstimate, valuesBySeed } from "../../src/study/estimate.ts";
-import { compareAt, type MatchTarget } from "../../src/study/matched-comparison.ts";
+import type { MatchTarget } from "../../src/study/matching.ts";
 import { type Arm, type Parameters, parametersOf, type Study } from "../../src/study/study.ts";
 
 export const LIFETIME = "lifeDays.firstDead";
@@ -20,19 +22,13 @@ export interface Value {
 export interface Contest {
   readonly at: MatchTarget;
   readonly resonanceDays: Value;
-  /** `null` if the rival misses the target in some seed. `ratio` is then a lower bound: it uses the rival's longest-lived setting. */
+  /** `null` if no setting of the rival reaches the target. `ratio` is then a lower bound: it uses the rival's longest-lived setting. */
   readonly rivalDays: Value | null;
   readonly ratio: Value;
+  readonly winner: Winner;
 }
 
 export type Winner = "Resonance" | "rival" | "tie" | "not known";
-
-export function chooseWinner({ ratio: { low, high }, rivalDays }: Pick<Contest, "ratio" | "rivalDays">): Winner {
-  const isBound = rivalDays === null;
-  if (!isBound && low >= 1 / TIE_FACTOR && high <= TIE_FACTOR) return "tie";
-  if (low > 1) return "Resonance";
-  return high < 1 && !isBound ? "rival" : "not known";
-}
 
 function toValue(estimate: Estimate | undefined): Value {
   assert.ok(estimate?.interval, "A result has no confidence interval.");
@@ -56,8 +52,27 @@ export function findArm(study: Study, protocol: string, where: Parameters = {}):
   return arms[0];
 }
 
-function toContest(at: MatchTarget, resonance: Arm, rival: Arm): Contest {
-  return { at, resonanceDays: meanOf(resonance), rivalDays: meanOf(rival), ratio: ratioOf(resonance, rival) };
+/** Draws the conclusion for two protocols at one combination of factors. */
+function conclude(
+  study: Study,
+  at: MatchTarget | null,
+  names: readonly [resonance: string, rival: string],
+  where: Parameters,
+) {
+  const arms = names.flatMap((name) => findArms(study, name, where));
+  const [{ outcome, entries }, ...others] = concludeStudy({ ...study, arms }, { at }).groups;
+  assert.equal(others.length, 0, `${study.title}: several combinations at ${JSON.stringify(where)}.`);
+  const [own, rival] = names.map((name) => entries.find(({ arm }) => arm.protocol === name)!);
+  const misses = ({ limits }: Entry) => limits.some(({ status }) => status === "missed");
+  assert.ok(!misses(own), `${study.title}: ${names[0]} misses the target.`);
+  const first = entries[0] === own ? "Resonance" : "rival";
+  return {
+    arm: own.arm,
+    resonanceDays: toValue(own.value),
+    rivalDays: misses(rival) ? null : toValue(rival.value),
+    ratio: ratioOf(own.arm, rival.arm),
+    winner: ({ winner: first, tie: "tie", undecided: "not known", none: "not known" } as const)[outcome],
+  };
 }
 
 /** Compares two protocols without swept filters. @throws unless their errors count as equal */
@@ -66,16 +81,16 @@ export function compareFixed(study: Study, resonance: string, rival: string, whe
   const arms = [resonance, rival].map((name) => findArm(study, name, where));
   const [own, other] = arms.map((arm) => meanOf(arm, metric));
   assert.ok(isEqualError(metric, own, other), `The errors of ${resonance} and ${rival} differ.`);
-  return toContest({ metric, value: own.mean }, arms[0], arms[1]);
+  const { arm: _, ...contest } = conclude(study, null, [resonance, rival], where);
+  return { at: { metric, value: own.mean }, ...contest };
 }
 
 /** Compares the protocol `resonance` with a rival where their curves reach a target, as `report --at` does. */
 export function compareCurves(study: Study, at: MatchTarget, rival: string, where: Parameters = {}): Contest {
-  const matched = compareAt(study, at).study;
-  const resonance = findArm(matched, "resonance", where);
-  if (findArms(matched, rival, where).length > 0) return toContest(at, resonance, findArm(matched, rival, where));
+  const { arm: resonance, ...contest } = conclude(study, at, ["resonance", rival], where);
+  if (contest.rivalDays !== null) return { at, ...contest };
   const lifetimes = findArms(study, rival, where).map((arm) => valuesBySeed(arm, LIFETIME));
   const longest = study.seeds.map((_, seed) => Math.max(...lifetimes.map((bySeed) => bySeed[seed]!)));
   const ratio = toValue(ratioEstimate(valuesBySeed(resonance, LIFETIME), longest, "student"));
-  return { at, resonanceDays: meanOf(resonance), rivalDays: null, ratio };
+  return { at, ...contest, ratio };
 }

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { projectFiles, read } from "../house/project.ts";
-import { chooseWinner } from "./contest.ts";
 import { renderPages } from "./paper.ts";
 import { STUDIES } from "./studies.ts";
 import { findStale, readResults, SOURCES, SUMMARY_NAMES } from "./summary.ts";
@@ -51,18 +50,5 @@ describe("the paper", () => {
   it("and the README show exactly the stored figures", () => {
     const shown = (paper + readme).match(/figures\/[\w-]+\.png/g)!.map((path) => `docs/${path}`);
     expect(shown.sort()).toEqual(projectFiles().filter((path) => path.startsWith("docs/figures/")));
-  });
-});
-
-describe("the winner", () => {
-  it.each([
-    [1.01, 1.2, "Resonance", "Resonance"],
-    [0.8, 0.99, "rival", "not known"],
-    [0.97, 0.99, "tie", "not known"],
-    [0.99, 1.8, "not known", "not known"],
-  ])("for a ratio of %s to %s is %s, or %s if that is a lower bound", (low, high, exact, bounded) => {
-    const ratio = { mean: (low + high) / 2, low, high };
-    expect(chooseWinner({ ratio, rivalDays: { mean: 100, low: 90, high: 110 } })).toBe(exact);
-    expect(chooseWinner({ ratio, rivalDays: null })).toBe(bounded);
   });
 });

@@ -1,6 +1,6 @@
 /** The text of docs/findings.md and of the generated parts of other pages. Every result in it comes from the summaries. */
 import { count, number } from "../../reports/number-format.ts";
-import { type Contest, chooseWinner, TIE_FACTOR, type Value } from "./contest.ts";
+import { type Contest, TIE_FACTOR, type Value } from "./contest.ts";
 import { checkStatements } from "./statements.ts";
 import type { ClaimResult, Results, StudyFacts } from "./summary.ts";
 
@@ -18,7 +18,7 @@ const target = ({ at: { metric, value } }: Contest) =>
   metric === "accuracy" ? `${Math.round(100 * value)} %` : value.toPrecision(2);
 
 function winnerText(contest: Contest, rival: string): string {
-  const winner = chooseWinner(contest);
+  const { winner } = contest;
   if (winner === "tie" || winner === "not known") return winner;
   const isNarrow =
     contest.rivalDays !== null && contest.ratio.low <= TIE_FACTOR && contest.ratio.high >= 1 / TIE_FACTOR;
@@ -114,8 +114,8 @@ ${tableRows(winners)}
 Lifetime is the time to the first node death, projected from the mean current. Error is the overall NRMSE, which also counts time without an estimate. MQTT and MQTT-SN use a deadband;
 features and labels are sent by raw UDP. "Tree" is the filter alone, on MQTT's routes; "full stack" has all five parts. The rows on mains relays and battery nodes use fixed filters of nearly equal error; the others [interpolate curves](guides/comparison.md#compare-at-equal-error).
 
-Ranges are [95 % confidence intervals](statistics.md), and ratios are paired by seed. An interval within ${Math.round(100 * (TIE_FACTOR - 1))} % of equality is a tie. Otherwise the winner's interval excludes equality, "narrowly" if it reaches into that band.
-With ≥, MQTT misses the error in some or all seeds, and is credited with its longest-lived setting.
+Ranges are [95 % confidence intervals](statistics.md), and ratios are paired by seed. An interval within ${Math.round(100 * (TIE_FACTOR - 1))} % of equality is a tie. A [winner](guides/comparison.md#compare-best-against-best) leads by more, and its interval excludes equality: "narrowly" if it reaches into that band.
+With ≥, no setting of MQTT reaches the error, so it cannot win; the ratio credits it with its longest-lived setting.
 
 ## Semantic filter
 
@@ -140,7 +140,7 @@ ${figure("all-subscribe", "Lifetime against error when every node subscribes")}
 ## Moving nodes
 
 **MQTT over RPL wins where nodes stand, and gossip where all move slowly** (${source(mobility)}; error ${target(mobility.cells[0])}). [Movement](models/mobility.md) hardly changes the cost of gossip, but
-makes RPL repair its routes. Where all move fast, only gossip reaches this error in every seed. Why MQTT does better at the higher speed is not known.
+makes RPL repair its routes. Where all move fast, only gossip reaches this error. Why MQTT does better at the higher speed is not known.
 RPL's timers are not tuned for movement, which favours gossip, and the finest settings congest the channel.
 
 ${figure("mobility", "Lifetime against error, by share of moving nodes and speed")}

@@ -1,10 +1,10 @@
 /** What the sentences of the paper and the README assert, as conditions on the results. */
-import { type Contest, chooseWinner, TIE_FACTOR, type Value, type Winner } from "./contest.ts";
+import { type Contest, TIE_FACTOR, type Value, type Winner } from "./contest.ts";
 import type { Results } from "./summary.ts";
 
 const overlap = (a: Value, b: Value) => a.low <= b.high && b.low <= a.high;
 const isTie = ({ low, high }: Value) => low >= 1 / TIE_FACTOR && high <= TIE_FACTOR;
-const endIn = (winner: Winner, ...contests: Contest[]) => contests.every((one) => chooseWinner(one) === winner);
+const endIn = (winner: Winner, ...contests: Contest[]) => contests.every((one) => one.winner === winner);
 
 /** @throws with the statements that the results contradict */
 export function checkStatements(results: Results): void {
@@ -42,7 +42,7 @@ export function checkStatements(results: Results): void {
     "movement hardly changes gossip's cost": mobility.cells.every((cell) =>
       overlap(cell.resonanceDays, standing.resonanceDays),
     ),
-    "only gossip reaches the error where all move fast": allFast.rivalDays === null && endIn("not known", allFast),
+    "only gossip reaches the error where all move fast": allFast.rivalDays === null && endIn("Resonance", allFast),
     "MQTT does better at the higher speed": (someFast.rivalDays?.low ?? 0) > (someSlow.rivalDays?.high ?? 0),
     "V-Frames cost little": isTie(parts["V-Frames"].lifetime),
     "recordings and noise align": [anchors.recordings, anchors.noise].every(({ accuracy }) => accuracy.low > 0.9),

@@ -39,9 +39,9 @@ describe("generated traffic", () => {
     expect(bytes(35) - bytes(25)).toBe(4000);
   });
 
-  it("is compared by cost if throughputs tie, and otherwise by throughput, in a table with offered load and fairness", () => {
+  it("is compared by throughput at any load, in a table with offered load and fairness", () => {
     const { primary, columns } = withComparison(runText(STAR, [])).comparison;
-    expect(primary).toBe("lifeDays.firstDead");
+    expect(primary).toBe("throughputBps");
     const saturated = runText(STAR, ["traffic={ kind: saturated, size: 25 B }", "duration=2 s", "warmup=1 s"]);
     expect(withComparison(saturated).comparison.primary).toBe("throughputBps");
     expect(columns.slice(0, 2)).toEqual(["offeredLoadBps", "throughputBps"]);

@@ -3,6 +3,7 @@
  * `madeUp` builds a synthetic study of MQTT, raw UDP and Resonance, by default with 8 seeds. `circumstances` are swept factors.
  * `runAsStudy` treats a single run as a study of one seed, and `CASES` are synthetic studies of unusual shapes.
  */
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatMeasured } from "../../reports/answer/cell-text.ts";
@@ -12,13 +13,13 @@ import { answerText } from "../../reports/answer/terminal.ts";
 import { comparisonAnswer } from "../../src/features/compare/answer.ts";
 import { LIFETIME } from "../../src/run/metrics/registry.ts";
 import { compareStudy } from "../../src/study/comparison.ts";
+import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import { runAsStudy } from "../../src/study/conclusion/single-run-study.ts";
 import { intervalMethod, meanEstimate, ratioEstimate } from "../../src/study/estimate.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { runShipped } from "../support/scenarios.ts";
 import { lives as lifetimeYears, resultOf } from "../views/conclusion/made.ts";
 import { CASES } from "../views/study/cases.ts";
-import { messages } from "../wording/reports.ts";
 import { studyOf } from "./conclusion/made-study.ts";
 
 describe("an estimate over seeds", () => {
@@ -135,7 +136,7 @@ describe("the comparison report", () => {
     },
   );
 
-  it("counts the combinations in which the winner is within the equivalence margin of the next", () => {
+  it("has an outcome for each combination of factors", () => {
     // `a` uses 10 J. With 10 nodes `b` is 2 % behind, and with 20 nodes it uses twice as much.
     const energiesJ = { 10: { a: 10, b: 10.2, c: 30 }, 20: { a: 10, b: 20, c: 30 } };
     const arms = Object.entries(energiesJ).flatMap(([nodes, byProtocol]) =>
@@ -146,8 +147,8 @@ describe("the comparison report", () => {
       })),
     );
     const axes = [{ paths: ["nodes.count"], steps: [[10], [20]], isChoice: false }];
-    const { headline } = comparisonAnswer({ ...studyOf(arms, 4), axes });
-    expect(messages.find(headline, "narrowWins")).toEqual({ margin: "5", count: "1" });
+    const { groups } = concludeStudy({ ...studyOf(arms, 4), axes });
+    expect(groups.map(({ outcome }) => outcome)).toEqual(["tie", "winner"]);
   });
 
   it("escapes user text in every output format", () => {

@@ -4,6 +4,7 @@
  * At equal error, Resonance uses 1/4 of MQTT's energy. An arm is one protocol at one setting (`choices`) under given factors
  * (`circumstances`), with one run per seed (`worlds`). `studyOf(arms, seeds)` builds a synthetic study.
  */
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { curveSpec } from "../../reports/figure/vega-specs.ts";
@@ -15,9 +16,10 @@ import { PlotError, parseTarget } from "../../src/features/plot/layout.ts";
 import { buildOutput } from "../../src/features/plot/output.ts";
 import { buildPlot, plotFigure } from "../../src/features/plot/plot.ts";
 import { compareStudy } from "../../src/study/comparison.ts";
+import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import { findBeatenArms } from "../../src/study/conclusion/elimination.ts";
 import { isEqualError } from "../../src/study/error-metric.ts";
-import { compareAt, compareAtEqualError } from "../../src/study/matched-comparison.ts";
+import { compareAt } from "../../src/study/matched-comparison.ts";
 import { UNTIL_CERTAIN } from "../../src/study/until-certain.ts";
 import { messages } from "../wording/reports.ts";
 import { studyOf } from "./conclusion/made-study.ts";
@@ -48,6 +50,7 @@ const axes = [axis(DELTA, ["1 Hz", "2 Hz", "4 Hz"]), axis(THRESHOLD, [0.1, 0.2, 
 const curves = [...[1, 2, 4].map(mqtt), ...[0.1, 0.2, 0.4].map(resonance)];
 const study = { ...studyOf(curves, 4), axes };
 const atError = (value, subject = study) => compareAt(subject, { metric: "nrmse", value }).matched;
+const atDefault = (subject) => compareAt(subject, concludeStudy(subject).matching.target).matched;
 const ratiosOf = ({ groups }) => groups[0].pairs.map(({ ratios }) => ratios.energyJ.mean);
 
 describe("a comparison at equal error", () => {
@@ -79,10 +82,9 @@ describe("a comparison at equal error", () => {
 
   it.each([
     // [error, the protocol that does not reach it, its setting, the direction in which to extend the sweep]
-    [0.05, "mqtt-deadband", DELTA, "above"],
     [0.015, "resonance", THRESHOLD, "below"],
-    // Three of the four seeds reach it.
-    [0.0225, "resonance", THRESHOLD, "below"],
+    // Two of the four seeds reach it, but their mean does not.
+    [0.0212, "resonance", THRESHOLD, "below"],
   ])("does not extrapolate to %f", (error, protocol, path, extend) => {
     const { unreached, comparison } = atError(error);
     expect(unreached).toMatchObject([{ protocol, path, extend }]);
@@ -90,8 +92,35 @@ describe("a comparison at equal error", () => {
     expect(comparison.groups[0].pairs).toEqual([]);
   });
 
+  it("takes a curve that stays below the error at its best setting", () => {
+    const { bounds, unreached, comparison } = atError(0.05);
+    expect({ bounds, unreached }).toEqual({ bounds: [study.arms[2].id], unreached: [] });
+    expect(comparison.groups[0].ranking).toContain(study.arms[2].id);
+  });
+
+  it("interpolates all seeds at one setting if only their mean reaches the error", () => {
+    const [, { estimates }] = atError(0.0225).comparison.groups[0].arms;
+    expect(estimates.nrmse).toMatchObject({ mean: expect.closeTo(0.0225, 9), n: 4 });
+  });
+
+  it("never interpolates towards a setting that congestion makes worse in both respects", () => {
+    const congested = armOf("mqtt-deadband", { choices: { [DELTA]: "1 Hz" }, error: 0.2, cost: 400 });
+    const subject = { ...studyOf(curves.with(0, congested), 4), axes };
+    expect(ratiosOf(atError(0.06, subject).comparison)).toEqual(ratiosOf(atError(0.06).comparison));
+  });
+
+  it("warns if the neighbouring settings are far apart, with a limit that the scenario accepts", () => {
+    const warningsAt = (subject) => buildOutput(subject, { at: "nrmse=0.03", facets: [] }).answer.warnings;
+    expect(warningsAt(study)).toEqual([expect.stringContaining("verdict: { require: [nrmse <= 0.03] }")]);
+    const close = {
+      ...studyOf([...[2.9, 3.1].map(mqtt), ...[0.145, 0.155].map(resonance)], 1),
+      axes: [axis(DELTA, ["2.9 Hz", "3.1 Hz"]), axis(THRESHOLD, [0.145, 0.155])],
+    };
+    expect(warningsAt(close)).toEqual([]);
+  });
+
   it("is refused if no curve reaches the value", () => {
-    expect(() => buildOutput(study, { at: "nrmse=0.5", facets: [] })).toThrow(PlotError);
+    expect(() => buildOutput(study, { at: "nrmse=0.005", facets: [] })).toThrow(PlotError);
   });
 
   it("works for a metric that falls with the setting", () => {
@@ -149,7 +178,7 @@ describe("the conclusion", () => {
       .map(Number);
 
   it("compares at a round error inside the common range of the curves", () => {
-    expect(compareAtEqualError(study, compareStudy(study)).matched.value).toBe(0.03);
+    expect(atDefault(study).value).toBe(0.03);
     expect(numbersIn(study).slice(0, 2)).toEqual([0.03, 0.25]);
   });
 
@@ -161,18 +190,17 @@ describe("the conclusion", () => {
     expect(numbersIn(pair(0.021))).toEqual([0.238]);
   });
 
-  it("leads with the ratio of the setting whose error equals that of an unswept MQTT", () => {
+  it("matches a single curve to the error of an unswept MQTT", () => {
     const oneCurve = {
-      ...studyOf([armOf("mqtt-deadband", { error: 0.02, cost: 4 }), ...curves.slice(3)], 1),
+      ...studyOf([armOf("mqtt-deadband", { error: 0.025, cost: 4 }), ...curves.slice(3)], 1),
       axes: axes.slice(1),
     };
-    // Threshold 0.1, which has MQTT's error of 0.02, and the ratio there.
-    expect(numbersIn(oneCurve).slice(0, 2)).toEqual([0.1, 0.25]);
+    expect(numbersIn(oneCurve).slice(0, 2)).toEqual([0.025, 0.25]);
   });
 
   it("includes an unswept MQTT variant at its own error", () => {
     const partial = { ...studyOf([...curves, armOf("mqtt-sn", { error: 0.025, cost: 1 })], 1), axes };
-    const { value, comparison } = compareAtEqualError(partial, compareStudy(partial)).matched;
+    const { value, comparison } = atDefault(partial);
     expect(value).toBe(0.025);
     expect(ratiosOf(comparison)).toEqual([expect.closeTo(0.25, 9), expect.closeTo(1, 9)]);
   });
@@ -305,24 +333,12 @@ describe("a comparison at equal accuracy", () => {
     expect(ratiosOf(matched.comparison)).toEqual([expect.closeTo(0.5, 9)]);
   });
 
-  it("asks for a coarser filter if a curve stays above the accuracy", () => {
-    const { matched } = compareAt(classified, { metric: "accuracy", value: 0.7 });
-    const { swept } = unreachedWarnings(classified, matched);
-    expect(swept.map((warning) => messages.find(warning, "aboveTarget")?.path)).toEqual(
-      axes.map(({ paths }) => paths[0]),
-    );
-  });
-
-  it("reports a flat curve above the accuracy as exceeding it", () => {
-    const flat = [0.1, 0.2, 0.4].map((value) => ({
-      ...classifier("resonance", THRESHOLD, { value, accuracy: 1, energyJ: 10 }),
-      world: (seed) => ({ nrmse: null, accuracy: 0.999 - 0.001 * seed, energyJ: 1 / value }),
-    }));
-    const study = { ...studyOf([...arms.slice(0, 3), ...flat], 2), axes };
-    const { matched } = compareAt(study, { metric: "accuracy", value: 0.88 });
-    expect(matched.unreached).toMatchObject([{ protocol: "resonance", reach: null }]);
-    const { swept } = unreachedWarnings(study, matched);
-    expect(swept.map((warning) => messages.find(warning, "alwaysAboveTarget"))).toEqual([{ path: THRESHOLD }]);
+  it("names the ranges to extend if the curves stay above the accuracy", () => {
+    const { conclusion } = buildOutput(classified, { at: "accuracy=0.7", facets: [] });
+    expect(conclusion.groups[0].protocols.flatMap(({ extend }) => extend)).toEqual([
+      { path: THRESHOLD, direction: "above" },
+      { path: DELTA, direction: "above" },
+    ]);
   });
 
   it("does not round the end of a curve's range to a target that it misses", () => {
@@ -332,10 +348,10 @@ describe("a comparison at equal accuracy", () => {
     expect(swept.map((warning) => messages.find(warning, "roundedRangeEnd")?.value)).toEqual([undefined, "93"]);
   });
 
-  it("is the default for a sweep with an accuracy metric", () => {
-    expect(compareAtEqualError(classified, compareStudy(classified)).matched).toMatchObject({
+  it("is by default two points below the best accuracy", () => {
+    expect(atDefault(classified)).toMatchObject({
       metric: "accuracy",
-      value: 0.9,
+      value: 0.91,
     });
   });
 

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { sweep, train } from "../../src/index.ts";
+import { compareAt } from "../../src/study/matched-comparison.ts";
 
 const file = resolve(process.env.RESONANCE_DATA ?? "", "windows/hapt.csv.gz");
 const hasData = process.env.RESONANCE_DATA !== undefined && existsSync(file);
@@ -41,8 +42,8 @@ it.skipIf(!hasData)(
         "protocols.label-on-change.margin": [0.8, 0.95, 0.99],
       },
     };
-    const { at } = await sweep({ ...scenario, ...rivals }, { directory, workers: 1 });
-    const [{ arms }] = at.comparison.groups;
+    const { at, study } = await sweep({ ...scenario, ...rivals }, { directory, workers: 1 });
+    const [{ arms }] = compareAt(study, { metric: "accuracy", value: 0.85 }).matched.comparison.groups;
     expect(at.metric).toBe("accuracy");
     expect(at.value).toBeGreaterThanOrEqual(0.83);
     // `rivals.protocols` is in the expected order, from most messages to fewest.

@@ -9,10 +9,7 @@ export const messages = defineMessages({
   nothingToVary: "No protocol here depends on a setting",
   singleSeedMap: "One seed was simulated",
   seedsDisagree: "seeds disagree in {open} of {cells} cells",
-  narrowWins: "but the next is within {margin} % in {count} of them",
-  alwaysAboveTarget: "at every setting. Sweep {path} towards a coarser filter",
   roundedRangeEnd: "just below {value} %",
-  aboveTarget: "stays above {target}: {range}. Choose a value in that range, or sweep {path} towards a coarser filter",
 
   // Chart captions
   mainsPoweredNodes: "Nodes without a colour are mains-powered",

@@ -33,6 +33,7 @@ import {
 import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
+import { isListedFactor } from "../../study/conclusion/factor-groups.ts";
 import { estimateMetric, intervalMethod, statisticOf, valuesBySeed } from "../../study/estimate.ts";
 import { buildSeries, joinProtocolAxes, parameterKey, type SeriesPoint } from "../../study/series.ts";
 import type { Parameters, Study, SweptAxis } from "../../study/study.ts";
@@ -252,13 +253,11 @@ class ViewBuilder {
   tradeOff(missed: ExplorerMetric | undefined, cost: ExplorerMetric) {
     if (missed === undefined || !missed.estimates.some(([mean]) => mean > 0)) return undefined;
     const { axes, arms } = this.#study;
-    const tuned = axes.filter(({ isChoice }) => isChoice);
-    const layout = this.#byProtocol(
-      axes.filter(({ isChoice }) => !isChoice),
-      ({ read }) =>
-        Object.entries(pickParameters(read, tuned))
-          .map(([path, value]) => this.settingNames.value(path, value))
-          .join(" / "),
+    const tuned = axes.filter((axis) => !isListedFactor(axis));
+    const layout = this.#byProtocol(axes.filter(isListedFactor), ({ read }) =>
+      Object.entries(pickParameters(read, tuned))
+        .map(([path, value]) => this.settingNames.value(path, value))
+        .join(" / "),
     );
     const tunedIn = (arm: number) => tuned.filter((axis) => has(arms[arm].choices, axis));
     const connectedLines = [

@@ -1,16 +1,17 @@
 /** Builds the answer of a run or sweep: comparison table, conclusion, caveats and warnings. */
-import type { Answer, Section, Table } from "../../../reports/answer/answer.ts";
+import { type Answer, section, type Table } from "../../../reports/answer/answer.ts";
 import { count, wholePercent } from "../../../reports/number-format.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import type { EnergyByState, RunResult } from "../../run/result.ts";
-import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
+import { compareStudy } from "../../study/comparison.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { chooseCostMetric } from "../../study/conclusion/cost-metric.ts";
 import { countRunMisses } from "../../study/conclusion/miss-count.ts";
 import { aggregateLoggedAlarms } from "../../study/conclusion/missed-alarms.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { ownerOf } from "../../study/curves.ts";
 import { estimateMetric } from "../../study/estimate.ts";
-import { compareAtEqualError } from "../../study/matched-comparison.ts";
+import { compareMatched } from "../../study/matched-comparison.ts";
 import { hasTraffic, type Study } from "../../study/study.ts";
 import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -18,8 +19,9 @@ import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
 import { encoderTables } from "../../views/run/encoder-tables.ts";
 import { expectationLines } from "../../views/run/expectation-text.ts";
 import { formatRunNotes, formatRunWarnings } from "../../views/run/run-notes.ts";
-import { writeConclusion } from "./conclusion.ts";
+import { interpolationWarnings, rangeSection, withBestTable } from "./best-table.ts";
 import { groupTables } from "./group-table.ts";
+import { writeHeadline } from "./headline.ts";
 import { type MatchedContext, matchedContext, matchedTable, unreachedWarnings } from "./matched-answer.ts";
 import { metricsTable } from "./metrics-table.ts";
 import { gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
@@ -29,12 +31,16 @@ import { type ComparisonContext, comparisonTable, explainingTables, referenceTab
 const ALARMS_MAX = 6;
 
 /** The part of the answer that runs and sweeps share. */
-export function comparisonAnswer(study: Study, comparison: StudyComparison = compareStudy(study)): Answer {
+export function comparisonAnswer(
+  study: Study,
+  decision = concludeStudy(study),
+  comparison = compareStudy(study),
+): Answer {
   const context: ComparisonContext = { study, comparison, names: new ArmNames(study) };
-  const { groups, method, columns } = comparison;
-  const equalError = compareAtEqualError(study, comparison);
+  const { groups, columns } = comparison;
+  const equalError = decision.matching && compareMatched(study, decision.matching);
   const atEqualError = equalError && matchedContext(study, equalError);
-  const best = groups.length === 1 ? study.arms.find(({ id }) => id === groups[0].ranking[0]) : undefined;
+  const best = decision.groups.length === 1 ? decision.groups[0].entries.at(0)?.quoted : undefined;
   const alarms = alarmLines(aggregateLoggedAlarms(best ?? {}), ALARMS_MAX, study.clock);
   const simulated = new Set(study.arms.map(({ protocol }) => protocol));
   const unknown = (study.references ?? []).map(({ protocol }) => protocol).filter((name) => !simulated.has(name));
@@ -46,17 +52,23 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
       groups.length === 0
         ? []
         : [
-            ...mainTables(context, atEqualError),
+            ...withBestTable(decision, mainTables(context, atEqualError)),
             ...referenceTables(context),
-            ...explainingTables(context, atEqualError),
+            ...explainingTables(context, decision),
           ],
-    headline: writeConclusion(atEqualError ?? context, context),
-    method: methodText(method, columns, hasRatios) + (columns.includes(LATENCY) ? " Latency is the median." : ""),
-    sections: section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
+    headline: writeHeadline(decision),
+    method:
+      methodText(decision.rule.method, columns, hasRatios) +
+      (columns.includes(LATENCY) ? " Latency is the median." : ""),
+    sections: [
+      ...rangeSection(decision),
+      ...section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
+    ],
     figures: [],
     warnings: [
       ...gapWarnings(study),
       ...uninformedWarnings(study),
+      ...interpolationWarnings(decision),
       ...(equalError ? unreachedWarnings(study, equalError.matched).swept : []),
       ...(study.hasExampleAlarms === true ? ["The alarm limits are examples: set your own in audience.alarm."] : []),
       ...unknown.map((name) => `The reference values for ${name} are not shown, because no such protocol was run.`),
@@ -74,11 +86,6 @@ function mainTables(context: ComparisonContext, atEqualError: MatchedContext | u
   const groups = comparison.groups.map((group) => ({ ...group, pairs: isTied ? group.pairs : [] }));
   const simulated = comparisonTable({ ...context, comparison: { ...comparison, groups } });
   return [matchedTable(study, atEqualError, comparison), { ...simulated, caption: "All simulated settings" }];
-}
-
-/** A section; none without lines. */
-export function section(id: string, title: string, lines: readonly string[], isDetail = false): readonly Section[] {
-  return lines.length === 0 ? [] : [{ id, title, lines, ...(isDetail && { isDetail }) }];
 }
 
 /** Warns if the channel is congested on average; a single run has this warning in its result. */

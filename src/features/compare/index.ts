@@ -4,12 +4,15 @@ import { answerMarkdown, markdownText } from "../../../reports/answer/markdown.t
 import { answerText, type TerminalOptions } from "../../../reports/answer/terminal.ts";
 import type { TableOptions } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../run/result.ts";
+import { compare, POLICIES } from "../../study/comparison-policies.ts";
 import { attributeSavings } from "../../study/conclusion/attribution.ts";
-import { protocolFamily } from "../../study/conclusion/candidates.ts";
+import { protocolFamily, sideOf } from "../../study/conclusion/candidates.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import { type Conclusion, toConclusion } from "../../study/conclusion/conclusion-data.ts";
+import { isEligible, testPair } from "../../study/conclusion/decision.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { describeSavings } from "../../views/conclusion/result-text.ts";
-import { rankRun } from "../../views/conclusion/run-ranking.ts";
-import { isEquivalent } from "../../views/protocols/primary-metric.ts";
+import { armNames } from "../../views/protocols/arm-names.ts";
 import { printedRunAnswer, runAnswer } from "./answer.ts";
 
 export { comparisonAnswer, runAnswer } from "./answer.ts";
@@ -55,6 +58,8 @@ export interface Verdict {
   readonly outcome: "MQTT" | "Resonance" | "close" | "none";
   /** The best protocol that meets the reliability target, if any does and another was run. */
   readonly best: string | undefined;
+  /** The data from which the other fields are derived. */
+  readonly conclusion: Conclusion;
   /** The conclusion, in at most three sentences. */
   readonly headline: string;
   /** Sentences that explain the result. */
@@ -67,20 +72,22 @@ export interface Verdict {
 
 /** The result of a run. One seed proves nothing: a sweep gives intervals. */
 export function verdictOf(result: RunResult): Verdict {
-  const { rows, ineligible, metric } = rankRun(result);
-  const eligible = rows.filter((one) => !ineligible.has(one));
-  const [mqtt, resonance] = (["MQTT", "Resonance"] as const).map((family) =>
-    eligible.find(({ arm }) => protocolFamily(arm.kind) === family),
-  );
-  const hasBoth = mqtt?.cost !== undefined && resonance?.cost !== undefined;
-  const isClose = hasBoth && isEquivalent(mqtt.cost.median, resonance.cost.median, metric);
-  const first = eligible.find((one) => one === mqtt || one === resonance);
+  const study = runAsStudy(result);
+  const decision = concludeStudy(study);
+  const [group] = decision.groups;
+  const eligible = decision.rule.question.hasObjective ? group.entries.filter(isEligible) : [];
+  const [first, second] = Map.groupBy(
+    eligible.filter(({ arm }) => protocolFamily(arm.kind)),
+    ({ arm }) => sideOf(arm),
+  ).values();
+  const isClose = () => compare(Math.exp(testPair(first[0], second[0], group).mean), 1, POLICIES.conclusion) === 0;
+  const nameOf = armNames(study);
   const { headline, method, sections, warnings, validation } = runAnswer(result);
   const linesOf = (...ids: string[]) => sections.flatMap(({ id, lines }) => (ids.includes(id) ? lines : []));
-  const study = runAsStudy(result);
   return {
-    outcome: !hasBoth ? "none" : isClose ? "close" : first === mqtt ? "MQTT" : "Resonance",
-    best: rows.length > 1 && !ineligible.has(rows[0]) ? rows[0].arm.protocol : undefined,
+    outcome: second === undefined ? "none" : isClose() ? "close" : protocolFamily(first[0].arm.kind)!,
+    best: group.entries.length > 1 ? eligible.at(0)?.arm.protocol : undefined,
+    conclusion: toConclusion(decision),
     headline: headline.join(" "),
     reasons: [
       ...describeSavings(study, attributeSavings(study)).map(({ sentence }) => sentence),
@@ -88,9 +95,12 @@ export function verdictOf(result: RunResult): Verdict {
     ],
     confidence: method,
     caveats: [
-      ...[...ineligible.keys()].map(
-        ({ label }) => `${label} is not counted, because it misses the reliability target or reads the ground truth.`,
-      ),
+      ...group.entries
+        .filter((entry) => !isEligible(entry))
+        .map(
+          ({ arm }) =>
+            `${nameOf(arm)} is not counted, because it misses a limit or the reliability target, or reads the ground truth.`,
+        ),
       ...linesOf("caveats"),
       ...warnings,
       ...(validation === undefined ? [] : [validation]),

@@ -3,14 +3,15 @@ import { type Answer, createAnswer, type Table } from "../../../reports/answer/a
 import { count } from "../../../reports/number-format.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
+import type { Decision } from "../../study/conclusion/conclusion.ts";
 import { ownerOf } from "../../study/curves.ts";
-import { estimateMetric } from "../../study/estimate.ts";
 import type { MatchedComparison, MatchedStudy, UnreachedCurve } from "../../study/matched-comparison.ts";
 import type { Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { writeConclusion } from "./conclusion.ts";
+import { interpolationWarnings, rangeSection, withBestTable } from "./best-table.ts";
+import { writeHeadline } from "./headline.ts";
 import { targetLabel, valueText } from "./metric-column.ts";
 import { gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 import { type ComparisonContext, comparisonTable } from "./tables.ts";
@@ -33,23 +34,39 @@ export function matchedTable(original: Study, context: MatchedContext, scaledBy?
   const names = new SettingNames(original);
   const also = tied.length === 0 ? "" : `, which also differ in ${joinList(tied.map((path) => names.name(path)))}`;
   const method = `Each seed's curve is interpolated between two neighbouring settings${also}.`;
-  const notes = [method, ...table.notes, ...unreachedWarnings(original, matched).fixed];
+  const bounds =
+    matched.bounds.length === 0
+      ? []
+      : ["Rows without ≈ are simulated: they have no coarser setting that does better, so they are bounds."];
+  const notes = [method, ...bounds, ...table.notes, ...unreachedWarnings(original, matched).fixed];
   return { ...table, id: "matched", caption: `At ${targetLabel(matched)}`, notes };
 }
 
 /** The answer of `--at`. @param original the study that was interpolated */
-export function matchedAnswer(original: Study, result: MatchedStudy): Answer {
+export function matchedAnswer(original: Study, result: MatchedStudy, decision: Decision): Answer {
   const context = matchedContext(original, result);
   const { groups, method, columns, primary } = context.comparison;
   const { swept } = unreachedWarnings(original, result.matched);
   const hasRatios = groups.some(({ pairs }) => pairs.length > 0);
+  const tables = [matchedTable(original, context)];
+  // Stated limits have their own conclusion, from simulated figures.
+  const concludes = columns.includes(primary) && decision.matching !== undefined;
+  const aside = decision.matching
+    ? ""
+    : " This table is interpolated from the grid; the conclusion follows verdict.require.";
   return createAnswer({
     title: original.title,
     facts: studyFacts(original),
-    tables: [matchedTable(original, context)],
-    headline: columns.includes(primary) ? writeConclusion(context) : [],
-    method: methodText(method, columns, hasRatios),
-    warnings: [...gapWarnings(original), ...(columns.includes("nrmse") ? uninformedWarnings(original) : []), ...swept],
+    tables: concludes ? withBestTable(decision, tables) : tables,
+    sections: concludes ? rangeSection(decision) : [],
+    headline: concludes ? writeHeadline(decision) : [],
+    method: methodText(method, columns, hasRatios) + aside,
+    warnings: [
+      ...gapWarnings(original),
+      ...(columns.includes("nrmse") ? uninformedWarnings(original) : []),
+      ...interpolationWarnings(decision),
+      ...swept,
+    ],
     validation: original.validation?.text,
   });
 }
@@ -64,10 +81,6 @@ export function unreachedWarnings(
 ): { readonly swept: readonly string[]; readonly fixed: readonly string[] } {
   const names = new ArmNames(study);
   const { metric, unreached } = matched;
-  const isAlwaysAbove = (protocol: string) =>
-    study.arms.every(
-      (arm) => arm.protocol !== protocol || (estimateMetric(arm, metric, "none")?.mean ?? 0) > matched.value,
-    );
   /** An end of a range that misses the target can be rounded to it. */
   const endText = (end: number) => {
     const text = valueText(metric, end);
@@ -79,11 +92,6 @@ export function unreachedWarnings(
     const reached = range
       ? `the range common to all seeds is ${range}`
       : `its ${describeMetric(metric).label} differs more between seeds than along the curve`;
-    // Accuracy can rise with a coarser filter, so the curve's slope is no guide here.
-    if (metric === "accuracy" && reach !== null && matched.value < reach.low)
-      return `${names.name(curve)} stays above ${targetLabel(matched)}: ${reached}. Choose a value in that range, or sweep ${path} towards a coarser filter.`;
-    if (metric === "accuracy" && reach === null && isAlwaysAbove(curve.protocol))
-      return `${names.name(curve)} exceeds ${targetLabel(matched)} at every setting. Sweep ${path} towards a coarser filter.`;
     const values =
       extend === null
         ? "a wider range, or a setting that moves it more, such as delta or threshold"

@@ -5,12 +5,14 @@ import { fittingScale, type UnitScale } from "../../../reports/number-format.ts"
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
+import { type Limit, POWER } from "../../study/conclusion/question.ts";
 import type { Estimate } from "../../study/estimate.ts";
-import { ENERGY_UNITS, TIME_UNITS } from "../../views/run/row-builder.ts";
+import { ENERGY_UNITS, POWER_UNITS, TIME_UNITS } from "../../views/run/row-builder.ts";
 
 const SCALES: { readonly [unit: string]: readonly UnitScale[] } = {
   s: TIME_UNITS,
   J: ENERGY_UNITS,
+  W: POWER_UNITS,
   B: ["GB", "MB", "kB", "B"].map((unit, i) => ({ unit, perBase: 1000 ** (i - 3) })),
   "bit/s": ["Gbit/s", "Mbit/s", "kbit/s", "bit/s"].map((unit, i) => ({ unit, perBase: 1000 ** (i - 3) })),
   d: [
@@ -26,7 +28,7 @@ export interface MetricColumn extends Column, UnitScale {
 
 /** @param values that the column will hold: the unit suits their median */
 export function columnFor(metric: string, values: readonly number[]): MetricColumn {
-  const { label, unit: baseUnit } = describeMetric(metric);
+  const { label, unit: baseUnit } = metric === POWER ? { label: "power", unit: "W" } : describeMetric(metric);
   const sizes = values.filter((value) => value > 0 && Number.isFinite(value));
   const scale =
     baseUnit === "share"
@@ -67,4 +69,16 @@ export const FAILED_NOTE = `${FAILED_MARK} Some runs failed and are left out, so
 export function targetLabel({ metric, value }: { readonly metric: string; readonly value: number }): string {
   const { title, unit, perBase } = columnFor(metric, [value]);
   return `${title} ${Number((value * perBase).toPrecision(3))} ${unit}`.trimEnd();
+}
+
+/** The column of a limited metric, in a unit that suits the limit. */
+export function limitColumn({ metric, value, isShare }: Limit): MetricColumn {
+  return { ...columnFor(metric, [value]), ...(isShare && { unit: "%", perBase: 100 }) };
+}
+
+/** "NRMSE ≤ 0.04". */
+export function limitLabel(limit: Limit): string {
+  const { title, unit, perBase } = limitColumn(limit);
+  const sign = limit.comparison.replace("<=", "≤").replace(">=", "≥");
+  return `${title} ${sign} ${Number((limit.value * perBase).toPrecision(6))} ${unit}`.trimEnd();
 }

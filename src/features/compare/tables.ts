@@ -5,8 +5,9 @@ import { significant } from "../../../reports/answer/cell-text.ts";
 import { count } from "../../../reports/number-format.ts";
 import { LATENCY, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { Reference } from "../../run/result.ts";
-import type { ComparedArm, ComparedGroup, StudyComparison } from "../../study/comparison.ts";
+import { type ComparedArm, type ComparedGroup, compareEntries, type StudyComparison } from "../../study/comparison.ts";
 import { eventNoun } from "../../study/conclusion/candidates.ts";
+import type { Decision } from "../../study/conclusion/conclusion.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { estimateMetric, estimateRatio } from "../../study/estimate.ts";
 import type { MatchedComparison } from "../../study/matched-comparison.ts";
@@ -35,7 +36,8 @@ const plain = (columns: readonly MetricColumn[]) => columns.map(({ metric: _, pe
 
 /** The footnote marks of an arm that is not ranked, or lacks runs. */
 const footnoteMark = ({ failing, hasFailed }: ComparedArm) =>
-  (failing === undefined ? "" : failing === "oracle" ? " *" : " †") + (hasFailed ? ` ${FAILED_MARK}` : "");
+  (failing === undefined ? "" : failing === "oracle" ? " *" : failing === "limit" ? " §" : " †") +
+  (hasFailed ? ` ${FAILED_MARK}` : "");
 
 /** Most early-stopped rows that a note names. */
 const MAX_STOPPED_LISTED = 3;
@@ -82,8 +84,9 @@ export function comparisonTable(context: ComparisonContext, scaledBy = context.c
   });
   const hasCounts = arms.some(({ n }) => n !== study.seeds.length);
   const countCell = (n: number | undefined) => (hasCounts ? [n === undefined ? "" : { value: n }] : []);
+  const interpolated = ({ arm }: ComparedArm) => (matched?.bounds.includes(arm) ? undefined : matched?.settings[arm]);
   const rowLabel = (arm: ComparedArm) => {
-    const setting = matched?.settings[arm.arm];
+    const setting = interpolated(arm);
     const at = setting && { [setting.path]: `≈ ${significant(setting.value)} ${setting.unit}`.trimEnd() };
     return names.label({ ...arm, settings: { ...arm.settings, ...at } });
   };
@@ -93,7 +96,7 @@ export function comparisonTable(context: ComparisonContext, scaledBy = context.c
       cells: [
         ...columns.map(({ metric, perBase }) =>
           estimateCell(
-            metric === matched?.metric && arm.arm in matched.settings ? { mean: matched.value } : arm.estimates[metric],
+            metric === matched?.metric && interpolated(arm) ? { mean: matched.value } : arm.estimates[metric],
             perBase,
           ),
         ),
@@ -111,10 +114,11 @@ export function comparisonTable(context: ComparisonContext, scaledBy = context.c
   ];
   const isCapped = metrics.includes(LIFETIME) && study.arms.some((arm) => completedRuns(arm).some(endsAtShelfLife));
   const notes = [...earlyStopNotes(context)];
-  if (arms.some(({ failing }) => failing !== undefined && failing !== "oracle")) {
+  if (arms.some(({ failing }) => failing !== undefined && failing !== "oracle" && failing !== "limit")) {
     if (comparison.primary !== "tokensPerS") notes.push(`† Fails the reliability target: ${targetText(study)}.`);
     else notes.push("† Generates no token in the simulated time: set a longer duration.");
   }
+  if (arms.some(({ failing }) => failing === "limit")) notes.push("§ Its mean misses a limit of verdict.require.");
   if (arms.some(({ failing }) => failing === "oracle"))
     notes.push("* Its encoder reads the ground truth, which no real node can do.");
   if (arms.some(({ hasFailed }) => hasFailed)) notes.push(FAILED_NOTE);
@@ -164,8 +168,8 @@ function isEncodingCostly({ acceleratorShare, encodingWakeUpS, encodingComputeS,
   return (acceleratorShare ?? 0) >= LARGE_SHARE || workS >= Math.max(LONG_S, LARGE_SHARE * (latencyS?.mean ?? 0));
 }
 
-/** The tables that explain the main one, each only where it matters. @param attributed whose ratio is split into causes */
-export function explainingTables(context: ComparisonContext, attributed = context): readonly Table[] {
+/** The tables that explain the main one, each only where it matters. */
+export function explainingTables(context: ComparisonContext, decision: Decision): readonly Table[] {
   const { study, comparison } = context;
   if (comparison.primary === "tokensPerS") return [];
   const isCostly = study.arms.some((arm) => completedRuns(arm).some(isEncodingCostly));
@@ -175,8 +179,8 @@ export function explainingTables(context: ComparisonContext, attributed = contex
     );
   const hasEnergy = comparison.metrics.includes("energyJ");
   const assumed = hasEnergy ? lifeAssumptions(study.leavesOpen ?? []) : undefined;
-  // With curves, these tables have a row for every setting.
-  const detail = attributed !== context && { isDetail: true as const };
+  // With curves or added runs, these tables have a row for every setting.
+  const detail = (decision.matching ?? study.added) && { isDetail: true as const };
   const startUp = ["startupS", "startupBytes", "startupEnergyJ", "alignedShare", "lockedShare", "withinGuardShare"];
   const startUpCaption = "Start-up until 95 % of the nodes are aligned and locked, and their shares at the end";
   const isLocking = (arm: Arm) => completedRuns(arm).some((run) => typeof run.withinGuardShare === "number");
@@ -202,13 +206,22 @@ export function explainingTables(context: ComparisonContext, attributed = contex
       startsUp,
     ),
     ...metricTable(context, stages, { id: "latency", caption: stagesCaption, notes: [], ...detail }, () => isCostly),
-    ...attributionTable(attributed),
+    ...metricTable(context, ["recoveryS", "unheardAfterFaults"], {
+      id: "recovery",
+      caption: "After the faults",
+      notes: [],
+      ...detail,
+    }),
+    ...attributionTable(context, decision),
     ...metricTable(context, more, { id: "more", caption: "More metrics", notes, isDetail: true }),
   ];
 }
 
-function attributionTable({ comparison: { groups, primary, error }, names }: ComparisonContext): readonly Table[] {
-  const split = groups.filter(({ steps }) => steps.length > 1);
+function attributionTable(
+  { study, comparison: { primary, error }, names }: ComparisonContext,
+  { groups }: Decision,
+): readonly Table[] {
+  const split = groups.flatMap((group) => compareEntries(study, group) ?? []).filter(({ steps }) => steps.length > 1);
   if (split.length === 0) return [];
   const errorRatio = (group: ComparedGroup, ids: readonly string[]) => {
     const [a, b] = ids.map((id) => findArm(group, id).estimates[error!]?.mean);

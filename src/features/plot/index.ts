@@ -10,7 +10,7 @@ import { loadStoredStudy } from "../stored-sweep/index.ts";
 import { PlotError } from "./layout.ts";
 import type { StudyOutput } from "./output.ts";
 
-export { chooseLayout } from "./layout.ts";
+export { chooseLayout, parseTarget } from "./layout.ts";
 export { buildOutput, checkOutputRequest, type OutputRequest, requestedMetrics, type StudyOutput } from "./output.ts";
 export { axisPaths, buildPlot, figureNote, figurePositions, LINES_MAX, lineColours, pickParameters } from "./plot.ts";
 export { errorFigures, ratioFigures } from "./ratio-figures.ts";

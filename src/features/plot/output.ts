@@ -4,6 +4,8 @@ import type { Answer } from "../../../reports/answer/answer.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
 import { curveSpec, figureSpec } from "../../../reports/figure/vega-specs.ts";
 import { compareStudy } from "../../study/comparison.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import { type Conclusion, toConclusion } from "../../study/conclusion/conclusion-data.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import { compareAt, type MatchedComparison } from "../../study/matched-comparison.ts";
 import type { Study, SweptAxis } from "../../study/study.ts";
@@ -28,6 +30,7 @@ export interface StudyOutput {
   readonly figure?: () => { readonly name: string; readonly spec: TopLevelSpec };
   /** The data of a comparison at one value. */
   readonly at?: MatchedComparison;
+  readonly conclusion?: Conclusion;
 }
 
 /**
@@ -72,7 +75,10 @@ export function buildOutput(study: Study, request: OutputRequest): StudyOutput {
   }
   if (metric === undefined) {
     const comparison = compareStudy(study);
-    return { answer: comparisonAnswer(study, comparison), csv: () => metricsCsv(study, comparison.metrics) };
+    return {
+      answer: comparisonAnswer(study, concludeStudy(study), comparison),
+      csv: () => metricsCsv(study, comparison.metrics),
+    };
   }
   const x = metricOnXAxis(study.axes, by);
   if (x !== undefined) {
@@ -97,5 +103,11 @@ function matchedOutput(study: Study, at: string, metric: string | undefined): St
     throw new PlotError(["Nothing is extrapolated.", ...swept, ...fixed].join(" "));
   }
   const metrics = metric === undefined ? matched.comparison.metrics : [metric];
-  return { answer: matchedAnswer(study, result), csv: () => matchedCsv(result, metrics), at: matched };
+  const decision = concludeStudy(study, { at: target });
+  return {
+    answer: matchedAnswer(study, result, decision),
+    csv: () => matchedCsv(result, metrics),
+    at: matched,
+    conclusion: toConclusion(decision),
+  };
 }

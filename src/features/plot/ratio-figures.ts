@@ -3,9 +3,11 @@ import type { TopLevelSpec } from "vega-lite";
 import { curveSpec, figureSpec, heatMapSpec } from "../../../reports/figure/vega-specs.ts";
 import { PANELS_SHOWN } from "../../../reports/page/explorer.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
-import { compareStudy } from "../../study/comparison.ts";
-import { groupByFactors } from "../../study/conclusion/factor-groups.ts";
-import { compareAtEqualError } from "../../study/matched-comparison.ts";
+import { compareEntries, compareStudy } from "../../study/comparison.ts";
+import { type Decision, listedDecisions } from "../../study/conclusion/conclusion.ts";
+import { isListedFactor } from "../../study/conclusion/factor-groups.ts";
+import { poseQuestion } from "../../study/conclusion/question.ts";
+import { chooseMatchTarget } from "../../study/matching.ts";
 import type { Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
@@ -13,19 +15,25 @@ import { buildCurvePlot, curveFigure } from "./curve-plot.ts";
 import { figureNote, LINES_MAX, pickParameters } from "./plot.ts";
 
 /** The figures by name; none if no factor was varied. */
-export function ratioFigures(study: Study): { readonly [name: string]: TopLevelSpec } {
-  const [x, y, ...rest] = study.axes.filter(({ isChoice, steps }) => !isChoice && steps.length > 1);
+export function ratioFigures(decision: Decision): { readonly [name: string]: TopLevelSpec } {
+  const { study } = decision;
+  const [x, y, ...rest] = study.axes.filter((axis) => isListedFactor(axis) && axis.steps.length > 1);
   if (x === undefined) return {};
   const [names, settingNames] = [new ArmNames(study), new SettingNames(study)];
   const { primary } = compareStudy(study);
-  const allMarks = groupByFactors(study.arms).flatMap((arms) => {
-    // Without axes, all settings of a protocol compete within one group.
-    const pair = compareStudy({ ...study, arms, axes: [] }).groups.at(0)?.pairs[0];
+  const allMarks = listedDecisions(decision).flatMap((group) => {
+    const { factors: circumstances, entries, rule } = group;
+    if (!x.paths.some((path) => path in circumstances)) return [];
+    const arms = entries.map(({ quoted }) => quoted);
+    const compared = rule.comparesSettings
+      ? compareStudy({ ...study, arms, axes: [] }).groups.at(0)
+      : compareEntries(study, group, entries);
+    const pair = compared?.pairs[0];
     const ratio = pair?.ratios[primary];
     if (pair === undefined || ratio === undefined) return [];
-    const label = (id: string) => names.label({ protocol: arms.find((arm) => arm.id === id)!.protocol, settings: {} });
+    const label = (id: string) =>
+      names.label({ protocol: compared!.arms.find(({ arm }) => arm === id)!.protocol, settings: {} });
     const line = `${label(pair.arm)} ÷ ${label(pair.baseline)}`;
-    const [{ circumstances }] = arms;
     const panel =
       y === undefined ? "" : [line, names.settings(pickParameters(circumstances, rest))].filter(Boolean).join(", ");
     const place = { x: settingNames.step(x, circumstances), y: y && settingNames.step(y, circumstances) };
@@ -50,7 +58,7 @@ export function ratioFigures(study: Study): { readonly [name: string]: TopLevelS
 /** The figure `error`: the primary metric against the error, if the study has curves and they fit. */
 export function errorFigures(study: Study): { readonly error?: TopLevelSpec } {
   const comparison = compareStudy(study);
-  if (compareAtEqualError(study, comparison) === undefined) return {};
+  if (chooseMatchTarget(study, poseQuestion(study)) === undefined) return {};
   const plot = buildCurvePlot(study, comparison.primary, comparison.error!);
   const fits = plot.panels.length <= PANELS_SHOWN && plot.lines.length <= LINES_MAX;
   const isDrawable = plot.points.some(({ x, y }) => x && y && Number.isFinite(y.mean));

@@ -5,6 +5,7 @@ import { openScenarioText } from "../../platform/node/scenario-file.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
 import { type ObserverFactory, observing } from "../../run/observers.ts";
 import type { RunArtifacts } from "../../run/store/serialize-run.ts";
+import { type Conclusion, concludeRun } from "../../study/conclusion/conclusion-data.ts";
 import { runToEnd, simulation, toOpenedRun } from "../simulation/index.ts";
 import { recordRun } from "./run-record.ts";
 
@@ -28,16 +29,20 @@ export interface RunOptions {
  * blocks; use a worker thread to stay responsive.
  * @throws {ScenarioError} if individually valid settings cannot be combined into a world
  */
-export function run(scenario: LoadedScenario, { onProgress, isChecked, protocols, observers }: RunOptions = {}): Run {
+export function run(
+  scenario: LoadedScenario,
+  { onProgress, isChecked, protocols, observers }: RunOptions = {},
+): Run & { readonly result: { readonly conclusion: Conclusion } } {
   const loaded = protocols === undefined ? scenario : withProtocols(scenario, protocols);
   const opened = toOpenedRun(loaded.request, loaded);
   const steps = simulation(opened, { tables: true, isChecked, observe: observers && observing(observers) });
-  return withSetupErrors(loaded.request, loaded.scenario, () =>
+  const recorded = withSetupErrors(loaded.request, loaded.scenario, () =>
     recordRun(
       opened,
       runToEnd(steps, ({ done }) => onProgress?.(done)),
     ),
   );
+  return { ...recorded, result: { ...recorded.result, conclusion: concludeRun(recorded.result) } };
 }
 
 function withProtocols({ scenario, request: before }: LoadedScenario, protocols: GivenProtocols): LoadedScenario {

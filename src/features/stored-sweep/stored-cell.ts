@@ -15,6 +15,7 @@ import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { computeCacheKeys } from "../../study/store/cache-keys.ts";
 import { isResultIntact } from "../../study/store/checksums.ts";
 import { readPlanIdentity } from "../../study/store/plan-identity.ts";
+import { planParts } from "../../study/store/plan-parts.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
@@ -86,12 +87,13 @@ function readCellRows(folder: string, cell: string | undefined, seed: string | u
     }
     const swept = Object.entries(JSON.parse(arms[0].parameters) as SweptValues);
     const parameters = swept.map(([path, value]) => formatAssignment(path, value));
-    const set = [...(header.set ?? []), ...parameters];
+    const isAdded = header.added !== undefined && Number(cell) >= header.added.refinedFrom;
+    const set = [...(header.set ?? []), ...parameters, ...(isAdded && header.expect ? ["expect=null"] : [])];
     return { arms, shortRequest: { file: original, seed, set }, storedScenario, parameters, code };
   });
 }
 
-function checkSelection(store: SweepStore, { seeds }: StudyHeader, folder: string, cell?: string, seed?: string): void {
+function checkSelection(store: SweepStore, header: StudyHeader, folder: string, cell?: string, seed?: string): void {
   const fail = (flag: string, found: string | undefined, expected: string): never => {
     const what = found === undefined ? `${flag} is missing` : `${shellCommand(flag, found)} is not in this sweep`;
     throw new SweepStoreError(
@@ -100,6 +102,7 @@ function checkSelection(store: SweepStore, { seeds }: StudyHeader, folder: strin
   };
   const cells = Number(store.statement("SELECT count(*) n FROM cells").get()!.n);
   if (!/^\d+$/.test(cell ?? "") || Number(cell) >= cells) fail("--cell", cell, `a number from 0 to ${cells - 1}`);
+  const { seeds } = planParts(header).find(({ cells: [, to] }) => Number(cell) < to)!;
   const shown = seeds.length > SEEDS_SHOWN ? [...seeds.slice(0, SEEDS_SHOWN - 1), "…", seeds.at(-1)] : seeds;
   if (seed === undefined || !seeds.includes(seed)) fail("--seed", seed, `one of ${shown.join(", ")}`);
 }

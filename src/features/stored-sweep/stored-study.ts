@@ -19,7 +19,7 @@ import type { Study } from "../../study/study.ts";
 export function loadStoredStudy(folder: string, extraMetrics: readonly string[] = []): Promise<Study> {
   return withStoredSweep(folder, (store, header) => {
     const study = readStudy(store, { ...header, ...pickRunMetadata(readWorldInfo(store)) }, extraMetrics);
-    const missing = describeGaps(findResultGaps(store, study.code, study.seeds, header.dropped));
+    const missing = describeGaps(findResultGaps(store, study.code, header));
     return missing === undefined ? study : { ...study, missing };
   });
 }

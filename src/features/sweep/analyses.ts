@@ -1,8 +1,7 @@
 /** The optional part `sweepAnalyses`: analyses beyond the comparison of a sweep. */
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
-import type { Verdict } from "../../study/conclusion/conclusion.ts";
+import type { Decision } from "../../study/conclusion/conclusion.ts";
 import type { RunStudyOptions } from "../../study/runner.ts";
-import type { Study } from "../../study/study.ts";
 import type { AnalysisViews } from "../../views/study/analysis-views.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import type { FlipPlanner, StudyRequest } from "./study-plan.ts";
@@ -18,7 +17,7 @@ export interface FaultStudyOptions extends Pick<RunStudyOptions, "onProgress" | 
 export interface SweepAnalyses extends AnalysisViews {
   readonly planFlip: FlipPlanner;
   /** Whether the sensitivity analysis, if any, needs no more seeds. */
-  isSensitivitySettled(study: Study, verdict: Verdict): boolean;
+  isSensitivitySettled(decision: Decision): boolean;
   /** Reruns the best protocols under common faults; `undefined` if the study has no results. */
   runFaultStudy(
     view: Pick<StudyView, "study" | "sites">,

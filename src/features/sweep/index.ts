@@ -95,6 +95,8 @@ const SEEDS_UNTIL_CERTAIN = 100;
 type SharedOption = "until" | "faults" | "workers" | "onProgress" | "onNote" | "signal";
 export type FolderSweepOptions = Pick<SweepOptions, SharedOption> &
   Pick<RunStudyOptions, "shard"> & {
+    /** `--at`, as written. */
+    readonly at?: string | undefined;
     /** Receives the comparison over the seeds completed so far, and `undefined` when it is out of date. */
     readonly onProvisional?: ((provisional: ProvisionalTable | undefined) => void) | undefined;
   };
@@ -113,17 +115,18 @@ export interface ProvisionalTable {
 export async function sweepInFolder(
   studyRequest: StudyRequest,
   folder: string,
-  { until, faults, workers, shard, onProgress, onProvisional, onNote, signal }: FolderSweepOptions,
+  { until, faults, workers, shard, onProgress, onProvisional, onNote, signal, at: atText }: FolderSweepOptions,
 ): Promise<{ readonly study: Study; readonly failed: number; readonly report?: StudyReport }> {
   const { codeIdentity } = await import("../../bundle/code-identity.ts");
-  const { UNTIL_CERTAIN } = await import("../../study/until-certain.ts");
+  const { UNTIL_CERTAIN, isStageEnough } = await import("../../study/until-certain.ts");
   const { leaderText } = await import("../../views/conclusion/result-text.ts");
   const { comparisonAnswer, interimHeadline } = await import("../compare/index.ts");
   const { sweep: runSweep } = await import("./run-sweep.ts");
   const { requirePart } = await import("../optional-parts.ts");
   const flag = studyRequest.flip ? "--flip" : faults && "--faults";
   const analyses = flag ? (await requirePart("sweepAnalyses", flag, "studies")).analyses : undefined;
-  const isEnough = (study: Study) => UNTIL_CERTAIN.isEnough(study, analyses?.isSensitivitySettled);
+  const at = atText === undefined ? undefined : (await import("../plot/index.ts")).parseTarget(atText);
+  const isEnough = (study: Study) => isStageEnough(study, { at, isAnalysisSettled: analyses?.isSensitivitySettled });
   const code = await codeIdentity();
   const common = { workers, signal, onProgress, onFailure: (sentence: string) => onNote?.(`Failed: ${sentence}`) };
   const onFirst = (study: Study): boolean => {
@@ -140,18 +143,20 @@ export async function sweepInFolder(
   const request = { ...studyRequest, simulatesOutOfRange: true };
   const { study, counts } = await runSweep({ ...request, seeds }, folder, code, {
     ...common,
-    ...(isSequential && { ...UNTIL_CERTAIN, isEnough, onFirst }),
+    ...(isSequential && { ...(at === undefined && UNTIL_CERTAIN), isEnough, onFirst }),
     ...(onProvisional && shard === undefined && { onInterim }),
     shard,
     leaderOf: leaderText,
     survivesThreads: true,
     checksCells: true,
+    addsRuns: true,
+    extraMetrics: at?.metric.split(".", 1),
     onNote,
   });
   signal?.throwIfAborted();
   const { failed } = counts;
   if (shard !== undefined) return { study, failed };
-  const report = await (await import("./study-report.ts")).buildStudyReport(folder, study);
+  const report = await (await import("./study-report.ts")).buildStudyReport(folder, study, at);
   if (!faults) return { study, failed, report };
   onProvisional?.(undefined);
   const broken = await analyses!.runFaultStudy(report.view, request, { folder, code, ...common });

@@ -96,12 +96,17 @@ function mergeInto(out: string, target: SweepStore, shards: readonly ShardFolder
       for (const one of mergeResults(target, store)) differences.push({ ...one, folder });
       // If shards have different seed counts, the header with the most seeds wins.
       const [old, header] = [target, store].map(loadStudyHeader);
-      if (header !== undefined && header.seeds.length > (old?.seeds.length ?? 0)) saveStudyHeader(target, header);
+      if (header === undefined) continue;
+      const moreSeeds = header.seeds.length - (old?.seeds.length ?? 0);
+      if ((moreSeeds || (header.added?.seeds.length ?? 0) - (old?.added?.seeds.length ?? 0)) <= 0) continue;
+      // The added cells belong to their header.
+      if (header.added ?? old?.added) target.plan(readPlan(store), first.planned);
+      saveStudyHeader(target, header);
     }
   });
   if (!existsSync(join(out, SCENARIO_FILE)))
     writeManaged(out, { [SCENARIO_FILE]: readFileSync(join(first.folder, SCENARIO_FILE)) });
-  const { seeds, dropped } = loadStudyHeader(target)!;
+  const header = loadStudyHeader(target)!;
   const { code } = first.planned;
-  return { differences, counts: target.counts(code, seeds), gaps: findResultGaps(target, code, seeds, dropped) };
+  return { differences, counts: target.counts(code, header.seeds), gaps: findResultGaps(target, code, header) };
 }

@@ -12,12 +12,15 @@ import { saveStudyHeader } from "../../platform/node/study-header.ts";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { EndlessLoopError } from "../../platform/node/user-modules/watchdog.ts";
 import { VERSION } from "../../run/version.ts";
+import { type AddedCell, addRuns, CHOOSING_SEEDS, freshSeeds } from "../../study/added-runs.ts";
+import { needsAddedRuns } from "../../study/conclusion/conclusion.ts";
 import { MAX_ARMS_PER_JOB, type SweepJob } from "../../study/job.ts";
 import { type RunStudyOptions, runStudy, type StudyOutcome, type StudyStore } from "../../study/runner.ts";
 import { isPlanIntact } from "../../study/store/checksums.ts";
 import { SHARD_COUNT_KEY } from "../../study/store/completeness.ts";
 import { DamagedResultsError, deleteResults } from "../../study/store/damaged-results.ts";
 import { formatPlanIdentity, PLAN_KEY, readPlanIdentity } from "../../study/store/plan-identity.ts";
+import type { CellRange } from "../../study/store/plan-parts.ts";
 import { readStudy } from "../../study/store/read-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "../../study/store/study-files.ts";
@@ -35,6 +38,10 @@ export interface SweepOptions extends Omit<RunStudyOptions, "store" | "executor"
   readonly survivesThreads?: boolean;
   /** Whether a cell that cannot be set up stops the sweep before it starts. By default its simulations fail. */
   readonly checksCells?: boolean;
+  /** Whether stated limits add their runs to the grid. */
+  readonly addsRuns?: boolean;
+  /** Metrics to read in addition to the standard ones. */
+  readonly extraMetrics?: readonly string[] | undefined;
   /** Receives notes on duplicate values, changes since the folder was last used, and damage. */
   readonly onNote?: ((sentence: string) => void) | undefined;
 }
@@ -74,7 +81,12 @@ export async function sweep(
     writeManaged(folder, { [SCENARIO_FILE]: plan.opened.scenario.text }, request.file);
     for (;;) {
       try {
-        return await runInFile(file, plan, { ...options, executor, store: toStudyStore(file, plan, code) });
+        const runOptions = { ...options, executor, store: toStudyStore(file, plan, code, options) };
+        const grid = await runInFile(file, plan, runOptions);
+        const isComplete = grid.isWhole && options.shard === undefined && grid.study.seeds.length > 1;
+        return options.addsRuns && isComplete && needsAddedRuns(grid.study)
+          ? await runAdded(file, plan, grid, runOptions)
+          : grid;
       } catch (error) {
         if (!(error instanceof DamagedResultsError)) throw error;
         deleteResults(file, error.ids);
@@ -107,7 +119,11 @@ async function runInFile(file: SweepStore, plan: StudyPlan, options: RunStudyOpt
   const { store, shard, isEnough, signal, onNote } = options;
   // Also saved up front, so that a killed sweep still has a page.
   const header = plan.header(plan.seeds, store.code, store.metadata());
-  saveStudyHeader(file, { ...header, ...(isEnough && { isUntilCertain: true }) });
+  file.transaction(() => {
+    // Added cells follow from the grid's results, so they are planned again. Their own results stay.
+    if (file.counts(store.code, []).cells > plan.cellCount) file.replaceCells(plan.cellCount, []);
+    saveStudyHeader(file, { ...header, ...(isEnough && { isUntilCertain: true }) });
+  });
   if (shard !== undefined) file.note(SHARD_COUNT_KEY, String(shard.of));
   const outcome = await runStudy(plan, options);
   const { seeds } = outcome.study;
@@ -121,8 +137,75 @@ async function runInFile(file: SweepStore, plan: StudyPlan, options: RunStudyOpt
   return { ...outcome, counts: file.counts(store.code, seeds) };
 }
 
+/** Appends the cells that stated limits add to the file's plan, and runs them stage by stage. */
+async function runAdded(
+  file: SweepStore,
+  plan: StudyPlan,
+  grid: SweepOutcome,
+  options: RunStudyOptions,
+): Promise<SweepOutcome> {
+  const { executor, signal, isEnough, onProgress, onFailure } = options;
+  const { code } = options.store;
+  const choosing = grid.study.seeds.slice(0, isEnough && CHOOSING_SEEDS);
+  const command = isEnough
+    ? `${plan.header(plan.seeds, code, undefined).command} --until certain`
+    : grid.header.command;
+  let [outcome, cellCount] = [grid, plan.cellCount];
+  const runStage = async (stage: "refining" | "confirming", cells: readonly AddedCell[]) => {
+    const isFresh = stage === "confirming";
+    const range: CellRange = [cellCount, cellCount + cells.length];
+    cellCount += cells.length;
+    const added = {
+      choosingSeeds: choosing.length,
+      refinedFrom: plan.cellCount,
+      confirmedFrom: range[isFresh ? 0 : 1],
+    };
+    const header = (seeds: readonly string[]) => ({
+      ...grid.header,
+      command,
+      added: { ...added, seeds: isFresh ? seeds : [] },
+    });
+    const seeds = isFresh ? freshSeeds(plan.seeds) : choosing;
+    const planned = cells.map((cell, i) => ({
+      index: range[0] + i,
+      parameters: cell.parameters,
+      ...plan.addedCell(cell)!,
+    }));
+    file.transaction(() => {
+      file.replaceCells(range[0], plan.files.updateStoredPaths(file, planned, true));
+      saveStudyHeader(file, header(seeds));
+    });
+    const ran = await runStudy(
+      { ...plan, seeds, cellCount: cells.length, header },
+      {
+        store: toStudyStore(file, plan, code, { added: range }),
+        executor,
+        signal,
+        onFailure,
+        onProgress: onProgress && ((progress) => onProgress({ ...progress, phase: stage })),
+        isEnough: isFresh ? isEnough : undefined,
+      },
+    );
+    saveStudyHeader(file, ran.header);
+    const failed = outcome.counts.failed + file.counts(code, isFresh ? ran.header.added!.seeds : seeds, range).failed;
+    outcome = { ...ran, simulated: outcome.simulated + ran.simulated, counts: { ...grid.counts, failed } };
+    return ran.isWhole ? ran.study : undefined;
+  };
+  await addRuns(grid.study, choosing.length, {
+    isAllowed: (cell) => plan.addedCell(cell) !== undefined,
+    refine: (cells) => runStage("refining", cells),
+    confirm: (cells) => runStage("confirming", cells),
+  });
+  return outcome;
+}
+
 /** The part of a file that holds this plan and code. It throws if another process replaces the plan. */
-function toStudyStore(file: SweepStore, { fingerprint, flip }: StudyPlan, code: string): StudyStore {
+function toStudyStore(
+  file: SweepStore,
+  { fingerprint, flip }: StudyPlan,
+  code: string,
+  { added, extraMetrics }: Pick<SweepOptions, "extraMetrics"> & { readonly added?: CellRange },
+): StudyStore {
   const checkPlan = (): void => {
     if (file.getMeta(PLAN_KEY) === formatPlanIdentity({ fingerprint, code })) return;
     throw new SweepStoreError(
@@ -131,16 +214,16 @@ function toStudyStore(file: SweepStore, { fingerprint, flip }: StudyPlan, code: 
   };
   return {
     code,
-    counts: (seeds) => file.counts(code, seeds),
-    missing: (seed) => file.missing(code, [seed], MAX_ARMS_PER_JOB, flip?.planned.cells),
+    counts: (seeds) => file.counts(code, seeds, added),
+    missing: (seed) => file.missing(code, [seed], MAX_ARMS_PER_JOB, flip?.planned.cells, added),
     save: ({ outcomes, metadata }) => {
-      file.saveResults(code, VERSION, outcomes, metadata);
+      file.saveResults(code, VERSION, outcomes, added ? undefined : metadata);
       checkPlan();
     },
     metadata: () => readWorldInfo(file),
     read: (header) => {
       checkPlan();
-      return readStudy(file, header);
+      return readStudy(file, header, extraMetrics);
     },
   };
 }

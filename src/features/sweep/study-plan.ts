@@ -22,10 +22,11 @@ import { type Cell, countCells, enumerateCells, sampleCells } from "../../scenar
 import { type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
+import type { AddedCell } from "../../study/added-runs.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";
 import type { RunnablePlan } from "../../study/runner.ts";
 import type { SensitivityPlan } from "../../study/sensitivity-plan.ts";
-import { computeCacheKeys } from "../../study/store/cache-keys.ts";
+import { computeCacheKeys, type KeyedSettings } from "../../study/store/cache-keys.ts";
 import type { PlannedCell } from "../../study/store/sweep-store.ts";
 
 export interface StudyRequest extends Request, Pick<RunnablePlan, "simulatesOutOfRange"> {
@@ -55,6 +56,8 @@ export interface StudyPlan extends RunnablePlan {
    * @throws {ScenarioError}
    */
   cells(): Iterable<PlannedCell>;
+  /** The settings of one protocol at any values of the axes; `undefined` if they are excluded or invalid. */
+  addedCell(cell: AddedCell): KeyedSettings | undefined;
   /** Warns if a cell needs very much work. */
   workloadWarnings(): readonly string[];
 }
@@ -115,6 +118,11 @@ export function planStudyFromText(
   const hashes = files.map(({ sha256 }) => sha256);
   const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);
+  const keysOf = ({ scenario, files }: OpenedScenario): KeyedSettings =>
+    computeCacheKeys(
+      scenario,
+      files.map((file) => ({ ...file, place: inputFiles.relativeName(file.absolute) })),
+    );
   let found: ReturnType<typeof surveyCells> | undefined;
   const survey = () => (found ??= surveyCells(study));
   return {
@@ -133,16 +141,33 @@ export function planStudyFromText(
       const header = { ...buildStudyHeader(this, seeds, code, metadata), validation };
       return settingWarnings.length === 0 ? header : { ...header, settingWarnings };
     },
+    addedCell({ protocol, parameters }) {
+      const [cell] = enumerateCells(
+        axes.map((axis) => narrowAxis(axis, parameters)),
+        except,
+      );
+      if (cell === undefined || !tryOpen(cell.parameters).ok) return undefined;
+      const { world, arms } = keysOf(openCell(cell));
+      return { world, arms: arms.filter((arm) => arm.protocol === protocol) };
+    },
     *cells() {
       for (const [step, { changes, listed }] of (flip?.steps ?? [{ changes: {}, listed: {} }]).entries()) {
         for (const { index, parameters } of enumerateCells(axes, except)) {
-          const { scenario, files } = openCell({ index, parameters }, changes);
-          const placed = files.map((file) => ({ ...file, place: inputFiles.relativeName(file.absolute) }));
-          const keys = computeCacheKeys(scenario, placed);
+          const keys = keysOf(openCell({ index, parameters }, changes));
           yield { index: step * cells + index, parameters: { ...parameters, ...listed }, ...keys };
         }
       }
     },
+  };
+}
+
+/** The steps of an axis that agree with some values. An axis of one setting also takes a value that it does not have. */
+function narrowAxis(axis: SweptAxis, given: Parameters): SweptAxis {
+  const { paths, steps } = axis;
+  if (paths.length === 1 && paths[0] in given) return { ...axis, steps: [[given[paths[0]]]] };
+  return {
+    ...axis,
+    steps: steps.filter((step) => paths.every((path, i) => !(path in given) || given[path] === step[i])),
   };
 }
 

@@ -6,13 +6,16 @@ import type { Answer as ShownAnswer } from "../../../reports/answer/answer.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import { type Answer, buildAnswer } from "../../study/conclusion/claims.ts";
-import { concludeStudy, type Verdict } from "../../study/conclusion/conclusion.ts";
+import { concludeStudy, type Decision } from "../../study/conclusion/conclusion.ts";
+import { type Conclusion, toConclusion } from "../../study/conclusion/conclusion-data.ts";
 import type { StudyExpectation } from "../../study/conclusion/expectations.ts";
 import type { SilenceMap } from "../../study/conclusion/suppression-map.ts";
-import { compareAtEqualError, type MatchedComparison } from "../../study/matched-comparison.ts";
+import { compareMatched, type MatchedComparison } from "../../study/matched-comparison.ts";
+import type { MatchTarget } from "../../study/matching.ts";
 import { openDatabase, RESULTS_FILE } from "../../study/store/store-file.ts";
 import type { Study } from "../../study/study.ts";
 import { describeTestResult, type ResultText, type Saving } from "../../views/conclusion/result-text.ts";
+import { ADVICE_RULE } from "../../views/study/advice.ts";
 import type { SensitivityData } from "../../views/study/analysis-views.ts";
 import { buildStudyView, type StudyView } from "../../views/study/view.ts";
 import { pageAnswer, type RunCommands, sweepAnswer } from "../compare/index.ts";
@@ -37,14 +40,16 @@ export function runCommandsIn(folder: string): RunCommands {
 }
 
 export interface StudyReport {
-  readonly verdict: Verdict;
+  readonly decision: Decision;
   readonly view: StudyView;
   readonly answer: ShownAnswer;
 }
 
 /** The output of `resonance sweep --json`. */
 export interface StudyResult {
-  /** The conclusion for each factor combination, with its text. */
+  /** Each protocol at its best within the limits, and the winner. The fields below are derived from it. */
+  readonly conclusion: Conclusion;
+  /** MQTT against Resonance for each factor combination, with its text. */
   readonly verdict: ResultText;
   /** The conclusions as claims with ranges, per factor combination. */
   readonly answers: readonly Answer[];
@@ -60,7 +65,7 @@ export interface StudyResult {
   readonly broken?: FaultImpactReport;
   /** Estimates with their intervals for every protocol and setting, and their ratios to MQTT. */
   readonly comparison: StudyComparison;
-  /** The comparison at equal error, where the sweep has curves of error. */
+  /** The comparison at equal error, where the sweep has curves of error and states no limits. */
   readonly at?: MatchedComparison;
   /** The printed tables and sentences. */
   readonly report: ShownAnswer;
@@ -69,12 +74,12 @@ export interface StudyResult {
 }
 
 /** Evaluates a finished study, including any advice that is based on its folder. */
-export async function buildStudyReport(folder: string, fullStudy: Study): Promise<StudyReport> {
+export async function buildStudyReport(folder: string, fullStudy: Study, at?: MatchTarget): Promise<StudyReport> {
   const { study, advice } = loadAdvice(folder, fullStudy);
-  const verdict = concludeStudy(fullStudy, { isSpent: true });
-  const view = buildStudyView(study, verdict, advice, (await loadPart("sweepAnalyses"))?.analyses);
+  const decision = concludeStudy(fullStudy, { isSpent: true, ...(advice ? ADVICE_RULE : { at }) });
+  const view = buildStudyView(study, decision, advice, (await loadPart("sweepAnalyses"))?.analyses);
   const runs = runCommandsIn(folder);
-  const plain = sweepAnswer(study, verdict, view, runs);
+  const plain = sweepAnswer(study, decision, view, runs);
   const curves = compareWithCurves(study);
   const answer = {
     ...plain,
@@ -87,13 +92,13 @@ export async function buildStudyReport(folder: string, fullStudy: Study): Promis
   const top = advice === undefined && { comparison: pageAnswer(answer) };
   const broken = loadFaultSummary(folder, view) ?? view.broken;
   return {
-    verdict,
+    decision,
     answer,
     view: {
       ...view,
       ...top,
       explorer,
-      figures: { ...ratioFigures(study), ...errorFigures(study), ...curves.figures },
+      figures: { ...ratioFigures(decision), ...errorFigures(study), ...curves.figures },
       broken,
     },
   };
@@ -103,13 +108,14 @@ export async function buildStudyReport(folder: string, fullStudy: Study): Promis
  * Converts a report to plain data.
  * @param study with all its results
  */
-export function toStudyResult({ verdict, view, answer }: StudyReport, study: Study): StudyResult {
+export function toStudyResult({ decision, view, answer }: StudyReport, study: Study): StudyResult {
   const { savings, silence, flip, expectations, broken } = view;
   const comparison = compareStudy(study);
-  const at = compareAtEqualError(study, comparison)?.matched;
+  const at = decision.matching && compareMatched(study, decision.matching).matched;
   return {
-    verdict: describeTestResult(view.study, verdict),
-    answers: verdict.circumstances.map(buildAnswer),
+    conclusion: toConclusion(decision),
+    verdict: describeTestResult(view.study, decision),
+    answers: decision.groups.map(buildAnswer),
     savings,
     ...(silence && { silence: silence.map }),
     ...(study.expect && { expectations }),

@@ -13,6 +13,7 @@ import { ADDONS, importers } from "../../addons/assembled.ts";
 import { LogError } from "../../input/log/log-error.ts";
 import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { expectationErrors } from "../../run/expect/parse-expectation.ts";
+import { verdictErrors } from "../../run/expect/parse-verdict.ts";
 import { AbortedRunError, ObserverError } from "../../run/input-error.ts";
 import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
@@ -99,11 +100,13 @@ export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile 
   if (!loaded.ok) return loaded;
   const { scenario } = loaded;
   const texts = new Map<string, string | LogText>();
-  const { expect, protocols, nodes } = scenario.settings;
+  const { expect, verdict, protocols, nodes } = scenario.settings;
   const groups = (nodes.groups ?? []).flatMap(({ name }) => name ?? []);
   const problems = expectationErrors(expect, Object.keys(protocols), groups).map(({ index, ...fault }) =>
     locateProblem(request, scenario, ["expect", index], fault),
   );
+  for (const { path, ...error } of verdict ? verdictErrors(verdict, groups) : [])
+    problems.push(locateProblem(request, scenario, ["verdict", ...path], error));
   const files: OpenedFile[] = [];
   for (const reference of collectFiles(scenario.settings, resolve(dirname(request.file)))) {
     const content = read(reference.absolute, reference.guest);

@@ -2,6 +2,7 @@
 
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
+import { verdictField } from "../../run/expect/parse-verdict.ts";
 import { referenceCurves, referenceValues } from "../../run/reference-values.ts";
 import { VERSION } from "../../run/version.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
@@ -53,7 +54,7 @@ export function buildStudyHeader(
     radio: settings.radio.kind,
     ...(hasExampleAlarms(settings.audience) && { hasExampleAlarms: true }),
     leavesOpen: findUnspecifiedInputs(settings),
-    ...(settings.verdict && { verdict: settings.verdict }),
+    ...verdictField(settings),
     ...(settings.expect && { expect: settings.expect }),
     ...referenceValues(settings),
     ...referenceCurves(settings),

@@ -4,7 +4,8 @@ import type { CheckedExpectation, FoundValue } from "../result.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./expected-metric.ts";
 import type { ComparisonOperator, Expectation } from "./parse-expectation.ts";
 
-const HOLDS: { readonly [comparison in ComparisonOperator]: (value: number, limit: number) => boolean } = {
+/** Whether a value satisfies a comparison with a limit. */
+export const HOLDS: { readonly [comparison in ComparisonOperator]: (value: number, limit: number) => boolean } = {
   "<": (value, limit) => value < limit,
   "<=": (value, limit) => value <= limit,
   ">": (value, limit) => value > limit,

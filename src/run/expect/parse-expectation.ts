@@ -148,11 +148,12 @@ const COMPARISONS: { readonly [word: string]: ComparisonOperator } = {
 const COMPARISON = /<=|>=|≤|≥|==?|<|>|(?<=\s)(?:below|under|less than|at most|above|over|more than|at least)(?=\s)/iu;
 const NAME = /^[\p{L}\p{N}\s.*'_-]+$/u;
 const RECOVERS = /^recovers?\s+within\s+(.*)$/iu;
-const SEED_SHARE_SUFFIX = /\sin\s+(?:at\s+least\s+)?([\d.]+)\s*%\s+of\s+(?:all\s+|the\s+)?(?:seeds|worlds|runs)$/iu;
+export const SEED_SHARE_SUFFIX =
+  /\sin\s+(?:at\s+least\s+)?([\d.]+)\s*%\s+of\s+(?:all\s+|the\s+)?(?:seeds|worlds|runs)$/iu;
 const EXAMPLE = "such as missedAlarms < 1 %, or recovers within 5 min";
 
 /** An error with the offending part of the text. */
-type ExpectationError = InvalidValue & { readonly found: string };
+export type ExpectationError = InvalidValue & { readonly found: string };
 
 /**
  * Parses one entry.
@@ -241,12 +242,17 @@ export function expectationErrors(
 ): readonly (ExpectationError & { readonly index: number })[] {
   return texts.flatMap((text, index) => {
     const parsed = readExpectation(text, protocols);
-    if ("expected" in parsed) return [{ ...parsed, index }];
-    const group = splitGroupPath(parsed.metric.paths[0])?.group;
-    if (group === undefined || groups.includes(group)) return [];
-    const hint = didYouMean(group, groups);
-    return [{ found: `no group named ${group}`, expected: "a name in nodes.groups", ...(hint && { hint }), index }];
+    const error = "expected" in parsed ? parsed : groupError(parsed.metric.paths[0], groups);
+    return error === undefined ? [] : [{ ...error, index }];
   });
+}
+
+/** The error for a metric of a group that the scenario does not name. */
+export function groupError(path: string, groups: readonly string[]): ExpectationError | undefined {
+  const group = splitGroupPath(path)?.group;
+  if (group === undefined || groups.includes(group)) return undefined;
+  const hint = didYouMean(group, groups);
+  return { found: `no group named ${group}`, expected: "a name in nodes.groups", ...(hint && { hint }) };
 }
 
 /** The result metrics that the expectations need. */

@@ -36,6 +36,7 @@ export const LATENCY = "latencyS.p50";
 /** Aliases of components; those of whole metrics are in their declarations. */
 const PART_ALIASES: { readonly [path: string]: readonly string[] } = {
   [LIFETIME]: ["network lifetime", "battery life", "life", "lifeDays"],
+  "lifeDays.median": ["median lifetime"],
 };
 
 function toEntry({ path, metric, label, unit }: MetricColumn): MetricEntry {

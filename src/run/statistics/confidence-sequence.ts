@@ -51,7 +51,7 @@ export interface Interval {
   readonly high: number;
 }
 
-const UNBOUNDED: Interval = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
+export const UNBOUNDED: Interval = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
 
 /** One value per seed, with summary statistics. */
 export interface Sample {

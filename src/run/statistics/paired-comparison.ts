@@ -1,8 +1,15 @@
 /** Paired comparison of two protocols' costs, by log ratios over the same seeds. */
+import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp, ln } from "../../../models/base/maths.ts";
 import { bisectFirst } from "./bisect.ts";
-import type { Interval } from "./confidence-sequence.ts";
-import { anytimeValidInterval, requiredMajority, summarizeSample } from "./confidence-sequence.ts";
+import {
+  anytimeValidInterval,
+  type Interval,
+  requiredMajority,
+  type Sample,
+  summarizeSample,
+  UNBOUNDED,
+} from "./confidence-sequence.ts";
 
 /** `equal` within the margin, `first` or `second` costs less, or `open` (undecided). */
 export type ComparisonOutcome = "equal" | "first" | "second" | "open";
@@ -18,10 +25,12 @@ export interface Comparison {
 }
 
 export interface ComparisonRule {
-  /** Anytime-valid probability of a wrong outcome. */
+  /** Probability of a wrong outcome, over all looks. */
   readonly alpha: number;
   /** Equivalence margin, as a share of the larger value. */
   readonly margin: number;
+  /** The number of seeds was fixed beforehand, so that Student's interval holds. */
+  readonly isFixed?: boolean;
 }
 
 /** Forecasts beyond this many seeds are meaningless. */
@@ -47,10 +56,28 @@ export function toRatioInterval({ low, high }: Interval): Interval {
   return { low: exp(low), high: exp(high) };
 }
 
-/** Compares two protocols by their {@link logRatios}; valid under repeated testing. */
-export function comparePaired(ratios: readonly number[], { alpha, margin }: ComparisonRule): Comparison {
+/**
+ * Student's interval of the mean; unbounded with fewer than two values.
+ * @param count sample size; a larger one forecasts the interval for more seeds like these
+ */
+export function studentInterval({ sorted, mean, deviation }: Sample, alpha: number, count = sorted.length): Interval {
+  if (count < 2 || !Number.isFinite(deviation)) return UNBOUNDED;
+  // `deviation` uses the divisor n, so the standard error is deviation / √(n − 1).
+  const radius = (tQuantile(1 - alpha / 2, count - 1) * deviation) / Math.sqrt(count - 1);
+  return { low: mean - radius, high: mean + radius };
+}
+
+/**
+ * Compares two protocols by their {@link logRatios}.
+ * @param given replaces the rule's own interval
+ */
+export function comparePaired(
+  ratios: readonly number[],
+  { alpha, margin, isFixed }: ComparisonRule,
+  given?: Interval,
+): Comparison {
   const sample = summarizeSample(ratios);
-  const interval = anytimeValidInterval(sample, alpha);
+  const interval = given ?? (isFixed ? studentInterval : anytimeValidInterval)(sample, alpha);
   return {
     outcome: classifyOutcome(interval, sample.mean, equivalenceLimit(margin)),
     interval,
@@ -82,14 +109,18 @@ function minSeeds(alpha: number): number {
  * Estimates the extra seeds needed to decide a comparison, if they resemble those seen: 0 if decided, `undefined` if unpredictable. With
  * very few seeds it is a lower bound.
  */
-export function forecastExtraSeeds(ratios: readonly number[], { alpha, margin }: ComparisonRule): number | undefined {
+export function forecastExtraSeeds(
+  ratios: readonly number[],
+  { alpha, margin, isFixed }: ComparisonRule,
+): number | undefined {
   const sample = summarizeSample(ratios);
   const seen = ratios.length;
   const limit = equivalenceLimit(margin);
   const isOpen = (count: number) =>
-    classifyOutcome(anytimeValidInterval(sample, alpha, count), sample.mean, limit) === "open";
+    classifyOutcome((isFixed ? studentInterval : anytimeValidInterval)(sample, alpha, count), sample.mean, limit) ===
+    "open";
   if (seen > 0 && !Number.isFinite(sample.deviation)) return undefined;
-  if (seen < FORECAST_MIN) return minSeeds(alpha) - seen;
+  if (seen < FORECAST_MIN) return (isFixed ? FORECAST_MIN : minSeeds(alpha)) - seen;
   if (!isOpen(seen)) return 0;
   let [few, enough] = [seen, 2 * seen];
   while (isOpen(enough)) {

@@ -3,25 +3,23 @@
  * same seeds that, judging by kind and traffic, differ only in that respect.
  */
 
-import { meanOf } from "../../run/statistics/averages.ts";
 import { type Comparison, comparePaired, isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
 import type { Arm, Study } from "../study.ts";
 import { isInference } from "./candidates.ts";
 import { STUDY_ALPHA } from "./conclusion.ts";
-import { chooseCostMetric, EQUIVALENCE_MARGIN, runCost } from "./cost-metric.ts";
+import { chooseCostMetric, EQUIVALENCE_MARGIN, logCostRatios } from "./cost-metric.ts";
 import { groupByFactors } from "./factor-groups.ts";
-import { logCostRatios } from "./finding.ts";
+import { poseQuestion } from "./question.ts";
 import {
   bestReliability,
   checkReliabilityTarget,
   MIN_RELATIVE_PDR,
   pooledMissRate,
   pooledPdr,
-  ReliabilityTotals,
   sumReliability,
 } from "./reliability-target.ts";
 import { factorBetween, type Traffic, trafficProfile } from "./traffic.ts";
-import { alphaShareOfLastChoice, isRunning, isTuningSeed, type TuningRule } from "./tuning.ts";
+import { alphaShare, isRunning, tuneCandidates } from "./tuning.ts";
 
 /** Message counts within this fraction imply the same suppression. */
 const COUNT_TOLERANCE = 0.05;
@@ -46,20 +44,13 @@ export interface AttributedSaving {
 type ArmTraffic = Traffic & { readonly arm: Arm };
 
 /** Returns the effects, suppression first; none with several factor combinations or language models. */
-export function attributeSavings(study: Study): readonly AttributedSaving[] {
+export function attributeSavings(study: Study, question = poseQuestion(study)): readonly AttributedSaving[] {
   const realisable = study.arms.filter(({ readsTruth }) => !readsTruth);
   if (groupByFactors(realisable).length !== 1 || realisable.some(isInference)) return [];
   const kind = chooseCostMetric(study);
-  const positions = [...study.seeds.keys()];
-  const byProtocol = [...Map.groupBy(realisable, ({ protocol }) => protocol).values()];
-  const hasSettings = byProtocol.some(({ length }) => length > 1);
-  const testSeeds = hasSettings ? positions.filter((seedIndex) => !isTuningSeed(seedIndex)) : positions;
-  const tuningSeeds = hasSettings ? positions.filter(isTuningSeed) : [];
-  const rule = { kind, mayMiss: study.verdict?.mayMiss };
-  const chosen = byProtocol.map((arms) =>
-    arms.length === 1 ? arms : choicesAfterEachSeed(arms, realisable, tuningSeeds, rule),
-  );
-  const finalArms = chosen.flatMap((choices) => choices.at(-1) ?? []);
+  const tuning = tuneCandidates(realisable, { question, isSequential: true });
+  const testSeeds = tuning.judging;
+  const finalArms = realisable.filter((arm) => tuning.choices.at(-1)?.chosen.get(arm.protocol)?.arm === arm);
   const reliability = new Map(finalArms.map((arm) => [arm, sumReliability(arm, testSeeds)]));
   const best = bestReliability([...reliability.values()]);
   // Exclude arms that save by failing to deliver.
@@ -67,11 +58,10 @@ export function attributeSavings(study: Study): readonly AttributedSaving[] {
   const profiles = delivering
     .map((arm) => ({ arm, ...trafficProfile(testSeeds.flatMap((seedIndex) => arm.worlds[seedIndex] ?? [])) }))
     .filter(({ bytes }) => bytes > 0);
-  const alphaShare = ({ protocol }: Arm) =>
-    alphaShareOfLastChoice(chosen.find(([arm]) => arm?.protocol === protocol)!.map(({ id }) => id));
+  const shareOf = ({ protocol }: Arm) => alphaShare(tuning, ({ chosen }) => [chosen.get(protocol)?.arm]);
   const pairs = findAblationPairs(profiles);
   const savings = pairs.map(([part, from, to]): AttributedSaving => {
-    const share = hasSettings ? alphaShare(from.arm) * alphaShare(to.arm) : 1;
+    const share = shareOf(from.arm) * shareOf(to.arm);
     const ratios = logCostRatios(to.arm, from.arm, testSeeds, kind);
     const paired = comparePaired(ratios, { alpha: (STUDY_ALPHA / pairs.length) * share, margin: EQUIVALENCE_MARGIN });
     // An eliminated arm has few seeds, but they were enough to show which is cheaper.
@@ -84,34 +74,6 @@ export function attributeSavings(study: Study): readonly AttributedSaving[] {
   const isReportable = ({ from, to, comparison: { mean, outcome } }: AttributedSaving) =>
     Number.isFinite(mean) && (outcome !== "open" || (isRunning(from) && isRunning(to)));
   return savings.filter(isReportable);
-}
-
-/** A protocol's best setting after each tuning seed: the cheapest that meets the target. */
-function choicesAfterEachSeed(
-  arms: readonly Arm[],
-  all: readonly Arm[],
-  tuningSeeds: readonly number[],
-  { kind, mayMiss }: TuningRule,
-): readonly Arm[] {
-  const tallies = new Map(all.map((arm) => [arm, { costs: [] as number[], reliability: new ReliabilityTotals(arm) }]));
-  return tuningSeeds.flatMap((seedIndex) => {
-    if (all.some((arm) => isRunning(arm) && arm.worlds[seedIndex] === undefined)) return [];
-    for (const [arm, tally] of tallies) {
-      const run = arm.worlds[seedIndex];
-      if (run === undefined) continue;
-      tally.costs.push(runCost(run, kind));
-      tally.reliability.add(run);
-    }
-    const best = bestReliability([...tallies.values()].map(({ reliability }) => reliability));
-    const eligible = arms.filter(
-      (arm) => checkReliabilityTarget(tallies.get(arm)!.reliability, best, mayMiss) === undefined,
-    );
-    const order = (a: Arm, b: Arm) =>
-      eligible.length > 0
-        ? meanOf(tallies.get(a)!.costs) - meanOf(tallies.get(b)!.costs)
-        : pooledMissRate(tallies.get(a)!.reliability) - pooledMissRate(tallies.get(b)!.reliability);
-    return (eligible.length > 0 ? eligible : arms).toSorted(order).slice(0, 1);
-  });
 }
 
 /** The arms without and with a difference. */

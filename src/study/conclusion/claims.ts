@@ -1,16 +1,18 @@
 /**
- * Turns a finding into a recommendation and claims with confidence intervals. Text is generated from the claims, and `npm run
+ * Turns a decision into a recommendation and claims with confidence intervals. Text is generated from the claims, and `npm run
  * check:answers` tests them on unseen seeds.
  */
 
 import { anytimeValidInterval, type Interval, summarizeSample } from "../../run/statistics/confidence-sequence.ts";
 import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
+import type { MatchTarget } from "../matching.ts";
 import type { Arm } from "../study.ts";
-import { isSettled, STUDY_ALPHA } from "./conclusion.ts";
-import { type CostMetric, EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "./cost-metric.ts";
-import type { Finding } from "./finding.ts";
+import { type GroupDecision, STUDY_ALPHA } from "./conclusion.ts";
+import { EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "./cost-metric.ts";
+import { isSettled, toFinding } from "./finding.ts";
 import { missStatistics } from "./missed-alarms.ts";
 import { completedRuns, medianOverRuns } from "./quartiles.ts";
+import type { Objective } from "./question.ts";
 
 /**
  * The quantity claimed, as a median over runs:
@@ -28,7 +30,9 @@ export interface Claim {
   readonly against?: string;
   readonly quantity: ClaimedQuantity;
   /** The cost metric of a `need`. */
-  readonly kind?: CostMetric;
+  readonly kind?: Objective["kind"];
+  /** Present if a `need` holds for the two arms' curves at this value, instead of for their settings. */
+  readonly at?: MatchTarget;
   readonly value: number;
   /** In JSON, `null` is an infinite bound. */
   readonly range: Interval;
@@ -48,37 +52,37 @@ export interface Answer {
 }
 
 /** Builds the answer for one factor combination. */
-export function buildAnswer(finding: Finding): Answer {
-  const { kind, rivals, third, comparison } = finding;
+export function buildAnswer(group: GroupDecision): Answer {
+  const { kind, at, rivals, third, comparison, judging } = toFinding(group);
   const arms = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
   const costClaim = (arm: Arm, against: Arm, { mean, interval, worlds }: Comparison): readonly Claim[] => {
     const range = widenForLogs(toRatioInterval(interval), arm);
     if (!Number.isFinite(range.high)) return [];
     const value = Math.exp(mean);
-    return [{ arm: arm.id, against: against.id, quantity: "need", kind, value, range, error: STUDY_ALPHA, worlds }];
+    return [
+      {
+        arm: arm.id,
+        against: against.id,
+        quantity: "need",
+        kind,
+        ...(at && { at }),
+        value,
+        range,
+        error: STUDY_ALPHA,
+        worlds,
+      },
+    ];
   };
   const best = rivals.find(({ state }) => state === "counts");
   return {
-    recommended: recommendedArms(finding).map(({ id }) => id),
-    isSettled: isSettled(finding),
+    recommended: rivals.length === 0 && group.arms.length < 2 ? [] : group.leaders.map(({ simulated }) => simulated.id),
+    isSettled: isSettled(group),
     claims: [
       ...(comparison === undefined ? [] : costClaim(arms[0]!, arms[1]!, comparison)),
       ...(third === undefined ? [] : costClaim(third.arm, best!.arm, third.comparison)),
-      ...arms.flatMap((arm) => armClaims(arm, finding.judging)),
+      ...arms.flatMap((arm) => armClaims(arm, judging)),
     ],
   };
-}
-
-/** Returns the best arm, or several equivalent ones; none while the comparison is open. */
-export function recommendedArms({ outcome, rivals, third }: Finding): readonly Arm[] {
-  if (outcome === "open" || outcome === "undecided" || outcome === "none") return [];
-  const arms = rivals.map(({ arm }) => arm);
-  const best =
-    outcome === "alone"
-      ? [rivals.find(({ state }) => state !== "out")!.arm]
-      : arms.slice(0, outcome === "equal" ? 2 : 1);
-  if (third?.comparison.outcome === "first") return [third.arm];
-  return third?.comparison.outcome === "equal" ? [...best, third.arm] : best;
 }
 
 /** Claims about one arm's lifetime and miss rate. */

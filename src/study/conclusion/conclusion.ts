@@ -1,46 +1,128 @@
 /**
- * The conclusion of a study: for each factor combination, the cheapest candidate at its best setting, with confidence bounds. It remains
- * valid when evaluated after every seed.
+ * The conclusion of a study, from which every headline, ranking and released verdict is derived.
+ *
+ * The scenario poses a question: an objective within limits (`question.ts`). For each combination of factors, every protocol enters with
+ * its best setting that meets the limits (`tuning.ts`), and one rule tests the best entry against the others (`decision.ts`). With stated
+ * limits, the entries' figures come from fresh seeds (`../added-runs.ts`). Without, filters are interpolated at one error
+ * (`../matching.ts`), which serves as the limit.
  */
-import type { Study } from "../study.ts";
-import { type CostMetric, chooseCostMetric } from "./cost-metric.ts";
-import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
-import { computeFinding, type Finding } from "./finding.ts";
 
-/** Anytime-valid error probability per question, over all factor combinations. */
+import { isSequentialStudy } from "../estimate.ts";
+import { chooseMatchTarget, type Matching, type MatchTarget, matchCurves, matchedEntrants } from "../matching.ts";
+import { type AddedRuns, type Arm, armKey, type Parameters, parametersKey, type Study } from "../study.ts";
+import { type DecisionRule, decide, enterCandidates, type Field, type Ruling } from "./decision.ts";
+import { factorsOf, groupByFactors, listedGroups, toComparableStudy } from "./factor-groups.ts";
+import { hasStatedLimits, poseQuestion, toMatchedLimit } from "./question.ts";
+import { qualifyingSettings, rankArms } from "./ranking.ts";
+
+/** Error probability per question; in a sequential test, over all looks and all factor combinations. */
 export const STUDY_ALPHA = 0.05;
 
-export interface Verdict {
-  /** The cost metric. */
-  readonly kind: CostMetric;
-  /** One per factor combination, in the order of the arms. */
-  readonly circumstances: readonly Finding[];
-  /** Whether all findings are settled. */
-  readonly isSettled: boolean;
-  /** Describes results that are still missing and may change the answer. */
-  readonly missing?: string;
+/** The decision for one combination of factors. */
+export interface GroupDecision extends Field, Ruling {
+  readonly factors: Parameters;
+  /** Its arms of the grid. */
+  readonly arms: readonly Arm[];
+  /** No more seeds will follow. */
+  readonly isSpent: boolean;
+}
+
+/** A conclusion with the runs and tests behind it. */
+export interface Decision {
+  readonly study: Study;
+  readonly rule: DecisionRule;
+  /** The curves at the error that serves as the limit, if one does. */
+  readonly matching: Matching | undefined;
+  /** The chosen settings have yet to run on fresh seeds. */
+  readonly isUnconfirmed: boolean;
+  readonly groups: readonly GroupDecision[];
 }
 
 export interface ConclusionOptions {
-  /** No more seeds will follow, so open findings become undecided. Default: once the last seed has a result. */
+  /** No more seeds will follow. Default: once the last seed has a result. */
   readonly isSpent?: boolean;
+  /** Whether to use the sequential test. Default: if the results decided when the study stopped. */
+  readonly isSequential?: boolean;
+  /** The value at which curves are compared if the scenario states no limits; `null`: none. Default: an error that they reach. */
+  readonly at?: MatchTarget | null | undefined;
 }
 
-/** Computes the conclusion from the results so far. */
-export function concludeStudy(study: Study, { isSpent }: ConclusionOptions = {}): Verdict {
-  const { arms, seeds, missing, verdict } = toComparableStudy(study);
-  const kind = chooseCostMetric(study);
-  const groups = groupByFactors(arms);
-  const rule = { kind, mayMiss: verdict?.mayMiss, alpha: STUDY_ALPHA / groups.length };
-  const circumstances = groups.map((group) => {
+/** Draws the conclusion from the results so far. */
+export function concludeStudy(study: Study, options: ConclusionOptions = {}): Decision {
+  const { added, seeds, missing } = study;
+  const posed = poseQuestion(study);
+  const isStated = hasStatedLimits(study);
+  const at = isStated || options.at === null ? undefined : (options.at ?? chooseMatchTarget(study, posed));
+  const matching = at && matchCurves(study, at, posed.objective);
+  const isSequential = options.isSequential ?? isSequentialStudy(study);
+  const arms = matching ? matchedEntrants(study, matching) : [...study.arms, ...(added?.refined ?? [])];
+  const isOneProtocol = new Set(study.arms.flatMap((arm) => (arm.readsTruth ? [] : arm.protocol))).size === 1;
+  const byFactors = groupByFactors(toComparableStudy({ ...study, arms }).arms);
+  const rule: DecisionRule = {
+    question: at ? { ...posed, limits: [toMatchedLimit(at)] } : posed,
+    isSequential,
+    comparesSettings: isOneProtocol && !isStated && at === undefined,
+    method: isSequential ? "anytime-valid" : seeds.length < 2 ? "none" : "student",
+    alpha: isSequential ? STUDY_ALPHA / byFactors.length : STUDY_ALPHA,
+  };
+  const isConfirmed = added !== undefined && added.confirmed.length > 0 && missing === undefined;
+  const isUnconfirmed = !isConfirmed && (added !== undefined || (rule.method === "student" && needsAddedRuns(study)));
+  const refined = new Set(added?.refined);
+  const groups = byFactors.map((group): GroupDecision => {
+    const entered = isConfirmed ? enterConfirmed(group, added, rule) : enterCandidates(group, rule);
+    const field = isUnconfirmed ? { ...entered, isPending: true } : entered;
     const hasLastSeed = group.some(({ worlds }) => worlds[seeds.length - 1] !== undefined);
-    return computeFinding(group, { ...rule, isSpent: missing === undefined && (isSpent ?? hasLastSeed) });
+    return {
+      ...field,
+      ...decide(field),
+      factors: factorsOf(group),
+      arms: group.filter((arm) => arm.match === undefined && !refined.has(arm)),
+      isSpent: missing === undefined && (options.isSpent ?? hasLastSeed),
+    };
   });
-  const isFinal = missing === undefined && circumstances.every(isSettled);
-  return { kind, circumstances, ...(missing !== undefined && { missing }), isSettled: isFinal };
+  return { study, rule, matching, isUnconfirmed, groups };
 }
 
-/** Whether more seeds are unlikely to change a finding. */
-export function isSettled({ outcome }: Finding): boolean {
-  return outcome !== "open" && outcome !== "undecided";
+/** Whether any protocol had several settings to choose from. */
+export function hasChoice({ groups }: Decision): boolean {
+  return groups.some(({ arms, entries }) => arms.length > entries.length);
+}
+
+/** Whether a study has stated limits, and settings to choose from within them. */
+export function needsAddedRuns(study: Study): boolean {
+  const hasSettings = (arms: readonly Arm[]) => new Set(arms.map(({ protocol }) => protocol)).size < arms.length;
+  return hasStatedLimits(study) && groupByFactors(study.arms).some(hasSettings);
+}
+
+/** Enters the chosen settings with their runs on the fresh seeds. */
+function enterConfirmed(arms: readonly Arm[], added: AddedRuns, rule: DecisionRule): Field {
+  const fresh = new Map(added.confirmed.map((arm) => [armKey(arm), arm]));
+  const ranked = rankArms(arms, rule.question, [...Array(added.choosingSeeds).keys()]);
+  // What was confirmed stays the choice, even for a version that would choose otherwise.
+  const byProtocol = Map.groupBy(
+    ranked.filter(({ arm }) => fresh.has(armKey(arm))),
+    ({ arm }) => arm.protocol,
+  );
+  const chosen = new Map(Array.from(byProtocol, ([name, own]) => [name, qualifyingSettings(own)[0] ?? own[0]]));
+  const confirmed = Array.from(chosen.values(), ({ arm }) => ({ ...fresh.get(armKey(arm))!, id: arm.id }));
+  return enterCandidates(confirmed, rule, chosen);
+}
+
+/**
+ * Decides a study's question for other arms, such as those of a variation.
+ * @param arms with the same factors
+ */
+export function decideWithin({ study, matching, rule }: Decision, arms: readonly Arm[]): GroupDecision {
+  const part = { ...study, arms };
+  const entrants = matching ? matchedEntrants(part, matchCurves(part, matching.target, rule.question.objective)) : arms;
+  const field = enterCandidates(entrants, rule);
+  return { ...field, ...decide(field), factors: factorsOf(arms), arms, isSpent: true };
+}
+
+/** The decisions for the rows of `circumstances.csv` and the marks of the ratio figures, which keep their released factors. */
+export function listedDecisions(decision: Decision): readonly GroupDecision[] {
+  const byFactors = new Map(decision.groups.map((group) => [parametersKey(group.factors), group]));
+  return listedGroups(decision.study).map(
+    (arms) => byFactors.get(parametersKey(factorsOf(arms))) ?? decideWithin(decision, arms),
+  );
 }

@@ -1,5 +1,6 @@
 /** The cost metrics by which protocols are compared, and how they are read from a run's results. */
 import { meanOf } from "../../run/statistics/averages.ts";
+import { logRatios } from "../../run/statistics/paired-comparison.ts";
 import { POLICIES } from "../comparison-policies.ts";
 import type { Arm, Measures, Study } from "../study.ts";
 import { isInference } from "./candidates.ts";
@@ -82,4 +83,16 @@ export function halfLifeYears({ lifeDays }: Pick<Measures, "lifeDays">): number 
 /** In JSON, `null` is an unlimited lifetime. */
 function daysToYears(days: number | null): number {
   return (days ?? Number.POSITIVE_INFINITY) / DAYS_PER_YEAR;
+}
+
+/** Returns ln(cost of a / cost of b) for each seed that both have. */
+export function logCostRatios(
+  a: Arm,
+  b: Arm,
+  seedIndices: readonly number[],
+  kind: CostMetric,
+  cost: (run: Measures, kind: CostMetric) => number | undefined = runCost,
+): readonly number[] {
+  const costs = ({ worlds }: Arm) => seedIndices.map((seed) => worlds[seed] && cost(worlds[seed], kind));
+  return logRatios(costs(a), costs(b));
 }

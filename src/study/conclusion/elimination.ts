@@ -2,18 +2,18 @@
 import { isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
 import type { Arm, Study } from "../study.ts";
 import { type Contest, defineContest } from "./candidates.ts";
-import { type CostMetric, chooseCostMetric, meanCost } from "./cost-metric.ts";
+import { type CostMetric, logCostRatios, meanCost } from "./cost-metric.ts";
 import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
-import { logCostRatios } from "./finding.ts";
+import { poseQuestion } from "./question.ts";
 import {
   type BestReliability,
   bestReliability,
   checkReliabilityTarget,
+  type MayMiss,
   pooledMissRate,
   sumReliability,
 } from "./reliability-target.ts";
 import { buildSuppressionMap } from "./suppression-map.ts";
-import type { TuningRule } from "./tuning.ts";
 
 const PERFECT: BestReliability = { pdr: 1, missed: 0 };
 const CANDIDATES_COMPARED = 2;
@@ -23,18 +23,30 @@ const CANDIDATES_COMPARED = 2;
  * An arm is beaten if, on each of at least `minSeeds` seeds, another arm of its candidate, or arms of two other candidates, cost far less
  * and meet the reliability target even relative to a perfect arm. A remaining arm must miss no more alarms, and removing arms must not
  * change which others meet the target.
- * Empty if the study reports figures for every arm: expectations, sensitivity analysis or a suppression map.
+ * Empty if the study reports figures for every arm: expectations, sensitivity analysis or a suppression map. Likewise with stated
+ * limits or an objective that is no cost.
  */
 export function findBeatenArms(study: Study, minSeeds: number): ReadonlySet<string> {
   const needsAllArms =
     study.expect !== undefined || study.flip !== undefined || buildSuppressionMap(study) !== undefined;
-  if (needsAllArms) return new Set();
-  const kind = chooseCostMetric(study);
+  const {
+    objective: { kind },
+    limits,
+    mayMiss,
+  } = poseQuestion(study);
+  if (needsAllArms || limits.length > 0 || kind === "other") return new Set();
   const groups = groupByFactors(toComparableStudy(study).arms.filter(({ readsTruth }) => !readsTruth));
-  return new Set(groups.flatMap((arms) => beatenAmong(arms, { kind, mayMiss: study.verdict?.mayMiss }, minSeeds)));
+  // Runs that several groups or protocols share go on while any of them needs them.
+  const needed = new Set(
+    groups.flatMap((arms) => {
+      const beaten = new Set(beatenAmong(arms, kind, mayMiss, minSeeds));
+      return arms.flatMap(({ id, sameAs = id }) => (beaten.has(id) ? [] : sameAs));
+    }),
+  );
+  return new Set(groups.flat().flatMap(({ id, sameAs = id }) => (needed.has(sameAs) ? [] : sameAs)));
 }
 
-function beatenAmong(arms: readonly Arm[], { kind, mayMiss }: TuningRule, minSeeds: number): readonly string[] {
+function beatenAmong(arms: readonly Arm[], kind: CostMetric, mayMiss: MayMiss, minSeeds: number): readonly string[] {
   const contest = defineContest(arms);
   const meetsTarget = (arm: Arm, best: BestReliability) => !checkReliabilityTarget(sumReliability(arm), best, mayMiss);
   const eligible = arms.filter((arm) => meetsTarget(arm, PERFECT));

@@ -1,23 +1,56 @@
 /** Arms are compared only within the same combination of factors. */
 
-import { type Arm, type Parameters, parametersOf, type Study } from "../study.ts";
+import { omitPaths } from "../curves.ts";
+import { type Arm, type Parameters, parametersKey, parametersOf, type Study, type SweptAxis } from "../study.ts";
+import { hasStatedLimits } from "./question.ts";
 
-/** Groups arms by their factors, in order of first appearance. */
+/** Groups arms by their factors, in order of first appearance. A protocol that does not read a factor takes part at each of its values. */
 export function groupByFactors(arms: readonly Arm[]): readonly (readonly Arm[])[] {
-  return [...Map.groupBy(arms, ({ circumstances }) => factorKey(circumstances)).values()];
+  const groups = groupByOwnFactors(arms);
+  const byPaths = Map.groupBy(groups, ([{ circumstances }]) => Object.keys(circumstances).sort().join());
+  if (byPaths.size < 2) return groups;
+  const agree = (a: Parameters, b: Parameters) => Object.keys(a).every((path) => !(path in b) || a[path] === b[path]);
+  let joined: readonly (readonly Arm[])[] = [];
+  for (const others of byPaths.values()) {
+    const unused = new Set(others);
+    joined = joined.flatMap((group) => {
+      const factors = factorsOf(group);
+      const partners = others.filter(([{ circumstances }]) => agree(factors, circumstances));
+      for (const partner of partners) unused.delete(partner);
+      return partners.length === 0 ? [group] : partners.map((partner) => [...group, ...partner]);
+    });
+    joined = [...joined, ...unused];
+  }
+  return joined;
 }
 
-function factorKey(circumstances: Parameters): string {
-  return JSON.stringify(Object.entries(circumstances).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+function groupByOwnFactors(arms: readonly Arm[]): readonly (readonly Arm[])[] {
+  return [...Map.groupBy(arms, ({ circumstances }) => parametersKey(circumstances)).values()];
 }
 
-/**
- * If every factor combination has only one arm, there is nothing to compare within it. This returns the study with its factors treated as
- * tuned parameters in that case.
- */
-export function toComparableStudy(study: Study): Study {
-  const realisable = study.arms.filter(({ readsTruth }) => !readsTruth);
-  const groups = groupByFactors(realisable);
-  if (groups.length < 2 || groups.some((arms) => arms.length > 1)) return study;
+/** The factors of a group of arms. */
+export function factorsOf(arms: readonly Arm[]): Parameters {
+  return Object.fromEntries(arms.flatMap(({ circumstances }) => Object.entries(circumstances)));
+}
+
+/** Returns the study with its factors as tuned parameters, if it states no limits and no combination has two arms to compare. */
+export function toComparableStudy(study: Study, group = groupByFactors): Study {
+  const groups = group(study.arms.filter(({ readsTruth }) => !readsTruth));
+  if (groups.length < 2 || groups.some((arms) => arms.length > 1) || hasStatedLimits(study)) return study;
   return { ...study, arms: study.arms.map((arm) => ({ ...arm, choices: parametersOf(arm), circumstances: {} })) };
+}
+
+/** Whether CSV files and figures list an axis as a factor. */
+export function isListedFactor({ isChoice, isListedAsFactor }: SweptAxis): boolean {
+  return !isChoice || isListedAsFactor === true;
+}
+
+/** The groups by which CSV files and figures list the arms, each arm once. */
+export function listedGroups(study: Study): readonly (readonly Arm[])[] {
+  const paths = study.axes.filter(({ isListedAsFactor }) => isListedAsFactor).flatMap((axis) => axis.paths);
+  const arms = study.arms.map((arm) => {
+    const choices = omitPaths(arm.choices, paths);
+    return { ...arm, choices, circumstances: omitPaths(parametersOf(arm), Object.keys(choices)) };
+  });
+  return groupByOwnFactors(toComparableStudy({ ...study, arms }, groupByOwnFactors).arms);
 }

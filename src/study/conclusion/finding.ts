@@ -1,108 +1,17 @@
-/** Finds the cheapest candidate that meets the reliability target, each at its best setting, for one factor combination. */
+/** The released `verdict`: a decision narrowed to the best of MQTT against the best of Resonance, or else to its first two entries. */
 
-import { summarizeSample } from "../../run/statistics/confidence-sequence.ts";
-import { isExcessive } from "../../run/statistics/excess-test.ts";
+import type { StatedObjective } from "../../run/expect/parse-verdict.ts";
+import { UNBOUNDED } from "../../run/statistics/confidence-sequence.ts";
 import type { Comparison } from "../../run/statistics/paired-comparison.ts";
-import { comparePaired, forecastExtraSeeds, logRatios } from "../../run/statistics/paired-comparison.ts";
-import { POLICIES } from "../comparison-policies.ts";
-import type { Arm, Measures, Parameters } from "../study.ts";
-import { type Contest, defineContest, type Side, sideOf } from "./candidates.ts";
-import { type CostMetric, EQUIVALENCE_MARGIN, offPeakCost, runCost } from "./cost-metric.ts";
-import type { MayMiss, TargetFailure } from "./reliability-target.ts";
-import {
-  absoluteMissLimit,
-  bestReliability,
-  checkReliabilityTarget,
-  countSettledMisses,
-  isQuietRun,
-  isSilentRun,
-  MAX_EXTRA_MISS_RATE,
-  MIN_RELATIVE_PDR,
-  pooledMissRate,
-  pooledPdr,
-  settledPdr,
-  sumReliability,
-} from "./reliability-target.ts";
-import type { TuningChoice, TuningResult, TuningRule } from "./tuning.ts";
-import { alphaShare, seedsNeededFor, tuneCandidates } from "./tuning.ts";
-
-/** Why an arm fails the target. */
-export interface Failure {
-  readonly failing: TargetFailure;
-  /** Its PDR or miss rate. */
-  readonly share: number;
-  /** The best arm's value; `undefined` if the fixed miss limit `allowed` applies. */
-  readonly best: number | undefined;
-  readonly allowed: number | undefined;
-}
-
-/** `counts`: meets the target on pooled totals; `out`: fails it significantly; `doubt`: fails it, but not significantly. */
-interface Eligibility {
-  readonly state: "counts" | "doubt" | "out";
-  readonly missedShare: number;
-  /** `undefined` if it meets the target. */
-  readonly failure: Failure | undefined;
-}
-
-/**
- * Tests whether a chosen arm meets the reliability target on the evaluation seeds.
- * @param alpha probability of ever wrongly excluding it
- */
-function testEligibility(arm: Arm, tuning: TuningResult, mayMiss: MayMiss, alpha: number): Eligibility {
-  const { fewestMisses, bestDelivery } = tuning.choices.at(-1)!;
-  const totals = [arm, fewestMisses, bestDelivery].map((one) => sumReliability(one, tuning.judging));
-  const [own, best] = [totals[0], bestReliability(totals)];
-  const hasEvaluationRuns = tuning.judging.some((position) => arm.worlds[position] !== undefined);
-  const failing = hasEvaluationRuns ? checkReliabilityTarget(own, best, mayMiss) : undefined;
-  const missed = pooledMissRate(own);
-  if (failing === undefined) return { state: "counts", missedShare: missed, failure: undefined };
-  const allowed = failing === "missed" ? absoluteMissLimit(own, best, mayMiss) : undefined;
-  const isAbsolute = failing === "silent" || allowed !== undefined;
-  const referenceArm = (choice: TuningChoice) => {
-    if (isAbsolute) return "";
-    return (failing === "missed" ? choice.fewestMisses : choice.bestDelivery).id;
-  };
-  // Earlier choices for this candidate were tested too, so share alpha among them.
-  const candidate = tuning.contest.candidateOf(arm);
-  const untunedShare = isAbsolute ? 1 : 1 / Math.max(1, tuning.contest.candidates.length - 1);
-  const alphaFraction = tuning.needsTuning
-    ? alphaShare(tuning, (choice) => `${choice.chosen.get(candidate)?.id} ${referenceArm(choice)}`)
-    : untunedShare;
-  const { excesses, limit } = excessPerRun(arm, tuning, failing, allowed);
-  return {
-    state: isExcessive(excesses, limit, alpha * alphaFraction) ? "out" : "doubt",
-    missedShare: missed,
-    failure: {
-      failing,
-      share: failing === "undelivered" ? pooledPdr(own) : missed,
-      best: failing === "undelivered" ? best.pdr : allowed === undefined ? best.missed : undefined,
-      allowed,
-    },
-  };
-}
-
-/** An arm's shortfall in each run, and the limit to test it against. */
-function excessPerRun(arm: Arm, { choices, judging }: TuningResult, failing: TargetFailure, allowed?: number) {
-  const { fewestMisses, bestDelivery } = choices.at(-1)!;
-  const perRun = (other: Arm, getExcess: (own: Measures, best: Measures) => number | null) =>
-    judging.flatMap((position) => {
-      const [own, best] = [arm.worlds[position], other.worlds[position]];
-      return own === undefined || best === undefined ? [] : (getExcess(own, best) ?? []);
-    });
-  if (failing === "silent") return { excesses: perRun(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
-  if (failing === "undelivered") {
-    const shortfall = (own: Measures, best: Measures) =>
-      isQuietRun(own) ? null : MIN_RELATIVE_PDR * (settledPdr(best) ?? 0) - (settledPdr(own) ?? 0);
-    return { excesses: perRun(bestDelivery, shortfall), limit: 0 };
-  }
-  const excesses = perRun(fewestMisses, (own, best) => {
-    const [armMisses, bestMisses] = [countSettledMisses(own), countSettledMisses(best)];
-    if (armMisses === null) return null;
-    if (allowed !== undefined) return armMisses.missed / armMisses.total;
-    return bestMisses === null ? null : armMisses.missed / armMisses.total - bestMisses.missed / bestMisses.total;
-  });
-  return { excesses, limit: allowed ?? MAX_EXTRA_MISS_RATE };
-}
+import type { MatchTarget } from "../matching.ts";
+import type { Arm, Parameters } from "../study.ts";
+import { type Side, sideOf } from "./candidates.ts";
+import type { Decision, GroupDecision } from "./conclusion.ts";
+import { logCostRatios, offPeakCost } from "./cost-metric.ts";
+import { decide, type Entry, isEligible, type PairTest, type Ruling, testPair } from "./decision.ts";
+import type { Eligibility } from "./eligibility.ts";
+import type { Objective } from "./question.ts";
+import { candidateOf } from "./tuning.ts";
 
 /**
  * A side that is cheaper (`other` is neither MQTT nor Resonance), or: `equal` within the margin; `alone`, only one meets the target;
@@ -114,13 +23,18 @@ export type Outcome = Side | "equal" | "alone" | "open" | "undecided" | "none";
 export interface Rival extends Eligibility {
   readonly side: Side;
   readonly arm: Arm;
+  /** The texts of the limits that it misses. */
+  readonly missedLimits: readonly string[];
 }
 
 /** The conclusion for one factor combination. */
 export interface Finding {
   readonly circumstances: Parameters;
-  /** The cost metric. */
-  readonly kind: CostMetric;
+  /** The cost metric, and the objective that it stands for. */
+  readonly kind: Objective["kind"];
+  readonly objective: StatedObjective;
+  /** The value at which the rivals' curves are compared, if they are. */
+  readonly at?: MatchTarget;
   readonly outcome: Outcome;
   /** The two compared arms, the cheaper so far first. */
   readonly rivals: readonly Rival[];
@@ -132,7 +46,7 @@ export interface Finding {
   readonly quietRatios: readonly number[];
   /** Indices of the evaluation seeds. */
   readonly judging: readonly number[];
-  /** Number of tuning seeds; 0 without tuning. */
+  /** Number of tuning seeds; 0 if none is held out from the evaluation. */
   readonly choosingWorlds: number;
   /** Estimated further seeds to settle it; `undefined` if settled or unpredictable. */
   readonly moreWorlds: number | undefined;
@@ -140,113 +54,112 @@ export interface Finding {
   readonly third: { readonly arm: Arm; readonly comparison: Comparison } | undefined;
 }
 
-export interface FindingRule extends TuningRule {
-  /** Error probability for each of two questions: which is cheaper, and which fails the target. */
-  readonly alpha: number;
-  /** No more seeds will follow. */
-  readonly isSpent: boolean;
+export interface Verdict {
+  /** The cost metric. */
+  readonly kind: Objective["kind"];
+  /** One per factor combination, in the order of the arms. */
+  readonly circumstances: readonly Finding[];
+  /** Whether all findings are settled. */
+  readonly isSettled: boolean;
+  /** Describes results that are still missing and may change the answer. */
+  readonly missing?: string;
 }
 
-/** Computes the finding. If times to first node death are equal, median battery life decides. */
-export function computeFinding(arms: readonly Arm[], rule: FindingRule): Finding {
-  const tuning = tuneCandidates(arms, defineContest(arms), rule);
-  const { circumstances } = arms[0]!;
-  if (rule.kind !== "firstBattery") return { circumstances, ...compareChosen(tuning, rule, 1) };
-  const first = { circumstances, ...compareChosen(tuning, rule, 1 / 2) };
-  if (first.outcome !== "equal") return first;
-  return { circumstances, ...compareChosen(tuning, { ...rule, kind: "batteries" }, 1 / 2) };
-}
-
-/** @param share the cost comparison's share of the error probability */
-function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): Omit<Finding, "circumstances"> {
-  const { kind, mayMiss, alpha } = rule;
-  const { judging, contest, choices } = tuning;
-  const unsettled = rule.isSpent ? "undecided" : "open";
-  const [a, b] = comparedPair(choices.at(-1), contest);
-  if (contest.candidates.length < 2 || a === undefined || b === undefined) {
-    const emptyFields = { rivals: [], comparison: undefined, ratios: [], quietRatios: [], judging, choosingWorlds: 0 };
-    const outcome = contest.candidates.length < 2 ? "none" : unsettled;
-    return { kind, ...emptyFields, moreWorlds: undefined, third: undefined, outcome };
-  }
-  // Alpha is split, since either rival may be wrongly excluded.
-  const toRival = (arm: Arm): Rival => ({
-    side: sideOf(arm),
-    arm,
-    ...testEligibility(arm, tuning, mayMiss, alpha / 2),
-  });
-  const ratiosOf = ([first, second]: readonly Rival[]) => ({
-    ratios: logCostRatios(first.arm, second.arm, judging, kind),
-    quietRatios: logCostRatios(first.arm, second.arm, judging, kind, offPeakCost),
-  });
-  const pairName = (choice: TuningChoice) => Array.from(comparedPair(choice, contest), (arm) => arm?.id).join(" ");
-  const pairRule = { ...POLICIES.conclusion, alpha: alpha * share * alphaShare(tuning, pairName) };
-  const rivals = (summarizeSample(logCostRatios(a, b, judging, kind)).mean <= 0 ? [a, b] : [b, a]).map(toRival);
-  const { ratios, quietRatios } = ratiosOf(rivals);
-  const comparison = comparePaired(ratios, pairRule);
-  const outcome = decideOutcome(rivals, comparison) ?? unsettled;
-  const extraSeeds = outcome === unsettled ? forecastExtraSeeds(ratios, pairRule) : undefined;
-  const best = rivals.find(({ state }) => state === "counts");
-  const third = best && compareThird(best.arm, [a, b], tuning, rule);
-  const choosingWorlds = tuning.needsTuning ? choices.length : 0;
-  // With 0 missing, only the reliability target is open, which cannot be forecast.
-  const moreWorlds = extraSeeds ? seedsNeededFor(extraSeeds, tuning, [a, b]) : undefined;
-  const finding = {
-    kind,
-    outcome,
-    rivals,
-    comparison,
-    ratios,
-    quietRatios,
-    judging,
-    choosingWorlds,
-    moreWorlds,
-    third,
+/** Derives the verdict of a decision. */
+export function toVerdict({ study: { missing, added }, rule, groups }: Decision): Verdict {
+  const circumstances = groups.map((group) => ({
+    ...toFinding(group),
+    ...(added && { choosingWorlds: added.choosingSeeds }),
+  }));
+  const isFinal = missing === undefined && circumstances.every(isSettled);
+  return {
+    kind: rule.question.objective.kind,
+    circumstances,
+    ...(missing !== undefined && { missing }),
+    isSettled: isFinal,
   };
-  const mayThirdWin = third?.comparison.outcome === "open" && third.comparison.mean < -EQUIVALENCE_MARGIN;
-  if (outcome === unsettled || !mayThirdWin) return finding;
-  // Recommend neither rival, and make the third arm the open question.
-  const open = [toRival(third.arm), best!];
-  const reopened = { rivals: open, comparison: third.comparison, ...ratiosOf(open) };
-  return { ...finding, ...reopened, outcome: unsettled, third: undefined };
 }
 
-/** Compares the best arm that is neither MQTT nor Resonance with the best rival, if it meets the target and is no rival itself. */
-function compareThird(best: Arm, rivals: readonly Arm[], tuning: TuningResult, { kind, mayMiss, alpha }: FindingRule) {
-  const arm = tuning.contest.isByFamily ? tuning.choices.at(-1)!.chosen.get("other") : undefined;
-  if (arm === undefined || rivals.includes(arm)) return undefined;
-  if (testEligibility(arm, tuning, mayMiss, alpha).state !== "counts") return undefined;
-  const share = alphaShare(tuning, ({ chosen }) => `${chosen.get("other")?.id} ${chosen.get(sideOf(best))?.id}`);
-  // Alpha is halved, since it may be compared with either rival.
-  const rule = { ...POLICIES.conclusion, alpha: (alpha * share) / 2 };
-  return { arm, comparison: comparePaired(logCostRatios(arm, best, tuning.judging, kind), rule) };
+/** Whether more seeds are unlikely to change a finding or a ruling. */
+export function isSettled({ outcome }: Finding | Ruling): boolean {
+  return outcome !== "open" && outcome !== "undecided";
 }
 
-/** Returns MQTT and Resonance, with `other` replacing an absent side; without sides, the two best. */
-export function comparedPair(choice: TuningChoice | undefined, { isByFamily }: Contest): readonly (Arm | undefined)[] {
-  if (choice === undefined) return [];
-  const { chosen } = choice;
-  if (!isByFamily) return [...chosen.values()].slice(0, 2);
-  return (["MQTT", "Resonance"] as const).map((side) => chosen.get(side) ?? chosen.get("other"));
+/** Whether a sequential study can stop: both the best protocol and the better side are known, or there is no question. */
+export function isCertain(decision: Decision): boolean {
+  return toVerdict(decision).isSettled && (decision.groups.every(isSettled) || !decision.rule.question.hasObjective);
 }
 
-/** `undefined` while open. */
-function decideOutcome([cheaper, costlier]: readonly Rival[], { outcome }: Comparison): Outcome | undefined {
-  if (cheaper!.state === "out" && costlier!.state === "out") return "none";
-  if (cheaper!.state === "out") return costlier!.state === "counts" ? "alone" : undefined;
-  if (costlier!.state === "out") return cheaper!.state === "counts" ? "alone" : undefined;
-  if (outcome === "open" || cheaper!.state === "doubt") return undefined;
-  if (outcome === "equal") return costlier!.state === "doubt" ? undefined : "equal";
-  return cheaper!.side;
+/** Derives the finding of one factor combination. */
+export function toFinding(group: GroupDecision): Finding {
+  const { objective, hasObjective, limits } = group.rule.question;
+  const { kind, metric, isMoreBetter } = objective;
+  const { judging, choosingSeeds } = group.tuning;
+  const at = limits.find(({ isMatched }) => isMatched);
+  const unsettled = group.isSpent ? "undecided" : "open";
+  const common = {
+    circumstances: group.factors,
+    kind,
+    objective: { metric, isMoreBetter },
+    ...(at && { at: { metric: at.metric, value: at.value } }),
+    judging,
+    choosingWorlds: choosingSeeds,
+  };
+  const { pair, ruling, third } = narrowToPair(group);
+  if (pair.length < 2 || !hasObjective) {
+    const empty = {
+      rivals: [],
+      comparison: undefined,
+      ratios: [],
+      quietRatios: [],
+      moreWorlds: undefined,
+      third: undefined,
+    };
+    const lacksResults =
+      new Set(group.arms.flatMap((arm) => (arm.readsTruth ? [] : candidateOf(arm, group.rule)))).size > 1;
+    return { ...common, ...empty, outcome: hasObjective && lacksResults ? unsettled : "none" };
+  }
+  const [a, b] = testPair(pair[0], pair[1], group).mean > 0 ? pair.toReversed() : pair;
+  const test = testPair(a, b, group);
+  const winner = pair[1].state === "out" ? "alone" : sideOf(pair[0].arm);
+  return {
+    ...common,
+    outcome: ({ winner, tie: "equal", none: "none", undecided: unsettled } as const)[ruling.outcome],
+    rivals: [a, b].map(toRival),
+    comparison: toCostComparison(test),
+    ratios: test.ratio ? test.gaps : [],
+    quietRatios: kind === "other" ? [] : logCostRatios(a.arm, b.arm, judging, kind, offPeakCost),
+    moreWorlds: isSettled(ruling) ? undefined : test.forecastSeeds(),
+    third: third && { arm: toRival(third).arm, comparison: toCostComparison(testPair(third, pair[0], group)) },
+  };
 }
 
-/** Returns ln(cost of a / cost of b) for each seed that both have. */
-export function logCostRatios(
-  a: Arm,
-  b: Arm,
-  seedIndices: readonly number[],
-  kind: CostMetric,
-  cost: (run: Measures, kind: CostMetric) => number | undefined = runCost,
-): readonly number[] {
-  const costs = ({ worlds }: Arm) => seedIndices.map((seed) => worlds[seed] && cost(worlds[seed], kind));
-  return logRatios(costs(a), costs(b));
+/** The two entries that a finding compares, in the order of the decision, and the ruling between their sides. */
+function narrowToPair(group: GroupDecision): { pair: readonly Entry[]; ruling: Ruling; third?: Entry } {
+  const entries = group.entries.filter(({ arm }) => !arm.readsTruth);
+  const sides = Map.groupBy(entries, ({ arm }) => sideOf(arm));
+  const third = sides.size === 3 ? sides.get("other")![0] : undefined;
+  const [own, other] = [...sides.values()].filter(([best]) => best !== third);
+  // While a third protocol may win, or if only such a one is eligible, MQTT against Resonance is not the question.
+  const isAboutThird =
+    third !== undefined &&
+    third === entries[0] &&
+    isEligible(third) &&
+    (!isEligible(own[0]) || (!isSettled(group) && testPair(third, own[0], group).outcome === "open"));
+  if (other === undefined || isAboutThird) {
+    const second = group.contender === entries[0] ? undefined : group.contender;
+    return { pair: second ? [entries[0], second] : entries.slice(0, 2), ruling: group };
+  }
+  const ruling = decide(group, [own[0], ...other]);
+  return { pair: [own[0], other[0]], ruling, ...(third && isEligible(third) && { third }) };
+}
+
+function toRival({ arm, target, state, limits }: Entry): Rival {
+  const missedLimits = limits.flatMap(({ limit, status }) => (status === "missed" ? limit.text : []));
+  return { side: sideOf(arm), arm: arm.match?.simulated ?? arm, ...target, state, missedLimits };
+}
+
+/** The released fields hold logarithms of ratios, so a test of differences gives only its outcome. */
+function toCostComparison({ outcome, interval, mean, worlds, ratio }: PairTest): Comparison {
+  return ratio ? { outcome, interval, mean, worlds } : { outcome, interval: UNBOUNDED, mean: Number.NaN, worlds };
 }

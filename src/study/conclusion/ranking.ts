@@ -1,48 +1,101 @@
-/** The order of arms in all answers, tables and charts. */
-import type { Arm } from "../study.ts";
-import { recommendedArms } from "./claims.ts";
-import { type CostMetric, runCost } from "./cost-metric.ts";
-import type { Finding } from "./finding.ts";
-import { medianOverRuns } from "./quartiles.ts";
+/** Ranks settings by a question. A protocol's first setting in this order represents it. */
+
+import { sumOf } from "../../run/statistics/averages.ts";
+import { ownSettings } from "../curves.ts";
+import { type Arm, onSeeds, parametersKey } from "../study.ts";
+import { type CheckedLimit, checkLimit, estimateQuantity, type Question, toCost } from "./question.ts";
 import {
+  type BestReliability,
   bestReliability,
   checkReliabilityTarget,
   type MayMiss,
   pooledMissRate,
+  pooledPdr,
+  type ReliabilityTotals,
   sumReliability,
   type TargetFailure,
 } from "./reliability-target.ts";
 
-/**
- * Ranks recommended arms first, then those that meet the reliability target by cost, then the rest by miss rate.
- * @param arms with results and the same factors
- */
-export function rankArms(
-  arms: readonly Arm[],
-  kind: CostMetric,
-  finding: Finding | undefined,
-  mayMiss: MayMiss,
-): Arm[] {
-  const recommended = new Set(finding === undefined ? [] : recommendedArms(finding));
-  const failures = findIneligibleArms(arms, mayMiss);
-  const kinds: readonly CostMetric[] = kind === "firstBattery" ? ["firstBattery", "batteries"] : [kind];
-  const entries = arms.map((arm) => ({
-    arm,
-    isEligible: !failures.has(arm),
-    costs: kinds.map((one) => medianOverRuns(arm, (run) => runCost(run, one)) ?? Number.POSITIVE_INFINITY),
-    missed: pooledMissRate(sumReliability(arm)),
-  }));
-  return entries
-    .toSorted((a, b) => {
-      const byTier =
-        Number(recommended.has(b.arm)) - Number(recommended.has(a.arm)) || Number(b.isEligible) - Number(a.isEligible);
-      const byCost = a.costs.reduce((found, cost, i) => found || cost - b.costs[i]!, 0);
-      return byTier || (a.isEligible ? byCost || a.missed - b.missed : a.missed - b.missed || byCost);
-    })
-    .map(({ arm }) => arm);
+/** An arm with what its rank depends on. */
+export interface RankedArm {
+  readonly arm: Arm;
+  /** The mean of the objective, such that less is better. */
+  readonly cost: number;
+  readonly reliability: ReliabilityTotals;
+  readonly failure: IneligibleReason | undefined;
+  /** Whether the intervals lie within all limits too, and not only the means. */
+  readonly hasMargin: boolean;
+  /** The distance from the limits and the reliability target; 0 if it meets them. */
+  readonly shortfall: number;
 }
 
-export type IneligibleReason = TargetFailure | "reads truth";
+/** `limit`: a mean is beyond a limit. */
+export type IneligibleReason = TargetFailure | "reads truth" | "limit";
+
+/** Why pooled totals fail what a question keeps of the reliability target. */
+export function checkTarget(
+  totals: ReliabilityTotals,
+  best: BestReliability,
+  { mayMiss, checksPdr }: Pick<Question, "mayMiss" | "checksPdr">,
+): TargetFailure | undefined {
+  return checkReliabilityTarget(totals, checksPdr ? best : { ...best, pdr: 0 }, mayMiss);
+}
+
+/**
+ * Ranks the arms that meet the limits by the objective, and then the others by how near they come: an arm that delivers less also spends
+ * less. The order of the input never matters.
+ * @param arms with the same factors
+ * @param seeds the positions of the seeds that count; by default, all
+ */
+export function rankArms(arms: readonly Arm[], question: Question, seeds?: readonly number[]): readonly RankedArm[] {
+  const { objective } = question;
+  const totals = arms.map((arm) => sumReliability(arm, seeds));
+  const best = bestReliability(totals.filter((_, i) => !arms[i].readsTruth));
+  const ranked = arms.map((arm, i): RankedArm => {
+    const [counted, reliability] = [seeds === undefined ? arm : onSeeds(arm, seeds), totals[i]];
+    const limits = question.limits.map((limit) => checkLimit(counted, limit, "student"));
+    const missed = limits.filter(({ isMetByMean }) => !isMetByMean);
+    const failure = arm.readsTruth ? "reads truth" : checkTarget(reliability, best, question);
+    return {
+      arm,
+      cost: toCost(estimateQuantity(counted, objective, "none"), objective),
+      reliability,
+      failure: failure ?? (missed.length > 0 ? "limit" : undefined),
+      hasMargin: limits.every(({ limit, status }) => limit.isMatched || status === "met"),
+      shortfall: sumOf(missed.map(relativeExcess)) + targetShortfall(failure, reliability),
+    };
+  });
+  return ranked.sort(
+    (a, b) =>
+      Number(a.failure !== undefined) - Number(b.failure !== undefined) ||
+      a.shortfall - b.shortfall ||
+      a.cost - b.cost ||
+      pooledMissRate(a.reliability) - pooledMissRate(b.reliability) ||
+      compareByName(a.arm, b.arm),
+  );
+}
+
+function relativeExcess({ limit, estimate }: CheckedLimit): number {
+  return estimate === undefined ? 1 : Math.abs(estimate.mean - limit.value) / (Math.abs(limit.value) || 1);
+}
+
+function targetShortfall(failure: IneligibleReason | undefined, totals: ReliabilityTotals): number {
+  if (failure === undefined) return 0;
+  if (failure === "reads truth" || failure === "silent") return Number.POSITIVE_INFINITY;
+  return 1 - pooledPdr(totals) + pooledMissRate(totals);
+}
+
+/** Breaks exact ties by protocol and settings, so that the order in the scenario does not. */
+export function compareByName(a: Arm, b: Arm): number {
+  const [x, y] = [a, b].map((arm) => `${arm.protocol}\n${parametersKey(ownSettings(arm))}`);
+  return x < y ? -1 : Number(x > y);
+}
+
+/** A protocol's settings that qualify, the best first: those with a margin or, if there are none, those whose means meet the limits. */
+export function qualifyingSettings(own: readonly RankedArm[]): readonly RankedArm[] {
+  const eligible = own.filter(({ failure }) => failure === undefined);
+  return eligible.some(({ hasMargin }) => hasMargin) ? eligible.filter(({ hasMargin }) => hasMargin) : eligible;
+}
 
 /**
  * Maps the arms that fail the target on their pooled results to the reason.

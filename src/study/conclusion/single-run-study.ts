@@ -35,6 +35,7 @@ export function runAsStudy(result: RunResult): Study {
     ),
     // No protocol answers every question correctly, so the target is relative to the best.
     ...(isQuestionAnswering && { verdict: { by: "energy", mayMiss: "as-the-best" } }),
+    ...(result.verdict && { verdict: result.verdict }),
     failures: [],
     warnings,
     ...(hasExampleAlarms === true && { hasExampleAlarms }),

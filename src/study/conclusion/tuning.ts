@@ -1,114 +1,116 @@
 /**
- * Chooses each candidate's best setting on tuning seeds that are separate from the evaluation seeds, so that protocols with more settings
- * gain no selection bias. The split depends only on a seed's position, so seeds can be added at any time.
+ * Chooses each candidate's best setting. A sequential test chooses on seeds that it does not evaluate, so that more settings bring no
+ * selection bias. That split depends only on a seed's position, so seeds can be added at any time.
  */
+
 import { compare, POLICIES } from "../comparison-policies.ts";
 import type { Arm } from "../study.ts";
-import type { Contest } from "./candidates.ts";
-import { type CostMetric, runCost } from "./cost-metric.ts";
-import {
-  bestReliability,
-  checkReliabilityTarget,
-  type MayMiss,
-  pooledMissRate,
-  pooledPdr,
-  ReliabilityTotals,
-} from "./reliability-target.ts";
+import { completedRuns } from "./quartiles.ts";
+import type { Question } from "./question.ts";
+import { qualifyingSettings, type RankedArm, rankArms } from "./ranking.ts";
+import { pooledMissRate, pooledPdr } from "./reliability-target.ts";
 
 /** Each candidate's best arm, and the reference arms for the reliability target. */
 export interface TuningChoice {
-  /** Per candidate, best first: its cheapest arm that meets the target, or else the one closest to it. */
-  readonly chosen: ReadonlyMap<string, Arm>;
+  /** By candidate: its best arm that qualifies, or else the one that comes nearest. */
+  readonly chosen: ReadonlyMap<string, RankedArm>;
   readonly fewestMisses: Arm;
   readonly bestDelivery: Arm;
 }
 
 /** The tuning result for one factor combination. */
 export interface TuningResult {
-  readonly contest: Contest;
-  /** The choice after each tuning seed; the last is current. Empty until a seed is complete. */
+  /** The choices as seeds were added; the last is current. Empty until a seed is complete. */
   readonly choices: readonly TuningChoice[];
-  /** Whether tuning is needed, so that seeds are split into tuning and evaluation. */
-  readonly needsTuning: boolean;
-  /** Indices of the evaluation seeds; all seeds without tuning. */
+  /** The number of seeds that only choose. */
+  readonly choosingSeeds: number;
+  /** Positions of the evaluation seeds. */
   readonly judging: readonly number[];
 }
 
-/** Sums over the tuning seeds. */
-interface ArmTotals {
-  readonly arm: Arm;
-  readonly cost: number;
-  readonly reliability: ReliabilityTotals;
-}
-
 export interface TuningRule {
-  readonly kind: CostMetric;
-  readonly mayMiss: MayMiss;
+  readonly question: Question;
+  /** Whether the result must hold however often it is looked at. */
+  readonly isSequential: boolean;
+  /** Whether the candidates are the settings of one protocol, instead of protocols. */
+  readonly comparesSettings?: boolean;
 }
 
 /** Every nth seed, starting with the first, is used for tuning. */
 const TUNING_EVERY = 4;
+/** Beyond this many tuning seeds, the choice is revised only when their number has doubled, which bounds the work. Our choice. */
+const SEEDS_ALWAYS_REVISED = 8;
 
-/** Whether the seed at this position is used for tuning, if there is anything to tune. */
-export function isTuningSeed(position: number): boolean {
-  return position % TUNING_EVERY === 0;
+const isTuningSeed = (position: number): boolean => position % TUNING_EVERY === 0;
+
+/** The name under which an arm competes. */
+export function candidateOf({ id, protocol }: Arm, { comparesSettings }: TuningRule): string {
+  return comparesSettings ? id : protocol;
 }
 
-/** Up to this many candidates, or three sides, need no selection. */
-const CANDIDATES_COMPARED = 2;
+/** Chooses among arms with the same factors. */
+export function tuneCandidates(all: readonly Arm[], rule: TuningRule): TuningResult {
+  const arms = all.filter((arm) => completedRuns(arm).length > 0);
+  if (arms.length === 0) return { choices: [], choosingSeeds: 0, judging: [] };
+  const positions = [...arms[0].worlds.keys()];
+  const realisable = all.filter(({ readsTruth }) => !readsTruth);
+  const hasChoice = new Set(realisable.map((arm) => candidateOf(arm, rule))).size < realisable.length;
+  if (!rule.isSequential || !hasChoice)
+    return { choices: [chooseArms(arms, rule)], choosingSeeds: 0, judging: positions };
+  const isComplete = (position: number) => arms.every((arm) => !isRunning(arm) || arm.worlds[position] !== undefined);
+  const seeds = positions.filter((position) => isTuningSeed(position) && isComplete(position));
+  const choices: TuningChoice[] = [];
+  for (let count = 1; count <= seeds.length; count = count < SEEDS_ALWAYS_REVISED ? count + 1 : 2 * count)
+    choices.push(chooseArms(arms, rule, seeds.slice(0, count)));
+  return { choices, choosingSeeds: seeds.length, judging: positions.filter((position) => !isTuningSeed(position)) };
+}
 
-export function tuneCandidates(arms: readonly Arm[], contest: Contest, rule: TuningRule): TuningResult {
-  const realisable = arms.filter(({ readsTruth }) => !readsTruth);
-  const activeArms = realisable.filter((arm) => isRunning(arm) && arm.worlds.some((run) => run !== undefined));
-  const seedIndices = [...Array(Math.max(0, ...activeArms.map(({ worlds }) => worlds.length))).keys()];
-  const isComplete = (seedIndex: number) => activeArms.every(({ worlds }) => worlds[seedIndex] !== undefined);
-  const { isByFamily } = contest;
-  const needsTuning =
-    realisable.length !== contest.candidates.length || (!isByFamily && contest.candidates.length > CANDIDATES_COMPARED);
-  const tuningSeeds = seedIndices.filter((index) => (!needsTuning || isTuningSeed(index)) && isComplete(index));
-  const judging = seedIndices.filter((index) => !(needsTuning && isTuningSeed(index)));
-  const totals = activeArms.map((arm) => ({ arm, cost: 0, reliability: new ReliabilityTotals(arm) }));
-  const choices = tuningSeeds.flatMap((seedIndex) => {
-    for (const total of totals) {
-      const run = total.arm.worlds[seedIndex]!;
-      total.cost += runCost(run, rule.kind);
-      total.reliability.add(run);
-    }
-    // Without tuning, only the latest choice matters.
-    return needsTuning || seedIndex === tuningSeeds.at(-1) ? chooseArms(totals, contest, rule.mayMiss) : [];
-  });
-  return { contest, choices, needsTuning, judging };
+function chooseArms(arms: readonly Arm[], rule: TuningRule, seeds?: readonly number[]): TuningChoice {
+  const ranked = rankArms(arms, rule.question, seeds);
+  const byCandidate = Map.groupBy(ranked, ({ arm }) => candidateOf(arm, rule));
+  const references = preferring(ranked, ({ arm }) => isRunning(arm) && !arm.readsTruth);
+  const withEvents = preferring(references, ({ reliability }) => reliability.events > 0);
+  return {
+    chosen: new Map(Array.from(byCandidate, ([name, own]) => [name, chooseSetting(own, rule)])),
+    fewestMisses: minBy(withEvents, ({ reliability }) => pooledMissRate(reliability)).arm,
+    bestDelivery: minBy(references, ({ reliability }) => -pooledPdr(reliability)).arm,
+  };
+}
+
+function chooseSetting(own: readonly RankedArm[], { isSequential }: TuningRule): RankedArm {
+  const running = preferring(own, ({ arm }) => isRunning(arm));
+  const qualifying = qualifyingSettings(running);
+  if (qualifying.length === 0 || !isSequential) return qualifying[0] ?? running[0];
+  // A few seeds cannot tell such settings apart, so take the safest.
+  const tied = qualifying.filter(
+    ({ cost }) => compare(Math.abs(cost), Math.abs(qualifying[0].cost), POLICIES.tuning) === 0,
+  );
+  return minBy(tied, ({ reliability }) => pooledMissRate(reliability));
 }
 
 /** Share of α spent on the first choice; six agreeing seeds then suffice. */
 const FIRST_ALPHA_SHARE = 0.85;
 
 /**
- * Returns the share of α spent on the latest choice. The choice may change as seeds are added; each new one gets a geometrically smaller
- * share.
- * @param choices names of the choices, in chronological order
+ * Returns the share of the error probability that the latest choice gets. The choice may change as seeds are added; each new one gets a
+ * geometrically smaller share.
+ * @param armsOf the arms of a choice that are tested
  */
-export function alphaShareOfLastChoice(choices: readonly string[]): number {
-  const distinct = [...new Set(choices)];
-  if (distinct.length === 0) return 1;
+export function alphaShare(
+  { choices, choosingSeeds }: TuningResult,
+  armsOf: (choice: TuningChoice) => readonly (Arm | undefined)[],
+): number {
+  if (choosingSeeds === 0) return 1;
+  const names = choices.map((choice) => Array.from(armsOf(choice), (arm) => arm?.id).join(" "));
   let share = FIRST_ALPHA_SHARE;
-  for (let before = distinct.indexOf(choices.at(-1)!); before > 0; before--) share *= 1 - FIRST_ALPHA_SHARE;
+  for (let before = [...new Set(names)].indexOf(names.at(-1)!); before > 0; before--) share *= 1 - FIRST_ALPHA_SHARE;
   return share;
-}
-
-/**
- * Returns the share of the error probability allotted to the latest choice, among all choices made.
- * @param nameOf identifies the aspect of a choice that is tested
- */
-export function alphaShare({ choices, needsTuning }: TuningResult, nameOf: (choice: TuningChoice) => string): number {
-  return needsTuning ? alphaShareOfLastChoice(choices.map(nameOf)) : 1;
 }
 
 /** Returns how many seeds must run to gain `judging` more evaluation seeds. */
 export function seedsNeededFor(judging: number, tuning: TuningResult, arms: readonly Arm[]): number {
-  const { judging: seedIndices, needsTuning } = tuning;
-  if (!needsTuning) return judging;
-  const last = seedIndices.findLast((seedIndex) => arms.every(({ worlds }) => worlds[seedIndex] !== undefined));
+  if (tuning.choosingSeeds === 0) return judging;
+  const last = tuning.judging.findLast((seedIndex) => arms.every(({ worlds }) => worlds[seedIndex] !== undefined));
   let needed = 0;
   for (let left = judging; left > 0; needed++) if (!isTuningSeed((last ?? 0) + 1 + needed)) left--;
   return needed;
@@ -119,40 +121,12 @@ export function isRunning({ droppedAfter }: Arm): boolean {
   return droppedAfter === undefined;
 }
 
-function chooseArms(records: readonly ArmTotals[], contest: Contest, mayMiss: MayMiss): TuningChoice {
-  const best = bestReliability(records.map(({ reliability }) => reliability));
-  const eligible = new Set(
-    records.filter(({ reliability }) => checkReliabilityTarget(reliability, best, mayMiss) === undefined),
-  );
-  const members = Map.groupBy(records, ({ arm }) => contest.candidateOf(arm));
-  const chosen = [...members].map(([candidate, own]) => [candidate, representative(own, eligible)] as const);
-  const order = (a: ArmTotals, b: ArmTotals) => {
-    if (eligible.has(a) !== eligible.has(b)) return eligible.has(a) ? -1 : 1;
-    return eligible.has(a) ? a.cost - b.cost : shortfall(a.reliability) - shortfall(b.reliability);
-  };
-  return {
-    chosen: new Map(chosen.toSorted(([, a], [, b]) => order(a, b)).map(([candidate, { arm }]) => [candidate, arm])),
-    fewestMisses: minBy(records, ({ reliability }) => pooledMissRate(reliability)).arm,
-    bestDelivery: minBy(records, ({ reliability }) => -pooledPdr(reliability)).arm,
-  };
-}
-
-function representative(members: readonly ArmTotals[], eligible: ReadonlySet<ArmTotals>): ArmTotals {
-  const candidates = members.filter((one) => eligible.has(one));
-  if (candidates.length === 0) return minBy(members, ({ reliability }) => shortfall(reliability));
-  const { cost } = minBy(candidates, (one) => one.cost);
-  const cheapest = candidates
-    .filter((one) => compare(one.cost, cost, POLICIES.tuning) === 0)
-    .toSorted((a, b) => a.cost - b.cost);
-  return minBy(cheapest, ({ reliability }) => pooledMissRate(reliability));
-}
-
-/** Distance from perfect delivery and detection. */
-function shortfall(reliability: ReliabilityTotals): number {
-  return pooledMissRate(reliability) + 1 - pooledPdr(reliability);
+/** The preferred ones if there are any, otherwise all. */
+function preferring(list: readonly RankedArm[], isPreferred: (one: RankedArm) => boolean): readonly RankedArm[] {
+  return list.some(isPreferred) ? list.filter(isPreferred) : list;
 }
 
 /** The first of equals wins. */
-function minBy(list: readonly ArmTotals[], value: (one: ArmTotals) => number): ArmTotals {
+function minBy(list: readonly RankedArm[], value: (one: RankedArm) => number): RankedArm {
   return list.reduce((least, one) => (value(one) < value(least) ? one : least));
 }

@@ -1,25 +1,31 @@
 /** Builds a study's arms from a plan and its results, independent of storage. */
 
 import { metricsRead } from "../../run/expect/parse-expectation.ts";
+import { parseObjective } from "../../run/expect/parse-verdict.ts";
 import { findMetric } from "../../run/metrics/registry.ts";
+import { isSettings } from "../../scenario/shape.ts";
 import { type JobArm, OUT_OF_RANGE_COLUMN } from "../job.ts";
-import { type Arm, MEASURES, type Measures, type Parameters, type Study, type SweptValue } from "../study.ts";
+import { type Arm, armKey, MEASURES, type Measures, type Parameters, type Study, type SweptValue } from "../study.ts";
 import type { EliminatedArms } from "./completeness.ts";
 import { unflattenMetrics } from "./flat-metrics.ts";
 
 /**
  * Returns a function that reads one result's measures from numbers in these columns.
- * @param extraMetrics metrics to include besides the standard ones and those that the expectations and reference curves need
+ * @param extraMetrics metrics to include besides the standard ones and those that the verdict, expectations and reference curves need
  */
 export function createMeasuresReader(
   columns: readonly string[],
-  { expect, curves = [] }: Pick<Study, "expect" | "curves">,
+  { expect = [], verdict, curves = [] }: Pick<Study, "expect" | "verdict" | "curves">,
   extraMetrics: readonly string[] = [],
 ): (numbers: ArrayLike<number>) => Measures {
   const drawn = curves
     .flatMap(({ metric, against = "" }) => [metric, findMetric(against)?.path ?? ""])
     .map((path) => path.split(".")[0]);
-  const requested = new Set([...MEASURES, OUT_OF_RANGE_COLUMN, ...metricsRead(expect), ...drawn, ...extraMetrics]);
+  const asked = [
+    ...metricsRead([...expect, ...(verdict?.require ?? [])]),
+    parseObjective(verdict?.by)?.metric.split(".")[0],
+  ];
+  const requested = new Set([...MEASURES, OUT_OF_RANGE_COLUMN, ...asked, ...drawn, ...extraMetrics]);
   const indices = columns.flatMap((name, index) => (requested.has(name.split(".")[0]!) ? [index] : []));
   const names = indices.map((index) => columns[index]!);
   return (numbers) => unflattenMetrics(names, (index) => numbers[indices[index]!] ?? Number.NaN) as unknown as Measures;
@@ -33,22 +39,22 @@ export interface CellArm {
   readonly parameters: () => Parameters;
 }
 
-/**
- * Returns the swept parameters that each arm depends on: those equal in all its cells. Protocols with identical settings share an arm; only
- * the first protocol's cells count.
- */
-export function parametersByArm(cells: Iterable<CellArm>): ReadonlyMap<number, Parameters> {
-  const byArm = new Map<number, { readonly protocol: string; readonly own: { [path: string]: SweptValue } }>();
+/** One protocol's use of a stored arm. Protocols with identical settings share an arm. */
+interface ArmUse extends Pick<CellArm, "arm" | "protocol"> {
+  /** The swept parameters that it depends on: those equal in all its cells. */
+  readonly own: { [path: string]: SweptValue };
+}
+
+/** Returns the uses of the arms, in order of first appearance. */
+export function listArmUses(cells: Iterable<CellArm>): readonly ArmUse[] {
+  const uses = new Map<string, ArmUse>();
   for (const { arm, protocol, parameters } of cells) {
-    const existing = byArm.get(arm);
-    if (existing !== undefined && existing.protocol !== protocol) continue;
-    const cellParameters = parameters();
-    if (existing === undefined) byArm.set(arm, { protocol, own: { ...cellParameters } });
-    else
-      for (const path of Object.keys(existing.own))
-        if (existing.own[path] !== cellParameters[path]) delete existing.own[path];
+    const [key, cellParameters] = [`${arm} ${protocol}`, parameters()];
+    const own = uses.get(key)?.own;
+    if (own === undefined) uses.set(key, { arm, protocol, own: { ...cellParameters } });
+    else for (const path of Object.keys(own)) if (own[path] !== cellParameters[path]) delete own[path];
   }
-  return new Map([...byArm].map(([arm, { own }]) => [arm, own]));
+  return [...uses.values()];
 }
 
 /** An arm with its results, as a store holds them. */
@@ -63,29 +69,39 @@ export function buildArms(
   cellArms: Iterable<CellArm>,
   { axes, flip, dropped }: Pick<Study, "axes"> & { readonly flip?: object; readonly dropped?: EliminatedArms },
 ): readonly Arm[] {
-  const parameters = parametersByArm(cellArms);
+  const byId = new Map(records.map((record) => [record.id, record]));
   const swept = new Set(axes.flatMap(({ paths }) => paths));
   const tuned = new Set(axes.filter(({ isChoice }) => isChoice).flatMap(({ paths }) => paths));
-  return records.map(({ id, key, protocol, kind, entry, readsTruth, hasFailed, worlds, fates }) => {
+  return listArmUses(cellArms).map(({ arm, protocol, own }) => {
+    const { key, protocol: first, kind, entry, readsTruth, hasFailed, worlds, fates } = byId.get(arm)!;
     // With --flip, settings varied one at a time are reported with their steps, not as part of an arm.
-    const entries = Object.entries(parameters.get(id) ?? {}).filter(([path]) => flip === undefined || swept.has(path));
-    const { of } = JSON.parse(entry) as Pick<Arm, "of">;
+    const entries = Object.entries(own).filter(([path]) => flip === undefined || swept.has(path));
+    const settings = JSON.parse(entry) as Pick<Arm, "of">;
+    const { of } = settings;
+    const overridden = entries.flatMap(([path]) => (tuned.has(path) && hasScalarAt(settings, path) ? path : []));
     const droppedAfter = dropped?.[key];
     // Discard results that workers finished after the arm was eliminated.
     const truncate = <A>(all: readonly A[]) =>
       all.map((one, i) => (i < (droppedAfter ?? all.length) ? one : undefined));
     return {
-      id: key,
+      ...(protocol === first ? { id: key } : { id: armKey({ id: key, protocol }), sameAs: key }),
       protocol,
       kind,
       ...(typeof of === "string" && { of }),
       readsTruth,
       choices: Object.fromEntries(entries.filter(([path]) => tuned.has(path))),
       circumstances: Object.fromEntries(entries.filter(([path]) => !tuned.has(path))),
+      ...(overridden.length > 0 && { overridden }),
       worlds: truncate(worlds),
       ...(hasFailed && { hasFailed }),
       ...(droppedAfter !== undefined && { droppedAfter }),
       ...(fates && { fates: truncate(fates) }),
     };
   });
+}
+
+/** A mapping would override only some of what is swept. */
+function hasScalarAt(settings: unknown, path: string): boolean {
+  const value = path.split(".").reduce((owner, key) => (isSettings(owner) ? owner[key] : undefined), settings);
+  return value !== undefined && !isSettings(value);
 }

@@ -1,4 +1,7 @@
 /** Determines which results of a study are missing, allowing for eliminated arms, and which shards they belong to. */
+
+import { sumOf } from "../../run/statistics/averages.ts";
+import { type AddedPlan, planParts } from "./plan-parts.ts";
 import type { StoreConnection } from "./store-connection.ts";
 import type { SweepStore } from "./sweep-store.ts";
 
@@ -41,22 +44,20 @@ export function shardFor(worldIndex: number, seedIndex: number, shardCount: numb
   return ((worldIndex + seedIndex) % shardCount) + 1;
 }
 
-/**
- * Counts the missing results.
- * @param dropped eliminated arms, whose later seeds are not missing
- */
+/** Counts the missing results. The later seeds of eliminated arms are not missing. */
 export function findResultGaps(
   store: SweepStore,
   code: string,
-  seeds: readonly string[],
-  dropped: EliminatedArms = {},
+  plan: { readonly seeds: readonly string[]; readonly dropped?: EliminatedArms; readonly added?: AddedPlan },
 ): ResultGaps {
-  const { arms, done, failed } = store.counts(code, seeds);
+  const { seeds, dropped = {}, added } = plan;
+  const parts = planParts(plan).map((part) => store.counts(code, part.seeds, part.cells));
+  const ended = sumOf(parts.map(({ done, failed }) => done + failed));
   const skipped = Object.values(dropped).reduce((sum, seedsRun) => sum + Math.max(0, seeds.length - seedsRun), 0);
-  const total = arms * seeds.length - skipped;
+  const total = sumOf(parts.map(({ arms, doneBySeed }) => arms * doneBySeed.length)) - skipped;
   const surplus = store.statement(`SELECT count(*) n ${SURPLUS_RESULTS_SQL}`);
-  const missing = total - done - failed + Number(surplus.get(JSON.stringify(dropped), JSON.stringify(seeds), code)!.n);
-  return { missing, all: total, shards: missing === 0 ? [] : shardsMissing(store, code, seeds) };
+  const missing = total - ended + Number(surplus.get(JSON.stringify(dropped), JSON.stringify(seeds), code)!.n);
+  return { missing, all: total, shards: missing === 0 || added ? [] : shardsMissing(store, code, seeds) };
 }
 
 function shardsMissing(store: SweepStore, code: string, seeds: readonly string[]): readonly string[] {

@@ -73,8 +73,8 @@ export class MemoryStore implements StudyStore {
     return Object.fromEntries(entries);
   }
 
-  /** Pages run no sensitivity analysis, so `flip` is never set. */
-  read({ flip, dropped, ...header }: StudyHeader): Study {
+  /** Pages run no sensitivity analysis and add no runs, so `flip` and `added` are never set. */
+  read({ flip, added, dropped, ...header }: StudyHeader): Study {
     const failures: string[] = [];
     // Metrics pass through columns, as in a file, so that both stores give the same study.
     const columns = new Map<string, number>();

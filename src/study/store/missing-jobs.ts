@@ -1,6 +1,7 @@
 /** Lists the simulations of a plan that have no result yet. */
 
 import type { Job, JobArm } from "../job.ts";
+import { ALL_CELLS, type CellRange } from "./plan-parts.ts";
 import type { StoreConnection } from "./store-connection.ts";
 
 export type ArmRow = JobArm & {
@@ -35,19 +36,20 @@ export function* missingJobs(
   seeds: readonly string[],
   armsMax: number,
   ownCells = Number.MAX_SAFE_INTEGER,
+  cells: CellRange = ALL_CELLS,
 ): Generator<Job> {
   // Paged instead of one long cursor, since results are written meanwhile.
   const page = store.statement(`
     SELECT id, key, world, protocol, kind, entry,
       EXISTS (SELECT 1 FROM cell_arms m WHERE m.arm = arms.id AND m.cell < ?) own FROM arms
-    WHERE (world, id) > (?, ?) AND id IN (SELECT arm FROM cell_arms)
+    WHERE (world, id) > (?, ?) AND EXISTS (SELECT 1 FROM cell_arms m WHERE m.arm = arms.id AND m.cell >= ? AND m.cell < ?)
       AND NOT EXISTS (SELECT 1 FROM results r WHERE r.code = (SELECT id FROM codes WHERE code = ?)
         AND r.seed = (SELECT id FROM seeds WHERE seed = ?) AND r.arm = arms.id AND r.failure IS NULL)
     ORDER BY world, id LIMIT ${PAGE}`);
   const indexByWorld = worldIndices(store);
   for (const seed of seeds) {
     const pageAfter = ({ world, id }: Pick<ArmRow, "world" | "id">): readonly ArmRow[] =>
-      page.all(ownCells, world, id, code, seed) as unknown as ArmRow[];
+      page.all(ownCells, world, id, ...cells, code, seed) as unknown as ArmRow[];
     let rows = pageAfter({ world: -1, id: -1 });
     while (rows.length > 0) {
       for (const arms of groupIntoJobs(rows, armsMax)) {

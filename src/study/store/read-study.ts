@@ -2,17 +2,19 @@
 
 import type { AlarmOutcome } from "../../run/result.ts";
 import type { PlannedFlip } from "../sensitivity-plan.ts";
-import type { Arm, Measures, Parameters, Study } from "../study.ts";
+import { type Arm, armKey, type Measures, type Parameters, type Study } from "../study.ts";
 import { withStudyWarnings } from "../warnings.ts";
 import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
 import { buildArms, type CellArm, createMeasuresReader } from "./arms.ts";
 import { isResultIntact } from "./checksums.ts";
 import type { EliminatedArms } from "./completeness.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
+import { type AddedPlan, ALL_CELLS, ARMS_IN_RANGE, type CellRange, planParts } from "./plan-parts.ts";
 import type { SweepStore } from "./sweep-store.ts";
 
 /** A study's metadata, without its results. */
-export type StudyHeader = Omit<Study, "arms" | "failures" | "flip"> & {
+export type StudyHeader = Omit<Study, "arms" | "failures" | "flip" | "added"> & {
+  readonly added?: AddedPlan;
   readonly flip?: PlannedFlip;
   /** Warnings about written settings that have no effect in any cell. */
   readonly settingWarnings?: readonly string[];
@@ -28,15 +30,32 @@ const FAILURES_MAX = 20;
  * @throws {DamagedResultsError} on a checksum mismatch
  */
 export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: readonly string[] = []): Study {
-  const { flip, dropped, ...header } = stored;
-  const { runsByArm, outcomesByArm } = readResultsByArm(store, header, extraMetrics);
+  const { flip, dropped, added, ...header } = stored;
+  const [arms, refined, confirmed] = planParts(stored).map((part) =>
+    readArms(store, { ...stored, seeds: part.seeds }, part.cells, extraMetrics),
+  );
+  return withStudyWarnings({
+    ...header,
+    ...(flip === undefined ? { arms } : splitSensitivityArms(store, flip, arms)),
+    ...(added && { added: { choosingSeeds: added.choosingSeeds, refined, seeds: added.seeds, confirmed } }),
+    failures: readFailures(store, header.code),
+  });
+}
+
+function readArms(
+  store: SweepStore,
+  header: StudyHeader,
+  cells: CellRange,
+  extraMetrics: readonly string[],
+): readonly Arm[] {
+  const { runsByArm, outcomesByArm } = readResultsByArm(store, header, cells, extraMetrics);
   const rows = store
     .statement(
       `SELECT a.id, a.key, a.kind, a.entry, a.reads_truth truth, min(c.cell * 1000 + c.place) place, c.protocol,
        a.id IN (SELECT r.arm FROM results r JOIN codes k ON k.id = r.code WHERE k.code = ? AND r.failure IS NOT NULL) failed
-       FROM cell_arms c JOIN arms a ON a.id = c.arm GROUP BY a.id ORDER BY place`,
+       FROM cell_arms c JOIN arms a ON a.id = c.arm WHERE c.cell >= ? AND c.cell < ? GROUP BY a.id ORDER BY place`,
     )
-    .all(header.code);
+    .all(header.code, ...cells);
   const records = rows.map((row) => ({
     id: Number(row.id),
     key: String(row.key),
@@ -48,18 +67,15 @@ export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: 
     worlds: runsByArm.get(Number(row.id)) ?? header.seeds.map(() => undefined),
     fates: outcomesByArm.get(Number(row.id)),
   }));
-  const arms = buildArms(records, readCellArms(store), stored);
-  const failures = readFailures(store, header.code);
-  const results = flip === undefined ? { arms } : splitSensitivityArms(store, flip, arms);
-  return withStudyWarnings({ ...header, ...results, failures });
+  return buildArms(records, readCellArms(store, cells), header);
 }
 
 /** The arms of every cell, in plan order. */
-export function* readCellArms(store: SweepStore): Generator<CellArm> {
+export function* readCellArms(store: SweepStore, range: CellRange = ALL_CELLS): Generator<CellArm> {
   const cells =
     store.statement(`SELECT c.parameters, m.arm, m.protocol FROM cells c CROSS JOIN cell_arms m ON m.cell = c.id
-    ORDER BY c.id, m.place`);
-  for (const { parameters, arm, protocol } of cells.iterate()) {
+    WHERE c.id >= ? AND c.id < ? ORDER BY c.id, m.place`);
+  for (const { parameters, arm, protocol } of cells.iterate(...range)) {
     yield {
       arm: Number(arm),
       protocol: String(protocol),
@@ -68,11 +84,7 @@ export function* readCellArms(store: SweepStore): Generator<CellArm> {
   }
 }
 
-function readResultsByArm(
-  store: SweepStore,
-  header: Pick<StudyHeader, "code" | "seeds" | "expect" | "curves">,
-  extraMetrics: readonly string[],
-) {
+function readResultsByArm(store: SweepStore, header: StudyHeader, cells: CellRange, extraMetrics: readonly string[]) {
   const { code, seeds } = header;
   const measuresOf = createMeasuresReader(store.columnNames(), header, extraMetrics);
   const seedIndices = new Map(seeds.map((seed, seedIndex) => [seed, seedIndex]));
@@ -85,9 +97,9 @@ function readResultsByArm(
   const rows = store
     .statement(
       `SELECT r.id, r.code, r.seed seed_id, r.arm, s.seed, r.digest, r.metrics, ${store.sum} sum FROM results r JOIN seeds s ON s.id = r.seed JOIN codes k ON k.id = r.code
-       WHERE k.code = ? AND r.failure IS NULL AND r.arm IN (SELECT arm FROM cell_arms)`,
+       WHERE k.code = ? AND r.failure IS NULL AND r.arm IN ${ARMS_IN_RANGE}`,
     )
-    .iterate(code);
+    .iterate(code, ...cells);
   for (const row of rows as Iterable<unknown> as Iterable<ResultRow>) {
     const { arm, seed } = row;
     const seedIndex = seedIndices.get(seed);
@@ -136,11 +148,13 @@ function splitSensitivityArms(
 ): Pick<Study, "arms" | "flip"> {
   const byStep = new Map<number, Set<string>>();
   const rows = store.statement(
-    "SELECT m.cell, a.key FROM cell_arms m JOIN arms a ON a.id = m.arm ORDER BY m.cell, m.place",
+    "SELECT m.cell, a.key, m.protocol FROM cell_arms m JOIN arms a ON a.id = m.arm ORDER BY m.cell, m.place",
   );
-  for (const { cell, key } of rows.iterate()) {
+  const ids = new Map(all.map((arm) => [armKey(arm), arm.id]));
+  for (const { cell, key, protocol } of rows.iterate()) {
+    const id = ids.get(armKey({ id: String(key), protocol: String(protocol) }))!;
     const from = Number(cell) - (Number(cell) % cells);
-    byStep.set(from, (byStep.get(from) ?? new Set()).add(String(key)));
+    byStep.set(from, (byStep.get(from) ?? new Set()).add(id));
   }
   const baselineIds = byStep.get(0) ?? new Set();
   return {

@@ -15,11 +15,12 @@ import {
 } from "../../run/metrics/metric-columns.ts";
 import { OUT_OF_RANGE_COLUMN } from "../job.ts";
 import type { Parameters as Settings, SweptValue } from "../study.ts";
-import { parametersByArm } from "./arms.ts";
+import { listArmUses } from "./arms.ts";
 import { checkPlan, isResultIntact, translateCorruptionError } from "./checksums.ts";
 import { createSurplusTable } from "./completeness.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
 import { readPlanIdentity, STUDY_KEY } from "./plan-identity.ts";
+import type { AddedPlan } from "./plan-parts.ts";
 import { decodeMetricValues, readCellArms, type StudyHeader } from "./read-study.ts";
 import { SweepStoreError } from "./store-connection.ts";
 import type { SweepStore } from "./sweep-store.ts";
@@ -68,7 +69,8 @@ export interface ResultList {
 
 /** SQL condition for the study's seeds. Results that workers finished after the study stopped depend on timing and are excluded. */
 const IS_IN_STUDY = `(NOT EXISTS (SELECT 1 FROM about WHERE name = '${STUDY_KEY}')
-  OR seed IN (SELECT j.value FROM about, json_each(about.value, '$.seeds') j WHERE name = '${STUDY_KEY}'))`;
+  OR seed IN (SELECT j.value FROM about, json_each(about.value, '$.seeds') j WHERE name = '${STUDY_KEY}')
+  OR seed IN (SELECT j.value FROM about, json_each(about.value, '$.added.seeds') j WHERE name = '${STUDY_KEY}'))`;
 
 /** Failure text for a checksum mismatch. */
 const DAMAGED = "The stored result is damaged. Run the same sweep again: it is simulated again.";
@@ -94,7 +96,7 @@ function buildResultList(store: SweepStore, isDistinct: boolean): ResultList {
   const planned = readPlanIdentity(store);
   if (planned === undefined) throw new SweepStoreError(`${store.path} has no plan yet: run \`resonance sweep\` again.`);
   checkPlan(store);
-  const { seeds = [], dropped = {} } = JSON.parse(store.getMeta(STUDY_KEY) ?? "{}") as Partial<StudyHeader>;
+  const { seeds = [], dropped = {}, added } = JSON.parse(store.getMeta(STUDY_KEY) ?? "{}") as Partial<StudyHeader>;
   createSurplusTable(store, planned.code, seeds, dropped);
   const mappings = mapColumns(store.columnNames());
   const damaged: number[] = [];
@@ -119,7 +121,7 @@ function buildResultList(store: SweepStore, isDistinct: boolean): ResultList {
       damaged.length = 0;
       tally.repeats = 0;
       try {
-        yield* results(store, planned.code, mappings, isDistinct, tally);
+        yield* results(store, planned.code, mappings, isDistinct, tally, added);
       } catch (error) {
         throw translateCorruptionError(error, store.path);
       }
@@ -189,6 +191,7 @@ function* results(
   mappings: readonly ColumnMapping[],
   isDistinct: boolean,
   tally: { readonly damaged: number[]; repeats: number },
+  added: AddedPlan | undefined,
 ): Generator<ListedResult> {
   const { cells, seeds, armsMax } = createSeedOrder(store);
   const codeId = store.statement("SELECT id FROM codes WHERE code = ?").get(code)?.id;
@@ -196,23 +199,31 @@ function* results(
   const seedsStep = Math.max(1, Math.floor(BLOCK / armsMax));
   const cellsStep = Math.max(1, Math.floor(BLOCK / armsMax / Math.max(1, seeds)));
   const applicable = isDistinct ? applicableSettings(store) : undefined;
-  const isRepeat = "EXISTS (SELECT 1 FROM cell_arms e WHERE e.arm = m.arm AND (e.cell, e.place) < (m.cell, m.place))";
+  // The cells that confirm a choice have the fresh seeds, and only they have.
+  const confirms = (cell: string) => `(${cell} >= ${Number(added?.confirmedFrom ?? cells)})`;
+  const fresh = JSON.stringify(added?.seeds ?? []);
+  const isRepeat = `EXISTS (SELECT 1 FROM cell_arms e WHERE e.arm = m.arm AND (e.cell, e.place) < (m.cell, m.place)
+    AND ${confirms("e.cell")} = ${confirms("m.cell")})`;
   const block = store.statement(`
     SELECT m.cell, o.seed, m.protocol, a.kind, r.id, r.arm, r.digest, r.failure, r.metrics, ${store.sum} sum,
       a.key, ${isRepeat} is_repeat
     FROM cell_arms m CROSS JOIN seed_order o CROSS JOIN results r ON r.code = ? AND r.seed = o.id AND r.arm = m.arm
       JOIN arms a ON a.id = m.arm
     WHERE m.cell BETWEEN ? AND ? AND o.place BETWEEN ? AND ? AND r.id NOT IN (SELECT id FROM temp.ahead)
+      AND ${confirms("m.cell")} = (o.seed IN (SELECT value FROM json_each(?)))
       ${isDistinct ? `AND NOT ${isRepeat}` : ""}
     ORDER BY m.cell, o.place, m.place`);
   const parametersOf = store.statement("SELECT parameters FROM cells WHERE id = ?");
   let [cell, parameters]: [number, Settings] = [-1, {}];
   for (let from = 0; from < cells; from += cellsStep) {
     for (let seed = 0; seed < seeds; seed += seedsStep) {
-      for (const row of block.all(Number(codeId), from, from + cellsStep - 1, seed, seed + seedsStep - 1)) {
+      for (const row of block.all(Number(codeId), from, from + cellsStep - 1, seed, seed + seedsStep - 1, fresh)) {
         if (row.cell !== cell) {
           cell = Number(row.cell);
-          parameters = parseParameters(parametersOf.get(cell)!.parameters);
+          // An added cell has only the settings that its protocol reads.
+          const unread =
+            cell >= (added?.refinedFrom ?? cells) ? Object.keys(parameters).map((path) => [path, null]) : [];
+          parameters = { ...Object.fromEntries(unread), ...parseParameters(parametersOf.get(cell)!.parameters) };
         }
         const { failure, numbers } =
           row.failure === null ? readRowNumbers(row, mappings, tally.damaged) : failedNumbers(row.failure, mappings);
@@ -235,9 +246,9 @@ function* results(
 
 /** Returns a function that nulls the cell settings on which an arm does not depend. */
 function applicableSettings(store: SweepStore): (arm: number, cellSettings: Settings) => Settings {
-  const byArm = parametersByArm(readCellArms(store));
+  const byArm = Map.groupBy(listArmUses(readCellArms(store)), ({ arm }) => arm);
   return (arm, cellSettings) =>
-    Object.fromEntries(Object.keys(cellSettings).map((path) => [path, byArm.get(arm)![path] ?? null]));
+    Object.fromEntries(Object.keys(cellSettings).map((path) => [path, byArm.get(arm)![0].own[path] ?? null]));
 }
 
 /**

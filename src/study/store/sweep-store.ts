@@ -10,6 +10,7 @@ import { visitNumbers } from "./flat-metrics.ts";
 import { missingJobs } from "./missing-jobs.ts";
 import type { PlanIdentity } from "./plan-identity.ts";
 import { formatPlanIdentity, PLAN_KEY } from "./plan-identity.ts";
+import { ALL_CELLS, ARMS_IN_RANGE, type CellRange } from "./plan-parts.ts";
 import type { StoreConnection } from "./store-connection.ts";
 import { SweepStoreError } from "./store-connection.ts";
 import { openDatabase, SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-file.ts";
@@ -115,7 +116,15 @@ export class SweepStore implements StoreConnection {
   plan(cells: Iterable<PlannedCell>, planned: PlanIdentity): void {
     this.transaction(() => {
       this.note(PLAN_KEY, formatPlanIdentity(planned));
-      this.db.exec("DELETE FROM cell_arms; DELETE FROM cells;");
+      this.replaceCells(0, cells);
+    });
+  }
+
+  /** Atomically replaces the plan's cells from this one on. */
+  replaceCells(from: number, cells: Iterable<PlannedCell>): void {
+    this.transaction(() => {
+      this.statement("DELETE FROM cell_arms WHERE cell >= ?").run(from);
+      this.statement("DELETE FROM cells WHERE id >= ?").run(from);
       const insertCell = this.statement("INSERT INTO cells VALUES (?, ?)");
       const insertArm = this.statement("INSERT INTO cell_arms VALUES (?, ?, ?, ?)");
       for (const { index, parameters, world, arms } of cells) {
@@ -129,8 +138,14 @@ export class SweepStore implements StoreConnection {
   }
 
   /** Simulations that have no result yet: {@link missingJobs}. */
-  missing(code: string, seeds: readonly string[], armsMax: number, baselineCells?: number): Generator<Job> {
-    return missingJobs(this, code, seeds, armsMax, baselineCells);
+  missing(
+    code: string,
+    seeds: readonly string[],
+    armsMax: number,
+    baselineCells?: number,
+    range?: CellRange,
+  ): Generator<Job> {
+    return missingJobs(this, code, seeds, armsMax, baselineCells, range);
   }
 
   /**
@@ -163,14 +178,14 @@ export class SweepStore implements StoreConnection {
   }
 
   /** Counts the plan's finished simulations, by seed. */
-  counts(code: string, seeds: readonly string[]): PlanProgress {
+  counts(code: string, seeds: readonly string[], range: CellRange = ALL_CELLS): PlanProgress {
     const cells = Number(this.statement("SELECT count(*) n FROM cells").get()!.n);
-    const arms = Number(this.statement("SELECT count(DISTINCT arm) n FROM cell_arms").get()!.n);
+    const arms = Number(this.statement(`SELECT count(DISTINCT arm) n FROM ${ARMS_IN_RANGE}`).get(...range)!.n);
     // Look up by text without creating ids, since the file may be read-only.
     const count = this.statement(`SELECT count(*) n, count(failure) failed FROM results
       WHERE code = (SELECT id FROM codes WHERE code = ?) AND seed = (SELECT id FROM seeds WHERE seed = ?)
-        AND arm IN (SELECT arm FROM cell_arms)`);
-    const bySeed = seeds.map((seed) => count.get(code, seed)!);
+        AND EXISTS (SELECT 1 FROM cell_arms m WHERE m.arm = results.arm AND m.cell >= ? AND m.cell < ?)`);
+    const bySeed = seeds.map((seed) => count.get(code, seed, ...range)!);
     const failed = bySeed.reduce((sum, row) => sum + Number(row.failed), 0);
     const doneBySeed = bySeed.map((row) => Number(row.n) - Number(row.failed));
     const done = doneBySeed.reduce((sum, n) => sum + n, 0);

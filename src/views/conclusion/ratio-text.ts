@@ -5,27 +5,36 @@ import { formatMeasured, significant } from "../../../reports/answer/cell-text.t
 import { describeMetric } from "../../run/metrics/registry.ts";
 import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
 import { type CostMetric, EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
+import type { Finding } from "../../study/conclusion/finding.ts";
+import type { Objective } from "../../study/conclusion/question.ts";
 import { chooseErrorMetric, isEqualError } from "../../study/error-metric.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import type { Arm } from "../../study/study.ts";
 
-/** The wording for a compared quantity: "A has 2 times the network lifetime of B", "A has the longest lifetime". */
+/** The wording for a compared quantity: "A has 2 times the network lifetime of B". */
 export interface QuantityTerms {
   readonly verb: "has" | "uses" | "sends";
   readonly noun: string;
-  readonly best: string;
   /** The sequential test compares costs, so it holds the reciprocal of such a quantity. */
-  readonly isMoreBetter?: true;
+  readonly isMoreBetter?: boolean;
 }
 
 export const QUANTITIES: { readonly [kind in CostMetric]: QuantityTerms } = {
-  firstBattery: { verb: "has", noun: "network lifetime", best: "longest lifetime", isMoreBetter: true },
-  batteries: { verb: "has", noun: "median node lifetime", best: "longest median lifetime", isMoreBetter: true },
-  energy: { verb: "uses", noun: "energy", best: "lowest energy" },
-  power: { verb: "uses", noun: "power", best: "lowest power" },
-  bytes: { verb: "sends", noun: "bytes", best: "fewest bytes on air" },
-  tokenTime: { verb: "has", noun: "token rate", best: "highest token rate", isMoreBetter: true },
+  firstBattery: { verb: "has", noun: "network lifetime", isMoreBetter: true },
+  batteries: { verb: "has", noun: "median node lifetime", isMoreBetter: true },
+  energy: { verb: "uses", noun: "energy" },
+  power: { verb: "uses", noun: "power" },
+  bytes: { verb: "sends", noun: "bytes" },
+  tokenTime: { verb: "has", noun: "token rate", isMoreBetter: true },
 };
+
+/** The wording for any objective. */
+export function objectiveTerms({ kind, metric, isMoreBetter }: Objective): QuantityTerms {
+  return kind === "other" ? { verb: "has", noun: describeMetric(metric).label, isMoreBetter } : QUANTITIES[kind];
+}
+
+/** The wording for a finding's objective. */
+export const findingTerms = ({ kind, objective }: Finding): QuantityTerms => objectiveTerms({ ...objective, kind });
 
 /** "Resonance has 1.25 times the network lifetime of MQTT (95 % CI 1.21 to 1.29)". */
 export function ratioSentence(subject: string, baseline: string, ratio: Measured, terms: QuantityTerms): string {
@@ -49,21 +58,21 @@ function intervalClause(ratio: Measured): string {
 export type CostComparison = Pick<Comparison, "mean"> & Partial<Pick<Comparison, "interval">>;
 
 /** Converts a log cost ratio to the ratio of the displayed quantity. */
-export function quantityRatio({ mean, interval }: CostComparison, kind: CostMetric): Measured {
-  const sign = QUANTITIES[kind].isMoreBetter ? -1 : 1;
+export function quantityRatio({ mean, interval }: CostComparison, terms: QuantityTerms): Measured {
+  const sign = terms.isMoreBetter ? -1 : 1;
   const value = Math.exp(sign * mean);
   if (interval === undefined || !Number.isFinite(interval.high - interval.low)) return { value };
   return { value, ...toRatioInterval(sign === 1 ? interval : { low: -interval.high, high: -interval.low }) };
 }
 
 /** {@link ratioSentence} for a comparison of the sequential test. */
-export function comparisonText(subject: string, baseline: string, costs: CostComparison, kind: CostMetric): string {
-  return ratioSentence(subject, baseline, quantityRatio(costs, kind), QUANTITIES[kind]);
+export function comparisonText(subject: string, baseline: string, costs: CostComparison, terms: QuantityTerms): string {
+  return ratioSentence(subject, baseline, quantityRatio(costs, terms), terms);
 }
 
 /** "1.25× network lifetime", for labels. @param mean the logarithm of the ratio of costs */
-export function ratioLabel(mean: number, kind: CostMetric): string {
-  return `${significant(quantityRatio({ mean }, kind).value)}× ${QUANTITIES[kind].noun}`;
+export function ratioLabel(mean: number, terms: QuantityTerms): string {
+  return `${significant(quantityRatio({ mean }, terms).value)}× ${terms.noun}`;
 }
 
 /** A share with two digits: "2.8 %", "22 %". */

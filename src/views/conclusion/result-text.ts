@@ -1,23 +1,40 @@
-/** Describes the result of the sequential test in sentences, for `sweep --json` and the choice of settings. */
+/** The sentences of the released `verdict` and `savings`, and of a running study's leader. */
 
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
+import { describeMetric } from "../../run/metrics/registry.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import { splitOutliers, unseenShare } from "../../run/statistics/outliers.ts";
 import { ELIMINATION_MIN_SEEDS } from "../../run/statistics/paired-comparison.ts";
 import type { AttributedSaving, SavingSource } from "../../study/conclusion/attribution.ts";
 import { eventNoun, isInference, sideOf } from "../../study/conclusion/candidates.ts";
-import { recommendedArms } from "../../study/conclusion/claims.ts";
-import { isSettled, STUDY_ALPHA, type Verdict } from "../../study/conclusion/conclusion.ts";
+import {
+  concludeStudy,
+  type Decision,
+  type GroupDecision,
+  hasChoice,
+  STUDY_ALPHA,
+} from "../../study/conclusion/conclusion.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
+import { isEligible, testPair } from "../../study/conclusion/decision.ts";
 import { toComparableStudy } from "../../study/conclusion/factor-groups.ts";
-import type { Finding, Rival } from "../../study/conclusion/finding.ts";
-import { currentLeads } from "../../study/conclusion/leader.ts";
+import { type Finding, isSettled, type Rival, toVerdict, type Verdict } from "../../study/conclusion/finding.ts";
+import { hasStatedLimits } from "../../study/conclusion/question.ts";
 import { isRunning } from "../../study/conclusion/tuning.ts";
 import type { Study } from "../../study/study.ts";
-import { type ArmNamer, ArmNames, armNames } from "../protocols/arm-names.ts";
+import { type ArmNamer, armNames } from "../protocols/arm-names.ts";
 import { CONGESTED, formatSeeds, joinList } from "../protocols/metric-text.ts";
-import { comparisonText, percentOf, quantityRatio, unequalErrorClause } from "./ratio-text.ts";
+import {
+  comparisonText,
+  errorText,
+  findingTerms,
+  objectiveTerms,
+  percentOf,
+  QUANTITIES,
+  quantityRatio,
+  ratioSentence,
+  unequalErrorClause,
+} from "./ratio-text.ts";
 
 /** A finding with its sentences. */
 export interface FindingText extends Finding {
@@ -37,8 +54,9 @@ export interface ResultText extends Omit<Verdict, "circumstances"> {
   readonly confidence: readonly string[];
 }
 
-/** Adds the sentences to the result of the sequential test. */
-export function describeTestResult(study: Study, verdict: Verdict): ResultText {
+/** The verdict of a decision, with its sentences. */
+export function describeTestResult(study: Study, decision: Decision): ResultText {
+  const verdict = toVerdict(decision);
   const nameOf = armNames(study);
   const circumstances = verdict.circumstances.map((finding) => ({
     ...finding,
@@ -50,17 +68,18 @@ export function describeTestResult(study: Study, verdict: Verdict): ResultText {
   return {
     ...verdict,
     circumstances,
-    headline: circumstances.length === 1 ? circumstances[0].headline : overviewSentence(circumstances, nameOf),
-    confidence: methodNotes(study, verdict.circumstances),
+    headline: circumstances.length === 1 ? circumstances[0].headline : overviewSentence(decision.groups, nameOf),
+    confidence: methodNotes(decision, verdict.circumstances),
   };
 }
 
 /** A finding as a sentence without its full stop. */
 export function findingSentence(finding: Finding, nameOf: ArmNamer): string {
-  const { outcome, rivals, comparison, kind } = finding;
-  if (outcome === "none" && rivals.length === 0) return "There is nothing to compare with one protocol and one setting";
+  const { outcome, rivals, comparison, at } = finding;
+  const terms = findingTerms(finding);
+  if (outcome === "none" && rivals.length === 0) return "There is nothing to compare";
   if (comparison === undefined) return "No seed has a result for every protocol";
-  const [first, second] = rivals.map(({ arm }) => nameOf(arm));
+  const [first, second] = rivals.map(({ arm }) => nameOf(at ? { ...arm, choices: {} } : arm));
   const failures = (state: Rival["state"]) =>
     rivals
       .filter((rival) => rival.state === state)
@@ -69,20 +88,25 @@ export function findingSentence(finding: Finding, nameOf: ArmNamer): string {
   if (outcome === "none" || outcome === "alone") {
     const eligible = rivals.find(({ state }) => state !== "out");
     const start = eligible === undefined ? `Neither ${first} nor ${second}` : nameOf(eligible.arm);
-    return `${start} meets the reliability target${eligible === undefined ? ":" : ", but"} ${failures("out")}`;
+    return `${start} is eligible${eligible === undefined ? ":" : ", but"} ${failures("out")}`;
   }
   if (comparison.worlds === 0) return `${first} and ${second} were chosen, but no seed has compared them yet`;
-  const ratio = `${comparisonText(first, second, comparison, kind)} over ${formatSeeds(comparison.worlds)}${unequalErrorClause(rivals[0].arm, rivals[1].arm)}`;
+  const errors = at
+    ? `, at ${describeMetric(at.metric).label} ${errorText(at.metric, [at.value])}`
+    : unequalErrorClause(rivals[0].arm, rivals[1].arm);
+  const ratio = `${comparisonText(first, second, comparison, terms)} over ${formatSeeds(comparison.worlds)}${errors}`;
   if (outcome === "equal") return `${ratio}, so they are within ${percentOf(EQUIVALENCE_MARGIN)}`;
   if (isSettled(finding)) return ratio;
   const doubts = failures("doubt");
-  const few = quantityRatio(comparison, kind).low === undefined ? ", too few for an interval" : "";
+  const few =
+    finding.ratios.length > 0 && quantityRatio(comparison, terms).low === undefined ? ", too few for an interval" : "";
   return `${ratio}${few}; ${doubts === "" ? "the ranking is not certain" : `${doubts}, which is not significant`}`;
 }
 
-/** Why a protocol misses the reliability target, as the rest of a sentence after its name. */
-function failureClause({ failure, arm }: Rival): string {
-  if (failure === undefined) return "";
+/** Why a protocol is not eligible, as the rest of a sentence after its name. */
+export function failureClause({ failure, arm, missedLimits, state }: Omit<Rival, "side">): string {
+  if (missedLimits.length > 0) return `misses ${joinList(missedLimits)}`;
+  if (failure === undefined) return state === "out" ? "has no value for the objective" : "";
   const { failing, share, best, allowed } = failure;
   if (failing === "silent") return isInference(arm) ? "generates no token" : "reports no messages";
   if (failing === "undelivered") return `has a PDR of ${percentOf(share)} (best: ${percentOf(best!)})`;
@@ -95,16 +119,17 @@ const NOTABLE_SHIFT = 0.2 * EQUIVALENCE_MARGIN;
 
 /** What the ratio hides: a better third protocol, outliers, busy hours, and congestion in a minority of the seeds. */
 function findingRemarks(finding: Finding, nameOf: ArmNamer): readonly string[] {
-  const { rivals, third, comparison, ratios, quietRatios, kind } = finding;
+  const { rivals, third, comparison, ratios, quietRatios } = finding;
+  const terms = findingTerms(finding);
   if (comparison === undefined) return [];
   const remarks: string[] = [];
-  const ratio = (logs: readonly number[]) => significant(quantityRatio({ mean: meanOf(logs) }, kind).value);
+  const ratio = (logs: readonly number[]) => significant(quantityRatio({ mean: meanOf(logs) }, terms).value);
   const shift = (logs: readonly number[]) => Math.abs(comparison.mean - meanOf(logs));
   const isThirdAsGood = third !== undefined && (third.comparison.outcome === "equal" || third.comparison.mean < 0);
   if (isThirdAsGood && isSettled(finding)) {
     const best = rivals.find(({ state }) => state === "counts")!;
     remarks.push(
-      `${comparisonText(nameOf(third.arm), nameOf(best.arm), third.comparison, kind)}${unequalErrorClause(third.arm, best.arm)}.`,
+      `${comparisonText(nameOf(third.arm), nameOf(best.arm), third.comparison, terms)}${unequalErrorClause(third.arm, best.arm)}.`,
     );
   }
   const { ordinary, outliers } = splitOutliers(ratios);
@@ -121,30 +146,24 @@ function findingRemarks(finding: Finding, nameOf: ArmNamer): readonly string[] {
   return remarks;
 }
 
-function outcomeClause(finding: Finding, nameOf: ArmNamer): string {
-  const best = recommendedArms(finding);
-  if (!isSettled(finding)) return "the ranking is not certain";
-  if (best.length === 1) return `${nameOf({ ...best[0], choices: {} })} is best`;
-  if (best.length > 1) return `the best are within ${percentOf(EQUIVALENCE_MARGIN)}`;
-  return finding.rivals.length === 0 ? "there is nothing to compare" : "none meets the reliability target";
+function outcomeClause({ outcome, leaders }: GroupDecision, nameOf: ArmNamer): string {
+  if (outcome === "winner") return `${nameOf({ ...leaders[0].arm, choices: {} })} is best`;
+  if (outcome === "tie") return `the best are within ${percentOf(EQUIVALENCE_MARGIN)}`;
+  return outcome === "none" ? "none is eligible" : "the ranking is not certain";
 }
 
-/** The settings that tuning chose for each combination of factors; none if nothing was tuned. Ratios are left to the table. */
-export function bestSettingLines(study: Study, verdict: Verdict): readonly string[] {
-  const [names, nameOf] = [new ArmNames(study), armNames(study)];
-  const lines = verdict.circumstances.flatMap((finding) => {
-    const { circumstances, rivals, choosingWorlds, comparison } = finding;
-    const tuned = rivals.filter(({ arm }) => Object.keys(arm.choices).length > 0).map(({ arm }) => nameOf(arm));
-    if (choosingWorlds === 0 || tuned.length === 0) return [];
-    const chosen = [names.settings(circumstances), joinList(tuned)].filter((part) => part !== "").join(": ");
-    return `${chosen}; on ${formatCountWithNoun(comparison?.worlds ?? 0, "held-out seed")}, ${outcomeClause(finding, nameOf)}.`;
-  });
-  const method = "Seeds 1, 5, 9 … choose the settings; a sequential test on the others avoids selection bias.";
-  return lines.length === 0 ? [] : [...lines, method];
+/** Which seeds chose the settings, and which gave the figures. */
+export function choiceText({ study, groups, isUnconfirmed }: Decision): string {
+  const { added, flip } = study;
+  if (added !== undefined && !isUnconfirmed)
+    return `Settings were chosen on ${formatSeeds(added.choosingSeeds)}; the figures are from ${count(added.seeds.length)} fresh ones.${flip ? " With --flip, filters are not refined." : ""}`;
+  if (groups.some(({ tuning }) => tuning.choosingSeeds > 0))
+    return "Seeds 1, 5, 9 … chose the settings; the figures are from the others.";
+  return `The same seeds chose the settings and gave the figures${hasStatedLimits(study) ? "" : "; verdict.require confirms a choice on fresh ones"}.`;
 }
 
 /** "Of 3 combinations, MQTT is best in 1, Resonance is best in 2." */
-function overviewSentence(findings: readonly Finding[], nameOf: ArmNamer): string {
+function overviewSentence(findings: readonly GroupDecision[], nameOf: ArmNamer): string {
   if (findings.length === 0) return "Nothing was run.";
   const byOutcome = Map.groupBy(findings, (finding) => outcomeClause(finding, nameOf));
   const parts = [...byOutcome].map(([words, group]) => `${words} in ${count(group.length)}`);
@@ -154,17 +173,22 @@ function overviewSentence(findings: readonly Finding[], nameOf: ArmNamer): strin
 /** Events in a smaller share of the seeds than this are called rare. */
 const RARE_SHARE = 0.1;
 
-function methodNotes({ arms }: Study, findings: readonly Finding[]): readonly string[] {
+function methodNotes(decision: Decision, findings: readonly Finding[]): readonly string[] {
+  const {
+    study: { arms },
+    rule,
+  } = decision;
+  const { kind, read } = rule.question.objective;
   const counts = findings.flatMap(({ outcome, comparison }) => (outcome !== "open" && comparison?.worlds) || []);
   const seeds = Math.min(...counts);
   const method = [
-    `The sequential test uses anytime-valid ${percentOf(1 - STUDY_ALPHA)} confidence sequences for the median${findings.length === 1 ? "" : ", jointly over all combinations"}.`,
-    findings.some(({ kind }) => kind === "firstBattery" || kind === "batteries") &&
-      `It caps lifetimes at ${LIFE_HORIZON_YEARS} years; where network lifetimes are within ${percentOf(EQUIVALENCE_MARGIN)}, the median node lifetime decides.`,
-    findings.some(({ choosingWorlds }) => choosingWorlds > 0) &&
-      "Seeds 1, 5, 9 … only choose each side’s best protocol and settings; the other seeds compare them, which avoids selection bias.",
+    !rule.isSequential
+      ? `Protocols are compared by paired ${percentOf(1 - STUDY_ALPHA)} t intervals.`
+      : `The sequential test uses anytime-valid ${percentOf(1 - STUDY_ALPHA)} confidence sequences for the median${findings.length === 1 ? "" : ", jointly over all combinations"}.`,
+    kind === "firstBattery" && read !== undefined && `Lifetimes count up to ${LIFE_HORIZON_YEARS} years.`,
+    hasChoice(decision) && choiceText(decision),
     unseenShare(seeds, STUDY_ALPHA) > RARE_SHARE &&
-      findings.some(({ kind }) => kind !== "tokenTime") &&
+      kind !== "tokenTime" &&
       `An outlier that occurs with one seed in ten may be missing from ${formatSeeds(seeds)}.`,
   ];
   const dropped = `Protocols that cost at least 1.5 times as much as the best over ${formatSeeds(ELIMINATION_MIN_SEEDS)} were not simulated further.`;
@@ -179,17 +203,21 @@ function methodNotes({ arms }: Study, findings: readonly Finding[]): readonly st
  * combinations. `undefined` before a seed is complete.
  */
 export function leaderText(study: Study): string | undefined {
-  const leads = currentLeads(study);
-  const [first] = leads;
-  if (first === undefined) return undefined;
+  const { rule, groups } = concludeStudy(study, { isSequential: false });
+  const leads = groups.filter(({ entries }) => entries.length > 1 && isEligible(entries[0]));
+  if (leads.length === 0 || !rule.question.hasObjective) return undefined;
   const nameOf = armNames(toComparableStudy(study));
   if (leads.length === 1) {
+    const [first, second] = leads[0].entries;
+    const { ratio } = testPair(first, second, leads[0]);
+    if (ratio === undefined || !isEligible(second)) return `${nameOf(first.arm)} leads`;
+    const terms = objectiveTerms(rule.question.objective);
     return (
-      comparisonText(nameOf(first.less), nameOf(first.more), first, chooseCostMetric(study)) +
-      unequalErrorClause(first.less, first.more)
+      ratioSentence(nameOf(first.arm), nameOf(second.arm), { value: ratio.mean }, terms) +
+      unequalErrorClause(first.arm, second.arm)
     );
   }
-  const names = leads.map(({ less }) => (sideOf(less) === "other" ? nameOf(less) : sideOf(less)));
+  const names = leads.map(({ entries: [{ arm }] }) => (sideOf(arm) === "other" ? nameOf(arm) : sideOf(arm)));
   const [leader] = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);
   return `${leader![0]} leads in ${count(leader![1].length)} of ${count(leads.length)}`;
 }
@@ -215,7 +243,7 @@ export function describeSavings(study: Study, attributed: readonly AttributedSav
   const [kind, nameOf] = [chooseCostMetric(study), armNames(study)];
   return attributed.map((one) => {
     const { part, from, to, comparison, missedMore } = one;
-    const ratio = comparisonText(nameOf(to), nameOf(from), comparison, kind);
+    const ratio = comparisonText(nameOf(to), nameOf(from), comparison, QUANTITIES[kind]);
     const unfair =
       missedMore === 0
         ? ""

@@ -1,6 +1,7 @@
 /** States the reliability target in words. */
 import { wholePercent } from "../../../reports/number-format.ts";
 import { eventNoun } from "../../study/conclusion/candidates.ts";
+import { poseQuestion } from "../../study/conclusion/question.ts";
 import {
   MAX_EXTRA_CHANGE_MISS_RATE,
   MAX_EXTRA_MISS_RATE,
@@ -13,8 +14,12 @@ import type { Study } from "../../study/study.ts";
 /** The conditions under which a row fails the target, without a final full stop. */
 export function targetText({ verdict, arms }: Study): string {
   const { mayMiss } = verdict ?? {};
-  const pdr = `its PDR is below ${wholePercent(MIN_RELATIVE_PDR)} of the best`;
-  if (arms.some((arm) => arm.worlds.some((run) => typeof run?.fairness === "number"))) return pdr;
+  const question = poseQuestion({ arms, ...(verdict && { verdict }) });
+  const pdr = !question.checksPdr
+    ? "it reports no messages"
+    : `its PDR is below ${wholePercent(MIN_RELATIVE_PDR)} of the best`;
+  if (question.mayMiss === 1 || arms.some((arm) => arm.worlds.some((run) => typeof run?.fairness === "number")))
+    return pdr;
   if (mayMiss === undefined && arms.some((arm) => sumReliability(arm).holdsStates))
     return `${pdr}, or it misses ${100 * MAX_EXTRA_CHANGE_MISS_RATE} percentage points more of the changes of state than the best row`;
   const events = eventNoun(arms[0].kind);

@@ -62,7 +62,7 @@ ${reproduceSection(result, provenance)}`,
 
 function protocolSection({ rows, ineligible, metric }: RunRanking, data: CsvTable): Html {
   const caption = [
-    ineligible.size === 0 ? "Best first." : "Best first; bold rows meet the reliability target.",
+    ineligible.size === 0 ? "Best first." : "Best first; bold rows are eligible.",
     metric.kind === "life" ? "Lifetime is the time to the first node death." : "",
   ];
   return html`<section aria-labelledby="figures"><h2 id="figures">Key figures</h2>

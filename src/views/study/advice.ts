@@ -3,10 +3,14 @@
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { Validation } from "../../run/validation/statement.ts";
 import type { Answer } from "../../study/conclusion/claims.ts";
+import type { ConclusionOptions } from "../../study/conclusion/conclusion.ts";
 import type { LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
 import type { Study } from "../../study/study.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { FactorGroup } from "./factor-groups.ts";
+
+/** A recommendation stops once it is certain. Its limit is on missed alarms, so no errors are matched. */
+export const ADVICE_RULE = { isSequential: true, at: null } as const satisfies ConclusionOptions;
 
 export interface StudyAdvice {
   readonly headline: string;

@@ -3,7 +3,7 @@ import type { CsvTable } from "../../../reports/csv.ts";
 import type { StudyChart } from "../../../reports/page/data-figure.ts";
 import type { Html } from "../../../reports/page/html.ts";
 import type { Side } from "../../study/conclusion/candidates.ts";
-import type { Verdict } from "../../study/conclusion/conclusion.ts";
+import type { Decision } from "../../study/conclusion/conclusion.ts";
 import type { Finding } from "../../study/conclusion/finding.ts";
 import type { SilenceMap } from "../../study/conclusion/suppression-map.ts";
 import type { FlipRange, Study, SweptValue } from "../../study/study.ts";
@@ -69,6 +69,6 @@ export interface SuppressionView {
 
 /** Each returns `undefined` for a study without the results that it needs. */
 export interface AnalysisViews {
-  sensitivityView(study: Study, verdict: Verdict): SensitivityView | undefined;
+  sensitivityView(decision: Decision): SensitivityView | undefined;
   suppressionView(study: Study, names: SettingNames): SuppressionView | undefined;
 }

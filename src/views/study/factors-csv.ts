@@ -1,15 +1,16 @@
-/** The result of the sequential test at each combination of factors, as CSV. */
+/** The verdict at each combination of factors, as CSV. */
 
 import type { CsvTable } from "../../../reports/csv.ts";
-import { isSettled, type Verdict } from "../../study/conclusion/conclusion.ts";
-import type { Study } from "../../study/study.ts";
+import { type Decision, listedDecisions } from "../../study/conclusion/conclusion.ts";
+import { isListedFactor } from "../../study/conclusion/factor-groups.ts";
+import { isSettled, toFinding } from "../../study/conclusion/finding.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
 
 export const FACTORS_FILE = "circumstances.csv";
 
 /** The quotient is the leader's cost ÷ its rival's. `undefined` if no factor was varied. */
-export function factorsCsv({ axes }: Study, verdict: Verdict): CsvTable | undefined {
-  const factors = axes.filter(({ isChoice }) => !isChoice);
+export function factorsCsv(decision: Decision): CsvTable | undefined {
+  const factors = decision.study.axes.filter(isListedFactor);
   if (!factors.some(({ steps }) => steps.length > 1)) return undefined;
   const paths = factors.flatMap((axis) => axis.paths);
   const numbers = numberColumns(valuesByPath(factors));
@@ -17,20 +18,22 @@ export function factorsCsv({ axes }: Study, verdict: Verdict): CsvTable | undefi
   const bound = (log: number | undefined) => (Number.isFinite(log) ? Math.exp(log!) : undefined);
   return {
     columns: [...paths, ...results, ...numbers.names],
-    rows: verdict.circumstances.map((finding) => {
-      const { circumstances, outcome, rivals, comparison } = finding;
-      return [
-        ...paths.map((path) => sweptCell(circumstances[path])),
-        outcome,
-        isSettled(finding),
-        rivals[0]?.arm.protocol,
-        rivals[1]?.arm.protocol,
-        comparison === undefined || Number.isNaN(comparison.mean) ? undefined : Math.exp(comparison.mean),
-        bound(comparison?.interval.low),
-        bound(comparison?.interval.high),
-        comparison?.worlds,
-        ...numbers.cells(circumstances),
-      ];
-    }),
+    rows: listedDecisions(decision)
+      .map(toFinding)
+      .map((finding) => {
+        const { circumstances, outcome, rivals, comparison } = finding;
+        return [
+          ...paths.map((path) => sweptCell(circumstances[path])),
+          outcome,
+          isSettled(finding),
+          rivals[0]?.arm.protocol,
+          rivals[1]?.arm.protocol,
+          comparison === undefined || Number.isNaN(comparison.mean) ? undefined : Math.exp(comparison.mean),
+          bound(comparison?.interval.low),
+          bound(comparison?.interval.high),
+          comparison?.worlds,
+          ...numbers.cells(circumstances),
+        ];
+      }),
   };
 }

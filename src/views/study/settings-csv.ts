@@ -2,8 +2,9 @@
 
 import type { CsvCell, CsvTable } from "../../../reports/csv.ts";
 import { lifeYears } from "../../study/conclusion/cost-metric.ts";
+import { listedGroups } from "../../study/conclusion/factor-groups.ts";
 import { quartiles, type Spread } from "../../study/conclusion/quartiles.ts";
-import type { Study } from "../../study/study.ts";
+import { armKey, type Study } from "../../study/study.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { FactorGroup } from "./factor-groups.ts";
@@ -24,8 +25,9 @@ export function settingsCsv(study: Study, groups: readonly FactorGroup[]): CsvTa
   const swept = valuesByPath(study.axes, study.arms);
   const paths = [...swept.keys()];
   const numbers = numberColumns(swept);
-  const best = new Set(groups.flatMap((group) => group.best));
-  const summaries = groups.flatMap(({ arms }) => arms);
+  const best = new Set(groups.flatMap((group) => group.best.map(({ arm }) => armKey(arm))));
+  const byId = new Map(groups.flatMap(({ arms }) => arms.map((one) => [one.arm.id, one])));
+  const summaries = listedGroups(study).flatMap((arms) => arms.flatMap(({ id }) => byId.get(id) ?? []));
   return {
     columns: [
       "protocol",
@@ -46,7 +48,7 @@ export function settingsCsv(study: Study, groups: readonly FactorGroup[]): CsvTa
         summary.arm.kind,
         summary.named.name,
         ...paths.map((path) => sweptCell(settings[path])),
-        best.has(summary),
+        best.has(armKey(summary.arm)),
         summary.worlds,
         summary.missed?.events,
         summary.missed?.missed,

@@ -9,7 +9,7 @@ import type { Explorer } from "../../../reports/page/explorer.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { attributeSavings } from "../../study/conclusion/attribution.ts";
 import { isInference } from "../../study/conclusion/candidates.ts";
-import type { Verdict } from "../../study/conclusion/conclusion.ts";
+import type { Decision } from "../../study/conclusion/conclusion.ts";
 import { evaluateExpectations, type StudyExpectation } from "../../study/conclusion/expectations.ts";
 import { toComparableStudy } from "../../study/conclusion/factor-groups.ts";
 import type { Study } from "../../study/study.ts";
@@ -63,17 +63,17 @@ export interface StudyView {
  */
 export function buildStudyView(
   fullStudy: Study,
-  verdict: Verdict,
+  decision: Decision,
   advice?: StudyAdvice,
   analyses?: AnalysisViews,
 ): StudyView {
   const study = toComparableStudy(fullStudy);
   const metric = primaryMetric(study);
   const settingNames = new SettingNames(study);
-  const all = factorGroups(study, verdict, metric);
+  const all = factorGroups(study, decision, metric);
   const groups = advice === undefined ? all : all.map((group) => orderByAdvice(group, advice));
-  const resultText = describeTestResult(study, verdict);
-  const savings = advice === undefined ? attributeSavings(study) : [];
+  const resultText = describeTestResult(study, decision);
+  const savings = advice === undefined ? attributeSavings(study, decision.rule.question) : [];
   const suppression = advice === undefined ? analyses?.suppressionView(study, settingNames) : undefined;
   const answer = advice ?? { headline: resultText.headline, sentences: [] };
   const { drawn, leftOut } = selectChartGroups(groups);
@@ -81,7 +81,7 @@ export function buildStudyView(
   const costs = costChart(drawn, metric);
   const { confidence } = advice ?? resultText;
   const expectations = evaluateExpectations(fullStudy);
-  const sensitivity = advice === undefined ? analyses?.sensitivityView(study, verdict) : undefined;
+  const sensitivity = advice === undefined ? analyses?.sensitivityView(decision) : undefined;
   return {
     study,
     answer,
@@ -89,7 +89,7 @@ export function buildStudyView(
     metric,
     sites: groups,
     settings,
-    factors: factorsCsv(study, verdict),
+    factors: factorsCsv(decision),
     charts: [
       ...(suppression === undefined ? [] : [suppression.chart]),
       ...(costs === undefined ? [] : [{ chart: costs, file: SETTINGS_FILE, table: settings, leftOut }]),

@@ -13,7 +13,6 @@ import { PALETTES } from "../../../reports/charts/palette.ts";
 import { count } from "../../../reports/number-format.ts";
 import { keepUnitsTogether } from "../../../reports/page/html.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { messages } from "../../wording/reports.ts";
 import { chromiumPath, launch, openPage, overflowOf, reachAllCharts } from "./browser.ts";
 import { pageCharts, pageResult, samplePage } from "./sample-page.ts";
@@ -152,9 +151,7 @@ describe.skipIf(!hasChromium)(
 
     it("shows a tooltip when a mark is hovered", async () => {
       await drawing("energy").locator(".mark-rect path").first().hover();
-      await expect
-        .poll(() => page.locator(".tip dd").allTextContents())
-        .toContain(rankRun(pageResult).rows[0]!.named.name);
+      await expect.poll(() => page.locator(".tip dd").allTextContents()).toContain("MQTT"); // the scenario's first protocol
     });
 
     it("saves charts as SVG and PNG", async () => {

@@ -224,7 +224,7 @@ const READ_ELSEWHERE = [
   "faults.down.recovery",
   "check.recovery",
   "check.eventBudget",
-  "verdict",
+  ...["by", "require", "mayMiss"].map((key) => `verdict.${key}`),
   ...["radio", "routing", "rpl"].map((key) => `protocols.p.resonance.${key}`),
 ];
 

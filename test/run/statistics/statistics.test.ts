@@ -18,7 +18,7 @@ import {
   toRatioInterval,
 } from "../../../src/run/statistics/paired-comparison.ts";
 import { PRIOR_PRECISION, tFactor } from "../../../src/run/statistics/t-sequence.ts";
-import { alphaShareOfLastChoice, isTuningSeed } from "../../../src/study/conclusion/tuning.ts";
+import { alphaShare } from "../../../src/study/conclusion/tuning.ts";
 
 const ALPHA = 0.05;
 const rule = { alpha: ALPHA, margin: 0.05 };
@@ -168,9 +168,7 @@ describe("the excess test for shares of missed events", () => {
 });
 
 describe("the choice of tuned parameters", () => {
-  it("uses every fourth seed, starting with the first", () => {
-    expect(Array.from({ length: 9 }, (_, i) => i).filter(isTuningSeed)).toEqual([0, 4, 8]);
-  });
+  const alphaShareOfLastChoice = (choices) => alphaShare({ choices, choosingSeeds: choices.length }, (id) => [{ id }]);
 
   it("splits α so that all choices together do not exceed it", () => {
     // The argument lists the successive choices. The first gets 85 % of α, also when it is chosen again.

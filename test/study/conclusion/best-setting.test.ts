@@ -42,11 +42,7 @@ function falsePositiveRate(hasWinner: (study: Study) => boolean): number {
 
 describe("a study of 30 equivalent settings", () => {
   it("reports a false winner in at most 5 % of studies", () => {
-    const hasWinner = (study: Study) => {
-      const [finding] = concludeStudy(study).circumstances;
-      const { outcome } = finding!;
-      return outcome === "MQTT" || outcome === "Resonance";
-    };
+    const hasWinner = (study: Study) => concludeStudy(study, { isSequential: true }).groups[0].outcome === "winner";
     expect(falsePositiveRate(hasWinner)).toBeLessThanOrEqual(0.05);
   });
 

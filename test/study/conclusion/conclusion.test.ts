@@ -1,5 +1,5 @@
 /**
- * Conclusions of synthetic studies. An arm is one protocol at one setting; its `world` overrides the metrics of a seed, and `worlds`
+ * Verdicts of the sequential test on synthetic studies. An arm is one protocol at one setting; its `world` overrides the metrics of a seed, and `worlds`
  * counts seeds. `circumstances` has one finding per factor combination, whose `rivals` are the two compared arms, the cheaper first.
  * Outcomes besides a winner or "equal": "open" (needs more seeds), "undecided" (no seeds left), "alone" (only one side meets the
  * reliability target), and "none" (nothing to compare or recommend).
@@ -12,7 +12,7 @@ import { messages } from "../../wording/reports.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
 const conclusionOf = (study: Study, options?: ConclusionOptions) =>
-  describeTestResult(study, concludeStudy(study, options));
+  describeTestResult(study, concludeStudy(study, { isSequential: true, ...options }));
 const mqtt: MadeArm = { protocol: "mqtt", energyJ: 100 };
 const resonance: MadeArm = { protocol: "resonance", energyJ: 80 };
 /** The only finding after `seeds` seeds, out of `planned` (by default, no more). */
@@ -123,7 +123,12 @@ describe("the best setting of each protocol", () => {
     const finding = findingOf([mqtt, ...resonanceSettings], { seeds: 8 });
     expect(finding.rivals.map(({ arm }) => arm.choices)).toEqual([{ "protocols.resonance.threshold": "0.2" }, {}]);
     // Every fourth seed selects the setting (`choosingWorlds`); the other six evaluate it.
-    expect(finding).toMatchObject({ outcome: "Resonance", choosingWorlds: 2, comparison: { worlds: 6 } });
+    expect(finding).toMatchObject({
+      outcome: "Resonance",
+      choosingWorlds: 2,
+      judging: [1, 2, 3, 5, 6, 7],
+      comparison: { worlds: 6 },
+    });
   });
 
   it("has an estimate of the seeds still needed before any evaluation seed has run", () => {

@@ -3,14 +3,14 @@
  * An arm is one protocol at one setting (`choices`) under given factors (`circumstances`); its `world` overrides the metrics of a run.
  */
 import { describe, expect, it } from "vitest";
-import { buildAnswer, recommendedArms } from "../../../src/study/conclusion/claims.ts";
+import { buildAnswer } from "../../../src/study/conclusion/claims.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
 const SEEDS = 8;
-const recommended = (study: Study) => recommendedArms(concludeStudy(study).circumstances[0]);
+const recommended = (study: Study) => concludeStudy(study).groups[0].leaders.map(({ arm }) => arm);
 const EXPECTED_DELIVERIES = 12_000;
 const delivering = (pdr: number) => () => ({ deliveries: EXPECTED_DELIVERIES * pdr, deliveryRatio: pdr });
 
@@ -48,7 +48,7 @@ describe("a study of one protocol", () => {
     });
     const study = studyOf([lossy({ loss: 0, energyJ: 10 }), lossy({ loss: 0.2, energyJ: 20 })], SEEDS);
     const verdict = concludeStudy(study);
-    expect(verdict.circumstances).toHaveLength(1);
+    expect(verdict.groups).toHaveLength(1);
     expect(recommended(study).map(({ choices }) => choices)).toEqual([{ "channel.loss": 0 }]);
   });
 });
@@ -76,7 +76,7 @@ describe("the numeric claims of a conclusion", () => {
   );
 
   it("give the recommended arm and its cost ratio, with each value inside its interval", () => {
-    const { recommended, isSettled, claims } = buildAnswer(concludeStudy(study).circumstances[0]!);
+    const { recommended, isSettled, claims } = buildAnswer(concludeStudy(study).groups[0]!);
     const [mqtt, resonance] = study.arms;
     expect({ recommended, isSettled }).toEqual({ recommended: [resonance!.id], isSettled: true });
     // "need" is the cost ratio, here 80 J ÷ 100 J; `worlds` counts seeds.
@@ -92,7 +92,7 @@ describe("the numeric claims of a conclusion", () => {
 
   it("recommend no arm while the conclusion is open", () => {
     const afterThreeSeeds = { ...study, arms: study.arms.map((arm) => ({ ...arm, worlds: arm.worlds.slice(0, 3) })) };
-    expect(buildAnswer(concludeStudy(afterThreeSeeds).circumstances[0]!)).toMatchObject({
+    expect(buildAnswer(concludeStudy(afterThreeSeeds, { isSequential: true }).groups[0]!)).toMatchObject({
       recommended: [],
       isSettled: false,
     });

@@ -2,10 +2,12 @@
  * A sweep stops simulating an arm (one protocol at one setting) that costs at least 1.5 times as much as another on every seed, once
  * two seeds have run. The studies are synthetic: an arm misses no alarm unless its `world` overrides the metrics of its runs.
  */
+
 import { describe, expect, it } from "vitest";
 import { ELIMINATION_MIN_SEEDS } from "../../../src/run/statistics/paired-comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { findBeatenArms } from "../../../src/study/conclusion/elimination.ts";
+import { toVerdict } from "../../../src/study/conclusion/finding.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf as syntheticStudy } from "./made-study.ts";
@@ -75,10 +77,13 @@ describe("early elimination", () => {
   });
 
   it("changes neither the conclusion nor the headline", () => {
-    const complete = studyOf([periodic, deadband, resonance, { protocol: "deadband", energyJ: 12 }], { seeds: 12 });
+    const complete = {
+      ...studyOf([periodic, deadband, resonance, { protocol: "deadband", energyJ: 12 }], { seeds: 12 }),
+      isUntilCertain: true,
+    };
     const truncated = withDrops(complete);
     expect(truncated).not.toEqual(complete);
-    expect(concludeStudy(truncated).circumstances).toEqual(concludeStudy(complete).circumstances);
+    expect(toVerdict(concludeStudy(truncated)).circumstances).toEqual(toVerdict(concludeStudy(complete)).circumstances);
     const [completeView, truncatedView] = [complete, truncated].map((study) =>
       buildStudyView(study, concludeStudy(study)),
     );

@@ -168,7 +168,7 @@ describe("the result store", () => {
 });
 
 describe("a study read from the store", () => {
-  it("labels an arm with its swept setting, even if another protocol has the same fixed value", async () => {
+  it("gives each protocol its own arm, even if a swept value equals the fixed one of another", async () => {
     const store = await open();
     const path = "protocols.resonance.threshold";
     const arm = (protocol, threshold) => ({ key: `${threshold}`, protocol, kind: "resonance", entry: { threshold } });
@@ -183,6 +183,7 @@ describe("a study read from the store", () => {
     const { arms } = readStudy(store, { warnings: [], axes, seeds: ["s"], code: "code" });
     expect(arms.map(({ protocol, choices }) => [protocol, choices[path]])).toEqual([
       ["resonance", 0.1],
+      ["fixed", undefined],
       ["resonance", 0.2],
     ]);
     store.close();

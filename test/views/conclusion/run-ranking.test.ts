@@ -27,7 +27,7 @@ describe("the ranking of a run", () => {
       tree: resonance,
     });
     expect(rows.map(({ arm }) => arm.protocol)).toEqual(["tree", "quiet", "loud", "out"]);
-    expect([...ineligible.values()]).toEqual(["silent"]);
+    expect([...ineligible].map(({ arm }) => arm.protocol)).toEqual(["out"]);
   });
 });
 

@@ -2,10 +2,12 @@
  * Studies of language-model inference are ranked by tokens per second. The results are synthetic; an arm is one configuration,
  * its `world` gives the metrics of each seed's run, and `studyOf(arms, seeds)` builds the study.
  */
+
 import { describe, expect, it } from "vitest";
 import { renderSummary } from "../../../src/features/compare/index.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { toVerdict } from "../../../src/study/conclusion/finding.ts";
 import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
 import { sweepText } from "../../support/sweep-text.ts";
 import { all as conclusionText, resultOf } from "./made.ts";
@@ -58,7 +60,7 @@ describe("the conclusion for language models", () => {
 
   it("never recommends a configuration that generates no tokens", () => {
     const study = studyOf([arm("stuck", () => null), arm("working", () => 3)], 12);
-    const [finding] = concludeStudy(study).circumstances;
+    const [finding] = toVerdict(concludeStudy(study)).circumstances;
     // "alone": only one arm is eligible. "silent": the other produces nothing.
     expect(finding).toMatchObject({ kind: "tokenTime", outcome: "alone" });
     expect(compareStudy(study).groups[0].arms.map(({ failing }) => failing)).toEqual(["silent", undefined]);

@@ -19,8 +19,8 @@ describe("the charts of a study", () => {
     const ids = (name: string) => chartsOf(CASES[name]!).map(({ id }) => id);
     expect(ids("several settings")).toEqual([]);
     expect(ids("nothing missed")).toEqual(["battery"]);
-    expect(Object.keys(ratioFigures(CASES["one circumstance"]))).toEqual(["ratio"]);
-    expect(Object.keys(ratioFigures(CASES["two circumstances"]))).toEqual(["map"]);
+    expect(Object.keys(ratioFigures(concludeStudy(CASES["one circumstance"])))).toEqual(["ratio"]);
+    expect(Object.keys(ratioFigures(concludeStudy(CASES["two circumstances"])))).toEqual(["map"]);
     expect(ids("nothing run")).toEqual([]);
   });
 
@@ -33,7 +33,7 @@ describe("the charts of a study", () => {
     "draw the ratio of %s without a warning",
     async (name) => {
       const warnings: string[] = [];
-      const [spec] = Object.values(ratioFigures(CASES[name]));
+      const [spec] = Object.values(ratioFigures(concludeStudy(CASES[name])));
       expect(await renderSpec(spec, { warn: (one) => warnings.push(one) })).toContain("÷");
       expect(warnings).toEqual([]);
     },

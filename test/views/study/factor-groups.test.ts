@@ -27,7 +27,7 @@ function bestThresholds({ lifetimeGain }: { lifetimeGain: number }) {
       };
     },
   });
-  const { best } = buildStudyView(study, concludeStudy(study)).sites[0]!;
+  const { best } = buildStudyView(study, concludeStudy(study, { isSequential: true })).sites[0]!;
   return Object.fromEntries(best.map(({ arm }) => [arm.protocol, Object.values(arm.choices)[0]]));
 }
 

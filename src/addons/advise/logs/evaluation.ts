@@ -2,7 +2,9 @@
 
 import { sweepCommand } from "../../../platform/node/study-header.ts";
 import { concludeStudy } from "../../../study/conclusion/conclusion.ts";
+import { isCertain } from "../../../study/conclusion/finding.ts";
 import type { Arm, Study } from "../../../study/study.ts";
+import { ADVICE_RULE } from "../../../views/study/advice.ts";
 import { bestPerProtocol } from "./best-settings.ts";
 import { type LogParts, selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";
@@ -121,7 +123,7 @@ async function confirm(
   const { study: sequential, isWhole } = await runner.run("judge", renderScenario(question, plan), {
     seeds: MAX_SEEDS,
     isEnough: (study) => {
-      const { isSettled } = concludeStudy(study, { isSpent: false });
+      const isSettled = isCertain(concludeStudy(study, { ...ADVICE_RULE, isSpent: false }));
       if (!isSettled) listeners.onSoFar?.(evaluateStudy(study, false, progressText(study.seeds.length, MIN_SEEDS)));
       return isSettled;
     },

@@ -3,7 +3,7 @@ import { formatCoarseDuration } from "../../../../models/base/durations.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { count } from "../../../../reports/number-format.ts";
 import { sideOf } from "../../../study/conclusion/candidates.ts";
-import { isSettled } from "../../../study/conclusion/conclusion.ts";
+import { isSettled } from "../../../study/conclusion/finding.ts";
 import { medianOverRuns } from "../../../study/conclusion/quartiles.ts";
 import type { Study } from "../../../study/study.ts";
 import { findingSentence } from "../../../views/conclusion/result-text.ts";
@@ -22,7 +22,7 @@ import { type Evaluation, MIN_SEEDS } from "./evaluation.ts";
 import type { AdviceResult } from "./index.ts";
 import type { Question } from "./question.ts";
 import { type Advice, completedSeeds, type Recommendation } from "./recommendation.ts";
-import { bestInWorstCase, isTie, recommendedSummaries, tiedProtocols } from "./tie-breaking.ts";
+import { bestByMedianNode, bestInWorstCase, isTie, recommendedSummaries, tiedProtocols } from "./tie-breaking.ts";
 
 /** Describes the reporting threshold: "changes above 0.5 °C", "every reading". */
 export function thresholdText({ delta, further }: Advice, question: Question): string {
@@ -46,7 +46,7 @@ export function formatHeadline(recommendation: Recommendation, question: Questio
   const comparison = `${findingSentence(finding, ({ id }) => summaryOf(id).label)}.`;
   const end = listWarnings(selected);
   if (tied !== undefined) {
-    const choice = isSettled(finding) ? capital(tied) : `So far, ${tied}`;
+    const choice = isSettled(recommendation.decision) ? capital(tied) : `So far, ${tied}`;
     return [`${start}${choice}: ${results}.`, ...delayNotes(tiedProtocols(recommendation)), ...end].join(" ");
   }
   if (recommendedSummaries(recommendation).length === 0)
@@ -54,8 +54,7 @@ export function formatHeadline(recommendation: Recommendation, question: Questio
   const others = finding.rivals.flatMap(({ arm }) => (arm.id === selected.arm.id ? [] : [summaryOf(arm.id)]));
   const describeOther = (one: ArmSummary) =>
     `With ${one.label} it is ${formatCostRange(one, metric)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`;
-  const comparisons =
-    finding.outcome === "alone" || finding.kind === "batteries" ? [comparison] : others.map(describeOther);
+  const comparisons = finding.outcome === "alone" ? [comparison] : others.map(describeOther);
   const use = `${start}Use ${selected.label}${setupText(selected, recommendation, question)}: ${results}.`;
   return [use, ...comparisons, ...end].join(" ");
 }
@@ -72,7 +71,12 @@ function tieText(recommendation: Recommendation, question: Question): string | u
     first.isAtShelfLife && tied.length === recommendation.best.length
       ? "all protocols"
       : joinList([first, ...(inTable.length > 0 ? inTable : others)].map(({ label }) => label));
-  const why = bestInWorstCase(tied, recommendation.metric).size < tied.length ? "; for the worst case," : ", so";
+  const breaksTie = (select: typeof bestInWorstCase) => select(tied, recommendation.metric).size < tied.length;
+  const why = breaksTie(bestByMedianNode)
+    ? "; for the median node,"
+    : breaksTie(bestInWorstCase)
+      ? "; for the worst case,"
+      : ", so";
   return `${subject} are equally good${why} take ${first.label}${setupText(first, recommendation, question)}`;
 }
 

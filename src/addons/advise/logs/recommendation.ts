@@ -8,6 +8,7 @@ import { aggregateLoggedAlarms, type LoggedAlarm } from "../../../study/conclusi
 import type { Arm, Study } from "../../../study/study.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import { primaryMetric } from "../../../views/protocols/primary-metric.ts";
+import { ADVICE_RULE } from "../../../views/study/advice.ts";
 import { factorGroups } from "../../../views/study/factor-groups.ts";
 import type { Question } from "./question.ts";
 import { type TunedParameter, thresholdParameter } from "./search-space.ts";
@@ -43,10 +44,10 @@ interface RecommendOptions {
 
 /** Ranks a study's protocols and selects one. */
 export function recommend(study: Study, { question, fixed, isSpent }: RecommendOptions): Recommendation {
-  const conclusion = concludeStudy(study, { isSpent });
+  const conclusion = concludeStudy(study, { ...ADVICE_RULE, isSpent });
   const metric = primaryMetric(study);
   const group = factorGroups(study, conclusion, metric)[0]!;
-  const answer = buildAnswer(group.finding);
+  const answer = buildAnswer(group.decision);
   const selected = pickProtocol({ ...group, metric });
   return {
     ...group,

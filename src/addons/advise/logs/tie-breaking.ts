@@ -1,21 +1,22 @@
 /** Tie-breaking between equally good protocols. */
 
 import { sideOf } from "../../../study/conclusion/candidates.ts";
-import { recommendedArms } from "../../../study/conclusion/claims.ts";
-import { isSettled } from "../../../study/conclusion/conclusion.ts";
+import { halfLifeYears, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
+import { isSettled } from "../../../study/conclusion/finding.ts";
+import { medianOverRuns } from "../../../study/conclusion/quartiles.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import { countMissed } from "../../../views/protocols/metric-text.ts";
 import { isEquivalent, type PrimaryMetric } from "../../../views/protocols/primary-metric.ts";
 import type { FactorGroup } from "../../../views/study/factor-groups.ts";
 
 /** The ranked protocols of a study, and what they are compared by. */
-export interface Ranking extends Pick<FactorGroup, "finding" | "best" | "unable" | "arms"> {
+export interface Ranking extends Pick<FactorGroup, "decision" | "finding" | "best" | "unable" | "arms"> {
   readonly metric: PrimaryMetric;
 }
 
 /** The recommended protocols, the best first. */
-export function recommendedSummaries({ finding, best }: Ranking): readonly ArmSummary[] {
-  const recommended = recommendedArms(finding).map(({ id }) => id);
+export function recommendedSummaries({ decision, best }: Ranking): readonly ArmSummary[] {
+  const recommended = decision.leaders.map(({ arm }) => arm.id);
   return best.filter(({ arm }) => recommended.includes(arm.id));
 }
 
@@ -29,7 +30,7 @@ function hasEqualMisses({ missed: a }: ArmSummary, { missed: b }: ArmSummary): b
 
 /**
  * The recommended protocols, and others that meet the reliability target, last as long as the best and miss as many alarms. They
- * are ordered by worst-case lifetime, then by how widely they are used.
+ * are ordered by median node lifetime, then by worst-case lifetime, then by how widely they are used.
  */
 export function tiedProtocols(ranking: Ranking): readonly ArmSummary[] {
   const { best, unable, metric } = ranking;
@@ -38,9 +39,11 @@ export function tiedProtocols(ranking: Ranking): readonly ArmSummary[] {
   const isAsGood = (one: ArmSummary) =>
     !unable.has(one) && isEquivalent(one.cost!.median, first.cost!.median, metric) && hasEqualMisses(one, first);
   const tied = best.filter((one) => one === first || chosen.includes(one) || isAsGood(one));
-  const longestLived = bestInWorstCase(tied, metric);
+  const byMedian = bestByMedianNode(tied, metric);
+  const longestLived = bestInWorstCase([...byMedian], metric);
   return tied.toSorted(
     (a, b) =>
+      Number(byMedian.has(b)) - Number(byMedian.has(a)) ||
       Number(longestLived.has(b)) - Number(longestLived.has(a)) ||
       FAMILIARITY_ORDER.indexOf(sideOf(a.arm)) - FAMILIARITY_ORDER.indexOf(sideOf(b.arm)),
   );
@@ -48,15 +51,23 @@ export function tiedProtocols(ranking: Ranking): readonly ArmSummary[] {
 
 /** Those with the longest worst-case lifetime; all of them where lifetimes are not compared. */
 export function bestInWorstCase(tied: readonly ArmSummary[], metric: PrimaryMetric): ReadonlySet<ArmSummary> {
+  return longestBy(tied, metric, ({ worstYears, cost }) => worstYears ?? cost!.median);
+}
+
+/** Likewise by the time until half the batteries are empty. */
+export function bestByMedianNode(tied: readonly ArmSummary[], metric: PrimaryMetric): ReadonlySet<ArmSummary> {
+  return longestBy(tied, metric, ({ arm }) => Math.min(medianOverRuns(arm, halfLifeYears)!, LIFE_HORIZON_YEARS));
+}
+
+function longestBy(tied: readonly ArmSummary[], metric: PrimaryMetric, getYears: (one: ArmSummary) => number) {
   if (metric.kind !== "life") return new Set(tied);
-  const worstCaseYears = ({ worstYears, cost }: ArmSummary) => worstYears ?? cost!.median;
-  const longest = Math.max(...tied.map(worstCaseYears));
-  return new Set(tied.filter((one) => isEquivalent(worstCaseYears(one), longest, metric)));
+  const longest = Math.max(...tied.map(getYears));
+  return new Set(tied.filter((one) => isEquivalent(getYears(one), longest, metric)));
 }
 
 /** Whether a tie must be broken: several protocols are recommended, or the ranking is not yet significant. */
 export function isTie(ranking: Ranking): boolean {
-  return !isSettled(ranking.finding) || recommendedSummaries(ranking).length > 1;
+  return !isSettled(ranking.decision) || recommendedSummaries(ranking).length > 1;
 }
 
 /** Selects the protocol to recommend; `undefined` if there are no results. */

@@ -2,9 +2,8 @@
 
 import { join } from "node:path";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
-import { type Answer, createAnswer, type Section, simpleTable } from "../../../../reports/answer/answer.ts";
+import { type Answer, createAnswer, type Section, section, simpleTable } from "../../../../reports/answer/answer.ts";
 import { count } from "../../../../reports/number-format.ts";
-import { section } from "../../../features/compare/answer.ts";
 import { sweepAgain } from "../../../features/sweep/sweep-again.ts";
 import { formatCountOf, formatNameList } from "../../../run/text/text-format.ts";
 import { DAYS_PER_YEAR } from "../../../study/conclusion/cost-metric.ts";

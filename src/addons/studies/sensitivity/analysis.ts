@@ -4,10 +4,10 @@
  */
 
 import { compare, POLICIES } from "../../../study/comparison-policies.ts";
-import { STUDY_ALPHA, type Verdict } from "../../../study/conclusion/conclusion.ts";
-import { chooseCostMetric } from "../../../study/conclusion/cost-metric.ts";
-import { computeFinding, type Finding } from "../../../study/conclusion/finding.ts";
-import type { FlipRange, Study, SweptValue } from "../../../study/study.ts";
+import { type Decision, decideWithin, STUDY_ALPHA } from "../../../study/conclusion/conclusion.ts";
+import { type Finding, toFinding } from "../../../study/conclusion/finding.ts";
+import { poseQuestion } from "../../../study/conclusion/question.ts";
+import type { Arm, FlipRange, SweptValue } from "../../../study/study.ts";
 import type { RangeEffect, Winner } from "../../../views/study/analysis-views.ts";
 
 /** One value that was tried. */
@@ -40,27 +40,40 @@ const EFFECT_ORDER: readonly RangeEffect[] = ["turns", "ends", "may", "open", "h
 
 /**
  * Runs the analysis; `undefined` if no setting was varied alone.
- * @param verdict the result with the scenario's own settings
+ * @param decision the result with the scenario's own settings
  */
-export function analyseSensitivity(study: Study, { circumstances }: Verdict): Sensitivity | undefined {
+export function analyseSensitivity(decision: Decision): Sensitivity | undefined {
+  const { study, rule, groups } = decision;
   const { flip } = study;
-  const [baseline] = circumstances;
+  const [baseline] = groups.map(toFinding);
   if (flip === undefined || baseline === undefined) return undefined;
   const arms = new Map([...study.arms, ...flip.arms].map((arm) => [arm.id, arm]));
-  const kind = chooseCostMetric({ ...study, arms: [...arms.values()] });
+  const question = { ...rule.question, objective: poseQuestion({ ...study, arms: [...arms.values()] }).objective };
   // Skip settings that no protocol reads.
   const ranges = flip.ranges.filter(({ steps }) => steps.some((step) => step.arms.join() !== steps[0]!.arms.join()));
   const comparisons = ranges.reduce((sum, { steps }) => sum + steps.length - 1, 0);
-  // Each comparison has two tests: cost and reliability.
-  const rule = { kind, mayMiss: study.verdict?.mayMiss, alpha: STUDY_ALPHA / comparisons / 2, isSpent: true };
-  const reference = { finding: baseline, winner: certainWinner(baseline), likely: likelyWinner(baseline) };
+  const test = (some: readonly Arm[], alpha: number) =>
+    toFinding(
+      decideWithin(
+        { ...decision, rule: { ...rule, question, isSequential: true, method: "anytime-valid", alpha } },
+        some,
+      ),
+    );
+  // "Certain" means the same for the scenario's own values as for the others: the sequential test agrees.
+  const isUpheld = rule.isSequential || certainWinner(test(study.arms, STUDY_ALPHA)) === certainWinner(baseline);
+  const reference = {
+    finding: baseline,
+    winner: isUpheld ? certainWinner(baseline) : undefined,
+    likely: likelyWinner(baseline),
+  };
   const winner = reference.winner ?? reference.likely;
   const results = ranges.map(({ steps, ...range }): RangeResult => {
     const stepResults = steps.map(({ value, arms: ids }, position): StepResult => {
       const isOwn = position === range.own;
       if (isOwn) return { value, isOwn, ...reference };
       const stepArms = ids.map((id) => arms.get(id)!);
-      const finding = computeFinding(stepArms, rule);
+      // Each comparison has two tests: cost and reliability.
+      const finding = test(stepArms, STUDY_ALPHA / comparisons / 2);
       return { value, isOwn, finding, winner: certainWinner(finding), likely: likelyWinner(finding) };
     });
     return { ...range, steps: stepResults, turn: rangeEffect(stepResults, winner) };
@@ -79,8 +92,8 @@ export function analyseSensitivity(study: Study, { circumstances }: Verdict): Se
 }
 
 /** Whether every value tried has a certain result, so that no more seeds are needed. */
-export function isSensitivitySettled(study: Study, verdict: Verdict): boolean {
-  const ranges = analyseSensitivity(study, verdict)?.ranges ?? [];
+export function isSensitivitySettled(decision: Decision): boolean {
+  const ranges = analyseSensitivity(decision)?.ranges ?? [];
   return ranges.every(({ steps }) => steps.every(({ winner }) => winner !== undefined));
 }
 
@@ -109,6 +122,7 @@ function likelyWinner({ rivals, comparison }: Finding): Winner | undefined {
   if (comparison === undefined || comparison.worlds === 0) return undefined;
   const eligible = rivals.filter(({ state }) => state === "counts");
   if (eligible.length < 2) return eligible[0]?.side ?? "none";
+  if (Number.isNaN(comparison.mean)) return comparison.outcome === "equal" ? "equal" : eligible[0].side;
   return compare(Math.exp(comparison.mean), 1, POLICIES.conclusion) === 0 ? "equal" : eligible[0]!.side;
 }
 

@@ -4,11 +4,11 @@ import { type CsvTable, csvTable } from "../../../../reports/csv.ts";
 import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
 import { dataLink } from "../../../../reports/page/data-figure.ts";
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../../../../reports/page/html.ts";
-import { STUDY_ALPHA, type Verdict } from "../../../study/conclusion/conclusion.ts";
+import { type Decision, STUDY_ALPHA } from "../../../study/conclusion/conclusion.ts";
 import { toCommonUnit } from "../../../study/numeric-steps.ts";
-import type { Study, SweptValue } from "../../../study/study.ts";
+import type { SweptValue } from "../../../study/study.ts";
 import { sweptCell } from "../../../study/swept-values.ts";
-import { percentOf, ratioLabel } from "../../../views/conclusion/ratio-text.ts";
+import { findingTerms, percentOf, ratioLabel } from "../../../views/conclusion/ratio-text.ts";
 import { findingSentence } from "../../../views/conclusion/result-text.ts";
 import { type ArmNamer, armNames } from "../../../views/protocols/arm-names.ts";
 import { capital, joinList } from "../../../views/protocols/metric-text.ts";
@@ -138,12 +138,14 @@ function stepText({ finding, winner, likely }: StepResult): string {
   const name = leader === "other" ? "neither" : leader;
   const isAlone = finding.outcome === "alone" || finding.rivals.some(({ state }) => state !== "counts");
   if (isAlone) return `only ${name}${doubt}`;
-  return `${name}, ${ratioLabel(finding.comparison!.mean, finding.kind)}${doubt}`;
+  if (finding.ratios.length === 0) return name + doubt;
+  return `${name}, ${ratioLabel(finding.comparison!.mean, findingTerms(finding))}${doubt}`;
 }
 
 /** Builds the view; `undefined` if no setting was varied alone. */
-export function sensitivityView(study: Study, verdict: Verdict): SensitivityView | undefined {
-  const analysis = analyseSensitivity(study, verdict);
+export function sensitivityView(decision: Decision): SensitivityView | undefined {
+  const { study } = decision;
+  const analysis = analyseSensitivity(decision);
   if (analysis === undefined) return undefined;
   const arms = [...study.arms, ...(study.flip?.arms ?? [])];
   const words = sensitivityText(analysis, armNames({ arms, axes: study.axes }));

@@ -9,7 +9,6 @@ import {
   fullHeadline,
   settingSentences,
 } from "../../../../src/addons/advise/logs/recommendation-text.ts";
-import { recommendedArms } from "../../../../src/study/conclusion/claims.ts";
 import { concludeStudy } from "../../../../src/study/conclusion/conclusion.ts";
 import { type MadeArm, studyOf } from "../../../study/conclusion/made-study.ts";
 import { messages } from "../wording.ts";
@@ -46,7 +45,7 @@ function recommendFor(protocols: readonly MadeArm[], { mayMiss = 0.01, seeds = 1
     ...found,
     headline: formatHeadline(found, question),
     byAdvise: found.best.filter(({ arm }) => found.answer.recommended.includes(arm.id)).map(({ arm }) => arm.protocol),
-    bySweep: recommendedArms(concludeStudy(study, { isSpent }).circumstances[0]).map(({ protocol }) => protocol),
+    bySweep: concludeStudy(study, { isSpent, isSequential: true }).groups[0].leaders.map(({ arm }) => arm.protocol),
   };
 }
 

@@ -31,7 +31,7 @@ describe("run --trace --profile", () => {
     expect(traced.stderr).toMatch(/^ {2}event +count +ms +of real time\n(.+\n)* {2}sample +\d+/m);
     const lastLine = /([^\n]*)\n$/.exec(traced.stderr)?.[1];
     expect(debugMessages.find(lastLine, "peakMemory")).toEqual({ megabytes: expect.stringMatching(/^[\d,]+$/) });
-    expect(formatJsonDocument({ ...JSON.parse(traced.stdout), comparison: undefined })).toBe(
+    expect(formatJsonDocument({ ...JSON.parse(traced.stdout), comparison: undefined, conclusion: undefined })).toBe(
       formatJsonDocument(runText(SCENARIO)),
     );
   });

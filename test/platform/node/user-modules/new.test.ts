@@ -45,7 +45,7 @@ describe("resonance new", () => {
     writeFileSync(scenario, readFileSync(scenario, "utf8").replace("duration: 1 h", "duration: 1 min"));
     const program = node("program.ts");
     expect(program.stderr).toBe("");
-    expect(program.stdout).toContain("circumstances");
+    expect(program.stdout).toContain("outcome");
     const tests = join(cwd, "my-gossip.test.ts");
     writeFileSync(tests, readFileSync(tests, "utf8").replace("runs: 200", "runs: 4, workers: 1"));
     const report = node(join(root, "node_modules/vitest/vitest.mjs"), "run", "--reporter=tap-flat").stdout;

@@ -7,15 +7,15 @@ import { BoundedCache } from "../../../../../models/base/bounded-cache.ts";
 import { formatRoundedDuration } from "../../../../../models/base/durations.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
-import { writeConclusion } from "../../../../features/compare/conclusion.ts";
+import { writeHeadline } from "../../../../features/compare/headline.ts";
 import { planStudyFromText, type StudyPlan } from "../../../../features/sweep/study-plan.ts";
 import { buildWorld } from "../../../../run/setup/world.ts";
 import { wilsonInterval } from "../../../../run/statistics/wilson-interval.ts";
 import { splitByNetwork } from "../../../../scenario/network-overrides.ts";
-import { compareStudy } from "../../../../study/comparison.ts";
 import { concludeStudy } from "../../../../study/conclusion/conclusion.ts";
 import { DAYS_PER_YEAR } from "../../../../study/conclusion/cost-metric.ts";
 import { evaluateExpectations } from "../../../../study/conclusion/expectations.ts";
+import { isCertain } from "../../../../study/conclusion/finding.ts";
 import { countRunMisses } from "../../../../study/conclusion/miss-count.ts";
 import { medianOverRuns } from "../../../../study/conclusion/quartiles.ts";
 import { runStudy } from "../../../../study/runner.ts";
@@ -23,7 +23,6 @@ import { MemoryStore, type ResultCache } from "../../../../study/store/memory-st
 import type { Study } from "../../../../study/study.ts";
 import { UNTIL_CERTAIN } from "../../../../study/until-certain.ts";
 import { describeTestResult } from "../../../../views/conclusion/result-text.ts";
-import { ArmNames } from "../../../../views/protocols/arm-names.ts";
 import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";
 import {
   countMissed,
@@ -124,19 +123,18 @@ async function runPreview(
 /** @param isSpent no more seeds will follow */
 function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<ComparisonUpdate, "digests"> {
   const simulated = { asked: spec, seeds: study.seeds };
-  const verdict = concludeStudy(study, { isSpent });
-  const metric = primaryMetric(study);
-  const best = factorGroups(study, verdict, metric)[0]?.best ?? [];
   // The page stops as soon as the result is certain, so only anytime-valid intervals hold.
-  const comparison = compareStudy({ ...study, isUntilCertain: true });
-  const conclusion = writeConclusion({ study, comparison, names: new ArmNames(study) });
-  const { circumstances, confidence } = describeTestResult(study, verdict);
+  const decision = concludeStudy(study, { isSpent, isSequential: true });
+  const metric = primaryMetric(study);
+  const best = factorGroups(study, decision, metric)[0]?.best ?? [];
+  const conclusion = writeHeadline(decision);
+  const { circumstances, confidence } = describeTestResult(study, decision);
   const rangeNote = worstCaseNote(best, study.leavesOpen);
   return {
     worlds: study.seeds.length,
     durationS: study.durationS - (study.warmupS ?? 0),
     lasts: formatRoundedDuration(study.durationS * US_PER_S),
-    isSettled: verdict.isSettled,
+    isSettled: isCertain(decision),
     headline: [...conclusion, ...(study.hasExampleAlarms === true ? ["The alarm limits are examples."] : [])].join(" "),
     sentences: [
       ...circumstances.flatMap(({ headline, remarks }) => [headline, ...remarks]),

@@ -1,0 +1,88 @@
+/** The sentences that explain a result: whether it reproduces reference values, and what causes the ratio of Resonance to MQTT. */
+import { significant } from "../../../reports/answer/cell-text.ts";
+import { wholePercent } from "../../../reports/number-format.ts";
+import { meanOf, sumOf } from "../../run/statistics/averages.ts";
+import {
+  type Cause,
+  type ComparedArm,
+  type ComparedGroup,
+  compareEntries,
+  compareStudy,
+} from "../../study/comparison.ts";
+import type { Decision } from "../../study/conclusion/conclusion.ts";
+import { estimateMetric } from "../../study/estimate.ts";
+import type { Study } from "../../study/study.ts";
+import { objectiveTerms, ratioSentence } from "../../views/conclusion/ratio-text.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
+import { simulatedReferences } from "./tables.ts";
+
+/** A simulated value within this fraction of a reference value reproduces it. Our choice. */
+const REPRODUCED_WITHIN = 0.1;
+
+/** Whether any combination of factors reproduces the scenario's reference values. */
+export function referenceSentence(study: Study): string | undefined {
+  const references = simulatedReferences(study);
+  const total = references.flatMap(({ values }) => Object.keys(values)).length;
+  if (total === 0) return undefined;
+  const [comparison, names] = [compareStudy(study), new ArmNames(study)];
+  const byId = new Map(study.arms.map((arm) => [arm.id, arm]));
+  const countMatches = ({ arm }: ComparedArm, values: (typeof references)[number]["values"]) =>
+    Object.entries(values).filter(([metric, value]) => {
+      const simulated = estimateMetric(byId.get(arm)!, metric, comparison.method)?.mean;
+      return simulated !== undefined && Math.abs(simulated - value) <= REPRODUCED_WITHIN * value;
+    }).length;
+  const matchesIn = ({ arms }: ComparedGroup, { protocol, values }: (typeof references)[number]) =>
+    Math.max(0, ...arms.filter((arm) => arm.protocol === protocol).map((arm) => countMatches(arm, values)));
+  const matches = comparison.groups.map((group) => sumOf(references.map((one) => matchesIn(group, one))));
+  const highest = Math.max(...matches);
+  const within = `within ${wholePercent(REPRODUCED_WITHIN)}`;
+  if (highest < total) {
+    const bound = matches.length > 1 && highest > 0 ? "at most " : "";
+    return `The reference values are not reproduced: the simulation matches ${bound}${highest} of ${total} ${within}.`;
+  }
+  const where = names.settings(comparison.groups[matches.indexOf(highest)].factors);
+  return `The reference values are reproduced ${within}${where === "" ? "" : ` with ${where}`}.`;
+}
+
+/** The log ratio that each cause, or inseparable set of causes, accounts for. A step that would name a cause again is left out. */
+function logRatioByCause({ steps }: ComparedGroup): ReadonlyMap<string, number> {
+  const labels = new Map<Cause, string>();
+  for (const { causes } of steps.toSorted((a, b) => a.causes.length - b.causes.length))
+    if (!causes.some((cause) => labels.has(cause))) for (const cause of causes) labels.set(cause, joinList(causes));
+  const logs = new Map<string, number>();
+  for (const { causes, ratio } of steps) {
+    const label = joinList(causes);
+    if (labels.get(causes[0]) === label) logs.set(label, (logs.get(label) ?? 0) + Math.log(ratio.mean));
+  }
+  return logs;
+}
+
+/** A remainder below this log ratio would print as 1.00. */
+const REMAINDER_MIN = 0.005;
+
+/** The ratio of Resonance to MQTT as a product of one factor per cause; over several combinations, their geometric means. */
+export function causesSentence(decision: Decision): string | undefined {
+  const { objective } = decision.rule.question;
+  if (objective.kind === "other" || objective.kind === "power" || decision.rule.comparesSettings) return undefined;
+  const groups = decision.groups.flatMap((group) => compareEntries(decision.study, group) ?? []);
+  if (groups.length < decision.groups.length || groups.some(({ steps }) => steps.length === 0)) return undefined;
+  const names = new ArmNames(decision.study);
+  const [subjects, baselines] = (["arm", "baseline"] as const).map((side) => [
+    ...new Set(groups.map(({ pairs: [pair] }) => names.name({ protocol: pair[side], settings: {} }))),
+  ]);
+  const logsByCause = groups.map(logRatioByCause);
+  const causes = [...logsByCause[0].keys()];
+  const isAlike = logsByCause.every((logs) => logs.size === causes.length && causes.every((cause) => logs.has(cause)));
+  if (causes.length < 2 || !isAlike || subjects.length > 1 || baselines.length > 1) return undefined;
+  const total = meanOf(groups.map(({ pairs: [pair] }) => Math.log(pair.ratios[objective.metric]?.mean ?? Number.NaN)));
+  const logs = causes.map((cause) => meanOf(logsByCause.map((subset) => subset.get(cause)!)));
+  const remainder = total - sumOf(logs);
+  const factor = (log: number) => significant(Math.exp(log));
+  const factors = [
+    ...causes.map((cause, i) => `${factor(logs[i])} (${cause})`),
+    ...(Math.abs(remainder) >= REMAINDER_MIN ? [`${factor(remainder)} (other)`] : []),
+  ];
+  const ratio = ratioSentence(subjects[0], baselines[0], { value: Math.exp(total) }, objectiveTerms(objective));
+  return `${ratio}${groups.length === 1 ? "" : " in the geometric mean"}: ${factors.join(" × ")}.`;
+}

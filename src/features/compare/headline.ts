@@ -1,0 +1,208 @@
+/** A decision in words: its outcome, the protocols that miss a limit, and what explains the result. */
+
+import { significant } from "../../../reports/answer/cell-text.ts";
+import { count, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
+import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
+import type { Decision, GroupDecision } from "../../study/conclusion/conclusion.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
+import { type Entry, isEligible, testPair } from "../../study/conclusion/decision.ts";
+import { completedRuns } from "../../study/conclusion/quartiles.ts";
+import type { Objective } from "../../study/conclusion/question.ts";
+import { isErrorMetric } from "../../study/error-metric.ts";
+import { metricValue } from "../../study/estimate.ts";
+import { objectiveTerms, rangeText, ratioSentence, unequalErrorClause } from "../../views/conclusion/ratio-text.ts";
+import { failureClause } from "../../views/conclusion/result-text.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { endsAtShelfLife } from "../../views/protocols/arm-summary.ts";
+import { capital, joinList } from "../../views/protocols/metric-text.ts";
+import { causesSentence, referenceSentence } from "./explanation.ts";
+import { limitColumn, limitLabel, valueText } from "./metric-column.ts";
+
+/** Most protocols that a sentence names. */
+const MAX_LISTED = 4;
+
+/** Returns at most three sentences. */
+export function writeHeadline(decision: Decision): readonly string[] {
+  const { study, rule, matching, isUnconfirmed } = decision;
+  const { hasObjective, objective, limits } = rule.question;
+  const groups = decision.groups.filter(({ entries }) => entries.length > 0);
+  if (groups.length === 0) return ["No simulation results yet."];
+  if (!hasObjective)
+    return [
+      "Without a workload there is no default objective. To rank the protocols, name one, as in verdict: { by: min recorded.NAME.mean }.",
+    ];
+  if (matching?.target.metric === objective.metric) return [];
+  const names = new ArmNames(study);
+  const nameOf: EntryNamer = (entry) =>
+    names.name({ protocol: entry.arm.protocol, settings: rule.comparesSettings ? entry.arm.choices : {} });
+  const outcome = groups.length === 1 ? outcomeClause(groups[0], nameOf) : overviewClause(groups, nameOf, names);
+  const start = limits.length === 0 ? "" : `With ${joinList(limits.map(limitLabel))}, `;
+  const end = isUnconfirmed
+    ? "; the chosen settings have yet to run on fresh seeds, which the same sweep adds to this folder"
+    : "";
+  // A protocol's name keeps its case.
+  const first = start === "" ? outcome.replace(/^(the|no|only) /u, capital) : start + outcome;
+  return [
+    `${first}${end}.`,
+    missedSentence(groups, nameOf, names),
+    referenceSentence(study) ?? causesSentence(decision),
+  ].filter((one) => one !== undefined);
+}
+
+type EntryNamer = (entry: Entry) => string;
+
+function listSome(items: readonly string[]): string {
+  if (items.length <= MAX_LISTED) return joinList(items);
+  return joinList([...items.slice(0, MAX_LISTED - 1), `${count(items.length - MAX_LISTED + 1)} more`]);
+}
+
+function outcomeClause(group: GroupDecision, nameOf: EntryNamer): string {
+  const { outcome, leaders, entries, contender, rule } = group;
+  const [first] = entries;
+  const rival = rivalOf(group);
+  const { objective } = rule.question;
+  if (entries.every(({ value }) => value === undefined))
+    return `no protocol has a value for ${objectiveTerms(objective).noun}; choose another metric in verdict.by`;
+  if (outcome === "none") return "no protocol is eligible";
+  const value = valueClause(nameOf(first), first, objective);
+  const figures = rival === undefined ? value : pairClause(first, rival, group, nameOf);
+  if (outcome === "tie")
+    return `${listSome(leaders.map(nameOf))} tie within ${wholePercent(EQUIVALENCE_MARGIN)}: ${figures}`;
+  if (outcome === "winner") {
+    if (rival !== undefined)
+      return `${nameOf(first)} wins: ${pairClause(first, rival, group, (one) => (one === first ? "it" : nameOf(one)))}`;
+    return entries.length === 1 ? value : `only ${nameOf(first)} is eligible; ${valueClause("it", first, objective)}`;
+  }
+  if (rule.method === "none" && !group.isPending) return `${figures}; naming a winner takes a sweep over several seeds`;
+  return `the result is undecided: ${figures}${contender === undefined ? "" : `; ${remedyClause([group], nameOf)}`}`;
+}
+
+/** The entry against which the first is quoted. */
+function rivalOf({ entries, contender }: GroupDecision): Entry | undefined {
+  return contender !== undefined && contender !== entries[0] ? contender : entries.slice(1).find(isEligible);
+}
+
+/** "MQTT reaches 1.2 years in network lifetime". */
+function valueClause(name: string, entry: Entry, objective: Objective): string {
+  return `${name} reaches ${objectiveText(entry, objective)} in ${objectiveTerms(objective).noun}`;
+}
+
+function objectiveText({ value }: Entry, { metric }: Objective): string {
+  if (value === undefined) return "no known value";
+  return Number.isFinite(value.mean) ? valueText(metric, value.mean) : "no finite value";
+}
+
+function pairClause(first: Entry, rival: Entry, group: GroupDecision, nameOf: EntryNamer): string {
+  const { objective, limits } = group.rule.question;
+  const terms = objectiveTerms(objective);
+  const { ratio } = testPair(first, rival, group);
+  const figures =
+    ratio === undefined
+      ? `${valueClause(nameOf(first), first, objective)}, against ${objectiveText(rival, objective)} for ${nameOf(rival)}`
+      : ratioSentence(nameOf(first), nameOf(rival), { value: ratio.mean, ...ratio.interval }, terms);
+  const isErrorLimited = limits.some(({ metric, isMatched }) => isErrorMetric(metric) && !isMatched);
+  const errors = isErrorLimited ? "" : unequalErrorClause(first.quoted, rival.quoted);
+  const failed = first.arm.hasFailed || rival.arm.hasFailed ? ", but some runs failed and are left out" : "";
+  return figures + errors + cappedClause([first, rival], objective) + failed;
+}
+
+/** A ratio of two lifetimes that both end at a cap says nothing about the protocols. */
+function cappedClause(pair: readonly Entry[], { metric, read }: Objective): string {
+  if (metric !== LIFETIME) return "";
+  const runs = pair.flatMap(({ quoted }) => completedRuns(quoted));
+  if (runs.every(endsAtShelfLife)) return ", since they reach the battery's shelf life (compare their energy)";
+  const isCapped = read !== undefined && runs.some((run) => read(run) !== metricValue(run, metric));
+  return isCapped ? `, counting up to ${LIFE_HORIZON_YEARS} years` : "";
+}
+
+/** What would settle undecided groups that have a contender. */
+function remedyClause(groups: readonly GroupDecision[], nameOf: EntryNamer): string {
+  const lapsed = groups.find(({ contender }) => contender!.hasLapsed)?.contender;
+  if (lapsed !== undefined)
+    return `${nameOf(lapsed)} missed a limit on the fresh seeds, and more seeds would choose its setting more safely`;
+  const needed = Math.max(
+    ...groups.map((group) => testPair(group.entries[0], group.contender!, group).forecastSeeds() ?? Number.NaN),
+  );
+  return `${Number.isNaN(needed) ? "more seeds" : `about ${formatCountWithNoun(needed, "more seed")}`} may settle it`;
+}
+
+function whereClause(some: readonly GroupDecision[], all: readonly GroupDecision[], names: ArmNames): string {
+  if (all.length === 1) return "";
+  if (some.length === 1) return ` with ${names.settings(some[0].factors)}`;
+  if (all.length === 2) return " in both combinations";
+  return ` in ${some.length === all.length ? "all" : `${count(some.length)} of`} ${count(all.length)} combinations`;
+}
+
+/** Over several combinations of factors: each outcome, where it holds, and the range of its ratios. */
+function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, names: ArmNames): string {
+  const claimOf = ({ outcome, leaders, entries }: GroupDecision): string => {
+    const [first] = entries;
+    if (outcome === "none") return "no protocol is eligible";
+    if (outcome === "tie") return `${listSome(leaders.map(nameOf).sort())} tie`;
+    if (outcome === "winner") return `${nameOf(first)} ${entries.length === 1 ? "is eligible" : "wins"}`;
+    return `the result is undecided, with ${nameOf(first)} first,`;
+  };
+  const { objective } = groups[0].rule.question;
+  const { noun } = objectiveTerms(objective);
+  const byClaim = [...Map.groupBy(groups, claimOf)].sort(
+    ([a, some], [b, others]) => others.length - some.length || (a < b ? -1 : 1),
+  );
+  const parts = byClaim.slice(0, MAX_LISTED).map(([claim, some]) => {
+    const pairs = some.flatMap((group) => {
+      const rival = group.outcome === "tie" ? undefined : rivalOf(group);
+      const ratio = rival && testPair(group.entries[0], rival, group).ratio;
+      return ratio === undefined ? [] : { name: nameOf(rival!), ratio: ratio.mean };
+    });
+    const [name, ...others] = new Set(pairs.map((pair) => pair.name));
+    const rival = others.length === 0 ? name : "its strongest rival";
+    const ratios =
+      pairs.length === 0 ? "" : ` (${rangeText(pairs.map(({ ratio }) => ratio))} times the ${noun} of ${rival})`;
+    const capped =
+      some[0].outcome === "tie"
+        ? cappedClause(
+            some.flatMap(({ leaders }) => leaders),
+            objective,
+          )
+        : "";
+    return claim + whereClause(some, groups, names) + ratios + capped;
+  });
+  if (byClaim.length > MAX_LISTED) parts.push("--full lists the other outcomes");
+  const open = groups.filter(({ contender }) => contender !== undefined);
+  return [...parts, ...(open.length === 0 ? [] : [remedyClause(open, nameOf)])].join("; ");
+}
+
+/** Names the entries that cannot win, each with the figure that bars it. */
+function missedSentence(groups: readonly GroupDecision[], nameOf: EntryNamer, names: ArmNames): string | undefined {
+  const missed = groups.flatMap((group) =>
+    group.entries.flatMap((entry) => (isEligible(entry) ? [] : { group, entry })),
+  );
+  const parts = Array.from(
+    Map.groupBy(missed, ({ entry }) => nameOf(entry)),
+    ([name, own]) => {
+      const where = whereClause(
+        own.map(({ group }) => group),
+        groups,
+        names,
+      );
+      return `${name}${where}, which ${reasonClause(own[0].entry)}${own.length > 1 ? " in the first" : ""}`;
+    },
+  );
+  const more = parts.length > MAX_LISTED ? `; and ${count(parts.length - MAX_LISTED)} more` : "";
+  return parts.length === 0 ? undefined : `Not eligible: ${parts.slice(0, MAX_LISTED).join("; ")}${more}.`;
+}
+
+function reasonClause({ arm, limits, target }: Entry): string {
+  if (arm.readsTruth) return "reads the ground truth";
+  const missed = limits
+    .filter(({ status }) => status === "missed")
+    .map(({ limit, estimate }) => {
+      const { label } = describeMetric(limit.metric);
+      if (estimate === undefined) return `no value for ${label}`;
+      const { unit, perBase } = limitColumn(limit);
+      return `${label} ${Number.isFinite(estimate.mean) ? `${significant(estimate.mean * perBase)} ${unit}`.trimEnd() : "unlimited"}`;
+    });
+  if (missed.length > 0) return `has ${joinList(missed)}`;
+  return target.failure === undefined
+    ? "has no value for the objective"
+    : failureClause({ arm, ...target, missedLimits: [] });
+}

@@ -1,0 +1,74 @@
+/** Parses a scenario's `verdict`: the objective `[min | max] METRIC`, and limits written as the comparisons of `expect`. */
+
+import type { Settings } from "../../scenario/resolved.ts";
+import { describeValue, formatAlternatives } from "../../scenario/value-error.ts";
+import { findMetric, metricParts, suggestMetric } from "../metrics/registry.ts";
+import type { VerdictSettings } from "../result.ts";
+import { type ExpectationError, groupError, readExpectation, SEED_SHARE_SUFFIX } from "./parse-expectation.ts";
+
+/** The released objectives, which fall back on another metric where theirs has no meaning. */
+const COST_OBJECTIVES = ["battery-life", "energy"];
+
+/** A metric's path with the direction in which it is optimised. */
+export interface StatedObjective {
+  readonly metric: string;
+  readonly isMoreBetter: boolean;
+}
+
+/** The `verdict` field of a result or study; absent if the scenario has none. */
+export function verdictField({ verdict }: Settings): { readonly verdict?: VerdictSettings } {
+  if (verdict === undefined) return {};
+  const { by, ...rest } = verdict;
+  return { verdict: by === undefined ? { by: "battery-life", isByDefault: true, ...rest } : { by, ...rest } };
+}
+
+/** Parses an objective that was validated earlier; `undefined` for `battery-life` and `energy`. */
+export function parseObjective(by: string | undefined): StatedObjective | undefined {
+  const parsed = by === undefined || COST_OBJECTIVES.includes(by) ? undefined : readObjective(by);
+  return parsed === undefined || "expected" in parsed ? undefined : parsed;
+}
+
+function readObjective(by: string): StatedObjective | ExpectationError {
+  // "max latency" is a metric's own name.
+  const [, direction, name = by.trim()] = (findMetric(by) ? null : /^(min|max)\s+(.*)$/iu.exec(by.trim())) ?? [];
+  const entry = findMetric(name);
+  if (entry === undefined) {
+    const parts = metricParts(name);
+    const found = describeValue(name);
+    if (parts.length > 0) return { found, expected: `one of its numbers: ${formatAlternatives(parts)}` };
+    const hint = suggestMetric(name) ?? "all metrics are listed in docs/reference/metrics.md";
+    return { found, expected: "a metric, such as lifetime, p90 latency or min recorded.NAME.mean", hint };
+  }
+  if (direction !== undefined) return { metric: entry.path, isMoreBetter: direction.toLowerCase() === "max" };
+  if (entry.better !== undefined) return { metric: entry.path, isMoreBetter: entry.better === "more" };
+  return { found: describeValue(by), expected: "a metric with a direction", hint: `write min ${name} or max ${name}` };
+}
+
+/** Validates the objective and the limits against the scenario's named groups; an error has its path within `verdict`. */
+export function verdictErrors(
+  { by, require = [] }: NonNullable<Settings["verdict"]>,
+  groups: readonly string[],
+): readonly (ExpectationError & { readonly path: readonly (string | number)[] })[] {
+  const objective = by === undefined ? undefined : readObjective(by);
+  const objectiveError = objective && ("expected" in objective ? objective : groupError(objective.metric, groups));
+  const limitErrors = require.flatMap((text, index) => {
+    const error = limitError(text, groups);
+    return error === undefined ? [] : { ...error, path: ["require", index] };
+  });
+  return [...(objectiveError ? [{ ...objectiveError, path: ["by"] }] : []), ...limitErrors];
+}
+
+function limitError(text: string, groups: readonly string[]): ExpectationError | undefined {
+  const parsed = readExpectation(text);
+  if ("expected" in parsed) return parsed;
+  const found = describeValue(text);
+  if (parsed.about !== undefined)
+    return { found, expected: "a limit for all protocols", hint: "remove the names, or move it to expect" };
+  if (SEED_SHARE_SUFFIX.test(parsed.claim))
+    return {
+      found,
+      expected: "a limit on the mean over seeds",
+      hint: "remove the share of seeds, or move it to expect",
+    };
+  return groupError(parsed.metric.paths[0], groups);
+}

@@ -1,0 +1,130 @@
+/**
+ * The runs that stated limits add to a grid. Each filter is bisected towards the limit, on the seeds that choose; the chosen settings then
+ * run once on fresh seeds. Every step follows from complete earlier results, so a repeated sweep takes the same steps.
+ */
+
+import { groupByFactors } from "./conclusion/factor-groups.ts";
+import { completedRuns } from "./conclusion/quartiles.ts";
+import { poseQuestion } from "./conclusion/question.ts";
+import { qualifyingSettings, type RankedArm, rankArms } from "./conclusion/ranking.ts";
+import { isFilterSetting, omitPaths, ownerOf, ownSettings } from "./curves.ts";
+import { splitUnit, toCommonUnit, toSweptValue } from "./numeric-steps.ts";
+import { type Arm, type Parameters, parametersKey, type Study, type SweptAxis, type SweptValue } from "./study.ts";
+
+/** Seeds on which `--until certain` chooses. */
+export const CHOOSING_SEEDS = 5;
+/** Bisection stops once the objectives of two neighbours differ by no more than this share, or after this many steps. Our choices. */
+const REFINED_WITHIN = 0.02;
+const MAX_STEPS = 6;
+
+/** One protocol with all swept settings that it reads. */
+export interface AddedCell {
+  readonly protocol: string;
+  readonly parameters: Parameters;
+}
+
+/** Stores and simulates added cells. */
+export interface AddedRunner {
+  /** Whether the scenario accepts a cell, and `except` does not exclude it. */
+  isAllowed(cell: AddedCell): boolean;
+  /** Runs cells on the choosing seeds; resolves to the study with all added runs so far, or `undefined` if it was aborted. */
+  refine(cells: readonly AddedCell[]): Promise<Study | undefined>;
+  /** Runs cells on fresh seeds. */
+  confirm(cells: readonly AddedCell[]): Promise<unknown>;
+}
+
+/** Refines and confirms the choice in a complete grid. */
+export async function addRuns(grid: Study, choosingSeeds: number, runner: AddedRunner): Promise<void> {
+  const question = poseQuestion(grid);
+  const seeds = [...Array(choosingSeeds).keys()];
+  const rankByProtocol = ({ arms, added }: Study) =>
+    groupByFactors([...arms, ...(added?.refined ?? [])]).flatMap((group) => {
+      const ranked = rankArms(
+        group.filter((arm) => completedRuns(arm).length > 0),
+        question,
+        seeds,
+      );
+      return [...Map.groupBy(ranked, ({ arm }) => arm.protocol).values()];
+    });
+  const tried = new Set<string>();
+  const isNew = (cell: AddedCell) => !tried.has(cellKey(cell)) && runner.isAllowed(cell);
+  let ranked = rankByProtocol(grid);
+  // The variations of --flip repeat the grid, so a refined setting would have nothing to be compared with.
+  for (let step = 0; step < MAX_STEPS && grid.flip === undefined; step++) {
+    const cells = distinct(ranked.flatMap((own) => bisectFilter(own, grid.axes, isNew)));
+    if (cells.length === 0) break;
+    for (const cell of cells) tried.add(cellKey(cell));
+    const study = await runner.refine(cells);
+    if (study === undefined) return;
+    ranked = rankByProtocol(study);
+  }
+  const chosen = ranked.map((own) => toCell((qualifyingSettings(own)[0] ?? own[0]).arm));
+  if (chosen.length > 0) await runner.confirm(distinct(chosen));
+}
+
+const toCell = (arm: Arm, changes: Parameters = {}): AddedCell => ({
+  protocol: arm.protocol,
+  parameters: { ...arm.circumstances, ...ownSettings(arm), ...changes },
+});
+
+const cellKey = ({ protocol, parameters }: AddedCell): string => `${protocol} ${parametersKey(parameters)}`;
+
+const distinct = (cells: readonly AddedCell[]) => [...new Map(cells.map((cell) => [cellKey(cell), cell])).values()];
+
+/** For each combination of a protocol's other settings, the value between a qualifying one and its most promising failing neighbour. */
+function bisectFilter(
+  own: readonly RankedArm[],
+  axes: readonly SweptAxis[],
+  isNew: (cell: AddedCell) => boolean,
+): readonly AddedCell[] {
+  const qualifying = new Set(qualifyingSettings(own));
+  const [best] = qualifying;
+  const filters = axes.filter(
+    ({ paths }) => paths.length === 1 && isFilterSetting(paths[0]) && ownerOf(paths[0]) === best?.arm.protocol,
+  );
+  return filters.flatMap(({ paths: [path], steps }) => {
+    const curves = Map.groupBy(own, ({ arm }) => parametersKey(omitPaths(ownSettings(arm), [path])));
+    return [...curves.values()].flatMap((curve) => {
+      const byValue = new Map(curve.map((one) => [one.arm.choices[path], one]));
+      // A value of the grid that was excluded or failed leaves a gap, which is not bisected.
+      const points = ascending([...new Set([...steps.flat(), ...byValue.keys()])]).map((value) => byValue.get(value));
+      const brackets = points.flatMap((good, i) =>
+        [points[i - 1], points[i + 1]].flatMap((bad) => {
+          if (!good || !bad || !qualifying.has(good) || bad.cost >= best.cost) return [];
+          return good.cost - bad.cost > REFINED_WITHIN * Math.abs(good.cost) ? { good, bad } : [];
+        }),
+      );
+      const cells = brackets
+        .sort((a, b) => a.bad.cost - b.bad.cost)
+        .flatMap(({ good, bad }) =>
+          midpoints(good.arm.choices[path], bad.arm.choices[path]).map((value) => toCell(good.arm, { [path]: value })),
+        );
+      return cells.find(isNew) ?? [];
+    });
+  });
+}
+
+/** The numeric ones among some values, in ascending order. */
+function ascending(written: readonly SweptValue[]): readonly SweptValue[] {
+  const { values = [] } = toCommonUnit(written) ?? {};
+  const numeric = values.flatMap((value, i) => (value === undefined ? [] : { value, written: written[i] }));
+  return numeric.sort((a, b) => a.value - b.value).map((one) => one.written);
+}
+
+/** The middle of two values, geometric where both are positive; then the nearest whole number, for a setting that takes no other. */
+function midpoints(one: SweptValue, other: SweptValue): readonly SweptValue[] {
+  const { unit, values } = toCommonUnit([one, other])!;
+  const [a, b] = values as [number, number];
+  const middle = a > 0 && b > 0 ? Math.sqrt(a * b) : (a + b) / 2;
+  const isBetween = (value: number) => (value - a) * (value - b) < 0;
+  return [middle, Math.round(middle)]
+    .map((value) => toSweptValue(value, unit))
+    .filter((value) => isBetween(splitUnit(value)!.value));
+}
+
+/** Seeds that no grid has used, and that a larger `--seeds` will not use either. */
+export function freshSeeds(seeds: readonly string[]): readonly string[] {
+  const all = new Set(seeds);
+  for (let number = 1; all.size < 2 * seeds.length; number++) all.add(`${seeds[0]}/fresh-${number}`);
+  return [...all].slice(seeds.length);
+}

@@ -1,0 +1,169 @@
+/** The conclusion as plain data: the field `conclusion` of the JSON and of the library's results. */
+
+import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+import { omitPaths, ownSettings } from "../curves.ts";
+import { type Estimate, estimateMetric } from "../estimate.ts";
+import { numericSteps, toSweptValue } from "../numeric-steps.ts";
+import { type Arm, type Parameters, parametersKey, type Study } from "../study.ts";
+import { concludeStudy, type Decision, type GroupDecision } from "./conclusion.ts";
+import { type ConclusionOutcome, decide, type Entry, hasRatios, isEligible, testPair } from "./decision.ts";
+import { factorsOf, groupByFactors } from "./factor-groups.ts";
+import { estimateQuantity, type Limit, type LimitStatus, toCost } from "./question.ts";
+import { runAsStudy } from "./single-run-study.ts";
+
+/** A mean over seeds with its 95 % interval; with `--until certain`, a median. */
+export interface ConcludedValue {
+  readonly mean: number;
+  /** `null` with too few seeds. */
+  readonly interval: Interval | null;
+}
+
+export type ConcludedLimit = Pick<Limit, "text" | "metric" | "comparison" | "value">;
+
+/** One protocol at its best setting. */
+export interface ConcludedProtocol {
+  readonly protocol: string;
+  /** Its tuned settings by path, in `--set` syntax. */
+  readonly settings: Parameters;
+  /** The objective, in its metric's own unit; `null` if it is not known. */
+  readonly value: ConcludedValue | null;
+  /** To the first protocol, paired by seed; `null` where values are zero, negative or unlimited. */
+  readonly ratio: ConcludedValue | null;
+  /** One for each limit of the conclusion, and one more if it fails the default reliability target. */
+  readonly limits: readonly (Pick<Limit, "text" | "metric"> & {
+    readonly status: LimitStatus;
+    readonly value: ConcludedValue | null;
+  })[];
+  readonly isEligible: boolean;
+  readonly isInterpolated: boolean;
+  /** None of its settings had all intervals within the limits. */
+  readonly isChosenByMeans: boolean;
+  /** The swept ranges at whose end its setting lies. */
+  readonly extend: readonly RangeEnd[];
+}
+
+export interface ConcludedGroup {
+  readonly factors: Parameters;
+  readonly outcome: ConclusionOutcome;
+  readonly winner: string | null;
+  /** The best first. */
+  readonly protocols: readonly ConcludedProtocol[];
+}
+
+export interface Conclusion {
+  /** The path of the objective's metric; `null` if the scenario has neither a workload nor `verdict.by`. */
+  readonly by: string | null;
+  readonly isMoreBetter: boolean;
+  readonly limits: readonly ConcludedLimit[];
+  /** One for each combination of factors. */
+  readonly groups: readonly ConcludedGroup[];
+}
+
+/** Converts a decision to plain data. */
+export function toConclusion({ study, rule, groups }: Decision): Conclusion {
+  const { objective, hasObjective, limits } = rule.question;
+  const byFactors = rule.comparesSettings ? groups.flatMap((group) => bestPerFactors(group, study)) : groups;
+  return {
+    by: hasObjective ? objective.metric : null,
+    isMoreBetter: objective.isMoreBetter,
+    limits: limits.map(({ text, metric, comparison, value }) => ({ text, metric, comparison, value })),
+    groups: byFactors.map((group) => ({
+      factors: group.factors,
+      outcome: group.outcome,
+      winner: group.outcome === "winner" ? group.leaders[0].arm.protocol : null,
+      protocols: group.entries.map((entry) => toProtocol(entry, group, study)),
+    })),
+  };
+}
+
+/** The conclusion of a single run. One seed gives no intervals, so several eligible protocols leave it undecided. */
+export function concludeRun(result: RunResult): Conclusion {
+  return toConclusion(concludeStudy(runAsStudy(result)));
+}
+
+/** Where a protocol's settings and factors were the candidates: its first entry for each combination of factors. */
+function bestPerFactors(group: GroupDecision, study: Study): readonly GroupDecision[] {
+  const ranks = new Map(group.entries.map(({ arm }, rank) => [arm.id, rank]));
+  const ids = new Set(group.arms.map(({ id }) => id));
+  return groupByFactors(study.arms.filter(({ id }) => ids.has(id))).map((arms) => {
+    const ranked = arms.filter(({ id }) => ranks.has(id)).sort((a, b) => ranks.get(a.id)! - ranks.get(b.id)!);
+    const best = Array.from(Map.groupBy(ranked, ({ protocol }) => protocol).values(), ([arm]) => arm);
+    const entries = best.map((arm) => ({ ...group.entries[ranks.get(arm.id)!], arm, simulated: arm }));
+    const field = { ...group, entries, isPending: group.isPending || entries.length === 0 };
+    return { ...field, ...decide(field), factors: factorsOf(arms), arms };
+  });
+}
+
+const toValue = (estimate: Estimate | undefined): ConcludedValue | null =>
+  estimate === undefined ? null : { mean: estimate.mean, interval: estimate.interval ?? null };
+
+const TARGET_METRICS = { silent: "transmissions", undelivered: "deliveryRatio", missed: MISSED_ALARMS } as const;
+
+function toProtocol(entry: Entry, group: GroupDecision, study: Study): ConcludedProtocol {
+  const { arm, quoted, target } = entry;
+  const { question, method } = group.rule;
+  const limits = entry.limits.map(({ limit: { text, metric }, status, estimate }) => ({
+    text,
+    metric,
+    status,
+    value: toValue(estimate),
+  }));
+  if (target.failure !== undefined) {
+    const metric = TARGET_METRICS[target.failure.failing];
+    const value = toValue(estimateMetric(quoted, metric, method));
+    limits.push({ text: "reliability target", metric, status: isEligible(entry) ? "borderline" : "missed", value });
+  }
+  return {
+    protocol: arm.protocol,
+    settings: chosenSettings(entry),
+    value: question.hasObjective ? toValue(entry.value) : null,
+    ratio: question.hasObjective ? toValue(ratioToFirst(entry, group)) : null,
+    limits,
+    isEligible: isEligible(entry),
+    isInterpolated: arm.match?.between !== undefined,
+    isChosenByMeans: entry.isChosenByMeans,
+    extend: findRangeEnds(entry, group, study),
+  };
+}
+
+/** An entry's objective divided by that of the first; `undefined` where the eligible ones are not all compared by ratios. */
+export function ratioToFirst(entry: Entry, group: GroupDecision): Estimate | undefined {
+  const isByRatio = group.entries.every((one) => !isEligible(one) || hasRatios(one, group.rule.question.objective));
+  return isByRatio ? testPair(entry, group.entries[0], group).ratio : undefined;
+}
+
+/** An entry's tuned settings, with the interpolated value if it has one. */
+export function chosenSettings({ arm, simulated }: Entry): Parameters {
+  const { between, setting } = arm.match ?? {};
+  if (between === undefined || setting === undefined) return ownSettings(simulated);
+  return { ...ownSettings(arm), [setting.path]: toSweptValue(setting.value, setting.unit) };
+}
+
+/** A swept range beyond which a better setting may lie. */
+export interface RangeEnd {
+  readonly path: string;
+  readonly direction: "below" | "above";
+}
+
+/** The numeric ranges at whose end an entry's setting lies, unless the results show that nothing is gained beyond it. */
+export function findRangeEnds(entry: Entry, { arms, rule }: GroupDecision, { axes }: Study): readonly RangeEnd[] {
+  const { objective } = rule.question;
+  const { simulated } = entry;
+  const settings = entry.arm.match?.between ? ownSettings(entry.arm) : ownSettings(simulated);
+  const costOf = (arm: Arm) => toCost(estimateQuantity(arm, objective, "none"), objective);
+  return axes.flatMap((axis): RangeEnd[] => {
+    const path = axis.paths.find((one) => one in settings);
+    const values = axis.isChoice && path !== undefined ? numericSteps(axis, path)?.values : undefined;
+    if (path === undefined || values === undefined) return [];
+    const value = values[axis.steps.findIndex((step) => step[axis.paths.indexOf(path)] === settings[path])];
+    const isHighest = values.every((other) => other <= value);
+    if (!isHighest && (value === 0 || !values.every((other) => other >= value))) return [];
+    const restOf = (arm: Arm) => `${arm.protocol} ${parametersKey(omitPaths(ownSettings(arm), axis.paths))}`;
+    const siblings = arms.filter((arm) => arm.id !== simulated.id && restOf(arm) === restOf(simulated)).map(costOf);
+    // If a value further in does as well, only a limit or a tie keeps the setting at this end.
+    if (isEligible(entry) && siblings.some((cost) => cost <= costOf(simulated))) return [];
+    return [{ path, direction: isHighest ? "above" : "below" }];
+  });
+}

@@ -1,0 +1,213 @@
+/** The one rule that names a winner: each candidate enters at its chosen setting, and the best eligible one is tested against the others. */
+
+import { ln } from "../../../models/base/maths.ts";
+import { meanOf } from "../../run/statistics/averages.ts";
+import {
+  type Comparison,
+  comparePaired,
+  forecastExtraSeeds,
+  logRatios,
+} from "../../run/statistics/paired-comparison.ts";
+import { pairBySeed, type Values } from "../comparison-policies.ts";
+import { type Estimate, estimateRatio, type IntervalMethod, ratioEstimate } from "../estimate.ts";
+import { type Arm, onSeeds } from "../study.ts";
+import { EQUIVALENCE_MARGIN } from "./cost-metric.ts";
+import { type Eligibility, testEligibility } from "./eligibility.ts";
+import { completedRuns } from "./quartiles.ts";
+import { type CheckedLimit, checkLimit, estimateQuantity, type Objective, readBySeed, toCost } from "./question.ts";
+import { compareByName } from "./ranking.ts";
+import {
+  alphaShare,
+  candidateOf,
+  isRunning,
+  seedsNeededFor,
+  type TuningChoice,
+  type TuningResult,
+  type TuningRule,
+  tuneCandidates,
+} from "./tuning.ts";
+
+export interface DecisionRule extends TuningRule {
+  /** Of the quoted intervals. */
+  readonly method: IntervalMethod;
+  /** Error probability for each of two questions: which is best, and which fails the reliability target. */
+  readonly alpha: number;
+}
+
+/** A candidate at its chosen setting. */
+export interface Entry {
+  /** The runs behind its figures: simulated, interpolated, or those of the fresh seeds. */
+  readonly arm: Arm;
+  /** The simulated setting on the study's own seeds; for an interpolated arm, the neighbour within the limit. */
+  readonly simulated: Arm;
+  /** {@link arm} without the seeds that only choose, once there are others. */
+  readonly quoted: Arm;
+  readonly value: Estimate | undefined;
+  readonly limits: readonly CheckedLimit[];
+  /** Its result on the default reliability target. */
+  readonly target: Eligibility;
+  /** Whether it competes: `doubt` if it does not, but more seeds may change that. */
+  readonly state: Eligibility["state"];
+  /** It qualified on the seeds that chose it, and missed a limit on the fresh ones. */
+  readonly hasLapsed: boolean;
+  /** None of its settings had all intervals within the limits. */
+  readonly isChosenByMeans: boolean;
+}
+
+/** The candidates of one factor combination. */
+export interface Field {
+  /** The eligible ones first, by the objective. */
+  readonly entries: readonly Entry[];
+  readonly rule: DecisionRule;
+  readonly tuning: TuningResult;
+  /** Results that the decision needs are missing. */
+  readonly isPending: boolean;
+}
+
+/**
+ * Chooses and evaluates each candidate's setting.
+ * @param arms with the same factors
+ * @param earlier the choice that these arms confirm, if they hold fresh seeds
+ */
+export function enterCandidates(arms: readonly Arm[], rule: DecisionRule, earlier?: TuningChoice["chosen"]): Field {
+  const { objective } = rule.question;
+  const tuning = tuneCandidates(arms, rule);
+  const chosen = [...(tuning.choices.at(-1)?.chosen ?? [])];
+  const entries = chosen.map(([name, { arm }]): Entry => {
+    const quoted = tuning.judging.some((seed) => arm.worlds[seed]) ? onSeeds(arm, tuning.judging) : arm;
+    const value = estimateQuantity(quoted, objective, rule.method);
+    const limits = rule.question.limits.map((limit) => checkLimit(quoted, limit, rule.method));
+    // Any candidate may be wrongly excluded, so a sequential test shares alpha among them.
+    const target = testEligibility(arm, tuning, rule, rule.alpha / (rule.isSequential ? chosen.length : 1));
+    const before = earlier?.get(name);
+    const wasEligible = before !== undefined && before.failure === undefined;
+    const isOut = arm.readsTruth || value === undefined || limits.some(({ status }) => status === "missed");
+    const state = isOut ? "out" : wasEligible && target.state === "doubt" ? "counts" : target.state;
+    return {
+      arm,
+      simulated: before?.arm ?? arm.match?.simulated ?? arm,
+      quoted,
+      value,
+      limits,
+      target,
+      state,
+      hasLapsed: wasEligible && state === "out",
+      isChosenByMeans: wasEligible && !before.hasMargin,
+    };
+  });
+  const eligible = entries
+    .filter(isEligible)
+    .sort((a, b) => toCost(a.value, objective) - toCost(b.value, objective) || compareByName(a.arm, b.arm));
+  // An eliminated arm was beaten on its own seeds, whatever its mean over those few.
+  const leader = eligible.filter(({ arm }) => isRunning(arm)).slice(0, 1);
+  const isPending = chosen.length === 0 || arms.some((arm) => !arm.hasFailed && completedRuns(arm).length === 0);
+  return { entries: [...new Set([...leader, ...eligible, ...entries])], rule, tuning, isPending };
+}
+
+/** Whether an entry can win. */
+export const isEligible = ({ state }: Entry): boolean => state === "counts";
+
+/** The paired test of two entries. Its `mean` and `interval` are negative where the first is better. */
+export interface PairTest extends Comparison {
+  /** For each seed: the logarithm of the ratio of costs, or else their difference as a share of the larger mean. */
+  readonly gaps: readonly number[];
+  /** The first's objective divided by the second's; `undefined` where differences are tested. */
+  readonly ratio: Estimate | undefined;
+  /** Estimates the further seeds that would settle it; `undefined` if it is settled or unpredictable. */
+  readonly forecastSeeds: () => number | undefined;
+}
+
+/** Whether every value of an entry's objective is positive and finite. */
+export function hasRatios({ quoted }: Entry, objective: Objective): boolean {
+  return readBySeed(quoted, objective).every((value) => value === undefined || (value > 0 && Number.isFinite(value)));
+}
+
+/** A factor of 1.05 as a share of the larger value, so that a tie lies within 5 % whichever way its ratio is read. */
+const MARGIN_OF_LARGER = EQUIVALENCE_MARGIN / (1 + EQUIVALENCE_MARGIN);
+
+/** Compares two entries on the evaluation seeds. */
+export function testPair(a: Entry, b: Entry, { entries, rule, tuning }: Field): PairTest {
+  const { isSequential, method } = rule;
+  const { objective } = rule.question;
+  const sign = objective.isMoreBetter ? -1 : 1;
+  const [own, other] = [a, b].map(({ arm }) => readBySeed(onSeeds(arm, tuning.judging), objective));
+  const isRatio = hasRatios(a, objective) && hasRatios(b, objective);
+  const toGaps = isRatio ? logRatios : relativeDifferences;
+  const gaps = objective.isMoreBetter ? toGaps(other, own) : toGaps(own, other);
+  const share = alphaShare(tuning, ({ chosen }) => [a, b].map(({ arm }) => chosen.get(candidateOf(arm, rule))?.arm));
+  // A wrong winner must beat the truly best candidate, and any of the others might.
+  const alpha = isSequential ? (rule.alpha * share) / Math.max(1, entries.length - 1) : rule.alpha;
+  const pairRule = { margin: MARGIN_OF_LARGER, alpha, isFixed: !isSequential };
+  const ratio = isRatio ? objectiveRatio(a.quoted, b.quoted, objective, method) : undefined;
+  // The quoted interval decides, since it is wider than Student's for counted shares.
+  const ends = isSequential ? undefined : ratio?.interval && [ratio.interval.low, ratio.interval.high];
+  const logs = ends?.map((end) => sign * ln(end));
+  const comparison = comparePaired(gaps, pairRule, logs && { low: Math.min(...logs), high: Math.max(...logs) });
+  const forecastSeeds = () => {
+    const extra = forecastExtraSeeds(gaps, pairRule);
+    return extra ? seedsNeededFor(extra, tuning, [a.arm, b.arm]) : undefined;
+  };
+  return { ...comparison, gaps, ratio, forecastSeeds };
+}
+
+function objectiveRatio(a: Arm, b: Arm, objective: Objective, method: IntervalMethod): Estimate | undefined {
+  const plain = objective.read === undefined && a !== b ? estimateRatio(a, b, objective.metric, method) : undefined;
+  return plain ?? ratioEstimate(readBySeed(a, objective), readBySeed(b, objective), method);
+}
+
+/** An unlimited value counts as twice the largest finite one, which understates its distance from them. */
+function relativeDifferences(first: Values, second: Values): readonly number[] {
+  const pairs = pairBySeed(first, second);
+  const largest = pairs.flat().reduce((most, one) => (Number.isFinite(one) ? Math.max(most, Math.abs(one)) : most), 0);
+  const bounded = pairs.map((pair) => pair.map((value) => Math.min(value, 2 * largest || 1)));
+  const scale = Math.max(...[0, 1].map((side) => Math.abs(meanOf(bounded.map((pair) => pair[side]))))) || 1;
+  return bounded.map(([a, b]) => (a - b) / scale);
+}
+
+/**
+ * - `winner`: better than every eligible rival by over 5 %, with paired intervals that exclude equality
+ * - `tie`: the interval of the leaders' ratio lies within 5 %
+ * - `none`: no protocol is eligible
+ * - `undecided`: otherwise
+ */
+export type ConclusionOutcome = "winner" | "tie" | "none" | "undecided";
+
+export interface Ruling {
+  readonly outcome: ConclusionOutcome;
+  /** The winner, or those that tie. */
+  readonly leaders: readonly Entry[];
+  /** The entry that leaves it undecided, if one does. */
+  readonly contender?: Entry;
+}
+
+/** Decides among a field's entries, or some of them in the same order. */
+export function decide(field: Field, entries = field.entries): Ruling {
+  const { isSequential, question } = field.rule;
+  const undecided = (contender?: Entry): Ruling => ({
+    outcome: "undecided",
+    leaders: [],
+    ...(contender && { contender }),
+  });
+  if (field.isPending || !question.hasObjective) return undecided();
+  const [first, ...others] = entries;
+  if (!isEligible(first)) {
+    const open = entries.find(({ hasLapsed, state }) => hasLapsed || (isSequential && state === "doubt"));
+    return open === undefined ? { outcome: "none", leaders: [] } : undecided(open);
+  }
+  const rivals = others
+    .filter(({ arm, state, hasLapsed }) => isRunning(arm) && (state !== "out" || hasLapsed))
+    .map((entry) => ({ entry, ...testPair(first, entry, field) }));
+  // Another setting of a lapsed protocol might win, but the fresh seeds must not choose it.
+  const ahead = rivals.find(
+    ({ entry, mean }) => !isEligible(entry) && mean > (entry.hasLapsed ? 0 : EQUIVALENCE_MARGIN),
+  );
+  if (ahead !== undefined) return undecided(ahead.entry);
+  const tied = rivals.filter(({ entry, outcome }) => isEligible(entry) && outcome === "equal");
+  if (tied.length > 0 && tied[0] === rivals[0])
+    return { outcome: "tie", leaders: [first, ...tied.map(({ entry }) => entry)] };
+  const unbeaten = rivals.find(({ entry, outcome }) => !entry.hasLapsed && outcome !== "first");
+  if (unbeaten !== undefined) return undecided(unbeaten.entry);
+  const isTooEarly =
+    isSequential && first.limits.some(({ estimate }) => Number.isFinite(estimate!.mean) && !estimate!.interval);
+  return isTooEarly ? undecided() : { outcome: "winner", leaders: [first] };
+}

@@ -1,0 +1,102 @@
+/** Tests whether a chosen arm meets the default reliability target. */
+
+import { summarizeSample } from "../../run/statistics/confidence-sequence.ts";
+import { isExcessive } from "../../run/statistics/excess-test.ts";
+import { studentInterval } from "../../run/statistics/paired-comparison.ts";
+import type { Arm, Measures } from "../study.ts";
+import { checkTarget } from "./ranking.ts";
+import {
+  absoluteMissLimit,
+  bestReliability,
+  countSettledMisses,
+  isQuietRun,
+  isSilentRun,
+  MAX_EXTRA_MISS_RATE,
+  MIN_RELATIVE_PDR,
+  pooledMissRate,
+  pooledPdr,
+  settledPdr,
+  sumReliability,
+  type TargetFailure,
+} from "./reliability-target.ts";
+import { alphaShare, candidateOf, type TuningChoice, type TuningResult, type TuningRule } from "./tuning.ts";
+
+/** Why an arm fails the target. */
+export interface Failure {
+  readonly failing: TargetFailure;
+  /** Its PDR or miss rate. */
+  readonly share: number;
+  /** The best arm's value; `undefined` if the fixed miss limit `allowed` applies. */
+  readonly best: number | undefined;
+  readonly allowed: number | undefined;
+}
+
+/** `counts`: meets the target on pooled totals; `out`: fails it significantly; `doubt`: fails it, but not significantly. */
+export interface Eligibility {
+  readonly state: "counts" | "doubt" | "out";
+  readonly missedShare: number;
+  /** `undefined` if it meets the target. */
+  readonly failure: Failure | undefined;
+}
+
+/**
+ * Tests whether a chosen arm meets the reliability target on the evaluation seeds.
+ * @param alpha probability of ever wrongly excluding it
+ */
+export function testEligibility(arm: Arm, tuning: TuningResult, rule: TuningRule, alpha: number): Eligibility {
+  const { chosen, fewestMisses, bestDelivery } = tuning.choices.at(-1)!;
+  const totals = [arm, fewestMisses, bestDelivery].map((one) => sumReliability(one, tuning.judging));
+  const [own, best] = [totals[0], bestReliability(totals)];
+  const hasEvaluationRuns = tuning.judging.some((position) => arm.worlds[position] !== undefined);
+  const failing = hasEvaluationRuns ? checkTarget(own, best, rule.question) : undefined;
+  const missed = pooledMissRate(own);
+  if (failing === undefined) return { state: "counts", missedShare: missed, failure: undefined };
+  const allowed = failing === "missed" ? absoluteMissLimit(own, best, rule.question.mayMiss) : undefined;
+  const isAbsolute = failing === "silent" || allowed !== undefined;
+  const reference = (choice: TuningChoice) => (failing === "missed" ? choice.fewestMisses : choice.bestDelivery);
+  // Earlier choices for this candidate were tested too, so share alpha among them.
+  const share =
+    tuning.choosingSeeds > 0 || isAbsolute
+      ? alphaShare(tuning, (choice) => [
+          choice.chosen.get(candidateOf(arm, rule))?.arm,
+          isAbsolute ? undefined : reference(choice),
+        ])
+      : 1 / Math.max(1, chosen.size - 1);
+  const { excesses, limit } = excessPerRun(arm, tuning, failing, allowed);
+  const isOut = rule.isSequential
+    ? isExcessive(excesses, limit, alpha * share)
+    : arm.worlds.length === 1 || studentInterval(summarizeSample(excesses), alpha).low > limit;
+  return {
+    state: isOut ? "out" : "doubt",
+    missedShare: missed,
+    failure: {
+      failing,
+      share: failing === "undelivered" ? pooledPdr(own) : missed,
+      best: failing === "undelivered" ? best.pdr : allowed === undefined ? best.missed : undefined,
+      allowed,
+    },
+  };
+}
+
+/** An arm's shortfall in each run, and the limit to test it against. */
+function excessPerRun(arm: Arm, { choices, judging }: TuningResult, failing: TargetFailure, allowed?: number) {
+  const { fewestMisses, bestDelivery } = choices.at(-1)!;
+  const perRun = (other: Arm, getExcess: (own: Measures, best: Measures) => number | null) =>
+    judging.flatMap((position) => {
+      const [own, best] = [arm.worlds[position], other.worlds[position]];
+      return own === undefined || best === undefined ? [] : (getExcess(own, best) ?? []);
+    });
+  if (failing === "silent") return { excesses: perRun(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
+  if (failing === "undelivered") {
+    const shortfall = (own: Measures, best: Measures) =>
+      isQuietRun(own) ? null : MIN_RELATIVE_PDR * (settledPdr(best) ?? 0) - (settledPdr(own) ?? 0);
+    return { excesses: perRun(bestDelivery, shortfall), limit: 0 };
+  }
+  const excesses = perRun(fewestMisses, (own, best) => {
+    const [armMisses, bestMisses] = [countSettledMisses(own), countSettledMisses(best)];
+    if (armMisses === null) return null;
+    if (allowed !== undefined) return armMisses.missed / armMisses.total;
+    return bestMisses === null ? null : armMisses.missed / armMisses.total - bestMisses.missed / bestMisses.total;
+  });
+  return { excesses, limit: allowed ?? MAX_EXTRA_MISS_RATE };
+}

@@ -1,0 +1,186 @@
+/** The question of a study: one metric to optimise, within limits on others. */
+
+import { evaluateExpectation, HOLDS } from "../../run/expect/check.ts";
+import { type ComparisonOperator, type Expectation, parseExpectations } from "../../run/expect/parse-expectation.ts";
+import { parseObjective } from "../../run/expect/parse-verdict.ts";
+import { isZeroIfAbsent } from "../../run/metrics/metric-columns.ts";
+import { LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { isErrorMetric } from "../error-metric.ts";
+import {
+  type Estimate,
+  estimateMetric,
+  type IntervalMethod,
+  meanEstimate,
+  metricValue,
+  valuesBySeed,
+} from "../estimate.ts";
+import { type Arm, hasTraffic, type Measures, type Study } from "../study.ts";
+import { isInference } from "./candidates.ts";
+import { type CostMetric, chooseCostMetric, DAYS_PER_YEAR, LIFE_HORIZON_YEARS, runCost } from "./cost-metric.ts";
+import { completedRuns } from "./quartiles.ts";
+import type { MayMiss } from "./reliability-target.ts";
+
+/** A number that each run has. */
+export interface Quantity {
+  /** The path of its metric. */
+  readonly metric: string;
+  /** Present where the value is not simply the one at that path. */
+  readonly read?: (run: Measures) => number | undefined;
+}
+
+export interface Objective extends Quantity {
+  readonly isMoreBetter: boolean;
+  /** Its name in `verdict`; `other` for a metric that has none there. */
+  readonly kind: CostMetric | "other";
+}
+
+export interface Limit extends Quantity {
+  /** As it is, or would be, written under `require`. */
+  readonly text: string;
+  readonly comparison: ComparisonOperator;
+  /** In the metric's own unit. */
+  readonly value: number;
+  /** Whether a count is limited as a share of its total. */
+  readonly isShare?: boolean;
+  /** Set for the value at which curves are interpolated, which is held against means instead of intervals. */
+  readonly isMatched?: true;
+}
+
+export interface Question {
+  readonly objective: Objective;
+  /** False if the scenario has neither a workload nor `by`: the objective then only orders rows. */
+  readonly hasObjective: boolean;
+  readonly limits: readonly Limit[];
+  /** The parts of the default reliability target that no limit replaces. */
+  readonly mayMiss: MayMiss;
+  readonly checksPdr: boolean;
+}
+
+const PDR_METRICS = ["deliveryRatio", "settledDeliveryRatio"];
+const MISS_METRICS = [MISSED_ALARMS, "missedEvents", "settledMissedEvents", "unheardEvents"];
+const THROUGHPUT = "throughputBps";
+/** Replaces energy as the objective where nodes died. It is no field of the results. */
+export const POWER = "powerW";
+
+/** Whether the scenario states limits. */
+export function hasStatedLimits({ verdict }: Pick<Study, "verdict">): boolean {
+  return (verdict?.require ?? []).length > 0;
+}
+
+/** Reads the question from a study's `verdict`, with defaults that suit its workload. */
+export function poseQuestion(study: Pick<Study, "arms" | "verdict">): Question {
+  const { arms, verdict } = study;
+  const by = verdict?.isByDefault ? undefined : verdict?.by;
+  const objective = chooseObjective(study, by);
+  const limits = parseExpectations(verdict?.require).map(toLimit);
+  const isLimited = (metrics: readonly string[]) => limits.some(({ metric }) => metrics.includes(metric));
+  const hasWork = (run: Measures) => run.samples !== 0 || run.expectedDeliveries > 0 || hasTraffic(run);
+  const runs = arms.flatMap(completedRuns);
+  return {
+    objective,
+    hasObjective: by !== undefined || runs.length === 0 || runs.some(hasWork) || arms.some(isInference),
+    limits,
+    mayMiss: verdict?.mayMiss ?? (isLimited(MISS_METRICS) ? 1 : undefined),
+    // Such an objective already counts what was lost.
+    checksPdr: !isLimited(PDR_METRICS) && ![THROUGHPUT, ...PDR_METRICS].includes(objective.metric),
+  };
+}
+
+const COSTS: readonly Objective[] = [
+  { kind: "firstBattery", metric: LIFETIME, isMoreBetter: true },
+  { kind: "batteries", metric: "lifeDays.median", isMoreBetter: true },
+  { kind: "energy", metric: "energyJ", isMoreBetter: false },
+  { kind: "power", metric: POWER, isMoreBetter: false, read: (run) => runCost(run, "power") },
+  { kind: "bytes", metric: "bytesOnAir", isMoreBetter: false },
+  { kind: "tokenTime", metric: "tokensPerS", isMoreBetter: true, read: ({ tokensPerS }) => tokensPerS ?? 0 },
+];
+
+function chooseObjective(study: Pick<Study, "arms" | "verdict">, by: string | undefined): Objective {
+  const isTraffic = study.arms.some(({ worlds }) => worlds.some(hasTraffic));
+  const stated = parseObjective(by ?? (isTraffic ? THROUGHPUT : undefined));
+  if (stated !== undefined) {
+    const known = COSTS.find(
+      ({ metric, isMoreBetter }) => metric === stated.metric && isMoreBetter === stated.isMoreBetter,
+    );
+    return known ?? { ...toQuantity(stated.metric), ...stated, kind: "other" };
+  }
+  const kind = chooseCostMetric(study);
+  const cost = COSTS.find((one) => one.kind === kind)!;
+  if (by === undefined || kind !== "firstBattery") return cost;
+  return { ...cost, read: (run) => Math.min(metricValue(run, LIFETIME)!, LIFE_HORIZON_YEARS * DAYS_PER_YEAR) };
+}
+
+function toQuantity(metric: string): Quantity {
+  // Leaving out the seeds in which a node never recovered would flatter a protocol.
+  if (metric === "recoveryS")
+    return { metric, read: (run) => run.recoveryS ?? (run.unheardAfterFaults ? Number.POSITIVE_INFINITY : undefined) };
+  return isZeroIfAbsent(metric) ? { metric, read: (run) => metricValue(run, metric) ?? 0 } : { metric };
+}
+
+function toLimit(expectation: Expectation): Limit {
+  const { text, metric, isShare, comparison, limit, unit } = expectation;
+  const toOwnUnit = (amount: number) => (amount * unit.times) / unit.per;
+  const bound = { text, comparison, value: toOwnUnit(limit) };
+  const [path] = metric.paths;
+  if (metric.among === undefined) return { ...bound, ...toQuantity(path) };
+  if (isShare && path === "missedEvents") return { ...bound, metric: MISSED_ALARMS };
+  const read = (run: Measures) => {
+    const { value } = evaluateExpectation(expectation, run);
+    return value === null ? undefined : toOwnUnit(value);
+  };
+  return { ...bound, metric: path, isShare, read };
+}
+
+/** The limit that a comparison at one value stands for: an upper one on an error, a lower one on an accuracy. */
+export function toMatchedLimit({ metric, value }: Pick<Limit, "metric" | "value">): Limit {
+  const comparison = !isErrorMetric(metric) ? "=" : metric === "accuracy" ? ">=" : "<=";
+  return { text: `${metric} ${comparison} ${value}`, metric, comparison, value, isMatched: true };
+}
+
+/** A quantity's value by the position of the seed. */
+export function readBySeed(arm: Arm, { metric, read }: Quantity): readonly (number | undefined)[] {
+  return read === undefined ? valuesBySeed(arm, metric) : arm.worlds.map((run) => run && read(run));
+}
+
+/** An arm's estimate of a quantity; `undefined` if no seed has a value. */
+export function estimateQuantity(arm: Arm, quantity: Quantity, method: IntervalMethod): Estimate | undefined {
+  if (quantity.read === undefined) return estimateMetric(arm, quantity.metric, method);
+  return meanEstimate(readBySeed(arm, quantity), method);
+}
+
+/** An estimate of the objective as a number of which less is better; infinite if it is not known. */
+export function toCost(estimate: Estimate | undefined, { isMoreBetter }: Objective): number {
+  if (estimate === undefined) return Number.POSITIVE_INFINITY;
+  return isMoreBetter ? -estimate.mean : estimate.mean;
+}
+
+/** `borderline`: the interval has values on both sides of the limit. */
+export type LimitStatus = "met" | "borderline" | "missed";
+
+export interface CheckedLimit {
+  readonly limit: Limit;
+  readonly estimate: Estimate | undefined;
+  readonly status: LimitStatus;
+  readonly isMetByMean: boolean;
+}
+
+/** Checks a limit by the arm's interval, or by its mean where it has none. A value that is not known misses it. */
+export function checkLimit(arm: Arm, limit: Limit, method: IntervalMethod): CheckedLimit {
+  const estimate = estimateQuantity(arm, limit, method);
+  const checked = (status: LimitStatus, isMetByMean: boolean) => ({ limit, estimate, status, isMetByMean });
+  if (estimate === undefined) return checked("missed", false);
+  const holds = (value: number) => HOLDS[limit.comparison](value, limit.value);
+  const isMet = holds(estimate.mean);
+  if (limit.isMatched) {
+    if (isMet || arm.match?.between !== undefined) return checked("met", true);
+    return arm.match === undefined ? checked("missed", false) : checked("borderline", true);
+  }
+  if (estimate.interval === undefined) {
+    const isFinal = method === "none" || !Number.isFinite(estimate.mean);
+    return checked(!isFinal ? "borderline" : isMet ? "met" : "missed", isMet);
+  }
+  const { low, high } = estimate.interval;
+  if (holds(low) && holds(high)) return checked("met", isMet);
+  const mayHold = holds(low) || holds(high) || (low < limit.value && limit.value < high);
+  return checked(mayHold ? "borderline" : "missed", isMet);
+}

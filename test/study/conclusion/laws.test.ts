@@ -1,0 +1,270 @@
+/**
+ * Laws of the conclusion, on made-up results with a known truth. A filter at delta d has a mean error of d / 100 and uses cost / d joules.
+ * Noise is keyed by seed and kind, so a copy of a protocol has the same runs. `sweepOf` runs a grid and the runs that limits add.
+ */
+import fc from "fast-check";
+import seedrandom from "seedrandom";
+import { describe, expect, it } from "vitest";
+import { sweepAnswer } from "../../../src/features/compare/index.ts";
+import { toStudyResult } from "../../../src/features/sweep/study-report.ts";
+import { addRuns, freshSeeds } from "../../../src/study/added-runs.ts";
+import { concludeStudy, needsAddedRuns } from "../../../src/study/conclusion/conclusion.ts";
+import { toConclusion } from "../../../src/study/conclusion/conclusion-data.ts";
+import { buildStudyView } from "../../../src/views/study/view.ts";
+import { mqttMetrics } from "../../reports/sample.ts";
+import { contradictions } from "../../support/contradictions.ts";
+import { axisOf, madeStudy } from "../../support/studies.ts";
+import { studyOf } from "./made-study.ts";
+
+const LIMIT = 0.04;
+const REQUIRE = [`nrmse <= ${LIMIT}`];
+const pathOf = (name) => `protocols.${name}.delta`;
+
+/** A factor around 1, roughly normal. */
+function noise(key, size) {
+  const draw = seedrandom(key);
+  return 1 + size * (draw() + draw() + draw() - 1.5);
+}
+
+function armOf({ name, kind, cost, change = () => ({}) }, delta, seeds) {
+  const worlds = seeds.map((seed) => ({
+    ...mqttMetrics,
+    missedEvents: 0,
+    nrmse: (delta / 100) * noise(`error ${seed}`, 0.1) * noise(`error ${seed} ${kind} ${delta}`, 0.01),
+    energyJ: (cost / delta) * noise(`energy ${seed}`, 0.3) * noise(`energy ${seed} ${kind} ${delta}`, 0.04),
+    ...change(delta, seed),
+  }));
+  const choices = { [pathOf(name)]: delta };
+  return { id: `${name} ${delta}`, protocol: name, kind, readsTruth: false, choices, circumstances: {}, worlds };
+}
+
+async function sweepOf(protocols, { seed = "s", require = REQUIRE, refines = true, confirmsOn = freshSeeds } = {}) {
+  const seeds = [1, 2, 3, 4, 5].map((i) => `${seed}/${i}`);
+  const grid = madeStudy({
+    seeds,
+    axes: protocols.map(({ name, deltas }) => axisOf(pathOf(name), deltas, true)),
+    arms: protocols.flatMap((one) => one.deltas.map((delta) => armOf(one, delta, seeds))),
+    verdict: { by: "energy", require },
+  });
+  if (!needsAddedRuns(grid)) return grid;
+  const added = { choosingSeeds: seeds.length, refined: [], seeds: confirmsOn(seeds), confirmed: [] };
+  const simulate = (cells, on) =>
+    cells.map(({ protocol, parameters }) =>
+      armOf(
+        protocols.find(({ name }) => name === protocol),
+        parameters[pathOf(protocol)],
+        on,
+      ),
+    );
+  await addRuns(grid, seeds.length, {
+    isAllowed: () => refines,
+    async refine(cells) {
+      added.refined.push(...simulate(cells, seeds));
+      return { ...grid, added };
+    },
+    confirm: async (cells) => added.confirmed.push(...simulate(cells, added.seeds)),
+  });
+  return { ...grid, added };
+}
+
+const AT = { metric: "nrmse", value: LIMIT };
+const groupOf = (study, at) => toConclusion(concludeStudy(study, { at })).groups[0];
+const figuresOf = (study, names) =>
+  names.map((name) => {
+    const { settings, value, ratio, limits } = groupOf(study, AT).protocols.find(({ protocol }) => protocol === name);
+    return { settings, value, ratio, limits };
+  });
+
+const tenths = (min, max) => fc.integer({ min: 10 * min, max: 10 * max }).map((value) => value / 10);
+const anyGrid = fc.uniqueArray(tenths(1, 9), { minLength: 2, maxLength: 4 });
+/** A grid with a value on each side of the limit. */
+const bracket = fc.tuple(tenths(1, 3), tenths(5, 12));
+const protocol = (kind, deltas, name = kind) =>
+  fc.record({ deltas, cost: tenths(9, 12) }).map((one) => ({ name, kind, ...one }));
+const rivals = (deltas) => fc.tuple(protocol("mqtt-deadband", deltas), protocol("resonance", deltas));
+const NAMES = ["mqtt-deadband", "resonance"];
+const anyOptions = fc.record({ seed: fc.nat().map(String), require: fc.constantFrom([], REQUIRE) });
+const holds = (law) => fc.assert(fc.asyncProperty(rivals(anyGrid), anyOptions, law), { numRuns: 50 });
+
+/** The concluded groups of many independent studies. */
+const manyGroups = (protocols, options) =>
+  Promise.all(
+    fc
+      .sample(protocols, { numRuns: 200, seed: 1 })
+      .map(async (drawn, i) => ({ drawn, ...groupOf(await sweepOf(drawn, { seed: `many ${i}`, ...options })) })),
+  );
+const shareOf = (list, test) => list.filter(test).length / list.length;
+const deltaOf = ({ protocol, settings }) => settings[pathOf(protocol)];
+
+function resultOf(study) {
+  const decision = concludeStudy(study);
+  const view = buildStudyView(study, decision);
+  return toStudyResult({ decision, view, answer: sweepAnswer(study, decision, view) }, study);
+}
+
+describe("the conclusion", () => {
+  it("does not depend on the order of protocols and values", () =>
+    holds(async (protocols, options) => {
+      const reversed = protocols.toReversed().map((one) => ({ ...one, deltas: one.deltas.toReversed() }));
+      expect(groupOf(await sweepOf(reversed, options))).toEqual(groupOf(await sweepOf(protocols, options)));
+    }));
+
+  it("keeps the others' figures if a protocol is copied", () =>
+    holds(async (protocols, options) => {
+      const copied = await sweepOf([{ ...protocols[0], name: "copy" }, ...protocols], options);
+      expect(figuresOf(copied, NAMES)).toEqual(figuresOf(await sweepOf(protocols, options), NAMES));
+    }));
+
+  it("keeps all figures, without bisection, if a setting is added that is worse in every respect", () =>
+    holds(async ([mqtt, resonance], drawn) => {
+      const options = { ...drawn, refines: false };
+      const change = (delta) => (delta === 3.55 ? { nrmse: 0.5, energyJ: 100 } : {});
+      const worse = await sweepOf([{ ...mqtt, deltas: [...mqtt.deltas, 3.55], change }, resonance], options);
+      expect(figuresOf(worse, NAMES)).toEqual(figuresOf(await sweepOf([mqtt, resonance], options), NAMES));
+    }));
+
+  it("is contradicted by no other output", () =>
+    holds(async (protocols, options) => {
+      expect(contradictions(resultOf(await sweepOf(protocols, options)))).toEqual([]);
+    }));
+
+  it("would be contradicted by all outputs of a study with the other winner", async () => {
+    const withCosts = async (...costs) =>
+      resultOf(await sweepOf(NAMES.map((name, i) => ({ name, kind: name, cost: costs[i], deltas: [2, 8] }))));
+    const mixed = { ...(await withCosts(1, 2)), conclusion: (await withCosts(2, 1)).conclusion };
+    expect(contradictions(mixed)).toEqual(["verdict", "answers", "table", "headline"]);
+  });
+
+  it("lets a protocol beat itself on another grid in at most 5 % of studies, but in most without bisection", async () => {
+    const twins = fc
+      .tuple(bracket, bracket)
+      .map((grids) => grids.map((deltas, i) => ({ name: `grid-${i}`, kind: "deadband", cost: 10, deltas })));
+    const hasWinner = ({ winner }) => winner !== null;
+    expect(shareOf(await manyGroups(twins), hasWinner)).toBeLessThanOrEqual(0.05);
+    expect(shareOf(await manyGroups(twins, { refines: false }), hasWinner)).toBeGreaterThan(0.5);
+  });
+
+  it("reports a violated limit as met in at most 5 % of studies, but in more on the seeds that chose", async () => {
+    // The hardest case: many settings, all just beyond the limit.
+    const change = (delta, seed) => ({ nrmse: 1.001 * LIMIT * noise(`${delta} ${seed}`, 0.1) });
+    const deltas = Array.from({ length: 12 }, (_, i) => i + 1);
+    const violating = protocol("deadband", fc.constant(deltas)).map((one) => [{ ...one, change }]);
+    const isMet = ({ protocols }) => protocols[0].limits[0].status === "met";
+    expect(shareOf(await manyGroups(violating), isMet)).toBeLessThanOrEqual(0.05);
+    expect(shareOf(await manyGroups(violating, { confirmsOn: (seeds) => seeds }), isMet)).toBeGreaterThan(0.15);
+  });
+
+  it("covers the true ratio of the chosen settings in at least 90 % of studies", async () => {
+    const covers = ({ drawn, protocols }) => {
+      const [first, second] = protocols.map(
+        (one) => drawn.find(({ name }) => name === one.protocol).cost / deltaOf(one),
+      );
+      const { low, high } = protocols[1].ratio.interval;
+      return low <= second / first && second / first <= high;
+    };
+    expect(shareOf(await manyGroups(rivals(bracket)), covers)).toBeGreaterThanOrEqual(0.9);
+  });
+});
+
+describe("stated limits", () => {
+  const mqtt = { name: "mqtt", kind: "mqtt-deadband", cost: 20, deltas: [2, 3] };
+  const resonance = { name: "resonance", kind: "resonance", cost: 10, deltas: [2, 3] };
+  const onFresh = (nrmse) => (_, seed) => (seed.includes("fresh") ? { nrmse: nrmse(Number(seed.at(-1))) } : {});
+
+  it("bisect for at most six steps, and not at all if the neighbours differ by under 2 %", async () => {
+    expect((await sweepOf([{ ...mqtt, deltas: [0.01, 1000] }])).added.refined).toHaveLength(6);
+    const flat = { ...mqtt, deltas: [2, 8], change: (delta) => ({ energyJ: 100 - delta / 4 }) };
+    expect((await sweepOf([flat])).added.refined).toEqual([]);
+  });
+
+  it("list a protocol that cannot meet them, at its nearest setting", async () => {
+    const { winner, protocols } = groupOf(await sweepOf([mqtt, { ...resonance, deltas: [8, 6] }]));
+    expect(winner).toBe("mqtt");
+    expect(deltaOf(protocols[1])).toBe(6);
+    expect(protocols[1]).toMatchObject({ limits: [{ status: "missed" }], extend: [{ direction: "below" }] });
+    expect(groupOf(await sweepOf([mqtt, resonance], { require: ["nrmse < 0.001"] })).outcome).toBe("none");
+  });
+
+  it("leave the result undecided if the would-be winner misses one on the fresh seeds", async () => {
+    const change = onFresh(() => 0.05);
+    expect(groupOf(await sweepOf([mqtt, { ...resonance, change }])).outcome).toBe("undecided");
+    expect(groupOf(await sweepOf([{ ...mqtt, change }, resonance])).winner).toBe("resonance");
+  });
+
+  it("let a borderline protocol win, without a warning", async () => {
+    const { conclusion, report } = resultOf(
+      await sweepOf([mqtt, { ...resonance, change: onFresh((i) => 0.035 + i / 500) }]),
+    );
+    expect(conclusion.groups[0]).toMatchObject({
+      winner: "resonance",
+      protocols: [{ limits: [{ status: "borderline" }] }, {}],
+    });
+    expect(report.warnings).toEqual([]);
+  });
+
+  it("choose by the means only if no interval lies within them", async () => {
+    const change = (delta, seed) => (delta === 3 ? { nrmse: 0.033 + Number(seed.at(-1)) / 500 } : {});
+    const chosenFrom = async (deltas) =>
+      groupOf(await sweepOf([{ ...mqtt, deltas, change }], { refines: false })).protocols[0];
+    expect(await chosenFrom([2, 3])).toMatchObject({ settings: { [pathOf("mqtt")]: 2 }, isChosenByMeans: false });
+    expect(await chosenFrom([3, 8])).toMatchObject({ settings: { [pathOf("mqtt")]: 3 }, isChosenByMeans: true });
+  });
+
+  it.each([
+    ["pdr >= 40 %", { deliveries: mqttMetrics.expectedDeliveries / 2, deliveryRatio: 0.5 }],
+    ["missed alarms <= 50 %", { events: 100, trueEvents: 100, missedEvents: 30 }],
+  ])("replace the default reliability target with %s", async (limit, metrics) => {
+    const protocols = [mqtt, { ...resonance, change: () => metrics }];
+    expect(groupOf(await sweepOf(protocols)).winner).toBe("mqtt");
+    expect(groupOf(await sweepOf(protocols, { require: [limit] })).winner).toBe("resonance");
+  });
+});
+
+describe("an objective", () => {
+  const concluded = (by, a, b) => {
+    const arms = Object.entries({ a, b }).map(([protocol, world]) => ({ protocol, energyJ: 1, world }));
+    return groupOf({ ...studyOf(arms, 5), verdict: by && { by } });
+  };
+
+  it("is tested by differences where it is not positive", () => {
+    const recording = (mean) => (seed) => ({ recorded: { offset: { mean: mean + seed } } });
+    const group = concluded("min recorded.offset.mean", recording(1), recording(-2));
+    expect(group).toMatchObject({ winner: "b", protocols: [{ ratio: null }, { ratio: null }] });
+    expect(concluded("max recorded.offset.mean", recording(1), recording(-2)).winner).toBe("a");
+    expect(concluded("max recorded.offset.mean", recording(-2), recording(-2)).outcome).toBe("tie");
+  });
+
+  it("counts the seeds in which nodes never recover", () => {
+    const rarely = (seed) => (seed === 0 ? { recoveryS: 1 } : { recoveryS: null, unheardAfterFaults: 2 });
+    expect(concluded("recovery time", rarely, () => ({ recoveryS: 60 })).protocols[0].protocol).toBe("b");
+  });
+
+  it("is throughput with generated traffic, and absent without a workload", () => {
+    const carrying = (throughputBps) => () => ({ offeredLoadBps: 100, throughputBps });
+    expect(concluded(undefined, carrying(50), carrying(90)).winner).toBe("b");
+    const idle = (bytesOnAir) => () => ({ samples: 0, expectedDeliveries: 0, airtimeS: 0, bytesOnAir });
+    expect(concluded(undefined, idle(10), idle(20)).winner).toBeNull();
+    expect(concluded("bytes", idle(10), idle(20)).winner).toBe("a");
+  });
+});
+
+describe("the sequential test", () => {
+  it("names a winner among five equal protocols in at most 5 % of studies, unlike repeated t intervals of two", () => {
+    const falseWinners = (names, isSequential) =>
+      shareOf([...Array(60).keys()], (study) => {
+        const arms = names.map((protocol) => ({
+          protocol,
+          energyJ: (seed) => noise(`${study} ${protocol} ${seed}`, 0.5),
+        }));
+        const all = studyOf(arms, 24);
+        const after = (seeds) => ({
+          ...all,
+          arms: all.arms.map((arm) => ({ ...arm, worlds: arm.worlds.slice(0, seeds) })),
+        });
+        return all.seeds.some((_, i) => concludeStudy(after(i + 1), { isSequential }).groups[0].outcome === "winner");
+      });
+    expect(falseWinners([..."abcde"], true)).toBeLessThanOrEqual(0.05);
+    expect(falseWinners([..."ab"], true)).toBeLessThanOrEqual(0.05);
+    expect(falseWinners([..."ab"], false)).toBeGreaterThan(0.1);
+  });
+});

@@ -43,12 +43,13 @@ function stackedBarChart(bars: readonly Bar[], options: StackedBarsOptions): Cha
   const { id, title, description, parts, partTitle, range, valueTitle, unit } = options;
   const protocols = bars.map(({ protocol }) => protocol);
   const scale = { paddingInner: 0.6, paddingOuter: 0.3 };
-  const y = { field: "protocol", type: "nominal", sort: null, axis: null, scale };
-  const values = bars.flatMap(({ protocol, values }) =>
-    values.map((value, i) => ({ protocol, part: parts[i]!, order: i, value: roundSignificant(value) ?? 0 })),
+  const y = { field: "protocol", type: "nominal", sort: { field: "rank", op: "min" }, axis: null, scale };
+  const values = bars.flatMap(({ protocol, values }, rank) =>
+    values.map((value, i) => ({ protocol, rank, part: parts[i]!, order: i, value: roundSignificant(value) ?? 0 })),
   );
-  const names = bars.map(({ protocol, values }) => ({
+  const names = bars.map(({ protocol, values }, rank) => ({
     protocol,
+    rank,
     name: printable(protocol),
     total: formatSiQuantity(sumOf(values), unit),
   }));

@@ -13,6 +13,7 @@ import { PALETTES } from "../../../reports/charts/palette.ts";
 import { count } from "../../../reports/number-format.ts";
 import { keepUnitsTogether } from "../../../reports/page/html.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
+import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { messages } from "../../wording/reports.ts";
 import { chromiumPath, launch, openPage, overflowOf, reachAllCharts } from "./browser.ts";
 import { pageCharts, pageResult, samplePage } from "./sample-page.ts";
@@ -150,8 +151,13 @@ describe.skipIf(!hasChromium)(
     });
 
     it("shows a tooltip when a mark is hovered", async () => {
-      await drawing("energy").locator(".mark-rect path").first().hover();
-      await expect.poll(() => page.locator(".tip dd").allTextContents()).toContain("MQTT"); // the scenario's first protocol
+      // Hiding and showing a protocol changes the order of the elements, so take the topmost one.
+      const marks = drawing("energy").locator(".mark-rect path");
+      const tops = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect().top));
+      await marks.nth(tops.indexOf(Math.min(...tops))).hover();
+      await expect
+        .poll(() => page.locator(".tip dd").allTextContents())
+        .toContain(rankRun(pageResult).rows[0]!.named.name);
     });
 
     it("saves charts as SVG and PNG", async () => {

@@ -49,8 +49,7 @@ export async function addRuns(grid: Study, choosingSeeds: number, runner: AddedR
   const tried = new Set<string>();
   const isNew = (cell: AddedCell) => !tried.has(cellKey(cell)) && runner.isAllowed(cell);
   let ranked = rankByProtocol(grid);
-  // The variations of --flip repeat the grid, so a refined setting would have nothing to be compared with.
-  for (let step = 0; step < MAX_STEPS && grid.flip === undefined; step++) {
+  for (let step = 0; step < MAX_STEPS; step++) {
     const cells = distinct(ranked.flatMap((own) => bisectFilter(own, grid.axes, isNew)));
     if (cells.length === 0) break;
     for (const cell of cells) tried.add(cellKey(cell));

@@ -3,7 +3,7 @@
 import { LATENCY, LIFETIME, MISSED_ALARMS } from "../run/metrics/registry.ts";
 import type { RunResult } from "../run/result.ts";
 import { protocolFamily } from "./conclusion/candidates.ts";
-import type { GroupDecision } from "./conclusion/conclusion.ts";
+import { type GroupDecision, needsAddedRuns } from "./conclusion/conclusion.ts";
 import { type Conclusion, concludeRun } from "./conclusion/conclusion-data.ts";
 import { chooseCostMetric } from "./conclusion/cost-metric.ts";
 import { type DecisionRule, type Entry, isEligible } from "./conclusion/decision.ts";
@@ -235,8 +235,12 @@ export function compareStudy(study: Study, options: ComparisonOptions = {}): Stu
       metrics.flatMap((metric) => [[metric, getValue(metric)] as const].filter(([, one]) => one !== undefined)),
     );
 
+  // Where nothing is chosen, these rows are the conclusion's.
+  const admitsBorderline = method === "student" && !needsAddedRuns(study);
   const groups = groupArms(study).map(({ factors, arms }): ComparedGroup => {
-    const failures = new Map(rankArms(arms, question).map(({ arm, failure }) => [arm, failure]));
+    const failures = new Map(
+      rankArms(arms, { ...question, admitsBorderline }).map(({ arm, failure }) => [arm, failure]),
+    );
     const compareArm = (arm: Arm): ComparedArm => {
       const reason = failures.get(arm);
       const failing = reason === "reads truth" ? "oracle" : reason;

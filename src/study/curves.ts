@@ -129,10 +129,11 @@ export function reachOf(curve: Curve, metric: string): Interval {
 }
 
 /** One simulated setting in place of its curve. */
-export function armAtPoint({ points, setting }: Curve, index: number): Arm {
+export function armAtPoint({ protocol, fixed, points, setting }: Curve, index: number): Arm {
   const { arm, value } = points[index];
   return {
     ...arm,
+    ...(setting && { id: JSON.stringify([protocol, fixed]) }),
     match: { simulated: arm, ...(setting && { setting: { path: setting.path, value, unit: setting.unit } }) },
   };
 }

@@ -32,6 +32,8 @@ export interface MatchTarget {
 /** A study's curves at one value. */
 export interface Matching {
   readonly target: MatchTarget;
+  /** Whether doing better than the value counts as reaching it. */
+  readonly isLimit: boolean;
   /** `arm` is `undefined` where a curve does not reach the value. */
   readonly curves: readonly { readonly curve: Curve; readonly arm: Arm | undefined }[];
 }
@@ -40,10 +42,15 @@ export interface Matching {
 export function matchCurves(study: Study, target: MatchTarget, objective: Objective): Matching {
   const { metric, value } = target;
   const arms = withZeroCounts(study.arms, metric);
-  const curves = isErrorMetric(metric)
-    ? errorCurves(study, metric).map((curve) => ({ curve, arm: matchToLimit(curve, target, objective) }))
-    : buildCurves({ ...study, arms }, metric).map((curve) => ({ curve, arm: interpolateCurve(curve, metric, value) }));
-  return { target, curves };
+  const curves = isErrorMetric(metric) ? errorCurves(study, metric) : buildCurves({ ...study, arms }, metric);
+  // Along a factor, taking the best value within a limit would give each protocol another environment.
+  const followsFactor = curves.some(({ setting }) => setting && !setting.axis.isChoice && !ownerOf(setting.path));
+  const isLimit = isErrorMetric(metric) && !followsFactor;
+  const match = (curve: Curve) =>
+    isLimit || (isErrorMetric(metric) && !curve.setting)
+      ? matchToLimit(curve, target, objective)
+      : interpolateCurve(curve, metric, value);
+  return { target, isLimit, curves: curves.map((curve) => ({ curve, arm: match(curve) })) };
 }
 
 /** A protocol's own radio and routing are no filter, however they happen to move its error. */

@@ -27,8 +27,7 @@ beforeAll(() => {
 afterAll(() => temporary.remove());
 
 /** The printed JSON document, reduced to what `result.json` holds. */
-const asResultJson = (stdout: string) =>
-  formatJsonDocument({ ...JSON.parse(stdout), comparison: undefined, conclusion: undefined });
+const asResultJson = (stdout: string) => formatJsonDocument({ ...JSON.parse(stdout), comparison: undefined });
 /** The `result.json` of a scenario file, computed in this process by the library. */
 const resultJsonOf = (path: string) => formatJsonDocument(run(loadScenario(path)).result);
 const result = (stdout: string) => JSON.parse(stdout) as RunResult;

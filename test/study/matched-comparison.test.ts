@@ -94,8 +94,8 @@ describe("a comparison at equal error", () => {
 
   it("takes a curve that stays below the error at its best setting", () => {
     const { bounds, unreached, comparison } = atError(0.05);
-    expect({ bounds, unreached }).toEqual({ bounds: [study.arms[2].id], unreached: [] });
-    expect(comparison.groups[0].ranking).toContain(study.arms[2].id);
+    const [{ arm, settings }] = comparison.groups[0].arms;
+    expect({ bounds, unreached, settings }).toEqual({ bounds: [arm], unreached: [], settings: { [DELTA]: "4 Hz" } });
   });
 
   it("interpolates all seeds at one setting if only their mean reaches the error", () => {
@@ -128,6 +128,11 @@ describe("a comparison at equal error", () => {
     const { matched } = compareAt(study, { metric: "energyJ", value: 20 });
     expect(matched.unreached).toMatchObject([{ path: DELTA, extend: "above" }]);
     expect(matched.comparison.groups[0].arms[0].estimates.nrmse.mean).toBeCloseTo(0.05, 9);
+  });
+
+  it("names no winner at a cost that only one curve reaches", () => {
+    const { conclusion } = buildOutput({ ...study, verdict: { by: "nrmse" } }, { at: "energyJ=120", facets: [] });
+    expect(conclusion.groups[0].outcome).toBe("undecided");
   });
 
   it("leaves out a seed in which a run of the curve failed, and marks the row", () => {

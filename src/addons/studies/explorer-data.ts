@@ -33,7 +33,7 @@ import {
 import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
-import { isListedFactor } from "../../study/conclusion/factor-groups.ts";
+import { listedFactors } from "../../study/conclusion/factor-groups.ts";
 import { estimateMetric, intervalMethod, statisticOf, valuesBySeed } from "../../study/estimate.ts";
 import { buildSeries, joinProtocolAxes, parameterKey, type SeriesPoint } from "../../study/series.ts";
 import type { Parameters, Study, SweptAxis } from "../../study/study.ts";
@@ -253,8 +253,9 @@ class ViewBuilder {
   tradeOff(missed: ExplorerMetric | undefined, cost: ExplorerMetric) {
     if (missed === undefined || !missed.estimates.some(([mean]) => mean > 0)) return undefined;
     const { axes, arms } = this.#study;
-    const tuned = axes.filter((axis) => !isListedFactor(axis));
-    const layout = this.#byProtocol(axes.filter(isListedFactor), ({ read }) =>
+    const factors = listedFactors(this.#study);
+    const tuned = axes.filter((axis) => !factors.includes(axis));
+    const layout = this.#byProtocol(factors, ({ read }) =>
       Object.entries(pickParameters(read, tuned))
         .map(([path, value]) => this.settingNames.value(path, value))
         .join(" / "),

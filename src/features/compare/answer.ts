@@ -8,6 +8,7 @@ import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { chooseCostMetric } from "../../study/conclusion/cost-metric.ts";
 import { countRunMisses } from "../../study/conclusion/miss-count.ts";
 import { aggregateLoggedAlarms } from "../../study/conclusion/missed-alarms.ts";
+import { hasStatedLimits } from "../../study/conclusion/question.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { ownerOf } from "../../study/curves.ts";
 import { estimateMetric } from "../../study/estimate.ts";
@@ -19,7 +20,7 @@ import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
 import { encoderTables } from "../../views/run/encoder-tables.ts";
 import { expectationLines } from "../../views/run/expectation-text.ts";
 import { formatRunNotes, formatRunWarnings } from "../../views/run/run-notes.ts";
-import { interpolationWarnings, rangeSection, withBestTable } from "./best-table.ts";
+import { interpolationWarnings, withBestTable } from "./best-table.ts";
 import { groupTables } from "./group-table.ts";
 import { writeHeadline } from "./headline.ts";
 import { type MatchedContext, matchedContext, matchedTable, unreachedWarnings } from "./matched-answer.ts";
@@ -59,11 +60,8 @@ export function comparisonAnswer(
     headline: writeHeadline(decision),
     method:
       methodText(decision.rule.method, columns, hasRatios) +
-      (columns.includes(LATENCY) ? " Latency is the median." : ""),
-    sections: [
-      ...rangeSection(decision),
-      ...section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
-    ],
+      (columns.includes(LATENCY) && !hasStatedLimits(study) ? " Latency is the median." : ""),
+    sections: section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
     figures: [],
     warnings: [
       ...gapWarnings(study),

@@ -1,5 +1,7 @@
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
+import { findTuning } from "../../scenario/tuning.ts";
+import { ownSettings } from "../../study/curves.ts";
 import { parametersOf } from "../../study/study.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 
@@ -12,4 +14,13 @@ export function bestSettingOverrides(best: readonly ArmSummary[]): readonly stri
   const settings: Parameters = Object.assign({}, ...chosen);
   const outerFirst = Object.keys(settings).toSorted((a, b) => a.length - b.length);
   return outerFirst.map((path) => formatAssignment(path, settings[path]!));
+}
+
+/** The further overrides for protocols whose best radio or RPL settings differ from those of the overall best. */
+export function ownNetworkOverrides([first, ...others]: readonly ArmSummary[]): readonly string[] {
+  return others.flatMap(({ arm }) =>
+    Object.entries(arm.protocol === first.arm.protocol ? {} : ownSettings(arm))
+      .filter(([path, value]) => findTuning(path.split(".")) !== undefined && value !== first.arm.choices[path])
+      .map(([path, value]) => formatAssignment(`protocols.${arm.protocol}.${path}`, value)),
+  );
 }

@@ -1,6 +1,6 @@
 /** The table of a decision, best against best, and the caveats on its choice of settings. */
 
-import { type Measured, type Row, type Section, section, type Table } from "../../../reports/answer/answer.ts";
+import type { Measured, Row, Table } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
@@ -14,23 +14,31 @@ import { type Arm, type Parameters, parametersOf } from "../../study/study.ts";
 import { choiceText } from "../../views/conclusion/result-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
+import { whereClause } from "./headline.ts";
 import { columnFor, estimateCell, FAILED_MARK, FAILED_NOTE, limitColumn, valueText } from "./metric-column.ts";
 
 const MARKS: { readonly [status in LimitStatus]: string } = { met: "", borderline: "~", missed: "†" };
 
-/** Puts the decision's table first, unless the first of the other tables shows the same rows and all that matters about them. */
+/** Completes a comparison's tables by that of the decision, and notes below the first which ranges to extend. */
 export function withBestTable(decision: Decision, tables: readonly Table[]): readonly Table[] {
+  const [first, ...others] = arrangeTables(decision, tables);
+  return [{ ...first, notes: [...first.notes, ...rangeNotes(decision)] }, ...others];
+}
+
+/** Puts the decision's table first, unless the first of the other tables shows the same rows and all that matters about them. */
+function arrangeTables(decision: Decision, tables: readonly Table[]): readonly Table[] {
   const { study, rule, matching, groups } = decision;
   if (!rule.question.hasObjective || matching?.target.metric === rule.question.objective.metric) return tables;
   const entries = groups.flatMap((group) => group.entries);
-  const shown = new Set((matching?.curves.flatMap(({ arm }) => arm ?? []) ?? study.arms).map(({ id }) => id));
-  const isShown = ({ arm, quoted }: Entry) => shown.has(arm.id) && quoted === arm;
+  const idOf = (arm: Arm) => (arm.match?.between ? arm : (arm.match?.simulated ?? arm)).id;
+  const shown = new Set((matching?.curves.flatMap(({ arm }) => arm ?? []) ?? study.arms).map(idOf));
+  const isShown = ({ arm, quoted }: Entry) => shown.has(idOf(arm)) && quoted === arm;
   if (!hasStatedLimits(study) && shown.size === entries.length && entries.every(isShown))
     return groups.length > 1 ? [...tables, { ...bestTable(decision), isDetail: true }] : tables;
   // Figures of the choosing seeds are not quoted, but the settings of a single protocol are its result.
   const isDetail = study.added !== undefined && groups.some((group) => group.entries.length > 1);
   const caption = study.added
-    ? "The grid, on the seeds that chose"
+    ? "All settings of the grid; one qualifies if its intervals lie within the limits"
     : hasChoice(decision)
       ? "All simulated settings"
       : "Other metrics";
@@ -50,7 +58,8 @@ function bestTable(decision: Decision): Table {
     objective.metric,
     entries.flatMap(({ value }) => value?.mean ?? []),
   );
-  const limited = limits.map(limitColumn);
+  const hasRivals = entries.length > groups.length;
+  const limited = limits.map((limit) => (limit.metric === main.metric ? main : limitColumn(limit)));
   const others = [chooseErrorMetric(study) ?? [], "deliveryRatio"]
     .flat()
     .filter((metric) => [main, ...limited].every((column) => column.metric !== metric))
@@ -69,7 +78,7 @@ function bestTable(decision: Decision): Table {
         .join(" "),
       cells: [
         estimateCell(value, main.perBase),
-        entry === group.entries[0] ? "" : estimateCell(ratioToFirst(entry, group)),
+        ...(hasRivals ? [entry === group.entries[0] ? "" : estimateCell(ratioToFirst(entry, group))] : []),
         ...entry.limits.map(({ estimate, status }, i) => {
           const cell = estimateCell(estimate, limited[i].perBase) as Measured | null;
           return cell && { ...cell, ...(status !== "met" && { mark: MARKS[status] }) };
@@ -82,10 +91,10 @@ function bestTable(decision: Decision): Table {
     outcome === "winner" ? "" : ` (${outcome === "none" ? "none eligible" : outcome})`;
   return {
     id: "best",
-    caption: hasChoice(decision) ? "Each protocol at its best setting" : "The best first",
+    caption: hasChoice(decision) ? "Each protocol at its best setting" : "Ranking",
     columns: [
       { title: main.title, unit: main.unit, showsIntervals: true },
-      { title: "÷ first", unit: "", showsIntervals: true },
+      ...(hasRivals ? [{ title: "÷ first", unit: "", showsIntervals: true as const }] : []),
       ...[...limited, ...others].map(({ title, unit }) => ({ title, unit })),
     ],
     groups: groups.map((group) => ({
@@ -118,7 +127,7 @@ function tableNotes(decision: Decision, entries: readonly Entry[], names: ArmNam
     entries.some(({ arm }) => arm.hasFailed) && FAILED_NOTE,
     entries.some(({ arm }) => arm.match?.between) && "≈ Interpolated between two simulated settings.",
     byMeans.size > 0 &&
-      `No setting of ${joinList([...byMeans])} had all intervals within the limits, so the means chose.`,
+      `No setting of ${joinList([...byMeans])} had all intervals within the limits, so it was chosen by its means.`,
     hasChoice(decision) && choiceText(decision),
   ].filter((note) => note !== false);
 }
@@ -138,22 +147,25 @@ export function bestSettingLines(decision: Decision): readonly string[] {
 }
 
 /** The swept ranges at whose end a protocol's best setting lies. */
-export function rangeSection({ study, rule, groups }: Decision): readonly Section[] {
+function rangeNotes({ study, rule, groups }: Decision): readonly string[] {
   if (!rule.question.hasObjective) return [];
   const names = new ArmNames(study);
   const ends = groups.flatMap((group) =>
     (rule.comparesSettings ? group.entries.slice(0, 1) : group.entries).flatMap((entry) =>
       findRangeEnds(entry, group, study).map(({ path, direction }) => ({
+        group,
         range: `${path} ${direction} ${entry.simulated.choices[path]}`,
         name: names.name({ protocol: entry.arm.protocol, settings: {} }),
       })),
     ),
   );
-  const lines = Array.from(
+  return Array.from(
     Map.groupBy(ends, ({ range }) => range),
-    ([range, some]) => `Extend ${range}, for ${joinList([...new Set(some.map(({ name }) => name))])}.`,
+    ([range, some]) => {
+      const where = whereClause([...new Set(some.map(({ group }) => group))], groups, names);
+      return `Extend ${range}: that end of the range is best for ${joinList([...new Set(some.map(({ name }) => name))])}${where}.`;
+    },
   );
-  return section("ranges", "Best settings at the end of a swept range", lines);
 }
 
 /** Warns of interpolation that may move a figure by more than this factor. */

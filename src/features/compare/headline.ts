@@ -5,7 +5,7 @@ import { count, formatCountWithNoun, wholePercent } from "../../../reports/numbe
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
 import type { Decision, GroupDecision } from "../../study/conclusion/conclusion.ts";
 import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
-import { type Entry, isEligible, testPair } from "../../study/conclusion/decision.ts";
+import { type Entry, isEligible, mayLeadByMargin, testPair } from "../../study/conclusion/decision.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import type { Objective } from "../../study/conclusion/question.ts";
 import { isErrorMetric } from "../../study/error-metric.ts";
@@ -31,6 +31,8 @@ export function writeHeadline(decision: Decision): readonly string[] {
     return [
       "Without a workload there is no default objective. To rank the protocols, name one, as in verdict: { by: min recorded.NAME.mean }.",
     ];
+  if (groups.every(({ entries }) => entries.every(({ value }) => value === undefined)))
+    return [`No protocol has a value for ${objectiveTerms(objective).noun}; choose another metric in verdict.by.`];
   if (matching?.target.metric === objective.metric) return [];
   const names = new ArmNames(study);
   const nameOf: EntryNamer = (entry) =>
@@ -61,8 +63,8 @@ function outcomeClause(group: GroupDecision, nameOf: EntryNamer): string {
   const [first] = entries;
   const rival = rivalOf(group);
   const { objective } = rule.question;
-  if (entries.every(({ value }) => value === undefined))
-    return `no protocol has a value for ${objectiveTerms(objective).noun}; choose another metric in verdict.by`;
+  if (objective.metric === "recoveryS" && entries.every(({ value }) => !Number.isFinite(value?.mean)))
+    return "no protocol lets all nodes recover";
   if (outcome === "none") return "no protocol is eligible";
   const value = valueClause(nameOf(first), first, objective);
   const figures = rival === undefined ? value : pairClause(first, rival, group, nameOf);
@@ -82,9 +84,12 @@ function rivalOf({ entries, contender }: GroupDecision): Entry | undefined {
   return contender !== undefined && contender !== entries[0] ? contender : entries.slice(1).find(isEligible);
 }
 
-/** "MQTT reaches 1.2 years in network lifetime". */
+/** "MQTT has a network lifetime of 1.2 years". */
 function valueClause(name: string, entry: Entry, objective: Objective): string {
-  return `${name} reaches ${objectiveText(entry, objective)} in ${objectiveTerms(objective).noun}`;
+  const { verb, noun } = objectiveTerms(objective);
+  if (!Number.isFinite(entry.value?.mean)) return `${name} has no finite ${noun}`;
+  const amount = objectiveText(entry, objective);
+  return `${name} ${verb} ${verb === "has" ? `${/^[aeiouN]/u.test(noun) ? "an" : "a"} ${noun} of ${amount}` : amount}`;
 }
 
 function objectiveText({ value }: Entry, { metric }: Objective): string {
@@ -103,7 +108,11 @@ function pairClause(first: Entry, rival: Entry, group: GroupDecision, nameOf: En
   const isErrorLimited = limits.some(({ metric, isMatched }) => isErrorMetric(metric) && !isMatched);
   const errors = isErrorLimited ? "" : unequalErrorClause(first.quoted, rival.quoted);
   const failed = first.arm.hasFailed || rival.arm.hasFailed ? ", but some runs failed and are left out" : "";
-  return figures + errors + cappedClause([first, rival], objective) + failed;
+  const near = first.limits.flatMap(({ limit, status }) =>
+    status === "borderline" ? describeMetric(limit.metric).label : [],
+  );
+  const borderline = near.length === 0 ? "" : `, and is borderline on ${joinList(near)}`;
+  return figures + borderline + errors + cappedClause([first, rival], objective) + failed;
 }
 
 /** A ratio of two lifetimes that both end at a cap says nothing about the protocols. */
@@ -120,13 +129,22 @@ function remedyClause(groups: readonly GroupDecision[], nameOf: EntryNamer): str
   const lapsed = groups.find(({ contender }) => contender!.hasLapsed)?.contender;
   if (lapsed !== undefined)
     return `${nameOf(lapsed)} missed a limit on the fresh seeds, and more seeds would choose its setting more safely`;
+  const uneven = groups.find(({ entries, contender }) => mayLeadByMargin(entries[0], contender!));
+  if (uneven !== undefined)
+    return `${nameOf(uneven.entries[0])} has no setting safely within the limits, unlike its rival, so add safer values or more seeds`;
+  const isNarrow = groups.every((group) => {
+    const { outcome, interval } = testPair(group.entries[0], group.contender!, group);
+    return outcome === "open" && interval.high < 0;
+  });
+  const cause = isNarrow ? `the lead is close to the margin of ${wholePercent(EQUIVALENCE_MARGIN)}, and ` : "";
   const needed = Math.max(
     ...groups.map((group) => testPair(group.entries[0], group.contender!, group).forecastSeeds() ?? Number.NaN),
   );
-  return `${Number.isNaN(needed) ? "more seeds" : `about ${formatCountWithNoun(needed, "more seed")}`} may settle it`;
+  return `${cause}${Number.isNaN(needed) ? "more seeds" : `about ${formatCountWithNoun(needed, "more seed")}`} may settle it`;
 }
 
-function whereClause(some: readonly GroupDecision[], all: readonly GroupDecision[], names: ArmNames): string {
+/** " with topology line", or " in 3 of 4 combinations"; "" without factors. */
+export function whereClause(some: readonly GroupDecision[], all: readonly GroupDecision[], names: ArmNames): string {
   if (all.length === 1) return "";
   if (some.length === 1) return ` with ${names.settings(some[0].factors)}`;
   if (all.length === 2) return " in both combinations";
@@ -194,7 +212,7 @@ function missedSentence(groups: readonly GroupDecision[], nameOf: EntryNamer, na
 function reasonClause({ arm, limits, target }: Entry): string {
   if (arm.readsTruth) return "reads the ground truth";
   const missed = limits
-    .filter(({ status }) => status === "missed")
+    .filter(({ isMetByMean }) => !isMetByMean)
     .map(({ limit, estimate }) => {
       const { label } = describeMetric(limit.metric);
       if (estimate === undefined) return `no value for ${label}`;

@@ -16,7 +16,7 @@ import { armNames } from "../../views/protocols/arm-names.ts";
 import { printedRunAnswer, runAnswer } from "./answer.ts";
 
 export { comparisonAnswer, runAnswer } from "./answer.ts";
-export { bestSettingOverrides } from "./best-settings.ts";
+export { bestSettingOverrides, ownNetworkOverrides } from "./best-settings.ts";
 export { matchedAnswer, unreachedWarnings } from "./matched-answer.ts";
 export { columnFor, estimateCell, FAILED_MARK, FAILED_NOTE, type MetricColumn } from "./metric-column.ts";
 export { findMissedAlarmScene } from "./missed-alarm-scene.ts";

@@ -10,7 +10,7 @@ import type { Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { interpolationWarnings, rangeSection, withBestTable } from "./best-table.ts";
+import { interpolationWarnings, withBestTable } from "./best-table.ts";
 import { writeHeadline } from "./headline.ts";
 import { targetLabel, valueText } from "./metric-column.ts";
 import { gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
@@ -53,12 +53,11 @@ export function matchedAnswer(original: Study, result: MatchedStudy, decision: D
   const concludes = columns.includes(primary) && decision.matching !== undefined;
   const aside = decision.matching
     ? ""
-    : " This table is interpolated from the grid; the conclusion follows verdict.require.";
+    : " This table is interpolated from the grid; for the conclusion within the stated limits, use report --format table.";
   return createAnswer({
     title: original.title,
     facts: studyFacts(original),
     tables: concludes ? withBestTable(decision, tables) : tables,
-    sections: concludes ? rangeSection(decision) : [],
     headline: concludes ? writeHeadline(decision) : [],
     method: methodText(method, columns, hasRatios) + aside,
     warnings: [

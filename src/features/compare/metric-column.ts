@@ -80,5 +80,6 @@ export function limitColumn({ metric, value, isShare }: Limit): MetricColumn {
 export function limitLabel(limit: Limit): string {
   const { title, unit, perBase } = limitColumn(limit);
   const sign = limit.comparison.replace("<=", "≤").replace(">=", "≥");
-  return `${title} ${sign} ${Number((limit.value * perBase).toPrecision(6))} ${unit}`.trimEnd();
+  const amount = limit.amount ?? `${Number((limit.value * perBase).toPrecision(6))} ${unit}`;
+  return `${title} ${sign} ${amount}`.trimEnd();
 }

@@ -14,6 +14,8 @@ import { bestSettingLines } from "./best-table.ts";
 import { writeHeadline } from "./headline.ts";
 import { outlierCommands, type RunCommands } from "./outliers.ts";
 
+const COARSE_GRID =
+  "The results of --flip are not shown: its variations repeat the grid, which is too coarse to give this conclusion. Add the chosen values to the sweep.";
 const NO_SENSITIVITY = "The results of --flip are not shown: they need the add-on studies, which this build lacks.";
 
 /**
@@ -28,7 +30,10 @@ export function sweepAnswer(study: Study, decision: Decision, view: StudyView, r
   const outliers = runs === undefined ? [] : outlierCommands(study, checked, runs);
   const isOpen = study.isUntilCertain === true && !isCertain(decision) && study.missing === undefined;
   const filtering = silence?.words;
-  const unanalysed = study.flip && flip === undefined && decision.groups.length > 0 ? [NO_SENSITIVITY] : [];
+  const unanalysed =
+    study.flip && flip === undefined && decision.groups.length > 0
+      ? [study.added?.refined.length ? COARSE_GRID : NO_SENSITIVITY]
+      : [];
   const { headline = "", turning = [], others = [], confidence = "" } = flip?.data ?? {};
   const sensitivity = [headline, ...turning, ...others, confidence].filter((line) => line !== "");
   const outlierLines = outliers.map(({ purpose, command }) => `${purpose}: ${command}`);

@@ -9,6 +9,7 @@ import { type ComparedArm, type ComparedGroup, compareEntries, type StudyCompari
 import { eventNoun } from "../../study/conclusion/candidates.ts";
 import type { Decision } from "../../study/conclusion/conclusion.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
+import { hasStatedLimits } from "../../study/conclusion/question.ts";
 import { estimateMetric, estimateRatio } from "../../study/estimate.ts";
 import type { MatchedComparison } from "../../study/matched-comparison.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
@@ -74,11 +75,14 @@ export function comparisonTable(context: ComparisonContext, scaledBy = context.c
     const means = scaledBy.groups
       .flatMap((group) => group.arms)
       .flatMap(({ estimates }) => estimates[metric]?.mean ?? []);
-    const column = { ...columnFor(metric, means), ...(metrics.length <= 2 && { showsIntervals: true as const }) };
+    const column = {
+      ...columnFor(metric, means),
+      ...((metrics.length <= 2 || metric === comparison.primary) && { showsIntervals: true as const }),
+    };
     // Short, to fit a terminal; the method line names the statistic.
     if (/^(settledD|d)eliveryRatio$/.test(metric) && metrics.length > 2)
       return { ...column, hasPlainRatios: true as const };
-    if (metric === LATENCY) return { ...column, title: "latency" };
+    if (metric === LATENCY && !hasStatedLimits(study)) return { ...column, title: "latency" };
     const events = metrics.includes("accuracy") ? "changes" : eventNoun(arms[0].kind);
     return metric === MISSED_ALARMS ? { ...column, title: `missed ${events}` } : column;
   });

@@ -5,7 +5,7 @@ import { PANELS_SHOWN } from "../../../reports/page/explorer.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import { compareEntries, compareStudy } from "../../study/comparison.ts";
 import { type Decision, listedDecisions } from "../../study/conclusion/conclusion.ts";
-import { isListedFactor } from "../../study/conclusion/factor-groups.ts";
+import { listedFactors } from "../../study/conclusion/factor-groups.ts";
 import { poseQuestion } from "../../study/conclusion/question.ts";
 import { chooseMatchTarget } from "../../study/matching.ts";
 import type { Study } from "../../study/study.ts";
@@ -17,7 +17,7 @@ import { figureNote, LINES_MAX, pickParameters } from "./plot.ts";
 /** The figures by name; none if no factor was varied. */
 export function ratioFigures(decision: Decision): { readonly [name: string]: TopLevelSpec } {
   const { study } = decision;
-  const [x, y, ...rest] = study.axes.filter((axis) => isListedFactor(axis) && axis.steps.length > 1);
+  const [x, y, ...rest] = listedFactors(study).filter(({ steps }) => steps.length > 1);
   if (x === undefined) return {};
   const [names, settingNames] = [new ArmNames(study), new SettingNames(study)];
   const { primary } = compareStudy(study);
@@ -58,7 +58,8 @@ export function ratioFigures(decision: Decision): { readonly [name: string]: Top
 /** The figure `error`: the primary metric against the error, if the study has curves and they fit. */
 export function errorFigures(study: Study): { readonly error?: TopLevelSpec } {
   const comparison = compareStudy(study);
-  if (chooseMatchTarget(study, poseQuestion(study)) === undefined) return {};
+  if (!comparison.metrics.includes(comparison.primary) || chooseMatchTarget(study, poseQuestion(study)) === undefined)
+    return {};
   const plot = buildCurvePlot(study, comparison.primary, comparison.error!);
   const fits = plot.panels.length <= PANELS_SHOWN && plot.lines.length <= LINES_MAX;
   const isDrawable = plot.points.some(({ x, y }) => x && y && Number.isFinite(y.mean));

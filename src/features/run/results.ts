@@ -36,11 +36,9 @@ export async function renderCharts(run: PageSource): Promise<readonly DrawnChart
  * @throws {FolderError} if it is not writable or holds anything but results
  */
 export async function writeResults(folder: string, run: Run): Promise<void> {
-  // A folder holds what was measured; its conclusion is drawn when it is read.
-  const { conclusion: _, ...result } = run.result as Run["result"] & { readonly conclusion?: unknown };
   const draft = reserveFolder(folder);
   try {
-    publishFolder(draft, await buildRunFiles({ ...run, result }, folder));
+    publishFolder(draft, await buildRunFiles(run, folder));
   } finally {
     discardStaging(draft);
   }

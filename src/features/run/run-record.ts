@@ -13,6 +13,7 @@ import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { VERSION } from "../../run/version.ts";
 import { withFilePaths } from "../../scenario/file-references.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
+import { type Conclusion, concludeRun } from "../../study/conclusion/conclusion-data.ts";
 import type { OpenedRun, SavedState, SimulationOutput } from "../simulation/index.ts";
 import { runFileTexts, runInputFiles } from "../simulation/index.ts";
 import type { InputCopies } from "./input-copies.ts";
@@ -66,8 +67,11 @@ function rerunCommands(run: OpenedRun): Pick<Manifest, "command" | "repeat"> {
 export type PageSource = Pick<RunArtifacts, "result" | "tables" | "resolvedText" | "manifest"> &
   Partial<Pick<RunArtifacts, "scenarioText" | "inputs">>;
 
+/** A run that has just ended. Folders of earlier versions lack the conclusion. */
+export type ConcludedRun = RunArtifacts & { readonly result: { readonly conclusion: Conclusion } };
+
 /** Builds a run's record from the simulation's output, which must include tables. */
-export function recordRun(run: OpenedRun, { result, tables, saved, traces }: SimulationOutput): RunArtifacts {
+export function recordRun(run: OpenedRun, { result, tables, saved, traces }: SimulationOutput): ConcludedRun {
   const { scenario, files } = run.parts.at(-1)!.opened;
   const inputs = copyInputs(runInputFiles(run), runFileTexts(run));
   const { copies, copyOf } = inputs;
@@ -82,7 +86,7 @@ export function recordRun(run: OpenedRun, { result, tables, saved, traces }: Sim
     copy: copyOf(file),
   }));
   return {
-    result,
+    result: { ...result, conclusion: concludeRun(result) },
     tables: tables as RunTables,
     scenarioText: scenario.text,
     resolvedText: stringify(resolved),

@@ -5,9 +5,8 @@ import { openScenarioText } from "../../platform/node/scenario-file.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
 import { type ObserverFactory, observing } from "../../run/observers.ts";
 import type { RunArtifacts } from "../../run/store/serialize-run.ts";
-import { type Conclusion, concludeRun } from "../../study/conclusion/conclusion-data.ts";
 import { runToEnd, simulation, toOpenedRun } from "../simulation/index.ts";
-import { recordRun } from "./run-record.ts";
+import { type ConcludedRun, recordRun } from "./run-record.ts";
 
 /** A finished run: its result, node and time-series tables, and everything needed to reproduce it. */
 export type Run = RunArtifacts;
@@ -32,17 +31,16 @@ export interface RunOptions {
 export function run(
   scenario: LoadedScenario,
   { onProgress, isChecked, protocols, observers }: RunOptions = {},
-): Run & { readonly result: { readonly conclusion: Conclusion } } {
+): ConcludedRun {
   const loaded = protocols === undefined ? scenario : withProtocols(scenario, protocols);
   const opened = toOpenedRun(loaded.request, loaded);
   const steps = simulation(opened, { tables: true, isChecked, observe: observers && observing(observers) });
-  const recorded = withSetupErrors(loaded.request, loaded.scenario, () =>
+  return withSetupErrors(loaded.request, loaded.scenario, () =>
     recordRun(
       opened,
       runToEnd(steps, ({ done }) => onProgress?.(done)),
     ),
   );
-  return { ...recorded, result: { ...recorded.result, conclusion: concludeRun(recorded.result) } };
 }
 
 function withProtocols({ scenario, request: before }: LoadedScenario, protocols: GivenProtocols): LoadedScenario {

@@ -16,7 +16,7 @@ import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { renderStudyFiles } from "../../views/study/page.ts";
 import type { StudyView } from "../../views/study/view.ts";
-import { bestSettingOverrides, findMissedAlarmScene } from "../compare/index.ts";
+import { bestSettingOverrides, findMissedAlarmScene, ownNetworkOverrides } from "../compare/index.ts";
 import { saveFaultSummary } from "./fault-summary-file.ts";
 
 /** Larger logs are not embedded, to keep the page fast. Our choice, as for the copies in a run's folder. */
@@ -28,7 +28,8 @@ const LOG_BYTES_MAX = 5_000_000;
  */
 function studyPageScenario(folder: string, { study, sites }: StudyView, logsOf?: string): ReportScenario | undefined {
   const file = logsOf ?? join(folder, SCENARIO_FILE);
-  const set = [...(study.set ?? []), ...bestSettingOverrides(sites[0]?.best ?? [])];
+  const chosen = sites[0]?.best ?? [];
+  const set = [...(study.set ?? []), ...bestSettingOverrides(chosen), ...ownNetworkOverrides(chosen)];
   if (study.arms.some(({ worlds }) => worlds.some((one) => one && Reflect.get(one, OUT_OF_RANGE_COLUMN) > 0)))
     set.push("outOfRange=simulate");
   const text = tryRead(() => readFileSync(join(folder, SCENARIO_FILE), "utf8"));
@@ -38,7 +39,7 @@ function studyPageScenario(folder: string, { study, sites }: StudyView, logsOf?:
     text,
     request: { file, set, seed: study.seeds[0] },
     textOf: logsOf === undefined ? () => undefined : readSmallLog,
-    protocols: pickInferenceProtocols(sites[0]?.best ?? []),
+    protocols: pickInferenceProtocols(chosen),
     scenes: best.flatMap((one) => findMissedAlarmScene(one, best, study.seeds) ?? []),
   };
 }

@@ -10,7 +10,7 @@ import { type Arm, type Parameters, parametersKey, type Study } from "../study.t
 import { concludeStudy, type Decision, type GroupDecision } from "./conclusion.ts";
 import { type ConclusionOutcome, decide, type Entry, hasRatios, isEligible, testPair } from "./decision.ts";
 import { factorsOf, groupByFactors } from "./factor-groups.ts";
-import { estimateQuantity, type Limit, type LimitStatus, toCost } from "./question.ts";
+import { checkLimit, estimateQuantity, type Limit, type LimitStatus, toCost } from "./question.ts";
 import { runAsStudy } from "./single-run-study.ts";
 
 /** A mean over seeds with its 95 % interval; with `--until certain`, a median. */
@@ -161,9 +161,12 @@ export function findRangeEnds(entry: Entry, { arms, rule }: GroupDecision, { axe
     const isHighest = values.every((other) => other <= value);
     if (!isHighest && (value === 0 || !values.every((other) => other >= value))) return [];
     const restOf = (arm: Arm) => `${arm.protocol} ${parametersKey(omitPaths(ownSettings(arm), axis.paths))}`;
-    const siblings = arms.filter((arm) => arm.id !== simulated.id && restOf(arm) === restOf(simulated)).map(costOf);
+    const siblings = arms.filter((arm) => arm.id !== simulated.id && restOf(arm) === restOf(simulated));
     // If a value further in does as well, only a limit or a tie keeps the setting at this end.
-    if (isEligible(entry) && siblings.some((cost) => cost <= costOf(simulated))) return [];
+    if (isEligible(entry) && siblings.some((arm) => costOf(arm) <= costOf(simulated))) return [];
+    const missed = isEligible(entry) ? [] : entry.limits.filter(({ isMetByMean }) => !isMetByMean);
+    // A limit that a value further in meets is not reached by going further out.
+    if (missed.some(({ limit }) => siblings.some((arm) => checkLimit(arm, limit, "none").isMetByMean))) return [];
     return [{ path, direction: isHighest ? "above" : "below" }];
   });
 }

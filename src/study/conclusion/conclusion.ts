@@ -10,8 +10,8 @@
 import { isSequentialStudy } from "../estimate.ts";
 import { chooseMatchTarget, type Matching, type MatchTarget, matchCurves, matchedEntrants } from "../matching.ts";
 import { type AddedRuns, type Arm, armKey, type Parameters, parametersKey, type Study } from "../study.ts";
-import { type DecisionRule, decide, enterCandidates, type Field, type Ruling } from "./decision.ts";
-import { factorsOf, groupByFactors, listedGroups, toComparableStudy } from "./factor-groups.ts";
+import { type DecisionRule, decide, type EarlierChoice, enterCandidates, type Field, type Ruling } from "./decision.ts";
+import { factorsOf, groupByFactors, keepsReleasedRows, listedGroups, toComparableStudy } from "./factor-groups.ts";
 import { hasStatedLimits, poseQuestion, toMatchedLimit } from "./question.ts";
 import { qualifyingSettings, rankArms } from "./ranking.ts";
 
@@ -59,7 +59,7 @@ export function concludeStudy(study: Study, options: ConclusionOptions = {}): De
   const isOneProtocol = new Set(study.arms.flatMap((arm) => (arm.readsTruth ? [] : arm.protocol))).size === 1;
   const byFactors = groupByFactors(toComparableStudy({ ...study, arms }).arms);
   const rule: DecisionRule = {
-    question: at ? { ...posed, limits: [toMatchedLimit(at)] } : posed,
+    question: matching ? { ...posed, limits: [toMatchedLimit(matching.target, matching.isLimit)] } : posed,
     isSequential,
     comparesSettings: isOneProtocol && !isStated && at === undefined,
     method: isSequential ? "anytime-valid" : seeds.length < 2 ? "none" : "student",
@@ -98,12 +98,14 @@ export function needsAddedRuns(study: Study): boolean {
 function enterConfirmed(arms: readonly Arm[], added: AddedRuns, rule: DecisionRule): Field {
   const fresh = new Map(added.confirmed.map((arm) => [armKey(arm), arm]));
   const ranked = rankArms(arms, rule.question, [...Array(added.choosingSeeds).keys()]);
-  // What was confirmed stays the choice, even for a version that would choose otherwise.
-  const byProtocol = Map.groupBy(
-    ranked.filter(({ arm }) => fresh.has(armKey(arm))),
-    ({ arm }) => arm.protocol,
-  );
-  const chosen = new Map(Array.from(byProtocol, ([name, own]) => [name, qualifyingSettings(own)[0] ?? own[0]]));
+  const chosen = new Map<string, EarlierChoice>();
+  for (const [name, own] of Map.groupBy(ranked, ({ arm }) => arm.protocol)) {
+    // What was confirmed stays the choice, even for a version that would choose otherwise.
+    const choice = [...qualifyingSettings(own), ...own].find(({ arm }) => fresh.has(armKey(arm)));
+    // By the means alone, the optimum lies between the first setting and the next better one, which fails.
+    const better = own.filter(({ cost }) => cost < own[0].cost).sort((a, b) => b.cost - a.cost);
+    if (choice !== undefined) chosen.set(name, { ...choice, costWithoutMargin: (better[0] ?? own[0]).cost });
+  }
   const confirmed = Array.from(chosen.values(), ({ arm }) => ({ ...fresh.get(armKey(arm))!, id: arm.id }));
   return enterCandidates(confirmed, rule, chosen);
 }
@@ -121,6 +123,7 @@ export function decideWithin({ study, matching, rule }: Decision, arms: readonly
 
 /** The decisions for the rows of `circumstances.csv` and the marks of the ratio figures, which keep their released factors. */
 export function listedDecisions(decision: Decision): readonly GroupDecision[] {
+  if (!keepsReleasedRows(decision.study)) return decision.groups;
   const byFactors = new Map(decision.groups.map((group) => [parametersKey(group.factors), group]));
   return listedGroups(decision.study).map(
     (arms) => byFactors.get(parametersKey(factorsOf(arms))) ?? decideWithin(decision, arms),

@@ -15,13 +15,12 @@ import { EQUIVALENCE_MARGIN } from "./cost-metric.ts";
 import { type Eligibility, testEligibility } from "./eligibility.ts";
 import { completedRuns } from "./quartiles.ts";
 import { type CheckedLimit, checkLimit, estimateQuantity, type Objective, readBySeed, toCost } from "./question.ts";
-import { compareByName } from "./ranking.ts";
+import { compareByName, type RankedArm } from "./ranking.ts";
 import {
   alphaShare,
   candidateOf,
   isRunning,
   seedsNeededFor,
-  type TuningChoice,
   type TuningResult,
   type TuningRule,
   tuneCandidates,
@@ -32,6 +31,12 @@ export interface DecisionRule extends TuningRule {
   readonly method: IntervalMethod;
   /** Error probability for each of two questions: which is best, and which fails the reliability target. */
   readonly alpha: number;
+}
+
+/** A setting on the seeds that chose it. */
+export interface EarlierChoice extends RankedArm {
+  /** The best that its protocol might have reached if only the means had counted. */
+  readonly costWithoutMargin: number;
 }
 
 /** A candidate at its chosen setting. */
@@ -52,6 +57,8 @@ export interface Entry {
   readonly hasLapsed: boolean;
   /** None of its settings had all intervals within the limits. */
   readonly isChosenByMeans: boolean;
+  /** Present if its figures are from fresh seeds. */
+  readonly choice: EarlierChoice | undefined;
 }
 
 /** The candidates of one factor combination. */
@@ -69,7 +76,11 @@ export interface Field {
  * @param arms with the same factors
  * @param earlier the choice that these arms confirm, if they hold fresh seeds
  */
-export function enterCandidates(arms: readonly Arm[], rule: DecisionRule, earlier?: TuningChoice["chosen"]): Field {
+export function enterCandidates(
+  arms: readonly Arm[],
+  rule: DecisionRule,
+  earlier?: ReadonlyMap<string, EarlierChoice>,
+): Field {
   const { objective } = rule.question;
   const tuning = tuneCandidates(arms, rule);
   const chosen = [...(tuning.choices.at(-1)?.chosen ?? [])];
@@ -82,7 +93,10 @@ export function enterCandidates(arms: readonly Arm[], rule: DecisionRule, earlie
     const before = earlier?.get(name);
     const wasEligible = before !== undefined && before.failure === undefined;
     const isOut = arm.readsTruth || value === undefined || limits.some(({ status }) => status === "missed");
-    const state = isOut ? "out" : wasEligible && target.state === "doubt" ? "counts" : target.state;
+    // An early stop, or a setting that never qualified, must not profit from a wide interval.
+    const seemsBeyond = (rule.isSequential || before !== undefined) && limits.some(({ isMetByMean }) => !isMetByMean);
+    const isInDoubt = !wasEligible && (seemsBeyond || target.state === "doubt");
+    const state = isOut || target.state === "out" ? "out" : isInDoubt ? "doubt" : "counts";
     return {
       arm,
       simulated: before?.arm ?? arm.match?.simulated ?? arm,
@@ -93,6 +107,7 @@ export function enterCandidates(arms: readonly Arm[], rule: DecisionRule, earlie
       state,
       hasLapsed: wasEligible && state === "out",
       isChosenByMeans: wasEligible && !before.hasMargin,
+      choice: before,
     };
   });
   const eligible = entries
@@ -180,6 +195,12 @@ export interface Ruling {
   readonly contender?: Entry;
 }
 
+/** Whether an entry may lead only because it was chosen by its means, while its rival kept a margin from the limits. */
+export function mayLeadByMargin({ isChosenByMeans, choice }: Entry, { choice: rival }: Entry): boolean {
+  if (!isChosenByMeans || !rival?.hasMargin || rival.costWithoutMargin >= rival.cost) return false;
+  return rival.costWithoutMargin - choice!.cost <= EQUIVALENCE_MARGIN * Math.abs(choice!.cost);
+}
+
 /** Decides among a field's entries, or some of them in the same order. */
 export function decide(field: Field, entries = field.entries): Ruling {
   const { isSequential, question } = field.rule;
@@ -194,6 +215,10 @@ export function decide(field: Field, entries = field.entries): Ruling {
     const open = entries.find(({ hasLapsed, state }) => hasLapsed || (isSequential && state === "doubt"));
     return open === undefined ? { outcome: "none", leaders: [] } : undecided(open);
   }
+  // A curve that does not cross a value has not been beaten there.
+  const isUnmatched = ({ limit, status }: CheckedLimit) =>
+    limit.isMatched && limit.comparison === "=" && status === "missed";
+  if (!others.some(isEligible) && others.some(({ limits }) => limits.some(isUnmatched))) return undecided();
   const rivals = others
     .filter(({ arm, state, hasLapsed }) => isRunning(arm) && (state !== "out" || hasLapsed))
     .map((entry) => ({ entry, ...testPair(first, entry, field) }));
@@ -205,7 +230,9 @@ export function decide(field: Field, entries = field.entries): Ruling {
   const tied = rivals.filter(({ entry, outcome }) => isEligible(entry) && outcome === "equal");
   if (tied.length > 0 && tied[0] === rivals[0])
     return { outcome: "tie", leaders: [first, ...tied.map(({ entry }) => entry)] };
-  const unbeaten = rivals.find(({ entry, outcome }) => !entry.hasLapsed && outcome !== "first");
+  const unbeaten = rivals.find(
+    ({ entry, outcome }) => !entry.hasLapsed && (outcome !== "first" || mayLeadByMargin(first, entry)),
+  );
   if (unbeaten !== undefined) return undecided(unbeaten.entry);
   const isTooEarly =
     isSequential && first.limits.some(({ estimate }) => Number.isFinite(estimate!.mean) && !estimate!.interval);

@@ -40,9 +40,19 @@ export function toComparableStudy(study: Study, group = groupByFactors): Study {
   return { ...study, arms: study.arms.map((arm) => ({ ...arm, choices: parametersOf(arm), circumstances: {} })) };
 }
 
-/** Whether CSV files and figures list an axis as a factor. */
-export function isListedFactor({ isChoice, isListedAsFactor }: SweptAxis): boolean {
-  return !isChoice || isListedAsFactor === true;
+/** Whether a study has neither stated limits nor factors of single protocols, and so has released CSV rows to keep. */
+export function keepsReleasedRows(study: Study): boolean {
+  return (
+    !hasStatedLimits(study) &&
+    !study.axes.some(({ isChoice, paths }) => !isChoice && paths.every((path) => path.startsWith("protocols.")))
+  );
+}
+
+/** The axes that CSV files and figures list as factors. */
+export function listedFactors(study: Study): readonly SweptAxis[] {
+  return study.axes.filter(
+    ({ isChoice, isListedAsFactor }) => !isChoice || (isListedAsFactor && keepsReleasedRows(study)),
+  );
 }
 
 /** The groups by which CSV files and figures list the arms, each arm once. */

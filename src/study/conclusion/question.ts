@@ -5,7 +5,6 @@ import { type ComparisonOperator, type Expectation, parseExpectations } from "..
 import { parseObjective } from "../../run/expect/parse-verdict.ts";
 import { isZeroIfAbsent } from "../../run/metrics/metric-columns.ts";
 import { LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import { isErrorMetric } from "../error-metric.ts";
 import {
   type Estimate,
   estimateMetric,
@@ -40,6 +39,8 @@ export interface Limit extends Quantity {
   readonly comparison: ComparisonOperator;
   /** In the metric's own unit. */
   readonly value: number;
+  /** The value with its unit, as it was written. */
+  readonly amount?: string;
   /** Whether a count is limited as a share of its total. */
   readonly isShare?: boolean;
   /** Set for the value at which curves are interpolated, which is held against means instead of intervals. */
@@ -120,7 +121,7 @@ function toQuantity(metric: string): Quantity {
 function toLimit(expectation: Expectation): Limit {
   const { text, metric, isShare, comparison, limit, unit } = expectation;
   const toOwnUnit = (amount: number) => (amount * unit.times) / unit.per;
-  const bound = { text, comparison, value: toOwnUnit(limit) };
+  const bound = { text, comparison, value: toOwnUnit(limit), amount: `${limit} ${unit.word}` };
   const [path] = metric.paths;
   if (metric.among === undefined) return { ...bound, ...toQuantity(path) };
   if (isShare && path === "missedEvents") return { ...bound, metric: MISSED_ALARMS };
@@ -131,9 +132,9 @@ function toLimit(expectation: Expectation): Limit {
   return { ...bound, metric: path, isShare, read };
 }
 
-/** The limit that a comparison at one value stands for: an upper one on an error, a lower one on an accuracy. */
-export function toMatchedLimit({ metric, value }: Pick<Limit, "metric" | "value">): Limit {
-  const comparison = !isErrorMetric(metric) ? "=" : metric === "accuracy" ? ">=" : "<=";
+/** The limit that a comparison at one value stands for: an upper one on an error, a lower one on an accuracy, or else equality. */
+export function toMatchedLimit({ metric, value }: Pick<Limit, "metric" | "value">, isLimit: boolean): Limit {
+  const comparison = !isLimit ? "=" : metric === "accuracy" ? ">=" : "<=";
   return { text: `${metric} ${comparison} ${value}`, metric, comparison, value, isMatched: true };
 }
 

@@ -47,14 +47,20 @@ export function checkTarget(
  * @param arms with the same factors
  * @param seeds the positions of the seeds that count; by default, all
  */
-export function rankArms(arms: readonly Arm[], question: Question, seeds?: readonly number[]): readonly RankedArm[] {
+export function rankArms(
+  arms: readonly Arm[],
+  question: Question & { readonly admitsBorderline?: boolean },
+  seeds?: readonly number[],
+): readonly RankedArm[] {
   const { objective } = question;
   const totals = arms.map((arm) => sumReliability(arm, seeds));
   const best = bestReliability(totals.filter((_, i) => !arms[i].readsTruth));
   const ranked = arms.map((arm, i): RankedArm => {
     const [counted, reliability] = [seeds === undefined ? arm : onSeeds(arm, seeds), totals[i]];
     const limits = question.limits.map((limit) => checkLimit(counted, limit, "student"));
-    const missed = limits.filter(({ isMetByMean }) => !isMetByMean);
+    const missed = limits.filter(({ status, isMetByMean }) =>
+      question.admitsBorderline ? status === "missed" : !isMetByMean,
+    );
     const failure = arm.readsTruth ? "reads truth" : checkTarget(reliability, best, question);
     return {
       arm,

@@ -60,7 +60,7 @@ export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRankin
     description: joinSentences(
       barsNote(metric),
       rows.some(({ isFit }) => !isFit) && !isSpeed
-        ? `Pale: ${isTraffic ? "" : `too many ${metric.events} are missed, or `}the PDR is too low.`
+        ? `Pale: ${isTraffic ? "" : `too many ${metric.events} are missed, `}the PDR is too low, or a stated limit is missed.`
         : "",
       shelfLifeNote(summaries),
     ),

@@ -106,7 +106,8 @@ export function findingSentence(finding: Finding, nameOf: ArmNamer): string {
 /** Why a protocol is not eligible, as the rest of a sentence after its name. */
 export function failureClause({ failure, arm, missedLimits, state }: Omit<Rival, "side">): string {
   if (missedLimits.length > 0) return `misses ${joinList(missedLimits)}`;
-  if (failure === undefined) return state === "out" ? "has no value for the objective" : "";
+  if (failure === undefined)
+    return state === "out" ? "has no value for the objective" : state === "doubt" ? "seems to miss a limit" : "";
   const { failing, share, best, allowed } = failure;
   if (failing === "silent") return isInference(arm) ? "generates no token" : "reports no messages";
   if (failing === "undelivered") return `has a PDR of ${percentOf(share)} (best: ${percentOf(best!)})`;
@@ -154,9 +155,9 @@ function outcomeClause({ outcome, leaders }: GroupDecision, nameOf: ArmNamer): s
 
 /** Which seeds chose the settings, and which gave the figures. */
 export function choiceText({ study, groups, isUnconfirmed }: Decision): string {
-  const { added, flip } = study;
+  const { added } = study;
   if (added !== undefined && !isUnconfirmed)
-    return `Settings were chosen on ${formatSeeds(added.choosingSeeds)}; the figures are from ${count(added.seeds.length)} fresh ones.${flip ? " With --flip, filters are not refined." : ""}`;
+    return `Settings were chosen on ${formatSeeds(added.choosingSeeds)}; the figures are from ${count(added.seeds.length)} fresh ones.`;
   if (groups.some(({ tuning }) => tuning.choosingSeeds > 0))
     return "Seeds 1, 5, 9 … chose the settings; the figures are from the others.";
   return `The same seeds chose the settings and gave the figures${hasStatedLimits(study) ? "" : "; verdict.require confirms a choice on fresh ones"}.`;

@@ -10,6 +10,8 @@ export interface RunRanking {
   /** All protocols, the best first; those that miss the reliability target last. */
   readonly rows: readonly ArmSummary[];
   readonly ineligible: FactorGroup["unable"];
+  /** Without an objective, the order means nothing. */
+  readonly hasObjective: boolean;
   readonly metric: PrimaryMetric;
 }
 
@@ -17,6 +19,6 @@ export interface RunRanking {
 export function rankRun(result: RunResult): RunRanking {
   const study = runAsStudy(result);
   const metric = primaryMetric(study);
-  const [{ best, unable: ineligible }] = factorGroups(study, concludeStudy(study, { isSpent: true }), metric);
-  return { rows: best, ineligible, metric };
+  const [{ best, unable: ineligible, decision }] = factorGroups(study, concludeStudy(study, { isSpent: true }), metric);
+  return { rows: best, ineligible, hasObjective: decision.rule.question.hasObjective, metric };
 }

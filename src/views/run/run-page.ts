@@ -60,9 +60,10 @@ ${reproduceSection(result, provenance)}`,
   });
 }
 
-function protocolSection({ rows, ineligible, metric }: RunRanking, data: CsvTable): Html {
+function protocolSection({ rows, ineligible, hasObjective, metric }: RunRanking, data: CsvTable): Html {
   const caption = [
-    ineligible.size === 0 ? "Best first." : "Best first; bold rows are eligible.",
+    hasObjective ? "Best first." : "",
+    ineligible.size === 0 ? "" : "Bold rows are eligible.",
     metric.kind === "life" ? "Lifetime is the time to the first node death." : "",
   ];
   return html`<section aria-labelledby="figures"><h2 id="figures">Key figures</h2>

@@ -2,6 +2,7 @@
 
 import { lifetimeInterval } from "../../study/conclusion/claims.ts";
 import type { Decision, GroupDecision } from "../../study/conclusion/conclusion.ts";
+import { chosenSettings } from "../../study/conclusion/conclusion-data.ts";
 import { isEligible } from "../../study/conclusion/decision.ts";
 import { type Finding, toFinding } from "../../study/conclusion/finding.ts";
 import { type Arm, armKey, type Parameters, type Study } from "../../study/study.ts";
@@ -54,4 +55,18 @@ export function factorGroups(study: Study, { groups }: Decision, metric: Primary
       unable: new Set(entries.flatMap((entry) => (isEligible(entry) ? [] : summaryOf(entry.simulated)))),
     };
   });
+}
+
+/** A group whose best arms have the figures that the conclusion quotes, where those are interpolated or from fresh seeds. */
+export function withQuotedFigures(group: FactorGroup, study: Study, metric: PrimaryMetric): FactorGroup {
+  const { entries } = group.decision;
+  if (entries.every(({ arm, simulated }) => arm === simulated)) return group;
+  const arms = entries.map((entry) => ({ ...entry.arm, choices: chosenSettings(entry) }));
+  const best = summariseArms({ ...study, arms }, metric, new SettingNames({ axes: study.axes, arms })).map(
+    (one, i) => ({
+      ...one,
+      named: group.best[i].named,
+    }),
+  );
+  return { ...group, best, unable: new Set(best.filter((_, i) => !isEligible(entries[i]))) };
 }

@@ -2,7 +2,7 @@
 
 import type { CsvTable } from "../../../reports/csv.ts";
 import { type Decision, listedDecisions } from "../../study/conclusion/conclusion.ts";
-import { isListedFactor } from "../../study/conclusion/factor-groups.ts";
+import { listedFactors } from "../../study/conclusion/factor-groups.ts";
 import { isSettled, toFinding } from "../../study/conclusion/finding.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
 
@@ -10,7 +10,7 @@ export const FACTORS_FILE = "circumstances.csv";
 
 /** The quotient is the leader's cost ÷ its rival's. `undefined` if no factor was varied. */
 export function factorsCsv(decision: Decision): CsvTable | undefined {
-  const factors = decision.study.axes.filter(isListedFactor);
+  const factors = listedFactors(decision.study);
   if (!factors.some(({ steps }) => steps.length > 1)) return undefined;
   const paths = factors.flatMap((axis) => axis.paths);
   const numbers = numberColumns(valuesByPath(factors));

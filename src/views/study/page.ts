@@ -153,7 +153,8 @@ function sentenceList(list: readonly string[]): Html {
 /** Most seeds listed. */
 const SEEDS_MAX = 20;
 
-function repeatSection({ command, code, seeds }: Study): Html {
+function repeatSection({ command, code, added, ...study }: Study): Html {
+  const seeds = [...study.seeds, ...(added?.seeds ?? [])];
   const named = seeds.slice(0, SEEDS_MAX).map(line);
   const all = seeds.length > named.length ? [...named, `${count(seeds.length - named.length)} more`] : named;
   return html`<section class="rest repeat" aria-labelledby="repeat"><h2 id="repeat">How to repeat it</h2>

@@ -20,7 +20,7 @@ import { studyExpectationLines } from "../run/expectation-text.ts";
 import { orderByAdvice, type StudyAdvice, type StudyAnswer } from "./advice.ts";
 import type { AnalysisViews, SensitivityView, SuppressionView } from "./analysis-views.ts";
 import { costChart, selectChartGroups } from "./cost-chart.ts";
-import { type FactorGroup, factorGroups } from "./factor-groups.ts";
+import { type FactorGroup, factorGroups, withQuotedFigures } from "./factor-groups.ts";
 import { factorsCsv } from "./factors-csv.ts";
 import { SettingNames } from "./setting-names.ts";
 import { SETTINGS_FILE, settingsCsv } from "./settings-csv.ts";
@@ -76,7 +76,7 @@ export function buildStudyView(
   const savings = advice === undefined ? attributeSavings(study, decision.rule.question) : [];
   const suppression = advice === undefined ? analyses?.suppressionView(study, settingNames) : undefined;
   const answer = advice ?? { headline: resultText.headline, sentences: [] };
-  const { drawn, leftOut } = selectChartGroups(groups);
+  const { drawn, leftOut } = selectChartGroups(groups.map((group) => withQuotedFigures(group, study, metric)));
   const settings = settingsCsv(study, groups);
   const costs = costChart(drawn, metric);
   const { confidence } = advice ?? resultText;

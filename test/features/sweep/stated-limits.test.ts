@@ -116,6 +116,11 @@ describe("a sweep within limits", () => {
     expect(entryOf(certain, "mqtt").settings).toEqual(entryOf(whole, "mqtt").settings);
   });
 
+  it("has the same conclusion with --flip", async () => {
+    const [plain, flipped] = [await sweep(file, { seeds: 2 }), await sweep(file, { seeds: 2, flip: true })];
+    expect(flipped.conclusion).toEqual(plain.conclusion);
+  });
+
   it("checks expectations on the grid alone, and exits with 0 if a limit is missed", async () => {
     const { expectations } = await sweepWith({ expect: ["pdr > 50 %"] });
     expect(expectations[0].protocols.map(({ worlds }) => worlds)).toEqual([5, 5, 5, 5]);
@@ -184,6 +189,14 @@ describe("the added runs", () => {
 });
 
 describe("the verdict of a scenario", () => {
+  it("has no winner if nothing measures its objective", async () => {
+    const { conclusion } = await sweepWith(
+      { verdict: { by: "min recorded.typo.mean" } },
+      { out: join(folder, "typo") },
+    );
+    expect(conclusion.groups[0].outcome).toBe("none");
+  });
+
   it("applies to a single run", () => {
     const bestWith = (verdict) => {
       const { result } = run(loadScenario({ ...scenario, verdict }));

@@ -144,6 +144,18 @@ describe("the conclusion", () => {
     expect(shareOf(await manyGroups(twins, { refines: false }), hasWinner)).toBeGreaterThan(0.5);
   });
 
+  it("does not reward a grid that has no value safely within the limit", async () => {
+    const change = (delta, seed) => ({ nrmse: (delta / 100) * noise(seed, 0.4) });
+    const twins = [
+      [2, 8],
+      [3.6, 8],
+    ].map((deltas, i) => ({ name: `grid-${i}`, kind: "deadband", cost: 10, deltas, change }));
+    // Where 3.6 fails even by its mean, that grid rightly has no eligible setting.
+    const groups = (await manyGroups(fc.constant(twins))).filter(({ protocols }) => protocols[0].isChosenByMeans);
+    expect(groups.length).toBeGreaterThan(50);
+    expect(shareOf(groups, ({ winner }) => winner !== null)).toBeLessThanOrEqual(0.05);
+  });
+
   it("reports a violated limit as met in at most 5 % of studies, but in more on the seeds that chose", async () => {
     // The hardest case: many settings, all just beyond the limit.
     const change = (delta, seed) => ({ nrmse: 1.001 * LIMIT * noise(`${delta} ${seed}`, 0.1) });
@@ -249,6 +261,16 @@ describe("an objective", () => {
 });
 
 describe("the sequential test", () => {
+  it("goes on while the cheaper protocol seems to miss a limit", () => {
+    const arms = [
+      { protocol: "safe", energyJ: 2, world: () => ({ nrmse: 0.02 }) },
+      { protocol: "cheap", energyJ: 1, world: (seed) => ({ nrmse: seed === 0 ? 0.039 : 0.045 }) },
+    ];
+    const afterSeeds = (seeds) =>
+      groupOf({ ...studyOf(arms, seeds), isUntilCertain: true, verdict: { by: "energy", require: REQUIRE } });
+    expect([afterSeeds(7).outcome, afterSeeds(20).winner]).toEqual(["undecided", "safe"]);
+  });
+
   it("names a winner among five equal protocols in at most 5 % of studies, unlike repeated t intervals of two", () => {
     const falseWinners = (names, isSequential) =>
       shareOf([...Array(60).keys()], (study) => {
@@ -257,11 +279,13 @@ describe("the sequential test", () => {
           energyJ: (seed) => noise(`${study} ${protocol} ${seed}`, 0.5),
         }));
         const all = studyOf(arms, 24);
-        const after = (seeds) => ({
+        const afterSeeds = (seeds) => ({
           ...all,
           arms: all.arms.map((arm) => ({ ...arm, worlds: arm.worlds.slice(0, seeds) })),
         });
-        return all.seeds.some((_, i) => concludeStudy(after(i + 1), { isSequential }).groups[0].outcome === "winner");
+        return all.seeds.some(
+          (_, i) => concludeStudy(afterSeeds(i + 1), { isSequential }).groups[0].outcome === "winner",
+        );
       });
     expect(falseWinners([..."abcde"], true)).toBeLessThanOrEqual(0.05);
     expect(falseWinners([..."ab"], true)).toBeLessThanOrEqual(0.05);

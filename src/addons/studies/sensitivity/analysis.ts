@@ -39,7 +39,8 @@ export interface Sensitivity {
 const EFFECT_ORDER: readonly RangeEffect[] = ["turns", "ends", "may", "open", "holds"];
 
 /**
- * Runs the analysis; `undefined` if no setting was varied alone.
+ * Runs the analysis; `undefined` if no setting was varied alone, or if the grid, which the variations repeat, leads to another
+ * result than the refined settings.
  * @param decision the result with the scenario's own settings
  */
 export function analyseSensitivity(decision: Decision): Sensitivity | undefined {
@@ -59,8 +60,15 @@ export function analyseSensitivity(decision: Decision): Sensitivity | undefined 
         some,
       ),
     );
-  // "Certain" means the same for the scenario's own values as for the others: the sequential test agrees.
-  const isUpheld = rule.isSequential || certainWinner(test(study.arms, STUDY_ALPHA)) === certainWinner(baseline);
+  const isRefined = groups[0].entries.some(({ simulated }) => study.added?.refined.includes(simulated));
+  const onGrid = () =>
+    toFinding(decideWithin({ ...decision, rule: { ...rule, isSequential: false, method: "student" } }, study.arms));
+  if (isRefined && likelyWinner(onGrid()) !== likelyWinner(baseline)) return undefined;
+  // "Certain" means the same for the scenario's own values as for the others: it holds on seeds that did not choose.
+  const isUpheld =
+    rule.isSequential ||
+    study.added !== undefined ||
+    certainWinner(test(study.arms, STUDY_ALPHA)) === certainWinner(baseline);
   const reference = {
     finding: baseline,
     winner: isUpheld ? certainWinner(baseline) : undefined,

@@ -29,7 +29,7 @@ function sensitivityText(verdict: Sensitivity, nameOf: ArmNamer): SensitivityTex
   const withEffect = (...turns: readonly RangeResult["turn"][]) => ranges.filter(({ turn }) => turns.includes(turn));
   const [sure, likely] = [withEffect("turns", "ends"), withEffect("may")];
   const [open, holding] = [withEffect("open"), withEffect("holds")];
-  const result = isCertain ? "the result" : "the result, which is itself still uncertain";
+  const result = isCertain ? "the result" : "the result, which this stricter test has yet to confirm";
   const settle = `; ${moreSeedsText([...likely, ...open])} may settle it`;
   const headline = (): string => {
     const more = likely.length > 0 ? `, and ${count(likely.length)} more may` : "";

@@ -43,11 +43,6 @@ export function ratioSentence(subject: string, baseline: string, ratio: Measured
   return `${subject} ${verb} ${formatMeasured(ratio).value} times the ${noun} of ${baseline}${intervalClause(ratio)}`;
 }
 
-/** "1.25 (95 % CI 1.21 to 1.29)". */
-export function ratioWithInterval(ratio: Measured): string {
-  return formatMeasured(ratio).value + intervalClause(ratio);
-}
-
 function intervalClause(ratio: Measured): string {
   const { low, high } = formatMeasured(ratio);
   const includesOne = ratio.low! <= 1 && ratio.high! >= 1 ? ", which includes 1" : "";

@@ -58,6 +58,7 @@ import type { SensingNodes } from "./nodes.ts";
 import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes } from "./nodes.ts";
 import { buildRadioNetwork } from "./radio-network.ts";
 import { buildRadioTopology } from "./radio-topology.ts";
+import { resolveRouting } from "./rpl.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { SiteNames } from "./site-names.ts";
 import { readSiteNames, siteAssumptions, withSiteNotes } from "./site-names.ts";
@@ -387,11 +388,4 @@ function resolveDuration(settings: Settings, { all }: NodeSources): number {
     );
   }
   return runUs;
-}
-
-function resolveRouting({ routing, rpl }: Settings): Pick<WorldSpec, "routing" | "rpl"> {
-  if (routing !== "rpl") return {};
-  if (rpl === undefined) return { routing };
-  const trickle = { minIntervalUs: rpl.minInterval, doublings: rpl.doublings, redundancy: rpl.redundancy };
-  return { routing, rpl: { objective: rpl.objective, isColdStart: rpl.start === "cold", trickle } };
 }

@@ -308,8 +308,22 @@ export interface ProtocolNode extends PhyEvents {
   snapshot(): PlainData;
 }
 
+/** The services that a protocol needs from the network. An omitted member is false. */
+export interface ProtocolNeeds {
+  /** It uses {@link Host.nextHopToGateway}, datagrams or streams. Otherwise it pays for no routing protocol. */
+  readonly routes?: boolean;
+  /** Its messages travel by broadcast. */
+  readonly broadcast?: boolean;
+  /** It uses TCP. */
+  readonly streams?: boolean;
+  /** Its nodes must receive unsolicited frames. */
+  readonly downlink?: boolean;
+}
+
 /** A configured protocol: a factory of nodes. */
 export interface Protocol {
+  /** What it needs from the network. A module or guest that declares nothing gets routes. */
+  readonly needs?: ProtocolNeeds;
   /** Computation per sample, whether sent or suppressed. */
   readonly sampleWork: Work;
   /** A node's own computation per sample, where nodes have different encoders; `sampleWork` is then the largest. Pure. */

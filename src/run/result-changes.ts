@@ -1,8 +1,14 @@
 /** Changelog of the model changes that affect results, for all commands that compare versions. */
 import { VERSION } from "./version.ts";
 
+/** A part of the models that only some scenarios use. `gateways` means several. */
+export type ModelPart = "radio" | "wifi" | "lora" | "tsch" | "rpl" | "tcp" | "gateways" | "mobility" | "traffic";
+
+/** A change that can affect any scenario, or only those that use all of some parts. */
+export type ResultChange = string | { readonly text: string; readonly onlyWith: readonly ModelPart[] };
+
 /** Changes by version; versions that change no result are omitted. */
-const CHANGES: { readonly [version: string]: readonly string[] } = {
+const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
   "0.2.0": [
     "Channel check costs follow the board's data sheet.",
     "The cost of waking a radio depends on the board.",
@@ -145,10 +151,15 @@ export function isNewer(version: string): boolean {
 }
 
 /** Result-affecting changes since a version; none for this or a newer one. */
-export function changesSince(version: string): readonly string[] {
+export function scopedChangesSince(version: string): readonly ResultChange[] {
   return Object.entries(CHANGES).flatMap(([since, changes]) =>
     order.compare(version, since) < 0 && !isNewer(since) ? changes : [],
   );
+}
+
+/** The sentences of {@link scopedChangesSince}. */
+export function changesSince(version: string): readonly string[] {
+  return scopedChangesSince(version).map((change) => (typeof change === "string" ? change : change.text));
 }
 
 /** A note on the version that wrote a file or folder; `undefined` if it is this version. */

@@ -23,6 +23,18 @@ describe("the summaries of the findings", () => {
     expect(SUMMARY_NAMES.filter((name) => !stale.includes(name))).toEqual(["hapt", "hapt-anchors"]);
   });
 
+  it.each([
+    [["lora"], ["claims", "bearing-radios"]],
+    [
+      ["rpl", "mobility"],
+      ["claims", "mobility"],
+    ],
+    [["tsch"], ["claims"]],
+  ] as const)("are stale after a change to %j only if a cell of the study uses it", (onlyWith, names) => {
+    const changes = [...SOURCES.changes, { text: "Radios draw less.", onlyWith }];
+    expect(findStale({ ...SOURCES, changes, findRecording: (path) => path }).map(({ name }) => name)).toEqual(names);
+  });
+
   it("are all stale after a change of results", () => {
     const stale = findStale({ ...SOURCES, changes, findRecording: (path) => path });
     expect(stale.filter(({ cause }) => cause === "resultChanges").map(({ name }) => name)).toEqual(SUMMARY_NAMES);

@@ -5,8 +5,9 @@ import { basename, join, resolve } from "node:path";
 import { parse } from "yaml";
 import { type TrainedFile, train } from "../../src/features/train/index.ts";
 import { writeAtomically } from "../../src/platform/node/atomic-file.ts";
-import { changesSince } from "../../src/run/result-changes.ts";
+import { scopedChangesSince } from "../../src/run/result-changes.ts";
 import { hashData } from "../../src/study/store/canonical-json.ts";
+import { changesAffecting } from "./affected.ts";
 
 /** The path of a recording under `RESONANCE_DATA`, if it is there. */
 export function findRecording(recording: string): string | undefined {
@@ -30,7 +31,9 @@ export async function trainInFolder(
   const { sensor, encoder, protocols } = parse(readFileSync(file, "utf8"));
   const encoders = Object.values<{ encoder?: object } | null>(protocols).flatMap((one) => one?.encoder ?? []);
   const data = createHash("sha256").update(readFileSync(recording)).digest("hex");
-  const key = hashData([data, sensor, encoder, encoders, changesSince("0")]);
+  // Training uses no part of the network.
+  const changes = changesAffecting(scopedChangesSince("0"), new Set());
+  const key = hashData([data, sensor, encoder, encoders, changes]);
 
   const record = join(folder, "training.json");
   const earlier = existsSync(record) ? JSON.parse(readFileSync(record, "utf8")) : undefined;

@@ -1,9 +1,10 @@
 /** The stored summaries, from which the paper is written, and the hashes that show when one is stale. */
 import { join } from "node:path";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
-import { changesSince } from "../../src/run/result-changes.ts";
+import { type ResultChange, scopedChangesSince } from "../../src/run/result-changes.ts";
 import { hashData } from "../../src/study/store/canonical-json.ts";
 import { has, read, root } from "../house/project.ts";
+import { changesAffecting, partsUsedBy } from "./affected.ts";
 import { findRecording } from "./recordings.ts";
 import { STUDIES, type StudyDefinition, type StudyName } from "./studies.ts";
 
@@ -30,6 +31,7 @@ export const SUMMARY_NAMES = ["claims", ...Object.keys(STUDIES)] as readonly Sum
 export interface Hashes {
   /** Of the scenarios' texts, their shipped input files and the flags of the sweep. */
   readonly scenario: string;
+  /** Of the changes that can affect the study. */
   readonly resultChanges: string;
 }
 
@@ -43,10 +45,10 @@ export interface Summary {
 /** What the hashes are computed from; tests substitute their own. */
 export interface Sources {
   readonly read: (path: string) => string;
-  readonly changes: readonly string[];
+  readonly changes: readonly ResultChange[];
   readonly findRecording: typeof findRecording;
 }
-export const SOURCES: Sources = { read, changes: changesSince("0"), findRecording };
+export const SOURCES: Sources = { read, changes: scopedChangesSince("0"), findRecording };
 
 export const summaryPath = (name: SummaryName) => `test/findings/summaries/${name}.json`;
 const readSummary = (name: SummaryName): Summary => JSON.parse(read(summaryPath(name)));
@@ -69,7 +71,9 @@ export function computeHashes(name: SummaryName, files: readonly string[], sourc
     sources.read(file),
     study?.recording ?? loadScenario(join(root, file)).files.map(({ sha256 }) => sha256),
   ]);
-  return { scenario: hashData([contents, study?.flags ?? null]), resultChanges: hashData(sources.changes) };
+  // The claims' trials change their scenarios in code, so any change can affect them.
+  const changes = study === undefined ? sources.changes : changesAffecting(sources.changes, partsUsedBy(study.file));
+  return { scenario: hashData([contents, study?.flags ?? null]), resultChanges: hashData(changes) };
 }
 
 /** The summaries that are missing or stale, each with the cause. */

@@ -1,0 +1,41 @@
+/** Which changes of the models can affect a study. In doubt, a part counts as used. */
+import assert from "node:assert/strict";
+import type { ModelPart, ResultChange } from "../../src/run/result-changes.ts";
+import { findMobility } from "../../src/run/setup/movement.ts";
+import { splitByNetwork } from "../../src/scenario/network-overrides.ts";
+import type { Settings } from "../../src/scenario/resolved.ts";
+import { sampleCells } from "../../src/scenario/sweep/cells.ts";
+import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
+import { read } from "../house/project.ts";
+
+const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = {
+  radio: ({ radio }) => radio.kind !== "link",
+  wifi: ({ radio }) => radio.kind === "wifi",
+  lora: ({ radio }) => radio.kind === "lora",
+  tsch: ({ radio }) => radio.kind === "ieee802154" && radio.listening.kind === "tsch",
+  // Moving leaves use RPL's messages even with precomputed routes.
+  rpl: (settings) => settings.routing === "rpl" || USES.mobility(settings),
+  // On LoRa, MQTT starts at the network server.
+  tcp: (settings) =>
+    !USES.lora(settings) &&
+    Object.values(settings.protocols).some(({ kind }) => kind === "mqtt" || kind === "mqtt-deadband"),
+  gateways: ({ nodes }) => nodes.gateways > 1,
+  mobility: ({ nodes }) => findMobility(nodes) !== undefined,
+  traffic: ({ traffic, nodes }) => [{ traffic }, ...(nodes.groups ?? [])].some((one) => one.traffic !== undefined),
+};
+
+/** The parts that any protocol uses with any swept value of a scenario file. Its protocols must be built in. */
+export function partsUsedBy(file: string): ReadonlySet<string> {
+  const sweep = loadSweep(read(file), { file });
+  assert.ok(sweep.ok, `${file} does not load.`);
+  const networks = [...sampleCells(sweep.axes, sweep.except)].flatMap(({ parameters }) => {
+    const cell = sweep.scenario(parameters);
+    assert.ok(cell.ok, `A cell of ${file} does not load.`);
+    return splitByNetwork(cell.scenario).map(({ settings }) => settings);
+  });
+  return new Set(Object.entries(USES).flatMap(([part, isUsed]) => (networks.some(isUsed) ? [part] : [])));
+}
+
+export function changesAffecting(changes: readonly ResultChange[], used: ReadonlySet<string>): readonly ResultChange[] {
+  return changes.filter((change) => typeof change === "string" || change.onlyWith.every((part) => used.has(part)));
+}

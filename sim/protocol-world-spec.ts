@@ -7,12 +7,24 @@ import type { Protocol } from "./host.ts";
 import { findRadio, type MediumSpec } from "./radio/medium-factory.ts";
 import type { NodeSpec, WorldSpec } from "./world-spec.ts";
 
+/** What each way of providing routes changes in a world. */
+const ROUTE_SERVICES = {
+  /** Computed once, at no cost. Moving leaves find new parents with RPL's messages. */
+  precomputed: { routing: "known" },
+  rpl: { routing: "rpl" },
+  /** One hop to a gateway, which the link layer finds. */
+  star: { routing: "known", hasDirectRoutes: true },
+  none: { routing: "known", hasDirectRoutes: true, isUnrouted: true },
+} as const satisfies { readonly [service: string]: Partial<WorldSpec> };
+
+export type RouteService = keyof typeof ROUTE_SERVICES;
+
 /** A protocol with the hardware that the scenario assigns only to it. */
 export interface EquippedProtocol extends Protocol {
   /** Returns the accelerator for sensing nodes with this board, replacing the world's. */
   readonly acceleratorOn?: ((board: Board) => Processor | undefined) | undefined;
-  /** See {@link WorldSpec.isUnrouted}. */
-  readonly isUnrouted?: boolean;
+  /** How it gets its routes. Default: as the world's `routing` says. */
+  readonly routes?: RouteService;
   /** Its state cannot be copied, so its settings cannot change mid-run. */
   readonly hasNoSnapshots?: true;
   /** For guests: called with each new `World`. */
@@ -46,24 +58,17 @@ export function adaptWorldToProtocol(
     drivesRadio,
     firmware,
     acceleratorOn,
-    isUnrouted,
+    routes,
     streamPort,
     usesDatagrams,
   }: Pick<
     EquippedProtocol,
-    | "usesLorawan"
-    | "usesPhy"
-    | "drivesRadio"
-    | "firmware"
-    | "acceleratorOn"
-    | "isUnrouted"
-    | "streamPort"
-    | "usesDatagrams"
+    "usesLorawan" | "usesPhy" | "drivesRadio" | "firmware" | "acceleratorOn" | "routes" | "streamPort" | "usesDatagrams"
   >,
 ): WorldSpec {
   const equipped =
     acceleratorOn === undefined ? baseSpec : { ...baseSpec, nodes: withAccelerator(baseSpec.nodes, acceleratorOn) };
-  const spec: WorldSpec = isUnrouted ? { ...equipped, routing: "known", isUnrouted } : equipped;
+  const spec: WorldSpec = routes === undefined ? equipped : { ...equipped, ...ROUTE_SERVICES[routes] };
   const radio = findRadio(spec.medium.kind);
   if (usesPhy === true) {
     if (radio?.withoutMac === undefined) throw new RangeError(`${spec.medium.kind} has no transceiver for usesPhy`);

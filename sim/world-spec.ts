@@ -61,9 +61,11 @@ export interface WorldSpec {
   readonly routing?: "known" | "rpl";
   /** Default: `RPL_DEFAULTS`. */
   readonly rpl?: RplSettings;
-  /** Set if all routes lead straight to a gateway as access point. */
+  /** Set if packets go through a gateway as Wi-Fi access point. It implies direct routes. */
   readonly usesAccessPoints?: true;
-  /** Set if the protocol needs no multi-hop routes. Where nodes move, it then gets none. */
+  /** Set if each node's next hop is a gateway, whether or not one is in range. */
+  readonly hasDirectRoutes?: true;
+  /** Set if those are only nominal, because the protocol gets no routing. */
   readonly isUnrouted?: true;
   /** Schedules an event per sample instead of evaluating suppression in bulk. Slower, with identical results. */
   readonly everySampleIsAnEvent?: boolean;

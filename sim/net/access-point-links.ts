@@ -1,4 +1,4 @@
-/** The links that IP uses where gateways are access points, and stations do not forward. */
+/** The links of a star, where gateways are access points and stations do not forward. */
 import type { Reachability } from "./reachability.ts";
 import type { RoutingRole } from "./routes.ts";
 
@@ -19,8 +19,6 @@ export function accessPointLinks(nodes: readonly RoutingRole[], { graph, meanLos
     neighbours[node].push(accessPoint);
     neighbours[accessPoint].push(node);
   }
-  return {
-    graph: { order: graph.order, neighbours },
-    meanLoss: (from, to) => (beyond.has(from) || beyond.has(to) ? 0 : meanLoss(from, to)),
-  };
+  const loss = (from: number, to: number) => (beyond.has(from) || beyond.has(to) ? 0 : meanLoss(from, to));
+  return { graph: { order: graph.order, neighbours }, meanLoss: Object.assign(loss, { strength: meanLoss.strength }) };
 }

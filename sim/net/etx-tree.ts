@@ -9,6 +9,8 @@ export interface LinkLoss {
   (from: number, to: number): number;
   /** Whether the losses are means over fades. */
   readonly isFaded?: boolean;
+  /** Mean received power, in any unit, which ranks links of equal loss. Omitted for links without a signal. */
+  readonly strength?: ((from: number, to: number) => number) | undefined;
 }
 
 /** Links within this ETX of a leaf's best link count as equally good. Own choice: a smaller gain does not repay another hop. */
@@ -19,9 +21,9 @@ export const NO_PARENT = -1;
 
 /**
  * Computes each vertex's next hop towards its nearest root by Dijkstra's algorithm, in O(E log V). The link cost is ETX = 1/((1 − pf)(1 −
- * pr)), covering frame and ACK. Ties go to fewer hops, then to the lower parent index. Links with total loss in either direction are not
- * used. With fading, many links are marginal, so a leaf takes the cheapest path among its best links: it pays only for its own hop, and
- * Thread's children also rank parents by link quality first (OpenThread, mle.cpp, Mle::IsBetterParent).
+ * pr)), covering frame and ACK. Ties go to fewer hops, then to the stronger signal, then to the lower parent index. Links with total loss
+ * in either direction are not used. With fading, many links are marginal, so a leaf takes the cheapest path among its best links: it pays
+ * only for its own hop, and Thread's children also rank parents by link quality first (OpenThread, mle.cpp, Mle::IsBetterParent).
  * @param isLeaf 1 for each vertex that never forwards
  * @returns each vertex's parent, or {@link NO_PARENT}
  * @throws RangeError if a loss is not a probability or a root is not a vertex
@@ -32,7 +34,7 @@ export function etxTree(
   linkLoss: LinkLoss,
   isLeaf?: ArrayLike<number>,
 ): Int32Array {
-  const paths = new ShortestPaths(graph.order);
+  const paths = new ShortestPaths(graph.order, linkLoss.strength);
   for (const root of roots) {
     if (!(root >= 0 && root < graph.order)) throw new RangeError(`root ${root} is not in the graph`);
     paths.relax(root, 0, 0, NO_PARENT);
@@ -85,9 +87,11 @@ class ShortestPaths {
   readonly #heap: Int32Array;
   /** −1 before a vertex is offered, −2 once it is settled. */
   readonly #heapIndex: Int32Array;
+  readonly #strength: NonNullable<LinkLoss["strength"]>;
   #size = 0;
 
-  constructor(order: number) {
+  constructor(order: number, strength: LinkLoss["strength"] = () => 0) {
+    this.#strength = strength;
     this.cost = new Float64Array(order).fill(Number.POSITIVE_INFINITY);
     this.hops = new Int32Array(order);
     this.parent = new Int32Array(order).fill(NO_PARENT);
@@ -101,7 +105,11 @@ class ShortestPaths {
 
   /** Relaxes the path to an unsettled vertex. */
   relax(vertex: number, cost: number, hops: number, parent: number): void {
-    const difference = cost - this.cost[vertex] || hops - this.hops[vertex] || parent - this.parent[vertex];
+    const difference =
+      cost - this.cost[vertex] ||
+      hops - this.hops[vertex] ||
+      this.#strength(vertex, this.parent[vertex]) - this.#strength(vertex, parent) ||
+      parent - this.parent[vertex];
     if (difference >= 0) return;
     this.cost[vertex] = cost;
     this.hops[vertex] = hops;

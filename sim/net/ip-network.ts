@@ -1,5 +1,5 @@
 /**
- * The 6LoWPAN network layer of all nodes: UDP to neighbours, and routed UDP and TCP within a gateway's network.
+ * The 6LoWPAN network layer of all nodes: UDP to neighbours, and routed UDP and TCP.
  * Large packets are fragmented and reassembled at every hop (route-over). Losing a fragment loses the packet; packets above the IPv6 MTU
  * are dropped.
  */
@@ -122,7 +122,7 @@ export interface IpNetworkParts {
   readonly segmentSizes: SegmentSizes;
   /** The underlying link layer, for protocols that drive the radio. */
   readonly medium?: Pick<StochasticLinkLayer, "isDriven" | "withdraw" | "expectAnswer">;
-  /** Set if nodes move: the gateways that are up then share a wired network without delay, so that sessions survive a change of gateway. */
+  /** Set with several gateways: those that are up share a wired network without delay, so that sessions survive a change of gateway. */
   readonly isOnBackbone?: ((node: number) => boolean) | undefined;
   /** Omitted for static routes. */
   readonly rpl?: Rpl | undefined;
@@ -198,7 +198,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     this.route(node, { ...packet, sourcePort: SERVICE_PORT, destinationPort: SERVICE_PORT });
   }
 
-  /** A moving node keeps its server while that is up, since topic IDs and observations are valid only there. */
+  /** A node keeps its server while that is up, since topic IDs and observations are valid only there. */
   private serverOf(node: number): number {
     const { routes, isOnBackbone } = this.parts;
     if (isOnBackbone === undefined) return routes.gatewayOf(node);

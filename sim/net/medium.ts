@@ -26,6 +26,8 @@ export interface Medium {
   readonly carriesPackets?: false;
   /** Whether the MAC itself needs a routing parent, to poll it or to take its time. Default: false. */
   readonly needsParents?: boolean;
+  /** Whether a sleeping node's frames reach another gateway, without routing, when its own has gone. Default: false. */
+  readonly findsGateways?: boolean;
   /** Omitted if frames take at most a few ms and airtime is unregulated. */
   readonly slow?: SlowRadio;
   /** A node's airtime limit per hour, over all bands, if any. */

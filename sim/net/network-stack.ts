@@ -18,7 +18,7 @@ import type { Network, NetworkListener } from "./network.ts";
 import { interceptOwnMacs } from "./own-mac-faults.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
 import { createReplayLayer } from "./replay-faults.ts";
-import { buildRoutes } from "./routes.ts";
+import { buildRoutes, hasBackbone } from "./routes.ts";
 import { RplCounters } from "./rpl/counters.ts";
 import { Rpl } from "./rpl/rpl.ts";
 import { RPL_DEFAULTS } from "./rpl/settings.ts";
@@ -58,12 +58,12 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const faults = LinkFaults.of(spec.faults, { ...baseParts, seed });
   const networkListener = withCorruptionFaults(baseParts.networkListener, spec.faults, faults?.links, baseParts);
   const parts = { ...baseParts, networkListener };
-  const isStar = spec.usesAccessPoints === true || (movement !== undefined && spec.isUnrouted === true);
+  const isStar = spec.usesAccessPoints === true || spec.hasDirectRoutes === true;
   const reachability = isStar ? accessPointLinks(nodes, medium.reachability()) : medium.reachability();
   // With precomputed routes, only moving leaves run RPL.
   const keepsRoute = (node: number) => spec.routing !== "rpl" && movement?.tracks[node] === undefined;
   const usesRpl =
-    (spec.routing === "rpl" || (movement !== undefined && !isStar)) && nodes.some(({ isGateway }) => isGateway);
+    !isStar && (spec.routing === "rpl" || movement !== undefined) && nodes.some(({ isGateway }) => isGateway);
   const hasJoins = faultsOfKind(spec.faults, "join").length > 0;
   const routes = buildRoutes(nodes, reachability, usesRpl || hasJoins || movement !== undefined);
   const joining = isStar ? undefined : JoiningRoutes.of(spec.faults, { nodes, medium, routes, keepsRoute });
@@ -93,7 +93,7 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
         linkEtx: (from, to) =>
           expectedTransmissions(from, to, movement ? () => reachability.meanLoss(to, from) : reachability.meanLoss),
         isGateway: (node) => nodes[node].isGateway,
-        isLeaf: (node) => nodes[node].isLeaf === true || (spec.usesAccessPoints === true && !nodes[node].isGateway),
+        isLeaf: (node) => nodes[node].isLeaf === true,
         hearsBroadcasts: (node) => medium.hearsBroadcasts?.(node) !== false,
         radio: linkLayer,
       })
@@ -110,7 +110,7 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
     packetArrived: parts.packetArrived,
     queueWatcher: parts.queueWatcher,
     isGateway: (node) => nodes[node].isGateway,
-    isOnBackbone: movement && ((node) => nodes[node].isGateway && parts.ledger.isUp(node)),
+    isOnBackbone: hasBackbone(nodes) ? (node) => nodes[node].isGateway && parts.ledger.isUp(node) : undefined,
     segmentSizes: computeSegmentSizes(medium, spec.segmentBytes, security),
     medium: linkLayer,
     rpl,

@@ -75,7 +75,12 @@ export function radioReachability(field: RadioField, loss: LossModel, frameBytes
   const { rows } = field;
   const noiseLoss: LinkLoss = (from, to) => 1 - noiseOnlyPrr(field, from, findLink(rows, from, to), frameBytes);
   const meanLoss: LinkLoss = (from, to) => 1 - (1 - noiseLoss(from, to)) * (1 - loss.meanLoss);
-  return { graph: radioGraph(field), meanLoss };
+  return { graph: radioGraph(field), meanLoss: withStrength(meanLoss, rows) };
+}
+
+/** Adds the signal strengths of radio links to their losses. */
+export function withStrength(meanLoss: LinkLoss, rows: RadioRows): LinkLoss {
+  return Object.assign(meanLoss, { strength: (from: number, to: number) => rows.power[findLink(rows, from, to)] ?? 0 });
 }
 
 /** Returns a node's neighbours over usable radio links, ascending. */
@@ -126,7 +131,7 @@ function radioGraph(field: RadioField): Graph {
 }
 
 /** Whether a link is usable in both directions. */
-function isUsable(field: RadioField, from: number, edge: number): boolean {
+export function isUsable(field: RadioField, from: number, edge: number): boolean {
   const to = field.rows.receiver[edge];
   return reaches(field, from, edge) && reaches(field, to, findLink(field.rows, to, from));
 }

@@ -14,6 +14,11 @@ export interface RoutingRole {
   readonly isLeaf?: boolean;
 }
 
+/** Whether there are several gateways that form one network. With more nodes than short addresses, each has its own. */
+export function hasBackbone(nodes: readonly RoutingRole[]): boolean {
+  return nodes.length <= ADDRESS_MAX && nodes.filter(({ isGateway }) => isGateway).length > 1;
+}
+
 /**
  * Builds a network's routes.
  * @throws RangeError as the {@link Routes} constructor does
@@ -21,7 +26,7 @@ export interface RoutingRole {
 export function buildRoutes(nodes: readonly RoutingRole[], links: Reachability, isOneNetwork = false): Routes {
   const gateways = nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
   const isLeaf = Uint8Array.from(nodes, (node) => (node.isLeaf === true ? 1 : 0));
-  return new Routes(links.graph, gateways, links.meanLoss, isLeaf, isOneNetwork);
+  return new Routes(links.graph, gateways, links.meanLoss, isLeaf, isOneNetwork || hasBackbone(nodes));
 }
 
 export class Routes {

@@ -10,7 +10,7 @@ import {
   type Values,
   variant,
 } from "../../../models/base/parameters.ts";
-import type { Host, PlainData, Protocol } from "../../host.ts";
+import type { Host, PlainData, Protocol, ProtocolNeeds } from "../../host.ts";
 import type { CountedForward, ForwardingStrategy } from "./gossip.ts";
 import { CounterGossip, fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "./gossip.ts";
 import type { PlumtreeState } from "./plumtree.ts";
@@ -248,6 +248,11 @@ export function routeNote(
   const routeText = isTree ? "go hop by hop to the gateway" : `are flooded over ${ttl} hops`;
   if (route !== undefined) return `${what} ${routeText}.`;
   return `${what} ${routeText}, since ${isTree ? "it is the only subscriber" : "nodes besides the gateway subscribe"} (route).`;
+}
+
+/** What a route needs of the network. */
+export function routeNeeds(route: Route, { audience }: ProtocolContext): ProtocolNeeds {
+  return route === "tree" ? { routes: true } : { broadcast: true, downlink: audience !== "sink" };
 }
 
 /** The hop limit of floods; a tree's is fixed. */

@@ -17,6 +17,7 @@ import {
   meshHeartbeats,
   ROUTE_PARAMETER,
   resolveRoute,
+  routeNeeds,
   routeNote,
   routeTraits,
   routeWarnings,
@@ -214,7 +215,9 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   const others = list.slice(1).map((_, at) => buildResonanceNetwork(settings, context, at + 1));
   const networks = [network, ...others.map((one) => ({ ...one, identities: network.identities }))];
   const networkOf = (node: string) => networks[indexOf?.(node) ?? 0];
+  const exchangesWithGateway = alignment !== "off" && alignment.with === "gateway" && !alignment.preloaded;
   const common = {
+    needs: { ...routeNeeds(network.route, context), ...(exchangesWithGateway && { routes: true }) },
     sampleWork: networks.map(({ encoder }) => encoder.work).reduce((a, b) => (b.operations > a.operations ? b : a)),
     ...(others.length > 0 && { sampleWorkOf: (node: string) => networkOf(node).encoder.work }),
     frameName: (frame: Uint8Array) =>

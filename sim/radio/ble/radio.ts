@@ -50,6 +50,7 @@ function bleMedium(spec: BleSpec): Medium {
     ...radioMediumBase(rows),
     isAlwaysOn,
     hearsBroadcasts: isAlwaysOn,
+    findsGateways: true,
     sleepsUnasked: (node) => !isAlwaysOn(node),
     wakeC: (node, board) =>
       isAlwaysOn(node) ? 0 : wakeC(board, rows.ownPowersDbm?.get(node) ?? spec.transmitPowerDbm),

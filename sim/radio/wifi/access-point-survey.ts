@@ -1,6 +1,6 @@
-/** The access points that a station's probe requests would reach now, in a network with moving nodes. */
-import type { RadioRows } from "../../net/air/power-rows.ts";
-import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
+/** The access points that a station's probe requests would reach now. */
+import { findLink, type RadioRows } from "../../net/air/power-rows.ts";
+import { isUsable, type RadioField } from "../../net/reachability.ts";
 
 export class AccessPointSurvey {
   private readonly isAccessPoint: readonly boolean[];
@@ -11,17 +11,17 @@ export class AccessPointSurvey {
 
   constructor({ layer, rows }: RadioField, isAccessPoint: readonly boolean[], clock: { readonly nowUs: number }) {
     this.isAccessPoint = isAccessPoint;
-    this.rows = { ...rows, ...rows.follow!(clock), usesWeakLinks: new Uint8Array(rows.nodes) };
+    this.rows = { ...rows, ...rows.follow?.(clock), usesWeakLinks: new Uint8Array(rows.nodes) };
     this.good = { layer, rows: this.rows };
-    // With fading, a standing station makes do with a weak link too.
+    // With fading, a moving station makes do with a weak link too.
     const usesWeakLinks = new Uint8Array(rows.nodes).fill(rows.fading === undefined ? 0 : 1);
-    this.joinable = { layer, rows: { ...this.rows, usesWeakLinks } };
+    this.joinable = { layer, rows: rows.follow === undefined ? rows : { ...this.rows, usesWeakLinks } };
   }
 
   /** The access points that may receive a station, strongest first. */
   candidates(station: number): number[] {
     const { start, split, receiver, power, refresh } = this.rows;
-    refresh!(station);
+    refresh?.(station);
     const links: number[] = [];
     for (let link = start[station]; link < split[station]; link++)
       if (this.isAccessPoint[receiver[link]]) links.push(link);
@@ -31,8 +31,9 @@ export class AccessPointSurvey {
   /** Whether a link has this quality in both directions. */
   hasLink(station: number, accessPoint: number, quality: "good" | "joinable"): boolean {
     const { rows } = this;
-    rows.refresh!(station);
-    rows.refresh!(accessPoint);
-    return radioNeighbours(this[quality], station).includes(accessPoint);
+    rows.refresh?.(station);
+    rows.refresh?.(accessPoint);
+    const link = findLink(rows, station, accessPoint);
+    return link >= 0 && isUsable(this[quality], station, link);
   }
 }

@@ -2,7 +2,8 @@
  * Wi-Fi link layer: the sleep, start-up and association state machine of devices.
  * Messages to a neighbour use ESP-NOW and need only a radio start. IP packets go through the access point: the device associates first if
  * necessary, and stays awake briefly afterwards for replies. Stations never forward IP.
- * Where nodes move, a station keeps its access point until that fails it, then scans and joins the strongest.
+ * A station keeps its access point until that fails it, then scans and joins the strongest. Where no device relays, ESP-NOW senders
+ * find another gateway by the same scan.
  */
 
 import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
@@ -66,8 +67,9 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   private readonly serial: Int32Array;
   /** By device. */
   private readonly buffered = new Map<number, BufferedPacket[]>();
-  /** Set if nodes move. */
-  private readonly survey: AccessPointSurvey | undefined;
+  private readonly survey: AccessPointSurvey;
+  /** Whether ESP-NOW senders scan: there is another gateway to find, and no relay to route through. */
+  private readonly roamsWithoutIp: boolean;
   /** The stations that have given up their access point, and must scan before they join one. */
   private readonly roaming = new Set<number>();
   private readonly beaconKind: number;
@@ -89,7 +91,10 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.handshakeEndUs = new Float64Array(nodes);
     this.expectsReply = new Uint8Array(nodes);
     this.serial = new Int32Array(nodes);
-    this.survey = spec.rows.refresh && new AccessPointSurvey(field, spec.isAccessPoint, kernel);
+    this.survey = new AccessPointSurvey(field, spec.isAccessPoint, kernel);
+    this.roamsWithoutIp =
+      spec.isAccessPoint.filter(Boolean).length > 1 &&
+      spec.isAccessPoint.every((is, node) => is || !spec.isAlwaysOn[node]);
     this.mac = new WifiMac(
       {
         kernel,
@@ -199,11 +204,22 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   /** A device whose access point has gone stops waiting for replies, and must join again. */
   private checkAssociation(node: number): void {
     const accessPoint = this.accessPoint[node];
-    if (accessPoint === NO_ACCESS_POINT) return;
-    if (this.survey?.hasLink(node, accessPoint, "good") === false) this.roaming.add(node);
+    if (accessPoint === NO_ACCESS_POINT) {
+      if (this.roamsWithoutIp) this.checkGateway(node);
+      return;
+    }
+    if (!this.survey.hasLink(node, accessPoint, "good")) this.roaming.add(node);
     else if (this.joinObstacle(node, accessPoint) === undefined) return;
     this.accessPoint[node] = NO_ACCESS_POINT;
     this.expectsReply[node] = 0;
+  }
+
+  /** An ESP-NOW sender whose gateway has gone scans before its next frame to it. */
+  private checkGateway(node: number): void {
+    const gateway = this.parts.routes.nextHopToGateway(node);
+    if (gateway === undefined) return;
+    if (!this.survey.hasLink(node, gateway, "good") || this.joinObstacle(node, gateway) !== undefined)
+      this.roaming.add(node);
   }
 
   setTransmitting(node: number, isOn: boolean): void {
@@ -241,9 +257,13 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     const { spec, parts } = this;
     const first = this.mac.first(node);
     if (first === undefined) this.sleep(node);
-    else if (spec.isAccessPoint[node] || this.accessPoint[node] === first.to || !isIpPacket(first.to, first.frame))
-      this.proceed(node);
-    else {
+    else if (spec.isAccessPoint[node] || this.accessPoint[node] === first.to) this.proceed(node);
+    else if (!isIpPacket(first.to, first.frame)) {
+      const mustScan =
+        this.roamsWithoutIp && first.to === parts.routes.nextHopToGateway(node) && this.roaming.delete(node);
+      if (mustScan) this.scheduleStage(node, STAGE.joining, this.scannedKind, SCAN_US);
+      else this.proceed(node);
+    } else {
       this.searchEndUs[node] = parts.kernel.nowUs + spec.joinTimeoutUs;
       const failure = this.recentFailure(node);
       if (failure === undefined) this.search(node);
@@ -261,20 +281,26 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     else this.onJoinFailed(node, to, obstacle);
   }
 
-  /** Where nodes move, turns a station's route and its waiting packets to the strongest access point that has answered. */
+  /** Turns a station's route and its waiting packets to the strongest access point that has answered. */
   private onScanned(node: number): void {
-    const best = this.survey?.candidates(node).find((other) => this.joinObstacle(node, other) === undefined);
+    const { routes } = this.parts;
+    const { to: former, frame } = this.mac.first(node)!;
+    const best = this.survey
+      .candidates(node)
+      .find(
+        (other) => routes.networkOf[other] === routes.networkOf[node] && this.joinObstacle(node, other) === undefined,
+      );
     if (best !== undefined) {
-      this.parts.routes.turnTo(node, best);
-      this.mac.redirect(node, best, isIpPacket);
+      routes.turnTo(node, best);
+      this.mac.redirect(node, former, best);
     }
-    this.search(node);
+    if (isIpPacket(former, frame)) this.search(node);
+    else this.proceed(node);
   }
 
   /** Why a device cannot associate with a neighbour now; `undefined` if it can. */
   private joinObstacle(node: number, to: number): FrameOutcome | undefined {
-    const isInRange = this.survey?.hasLink(node, to, "joinable") ?? this.neighbours(node).includes(to);
-    if (!this.spec.isAccessPoint[to] || !isInRange) return "below-sensitivity";
+    if (!this.spec.isAccessPoint[to] || !this.survey.hasLink(node, to, "joinable")) return "below-sensitivity";
     if (!this.parts.ledger.isUp(to)) return "receiver-down";
     return this.getsThrough(node, to) && this.getsThrough(to, node) ? undefined : "no-acknowledgement";
   }

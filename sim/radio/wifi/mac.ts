@@ -154,11 +154,11 @@ export class WifiMac {
     this.queues.push(node, this.pool.allocate(node, to, frame, token, 0));
   }
 
-  /** Gives another receiver to the queued frames that match. None may be in progress. */
-  redirect(node: number, to: number, matches: (to: number, frame: Uint8Array) => boolean): void {
+  /** Gives another receiver to the queued frames for one. None may be in progress. */
+  redirect(node: number, former: number, to: number): void {
     for (let index = this.queues.first(node); index !== NO_TRANSMISSION; index = this.pool.at(index).next) {
       const queued = this.pool.at(index);
-      if (matches(queued.to, queued.frame)) queued.to = to;
+      if (queued.to === former) queued.to = to;
     }
   }
 

@@ -97,6 +97,7 @@ function wifiMedium(spec: WifiSpec): Medium {
     ...radioMediumBase(rows),
     isAlwaysOn,
     hearsBroadcasts: isAlwaysOn,
+    findsGateways: true,
     sleepsUnasked: (node) => !isAlwaysOn(node),
     wakeC: () => 0,
     checksA: (node, board) => (isAlwaysOn(node) || sleep === "deep" ? 0 : lightSleepA(board, spec.beaconUs)),

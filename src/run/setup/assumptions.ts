@@ -3,6 +3,7 @@
 import type { Processor } from "../../../models/accelerator/processor.ts";
 import { DTLS, LINK_SECURITY_BYTES, type Security, TLS } from "../../../models/security/security-overhead.ts";
 import type { Protocol } from "../../../sim/host.ts";
+import { hasBackbone } from "../../../sim/net/routes.ts";
 import { COMPRESSED_BYTES } from "../../../sim/net/sixlowpan/iphc.ts";
 import { HEADER_BYTES } from "../../../sim/net/tcp/segment.ts";
 import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
@@ -47,12 +48,16 @@ export function describeAssumptions(
       ? [ROUTING_NOTES[movement ? "moving" : rpl?.isColdStart ? "coldRpl" : (routing ?? "known")]]
       : []),
     ...(hasGateway ? ["Gateways are mains-powered: their energy is not counted, their airtime is."] : []),
+    ...(usesNetwork && hasBackbone(nodes) ? [BACKBONE_NOTE] : []),
     ...describeCharging(nodes),
     "Nodes boot one after the other (nodes.bootSpread); frames to a node that has not booted are lost.",
     ...(usesNetwork ? [describeFlooding(nodes)] : []),
     "Messages in flight when the run ends count as not delivered in the PDR; the settled PDR leaves them out.",
   ];
 }
+
+const BACKBONE_NOTE =
+  "Gateways forward IP packets to each other without delay, so sessions survive a change of gateway.";
 
 const IDEALISED_NOTE =
   "The channel is idealised: links never fade, so most are perfect or dead. Set channel.environment, or fit the channel to measurements with resonance calibrate.";
@@ -85,11 +90,11 @@ function describeCharging(nodes: WorldSpec["nodes"]): readonly string[] {
 const ROUTING_NOTES = {
   known:
     "Routes to and from the gateway (least expected transmissions) are known from the start and cost nothing, which favours protocols that need them.",
-  rpl: "Routes to and from the gateway (least expected transmissions) are known at the start. Where a parent fails, nodes find another as in RPL, with the messages and timers of Contiki-NG; protocols that need no routes pay for them too, except in a scenario with mobility. A gateway learns a new route immediately.",
+  rpl: "Routes to and from the gateway (least expected transmissions) are known at the start. Where a parent fails, nodes find another as in RPL, with the messages and timers of Contiki-NG; only protocols that use routes pay for them. A gateway learns a new route immediately.",
   moving:
     "Where a protocol needs multi-hop routes, moving nodes boot without one, except sleeping leaves, and find parents as in RPL. Contiki-NG's timers are not tuned for movement, which favours floods. A gateway learns a new route immediately.",
   coldRpl:
-    "Nodes boot without a route, except sleeping leaves, and find a parent as in RPL, with the messages and timers of Contiki-NG; protocols that need no routes pay for them too, except in a scenario with mobility. A link's estimate starts at its true ETX. A gateway learns a new route immediately.",
+    "Nodes boot without a route, except sleeping leaves, and find a parent as in RPL, with the messages and timers of Contiki-NG; only protocols that use routes pay for them. A link's estimate starts at its true ETX. A gateway learns a new route immediately.",
 } as const;
 
 const SECURITY_NOTES = {

@@ -1,6 +1,5 @@
 /** Builds the network and the protocols of a validated scenario. */
 
-import type { Protocol } from "../../../sim/host.ts";
 import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { isWithin, overriddenPaths, splitByNetwork } from "../../scenario/network-overrides.ts";
@@ -117,19 +116,19 @@ function withOverrideErrors<T>(scenario: Scenario, part: Scenario, build: () => 
 /** Channel share that triggers a warning. Our choice: a tenth of the congestion level (`channel-load.ts`). */
 const ROUTING_LOAD_LIMIT = 0.05;
 
-/** Warns if RPL's link probing loads the channel, unless all protocols drive the radio and so do their own routing. */
+/** Warns if no protocol runs the scenario's RPL, or if its link probing loads the channel. */
 function routingLoadWarnings(
   { world: { routing, medium: spec, nodes }, context }: BuiltWorld,
-  protocols: readonly { readonly protocol: Protocol }[],
+  protocols: readonly BuiltProtocol[],
 ): readonly string[] {
   const medium = createMedium(spec);
-  if (routing !== "rpl" || medium.slow === undefined) return [];
+  if (routing !== "rpl" || context.gateways === 0) return [];
+  // The list of inactive settings covers protocols with their own frames.
   if (protocols.every(({ protocol }) => protocol.drivesRadio ?? protocol.usesPhy)) return [];
+  if (protocols.every(({ protocol }) => protocol.routes !== "rpl"))
+    return ["routing: rpl has no effect: no protocol needs multi-hop routes here. Set routing: known."];
+  if (medium.slow === undefined) return [];
   const probes = (node: number) => !nodes[node].isGateway && medium.hearsBroadcasts?.(node) !== false;
-  if (!nodes.some((_, node) => probes(node)))
-    return [
-      "routing: rpl has no effect: these devices sleep through RPL's broadcasts, and keep their gateway. Set routing: known.",
-    ];
   const proberCounts = nodes.map((_, node) => {
     let count = probes(node) ? 1 : 0;
     medium.eachReceiver(node, (other) => {

@@ -44,13 +44,6 @@ export function buildMovement(
   context: Omit<MobilityContext, "nodes">,
 ): Movement | undefined {
   const { mobility, groups = [], seed, channel } = settings;
-  if (vertices.length > MOVING_NODES_MAX)
-    throw new SetupError(
-      findMobility(settings)!,
-      `mobility among ${vertices.length} nodes`,
-      `at most ${MOVING_NODES_MAX}, with gateways`,
-      "lower nodes.count",
-    );
   const key = streamKey(seed, "mobility");
   const nodes = vertices.map(({ name }, node) => ({ name, position: positions[node], key: deriveKey(key, name) }));
   const ranks = nodes.map((node) => uniform(deriveKey(node.key, "share"), 0));
@@ -65,6 +58,13 @@ export function buildMovement(
       share === undefined
         ? members
         : free.sort((a, b) => ranks[a] - ranks[b]).slice(0, Math.round(share * free.length));
+    if (chosen.length > 0 && vertices.length > MOVING_NODES_MAX)
+      throw new SetupError(
+        pathOf(group),
+        `mobility among ${vertices.length} nodes`,
+        `at most ${MOVING_NODES_MAX}, with gateways`,
+        "lower nodes.count",
+      );
     withSetupErrors(pathOf(group), () => {
       const trackOf = mobilityCatalogue[own.kind].build(own as never, { ...context, nodes });
       for (const node of chosen) tracks[node] = trackOf(nodes[node]);
@@ -94,7 +94,6 @@ export function movementAssumptions(
   const gateways = vertices.flatMap(({ name, isGateway }, node) => (isGateway && tracks[node] ? [name] : []));
   return [
     `${tracks.filter(Boolean).length} of ${tracks.length} nodes and gateways move${gateways.length > 0 ? `, including ${shortList(gateways)}` : ""}. Links follow in steps of ${formatInUnit(stepUs, 2, ["s"])}, with positions within ${channel?.positionError ?? POSITION_ERROR_M} m (channel.positionError). Doppler shift is not modelled.`,
-    "Gateways forward IP packets to each other without delay, so sessions survive a change of gateway.",
     "What a scenario selects by distance or hops (faults, shared episodes, subscriptions) follows the positions at time 0.",
     `A node's neighbours are the senders that it has received in the last ${NEIGHBOUR_TIMEOUT_US / US_PER_S} s.`,
   ];

@@ -36,7 +36,7 @@ import { rangeWarnings } from "./encoder-range.ts";
 import { checkLorawan } from "./lorawan-checks.ts";
 import { describeMachines } from "./machines.ts";
 import { checkMessagesFit, messageAirtimeNotes } from "./message-fit.ts";
-import { planRouting } from "./moving-routes.ts";
+import { planRouting } from "./network-plan.ts";
 import { checkOwnMac } from "./own-mac.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
@@ -132,7 +132,7 @@ export function buildProtocol(
   );
   const traits = model.diagnosticTraits?.(entry as never, context) ?? {};
   const lorawan = checkLorawan(built, protocol, settings.outOfRange === "simulate");
-  const { isUnrouted, ...routing } = planRouting(built, name, entry as never, protocol, traits);
+  const { routes, ...routing } = planRouting(built, name, protocol);
   const remarks = [
     lorawan,
     routing,
@@ -152,7 +152,7 @@ export function buildProtocol(
     name,
     kind: entry.kind,
     ...(model.carriesWindows && "of" in entry && entry.of && { of: entry.of }),
-    protocol: acceleratorOn === undefined && !isUnrouted ? protocol : { ...protocol, acceleratorOn, isUnrouted },
+    protocol: { ...protocol, acceleratorOn, routes },
     notes: [
       ...notes,
       ...(encoder?.list && !protocol.sampleWorkOf ? [FIRST_ENCODER_NOTE] : []),

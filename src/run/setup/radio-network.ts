@@ -65,14 +65,16 @@ export function buildRadioNetwork(settings: PlacedSettings & { readonly duration
     warn: (one: string) => warnings.push(one),
   };
   const movement = buildMovement(settings, vertices, placed.positions, context);
-  if (movement === undefined) {
-    const plan = planPlaced(settings, placed);
+  const cursors = movement && createCursors(movement);
+  const positions = placed.positions.map((position, node) => {
+    const { x, y } = cursors?.[node]?.seek(0) ?? position;
+    return { ...position, x, y };
+  });
+  if (movement === undefined || movement.speedMaxMps === 0) {
+    // Tracks that stand still are only positions, but like any tracks they may lie out of range.
+    const plan = planPlaced({ ...settings, ...(movement && { simulatesOutOfRange: true }) }, { ...placed, positions });
     return { ...plan, warnings: [...warnings, ...plan.warnings] };
   }
-  const positions = createCursors(movement).map((cursor, node) => {
-    const { x, y } = cursor?.seek(0) ?? placed.positions[node];
-    return { ...placed.positions[node], x, y };
-  });
   const plan = planPlaced({ ...settings, ...roles, simulatesOutOfRange: true }, { ...placed, positions }, movement);
   const assumptions = [...(plan.assumptions ?? []), ...movementAssumptions(movement, settings, vertices)];
   return { ...plan, movement, warnings: [...warnings, ...plan.warnings], assumptions };

@@ -86,8 +86,6 @@ export interface BuiltWorld {
   /** Each node's role, if groups are defined by role. */
   readonly roles: readonly FirstBattery["among"][] | undefined;
   readonly groups: NamedGroups;
-  /** Whether the scenario has a mobility model, even if it moves no node. */
-  readonly hasMobility: boolean;
   /** `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
   readonly warnings: readonly string[];
@@ -182,7 +180,6 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     world,
     ...(drawn.length > 0 && { faults: drawn }),
     check: settings.check,
-    hasMobility: findMobility(settings.nodes) !== undefined,
     members,
     audience,
     roles: rolesInGroups(settings.nodes, plan.vertices),

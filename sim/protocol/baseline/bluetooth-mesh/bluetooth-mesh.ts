@@ -116,6 +116,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   const sleepOf = (name: string) => (context.relays?.has(name) === false ? "deep" : "none");
   return {
     sampleWork: reporting.sampleWork,
+    needs: { broadcast: true, downlink: context.audience !== "sink" },
     drivesRadio: true,
     ...(pollUs !== undefined && { firmware: { name: "bluetooth-mesh", sleepOf } }),
     messageBytes: PACKET_BYTES,

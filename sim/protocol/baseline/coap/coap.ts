@@ -196,7 +196,14 @@ function build(values: CoapValues, context: ProtocolContext): Protocol {
   const createNode = (host: Host, state?: PlainData): ProtocolNode =>
     host.isGateway ? new CoapGatewayNode(host, settings, state) : new CoapServerNode(host, settings, state);
   const sampleWork = reportingWork(values, context);
-  return { sampleWork, usesDatagrams: true, frameName: messageName, create: createNode, restore: createNode };
+  return {
+    sampleWork,
+    needs: { routes: true },
+    usesDatagrams: true,
+    frameName: messageName,
+    create: createNode,
+    restore: createNode,
+  };
 }
 
 /** @throws ProtocolSettingError unless a gateway exists and is the only subscriber */

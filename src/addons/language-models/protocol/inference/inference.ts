@@ -144,6 +144,7 @@ function build(settings: InferenceSettings, context: ProtocolContext): Protocol 
       ? new TensorNode(host, network, state as unknown as TensorState)
       : new PipelineNode(host, network, state as unknown as PipelineState);
   return {
+    needs: { routes: true, downlink: true },
     sampleWork: { operations: 0, bytes: 0, ...(network.model.isTernary && { forAccelerator: true }) },
     frameName: messageName,
     create: make,

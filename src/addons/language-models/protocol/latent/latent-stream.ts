@@ -175,6 +175,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
     capabilities: latentCapabilities(dimensions, compress, seal, precision === "q4" || precision === "adaptive"),
   };
   return {
+    needs: { routes: true },
     sampleWork: { operations: 0, bytes: 0 },
     frameName: packetName,
     isSetUp: looksLikeHandshake,

@@ -149,6 +149,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   };
   return {
     sampleWork: reporting.sampleWork,
+    needs: { broadcast: true, downlink: context.audience !== "sink" },
     drivesRadio: true,
     firmware: {
       name: "meshcore",

@@ -133,6 +133,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   };
   return {
     sampleWork: reporting.sampleWork,
+    needs: { broadcast: true, downlink: context.audience !== "sink" },
     drivesRadio: true,
     firmware: { name: "meshtastic", sleepOf },
     frameName: packetName,

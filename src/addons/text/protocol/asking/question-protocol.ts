@@ -257,6 +257,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   };
   return {
     sampleWork: settings.who === "keywords" ? NO_WORK : requireEncoder("Asking", context).work,
+    needs: { routes: true },
     usesDatagrams: true,
     frameName: vFrameName,
     create: make,

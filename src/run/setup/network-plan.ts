@@ -1,0 +1,70 @@
+/**
+ * Decides how a protocol gets its routes, by one rule for all. The rule reads what the protocol needs, what the link layer provides and which
+ * nodes move, never the protocol's kind.
+ */
+import type { Protocol } from "../../../sim/host.ts";
+import { adaptWorldToProtocol, type RouteService } from "../../../sim/protocol-world-spec.ts";
+import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
+import { SetupError } from "./setup-error.ts";
+import type { BuiltWorld } from "./world.ts";
+
+export interface RoutingPlan {
+  readonly routes: RouteService;
+  readonly notes: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Plans one protocol's routing.
+ * @throws SetupError if it would rely on precomputed routes among moving nodes
+ */
+export function planRouting(built: BuiltWorld, name: string, protocol: Protocol): RoutingPlan {
+  const { nodes, movement, routing } = built.world;
+  const spec = adaptWorldToProtocol(built.world, protocol);
+  const medium = createMedium(spec.medium);
+  const plan = (routes: RouteService): RoutingPlan => ({
+    routes,
+    notes: routing === "rpl" && routes !== "rpl" ? ["It needs no multi-hop routes, so it runs without RPL."] : [],
+    warnings: [],
+  });
+
+  const gateways = nodes.filter(({ isGateway }) => isGateway).length;
+  const hasOwnFrames = protocol.usesPhy || (protocol.drivesRadio && findRadio(spec.medium.kind)?.isDrivable);
+  if (gateways === 0 || hasOwnFrames) return plan(movement === undefined ? "precomputed" : "none");
+
+  const hasNoRelays = nodes.every(({ isGateway }, node) => isGateway || medium.sleepsUnasked?.(node));
+  if (
+    spec.usesAccessPoints ||
+    built.context.hearsAfterSending ||
+    (hasNoRelays && (gateways === 1 || medium.findsGateways))
+  )
+    return plan("star");
+
+  if (routing !== "rpl" && movement === undefined) return plan("precomputed");
+  // Code that declares nothing may use routes.
+  const needsRoutes = protocol.needs === undefined || protocol.needs.routes || medium.needsParents;
+  if (!needsRoutes) return plan("none");
+  if (routing === "rpl") return plan("rpl");
+
+  const canSearch = medium.carriesPackets !== false;
+  const findsOwnParent = (node: number) =>
+    canSearch && (nodes[node].isLeaf || medium.hearsBroadcasts?.(node) === false);
+  const relay = nodes.find((_, node) => movement!.tracks[node] && !findsOwnParent(node));
+  if (relay === undefined)
+    return {
+      ...plan("precomputed"),
+      notes: ["Relays keep their precomputed routes. Moving leaves find new parents with RPL's messages."],
+    };
+  if (protocol.needs === undefined) {
+    const warning = `${name}: relays move, so there are no precomputed routes, and a node's next hop is the gateway itself. For multi-hop routes, write routing: rpl.`;
+    return { ...plan("none"), warnings: [warning] };
+  }
+  throw new SetupError(
+    ["routing"],
+    `precomputed routes for ${name}, while ${relay.name} moves${canSearch && !relay.isGateway ? " and may relay" : ""}`,
+    "routes that the nodes pay to maintain",
+    canSearch
+      ? `write routing: rpl, or move only leaves (nodes.mains, nodes.relays)${medium.slow ? ", or use lorawan" : ""}`
+      : `this radio cannot run RPL: write protocols.${name}.route: flood`,
+  );
+}

@@ -191,6 +191,8 @@ export interface LoraAirListener {
   /** Outcomes at the first `count` receivers. The arrays are reused and must not be kept. */
   outcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void;
   arrived(receiver: number, tx: LoraTransmission): void;
+  /** Whether a unicast frame also arrives at the other nodes that decode it. Default: false. */
+  isAnycast?(tx: LoraTransmission): boolean;
   /** A receiver's lock has ended. */
   released(receiver: number): void;
   /**
@@ -407,13 +409,14 @@ export class LoraAir {
     if (isWhole) this.interference.evaluate(tx, this.pool.active);
     let reportCount = 0;
     let deliveredCount = 0;
+    const isAnycast = listener.isAnycast?.(tx) === true;
     for (let i = 0; i < locked; i++) {
       const node = receiver[links[i]];
       const isCurrent = receivers.epoch[node] === epochs[i];
       if (isCurrent) receivers.release(node);
       const outcome = isCurrent ? this.outcomeAt(tx, i, isWhole) : receivers.abortReason[node];
       const isAddressed = to < 0 || node === to;
-      if (outcome === RECEIVED && isAddressed) delivered[deliveredCount++] = node;
+      if (outcome === RECEIVED && (isAddressed || isAnycast)) delivered[deliveredCount++] = node;
       else if (to < 0 ? power[links[i]] < rangeSnr * noise[node] : !isAddressed) continue;
       reportNodes[reportCount] = node;
       reportOutcomes[reportCount++] = outcome;

@@ -10,7 +10,7 @@ import type { ReceiveWindows } from "./receive-windows.ts";
 import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 
 /** Parameters of a device's last uplink. */
-export type Uplink = Pick<LoraTxParameters, "spreadingFactor" | "channel">;
+export type Uplink = Pick<LoraTxParameters, "spreadingFactor" | "channel"> & { readonly device: number };
 
 /** A gateway's queue for one device, and that device's last uplink. */
 interface DownlinkQueue {
@@ -24,6 +24,8 @@ interface DownlinkQueue {
   quality: number;
   /** Whether a frame is scheduled for, or was sent in, this uplink's windows. */
   isScheduled: boolean;
+  /** Whether this uplink gets a downlink even if no frame waits. */
+  needsAnswer: boolean;
 }
 
 export interface DownlinkSchedulerOptions {
@@ -37,9 +39,10 @@ export interface DownlinkSchedulerOptions {
   quality(gateway: number, device: number): number;
   /**
    * Sends a frame as a window opens. Returns false if the gateway is transmitting or duty-cycle limited.
+   * @param index `undefined` for a downlink without data
    * @param rx2Factor the RX2 spreading factor; `undefined` for RX1
    */
-  answer(gateway: number, index: number, uplink: Uplink, rx2Factor: number | undefined): boolean;
+  answer(gateway: number, index: number | undefined, uplink: Uplink, rx2Factor: number | undefined): boolean;
   /**
    * Drops a frame.
    * @param isRedundant true if another gateway sends one
@@ -69,13 +72,18 @@ export class DownlinkScheduler {
     return true;
   }
 
-  onUplink(gateway: number, { transmitter, endUs, spreadingFactor, channel }: LoraTransmission): void {
+  onUplink(
+    gateway: number,
+    { transmitter, endUs, spreadingFactor, channel }: LoraTransmission,
+    needsAnswer = false,
+  ): void {
     const queue = this.queueFor(gateway, transmitter);
     queue.uplinkEndUs = endUs + this.parts.windows.laterUs(transmitter);
     queue.spreadingFactor = spreadingFactor;
     queue.channel = channel;
     queue.quality = this.parts.quality(gateway, transmitter);
     queue.isScheduled = false;
+    queue.needsAnswer = needsAnswer;
     this.schedule(queue);
   }
 
@@ -95,7 +103,7 @@ export class DownlinkScheduler {
   /** Schedules the next remaining window if a frame is waiting. */
   private schedule(queue: DownlinkQueue): void {
     const { kernel } = this.parts;
-    if (queue.isScheduled || queue.waiting.length === 0) return;
+    if (queue.isScheduled || (queue.waiting.length === 0 && !queue.needsAnswer)) return;
     const window = RECEIVE_DELAYS_US.findIndex((afterUs) => queue.uplinkEndUs + afterUs >= kernel.nowUs);
     if (window >= 0) this.scheduleWindow(queue, window);
   }
@@ -111,10 +119,11 @@ export class DownlinkScheduler {
     const { kernel, dropsIfMissed, answer, drop, windows } = this.parts;
     const { gateway, waiting } = queue;
     const isDue = queue.uplinkEndUs + RECEIVE_DELAYS_US[window] === kernel.nowUs;
-    if (waiting.length === 0 || !isDue) return;
+    if ((waiting.length === 0 && !queue.needsAnswer) || !isDue) return;
     const rx2Factor = window === 0 ? undefined : windows.secondFactorOf(queue.device);
-    if (this.isRedundant(queue)) drop(gateway, waiting.shift()!, true);
-    else if (answer(gateway, waiting[0], queue, rx2Factor)) waiting.shift();
+    if (this.isRedundant(queue)) {
+      if (waiting.length > 0) drop(gateway, waiting.shift()!, true);
+    } else if (answer(gateway, waiting.at(0), queue, rx2Factor)) waiting.shift();
     else if (window + 1 < RECEIVE_DELAYS_US.length) this.scheduleWindow(queue, window + 1);
     else if (dropsIfMissed()) drop(gateway, waiting.shift()!, false);
     else queue.isScheduled = false;
@@ -135,7 +144,7 @@ export class DownlinkScheduler {
     let queue = byGateway.get(gateway);
     if (queue === undefined) {
       const noUplink = { uplinkEndUs: Number.NEGATIVE_INFINITY, spreadingFactor: 0, channel: 0, quality: 0 };
-      queue = { gateway, device, waiting: [], ...noUplink, isScheduled: false };
+      queue = { gateway, device, waiting: [], ...noUplink, isScheduled: false, needsAnswer: false };
       byGateway.set(gateway, queue);
     }
     return queue;

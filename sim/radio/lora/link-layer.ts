@@ -1,22 +1,25 @@
 /** LoRa link layer: adapts the channel and the MAC to the network layer and the energy ledger. */
 
+import { NO_BYTES } from "../../../models/base/bytes.ts";
 import { toDecibel } from "../../../models/base/maths.ts";
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import type { PowerState } from "../../energy/ledger.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address, SendOutcome } from "../../host.ts";
+import { DEFAULT_NETWORK_SERVER } from "../../lorawan/adr-algorithms.ts";
 import type { LorawanRadio } from "../../lorawan-host.ts";
 import { TO_ALL } from "../../net/air/channel-types.ts";
 import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { FrameDetails, Signal } from "../../net/frame-details.ts";
-import type { StochasticLinkLayer } from "../../net/link-layer.ts";
+import { type StochasticLinkLayer, UNTRACKED_TOKEN } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import { AdrState } from "./adaptive-data-rate.ts";
 import type { LoraAirListener } from "./air.ts";
 import { LoraAir } from "./air.ts";
-import { airtimeUs } from "./airtime.ts";
+import { RECEIVE_DELAYS_US } from "./class-a-timing.ts";
+import { DeviceSession } from "./device-session.ts";
 import type { Uplink } from "./downlink-scheduler.ts";
 import { DownlinkScheduler } from "./downlink-scheduler.ts";
 import type { LoraMacListener } from "./mac.ts";
@@ -25,7 +28,12 @@ import { loraNeighbours, reportedSnrDb } from "./reachability.ts";
 import { frequencyHzOf, ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./receive-windows.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
-import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
+import { type LoraTransmission, type LoraTxParameters, transmissionUs } from "./transmission.ts";
+
+/** The part of LoRaWAN's header that a frame without payload omits. */
+const FPORT_BYTES = 1;
+/** Marks the network server's own downlinks, whose outcome no upper layer awaits. */
+const SERVER_TOKEN = UNTRACKED_TOKEN + 1;
 
 /**
  * A node's transmission parameters. LoRaWAN gateways use those of RX2, to which class C devices listen.
@@ -68,7 +76,7 @@ function downlinkParameters(
     isDownlink: true,
   };
   const { band } = isRx1 ? channels[uplink.channel] : rx2;
-  return { sending, band, durationUs: airtimeUs({ ...modulation, ...sending }, bytes) };
+  return { sending, band, durationUs: transmissionUs(modulation, sending, bytes) };
 }
 
 export class LoraLinkLayer
@@ -83,6 +91,10 @@ export class LoraLinkLayer
   private readonly downlinks: DownlinkScheduler | undefined;
   /** Only with adaptive data rate (ADR). */
   private readonly adr: AdrState | undefined;
+  /** LoRaWAN only, by device. */
+  private readonly sessions: (DeviceSession | undefined)[] = [];
+  /** By frame index: the MAC commands that a session adds. */
+  private readonly commands: (Uint8Array | undefined)[] = [];
   /** Per node: the sender and start of the last frame received, whose strength the chip reports. */
   private readonly heardFrom: Int32Array;
   private readonly heardUs: Float64Array;
@@ -220,7 +232,7 @@ export class LoraLinkLayer
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
     const { downlinks, mac } = this;
     if (downlinks === undefined || !this.isClassADevice(to)) {
-      mac.send(node, to, frame, token);
+      mac.send(this.gatewayNear(to, node), to, frame, token, node);
       return;
     }
     const index = mac.pool.allocate(node, to, frame, token, 0);
@@ -241,6 +253,9 @@ export class LoraLinkLayer
   }
 
   nodeUp(node: number): void {
+    const session = this.sessionOf(node);
+    session?.adr.start();
+    if (session !== undefined) this.setServer(node, DEFAULT_NETWORK_SERVER);
     this.isResting[node] = 0;
     this.setListening(node, !this.isClassADevice(node));
   }
@@ -261,17 +276,40 @@ export class LoraLinkLayer
     this.mac.rekey(backoff);
   }
 
+  override sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void {
+    if (token !== SERVER_TOKEN) super.sendEnded(node, token, outcome, transmissions);
+  }
+
+  prepare(index: number): number {
+    const { sender, to, frame, retriesLeft } = this.mac.pool.at(index);
+    const spareBytes = this.mtuBytes - frame.length;
+    const isRepeat = retriesLeft < 0;
+    if (!isRepeat)
+      this.commands[index] =
+        this.sessionOf(sender)?.startUplink(spareBytes) ?? this.sessionOf(to)?.downlinkOptions(spareBytes);
+    return this.lengthOf(index);
+  }
+
+  /** A frame's bytes beyond {@link headerBytes}. */
+  private lengthOf(index: number): number {
+    const { to, frame } = this.mac.pool.at(index);
+    const emptyBytes = this.sessionOf(to) === undefined ? ACKNOWLEDGEMENT_BYTES : -FPORT_BYTES;
+    return (frame.length || emptyBytes) + (this.commands[index]?.length ?? 0);
+  }
+
   transmit(node: number, index: number, sending: LoraTxParameters, airtimeUs: number): void {
     const { ledger, listener } = this.parts;
     const { pool } = this.mac;
-    const { to, frame } = pool.at(index);
+    const { to: addressee, frame } = pool.at(index);
+    // A lost uplink counts at the gateway that last received the device best.
+    const to = addressee === TO_ALL ? TO_ALL : this.gatewayNear(node, addressee);
     if (!sending.isDownlink) this.adr?.recordUplink(node, sending.spreadingFactor, airtimeUs);
     this.radioState(node, POWER_STATE.transmit);
     if (!ledger.isUp(node)) return;
     pool.retain(index);
     this.sent[node] = sending;
     this.reportedIndex = index;
-    listener.frameOnAir(node, airtimeUs, (frame.length || ACKNOWLEDGEMENT_BYTES) + this.headerBytes, to, frame);
+    listener.frameOnAir(node, airtimeUs, this.lengthOf(index) + this.headerBytes, to, frame);
     this.air.begin(node, to, index, airtimeUs, sending);
   }
 
@@ -286,10 +324,66 @@ export class LoraLinkLayer
   arrived(receiver: number, tx: LoraTransmission): void {
     this.heardFrom[receiver] = tx.transmitter;
     this.heardUs[receiver] = tx.startUs;
+    const uplinkSession = this.sessionOf(tx.transmitter);
+    if (uplinkSession !== undefined) {
+      const signalToNoiseDb = this.signalToNoiseDb(receiver, tx.transmitter)!;
+      uplinkSession.addReception(tx.startUs, { gateway: receiver, signalToNoiseDb });
+      return;
+    }
     if (this.isClassADevice(receiver)) this.windows!.onFrameReceived(receiver);
     else if (this.isClassADevice(tx.transmitter)) this.downlinks!.onUplink(receiver, tx);
     else if (this.isAcknowledged(tx) && !this.mac.receiveUnicast(receiver, tx)) return;
-    this.parts.listener.frameArrived(receiver, this.mac.pool.at(tx.frame).frame, tx.transmitter);
+    const { frame, sender } = this.mac.pool.at(tx.frame);
+    const session = this.sessionOf(tx.to);
+    if (session !== undefined) {
+      session.adr.onDownlink(this.commands[tx.frame]);
+      this.mac.stopRepeating(receiver);
+      if (frame.length === 0) return;
+    }
+    this.deliver(receiver, frame, sender);
+  }
+
+  isAnycast({ transmitter }: LoraTransmission): boolean {
+    return this.sessionOf(transmitter) !== undefined;
+  }
+
+  /** A LoRaWAN device's session, unless its protocol builds the frames itself. */
+  private sessionOf(node: number): DeviceSession | undefined {
+    if (this.isDriven || node === TO_ALL || this.spec.isDevice?.[node] !== 1) return undefined;
+    this.sessions[node] ??= new DeviceSession(node, this.adr?.radioFor(node));
+    return this.sessions[node];
+  }
+
+  /** The live gateway that last received a device best, or else `usual`. */
+  private gatewayNear(device: number, usual: number): number {
+    return this.sessionOf(device)?.receptions.find(({ gateway }) => this.parts.ledger.isUp(gateway))?.gateway ?? usual;
+  }
+
+  /**
+   * Hands an uplink on once, whichever gateways received it. A device keeps its gateway while that is up, since protocols hold their
+   * sessions there.
+   */
+  private forwardUplink(session: DeviceSession, tx: LoraTransmission): void {
+    const { ledger, routes } = this.parts;
+    const { transmitter: device } = tx;
+    const uplink = this.mac.pool.at(tx.frame);
+    const nearest = session.receptions[0].gateway;
+    const previous = routes.nextHopToGateway(device);
+    if (previous === undefined || !ledger.isUp(previous)) routes.turnTo(device, nearest);
+    const isAddressed = uplink.to !== TO_ALL && ledger.isUp(uplink.to);
+    const gateway = isAddressed ? uplink.to : routes.gatewayOf(device);
+    const isNew = !uplink.isDelivered;
+    uplink.isDelivered = true;
+    if (isNew) session.adapt();
+    this.downlinks?.onUplink(gateway, tx, session.needsAnswer);
+    // A broadcast is for every gateway that receives it: each may subscribe, relay or reply.
+    for (const recipient of uplink.to === TO_ALL ? session.receptions.map((one) => one.gateway) : [gateway]) {
+      if (recipient !== gateway) this.downlinks?.onUplink(recipient, tx);
+      if (isNew) this.deliver(recipient, uplink.frame, device);
+    }
+    // A class C device needs no window.
+    if (this.downlinks === undefined && session.needsAnswer && !this.mac.hasFrameFor(nearest, device))
+      this.mac.send(nearest, device, NO_BYTES, SERVER_TOKEN);
   }
 
   released(node: number): void {
@@ -298,14 +392,22 @@ export class LoraLinkLayer
 
   ended(tx: LoraTransmission, isWhole: boolean): void {
     const { transmitter, frame } = tx;
+    const session = this.sessionOf(transmitter);
+    if (session?.wasReceived(tx.startUs)) this.forwardUplink(session, tx);
+    const { sender, retriesLeft } = this.mac.pool.at(frame);
+    const isRepeated = session !== undefined && 1 - retriesLeft < session.adr.state.settings.transmissions;
     const isAsleep = this.isClassADevice(transmitter);
     if (isWhole) this.setListening(transmitter, !isAsleep && this.isResting[transmitter] === 0);
     if (isWhole && this.parts.ledger.isUp(transmitter)) {
       if (isAsleep) this.windows!.onUplinkEnded(tx);
       if (this.isClassADevice(tx.to)) this.finishDownlink(frame, "sent");
       else if (this.isAcknowledged(tx)) this.mac.awaitAck(transmitter, frame);
+      else if (isRepeated) this.mac.repeat(transmitter, isAsleep ? undefined : RECEIVE_DELAYS_US[1]);
       else this.mac.finish(transmitter, isAsleep);
-    } else if (this.isClassADevice(tx.to)) this.mac.pool.release(frame);
+    } else if (this.isClassADevice(tx.to)) {
+      if (sender === transmitter) this.mac.pool.release(frame);
+      else this.finishDownlink(frame, "lost");
+    }
     this.mac.pool.release(frame);
   }
 
@@ -331,13 +433,16 @@ export class LoraLinkLayer
   }
 
   /** Sends a downlink as a receive window opens. Returns false if the gateway cannot. */
-  private sendDownlink(gateway: number, index: number, uplink: Uplink, rx2Factor?: number) {
-    const bytes = this.mac.pool.at(index).frame.length + this.headerBytes;
+  private sendDownlink(sender: number, queued: number | undefined, uplink: Uplink, rx2Factor?: number): boolean {
+    const { mac, air } = this;
+    const gateway = this.gatewayNear(uplink.device, sender);
+    const index = queued ?? mac.pool.allocate(sender, uplink.device, NO_BYTES, SERVER_TOKEN, 0);
+    const bytes = this.prepare(index) + this.headerBytes;
     const { sending, band, durationUs } = downlinkParameters(this.spec, uplink, rx2Factor, bytes);
-    if (this.air.receivers.mode[gateway] === MODE.transmitting || !this.mac.reserveAirtime(gateway, band, durationUs))
-      return false;
-    this.transmit(gateway, index, sending, durationUs);
-    return true;
+    const canSend = air.receivers.mode[gateway] !== MODE.transmitting && mac.reserveAirtime(gateway, band, durationUs);
+    if (canSend) this.transmit(gateway, index, sending, durationUs);
+    else if (queued === undefined) mac.pool.release(index);
+    return canSend;
   }
 
   private finishDownlink(index: number, outcome: SendOutcome): void {

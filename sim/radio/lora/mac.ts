@@ -12,13 +12,13 @@ import type { Kernel } from "../../kernel/kernel.ts";
 import { TO_ALL } from "../../net/air/channel-types.ts";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";
 import type { LoraAir } from "./air.ts";
-import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
+import { MAX_PAYLOAD_BYTES } from "./airtime.ts";
 import { LOCKING_SYMBOLS } from "./capture.ts";
 import { createDutyCycle } from "./duty-cycle.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
-import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
+import { type LoraTransmission, type LoraTxParameters, transmissionUs } from "./transmission.ts";
 
 // Channel activity detection (CAD): detects LoRa chirps, even below the noise floor, where energy detection fails.
 
@@ -73,6 +73,8 @@ export interface LoraMacOptions
 }
 
 export interface LoraMacListener {
+  /** A frame is next in its queue. Returns its length, without {@link LoraMacOptions.headerBytes}. */
+  prepare(index: number): number;
   /** A frame may be sent now. */
   transmit(node: number, index: number, params: LoraTxParameters, airtimeUs: number): void;
   /** A frame is dropped before transmission. */
@@ -94,12 +96,13 @@ export class LoraMac {
   private readonly queues: TransmissionQueues;
   private readonly duty: ReturnType<typeof createDutyCycle>;
   private readonly phase: Uint8Array;
-  /** Per node: channel of the next frame. */
+  /** Per node: length and channel of the next frame. */
+  private readonly length: Int32Array;
   private readonly channel: Uint8Array;
   /** Per node: generation counter that invalidates stale attempts. */
   private readonly serial: Int32Array;
   private readonly draws: Uint32Array;
-  /** Airtime cache for the default bandwidth, by spreading factor and length; 0 if not yet computed. */
+  /** Airtime cache for the default bandwidth and a CRC, by spreading factor and length; 0 if not yet computed. */
   private readonly airtimesUs = new Float64Array((SPREADING_FACTORS.most + 1) * (MAX_PAYLOAD_BYTES + 1));
   private readonly detectionUs: number;
   /** From the start of a frame until its preamble is detected. */
@@ -123,6 +126,7 @@ export class LoraMac {
     this.queues = new TransmissionQueues(nodes, this.pool);
     this.duty = createDutyCycle(options.dutyRule, nodes, options.shares);
     this.phase = new Uint8Array(nodes);
+    this.length = new Int32Array(nodes);
     this.channel = new Uint8Array(nodes);
     this.serial = new Int32Array(nodes);
     this.draws = new Uint32Array(nodes);
@@ -149,20 +153,21 @@ export class LoraMac {
     const { modulation, txParametersOf, headerBytes } = this.options;
     const bytes = frameBytes + headerBytes();
     const params = txParametersOf(node, 0, bytes);
-    if (params.bandwidthHz !== modulation.bandwidthHz || bytes > MAX_PAYLOAD_BYTES)
-      return airtimeUs({ ...modulation, ...params }, bytes);
+    if (params.isDownlink || params.bandwidthHz !== modulation.bandwidthHz || bytes > MAX_PAYLOAD_BYTES)
+      return transmissionUs(modulation, params, bytes);
     const index = params.spreadingFactor * (MAX_PAYLOAD_BYTES + 1) + bytes;
-    this.airtimesUs[index] ||= airtimeUs({ ...modulation, ...params }, bytes);
+    this.airtimesUs[index] ||= transmissionUs(modulation, params, bytes);
     return this.airtimesUs[index];
   }
 
-  send(node: number, to: number, frame: Uint8Array, token: number): void {
+  /** @param sender the gateway on whose behalf `node` transmits */
+  send(node: number, to: number, frame: Uint8Array, token: number, sender = node): void {
     if (this.queues.length(node) >= this.options.queueFrames) {
       this.listener.onDropped(node, "queue-full");
       this.listener.sendEnded(node, token, "dropped");
       return;
     }
-    this.queues.push(node, this.pool.allocate(node, to, frame, token, this.options.retries));
+    this.queues.push(node, this.pool.allocate(sender, to, frame, token, this.options.retries));
     if (this.phase[node] === PHASE.idle) this.startNext(node);
   }
 
@@ -200,6 +205,30 @@ export class LoraMac {
     this.listener.sendEnded(node, token, outcome, 1 + this.options.retries - Math.max(0, retriesLeft));
   }
 
+  /**
+   * Sends a node's first frame again (LoRaWAN's NbTrans).
+   * @param afterUs `undefined`: at {@link resume}
+   */
+  repeat(node: number, afterUs: number | undefined): void {
+    this.pool.at(this.queues.first(node)).retriesLeft--;
+    if (afterUs === undefined) this.phase[node] = PHASE.held;
+    else this.startNext(node, afterUs);
+  }
+
+  /** Completes a frame that is waiting for its {@link repeat}, if any. */
+  stopRepeating(node: number): void {
+    const index = this.queues.first(node);
+    if (index !== NO_TRANSMISSION && this.pool.at(index).retriesLeft < 0)
+      this.finish(node, this.phase[node] === PHASE.held);
+  }
+
+  /** Whether a node has queued a frame for this destination. */
+  hasFrameFor(node: number, to: number): boolean {
+    let index = this.queues.first(node);
+    while (index !== NO_TRANSMISSION && this.pool.at(index).to !== to) index = this.pool.at(index).next;
+    return index !== NO_TRANSMISSION;
+  }
+
   resume(node: number): void {
     if (this.phase[node] === PHASE.held) this.startNext(node);
   }
@@ -222,15 +251,20 @@ export class LoraMac {
   }
 
   /** Starts on the node's first frame, if any. */
-  private startNext(node: number): void {
+  private startNext(node: number, leastWaitUs = 0): void {
     this.serial[node]++;
     this.phase[node] = PHASE.idle;
     const { isPatient: waitsForBudget, kernel } = this.options;
     for (let index = this.queues.first(node); index !== NO_TRANSMISSION; index = this.queues.first(node)) {
-      const allowedUs = this.chooseChannel(node, this.airtimeUs(node, this.pool.at(index).frame.length));
+      this.length[node] = this.listener.prepare(index);
+      const allowedUs = this.chooseChannel(node, this.airtimeUs(node, this.length[node]));
       const isOpen = allowedUs <= kernel.nowUs;
       if (isOpen || (waitsForBudget && allowedUs < Number.POSITIVE_INFINITY)) {
-        this.scheduleAttempt(node, Math.max(0, allowedUs - kernel.nowUs), this.options.skipsBackoff() && isOpen);
+        this.scheduleAttempt(
+          node,
+          Math.max(leastWaitUs, allowedUs - kernel.nowUs),
+          this.options.skipsBackoff() && isOpen,
+        );
         return;
       }
       const { token } = this.pool.at(index);
@@ -296,7 +330,7 @@ export class LoraMac {
       return;
     }
     const index = this.queues.first(node);
-    const { length } = this.pool.at(index).frame;
+    const length = this.length[node];
     const durationUs = this.airtimeUs(node, length);
     const channel = this.channel[node];
     this.phase[node] = PHASE.sending;

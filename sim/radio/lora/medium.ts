@@ -49,7 +49,7 @@ function describeRates({ rateRange, rows }: LoraSpec): string[] {
     `With a network server (LoRaWAN), devices start at spreading factor ${slowest} and full power, and the server then adapts these. Lifetimes exclude the cost of this slow start.`,
     ...(rows.follow
       ? [
-          `Since nodes move, payloads must fit spreading factor ${slowest}, and protocols without a network server stay at it. ADR is made for standing devices; radio.adaptive: false keeps the preset's data rate.`,
+          "Payloads must fit the slowest data rate that a device needs on its path. ADR is made for standing devices; radio.adaptive: false keeps the preset's data rate.",
         ]
       : []),
   ];

@@ -104,7 +104,7 @@ function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSp
   const narrowerDb = toDecibel(modulation.bandwidthHz / BANDWIDTHS_HZ[0]);
   const faintestDb = demodulationThresholdDb(SPREADING_FACTORS.most) - DEMODULATION_WIDTH_DB - narrowerDb;
   let widestRows: RadioRows | undefined;
-  const spreadingFactors = adaptedFactors(rows, vertices, modulation.spreadingFactor, slowest);
+  const spreadingFactors = neededFactors(rows, site, modulation.spreadingFactor, slowest);
   // All devices send the same messages, so the slowest sets the payload limit.
   const payloadBytes = isLorawan ? payloads.get(Math.max(...spreadingFactors)) : undefined;
   return {
@@ -153,10 +153,29 @@ function rateRange(
   return { slowest, fastest, longestFrameBytes, weakestPower, joinShares };
 }
 
-/**
- * Steady-state ADR for protocols without a network server: each device's lowest spreading factor in the range that leaves the margin at its
- * best gateway. Where nodes move there is no steady state, and any device may need the slowest.
- */
+/** Intervals at which paths are sampled. Own choice: between samples, a long frame at worst has less margin. */
+const PATH_INTERVALS = 100;
+
+/** The highest spreading factor that each device needs anywhere on its path. It limits payloads; ADR does not know it. */
+function neededFactors(
+  rows: RadioRows,
+  { vertices, durationUs = 0 }: RadioSite,
+  fastest: number,
+  slowest: number,
+): Uint8Array {
+  let factors = adaptedFactors(rows, vertices, fastest, slowest);
+  if (rows.follow === undefined || fastest === slowest) return factors;
+  const clock = { nowUs: 0 };
+  const gateways = Uint8Array.from(vertices, ({ isGateway }) => (isGateway ? 1 : 0));
+  const moving = { ...rows, ...rows.follow(clock, gateways) };
+  for (let step = 1; step <= PATH_INTERVALS; step++) {
+    clock.nowUs = Math.floor((durationUs * step) / PATH_INTERVALS);
+    factors = adaptedFactors(moving, vertices, fastest, slowest).map((factor, node) => Math.max(factor, factors[node]));
+  }
+  return factors;
+}
+
+/** Each device's lowest spreading factor in the range that leaves ADR's margin at its best gateway. */
 function adaptedFactors(
   rows: RadioRows,
   vertices: RadioSite["vertices"],
@@ -166,7 +185,7 @@ function adaptedFactors(
   const { start, split, receiver, power, noise } = rows;
   return Uint8Array.from(vertices, ({ isGateway }, node) => {
     if (isGateway) return fastest;
-    if (rows.follow !== undefined) return slowest;
+    rows.refresh?.(node);
     let best = 0;
     for (let link = start[node]; link < split[node]; link++) {
       const other = receiver[link];

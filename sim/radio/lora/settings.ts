@@ -67,7 +67,7 @@ export const parameters = describe({
   }),
   adaptive: flag({
     tuning: "tuned-listed-as-factor",
-    doc: "adaptive data rate (ADR), up to the preset's: devices start at the slowest rate and full power, and the LoRaWAN network server adjusts them by SNR; protocols without a server start at the fastest data rate that leaves a 15 dB margin at a gateway, as The Things Stack would set it",
+    doc: "adaptive data rate (ADR), up to the preset's: devices start at the slowest rate and full power, and the LoRaWAN network server adjusts them by SNR, for every protocol",
     default: false,
     source: "own choice: the same rate for all nodes",
   }),

@@ -20,9 +20,9 @@ export interface LoraSpec {
   readonly rows: RadioRows;
   /** Common parameters; the spreading factor is the default. */
   readonly modulation: Modulation;
-  /** Per node: for sending and, with one demodulator, for receiving. */
+  /** Per node: for sending and, with one demodulator, for receiving. With ADR, an estimate for set-up. */
   readonly spreadingFactors: Uint8Array;
-  /** ADR range, for protocols with a network server. If omitted, spreading factors are fixed. */
+  /** ADR range. If omitted, spreading factors are fixed. */
   readonly rateRange?: RateRange | undefined;
   /** Simultaneous receptions per node: 1, or 8 on any spreading factor and channel at LoRaWAN gateways. */
   readonly demodulators: Uint8Array;

@@ -1,4 +1,6 @@
 /** A LoRa transmission: its parameters, timing and locked receivers. */
+import { airtimeUs } from "./airtime.ts";
+import type { Modulation } from "./modulation.ts";
 
 /** Radio parameters of one transmission. */
 export interface LoraTxParameters {
@@ -14,6 +16,11 @@ export interface LoraTxParameters {
   readonly frequencyKhz?: number;
   /** Default: the network's. */
   readonly preambleSymbols?: number;
+}
+
+/** Time on air, µs. Downlinks carry no payload CRC (LoRaMac-node v4.7.0, RegionEU868.c: `RegionEU868RxConfig` turns `crcOn` off). */
+export function transmissionUs(modulation: Modulation, params: LoraTxParameters, bytes: number): number {
+  return airtimeUs({ ...modulation, ...params }, bytes, { hasChecksum: !params.isDownlink });
 }
 
 /** The fraction of a frame's power that falls into a receiver's band. A chirp's spectrum is taken as flat, and filters as ideal. */

@@ -5,24 +5,11 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
+import { DeviceAdr, type DeviceAdrState } from "../../../lorawan/device-adr.ts";
+import { FCNT_MODULUS } from "../../../lorawan/link-adr-commands.ts";
 import type { LorawanHost } from "../../../lorawan-host.ts";
 import type { DataFrame } from "./frame.ts";
-import { encodeFrame, FCNT_MODULUS } from "./frame.ts";
-import type { LinkSettings } from "./link-adr-commands.ts";
-import { DEFAULT_LINK_SETTINGS, decodeLinkAdrReq, LINK_ADR_ANS_OK } from "./link-adr-commands.ts";
-
-// Device side of adaptive data rate (ADR): applies the server's settings, and backs off to more power and slower rates when downlinks stop
-// (LoRaMac-node v4.7, LoRaMacAdr.c).
-
-/** Uplinks before setting ADRACKReq, and between back-off steps (REGION_COMMON_DEFAULT_ADR_ACK_…). */
-const ADR_ACK = { limit: 64, delay: 32 } as const;
-
-type DeviceAdrState = {
-  settings: LinkSettings;
-  /** Uplinks since the last downlink (ADR_ACK_CNT). */
-  adrAckCount: number;
-  isAdrAnsDue: boolean;
-};
+import { encodeFrame } from "./frame.ts";
 
 export interface UplinkSettings {
   readonly isConfirmed: boolean;
@@ -40,8 +27,6 @@ export const UPLINK_TIMER = 0;
 const RECEIVE_DELAY2_US = 2 * US_PER_S;
 /** An empty receive window: six symbols at SF12 (LoRaMac-node v4.7: MinRxSymbols). */
 const RX_WINDOW_US = 196_608;
-/** Longest ACK in RX2, at SF12 (Semtech AN1200.13). */
-const ACK_AIRTIME_US = 1_155_072;
 /** Wait of 1 to 3 s after RX2 before retransmitting a confirmed uplink (RETRANSMIT_TIMEOUT). */
 const RETRY = { leastUs: US_PER_S, spreadUs: 2 * US_PER_S } as const;
 /** FPort; applications may use 1 to 223. */
@@ -69,7 +54,7 @@ export class ClassAMac {
   readonly #host: LorawanHost;
   readonly #settings: UplinkSettings;
   readonly #devAddr: number;
-  readonly #adr: DeviceAdrState;
+  readonly #adr: DeviceAdr;
   readonly #state: Omit<UplinkState, "link">;
 
   constructor(host: LorawanHost, settings: UplinkSettings, device: number, state?: PlainData) {
@@ -77,7 +62,7 @@ export class ClassAMac {
     this.#host = host;
     this.#settings = settings;
     this.#devAddr = device;
-    this.#adr = { settings: DEFAULT_LINK_SETTINGS, adrAckCount: 0, isAdrAnsDue: false, ...saved?.link };
+    this.#adr = new DeviceAdr(host, saved?.link);
     this.#state = { current: null, sent: 0, counter: 0, token: 0, ...saved, waiting: [...(saved?.waiting ?? [])] };
   }
 
@@ -89,8 +74,8 @@ export class ClassAMac {
    * Resumes sending after a boot or join.
    * @param dataRate defaults to the previous one
    */
-  start(dataRate = this.#adr.settings.dataRate): void {
-    this.#applyLink({ ...this.#adr.settings, dataRate });
+  start(dataRate?: number): void {
+    this.#adr.start(dataRate);
     if (this.#state.current === null) this.#sendNext();
     else this.#transmit();
   }
@@ -104,18 +89,13 @@ export class ClassAMac {
   onTransmitted(token: number): void {
     if (token !== this.#state.token) return;
     const { isConfirmed } = this.#settings;
-    const retryUs = Math.max(ACK_AIRTIME_US, RETRY.leastUs + Math.floor(RETRY.spreadUs * this.#host.random()));
+    const retryUs = RETRY.leastUs + Math.floor(RETRY.spreadUs * this.#host.random());
     const delayUs = RECEIVE_DELAY2_US + (isConfirmed ? retryUs : RX_WINDOW_US);
     this.#host.setTimer(UPLINK_TIMER, delayUs, "LoRaWAN receive windows");
   }
 
   onDownlink({ options, acknowledges }: DataFrame): void {
-    this.#adr.adrAckCount = 0;
-    const requested = decodeLinkAdrReq(options);
-    if (requested !== undefined && this.#host.lorawan !== undefined) {
-      this.#adr.isAdrAnsDue = true;
-      this.#applyLink(requested);
-    }
+    this.#adr.onDownlink(options);
     if (this.#state.current === null || (this.#settings.isConfirmed && !acknowledges)) return;
     this.#host.cancelTimer(UPLINK_TIMER);
     this.#finish();
@@ -124,7 +104,7 @@ export class ClassAMac {
   /** The receive windows have closed. */
   onTimer(): void {
     if (this.#state.current === null) return;
-    if (this.#state.sent < (this.#settings.transmissions ?? this.#adr.settings.transmissions)) {
+    if (this.#state.sent < (this.#settings.transmissions ?? this.#adr.state.settings.transmissions)) {
       this.#host.note("repeated");
       this.#transmit();
       return;
@@ -134,7 +114,7 @@ export class ClassAMac {
   }
 
   snapshot(): PlainData {
-    return { ...this.#state, waiting: [...this.#state.waiting], link: { ...this.#adr } } satisfies UplinkState;
+    return { ...this.#state, waiting: [...this.#state.waiting], link: { ...this.#adr.state } } satisfies UplinkState;
   }
 
   #finish(): void {
@@ -147,7 +127,7 @@ export class ClassAMac {
     if (payload === undefined) return;
     const { isConfirmed, payloadBytes = Number.POSITIVE_INFINITY } = this.#settings;
     this.#state.current = encodeFrame({
-      ...this.#nextAdrFields(payload.length + LINK_ADR_ANS_OK.length <= payloadBytes),
+      ...this.#adr.nextUplink(payloadBytes - payload.length),
       direction: "up",
       isConfirmed,
       device: this.#devAddr,
@@ -164,35 +144,5 @@ export class ClassAMac {
   #transmit(): void {
     this.#state.sent++;
     this.#host.broadcast(this.#state.current!, ++this.#state.token);
-  }
-
-  /**
-   * ADR fields of the next uplink.
-   * @param hasRoom whether a LinkADRAns fits
-   */
-  #nextAdrFields(hasRoom: boolean): Pick<DataFrame, "isAdaptive" | "asksForAnswer" | "options"> {
-    if (this.#host.lorawan === undefined) return {};
-    this.#backOff();
-    const asksForAnswer = this.#adr.adrAckCount++ >= ADR_ACK.limit || undefined;
-    if (!this.#adr.isAdrAnsDue || !hasRoom) return { isAdaptive: true, asksForAnswer };
-    this.#adr.isAdrAnsDue = false;
-    return { isAdaptive: true, asksForAnswer, options: LINK_ADR_ANS_OK };
-  }
-
-  #backOff(): void {
-    const overLimit = this.#adr.adrAckCount - ADR_ACK.limit;
-    if (overLimit < ADR_ACK.delay || overLimit % ADR_ACK.delay !== 0) return;
-    const { dataRate, transmissions } = this.#adr.settings;
-    const lowersRate = overLimit >= 2 * ADR_ACK.delay;
-    this.#applyLink({
-      dataRate: lowersRate ? Math.max(0, dataRate - 1) : dataRate,
-      power: 0,
-      transmissions: lowersRate && dataRate === 0 ? 1 : transmissions,
-    });
-  }
-
-  #applyLink(settings: LinkSettings): void {
-    this.#adr.settings = settings;
-    this.#host.lorawan?.set(settings.dataRate, settings.power);
   }
 }

@@ -15,21 +15,16 @@
  * Encryption does not change the length, so the payload stays plain and the MIC is zero.
  */
 import { NO_BYTES } from "../../../../models/base/bytes.ts";
+import type { AdrFields } from "../../../lorawan/link-adr-commands.ts";
 
-export interface DataFrame {
+export interface DataFrame extends AdrFields {
   readonly direction: "up" | "down";
   readonly isConfirmed: boolean;
   readonly device: number;
   /** The ACK bit. */
   readonly acknowledges: boolean;
-  /** The ADR bit. */
-  readonly isAdaptive?: true | undefined;
-  /** The ADRACKReq bit. */
-  readonly asksForAnswer?: true | undefined;
   /** FCnt, 0 to 65535. */
   readonly counter: number;
-  /** FOpts: MAC commands, at most 15 bytes. */
-  readonly options?: Uint8Array | undefined;
   /** `undefined` for a frame without payload. */
   readonly port: number | undefined;
   readonly payload: Uint8Array;
@@ -37,8 +32,6 @@ export interface DataFrame {
 
 /** Header, FPort and MIC. */
 export const OVERHEAD_BYTES = 13;
-/** FCnt is 16 bits on the air. */
-export const FCNT_MODULUS = 65_536;
 
 const MIC_BYTES = 4;
 const FOPTS_OFFSET = 8;

@@ -5,12 +5,12 @@
 
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
+import { DEFAULT_LINK_SETTINGS } from "../../../lorawan/link-adr-commands.ts";
 import type { LorawanHost } from "../../../lorawan-host.ts";
 import { UPLINK_TIMER } from "./class-a-mac.ts";
 import { encodeJoinRequest, JOIN_REQUEST_BYTES } from "./frame.ts";
 import type { DeviceStackName } from "./join-strategies.ts";
 import { deviceStacks, drawDataRate } from "./join-strategies.ts";
-import { DEFAULT_LINK_SETTINGS } from "./link-adr-commands.ts";
 
 // Airtime budget for Join-Requests, which protects a network when all devices reboot (LoRaWAN 1.0.3, clause 7). As in LoRaMac-node v4.7
 // (RegionCommon.c: `UpdateTimeCredits`), a period's budget may be spent at once.

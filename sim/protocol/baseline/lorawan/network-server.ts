@@ -5,26 +5,12 @@
  */
 import { isSameBytes } from "../../../../models/base/bytes.ts";
 import type { Address, PlainData } from "../../../host.ts";
+import { FCNT_MODULUS } from "../../../lorawan/link-adr-commands.ts";
+import { pendingRequest, type ServerLinkState, updateLink } from "../../../lorawan/server-adr.ts";
 import type { LorawanHost } from "../../../lorawan-host.ts";
 import { decodeReadings } from "../payload.ts";
 import { recoverTimestamp } from "../reading-timestamps.ts";
-import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers, type UplinkRecord } from "./adr-algorithms.ts";
-import {
-  type DataFrame,
-  decodeFrame,
-  decodeJoin,
-  devNonceOf,
-  encodeFrame,
-  encodeJoinAccept,
-  FCNT_MODULUS,
-} from "./frame.ts";
-import {
-  DEFAULT_LINK_SETTINGS,
-  encodeLinkAdrReq,
-  isLinkAdrAnsOk,
-  type LinkSettings,
-  linkSettingsEqual,
-} from "./link-adr-commands.ts";
+import { type DataFrame, decodeFrame, decodeJoin, devNonceOf, encodeFrame, encodeJoinAccept } from "./frame.ts";
 import type { LorawanNetwork } from "./settings.ts";
 
 /** A frame as a gateway received it. */
@@ -53,11 +39,6 @@ type DeviceRecord = {
   readonly link: ServerLinkState | null;
   /** DevNonce of the newest Join-Request. */
   readonly devNonce?: number;
-};
-
-type ServerLinkState = LinkRecord & {
-  /** The settings requested by ADR. */
-  readonly requested: LinkSettings;
 };
 
 type ServerState = {
@@ -148,9 +129,10 @@ export class NetworkServer {
     const isNew = previous.fCntUp < 0 || isLater(frame.counter, previous.fCntUp);
     const isBestHere = best.gateway === this.#host.name;
     if (from !== null && !(isNew && isBestHere)) this.#host.note("duplicate");
-    const link = frame.isAdaptive && isNew ? this.#updateAdr(previous.link, frame, best) : previous.link;
-    const newSettings = link === null || linkSettingsEqual(link.requested, link.current) ? undefined : link.requested;
-    const needsDownlink = frame.isConfirmed || frame.asksForAnswer === true || newSettings !== undefined;
+    const rates = frame.isAdaptive && isNew ? this.#host.lorawan?.dataRates : undefined;
+    const link = rates ? updateLink(previous.link, frame, best, this.#network.server, rates) : previous.link;
+    const options = pendingRequest(link);
+    const needsDownlink = frame.isConfirmed || frame.asksForAnswer === true || options !== undefined;
     this.#devices.set(frame.device, {
       ...previous,
       fCntUp: isNew ? frame.counter : previous.fCntUp,
@@ -162,31 +144,7 @@ export class NetworkServer {
     // An ACK or LinkADRReq, for the device's next receive window.
     const empty = { direction: "down", isConfirmed: false, port: undefined, payload: EMPTY_PAYLOAD } as const;
     const header = { device: frame.device, counter: previous.fCntDown, acknowledges: frame.isConfirmed };
-    this.#host.send(
-      from,
-      encodeFrame({ ...empty, ...header, options: newSettings && encodeLinkAdrReq(newSettings) }),
-      0,
-    );
-  }
-
-  #updateAdr(
-    previous: ServerLinkState | null,
-    { counter, options }: DataFrame,
-    best: Reception,
-  ): ServerLinkState | null {
-    const radio = this.#host.lorawan;
-    if (radio === undefined) return null;
-    const { signalToNoiseDb, dataRate } = best;
-    let current = previous?.current ?? DEFAULT_LINK_SETTINGS;
-    if (previous !== null && isLinkAdrAnsOk(options)) current = previous.requested;
-    // ADR back-off restores full power before lowering the data rate.
-    if (dataRate !== current.dataRate)
-      current = { ...current, dataRate, power: dataRate < current.dataRate ? 0 : current.power };
-    const isChanged = previous === null || !linkSettingsEqual(current, previous.current);
-    const newest: UplinkRecord = [counter, signalToNoiseDb];
-    const history = [...(isChanged ? [] : previous.history), newest].slice(-ADR_HISTORY_LENGTH);
-    const requested = networkServers[this.#network.server].choose({ current, history }, radio.dataRates);
-    return { current, history, requested };
+    this.#host.send(from, encodeFrame({ ...empty, ...header, options }), 0);
   }
 
   /** Publishes the readings if this replica is responsible. Returns the newest timestamp, ms. */

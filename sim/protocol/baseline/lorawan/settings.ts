@@ -1,12 +1,12 @@
 /** LoRaWAN settings and network configuration. Settings shared with MQTT have the same meaning. */
 
 import { choice, describe, flag, integer, type Values } from "../../../../models/base/parameters.ts";
+import type { NetworkServerName } from "../../../lorawan/adr-algorithms.ts";
+import { DEFAULT_NETWORK_SERVER, networkServers } from "../../../lorawan/adr-algorithms.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
 import { DEADBAND_PARAMETERS } from "../window-codec.ts";
-import type { NetworkServerName } from "./adr-algorithms.ts";
-import { networkServers } from "./adr-algorithms.ts";
 import type { UplinkSettings } from "./class-a-mac.ts";
 import type { DeviceStackName } from "./join-strategies.ts";
 import { deviceStacks } from "./join-strategies.ts";
@@ -28,7 +28,7 @@ export const LORAWAN_PARAMETERS = describe({
       "LoRaMac-node v4.7, LoRaMac.c: ChannelsNbTrans and CheckRetransConfirmedUplink, the same for confirmed messages",
   }),
   networkServer: choice(Object.keys(networkServers) as NetworkServerName[], {
-    default: "the-things-stack",
+    default: DEFAULT_NETWORK_SERVER,
     doc: "Network server whose ADR sets data rate, power and NbTrans if `radio.adaptive` is on. The margin is 15 dB in The Things Stack 3 and 10 dB in ChirpStack 4. In Europe, RX2 downlinks to sleeping devices use SF9 and SF12 respectively.",
     source: "own choice: the stricter one",
   }),

@@ -75,15 +75,15 @@ describe("a class A device", () => {
   });
 
   it("receives a reply in RX1, or in RX2 if the gateway is late", () => {
-    // 10 bytes and the headers of link and network: 56.6 ms at SF7, 1,319 ms at SF12.
-    expect(answers({ uplinksS: [1], answerAfterS: 0 }).arrivalsS).toEqual([1.057]);
+    // 10 bytes and the headers of link and network: 51.5 ms at SF7, 1,319 ms at SF12.
+    expect(answers({ uplinksS: [1], answerAfterS: 0 }).arrivalsS).toEqual([1.051]);
     expect(answers({ uplinksS: [1], answerAfterS: 1.5 }).arrivalsS).toEqual([3.319]);
   });
 
   it("receives a downlink that missed both windows after its next uplink", () => {
     expect(answers({ uplinksS: [1], answerAfterS: 3 }).arrivalsS).toEqual([]);
-    expect(answers({ uplinksS: [1, 10], answerAfterS: 3 }).arrivalsS).toEqual([1.057]);
-    expect(answers({ uplinksS: [5], queuesAtStart: true }).arrivalsS).toEqual([1.057]);
+    expect(answers({ uplinksS: [1, 10], answerAfterS: 3 }).arrivalsS).toEqual([1.051]);
+    expect(answers({ uplinksS: [5], queuesAtStart: true }).arrivalsS).toEqual([1.051]);
   });
 
   it("receives a reply in RX2 if the gateway's duty-cycle limit blocks RX1", () => {
@@ -93,9 +93,9 @@ describe("a class A device", () => {
       shares: [0.01, 1],
       downlink: { ...LORAWAN.downlink!, second: { ...LORAWAN.downlink!.second, band: 1 } },
     };
-    // 159 ms at SF7, after which the band is closed for 16 s, and 3,613 ms at SF12.
+    // 154 ms at SF7, after which the band is closed for 15 s, and 3,613 ms at SF12.
     const { arrivalsS } = answers({ uplinksS: [1, 10], answerAfterS: 0, answerBytes: 80, changes });
-    expect(arrivalsS).toEqual([1.159, 5.613]);
+    expect(arrivalsS).toEqual([1.154, 5.613]);
   });
 });
 

@@ -65,8 +65,8 @@ describe("a device with ADR", () => {
     const { device, gateway } = run({ snrDb: 5, samples: 5 });
     // 17 bytes at SF12; then 19 with the LinkADRAns, and 17, at SF9.
     expect(device).toEqual([1319, 185, 165, 165, 165]);
-    // The LinkADRReq also has 17 bytes, and uses the uplink's data rate.
-    expect(gateway).toEqual([1319]);
+    // The LinkADRReq also has 17 bytes, but no CRC, and uses the uplink's data rate.
+    expect(gateway).toEqual([1155]);
   });
 
   it("lowers its transmit power and current at high SNR", () => {
@@ -88,11 +88,12 @@ describe("a device with ADR", () => {
     const second = { ...LORAWAN.downlink!.second, band: 1, joinedFactors: { "the-things-stack": 9 } };
     const dutyLimited = { dutyRule: "silence", shares: [0.01, 1], downlink: { ...LORAWAN.downlink!, second } } as const;
     const answers = (networkServer: string) =>
-      run({ snrDb: 5, samples: 4, confirmed: true, networkServer, radio: dutyLimited }).gateway;
-    // The first downlink uses RX1, whose duty cycle limit then blocks the next.
-    // The second uses RX2: 144 ms at SF9, or 1155 ms at SF12.
-    expect(answers("the-things-stack").slice(0, 2)).toEqual([1319, 144]);
-    expect(answers("chirpstack").slice(0, 2)).toEqual([1319, 1155]);
+      run({ snrDb: 5, samples: 6, joins: true, deviceStack: "loramac-node", networkServer, radio: dutyLimited })
+        .gateway;
+    // The Join-Accept uses RX1, whose duty cycle limit then blocks the next.
+    // The LinkADRReq uses RX2: 165 ms at SF9, or 1155 ms at SF12.
+    expect(answers("the-things-stack").slice(0, 2)).toEqual([1810, 165]);
+    expect(answers("chirpstack").slice(0, 2)).toEqual([1810, 1155]);
   });
 
   it("keeps its data rate if the server requests no change", () => {
@@ -125,7 +126,7 @@ describe("a device that joins", () => {
     // The first reading is taken during the join, and is lost.
     // At SF12, a Join-Request takes 1483 ms and a Join-Accept 1810 ms.
     expect(device).toEqual([1483, 1319, 185, 165]);
-    expect(gateway).toEqual([1810, 1319]);
+    expect(gateway).toEqual([1810, 1155]);
   });
 
   it("sends its latest reading after joining, with a deadband", () => {

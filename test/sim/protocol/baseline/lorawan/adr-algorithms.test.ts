@@ -3,7 +3,7 @@
  * `transmissions` is NbTrans. `thresholdsDb` is the SNR that each data rate needs, from DR0 (SF12) to DR5 (SF7).
  */
 import { describe, expect, it } from "vitest";
-import { ADR_HISTORY_LENGTH, networkServers } from "../../../../../sim/protocol/baseline/lorawan/adr-algorithms.ts";
+import { ADR_HISTORY_LENGTH, networkServers } from "../../../../../sim/lorawan/adr-algorithms.ts";
 
 const EUROPE = { thresholdsDb: [-20, -17.5, -15, -12.5, -10, -7.5], weakestPower: 7 };
 const INITIAL = { dataRate: 0, power: 0, transmissions: 1 };

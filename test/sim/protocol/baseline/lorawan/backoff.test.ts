@@ -1,11 +1,11 @@
 /** ADR back-off (LoRaWAN 1.0.4, 4.3.1.1) and hysteresis, and the pauses between Join-Requests (clause 7). */
 import { describe, expect, it } from "vitest";
-import { networkServers } from "../../../../../sim/protocol/baseline/lorawan/adr-algorithms.ts";
+import { networkServers } from "../../../../../sim/lorawan/adr-algorithms.ts";
+import { encodeLinkAdrReq } from "../../../../../sim/lorawan/link-adr-commands.ts";
 import { ClassAMac } from "../../../../../sim/protocol/baseline/lorawan/class-a-mac.ts";
 import type { DataFrame } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
 import { initialJoinState, JoinProcedure } from "../../../../../sim/protocol/baseline/lorawan/join-procedure.ts";
 import type { DeviceStackName } from "../../../../../sim/protocol/baseline/lorawan/join-strategies.ts";
-import { encodeLinkAdrReq } from "../../../../../sim/protocol/baseline/lorawan/link-adr-commands.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
 import { evenDraws, expectUniform } from "../../../../support/uniform.ts";
 

@@ -84,8 +84,7 @@ describe("a confirmed uplink", () => {
     expect(delivered(network)).toEqual(["node-1 7"]);
     const uplinksUs = network.sentUs[1];
     const pausesS = uplinksUs.slice(1).map((atUs, i) => Number(((atUs - uplinksUs[i]) / S).toFixed(1)));
-    // An acknowledgement in the second window would take until 3.2 s.
-    expect(pausesS).toEqual([3.2, 5]);
+    expect(pausesS).toEqual([3, 5]);
     expect(network.hosts[0].notes).toEqual(["duplicate", "duplicate"]);
   });
 

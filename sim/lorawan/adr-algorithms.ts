@@ -2,9 +2,8 @@
  * ADR algorithms of network servers: choose each device's data rate, power and NbTrans from SNR and loss. A server version that behaves
  * differently gets its own entry.
  */
-import type { DataRates } from "../../../lorawan-host.ts";
-import { FCNT_MODULUS } from "./frame.ts";
-import type { LinkSettings } from "./link-adr-commands.ts";
+import type { DataRates } from "../lorawan-host.ts";
+import { FCNT_MODULUS, type LinkSettings } from "./link-adr-commands.ts";
 
 /** An uplink's FCnt and best SNR. */
 export type UplinkRecord = readonly [counter: number, signalToNoiseDb: number];
@@ -42,6 +41,9 @@ export const networkServers = {
 } as const satisfies { readonly [name: string]: AdrAlgorithm };
 
 export type NetworkServerName = keyof typeof networkServers;
+
+/** The server of every protocol that does not choose one. */
+export const DEFAULT_NETWORK_SERVER = "the-things-stack" satisfies NetworkServerName;
 
 /** Best SNR above the data rate's demodulation floor, dB. */
 function marginDb({ current, history }: LinkRecord, { thresholdsDb }: DataRates): number {

@@ -3,6 +3,19 @@
  * every request.
  */
 
+/** The fields of a frame's header that ADR sets. */
+export interface AdrFields {
+  /** The ADR bit. */
+  readonly isAdaptive?: true | undefined;
+  /** The ADRACKReq bit. */
+  readonly asksForAnswer?: true | undefined;
+  /** FOpts: MAC commands, at most 15 bytes. */
+  readonly options?: Uint8Array | undefined;
+}
+
+/** FCnt is 16 bits on the air. */
+export const FCNT_MODULUS = 65_536;
+
 export type LinkSettings = {
   /** 0 is the slowest. */
   readonly dataRate: number;

@@ -142,12 +142,28 @@ function inferNetworkMode(root: MutableSettings): void {
   const settings = isSettings(radio) ? radio : { kind: radio };
   const { server, besideMeshes } = findRadio(settings.kind) ?? {};
   if (!isSettings(protocols)) return;
-  const kinds = Object.entries(protocols).map(([name, one]) => (isSettings(one) && one.kind) || name);
+  const kinds = Object.entries(protocols).map(([name, one]) => kindOf(name, one));
   const isAmong = (known: readonly string[]) => known.some((kind) => kinds.includes(kind));
   const isMesh = isAmong(MESH_PROTOCOLS);
   if (isMesh && besideMeshes !== undefined) root.radio = besideMeshes(settings);
   if (!isMesh && server !== undefined && root.topology === undefined && isAmong(SERVER_PROTOCOLS))
     root.radio = server.settingsFor(settings);
+}
+
+function kindOf(name: string, entry: unknown): unknown {
+  return typeof entry === "string" ? entry : (isSettings(entry) && entry.kind) || name;
+}
+
+/** The radio settings that a protocol gets only because of the other protocols in a scenario as written. */
+export function radioImposedOn(written: FreeSettings, name: string, kind: string): FreeSettings {
+  const [together, alone] = [written.protocols, { [name]: kind }].map((protocols) => {
+    const root: MutableSettings = { ...written, protocols };
+    expandRadio(root);
+    return isSettings(root.radio) ? root.radio : { kind: root.radio };
+  });
+  return Object.fromEntries(
+    Object.entries(together).filter(([key, value]) => value !== undefined && alone[key] === undefined),
+  );
 }
 
 const JSON_PROTOCOLS = ["mqtt", "mqtt-deadband", "mqtt-sn", "coap"];

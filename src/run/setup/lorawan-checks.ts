@@ -1,8 +1,10 @@
-/** Checks and warnings for LoRaWAN protocols in a LoRa mesh scenario, which run on a separate network. */
+/** Checks and warnings for scenarios whose protocols call for different networks, such as LoRaWAN and a LoRa mesh. */
 
 import type { Protocol } from "../../../sim/host.ts";
 import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
 import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import { radioImposedOn } from "../../scenario/short-forms.ts";
 import { checkReachability, placementAdvice, TOPOLOGY_ADVICE } from "./node-placement.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
@@ -35,6 +37,19 @@ export function checkLorawan(
       (warning) => `In LoRaWAN, ${warning}`,
     ),
   };
+}
+
+/** Warns if a protocol's radio has a default that it would not have alone. */
+export function inferredNetworkWarnings({ written, settings }: Scenario): readonly string[] {
+  const affected = Object.entries(settings.protocols)
+    .map(([name, { kind }]) => ({ name, imposed: Object.entries(radioImposedOn(written, name, kind)) }))
+    .filter(({ imposed }) => imposed.length > 0);
+  if (affected.length === 0) return [];
+  const names = affected.map(({ name }) => name).join(", ");
+  const defaults = affected[0].imposed.map(([key, value]) => `radio.${key}: ${value}`).join(" and ");
+  return [
+    `The other protocols set the radio's defaults for ${names}, whose results would differ without them. To keep this network in either case, write ${defaults}.`,
+  ];
 }
 
 /** Warns if LoRaWAN is compared with a mesh, where listening dominates the energy. */

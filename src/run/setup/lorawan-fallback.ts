@@ -21,7 +21,7 @@ export function withAdrFallback<Built extends { readonly warnings: readonly stri
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     const built = build({ ...scenario, settings: { ...settings, radio } });
-    const warning = `radio.spreadingFactor has no effect on LoRaWAN, which uses ADR instead. At that factor: ${error.found}.`;
+    const warning = `radio.spreadingFactor has no effect on LoRaWAN, which uses ADR instead. At that factor: ${error.found}. This holds for all LoRaWAN protocols, even if only one needs it; a protocol with its own radio.preset, such as DR3, keeps that data rate.`;
     return { ...built, scenario, warnings: [warning, ...built.warnings] };
   }
 }

@@ -10,6 +10,8 @@ export interface RadioSite extends Destinations {
   /** Indexed by vertex. */
   readonly boards: readonly Board[];
   readonly clockTolerancePpm: number;
+  /** Of the run; needed only if nodes move. */
+  readonly durationUs?: number | undefined;
   /** Whether a sleeping leaf may be out of range of every parent. */
   readonly simulatesOutOfRange?: boolean | undefined;
   /** Frame loss in addition to noise and interference. */

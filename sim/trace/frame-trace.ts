@@ -101,7 +101,10 @@ export class FrameTrace {
     return {
       frameArrived: (node, frame, from) => {
         this.packets.arriving = this.queued.get(frame)?.get(from)?.packet;
-        this.withCause(this.receivedRows[node], () => inner.frameArrived(node, frame, from));
+        // A LoRaWAN gateway may get an uplink that only another has received.
+        const row = this.receivedRows[node];
+        const isOwn = row !== NO_ROW && (!this.linkLayer?.sharedMedium || row > this.onAirRows[from]);
+        this.withCause(isOwn ? row : this.onAirRows[from], () => inner.frameArrived(node, frame, from));
         this.packets.arriving = undefined;
       },
       echoArrived: (node) => this.withCause(this.receivedRows[node], () => inner.echoArrived(node)),
@@ -149,7 +152,9 @@ export class FrameTrace {
     const own = this.ownMacFrames[node];
     if (own !== undefined) this.ownMacFrames[node] = undefined;
     const ownFrame = own && { row: own.row, label: { text: own.name ?? "data" } };
-    const queued = ownFrame ?? (frame.length === 0 ? undefined : this.queued.get(frame)?.get(node));
+    const byNode = frame.length === 0 ? undefined : this.queued.get(frame);
+    // A LoRaWAN gateway may transmit what another has queued.
+    const queued = ownFrame ?? byNode?.get(node) ?? byNode?.values().next().value;
     const row = this.add(node, this.onAirKind, queued?.row ?? trace.current, to, bytes, airtimeUs);
     trace.setLabel(row, this.onAirLabel(node, to, frame, queued?.label));
     this.onAirRows[node] = row;

@@ -4,7 +4,7 @@
 export const TOP_LEVEL = ["models/", "sim/", "reports/", "src/", "scenarios/", "test/"];
 
 const ENGINE = ["sim/", "models/"];
-const HOST = ["sim/host.ts", "sim/phy.ts", "sim/lorawan-host.ts", "models/base/"];
+const HOST = ["sim/host.ts", "sim/phy.ts", "sim/lorawan-host.ts", "sim/lorawan/", "models/base/"];
 const MESH = ["sim/protocol/mesh/", ...HOST];
 /** The list of add-ons, and what it assembles. */
 const LIST = ["src/addons/addon.ts", "src/addons/assembled.ts", "src/addons/list.ts"];
@@ -39,6 +39,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "models/": ["models/"],
 
   "sim/host.ts": ["models/base/work.ts", "sim/phy.ts"],
+  // ADR, which the LoRaWAN protocol and the LoRa link layer share.
+  "sim/lorawan/": HOST,
   // Baselines differ from Resonance in one thing at a time; both take what they share from here.
   "sim/protocol/mesh/": MESH,
   "sim/protocol/resonance/": ["sim/protocol/resonance/", ...MESH],

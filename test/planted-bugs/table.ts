@@ -137,19 +137,19 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     "RETRY.spreadUs / 2",
   ]),
   bugsIn(
-    `${BASELINE}/lorawan/class-a-mac.ts`,
+    "sim/lorawan/device-adr.ts",
     `${BASELINE}/lorawan/backoff`,
     ["LoRaWAN: no ADR back-off", "this.#backOff();", ""],
-    ["LoRaWAN: ADR backs off despite downlinks", "this.#adr.adrAckCount = 0;", ""],
+    ["LoRaWAN: ADR backs off despite downlinks", "this.state.adrAckCount = 0;", ""],
   ),
   bugsIn(
-    `${BASELINE}/lorawan/adr-algorithms.ts`,
+    "sim/lorawan/adr-algorithms.ts",
     `${BASELINE}/lorawan/adr-algorithms`,
     ["LoRaWAN: no ADR margin in The Things Stack", "rates) - 15", "rates)"],
     ["LoRaWAN: no ADR margin in ChirpStack", "rates) - 10", "rates)"],
     ["LoRaWAN: no hysteresis in power", "increaseDb <= SHORT_HISTORY_MARGIN_DB", "false"],
   ),
-  bugsIn(`${BASELINE}/lorawan/adr-algorithms.ts`, `${BASELINE}/lorawan/backoff`, [
+  bugsIn("sim/lorawan/adr-algorithms.ts", `${BASELINE}/lorawan/backoff`, [
     "LoRaWAN: no hysteresis in NbTrans",
     "if (lossRatio < 0.1) return previous;",
     "",

@@ -6,7 +6,7 @@ import { isWithin, overriddenPaths, splitByNetwork } from "../../scenario/networ
 import type { Scenario } from "../../scenario/resolved.ts";
 import { referenceCurves, referenceValues } from "../reference-values.ts";
 import type { FileTexts } from "./file-texts.ts";
-import { mixedNetworkWarnings } from "./lorawan-checks.ts";
+import { inferredNetworkWarnings, mixedNetworkWarnings } from "./lorawan-checks.ts";
 import { withAdrFallback } from "./lorawan-fallback.ts";
 import { orFasterPreset } from "./message-fit.ts";
 import { isReachWarning } from "./node-placement.ts";
@@ -50,6 +50,7 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
   const isReachDiagnosed = protocols.every((one) => one.diagnoses.some(({ kind }) => kind === "beyond-access-point"));
   const warnings = new Set([
     ...world.warnings.filter((one) => !(isReachDiagnosed && isReachWarning(one))),
+    ...inferredNetworkWarnings(scenario),
     ...mixedNetworkWarnings(world, protocols),
     ...routingLoadWarnings(world, protocols),
     ...ownMacWarnings(scenario, protocols),

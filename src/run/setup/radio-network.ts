@@ -38,6 +38,7 @@ export interface RadioSettings extends BoardSettings, RoleSettings, ChannelOptio
   /** A radio's kind together with its settings. */
   readonly radio: RadioChoice;
   readonly clockTolerancePpm: number;
+  readonly durationUs?: number;
 }
 
 /** A site's nodes and the links between them. */
@@ -197,6 +198,7 @@ export function planSite(settings: RadioSettings, links: SiteLinks): NetworkPlan
       vertices,
       boards,
       clockTolerancePpm: settings.clockTolerancePpm,
+      durationUs: settings.durationUs,
       loss,
       rowsOf: (radios) => {
         const own = ownPowersDbm(settings, planned, radios.maxPowerDbm);

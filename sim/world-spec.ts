@@ -63,9 +63,9 @@ export interface WorldSpec {
   readonly rpl?: RplSettings;
   /** Set if packets go through a gateway as Wi-Fi access point. It implies direct routes. */
   readonly usesAccessPoints?: true;
-  /** Set if each node's next hop is a gateway, whether or not one is in range. */
+  /** Set if a node's next hop can only be a gateway. */
   readonly hasDirectRoutes?: true;
-  /** Set if those are only nominal, because the protocol gets no routing. */
+  /** Set if that is because the protocol gets no routing. */
   readonly isUnrouted?: true;
   /** Schedules an event per sample instead of evaluating suppression in bulk. Slower, with identical results. */
   readonly everySampleIsAnEvent?: boolean;

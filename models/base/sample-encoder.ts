@@ -16,6 +16,8 @@ export interface SampleEncoder {
   readonly range?: readonly [number, number];
   /** For text encoders: the only supported language, if specified. */
   readonly language?: string | undefined;
+  /** For text encoders: whether components take 255 values, not only −1, 0 and 1. */
+  readonly hasSteps?: boolean;
   /** For neural encoders: the TensorFlow.js back end that computed the vectors. */
   readonly backend?: string | undefined;
   /** Whether it reads the ground truth, which no real node can. */

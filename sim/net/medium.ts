@@ -26,6 +26,8 @@ export interface Medium {
   readonly carriesPackets?: false;
   /** Whether the MAC itself needs a routing parent, to poll it or to take its time. Default: false. */
   readonly needsParents?: boolean;
+  /** Whether devices exchange frames only with gateways, any of which receives them. Default: false. */
+  readonly isStar?: boolean;
   /** Whether a sleeping node's frames reach another gateway, without routing, when its own has gone. Default: false. */
   readonly findsGateways?: boolean;
   /** Omitted if frames take at most a few ms and airtime is unregulated. */

@@ -59,7 +59,9 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const networkListener = withCorruptionFaults(baseParts.networkListener, spec.faults, faults?.links, baseParts);
   const parts = { ...baseParts, networkListener };
   const isStar = spec.usesAccessPoints === true || spec.hasDirectRoutes === true;
-  const reachability = isStar ? accessPointLinks(nodes, medium.reachability()) : medium.reachability();
+  // A moving node may come into range.
+  const hasNominalLinks = spec.isUnrouted !== true || movement !== undefined;
+  const reachability = isStar ? accessPointLinks(nodes, medium.reachability(), hasNominalLinks) : medium.reachability();
   // With precomputed routes, only moving leaves run RPL.
   const keepsRoute = (node: number) => spec.routing !== "rpl" && movement?.tracks[node] === undefined;
   const usesRpl =

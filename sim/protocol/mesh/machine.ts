@@ -16,6 +16,8 @@ export interface MachineSpeed {
 export interface Machine extends MachineSpeed {
   readonly name: string;
   readonly address: Address;
+  /** The only machines that it can send to, if it has wired or abstract links. */
+  readonly linkedTo?: readonly Address[];
   /** The accelerator for ternary weights, if any. */
   readonly accelerator?: MachineSpeed;
 }

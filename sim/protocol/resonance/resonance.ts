@@ -167,6 +167,12 @@ export function buildResonanceNetwork(settings: Settings, context: ProtocolConte
       ["vector"],
       "Use a denser packing, such as trit5, or fewer dimensions.",
     );
+  if (encoder.hasSteps && vector !== "binary" && !REAL_PACKINGS.includes(vector))
+    throw new ProtocolSettingError(
+      `The encoder's components have 255 steps, and \`${vector}\` carries only −1, 0 and 1.`,
+      ["vector"],
+      "Write `vector: i8`, or `encoder.form: ternary`.",
+    );
   const route = resolveRoute(settings.route, context);
   checkForward(route, settings, context);
   // Bare events carry no space hash.

@@ -369,7 +369,8 @@ export class LoraLinkLayer
     const uplink = this.mac.pool.at(tx.frame);
     const nearest = session.receptions[0].gateway;
     const previous = routes.nextHopToGateway(device);
-    if (previous === undefined || !ledger.isUp(previous)) routes.turnTo(device, nearest);
+    const hasNoGateway = previous === undefined || !ledger.isUp(previous);
+    if (hasNoGateway && routes.networkOf[nearest] === routes.networkOf[device]) routes.turnTo(device, nearest);
     const isAddressed = uplink.to !== TO_ALL && ledger.isUp(uplink.to);
     const gateway = isAddressed ? uplink.to : routes.gatewayOf(device);
     const isNew = !uplink.isDelivered;

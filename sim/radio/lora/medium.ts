@@ -109,6 +109,7 @@ export function loraMedium(spec: LoraSpec): Medium {
     // Empty receive windows count as idle listening too.
     isAlwaysOn: () => true,
     hearsBroadcasts: (node) => !isClassADevice(node),
+    isStar: spec.isDevice !== undefined,
     sleepsUnasked: isClassADevice,
     wakeC: (_, board) => wakeC(board),
     checksA: () => 0,

@@ -4,7 +4,7 @@ import { toDecibel } from "../../../models/base/maths.ts";
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { Fading } from "../../../models/channel/fading.ts";
 import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
-import { MIN_WEAK_PRR, type Reachability } from "../../net/reachability.ts";
+import { MIN_WEAK_PRR, type Reachability, withStrength } from "../../net/reachability.ts";
 import { demodulationThresholdDb, successProbability } from "./demodulation.ts";
 import { SPREADING_FACTORS } from "./modulation.ts";
 import type { LoraSpec } from "./spec.ts";
@@ -18,7 +18,7 @@ export function loraReachability(spec: LoraSpec): Reachability {
   const neighbours = Array.from({ length: nodes }, (_, node) => loraNeighbours(spec, node));
   const meanLoss = (from: number, to: number) =>
     1 - successWithoutInterference(spec, from, to) * (1 - spec.loss.meanLoss);
-  return { graph: { order: nodes, neighbours }, meanLoss };
+  return { graph: { order: nodes, neighbours }, meanLoss: withStrength(meanLoss, spec.rows) };
 }
 
 /** A node's bidirectional neighbours, ascending. */

@@ -232,6 +232,13 @@ function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: Fil
           .protocol,
       }),
     };
+    if (one.protocol.routes === "none" && change.protocol?.needs?.routes)
+      throw new SetupError(
+        ["protocols", one.name],
+        "settings that need routes",
+        "settings that need none, since the run began without routing",
+        "start a new run with them",
+      );
     if (change.protocol !== undefined && change.protocol.usesPhy !== one.protocol.usesPhy)
       throw new SetupError(["protocols", one.name], "another usesPhy", "the same", "a run cannot change its MAC");
     return { ...one, changes: [...one.changes, change] };

@@ -35,7 +35,7 @@ export interface BuiltScenario extends BuiltWorld {
 export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): BuiltScenario {
   // Only reports use them, but an error should come before the simulation.
   for (const check of [referenceValues, referenceCurves]) check(scenario.settings);
-  const parts = splitByNetwork(scenario).map((part) =>
+  const parts = splitByNetwork(scenario).flatMap((part) =>
     withOverrideErrors(scenario, part, () => withAdrFallback(part, (one) => buildExactly(one, text, dataSeed))),
   );
   const built = parts[0].scenario === scenario ? parts[0] : joinParts(scenario, parts);

@@ -1,27 +1,44 @@
 /** Keeps a scenario running if its LoRaWAN devices cannot use the spreading factor of its mesh. */
 
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "./setup-error.ts";
 
 /**
- * Builds a scenario. If a separate LoRaWAN network fails at a fixed spreading factor (range, payload limit), it uses ADR with a warning.
+ * Builds a scenario as one part. If a separate LoRaWAN network fails at a fixed spreading factor (range, payload limit), the protocols
+ * that fail form a part of their own, which uses ADR with a warning.
  * @throws SetupError if that fails too
  */
 export function withAdrFallback<Built extends { readonly warnings: readonly string[] }>(
   scenario: Scenario,
   build: (scenario: Scenario) => Built,
-): Built {
+): Built[] {
   const { settings } = scenario;
   const radio = findRadio(settings.radio.kind)?.withAdaptiveRate?.(settings.radio) as Settings["radio"] | undefined;
-  if (radio === undefined) return build(scenario);
-  try {
-    // Allowing nodes out of range must not change a run that ADR already keeps going.
-    return { ...build({ ...scenario, settings: { ...settings, outOfRange: "refuse" } }), scenario };
-  } catch (error) {
-    if (!(error instanceof SetupError)) throw error;
-    const built = build({ ...scenario, settings: { ...settings, radio } });
-    const warning = `radio.spreadingFactor has no effect on LoRaWAN, which uses ADR instead. At that factor: ${error.found}. This holds for all LoRaWAN protocols, even if only one needs it; a protocol with its own radio.preset, such as DR3, keeps that data rate.`;
-    return { ...built, scenario, warnings: [warning, ...built.warnings] };
-  }
+  if (radio === undefined) return [build(scenario)];
+  const buildWith = (part: Scenario, changes: Partial<Settings>): Built => ({
+    ...build({ ...part, settings: { ...part.settings, ...changes } }),
+    scenario: part,
+  });
+  const tryFixed = (part: Scenario): Built | SetupError => {
+    try {
+      // Allowing nodes out of range must not change a run that ADR already keeps going.
+      return buildWith(part, { outOfRange: "refuse" });
+    } catch (error) {
+      if (error instanceof SetupError) return error;
+      throw error;
+    }
+  };
+  const whole = tryFixed(scenario);
+  if (!(whole instanceof SetupError)) return [whole];
+  const { fixed, failing = [] } = Object.groupBy(Object.keys(settings.protocols), (name) =>
+    tryFixed(scenarioOfProtocols(scenario, [name])) instanceof SetupError ? "failing" : "fixed",
+  );
+  const adaptive = buildWith(fixed === undefined ? scenario : scenarioOfProtocols(scenario, failing), { radio });
+  const warning = `radio.spreadingFactor has no effect on LoRaWAN, which uses ADR instead. At that factor: ${whole.found}.`;
+  return [
+    ...(fixed === undefined ? [] : [buildWith(scenarioOfProtocols(scenario, fixed), {})]),
+    { ...adaptive, warnings: [warning, ...adaptive.warnings] },
+  ];
 }

@@ -1,15 +1,17 @@
 /** Describes the nodes' processors to protocols. */
 import { boardProcessor, type Processor } from "../../../models/accelerator/processor.ts";
 import type { Machine, MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
+import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { similarComputer } from "./board.ts";
 
 /** The nodes as machines, in address order. */
-export function describeMachines(nodes: readonly NodeSpec[]): readonly Machine[] {
+export function describeMachines(nodes: readonly NodeSpec[], medium: MediumSpec): readonly Machine[] {
   return nodes.map(({ name, board, accelerator }, address) => ({
     name,
     address,
+    ...(medium.kind === "links" && { linkedTo: medium.graph.neighbours[address] }),
     ...processorSpeed(boardProcessor(board)),
     ...(accelerator !== undefined && { accelerator: processorSpeed(accelerator) }),
   }));

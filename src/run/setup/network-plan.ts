@@ -33,11 +33,7 @@ export function planRouting(built: BuiltWorld, name: string, protocol: Protocol)
   if (gateways === 0 || hasOwnFrames) return plan(movement === undefined ? "precomputed" : "none");
 
   const hasNoRelays = nodes.every(({ isGateway }, node) => isGateway || medium.sleepsUnasked?.(node));
-  if (
-    spec.usesAccessPoints ||
-    built.context.hearsAfterSending ||
-    (hasNoRelays && (gateways === 1 || medium.findsGateways))
-  )
+  if (spec.usesAccessPoints || medium.isStar || (hasNoRelays && (gateways === 1 || medium.findsGateways)))
     return plan("star");
 
   if (routing !== "rpl" && movement === undefined) return plan("precomputed");

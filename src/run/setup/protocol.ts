@@ -95,7 +95,11 @@ export function buildProtocol(
   const nodes = withSetupErrors(["protocols", name, "accelerator"], () =>
     withAccelerator(built.world.nodes, acceleratorOn),
   );
-  const context = { ...built.context, encoder, ...(accelerator && { machines: () => describeMachines(nodes) }) };
+  const context = {
+    ...built.context,
+    encoder,
+    ...(accelerator && { machines: () => describeMachines(nodes, built.world.medium) }),
+  };
   const { unsmoothed, notes, warnings, heartbeats } = withSetupErrors(["protocols", name], () => ({
     unsmoothed: model.build(entry as never, context),
     notes: model.notes(entry as never, context),

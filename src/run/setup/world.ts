@@ -269,7 +269,7 @@ function buildProtocolContext(
     datagramFrames: (bytes: number) => countDatagramFrames(bytes + datagramBytes, medium, security),
     isAudienceMember: (name: string) => memberNames.has(name),
     usualValue: () => typicalValue(nodes),
-    machines: () => describeMachines(nodes),
+    machines: () => describeMachines(nodes, world.medium),
     ...(sensorUnit === undefined ? {} : { sensorUnit }),
     ...(texts === undefined ? {} : { texts }),
     ...(quantities === undefined ? {} : { quantities }),

@@ -196,6 +196,7 @@ function build(values: LorawanValues, context: ProtocolContext): Protocol {
     new (host.isGateway ? LorawanGatewayNode : LorawanDeviceNode)(host, network, state);
   return {
     sampleWork: reportingWork(values, context),
+    needs: { broadcast: true },
     drivesRadio: true,
     usesLorawan: true,
     hasIntegrityCode: true,

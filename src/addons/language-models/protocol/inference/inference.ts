@@ -3,8 +3,11 @@ import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../
 import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
 import type { Facts } from "../../../../../sim/protocol/mesh/counters.ts";
 import { FORWARDING_COUNTERS } from "../../../../../sim/protocol/mesh/counters.ts";
-import type { ProtocolContext } from "../../../../../sim/protocol/mesh/protocol-model.ts";
-import { defineProtocol } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import {
+  defineProtocol,
+  type ProtocolContext,
+  ProtocolSettingError,
+} from "../../../../../sim/protocol/mesh/protocol-model.ts";
 import type { InferenceNetwork } from "./cluster-config.ts";
 import { batchForStep, buildInferenceNetwork, contextTokens, selectMachines } from "./cluster-config.ts";
 import type { ConversationState } from "./conversations.ts";
@@ -137,14 +140,37 @@ const timeoutTimer = (group: number) => 2 * group + 1;
 
 const formatGigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(1)} GB`;
 
+/** @throws ProtocolSettingError if a machine must send to one that it has no link to */
+function checkLinks(
+  settings: InferenceSettings,
+  context: ProtocolContext,
+  { hasAllNodes, sums }: InferenceNetwork,
+): void {
+  const machines = selectMachines(settings, context);
+  const addresseesOf = (at: number) => {
+    if (settings.split !== "tensor") return [machines[(at + 1) % machines.length]];
+    return sums.through === "all" && !hasAllNodes ? machines : [machines[0]];
+  };
+  for (const [at, from] of machines.entries()) {
+    const to = addresseesOf(at).find((one) => one !== from && from.linkedTo?.includes(one.address) === false);
+    if (to !== undefined)
+      throw new ProtocolSettingError(
+        `${from.name} sends to ${to.name}, but they have no link.`,
+        ["machines"],
+        "write topology: complete, or name linked machines",
+      );
+  }
+}
+
 function build(settings: InferenceSettings, context: ProtocolContext): Protocol {
   const network = buildInferenceNetwork(settings, context);
+  checkLinks(settings, context, network);
   const make = (host: Host, state?: PlainData): ProtocolNode =>
     settings.split === "tensor"
       ? new TensorNode(host, network, state as unknown as TensorState)
       : new PipelineNode(host, network, state as unknown as PipelineState);
   return {
-    needs: { routes: true, downlink: true },
+    needs: { downlink: true },
     sampleWork: { operations: 0, bytes: 0, ...(network.model.isTernary && { forAccelerator: true }) },
     frameName: messageName,
     create: make,

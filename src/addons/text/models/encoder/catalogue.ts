@@ -25,6 +25,7 @@ export class TextCodebook implements Encoder {
   readonly work: Work;
   readonly language: string | undefined;
   readonly backend: Backend | undefined;
+  readonly hasSteps: boolean;
   readonly #codewords: readonly Codeword[];
   /** Fast path for exact matches, the usual case; holds the first text with these components. */
   readonly #indexByComponents = new Map<string, number>();
@@ -39,6 +40,7 @@ export class TextCodebook implements Encoder {
     this.backend = backend;
     this.language = language;
     this.dimensions = components[0].length;
+    this.hasSteps = components.some((vector) => vector.some((one) => Math.abs(one) > 1));
     this.#codewords = components.map((one) => ({ components: one }));
     components.forEach((one, index) => {
       const key = componentsKey(one);

@@ -13,7 +13,7 @@ import { type DeadbandSettings, resolveWindowCodec } from "./window-codec.ts";
 // Codecs for texts and multi-quantity samples.
 
 /** Decoders return `undefined` for malformed input and never throw. */
-interface SampleCodec {
+export interface SampleCodec {
   /** JSON key that replaces `value` and `unit`, such as "text". */
   readonly member: string;
   /** @param isShort omit names */
@@ -182,6 +182,13 @@ const TRAFFIC_CODEC: SampleCodec = {
   encodeBare: (size) => new Uint8Array(size).fill(PADDING),
   decodeBare: ({ length }) => length,
   change: () => 0,
+};
+
+/** A single reading as a whole payload. */
+export const FLOAT_CODEC: Pick<SampleCodec, "encodeBare" | "decodeBare" | "change"> = {
+  encodeBare: encodeFloat,
+  decodeBare: (bytes) => parseNumber(bytes, false),
+  change: (value, sent) => Math.abs(value - sent),
 };
 
 /** A batch is sent on reaching this size: six IEEE 802.15.4 frames, of the eight that a node can queue. */
@@ -382,11 +389,23 @@ interface PayloadSettings extends DeadbandSettings {
 
 /**
  * Builds the payload format from the settings.
- * @throws ProtocolSettingError for a nonzero deadband on texts, `code` without texts, or as {@link resolveWindowCodec}
+ * @throws ProtocolSettingError as {@link resolveSampleCodec}
  */
 export function resolvePayloadFormat(settings: PayloadSettings, context: ProtocolContext): PayloadFormat {
-  const { sensorUnit, texts, quantities, trafficBytes } = context;
-  if (trafficBytes !== undefined) return { form: "binary", unit: "", samples: TRAFFIC_CODEC };
+  if (context.trafficBytes !== undefined) return { form: "binary", unit: "", samples: TRAFFIC_CODEC };
+  const { payload, decimals, unit = context.sensorUnit ?? "" } = settings;
+  return { form: toPayloadForm(payload), decimals, unit, samples: resolveSampleCodec(settings, context) };
+}
+
+/**
+ * The workload's codec; `undefined` for single readings.
+ * @throws ProtocolSettingError for a nonzero deadband on texts, `code` without texts, or as {@link resolveWindowCodec}
+ */
+export function resolveSampleCodec(
+  settings: Partial<PayloadSettings>,
+  context: ProtocolContext,
+): SampleCodec | undefined {
+  const { texts, quantities, trafficBytes } = context;
   if (texts !== undefined && (settings.delta ?? 0) !== 0)
     throw new ProtocolSettingError(
       "texts either match or differ; they have no numeric difference",
@@ -400,12 +419,10 @@ export function resolvePayloadFormat(settings: PayloadSettings, context: Protoco
       ["payload"],
       "write payload: binary",
     );
-  const samples =
-    resolveWindowCodec(settings, context) ??
-    (texts === undefined
-      ? quantities && new QuantitiesCodec(quantities, decimals)
-      : new (payload === "code" ? TextIndexCodec : TextCodec)(texts));
-  return { form: toPayloadForm(payload), decimals, unit: settings.unit ?? sensorUnit ?? "", samples };
+  const windows = resolveWindowCodec(settings, context);
+  if (trafficBytes !== undefined) return TRAFFIC_CODEC;
+  if (texts !== undefined) return new (payload === "code" ? TextIndexCodec : TextCodec)(texts);
+  return windows ?? (quantities && new QuantitiesCodec(quantities, decimals));
 }
 
 /** A typical reading for size estimates: a text of median length, quantities at mid-range, the first window, or the largest message. */

@@ -10,15 +10,15 @@
  * | 8 + n | 4 | value | float32, finite |
  * | 12 + n | 4 or 0 | change | float32 slope per sample; omitted if 0 |
  *
- * Batched readings follow, oldest first, each as a 4-byte age in ms and a value. For windows of a signal, each value is a description of
- * fixed length, and there is no slope. With generated traffic, the value is the payload, and fills the rest of the message.
+ * Batched readings follow, oldest first, each as a 4-byte age in ms and a value. Texts, quantities and windows have their codec's
+ * binary form, and there is no slope. With generated traffic, the value is the payload, and fills the rest of the message.
  */
 
 import { CodedError, catchExpected } from "../../../models/base/codec-errors.ts";
 import { TWO_POW_32 } from "../../../models/base/units.ts";
 import { DecodeCache } from "../mesh/decode-cache.ts";
 import { type Message, type MessageCodec, messageIdentity } from "../mesh/relay.ts";
-import type { WindowCodec } from "./window-codec.ts";
+import type { SampleCodec } from "./payload.ts";
 
 /** Bytes of the header beside the name: its length, time, ttl. */
 const HEADER_BYTES = 1 + 6 + 1;
@@ -61,15 +61,14 @@ const NO_READINGS: readonly BatchedReading[] = Object.freeze([]);
 const toUtf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Encodes values other than numbers, all with the same length. */
-export interface ValueCodec extends Pick<WindowCodec, "length" | "bytes"> {
-  fromBytes(bytes: Uint8Array): { readonly value: number | undefined } | undefined;
-}
+/** Encodes values other than numbers. */
+export type ValueCodec = Pick<SampleCodec, "bytes" | "fromBytes">;
 
 /** The payload of generated traffic, whose value is its size. */
-export function trafficPayload(length: number): ValueCodec {
-  return { length, bytes: () => new Uint8Array(length), fromBytes: () => ({ value: length }) };
-}
+export const TRAFFIC_PAYLOAD: ValueCodec = {
+  bytes: (size) => new Uint8Array(size),
+  fromBytes: ({ length }) => (length === 0 ? undefined : { value: length, length }),
+};
 
 /** A message before encoding. */
 type Draft = Omit<ScalarMessage, "identity" | "perSample" | "earlier"> &
@@ -85,7 +84,7 @@ export function scalarBytes(node: string, hasSlope: boolean, earlier: number, va
 }
 
 /** @throws ScalarMessageError `bad-name` or `out-of-range` */
-export function encodeScalar(message: Draft, windows?: ValueCodec): Uint8Array {
+export function encodeScalar(message: Draft, values?: ValueCodec): Uint8Array {
   const name = toUtf8.encode(message.nodeId);
   if (name.length === 0 || name.length > NAME_BYTES_MAX || !message.nodeId.isWellFormed())
     throw new ScalarMessageError("bad-name", `A name must be 1 to ${NAME_BYTES_MAX} bytes of UTF-8.`);
@@ -98,9 +97,10 @@ export function encodeScalar(message: Draft, windows?: ValueCodec): Uint8Array {
     if (!Number.isFinite(Math.fround(number)))
       throw new ScalarMessageError("out-of-range", `The value ${number} is not a finite float32.`);
   const hasSlope = Math.fround(perSample) !== 0;
-  const valueBytes = windows?.length ?? FLOAT_BYTES;
-  const batchAt = HEADER_BYTES + name.length + valueBytes + (hasSlope ? SLOPE_BYTES : 0);
-  const bytes = new Uint8Array(batchAt + (AGE_BYTES + valueBytes) * earlier.length);
+  const encoded = values && [message, ...earlier].map((one) => values.bytes(one.value));
+  const valueBytes = encoded?.reduce((sum, { length }) => sum + length, 0) ?? FLOAT_BYTES * (1 + earlier.length);
+  const slopeBytes = hasSlope ? SLOPE_BYTES : 0;
+  const bytes = new Uint8Array(HEADER_BYTES + name.length + valueBytes + slopeBytes + AGE_BYTES * earlier.length);
   const view = new DataView(bytes.buffer);
   bytes[0] = name.length;
   bytes.set(name, 1);
@@ -108,34 +108,38 @@ export function encodeScalar(message: Draft, windows?: ValueCodec): Uint8Array {
   view.setUint16(timeAt, Math.floor(timestampMs / TWO_POW_32));
   view.setUint32(timeAt + 2, timestampMs % TWO_POW_32);
   view.setUint8(timeAt + 6, ttl);
-  writeValue(view, timeAt + 7, value, windows);
+  let at = writeValue(view, timeAt + 7, value, encoded?.[0]) + slopeBytes;
   if (hasSlope) view.setFloat32(timeAt + 11, perSample);
   earlier.forEach((one, i) => {
-    const at = batchAt + (AGE_BYTES + valueBytes) * i;
     view.setUint32(at, one.agoMs);
-    writeValue(view, at + AGE_BYTES, one.value, windows);
+    at = writeValue(view, at + AGE_BYTES, one.value, encoded?.[i + 1]);
   });
   return bytes;
 }
 
-function writeValue(view: DataView, at: number, value: number, windows: ValueCodec | undefined): void {
-  if (windows === undefined) view.setFloat32(at, value);
-  else new Uint8Array(view.buffer).set(windows.bytes(value), at);
+/** Returns the offset after the value. */
+function writeValue(view: DataView, at: number, value: number, encoded: Uint8Array | undefined): number {
+  if (encoded === undefined) view.setFloat32(at, value);
+  else new Uint8Array(view.buffer).set(encoded, at);
+  return at + (encoded?.length ?? FLOAT_BYTES);
 }
 
-/** NaN if the description is invalid. */
-function readValue(view: DataView, at: number, windows: ValueCodec | undefined): number {
-  if (windows === undefined) return view.getFloat32(at);
-  return windows.fromBytes(new Uint8Array(view.buffer, view.byteOffset + at, windows.length))?.value ?? Number.NaN;
+/** Returns the value, NaN if it is invalid, and the offset after it. */
+function readValue(view: DataView, at: number, values: ValueCodec | undefined): { value: number; end: number } {
+  if (values === undefined) return { value: view.getFloat32(at), end: at + FLOAT_BYTES };
+  const restBytes = view.byteLength - at;
+  const read = restBytes >= 0 && values.fromBytes(new Uint8Array(view.buffer, view.byteOffset + at, restBytes));
+  if (!read) throw new ScalarMessageError("wrong-length", "The message ends within a value.");
+  return { value: read.value ?? Number.NaN, end: at + read.length };
 }
 
 /** @throws ScalarMessageError and nothing else */
-export function decodeScalar(frame: Uint8Array, windows?: ValueCodec): ScalarMessage {
+export function decodeScalar(frame: Uint8Array, values?: ValueCodec): ScalarMessage {
   const nameBytes = frame.length === 0 ? 0 : frame[0];
-  const valueBytes = windows?.length ?? FLOAT_BYTES;
-  const firstBytes = HEADER_BYTES + nameBytes + valueBytes;
-  const restBytes = (frame.length - firstBytes) % (AGE_BYTES + valueBytes);
-  const hasSlope = windows === undefined && restBytes === SLOPE_BYTES;
+  // A codec's values delimit themselves, and are checked as they are read.
+  const firstBytes = HEADER_BYTES + nameBytes + (values ? 0 : FLOAT_BYTES);
+  const restBytes = values ? 0 : (frame.length - firstBytes) % (AGE_BYTES + FLOAT_BYTES);
+  const hasSlope = restBytes === SLOPE_BYTES;
   if (frame.length < firstBytes || (!hasSlope && restBytes !== 0))
     throw new ScalarMessageError("wrong-length", `${frame.length} bytes cannot hold a ${nameBytes}-byte name.`);
   if (nameBytes === 0) throw new ScalarMessageError("bad-name", "The message has no node name.");
@@ -144,12 +148,12 @@ export function decodeScalar(frame: Uint8Array, windows?: ValueCodec): ScalarMes
   const nodeId = catchExpected([TypeError], () => fromUtf8.decode(frame.subarray(1, timeAt)));
   if (nodeId === undefined) throw new ScalarMessageError("bad-name", "The name is not UTF-8.");
   const timestampMs = view.getUint16(timeAt) * TWO_POW_32 + view.getUint32(timeAt + 2);
-  const value = readValue(view, timeAt + 7, windows);
+  const { value, end } = readValue(view, timeAt + 7, values);
   const perSample = hasSlope ? view.getFloat32(timeAt + 11) : 0;
   if (!(Number.isFinite(value) && Number.isFinite(perSample)))
     throw new ScalarMessageError("out-of-range", "The value is not a finite number.");
   if (hasSlope && perSample === 0) throw new ScalarMessageError("out-of-range", "A zero change must be omitted.");
-  const earlier = decodeBatchedReadings(view, firstBytes + (hasSlope ? SLOPE_BYTES : 0), windows);
+  const earlier = decodeBatchedReadings(view, end + (hasSlope ? SLOPE_BYTES : 0), values);
   const identity = messageIdentity(nodeId, timestampMs);
   return { nodeId, timestampMs, ttl: view.getUint8(timeAt + 6), value, perSample, earlier, identity };
 }
@@ -158,12 +162,15 @@ export function decodeScalar(frame: Uint8Array, windows?: ValueCodec): ScalarMes
 function decodeBatchedReadings(
   view: DataView,
   from: number,
-  windows: ValueCodec | undefined,
+  values: ValueCodec | undefined,
 ): readonly BatchedReading[] {
   if (from === view.byteLength) return NO_READINGS;
   const earlier: BatchedReading[] = [];
-  for (let at = from; at < view.byteLength; at += AGE_BYTES + (windows?.length ?? FLOAT_BYTES))
-    earlier.push({ agoMs: view.getUint32(at), value: readValue(view, at + AGE_BYTES, windows) });
+  for (let at = from; at < view.byteLength; ) {
+    const { value, end } = readValue(view, at + AGE_BYTES, values);
+    earlier.push({ agoMs: view.getUint32(at), value });
+    at = end;
+  }
   const isInOrder = earlier.every(({ agoMs }, i) => agoMs > (earlier[i + 1]?.agoMs ?? 0));
   if (!(isInOrder && earlier.every(({ value }) => Number.isFinite(value))))
     throw new ScalarMessageError("out-of-range", "Earlier readings must be numbers, oldest first.");
@@ -188,23 +195,10 @@ export const scalarCodec: MessageCodec<ScalarMessage> = {
   },
 };
 
-/** The codec for descriptions of windows. */
-export function windowMessageCodec(windows: WindowCodec): MessageCodec<ScalarMessage> {
-  return opaqueMessageCodec(() => windows);
-}
-
-/** The codec for generated traffic, whose size may differ between nodes. */
-export function trafficMessageCodec(): MessageCodec<ScalarMessage> {
-  return opaqueMessageCodec((frame) => trafficPayload(Math.max(1, frame.length - HEADER_BYTES - (frame[0] ?? 0))));
-}
-
-/** A relay copies the bytes of such values, since they cannot be encoded again. */
-function opaqueMessageCodec(valuesOf: (frame: Uint8Array) => ValueCodec): MessageCodec<ScalarMessage> {
+/** The codec for values other than numbers. A relay copies their bytes, since a window cannot be encoded again. */
+export function opaqueMessageCodec(values: ValueCodec): MessageCodec<ScalarMessage> {
   type Received = ScalarMessage & { readonly frame: Uint8Array; copy?: Uint8Array };
-  const decoded = new DecodeCache(
-    (frame): Received => ({ ...decodeScalar(frame, valuesOf(frame)), frame }),
-    ScalarMessageError,
-  );
+  const decoded = new DecodeCache((frame): Received => ({ ...decodeScalar(frame, values), frame }), ScalarMessageError);
   return {
     decode: (frame) => decoded.tryDecode(frame),
     forwardedCopy(message: Received) {

@@ -11,8 +11,7 @@ import type { MessageIdTable } from "../mesh/seen-cache.ts";
 import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
 import type { ScalarReport, ScalarRule } from "./report-rule.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";
-import { AGE_BYTES, encodeScalar, type ScalarMessage, trafficPayload } from "./scalar-message.ts";
-import type { WindowCodec } from "./window-codec.ts";
+import { AGE_BYTES, encodeScalar, type ScalarMessage, type ValueCodec } from "./scalar-message.ts";
 
 /** Configuration shared by all nodes. */
 export interface ScalarNetwork extends FloodSettings {
@@ -27,10 +26,10 @@ export interface ScalarNetwork extends FloodSettings {
   /** Maximum batching delay, µs; `undefined` disables batching. */
   readonly batchUs: number | undefined;
   readonly codec: MessageCodec<ScalarMessage>;
-  /** Set if the samples are windows of a signal. */
-  readonly windows: WindowCodec | undefined;
-  /** Whether the samples are generated traffic. */
-  readonly isTraffic?: boolean;
+  /** Set unless the samples are single readings. */
+  readonly values: ValueCodec | undefined;
+  /** The encoded size of a value, with `values`. */
+  readonly bytesOf: ((value: number) => number) | undefined;
 }
 
 /** A node's whole state as plain data. */
@@ -50,12 +49,12 @@ type PendingReading = { readonly value: number; readonly ordinal: number; readon
 
 /** A full batch takes six IEEE 802.15.4 frames, of the eight that a node can queue. */
 export const BATCH_READINGS_MAX = 60;
-const BATCH_BYTES = 8 * BATCH_READINGS_MAX;
+export const BATCH_BYTES = 8 * BATCH_READINGS_MAX;
 
-/** The samples in a full batch: for windows, as many as fit the size of a full batch of readings. */
-export function batchCapacity(windows: WindowCodec | undefined): number {
-  if (windows === undefined) return BATCH_READINGS_MAX;
-  return Math.max(1, Math.floor(BATCH_BYTES / (AGE_BYTES + windows.length)));
+/** The samples in a full batch: for other values, as many as fit the size of a full batch of readings. */
+export function batchCapacity(valueBytes: number | undefined): number {
+  if (valueBytes === undefined) return BATCH_READINGS_MAX;
+  return Math.max(1, Math.floor(BATCH_BYTES / (AGE_BYTES + valueBytes)));
 }
 
 /** Heartbeat timer ID; gossip uses another. */
@@ -164,7 +163,9 @@ export class ScalarNode extends BaseNode {
     const timestampMs = this.#timestamps.next(timeUs);
     this.#batch.push({ value, ordinal, timestampMs });
     if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, this.#network.batchUs!, "batch delay");
-    if (!isUrgent && this.#batch.length < batchCapacity(this.#network.windows)) return;
+    const { bytesOf } = this.#network;
+    const meanBytes = bytesOf && this.#batch.reduce((sum, one) => sum + bytesOf(one.value), 0) / this.#batch.length;
+    if (!isUrgent && this.#batch.length < batchCapacity(meanBytes)) return;
     this.#sendBatch();
   }
 
@@ -191,8 +192,7 @@ export class ScalarNode extends BaseNode {
   ): void {
     this.#sentOrdinal = ordinal;
     const message = { nodeId: this.#host.name, ttl: this.#relay.initialTtl, ...fields };
-    const values = this.#network.isTraffic ? trafficPayload(fields.value) : this.#network.windows;
-    this.#relay.originate(encodeScalar(message, values), fields.timestampMs);
+    this.#relay.originate(encodeScalar(message, this.#network.values), fields.timestampMs);
     this.#setHeartbeat();
   }
 

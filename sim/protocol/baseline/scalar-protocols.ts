@@ -1,6 +1,7 @@
 /** The `send-all`, `deadband` and `label-on-change` baselines, and the settings and builder of all protocols that send plain values. */
 
 import { describe, quantity, real, type Values } from "../../../models/base/parameters.ts";
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { PlainData, Protocol, Work } from "../../host.ts";
 import { FORWARDING_COUNTERS } from "../mesh/counters.ts";
 import {
@@ -24,18 +25,13 @@ import { FILTER_PARAMETER } from "../mesh/smoothing.ts";
 import type { Batch } from "./batch.ts";
 import { batchNotes, everySampleHeartbeat } from "./batch.ts";
 import { MQTT_PARAMETERS } from "./mqtt/settings.ts";
+import { resolveSampleCodec, type SampleCodec, typicalReading } from "./payload.ts";
 import type { ScalarRule } from "./report-rule.ts";
-import { unitSuffix, ValueRule, withAlarmCheckWork } from "./report-rule.ts";
-import { scalarBytes, scalarCodec, trafficMessageCodec, windowMessageCodec } from "./scalar-message.ts";
+import { deadbandNotes, deadbandWork, unitSuffix, ValueRule, withAlarmCheckWork } from "./report-rule.ts";
+import { opaqueMessageCodec, scalarBytes, scalarCodec, TRAFFIC_PAYLOAD } from "./scalar-message.ts";
 import type { ScalarState } from "./scalar-node.ts";
-import { batchCapacity, ScalarNode } from "./scalar-node.ts";
-import {
-  DEADBAND_PARAMETERS,
-  type DeadbandSettings,
-  resolveWindowCodec,
-  type WindowCodec,
-  windowNotes,
-} from "./window-codec.ts";
+import { BATCH_BYTES, batchCapacity, ScalarNode } from "./scalar-node.ts";
+import { DEADBAND_PARAMETERS, type DeadbandSettings, WindowCodec } from "./window-codec.ts";
 
 export const scalarParameters = describe({
   route: ROUTE_PARAMETER,
@@ -53,7 +49,25 @@ interface ScalarProtocolOptions {
   readonly reports?: "changes" | "samples";
   /** Whether messages include the slope. */
   readonly hasSlope?: boolean;
-  readonly windows?: WindowCodec | undefined;
+  readonly samples?: SampleCodec | undefined;
+}
+
+/** The codec for texts, quantities or windows. Generated traffic has a form of its own in these messages. */
+function resolveSamples(settings: DeadbandSettings, context: ProtocolContext): SampleCodec | undefined {
+  const samples = resolveSampleCodec(settings, context);
+  return isSymbolic(context) ? samples : undefined;
+}
+
+/** The encoded sizes of samples; only those of texts differ. */
+function measureSamples(samples: SampleCodec, context: ProtocolContext) {
+  const typicalBytes =
+    samples instanceof WindowCodec ? samples.length : samples.bytes(typicalReading(context).value).length;
+  const textBytes = context.texts?.texts.map((_, text) => samples.bytes(text).length);
+  return {
+    typicalBytes,
+    longestBytes: textBytes?.reduce((a, b) => Math.max(a, b)) ?? typicalBytes,
+    bytesOf: (value: number) => textBytes?.[value] ?? typicalBytes,
+  };
 }
 
 /**
@@ -66,7 +80,7 @@ export function buildScalarProtocol(
   rule: (state?: PlainData) => ScalarRule,
   sampleWork: Work,
   context: ProtocolContext,
-  { batch = "off", reports = "changes", hasSlope = false, windows }: ScalarProtocolOptions = {},
+  { batch = "off", reports = "changes", hasSlope = false, samples }: ScalarProtocolOptions = {},
 ): Protocol {
   const route = resolveRoute(settings.route, context);
   checkForward(route, settings, context);
@@ -78,13 +92,16 @@ export function buildScalarProtocol(
       ["batch"],
       "increase traffic.size instead",
     );
-  const codec = isTraffic ? trafficMessageCodec() : windows === undefined ? scalarCodec : windowMessageCodec(windows);
-  const valueBytes = context.trafficBytes ?? windows?.length;
+  const values = isTraffic ? TRAFFIC_PAYLOAD : samples;
+  const codec = values === undefined ? scalarCodec : opaqueMessageCodec(values);
+  const sizes = samples && measureSamples(samples, context);
+  const typicalBytes = context.trafficBytes ?? sizes?.typicalBytes;
+  const longestBytes = context.trafficBytes ?? sizes?.longestBytes;
   const network = {
     ...settings,
     codec,
-    windows,
-    isTraffic,
+    values,
+    bytesOf: sizes?.bytesOf,
     heartbeatUs: heartbeatUs(settings, context),
     route,
     rule,
@@ -95,9 +112,10 @@ export function buildScalarProtocol(
   return {
     sampleWork: withAlarmCheckWork(sampleWork, batch !== "off" || rateLimit.apartUs > 0, context),
     ...frameReaders(codec, route, settings),
-    frameName: (frame) => relayedName(windows?.member ?? (isTraffic ? "message" : "reading"), codec, frame),
-    messageBytesOf: (node) => scalarBytes(node, hasSlope, batch === "off" ? 0 : batchCapacity(windows) - 1, valueBytes),
-    ...(valueBytes !== undefined && { messageBytes: scalarBytes(TYPICAL_NAME, false, 0, valueBytes) }),
+    frameName: (frame) => relayedName(samples?.member ?? (isTraffic ? "message" : "reading"), codec, frame),
+    messageBytesOf: (node) =>
+      scalarBytes(node, hasSlope, batch === "off" ? 0 : batchCapacity(longestBytes) - 1, longestBytes),
+    ...(typicalBytes !== undefined && { messageBytes: scalarBytes(TYPICAL_NAME, false, 0, typicalBytes) }),
     create: (host) => new ScalarNode(host, network),
     restore: (host, state) => new ScalarNode(host, network, state as ScalarState),
   };
@@ -116,23 +134,25 @@ const DEADBAND_SAMPLE_WORK = { operations: 3, bytes: 8 };
 /** Builds a protocol that sends every sample or, with `delta`, those that differ enough from the last one sent. */
 function buildValueProtocol(settings: ValueSettings, context: ProtocolContext): Protocol {
   const { delta, batch } = settings;
-  const windows = resolveWindowCodec(settings, context);
-  const distance = windows && ((window: number, sent: number) => windows.change(window, sent));
-  const work = windows?.work ?? (delta === undefined ? { operations: 0, bytes: 0 } : DEADBAND_SAMPLE_WORK);
+  const samples = resolveSamples(settings, context);
+  const distance = samples && ((value: number, sent: number) => samples.change(value, sent));
+  const comparison = samples || delta === undefined ? deadbandWork(delta, context) : DEADBAND_SAMPLE_WORK;
+  const work = samples instanceof WindowCodec ? samples.work : comparison;
   return buildScalarProtocol(settings, (state) => new ValueRule(delta, state, distance), work, context, {
     batch,
     reports: delta === undefined ? "samples" : "changes",
-    windows,
+    samples,
   });
 }
 
 function valueNotes(settings: ValueSettings, context: ProtocolContext): string[] {
   const { delta, batch } = settings;
-  const windows = resolveWindowCodec(settings, context);
+  const samples = resolveSamples(settings, context);
+  const readings = batchCapacity(samples && measureSamples(samples, context).typicalBytes);
   const rule = `A sample is sent when it differs from the last one sent by more than ${delta}${unitSuffix(context)}.`;
   return [
-    ...(windows === undefined && delta !== undefined ? [rule] : windowNotes(settings, context)),
-    ...batchNotes(batch, context, { readings: batchCapacity(windows) }),
+    ...(samples === undefined && delta !== undefined ? [rule] : deadbandNotes(settings, context)),
+    ...batchNotes(batch, context, context.texts ? { bytes: BATCH_BYTES } : { readings }),
     ...scalarNotes(settings, context),
   ];
 }
@@ -151,6 +171,7 @@ const valueProtocol = {
 export const deadband = defineProtocol({
   ...valueProtocol,
   summary: "Sends a sample as a binary value when it differs from the last one sent by more than delta.",
+  carriesTexts: true,
   source: "report by exception (send on delta): M. Miskowicz, Sensors 6(1), 2006",
   parameters: describe({
     delta: quantity("sensor", {
@@ -168,6 +189,7 @@ export const sendAll = defineProtocol({
   ...valueProtocol,
   summary:
     "Sends every sample as a binary value of a few bytes, or every message of a traffic generator, in one UDP datagram.",
+  carriesTexts: true,
   carriesTraffic: true,
   source: "own definition",
   parameters: describe({ batch: MQTT_PARAMETERS.batch, ...scalarParameters }),

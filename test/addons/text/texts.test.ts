@@ -77,8 +77,8 @@ describe("a scenario with text messages", () => {
 
   it("rejects models for numeric readings, each with a remedy", () => {
     const errorWith = (...set: string[]) => errorText(() => outputOf(set));
-    expect(errorWith("protocols.mqtt.kind=send-all", "protocols.mqtt.payload=null")).toMatch(
-      /protocols.mqtt: found send-all, whose messages carry single readings.*a protocol that carries these: .*mqtt/,
+    expect(errorWith("protocols.mqtt={ kind: prediction, delta: 1 }")).toMatch(
+      /protocols.mqtt: found prediction, whose messages carry single readings.*a protocol that carries these: .*mqtt/,
     );
     expect(errorWith("protocols.same.delta=2")).toContain("write delta: 0 to suppress");
     expect(errorWith("encoder={ kind: level-hdc, range: [0, 1] }")).toContain("Use letter-grams");

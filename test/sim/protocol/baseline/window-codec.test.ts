@@ -10,7 +10,7 @@ import {
   resolvePayloadFormat,
   untimedPayloadValue,
 } from "../../../../sim/protocol/baseline/payload.ts";
-import { encodeScalar, windowMessageCodec } from "../../../../sim/protocol/baseline/scalar-message.ts";
+import { encodeScalar, opaqueMessageCodec } from "../../../../sim/protocol/baseline/scalar-message.ts";
 import { resolveWindowCodec } from "../../../../sim/protocol/baseline/window-codec.ts";
 import { ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
 import { expectedMessages, madeUpModel, SIGNAL } from "../../../support/made-up-windows.ts";
@@ -49,7 +49,7 @@ describe.each([
   });
 
   it("crosses relays in a raw message of 8 bytes plus name and description, with its batch", () => {
-    const { decode, forwardedCopy } = windowMessageCodec(codec);
+    const { decode, forwardedCopy } = opaqueMessageCodec(codec);
     fc.assert(
       fc.property(anyWindow, anyWindow, (value, before) => {
         const draft = { nodeId: "pump", timestampMs: 99, ttl: 3, value, earlier: [{ agoMs: 5, value: before }] };
@@ -65,7 +65,7 @@ describe.each([
   });
 
   it("decodes a garbled raw message to a state or nothing", () => {
-    const { decode } = windowMessageCodec(codec);
+    const { decode } = opaqueMessageCodec(codec);
     fc.assert(
       fc.property(fc.nat(3), fc.uint8Array({ maxLength: 40, size: "max" }), (nameBytes, rest) => {
         const message = decode(Uint8Array.of(nameBytes, 97, 97, ...rest));

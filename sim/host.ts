@@ -243,10 +243,24 @@ export interface Host extends Partial<Assert> {
   rescanSamples(): void;
 }
 
+/**
+ * Converts samples to bytes and back. For a text, several quantities or a window, a sample's value is only a code: send its bytes, and
+ * deliver what the receiver decodes.
+ */
+export interface Codec {
+  /** A big-endian float32 per reading or quantity, a text's UTF-8, a signed byte per component of a window, or a generated payload. */
+  encode(value: number): Uint8Array;
+  /** The value to deliver for exactly these bytes; `undefined` if malformed. A window becomes a state, which cannot be encoded again. */
+  decode(bytes: Uint8Array): number | undefined;
+  /** How far a sample is from an earlier one, in the unit of the built-in protocols' `delta`. Pure. */
+  change(value: number, sent: number): number;
+}
+
 /** The host that `defineProtocol` gives a node: it always has these optional calls. */
 export type NodeHost = Host &
   Required<Pick<Host, "address" | "uptimeMs" | "position" | "batteryLeft" | "record" | keyof Assert>> & {
     readonly phy: Phy;
+    readonly codec: Codec;
   };
 
 /** Data that survives `JSON.stringify` and `structuredClone` unchanged, including typed arrays. */

@@ -34,6 +34,15 @@ const outside: NodeApi = {
   latestSample: () => readSamples() && latest,
   position: () => undefined,
   batteryLeft: () => undefined,
+  codec: {
+    encode(value) {
+      const bytes = Buffer.alloc(4);
+      bytes.writeFloatBE(value);
+      return bytes;
+    },
+    decode: (bytes) => (bytes.length === 4 ? Buffer.from(bytes).readFloatBE() : undefined),
+    change: (value, sent) => Math.abs(value - sent),
+  },
   NO_SAMPLE: -1,
   published() {},
   record() {},
@@ -46,6 +55,6 @@ const outside: NodeApi = {
 /** The node, and its place in the network. */
 export const { name, isGateway, address, gateway, neighbours, position, batteryLeft } = outside;
 /** Its sensor, and the record of what is sent and what arrives. */
-export const { onSample, latestSample, published, deliver, record, NO_SAMPLE } = outside;
+export const { onSample, latestSample, codec, published, deliver, record, NO_SAMPLE } = outside;
 /** What survives a power cut, and the assertions that `--check` and `hunt` test. */
 export const { storage, always, sometimes } = outside;

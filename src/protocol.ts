@@ -21,6 +21,7 @@ export type {
 } from "../models/base/parameters.ts";
 export type {
   Address,
+  Codec,
   Fact,
   Host,
   NetworkAssert,
@@ -28,6 +29,7 @@ export type {
   NodeState,
   PlainData,
   Protocol,
+  ProtocolNeeds,
   ProtocolNode,
   SampleBlock,
   SendOutcome,

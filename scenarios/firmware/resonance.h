@@ -48,6 +48,10 @@ int RESONANCE_IN(radio_rssi)(int neighbour);                          /* dBm, or
 void RESONANCE_IN(radio_sleep)(bool is_asleep);
 
 bool RESONANCE_IN(sensor_read)(sample_t *sample); /* the latest sample, once */
+/* The value of a text, several quantities or a window is only a code: send its bytes, and deliver what they decode to. */
+int RESONANCE_IN(codec_encode)(double value, void *bytes, int room); /* the full length */
+double RESONANCE_IN(codec_decode)(const void *bytes, int length);    /* NaN if malformed */
+double RESONANCE_IN(codec_change)(double value, double sent);        /* between two samples, as for a deadband */
 /* Metrics come from these two. The sender's address and time_ms identify a message. */
 void RESONANCE_IN(report_published)(uint32_t ordinal, uint64_t time_ms);
 void RESONANCE_IN(report_delivered)(int origin, uint64_t time_ms, double value);

@@ -1,13 +1,14 @@
 /** The host of a guest (a program or firmware): {@link Host}, with addresses, sockets, storage, a log and crashes. */
 import { US_PER_MS } from "../../models/base/units.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
-import { type Address, NO_SAMPLE, type StreamId } from "../host.ts";
+import { type Address, type Codec, NO_SAMPLE, type StreamId } from "../host.ts";
 import type { IpNetwork } from "../net/ip-network.ts";
 import { RPL_PORT } from "../net/rpl/rpl.ts";
 import { ALL_NODES } from "../net/sixlowpan/address-and-checksum.ts";
 import { ALL_NODES_GROUP, INITIAL_HOP_LIMIT, UDP_PORT_BASE } from "../net/sixlowpan/iphc.ts";
 import type { TcpStack } from "../net/tcp/stack.ts";
 import { VirtualHost } from "../node/virtual-host.ts";
+import type { NodeCodec } from "../protocol/custom/workload-codec.ts";
 import type { GuestWorld } from "./guest-world.ts";
 
 /** Size of a node's keys and values together. Own choice: the flash of a large microcontroller. */
@@ -20,10 +21,14 @@ export const RESERVED_PORTS: readonly number[] = [UDP_PORT_BASE, RPL_PORT];
 /** The socket calls need the trait `usesSockets`. Ports must be valid. */
 export class GuestHost extends VirtualHost {
   readonly guests: GuestWorld;
+  readonly codec: Codec;
+  private readonly checkDelivery: NodeCodec["checkDelivery"];
 
-  constructor(guests: GuestWorld, node: number) {
+  constructor(guests: GuestWorld, node: number, { codec, checkDelivery }: NodeCodec) {
     super(guests.world, node);
     this.guests = guests;
+    this.codec = codec;
+    this.checkDelivery = checkDelivery;
   }
 
   get nodeCount(): number {
@@ -53,6 +58,7 @@ export class GuestHost extends VirtualHost {
   }
   override deliver(origin: string, timestampMs: number, value: number, hops: number, perSample?: number): void {
     if (this.addressOf(origin) === undefined) this.guests.unknownOrigin ??= origin;
+    this.checkDelivery(origin, value);
     super.deliver(origin, timestampMs, value, hops, perSample);
   }
   /** Publishes a message without a sample under the guest's own number, which replaces an earlier message of that number. */

@@ -30,6 +30,8 @@ export class GuestWorld implements GuestRecord {
   readonly numbered: ({ readonly stampsMs: Map<number, number>; lastMs: number } | undefined)[] = [];
   /** Per node, the index of the first console line that it may still get. */
   readonly consoleCursors: number[] = [];
+  /** Per node, the values that its codec has decoded, which it may keep in storage. */
+  readonly decoded = new Map<number, Set<number>>();
   hasPublished = false;
   unknownOrigin: string | undefined;
   /** Each node's latest lines, as a ring. */

@@ -45,7 +45,14 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "sim/protocol/mesh/": MESH,
   "sim/protocol/resonance/": ["sim/protocol/resonance/", ...MESH],
   "sim/protocol/baseline/": ["sim/protocol/baseline/", ...MESH],
-  "sim/protocol/custom/": ["sim/protocol/custom/", "sim/protocol/baseline/scalar-message.ts", ...MESH],
+  "sim/protocol/custom/": [
+    "sim/protocol/custom/",
+    "sim/protocol/baseline/payload.ts",
+    "sim/protocol/baseline/report-rule.ts",
+    "sim/protocol/baseline/scalar-message.ts",
+    "sim/protocol/baseline/window-codec.ts",
+    ...MESH,
+  ],
   // Code that all radios share depends on none of them.
   "sim/net/": [
     "sim/net/",

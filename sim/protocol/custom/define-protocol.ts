@@ -10,6 +10,7 @@ import type {
   NodeState,
   PlainData,
   Protocol,
+  ProtocolNeeds,
   ProtocolNode,
   Work,
 } from "../../host.ts";
@@ -19,7 +20,17 @@ import type { ProtocolContext, ProtocolModel } from "../mesh/protocol-model.ts";
 import * as model from "../mesh/protocol-model.ts";
 import { checkedPhy, refusedMacCalls } from "./checked-phy.ts";
 import type { CustomKind } from "./custom-kind.ts";
+import { needsProblem, undeclaredCalls } from "./declared-needs.ts";
 import { requireArgument } from "./require-argument.ts";
+import {
+  CODEC_COUNTERS,
+  CODEC_PARAMETERS,
+  createNodeCodec,
+  type NodeCodec,
+  numbersIn,
+  resolveWorkload,
+  workloadNotes,
+} from "./workload-codec.ts";
 
 // A `Host` wrapper that validates the calls of user-defined protocols. Built-in protocols skip the checks for speed.
 
@@ -45,7 +56,12 @@ interface HostBounds {
 }
 
 /** Wraps a host with argument checks. Frames are copied, so the caller may reuse its buffers. */
-function createCheckedHost(host: Host, bounds: HostBounds): NodeHost {
+function createCheckedHost(
+  host: Host,
+  bounds: HostBounds,
+  { codec, checkDelivery }: NodeCodec,
+  needs?: ProtocolNeeds,
+): NodeHost {
   const { base, perNode } = SAME_INSTANT_ACTIONS;
   const actionsMax = base + (Number.isFinite(bounds.nodes) ? perNode * bounds.nodes : 0);
   const countAction = createInstantCounter(host);
@@ -59,9 +75,11 @@ function createCheckedHost(host: Host, bounds: HostBounds): NodeHost {
     ...missingCalls(host),
     ...checkedSendCalls(host, bounds, checkAction),
     ...checkedTimerCalls(host, checkAction),
-    ...checkedRecordCalls(host, bounds),
+    ...checkedRecordCalls(host, bounds, checkDelivery),
+    ...(needs && undeclaredCalls(needs)),
     ...(host.phy && refusedMacCalls(host)),
     phy: checkedPhy(host.phy, checkAction),
+    codec,
   });
 }
 
@@ -163,7 +181,11 @@ function checkedTimerCalls(host: Host, checkAction: (call: string) => void): Pic
   };
 }
 
-function checkedRecordCalls(host: Host, bounds: HostBounds): Pick<Host, "published" | "deliver" | "record"> {
+function checkedRecordCalls(
+  host: Host,
+  bounds: HostBounds,
+  checkDelivery: NodeCodec["checkDelivery"],
+): Pick<Host, "published" | "deliver" | "record"> {
   const STAMP = "a time stamp in whole ms";
   return {
     published(ordinal, timestampMs, value) {
@@ -178,6 +200,7 @@ function checkedRecordCalls(host: Host, bounds: HostBounds): Pick<Host, "publish
       requireArgument(isCount(timestampMs), "deliver", STAMP, timestampMs);
       requireArgument(typeof value === "number", "deliver", "a number as the value", value);
       requireArgument(isCount(hops), "deliver", "a whole number of hops, 0 if unknown", hops);
+      checkDelivery(origin, value);
       host.deliver(origin, timestampMs, value, hops, perSample);
     },
     record(name, value) {
@@ -209,7 +232,11 @@ export interface NodeReactions<State extends PlainData = PlainData> extends Part
 /** A user-defined protocol: its settings and node behaviour. `H` is the host that its nodes need, at most {@link NodeHost}. */
 export interface ProtocolDefinition<G extends Parameters, State extends PlainData = PlainData, H extends Host = Host>
   extends Partial<Pick<ProtocolModel<G>, "source" | "notes" | "warnings" | "heartbeats" | "facts">>,
-    Pick<ProtocolModel<G>, "summary" | "carriesTexts" | "needsNoSensor"> {
+    Pick<ProtocolModel<G>, "summary" | "needsNoSensor"> {
+  /** What it needs from the network; without it, it gets routes. Where that depends on settings, return it from `traits`. */
+  readonly needs?: ProtocolNeeds;
+  /** Its `sampleWork` covers texts and quantities, so the codec's is not added. Every module gets these workloads. */
+  readonly carriesTexts?: true;
   /** @deprecated The former name of `heartbeats`. */
   readonly signsOfLife?: ProtocolModel<G>["heartbeats"];
   /** Its settings, with units, bounds and defaults; none by default. */
@@ -229,11 +256,13 @@ export interface OwnProtocol<G extends Parameters = Parameters> extends Protocol
 }
 
 const MEMBERS =
-  "summary source parameters node check traits notes warnings heartbeats facts carriesTexts needsNoSensor".split(" ");
+  "summary source parameters needs node check traits notes warnings heartbeats facts carriesTexts needsNoSensor".split(
+    " ",
+  );
 
 /**
  * Defines a custom protocol, to be its file's default export.
- * @throws Error if `node` is missing or a member is unknown
+ * @throws Error if `node` is missing, a member is unknown or `needs` is invalid
  */
 export function defineProtocol<const G extends Parameters = Record<never, never>, State extends PlainData = PlainData>(
   protocol: ProtocolDefinition<G, State, NodeHost>,
@@ -242,6 +271,8 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
   const unknown = Object.keys(protocol).find((name) => !MEMBERS.includes(name) && name !== "signsOfLife");
   if (unknown !== undefined)
     throw new Error(`defineProtocol() has an unknown member ${unknown}; expected one of ${MEMBERS.join(", ")}`);
+  const invalidNeeds = needsProblem(protocol);
+  if (invalidNeeds !== undefined) throw new Error(`defineProtocol(): ${invalidNeeds}`);
   const {
     source = "own definition",
     notes = () => [],
@@ -250,13 +281,20 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
   } = protocol;
   const definedAt = new Error().stack ?? "";
   const build = (settings: Values<G>, context: ProtocolContext): Protocol => {
+    // Without windows, a module's own setting `of` may mean anything.
+    const workload = resolveWorkload(protocol.parameters?.of && !context.signal ? {} : settings, context);
+    const traits = resolveTraits(protocol, protocol.traits?.(settings, context), definedAt);
+    // The encoder's work, too, includes comparing texts or quantities.
+    const isPaid = !context.signal && (protocol.carriesTexts || traits.sampleWork === context.encoder?.work);
+    const work = workload.work && !isPaid ? addSampleWork(traits, workload.work) : {};
     const check: NetworkCheck = (nodes, assert) => protocol.check!(nodes as NodeState<State>[], assert, settings);
     const createNode = (host: Host, state?: PlainData) => {
       const bounds = {
         nodes: context.nodes ?? Infinity,
         lastOrdinal: state === undefined && !context.hasNoSamples ? -1 : Infinity,
       };
-      const node = protocol.node(createCheckedHost(host, bounds), settings, context);
+      const codec = createNodeCodec(workload, host, () => new Set(numbersIn(state)));
+      const node = protocol.node(createCheckedHost(host, bounds, codec, traits.needs), settings, context);
       const problem = validateHandlers(node, state !== undefined, protocol.check !== undefined);
       // By this name, a hunt counts the run as refused and not as a failure of the protocol.
       if (problem !== undefined) throw Object.assign(definitionError(problem, definedAt), { name: "InputError" });
@@ -264,23 +302,57 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
       const handlers = withDefaultHandlers(node, bounds, definedAt);
       return protocol.check ? afterEachCallback(handlers, () => host.checkNetwork?.(check)) : handlers;
     };
-    const traits = { sampleWork: { operations: 0, bytes: 0 }, ...protocol.traits?.(settings, context) };
-    if (!isWork(traits.sampleWork))
-      throw definitionError("sampleWork is { operations, bytes }, each 0 or more", definedAt);
     const frameName = (bytes: Uint8Array) => {
       // A copy, so that tracing cannot change the run.
       const name = traits.frameName?.(new Uint8Array(bytes));
       if (name === undefined || typeof name === "string") return name;
       throw definitionError("frameName() has to return a text or undefined", definedAt);
     };
-    return { ...traits, frameName, create: (host) => createNode(host), restore: createNode };
+    return { ...traits, ...work, frameName, create: (host) => createNode(host), restore: createNode };
   };
-  const parameters = protocol.parameters ?? ({} as G);
+  const own = protocol.parameters ?? ({} as G);
   return {
-    ...model.defineProtocol({ ...protocol, source, parameters, notes, heartbeats, facts, build, carriesTraffic: true }),
+    ...model.defineProtocol({
+      ...protocol,
+      source,
+      parameters: own.of ? own : { ...own, ...CODEC_PARAMETERS },
+      notes: (settings, context) => [...notes(settings, context), ...workloadNotes(settings, context)],
+      heartbeats,
+      facts: { ...facts, ...CODEC_COUNTERS },
+      build,
+      carriesTraffic: true,
+      carriesTexts: true,
+      carriesWindows: true,
+    }),
     ownKind: "protocol",
     definedAt,
   };
+}
+
+type Traits = Omit<Protocol, "create" | "restore">;
+
+/** Fills in and checks what `traits()` has returned. */
+function resolveTraits(
+  { needs }: Pick<Traits, "needs">,
+  given: Partial<Traits> | undefined,
+  definedAt: string,
+): Traits {
+  const traits = { sampleWork: { operations: 0, bytes: 0 }, ...(needs && { needs }), ...given };
+  const problem = isWork(traits.sampleWork)
+    ? needsProblem(traits)
+    : "sampleWork is { operations, bytes }, each 0 or more";
+  if (problem !== undefined) throw definitionError(problem, definedAt);
+  return traits;
+}
+
+function addSampleWork({ sampleWork, sampleWorkOf }: Traits, more: Work): Partial<Traits> {
+  const add = (own: Work) => ({
+    ...more,
+    ...own,
+    operations: own.operations + more.operations,
+    bytes: own.bytes + more.bytes,
+  });
+  return { sampleWork: add(sampleWork), ...(sampleWorkOf && { sampleWorkOf: (node) => add(sampleWorkOf(node)) }) };
 }
 
 const noop = () => {};

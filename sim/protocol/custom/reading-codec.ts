@@ -1,5 +1,13 @@
 /** A ready-made reading codec for custom protocols. */
-import { encodeScalar, scalarCodec } from "../baseline/scalar-message.ts";
+import { catchExpected } from "../../../models/base/codec-errors.ts";
+import type { Codec } from "../../host.ts";
+import {
+  decodeScalar,
+  encodeScalar,
+  ScalarMessageError,
+  scalarCodec,
+  type ValueCodec,
+} from "../baseline/scalar-message.ts";
 
 /** One reading of a node. */
 export interface Reading {
@@ -14,16 +22,29 @@ export interface Reading {
 
 /**
  * Encodes a reading in 12 bytes plus the node's name, as `send-all` does.
+ * @param codec `host.codec`, whose bytes replace the 4 of the value, so that the message carries any workload
  * @throws Error if a field does not fit
  */
-export function encodeReading({ node, hopsLeft, ...fields }: Reading): Uint8Array {
-  return encodeScalar({ ...fields, nodeId: node, ttl: hopsLeft });
+export function encodeReading({ node, hopsLeft, ...fields }: Reading, codec?: Codec | number): Uint8Array {
+  return encodeScalar({ ...fields, nodeId: node, ttl: hopsLeft }, asLastField(codec));
 }
 
-/** Decodes a reading; `undefined` if malformed. */
-export function decodeReading(frame: Uint8Array): Reading | undefined {
-  const message = scalarCodec.decode(frame);
+/** Decodes a reading, with `host.codec` if it was encoded with that; `undefined` if malformed. */
+export function decodeReading(frame: Uint8Array, codec?: Codec | number): Reading | undefined {
+  const values = asLastField(codec);
+  const message = values
+    ? catchExpected([ScalarMessageError], () => decodeScalar(frame, values))
+    : scalarCodec.decode(frame);
   if (message === undefined) return undefined;
   const { nodeId, timestampMs, value, ttl } = message;
   return { node: nodeId, timestampMs, value, hopsLeft: ttl };
+}
+
+function asLastField(codec: Codec | number | undefined): ValueCodec | undefined {
+  // `frames.map(decodeReading)` passes an index.
+  if (typeof codec !== "object") return undefined;
+  return {
+    bytes: (value) => codec.encode(value),
+    fromBytes: (bytes) => ({ value: codec.decode(bytes), length: bytes.length }),
+  };
 }

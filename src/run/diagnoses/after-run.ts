@@ -15,6 +15,7 @@ export function diagnoseRun(built: BuiltWorld, one: BuiltProtocol, world: World,
     ...diagnoseSilentNodes(built, one, world, record),
     ...dominantHeartbeats(built, one, record),
     ...ignoredRests(world),
+    ...bypassedCodec(built, record),
     ...(one.traits.usesThingsStack === true && world.medium.slow !== undefined ? fairUse(world, record) : []),
   ];
 }
@@ -24,6 +25,14 @@ function ignoredRests({ radioRests, spec }: World): Diagnosis[] {
   const nodes = spec.nodes.flatMap(({ name }, node) => (radioRests.get(node) === false ? [name] : []));
   const text = `restRadio (radio_sleep in firmware) had no effect on ${formatNameList(nodes)}, whose receivers keep their own schedule. It works on LoRa, and on IEEE 802.15.4 with the MAC modes always-on and lpl.`;
   return [{ kind: "radio-stays-on", setting: "radio", nodes, text }];
+}
+
+function bypassedCodec({ context }: BuiltWorld, { counters }: RunRecord): Diagnosis[] {
+  const count = counters.get("codec-bypassed");
+  if (count === undefined) return [];
+  const effect = context.signal ? ", and tells the receiver no state" : "";
+  const text = `receivers used ${count} values that they had not decoded with the codec. With this sensor a sample's value is only a code: sending that understates bytes and energy${effect}. Pass host.codec to encodeReading and decodeReading, or use codec.encode and codec.decode (codec_encode and codec_decode in firmware).`;
+  return [{ kind: "codec-bypassed", setting: "protocols.*", nodes: [], text }];
 }
 
 /** Fewer messages do not show a node's long-run rate. Our choice. */

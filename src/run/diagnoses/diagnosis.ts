@@ -25,6 +25,7 @@ export type DecisiveLimit =
   | "friends"
   | "replay-list"
   | "radio-stays-on"
+  | "codec-bypassed"
   | "congestion-window";
 
 export interface Diagnosis {

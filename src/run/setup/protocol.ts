@@ -5,6 +5,7 @@ import { type ComputingParts, canRun } from "../../../models/accelerator/process
 import type { Encoder } from "../../../models/base/encoder.ts";
 import { isSymbolic, type SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
+import type { GuestLimits } from "../../../sim/guest/guest-record.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { DeadbandSettings } from "../../../sim/protocol/baseline/window-codec.ts";
 import type { Heartbeat, InferenceWorkload } from "../../../sim/protocol/mesh/protocol-model.ts";
@@ -21,7 +22,7 @@ import {
   phaseNotes,
   phaseWarnings,
 } from "../../../sim/protocol/resonance/por/por-protocol.ts";
-import { type EquippedProtocol, withAccelerator } from "../../../sim/protocol-world-spec.ts";
+import { adaptWorldToProtocol, type EquippedProtocol, withAccelerator } from "../../../sim/protocol-world-spec.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -125,6 +126,7 @@ export function buildProtocol(
   checkProcessorKeepsUp(name, protocol, nodes);
   checkOwnMac(name, protocol, built.world);
   checkMessagesFit(name, protocol, built.world);
+  withSetupErrors([], () => (unsmoothed as GuestLimits).checkWorld?.(adaptWorldToProtocol(built.world, protocol)));
   // A protocol that does not encode does not do the encoder's work, but all that carry windows use a trained encoder's models.
   const isUsed = unsmoothed.sampleWork === encoder?.work || encoder?.windowModel !== undefined;
   const usedEncoder = encoder !== undefined && isUsed ? { encoder, path } : undefined;
@@ -155,7 +157,7 @@ export function buildProtocol(
   return {
     name,
     kind: entry.kind,
-    ...(model.carriesWindows && "of" in entry && entry.of && { of: entry.of }),
+    ...(context.signal && "of" in entry && entry.of && { of: entry.of }),
     protocol: { ...protocol, acceleratorOn, routes },
     notes: [
       ...notes,
@@ -226,7 +228,7 @@ function checkCarriesSamples(name: string, kind: string, symbols: SampleSymbols)
     symbols.signal === undefined
       ? `${kind}, whose messages carry single readings, with a sensor that produces texts or several quantities`
       : `${kind}, whose messages cannot describe the windows of a signal that the sensor produces`,
-    `a protocol that carries these: ${capable.join(", ")}`,
+    `a protocol that carries these: ${capable.join(", ")}, or one of your own`,
   );
 }
 

@@ -184,7 +184,7 @@ describe("datagrams", () => {
 });
 
 it("refuses TLS only for guests with sockets", () => {
-  expect(() => simulate(treeOf({ security: "tls" }), toyGuest(idle))).toThrow(SettingError);
+  expect(() => toyGuest(idle).checkWorld(treeOf({ security: "tls" }))).toThrow(SettingError);
   const traitsWithoutSockets = {};
-  expect(() => simulate(treeOf({ security: "tls" }), toyGuest(idle, traitsWithoutSockets))).not.toThrow();
+  expect(() => toyGuest(idle, traitsWithoutSockets).checkWorld?.(treeOf({ security: "tls" }))).not.toThrow();
 });

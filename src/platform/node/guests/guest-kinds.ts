@@ -1,6 +1,12 @@
 /** The protocol kinds `program` and `firmware`, which run the code that their settings name. */
 import { basename } from "node:path";
 import { flag, type GuestKind, real, setting } from "../../../../models/base/parameters.ts";
+import {
+  CODEC_COUNTERS,
+  CODEC_PARAMETERS,
+  resolveWorkload,
+  workloadNotes,
+} from "../../../../sim/protocol/custom/workload-codec.ts";
 import { defineProtocol, ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import { FIRMWARE_FACTS, FIRMWARE_PARAMETERS, loadFirmware } from "./firmware/load-firmware.ts";
@@ -23,9 +29,12 @@ const common = {
   source: "the user's code",
   needsNoSensor: true,
   carriesTraffic: true,
+  carriesTexts: true,
+  carriesWindows: true,
   heartbeats: () => [],
-  notes: () => ["Its code takes no simulated time or energy to compute, and decides alone when to report."],
 } as const;
+
+const FREE_CODE_NOTE = "Its code takes no simulated time or energy to compute, and decides alone when to report.";
 
 const program = defineProtocol({
   ...common,
@@ -34,9 +43,12 @@ const program = defineProtocol({
     program: { type: "file", guest: "program", doc: "The nodes' program, in TypeScript or JavaScript." },
     gatewayProgram: { type: "file", guest: "program", doc: "The gateways' program, if it differs.", optional: true },
     env,
+    ...CODEC_PARAMETERS,
   },
-  facts: {},
-  build(settings, { text, gateways, forgetsConnections }) {
+  facts: CODEC_COUNTERS,
+  notes: (settings, context) => [FREE_CODE_NOTE, ...workloadNotes(settings, context)],
+  build(settings, context) {
+    const { text, gateways, forgetsConnections } = context;
     if (forgetsConnections === true) {
       const cause = "Nodes in deep sleep lose their memory and connections, so a program cannot keep running.";
       throw new ProtocolSettingError(cause, ["program"], "write radio.sleep: light");
@@ -44,7 +56,8 @@ const program = defineProtocol({
     if (settings.gatewayProgram !== undefined && gateways === 0)
       throw new ProtocolSettingError("no gateway would run it", ["gatewayProgram"], "set nodes.gateways: 1");
     const gateway = settings.gatewayProgram === undefined ? undefined : programOf(text!(settings.gatewayProgram));
-    return loadProgram({ node: programOf(text!(settings.program)), gateway }, { env: asTexts(settings.env) });
+    const workload = resolveWorkload(settings, context);
+    return loadProgram({ node: programOf(text!(settings.program)), gateway }, { env: asTexts(settings.env), workload });
   },
 });
 
@@ -56,20 +69,23 @@ const firmware = defineProtocol({
     gatewayFirmware: { type: "file", guest: "firmware", doc: "The gateways' firmware, if it differs.", optional: true },
     ...FIRMWARE_PARAMETERS,
     env,
+    ...CODEC_PARAMETERS,
   },
-  facts: FIRMWARE_FACTS,
-  notes: ({ instructionRate }) =>
+  facts: { ...FIRMWARE_FACTS, ...CODEC_COUNTERS },
+  notes: ({ instructionRate, of }, context) => [
     instructionRate === undefined
-      ? common.notes()
-      : [
-          `Its processor time and energy are an estimate: ${instructionRate / 1e6} million WebAssembly instructions per second, plus the time in wait(). They do not delay its code.`,
-        ],
-  build(settings, { text, gateways }) {
+      ? FREE_CODE_NOTE
+      : `Its processor time and energy are an estimate: ${instructionRate / 1e6} million WebAssembly instructions per second, plus the time in wait(). They do not delay its code.`,
+    ...workloadNotes({ of }, context),
+  ],
+  build(settings, context) {
+    const { text, gateways } = context;
     if (settings.gatewayFirmware !== undefined && gateways === 0)
       throw new ProtocolSettingError("no gateway would run it", ["gatewayFirmware"], "set nodes.gateways: 1");
     const read = (path: string) => ({ file: basename(path), bytes: firmwareOf(text!(path)) });
     const gateway = settings.gatewayFirmware === undefined ? undefined : read(settings.gatewayFirmware);
-    return loadFirmware(read(settings.firmware), gateway, { ...settings, env: asTexts(settings.env) });
+    const workload = resolveWorkload(settings, context);
+    return loadFirmware(read(settings.firmware), gateway, { ...settings, env: asTexts(settings.env), workload });
   },
 });
 

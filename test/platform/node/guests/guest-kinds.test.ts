@@ -6,6 +6,7 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { run, ScenarioError } from "../../../../src/index.ts";
 import { loadScenario } from "../../../../src/platform/node/load-scenario.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
@@ -43,9 +44,11 @@ const FIRMWARE = Buffer.from(
   ),
   "hex",
 );
-function firmwareProject() {
+/** The same with 127 pages. */
+const LARGE_FIRMWARE = Buffer.from(FIRMWARE.toString("hex").replace("0503010001", "050301007f"), "hex");
+function firmwareProject(bytes = FIRMWARE) {
   const folder = project({ "s.yaml": scenarioWith("{ firmware: ./f.wasm }") });
-  writeFileSync(join(folder, "f.wasm"), FIRMWARE);
+  writeFileSync(join(folder, "f.wasm"), bytes);
   return folder;
 }
 
@@ -54,6 +57,27 @@ async function succeeds(folder: string, ...words: string[]) {
   expect(ended, ended.stderr).toMatchObject({ code: 0 });
   return ended;
 }
+
+it.each([
+  ["security", () => programProject(), ["security=tls"]],
+  [
+    "radio",
+    () => programProject(),
+    [
+      "topology=null",
+      "nodes.placement={ kind: grid, spacing: 9 m }",
+      "radio={ kind: lora, listening: windows, region: us915, preset: DR0 }",
+    ],
+  ],
+  ["nodes", () => firmwareProject(LARGE_FIRMWARE), ["topology=line", "nodes.count=600"]],
+])("refuses a guest at %s alike in validate, run and the library", async (path, makeProject, set) => {
+  const folder = makeProject();
+  const call = (command: string) => calledIn(folder, command, "./s.yaml", ...set.flatMap((one) => ["--set", one]));
+  const { code, stderr } = await call("validate");
+  expect([code, stderr]).toEqual([2, expect.stringContaining(` ${path}: found`)]);
+  expect(await call("run")).toMatchObject({ code, stderr });
+  await expect(async () => run(loadScenario(join(folder, "s.yaml"), { set }))).rejects.toThrow(ScenarioError);
+});
 
 describe("the program and firmware keys", () => {
   it("select the protocol kind, unless a module has its own setting of that name", () => {

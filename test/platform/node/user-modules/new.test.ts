@@ -8,7 +8,7 @@ import { join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { calledIn } from "../../../cli/call.ts";
 import { read, root } from "../../../house/project.ts";
-import { projects, SCENARIO } from "./project.ts";
+import { MANUAL_FILTER, projects, SCENARIO } from "./project.ts";
 
 const project = projects();
 const [MANUAL_PROTOCOL, MANUAL_PROGRAM] = ["custom-protocols", "library"].map(
@@ -35,6 +35,7 @@ describe("resonance new", () => {
     for (const name of ["@types", "vitest"])
       symlinkSync(join(root, "node_modules", name), join(cwd, "node_modules", name), "junction");
     writeFileSync(join(cwd, "asserting.ts"), MANUAL_ASSERTIONS);
+    writeFileSync(join(cwd, "filter.ts"), MANUAL_FILTER);
     writeFileSync(join(cwd, "manual.ts"), MANUAL_PROTOCOL!);
     writeFileSync(join(cwd, "program.ts"), MANUAL_PROGRAM!);
     const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd, encoding: "utf8" });

@@ -7,6 +7,10 @@ import { read } from "../../../house/project.ts";
 
 export const GOSSIP = read("scenarios/own/my-protocol.ts");
 
+export const MANUAL_FILTER = /^## Texts[\s\S]*?^```ts\n([\s\S]*?)^```/m.exec(
+  read("docs/guides/custom-protocols.md"),
+)![1]!;
+
 export const SCENARIO = `title: Four in a line
 seed: four
 duration: 5 min

@@ -65,6 +65,9 @@ export const BOARD: { readonly [name: string]: BoardCall } = {
     state.sample = null;
     return true;
   },
+  codec_encode: ({ core, host }, value, at, room) => core.copy(host.codec.encode(value), at, room),
+  codec_decode: ({ core, host }, at, length) => host.codec.decode(core.bytes(at, length)) ?? Number.NaN,
+  codec_change: ({ host }, value, sent) => host.codec.change(value, sent),
   report_published({ core, host }, ordinal, timeMs) {
     const isOwn = ordinal === NO_SAMPLE || !host.takesSamples;
     if (!isOwn && !(ordinal >>> 0 <= core.lastOrdinals[host.address]))

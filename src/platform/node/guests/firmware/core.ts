@@ -91,6 +91,11 @@ export function fail(reason: string): never {
 /** Own choices: nodes get a region each only if all fit in this, and if their RAM fills enough of it, since huge pages make all resident. */
 const REGIONS = { bytesMax: 2 ** 31, ramShareMin: 1 / 8 } as const;
 
+/** The size of a node's RAM. A store that begins in it may reach 7 bytes further. */
+export function ramBytesOf(wasm: Exports): number {
+  return Math.min(wasm.memory.buffer.byteLength, (wasm["#end"].value >>> 0) + 7);
+}
+
 export class Core {
   readonly settings: CoreSettings;
   readonly wasm: Exports;
@@ -113,8 +118,7 @@ export class Core {
   constructor(wasm: Exports, settings: CoreSettings, nodes: number) {
     [this.settings, this.wasm, this.fuel, this.base] = [settings, wasm, wasm["#fuel"], wasm["#base"]];
     const memoryBytes = wasm.memory.buffer.byteLength;
-    // A store that begins in RAM may reach 7 bytes further.
-    const ram = new Uint8Array(wasm.memory.buffer).slice(0, (wasm["#end"].value >>> 0) + 7);
+    const ram = new Uint8Array(wasm.memory.buffer).slice(0, ramBytesOf(wasm));
     const hasRegions = nodes * memoryBytes <= REGIONS.bytesMax && ram.length >= REGIONS.ramShareMin * memoryBytes;
     this.regionBytes = hasRegions ? memoryBytes : 0;
     if (hasRegions) wasm.memory.grow(((nodes - 1) * memoryBytes) / PAGE_BYTES);

@@ -3,6 +3,7 @@ import { US_PER_MS, US_PER_S } from "../../../../../models/base/units.ts";
 import type { GuestHost } from "../../../../../sim/guest/guest-host.ts";
 import type { Address, SampleBlock, SendOutcome } from "../../../../../sim/host.ts";
 import { NEVER, type Phy, type PhyFrame } from "../../../../../sim/phy.ts";
+import { CodecArgumentError } from "../../../../../sim/protocol/custom/workload-codec.ts";
 import { type Core, copyState, FirmwareFault, type FirmwareState, fail, type Region, stateAtBoot } from "./core.ts";
 
 /** Own choice: radio drivers buffer a few frames. */
@@ -288,7 +289,8 @@ export class FirmwareNode {
   private describeCrash(error: Error): string {
     const { fuel, settings } = this.core;
     const isRecursion = error instanceof RangeError && /wasm:/.test(error.stack!);
-    if (!(error instanceof FirmwareFault || error.name === "RuntimeError" || isRecursion)) throw error;
+    const isMisuse = error instanceof FirmwareFault || error instanceof CodecArgumentError;
+    if (!(isMisuse || error.name === "RuntimeError" || isRecursion)) throw error;
     const names = new Set(Array.from(error.stack!.matchAll(WASM_FRAME), ([, name]) => `${name.trim()}()`));
     const place = `in ${[...names].slice(0, 3).join(" < ") || `${this.entry}()`} of ${settings.file}`;
     if (fuel.value < 0)

@@ -1,10 +1,12 @@
 /** WebAssembly firmware as a protocol. */
 import { choice, describe, integer, quantity, type Values } from "../../../../../models/base/parameters.ts";
+import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { guestProtocol, IDLE_NODE } from "../../../../../sim/guest/guest-protocol.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
+import type { Workload } from "../../../../../sim/protocol/custom/workload-codec.ts";
 import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
-import { InputError } from "../../../../run/input-error.ts";
-import { type ConsoleLine, Core, type FirmwareState } from "./core.ts";
+import type { WorldSpec } from "../../../../../sim/world-spec.ts";
+import { type ConsoleLine, Core, type FirmwareState, ramBytesOf } from "./core.ts";
 import { FirmwareNode } from "./firmware-node.ts";
 import { compileFirmware } from "./image.ts";
 
@@ -69,7 +71,10 @@ export const FIRMWARE_FACTS = {
 /** Own choice: what one thread can hold on a laptop. */
 const RAM_BYTES_MAX = 2 ** 32;
 
-type FirmwareSettings = Values<typeof FIRMWARE_PARAMETERS> & { readonly env: Record<string, string> };
+type FirmwareSettings = Values<typeof FIRMWARE_PARAMETERS> & {
+  readonly env: Record<string, string>;
+  readonly workload: Workload;
+};
 type TypedLine = NonNullable<FirmwareSettings["console"]>[number];
 type FirmwareFile = { readonly file: string; readonly bytes: Uint8Array };
 
@@ -86,6 +91,12 @@ function toConsoleLine({ at, who, text }: TypedLine): ConsoleLine {
   const names = new Set(typeof who === "string" ? [] : who);
   const isFor: ConsoleLine["isFor"] = typeof who === "string" ? GROUPS[who] : ({ name }) => names.has(name);
   return { atUs: at, bytes: Buffer.from(`${text}\n`), isFor };
+}
+
+function checkRam({ file, bytes }: FirmwareFile, nodes: number): void {
+  if (nodes * ramBytesOf(compileFirmware(bytes)()) <= RAM_BYTES_MAX) return;
+  const found = `${nodes} nodes of ${file}, which need over 4 GiB together`;
+  throw new SettingError({ path: "nodes", found, expected: "fewer nodes", hint: "or link it with less RAM" });
 }
 
 /**
@@ -121,16 +132,18 @@ export function loadFirmware(
   const startCore = ({ file, bytes }: FirmwareFile, nodes: number) => {
     const wasm = compileFirmware(bytes)(() => core.owner as FirmwareNode);
     const core: Core = new Core(wasm, { file, pollUs, budget, env, console: lines, instructionRateHz }, nodes);
-    if (nodes * core.atReset.ram.length > RAM_BYTES_MAX)
-      throw new InputError(`The nodes of ${file} need over 4 GiB together. Use fewer, or link it with less RAM.`);
     return core;
   };
-  return guestProtocol(usesPhy ? { usesPhy } : {}, () => {
+  const indexFor = ({ isGateway }: { readonly isGateway: boolean }) => (isGateway ? files.length - 1 : 0);
+  const countNodes = ({ nodes }: WorldSpec, index: number) => nodes.filter((one) => indexFor(one) === index).length;
+  const checkWorld = (spec: WorldSpec) => {
+    for (const [index, file] of files.entries()) checkRam(file, countNodes(spec, index));
+  };
+  return guestProtocol({ ...(usesPhy && { usesPhy }), workload: settings.workload, checkWorld }, () => {
     const cores: Core[] = [];
-    const indexFor = ({ isGateway }: { readonly isGateway: boolean }) => (isGateway ? files.length - 1 : 0);
     const create = (host: FirmwareNode["host"], state?: FirmwareState) => {
       const index = indexFor(host);
-      cores[index] ??= startCore(files[index], host.deps.spec.nodes.filter((one) => indexFor(one) === index).length);
+      cores[index] ??= startCore(files[index], countNodes(host.deps.spec, index));
       if (state !== undefined) cores[index].lastOrdinals[host.address] ??= Number.POSITIVE_INFINITY;
       return new FirmwareNode(cores[index], host, state) as FirmwareNode & typeof IDLE_NODE;
     };

@@ -2,6 +2,7 @@
 import vm from "node:vm";
 import { guestProtocol, IDLE_NODE } from "../../../../../sim/guest/guest-protocol.ts";
 import { NO_SAMPLE, type Protocol, type ProtocolNode, recordProblem } from "../../../../../sim/host.ts";
+import type { Workload } from "../../../../../sim/protocol/custom/workload-codec.ts";
 import { ipOf } from "./addresses.ts";
 import type { ProgramBundle } from "./bundle-format.ts";
 import { installGlobals, timeOfDayMs } from "./globals.ts";
@@ -19,9 +20,9 @@ const scripts = new WeakMap<ProgramBundle, vm.Script>();
 /** A protocol whose nodes run `node`, and whose gateways run `gateway` if there is one. `env` becomes `process.env`. */
 export function loadProgram(
   { node, gateway = node }: { readonly node: ProgramBundle; readonly gateway?: ProgramBundle | undefined },
-  { env = {} }: { readonly env?: Environment | undefined } = {},
+  { env = {}, workload }: { readonly env?: Environment | undefined; readonly workload?: Workload } = {},
 ): Protocol {
-  return guestProtocol({ usesSockets: true, hasNoSnapshots: true }, () => {
+  return guestProtocol({ usesSockets: true, hasNoSnapshots: true, workload }, () => {
     const createNode = createRuntime(env);
     return { create: (own) => createNode(own, own.isGateway ? gateway : node) };
   });
@@ -89,7 +90,7 @@ function createRuntime(env: Environment): (own: Process["host"], bundle: Program
 
 /** `resonance-sim/node` for the running program. */
 function createNodeApi(sensor: Sensor): NodeApi {
-  const { name, isGateway, address, gateway } = host();
+  const { name, isGateway, address, gateway, codec } = host();
   const isCount = (value: number) => Number.isSafeInteger(value) && value >= 0;
   const demand = (isMet: boolean, message: string) => {
     if (!isMet) throw new TypeError(message);
@@ -101,6 +102,7 @@ function createNodeApi(sensor: Sensor): NodeApi {
     latestSample: () => sensor.latest,
     position: () => host().position(),
     batteryLeft: () => host().batteryLeft(),
+    codec,
     NO_SAMPLE,
     published(sample: Sample | typeof NO_SAMPLE, timestampMs = (sample as Sample)?.timestampMs) {
       const ordinal = sample === NO_SAMPLE ? NO_SAMPLE : sample?.ordinal;

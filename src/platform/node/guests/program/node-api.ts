@@ -3,6 +3,7 @@ import type { Assert, NO_SAMPLE, NodeHost } from "../../../../../sim/host.ts";
 
 /** One reading of the node's sensor. */
 export interface Sample {
+  /** For a text, several quantities or a window, a code that `codec` turns into bytes. */
   readonly value: number;
   /** When it was taken, ms since the Unix epoch on the node's clock; always later than the previous sample's. */
   readonly timestampMs: number;
@@ -11,7 +12,7 @@ export interface Sample {
 }
 
 /** What a program needs beyond Node's own modules. */
-export interface NodeApi extends Assert, Pick<NodeHost, "record" | "position" | "batteryLeft"> {
+export interface NodeApi extends Assert, Pick<NodeHost, "record" | "position" | "batteryLeft" | "codec"> {
   readonly name: string;
   readonly isGateway: boolean;
   /** The IPv4 addresses of this node and of its gateway. */

@@ -162,7 +162,13 @@ export class SnClient {
   }
 
   snapshot(): PlainData {
-    return { ...this.#state, queue: [...this.#state.queue], topics: [...this.#topics] } as unknown as PlainData;
+    const queueLimits = { queue: this.#settings.queueMessages };
+    return {
+      ...this.#state,
+      queueLimits,
+      queue: [...this.#state.queue],
+      topics: [...this.#topics],
+    } as unknown as PlainData;
   }
 
   get #needsConnection(): boolean {

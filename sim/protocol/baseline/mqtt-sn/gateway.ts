@@ -6,6 +6,7 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, PlainData } from "../../../host.ts";
+import { type Bridge, type BridgeEvent, mergeFilters } from "../mqtt/bridge.ts";
 import type { Subscription } from "../mqtt/packet.ts";
 import { hasWildcard, SubscriptionSet } from "../mqtt/topic.ts";
 import type { PublishPacket, SnPacket } from "./packet.ts";
@@ -68,6 +69,8 @@ export interface SnGatewayPort {
   predefinedTopic(topicId: number): string | undefined;
   /** Reports a message dropped from a client's full queue. */
   overflow(): void;
+  /** Set if there are other gateways. */
+  readonly bridge?: Bridge | undefined;
 }
 
 export interface SnGatewaySettings {
@@ -79,6 +82,8 @@ export interface SnGatewaySettings {
 
 type SessionSnapshot = Omit<Session, "registeredIds" | "subscriptions"> & {
   readonly registeredIds: readonly number[];
+  /** For the memory invariant. */
+  readonly queueLimits: { readonly queue: number };
   readonly subscriptions: readonly Subscription[];
 };
 
@@ -99,6 +104,8 @@ export class SnGateway {
   readonly #topics: string[];
   readonly #topicIds: Map<string, number>;
   readonly #sessions: Map<Address, Session>;
+  /** Cache of {@link mergeFilters}; `undefined` after a new subscription. */
+  #filters: SubscriptionSet | undefined;
   /** One timer suffices: all timeouts are equal, so the oldest request expires first. */
   #isTimerRunning: boolean;
 
@@ -124,7 +131,18 @@ export class SnGateway {
 
   /** At boot, retransmits the requests of any restored sessions. */
   start(): void {
+    // Clients may have moved to another gateway meanwhile, and would take this one's topic IDs for that one's.
+    if (this.#port.bridge !== undefined) this.#sessions.clear();
     this.onTimer();
+  }
+
+  /** Handles an event from another gateway. */
+  onBridge(event: BridgeEvent): void {
+    if (event.kind !== "published") return;
+    const { topic, payload } = event.message;
+    if (this.#port.bridge?.isSubscribed(topic)) this.#port.message(topic, payload);
+    this.#filters ??= mergeFilters(this.#sessions.values());
+    if (this.#filters.qosFor(topic) !== undefined) this.#publishLocally(topic, payload);
   }
 
   onPacket(packet: SnPacket, from: Address): void {
@@ -146,8 +164,14 @@ export class SnGateway {
     }
   }
 
-  /** Queues a message for every matching subscriber. */
+  /** Queues a message for every matching subscriber, here and at all other gateways. */
   publish(topic: string, payload: Uint8Array): void {
+    // Each subscription sets the QoS of its deliveries.
+    this.#port.bridge?.send({ kind: "published", message: { topic, payload, qos: 0 } });
+    this.#publishLocally(topic, payload);
+  }
+
+  #publishLocally(topic: string, payload: Uint8Array): void {
     let topicId: number | undefined;
     for (const [address, session] of this.#sessions) {
       if (session.subscriptions.qosFor(topic) === undefined) continue;
@@ -188,6 +212,7 @@ export class SnGateway {
         queue: [...one.queue],
         registeredIds: [...one.registeredIds],
         subscriptions: one.subscriptions.snapshot(),
+        queueLimits: { queue: this.#settings.queueMessages },
       },
     ]);
     const state: GatewaySnapshot = { topics: [...this.#topics], sessions, isTimerRunning: this.#isTimerRunning };
@@ -236,6 +261,7 @@ export class SnGateway {
         break;
       case "subscribe": {
         session.subscriptions.add(packet.topic, packet.qos);
+        this.#filters = undefined;
         // Topics matching a wildcard filter are registered as messages arrive (§6.10); SUBACK carries the ID of any other (§6.9).
         const topicId = hasWildcard(packet.topic) ? 0 : this.#register(packet.topic);
         if (topicId !== 0) session.registeredIds.add(topicId);

@@ -8,6 +8,7 @@ import type { Heartbeat, ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
+import { type BridgeEvent, type BridgeFactory, planBridge } from "../mqtt/bridge.ts";
 import type { KeepAlivePlan } from "../mqtt/keep-alive.ts";
 import { heartbeatGuarantees, planKeepAlive } from "../mqtt/keep-alive.ts";
 import { ReadingReceiver } from "../mqtt/reading-receiver.ts";
@@ -124,7 +125,7 @@ class SnGatewayNode extends SnNode {
   readonly #gateway: SnGateway;
   protected readonly sink: PayloadSink;
 
-  constructor(host: Host, network: SnNetwork, state?: PlainData) {
+  constructor(host: Host, network: SnNetwork, createBridge: BridgeFactory | undefined, state?: PlainData) {
     const saved = state as NodeSnapshot | undefined;
     super(host, network, saved);
     const { predefined, reporter } = network;
@@ -142,6 +143,7 @@ class SnGatewayNode extends SnNode {
         return name === undefined ? undefined : reporter.topic.topicFor(name);
       },
       overflow: () => host.note("overflow"),
+      bridge: createBridge?.(host),
     };
     this.#gateway = new SnGateway(network.gateway, port, saved?.session);
   }
@@ -154,6 +156,9 @@ class SnGatewayNode extends SnNode {
     const packet = decodeSn(datagram);
     if (packet === undefined) this.host.note("malformed");
     else this.#gateway.onPacket(packet, from);
+  }
+  onBackhaul(event: PlainData): void {
+    this.#gateway.onBridge(event as unknown as BridgeEvent);
   }
   override onTimer(timer: number): void {
     if (timer === GATEWAY_TIMER) this.#gateway.onTimer();
@@ -241,9 +246,10 @@ function build(values: MqttSnValues, context: ProtocolContext): Protocol {
   });
   const publisher = clientSettings([]);
   const subscriber = (node: string) => clientSettings(subscriberFilters([network.reporter.topic], context, node));
+  const createBridge = planBridge([network.reporter.topic], context, isSubscriber);
   const createNode = (host: Host, state?: PlainData): SnNode =>
     host.isGateway
-      ? new SnGatewayNode(host, network, state)
+      ? new SnGatewayNode(host, network, createBridge, state)
       : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber(host.name) : publisher, state);
   const sampleWork = reportingWork(values, context);
   return { sampleWork, usesDatagrams: true, frameName: snName, create: createNode, restore: createNode };

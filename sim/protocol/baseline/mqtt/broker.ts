@@ -2,6 +2,7 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
+import { type Bridge, type BridgeEvent, type BrokerSummary, mergeFilters } from "./bridge.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
 import type { OutboxLimits } from "./outbox.ts";
 import { Outbox } from "./outbox.ts";
@@ -65,6 +66,8 @@ interface BrokerPort {
   malformed(): void;
   /** Reports a message dropped from a full queue, or not retained for lack of room. */
   overflow(): void;
+  /** Set if there are other brokers. */
+  readonly bridge?: Bridge | undefined;
 }
 
 export interface BrokerSettings extends OutboxLimits {
@@ -140,9 +143,18 @@ const RETAINED_BYTES_MAX = 64 * 1024 * 1024;
 class RetainedMessages {
   readonly #byTopic = new Map<string, Message>();
   #bytes = 0;
+  /** Restored topics that have had no message since. */
+  readonly #staleTopics = new Set<string>();
 
   constructor(state?: PlainData) {
-    for (const message of (state as unknown as readonly Message[] | undefined) ?? []) this.store(message);
+    for (const message of (state as unknown as readonly Message[] | undefined) ?? []) {
+      this.store(message);
+      this.#staleTopics.add(message.topic);
+    }
+  }
+
+  isCurrent(topic: string): boolean {
+    return this.#byTopic.has(topic) && !this.#staleTopics.has(topic);
   }
 
   /** Replaces the topic's message; an empty payload deletes it. Returns false if there is no room. */
@@ -150,6 +162,7 @@ class RetainedMessages {
     const previous = this.#byTopic.get(message.topic);
     if (previous !== undefined) this.#bytes -= retainedSize(previous);
     this.#byTopic.delete(message.topic);
+    this.#staleTopics.delete(message.topic);
     if (message.payload.length === 0) return true;
     if (this.#bytes + retainedSize(message) > RETAINED_BYTES_MAX) return false;
     this.#bytes += retainedSize(message);
@@ -204,6 +217,8 @@ export class Broker {
   readonly #sessions = new Map<string, BrokerSession>();
   /** The sessions with subscriptions, in order, and perhaps some that have ended; `undefined` after a new subscription. */
   #subscribers: readonly BrokerSession[] | undefined;
+  /** Cache of {@link mergeFilters}; `undefined` after a new subscription. */
+  #filters: SubscriptionSet | undefined;
   readonly #retained: RetainedMessages;
   #timerAtUs = Number.POSITIVE_INFINITY;
 
@@ -230,6 +245,20 @@ export class Broker {
       this.onClose(stream);
     }
     this.#timerAtUs = Number.POSITIVE_INFINITY;
+    this.#port.bridge?.send({ kind: "started", gateway: this.#port.bridge.gateway });
+  }
+
+  /** Handles an event from another broker. */
+  onBridge(event: BridgeEvent): void {
+    const { bridge } = this.#port;
+    if (event.kind === "published") this.#dispatchBridged(event.message);
+    else if (event.kind === "connected") this.#releaseClient(event.clientId);
+    else if (event.kind === "started") bridge?.send({ kind: "summary", to: event.gateway, ...this.#summarise() });
+    else if (event.to === bridge?.gateway) {
+      for (const clientId of event.clientIds) this.#releaseClient(clientId);
+      for (const message of event.retained)
+        if (!this.#retained.isCurrent(message.topic)) this.#dispatchBridged(message);
+    }
   }
 
   onOpen(stream: number): void {
@@ -283,8 +312,14 @@ export class Broker {
     this.#armTimer(earliestUs);
   }
 
+  /** Sends a message to the subscribers of this broker and of all others. */
+  publish(message: Message): void {
+    this.#port.bridge?.send({ kind: "published", message });
+    this.#publishLocally(message);
+  }
+
   /** Sends a message to every subscriber in session order, and retains it if flagged. */
-  publish({ topic, payload, qos, retain }: Message): void {
+  #publishLocally({ topic, payload, qos, retain }: Message): void {
     if (retain && !this.#retained.store({ topic, payload, qos, retain })) this.#port.overflow();
     this.#subscribers ??= [...this.#sessions.values()].filter(({ subscriptions }) => subscriptions.size > 0);
     for (const session of this.#subscribers) {
@@ -362,6 +397,7 @@ export class Broker {
     session.cleanSession = packet.cleanSession;
     this.#sessions.set(clientId, session);
     evictExcessSession(this.#sessions);
+    if (packet.clientId !== "") this.#port.bridge?.send({ kind: "connected", clientId });
     connection.clientId = clientId;
     connection.will = packet.will ?? null;
     connection.timeoutUs =
@@ -387,10 +423,29 @@ export class Broker {
     this.publish(message);
   }
 
+  #dispatchBridged(message: Message): void {
+    if (this.#port.bridge?.isSubscribed(message.topic)) this.#port.message(message.topic, message.payload);
+    this.#filters ??= mergeFilters(this.#sessions.values());
+    if (message.retain || this.#filters.qosFor(message.topic) !== undefined) this.#publishLocally(message);
+  }
+
+  /** Ends the session of a client that has moved to another broker. Its will would contradict its newer birth message. */
+  #releaseClient(clientId: string): void {
+    const stream = this.#sessions.get(clientId)?.stream ?? NO_STREAM;
+    this.#sessions.delete(clientId);
+    if (this.#connections.delete(stream)) this.#port.close(stream);
+  }
+
+  #summarise(): BrokerSummary {
+    const clientIds = [...this.#connections.values()].flatMap(({ clientId }) => clientId ?? []);
+    return { clientIds, retained: this.#retained.matching("#") };
+  }
+
   #subscribe(stream: number, session: BrokerSession, { messageId, subscriptions }: SubscribePacket): void {
     const valid = subscriptions.filter(({ filter }) => isTopicFilter(filter));
     for (const { filter, qos } of valid) session.subscriptions.add(filter, qos);
     this.#subscribers = undefined;
+    this.#filters = undefined;
     const granted = subscriptions.map((one) => (isTopicFilter(one.filter) ? one.qos : SUBSCRIPTION_REFUSED));
     this.#send(stream, { cmd: "suback", messageId, granted });
     for (const { filter, qos } of valid)

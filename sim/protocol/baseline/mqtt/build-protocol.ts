@@ -11,6 +11,7 @@ import { reportingWork } from "../report-rule.ts";
 import type { PayloadSink } from "../sample-reporter.ts";
 import { ReportingNode } from "../sample-reporter.ts";
 import type { DeadbandSettings } from "../window-codec.ts";
+import { type BridgeEvent, type BridgeFactory, planBridge } from "./bridge.ts";
 import type { BrokerSettings } from "./broker.ts";
 import { Broker } from "./broker.ts";
 import type { ClientPort, ClientSettings, ClientTimer } from "./client.ts";
@@ -192,6 +193,7 @@ class HostClientPort implements ClientPort {
 
 export interface GatewayNodeSettings extends MqttReporterSettings {
   readonly broker: BrokerSettings;
+  readonly createBridge?: BridgeFactory | undefined;
   /** Clients' birth and last-will messages, if any. */
   readonly status?: StatusMessages;
 }
@@ -229,6 +231,7 @@ export class MqttGatewayNode extends ReportingNode {
       },
       malformed: () => host.note("malformed"),
       overflow: () => host.note("overflow"),
+      bridge: settings.createBridge?.(host),
     };
     this.broker = new Broker(settings.broker, port, saved?.broker);
   }
@@ -241,6 +244,10 @@ export class MqttGatewayNode extends ReportingNode {
   override onTimer(timer: number): void {
     if (timer === BROKER_TIMER) this.broker.onTimer();
     else this.reporter.onTimer(timer, this.sink);
+  }
+
+  onBackhaul(event: PlainData): void {
+    this.broker.onBridge(event as unknown as BridgeEvent);
   }
 
   override onStreamOpen(stream: StreamId, incoming: boolean): void {
@@ -323,8 +330,9 @@ export function buildMqttProtocol(
     ...brief,
   };
   const templates = [topic, ...(status === undefined ? [] : [status.topic])];
+  const createBridge = planBridge(templates, context, isSubscriber);
   // Shared by all nodes, of which there may be 100,000.
-  const gateway = { ...reporter, broker, ...(status && { status }) };
+  const gateway = { ...reporter, broker, createBridge, ...(status && { status }) };
   const publisher = { ...reporter, port, session: { ...session, subscriptions: [] } };
   const subscriber = (node: string): ClientNodeSettings => {
     const subscriptions = subscriberFilters(templates, context, node).map((filter) => ({ filter, qos }));

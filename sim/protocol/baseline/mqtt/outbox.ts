@@ -27,6 +27,8 @@ type OutboxState = {
   readonly queue: readonly Message[];
   readonly unacknowledged: readonly InFlightMessage[];
   readonly lastMessageId: number;
+  /** For the memory invariant. */
+  readonly queueLimits: { readonly queue: number; readonly unacknowledged: number };
 };
 
 export class Outbox {
@@ -116,7 +118,10 @@ export class Outbox {
 
   snapshot(): PlainData {
     const [queue, unacknowledged] = [[...this.#queue], [...this.#unacknowledged]];
-    return { queue, unacknowledged, lastMessageId: this.#lastMessageId } satisfies OutboxState as unknown as PlainData;
+    // A birth message may exceed the capacity: see offerFirst.
+    const queueLimits = { queue: this.#limits.queueMessages + 1, unacknowledged: this.#limits.inflightMessages };
+    const state: OutboxState = { queue, unacknowledged, queueLimits, lastMessageId: this.#lastMessageId };
+    return state as unknown as PlainData;
   }
 }
 

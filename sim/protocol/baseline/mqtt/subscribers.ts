@@ -13,9 +13,9 @@ export function subscriberFilters(
 }
 
 /**
- * Returns a test for whether a node subscribes. Each gateway has its own broker, and brokers are not bridged.
+ * Returns a test for whether a node subscribes.
  * @param name the protocol's name, for error messages
- * @throws ProtocolSettingError if subscribers are unknown or would miss messages
+ * @throws ProtocolSettingError if there is no gateway, or the subscribers are unknown
  */
 export function subscriberPredicate(name: string, context: ProtocolContext): (node: string) => boolean {
   const { gateways, audience, isAudienceMember } = context;
@@ -24,13 +24,6 @@ export function subscriberPredicate(name: string, context: ProtocolContext): (no
       `${name} needs a gateway with a broker, and there is none`,
       [],
       "write nodes: { gateways: 1 }",
-    );
-  }
-  if (gateways !== undefined && gateways > 1 && audience !== "sink") {
-    throw new ProtocolSettingError(
-      `${name} brokers of several gateways are not bridged, so subscribers would miss the others' messages`,
-      [],
-      "use one gateway, or audience: sink",
     );
   }
   if (audience === "sink") return () => false;

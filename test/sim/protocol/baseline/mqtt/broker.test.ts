@@ -3,6 +3,7 @@
  * `application` lists what the broker delivers locally. A received PUBLISH reads "topic payload qN", with "again" for DUP.
  */
 import { describe, expect, it } from "vitest";
+import type { Bridge } from "../../../../../sim/protocol/baseline/mqtt/bridge.ts";
 import { Broker } from "../../../../../sim/protocol/baseline/mqtt/broker.ts";
 import { encodePacket, PacketDecoder } from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
 import type { Message, MqttPacket } from "../../../../../sim/protocol/baseline/mqtt/packet.ts";
@@ -27,8 +28,10 @@ class Bench {
   /** Whether what the broker writes is decoded and kept. */
   isRecording = true;
   broker: Broker;
+  readonly bridge: Bridge | undefined;
 
-  constructor() {
+  constructor(bridge?: Bridge) {
+    this.bridge = bridge;
     this.broker = this.#from();
   }
 
@@ -48,6 +51,7 @@ class Bench {
         message: (topic, payload) => this.application.push(`${topic} ${text(payload)}`),
         malformed: () => this.malformed++,
         overflow: () => {},
+        bridge: this.bridge,
       },
       state,
     );
@@ -201,4 +205,58 @@ it("the broker keeps a limited number of offline sessions, and evicts the oldest
   };
   expect(hasSession("c1", 2)).toBe(true);
   expect(hasSession("c0", 3)).toBe(false);
+});
+
+describe("bridged brokers", () => {
+  /** Three brokers. `settle` carries their events to the others, except to one that is down. */
+  function cluster() {
+    const events = [];
+    const [a, b, c] = ["a", "b", "c"].map(
+      (gateway) => new Bench({ gateway, send: (event) => events.push({ gateway, event }), isSubscribed: () => true }),
+    );
+    const settle = (down?: Bench) => {
+      for (const { gateway, event } of events)
+        for (const one of [a, b, c]) if (one !== down && one.bridge.gateway !== gateway) one.broker.onBridge(event);
+      events.length = 0;
+    };
+    return { a, b, c, settle };
+  }
+  const client = { clientId: "x", cleanSession: false, will: message("status", "offline") };
+
+  it("each publish a lost client's will once", () => {
+    const { a, b, c, settle } = cluster();
+    a.connect(1, client).broker.onClose(1);
+    settle();
+    for (const one of [a, b, c]) expect(one.application).toEqual(["status offline"]);
+  });
+
+  it("end the old session of a client that moves, without its will", () => {
+    const { a, b, settle } = cluster();
+    a.connect(1, client);
+    settle();
+    b.connect(1, client);
+    settle();
+    expect([a.closed, b.closed, a.application]).toEqual([[1], [], []]);
+    expect(a.broker.snapshot()).toMatchObject({ sessions: [], connections: [] });
+  });
+
+  it("update one that returns, but keep what it has published since", () => {
+    const { a, b, settle } = cluster();
+    const retain = (at: Bench, topic: string, value: string) =>
+      at.broker.publish(message(topic, value, { retain: true }));
+    retain(a, "t", "old");
+    a.connect(1, client);
+    settle();
+    b.connect(1, client);
+    for (const topic of ["t", "u"]) retain(b, topic, "missed");
+    settle(a);
+    a.broker.start();
+    retain(a, "u", "new");
+    settle();
+    expect(a.application).toEqual(["t missed"]);
+    expect(a.broker.snapshot()).toMatchObject({
+      sessions: [],
+      retained: [message("u", "new"), message("t", "missed")],
+    });
+  });
 });

@@ -1,0 +1,44 @@
+/** Bridged MQTT brokers and MQTT-SN gateways, in whole runs with the invariants checked. */
+import { describe, expect, it } from "vitest";
+import { runText } from "../../../../support/scenarios.ts";
+
+const FIELD = `title: three brokers
+duration: 6 min
+warmup: 3 min
+nodes: { count: 6, gateways: 3, placement: { kind: grid, spacing: 25 m } }
+channel: { environment: office }
+radio: { kind: ieee802154, listening: always-on }
+traffic: { kind: periodic, every: 30 s, size: 12 B }
+audience: all
+`;
+
+describe.each([
+  "kind: mqtt, qos: 0",
+  "kind: mqtt, qos: 2, cleanSession: false, will: 'status/{node}'",
+  "kind: mqtt-sn, qos: 1",
+])("with several gateways, { %s }", (settings) => {
+  function metricsOf(...set: string[]) {
+    const text = `${FIELD}protocols: { p: { ${settings}, keepAlive: 1 min } }`;
+    const { metrics, violations } = runText(text, set, { isChecked: true }).protocols.p;
+    expect(violations).toEqual([]);
+    return metrics;
+  }
+
+  it.each(["all", "3", "{ who: all, hops: 1 }"])("delivers each message once to the audience %s", (audience) => {
+    const { settledDeliveryRatio, facts } = metricsOf(`audience=${audience}`);
+    expect(settledDeliveryRatio).toBe(1);
+    expect(facts.duplicate ?? 0).toBe(0);
+  });
+
+  const LATE = ["routing=rpl", "warmup=25 min", "duration=30 min"];
+
+  it("serves all subscribers but the gateway that has failed", () => {
+    const { deliveryRatio } = metricsOf(...LATE, "faults=[{ who: [gateway-1], at: 2 min }]");
+    expect(deliveryRatio).toBeCloseTo(7 / 8, 1.5);
+  });
+
+  it.each(["kept", "lost"])("serves all again once it returns with its memory %s", (memory) => {
+    const fault = `faults=[{ who: [gateway-1], at: 2 min, for: 10 min, memory: ${memory} }]`;
+    expect(metricsOf(...LATE, fault).settledDeliveryRatio).toBe(1);
+  });
+});

@@ -33,6 +33,7 @@ import { surveyLinks } from "./metrics/link-dynamics.ts";
 import { computeMetricGroup } from "./metrics/metric-types.ts";
 import { snapshotNodeTotals } from "./metrics/node-energy.ts";
 import { NumberColumn } from "./metrics/number-column.ts";
+import { PayloadRecord } from "./metrics/payload-record.ts";
 import { CoherenceRecord } from "./metrics/phase-coherence.ts";
 import { RecordedValues } from "./metrics/recorded-values.ts";
 import { summariseRouting } from "./metrics/routing.ts";
@@ -42,7 +43,7 @@ import { collectRunWarnings, inFlightWarnings } from "./metrics/run-warnings.ts"
 import { settlingTimeUs } from "./metrics/settling.ts";
 import { SetUpRecord } from "./metrics/setup-overhead.ts";
 import { StartupRecord, startupWarnings } from "./metrics/startup-cost.ts";
-import { AirtimeRecord, computeThroughput } from "./metrics/throughput.ts";
+import { AirtimeRecord, computeCredit, computeThroughput, creditWarnings } from "./metrics/throughput.ts";
 import type { DeliveryEvent } from "./observer-events.ts";
 import type { ProtocolResult } from "./result.ts";
 import { partOf } from "./setup/build.ts";
@@ -141,6 +142,8 @@ export function* runProtocol(
   const recovery = built.faults && new RecoveryRecord(built.faults, spec, members, nearby);
   const hasSensors = built.context.trafficBytes === undefined && !built.context.hasNoSamples;
   const airtime = hasSensors ? undefined : new AirtimeRecord(nodes.length, warmupUs);
+  const hasOwnHeaders = (): boolean => world.linkLayer.isDriven === true || one.protocol.usesPhy === true;
+  const payload = hasSensors ? undefined : new PayloadRecord(spec, hasOwnHeaders);
 
   const invariants = isChecked === true ? new Invariants(spec, one.protocol, { ...one, members, check }) : undefined;
   const observation = observe?.(spec, one);
@@ -157,6 +160,7 @@ export function* runProtocol(
     collector?.rows,
     recovery,
     airtime,
+    payload,
     observation,
   ];
   const allObservers = [
@@ -223,6 +227,7 @@ export function* runProtocol(
   if (collector !== undefined)
     tabulation?.add(one.name, world, { record, collector, evaluation, estimates, coherence });
   const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
+  const credit = payload && computeCredit(world, record, payload);
   const found = diagnoseRun(built, one, world, record);
   const diagnoses = [...one.diagnoses, ...found];
   return {
@@ -247,16 +252,16 @@ export function* runProtocol(
         ...evaluation.stateMetrics,
         ...computeMetricGroup(SPACE_METRICS, { alignment }),
         ...computeMetricGroup(GUARD_METRICS, guard),
-        ...computeMetricGroup(THROUGHPUT_METRICS, computeThroughput(world, record, airtime)),
+        ...computeMetricGroup(THROUGHPUT_METRICS, computeThroughput(world, record, airtime, credit)),
         ...computeMetricGroup(RECORDED_METRICS, recorded),
         ...computeMetricGroup(ROUTING_METRICS, summariseRouting(world)),
-        ...computeMetricGroup(GROUP_METRICS, computeGroupMetrics({ groups: built.groups, world, record, hasSensors })),
+        ...computeMetricGroup(GROUP_METRICS, computeGroupMetrics({ groups: built.groups, world, record, credit })),
         ...computeMetricGroup(MOBILITY_METRICS, surveyLinks(world.spec)),
       },
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
       ...world.guests?.result(),
-      ...invariants?.end(world),
+      ...invariants?.end(world, credit?.credited),
       ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
@@ -267,6 +272,7 @@ export function* runProtocol(
       ...guard.warnings(one.name, spec, coherence.lockedUs),
       ...recorded.warnings(one.name),
       ...(collector?.rows.warnings(one.name) ?? []),
+      ...creditWarnings(one.name, credit),
       ...inFlightWarnings(one.name, totals),
       ...(invariants?.warnings ?? []),
       ...diagnosisWarnings(one.name, found),

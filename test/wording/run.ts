@@ -14,6 +14,10 @@ export const messages = defineMessages({
   relaysAlwaysOn: "Relays always listen here ({count} of {total})",
   startupDominates: "{protocol}: the start-up dominates",
 
+  // Load
+  fillingQueues: "the bounded queues of {node} grew",
+  unpaddedFrames: "its frames carry fewer bytes than traffic.size",
+
   // Radios and routes
   congestion: "{protocol} needs {percent} % of the channel around {node}: above",
   cslLeaves: "Synchronised leaves (CSL) receive no broadcasts; every {periodMs} ms",

@@ -1,4 +1,4 @@
-/** Checks the invariants of a run (messages, energy, duty cycle, memory, recovery) without affecting it. */
+/** Checks the invariants of a run (messages, throughput, energy, duty cycle, memory, recovery) without affecting it. */
 import { formatInUnit } from "../../../models/base/durations.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { createFullState } from "../../../models/battery/battery.ts";
@@ -19,6 +19,7 @@ import type { TimedCallback } from "../slices.ts";
 import { formatClock } from "../text/time-format.ts";
 import { SpaceChecker } from "./one-space.ts";
 import { RecoveryChecker } from "./recovery.ts";
+import { ThroughputChecker } from "./throughput.ts";
 import { RECOVERY_INVARIANTS, type Violation, Violations } from "./violation.ts";
 import { Watchdog } from "./watchdog.ts";
 
@@ -260,7 +261,8 @@ function maxStrandedC({ spec, depletion }: World, node: number): number {
   return battery.capacityC * (1 - battery.readyShare(createFullState(battery), 0));
 }
 
-// Memory invariant: a node's state levels off in the second half of a run.
+// Memory invariant: a node's state levels off in the second half of a run. An object in a state may declare the capacities of its arrays,
+// as `queueLimits: { queue: 1000 }`. Growth within them is overload and no leak: it gets a warning.
 
 /** Smaller states (as JSON) may be caches still filling: one of 4,096 messages takes 100,000 characters. Our choice. */
 const SMALL_STATE_CHARS = 262_144;
@@ -270,6 +272,8 @@ const QUEUED_BUFFERS = 64;
 const MAX_STATE_GROWTH = 1.5;
 
 export class MemoryChecker {
+  /** The first node whose growth its bounded queues explain. */
+  overloadedNode: number | undefined;
   readonly #violations: Violations;
   readonly #smallChars: number;
   #midpointSizes: readonly StateSize[] = [];
@@ -285,18 +289,26 @@ export class MemoryChecker {
   }
 
   end(world: World): void {
-    stateSizes(world).forEach(({ chars, bufferChars }, node) => {
+    stateSizes(world).forEach((size, node) => {
       const before = this.#midpointSizes[node];
       // Size 0 means that the node was down at the midpoint.
-      if (before.chars === 0 || chars <= MAX_STATE_GROWTH * before.chars) return;
-      const hasManyEntries = chars > this.#smallChars + QUEUED_BUFFERS * bufferChars;
-      const hasGrowingBuffer =
-        before.bufferChars > this.#smallChars / 2 && bufferChars > MAX_STATE_GROWTH * before.bufferChars;
-      if (!hasManyEntries && !hasGrowingBuffer) return;
+      if (before.chars === 0 || !this.#hasGrown(before, size, "chars")) return;
+      if (!this.#hasGrown(before, size, "unboundedChars")) {
+        this.overloadedNode ??= node;
+        return;
+      }
       this.#violations.add("memory", node, world.kernel.nowUs, () => {
-        return `stores ${chars} characters (its state as JSON), up from ${before.chars} halfway through the run`;
+        return `stores ${size.chars} characters (its state as JSON), up from ${before.chars} halfway through the run`;
       });
     });
+  }
+
+  #hasGrown(before: StateSize, after: StateSize, part: "chars" | "unboundedChars"): boolean {
+    if (after[part] <= MAX_STATE_GROWTH * before[part]) return false;
+    const hasManyEntries = after[part] > this.#smallChars + QUEUED_BUFFERS * after.bufferChars;
+    const hasGrowingBuffer =
+      before.bufferChars > this.#smallChars / 2 && after.bufferChars > MAX_STATE_GROWTH * before.bufferChars;
+    return hasManyEntries || hasGrowingBuffer;
   }
 }
 
@@ -304,23 +316,36 @@ export class MemoryChecker {
 interface StateSize {
   readonly chars: number;
   readonly bufferChars: number;
+  /** The part of `chars` outside queues that keep their declared limits. */
+  readonly unboundedChars: number;
 }
 
 /** Sizes are 0 while a node is down. */
 function stateSizes(world: World): readonly StateSize[] {
-  return world.spec.nodes.map((_, node) => {
-    const size = { chars: 0, bufferChars: 0 };
-    if (!world.ledger.isUp(node)) return size;
-    const outline = JSON.stringify(world.protocolNode(node)!.snapshot(), (_key, value) => {
-      if (typeof value !== "string" && !ArrayBuffer.isView(value)) return value;
-      const { length } = JSON.stringify(value);
-      size.chars += length - 1;
-      size.bufferChars = Math.max(size.bufferChars, length);
+  return world.spec.nodes.map((_, node) =>
+    world.ledger.isUp(node)
+      ? measureState(world.protocolNode(node)!.snapshot())
+      : { chars: 0, bufferChars: 0, unboundedChars: 0 },
+  );
+}
+
+function measureState(state: unknown): StateSize {
+  let [unboundedChars, queuedChars, bufferChars] = [0, 0, 0];
+  const outline = JSON.stringify(state, function (this: { queueLimits?: Record<string, number> }, key, value) {
+    if (Array.isArray(value) && value.length <= (this.queueLimits?.[key] ?? -1)) {
+      const queue = measureState(value);
+      queuedChars += queue.chars - 1;
+      bufferChars = Math.max(bufferChars, queue.bufferChars);
       return 0;
-    });
-    size.chars += outline.length;
-    return size;
+    }
+    if (typeof value !== "string" && !ArrayBuffer.isView(value)) return value;
+    const { length } = JSON.stringify(value);
+    unboundedChars += length - 1;
+    bufferChars = Math.max(bufferChars, length);
+    return 0;
   });
+  unboundedChars += outline.length;
+  return { chars: unboundedChars + queuedChars, bufferChars, unboundedChars };
 }
 
 // Message invariants: only sent messages are delivered, none twice, and nodes that are down neither send nor receive. Deliveries are no
@@ -445,6 +470,7 @@ export class Invariants {
   readonly #energy: EnergyChecker;
   readonly #dutyCycle: DutyCycleChecker;
   readonly #memory: MemoryChecker;
+  readonly #throughput: ThroughputChecker;
   readonly #recovery: RecoveryChecker;
   readonly #spaces: SpaceChecker;
   readonly #watchdog: Watchdog;
@@ -459,6 +485,7 @@ export class Invariants {
     this.#energy = new EnergyChecker(protocol, violations);
     this.#dutyCycle = new DutyCycleChecker(violations);
     this.#memory = new MemoryChecker(violations);
+    this.#throughput = new ThroughputChecker(spec);
     this.#watchdog = new Watchdog(name, spec, check);
     this.#recovery = new RecoveryChecker(spec, members, check?.recovery, (control, observer, reseed) => {
       const all = reseed === undefined ? changes : [...changes, reseed].sort((a, b) => a.atUs - b.atUs);
@@ -471,6 +498,7 @@ export class Invariants {
       new MessageChecker(spec, violations),
       this.#energy,
       this.#dutyCycle,
+      this.#throughput,
       this.#recovery.window,
       this.#spaces,
     ];
@@ -501,8 +529,14 @@ export class Invariants {
     this.#watchdog.guard(() => this.#memory.atMidpoint(world));
   }
 
-  /** Runs the final checks. Returns the first violation of each kind, and what was covered. */
-  end(world: World): Pick<ProtocolResult, "unchecked" | "sometimes"> & { readonly violations: readonly Violation[] } {
+  /**
+   * Runs the final checks. Returns the first violation of each kind, and what was covered.
+   * @param credited per node, the messages that its throughput counts
+   */
+  end(
+    world: World,
+    credited?: ArrayLike<number>,
+  ): Pick<ProtocolResult, "unchecked" | "sometimes"> & { readonly violations: readonly Violation[] } {
     const warn = (text: string) => this.warnings.push(`${this.#name}: ${text}`);
     const obstacle = this.#watchdog.guard(() => {
       world.assertions!.end();
@@ -517,6 +551,11 @@ export class Invariants {
         `${world.spec.nodes[node].name} exceeded its hourly airtime limit by ${formatInUnit(excessUs, 3, ["s"])}, because its reboot at ${formatClock(bootUs)} erased its record of used airtime, as in real firmware.`,
       );
     }
+    if (this.#memory.overloadedNode !== undefined)
+      warn(
+        `the bounded queues of ${world.spec.nodes[this.#memory.overloadedNode].name} grew in the second half of the run, so latency and PDR depend on its duration. Lower the load or the number of subscribers.`,
+      );
+    if (credited !== undefined) this.#throughput.end(credited, this.#violations);
     const { timesTrue } = world.assertions!;
     const judged = new Set(world.assertions!.judged);
     if (this.#spaces.end(world, this.#violations)) judged.add("eventually");

@@ -6,6 +6,7 @@ export const INVARIANTS = {
   unsent: "nothing is delivered that was not sent",
   twice: "nothing is delivered, or sent, twice",
   down: "nodes that are down neither send nor receive",
+  throughput: "throughput counts no more than was sent",
   energy: "batteries lose exactly the charge that their nodes draw",
   "duty-cycle": "no node exceeds its band's duty-cycle limit",
   memory: "node memory is bounded",

@@ -7,7 +7,7 @@ import type { GroupMetrics, MetricValueTypes } from "./metric-types.ts";
 import { lifetimeInput, nodeEnergyByState, worstCaseLifetimeInput } from "./node-energy.ts";
 import { computeQuantiles } from "./number-column.ts";
 import type { RunRecord } from "./run-record.ts";
-import { measureRates } from "./throughput.ts";
+import { type Credit, measureRates } from "./throughput.ts";
 
 /** The node indices of each named group. Groups may overlap. */
 export type NamedGroups = ReadonlyMap<string, readonly number[]>;
@@ -17,8 +17,8 @@ export interface GroupInput {
   readonly world: World;
   /** With `latencyOrigins`, if there are groups. */
   readonly record: RunRecord;
-  /** Their messages have no rate that could be fair. */
-  readonly hasSensors: boolean;
+  /** `undefined` if nodes have sensors. */
+  readonly credit: Credit | undefined;
 }
 
 /** One node's messages after the warm-up. */
@@ -53,7 +53,7 @@ function measureGroup(members: readonly number[], messages: readonly NodeMessage
     expectedDeliveries: expected,
     deliveryRatio: expected === 0 ? null : latenciesS.length / expected,
     latencyS: computeQuantiles(latenciesS),
-    ...measureRates(world, record, input.hasSensors ? [] : members),
+    ...measureRates(world, record, input.credit, members),
     energyJ: sumOf(onBattery.flatMap((node) => Object.values(nodeEnergyByState(world, node, baseline)))),
     lifeDays: networkLifetimeDays(members.flatMap((node) => lifetimeInput(world, node, true, baseline) ?? [])),
     lifeAtWorstDays: networkLifetimeDays(

@@ -44,6 +44,14 @@ export function splitFrameByLayer(frame: Uint8Array, onAirBytes: number): ByLaye
   return byLayer((layer) => bytes[layer]);
 }
 
+const SCRATCH_LAYERS = new Float64Array(LAYERS.length);
+
+/** The application's part of {@link splitFrameByLayer}, without allocating. */
+export function applicationBytesIn(frame: Uint8Array): number {
+  writeLayers(SCRATCH_LAYERS, frame, frame.length);
+  return SCRATCH_LAYERS[APPLICATION];
+}
+
 /** Writes the counts by index in {@link LAYERS}, to avoid an allocation per frame. */
 function writeLayers(
   bytes: Float64Array,

@@ -100,7 +100,8 @@ export class RunRecord implements Observer {
   private readonly otherReceivers: (Set<number> | undefined)[] = [];
   private readonly names: readonly string[];
   private readonly nodes: ReadonlyMap<string, number>;
-  private readonly subscribers: Int32Array;
+  /** Subscriber index of each node, or −1. */
+  readonly subscribers: Int32Array;
   private readonly nearby: NearbySubscriptions | undefined;
   private readonly gateways: ReadonlySet<number>;
   private readonly onDelivery: OnDelivery | undefined;
@@ -268,6 +269,12 @@ export class RunRecord implements Observer {
   /** The number of subscribers that received a message. */
   receiverCount(message: number): number {
     return this.firstReceiver.at(message) === NONE ? 0 : 1 + (this.otherReceivers[message]?.size ?? 0);
+  }
+
+  /** The subscribers that received a message. */
+  receiversOf(message: number): number[] {
+    const first = this.firstReceiver.at(message);
+    return first === NONE ? [] : [first, ...(this.otherReceivers[message] ?? [])];
   }
 
   /** Per node, the messages that were due if none of them arrived; otherwise 0. */

@@ -7,6 +7,7 @@ import type { World } from "../../../sim/world.ts";
 import { sumOf } from "../statistics/averages.ts";
 import { type MetricValueTypes, TENTHS } from "./metric-types.ts";
 import { samplesTaken } from "./missed-anomalies.ts";
+import type { PayloadRecord } from "./payload-record.ts";
 import type { RunRecord } from "./run-record.ts";
 
 /** Sums the airtime of the data frames that begin after the warm-up, and of those among them that were received. */
@@ -69,19 +70,63 @@ export function jainIndex(shares: readonly number[]): number | null {
   return squares === 0 ? null : (sumOf(shares) * sumOf(shares)) / (shares.length * squares);
 }
 
+/** Per node, its delivered messages, as a mean over its subscribers. */
+export interface Credit {
+  readonly delivered: Float64Array;
+  /** Less where the node sent, or its subscribers received, too few bytes for that many. */
+  readonly credited: Float64Array;
+}
+
+/** Counts the deliveries after the warm-up. Only generated traffic has a size, and can be capped. */
+export function computeCredit({ spec: { nodes } }: World, record: RunRecord, payload: PayloadRecord): Credit {
+  const sizesBytes = nodes.map(({ sensor }) => sensor?.traffic?.sizeBytes ?? 0);
+  const shares = receivedShares(record, sizesBytes, payload);
+  const delivered = new Float64Array(nodes.length);
+  const credited = new Float64Array(nodes.length);
+  for (let message = record.warmupMessages; message < record.origin.length; message++) {
+    const origin = record.origin.at(message);
+    const expected = Math.max(1, record.expectedReceivers[origin]);
+    delivered[origin] += record.receiverCount(message) / expected;
+    credited[origin] += sumOf(record.receiversOf(message).map((subscriber) => shares[subscriber])) / expected;
+  }
+  for (const [node, sizeBytes] of sizesBytes.entries())
+    if (Math.round(credited[node] * sizeBytes) > payload.sentBytes[node])
+      credited[node] = payload.sentBytes[node] / sizeBytes;
+  return { delivered, credited };
+}
+
+/** Per subscriber, the share of the bytes delivered to it that its received frames can have held. */
+function receivedShares(record: RunRecord, sizesBytes: readonly number[], payload: PayloadRecord): Float64Array {
+  const deliveredBytes = new Float64Array(sizesBytes.length);
+  for (let message = record.warmupMessages; message < record.origin.length; message++)
+    for (const subscriber of record.receiversOf(message))
+      deliveredBytes[subscriber] += sizesBytes[record.origin.at(message)];
+  const shares = deliveredBytes.map(() => 1);
+  for (const [node, bytes] of payload.receivedBytes().entries()) {
+    const subscriber = record.subscribers[node];
+    if (subscriber >= 0 && bytes < deliveredBytes[subscriber]) shares[subscriber] = bytes / deliveredBytes[subscriber];
+  }
+  return shares;
+}
+
+/** Warns if the throughput was capped. */
+export function creditWarnings(protocol: string, credit: Credit | undefined): string[] {
+  if (!credit?.credited.some((messages, node) => messages < credit.delivered[node])) return [];
+  return [
+    `${protocol}: its frames carry fewer bytes than traffic.size, so its throughput counts only those, and its PDR, latency and energy are those of shorter messages. Pad each message to traffic.size, which is the sample's value.`,
+  ];
+}
+
 /**
  * Offered load, throughput and fairness of some nodes' messages.
- * @param members empty if nodes have sensors, whose messages have no rate that could be fair
+ * @param credit omitted if nodes have sensors, whose messages have no rate that could be fair
  */
-export function measureRates(world: World, record: RunRecord, members: readonly number[]) {
+export function measureRates(world: World, record: RunRecord, credit: Credit | undefined, members: readonly number[]) {
+  if (credit === undefined) return { offeredLoadBps: null, throughputBps: null, fairness: null };
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
+  const { credited } = credit;
   const generated = Float64Array.from(record.droppedAtSource);
-  const delivered = new Float64Array(nodes.length);
-  for (let message = record.warmupMessages; members.length > 0 && message < record.origin.length; message++) {
-    const origin = record.origin.at(message);
-    generated[origin]++;
-    delivered[origin] += record.receiverCount(message) / Math.max(1, record.expectedReceivers[origin]);
-  }
+  for (const origin of record.origin.values().subarray(record.warmupMessages)) generated[origin]++;
   const hasTraffic = nodes.some(({ sensor }) => sensor?.traffic !== undefined);
   const senders = members.flatMap((node) => {
     const traffic = nodes[node].sensor?.traffic;
@@ -89,7 +134,7 @@ export function measureRates(world: World, record: RunRecord, members: readonly 
     const messages = traffic === undefined || traffic.isSaturated ? generated[node] : samplesTaken(world, node);
     const bps = traffic === undefined ? 1 : (BITS_PER_BYTE * traffic.sizeBytes * US_PER_S) / (durationUs - warmupUs);
     // A saturated node always has a message, even if it never gets to send one.
-    return messages > 0 || traffic?.isSaturated ? [{ offered: messages * bps, delivered: delivered[node] * bps }] : [];
+    return messages > 0 || traffic?.isSaturated ? [{ offered: messages * bps, delivered: credited[node] * bps }] : [];
   });
   return {
     offeredLoadBps: hasTraffic ? sumOf(senders.map((one) => one.offered)) : null,
@@ -98,13 +143,18 @@ export function measureRates(world: World, record: RunRecord, members: readonly 
   };
 }
 
-/** @param airtime omitted if nodes have sensors */
-export function computeThroughput(world: World, record: RunRecord, airtime: AirtimeRecord | undefined): Throughput {
+/** `airtime` and `credit` are omitted if nodes have sensors. */
+export function computeThroughput(
+  world: World,
+  record: RunRecord,
+  airtime?: AirtimeRecord,
+  credit?: Credit,
+): Throughput {
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
   const measuredUs = durationUs - warmupUs;
   const hasAirtime = airtime !== undefined && airtime.sentUs > 0 && world.medium.isShared;
   return {
-    ...measureRates(world, record, airtime === undefined ? [] : [...nodes.keys()]),
+    ...measureRates(world, record, credit, [...nodes.keys()]),
     normalisedLoad: hasAirtime ? airtime.sentUs / measuredUs : null,
     normalisedThroughput: hasAirtime ? airtime.receivedUs / measuredUs : null,
     reach: airtime === undefined ? null : computeReach(record),

@@ -182,7 +182,7 @@ describe("airtime across a reboot", () => {
 
 it("the memory invariant reports unbounded state, but not a bounded queue of large messages that is still filling", () => {
   /** A protocol whose state grows by a 100-byte message every fourth sample up to `capacity`, as a list or joined into one buffer. */
-  const queueing = ({ capacity, isJoined = false }) =>
+  const queueing = ({ capacity, isJoined = false, wrap = (queue) => queue }) =>
     toyProtocol(() => {
       let count = 0;
       return {
@@ -190,7 +190,7 @@ it("the memory invariant reports unbounded state, but not a bounded queue of lar
         onSample(block, index) {
           count = Math.min(capacity, Math.floor((block.firstOrdinal + index) / 4));
         },
-        snapshot: () => (isJoined ? new Uint8Array(100 * count) : Array(count).fill(new Uint8Array(100))),
+        snapshot: () => wrap(isJoined ? new Uint8Array(100 * count) : Array(count).fill(new Uint8Array(100))),
       };
     });
   const violatedBy = (protocol: typeof hoarder, { samples = 400 } = {}) => {
@@ -209,6 +209,24 @@ it("the memory invariant reports unbounded state, but not a bounded queue of lar
   expect(violatedBy(queueing({ capacity: 16 }), { samples: 60 })).toEqual([]);
   expect(violatedBy(queueing({ capacity: Infinity }))).toEqual(["memory"]);
   expect(violatedBy(queueing({ capacity: Infinity, isJoined: true }))).toEqual(["memory"]);
+  // The queue reaches 99 messages.
+  const declaring = (wrap) => violatedBy(queueing({ capacity: Infinity, wrap }));
+  expect(declaring((queue) => ({ queue, queueLimits: { queue: 100 } }))).toEqual([]);
+  expect(declaring((queue) => ({ queue, queueLimits: { queue: 90 } }))).toEqual(["memory"]);
+  expect(declaring((queue) => ({ queue, leak: queue, queueLimits: { queue: 100 } }))).toEqual(["memory"]);
+});
+
+it.each(["mqtt", "mqtt-sn"])("the filling queues of an overloaded %s broker get a warning and no violation", (kind) => {
+  const overloaded = `title: slow links
+duration: 3 min
+nodes: { count: 8, gateways: 1, bootSpread: 0 s }
+topology: { kind: complete, link: { kind: ideal, latency: [400 ms, 400 ms] } }
+traffic: { kind: periodic, every: 2 s, size: 40 B }
+audience: all
+protocols: { ${kind}: { qos: 1${kind === "mqtt" ? ", inflightMessages: 1" : ""} } }`;
+  const { protocols, warnings } = runText(overloaded, [], { isChecked: true });
+  expect(protocols[kind].violations).toEqual([]);
+  expect(messages.find(warnings, "fillingQueues")).toEqual({ node: "gateway" });
 });
 
 describe("the recovery invariant", () => {

@@ -133,7 +133,7 @@ export const THROUGHPUT_METRICS = {
     label: "throughput",
     aliases: ["goodput"],
     better: "more",
-    doc: "of that payload, what was delivered; with several subscribers, their mean. A custom protocol is credited with `traffic.size` per message, even if its frames are shorter",
+    doc: "of that payload, what was delivered; with several subscribers, their mean. A message counts as `traffic.size`, but no more bytes count than its origin sent and its subscriber received",
     compute: ({ throughputBps }) => throughputBps,
     rows: [{ as: "number" }],
   }),

@@ -1,0 +1,42 @@
+/** Upper bounds on the payload that each node sent and received after the warm-up. They cap the throughput. */
+import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { sumOf } from "../statistics/averages.ts";
+import { applicationBytesIn } from "./layer-breakdown.ts";
+
+export class PayloadRecord implements Observer {
+  readonly sentBytes: Float64Array;
+  readonly #receivedBytes: Float64Array;
+  /** A reception counts as its transmitter's longest payload, since a link can have several frames under way. */
+  readonly #longestBytes: Float64Array;
+  readonly #spec: WorldSpec;
+  readonly #hasOwnHeaders: () => boolean;
+
+  /** @param hasOwnHeaders whether the protocol composes whole frames, so that any byte may be payload */
+  constructor(spec: WorldSpec, hasOwnHeaders: () => boolean) {
+    this.sentBytes = new Float64Array(spec.nodes.length);
+    this.#receivedBytes = new Float64Array(spec.nodes.length);
+    this.#longestBytes = new Float64Array(spec.nodes.length);
+    this.#spec = spec;
+    this.#hasOwnHeaders = hasOwnHeaders;
+  }
+
+  frameOnAir(node: number, startUs: number, _airtimeUs: number, _bytes: number, _to: number, frame: Uint8Array): void {
+    if (frame.length === 0 || startUs < (this.#spec.warmupUs ?? 0)) return;
+    const bytes = this.#hasOwnHeaders() ? frame.length : applicationBytesIn(frame);
+    this.sentBytes[node] += bytes;
+    this.#longestBytes[node] = Math.max(this.#longestBytes[node], bytes);
+  }
+
+  frameOutcome(receiver: number, transmitter: number, _atUs: number, outcome: FrameOutcome): void {
+    if (outcome === "received") this.#receivedBytes[receiver] += this.#longestBytes[transmitter];
+  }
+
+  /** Per node. Each gateway may have what any of them received, through the backhaul. */
+  receivedBytes(): Float64Array {
+    const { nodes } = this.#spec;
+    const pooledBytes = sumOf(nodes.map(({ isGateway }, node) => (isGateway ? this.#receivedBytes[node] : 0)));
+    return this.#receivedBytes.map((bytes, node) => (nodes[node].isGateway ? pooledBytes : bytes));
+  }
+}

@@ -78,9 +78,12 @@ export function updateRto({ smoothedUs: srttUs, variationUs: rttvarUs }: RtoStat
   return { smoothedUs: smoothed, variationUs: variation, timeoutUs: Math.min(RTO_MAX_US, timeoutUs) };
 }
 
-/** §5.5: doubles the RTO after a timeout, until the next RTT sample. */
-export function backOffRto(state: RtoState): RtoState {
-  return { ...state, timeoutUs: Math.min(RTO_MAX_US, state.timeoutUs * 2) };
+/**
+ * §5.5: the timeout doubles with each retransmission of a segment. The RFC keeps it until the next RTT sample, but here the next segment
+ * starts afresh, as in uIP (Contiki-NG 9f80681d3, os/net/ipv6/uip6.c:1948) and lwIP (3d896ba0, src/core/tcp_in.c:1251).
+ */
+export function backedOffTimeoutUs({ timeoutUs }: RtoState, retries: number): number {
+  return Math.min(RTO_MAX_US, timeoutUs * (1 << retries));
 }
 
 /** §5.7: the RTO after a handshake with a retransmitted SYN. */
@@ -114,6 +117,8 @@ export interface ConnectionState {
   unsent: SendBuffer;
   inFlight: InFlight | undefined;
   rto: RtoState;
+  /** The last timeout of the latest acknowledged segment, if that was retransmitted; otherwise 0. */
+  backedOffUs: number;
   /** The application writes no more. */
   isClosing: boolean;
   /** The application gets no more callbacks. */
@@ -169,6 +174,7 @@ export class TcpConnection {
       unsent: [],
       inFlight: undefined,
       rto: INITIAL_RTO,
+      backedOffUs: 0,
       isClosing: false,
       isDetached: false,
       hadShortWrite: false,
@@ -250,10 +256,9 @@ export class TcpConnection {
       this.#fail("timed-out");
       return;
     }
-    s.rto = backOffRto(s.rto);
     s.inFlight = { ...pending, retries: pending.retries + 1 };
     this.#emit(pending.flags, pending.payload);
-    this.#port.setTimer(this.#peer, s.rto.timeoutUs, "TCP RTO");
+    this.#port.setTimer(this.#peer, backedOffTimeoutUs(s.rto, pending.retries + 1), "TCP RTO");
   }
 
   onSegment(segment: Segment): void {
@@ -305,6 +310,7 @@ export class TcpConnection {
     }
     const hasSequence = sequenceLength(segment) > 0;
     if (hasSequence) this.#acceptData(segment, -distance);
+    else if (!isNewAck) this.#restoreBackOff();
     if (s.hadShortWrite && isNewAck && !s.isClosing) {
       s.hadShortWrite = false;
       this.#inCallback = true;
@@ -345,10 +351,20 @@ export class TcpConnection {
     s.sendUnacknowledged = ack;
     s.inFlight = undefined;
     this.#port.cancelTimer(this.#peer);
+    s.backedOffUs = pending.retries === 0 ? 0 : backedOffTimeoutUs(s.rto, pending.retries);
     if (pending.retries === 0) s.rto = updateRto(s.rto, this.#port.clockUs() - pending.sentAtUs);
     else if ((pending.flags & FLAG.syn) !== 0) s.rto = rtoAfterLostSyn(s.rto);
     if ((pending.flags & FLAG.fin) !== 0) s.finAcknowledged = true;
     return true;
+  }
+
+  /**
+   * A duplicate ACK shows that a retransmitted segment was late, not lost. The back-off then holds until the next RTT sample, as in
+   * RFC 6298. Own choice: uIP takes no sample on a path that is slower than its RTO, and so repeats every segment.
+   */
+  #restoreBackOff(): void {
+    const s = this.#s;
+    if (s.backedOffUs > s.rto.timeoutUs) s.rto = { ...s.rto, timeoutUs: s.backedOffUs };
   }
 
   #processSyn(syn: Segment): void {

@@ -6,7 +6,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
-  backOffRto,
+  backedOffTimeoutUs,
   INITIAL_RTO,
   rtoAfterLostSyn,
   SOCKET_BUFFER_BYTES,
@@ -284,10 +284,45 @@ describe("the retransmission timeout", () => {
       timeoutUs: 11.75 * SECOND_US,
     });
     expect(updateRto(INITIAL_RTO, 10_000).timeoutUs).toBe(SECOND_US);
-    expect(backOffRto(first).timeoutUs).toBe(24 * SECOND_US);
-    expect(backOffRto({ ...first, timeoutUs: 50 * SECOND_US }).timeoutUs).toBe(60 * SECOND_US);
+    expect(backedOffTimeoutUs(first, 1)).toBe(24 * SECOND_US);
+    expect(backedOffTimeoutUs(first, 3)).toBe(60 * SECOND_US);
     expect(rtoAfterLostSyn(INITIAL_RTO).timeoutUs).toBe(3 * SECOND_US);
   });
+
+  /** Connects, writes a byte whenever the channel is at rest, and returns when each was transmitted, in s after its write. */
+  function transmissionTimes(delays: readonly CopyDelays[], writes: number): number[][] {
+    const channel = new Channel(delays);
+    const client = channel.add(() => ({}));
+    channel.add(() => ({})).listening.add(PORT);
+    const id = client.open(SERVER, PORT)!;
+    channel.run();
+    return Array.from({ length: writes }, () => {
+      const [before, startUs] = [channel.carried.length, channel.nowUs];
+      client.write(id, counting(1));
+      channel.run();
+      const sent = channel.carried.slice(before).filter(({ from }) => from === CLIENT);
+      return sent.map(({ atUs }) => (atUs - startUs) / SECOND_US);
+    });
+  }
+  const datagrams = (count: number, ...delaysUs: number[]) => new Array<CopyDelays>(count).fill(delaysUs);
+
+  it("ends its back-off at a new acknowledgement", () => {
+    const lostThrice = [...datagrams(3), ...datagrams(2, HOP_US)];
+    const [first, second] = transmissionTimes([...datagrams(3, HOP_US), ...lostThrice, ...lostThrice], 2);
+    expect(first).toEqual([0, 1, 3, 7]);
+    expect(second).toEqual(first);
+  });
+
+  it.each([2, 5, 20, 50])(
+    "adapts within two segments to a round trip of %d s, from the start or after a quick handshake",
+    (roundTripS) => {
+      const slow = datagrams(200, (roundTripS * SECOND_US) / 2);
+      expect(transmissionTimes(slow, 4).slice(2)).toEqual([[0], [0]]);
+      const [first, ...later] = transmissionTimes([...datagrams(3, HOP_US), ...slow], 4);
+      expect(first.length).toBeGreaterThan(1);
+      expect(later.map(({ length }) => length).slice(1)).toEqual([1, 1]);
+    },
+  );
 
   it("takes no RTT sample from a retransmitted segment (Karn's algorithm)", () => {
     // The client's SYN takes 2.5 s to be answered and is sent again at 1 s: nothing is measured, 3 s is the next timeout.

@@ -80,6 +80,17 @@ export interface Refusals {
   readonly atUs: number;
 }
 
+/** What a synchronised MAC and the routing protocol exchange (Contiki-NG 9f80681d3, os/net/mac/tsch/tsch-rpl.c). */
+export interface RoutingCallbacks {
+  /** The outcome of a frame of the MAC's own, such as a keep-alive. */
+  frameEnded(node: number, to: number, outcome: SendOutcome, transmissions: number): void;
+  synchronisationLost(node: number): void;
+  /** Whether a node may send beacons: not without a rank (RFC 8180 §6.3). */
+  maySendBeacons(node: number): boolean;
+  /** The routing protocol's limit on the time between a node's beacons; `Infinity` if it has none. */
+  maxBeaconIntervalUs(node: number): number;
+}
+
 /** A world's underlying link layer, with randomness and optional radio features. */
 export interface StochasticLinkLayer extends LinkLayer, FrameQueries {
   /** Total time spent receiving frames; the rest of the listening time is idle. */
@@ -124,6 +135,8 @@ export interface StochasticLinkLayer extends LinkLayer, FrameQueries {
   startTlsHandshake?(node: number): number;
   /** Turns a node's radio on or off. Returns false if its MAC mode does not allow that. */
   listen?(node: number, isOn: boolean): boolean;
+  /** Set by the routing protocol, if one runs. */
+  routing?: RoutingCallbacks | undefined;
   /** Called when a sleepy leaf stays awake to find another parent because its own does not respond. */
   parentSought?: ((leaf: number) => void) | undefined;
   /** Keeps a sleepy leaf awake to find another parent. */

@@ -1,11 +1,11 @@
 /** The `rpl` section of a scenario. */
 
 import { choice, integer, quantity, setting } from "../../models/base/parameters.ts";
-import { US_PER_MS } from "../../models/base/units.ts";
+import { US_PER_MS, US_PER_S } from "../../models/base/units.ts";
 import { RPL_DEFAULTS } from "../../sim/net/rpl/settings.ts";
 
 const source = "Contiki-NG, os/net/routing/rpl-lite/rpl-conf.h";
-const { objective, trickle } = RPL_DEFAULTS;
+const { objective, trickle, probeIntervalUs, leaveDelayUs } = RPL_DEFAULTS;
 
 export const rplSetting = setting({
   type: "group",
@@ -46,6 +46,24 @@ export const rplSetting = setting({
       default: trickle.redundancy,
       minimum: 0,
       maximum: 255,
+      source,
+    }),
+    probeInterval: setting({
+      type: "one-of",
+      tuning: "tuned-listed-as-factor",
+      doc: "How often a node probes a link whose estimate is stale. Unless this is off, it also probes the best candidate parent at once.",
+      options: [
+        choice(["off"], { doc: "No probes; parents are chosen however old their link estimates are." }),
+        quantity("time", { doc: "The mean interval, which varies by ±50 %.", minimum: US_PER_S }),
+      ],
+      default: `${probeIntervalUs! / US_PER_S} s`,
+      source,
+    }),
+    leaveDelay: quantity("time", {
+      tuning: "tuned-listed-as-factor",
+      doc: "After this long without a parent, a node leaves the DODAG. It forgets its link estimates, and so tries failed links again.",
+      default: `${leaveDelayUs / US_PER_S} s`,
+      minimum: US_PER_S,
       source,
     }),
   },

@@ -1,7 +1,8 @@
 /**
  * A node's candidate parents, and parent selection by MRHOF (minimum ETX with hysteresis, RFC 6719) or OF0 (fewest hops, RFC 6552).
  * OF0 has a constant rank step and, like Contiki-NG's, accepts a link of any quality; it forgets only neighbours that are unreachable.
- * Constants follow Contiki-NG (os/net/routing/rpl-lite/rpl-mrhof.c and rpl-of0.c, os/net/link-stats.c). Ranks and link costs are in 1/128 ETX.
+ * Constants follow Contiki-NG 9f80681d3 (os/net/routing/rpl-lite/rpl-neighbor.c, rpl-mrhof.c and rpl-of0.c; os/net/link-stats.c).
+ * Ranks and link costs are in 1/128 ETX.
  */
 
 import type { Objective } from "./settings.ts";
@@ -52,12 +53,17 @@ export function rankIncrease(objective: Objective, linkCost: number): number {
 }
 
 export class ParentCandidates {
+  /** The best candidate, while it awaits a probe because its link estimate is stale. */
+  urgentTarget: number | undefined = undefined;
   private readonly objective: Objective;
+  private readonly prefersFresh: boolean;
   private readonly all = new Map<number, Candidate>();
-  /** The node's lowest rank since the table was last cleared. */
+  /** The node's lowest rank since it last joined. */
   private lowestRank = INFINITE_RANK;
 
-  constructor(objective: Objective = "mrhof") {
+  /** @param prefersFresh whether the node probes {@link urgentTarget}, and so can wait for a fresh estimate */
+  constructor(objective: Objective = "mrhof", prefersFresh = false) {
+    this.prefersFresh = prefersFresh;
     this.objective = objective;
   }
 
@@ -74,8 +80,16 @@ export class ParentCandidates {
     }
   }
 
+  /** Takes a link's estimate for fresh, as that of a precomputed parent is. */
+  markFresh(neighbour: number, nowUs: number): void {
+    const entry = this.all.get(neighbour);
+    if (entry === undefined) return;
+    entry.lastTxUs = nowUs;
+    entry.transmissions = FRESH_MIN;
+  }
+
   /**
-   * Updates a link's cost after an acknowledged or failed frame (`link_stats_packet_sent`). Returns whether it changed.
+   * Updates a link's cost after an acknowledged or failed frame (`link_stats_packet_sent`). Returns whether the choice of parent may change.
    * @param transmissions of the frame, including retries
    */
   frameEnded(
@@ -89,17 +103,25 @@ export class ParentCandidates {
     entry.losses = isAcknowledged ? 0 : entry.losses + 1;
     if (this.objective === "of0" && entry.losses === OF0_LOSSES_MAX) return this.all.delete(neighbour);
     const oldCost = entry.linkCost;
+    const wasFresh = isFresh(entry, nowUs);
     const latest = (transmissions + (isAcknowledged ? 0 : NO_ACK_PENALTY)) * ETX_UNIT;
     entry.transmissions = Math.min(FRESH_MAX, freshnessCount(entry, nowUs) + transmissions);
     entry.lastTxUs = nowUs;
     const weight = EWMA_WEIGHT_PERCENT[isFresh(entry, nowUs) ? "fresh" : "stale"];
     entry.linkCost = Math.floor((oldCost * (100 - weight) + latest * weight) / 100);
-    return entry.linkCost !== oldCost;
+    return entry.linkCost !== oldCost || !wasFresh;
   }
 
   clear(): void {
     this.all.clear();
     this.lowestRank = INFINITE_RANK;
+    this.urgentTarget = undefined;
+  }
+
+  /** Makes each neighbour unusable until its next DIO, but keeps the link estimates (`rpl_local_repair`). */
+  forgetRanks(): void {
+    for (const candidate of this.all.values()) candidate.rank = INFINITE_RANK;
+    this.urgentTarget = undefined;
   }
 
   /** The node's rank with this parent. */
@@ -108,8 +130,9 @@ export class ParentCandidates {
     return entry === undefined ? INFINITE_RANK : this.costOf(entry);
   }
 
-  /** Chooses a stale link to probe: the parent's, otherwise the best or the least recently used. `undefined` if all are fresh. */
+  /** Chooses a stale link to probe: the urgent one, the parent's, otherwise the best or the least recently used. `undefined` if all are fresh. */
   probingTarget(parent: number | undefined, nowUs: number, isForBest: boolean): number | undefined {
+    if (this.urgentTarget !== undefined) return this.urgentTarget;
     const stale = [...this.all].filter(([, candidate]) => !isFresh(candidate, nowUs));
     const priorityOf = ([neighbour, { rank, linkCost, lastTxUs: usedUs }]: (typeof stale)[number]) =>
       neighbour === parent ? Number.NEGATIVE_INFINITY : isForBest ? rank + linkCost : Math.max(0, usedUs);
@@ -120,6 +143,7 @@ export class ParentCandidates {
 
   /**
    * Keeps the current parent unless another is sufficiently better; `undefined` if no candidate has a route.
+   * If the best link is stale, it becomes {@link urgentTarget}, and a fresh one serves meanwhile (`rpl_neighbor_select_best`).
    * @param isDescendant whether a neighbour's route leads through this node
    */
   chooseParent(
@@ -128,19 +152,60 @@ export class ParentCandidates {
     isDescendant: (neighbour: number) => boolean,
   ): number | undefined {
     const parentCost = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
+    for (const one of this.all.values())
+      one.betterSinceUs = this.costOf(one) < parentCost ? Math.min(one.betterSinceUs, nowUs) : Number.POSITIVE_INFINITY;
+    const isStale = (neighbour: number) => !isFresh(this.all.get(neighbour)!, nowUs);
+    let best = this.findBest(parent, nowUs, isDescendant);
+    if (!this.prefersFresh || best === undefined || !isStale(best)) this.urgentTarget = undefined;
+    else {
+      this.urgentTarget ??= best;
+      if (best !== parent) {
+        const freshParent = parentCost === INFINITE_RANK || isStale(parent!) ? undefined : parent;
+        const fresh = this.findBest(freshParent, nowUs, (other) => isStale(other) || isDescendant(other));
+        // Only a node that is attached already falls back on a stale link.
+        if (fresh !== undefined || parent === undefined) best = fresh;
+      }
+    }
+    if (best !== undefined) this.lowestRank = Math.min(this.lowestRank, this.rankThrough(best));
+    return best;
+  }
+
+  /**
+   * Chooses a parent for a node that has none. Contiki-NG then drops the rank limit of RFC 6550 §8.2.2.4, which allows a long detour
+   * (rpl-dag.c, `rpl_dag_update_state`). Its nodes advertise only after a DAO-ACK; ours do so at once, and would count to infinity if the
+   * limit did not stay for neighbours that are cut off.
+   */
+  rejoin(
+    nowUs: number,
+    isDescendant: (neighbour: number) => boolean,
+    isCutOff: (neighbour: number) => boolean,
+  ): number | undefined {
+    const { lowestRank } = this;
+    this.lowestRank = INFINITE_RANK;
+    const exceedsLimit = (other: number) => this.rankThrough(other) > lowestRank + RANK_INCREASE_MAX && isCutOff(other);
+    const parent = this.chooseParent(undefined, nowUs, (other) => isDescendant(other) || exceedsLimit(other));
+    if (parent === undefined || isCutOff(parent)) this.lowestRank = Math.min(this.lowestRank, lowestRank);
+    return parent;
+  }
+
+  /** Applies the objective function, with hysteresis in favour of `parent`. */
+  private findBest(
+    parent: number | undefined,
+    nowUs: number,
+    isExcluded: (neighbour: number) => boolean,
+  ): number | undefined {
+    const parentCost = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
     let best = parentCost === INFINITE_RANK ? undefined : parent;
     let bestCost = INFINITE_RANK;
     for (const [neighbour, candidate] of this.all) {
       const cost = this.costOf(candidate);
-      candidate.betterSinceUs = cost < parentCost ? Math.min(candidate.betterSinceUs, nowUs) : Number.POSITIVE_INFINITY;
       if (neighbour === parent || cost > bestCost || cost === INFINITE_RANK) continue;
       if (cost + HYSTERESIS > parentCost && nowUs - candidate.betterSinceUs <= HYSTERESIS_US) continue;
-      if (cost >= parentCost || (cost === bestCost && this.winsTie(best!, neighbour)) || isDescendant(neighbour))
+      if (cost >= parentCost || (cost === bestCost && this.winsTie(best!, neighbour)) || isExcluded(neighbour))
         continue;
       best = neighbour;
       bestCost = cost;
     }
-    if (best !== undefined) this.lowestRank = Math.min(this.lowestRank, this.rankThrough(best));
     return best;
   }
 

@@ -1,9 +1,10 @@
 /**
- * RPL routing (RFC 6550), with the timers of Contiki-NG (os/net/routing/rpl-lite).
+ * RPL routing (RFC 6550), with the timers of Contiki-NG 9f80681d3 (os/net/routing/rpl-lite/rpl-timers.c and rpl-dag.c).
  * Nodes advertise their rank in DIOs and probe links that have gone stale. When frames to the parent are lost, a node chooses another
- * (`parent-candidates.ts`) and sends a DAO. Without any parent, it advertises infinite rank and sends DIS messages until it finds one.
+ * (`parent-candidates.ts`) and repeats a DAO until it is acknowledged. Without any parent, it advertises infinite rank and sends DIS
+ * messages until it finds one.
  * Simplifications: initial routes are precomputed unless the start is cold, a gateway has each new route at once even if the DAO is lost,
- * and nodes have exact knowledge of their descendants.
+ * and nodes have exact knowledge of their descendants, and of whether a long detour leads to a gateway.
  */
 
 import type { RngKeyArray } from "../../../models/base/random.ts";
@@ -11,7 +12,7 @@ import { uniform } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
-import type { StochasticLinkLayer } from "../link-layer.ts";
+import type { RoutingCallbacks, StochasticLinkLayer } from "../link-layer.ts";
 import type { SlowRadio } from "../medium.ts";
 import type { Routes } from "../routes.ts";
 import { ALL_NODES } from "../sixlowpan/address-and-checksum.ts";
@@ -19,7 +20,7 @@ import type { Packet, UdpPacket } from "../sixlowpan/iphc.ts";
 import { COMPRESSED_BYTES, INITIAL_HOP_LIMIT, UDP_PORT_BASE } from "../sixlowpan/iphc.ts";
 import type { RplCounters } from "./counters.ts";
 import { ETX_UNIT, INFINITE_RANK, ParentCandidates, rankIncrease } from "./parent-candidates.ts";
-import type { RplSettings } from "./settings.ts";
+import { RPL_DEFAULTS, type RplSettings } from "./settings.ts";
 import { Trickle } from "./trickle.ts";
 
 // RPL control messages (RFC 6550 §6), with the lengths of Contiki-NG (os/net/routing/rpl-lite/rpl-icmp6.c). They are sent over UDP instead
@@ -165,19 +166,27 @@ class SleepyLeaves {
 
 /** A larger change of rank resets the Trickle timer (RPL_SIGNIFICANT_CHANGE_THRESHOLD). */
 const SIGNIFICANT_CHANGE = 4 * ETX_UNIT;
-/** Timers with uniform delays: RPL_DIS_INTERVAL, RPL_DAO_DELAY and RPL_PROBING_INTERVAL, each ± 50 %. */
+/** Timers with uniform delays: RPL_DIS_INTERVAL and RPL_DAO_DELAY, each ± 50 %. */
 const DIS_TIMER = { name: "rpl solicitation", column: 0, fromUs: 15_000_000, toUs: 45_000_000 };
 const DAO_TIMER = { name: "rpl advertisement", column: 1, fromUs: 2_000_000, toUs: 6_000_000 };
-const PROBE_TIMER = { name: "rpl probe", column: 2, fromUs: 45_000_000, toUs: 135_000_000 };
+/**
+ * RPL_DAO_RETRANSMISSION_TIMEOUT. On slow paths it would cause endless repairs, so we lengthen it (own choices): it lasts at least as many
+ * airtimes of a DAO as on IEEE 802.15.4, and doubles at each surplus DAO-ACK. The limit is Contiki-NG's interval without DAO-ACKs.
+ */
+const DAO_TIMEOUT = { minUs: 5_000_000, airtimes: 2000, maxUs: 900_000_000 };
+/** RPL_DAO_MAX_RETRANSMISSIONS, which counts the first transmission too. */
+const DAO_TRANSMISSIONS_MAX = 5;
+/** The settings give the delays of these two, except that of an urgent probe (`rpl_schedule_probing_now`). */
+const PROBE_TIMER = { name: "rpl probe", column: 2 };
+const LEAVE_TIMER = { name: "rpl leave", column: 3 };
+const URGENT_PROBE_TIMER = { ...PROBE_TIMER, fromUs: 0, toUs: 4_000_000 };
 /** Routes expire after 30 minutes; nodes refresh them 1 to 2 minutes earlier (`schedule_dao_refresh`). */
 const DAO_REFRESH_TIMER = { ...DAO_TIMER, fromUs: 1_680_000_000, toUs: 1_740_000_000 };
-const TIMERS_PER_NODE = 3;
+const TIMERS_PER_NODE = 4;
 /** Maximum delay of the response to a sleepy leaf (kParentResponseMaxDelayRouters). */
 const PARENT_RESPONSE_MAX_US = 500_000;
 /** Fraction of probes sent to the best stale neighbour (`get_probing_target`). */
 const PROBE_BEST_FRACTION = 2 / 3;
-/** After this long without a parent, a node clears its candidates (RPL_DELAY_BEFORE_LEAVING). */
-const LEAVE_US = 300_000_000;
 
 export interface RplParts {
   readonly kernel: Kernel;
@@ -211,13 +220,17 @@ interface RplNodeState {
   readonly candidates: ParentCandidates;
   rank: number;
   advertisedRank: number;
-  /** When the node booted, or lost its parent. */
-  lostUs: number;
+  readonly bootUs: number;
+  /** Transmissions of the DAO that awaits its acknowledgement. */
+  daoTransmissions: number;
+  daoTimeoutUs: number;
+  /** Whether it has neighbours but no parent, so that its leave timer runs. */
+  isLeaving: boolean;
   /** Its latest parent since it booted. */
   lastParent?: number;
 }
 
-export class Rpl {
+export class Rpl implements RoutingCallbacks {
   transport!: RplTransport;
   private readonly parts: RplParts;
   /** `undefined` for nodes that are down. */
@@ -245,9 +258,10 @@ export class Rpl {
     this.trickle = new Trickle(kernel, nodes, random, transmit, parts.settings.trickle);
     this.pending = new Float64Array(nodes * TIMERS_PER_NODE).fill(NO_EVENT);
     this.kinds = [
-      kernel.register(DIS_TIMER.name, (node) => this.sendDis(node, this.states[node]!)),
-      kernel.register(DAO_TIMER.name, (node) => this.sendDao(node)),
+      kernel.register(DIS_TIMER.name, (node) => this.sendDis(node)),
+      kernel.register(DAO_TIMER.name, (node) => this.sendDao(node, this.states[node]!)),
       kernel.register(PROBE_TIMER.name, (node) => this.probe(node, this.states[node]!)),
+      kernel.register(LEAVE_TIMER.name, (node) => this.leave(node, this.states[node]!)),
     ];
     this.responseKind = kernel.register("rpl answer", (node, leaf) => this.unicastDio(node, leaf));
     this.sleepyLeaves = new SleepyLeaves({
@@ -256,6 +270,7 @@ export class Rpl {
       sendDis: (leaf) => this.sendToNeighbour(leaf, undefined, createRplMessage(RPL_CODE.solicitation)),
       sendDao: (leaf) => this.sendRouted(leaf, parts.routes.gatewayOf(leaf), createRplMessage(RPL_CODE.advertisement)),
     });
+    parts.radio.routing = this;
     parts.radio.parentSought = (leaf) => this.sleepyLeaves.startParentSearch(leaf);
   }
 
@@ -263,8 +278,17 @@ export class Rpl {
     const { isGateway, hearsBroadcasts, routes, settings } = this.parts;
     if (this.parts.radio.isDriven === true) return;
     const rank = isGateway(node) ? ETX_UNIT : INFINITE_RANK;
-    const candidates = new ParentCandidates(settings.objective);
-    const state: RplNodeState = { candidates, rank, advertisedRank: rank, lostUs: this.parts.kernel.nowUs };
+    const candidates = new ParentCandidates(settings.objective, settings.probeIntervalUs !== undefined);
+    const bootUs = this.parts.kernel.nowUs;
+    const state: RplNodeState = {
+      candidates,
+      rank,
+      advertisedRank: rank,
+      bootUs,
+      daoTransmissions: 0,
+      daoTimeoutUs: DAO_TIMEOUT.minUs,
+      isLeaving: false,
+    };
     this.states[node] = state;
     if (!hearsBroadcasts(node)) return;
     if (this.parts.keepsRoute?.(node)) {
@@ -276,7 +300,7 @@ export class Rpl {
       this.trickle.reset(node);
       return;
     }
-    this.startTimer(node, PROBE_TIMER);
+    this.scheduleProbe(node);
     const parent = routes.nextHopToGateway(node);
     const isFirst = this.hasBooted[node] === 0;
     this.hasBooted[node] = 1;
@@ -286,6 +310,7 @@ export class Rpl {
       return;
     }
     state.candidates.updateRank(parent, this.initialRank(parent), this.linkCost(node, parent));
+    state.candidates.markFresh(parent, bootUs);
     state.rank = state.candidates.rankThrough(parent);
     state.lastParent = parent;
     this.startTimer(node, DAO_TIMER);
@@ -315,12 +340,31 @@ export class Rpl {
   }
 
   /** Updates the link estimate. On links without ACKs, a frame to a neighbour that is down counts as lost. */
-  private frameEnded(node: number, to: number | undefined, outcome: SendOutcome, transmissions?: number): void {
+  frameEnded(node: number, to: number | undefined, outcome: SendOutcome, transmissions?: number): void {
     const state = this.states[node];
-    if (state === undefined || to === undefined || outcome === "dropped") return;
+    if (state === undefined || to === undefined) return;
+    if (state.candidates.urgentTarget === to) state.candidates.urgentTarget = undefined;
+    if (outcome === "dropped") return;
     const isDelivered = outcome === "acknowledged" || (outcome === "sent" && this.states[to] !== undefined);
     const attempts = outcome === "sent" ? undefined : transmissions;
     if (state.candidates.frameEnded(to, isDelivered, this.parts.kernel.nowUs, attempts)) this.updateParent(node, state);
+  }
+
+  /** Frames sent while out of synchronisation say nothing about links, so their estimates go with the neighbours. */
+  synchronisationLost(node: number): void {
+    const state = this.states[node];
+    if (state === undefined || this.parts.keepsRoute?.(node)) return;
+    state.candidates.clear();
+    this.updateParent(node, state);
+  }
+
+  maySendBeacons(node: number): boolean {
+    return this.states[node]?.rank !== INFINITE_RANK || this.parts.keepsRoute?.(node) === true;
+  }
+
+  maxBeaconIntervalUs(node: number): number {
+    const isAdvertising = this.trickle.isRunning(node) && this.maySendBeacons(node);
+    return isAdvertising ? this.trickle.currentIntervalUs(node) : Number.POSITIVE_INFINITY;
   }
 
   /** Handles a packet if it is an RPL message for this node, and returns whether it was. */
@@ -346,6 +390,7 @@ export class Rpl {
       else kernel.after(Math.floor(this.random(node) * PARENT_RESPONSE_MAX_US), node, this.responseKind, from);
     }
     if (message[0] === RPL_CODE.advertisement) this.sendRouted(node, from, createRplMessage(RPL_CODE.acknowledgement));
+    if (message[0] === RPL_CODE.acknowledgement) this.handleDaoAck(node, state);
     if (message[0] !== RPL_CODE.information || isGateway(node)) return;
     if (!hearsBroadcasts(node)) {
       this.sleepyLeaves.handleDio(node, from, readDioRank(message));
@@ -362,8 +407,16 @@ export class Rpl {
     const { kernel, routes, isGateway, counters } = this.parts;
     if (isGateway(node)) return;
     const oldParent = routes.nextHopToGateway(node);
-    const parent = state.candidates.chooseParent(oldParent, kernel.nowUs, (other) => routes.leadsThrough(other, node));
+    const wasUrgent = state.candidates.urgentTarget !== undefined;
+    const isDescendant = (other: number) => routes.leadsThrough(other, node);
+    const parent =
+      oldParent === undefined
+        ? state.candidates.rejoin(kernel.nowUs, isDescendant, (other) => this.isCutOff(other))
+        : state.candidates.chooseParent(oldParent, kernel.nowUs, isDescendant);
     state.rank = parent === undefined ? INFINITE_RANK : state.candidates.rankThrough(parent);
+    if (!wasUrgent && state.candidates.urgentTarget !== undefined) this.startTimer(node, URGENT_PROBE_TIMER);
+    if (parent === undefined && !state.isLeaving) this.scheduleLeaving(node);
+    state.isLeaving = parent === undefined;
     const isLeaf = this.parts.isLeaf(node);
     const hasAttachmentChanged = (oldParent === undefined) !== (parent === undefined);
     if (!isLeaf && (hasAttachmentChanged || Math.abs(state.rank - state.advertisedRank) > SIGNIFICANT_CHANGE)) {
@@ -372,17 +425,24 @@ export class Rpl {
     }
     if (hasAttachmentChanged) this.notifySleepyChildren(node);
     if (parent === oldParent) return;
+    state.daoTransmissions = 0;
     if (parent === undefined) {
       routes.lose(node);
-      state.lostUs = kernel.nowUs;
       this.startTimer(node, DIS_TIMER);
     } else {
-      if (state.lastParent === undefined) counters.joinUs.push(kernel.nowUs - state.lostUs);
+      if (state.lastParent === undefined) counters.joinUs.push(kernel.nowUs - state.bootUs);
       else if (state.lastParent !== parent) counters.count("parentChanges");
       state.lastParent = parent;
       routes.turnTo(node, parent);
       this.startTimer(node, DAO_TIMER);
     }
+  }
+
+  /** Whether a node's chain of parents ends before a gateway. */
+  private isCutOff(node: number): boolean {
+    const { routes, isGateway } = this.parts;
+    const root = routes.gatewayOf(node);
+    return !isGateway(root) || !routes.leadsThrough(node, root);
   }
 
   /** Sends a DIO to each sleepy child, which fetches it by polling. */
@@ -406,22 +466,53 @@ export class Rpl {
   }
 
   /** Repeats while the node has no parent. */
-  private sendDis(node: number, state: RplNodeState): void {
-    const { routes, kernel } = this.parts;
-    if (routes.nextHopToGateway(node) !== undefined) return;
-    if (kernel.nowUs - state.lostUs >= LEAVE_US) {
-      state.candidates.clear();
-      this.trickle.stop(node);
-    }
+  private sendDis(node: number): void {
+    if (this.parts.routes.nextHopToGateway(node) !== undefined) return;
     this.sendToNeighbour(node, undefined, createRplMessage(RPL_CODE.solicitation));
     this.startTimer(node, DIS_TIMER);
   }
 
-  private sendDao(node: number): void {
+  private scheduleLeaving(node: number): void {
+    const { leaveDelayUs } = this.parts.settings;
+    this.startTimer(node, { ...LEAVE_TIMER, fromUs: leaveDelayUs, toUs: leaveDelayUs });
+  }
+
+  /** Own choice: a node stays while it probes a candidate, or a short delay would never let it join. */
+  private leave(node: number, state: RplNodeState): void {
+    if (!state.isLeaving) return;
+    if (state.candidates.urgentTarget !== undefined) {
+      this.scheduleLeaving(node);
+      return;
+    }
+    state.isLeaving = false;
+    state.candidates.clear();
+    this.trickle.stop(node);
+  }
+
+  /** Repeats until a DAO-ACK arrives. A local repair follows the last transmission at once (`resend_dao`). */
+  private sendDao(node: number, state: RplNodeState): void {
     const { routes } = this.parts;
     if (routes.nextHopToGateway(node) === undefined) return;
-    this.sendRouted(node, routes.gatewayOf(node), createRplMessage(RPL_CODE.advertisement));
-    this.startTimer(node, DAO_REFRESH_TIMER);
+    const dao = createRplMessage(RPL_CODE.advertisement);
+    const airtimesUs = DAO_TIMEOUT.airtimes * (this.parts.radio.airtimeUs?.(node, dao.length) ?? 0);
+    const timeoutUs = Math.min(DAO_TIMEOUT.maxUs, Math.max(state.daoTimeoutUs, airtimesUs));
+    state.daoTransmissions++;
+    this.startTimer(node, { ...DAO_TIMER, fromUs: 0.5 * timeoutUs, toUs: 1.5 * timeoutUs });
+    this.sendRouted(node, routes.gatewayOf(node), dao);
+    if (state.daoTransmissions < DAO_TRANSMISSIONS_MAX) return;
+    state.candidates.forgetRanks();
+    this.updateParent(node, state);
+  }
+
+  private handleDaoAck(node: number, state: RplNodeState): void {
+    if (state.daoTransmissions > 0) this.startTimer(node, DAO_REFRESH_TIMER);
+    else state.daoTimeoutUs = Math.min(DAO_TIMEOUT.maxUs, 2 * state.daoTimeoutUs);
+    state.daoTransmissions = 0;
+  }
+
+  private scheduleProbe(node: number): void {
+    const { probeIntervalUs: meanUs } = this.parts.settings;
+    if (meanUs !== undefined) this.startTimer(node, { ...PROBE_TIMER, fromUs: 0.5 * meanUs, toUs: 1.5 * meanUs });
   }
 
   /** Probes a stale link, if there is one. */
@@ -429,8 +520,9 @@ export class Rpl {
     const { routes, kernel, isLeaf } = this.parts;
     const isForBest = this.random(node) < PROBE_BEST_FRACTION;
     const to = candidates.probingTarget(routes.nextHopToGateway(node), kernel.nowUs, isForBest);
+    // Before sending: over an instant link, the outcome may ask for an urgent probe at once.
+    this.scheduleProbe(node);
     if (to !== undefined) this.sendToNeighbour(node, to, createDio(isLeaf(node) ? INFINITE_RANK : rank));
-    this.startTimer(node, PROBE_TIMER);
   }
 
   private sendToNeighbour(node: number, to: number | undefined, message: Uint8Array): void {
@@ -472,8 +564,12 @@ export class Rpl {
   }
 }
 
-/** Returns the fraction of time that each node spends sending link probes, at the slowest data rate in use. */
-export function rplProbingDutyCycle({ headerBytes, airtimeUs }: SlowRadio): number {
+/** Returns the fraction of time that each node spends sending periodic link probes, at the slowest data rate in use. */
+export function rplProbingDutyCycle(
+  { headerBytes, airtimeUs }: SlowRadio,
+  { probeIntervalUs }: RplSettings = RPL_DEFAULTS,
+): number {
+  if (probeIntervalUs === undefined) return 0;
   const frameBytes = headerBytes + COMPRESSED_BYTES.udp + createDio(0).length;
-  return (2 * airtimeUs(frameBytes)) / (PROBE_TIMER.fromUs + PROBE_TIMER.toUs);
+  return airtimeUs(frameBytes) / probeIntervalUs;
 }

@@ -1,4 +1,4 @@
-/** RPL's settings. The defaults are Contiki-NG's (os/net/routing/rpl-lite/rpl-conf.h). */
+/** RPL's settings. The defaults are Contiki-NG's (9f80681d3, os/net/routing/rpl-lite/rpl-conf.h). */
 
 /** MRHOF minimises a path's ETX (RFC 6719); OF0 with a constant rank step minimises its hops (RFC 6552). */
 export type Objective = "mrhof" | "of0";
@@ -17,10 +17,16 @@ export interface RplSettings {
   /** Whether nodes boot without a parent, instead of with their precomputed one. */
   readonly isColdStart: boolean;
   readonly trickle: TrickleSettings;
+  /** Mean time between probes (RPL_PROBING_INTERVAL). `undefined`: none, and no preference for fresh links (RPL_WITH_PROBING 0). */
+  readonly probeIntervalUs: number | undefined;
+  /** After this long without a parent, a node forgets its neighbours and link estimates (RPL_DELAY_BEFORE_LEAVING). */
+  readonly leaveDelayUs: number;
 }
 
 export const RPL_DEFAULTS: RplSettings = {
   objective: "mrhof",
   isColdStart: false,
   trickle: { minIntervalUs: 4_096_000, doublings: 8, redundancy: 0 },
+  probeIntervalUs: 90_000_000,
+  leaveDelayUs: 300_000_000,
 };

@@ -41,6 +41,11 @@ export class Trickle {
     return this.intervalUs[node] > 0;
   }
 
+  /** 0 if stopped. */
+  currentIntervalUs(node: number): number {
+    return this.intervalUs[node];
+  }
+
   /** Starts the minimum interval, unless it is already running. */
   reset(node: number): void {
     const { minIntervalUs } = this.settings;

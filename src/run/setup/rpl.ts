@@ -6,5 +6,14 @@ export function resolveRouting({ routing, rpl }: Settings): Pick<WorldSpec, "rou
   if (routing !== "rpl") return {};
   if (rpl === undefined) return { routing };
   const trickle = { minIntervalUs: rpl.minInterval, doublings: rpl.doublings, redundancy: rpl.redundancy };
-  return { routing, rpl: { objective: rpl.objective, isColdStart: rpl.start === "cold", trickle } };
+  return {
+    routing,
+    rpl: {
+      objective: rpl.objective,
+      isColdStart: rpl.start === "cold",
+      trickle,
+      probeIntervalUs: rpl.probeInterval === "off" ? undefined : rpl.probeInterval,
+      leaveDelayUs: rpl.leaveDelay,
+    },
+  };
 }

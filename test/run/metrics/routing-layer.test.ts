@@ -27,7 +27,7 @@ protocols: { send-all: }`),
     );
     expect(known.bytesByLayer.routing).toBe(0);
     expect(rpl.bytesByLayer.routing).toBeGreaterThan(40_000);
-    expect(rpl.bytesByLayer.application / 12_600).toBeCloseTo(1, 1);
+    expect(rpl.bytesByLayer.application / known.bytesByLayer.application).toBeCloseTo(1, 1);
   });
 
   it("includes Plumtree's control frames, and is empty for plain flooding", () => {

@@ -149,8 +149,10 @@ describe("the metrics", () => {
     expect(resultOf("rpl={}")).toEqual(resultOf());
   });
 
-  it("give a join time of Imin / 2 to Imin per hop", () => {
-    const { rplJoinS, parentChanges, unrouted } = metricsOf("rpl={ start: cold, minInterval: 2 s }");
+  it("give a join time of Imin / 2 to Imin per hop without probing", () => {
+    const { rplJoinS, parentChanges, unrouted } = metricsOf(
+      "rpl={ start: cold, minInterval: 2 s, probeInterval: off }",
+    );
     expect({ joins: rplJoinS.count, parentChanges, unrouted }).toEqual({ joins: 4, parentChanges: 0, unrouted: 0 });
     expect(rplJoinS.max).toBeGreaterThanOrEqual(4 * 1);
     expect(rplJoinS.max).toBeLessThan(4 * 2);

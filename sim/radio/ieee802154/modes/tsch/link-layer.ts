@@ -8,7 +8,7 @@ import { TO_ALL } from "../../../../net/air/channel-types.ts";
 import { BaseRadioLinkLayer } from "../../../../net/base-radio-link-layer.ts";
 import type { FrameDetails, Signal } from "../../../../net/frame-details.ts";
 import type { FrameOutcome } from "../../../../net/frame-outcome.ts";
-import type { LinkLayerListener, StochasticLinkLayer } from "../../../../net/link-layer.ts";
+import type { LinkLayerListener, RoutingCallbacks, StochasticLinkLayer } from "../../../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../../../net/medium.ts";
 import { deriveNodeKeys } from "../../../../net/purpose-keys.ts";
 import { type RadioField, radioNeighbours } from "../../../../net/reachability.ts";
@@ -31,6 +31,7 @@ export class TschLinkLayer
   readonly beaconTemplate: Uint8Array;
   /** `undefined` while a node is down. */
   readonly macs: (TschMac | undefined)[];
+  routing: RoutingCallbacks | undefined = undefined;
   private readonly radios: WindowedLinkLayer;
   /** By node: the sender of a frame that was meant for it and has just arrived. */
   private readonly heardFrom: Int32Array;

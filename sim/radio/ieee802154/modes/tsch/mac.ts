@@ -9,6 +9,7 @@ import { NO_BYTES } from "../../../../../models/base/bytes.ts";
 import type { SendOutcome } from "../../../../host.ts";
 import { TO_ALL } from "../../../../net/air/channel-types.ts";
 import type { FrameOutcome } from "../../../../net/frame-outcome.ts";
+import type { RoutingCallbacks } from "../../../../net/link-layer.ts";
 import { AT_ONCE, channelKhz, NEVER, type Phy, type PhyEvents, type PhyFrame } from "../../../../phy.ts";
 import { SYNC_US } from "../../bare/link-layer.ts";
 import { NO_WINDOW, type RepeatedWindows } from "../../bare/repeated-windows.ts";
@@ -68,6 +69,7 @@ export interface TschPort {
   /** 0 without link security. */
   readonly securityBytes: number;
   readonly beaconTemplate: Uint8Array;
+  readonly routing: RoutingCallbacks | undefined;
   queueCapacity(node: number): number;
   cellsOf(node: number): NodeCells;
   addresses(node: number, to: number): frames.Addresses;
@@ -178,6 +180,7 @@ export class TschMac implements PhyEvents, RepeatedWindows {
     this.scan();
     for (const frame of queues.flatMap((queue) => queue.frames))
       if (frame.type === "data") this.refuse(frame.token, "channel-access-failure");
+    this.port.routing?.synchronisationLost(this.node);
   }
 
   private follow(source: number): void {
@@ -291,10 +294,14 @@ export class TschMac implements PhyEvents, RepeatedWindows {
       if (this.queueFor(this.source) === undefined)
         this.enqueue(this.createFrame("keep-alive", this.source, new Uint8Array(port.securityBytes)));
     }
-    if (asn >= this.beaconAsn && isActive(cells.beacon, asn)) {
+    const isBeaconDue = asn >= this.beaconAsn && isActive(cells.beacon, asn);
+    if (isBeaconDue) {
       if (this.isCoordinator) port.setNetworkTime(node, this.clock);
+      const intervalUs = Math.min(port.tsch.beaconIntervalUs, port.routing?.maxBeaconIntervalUs(node) ?? Infinity);
       // The beacon was due earlier than its cell, which does not delay the next.
-      this.beaconAsn = Math.max(asn + 1, this.beaconAsn + this.drawSlots(port.tsch.beaconIntervalUs, 0.25));
+      this.beaconAsn = Math.max(asn + 1, this.beaconAsn + this.drawSlots(intervalUs, 0.25));
+    }
+    if (isBeaconDue && port.routing?.maySendBeacons(node) !== false) {
       const payload = frames.beaconPayload(port.beaconTemplate, asn, this.joinMetric, port.securityBytes);
       this.transmit(this.createFrame("beacon", TO_ALL, payload), cells.beacon);
     } else {
@@ -364,6 +371,7 @@ export class TschMac implements PhyEvents, RepeatedWindows {
       this.keepAliveAsn = this.asn;
     }
     this.plan();
+    if (type === "keep-alive") port.routing?.frameEnded(node, to, outcome, transmissions);
     if (type !== "data") return;
     this.queuedFrames--;
     if (outcome === "lost") port.dropped(node, "no-acknowledgement");

@@ -56,7 +56,7 @@ export const tsch = defineMacMode({
       source: "Contiki-NG, TSCH_DEFAULT_HOPPING_SEQUENCE",
     }),
     beaconInterval: quantity("time", {
-      doc: "time between a node's enhanced beacons, less up to a quarter at random",
+      doc: "time between a node's enhanced beacons, less up to a quarter at random; with RPL, at most Trickle's current interval",
       default: "16 s",
       minimum: SLOT_US,
       source: "Contiki-NG, TSCH_MAX_EB_PERIOD",

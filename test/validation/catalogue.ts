@@ -9,6 +9,7 @@ import { clusters } from "./models/computing/clusters/clusters.ts";
 import { computers } from "./models/computing/clusters/computers.ts";
 import { languageModels } from "./models/computing/language-models.ts";
 import { microcontrollers } from "./models/computing/microcontrollers.ts";
+import { contikiNg } from "./models/contiki-ng.ts";
 import { deployments } from "./models/deployments.ts";
 import { gossip } from "./models/gossip.ts";
 import { leaves } from "./models/leaves.ts";
@@ -33,6 +34,7 @@ export const publishedModels: readonly PublishedModel[] = [
   packets,
   deployments,
   gossip,
+  contikiNg,
   lora,
   loraMeshes,
   lorawanDevices,

@@ -10,12 +10,17 @@ import { build } from "../../src/run/setup/build.ts";
 import { builtInScenario } from "../../src/scenario/load.ts";
 
 /**
- * Runs a scenario that names no files.
+ * Runs a scenario.
  * @param set changes to it, as `path=value`
+ * @param read gives the content of the files that the scenario names
  * @throws Error if the text is not a valid scenario
  */
-export function simulated(text: string, set: readonly string[] = []): RunResult {
-  return run(builtInScenario(text, set), noFiles).result;
+export function simulated(
+  text: string,
+  set: readonly string[] = [],
+  read: (path: string) => string = noFiles,
+): RunResult {
+  return run(builtInScenario(text, set), read).result;
 }
 
 /**

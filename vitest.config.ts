@@ -14,7 +14,7 @@ const END_TO_END = [
   /^test\/(bench|bundle|cli|docs|platform|scale|validation)\//,
   /^test\/features\/(calibrate|hunt|run|sweep|train)\//,
   /^test\/addons\/(advise\/(logs|mesh)|debug\/explain|[\w-]+\/(cli|cluster|neural|page|transport|end-to-end))\//,
-  /^test\/run\/(congestion|diagnoses|lorawan-beside-mesh|random-worlds|scenarios|studies)\.test\.ts$/,
+  /^test\/run\/(all-pairs|congestion|diagnoses|lorawan-beside-mesh|random-worlds|scenarios|studies)\.test\.ts$/,
   /\/(disturbed-links|inference\/questions|mqtt-js|old-and-wrong-frames|study-page)\.test\.ts$/,
 ];
 

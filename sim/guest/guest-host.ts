@@ -171,7 +171,7 @@ export class GuestHost extends VirtualHost {
     return stack;
   }
 
-  /** Each gateway's network has short addresses of its own. A node that is down reaches none. */
+  /** Only very large networks have short addresses for each gateway. A node that is down reaches none. */
   private shortAddressOf(other: Address): number | undefined {
     const { routes } = this.deps.linkLayer.parts;
     return this.isUp && routes.networkOf[other] === routes.networkOf[this.node] ? routes.addressOf(other) : undefined;

@@ -67,7 +67,8 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const usesRpl =
     !isStar && (spec.routing === "rpl" || movement !== undefined) && nodes.some(({ isGateway }) => isGateway);
   const hasJoins = faultsOfKind(spec.faults, "join").length > 0;
-  const routes = buildRoutes(nodes, reachability, usesRpl || hasJoins || movement !== undefined);
+  const isOneNetwork = usesRpl || hasJoins || movement !== undefined || spec.isUnrouted === true;
+  const routes = buildRoutes(nodes, reachability, isOneNetwork);
   const joining = isStar ? undefined : JoiningRoutes.of(spec.faults, { nodes, medium, routes, keepsRoute });
   const clockDriftPpm = (node: number) => nodes[node].clockDriftPpm;
   const nextSampleUs = (node: number) => firstSampleAfterUs(nodes[node].sensor, kernel.nowUs);

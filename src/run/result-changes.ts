@@ -141,6 +141,60 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     "Two readings that share a timestamp because of a `clock` fault no longer violate the invariant `twice`.",
     "The command `calibrate` takes its intervals from the scatter between links, weights bursts of frames less, and reads omitted zeros and relayed uplinks in servers' logs correctly.",
   ],
+  "0.7.0": [
+    {
+      onlyWith: ["radio"],
+      text: "Among equally good routes, a node takes the parent with the stronger signal, not the first in the list. This also changes which nodes relay.",
+    },
+    {
+      onlyWith: ["gateways"],
+      text: "Gateways form one IP network whether or not nodes move, so sessions survive a change of gateway.",
+    },
+    {
+      onlyWith: ["rpl"],
+      text: "With `routing: rpl`, only protocols that use multi-hop routes run it: standing floods and Wi-Fi stations no longer do.",
+    },
+    {
+      onlyWith: ["rpl"],
+      text: "RPL probes urgently, prefers fresh parents, repeats DAOs and accepts long detours, as Contiki-NG does.",
+    },
+    {
+      onlyWith: ["rpl", "tsch"],
+      text: "TSCH reports keep-alives and lost synchronisation to RPL, and sends beacons only with a rank, at Trickle's interval if that is shorter.",
+    },
+    { onlyWith: ["tcp"], text: "TCP ends its back-off at a new acknowledgement, as uIP and lwIP do." },
+    {
+      onlyWith: ["wifi"],
+      text: "Standing Wi-Fi stations, and sleeping ESP-NOW senders with several gateways, scan when their gateway fails them.",
+    },
+    {
+      onlyWith: ["radio"],
+      text: "Where no device relays, one that is out of range transmits in vain with every protocol, instead of finding no route.",
+    },
+    {
+      onlyWith: ["lora"],
+      text: "On LoRaWAN, every protocol starts at the slowest data rate and follows the server's ADR (`radio.adaptive`), with The Things Stack's RX2 rate.",
+    },
+    {
+      onlyWith: ["lora", "gateways"],
+      text: "Any LoRaWAN gateway receives any protocol's uplink, and the best one answers.",
+    },
+    { onlyWith: ["lora"], text: "LoRaWAN downlinks carry no payload CRC." },
+    { onlyWith: ["lora"], text: "Only the protocols that fail at a fixed `radio.spreadingFactor` fall back to ADR." },
+    {
+      onlyWith: ["lora", "mobility"],
+      text: "The payload limit of moving LoRaWAN devices follows their paths, not the slowest data rate.",
+    },
+    {
+      onlyWith: ["radio"],
+      text: "A protocol written as `name: kind` gives LoRa and Bluetooth radios the same defaults as `name: { kind }`.",
+    },
+    { onlyWith: ["mobility"], text: "A track file in which no node changes its position only places the nodes." },
+    {
+      onlyWith: ["traffic"],
+      text: "Throughput and fairness count no more bytes than a node sent and its subscribers received.",
+    },
+  ],
 };
 
 const order = new Intl.Collator("en", { numeric: true });

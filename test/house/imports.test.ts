@@ -120,7 +120,9 @@ describe("files", () => {
     ...code.filter((path) => path.endsWith(".test.ts") || path.startsWith("test/bench/")),
     ...code.filter((path) => path.endsWith(".d.ts")), // the compiler finds these by itself
     ...code.filter((path) => path.startsWith("scenarios/own/")), // `resonance new` copies these
-    ...code.filter((path) => /^(scenarios\/(classics|programs)|test\/features\/hunt\/mqtt-js)\//.test(path)), // scenarios name these
+    ...code.filter((path) =>
+      /^(scenarios\/(classics|programs)|test\/(features\/hunt\/mqtt-js|run\/composition\/guests))\//.test(path),
+    ), // scenarios name these
     "test/addons/advise/answers/check.ts",
     "test/fuzz/main.ts",
     "test/fuzz/child.ts",

@@ -169,8 +169,8 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   bugsIn(
     "sim/net/tcp/connection.ts",
     "sim/net/tcp/tcp",
-    ["TCP: the RTO never doubles", "state.timeoutUs * 2", "state.timeoutUs"],
-    ["TCP: the RTO has no limit", "RTO_MAX_US, state.timeoutUs * 2", "state.timeoutUs * 2"],
+    ["TCP: the RTO never doubles", "timeoutUs * (1 << retries)", "timeoutUs"],
+    ["TCP: the RTO has no limit", "RTO_MAX_US, timeoutUs * (1 << retries)", "timeoutUs * (1 << retries)"],
     ["TCP: no Karn's algorithm", "if (pending.retries === 0) s.rto", "if (true) s.rto"],
   ),
   bugsIn(

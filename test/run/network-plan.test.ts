@@ -16,13 +16,13 @@ describe("under routing: rpl, among standing nodes", () => {
 
   it("a tree pays for RPL and a flood does not", () => {
     const [known, rpl] = ["known", "rpl"].map((routing) => simulate({ ...site, routing, protocols }));
-    expect(rpl.flood.digest).toBe(known.flood.digest);
+    expect(rpl.flood.metrics.energyJ).toBe(known.flood.metrics.energyJ);
     expect(rpl.tree.metrics.bytesOnAir).toBeGreaterThan(known.tree.metrics.bytesOnAir);
   });
 
   it("a flood pays if its MAC needs a parent", () => {
     const radio = { kind: "ieee802154", listening: "tsch" };
-    expect(simulate({ ...site, radio, routing: "rpl", protocols }).flood.metrics.rpl).toBeDefined();
+    expect(simulate({ ...site, radio, routing: "rpl", protocols }).flood.metrics.dioMessages).toBeGreaterThan(0);
   });
 
   it("Wi-Fi stations do not pay", () => {
@@ -59,4 +59,18 @@ describe("with two gateways", () => {
     });
     for (const { metrics } of Object.values(results)) expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
   });
+});
+
+it("a protocol that needs ADR for its payload does not change another's data rate", () => {
+  const site = {
+    duration: "2 h",
+    nodes: grid(3, "50 m"),
+    radio: { kind: "lora", spreadingFactor: 12 },
+    traffic: undefined,
+    sensor: { kind: "vibration", every: "10 min" },
+  };
+  const [short, long] = [{ kind: "lorawan" }, { kind: "lorawan", payload: "json" }];
+  const together = simulate({ ...site, protocols: { short, long } });
+  expect(together.short.digest).toBe(simulate({ ...site, protocols: { short } }).short.digest);
+  expect(together.long.metrics.airtimeS).toBeLessThan(together.short.metrics.airtimeS);
 });

@@ -12,6 +12,7 @@ import {
   meshHeartbeats,
   ROUTE_PARAMETER,
   resolveRoute,
+  routeNeeds,
   routeNote,
   routeTraits,
   routeWarnings,
@@ -111,6 +112,7 @@ export function buildScalarProtocol(
   };
   return {
     sampleWork: withAlarmCheckWork(sampleWork, batch !== "off" || rateLimit.apartUs > 0, context),
+    needs: routeNeeds(route, context),
     ...frameReaders(codec, route, settings),
     frameName: (frame) => relayedName(samples?.member ?? (isTraffic ? "message" : "reading"), codec, frame),
     messageBytesOf: (node) =>

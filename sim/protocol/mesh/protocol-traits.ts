@@ -1,4 +1,4 @@
-/** What a protocol needs of a network, and its limits. Diagnoses read these, and among moving nodes a flood runs without routing. */
+/** A protocol's limits, which diagnoses read. */
 export interface ProtocolTraits {
   /** The most links that a flooded message crosses, and the setting that limits them. Omitted for routed messages. */
   readonly hopLimit?: { readonly hops: number; readonly setting: string };

@@ -119,7 +119,7 @@ const ROUTING_LOAD_LIMIT = 0.05;
 
 /** Warns if no protocol runs the scenario's RPL, or if its link probing loads the channel. */
 function routingLoadWarnings(
-  { world: { routing, medium: spec, nodes }, context }: BuiltWorld,
+  { world: { routing, rpl, medium: spec, nodes }, context }: BuiltWorld,
   protocols: readonly BuiltProtocol[],
 ): readonly string[] {
   const medium = createMedium(spec);
@@ -138,10 +138,10 @@ function routingLoadWarnings(
     return count;
   });
   const maxProbers = proberCounts.reduce((a, b) => Math.max(a, b), 0);
-  const share = maxProbers * rplProbingDutyCycle(medium.slow);
+  const share = maxProbers * rplProbingDutyCycle(medium.slow, rpl);
   if (share < ROUTING_LOAD_LIMIT) return [];
   const { name } = nodes[proberCounts.indexOf(maxProbers)];
   return [
-    `With routing: rpl, link probing alone uses ${Math.round(100 * share)} % of the channel around ${name}, regardless of the protocol. Set routing: known${orFasterPreset(context)}.`,
+    `With routing: rpl, link probing alone uses ${Math.round(100 * share)} % of the channel around ${name}, regardless of the protocol. Lengthen rpl.probeInterval, or set routing: known${orFasterPreset(context)}.`,
   ];
 }

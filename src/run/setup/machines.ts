@@ -7,11 +7,11 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { similarComputer } from "./board.ts";
 
 /** The nodes as machines, in address order. */
-export function describeMachines(nodes: readonly NodeSpec[], medium: MediumSpec): readonly Machine[] {
+export function describeMachines(nodes: readonly NodeSpec[], medium?: MediumSpec): readonly Machine[] {
   return nodes.map(({ name, board, accelerator }, address) => ({
     name,
     address,
-    ...(medium.kind === "links" && { linkedTo: medium.graph.neighbours[address] }),
+    ...(medium?.kind === "links" && { linkedTo: medium.graph.neighbours[address] }),
     ...processorSpeed(boardProcessor(board)),
     ...(accelerator !== undefined && { accelerator: processorSpeed(accelerator) }),
   }));

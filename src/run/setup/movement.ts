@@ -53,6 +53,7 @@ export function buildMovement(
     const own = group < 0 ? mobility : groups[group].mobility;
     if (own === undefined || own.kind === "none") continue;
     const { share } = own as { readonly share?: number };
+    if (share === 0) continue;
     const free = members.filter((node) => group >= 0 || !(vertices[node].isGateway || vertices[node].isOnMains));
     const chosen =
       share === undefined
@@ -75,7 +76,7 @@ export function buildMovement(
           `${pathOf(group).join(".")} does not apply to ${shortList(unused)}, whose tracks are not used (nodes.groups).`,
         );
     });
-    if (share !== 0 && !chosen.some((node) => tracks[node]))
+    if (!chosen.some((node) => tracks[node]))
       context.warn(`${pathOf(group).join(".")} moves none of its ${free.length} nodes.`);
   }
   if (!tracks.some(Boolean)) return undefined;

@@ -9,7 +9,7 @@ const PROTOCOLS = "mqtt: , deadband: { delta: 0.1 °C }, resonance: { threshold:
 /** Each node reaches only its adjacent nodes. */
 const LINE = `nodes: { count: 5, gateways: 1, placement: { kind: grid, columns: 6, spacing: 60 m } }
 radio: { kind: ieee802154, listening: always-on }`;
-/** Behind node-14 and node-17 are four nodes, of which two reach other relays as well. */
+/** Behind node-14 and node-17 are four nodes, of which three reach other relays as well. */
 const FIELD = `nodes: { count: 24, gateways: 1, mains: relays, placement: { kind: grid, spacing: 55 m, columns: 5 } }
 radio: { kind: ieee802154, leaves: sleepy-leaf }`;
 
@@ -60,7 +60,7 @@ describe("a node that is added", () => {
     const unheard = (protocol: string, period) => all.filter((name) => !nodesHeard(protocol, period).has(name));
     // Resonance may suppress all of a node's samples for a while.
     for (const protocol of protocols.filter((name) => name !== "resonance")) {
-      expect(unheard(protocol, { fromMin: 0, untilMin: 20 })).toEqual(["node-14", "node-17", "node-20", "node-21"]);
+      expect(unheard(protocol, { fromMin: 0, untilMin: 20 })).toEqual(["node-14", "node-17", "node-21"]);
       expect(unheard(protocol, { fromMin: 20, untilMin: 40 })).toEqual([]);
     }
   });

@@ -44,6 +44,6 @@ it.each([
   const { protocols, warnings } = run([...set, "sensor.every=1 min", "protocols={ send-all: }", `faults=[${fault}]`]);
   // Of 60 samples, the longest outage loses about ten.
   expect(protocols["send-all"].metrics.deliveries).toBeGreaterThanOrEqual(48);
-  // Class A devices (listening: windows) do not run RPL, so a warning is expected.
-  expect(warnings.some((warning) => warning.includes("routing: rpl"))).toBe(listening === "windows");
+  // LoRaWAN devices do not run RPL, so a warning is expected.
+  expect(warnings.some((warning) => warning.includes("routing: rpl"))).toBe(true);
 });

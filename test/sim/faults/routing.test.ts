@@ -49,13 +49,13 @@ const all = (names: readonly string[]) => Object.fromEntries(Object.keys(PROTOCO
 describe("while two relays are down", () => {
   it("static routes disconnect all their descendants", () => {
     // Both lists of missing nodes include the failed relays, node-14 and node-17.
-    const behind = ["node-14", "node-15", "node-17", "node-20", "node-21", "node-22"];
+    const behind = ["node-14", "node-15", "node-16", "node-17", "node-21", "node-22"];
     const { deadband } = PROTOCOLS;
     expect(missingOrigins("known", "sleepy-leaf", { deadband })).toEqual({ deadband: behind });
   });
 
   it("RPL disconnects only the nodes with no other relay in range", () => {
-    const farOff = ["node-14", "node-17", "node-20", "node-21"];
+    const farOff = ["node-14", "node-17", "node-21"];
     const { deadband } = PROTOCOLS;
     expect(missingOrigins("rpl", "sleepy-leaf")).toEqual(all(farOff));
     for (const leaves of ["always-on", "csl"])

@@ -157,17 +157,20 @@ describe("datagrams", () => {
     expect(arrival.data.some((byte) => byte !== 0)).toBe(true);
   });
 
-  it("cannot be sent to reserved ports or to another gateway's network, which reuses the same addresses", () => {
+  it("reach another gateway's nodes, but no reserved port or unknown address", () => {
     const spec = treeOf();
     const nodes = spec.nodes.map((node, i) => ({ ...node, isGateway: i === 0 || i === 2 }));
     const results = [];
     const send = (host) => {
-      for (const to of [3, 4, -1]) results.push(host.sendUdp(bytes(1), to, 9, 9), host.connect(to, 9) !== undefined);
+      for (const to of [4, -1]) results.push(host.sendUdp(bytes(1), to, 9, 9), host.connect(to, 9) !== undefined);
       for (const port of RESERVED_PORTS) results.push(host.sendUdp(bytes(1), 1, port, 9));
     };
     expect(arrivals(0, send, { ...spec, nodes })).toEqual([]);
-    // A datagram and a connection to each of three addresses, and a datagram to each of two reserved ports.
-    expect(results).toEqual(Array(8).fill(false));
+    // A datagram and a connection to each of two addresses, and a datagram to each of two reserved ports.
+    expect(results).toEqual(Array(6).fill(false));
+    expect(arrivals(0, (host) => host.sendUdp(bytes(0), 3, 9, 9), { ...spec, nodes })).toMatchObject([
+      { at: 3, from: 0 },
+    ]);
     expect(arrivals(3, (host) => host.sendUdp(bytes(0), host.gateway, 9, 9), { ...spec, nodes })).toEqual([
       { at: 2, from: 3, sourcePort: 9, destinationPort: 9, data: [] },
     ]);

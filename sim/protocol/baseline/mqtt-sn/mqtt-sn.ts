@@ -252,7 +252,8 @@ function build(values: MqttSnValues, context: ProtocolContext): Protocol {
       ? new SnGatewayNode(host, network, createBridge, state)
       : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber(host.name) : publisher, state);
   const sampleWork = reportingWork(values, context);
-  return { sampleWork, usesDatagrams: true, frameName: snName, create: createNode, restore: createNode };
+  const needs = { routes: true, downlink: context.audience !== "sink" };
+  return { sampleWork, needs, usesDatagrams: true, frameName: snName, create: createNode, restore: createNode };
 }
 
 function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnNetwork {

@@ -344,7 +344,8 @@ export function buildMqttProtocol(
     return new MqttClientNode(host, isSubscriber(host.name) ? subscriber(host.name) : publisher, state);
   };
   const sampleWork = reportingWork({ ...values, delta }, context);
-  return { sampleWork, streamPort: port, frameName: packetName, create: createNode, restore: createNode };
+  const needs = { routes: true, streams: true, downlink: context.audience !== "sink" };
+  return { sampleWork, needs, streamPort: port, frameName: packetName, create: createNode, restore: createNode };
 }
 
 /** @throws ProtocolSettingError if deep-sleeping nodes would need a persistent connection */

@@ -39,7 +39,7 @@ const SCENARIO = `title: One of each
 seed: each
 duration: 10 min
 nodes: { count: 3 }
-topology: { kind: line }
+topology: { kind: complete }
 sensor: { kind: vibration }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: sink

@@ -1,0 +1,51 @@
+import fc from "fast-check";
+import { afterAll, describe, expect, it } from "vitest";
+import { LAWS, simulate } from "./laws.ts";
+import { arbitraryRow, FACTORS, PLAIN, removeFiles } from "./scenarios.ts";
+
+afterAll(removeFiles);
+
+// These take seconds each; the test of all pairs has them.
+const rows = arbitraryRow({ workload: FACTORS.workload.filter((one) => !["bearing", "saturated"].includes(one)) });
+
+describe("in any scenario that validate accepts", () => {
+  it.each([
+    ["the run passes its checks", LAWS.passesChecks, 20],
+    ["a mobility that moves nobody changes no result", LAWS.nobodyMoves, 8],
+    ["adding or renaming a protocol changes no other's result", LAWS.ignoresOthers, 8],
+    ["1 mm/s changes energy and PDR only within noise", LAWS.creeping, 4],
+    ["a further gateway does not lower the PDR", LAWS.furtherGateway, 4],
+  ])("%s", (_, law, numRuns) => {
+    const property = fc.property(rows, (row) => {
+      const violations = law(row);
+      fc.pre(violations !== undefined);
+      expect(violations).toEqual([]);
+    });
+    fc.assert(property, { numRuns });
+  });
+});
+
+describe("the laws catch a simulator", () => {
+  const changing = (isAffected, change) => (scenario) =>
+    simulate(isAffected(scenario) ? { ...scenario, ...change } : scenario);
+  const hasMobility = ({ nodes }) => nodes.mobility !== undefined;
+
+  it("that routes differently if the key mobility exists", () => {
+    expect(LAWS.nobodyMoves(PLAIN, changing(hasMobility, { routing: "rpl" }))).toContain("digest");
+  });
+
+  it("whose draws depend on the other protocols", () => {
+    const broken = changing(({ protocols }) => "other" in protocols, { seed: "other" });
+    expect(LAWS.ignoresOthers(PLAIN, broken)).toContain("digest");
+  });
+
+  it("that keeps moving devices at the slowest data rate", () => {
+    const broken = changing(hasMobility, { radio: { kind: "lora", preset: "DR0" } });
+    expect(LAWS.creeping({ ...PLAIN, radio: "lorawan" }, broken)).toContain("energy rises");
+  });
+
+  it("whose second gateway drops its nodes' frames", () => {
+    const broken = changing(({ nodes }) => nodes.gateways > 1, { faults: [{ who: "gateway-2", at: "1 s" }] });
+    expect(LAWS.furtherGateway(PLAIN, broken)).toEqual(["pdr falls"]);
+  });
+});

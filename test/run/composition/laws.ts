@@ -1,0 +1,84 @@
+/** What must hold for any combination of features. Each law returns its violations, and `undefined` where it does not apply. */
+import { isDeepStrictEqual } from "node:util";
+import { loadScenario, run } from "../../../src/index.ts";
+import { fileOf, isAccepted, periods, protocolOf, type Row, scenarioOf } from "./scenarios.ts";
+
+export const simulate = (scenario: object, isChecked = false) =>
+  run(loadScenario(fileOf(scenario)), { isChecked }).result;
+
+/** Broken twins pass a simulator with a defect. */
+export type Law = (row: Row, simulator?: typeof simulate) => string[] | undefined;
+
+const withNodes = (scenario, nodes: object) => ({ ...scenario, nodes: { ...scenario.nodes, ...nodes } });
+
+function differences(one, other): string[] {
+  const metrics = Object.keys({ ...one.metrics, ...other.metrics }).filter(
+    (name) => !isDeepStrictEqual(one.metrics[name], other.metrics[name]),
+  );
+  return one.digest === other.digest ? metrics : ["digest", ...metrics];
+}
+
+const passesChecks: Law = (row, simulator = simulate) =>
+  simulator(scenarioOf(row), true).protocols.subject.violations!.map((one) => JSON.stringify(one));
+
+const nobodyMoves: Law = (row, simulator = simulate) => {
+  const standing = scenarioOf({ ...row, mobility: "none" });
+  if (row.radio === "links" || !isAccepted(standing)) return undefined;
+  const withKey = withNodes(standing, { mobility: { kind: "random-waypoint", speed: "1 m/s", share: "0 %" } });
+  return differences(simulator(standing).protocols.subject, simulator(withKey).protocols.subject);
+};
+
+const ignoresOthers: Law = (row, simulator = simulate) => {
+  const alone = scenarioOf(row);
+  // The first two can change the defaults of a radio.
+  const others = ["mqtt", "bluetooth-mesh", "gossip"].map((protocol) => protocolOf({ ...row, protocol }));
+  const together = [...others, protocolOf(row)]
+    .map((other) => ({ ...alone, protocols: { other, renamed: protocolOf(row) } }))
+    .find(isAccepted)!;
+  return differences(simulator(alone).protocols.subject, simulator(together).protocols.renamed);
+};
+
+/** Differences that count as none: in energy, the margin of a tie; in the PDR, about three messages of a run. */
+const MARGINS = { energy: 0.05, pdr: 0.02 };
+const SEEDS = 8;
+/** Student's t for 7 degrees of freedom at 99 %, two-sided. */
+const T_99 = 3.499;
+/** Below this PDR on good links, the channel is congested or nodes sleep through their messages. */
+const UNCONGESTED_PDR = 0.9;
+
+/**
+ * Compares a settled, standing network without faults with a variation of it, by paired seeds.
+ * @returns the changes that exceed their margin by more than the noise, such as "pdr falls"
+ */
+function significantChanges(row: Row, nodes: object, simulator: typeof simulate): string[] | undefined {
+  const base = {
+    ...scenarioOf({ ...row, mobility: "none", fault: "none" }),
+    duration: periods(row, 130),
+    warmup: periods(row, 100),
+  };
+  const varied = withNodes(base, nodes);
+  if (row.workload === "saturated" || !isAccepted(base) || !isAccepted(varied)) return undefined;
+  const measure = (scenario: object, seed: number) => {
+    const { energyJ, settledDeliveryRatio } = simulator({ ...scenario, seed: String(seed) }).protocols.subject.metrics;
+    return { energy: Math.log(energyJ), pdr: settledDeliveryRatio ?? 1 };
+  };
+  const first = measure(base, 1);
+  if (first.pdr < UNCONGESTED_PDR) return undefined;
+  const pairs = [[first, measure(varied, 1)]];
+  return Object.entries(MARGINS).flatMap(([figure, margin]) => {
+    if (Math.abs(pairs[0][1][figure] - first[figure]) <= margin) return [];
+    for (let seed = pairs.length + 1; seed <= SEEDS; seed++) pairs.push([measure(base, seed), measure(varied, seed)]);
+    const changes = pairs.map(([before, after]) => after[figure] - before[figure]);
+    const mean = changes.reduce((a, b) => a + b) / SEEDS;
+    const standardError = Math.hypot(...changes.map((one) => one - mean)) / Math.sqrt(SEEDS * (SEEDS - 1));
+    return Math.abs(mean) > margin + T_99 * standardError ? [`${figure} ${mean > 0 ? "rises" : "falls"}`] : [];
+  });
+}
+
+const creeping: Law = (row, simulator = simulate) =>
+  significantChanges(row, { mobility: { kind: "gauss-markov", speed: "0.001 m/s" } }, simulator);
+
+const furtherGateway: Law = (row, simulator = simulate) =>
+  significantChanges(row, { gateways: Number(row.gateways) + 1 }, simulator)?.filter((one) => one === "pdr falls");
+
+export const LAWS = { passesChecks, nobodyMoves, ignoresOthers, creeping, furtherGateway };

@@ -2,7 +2,17 @@
 import { VERSION } from "./version.ts";
 
 /** A part of the models that only some scenarios use. `gateways` means several. */
-export type ModelPart = "radio" | "wifi" | "lora" | "tsch" | "rpl" | "tcp" | "gateways" | "mobility" | "traffic";
+export type ModelPart =
+  | "radio"
+  | "wifi"
+  | "ble"
+  | "lora"
+  | "tsch"
+  | "rpl"
+  | "tcp"
+  | "gateways"
+  | "mobility"
+  | "traffic";
 
 /** A change that can affect any scenario, or only those that use all of some parts. */
 export type ResultChange = string | { readonly text: string; readonly onlyWith: readonly ModelPart[] };
@@ -165,7 +175,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     { onlyWith: ["tcp"], text: "TCP ends its back-off at a new acknowledgement, as uIP and lwIP do." },
     {
       onlyWith: ["wifi"],
-      text: "Standing Wi-Fi stations, and sleeping ESP-NOW senders with several gateways, scan when their gateway fails them.",
+      text: "Standing Wi-Fi stations, and ESP-NOW senders with several gateways and no RPL, scan when their gateway fails them.",
     },
     {
       onlyWith: ["radio"],
@@ -179,6 +189,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["lora", "gateways"],
       text: "Any LoRaWAN gateway receives any protocol's uplink, and the best one answers.",
     },
+    { onlyWith: ["ble", "gateways"], text: "Any gateway receives a Bluetooth beacon, not only the one on its route." },
     { onlyWith: ["lora"], text: "LoRaWAN downlinks carry no payload CRC." },
     { onlyWith: ["lora"], text: "Only the protocols that fail at a fixed `radio.spreadingFactor` fall back to ADR." },
     {

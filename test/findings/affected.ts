@@ -11,6 +11,7 @@ import { read } from "../house/project.ts";
 const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = {
   radio: ({ radio }) => radio.kind !== "link",
   wifi: ({ radio }) => radio.kind === "wifi",
+  ble: ({ radio }) => radio.kind === "ble",
   lora: ({ radio }) => radio.kind === "lora",
   tsch: ({ radio }) => radio.kind === "ieee802154" && radio.listening.kind === "tsch",
   // Moving leaves use RPL's messages even with precomputed routes.

@@ -105,7 +105,7 @@ function renderPaper(results: Results): string {
 # When does Resonance beat MQTT?
 
 [Resonance](resonance.md) far outlasts MQTT that publishes every sample, but a deadband gives MQTT nearly the same saving. At equal error, gossip loses in a static network with one sink, and the more so the larger the network.
-It wins where all nodes move slowly, and it survives the loss of the broker. A learnt filter can beat hand-made features, but not a classifier's label.
+It wins where all nodes move, and it survives the loss of the broker. A learnt filter can beat hand-made features, but not a classifier's label.
 
 | Condition | Rival | Error or accuracy | Lifetime, Resonance ÷ rival | Winner |
 | --- | --- | --: | --: | --- |
@@ -139,9 +139,9 @@ ${figure("all-subscribe", "Lifetime against error when every node subscribes")}
 
 ## Moving nodes
 
-**MQTT over RPL wins where nodes stand, and gossip where all move slowly** (${source(mobility)}; error ${target(mobility.cells[0])}). [Movement](models/mobility.md) hardly changes the cost of gossip, but
-makes RPL repair its routes. Where all move fast, only gossip reaches this error. Why MQTT does better at the higher speed is not known.
-RPL's timers are not tuned for movement, which favours gossip, and the finest settings congest the channel.
+**MQTT over RPL wins where nodes stand, and gossip where all move** (${source(mobility)}; error ${target(mobility.cells[0])}). [Movement](models/mobility.md) hardly changes the cost of gossip, but
+makes RPL repair its routes. Where all move slowly, only gossip reaches this error. Why MQTT does better at the higher speed is not known.
+RPL's settings are not tuned for movement, which favours gossip, and the finest settings congest the channel.
 
 ${figure("mobility", "Lifetime against error, by share of moving nodes and speed")}
 
@@ -197,7 +197,7 @@ function renderMainFinding({ "factory-hall": hall, scale }: Results): string {
   const largest = scale.sizes.at(-1)!;
   return `**Filtering saves the energy, and MQTT can filter too.** In the factory hall that \`npm start\` simulates, Resonance along a tree has ${ratio(hall.periodicRatio).replace("(", "(95 % CI ")} times the network lifetime of periodic MQTT, at a higher error,
 but ${ratio(hall.mqttSn.ratio)} times that of MQTT-SN with a deadband of equal error. On ${count(largest.nodes)} nodes, its full stack has ${ratio(largest.full.ratio)} times the lifetime of MQTT with a deadband.
-Gossip wins where all nodes move slowly. In the figure, every rival filters too: see [When does Resonance beat MQTT?](docs/findings.md)
+Gossip wins where all nodes move. In the figure, every rival filters too: see [When does Resonance beat MQTT?](docs/findings.md)
 
 <img src="docs/figures/winners.png" width="560" alt="Resonance's network lifetime divided by its rival's at equal error, under each condition, with 95 % intervals">
 

@@ -38,11 +38,11 @@ export function checkStatements(results: Results): void {
     "gossip is faster, but its median node dies sooner": all.latencyRatio.high < 1 && all.medianNodeRatio.high < 1,
     "only gossip survives the broker": server.failure.mqttPdr.mean === 0 && server.failure.resonancePdr.low > 0.9,
     "a partition hurts both": Object.values(server.partition).every(({ high }) => high < 0.95),
-    "gossip wins where all move slowly": endIn("Resonance", allSlow),
+    "gossip wins where all move": endIn("Resonance", allSlow, allFast),
     "movement hardly changes gossip's cost": mobility.cells.every((cell) =>
       overlap(cell.resonanceDays, standing.resonanceDays),
     ),
-    "only gossip reaches the error where all move fast": allFast.rivalDays === null && endIn("Resonance", allFast),
+    "only gossip reaches the error where all move slowly": allSlow.rivalDays === null,
     "MQTT does better at the higher speed": (someFast.rivalDays?.low ?? 0) > (someSlow.rivalDays?.high ?? 0),
     "V-Frames cost little": isTie(parts["V-Frames"].lifetime),
     "recordings and noise align": [anchors.recordings, anchors.noise].every(({ accuracy }) => accuracy.low > 0.9),

@@ -52,13 +52,30 @@ describe("with two gateways", () => {
     expect(mqtt.metrics.settledDeliveryRatio).toBe(1);
   });
 
-  it.each(["light", "deep"])("standing Wi-Fi devices in %s sleep find the other when theirs fails", (sleep) => {
-    const results = simulate({
-      ...{ duration: "2 h", nodes: grid(6, "10 m", 2), radio: { kind: "wifi", sleep } },
-      ...{ faults: [{ who: "gateway-1", at: "10 min" }], protocols: { mqtt: {}, "send-all": {} } },
+  it("either receives a Bluetooth beacon, and the sink counts it once", () => {
+    const { beacon } = simulate({
+      ...{
+        duration: "1 h",
+        nodes: grid(4, "10 m", 2),
+        radio: "ble",
+        traffic: undefined,
+        sensor: { kind: "vibration", every: "1 min" },
+      },
+      ...{ faults: [{ who: "gateway-1", at: "10 min" }], protocols: { beacon: { kind: "send-all" } } },
     });
-    for (const { metrics } of Object.values(results)) expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
+    expect(beacon.metrics.settledDeliveryRatio).toBe(1);
   });
+
+  it.each(["off", "light", "deep"])(
+    "standing Wi-Fi devices with sleep: %s find the other when theirs fails",
+    (sleep) => {
+      const results = simulate({
+        ...{ duration: "2 h", nodes: grid(6, "10 m", 2), radio: { kind: "wifi", sleep } },
+        ...{ faults: [{ who: "gateway-1", at: "10 min" }], protocols: { mqtt: {}, "send-all": {} } },
+      });
+      for (const { metrics } of Object.values(results)) expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
+    },
+  );
 });
 
 it("a protocol that needs ADR for its payload does not change another's data rate", () => {

@@ -33,6 +33,8 @@ const HAS_MESSAGE = RECEIVED + 1;
 
 export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements StochasticLinkLayer, AdvertiserListener {
   private readonly channels: AdvertisingChannels;
+  /** Whether several gateways scan, and no node does. */
+  private readonly hasOnlyGatewayScanners: boolean;
   private readonly advertiser: Advertiser;
   /** Links to nodes that scan. */
   private readonly scannerLinks: RadioRows;
@@ -69,6 +71,9 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
         missed: (link, outcome) => this.note(link, outcome),
       },
     );
+    const scanners = [...spec.scans.keys()].filter((node) => spec.scans[node] === SCAN.always);
+    this.hasOnlyGatewayScanners =
+      scanners.length > 1 && scanners.every((node) => parts.routes.gatewayOf(node) === node);
     const eventParts = { kernel, channels: this.channels, delayKeys: keysFor("mac-backoff"), queueFrames };
     this.advertiser = new Advertiser(rows.nodes, eventParts, spec, this);
   }
@@ -95,7 +100,10 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
   }
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
-    if (this.advertiser.push(node, to, frame, token)) return;
+    // An advertisement names no receiver, so any gateway takes a beacon's.
+    const isForAny =
+      this.hasOnlyGatewayScanners && !this.advertiser.isDriven && to === this.parts.routes.nextHopToGateway(node);
+    if (this.advertiser.push(node, isForAny ? TO_ALL : to, frame, token)) return;
     this.parts.listener.frameOutcome(node, node, "queue-full");
     this.sendEnded(node, token, "dropped");
   }

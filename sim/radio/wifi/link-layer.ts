@@ -2,7 +2,7 @@
  * Wi-Fi link layer: the sleep, start-up and association state machine of devices.
  * Messages to a neighbour use ESP-NOW and need only a radio start. IP packets go through the access point: the device associates first if
  * necessary, and stays awake briefly afterwards for replies. Stations never forward IP.
- * A station keeps its access point until that fails it, then scans and joins the strongest. Where no device relays, ESP-NOW senders
+ * A station keeps its access point until that fails it, then scans and joins the strongest. Without RPL, ESP-NOW senders
  * find another gateway by the same scan.
  */
 
@@ -14,7 +14,7 @@ import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { FrameDetails } from "../../net/frame-details.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
-import type { StochasticLinkLayer } from "../../net/link-layer.ts";
+import type { RoutingCallbacks, StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
 import { cachedDatagram, cachedPacket, copyFrame } from "../../net/packet-cache.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
@@ -52,6 +52,7 @@ const NO_ACCESS_POINT = -1;
 
 export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements StochasticLinkLayer, WifiMacListener {
   readonly mtuBytes = MTU_BYTES;
+  routing: RoutingCallbacks | undefined = undefined;
   private readonly mac: WifiMac;
   private readonly stage: Uint8Array;
   /** Per device: the access point that it is associated with. */
@@ -68,8 +69,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   /** By device. */
   private readonly buffered = new Map<number, BufferedPacket[]>();
   private readonly survey: AccessPointSurvey;
-  /** Whether ESP-NOW senders scan: there is another gateway to find, and no relay to route through. */
-  private readonly roamsWithoutIp: boolean;
+  private readonly hasSeveralGateways: boolean;
   /** The stations that have given up their access point, and must scan before they join one. */
   private readonly roaming = new Set<number>();
   private readonly beaconKind: number;
@@ -92,9 +92,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.expectsReply = new Uint8Array(nodes);
     this.serial = new Int32Array(nodes);
     this.survey = new AccessPointSurvey(field, spec.isAccessPoint, kernel);
-    this.roamsWithoutIp =
-      spec.isAccessPoint.filter(Boolean).length > 1 &&
-      spec.isAccessPoint.every((is, node) => is || !spec.isAlwaysOn[node]);
+    this.hasSeveralGateways = spec.isAccessPoint.filter(Boolean).length > 1;
     this.mac = new WifiMac(
       {
         kernel,
@@ -117,6 +115,11 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.joinedKind = kernel.registerTimer("joined the access point", this.serial, (node) => this.onAssociated(node));
     this.sleepKind = kernel.registerTimer("goes to sleep", this.serial, (node) => this.sleep(node));
     this.beaconKind = kernel.register("beacon", (device) => this.onBeacon(device));
+  }
+
+  /** Whether ESP-NOW senders scan: there is another gateway to find, and no routing protocol to find it. */
+  private get roamsWithoutIp(): boolean {
+    return this.hasSeveralGateways && this.routing === undefined;
   }
 
   buffer(bytes: number): Uint8Array {
@@ -217,7 +220,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   /** An ESP-NOW sender whose gateway has gone scans before its next frame to it. */
   private checkGateway(node: number): void {
     const gateway = this.parts.routes.nextHopToGateway(node);
-    if (gateway === undefined) return;
+    if (gateway === undefined || !this.spec.isAccessPoint[gateway]) return;
     if (!this.survey.hasLink(node, gateway, "good") || this.joinObstacle(node, gateway) !== undefined)
       this.roaming.add(node);
   }

@@ -39,7 +39,7 @@ const SCENARIO = `title: One of each
 seed: each
 duration: 10 min
 nodes: { count: 3 }
-topology: { kind: complete }
+topology: { kind: line }
 sensor: { kind: vibration }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: sink
@@ -56,7 +56,13 @@ describe("a host on real sockets", () => {
   it("transmits readings with every protocol that needs neither streams nor multi-hop datagrams", () => {
     // These need a sensor of questions or of windows.
     const kinds = Object.keys(builtInCatalogues.protocols).filter((kind) => !/^(asking|label-on-change)$/.test(kind));
-    const settings = kinds.map((kind) => `  ${kind}:${/deadband|prediction/.test(kind) ? " { delta: 5 Hz }" : ""}\n`);
+    const needed: Record<string, string> = {
+      deadband: "{ delta: 5 Hz }",
+      inference: "{ machines: [node-1, gateway] }",
+    };
+    const settings = kinds.map(
+      (kind) => `  ${kind}: ${needed[/deadband|prediction/.test(kind) ? "deadband" : kind] ?? ""}\n`,
+    );
     const file = temporary.write("each.yaml", SCENARIO + settings.join(""));
     const opened = openScenario({ file, set: [], seed: undefined });
     if (!opened.ok) throw new Error(JSON.stringify(opened.problems));

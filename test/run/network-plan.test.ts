@@ -30,7 +30,18 @@ describe("under routing: rpl, among standing nodes", () => {
     expect(simulate({ ...stations, routing: "rpl" }).mqtt.digest).toBe(simulate(stations).mqtt.digest);
   });
 
+  // At QoS 0, nothing resends what a broken session loses.
   it("sessions survive a change of gateway", () => {
+    const results = simulate({
+      ...{ duration: "1 h", warmup: "10 min", nodes: grid(32, "45 m", 4), routing: "rpl" },
+      ...{ radio: { kind: "ieee802154", listening: "lpl" }, channel: { environment: "office" } },
+      traffic: { kind: "poisson", every: "5 min", size: "12 B" },
+      protocols: { mqtt: { qos: 0 }, "mqtt-sn": { qos: 0 } },
+    });
+    for (const { metrics } of Object.values(results)) expect(metrics.settledDeliveryRatio).toBeGreaterThan(0.99);
+  });
+
+  it("QoS 1 loses nothing when a gateway is cut off", () => {
     const results = simulate({
       ...{ duration: "1 h", warmup: "5 min", nodes: grid(4, "10 m", 2), routing: "rpl" },
       radio: { kind: "ieee802154", listening: "always-on" },

@@ -11,8 +11,9 @@ import { join } from "node:path";
 import { projectFiles, read, root } from "./house/project.ts";
 
 const SCENARIO = ["scenarios/factory-hall.yaml", "--only", "mqtt-sn,resonance", "--set", "duration=20 min"];
-/** These check that links, imports, planted bugs and catalogued messages point to existing code, which holds only in the complete tree. */
+/** These check that links, imports, planted bugs and published studies point to existing code, which holds only in the complete tree. */
 const NEED_COMPLETE_TREE = [
+  "test/findings/findings.test.ts",
   "test/house/documents.test.ts",
   "test/house/imports.test.ts",
   "test/planted-bugs/table.test.ts",

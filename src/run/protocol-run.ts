@@ -1,10 +1,12 @@
 /** Runs one protocol in a built `World` and computes its result. Every command, program and sweep uses this path. */
 
+import { aboutProtocol, type Diagnostic } from "../../models/base/diagnostics/diagnostic.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { diagnoseRun } from "./diagnoses/after-run.ts";
 import { diagnosisWarnings } from "./diagnoses/diagnosis.ts";
+import { diagnoseLosses } from "./diagnoses/losses.ts";
 import { EstimateRecord } from "./estimates/estimate-record.ts";
 import { evaluateEstimates } from "./estimates/evaluate.ts";
 import { Invariants } from "./invariants/invariants.ts";
@@ -108,6 +110,7 @@ export interface ProtocolOutcome {
   readonly result: ProtocolResult;
   /** Warnings from the run, each naming the protocol. */
   readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 /**
@@ -265,6 +268,7 @@ export function* runProtocol(
       ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
+    diagnostics: aboutProtocol(one.name, diagnoseLosses(record)),
     warnings: [
       ...(world.guests?.warnings(one.name) ?? []),
       ...startupWarnings(one.name, startup, spec),

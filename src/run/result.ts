@@ -1,5 +1,6 @@
 /** The result of a run as plain data, for tables, JSON and pages. Undefined quantities are `null`, never zero. */
 
+import type { Diagnostic } from "../../models/base/diagnostics/diagnostic.ts";
 import type { Crash } from "../../sim/guest/guest-record.ts";
 import type { UnspecifiedInput } from "../scenario/unspecified.ts";
 import type { FaultImpactReport } from "./common-faults/fault-impact.ts";
@@ -163,7 +164,10 @@ export interface RunResult {
   readonly leavesOpen?: readonly UnspecifiedInput[];
   /** How far the models are from published measurements; absent in older results. */
   readonly validation?: Validation;
+  /** The texts of the diagnostics, notes included. */
   readonly warnings: readonly string[];
+  /** Warnings and notes as data; absent in results from before 0.7.0. */
+  readonly diagnostics?: readonly Diagnostic[];
   /** The injected faults, as `faults` entries; omitted if there were none. */
   readonly faults?: readonly DrawnFault[];
   /** Descriptions of the first few injected faults, one sentence each. */

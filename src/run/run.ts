@@ -1,5 +1,6 @@
 /** Runs a scenario: every protocol, with the same seed and network. */
 
+import { type Diagnostic, diagnosticText } from "../../models/base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../../models/base/units.ts";
 import type { Observer } from "../../sim/observer.ts";
 import type { CustomKindUse } from "../scenario/custom-modules.ts";
@@ -173,6 +174,7 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
   for (const { atUs } of marks) checkInstant(atUs, built.world.durationUs);
   const tabulation = tables === true ? new Tabulation(built, SLICES) : undefined;
   const results: [string, ProtocolResult][] = [];
+  const diagnostics: Diagnostic[] = [];
   const warnings: string[] = [];
   for (const one of built.protocols) {
     const doneBefore = results.length / built.protocols.length;
@@ -187,9 +189,13 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
       outcome = yield* mapYields(runProtocol(built, one, own), toProgress);
     } else if (outcome.tabulated) tabulation?.append(one.name, outcome.tabulated);
     results.push([one.name, outcome.result]);
-    warnings.push(...outcome.warnings);
+    warnings.push(...outcome.warnings, ...outcome.diagnostics.map(diagnosticText));
+    diagnostics.push(...outcome.diagnostics);
   }
-  return { result: assembleResult(built, Object.fromEntries(results), warnings), tables: tabulation?.tables() };
+  return {
+    result: { ...assembleResult(built, Object.fromEntries(results), warnings), diagnostics },
+    tables: tabulation?.tables(),
+  };
 }
 
 /**

@@ -21,7 +21,6 @@ export function collectRunWarnings(protocol: string, world: World, record: RunRe
   const congestion = loadWarning(protocol, world.spec, computeChannelLoad(world.spec, record.traffic));
   return [
     ...(congestion === undefined ? [] : [congestion]),
-    ...queueWarning(protocol, record),
     ...unmeasuredWarning(protocol, record),
     ...dutyCycleWarning(protocol, record),
     ...randomCountWarning(protocol, world, record.baseline),
@@ -154,19 +153,6 @@ function clearnessWarning(protocol: string, world: World, baseline: WarmupTotals
   if (!isMarginal) return [];
   return [
     `${protocol}: solar panels cover the nodes' consumption, but would not with half the light. ${DEFAULT_CLEARNESS_NOTE} Set battery.solar.clearness for your site and month.`,
-  ];
-}
-
-/** Below this PDR, full queues are reported as a cause. Our choice. */
-const LOW_PDR = 0.5;
-
-/** Warns of a low PDR with full queues: a message with more frames than the queue holds is lost entirely. */
-function queueWarning(protocol: string, { transmissions, deliveries, traffic }: RunRecord): string[] {
-  const dropped = traffic.losses.get("queue-full") ?? 0;
-  if (dropped === 0 || deliveries >= LOW_PDR * transmissions) return [];
-  const arrived = deliveries === 0 ? "none" : `only ${deliveries}`;
-  return [
-    `${protocol}: ${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue.`,
   ];
 }
 

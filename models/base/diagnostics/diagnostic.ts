@@ -1,0 +1,81 @@
+/** The one record for warnings and notes. Code decides by `code` and `values`; `text` is only for people. */
+import type { CodeTable, DiagnosticLevel } from "./definition.ts";
+import { INPUT_CODES } from "./input-codes.ts";
+import { LOSS_CODES } from "./loss-codes.ts";
+import { PROTOCOL_CODES } from "./protocol-codes.ts";
+import { RESULT_CODES } from "./result-codes.ts";
+import { SETTLING_CODES } from "./settling-codes.ts";
+import { SETUP_CODES } from "./setup-codes.ts";
+import { STUDY_CODES } from "./study-codes.ts";
+
+/** All codes, under the headings of the reference. */
+export const CODE_TABLES = {
+  "Input files and sensors": INPUT_CODES,
+  "Network and settings": SETUP_CODES,
+  Protocols: PROTOCOL_CODES,
+  "Lost frames and messages": LOSS_CODES,
+  Results: RESULT_CODES,
+  "Start-up and settling": SETTLING_CODES,
+  Sweeps: STUDY_CODES,
+} as const;
+
+type Tables = typeof CODE_TABLES;
+export type DiagnosticCode = { [heading in keyof Tables]: keyof Tables[heading] }[keyof Tables];
+
+const DEFINITIONS: CodeTable = Object.assign({}, ...Object.values(CODE_TABLES));
+
+export interface Diagnostic {
+  readonly code: DiagnosticCode;
+  readonly level: DiagnosticLevel;
+  /** The protocol's name in the scenario; `null` if it concerns all. */
+  readonly protocol: string | null;
+  /** Dotted path of the setting responsible, if there is one. `*` stands for the protocol's name. */
+  readonly path: string | null;
+  /** The figures and names that the text quotes. Units go last in the keys. */
+  readonly values: { readonly [name: string]: number | string | boolean | readonly string[] };
+  /** Cause and remedy, without the protocol's name. */
+  readonly text: string;
+}
+
+/** Creates a diagnostic at its code's usual level, unless `details` gives another. */
+export function diagnose(
+  code: DiagnosticCode,
+  text: string,
+  details: Partial<Pick<Diagnostic, "level" | "path" | "values">> = {},
+): Diagnostic {
+  const { level = DEFINITIONS[code].level, path = null, values = {} } = details;
+  return { code, level, protocol: null, path, values, text };
+}
+
+/** Attributes diagnostics to a protocol. */
+export function aboutProtocol(protocol: string, diagnostics: readonly Diagnostic[]): Diagnostic[] {
+  return diagnostics.map((one) => ({ ...one, protocol }));
+}
+
+/** A diagnostic as an entry of the released field `warnings`. */
+export function diagnosticText({ protocol, text }: Diagnostic): string {
+  return protocol === null ? text : `${protocol}: ${text}`;
+}
+
+/**
+ * Lines for people: each text once, after the protocols that it concerns.
+ * @param level omitted for both levels
+ */
+export function diagnosticLines(diagnostics: readonly Diagnostic[], level?: DiagnosticLevel): string[] {
+  const shown = diagnostics.filter((one) => level === undefined || one.level === level);
+  return Array.from(
+    Map.groupBy(shown, ({ text }) => text),
+    ([text, group]) => {
+      const protocols = new Set(group.map(({ protocol }) => protocol));
+      return protocols.has(null) ? text : `${[...protocols].join(", ")}: ${text}`;
+    },
+  );
+}
+
+/** The diagnostics of a stored result. One from before 0.7.0 has only texts, which stay warnings. */
+export function storedDiagnostics(result: {
+  readonly diagnostics?: readonly Diagnostic[] | undefined;
+  readonly warnings: readonly string[];
+}): readonly Diagnostic[] {
+  return result.diagnostics ?? result.warnings.map((text) => diagnose("uncoded", text));
+}

@@ -1,0 +1,3 @@
+import type { CodeTable } from "./definition.ts";
+
+export const INPUT_CODES = {} as const satisfies CodeTable;

@@ -116,6 +116,8 @@ export interface StochasticLinkLayer extends LinkLayer, FrameQueries {
   setServer?(node: number, name: string | undefined): void;
   /** Extra airtime that a node spent because it had to start at a slow data rate. */
   settlingUs?(node: number): number;
+  /** When a node first synchronised: its boot time with a warm start, `undefined` until then. Absent if nodes need not join. */
+  joinedUs?(node: number): number | undefined;
   /** Fraction of the last minute that a node spent receiving or transmitting. */
   channelUtilisation?(node: number): number;
   /** Whether a node senses the channel as busy now. */

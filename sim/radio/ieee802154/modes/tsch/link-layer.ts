@@ -45,6 +45,7 @@ export class TschLinkLayer
   /** The network's time runs at the rate of the first coordinator's clock. */
   private readonly networkRate: number;
   private readonly hasBooted: Uint8Array;
+  private readonly firstJoinsUs: (number | undefined)[];
   private readonly timers: Float64Array;
   private readonly timerKind: number;
   private readonly draws: Float64Array;
@@ -71,6 +72,7 @@ export class TschLinkLayer
     this.firstSources = this.findFirstSources();
     this.networkRate = 1 + parts.clockDriftPpm(this.firstSources.findIndex((source, node) => source === node)) / 1e6;
     this.hasBooted = new Uint8Array(nodes);
+    this.firstJoinsUs = new Array(nodes).fill(undefined);
     this.timers = new Float64Array(nodes).fill(NO_EVENT);
     this.timerKind = parts.kernel.register("tsch slot", (node) => {
       this.timers[node] = NO_EVENT;
@@ -140,6 +142,10 @@ export class TschLinkLayer
 
   receivingUs(node: number): number {
     return this.radios.receivingUs(node);
+  }
+
+  joinedUs(node: number): number | undefined {
+    return this.firstJoinsUs[node];
   }
 
   override signalAt(receiver: number, sender: number, startUs: number): Signal | undefined {
@@ -224,6 +230,10 @@ export class TschLinkLayer
     const delayUs = Math.max(0, Math.ceil((atUs - this.radios.phy(node).micros()) / clocks!.rate(node)));
     kernel.cancelIn(this.timers, node);
     kernel.afterInto(this.timers, node, delayUs, node, this.timerKind);
+  }
+
+  joined(node: number): void {
+    this.firstJoinsUs[node] ??= this.parts.kernel.nowUs;
   }
 
   followed(node: number, source: number): void {

@@ -76,6 +76,8 @@ export interface TschPort {
   random(node: number): number;
   /** Replaces the node's one timer. */
   setTimer(node: number, atUs: number): void;
+  /** Reports that the node has synchronised. */
+  joined(node: number): void;
   /** Reports a new time source. */
   followed(node: number, source: number): void;
   listenRepeatedly(node: number, windows: RepeatedWindows | undefined): void;
@@ -160,6 +162,7 @@ export class TschMac implements PhyEvents, RepeatedWindows {
     this.state = STATE.idle;
     this.begunAsn = asn;
     this.joinMetric = joinMetric;
+    port.joined(node);
     this.beaconAsn = asn + Math.floor((port.random(node) * port.tsch.beaconIntervalUs) / SLOT_US);
     if (source !== NO_SOURCE) {
       this.follow(source);

@@ -1,5 +1,6 @@
 /** Creates the medium for abstract links, whose receivers are always on. */
 
+import { US_PER_S } from "../../models/base/units.ts";
 import { InstantLinks } from "./instant-links.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
 import type { LinkLayerParts, Medium } from "./medium.ts";
@@ -24,6 +25,7 @@ export function linkMedium(spec: LinkMediumSpec): Medium {
     },
     receivedDbm: () => Number.NaN,
     isAlwaysOn: () => true,
+    packetUs: (_, bytes) => (8 * (bytes + spec.headerBytes) * US_PER_S) / spec.bitRate + 2 * spec.latencyUs[1],
     wakeC: () => 0,
     checksA: () => 0,
     assumptions: () => transport?.assumptions(spec) ?? linkAssumptions(spec),

@@ -77,11 +77,21 @@ function checkGroupSource({ sensor, path }: NodeSource, main: NodeSource): void 
 /** Our choice: the record of a run takes about 150 bytes per message. */
 const MESSAGES_MAX = 20_000_000;
 
-/** @throws SetupError if the generators of these nodes would make more messages than a run can record */
-export function checkMessageCount(sources: readonly NodeSource[], durationUs: number): void {
+/**
+ * @param saturated the messages of the saturated nodes, once the network is known
+ * @throws SetupError if the generators of these nodes would make more messages than a run can record
+ */
+export function checkMessageCount(sources: readonly NodeSource[], durationUs: number, saturated = 0): void {
   const generators = sources.filter(({ sensor: { traffic } }) => traffic !== undefined && !traffic.isSaturated);
-  const messages = generators.reduce((sum, { sensor }) => sum + durationUs / sensor.periodUs, 0);
+  const messages = generators.reduce((sum, { sensor }) => sum + durationUs / sensor.periodUs, saturated);
   if (messages <= MESSAGES_MAX) return;
+  if (saturated > 0)
+    throw new SetupError(
+      ["duration"],
+      `over ${Math.floor(messages / 1e6)} million messages in a run with saturated traffic`,
+      `at most ${MESSAGES_MAX / 1e6} million`,
+      "shorten duration; minutes suffice to measure a saturated channel",
+    );
   const fastest = generators.reduce((a, b) => (b.sensor.periodUs < a.sensor.periodUs ? b : a));
   throw new SetupError(
     [...fastest.path, "every"],

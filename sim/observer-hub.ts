@@ -6,12 +6,12 @@ import { TWO_POW_32 } from "../models/base/units.ts";
 import { type Digest, hashBytes, OBSERVED } from "./digest.ts";
 import { type Fact, type Host, NO_SAMPLE, type SessionEvent } from "./host.ts";
 import type { Kernel } from "./kernel/kernel.ts";
-import { FRAME_OUTCOMES, type FrameOutcome, RECEIVED } from "./net/frame-outcome.ts";
+import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex, generalOutcome, RECEIVED } from "./net/frame-outcome.ts";
 import { PublishedValues } from "./node/published-values.ts";
 import type { Observer } from "./observer.ts";
 import type { NodeSpec } from "./world-spec.ts";
 
-const OUTCOME_NUMBER = new Map(FRAME_OUTCOMES.map((outcome, number) => [outcome, number]));
+const OUTCOME_NUMBER = new Map(FRAME_OUTCOMES.map((outcome) => [outcome, frameOutcomeIndex(generalOutcome(outcome))]));
 const BROADCAST_WORD = -1;
 /** Only this prefix of a frame is hashed, along with its length. Only messages on local networks are longer. */
 const HASHED_BYTES = 65_536;

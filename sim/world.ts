@@ -360,7 +360,7 @@ export class World implements HostDependencies {
 
   /** Charge of a node's channel checks or sample windows. Pure. */
   samplingChargeC(node: number): number {
-    const longerC = this.ledger.chargeOfC(node, POWER_STATE.listen, this.linkLayer.longerWindowsUs?.(node) ?? 0);
+    const longerC = this.ledger.chargeOfC(node, POWER_STATE.listen, this.linkLayer.extraIdleUs?.(node) ?? 0);
     return this.stateChargeC(node, POWER_STATE.sample, this.kernel.nowUs) + longerC;
   }
 

@@ -14,6 +14,8 @@ export const FRAME_OUTCOMES = [
   "no-acknowledgement", // retries exhausted; counted at the sender
   "duty-cycle", // the band's duty-cycle limit was reached; counted at the sender
   "switch-full", // the switch's buffer overflowed
+  "not-synchronised", // the sender had not joined its TSCH network, or left it
+  "cell-full", // the sender's queue was full of frames that earlier TSCH cells had not cleared
 ] as const;
 
 export type FrameOutcome = (typeof FRAME_OUTCOMES)[number];
@@ -21,6 +23,12 @@ export type FrameOutcome = (typeof FRAME_OUTCOMES)[number];
 /** Returns an outcome's index in {@link FRAME_OUTCOMES}. */
 export function frameOutcomeIndex(outcome: FrameOutcome): number {
   return FRAME_OUTCOMES.indexOf(outcome);
+}
+
+/** The outcome of which this one is a special case, or else itself. Digests hash that, so a finer cause does not change them. */
+export function generalOutcome(outcome: FrameOutcome): FrameOutcome {
+  if (outcome === "not-synchronised") return "channel-access-failure";
+  return outcome === "cell-full" ? "queue-full" : outcome;
 }
 
 export const RECEIVED: number = frameOutcomeIndex("received");

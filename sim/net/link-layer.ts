@@ -1,5 +1,6 @@
 /** Link-layer interface of abstract links and radios: single-hop frames between neighbours. */
 
+import type { Board } from "../../models/board/board.ts";
 import type { Address, Protocol, SendOutcome } from "../host.ts";
 import type { LorawanRadio } from "../lorawan-host.ts";
 import type { Phy, PhyEvents, PhyFrame } from "../phy.ts";
@@ -91,6 +92,30 @@ export interface RoutingCallbacks {
   maxBeaconIntervalUs(node: number): number;
 }
 
+/** A time in which a node searches for its network. */
+export interface Scan {
+  readonly cause: "boot" | "sync-loss";
+  readonly fromUs: number;
+  /** `Infinity` until the node joins or goes down. */
+  untilUs: number;
+}
+
+/** The use of one kind of cell. */
+export interface CellUse {
+  /** Path of the setting that determines `periodUs`. */
+  readonly setting: string;
+  readonly periodUs: number;
+  /** By node: the slots of its cell that have carried a frame. */
+  readonly usedSlots: Float64Array;
+}
+
+/** What a slotted MAC has done so far. */
+export interface SlotActivity {
+  /** By node, in order of time. */
+  readonly scans: readonly (readonly Readonly<Scan>[])[];
+  readonly cells: readonly CellUse[];
+}
+
 /** A world's underlying link layer, with randomness and optional radio features. */
 export interface StochasticLinkLayer extends LinkLayer, FrameQueries {
   /** Total time spent receiving frames; the rest of the listening time is idle. */
@@ -147,8 +172,12 @@ export interface StochasticLinkLayer extends LinkLayer, FrameQueries {
   changeParent?(leaf: number, parent: number): boolean;
   /** Cancels a queued frame and reports it as dropped. Returns false if it is not queued. */
   withdraw?(node: number, token: number): boolean;
-  /** Total time by which a node's sample windows exceeded the minimum length. */
-  longerWindowsUs?(node: number): number;
+  /** Only with TSCH. */
+  readonly slots?: SlotActivity;
+  /** The share of the ledger's state `sample` in which a node's receiver is on. */
+  samplingShare?(node: number, board: Board): number;
+  /** A duty-cycled node's idle time in the ledger's state `listen`: the widening of sample windows, and scans. */
+  extraIdleUs?(node: number): number;
   /** Reseeds all later draws; frames in flight are unaffected. */
   reseed(seed: string): void;
 }

@@ -53,6 +53,8 @@ export interface Medium {
   hearsBroadcasts?(node: number): boolean;
   /** Whether a node's receiver is on only just after it has sent. Default: false. */
   sleepsUnasked?(node: number): boolean;
+  /** Ample time to send a packet once to a gateway, with channel access and ACKs; `undefined` if sleep or regulation sets the pace. */
+  packetUs?(node: number, bytes: number): number | undefined;
   /** Charge above sleep to wake a node's radio for a frame; 0 if it never sleeps. */
   wakeC(node: number, board: Board): number;
   /** Mean current above sleep of a duty-cycled radio's channel checks. */

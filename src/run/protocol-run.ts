@@ -15,6 +15,7 @@ import { OBSERVED_METRICS } from "./metrics/catalogue.ts";
 import { RECOVERY_METRICS, SETTLED_DELIVERY_METRICS } from "./metrics/declared/delivery-metrics.ts";
 import { GROUP_METRICS } from "./metrics/declared/group-metrics.ts";
 import { MOBILITY_METRICS } from "./metrics/declared/mobility-metrics.ts";
+import { RADIO_METRICS } from "./metrics/declared/radio-metrics.ts";
 import { RECORDED_METRICS } from "./metrics/declared/recorded-metrics.ts";
 import { ROUTING_METRICS } from "./metrics/declared/routing-metrics.ts";
 import {
@@ -37,6 +38,7 @@ import { snapshotNodeTotals } from "./metrics/node-energy.ts";
 import { NumberColumn } from "./metrics/number-column.ts";
 import { PayloadRecord } from "./metrics/payload-record.ts";
 import { CoherenceRecord } from "./metrics/phase-coherence.ts";
+import { measureRadios, type RadioTotals, snapshotRadios } from "./metrics/radio-activity.ts";
 import { RecordedValues } from "./metrics/recorded-values.ts";
 import { summariseRouting } from "./metrics/routing.ts";
 import { RunRecord } from "./metrics/run-record.ts";
@@ -191,7 +193,9 @@ export function* runProtocol(
     atUs,
     reached: () => reached(one.name, world.digest.total()),
   }));
+  let warmupRadios: RadioTotals | undefined;
   const endWarmup = () => {
+    warmupRadios = snapshotRadios(world);
     record.baseline = snapshotNodeTotals(world);
     observation?.intervalEnds();
     // The residual jitter counts from here on.
@@ -227,6 +231,7 @@ export function* runProtocol(
   const settlingUs = settlingTimeUs(record, world, "sample");
   const evaluation = evaluateEstimates(estimates, { ...input, settlingUs, encoderOfNode: one.encoderOfNode });
   const totals = collectRunTotals(world, record, members);
+  const radios = measureRadios(world, warmupRadios);
   if (collector !== undefined)
     tabulation?.add(one.name, world, { record, collector, evaluation, estimates, coherence });
   const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
@@ -260,6 +265,7 @@ export function* runProtocol(
         ...computeMetricGroup(ROUTING_METRICS, summariseRouting(world)),
         ...computeMetricGroup(GROUP_METRICS, computeGroupMetrics({ groups: built.groups, world, record, credit })),
         ...computeMetricGroup(MOBILITY_METRICS, surveyLinks(world.spec)),
+        ...computeMetricGroup(RADIO_METRICS, radios),
       },
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
@@ -268,7 +274,7 @@ export function* runProtocol(
       ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
-    diagnostics: aboutProtocol(one.name, diagnoseLosses(record)),
+    diagnostics: aboutProtocol(one.name, diagnoseLosses(totals, radios, [])),
     warnings: [
       ...(world.guests?.warnings(one.name) ?? []),
       ...startupWarnings(one.name, startup, spec),

@@ -140,7 +140,8 @@ describe("the digest", () => {
   });
 
   it("is the same for batched and single frame outcomes, as are the observer calls", () => {
-    const outcome = fc.record({ node: fc.nat(2), number: fc.nat(FRAME_OUTCOMES.length - 1) });
+    // The later outcomes occur only at senders, and so never in bulk.
+    const outcome = fc.record({ node: fc.nat(2), number: fc.nat(FRAME_OUTCOMES.indexOf("switch-full")) });
     fc.assert(
       fc.property(fc.array(outcome), fc.nat(2), fc.nat(END_US - 1), (outcomes, from, nowUs) => {
         const observe = (emitAll: (hub: ObserverHub) => void) => {

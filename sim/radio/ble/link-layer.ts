@@ -138,6 +138,10 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
     return true;
   }
 
+  samplingShare(): number {
+    return this.spec.scanWindowUs / this.spec.scanIntervalUs;
+  }
+
   receivingUs(node: number): number {
     return this.channels.lockedUs(node);
   }

@@ -12,6 +12,8 @@ import type { LinkLayerParts } from "../../net/medium.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
 import type { Routes } from "../../net/routes.ts";
+import { SHORTEST_WINDOW_US } from "./csl-timing.ts";
+import { samplingFraction } from "./lpl-timing.ts";
 import { Mac } from "./mac.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_PAYLOAD_BYTES } from "./standard.ts";
@@ -112,7 +114,13 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
     return this.mac.air.lockedUs(node);
   }
 
-  longerWindowsUs(node: number): number {
+  samplingShare(node: number): number {
+    const mode = this.spec.listening[node];
+    if (mode.kind === "lpl") return samplingFraction(mode.intervalUs, mode.checkOnUs);
+    return mode.kind === "csl" ? SHORTEST_WINDOW_US / mode.periodUs : 0;
+  }
+
+  extraIdleUs(node: number): number {
     return this.mac.windows?.widenedUs(node) ?? 0;
   }
 

@@ -7,6 +7,7 @@ import type { RadioField } from "../../net/reachability.ts";
 import { radioReachability } from "../../net/reachability.ts";
 import { RadioLinkLayer } from "./link-layer.ts";
 import { modeOf, modesInUse } from "./modes/catalogue.ts";
+import { packetUs } from "./packet-time.ts";
 import { layer } from "./phy.ts";
 import type { Ieee802154Spec, ModeSpec } from "./spec.ts";
 import { DEFAULT_CSMA, longestFirstBackoffUs, MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES } from "./standard.ts";
@@ -46,6 +47,7 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
     isAlwaysOn: (node) => modeOf(listening[node]).isAlwaysOn === true,
     hearsBroadcasts: (node) => modeOf(listening[node]).leaf === undefined,
     wakeC: (node, board) => modeOf(listening[node]).wakeC?.(listening[node], board, meanBackoffUs) ?? 0,
+    packetUs: (node, bytes) => packetUs(bytes, meanBackoffUs, mac?.frameIntervalUs?.(listening[node])),
     checksA: (node, board) => modeOf(listening[node]).checksA?.(listening[node], board) ?? 0,
     assumptions: () => describeIeee802154Assumptions(spec),
     carrier: (parts) => mac?.linkLayer(spec, field, parts) ?? new RadioLinkLayer(spec, field, parts),

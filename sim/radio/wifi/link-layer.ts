@@ -7,6 +7,8 @@
  */
 
 import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import { type Board, boardRadio } from "../../../models/board/board.ts";
 import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
@@ -189,6 +191,12 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.stage[node] = STAGE.down;
     this.mac.switchOff(node, RADIO_MODE.down);
     this.setRadioState(node, POWER_STATE.off);
+  }
+
+  /** Only a beacon's charge is known, so all of it counts as time at the receiver's current. */
+  samplingShare(_node: number, board: Board): number {
+    const { beaconC, receiveA } = boardRadio(board, "wifi");
+    return Math.min(1, ((beaconC / receiveA) * US_PER_S) / this.spec.beaconUs);
   }
 
   receivingUs(node: number): number {

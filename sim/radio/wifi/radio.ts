@@ -87,6 +87,9 @@ function lightSleepA(board: Board, beaconUs: number): number {
   return Math.max(0, Math.min(receiveA, associatedA + beaconC * moreBeaconsPerS) - board.sleepA);
 }
 
+/** Ample for the first back-off and the ACK at any rate. Our choice. */
+const ACCESS_US = 1000;
+
 function wifiMedium(spec: WifiSpec): Medium {
   const { rows, sleep } = spec;
   const isAlwaysOn = (node: number) => spec.isAlwaysOn[node];
@@ -100,6 +103,7 @@ function wifiMedium(spec: WifiSpec): Medium {
     findsGateways: true,
     sleepsUnasked: (node) => !isAlwaysOn(node),
     wakeC: () => 0,
+    packetUs: (node, bytes) => (isAlwaysOn(node) ? wifiRates[spec.rate].layer.airtimeUs(bytes) + ACCESS_US : undefined),
     checksA: (node, board) => (isAlwaysOn(node) || sleep === "deep" ? 0 : lightSleepA(board, spec.beaconUs)),
     assumptions: (security) => describeWifiAssumptions(spec, security),
     carrier: (parts) => new WifiLinkLayer(spec, radioField(spec), parts),

@@ -1,15 +1,114 @@
 /** Names the causes of many lost messages. */
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import type { RunRecord } from "../metrics/run-record.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
+import type { RadioActivity } from "../metrics/radio-activity.ts";
+import type { RunTotals } from "../metrics/run-totals.ts";
 
-/** Below this PDR, full queues are reported as a cause. Our choice. */
+/** Below this PDR, a protocol always has a warning. Our choice. */
 const LOW_PDR = 0.5;
+/** A cause is reported if this share of the deliveries is missing, and it dropped as many frames per message. Our choice. */
+const NOTABLE_SHARE = 0.05;
+/** Below this use of the busiest cell, a backlog is due to retries and not to the schedule. Our choice. */
+const BUSY_CELL_SHARE = 0.5;
 
-/** Diagnoses a low PDR with full queues: a message with more frames than the queue holds is lost entirely. */
-export function diagnoseLosses({ transmissions, deliveries, traffic }: RunRecord): Diagnostic[] {
-  const dropped = traffic.losses.get("queue-full") ?? 0;
-  if (dropped === 0 || deliveries >= LOW_PDR * transmissions) return [];
+/** The warnings that account for a low PDR. One about anything else must not hide it. */
+const EXPLAINING_CODES: ReadonlySet<string> = new Set([
+  ...["queue-full", "cell-full", "not-synchronised", "queue-too-short", "too-long", "congestion"],
+  ...["duty-cycle", "duty-cycle-drops", "deaf-subscribers", "nothing-delivered", "guest-crashed", "lost"],
+  ...["beyond-access-point", "no-scanner", "relays-asleep", "no-relay", "relay-down", "no-route"],
+  ...["hop-limit", "ttl-too-low", "no-handshake"],
+]);
+
+/**
+ * Diagnoses one protocol's losses.
+ * @param earlier its other diagnostics
+ */
+export function diagnoseLosses(totals: RunTotals, radios: RadioActivity, earlier: readonly Diagnostic[]): Diagnostic[] {
+  const found = [...fullQueues(totals), ...fullCells(totals, radios), ...unsynchronisedNodes(totals, radios)];
+  const isExplained = [...earlier, ...found].some(
+    ({ level, code }) => level === "warning" && EXPLAINING_CODES.has(code),
+  );
+  return isExplained ? found : [...found, ...lowPdr(totals)];
+}
+
+function fullQueues({ record: { transmissions, deliveries }, traffic: { losses } }: RunTotals): Diagnostic[] {
+  const dropped = losses.get("queue-full") ?? 0;
+  if (dropped <= (losses.get("cell-full") ?? 0) || deliveries >= LOW_PDR * transmissions) return [];
   const arrived = deliveries === 0 ? "none" : `only ${deliveries}`;
-  const text = `${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue.`;
+  const text = `${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue. If the overload lasts, send less often.`;
   return [diagnose("queue-full", text, { path: "radio.queue", values: { transmissions, deliveries, dropped } })];
+}
+
+function isNotable(dropped: number, { record, expectedDeliveries }: RunTotals): boolean {
+  return dropped > NOTABLE_SHARE * record.transmissions && record.deliveries < (1 - NOTABLE_SHARE) * expectedDeliveries;
+}
+
+function fullCells(totals: RunTotals, { tsch }: RadioActivity): Diagnostic[] {
+  const dropped = totals.traffic.losses.get("cell-full") ?? 0;
+  if (tsch === undefined || tsch.busiestCell.share < BUSY_CELL_SHARE || !isNotable(dropped, totals)) return [];
+  const { setting, node, share, periodUs } = tsch.busiestCell;
+  const cellsPerS = US_PER_S / periodUs;
+  const text = `the load exceeds the TSCH schedule, and ${dropped} frames were dropped for lack of a cell. The busiest, at ${node}, recurs ${Number(cellsPerS.toPrecision(2))} times a second, and ${Math.round(100 * share)} % of its slots are used. Shorten ${setting}, or send less often.`;
+  return [diagnose("cell-full", text, { path: setting, values: { dropped, node, share, cellsPerS } })];
+}
+
+function unsynchronisedNodes(totals: RunTotals, { tsch }: RadioActivity): Diagnostic[] {
+  const dropped = totals.traffic.losses.get("not-synchronised") ?? 0;
+  if (tsch === undefined || !isNotable(dropped, totals)) return [];
+  const { syncLosses, scans } = tsch;
+  const [path, remedy] =
+    2 * syncLosses > scans
+      ? [
+          "radio.listening.keepAlive",
+          "Unless faults or movement cut them off, lengthen radio.listening.keepAlive: a node leaves after twice that time without its time source",
+        ]
+      : [
+          "radio.listening.beaconInterval",
+          "Let warmup cover the first scan, or shorten it with a shorter radio.listening.beaconInterval",
+        ];
+  const text = `TSCH nodes scanned for the network ${scans} times, ${syncLosses} of them after losing synchronisation, and dropped ${dropped} frames meanwhile. ${remedy}.`;
+  return [diagnose("not-synchronised", text, { path, values: { dropped, scans, syncLosses } })];
+}
+
+const SEND_LESS = "Send less often or, with saturated traffic, from fewer nodes";
+const STAY_UP = "Check faults and battery.capacity, and let warmup cover nodes.bootSpread";
+
+/** By frame outcome or protocol counter. A missing ACK follows from one of these. */
+const REMEDIES = {
+  "link-loss": "Lower the links' loss, or allow more retries",
+  "below-sensitivity": "Place the nodes closer together, or add gateways",
+  "not-listening": "Keep the receivers on (radio), or use a protocol that sends only to gateways",
+  "not-synchronised": "Lengthen warmup",
+  "receiver-down": STAY_UP,
+  "sender-died": STAY_UP,
+  collision: SEND_LESS,
+  "half-duplex": SEND_LESS,
+  "receiver-busy": SEND_LESS,
+  "channel-access-failure": SEND_LESS,
+  "duty-cycle": SEND_LESS,
+  "queue-full": SEND_LESS,
+  "cell-full": SEND_LESS,
+  "switch-full": SEND_LESS,
+  overflow: "The protocol's queue was full: send less often, and check that its peers can answer",
+  "too-long": "Send shorter messages",
+  "not-aligned": "Lengthen warmup and duration until the nodes have aligned",
+  "not-routed": "Let warmup cover the forming of routes, and keep the nodes in range",
+} satisfies Record<Exclude<FrameOutcome, "received" | "no-acknowledgement">, string> & Record<string, string>;
+
+function lowPdr({ record, traffic, expectedDeliveries, subscribers }: RunTotals): Diagnostic[] {
+  const { deliveries, transmissions, counters } = record;
+  if (deliveries >= LOW_PDR * expectedDeliveries) return [];
+  const summary = `only ${deliveries} of ${expectedDeliveries} expected deliveries took place, so the other results describe a network that mostly fails.`;
+  const counts = new Map([...counters, ...traffic.losses]);
+  const { cause, count, remedy } = Object.entries(REMEDIES)
+    .map(([cause, remedy]) => ({ cause, remedy, count: counts.get(cause) ?? 0 }))
+    .reduce((a, b) => (b.count > a.count ? b : a));
+  const isKnown = count > NOTABLE_SHARE * transmissions;
+  const advice = isKnown
+    ? `The most frequent loss is ${cause} (${count}). ${remedy}.`
+    : "Few frames were lost, so the protocol did not send or deliver to all subscribers in time. Let warmup cover its start-up; resonance explain --message follows a message.";
+  const audience = subscribers > 1 ? " If the protocol serves only gateways, it needs one, and audience: sink." : "";
+  const values = { deliveries, expectedDeliveries, ...(isKnown && { cause, count }) };
+  return [diagnose("low-pdr", `${summary} ${advice}${audience}`, { values })];
 }

@@ -55,7 +55,7 @@ export class RecoveryWindow implements Observer {
   }
 
   frameOutcome(_receiver: number, _transmitter: number, _atUs: number, outcome: FrameOutcome): void {
-    this.hasDroppedFrames ||= outcome === "duty-cycle" || outcome === "queue-full";
+    this.hasDroppedFrames ||= outcome === "duty-cycle" || outcome === "queue-full" || outcome === "cell-full";
   }
 
   published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {

@@ -16,6 +16,7 @@ import {
 } from "./declared/estimation-metrics.ts";
 import { GROUP_METRICS } from "./declared/group-metrics.ts";
 import { MOBILITY_METRICS } from "./declared/mobility-metrics.ts";
+import { RADIO_METRICS } from "./declared/radio-metrics.ts";
 import { RECORDED_METRICS } from "./declared/recorded-metrics.ts";
 import { ROUTING_METRICS } from "./declared/routing-metrics.ts";
 import {
@@ -66,6 +67,7 @@ export const DECLARED_METRICS = {
   ...ROUTING_METRICS,
   ...GROUP_METRICS,
   ...MOBILITY_METRICS,
+  ...RADIO_METRICS,
 };
 
 export type MetricName = keyof typeof DECLARED_METRICS;

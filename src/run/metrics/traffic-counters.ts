@@ -6,7 +6,12 @@ import { COPY_GAP_US } from "../../../sim/radio/ieee802154/lpl-timing.ts";
 import { LayerTally } from "./layer-breakdown.ts";
 
 /** Outcomes of frames that were never transmitted; reported at the sender. */
-const DROPPED: ReadonlySet<FrameOutcome> = new Set(["queue-full", "channel-access-failure"]);
+const DROPPED: ReadonlySet<FrameOutcome> = new Set([
+  "queue-full",
+  "channel-access-failure",
+  "cell-full",
+  "not-synchronised",
+]);
 
 /**
  * Totals include data frames, acknowledgements, polls, retries and every strobe copy. A frame cut short by node death or the end of the run

@@ -59,6 +59,7 @@ import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes } from
 import { buildRadioNetwork } from "./radio-network.ts";
 import { buildRadioTopology } from "./radio-topology.ts";
 import { resolveRouting } from "./rpl.ts";
+import { estimateSaturatedMessages } from "./saturated-messages.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { SiteNames } from "./site-names.ts";
 import { readSiteNames, siteAssumptions, withSiteNotes } from "./site-names.ts";
@@ -121,10 +122,8 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const groupWarnings = checkGroups(settings.nodes, plan.vertices);
   checkGroupPowers(settings, plan.vertices);
   checkAddresses(plan.medium, plan.vertices);
-  checkMessageCount(
-    plan.vertices.flatMap(({ isGateway, groups = [] }) => (isGateway ? [] : [sources.of(groups)])),
-    durationUs,
-  );
+  const senders = plan.vertices.flatMap(({ isGateway, groups = [] }) => (isGateway ? [] : [sources.of(groups)]));
+  checkMessageCount(senders, durationUs);
   const equipmentOf = createEquipmentLookup(settings, (groups) => sources.of(groups).sensor.periodUs);
   const initialNodes = buildNodes(plan.vertices, sources, equipmentOf, {
     seed,
@@ -166,6 +165,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     ...(settings.tieShuffle !== undefined && { tieShuffle: String(settings.tieShuffle) }),
   };
   const world: WorldSpec = faults.length === 0 ? faultFree : { ...faultFree, faults };
+  checkMessageCount(senders, durationUs, estimateSaturatedMessages(world, settings));
   const { apart: apartUs, silence } = settings.reporting;
   const limits = hasLimit(rules, "alarm")
     ? new Map(nodes.map(({ name }, node) => [name, toAlarmLimits(rulesFor(rules, node).alarm)]))

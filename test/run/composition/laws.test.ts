@@ -11,6 +11,7 @@ const rows = arbitraryRow({ workload: FACTORS.workload.filter((one) => !["bearin
 describe("in any scenario that validate accepts", () => {
   it.each([
     ["the run passes its checks", LAWS.passesChecks, 20],
+    ["a protocol that delivers under half of its messages has a warning", LAWS.warnsOfLosses, 20],
     ["a mobility that moves nobody changes no result", LAWS.nobodyMoves, 8],
     ["adding or renaming a protocol changes no other's result", LAWS.ignoresOthers, 8],
     ["1 mm/s changes energy and PDR only within noise", LAWS.creeping, 4],
@@ -32,6 +33,16 @@ describe("the laws catch a simulator", () => {
 
   it("that routes differently if the key mobility exists", () => {
     expect(LAWS.nobodyMoves(PLAIN, changing(hasMobility, { routing: "rpl" }))).toContain("digest");
+  });
+
+  it.each([{ level: "note" }, { protocol: "other" }] as const)("that reports heavy losses with %o", (change) => {
+    const row = { ...PLAIN, protocol: "module", subscribers: "all" };
+    const broken = (scenario) => {
+      const result = simulate(scenario);
+      return { ...result, diagnostics: result.diagnostics!.map((one) => ({ ...one, ...change })) };
+    };
+    expect(LAWS.warnsOfLosses(row)).toEqual([]);
+    expect(LAWS.warnsOfLosses(row, broken)).toHaveLength(1);
   });
 
   it("whose draws depend on the other protocols", () => {

@@ -81,4 +81,11 @@ const creeping: Law = (row, simulator = simulate) =>
 const furtherGateway: Law = (row, simulator = simulate) =>
   significantChanges(row, { gateways: Number(row.gateways) + 1 }, simulator)?.filter((one) => one === "pdr falls");
 
-export const LAWS = { passesChecks, nobodyMoves, ignoresOthers, creeping, furtherGateway };
+const warnsOfLosses: Law = (row, simulator = simulate) => {
+  const { protocols, diagnostics } = simulator(scenarioOf(row));
+  const pdr = protocols.subject.metrics.deliveryRatio ?? 1;
+  const hasWarning = diagnostics!.some(({ level, protocol }) => level === "warning" && protocol === "subject");
+  return pdr >= 0.5 || hasWarning ? [] : [`no warning at a PDR of ${pdr}`];
+};
+
+export const LAWS = { passesChecks, warnsOfLosses, nobodyMoves, ignoresOthers, creeping, furtherGateway };

@@ -114,5 +114,11 @@ export const contikiNg: PublishedModel = {
     tschSim("%")("TSCH-Sim's grid: PDR", "93.5", "measured", pdr(grid)),
     tschSim("s")("TSCH-Sim's grid: median latency", "0.29", "measured", medianLatencyS),
     tschSim("s")("TSCH-Sim's grid: mean latency", "0.46", "measured", meanLatencyS),
+    tschSim("%")(
+      "TSCH-Sim's grid: radio duty cycle",
+      "2.09",
+      "measured",
+      mean(grid, (one) => 100 * one.radioDutyCycle!),
+    ),
   ],
 };

@@ -65,6 +65,8 @@ export interface OwnMac<Spec extends ModeSpec> {
   /** Maximum network-layer payload of a frame, after this MAC's header. */
   readonly payloadBytes: number;
   linkLayer(network: Ieee802154Spec<Spec>, field: RadioField, parts: LinkLayerParts): StochasticLinkLayer;
+  /** The least time between two frames to one neighbour, if a schedule sets it. */
+  frameIntervalUs?(spec: Spec): number;
 }
 
 /** Identity function that infers a mode's exact type. */

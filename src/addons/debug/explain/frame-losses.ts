@@ -56,6 +56,8 @@ const LOSS_REASONS: { readonly [outcome: string]: (from: string, to: string) => 
   "not-listening": (_, to) => `${to} was asleep`,
   "receiver-busy": (_, to) => `${to} was receiving another frame`,
   "channel-access-failure": (from) => `${from} found no free channel`,
+  "not-synchronised": (from) => `${from} was not synchronised`,
+  "cell-full": (from) => `${from} had a full queue of frames that waited for a TSCH cell`,
   "duty-cycle": (from) => `${from} had reached its duty-cycle limit`,
   "switch-full": (_, to) => `the switch had no room left for ${to}`,
 };

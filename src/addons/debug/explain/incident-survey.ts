@@ -87,6 +87,16 @@ function findDisconnections(world: World, { publishedUs, deliveredUs, destinatio
     });
 }
 
+/** Finds a node's longest scan, other than those that end within the warm-up or with its first join. */
+function findLongestScan({ linkLayer, spec }: World, node: number) {
+  const startUpUs = Math.max(spec.warmupUs ?? 0, linkLayer.joinedUs?.(node) ?? 0);
+  const scans = (linkLayer.slots?.scans[node] ?? [])
+    .filter(({ untilUs }) => untilUs > startUpUs)
+    .map(({ fromUs, untilUs }) => ({ fromUs, untilUs: Math.min(untilUs, spec.durationUs) }));
+  const [window] = worst(scans, ({ fromUs, untilUs }) => untilUs - fromUs);
+  return window === undefined ? [] : [{ node, window, count: scans.length }];
+}
+
 function leadsThrough(parents: Int32Array, node: number, failedNode: number): boolean {
   let at = parents[node]!;
   while (at !== NO_PARENT && at !== failedNode) at = parents[at]!;
@@ -151,6 +161,7 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
     const nodes = one.nodes.filter((node) => [undefined, node, one.failedNode].includes(onlyNode));
     return nodes.length === 0 ? [] : [{ ...one, nodes }];
   });
+  const scans = nodes.flatMap((node) => findLongestScan(world, node));
   const deaths = nodes.flatMap((node) => findFalseDeaths(recorder, world, one, node));
   const bursts = traffic.findBursts();
   const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>
@@ -167,6 +178,11 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
       const sentence = `${who} ${are} cut off ${when.from(fromUs)}, since ${names[failedNode]} is down: ${their} alarms would be missed.`;
       return toFinding("cut off", fromUs, failedNode, sentence);
     }),
+    ...worst(scans, ({ window }) => window.untilUs - window.fromUs).map(({ node, window, count }) => {
+      const others = count > 1 ? ` (the longest of ${count} scans)` : "";
+      const sentence = `${names[node]} is cut off ${when.from(window.fromUs, window.untilUs)}, since it is not synchronised${others}.`;
+      return { ...toFinding("cut off", window.fromUs, node, sentence), window };
+    }),
     ...worst(deaths, (death) => death.toUs - death.fromUs).map(({ node, silentUs, fromUs, toUs, text }) => ({
       ...toFinding("false death", fromUs, node, text),
       window: { fromUs: silentUs, untilUs: toUs + 1 },
@@ -181,7 +197,7 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
     missed: missed.length,
     late: late.length,
     died: outages.length,
-    "cut off": cutOff.reduce((sum, { nodes }) => sum + nodes.length, 0),
+    "cut off": new Set([...cutOff.flatMap(({ nodes }) => nodes), ...scans.map(({ node }) => node)]).size,
     "false death": deaths.length,
     storm: bursts.length,
   };

@@ -16,7 +16,7 @@ export const ENERGY_METRICS = {
   energyByStateJ: metric("energyByState", "J", {
     label: "energy",
     better: "less",
-    doc: "the same by state: `sleep`, `cpu`, `transmit`, `receive` (the receiver on because of traffic, and woken for it), `idleListening` (the receiver on without traffic: channel checks, or always on), `parts` (sensors and other parts: `nodes.draws`; left out where there are none)",
+    doc: "the same by state: `sleep`, `cpu`, `transmit`, `receive` (the receiver on because of traffic, and woken for it), `idleListening` (the receiver on without traffic: channel checks, scans, or always on), `parts` (sensors and other parts: `nodes.draws`; left out where there are none)",
     compute: ({ energyByStateJ }) => energyByStateJ,
     rows: [
       { at: "sleep", as: "energy" },

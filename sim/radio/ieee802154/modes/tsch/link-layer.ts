@@ -17,8 +17,9 @@ import type { Ieee802154Spec } from "../../spec.ts";
 import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES } from "../../standard.ts";
 import { type Addresses, BROADCAST_ADDRESS, beaconTemplate } from "./frames.ts";
 import { NO_SOURCE, TschMac, type TschPort, type TschSpec } from "./mac.ts";
+import { TschRecord } from "./record.ts";
 import { cellsOf, channelOf, isActive, listeningFraction, type NodeCells } from "./schedule.ts";
-import { SLOT_US, type SlotClock } from "./slot-clock.ts";
+import { RX_WAIT_US, SLOT_US, type SlotClock } from "./slot-clock.ts";
 
 export class TschLinkLayer
   extends BaseRadioLinkLayer<Ieee802154Spec<TschSpec>>
@@ -31,6 +32,7 @@ export class TschLinkLayer
   readonly beaconTemplate: Uint8Array;
   /** `undefined` while a node is down. */
   readonly macs: (TschMac | undefined)[];
+  readonly slots: TschRecord;
   routing: RoutingCallbacks | undefined = undefined;
   private readonly radios: WindowedLinkLayer;
   /** By node: the sender of a frame that was meant for it and has just arrived. */
@@ -59,6 +61,7 @@ export class TschLinkLayer
     const listener = this.radioListener(parts.listener);
     const periodUs = SLOT_US / listeningFraction(schedule);
     this.radios = new WindowedLinkLayer(spec, { ...parts, listener }, periodUs, this.beforeFrame.bind(this));
+    this.slots = new TschRecord(nodes, schedule, parts, this.radios);
     this.heardFrom = new Int32Array(nodes).fill(NO_SOURCE);
     this.tsch = tsch;
     this.retries = spec.retries ?? MAX_FRAME_RETRIES;
@@ -116,12 +119,16 @@ export class TschLinkLayer
       let hops = 0;
       for (let at = node; firstSources[at] !== at; at = firstSources[at]) hops++;
       mac.startJoined(source, hops);
-    } else mac.scan();
+    } else {
+      this.slots.beginScan(node, "boot");
+      mac.scan();
+    }
   }
 
   nodeDown(node: number): void {
     this.parts.kernel.cancelIn(this.timers, node);
     this.radios.nodeDown(node);
+    this.slots.endScan(node);
     this.macs[node] = undefined;
   }
 
@@ -142,6 +149,14 @@ export class TschLinkLayer
 
   receivingUs(node: number): number {
     return this.radios.receivingUs(node);
+  }
+
+  samplingShare(): number {
+    return (listeningFraction(this.tsch.schedule) * RX_WAIT_US) / SLOT_US;
+  }
+
+  extraIdleUs(node: number): number {
+    return this.slots.idleScanningUs(node);
   }
 
   joinedUs(node: number): number | undefined {
@@ -174,11 +189,15 @@ export class TschLinkLayer
     const { beacon, unicast, broadcast } = this.cells[from];
     const { channels } = this.tsch;
     const isCommon = isActive(broadcast, asn) && channelOf(channels, broadcast.channelOffset, asn) === channel;
+    const { cells } = this.slots;
+    if (isCommon) cells[0].count(from, asn);
+    if (latest!.to !== TO_ALL) cells.at(-1)!.count(latest!.to, asn);
     const unicastSlot = asn % unicast.length;
     const beaconSlot = asn % beacon.length;
     const { start, split, receiver } = this.spec.rows;
     for (let link = start[from], end = split[from]; link < end; link++) {
       const node = receiver[link];
+      if (isCommon) cells[0].count(node, asn);
       const isOwn = unicastSlots[node] === unicastSlot && channelOf(channels, unicastOffsets[node], asn) === channel;
       if (isCommon || isOwn || sourceSlots[node] === beaconSlot) radios.offerFrame(node, channel);
     }
@@ -234,6 +253,11 @@ export class TschLinkLayer
 
   joined(node: number): void {
     this.firstJoinsUs[node] ??= this.parts.kernel.nowUs;
+    this.slots.endScan(node);
+  }
+
+  left(node: number): void {
+    this.slots.beginScan(node, "sync-loss");
   }
 
   followed(node: number, source: number): void {

@@ -60,6 +60,8 @@ interface Queue {
   exponent: number;
   /** The end of the back-off. */
   fromAsn: number;
+  /** Whether it has sent since it was last empty. If so, an overflow is due to a backlog and not to one burst. */
+  hasHadCell: boolean;
 }
 
 /** What a MAC needs besides its transceiver. Times are on the node's clock. */
@@ -78,6 +80,8 @@ export interface TschPort {
   setTimer(node: number, atUs: number): void;
   /** Reports that the node has synchronised. */
   joined(node: number): void;
+  /** Reports that it has lost synchronisation. */
+  left(node: number): void;
   /** Reports a new time source. */
   followed(node: number, source: number): void;
   listenRepeatedly(node: number, windows: RepeatedWindows | undefined): void;
@@ -180,9 +184,10 @@ export class TschMac implements PhyEvents, RepeatedWindows {
     this.queues = [];
     this.queuedFrames = 0;
     this.port.listenRepeatedly(this.node, undefined);
+    this.port.left(this.node);
     this.scan();
     for (const frame of queues.flatMap((queue) => queue.frames))
-      if (frame.type === "data") this.refuse(frame.token, "channel-access-failure");
+      if (frame.type === "data") this.refuse(frame.token, "not-synchronised");
     this.port.routing?.synchronisationLost(this.node);
   }
 
@@ -221,8 +226,9 @@ export class TschMac implements PhyEvents, RepeatedWindows {
 
   /** Queues a frame for a neighbour or {@link TO_ALL}. A node that has not joined drops it. */
   send(to: number, payload: Uint8Array, token: number): void {
-    if (!this.isJoined) this.refuse(token, "channel-access-failure");
-    else if (this.queuedFrames === this.port.queueCapacity(this.node)) this.refuse(token, "queue-full");
+    if (!this.isJoined) this.refuse(token, "not-synchronised");
+    else if (this.queuedFrames === this.port.queueCapacity(this.node))
+      this.refuse(token, this.queues.some(({ hasHadCell }) => hasHadCell) ? "cell-full" : "queue-full");
     else {
       this.queuedFrames++;
       this.enqueue(this.createFrame("data", to, payload, token));
@@ -249,7 +255,7 @@ export class TschMac implements PhyEvents, RepeatedWindows {
     const queue = this.queueFor(to);
     const cell = to === TO_ALL ? this.cells.broadcast : this.port.cellsOf(to).unicast;
     if (queue !== undefined) queue.frames.push(frame);
-    else this.queues.push({ to, cell, frames: [frame], exponent: MIN_BACKOFF_EXPONENT, fromAsn: 0 });
+    else this.queues.push({ to, cell, frames: [frame], exponent: MIN_BACKOFF_EXPONENT, fromAsn: 0, hasHadCell: false });
   }
 
   /** The queue that may send in this slot. Orchestra prefers unicast cells; in the minimal schedule's cell, broadcasts go first. */
@@ -309,7 +315,10 @@ export class TschMac implements PhyEvents, RepeatedWindows {
       this.transmit(this.createFrame("beacon", TO_ALL, payload), cells.beacon);
     } else {
       const queue = this.selectQueue(asn);
-      if (queue !== undefined) this.transmit(queue.frames[0], queue.cell);
+      if (queue !== undefined) {
+        queue.hasHadCell = true;
+        this.transmit(queue.frames[0], queue.cell);
+      }
     }
     this.plan();
   }

@@ -111,6 +111,8 @@ export const tsch = defineMacMode({
   mac: {
     access: "TSCH",
     payloadBytes: MAX_PAYLOAD_BYTES,
+    frameIntervalUs: ({ schedule }) =>
+      SLOT_US * (schedule.kind === "minimal" ? schedule.slotframe : schedule.unicastSlotframe),
     linkLayer: (network, field, parts) => new TschLinkLayer(network, field, parts),
   },
 });

@@ -34,6 +34,8 @@ const OUTCOME_CATEGORIES: { readonly [outcome in FrameOutcome]: OutcomeKind } = 
   "no-acknowledgement": "given up",
   "duty-cycle": "not sent",
   "switch-full": "lost",
+  "not-synchronised": "not sent",
+  "cell-full": "not sent",
 };
 
 /** A node's most recently reported beat and period. */

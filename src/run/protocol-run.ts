@@ -7,6 +7,7 @@ import type { WorldSpec } from "../../sim/world-spec.ts";
 import { diagnoseRun } from "./diagnoses/after-run.ts";
 import { diagnosisWarnings } from "./diagnoses/diagnosis.ts";
 import { diagnoseLosses } from "./diagnoses/losses.ts";
+import { diagnoseStartup } from "./diagnoses/startup.ts";
 import { EstimateRecord } from "./estimates/estimate-record.ts";
 import { evaluateEstimates } from "./estimates/evaluate.ts";
 import { Invariants } from "./invariants/invariants.ts";
@@ -21,6 +22,7 @@ import { ROUTING_METRICS } from "./metrics/declared/routing-metrics.ts";
 import {
   ALIGNMENT_METRICS,
   COHERENCE_METRICS,
+  DRIFT_METRICS,
   GUARD_METRICS,
   SET_UP_METRICS,
   SPACE_METRICS,
@@ -46,7 +48,7 @@ import { collectRunTotals } from "./metrics/run-totals.ts";
 import { collectRunWarnings, inFlightWarnings } from "./metrics/run-warnings.ts";
 import { settlingTimeUs } from "./metrics/settling.ts";
 import { SetUpRecord } from "./metrics/setup-overhead.ts";
-import { StartupRecord, startupWarnings } from "./metrics/startup-cost.ts";
+import { StartupRecord } from "./metrics/startup-cost.ts";
 import { AirtimeRecord, computeCredit, computeThroughput, creditWarnings } from "./metrics/throughput.ts";
 import type { DeliveryEvent } from "./observer-events.ts";
 import type { ProtocolResult } from "./result.ts";
@@ -139,8 +141,9 @@ export function* runProtocol(
   const guard = new GuardRecord(nodes.length);
   const setUp = new SetUpRecord(nodes.length, one.protocol, warmupUs);
   const alignment = new AlignmentRecord(nodes.length, gateways);
-  const startup: StartupRecord = new StartupRecord(alignment, coherence, durationUs, () => ({
-    bytes: (record.warmupTraffic?.bytes ?? 0) + record.traffic.bytes,
+  const bytesSoFar = () => (record.warmupTraffic?.bytes ?? 0) + record.traffic.bytes;
+  const startup: StartupRecord = new StartupRecord(alignment, coherence, () => ({
+    bytes: bytesSoFar(),
     energyJ: totalBatteryEnergyJ(world),
   }));
   const recorded = new RecordedValues(warmupUs);
@@ -204,7 +207,7 @@ export function* runProtocol(
   };
   const meterCallbacks = [
     ...(warmupUs === undefined ? [] : [{ atUs: warmupUs, reached: endWarmup }]),
-    ...record.energyTimeline.instants(spec),
+    ...record.energyTimeline.instants(spec, bytesSoFar),
     ...(invariants?.instants ?? []),
   ];
   const callbacks = [...meterCallbacks, ...digestCallbacks, ...instants].sort((a, b) => a.atUs - b.atUs);
@@ -213,11 +216,7 @@ export function* runProtocol(
     coherence.sample(world.kernel.nowUs);
     guard.sample(world);
     collector?.sliceEnds(slice, world);
-    startup.sliceEnds(world.kernel.nowUs);
-    if (slice === SLICES / 2) {
-      invariants?.atMidpoint(world);
-      if (startup.isUsed) startup.firstHalf = { ...startup.costSoFar(), endUs: world.kernel.nowUs };
-    }
+    if (slice === SLICES / 2) invariants?.atMidpoint(world);
     sliceEnds?.(world);
     observation?.intervalEnds();
     yield slice / SLICES;
@@ -266,6 +265,7 @@ export function* runProtocol(
         ...computeMetricGroup(GROUP_METRICS, computeGroupMetrics({ groups: built.groups, world, record, credit })),
         ...computeMetricGroup(MOBILITY_METRICS, surveyLinks(world.spec)),
         ...computeMetricGroup(RADIO_METRICS, radios),
+        ...computeMetricGroup(DRIFT_METRICS, { world, record, halfErrors: evaluation.halfErrors }),
       },
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
@@ -274,10 +274,12 @@ export function* runProtocol(
       ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
-    diagnostics: aboutProtocol(one.name, diagnoseLosses(totals, radios, [])),
+    diagnostics: aboutProtocol(one.name, [
+      ...diagnoseStartup(world, startup, record.energyTimeline, evaluation.firstEstimates),
+      ...diagnoseLosses(totals, radios, []),
+    ]),
     warnings: [
       ...(world.guests?.warnings(one.name) ?? []),
-      ...startupWarnings(one.name, startup, spec),
       ...collectRunWarnings(one.name, world, record),
       ...guard.warnings(one.name, spec, coherence.lockedUs),
       ...recorded.warnings(one.name),

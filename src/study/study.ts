@@ -80,6 +80,7 @@ const OPTIONAL_METRICS = [
   "fairness",
   "recorded",
   "routeHops",
+  "halves",
 ] as const;
 
 export const MEASURES: readonly string[] = [...CORE_METRICS, ...OPTIONAL_METRICS];

@@ -12,7 +12,6 @@ export const messages = defineMessages({
   partsShare: "Sensors and other parts (nodes.draws) take {share}, independently",
   partsShareInSummary: "(nodes.draws) take {share} of the energy, which no protocol can save",
   relaysAlwaysOn: "Relays always listen here ({count} of {total})",
-  startupDominates: "{protocol}: the start-up dominates",
 
   // Load
   fillingQueues: "the bounded queues of {node} grew",

@@ -1,3 +1,21 @@
 import type { CodeTable } from "./definition.ts";
 
-export const SETTLING_CODES = {} as const satisfies CodeTable;
+export const SETTLING_CODES = {
+  "not-settled": {
+    level: "warning",
+    cause:
+      "The measured time includes start-up that moves a figure, or its halves differ in a sweep. Lifetime is projected as if that time repeated forever.",
+    remedy:
+      "Set `warmup` to the suggested value, and lengthen `duration`. Drift with faults, deaths, daylight or recorded data is only a note.",
+  },
+  "startup-unfinished": {
+    level: "warning",
+    cause: "At no time were 95 % of the nodes aligned or phase-locked.",
+    remedy: "Lengthen `duration` and `warmup`. If nodes have their anchors already, use more anchors, or other ones.",
+  },
+  "startup-after-warmup": {
+    level: "note",
+    cause: "Start-up outlasts the warm-up, but hardly moves the figures.",
+    remedy: "None is needed. A longer `warmup` leaves it out.",
+  },
+} as const satisfies CodeTable;

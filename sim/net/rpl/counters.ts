@@ -7,12 +7,19 @@ export class RplCounters {
   readonly counts = { dis: 0, dio: 0, unicastDio: 0, dao: 0, parentChanges: 0 };
   /** For each boot without a parent, the time until the node had one; includes the warm-up. */
   readonly joinUs: number[] = [];
+  /** When each node that booted without a parent first had one. */
+  readonly joinedUs = new Map<number, number>();
   private readonly kernel: Kernel;
   private readonly warmupUs: number;
 
   constructor(kernel: Kernel, warmupUs = 0) {
     this.kernel = kernel;
     this.warmupUs = warmupUs;
+  }
+
+  recordJoin(node: number, bootUs: number): void {
+    this.joinUs.push(this.kernel.nowUs - bootUs);
+    if (!this.joinedUs.has(node)) this.joinedUs.set(node, this.kernel.nowUs);
   }
 
   count(event: keyof RplCounters["counts"]): void {

@@ -430,7 +430,7 @@ export class Rpl implements RoutingCallbacks {
       routes.lose(node);
       this.startTimer(node, DIS_TIMER);
     } else {
-      if (state.lastParent === undefined) counters.joinUs.push(kernel.nowUs - state.bootUs);
+      if (state.lastParent === undefined) counters.recordJoin(node, state.bootUs);
       else if (state.lastParent !== parent) counters.count("parentChanges");
       state.lastParent = parent;
       routes.turnTo(node, parent);

@@ -20,6 +20,8 @@ export interface RateRange {
 const POWER_STEP_DB = 2;
 
 export class AdrState {
+  /** When each node whose rate was raised first used its fastest. */
+  readonly adaptedUs = new Map<number, number>();
   private readonly dataRates: DataRates;
   private readonly range: RateRange;
   private readonly ledger: Pick<EnergyLedger, "setPowerBelowFull">;
@@ -85,7 +87,7 @@ export class AdrState {
     return factor;
   }
 
-  recordUplink(node: number, spreadingFactor: number, airtimeUs: number): void {
+  recordUplink(node: number, spreadingFactor: number, airtimeUs: number, nowUs: number): void {
     this.lastFactor[node] = spreadingFactor;
     this.ledger.setPowerBelowFull(node, this.powerReductionDb(node));
     if (this.isJoining[node] === 1) {
@@ -93,13 +95,14 @@ export class AdrState {
       if (this.frames[node] === 0) this.earlierUs[node] += airtimeUs;
       return;
     }
-    if (this.commandedRates[node] > this.sentRates[node]) this.recordNewRate(node);
+    if (this.commandedRates[node] > this.sentRates[node]) this.recordNewRate(node, nowUs);
     this.frames[node]++;
     this.airtimesUs[node] += airtimeUs;
   }
 
   /** Records a new fastest rate. Servers converge in several steps. */
-  private recordNewRate(node: number): void {
+  private recordNewRate(node: number, nowUs: number): void {
+    if (this.frames[node] > 0) this.adaptedUs.set(node, nowUs);
     this.sentRates[node] = this.commandedRates[node];
     this.earlierFrames[node] += this.frames[node];
     this.earlierUs[node] += this.airtimesUs[node];

@@ -209,6 +209,10 @@ export class LoraLinkLayer
     this.windows?.setServer(node, name);
   }
 
+  adaptedUs(node: number): number | undefined {
+    return this.adr?.adaptedUs.get(node);
+  }
+
   settlingUs(node: number): number {
     return this.adr?.settlingUs(node) ?? 0;
   }
@@ -303,7 +307,7 @@ export class LoraLinkLayer
     const { to: addressee, frame } = pool.at(index);
     // A lost uplink counts at the gateway that last received the device best.
     const to = addressee === TO_ALL ? TO_ALL : this.gatewayNear(node, addressee);
-    if (!sending.isDownlink) this.adr?.recordUplink(node, sending.spreadingFactor, airtimeUs);
+    if (!sending.isDownlink) this.adr?.recordUplink(node, sending.spreadingFactor, airtimeUs, this.parts.kernel.nowUs);
     this.radioState(node, POWER_STATE.transmit);
     if (!ledger.isUp(node)) return;
     pool.retain(index);

@@ -68,6 +68,14 @@ export class ErrorTotals {
   estimatedUs = 0;
   /** The part of it in which the estimate equals the ground truth. */
   exactUs = 0;
+  /** The middle of the measured time, and the parts of those three before it. */
+  midpointUs = 0;
+  readonly early = { evaluatedUs: 0, estimatedUs: 0, exactUs: 0 };
+  /** When pairs got their first estimate, if after the warm-up, and the evaluated time that they waited for it. */
+  readonly firstEstimatesUs = new NumberColumn();
+  waitedUs = 0;
+  /** Pairs that never got one. */
+  uninformed = 0;
   /** Receives the errors over the time with an estimate; unset where values are subjects. */
   readings: ReadingErrors | undefined;
   /** How often an estimate left the tolerance. */
@@ -89,6 +97,7 @@ export class ErrorIntegrator {
   readonly #totals: ErrorTotals;
   readonly #warmupUs: number;
   #next = 0;
+  #isInformed = false;
   #nowUs: number;
   #truth = Number.NaN;
   #estimate = Number.NaN;
@@ -125,6 +134,7 @@ export class ErrorIntegrator {
   end(atUs: number): void {
     this.#applyUpdatesBefore(atUs);
     this.#advanceTo(atUs);
+    if (!this.#isInformed) this.#totals.uninformed++;
     this.#closeAoiRamp(atUs);
     if (!Number.isNaN(this.#wrongSinceUs)) this.#closeAoiiRamp(atUs);
   }
@@ -145,7 +155,14 @@ export class ErrorIntegrator {
       this.#estimate = this.#updates.value(this.#next);
       this.#takenUs = this.#updates.takenUs(this.#next);
     }
+    if (!this.#isInformed && !Number.isNaN(this.#estimate)) this.#recordFirstEstimate(atUs);
     if (this.#tolerance !== undefined) this.#compare(atUs, this.#tolerance, hasUpdate);
+  }
+
+  #recordFirstEstimate(atUs: number): void {
+    this.#isInformed = true;
+    this.#totals.waitedUs += this.evaluatedUs;
+    if (this.evaluatedUs > 0) this.#totals.firstEstimatesUs.push(atUs);
   }
 
   /** Accumulates the time since the last instant. */
@@ -153,16 +170,21 @@ export class ErrorIntegrator {
     const elapsedUs = Math.max(0, atUs - Math.max(this.#nowUs, this.#warmupUs));
     this.#nowUs = atUs;
     if (Number.isNaN(this.#truth)) return;
+    const { early, midpointUs } = this.#totals;
+    const earlyUs = Math.max(0, elapsedUs - Math.max(0, atUs - midpointUs));
+    early.evaluatedUs += earlyUs;
     this.evaluatedUs += elapsedUs;
     this.#totals.evaluatedUs += elapsedUs;
     if (this.#tolerance !== undefined && Number.isNaN(this.#wrongSinceUs)) this.#totals.aoiiUs.addZero(elapsedUs);
     if (Number.isNaN(this.#estimate)) return;
     this.#totals.estimatedUs += elapsedUs;
+    early.estimatedUs += earlyUs;
     if (this.#estimate === this.#truth) {
       this.exactUs += elapsedUs;
       this.#totals.exactUs += elapsedUs;
+      early.exactUs += earlyUs;
     }
-    this.#totals.readings?.add(this.#estimate, this.#truth, elapsedUs);
+    this.#totals.readings?.add(this.#estimate, this.#truth, elapsedUs, earlyUs);
   }
 
   /** Closes the current AoI ramp. */

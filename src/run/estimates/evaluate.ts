@@ -10,6 +10,7 @@ import { bisectFirst } from "../statistics/bisect.ts";
 import { type AlarmDetection, AlarmOutcomeCollector } from "./alarm-outcomes.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
 import { EncoderPairAccuracy } from "./encoder-pairs.ts";
+import { assessFirstEstimates, errorInHalf } from "./error-settling.ts";
 import { ErrorIntegrator, type ErrorTotals } from "./estimate-error.ts";
 import type { EstimateRecord } from "./estimate-record.ts";
 import { buildEstimateTrace } from "./estimate-trace.ts";
@@ -33,6 +34,8 @@ import { SharedEvents } from "./shared-events.ts";
 export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput): Evaluation {
   const symbols = input.nodes.find(({ sensor }) => sensor !== undefined)?.sensor;
   const totals = new EvaluationTotals(input.nodes.length, input.rules, input.warmupUs, symbols);
+  for (const errors of [totals.errors, totals.readingErrors])
+    errors.midpointUs = ((input.warmupUs ?? 0) + input.durationUs) / 2;
   totals.byEncoders = input.encoderOfNode && new EncoderPairAccuracy(input.encoderOfNode);
   const outcomes = new AlarmOutcomeCollector();
   const shared = new SharedEvents(input);
@@ -46,6 +49,8 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
     metrics: computeMetricGroup(ESTIMATION_METRICS, totals),
     overallMetrics: computeMetricGroup(OVERALL_ESTIMATION_METRICS, totals),
     stateMetrics: computeMetricGroup(STATE_METRICS, totals),
+    halfErrors: [errorInHalf(totals, 0), errorInHalf(totals, 1)],
+    firstEstimates: assessFirstEstimates(totals, input),
     events: totals.events,
     missedEvents: totals.missedEvents,
     falseAlarms: totals.falseAlarms,

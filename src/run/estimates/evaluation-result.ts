@@ -2,6 +2,7 @@
 import type { OVERALL_ESTIMATION_METRICS, STATE_METRICS } from "../metrics/declared/estimation-metrics.ts";
 import type { MetricsOf } from "../metrics/metric-types.ts";
 import type { AlarmOutcome, BeliefMetrics } from "../result.ts";
+import type { FirstEstimates } from "./error-settling.ts";
 
 /** One step of a piecewise constant series; the value holds until the node's next row. */
 export interface StepRow {
@@ -40,6 +41,9 @@ export interface Evaluation {
   readonly metrics: BeliefMetrics;
   readonly overallMetrics: MetricsOf<typeof OVERALL_ESTIMATION_METRICS>;
   readonly stateMetrics: MetricsOf<typeof STATE_METRICS>;
+  /** The error in each half of the measured time. */
+  readonly halfErrors: readonly [number | null, number | null];
+  readonly firstEstimates: FirstEstimates | undefined;
   /** Per node, summed over evaluated subscribers; NaN if undefined. Their totals are the metrics of the same names. */
   readonly events: Float64Array;
   readonly missedEvents: Float64Array;

@@ -5,6 +5,8 @@ import type { PackedQuantities } from "../../../models/base/packed-quantities.ts
 class QuantityTotals {
   /** ∫ (estimate − truth)² dt over the time with an estimate. */
   squareUs = 0;
+  /** Its part in the first half of the measured time. */
+  earlySquareUs = 0;
   #low = Number.POSITIVE_INFINITY;
   #high = Number.NEGATIVE_INFINITY;
   #count = 0;
@@ -51,13 +53,14 @@ export class ReadingErrors {
     for (let i = 0; i < truth.length; i++) this.#quantities[i].observe(truth[i]);
   }
 
-  /** Adds a time for which an estimate and the truth were constant. */
-  add(estimate: number, truth: number, elapsedUs: number): void {
+  /** Adds a time for which an estimate and the truth were constant, of which `earlyUs` is in the first half. */
+  add(estimate: number, truth: number, elapsedUs: number, earlyUs = 0): void {
     this.#unpack(estimate, this.#estimate);
     this.#unpack(truth, this.#truth);
     for (let i = 0; i < this.#truth.length; i++) {
       const error = this.#estimate[i] - this.#truth[i];
       this.#quantities[i].squareUs += error * error * elapsedUs;
+      this.#quantities[i].earlySquareUs += error * error * earlyUs;
     }
   }
 
@@ -65,12 +68,16 @@ export class ReadingErrors {
    * The RMS over the quantities of each one's RMS error divided by its range; `null` without time, or if no quantity varies.
    * @param unknownUs time without an estimate to include. It scores like an infinitely old estimate, which is independent of the truth and
    * so has a mean squared error of twice the variance.
+   * @param half the half of the measured time that both times refer to; default: all of it
    */
-  nrmse(estimatedUs: number, unknownUs = 0): number | null {
+  nrmse(estimatedUs: number, unknownUs = 0, half?: 0 | 1): number | null {
     const totalUs = estimatedUs + unknownUs;
     const errors = this.#quantities
       .filter(({ range }) => range > 0)
-      .map(({ squareUs, variance, range }) => Math.sqrt((squareUs + 2 * variance * unknownUs) / totalUs) / range);
+      .map(({ squareUs, earlySquareUs, variance, range }) => {
+        const ownUs = half === undefined ? squareUs : [earlySquareUs, squareUs - earlySquareUs][half];
+        return Math.sqrt((ownUs + 2 * variance * unknownUs) / totalUs) / range;
+      });
     if (totalUs === 0 || errors.length === 0) return null;
     return Math.sqrt(errors.reduce((sum, error) => sum + error * error, 0) / errors.length);
   }

@@ -22,6 +22,7 @@ import { ROUTING_METRICS } from "./declared/routing-metrics.ts";
 import {
   ALIGNMENT_METRICS,
   COHERENCE_METRICS,
+  DRIFT_METRICS,
   GUARD_METRICS,
   SET_UP_METRICS,
   SPACE_METRICS,
@@ -68,6 +69,7 @@ export const DECLARED_METRICS = {
   ...GROUP_METRICS,
   ...MOBILITY_METRICS,
   ...RADIO_METRICS,
+  ...DRIFT_METRICS,
 };
 
 export type MetricName = keyof typeof DECLARED_METRICS;

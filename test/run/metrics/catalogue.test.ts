@@ -106,6 +106,7 @@ const NEWER = [
   "normalisedThroughput",
   "reach",
   "groups",
+  "halves",
 ];
 
 describe("the declared metrics", () => {

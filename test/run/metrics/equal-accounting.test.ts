@@ -33,7 +33,7 @@ describe("updates and keep-alives", () => {
 
 describe("the start-up warning", () => {
   const isWarned = (text: string, ...set: string[]) =>
-    runText(text, set).warnings.some((one) => one.includes("start-up"));
+    runText(text, set).diagnostics!.some(({ code }) => code === "not-settled");
 
   it.each([
     ["TCP", quiet(MQTT), []],
@@ -50,7 +50,9 @@ describe("the start-up warning", () => {
   it("is absent without set-up, where steady traffic outweighs it, and for joins after a power cut", () => {
     expect(isWarned(quiet(RESONANCE), "duration=30 min")).toBe(false);
     expect(isWarned(quiet("mqtt: "), "duration=2 h")).toBe(false);
-    expect(isWarned(`${quiet("lorawan: ", "lora")}faults: [{ who: all, at: 4 h, for: 5 min }]`)).toBe(false);
+    expect(isWarned(`${quiet("lorawan: ", "lora")}faults: [{ who: all, at: 4 h, for: 5 min }]`, "warmup=3 h")).toBe(
+      false,
+    );
   });
 });
 

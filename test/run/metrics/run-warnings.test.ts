@@ -6,6 +6,7 @@ import { runText } from "../../support/scenarios.ts";
 const SCENE = `
 title: Long batches
 duration: 20 min
+warmup: 3 min
 nodes: { count: 3, placement: { kind: grid, spacing: 10 m } }
 sensor: { kind: vibration, every: 10 s }
 protocols: { coap: { batch: 3 min } }

@@ -109,7 +109,8 @@ protocols: { send-all: }
       settledDeliveries: metrics.deliveries,
       settledDeliveryRatio: 1,
     });
-    expect(slow.warnings.length).toBe(runText(SLOW.replace("5 min", "5 ms")).warnings.length + 1);
+    // The other warning is about the late first estimates.
+    expect(slow.warnings.length).toBe(runText(SLOW.replace("5 min", "5 ms")).warnings.length + 2);
   });
 
   it("excludes messages sent during the warm-up, even if they arrive after it", () => {

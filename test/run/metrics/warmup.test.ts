@@ -5,11 +5,10 @@ import { describe, expect, it } from "vitest";
 import { AlignmentRecord } from "../../../src/run/metrics/alignment-record.ts";
 import { CoherenceRecord } from "../../../src/run/metrics/phase-coherence.ts";
 import { RunRecord } from "../../../src/run/metrics/run-record.ts";
-import { StartupRecord, startupWarnings } from "../../../src/run/metrics/startup-cost.ts";
+import { StartupRecord } from "../../../src/run/metrics/startup-cost.ts";
 import type { Metrics } from "../../../src/run/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 const FIELD = `title: warm-up
 duration: 20 min
@@ -136,7 +135,7 @@ describe("the start-up", () => {
   function started({ extra, isAligned = true }) {
     const [alignment, coherence] = [new AlignmentRecord(1, new Set()), new CoherenceRecord(1)];
     let nowS = 0;
-    const startup = new StartupRecord(alignment, coherence, Infinity, () => ({
+    const startup = new StartupRecord(alignment, coherence, () => ({
       bytes: nowS + extra,
       energyJ: nowS + extra,
     }));
@@ -153,21 +152,10 @@ describe("the start-up", () => {
     nowS = 100;
     return startup;
   }
-  const warnings = (startup: StartupRecord, { warmupUs = 0 } = {}) =>
-    startupWarnings("p", startup, { durationUs: 100 * S, ...(warmupUs && { warmupUs }) });
 
   it("ends when nodes are both aligned and locked", () => {
     expect(started({ extra: 5 }).completed).toEqual({ endUs: 20 * S, bytes: 25, energyJ: 25 });
     expect(started({ extra: 5, isAligned: false }).completed).toBeUndefined();
-  });
-
-  it("gets a warning only if it dominates, outlasts the warm-up or never ends", () => {
-    const [cheap, costly] = [started({ extra: 5 }), started({ extra: 100 })];
-    expect(warnings(cheap)).toHaveLength(0);
-    expect(warnings(costly)).toHaveLength(1);
-    expect(warnings(costly, { warmupUs: 20 * S })).toHaveLength(0);
-    expect(warnings(costly, { warmupUs: 19 * S })).toHaveLength(1);
-    expect(warnings(started({ extra: 5, isAligned: false }), { warmupUs: 90 * S })).toHaveLength(1);
   });
 
   it("costs the same as a warm-up of its length", () => {
@@ -181,11 +169,12 @@ describe("the start-up", () => {
   });
 
   it("gets a warning in a short run only if the protocol aligns", () => {
-    const startupWarningsFor = (text: string, name: string) =>
-      runText(text, ["duration=4 min"]).warnings.filter(
-        (one) => messages.find(one, "startupDominates")?.protocol === name,
-      );
-    expect(startupWarningsFor(ALIGNED, "resonance-aligned").length).toBe(1);
-    expect(startupWarningsFor(FIELD, "resonance").length).toBe(0);
+    const codes = (text: string, duration: string) =>
+      runText(text, [`duration=${duration}`])
+        .diagnostics!.filter(({ protocol }) => protocol?.startsWith("resonance"))
+        .map(({ code }) => code);
+    expect(codes(ALIGNED, "4 min")).toContain("not-settled");
+    expect(codes(ALIGNED.replace("count: 4,", "count: 4, bootSpread: 0 s,"), "100 ms")).toContain("startup-unfinished");
+    expect(codes(FIELD, "4 min")).not.toContain("not-settled");
   });
 });

@@ -2,6 +2,7 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Network } from "../../../../sim/net/network.ts";
+import type { World } from "../../../../sim/world.ts";
 import type { AlignmentRecord } from "../alignment-record.ts";
 import type { GuardRecord } from "../guard-share.ts";
 import type { MetricDeclarations } from "../metric-types.ts";
@@ -48,6 +49,29 @@ export const STARTUP_METRICS = {
     rows: [{ as: "energy" }],
   }),
 } satisfies MetricDeclarations<{ readonly startup: StartupRecord; readonly record: RunRecord }>;
+
+/** What a sweep needs to detect drift. */
+export const DRIFT_METRICS = {
+  halves: metric("byName", "", {
+    label: "halves of the run",
+    doc: "the measured time before and after `midpointS`: the mean current of a battery-powered node (`firstCurrentA`, `secondCurrentA`) and the error (`firstError`, `secondError`), where defined. `driftExpected` is 1 with faults, deaths, solar panels or a replayed log",
+    compute: ({ world: { spec, diedUs }, record, halfErrors: [firstError, secondError] }) => {
+      const batteries = spec.nodes.filter(({ battery }) => battery !== undefined).length;
+      const [firstCurrentA, secondCurrentA] = record.energyTimeline.halves.map(({ totalA }) => totalA / batteries);
+      const hasVaryingInput = spec.nodes.some(({ panel, sensor }) => panel !== undefined || sensor?.log !== undefined);
+      return {
+        midpointS: ((spec.warmupUs ?? 0) + spec.durationUs) / 2 / US_PER_S,
+        driftExpected: Number(hasVaryingInput || spec.faults !== undefined || diedUs.some(Number.isFinite)),
+        ...(Number.isFinite(secondCurrentA) && { firstCurrentA, secondCurrentA }),
+        ...(firstError !== null && secondError !== null && { firstError, secondError }),
+      };
+    },
+  }),
+} satisfies MetricDeclarations<{
+  readonly world: World;
+  readonly record: RunRecord;
+  readonly halfErrors: readonly (number | null)[];
+}>;
 
 // Metrics of Procrustes alignment, measured against the ground-truth rotations.
 

@@ -1,0 +1,112 @@
+/** Decides whether start-up distorts a run's figures, and suggests a warm-up. */
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { World } from "../../../sim/world.ts";
+import { quantityText } from "../../scenario/quantity.ts";
+import type { FirstEstimates } from "../estimates/error-settling.ts";
+import type { EnergyTimeline, Rates } from "../metrics/energy-timeline.ts";
+import type { StartupRecord } from "../metrics/startup-cost.ts";
+import { findLateSteps, type StartupStep } from "../metrics/startup-steps.ts";
+
+const STEP_NAMES: { readonly [reason in StartupStep["reason"]]: string } = {
+  boot: "booting",
+  "tsch-scan": "the TSCH scan",
+  "rpl-join": "joining the RPL network",
+  connection: "connecting",
+  adr: "data-rate adaptation",
+  alignment: "alignment",
+  "phase-lock": "phase locking",
+  "first-estimates": "the wait for first estimates",
+};
+
+/** The effects that are tolerated. Our choice. Bytes get more: nothing is projected from them, and a quiet protocol sends few others. */
+const FIGURES = {
+  busiestA: { limit: 0.05, phrase: "changes the busiest node's mean current by" },
+  totalA: { limit: 0.05, phrase: "changes the mean current by" },
+  error: { limit: 0.05, phrase: "changes the error by" },
+  absence: { limit: 0.05, phrase: "shortens the time in which nodes can deliver by" },
+  bytesPerS: { limit: 0.5, phrase: "changes the bytes on air by" },
+  time: { limit: 0.5, phrase: "shortens the steady part of the measured time by" },
+};
+
+interface Effect {
+  readonly step: StartupStep;
+  readonly figure: keyof typeof FIGURES;
+  /** Relative. */
+  readonly effect: number;
+}
+
+/** Our choice: allows for the last nodes, for backlogs and for other seeds. */
+const WARMUP_MARGIN = 2;
+
+const POOR_MAPS =
+  " If nodes have their anchors already, their maps are too poor, or exceed alignment.residual: try more anchors, or other ones.";
+
+/** Diagnoses a start-up that never ends, or that reaches into the measured time. */
+export function diagnoseStartup(
+  world: World,
+  startup: StartupRecord,
+  timeline: EnergyTimeline,
+  firstEstimates: FirstEstimates | undefined,
+): Diagnostic[] {
+  const { durationUs, warmupUs = 0 } = world.spec;
+  const unfinished = startup.goals.find(({ endUs }) => Number.isNaN(endUs))?.reason;
+  if (unfinished !== undefined) {
+    const text = `the start-up does not end within the run: at no time had 95 % of the nodes completed ${STEP_NAMES[unfinished]}. Try a longer duration and warmup; --full shows its progress.${unfinished === "alignment" ? POOR_MAPS : ""}`;
+    return [diagnose("startup-unfinished", text, { path: "duration", values: { reason: unfinished } })];
+  }
+  const steps = findLateSteps(world, startup);
+  const effects = steps.flatMap((step) => estimateEffects(step, timeline, world));
+  if (firstEstimates !== undefined) {
+    const { endUs, effect } = firstEstimates;
+    effects.push({ step: { reason: "first-estimates", endUs }, figure: "error", effect });
+  }
+  const large = effects.filter(({ figure, effect }) => effect > FIGURES[figure].limit);
+  const endUs = Math.max(...[...steps, ...large.map(({ step }) => step)].map((step) => step.endUs));
+  if (large.length === 0) {
+    if (warmupUs === 0 || steps.length === 0) return [];
+    const text = `start-up outlasts the warm-up and ends within ${timeText(endUs)}, but hardly moves the figures.`;
+    return [diagnose("startup-after-warmup", text, { path: "warmup", values: { endS: endUs / US_PER_S } })];
+  }
+  const [{ step, figure, effect }] = large;
+  const suggestedUs = roundUp(WARMUP_MARGIN * endUs);
+  const longerUs = roundUp(suggestedUs + durationUs - warmupUs);
+  const size = Number.isFinite(effect) ? `about ${Number((100 * effect).toPrecision(2))} %` : "over 100 %";
+  const text = `the measured time includes start-up: ${STEP_NAMES[step.reason]} takes up to ${timeText(step.endUs)}, and ${FIGURES[figure].phrase} ${size}. Set warmup to ${timeText(suggestedUs)} and duration to ${timeText(longerUs)}.`;
+  const values = {
+    reason: step.reason,
+    endS: step.endUs / US_PER_S,
+    figure,
+    ...(Number.isFinite(effect) && { effect }),
+    suggestedWarmupS: suggestedUs / US_PER_S,
+    suggestedDurationS: longerUs / US_PER_S,
+  };
+  return [diagnose("not-settled", text, { path: "warmup", values })];
+}
+
+/** Compares the whole measured time with its part after a step. */
+function estimateEffects(step: StartupStep, timeline: EnergyTimeline, { spec, diedUs }: World): Effect[] {
+  const { durationUs, warmupUs = 0 } = spec;
+  const absence: Effect = { step, figure: "absence", effect: step.absentShare ?? 0 };
+  // Every run boots, so comparing rates would blame any early burst on that.
+  if (step.reason === "boot") return [absence];
+  // Rates also fall because nodes die, which no warm-up cures.
+  const survives = (node: number) => diedUs[node] === Infinity;
+  const [whole, steady] = [warmupUs, step.endUs].map((fromUs) => timeline.ratesFrom(fromUs, survives));
+  const excess = (figure: keyof Rates): Effect => ({ step, figure, effect: whole[figure] / steady[figure] - 1 });
+  // Lifetimes already leave ADR's airtime out, and fading may raise a rate at any time.
+  if (step.reason === "adr") return [excess("totalA")];
+  const time: Effect = { step, figure: "time", effect: (step.endUs - warmupUs) / (durationUs - warmupUs) };
+  const bytes = diedUs.some(Number.isFinite) ? [] : [excess("bytesPerS")];
+  return [excess("busiestA"), excess("totalA"), absence, ...bytes, time];
+}
+
+/** Rounds up to whole seconds, minutes or hours: the largest of which there are five. */
+function roundUp(timeUs: number): number {
+  const unitUs = US_PER_S * ([3600, 60].find((unitS) => timeUs >= 5 * unitS * US_PER_S) ?? 1);
+  return Math.ceil(timeUs / unitUs) * unitUs;
+}
+
+function timeText(timeUs: number): string {
+  return quantityText("time", roundUp(timeUs));
+}

@@ -1,0 +1,54 @@
+/** Detects arms whose mean current or error differs between the halves of the measured time. */
+import { type Diagnostic, diagnose } from "../../models/base/diagnostics/diagnostic.ts";
+import { US_PER_S } from "../../models/base/units.ts";
+import { meanOf } from "../run/statistics/averages.ts";
+import { summarizeSample } from "../run/statistics/confidence-sequence.ts";
+import { studentInterval } from "../run/statistics/paired-comparison.ts";
+import { quantityText } from "../scenario/quantity.ts";
+import type { Arm, Measures, Study } from "./study.ts";
+
+/** Halves within this factor count as equal. Our choice. */
+const DRIFT_FACTOR = 1.1;
+/** For a whole study. Half of the 5 % that we promise, since differences are only roughly normal. */
+const ALPHA = 0.025;
+
+const FIGURES = [
+  { figure: "current", keys: ["firstCurrentA", "secondCurrentA"] },
+  { figure: "error", keys: ["firstError", "secondError"] },
+] as const;
+
+type DriftTest = (typeof FIGURES)[number] & { readonly runs: readonly NonNullable<Measures["halves"]>[] };
+
+/** At most one diagnostic per arm, by paired t-tests with Bonferroni's correction. An arm needs two runs with stored halves. */
+export function driftDiagnostics({ arms }: Pick<Study, "arms">): { arm: Arm; diagnostic: Diagnostic }[] {
+  const tests = arms.map(listTests);
+  const alpha = ALPHA / tests.flat().length;
+  return arms.flatMap((arm, i) => {
+    const [found] = tests[i].flatMap((test) => testDrift(test, alpha) ?? []);
+    return found === undefined ? [] : [{ arm, diagnostic: { ...found, protocol: arm.protocol } }];
+  });
+}
+
+function listTests({ worlds }: Arm): DriftTest[] {
+  const all = worlds.flatMap((run) => (run?.halves ? [run.halves] : []));
+  const tests = FIGURES.map((one) => ({ ...one, runs: all.filter((run) => Number.isFinite(run[one.keys[0]])) }));
+  return tests.filter(({ runs }) => runs.length >= 2);
+}
+
+function testDrift({ figure, keys, runs }: DriftTest, alpha: number): Diagnostic | undefined {
+  const [first, second] = keys.map((key) => meanOf(runs.map((run) => run[key])));
+  if (Math.max(first, second) <= DRIFT_FACTOR * Math.min(first, second)) return undefined;
+  const { low, high } = studentInterval(summarizeSample(runs.map((run) => run[keys[1]] - run[keys[0]])), alpha);
+  if (low <= 0 && high >= 0) return undefined;
+  const percent = Math.round(100 * (1 - Math.min(first, second) / Math.max(first, second)));
+  const finding = `the mean ${figure} is ${percent} % lower in the ${first < second ? "first" : "second"} half of the measured time`;
+  const values = { reason: "drift", figure, [keys[0]]: first, [keys[1]]: second };
+  if (runs.some(({ driftExpected }) => driftExpected === 1))
+    return diagnose("not-settled", `${finding}, as faults, deaths, daylight or recorded data can cause.`, {
+      level: "note",
+      values,
+    });
+  const suggestedWarmupS = Math.ceil(runs[0].midpointS);
+  const text = `${finding}, beyond the noise between seeds. Set warmup to ${quantityText("time", suggestedWarmupS * US_PER_S)}, and lengthen duration to cover several heartbeats or other cycles. If that does not help, look for growing queues.`;
+  return diagnose("not-settled", text, { path: "warmup", values: { ...values, suggestedWarmupS } });
+}

@@ -4,6 +4,8 @@
  * exception is a bug in this library.
  */
 
+export type { DiagnosticLevel } from "../models/base/diagnostics/definition.ts";
+export type { Diagnostic, DiagnosticCode } from "../models/base/diagnostics/diagnostic.ts";
 export type { TableOptions } from "../reports/terminal-text.ts";
 export type { RadioComparison } from "./addons/advise/index.ts";
 export { type AdviceOn, type AdviseOptions, type AdviseProgress, advise } from "./addons/advise/index.ts";

@@ -47,7 +47,7 @@ export function defineSensor<const G extends Parameters = Record<never, never>>(
   });
   const build = (settings: Values<G> & { readonly every: number }): Sensor => ({
     periodUs: settings.every,
-    warnings: [],
+    diagnostics: [],
 
     series(name, index, key, phaseUs, durationUs, site) {
       const timing = Object.fromEntries(

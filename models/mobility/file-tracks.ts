@@ -1,4 +1,6 @@
 /** Mobility from a track file. */
+
+import { type Diagnostic, type DiagnosticCode, diagnose } from "../base/diagnostics/diagnostic.ts";
 import { defineModel, describe } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
 import { US_PER_S } from "../base/units.ts";
@@ -22,14 +24,22 @@ export const file = defineModel({
     const names = context.nodes.map(({ name }) => name);
     const sink: TrackCollector = new TrackCollector(path, names);
     readTracks(context.text(path), path, sink);
-    const { tracks, warnings } = sink;
+    const { tracks, diagnostics } = sink;
     if (tracks.size === 0) sink.refuse("no waypoint", "a row for each waypoint");
     const all = [...tracks.values()];
     const startUs = all.reduce((first, { points }) => Math.min(first, points[0].atUs), Infinity);
     if (startUs >= context.durationUs)
-      sink.warn(`the tracks begin at ${startUs / US_PER_S} s, after the run; count times from its start.`);
-    if (all.every(({ speedMaxMps }) => speedMaxMps === 0)) sink.warn("no node changes its position.");
-    for (const warning of warnings) context.warn(`${path}: ${warning}`);
+      sink.warn(
+        diagnose(
+          "tracks-after-run",
+          `the tracks begin at ${startUs / US_PER_S} s, after the run; count times from its start.`,
+          { values: { startS: startUs / US_PER_S } },
+        ),
+      );
+    if (all.every(({ speedMaxMps }) => speedMaxMps === 0))
+      sink.warn(diagnose("no-movement", "no node changes its position. Give a node two different waypoints."));
+    for (const one of diagnostics.values())
+      context.warn({ ...one, values: { ...one.values, file: path }, text: `${path}: ${one.text}` });
     return ({ name }) => tracks.get(name);
   },
 });
@@ -38,7 +48,7 @@ export const file = defineModel({
 class TrackCollector implements TrackSink {
   line = 1;
   readonly tracks = new Map<string, ListedTrack>();
-  readonly warnings = new Set<string>();
+  readonly diagnostics = new Map<DiagnosticCode, Diagnostic>();
   readonly #path: string;
   readonly #names: readonly string[];
   readonly #namesByKey: ReadonlyMap<string, string>;
@@ -65,8 +75,8 @@ class TrackCollector implements TrackSink {
     this.tracks.get(name)!.add(point, this.refuse);
   };
 
-  warn(warning: string): void {
-    this.warnings.add(warning);
+  warn(diagnostic: Diagnostic): void {
+    this.diagnostics.set(diagnostic.code, diagnostic);
   }
 
   #findName(node: string | number): string {
@@ -91,7 +101,13 @@ class TrackCollector implements TrackSink {
       );
     // A table's author may have counted from 1.
     if (this.#count === 1 && node !== "0")
-      this.warn(`node numbers count from 0, which is ${names[0]}, to ${names.length - 1}, which is ${names.at(-1)}.`);
+      this.warn(
+        diagnose(
+          "track-numbering",
+          `node numbers count from 0, which is ${names[0]}, to ${names.length - 1}, which is ${names.at(-1)}.`,
+          { values: { first: names[0] } },
+        ),
+      );
     return this.#findName(Number(node));
   }
 }

@@ -1,4 +1,6 @@
 /** Reads waypoints from CSV, BonnMotion's native format and ns-2's. */
+
+import { type Diagnostic, diagnose } from "../base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../base/units.ts";
 import { readNamedTable } from "../data/site/named-columns.ts";
 import { LENGTH_UNITS } from "../data/site/position-table.ts";
@@ -15,7 +17,7 @@ export interface TrackSink {
   line: number;
   /** @param node a name, or a number from 0 */
   add(node: string | number, point: Waypoint): void;
-  warn(warning: string): void;
+  warn(diagnostic: Diagnostic): void;
   readonly refuse: Refuse;
 }
 
@@ -68,7 +70,12 @@ function readTable(text: string, path: string, sink: TrackSink): void {
     );
   const used = new Set(["", ...table.columns.values()]);
   const others = table.headings.filter((heading) => !used.has(heading));
-  if (others.length > 0) sink.warn(`only time, node, x and y are used, not ${quotedList(others)}.`);
+  if (others.length > 0)
+    sink.warn(
+      diagnose("unused-columns", `only time, node, x and y are used, not ${quotedList(others)}.`, {
+        values: { columns: others },
+      }),
+    );
   const [readUs, readX, readY] = (["time", "x", "y"] as const).map((column) => {
     const units = [...UNITS[column].keys()];
     const heading = table.columns.get(column)!.toLowerCase().replace(/\P{L}/gu, "");
@@ -98,7 +105,7 @@ function readBonnMotion(lines: readonly string[], sink: TrackSink): void {
     for (const [word] of line.matchAll(/\S+/g)) {
       if (numbers.push(readNumber(word, sink)) < width) continue;
       const [atS, x, y, z] = numbers.splice(0);
-      if (z) sink.warn(NO_HEIGHTS);
+      if (z) sink.warn(diagnose("track-heights", NO_HEIGHTS));
       sink.add(node, { atUs: atS * US_PER_S, x, y });
     }
     if (numbers.length > 0) sink.refuse("an incomplete waypoint", "time, x and y, and z if the first line is #3D");
@@ -125,7 +132,7 @@ function readNs2(lines: readonly string[], sink: TrackSink): void {
     if (start !== null) {
       const [node, axis, valueM] = [Number(start[1]), start[2], readNumber(start[3], sink)];
       if (nodes.get(node)?.leg) sink.refuse(`set ${axis}_ after a setdest`, "the start first", "move this line up");
-      if (axis === "Z" && valueM !== 0) sink.warn(NO_HEIGHTS);
+      if (axis === "Z" && valueM !== 0) sink.warn(diagnose("track-heights", NO_HEIGHTS));
       nodes.set(node, { ...nodes.get(node), line: sink.line, [axis]: valueM });
       continue;
     }

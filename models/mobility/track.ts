@@ -1,4 +1,6 @@
 /** Tracks of moving nodes: waypoints with straight lines between them. */
+
+import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import { quantity } from "../base/parameters.ts";
 import type { RngKey } from "../base/random.ts";
 import type { Area, Position } from "../placement/placement.ts";
@@ -34,7 +36,7 @@ export interface MobilityContext {
   readonly durationUs: number;
   /** Reads a file named in the settings. */
   text(path: string): string;
-  warn(warning: string): void;
+  warn(diagnostic: Diagnostic): void;
 }
 
 /** A configured model: gives a node's track, or `undefined` if the node stays where it was placed. */

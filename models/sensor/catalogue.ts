@@ -18,7 +18,7 @@ export const none = defineModel({
   build(_settings, _context: SensorContext): Sensor {
     return {
       periodUs: PERIOD_US,
-      warnings: [],
+      diagnostics: [],
       series: (_nodeName, _nodeIndex, _key, phaseUs, durationUs) => ({
         ...periodicTimes({ periodUs: PERIOD_US, phaseUs, durationUs, maxSamples: 0 }),
         read: () => {},

@@ -1,5 +1,6 @@
 /** Anomaly episodes of one node: start, end and offset, drawn from an alternating renewal process. */
 
+import { type Diagnostic, diagnose } from "../base/diagnostics/diagnostic.ts";
 import { exp, exponentialFromUniform } from "../base/maths.ts";
 import { describe, quantity } from "../base/parameters.ts";
 import { deriveKey, type RngKey, uniform } from "../base/random.ts";
@@ -87,11 +88,12 @@ export function episodeAt(episodes: Episodes, timeUs: number): number {
  * for exponential L with mean m, that averages 1 − (m/period)·(1 − e^(−period/m)).
  * @param episodes the noun to use in the warning
  */
-export function missedEpisodeWarnings(periodUs: number, lastsUs: number, episodes: string): string[] {
+export function missedEpisodeWarnings(periodUs: number, lastsUs: number, episodes: string): Diagnostic[] {
   const missedShare = 1 - (lastsUs / periodUs) * (1 - exp(-periodUs / lastsUs));
   if (missedShare < 0.01) return [];
   const percent = Math.round(missedShare * 1000) / 10;
-  return [`About ${percent} % of the ${episodes} fall between two samples: undetectable, and not counted.`];
+  const text = `About ${percent} % of the ${episodes} fall between two samples: undetectable, and not counted.`;
+  return [diagnose("episodes-between-samples", text, { path: "sensor.every", values: { missedShare } })];
 }
 
 /** Rounds a duration to at least 1 µs. */

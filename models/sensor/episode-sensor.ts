@@ -119,7 +119,7 @@ export const episodes = defineModel({
     };
     return {
       periodUs: every,
-      warnings: missedEpisodeWarnings(every, episode.lasts, radius ? "episodes at each node" : "episodes"),
+      diagnostics: missedEpisodeWarnings(every, episode.lasts, radius ? "episodes at each node" : "episodes"),
       series(_nodeName, _nodeIndex, key, phaseUs, durationUs, site) {
         // One object, shared by all nodes of a run.
         if (config.durationUs !== durationUs) config = { ...config, durationUs };

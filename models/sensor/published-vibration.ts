@@ -61,7 +61,7 @@ export const publishedVibration = defineModel({
     return {
       durationUs: samples * every,
       periodUs: every,
-      warnings: [],
+      diagnostics: [],
       earlyRange: [early.reduce((a, b) => Math.min(a, b)), early.reduce((a, b) => Math.max(a, b))],
       series(nodeName, nodeIndex, _key, phaseUs, durationUs) {
         if (nodeIndex > 0) throw secondNodeError(nodeName);

@@ -1,4 +1,6 @@
 /** Sensor interface: a series of samples with ground truth for each node, identical for every protocol. */
+
+import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import type { RngKey } from "../base/random.ts";
 import type { WindowLabels } from "../base/signal-windows.ts";
 import type { SampleSymbols } from "../base/symbolic-samples.ts";
@@ -102,9 +104,9 @@ export interface Sensor extends SampleSymbols {
   /** The ground truth of `signal`. Protocols and encoders never get it. */
   readonly signalLabels?: WindowLabels | undefined;
   /** Caveats for the report (backward timestamps, gaps …), one sentence each. */
-  readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
   /** Caveats about the unit that the scenario gives its values. */
-  unitWarnings?(sensorUnit: string | undefined): readonly string[];
+  unitWarnings?(sensorUnit: string | undefined): readonly Diagnostic[];
   /** Minimum and maximum of the first tenth of the samples, if known in advance. Used by an encoder's `range: auto`. */
   readonly earlyRange?: readonly [number, number] | undefined;
   /**

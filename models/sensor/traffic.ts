@@ -39,7 +39,7 @@ function trafficSource(
   return {
     periodUs,
     traffic,
-    warnings: [],
+    diagnostics: [],
     series: (_name, _index, key, phaseUs, durationUs, site) => ({
       ...timesOf(key, { phaseUs, durationUs, bootUs: site?.bootUs }),
       read,

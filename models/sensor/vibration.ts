@@ -53,7 +53,7 @@ export const vibration = defineModel({
     } = settings;
     return {
       periodUs: every,
-      warnings: [],
+      diagnostics: [],
       series(_nodeName, _nodeIndex, key, phaseUs, durationUs, site) {
         const anomalyKey = deriveKey(key, "anomaly");
         const noiseKey = deriveKey(key, "noise");

@@ -1,4 +1,6 @@
 /** What a world records about guests (types only). The rest of this folder is loaded only with a guest, and is not in the browser page. */
+
+import type { Diagnostic } from "../../models/base/diagnostics/diagnostic.ts";
 import type { WorldSpec } from "../world-spec.ts";
 
 /** What set-up asks of a guest's protocol. */
@@ -15,7 +17,7 @@ export interface GuestRecord {
   reseed(seed: string): void;
   /** What it adds to a protocol's result. */
   result(): { readonly crashes?: readonly Crash[] };
-  warnings(protocol: string): readonly string[];
+  diagnostics(): readonly Diagnostic[];
   /** In time order. */
   logLines(): readonly LogLine[];
 }

@@ -1,4 +1,6 @@
 /** The part of a world that outlives its guests' boots: RNG streams, storage, logs and crashes. */
+
+import { type Diagnostic, diagnose } from "../../models/base/diagnostics/diagnostic.ts";
 import { setAndReturn } from "../../models/base/set-and-return.ts";
 import { US_PER_S } from "../../models/base/units.ts";
 import type { NodeDownFault } from "../faults/fault.ts";
@@ -90,22 +92,41 @@ export class GuestWorld implements GuestRecord {
     return this.crashes.size === 0 ? {} : { crashes: [...this.crashes.values()] };
   }
 
-  warnings(protocol: string): string[] {
+  diagnostics(): Diagnostic[] {
     const { world, ports, unknownOrigin } = this;
-    const warnings = [...this.crashes.values()].map(({ node, atS, reason, times }) => {
+    const diagnostics = [...this.crashes.values()].map(({ node, atS, reason, times }) => {
       const repeats = times === 1 ? "" : ` It is the first of ${times} such crashes.`;
-      return `${node} crashed after ${Number(atS.toFixed(3))} s and was rebooted: ${reason}.${repeats}`;
+      return diagnose(
+        "guest-crashed",
+        `${node} crashed after ${Number(atS.toFixed(3))} s and was rebooted: ${reason}.${repeats} Fix the program.`,
+        { values: { node, atS, reason, times } },
+      );
     });
     const port = [...ports.called].find((one) => !ports.served.has(one));
     if (port !== undefined)
-      warnings.push(`nodes connect to TCP port ${port}, on which no node listens. Run its server as gatewayProgram.`);
+      diagnostics.push(
+        diagnose(
+          "no-tcp-server",
+          `nodes connect to TCP port ${port}, on which no node listens. Run its server as gatewayProgram.`,
+          { path: "protocols.*.gatewayProgram", values: { port } },
+        ),
+      );
     if (!this.hasPublished && world.spec.nodes.some(({ sensor }) => sensor !== undefined))
-      warnings.push(
-        "no message counts as sent, since no node called published() or, in firmware, report_published() or message_sent().",
+      diagnostics.push(
+        diagnose(
+          "nothing-published",
+          "no message counts as sent, since no node called published() or, in firmware, report_published() or message_sent().",
+        ),
       );
     if (unknownOrigin !== undefined)
-      warnings.push(`a delivery from "${toLine(unknownOrigin)}" is not counted: its origin must be a node's name.`);
-    return warnings.map((warning) => `${protocol}: ${warning}`);
+      diagnostics.push(
+        diagnose(
+          "unknown-origin",
+          `a delivery from "${toLine(unknownOrigin)}" is not counted: its origin must be a node's name.`,
+          { values: { origin: unknownOrigin } },
+        ),
+      );
+    return diagnostics;
   }
 
   logLines(): LogLine[] {

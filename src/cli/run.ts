@@ -59,7 +59,7 @@ const out = textFlag(
   "Also write a page with charts, the result, its tables and the inputs to repeat the run to this folder",
 );
 const markdown = switchFlag("markdown", "Print all metrics as Markdown");
-const full = switchFlag("full", "Print all metrics, warnings and assumptions instead of the summary");
+const full = switchFlag("full", "Print all metrics, notes and assumptions instead of the summary");
 
 const cell = textFlag(
   "cell",

@@ -1,11 +1,11 @@
 /** Runs one protocol in a built `World` and computes its result. Every command, program and sweep uses this path. */
 
-import { aboutProtocol, type Diagnostic } from "../../models/base/diagnostics/diagnostic.ts";
+import { aboutProtocol, type Diagnostic, diagnose } from "../../models/base/diagnostics/diagnostic.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { diagnoseRun } from "./diagnoses/after-run.ts";
-import { diagnosisWarnings } from "./diagnoses/diagnosis.ts";
+import { toDiagnosis } from "./diagnoses/diagnosis.ts";
 import { diagnoseLosses } from "./diagnoses/losses.ts";
 import { diagnoseStartup } from "./diagnoses/startup.ts";
 import { EstimateRecord } from "./estimates/estimate-record.ts";
@@ -112,8 +112,6 @@ export interface DigestMark {
 
 export interface ProtocolOutcome {
   readonly result: ProtocolResult;
-  /** Warnings from the run, each naming the protocol. */
-  readonly warnings: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -236,7 +234,20 @@ export function* runProtocol(
   const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
   const credit = payload && computeCredit(world, record, payload);
   const found = diagnoseRun(built, one, world, record);
-  const diagnoses = [...one.diagnoses, ...found];
+  const diagnoses = [...one.diagnoses, ...found].map(toDiagnosis);
+  const checked = invariants?.end(world, credit?.credited);
+  const diagnostics = [
+    ...diagnoseStartup(world, startup, record.energyTimeline, evaluation.firstEstimates),
+    ...(world.guests?.diagnostics() ?? []),
+    ...collectRunWarnings(world, record),
+    ...guard.diagnostics(spec, coherence.lockedUs),
+    ...recorded.diagnostics(),
+    ...(collector?.rows.diagnostics() ?? []),
+    ...creditWarnings(credit),
+    ...inFlightWarnings(totals),
+    ...(invariants?.diagnostics ?? []),
+    ...found,
+  ];
   return {
     result: {
       kind: one.kind,
@@ -270,24 +281,10 @@ export function* runProtocol(
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
       ...world.guests?.result(),
-      ...invariants?.end(world, credit?.credited),
+      ...checked,
       ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
-    diagnostics: aboutProtocol(one.name, [
-      ...diagnoseStartup(world, startup, record.energyTimeline, evaluation.firstEstimates),
-      ...diagnoseLosses(totals, radios, []),
-    ]),
-    warnings: [
-      ...(world.guests?.warnings(one.name) ?? []),
-      ...collectRunWarnings(one.name, world, record),
-      ...guard.warnings(one.name, spec, coherence.lockedUs),
-      ...recorded.warnings(one.name),
-      ...(collector?.rows.warnings(one.name) ?? []),
-      ...creditWarnings(one.name, credit),
-      ...inFlightWarnings(one.name, totals),
-      ...(invariants?.warnings ?? []),
-      ...diagnosisWarnings(one.name, found),
-    ],
+    diagnostics: aboutProtocol(one.name, [...diagnostics, ...diagnoseLosses(totals, radios, [...one.diagnostics, ...diagnostics])]),
   };
 }

@@ -1,6 +1,12 @@
 /** Runs a scenario: every protocol, with the same seed and network. */
 
-import { type Diagnostic, diagnosticText } from "../../models/base/diagnostics/diagnostic.ts";
+import {
+  aboutProtocol,
+  type Diagnostic,
+  diagnose,
+  diagnosticFields,
+  storedDiagnostics,
+} from "../../models/base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../../models/base/units.ts";
 import type { Observer } from "../../sim/observer.ts";
 import type { CustomKindUse } from "../scenario/custom-modules.ts";
@@ -22,7 +28,7 @@ import { referenceValues } from "./reference-values.ts";
 import type { ProtocolResult, RunResult } from "./result.ts";
 import { describeAssumptions, describeParts } from "./setup/assumptions.ts";
 import type { BuiltScenario } from "./setup/build.ts";
-import { attributeTexts, partOf } from "./setup/build.ts";
+import { attributeAssumptions, partOf } from "./setup/build.ts";
 import { decisiveSettings } from "./setup/decisive-settings.ts";
 import type { FileTexts } from "./setup/file-texts.ts";
 import { SetupError } from "./setup/setup-error.ts";
@@ -50,7 +56,7 @@ function* checkDeterminism(
   );
   if (uses.length === 0) return result;
   const built = { ...build(), check: undefined };
-  const warnings: string[] = [];
+  const diagnostics: Diagnostic[] = [];
   for (const one of built.protocols) {
     const protocolUses = uses.filter(({ path }) => path[0] !== "protocols" || path[1] === one.name);
     if (protocolUses.length === 0) continue;
@@ -63,13 +69,16 @@ function* checkDeterminism(
     // Digests do not cover energy.
     if (JSON.stringify(metrics) !== JSON.stringify(firstRun.metrics))
       throw nondeterminismError(protocolUses, "different metrics");
-    for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check gives details.`);
+    const found = violations.map(({ node, what }) =>
+      diagnose("invariant-violated", `${node} ${what}. --check gives details.`, { values: { node } }),
+    );
+    diagnostics.push(...aboutProtocol(one.name, found));
   }
-  return { ...result, warnings: [...result.warnings, ...warnings] };
+  return { ...result, ...diagnosticFields([...storedDiagnostics(result), ...diagnostics]) };
 }
 
 /** Warns about possibly nondeterministic code, even if two runs matched, and about protocols that deliver nothing. */
-function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["protocols"]): readonly string[] {
+function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["protocols"]): readonly Diagnostic[] {
   const uses = findCustomKindUses(scenario.settings, { withGuests: true });
   const hazards = new Set(uses.flatMap(({ unsteady }) => unsteady ?? []));
   const undelivered = uses.flatMap(({ model, isGuest, path: [, name] }) => {
@@ -77,12 +86,16 @@ function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["pro
     if (!(metrics?.transmissions && metrics.deliveries === 0) || (isGuest && scenario.settings.sensor.kind === "none"))
       return [];
     const call = isGuest ? "deliver()" : "host.deliver";
-    return `${name}: no reading was delivered. When frames arrive, receivers must call ${call} with the sender's timestamp.`;
+    const text = `no reading was delivered. When frames arrive, receivers must call ${call} with the sender's timestamp.`;
+    return aboutProtocol(String(name), [diagnose("nothing-delivered", text)]);
   });
   return [
-    ...Array.from(
-      hazards,
-      (hazard) => `${hazard}: if this affects the simulation, the run is not reproducible from its seed.`,
+    ...Array.from(hazards, (hazard) =>
+      diagnose(
+        "nondeterministic-code",
+        `${hazard}: if this affects the simulation, the run is not reproducible from its seed. Use the simulator's clock and randomness.`,
+        { values: { hazard } },
+      ),
     ),
     ...undelivered,
   ];
@@ -175,7 +188,6 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
   const tabulation = tables === true ? new Tabulation(built, SLICES) : undefined;
   const results: [string, ProtocolResult][] = [];
   const diagnostics: Diagnostic[] = [];
-  const warnings: string[] = [];
   for (const one of built.protocols) {
     const doneBefore = results.length / built.protocols.length;
     const toProgress = (fraction: number) => ({
@@ -189,11 +201,10 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
       outcome = yield* mapYields(runProtocol(built, one, own), toProgress);
     } else if (outcome.tabulated) tabulation?.append(one.name, outcome.tabulated);
     results.push([one.name, outcome.result]);
-    warnings.push(...outcome.warnings, ...outcome.diagnostics.map(diagnosticText));
     diagnostics.push(...outcome.diagnostics);
   }
   return {
-    result: { ...assembleResult(built, Object.fromEntries(results), warnings), diagnostics },
+    result: assembleResult(built, Object.fromEntries(results), diagnostics),
     tables: tabulation?.tables(),
   };
 }
@@ -202,7 +213,11 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
  * Assembles a run's result from its protocols' results.
  * @param found warnings from the runs
  */
-function assembleResult(built: BuiltScenario, protocols: RunResult["protocols"], found: readonly string[]): RunResult {
+function assembleResult(
+  built: BuiltScenario,
+  protocols: RunResult["protocols"],
+  found: readonly Diagnostic[],
+): RunResult {
   const { scenario, lastFork, world } = built;
   const { title, seed, expect, radio } = (lastFork ?? scenario).settings;
   const durationS = world.durationUs / US_PER_S;
@@ -223,15 +238,15 @@ function assembleResult(built: BuiltScenario, protocols: RunResult["protocols"],
     ...referenceValues((lastFork ?? scenario).settings),
     leavesOpen: findUnspecifiedInputs(scenario.settings),
     validation: validationOf([scenario.settings]),
-    warnings: [
-      ...built.warnings,
+    ...diagnosticFields([
+      ...built.diagnostics,
       ...userCodeWarnings(built, protocols),
       ...found,
       ...idleListeningWarnings([Object.values(protocols).map(({ metrics }) => metrics)], radio.kind),
-    ],
+    ]),
     assumptions: [
       ...describeParts(world, protocols),
-      ...attributeTexts(built.parts ?? [built], (part) => networkAssumptions(part, scenario)),
+      ...attributeAssumptions(built.parts ?? [built], (part) => networkAssumptions(part, scenario)),
     ],
   };
 }

@@ -2,11 +2,11 @@
 // change and the affected `nodes`. Some are predicted before the run, others found after it. Each test applies overrides (as
 // `--set` does) to SCENARIO, whose protocol is named `p`. In `line(n)` node-k is k hops from the gateway.
 import { describe, expect, it } from "vitest";
-import { PREDICTED_CAUSES } from "../../src/run/diagnoses/diagnosis.ts";
+import { PREDICTED_CAUSES, toDiagnosis } from "../../src/run/diagnoses/diagnosis.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { SetupError } from "../../src/run/setup/setup-error.ts";
+import { formatRunDiagnostics } from "../../src/run/text/run-diagnostics.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
-import { formatRunWarnings } from "../../src/views/run/run-notes.ts";
 import { bearings, runText, scenarioOf } from "../support/scenarios.ts";
 
 const SCENARIO = `
@@ -23,7 +23,10 @@ const protocol = (kind: string, settings = "") => `protocols={ p: { kind: ${kind
 const line = (count: number) => [`nodes.count=${count}`, "topology={ kind: line, gateway: first }"];
 const metresApart = (metres: number, kind = "line") => `nodes.placement={ kind: ${kind}, spacing: ${metres} m }`;
 const built = (set: readonly string[]) => build(scenarioOf(SCENARIO, set), () => "");
-const beforeRun = (...set: string[]) => built(set).protocols[0].diagnoses.map(({ text: _, ...data }) => data);
+const beforeRun = (...set: string[]) =>
+  built(set)
+    .protocols[0].diagnoses.map(toDiagnosis)
+    .map(({ text: _, ...data }) => data);
 
 /** Also checks that each diagnosis appears as a warning, unless the set-up already warns of it for all protocols. */
 function afterRun(...set: string[]) {
@@ -131,7 +134,8 @@ describe("nodes whose messages never arrive", () => {
 
   it("beyond the access point get one warning, or two if another protocol could use relays", () => {
     const set = [...line(5), "radio=wifi", "nodes.mains=[node-1, node-2]"];
-    const count = (protocols: string) => built([...set, protocols]).warnings.filter((one) => /node-5/.test(one)).length;
+    const count = (protocols: string) =>
+      built([...set, protocols]).diagnostics.filter(({ values }) => values.nodes?.includes("node-5")).length;
     expect(count("protocols={ mqtt: }")).toBe(1);
     expect(count("protocols={ mqtt: , send-all: }")).toBe(2);
   });
@@ -167,7 +171,7 @@ describe("nodes whose messages never arrive", () => {
     const set = [...line(4), "protocols.p.ttl=9", "faults=[{ who: [node-2], at: 0 s }]"];
     const result = runText(SCENARIO, set);
     expect(result.protocols.p!.diagnoses).toMatchObject([{ kind: "relay-down", nodes: ["node-3", "node-4"] }]);
-    expect(formatRunWarnings(result)[0]).toContain("node-2");
+    expect(formatRunDiagnostics(result, "warning")[0]).toContain("node-2");
     expect(afterRun(...set, "faults=[{ who: [node-2], at: 4 min }]")).toEqual([]);
   });
 
@@ -212,7 +216,7 @@ describe("warnings about defaults and limits", () => {
     expect(device("DR0", "networkServer: chirpstack")).toEqual([]);
   });
 
-  it("fair use is stated once for protocols with different figures", () => {
+  it("fair use is a note for each protocol", () => {
     const protocols = "protocols={ a: { kind: lorawan }, b: { kind: lorawan, confirmed: true } }";
     const result = runText(SCENARIO, [
       metresApart(100),
@@ -220,9 +224,10 @@ describe("warnings about defaults and limits", () => {
       "radio={ kind: lora, preset: DR3 }",
       protocols,
     ]);
-    const count = (warnings: readonly string[]) => warnings.filter((one) => one.includes("fair use")).length;
-    expect(count(result.warnings)).toBe(2);
-    expect(count(formatRunWarnings(result))).toBe(1);
+    expect(result.diagnostics.filter(({ code }) => code === "fair-use")).toMatchObject([
+      { protocol: "a", level: "note" },
+      { protocol: "b", level: "note" },
+    ]);
   });
 
   it("Zephyr's limits on friendships and the replay list", () => {

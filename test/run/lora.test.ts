@@ -74,8 +74,8 @@ describe("settings", () => {
   });
 
   it("get a warning that suggests a slower data rate if nodes are out of range", () => {
-    const { warnings } = built("protocols={ mqtt: }", "radio.preset=DR5", "nodes.placement.spacing=300 m");
-    expect(warnings.join()).toContain("radio.preset (DR0)");
+    const { diagnostics } = built("protocols={ mqtt: }", "radio.preset=DR5", "nodes.placement.spacing=300 m");
+    expect(diagnostics.find(({ code }) => code === "unreachable-nodes").text).toContain("radio.preset (DR0)");
   });
 
   it("derive the reference loss at 1 m from the region's frequency", () => {
@@ -119,10 +119,10 @@ describe("a message", () => {
 
   it("that needs several frames gets a warning with a remedy before the run", () => {
     const frameCounts = (preset: string) =>
-      built(`radio.preset=${preset}`, resonance).warnings.flatMap(
-        (warning) => /^resonance: \D*(\d+) frames.*radio\.preset/.exec(warning)?.[1] ?? [],
+      built(`radio.preset=${preset}`, resonance).diagnostics.flatMap(({ code, values }) =>
+        code === "fragmented-messages" ? values.frames : [],
       );
-    expect(frameCounts("DR0")).toEqual(["3"]);
+    expect(frameCounts("DR0")).toEqual([3]);
     expect(frameCounts("DR5")).toEqual([]);
   });
 

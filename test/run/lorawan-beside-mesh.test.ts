@@ -1,6 +1,7 @@
 // On a LoRa radio with a mesh preset, client-server protocols such as MQTT still run over LoRaWAN, while the others (here send-all,
 // which sends every reading) use the mesh. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
+import { valuesOf } from "../support/diagnostics.ts";
 import { runText } from "../support/scenarios.ts";
 import { messages } from "../wording/run.ts";
 import { setupErrorOf } from "./setup-errors.ts";
@@ -21,14 +22,14 @@ const MESH = "{ kind: lora, preset: LongFast }";
 
 describe("LoRaWAN compared with a LoRa mesh", () => {
   it("carries MQTT while other protocols use the mesh, with a warning about the difference", () => {
-    const { protocols, warnings } = runText(scenario(MESH, "{ mqtt: {}, send-all: {} }"));
+    const { protocols, diagnostics } = runText(scenario(MESH, "{ mqtt: {}, send-all: {} }"));
     const { mqtt, "send-all": sendAll } = protocols;
     expect(mqtt.metrics.deliveryRatio).toBeGreaterThan(0.98);
     expect(mqtt.metrics.bytesByLayer.application).toBe(4 * mqtt.metrics.transmissions);
     // In addition to the uplinks, the network server sends at least one downlink to each node.
     expect(mqtt.metrics.framesOnAir - mqtt.metrics.transmissions).toBeGreaterThanOrEqual(10);
     expect(sendAll.metrics.energyJ).toBeGreaterThan(20 * mqtt.metrics.energyJ);
-    expect(messages.find(warnings, "lorawanSleeps")).toEqual({ protocols: "mqtt" });
+    expect(diagnostics.filter(({ code }) => code === "mixed-networks")).toMatchObject([{ protocol: "mqtt" }]);
     expect(mqtt.notes.join()).toContain("spreading factor 7");
     expect(sendAll.notes.join()).not.toContain("spreading factor");
   });
@@ -48,11 +49,11 @@ describe("LoRaWAN compared with a LoRa mesh", () => {
   });
 
   it("carries all protocols if the preset is a LoRaWAN data rate", () => {
-    const { protocols, warnings } = runText(scenario("{ kind: lora, preset: DR5 }", "{ mqtt: {}, send-all: {} }"));
+    const { protocols, diagnostics } = runText(scenario("{ kind: lora, preset: DR5 }", "{ mqtt: {}, send-all: {} }"));
     const [mqtt, sendAll] = [protocols.mqtt.metrics.energyJ, protocols["send-all"].metrics.energyJ];
     expect(sendAll / mqtt).toBeGreaterThan(1);
     expect(sendAll / mqtt).toBeLessThan(2);
-    expect(messages.find(warnings, "lorawanSleeps")).toBeUndefined();
+    expect(valuesOf(diagnostics, "mixed-networks")).toBeUndefined();
   });
 
   it("drops ACKs at the duty-cycle limit if every uplink is confirmed, with a warning", () => {

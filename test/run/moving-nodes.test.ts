@@ -46,9 +46,9 @@ describe("the nodes that move", () => {
   it("are only those of its group for a track file, with a warning that names the others", () => {
     const tracks = "time,node,x,y\n0,node-4,0,0\n9,node-4,9,0\n0,node-5,0,0\n9,node-5,9,0\n";
     const set = ["nodes.mobility=", "nodes.groups.0.mobility={ kind: file, path: tracks.csv }"];
-    const { world, warnings } = build(scenarioOf(CORRIDOR, set), () => tracks);
+    const { world, diagnostics } = build(scenarioOf(CORRIDOR, set), () => tracks);
     expect(world.movement.tracks.map(Boolean)).toEqual([false, false, false, false, true, false]);
-    expect(warnings.filter((one) => one.includes("node-4"))).toHaveLength(1);
+    expect(diagnostics.filter(({ values }) => values.nodes?.includes("node-4"))).toHaveLength(1);
   });
 
   it("are the exact share, and include those of a smaller share", () => {

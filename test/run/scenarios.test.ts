@@ -1,7 +1,11 @@
 // Results of the shipped scenarios. A digest is a hash of a protocol's whole run; the pinned ones are in digests.ts.
+import { globSync } from "node:fs";
+import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
+import { loadScenario, run } from "../../src/index.ts";
 import type { RunResult } from "../../src/run/result.ts";
-import { runShipped, runText, SHIPPED } from "../support/scenarios.ts";
+import { codesOf } from "../support/diagnostics.ts";
+import { fileOfShipped, runShipped, runText, SHIPPED } from "../support/scenarios.ts";
 import { DIGESTS } from "./digests.ts";
 
 const digestsOf = (result: RunResult) =>
@@ -46,6 +50,28 @@ describe("a shipped scenario", () => {
     const { resonance: before, ...othersBefore } = DIGESTS["line-of-ten"];
     expect(resonance).not.toBe(before);
     expect(others).toEqual(othersBefore);
+  });
+});
+
+describe("the warnings of a shipped scenario", () => {
+  const EXPECTED = {
+    // These exist to show them: the cost of starting up, an overloaded gateway, and a badly connected mesh.
+    alignment: ["uncoded"],
+    "lorawan-field": ["duty-cycle-drops", "lost"],
+    "town-mesh": ["unreachable-nodes", "hop-limit", "lost", "no-relay"],
+    // These study delivery, in a set-up whose lifetimes would mislead.
+    "burst-parity": ["idle-listening"],
+    "classics/rpl-objectives": ["idle-listening"],
+    "classics/aloha": ["uneven-arrivals"],
+    "classics/lorasim": ["uneven-arrivals"],
+  };
+  // Studies are meant to be swept, and hunts to break things.
+  const files = globSync(["*.yaml", "{classics,firmware,own,programs}/*.yaml"], { cwd: dirname(fileOfShipped("any")) });
+
+  it.each(files.map((file) => file.replaceAll("\\", "/").replace(".yaml", "")))("%s has no others", (name) => {
+    const { diagnostics } = results.get(name) ?? run(loadScenario(fileOfShipped(name))).result;
+    const warnings = diagnostics.filter(({ level }) => level === "warning");
+    expect(new Set(codesOf(warnings))).toEqual(new Set(EXPECTED[name]));
   });
 });
 

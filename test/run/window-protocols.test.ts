@@ -97,7 +97,7 @@ describe("bearings on lossless links", () => {
     expect(new Set(expected.map(([, value]) => value)).size).toBeGreaterThan(1);
     expect(received).toEqual(expected);
     expect(violations).toEqual([]);
-    expect(built.warnings).toEqual([]);
+    expect(built.diagnostics).toEqual([]);
   });
 });
 

@@ -34,7 +34,9 @@ describe.each([
   const loaded = loadScenario({ text }, { set: [`sensor.every=${every}`] });
 
   it("in validation, both in its result and through its callback for early warnings", () => {
-    expect(count(checkScenario(loaded.request).warnings)).toBe(warnings);
+    expect(checkScenario(loaded.request).diagnostics.filter(({ code }) => code === "heavy-workload").length).toBe(
+      warnings,
+    );
     const early: string[] = [];
     checkScenario(loaded.request, (warning) => early.push(warning));
     expect(count(early)).toBe(warnings);

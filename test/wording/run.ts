@@ -18,12 +18,10 @@ export const messages = defineMessages({
   unpaddedFrames: "its frames carry fewer bytes than traffic.size",
 
   // Radios and routes
-  congestion: "{protocol} needs {percent} % of the channel around {node}: above",
   cslLeaves: "Synchronised leaves (CSL) receive no broadcasts; every {periodMs} ms",
   floodRelaying: "In a flood every node forwards",
   loraAirtime: "has an airtime of about {airtime} per hop",
   loraInterval: "a node may send one every {interval} on average",
-  lorawanSleeps: "LoRaWAN devices sleep ({protocols}), while mesh nodes always listen",
   noParent: "has no parent in range to poll",
   noRouteToGateway: "{count} of {total} nodes cannot reach {target} ({nodes}), and what they send",
   outOfReach: "nodes out of reach",
@@ -31,8 +29,6 @@ export const messages = defineMessages({
   routes: "Routes to and from the gateway",
   sixLowpan: "Datagrams are sent as 6LoWPAN packets",
   sleepingRelay: "others reach the gateway through",
-  subscribersAsleep:
-    "{protocol}: {count} of {total} nodes subscribe to other nodes but miss flooded messages while asleep",
   terrainNotModelled: "Hills and buildings are not modelled",
 
   // Protocols

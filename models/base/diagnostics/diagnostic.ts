@@ -57,6 +57,17 @@ export function diagnosticText({ protocol, text }: Diagnostic): string {
   return protocol === null ? text : `${protocol}: ${text}`;
 }
 
+/** The fields of a command's JSON: the released `warnings`, notes included, and the records behind them. */
+export function diagnosticFields(diagnostics: readonly Diagnostic[]) {
+  // `warnings` has never listed these, which repeat `unreachable-nodes` for each protocol.
+  return { warnings: diagnostics.filter(({ code }) => code !== "out-of-range").map(diagnosticText), diagnostics };
+}
+
+/** Drops exact repetitions. */
+export function distinctDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
+  return [...new Map(diagnostics.map((one) => [JSON.stringify(one), one])).values()];
+}
+
 /**
  * Lines for people: each text once, after the protocols that it concerns.
  * @param level omitted for both levels

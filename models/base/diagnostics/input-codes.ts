@@ -1,3 +1,220 @@
 import type { CodeTable } from "./definition.ts";
 
-export const INPUT_CODES = {} as const satisfies CodeTable;
+export const INPUT_CODES = {
+  "episodes-between-samples": {
+    level: "note",
+    cause:
+      "Some of the sensor's episodes fall between two samples. No protocol can detect them, and they are not counted.",
+    remedy: "Shorten `sensor.every` to include more.",
+  },
+  "log-reading": {
+    level: "note",
+    cause: "The reader of a log assumed or noticed something.",
+    remedy: "Check it against the log.",
+  },
+  "unit-mismatch": {
+    level: "warning",
+    cause: "A column's heading names another unit than the scenario's values.",
+    remedy: "Write the scenario's values in the column's unit.",
+  },
+  "rows-skipped": {
+    level: "warning",
+    cause: "Rows of a log are unreadable. Rows that are only empty get a note.",
+    remedy: "Correct them, or check `sensor.format`.",
+  },
+  "time-resets": {
+    level: "note",
+    cause: "A log's time restarts, and is continued from the previous row.",
+    remedy: "Correct the timestamps if the pause matters.",
+  },
+  "rows-sorted": {
+    level: "note",
+    cause: "A log's rows were sorted by time. A warning if so many suggest several nodes.",
+    remedy: "Set `sensor.node` if the file holds several nodes.",
+  },
+  "rows-out-of-order": {
+    level: "note",
+    cause: "Timestamps step back. A warning if so many suggest several nodes.",
+    remedy: "Set `sensor.node` if the file holds several nodes.",
+  },
+  "repeated-timestamps": {
+    level: "note",
+    cause: "Rows share a timestamp. A warning if so many suggest several nodes.",
+    remedy: "Set `sensor.node` if the file holds several nodes.",
+  },
+  "likely-node-column": {
+    level: "warning",
+    cause: "A column seems to identify nodes, but all rows count as one node's.",
+    remedy: "Set `sensor.node`.",
+  },
+  "nodes-without-rows": {
+    level: "note",
+    cause: "Some nodes have no rows in the simulated part of the log.",
+    remedy: "Simulate more of the log.",
+  },
+  "constant-readings": {
+    level: "warning",
+    cause: "All readings of a log are equal.",
+    remedy: "Choose another column with `sensor.value`.",
+  },
+  "log-gaps": {
+    level: "note",
+    cause: "A log has gaps, in which the sensor counts as absent.",
+    remedy: "None is needed.",
+  },
+  "log-ends-early": {
+    level: "warning",
+    cause: "The run outlasts the log, so lifetimes include time without samples.",
+    remedy: "Shorten `duration`.",
+  },
+  "windows-outside-log": {
+    level: "warning",
+    cause: "No labelled window overlaps the log.",
+    remedy: "Use labels for the same dates.",
+  },
+  "empty-windows": {
+    level: "note",
+    cause: "Some labelled windows hold no sample.",
+    remedy: "Check their times.",
+  },
+  "incomplete-rows": {
+    level: "warning",
+    cause: "A recording has missing or unreadable cells, which no window includes.",
+    remedy: "Fill the cells.",
+  },
+  "time-jumps": {
+    level: "warning",
+    cause: "A recording's time jumps, and no window spans a jump.",
+    remedy: "If no samples are missing, set `sensor.timestamp: none`.",
+  },
+  "short-recordings": {
+    level: "warning",
+    cause: "Recordings shorter than a window are left out.",
+    remedy: "Shorten `sensor.window`.",
+  },
+  "similar-names": {
+    level: "warning",
+    cause: "States or groups differ only in spelling.",
+    remedy: "Spell them alike.",
+  },
+  "untrained-states": {
+    level: "warning",
+    cause: "Some states occur only in held-out groups.",
+    remedy: "Choose other groups in `sensor.heldOut`.",
+  },
+  "untested-states": {
+    level: "warning",
+    cause: "Some states occur in no held-out group.",
+    remedy: "Choose other groups in `sensor.heldOut`.",
+  },
+  "few-training-steps": {
+    level: "warning",
+    cause: "Large networks were trained for fewer steps, to bound the time.",
+    remedy: "Set the encoder's `steps`.",
+  },
+  "track-heights": {
+    level: "note",
+    cause: "The heights in a movement file are not used.",
+    remedy: "None is needed.",
+  },
+  "track-numbering": {
+    level: "warning",
+    cause: "A table of waypoints numbers its nodes, but does not begin with 0.",
+    remedy: "Count from 0, or use the nodes' names.",
+  },
+  "tracks-after-run": {
+    level: "warning",
+    cause: "The tracks begin after the run.",
+    remedy: "Count their times from the start of the run.",
+  },
+  "site-reading": {
+    level: "note",
+    cause: "The reader of a file of links or positions dropped, assumed or converted something.",
+    remedy: "Check it against the file.",
+  },
+  "gateways-demoted": {
+    level: "warning",
+    cause: "Gateways in a file are ordinary nodes in the scenario.",
+    remedy: "Raise `nodes.gateways`, or set `gatewayNodes`.",
+  },
+  "links-unused": {
+    level: "warning",
+    cause: "A placement file also has links, which are not used.",
+    remedy: "Name the file in `topology` too.",
+  },
+  "unlinked-nodes": {
+    level: "warning",
+    cause: "Placed nodes without a link are left out.",
+    remedy: "Add their links.",
+  },
+  "regular-gaps": {
+    level: "warning",
+    cause: "A frame log seems to hold only every n-th frame.",
+    remedy: "Export the complete log.",
+  },
+  "ghost-copies": {
+    level: "note",
+    cause: "Copies of frames on other channels are left out.",
+    remedy: "None is needed.",
+  },
+  "counter-resets": {
+    level: "note",
+    cause: "Frame counters restart or jump, and no loss is counted there.",
+    remedy: "None is needed.",
+  },
+  "left-out": {
+    level: "note",
+    cause: "Some link measurements cannot be used.",
+    remedy: "Complete them if they matter.",
+  },
+  assumed: {
+    level: "note",
+    cause: "The reader of link measurements filled in what the file omits.",
+    remedy: "Check the assumption.",
+  },
+  "unused-columns": {
+    level: "note",
+    cause: "Some columns of a file are not used.",
+    remedy: "Rename those that should be.",
+  },
+  "clipped-snr": {
+    level: "warning",
+    cause: "The SNR of some links is at the receiver's ceiling.",
+    remedy: "Add the RSSI to the file.",
+  },
+  "implausible-losses": {
+    level: "warning",
+    cause: "Signal levels do not explain the losses, so only the levels are fitted.",
+    remedy: "Use a complete log of all channels.",
+  },
+  "at-limit": {
+    level: "warning",
+    cause: "A fitted parameter ended at its limit.",
+    remedy: "Check the radio, the positions, and whether levels are clipped.",
+  },
+  "no-losses": {
+    level: "note",
+    cause: "The measurements have only signal levels, so the fit's error is not known.",
+    remedy: "Add counts of the frames sent and heard.",
+  },
+  "no-strong-links": {
+    level: "warning",
+    cause: "No measured link delivers most of its frames.",
+    remedy: "Measure some shorter links.",
+  },
+  "no-weak-links": {
+    level: "warning",
+    cause: "Hardly any measured link is weak, so the range is extrapolated.",
+    remedy: "Measure some longer links.",
+  },
+  "no-path-loss": {
+    level: "warning",
+    cause: "Too few links have positions to fit path loss.",
+    remedy: "Give more positions.",
+  },
+  "few-links": {
+    level: "warning",
+    cause: "The fitted path loss rests on few links.",
+    remedy: "Check its intervals, or measure more links.",
+  },
+} as const satisfies CodeTable;

@@ -1,3 +1,214 @@
 import type { CodeTable } from "./definition.ts";
 
-export const PROTOCOL_CODES = {} as const satisfies CodeTable;
+export const PROTOCOL_CODES = {
+  "module-warning": {
+    level: "warning",
+    cause: "A protocol module returned this text from `warnings`.",
+    remedy: "Follow the text.",
+  },
+  "nondeterministic-code": {
+    level: "warning",
+    cause: "A module uses the real clock or unseeded randomness.",
+    remedy: "Use the simulator's clock and randomness.",
+  },
+  "nothing-delivered": {
+    level: "warning",
+    cause: "A module or guest published, but delivered nothing.",
+    remedy: "Call `deliver` with the sender's timestamp.",
+  },
+  "nothing-published": {
+    level: "warning",
+    cause: "No guest reported a message as sent.",
+    remedy: "Call `published()`, or `report_published()` in firmware.",
+  },
+  "unknown-origin": {
+    level: "warning",
+    cause: "A guest delivered a message whose origin is no node.",
+    remedy: "Pass the sender's name.",
+  },
+  "guest-crashed": {
+    level: "warning",
+    cause: "A guest crashed and was rebooted.",
+    remedy: "Fix the error that the text quotes.",
+  },
+  "no-tcp-server": {
+    level: "warning",
+    cause: "Guests connect to a port on which no node listens.",
+    remedy: "Run the server as `gatewayProgram`.",
+  },
+  "codec-bypassed": {
+    level: "warning",
+    cause: "Receivers used values that they had not decoded.",
+    remedy: "Encode and decode with `host.codec`.",
+  },
+  "short-payload": {
+    level: "warning",
+    cause: "Frames carry fewer bytes than `traffic.size`.",
+    remedy: "Pad each message.",
+  },
+  "radio-stays-on": {
+    level: "warning",
+    cause: "This MAC ignores `restRadio`.",
+    remedy: "Use LoRa, or the MAC modes `always-on` or `lpl`.",
+  },
+  "radio-not-driven": {
+    level: "warning",
+    cause: "This radio ignores `drivesRadio`.",
+    remedy: "Declare `usesPhy`, and use `host.phy`.",
+  },
+  "radio-refusals": {
+    level: "warning",
+    cause: "The transceiver refused calls of a protocol's own MAC.",
+    remedy: "Follow the remedy that the text gives for each call.",
+  },
+  "bypassed-by-own-mac": {
+    level: "warning",
+    cause: "A protocol's own MAC bypasses written settings.",
+    remedy: "Remove them, or move them to the protocols that use them.",
+  },
+  "region-breach": {
+    level: "warning",
+    cause: "A protocol's own MAC broke a regional limit.",
+    remedy: "Keep to the limit, or set `radio.region: none`.",
+  },
+  "deaf-subscribers": {
+    level: "warning",
+    cause: "Subscribers sleep through their messages.",
+    remedy: "Keep their receivers on, or write `audience: sink`.",
+  },
+  "ttl-too-low": {
+    level: "warning",
+    cause: "A flood ends before its subscribers.",
+    remedy: "Raise `ttl`.",
+  },
+  "queued-requests": {
+    level: "warning",
+    cause: "CoAP retransmits requests that wait for a class A receive window.",
+    remedy: "Write `radio.listening: always-on`.",
+  },
+  "fragmented-messages": {
+    level: "warning",
+    cause: "A message needs several frames of a slow radio.",
+    remedy: "Send shorter messages, or use a faster `radio.preset`.",
+  },
+  "phase-not-followed": {
+    level: "warning",
+    cause: "The MAC does not follow the locked phase, so its beacons save nothing.",
+    remedy: "Turn `phase` off, or use `lpl` with `phase: steered`.",
+  },
+  "beacons-missed": {
+    level: "warning",
+    cause: "Sleeping nodes miss the beacons of phase locking.",
+    remedy: "Write `radio.sleep: off`.",
+  },
+  "drift-beyond-guard": {
+    level: "note",
+    cause: "Clocks can leave the guard time between two beacons, so the lock relies on learnt rates.",
+    remedy: "If `withinGuardShare` is low, shorten `beacon` or lengthen `guard`.",
+  },
+  "aligned-filter": {
+    level: "warning",
+    cause: "Equal thresholds differ in effect with and without alignment.",
+    remedy: "Write `vector: i8`.",
+  },
+  "packing-replaced": {
+    level: "warning",
+    cause: "The packing cannot carry rotated vectors, so `i8` is used.",
+    remedy: "Write `vector: i8`, `f16` or `float32`.",
+  },
+  "smoothed-samples": {
+    level: "warning",
+    cause: "Smoothing changes the samples that a trained receiver classifies.",
+    remedy: "Compare with `filter.smoothing: 0`.",
+  },
+  "outside-encoder-range": {
+    level: "warning",
+    cause: "Samples beyond the encoder's range all encode alike.",
+    remedy: "Widen the encoder's `range`.",
+  },
+  "high-threshold": {
+    level: "warning",
+    cause: "The threshold is high for this sentence encoder.",
+    remedy: "Lower `threshold`.",
+  },
+  "foreign-texts": {
+    level: "warning",
+    cause: "The texts seem not to be in the encoder's language.",
+    remedy: "Use the encoder `letter-grams`.",
+  },
+  "native-backend": {
+    level: "note",
+    cause: "The native back end's last bits, and so the digests, differ between machines.",
+    remedy: "Use the default back end to compare digests.",
+  },
+  "accelerator-unfit": {
+    level: "warning",
+    cause: "The accelerator cannot run these weights.",
+    remedy: "Use `weights: ternary`, or another accelerator.",
+  },
+  "windows-dropped": {
+    level: "warning",
+    cause: "Processors cannot keep up with the signal.",
+    remedy: "Raise `sensor.every`, or use a smaller model or faster hardware.",
+  },
+  "model-exceeds-memory": {
+    level: "warning",
+    cause: "A machine reads its part of a language model from disk for every token.",
+    remedy: "Use a smaller model or more machines.",
+  },
+  "slow-sensor": {
+    level: "warning",
+    cause: "The report interval is shorter than the sampling period.",
+    remedy: "Shorten `sensor.every`.",
+  },
+  "interval-raised": {
+    level: "warning",
+    cause: "Meshtastic's public channel raises a configured interval.",
+    remedy: "Set `publicChannel: false`.",
+  },
+  "interval-scaled": {
+    level: "note",
+    cause: "Meshtastic lengthens its intervals in a large mesh.",
+    remedy: "`scaleIntervals: false` keeps them.",
+  },
+  "two-roles": {
+    level: "warning",
+    cause: "A node is listed under two roles.",
+    remedy: "List it once.",
+  },
+  "leaf-repeaters": {
+    level: "warning",
+    cause: "Listed repeaters are leaves.",
+    remedy: "Also list them in `nodes.mains` or `nodes.relays`.",
+  },
+  "random-repeaters": {
+    level: "warning",
+    cause: "Repeaters are chosen at random.",
+    remedy: "List them in `repeaters`.",
+  },
+  children: {
+    level: "warning",
+    cause: "More sleeping children share a parent than real stacks accept.",
+    remedy: "Raise `nodes.gateways`.",
+  },
+  friends: {
+    level: "note",
+    cause: "More Low Power nodes share a Friend than Zephyr accepts by default.",
+    remedy: "Raise `BT_MESH_FRIEND_LPN_COUNT` in the firmware, or add Friends.",
+  },
+  "replay-list": {
+    level: "note",
+    cause: "More nodes publish than Zephyr's replay list holds by default.",
+    remedy: "Raise `BT_MESH_CRPL` in the firmware.",
+  },
+  "fair-use": {
+    level: "note",
+    cause: "Devices exceed the fair use policy of The Things Network.",
+    remedy: "Send less, or use a private network.",
+  },
+  "congestion-window": {
+    level: "warning",
+    cause: "A stream exceeds what a congestion window, which is not modelled, would allow.",
+    remedy: "Send less.",
+  },
+} as const satisfies CodeTable;

@@ -1,6 +1,176 @@
 import type { CodeTable } from "./definition.ts";
 
 export const RESULT_CODES = {
+  "out-of-range": {
+    level: "note",
+    cause: "Nothing arrived from the nodes that `unreachable-nodes` warns of.",
+    remedy: "Move them closer, or add relays or gateways.",
+  },
+  "beyond-access-point": {
+    level: "warning",
+    cause: "Wi-Fi stations reach no access point.",
+    remedy: "Move them closer, or raise `nodes.gateways`.",
+  },
+  "no-scanner": {
+    level: "warning",
+    cause: "No Bluetooth scanner is in range of some nodes.",
+    remedy: "Let more nodes scan.",
+  },
+  "relays-asleep": {
+    level: "warning",
+    cause: "Every path of some nodes leads through a sleeping node.",
+    remedy: "Keep the relays' receivers on.",
+  },
+  "no-relay": {
+    level: "warning",
+    cause: "Every path of some nodes leads through a node that does not forward.",
+    remedy: "Add relays.",
+  },
+  "relay-down": {
+    level: "warning",
+    cause: "Every path of some nodes leads through a relay that was down.",
+    remedy: "Shorten the fault, or add relays.",
+  },
+  "hop-limit": {
+    level: "warning",
+    cause: "Some nodes lie beyond the hop limit.",
+    remedy: "Raise the limit, or add gateways.",
+  },
+  "no-route": {
+    level: "warning",
+    cause: "RPL had no route for some nodes at the end of the run.",
+    remedy: "Lengthen `duration`, or write `routing: known`.",
+  },
+  "no-handshake": {
+    level: "warning",
+    cause: "The protocol's handshake cannot complete on this radio.",
+    remedy: "Keep receivers on, or use another radio.",
+  },
+  "queue-too-short": {
+    level: "warning",
+    cause: "A packet has more fragments than a queue holds.",
+    remedy: "Raise `radio.queue`, or send smaller states.",
+  },
+  "duty-cycle": {
+    level: "warning",
+    cause: "A stream needs more airtime than the region allows.",
+    remedy: "Send smaller states, or sample less often.",
+  },
+  lost: {
+    level: "warning",
+    cause: "Every message of some nodes was lost.",
+    remedy: "`resonance explain --node` shows where.",
+  },
+  "duty-cycle-drops": {
+    level: "warning",
+    cause: "The regional duty-cycle limit blocked frames.",
+    remedy: "Send fewer or shorter frames.",
+  },
+  "too-long": {
+    level: "warning",
+    cause: "Messages did not fit into a frame or packet.",
+    remedy: "Send shorter messages.",
+  },
+  congestion: {
+    level: "warning",
+    cause: "The offered load exceeds half of the channel.",
+    remedy: "Send less, or use fewer nodes or a faster radio.",
+  },
+  "idle-listening": {
+    level: "warning",
+    cause: "Idle listening takes nearly all the energy of every protocol.",
+    remedy: "Compare airtime, or let the radios sleep.",
+  },
+  heartbeats: {
+    level: "note",
+    cause: "Most messages are heartbeats.",
+    remedy: "Lengthen `reporting.silence`, or write `off`.",
+  },
+  "in-flight": {
+    level: "warning",
+    cause: "The PDR counts messages as lost that may still be under way.",
+    remedy: "Lengthen `duration`.",
+  },
+  "uneven-arrivals": {
+    level: "warning",
+    cause: "Random arrivals gave one node many more messages, which shortens the projected lifetime.",
+    remedy: "Lengthen `duration`.",
+  },
+  "nothing-measured": {
+    level: "warning",
+    cause: "All messages were published during the warm-up.",
+    remedy: "Lengthen `duration`.",
+  },
+  "outside-guard": {
+    level: "warning",
+    cause: "Nodes that count as phase-locked wake outside the guard time.",
+    remedy: "Lengthen `guard`, or shorten `beacon`.",
+  },
+  "ineffective-faults": {
+    level: "note",
+    cause: "Faults hit a node that was down, or a link without frames.",
+    remedy: "Change their times or targets.",
+  },
+  "unnoticed-faults": {
+    level: "note",
+    cause: "The protocol dropped all replayed frames as duplicates.",
+    remedy: "None is needed.",
+  },
+  "solar-outage": {
+    level: "warning",
+    cause: "Solar nodes ran out of energy, and missed events.",
+    remedy: "Enlarge `battery.solar` or `battery.capacity`.",
+  },
+  "solar-shortfall": {
+    level: "warning",
+    cause: "Nodes consume more than their panels supply.",
+    remedy: "Enlarge `battery.solar` or `battery.capacity`.",
+  },
+  "solar-marginal": {
+    level: "warning",
+    cause: "The panels suffice at the default clearness, but not at half of it.",
+    remedy: "Set `battery.solar.clearness`.",
+  },
+  "sampled-quantiles": {
+    level: "note",
+    cause: "The quantiles of recorded values come from a sample.",
+    remedy: "None is needed.",
+  },
+  "recorded-names-omitted": {
+    level: "warning",
+    cause: "A protocol recorded more names than get metrics.",
+    remedy: "Keep node names and values out of the names.",
+  },
+  "table-truncated": {
+    level: "note",
+    cause: "A table has only the first rows. The metrics cover all.",
+    remedy: "Shorten `duration` for a complete table.",
+  },
+  "invariant-violated": {
+    level: "warning",
+    cause: "A module violated an invariant.",
+    remedy: "`--check` gives details.",
+  },
+  "recovery-unchecked": {
+    level: "warning",
+    cause: "A checked run could not judge recovery.",
+    remedy: "Remove the obstacle that the text names.",
+  },
+  "airtime-after-reboot": {
+    level: "note",
+    cause: "A reboot erased a node's record of used airtime, as in real firmware.",
+    remedy: "None is needed.",
+  },
+  "queues-growing": {
+    level: "warning",
+    cause: "Bounded queues still grew in the second half of the run.",
+    remedy: "Lower the load or the number of subscribers.",
+  },
+  "never-true": {
+    level: "warning",
+    cause: "A `sometimes` assertion was never true.",
+    remedy: "Try a longer run, faults or other seeds.",
+  },
   uncoded: {
     level: "warning",
     cause: "A version before 0.7.0 stored this warning as text only.",

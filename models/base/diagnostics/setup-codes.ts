@@ -1,3 +1,139 @@
 import type { CodeTable } from "./definition.ts";
 
-export const SETUP_CODES = {} as const satisfies CodeTable;
+export const SETUP_CODES = {
+  "no-effect": {
+    level: "warning",
+    cause: "Other settings make a written setting inactive.",
+    remedy: "Remove it, or change the setting that the text names.",
+  },
+  "ignored-setting": {
+    level: "warning",
+    cause: "Nothing in the built network uses a setting.",
+    remedy: "Remove it, or add what it needs.",
+  },
+  "heavy-workload": {
+    level: "warning",
+    cause: "An interval asks for a billion events or more.",
+    remedy: "Check its unit, or reduce `duration` or `nodes.count`.",
+  },
+  "unreachable-nodes": {
+    level: "warning",
+    cause: "Some nodes have no path to a gateway.",
+    remedy: "Move them closer, or add relays or gateways.",
+  },
+  "unreachable-in-lorawan": {
+    level: "warning",
+    cause: "Some LoRaWAN devices reach no gateway directly.",
+    remedy: "Move them closer, or add gateways.",
+  },
+  "weak-links": {
+    level: "warning",
+    cause: "Only links that lose most long frames connect some nodes.",
+    remedy: "Move them closer, or add relays or gateways.",
+  },
+  "neighbours-asleep": {
+    level: "warning",
+    cause: "All neighbours of some nodes sleep.",
+    remedy: "Give them an edge to a gateway, or keep receivers on.",
+  },
+  "no-terrain": {
+    level: "warning",
+    cause: "Real positions are used with the default path loss.",
+    remedy: "Give measured links, or set `channel.environment`.",
+  },
+  "relays-on-battery": {
+    level: "warning",
+    cause: "Relays on batteries always listen.",
+    remedy: "Set `nodes.mains`, or a duty-cycled MAC mode.",
+  },
+  "empty-group": {
+    level: "warning",
+    cause: "No node matches a group.",
+    remedy: "Change its `who`, or remove it.",
+  },
+  "no-movement": {
+    level: "warning",
+    cause: "A mobility model moves no node.",
+    remedy: "Check its settings or its file, or remove it.",
+  },
+  "tracks-unused": {
+    level: "warning",
+    cause: "A mobility model has tracks for nodes that it does not move.",
+    remedy: "Give those nodes a group with that mobility.",
+  },
+  "moving-relays": {
+    level: "warning",
+    cause: "Relays move, so there are no precomputed routes.",
+    remedy: "Write `routing: rpl`.",
+  },
+  "probing-load": {
+    level: "warning",
+    cause: "RPL's link probing alone loads the channel.",
+    remedy: "Lengthen `rpl.probeInterval`, or write `routing: known`.",
+  },
+  "inferred-network": {
+    level: "warning",
+    cause: "Other protocols decide the defaults of this protocol's radio.",
+    remedy: "Write the radio settings that the text names.",
+  },
+  "mixed-networks": {
+    level: "warning",
+    cause: "Sleeping LoRaWAN devices are compared with a mesh that always listens.",
+    remedy: "Set a LoRaWAN `radio.preset` for all.",
+  },
+  "adr-fallback": {
+    level: "warning",
+    cause: "LoRaWAN cannot use the fixed spreading factor, and uses ADR.",
+    remedy: "Change or remove `radio.spreadingFactor`.",
+  },
+  "unequal-roles": {
+    level: "warning",
+    cause: "A protocol's own radio settings change which nodes are mains-powered or fail.",
+    remedy: "Name the nodes in `nodes.mains` and `faults`.",
+  },
+  "events-undefined": {
+    level: "warning",
+    cause: "The scenario does not define which samples are events.",
+    remedy: "Set `sensor.event`.",
+  },
+  "events-below-alarm": {
+    level: "warning",
+    cause: "Labelled events never reach the alarm limits.",
+    remedy: "Set limits in `audience.alarm` that they cross.",
+  },
+  "fault-without-target": {
+    level: "warning",
+    cause: "No node matches a fault.",
+    remedy: "Change its `who`.",
+  },
+  "fault-after-run": {
+    level: "warning",
+    cause: "The run ends before a fault.",
+    remedy: "Lengthen `duration`.",
+  },
+  "fault-not-drawn": {
+    level: "warning",
+    cause: "A random fault does not occur with this seed.",
+    remedy: "Lengthen `duration`, or set its `at`.",
+  },
+  "fault-picks-all": {
+    level: "warning",
+    cause: "A fault picks more nodes than are eligible.",
+    remedy: "Lower its `pick`.",
+  },
+  "fault-without-change": {
+    level: "warning",
+    cause: "A clock fault changes no clock.",
+    remedy: "Set its `ahead`, `behind` or `drift`.",
+  },
+  "fault-in-log-gap": {
+    level: "warning",
+    cause: "The log has no readings during a fault.",
+    remedy: "Move the fault to a time with readings.",
+  },
+  "faults-recur": {
+    level: "note",
+    cause: "Lifetimes are projected as if the run's faults recurred.",
+    remedy: "A longer `duration` makes them rarer.",
+  },
+} as const satisfies CodeTable;

@@ -117,7 +117,7 @@ export const bearing = defineModel({
     const origin = [
       `The data are synthetic: vibration by the bearing model of McFadden and Smith (1984), with amplitudes of our choice. A state lasts ${lasts / US_PER_S} s on average; real faults are far rarer and last far longer.`,
     ];
-    return signalSensor({ signal, labels, periodUs: every, warnings: [], origin });
+    return signalSensor({ signal, labels, periodUs: every, diagnostics: [], origin });
   },
 });
 

@@ -1,4 +1,6 @@
 /** What sensors of windows share: window lengths, the split into training and held-out groups, and the replay of the latter. */
+
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { setting } from "../../base/parameters.ts";
 import { deriveKey, uniformBelow } from "../../base/random.ts";
 import { SettingError } from "../../base/setting-error.ts";
@@ -85,7 +87,7 @@ export interface LabelledSignal {
   /** Each window's state, or −1. */
   readonly labels: Int16Array;
   readonly periodUs: number;
-  readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
   /** The origin of the data, in sentences. */
   readonly origin: readonly string[];
 }
@@ -94,7 +96,7 @@ export interface LabelledSignal {
  * Creates a sensor whose nodes replay the held-out windows in a loop, one per period, each node from its own random window on. The default
  * duration is one loop. A sample's subject is its state plus one.
  */
-export function signalSensor({ signal, labels, periodUs, warnings, origin }: LabelledSignal): Sensor {
+export function signalSensor({ signal, labels, periodUs, diagnostics, origin }: LabelledSignal): Sensor {
   const heldOut = signal.recordings.filter(({ isHeldOut }) => isHeldOut);
   const loop = new Uint32Array(heldOut.reduce((sum, { count }) => sum + count, 0));
   let filled = 0;
@@ -107,7 +109,7 @@ export function signalSensor({ signal, labels, periodUs, warnings, origin }: Lab
     signalLabels,
     periodUs,
     durationUs: loop.length * periodUs,
-    warnings,
+    diagnostics,
     assumptions: () => [
       ...origin,
       `Nodes replay ${loop.length} windows of ${groups.length} held-out group${groups.length === 1 ? "" : "s"} out of ${groupCount} (${shortList(groups)}), one recording after another in a loop, each node from a random start. Seeds share these recordings, so intervals over seeds do not cover other groups.`,

@@ -1,5 +1,6 @@
 /** Sensor reporting shared by the Meshtastic, MeshCore and Bluetooth mesh models: the `report` setting, reading selection and timing. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatInUnit } from "../../../models/base/durations.ts";
 import type { Codeword } from "../../../models/base/encoder.ts";
 import { describe, type Quantity, quantity, type Values, variant } from "../../../models/base/parameters.ts";
@@ -158,12 +159,11 @@ export function reportNotes(report: ReportSetting, context: ProtocolContext): re
 export function reportIntervalWarnings(
   everyUs: number,
   { samplePeriodUs = 0, trafficBytes }: ProtocolContext,
-): string[] {
+): Diagnostic[] {
   const [requested, actual] = [everyUs, samplePeriodUs].map(formatInterval);
   if (trafficBytes !== undefined || everyUs >= samplePeriodUs || requested === actual) return [];
-  return [
-    `the sensor is read every ${actual}, and each reading is sent once: nodes report every ${actual}, not every ${requested}. For more reports, sample more often (sensor.every).`,
-  ];
+  const text = `the sensor is read every ${actual}, and each reading is sent once: nodes report every ${actual}, not every ${requested}. For more reports, sample more often (sensor.every).`;
+  return [diagnose("slow-sensor", text, { path: "sensor.every", values: { everyUs, samplePeriodUs } })];
 }
 
 /** Heartbeat guarantees. Periodic reports give none: a busy channel or large mesh delays them. */

@@ -162,7 +162,7 @@ function valueNotes(settings: ValueSettings, context: ProtocolContext): string[]
 const valueProtocol = {
   build: buildValueProtocol,
   notes: valueNotes,
-  warnings: routeWarnings,
+  diagnostics: routeWarnings,
   diagnosticTraits: routeTraits,
   heartbeats: meshHeartbeats,
   carriesWindows: true,

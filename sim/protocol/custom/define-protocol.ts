@@ -1,5 +1,6 @@
 /** `defineProtocol` for user-defined protocols: validates them and fills in defaults. */
 
+import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Parameters, Values } from "../../../models/base/parameters.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
 import type {
@@ -231,8 +232,10 @@ export interface NodeReactions<State extends PlainData = PlainData> extends Part
 
 /** A user-defined protocol: its settings and node behaviour. `H` is the host that its nodes need, at most {@link NodeHost}. */
 export interface ProtocolDefinition<G extends Parameters, State extends PlainData = PlainData, H extends Host = Host>
-  extends Partial<Pick<ProtocolModel<G>, "source" | "notes" | "warnings" | "heartbeats" | "facts">>,
+  extends Partial<Pick<ProtocolModel<G>, "source" | "notes" | "heartbeats" | "facts">>,
     Pick<ProtocolModel<G>, "summary" | "needsNoSensor"> {
+  /** Warnings about surprising effects of the settings, shown before the run and with the results. */
+  warnings?(values: Values<G>, context: ProtocolContext): string[];
   /** What it needs from the network; without it, it gets routes. Where that depends on settings, return it from `traits`. */
   readonly needs?: ProtocolNeeds;
   /** Its `sampleWork` covers texts and quantities, so the codec's is not added. Every module gets these workloads. */
@@ -250,7 +253,10 @@ export interface ProtocolDefinition<G extends Parameters, State extends PlainDat
 }
 
 /** A protocol that scenarios can name by file path, and programs can pass to `run` and `sweep`. */
-export interface OwnProtocol<G extends Parameters = Parameters> extends ProtocolModel<G>, CustomKind<"protocol"> {
+export interface OwnProtocol<G extends Parameters = Parameters>
+  extends ProtocolModel<G>,
+    Pick<ProtocolDefinition<G>, "warnings">,
+    CustomKind<"protocol"> {
   /** Stack trace of the definition, from which worker threads locate its file. */
   readonly definedAt: string;
 }
@@ -317,6 +323,8 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
       source,
       parameters: own.of ? own : { ...own, ...CODEC_PARAMETERS },
       notes: (settings, context) => [...notes(settings, context), ...workloadNotes(settings, context)],
+      diagnostics: (settings, context) =>
+        (protocol.warnings?.(settings, context) ?? []).map((text) => diagnose("module-warning", String(text))),
       heartbeats,
       facts: { ...facts, ...CODEC_COUNTERS },
       build,

@@ -1,5 +1,6 @@
 /** Settings of the multi-hop forwarding protocols, and the relay factory. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import {
   choice,
   describe,
@@ -263,18 +264,13 @@ export function routeTraits(
   return resolveRoute(route, context) === "flood" ? { hopLimit: { hops: ttl, setting: "ttl" } } : {};
 }
 
-/** Warns if sleeping subscribers miss flooded messages. */
+/** Warns if a flood ends before its subscribers. */
 export function routeWarnings(
   { route, ttl = Number.POSITIVE_INFINITY }: { readonly route: RouteSetting; readonly ttl?: number },
   context: ProtocolContext,
-): string[] {
-  const { sleepingMembers = 0, nodes, remedies, audienceHops = 0 } = context;
-  if (resolveRoute(route, context) === "tree") return [];
-  if (ttl < audienceHops)
-    return [`a flood with ttl: ${ttl} cannot reach subscribers ${audienceHops} hops away (audience.hops): raise ttl.`];
-  if (sleepingMembers === 0) return [];
-  const wake = remedies === undefined ? "" : `${remedies.receiversOn.setting}: ${remedies.receiversOn.value}, or `;
-  return [
-    `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but miss flooded messages while asleep: write ${wake}audience: sink.`,
-  ];
+): Diagnostic[] {
+  const { audienceHops = 0 } = context;
+  if (resolveRoute(route, context) === "tree" || ttl >= audienceHops) return [];
+  const text = `a flood with ttl: ${ttl} cannot reach subscribers ${audienceHops} hops away (audience.hops): raise ttl.`;
+  return [diagnose("ttl-too-low", text, { path: "protocols.*.ttl", values: { ttl, audienceHops } })];
 }

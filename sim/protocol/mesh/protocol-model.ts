@@ -1,5 +1,6 @@
 /** The interface of protocol definitions: a settings schema and a factory for a {@link Protocol}. */
 
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
 import type { Model, Parameters, Values } from "../../../models/base/parameters.ts";
 import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
@@ -54,7 +55,7 @@ export interface ProtocolContext extends SampleSymbols {
   readonly forgetsConnections?: boolean;
   /** Whether sleeping nodes miss unexpected datagrams, which are not buffered. */
   readonly missesDatagrams?: boolean;
-  /** Whether some radios check the channel at times that a protocol cannot steer. */
+  /** False if the MAC's channel checks follow a protocol's phase; omitted if the radio has no MAC that could. */
   readonly hasUnsteeredChecks?: boolean;
   /** Whether Bluetooth Low Power nodes must find their Friends, because nodes move. */
   readonly seeksFriends?: boolean;
@@ -99,7 +100,7 @@ export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolCo
   /** Explanatory notes for the results ("θ = 0.35 is 21 Hz here"). */
   notes(values: Values<G>, context: ProtocolContext): string[];
   /** Warnings about surprising effects of the settings, shown before the run and with the results. */
-  warnings?(values: Values<G>, context: ProtocolContext): string[];
+  diagnostics?(values: Values<G>, context: ProtocolContext): Diagnostic[];
   /** Its needs and limits, which explain silent nodes. */
   diagnosticTraits?(values: Values<G>, context: ProtocolContext): ProtocolTraits;
   /** Heartbeat guarantees; empty if there are none. */

@@ -3,6 +3,7 @@
  * optional. `resonance-por` and `resonance-aligned` are presets with other defaults.
  */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
 import { xxh3Hex } from "../../../models/base/hashes.ts";
 import { choice, describe, integer, quantity, type Values } from "../../../models/base/parameters.ts";
@@ -272,16 +273,24 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   ];
 }
 
-function warnings(settings: Settings, context: ProtocolContext): string[] {
+function diagnostics(settings: Settings, context: ProtocolContext): Diagnostic[] {
   const { phase, vector } = settings;
   const messages = routeWarnings(settings, context);
   if (context.signal !== undefined && settings.alignment !== "off" && !REAL_PACKINGS.includes(vector))
     messages.push(
-      "an aligned node's filter compares 8-bit vectors, and an unaligned one's the ternary vectors that it sends, so equal thresholds differ in effect. For a comparison with and without alignment, write `vector: i8`.",
+      diagnose(
+        "aligned-filter",
+        "an aligned node's filter compares 8-bit vectors, and an unaligned one's the ternary vectors that it sends, so equal thresholds differ in effect. For a comparison with and without alignment, write `vector: i8`.",
+        { path: "protocols.*.vector", values: { vector } },
+      ),
     );
   if (effectivePacking(settings) !== vector)
     messages.push(
-      `with \`alignment.with: gateway\`, vectors are sent rotated, which ${vector} cannot carry, so i8 is used. Write \`vector: i8\`, f16 or float32.`,
+      diagnose(
+        "packing-replaced",
+        `with \`alignment.with: gateway\`, vectors are sent rotated, which ${vector} cannot carry, so i8 is used. Write \`vector: i8\`, f16 or float32.`,
+        { path: "protocols.*.vector", values: { vector } },
+      ),
     );
   return phase === "off" ? messages : [...messages, ...phaseWarnings(phase, context)];
 }
@@ -295,7 +304,7 @@ export const FILTER_COUNTERS = {
 const stack = {
   build,
   notes,
-  warnings,
+  diagnostics,
   diagnosticTraits: (settings: Settings, context: ProtocolContext) => ({
     ...routeTraits(settings, context),
     needsHandshake: settings.alignment !== "off",

@@ -50,7 +50,8 @@ export const ieee802154 = defineRadio({
     }),
   protocolHints: ({ listening }) =>
     Object.assign(
-      { hasUnsteeredChecks: false },
+      // A mode that can follow a phase declares so.
+      { hasUnsteeredChecks: true },
       ...modesInUse(listening).map(({ mode, specs }) => mode.protocolHints?.(specs)),
     ),
   checkProtocol({ listening }, protocol) {

@@ -1,4 +1,6 @@
 /** Checks the filter's threshold against the distances between the texts. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
 import type { ThresholdSetting } from "../addon.ts";
@@ -10,15 +12,18 @@ const TEXTS_MAX = 200;
 
 /** Warns if some texts differ by more than the sentence encoder's usual threshold but less than the configured one. */
 export function thresholdWarnings(
-  name: string,
   { kind, form, threshold }: ThresholdSetting,
   encoder: Encoder,
   { texts }: TextTable,
-): string[] {
+): Diagnostic[] {
   if (kind !== "use-lite" || form !== "ternary" || typeof threshold !== "number") return [];
   if (threshold <= USE_LITE_THRESHOLD || !hasPairBetween(encoder, texts.length, threshold)) return [];
+  const text = `a threshold of ${threshold} is high for use-lite, and events may be missed. On messages from forty machines, this encoder missed few at ${USE_LITE_THRESHOLD}: compare with threshold: ${USE_LITE_THRESHOLD}.`;
   return [
-    `${name}: a threshold of ${threshold} is high for use-lite, and events may be missed. On messages from forty machines, this encoder missed few at ${USE_LITE_THRESHOLD}: compare with threshold: ${USE_LITE_THRESHOLD}.`,
+    diagnose("high-threshold", text, {
+      path: "protocols.*.threshold",
+      values: { threshold, usual: USE_LITE_THRESHOLD },
+    }),
   ];
 }
 

@@ -1,5 +1,7 @@
 /** A calibration as tables and sentences. */
-import { type Answer, createAnswer, simpleTable, textColumn } from "../../../reports/answer/answer.ts";
+
+import { diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Answer, createAnswer, section, simpleTable, textColumn } from "../../../reports/answer/answer.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import type { Calibration } from "./index.ts";
@@ -15,7 +17,7 @@ const MEANING = {
 };
 
 /** Builds what the command prints. */
-export function calibrationAnswer({ radio, channel, checks, warnings }: Calibration): Answer {
+export function calibrationAnswer({ radio, channel, checks, diagnostics }: Calibration): Answer {
   const { pathLoss, fadingDb, loss, offsetDb, links, intervals = {} } = channel;
   const row = (
     label: string,
@@ -81,6 +83,7 @@ export function calibrationAnswer({ radio, channel, checks, warnings }: Calibrat
     title: "Calibration",
     facts: [formatCountWithNoun(links.length, "link"), radio],
     tables: checks.length > 0 ? [parameters, errors] : [parameters],
-    warnings: warnings.map(({ text }) => text),
+    sections: section("notes", "Notes", diagnosticLines(diagnostics, "note")),
+    warnings: diagnosticLines(diagnostics, "warning"),
   });
 }

@@ -44,14 +44,14 @@ export function fitChannel(links: readonly MeasuredLink[], site: TestSite): Fitt
     return distinct.get(key) ?? setAndReturn(distinct, key, own);
   });
   const { freeSpaceDb, widthDb } = site.radioOf(links[0].samples[0]);
-  const { hasLosses, signal, kind, warnings } = site.measurements;
+  const { hasLosses, signal, kind, diagnostics } = site.measurements;
   const estimatesWith = (shared: SharedFit) => {
     const known = new Map(Array.from(distinct.values(), (link) => [link, fitLink(link, shared)]));
     return totals.map((link) => known.get(link)!);
   };
   const shared = fitShared(totals, hasLosses);
   const first = estimatesWith(shared);
-  const omitsLinks = kind === "link-table" && warnings.some(({ code }) => code === "assumed");
+  const omitsLinks = kind === "link-table" && diagnostics.some(({ code }) => code === "assumed");
   const cutOff = omitsLinks ? cutOffOf(totals, first, shared, hasLosses) : undefined;
   const names = new Set(links.map(({ from, to }) => `${from}\n${to}`));
   const placed = links.flatMap(({ from, to, distanceM }, i) => {

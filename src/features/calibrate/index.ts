@@ -1,5 +1,6 @@
 /** Calibrates a channel from measured links, and states its error on held-back data. */
 import { stringify } from "yaml";
+import { type Diagnostic, type DiagnosticCode, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { InputError, inputErrorLines, QuestionError } from "../../run/input-error.ts";
 import { fitChannel, totalsOf } from "./channel-fit.ts";
 import { channelSections, type FittedChannel, linkTable } from "./fragment.ts";
@@ -26,7 +27,8 @@ export interface Calibration {
   readonly channel: FittedChannel;
   /** Empty if the file has no losses to compare with. */
   readonly checks: readonly CalibrationCheck[];
-  /** Those of the reader, and `implausible-losses`, `at-limit`, `no-losses`, `no-strong-links`, `no-weak-links`, `no-path-loss` or `few-links`. */
+  readonly diagnostics: readonly Diagnostic[];
+  /** The code and text of each diagnostic. */
   readonly warnings: readonly { readonly code: string; readonly text: string }[];
   /** YAML for a scenario's `include`, and the CSV file that it refers to. */
   readonly fragment: string;
@@ -73,18 +75,20 @@ export function calibrateMeasurements(
   const radio = site.radioOf(heard[0].samples[0]).description;
   const weak = totals.filter((link) => link.some((one) => one.heard < one.sent / 2));
   const { hasLosses } = measurements;
-  const warnings: Calibration["warnings"][number][] = [...measurements.warnings];
-  const warn = (code: string, text: string) => warnings.push({ code, text });
+  const diagnostics = [...measurements.diagnostics];
+  const warn = (code: DiagnosticCode, text: string, values: Diagnostic["values"] = {}) =>
+    diagnostics.push(diagnose(code, text, { values }));
   const limited = parametersAtLimit(channel);
   if (limited.length > 0)
     warn(
       "at-limit",
       `The fit ended at a limit for ${limited.join(" and ")}: do not rely on it. Check the radio (--set), the positions, and whether levels are clipped.`,
+      { parameters: limited },
     );
   if (hasLosses && !totals.some((link) => link.some(isStrong)))
     warn(
       "no-strong-links",
-      "No link delivers most of its frames, so a loss at any level cannot be told from a weak signal: none is assumed.",
+      "No link delivers most of its frames, so a loss at any level cannot be told from a weak signal: none is assumed. Measure some shorter links.",
     );
   if (!hasLosses)
     warn(
@@ -94,17 +98,18 @@ export function calibrateMeasurements(
   if (hasLosses && weak.length < WEAK_SHARE * links.length)
     warn(
       "no-weak-links",
-      "Hardly any link loses most of its frames: the level offset and the range are extrapolations.",
+      "Hardly any link loses most of its frames: the level offset and the range are extrapolations. Measure some longer links.",
     );
   if (isPlaced && !channel.pathLoss)
     warn(
       "no-path-loss",
-      "Too few placed links have a level or a loss to fit path loss: links that were not measured keep the default.",
+      "Too few placed links have a level or a loss to fit path loss: links that were not measured keep the default. Give more positions.",
     );
   if (channel.pathLoss && heard.length < FEW_LINKS)
     warn(
       "few-links",
       `Path loss rests on ${heard.length} links: see its intervals and its own error before you rely on it.`,
+      { links: heard.length },
     );
   const checks = checkCalibration(site, channel);
   const sections = channelSections(channel, linksFile, isPlaced);
@@ -116,7 +121,7 @@ export function calibrateMeasurements(
     radio,
     channel,
     checks,
-    warnings,
+    ...withWarnings(diagnostics),
     fragment:
       heading +
       rolesComment(measurements) +
@@ -130,5 +135,9 @@ function calibrateLevels(measurements: Measurements, cause: string, options: Cal
   const links = measurements.links.filter(({ samples }) => samples.length > 0).map(withoutLosses);
   const calibration = calibrateMeasurements({ ...measurements, links, hasLosses: false }, options);
   const text = `${cause}. The log may be a sample, or the receiver may cover only some channels: only the levels are used.`;
-  return { ...calibration, warnings: [{ code: "implausible-losses", text }, ...calibration.warnings] };
+  return { ...calibration, ...withWarnings([diagnose("implausible-losses", text), ...calibration.diagnostics]) };
+}
+
+function withWarnings(diagnostics: readonly Diagnostic[]): Pick<Calibration, "warnings" | "diagnostics"> {
+  return { warnings: diagnostics.map(({ code, text }) => ({ code, text })), diagnostics };
 }

@@ -1,5 +1,6 @@
 /** Reads the measurements that a channel is calibrated from. */
 
+import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { readNodePositions } from "../../../models/placement/file-placement.ts";
 import { distanceM, type Position } from "../../../models/placement/placement.ts";
 import { importers } from "../../addons/assembled.ts";
@@ -36,16 +37,16 @@ export function readMeasurements(file: string, positionsFile?: string): Measurem
     return { ...link, distanceM: from && to && distanceM(from, to) };
   });
   const unplaced = links.flatMap(({ from, to }) => [from, to]).filter((name) => positionsFile && !positions.has(name));
-  const warnings = warningAbout("left-out", "Without a position, and so not used for path loss", unplaced);
+  const diagnostics = warningAbout("left-out", "Without a position, and so not used for path loss", unplaced);
   if (positionsFile && log.links.some(({ samples }) => samples.some((one) => one.distanceM !== undefined)))
-    warnings.push({ code: "unused-columns", text: "The file's distances are not used: the positions give them." });
+    diagnostics.push(diagnose("unused-columns", "The file's distances are not used: the positions give them."));
   if (unplaced.length === 0 || links.some((link) => link.distanceM !== undefined))
     return {
       ...log,
       links,
       positions,
       isRangeTest: links.length > log.links.length,
-      warnings: [...log.warnings, ...clippedLinks(log), ...warnings],
+      diagnostics: [...log.diagnostics, ...clippedLinks(log), ...diagnostics],
     };
   const cause = `No link of ${file} has both ends in ${positionsFile}, which lacks ${JSON.stringify(unplaced[0])}`;
   throw new LogError({ path: "places", cause, cure: "Use the same node names in both files, gateways included" });

@@ -1,5 +1,6 @@
 /** Executes an opened run. Shared by the command line and the API. */
 
+import { diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { setupProblem } from "../../platform/node/scenario-file.ts";
 import { type Checkpoint, CheckpointError, verifyCheckpoint } from "../../run/checkpoint/checkpoint.ts";
@@ -89,7 +90,7 @@ export function simulateWithProgress(run: OpenedRun, options: SimulationOptions,
 
 /** The first stage of a run. */
 export function buildingStage({ parts: [{ opened }] }: OpenedRun): JobStage {
-  const warnings = workloadWarnings(opened.scenario);
+  const warnings = diagnosticLines(workloadWarnings(opened.scenario));
   return { name: "building", nodes: opened.scenario.settings.nodes.count, ...(warnings.length > 0 && { warnings }) };
 }
 

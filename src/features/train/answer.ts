@@ -1,7 +1,8 @@
 /** The result of training, as data and as an answer. */
 
+import { type Diagnostic, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { ModelFile } from "../../../models/encoder/trained/model-file.ts";
-import { type Answer, createAnswer, simpleTable, type Table } from "../../../reports/answer/answer.ts";
+import { type Answer, createAnswer, section, simpleTable, type Table } from "../../../reports/answer/answer.ts";
 import { count } from "../../../reports/number-format.ts";
 import type { Method, Score } from "./evaluate.ts";
 import type { NetworkName } from "./fit-model.ts";
@@ -33,6 +34,7 @@ export interface Training {
   readonly backend: "js" | "native";
   readonly models: readonly TrainedFile[];
   readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 export const NETWORK_NAMES: { readonly [network in NetworkName]: string } = {
@@ -57,11 +59,12 @@ const GROUPS_MAX = 6;
 const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
 
 /** For each model, the accuracy of each method and the confusion matrix of the vectors. */
-export function trainingAnswer({ models, warnings }: Training): Answer {
+export function trainingAnswer({ models, diagnostics }: Training): Answer {
   return createAnswer({
     title: `Wrote ${models.map(({ file }) => file).join(", ")}`,
     tables: models.flatMap(modelTables),
-    warnings,
+    sections: section("notes", "Notes", diagnosticLines(diagnostics, "note")),
+    warnings: diagnosticLines(diagnostics, "warning"),
   });
 }
 

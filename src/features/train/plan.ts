@@ -1,5 +1,6 @@
 /** Finds the models that a scenario and its sweep need, and checks them all before any is trained. */
 import { dirname, resolve } from "node:path";
+import { distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import type { SignalWindows, WindowLabels } from "../../../models/base/signal-windows.ts";
 import {
@@ -74,7 +75,7 @@ export function planModels(request: Request) {
       `${request.file} has no encoder to train.`,
       "Add encoder: { kind: trained, model: ./encoder.json }, with a sensor of kind windows or bearing.",
     );
-  return { plans, warnings: [...new Set([...sensors.values()].flatMap(({ warnings }) => warnings))] };
+  return { plans, diagnostics: distinctDiagnostics([...sensors.values()].flatMap(({ diagnostics }) => diagnostics)) };
 }
 
 /** The scenario as `run` sees it, and one for each swept value. */

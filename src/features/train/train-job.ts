@@ -1,5 +1,6 @@
 /** Trains and scores every model of a scenario. It writes nothing, so that it can be ended at any point. */
 import { setImmediate } from "node:timers/promises";
+import { diagnose, diagnosticFields } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatModelFile, parseModelFile } from "../../../models/encoder/trained/model-file.ts";
 import { groupsOfSplit } from "../../../models/encoder/trained/provenance.ts";
 import { TrainedModel } from "../../../models/encoder/trained/trained-model.ts";
@@ -28,7 +29,7 @@ export async function trainModels(
   }: { readonly request: Request; readonly backend: Training["backend"]; readonly signal?: AbortSignal | undefined },
   onStage: OnStage,
 ): Promise<CommandResult<Training> & { readonly files: readonly ModelText[] }> {
-  const { plans, warnings } = planModels(request);
+  const { plans, diagnostics } = planModels(request);
   const files: ModelText[] = [];
   const models: TrainedFile[] = [];
   let reportedMs = 0;
@@ -49,8 +50,12 @@ export async function trainModels(
     const { scores, windows: scored } = evaluateModel(model, plan);
     const fewest = Math.min(...Object.values(steps));
     if (plan.settings.steps === undefined && fewest < DEFAULT_STEPS)
-      warnings.push(
-        `${name}: to bound the time, large networks had ${fewest} steps, not ${DEFAULT_STEPS}. With steps: ${DEFAULT_STEPS} they may be more accurate.`,
+      diagnostics.push(
+        diagnose(
+          "few-training-steps",
+          `${name}: to bound the time, large networks had ${fewest} steps, not ${DEFAULT_STEPS}. With steps: ${DEFAULT_STEPS} they may be more accurate.`,
+          { values: { file: name, steps: fewest } },
+        ),
       );
     files.push({ path, text });
     models.push({
@@ -66,6 +71,6 @@ export async function trainModels(
       scores,
     });
   }
-  const data = { backend, models, warnings };
+  const data = { backend, models, ...diagnosticFields(diagnostics) };
   return { data, answer: trainingAnswer(data), files };
 }

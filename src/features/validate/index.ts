@@ -1,5 +1,6 @@
 /** Checks a scenario, the files that it names and the cells of its sweep, without running it. */
 
+import { diagnosticFields, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import { createAnswer, listing } from "../../../reports/answer/answer.ts";
 import { formatCountWithNoun } from "../../../reports/number-format.ts";
 import { importers } from "../../addons/assembled.ts";
@@ -28,11 +29,11 @@ export function validateScenario(
     const { problems } = checked;
     return {
       isValid: false,
-      data: { file, valid: false, problems, warnings: [], leftAside: [] },
+      data: { file, valid: false, problems, ...diagnosticFields([]), leftAside: [] },
       notes: problemLines(problems),
     };
   }
-  const { scenario, text, warnings, site } = checked;
+  const { scenario, text, diagnostics, site } = checked;
   const readings = importers?.summariseLog(scenario.settings.sensor, scenario.sensorUnit, text);
   const messages = summariseMessageSensor(scenario, text);
   const signal = summariseSignalSensor(scenario, text);
@@ -55,7 +56,7 @@ export function validateScenario(
       file,
       valid: isValid,
       problems,
-      warnings,
+      ...diagnosticFields(diagnostics),
       leftAside: sweepOnlyKeys(scenario),
       site,
       readings: readings?.data,
@@ -65,7 +66,7 @@ export function validateScenario(
     },
     ...(isValid && { answer: createAnswer({ sections: [listing("scenario", "", lines)] }) }),
     notes: [
-      ...warnings.map((warning) => `Warning: ${warning}`),
+      ...diagnosticLines(diagnostics, "warning").map((warning) => `Warning: ${warning}`),
       ...(size?.notes ?? []),
       ...problemLines(found).map((one) => (isValid ? `Warning: a sweep cannot start. ${one}` : one)),
       ...(isValid ? ignoredSectionNotes(scenario) : []),

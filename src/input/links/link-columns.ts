@@ -1,8 +1,9 @@
 /** The columns of link tables and of logs of single frames. */
 
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type NamedTable, namedColumns } from "../../../models/data/site/named-columns.ts";
 import { ALIASES } from "../../../models/data/site/neighbour-table.ts";
-import { type LinkWarning, warningAbout } from "./link-samples.ts";
+import { warningAbout } from "./link-samples.ts";
 
 /** A mean, or one of a series: `mean_snr_db`, `rssi_avg`, `pdr_channel26`. Not `rssi_std` or `pdr_min`. */
 const qualified = (name: string) =>
@@ -49,7 +50,7 @@ export const namesGateways = ({ columns }: NamedTable<Column>): boolean =>
 export function unusedColumns(
   { headings, columns }: Pick<NamedTable<Column>, "headings" | "columns">,
   used: readonly Column[],
-): LinkWarning[] {
+): Diagnostic[] {
   const read = new Set([...columns].flatMap(([column, heading]) => (used.includes(column) ? heading : [])));
   const unused = headings.filter((heading) => heading.trim() !== "" && !read.has(heading));
   return warningAbout("unused-columns", "Columns that are not used", unused, 30);

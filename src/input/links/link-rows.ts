@@ -56,7 +56,7 @@ export function readLinkRows(table: LinkCells, file: string, own: readonly Colum
     };
   });
   const settings = SETTING_COLUMNS.filter((column) => !(column in blanks));
-  return { rows, warnings: unusedColumns(table, ["heard", "receiver", "time", "snr", "rssi", ...settings, ...own]) };
+  return { rows, diagnostics: unusedColumns(table, ["heard", "receiver", "time", "snr", "rssi", ...settings, ...own]) };
 }
 
 const rateOf = ({ sf, rate }: Cells): string => (sf ? `SF${sf}` : rate);

@@ -1,5 +1,6 @@
 /** What link tests and uplink logs measure: frames sent and heard on directed links. */
 
+import { type Diagnostic, type DiagnosticCode, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import { LogError } from "../log/log-error.ts";
 
@@ -27,19 +28,6 @@ export interface SampledLink {
   readonly samples: readonly LinkSample[];
 }
 
-export interface LinkWarning {
-  /** The first two mean that the log's losses cannot be trusted; the others state how it was read. */
-  readonly code:
-    | "regular-gaps"
-    | "ghost-copies"
-    | "counter-resets"
-    | "left-out"
-    | "assumed"
-    | "unused-columns"
-    | "clipped-snr";
-  readonly text: string;
-}
-
 export interface LinkLog<Link extends SampledLink = SampledLink> {
   readonly kind: "link-table" | "k7" | "lorawan" | "frame-log";
   /** Whether the file has SNRs or LoRa data rates. */
@@ -53,7 +41,7 @@ export interface LinkLog<Link extends SampledLink = SampledLink> {
   readonly frameBytes?: number | undefined;
   /** Includes links on which nothing was heard. */
   readonly links: readonly Link[];
-  readonly warnings: readonly LinkWarning[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 /** The time from `b` to `a` in µs, for sorting. */
@@ -70,11 +58,9 @@ export function checkSize(samples: number, links: number): void {
 }
 
 /** A warning that lists the first of its cases; empty without any. */
-export function warningAbout(
-  code: LinkWarning["code"],
-  text: string,
-  cases: readonly string[],
-  most = 5,
-): LinkWarning[] {
-  return cases.length === 0 ? [] : [{ code, text: `${text}: ${shortList([...new Set(cases)], most)}.` }];
+export function warningAbout(code: DiagnosticCode, text: string, cases: readonly string[], most = 5): Diagnostic[] {
+  const distinct = [...new Set(cases)];
+  return cases.length === 0
+    ? []
+    : [diagnose(code, `${text}: ${shortList(distinct, most)}.`, { values: { cases: distinct } })];
 }

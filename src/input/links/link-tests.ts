@@ -1,5 +1,6 @@
 /** Turns link tables into samples. */
 
+import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { parseMeasure } from "../../../models/data/site/link-quality.ts";
 import { type NamedTable, namedColumns, readNamedTable } from "../../../models/data/site/named-columns.ts";
 import { linksOfTable } from "../../../models/data/site/neighbour-table.ts";
@@ -131,9 +132,9 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const numbered = [measure, signal].flatMap((one) => (one && columns.get(one)?.match(/^[^([]*\d.*/u)) ?? []);
   if (numbered.length > 0) notes.push(`Of numbered columns, only the first is read: ${numbered.join(", ")}.`);
   const arrows = unheard.map(({ from, to }) => `${from} → ${to}`);
-  const warnings = warningAbout("assumed", "Pairs without a row count as not heard", arrows);
-  warnings.push(...notes.map((text) => ({ code: "left-out" as const, text })));
-  warnings.push(...read.warnings);
+  const diagnostics = warningAbout("assumed", "Pairs without a row count as not heard", arrows);
+  diagnostics.push(...notes.map((text) => diagnose("left-out", text)));
+  diagnostics.push(...read.diagnostics);
   const gateways = namesGateways(table) && ![...receivers].some((to) => senders.has(to)) ? [...receivers] : [];
   return {
     kind: "link-table",
@@ -142,7 +143,7 @@ function tableLog(text: string, file: string): LinkLog | undefined {
     signal,
     hasLosses: measure !== undefined,
     links: [...links, ...unheard],
-    warnings,
+    diagnostics,
   };
 }
 

@@ -1,6 +1,7 @@
 /** Chooses the level of each reception from its RSSI and SNR. */
 
-import { type LinkLog, type LinkWarning, warningAbout } from "./link-samples.ts";
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type LinkLog, warningAbout } from "./link-samples.ts";
 
 interface Levels {
   readonly to: string;
@@ -36,7 +37,7 @@ export function chooseLevels(rows: readonly Levels[]) {
 const CEILING_DB = { least: 8, most: 15 };
 
 /** Warns of the links whose only level is an SNR that is mostly at the receiver's ceiling. */
-export function clippedLinks({ signal, links }: LinkLog): LinkWarning[] {
+export function clippedLinks({ signal, links }: LinkLog): Diagnostic[] {
   if (signal !== "snr") return [];
   const levels = links.map(({ samples }) => samples.flatMap(({ signalDb }) => signalDb ?? []));
   if (levels.some((own) => own.some((snrDb) => snrDb > CEILING_DB.most))) return [];

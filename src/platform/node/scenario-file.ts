@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { GuestKind } from "../../../models/base/parameters.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import type { LogText } from "../../../models/data/table/sample.ts";
@@ -190,7 +191,7 @@ export const readInputFile: ReadFile = (absolute, guest) => {
 /** A scenario whose world can be built, with its pre-run warnings; or all its problems. */
 export type CheckResult =
   | (OpenedScenario & {
-      readonly warnings: readonly string[];
+      readonly diagnostics: readonly Diagnostic[];
       /** Summary of the site's nodes, if they come from a file. */
       readonly site: string | undefined;
     })
@@ -209,11 +210,11 @@ export function checkScenario(request: Request, warnEarly?: (warning: string) =>
   const opened = openScenario(request);
   if (!opened.ok) return opened;
   const workload = workloadWarnings(opened.scenario);
-  for (const warning of workload) warnEarly?.(warning);
+  for (const { text } of workload) warnEarly?.(text);
   try {
     const built = build(opened.scenario, opened.text);
-    const warnings = [...(warnEarly ? [] : workload), ...built.warnings];
-    return { ...opened, warnings, site: summariseSite(opened.scenario.settings, built) };
+    const diagnostics = [...(warnEarly ? [] : workload), ...built.diagnostics];
+    return { ...opened, diagnostics, site: summariseSite(opened.scenario.settings, built) };
   } catch (error) {
     return failure(setupProblem(request, opened.scenario, error));
   }

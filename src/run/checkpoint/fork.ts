@@ -212,7 +212,7 @@ export function buildForked(scenario: Scenario, text: FileTexts, forks: readonly
 function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: FileTexts): BuiltScenario {
   if (built.parts !== undefined) {
     const parts = built.parts.map((part) => applyFork(part, before, fork, text));
-    return { ...joinParts(built.scenario, parts), warnings: built.warnings };
+    return { ...joinParts(built.scenario, parts), diagnostics: built.diagnostics };
   }
   const { world, audience, members } = built;
   const { atUs, scenario: after } = fork;

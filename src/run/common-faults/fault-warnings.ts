@@ -1,5 +1,6 @@
 /** Warnings on how a run's faults interact with logs and lifetimes. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { parseTimeUs, printQuantity } from "../../scenario/quantity.ts";
 import type { Settings } from "../../scenario/resolved.ts";
@@ -14,7 +15,7 @@ export function silentLogWarnings(
   faults: readonly DrawnFault[],
   { nodes, durationUs }: Pick<WorldSpec, "nodes" | "durationUs">,
   periodUs: number,
-): readonly string[] {
+): readonly Diagnostic[] {
   const logs = nodes.flatMap(({ sensor }) => (sensor?.log === undefined ? [] : [sensor]));
   if (logs.length === 0) return [];
   const unobserved = faults.filter(({ at, for: lasts }) => {
@@ -25,8 +26,12 @@ export function silentLogWarnings(
   const [first] = unobserved;
   if (first === undefined) return [];
   const rest = unobserved.length === 1 ? "" : `, nor during ${unobserved.length - 1} more`;
+  const text = `The log has no readings during the fault at ${formatClock(parseTimeUs(first.at))}${rest}: this run does not show its effect on alarms. Move it to a time with readings.`;
   return [
-    `The log has no readings during the fault at ${formatClock(parseTimeUs(first.at))}${rest}: this run does not show its effect on alarms.`,
+    diagnose("fault-in-log-gap", text, {
+      path: "faults",
+      values: { count: unobserved.length, firstAtUs: parseTimeUs(first.at) },
+    }),
   ];
 }
 
@@ -37,7 +42,7 @@ export function silentLogWarnings(
 export function faultLifetimeWarnings(
   { faults = [], radio, warmup = 0 }: Settings,
   durationUs: number,
-): readonly string[] {
+): readonly Diagnostic[] {
   const hasTemporaryFault = faults.some(
     (one) =>
       one.at !== undefined &&
@@ -47,7 +52,6 @@ export function faultLifetimeWarnings(
   );
   if (!hasTemporaryFault || radio.kind === "link") return [];
   const period = printQuantity("time", durationUs - warmup);
-  return [
-    `Lifetimes assume that the faults of this run recur every ${period}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer \`duration\` they are rarer.`,
-  ];
+  const text = `Lifetimes assume that the faults of this run recur every ${period}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer \`duration\` they are rarer.`;
+  return [diagnose("faults-recur", text, { path: "duration", values: { periodUs: durationUs - warmup } })];
 }

@@ -6,11 +6,11 @@ import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
 import type { BuiltWorld } from "../setup/world.ts";
 import { formatNameList } from "../text/text-format.ts";
-import type { Diagnosis } from "./diagnosis.ts";
+import { diagnoseNodes, type NodeDiagnostic } from "./diagnosis.ts";
 import { diagnoseSilentNodes } from "./silent-nodes.ts";
 
 /** Diagnoses one protocol's run. */
-export function diagnoseRun(built: BuiltWorld, one: BuiltProtocol, world: World, record: RunRecord): Diagnosis[] {
+export function diagnoseRun(built: BuiltWorld, one: BuiltProtocol, world: World, record: RunRecord): NodeDiagnostic[] {
   return [
     ...diagnoseSilentNodes(built, one, world, record),
     ...dominantHeartbeats(built, one, record),
@@ -20,19 +20,19 @@ export function diagnoseRun(built: BuiltWorld, one: BuiltProtocol, world: World,
   ];
 }
 
-function ignoredRests({ radioRests, spec }: World): Diagnosis[] {
+function ignoredRests({ radioRests, spec }: World): NodeDiagnostic[] {
   if (![...radioRests.values()].includes(false)) return [];
   const nodes = spec.nodes.flatMap(({ name }, node) => (radioRests.get(node) === false ? [name] : []));
   const text = `restRadio (radio_sleep in firmware) had no effect on ${formatNameList(nodes)}, whose receivers keep their own schedule. It works on LoRa, and on IEEE 802.15.4 with the MAC modes always-on and lpl.`;
-  return [{ kind: "radio-stays-on", setting: "radio", nodes, text }];
+  return [diagnoseNodes("radio-stays-on", text, "radio", { nodes })];
 }
 
-function bypassedCodec({ context }: BuiltWorld, { counters }: RunRecord): Diagnosis[] {
+function bypassedCodec({ context }: BuiltWorld, { counters }: RunRecord): NodeDiagnostic[] {
   const count = counters.get("codec-bypassed");
   if (count === undefined) return [];
   const effect = context.signal ? ", and tells the receiver no state" : "";
   const text = `receivers used ${count} values that they had not decoded with the codec. With this sensor a sample's value is only a code: sending that understates bytes and energy${effect}. Pass host.codec to encodeReading and decodeReading, or use codec.encode and codec.decode (codec_encode and codec_decode in firmware).`;
-  return [{ kind: "codec-bypassed", setting: "protocols.*", nodes: [], text }];
+  return [diagnoseNodes("codec-bypassed", text, "protocols.*", { nodes: [], count })];
 }
 
 /** Fewer messages do not show a node's long-run rate. Our choice. */
@@ -41,7 +41,11 @@ const MESSAGES_MIN = 10;
 const HEARTBEAT_SHARE = 0.8;
 
 /** A protocol's own heartbeat setting is the user's choice; `reporting.silence` applies even if it is not written. */
-function dominantHeartbeats({ context }: BuiltWorld, { heartbeats }: BuiltProtocol, record: RunRecord): Diagnosis[] {
+function dominantHeartbeats(
+  { context }: BuiltWorld,
+  { heartbeats }: BuiltProtocol,
+  record: RunRecord,
+): NodeDiagnostic[] {
   const everyUs = defaultHeartbeatUs(context);
   const carriers = heartbeats.filter((one) => one.everyUs === everyUs).map(({ carriedBy }) => carriedBy);
   if (everyUs === undefined || carriers.length === 0) return [];
@@ -50,13 +54,13 @@ function dominantHeartbeats({ context }: BuiltWorld, { heartbeats }: BuiltProtoc
   const share = count / (record.transmissions + pings);
   if (count < MESSAGES_MIN || share < HEARTBEAT_SHARE) return [];
   const text = `at least ${Math.min(9, Math.floor(10 * share))} in 10 messages are heartbeats, so reporting.silence sets the traffic. Lengthen it, or write off if the firmware sends none.`;
-  return [{ kind: "heartbeats", setting: "reporting.silence", nodes: [], text }];
+  return [diagnoseNodes("heartbeats", text, "reporting.silence", { nodes: [], share })];
 }
 
 /** Per device and day, including ACKs: The Things Network forum, "Fair Use Policy explained". */
 const FAIR_USE = { uplinkS: 30, downlinks: 10 } as const;
 
-function fairUse({ spec }: World, { traffic }: RunRecord): Diagnosis[] {
+function fairUse({ spec }: World, { traffic }: RunRecord): NodeDiagnostic[] {
   const days = (spec.durationUs - (spec.warmupUs ?? 0)) / US_PER_DAY;
   const devices = [...spec.nodes.keys()].filter((node) => !spec.nodes[node].isGateway);
   const uplinkS = (node: number) =>
@@ -74,5 +78,11 @@ function fairUse({ spec }: World, { traffic }: RunRecord): Diagnosis[] {
     ...(hasManyDownlinks ? [`on average ${Math.round(sent / devices.length / days)} downlinks`] : []),
   ];
   const text = `the fair use policy of The Things Network allows a device ${FAIR_USE.uplinkS} s of airtime and ${FAIR_USE.downlinks} downlinks per day, but here it takes ${uses.join(" and ")} (${formatNameList(nodes)}). Private networks have no such limit.`;
-  return [{ kind: "fair-use", setting: `${source}.every`, nodes, text }];
+  return [
+    diagnoseNodes("fair-use", text, `${source}.every`, {
+      nodes,
+      dailyUplinkS: mostS,
+      dailyDownlinks: sent / devices.length / days,
+    }),
+  ];
 }

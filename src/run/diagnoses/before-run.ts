@@ -10,7 +10,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 import type { BuiltWorld } from "../setup/world.ts";
 import { formatNameList } from "../text/text-format.ts";
-import { type Diagnosis, silenceDiagnosis } from "./diagnosis.ts";
+import { diagnoseNodes, type NodeDiagnostic, silenceDiagnosis } from "./diagnosis.ts";
 
 interface Subject extends Pick<BuiltWorld, "context" | "members"> {
   readonly spec: WorldSpec;
@@ -24,13 +24,13 @@ export function diagnoseBeforeRun(
   { world, context, members }: BuiltWorld,
   protocol: Protocol,
   traits: ProtocolTraits,
-): Diagnosis[] {
+): NodeDiagnostic[] {
   const spec = adaptWorldToProtocol(world, protocol);
   const subject = { spec, medium: createMedium(spec.medium), context, members, protocol, traits };
   return [
     // Reach at time 0 predicts nothing for moving nodes.
-    ...(spec.movement ? [] : [beyondAccessPoints]),
-    missingScanners,
+    ...(spec.movement ? [] : [beyondAccessPoints, missingScanners]),
+    sleepingSubscribers,
     impossibleHandshake,
     oversizedStream,
     tooManyChildren,
@@ -40,7 +40,7 @@ export function diagnoseBeforeRun(
   ].flatMap((check) => check(subject));
 }
 
-function beyondAccessPoints({ spec, medium }: Subject): Diagnosis[] {
+function beyondAccessPoints({ spec, medium }: Subject): NodeDiagnostic[] {
   if (spec.usesAccessPoints !== true) return [];
   const { neighbours } = medium.reachability().graph;
   const nodes = spec.nodes.flatMap(({ name, isGateway }, node) =>
@@ -48,32 +48,46 @@ function beyondAccessPoints({ spec, medium }: Subject): Diagnosis[] {
   );
   const reason =
     "out of range of every access point, and Wi-Fi stations do not forward IP. Move them closer, or add access points (nodes.gateways)";
-  return silenceDiagnosis({ kind: "beyond-access-point", setting: "nodes.gateways" }, nodes, reason, "can arrive");
+  return silenceDiagnosis({ code: "beyond-access-point", path: "nodes.gateways" }, nodes, reason, "can arrive");
 }
 
 /** The network's own warnings are those of the mesh, in which more nodes scan. */
-function missingScanners({ spec, medium, context, members, protocol }: Subject): Diagnosis[] {
+function missingScanners({ spec, medium, context, protocol }: Subject): NodeDiagnostic[] {
   if (protocol.drivesRadio === true || findRadio(spec.medium.kind)?.withoutFirmware?.(spec.medium) === undefined)
     return [];
   const { neighbours } = medium.reachability().graph;
-  const namesOf = (test: (node: number) => boolean) =>
-    spec.nodes.flatMap(({ name, isGateway }, node) => (!isGateway && test(node) ? [name] : []));
   const { setting, value } = context.remedies.receiversOn;
   const reason = `only gateways scan under this protocol, unlike in the mesh. Write ${setting}: ${value}`;
-  const unheard = namesOf((node) => spec.movement === undefined && neighbours[node].length === 0);
-  const nodes = namesOf((node) => members[node] !== NOT_A_SUBSCRIBER);
-  const text = `${nodes.length} subscribers receive nothing: ${reason}.`;
-  return [
-    ...silenceDiagnosis({ kind: "no-scanner", setting }, unheard, reason, "can arrive"),
-    ...(nodes.length > 0 ? [{ kind: "deaf-subscribers" as const, setting, nodes, text }] : []),
-  ];
+  const unheard = spec.nodes.flatMap(({ name, isGateway }, node) =>
+    !isGateway && neighbours[node].length === 0 ? [name] : [],
+  );
+  return silenceDiagnosis({ code: "no-scanner", path: setting }, unheard, reason, "can arrive");
 }
 
-function impossibleHandshake({ spec, medium, context, traits }: Subject): Diagnosis[] {
+/** Compares the way in which a protocol reaches its subscribers with what their MAC receives while they sleep. */
+function sleepingSubscribers({ spec, medium, context, members, protocol, traits }: Subject): NodeDiagnostic[] {
+  // A protocol's own MAC decides when it listens, and Friends store messages for their Low Power nodes.
+  if (context.hasNoSamples || protocol.usesPhy || traits.zephyrMesh?.hasFriends) return [];
+  // Code that declares nothing may broadcast.
+  const { broadcast } = protocol.needs ?? { broadcast: true };
+  // LoRaWAN gateways hold a unicast until the device's next receive window, and access points while it stays associated.
+  const holdsUnicasts = context.hearsAfterSending || (spec.usesAccessPoints && !context.forgetsConnections);
+  const misses = (node: number) =>
+    broadcast ? medium.hearsBroadcasts?.(node) === false : medium.sleepsUnasked?.(node) && !holdsUnicasts;
+  const nodes = spec.nodes.flatMap(({ name }, node) =>
+    members[node] !== NOT_A_SUBSCRIBER && misses(node) ? [name] : [],
+  );
+  if (nodes.length === 0) return [];
+  const { setting, value } = context.remedies.receiversOn;
+  const text = `${nodes.length} of ${spec.nodes.length} nodes subscribe to other nodes but miss ${broadcast ? "flooded messages" : "messages"} while asleep (${formatNameList(nodes)}): write ${setting}: ${value}, or audience: sink.`;
+  return [diagnoseNodes("deaf-subscribers", text, setting, { nodes })];
+}
+
+function impossibleHandshake({ spec, medium, context, traits }: Subject): NodeDiagnostic[] {
   if (traits.needsHandshake !== true) return [];
   const silent = (setting: string, isAffected: (node: number) => boolean, reason: string) => {
     const nodes = spec.nodes.flatMap(({ name, isGateway }, node) => (!isGateway && isAffected(node) ? [name] : []));
-    return silenceDiagnosis({ kind: "no-handshake", setting }, nodes, reason, "can arrive");
+    return silenceDiagnosis({ code: "no-handshake", path: setting }, nodes, reason, "can arrive");
   };
   if (medium.carriesPackets === false)
     return silent("radio", () => true, "the handshake does not fit into an advertisement. Use another radio");
@@ -84,14 +98,14 @@ function impossibleHandshake({ spec, medium, context, traits }: Subject): Diagno
   return silent(setting, (node) => medium.sleepsUnasked?.(node) === true, reason);
 }
 
-function oversizedStream({ spec, medium, context, traits: { stream } }: Subject): Diagnosis[] {
+function oversizedStream({ spec, medium, context, traits: { stream } }: Subject): NodeDiagnostic[] {
   if (stream === undefined || medium.carriesPackets === false) return [];
   const nodes = spec.nodes.flatMap(({ name, isGateway }) => (isGateway ? [] : [name]));
   const frames = context.datagramFrames?.(Math.min(stream.sampleBytes, stream.packetBytes)) ?? 1;
   // One fragment may already be on the air.
   if (frames > medium.queueFrames + 1) {
     const reason = `a packet needs ${frames} fragments, and a queue holds ${medium.queueFrames}. Raise radio.queue, or send smaller states`;
-    return silenceDiagnosis({ kind: "queue-too-short", setting: "radio.queue" }, nodes, reason, "can arrive");
+    return silenceDiagnosis({ code: "queue-too-short", path: "radio.queue" }, nodes, reason, "can arrive");
   }
   const { slow, payloadBytes } = medium;
   if (slow === undefined || context.samplePeriodUs === undefined) return [];
@@ -99,7 +113,7 @@ function oversizedStream({ spec, medium, context, traits: { stream } }: Subject)
   const share = airtimeUs / context.samplePeriodUs;
   if (share <= slow.share) return [];
   const text = `states need ${Math.ceil(100 * share)} % of each node's time on the air, and ${100 * slow.share} % is allowed, so few or none will arrive. Send smaller states, or sample less often (sensor.every).`;
-  return [{ kind: "duty-cycle", setting: "sensor.every", nodes, text }];
+  return [diagnoseNodes("duty-cycle", text, "sensor.every", { nodes, share, allowedShare: slow.share })];
 }
 
 /** The nodes that have more than `limit` children, and the largest number, from each child's parent. */
@@ -113,7 +127,7 @@ function crowdedParents(spec: WorldSpec, parents: readonly (number | undefined)[
 /** The most of any build in Koenkk/Z-Stack-firmware, coordinator/README.md. OpenThread's default is 10 (config/mle.h). */
 const CHILDREN_MAX = 50;
 
-function tooManyChildren({ spec, medium }: Subject): Diagnosis[] {
+function tooManyChildren({ spec, medium }: Subject): NodeDiagnostic[] {
   if (findRadio(spec.medium.kind)?.hasChildren !== true) return [];
   const sleeping = [...spec.nodes.keys()].filter((node) => medium.hearsBroadcasts?.(node) === false);
   if (sleeping.length <= CHILDREN_MAX) return [];
@@ -122,13 +136,13 @@ function tooManyChildren({ spec, medium }: Subject): Diagnosis[] {
   const { nodes, most } = crowdedParents(spec, parents, CHILDREN_MAX);
   if (nodes.length === 0) return [];
   const text = `up to ${most} sleeping children share a parent (${formatNameList(nodes)}). The model has no limit, but Z-Stack accepts ${CHILDREN_MAX}, and OpenThread 10 by default: plan for more parents (nodes.gateways).`;
-  return [{ kind: "children", setting: "nodes.gateways", nodes, text }];
+  return [diagnoseNodes("children", text, "nodes.gateways", { nodes, most })];
 }
 
 /** Defaults in zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/Kconfig: BT_MESH_FRIEND_LPN_COUNT and BT_MESH_CRPL. */
 const ZEPHYR = { lowPowerNodes: 2, replayList: 10 } as const;
 
-function tooManyFriends({ spec, medium, traits }: Subject): Diagnosis[] {
+function tooManyFriends({ spec, medium, traits }: Subject): NodeDiagnostic[] {
   if (traits.zephyrMesh?.hasFriends !== true) return [];
   const { neighbours } = medium.reachability().graph;
   // A Low Power node polls its strongest neighbour.
@@ -141,10 +155,10 @@ function tooManyFriends({ spec, medium, traits }: Subject): Diagnosis[] {
   const { nodes, most } = crowdedParents(spec, friends, ZEPHYR.lowPowerNodes);
   if (nodes.length === 0) return [];
   const text = `up to ${most} Low Power nodes share a Friend (${formatNameList(nodes)}). The model has no limit, but Zephyr accepts ${ZEPHYR.lowPowerNodes} by default: raise BT_MESH_FRIEND_LPN_COUNT in the firmware, or add Friends (nodes.mains).`;
-  return [{ kind: "friends", setting: "nodes.mains", nodes, text }];
+  return [diagnoseNodes("friends", text, "nodes.mains", { nodes, most })];
 }
 
-function fullReplayList({ spec, members, traits }: Subject): Diagnosis[] {
+function fullReplayList({ spec, members, traits }: Subject): NodeDiagnostic[] {
   if (traits.zephyrMesh === undefined) return [];
   const senders = spec.nodes.filter(({ sensor }) => sensor !== undefined).length;
   const nodes = spec.nodes.flatMap(({ name, sensor }, node) =>
@@ -152,14 +166,14 @@ function fullReplayList({ spec, members, traits }: Subject): Diagnosis[] {
   );
   if (nodes.length === 0) return [];
   const text = `${senders} nodes publish. The model has no limit, but Zephyr's replay list holds ${ZEPHYR.replayList} sources by default, and a subscriber drops all others: raise BT_MESH_CRPL in the firmware.`;
-  return [{ kind: "replay-list", setting: "nodes.count", nodes, text }];
+  return [diagnoseNodes("replay-list", text, "nodes.count", { nodes, senders })];
 }
 
 /**
  * Compares each link's load with the square-root law, packet / RTT × √(3 / 2p) (M. Mathis et al., The macroscopic behavior of the TCP
  * congestion avoidance algorithm, 1997). Only abstract links state their round trip.
  */
-function congestionWindow({ spec, medium, context, traits: { stream } }: Subject): Diagnosis[] {
+function congestionWindow({ spec, medium, context, traits: { stream } }: Subject): NodeDiagnostic[] {
   const links = spec.medium;
   if (stream?.hasWindow !== true || links.kind !== "links" || context.samplePeriodUs === undefined) return [];
   const reachability = medium.reachability();
@@ -180,5 +194,11 @@ function congestionWindow({ spec, medium, context, traits: { stream } }: Subject
   const rate = (bytesPerS: number) => `${Number((bytesPerS / 1000).toPrecision(3))} kB/s`;
   const text = `${first.name} sends ${rate(loadBps[first.node])}, but NewReno's congestion window allows about ${rate(first.limitBps)} at this loss and round trip. The model has no window, so delivery and latency are too good: send fewer dimensions or tokens, or sample less often.`;
   const nodes = overloaded.map((one) => one.name);
-  return [{ kind: "congestion-window", setting: "protocols.*.transport", nodes, text }];
+  return [
+    diagnoseNodes("congestion-window", text, "protocols.*.transport", {
+      nodes,
+      loadBytesPerS: loadBps[first.node],
+      limitBytesPerS: first.limitBps,
+    }),
+  ];
 }

@@ -1,4 +1,6 @@
-/** A warning about one protocol, with its cause as data. */
+/** Diagnostics that name the nodes affected, and the released field `diagnoses` that repeats them. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatNameList } from "../text/text-format.ts";
 
 /** Why nodes deliver nothing. */
@@ -28,6 +30,7 @@ export type DecisiveLimit =
   | "codec-bypassed"
   | "congestion-window";
 
+/** An entry of the released field `diagnoses`. */
 export interface Diagnosis {
   readonly kind: SilenceCause | DecisiveLimit;
   /** Dotted path of the setting responsible, if known. `*` stands for the protocol's name, on which no result depends. */
@@ -47,18 +50,34 @@ export const PREDICTED_CAUSES: ReadonlySet<string> = new Set<SilenceCause>([
   "duty-cycle",
 ]);
 
-/** Formats diagnoses as warnings. Nodes out of range have one from the set-up, common to all protocols. */
-export function diagnosisWarnings(protocol: string, diagnoses: readonly Diagnosis[]): string[] {
-  return diagnoses.filter(({ kind }) => kind !== "out-of-range").map(({ text }) => `${protocol}: ${text}`);
+/** A diagnostic of silent nodes or of a decisive limit. */
+export interface NodeDiagnostic extends Diagnostic {
+  readonly code: SilenceCause | DecisiveLimit;
+  readonly values: Diagnostic["values"] & { readonly nodes: readonly string[] };
+}
+
+/** Creates a diagnostic that names the nodes affected. */
+export function diagnoseNodes(
+  code: NodeDiagnostic["code"],
+  text: string,
+  path: string | null,
+  values: NodeDiagnostic["values"],
+): NodeDiagnostic {
+  return { ...diagnose(code, text, { path }), code, values };
+}
+
+/** Converts to the released shape. */
+export function toDiagnosis({ code, path, values, text }: NodeDiagnostic): Diagnosis {
+  return { kind: code, ...(path !== null && { setting: path }), nodes: values.nodes, text };
 }
 
 /** Diagnoses silent nodes; none if there are none. */
 export function silenceDiagnosis(
-  cause: Pick<Diagnosis, "kind" | "setting">,
+  { code, path }: Pick<NodeDiagnostic, "code" | "path">,
   nodes: readonly string[],
   reason: string,
   verb = "arrived",
-): Diagnosis[] {
+): NodeDiagnostic[] {
   if (nodes.length === 0) return [];
-  return [{ ...cause, nodes, text: `nothing ${verb} from ${formatNameList(nodes, 5)}: ${reason}.` }];
+  return [diagnoseNodes(code, `nothing ${verb} from ${formatNameList(nodes, 5)}: ${reason}.`, path, { nodes })];
 }

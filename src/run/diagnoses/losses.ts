@@ -13,11 +13,8 @@ const NOTABLE_SHARE = 0.05;
 const BUSY_CELL_SHARE = 0.5;
 
 /** The warnings that account for a low PDR. One about anything else must not hide it. */
-const EXPLAINING_CODES: ReadonlySet<string> = new Set([
-  ...["queue-full", "cell-full", "not-synchronised", "queue-too-short", "too-long", "congestion"],
-  ...["duty-cycle", "duty-cycle-drops", "deaf-subscribers", "nothing-delivered", "guest-crashed", "lost"],
-  ...["beyond-access-point", "no-scanner", "relays-asleep", "no-relay", "relay-down", "no-route"],
-  ...["hop-limit", "ttl-too-low", "no-handshake"],
+const EXPLAINING_CODES = new Set<DiagnosticCode>([
+"queue-full", "cell-full", "not-synchronised", "queue-too-short", "too-long", "congestion", "duty-cycle", "duty-cycle-drops", "deaf-subscribers", "nothing-delivered", "guest-crashed", "lost", "beyond-access-point", "no-scanner", "relays-asleep", "no-relay", "relay-down", "no-route", "hop-limit", "ttl-too-low", "no-handshake",
 ]);
 
 /**

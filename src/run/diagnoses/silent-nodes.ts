@@ -7,7 +7,7 @@ import type { BuiltProtocol } from "../setup/protocol.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 import type { BuiltWorld } from "../setup/world.ts";
 import { formatNameList } from "../text/text-format.ts";
-import { type Diagnosis, PREDICTED_CAUSES, silenceDiagnosis } from "./diagnosis.ts";
+import { type NodeDiagnostic, PREDICTED_CAUSES, silenceDiagnosis } from "./diagnosis.ts";
 
 /** Fewer messages may all be lost by chance, or still be under way. Our choice: at 50 % loss, 3 % of the nodes lose 5 in a row. */
 const LOST_MESSAGES_MIN = 5;
@@ -16,7 +16,7 @@ const DOWN_SHARE = 0.9;
 /** The most frequent causes of loss are named until they make up this share. Our choice. */
 const NAMED_LOSS_SHARE = 0.75;
 
-interface Cause extends Pick<Diagnosis, "kind" | "setting"> {
+interface Cause extends Pick<NodeDiagnostic, "code" | "path"> {
   readonly applies: (node: number) => boolean;
   readonly reason: string;
 }
@@ -27,10 +27,12 @@ export function diagnoseSilentNodes(
   one: BuiltProtocol,
   world: World,
   record: RunRecord,
-): Diagnosis[] {
+): NodeDiagnostic[] {
   const { nodes } = world.spec;
   const due = record.undeliveredCounts();
-  const predicted = new Set(one.diagnoses.flatMap(({ kind, nodes }) => (PREDICTED_CAUSES.has(kind) ? nodes : [])));
+  const predicted = new Set(
+    one.diagnoses.flatMap(({ code, values }) => (PREDICTED_CAUSES.has(code) ? values.nodes : [])),
+  );
   const subscribers = [...nodes.keys()].filter((node) => built.members[node] !== NOT_A_SUBSCRIBER);
   const hasAudience = (node: number) => record.expectedReceivers[node] > 0;
   let silent = [...nodes.keys()].filter(
@@ -40,8 +42,8 @@ export function diagnoseSilentNodes(
   // A total loss to full queues has its own warning.
   const isQueueFull = record.deliveries === 0 && record.transmissions > 0 && record.traffic.losses.has("queue-full");
   const lost: Cause = {
-    kind: "lost",
-    ...(built.faults && { setting: "faults" }),
+    code: "lost",
+    path: built.faults ? "faults" : null,
     applies: (node) => !isQueueFull && due[node] >= LOST_MESSAGES_MIN,
     reason: `${world.spec.movement ? "nodes move, possibly out of range, and" : "a path exists, but"} every message was lost${built.faults ? ", possibly to faults" : ""}. ${describeLosses(record)}resonance explain --node shows where`,
   };
@@ -49,8 +51,8 @@ export function diagnoseSilentNodes(
   // Other nodes get through, so the channel is not simply overloaded.
   const isCollided = !built.faults && mostlyCollisions(record) && record.deliveries > 0;
   const locked: Cause = {
-    kind: "lost",
-    setting: `${source}.jitter`,
+    code: "lost",
+    path: `${source}.jitter`,
     applies: (node) => isCollided && lost.applies(node) && isPeriodic(nodes[node].sensor),
     reason: `nodes send on the same strict period, so the same frames collide every time. Write ${source === "sensor" ? "sensor.arrivals" : "traffic.kind"}: poisson, or ${source}.jitter`,
   };
@@ -133,50 +135,50 @@ function structuralCauses(
   const isRouted = hopLimit === undefined && (usesIp || context.audience === "sink");
   return [
     {
-      kind: "out-of-range",
-      setting: site,
+      code: "out-of-range",
+      path: site,
       applies: isCutOff(shortest),
       reason: `out of range (${site})`,
     },
     {
-      kind: "no-relay",
-      setting: "nodes.relays",
+      code: "no-relay",
+      path: "nodes.relays",
       applies: isCutOff(hopsVia(isNoLeaf)),
       reason: "every path leads through a leaf, which does not forward (nodes.mains, nodes.relays)",
     },
     {
-      kind: "relays-asleep",
-      setting: receiversOn.setting,
+      code: "relays-asleep",
+      path: receiversOn.setting,
       applies: isCutOff(hopsVia(isNoLeaf, isAwake)),
       reason: `every path leads through a sleeping node. Write ${receiversOn.setting}: ${receiversOn.value}`,
     },
     {
-      kind: "no-relay",
-      setting: `protocols.*.${relays?.setting}`,
+      code: "no-relay",
+      path: `protocols.*.${relays?.setting}`,
       applies: isCutOff(relayed),
       reason: `every path leads through a node that does not forward (${relays?.setting})`,
     },
     {
-      kind: "relay-down",
-      setting: "faults",
+      code: "relay-down",
+      path: "faults",
       applies: isBehindDown,
       reason: `every path leads through a relay that was down for all or most of the run: ${formatNameList(downRelays, 5)} (faults)`,
     },
     {
-      kind: "hop-limit",
-      setting: `protocols.*.${hopLimit?.setting}`,
+      code: "hop-limit",
+      path: `protocols.*.${hopLimit?.setting}`,
       applies: (node) => hopLimit !== undefined && relayed[node] > hopLimit.hops,
       reason: `beyond the hop limit (${hopLimit?.setting}), which lets a message cross ${hopLimit?.hops} links`,
     },
     {
-      kind: "no-route",
-      setting: "routing",
+      code: "no-route",
+      path: "routing",
       applies: (node) => isRouted && spec.routing === "rpl" && routeHops(node) === undefined,
       reason: "RPL had no route to a gateway at the end of the run (routing)",
     },
     {
-      kind: "hop-limit",
-      setting: "nodes.gateways",
+      code: "hop-limit",
+      path: "nodes.gateways",
       applies: (node) => isRouted && (routeHops(node) ?? 0) > TREE_HOPS_MAX,
       reason: `beyond the fixed limit of ${TREE_HOPS_MAX} hops. Add gateways (nodes.gateways)`,
     },

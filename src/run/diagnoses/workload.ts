@@ -1,4 +1,6 @@
 /** Estimates a scenario's work from its settings alone, so that a mistyped interval shows before anything is built or run. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 
 /** Samples are the cheapest work, at some ten million a second, so this many take minutes. Our choice. */
@@ -31,12 +33,11 @@ export function estimateWorkload({ duration, nodes, sensor, reporting, radio, pr
 }
 
 /** Warns of the largest workload among scenarios, if it is very large. */
-export function workloadWarnings(...scenarios: readonly { readonly settings: Settings }[]): string[] {
+export function workloadWarnings(...scenarios: readonly { readonly settings: Settings }[]): Diagnostic[] {
   const workloads = scenarios.flatMap(({ settings }) => estimateWorkload(settings) ?? []);
   const [most] = workloads.sort((a, b) => b.events - a.events);
   if (most === undefined || most.events < MANY_EVENTS) return [];
   const amount = `${most.events.toExponential(1).replace("+", "")} ${most.setting.startsWith("sensor") ? "samples" : "events"}`;
-  return [
-    `${most.setting} asks for about ${amount} per protocol and seed, which can take from minutes to days. Check its unit, or reduce duration or nodes.count.`,
-  ];
+  const text = `${most.setting} asks for about ${amount} per protocol and seed, which can take from minutes to days. Check its unit, or reduce duration or nodes.count.`;
+  return [diagnose("heavy-workload", text, { path: most.setting, values: { events: most.events } })];
 }

@@ -1,4 +1,6 @@
 /** Sets up the evaluation of subscribers' estimates: its rules, the subscribers evaluated, and its assumptions and warnings. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { EstimateAlarms } from "./alarm-intervals.ts";
@@ -115,15 +117,19 @@ function isWithoutSubjects(sensing: readonly NodeSpec[]): boolean {
 }
 
 /** Warns about settings without effect, and about missing ones needed to measure what suppression misses. */
-export function evaluationWarnings(rules: EvaluationRules, nodes: readonly NodeSpec[]): string[] {
+export function evaluationWarnings(rules: EvaluationRules, nodes: readonly NodeSpec[]): Diagnostic[] {
   const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
   if (rules.bySubject && sensing.length > 0 && isWithoutSubjects(sensing))
     return [
-      `The scenario does not define which ${isTexts(sensing) ? "texts" : "readings"} are events, so missed events are not known: set sensor.event to a column that names each event.`,
+      diagnose(
+        "events-undefined",
+        `The scenario does not define which ${isTexts(sensing) ? "texts" : "readings"} are events, so missed events are not known: set sensor.event to a column that names each event.`,
+        { path: "sensor.event" },
+      ),
     ];
   const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
   return rules.grace > 0 && !rules.bySubject && !hasLimit(rules, "alarm") && !isLabelled
-    ? ["audience.grace has no effect without audience.alarm."]
+    ? [diagnose("ignored-setting", "audience.grace has no effect without audience.alarm.", { path: "audience.grace" })]
     : [];
 }
 
@@ -136,7 +142,7 @@ const UNDETECTABLE_SHARE_LIMIT = 0.02;
 export function undetectableEventWarnings(
   rules: EvaluationRules,
   { nodes, durationUs, samplePeriodUs }: SampledWorld,
-): string[] {
+): Diagnostic[] {
   if (!hasLimit(rules, "alarm")) return [];
   let events = 0;
   let detectable = 0;
@@ -156,7 +162,6 @@ export function undetectableEventWarnings(
   }
   const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
   if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
-  return [
-    `About ${Math.round(undetectableShare * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: set limits that they cross, such as outside: [low, high].`,
-  ];
+  const text = `About ${Math.round(undetectableShare * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: set limits that they cross, such as outside: [low, high].`;
+  return [diagnose("events-below-alarm", text, { path: "audience.alarm", values: { share: undetectableShare } })];
 }

@@ -1,4 +1,6 @@
 /** Checks the invariants of a run (messages, throughput, energy, duty cycle, memory, recovery) without affecting it. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatInUnit } from "../../../models/base/durations.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { createFullState } from "../../../models/battery/battery.ts";
@@ -24,7 +26,7 @@ import { RECOVERY_INVARIANTS, type Violation, Violations } from "./violation.ts"
 import { Watchdog } from "./watchdog.ts";
 
 // Duty-cycle invariant: no node exceeds its band's airtime limit in any hour, however the radio enforces it. Firmware loses its record of
-// airtime at a reboot, so an excess that spans one is real but no defect: it gets a warning.
+// airtime at a reboot, so an excess that spans one is real but no defect: it gets a note.
 
 /** One minute short of an hour: firmware counts per minute and may expire the oldest early (sim/radio/lora/duty-cycle.ts). */
 const WINDOW_US = 59 * 60 * US_PER_S;
@@ -462,8 +464,7 @@ export class Invariants {
   /** To be called at their times. */
   readonly instants: readonly TimedCallback[];
   /** What was found that is no defect of the protocol; complete after {@link end}. */
-  readonly warnings: string[] = [];
-  readonly #name: string;
+  readonly diagnostics: Diagnostic[] = [];
   readonly #protocol: Protocol;
   readonly #hasRecoveryPhase: boolean;
   readonly #violations: Violations;
@@ -478,7 +479,6 @@ export class Invariants {
   constructor(spec: WorldSpec, protocol: Protocol, context: CheckContext = {}) {
     const { name = "", members = [...spec.nodes.keys()], changes = [], check } = context;
     const violations = new Violations(spec.nodes.map(({ name }) => name));
-    this.#name = name;
     this.#protocol = protocol;
     this.#hasRecoveryPhase = check?.recovery !== undefined;
     this.#violations = violations;
@@ -537,23 +537,32 @@ export class Invariants {
     world: World,
     credited?: ArrayLike<number>,
   ): Pick<ProtocolResult, "unchecked" | "sometimes"> & { readonly violations: readonly Violation[] } {
-    const warn = (text: string) => this.warnings.push(`${this.#name}: ${text}`);
+    const warn = (one: Diagnostic) => this.diagnostics.push(one);
     const obstacle = this.#watchdog.guard(() => {
       world.assertions!.end();
       this.#energy.checkAll(world);
       this.#memory.end(world);
       return this.#recovery.end(world, this.#protocol, this.#violations);
     });
-    if (obstacle !== undefined && this.#hasRecoveryPhase) warn(`recovery was not checked: ${obstacle}.`);
+    if (obstacle !== undefined && this.#hasRecoveryPhase)
+      warn(diagnose("recovery-unchecked", `recovery was not checked: ${obstacle}.`, { values: { obstacle } }));
     if (this.#dutyCycle.rebootExcess !== undefined) {
       const { node, bootUs, excessUs } = this.#dutyCycle.rebootExcess;
       warn(
-        `${world.spec.nodes[node].name} exceeded its hourly airtime limit by ${formatInUnit(excessUs, 3, ["s"])}, because its reboot at ${formatClock(bootUs)} erased its record of used airtime, as in real firmware.`,
+        diagnose(
+          "airtime-after-reboot",
+          `${world.spec.nodes[node].name} exceeded its hourly airtime limit by ${formatInUnit(excessUs, 3, ["s"])}, because its reboot at ${formatClock(bootUs)} erased its record of used airtime, as in real firmware.`,
+          { values: { node: world.spec.nodes[node].name, bootUs, excessUs } },
+        ),
       );
     }
     if (this.#memory.overloadedNode !== undefined)
       warn(
-        `the bounded queues of ${world.spec.nodes[this.#memory.overloadedNode].name} grew in the second half of the run, so latency and PDR depend on its duration. Lower the load or the number of subscribers.`,
+        diagnose(
+          "queues-growing",
+          `the bounded queues of ${world.spec.nodes[this.#memory.overloadedNode].name} grew in the second half of the run, so latency and PDR depend on its duration. Lower the load or the number of subscribers.`,
+          { values: { node: world.spec.nodes[this.#memory.overloadedNode].name } },
+        ),
       );
     if (credited !== undefined) this.#throughput.end(credited, this.#violations);
     const { timesTrue } = world.assertions!;
@@ -561,7 +570,14 @@ export class Invariants {
     if (this.#spaces.end(world, this.#violations)) judged.add("eventually");
     const unjudged = RECOVERY_INVARIANTS.filter((name) => !this.#recovery.checked.has(name));
     for (const [name, times] of timesTrue)
-      if (times === 0) warn(`sometimes(${JSON.stringify(name)}) was never true in this run.`);
+      if (times === 0)
+        warn(
+          diagnose(
+            "never-true",
+            `sometimes(${JSON.stringify(name)}) was never true in this run. Try a longer run, faults or other seeds.`,
+            { values: { name } },
+          ),
+        );
     return {
       violations: this.#violations.all(),
       unchecked: [

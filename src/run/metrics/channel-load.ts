@@ -1,4 +1,6 @@
 /** Offered load on the channel around each node. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { TrafficCounters } from "./traffic-counters.ts";
@@ -42,13 +44,14 @@ export function computeChannelLoad(spec: WorldSpec, traffic: TrafficCounters): C
 }
 
 /** Returns a warning if congestion, not the protocol, dominates the result. */
-export function loadWarning(protocol: string, spec: WorldSpec, load: ChannelLoad | undefined): string | undefined {
-  if (load === undefined || load.max <= CONGESTION_LOAD) return undefined;
+export function loadWarnings(spec: WorldSpec, load: ChannelLoad | undefined): Diagnostic[] {
+  if (load === undefined || load.max <= CONGESTION_LOAD) return [];
   // With generated traffic, the load is the subject of the study.
-  if (spec.nodes.some(({ sensor }) => sensor?.traffic !== undefined)) return undefined;
+  if (spec.nodes.some(({ sensor }) => sensor?.traffic !== undefined)) return [];
   const { name } = spec.nodes[load.busiest];
   const percent = Math.floor(load.max * 100);
-  return `${protocol} needs ${percent} % of the channel around ${name}: above 50 % this compares congestion, not protocols.`;
+  const text = `it needs ${percent} % of the channel around ${name}: above 50 % this compares congestion, not protocols. Send less, or use fewer nodes or a faster radio.`;
+  return [diagnose("congestion", text, { values: { load: load.max, node: name } })];
 }
 
 function droppedUs(traffic: TrafficCounters, node: number): number {

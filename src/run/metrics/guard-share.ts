@@ -1,4 +1,6 @@
 /** Measures how many nodes really wake within the guard time of their neighbours, whatever the nodes themselves conclude. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase-math.ts";
 import type { World } from "../../../sim/world.ts";
@@ -57,12 +59,11 @@ export class GuardRecord implements Observer {
    * Warns if the nodes believe in a lock that does not hold.
    * @param lockedUs when 95 % first considered themselves locked; after a long start-up, a low share has its own warning
    */
-  warnings(protocol: string, { durationUs, warmupUs = 0 }: World["spec"], lockedUs: number): string[] {
+  diagnostics({ durationUs, warmupUs = 0 }: World["spec"], lockedUs: number): Diagnostic[] {
     const { share } = this;
     if (share === null || share >= SHARE_MIN || !(lockedUs <= Math.max(warmupUs, durationUs / SAMPLES))) return [];
-    return [
-      `${protocol}: only ${Math.round(100 * share)} % of the nodes are within the guard time of their neighbours, so strobes miss their receivers. Write a longer phase.guard or a shorter phase.beacon.`,
-    ];
+    const text = `only ${Math.round(100 * share)} % of the nodes are within the guard time of their neighbours, so strobes miss their receivers. Write a longer phase.guard or a shorter phase.beacon.`;
+    return [diagnose("outside-guard", text, { values: { share } })];
   }
 
   /** The mean over the samples; `null` without oscillators. */

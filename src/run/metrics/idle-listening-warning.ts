@@ -1,4 +1,6 @@
 /** Warns when idle listening masks the lifetime differences between protocols. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Metrics } from "../result.ts";
 
 /** Above this share of the energy, the rest is within the 5 % equivalence margin (`src/study/conclusion/cost-metric.ts`). */
@@ -26,13 +28,12 @@ function minIdleShare(results: readonly Energy[]): number {
  * @param groups results compared with each other: one run, or each factor combination of a sweep
  * @param radio the radio's kind, if known
  */
-export function idleListeningWarnings(groups: readonly (readonly Energy[])[], radio = ""): readonly string[] {
+export function idleListeningWarnings(groups: readonly (readonly Energy[])[], radio = ""): readonly Diagnostic[] {
   const shares = groups.map(minIdleShare).filter((share) => share > IDLE_SHARE_MAX);
   if (shares.length === 0) return [];
   const percent = Math.floor(100 * shares.reduce((min, share) => Math.min(min, share)));
   const where = shares.length < groups.length ? ` in ${shares.length} of ${groups.length} combinations of factors` : "";
   const remedy = Object.hasOwn(REMEDIES, radio) ? `, or ${REMEDIES[radio]}` : "";
-  return [
-    `Idle listening takes at least ${percent} % of every protocol's energy${where}, so traffic barely affects lifetime. Compare airtime instead${remedy}.`,
-  ];
+  const text = `Idle listening takes at least ${percent} % of every protocol's energy${where}, so traffic barely affects lifetime. Compare airtime instead${remedy}.`;
+  return [diagnose("idle-listening", text, { path: "radio", values: { percent, groups: shares.length } })];
 }

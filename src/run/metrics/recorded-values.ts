@@ -1,5 +1,6 @@
 /** Observer that summarises the values of `host.record` after the warm-up, in bounded memory. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { uniformBelow } from "../../../models/base/random.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { MetricValueTypes } from "./metric-types.ts";
@@ -60,18 +61,26 @@ export class RecordedValues implements Observer {
   }
 
   /** What is approximate or left out. */
-  warnings(protocol: string): string[] {
+  diagnostics(): Diagnostic[] {
     const { names, valuesPerName } = RECORDED_LIMITS;
     const sampled = [...this.byName].flatMap(([name, { count }]) => (count > valuesPerName ? `recorded.${name}` : []));
-    const warnings: string[] = [];
+    const diagnostics: Diagnostic[] = [];
     if (sampled.length > 0)
-      warnings.push(
-        `p50, p90 and p99 of ${sampled.join(", ")} are estimated from a uniform sample of ${valuesPerName} values; count, mean, min and max are exact.`,
+      diagnostics.push(
+        diagnose(
+          "sampled-quantiles",
+          `p50, p90 and p99 of ${sampled.join(", ")} are estimated from a uniform sample of ${valuesPerName} values; count, mean, min and max are exact.`,
+          { values: { metrics: sampled } },
+        ),
       );
     if (this.firstOmitted !== undefined)
-      warnings.push(
-        `only the first ${names} recorded names have metrics; ${this.firstOmitted} and later ones are left out. Keep node names and values out of the names.`,
+      diagnostics.push(
+        diagnose(
+          "recorded-names-omitted",
+          `only the first ${names} recorded names have metrics; ${this.firstOmitted} and later ones are left out. Keep node names and values out of the names.`,
+          { values: { firstOmitted: this.firstOmitted } },
+        ),
       );
-    return warnings.map((warning) => `${protocol}: ${warning}`);
+    return diagnostics;
   }
 }

@@ -1,5 +1,6 @@
 /** Warnings about one protocol, found during its run. */
 
+import { type Diagnostic, type DiagnosticCode, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatWholeDuration } from "../../../models/base/durations.ts";
 import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
 import { DEFAULT_CLEARNESS_NOTE } from "../../../models/solar/panel.ts";
@@ -10,47 +11,51 @@ import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { meanOf, sumOf } from "../statistics/averages.ts";
 import { nodeSolarShortfall } from "./battery-lifetime.ts";
-import { computeChannelLoad, loadWarning } from "./channel-load.ts";
+import { computeChannelLoad, loadWarnings } from "./channel-load.ts";
 import { samplesTaken } from "./missed-anomalies.ts";
 import { lifetimeInput, nodeEnergyByState, type WarmupTotals } from "./node-energy.ts";
 import type { RunRecord } from "./run-record.ts";
 import type { RunTotals } from "./run-totals.ts";
 
-/** Returns the warnings for a finished run; each names the protocol. */
-export function collectRunWarnings(protocol: string, world: World, record: RunRecord): string[] {
-  const congestion = loadWarning(protocol, world.spec, computeChannelLoad(world.spec, record.traffic));
+/** Returns the warnings for a finished run. */
+export function collectRunWarnings(world: World, record: RunRecord): Diagnostic[] {
   return [
-    ...(congestion === undefined ? [] : [congestion]),
-    ...unmeasuredWarning(protocol, record),
-    ...dutyCycleWarning(protocol, record),
-    ...randomCountWarning(protocol, world, record.baseline),
-    ...regionWarnings(protocol, world),
-    ...refusalWarning(protocol, world),
-    ...outageWarning(protocol, world),
-    ...ineffectiveFaultsWarning(protocol, world),
-    ...unnoticedFaultsWarning(protocol, world),
-    ...shortfallWarning(protocol, world, record.baseline),
-    ...tooLongWarning(protocol, world, record),
+    ...loadWarnings(world.spec, computeChannelLoad(world.spec, record.traffic)),
+    ...unmeasuredWarning(record),
+    ...dutyCycleWarning(record),
+    ...randomCountWarning(world, record.baseline),
+    ...regionWarnings(world),
+    ...refusalWarning(world),
+    ...outageWarning(world),
+    ...ineffectiveFaultsWarning(world),
+    ...unnoticedFaultsWarning(world),
+    ...shortfallWarning(world, record.baseline),
+    ...tooLongWarning(world, record),
   ];
 }
 
-function tooLongWarning(protocol: string, { linkLayer, spec }: World, record: RunRecord): string[] {
+function tooLongWarning({ linkLayer, spec }: World, record: RunRecord): Diagnostic[] {
   const count = record.counters.get("too-long") ?? 0;
   if (count === 0) return [];
   const frameBytes = linkLayer.mtuBytes - (spec.security === "link" ? LINK_SECURITY_BYTES : 0);
   const limit = linkLayer.isDriven ? `one frame of this radio (${frameBytes} B)` : `an IPv6 packet (${MTU_BYTES} B)`;
-  return [`${protocol}: ${count} messages did not fit into ${limit} and were dropped.`];
+  const text = `${count} messages did not fit into ${limit} and were dropped. Send shorter messages.`;
+  return [diagnose("too-long", text, { values: { count, limitBytes: linkLayer.isDriven ? frameBytes : MTU_BYTES } })];
 }
 
 /** From this share of the expected deliveries on, those still outstanding visibly lower the PDR. Our choice. */
 const OUTSTANDING_SHARE = 0.01;
 
 /** Warns if the PDR counts many messages as lost that may still be under way. */
-export function inFlightWarnings(protocol: string, { inFlight, expectedDeliveries }: RunTotals): string[] {
+export function inFlightWarnings({ inFlight, expectedDeliveries }: RunTotals): Diagnostic[] {
   const outstanding = inFlight.expected - inFlight.delivered;
   if (outstanding <= OUTSTANDING_SHARE * expectedDeliveries) return [];
+  const text = `${outstanding} of ${expectedDeliveries} deliveries may still be under way when the run ends. The PDR counts them as lost; the settled PDR and the reliability target leave out the messages of the last ${formatWholeDuration(inFlight.settlingUs)}. Lengthen duration.`;
   return [
-    `${protocol}: ${outstanding} of ${expectedDeliveries} deliveries may still be under way when the run ends. The PDR counts them as lost; the settled PDR and the reliability target leave out the messages of the last ${formatWholeDuration(inFlight.settlingUs)}. Lengthen duration.`,
+    diagnose("in-flight", text, {
+      path: "duration",
+      values: { outstanding, expectedDeliveries, settlingUs: inFlight.settlingUs },
+    }),
   ];
 }
 
@@ -58,7 +63,7 @@ export function inFlightWarnings(protocol: string, { inFlight, expectedDeliverie
 const RANDOM_COUNT_EXCESS = 0.2;
 
 /** The lifetime is projected from each node's mean current, which a short run with random gaps estimates poorly. */
-function randomCountWarning(protocol: string, world: World, baseline: WarmupTotals): string[] {
+function randomCountWarning(world: World, baseline: WarmupTotals): Diagnostic[] {
   const random = world.spec.nodes.flatMap(({ sensor, battery }, node) =>
     sensor?.hasRandomGaps && battery ? node : [],
   );
@@ -67,105 +72,114 @@ function randomCountWarning(protocol: string, world: World, baseline: WarmupTota
   const energiesJ = random.map((node) => sumOf(Object.values(nodeEnergyByState(world, node, baseline))));
   // Where idle listening dominates, the count does not matter.
   if (!(Math.min(excess, excessOf(energiesJ)) > RANDOM_COUNT_EXCESS)) return [];
-  return [
-    `${protocol}: with random arrivals, the busiest node had ${Math.round(100 * excess)} % more messages than the mean. If all have the same rate, the projected lifetime is too short: lengthen duration.`,
-  ];
+  const text = `with random arrivals, the busiest node had ${Math.round(100 * excess)} % more messages than the mean. If all have the same rate, the projected lifetime is too short: lengthen duration.`;
+  return [diagnose("uneven-arrivals", text, { path: "duration", values: { excessShare: excess } })];
 }
 
-function unmeasuredWarning(protocol: string, { warmupMessages, transmissions }: RunRecord): string[] {
+function unmeasuredWarning({ warmupMessages, transmissions }: RunRecord): Diagnostic[] {
   if (warmupMessages === 0 || transmissions > 0) return [];
-  return [
-    `${protocol}: all messages were published during the warm-up, so delivery ratio and latency are not known. Lengthen duration.`,
-  ];
+  const text =
+    "all messages were published during the warm-up, so delivery ratio and latency are not known. Lengthen duration.";
+  return [diagnose("nothing-measured", text, { path: "duration", values: { warmupMessages } })];
 }
 
 /** Warns of faults without effect: the node was already down, or the link carried no frame. */
-function ineffectiveFaultsWarning(protocol: string, { spec, failures }: World): string[] {
+function ineffectiveFaultsWarning({ spec, failures }: World): Diagnostic[] {
   const ineffective = (spec.faults ?? []).filter(
     (fault) => fault.kind !== "up" && !failures.effectiveFaults.has(fault),
   );
   const reason = ineffective[0]?.kind === "down" ? ", when it was down already or had not booted yet" : "";
-  return faultsSentence(protocol, spec, ineffective, "changed nothing", reason);
+  return diagnoseFaults("ineffective-faults", spec, ineffective, "changed nothing", reason);
 }
 
 /** Warns of duplication faults whose frames the protocol all discarded as duplicates. */
-function unnoticedFaultsWarning(protocol: string, { spec, failures, copies }: World): string[] {
+function unnoticedFaultsWarning({ spec, failures, copies }: World): Diagnostic[] {
   if (copies === undefined) return [];
   const isUnnoticed = (fault: WorldFault) => failures.effectiveFaults.has(fault) && !copies.effectiveFaults.has(fault);
   const unnoticed = (spec.faults ?? []).filter((fault) => onlyDuplicatesFrames(fault) && isUnnoticed(fault));
-  return faultsSentence(protocol, spec, unnoticed, "went unnoticed: the replayed frames were dropped as duplicates");
+  return diagnoseFaults(
+    "unnoticed-faults",
+    spec,
+    unnoticed,
+    "went unnoticed: the replayed frames were dropped as duplicates",
+  );
 }
 
-function faultsSentence(
-  protocol: string,
+function diagnoseFaults(
+  code: DiagnosticCode,
   { nodes, faults = [] }: WorldSpec,
   selected: readonly WorldFault[],
   outcome: string,
   reason = "",
-): string[] {
+): Diagnostic[] {
   const [first] = selected;
   if (first === undefined) return [];
   const total = faults.filter(({ kind }) => kind !== "up").length;
   const targets = "nodes" in first ? first.nodes : [first.node];
   const subject = targets.length === 1 ? nodes[targets[0]!]!.name : `${targets.length} nodes`;
   const count = `${selected.length} of ${total} fault${total === 1 ? "" : "s"}`;
-  return [
-    `${protocol}: ${count} ${outcome}. The first affected ${subject} after ${formatWholeDuration(first.atUs)}${reason}.`,
-  ];
+  const text = `${count} ${outcome}. The first affected ${subject} after ${formatWholeDuration(first.atUs)}${reason}.`;
+  return [diagnose(code, text, { path: "faults", values: { count: selected.length, total, firstAtUs: first.atUs } })];
 }
 
 /** Warns if solar nodes had outages. */
-function outageWarning(protocol: string, { spec, depletion }: World): string[] {
+function outageWarning({ spec, depletion }: World): Diagnostic[] {
   const solarNodes = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
   const down = solarNodes.filter((node) => depletion.outages.of(node).length > 0);
   if (down.length === 0) return [];
   const share =
     down.reduce((sum, node) => sum + depletion.outages.downtimeUs(node, spec.durationUs), 0) / spec.durationUs;
   const percent = Number(((100 * share) / down.length).toPrecision(2));
+  const text = `${down.length} of ${solarNodes.length} nodes ran out of solar energy and were down for ${percent} % of the time; their events during that time count as missed. Enlarge battery.solar or battery.capacity.`;
   return [
-    `${protocol}: ${down.length} of ${solarNodes.length} nodes ran out of solar energy and were down for ${percent} % of the time; their events during that time count as missed (battery.solar, battery.capacity).`,
+    diagnose("solar-outage", text, {
+      path: "battery.solar",
+      values: { count: down.length, downShare: share / down.length },
+    }),
   ];
 }
 
 /** Warns if nodes draw more than they harvest; reports the one that empties first. */
-function shortfallWarning(protocol: string, world: World, baseline: WarmupTotals): string[] {
+function shortfallWarning(world: World, baseline: WarmupTotals): Diagnostic[] {
   const shortfalls = world.spec.nodes.flatMap(({ board, panel }, node) => {
     const source = lifetimeInput(world, node, true, baseline);
     const shortfall = source && nodeSolarShortfall(source);
     return shortfall === undefined ? [] : [{ ...shortfall, supplyV: board.supplyV, panel }];
   });
-  if (shortfalls.length === 0) return clearnessWarning(protocol, world, baseline);
+  if (shortfalls.length === 0) return clearnessWarning(world, baseline);
   const { days, loadC, harvestC, lastsS, supplyV, panel } = shortfalls.reduce((a, b) => (b.lastsS < a.lastsS ? b : a));
   const kJ = (chargeC: number) => `${Number(((chargeC * supplyV) / 1000).toPrecision(3))} kJ`;
   const clearnessNote = panel?.hasDefaultClearness === true ? ` ${DEFAULT_CLEARNESS_NOTE}` : "";
   const lastsDays = Number((lastsS / 86_400).toPrecision(2));
+  const text = `solar panels supply less than ${shortfalls.length === 1 ? "a node consumes" : `${shortfalls.length} nodes consume`}: in ${days} days a panel can supply ${kJ(harvestC)}, and its node consumes ${kJ(loadC)}. At that rate a full battery is empty after ${lastsDays} days, unless sunnier weeks come first. Enlarge battery.solar or battery.capacity.${clearnessNote}`;
   return [
-    `${protocol}: solar panels supply less than ${shortfalls.length === 1 ? "a node consumes" : `${shortfalls.length} nodes consume`}: in ${days} days a panel can supply ${kJ(harvestC)}, and its node consumes ${kJ(loadC)}. At that rate a full battery is empty after ${lastsDays} days, unless sunnier weeks come first (battery.solar, battery.capacity).${clearnessNote}`,
+    diagnose("solar-shortfall", text, {
+      path: "battery.solar",
+      values: { count: shortfalls.length, harvestC, loadC, lastsDays },
+    }),
   ];
 }
 
 /** Warns if the harvest suffices at the default clearness but not at half of it (a dark winter month). */
-function clearnessWarning(protocol: string, world: World, baseline: WarmupTotals): string[] {
+function clearnessWarning(world: World, baseline: WarmupTotals): Diagnostic[] {
   const isMarginal = world.spec.nodes.some(({ panel }, node) => {
     const source = panel?.hasDefaultClearness === true ? lifetimeInput(world, node, true, baseline) : undefined;
     return source !== undefined && nodeSolarShortfall(source, 0.5) !== undefined;
   });
   if (!isMarginal) return [];
-  return [
-    `${protocol}: solar panels cover the nodes' consumption, but would not with half the light. ${DEFAULT_CLEARNESS_NOTE} Set battery.solar.clearness for your site and month.`,
-  ];
+  const text = `solar panels cover the nodes' consumption, but would not with half the light. ${DEFAULT_CLEARNESS_NOTE} Set battery.solar.clearness for your site and month.`;
+  return [diagnose("solar-marginal", text, { path: "battery.solar.clearness" })];
 }
 
 /** From this share of blocked frames on, the duty-cycle limit dominates the result. Our choice. */
 const DUTY_CYCLE_DROP_SHARE = 0.01;
 
 /** Warns if the regional duty-cycle limit blocked many frames. */
-function dutyCycleWarning(protocol: string, { traffic }: RunRecord): string[] {
+function dutyCycleWarning({ traffic }: RunRecord): Diagnostic[] {
   const dropped = traffic.losses.get("duty-cycle") ?? 0;
   if (dropped < DUTY_CYCLE_DROP_SHARE * traffic.frames || dropped === 0) return [];
-  return [
-    `${protocol}: ${dropped} frames were not sent (${traffic.frames} were) because of the duty-cycle limit (radio.region). Send fewer or shorter frames, including acknowledgements.`,
-  ];
+  const text = `${dropped} frames were not sent (${traffic.frames} were) because of the duty-cycle limit (radio.region). Send fewer or shorter frames, including acknowledgements.`;
+  return [diagnose("duty-cycle-drops", text, { path: "radio.region", values: { dropped, sent: traffic.frames } })];
 }
 
 const BREACHES = {
@@ -175,19 +189,29 @@ const BREACHES = {
 } as const;
 
 /** Warns of the regional limits that a protocol's own MAC broke. */
-function regionWarnings(protocol: string, { spec, linkLayer }: World): string[] {
+function regionWarnings({ spec, linkLayer }: World): Diagnostic[] {
   return [...(linkLayer.breaches ?? [])].map(([limit, { frames, node, atUs }]) => {
     const [breach, remedy] = BREACHES[limit];
-    return `${protocol}: frames ${breach} (${frames} in all, first from ${spec.nodes[node].name} after ${formatWholeDuration(atUs)}), and were sent all the same. ${remedy}, or set radio.region: none.`;
+    return diagnose(
+      "region-breach",
+      `frames ${breach} (${frames} in all, first from ${spec.nodes[node].name} after ${formatWholeDuration(atUs)}), and were sent all the same. ${remedy}, or set radio.region: none.`,
+      { path: "radio.region", values: { limit, frames, node: spec.nodes[node].name, atUs } },
+    );
   });
 }
 
 /** Warns of the calls that the transceiver refused to a protocol's own MAC. */
-function refusalWarning(protocol: string, { spec, linkLayer }: World): string[] {
-  const sentences = (linkLayer.refusals ?? []).flatMap(({ call, reason, remedy, count, node, atUs }) => {
-    if (remedy === undefined) return [];
+function refusalWarning({ spec, linkLayer }: World): Diagnostic[] {
+  const refusals = (linkLayer.refusals ?? []).filter(({ remedy }) => remedy !== undefined);
+  const sentences = refusals.map(({ call, reason, remedy, count, node, atUs }) => {
     const first = `first at ${spec.nodes[node].name} after ${formatWholeDuration(atUs)}`;
-    return [`It refused ${call} because of the ${reason} (${count} in all, ${first}). ${remedy}.`];
+    return `It refused ${call} because of the ${reason} (${count} in all, ${first}). ${remedy}.`;
   });
-  return sentences.length === 0 ? [] : [`${protocol}: calls of the radio had no effect. ${sentences.join(" ")}`];
+  return sentences.length === 0
+    ? []
+    : [
+        diagnose("radio-refusals", `calls of the radio had no effect. ${sentences.join(" ")}`, {
+          values: { calls: refusals.map(({ call }) => call) },
+        }),
+      ];
 }

@@ -1,5 +1,6 @@
 /** Offered load, throughput and fairness of generated traffic, and of messages that protocols make themselves. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../models/base/units.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -110,11 +111,11 @@ function receivedShares(record: RunRecord, sizesBytes: readonly number[], payloa
 }
 
 /** Warns if the throughput was capped. */
-export function creditWarnings(protocol: string, credit: Credit | undefined): string[] {
+export function creditWarnings(credit: Credit | undefined): Diagnostic[] {
   if (!credit?.credited.some((messages, node) => messages < credit.delivered[node])) return [];
-  return [
-    `${protocol}: its frames carry fewer bytes than traffic.size, so its throughput counts only those, and its PDR, latency and energy are those of shorter messages. Pad each message to traffic.size, which is the sample's value.`,
-  ];
+  const text =
+    "its frames carry fewer bytes than traffic.size, so its throughput counts only those, and its PDR, latency and energy are those of shorter messages. Pad each message to traffic.size, which is the sample's value.";
+  return [diagnose("short-payload", text, { path: "traffic.size" })];
 }
 
 /**

@@ -1,5 +1,11 @@
 /** Builds the network and the protocols of a validated scenario. */
 
+import {
+  aboutProtocol,
+  type Diagnostic,
+  diagnose,
+  distinctDiagnostics,
+} from "../../../models/base/diagnostics/diagnostic.ts";
 import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { isWithin, overriddenPaths, splitByNetwork } from "../../scenario/network-overrides.ts";
@@ -9,14 +15,13 @@ import type { FileTexts } from "./file-texts.ts";
 import { inferredNetworkWarnings, mixedNetworkWarnings } from "./lorawan-checks.ts";
 import { withAdrFallback } from "./lorawan-fallback.ts";
 import { orFasterPreset } from "./message-fit.ts";
-import { isReachWarning } from "./node-placement.ts";
 import { ownMacWarnings } from "./own-mac.ts";
 import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
 import { SetupError } from "./setup-error.ts";
 import { unusedSettingWarnings } from "./unused-settings.ts";
 import { type BuiltWorld, buildWorld } from "./world.ts";
 
-/** A scenario's network and protocols; `warnings` covers both. */
+/** A scenario's network and protocols; `diagnostics` covers both. */
 export interface BuiltScenario extends BuiltWorld {
   readonly protocols: readonly BuiltProtocol[];
   /** The scenario at the start of the run. */
@@ -39,7 +44,7 @@ export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): B
     withOverrideErrors(scenario, part, () => withAdrFallback(part, (one) => buildExactly(one, text, dataSeed))),
   );
   const built = parts[0].scenario === scenario ? parts[0] : joinParts(scenario, parts);
-  return { ...built, warnings: [...unusedSettingWarnings([scenario]), ...built.warnings] };
+  return { ...built, diagnostics: [...unusedSettingWarnings([scenario]), ...built.diagnostics] };
 }
 
 function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | undefined): BuiltScenario {
@@ -47,16 +52,16 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
   const world = buildWorld(scenario, text, dataSeed);
   const protocols = Object.keys(settings.protocols).map((name) => buildProtocol(world, name, settings));
   // The network's own warning counts on relays, and names fewer nodes.
-  const isReachDiagnosed = protocols.every((one) => one.diagnoses.some(({ kind }) => kind === "beyond-access-point"));
-  const warnings = new Set([
-    ...world.warnings.filter((one) => !(isReachDiagnosed && isReachWarning(one))),
+  const isReachDiagnosed = protocols.every((one) => one.diagnoses.some(({ code }) => code === "beyond-access-point"));
+  const diagnostics = distinctDiagnostics([
+    ...world.diagnostics.filter((one) => !(isReachDiagnosed && one.code === "unreachable-nodes")),
     ...inferredNetworkWarnings(scenario),
     ...mixedNetworkWarnings(world, protocols),
     ...routingLoadWarnings(world, protocols),
     ...ownMacWarnings(scenario, protocols),
-    ...protocols.flatMap((one) => one.warnings),
+    ...protocols.flatMap((one) => one.diagnostics),
   ]);
-  return { ...world, protocols, warnings: [...warnings], scenario };
+  return { ...world, protocols, diagnostics, scenario };
 }
 
 /** The part of a built scenario with the network in which a protocol runs. */
@@ -72,20 +77,37 @@ export function joinParts(scenario: Scenario, parts: readonly BuiltScenario[]): 
   const byName = new Map(parts.flatMap(({ protocols }) => protocols.map((one) => [one.name, one])));
   const protocols = Object.keys(scenario.settings.protocols).map((name) => byName.get(name)!);
   const roles = ({ world, faults }: BuiltScenario) => JSON.stringify([world.nodes.map((one) => !one.battery), faults]);
-  const unequal = `its radio settings change which nodes are mains-powered or fail, compared with ${parts[0].protocols[0].name}. Name those nodes (nodes.mains, faults) to keep them equal.`;
+  const unequal = diagnose(
+    "unequal-roles",
+    "its radio settings change which nodes are mains-powered or fail, compared with the first protocol. Name those nodes (nodes.mains, faults) to keep them equal.",
+    { path: "nodes.mains" },
+  );
   const meshes = parts.flatMap((part) =>
     part.context.hearsAfterSending ? [] : part.protocols.filter(({ protocol }) => !protocol.usesLorawan),
   );
-  const warnings = attributeTexts(parts, (part) => [
-    ...part.warnings,
+  const diagnostics = attributeDiagnostics(parts, (part) => [
+    ...part.diagnostics,
     ...mixedNetworkWarnings(part, [...part.protocols, ...meshes]),
     ...(roles(part) === roles(parts[0]) ? [] : [unequal]),
   ]);
-  return { ...parts[0], scenario, parts, protocols, warnings };
+  return { ...parts[0], scenario, parts, protocols, diagnostics };
 }
 
-/** Lists the parts' warnings or assumptions once each. Those that hold only for some protocols start with their names. */
-export function attributeTexts(
+/** Lists the parts' diagnostics once each. One that holds only in some networks is attributed to each of their protocols. */
+function attributeDiagnostics(
+  parts: readonly BuiltScenario[],
+  diagnosticsOf: (part: BuiltScenario) => readonly Diagnostic[],
+): Diagnostic[] {
+  const found = parts.flatMap((part) => distinctDiagnostics(diagnosticsOf(part)).map((one) => ({ part, one })));
+  return [...Map.groupBy(found, ({ one }) => JSON.stringify(one)).values()].flatMap((holders) => {
+    const [{ one }] = holders;
+    if (one.protocol !== null || holders.length === parts.length) return [one];
+    return holders.flatMap(({ part }) => part.protocols.flatMap(({ name }) => aboutProtocol(name, [one])));
+  });
+}
+
+/** Lists the parts' assumptions once each. Those that hold only for some protocols start with their names. */
+export function attributeAssumptions(
   parts: readonly BuiltScenario[],
   textsOf: (part: BuiltScenario) => readonly string[],
 ): readonly string[] {
@@ -94,8 +116,7 @@ export function attributeTexts(
   return [...new Set(lists.flat())].map((text) => {
     const holders = parts.filter((_, i) => lists[i].includes(text));
     const names = holders.flatMap(({ protocols }) => protocols.map(({ name }) => name));
-    const isClear = holders.length === parts.length || names.some((name) => text.startsWith(`${name}:`));
-    return isClear ? text : `${names.join(", ")}: ${text}`;
+    return holders.length === parts.length ? text : `${names.join(", ")}: ${text}`;
   });
 }
 
@@ -121,13 +142,19 @@ const ROUTING_LOAD_LIMIT = 0.05;
 function routingLoadWarnings(
   { world: { routing, rpl, medium: spec, nodes }, context }: BuiltWorld,
   protocols: readonly BuiltProtocol[],
-): readonly string[] {
+): readonly Diagnostic[] {
   const medium = createMedium(spec);
   if (routing !== "rpl" || context.gateways === 0) return [];
   // The list of inactive settings covers protocols with their own frames.
   if (protocols.every(({ protocol }) => protocol.drivesRadio ?? protocol.usesPhy)) return [];
   if (protocols.every(({ protocol }) => protocol.routes !== "rpl"))
-    return ["routing: rpl has no effect: no protocol needs multi-hop routes here. Set routing: known."];
+    return [
+      diagnose(
+        "ignored-setting",
+        "routing: rpl has no effect: no protocol needs multi-hop routes here. Set routing: known.",
+        { path: "routing" },
+      ),
+    ];
   if (medium.slow === undefined) return [];
   const probes = (node: number) => !nodes[node].isGateway && medium.hearsBroadcasts?.(node) !== false;
   const proberCounts = nodes.map((_, node) => {
@@ -141,7 +168,6 @@ function routingLoadWarnings(
   const share = maxProbers * rplProbingDutyCycle(medium.slow, rpl);
   if (share < ROUTING_LOAD_LIMIT) return [];
   const { name } = nodes[proberCounts.indexOf(maxProbers)];
-  return [
-    `With routing: rpl, link probing alone uses ${Math.round(100 * share)} % of the channel around ${name}, regardless of the protocol. Lengthen rpl.probeInterval, or set routing: known${orFasterPreset(context)}.`,
-  ];
+  const text = `With routing: rpl, link probing alone uses ${Math.round(100 * share)} % of the channel around ${name}, regardless of the protocol. Lengthen rpl.probeInterval, or set routing: known${orFasterPreset(context)}.`;
+  return [diagnose("probing-load", text, { path: "rpl.probeInterval", values: { share, node: name } })];
 }

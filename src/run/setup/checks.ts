@@ -1,6 +1,7 @@
 /** Consistency checks on a built network. */
 
 import { selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatWholeDuration } from "../../../models/base/durations.ts";
 import type { Quantity } from "../../../models/base/parameters.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
@@ -138,7 +139,7 @@ export function checkProcessorKeepsUp(name: string, { sampleWork }: Protocol, no
 }
 
 /** Warns if nodes drop windows because their processors cannot keep up. */
-export function droppedWindowWarnings(name: string, { sampleWork }: Protocol, nodes: readonly NodeSpec[]): string[] {
+export function droppedWindowWarnings({ sampleWork }: Protocol, nodes: readonly NodeSpec[]): Diagnostic[] {
   const strides = [...windowStrides(nodes, sampleWork)];
   if (strides.length === 0) return [];
   const [node, stride] = strides.reduce((a, b) => (b[1] > a[1] ? b : a));
@@ -146,13 +147,21 @@ export function droppedWindowWarnings(name: string, { sampleWork }: Protocol, no
   const workMs = workDurationUs(sampleWork, selectProcessor(sampleWork, nodes[node])) / US_PER_MS;
   const periodMs = (sensor!.timeUs(1) - sensor!.timeUs(0)) / US_PER_MS;
   const count = `${strides.length} of ${nodes.filter((one) => one.sensor !== undefined).length} nodes`;
+  const text = `${count} cannot keep up and drop windows (counter window-dropped). ${slowest} drops ${Number((100 - 100 / stride).toPrecision(3))} %: it needs ${Number(workMs.toPrecision(3))} ms for each, and gets one every ${periodMs} ms. Raise sensor.every, or use a smaller model, another board or ${nodes[node].accelerator ? "another" : "a"} nodes.accelerator.`;
   return [
-    `${name}: ${count} cannot keep up and drop windows (counter window-dropped). ${slowest} drops ${Number((100 - 100 / stride).toPrecision(3))} %: it needs ${Number(workMs.toPrecision(3))} ms for each, and gets one every ${periodMs} ms. Raise sensor.every, or use a smaller model, another board or ${nodes[node].accelerator ? "another" : "a"} nodes.accelerator.`,
+    diagnose("windows-dropped", text, {
+      path: "sensor.every",
+      values: { count: strides.length, slowest, droppedShare: 1 - 1 / stride, workMs, periodMs },
+    }),
   ];
 }
 
 /** Warns if the run outlasts the sensor's series by more than a period. */
-export function logEndWarnings({ sensor, path }: NodeSource, nodes: readonly NodeSpec[], durationUs: number): string[] {
+export function logEndWarnings(
+  { sensor, path }: NodeSource,
+  nodes: readonly NodeSpec[],
+  durationUs: number,
+): Diagnostic[] {
   if (sensor.durationUs === undefined || nodes.length === 0) return [];
   let endUs = 0;
   for (const { sensor: series } of nodes) {
@@ -161,8 +170,12 @@ export function logEndWarnings({ sensor, path }: NodeSource, nodes: readonly Nod
   }
   if (durationUs - endUs <= sensor.periodUs) return [];
   const [log, where] = path.length > 1 ? [`The log of ${path.join(".")}`, " in that group"] : ["The log", ""];
+  const text = `${log} ends after ${formatWholeDuration(sensor.durationUs, 2)}; nothing is sampled${where} for the last ${formatWholeDuration(durationUs - endUs, 2)}, and lifetimes are projected from the whole run. Shorten duration.`;
   return [
-    `${log} ends after ${formatWholeDuration(sensor.durationUs, 2)}; nothing is sampled${where} for the last ${formatWholeDuration(durationUs - endUs, 2)}, and lifetimes are projected from the whole run.`,
+    diagnose("log-ends-early", text, {
+      path: "duration",
+      values: { source: path.join("."), logUs: sensor.durationUs, unsampledUs: durationUs - endUs },
+    }),
   ];
 }
 

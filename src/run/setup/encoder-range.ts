@@ -1,4 +1,6 @@
 /** Checks that an encoder's range covers the sensor readings; samples beyond either end all encode alike. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { roundForText } from "../../../models/base/reading-precision.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { SetupError } from "./setup-error.ts";
@@ -57,7 +59,10 @@ export interface RangeSetting {
  * Warns if over 1 % of the samples lie outside the range.
  * @throws SetupError if all do
  */
-export function rangeWarnings({ values, isComplete }: SampledValues, { range, path, unit }: RangeSetting): string[] {
+export function rangeWarnings(
+  { values, isComplete }: SampledValues,
+  { range, path, unit }: RangeSetting,
+): Diagnostic[] {
   const [low, high] = range;
   let min = Number.POSITIVE_INFINITY;
   let max = Number.NEGATIVE_INFINITY;
@@ -79,11 +84,10 @@ export function rangeWarnings({ values, isComplete }: SampledValues, { range, pa
       "give the sensor's operating range",
     );
   }
-  const owner = path[0] === "protocols" ? `${path[1]}: ` : "";
+  const setting = (path[0] === "protocols" ? path.with(1, "*") : path).join(".");
   const percent = `${Math.min(99.9, Number((share * 100).toPrecision(2)))} % of the samples`;
-  return [
-    `${owner}${isComplete ? "" : "about "}${percent} (${span(min, max)}) lie outside the encoder's range ${span(low, high)} and are indistinguishable.`,
-  ];
+  const text = `${isComplete ? "" : "about "}${percent} (${span(min, max)}) lie outside the encoder's range ${span(low, high)} and are indistinguishable. Widen the range.`;
+  return [diagnose("outside-encoder-range", text, { path: setting, values: { share, min, max, isComplete } })];
 }
 
 function formatNumber(value: number): string {

@@ -1,5 +1,6 @@
 /** Fault injection: expands a scenario's `faults` into timed events. Their targets and times are drawn before the run. */
 
+import { type Diagnostic, type DiagnosticCode, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { exponentialFromUniform } from "../../../models/base/maths.ts";
 import type { RngKey } from "../../../models/base/random.ts";
 import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
@@ -224,7 +225,7 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
   const key = streamKey(world.seed, "faults");
   const faults: WorldFault[] = [];
   const drawn: DrawnFault[] = [];
-  const warnings: string[] = [];
+  const diagnostics: Diagnostic[] = [];
   for (const [entry, fault] of (settings.faults ?? []).entries()) {
     const candidates = candidateNodes(fault.who, world, entry);
     const occurrences = scheduleFaults(fault, deriveKey(key, `${entry}`), entry, { scenario, world });
@@ -237,24 +238,37 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
       const who = nodes.map((node) => world.nodes[node]!.name);
       drawn.push({ ...fixed, kind: fault.kind, who, at: String(printQuantity("time", atUs)) });
     }
-    const warning = faultWarning(fault, candidates.length, occurrences.length, drawn.length - drawnBefore);
-    if (warning !== undefined) warnings.push(`faults[${entry}] ${warning}`);
+    const warning = faultWarning(entry, fault, candidates.length, occurrences.length, drawn.length - drawnBefore);
+    if (warning !== undefined) diagnostics.push(warning);
   }
   const byTime = (a: WorldFault, b: WorldFault) => a.atUs - b.atUs;
-  return { faults: faults.sort(byTime), drawn, warnings };
+  return { faults: faults.sort(byTime), drawn, diagnostics };
 }
 
 /** A warning if an entry does not do what it appears to. `hits` counts the occurrences that affected a node. */
-function faultWarning(fault: FaultSettings, candidates: number, occurrences: number, hits: number): string | undefined {
+function faultWarning(
+  entry: number,
+  fault: FaultSettings,
+  candidates: number,
+  occurrences: number,
+  hits: number,
+): Diagnostic | undefined {
   const { who, pick, at } = fault;
-  if (candidates === 0) return `affects no node: no node is ${describeTarget(who)}.`;
-  if (occurrences === 0 && at !== undefined) return "never occurs: the run ends first.";
+  const about = (code: DiagnosticCode, text: string) =>
+    diagnose(code, `faults[${entry}] ${text}`, { path: `faults.${entry}`, values: { candidates, occurrences } });
+  if (candidates === 0)
+    return about("fault-without-target", `affects no node: no node is ${describeTarget(who)}. Change its who.`);
+  if (occurrences === 0 && at !== undefined)
+    return about("fault-after-run", "never occurs: the run ends first. Lengthen duration.");
   if (hits === 0)
-    return "affects no node with this seed: another seed or a longer run may differ; use `at` for a fixed time.";
+    return about(
+      "fault-not-drawn",
+      "affects no node with this seed: another seed or a longer run may differ; use `at` for a fixed time.",
+    );
   if (pick !== undefined && pick > candidates)
-    return `affects all ${candidates} eligible nodes: \`pick\` asks for ${pick}.`;
+    return about("fault-picks-all", `affects all ${candidates} eligible nodes: \`pick\` asks for ${pick}. Lower it.`);
   if (fault.kind === "clock" && fault.ahead === fault.behind && fault.drift === 0)
-    return "changes no clock: it has neither `ahead`, `behind` nor `drift`.";
+    return about("fault-without-change", "changes no clock: it has neither `ahead`, `behind` nor `drift`. Set one.");
   return undefined;
 }
 

@@ -4,6 +4,7 @@ import { TREE_HOPS_MAX } from "../../../sim/protocol/mesh/tree-route.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { InactiveRule } from "../../../sim/radio/radio-model.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import { findCustomKind } from "../../scenario/custom-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { isTrainedKind } from "../../scenario/trained-encoders.ts";
 import { findMobility } from "./movement.ts";
@@ -44,7 +45,8 @@ export function findInactiveSettings(settings: Settings): InactiveSetting[] {
 
 // A user's protocol is assumed to use every shared setting.
 
-const isCustom = ({ kind }: Entry) => !Object.hasOwn(builtInCatalogues.protocols, kind);
+const isCustom = ({ kind }: Entry) =>
+  findCustomKind("protocol", kind) !== undefined || !Object.hasOwn(builtInCatalogues.protocols, kind);
 const isMqtt = ({ kind }: Entry) => kind === "mqtt" || kind === "mqtt-deadband";
 const isMeshFirmware = ({ kind }: Entry) => ["meshtastic", "meshcore", "bluetooth-mesh"].includes(kind);
 const isFilteredByMeaning = ({ kind }: Entry) => kind.startsWith("resonance");

@@ -1,5 +1,6 @@
 /** Builds a network of abstract links: the graph, gateway placement and link properties. */
 
+import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import { setupStream } from "../../../models/base/random.ts";
 import { lossCatalogue } from "../../../models/link/loss-catalogue.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
@@ -24,7 +25,7 @@ export interface NetworkPlan {
   /** Each vertex's position; `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
   readonly movement?: Movement | undefined;
-  readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
   /** Assumptions specific to this network. */
   readonly assumptions?: readonly string[];
 }
@@ -60,7 +61,7 @@ export function buildLinkNetwork(options: LinkNetworkOptions): NetworkPlan {
   const medium = linkMediumSpec(graph, options.topology, options.transmitPowerDbm);
   if (!options.simulatesOutOfRange) checkConnected({ graph, vertices }, options.topology);
   const layout = mapPositions(options, graph, vertices);
-  return { vertices, medium, ...layout, warnings: [] };
+  return { vertices, medium, ...layout, diagnostics: [] };
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Checks and warnings for scenarios whose protocols call for different networks, such as LoRaWAN and a LoRa mesh. */
 
+import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
 import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
@@ -17,7 +18,7 @@ export function checkLorawan(
   { world, positions }: Pick<BuiltWorld, "world" | "positions">,
   protocol: Protocol,
   simulatesOutOfRange: boolean,
-): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
+): { readonly notes: readonly string[]; readonly diagnostics: readonly Diagnostic[] } {
   const { kind } = world.medium;
   if (protocol.usesLorawan === true && kind !== "links" && findRadio(kind)?.server === undefined)
     throw new SetupError(
@@ -27,43 +28,43 @@ export function checkLorawan(
       "use a board with a LoRa radio, such as rak4631",
     );
   const adapted = withSetupErrors(["radio"], () => adaptWorldToProtocol(world, protocol));
-  if (protocol.usesLorawan !== true || adapted.medium === world.medium) return { notes: [], warnings: [] };
+  if (protocol.usesLorawan !== true || adapted.medium === world.medium) return { notes: [], diagnostics: [] };
   const medium = createMedium(adapted.medium);
-  if (world.movement !== undefined) return { notes: medium.assumptions(), warnings: [] };
+  if (world.movement !== undefined) return { notes: medium.assumptions(), diagnostics: [] };
   const advice = { ...(positions === undefined ? TOPOLOGY_ADVICE : placementAdvice()), simulatesOutOfRange };
   return {
     notes: medium.assumptions(),
-    warnings: checkReachability(medium.reachability().graph, adapted.nodes, advice).map(
-      (warning) => `In LoRaWAN, ${warning}`,
+    diagnostics: checkReachability(medium.reachability().graph, adapted.nodes, advice).map(({ text, path, values }) =>
+      diagnose("unreachable-in-lorawan", `In LoRaWAN, ${text}`, { path, values }),
     ),
   };
 }
 
 /** Warns if a protocol's radio has a default that it would not have alone. */
-export function inferredNetworkWarnings({ written, settings }: Scenario): readonly string[] {
-  const affected = Object.entries(settings.protocols)
-    .map(([name, { kind }]) => ({ name, imposed: Object.entries(radioImposedOn(written, name, kind)) }))
-    .filter(({ imposed }) => imposed.length > 0);
-  if (affected.length === 0) return [];
-  const names = affected.map(({ name }) => name).join(", ");
-  const defaults = affected[0].imposed.map(([key, value]) => `radio.${key}: ${value}`).join(" and ");
-  return [
-    `The other protocols set the radio's defaults for ${names}, whose results would differ without them. To keep this network in either case, write ${defaults}.`,
-  ];
+export function inferredNetworkWarnings({ written, settings }: Scenario): readonly Diagnostic[] {
+  return Object.entries(settings.protocols).flatMap(([name, { kind }]) => {
+    const defaults = Object.entries(radioImposedOn(written, name, kind)).map(
+      ([key, value]) => `radio.${key}: ${value}`,
+    );
+    if (defaults.length === 0) return [];
+    const text = `the other protocols set the radio's defaults for this one, whose results would differ without them. To keep this network in either case, write ${defaults.join(" and ")}.`;
+    return aboutProtocol(name, [diagnose("inferred-network", text, { path: "radio", values: { defaults } })]);
+  });
 }
 
 /** Warns if LoRaWAN is compared with a mesh, where listening dominates the energy. */
 export function mixedNetworkWarnings(
   { world, context }: Pick<BuiltWorld, "world" | "context">,
   protocols: readonly { readonly name: string; readonly protocol: Protocol }[],
-): readonly string[] {
+): readonly Diagnostic[] {
   const lorawanNames = protocols
     .filter(
       ({ protocol }) => protocol.usesLorawan === true && adaptWorldToProtocol(world, protocol).medium !== world.medium,
     )
     .map(({ name }) => name);
   if (lorawanNames.length === 0 || lorawanNames.length === protocols.length) return [];
-  return [
-    `LoRaWAN devices sleep (${lorawanNames.join(", ")}), while mesh nodes always listen (all others): this, not their traffic, determines the energy. To compare them in one network, write radio.preset: ${context.remedies.lorawanPreset}.`,
-  ];
+  const text = `LoRaWAN devices sleep, while the other protocols' mesh nodes always listen: this, not their traffic, determines the energy. To compare them in one network, write radio.preset: ${context.remedies.lorawanPreset}.`;
+  return lorawanNames.flatMap((name) =>
+    aboutProtocol(name, [diagnose("mixed-networks", text, { path: "radio.preset" })]),
+  );
 }

@@ -1,5 +1,6 @@
 /** Keeps a scenario running if its LoRaWAN devices cannot use the spreading factor of its mesh. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
@@ -10,7 +11,7 @@ import { SetupError } from "./setup-error.ts";
  * that fail form a part of their own, which uses ADR with a warning.
  * @throws SetupError if that fails too
  */
-export function withAdrFallback<Built extends { readonly warnings: readonly string[] }>(
+export function withAdrFallback<Built extends { readonly diagnostics: readonly Diagnostic[] }>(
   scenario: Scenario,
   build: (scenario: Scenario) => Built,
 ): Built[] {
@@ -36,9 +37,13 @@ export function withAdrFallback<Built extends { readonly warnings: readonly stri
     tryFixed(scenarioOfProtocols(scenario, [name])) instanceof SetupError ? "failing" : "fixed",
   );
   const adaptive = buildWith(fixed === undefined ? scenario : scenarioOfProtocols(scenario, failing), { radio });
-  const warning = `radio.spreadingFactor has no effect on LoRaWAN, which uses ADR instead. At that factor: ${whole.found}.`;
+  const warning = diagnose(
+    "adr-fallback",
+    `radio.spreadingFactor has no effect on LoRaWAN, which uses ADR instead. At that factor: ${whole.found}. Choose another factor, or leave it out.`,
+    { path: "radio.spreadingFactor" },
+  );
   return [
     ...(fixed === undefined ? [] : [buildWith(scenarioOfProtocols(scenario, fixed), {})]),
-    { ...adaptive, warnings: [warning, ...adaptive.warnings] },
+    { ...adaptive, diagnostics: [warning, ...adaptive.diagnostics] },
   ];
 }

@@ -1,5 +1,6 @@
 /** Checks before the run whether a protocol's messages fit a slow radio, and how often they can be sent. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatInUnit } from "../../../models/base/durations.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
@@ -42,7 +43,7 @@ export function messageAirtimeNotes(
   name: string,
   protocol: Protocol,
   { world, context }: Pick<BuiltWorld, "world" | "context">,
-): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
+): { readonly notes: readonly string[]; readonly diagnostics: readonly Diagnostic[] } {
   const { messageBytes, drivesRadio } = protocol;
   const { slow, payloadBytes } = createMedium(adaptWorldToProtocol(world, protocol).medium);
   if (slow !== undefined && !drivesRadio && context.datagramFrames?.(FRAGMENTED_BYTES) === Number.POSITIVE_INFINITY)
@@ -55,7 +56,7 @@ export function messageAirtimeNotes(
         : `Or set radio.preset: ${context.remedies.fasterPreset}`,
     );
   const airtime = messageAirtime(protocol, { world, context });
-  if (airtime === undefined) return { notes: [], warnings: [] };
+  if (airtime === undefined) return { notes: [], diagnostics: [] };
   const { frames, airtimeUs, share: dutyCycle } = airtime;
   const limit =
     dutyCycle < 1
@@ -64,11 +65,15 @@ export function messageAirtimeNotes(
   const notes = [
     `A message of ${messageBytes} bytes has an airtime of about ${formatInUnit(airtimeUs, 2, ["min", "s"], 2)} per hop${limit}.`,
   ];
-  if (frames === 1) return { notes, warnings: [] };
-  const warnings = [
-    `${name}: a message needs ${frames} frames on this radio, and is lost if any of them is: send shorter messages${orFasterPreset(context)}.`,
+  if (frames === 1) return { notes, diagnostics: [] };
+  const diagnostics = [
+    diagnose(
+      "fragmented-messages",
+      `a message needs ${frames} frames on this radio, and is lost if any of them is: send shorter messages${orFasterPreset(context)}.`,
+      { values: { frames } },
+    ),
   ];
-  return { notes, warnings };
+  return { notes, diagnostics };
 }
 
 /** Appends a faster data rate to a hint, if the radio has one. */

@@ -1,4 +1,6 @@
 /** Decides which nodes move, and builds their tracks. */
+
+import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatInUnit } from "../../../models/base/durations.ts";
 import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
@@ -73,11 +75,21 @@ export function buildMovement(
       const unused = nodes.flatMap((one, node) => (groupOf(node) !== group && trackOf(one) ? [one.name] : []));
       if (unused.length > 0)
         context.warn(
-          `${pathOf(group).join(".")} does not apply to ${shortList(unused)}, whose tracks are not used (nodes.groups).`,
+          diagnose(
+            "tracks-unused",
+            `${pathOf(group).join(".")} does not apply to ${shortList(unused)}, whose tracks are not used (nodes.groups).`,
+            { path: pathOf(group).join("."), values: { nodes: unused } },
+          ),
         );
     });
     if (!chosen.some((node) => tracks[node]))
-      context.warn(`${pathOf(group).join(".")} moves none of its ${free.length} nodes.`);
+      context.warn(
+        diagnose(
+          "no-movement",
+          `${pathOf(group).join(".")} moves none of its ${free.length} nodes. Check its settings, or remove it.`,
+          { path: pathOf(group).join("."), values: { count: free.length } },
+        ),
+      );
   }
   if (!tracks.some(Boolean)) return undefined;
   const speedMaxMps = tracks.reduce((most, track) => Math.max(most, track?.speedMaxMps ?? 0), 0);

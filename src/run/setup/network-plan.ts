@@ -2,6 +2,8 @@
  * Decides how a protocol gets its routes, by one rule for all. The rule reads what the protocol needs, what the link layer provides and which
  * nodes move, never the protocol's kind.
  */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { adaptWorldToProtocol, type RouteService } from "../../../sim/protocol-world-spec.ts";
 import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
@@ -11,7 +13,7 @@ import type { BuiltWorld } from "./world.ts";
 export interface RoutingPlan {
   readonly routes: RouteService;
   readonly notes: readonly string[];
-  readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 /**
@@ -25,7 +27,7 @@ export function planRouting(built: BuiltWorld, name: string, protocol: Protocol)
   const plan = (routes: RouteService): RoutingPlan => ({
     routes,
     notes: routing === "rpl" && routes !== "rpl" ? ["It needs no multi-hop routes, so it runs without RPL."] : [],
-    warnings: [],
+    diagnostics: [],
   });
 
   const gateways = nodes.filter(({ isGateway }) => isGateway).length;
@@ -52,8 +54,12 @@ export function planRouting(built: BuiltWorld, name: string, protocol: Protocol)
       notes: ["Relays keep their precomputed routes. Moving leaves find new parents with RPL's messages."],
     };
   if (protocol.needs === undefined) {
-    const warning = `${name}: relays move, so there are no precomputed routes, and a node's next hop is the gateway itself. For multi-hop routes, write routing: rpl.`;
-    return { ...plan("none"), warnings: [warning] };
+    const warning = diagnose(
+      "moving-relays",
+      "relays move, so there are no precomputed routes, and a node's next hop is the gateway itself. For multi-hop routes, write routing: rpl.",
+      { path: "routing", values: { node: relay.name } },
+    );
+    return { ...plan("none"), diagnostics: [warning] };
   }
   throw new SetupError(
     ["routing"],

@@ -1,5 +1,6 @@
 /** Assigns nodes to `nodes.groups` and validates the groups. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { etxTree } from "../../../sim/net/etx-tree.ts";
 import type { Reachability } from "../../../sim/net/reachability.ts";
 import type { Settings } from "../../scenario/resolved.ts";
@@ -98,7 +99,7 @@ export function findRelays(
  * Warns about empty groups, as relays can depend on the seed.
  * @throws SetupError if a group contains a gateway, or gives a battery to a mains-powered node
  */
-export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): readonly string[] {
+export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): readonly Diagnostic[] {
   return groups.flatMap(({ who, mobility, ...others }, group) => {
     const { battery } = others;
     const onlyMoves = mobility !== undefined && Object.values(others).every((value) => value === undefined);
@@ -111,7 +112,14 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
         "nodes that sense",
         "gateways are mains-powered and use the board in nodes.board; a group may set only their mobility",
       );
-    if (members.length === 0) return [`No node matches ${who} in nodes.groups.${group}, so the group has no effect.`];
+    if (members.length === 0)
+      return [
+        diagnose(
+          "empty-group",
+          `No node matches ${who} in nodes.groups.${group}, so the group has no effect. Change its who, or remove it.`,
+          { path: `nodes.groups.${group}.who` },
+        ),
+      ];
     const mainsPowered = members.filter(({ isOnMains }) => isOnMains === true);
     // A role group may include some mains-powered nodes; a named node may not be one.
     if (battery === undefined || mainsPowered.length === 0) return [];

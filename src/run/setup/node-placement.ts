@@ -1,5 +1,6 @@
 /** Places the nodes of a radio network, builds its path loss model, and checks for unreachable nodes. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
 import { deriveKey, setupStream, streamKey } from "../../../models/base/random.ts";
 import { pathLosses } from "../../../models/channel/path-loss.ts";
@@ -110,7 +111,7 @@ export function checkReachability(
   vertices: NetworkPlan["vertices"],
   { path, advice, isIntended, simulatesOutOfRange }: UnreachableAdvice,
   leaves?: Uint8Array,
-): string[] {
+): Diagnostic[] {
   const hasGateway = vertices.some(({ isGateway }) => isGateway);
   const reached = new Set(hasGateway ? vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [vertex] : [])) : [0]);
   // Breadth-first search: iteration also visits the vertices added meanwhile.
@@ -130,24 +131,20 @@ export function checkReachability(
   }
   const listed =
     unreachable.length > NAMES_SHOWN ? `${unreachable.slice(0, NAMES_SHOWN).join(", ")} …` : unreachable.join(", ");
+  const text = `${unreachable.length} of ${sensing} nodes cannot reach ${target} (${listed}), and what they send counts as not delivered: ${advice}.`;
   return [
-    `${unreachable.length} of ${sensing} nodes cannot reach ${target} (${listed}), and what they send counts as not delivered: ${advice}.`,
+    diagnose("unreachable-nodes", text, { path: path.join("."), values: { nodes: unreachable, total: sensing } }),
   ];
-}
-
-/** Whether a warning is that of {@link checkReachability}. */
-export function isReachWarning(warning: string): boolean {
-  return /^\d+ of \d+ nodes cannot reach /.test(warning);
 }
 
 const { exponent: usualExponent } = pathLosses["log-distance"].parameters;
 
 /** Warns that terrain is not modelled, if real positions from a file are used with the default path loss. */
-export function terrainWarnings({ nodes, channel, topology }: Settings): readonly string[] {
+export function terrainWarnings({ nodes, channel, topology }: Settings): readonly Diagnostic[] {
   if (topology !== undefined || nodes.placement?.kind !== "file" || channel === undefined) return [];
   const { exponent, shadowing } = channel.pathLoss;
   if (exponent !== usualExponent.default || shadowing !== 0 || channel.links !== undefined) return [];
-  return [
-    "Hills and buildings are not modelled: connectivity follows from distance alone and may be overestimated. Give the signal-to-noise ratios that nodes measured (topology: { kind: file, path: neighbours.csv }), or the kind of site (channel.environment) or its path loss exponent (channel.pathLoss.exponent).",
-  ];
+  const text =
+    "Hills and buildings are not modelled: connectivity follows from distance alone and may be overestimated. Give the signal-to-noise ratios that nodes measured (topology: { kind: file, path: neighbours.csv }), or the kind of site (channel.environment) or its path loss exponent (channel.pathLoss.exponent).";
+  return [diagnose("no-terrain", text, { path: "channel.environment" })];
 }

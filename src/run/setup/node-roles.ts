@@ -1,5 +1,6 @@
 /** Assigns node roles: mains-powered nodes, battery-powered relays, and leaves. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { etxTree } from "../../../sim/net/etx-tree.ts";
 import type { Reachability } from "../../../sim/net/reachability.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
@@ -107,15 +108,15 @@ export function withRolesOverLinks(plan: NetworkPlan, settings: RoleSettings): N
   if (roles === undefined && !simulatesOutOfRange) return { ...plan, vertices, medium };
   const path = ["nodes", settings.relays === undefined ? "mains" : "relays"];
   const unreachable = withRelayAdvice(settings, { path, advice: "add links or gateways", simulatesOutOfRange });
-  const warnings = checkReachability(reachability.graph, plan.vertices, unreachable, roles?.isLeaf);
-  return { ...plan, vertices, medium, warnings: [...plan.warnings, ...warnings] };
+  const diagnostics = checkReachability(reachability.graph, plan.vertices, unreachable, roles?.isLeaf);
+  return { ...plan, vertices, medium, diagnostics: [...plan.diagnostics, ...diagnostics] };
 }
 
 /** Warns about always-on relays on batteries, which real deployments usually put on mains power. */
 export function mainsWarnings(
   { nodes, medium }: Pick<WorldSpec, "nodes" | "medium">,
   dutyCycling?: string,
-): readonly string[] {
+): readonly Diagnostic[] {
   const { isAlwaysOn } = createMedium(medium);
   const onBattery = nodes.flatMap(({ battery, isLeaf }, node) =>
     battery === undefined ? [] : [{ mayRelay: isLeaf !== true, isListening: isAlwaysOn(node) }],
@@ -129,9 +130,8 @@ export function mainsWarnings(
   const remedy = isMixed
     ? `${lpl}make them mains-powered (nodes.mains)`
     : "write `mains: relays` under nodes if they are mains-powered";
-  return [
-    `Relays always listen here (${listening} of ${onBattery.length}), which quickly drains their batteries: ${remedy}.`,
-  ];
+  const text = `Relays always listen here (${listening} of ${onBattery.length}), which quickly drains their batteries: ${remedy}.`;
+  return [diagnose("relays-on-battery", text, { path: "nodes.mains", values: { listening, total: onBattery.length } })];
 }
 
 /** Describes which nodes are mains-powered and which relay. */

@@ -1,5 +1,6 @@
 /** What a protocol with its own MAC (`usesPhy`) cannot be combined with, and the settings that do not apply to it. */
 
+import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -31,7 +32,7 @@ export function checkOwnMac(name: string, protocol: Protocol, { medium: { kind }
 export function ownMacWarnings(
   scenario: Scenario,
   protocols: readonly { readonly name: string; readonly protocol: Protocol }[],
-): string[] {
+): Diagnostic[] {
   const names = protocols.flatMap(({ name, protocol }) => (protocol.usesPhy ? [name] : []));
   if (names.length === 0) return [];
   const { radio, security, routing } = scenario.settings;
@@ -43,5 +44,7 @@ export function ownMacWarnings(
   ].filter((path) => isWritten(scenario, path.split(".")));
   if (paths.length === 0) return [];
   const verb = paths.length === 1 ? "has" : "have";
-  return names.map((name) => `${name}: ${paths.join(", ")} ${verb} no effect on this protocol, which has its own MAC.`);
+  const text = `${paths.join(", ")} ${verb} no effect on this protocol, which has its own MAC.`;
+  const bypassed = diagnose("bypassed-by-own-mac", text, { path: paths[0], values: { paths } });
+  return names.flatMap((name) => aboutProtocol(name, [bypassed]));
 }

@@ -2,6 +2,7 @@
 
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import { type ComputingParts, canRun } from "../../../models/accelerator/processor.ts";
+import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
 import { isSymbolic, type SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
@@ -31,7 +32,7 @@ import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { findCustomKind, redefines } from "../../scenario/custom-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { diagnoseBeforeRun } from "../diagnoses/before-run.ts";
-import { type Diagnosis, diagnosisWarnings } from "../diagnoses/diagnosis.ts";
+import type { NodeDiagnostic } from "../diagnoses/diagnosis.ts";
 import { checkProcessorKeepsUp, droppedWindowWarnings } from "./checks.ts";
 import { rangeWarnings } from "./encoder-range.ts";
 import { checkLorawan } from "./lorawan-checks.ts";
@@ -51,9 +52,9 @@ export interface BuiltProtocol {
   readonly protocol: EquippedProtocol;
   readonly notes: readonly string[];
   /** Protocols that share an encoder produce identical warnings about it. */
-  readonly warnings: readonly string[];
-  /** The data behind some of the warnings. */
-  readonly diagnoses: readonly Diagnosis[];
+  readonly diagnostics: readonly Diagnostic[];
+  /** Those of the diagnostics that the released field `diagnoses` repeats. */
+  readonly diagnoses: readonly NodeDiagnostic[];
   readonly traits: ProtocolTraits;
   readonly heartbeats: readonly Heartbeat[];
   /** `undefined` unless a language model runs. */
@@ -101,10 +102,10 @@ export function buildProtocol(
     encoder,
     ...(accelerator && { machines: () => describeMachines(nodes, built.world.medium) }),
   };
-  const { unsmoothed, notes, warnings, heartbeats } = withSetupErrors(["protocols", name], () => ({
+  const { unsmoothed, notes, diagnostics, heartbeats } = withSetupErrors(["protocols", name], () => ({
     unsmoothed: model.build(entry as never, context),
     notes: model.notes(entry as never, context),
-    warnings: (model.warnings?.(entry as never, context) ?? []).map((one) => `${name}: ${one}`),
+    diagnostics: model.diagnostics?.(entry as never, context) ?? [],
     heartbeats: model.heartbeats(entry as never, context),
   }));
   // A custom protocol's `filter` is its own.
@@ -134,7 +135,7 @@ export function buildProtocol(
   const textEncoder = texts && usedEncoder?.encoder;
   const threshold = "threshold" in entry ? entry.threshold : undefined;
   const thresholdWarning = ADDONS.flatMap(
-    ({ checks }) => (textEncoder && checks?.textEncoder(name, { ...encoding!, threshold }, textEncoder, texts)) ?? [],
+    ({ checks }) => (textEncoder && checks?.textEncoder({ ...encoding!, threshold }, textEncoder, texts)) ?? [],
   );
   const traits = model.diagnosticTraits?.(entry as never, context) ?? {};
   const lorawan = checkLorawan(built, protocol, settings.outOfRange === "simulate");
@@ -143,16 +144,18 @@ export function buildProtocol(
     lorawan,
     routing,
     messageAirtimeNotes(name, protocol, built),
-    ...(protocol.drivesRadio && !protocol.usesPhy ? undrivenRadioNotes(name, entry.kind, medium.kind) : []),
-    ...(phase
-      ? [{ notes: phaseNotes(phase), warnings: phaseWarnings(phase, context).map((one) => `${name}: ${one}`) }]
-      : []),
+    ...(protocol.drivesRadio && !protocol.usesPhy ? undrivenRadioNotes(entry.kind, medium.kind) : []),
+    ...(phase ? [{ notes: phaseNotes(phase), diagnostics: phaseWarnings(phase, context) }] : []),
     ...(accelerator === undefined ? [] : [acceleratorNotes(accelerator.kind, protocol.sampleWork)]),
-    ...(textEncoder ? [languageNotes(textEncoder, texts), backendNotes(textEncoder)] : []),
   ];
+  const encoderRemarks = textEncoder ? [languageNotes(textEncoder, texts), backendNotes(textEncoder)] : [];
   const sendsSamples =
     context.signal && "of" in model.parameters && ((entry as DeadbandSettings).of ?? "channels") === "channels";
   const range = usedEncoder?.encoder.range;
+  const ofEncoder = [
+    ...(range === undefined ? [] : rangeWarnings(built.sampled(), { range, path: [...path, "range"], unit })),
+    ...encoderRemarks.flatMap((one) => one.diagnostics),
+  ];
   const diagnoses = diagnoseBeforeRun(built, protocol, traits);
   return {
     name,
@@ -163,17 +166,19 @@ export function buildProtocol(
       ...notes,
       ...(encoder?.list && !protocol.sampleWorkOf ? [FIRST_ENCODER_NOTE] : []),
       ...smoothingNotes(smoothing),
-      ...remarks.flatMap((one) => one.notes),
+      ...[...remarks, ...encoderRemarks].flatMap((one) => one.notes),
     ],
-    warnings: [
-      ...diagnosisWarnings(name, diagnoses),
-      ...warnings,
-      ...unusedAcceleratorWarnings(name, protocol.sampleWork, nodes),
-      ...(smoothing > 0 && sendsSamples ? [`${name}: ${SMOOTHED_SAMPLES}`] : []),
-      ...droppedWindowWarnings(name, protocol, nodes),
-      ...(range === undefined ? [] : rangeWarnings(built.sampled(), { range, path: [...path, "range"], unit })),
-      ...thresholdWarning,
-      ...remarks.flatMap((one) => one.warnings),
+    diagnostics: [
+      ...aboutProtocol(name, [
+        ...diagnoses,
+        ...diagnostics,
+        ...unusedAcceleratorWarnings(protocol.sampleWork, nodes),
+        ...(smoothing > 0 && sendsSamples ? [SMOOTHED_SAMPLES] : []),
+        ...droppedWindowWarnings(protocol, nodes),
+        ...thresholdWarning,
+        ...remarks.flatMap((one) => one.diagnostics),
+      ]),
+      ...(entry.encoder === undefined ? ofEncoder : aboutProtocol(name, ofEncoder)),
     ],
     diagnoses,
     traits,
@@ -185,8 +190,11 @@ export function buildProtocol(
   };
 }
 
-const SMOOTHED_SAMPLES =
-  "filter.smoothing low-passes the samples themselves, which can remove what distinguishes the states: the receiver was trained on raw ones. Compare with smoothing: 0.";
+const SMOOTHED_SAMPLES = diagnose(
+  "smoothed-samples",
+  "filter.smoothing low-passes the samples themselves, which can remove what distinguishes the states: the receiver was trained on raw ones. Compare with smoothing: 0.",
+  { path: "protocols.*.filter.smoothing" },
+);
 const FIRST_ENCODER_NOTE = "It sends no vectors, so all its nodes use the models of the first encoder.";
 
 /** Deals a list of encoders to the sensing nodes in turn; gateways get the first. */
@@ -197,24 +205,33 @@ function dealEncoders(encoder: Encoder, nodes: readonly NodeSpec[]): Encoder {
 }
 
 /** `drivesRadio` has no effect on some radios. That gets a warning only in users' protocols, whose authors can change it. */
-function undrivenRadioNotes(name: string, kind: string, radio: string) {
+function undrivenRadioNotes(kind: string, radio: string) {
   if (radio === "links" || findRadio(radio)?.isDrivable) return [];
   const effect = `frames go through the MAC of ${radio}, with its channel access and the link and network headers.`;
-  if (findCustomKind("protocol", kind) === undefined) return [{ notes: [`Its ${effect}`], warnings: [] }];
+  if (findCustomKind("protocol", kind) === undefined) return [{ notes: [`Its ${effect}`], diagnostics: [] }];
   const remedy = "For a MAC of your own on IEEE 802.15.4 or LoRa, declare usesPhy and use host.phy.";
-  return [{ notes: [], warnings: [`${name}: drivesRadio has no effect here: ${effect} ${remedy}`] }];
+  return [
+    {
+      notes: [],
+      diagnostics: [
+        diagnose("radio-not-driven", `drivesRadio has no effect here: ${effect} ${remedy}`, {
+          path: "radio",
+          values: { radio },
+        }),
+      ],
+    },
+  ];
 }
 
 function acceleratorNotes(kind: string, { forAccelerator }: Work) {
   const use = forAccelerator === true || kind === "cpu" ? "" : " It does not encode this protocol's samples.";
-  return { notes: [`Its nodes have the accelerator ${kind}, in place of nodes.accelerator.${use}`], warnings: [] };
+  return { notes: [`Its nodes have the accelerator ${kind}, in place of nodes.accelerator.${use}`], diagnostics: [] };
 }
 
-function unusedAcceleratorWarnings(name: string, work: Work, nodes: readonly ComputingParts[]): string[] {
+function unusedAcceleratorWarnings(work: Work, nodes: readonly ComputingParts[]): Diagnostic[] {
   if (nodes.every(({ accelerator }) => accelerator === undefined || canRun(accelerator, work))) return [];
-  return [
-    `${name}: the accelerator runs only ternary weights, so the board's processor runs these ${work.weights} ones. Use weights: ternary, or another accelerator.`,
-  ];
+  const text = `the accelerator runs only ternary weights, so the board's processor runs these ${work.weights} ones. Use weights: ternary, or another accelerator.`;
+  return [diagnose("accelerator-unfit", text, { path: "nodes.accelerator" })];
 }
 
 /** @throws SetupError if the protocol's messages cannot carry the sensor's samples */
@@ -254,12 +271,14 @@ function checkCarriesTraffic(name: string, entry: Settings["protocols"][string])
 }
 
 /** Names the back end of a neural encoder, and warns where its results depend on the machine. */
-function backendNotes({ backend }: Encoder): Pick<BuiltProtocol, "notes" | "warnings"> {
-  const warning =
-    "The encoder uses the native back end, whose last bits differ between machines; digests may differ too.";
+function backendNotes({ backend }: Encoder): Pick<BuiltProtocol, "notes" | "diagnostics"> {
+  const warning = diagnose(
+    "native-backend",
+    "The encoder uses the native back end, whose last bits differ between machines; digests may differ too.",
+  );
   return {
     notes: backend === undefined ? [] : [`The encoder's back end is ${backend}.`],
-    warnings: backend === "native" ? [warning] : [],
+    diagnostics: backend === "native" ? [warning] : [],
   };
 }
 
@@ -270,11 +289,15 @@ const FOREIGN_TEXT_ONE_IN = 20;
 export function languageNotes(
   { language }: Pick<Encoder, "language">,
   { texts }: Pick<TextTable, "texts">,
-): Pick<BuiltProtocol, "notes" | "warnings"> {
-  if (language === undefined) return { notes: [], warnings: [] };
+): Pick<BuiltProtocol, "notes" | "diagnostics"> {
+  if (language === undefined) return { notes: [], diagnostics: [] };
   const note = `The encoder supports ${language} only: similarities of texts in other languages are unreliable.`;
   const foreign = texts.filter((text) => /(?![A-Za-zµΩ])\p{L}/u.test(text)).length;
-  if (foreign * FOREIGN_TEXT_ONE_IN <= texts.length) return { notes: [note], warnings: [] };
-  const warning = `${foreign} of ${texts.length} texts have letters not used in ${language}, the encoder's only language: letter-grams compares spelling in any language.`;
-  return { notes: [note], warnings: [warning] };
+  if (foreign * FOREIGN_TEXT_ONE_IN <= texts.length) return { notes: [note], diagnostics: [] };
+  const warning = diagnose(
+    "foreign-texts",
+    `${foreign} of ${texts.length} texts have letters not used in ${language}, the encoder's only language: letter-grams compares spelling in any language.`,
+    { values: { foreign, total: texts.length, language } },
+  );
+  return { notes: [note], diagnostics: [warning] };
 }

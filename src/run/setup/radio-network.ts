@@ -1,3 +1,4 @@
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { streamKey } from "../../../models/base/random.ts";
 import { CORRELATION_DISTANCE_M } from "../../../models/channel/spatial-shadowing.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
@@ -58,12 +59,12 @@ export function buildRadioNetwork(settings: PlacedSettings & { readonly duration
   const placed = placeNodes(settings);
   if (findMobility(settings) === undefined) return planPlaced(settings, placed);
   const { vertices, ...roles } = rolesAtPlacement(settings, placed);
-  const warnings: string[] = [];
+  const diagnostics: Diagnostic[] = [];
   const context = {
     area: placed.area,
     durationUs: settings.durationUs,
     text: settings.text,
-    warn: (one: string) => warnings.push(one),
+    warn: (one: Diagnostic) => diagnostics.push(one),
   };
   const movement = buildMovement(settings, vertices, placed.positions, context);
   const cursors = movement && createCursors(movement);
@@ -74,11 +75,11 @@ export function buildRadioNetwork(settings: PlacedSettings & { readonly duration
   if (movement === undefined || movement.speedMaxMps === 0) {
     // Tracks that stand still are only positions, but like any tracks they may lie out of range.
     const plan = planPlaced({ ...settings, ...(movement && { simulatesOutOfRange: true }) }, { ...placed, positions });
-    return { ...plan, warnings: [...warnings, ...plan.warnings] };
+    return { ...plan, diagnostics: [...diagnostics, ...plan.diagnostics] };
   }
   const plan = planPlaced({ ...settings, ...roles, simulatesOutOfRange: true }, { ...placed, positions }, movement);
   const assumptions = [...(plan.assumptions ?? []), ...movementAssumptions(movement, settings, vertices)];
-  return { ...plan, movement, warnings: [...warnings, ...plan.warnings], assumptions };
+  return { ...plan, movement, diagnostics: [...diagnostics, ...plan.diagnostics], assumptions };
 }
 
 type PlacedSettings = PlacementOptions & RadioSettings & MovementSettings;
@@ -168,10 +169,14 @@ function planPlaced(settings: PlacedSettings, placed: PlacedNodes, movement?: Mo
   const loss = buildLoss(channel?.loss ?? { kind: "none" }, ["channel", "loss"]);
   const site = planSite(settings, { vertices, positions, loss, unreachable: placementAdvice(radio), rowsOfSite });
   // Its warnings are of reach at time 0, which says little about nodes that move.
-  const plan = moving ? { ...site, warnings: [] } : site;
+  const plan = moving ? { ...site, diagnostics: [] } : site;
   if (links === undefined || powers === undefined) return plan;
   const asMeasured = `The links in channel.links have their measured strength${powers.followsPower ? "" : ", regardless of radio.txPower"}; path loss serves the others.`;
-  return { ...plan, warnings: [...links.warnings, ...plan.warnings], assumptions: [asMeasured, ...powers.assumptions] };
+  return {
+    ...plan,
+    diagnostics: [...links.diagnostics, ...plan.diagnostics],
+    assumptions: [asMeasured, ...powers.assumptions],
+  };
 }
 
 /**
@@ -188,7 +193,7 @@ export function planSite(settings: RadioSettings, links: SiteLinks): NetworkPlan
     const planned = groups;
     const boards = groups.map(boardOf);
     const rowsOf = rowsOfSite();
-    const warnings: string[] = [];
+    const diagnostics: Diagnostic[] = [];
     let roles: SiteRoles | undefined;
     const rolesIn: RadioSite["rolesIn"] = (reachability) => {
       roles ??= assignRoles(settings, vertices, reachability, relays);
@@ -208,12 +213,18 @@ export function planSite(settings: RadioSettings, links: SiteLinks): NetworkPlan
       simulatesOutOfRange: settings.simulatesOutOfRange,
       warnOfWeakLinks: (nodes) => {
         const names = nodes.map((node) => vertices[node].name);
-        warnings.push(`Only weak links, which lose most long frames, connect ${shortList(names, 5)} to the network.`);
+        diagnostics.push(
+          diagnose(
+            "weak-links",
+            `Only weak links, which lose most long frames, connect ${shortList(names, 5)} to the network. Move them closer, or add relays or gateways.`,
+            { path: unreachable.path.join("."), values: { nodes: names } },
+          ),
+        );
       },
       rolesIn,
       checkReach: (reachability) => {
         const advice = { ...withRelayAdvice(settings, unreachable), simulatesOutOfRange: settings.simulatesOutOfRange };
-        warnings.push(...checkReachability(reachability.graph, vertices, advice, rolesIn(reachability)?.isLeaf));
+        diagnostics.push(...checkReachability(reachability.graph, vertices, advice, rolesIn(reachability)?.isLeaf));
       },
     };
     const medium = withSetupErrors(["radio"], () => planRadio(settings.radio, site));
@@ -224,6 +235,7 @@ export function planSite(settings: RadioSettings, links: SiteLinks): NetworkPlan
     }
     const isAsPlanned = (own: readonly number[], vertex: number) =>
       boardOf(own) === boards[vertex] && groupPowerDbm(settings, own) === groupPowerDbm(settings, planned[vertex]);
-    if (groups.every(isAsPlanned)) return { vertices: withRoles(vertices, roles, groups), positions, warnings, medium };
+    if (groups.every(isAsPlanned))
+      return { vertices: withRoles(vertices, roles, groups), positions, diagnostics, medium };
   }
 }

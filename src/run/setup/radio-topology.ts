@@ -1,5 +1,6 @@
 /** Radios over a topology: its edges, and their qualities where a file has them, replace distance and path loss. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Graph, MeasuredGraph } from "../../../models/topology/topology.ts";
 import { aboveNoiseDb } from "../../../sim/net/air/physical-layer.ts";
 import { buildRowsFromLinks } from "../../../sim/net/air/power-rows.ts";
@@ -78,7 +79,7 @@ export function buildRadioTopology(options: RadioTopologyOptions): NetworkPlan {
   const asMeasured = `Link strengths come from the topology file${powers.followsPower ? "" : ", regardless of radio.txPower"}. ${ONLY_NEIGHBOURS}`;
   return {
     ...plan,
-    warnings: [...plan.warnings, ...sleepingRelayWarnings(plan)],
+    diagnostics: [...plan.diagnostics, ...sleepingRelayWarnings(plan)],
     assumptions: [
       graph.measured === undefined ? UNIFORM : asMeasured,
       ...powers.assumptions,
@@ -98,14 +99,15 @@ function uniformPowers({ neighbours }: Graph, radio: RadioChoice): EdgePowers {
 }
 
 /** Warns of nodes whose edges all lead to receivers that sleep, as Wi-Fi stations do. */
-function sleepingRelayWarnings({ medium: spec, vertices }: NetworkPlan): string[] {
+function sleepingRelayWarnings({ medium: spec, vertices }: NetworkPlan): Diagnostic[] {
   const medium = createMedium(spec);
   if (medium.sleepsUnasked === undefined) return [];
   const { neighbours } = medium.reachability().graph;
   const sensing = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [] : [neighbours[vertex]!]));
   const cutOff = sensing.filter((others) => others.length > 0 && others.every((other) => medium.sleepsUnasked!(other)));
   if (cutOff.length === 0) return [];
+  const text = `${cutOff.length} of ${sensing.length} nodes have only neighbours that sleep and do not relay, so their messages are lost: give them an edge to a gateway, or keep receivers on.`;
   return [
-    `${cutOff.length} of ${sensing.length} nodes have only neighbours that sleep and do not relay, so their messages are lost: give them an edge to a gateway, or keep receivers on.`,
+    diagnose("neighbours-asleep", text, { path: "topology", values: { count: cutOff.length, total: sensing.length } }),
   ];
 }

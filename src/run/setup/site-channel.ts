@@ -1,5 +1,6 @@
 /** Applies the `channel` section to a site's nodes: fading, gains, and measured links between placed nodes. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
 import { createFading, type Fading, fadings, selectiveFading, slowFading } from "../../../models/channel/fading.ts";
 import type { PathLoss } from "../../../models/channel/path-loss.ts";
@@ -59,7 +60,7 @@ export function readChannelLinks(
   path: string,
   text: (path: string) => string,
   vertices: readonly Vertex[],
-): { readonly graph: MeasuredGraph; readonly warnings: readonly string[] } {
+): { readonly graph: MeasuredGraph; readonly diagnostics: readonly Diagnostic[] } {
   const setting = ["channel", "links", "file"];
   const mesh = withSetupErrors(setting, () => parseMeshTable(text(path), path, { links: true }), { isLeaf: true });
   const indices = new Map(vertices.map(({ name }, vertex) => [name, vertex]));
@@ -79,7 +80,9 @@ export function readChannelLinks(
   const unused = others.size === 0 ? [] : [`Not nodes here, so their links are left out: ${shortList([...others])}.`];
   return {
     graph: graphFromTable(links, vertices.length, (name) => indices.get(name)!, mesh.frameBytes),
-    warnings: [...(mesh.linkNotes ?? []), ...unused].map((note) => `${path}: ${note}`),
+    diagnostics: [...(mesh.linkNotes ?? []), ...unused].map((note) =>
+      diagnose("site-reading", `${path}: ${note}`, { path: "channel.links.file", values: { file: path } }),
+    ),
   };
 }
 

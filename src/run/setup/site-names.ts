@@ -1,4 +1,6 @@
 /** Reads node names from a placement or topology file, and determines which are gateways. */
+
+import { type Diagnostic, diagnose, diagnosticText } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type MeshHeader, meshHeader, parseMeshHeader, parseMeshTable } from "../../../models/data/site/mesh-table.ts";
 import { isNeighbourTable } from "../../../models/data/site/neighbour-table.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
@@ -16,7 +18,7 @@ export interface SiteNames {
   /** `undefined`: the default names. */
   readonly gatewayNames: readonly string[] | undefined;
   /** What the files' readers dropped, assumed or converted. */
-  readonly warnings?: readonly string[];
+  readonly diagnostics?: readonly Diagnostic[];
 }
 
 const NO_NAMES: SiteNames = { names: undefined, gatewayNames: undefined };
@@ -31,12 +33,12 @@ export function siteAssumptions({ gatewayNames = [] }: SiteNames): readonly stri
 }
 
 /** Adds the readers' notes to the error for a partitioned network, since they may explain it. */
-export function withSiteNotes<T>({ warnings = [] }: SiteNames, build: () => T): T {
+export function withSiteNotes<T>({ diagnostics = [] }: SiteNames, build: () => T): T {
   try {
     return build();
   } catch (error) {
-    if (!(error instanceof PartitionError) || warnings.length === 0) throw error;
-    const hint = `${error.hint}. ${warnings.join(" ").slice(0, -1)}`;
+    if (!(error instanceof PartitionError) || diagnostics.length === 0) throw error;
+    const hint = `${error.hint}. ${diagnostics.map(diagnosticText).join(" ").slice(0, -1)}`;
     throw new PartitionError(error.path, error.found, error.expected, hint);
   }
 }
@@ -59,21 +61,33 @@ export function readSiteNames(settings: Settings, text: (path: string) => string
   const positions = withSetupErrors(["nodes", "placement"], () => read(positionsPath, "positions"));
   const marked = [...new Set([...(links.gateways ?? []), ...(positions.gateways ?? [])])];
   const site = chooseNames(settings, text, isNamed, marked);
-  const warnings = [
-    ...(links.linkNotes ?? []).map((note) => `${linksPath}: ${note}`),
-    ...(positions.positionNotes ?? []).map((note) => `${positionsPath}: ${note}`),
+  const diagnostics = [
+    ...(links.linkNotes ?? []).map((note) =>
+      diagnose("site-reading", `${linksPath}: ${note}`, { path: "topology.path" }),
+    ),
+    ...(positions.positionNotes ?? []).map((note) =>
+      diagnose("site-reading", `${positionsPath}: ${note}`, { path: "nodes.placement.path" }),
+    ),
   ];
   const demoted = marked.filter((name) => site.names?.includes(name));
   if (demoted.length > 0)
-    warnings.push(
-      `Gateways in the file, but ordinary nodes here (nodes.gateways, gatewayNodes): ${shortList(demoted)}.`,
+    diagnostics.push(
+      diagnose(
+        "gateways-demoted",
+        `Gateways in the file, but ordinary nodes here (nodes.gateways, gatewayNodes): ${shortList(demoted)}.`,
+        { path: "nodes.gateways", values: { nodes: demoted } },
+      ),
     );
-  if (positionsPath === undefined) return { ...site, warnings };
+  if (positionsPath === undefined) return { ...site, diagnostics };
   const isGeoJson = /^\s*\{/u.test(text(positionsPath));
   const usesLinks = (topology ?? settings.channel?.links) !== undefined;
   if (!usesLinks && positions.linksOf === undefined && !isGeoJson && isNeighbourTable(text(positionsPath)))
-    warnings.push(
-      `${positionsPath}: Its links and radio range are not used, only its positions. To use them, add topology: { kind: file, path: ${positionsPath} }.`,
+    diagnostics.push(
+      diagnose(
+        "links-unused",
+        `${positionsPath}: Its links and radio range are not used, only its positions. To use them, add topology: { kind: file, path: ${positionsPath} }.`,
+        { path: "topology", values: { file: positionsPath } },
+      ),
     );
   if (site.names !== undefined && linksPath !== undefined && linksPath !== positionsPath) {
     const simulated = new Set([...site.names, ...(site.gatewayNames ?? [])]);
@@ -81,9 +95,16 @@ export function readSiteNames(settings: Settings, text: (path: string) => string
       readPlacedNodeNames(text(positionsPath), positionsPath),
     );
     const unlinked = placed.filter((name) => !simulated.has(name));
-    if (unlinked.length > 0) warnings.push(`${positionsPath}: Left out for lack of a link: ${shortList(unlinked)}.`);
+    if (unlinked.length > 0)
+      diagnostics.push(
+        diagnose(
+          "unlinked-nodes",
+          `${positionsPath}: Left out for lack of a link: ${shortList(unlinked)}. Add their links to simulate them.`,
+          { path: "topology.path", values: { nodes: unlinked } },
+        ),
+      );
   }
-  return { ...site, warnings };
+  return { ...site, diagnostics };
 }
 
 /** @param marked the nodes that the files mark as gateways */

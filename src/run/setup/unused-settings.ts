@@ -1,5 +1,6 @@
 /** Finds the settings that a user wrote and that have no effect. It builds nothing, so a sweep can check many cells. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { SettingsDecoder, settingDefault } from "../../scenario/decode.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import { encodeSetting } from "../../scenario/encode.ts";
@@ -42,11 +43,14 @@ function findInactiveWithOverrides(scenario: Scenario): InactiveSetting[] {
 }
 
 /** Formats {@link findUnusedSettings} as one warning per cause. */
-export function unusedSettingWarnings(scenarios: readonly Scenario[]): string[] {
+export function unusedSettingWarnings(scenarios: readonly Scenario[]): Diagnostic[] {
   return Array.from(
     Map.groupBy(findUnusedSettings(scenarios), ({ reason }) => reason),
-    ([reason, group]) =>
-      `${group.map(({ path }) => path).join(", ")} ${group.length === 1 ? "has" : "have"} no effect: ${reason}.`,
+    ([reason, group]) => {
+      const paths = group.map(({ path }) => path);
+      const text = `${paths.join(", ")} ${paths.length === 1 ? "has" : "have"} no effect: ${reason}.`;
+      return diagnose("no-effect", text, { path: paths[0], values: { paths } });
+    },
   );
 }
 

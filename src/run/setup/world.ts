@@ -1,5 +1,6 @@
 /** Builds the `World` specification that all protocols of a validated scenario share. */
 
+import { type Diagnostic, distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { streamKey } from "../../../models/base/random.ts";
 import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import { trainingFingerprint } from "../../../models/encoder/trained/provenance.ts";
@@ -89,7 +90,7 @@ export interface BuiltWorld {
   readonly groups: NamedGroups;
   /** `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
-  readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
   /** Modelling assumptions of the sensor and nodes. */
   readonly assumptions: readonly string[];
   /** The protocol build context; each protocol adds its encoder. */
@@ -136,7 +137,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     positions: plan.positions,
   });
   const faultContext = { seed, durationUs, nodes: initialNodes, medium: plan.medium, positions: plan.positions };
-  const { faults: drawnFaults, drawn, warnings: faultWarnings } = buildFaults(scenario, faultContext);
+  const { faults: drawnFaults, drawn, diagnostics: faultWarnings } = buildFaults(scenario, faultContext);
   const { nodes, faults } = applyJoins(initialNodes, drawnFaults);
   const { who, hops } = settings.audience;
   checkAudience(who, nodes.length, settings.nodes.gateways, hops);
@@ -185,9 +186,9 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     roles: rolesInGroups(settings.nodes, plan.vertices),
     groups: namedGroups(settings.nodes, plan.vertices),
     positions: plan.positions,
-    warnings: [
-      ...(site.warnings ?? []),
-      ...plan.warnings,
+    diagnostics: [
+      ...(site.diagnostics ?? []),
+      ...plan.diagnostics,
       ...terrainWarnings(settings),
       ...groupWarnings,
       ...mainsWarnings(world, radioRemedies(settings.radio).dutyCycling),
@@ -196,8 +197,8 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...silentLogWarnings(drawn, { nodes, durationUs }, samplePeriodUs),
       ...evaluationWarnings(rules, nodes),
       ...undetectableEventWarnings(rules, { nodes, durationUs, samplePeriodUs }),
-      ...new Set(sources.all.flatMap((one) => one.sensor.warnings)),
-      ...new Set(sources.all.flatMap((one) => one.sensor.unitWarnings?.(sensorUnit) ?? [])),
+      ...distinctDiagnostics(sources.all.flatMap((one) => one.sensor.diagnostics)),
+      ...distinctDiagnostics(sources.all.flatMap((one) => one.sensor.unitWarnings?.(sensorUnit) ?? [])),
       ...(settings.duration === undefined && sources.all.length === 1 ? [] : sources.all).flatMap((one) =>
         logEndWarnings(one, nodesOf(one), durationUs),
       ),

@@ -1,5 +1,6 @@
 /** The tables with a row per event, `recorded` and `messages`. Like the metrics, they start after the warm-up. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { NO_SAMPLE } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -78,12 +79,15 @@ export class EventRows implements Observer {
   }
 
   /** The rows that are left out. */
-  warnings(protocol: string): string[] {
+  diagnostics(): Diagnostic[] {
     return Object.entries({ recorded: this.valueCount, messages: this.messageCount })
       .filter(([, count]) => count > EVENT_ROWS_MAX)
-      .map(
-        ([table, count]) =>
-          `${protocol}: the table ${table} has only the first ${EVENT_ROWS_MAX} of ${count} rows; the metrics cover all.`,
+      .map(([table, count]) =>
+        diagnose(
+          "table-truncated",
+          `the table ${table} has only the first ${EVENT_ROWS_MAX} of ${count} rows; the metrics cover all.`,
+          { values: { table, count } },
+        ),
       );
   }
 }

@@ -1,4 +1,4 @@
-/** Text that accompanies a run's figures: summary, notes on settings and warnings. */
+/** Text that accompanies a run's figures: summary and notes on settings. */
 
 import { count, duration } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
@@ -11,27 +11,6 @@ export function formatRunNotes({ protocols }: RunResult): readonly string[] {
     for (const note of notes) namesByNote.set(note, [...(namesByNote.get(note) ?? []), name]);
   }
   return [...namesByNote].map(([note, names]) => `${names.join(", ")}: ${note}`);
-}
-
-/** Returns the warnings, diagnoses first, since they decide the result. Those that several protocols share are merged; fair use keeps the first one's figures. */
-export function formatRunWarnings({ protocols, warnings }: RunResult): readonly string[] {
-  const fairUse = Object.entries(protocols).flatMap(([name, { diagnoses = [] }]) =>
-    diagnoses.flatMap(({ kind, text }) => (kind === "fair-use" ? [{ name, text }] : [])),
-  );
-  const fairUseTexts = new Set(fairUse.map(({ text }) => text));
-  const namesByRest = new Map<string, string[]>();
-  const diagnosed = new Set(
-    Object.entries(protocols).flatMap(([name, { diagnoses = [] }]) => diagnoses.map(({ text }) => `${name}: ${text}`)),
-  );
-  for (const warning of warnings.toSorted((a, b) => Number(diagnosed.has(b)) - Number(diagnosed.has(a)))) {
-    const name = Object.keys(protocols).find((one) => warning.startsWith(`${one}: `));
-    const own = name === undefined ? warning : warning.slice(name.length + 2);
-    const isMerged = fairUseTexts.size > 1 && fairUseTexts.has(own);
-    const rest = isMerged ? `${fairUse[0].text} These figures are for ${fairUse[0].name}.` : own;
-    const names = namesByRest.get(rest) ?? [];
-    namesByRest.set(rest, name === undefined ? names : [...names, name]);
-  }
-  return [...namesByRest].map(([rest, names]) => (names.length === 0 ? rest : `${names.join(", ")}: ${rest}`));
 }
 
 /** Returns the seed, node count, duration and version of a run. */

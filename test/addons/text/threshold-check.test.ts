@@ -1,19 +1,16 @@
 /** The sentence encoder use-lite works well at a threshold of 0.45. A higher one is a risk if it suppresses texts that 0.45 sends. */
 import { expect, it } from "vitest";
 import { thresholdWarnings } from "../../../src/addons/text/threshold-check.ts";
-import { messages } from "./wording.ts";
 
 it("warns if the sentence encoder is used with a letter-gram threshold that suppresses distinct texts", () => {
-  /** The warnings for a protocol named "r", and two texts at this distance. */
+  /** The warnings for two texts at this distance. */
   const warningsFor = ({ threshold, distance, kind = "use-lite" }) => {
     const encoder = { encode: () => ({}), distance: () => distance };
     const setting = { kind, form: "ternary", threshold };
-    return thresholdWarnings("r", setting, encoder as never, { texts: ["a", "b"] } as never);
+    return thresholdWarnings(setting, encoder as never, { texts: ["a", "b"] } as never);
   };
   const warnings = warningsFor({ threshold: 0.7, distance: 0.6 });
-  expect(warnings).toHaveLength(1);
-  expect(messages.find(warnings, "highThreshold")).toEqual({ protocol: "r", threshold: "0.7" });
-  expect(warnings[0]).toContain(messages.text("suggestedThreshold", { threshold: "0.45" }));
+  expect(warnings).toMatchObject([{ code: "high-threshold", values: { threshold: 0.7, usual: 0.45 } }]);
   expect(warningsFor({ threshold: 0.45, distance: 0.6 })).toEqual([]);
   expect(warningsFor({ threshold: 0.7, distance: 0.8 })).toEqual([]);
   expect(warningsFor({ threshold: 0.7, distance: 0.3 })).toEqual([]);

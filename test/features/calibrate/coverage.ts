@@ -85,9 +85,9 @@ function draw(seed: number, { kind, signal, hasLosses = true, cutOff = 0, spread
     const samples = samplesAt(powerDbm - truth.referenceLossDb - spanDb + truth.shadowingDb * gauss());
     return { from: `n${i}`, to: "base", distanceM: 10 ** (spanDb / 10 / truth.exponent), samples };
   });
-  const warnings = cutOff > 0 ? [{ code: "assumed", text: "Pairs without a row count as not heard." } as const] : [];
+  const diagnostics = cutOff > 0 ? [{ code: "assumed", text: "Pairs without a row count as not heard." } as const] : [];
   const isLora = spreadingFactors !== undefined;
-  return { truth, measurements: { kind, isLora, signal, hasLosses, links, positions: new Map(), warnings } };
+  return { truth, measurements: { kind, isLora, signal, hasLosses, links, positions: new Map(), diagnostics } };
 }
 
 /** The true and the fitted channel of each seed. */

@@ -57,8 +57,8 @@ describe("a link table with positions", () => {
     const table = linkTest({ nodes: 120 });
     const silent = [{ sent: 20, heard: 0 }];
     const links = table.links.map((link) => (link.samples[0].signalDb! >= -90 ? link : { ...link, samples: silent }));
-    const warnings = [{ code: "assumed", text: "Pairs without a row count as not heard." }] as const;
-    const { pathLoss } = fitted({ ...table, links, warnings });
+    const diagnostics = [{ code: "assumed", text: "Pairs without a row count as not heard." }] as const;
+    const { pathLoss } = fitted({ ...table, links, diagnostics });
     expectNear(pathLoss?.exponent, SITE.exponent, { within: 0.4 });
     expectNear(pathLoss?.shadowingDb, SITE.shadowingDb, { within: 1 });
     expect(fitted({ ...table, links }).pathLoss!.exponent).toBeGreaterThan(SITE.exponent + 0.4);
@@ -91,9 +91,9 @@ describe("a link table with positions", () => {
   });
 
   it("fits no path loss to links that are all perfect and have no level", () => {
-    const { channel, warnings } = calibrateMeasurements(linkTest({ nodes: 4, sideM: 2, hasLevels: false }));
+    const { channel, diagnostics } = calibrateMeasurements(linkTest({ nodes: 4, sideM: 2, hasLevels: false }));
     expect(channel.pathLoss).toBeUndefined();
-    expect(warnings.map(({ code }) => code)).toEqual(["no-weak-links", "no-path-loss"]);
+    expect(diagnostics.map(({ code }) => code)).toEqual(["no-weak-links", "no-path-loss"]);
   });
 });
 
@@ -107,16 +107,16 @@ it("reproduces a table that cannot be split, and marks the check as in-sample", 
 
 it("warns if no link is near the sensitivity threshold", () => {
   const codes = (sideM: number) =>
-    calibrateMeasurements(linkTest({ nodes: 5, sideM, offsetDb: 6 })).warnings.map(({ code }) => code);
+    calibrateMeasurements(linkTest({ nodes: 5, sideM, offsetDb: 6 })).diagnostics.map(({ code }) => code);
   expect(codes(15)).toContain("no-weak-links");
   expect(codes(60)).not.toContain("no-weak-links");
 });
 
 it("reports no prediction error for signal levels without loss counts", () => {
   const table = linkTest({ nodes: 10, sideM: 10 });
-  const { checks, warnings, channel } = calibrateMeasurements({ ...table, hasLosses: false });
+  const { checks, diagnostics, channel } = calibrateMeasurements({ ...table, hasLosses: false });
   expect(checks).toEqual([]);
-  expect(warnings.map(({ code }) => code)).toEqual(["no-losses"]);
+  expect(diagnostics.map(({ code }) => code)).toEqual(["no-losses"]);
   expect(channel.offsetDb).toBe(0);
 });
 
@@ -137,7 +137,14 @@ describe("a range walk with counts alone", () => {
     samples: [{ sent: 100, heard }],
   }));
   const positions = new Map([["base", { x: 0, y: 0 }], ...rows.map(([x]) => [`p${x}`, { x, y: 0 }] as const)]);
-  const walk: Measurements = { kind: "link-table", signal: undefined, hasLosses: true, links, positions, warnings: [] };
+  const walk: Measurements = {
+    kind: "link-table",
+    signal: undefined,
+    hasLosses: true,
+    links,
+    positions,
+    diagnostics: [],
+  };
 
   it("holds the loss at 1 m at free space, and fits the rest together", () => {
     const { pathLoss, fadingDb, intervals } = fitted(walk);
@@ -156,11 +163,12 @@ describe("a range walk with counts alone", () => {
 });
 
 describe("an implausible fit", () => {
-  const codesOf = (measurements: Measurements) => calibrateMeasurements(measurements).warnings.map(({ code }) => code);
+  const codesOf = (measurements: Measurements) =>
+    calibrateMeasurements(measurements).diagnostics.map(({ code }) => code);
 
   it.each([0.5, 0.95])("uses only the levels if strong links lose %f of their frames", (loss) => {
-    const { channel, checks, warnings } = calibrateMeasurements(uplinkLog({ loss }));
-    expect(warnings[0].code).toBe("implausible-losses");
+    const { channel, checks, diagnostics } = calibrateMeasurements(uplinkLog({ loss }));
+    expect(diagnostics[0].code).toBe("implausible-losses");
     expect(channel).toMatchObject({ loss: 0, offsetDb: 0 });
     expectNear(channel.links[0].pathLossDb, DEVICES[0].pathLossDb, { within: 0.7 });
     expect(checks).toEqual([]);

@@ -22,8 +22,8 @@ it("computes link distances, and warns of nodes without a position", () => {
   const measured = readMeasurements(links, file("places.csv", "name,x,y,z\na,0,0,0\nb,3,4,12\n"));
   // √(3² + 4² + 12²) = 13, and c has no position.
   expect(measured.links.map(({ distanceM }) => distanceM)).toEqual([13, undefined]);
-  expect(measured.warnings.map(({ code }) => code)).toEqual(["left-out"]);
-  expect(readMeasurements(links).warnings).toEqual([]);
+  expect(measured.diagnostics.map(({ code }) => code)).toEqual(["left-out"]);
+  expect(readMeasurements(links).diagnostics).toEqual([]);
 });
 
 it("fits path loss to a range test without names", () => {
@@ -47,8 +47,8 @@ it.each([
   [3, []],
   [25, []],
 ])("warns of an SNR of %d dB without RSSI only if it may be clipped", (snrDb, codes) => {
-  const { warnings } = readMeasurements(file("snr.csv", `from,to,snr\na,b,${snrDb}\n`));
-  expect(warnings.map(({ code }) => code)).toEqual(codes);
+  const { diagnostics } = readMeasurements(file("snr.csv", `from,to,snr\na,b,${snrDb}\n`));
+  expect(diagnostics.map(({ code }) => code)).toEqual(codes);
 });
 
 it("fits path loss to stated distances, and keeps it out of a topology", () => {

@@ -42,7 +42,7 @@ export function linkTest({ nodes = 50, sideM = 120, offsetDb = 0, hasLevels = tr
     }),
   );
   const signal = hasLevels ? "rssi" : undefined;
-  return { kind: "link-table", signal, hasLosses: true, links, positions: new Map(places), warnings: [] };
+  return { kind: "link-table", signal, hasLosses: true, links, positions: new Map(places), diagnostics: [] };
 }
 
 export const DEVICES = [
@@ -67,7 +67,7 @@ export function uplinkLog({ loss = 0, laterDb = 0 } = {}): Measurements {
       return { sent: 1, heard, signalDb: heard ? snrDb : undefined, timeUs: i * 60e6, ...settings };
     }),
   }));
-  return { kind: "lorawan", signal: "snr", hasLosses: true, links, positions: new Map(), warnings: [] };
+  return { kind: "lorawan", signal: "snr", hasLosses: true, links, positions: new Map(), diagnostics: [] };
 }
 
 /** A link test as the files that the command reads. */

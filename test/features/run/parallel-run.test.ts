@@ -80,7 +80,10 @@ it.each([2, 3, 8])("%i workers give the same result and tables as one", async (w
 it("waits for a thread's result, and uses it", async () => {
   const { output } = await withThreads((job, post) => {
     const outcome = simulateProtocol(job);
-    setTimeout(() => post({ ...outcome, warnings: ["from a thread"] }), 300);
+    setTimeout(
+      () => post({ ...outcome, diagnostics: [{ code: "uncoded", protocol: null, text: "from a thread" }] }),
+      300,
+    );
   });
   expect(output.result.warnings).toContain("from a thread");
 });

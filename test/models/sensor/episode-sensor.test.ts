@@ -91,7 +91,9 @@ describe("episodes", () => {
   it("produce a warning with the share that falls between samples, which matches the measured share", () => {
     const sensor = build({ every: 2 * MINUTE });
     // lasts = period: 1 − (1 − 1/e) = 1/e.
-    expect(sensor.warnings).toEqual([expect.stringContaining("36.8 %")]);
+    expect(sensor.diagnostics).toMatchObject([
+      { code: "episodes-between-samples", values: { missedShare: expect.closeTo(0.368, 3) } },
+    ]);
     const series = seriesOf(sensor, { phaseUs: 30 * SECOND, durationUs: 2000 * HOUR });
     const unseen = series.windows!.filter(
       ([start, end]) => series.countBefore(start) === series.countBefore(end),
@@ -99,6 +101,6 @@ describe("episodes", () => {
     const share = unseen / series.windows!.length;
     // 0.24 is just above the variance p(1 − p) at p = 1/e.
     expect(Math.abs(share - Math.exp(-1))).toBeLessThan(5 * Math.sqrt(0.24 / series.windows!.length));
-    expect(build({ every: SECOND }).warnings).toEqual([]);
+    expect(build({ every: SECOND }).diagnostics).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { renderSummary } from "../../../src/features/compare/index.ts";
 import { describeFaults } from "../../../src/run/common-faults/fault-descriptions.ts";
+import { valuesOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 const DAY_S = 86_400;
 const gateway = { kind: "down", who: ["gateway"], at: "16 h", for: "8 h" } as const;
@@ -33,8 +33,8 @@ it("states the fault recurrence that projected lifetimes assume", () => {
   const result = ranWith("{ who: gateways, at: 1 h, for: 10 min }");
   const text = renderSummary(result).replace(/\s+/g, " ");
   expect(text).toMatch(/gateway \w+ down \w+ 1:00:00 \w+ 1:10:00/);
-  expect(messages.find(text, "faultsRecur")).toEqual({ hours: "3" });
+  expect(valuesOf(result.diagnostics, "faults-recur")).toMatchObject({ periodUs: 3 * 3600e6 });
   // Random faults already recur at their configured rate, and a permanent fault does not recur.
   for (const other of ["{ who: gateways, every: 1 h, for: 1 min }", "{ who: [node-1], at: 1 h }"])
-    expect(messages.find(ranWith(other).warnings, "faultsRecur")).toBeUndefined();
+    expect(valuesOf(ranWith(other).diagnostics, "faults-recur")).toBeUndefined();
 });

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { buildWorld } from "../../../src/run/setup/world.ts";
+import { valuesOf } from "../../support/diagnostics.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
@@ -22,13 +23,13 @@ sensor: { kind: csv, file: log.csv }
 encoder: { kind: level-hdc, range: [0, 100] }
 protocols: { mqtt: }
 faults: [{ who: gateways, at: ${at}, for: ${lasts} }]`);
-  return buildWorld(scenario, () => LOG).warnings.join("\n");
+  return valuesOf(buildWorld(scenario, () => LOG).diagnostics, "fault-in-log-gap");
 };
 
 it.runIf(hasKind("csv"))("warns of faults during which a log has no readings", () => {
-  expect(warningsWith("150 min", "1 h")).toMatch(/no readings.* 2:30:00/);
+  expect(warningsWith("150 min", "1 h")).toEqual({ count: 1, firstAtUs: 150 * 60e6 });
   // The first fault overlaps some readings; the second is shorter than the log's interval, so it is expected to have
   // none.
-  expect(warningsWith("100 min", "1 h")).not.toContain("no readings");
-  expect(warningsWith("62 min", "1 min")).not.toContain("no readings");
+  expect(warningsWith("100 min", "1 h")).toBeUndefined();
+  expect(warningsWith("62 min", "1 min")).toBeUndefined();
 });

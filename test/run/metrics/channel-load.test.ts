@@ -3,12 +3,12 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { COPY_GAP_US } from "../../../sim/radio/ieee802154/lpl-timing.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { computeChannelLoad, loadWarning } from "../../../src/run/metrics/channel-load.ts";
+import { computeChannelLoad, loadWarnings } from "../../../src/run/metrics/channel-load.ts";
 import { TrafficCounters } from "../../../src/run/metrics/traffic-counters.ts";
+import { valuesOf } from "../../support/diagnostics.ts";
 import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
 import { runText } from "../../support/scenarios.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
-import { messages } from "../../wording/run.ts";
 
 const SECOND_US = 1e6;
 const FRAME = new Uint8Array(20);
@@ -99,11 +99,10 @@ describe("the congestion warning", () => {
   const spec = line();
 
   it("names the protocol and the node, and appears only above 50 %", () => {
-    expect(loadWarning("mqtt", spec, { mean: 0.1, max: 0.5, busiest: 2 })).toBeUndefined();
-    expect(loadWarning("mqtt", spec, undefined)).toBeUndefined();
-    expect(messages.find(loadWarning("mqtt", spec, { mean: 0.1, max: 0.834, busiest: 2 }), "congestion")).toEqual({
-      protocol: "mqtt",
-      percent: "83",
+    expect(loadWarnings(spec, { mean: 0.1, max: 0.5, busiest: 2 })).toEqual([]);
+    expect(loadWarnings(spec, undefined)).toEqual([]);
+    expect(valuesOf(loadWarnings(spec, { mean: 0.1, max: 0.834, busiest: 2 }), "congestion")).toMatchObject({
+      load: 0.834,
       node: "node-2",
     });
   });
@@ -121,9 +120,9 @@ protocols: { send-all: }
   it("appears in the result of a congested scenario, but not of a lightly loaded one", () => {
     const crowded = runText(scenario("20 ms"));
     expect(crowded.protocols["send-all"].metrics.channelLoad!.max).toBeGreaterThan(0.5);
-    expect(crowded.warnings.filter((one) => messages.find(one, "congestion"))).toHaveLength(1);
+    expect(crowded.diagnostics.filter((one) => one.code === "congestion")).toHaveLength(1);
     const quiet = runText(scenario("10 s"));
     expect(quiet.protocols["send-all"].metrics.channelLoad!.max).toBeLessThan(0.5);
-    expect(quiet.warnings.filter((one) => messages.find(one, "congestion"))).toHaveLength(0);
+    expect(quiet.diagnostics.filter((one) => one.code === "congestion")).toHaveLength(0);
   });
 });

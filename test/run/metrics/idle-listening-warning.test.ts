@@ -29,7 +29,7 @@ describe("the idle-listening warning", () => {
   });
 
   it("offers only the settings of the radio in use", () => {
-    const settingsOf = (radio: string) => idleListeningWarnings([[idle(1)]], radio)[0]!.match(/radio\.\w+/g);
+    const settingsOf = (radio: string) => idleListeningWarnings([[idle(1)]], radio)[0]!.text.match(/radio\.\w+/g);
     expect(settingsOf("ieee802154")).toEqual(["radio.listening"]);
     expect(settingsOf("wifi")).toEqual(["radio.sleep"]);
     expect(settingsOf("ble")).toEqual(["radio.scan"]);

@@ -34,7 +34,7 @@ describe("the statistics of recorded values", () => {
   it("are exact up to the limit, without a warning", () => {
     const recorded = recording(upTo(RECORDED_LIMITS.valuesPerName));
     expect(recorded.summaries().x).toMatchObject({ p50: 50_000, p90: 90_000, p99: 99_000 });
-    expect(recorded.warnings("p")).toEqual([]);
+    expect(recorded.diagnostics()).toEqual([]);
   });
 
   it("keep count, mean, min and max exact beyond it, and sample the whole run for the quantiles", () => {
@@ -45,7 +45,7 @@ describe("the statistics of recorded values", () => {
     // Three standard errors.
     for (const [part, share] of Object.entries({ p50: 0.5, p90: 0.9, p99: 0.99 }))
       expect(Math.abs(x[part] / count - share)).toBeLessThan(0.0048);
-    expect(recorded.warnings("p")).toEqual([expect.stringContaining("recorded.x")]);
+    expect(recorded.diagnostics()).toMatchObject([{ code: "sampled-quantiles", values: { metrics: ["recorded.x"] } }]);
   });
 
   it("leave out names beyond the limit, with a warning", () => {
@@ -53,7 +53,9 @@ describe("the statistics of recorded values", () => {
     for (const i of [...upTo(RECORDED_LIMITS.names + 5), 1]) recorded.recorded(0, `n${i}`, i, 0);
     expect(Object.keys(recorded.summaries())).toHaveLength(RECORDED_LIMITS.names);
     expect(recorded.summaries().n1.count).toBe(2);
-    expect(recorded.warnings("p")).toEqual([expect.stringContaining("n101")]);
+    expect(recorded.diagnostics()).toMatchObject([
+      { code: "recorded-names-omitted", values: { firstOmitted: "n101" } },
+    ]);
   });
 });
 

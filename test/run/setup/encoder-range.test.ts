@@ -58,8 +58,8 @@ describe("the warning about samples outside the encoder's range", () => {
 
   it("gives the share, the samples' span and the range, and appears only above 1 %", () => {
     // 3 of 25 samples are outside.
-    expect(outOfRange(rangeWarnings(sampled([...inside(22), 18.2, 39.1, 31]), setting))).toEqual([
-      { percent: "12", span: "18.2 … 39.1 °C", range: "20 … 30 °C" },
+    expect(rangeWarnings(sampled([...inside(22), 18.2, 39.1, 31]), setting)).toMatchObject([
+      { code: "outside-encoder-range", values: { share: 0.12, min: 18.2, max: 39.1 } },
     ]);
     expect(rangeWarnings(sampled([...inside(99), 31]), setting)).toEqual([]);
     expect(rangeWarnings(sampled([...inside(98), 31]), setting)).toHaveLength(1);
@@ -67,12 +67,12 @@ describe("the warning about samples outside the encoder's range", () => {
     expect(rangeWarnings(sampled([]), setting)).toEqual([]);
   });
 
-  it("names the protocol, marks the share as an estimate, and never rounds up to 100 %", () => {
+  it("names the protocol's setting, marks the share as an estimate, and never rounds up to 100 %", () => {
     const values = [25, ...new Array<number>(9999).fill(40)];
     const own = { range: [20, 30], path: ["protocols", "fine", "encoder", "range"], unit: undefined } as const;
     const warnings = rangeWarnings(sampled(values, { isComplete: false }), own);
-    expect(outOfRange(warnings)).toEqual([{ percent: "99.9", span: "25 … 40", range: "20 … 30" }]);
-    expect(warnings).toEqual([expect.stringMatching(/^fine: about /)]);
+    expect(warnings).toMatchObject([{ path: "protocols.*.encoder.range", values: { isComplete: false } }]);
+    expect(warnings[0].text).toContain("99.9 %");
   });
 
   it("becomes an error if no sample is inside the range", () => {

@@ -89,14 +89,14 @@ it("rejects a fault without a unique time or with an unknown node, and warns of 
 
 it("warns about a fault entry that has less effect than it suggests", () => {
   const warningsFor = (fault: object) =>
-    simulate([fault], SHORT)
-      .result.warnings.filter((text) => /faults?\[| changed nothing/.test(text))
-      .join("\n");
-  expect(messages.find(warningsFor({ pick: 1, every: "900 d" }), "faultAffectsNoNode")).toEqual({ entry: "faults[0]" });
-  expect(warningsFor({ pick: 99, at: "1 min", for: "1 min" })).toMatch(/^faults\[0\] .* 8 .*`pick`.* 99\.$/);
-  expect(warningsFor({ pick: 8, at: "1 min", for: "1 min" })).toBe("");
-  expect(warningsFor({ kind: "clock", at: "1 min" })).toMatch(/^faults\[0\] .*`ahead`.*`behind`.*`drift`\.$/);
-  expect(warningsFor({ kind: "clock", at: "1 min", drift: "20 ppm" })).toBe("");
+    simulate([fault], SHORT).result.diagnostics.filter(({ path }) => path?.startsWith("faults"));
+  expect(warningsFor({ pick: 1, every: "900 d" })).toMatchObject([{ code: "fault-not-drawn", path: "faults.0" }]);
+  expect(warningsFor({ pick: 99, at: "1 min", for: "1 min" })).toMatchObject([
+    { code: "fault-picks-all", values: { candidates: 8 } },
+  ]);
+  expect(warningsFor({ pick: 8, at: "1 min", for: "1 min" })).toEqual([]);
+  expect(warningsFor({ kind: "clock", at: "1 min" })).toMatchObject([{ code: "fault-without-change" }]);
+  expect(warningsFor({ kind: "clock", at: "1 min", drift: "20 ppm" })).toEqual([]);
 });
 
 it("accepts a single node name instead of a list", () => {

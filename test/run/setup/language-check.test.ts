@@ -6,9 +6,9 @@ it("notes an encoder's language, and warns if texts appear to be in another", ()
   const texts = ["Oil leaks at 45 °C", "All well", "12 µm"];
   expect(languageNotes(english, { texts })).toEqual({
     notes: [expect.stringContaining("English only")],
-    warnings: [],
+    diagnostics: [],
   });
-  const { warnings } = languageNotes(english, { texts: [...texts, "Öl läuft aus"] });
-  expect(warnings).toEqual([expect.stringContaining("1 of 4 texts")]);
-  expect(languageNotes({}, { texts: ["Öl läuft aus"] })).toEqual({ notes: [], warnings: [] });
+  const { diagnostics } = languageNotes(english, { texts: [...texts, "Öl läuft aus"] });
+  expect(diagnostics).toMatchObject([{ code: "foreign-texts", values: { foreign: 1, total: 4 } }]);
+  expect(languageNotes({}, { texts: ["Öl läuft aus"] })).toEqual({ notes: [], diagnostics: [] });
 });

@@ -123,6 +123,8 @@ describe("nodes.groups", () => {
 
   it("get a warning if a group is empty with this seed", () => {
     const near = { network: RADIO, nodes: LINE.replace("40 m", "2 m"), groups: "[{ who: relays, board: telosb }]" };
-    expect(built(near).warnings.join()).toMatch(/relays .*nodes\.groups\.0/);
+    expect(built(near).diagnostics).toContainEqual(
+      expect.objectContaining({ code: "empty-group", path: "nodes.groups.0.who" }),
+    );
   });
 });

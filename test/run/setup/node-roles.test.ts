@@ -6,6 +6,7 @@ import type { Observer } from "../../../sim/observer.ts";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { thrownBy } from "../../input/support.ts";
+import { valuesOf } from "../../support/diagnostics.ts";
 import { ifKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { messages } from "../../wording/run.ts";
@@ -77,9 +78,9 @@ describe("nodes.mains", () => {
       path: ["nodes", "mains", 1],
       found: expect.stringContaining('no node "nod-3"'),
     });
-    expect(built({ nodes: "mains: [node-2]" }).warnings.join()).toMatch(
-      /1 of 4 nodes [^.]*\(node-4\)[^.]* nodes\.mains/,
-    );
+    expect(built({ nodes: "mains: [node-2]" }).diagnostics).toMatchObject([
+      { code: "unreachable-nodes", path: "nodes.mains", values: { nodes: ["node-4"], total: 4 } },
+    ]);
     expect(() => built({ nodes: "mains: [node-1]" })).toThrow("2 of 4 nodes");
     expect(setupErrorOf(() => built({ nodes: "mains: relays", audience: "all" }))).toMatchObject({
       path: ["nodes", "mains"],
@@ -116,8 +117,8 @@ describe("nodes.relays", () => {
 
   it("must connect nodes to a gateway, and must not name a mains-powered node", () => {
     expect(() => built({ nodes: "mains: [node-2], relays: [node-2]" })).toThrow(/^nodes\.relays: .*node-2.*mains/);
-    expect(messages.find(built({ nodes: "relays: [node-2]" }).warnings, "noRouteToGateway")).toMatchObject({
-      nodes: "node-4",
+    expect(valuesOf(built({ nodes: "relays: [node-2]" }).diagnostics, "unreachable-nodes")).toMatchObject({
+      nodes: ["node-4"],
     });
     expect(() => built({ nodes: "relays: [node-1]" })).toThrow(/^nodes\.relays: .*2 of 4 nodes/);
   });
@@ -156,15 +157,15 @@ describe("MAC modes with mains-powered relays", () => {
   });
 
   it("get a warning if battery-powered relays are always on while leaves sleep", () => {
-    const warningsWith = (radio: string, { mains }) => built(radios(radio, mains)).warnings.join("\n");
+    const warningsWith = (radio: string, { mains }) => built(radios(radio, mains)).diagnostics;
     const thread = ", listening: always-on, leaves: csl";
-    expect(messages.find(warningsWith(thread, { mains: "none" }), "relaysAlwaysOn")).toEqual({
-      count: "2",
-      total: "4",
+    expect(valuesOf(warningsWith(thread, { mains: "none" }), "relays-on-battery")).toMatchObject({
+      listening: 2,
+      total: 4,
     });
-    expect(warningsWith(thread, { mains: "relays" })).toBe("");
-    expect(warningsWith(", listening: always-on", { mains: "none" })).toBe("");
-    expect(warningsWith(", ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf", { mains: "none" })).toBe("");
+    expect(warningsWith(thread, { mains: "relays" })).toEqual([]);
+    expect(warningsWith(", listening: always-on", { mains: "none" })).toEqual([]);
+    expect(warningsWith(", ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf", { mains: "none" })).toEqual([]);
   });
 
   it("are rejected if mains-powered relays would sleep, with a remedy", () => {
@@ -244,12 +245,12 @@ describe("floods with sleeping leaves", () => {
     });
     const { result } = run(scene, () => "");
     const [{ metrics }] = Object.values(result.protocols);
-    return { pdr: metrics.deliveryRatio!, warning: messages.find(result.warnings, "subscribersAsleep") };
+    return { pdr: metrics.deliveryRatio!, warning: valuesOf(result.diagnostics, "deaf-subscribers") };
   };
 
   it("get a warning that they miss the leaves, with a remedy that works", () => {
     const asleep = floodResult({ audience: "all", protocols: "{ send-all: }" });
-    expect(asleep.warning).toEqual({ protocol: "send-all", count: "2", total: "5" });
+    expect(asleep.warning.nodes).toHaveLength(2);
     expect(asleep.pdr).toBeLessThan(0.7);
     const awake = floodResult({
       radio: ", leaves: lpl, ccaThreshold: 0 dB",

@@ -126,7 +126,7 @@ describe("channel.links", () => {
 
   it("warns of unknown nodes, and rejects a table with only unknown nodes", () => {
     const rows = "from,to,rssi\na,b,-70\nb,a,-70\n";
-    const count = (links) => worldOf(PLACED, [LINKS], links).warnings.length;
+    const count = (links) => worldOf(PLACED, [LINKS], links).diagnostics.length;
     expect(count(`${rows}a,z,-70\nz,a,-70\n`)).toBe(count(rows) + 1);
     expect(setupErrorOf(() => count("from,to,rssi\ny,z,-70\n")).path).toEqual(["channel", "links", "file"]);
   });

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
+import { valuesOf } from "../../support/diagnostics.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { messages } from "../../wording/run.ts";
 
@@ -52,12 +53,7 @@ describe("a mesh defined by a neighbour table", () => {
     ]);
     expect(["roof", "hill"]).toContain(gateways.join());
     expect(mesh.assumptions.join()).toContain(`${gateways} is the gateway`);
-    expect(messages.find(mesh.warnings, "noRouteToGateway")).toEqual({
-      count: "2",
-      total: "5",
-      target: "a gateway",
-      nodes: "island, rock",
-    });
+    expect(valuesOf(mesh.diagnostics, "unreachable-nodes")).toMatchObject({ nodes: ["island", "rock"], total: 5 });
   });
 
   it("reproduces the table's SNR in each direction", () => {
@@ -86,7 +82,7 @@ describe("a mesh defined by a neighbour table", () => {
     // Reception ends 3 dB below the threshold of −17.5 dB. −21 dB is beyond that, but becomes −18 dB at LongModerate's half bandwidth.
     const faint = "node,neighbour,snr\nroof,hill,-21\nroof,farm,-21\n";
     expect(
-      messages.find(built(LORA, faint, ["radio.preset=LongModerate"]).warnings, "noRouteToGateway"),
+      valuesOf(built(LORA, faint, ["radio.preset=LongModerate"]).diagnostics, "unreachable-nodes"),
     ).toBeUndefined();
     expect(() => built(LORA, faint)).toThrow(messages.templates.outOfReach);
     const ieee802154 = "topology: { kind: file, path: x, snrBandwidth: 250 kHz }\nradio: ieee802154";
@@ -177,7 +173,7 @@ describe("nodes placed by a file", () => {
 
   it("get a warning that terrain is not modelled, unless the scenario sets the path loss", () => {
     const placed = "nodes: { placement: { kind: file, path: x } }\nradio: lora";
-    const terrainWarning = ({ warnings }: ReturnType<typeof built>) => messages.find(warnings, "terrainNotModelled");
+    const terrainWarning = ({ diagnostics }: ReturnType<typeof built>) => valuesOf(diagnostics, "no-terrain");
     expect(terrainWarning(built(placed, places))).toBeDefined();
     expect(terrainWarning(built(placed, places, ["channel.pathLoss.exponent=3.5"]))).toBeUndefined();
     expect(terrainWarning(built("nodes: { placement: grid }\nradio: lora", ""))).toBeUndefined();

@@ -93,9 +93,11 @@ describe("a generated topology with a radio", () => {
   });
 
   it("warns of nodes whose neighbours all sleep and so cannot relay", () => {
-    expect(built(["radio=wifi"]).warnings.join()).toContain("9 of 11");
-    expect(built(["radio=wifi", "topology.kind=complete"]).warnings).toEqual([]);
-    expect(built(["radio.leaves=sleepy-leaf"]).warnings).toEqual([]);
+    expect(built(["radio=wifi"]).diagnostics).toMatchObject([
+      { code: "neighbours-asleep", values: { count: 9, total: 11 } },
+    ]);
+    expect(built(["radio=wifi", "topology.kind=complete"]).diagnostics).toEqual([]);
+    expect(built(["radio.leaves=sleepy-leaf"]).diagnostics).toEqual([]);
   });
 
   it("is rejected if it is not connected", () => {
@@ -158,8 +160,8 @@ describe("topology.link with a radio", () => {
     ],
     ...ifKind("switched", ["switched", ["kind"]]),
   ])("warns of the settings that do not apply in %s", (link, ignored) => {
-    const { warnings } = built([`topology.link=${link}`]);
-    const named = [...warnings.join().matchAll(/topology\.link\.(\w+)/gu)].map(([, name]) => name);
+    const { diagnostics } = built([`topology.link=${link}`]);
+    const named = diagnostics.flatMap(({ values }) => values.paths).map((path) => path.replace("topology.link.", ""));
     expect(named.toSorted()).toEqual(ignored);
   });
 });

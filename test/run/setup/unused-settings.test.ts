@@ -113,8 +113,8 @@ describe("an explicit setting", () => {
   });
 
   it("is named in the warnings before the run", () => {
-    const { warnings } = build(scenarioOf(TEXT, ["protocols.p.ttl=9"]), () => "");
-    expect(warnings).toEqual([expect.stringContaining("protocols.p.ttl")]);
+    const { diagnostics } = build(scenarioOf(TEXT, ["protocols.p.ttl=9"]), () => "");
+    expect(diagnostics).toMatchObject([{ code: "no-effect", path: "protocols.p.ttl" }]);
   });
 });
 

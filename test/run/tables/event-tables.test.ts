@@ -142,9 +142,12 @@ it("both tables stop at their limit, with a warning", () => {
     rows.published(0, 0, 0, 0, 0);
   };
   for (let i = 0; i < EVENT_ROWS_MAX; i++) add();
-  expect(rows.warnings("p")).toEqual([]);
+  expect(rows.diagnostics()).toEqual([]);
   add();
-  expect(rows.warnings("p")).toEqual([expect.stringMatching(/recorded.*500001/), expect.stringMatching(/messages/)]);
+  expect(rows.diagnostics()).toMatchObject([
+    { code: "table-truncated", values: { table: "recorded", count: 500_001 } },
+    { values: { table: "messages" } },
+  ]);
   const table = new TableBuilder("recorded");
   rows.appendRecorded("p", table);
   expect(table.table().value).toHaveLength(EVENT_ROWS_MAX);

@@ -140,8 +140,10 @@ describe("a node that needs 2.5 periods for a window", () => {
   });
 
   it("gets a warning, unlike one that keeps up", () => {
-    expect(droppedWindowWarnings("slow", protocol, spec.nodes)).toEqual([expect.stringContaining("66.7 %")]);
-    expect(droppedWindowWarnings("fast", build("label-on-change", {}), spec.nodes)).toEqual([]);
+    expect(droppedWindowWarnings(protocol, spec.nodes)).toMatchObject([
+      { code: "windows-dropped", values: { droppedShare: expect.closeTo(2 / 3) } },
+    ]);
+    expect(droppedWindowWarnings(build("label-on-change", {}), spec.nodes)).toEqual([]);
     expect(simulate(build("label-on-change", {})).counters["window-dropped"]).toBeUndefined();
   });
 });

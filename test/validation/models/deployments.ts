@@ -111,7 +111,14 @@ function lyonTotals(): Points {
       return { from, to: "gateway", distanceM: undefined, samples };
     },
   );
-  return laterHalf({ kind: "lorawan", signal: undefined, hasLosses: true, links, positions: new Map(), warnings: [] });
+  return laterHalf({
+    kind: "lorawan",
+    signal: undefined,
+    hasLosses: true,
+    links,
+    positions: new Map(),
+    diagnostics: [],
+  });
 }
 
 const MERCATOR =

@@ -4,6 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { displayWidth } from "../../../reports/terminal-text.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
@@ -130,8 +131,9 @@ describe("the table", () => {
   it("merges notes and warnings that several protocols share", () => {
     const protocol = (notes: string[]) => ({ ...sample.protocols.mqtt!, notes });
     const protocols = { a: protocol(["Same.", "Own."]), b: protocol(["Same."]) };
-    const warnings = ["a: Dropped.", "Gaps.", "b: Dropped."];
-    const table = renderTable({ ...sample, protocols, warnings }, { width: 100, colour: false });
+    const dropped = diagnose("too-long", "Dropped.");
+    const diagnostics = [{ ...dropped, protocol: "a" }, diagnose("time-jumps", "Gaps."), { ...dropped, protocol: "b" }];
+    const table = renderTable({ ...sample, protocols, diagnostics }, { width: 100, colour: false });
     expect(table).toContain("\n  a, b: Same.\n  a: Own.\n");
     expect(table.match(/Dropped/g)).toHaveLength(1);
     expect(table).toContain("Warning: a, b: Dropped.\nWarning: Gaps.");

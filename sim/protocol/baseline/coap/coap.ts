@@ -1,5 +1,6 @@
 /** CoAP protocol definition and settings: nodes are servers, and the gateway observes their readings. */
 
+import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { describe, flag, quantity, type Values } from "../../../../models/base/parameters.ts";
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
@@ -244,11 +245,11 @@ function notes(values: CoapValues, context: ProtocolContext): string[] {
   return lines;
 }
 
-function warnings(_values: CoapValues, { hearsAfterSending }: ProtocolContext): string[] {
+function diagnostics(_values: CoapValues, { hearsAfterSending }: ProtocolContext): Diagnostic[] {
   if (hearsAfterSending !== true) return [];
-  return [
-    "the gateway's requests are queued until a node transmits, one per transmission, while CoAP retransmits them after 2 to 3 s (RFC 7252), which congests the channel and loses readings. Devices that fetch queued downlinks with an empty frame, as LoRaMac-node does, are not modelled.",
-  ];
+  const text =
+    "the gateway's requests are queued until a node transmits, one per transmission, while CoAP retransmits them after 2 to 3 s (RFC 7252), which congests the channel and loses readings. Devices that fetch queued downlinks with an empty frame, as LoRaMac-node does, are not modelled. Write radio.listening: always-on.";
+  return [diagnose("queued-requests", text, { path: "radio.listening" })];
 }
 
 /** Longest gap between a live node's messages; batches may be up to twice the batching delay apart. */
@@ -279,7 +280,7 @@ export const coap = defineProtocol({
   parameters: COAP_PARAMETERS,
   build,
   notes,
-  warnings,
+  diagnostics,
   heartbeats,
   carriesTexts: true,
   carriesWindows: true,

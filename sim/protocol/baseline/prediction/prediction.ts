@@ -150,7 +150,7 @@ export const prediction = defineProtocol({
     `A line is sent when ${settings.patience === 1 ? "a sample is" : `${settings.patience} samples in a row are`} more than ${settings.delta}${unitSuffix(context)} off the last one.`,
     ...scalarNotes(settings, context),
   ],
-  warnings: routeWarnings,
+  diagnostics: routeWarnings,
   diagnosticTraits: routeTraits,
   heartbeats: meshHeartbeats,
   facts: FORWARDING_COUNTERS,

@@ -1,5 +1,6 @@
 /** Settings of Proof-of-Resonance phase locking, and the stand-alone `por` protocol. */
 
+import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { choice, describe, quantity, real, type Values } from "../../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../../host.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
@@ -84,27 +85,41 @@ export function phaseNotes({ coupling, beacon, guard }: PhaseSettings): string[]
 }
 
 /** Warns if clocks can leave the guard time between two beacons. */
-function driftWarnings({ beacon, guard }: PhaseSettings, { clockDriftPpm = 0 }: ProtocolContext): string[] {
+function driftWarnings({ beacon, guard }: PhaseSettings, { clockDriftPpm = 0 }: ProtocolContext): Diagnostic[] {
   const divergenceUs = 2e-6 * clockDriftPpm * beacon;
   if (divergenceUs <= guard) return [];
   const [divergenceMs, limitS] = [divergenceUs / 1e3, guard / (2 * clockDriftPpm)].map((one) =>
     Number(one.toPrecision(3)),
   );
+  const text = `clocks of ±${clockDriftPpm} ppm can diverge by ${divergenceMs} ms between two beacons, more than the guard time of ${guard / 1e3} ms. Phase locking then relies on learnt clock rates: if withinGuardShare is low, write a beacon of at most ${limitS} s, or a longer guard.`;
   return [
-    `clocks of ±${clockDriftPpm} ppm can diverge by ${divergenceMs} ms between two beacons, more than the guard time of ${guard / 1e3} ms. Phase locking then relies on learnt clock rates: if withinGuardShare is low, write a beacon of at most ${limitS} s, or a longer guard.`,
+    diagnose("drift-beyond-guard", text, {
+      path: "nodes.clockDrift",
+      values: { clockDriftPpm, divergenceUs, guardUs: guard, beaconMaxS: limitS },
+    }),
   ];
 }
 
 /** Warns where phase locking cannot work or pay. */
-export function phaseWarnings(settings: PhaseSettings, context: ProtocolContext): string[] {
+export function phaseWarnings(settings: PhaseSettings, context: ProtocolContext): Diagnostic[] {
   const { hasUnsteeredChecks, missesDatagrams } = context;
   const messages = driftWarnings(settings, context);
-  if (hasUnsteeredChecks === true)
+  if (hasUnsteeredChecks !== false)
     messages.push(
-      "phase locking costs beacons and shortens no strobe, because the radios' channel checks do not follow it. Write `radio.listening.phase: steered`.",
+      diagnose(
+        "phase-not-followed",
+        "phase locking costs beacons and shortens no strobe, because the radios' channel checks do not follow it. Turn it off, or write `radio.listening: { kind: lpl, phase: steered }` on IEEE 802.15.4.",
+        { path: "protocols.*.phase" },
+      ),
     );
   if (missesDatagrams === true)
-    messages.push("sleeping nodes miss beacons, so phase locking may never finish. Write `radio.sleep: off`.");
+    messages.push(
+      diagnose(
+        "beacons-missed",
+        "sleeping nodes miss beacons, so phase locking may never finish. Write `radio.sleep: off`.",
+        { path: "radio.sleep" },
+      ),
+    );
   return messages;
 }
 
@@ -153,7 +168,7 @@ export const por = defineProtocol({
   parameters: phaseParameters,
   build: (settings) => withPhaseLock(idleProtocol, buildPhaseNetwork(settings)),
   notes: (settings) => ["Nothing is sensed or reported.", ...phaseNotes(settings)],
-  warnings: driftWarnings,
+  diagnostics: driftWarnings,
   heartbeats: () => [],
   carriesTexts: true,
   carriesWindows: true,

@@ -40,7 +40,7 @@ export interface Inspection<Summary = LogSummary | TextLogInspection> {
 export function inspectLogText(log: LogText, fileName: string, hints: LogHints): Inspection {
   const texts = detectTextLog(log, fileName, hints);
   if (texts !== undefined) {
-    const data = inspectTextLog(texts);
+    const data = { ...inspectTextLog(texts), diagnostics: [] };
     return { data, answer: textLogAnswer(data), warnings: [] };
   }
   const detected = detectLog(log, fileName, hints);

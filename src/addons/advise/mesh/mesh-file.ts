@@ -1,5 +1,6 @@
 /** Reads a mesh file and summarises it. */
 
+import { type Diagnostic, diagnose, diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import type { Mesh, MeshRole } from "../../../../models/data/site/mesh.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { projectToPlane } from "../../../../models/placement/file-placement.ts";
@@ -35,6 +36,7 @@ export interface MeshSummary {
   readonly onMains: readonly string[];
   /** What reading dropped, assumed or converted. */
   readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): MeshSummary {
@@ -63,7 +65,11 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
     apart: hasAllLinks ? findDisconnected(graph, names, new Set(isolated)) : [],
     hardware,
     onMains: nodes.filter(({ isOnMains }) => isOnMains === true).map(({ name }) => name),
-    warnings: [...((hasAllLinks && mesh.linkNotes) || []), ...(mesh.positionNotes ?? [])],
+    ...diagnosticFields(
+      [...((hasAllLinks && mesh.linkNotes) || []), ...(mesh.positionNotes ?? [])].map((text) =>
+        diagnose("site-reading", text, { values: { file } }),
+      ),
+    ),
   };
 }
 

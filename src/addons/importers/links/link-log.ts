@@ -16,7 +16,7 @@ import { uplinkLog } from "./uplink-losses.ts";
 export function readLinkLog(text: string, file: string): LinkLog | undefined {
   if (k7.matches(new MeshText(text))) return k7Log(text);
   const events = readServerEvents(text, file);
-  if (events) return frameLog(events, file, true, events.warnings);
+  if (events) return frameLog(events, file, true, events.diagnostics);
   const columns = columnsOf(text);
   if (!namedColumns(text, columns).has("counter")) return undefined;
   const table = readNamedTable(text, file, columns)!;
@@ -31,11 +31,11 @@ export function readLinkLog(text: string, file: string): LinkLog | undefined {
   );
 }
 
-function frameLog(table: LinkCells, file: string, isLorawan: boolean, earlier: LinkLog["warnings"] = []) {
+function frameLog(table: LinkCells, file: string, isLorawan: boolean, earlier: LinkLog["diagnostics"] = []) {
   // Joins and status reports have no counter.
   const frames = table.rows.filter(({ cells }) => cells.counter);
-  const { rows, warnings } = readLinkRows({ ...table, rows: frames }, file, ["counter"]);
-  return rows.length > 0 ? uplinkLog(rows, isLorawan, [...earlier, ...warnings]) : undefined;
+  const { rows, diagnostics } = readLinkRows({ ...table, rows: frames }, file, ["counter"]);
+  return rows.length > 0 ? uplinkLog(rows, isLorawan, [...earlier, ...diagnostics]) : undefined;
 }
 
 function k7Log(text: string): LinkLog {
@@ -64,5 +64,5 @@ function k7Log(text: string): LinkLog {
       return to === from || all.length === 0 ? [] : { from, to, samples: all };
     });
   });
-  return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, warnings: [] };
+  return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, diagnostics: [] };
 }

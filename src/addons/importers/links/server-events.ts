@@ -3,13 +3,14 @@
  * messages.proto and metadata.proto of The Things Stack, and the page "JSON Schema" of Helium Console.
  */
 
+import type { Diagnostic } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { flatten, scanReadings } from "../../../../models/data/table/json-records.ts";
 import { type Cells, COLUMNS } from "../../../input/links/link-columns.ts";
 import type { LinkCells } from "../../../input/links/link-rows.ts";
-import { type LinkWarning, warningAbout } from "../../../input/links/link-samples.ts";
+import { warningAbout } from "../../../input/links/link-samples.ts";
 
 /** Returns `undefined` if the text is no JSON. */
-export function readServerEvents(text: string, file: string): (LinkCells & { warnings: LinkWarning[] }) | undefined {
+export function readServerEvents(text: string, file: string): (LinkCells & { diagnostics: Diagnostic[] }) | undefined {
   if (!/^[^\n,;]*\{|^\s*\[\s*\{/u.test(text.slice(0, 1000).replace(/^\s*#.*$/gmu, ""))) return undefined;
   const all = jsonRows(text, file).filter(({ cells }) => cells.counter);
   const devicesWith = (test: (cells: Cells) => boolean) => all.flatMap(({ cells }) => (test(cells) ? cells.heard : []));
@@ -19,11 +20,11 @@ export function readServerEvents(text: string, file: string): (LinkCells & { war
   const partlyTimed = devicesWith(({ heard, time }) => time !== "" && untimed.has(heard));
   const hidden = devicesWith(({ receiver }) => receiver === "packetbroker");
   const merged = "Gateways that Packet Broker does not name count as one, which overstates the links of";
-  const warnings = [
+  const diagnostics = [
     ...warningAbout("assumed", merged, hidden),
     ...warningAbout("assumed", "Some uplinks have no time, so the file's order is used for", partlyTimed),
   ];
-  return { rows, columns: new Map(), headings: [], warnings };
+  return { rows, columns: new Map(), headings: [], diagnostics };
 }
 
 /** An element of the list of gateways. */

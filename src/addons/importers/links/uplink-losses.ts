@@ -40,7 +40,7 @@ const GAP_SAMPLES = 16;
 const MAX_USUAL_STEP = 1000;
 
 /** Every sender has a link to every receiver, with samples for all frames from the first to the last that any receiver heard. */
-export function uplinkLog(rows: readonly Reception[], isLorawan: boolean, ofRows: LinkLog["warnings"]): LinkLog {
+export function uplinkLog(rows: readonly Reception[], isLorawan: boolean, ofRows: LinkLog["diagnostics"]): LinkLog {
   const found = Object.fromEntries(Object.keys(WARNINGS).map((key) => [key, [] as string[]])) as Findings;
   const { signal, levelOf, hasSnr } = chooseLevels(rows);
   const gateways = [...new Set(rows.map(({ to }) => to))];
@@ -73,11 +73,11 @@ export function uplinkLog(rows: readonly Reception[], isLorawan: boolean, ofRows
       return { from, to, samples };
     });
   });
-  const warnings = Object.entries(WARNINGS).flatMap(([key, [code, text]]) =>
+  const diagnostics = Object.entries(WARNINGS).flatMap(([key, [code, text]]) =>
     warningAbout(code, text, found[key as keyof Findings]),
   );
   const kind = isLorawan ? ({ kind: "lorawan", gateways } as const) : ({ kind: "frame-log" } as const);
-  return { ...kind, isLora, signal, hasLosses: true, links, warnings: [...ofRows, ...warnings] };
+  return { ...kind, isLora, signal, hasLosses: true, links, diagnostics: [...ofRows, ...diagnostics] };
 }
 
 const fallsOf = (rows: readonly Reception[]) => rows.filter((one, i) => one.counter < rows[i - 1]?.counter).length;

@@ -1,5 +1,6 @@
 /** Summary of a parsed numeric log, as a JSON object and as one line of text. */
 
+import { type Diagnostic, diagnose, diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
@@ -49,9 +50,10 @@ export interface LogSummary {
   readonly min: number;
   readonly max: number;
   readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
-export function summarizeLog(detected: DetectedLog, warnings: readonly string[] = []): LogSummary {
+export function summarizeLog(detected: DetectedLog, diagnostics: readonly Diagnostic[] = []): LogSummary {
   const { columns, format, rows, recordings, unit, fileName } = detected;
   const { first, last, min, max } = findBounds(detected);
   const { otherValues, alikeValues } = detected;
@@ -64,7 +66,12 @@ export function summarizeLog(detected: DetectedLog, warnings: readonly string[] 
     ...{ otherValues, alikeValues, rows: rows.values.length, nodes: rows.nodeNames ?? [] },
     ...{ leftOut: rows.skipped.count, empty: rows.emptyCount, periodS: recordings.periodUs / 1e6 },
     ...{ spanS: (last.us - first.us) / 1e6, first: first.reading, last: last.reading, min, max },
-    warnings: [...notes.map((note) => `${note.charAt(0).toUpperCase()}${note.slice(1)}.`), ...warnings],
+    ...diagnosticFields([
+      ...notes.map((note) =>
+        diagnose("log-reading", `${note.charAt(0).toUpperCase()}${note.slice(1)}.`, { values: { file: fileName } }),
+      ),
+      ...diagnostics,
+    ]),
   };
 }
 

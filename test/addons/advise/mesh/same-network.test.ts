@@ -1,6 +1,7 @@
 /** `inspect`, `advise` and a run see the network that a mesh file describes, and report the same notes. */
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { diagnosticText } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { concludeMesh, openMesh } from "../../../../src/addons/advise/mesh/in-folder.ts";
 import { summarizeMesh } from "../../../../src/addons/advise/mesh/mesh-file.ts";
 import { ARMS, SEEDS } from "../../../../src/addons/advise/mesh/mesh-scenario.ts";
@@ -13,6 +14,7 @@ import { run } from "../../../../src/run/run.ts";
 import { build } from "../../../../src/run/setup/build.ts";
 import { networkConnectivity } from "../../../../src/run/setup/connectivity.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
+import { codesOf, valuesOf } from "../../../support/diagnostics.ts";
 import { EXAMPLES } from "../../importers/mesh/examples.ts";
 
 const temporary = temporaryFolder();
@@ -115,7 +117,10 @@ describe("the warnings of a file parser", () => {
     const { warnings } = inspected(text);
     expect(warnings.join()).toContain(subject);
     const copy = open(text, network).text("mesh.txt");
-    const reports = [simulated(text, network).warnings.join(), simulated(copy, network).warnings.join()];
+    const reports = [
+      simulated(text, network).diagnostics.map(diagnosticText).join(),
+      simulated(copy, network).diagnostics.map(diagnosticText).join(),
+    ];
     for (const report of [...reports, formatMeshAssumptions(advised(text))])
       for (const note of warnings) expect(report).toContain(note);
   });
@@ -127,13 +132,13 @@ describe("the warnings of a file parser", () => {
 
   it("are absent if the file is simulated as written", () => {
     const text = "node,neighbour,snr\ngateway,a,14\na,gateway,12\n";
-    expect([inspected(text).warnings, simulated(text).warnings]).toEqual([[], []]);
+    expect([inspected(text).warnings, simulated(text).diagnostics]).toEqual([[], []]);
   });
 
   it("name the nodes that only a file of positions has", () => {
     temporary.write("places.csv", "name,x,y\ngateway,0,0\nroof,5,0\nisland,9,9\n");
-    const { warnings } = simulated(UNKNOWN_SNR, `${TOPOLOGY}\n${PLACEMENT.replace("mesh.txt", "places.csv")}`);
-    expect(warnings.join()).toContain("island");
+    const { diagnostics } = simulated(UNKNOWN_SNR, `${TOPOLOGY}\n${PLACEMENT.replace("mesh.txt", "places.csv")}`);
+    expect(valuesOf(diagnostics, "unlinked-nodes").nodes).toContain("island");
   });
 });
 
@@ -173,7 +178,7 @@ describe("the simulated network", () => {
     // The loss is (distance / 50 m)² · (1 − 0.2), at 25 m and 50 m.
     expect(losses(DISK)["mote-1>mote-2"]).toBeCloseTo(0.2);
     expect(losses(DISK)["mote-1>mote-3"]).toBeCloseTo(0.8);
-    expect(simulated(DISK, PLACEMENT).warnings.join()).toContain(TOPOLOGY);
+    expect(codesOf(simulated(DISK, PLACEMENT).diagnostics)).toContain("links-unused");
   });
 
   it("counts K7 bursts without any reception as losses, at the trace's frame length", () => {

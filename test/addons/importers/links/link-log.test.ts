@@ -18,7 +18,7 @@ const totals = ({ links }) =>
   Object.fromEntries(
     links.map(({ from, to, samples }) => [`${from}>${to}`, [sum(samples, "sent"), sum(samples, "heard")]]),
   );
-const codes = ({ warnings }) => warnings.map(({ code }) => code);
+const codes = ({ diagnostics }) => diagnostics.map(({ code }) => code);
 const read = (text) => parseLinkLog(text, "test", readLinkLog);
 
 /** Expects a SettingError with the catalogued message `code` and its `fields`. */
@@ -204,14 +204,14 @@ describe("an uplink log", () => {
     ["one gateway has no GPS", (i) => [null, time(i)], []],
     ["clocks differ", (i) => [time(i), time(i + 0.3)], []],
     ["a frame has no time", (i) => [null, i === 3 ? null : time(i)], ["assumed"]],
-  ])("keeps the frames of ChirpStack 3 together if %s", (_, times, warnings) => {
+  ])("keeps the frames of ChirpStack 3 together if %s", (_, times, diagnostics) => {
     const log = lines(
       [1, 2, 3, 5].map((fCnt) => ({
         ...{ devEUI: "d", fCnt },
         rxInfo: times(fCnt).map((time, k) => ({ gatewayID: "gh"[k], time, rssi: -110 })),
       })),
     );
-    expect([totals(log), codes(log)]).toEqual([{ "d>g": [5, 4], "d>h": [5, 4] }, warnings]);
+    expect([totals(log), codes(log)]).toEqual([{ "d>g": [5, 4], "d>h": [5, 4] }, diagnostics]);
   });
 
   it("ignores a gateway's free-form metadata", () => {
@@ -399,10 +399,10 @@ describe("a link table", () => {
       ["unused-columns"],
     ],
     ["times beside destinations", "time,src,dst,pdr\n2024-01-01 10:00,a,b,0.5\n", undefined, []],
-  ])("accepts %s", (_, text, signalDb, warnings) => {
+  ])("accepts %s", (_, text, signalDb, diagnostics) => {
     const log = read(text);
     expect([totals(log), log.links[0].samples[0].signalDb]).toEqual([{ "a>b": [10, 5] }, signalDb]);
-    expect(codes(log)).toEqual(warnings);
+    expect(codes(log)).toEqual(diagnostics);
   });
 
   it("treats unlisted pairs as having zero PDR, unless it lists such pairs itself", () => {
@@ -413,7 +413,7 @@ describe("a link table", () => {
 
   it("has the settings, levels and gateways of an uplink log", () => {
     const log = read("node,gateway,sf,tx_power,rssi,snr,pdr\na,g,12,8,-70,9,1\n");
-    expect(log).toMatchObject({ isLora: true, signal: "rssi", gateways: ["g"], warnings: [] });
+    expect(log).toMatchObject({ isLora: true, signal: "rssi", gateways: ["g"], diagnostics: [] });
     expect(log.links[0].samples).toMatchObject([{ spreadingFactor: 12, txPowerDbm: 8, signalDb: -70 }]);
   });
 

@@ -334,19 +334,20 @@ describe("V-Frames as framing", () => {
 
 describe("the whole stack", () => {
   it("warns if the radio is incompatible with a part", () => {
-    const warningCount = (resonance: object, changes: object) =>
-      build(scenarioOf(scenarioText(resonance, changes)), () => "").protocols[0].warnings.length;
+    const codesWith = (resonance: object, changes: object) =>
+      build(scenarioOf(scenarioText(resonance, changes)), () => "").protocols[0].diagnostics.map(({ code }) => code);
     const wifi = (sleep: string) => ({
       topology: "complete",
       nodes: { count: 3, board: "esp32" },
       radio: { kind: "wifi", sleep },
     });
-    expect(warningCount(ALL_PARTS, { radio: LPL })).toBe(0);
-    expect(warningCount(ALL_PARTS, { radio: "ieee802154" })).toBe(1);
-    expect(warningCount(ALL_PARTS, wifi("off"))).toBe(0);
+    expect(codesWith(ALL_PARTS, { radio: LPL })).toEqual([]);
+    expect(codesWith(ALL_PARTS, { radio: "ieee802154" })).toEqual(["phase-not-followed"]);
+    expect(codesWith(ALL_PARTS, wifi("off"))).toEqual(["phase-not-followed"]);
     // Sleep defeats both phase locking and the handshake of alignment.
-    for (const sleep of ["light", "deep"]) expect(warningCount(ALL_PARTS, wifi(sleep))).toBe(2);
-    expect(warningCount({ threshold: 0.15 }, wifi("deep"))).toBe(0);
+    for (const sleep of ["light", "deep"])
+      expect(codesWith(ALL_PARTS, wifi(sleep))).toEqual(["no-handshake", "phase-not-followed", "beacons-missed"]);
+    expect(codesWith({ threshold: 0.15 }, wifi("deep"))).toEqual([]);
   });
 
   it("counts nodes as aligned without a filter too", () => {

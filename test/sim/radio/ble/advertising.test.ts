@@ -32,7 +32,9 @@ describe("a beacon", () => {
     const [entry] = built.protocols;
     const create = (host) => ({ ...DEFAULT_HANDLERS, start: () => host.broadcast(new Uint8Array(28), 0) });
     const steps = runProtocol(built, { ...entry, protocol: { ...entry.protocol, create } }, {});
-    expect(runToEnd(steps, () => {}).warnings).toContainEqual(expect.stringContaining("(27 B)"));
+    expect(runToEnd(steps, () => {}).diagnostics).toContainEqual(
+      expect.objectContaining({ code: "too-long", values: expect.objectContaining({ limitBytes: 27 }) }),
+    );
   });
 
   it("is sent on three channels in each advertising event, without acknowledgement", () => {

@@ -68,7 +68,7 @@ it("gives the mode to gateways and mains-powered nodes too", () => {
 });
 
 it("applies the mode's rules for settings and protocols", () => {
-  expect(built("radio.maxBackoffs=2").warnings.length).toBe(built().warnings.length + 1);
+  expect(built("radio.maxBackoffs=2").diagnostics.length).toBe(built().diagnostics.length + 1);
   expect(setupErrorOf(() => built("protocols={ p: { kind: mqtt } }")).path).toEqual(["radio", "listening"]);
   expect(setupErrorOf(() => built("radio.leaves=csl")).path).toEqual(["radio", "leaves"]);
 });

@@ -1,4 +1,6 @@
 /** The `inference` protocol definition: distributed language-model inference with pipeline or tensor parallelism. */
+
+import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
 import type { Facts } from "../../../../../sim/protocol/mesh/counters.ts";
@@ -191,14 +193,18 @@ function notes(settings: InferenceSettings, context: ProtocolContext): string[] 
 }
 
 /** Machines whose share is larger than their memory. */
-function warnings(settings: InferenceSettings, context: ProtocolContext): string[] {
+function diagnostics(settings: InferenceSettings, context: ProtocolContext): Diagnostic[] {
   const network = buildInferenceNetwork(settings, context);
   return selectMachines(settings, context).flatMap((machine, index) => {
     const requiredBytes = shareBytes(network.model, network.shares[index]!, contextTokens(network));
     const { memoryBytes } = effectiveSpeed(network.model, machine);
     if (requiredBytes <= memoryBytes) return [];
+    const text = `${machine.name} has ${formatGigabytes(memoryBytes)} of memory, but its part of ${network.model.name} needs ${formatGigabytes(requiredBytes)}, so it reads from disk for every token. Use a smaller model or more machines.`;
     return [
-      `${machine.name} has ${formatGigabytes(memoryBytes)} of memory, but its part of ${network.model.name} needs ${formatGigabytes(requiredBytes)}, so it reads from disk for every token.`,
+      diagnose("model-exceeds-memory", text, {
+        path: "protocols.*.model",
+        values: { node: machine.name, memoryBytes, requiredBytes },
+      }),
     ];
   });
 }
@@ -217,7 +223,7 @@ export const inference = defineProtocol({
   parameters: inferenceSettings,
   build,
   notes,
-  warnings,
+  diagnostics,
   heartbeats: () => [],
   answers: ({ users, answer }) => ({ users, tokens: answer }),
   needsNoSensor: true,

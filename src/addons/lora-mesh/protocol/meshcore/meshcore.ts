@@ -1,5 +1,6 @@
 /** MeshCore protocol definition and settings: a LoRa mesh in which only repeaters forward. */
 
+import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import { choice, describe, flag, integer, quantity, type Values } from "../../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
 import {
@@ -191,25 +192,23 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
 }
 
 /** Repeater placement dominates the results, and random placement is unrealistic. */
-function repeaterWarnings(settings: Settings, context: ProtocolContext): string[] {
+function repeaterWarnings(settings: Settings, context: ProtocolContext): Diagnostic[] {
   const { repeaters } = settings;
   const { relays } = context;
   if (typeof repeaters !== "number") {
     const leaves = repeaters.filter((name) => relays?.has(name) === false);
     if (leaves.length === 0) return [];
-    return [
-      `${leaves.join(", ")} ${leaves.length === 1 ? "is a leaf and repeats" : "are leaves and repeat"} nothing, regardless of repeaters: also list repeaters in nodes.mains or nodes.relays.`,
-    ];
+    const text = `${leaves.join(", ")} ${leaves.length === 1 ? "is a leaf and repeats" : "are leaves and repeat"} nothing, regardless of repeaters: also list repeaters in nodes.mains or nodes.relays.`;
+    return [diagnose("leaf-repeaters", text, { path: "protocols.*.repeaters", values: { nodes: leaves } })];
   }
   const fraction = effectiveRepeaters(settings, context) as number;
   if (fraction === 0 || fraction === 1) return [];
   const among = relays === undefined ? "the nodes" : "the nodes that relay";
-  return [
-    `${Number((fraction * 100).toPrecision(3))} % of ${among}, chosen at random, are repeaters, and delivery depends on which: list your mesh's repeaters, or the best-connected nodes (repeaters: [roof, tower]).`,
-  ];
+  const text = `${Number((fraction * 100).toPrecision(3))} % of ${among}, chosen at random, are repeaters, and delivery depends on which: list your mesh's repeaters, or the best-connected nodes (repeaters: [roof, tower]).`;
+  return [diagnose("random-repeaters", text, { path: "protocols.*.repeaters", values: { share: fraction } })];
 }
 
-function warnings(settings: Settings, context: ProtocolContext): string[] {
+function diagnostics(settings: Settings, context: ProtocolContext): Diagnostic[] {
   const { report } = settings;
   const intervalWarnings =
     report.kind === "clock" && report.interval !== undefined ? reportIntervalWarnings(report.interval, context) : [];
@@ -223,7 +222,7 @@ export const meshcore = defineProtocol({
   parameters,
   build,
   notes,
-  warnings,
+  diagnostics,
   diagnosticTraits: (settings, context) => {
     const roleOf = createRoleAssigner({ repeater: effectiveRepeaters(settings, context) }, context.networkKey);
     return {

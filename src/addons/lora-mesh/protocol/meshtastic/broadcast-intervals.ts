@@ -4,6 +4,7 @@
  * initModuleConfigIntervals) and src/modules/AdminModule.cpp.
  */
 
+import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import type { ReportSetting } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import { formatInterval, reportIntervalWarnings } from "../../../../../sim/protocol/baseline/mesh-reporting.ts";
 import type { ProtocolContext } from "../../../../../sim/protocol/mesh/protocol-model.ts";
@@ -115,7 +116,7 @@ export function defaultIntervalNotes(settings: IntervalNoteSettings): string[] {
 }
 
 /** Warns of intervals that the public channel raises. */
-export function raisedIntervalWarnings(settings: IntervalNoteSettings): string[] {
+export function raisedIntervalWarnings(settings: IntervalNoteSettings): Diagnostic[] {
   const describeRole = (subject: string, role: RoleName) => {
     const minimums = minimumIntervals(ROLES[role]);
     const raised = KINDS.flatMap((kind) => {
@@ -130,26 +131,26 @@ export function raisedIntervalWarnings(settings: IntervalNoteSettings): string[]
     ...(hasRouters(settings) ? describeRole("a router", "router") : []),
   ];
   if (all.length === 0) return [];
-  return [
-    `on Meshtastic's public channel the firmware lets ${all.join("; and ")}. With a channel of your own, set publicChannel: false.`,
-  ];
+  const text = `on Meshtastic's public channel the firmware lets ${all.join("; and ")}. With a channel of your own, set publicChannel: false.`;
+  return [diagnose("interval-raised", text, { path: "protocols.*.publicChannel" })];
 }
 
 /** Warns if the sensor is sampled less often than nodes report. */
-export function slowSensorWarnings(settings: IntervalNoteSettings, context: ProtocolContext): string[] {
+export function slowSensorWarnings(settings: IntervalNoteSettings, context: ProtocolContext): Diagnostic[] {
   const roles: readonly RoleName[] = settings.roles.sensor === 0 ? ["client"] : ["client", "sensor"];
   const intervals = roles.flatMap((role) => effectiveIntervals(settings, ROLES[role]).reading);
   return reportIntervalWarnings(Math.min(...intervals.filter((every) => typeof every === "number")), context);
 }
 
-export function largeMeshWarnings(settings: IntervalNoteSettings, context: ProtocolContext): string[] {
+export function largeMeshWarnings(settings: IntervalNoteSettings, context: ProtocolContext): Diagnostic[] {
   const { report, scaleIntervals, nodeDatabase } = settings;
   const { nodes = 0, symbolUs = LONG_FAST_SYMBOL_US } = context;
   const onlineCount = Math.min(nodes, nodeDatabase + 1);
   const factor = congestionFactor(onlineCount, symbolUs);
   if (context.trafficBytes !== undefined || report.kind !== "clock" || !scaleIntervals || factor === 1) return [];
   const everyUs = effectiveIntervals(settings, ROLES.client).reading as number;
+  const text = `in a large mesh the firmware sends less often than configured: a node that hears of all ${onlineCount} sends a reading every ${formatInterval(everyUs * factor)}, not every ${formatInterval(everyUs)} (scaleIntervals). Sensors and routers are exempt (roles).`;
   return [
-    `in a large mesh the firmware sends less often than configured: a node that hears of all ${onlineCount} sends a reading every ${formatInterval(everyUs * factor)}, not every ${formatInterval(everyUs)} (scaleIntervals). Sensors and routers are exempt (roles).`,
+    diagnose("interval-scaled", text, { path: "protocols.*.scaleIntervals", values: { onlineCount, everyUs, factor } }),
   ];
 }

@@ -1,5 +1,6 @@
 /** Meshtastic protocol definition and settings: a LoRa mesh with managed flooding. */
 
+import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import { describe, flag, integer, type Values } from "../../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../../../sim/host.ts";
 import {
@@ -162,16 +163,26 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   ];
 }
 
-function warnings(settings: Settings, context: ProtocolContext): string[] {
+function diagnostics(settings: Settings, context: ProtocolContext): Diagnostic[] {
   const { clientBase, router, routerLate } = settings.roles;
   return [
     ...raisedIntervalWarnings(settings),
     ...slowSensorWarnings(settings, context),
     ...(clientBase !== 0 && settings.favourites.length === 0
-      ? ["a base without favourites relays like any client: list some (favourites)."]
+      ? [
+          diagnose("ignored-setting", "a base without favourites relays like any client: list some (favourites).", {
+            path: "protocols.*.roles.clientBase",
+          }),
+        ]
       : []),
     ...(settings.favourites.length > 0 && [clientBase, router, routerLate].every((selection) => selection === 0)
-      ? ["favourites have no effect without a base or a router (roles.clientBase, roles.router)."]
+      ? [
+          diagnose(
+            "ignored-setting",
+            "favourites have no effect without a base or a router (roles.clientBase, roles.router).",
+            { path: "protocols.*.favourites" },
+          ),
+        ]
       : []),
     ...duplicateRoleWarnings(settings),
     ...largeMeshWarnings(settings, context),
@@ -179,12 +190,17 @@ function warnings(settings: Settings, context: ProtocolContext): string[] {
 }
 
 /** A node has one role, and the precedence is not obvious. */
-function duplicateRoleWarnings({ roles }: Settings): string[] {
+function duplicateRoleWarnings({ roles }: Settings): Diagnostic[] {
   const named = Object.values(roles).flatMap((selection) =>
     Array.isArray(selection) ? (selection as readonly string[]) : [],
   );
   const duplicates = [...new Set(named.filter((name, index) => named.indexOf(name) < index))];
-  return duplicates.map((name) => `${name} has two roles; a node can have only one.`);
+  return duplicates.map((name) =>
+    diagnose("two-roles", `${name} has two roles; a node can have only one. List it once.`, {
+      path: "protocols.*.roles",
+      values: { node: name },
+    }),
+  );
 }
 
 const { duplicate, forwarded, malformed, withheld } = FORWARDING_COUNTERS;
@@ -202,7 +218,7 @@ export const meshtastic = defineProtocol({
   parameters,
   build,
   notes,
-  warnings,
+  diagnostics,
   diagnosticTraits: ({ hopLimit, roles }, { networkKey }) => {
     const roleOf = assignRoles(roles, networkKey);
     return {

@@ -123,7 +123,7 @@ export function createMachineMessageSensor(settings: MachineSettings): Sensor {
   return {
     periodUs: settings.every,
     texts,
-    warnings: missedEpisodeWarnings(settings.every, settings.fault.lasts, "faults"),
+    diagnostics: missedEpisodeWarnings(settings.every, settings.fault.lasts, "faults"),
     assumptions: () => [
       `Machines write ${texts.texts.length} different texts about ${routineTopics.length} routine topics and ${faultTopics.length} faults; the sentences are made up.`,
     ],

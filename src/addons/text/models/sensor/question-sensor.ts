@@ -163,7 +163,7 @@ export function createQuestionSensor(settings: QuestionSettings, context: Sensor
   return {
     periodUs: every,
     texts: questionSet.texts,
-    warnings: [],
+    diagnostics: [],
     assumptions: () => [
       ...describeQuestionSet(questionSet),
       ...(file === undefined ? ["The questions are made up: a language model wrote them."] : []),

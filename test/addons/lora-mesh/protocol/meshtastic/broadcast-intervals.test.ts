@@ -1,11 +1,12 @@
 /** Meshtastic's periodic broadcasts. A port is a packet's application type; readings and device metrics share the telemetry port. */
 import { describe, expect, it } from "vitest";
+import { diagnosticText } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import type { ProtocolNode } from "../../../../../sim/host.ts";
 import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
 import { decodePacket, encodePacket, PORT } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/packet.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
+import { valuesOf } from "../../../../support/diagnostics.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
-import { messages } from "../../wording.ts";
 
 const HOUR_US = 3_600_000_000;
 const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
@@ -65,16 +66,18 @@ describe("a node with constant readings", () => {
       report: { kind: "clock", interval: HOUR_US / 4 },
     };
     const warningsFor = ({ publicChannel }) =>
-      meshtastic.warnings!(defaultsOf(meshtastic.parameters, { ...settings, publicChannel }), context).join();
+      meshtastic.diagnostics!(defaultsOf(meshtastic.parameters, { ...settings, publicChannel }), context)
+        .map(diagnosticText)
+        .join();
     const routers = { ...settings, roles: { router: ["roof"] } };
-    expect(meshtastic.warnings!(defaultsOf(meshtastic.parameters, routers), context).join()).toContain(
-      "and a router send a reading every 12 h, not every 15 min, its position every 12 h, not every 30 min",
-    );
+    expect(
+      meshtastic.diagnostics!(defaultsOf(meshtastic.parameters, routers), context).map(diagnosticText).join(),
+    ).toContain("and a router send a reading every 12 h, not every 15 min, its position every 12 h, not every 30 min");
     expect(warningsFor({ publicChannel: true })).toContain(
       "a reading every 30 min, not every 15 min, its position every 60 min, not every 30 min",
     );
     expect(warningsFor({ publicChannel: false })).toBe("");
-    expect(meshtastic.warnings!(defaultsOf(meshtastic.parameters, {}), context)).toEqual([]);
+    expect(meshtastic.diagnostics!(defaultsOf(meshtastic.parameters, {}), context)).toEqual([]);
   });
 
   it("uses the default intervals of its role, and keeps configured ones on a private channel", () => {
@@ -103,12 +106,12 @@ describe("a node with constant readings", () => {
 
   it("warns that intervals are stretched in a large mesh", () => {
     const warningsFor = (nodes: number, settings: object = {}) =>
-      meshtastic.warnings!(defaultsOf(meshtastic.parameters, settings), { ...context, nodes, symbolUs: 8192 }).join();
+      meshtastic.diagnostics!(defaultsOf(meshtastic.parameters, settings), { ...context, nodes, symbolUs: 8192 });
     // 1 + 40 · 0.08192 hours (Default.h).
-    const scaled = { nodes: "80", actual: "260 min", configured: "60 min" };
-    expect(messages.find(warningsFor(80), "scaledInterval")).toEqual(scaled);
-    expect(warningsFor(40)).toBe("");
-    expect(warningsFor(80, { scaleIntervals: false })).toBe("");
+    const scaled = { onlineCount: 80, everyUs: 3600e6, factor: expect.closeTo(1 + 40 * 0.08192) };
+    expect(valuesOf(warningsFor(80), "interval-scaled")).toEqual(scaled);
+    expect(warningsFor(40)).toEqual([]);
+    expect(warningsFor(80, { scaleIntervals: false })).toEqual([]);
   });
 
   it("sends one reading, node info and position with send-on-delta and one-off broadcasts", () => {

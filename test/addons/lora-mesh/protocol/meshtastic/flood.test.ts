@@ -6,7 +6,6 @@ import { describe, expect, it } from "vitest";
 import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
 import { FakeNetwork, lineOf } from "../../../../support/fake-network.ts";
-import { messages } from "../../wording.ts";
 
 const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
 const quiet = { nodeInfo: "off", position: "off", deviceMetrics: "off", text: "off" };
@@ -86,13 +85,13 @@ describe("the role clientBase", () => {
     expect(sent(["node-0"])).toEqual([1, 1, 0, 1, 0]);
     expect(sent(["node-2"])).toEqual([1, 1, 0, 0, 0]);
     const warningsFor = (favourites: readonly string[]) =>
-      meshtastic.warnings!(
+      meshtastic.diagnostics!(
         defaultsOf(meshtastic.parameters, { roles: { clientBase: ["node-3"] }, favourites }),
         context,
       );
     expect(warningsFor([])).toHaveLength(1);
     expect(warningsFor(["node-0"])).toEqual([]);
-    expect(messages.codes(warningsFor([]))).toEqual(["baseWithoutFavourites"]);
+    expect(warningsFor([])).toMatchObject([{ code: "ignored-setting", path: "protocols.*.roles.clientBase" }]);
   });
 });
 

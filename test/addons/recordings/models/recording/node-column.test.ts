@@ -2,14 +2,14 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { messages } from "../../../../wording/input.ts";
+import { codesOf, valuesOf } from "../../../../support/diagnostics.ts";
 import { csvSensor, minutely } from "../sensor/support.ts";
 
 const FILE = "data/readings.csv";
 const warningsOf = (rows: readonly string[], settings = {}) =>
-  csvSensor({ [FILE]: rows.join("\n") }, settings).warnings;
-const likelyNodeColumn = (rows: readonly string[]) => messages.find(warningsOf(rows), "likelyNodeColumn");
-const named = (column: string, count: number) => ({ column, count: String(count), setting: column });
+  csvSensor({ [FILE]: rows.join("\n") }, settings).diagnostics;
+const likelyNodeColumn = (rows: readonly string[]) => valuesOf(warningsOf(rows), "likely-node-column");
+const named = (column: string, count: number) => ({ file: "readings.csv", column, distinctCount: count });
 
 /** Rows of two alternating nodes, with increasing timestamps. */
 const alternating = (column: string) => [
@@ -34,7 +34,9 @@ describe("a likely node column that is not configured", () => {
 
   it("produces a warning under any name if it explains repeated timestamps", () => {
     expect(likelyNodeColumn(together("place"))).toEqual(named("place", 2));
-    expect(messages.find(warningsOf(together("place")), "unknownNodeColumn")).toBeUndefined();
+    expect(codesOf(warningsOf(together("place")).filter(({ level }) => level === "warning"))).toEqual([
+      "likely-node-column",
+    ]);
     const blocks = ["timestamp,value,place"];
     for (const place of ["a", "b", "c"]) for (let k = 0; k < 9; k++) blocks.push(`${60 * k},${k},${place}`);
     expect(likelyNodeColumn(blocks)).toEqual(named("place", 3));
@@ -46,7 +48,7 @@ describe("a likely node column that is not configured", () => {
     expect(warningsOf(rowNumbers)).toEqual([]);
     const one = ["timestamp,value,node", ...Array.from({ length: 20 }, (_, k) => `${60 * k},${k},west`)];
     expect(warningsOf(one)).toEqual([]);
-    expect(csvSensor({ [FILE]: minutely([1, 2, 3, 4]) }).warnings).toEqual([]);
+    expect(csvSensor({ [FILE]: minutely([1, 2, 3, 4]) }).diagnostics).toEqual([]);
     // Times repeat, and the other column has nothing to do with it.
     const unrelated = Array.from({ length: 40 }, (_, k) => `${60 * Math.floor(k / 2)},${k},${k % 4 < 2 ? "a" : "b"}`);
     expect(likelyNodeColumn(["timestamp,value,state", ...unrelated])).toBeUndefined();

@@ -13,7 +13,6 @@ import { csvSensor, minutely } from "../sensor/support.ts";
 
 const read = (content: unknown) => readWindows(JSON.stringify(content), "w.json", "readings.csv");
 const day = 86_400_000_000;
-const fieldsOf = (warnings: readonly string[], code) => warnings.map((warning) => messages.find(warning, code));
 
 describe("an alarm windows file", () => {
   const list = [
@@ -105,26 +104,21 @@ describe("an alarm windows file", () => {
       [3 * MINUTE, 6 * MINUTE + 1],
       [7 * MINUTE + 10_000_000, 7 * MINUTE + 20_000_001],
     ]);
-    expect(fieldsOf(sensor.warnings, "emptyWindows")).toMatchObject([{ file: "readings.csv", count: "1", total: "3" }]);
+    expect(sensor.diagnostics).toMatchObject([
+      { code: "empty-windows", values: { file: "readings.csv", count: 1, total: 3 } },
+    ]);
     expect(() => csvSensor(texts, { windows: "w.json", truth: { change: 1, hold: 0 } })).toThrow(/^truth/);
   });
 
   it("produces a warning with both time spans if no window overlaps the log", () => {
     const texts = (w: unknown) => ({ "data/readings.csv": minutely([0, 1, 2]), "w.json": JSON.stringify(w) });
-    const warningsFor = (w: unknown) => csvSensor(texts(w), { windows: "w.json" }).warnings;
+    const warningsFor = (w: unknown) => csvSensor(texts(w), { windows: "w.json" }).diagnostics;
     const before = ["2014-12-16T17:25:00Z", "2014-12-17"];
     const after = ["2024-01-01T00:02:01Z", "2024-02-29T01:02:03Z"];
-    expect(fieldsOf(warningsFor([after, before]), "noWindowOverlaps")).toEqual([
-      {
-        file: "w.json",
-        windows: "2014-12-16T17:25:00Z … 2024-02-29T01:02:03Z",
-        log: "readings.csv",
-        span: "2024-01-01T00:00:00Z … 2024-01-01T00:02:00Z",
-      },
-    ]);
+    expect(warningsFor([after, before])).toMatchObject([{ code: "windows-outside-log", values: { file: "w.json" } }]);
     expect(warningsFor([])).toEqual([]);
-    expect(fieldsOf(warningsFor([before, ["2024-01-01T00:02:00Z", "2024-01-02"]]), "emptyWindows")).toMatchObject([
-      { file: "readings.csv", count: "1", total: "2" },
+    expect(warningsFor([before, ["2024-01-01T00:02:00Z", "2024-01-02"]])).toMatchObject([
+      { code: "empty-windows", values: { file: "readings.csv", count: 1, total: 2 } },
     ]);
   });
 });

@@ -8,7 +8,6 @@ import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogu
 import { thrownBy } from "../../../../input/support.ts";
 import { MINUTE } from "../../../../models/sensor/support.ts";
 import { obeysSensorLaws, samplesOf } from "../../../../support/laws/sensor.ts";
-import { messages } from "../../../../wording/input.ts";
 
 const LOG = `timestamp,machine,text,event
 2026-01-01T00:00Z,a,All well,
@@ -44,8 +43,9 @@ describe("a log of messages", () => {
     ]);
     expect(textsOf("b")).toEqual(["offline", "All well"]);
     expect(sensor.texts.texts).toHaveLength(6);
-    const skipped = messages.text("rowsSkipped", { count: "1", what: "missing message", lines: "line 7" });
-    expect(sensor.warnings).toEqual([`log.csv${skipped}.`]);
+    expect(sensor.diagnostics).toMatchObject([
+      { code: "rows-skipped", values: { count: 1, emptyCount: 1, lines: "line 7" } },
+    ]);
   });
 
   it("maps each message to its subject, and each subject to its texts", () => {

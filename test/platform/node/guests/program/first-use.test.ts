@@ -16,17 +16,17 @@ describe("a program's warnings", () => {
       },
       { seconds: 120 },
     );
-    return world.guests.warnings("mine");
+    return world.guests.diagnostics();
   };
 
   it("are absent for a correct setup, even if the server starts late", () => expect(warningsOf({})).toEqual([]));
 
   it.each([
-    [{ port: 1884 }, "1884"],
-    [{ publish: "" }, "published()"],
-    [{ origin: "sensor-7" }, "sensor-7"],
-  ])("name what is missing: %j", (changes, name) => {
-    expect(warningsOf(changes)).toEqual([expect.stringContaining(name)]);
+    [{ port: 1884 }, { code: "no-tcp-server", values: { port: 1884 } }],
+    [{ publish: "" }, { code: "nothing-published" }],
+    [{ origin: "sensor-7" }, { code: "unknown-origin", values: { origin: "sensor-7" } }],
+  ])("name what is missing: %j", (changes, expected) => {
+    expect(warningsOf(changes)).toMatchObject([expected]);
   });
 });
 

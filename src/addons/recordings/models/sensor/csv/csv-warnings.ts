@@ -1,5 +1,6 @@
 /** Warnings about irregularities in a replayed log file. */
 
+import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
 import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
 import { quoted, quotedList } from "../../../../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../../../../models/data/table/number.ts";
@@ -52,7 +53,7 @@ export interface TraceWarningInput {
 }
 
 /** Returns one warning per kind of irregularity, with its count and first line numbers. */
-export function traceWarnings(input: TraceWarningInput): string[] {
+export function traceWarnings(input: TraceWarningInput): Diagnostic[] {
   return [...rowWarnings(input), ...(input.noun === "reading" ? readingWarnings(input) : [])];
 }
 
@@ -60,7 +61,7 @@ export function traceWarnings(input: TraceWarningInput): string[] {
  * Warns of a column whose heading names another unit than the scenario's, since readings are not converted.
  * @param value column names, joined by " + "
  */
-export function headingUnitWarnings(value: string, sensorUnit: string | undefined): string[] {
+export function headingUnitWarnings(value: string, sensorUnit: string | undefined): Diagnostic[] {
   const plain = (unit: string) =>
     unit
       .normalize("NFKC")
@@ -72,64 +73,115 @@ export function headingUnitWarnings(value: string, sensorUnit: string | undefine
     const unit = /_[agmlvw]$/i.test(name) ? undefined : unitInName(name); // tank_a is not in amperes
     if (unit !== undefined && sensorUnit !== undefined && plain(unit) !== plain(sensorUnit))
       return [
-        `The column ${quoted(name)} is in ${unit}, but the scenario's values are in ${sensorUnit}; readings are not converted.`,
+        diagnose(
+          "unit-mismatch",
+          `The column ${quoted(name)} is in ${unit}, but the scenario's values are in ${sensorUnit}; readings are not converted. Write them in ${unit}.`,
+          { path: "sensor.value", values: { column: name, unit, sensorUnit } },
+        ),
       ];
   }
   return [];
 }
 
-function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningInput): string[] {
+function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningInput): Diagnostic[] {
   const { outOfOrder, duplicates, restarts, sortedCount } = recordings;
-  const warnings: string[] = [];
+  const diagnostics: Diagnostic[] = [];
   const { skipped, emptyCount } = rows;
   if (skipped.count > 0) {
-    const what = emptyCount === skipped.count ? `missing ${noun}` : "unreadable row";
-    warnings.push(`${fileName}: ${counted(skipped.count, what)} left out (${skipped}).`);
+    const isDamaged = emptyCount < skipped.count;
+    const what = isDamaged ? "unreadable row" : `missing ${noun}`;
+    diagnostics.push(
+      diagnose(
+        "rows-skipped",
+        `${fileName}: ${counted(skipped.count, what)} left out (${skipped}).${isDamaged ? " Correct them, or check sensor.format." : ""}`,
+        {
+          level: isDamaged ? "warning" : "note",
+          values: { file: fileName, count: skipped.count, lines: String(skipped), emptyCount },
+        },
+      ),
+    );
   }
   const isFrequent = (outOfOrder.count + duplicates.count + sortedCount) * 10 > rows.timesUs.length;
   const isUnexplained = isFrequent && rows.nodes === undefined && rows.likelyNodeColumn === undefined;
   const hint = isUnexplained ? " If the file holds several nodes, set node: to the column that identifies them." : "";
+  const level = isUnexplained ? "warning" : "note";
   if (restarts.count > 0)
-    warnings.push(
-      `${fileName}: time resets at ${restarts}, as after a logger restart; it is continued from the previous ${noun}.`,
+    diagnostics.push(
+      diagnose(
+        "time-resets",
+        `${fileName}: time resets at ${restarts}, as after a logger restart; it is continued from the previous ${noun}.`,
+        { values: { file: fileName, count: restarts.count, lines: String(restarts) } },
+      ),
     );
   if (sortedCount > 0)
-    warnings.push(`${fileName}: ${counted(sortedCount, noun)} in no chronological order; sorted by time.${hint}`);
+    diagnostics.push(
+      diagnose(
+        "rows-sorted",
+        `${fileName}: ${counted(sortedCount, noun)} in no chronological order; sorted by time.${hint}`,
+        { level, values: { file: fileName, count: sortedCount } },
+      ),
+    );
   if (outOfOrder.count > 0) {
-    warnings.push(
-      `${fileName}: ${counted(outOfOrder.count, noun)} with out-of-order timestamps (${outOfOrder}), as after a clock was set back; kept in file order, 1 µs apart.${hint}`,
+    diagnostics.push(
+      diagnose(
+        "rows-out-of-order",
+        `${fileName}: ${counted(outOfOrder.count, noun)} with out-of-order timestamps (${outOfOrder}), as after a clock was set back; kept in file order, 1 µs apart.${hint}`,
+        { level, values: { file: fileName, count: outOfOrder.count, lines: String(outOfOrder) } },
+      ),
     );
   }
   if (duplicates.count > 0) {
-    warnings.push(
-      `${fileName}: ${counted(duplicates.count, noun)} repeating the previous timestamp (${duplicates}); spread evenly up to the next possible timestamp.${hint}`,
+    diagnostics.push(
+      diagnose(
+        "repeated-timestamps",
+        `${fileName}: ${counted(duplicates.count, noun)} repeating the previous timestamp (${duplicates}); spread evenly up to the next possible timestamp.${hint}`,
+        { level, values: { file: fileName, count: duplicates.count, lines: String(duplicates) } },
+      ),
     );
   }
   if (rows.likelyNodeColumn !== undefined) {
     const { name, distinctCount } = rows.likelyNodeColumn;
-    warnings.push(
-      `${fileName}: the column ${quoted(name)} seems to identify ${distinctCount} nodes, but all rows are treated as one node; if so, set sensor.node: ${name}.`,
+    diagnostics.push(
+      diagnose(
+        "likely-node-column",
+        `${fileName}: the column ${quoted(name)} seems to identify ${distinctCount} nodes, but all rows are treated as one node; if so, set sensor.node: ${name}.`,
+        { path: "sensor.node", values: { file: fileName, column: name, distinctCount } },
+      ),
     );
   }
   const nodesWithoutRows = rows.nodeNames?.filter((_, n) => traces[n]?.timesUs.length === 0) ?? [];
   if (nodesWithoutRows.length > 0)
-    warnings.push(`${fileName}: no ${noun} from ${quotedList(nodesWithoutRows)} in the simulated parts of the log.`);
-  return warnings;
+    diagnostics.push(
+      diagnose(
+        "nodes-without-rows",
+        `${fileName}: no ${noun} from ${quotedList(nodesWithoutRows)} in the simulated parts of the log.`,
+        { values: { file: fileName, nodes: nodesWithoutRows } },
+      ),
+    );
+  return diagnostics;
 }
 
-function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: TraceWarningInput): string[] {
-  const warnings: string[] = [];
+function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: TraceWarningInput): Diagnostic[] {
+  const diagnostics: Diagnostic[] = [];
   const first = rows.values[0]!;
   if (rows.values.every((value) => value === first))
-    warnings.push(
-      `${fileName}: every reading is ${first}, so nothing ever changes; is the sensor stuck, or is this the wrong column?`,
+    diagnostics.push(
+      diagnose(
+        "constant-readings",
+        `${fileName}: every reading is ${first}, so nothing ever changes; is the sensor stuck, or is this the wrong column?`,
+        { path: "sensor.value", values: { file: fileName, value: first } },
+      ),
     );
   if (gaps.lines.count > 0)
-    warnings.push(
-      `${fileName}: ${counted(gaps.lines.count, "gap")} of more than three periods of ${seconds(recordings.periodUs)}, the longest ${seconds(gaps.longestUs)} (before ${gaps.lines}); the sensor is treated as absent there; no samples are filled in.`,
+    diagnostics.push(
+      diagnose(
+        "log-gaps",
+        `${fileName}: ${counted(gaps.lines.count, "gap")} of more than three periods of ${seconds(recordings.periodUs)}, the longest ${seconds(gaps.longestUs)} (before ${gaps.lines}); the sensor is treated as absent there; no samples are filled in.`,
+        { values: { file: fileName, count: gaps.lines.count, lines: String(gaps.lines), longestUs: gaps.longestUs } },
+      ),
     );
-  if (listed !== undefined) warnings.push(...windowWarnings(fileName, listed, recordings, traces));
-  return warnings;
+  if (listed !== undefined) diagnostics.push(...windowWarnings(fileName, listed, recordings, traces));
+  return diagnostics;
 }
 
 function windowWarnings(
@@ -137,21 +189,21 @@ function windowWarnings(
   listed: ListedWindows,
   { nodes, originUs }: Recordings,
   traces: readonly Trace[],
-): string[] {
+): Diagnostic[] {
   const { windows } = listed;
   const endUs = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0);
   if (windows.length > 0 && windows.every(([start, end]) => end <= 0 || start > endUs)) {
     const span = (from: number, to: number) => `${timestampText(originUs + from)} … ${timestampText(originUs + to)}`;
-    return [
-      `${listed.fileName}: no window (${span(windows[0]![0], windows.at(-1)![1] - 1)}) overlaps ${fileName} (${span(0, endUs)}); nothing in it counts as anomalous.`,
-    ];
+    const text = `${listed.fileName}: no window (${span(windows[0]![0], windows.at(-1)![1] - 1)}) overlaps ${fileName} (${span(0, endUs)}); nothing in it counts as anomalous. Check that both files cover the same dates.`;
+    return [diagnose("windows-outside-log", text, { values: { file: listed.fileName } })];
   }
   const scaled = traces[0]!.windows ?? [];
   const empty = scaled.filter(([start, end]) =>
     traces.every(({ timesUs }) => firstNotBefore(timesUs, start) === firstNotBefore(timesUs, end)),
   );
   if (empty.length === 0) return [];
-  return [`${fileName}: ${empty.length} of ${counted(scaled.length, "labelled window")} with no samples.`];
+  const text = `${fileName}: ${empty.length} of ${counted(scaled.length, "labelled window")} with no samples.`;
+  return [diagnose("empty-windows", text, { values: { file: fileName, count: empty.length, total: scaled.length } })];
 }
 
 function counted(count: number, noun: string): string {

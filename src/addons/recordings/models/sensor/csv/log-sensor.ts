@@ -55,7 +55,7 @@ export function logSensor(log: ReplayLog): Sensor {
     nodeNames: rows.nodeNames,
     periodUs,
     earlyRange: noun === "reading" ? earlyRange(traces) : undefined,
-    warnings: traceWarnings({ fileName, rows, recordings, gaps, listed, traces, noun }),
+    diagnostics: traceWarnings({ fileName, rows, recordings, gaps, listed, traces, noun }),
     assumptions: (sensingNodes) =>
       rows.nodeNames === undefined && sensingNodes > 1 ? [sharedLogAssumption(sensingNodes)] : [],
     series(nodeName, nodeIndex, _key, phaseUs, durationUs): SensorSeries {

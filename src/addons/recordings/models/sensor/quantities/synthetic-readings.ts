@@ -69,7 +69,7 @@ export function createSyntheticReadingSensor(specs: readonly QuantitySpec[], set
   return {
     periodUs: settings.every,
     quantities,
-    warnings: missedEpisodeWarnings(settings.every, settings.fault.lasts, "faults"),
+    diagnostics: missedEpisodeWarnings(settings.every, settings.fault.lasts, "faults"),
     series: (_nodeName, _nodeIndex, key, phaseUs, durationUs, site) =>
       createSeries(settings, quantities, key, { phaseUs, durationUs, bootUs: site?.bootUs }),
   };

@@ -1,4 +1,6 @@
 /** Warnings and errors about the gaps and labels of a recorded signal. */
+
+import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import type { Recording } from "../../../../../../models/base/signal-windows.ts";
 import { quoted, shortList } from "../../../../../../models/data/table/name-text.ts";
@@ -14,22 +16,38 @@ export function gapWarnings(
   jumps: LineTally,
   shortStarts: readonly number[],
   fileName: string,
-): string[] {
+): Diagnostic[] {
   const { incomplete, firstIncomplete, lines } = rows;
   const short = new LineTally();
   for (const row of shortStarts) short.add(lines[row]!);
   return [
     incomplete.count > 0 &&
-      `${fileName} has missing or unreadable cells on ${incomplete}, first ${firstIncomplete}. No window includes such a row (${incomplete.count} in all); fill the cells to keep those windows.`,
+      diagnose(
+        "incomplete-rows",
+        `${fileName} has missing or unreadable cells on ${incomplete}, first ${firstIncomplete}. No window includes such a row (${incomplete.count} in all); fill the cells to keep those windows.`,
+        { values: { file: fileName, count: incomplete.count, lines: String(incomplete) } },
+      ),
     jumps.count > 0 &&
-      `The time in ${fileName} jumps ahead or back on ${jumps}. No window spans such a gap (${jumps.count} in all); if no samples are missing, set sensor.timestamp: none.`,
+      diagnose(
+        "time-jumps",
+        `The time in ${fileName} jumps ahead or back on ${jumps}. No window spans such a gap (${jumps.count} in all); if no samples are missing, set sensor.timestamp: none.`,
+        { path: "sensor.timestamp", values: { file: fileName, count: jumps.count, lines: String(jumps) } },
+      ),
     short.count > 0 &&
-      `Recordings of ${fileName}, or parts between gaps, that are shorter than a window are left out (${short.count} in all, beginning on ${short}); a shorter sensor.window would keep more of them.`,
+      diagnose(
+        "short-recordings",
+        `Recordings of ${fileName}, or parts between gaps, that are shorter than a window are left out (${short.count} in all, beginning on ${short}); a shorter sensor.window would keep more of them.`,
+        { path: "sensor.window", values: { file: fileName, count: short.count, lines: String(short) } },
+      ),
   ].filter((warning) => warning !== false);
 }
 
 /** Warns of names that differ only in case, spacing or the way that a number is written. */
-export function spellingWarnings(what: "states" | "groups", names: readonly NameAtLine[], fileName: string): string[] {
+export function spellingWarnings(
+  what: "states" | "groups",
+  names: readonly NameAtLine[],
+  fileName: string,
+): Diagnostic[] {
   const firsts = new Map<string | number, NameAtLine>();
   const pairs = new Map<string, string>();
   for (const one of names) {
@@ -40,9 +58,8 @@ export function spellingWarnings(what: "states" | "groups", names: readonly Name
       pairs.set(one.name, `${located(first)} and ${located(one)}`);
   }
   if (pairs.size === 0) return [];
-  return [
-    `In ${fileName}, ${shortList([...pairs.values()], 3)} count as different ${what}; if they are the same, spell them alike.`,
-  ];
+  const text = `In ${fileName}, ${shortList([...pairs.values()], 3)} count as different ${what}; if they are the same, spell them alike.`;
+  return [diagnose("similar-names", text, { values: { file: fileName, what, names: [...pairs.keys()] } })];
 }
 
 /**
@@ -54,7 +71,7 @@ export function checkStates(
   labels: Int16Array,
   states: readonly NameAtLine[],
   fileName: string,
-): string[] {
+): Diagnostic[] {
   const [trained, replayed] = [new Set<number>(), new Set<number>()];
   for (const { isHeldOut, first, count } of recordings)
     for (const state of labels.subarray(first, first + count))
@@ -74,12 +91,21 @@ export function checkStates(
       expected: `a split with labelled windows on both sides; the states are ${list(() => true)}`,
       hint: "List other groups under heldOut.",
     });
+  const missingFrom = (side: Set<number>) => states.flatMap(({ name }, at) => (side.has(at) ? [] : [name]));
   const [untrained, untested] = [list((state) => !trained.has(state)), list((state) => !replayed.has(state))];
   return [
     untrained !== "" &&
-      `Only held-out groups of ${fileName} have the states ${untrained}, so no model can recognise them and their time counts as wrong; check their spelling, or choose other groups under sensor.heldOut.`,
+      diagnose(
+        "untrained-states",
+        `Only held-out groups of ${fileName} have the states ${untrained}, so no model can recognise them and their time counts as wrong; check their spelling, or choose other groups under sensor.heldOut.`,
+        { path: "sensor.heldOut", values: { file: fileName, states: missingFrom(trained) } },
+      ),
     untested !== "" &&
-      `No held-out group of ${fileName} has the states ${untested}, so the accuracy does not cover them; choose other groups under sensor.heldOut to test them.`,
+      diagnose(
+        "untested-states",
+        `No held-out group of ${fileName} has the states ${untested}, so the accuracy does not cover them; choose other groups under sensor.heldOut to test them.`,
+        { path: "sensor.heldOut", values: { file: fileName, states: missingFrom(replayed) } },
+      ),
   ].filter((warning) => warning !== false);
 }
 

@@ -1,4 +1,6 @@
 /** Sensor that cuts labelled recordings of several channels into windows. */
+
+import { diagnosticText } from "../../../../../../models/base/diagnostics/diagnostic.ts";
 import { defineModel, describe, quantity, type Values } from "../../../../../../models/base/parameters.ts";
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import type { Recording, SignalWindows } from "../../../../../../models/base/signal-windows.ts";
@@ -79,7 +81,7 @@ export const windows = defineModel({
       stretches.filter(({ count }) => count < length).map(({ first }) => order[first]!),
       fileName,
     );
-    if (usable.length === 0) throw noWindowError(length, stretches, gaps, fileName);
+    if (usable.length === 0) throw noWindowError(length, stretches, gaps.map(diagnosticText), fileName);
 
     const recordings = listRecordings(rows, usable, { length, hop }, settings);
     const starts = new Uint32Array(recordings.at(-1)!.first + recordings.at(-1)!.count);
@@ -95,13 +97,13 @@ export const windows = defineModel({
     const read = windowReader(rows, order, starts, length, channels.length);
     const signal = { channels, rateHz, length, hop, count: starts.length, recordings, states, read };
     const groups = rows.recordingNames.map(({ group, line }) => ({ name: group, line }));
-    const warnings = [
+    const diagnostics = [
       ...gaps,
       ...spellingWarnings("states", stateNames, fileName),
       ...spellingWarnings("groups", groups, fileName),
       ...checkStates(recordings, labels, stateNames, fileName),
     ];
-    return signalSensor({ signal, labels, periodUs: every, warnings, origin: [] });
+    return signalSensor({ signal, labels, periodUs: every, diagnostics, origin: [] });
   },
 });
 

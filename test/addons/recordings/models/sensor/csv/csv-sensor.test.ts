@@ -6,8 +6,8 @@ import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../../models/base/random.ts";
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import { MINUTE, SECOND } from "../../../../../models/sensor/support.ts";
+import { valuesOf } from "../../../../../support/diagnostics.ts";
 import { samplesOf } from "../../../../../support/laws/sensor.ts";
-import { messages } from "../../../../../wording/input.ts";
 import { csvSensor, minutely } from "../support.ts";
 
 const key = streamKey("csv", "sensor");
@@ -56,7 +56,7 @@ describe("a CSV file", () => {
     expect([sensor.durationUs, sensor.periodUs, sensor.nodeNames]).toEqual([40 * MINUTE, MINUTE, undefined]);
     // The early range is that of the first tenth of the samples: 0, 1, 2 and −7.
     expect(sensor.earlyRange).toEqual([-7, 2]);
-    expect(sensor.warnings).toEqual([]);
+    expect(sensor.diagnostics).toEqual([]);
   });
 
   it("is read using the configured column names", () => {
@@ -72,34 +72,24 @@ describe("a CSV file", () => {
     expect(timesOf(series)).toEqual([0, MINUTE, 2 * MINUTE, ...late, 3 * MINUTE, 3 * MINUTE + SECOND / 2, 4 * MINUTE]);
     expect(samplesOf(series).values).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
     expect(sensor.periodUs).toBe(MINUTE);
-    expect(sensor.warnings).toHaveLength(2);
-    expect(messages.find(sensor.warnings, "outOfOrder")).toMatchObject({
-      file: "readings.csv",
-      count: "2",
-      lines: "lines 5–6",
-    });
-    expect(messages.find(sensor.warnings, "repeatedTimestamps")).toMatchObject({
-      file: "readings.csv",
-      count: "1",
-      lines: "line 8",
-    });
-    expect(messages.find(sensor.warnings[0], "unknownNodeColumn")).toBeDefined();
+    expect(sensor.diagnostics).toHaveLength(2);
+    expect(valuesOf(sensor.diagnostics, "rows-out-of-order")).toMatchObject({ count: 2, lines: "lines 5–6" });
+    expect(valuesOf(sensor.diagnostics, "repeated-timestamps")).toMatchObject({ count: 1, lines: "line 8" });
+    expect(sensor.diagnostics[0].level).toBe("warning");
   });
 
   it("counts gaps of more than three periods, but not of three", () => {
     // The gap from 120 to 300 is exactly three periods; that from 360 to 541 is one second more.
     const text = "timestamp,value\n0,1\n60,1\n120,1\n300,1\n360,1\n541,1\n601,2\n";
-    expect(sensorOf(text).warnings.map((warning) => messages.find(warning, "gaps"))).toMatchObject([
-      { count: "1", period: "60 s", longest: "181 s", lines: "line 7" },
+    expect(sensorOf(text).diagnostics).toMatchObject([
+      { code: "log-gaps", values: { count: 1, longestUs: 181e6, lines: "line 7" } },
     ]);
     expect(seriesOf(text).count).toBe(7);
   });
 
   it("produces a warning if all readings are equal", () => {
-    const log = (last: string) => sensorOf(`timestamp,value\n0,21.5\n60,21.50\n120,${last}\n`).warnings;
-    expect(log("21.5").map((warning) => messages.find(warning, "constantReadings"))).toEqual([
-      { file: "readings.csv", value: "21.5" },
-    ]);
+    const log = (last: string) => sensorOf(`timestamp,value\n0,21.5\n60,21.50\n120,${last}\n`).diagnostics;
+    expect(log("21.5")).toMatchObject([{ code: "constant-readings", values: { value: 21.5 } }]);
     expect(log("21.6")).toEqual([]);
   });
 
@@ -107,11 +97,7 @@ describe("a CSV file", () => {
     const text = "timestamp,value\n0,1\n60,NaN\n120,\nyesterday,3\n180\n240,4\n300,5\n360,6\n420,7\n";
     const sensor = sensorOf(text);
     expect(samplesOf(sensor.series("a", 0, key, 0, sensor.durationUs!)).values).toEqual([1, 4, 5, 6, 7]);
-    expect(messages.find(sensor.warnings, "rowsSkipped")).toEqual({
-      count: "4",
-      what: "unreadable rows",
-      lines: "lines 3–6",
-    });
+    expect(valuesOf(sensor.diagnostics, "rows-skipped")).toMatchObject({ count: 4, lines: "lines 3–6" });
   });
 
   it("divides time by the speedup", () => {
@@ -138,7 +124,7 @@ describe("a CSV file", () => {
       [5, 6],
     ]);
     expect(() => sensor.series("wets", 0, key, 0, MINUTE)).toThrow(/^node: .*"west", "east".*Did you mean "west"/);
-    expect(sensor.warnings).toEqual([]);
+    expect(sensor.diagnostics).toEqual([]);
   });
 
   it("ends with its data, and is cut by a shorter run", () => {

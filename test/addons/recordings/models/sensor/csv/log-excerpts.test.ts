@@ -5,8 +5,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../../models/base/random.ts";
 import { MINUTE } from "../../../../../models/sensor/support.ts";
+import { valuesOf } from "../../../../../support/diagnostics.ts";
 import { obeysSensorLaws, samplesOf } from "../../../../../support/laws/sensor.ts";
-import { messages } from "../../../../../wording/input.ts";
 import { csvSensor, minutely } from "../support.ts";
 
 const key = streamKey("", "sensor");
@@ -75,7 +75,7 @@ describe("parts of a log", () => {
     const log = ["timestamp,value,room", "0,1,a", "60,2,a", "120,3,a", "180,4,b", "240,5,b"].join("\n");
     const sensor = csvSensor({ "data/readings.csv": log }, { node: "room", parts: minutes([0, 2]) });
     expect([replay(sensor, 0, "a").values, replay(sensor, 1, "b").values]).toEqual([[1, 2], []]);
-    expect(messages.find(sensor.warnings, "nodeWithoutReadings")).toEqual({ node: '"b"' });
+    expect(valuesOf(sensor.diagnostics, "nodes-without-rows")).toMatchObject({ nodes: ["b"] });
   });
 
   it("obey the sensor laws", () => {

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../../models/base/random.ts";
 import { kinds } from "../../../../../../src/addons/recordings/kinds.ts";
+import { valuesOf } from "../../../../../support/diagnostics.ts";
 import { obeysSensorLaws, samplesOf } from "../../../../../support/laws/sensor.ts";
-import { messages } from "../../../../../wording/input.ts";
 
 const folder = process.env.RESONANCE_DATA;
 const HERE = folder === undefined ? "(skipped: RESONANCE_DATA, the folder that holds nab/, is not set)" : "";
@@ -60,8 +60,8 @@ describe.skipIf(folder === undefined)(`the public machine temperature ${HERE}`, 
     const { sensor, series, timesMs } = loaded;
     expect(series.count).toBe(22_695);
     expect(sensor.periodUs).toBe(300_000_000);
-    expect(sensor.warnings).toEqual([
-      expect.stringContaining("12 readings with out-of-order timestamps (lines 10151–10162)"),
+    expect(sensor.diagnostics).toMatchObject([
+      { code: "rows-out-of-order", values: { count: 12, lines: "lines 10151–10162" } },
     ]);
     const jumps = timesMs.filter((time, k) => k > 0 && time < timesMs[k - 1]!);
     expect(jumps).toEqual([timesMs[10_149]]);
@@ -99,8 +99,8 @@ describe.skipIf(folder === undefined)(`the public ambient temperature ${HERE}`, 
     expect(sensor.periodUs).toBe(3_600_000_000);
     const gaps = timesMs.filter((time, k) => k > 0 && time - timesMs[k - 1]! > 3 * 3_600_000).length;
     expect(gaps).toBe(8);
-    expect(sensor.warnings).toHaveLength(1);
-    expect(messages.find(sensor.warnings, "gaps")).toMatchObject({ count: "8", period: "3600 s", longest: "626400 s" });
+    expect(sensor.diagnostics).toHaveLength(1);
+    expect(valuesOf(sensor.diagnostics, "log-gaps")).toMatchObject({ count: 8, longestUs: 626_400e6 });
     const times = Array.from({ length: series.count }, (_, k) => series.timeUs(k));
     expect(times).toEqual(timesMs.map((time) => (time - timesMs[0]!) * 1000));
   });

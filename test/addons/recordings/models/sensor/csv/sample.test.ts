@@ -6,7 +6,6 @@ import { streamKey } from "../../../../../../models/base/random.ts";
 import { obeysSensorLaws, samplesOf } from "../../../../../support/laws/sensor.ts";
 import { machineTemperatureSample } from "../../../../../support/machine-temperature-sample.ts";
 import { pumpVibrationSample } from "../../../../../support/pump-vibration-sample.ts";
-import { messages } from "../../../../../wording/input.ts";
 import { csvSensor } from "../support.ts";
 
 const FOLDER = new URL("../../../../../../scenarios/data/", import.meta.url);
@@ -41,8 +40,8 @@ describe("the machine temperature sample", () => {
   it("has 2,016 rows, one backward clock step and two failures", () => {
     const series = make(0)();
     expect([series.count, sensor.periodUs, series.windows!.length]).toEqual([2016, 300_000_000, 2]);
-    expect(sensor.warnings.map((warning) => messages.find(warning, "outOfOrder"))).toMatchObject([
-      { count: "8", lines: "lines 1252–1259" },
+    expect(sensor.diagnostics).toMatchObject([
+      { code: "rows-out-of-order", values: { count: 8, lines: "lines 1252–1259" } },
     ]);
     const { values, labels } = samplesOf(series);
     // The generator's failures cover rows 640 to 712 and 1560 to 1596.

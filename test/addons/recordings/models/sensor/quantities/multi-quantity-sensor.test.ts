@@ -8,8 +8,8 @@ import { encoders } from "../../../../../../models/encoder/catalogue.ts";
 import { kinds } from "../../../../../../src/addons/recordings/kinds.ts";
 import { thrownBy } from "../../../../../input/support.ts";
 import { HOUR, MINUTE, noFiles } from "../../../../../models/sensor/support.ts";
+import { valuesOf } from "../../../../../support/diagnostics.ts";
 import { obeysSensorLaws, samplesOf } from "../../../../../support/laws/sensor.ts";
-import { messages } from "../../../../../wording/input.ts";
 
 const LOG = `timestamp,temperature,humidity,fault
 2026-01-01T00:00Z,21.5,40,
@@ -55,11 +55,7 @@ describe("several quantities from a log", () => {
       "leak",
       "",
     ]);
-    expect(messages.find(sensor.warnings, "rowsSkipped")).toEqual({
-      count: "1",
-      what: "missing message",
-      lines: "line 5",
-    });
+    expect(valuesOf(sensor.diagnostics, "rows-skipped")).toMatchObject({ count: 1, emptyCount: 1, lines: "line 5" });
     obeysSensorLaws(
       () => series,
       () => series,

@@ -83,7 +83,7 @@ describe("the windows sensor", () => {
     const samples = new Float32Array(8);
     plain.signal.read(4, samples);
     expect([...samples]).toEqual([10, 0, 11, -0.25, 12, -0.5, 13, -0.75]);
-    expect(plain.warnings).toEqual([]);
+    expect(plain.diagnostics).toEqual([]);
     expect(startsOf(sensorOf(csv(ROWS), { every: 3 * SECOND })).slice(0, 3)).toEqual([0, 6, 10]);
   });
 
@@ -161,7 +161,7 @@ describe("the windows sensor", () => {
   ])("reads the same windows from a file with %s", (_, text) => {
     const sensor = sensorOf(text);
     expect(windowsOf(sensor)).toEqual(windowsOf(plain));
-    expect(sensor.warnings).toEqual([]);
+    expect(sensor.diagnostics).toEqual([]);
   });
 
   it("reads a file with the newest row first", () => {
@@ -178,7 +178,7 @@ describe("the windows sensor", () => {
     ["states that differ by case", edited((_, at) => at % 10 === 3 && at < 20 && { state: "Sit" }), /"Sit" \(line 5\)/],
     ["groups that differ by case", edited(({ who }) => who === "p3" && { who: "P2" }), /"P2" \(line 32\)/],
   ])("warns of %s, with its line", (_, text, place) => {
-    expect(sensorOf(text).warnings).toEqual([expect.stringMatching(place)]);
+    expect(sensorOf(text).diagnostics).toMatchObject([{ level: "warning", text: expect.stringMatching(place) }]);
   });
 
   it("leaves empty and placeholder states unlabelled, but not a state named fault", () => {
@@ -254,8 +254,13 @@ describe.skipIf(folder === undefined)("public recordings (in windows/ under RESO
     const sensor = `{ kind: windows, file: ${name}.csv.gz, channels: ${settings}, node: run, group: group, state: state }`;
     const source = { text: `title: t\ntopology: line\nsensor: ${sensor}\nprotocols: { send-all: }` };
     const { scenario, text } = loadScenario(source, { directory: join(folder, "windows") });
-    const { signal, warnings } = buildSensor(scenario.settings.sensor, text);
+    const { signal, diagnostics } = buildSensor(scenario.settings.sensor, text);
     const groups = new Set(signal.recordings.filter((one) => one.isHeldOut).map(({ group }) => group));
-    expect([signal.count, signal.states.length, [...groups].join(), warnings]).toEqual([windows, states, heldOut, []]);
+    expect([signal.count, signal.states.length, [...groups].join(), diagnostics]).toEqual([
+      windows,
+      states,
+      heldOut,
+      [],
+    ]);
   });
 });

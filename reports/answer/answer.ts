@@ -1,4 +1,6 @@
 /** The result of a command as plain data (tables, conclusion, warnings), which each renderer in this folder can print. */
+
+import { type Diagnostic, diagnosticLines } from "../../models/base/diagnostics/diagnostic.ts";
 import type { SequenceDiagram } from "../sequence/diagram.ts";
 
 /** A number in its column's unit, with its confidence interval where it has one. */
@@ -95,6 +97,8 @@ export interface Answer {
   readonly sections: readonly Section[];
   readonly figures: readonly FigureFile[];
   readonly warnings: readonly string[];
+  /** The warnings and notes of a simulated result, as data. */
+  readonly diagnostics?: readonly Diagnostic[];
   readonly next: readonly NextCommand[];
   /** The closing line of a simulated result: how far its models are from published measurements. */
   readonly validation?: string | undefined;
@@ -109,6 +113,13 @@ export function titleLine({ title, facts }: Pick<Answer, "title" | "facts">): st
 export function createAnswer(parts: Partial<Answer>): Answer {
   const lists = { facts: [], tables: [], headline: [], sections: [], figures: [], warnings: [], next: [] };
   return { title: "", method: "", ...lists, ...parts };
+}
+
+/** An answer's diagnostics, and the warnings among them as text. */
+export function showDiagnostics(
+  diagnostics: readonly Diagnostic[],
+): Required<Pick<Answer, "warnings" | "diagnostics">> {
+  return { warnings: diagnosticLines(diagnostics, "warning"), diagnostics };
 }
 
 /** An answer without its closing line, and that line as an answer, so that other output can go between them. */

@@ -5,6 +5,7 @@ import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
+import { diagnosticLines } from "../../models/base/diagnostics/diagnostic.ts";
 import { shellCommand } from "../../models/base/shell-command.ts";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { beginSweepThread } from "./early-thread.ts";
@@ -134,7 +135,9 @@ export const sweep = Command.make(
         printToStderr(`Interrupted. Finished results are in ${folder}; the same command resumes the sweep.`),
       ),
     );
-    yield* printToStderr(...study.warnings.map((warning) => `Warning: ${warning}`));
+    // A printed answer has its own warnings.
+    if (report === undefined || flags.json)
+      yield* printToStderr(...diagnosticLines(study.diagnostics!, "warning").map((warning) => `Warning: ${warning}`));
     if (part !== undefined) {
       const text = `Part ${part.part} of ${part.of} is in ${folder}. When all are done: ${shellCommand("npx resonance merge FOLDER", folder)} …\n`;
       yield* print(flags.json ? jsonText({ folder, shard: part, failed }) : text);

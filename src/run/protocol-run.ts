@@ -1,6 +1,6 @@
 /** Runs one protocol in a built `World` and computes its result. Every command, program and sweep uses this path. */
 
-import { aboutProtocol, type Diagnostic, diagnose } from "../../models/base/diagnostics/diagnostic.ts";
+import { aboutProtocol, type Diagnostic } from "../../models/base/diagnostics/diagnostic.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
@@ -53,6 +53,7 @@ import { AirtimeRecord, computeCredit, computeThroughput, creditWarnings } from 
 import type { DeliveryEvent } from "./observer-events.ts";
 import type { ProtocolResult } from "./result.ts";
 import { partOf } from "./setup/build.ts";
+import { checkMessageCount } from "./setup/node-sources.ts";
 import type { BuiltProtocol } from "./setup/protocol.ts";
 import type { BuiltWorld } from "./setup/world.ts";
 import { runInSlices, SLICES, type TimedCallback } from "./slices.ts";
@@ -209,12 +210,15 @@ export function* runProtocol(
     ...(invariants?.instants ?? []),
   ];
   const callbacks = [...meterCallbacks, ...digestCallbacks, ...instants].sort((a, b) => a.atUs - b.atUs);
+  const isSaturated = nodes.some(({ sensor }) => sensor?.traffic?.isSaturated);
   const slices = runInSlices(world, spec.durationUs, callbacks);
   for (const slice of invariants?.guard(slices) ?? slices) {
     coherence.sample(world.kernel.nowUs);
     guard.sample(world);
     collector?.sliceEnds(slice, world);
     if (slice === SLICES / 2) invariants?.atMidpoint(world);
+    // Set-up can only estimate saturated traffic.
+    if (isSaturated) checkMessageCount([], durationUs, record.origin.length);
     sliceEnds?.(world);
     observation?.intervalEnds();
     yield slice / SLICES;
@@ -285,6 +289,9 @@ export function* runProtocol(
       ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
-    diagnostics: aboutProtocol(one.name, [...diagnostics, ...diagnoseLosses(totals, radios, [...one.diagnostics, ...diagnostics])]),
+    diagnostics: aboutProtocol(one.name, [
+      ...diagnostics,
+      ...diagnoseLosses(totals, radios, [...one.diagnostics, ...diagnostics]),
+    ]),
   };
 }

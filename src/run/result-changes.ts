@@ -172,6 +172,14 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["rpl", "tsch"],
       text: "TSCH reports keep-alives and lost synchronisation to RPL, and sends beacons only with a rank, at Trickle's interval if that is shorter.",
     },
+    {
+      onlyWith: ["tsch"],
+      text: "TSCH's scanning counts as idle listening, not as reception; total energy is unchanged.",
+    },
+    {
+      onlyWith: ["tsch"],
+      text: "TSCH counts the losses of unsynchronised nodes as `not-synchronised`, and those to a backlog as `cell-full`.",
+    },
     { onlyWith: ["tcp"], text: "TCP ends its back-off at a new acknowledgement, as uIP and lwIP do." },
     {
       onlyWith: ["wifi"],

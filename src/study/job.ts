@@ -1,4 +1,6 @@
 /** The unit of work of a study, and its results. Both are plain data, since they cross threads. */
+
+import type { Diagnostic, DiagnosticCode } from "../../models/base/diagnostics/diagnostic.ts";
 import type { ProtocolOutcome } from "../run/protocol-run.ts";
 import type { AlarmOutcome } from "../run/result.ts";
 
@@ -61,6 +63,8 @@ export type SimulationOutcome = { readonly arm: number; readonly seed: string; r
       readonly metrics: object;
       readonly notes: readonly string[];
       readonly readsTruth: boolean;
+      /** Its own and those that concern all protocols, if there are any. */
+      readonly diagnostics?: readonly Diagnostic[];
       /** Outcome of each logged alarm, if there is a log. */
       readonly alarms?: readonly AlarmOutcome[];
     }
@@ -72,14 +76,15 @@ export interface RunMetadata {
   readonly nodes: number;
   readonly durationS: number;
   readonly warmupS?: number | undefined;
+  /** Empty from 0.7.0 on, where each outcome has its diagnostics. */
   readonly warnings: readonly string[];
   readonly assumptions: readonly string[];
-  /** The diagnoses among the warnings; omitted if there are none. */
+  /** Only before 0.7.0: the diagnoses among the warnings. */
   readonly diagnoses?: readonly {
     /** The key of the arm. */
     readonly arm: string;
     readonly protocol: string;
-    readonly kind: string;
+    readonly kind: DiagnosticCode;
     readonly text: string;
   }[];
 }

@@ -3,6 +3,7 @@
  * A seed gives all arms the same sensor data, losses and fading (common random numbers), so comparisons are paired.
  */
 
+import type { Diagnostic } from "../../models/base/diagnostics/diagnostic.ts";
 import type { AlarmOutcome, Metrics, Reference, ReferenceCurve, VerdictSettings } from "../run/result.ts";
 import type { Validation } from "../run/validation/statement.ts";
 import type { Parameters, SweptAxis, SweptValue } from "../scenario/sweep/axis.ts";
@@ -229,8 +230,10 @@ export interface Study {
   readonly missing?: string;
   /** One message per failed run. */
   readonly failures: readonly string[];
-  /** Warnings from the first World, and diagnoses of the others. */
+  /** The texts of the diagnostics, notes included. */
   readonly warnings: readonly string[];
+  /** Those of all cells and seeds, merged. One that holds only for some arms lists their ids in `values.arms`. */
+  readonly diagnostics?: readonly Diagnostic[] | undefined;
   /** Unspecified parameters that affect lifetime; absent in older studies. */
   readonly leavesOpen?: readonly UnspecifiedInput[];
   /** How far the models are from published measurements; absent in older studies. */

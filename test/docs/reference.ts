@@ -1,5 +1,7 @@
 /** Generates the reference pages from the descriptions that the program itself uses. `npm run docs` writes them. */
 
+import type { CodeTable } from "../../models/base/diagnostics/definition.ts";
+import { CODE_TABLES } from "../../models/base/diagnostics/diagnostic.ts";
 import { TRACE_COLUMNS, TRACE_DETAILS } from "../../src/addons/debug/trace/trace-schema.ts";
 import { type CatalogueName, catalogueNames, sectionPath } from "../../src/features/list/catalogue-names.ts";
 import { CATALOGUES } from "../../src/features/list/catalogues.ts";
@@ -20,6 +22,7 @@ export async function referencePages(): Promise<{ readonly [path: string]: strin
     "docs/reference/commands.md": page(commandBlocks(await commandHelp())),
     "docs/reference/settings.md": page(settingBlocks()),
     "docs/reference/metrics.md": page(metricBlocks()),
+    "docs/reference/diagnostics.md": page(diagnosticBlocks()),
     "docs/reference/tables.md": page(tableBlocks()),
   };
 }
@@ -188,6 +191,20 @@ function metricBlocks(): readonly string[] {
         ],
       ],
     ),
+  ];
+}
+
+function diagnosticBlocks(): readonly string[] {
+  return [
+    "# Diagnostics",
+    "A **warning** means that a result may mislead, and is always printed. A **note** needs no action; `--full` and the page show it. Scripts find both in the JSON field [`diagnostics`](results.md#diagnostics). The tables give each code's usual level.",
+    ...Object.entries<CodeTable>(CODE_TABLES).flatMap(([heading, codes]) => [
+      `## ${heading}`,
+      table(
+        ["Code", "Level", "Cause", "Remedy"],
+        Object.entries(codes).map(([name, { level, cause, remedy }]) => [code(name), level, cause, remedy]),
+      ),
+    ]),
   ];
 }
 

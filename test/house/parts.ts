@@ -68,14 +68,21 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "sim/guest/": ["sim/protocol/custom/", ...ENGINE],
   "sim/": ENGINE,
 
-  "reports/": ["reports/", "models/base/units.ts", "models/base/durations.ts"],
+  "reports/": ["reports/", "models/base/diagnostics/", "models/base/units.ts", "models/base/durations.ts"],
 
   "src/input/": ["src/input/", "models/data/", "models/base/"],
   "src/scenario/": ["src/scenario/", ...LIST, ...ENGINE],
   "src/run/": RUN,
   "src/study/": STUDY,
   "src/study/comparison-policies.ts": [],
-  "src/views/": ["src/views/", "src/study/", "src/run/", "reports/", "models/base/units.ts"],
+  "src/views/": [
+    "src/views/",
+    "models/base/diagnostics/",
+    "src/study/",
+    "src/run/",
+    "reports/",
+    "models/base/units.ts",
+  ],
   "src/platform/node/": PLATFORM,
   "src/features/": FEATURES,
   "src/cli/": ["src/cli/", ...FEATURES],

@@ -11,6 +11,11 @@ export const SETUP_CODES = {
     cause: "Nothing in the built network uses a setting.",
     remedy: "Remove it, or add what it needs.",
   },
+  "rpl-unused": {
+    level: "warning",
+    cause: "No protocol needs multi-hop routes, so none runs RPL.",
+    remedy: "Set `routing: known`.",
+  },
   "heavy-workload": {
     level: "warning",
     cause: "An interval asks for a billion events or more.",

@@ -1,3 +1,59 @@
 import type { CodeTable } from "./definition.ts";
 
-export const STUDY_CODES = {} as const satisfies CodeTable;
+export const STUDY_CODES = {
+  "seeds-out-of-range": {
+    level: "warning",
+    cause: "With some seeds, nodes were out of range and delivered nothing. The means include these seeds.",
+    remedy: "Place the nodes closer, or add gateways.",
+  },
+  "results-missing": {
+    level: "warning",
+    cause: "The sweep was interrupted, or shards are missing.",
+    remedy: "Run the same sweep again, or `merge` the shards.",
+  },
+  "simulations-failed": {
+    level: "warning",
+    cause: "Some simulations failed, and the results leave them out.",
+    remedy: "Correct the cause that the text gives, and run the sweep again.",
+  },
+  "few-seeds": {
+    level: "warning",
+    cause: "Some values of a table or figure lack some of the seeds.",
+    remedy: "See their number with `--format csv`, and lengthen `duration` if runs had nothing to measure.",
+  },
+  "no-estimate": {
+    level: "warning",
+    cause: "Subscribers have no estimate for part of the time, which the NRMSE leaves out.",
+    remedy: "Compare by `overallNrmse`.",
+  },
+  "coarse-interpolation": {
+    level: "warning",
+    cause: "An interpolated setting lies between two with very different results.",
+    remedy: "State the limit in `verdict.require`, so that the setting is simulated.",
+  },
+  "target-not-reached": {
+    level: "warning",
+    cause: "A protocol's curve does not reach the error at which the others are compared.",
+    remedy: "Sweep its setting over a wider range.",
+  },
+  "example-alarms": {
+    level: "warning",
+    cause: "The alarm limits are those that `init` wrote as examples.",
+    remedy: "Set your own in `audience.alarm`.",
+  },
+  "reference-not-shown": {
+    level: "warning",
+    cause: "Reference values or curves do not fit the protocols or axes that were run.",
+    remedy: "Correct their `protocol`, `metric` or `against`.",
+  },
+  "flip-not-shown": {
+    level: "warning",
+    cause: "The variations of `--flip` repeat a grid that is too coarse, or the build cannot analyse them.",
+    remedy: "Add the chosen values to the sweep.",
+  },
+  "seeds-exhausted": {
+    level: "warning",
+    cause: "The seeds ran out before the ranking was certain.",
+    remedy: "Raise `--seeds`.",
+  },
+} as const satisfies CodeTable;

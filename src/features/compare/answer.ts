@@ -1,8 +1,11 @@
 /** Builds the answer of a run or sweep: comparison table, conclusion, caveats and warnings. */
-import { type Answer, section, type Table } from "../../../reports/answer/answer.ts";
+
+import { type Diagnostic, diagnose, storedDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Answer, section, showDiagnostics, type Table } from "../../../reports/answer/answer.ts";
 import { count, wholePercent } from "../../../reports/number-format.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import type { EnergyByState, RunResult } from "../../run/result.ts";
+import { formatRunDiagnostics } from "../../run/text/run-diagnostics.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { chooseCostMetric } from "../../study/conclusion/cost-metric.ts";
@@ -19,7 +22,7 @@ import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
 import { encoderTables } from "../../views/run/encoder-tables.ts";
 import { expectationLines } from "../../views/run/expectation-text.ts";
-import { formatRunNotes, formatRunWarnings } from "../../views/run/run-notes.ts";
+import { formatRunNotes } from "../../views/run/run-notes.ts";
 import { interpolationWarnings, withBestTable } from "./best-table.ts";
 import { groupTables } from "./group-table.ts";
 import { writeHeadline } from "./headline.ts";
@@ -63,14 +66,25 @@ export function comparisonAnswer(
       (columns.includes(LATENCY) && !hasStatedLimits(study) ? " Latency is the median." : ""),
     sections: section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
     figures: [],
-    warnings: [
+    ...showDiagnostics([
       ...gapWarnings(study),
       ...uninformedWarnings(study),
       ...interpolationWarnings(decision),
       ...(equalError ? unreachedWarnings(study, equalError.matched).swept : []),
-      ...(study.hasExampleAlarms === true ? ["The alarm limits are examples: set your own in audience.alarm."] : []),
-      ...unknown.map((name) => `The reference values for ${name} are not shown, because no such protocol was run.`),
-    ],
+      ...(study.hasExampleAlarms === true
+        ? [
+            diagnose("example-alarms", "The alarm limits are examples: set your own in audience.alarm.", {
+              path: "audience.alarm",
+            }),
+          ]
+        : []),
+      ...unknown.map((name) =>
+        diagnose(
+          "reference-not-shown",
+          `The reference values for ${name} are not shown, because no such protocol was run.`,
+        ),
+      ),
+    ]),
     next: [],
     validation: study.validation?.text,
   };
@@ -86,15 +100,19 @@ function mainTables(context: ComparisonContext, atEqualError: MatchedContext | u
   return [matchedTable(study, atEqualError, comparison), { ...simulated, caption: "All simulated settings" }];
 }
 
-/** Warns if the channel is congested on average; a single run has this warning in its result. */
-export function congestionWarnings(study: Study): readonly string[] {
+/** Warns if the channel is congested on average, in a folder from before 0.7.0, whose runs have no diagnostics. */
+export function congestionWarnings(study: Study): Diagnostic[] {
+  if (study.diagnostics?.some(({ code }) => code === "congestion")) return [];
   const congested = study.arms.filter((arm) => (estimateMetric(arm, "channelLoad.max", "none")?.mean ?? 0) > CONGESTED);
   // With generated traffic, the load is the subject of the study.
   if (congested.length === 0 || congested[0].worlds.some(hasTraffic)) return [];
   const protocols = joinList([...new Set(congested.map(({ protocol }) => protocol))]);
   const where = study.axes.length === 0 ? "" : ` in ${count(congested.length)} of ${count(study.arms.length)} rows`;
   return [
-    `The channel load exceeds ${wholePercent(CONGESTED)} with ${protocols}${where}: this compares congestion, not protocols.`,
+    diagnose(
+      "congestion",
+      `The channel load exceeds ${wholePercent(CONGESTED)} with ${protocols}${where}: this compares congestion, not protocols.`,
+    ),
   ];
 }
 
@@ -108,11 +126,13 @@ export function runAnswer(result: RunResult): Answer {
       ...section("batteries", "Batteries", [...firstBatteries(result), ...peripheralNotes(result)]),
       ...section("energy", "Energy", dominantStates(result), true),
       ...section("caveats", "Caveats", runCaveats(result), true),
+      ...section("notes", "Notes", formatRunDiagnostics(result, "note"), true),
       ...section("faults", "Faults", result.happened ?? []),
       ...section("expectations", "Expectations", expectationLines(result)),
       ...answer.sections,
     ],
-    warnings: [...answer.warnings, ...formatRunWarnings(result)],
+    warnings: [...answer.warnings, ...formatRunDiagnostics(result, "warning")],
+    diagnostics: [...answer.diagnostics!, ...storedDiagnostics(result)],
   };
 }
 

@@ -1,5 +1,6 @@
 /** The table of a decision, best against best, and the caveats on its choice of settings. */
 
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Measured, Row, Table } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
@@ -172,7 +173,7 @@ function rangeNotes({ study, rule, groups }: Decision): readonly string[] {
 const INTERPOLATION_FACTOR = 1.1;
 
 /** Warns if the neighbours of an interpolated setting, between which its true objective lies, are far apart. */
-export function interpolationWarnings({ study, rule, groups }: Decision): readonly string[] {
+export function interpolationWarnings({ study, rule, groups }: Decision): Diagnostic[] {
   const {
     objective,
     limits: [limit],
@@ -199,6 +200,10 @@ export function interpolationWarnings({ study, rule, groups }: Decision): readon
   );
   const name = new ArmNames(study).name({ protocol: worst.arm.protocol, settings: {} });
   return [
-    `Interpolation could move the result by over ${wholePercent(INTERPOLATION_FACTOR - 1)}: ${name} lies between ${joinList(ends)}. To simulate it, add to the scenario: verdict: { require: [${limit.text}] }`,
+    diagnose(
+      "coarse-interpolation",
+      `Interpolation could move the result by over ${wholePercent(INTERPOLATION_FACTOR - 1)}: ${name} lies between ${joinList(ends)}. To simulate it, add to the scenario: verdict: { require: [${limit.text}] }`,
+      { path: "verdict.require", values: { factor: worst.factor, limit: limit.text } },
+    ),
   ];
 }

@@ -101,7 +101,7 @@ export function verdictOf(result: RunResult): Verdict {
           ({ arm }) =>
             `${nameOf(arm)} is not counted, because it misses a limit or the reliability target, or reads the ground truth.`,
         ),
-      ...linesOf("caveats"),
+      ...linesOf("caveats", "notes"),
       ...warnings,
       ...(validation === undefined ? [] : [validation]),
     ],

@@ -1,10 +1,13 @@
 /** The table and text of a comparison at one value of a metric. */
-import { type Answer, createAnswer, type Table } from "../../../reports/answer/answer.ts";
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Answer, createAnswer, showDiagnostics, type Table } from "../../../reports/answer/answer.ts";
 import { count } from "../../../reports/number-format.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import type { Decision } from "../../study/conclusion/conclusion.ts";
 import { ownerOf } from "../../study/curves.ts";
+import { diagnosticsOfArms } from "../../study/diagnostics.ts";
 import type { MatchedComparison, MatchedStudy, UnreachedCurve } from "../../study/matched-comparison.ts";
 import type { Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -60,12 +63,13 @@ export function matchedAnswer(original: Study, result: MatchedStudy, decision: D
     tables: concludes ? withBestTable(decision, tables) : tables,
     headline: concludes ? writeHeadline(decision) : [],
     method: methodText(method, columns, hasRatios) + aside,
-    warnings: [
+    ...showDiagnostics([
       ...gapWarnings(original),
       ...(columns.includes("nrmse") ? uninformedWarnings(original) : []),
       ...interpolationWarnings(decision),
       ...swept,
-    ],
+      ...diagnosticsOfArms(original, result.study.arms),
+    ]),
     validation: original.validation?.text,
   });
 }
@@ -77,7 +81,7 @@ const UNREACHED_MAX = 6;
 export function unreachedWarnings(
   study: Study,
   matched: MatchedComparison,
-): { readonly swept: readonly string[]; readonly fixed: readonly string[] } {
+): { readonly swept: readonly Diagnostic[]; readonly fixed: readonly string[] } {
   const names = new ArmNames(study);
   const { metric, unreached } = matched;
   /** An end of a range that misses the target can be rounded to it. */
@@ -101,11 +105,14 @@ export function unreachedWarnings(
     const limit = isAboveReach
       ? ", if there are any. No filter beats its model by much: otherwise lower the target, or train a better model"
       : "";
-    return `${names.name(curve)} does not reach ${targetLabel(matched)}: ${reached}. Sweep ${path} over ${values}${limit}.`;
+    const text = `${names.name(curve)} does not reach ${targetLabel(matched)}: ${reached}. Sweep ${path} over ${values}${limit}.`;
+    return diagnose("target-not-reached", text, { path, values: { protocols: [curve.protocol] } });
   };
   const swept = unreached.filter(({ path }) => path !== null);
   const more =
-    swept.length > UNREACHED_MAX ? [`${count(swept.length - UNREACHED_MAX)} more curves do not reach it.`] : [];
+    swept.length > UNREACHED_MAX
+      ? [diagnose("target-not-reached", `${count(swept.length - UNREACHED_MAX)} more curves do not reach it.`)]
+      : [];
   const fixed = new Set(unreached.flatMap(({ protocol, path }) => (path === null ? protocol : [])));
   const list = joinList([...fixed].map((protocol) => names.name({ protocol, settings: {} })));
   return {

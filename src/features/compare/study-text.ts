@@ -1,4 +1,6 @@
 /** What every table and figure of a study states: its size, the method of its intervals, and its gaps. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { findUninformedArms } from "../../study/error-metric.ts";
@@ -53,15 +55,17 @@ export function studyFacts({ seeds, nodes, radio, durationS, warmupS, axes, arms
 }
 
 /** Warns of missing and failed simulations. */
-export function gapWarnings({ missing, failures }: Study): readonly string[] {
+export function gapWarnings({ missing, failures }: Study): Diagnostic[] {
   return [
-    ...(missing === undefined ? [] : [`The results are incomplete: ${missing}.`]),
-    ...failures.slice(0, 1).map((one) => `Some simulations failed and are missing here. The first: ${one}`),
+    ...(missing === undefined ? [] : [diagnose("results-missing", `The results are incomplete: ${missing}.`)]),
+    ...failures
+      .slice(0, 1)
+      .map((one) => diagnose("simulations-failed", `Some simulations failed and are missing here. The first: ${one}`)),
   ];
 }
 
 /** Warns if the NRMSE leaves out so much time that it flatters a protocol. */
-export function uninformedWarnings(study: Study): readonly string[] {
+export function uninformedWarnings(study: Study): Diagnostic[] {
   const byProtocol = Map.groupBy(findUninformedArms(study), ({ arm }) => arm.protocol);
   if (byProtocol.size === 0) return [];
   const names = new ArmNames(study);
@@ -75,6 +79,10 @@ export function uninformedWarnings(study: Study): readonly string[] {
     ? "the overall NRMSE (overallNrmse) counts it"
     : "sweep again to get the overall NRMSE, which counts it";
   return [
-    `Subscribers have no estimate for part of the time: ${joinList(shares)}. The NRMSE leaves that time out; ${remedy}.`,
+    diagnose(
+      "no-estimate",
+      `Subscribers have no estimate for part of the time: ${joinList(shares)}. The NRMSE leaves that time out; ${remedy}.`,
+      { values: { protocols: [...byProtocol.keys()] } },
+    ),
   ];
 }

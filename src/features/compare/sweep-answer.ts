@@ -1,4 +1,6 @@
 /** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
+
+import { diagnose, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
 import { compareStudy } from "../../study/comparison.ts";
@@ -6,6 +8,7 @@ import { defineContest } from "../../study/conclusion/candidates.ts";
 import { concludeStudy, type Decision } from "../../study/conclusion/conclusion.ts";
 import { isCertain } from "../../study/conclusion/finding.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
+import { diagnosticsOfArms } from "../../study/diagnostics.ts";
 import type { Study } from "../../study/study.ts";
 import { leaderText } from "../../views/conclusion/result-text.ts";
 import type { StudyView } from "../../views/study/view.ts";
@@ -19,7 +22,7 @@ const COARSE_GRID =
 const NO_SENSITIVITY = "The results of --flip are not shown: they need the add-on studies, which this build lacks.";
 
 /**
- * The study's own warnings are left out: commands print them on stderr.
+ * Warnings about the chosen settings stand beside the conclusion. The others and the notes have sections.
  * @param runs left out where the results are in no folder: outliers are then not listed
  */
 export function sweepAnswer(study: Study, decision: Decision, view: StudyView, runs?: RunCommands): Answer {
@@ -32,11 +35,21 @@ export function sweepAnswer(study: Study, decision: Decision, view: StudyView, r
   const filtering = silence?.words;
   const unanalysed =
     study.flip && flip === undefined && decision.groups.length > 0
-      ? [study.added?.refined.length ? COARSE_GRID : NO_SENSITIVITY]
+      ? [diagnose("flip-not-shown", study.added?.refined.length ? COARSE_GRID : NO_SENSITIVITY)]
       : [];
   const { headline = "", turning = [], others = [], confidence = "" } = flip?.data ?? {};
   const sensitivity = [headline, ...turning, ...others, confidence].filter((line) => line !== "");
   const outlierLines = outliers.map(({ purpose, command }) => `${purpose}: ${command}`);
+  const seedsText = `The seeds ran out before the ranking was certain; try --seeds ${2 * (study.added ?? study).seeds.length}.`;
+  const { chosen, unchosen } = splitDiagnostics(study, decision);
+  const beside = [
+    ...answer.diagnostics!,
+    ...chosen,
+    ...congestionWarnings(study),
+    ...unanalysed,
+    ...(isOpen ? [diagnose("seeds-exhausted", seedsText)] : []),
+  ];
+  const diagnostics = [...beside, ...unchosen];
   return {
     ...answer,
     sections: [
@@ -46,18 +59,21 @@ export function sweepAnswer(study: Study, decision: Decision, view: StudyView, r
       ...answer.sections,
       ...section("outliers", "Outliers (modified z-score above 3.5, or 3 times the median)", outlierLines, true),
       ...section("best", "Best settings", bestSettingLines(decision), true),
+      ...section("other-warnings", "Warnings about other settings", diagnosticLines(unchosen, "warning")),
+      ...section("diagnostic-notes", "Notes", diagnosticLines(diagnostics, "note"), true),
       ...section("assumptions", "Assumptions", study.assumptions, true),
     ],
     next: outliers.slice(0, 1).map(({ purpose, command }) => ({ purpose: `Outlier ${purpose}`, command })),
-    warnings: [
-      ...answer.warnings,
-      ...congestionWarnings(study),
-      ...unanalysed,
-      ...(isOpen
-        ? [`The seeds ran out before the ranking was certain; try --seeds ${2 * (study.added ?? study).seeds.length}.`]
-        : []),
-    ],
+    warnings: diagnosticLines(beside, "warning"),
+    diagnostics,
   };
+}
+
+/** Separates the diagnostics of the settings that the conclusion compares from the rest. */
+function splitDiagnostics(study: Study, { groups }: Decision) {
+  const compared = groups.flatMap(({ entries }) => entries.map(({ arm }) => arm));
+  const chosen = diagnosticsOfArms(study, compared.length > 0 ? compared : study.arms);
+  return { chosen, unchosen: (study.diagnostics ?? []).filter((one) => !chosen.includes(one)) };
 }
 
 /** The leader so far; `undefined` before every side has a protocol with results for all of its settings. */

@@ -131,7 +131,7 @@ export function curveAnswer({ study, name, x, y, points, panels }: CurvePlot): A
     facts: studyFacts(study),
     tables: [table],
     method: methodText(intervalMethod(study), metrics),
-    warnings: plotWarnings(
+    ...plotWarnings(
       study,
       metrics,
       points.flatMap((point) => [point.x, point.y]),

@@ -1,5 +1,6 @@
 /** What `--metric`, `--by`, `--facet` and `--at` ask of a study, in each form of output. */
 import type { TopLevelSpec } from "vega-lite";
+import { diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Answer } from "../../../reports/answer/answer.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
 import { curveSpec, figureSpec } from "../../../reports/figure/vega-specs.ts";
@@ -100,7 +101,7 @@ function matchedOutput(study: Study, at: string, metric: string | undefined): St
   if (unmeasured !== undefined) throw unmeasuredError(unmeasured);
   if (result.study.arms.length === 0) {
     const { swept, fixed } = unreachedWarnings(study, matched);
-    throw new PlotError(["Nothing is extrapolated.", ...swept, ...fixed].join(" "));
+    throw new PlotError(["Nothing is extrapolated.", ...diagnosticLines(swept), ...fixed].join(" "));
   }
   const metrics = metric === undefined ? matched.comparison.metrics : [metric];
   const decision = concludeStudy(study, { at: target });

@@ -1,8 +1,11 @@
 /** One metric against the swept parameters, as a table and as a figure. */
-import type { Answer, Table } from "../../../reports/answer/answer.ts";
+
+import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Answer, showDiagnostics, type Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
 import { KIND_COLOURS, namedProtocols } from "../../../reports/protocol-names.ts";
+import { diagnosticsOfArms } from "../../study/diagnostics.ts";
 import { type Estimate, intervalMethod } from "../../study/estimate.ts";
 import { numericSteps } from "../../study/numeric-steps.ts";
 import {
@@ -99,21 +102,28 @@ function plotMethod(study: Study, ...metrics: string[]): string {
   return methodText(intervalMethod(study), metrics);
 }
 
-/** Warnings about incomplete or failed results behind the plot. */
+/** The diagnostics of the results behind a plot, which shows the whole grid. */
 export function plotWarnings(
   study: Study,
   metrics: readonly string[],
   estimates: readonly (Estimate | undefined)[],
-): readonly string[] {
+): Pick<Answer, "warnings" | "diagnostics"> {
   const counts = estimates.flatMap((estimate) => estimate?.n ?? []);
   const minSeeds = counts.reduce((least, n) => Math.min(least, n), study.seeds.length);
-  return [
+  return showDiagnostics([
     ...gapWarnings(study),
     ...(metrics.includes("nrmse") ? uninformedWarnings(study) : []),
     ...(minSeeds < study.seeds.length
-      ? [`Some values are based on only ${minSeeds} of ${study.seeds.length} seeds; --format csv gives n for each.`]
+      ? [
+          diagnose(
+            "few-seeds",
+            `Some values are based on only ${minSeeds} of ${study.seeds.length} seeds; --format csv gives n for each.`,
+            { values: { minSeeds } },
+          ),
+        ]
       : []),
-  ];
+    ...diagnosticsOfArms(study, study.arms),
+  ]);
 }
 
 /** A table with a row for each x value, a column for each line, and a group of rows for each panel. */
@@ -153,7 +163,7 @@ export function plotAnswer(plot: Plot): Answer {
     method: plotMethod(study, column.metric),
     sections: [],
     figures: [],
-    warnings: plotWarnings(
+    ...plotWarnings(
       study,
       [column.metric],
       points.map(({ estimate }) => estimate),

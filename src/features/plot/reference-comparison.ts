@@ -1,5 +1,6 @@
 /** Compares a sweep with its scenario's reference curves: a table and a figure for each pair of axes. */
 import type { TopLevelSpec } from "vega-lite";
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Measured, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle, significant } from "../../../reports/answer/cell-text.ts";
 import { type CurveFigure, curveSpec, type Figure, figureSpec } from "../../../reports/figure/vega-specs.ts";
@@ -21,7 +22,7 @@ export interface ReferenceComparison {
   /** For each curve, a sentence with the largest difference from it. */
   readonly headline: readonly string[];
   /** Why curves are not shown. */
-  readonly warnings: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 /** A figure with its reference curves, and what a table of it needs. */
@@ -48,7 +49,7 @@ export function compareWithCurves(study: Study): ReferenceComparison {
     } catch (error) {
       if (!(error instanceof PlotError)) throw error;
       warnings.push(
-        `The reference curve "${curves[0].label}" is not shown. ${error.message.replace(/^--by/, "Its x axis")}`,
+        `The reference curve "${curves[0].label}" is not shown, since a report with its metric and axis fails: ${error.message}`,
       );
     }
   }
@@ -56,7 +57,7 @@ export function compareWithCurves(study: Study): ReferenceComparison {
   for (const { label, protocol } of study.curves ?? [])
     if (protocol !== undefined && !protocols.has(protocol))
       warnings.push(`The reference curve "${label}" is for the protocol ${protocol}, which was not simulated.`);
-  return { tables, figures, headline, warnings };
+  return { tables, figures, headline, diagnostics: warnings.map((text) => diagnose("reference-not-shown", text)) };
 }
 
 function largestDifferences({ groups, columns, labelTitle }: Table): string[] {

@@ -1,6 +1,7 @@
 /** Expands a scenario with `sweep` and `repeat` into the plan of a study. */
 
 import { createHash } from "node:crypto";
+import { diagnosticLines, distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import {
@@ -13,6 +14,7 @@ import {
 import { buildStudyHeader } from "../../platform/node/study-header.ts";
 import { InputFiles } from "../../platform/node/sweep-inputs.ts";
 import { workloadWarnings } from "../../run/diagnoses/workload.ts";
+import { inferredNetworkWarnings } from "../../run/setup/lorawan-checks.ts";
 import { unusedSettingWarnings } from "../../run/setup/unused-settings.ts";
 import { validationOf } from "../../run/validation/statement.ts";
 import { inCell } from "../../scenario/problem.ts";
@@ -137,9 +139,9 @@ export function planStudyFromText(
     fingerprint: createHash("sha256").update(JSON.stringify(fingerprintInputs)).digest("hex"),
     workloadWarnings: () => survey().workload,
     header(seeds, code, metadata) {
-      const { unused: settingWarnings, validation } = survey();
+      const { unused: settingDiagnostics, validation } = survey();
       const header = { ...buildStudyHeader(this, seeds, code, metadata), validation };
-      return settingWarnings.length === 0 ? header : { ...header, settingWarnings };
+      return settingDiagnostics.length === 0 ? header : { ...header, settingDiagnostics };
     },
     addedCell({ protocol, parameters }) {
       const [cell] = enumerateCells(
@@ -179,7 +181,11 @@ function surveyCells({ axes, except, scenario }: LoadedSweep) {
     if (loaded.ok && scenarios.push(loaded.scenario) === MAX_CELLS_FOR_WARNINGS) break;
   }
   const validation = validationOf(scenarios.map(({ settings }) => settings));
-  return { unused: unusedSettingWarnings(scenarios), workload: workloadWarnings(...scenarios), validation };
+  const unused = [
+    ...unusedSettingWarnings(scenarios),
+    ...distinctDiagnostics(scenarios.flatMap(inferredNetworkWarnings)),
+  ];
+  return { unused, workload: diagnosticLines(workloadWarnings(...scenarios)), validation };
 }
 
 /** More than the values of all but long numeric ranges, and loaded in a fraction of a second. Our choice. */

@@ -1,14 +1,13 @@
 /** Runs one job of a sweep inside a worker. */
 import { join, sep } from "node:path";
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
+import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { MS_PER_S } from "../../../models/base/units.ts";
-import { idleListeningWarnings } from "../../run/metrics/idle-listening-warning.ts";
 import { runProtocol } from "../../run/protocol-run.ts";
-import type { ProtocolResult } from "../../run/result.ts";
+import type { ProtocolResult, RunResult } from "../../run/result.ts";
 import { runStepwise } from "../../run/run.ts";
 import { type BuiltScenario, build } from "../../run/setup/build.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
-import { unusedSettingWarnings } from "../../run/setup/unused-settings.ts";
 import { mapYields } from "../../run/slices.ts";
 import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
@@ -85,24 +84,27 @@ export function* simulateJobStepwise(
     verifiedLoaders.add(loader);
     const preparedS = prepared.reduce((sum, one) => sum + one.tookS, 0);
     const tookS = ((performance.now() - startMs) / MS_PER_S + preparedS) / arms.length;
-    const outcomes = arms.map(({ id }, i): SimulationOutcome => {
+    const outcomes = arms.map(({ id, protocol }, i): SimulationOutcome => {
       const own = result.protocols[names[i]!]!;
       const { digest, notes, readsTruth, alarms } = own;
       const metrics = job.simulatesOutOfRange ? metricsWithOutOfRange(own) : own.metrics;
-      return { arm: id, seed: job.seed, tookS, digest, metrics, notes, readsTruth, ...(alarms && { alarms }) };
+      const diagnostics = diagnosticsToStore(result, names[i], protocol);
+      return {
+        arm: id,
+        seed: job.seed,
+        tookS,
+        digest,
+        metrics,
+        notes,
+        readsTruth,
+        diagnostics,
+        ...(alarms && { alarms }),
+      };
     });
     const { nodes, durationS, warmupS } = result;
     const restore = (text: string) => restoreProtocolNames(text, names, arms);
     const assumptions = result.assumptions.map(restore);
-    // The study derives these warnings from all its results and cells instead.
-    const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)], result.radio);
-    const derived = [...idle, ...unusedSettingWarnings([opened.scenario])];
-    const warnings = result.warnings.filter((one) => !derived.includes(one)).map(restore);
-    const diagnoses = arms.flatMap(({ key, protocol }, i) =>
-      (result.protocols[names[i]!]!.diagnoses ?? []).map(({ kind, text }) => ({ arm: key, protocol, kind, text })),
-    );
-    const metadata = { nodes, durationS, warmupS, warnings, assumptions, ...(diagnoses.length > 0 && { diagnoses }) };
-    return [{ outcomes, metadata }];
+    return [{ outcomes, metadata: { nodes, durationS, warmupS, warnings: [], assumptions } }];
   } catch (error) {
     if (shareOf !== undefined) return [];
     if (arms.length > 1) {
@@ -115,6 +117,22 @@ export function* simulateJobStepwise(
       return fail(formatProblems([setupProblem(request, opened.scenario, error)], directory));
     return fail(`a bug in the simulator: ${error instanceof Error ? error.message : error}`);
   }
+}
+
+/** The study derives these from all its results and cells instead. */
+const STUDY_WIDE_CODES: readonly DiagnosticCode[] = ["idle-listening", "no-effect"];
+/** Of a list of names, such as the silent nodes, a sweep keeps this many for each run. Our choice. */
+const MAX_STORED_NAMES = 20;
+
+/** The diagnostics of the job's protocol `name`, which is `protocol` in the scenario. */
+function diagnosticsToStore({ diagnostics = [] }: RunResult, name: string, protocol: string): Diagnostic[] {
+  const shorten = (values: Diagnostic["values"]) =>
+    Object.fromEntries(
+      Object.entries(values).map(([key, one]) => [key, Array.isArray(one) ? one.slice(0, MAX_STORED_NAMES) : one]),
+    );
+  return diagnostics
+    .filter((one) => (one.protocol ?? name) === name && !STUDY_WIDE_CODES.includes(one.code))
+    .map((one) => ({ ...one, protocol: one.protocol && protocol, values: shorten(one.values) }));
 }
 
 /** Simulates the arms of a share, under their names in the whole job. */

@@ -1,5 +1,5 @@
 /** Names the causes of many lost messages. */
-import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, type DiagnosticCode, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { RadioActivity } from "../metrics/radio-activity.ts";
@@ -14,7 +14,27 @@ const BUSY_CELL_SHARE = 0.5;
 
 /** The warnings that account for a low PDR. One about anything else must not hide it. */
 const EXPLAINING_CODES = new Set<DiagnosticCode>([
-"queue-full", "cell-full", "not-synchronised", "queue-too-short", "too-long", "congestion", "duty-cycle", "duty-cycle-drops", "deaf-subscribers", "nothing-delivered", "guest-crashed", "lost", "beyond-access-point", "no-scanner", "relays-asleep", "no-relay", "relay-down", "no-route", "hop-limit", "ttl-too-low", "no-handshake",
+  "queue-full",
+  "cell-full",
+  "not-synchronised",
+  "queue-too-short",
+  "too-long",
+  "congestion",
+  "duty-cycle",
+  "duty-cycle-drops",
+  "deaf-subscribers",
+  "nothing-delivered",
+  "guest-crashed",
+  "lost",
+  "beyond-access-point",
+  "no-scanner",
+  "relays-asleep",
+  "no-relay",
+  "relay-down",
+  "no-route",
+  "hop-limit",
+  "ttl-too-low",
+  "no-handshake",
 ]);
 
 /**

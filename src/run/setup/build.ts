@@ -150,7 +150,7 @@ function routingLoadWarnings(
   if (protocols.every(({ protocol }) => protocol.routes !== "rpl"))
     return [
       diagnose(
-        "ignored-setting",
+        "rpl-unused",
         "routing: rpl has no effect: no protocol needs multi-hop routes here. Set routing: known.",
         { path: "routing" },
       ),

@@ -38,6 +38,7 @@ export function runAsStudy(result: RunResult): Study {
     ...(result.verdict && { verdict: result.verdict }),
     failures: [],
     warnings,
+    diagnostics: result.diagnostics,
     ...(hasExampleAlarms === true && { hasExampleAlarms }),
     ...(leavesOpen !== undefined && { leavesOpen }),
     ...(validation !== undefined && { validation }),

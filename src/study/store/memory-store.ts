@@ -1,8 +1,10 @@
 /** A study's store in memory, for pages. */
+
+import { DiagnosticTally } from "../diagnostic-tally.ts";
+import { withDiagnostics } from "../diagnostics.ts";
 import { type Job, type JobResult, MAX_ARMS_PER_JOB, type RunMetadata, type SimulationOutcome } from "../job.ts";
 import type { StudyStore } from "../runner.ts";
 import type { Study } from "../study.ts";
-import { mergeMetadata, withStudyWarnings } from "../warnings.ts";
 import { buildArms, type CellArm, createMeasuresReader } from "./arms.ts";
 import { visitNumbers } from "./flat-metrics.ts";
 import { type ArmRow, groupIntoJobs } from "./missing-jobs.ts";
@@ -60,8 +62,7 @@ export class MemoryStore implements StudyStore {
   }
 
   metadata(): RunMetadata | undefined {
-    const [first, ...others] = this.#arms.flatMap(({ id }) => this.#get(id, this.#firstSeed)?.metadata ?? []);
-    return first && mergeMetadata(first, others);
+    return this.#arms.flatMap(({ id }) => this.#get(id, this.#firstSeed)?.metadata ?? [])[0];
   }
 
   /** The digests of the first cell and seed, by protocol. */
@@ -107,7 +108,11 @@ export class MemoryStore implements StudyStore {
       };
     });
     const arms = buildArms(records, this.#cellArms, { ...header, ...(dropped && { dropped }) });
-    return withStudyWarnings({ ...header, arms, failures });
+    const tally = new DiagnosticTally();
+    for (const { id, key } of this.#arms)
+      for (const [seedIndex, one] of results[id]!.slice(0, dropped?.[key]).entries())
+        tally.add(key, seedIndex, one?.diagnostics ?? []);
+    return withDiagnostics({ ...header, arms, failures }, tally);
   }
 
   #get(arm: number, seed: string) {

@@ -8,6 +8,7 @@ import { createAlarmOutcomeReader, storeAlarmOutcomes } from "./alarm-outcomes.t
 import { isResultIntact, resultChecksum, verifyJsonChecksum } from "./checksums.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
 import { decodeMetricValues } from "./read-study.ts";
+import { createDiagnosticReader, storeDiagnostics } from "./run-diagnostics.ts";
 import { type PlannedCell, PUT_RESULT, type SweepStore } from "./sweep-store.ts";
 import { saveWorldInfo } from "./world-facts.ts";
 
@@ -49,6 +50,7 @@ export function mergeResults(target: SweepStore, from: SweepStore): readonly Dig
     const put = target.statement(PUT_RESULT);
     const mark = target.statement("UPDATE results SET failure = ?, sum = NULL WHERE id = ?");
     const readOutcomes = createAlarmOutcomeReader(from);
+    const readDiagnostics = createDiagnosticReader(from);
     const damaged: number[] = [];
     for (let last = 0; ; ) {
       const rows = page.all(last) as unknown as readonly SourceRow[];
@@ -64,8 +66,11 @@ export function mergeResults(target: SweepStore, from: SweepStore): readonly Dig
           const metrics = row.metrics && numbersOf(row.metrics);
           const sum = failure === null ? metrics && resultChecksum({ arm, seed, digest: digest! }, metrics) : null;
           put.run(...key, digest, failure, row.took_s, metrics, sum);
-          const outcomes = readOutcomes?.({ code: row.code_id, seed: row.seed_id, arm: row.arm });
-          if (outcomes !== undefined) storeAlarmOutcomes(target, { code: key[0], seed: key[1], arm }, outcomes);
+          const sourceKey = { code: row.code_id, seed: row.seed_id, arm: row.arm };
+          const targetKey = { code: key[0], seed: key[1], arm };
+          const outcomes = readOutcomes?.(sourceKey);
+          if (outcomes !== undefined) storeAlarmOutcomes(target, targetKey, outcomes);
+          storeDiagnostics(target, targetKey, readDiagnostics?.(sourceKey) ?? []);
         } else if (digests.length > 1) mark.run(differenceText(digests), existing!.id);
         if (digests.length > 1) conflicts.push({ protocol, seed, digests });
       }

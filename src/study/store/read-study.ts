@@ -1,26 +1,27 @@
 /** Reads a study from a sweep store. */
 
 import type { AlarmOutcome } from "../../run/result.ts";
+import { DiagnosticTally } from "../diagnostic-tally.ts";
+import { type HeaderDiagnostics, withDiagnostics } from "../diagnostics.ts";
 import type { PlannedFlip } from "../sensitivity-plan.ts";
 import { type Arm, armKey, type Measures, type Parameters, type Study } from "../study.ts";
-import { withStudyWarnings } from "../warnings.ts";
 import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
 import { buildArms, type CellArm, createMeasuresReader } from "./arms.ts";
 import { isResultIntact } from "./checksums.ts";
 import type { EliminatedArms } from "./completeness.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
 import { type AddedPlan, ALL_CELLS, ARMS_IN_RANGE, type CellRange, planParts } from "./plan-parts.ts";
+import { createDiagnosticReader } from "./run-diagnostics.ts";
 import type { SweepStore } from "./sweep-store.ts";
 
 /** A study's metadata, without its results. */
-export type StudyHeader = Omit<Study, "arms" | "failures" | "flip" | "added"> & {
-  readonly added?: AddedPlan;
-  readonly flip?: PlannedFlip;
-  /** Warnings about written settings that have no effect in any cell. */
-  readonly settingWarnings?: readonly string[];
-  /** Seeds run by each eliminated arm, by arm id. */
-  readonly dropped?: EliminatedArms;
-};
+export type StudyHeader = Omit<Study, "arms" | "failures" | "flip" | "added"> &
+  HeaderDiagnostics & {
+    readonly added?: AddedPlan;
+    readonly flip?: PlannedFlip;
+    /** Seeds run by each eliminated arm, by arm id. */
+    readonly dropped?: EliminatedArms;
+  };
 
 /** Maximum number of failures reported. */
 const FAILURES_MAX = 20;
@@ -31,24 +32,31 @@ const FAILURES_MAX = 20;
  */
 export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: readonly string[] = []): Study {
   const { flip, dropped, added, ...header } = stored;
+  const tally = new DiagnosticTally();
+  const seedOrder = new Map([...stored.seeds, ...(added?.seeds ?? [])].map((seed, index) => [seed, index]));
+  const readDiagnostics = createDiagnosticReader(store);
+  const onResult = ({ code, seed_id, arm, key, seed }: ResultRow) =>
+    tally.add(key, seedOrder.get(seed)!, readDiagnostics?.({ code, seed: seed_id, arm }) ?? []);
   const [arms, refined, confirmed] = planParts(stored).map((part) =>
-    readArms(store, { ...stored, seeds: part.seeds }, part.cells, extraMetrics),
+    readArms(store, { ...stored, seeds: part.seeds }, part.cells, { extraMetrics, onResult }),
   );
-  return withStudyWarnings({
+  const study = {
     ...header,
     ...(flip === undefined ? { arms } : splitSensitivityArms(store, flip, arms)),
     ...(added && { added: { choosingSeeds: added.choosingSeeds, refined, seeds: added.seeds, confirmed } }),
     failures: readFailures(store, header.code),
-  });
+  };
+  return withDiagnostics(study, tally);
 }
 
-function readArms(
-  store: SweepStore,
-  header: StudyHeader,
-  cells: CellRange,
-  extraMetrics: readonly string[],
-): readonly Arm[] {
-  const { runsByArm, outcomesByArm } = readResultsByArm(store, header, cells, extraMetrics);
+interface ReadOptions {
+  readonly extraMetrics: readonly string[];
+  /** Called for each result that counts. */
+  readonly onResult: (row: ResultRow) => void;
+}
+
+function readArms(store: SweepStore, header: StudyHeader, cells: CellRange, options: ReadOptions): readonly Arm[] {
+  const { runsByArm, outcomesByArm } = readResultsByArm(store, header, cells, options);
   const rows = store
     .statement(
       `SELECT a.id, a.key, a.kind, a.entry, a.reads_truth truth, min(c.cell * 1000 + c.place) place, c.protocol,
@@ -84,7 +92,12 @@ export function* readCellArms(store: SweepStore, range: CellRange = ALL_CELLS): 
   }
 }
 
-function readResultsByArm(store: SweepStore, header: StudyHeader, cells: CellRange, extraMetrics: readonly string[]) {
+function readResultsByArm(
+  store: SweepStore,
+  header: StudyHeader,
+  cells: CellRange,
+  { extraMetrics, onResult }: ReadOptions,
+) {
   const { code, seeds } = header;
   const measuresOf = createMeasuresReader(store.columnNames(), header, extraMetrics);
   const seedIndices = new Map(seeds.map((seed, seedIndex) => [seed, seedIndex]));
@@ -96,7 +109,7 @@ function readResultsByArm(store: SweepStore, header: StudyHeader, cells: CellRan
     lists.get(arm) ?? lists.set(arm, Array(seeds.length).fill(undefined)).get(arm)!;
   const rows = store
     .statement(
-      `SELECT r.id, r.code, r.seed seed_id, r.arm, s.seed, r.digest, r.metrics, ${store.sum} sum FROM results r JOIN seeds s ON s.id = r.seed JOIN codes k ON k.id = r.code
+      `SELECT r.id, r.code, r.seed seed_id, r.arm, (SELECT key FROM arms WHERE id = r.arm) key, s.seed, r.digest, r.metrics, ${store.sum} sum FROM results r JOIN seeds s ON s.id = r.seed JOIN codes k ON k.id = r.code
        WHERE k.code = ? AND r.failure IS NULL AND r.arm IN ${ARMS_IN_RANGE}`,
     )
     .iterate(code, ...cells);
@@ -106,6 +119,7 @@ function readResultsByArm(store: SweepStore, header: StudyHeader, cells: CellRan
     if (!isResultIntact(row)) damaged.push(row.id);
     if (seedIndex === undefined) continue;
     listFor(runsByArm, arm)[seedIndex] = measuresOf(decodeMetricValues(row.metrics));
+    if (seedIndex < (header.dropped?.[row.key] ?? seeds.length)) onResult(row);
     const outcomes = readOutcomes?.({ code: row.code, seed: row.seed_id, arm });
     if (outcomes !== undefined) listFor(outcomesByArm, arm)[seedIndex] = outcomes;
   }
@@ -118,6 +132,8 @@ interface ResultRow {
   readonly code: number;
   readonly seed_id: number;
   readonly arm: number;
+  /** Of the arm. */
+  readonly key: string;
   readonly seed: string;
   readonly digest: string;
   readonly metrics: Uint8Array;

@@ -83,6 +83,14 @@ CREATE TABLE IF NOT EXISTS fates (
   sum INTEGER NOT NULL,
   PRIMARY KEY (code, seed, arm)
 );
+CREATE TABLE IF NOT EXISTS diagnostic_lists (id INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE, list TEXT NOT NULL);
+CREATE TABLE IF NOT EXISTS diagnostics (
+  code INTEGER NOT NULL REFERENCES codes,
+  seed INTEGER NOT NULL REFERENCES seeds,
+  arm INTEGER NOT NULL REFERENCES arms,
+  list INTEGER NOT NULL REFERENCES diagnostic_lists,
+  PRIMARY KEY (code, seed, arm)
+) WITHOUT ROWID;
 `;
 
 /** Migration for early versions, which had no checksums. */

@@ -11,6 +11,7 @@ import { missingJobs } from "./missing-jobs.ts";
 import type { PlanIdentity } from "./plan-identity.ts";
 import { formatPlanIdentity, PLAN_KEY } from "./plan-identity.ts";
 import { ALL_CELLS, ARMS_IN_RANGE, type CellRange } from "./plan-parts.ts";
+import { storeDiagnostics } from "./run-diagnostics.ts";
 import type { StoreConnection } from "./store-connection.ts";
 import { SweepStoreError } from "./store-connection.ts";
 import { openDatabase, SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-file.ts";
@@ -166,9 +167,9 @@ export class SweepStore implements StoreConnection {
           const metrics = this.encodeMetrics(one.metrics);
           const sum = resultChecksum(one, metrics);
           const { changes } = put.run(codeId, seedId, one.arm, one.digest, null, one.tookS, metrics, sum);
-          if (one.alarms !== undefined && changes > 0) {
-            storeAlarmOutcomes(this, { code: codeId, seed: seedId, arm: one.arm }, one.alarms);
-          }
+          const key = { code: codeId, seed: seedId, arm: one.arm };
+          if (one.alarms !== undefined && changes > 0) storeAlarmOutcomes(this, key, one.alarms);
+          if (one.diagnostics !== undefined && changes > 0) storeDiagnostics(this, key, one.diagnostics);
           describe.run(JSON.stringify(one.notes), one.readsTruth ? 1 : 0, one.arm);
         }
       }

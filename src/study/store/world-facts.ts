@@ -1,7 +1,6 @@
-/** Descriptive data per World (node count, warnings). That of the first seed and arm is kept, so it does not depend on worker timing. */
+/** Descriptive data per World (node count, assumptions). That of the first seed and arm is kept, so it does not depend on worker timing. */
 
 import type { RunMetadata } from "../job.ts";
-import { mergeMetadata } from "../warnings.ts";
 import { addJsonChecksum, verifyJsonChecksum } from "./checksums.ts";
 import type { StoreConnection } from "./store-connection.ts";
 
@@ -20,7 +19,7 @@ export function saveWorldInfo(store: StoreConnection, json: string, { seed, arm 
     .run({ facts: addJsonChecksum(json), seed, arm });
 }
 
-/** Returns the data of the first planned World that has any, with the diagnoses of the others. */
+/** Returns the data of the first planned World that has any. */
 export function readWorldInfo(store: StoreConnection): RunMetadata | undefined {
   const row = store
     .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world
@@ -32,5 +31,16 @@ export function readWorldInfo(store: StoreConnection): RunMetadata | undefined {
     .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world
       WHERE instr(w.facts, '"diagnoses":') GROUP BY w.id ORDER BY min(c.cell)`)
     .iterate();
-  return mergeMetadata(parse(row), Array.from(diagnosed, parse));
+  return withOlderDiagnoses(parse(row), Array.from(diagnosed, parse));
+}
+
+/** Before 0.7.0, each World's data held its diagnoses, and its warnings repeated them. */
+function withOlderDiagnoses(first: RunMetadata, others: Iterable<RunMetadata>): RunMetadata {
+  const all = [first, ...others].flatMap(({ diagnoses = [] }) => diagnoses);
+  if (all.length === 0) return first;
+  return {
+    ...first,
+    warnings: first.warnings.filter((one) => !first.diagnoses?.some(({ text }) => one.endsWith(`: ${text}`))),
+    diagnoses: [...new Map(all.map((one) => [`${one.arm} ${one.text}`, one])).values()],
+  };
 }

@@ -1,5 +1,6 @@
 /** Renders a study's HTML page (comparison, explorer, charts, assumptions) and the files beside it. */
 
+import { diagnosticLines, storedDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { answerDetailsHtml, answerHtml, validationHtml } from "../../../reports/answer/html.ts";
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { formatCsv } from "../../../reports/csv.ts";
@@ -45,13 +46,7 @@ export function renderStudyPage(
     (picture) =>
       html`<section class="picture-part" aria-label="${picture.chart.title}">${dataFigure(picture, view.charts[rendered.indexOf(picture)])}</section>`,
   );
-  const warnings = study.warnings.slice(0, SENTENCES_MAX);
-  if (study.warnings.length > SENTENCES_MAX)
-    warnings.push(`… and ${count(study.warnings.length - SENTENCES_MAX)} more.`);
-  const result =
-    comparison === undefined
-      ? resultSection(view, warnings)
-      : answerHtml({ ...comparison, warnings: [...comparison.warnings, ...warnings] });
+  const result = comparison === undefined ? resultSection(view) : answerHtml(comparison);
   return renderInteractivePage({
     title: study.title,
     facts: studySubtitle(study),
@@ -75,7 +70,11 @@ ${repeatSection(study)}`,
   });
 }
 
-function resultSection({ answer, study }: StudyView, warnings: readonly string[]): Html {
+function resultSection({ answer, study }: StudyView): Html {
+  const remarks = [
+    ...diagnosticLines(storedDiagnostics(study), "warning").map((one) => `Warning: ${one}`),
+    ...diagnosticLines(storedDiagnostics(study), "note"),
+  ];
   const { headline, sentences, asked = [] } = answer;
   const failures = study.failures.length;
   const list = sentences.map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
@@ -88,7 +87,7 @@ function resultSection({ answer, study }: StudyView, warnings: readonly string[]
 <p class="headline">${keepUnitsTogether(headline)}</p>
 ${list.length === 0 ? "" : html`<ul>${list}</ul>`}
 ${asked.length === 0 ? "" : html`<dl class="asked">${asked.map(questionMarkup)}</dl>`}
-${renderBulletList(warnings.map((one) => `Warning: ${one}`))}${validationHtml(study.validation?.text)}
+${renderBulletList(remarks)}${validationHtml(study.validation?.text)}
 </section>`;
 }
 

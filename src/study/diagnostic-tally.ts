@@ -1,0 +1,59 @@
+/** Counts the runs of each arm that had each diagnostic, so that memory does not grow with the seeds. */
+
+import type { Diagnostic, DiagnosticCode } from "../../models/base/diagnostics/diagnostic.ts";
+import { setAndReturn } from "../../models/base/set-and-return.ts";
+
+/** A diagnostic of one arm. */
+export interface Occurrence {
+  /** From the earliest seed that had it, whatever the order of the results. */
+  example: Diagnostic;
+  seedIndex: number;
+  /** `Infinity` if it concerns the runs as a whole. */
+  runs: number;
+  /** Whether the runs' texts differ. */
+  isVaried: boolean;
+}
+
+/** These depend on which protocols run together. Only the first seed's jobs are the same with any number of workers. */
+const COMPANY_CODES: readonly DiagnosticCode[] = [
+  "mixed-networks",
+  "unequal-roles",
+  "rpl-unused",
+  "probing-load",
+  "bypassed-by-own-mac",
+];
+
+const subjectOf = ({ code, level, path }: Diagnostic) => `${code} ${level} ${path}`;
+
+export class DiagnosticTally {
+  /** By the arm's key, then by what the diagnostic is about. */
+  readonly #byArm = new Map<string, Map<string, Occurrence>>();
+
+  /** Adds the diagnostics of one run. */
+  add(arm: string, seedIndex: number, diagnostics: readonly Diagnostic[]): void {
+    const occurrences = this.of(arm);
+    const { company = [], counted = [] } = Object.groupBy(diagnostics, ({ code }) =>
+      COMPANY_CODES.includes(code) ? "company" : "counted",
+    );
+    if (seedIndex === 0) for (const one of company) this.addForAllRuns(arm, one);
+    for (const [subject, alike] of Map.groupBy(counted, subjectOf))
+      for (const [place, example] of alike.entries()) {
+        const key = `${subject} ${place}`;
+        const known =
+          occurrences.get(key) ?? setAndReturn(occurrences, key, { example, seedIndex, runs: 0, isVaried: false });
+        known.runs++;
+        known.isVaried ||= example.text !== known.example.text;
+        if (seedIndex < known.seedIndex) Object.assign(known, { example, seedIndex });
+      }
+  }
+
+  /** Adds a diagnostic that concerns an arm's runs as a whole. */
+  addForAllRuns(arm: string, example: Diagnostic): void {
+    this.of(arm).set(subjectOf(example), { example, seedIndex: 0, runs: Number.POSITIVE_INFINITY, isVaried: false });
+  }
+
+  /** An arm's diagnostics. Those of different arms have the same key if they can be merged. */
+  of(arm: string): Map<string, Occurrence> {
+    return this.#byArm.get(arm) ?? setAndReturn(this.#byArm, arm, new Map());
+  }
+}

@@ -1,0 +1,194 @@
+/**
+ * A study's diagnostics. Those of all cells and seeds are merged by code and protocol, and each names the swept values for which it holds.
+ * Nothing here depends on the order of those values.
+ */
+
+import {
+  type Diagnostic,
+  diagnose,
+  diagnosticLines,
+  storedDiagnostics,
+} from "../../models/base/diagnostics/diagnostic.ts";
+import { idleListeningWarnings } from "../run/metrics/idle-listening-warning.ts";
+import { sumOf } from "../run/statistics/averages.ts";
+import { groupByFactors } from "./conclusion/factor-groups.ts";
+import { completedRuns } from "./conclusion/quartiles.ts";
+import type { DiagnosticTally, Occurrence } from "./diagnostic-tally.ts";
+import { OUT_OF_RANGE_COLUMN, type RunMetadata } from "./job.ts";
+import { driftDiagnostics } from "./settling.ts";
+import { type Arm, armKey, parametersOf, type Study } from "./study.ts";
+
+/** What a study's header holds beside the diagnostics of its runs. */
+export interface HeaderDiagnostics extends Pick<RunMetadata, "diagnoses"> {
+  /** Written settings that have no effect in any cell. */
+  readonly settingDiagnostics?: readonly Diagnostic[];
+  /** The same in folders from before 0.7.0. */
+  readonly settingWarnings?: readonly string[];
+}
+
+/** Completes a study with its `diagnostics`, and the `warnings` that derive from them. */
+export function withDiagnostics(
+  { settingDiagnostics = [], settingWarnings = [], diagnoses = [], ...study }: Study & HeaderDiagnostics,
+  tally: DiagnosticTally,
+): Study {
+  for (const { arm, protocol, kind, text } of diagnoses)
+    tally.addForAllRuns(arm, { ...diagnose(kind, text), protocol });
+  for (const { arm, diagnostic } of driftDiagnostics({ arms: [...study.arms, ...(study.added?.refined ?? [])] }))
+    tally.addForAllRuns(arm.sameAs ?? arm.id, diagnostic);
+  const results = groupByFactors(study.arms).map((arms) => arms.flatMap(completedRuns));
+  const diagnostics = [
+    ...countSeedsOutOfRange(study, mergeOccurrences(study, tally)),
+    ...storedDiagnostics({ warnings: [...study.warnings, ...settingWarnings] }),
+    ...settingDiagnostics,
+    ...idleListeningWarnings(
+      results.filter(({ length }) => length > 0),
+      study.radio,
+    ),
+  ];
+  return { ...study, warnings: diagnosticLines(diagnostics), diagnostics };
+}
+
+/** The diagnostics that concern any of these arms. An interpolated arm has those of both its neighbours. */
+export function diagnosticsOfArms(study: Study, arms: readonly Arm[]): Diagnostic[] {
+  const simulated = arms.flatMap((arm) => arm.match?.between ?? arm.match?.simulated ?? arm);
+  const ids = new Set(simulated.map(({ id }) => id));
+  const protocols = new Set(arms.map(({ protocol }) => protocol));
+  return storedDiagnostics(study).filter(({ protocol, values }) =>
+    Array.isArray(values.arms) ? values.arms.some((id) => ids.has(id)) : protocol === null || protocols.has(protocol),
+  );
+}
+
+const { compare } = new Intl.Collator("en", { numeric: true });
+
+/** An arm with the number of its runs, including those on fresh seeds. */
+interface Row {
+  readonly arm: Arm;
+  readonly runs: number;
+}
+
+function mergeOccurrences({ arms, added, flip }: Study, tally: DiagnosticTally): Diagnostic[] {
+  const freshRuns = new Map(added?.confirmed.map((arm) => [armKey(arm), completedRuns(arm).length]));
+  const toRows = (all: readonly Arm[]): Row[] =>
+    all
+      .map((arm) => ({
+        arm,
+        runs: completedRuns(arm).length + (freshRuns.get(armKey(arm)) ?? 0),
+        order: `${describeValues(arm)} ${arm.protocol}`,
+      }))
+      .filter(({ runs }) => runs > 0)
+      .sort((a, b) => compare(a.order, b.order));
+  const groupOccurrences = (rows: readonly Row[]) => {
+    const found = rows.flatMap((row) =>
+      Array.from(tally.of(row.arm.sameAs ?? row.arm.id), ([subject, occurrence]) => {
+        const protocol = occurrence.example.protocol && row.arm.protocol;
+        return { row, occurrence, protocol, key: `${subject} ${protocol}` };
+      }),
+    );
+    return Map.groupBy(
+      found.sort((a, b) => compare(a.key, b.key)),
+      ({ key }) => key,
+    );
+  };
+
+  const rows = toRows([...arms, ...(added?.refined ?? [])]);
+  const groups = groupOccurrences(rows);
+  const merged = Array.from(groups.values(), (group) => {
+    const [{ protocol }] = group;
+    const candidates = rows.flatMap(({ arm }) => (protocol === null || arm.protocol === protocol ? arm : []));
+    return { ...mergeGroup(group, candidates), protocol };
+  });
+  const ofVariations = [...groupOccurrences(toRows(flip?.arms ?? []))].flatMap(([key, [{ protocol, occurrence }]]) => {
+    const { example } = occurrence;
+    const text = `${example.text} This holds only with some variations of --flip.`;
+    return groups.has(key) ? [] : { ...example, protocol, values: { ...example.values, arms: [] }, text };
+  });
+  // A setting has an effect if any row uses it.
+  const kept = merged.filter(({ code, values }) => code !== "rpl-unused" || values.arms === undefined);
+  return [...kept, ...ofVariations];
+}
+
+/** @param candidates all arms that could have had the diagnostic */
+function mergeGroup(group: readonly { row: Row; occurrence: Occurrence }[], candidates: readonly Arm[]): Diagnostic {
+  const { example } = group[0].occurrence;
+  const affected = group.map(({ row }) => row.arm);
+  const runs = sumOf(group.map(({ row, occurrence }) => Math.min(occurrence.runs, row.runs)));
+  const ofRuns = sumOf(group.map(({ row }) => row.runs));
+  const swept = affected.length < candidates.length ? describeSubset(affected, candidates) : [];
+  const scope = [
+    ...(swept.length > 0 ? [`with ${listSome(swept)}`] : []),
+    ...(runs < ofRuns ? [`in ${runs} of ${ofRuns} runs`] : []),
+  ];
+  const isVaried = group.some(({ occurrence }) => occurrence.isVaried || occurrence.example.text !== example.text);
+  const sentences = [
+    example.text,
+    ...(scope.length > 0 ? [`This holds ${scope.join(", ")}.`] : []),
+    ...(isVaried ? ["The figures are one example."] : []),
+  ];
+  const subset = swept.length > 0 && { swept, arms: affected.map(({ id }) => id) };
+  return { ...example, values: { ...example.values, runs, ofRuns, ...subset }, text: sentences.join(" ") };
+}
+
+/** The combinations of swept values that tell some arms from the others, without the settings that make no difference. */
+function describeSubset(affected: readonly Arm[], all: readonly Arm[]): string[] {
+  const isAffected = new Set(affected);
+  const others = all.filter((arm) => !isAffected.has(arm));
+  const describe = (arms: readonly Arm[], paths: readonly string[]) =>
+    new Set(
+      arms.map((arm) =>
+        [...(paths.includes(PROTOCOL) ? [arm.protocol] : []), describeValues(arm, (path) => paths.includes(path))]
+          .filter(Boolean)
+          .join(" and "),
+      ),
+    );
+  const swept = [...new Set(affected.flatMap((arm) => Object.keys(parametersOf(arm))))].sort(compare);
+  let paths = [PROTOCOL, ...swept];
+  for (const path of [PROTOCOL, ...swept]) {
+    const fewer = paths.filter((one) => one !== path);
+    const texts = describe(affected, fewer);
+    if (!texts.has("") && ![...describe(others, fewer)].some((one) => texts.has(one))) paths = fewer;
+  }
+  return [...describe(affected, paths)];
+}
+
+/** Stands for an arm's protocol among its swept paths. */
+const PROTOCOL = "protocols";
+
+/** Combinations that a text lists. Our choice. */
+const MAX_LISTED = 6;
+
+function listSome(texts: readonly string[]): string {
+  const more = texts.length > MAX_LISTED ? [`${texts.length - MAX_LISTED} more combinations`] : [];
+  return [...texts.slice(0, MAX_LISTED), ...more].join("; ");
+}
+
+/** Replaces the runs' diagnostics of nodes out of range by one that counts the seeds, for each combination of the World's settings. */
+function countSeedsOutOfRange({ arms, seeds }: Study, merged: readonly Diagnostic[]): readonly Diagnostic[] {
+  const byWorld = Map.groupBy(arms, (arm) =>
+    describeValues(arm, (path) => !path.startsWith("protocols.") && !path.startsWith("encoder")),
+  );
+  const counts = [...byWorld].flatMap(([values, group]) => {
+    const runs = seeds.map((_, i) => group.flatMap(({ worlds }) => worlds[i] ?? [])).filter(({ length }) => length > 0);
+    const { length } = runs.filter((all) => all.some((one) => Reflect.get(one, OUT_OF_RANGE_COLUMN) > 0));
+    return length === 0 ? [] : [`${length} of ${runs.length} seeds${values && ` with ${values}`}`];
+  });
+  if (counts.length === 0) return merged;
+  counts.sort(compare);
+  const text = `Nodes were out of range and delivered nothing in ${listSome(counts)}. The results include these seeds. Place the nodes closer, or add gateways.`;
+  return [
+    diagnose("seeds-out-of-range", text, { values: { counts } }),
+    ...merged.flatMap((one): Diagnostic[] => {
+      if (one.code === "out-of-range") return [];
+      return [one.code === "unreachable-nodes" ? { ...one, level: "note" } : one];
+    }),
+  ];
+}
+
+function describeValues(arm: Arm, isShown = (_path: string) => true): string {
+  return Object.entries(parametersOf(arm))
+    .filter(([path]) => isShown(path))
+    .map(([path, value]) => {
+      const text = typeof value === "string" ? value : JSON.stringify(value);
+      return `${path.replace(`protocols.${arm.protocol}.`, "")}=${text}`;
+    })
+    .join(" and ");
+}

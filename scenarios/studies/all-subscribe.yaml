@@ -3,8 +3,8 @@ description: >
   Forty-nine nodes on coin cells each want every other node's readings. A broker sends one copy per subscriber, while gossip floods
   once. Which lasts longer at equal error, if time without an estimate counts as error too?
 seed: all-subscribe
-duration: 60 min
-warmup: 20 min
+duration: 2 h
+warmup: 80 min # outlasts the first heartbeat, which brings many subscribers their first values
 nodes: { count: 49, gateways: 1, placement: { kind: grid, spacing: 25 m } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: steered } }
 channel: { environment: office }

@@ -3,6 +3,7 @@ import { globSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
+import { checkScenario } from "../../src/platform/node/scenario-file.ts";
 import type { RunResult } from "../../src/run/result.ts";
 import { codesOf } from "../support/diagnostics.ts";
 import { fileOfShipped, runShipped, runText, SHIPPED } from "../support/scenarios.ts";
@@ -65,11 +66,16 @@ describe("the warnings of a shipped scenario", () => {
     "classics/aloha": ["uneven-arrivals"],
     "classics/lorasim": ["uneven-arrivals"],
   };
-  // Studies are meant to be swept, and hunts to break things.
-  const files = globSync(["*.yaml", "{classics,firmware,own,programs}/*.yaml"], { cwd: dirname(fileOfShipped("any")) });
+  // These run for minutes.
+  const ONLY_BUILT = ["no-server", "resonance-stack"];
+  // Studies are meant to be swept, and hunts to break things. Firmware must be compiled first.
+  const files = globSync(["*.yaml", "{classics,own,programs}/*.yaml"], { cwd: dirname(fileOfShipped("any")) });
 
   it.each(files.map((file) => file.replaceAll("\\", "/").replace(".yaml", "")))("%s has no others", (name) => {
-    const { diagnostics } = results.get(name) ?? run(loadScenario(fileOfShipped(name))).result;
+    const loaded = loadScenario(fileOfShipped(name));
+    const { diagnostics } = ONLY_BUILT.includes(name)
+      ? checkScenario(loaded.request)
+      : (results.get(name) ?? run(loaded).result);
     const warnings = diagnostics.filter(({ level }) => level === "warning");
     expect(new Set(codesOf(warnings))).toEqual(new Set(EXPECTED[name]));
   });

@@ -22,7 +22,7 @@ const site = {
 const loaded = { ...site, traffic: { kind: "periodic", every: "5 min", size: "20 B" }, protocols: { "send-all": {} } };
 const filtered = {
   ...site,
-  sensor: { kind: "episodes", every: "2 s", noise: "2 Hz" },
+  sensor: { kind: "episodes", every: "2 s", noise: "2 Hz", episode: { every: "10 min", lasts: "1 min" } },
   protocols: { deadband: { delta: "1 Hz" } },
   sweep: { "protocols.deadband.delta": ["0.01 Hz", "7 Hz", "8 Hz", "12 Hz"] },
 };

@@ -1,38 +1,63 @@
-/** Errors for invalid model settings and the files that they name. */
+/** The error for invalid settings and the files that they name. */
+
+type Keys = readonly (string | number)[];
 
 /** A problem, described for the scenario's author. */
 export interface SettingProblem {
-  /** Relative to the model's settings: "file", "truth.hold". */
-  readonly path: string;
   readonly found: string;
   readonly expected: string;
   /** Suggested remedy. */
   readonly hint?: string | undefined;
+  /** Default: "found …, expected …". */
+  readonly cause?: string | undefined;
 }
 
-export class SettingError extends Error {
-  readonly path: string;
-  readonly found: string;
-  readonly expected: string;
-  readonly hint: string | undefined;
+/** Adds the cause, without a full stop, and the remedy, as a sentence. Without a hint, the remedy names what is expected. */
+export function explainProblem({ found, expected, hint, cause }: SettingProblem) {
+  const remedy = toSentence(hint ?? `expected ${expected}`);
+  return { found, expected, hint, cause: cause ?? `found ${found}, expected ${expected}`, remedy };
+}
 
-  constructor({ path, found, expected, hint }: SettingProblem) {
-    super(`${path}: found ${found}; expected ${expected}.${hint === undefined ? "" : ` ${hint}`}`);
-    this.name = "SettingError";
-    this.path = path;
-    this.found = found;
-    this.expected = expected;
-    this.hint = hint;
+/** Formats `cause. Remedy.`, leaving out a remedy that would repeat the cause. */
+export function problemText(problem: SettingProblem): string {
+  const { cause, remedy, hint } = explainProblem(problem);
+  return hint === undefined ? `${cause}.` : `${cause}. ${remedy}`;
+}
+
+function toSentence(text: string): string {
+  const capitalized = text.charAt(0).toUpperCase() + text.slice(1);
+  return /[.?!]$/u.test(capitalized) ? capitalized : `${capitalized}.`;
+}
+
+/** Splits a dotted path into names and list indices. */
+export function pathKeys(path: string | Keys): Keys {
+  return typeof path === "string" ? path.split(".").map((key) => (/^\d+$/.test(key) ? Number(key) : key)) : path;
+}
+
+/** A setting that cannot be satisfied. Its subclasses are shorthands for the constructor. */
+export class SettingError<Path extends string | Keys = string> extends Error {
+  override readonly name: string = "SettingError";
+  /** Relative to the settings of the model that throws: "truth.hold" or ["truth", "hold"]. */
+  declare readonly path: Path;
+  declare readonly cause: string;
+  declare readonly remedy: string;
+  declare readonly found: string;
+  declare readonly expected: string;
+  declare readonly hint: string | undefined;
+
+  constructor({ path, ...problem }: SettingProblem & { readonly path: Path }) {
+    super(`${pathKeys(path).join(".")}: ${problemText(problem)}`);
+    Object.assign(this, { path }, explainProblem(problem));
   }
 }
 
-/** Settings that cannot be satisfied. `path` is relative to the model's settings. */
-export class ModelError extends Error {
-  readonly path: readonly string[];
-  readonly hint: string;
+/** A {@link SettingError} whose message is the cause. */
+export class ModelError extends SettingError<readonly string[]> {
+  declare readonly hint: string;
+
   constructor(message: string, path: readonly string[], hint: string) {
-    super(message);
-    this.path = path;
-    this.hint = hint;
+    const cause = message.replace(/\.$/u, "");
+    super({ path, cause, found: cause, expected: "other settings", hint });
+    this.message = message;
   }
 }

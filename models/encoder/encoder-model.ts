@@ -81,8 +81,8 @@ export class EncoderError extends ModelError {
 
 /** An encoder that is missing or fails to load. */
 export class UnusableEncoderError extends EncoderError {
-  readonly found: string;
-  readonly expected = "one that can";
+  override readonly found: string;
+  override readonly expected = "one that can";
   constructor(message: string, path: readonly string[], hint: string) {
     super(message, path, hint);
     this.found = `an encoder that cannot be used (${message.replace(/\.$/u, "")})`;

@@ -1,4 +1,5 @@
 /** The deployment site: everything besides a radio's settings that is needed to build its medium. */
+import { SettingError } from "../../models/base/setting-error.ts";
 import type { Board } from "../../models/board/board.ts";
 import type { LossModel } from "../../models/link/loss-model.ts";
 import type { RadioRows } from "../net/air/power-rows.ts";
@@ -52,20 +53,10 @@ export interface RadioPowers {
 }
 
 /** Thrown for radio settings that cannot be satisfied. */
-export class RadioError extends Error {
+export class RadioError extends SettingError<readonly string[]> {
   override readonly name = "RadioError";
-  /** Path relative to the radio's settings. */
-  readonly path: readonly string[];
-  readonly found: string;
-  readonly expected: string;
-  /** Suggested remedy. */
-  readonly hint: string | undefined;
 
   constructor(path: readonly string[], found: string, expected: string, hint?: string) {
-    super(`${path.join(".")}: found ${found}; expected ${expected}`);
-    this.path = path;
-    this.found = found;
-    this.expected = expected;
-    this.hint = hint;
+    super({ path, found, expected, hint });
   }
 }

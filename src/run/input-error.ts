@@ -1,6 +1,5 @@
 /** Errors for bad input. Their messages name the cause and the remedy, and are shown as they are. */
-import { SettingError } from "../../models/base/setting-error.ts";
-import { EncoderError } from "../../models/encoder/encoder-model.ts";
+import { ModelError, SettingError } from "../../models/base/setting-error.ts";
 
 /** Bad input to a command. */
 export class InputError extends Error {
@@ -35,7 +34,7 @@ const INPUT_ERROR_NAMES = [
 
 /** The lines to show for an error that describes bad input; `undefined` for any other error. */
 export function inputErrorLines(error: unknown): readonly string[] | undefined {
-  if (error instanceof EncoderError) return [error.message, error.hint];
+  if (error instanceof ModelError) return [error.message, error.hint];
   if (error instanceof SettingError) {
     if ("sentences" in error) return error.sentences as readonly string[];
     return [`Found ${error.found}.`, error.hint ?? `Expected ${error.expected}.`];

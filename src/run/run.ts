@@ -132,6 +132,8 @@ export interface DelegatedOutcome extends ProtocolOutcome {
 export interface RunOptions extends Pick<ProtocolRunOptions, "instruments" | "marks" | "isChecked" | "observe"> {
   /** Creates additional observers for each protocol. */
   readonly observers?: (protocol: string, built: BuiltScenario) => readonly Observer[];
+  /** What the assumptions call a protocol. Default: its name. */
+  readonly labelOf?: (protocol: string) => string;
   /** Whether to collect tables. */
   readonly tables?: boolean;
   /** Waits for a protocol that runs in another thread, yielding its fraction done. Returns `undefined` if it is to run here. */
@@ -204,7 +206,7 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
     diagnostics.push(...outcome.diagnostics);
   }
   return {
-    result: assembleResult(built, Object.fromEntries(results), diagnostics),
+    result: assembleResult(built, Object.fromEntries(results), diagnostics, options),
     tables: tabulation?.tables(),
   };
 }
@@ -217,6 +219,7 @@ function assembleResult(
   built: BuiltScenario,
   protocols: RunResult["protocols"],
   found: readonly Diagnostic[],
+  { labelOf }: RunOptions,
 ): RunResult {
   const { scenario, lastFork, world } = built;
   const { title, seed, expect, radio } = (lastFork ?? scenario).settings;
@@ -246,7 +249,7 @@ function assembleResult(
     ]),
     assumptions: [
       ...describeParts(world, protocols),
-      ...attributeAssumptions(built.parts ?? [built], (part) => networkAssumptions(part, scenario)),
+      ...attributeAssumptions(built.parts ?? [built], (part) => networkAssumptions(part, scenario), labelOf),
     ],
   };
 }

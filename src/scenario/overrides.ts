@@ -1,7 +1,7 @@
 /** Parses and applies the overrides `--set path=value` and `--seed`. */
 
 import { parseYaml } from "./parse-yaml.ts";
-import type { ScenarioProblem } from "./problem.ts";
+import { problemAt, type ScenarioProblem } from "./problem.ts";
 import { isSettings } from "./shape.ts";
 import { expandShortForm } from "./short-forms.ts";
 import { shortEncoderPath } from "./trained-encoders.ts";
@@ -98,7 +98,7 @@ function readAssignment(assignment: string): Override | ScenarioProblem[] {
   const equals = assignment.indexOf("=");
   const path = assignment.slice(0, Math.max(0, equals)).trim();
   const problem = (found: string, expected: string): ScenarioProblem[] => [
-    { file: label, line: undefined, column: undefined, path: "", found, expected, hint: undefined },
+    problemAt({ file: label, line: undefined, column: undefined }, [], { expected }, found),
   ];
   if (equals === -1) return problem(describeValue(assignment), "path=value, such as nodes.count=10");
   if (!PATH_PATTERN.test(path) || path.includes("__proto__")) {

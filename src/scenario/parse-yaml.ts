@@ -42,7 +42,7 @@ const UNICODE_SPACES = /^[ \u00A0\u202F\u3000]+|:[\u00A0\u202F\u3000]/gmu;
 export function parseYaml(input: string | Uint8Array, file: string): YamlResult {
   const reject = (found: string, expected: string, hint?: string): YamlResult => ({
     ok: false,
-    problems: [{ file, line: 1, column: 1, path: "", found, expected, hint }],
+    problems: [problemAt({ file, line: 1, column: 1 }, [], { expected, hint }, found)],
   });
   if (input.length > MAXIMUM_BYTES) {
     return reject(`${Math.ceil(input.length / 2 ** 20)} MiB`, "a scenario of at most 4 MiB");
@@ -155,15 +155,9 @@ const WRONG_FILE_HINT = "is this a scenario file?";
 function encodingProblem(bytes: Uint8Array, file: string): ScenarioProblem {
   const before = new TextDecoder().decode(bytes).split("\uFFFD", 1)[0]!;
   const isText = !CONTROL_CHARACTER.test(Buffer.from(bytes).toString("latin1"));
-  return {
-    file,
-    line: before.split("\n").length,
-    column: before.length - before.lastIndexOf("\n"),
-    path: "",
-    found: "invalid UTF-8",
-    expected: EXPECTED_TEXT,
-    hint: isText ? "save the file as UTF-8 (in PowerShell: -Encoding utf8)" : WRONG_FILE_HINT,
-  };
+  const location = { file, line: before.split("\n").length, column: before.length - before.lastIndexOf("\n") };
+  const hint = isText ? "save the file as UTF-8 (in PowerShell: -Encoding utf8)" : WRONG_FILE_HINT;
+  return problemAt(location, [], { expected: EXPECTED_TEXT, hint }, "invalid UTF-8");
 }
 
 /** Normalises spaces and line ends, preserving offsets. */

@@ -1,7 +1,8 @@
 /** Scenario errors with their location in a file or an override. */
+import { explainProblem, problemText, type SettingProblem } from "../../models/base/setting-error.ts";
 import type { Parameters } from "./sweep/axis.ts";
 import { formatAssignment } from "./sweep/format-value.ts";
-import type { InvalidValue, SettingPath } from "./value-error.ts";
+import type { SettingPath } from "./value-error.ts";
 
 export interface ProblemLocation {
   /** The file name or the override ("--set nodes.count=0"). */
@@ -15,6 +16,10 @@ export interface ProblemLocation {
 export interface ScenarioProblem extends ProblemLocation {
   /** The setting: "nodes.count", "sensor.episode.magnitude[0]"; empty for the scenario as a whole. */
   readonly path: string;
+  /** Why it is refused, without a full stop. */
+  readonly cause: string;
+  /** What to change, as a sentence. */
+  readonly remedy: string;
   readonly found: string;
   readonly expected: string;
   readonly hint: string | undefined;
@@ -34,22 +39,27 @@ export function inCell(problem: ScenarioProblem, cell: NonNullable<ScenarioProbl
 export function problemAt(
   location: ProblemLocation,
   path: SettingPath,
-  error: InvalidValue,
+  error: Partial<SettingProblem> & Pick<SettingProblem, "expected">,
   found: string,
 ): ScenarioProblem {
   const { file, line, column } = location;
-  const { expected, hint } = error;
-  return { file, line, column, path: formatSettingPath(path), found: error.found ?? found, expected, hint };
+  return {
+    file,
+    line,
+    column,
+    path: formatSettingPath(path),
+    ...explainProblem({ ...error, found: error.found ?? found }),
+  };
 }
 
-/** Formats `file:line:column path: found …, expected …. Hint.` */
+/** Formats `file:line:column path: cause. Remedy.` */
 export function formatProblem(problem: ScenarioProblem): string {
-  const { file, line, column, path, found, expected, hint, cell } = problem;
+  const { file, line, column, path, cell } = problem;
   const location = line === undefined ? file : `${file}:${line}:${column}`;
   const where = path === "" ? location : `${location} ${path}`;
   const values = Object.entries(cell?.parameters ?? {}).map(([swept, value]) => formatAssignment(swept, value));
   const which = cell === undefined ? "" : `, in cell ${cell.index} (${values.join(", ")})`;
-  return `${where}${which}: found ${found}, expected ${expected}.${hint === undefined ? "" : ` ${toSentence(hint)}`}`;
+  return `${where}${which}: ${problemText(problem)}`;
 }
 
 /** Sorts problems by position in the file, followed by those of overrides in order. */
@@ -62,9 +72,4 @@ export function sortProblems(problems: readonly ScenarioProblem[]): ScenarioProb
 /** Formats a path: `sensor.episode.magnitude[0]`. */
 export function formatSettingPath(path: SettingPath): string {
   return path.map((key, index) => (typeof key === "number" ? `[${key}]` : index === 0 ? key : `.${key}`)).join("");
-}
-
-function toSentence(hint: string): string {
-  const capitalized = hint.charAt(0).toUpperCase() + hint.slice(1);
-  return /[.?!]$/u.test(capitalized) ? capitalized : `${capitalized}.`;
 }

@@ -1,7 +1,7 @@
 /** Catalogue entry of the encoder `list`: several trained encoders, which are dealt to the nodes in turn. */
 import type { Encoder } from "../../base/encoder.ts";
 import { defineModel, describe, variant } from "../../base/parameters.ts";
-import { SettingError } from "../../base/setting-error.ts";
+import { pathKeys, SettingError } from "../../base/setting-error.ts";
 import type { EncoderContext } from "../encoder-model.ts";
 import { trained } from "./trained.ts";
 
@@ -25,7 +25,8 @@ export const encoderList = defineModel({
       try {
         return trained.build(settings, context);
       } catch (error) {
-        throw error instanceof SettingError ? new SettingError({ ...error, path: `of.${index}.${error.path}` }) : error;
+        if (!(error instanceof SettingError)) throw error;
+        throw new SettingError({ ...error, path: ["of", index, ...pathKeys(error.path)].join(".") });
       }
     });
     return list.length === 1 ? list[0] : { ...list[0], list };

@@ -1,5 +1,5 @@
 /** What the adviser and the page use of the importers. */
-export { type DetectedLog, detectLog, GUESS } from "./log/detect-log.ts";
+export { type DetectedLog, detectLog } from "./log/detect-log.ts";
 export { type DetectedTextLog, detectTextLog } from "./log/detect-text-log.ts";
 export { DATE_ORDERS, type LogHints } from "./log/log-hints.ts";
 export {

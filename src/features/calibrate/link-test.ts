@@ -62,7 +62,9 @@ export function buildTestWorld(
   try {
     return { world: buildWorld(loaded.scenario, text).world, settings: loaded.scenario.settings };
   } catch (error) {
-    throw error instanceof SetupError ? new InputError(`${error.message}.`, "Change it, or nodes.board.") : error;
+    throw error instanceof SetupError
+      ? new InputError(`${error.path.join(".")}: ${error.cause}.`, "Change it, or nodes.board.")
+      : error;
   }
 }
 

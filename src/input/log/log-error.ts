@@ -12,11 +12,11 @@ export interface LogErrorDetails {
 }
 
 export class LogError extends SettingError {
+  override readonly name = "LogError";
   readonly sentences: readonly [cause: string, cure: string];
 
   constructor({ path, cause, cure: remedy }: LogErrorDetails) {
-    super({ path, found: cause, expected: remedy });
-    this.name = "LogError";
+    super({ path, cause, found: cause, expected: remedy, hint: remedy });
     this.sentences = [`${cause}.`, `${remedy}.`];
     this.message = this.sentences.join(" ");
   }

@@ -5,7 +5,7 @@ import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { GuestKind } from "../../../models/base/parameters.ts";
-import { SettingError } from "../../../models/base/setting-error.ts";
+import { pathKeys, SettingError, type SettingProblem } from "../../../models/base/setting-error.ts";
 import type { LogText } from "../../../models/data/table/sample.ts";
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
 import { TRAIN_COMMAND } from "../../../models/encoder/trained/settings.ts";
@@ -131,8 +131,7 @@ export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile 
     return { ok: true, scenario: resolveLogFormat(scenario, texts, files), files, text };
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
-    const { found, expected, hint } = error;
-    return failure(locateProblem(request, scenario, ["sensor", ...error.path.split(".")], { found, expected, hint }));
+    return failure(locateProblem(request, scenario, ["sensor", ...pathKeys(error.path)], error));
   }
 }
 
@@ -244,21 +243,15 @@ export function problemLines(problems: readonly ScenarioProblem[]): readonly str
   return problems.map(formatProblem);
 }
 
-interface Finding {
-  readonly found: string;
-  readonly expected: string;
-  readonly hint?: string | undefined;
-}
-
 /** Locates a finding at the override that sets the value, or else at the nearest position in the file. */
 function locateProblem(
   request: Request,
   scenario: Scenario,
   path: readonly (string | number)[],
-  { found, expected, hint }: Finding,
+  { found, expected, hint, cause }: SettingProblem,
 ): ScenarioProblem {
   const train = () => `npx ${formatCommand({ ...request, seed: undefined }, "train")}`;
-  const fault = { found, expected, ...(hint !== undefined && { hint: hint.replace(TRAIN_COMMAND, train) }) };
+  const fault = { found, expected, cause, hint: hint?.replace(TRAIN_COMMAND, train) };
   const read = readOverrides(request.set, request.seed);
   const override = read.ok ? findOverrideOf(read.overrides, path) : undefined;
   if (override !== undefined) {

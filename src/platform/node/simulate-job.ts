@@ -1,7 +1,9 @@
 /** Runs one job of a sweep inside a worker. */
+
 import { join, sep } from "node:path";
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
+import { problemText } from "../../../models/base/setting-error.ts";
 import { MS_PER_S } from "../../../models/base/units.ts";
 import { runProtocol } from "../../run/protocol-run.ts";
 import type { ProtocolResult, RunResult } from "../../run/result.ts";
@@ -11,6 +13,7 @@ import { SetupError } from "../../run/setup/setup-error.ts";
 import { mapYields } from "../../run/slices.ts";
 import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
+import { formatProblem, type ScenarioProblem } from "../../scenario/problem.ts";
 import { simulatingOutOfRange } from "../../scenario/resolved.ts";
 import {
   failedJob,
@@ -21,12 +24,10 @@ import {
   type SimulationOutcome,
   type SweepJob,
 } from "../../study/job.ts";
-import { openLoaded, problemLines, type ReadFile, readInputFile, setupProblem } from "./scenario-file.ts";
+import { openLoaded, type ReadFile, readInputFile, setupProblem } from "./scenario-file.ts";
 
 /** File name used in messages. */
 const PSEUDO_FILE = "a run of the sweep";
-/** Line numbers refer to generated text, so they are removed from messages. */
-const PSEUDO_FILE_LOCATION = new RegExp(`${PSEUDO_FILE}:\\d+:\\d+ `, "g");
 
 /** Parsed scenarios, about 1 MB each; another seed then loads ten times faster. The size is our choice. */
 const loaderCache = new BoundedCache<ScenarioLoader>(16);
@@ -34,9 +35,12 @@ const loaderCache = new BoundedCache<ScenarioLoader>(16);
 /** Scenarios that reproduced their digest in this thread. Further seeds run only once, unless user code may be nondeterministic. */
 const verifiedLoaders = new WeakSet<ScenarioLoader>();
 
-/** Formats problems without machine-specific paths. */
-function formatProblems(problems: Parameters<typeof problemLines>[0], directory: string): string {
-  return problemLines(problems).join(" ").replaceAll(`${directory}${sep}`, "").replaceAll(PSEUDO_FILE_LOCATION, "");
+/** Formats problems without machine-specific paths, and without locations in the generated text. */
+function formatProblems(problems: readonly ScenarioProblem[], directory: string): string {
+  const lines = problems.map((one) =>
+    one.file === join(directory, PSEUDO_FILE) ? `${one.path || PSEUDO_FILE}: ${problemText(one)}` : formatProblem(one),
+  );
+  return lines.join(" ").replaceAll(`${directory}${sep}`, "");
 }
 
 /** Simulates a job's arms in one World. On failure each is retried alone, so that only the culprit fails. */
@@ -77,6 +81,7 @@ export function* simulateJobStepwise(
     }
     const { result } = yield* runStepwise(scenario, opened.text, {
       ownCode: isTrusted ? "trusted" : "repeated",
+      labelOf: (name) => arms[names.indexOf(name)].protocol,
       *delegated(name) {
         return prepared.find(({ arm }) => arm === arms[names.indexOf(name)].id)?.outcome;
       },
@@ -101,9 +106,7 @@ export function* simulateJobStepwise(
         ...(alarms && { alarms }),
       };
     });
-    const { nodes, durationS, warmupS } = result;
-    const restore = (text: string) => restoreProtocolNames(text, names, arms);
-    const assumptions = result.assumptions.map(restore);
+    const { nodes, durationS, warmupS, assumptions } = result;
     return [{ outcomes, metadata: { nodes, durationS, warmupS, warnings: [], assumptions } }];
   } catch (error) {
     if (shareOf !== undefined) return [];
@@ -156,13 +159,6 @@ const OUT_OF_RANGE_KINDS = ["out-of-range", "beyond-access-point", "no-scanner"]
 function metricsWithOutOfRange({ metrics, diagnoses = [] }: ProtocolResult): object {
   const names = new Set(diagnoses.flatMap(({ kind, nodes }) => (OUT_OF_RANGE_KINDS.includes(kind) ? nodes : [])));
   return names.size === 0 ? metrics : { ...metrics, [OUT_OF_RANGE_COLUMN]: names.size };
-}
-
-/** Undoes {@link uniqueProtocolNames} in the list of names that starts a text about some of the protocols. */
-function restoreProtocolNames(text: string, names: readonly string[], arms: readonly JobArm[]): string {
-  return text.replace(/^[\w, -]+(?=: )/u, (list) =>
-    [...new Set(list.split(", ").map((name) => arms[names.indexOf(name)]?.protocol ?? name))].join(", "),
-  );
 }
 
 /** Keeps the scenario's protocol names for messages, numbering duplicates. */

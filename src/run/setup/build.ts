@@ -110,13 +110,14 @@ function attributeDiagnostics(
 export function attributeAssumptions(
   parts: readonly BuiltScenario[],
   textsOf: (part: BuiltScenario) => readonly string[],
+  labelOf = (protocol: string) => protocol,
 ): readonly string[] {
   const lists = parts.map(textsOf);
   if (parts.length === 1) return lists[0];
   return [...new Set(lists.flat())].map((text) => {
     const holders = parts.filter((_, i) => lists[i].includes(text));
-    const names = holders.flatMap(({ protocols }) => protocols.map(({ name }) => name));
-    return holders.length === parts.length ? text : `${names.join(", ")}: ${text}`;
+    const names = holders.flatMap(({ protocols }) => protocols.map(({ name }) => labelOf(name)));
+    return holders.length === parts.length ? text : `${[...new Set(names)].join(", ")}: ${text}`;
   });
 }
 
@@ -128,10 +129,11 @@ function withOverrideErrors<T>(scenario: Scenario, part: Scenario, build: () => 
     const [name] = Object.keys(part.settings.protocols);
     const paths = part === scenario ? [] : overriddenPaths(scenario, name);
     if (!(error instanceof SetupError) || paths.length === 0 || error.path[0] === "protocols") throw error;
-    const { path, found, expected, hint } = error;
+    const { path, found, expected, hint, cause } = error;
     if (paths.some((one) => isWithin(path.join("."), one) || isWithin(one, path.join("."))))
-      throw new SetupError(["protocols", name, ...path], found, expected, hint);
-    throw new SetupError(path, `${found}, with ${name}'s own ${paths.join(", ")}`, expected, hint);
+      throw new SetupError(["protocols", name, ...path], found, expected, hint, cause);
+    const own = `with ${name}'s own ${paths.join(", ")}`;
+    throw new SetupError(path, `${found}, ${own}`, expected, hint, `${own}, ${cause}`);
   }
 }
 

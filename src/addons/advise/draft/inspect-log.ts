@@ -31,6 +31,7 @@ export interface Inspection<Summary = LogSummary | TextLogInspection> {
   readonly data: Summary;
   readonly answer: Answer;
   readonly warnings: readonly string[];
+  readonly isValueGuessed?: boolean | undefined;
 }
 
 /**
@@ -48,7 +49,7 @@ export function inspectLogText(log: LogText, fileName: string, hints: LogHints):
   const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
   const warnings = traceWarnings({ fileName, rows, recordings, gaps, listed: undefined, traces: [], noun: "reading" });
   const data = summarizeLog(detected, warnings);
-  return { data, answer: numericLogAnswer(data), warnings: data.warnings };
+  return { data, answer: numericLogAnswer(data), warnings: data.warnings, isValueGuessed: detected.isValueGuessed };
 }
 
 /**

@@ -172,11 +172,11 @@ const TOO_FAR = "Use a smaller --area, more gateways with --mains, or more --nod
 /** Rewords scenario problems in terms of command-line options. */
 export function problemSentences(problems: readonly ScenarioProblem[]): readonly string[] {
   const sentences = problems.map((problem) => {
-    const { path, found, expected, hint } = problem;
+    const { path, cause, hint } = problem;
     const flag = FLAGS.find(([setting]) => path.startsWith(setting))?.[1];
     if (flag === undefined) return formatProblem(problem);
     const remedy = flag === "--area" ? ` ${TOO_FAR}` : hint === undefined ? "" : ` ${hint}`;
-    return `${flag}: found ${found}, expected ${expected}.${remedy}`;
+    return `${flag}: ${cause}.${remedy}`;
   });
   // Several radios may have the same problem.
   return [...new Set(sentences)];

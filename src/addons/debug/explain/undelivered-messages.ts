@@ -72,19 +72,14 @@ export function explainDeliveryFailure(journey: Journey, context: LossContext): 
   const floods = journey.transfers.filter(({ to }) => to === BROADCAST);
   const lost = floods.length > 0 ? undefined : furthestLoss(journey);
   if (lost !== undefined) return describeLoss(lost, journey, context);
-  const { trace, untilUs } = context;
-  const later = ` ${formatRoundedDuration(Math.min(trace.stoppedUs ?? untilUs, untilUs) - journey.publishedUs)} later`;
-  const cause =
-    floods.length > 0 ? describeFloodEnd(journey, floods, context) : describeUnicastEnd(journey, context, later);
-  return { ...cause, groupKey: cause.text.replace(later, "") };
+  const cause = floods.length > 0 ? describeFloodEnd(journey, floods, context) : describeUnicastEnd(journey, context);
+  return { groupKey: cause.text, ...cause };
 }
 
-/**
- * For a unicast message that was not lost on a link.
- * @param later time from publication to the end of the explanation, as text
- */
-function describeUnicastEnd(journey: Journey, context: LossContext, later: string): Cause {
-  const { names } = context;
+/** For a unicast message that was not lost on a link. A text that names a time comes with its own key. */
+function describeUnicastEnd(journey: Journey, context: LossContext): Cause | DeliveryFailure {
+  const { names, trace, untilUs } = context;
+  const later = ` ${formatRoundedDuration(Math.min(trace.stoppedUs ?? untilUs, untilUs) - journey.publishedUs)} later`;
   const [origin] = [...journey.receptions.keys()];
   const [node, { hops, atUs }] = [...journey.receptions].reduce((best, one) =>
     one[1].hops > best[1].hops ? one : best,
@@ -94,14 +89,17 @@ function describeUnicastEnd(journey: Journey, context: LossContext, later: strin
   const isWaiting = journey.transfers.some(({ from, outcomes }) => from === node && outcomes.length === 0);
   if (hops > 0) {
     if (hasDelayFault(context.faults, node, atUs)) return { text: `reached ${names[node]}, where a fault delayed it` };
-    if (isWaiting) return { text: `reached ${names[node]}, but got no further${later}` };
+    if (isWaiting) return { text: `reached ${names[node]}, but got no further${later}`, groupKey: `waiting ${node}` };
     if (context.sinks.has(node) && context.hasLostState(node, atUs))
       return { text: `reached ${names[node]}, which had been restarted and had lost its state for ${names[origin!]}` };
     return { text: `reached ${names[node]}; what happened to it there is not known${clockFaultNote(node, context)}` };
   }
   const stall = isWaiting ? undefined : explainStall(node, journey.publishedUs, context);
   if (stall !== undefined) return embedCause(`waited at ${names[node]}, since `, stall);
-  return { text: `had not left ${names[node]}${later}; why is not known${clockFaultNote(node, context)}` };
+  return {
+    text: `had not left ${names[node]}${later}; why is not known${clockFaultNote(node, context)}`,
+    groupKey: `unsent ${node}`,
+  };
 }
 
 /** Mentions a clock fault that may account for an unknown cause. */

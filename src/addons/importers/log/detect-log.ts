@@ -45,10 +45,9 @@ export interface DetectedLog extends ParsedLog {
   readonly otherValues: readonly string[];
   /** Columns that may each be a separate sensor, if only one is read. */
   readonly alikeValues: readonly string[];
+  /** Whether another column may hold the reading. */
+  readonly isValueGuessed?: boolean;
 }
-
-/** Marks the note on a guessed reading. */
-export const GUESS = "is a guess";
 
 /**
  * Detects a log's format and reads it.
@@ -94,7 +93,7 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
   const alikeValues = node === undefined && value.columns.length === 1 && value.peers.length > 1 ? value.peers : [];
   // The note on alike columns lists them already.
   const hasRivals = value.rivals.some((name) => !alikeValues.includes(name));
-  const guess = `the reading ${quotedCells([first.name])} ${GUESS}`;
+  const guess = `the reading ${quotedCells([first.name])} is a guess`;
   const guessNotes = hasRivals
     ? [`${guess}; choose with --value among ${shortList([first.name, ...value.rivals])}`]
     : hints.value === undefined && isReceivedSignal(first, columns)
@@ -123,6 +122,7 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
     unit: detectUnit(first, number, columns),
     otherValues: value.others,
     alikeValues,
+    isValueGuessed: guessNotes.length > 0,
     ...readFullLog(text, { fileName, columnNames, format, time, hints, notes }),
   };
 }

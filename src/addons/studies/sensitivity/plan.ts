@@ -35,7 +35,7 @@ export function planFlip(
   const isOutOfRange = findSetupProblem(open({})) !== undefined;
   const plan = planSensitivity(ranges, cells, (changes) => {
     const problem = findSetupProblem(open(isOutOfRange ? { ...changes, outOfRange: "simulate" } : changes));
-    return problem && `found ${problem.found}, expected ${problem.expected}.`;
+    return problem && `${problem.cause}.`;
   });
   if (plan.planned.ranges.length > 0) return plan;
   const problem = { found: "none of them", expected: "a setting that --flip varies, such as a listening interval" };

@@ -24,7 +24,7 @@ import {
   recommendProtocol,
   tableColumns,
 } from "../../../advise/page-api.ts";
-import { GUESS, type LogSummary, type TextLogInspection } from "../../../importers/api.ts";
+import type { LogSummary, TextLogInspection } from "../../../importers/api.ts";
 import { pageScenario } from "../../embed/page-scenario.ts";
 import { setFiles } from "../../platform/node/fs.ts";
 import { Refusal } from "../../platform/refusal.ts";
@@ -84,21 +84,25 @@ function listScenarioFiles(text: string) {
 }
 
 function inspect({ name, text, hints }: UploadedLog): LogDescription {
-  const { data: summary, answer, warnings: notes } = inspectLogText(toLogText(text), name, hints);
+  const {
+    data: summary,
+    answer,
+    warnings: notes,
+    isValueGuessed = false,
+  } = inspectLogText(toLogText(text), name, hints);
   return {
     text: answerText(answer),
     notes,
-    ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary, notes)),
+    ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary, isValueGuessed)),
   };
 }
 
-function summarizeReadings(log: LogSummary, notes: readonly string[]): Omit<LogDescription, "text" | "notes"> {
+function summarizeReadings(log: LogSummary, isGuess: boolean): Omit<LogDescription, "text" | "notes"> {
   const { rows, nodes, value, unit, metric, spanS, periodS, min, max } = log;
   const sensors = nodes.length;
   const subject = sensors > 1 ? `${count(sensors)} sensors` : (metric ?? value);
   const inUnit = unit === null ? "" : ` ${unit}`;
   const span = duration(spanS < 3600 ? spanS : Math.round(spanS / 60) * 60);
-  const isGuess = notes.some((note) => note.includes(GUESS));
   // The column is named already if it is the subject; several columns are one sensor each.
   const isShown = isGuess || (sensors > 1 && log.node !== null);
   const column = isShown ? ` The column read is “${value}”${isGuess ? ", which is a guess" : ""}.` : "";

@@ -257,7 +257,7 @@ function tooLargeError(found: string, fileName: string): SettingError {
 }
 
 const DECIMAL_HINT =
-  "format.decimal sets the decimal separator (point or comma); resonance init detects it and writes the format.";
+  "Set format.decimal to the decimal separator (point or comma); resonance init detects it and writes the format.";
 
 function unreadableError(first: RowError, skipped: LineTally, total: number, fileName: string): SettingError {
   const expected = { timestamp: TIMESTAMP_FORMS, value: "a number", node: "the name of a node" }[first.setting];

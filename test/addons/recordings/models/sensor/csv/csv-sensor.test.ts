@@ -183,9 +183,7 @@ describe("a CSV file that cannot be used", () => {
     const error = errorOf(text);
     expect(error.path).toBe(path);
     expect(error.found).toContain(found);
-    expect(error.message).toBe(
-      `${path}: found ${error.found}; expected ${error.expected}.${error.hint ? ` ${error.hint}` : ""}`,
-    );
+    expect(error.cause).toContain(found);
   });
 
   it("is distinguished from one with exactly half of its rows unreadable", () => {

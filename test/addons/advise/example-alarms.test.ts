@@ -5,11 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { called } from "../../cli/call.ts";
-import { messages } from "../../wording/input.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-examples-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
-const exampleNoteIn = ({ stdout }) => messages.find(stdout, "exampleAlarms");
+const EXAMPLE_NOTE = /\bexamples\b[^.]+audience\.alarm/;
 
 describe("example alarm limits written by init", () => {
   const log = join(folder, "log.csv");
@@ -22,15 +21,14 @@ describe("example alarm limits written by init", () => {
     expect(await called("init", log, "--out", scenario)).toMatchObject({ code: 0 });
     const part = ["--set", "duration=30min", "--set", "nodes.count=2"];
     const out = ["--out", join(folder, "study"), "--workers", "1"];
-    expect(exampleNoteIn(await called("run", scenario, ...part))).toBeDefined();
-    expect(exampleNoteIn(await called("sweep", scenario, ...part, ...out))).toBeDefined();
+    expect((await called("run", scenario, ...part)).stdout).toMatch(EXAMPLE_NOTE);
+    expect((await called("sweep", scenario, ...part, ...out)).stdout).toMatch(EXAMPLE_NOTE);
     const text = readFileSync(scenario, "utf8");
     expect(text).toContain(", example: true }");
     writeFileSync(scenario, text.replaceAll(", example: true", ""));
     const own = await called("sweep", scenario, ...part, ...out);
-    expect(exampleNoteIn(own)).toBeUndefined();
-    const { count, total } = messages.find(own.stderr, "cachedResults")!;
+    expect(own.stdout).not.toMatch(/\sexamples\b/);
     // Every result of the second sweep came from the cache.
-    expect(Number(count)).toBe(Number.parseInt(total, 10));
+    expect(own.stderr).toMatch(/\b(\d+) of \1 results still/);
   });
 });

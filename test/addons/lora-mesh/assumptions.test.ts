@@ -1,7 +1,7 @@
 /** The modelling assumptions and warnings that a run reports for LoRa mesh protocols. "send-all" is raw UDP over 6LoWPAN. */
 import { expect, it } from "vitest";
+import { codesOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 const loraScenario = (protocols: string) => `title: field
 duration: 10 min
@@ -17,15 +17,16 @@ it("the assumptions for Meshtastic also omit 6LoWPAN, flooding and routes, unles
   const inapplicable = /TCP|segmentSize|clockDrift|keepAlive/;
   const mesh = assumptionsOf("{ meshtastic: }");
   expect(mesh).not.toMatch(inapplicable);
-  for (const code of ["sixLowpan", "floodRelaying", "routes"] as const)
-    expect(messages.find(mesh, code)).toBeUndefined();
+  expect(mesh).not.toMatch(/6LoWPAN|a flood|Routes/);
   const both = assumptionsOf("{ meshtastic: , send-all: }");
   expect(both).not.toMatch(inapplicable);
-  expect(messages.find(both, "sixLowpan")).toBeDefined();
+  expect(both).toContain("6LoWPAN");
 });
 
 it("warns if MeshCore's repeaters are chosen at random", () => {
-  const warningsOf = (settings: string) => runText(loraScenario(`{ meshcore: ${settings} }`)).warnings;
-  expect(messages.find(warningsOf(""), "randomRepeaters")).toMatchObject({ protocol: "meshcore", percent: "20" });
-  expect(messages.find(warningsOf("{ repeaters: [node-1] }"), "randomRepeaters")).toBeUndefined();
+  const diagnosticsOf = (settings: string) => runText(loraScenario(`{ meshcore: ${settings} }`)).diagnostics;
+  expect(diagnosticsOf("")).toContainEqual(
+    expect.objectContaining({ code: "random-repeaters", protocol: "meshcore", values: { share: 0.2 } }),
+  );
+  expect(codesOf(diagnosticsOf("{ repeaters: [node-1] }"))).not.toContain("random-repeaters");
 });

@@ -9,7 +9,6 @@ import { renderStudyFiles } from "../../../src/views/study/page.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf } from "../../support/studies.ts";
 import { sweepText } from "../../support/sweep-text.ts";
-import { messages } from "../../wording/reports.ts";
 import { viewOf } from "./views.ts";
 
 const SAMPLING = axisOf("sensor.every", ["10 s", "1 min", "10 min"], false);
@@ -75,8 +74,8 @@ describe("the map of lifetime gains from suppression", () => {
   it("flags cells on which seeds disagree, and warns if there is only one seed", () => {
     const { silence } = viewOf(studyOf((sampling, seed) => (sampling === "10 s" && seed === 0 ? 2 : 3)));
     expect(silence!.map.cells.filter(({ isAgreed }) => !isAgreed)).toHaveLength(2);
-    expect(messages.find(silence!.words.sentences, "seedsDisagree")).toEqual({ open: "2", cells: "6" });
-    expect(messages.codes(viewOf(studyOf(GAINS, { seeds: 1 })).silence!.words.sentences)).toEqual(["singleSeedMap"]);
+    expect(silence!.words.sentences.join(" ")).toMatch(/disagree\D*2 of 6/);
+    expect(viewOf(studyOf(GAINS, { seeds: 1 })).silence!.words.sentences.join(" ")).toContain("One seed");
   });
 
   it("marks cells as failing if suppression misses too many alarms", () => {

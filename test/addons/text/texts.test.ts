@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from "vitest";
 import { run } from "../../../src/run/run.ts";
+import { thrownBy } from "../../input/support.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
-import { errorText, messages } from "./wording.ts";
 
 const TEXT = `title: texts
 duration: 3 d
@@ -62,21 +62,26 @@ describe("a scenario with text messages", () => {
     expect(same!.metrics.missedEvents).toBe(0);
     const inFull = outcome(sensor("")).same!.metrics;
     expect(same!.metrics.bytesByLayer.application).toBeLessThan(inFull.bytesByLayer.application!);
-    const error = errorText(() => outcome(sensor(""), "protocols.mqtt.only=urgent"));
-    expect(messages.codes(error)).toEqual(["noUrgentLabels"]);
+    const error = thrownBy(() => outcome(sensor(""), "protocols.mqtt.only=urgent"));
+    expect(error).toMatchObject({ path: ["protocols", "mqtt", "only"], hint: expect.stringContaining("sensor.event") });
   });
 
   it("warns if no event column is set, and names the setting", () => {
     const log = "timestamp,text,matter\n0,All well,\n1200,Oil leaks,oil\n2400,All well,\n";
-    const warningsOf = (...set: string[]) =>
-      run(scenarioOf(TEXT, ["duration=null", "sensor={ kind: text, file: log.csv }", ...set]), () => log).result
-        .warnings;
-    expect(messages.find(warningsOf(), "noEvents")).toEqual({ setting: "sensor.event" });
-    expect(messages.find(warningsOf("sensor.event=matter"), "noEvents")).toBeUndefined();
+    const warningOf = (...set: string[]) =>
+      run(
+        scenarioOf(TEXT, ["duration=null", "sensor={ kind: text, file: log.csv }", ...set]),
+        () => log,
+      ).result.diagnostics.find(({ code }) => code === "events-undefined");
+    expect(warningOf()).toMatchObject({ path: "sensor.event" });
+    expect(warningOf("sensor.event=matter")).toBeUndefined();
   });
 
   it("rejects models for numeric readings, each with a remedy", () => {
-    const errorWith = (...set: string[]) => errorText(() => outputOf(set));
+    const errorWith = (...set: string[]) => {
+      const { message, hint } = thrownBy(() => outputOf(set));
+      return `${message}. ${hint}`;
+    };
     expect(errorWith("protocols.mqtt={ kind: prediction, delta: 1 }")).toMatch(
       /protocols.mqtt: found prediction, whose messages carry single readings.*a protocol that carries these: .*mqtt/,
     );
@@ -85,7 +90,7 @@ describe("a scenario with text messages", () => {
     const unfit = errorWith("encoder=level-hdc");
     expect(unfit).toMatch(/level-hdc, which takes single readings.*encoder: letter-grams, use-lite/);
     expect(unfit).not.toContain("50 Hz");
-    expect(errorWith("audience={ alarm: { above: 3 } }")).toContain(messages.text("needsEventColumn"));
+    expect(errorWith("audience={ alarm: { above: 3 } }")).toContain("sensor.event");
     expect(errorWith("encoder=null")).toContain("encoder: { kind: letter-grams }");
   });
 

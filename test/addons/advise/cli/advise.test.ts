@@ -10,8 +10,6 @@ import { checkScenario } from "../../../../src/platform/node/scenario-file.ts";
 import { called, calledInTerminal } from "../../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
-import { messages as commandMessages } from "../../../wording/commands.ts";
-import { messages } from "../wording.ts";
 
 sweepHere();
 let temporary: Temporary;
@@ -142,9 +140,7 @@ it("reports an output folder that cannot be written", async () => {
   const { code, stderr } = await called("advise", log, "--alarm", ">60 °C", "--out", out);
   expect({ code, stderr }).toEqual({
     code: 2,
-    stderr: expect.stringContaining(
-      commandMessages.text("cannotWriteResults", { folder: out, reason: "not a directory" }),
-    ),
+    stderr: expect.stringContaining(`${out}: not a directory`),
   });
 });
 
@@ -164,7 +160,7 @@ it.each([
   const log = temporary.write("rooms.csv", ["time,hall [°C],loft [°C],cellar [°C]", ...rows].join("\n"));
   // An unknown board ends it before anything is simulated.
   const { stderr } = await called("advise", log, "--nodes", nodes, "--board", "abacus", "--out", temporary.folder);
-  expect(messages.find(stderr, "columnsMatchNodeCount")).toEqual(isNodePerColumn ? { count: "3" } : undefined);
+  expect(/\b3 nodes\b.* columns/.test(stderr)).toBe(isNodePerColumn);
   expect(stderr.includes("Only hall")).toBe(!isNodePerColumn);
 });
 
@@ -179,9 +175,7 @@ it.each([
     const log = temporary.write("rooms.csv", [`time,${names}`, ...rows].join("\n"));
     // An unknown board ends it before anything is simulated.
     const { stderr } = await called("advise", log, ...flags, "--board", "abacus", "--out", temporary.folder);
-    expect(messages.find(stderr, "numberedColumns")).toEqual(
-      isNodePerColumn ? { count: "3", example: "room" } : undefined,
-    );
+    expect(/\b3 columns\b.* room/.test(stderr)).toBe(isNodePerColumn);
     expect(stderr.includes("Only room 1 is read")).toBe(!isNodePerColumn);
   },
 );

@@ -7,7 +7,6 @@ import { type DraftOptions, draftScenario } from "../../../../src/addons/advise/
 import { suggestSettings } from "../../../../src/addons/advise/draft/suggest-settings.ts";
 import { parseScenario } from "../../../../src/scenario/load.ts";
 import { called } from "../../../cli/call.ts";
-import { messages } from "../wording.ts";
 
 const DEFAULTS: DraftOptions = { unit: undefined, folder: "/logs" };
 
@@ -203,7 +202,7 @@ describe("settings suggested for a log", () => {
     expect(freezer).toBeLessThan(-16.1);
     expect(boiler).toBeGreaterThan(62);
     expect(boiler).toBeLessThan(63.8);
-    expect(scenario).toContain(messages.text("limitExceeded", { times: "3 times" }));
+    expect(scenario).toMatch(/above .* 3 times/);
   });
 });
 
@@ -213,8 +212,11 @@ it("warns if the selected column never reaches the alarm limit", async () => {
   const { code, stderr } = await init();
   expect([code, stderr]).toEqual([0, expect.stringContaining("--value all")]);
   // The default column peaks at 6.9; another column exceeds 7.1.
-  expect(messages.find(stderr, "alarmNeverReached")?.extreme).toMatch(/ 6\.9$/);
-  expect(messages.find((await init("--value", "all")).stderr, "alarmNeverReached")).toBeUndefined();
+  expect(stderr).toMatch(/^Warning: .*limit.* 6\.9\b/m);
+  expect(await init("--value", "all")).toMatchObject({
+    code: 0,
+    stderr: expect.not.stringMatching(/^Warning: .*limit/m),
+  });
 });
 
 it("prints the scenario and its notes as one JSON document", async () => {

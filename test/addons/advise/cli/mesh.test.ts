@@ -6,7 +6,6 @@ import type { SweepJob } from "../../../../src/study/job.ts";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
-import { messages } from "../wording.ts";
 
 sweepHere();
 const temporary = temporaryFolder();
@@ -62,22 +61,17 @@ describe("advise for a mesh", () => {
       ...["advise", links, "--places", info, "--out", `${temporary.folder}/out`, "--time", "1 h"],
     );
     expect(code).toBe(0);
-    const cutOff = { relay: "Tower", count: "2", gateway: "Roof", nodes: "Mill and Farm" };
-    expect(messages.find(stdout, "cutOff")).toMatchObject(cutOff);
+    const cutOff = /Tower, 2 [^.]* Roof \(Mill and Farm\)/u;
+    expect(oneLine(stdout)).toMatch(cutOff);
     expect(oneLine(stdout)).toMatch(/a reading every 15 min \d+ %/u);
-    const [, solarAnswer] = oneLine(stdout).split(messages.text("solarQuestion", { month: "December" }));
-    expect(solarAnswer).toMatch(/^ At 50° north .* RAK4631 .*, 4 nodes: /u);
+    expect(oneLine(stdout)).toMatch(/December\b.* 50° north .* RAK4631 .*, 4 nodes: /u);
     expect(readFileSync(`${temporary.folder}/out/answers.txt`, "utf8")).toContain("Without Tower");
     expect((await called("report", `${temporary.folder}/out`)).code).toBe(0);
     const page = oneLine(readFileSync(`${temporary.folder}/out/report.html`, "utf8"));
     expect(page).toMatch(/class="headline">With the preset \w+, the PDR is \d+ %/u);
-    expect(page).toContain(`<dd>${messages.text("cutOff", { ...cutOff, nodesAre: "nodes are" })}`);
+    expect(page).toMatch(new RegExp(`<dd>[^<]*${cutOff.source}`));
     const drafted = await called("validate", `${temporary.folder}/out/scenario.yaml`);
-    expect(messages.find(drafted.stdout, "meshSummary")).toEqual({
-      nodes: "5",
-      gateway: "Roof as the gateway",
-      links: "4",
-    });
+    expect(oneLine(drafted.stdout)).toMatch(/\b5 nodes[^.]* Roof [^.]*gateway[^.]* 4 [^.]*links/);
   });
 
   it("prints one JSON document, even if nothing can be simulated", async () => {
@@ -103,7 +97,7 @@ describe("advise for a mesh", () => {
     const own = temporary.write("own/scenario.yaml", "title: Mine\n");
     const { code, stderr } = await called("advise", links, "--out", `${temporary.folder}/own`);
     expect(code).toBe(2);
-    expect(messages.find(stderr, "wouldReplace")).toEqual({ file: "scenario.yaml" });
+    expect(stderr).toMatch(/replace scenario\.yaml/);
     expect(readFileSync(own, "utf8")).toBe("title: Mine\n");
   });
 

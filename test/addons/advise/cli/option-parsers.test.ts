@@ -9,7 +9,6 @@ import {
 import { parseAlarm } from "../../../../src/addons/advise/draft/alarm-option.ts";
 import { applyDeployment } from "../../../../src/addons/advise/logs/deployment.ts";
 import { parseArea, parseBattery, parseMoney } from "../../../../src/features/parse-amounts.ts";
-import { messages } from "../wording.ts";
 
 describe("parseAlarm", () => {
   it.each([
@@ -129,7 +128,8 @@ describe("nodes that are always in alarm", () => {
     [{ rate: { change: "1 °C", within: "1 h" } }, undefined],
     [undefined, undefined],
   ])("%j", (rule, nodes) => {
-    expect(messages.find(constantAlarmWarning(rule, ranges), "constantAlarm")?.nodes).toBe(nodes);
+    const named = constantAlarmWarning(rule, ranges)?.matchAll(/freezer|loft/g);
+    expect(named && [...named].join(", ")).toBe(nodes);
   });
 });
 

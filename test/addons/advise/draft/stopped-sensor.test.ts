@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { understood } from "../../importers/log/support.ts";
-import { messages } from "../wording.ts";
 
 /** Ten days of readings from two rooms; the second stops after `days`. */
 function rooms(days) {
@@ -14,7 +13,7 @@ function rooms(days) {
 describe("a sensor that stopped before the end of its log", () => {
   it("is reported with the length of the gap", () => {
     const { warnings } = understood(rooms(6), { value: "all" });
-    expect(messages.find(warnings, "stoppedSensors")).toEqual({ sensors: "Fleisch (4 d)" });
+    expect(warnings).toContainEqual(expect.stringContaining(": Fleisch (4 d);"));
   });
 
   it("is not reported if all sensors last to the end", () => {

@@ -6,7 +6,6 @@ import { recommendProtocol } from "../../../../src/addons/advise/logs/index.ts";
 import { formatHeadline } from "../../../../src/addons/advise/logs/recommendation-text.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
-import { messages } from "../wording.ts";
 import { inFolder } from "./in-folder.ts";
 
 sweepHere();
@@ -57,6 +56,6 @@ it("marks an aborted answer as interim, and reports the missing seeds", async ()
   const options = { ...OPTIONS, folder, timeS: 1000, signal: controller.signal, onFirst: () => controller.abort() };
   const { missing, question, ...found } = await inFolder(recommendProtocol, DRAFTED, options);
   expect(found.isUnconfirmed).toBe(true);
-  expect(messages.find(missing, "seedsDone")).toEqual({ done: "0", needed: "10" });
+  expect(missing).toMatch(/\b0 of \D*10 seeds/);
   expect(formatHeadline({ ...found }, question, missing)).toMatch(/^Interim answer: 0 of .* are done\. ./);
 }, 120_000);

@@ -5,7 +5,6 @@ import { planFaultRuns, runFaultStage } from "../../../../src/addons/advise/logs
 import { noFaultsNote } from "../../../../src/addons/advise/logs/hints.ts";
 import { commonFaults } from "../../../../src/addons/studies/faults/common-faults.ts";
 import { planStudyFromText } from "../../../../src/features/sweep/study-plan.ts";
-import { messages } from "../wording.ts";
 
 /** The standard faults for a run of one day. The first two are a gateway outage ("gateway") and jamming ("jam"). */
 const FAULTS = commonFaults(86_400, { gateways: 1, hasRelays: true });
@@ -83,7 +82,7 @@ it("discards partial results, with a note", async () => {
   const partial = await runStage({ hasSameSettings: true, isComplete: false });
   expect(partial.result).toBeUndefined();
   const final = { missing: undefined, study: { durationS: 86_400 } };
-  expect(messages.codes(noFaultsNote({ ...final, broken: partial.result }))).toEqual(["noTimeForFaults"]);
+  expect(noFaultsNote({ ...final, broken: partial.result })).toEqual([expect.stringContaining("no time")]);
   const { result } = await runStage({ hasSameSettings: true });
   expect(noFaultsNote({ ...final, broken: result })).toEqual([]);
 });

@@ -11,7 +11,6 @@ import {
 } from "../../../../src/addons/advise/logs/recommendation-text.ts";
 import { concludeStudy } from "../../../../src/study/conclusion/conclusion.ts";
 import { type MadeArm, studyOf } from "../../../study/conclusion/made-study.ts";
-import { messages } from "../wording.ts";
 import { logOf, questionFor } from "./fixtures.ts";
 
 const ALARMS = 100;
@@ -113,25 +112,20 @@ describe("the advice with and without mains-powered relays", () => {
 
   it("is a short sentence for each", () => {
     const without = recommendFor([armWith("resonance", { years: 2 }), armWith("mqtt-sn", { years: 1 })]);
-    const parts = [
-      messages.text("withMains", { advice: "take MQTT-SN: .* 5 years\\." }),
-      messages.text("withoutMains", { advice: "take Resonance: .* 2 years\\." }),
-    ];
-    expect(headlineFor(finished(without))).toMatch(new RegExp(`^${parts.join(" ")}$`));
+    expect(headlineFor(finished(without))).toMatch(
+      /^With mains.* MQTT-SN: .* 5 years\. Without.* Resonance: .* 2 years\.$/,
+    );
     expect(headlineFor(finished(without)).length).toBeLessThan(300);
     expect(settingsFor(finished(without))).toEqual([
-      expect.stringMatching(
-        `^${messages.text("withMains", { advice: "use MQTT-SN on .* above 0\\.5 °C and [^:]*\\.$" })}`,
-      ),
-      expect.stringMatching(`^${messages.text("withoutMains", { advice: "use Resonance on " })}`),
+      expect.stringMatching(/^With mains.* MQTT-SN .* 0\.5 °C [^:]*$/),
+      expect.stringMatching(/^Without.* Resonance /),
     ]);
   });
 
   it("is one sentence if both agree, and reports a missing result as not known", () => {
-    const sentence = messages.text("regardlessOfMains", { advice: "take MQTT-SN: [^.]*\\." });
-    expect(headlineFor(finished(withMains))).toMatch(new RegExp(`^${sentence}$`));
+    expect(headlineFor(finished(withMains))).toMatch(/^With or without [^.]* MQTT-SN: [^.]*\.$/);
     expect(settingsFor(finished(withMains))).toEqual([expect.stringMatching(/^Use MQTT-SN on .* above 0\.5 °C /)]);
-    expect(headlineFor("unknown").endsWith(messages.text("withoutMainsUnknown"))).toBe(true);
+    expect(headlineFor("unknown")).toMatch(/without .*not known/);
   });
 });
 

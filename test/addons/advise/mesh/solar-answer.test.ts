@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { solarAnswers } from "../../../../src/addons/advise/mesh/solar-answer.ts";
-import { messages } from "../wording.ts";
 
 /** @param lives each battery-powered node's lifetime without a panel, in days */
 function answerAt(
@@ -25,7 +24,7 @@ describe("solar panel sizing for winter", () => {
     expect(south).toBeLessThan(middle);
     expect(middle).toBeLessThan(north);
     expect(answerAt(75).lines[0]).toContain("1 node:");
-    expect(messages.find(answerAt(75).lines[0], "noPanelSuffices")).toEqual({ watts: "50" });
+    expect(answerAt(75).lines[0]).toMatch(/\bnot \D*50 W/);
   });
 
   it("uses June in the southern hemisphere, with the same result as December in the northern", () => {
@@ -40,13 +39,11 @@ describe("solar panel sizing for winter", () => {
       ["mill", 1.33],
     ];
     const { answer, lines } = answerAt(50, { lives, hardware: "HELTEC_V3" });
-    expect(messages.find(answer, "solarBattery")).toEqual({ charge: "3000 mAh" });
+    expect(answer).toContain("3000 mAh");
     expect(lines).toHaveLength(2);
     expect(lines).toEqual([expect.stringMatching(/^RAK4631 .* 14 days\.$/u), expect.stringMatching(/^Heltec /u)]);
-    expect(messages.find(lines[0], "lifeWithoutPanel")).toEqual({ currentMa: "9", days: "14" });
-    expect(messages.find(lines[1], "noPanelSuffices")).toEqual({ watts: "50" });
-    expect(messages.find(lines[1], "lifeWithoutPanel")).toMatchObject({ currentMa: "94" });
-    expect(messages.find(lines[1], "powerSaving")).toEqual({ currentMa: "10", watts: "3" });
+    expect(lines[0]).toContain(" 9 mA");
+    expect(lines[1]).toMatch(/\bnot \D*50 W.* 94 mA.* 10 mA\D*3 W/);
   });
 
   it("is omitted without battery-powered nodes, or for a coin cell", () => {

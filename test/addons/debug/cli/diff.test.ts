@@ -4,8 +4,6 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { VERSION } from "../../../../src/run/version.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
-import { messages } from "../../../wording/commands.ts";
-import { messages as debugMessages } from "../wording.ts";
 
 let temporary: Temporary;
 beforeAll(async () => {
@@ -28,8 +26,7 @@ describe("diff", () => {
   it("prints no version note if the current version wrote both folders", async () => {
     const { code, stdout } = await inFolder("diff", "./older", "./newer");
     expect(code).toBe(0);
-    const start = `${debugMessages.text("runLabels", { a: "older", b: "newer" })}\n\nsend-all: identical `;
-    expect(stdout.slice(0, start.length)).toBe(start);
+    expect(stdout).toMatch(/^A .*older, B .*newer\.\n\nsend-all: identical /);
   });
 
   it("exits with 1 and lists the metrics if only metrics differ", async () => {
@@ -53,14 +50,9 @@ describe("diff", () => {
     const { code, stdout } = await inFolder("diff", "./older", "./newer");
     expect(code).toBe(0);
     const [first, ...rest] = stdout.split("\n");
-    expect(messages.find(first, "versionsDiffer")).toEqual({
-      a: "older",
-      version: "0.1.0",
-      b: "newer",
-      other: VERSION,
-    });
-    expect(rest).toContain(`- ${messages.text("channelCheckChange")}`);
-    expect(debugMessages.find(rest, "runLabels")).toEqual({ a: "older", b: "newer" });
+    expect(first).toMatch(new RegExp(`older .* 0\\.1\\.0, newer .* ${VERSION}`));
+    expect(rest).toContainEqual(expect.stringMatching(/^- Channel check/));
+    expect(rest).toContainEqual(expect.stringMatching(/^A .*older, B .*newer/));
     const { storedBy, changes } = JSON.parse((await inFolder("diff", "./older", "./newer", "--json")).stdout);
     expect({ storedBy, changes: changes.length > 0 }).toEqual({ storedBy: ["0.1.0", VERSION], changes: true });
   });
@@ -68,9 +60,9 @@ describe("diff", () => {
   it("names the version of a folder that is compared with a scenario, or with one of the same version", async () => {
     setVersion("older", "0.1.0");
     const mixed = await inFolder("diff", "./three.yaml", "./older");
-    expect(messages.find(mixed.stdout, "writtenBy")).toEqual({ folder: "older", version: "0.1.0" });
+    expect(mixed.stdout).toMatch(/^older .* 0\.1\.0/);
     setVersion("newer", "0.1.0");
     const same = await inFolder("diff", "./newer", "./older");
-    expect(messages.find(same.stdout, "bothWrittenBy")).toEqual({ version: "0.1.0" });
+    expect(same.stdout).toMatch(/^Both .* 0\.1\.0/);
   });
 });

@@ -2,8 +2,6 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { calledIn } from "../../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
-import { messages } from "../../../wording/commands.ts";
-import { messages as debugMessages } from "../wording.ts";
 
 sweepHere();
 
@@ -35,9 +33,8 @@ it("lists the worst events, each with the flags that explain it", async () => {
   const [, options] = /missed\. +(--protocol deadband --node \S+ --event '[^']+')\n/.exec(stdout)!;
   const words = Array.from(options!.matchAll(/'([^']+)'|\S+/g), ([word, quoted]) => quoted ?? word);
   const story = await command("explain", "./out", ...words);
-  const effect = debugMessages.text("nodeDown", { node: "gateway" });
-  expect(story.stdout).toContain(`\n    ${debugMessages.text("injectedFault", { effect, period: "from 1 s on" })}\n`);
-  expect(story.stdout).toContain(`: ${effect}.`);
+  expect(story.stdout).toMatch(/^ {4}gateway .*down .* 1 s .*fault/m);
+  expect(story.stdout).toMatch(/: gateway .*down\./);
   // A stored run gives the same output as its scenario.
   expect(await command("explain", "./out")).toEqual({ code, stdout, stderr });
 });
@@ -47,7 +44,7 @@ it("explains a single run of the scenario in a sweep's folder", async () => {
   expect((await command("sweep", "./many.yaml", "--out", "./many")).code).toBe(0);
   const { code, stdout, stderr } = await command("explain", "./many");
   expect([code, stdout]).toEqual([0, (await command("explain", "./many.yaml")).stdout]);
-  expect(messages.find(stderr, "sweepFolderExplained")).toEqual({ folder: "many", file: "many/scenario.yaml" });
+  expect(stderr).toMatch(/sweep.* many\/scenario\.yaml/);
 });
 
 it("prints identifiers that trace and explain accept, and bare Mermaid", async () => {
@@ -77,12 +74,8 @@ it("rejects an unknown node or protocol, and a malformed or too late time", asyn
     const { code, stderr } = await command("explain", "./down.yaml", ...words);
     return [code, stderr];
   };
-  expect(await refused("--node", "nobody")).toEqual([
-    2,
-    expect.stringContaining(debugMessages.text("unknownNode", { name: "nobody", example: "" })),
-  ]);
+  expect(await refused("--node", "nobody")).toEqual([2, expect.stringContaining("node nobody")]);
   expect(await refused("--event", "soon")).toEqual([2, expect.stringContaining("--event soon: expected a time")]);
-  const [code, stderr] = await refused("--event", "10:00");
-  expect([code, messages.find(String(stderr), "afterEnd")]).toEqual([2, { duration: "10 min" }]);
+  expect(await refused("--event", "10:00")).toEqual([2, expect.stringMatching(/\bend\b.* 10 min/)]);
   expect(await refused("--protocol", "mqtt")).toEqual([2, expect.stringContaining("one of deadband.")]);
 });

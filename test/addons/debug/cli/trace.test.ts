@@ -6,8 +6,6 @@ import { called } from "../../../cli/call.ts";
 import type { Ended } from "../../../cli/launch.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
 import { runText } from "../../../support/scenarios.ts";
-import { messages } from "../../../wording/commands.ts";
-import { messages as debugMessages } from "../wording.ts";
 
 let temporary: Temporary;
 let out = "";
@@ -25,12 +23,10 @@ describe("run --trace --profile", () => {
     // Only send-all exceeds the --trace-limit of 2000 rows.
     expect(traced.code).toBe(0);
     expect(readdirSync(join(out, "trace"))).toEqual(["deadband.parquet", "send-all.parquet"]);
-    const truncated = traced.stderr.split("\n").flatMap((line) => messages.find(line, "traceTruncated") ?? []);
-    expect(truncated).toEqual([{ protocol: "send-all", rows: "2,000" }]);
+    expect(traced.stderr.match(/^.* 2,000 rows/gm)).toEqual([expect.stringContaining("send-all")]);
     expect(traced.stderr).toMatch(/Profile of send-all: 10 min simulated in [\d.]+ s/);
     expect(traced.stderr).toMatch(/^ {2}event +count +ms +of real time\n(.+\n)* {2}sample +\d+/m);
-    const lastLine = /([^\n]*)\n$/.exec(traced.stderr)?.[1];
-    expect(debugMessages.find(lastLine, "peakMemory")).toEqual({ megabytes: expect.stringMatching(/^[\d,]+$/) });
+    expect(traced.stderr).toMatch(/memory.* [\d,]+ MB\.\n$/);
     expect(formatJsonDocument({ ...JSON.parse(traced.stdout), comparison: undefined, conclusion: undefined })).toBe(
       formatJsonDocument(runText(SCENARIO)),
     );
@@ -62,7 +58,7 @@ describe("trace", () => {
   it("prints the causal chain of a node's last event, and of a message's deliveries", async () => {
     const { code, stdout } = await trace("--protocol", "deadband", "--node", "gateway");
     expect(code).toBe(0);
-    expect(stdout.split("\n")[0]).toBe(debugMessages.text("lastEventTitle", { node: "gateway", protocol: "deadband" }));
+    expect(stdout.split("\n")[0]).toMatch(/last event.* gateway.* deadband/);
     const [, message] = /publishes (\S+),/.exec(stdout)!;
     const { stdout: delivery } = await trace("--protocol", "deadband", "--message", message);
     expect(delivery).toMatch(new RegExp(`^How \\S+ received ${message}, in deadband:\n.+: sample \\(event\\)\n`));
@@ -89,12 +85,7 @@ describe("trace", () => {
       "--node nobody: found no such node in the trace of deadband, expected gateway, node-1, node-2, node-3.",
     ],
     [{ node: "gateway", at: "9" }, "--at: found 9, expected a time such as 10 s."],
-    [
-      { node: "gateway", at: "0 s" },
-      expect.stringMatching(
-        `^${debugMessages.text("beforeTrace", { protocol: "deadband", node: "gateway", time: "0 s", first: "\\d+ s" })}$`,
-      ),
-    ],
+    [{ node: "gateway", at: "0 s" }, expect.stringMatching(/deadband .* gateway .* 0 s\b.* \d+ s/)],
     [{ at: "9 s", message: "x:1" }, "--at and --message exclude each other."],
     [{ message: "x:1" }, "The trace of deadband has no message x:1."],
     [{ message: "x" }, "--message: found x, expected ORIGIN:TIMESTAMP."],

@@ -1,8 +1,6 @@
 // The scenario (explain-scenario.ts) is the line node-1, node-2, gateway, node-3, node-4. Every node reads 50 °C every 10 s, except that
 // node-1 reads 70 °C from 300 to 420 s, which is the only alarm. The deadband is 5 °C, and a link makes 3 attempts per frame.
 import { describe, expect, it } from "vitest";
-import { messages } from "../../../wording/commands.ts";
-import { messages as debugMessages } from "../wording.ts";
 import { explained } from "./explain-scenario.ts";
 
 const withFault = (fault: object) => [`faults=${JSON.stringify([{ at: "4 min", for: "8 min", ...fault }])}`];
@@ -88,7 +86,7 @@ describe("explains why a message was late or lost", () => {
     expect(messageIn(protocol, { ...delayed, by: "20 s" })).toBe(
       "Its message sent at 00:05 arrived 20 s later, since a fault delayed it for 20 s.",
     );
-    expect(messageIn(protocol, { ...delayed, by: "3 min" })).toContain(debugMessages.text("delayedByFault"));
+    expect(messageIn(protocol, { ...delayed, by: "3 min" })).toContain("fault delayed");
   });
 
   it("corrupted in transit", () => {
@@ -124,8 +122,7 @@ it("explains that the sink was already in the alarm state", () => {
 
 it("explains suppression by Resonance's threshold like that by a deadband", () => {
   const sentences = storyOf(["protocols.resonance.threshold=0.3"], "resonance");
-  const reason = debugMessages.text("belowThreshold", { change: "0.1979", threshold: "0.3" });
-  expect(sentences[1]).toBe(`${debugMessages.text("notSent", { node: "node-1" })}: ${reason}.`);
+  expect(sentences[1]).toMatch(/^node-1 .*threshold.*0\.1979 ≤ 0\.3\b/);
 });
 
 it("lists the worst events of a run, with a count per kind", () => {
@@ -177,8 +174,7 @@ describe("for a minute without an alarm, explains", () => {
 
   it("the cause of a traffic burst", () => {
     const storm = minute(withFault({ kind: "babbling", who: ["node-4"] }));
-    const effect = debugMessages.text("babbling", { node: "node-4" });
-    expect(storm[1]).toBe(debugMessages.text("injectedFault", { effect, period: "from 2026-01-01 00:04 UTC on" }));
+    expect(storm[1]).toMatch(/^node-4 .*invalid frames.* 2026-01-01 00:04 UTC.* fault/);
     expect(storm.at(-1)).toMatch(
       /^([\d,]+) were caused not by readings but by: a fault that makes nodes transmit continuously \(\1\)\.$/,
     );
@@ -186,17 +182,11 @@ describe("for a minute without an alarm, explains", () => {
       "Frames to node-2 and node-3 came twice at 2026-01-01 00:04 UTC, for 2 min: a fault.",
     );
     // A fault that has ended by then is not listed.
-    expect(minute(withFault({ kind: "duplicated", who: "all", for: "1 min" }))[1]).toBe(
-      debugMessages.text("framesOnAir", { frames: "2 frames" }),
-    );
+    expect(minute(withFault({ kind: "duplicated", who: "all", for: "1 min" }))[1]).toMatch(/^2 frames /);
   });
 });
 
 it("rejects an unknown node, and a time after the end of the run", () => {
-  expect(() => explained([], "deadband", { node: "node-9" })).toThrow(
-    debugMessages.text("unknownNode", { name: "node-9", example: "node-1" }),
-  );
-  expect(() => explained([], "deadband", { atUs: 1200e6 })).toThrow(
-    `20 min ${messages.text("afterEnd", { duration: "20 min" })}`,
-  );
+  expect(() => explained([], "deadband", { node: "node-9" })).toThrow(/node-9.* node-1/);
+  expect(() => explained([], "deadband", { atUs: 1200e6 })).toThrow(/20 min .*\bend\b.* 20 min/);
 });

@@ -6,7 +6,6 @@ import {
   countDroppedReadings,
   explainDeliveryFailure,
 } from "../../../../src/addons/debug/explain/undelivered-messages.ts";
-import { messages } from "../wording.ts";
 
 const names = ["gateway", "node-7", "node-3", "node-9"];
 const [GATEWAY, RELAY, ORIGIN, OTHER, ALL] = [0, 1, 2, 3, -1];
@@ -53,12 +52,11 @@ const collision = [1010, GATEWAY, "collision", 2, ORIGIN] as const;
 describe("the explanation of an undelivered message", () => {
   it("names the other sender in a collision", () => {
     const other = (afterUs: number) => [afterUs, OTHER, "frame on air", -1, ALL, 40, 500] as const;
-    const lost = messages.text("lostOnHop", { from: "node-3", to: "gateway" });
-    expect(causeOf([queued, sent, other(600), [1010, GATEWAY, "collision", 2, ORIGIN]])).toBe(
-      `${lost}: a collision with node-9`,
+    expect(causeOf([queued, sent, other(600), [1010, GATEWAY, "collision", 2, ORIGIN]])).toMatch(
+      /node-3 to gateway: .*collision.* node-9$/,
     );
     // A transmission that starts after the frame's end is not the interferer.
-    expect(causeOf([queued, sent, collision, other(1020)])).toBe(`${lost}: ${messages.text("unknownInterferer")}`);
+    expect(causeOf([queued, sent, collision, other(1020)])).toMatch(/node-3 to gateway: .*collision.* unknown/);
   });
 
   it("names a relay's filter that rejected it", () => {
@@ -84,9 +82,9 @@ describe("the explanation of an undelivered message", () => {
       [0, ORIGIN, "frame queued", 0, ALL, 30],
       [10, ORIGIN, "frame on air", 1, ALL, 40, 1000],
     ] as const;
-    expect(causeOf(flood, [])).toBe(messages.text("noneInRange", { node: "node-3" }));
-    const neverLeft = messages.text("neverLeft", { node: "node-3", later: "10 s later" });
-    expect(causeOf([])).toBe(neverLeft);
+    expect(causeOf(flood, [])).toMatch(/range.* node-3/);
+    const neverLeft = causeOf([]);
+    expect(neverLeft).toMatch(/node-3 10 s .*not known/);
     const clockOf = (node: number) =>
       [{ kind: "clock", atUs: 0, untilUs: 2 * AT, nodes: [node], aheadUs: -AT, driftPpm: 0 }] as const;
     const wrong = ", but node-3 had a clock fault";
@@ -115,8 +113,7 @@ describe("the explanation of an undelivered message", () => {
       [10, ORIGIN, "frame on air", 1, OTHER, 40, 1000],
       [1010, OTHER, "receiver-down", 2, ORIGIN],
     ] as const;
-    const lost = messages.text("lostOnHop", { from: "node-3", to: "node-9" });
-    expect(causeOf(toOther)).toBe(`${lost}: ${messages.text("notJoined", { node: "node-9" })}`);
+    expect(causeOf(toOther)).toMatch(/node-3 to node-9: node-9 .*not joined/);
   });
 
   it("counts all attempts between two nodes, but not pings", () => {
@@ -128,10 +125,9 @@ describe("the explanation of an undelivered message", () => {
         [s * 1e6 + 1010, GATEWAY, "receiver-down", cause === 0 ? 5 : 8, ORIGIN],
       ] as const;
     const first = [queued, sent, [1010, GATEWAY, "receiver-down", 2, ORIGIN]] as const;
-    const lost = messages.text("lostOnHop", { from: "node-3", to: "gateway" });
-    const down = messages.text("nodeDown", { node: "gateway" });
+    const [lost, down] = causeOf(first)!.split(": ");
     const withRetries = (later: Parameters<typeof traceOf>[0]) => causeOf([...first, ...again(5, 0), ...later]);
-    expect(causeOf(first)).toBe(`${lost}: ${down}`);
+    expect(causeOf(first)).toMatch(/node-3 to gateway: gateway .*down$/);
     expect(withRetries(again(9, 4))).toBe(`${lost}, 3 times within 9 s: ${down}`);
     // Long after the message, only a frame of the same length counts as a retransmission.
     expect(withRetries(again(70, 4))).toBe(`${lost}, 3 times within 70 s: ${down}`);

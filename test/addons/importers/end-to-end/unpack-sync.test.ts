@@ -8,7 +8,6 @@ import { checkScenario, readInputFile } from "../../../../src/platform/node/scen
 import { sha256Hex } from "../../../../src/run/store/sha256.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { thrownBy } from "../../../input/support.ts";
-import { messages } from "../../../wording/input.ts";
 import { archive, gzip, workbook } from "../packed/support.ts";
 
 const temporary = temporaryFolder();
@@ -46,7 +45,7 @@ describe("a packed file", () => {
     expect(may!.sha256).not.toBe(june!.sha256);
     const error = thrownBy(() => openLog(path));
     expect(error).toMatchObject({ name: "LogError", path: "file", found: expect.stringContaining("May, June") });
-    expect(error.message).toContain(messages.text("severalTables", { file: "two #1.xlsx", count: "2", kind: "sheet" }));
+    expect(error.message).toMatch(/two #1\.xlsx .* 2 sheets/);
     expect(readInputFile(path)).toEqual({ reason: expect.stringContaining("May, June") });
     expect(readInputFile(`${path}.none#May`)).toEqual({ reason: "no such file or directory" });
   });

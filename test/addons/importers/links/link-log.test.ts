@@ -8,7 +8,7 @@ import { readLinkLog } from "../../../../src/addons/importers/links/link-log.ts"
 import { k7 } from "../../../../src/addons/importers/mesh/kinds/k7.ts";
 import { MeshText } from "../../../../src/addons/importers/mesh/mesh-format.ts";
 import { parseLinkLog } from "../../../../src/input/links/link-tests.ts";
-import { messages } from "../../../wording/input.ts";
+import { thrownBy } from "../../../input/support.ts";
 
 const START_S = 1_700_000_000;
 const range = (length, from = 0) => Array.from({ length }, (_, i) => from + i);
@@ -21,17 +21,11 @@ const totals = ({ links }) =>
 const codes = ({ diagnostics }) => diagnostics.map(({ code }) => code);
 const read = (text) => parseLinkLog(text, "test", readLinkLog);
 
-/** Expects a SettingError with the catalogued message `code` and its `fields`. */
-function expectRefusal(parse, code, fields = {}) {
-  let error: unknown;
-  try {
-    parse();
-  } catch (thrown) {
-    error = thrown;
-  }
+/** Expects a SettingError whose message names the `facts`. */
+function expectRefusal(parse: () => unknown, facts: RegExp) {
+  const error = thrownBy(parse);
   expect(error).toBeInstanceOf(SettingError);
-  expect(messages.codes(error.message)).toContain(code);
-  expect(messages.find(error.message, code)).toMatchObject(fields);
+  expect(error.message).toMatch(facts);
 }
 
 /** Rows of an uplink log; `at` is in minutes. */
@@ -260,7 +254,7 @@ describe("an uplink log", () => {
     // About 624,000 inferred frames for each of 740 gateways, against a limit of 10 million samples.
     const rows = range(40).map((i) => ({ at: i * 16_000, fcnt: i * 16_000, gateway: `g${i}` }));
     const others = range(700).map((i) => ({ at: 0, fcnt: 0, gateway: `h${i}` }));
-    expectRefusal(() => uplinks([...rows, ...others]), "linkLogTooLarge", { samples: "10000000" });
+    expectRefusal(() => uplinks([...rows, ...others]), / 10000000 samples/);
   });
 });
 
@@ -426,36 +420,34 @@ describe("a link table", () => {
 });
 
 it.each([
-  ["an empty file", "", "noLinkMeasurement", {}],
-  ["a sensor log", "time,value\n1,2\n", "noLinkMeasurement", {}],
-  ["other JSON", '{"a": 1}', "noLinkMeasurement", {}],
-  ["a list of edges", "from,to\na,b\n", "noLinkMeasurement", {}],
-  ["dead links alone", "from,to,pdr\na,b,0\n", "noLinkMeasurement", {}],
-  ["a ratio above 1", "from,to,pdr,rssi\na,b,7,-80\n", "invalidDelivery", { line: "2" }],
-  ["more received than sent", "from,to,sent,received,snr\na,b,8,9,1\n", "invalidDelivery", { line: "2" }],
-  ["received without sent", "from,to,received,snr\na,b,9,1\n", "invalidDelivery", { line: "2" }],
+  ["an empty file", "", /no measurement/],
+  ["a sensor log", "time,value\n1,2\n", /no measurement/],
+  ["other JSON", '{"a": 1}', /no measurement/],
+  ["a list of edges", "from,to\na,b\n", /no measurement/],
+  ["dead links alone", "from,to,pdr\na,b,0\n", /no measurement/],
+  ["a ratio above 1", "from,to,pdr,rssi\na,b,7,-80\n", /delivery ratio.* line 2\b/],
+  ["more received than sent", "from,to,sent,received,snr\na,b,8,9,1\n", /delivery ratio.* line 2\b/],
+  ["received without sent", "from,to,received,snr\na,b,9,1\n", /delivery ratio.* line 2\b/],
   [
     // 1100 senders × 1100 receivers exceed the limit of a million links.
     "a table that implies too many links",
     `from,to,pdr\n${range(1100)
       .map((i) => `a${i},b${i},1`)
       .join("\n")}`,
-    "linkLogTooLarge",
-    { links: "1000000" },
+    / 1000000 links/,
   ],
   [
     "a meter's counter",
     `fcnt\n${range(20)
       .map((i) => i * 16_000)
       .join("\n")}`,
-    "noFrameCounter",
-    { step: "16000" },
+    / 16000\b/,
   ],
-  ["deeply nested JSON", `{"fCnt":1,"a":${"[".repeat(20_000)}${"]".repeat(20_000)}}`, "jsonTooDeep", {}],
-  ["no frames", "from,to,pdr,sent\na,b,1,0\n", "invalidDelivery", { line: "2" }],
-  ["a negative counter", "fcnt,snr\n-1,3\n", "invalidLinkCell", { field: "counter", value: '"-1"' }],
-  ["an unreadable time", "fcnt,time\n1,noon\n", "invalidLinkCell", { field: "time", value: '"noon"' }],
-  ["an impossible SNR", "fcnt,snr\n1,300\n", "invalidLinkCell", { field: "snr", value: '"300"' }],
-])("%s is refused", (_, text, code, fields) => {
-  expectRefusal(() => read(text), code, fields);
+  ["deeply nested JSON", `{"fCnt":1,"a":${"[".repeat(20_000)}${"]".repeat(20_000)}}`, /JSON nested/],
+  ["no frames", "from,to,pdr,sent\na,b,1,0\n", /delivery ratio.* line 2\b/],
+  ["a negative counter", "fcnt,snr\n-1,3\n", /counter "-1".* line 2\b/],
+  ["an unreadable time", "fcnt,time\n1,noon\n", /time "noon".* line 2\b/],
+  ["an impossible SNR", "fcnt,snr\n1,300\n", /snr "300".* line 2\b/],
+])("%s is refused", (_, text, facts) => {
+  expectRefusal(() => read(text), facts);
 });

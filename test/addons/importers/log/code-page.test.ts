@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "vitest";
 import { decodeText } from "../../../../src/platform/node/file-text.ts";
-import { messages } from "../../../wording/input.ts";
 import { lines, understood } from "./support.ts";
 
 /** A log whose value column is named with these bytes. */
@@ -19,10 +18,9 @@ describe("a column name", () => {
     ["気温 in Shift JIS", [0x8b, 0x43, 0x89, 0xb7]],
     ["温度 in GBK", [0xce, 0xc2, 0xb6, 0xc8]],
   ])("%s produces an encoding warning that recommends UTF-8", (_, bytes) => {
-    const { max, warnings } = log(...bytes);
+    const { max, diagnostics } = log(...bytes);
     expect(max).toBe(23.1);
-    expect(warnings).toHaveLength(1);
-    expect(messages.codes(warnings)).toEqual(["notUtf8"]);
+    expect(diagnostics).toMatchObject([{ code: "log-reading", text: expect.stringContaining("UTF-8") }]);
   });
 
   it.each(["Température élevée (°C)", "Außen", "Größe – Höhe", "Temperatur µ°"])(

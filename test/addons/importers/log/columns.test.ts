@@ -1,7 +1,6 @@
 /** Duplicate column names, and tables with one column per sensor. */
 
 import { describe, expect, it } from "vitest";
-import { messages } from "../../../wording/input.ts";
 import { lines, understood } from "./support.ts";
 
 // `understood` detects a log's format and summarises it. `lines` writes 12 rows: `value` peaks at 23.1, `other` at 44.
@@ -26,13 +25,9 @@ describe("a table with a column for each sensor", () => {
   });
 
   it("is read as one node per column on request, and otherwise produces a hint", () => {
-    const { warnings } = understood(text);
-    expect(warnings).toHaveLength(1);
-    expect(messages.find(warnings, "unreadColumns")).toEqual({
-      value: "Loft",
-      columns: "Loft, Cellar, Hall",
-      flag: "--value all",
-    });
+    expect(understood(text).diagnostics).toMatchObject([
+      { code: "log-reading", text: expect.stringMatching(/Loft .* Loft, Cellar, Hall .*--value all/) },
+    ]);
     for (const value of ["all", "Loft + Cellar + Hall"]) {
       const log = understood(text, { value });
       // Two rows of three sensors give 5 readings and 1 empty cell.

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "vitest";
 import { thrownBy } from "../../../input/support.ts";
-import { messages } from "../../../wording/input.ts";
 import { lines, READINGS, understood } from "./support.ts";
 
 // An entity is [name, state for a reading]. Each gets 12 rows; `value` runs from 21.1 to 23.1 and `other` from 40 to 44.
@@ -17,10 +16,7 @@ describe("a Home Assistant history", () => {
     const log = understood(history([loft, door(1), cellar]));
     // 2 × 12 rows, less the cellar's "unavailable".
     expect(log).toMatchObject({ node: "entity_id", nodes: ["sensor.loft", "sensor.cellar"], rows: 23, max: 23.1 });
-    expect(messages.find(log.warnings, "textEntity")).toMatchObject({
-      entity: "binary_sensor.door_1",
-      column: "entity_id",
-    });
+    expect(log.warnings).toContainEqual(expect.stringMatching(/"binary_sensor\.door_1".*"entity_id".* text/));
   });
 
   it("ignores the state column if there is a temperature column", () => {
@@ -32,8 +28,7 @@ describe("a Home Assistant history", () => {
 
   it("is rejected if most rows are non-numeric, with the names of those entities", () => {
     const { found, expected } = thrownBy(() => understood(history([loft, door(1), door(2)])));
-    expect(messages.find(found, "mostlyText")).toEqual({ file: "my.csv" });
-    expect(found).toMatch(/door_1.*door_2/);
+    expect(found).toMatch(/my\.csv .*text.*door_1.*door_2/);
     expect(expected).toContain("numeric sensors");
   });
 

@@ -5,7 +5,6 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { forEachRecord } from "../../../../models/data/table/records.ts";
 import { thrownBy } from "../../../input/support.ts";
-import { messages } from "../../../wording/input.ts";
 import { lines, READINGS, understood } from "./support.ts";
 
 // The third key and its value contain braces and a quote, which must not be taken for JSON structure.
@@ -60,7 +59,7 @@ describe("a JSON log", () => {
       READINGS.map((r) => ({ ts: r.date.getTime(), value: String(r[value]) }));
     const text = JSON.stringify({ temperature: listOf("value"), humidity: listOf("other") });
     const { found, expected } = thrownBy(() => understood(text));
-    expect(messages.find(found, "severalQuantities")).toEqual({ count: "2" });
+    expect(found).toContain("2 quantities");
     expect(found).toContain("temperature, humidity");
     expect(expected).toMatch(/--metric.*--node list/s);
     expect(understood(text, { metric: "humidity" })).toMatchObject({ rows: 12, min: 40, max: 44 });

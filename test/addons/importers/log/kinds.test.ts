@@ -5,7 +5,6 @@ import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { formatLogSummary } from "../../../../src/addons/importers/log/log-summary.ts";
 import { thrownBy } from "../../../input/support.ts";
-import { messages } from "../../../wording/input.ts";
 import { lines, understood } from "./support.ts";
 
 /** Drops leading zeros, as simple loggers do: "13:0:0". */
@@ -230,10 +229,7 @@ describe("long lines", () => {
 
   it("are rejected beyond the length limit", () => {
     const text = `time,temp,note\n${lines((r) => `${r.iso},${r.value},${r.i === 0 ? "x".repeat(1_000_001) : ""}`)}`;
-    expect(messages.find(thrownBy(() => understood(text)).found, "longLine")).toEqual({
-      limit: "1000000",
-      file: "my.csv",
-    });
+    expect(thrownBy(() => understood(text)).found).toMatch(/ 1000000 .*my\.csv/);
   });
 });
 

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "vitest";
 import { readRows } from "../../../../src/addons/recordings/models/recording/rows.ts";
-import { messages } from "../../../wording/input.ts";
 import { lines, understood } from "./support.ts";
 
 // `lines` writes one row for each of 12 readings with index `r.i`; `understood` detects the log's format and returns a summary.
@@ -13,8 +12,7 @@ describe("a binary state column", () => {
   it("is preferred to link quality as the value column", () => {
     const log = understood(lines((r) => JSON.stringify(payload(r))));
     expect(log).toMatchObject({ value: "contact", node: null, rows: 12, min: 0, max: 1, first: { value: 1 } });
-    expect(log.warnings).toHaveLength(1);
-    expect(messages.find(log.warnings, "binaryStates")).toEqual({ column: '"contact"', zero: "false", one: "true" });
+    expect(log.warnings).toEqual([expect.stringMatching(/"contact".* 0 .*false.* 1 .*true/)]);
   });
 
   it.each([

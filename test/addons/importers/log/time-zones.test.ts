@@ -1,7 +1,6 @@
 // `understood` detects a log's format and returns its summary. In 2026, Berlin's clocks change on 29 March and 25 October.
 
 import { describe, expect, it } from "vitest";
-import { messages } from "../../../wording/input.ts";
 import { understood } from "./support.ts";
 
 /** Half-hourly rows in Berlin local time: 12 hours give 24 rows, which span 11.5 h. */
@@ -39,6 +38,8 @@ describe("local times", () => {
     expect(() => understood(text, { timezone: "Mars" })).toThrow(/"Mars".* time zone.*Europe\/Berlin/);
     const zoned = understood(text.replaceAll(/(13:.0)/g, "$1Z"), { timezone: "-07:00" });
     expect(zoned.first.time).toBe("2026-03-14T13:00:00Z");
-    expect(messages.codes(zoned.warnings)).toEqual(["timezoneIgnored"]);
+    expect(zoned.diagnostics).toMatchObject([
+      { code: "log-reading", text: expect.stringMatching(/--timezone.* no effect/) },
+    ]);
   });
 });

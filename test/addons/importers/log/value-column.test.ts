@@ -4,7 +4,6 @@ import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
 import { thrownBy } from "../../../input/support.ts";
-import { messages } from "../../../wording/input.ts";
 
 const at = (i, stepS = 600) => new Date(Date.UTC(2026, 11, 1) + i * stepS * 1000).toISOString();
 const temperature = (i) => (21 + Math.sin(i)).toFixed(2);
@@ -135,7 +134,7 @@ describe("tags in one column", () => {
     );
 
   it("are rejected if they are different quantities, unless --metric or --node is given", () => {
-    expect(messages.find(thrownBy(() => log(1.2)).found, "severalQuantities")).toEqual({ count: "2" });
+    expect(thrownBy(() => log(1.2)).found).toContain("2 quantities");
     expect(log(1.2, { metric: "TT101" }).rows.values).toHaveLength(12);
     expect(log(1.2, { node: "tag" }).rows.nodeNames).toEqual(["TT101", "PT205"]);
   });

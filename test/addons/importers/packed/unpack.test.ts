@@ -6,7 +6,6 @@ import { compressors } from "hyparquet-compressors";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { describe, expect, it } from "vitest";
 import { splitCells } from "../../../../models/data/table/records.ts";
-import { messages } from "../../../wording/input.ts";
 import { archive, gzip, textIn, workbook } from "./support.ts";
 
 const LOG = "time,temp\n2026-03-14T13:00:00Z,21.4\n2026-03-14T13:10:00Z,21.6\n2026-03-14T13:20:00Z,21.9\n";
@@ -46,7 +45,7 @@ describe("a compressed text", () => {
     ["zip", archive({ "a.csv": LOG })],
   ])("is rejected if it is truncated (%s)", async (_, whole) => {
     const { found, expected } = await rejectionOf(whole.subarray(0, whole.length - 20));
-    expect(messages.find(found, "unpackFailed")).toEqual({ file: "my.file" });
+    expect(found).toMatch(/my\.file .*truncated/);
     expect(expected).toContain("Copy");
   });
 
@@ -57,7 +56,7 @@ describe("a compressed text", () => {
     ["gzip in zip", archive({ "a.gz": gzip(new Uint8Array(200_000)) })],
   ])("is rejected if it expands beyond the size limit (%s)", async (_, bytes) => {
     const { found, expected } = await rejectionOf(bytes, { most: 100_000 });
-    expect(messages.find(found, "unpackedTooLarge")).toEqual({ limitGb: "0.0001" });
+    expect(found).toContain("0.0001 GB");
     expect(expected).toContain("every tenth row");
   });
 });
@@ -94,7 +93,7 @@ describe("an archive", () => {
 
   it("in OpenDocument format is rejected", async () => {
     const { expected } = await rejectionOf(archive({ mimetype: "x", "content.xml": "<a/>" }));
-    expect(messages.codes(expected)).toEqual(["openDocument"]);
+    expect(expected).toMatch(/save .*\.xlsx.*CSV/);
   });
 });
 

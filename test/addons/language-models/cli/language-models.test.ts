@@ -5,7 +5,6 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
-import { messages } from "../wording.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
@@ -61,7 +60,7 @@ describe("the output of resonance cluster", () => {
 
   it("consists of a recommendation, a table, a page and a valid scenario file", async () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-    expect(messages.find(stdout, "useAlone")).toEqual({ machine: "the Mac mini M4", speed: "21" });
+    expect(stdout).toContain("Mac mini M4 alone: 21 tokens");
     expect(stdout).toMatch(/\nMac mini M4 alone +21 .* memory bandwidth\n/);
     expect(stdout).toMatch(/median error/);
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("Llama 3 8B on the Mac mini M4");

@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { parseMachines } from "../../../../src/addons/language-models/cluster/machines.ts";
 import { resolveModel } from "../../../../src/addons/language-models/cluster/model-option.ts";
 import { parseClusterNetwork } from "../../../../src/addons/language-models/cluster/network-option.ts";
-import { messages } from "../wording.ts";
 
 describe("--machines", () => {
   const read = (text: string) => parseMachines(text).map(({ count, board }) => `${count} ${board}`);
@@ -145,9 +144,7 @@ describe("--model", () => {
 
   it("suggests near matches for an unknown model", () => {
     expect(() => resolveModel("llama 9 8b", undefined)).toThrow(/Near matches: .*llama-3-8b/);
-    expect(() => resolveModel("nowhere/model.gguf", undefined)).toThrow(
-      messages.text("missingModelFile", { file: "nowhere/model.gguf" }),
-    );
+    expect(() => resolveModel("nowhere/model.gguf", undefined)).toThrow(/--model nowhere\/model\.gguf.*no such file/);
   });
 });
 

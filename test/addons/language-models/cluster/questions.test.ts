@@ -22,7 +22,6 @@ import {
 import type { ClusterResult } from "../../../../src/addons/language-models/cluster/results.ts";
 import type { StrategyKind } from "../../../../src/addons/language-models/cluster/strategies.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
-import { messages } from "../wording.ts";
 
 let folder: string;
 beforeAll(() => {
@@ -72,7 +71,7 @@ describe("users' questions", () => {
     expect(best).toBe("alone");
     expectNear(speed("pipeline", { machines: 10 }), { published: 15 });
     expect(text).toMatch(/ 2\d with one Mac mini M4 alone; .* Shared with the 9 others .*: [\d.]+ to 1\d\./);
-    expect(messages.find(text, "severalUsersHelp")).toBeDefined();
+    expect(text).toContain("several users");
   });
 
   it("two users get twice the token rate from one copy per machine", async () => {
@@ -173,15 +172,14 @@ describe("the recommendation", () => {
   it("names the best strategy, the distributed token rate, and when more machines help", async () => {
     const input = { model: "llama-3-8b", machines: "mac-mini-m4, 2 raspberry-pi-5", network: "wifi" };
     const { text } = await answerTo(input);
-    expect(messages.find(text, "useAlone")).toEqual({ machine: "the Mac mini M4", speed: "21" });
+    expect(text).toContain("Mac mini M4 alone: 21 tokens");
     expect(text).toMatch(/2 Raspberry Pi 5 .*Wi-Fi: \d/);
-    expect(messages.find(text, "moreMachinesHelp")).toEqual({ machine: "the Mac mini M4" });
+    expect(text).toMatch(/not fit [^.]*Mac mini M4/);
   });
 
   it("gives the missing memory and suitable hardware if the model does not fit", async () => {
     const { text, results } = await answerTo({ model: "llama 3 70b", machines: "mac mini m4, raspberry pi 5" });
     expect(results).toEqual([]);
-    expect(messages.codes(text)).toEqual(["doesNotFit", "memoryMissing", "wouldSuffice"]);
-    expect(messages.find(text, "doesNotFit")!.neededGB).toMatch(/^4\d\.\d$/);
+    expect(text).toMatch(/ 4\d\.\d GB.* missing.* suffice/s);
   });
 });

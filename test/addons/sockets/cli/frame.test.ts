@@ -11,7 +11,6 @@ import { decodedDocument, dumpFrame } from "../../../../src/addons/sockets/frame
 import { called } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
-import { messages } from "../wording.ts";
 
 let temporary: Temporary;
 beforeAll(() => {
@@ -87,7 +86,7 @@ describe("resonance frame", () => {
     });
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     const problem = `bad-crc at offset 47: found ${crc}, expected 0x`;
-    expect(stderr).toContain(messages.text("invalidFrame", { problem }));
+    expect(stderr).toContain(problem);
     const bad = join(temporary.folder, "bad.bin");
     writeFileSync(bad, bytes);
     const inspected = await called("frame", "inspect", bad);
@@ -159,7 +158,7 @@ describe("a dump", () => {
     const bytes = encodeFrame(described({ flags: ["XCHACHA"] }, { hasKey: true }).frame, { sealer });
     const withoutKey = dumpFrame(bytes, undefined);
     expect(withoutKey.problem).toBeNull();
-    expect(withoutKey.notes.map((note) => messages.codes(note))).toEqual([["needsKey"]]);
+    expect(withoutKey.notes).toEqual([expect.stringMatching(/--key.*--salt/)]);
     expect(dumpFrame(bytes, opener(undefined))).toMatchObject({
       notes: expect.arrayContaining([expect.stringContaining("F16 [1, 2], 4 bytes: 00 3c 00 c0")]),
       problem: null,

@@ -17,7 +17,6 @@ import { inputErrorLines } from "../../../../src/run/input-error.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
 import { openDiscardSocket } from "../transport/link-support.ts";
 import { Mesh } from "../transport/mesh.ts";
-import { messages } from "../wording.ts";
 
 const SCENARIO = `title: A node and its gateway
 seed: pair
@@ -116,11 +115,10 @@ describe("resonance node", () => {
     await first.until("it listens", () => first.nodes[0].at !== undefined);
     const second = startNodes(["gateway"], "--listen", first.nodes[0].at!);
     expect(await second.nodes[0].exited).toBe(2);
-    const fields = { address: first.nodes[0].at!, reason: messages.text("addressInUse") };
-    expect(second.nodes[0].stderr).toBe(`${messages.text("cannotListen", fields)}\n`);
+    expect(second.nodes[0].stderr).toMatch(new RegExp(`^.*${first.nodes[0].at}: .*in use.*\n$`));
     first.nodes[0].command({ stepTo: "soon" });
     expect(await first.nodes[0].exited).toBe(2);
-    expect(messages.find(first.nodes[0].stderr, "invalidCommand")).toBeDefined();
+    expect(first.nodes[0].stderr).toMatch(/soon.* command/);
   });
 });
 
@@ -144,33 +142,25 @@ describe("a node's plan", () => {
   });
 
   it.each([
-    ["an unknown node", () => planOf("node-9"), "unknownNode", { name: "node-9" }],
-    [
-      "an unknown protocol",
-      () => planOf("node-1", "tcp"),
-      "unknownProtocol",
-      { name: "tcp", known: "mqtt, resonance" },
-    ],
+    ["an unknown node", () => planOf("node-9"), /node-9.* node-1/],
+    ["an unknown protocol", () => planOf("node-1", "tcp"), /tcp.* mqtt, resonance/],
     ...["coap", "mqtt-sn"].map((kind) => [
       `${kind}, which needs routing`,
       () => planOf("node-1", kind, temporary.write("routed.yaml", `${SCENARIO}  ${kind}:\n`)),
-      "needsRouting",
-      { protocol: kind },
+      new RegExp(`${kind} .*hops`),
     ]),
     [
       "lorawan, which needs a network server",
       () => planOf("node-1", "lorawan", temporary.write("server.yaml", `${SCENARIO}  lorawan:\n`)),
-      "needsNetworkServer",
-      { protocol: "lorawan" },
+      /lorawan .*network server/,
     ],
     [
       "a scenario with a radio",
       () => planOf("node-1", undefined, temporary.write("radio.yaml", RADIO)),
-      "needsTopologyWithoutRadio",
-      {},
+      /topology .*radio/,
     ],
-  ])("is rejected for %s", (_, act, code, fields) => {
-    expect(messages.find(errorText(act), code)).toEqual(fields);
+  ])("is rejected for %s", (_, act, pattern) => {
+    expect(errorText(act)).toMatch(pattern);
   });
 
   it("is rejected for a missing scenario file", () => {
@@ -195,24 +185,13 @@ describe("the peer map", () => {
     ["invalid YAML", () => readPeersFile(temporary.write("bad.yaml", "{"), names), /bad\.yaml/],
     ["an unknown node", () => parsePeers({ "node-9": "udp://127.0.0.1:1" }, "peers", names), /names node-9/],
     ["a UDP address for streams", () => requireEndpoint("udp://127.0.0.1:1", "tcp"), /such as tcp:\/\//],
-  ])("is rejected for %s", (_, act, pattern) => {
-    expect(errorText(act)).toMatch(pattern);
-  });
-
-  it.each([
-    ["a list instead of a map", () => parsePeers(["udp://127.0.0.1:1"], "peers", names), "invalidPeerMap", {}],
-    ["an invalid address", () => parsePeers({ gateway: 4711 }, "peers", names), "invalidAddress", { text: '"4711"' }],
-    [
-      "a missing neighbour",
-      () => resolveNeighbours(new Map(), planOf("node-1"), udp),
-      "missingNeighbours",
-      { names: "gateway" },
-    ],
+    ["a list instead of a map", () => parsePeers(["udp://127.0.0.1:1"], "peers", names), /peers .*map/],
+    ["an invalid address", () => parsePeers({ gateway: 4711 }, "peers", names), /"4711" .*address/],
+    ["a missing neighbour", () => resolveNeighbours(new Map(), planOf("node-1"), udp), /neighbours.* gateway/],
     [
       "mixed transports",
       () => resolveNeighbours(parsePeers({ gateway: "tcp://127.0.0.1:1" }, "peers", names), planOf("node-1"), udp),
-      "transportMismatch",
-      {},
+      /same transport/,
     ],
     ...["udp", "tcp"].map((transport) => [
       `MQTT with a reference program over ${transport}`,
@@ -220,23 +199,20 @@ describe("the peer map", () => {
         const peers = parsePeers({ gateway: `published+${transport}://127.0.0.1:1` }, "peers", names);
         return resolveNeighbours(peers, planOf("node-1", "mqtt"), requireEndpoint(`${transport}://127.0.0.1:2`));
       },
-      "publishedPeerNeedsVectors",
-      { peer: "gateway" },
+      /gateway .*vectors/,
     ]),
     [
       "a local address with published+",
       () => resolveNeighbours(new Map(), planOf("node-1"), requireEndpoint("published+udp://127.0.0.1:1")),
-      "ownAddressIsPublished",
-      {},
+      /remove published\+/,
     ],
     [
       "port 0",
       () => resolveNeighbours(parsePeers({ gateway: "udp://127.0.0.1:0" }, "peers", names), planOf("node-1"), udp),
-      "portZero",
-      {},
+      /port 0/,
     ],
-  ])("is rejected for %s", (_, act, code, fields) => {
-    expect(messages.find(errorText(act), code)).toEqual(fields);
+  ])("is rejected for %s", (_, act, pattern) => {
+    expect(errorText(act)).toMatch(pattern);
   });
 });
 
@@ -251,7 +227,7 @@ describe("commands on stdin", () => {
     "are rejected with a short message if invalid: %j",
     (line) => {
       const message = errorText(() => parseNodeCommand(line));
-      expect(messages.find(message, "invalidCommand")).toBeDefined();
+      expect(message).toContain("command");
       expect(message.length).toBeLessThan(200);
     },
   );

@@ -5,7 +5,6 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
-import { messages } from "../wording.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
@@ -14,19 +13,18 @@ describe("resonance por", () => {
   it("reports whether a chain gets smoother and whether its ends drift", async () => {
     const { code, stdout, stderr } = await called("por", "chain");
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-    expect(messages.codes(stdout)).toEqual(["smoother", "endsDrift"]);
-    expect(messages.find(stdout, "endsDrift")).toEqual({ trend: "rises" });
+    expect(stdout).toMatch(/gets smoother[^.]*ends\s+drift[^.]*rises/);
     const noiseless = await called("por", "chain", "--noise-level", "0", "--chains", "20");
-    expect(messages.codes(noiseless.stdout)).toEqual(["smoother", "endsStable"]);
+    expect(noiseless.stdout).toMatch(/gets smoother[^.]*ends[^.]*\snot\s[^.]*drift/);
     const unlocked = await called("por", "chain", "--lock-strength", "0", "--noise-level", "0.1");
-    expect(messages.codes(unlocked.stdout)).toEqual(["notSmoother", "endsDrift"]);
+    expect(unlocked.stdout).toMatch(/no smoother[^.]*ends\s+drift/);
   });
 
   it("reports whether coherence distinguishes related from unrelated vectors", async () => {
     const byDefault = await called("por", "vectors");
-    expect(messages.codes(byDefault.stdout)).toEqual(["coherenceInconclusive"]);
+    expect(byDefault.stdout).toMatch(/coherence\s+cannot/);
     const afterOneStep = await called("por", "vectors", "--steps", "1");
-    expect(messages.codes(afterOneStep.stdout)).toEqual(["coherenceDistinguishes"]);
+    expect(afterOneStep.stdout).toMatch(/still\s+distinguishes/);
   });
 
   it("reads vectors from NumPy text files and from JSON", async () => {
@@ -50,13 +48,13 @@ describe("resonance por", () => {
     expect(code).toBe(0);
     // The total is 0.4 · 0.55 (one turn) + 0.3 · 0.97 + 0.3 · 0.98 (text lengths that differ by 3 and 2); empty texts score 1 in both.
     expect(stdout).toMatch(/^t1 +0\.000 .* 0\.805 +0$/m);
-    expect(messages.find(stdout, "zeroSoloScores")).toEqual({ count: "1", tasks: "1" });
-    expect(messages.find(stdout, "emptyAnswers")).toEqual({ score: "0.820 instead of 0.805" });
+    expect(stdout).toMatch(/\b1\s+of\s+1\s+solo/);
+    expect(stdout).toMatch(/0\.820[a-z\s]+0\.805/);
     // If all texts have the same length, empty answers would give the same total score "too".
     const equalTurns = '[{"step": 0, "input": "same", "a_output": "same", "b_output": "same"}]';
     const equalLengths = temporary.write("even.jsonl", `{"task_id": "t1", "turns": ${equalTurns}}\n`);
     const withEqualLengths = await called("por", "gain", solo, equalLengths);
-    expect(messages.find(withEqualLengths.stdout, "emptyAnswers")).toEqual({ score: "too" });
+    expect(withEqualLengths.stdout).toMatch(/score\s+too/);
     const swapped = await called("por", "gain", alternating, solo);
     expect(swapped.code).toBe(2);
     expect(swapped.stderr).toMatch(/^Line 1 of .*solo\.jsonl .*task_id.*turns/);
@@ -65,7 +63,7 @@ describe("resonance por", () => {
   it("rejects too few chains, and gives the minimum", async () => {
     const { code, stdout, stderr } = await called("por", "chain", "--chains", "2");
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
-    expect(messages.find(stderr, "tooFewChains")).toEqual({ chains: "2", minimum: "10" });
+    expect(stderr).toMatch(/\b2 chains.* 10\b/s);
   });
 
   it("rejects a missing vector file", async () => {

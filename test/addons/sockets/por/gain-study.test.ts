@@ -1,7 +1,6 @@
 /** PoR-Gain is Proof of Resonance's score of two language models that take turns, relative to one model ("solo"). */
 import { describe, expect, it } from "vitest";
 import { studyGain } from "../../../../src/addons/sockets/por/gain-study.ts";
-import { messages } from "../wording.ts";
 
 const turn = (input: string, a: string, b: string) => ({ input, a_output: a, b_output: b });
 
@@ -33,10 +32,8 @@ describe("PoR-Gain", () => {
 
   it("is refused for tasks that cannot be compared", () => {
     const solo = [{ task_id: "t", task_score: 0.5 }];
-    expect(() => studyGain(solo, [])).toThrow(messages.text("noTasks"));
-    expect(() => studyGain(solo, [{ task_id: "t", turns: [] }])).toThrow(messages.text("noTurns", { task: "t" }));
-    expect(() => studyGain([], [{ task_id: "t", turns: [turn("", "", "")] }])).toThrow(
-      messages.text("noSoloAnswer", { task: "t" }),
-    );
+    expect(() => studyGain(solo, [])).toThrow("one task");
+    expect(() => studyGain(solo, [{ task_id: "t", turns: [] }])).toThrow(/\bt\b.* turns/);
+    expect(() => studyGain([], [{ task_id: "t", turns: [turn("", "", "")] }])).toThrow(/solo .*\bt\b/);
   });
 });

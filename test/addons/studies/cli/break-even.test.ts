@@ -4,7 +4,6 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { BreakEven } from "../../../../src/addons/studies/break-even/break-even-result.ts";
 import { called } from "../../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
-import { messages } from "../../../wording/commands.ts";
 
 /** The batteries run out at once, which must not lower the energy per message. */
 const SCENARIO = `title: Two nodes
@@ -47,5 +46,5 @@ it("rejects bad flags, a missing file and too short a run with exit code 2", asy
   expect(other.stderr).toMatch(/^--out .*\n.*\.html/);
   const short = await called("break-even", scenario, "--set", "duration=30s");
   expect(short.code).toBe(2);
-  expect(messages.find(short.stderr, "tooFewMessages")).toBeDefined();
+  expect(short.stderr).toContain("too few");
 });

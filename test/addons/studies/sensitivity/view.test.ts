@@ -6,7 +6,6 @@ import { describe, expect, it } from "vitest";
 import type { Study } from "../../../../src/study/study.ts";
 import { renderStudyFiles } from "../../../../src/views/study/page.ts";
 import { sweepText } from "../../../support/sweep-text.ts";
-import { messages } from "../../../wording/reports.ts";
 import { viewOf } from "../views.ts";
 import { range, varied } from "./made-flip.ts";
 
@@ -55,8 +54,8 @@ describe("the sensitivity analysis", () => {
     };
     const flip = { ...study.flip!, ranges: [first!, idle] };
     expect(flipOf({ ...study, flip }).data).toMatchObject({ comparisons: 1, ranges: [{ name: "soon" }] });
-    const { headline } = flipOf({ ...study, flip: { ...flip, ranges: [idle] } }).data;
-    expect(messages.find(headline, "nothingToVary")).toBeDefined();
+    const { comparisons, headline } = flipOf({ ...study, flip: { ...flip, ranges: [idle] } }).data;
+    expect([comparisons, headline]).toEqual([0, expect.stringContaining("No protocol")]);
   });
 
   it("writes values to CSV as plain numbers, in one unit per setting", () => {

@@ -8,8 +8,6 @@ import { afterAll, describe, expect, it } from "vitest";
 import { requirePageFolderFree } from "../../../../src/addons/text/encoders/page-folder.ts";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
-import { messages as commandMessages } from "../../../wording/commands.ts";
-import { messages } from "../wording.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
@@ -24,8 +22,7 @@ describe("resonance encoders", () => {
     const { code, stdout } = await called("encoders", "--encoder", "letter-grams");
     expect(code).toBe(0);
     expect(stdout).toMatch(/^machine messages: 106 pairs of texts, 56 differ in meaning, 40 mean the same\n/);
-    expect(stdout).toContain("A language model");
-    expect(messages.codes(stdout)).toContain("modelLabelled");
+    expect(stdout).toMatch(/language model.*labelled/s);
     expect(stdout).toMatch(/^letter-grams +binary +64 /m);
   });
 
@@ -59,7 +56,7 @@ describe("resonance encoders", () => {
     temporary.write("report.html", "of a run");
     const { code, stdout, stderr } = await called("encoders", "--out", temporary.folder);
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
-    expect(commandMessages.codes(stderr)).toContain("foreignFiles");
+    expect(stderr).toMatch(/other files.*report\.html/);
   });
 
   it.each([
@@ -79,8 +76,7 @@ describe("resonance encoders", () => {
   it("rejects an unknown encoder, and lists the known ones", async () => {
     const { code, stdout, stderr } = await called("encoders", "--encoder", "glove");
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
-    expect(messages.find(stderr, "unknownEncoder")).toEqual({ name: '"glove"' });
-    expect(stderr).toContain("letter-grams, use-lite");
+    expect(stderr).toMatch(/"glove".*letter-grams, use-lite/s);
   });
 
   it.skipIf(!hasDataset)(

@@ -12,7 +12,6 @@ import { missingPackageError, TFJS_INSTALL_COMMAND } from "../../../../src/platf
 import { isInstalled } from "../../../support/installed.ts";
 import { TEXTS, VECTORS_DIGEST, vectorsDigest } from "../../../support/vectors-digest.ts";
 import { GRAPH, writeNetwork } from "../neural/small-network.ts";
-import { messages } from "../wording.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "encoders-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -73,12 +72,12 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a user's TensorFlow.js mode
 
   it("is rejected if it outputs one vector per word", async () => {
     const file = network(GRAPH.filter(({ name }) => name !== "mean" && name !== "axis1"));
-    expect(messages.find(await errorOf(file), "wrongOutputShape")).toEqual({ shape: "1 × 1 × 2" });
+    expect(await errorOf(file)).toContain("1 × 1 × 2");
   });
 
   it("is rejected if it uses an unknown operation", async () => {
     const file = network(GRAPH.map((node) => (node.op === "Mean" ? { ...node, op: "Median" } : node)));
-    expect(messages.codes(await errorOf(file))).toContain("graphFails");
+    expect(await errorOf(file)).toMatch(/model\.json.*Median/s);
   });
 
   it("is rejected if its input is a string tensor", async () => {
@@ -90,29 +89,22 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a user's TensorFlow.js mode
 
 describe("an encoder", () => {
   it.each([
-    ["word2vec", "unknownEncoder", { name: '"word2vec"' }, "letter-grams, use-lite"],
-    [
-      join(folder, "nowhere", "model.json"),
-      "unreadableFile",
-      { reason: "no such file or directory" },
-      "path of a model.json",
-    ],
-  ] as const)("is rejected if it does not exist: %s", async (name, code, fields, remedy) => {
-    const error = await errorOf(name);
-    expect(messages.find(error, code)).toEqual(fields);
-    expect(error).toContain(remedy);
+    ["word2vec", /"word2vec".*letter-grams, use-lite/s],
+    [join(folder, "nowhere", "model.json"), /no such file.*model\.json/s],
+  ])("is rejected if it does not exist: %s", async (name, facts) => {
+    expect(await errorOf(name)).toMatch(facts);
   });
 
   const errorWith = (name: string, text: string) =>
     errorOf(network(undefined, (inside) => writeFileSync(join(inside, name), text)));
 
   it.each([
-    ["invalid JSON", "model.json", "{", "invalidJson"],
-    ["JSON that is not a model", "model.json", "null", "notAModel"],
-    ["a layers model", "model.json", '{"format":"layers-model"}', "layersModel"],
-    ["an invalid vocabulary", "vocab.json", '{"hot":1}', "invalidVocabulary"],
-  ])("is rejected if its file holds %s", async (_, name, text, code) => {
-    expect(messages.codes(await errorWith(name, text))).toContain(code);
+    ["invalid JSON", "model.json", "{", /model\.json.* valid JSON/],
+    ["JSON that is not a model", "model.json", "null", /model\.json.* not .*TensorFlow\.js/],
+    ["a layers model", "model.json", '{"format":"layers-model"}', /model\.json.* layers/],
+    ["an invalid vocabulary", "vocab.json", '{"hot":1}', /vocab\.json.* vocabulary/],
+  ])("is rejected if its file holds %s", async (_, name, text, facts) => {
+    expect(await errorWith(name, text)).toMatch(facts);
   });
 
   it("suggests git lfs pull if its file is a Git LFS pointer", async () => {
@@ -121,7 +113,7 @@ describe("an encoder", () => {
 
   it("is rejected if its weights file has the wrong size", async () => {
     const longer = network(undefined, (inside) => appendFileSync(join(inside, "weights.bin"), "x"));
-    expect(messages.find(await errorOf(longer), "wrongWeightsSize")).toEqual({ found: "41", expected: "40" });
+    expect(await errorOf(longer)).toMatch(/ 41 bytes.* 40 /);
   });
 
   it("gives the install command for a missing package", () => {

@@ -3,7 +3,6 @@ import { afterAll, describe, expect, it } from "vitest";
 import { MESSAGE_PAIRS } from "../../../../src/addons/text/encoders/message-pairs.ts";
 import { readPairs } from "../../../../src/addons/text/encoders/pairs-file.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
-import { errorText, messages } from "../wording.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
@@ -45,13 +44,12 @@ describe("text pairs", () => {
   });
 
   it.each([
-    ["", "missingHeader", {}],
-    ["time,value\n1,2", "missingHeader", {}],
-    [`sentence1\tsentence2\tscore\n${rows({ same: "" })}`, "tooFewPairs", { same: "0" }],
-    ["sentence1\tsentence2\tscore\na\tb\t5", "tooFewPairs", { same: "1", different: "0" }],
-  ] as const)("are rejected without a header or enough pairs: %j", (text, code, fields) => {
-    const error = errorText(() => read(text));
-    expect(messages.find(error, code)).toMatchObject(fields);
+    ["", /empty/],
+    ["time,value\n1,2", /header.*time,value/],
+    [`sentence1\tsentence2\tscore\n${rows({ same: "" })}`, / 0 pairs .*same/],
+    ["sentence1\tsentence2\tscore\na\tb\t5", / 1 pair.*same.* 0 .*different/],
+  ])("are rejected without a header or enough pairs: %j", (text, facts) => {
+    expect(() => read(text)).toThrow(facts);
   });
 
   it.each([

@@ -9,7 +9,6 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { run } from "../../../../src/features/run/run.ts";
 import { loadScenario } from "../../../../src/platform/node/load-scenario.ts";
 import { isInstalled } from "../../../support/installed.ts";
-import { errorText, messages } from "../wording.ts";
 import { writeNetwork, writeScenario } from "./small-network.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "encoded-"));
@@ -40,8 +39,6 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a TensorFlow.js model in a 
   it("is rejected in one line, with a remedy, if its weights have the wrong size", () => {
     writeNetwork(folder);
     appendFileSync(join(folder, "weights.bin"), "more");
-    const error = errorText(() => run(loadScenario(scenario)));
-    expect(messages.find(error, "wrongWeightsSize")).toEqual({ found: "44", expected: "40" });
-    expect(error).toMatch(/^[^\n]*encoder: [^\n]*model\.json[^\n]*copy them[^\n]*$/);
+    expect(() => run(loadScenario(scenario))).toThrow(/^.*encoder: .*model\.json.* 44 bytes.* 40 .*copy them.*$/);
   });
 });

@@ -16,7 +16,6 @@ import { comparisonAnswer, comparisonJson } from "../../../../../src/addons/advi
 import { ScenarioError } from "../../../../../src/platform/node/load-scenario.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
 import { sweepHere } from "../../../../support/threads-here.ts";
-import { messages } from "../../wording.ts";
 import { inFolder } from "../in-folder.ts";
 
 sweepHere();
@@ -118,7 +117,7 @@ describe("a comparison of all radios", () => {
     expect(lifetimes).toEqual(lifetimes.toSorted((a, b) => b - a));
     expect(take[0]).toBe(radios[0]!.name);
     expect(all.unwrapped).toContain(`: take ${take.join(" or ")}`);
-    expect(messages.codes(all.text).includes("radiosTied")).toBe(take.length > 1);
+    expect(all.unwrapped.includes("the noise")).toBe(take.length > 1);
   });
 
   it("lists the prices of node and gateway, with their sources", () => {
@@ -166,7 +165,7 @@ it("does not reject a radio because a threshold tuned on the first half fails on
   expect(radios[0]!.changesAbove).toBe(1);
   expect(headline).not.toContain("missed");
   const text = answerText(comparisonAnswer(found, "resonance"));
-  expect(messages.find(text, "someAlarmsSimulated")).toEqual({ count: "20" });
-  expect(text).toMatch(new RegExp(`^ +${messages.text("radioChoiceHolds")}`, "m"));
+  expect(text).toMatch(/\b20\s+alarms/);
+  expect(text).toMatch(/^ +.*radio.* holds/m);
   expect(text).toMatch(new RegExp(`^ +${found.trials[0]!.summary.named.name}: [A-Z]`, "m"));
 }, 240_000);

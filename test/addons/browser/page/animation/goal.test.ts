@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { AlarmFocus } from "../../../../../src/addons/browser/page/animation/alarm-focus.ts";
 import { Playhead } from "../../../../../src/addons/browser/page/animation/playhead.ts";
 import { Recording } from "../../../../../src/addons/browser/page/animation/recording.ts";
-import { messages } from "../../wording.ts";
 import { chunkOf, fakeSite } from "./fake-engine.ts";
 
 const site = fakeSite({ nodes: 50, durationUs: 6e8 });
@@ -40,7 +39,7 @@ function focusOnMissedAlarm() {
   const panels = [missingFirstAlarm(), detectingBoth("resonance")];
   const { focus, playhead } = watching("missed", ...panels);
   expect(focus.resolveGoal()).toBe(false);
-  expect(focus.caption()).toBe(messages.text("searchingMissed", { protocol: "mqtt" }));
+  expect(focus.caption()).toMatch(/mqtt.*…$/);
   for (const one of panels) one.simulate();
   expect(focus.resolveGoal()).toBe(true);
   playhead.atUs = 61e6;
@@ -70,7 +69,7 @@ describe("seeking to a missed alarm", () => {
     panels[0].simulate();
     expect(focus.resolveGoal()).toBe(true);
     expect(focus.alarm).toBeUndefined();
-    expect(focus.hint()).toBe(messages.text("noneMissed", { protocol: "mqtt" }));
+    expect(focus.hint()).toMatch(/mqtt.* no alarm/);
   });
 });
 
@@ -104,6 +103,6 @@ describe("replaying with other settings", () => {
     const { goal } = focusOnMissedAlarm();
     const other = replay({ ...goal, beginUs: 1e6, measuredUs: 1e6 }, detectingBoth());
     expect(other.alarm).toBeUndefined();
-    expect(other.hint()).toBe(messages.text("alarmGone", { node: "node-3", time: "00:01" }));
+    expect(other.hint()).toMatch(/no alarm.* node-3 .*00:01/);
   });
 });

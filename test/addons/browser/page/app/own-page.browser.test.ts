@@ -12,8 +12,6 @@ import { called } from "../../../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../../../cli/temporary.ts";
 import { chromiumPath, launch, type OpenedPage, openPage, overflowOf } from "../../../../reports/page/browser.ts";
 import { sweepHere } from "../../../../support/threads-here.ts";
-import { messages } from "../../../../wording/input.ts";
-import { messages as adviseMessages } from "../../../advise/wording.ts";
 import { archive, gzip } from "../../../importers/packed/support.ts";
 
 sweepHere();
@@ -155,17 +153,12 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     const { page, complaints } = opened;
     await dropFiles(page, { "where.csv": PLACES, "heard.csv": LINKS });
     const answers = page.locator(".log-shown dl");
-    const cutOff = async () => adviseMessages.find((await answers.textContent()) ?? "", "cutOff");
-    await expect
-      .poll(cutOff, LONG_WAIT)
-      .toMatchObject({ relay: "Hall", count: "2", nodesAre: "nodes are", gateway: "Gateway" });
+    await expect.poll(() => answers.textContent(), LONG_WAIT).toMatch(/Hall, 2 nodes [^.]* Gateway \(/);
     expect(await page.textContent(".log-shown h2")).toBe("heard.csv and where.csv");
     expect(await page.locator(".log-shown input[type=file]").isVisible()).toBe(false);
     await page.waitForSelector(".film-map", LONG_WAIT);
     await page.selectOption("[name=gateway]", "Hall");
-    await expect
-      .poll(cutOff, LONG_WAIT)
-      .toMatchObject({ relay: "Attic", count: "1", nodesAre: "node is", gateway: "Hall" });
+    await expect.poll(() => answers.textContent(), LONG_WAIT).toMatch(/Attic, 1 node [^.]* Hall \(/);
     expect(await overflowOf(page)).toBe(0);
     expect(complaints).toEqual([]);
   });
@@ -200,9 +193,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     await chooseFile("log.parquet", new Uint8Array(parquetWriteBuffer({ columnData })));
     await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("50 readings");
     await chooseFile("cut.gz", gzip(Buffer.from(LOG)).subarray(0, 200));
-    await expect
-      .poll(() => page.textContent(".log-trouble"), LONG_WAIT)
-      .toContain(messages.text("unpackFailed", { file: "cut.gz" }));
+    await expect.poll(() => page.textContent(".log-trouble"), LONG_WAIT).toMatch(/cut\.gz .*truncated/);
     expect(complaints).toEqual([]);
   });
 

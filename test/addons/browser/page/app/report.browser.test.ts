@@ -9,7 +9,6 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { called } from "../../../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../../../cli/temporary.ts";
 import { chromiumPath, launch, type OpenedPage, openPage, overflowOf } from "../../../../reports/page/browser.ts";
-import { messages } from "../../wording.ts";
 
 const LOG = `time,value\n${Array.from({ length: 30 }, (_, i) => `2024-03-04 00:${10 + i}:00,${20 + (i % 7)}`).join("\n")}\n`;
 /** A title that would end the element it stands in, if it were markup. */
@@ -90,14 +89,14 @@ describe.skipIf(chromiumPath === undefined)("the report page", () => {
   it("embeds the log when rebuilt with report --with-log", async () => {
     const folder = folderOf("without");
     expect(await called("report", folder, "--with-log")).toMatchObject({ code: 0 });
-    expect(readFileSync(pageOf("without"), "utf8")).toContain(messages.text("logEmbedded", { files: "secret.csv" }));
+    expect(readFileSync(pageOf("without"), "utf8")).toContain("embeds secret.csv");
     expect(await called("report", folder)).toMatchObject({ code: 0 });
   });
 
   it("embeds a log only on request, states whether it did, and otherwise prompts for the file", async () => {
     const [without, withLog] = ["without", "with"].map((name) => readFileSync(pageOf(name), "utf8"));
-    expect(without).toContain(messages.text("logNotEmbedded", { files: "secret.csv" }));
-    expect(withLog).toContain(messages.text("logEmbedded", { files: "secret.csv" }));
+    expect(without).toContain("not embed secret.csv");
+    expect(withLog).toContain("embeds secret.csv");
     const { page, complaints } = await openPage(browser, pageOf("without"));
     const embeddedData = () => page.evaluate<string>(`document.getElementById("live-data").textContent`);
     expect(await embeddedData()).not.toContain("2024-03-04");

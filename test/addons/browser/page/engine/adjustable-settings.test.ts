@@ -6,7 +6,6 @@ import { openRunSpec } from "../../../../../src/addons/browser/page/engine/open-
 import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
 import type { RunSpec } from "../../../../../src/addons/browser/page/messages.ts";
 import { build } from "../../../../../src/run/setup/build.ts";
-import { messages } from "../../wording.ts";
 
 /** The files that the scenarios read. */
 const files = Object.fromEntries(
@@ -44,9 +43,7 @@ describe("adjustable settings", () => {
     expect(labels(hall, "what is reported")?.slice(1, 3)).toEqual(["changes above 3 Hz", "[changes above 6 Hz]"]);
     expect(labels(hall, "nodes that relay")).toEqual(["on batteries", "[on mains power]"]);
     expect(labels(hall, "radio preset")).toBeUndefined();
-    expect(labels(panelFor("machine-messages"), "what is reported")?.[2]).toBe(
-      `[${messages.text("textThreshold")} 70 %]`,
-    );
+    expect(labels(panelFor("machine-messages"), "what is reported")?.[2]).toMatch(/^\[.* 70 %\]$/);
   });
 
   test("are labelled as in the CLI for values that advise writes", () => {

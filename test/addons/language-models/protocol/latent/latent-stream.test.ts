@@ -8,7 +8,6 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { latentStream } from "../../../../../src/addons/language-models/protocol/latent/latent-stream.ts";
-import { messages } from "../../../../wording/protocols.ts";
 import { type Impairment, Pair, protocolOf, SETTINGS, type Settings } from "./pair.ts";
 
 const [GATEWAY, SENSOR] = [0, 1] as const;
@@ -273,7 +272,7 @@ describe("a session", () => {
 
 it("the protocol rejects subscribers other than the gateway, and a code of more than 256 shards", () => {
   const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
-  expect(() => latentStream.build(SETTINGS, context)).toThrow(messages.text("treeSinkOnly"));
+  expect(() => latentStream.build(SETTINGS, context)).toThrow(expect.objectContaining({ path: ["route"] }));
   expect(() => protocolOf({ parity: { data: 200, parity: 100 } })).toThrow(
     expect.objectContaining({ path: ["parity"], message: expect.stringMatching(/200 .*100 .*256/) }),
   );

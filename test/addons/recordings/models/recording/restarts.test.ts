@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "vitest";
 import { joinRestarts } from "../../../../../src/addons/recordings/models/recording/recording.ts";
-import { messages } from "../../../../wording/input.ts";
 import { understood } from "../../../importers/log/support.ts";
 
 // Uptimes in seconds, 60 s apart: each argument is the number of rows between two restarts.
@@ -14,7 +13,7 @@ describe("a restart of the logger", () => {
   it("continues elapsed time one period later, with a warning", () => {
     const log = logged(times(8, 5, 9));
     expect([log.rows, log.spanS, log.periodS]).toEqual([22, 21 * 60, 60]);
-    expect(messages.find(log.warnings, "timeResets")).toEqual({ lines: "lines 10 and 15" });
+    expect(log.warnings).toContainEqual(expect.stringMatching(/resets .*lines 10 and 15\b/));
   });
 
   it("is handled separately for each node", () => {
@@ -22,7 +21,7 @@ describe("a restart of the logger", () => {
     const log = understood(["node,uptime_s,temp", ...rows].join("\n"));
     // Node b has 13 rows, 120 s apart.
     expect([log.nodes, log.spanS]).toEqual([["a", "b"], 12 * 120]);
-    expect(messages.find(log.warnings, "timeResets")).toEqual({ lines: "lines 18–19" });
+    expect(log.warnings).toContainEqual(expect.stringMatching(/resets .*lines 18–19,/));
   });
 
   it("is not inferred from a single late row or from absolute timestamps", () => {

@@ -8,7 +8,6 @@ import { readWindows } from "../../../../../src/addons/recordings/models/recordi
 import { thrownBy } from "../../../../input/support.ts";
 import { MINUTE } from "../../../../models/sensor/support.ts";
 import { samplesOf } from "../../../../support/laws/sensor.ts";
-import { messages } from "../../../../wording/input.ts";
 import { csvSensor, minutely } from "../sensor/support.ts";
 
 const read = (content: unknown) => readWindows(JSON.stringify(content), "w.json", "readings.csv");
@@ -61,7 +60,7 @@ describe("an alarm windows file", () => {
     expect(() => readWindows('[["03/04/2026", "03/05/2026"]]', "w.json", "x.csv")).toThrow("2024-05-01");
     expect(thrownBy(() => readWindows("Start;End\nmonday;tuesday", "w.csv", "x.csv"))).toMatchObject({
       path: "windows",
-      expected: expect.stringContaining(messages.text("windowFormats")),
+      expected: expect.stringMatching(/\bstart\b.*\bend\b/),
     });
   });
 

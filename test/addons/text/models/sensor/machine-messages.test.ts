@@ -7,9 +7,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../../../models/base/random.ts";
 import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
+import { thrownBy } from "../../../../input/support.ts";
 import { HOUR, MINUTE, noFiles } from "../../../../models/sensor/support.ts";
 import { obeysSensorLaws, samplesOf } from "../../../../support/laws/sensor.ts";
-import { errorText, messages } from "../../wording.ts";
 
 const DAY = 24 * HOUR;
 const build = (machine = {}) =>
@@ -76,9 +76,8 @@ describe("synthetic machine messages", () => {
   });
 
   it("are an alternative to a log: exactly one of the two must be set", () => {
-    const codesFor = (settings) =>
-      messages.codes(errorText(() => builtInCatalogues.sensors.text.build(settings, noFiles)));
-    expect(codesFor({})).toEqual(["noTextSource"]);
-    expect(codesFor({ file: "a.csv", machine: { every: 1 } })).toEqual(["twoTextSources"]);
+    const errorOf = (settings) => thrownBy(() => builtInCatalogues.sensors.text.build(settings, noFiles));
+    expect(errorOf({})).toMatchObject({ name: "SettingError", path: "file" });
+    expect(errorOf({ file: "a.csv", machine: { every: 1 } })).toMatchObject({ name: "SettingError", path: "machine" });
   });
 });

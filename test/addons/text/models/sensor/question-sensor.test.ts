@@ -11,8 +11,8 @@ import { builtInIntents, topics } from "../../../../../src/addons/text/models/se
 import { openEncoder } from "../../../../../src/addons/text/neural/open-encoder.ts";
 import { CentroidClassifier } from "../../../../../src/addons/text/protocol/asking/centroid-classifier.ts";
 import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
+import { thrownBy } from "../../../../input/support.ts";
 import { isInstalled } from "../../../../support/installed.ts";
-import { errorText, messages } from "../../wording.ts";
 
 const noFiles = { text: () => "" };
 const HOUR_US = 3_600e6;
@@ -78,11 +78,13 @@ describe("a file of questions", () => {
   });
 
   it.each([
-    ["a,b\n1,2", "noQuestionColumns", { file: "own.csv" }],
-    ["text,topic\nLamp out,light\nTap drips,water", "oneTextPerAnswer", { answers: "2", topics: "2", file: "own.csv" }],
-  ] as const)("rejects %j", (content, code, fields) => {
-    const error = errorText(() => builtFrom(content));
-    expect(messages.find(error, code)).toEqual(fields);
+    ["a,b\n1,2", /columns.* own\.csv/],
+    ["text,topic\nLamp out,light\nTap drips,water", /2 intents.* 2 topics.* own\.csv/],
+  ])("rejects %j", (content, facts) => {
+    expect(thrownBy(() => builtFrom(content))).toMatchObject({
+      path: "questions.file",
+      found: expect.stringMatching(facts),
+    });
   });
 });
 

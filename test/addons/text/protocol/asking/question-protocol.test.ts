@@ -9,8 +9,8 @@ import { CentroidClassifier } from "../../../../../src/addons/text/protocol/aski
 import { QuestionReassembler, questionFrames } from "../../../../../src/addons/text/protocol/asking/question-frames.ts";
 import { KeywordRouter } from "../../../../../src/addons/text/protocol/asking/train-network.ts";
 import { run } from "../../../../../src/run/run.ts";
+import { thrownBy } from "../../../../input/support.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";
-import { errorText, messages } from "../../wording.ts";
 
 const TEXT = `title: questions
 duration: 2 d
@@ -90,14 +90,14 @@ describe("the question protocol (asking)", () => {
   });
 
   it.each([
-    ["protocols.signs.specialists=[node-1]", "specialistCount", { listed: "1", needed: "4" }],
-    ["protocols.gateway.specialists=[node-1]", "specialistCount", { listed: "1", needed: "0" }],
-    ["protocols.signs.learns={ from: labels }", "learningNeedsGateway", {}],
-    ["sensor={ kind: text, machine: { every: 1 h, fault: { every: 7 d, lasts: 2 h } } }", "noQuestions", {}],
-    ["audience=all", "needsOneGateway", {}],
-  ] as const)("rejects %j", (change, code, fields) => {
-    const error = errorText(() => outcomeOf(change));
-    expect(messages.find(error, code)).toEqual(fields);
+    ["protocols.signs.specialists=[node-1]", /\.specialists\b.*\b1 node.* 4 /],
+    ["protocols.gateway.specialists=[node-1]", /\.specialists\b.*\b1 node.* 0 /],
+    ["protocols.signs.learns={ from: labels }", /signs\.learns.*who: gateway/s],
+    ["sensor={ kind: text, machine: { every: 1 h, fault: { every: 7 d, lasts: 2 h } } }", /sensor: .*questions:/],
+    ["audience=all", /audience: sink.*gateways: 1/],
+  ])("rejects %j", (change, facts) => {
+    const { message, hint } = thrownBy(() => outcomeOf(change));
+    expect(`${message}. ${hint}`).toMatch(facts);
   });
 
   it("rejects a ternary format for non-ternary vectors, and too few weights", () => {

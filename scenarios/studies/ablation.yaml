@@ -3,8 +3,8 @@ description: >
   One gateway's share of the campus in resonance-stack.yaml. `full` has all five parts and a ternary accelerator; each other
   variant switches one of them off, or replaces it. `bare` has the semantic filter alone.
 seed: ablation
-duration: 140 min
-warmup: 20 min
+duration: 170 min
+warmup: 50 min
 nodes: { count: 49, gateways: 1, board: nrf52840, accelerator: slim-llama, clockDrift: 20 ppm, placement: { kind: grid, spacing: 25 m } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: steered } }
 channel: { environment: office, loss: { kind: gilbert-elliott, rate: 5 %, burst: 200 ms } }

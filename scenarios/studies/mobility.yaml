@@ -3,8 +3,8 @@ description: >
   Twenty-five nodes report to a gateway a few hops away, and some of them move. MQTT needs RPL to repair its routes, while gossip needs
   none, but floods every message. Which lasts longer at equal error, as the speed and the share of moving nodes grow?
 seed: mobility
-duration: 34 min
-warmup: 4 min
+duration: 110 min
+warmup: 80 min # a node whose first message was lost is unknown until its heartbeat
 nodes:
   count: 25
   placement: { kind: random, width: 200 m, height: 200 m }

@@ -3,8 +3,8 @@ description: >
   The network of ablation.yaml, grown to a campus with 50 nodes per gateway. All relays run on batteries. `full` has all five parts of
   the Resonance stack, and `tree` the semantic filter alone. The hour after the warm-up holds one heartbeat of each idle node.
 seed: scale
-duration: 80 min
-warmup: 20 min
+duration: 140 min
+warmup: 80 min # a node whose first message was lost is unknown until its heartbeat
 nodes: { count: 50, gateways: 1, board: nrf52840, clockDrift: 20 ppm, placement: { kind: grid, spacing: 25 m } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: steered } }
 channel: { environment: office, loss: { kind: gilbert-elliott, rate: 5 %, burst: 200 ms } }

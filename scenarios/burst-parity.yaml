@@ -10,6 +10,7 @@ topology: { kind: line, gateway: first, link: { kind: lossy, retries: 0, loss: {
 battery: { kind: linear, capacity: 2000 mAh }
 sensor: { kind: vibration, every: 60 s }
 audience: sink
+verdict: { by: pdr }
 protocols:
   neither: { kind: latent-stream, retransmit: false }
   parity: { kind: latent-stream, retransmit: false, parity: { data: 8, parity: 3 } }

@@ -5,6 +5,7 @@ description: >
   phase locking alone. Clocks drift by up to 20 ppm.
 seed: hall-1
 duration: 2 h
+warmup: 1 min
 nodes: { count: 24, board: nrf52840, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 25 m, columns: 6 } }
 radio: { kind: ieee802154, txPower: 0 dBm, listening: { kind: lpl, interval: 125 ms, phase: steered } }
 channel: { environment: factory }

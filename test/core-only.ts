@@ -17,7 +17,6 @@ const NEED_COMPLETE_TREE = [
   "test/house/documents.test.ts",
   "test/house/imports.test.ts",
   "test/planted-bugs/table.test.ts",
-  "test/wording/catalogue.test.ts",
 ];
 
 const copy = mkdtempSync(join(tmpdir(), "resonance-core-"));

@@ -7,6 +7,7 @@ nodes: { count: 200, board: rak4631, placement: { kind: disc, radius: 99 m } }
 radio: { kind: lora, preset: DR0, codingRate: 8, frequency: 868.1 MHz, dutyCycle: none, capture: none }
 channel: { environment: open-field, pathLoss: { shadowing: 0 dB }, fading: none, slowFading: { deviation: 0 dB } }
 traffic: { kind: poisson, every: 685 s, size: 7 B }
+verdict: { by: throughput }
 protocols: { lorawan: }
 sweep: { traffic.every: [3424 s, 1370 s, 685 s, 457 s, 342 s, 228 s, 171 s] }
 repeat: { seeds: 5 }

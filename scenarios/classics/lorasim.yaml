@@ -11,6 +11,7 @@ channel:
   fading: none
   slowFading: { deviation: 0 dB }
 traffic: { kind: poisson, every: 1000 s, size: 7 B }
+verdict: { by: pdr }
 protocols: { lorawan: }
 sweep: { nodes.count: [25, 50, 100, 200, 300, 400, 600] }
 repeat: { seeds: 10 }

@@ -15,6 +15,7 @@ traffic: { kind: poisson, every: 60 s, size: 40 B }
 audience: sink
 routing: rpl
 rpl: { objective: mrhof, start: cold }
+verdict: { by: pdr }
 protocols:
   send-all: { route: tree }
 sweep:

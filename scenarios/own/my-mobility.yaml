@@ -1,7 +1,8 @@
 title: my-mobility with three protocols
 description: Twelve vibration sensors, half of them on carts.
 seed: first
-duration: 1 h
+duration: 75 min
+warmup: 15 min
 nodes:
   count: 12
   placement: { kind: random, width: 40 m, height: 40 m }

@@ -9,6 +9,7 @@ topology: { kind: grid, link: { kind: lossy, bitRate: 250 kbit/s, loss: 5 % } }
 sensor: { kind: vibration, every: 60 s }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: all
+verdict: { by: pdr }
 protocols:
   resonance: { threshold: 0.2, ttl: 10 }
   deadband: { delta: 12 Hz, ttl: 10 }

@@ -5,8 +5,8 @@ description: >
   the frames on channel 26, which low-power listening uses and which is one of TSCH's four. Under TSCH, read the protocols without PoR,
   whose beacons have nothing to steer there.
 seed: tsch
-duration: 70 min
-warmup: 10 min
+duration: 190 min
+warmup: 130 min
 nodes: { count: 24, board: nrf52840, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 70 m, columns: 6 } }
 radio: { kind: ieee802154, listening: tsch }
 channel: { environment: factory }
@@ -27,5 +27,5 @@ sweep:
     - { kind: tsch, schedule: orchestra }
   faults:
     - []
-    - [{ kind: jammed, who: { x: [-1 km, 1 km], y: [-1 km, 1 km] }, channels: [26], share: 90 %, at: 10 min }]
+    - [{ kind: jammed, who: { x: [-1 km, 1 km], y: [-1 km, 1 km] }, channels: [26], share: 90 %, at: 130 min }]
 repeat: { seeds: 5 }

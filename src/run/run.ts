@@ -18,6 +18,7 @@ import { findUnspecifiedInputs } from "../scenario/unspecified.ts";
 import type { Fork } from "./checkpoint/fork.ts";
 import { buildForked, checkInstant } from "./checkpoint/fork.ts";
 import { describeFaults } from "./common-faults/fault-descriptions.ts";
+import { withLevelsForQuestion } from "./diagnoses/relevance.ts";
 import { checkExpectations } from "./expect/check.ts";
 import { parseExpectations } from "./expect/parse-expectation.ts";
 import { verdictField } from "./expect/parse-verdict.ts";
@@ -241,12 +242,17 @@ function assembleResult(
     ...referenceValues((lastFork ?? scenario).settings),
     leavesOpen: findUnspecifiedInputs(scenario.settings),
     validation: validationOf([scenario.settings]),
-    ...diagnosticFields([
-      ...built.diagnostics,
-      ...userCodeWarnings(built, protocols),
-      ...found,
-      ...idleListeningWarnings([Object.values(protocols).map(({ metrics }) => metrics)], radio.kind),
-    ]),
+    ...diagnosticFields(
+      withLevelsForQuestion(
+        [
+          ...built.diagnostics,
+          ...userCodeWarnings(built, protocols),
+          ...found,
+          ...idleListeningWarnings([Object.values(protocols).map(({ metrics }) => metrics)], radio.kind),
+        ],
+        verdictField((lastFork ?? scenario).settings).verdict,
+      ),
+    ),
     assumptions: [
       ...describeParts(world, protocols),
       ...attributeAssumptions(built.parts ?? [built], (part) => networkAssumptions(part, scenario), labelOf),

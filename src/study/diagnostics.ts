@@ -9,6 +9,7 @@ import {
   diagnosticLines,
   storedDiagnostics,
 } from "../../models/base/diagnostics/diagnostic.ts";
+import { withLevelsForQuestion } from "../run/diagnoses/relevance.ts";
 import { idleListeningWarnings } from "../run/metrics/idle-listening-warning.ts";
 import { sumOf } from "../run/statistics/averages.ts";
 import { groupByFactors } from "./conclusion/factor-groups.ts";
@@ -45,7 +46,11 @@ export function withDiagnostics(
       study.radio,
     ),
   ];
-  return { ...study, warnings: diagnosticLines(diagnostics), diagnostics };
+  return {
+    ...study,
+    warnings: diagnosticLines(diagnostics),
+    diagnostics: withLevelsForQuestion(diagnostics, study.verdict),
+  };
 }
 
 /** The diagnostics that concern any of these arms. An interpolated arm has those of both its neighbours. */

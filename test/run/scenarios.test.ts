@@ -57,14 +57,9 @@ describe("a shipped scenario", () => {
 describe("the warnings of a shipped scenario", () => {
   const EXPECTED = {
     // These exist to show them: the cost of starting up, an overloaded gateway, and a badly connected mesh.
-    alignment: ["uncoded"],
-    "lorawan-field": ["duty-cycle-drops", "lost"],
-    "town-mesh": ["unreachable-nodes", "hop-limit", "lost", "no-relay"],
-    // These study delivery, in a set-up whose lifetimes would mislead.
-    "burst-parity": ["idle-listening"],
-    "classics/rpl-objectives": ["idle-listening"],
-    "classics/aloha": ["uneven-arrivals"],
-    "classics/lorasim": ["uneven-arrivals"],
+    alignment: ["not-settled"],
+    "lorawan-field": ["duty-cycle-drops", "lost", "not-settled"],
+    "town-mesh": ["unreachable-nodes", "hop-limit", "lost", "no-relay", "not-settled"],
   };
   // These run for minutes.
   const ONLY_BUILT = ["no-server", "resonance-stack"];

@@ -78,7 +78,8 @@ export const RESULT_CODES = {
   },
   "idle-listening": {
     level: "warning",
-    cause: "Idle listening takes nearly all the energy of every protocol.",
+    cause:
+      "Idle listening takes nearly all the energy of every protocol. It is a note if `verdict` asks only about PDR or throughput.",
     remedy: "Compare airtime, or let the radios sleep.",
   },
   heartbeats: {
@@ -93,7 +94,8 @@ export const RESULT_CODES = {
   },
   "uneven-arrivals": {
     level: "warning",
-    cause: "Random arrivals gave one node many more messages, which shortens the projected lifetime.",
+    cause:
+      "Random arrivals gave one node many more messages, which shortens the projected lifetime. It is a note if `verdict` asks only about PDR or throughput.",
     remedy: "Lengthen `duration`.",
   },
   "nothing-measured": {

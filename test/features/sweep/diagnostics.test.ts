@@ -24,7 +24,7 @@ const filtered = {
   ...site,
   sensor: { kind: "episodes", every: "2 s", noise: "2 Hz", episode: { every: "10 min", lasts: "1 min" } },
   protocols: { deadband: { delta: "1 Hz" } },
-  sweep: { "protocols.deadband.delta": ["0.01 Hz", "7 Hz", "8 Hz", "12 Hz"] },
+  sweep: { "protocols.deadband.delta": ["0.01 Hz", "4 Hz", "7 Hz"] },
 };
 const blockedIn = ({ diagnostics }) => diagnostics.filter(({ code }) => code === BLOCKED);
 
@@ -57,7 +57,9 @@ describe("a sweep's diagnostics", () => {
     };
     const { diagnostics, study } = await sweep(scenario);
     const codes = study.seeds.flatMap((seed) =>
-      run(loadScenario(scenario, { seed })).result.diagnostics!.map(({ code }) => code),
+      run(loadScenario(scenario, { seed })).result.diagnostics!.flatMap(({ code, protocol }) =>
+        protocol === null ? [] : code,
+      ),
     );
     const occasional = [...Map.groupBy(codes, String)].filter(([, { length }]) => length < 12);
     expect(occasional).not.toEqual([]);
@@ -81,8 +83,19 @@ describe("a sweep's diagnostics", () => {
     const out = join(folder, "filtered");
     const { study } = await json("sweep", save("filtered.yaml", filtered), "--out", out);
     expect(blockedIn(await json("report", out, "--metric", "pdr"))).toHaveLength(1);
-    const [coarse, coarsest] = study.arms.slice(-2).map(({ worlds }) => worlds[0].transmissions);
+    const [coarse, coarsest] = study.arms
+      .slice(-2)
+      .map(({ worlds }) => (worlds[0].transmissions + worlds[1].transmissions) / 2);
     expect(blockedIn(await json("report", out, "--at", `transmissions=${(coarse + coarsest) / 2}`))).toEqual([]);
+  });
+
+  it("are warnings only if they can mislead about the question", async () => {
+    const listening = { ...loaded, radio: { kind: "ieee802154", listening: "always-on" } };
+    const levelWith = async (verdict) =>
+      (await sweep({ ...listening, verdict })).diagnostics.find(({ code }) => code === "idle-listening")?.level;
+    expect(await levelWith({ by: "pdr" })).toBe("note");
+    expect(await levelWith({ by: "pdr", require: ["lifetime >= 1 d"] })).toBe("warning");
+    expect(await levelWith({ by: "lifetime" })).toBe("warning");
   });
 
   it("survive sharding and merging", async () => {

@@ -39,8 +39,8 @@ export function detectSignal(
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
     const [path, expected] = [error.path === "timestamp" ? error.path : "file", "a table with one row per sample"];
-    // Flags belong to `init`, which does not read signals.
-    const hint = error.sentences.filter((sentence) => !sentence.includes("--")).join(" ");
+    // The remedy for a column of times names flags of `init`, which does not read signals.
+    const hint = path === "timestamp" ? error.sentences[0] : error.message;
     throw new SettingError({ path, found: "a file that cannot be read as is", expected, hint });
   }
 }

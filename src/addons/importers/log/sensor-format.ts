@@ -38,7 +38,7 @@ export function detectSensorFormat(sensor: SensorSettings, open: Parameters<Impo
 /** A log error may suggest flags, which belong to `init` and not to scenarios. */
 function toSettingError({ path, sentences }: LogError): SettingError {
   const [cause, remedy] = sentences;
-  const flagNote = remedy.includes("--") ? " These are options of resonance init, which writes sensor.format." : "";
+  const flagNote = path === "file" ? "" : " Flags belong to resonance init, which writes sensor.format.";
   return new SettingError({
     path: path === "timestamp" || path === "value" || path === "node" ? path : "file",
     found: "a log that cannot be read as is",

@@ -8,7 +8,6 @@ import { World } from "../../sim/world.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 import { silent } from "../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../support/worlds.ts";
-import { messages } from "../wording/run.ts";
 
 const SAMPLES = 100;
 const DURATION_S = SAMPLES;
@@ -116,10 +115,7 @@ describe("a scenario", () => {
       },
     });
     expect(runText(QUIET).assumptions.join()).not.toContain("accelerator");
-    expect(messages.find(runText(QUIET, SLIM_LLAMA).assumptions, "accelerator")).toEqual({
-      wakeUp: "1 ms",
-      currentMa: "27.357",
-    });
+    expect(runText(QUIET, SLIM_LLAMA).assumptions.join("\n")).toMatch(/accelerator.*\b1 ms.* 27\.357 mA/);
   });
 });
 

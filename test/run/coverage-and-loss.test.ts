@@ -1,8 +1,9 @@
 // Delivery over IEEE 802.15.4 with unreachable nodes and with extra frame loss (`channel.loss`). `deadband: { delta: 0 }` sends
 // every changed reading by unicast with MAC retries. `metrics.facts` are a protocol's event counters.
 import { describe, expect, it } from "vitest";
+import { PartitionError } from "../../src/run/setup/setup-error.ts";
+import { valuesOf } from "../support/diagnostics.ts";
 import { runText } from "../support/scenarios.ts";
-import { messages } from "../wording/run.ts";
 
 /** A 3 × 3 grid with the gateway in the middle; shadowing determines which nodes are disconnected. */
 const field = ({ spacing = "20 m", loss = "" } = {}) => `
@@ -23,11 +24,11 @@ describe("a deployment with coverage gaps", () => {
       try {
         return [runText(field({ spacing: "125 m" }), [seed, "protocols={ mqtt: {}, deadband: { delta: 0 } }"])];
       } catch (error) {
-        expect(messages.find(String(error), "outOfReach")).toBeDefined();
+        expect(error).toBeInstanceOf(PartitionError);
         return [];
       }
     });
-    const partial = results.filter(({ warnings }) => messages.find(warnings, "noRouteToGateway"));
+    const partial = results.filter(({ diagnostics }) => valuesOf(diagnostics, "unreachable-nodes"));
     expect(partial.length).toBeGreaterThan(0);
     for (const { protocols } of partial) {
       expect(protocols.deadband.metrics.deliveryRatio).toBeLessThan(1);
@@ -37,7 +38,7 @@ describe("a deployment with coverage gaps", () => {
   });
 
   it("is rejected if most nodes are unreachable", () => {
-    expect(() => runText(field({ spacing: "2 km" }))).toThrow(messages.templates.outOfReach);
+    expect(() => runText(field({ spacing: "2 km" }))).toThrow(PartitionError);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Assumptions and warnings reported for LoRa radios, and the short form of the radio setting. */
 import { expect, it } from "vitest";
+import { valuesOf } from "../support/diagnostics.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
-import { messages } from "../wording/run.ts";
 
 const FIELD = (radio: string, protocols: string) => `title: field
 duration: 10 min
@@ -26,8 +26,7 @@ it("the assumptions for LoRa omit TCP, keep-alives and clock drift, which do not
 });
 
 it("warns that CoAP's timeouts do not suit nodes that receive only after an uplink", () => {
-  const warningsOf = (radio: string) => runText(FIELD(radio, "{ coap: }")).warnings;
-  const warningOn = (radio: string) => messages.find(warningsOf(radio), "requestsQueued");
+  const warningOn = (radio: string) => valuesOf(runText(FIELD(radio, "{ coap: }")).diagnostics, "queued-requests");
   expect(warningOn("{ kind: lora, preset: DR5 }")).toBeDefined();
   expect(warningOn("{ kind: lora, preset: DR5, listening: always-on }")).toBeUndefined();
   expect(warningOn("lora")).toBeUndefined();

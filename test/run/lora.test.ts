@@ -6,7 +6,6 @@ import type { LoraSpec } from "../../sim/radio/lora/spec.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { hasKind } from "../support/kinds.ts";
 import { runShipped, runText, scenarioOf } from "../support/scenarios.ts";
-import { messages } from "../wording/run.ts";
 import { setupErrorOf } from "./setup-errors.ts";
 
 const FIELD = `title: field
@@ -137,8 +136,7 @@ describe("a message", () => {
 
   it("has a note with its airtime and the interval that the duty-cycle limit allows", () => {
     const { notes } = built("radio.preset=DR0", resonance).protocols[0];
-    expect(messages.find(notes, "loraAirtime")).toEqual({ airtime: "6.7 s" });
-    expect(messages.find(notes, "loraInterval")).toEqual({ interval: "11 min" });
+    expect(notes.join("\n")).toMatch(/ 6\.7 s\b.* 11 min\b/);
   });
 });
 

@@ -3,7 +3,6 @@
 import { describe, expect, it } from "vitest";
 import { valuesOf } from "../support/diagnostics.ts";
 import { runText } from "../support/scenarios.ts";
-import { messages } from "../wording/run.ts";
 import { setupErrorOf } from "./setup-errors.ts";
 
 /** Ten nodes around a gateway, on LoRa. */
@@ -35,9 +34,9 @@ describe("LoRaWAN compared with a LoRa mesh", () => {
   });
 
   it("does not carry MeshCore, which has its own channel access", () => {
-    const { protocols, warnings } = runText(scenario(MESH, "{ meshcore: {}, send-all: {} }"));
-    expect(warnings.join()).not.toContain("LoRaWAN");
-    expect(messages.find(protocols.meshcore.notes, "meshcoreChannelAccess")).toBeDefined();
+    const { protocols, diagnostics } = runText(scenario(MESH, "{ meshcore: {}, send-all: {} }"));
+    expect(valuesOf(diagnostics, "mixed-networks")).toBeUndefined();
+    expect(protocols.meshcore.notes.join()).toContain("radio.access");
   });
 
   it("uses its own encryption regardless of the scenario's security setting", () => {

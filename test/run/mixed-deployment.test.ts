@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { renderSummary } from "../../src/features/compare/index.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
-import { messages } from "../wording/run.ts";
 
 /** Relays have large batteries and use low-power listening; leaves have coin cells, sleep and measure CO2. */
 const deployment = (groups: string, mains = "none") =>
@@ -31,10 +30,10 @@ describe("a heterogeneous deployment", () => {
     const { metrics, firstBattery } = result.protocols.mqtt!;
     expect(firstBattery).toMatchObject({ among: "leaves" });
     expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
-    expect(messages.find(renderSummary(result), "firstBattery")).toEqual({ node: "a leaf" });
-    expect(messages.find(renderSummary(result), "partsShareInSummary")).toBeDefined();
+    expect(renderSummary(result)).toMatch(/battery.* leaf\b/);
+    expect(renderSummary(result)).toContain("nodes.draws");
     expect(result.assumptions.join("\n")).toContain("2 relays (board, battery); 2 leaves (battery, draws)");
-    expect(messages.find(result.assumptions, "nodesWithoutParts")).toEqual({ count: "2", total: "4" });
+    expect(result.assumptions.join("\n")).toMatch(/\b2 of 4 .*parts/);
   });
 
   it("reports a relay first if relays have the small batteries", () => {
@@ -42,7 +41,7 @@ describe("a heterogeneous deployment", () => {
       deployment(`[{ who: relays, battery: cr2032 }, { who: leaves, battery: { capacity: 19 Ah } }]`),
     );
     expect(result.protocols.mqtt!.firstBattery).toMatchObject({ among: "relays" });
-    expect(messages.find(renderSummary(result), "firstBattery")).toEqual({ node: "a relay" });
+    expect(renderSummary(result)).toMatch(/battery.* relay\b/);
     expect(renderSummary(result)).not.toContain("nodes.draws");
   });
 

@@ -1,10 +1,8 @@
 // The texts that accompany a result: each protocol's `notes`, and the run's `assumptions` and `warnings`.
-// `messages.find(texts, code)` returns the fields of the message with that code, or `undefined` if there is none.
 import { describe, expect, it } from "vitest";
 import { run } from "../../src/run/run.ts";
 import { hasKind } from "../support/kinds.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
-import { messages } from "../wording/run.ts";
 
 /** Two sensors on the default radio: IEEE 802.15.4 with low-power listening. */
 const scenario = ({ audience = "sink", protocols = "{ mqtt: {} }" } = {}) => `
@@ -26,7 +24,7 @@ describe("notes and assumptions of a result", () => {
     };
     // PUBLISH: 2 + 2 + topic "sensors/node-10" 15 + {"sensor_id":"node-10","timestamp":1767225600000,"value":50.23187,"unit":"Hz"} 78.
     const [json, compact] = textsFor([]);
-    expect(messages.find(json, "reportSize")).toEqual({ total: "97", topic: "15", payload: "78", header: "4" });
+    expect(json).toMatch(/PUBLISH\D+97\D+15\D+78\D+4\b/);
     expect(json).toMatch(/one TCP segment.* 2 frames; /);
     expect(compact).toMatch(/one TCP segment.* one frame/);
     const [cut] = textsFor(["nodes.segmentSize=88 B"]);
@@ -52,28 +50,26 @@ describe("notes and assumptions of a result", () => {
 
   it("state that nothing is encrypted, for any protocol", () => {
     for (const protocols of ["{ mqtt: {} }", "{ resonance: { threshold: 0.3 } }"])
-      expect(messages.find(runText(scenario({ protocols })).assumptions, "unencrypted")).toBeDefined();
+      expect(runText(scenario({ protocols })).assumptions.join("\n")).toMatch(/encrypted.*\bseal\b/);
   });
 
   it.runIf(hasKind("csv"))("define an event, and warn that a grace period has no effect without events", () => {
-    const textsFor = (audience: string) => {
-      const { warnings, assumptions } = runText(scenario({ audience }));
-      return [...warnings, ...assumptions].join();
-    };
-    expect(messages.find(textsFor("sink"), "eventDefinition")).toBeUndefined();
-    expect(messages.find(textsFor("sink"), "graceUnused")).toBeUndefined();
+    const resultFor = (audience: string) => runText(scenario({ audience }));
+    const graceUnused = expect.objectContaining({ code: "ignored-setting", path: "audience.grace" });
+    const plain = resultFor("sink");
+    expect(plain.assumptions.join("\n")).not.toMatch(/event.*detects/);
+    expect(plain.diagnostics).not.toContainEqual(graceUnused);
     // This sensor labels windows, so the grace period applies to them.
-    expect(messages.find(textsFor("{ who: sink, grace: 5 s }"), "graceUnused")).toBeUndefined();
+    expect(resultFor("{ who: sink, grace: 5 s }").diagnostics).not.toContainEqual(graceUnused);
     const log = scenario({ audience: "{ who: sink, grace: 5 s }" }).replace(
       /sensor: .*/,
       "sensor: { kind: csv, file: a }",
     );
-    const { warnings } = run(scenarioOf(log), () => "timestamp,value\n0,1\n60,2\n").result;
-    expect(messages.find(warnings, "graceUnused")).toBeDefined();
-    const alarmed = textsFor("{ who: sink, alarm: { above: 60 Hz }, grace: 5 s }");
-    expect(messages.find(alarmed, "eventDefinition")?.event).toContain("labelled window");
-    expect(messages.find(alarmed, "gracePeriod")).toEqual({ seconds: "5" });
-    expect(messages.find(alarmed, "graceUnused")).toBeUndefined();
+    const { diagnostics } = run(scenarioOf(log), () => "timestamp,value\n0,1\n60,2\n").result;
+    expect(diagnostics).toContainEqual(graceUnused);
+    const alarmed = resultFor("{ who: sink, alarm: { above: 60 Hz }, grace: 5 s }");
+    expect(alarmed.assumptions.join("\n")).toMatch(/event.*labelled.*detects.* 5 s\b/);
+    expect(alarmed.diagnostics).not.toContainEqual(graceUnused);
   });
 
   it("name the settings that can decide a close comparison, with the source of each default", () => {
@@ -90,8 +86,7 @@ describe("notes and assumptions of a result", () => {
     expect(startingWith(defaults, "keepAlive of ").map((one) => one.split(" is ")[0])).toEqual(["keepAlive of slow"]);
     expect(startingWith(defaults, "reporting.silence is 1 h (")).toHaveLength(1);
     const [set] = startingWith(textsFor(["radio.listening.guard=2 ms"]), "radio.listening.guard");
-    expect(set).toContain("2 ms");
-    expect(messages.find(set, "setInScenario")).toBeDefined();
+    expect(set).toMatch(/ 2 ms.*scenario/);
     expect(startingWith(textsFor(["radio.listening=always-on"]), "radio.listening.")).toEqual([]);
   });
 
@@ -99,14 +94,14 @@ describe("notes and assumptions of a result", () => {
     const textsFor = (check: string) =>
       runText(scenario(), [`radio.listening={ kind: lpl, check: ${check} }`]).assumptions.join();
     // One check every 125 ms.
-    expect(messages.find(textsFor("664 us"), "receiverDutyCycle")).toEqual({ percent: "0.53" });
-    expect(messages.find(textsFor("1250 us"), "receiverDutyCycle")).toEqual({ percent: "1" });
+    expect(textsFor("664 us")).toMatch(/125 ms\D+0\.53 %/);
+    expect(textsFor("1250 us")).toMatch(/125 ms\D+1 %/);
   });
 
   it("use the board's channel check if the scenario sets none", () => {
     const textsFor = (board: string) => runText(scenario(), [`nodes.board=${board}`]).assumptions.join();
-    expect(messages.find(textsFor("nrf52840"), "receiverDutyCycle")).toEqual({ percent: "0.27" });
-    expect(messages.find(textsFor("telosb"), "receiverDutyCycle")).toEqual({ percent: "0.51" });
+    expect(textsFor("nrf52840")).toContain(" 0.27 %");
+    expect(textsFor("telosb")).toContain(" 0.51 %");
     expect(textsFor("nrf52840")).toMatch(/radio\.listening\.check \w+ 336 us \(Nordic nRF52840/);
     expect(textsFor("telosb")).toMatch(/radio\.listening\.check \w+ 640 us \(TI CC2420/);
   });

@@ -4,7 +4,6 @@ import { partCatalogue } from "../../models/part/catalogue.ts";
 import { buildForked } from "../../src/run/checkpoint/fork.ts";
 import { thrownBy } from "../input/support.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
-import { messages } from "../wording/run.ts";
 
 /** One node that sleeps and rarely sends, so its peripherals determine its lifetime. */
 const QUIET = `title: One quiet node
@@ -43,11 +42,9 @@ describe("the current of peripherals (nodes.draws)", () => {
   });
 
   it("is listed among the assumptions, with its energy share or as not counted", () => {
-    expect(aboutParts(runText(QUIET)).map(messages.codes)).toEqual([["partsNotCounted"]]);
-    const sharesOf = (result: ReturnType<typeof runWithParts>) =>
-      aboutParts(result).map((text) => messages.find(text, "partsShare")?.share);
-    expect(sharesOf(runWithParts("[gps]"))).toEqual([expect.stringMatching(/ 99 %.* lorawan$/)]);
-    expect(sharesOf(runWithParts("[gps]", ["protocols.send-all={}"]))).toEqual([
+    expect(aboutParts(runText(QUIET))).toEqual([expect.not.stringContaining("%")]);
+    expect(aboutParts(runWithParts("[gps]"))).toEqual([expect.stringMatching(/ 99 %.* lorawan/)]);
+    expect(aboutParts(runWithParts("[gps]", ["protocols.send-all={}"]))).toEqual([
       expect.stringMatching(/ 99 %(?!.*(lorawan|send-all))/),
     ]);
     const twoProtocols = runWithParts("[5 uA]", ["protocols.send-all={}"]);
@@ -56,8 +53,8 @@ describe("the current of peripherals (nodes.draws)", () => {
       share(twoProtocols.protocols[name].metrics),
     );
     expect(lorawanPercent).toBeGreaterThan(sendAllPercent);
-    expect(sharesOf(twoProtocols)).toEqual([
-      expect.stringMatching(` ${sendAllPercent} %.* send-all .*${lorawanPercent} %.* lorawan$`),
+    expect(aboutParts(twoProtocols)).toEqual([
+      expect.stringMatching(` ${sendAllPercent} %.* send-all .*${lorawanPercent} %.* lorawan`),
     ]);
   });
 

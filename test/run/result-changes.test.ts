@@ -2,7 +2,6 @@
 import { describe, expect, it } from "vitest";
 import { changesSince, isNewer, versionSentence } from "../../src/run/result-changes.ts";
 import { VERSION } from "../../src/run/version.ts";
-import { messages } from "../wording/run.ts";
 
 describe("the list of result changes", () => {
   it("has full sentences for older versions, and none for the current or a newer one", () => {
@@ -19,7 +18,7 @@ describe("the list of result changes", () => {
   it("is mentioned only for results written by another version", () => {
     expect(versionSentence("a", VERSION)).toBeUndefined();
     expect(versionSentence("a", "0.1.0")).toMatch(/^a .* 0\.1\.0\b/);
-    expect(messages.find(versionSentence("a", "0.1.0"), "newerVersion")).toBeUndefined();
-    expect(messages.find(versionSentence("a", `${VERSION}-1`), "newerVersion")).toBeDefined();
+    expect(versionSentence("a", "0.1.0")).not.toContain("newer");
+    expect(versionSentence("a", `${VERSION}-1`)).toContain("newer");
   });
 });

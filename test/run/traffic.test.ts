@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import { jainIndex } from "../../src/run/metrics/throughput.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { withComparison } from "../../src/study/comparison.ts";
+import { codesOf } from "../support/diagnostics.ts";
 import { violationsOf } from "../support/invariants.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
-import { messages } from "../wording/run.ts";
 import { setupErrorOf } from "./setup-errors.ts";
 
 const STAR = `title: four senders
@@ -133,8 +133,7 @@ protocols: { lorawan: }
   });
 
   it("get a warning that a short run with random arrivals shortens the projected lifetime", () => {
-    const isWarned = (set: string[]) =>
-      runText(FIELD, set).warnings.some((text) => messages.find(text, "randomCounts"));
+    const isWarned = (set: string[]) => codesOf(runText(FIELD, set).diagnostics).includes("uneven-arrivals");
     expect(isWarned(["sensor.arrivals=poisson"])).toBe(true);
     expect(isWarned([])).toBe(false);
   });

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../src/scenario/load.ts";
-import { messages } from "../wording/input.ts";
 
 const SCENE = `
 title: Keys in the wrong place
@@ -20,13 +19,9 @@ function hintsWith(set: string) {
 
 describe("an unknown key that belongs elsewhere", () => {
   it("gets a hint that names the top level, its group, or the protocols that have it", () => {
-    expect(hintsWith("protocols.mqtt.security=tls").map((hint) => messages.find(hint, "topLevelKey"))).toEqual([
-      { key: "security" },
-    ]);
+    expect(hintsWith("protocols.mqtt.security=tls")).toEqual([expect.stringMatching(/security.*top level/)]);
     expect(hintsWith("board=telosb")).toEqual([expect.stringContaining("nodes.board")]);
-    const hints = hintsWith("protocols.resonance.batch=5 min");
-    expect(hints).toEqual([expect.stringContaining("mqtt, ")]);
-    expect(messages.find(hints, "protocolKey")).toEqual({ key: "batch" });
+    expect(hintsWith("protocols.resonance.batch=5 min")).toEqual([expect.stringMatching(/batch.*mqtt, /)]);
   });
 
   it("gets no hint if no section has it", () => {
@@ -36,6 +31,6 @@ describe("an unknown key that belongs elsewhere", () => {
 
   it("gets no top-level hint if it repeats the name of its own section", () => {
     expect(hintsWith("nodes.nodes=3")).toEqual([undefined]);
-    expect(hintsWith("nodes.sensor=3").map((hint) => messages.find(hint, "topLevelKey"))).toEqual([{ key: "sensor" }]);
+    expect(hintsWith("nodes.sensor=3")).toEqual([expect.stringMatching(/sensor.*top level/)]);
   });
 });

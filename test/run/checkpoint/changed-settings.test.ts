@@ -6,7 +6,6 @@ import { buildForked, changesBetween, FORKABLE_SETTINGS } from "../../../src/run
 import { replayDigests } from "../../../src/run/checkpoint/replay.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 
 const noFiles = () => "";
@@ -102,7 +101,7 @@ describe("an invalid fork", () => {
   ])("is rejected if it changes %s", (set, path) => {
     const { path: found, hint, expected } = errorOfFork([set]);
     expect(found.join(".")).toMatch(new RegExp(`^${path}`));
-    expect(messages.codes(hint ?? expected)).toEqual([expect.stringMatching(/^(forkableSettings|fixedInFork)$/)]);
+    expect(hint ?? expected).toMatch(path === "sensor" ? /\b1 s\b/ : /seed.*sensor.*threshold/);
   });
 
   it.each([0, 60_000_000, 61_000_000])("is rejected at %s µs, which is not within the run", (atUs) => {

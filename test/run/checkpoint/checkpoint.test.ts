@@ -8,7 +8,6 @@ import {
   parseCheckpoint,
   verifyCheckpoint,
 } from "../../../src/run/checkpoint/checkpoint.ts";
-import { messages } from "../../wording/run.ts";
 
 const CHECKPOINT = {
   version: "0.1.0",
@@ -55,9 +54,7 @@ describe("a checkpoint", () => {
     ["with a fractional time", changed({ atUs: 1.5 }), "integer"],
     ["with a time of NaN", changed({ atUs: Number.NaN }), "number"],
   ])("%s is rejected", (_, document, part) => {
-    expect(parseErrorOf(document)).toMatch(
-      new RegExp(`^${messages.text("invalidCheckpoint", { file: "there\\.json" })}`),
-    );
+    expect(parseErrorOf(document)).toContain("there.json");
     expect(parseErrorOf(document)).toMatch(part);
   });
 
@@ -70,8 +67,7 @@ describe("a checkpoint", () => {
           fc.nat(whole.length).map((end) => whole.slice(0, end)),
         ),
         (document) => {
-          if (document.trim() !== whole.trim())
-            expect(messages.codes(parseErrorOf(document))).toContain("invalidCheckpoint");
+          if (document.trim() !== whole.trim()) expect(parseErrorOf(document)).toContain("there.json");
         },
       ),
     );

@@ -4,7 +4,6 @@ import { describe, expect, it } from "vitest";
 import type { Metrics } from "../../../src/run/result.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 const BASE = `
 title: beliefs
@@ -94,9 +93,9 @@ describe("estimate metrics of a simulated network", () => {
   it("all subscribers are evaluated in a small network, and a stated random subset in a large one", () => {
     const few = runText(BASE, ["audience.who=all", "protocols={ send-all: {} }"]);
     expect(few.protocols["send-all"].metrics.events).toBe(3 * metricsOf("send-all").events!);
-    expect(messages.find(few.assumptions, "subscriberSample")).toBeUndefined();
+    expect(few.assumptions.join()).not.toMatch(/\d+ subscribers/);
     const set = ["audience.who=all", "nodes.count=100", "sensor.every=1 s", "protocols={ send-all: {} }"];
     const many = build(scenarioOf(BASE, set), () => "");
-    expect(messages.find(many.assumptions, "subscriberSample")).toEqual({ evaluated: "5", total: "101" });
+    expect(many.assumptions.join()).toMatch(/\b5\D+101 subscribers/);
   });
 });

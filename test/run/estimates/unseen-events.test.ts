@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { runText } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 /** Its anomalies go 15 to 30 Hz up or down from 50 Hz. */
 const SCENE = `
@@ -14,14 +13,14 @@ protocols: { send-all: }
 `;
 
 const ALARM = "audience.alarm";
-const warningsWith = (...set: string[]) => runText(SCENE, set).warnings.filter((warning) => warning.includes(ALARM));
+const warningsWith = (...set: string[]) => runText(SCENE, set).diagnostics.filter(({ path }) => path === ALARM);
 
 describe("labelled events that never reach the alarm limit", () => {
   it("get a warning with their share, since every protocol misses them", () => {
     const set = [`${ALARM}.outside=null`, `${ALARM}.above=60`];
-    const [warning, ...more] = warningsWith(...set);
-    expect(more).toEqual([]);
-    const share = Number(messages.find(warning, "eventsBelowAlarm")!.percent) / 100;
+    const warnings = warningsWith(...set);
+    expect(warnings).toMatchObject([{ code: "events-below-alarm" }]);
+    const { share } = warnings[0].values;
     const { missedEvents, events } = runText(SCENE, set).protocols["send-all"]!.metrics;
     expect(share).toBeCloseTo(missedEvents! / events!, 1);
     expect(share).toBeGreaterThan(0.3);

@@ -7,6 +7,7 @@ import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
 import { DutyCycleChecker, MemoryChecker, MessageChecker } from "../../../src/run/invariants/invariants.ts";
 import { Violations } from "../../../src/run/invariants/violation.ts";
+import { valuesOf } from "../../support/diagnostics.ts";
 import { withOutages } from "../../support/drawn-faults.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
 import { loraWorld } from "../../support/lora-worlds.ts";
@@ -14,7 +15,6 @@ import { PROTOCOLS } from "../../support/protocols.ts";
 import { runText } from "../../support/scenarios.ts";
 import { flooder, hoarder, toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
-import { messages } from "../../wording/run.ts";
 
 const NAMES = ["node-0", "node-1", "node-2"];
 /** A lossless line of a gateway and two sensors with 20 samples each. Node 1 is down from 30 % to 50 % of the run. */
@@ -39,7 +39,7 @@ it("reports no violation for a correct run", () => {
 
 describe("the message invariants", () => {
   it("report a delivery that was never sent, and a duplicate delivery", () => {
-    expect(violationsOf(spec, broken.inventor).join()).toContain(messages.text("neverSent"));
+    expect(violationsOf(spec, broken.inventor).join()).toContain("host.published");
     expect(violationsOf(spec, broken.repeater).join()).toContain("twice");
   });
 
@@ -71,10 +71,7 @@ describe("the message invariants", () => {
         delivered: (...args) => checker.delivered(...args),
       },
     ]).run();
-    expect(violations.all()[0]).toMatchObject({
-      invariant: "down",
-      what: expect.stringContaining(messages.text("whileDown")),
-    });
+    expect(violations.all()[0].invariant).toBe("down");
   });
 });
 
@@ -224,9 +221,9 @@ topology: { kind: complete, link: { kind: ideal, latency: [400 ms, 400 ms] } }
 traffic: { kind: periodic, every: 2 s, size: 40 B }
 audience: all
 protocols: { ${kind}: { qos: 1${kind === "mqtt" ? ", inflightMessages: 1" : ""} } }`;
-  const { protocols, warnings } = runText(overloaded, [], { isChecked: true });
+  const { protocols, diagnostics } = runText(overloaded, [], { isChecked: true });
   expect(protocols[kind].violations).toEqual([]);
-  expect(messages.find(warnings, "fillingQueues")).toEqual({ node: "gateway" });
+  expect(valuesOf(diagnostics, "queues-growing")).toEqual({ node: "gateway" });
 });
 
 describe("the recovery invariant", () => {

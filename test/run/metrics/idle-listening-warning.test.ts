@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { idleListeningWarnings } from "../../../src/run/metrics/idle-listening-warning.ts";
+import { DiagnosticTally } from "../../../src/study/diagnostic-tally.ts";
+import { withDiagnostics } from "../../../src/study/diagnostics.ts";
 import type { Arm, Study } from "../../../src/study/study.ts";
-import { withStudyWarnings } from "../../../src/study/warnings.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const RING = `title: ring
@@ -36,7 +37,8 @@ describe("the idle-listening warning", () => {
   });
 
   it("appears in a run over a link topology, and disappears with its remedy", () => {
-    const count = (...set: string[]) => runText(RING, set).warnings.filter((one) => /^Idle listening/.test(one)).length;
+    const count = (...set: string[]) =>
+      runText(RING, set).diagnostics.filter(({ code }) => code === "idle-listening").length;
     expect(count()).toBe(1);
     expect(count("topology.link=ideal", "radio={ kind: ieee802154 }")).toBe(0);
   });
@@ -46,14 +48,14 @@ describe("the idle-listening warning", () => {
     const arm = ({ nodes, idleShare }) =>
       ({ circumstances: { "nodes.count": nodes }, worlds: [idle(idleShare), undefined] }) as unknown as Arm;
     const warningsOf = (arms: Arm[]) =>
-      withStudyWarnings({ arms, seeds: [], warnings: [] } as unknown as Study).warnings;
+      withDiagnostics({ arms, seeds: [], warnings: [] } as unknown as Study, new DiagnosticTally()).diagnostics;
     expect(
       warningsOf([
         arm({ nodes: 1, idleShare: 0.5 }),
         arm({ nodes: 2, idleShare: 0.99 }),
         arm({ nodes: 2, idleShare: 0.98 }),
       ]),
-    ).toHaveLength(1);
+    ).toMatchObject([{ code: "idle-listening" }]);
     expect(
       warningsOf([
         arm({ nodes: 1, idleShare: 0.5 }),

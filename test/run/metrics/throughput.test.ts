@@ -6,7 +6,7 @@ import { loadScenario, run } from "../../../src/index.ts";
 import { Invariants } from "../../../src/run/invariants/invariants.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { projects } from "../../platform/node/user-modules/project.ts";
-import { messages } from "../../wording/run.ts";
+import { codesOf } from "../../support/diagnostics.ts";
 
 const project = projects();
 
@@ -45,7 +45,7 @@ it.each([
   expect(violations).toEqual([]);
   expect(metrics.throughputBps / metrics.offeredLoadBps).toBeCloseTo(share, 2);
   expect(metrics.groups.all.throughputBps).toBe(metrics.throughputBps);
-  expect(messages.codes(result.warnings).includes("unpaddedFrames")).toBe(share < 1);
+  expect(codesOf(result.diagnostics).includes("short-payload")).toBe(share < 1);
 });
 
 it("violates the invariant if short frames get the full credit", () => {

@@ -1,13 +1,13 @@
 // Checks of a scenario before it runs. `runLog(lines, overrides)` runs one sensor that replays LOG to a gateway, with further lines
-// of YAML and overrides as `--set` takes them. `messages.find(texts, code)` gives the fields of the message with that code.
+// of YAML and overrides as `--set` takes them.
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import type { RunResult } from "../../../src/run/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { checkAddressCount, checkAddresses } from "../../../src/run/setup/checks.ts";
+import { PartitionError } from "../../../src/run/setup/setup-error.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 
 const MINUTES = 60;
@@ -30,12 +30,15 @@ ${lines}`;
 }
 
 describe.runIf(hasKind("csv"))("a run longer than its log", () => {
-  const warningsWith = (set: readonly string[]) => runLog("", ["nodes.samplingPhase=aligned", ...set]).warnings;
+  const warningsWith = (set: readonly string[]) =>
+    runLog("", ["nodes.samplingPhase=aligned", ...set]).diagnostics.filter(({ code }) => code === "log-ends-early");
 
   it("gets a warning with the time at which sampling ends", () => {
-    const logEnds = (set: readonly string[]) => warningsWith(set).map((text) => messages.find(text, "logEnds"));
-    expect(logEnds(["duration=4 h"])).toEqual([{ after: "1 h", rest: "3 h" }]);
-    expect(logEnds(["duration=2 d", "sensor.speedup=60"])).toEqual([{ after: "1 min", rest: "1 d 23 h" }]);
+    const logEnds = (logMin: number, unsampledMin: number) => [
+      { code: "log-ends-early", values: { logUs: logMin * 60e6, unsampledUs: unsampledMin * 60e6 } },
+    ];
+    expect(warningsWith(["duration=4 h"])).toMatchObject(logEnds(60, 180));
+    expect(warningsWith(["duration=2 d", "sensor.speedup=60"])).toMatchObject(logEnds(1, 48 * 60 - 1));
   });
 
   it("gets no warning within one period of the log's end, or if the log sets the duration", () => {
@@ -48,17 +51,18 @@ describe.runIf(hasKind("csv"))("a run longer than its log", () => {
 });
 
 describe.runIf(hasKind("csv"))("the assumptions of a log", () => {
-  const codesOf = (set: readonly string[]) => messages.codes(runLog("", set).assumptions);
+  const assumptionsWith = (...set: string[]) => runLog("", set).assumptions.join("\n");
 
   it("state that nodes share it", () => {
-    expect(messages.find(runLog("", ["nodes.count=3"]).assumptions, "sharedLog")).toEqual({ count: "3" });
-    expect(codesOf([])).not.toContain("sharedLog");
+    expect(assumptionsWith("nodes.count=3")).toMatch(/\b3 nodes.*offsets/);
+    expect(assumptionsWith()).not.toContain("offsets");
   });
 
   it("state that no alarm is defined if there is neither a limit nor a list of events", () => {
-    expect(codesOf([])).toContain("noAlarm");
+    const remedy = /audience\.alarm.*sensor\.windows/;
+    expect(assumptionsWith()).toMatch(remedy);
     for (const known of ["sensor.windows=w.json", "sensor.truth={ change: 3, hold: 1 min }", "audience.alarm.above=25"])
-      expect(codesOf([known])).not.toContain("noAlarm");
+      expect(assumptionsWith(known)).not.toMatch(remedy);
   });
 });
 
@@ -134,7 +138,7 @@ protocols: { send-all: }
 `;
     const built = (set: readonly string[]) => run(scenarioOf(field, ["duration=1 s", ...set]), () => "");
     expect(() => built([])).toThrow(/^nodes\.gateways: .*100000 nodes.* 65534/);
-    expect(() => built(["nodes.count=50"])).toThrow(messages.templates.outOfReach);
+    expect(() => built(["nodes.count=50"])).toThrow(PartitionError);
   });
 });
 

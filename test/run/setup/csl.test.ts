@@ -6,7 +6,6 @@ import { nodeEnergyByState } from "../../../src/run/metrics/node-energy.ts";
 import { describeAssumptions } from "../../../src/run/setup/assumptions.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 
 const UC_PER_C = 1e6;
@@ -74,9 +73,9 @@ describe("a leaf that listens once a second", () => {
   });
 
   it("is among the assumptions", () => {
-    const noteOf = (radio: string) => messages.find(describeAssumptions(built(radio).world, [{}]), "cslLeaves");
-    expect(noteOf("listening: { kind: csl, period: 500 ms }")).toEqual({ periodMs: "500" });
-    expect(noteOf("listening: always-on")).toBeUndefined();
+    const noteOf = (radio: string) => describeAssumptions(built(radio).world, [{}]).join("\n");
+    expect(noteOf("listening: { kind: csl, period: 500 ms }")).toMatch(/CSL.* 500 ms/);
+    expect(noteOf("listening: always-on")).not.toContain("CSL");
   });
 });
 
@@ -85,15 +84,15 @@ describe("CSL leaves are rejected", () => {
   const refusal = (...settings: Parameters<typeof text>) => setupErrorOf(() => built(...settings));
 
   it("if they would have to relay, with a remedy", () => {
-    const { message, hint } = refusal("listening: csl", line);
-    expect(messages.find(message, "sleepingRelay")).toBeDefined();
+    const { path, hint } = refusal("listening: csl", line);
+    expect(path).toEqual(["radio", "listening"]);
     expect(hint).toMatch(/always-on.*`leaves: csl`/);
     expect(() => built("listening: always-on, leaves: csl", line)).not.toThrow();
   });
 
   it("if there is no gateway and hence no parent", () => {
-    const { message, hint } = refusal("listening: csl", TWO_LEAVES, "all");
-    expect(messages.find(message, "noParent")).toBeDefined();
+    const { path, hint } = refusal("listening: csl", TWO_LEAVES, "all");
+    expect(path).toEqual(["radio", "listening"]);
     expect(hint).toContain("nodes.gateways");
   });
 

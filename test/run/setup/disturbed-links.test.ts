@@ -2,8 +2,8 @@
 // of abstract link. A digest is a hash of all events of one protocol's run.
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
+import { valuesOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 const MIN = 60e6;
 
@@ -82,7 +82,7 @@ describe.each(Object.keys(MEDIA) as (keyof typeof MEDIA)[])("over %s", (medium) 
       expect(log.count(toGateway, BEFORE)).toBeGreaterThan(0);
       expect(log.count(toGateway, AFTER)).toBeGreaterThan(0);
     }
-    expect(messages.find(jammed.result.warnings, "ineffectiveFaults")).toBeUndefined();
+    expect(valuesOf(jammed.result.diagnostics, "ineffective-faults")).toBeUndefined();
   });
 
   it("a partial jam drops its share of frames, and jamming another node drops none", () => {
@@ -140,13 +140,11 @@ describe("random link faults", () => {
 
   it("that affected no frame are reported", () => {
     const jam = { kind: "jammed", who: ["node-7"], at: "1 s", for: "1 ms" };
-    const warnings = simulate("radio", [jam]).result.warnings.filter((text) =>
-      messages.find(text, "ineffectiveFaults"),
-    );
+    const warnings = simulate("radio", [jam]).result.diagnostics.filter(({ code }) => code === "ineffective-faults");
     // One for each protocol.
     expect(warnings).toHaveLength(2);
-    expect(messages.find(warnings, "ineffectiveFaults")).toEqual({ count: "1", total: "1", noun: "fault" });
-    expect(warnings[0]).toMatch(/node-7 \w+ 1 s\b/);
+    expect(warnings[0].values).toEqual({ count: 1, total: 1, firstAtUs: 1e6 });
+    expect(warnings[0].text).toContain("node-7");
   });
 
   it("are rejected if their area is incomplete, needs positions or names an unknown node", () => {
@@ -165,6 +163,6 @@ describe.each(Object.keys(MEDIA) as (keyof typeof MEDIA)[])("a babbling node ove
   it("floods the channel during the fault, and sends normally afterwards", () => {
     expect(received({ fromMin: 10, untilMin: 10.5 })).toBeGreaterThan(3 * received({ fromMin: 10.5, untilMin: 11 }));
     expect(received({ fromMin: 12, untilMin: 30 })).toBeGreaterThan(0);
-    expect(messages.find(babbling.result.warnings, "ineffectiveFaults")).toBeUndefined();
+    expect(valuesOf(babbling.result.diagnostics, "ineffective-faults")).toBeUndefined();
   });
 });

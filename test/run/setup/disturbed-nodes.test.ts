@@ -2,8 +2,8 @@
 // without faults (`faultless`). The sensors' episodes are the events to detect. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
+import { valuesOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 const MIN = 60e6;
 
@@ -157,7 +157,6 @@ it("random node faults replay identically from the result's fault list", () => {
 });
 
 it("a fault without effect, a stuck sensor at a gateway that has none, is reported", () => {
-  const { warnings } = simulate([{ kind: "sensor-stuck", who: "gateways", at: "1 min" }]).result;
-  expect(messages.find(warnings, "ineffectiveFaults")).toEqual({ count: "1", total: "1", noun: "fault" });
-  expect(warnings.join()).toMatch(/gateway \w+ 1 min/);
+  const { diagnostics } = simulate([{ kind: "sensor-stuck", who: "gateways", at: "1 min" }]).result;
+  expect(valuesOf(diagnostics, "ineffective-faults")).toEqual({ count: 1, total: 1, firstAtUs: 60e6 });
 });

@@ -5,14 +5,11 @@ import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { rangeWarnings, sampledValues } from "../../../src/run/setup/encoder-range.ts";
 import { runText } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 
 const PATH = ["encoder", "range"];
-const outOfRange = (warnings: readonly string[]) =>
-  warnings.flatMap((text) => messages.find(text, "outsideEncoderRange") ?? []);
-/** A node whose sensor takes these values, one per microsecond. */
 
+/** A node whose sensor takes these values, one per microsecond. */
 function nodeOf(values: readonly number[], bootUs = 0): NodeSpec {
   const count = values.length;
   const sensor = {
@@ -95,12 +92,10 @@ protocols: ${protocols}
   const twoWithEncoder = "{ resonance: { threshold: 0.1 }, again: { kind: resonance, threshold: 0.2 } }";
 
   it("gets one warning, however many protocols share the encoder", () => {
-    expect(outOfRange(runText(scenario("[50 Hz, 80 Hz]", twoWithEncoder)).warnings)).toEqual([
-      {
-        percent: expect.stringMatching(/^\d\d$/),
-        span: expect.stringMatching(/^48\.\d+ … 51\.\d+ Hz$/),
-        range: "50 … 80 Hz",
-      },
+    const { diagnostics } = runText(scenario("[50 Hz, 80 Hz]", twoWithEncoder));
+    const values = { share: expect.closeTo(0.5, 1), min: expect.closeTo(48, 0), max: expect.closeTo(52, 0) };
+    expect(diagnostics.filter(({ code }) => code === "outside-encoder-range")).toMatchObject([
+      { path: "encoder.range", values, text: expect.stringContaining("50 … 80 Hz") },
     ]);
   });
 

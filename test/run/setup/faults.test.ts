@@ -3,7 +3,6 @@
 import { describe, expect, it } from "vitest";
 import { FrameTimes } from "../../support/frame-times.ts";
 import { runText } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 const MINUTE_US = 60e6;
 const MQTT_ALONE = "protocols={ mqtt: }";
@@ -107,9 +106,7 @@ it("accepts a single node name instead of a list", () => {
 
 it("counts a fault as effective if it delays a boot or prolongs an outage, but not within another outage", () => {
   const ineffectiveWarnings = (faults: readonly object[]) =>
-    simulate(faults, [MQTT_ALONE]).result.warnings.filter(
-      (text) => text.startsWith("mqtt:") && messages.find(text, "ineffectiveFaults"),
-    );
+    simulate(faults, [MQTT_ALONE]).result.diagnostics.filter(({ code }) => code === "ineffective-faults");
   const who = "node-3";
   expect(ineffectiveWarnings([{ who, at: "0 s", for: "5 min" }])).toEqual([]);
   expect(ineffectiveWarnings([{ who: "gateways", at: "0 s" }])).toEqual([]);
@@ -119,5 +116,5 @@ it("counts a fault as effective if it delays a boot or prolongs an outage, but n
     { who, at: "6 min", for: "2 min" },
     { who, at: "7 min", for: "1 min" },
   ];
-  expect(messages.find(ineffectiveWarnings(within), "ineffectiveFaults")).toMatchObject({ count: "2", total: "3" });
+  expect(ineffectiveWarnings(within)).toMatchObject([{ protocol: "mqtt", values: { count: 2, total: 3 } }]);
 });

@@ -1,7 +1,7 @@
 /** Nodes that join their network later. */
 import { describe, expect, it } from "vitest";
+import { valuesOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 const MIN = 60e6;
 const PROTOCOLS = "mqtt: , deadband: { delta: 0.1 °C }, resonance: { threshold: 0.005, route: tree }";
@@ -51,7 +51,7 @@ describe("a node that is added", () => {
       expect(after!.missedEvents).toBe(before!.missedEvents);
       expect(after!.energyJ).toBeLessThan(before!.energyJ);
     }
-    expect(messages.find(later.result.warnings, "ineffectiveFaults")).toBeUndefined();
+    expect(valuesOf(later.result.diagnostics, "ineffective-faults")).toBeUndefined();
   });
 
   it("relays once it has joined, and nodes with an alternative route use that until then", () => {

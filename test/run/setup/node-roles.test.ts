@@ -9,7 +9,6 @@ import { thrownBy } from "../../input/support.ts";
 import { valuesOf } from "../../support/diagnostics.ts";
 import { ifKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 
 /** node-1, node-2, the gateway, node-3, node-4: the outer ones need the inner ones. */
@@ -66,11 +65,11 @@ describe("nodes.mains", () => {
 
   it("states the number of mains-powered nodes among the assumptions", () => {
     const stated = (mains: string) => built({ nodes: `mains: ${mains}` }).assumptions.join("\n");
-    expect(messages.find(stated("relays"), "mainsPowered")).toEqual({ count: "2", total: "4" });
+    expect(stated("relays")).toMatch(/\b2 of 4 .*nodes\.mains/);
     expect(stated("[node-2, node-3, node-4]")).toMatch(/^3 of 4 nodes .*scenario \(nodes\.mains\)/m);
     expect(stated("none")).not.toContain("nodes.mains");
     const near = built({ nodes: `${LINE.replace("50 m", "5 m")}mains: relays`, network: RADIO }).assumptions.join("\n");
-    expect(messages.find(near, "noMainsNeeded")).toEqual({ total: "4" });
+    expect(near).toMatch(/None\D+4 .*nodes\.mains/);
   });
 
   it("must name existing nodes, and enough of them to reach a gateway", () => {

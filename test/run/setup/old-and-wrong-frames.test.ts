@@ -7,7 +7,6 @@ import { violationsOf } from "../../support/invariants.ts";
 import { PROTOCOLS } from "../../support/protocols.ts";
 import { runText } from "../../support/scenarios.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
-import { messages } from "../../wording/run.ts";
 
 const MIN = 60e6;
 
@@ -65,7 +64,7 @@ it.each(allMedia)(
     ]);
     for (const [protocol, names] of Object.entries(origins)) expect(names.size, protocol).toBe(8);
     // At most one of the three faults may be without effect.
-    expect(result.warnings.filter((text) => Number(messages.find(text, "ineffectiveFaults")?.count) > 1)).toEqual([]);
+    for (const { code, values } of result.diagnostics) if (code === "ineffective-faults") expect(values.count).toBe(1);
   },
 );
 

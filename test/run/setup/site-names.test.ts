@@ -4,9 +4,9 @@ import { describe, expect, it } from "vitest";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
+import { PartitionError } from "../../../src/run/setup/setup-error.ts";
 import { valuesOf } from "../../support/diagnostics.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 
 const NEIGHBOURS = `node,neighbour,snr
 base,roof,5.5
@@ -84,7 +84,7 @@ describe("a mesh defined by a neighbour table", () => {
     expect(
       valuesOf(built(LORA, faint, ["radio.preset=LongModerate"]).diagnostics, "unreachable-nodes"),
     ).toBeUndefined();
-    expect(() => built(LORA, faint)).toThrow(messages.templates.outOfReach);
+    expect(() => built(LORA, faint)).toThrow(PartitionError);
     const ieee802154 = "topology: { kind: file, path: x, snrBandwidth: 250 kHz }\nradio: ieee802154";
     expect(() => built(ieee802154, faint)).toThrow("topology.snrBandwidth");
   });

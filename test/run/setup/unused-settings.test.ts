@@ -5,7 +5,8 @@ import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
 import { simulateJob } from "../../../src/platform/node/simulate-job.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { findUnusedSettings } from "../../../src/run/setup/unused-settings.ts";
-import { withStudyWarnings } from "../../../src/study/warnings.ts";
+import { DiagnosticTally } from "../../../src/study/diagnostic-tally.ts";
+import { withDiagnostics } from "../../../src/study/diagnostics.ts";
 import { ifKind } from "../../support/kinds.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
@@ -121,20 +122,21 @@ describe("an explicit setting", () => {
 describe("a sweep", () => {
   const warningsOf = (...set: string[]) => {
     const plan = planStudyFromText(TEXT, { file: "test.yaml", seed: undefined, set, seeds: 1 });
-    return withStudyWarnings({ ...plan.header(plan.seeds, "code", undefined), arms: [], failures: [] }).warnings;
+    const study = { ...plan.header(plan.seeds, "code", undefined), arms: [], failures: [] };
+    return withDiagnostics(study, new DiagnosticTally()).diagnostics;
   };
 
   it("warns of a setting that no cell uses", () => {
-    expect(warningsOf("protocols.p.ttl=3,5")).toEqual([expect.stringContaining("protocols.p.ttl")]);
+    expect(warningsOf("protocols.p.ttl=3,5")).toMatchObject([{ code: "no-effect", path: "protocols.p.ttl" }]);
     expect(warningsOf("protocols.p.ttl=3,5", "protocols.p.route=tree,flood")).toEqual([]);
   });
 
   it("does not repeat that warning for an individual cell", () => {
-    const { protocols, ...world } = scenarioOf(TEXT, ["protocols.p.ttl=9"]).readable;
+    const { protocols, ...world } = scenarioOf(TEXT, ["protocols.p.ttl=9", "nodes.bootSpread=0 s"]).readable;
     // A job is what a sweep's worker runs: the scenario without its protocols (`world`), and protocol variants (`arms`).
     const arms = [{ id: 1, protocol: "p", entry: JSON.stringify(protocols.p) }];
-    const [{ metadata }] = simulateJob({ world: JSON.stringify(world), arms, seed: "1", directory: ".", hashes: {} });
-    expect(metadata.warnings).toEqual([]);
+    const [{ outcomes }] = simulateJob({ world: JSON.stringify(world), arms, seed: "1", directory: ".", hashes: {} });
+    expect(outcomes).toMatchObject([{ diagnostics: [] }]);
   });
 });
 
@@ -162,8 +164,8 @@ describe("a spreading factor with LoRaWAN", () => {
       ["radio.spreadingFactor=7", "nodes.placement.spacing=1000 m", "channel.pathLoss.exponent=3.7"],
     ],
   ])("falls back to ADR with a warning if %s", (_, set) => {
-    const { warnings, protocols } = runText(TEXT, [...LORAWAN, ...set]);
-    expect(warnings.filter((one) => one.startsWith("radio.spreadingFactor"))).toHaveLength(1);
+    const { diagnostics, protocols } = runText(TEXT, [...LORAWAN, ...set]);
+    expect(diagnostics.filter(({ path }) => path === "radio.spreadingFactor")).toHaveLength(1);
     expect(protocols.p.metrics.deliveries).toBeGreaterThan(0);
   });
 });

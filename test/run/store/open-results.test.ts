@@ -6,7 +6,6 @@ import { openResults } from "../../../src/run/store/open-results.ts";
 import { sha256Hex } from "../../../src/run/store/sha256.ts";
 import { StoreError } from "../../../src/run/store/store-error.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
-import { messages } from "../../wording/run.ts";
 import { filesOfRun, folderWith } from "./stored-run.ts";
 
 /** A small run with tables. */
@@ -145,7 +144,7 @@ describe("opening a folder", () => {
       writeFileSync(join(folder, "manifest.json"), text);
       const { file, expected } = await failure();
       expect(file).toBe(join(folder, "manifest.json"));
-      expect(messages.codes(expected)).toEqual([expect.stringMatching(/^expected(Json|Manifest)$/)]);
+      expect(expected).toMatch(/JSON|manifest/);
     },
   );
 

@@ -9,7 +9,6 @@ import { cellOverrides, enumerateCells } from "../../../src/scenario/sweep/cells
 import { type LoadSweepOptions, loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 import { readSweep } from "../../../src/scenario/sweep/read-sweep.ts";
 import { hasKind } from "../../support/kinds.ts";
-import { messages } from "../../wording/input.ts";
 import { type ProblemDetails, problemAt, problemsIn } from "../support.ts";
 
 const HALL = `title: Ten machines
@@ -96,10 +95,7 @@ describe("a sweep", () => {
   it("removes duplicate values, with a note", () => {
     const { axes, notes } = sweep("sweep: { duration: [60 min, 1 h, 2 h], nodes.count: [10, 10] }");
     expect(axes).toMatchObject([{ steps: [["60 min"], ["2 h"]] }]);
-    expect(notes.map((note) => messages.find(note, "duplicateSweepValues"))).toEqual([
-      { path: "duration" },
-      { path: "nodes.count" },
-    ]);
+    expect(notes).toEqual([expect.stringContaining("duration"), expect.stringContaining("nodes.count")]);
   });
 
   it.each([

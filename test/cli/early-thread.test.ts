@@ -4,7 +4,6 @@ import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
 import { acquireThread, beginThreadFor } from "../../src/cli/early-thread.ts";
 import { poolThreads } from "../../src/platform/node/thread-pool.ts";
-import { messages } from "../wording/commands.ts";
 
 /** A worker's reply to a job for a missing result folder. */
 async function answerOf(worker: Worker): Promise<unknown> {
@@ -30,7 +29,7 @@ describe("a worker thread started early", () => {
   // This reply shows that a thread runs the page worker and has handled the job.
   const missingFolderReply = {
     kind: "rejected",
-    sentences: [expect.stringContaining(`nowhere: found ${messages.text("missingFolder")}`)],
+    sentences: [expect.stringContaining("nowhere")],
   };
 
   it("takes the first job, and later jobs get a new thread", async () => {

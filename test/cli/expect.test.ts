@@ -10,7 +10,6 @@ import { openResults } from "../../src/run/store/open-results.ts";
 import type { StudyExpectation } from "../../src/study/conclusion/expectations.ts";
 import type { Study } from "../../src/study/study.ts";
 import { sweepHere } from "../support/threads-here.ts";
-import { messages } from "../wording/commands.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
 
@@ -47,13 +46,13 @@ describe("a scenario's expectations", () => {
   it("are rejected with line and suggestion if they name an unknown metric or protocol", async () => {
     const wrong = await called("run", "./met.yaml", "--set", "expect=mesages > 0");
     expect(wrong).toMatchObject({ code: 2, stdout: "" });
-    expect(messages.find(wrong.stderr, "suggestion")).toEqual({ name: "messages" });
+    expect(wrong.stderr).toContain("messages?");
     temporary.write("wrong.yaml", `${SCENARIO}expect:\n  - messages > 0\n  - deadbnd: messages > 0\n`);
     for (const command of ["validate", "run", "sweep"]) {
       const { code, stderr } = await called(command, "./wrong.yaml");
       expect(code).toBe(2);
       const [problem] = /wrong\.yaml:13:\d+ expect.*/.exec(stderr) ?? [];
-      expect(messages.find(problem, "suggestion")).toEqual({ name: "deadband" });
+      expect(problem).toContain("deadband?");
     }
   });
 
@@ -81,10 +80,7 @@ describe("a scenario's expectations", () => {
       called("sweep", "./met.yaml", "--out", "./sweep", "--set", `expect=${expected}`, ...words);
     const few = await sweep("messages > 0", "--seeds", "2");
     expect(few.stderr).toContain("Of 1 expectation, 1 is not certain yet.");
-    expect(few).toMatchObject({
-      code: 1,
-      stdout: expect.stringContaining(`${messages.text("expectationOpen")} in 90 %`),
-    });
+    expect(few).toMatchObject({ code: 1, stdout: expect.stringMatching(/Not certain.* 90 %/) });
     const enough = await sweep("messages > 0 in 50 % of worlds", "--until", "certain", "--json");
     expect(enough.code).toBe(0);
     const { expectations, study } = JSON.parse(enough.stdout) as { expectations: StudyExpectation[]; study: Study };

@@ -6,7 +6,6 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { VERSION } from "../../src/run/version.ts";
 import { root } from "../house/project.ts";
-import { messages } from "../wording/commands.ts";
 import { claiming, resonance } from "./launch.ts";
 import { temporaryFolder } from "./temporary.ts";
 
@@ -49,7 +48,7 @@ describe("the launcher", () => {
     const launcher = join(temporary.folder, "src/cli/resonance.mjs");
     const { status, stdout, stderr } = spawnSync(process.execPath, [launcher, "list"], { encoding: "utf8" });
     expect({ status, stdout }).toEqual({ status: 70, stdout: "" });
-    expect(stderr).toMatch(new RegExp(`^resonance .* \\(${messages.text("reinstallInClone")}\\)\\.\\n$`));
+    expect(stderr).toMatch(/^resonance .*npm ci.*\n$/);
     expect(stderr).toContain(what);
     temporary.remove();
   });

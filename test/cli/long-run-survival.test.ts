@@ -2,7 +2,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { messages } from "../wording/commands.ts";
 import { resonance } from "./launch.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
 
@@ -72,10 +71,7 @@ describe("a run in progress", () => {
   it("prints its results even if the result folder cannot be written", () => {
     const out = join(temporary.folder, "faulty");
     const { code, stdout, stderr } = resonance(["run", file, "--json", "--out", out], preloading(FAULTY));
-    expect({ code, stderr }).toEqual({
-      code: 70,
-      stderr: expect.stringMatching(new RegExp(`^${messages.text("internalError", { cause: "no version" })}$`, "m")),
-    });
+    expect({ code, stderr }).toEqual({ code: 70, stderr: expect.stringContaining("no version") });
     expect(JSON.parse(stdout)).toMatchObject({ scenario: "Three nodes in a line" });
     expect(existsSync(out)).toBe(false);
   });

@@ -5,8 +5,8 @@
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { changesSince } from "../../src/run/result-changes.ts";
 import { VERSION } from "../../src/run/version.ts";
-import { messages } from "../wording/commands.ts";
 import { called } from "./call.ts";
 import { resonance } from "./launch.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
@@ -43,17 +43,14 @@ describe("replay --verify", () => {
     const { code, stdout, stderr } = await replayed(alteredDigests(), "--verify");
     expect(code).toBe(1);
     expect(stdout).toMatch(/^deadband {2}[0-9a-f]{16} {2}was 0123456789abcdef$/m);
-    expect(messages.find(stderr, "digestDiffers")).toEqual({ protocol: "deadband" });
-    expect(messages.find(stderr, "sameVersionDiffers")).toEqual({ version: VERSION });
+    for (const fact of ["deadband", VERSION, "report it"]) expect(stderr).toContain(fact);
   });
 
   it("reports that an older version wrote the folder, and lists the result changes since", async () => {
     const { code, stderr } = await replayed({ version: "0.1.0", ...alteredDigests() }, "--verify");
     expect(code).toBe(1);
-    expect(messages.find(stderr, "writtenBy")).toEqual({ folder: out, version: "0.1.0" });
-    expect(messages.find(stderr, "otherVersion")).toEqual({ version: VERSION });
-    expect(stderr).toContain(`\n${messages.text("changesSince")}\n- ${messages.text("channelCheckChange")}\n`);
-    expect(messages.find(stderr, "sameVersionDiffers")).toBeUndefined();
+    for (const fact of [out, "0.1.0", VERSION, changesSince("0.1.0")[0]]) expect(stderr).toContain(fact);
+    expect(stderr).not.toContain("report it");
     const { stdout } = await replayed({ version: "0.1.0", ...alteredDigests() }, "--verify", "--json");
     expect(JSON.parse(stdout)).toMatchObject({ storedBy: "0.1.0", damages: [], differing: ["deadband"] });
   });
@@ -61,17 +58,16 @@ describe("replay --verify", () => {
   it("reports the older version even if the digests agree", async () => {
     const { code, stderr } = await replayed({ version: "0.1.0" }, "--verify");
     expect(code).toBe(0);
-    expect(messages.find(stderr, "writtenBy")).toMatchObject({ version: "0.1.0" });
-    expect(messages.find(stderr, "digestsAgree")).toBeDefined();
+    expect(stderr).toMatch(/0\.1\.0.*agree/s);
   });
 
   it("reports that a newer version wrote the folder", async () => {
     const differing = await replayed({ version: "99.0.0", ...alteredDigests() }, "--verify");
     expect(differing.code).toBe(1);
-    expect(messages.codes(differing.stderr)).toEqual(["writtenBy", "newerVersion", "digestDiffers"]);
-    expect(messages.find(differing.stderr, "newerVersion")).toEqual({ stored: "99.0.0", version: VERSION });
+    for (const fact of ["99.0.0", "newer", VERSION, "deadband"]) expect(differing.stderr).toContain(fact);
+    expect(differing.stderr).not.toContain("report it");
     const agreeing = await replayed({ version: "99.0.0" }, "--verify");
-    expect(messages.codes(agreeing.stderr)).toEqual(["writtenBy", "newerVersion", "digestsAgree"]);
+    expect(agreeing).toMatchObject({ code: 0, stderr: expect.stringMatching(/99\.0\.0.*newer.*agree/s) });
   });
 
   it("names damaged files, including those that the replay does not need", async () => {
@@ -82,7 +78,7 @@ describe("replay --verify", () => {
     writeFileSync(result, text);
     expect(code).toBe(0);
     const line = stderr.split("\n").find((one) => one.includes(`${result}: found `));
-    expect(messages.codes(line)).toContain("contentDiffers");
+    expect(line).toContain("SHA-256");
   });
 
   it("refuses a folder whose checkpoint is missing", async () => {
@@ -103,10 +99,7 @@ describe("replay", () => {
   it("without --verify, notes only that another version wrote the folder", async () => {
     expect(await replayed({})).toMatchObject({ code: 0, stderr: "" });
     const { code, stderr } = await replayed({ version: "0.1.0" });
-    expect({ code, stderr }).toEqual({
-      code: 0,
-      stderr: expect.stringMatching(`^${messages.text("writtenBy", { folder: ".+", version: "0\\.1\\.0" })}; .+\\n$`),
-    });
+    expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringMatching(/^.* 0\.1\.0.*\n$/) });
   });
 
   it("--json gives the versions, differing protocols and result changes", async () => {
@@ -117,6 +110,6 @@ describe("replay", () => {
       differing: ["deadband"],
       damages: [],
     });
-    expect(JSON.parse(stdout).changes).toContain(messages.text("channelCheckChange"));
+    expect(JSON.parse(stdout).changes).toContain(changesSince("0.1.0")[0]);
   });
 });

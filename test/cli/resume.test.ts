@@ -8,7 +8,6 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { VERSION } from "../../src/run/version.ts";
-import { messages } from "../wording/commands.ts";
 import { calledIn } from "./call.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
 
@@ -32,8 +31,7 @@ describe("resume", () => {
     const before = readdirSync(temporary.folder);
     const { code, stdout, stderr } = await resume(`./${path}`, "--out", "./refused");
     expect({ code, stdout, stderr }).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining("--fresh") });
-    expect(messages.find(stderr, "writtenBy")).toEqual({ folder: path, version: "0.1.0" });
-    expect(messages.find(stderr, "otherVersion")).toEqual({ version: VERSION });
+    for (const fact of [path, "0.1.0", VERSION]) expect(stderr).toContain(fact);
     expect(readdirSync(temporary.folder)).toEqual(before);
   });
 
@@ -44,7 +42,7 @@ describe("resume", () => {
     );
     const { code, stderr } = await resume("./saved/newer.json");
     expect(code).toBe(2);
-    expect(messages.find(stderr, "newerVersion")).toEqual({ stored: "99.0.0", version: VERSION });
+    for (const fact of ["99.0.0", "newer", VERSION]) expect(stderr).toContain(fact);
   });
 });
 
@@ -55,7 +53,7 @@ describe("resume --fresh", () => {
       code: 0,
       stderr: expect.stringMatching(/^temperature\.csv: 48 readings .*\n.*\n$/),
     });
-    expect(messages.find(stderr, "resultsWritten")).toEqual({ folder: "fresh", page: "fresh/report.html" });
+    expect(stderr).toContain("fresh/report.html");
     const inputs = join(temporary.folder, "traced/inputs/temperature.csv");
     const words = ["run", "./traced/scenario.yaml", "--set", `sensor.file=${inputs}`, "--json"];
     // The seed and override with which `saved` was run.
@@ -89,7 +87,7 @@ describe("resume --fresh", () => {
   it("warns that old defaults are kept if a checkpoint cannot distinguish them from explicit settings", async () => {
     const { code, stderr } = await resume("./forked", "--fresh", "--json", "--out", "./fork");
     expect(code).toBe(0);
-    expect(messages.find(stderr, "oldDefaults")).toEqual({ version: "0.1.0" });
+    expect(stderr).toMatch(/defaults.* 0\.1\.0/);
     expect(documentIn("fork/manifest.json").command).toBe("resonance resume forked --fresh");
     const historyIn = (folder: string) =>
       documentIn(`${folder}/checkpoint.json`).history.map(({ scenario }: { scenario: string }) => parse(scenario));

@@ -13,7 +13,6 @@ import { run } from "../../src/features/run/run.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import type { RunResult } from "../../src/run/result.ts";
 import { formatJsonDocument } from "../../src/run/store/result-json.ts";
-import { messages } from "../wording/commands.ts";
 import { called } from "./call.ts";
 import { launcher, resonance } from "./launch.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
@@ -38,7 +37,7 @@ describe("run", () => {
     const { code, stdout, stderr } = await called("run", file);
     expect(code).toBe(0);
     const [ignored, hint, ...rest] = stderr.trimEnd().split("\n");
-    expect(messages.find(ignored, "ignoredSections")).toEqual({ sections: "sweep" });
+    expect(ignored).toContain("ignores sweep");
     expect(rest).toEqual([]);
     expect(hint.match(/--\w+/g)).toEqual(["--full", "--out", "--seeds"]);
     expect(stdout).toMatch(/^Three nodes in a line: 3 nodes, .*10 min, seed three\n/);
@@ -61,14 +60,14 @@ describe("run", () => {
     expect(result(stdout).protocols).toEqual({ deadband: protocols.deadband });
     const wrong = await called("run", file, "--only", "deadband,dedband");
     expect(wrong).toMatchObject({ code: 2, stdout: "" });
-    expect(messages.find(wrong.stderr, "notInScenario")).toEqual({ name: "dedband", known: "send-all and deadband" });
+    expect(wrong.stderr).toMatch(/--only dedband.*send-all.*deadband/);
   });
 
   it("--out writes a result folder that reproduces the result", () => {
     const out = join(temporary.folder, "out");
     const first = resonance(["run", file, "--json", "--out", out, "--seed", "four", "--set", "title=Four"]);
     expect(first.code).toBe(0);
-    expect(messages.find(first.stderr, "resultsWritten")).toEqual({ folder: out, page: join(out, "report.html") });
+    expect(first.stderr).toContain(join(out, "report.html"));
     expect(result(first.stdout)).toMatchObject({ scenario: "Four", seed: "four", nodes: 3 });
     const names = ["charts", "manifest.json", "report.html", "resolved.yaml", "result.json", "scenario.yaml", "tables"];
     expect(readdirSync(out).sort()).toEqual(names);
@@ -123,8 +122,8 @@ protocols: { send-all: }
     const shuffled = await called("run", tied, "--json", "--out", out, "--set", "tieShuffle=7");
     const plain = resultJsonOf(tied);
     expect(digests(shuffled.stdout)).not.toEqual(digests(plain));
-    expect(messages.find(result(shuffled.stdout).assumptions, "tieShuffle")).toEqual({ seed: "7" });
-    expect(messages.find(result(plain).assumptions, "tieShuffle")).toBeUndefined();
+    expect(result(shuffled.stdout).assumptions.join()).toContain("tieShuffle 7");
+    expect(result(plain).assumptions.join()).not.toContain("tieShuffle");
     expect(readFileSync(join(out, "resolved.yaml"), "utf8")).toMatch(/^tieShuffle: 7$/m);
     expect(resultJsonOf(join(out, "resolved.yaml"))).toBe(asResultJson(shuffled.stdout));
   });

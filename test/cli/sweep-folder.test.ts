@@ -3,7 +3,6 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { sweepHere } from "../support/threads-here.ts";
-import { messages } from "../wording/commands.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
 
@@ -49,8 +48,7 @@ describe("a sweep", () => {
     mkdirSync(folder);
     writeFileSync(join(folder, "data"), "in the way of the page's data");
     const { code, stdout, stderr } = await called("sweep", "./three.yaml", "--seeds", "2", "--out", "./full");
-    expect(messages.find(stderr, "pageNotWritten")).toBeDefined();
-    expect(stderr).toContain("npx resonance report");
+    expect(stderr).toMatch(/npx resonance report \S*full/);
     expect(code).toBe(1);
     expect(stdout).toContain("Three nodes in a line");
     expect(await called("report", "./full")).toMatchObject({ code: 1, stdout });

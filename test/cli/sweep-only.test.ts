@@ -6,7 +6,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { planStudyFromText } from "../../src/features/sweep/study-plan.ts";
 import { sweepHere } from "../support/threads-here.ts";
-import { messages } from "../wording/commands.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, temporaryFolder } from "./temporary.ts";
 
@@ -43,7 +42,7 @@ describe("sweep --only", () => {
     const { digest } = (await rowsOf("./some")).find((row) => row.cell === 1 && row.seed === "three/2");
     expect(Object.entries(JSON.parse(cell.stdout).protocols)).toMatchObject([["send-all", { digest }]]);
 
-    expect(messages.find((await sweep("./some")).stderr, "resultsReused")).toEqual({ reused: "4", total: "12" });
+    expect((await sweep("./some")).stderr).toContain(" 4 of 12 results");
     expect(await rowsOf("./some", "deadband")).toHaveLength(8);
   });
 

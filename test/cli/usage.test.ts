@@ -4,7 +4,6 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { messages } from "../wording/commands.ts";
 import { called } from "./call.ts";
 import { launcher, resonance } from "./launch.ts";
 import { SCENARIO, temporaryFolder } from "./temporary.ts";
@@ -94,7 +93,7 @@ describe("output that cannot be written", () => {
     const { status, stdout, stderr } = spawnSync("sh", ["-c", line, ...words], { encoding: "utf8" });
     expect(status).toBe(2);
     expect(stdout).toContain("Three nodes in a line");
-    expect(messages.find(stderr, "resultsNotWritten")).toEqual({ folder: out, reason: "file too large" });
+    expect(stderr).toContain(`${out}: file too large`);
     expect(readdirSync(disk.folder)).toEqual(["three.yaml"]);
   });
 

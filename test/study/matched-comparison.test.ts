@@ -21,7 +21,6 @@ import { findBeatenArms } from "../../src/study/conclusion/elimination.ts";
 import { isEqualError } from "../../src/study/error-metric.ts";
 import { compareAt } from "../../src/study/matched-comparison.ts";
 import { UNTIL_CERTAIN } from "../../src/study/until-certain.ts";
-import { messages } from "../wording/reports.ts";
 import { studyOf } from "./conclusion/made-study.ts";
 
 const DELTA = "protocols.mqtt-deadband.delta";
@@ -350,7 +349,7 @@ describe("a comparison at equal accuracy", () => {
     const { matched } = compareAt(classified, { metric: "accuracy", value: 0.9301 });
     const { swept } = unreachedWarnings(classified, matched);
     // The curves end at 92 % and 93 %.
-    expect(swept.map((warning) => messages.find(warning, "roundedRangeEnd")?.value)).toEqual([undefined, "93"]);
+    expect(swept.map((warning) => warning.text.includes("below 93 %"))).toEqual([false, true]);
   });
 
   it("is by default two points below the best accuracy", () => {

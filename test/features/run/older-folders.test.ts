@@ -9,7 +9,6 @@ import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openResults, renderCharts, renderMarkdown, renderPage, renderTable, verdictOf } from "../../../src/index.ts";
 import { called, calledIn } from "../../cli/call.ts";
-import { messages } from "../../wording/commands.ts";
 
 const FIXTURES = fileURLToPath(new URL("../../fixtures/format-1/", import.meta.url));
 const FOLDERS = ["traced", "saved", "forked"];
@@ -54,7 +53,7 @@ describe("a folder of version 0.1.0", () => {
 
   it.each(FOLDERS)("is replayed by a relative path, with a note on its version: %s", async (name) => {
     const { code, stdout, stderr } = await called("replay", relative(process.cwd(), join(base, name)), "--verify");
-    expect(messages.find(stderr, "writtenBy")).toEqual({ folder: expect.stringContaining(name), version: "0.1.0" });
+    expect(stderr).toMatch(new RegExp(`${name} .* 0\\.1\\.0`));
     // Each protocol's digest (a hash of its events) is "as before", or else "was" another, which gives exit code 1.
     const { protocols } = JSON.parse(readFileSync(join(base, name, "result.json"), "utf8"));
     const rows = [...stdout.matchAll(/^(\S+) +([0-9a-f]{16}) {2}(?:as before|was ([0-9a-f]{16}))$/gm)];

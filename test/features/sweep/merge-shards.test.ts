@@ -20,7 +20,6 @@ import { called } from "../../cli/call.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { madeCells, madeResult, madeSeeds, PLANNED } from "../../support/made-sweep.ts";
 import { sweepHere } from "../../support/threads-here.ts";
-import { messages } from "../../wording/commands.ts";
 
 sweepHere();
 const folder = mkdtempSync(join(tmpdir(), "resonance-merge-"));
@@ -85,7 +84,7 @@ describe("results with the same key in several stores", () => {
         }
         const [inOrder, reversed, repeated] = outcomes;
         const digestSets = [...digests.values()];
-        const reportedConflicts = inOrder.csv.split(messages.templates.machinesDisagree).length - 1;
+        const reportedConflicts = inOrder.csv.match(/\bdigests\b/g)?.length ?? 0;
         expect(reportedConflicts).toBe(digestSets.filter(({ size }) => size > 1).length);
         for (const set of digestSets) for (const digest of set) expect(inOrder.csv).toContain(digest);
         expect(reversed).toEqual(inOrder);
@@ -173,7 +172,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     const ended = await called("merge", out, shards[0], wrong);
     expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining(`in ${wrong}: `) });
     expect((await mergeShards(out, [shards[0]])).differences).toHaveLength(1);
-    expect(messages.find(await csvIn(out), "machinesDisagree")).toBeDefined();
+    expect(await csvIn(out)).toMatch(/digests .*f{16}/);
     const { simulated } = await sweep(request(), out, await code, { workers: 1 });
     expect(simulated).toBeGreaterThan(0);
     expect(await csvIn(out)).toBe(await csvIn(whole));
@@ -236,10 +235,9 @@ sweep: { sensor.file: [a.csv, b.csv] }
     const [one, two, three] = places.map((place) => join(place, "out"));
     const all = join(folder, "machines", "all");
     const refused = await called("merge", all, one, two).catch((error) => error);
-    expect(messages.find(JSON.stringify(refused) + refused.message, "differentInputs")).toEqual({ file: "b.csv" });
+    expect(JSON.stringify(refused) + refused.message).toContain("b.csv");
     expect(existsSync(all)).toBe(false);
     expect((await mergeShards(all, [one, three])).differences).toEqual([]);
-    const error = await mergeShards(all, [two]).catch((error) => error);
-    expect(messages.find(error.message, "differentInputs")).toEqual({ file: "b.csv" });
+    await expect(mergeShards(all, [two])).rejects.toThrow("b.csv");
   });
 });

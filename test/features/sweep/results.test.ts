@@ -19,7 +19,6 @@ import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 import { called } from "../../cli/call.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 import { madeCells, madeResult, madeSeeds, madeStore, PLANNED } from "../../support/made-sweep.ts";
-import { messages } from "../../wording/commands.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-results-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -203,11 +202,11 @@ describe("the list of a sweep's results", () => {
     expect(listResults(store).leftOut).toEqual([]);
     store.plan(madeCells(2, ["resonance"]), PLANNED);
     expect(rowsOf(store)).toHaveLength(4);
-    expect(listResults(store).leftOut.map((note) => messages.find(note, "omittedSettings"))).toEqual([{ count: "2" }]);
+    expect(listResults(store).leftOut).toEqual([expect.stringMatching(/\b2 .*settings/)]);
     store.plan(madeCells(2, ["resonance"]), { ...PLANNED, code: "corrected" });
     expect(rowsOf(store)).toEqual([]);
     expect(await parquetReadObjects({ file: new Uint8Array(exported(store, "parquet")).buffer })).toEqual([]);
-    expect(listResults(store).leftOut.map((note) => messages.find(note, "omittedCode"))).toEqual([{ count: "6" }]);
+    expect(listResults(store).leftOut).toEqual([expect.stringMatching(/\b6 .*code/)]);
     store.close();
   });
 
@@ -216,7 +215,7 @@ describe("the list of a sweep's results", () => {
     store.note("study", JSON.stringify({ seeds: madeSeeds(2) }));
     expect(new Set(rowsOf(store).map(({ seed }) => seed))).toEqual(new Set(madeSeeds(2)));
     // The third seed's simulations: one of MQTT and two of Resonance.
-    expect(listResults(store).leftOut.map((note) => messages.find(note, "omittedSeeds"))).toEqual([{ count: "3" }]);
+    expect(listResults(store).leftOut).toEqual([expect.stringMatching(/\b3 .*reported/)]);
     store.close();
   });
 });

@@ -17,8 +17,6 @@ import { ThreadPool } from "../../../src/platform/node/thread-pool.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
 import { SweepStore, SweepStoreError } from "../../../src/study/store/sweep-store.ts";
 import { sweepHere } from "../../support/threads-here.ts";
-import { messages } from "../../wording/commands.ts";
-import { messages as studyMessages } from "../../wording/reports.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-sweep-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -81,8 +79,7 @@ describe("a sweep", () => {
     expect(first.counts.arms).toBe(4);
     const more = await sweep(requestOf({ set: [`${threshold}=0.1,0.2,0.3`] }), out, code, { workers: 1 });
     expect(more.simulated).toBe(2);
-    expect(messages.find(more.notes, "resultsReused")).toEqual({ reused: "8", total: "10" });
-    expect(messages.find(more.notes, "earlierResultsKept")).toBeDefined();
+    expect(more.notes.join()).toMatch(/\b8 of 10 .*kept/);
     const again = await sweep(requestOf({ set: [`${threshold}=0.1,0.2,0.3`] }), out, code, { workers: 1 });
     expect(again.simulated).toBe(0);
     expect(again.notes).toEqual([]);
@@ -156,7 +153,7 @@ describe("a sweep", () => {
       const store = await SweepStore.open(join(folder, "all-first", "results.sqlite"));
       const { leftOut, results } = listResults(store);
       expect([...results()]).toHaveLength(2 + 2 * seeds);
-      expect(messages.find(leftOut, "omittedSeeds")).toEqual({ count: "4" });
+      expect(leftOut).toEqual([expect.stringMatching(/\b4 .*reported/)]);
       store.close();
       const all = await sweep(requestOf({ seeds }), join(folder, "all-first"), code, { workers: 1 });
       expect(all.simulated).toBe(0);
@@ -212,7 +209,7 @@ describe("a sweep", () => {
     );
     expect(counts.done).toBe(3);
     expect(counts.failed).toBe(1);
-    expect(failures.join()).toMatch(/^seed first: protocols\.broken\.route: found .*tree/);
+    expect(failures.join()).toMatch(/^seed first: protocols\.broken\.route: .*tree/);
     expect(study.failures).toHaveLength(1);
   });
 
@@ -276,8 +273,7 @@ sweep: { sensor.file: [a.csv, b.csv] }
     // `sum` is the row's checksum.
     store.statement("UPDATE results SET sum = sum + 1 WHERE id = 2").run();
     store.close();
-    const error = await loadStoredStudy(out).catch((error) => error);
-    expect(studyMessages.find(error.message, "rerunSweep")).toBeDefined();
+    await expect(loadStoredStudy(out)).rejects.toThrow("sweep again");
     const repaired = await sweep(requestOf({ seeds: 2 }), out, code, { workers: 1 });
     expect(repaired.simulated).toBe(1);
     expect(repaired.notes.join()).toContain("damaged");

@@ -8,7 +8,6 @@ import { claimFiles, writeManaged } from "../../../src/platform/node/managed-fil
 import { saveStudyHeader } from "../../../src/platform/node/study-header.ts";
 import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 import { thrownBy } from "../../input/support.ts";
-import { messages } from "../../wording/commands.ts";
 
 let base = "";
 beforeEach(() => {
@@ -25,8 +24,8 @@ describe("managed files in a shared folder", () => {
     write("report.html", "precious");
     write("notes.txt", "precious");
     const { message } = thrownBy(() => claimFiles(base, NAMES));
-    expect(messages.find(message, "wouldReplace")).toEqual({ files: "report.html" });
-    expect(messages.codes(message)).toContain("chooseOtherFolder");
+    expect(message).toMatch(/report\.html.*--out/);
+    expect(message).not.toContain("notes.txt");
     expect(() => writeManaged(base, { "scenario.yaml": "1", "report.html": "1" })).toThrow("report.html");
     expect(readdirSync(base).sort()).toEqual(["notes.txt", "report.html"]);
     expect(read("report.html")).toBe("precious");
@@ -42,10 +41,8 @@ describe("managed files in a shared folder", () => {
       claimFiles(base, NAMES);
     }
     write("scenario.yaml", "1, and my remarks");
-    expect(() => claimFiles(base, NAMES)).toThrow("replace scenario.yaml there");
-    expect(() => writeManaged(base, { "scenario.yaml": "3" })).toThrow(
-      messages.text("wouldReplace", { files: "scenario.yaml" }),
-    );
+    expect(() => claimFiles(base, NAMES)).toThrow("scenario.yaml");
+    expect(() => writeManaged(base, { "scenario.yaml": "3" })).toThrow("scenario.yaml");
     writeManaged(base, { "report.html": "3" });
     expect(read("scenario.yaml")).toBe("1, and my remarks");
     expect(read("report.html")).toBe("3");

@@ -26,7 +26,6 @@ import {
   reserveFolder,
 } from "../../../src/platform/node/result-folder.ts";
 import { REQUIRED_FILES } from "../../../src/run/store/result-folder.ts";
-import { messages } from "../../wording/commands.ts";
 
 let base = "";
 beforeEach(() => {
@@ -107,14 +106,13 @@ describe("a result folder", () => {
     mkdirSync(target);
     writeFileSync(join(target, "result.json"), "1");
     writeFileSync(join(target, "thesis.tex"), "precious");
-    const failure = failureOf(() => reserveFolder(target));
-    expect(messages.find(failure, "foreignFiles")).toEqual({ files: "result.json, thesis.tex" });
+    expect(failureOf(() => reserveFolder(target))).toContain("result.json, thesis.tex");
     expect(readdirSync(base)).toEqual(["out"]);
     expect(readFileSync(join(target, "thesis.tex"), "utf8")).toBe("precious");
   });
 
   it("rejects an empty name instead of using the working directory", () => {
-    expect(failureOf(() => reserveFolder(""))).toBe(messages.text("emptyFolderName"));
+    expect(failureOf(() => reserveFolder(""))).toContain("empty");
   });
 
   it("never replaces foreign files under inputs/ or tables/", () => {
@@ -122,8 +120,7 @@ describe("a result folder", () => {
     publishFolder(reserveFolder(target), files("1"));
     for (const own of ["inputs/mine.csv", "tables/mine.parquet"]) {
       writeFileSync(join(target, own), "precious");
-      const failure = failureOf(() => reserveFolder(target));
-      expect(messages.find(failure, "foreignFiles")).toEqual({ files: own });
+      expect(failureOf(() => reserveFolder(target))).toContain(`(${own})`);
       rmSync(join(target, own));
     }
     discardStaging(reserveFolder(target));
@@ -154,8 +151,7 @@ describe("a result folder", () => {
       "precious",
     ]);
     expect(readdirSync(base)).toEqual(["out"]);
-    const failure = failureOf(() => reserveFolder(target));
-    expect(messages.find(failure, "foreignFiles")?.files).toContain("mine");
+    expect(failureOf(() => reserveFolder(target))).toContain("mine");
   });
 
   it("keeps its page if the new one cannot be written", () => {
@@ -163,15 +159,14 @@ describe("a result folder", () => {
     publishFolder(reserveFolder(target), { ...files("1"), "report.html": "1" });
     writeFileSync(join(target, "charts"), "in the way");
     const failure = failureOf(() => replacePage(target, { "charts/map.svg": "2", "report.html": "2" }));
-    expect(messages.find(failure, "pageNotWritten")).toBeDefined();
+    expect(failure).toContain(target);
     expect(readFileSync(join(target, "report.html"), "utf8")).toBe("1");
     expect(readdirSync(base)).toEqual(["out"]);
   });
 
   it("never replaces a folder that holds only a scenario", () => {
     writeFileSync(join(base, "scenario.yaml"), "precious");
-    const failure = failureOf(() => reserveFolder(base));
-    expect(messages.find(failure, "foreignFiles")).toEqual({ files: "scenario.yaml" });
+    expect(failureOf(() => reserveFolder(base))).toContain("scenario.yaml");
     expect(readFileSync(join(base, "scenario.yaml"), "utf8")).toBe("precious");
   });
 
@@ -200,14 +195,8 @@ describe("a result folder", () => {
 
   it("is refused if its path is a file or lies below one", () => {
     writeFileSync(join(base, "file"), "");
-    const [file, below] = [join(base, "file"), join(base, "file", "out")];
-    const refusal = (folder: string) =>
-      messages.find(
-        failureOf(() => reserveFolder(folder)),
-        "invalidFolder",
-      );
-    expect(refusal(file)).toEqual({ folder: file, reason: messages.text("folderIsFile") });
-    expect(refusal(below)).toMatchObject({ folder: below });
+    for (const folder of [join(base, "file"), join(base, "file", "out")])
+      expect(failureOf(() => reserveFolder(folder))).toContain(folder);
     expect(failureOf(() => reserveFolder(join(base, "fine")))).toBeUndefined();
   });
 });

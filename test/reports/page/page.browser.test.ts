@@ -14,7 +14,6 @@ import { count } from "../../../reports/number-format.ts";
 import { keepUnitsTogether } from "../../../reports/page/html.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
-import { messages } from "../../wording/reports.ts";
 import { chromiumPath, launch, openPage, overflowOf, reachAllCharts } from "./browser.ts";
 import { pageCharts, pageResult, samplePage } from "./sample-page.ts";
 
@@ -172,7 +171,7 @@ describe.skipIf(!hasChromium)(
       await page.getByLabel("Theme").selectOption("dark");
       const svg = (await saved("svg")).toString("utf8");
       expect(svg).toMatch(/^<svg[^>]* width="640"[\s\S]*Raw UDP[\s\S]*<\/svg>$/);
-      expect(svg).toContain(`>${messages.text("energyChartTitle")}</text>`);
+      expect(svg).toMatch(/role-title-text[^>]*><text[^>]*>[^<]*energy/i);
       // Exports use the light theme, since documents have a white background.
       expect(svg).toContain(PALETTES.light.ink);
       expect(svg).not.toContain(PALETTES.dark.ink);

@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
 import { hasAddon } from "../../support/kinds.ts";
-import { messages } from "../../wording/engine.ts";
 
 const [results] = await once(new Worker(new URL("./trial/worker.ts", import.meta.url)), "message");
 
@@ -45,11 +44,8 @@ describe("a new radio, added by one folder and one catalogue entry", () => {
     const { assumptions } = results.small;
     expect(assumptions).toContain("The trial radio sends at once.");
     const decisive = assumptions.find((one) => one.startsWith("radio.txPower"));
-    expect(messages.find(decisive, "decisiveSetting")).toMatchObject({
-      value: "0 dBm (own choice)",
-      change: "more reaches farther",
-    });
-    expect(decisive).toContain("protocols with few hops");
+    for (const fact of ["0 dBm (own choice)", "more reaches farther", "protocols with few hops"])
+      expect(decisive).toContain(fact);
     expect(assumptions.filter((one) => one.startsWith("nodes.clockDrift") || one.includes("LoRa"))).toEqual([]);
     expect(results.outOfReach).toEqual({
       path: ["nodes", "placement"],

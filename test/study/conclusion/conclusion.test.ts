@@ -8,7 +8,6 @@ import { describe, expect, it } from "vitest";
 import { type ConclusionOptions, concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { describeTestResult, leaderText } from "../../../src/views/conclusion/result-text.ts";
-import { messages } from "../../wording/reports.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
 const conclusionOf = (study: Study, options?: ConclusionOptions) =>
@@ -92,8 +91,8 @@ describe("the conclusion of a study", () => {
       world: (seedIndex: number) => ({ channelLoad: { mean: 0.1, max: seedIndex < seeds ? 0.9 : 0.1 } }),
     });
     const congestion = (seeds: number) =>
-      messages.find(findingOf([mqtt, loaded(seeds)], { seeds: 7 }).remarks, "congestedSeeds");
-    expect(congestion(2)).toMatchObject({ congested: "2", seeds: "7" });
+      findingOf([mqtt, loaded(seeds)], { seeds: 7 }).remarks.find((one) => one.includes("congested"));
+    expect(congestion(2)).toContain("2 of 7");
     expect(congestion(6)).toBeUndefined();
   });
 

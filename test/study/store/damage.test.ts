@@ -14,7 +14,6 @@ import { readStudy } from "../../../src/study/store/read-study.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
 import { SweepStore, SweepStoreError } from "../../../src/study/store/sweep-store.ts";
 import { madeCells, madeSeeds, madeStore, PLANNED } from "../../support/made-sweep.ts";
-import { messages } from "../../wording/reports.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-damage-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -66,7 +65,7 @@ describe("a damaged result", () => {
     const failed = results.filter(({ failure }) => failure !== null);
     expect(failed.every(({ failure, digest }) => failure.includes("damaged") && digest === null)).toBe(true);
     expect(failed.length).toBeGreaterThan(0);
-    expect(messages.find(damaged, "rerunSweep")).toBeDefined();
+    expect(String(damaged)).toContain("sweep again");
     store.close();
   });
 

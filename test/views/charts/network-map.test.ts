@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { type Made, madeResult, madeTables } from "../../reports/charts/synthetic.ts";
-import { messages } from "../../wording/reports.ts";
 
 const hall: Made = { protocols: ["mqtt", "resonance"], nodes: 12 };
 
@@ -9,10 +8,10 @@ it("the map's caption mentions mains-powered nodes only if there are any", () =>
   // Synthetic results, in which every sensor node has a battery.
   const tables = madeTables(hall);
   const caption = () => buildRunCharts(madeResult(hall), tables).find(({ id }) => id === "map")!.description;
-  expect(messages.find(caption(), "mainsPoweredNodes")).toBeUndefined();
+  expect(caption()).not.toContain("mains");
   // A node without battery figures is mains-powered.
   for (const column of ["batteryLeft", "lifeDays"] as const) tables.nodes[column][2] = Number.NaN;
-  expect(messages.find(caption(), "mainsPoweredNodes")).toBeDefined();
+  expect(caption()).toContain("mains");
 });
 
 it("the map is dated only if nodes move", () => {

@@ -13,7 +13,6 @@ import { printable } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../../src/run/result.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { type Made, madeResult, madeTables, NO_TABLES, tableOf } from "../../reports/charts/synthetic.ts";
-import { messages } from "../../wording/reports.ts";
 
 const AWKWARD_NAMES = [
   "a.b",
@@ -155,7 +154,7 @@ describe("charts of a run", () => {
     expect(coherence.signals.protocols).toHaveLength(3);
     const map = all.find(({ id }) => id === "phases")!;
     expect(new Set(map.signals.protocol)).toEqual(new Set(HALL_NAMES));
-    expect(messages.find(map.description, "nodesOmitted")).toBeUndefined();
+    expect(map.description).not.toMatch(/\d+ of \d+ nodes/);
     expect(map.description).not.toMatch(/NaN|undefined|null/);
   });
 
@@ -163,7 +162,7 @@ describe("charts of a run", () => {
     expect(chartsOf(hall).map(({ id }) => id)).not.toContain("heard");
     const unheard = '<b>=1+1</b> "datum.x"';
     const chart = chartById({ ...hall, unheard }, "heard");
-    expect(messages.find(chart.description, "eventsMissed")).toEqual({ missed: "1", events: "40" });
+    expect(chart.description).toMatch(/\b1 of 40\b/);
     const { layer } = chart.spec as unknown as { layer: { data: { values: { label: string }[] } }[] };
     expect(layer[0]!.data.values[0]!.label).toBe(`n0: ${unheard}`);
     expect(layer[0]!.data.values).toHaveLength(30);
@@ -203,8 +202,8 @@ describe("charts of a run", () => {
     const all = chartsOf(long);
     const size = all.reduce((sum, { spec }) => sum + JSON.stringify(spec).length, 0);
     expect(size).toBeLessThan(400_000);
-    expect(messages.find(chartById(long, "belief").description, "downsampled")).toBeDefined();
-    expect(messages.find(chartById(hall, "belief").description, "downsampled")).toBeUndefined();
+    expect(chartById(long, "belief").description).toContain("downsampled");
+    expect(chartById(hall, "belief").description).not.toContain("downsampled");
   });
 
   it("never use a protocol's name as a field name", () => {

@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { buildFaultTable } from "../../../src/views/faults/fault-table.ts";
 import { faultNotes, faultSentences } from "../../../src/views/faults/fault-text.ts";
-import { messages } from "../../wording/reports.ts";
 
 // Occurrences, alarms missed and late, recovery time, nodes never heard again, and energy as seconds of fault-free operation.
 const impact = (more = {}) => ({
@@ -31,33 +30,29 @@ it("a fault's summary gives missed alarms, late alarms, recovery time and batter
 
 it("the notes and sentences state the limits of what was simulated", () => {
   expect(faultSentences(reportOf())).toEqual([]);
-  const notes = (report, code) => messages.find(faultNotes(report), code);
-  const sentences = (report, code) => messages.find(faultSentences(report), code);
-  expect(notes(reportOf(), "runTooShort")).toEqual({ setting: "duration=1 d" });
-  expect(notes(reportOf(impact()), "faultUntested")).toEqual({
-    fault: "the gateway is down for 1 h",
-    protocols: "Resonance",
-  });
-  expect(notes(reportOf(impact(), impact()), "faultUntested")).toBeUndefined();
-  expect(sentences(reportOf(impact({ missed: 0, late: 0 })), "noAlarmMissed")).toBeDefined();
-  expect(sentences(reportOf(impact({ heardAgainS: undefined, unheard: 2 })), "nodesUnrecovered")).toEqual({
-    count: "2",
-  });
+  const notes = (report) => faultNotes(report).join("\n");
+  const sentences = (report) => faultSentences(report).join("\n");
+  expect(notes(reportOf())).toContain('--set "duration=1 d"');
+  const untested = /gateway.* 1 h: Resonance/;
+  expect(notes(reportOf(impact()))).toMatch(untested);
+  expect(notes(reportOf(impact(), impact()))).not.toMatch(untested);
+  expect(sentences(reportOf(impact({ missed: 0, late: 0 })))).toContain("none occurred");
+  expect(sentences(reportOf(impact({ heardAgainS: undefined, unheard: 2 })))).toContain("2 not recovered");
 
   // Four nodes route through the main relay; `stranded` of them have no other path.
   const relayLoss = (more) => reportOf(undefined, undefined, { relays: 3, vital: 1, behind: 4, ...more });
-  expect(sentences(relayLoss({ stranded: 4 }), "noAlternativeRoute")).toBeDefined();
+  expect(sentences(relayLoss({ stranded: 4 }))).toContain("no alternative");
   expect(faultSentences(relayLoss({ stranded: 1 }))[0]).toMatch(/4 of 8 .*, 1 of which/);
-  expect(notes(relayLoss({ stranded: 1 }), "staticRoutes")).toBeDefined();
+  expect(notes(relayLoss({ stranded: 1 }))).toContain("Routes");
   const repaired = relayLoss({ vital: 0, stranded: 0, isRepaired: true });
-  expect(sentences(repaired, "rerouted")).toMatchObject({ rerouted: "4", nodes: "8" });
-  expect(notes(repaired, "staticRoutes")).toBeUndefined();
+  expect(sentences(repaired)).toMatch(/4 of 8 .*another route/);
+  expect(notes(repaired)).not.toContain("Routes");
 });
 
 it("with several gateways, the text states that all fail together", () => {
   const several = { ...reportOf(impact()), gateways: 2 };
   expect(faultSentences(several)[0]).toContain("Gateways down for 1 h");
-  expect(buildFaultTable(several).groups[0].heading).toContain(messages.text("allGatewaysDown"));
+  expect(buildFaultTable(several).groups[0].heading).toContain("all gateways");
 });
 
 it("the table omits rows and columns without data", () => {

@@ -15,7 +15,6 @@ import { renderStudyFiles, renderStudyPage } from "../../../src/views/study/page
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf, studyByRuns } from "../../support/studies.ts";
-import { messages } from "../../wording/reports.ts";
 import { CASES, exploredView, LARGE, ODD_NAME } from "./cases.ts";
 
 const pageOf = async (study: Study) =>
@@ -102,7 +101,7 @@ describe("the page of a study", () => {
       }),
     });
     const page = await pageOf(capped);
-    expect(messages.find(markupOf(page), "shelfLifeCap")).toBeDefined();
+    expect(markupOf(page)).toContain("shelf life");
     expect(markupOf(await pageOf(CASES["nothing missed"]!))).not.toContain("shelf life");
   });
 

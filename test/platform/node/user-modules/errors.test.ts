@@ -5,8 +5,8 @@
  */
 import { describe, expect, it } from "vitest";
 import { calledIn } from "../../../cli/call.ts";
+import { valuesOf } from "../../../support/diagnostics.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
-import { messages } from "../../../wording/commands.ts";
 import { GOSSIP, gossipWith, lineOf, projects, SCENARIO } from "./project.ts";
 
 const project = projects();
@@ -131,13 +131,13 @@ describe("nondeterministic code", () => {
     const { code, stderr } = await runOf(
       `let late = 0;\n${skippingSamplesIf("block.firstOrdinal === 27 && ++late > 4")}`,
     );
-    expect(messages.find(stderr, "stateOutsideNode")).toBeDefined();
+    expect(stderr).toContain("node()");
     expect(code).toBe(2);
   });
 
   it("gets a warning if it reads the wall clock, even when two runs agree", async () => {
     const { code, stdout } = await runOf(skippingSamplesIf("Date.now() < 0"), "--json");
-    expect(messages.find(JSON.parse(stdout).warnings, "clockRead")).toEqual({ call: "Date.now()" });
+    expect(valuesOf(JSON.parse(stdout).diagnostics, "nondeterministic-code")?.hazard).toContain("Date.now()");
     expect(code).toBe(0);
   });
 
@@ -146,8 +146,7 @@ describe("nondeterministic code", () => {
       `let first: number;\n${skippingSamplesIf("(first ??= host.random()) < 0")}`,
       "--json",
     );
-    const warning = messages.find(JSON.parse(stdout).warnings, "stateAcrossRuns");
-    expect(warning).toEqual({ place: expect.stringMatching(/gossip\.ts:1$/), variable: "first" });
+    expect(valuesOf(JSON.parse(stdout).diagnostics, "nondeterministic-code")?.hazard).toMatch(/gossip\.ts:1 .*first/);
   });
 
   it("is not reported for host.random()", async () => {

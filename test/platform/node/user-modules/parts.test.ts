@@ -8,11 +8,11 @@ import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { CUSTOM_FAMILIES } from "../../../../sim/protocol/custom/custom-kind.ts";
+import { USER_CODE_NOTICE } from "../../../../src/addons/browser/embed/page-simulator.ts";
 import { loadScenario, run } from "../../../../src/index.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
 import { read, root } from "../../../house/project.ts";
-import { messages } from "../../../wording/commands.ts";
 import { projects } from "./project.ts";
 
 const project = projects();
@@ -130,7 +130,7 @@ it("a sweep varies user models and their settings, and its page runs no user cod
   const { arms } = JSON.parse(stdout).study;
   // 2 boards × 2 rates, each with a different energy.
   expect(new Set(arms.map(({ worlds }) => worlds[0].energyJ)).size).toBe(4);
-  expect(messages.find(readFileSync(join(cwd, "out/report.html"), "utf8"), "pageRunsNoCode")).toBeDefined();
+  expect(readFileSync(join(cwd, "out/report.html"), "utf8")).toContain(USER_CODE_NOTICE);
 });
 
 it.each([

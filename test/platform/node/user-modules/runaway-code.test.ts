@@ -12,7 +12,6 @@ import {
 } from "../../../../src/platform/node/user-modules/watchdog.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
-import { messages } from "../../../wording/commands.ts";
 import { projects } from "./project.ts";
 
 const project = projects();
@@ -78,7 +77,7 @@ describe("sending again when a frame is dropped", () => {
 
   it("is an error if it never ends", async () => {
     const { code, stderr } = await calledIn(resending("true"), "run", "./s.yaml");
-    expect(messages.codes(/mine\.ts:3:.*/.exec(stderr)?.[0])).toContain("endlessResending");
+    expect(stderr).toMatch(/mine\.ts:3:.*onSendOutcome\(\).*dropped/);
     expect(code).toBe(2);
   });
 

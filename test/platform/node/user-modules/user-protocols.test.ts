@@ -5,12 +5,12 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { USER_CODE_NOTICE } from "../../../../src/addons/browser/embed/page-simulator.ts";
 import { loadScenario, run, sweep } from "../../../../src/index.ts";
 import { scanModule } from "../../../../src/platform/node/user-modules/load-module.ts";
 import { defineProtocol } from "../../../../src/protocol.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
-import { messages } from "../../../wording/commands.ts";
 import { GOSSIP, gossipWith, projects, SCENARIO } from "./project.ts";
 
 const project = projects();
@@ -64,7 +64,7 @@ describe("a run with a user protocol", () => {
     const folder = project({ "gossip.ts": gossipWith("restore(state)", "other(state)") });
     await calledIn(folder, "run", "./s.yaml", "--out", "./out", "--save-at", "2 min");
     const { stderr } = await calledIn(folder, "resume", "./out", "--set", "protocols.mine.ttl=0");
-    expect(messages.codes(stderr)).toContain("needsSnapshot");
+    expect(stderr).toMatch(/snapshot\(\).*restore\(state\)/);
   });
 
   it("cannot change the neighbour lists of other protocols", () => {
@@ -104,12 +104,12 @@ describe("a sweep with a user protocol", () => {
     expect((await calledIn(cwd, ...words)).stdout).toContain("mine");
     writeFileSync(join(cwd, "n.ts"), `${mark}export const b = 3;`);
     // Only a new process loads the changed module.
-    expect(messages.find(resonance(words, { cwd }).stderr, "resultsReused")).toEqual({ reused: "2", total: "4" });
+    expect(resonance(words, { cwd }).stderr).toContain(" 2 of 4 results");
     rmSync(join(cwd, "ran"));
     expect(resonance(["report", "out"], { cwd }).code).toBe(0);
     expect(existsSync(join(cwd, "ran"))).toBe(false);
     const page = readFileSync(join(cwd, "out/report.html"), "utf8");
-    expect(messages.find(page, "pageRunsNoCode")).toBeDefined();
+    expect(page).toContain(USER_CODE_NOTICE);
     // A name from the module's source shows whether the page embeds it.
     expect(GOSSIP).toContain("newestMs");
     expect(page).not.toContain("newestMs");
@@ -169,7 +169,7 @@ describe("a program that uses the library", () => {
   });
 
   it("cannot sweep a protocol defined inline, and gets the remedy", async () => {
-    await expect(sweep(four(), { protocols: { silent } })).rejects.toThrow(messages.text("needsOwnFile"));
+    await expect(sweep(four(), { protocols: { silent } })).rejects.toThrow("default export");
   });
 
   it("sweeps a protocol that it imports", async () => {
@@ -188,7 +188,7 @@ describe("a program that uses the library", () => {
     const folder = project();
     loadScenario(join(folder, "s.yaml"));
     writeFileSync(join(folder, "gossip.ts"), `${GOSSIP}// changed\n`);
-    expect(() => loadScenario(join(folder, "s.yaml"))).toThrow(new RegExp(messages.text("restartNeeded"), "i"));
+    expect(() => loadScenario(join(folder, "s.yaml"))).toThrow(/changed.*again/s);
   });
 });
 

@@ -13,7 +13,6 @@ import { runText } from "../../../support/scenarios.ts";
 import { tallied } from "../../../support/tally.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
-import { messages } from "../../../wording/engine.ts";
 import { protocol as mqtt } from "../../protocol/baseline/mqtt/support.ts";
 
 const SECOND_US = 1_000_000;
@@ -167,8 +166,8 @@ protocols: { mqtt: , mqtt-sn: , coap: , send-all: , resonance: { threshold: 0.05
       expect(tls.protocols[name].metrics.bytesOnAir).toBeGreaterThan(metrics.bytesOnAir);
       expect(tls.protocols[name].metrics.deliveries).toBeGreaterThan(0.95 * metrics.deliveries);
     }
-    expect(messages.find(none.assumptions, "unencrypted")).toBeDefined();
-    expect(messages.find(tls.assumptions, "unencrypted")).toBeUndefined();
+    expect(none.assumptions.join()).toContain("(security)");
+    expect(tls.assumptions.join()).not.toContain("(security)");
     expect(tls.assumptions.join()).toContain("TLS 1.3");
   });
 });

@@ -4,7 +4,6 @@ import { describe, expect, it } from "vitest";
 import { decodeReadings, encodeReadings } from "../../../../sim/protocol/baseline/payload.ts";
 import { BATCH_TIMER, SampleReporter } from "../../../../sim/protocol/baseline/sample-reporter.ts";
 import { runText } from "../../../support/scenarios.ts";
-import { messages } from "../../../wording/protocols.ts";
 
 const runProtocols = (protocols) =>
   runText(`
@@ -47,16 +46,14 @@ describe("batched readings", () => {
   });
 
   it.each([
-    ["mqtt", "batchByteLimit", { bytes: "512" }],
-    ["mqtt-sn", "batchByteLimit", { bytes: "512" }],
-    ["coap", "batchByteLimit", { bytes: "512" }],
-    ["send-all", "batchCountLimit", { readings: "60" }],
-  ] as const)("have a note on the size limit of a %s batch", (kind, code, limit) => {
+    ["mqtt", "512 bytes"],
+    ["mqtt-sn", "512 bytes"],
+    ["coap", "512 bytes"],
+    ["send-all", "60 readings"],
+  ])("have a note on the size limit of a %s batch", (kind, limit) => {
     const notes = (batch) => runProtocols(`{ ${kind}: { batch: ${batch} } }`)[kind].notes;
-    const batchedNotes = notes("3 h");
-    expect(messages.find(batchedNotes, "batching")).toEqual({ seconds: "10800" });
-    expect(messages.find(batchedNotes, code)).toEqual(limit);
-    expect(messages.find(notes("off"), "batching")).toBeUndefined();
+    expect(notes("3 h").join()).toMatch(new RegExp(`batched.* 10800 s.* ${limit}`));
+    expect(notes("off").join()).not.toContain("batched");
   });
 
   const alarmMetrics = (set: readonly string[]) => {

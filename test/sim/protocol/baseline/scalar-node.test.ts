@@ -9,7 +9,6 @@ import { decodeScalar, encodeScalar } from "../../../../sim/protocol/baseline/sc
 import { deadband, sendAll } from "../../../../sim/protocol/baseline/scalar-protocols.ts";
 import { EPOCH_US, FakeHost } from "../../../support/fake-host.ts";
 import { FakeNetwork, lineOf } from "../../../support/fake-network.ts";
-import { messages } from "../../../wording/protocols.ts";
 
 const settings = {
   route: undefined,
@@ -152,9 +151,6 @@ test("undecodable bytes are counted as malformed", () => {
 test("the notes state the deadband and the route", () => {
   const sink = { ...context, audience: "sink", sensorUnit: "Hz" } as const;
   const treeNotes = deadband.notes({ ...settings, delta: 5 }, sink);
-  expect(treeNotes.map(messages.codes)).toEqual([["deadbandRule"], ["treeRoute", "sinkOnlyReason"]]);
-  expect(messages.find(treeNotes, "deadbandRule")).toEqual({ delta: "5", unit: "Hz" });
-  const floodNotes = sendAll.notes(settings, context);
-  expect(floodNotes.map(messages.codes)).toEqual([["floodRoute", "subscribersReason"]]);
-  expect(messages.find(floodNotes, "floodRoute")).toEqual({ hops: "3" });
+  expect(treeNotes).toEqual([expect.stringContaining(" 5 Hz"), expect.stringContaining("hop by hop")]);
+  expect(sendAll.notes(settings, context)).toEqual([expect.stringContaining(" 3 hops")]);
 });

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { runText } from "../../../support/scenarios.ts";
-import { messages } from "../../../wording/protocols.ts";
 
 const KINDS = [
   ["resonance", "threshold: 0.2"],
@@ -12,7 +11,7 @@ const KINDS = [
 
 /** Runs a protocol on a line of three nodes and a gateway, once per route; `unset` has none. Equal digests mean identical runs. */
 function digestsOf(kind: string, settings: string, audience: string) {
-  const { protocols, warnings } = runText(`
+  const { protocols, diagnostics } = runText(`
 title: which way
 duration: 10 min
 nodes: { count: 3, bootSpread: 0 s }
@@ -26,7 +25,7 @@ protocols:
 ${audience === "sink" ? `  tree: { kind: ${kind}, ${settings}, route: tree }` : ""}
 `);
   const { unset, flood, tree } = protocols;
-  return { unset: unset!.digest, flood: flood!.digest, tree: tree?.digest, notes: unset!.notes, warnings };
+  return { unset: unset!.digest, flood: flood!.digest, tree: tree?.digest, notes: unset!.notes, diagnostics };
 }
 
 describe("the default route", () => {
@@ -34,20 +33,21 @@ describe("the default route", () => {
     const { unset, flood, tree, notes } = digestsOf(kind, settings, "sink");
     expect(unset).toBe(tree);
     expect(unset).not.toBe(flood);
-    expect(messages.codes(notes)).toEqual(expect.arrayContaining(["treeRoute", "sinkOnlyReason"]));
+    expect(notes).toContainEqual(expect.stringMatching(/hop by hop.*\(route\)/));
   });
 
   it.each(KINDS)("of %s is a flood if other nodes subscribe too", (kind, settings) => {
     const { unset, flood, notes } = digestsOf(kind, settings, "all");
     expect(unset).toBe(flood);
-    expect(messages.find(notes, "floodRoute")).toEqual({ hops: "3" });
-    expect(messages.codes(notes)).toContain("subscribersReason");
+    expect(notes).toContainEqual(expect.stringMatching(/ 3 hops.*\(route\)/));
   });
 
   it("causes a warning about unused flood settings if it is the tree", () => {
-    const warningsFor = (audience: string) =>
-      digestsOf("resonance", "threshold: 0.2, forward: { kind: counter }", audience).warnings.join("\n");
-    expect(warningsFor("sink")).toContain("protocols.unset.forward");
-    expect(warningsFor("all")).not.toContain("protocols.unset.forward");
+    const pathsFor = (audience: string) =>
+      digestsOf("resonance", "threshold: 0.2, forward: { kind: counter }", audience).diagnostics.map(
+        ({ path }) => path,
+      );
+    expect(pathsFor("sink")).toContain("protocols.unset.forward");
+    expect(pathsFor("all")).not.toContain("protocols.unset.forward");
   });
 });

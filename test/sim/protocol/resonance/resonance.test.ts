@@ -10,7 +10,6 @@ import type { SampleBlock } from "../../../../sim/host.ts";
 import { ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
 import { resonance } from "../../../../sim/protocol/resonance/resonance.ts";
 import { EPOCH_US, FakeHost } from "../../../support/fake-host.ts";
-import { messages } from "../../../wording/protocols.ts";
 import { context, defaults, encoder } from "./support.ts";
 
 const key = streamKey("tests", "encoder");
@@ -54,20 +53,19 @@ describe("on the data of the published benchmark, θ = 0.35", () => {
 describe("settings", () => {
   test("the notes state the vector size, the equivalent deadband and the route", () => {
     const notes = resonance.notes(defaults, { ...context, sensorUnit: "Hz" });
-    expect(notes.map(messages.codes)).toEqual([["vectorSize"], ["scalarDeadband", "deadbandLevels"], ["floodRoute"]]);
+    expect(notes).toHaveLength(3);
     // 384 trits at five per byte.
-    expect(messages.find(notes, "vectorSize")).toEqual({ size: "77", packing: "trit5" });
+    expect(notes[0]).toMatch(/ 77 bytes.*trit5/);
     // 193 levels over 60 Hz: 0.35 × 192 = 67.2, so 68 levels or more, 67.5 on average.
-    expect(messages.find(notes, "scalarDeadband")).toEqual({ threshold: "0.35", amount: "21 Hz" });
-    expect(messages.find(notes, "deadbandLevels")).toEqual({ deadband: "21.1 Hz", width: "0.31 Hz" });
-    expect(messages.find(notes, "floodRoute")).toEqual({ hops: "3" });
+    for (const fact of ["deadband", "0.35", "21 Hz", "21.1 Hz", "0.31 Hz"]) expect(notes[1]).toContain(fact);
+    expect(notes[2]).toContain(" 3 hops");
   });
 
   test("the notes follow the threshold, the packing, semantic dedup and the encoder", () => {
-    expect(messages.codes(resonance.notes({ ...defaults, threshold: 1 }, context))).toContain("onlyFirstSamples");
-    const sparseNotes = resonance.notes({ ...defaults, vector: "sparse" }, context);
-    expect(messages.find(sparseNotes, "vectorSize")).toEqual({ size: "at most 816", packing: "sparse" });
-    expect(messages.codes(resonance.notes({ ...defaults, semanticDedup: 3 }, context))).toContain("semanticDedup");
+    const notesWith = (settings) => resonance.notes({ ...defaults, ...settings }, context).join();
+    expect(notesWith({ threshold: 1 })).toContain("first samples");
+    expect(notesWith({ vector: "sparse" })).toMatch(/at most 816 .*sparse/);
+    expect(notesWith({ semanticDedup: 3 })).toContain("dedup");
     const labelEncoder = oracleLabel.build({ dimensions: 384 }, { key, earlyRange: undefined });
     expect(resonance.notes(defaults, { ...context, encoder: labelEncoder }).join()).not.toContain("deadband");
   });

@@ -17,7 +17,6 @@ import {
 } from "../../../../../sim/protocol/baseline/coap/message.ts";
 import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
 import { EPOCH_US } from "../../../../support/fake-host.ts";
-import { messages } from "../../../../wording/protocols.ts";
 import { CONTEXT, DEFAULTS, Pair, protocol, S, summaryOf } from "./support.ts";
 
 const [GATEWAY_ADDRESS, NODE_ADDRESS] = [0, 7];
@@ -279,14 +278,13 @@ describe("CoAP nodes", () => {
 
 describe("invalid settings", () => {
   it.each([
-    [{}, { audience: "all" }, "sinkOnlyProtocol", /audience: sink/],
-    [{}, { gateways: 0 }, "coapNeedsGateway", /gateways: 1/],
-    [{ path: "/a b" }, {}, "invalidCoapPath", /sensors\/reading/],
+    [{}, { audience: "all" }, "other node", /audience: sink/],
+    [{}, { gateways: 0 }, "gateway", /gateways: 1/],
+    [{ path: "/a b" }, {}, '"/a b"', /sensors\/reading/],
   ] as const)("are rejected with cause and remedy: %j %j", (settings, context, cause, remedy) => {
     const build = () => coap.build({ ...DEFAULTS, ...settings }, { ...CONTEXT, ...context });
     expect(build).toThrow(ProtocolSettingError);
-    const hasCause = (message: string) => messages.find(message, cause) !== undefined;
-    expect(build).toThrow(expect.objectContaining({ message: expect.toSatisfy(hasCause) }));
+    expect(build).toThrow(cause);
     expect(build).toThrow(expect.objectContaining({ hint: expect.stringMatching(remedy) }));
     expect(protocol().usesDatagrams).toBe(true);
   });

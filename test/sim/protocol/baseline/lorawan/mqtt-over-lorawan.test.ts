@@ -4,7 +4,6 @@ import { decodeFrame } from "../../../../../sim/protocol/baseline/lorawan/frame.
 import { MQTT_PROTOCOLS } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
 import { FakeNetwork } from "../../../../support/fake-network.ts";
-import { messages } from "../../../../wording/protocols.ts";
 
 const wired = { encoder: undefined, epochMs: 0, audience: "sink" } as const;
 /** A symbol time marks the radio as LoRa. */
@@ -36,7 +35,7 @@ describe("MQTT on LoRa", () => {
     const heartbeatsIn = (context) =>
       deadband.heartbeats(settings, { ...context, reportTimes }).map((one) => one.carriedBy);
     const settings = defaultsOf(deadband.parameters, { delta: 5 });
-    expect(messages.find(deadband.notes(settings, onLora)[0], "mqttOverLorawan")).toBeDefined();
+    expect(deadband.notes(settings, onLora)[0]).toContain("LoRaWAN");
     expect(heartbeatsIn(onLora)).toEqual(["messages"]);
     expect(deadband.notes(settings, wired).join()).not.toContain("LoRaWAN");
     expect(heartbeatsIn(wired)).toEqual(["connection"]);

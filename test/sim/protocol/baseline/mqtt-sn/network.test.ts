@@ -8,7 +8,6 @@ import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogu
 import { runText } from "../../../../support/scenarios.ts";
 import { Tally, tallied } from "../../../../support/tally.ts";
 import { PLAIN, worldOf } from "../../../../support/worlds.ts";
-import { messages } from "../../../../wording/protocols.ts";
 
 const S = 1_000_000;
 const DEFAULTS = {
@@ -125,7 +124,8 @@ sensor: { kind: vibration, every: 60 s }
 audience: ${audience}
 protocols: { awake: { kind: mqtt-sn, keepAlive: 1 min }, loose: { kind: mqtt-sn, qos: -1, keepAlive: 1 min } }
 `);
-    expect(assumptions.flatMap((line) => messages.find(line, "keepAliveAssumption") ?? [])).toEqual([{ protocols }]);
+    const keepAlives = assumptions.filter((line) => line.startsWith("keepAlive"));
+    expect(keepAlives.map((line) => line.match(/awake|loose/g)?.join(", "))).toEqual([protocols]);
   });
 
   it("sends fewer bytes than MQTT for the same readings", () => {

@@ -8,7 +8,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { projectFiles, read, root } from "./house/project.ts";
+import { projectFiles, read, root } from "../src/tools/project.ts";
 
 const SCENARIO = ["scenarios/factory-hall.yaml", "--only", "mqtt-sn,resonance", "--set", "duration=20 min"];
 /** These check that links, imports, planted bugs and published studies point to existing code, which holds only in the complete tree. */

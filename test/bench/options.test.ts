@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
-import { read } from "../house/project.ts";
+import { read } from "../../src/tools/project.ts";
 
 class Exit extends Error {}
 

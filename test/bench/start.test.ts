@@ -3,7 +3,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { root } from "../house/project.ts";
+import { root } from "../../src/tools/project.ts";
 
 const program = join(import.meta.dirname, "start.ts");
 

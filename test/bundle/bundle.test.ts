@@ -16,7 +16,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { bundle, licenceNotices } from "../../src/bundle/bundle.ts";
-import { root } from "../house/project.ts";
+import { root } from "../../src/tools/project.ts";
 
 let folder = "";
 beforeAll(() => {

@@ -10,7 +10,7 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { bundle } from "../../src/bundle/bundle.ts";
 import { codeHashes, codeIdentity } from "../../src/bundle/code-identity.ts";
-import { isCode, projectFiles, read, root } from "../house/project.ts";
+import { isCode, projectFiles, read, root } from "../../src/tools/project.ts";
 
 let folder = "";
 beforeAll(() => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { shellExitCode } from "../../src/bundle/signals.ts";
-import { root } from "../house/project.ts";
+import { root } from "../../src/tools/project.ts";
 
 let home = "";
 beforeAll(() => {

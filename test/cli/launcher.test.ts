@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { VERSION } from "../../src/run/version.ts";
-import { root } from "../house/project.ts";
+import { root } from "../../src/tools/project.ts";
 import { claiming, resonance } from "./launch.ts";
 import { temporaryFolder } from "./temporary.ts";
 

@@ -4,9 +4,9 @@ import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { read } from "../../src/tools/project.ts";
 import { calledIn } from "../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
-import { read } from "../house/project.ts";
 import { sweepHere } from "../support/threads-here.ts";
 
 const guide = read("docs/guides/batch-systems.md");

@@ -5,9 +5,9 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { checkScenario, problemLines } from "../../src/platform/node/scenario-file.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
+import { projectFiles, read, root } from "../../src/tools/project.ts";
 import { called } from "../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
-import { projectFiles, read, root } from "../house/project.ts";
 import { sweepHere } from "../support/threads-here.ts";
 
 const pages = ["docs/getting-started.md", ...projectFiles().filter((path) => path.startsWith("docs/guides/"))];

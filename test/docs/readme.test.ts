@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadScenario } from "../../src/index.ts";
-import { read, root } from "../house/project.ts";
+import { read, root } from "../../src/tools/project.ts";
 
 const readme = read("README.md");
 

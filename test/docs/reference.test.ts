@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { projectFiles, read, root } from "../house/project.ts";
+import { projectFiles, read, root } from "../../src/tools/project.ts";
 import { commandHelp, referencePages } from "./reference.ts";
 
 describe("the reference", () => {

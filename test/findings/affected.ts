@@ -6,7 +6,7 @@ import { splitByNetwork } from "../../src/scenario/network-overrides.ts";
 import type { Settings } from "../../src/scenario/resolved.ts";
 import { sampleCells } from "../../src/scenario/sweep/cells.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
-import { read } from "../house/project.ts";
+import { read } from "../../src/tools/project.ts";
 
 const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = {
   radio: ({ radio }) => radio.kind !== "link",

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { TopLevelSpec } from "vega-lite";
 import { renderPng } from "../../reports/render/png.ts";
 import { renderSpec } from "../../reports/render/svg.ts";
-import { root } from "../house/project.ts";
+import { root } from "../../src/tools/project.ts";
 import type { Value } from "./contest.ts";
 
 /** Sharp at twice the width at which the pages show a figure. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { projectFiles, read } from "../house/project.ts";
+import { projectFiles, read } from "../../src/tools/project.ts";
 import { renderPages } from "./paper.ts";
 import { STUDIES } from "./studies.ts";
 import { findStale, readResults, SOURCES, SUMMARY_NAMES } from "./summary.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { type ResultChange, scopedChangesSince } from "../../src/run/result-changes.ts";
 import { hashData } from "../../src/study/store/canonical-json.ts";
-import { has, read, root } from "../house/project.ts";
+import { has, read, root } from "../../src/tools/project.ts";
 import { changesAffecting, partsUsedBy } from "./affected.ts";
 import { findRecording } from "./recordings.ts";
 import { STUDIES, type StudyDefinition, type StudyName } from "./studies.ts";

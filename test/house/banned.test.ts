@@ -1,8 +1,8 @@
 /** Simulated code must be deterministic. `offences` scans source text for clocks, randomness, asynchrony and platform-dependent maths. */
 import { describe, expect, it } from "vitest";
+import { isCode, projectFiles, read } from "../../src/tools/project.ts";
 import { offences } from "./banned.ts";
 import { isDeterministic } from "./imports.ts";
-import { isCode, projectFiles, read } from "./project.ts";
 
 /** Awaits the compilation of a library once, at import time and so before any run. */
 const AWAITS_ON_IMPORT = "models/base/hashes.ts";

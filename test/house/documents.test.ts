@@ -1,6 +1,6 @@
 import { dirname, join } from "node:path/posix";
 import { describe, expect, it } from "vitest";
-import { has, projectFiles, read } from "./project.ts";
+import { has, projectFiles, read } from "../../src/tools/project.ts";
 
 const pages = projectFiles().filter((path) => path.endsWith(".md"));
 

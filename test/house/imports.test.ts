@@ -1,9 +1,9 @@
 /** The layering of the source tree: `MAY_IMPORT` lists what each folder may import. Each check is also tried on a faulty example. */
 import { describe, expect, it } from "vitest";
 import { ADDONS } from "../../src/addons/assembled.ts";
+import { has, isCode, projectFiles, read, resolveFrom } from "../../src/tools/project.ts";
 import { circular, featureGraph, forbiddenImports, importsOf, unreachable } from "./imports.ts";
 import { MAY_IMPORT, TOP_LEVEL } from "./parts.ts";
-import { has, isCode, projectFiles, read, resolveFrom } from "./project.ts";
 
 const code = projectFiles().filter(isCode);
 const sources = new Map(code.map((path) => [path, read(path)]));

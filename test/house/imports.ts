@@ -1,6 +1,7 @@
 /** Finds the imports of a file, and those that break the rules. */
+
+import { resolveFrom } from "../../src/tools/project.ts";
 import { ADDON_NEEDS, MAY_IMPORT } from "./parts.ts";
-import { resolveFrom } from "./project.ts";
 import { type Token, tokenise } from "./tokens.ts";
 
 export interface Import {

@@ -110,6 +110,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "src/study/comparison-policies.ts",
     ...PAGE_UI,
   ],
+  "src/tools/": ["src/", "reports/", ...ENGINE],
   "src/bundle/": ["src/", "reports/page/"],
   "src/index.ts": ["src/addons/", ...FEATURES],
   "src/index.mjs": ["src/"],

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import { isCode, projectFiles, read } from "./project.ts";
+import { isCode, projectFiles, read } from "../../src/tools/project.ts";
 import { tokenise } from "./tokens.ts";
 
 const radios = Object.keys(radioCatalogue);

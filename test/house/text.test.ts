@@ -1,7 +1,7 @@
 /** Checks of the repository's own files: banned words (such as to-do markers and local paths), the lock file, package.json and README. */
 import { describe, expect, it } from "vitest";
 import { VERSION } from "../../src/run/version.ts";
-import { has, projectFiles, read } from "./project.ts";
+import { has, projectFiles, read } from "../../src/tools/project.ts";
 import { unwanted } from "./words.ts";
 
 const files = projectFiles();

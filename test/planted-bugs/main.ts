@@ -1,7 +1,7 @@
 /** Plants each bug of the table, or those whose name contains the argument, and expects its test to fail. Exits with 1 if one is missed. */
 import { join } from "node:path";
 import { createVitest } from "vitest/node";
-import { root } from "../house/project.ts";
+import { root } from "../../src/tools/project.ts";
 import { PLANTED_BUGS, type PlantedBug } from "./table.ts";
 
 const filter = process.argv[2] ?? "";

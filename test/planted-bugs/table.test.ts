@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { has, read } from "../house/project.ts";
+import { has, read } from "../../src/tools/project.ts";
 import { PLANTED_BUGS, type PlantedBug } from "./table.ts";
 
 const isOutdated = ({ file, text, test }: PlantedBug) =>

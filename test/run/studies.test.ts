@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { projectFiles, read, root } from "../house/project.ts";
+import { projectFiles, read, root } from "../../src/tools/project.ts";
 import { runShipped } from "../support/scenarios.ts";
 
 const studies = readdirSync(join(root, "scenarios/studies"))

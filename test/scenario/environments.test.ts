@@ -4,7 +4,7 @@
 import { globSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { environments } from "../../models/channel/environments.ts";
-import { read, root } from "../house/project.ts";
+import { read, root } from "../../src/tools/project.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
 const REST = "title: t\nduration: 5 min\nsensor: { kind: vibration, every: 5 s }\nprotocols: { send-all: {} }\n";

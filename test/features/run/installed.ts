@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { BUNDLE, isToRun } from "../../../src/bundle/bundled.mjs";
 import { TYPES } from "../../../src/bundle/types.ts";
-import { projectFiles, read, root } from "../../house/project.ts";
+import { projectFiles, read, root } from "../../../src/tools/project.ts";
 
 const run = promisify(execFile);
 const isWindows = process.platform === "win32";

@@ -9,8 +9,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import * as library from "../../../src/index.ts";
+import { read, root } from "../../../src/tools/project.ts";
 import { claiming } from "../../cli/launch.ts";
-import { read, root } from "../../house/project.ts";
 import { madeUpTable, SCENARIO } from "../../support/made-up-models.ts";
 import { installedByGit } from "./installed.ts";
 

@@ -7,7 +7,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { shellCommand, shellQuote } from "../../../models/base/shell-command.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import { root } from "../../house/project.ts";
+import { root } from "../../../src/tools/project.ts";
 
 const PRINT = "printf '%s\\0'";
 const readBy = (shell: string, command: string) =>

@@ -11,7 +11,7 @@ import { macModes } from "../../../sim/radio/ieee802154/modes/catalogue.ts";
 import { validateScenario } from "../../../src/features/validate/index.ts";
 import { builtInCatalogues as catalogues } from "../../../src/scenario/built-in-catalogues.ts";
 import { scenarioDescription } from "../../../src/scenario/description.ts";
-import { root } from "../../house/project.ts";
+import { root } from "../../../src/tools/project.ts";
 import { build, hasClang } from "../../platform/node/guests/firmware/toolchain.ts";
 
 const { settings } = scenarioDescription;

@@ -6,7 +6,7 @@ import { metricsTable } from "../../../src/features/compare/metrics-table.ts";
 import { METRICS } from "../../../src/run/metrics/catalogue.ts";
 import { metricColumn } from "../../../src/run/metrics/metric-columns.ts";
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
-import { root } from "../../house/project.ts";
+import { root } from "../../../src/tools/project.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 
 const quantiles = { count: 2, mean: 20, p50: 10, p90: 30, p99: 30, max: 30 };

@@ -7,8 +7,8 @@ import { encodeFrame } from "../../../../sim/protocol/resonance/vframe/encode.ts
 import { cache, heart, sync, think } from "../../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice, f16Slice } from "../../../../sim/protocol/resonance/vframe/tensor.ts";
 import { interfaceBlock, packetBlock, sectionBlock } from "../../../../src/addons/debug/capture/pcapng.ts";
+import { root } from "../../../../src/tools/project.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
-import { root } from "../../../house/project.ts";
 import { readFields } from "../../../support/tshark.ts";
 
 export const DISSECTOR = "src/addons/debug/capture/resonance.lua";

@@ -7,7 +7,7 @@ import { decodeEvent, encodeEvent } from "../../../../sim/protocol/resonance/sem
 import { encodeOnStream } from "../../../../sim/protocol/resonance/stream-ids.ts";
 import { think } from "../../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice } from "../../../../sim/protocol/resonance/vframe/tensor.ts";
-import { read } from "../../../house/project.ts";
+import { read } from "../../../../src/tools/project.ts";
 import { HAS_TSHARK } from "../../../support/tshark.ts";
 import { DISSECTOR, dissect, hex, sampleVFrames } from "./dissect.ts";
 

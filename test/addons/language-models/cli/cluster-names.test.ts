@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
+import { read, resolveFrom } from "../../../../src/tools/project.ts";
 import { called } from "../../../cli/call.ts";
 import { importsOf } from "../../../house/imports.ts";
-import { read, resolveFrom } from "../../../house/project.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
 
 sweepHere();

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import type { HuntResult } from "../../../../src/features/hunt/index.ts";
-import { read } from "../../../house/project.ts";
+import { read } from "../../../../src/tools/project.ts";
 import { applyEdits, type SourceEdit } from "../../../planted-bugs/patch-sources.ts";
 import { BUGS, editsFor } from "./bugs.ts";
 import { CLI, GENERAL_SCENARIO, runPlanted } from "./run-planted.ts";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
 import { programOf, readGuest } from "../../../../src/platform/node/guests/guest-code.ts";
-import { root } from "../../../house/project.ts";
+import { root } from "../../../../src/tools/project.ts";
 import { projects } from "../user-modules/project.ts";
 
 const project = projects();

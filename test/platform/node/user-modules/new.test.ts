@@ -6,8 +6,8 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
+import { read, root } from "../../../../src/tools/project.ts";
 import { calledIn } from "../../../cli/call.ts";
-import { read, root } from "../../../house/project.ts";
 import { MANUAL_FILTER, projects, SCENARIO } from "./project.ts";
 
 const project = projects();

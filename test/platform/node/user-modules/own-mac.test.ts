@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { hunt, loadScenario, run } from "../../../../src/index.ts";
+import { read } from "../../../../src/tools/project.ts";
 import { called } from "../../../cli/call.ts";
-import { read } from "../../../house/project.ts";
 import { projects } from "./project.ts";
 
 const TDMA = read("scenarios/own/tdma.ts");

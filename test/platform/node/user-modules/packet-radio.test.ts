@@ -5,8 +5,8 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../../../src/index.ts";
+import { read } from "../../../../src/tools/project.ts";
 import { calledIn } from "../../../cli/call.ts";
-import { read } from "../../../house/project.ts";
 import { projects } from "./project.ts";
 
 const project = projects();

@@ -10,9 +10,9 @@ import { describe, expect, it } from "vitest";
 import { CUSTOM_FAMILIES } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { USER_CODE_NOTICE } from "../../../../src/addons/browser/embed/page-simulator.ts";
 import { loadScenario, run } from "../../../../src/index.ts";
+import { read, root } from "../../../../src/tools/project.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";
-import { read, root } from "../../../house/project.ts";
 import { projects } from "./project.ts";
 
 const project = projects();

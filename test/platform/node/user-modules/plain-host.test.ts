@@ -5,7 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { root } from "../../../house/project.ts";
+import { root } from "../../../../src/tools/project.ts";
 import { asserting, plainHost, uptimesMs } from "./plain-host.ts";
 
 it("a fake host without uptime and assertions compiles, and so does a protocol that calls them", () => {

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll } from "vitest";
-import { read } from "../../../house/project.ts";
+import { read } from "../../../../src/tools/project.ts";
 
 export const GOSSIP = read("scenarios/own/my-protocol.ts");
 

@@ -5,7 +5,7 @@ import fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
 import * as formats from "../../../../src/formats.ts";
-import { read, root } from "../../../house/project.ts";
+import { read, root } from "../../../../src/tools/project.ts";
 
 const typeOf = (file: string, name: string) =>
   protobuf.loadSync(join(root, "src/protocol/proto", file)).lookupType(name);

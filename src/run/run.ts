@@ -248,7 +248,10 @@ function assembleResult(
           ...built.diagnostics,
           ...userCodeWarnings(built, protocols),
           ...found,
-          ...idleListeningWarnings([Object.values(protocols).map(({ metrics }) => metrics)], radio.kind),
+          ...idleListeningWarnings(
+            Object.values(protocols).map(({ metrics }) => metrics),
+            radio.kind,
+          ),
         ],
         verdictField((lastFork ?? scenario).settings).verdict,
       ),

@@ -12,7 +12,6 @@ import {
 import { withLevelsForQuestion } from "../run/diagnoses/relevance.ts";
 import { idleListeningWarnings } from "../run/metrics/idle-listening-warning.ts";
 import { sumOf } from "../run/statistics/averages.ts";
-import { groupByFactors } from "./conclusion/factor-groups.ts";
 import { completedRuns } from "./conclusion/quartiles.ts";
 import type { DiagnosticTally, Occurrence } from "./diagnostic-tally.ts";
 import { OUT_OF_RANGE_COLUMN, type RunMetadata } from "./job.ts";
@@ -36,21 +35,32 @@ export function withDiagnostics(
     tally.addForAllRuns(arm, { ...diagnose(kind, text), protocol });
   for (const { arm, diagnostic } of driftDiagnostics({ arms: [...study.arms, ...(study.added?.refined ?? [])] }))
     tally.addForAllRuns(arm.sameAs ?? arm.id, diagnostic);
-  const results = groupByFactors(study.arms).map((arms) => arms.flatMap(completedRuns));
   const diagnostics = [
     ...countSeedsOutOfRange(study, mergeOccurrences(study, tally)),
     ...storedDiagnostics({ warnings: [...study.warnings, ...settingWarnings] }),
     ...settingDiagnostics,
-    ...idleListeningWarnings(
-      results.filter(({ length }) => length > 0),
-      study.radio,
-    ),
+    ...idleListeningDiagnostics(study),
   ];
   return {
     ...study,
     warnings: diagnosticLines(diagnostics),
     diagnostics: withLevelsForQuestion(diagnostics, study.verdict),
   };
+}
+
+/** Idle listening hides the differences between the arms that share a network. */
+function idleListeningDiagnostics({ arms, radio }: Study): Diagnostic[] {
+  const simulated = arms.filter((arm) => completedRuns(arm).length > 0);
+  const networks = [...Map.groupBy(simulated, describeNetwork).values()];
+  const warningsOf = (some: readonly Arm[]) => idleListeningWarnings(some.flatMap(completedRuns), radio);
+  const affected = networks.filter((some) => warningsOf(some).length > 0).flat();
+  const swept = [...new Set(affected.map(describeNetwork))].sort(compare);
+  if (affected.length === simulated.length) return warningsOf(affected);
+  return warningsOf(affected).map((one) => ({
+    ...one,
+    values: { ...one.values, swept, arms: affected.map(({ id }) => id) },
+    text: `${one.text} This holds with ${listSome(swept)}.`,
+  }));
 }
 
 /** The diagnostics that concern any of these arms. An interpolated arm has those of both its neighbours. */
@@ -168,9 +178,7 @@ function listSome(texts: readonly string[]): string {
 
 /** Replaces the runs' diagnostics of nodes out of range by one that counts the seeds, for each combination of the World's settings. */
 function countSeedsOutOfRange({ arms, seeds }: Study, merged: readonly Diagnostic[]): readonly Diagnostic[] {
-  const byWorld = Map.groupBy(arms, (arm) =>
-    describeValues(arm, (path) => !path.startsWith("protocols.") && !path.startsWith("encoder")),
-  );
+  const byWorld = Map.groupBy(arms, describeNetwork);
   const counts = [...byWorld].flatMap(([values, group]) => {
     const runs = seeds.map((_, i) => group.flatMap(({ worlds }) => worlds[i] ?? [])).filter(({ length }) => length > 0);
     const { length } = runs.filter((all) => all.some((one) => Reflect.get(one, OUT_OF_RANGE_COLUMN) > 0));
@@ -186,6 +194,10 @@ function countSeedsOutOfRange({ arms, seeds }: Study, merged: readonly Diagnosti
       return [one.code === "unreachable-nodes" ? { ...one, level: "note" } : one];
     }),
   ];
+}
+
+function describeNetwork(arm: Arm): string {
+  return describeValues(arm, (path) => !path.startsWith("protocols.") && !path.startsWith("encoder"));
 }
 
 function describeValues(arm: Arm, isShown = (_path: string) => true): string {

@@ -48,7 +48,8 @@ function testDrift({ figure, keys, runs }: DriftTest, alpha: number): Diagnostic
       level: "note",
       values,
     });
-  const suggestedWarmupS = Math.ceil(runs[0].midpointS);
-  const text = `${finding}, beyond the noise between seeds. Set warmup to ${quantityText("time", suggestedWarmupS * US_PER_S)}, and lengthen duration to cover several heartbeats or other cycles. If that does not help, look for growing queues.`;
+  const [{ midpointS }] = runs;
+  const suggestedWarmupS = midpointS < 300 ? Math.ceil(midpointS) : 60 * Math.ceil(midpointS / 60);
+  const text = `${finding}, beyond the noise between seeds. Set warmup to ${quantityText("time", suggestedWarmupS * US_PER_S)}, and measure an even number of any long cycle, such as the heartbeat or a duty-cycle limit's hour. If that does not help, look for growing queues.`;
   return diagnose("not-settled", text, { path: "warmup", values: { ...values, suggestedWarmupS } });
 }

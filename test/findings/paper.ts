@@ -105,7 +105,7 @@ function renderPaper(results: Results): string {
 # When does Resonance beat MQTT?
 
 [Resonance](resonance.md) far outlasts MQTT that publishes every sample, but a deadband gives MQTT nearly the same saving. At equal error, gossip loses in a static network with one sink, and the more so the larger the network.
-It wins where all nodes move, and it survives the loss of the broker. A learnt filter can beat hand-made features, but not a classifier's label.
+It wins where all nodes subscribe or move, and it survives the loss of the broker. A learnt filter can beat hand-made features, but not a classifier's label.
 
 | Condition | Rival | Error or accuracy | Lifetime, Resonance ÷ rival | Winner |
 | --- | --- | --: | --: | --- |
@@ -130,9 +130,8 @@ ${figure("bearing-radios", "Lifetime against accuracy for features, labels and v
 
 **Gossip costs lifetime, but needs no broker.** Its cost grows with the network (${link(scale)}, 50 nodes per gateway, ${scale.seeds} seeds): a message is forwarded ${Math.round(smallest.forwardsPerMessage)} times among ${smallest.nodes} nodes,
 and ${Math.round(largest.forwardsPerMessage)} times among ${count(largest.nodes)}, while MQTT's lifetime hardly changes. Its TTL and forwarding probability are not tuned, and with one sink our default is the tree.
-Where every node subscribes (figure; ${source(all)}), a broker sends one copy per subscriber, while gossip floods once. The curves cross near the table's error, where neither clearly loses its first node sooner. Resonance has
-${ratio(all.latencyRatio)} of MQTT's median latency, but its median node has ${ratio(all.medianNodeRatio)} of the lifetime. MQTT uses \`retain\`; gossip retains nothing, so at the coarsest threshold subscribers lack an estimate for
-${percent(all.coarsestUnknownShare)} of the time. After the gateway fails (${source(server)}), gossip's PDR is ${percent(server.failure.resonancePdr)}, and MQTT, without a standby broker, delivers nothing.
+Where every node subscribes (figure; ${source(all)}), a broker sends one copy per subscriber, while gossip floods once. Once the network has settled, Resonance lasts longer, with
+${ratio(all.latencyRatio)} of MQTT's median latency, although its median node has ${ratio(all.medianNodeRatio)} of the lifetime. MQTT uses \`retain\`; gossip retains nothing, so a subscriber that boots late may wait an hour for a node's heartbeat. The warm-up covers that time. After the gateway fails (${source(server)}), gossip's PDR is ${percent(server.failure.resonancePdr)}, and MQTT, without a standby broker, delivers nothing.
 A temporary partition hurts both: ${percent(server.partition.resonancePdr)} for gossip, ${percent(server.partition.mqttPdr)} for MQTT.
 
 ${figure("all-subscribe", "Lifetime against error when every node subscribes")}
@@ -140,7 +139,7 @@ ${figure("all-subscribe", "Lifetime against error when every node subscribes")}
 ## Moving nodes
 
 **MQTT over RPL wins where nodes stand, and gossip where all move** (${source(mobility)}; error ${target(mobility.cells[0])}). [Movement](models/mobility.md) hardly changes the cost of gossip, but
-makes RPL repair its routes. Where all move slowly, only gossip reaches this error. Why MQTT does better at the higher speed is not known.
+makes RPL repair its routes. Where all move, only gossip reaches this error. Why MQTT does better at the higher speed is not known.
 RPL's settings are not tuned for movement, which favours gossip, and the finest settings congest the channel.
 
 ${figure("mobility", "Lifetime against error, by share of moving nodes and speed")}
@@ -186,6 +185,7 @@ ${tableRows(claims.map(claimRow))}
 ## Limits and reproduction
 
 Each finding holds for its scenario and error only: curves can cross. Signals are synthetic, except under "Recordings". Except under "Moving nodes", routes cost nothing, which favours MQTT and the tree.
+The study of size measures one cycle of heartbeats, and warns that its halves differ for the full stack from 300 nodes on.
 Intervals cover neither interpolation nor the [models' limits](models/limits.md), and are not corrected for the number of comparisons.
 
 In a clone, \`npm run findings\` regenerates this page, and \`npm run findings -- mobility\` one study. The recordings' studies run where \`RESONANCE_DATA\` names a folder with their data, prepared as \`CONTRIBUTING.md\` describes. Results do not depend on the hardware.
@@ -197,7 +197,7 @@ function renderMainFinding({ "factory-hall": hall, scale }: Results): string {
   const largest = scale.sizes.at(-1)!;
   return `**Filtering saves the energy, and MQTT can filter too.** In the factory hall that \`npm start\` simulates, Resonance along a tree has ${ratio(hall.periodicRatio).replace("(", "(95 % CI ")} times the network lifetime of periodic MQTT, at a higher error,
 but ${ratio(hall.mqttSn.ratio)} times that of MQTT-SN with a deadband of equal error. On ${count(largest.nodes)} nodes, its full stack has ${ratio(largest.full.ratio)} times the lifetime of MQTT with a deadband.
-Gossip wins where all nodes move. In the figure, every rival filters too: see [When does Resonance beat MQTT?](docs/findings.md)
+Gossip wins where all nodes subscribe or move. In the figure, every rival filters too: see [When does Resonance beat MQTT?](docs/findings.md)
 
 <img src="docs/figures/winners.png" width="560" alt="Resonance's network lifetime divided by its rival's at equal error, under each condition, with 95 % intervals">
 

@@ -34,7 +34,7 @@ export function checkStatements(results: Results): void {
     "and lose to labels": endIn("rival", hapt.labels, skab.labels),
     "ternary weights miss the accuracy on the pump": skabTernary.vector < skabFloat.features,
     "a rotation does not align unlike encoders": haptAnchors.recordings.high < haptAnchors.linear.low,
-    "no clear winner where all subscribe": endIn("not known", all.mqtt, all.mqttSn),
+    "gossip wins where all subscribe": endIn("Resonance", all.mqtt, all.mqttSn),
     "gossip is faster, but its median node dies sooner": all.latencyRatio.high < 1 && all.medianNodeRatio.high < 1,
     "only gossip survives the broker": server.failure.mqttPdr.mean === 0 && server.failure.resonancePdr.low > 0.9,
     "a partition hurts both": Object.values(server.partition).every(({ high }) => high < 0.95),
@@ -42,7 +42,7 @@ export function checkStatements(results: Results): void {
     "movement hardly changes gossip's cost": mobility.cells.every((cell) =>
       overlap(cell.resonanceDays, standing.resonanceDays),
     ),
-    "only gossip reaches the error where all move slowly": allSlow.rivalDays === null,
+    "only gossip reaches the error where all move": allSlow.rivalDays === null && allFast.rivalDays === null,
     "MQTT does better at the higher speed": (someFast.rivalDays?.low ?? 0) > (someSlow.rivalDays?.high ?? 0),
     "V-Frames cost little": isTie(parts["V-Frames"].lifetime),
     "recordings and noise align": [anchors.recordings, anchors.noise].every(({ accuracy }) => accuracy.low > 0.9),

@@ -162,10 +162,6 @@ export const STUDIES = {
         mqttSn: compareCurves(study, at, "mqtt-sn"),
         medianNodeRatio: ratioOf(resonance, mqtt, "lifeDays.median"),
         latencyRatio: ratioOf(resonance, mqtt, "latencyS.p50"),
-        coarsestUnknownShare: meanOf(
-          findArm(study, "resonance", cellsOf(study, "protocols.resonance.threshold").at(-1)),
-          "unknownShare",
-        ),
       };
     },
   },

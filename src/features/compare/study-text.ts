@@ -66,7 +66,8 @@ export function gapWarnings({ missing, failures }: Study): Diagnostic[] {
 
 /** Warns if the NRMSE leaves out so much time that it flatters a protocol. */
 export function uninformedWarnings(study: Study): Diagnostic[] {
-  const byProtocol = Map.groupBy(findUninformedArms(study), ({ arm }) => arm.protocol);
+  const flattered = findUninformedArms(study).filter(({ arm }) => estimateMetric(arm, "nrmse", "none"));
+  const byProtocol = Map.groupBy(flattered, ({ arm }) => arm.protocol);
   if (byProtocol.size === 0) return [];
   const names = new ArmNames(study);
   const shares = [...byProtocol].map(([protocol, arms]) => {

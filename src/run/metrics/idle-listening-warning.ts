@@ -9,8 +9,8 @@ const IDLE_SHARE_MAX = 0.95;
 /** By radio: how its nodes listen less. */
 const REMEDIES: Readonly<Record<string, string>> = {
   link: "use a radio that can sleep (radio)",
-  ieee802154: "let the receivers listen less often (radio.listening; with TSCH, longer slotframes)",
-  wifi: "let the devices sleep (radio.sleep)",
+  ieee802154: "let the receivers listen less often (radio.listening; with TSCH, longer slotframes, once no node scans)",
+  wifi: "let the devices sleep (radio.sleep; with light, they still receive)",
   ble: "let fewer nodes scan (radio.scan, nodes.relays)",
 };
 
@@ -25,15 +25,14 @@ function minIdleShare(results: readonly Energy[]): number {
 
 /**
  * Returns a warning if idle listening takes nearly all the energy of every compared protocol.
- * @param groups results compared with each other: one run, or each factor combination of a sweep
+ * @param results those that are compared with each other
  * @param radio the radio's kind, if known
  */
-export function idleListeningWarnings(groups: readonly (readonly Energy[])[], radio = ""): readonly Diagnostic[] {
-  const shares = groups.map(minIdleShare).filter((share) => share > IDLE_SHARE_MAX);
-  if (shares.length === 0) return [];
-  const percent = Math.floor(100 * shares.reduce((min, share) => Math.min(min, share)));
-  const where = shares.length < groups.length ? ` in ${shares.length} of ${groups.length} combinations of factors` : "";
+export function idleListeningWarnings(results: readonly Energy[], radio = ""): Diagnostic[] {
+  const share = minIdleShare(results);
+  if (share <= IDLE_SHARE_MAX) return [];
+  const percent = Math.floor(100 * share);
   const remedy = Object.hasOwn(REMEDIES, radio) ? `, or ${REMEDIES[radio]}` : "";
-  const text = `Idle listening takes at least ${percent} % of every protocol's energy${where}, so traffic barely affects lifetime. Compare airtime instead${remedy}.`;
-  return [diagnose("idle-listening", text, { path: "radio", values: { percent, groups: shares.length } })];
+  const text = `Idle listening takes at least ${percent} % of every protocol's energy, so traffic barely affects lifetime. Compare airtime instead${remedy}.`;
+  return [diagnose("idle-listening", text, { path: "radio", values: { percent } })];
 }

@@ -46,6 +46,7 @@ export function metricGroups(result: RunResult): readonly MetricGroup[] {
     ...(all.some(hasTraffic) ? [] : [suppressionGroup(all)]),
     optionalGroup("Start-up", "startupS", "startupBytes", "startupEnergyJ", "warmupBytes", "warmupEnergyJ"),
     ...(all.some((m) => typeof m.dioMessages === "number") ? [optionalGroup("RPL", ...RPL_ROWS)] : []),
+    optionalGroup("TSCH", "tschJoinS", "tschUnjoined", "tschSyncLosses", "tschBusiestCellShare"),
     ...setUpGroups(all),
     optionalGroup("Alignment", "alignedShare", "commonSpaces", "alignTimeS", "alignmentError", "alignmentErrorByHops"),
     optionalGroup(
@@ -134,7 +135,15 @@ function energyGroup(all: readonly Metrics[]): MetricGroup {
     heading: "Energy of battery-powered nodes",
     // Omits the rows of peripherals if there are none.
     rows: defined(
-      metricRows(all, "energyJ", "energyWithoutIdleListeningJ", "energyByStateJ", "acceleratorJ", "acceleratorShare"),
+      metricRows(
+        all,
+        "energyJ",
+        "energyWithoutIdleListeningJ",
+        "energyByStateJ",
+        "acceleratorJ",
+        "acceleratorShare",
+        "radioDutyCycle",
+      ),
     ),
   };
 }

@@ -21,7 +21,7 @@ const idle = (share: number, { airtimeS = 1 } = {}) => ({
 
 describe("the idle-listening warning", () => {
   it("is given above 95 % of every protocol's energy, unless bytes are compared", () => {
-    const warningsFor = (...protocolsOfOneRun) => idleListeningWarnings([protocolsOfOneRun]);
+    const warningsFor = (...protocolsOfOneRun) => idleListeningWarnings(protocolsOfOneRun);
     expect(warningsFor(idle(0.96), idle(0.99))).toHaveLength(1);
     expect(warningsFor(idle(0.94), idle(0.99))).toEqual([]);
     // A run without airtime is compared by bytes.
@@ -30,7 +30,7 @@ describe("the idle-listening warning", () => {
   });
 
   it("offers only the settings of the radio in use", () => {
-    const settingsOf = (radio: string) => idleListeningWarnings([[idle(1)]], radio)[0]!.text.match(/radio\.\w+/g);
+    const settingsOf = (radio: string) => idleListeningWarnings([idle(1)], radio)[0]!.text.match(/radio\.\w+/g);
     expect(settingsOf("ieee802154")).toEqual(["radio.listening"]);
     expect(settingsOf("wifi")).toEqual(["radio.sleep"]);
     expect(settingsOf("ble")).toEqual(["radio.scan"]);
@@ -55,7 +55,7 @@ describe("the idle-listening warning", () => {
         arm({ nodes: 2, idleShare: 0.99 }),
         arm({ nodes: 2, idleShare: 0.98 }),
       ]),
-    ).toMatchObject([{ code: "idle-listening" }]);
+    ).toMatchObject([{ code: "idle-listening", values: { swept: ["nodes.count=2"] } }]);
     expect(
       warningsOf([
         arm({ nodes: 1, idleShare: 0.5 }),

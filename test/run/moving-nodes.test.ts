@@ -107,7 +107,7 @@ describe("routes among moving nodes", () => {
   });
 
   it("are maintained only for MQTT in the shipped study", () => {
-    const { protocols } = runShipped("studies/mobility", ["duration=5 min", "nodes.count=5"]);
+    const { protocols } = runShipped("studies/mobility", ["duration=5 min", "warmup=4 min", "nodes.count=5"]);
     expect(Object.values(protocols).map(({ metrics }) => metrics.dioMessages > 0)).toEqual([true, false]);
   });
 

@@ -79,14 +79,14 @@ export function adaptWorldToProtocol(
   if (drivesRadio !== true || radio?.isDrivable !== true) {
     const ownMedium = radio?.withoutFirmware?.(spec.medium) as MediumSpec | undefined;
     if (ownMedium !== undefined) return { ...spec, medium: ownMedium };
-    const defaultFirmware = radio?.usualFirmware?.(spec.medium);
+    const defaultFirmware = radio?.defaultFirmware?.(spec.medium);
     return defaultFirmware === undefined ? spec : { ...spec, nodes: withFirmware(spec.nodes, defaultFirmware) };
   }
   const isSecured = spec.security !== undefined && spec.security !== "none";
   const server = usesLorawan === true ? radio.server : undefined;
   // A radio's server always returns one of that radio's media.
   const serverMedium = server?.mediumOf(spec.medium) ?? spec.medium;
-  const medium = ((firmware && radio.underFirmware?.(serverMedium, firmware)) ?? serverMedium) as MediumSpec;
+  const medium = ((firmware && radio.withFirmware?.(serverMedium, firmware)) ?? serverMedium) as MediumSpec;
   const nodes = firmware === undefined ? spec.nodes : withFirmware(spec.nodes, firmware);
   if (!isSecured && medium === spec.medium && nodes === spec.nodes) return spec;
   return { ...spec, security: "none", medium, nodes };

@@ -5,6 +5,9 @@ import type { LossModel } from "../../models/link/loss-model.ts";
 import type { RadioRows } from "../net/air/power-rows.ts";
 import type { Destinations, Reachability } from "../net/reachability.ts";
 
+/** Settings as written in a scenario file: with units, without defaults. */
+export type RawRadioSettings = { readonly [setting: string]: unknown };
+
 export interface RadioSite extends Destinations {
   /** All nodes, including gateways. */
   readonly vertices: readonly { readonly name: string; readonly isGateway: boolean }[];

@@ -9,7 +9,8 @@ import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { radioMediumBase } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import { withWeakLinks } from "../../net/reachability.ts";
-import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
+import { FEWER_FRAMES } from "../radio-advice.ts";
+import { defineRadio } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
 import { RadioError } from "../radio-site.ts";
 import { INTER_FRAME_SPACE_US } from "./advertiser.ts";
@@ -176,10 +177,10 @@ export const ble = defineRadio({
   source: "Bluetooth Core Specification 5.4, volume 6, parts A and B; zephyrproject-rtos/zephyr, subsys/bluetooth",
   parameters,
   build: () => layer,
-  nameOf: () => "Bluetooth LE",
-  usualHz: () => layer.frequencyHz,
-  besideLeaves: (raw) => ({ scan: "relays", ...raw }),
-  besideMeshes: (raw) => ({ scan: "mesh", ...raw }),
+  displayName: () => "Bluetooth LE",
+  defaultFrequencyHz: () => layer.frequencyHz,
+  withLeafDefaults: (raw) => ({ scan: "relays", ...raw }),
+  withMeshDefaults: (raw) => ({ scan: "mesh", ...raw }),
   plan: planBle,
   inactiveSettings: (_, { areAllDriving }) => [
     [areAllDriving, ["events", "interval"], "Bluetooth mesh repeats messages by its own rules"],
@@ -189,36 +190,38 @@ export const ble = defineRadio({
   protocolHints: ({ rows }) => (rows.follow ? { seeksFriends: true } : {}),
   isDrivable: true,
   // Under the only firmware modelled, sleeping nodes scan on demand.
-  underFirmware: (spec) => ({
+  withFirmware: (spec) => ({
     ...spec,
     scans: spec.scans.map((scan) => (scan === SCAN.never ? SCAN.onRequest : scan)),
   }),
   withoutFirmware: (spec) => spec.beaconScans && { ...spec, scans: spec.beaconScans },
-  decisive: [
-    { path: "radio.events", change: "fewer use less energy but increase loss", favours: FEWER_FRAMES },
-    { path: "radio.scanWindow", change: "a shorter one loses more messages", favours: "protocols that repeat them" },
-  ],
-  moreReach: ({ scan }) => (scan === "gateways" ? "let nodes relay (radio.scan: relays)" : undefined),
-  remedies: ({ scan }) => ({
-    receiversOn:
-      scan === "relays" ? { setting: "nodes.relays", value: "all" } : { setting: "radio.scan", value: "relays" },
-  }),
-  ways: [
-    {
-      name: "Bluetooth LE",
-      board: "ruuvitag",
-      gateway: "a Bluetooth gateway",
-      // Other protocols need replies, which a node that only advertises cannot receive.
-      carries: ({ streamPort, usesDatagrams }) => streamPort === undefined && usesDatagrams !== true,
-      devices: { path: "radio.scan", value: "gateways", words: "advertise without listening" },
-      others: [
-        {
-          path: "radio.scanWindow",
-          usual: "30 ms",
-          value: "3 ms",
-          words: "with a gateway that listens a tenth of the time, as ESP32s do alongside Wi-Fi",
-        },
-      ],
-    },
-  ],
+  advice: {
+    influentialSettings: [
+      { path: "radio.events", change: "fewer use less energy but increase loss", favours: FEWER_FRAMES },
+      { path: "radio.scanWindow", change: "a shorter one loses more messages", favours: "protocols that repeat them" },
+    ],
+    rangeHint: ({ scan }) => (scan === "gateways" ? "let nodes relay (radio.scan: relays)" : undefined),
+    remedies: ({ scan }) => ({
+      receiversOn:
+        scan === "relays" ? { setting: "nodes.relays", value: "all" } : { setting: "radio.scan", value: "relays" },
+    }),
+    useCases: [
+      {
+        name: "Bluetooth LE",
+        board: "ruuvitag",
+        gateway: "a Bluetooth gateway",
+        // Other protocols need replies, which a node that only advertises cannot receive.
+        carries: ({ streamPort, usesDatagrams }) => streamPort === undefined && usesDatagrams !== true,
+        devices: { path: "radio.scan", value: "gateways", words: "advertise without listening" },
+        others: [
+          {
+            path: "radio.scanWindow",
+            usual: "30 ms",
+            value: "3 ms",
+            words: "with a gateway that listens a tenth of the time, as ESP32s do alongside Wi-Fi",
+          },
+        ],
+      },
+    ],
+  },
 });

@@ -1,6 +1,8 @@
 /** The IEEE 802.15.4 radio model: its entry in the radio catalogue. */
 
-import { type DecisiveSetting, defineRadio, FEWER_FRAMES, type RawRadioSettings } from "../radio-model.ts";
+import { FEWER_FRAMES, type InfluentialSetting } from "../radio-advice.ts";
+import { defineRadio } from "../radio-model.ts";
+import type { RawRadioSettings } from "../radio-site.ts";
 import { bareMedium, withoutMac } from "./bare/medium.ts";
 import { planIeee802154 } from "./build-spec.ts";
 import { ieee802154Medium } from "./medium.ts";
@@ -8,8 +10,8 @@ import { macModes, modeOf, modesInUse } from "./modes/catalogue.ts";
 import { layer } from "./phy.ts";
 import { parameters } from "./settings.ts";
 
-const decisive: readonly DecisiveSetting[] = [
-  ...Object.values(macModes).flatMap((mode) => mode.decisive ?? []),
+const influentialSettings: readonly InfluentialSetting[] = [
+  ...Object.values(macModes).flatMap((mode) => mode.influentialSettings ?? []),
   {
     path: "nodes.clockDrift",
     change: "worse clocks make frames to a sleeping neighbour cost more",
@@ -35,10 +37,9 @@ export const ieee802154 = defineRadio({
   source: "IEEE Std 802.15.4-2006, 6.5, 7.5 and annex E; ns-3 3.37, lr-wpan",
   parameters,
   build: () => layer,
-  nameOf: () => "802.15.4",
-  usualHz: () => layer.frequencyHz,
-  remedies: () => ({ receiversOn: { setting: "radio.leaves", value: "lpl" }, dutyCycling: "radio.listening: lpl" }),
-  besideLeaves: (raw, onBatteries) =>
+  displayName: () => "802.15.4",
+  defaultFrequencyHz: () => layer.frequencyHz,
+  withLeafDefaults: (raw, onBatteries) =>
     hasOwnMac(raw)
       ? raw
       : { ...(!onBatteries && { listening: "always-on" }), ...raw, leaves: leafSettings(raw.leaves) },
@@ -67,6 +68,9 @@ export const ieee802154 = defineRadio({
   carriesStreams: true,
   hasChildren: true,
   hasChannels: true,
-  decisive,
-  ways: [{ name: "IEEE 802.15.4", board: "nrf52840", carries: () => true }],
+  advice: {
+    influentialSettings,
+    remedies: () => ({ receiversOn: { setting: "radio.leaves", value: "lpl" }, dutyCycling: "radio.listening: lpl" }),
+    useCases: [{ name: "IEEE 802.15.4", board: "nrf52840", carries: () => true }],
+  },
 });

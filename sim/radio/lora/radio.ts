@@ -231,8 +231,8 @@ export const lora = defineRadio({
     "Semtech AN1200.13 and SX1276 data sheet; Semtech's SX126x driver; ns-3, module lorawan; Meshtastic's firmware; LoRaMac-node",
   parameters,
   build: (values) => createLoraPhy(resolveLoraConfig(values), captureRules[values.capture]),
-  nameOf: ({ preset }) => `LoRa ${preset}`,
-  usualHz: ({ region }) => regions[region === "us915" ? "us915" : "eu868"].meshHz,
+  displayName: ({ preset }) => `LoRa ${preset}`,
+  defaultFrequencyHz: ({ region }) => regions[region === "us915" ? "us915" : "eu868"].meshHz,
   plan: planLora,
   inactiveSettings,
   withAdaptiveRate,
@@ -240,56 +240,58 @@ export const lora = defineRadio({
   withoutMac,
   macSettings: () => ["adaptive", "access", "retries", "listening", "dutyCycle", "overLimit", "queue"],
   carriesStreams: false,
-  // Senders never wait for a neighbour to wake up.
-  decisive: [],
-  wayToGateway: ({ preset }) => (isLorawan(preset) ? "server" : "flood"),
-  // A LoRaWAN deployment could also switch to a mesh.
-  moreReach: ({ preset, adaptive }) => {
-    if (!isLorawan(preset)) return preset === "LongSlow" ? undefined : "take a slower radio.preset (LongSlow)";
-    const isSlowest = adaptive || preset === "DR0";
-    return isSlowest
-      ? "use a mesh (radio.preset: LongFast)"
-      : "take a slower radio.preset (DR0) or a mesh's (LongFast)";
-  },
-  remedies: (values) => {
-    const { network, maxDbm } = resolveLoraConfig(values);
-    const isMesh = network === "mesh";
-    const lorawanPreset = FASTEST[values.region === "us915" ? "us915" : "eu868"];
-    // ShortTurbo is too wide for Europe's band. In us915, DR4 is above the fastest rate of the narrow channels.
-    const faster = isMesh ? "ShortFast" : lorawanPreset;
-    const isFastest = isMesh ? ["ShortFast", "ShortTurbo"].includes(values.preset) : values.preset >= lorawanPreset;
-    return {
-      receiversOn: { setting: "radio.listening", value: "always-on" },
-      isAtFullPower: (values.txPower ?? (isMesh ? maxDbm : LORAWAN_DBM)) >= maxDbm,
-      fasterPreset: isFastest ? undefined : faster,
-      lorawanPreset,
-      isAdaptive: isMesh || values.adaptive,
-    };
-  },
+  uplinkMode: ({ preset }) => (isLorawan(preset) ? "server" : "flood"),
   protocolHints: (spec) => ({
     symbolUs: symbolUs(spec.modulation),
     hearsAfterSending: spec.downlink?.deviceClass === "A",
     lorawanFrameBytes: () => lorawanServer.mediumOf(spec).longestFrameBytes,
   }),
   isDrivable: true,
-  underFirmware: (spec, { detectsFrames }): LoraSpec =>
+  withFirmware: (spec, { detectsFrames }): LoraSpec =>
     detectsFrames === false && spec.isAccessLeft ? { ...spec, access: "receiving" } : spec,
   // LoRaWAN devices, including their processors, sleep between messages.
-  usualFirmware: ({ downlink }) => (downlink === undefined ? DEFAULT_MESH_FIRMWARE : undefined),
+  defaultFirmware: ({ downlink }) => (downlink === undefined ? DEFAULT_MESH_FIRMWARE : undefined),
   server: lorawanServer,
-  priced: {
-    title: "one LoRaWAN device on a RAK4631",
-    board: "rak4631",
-    // The fastest data rate, a middle one and the slowest.
-    settings: { "LoRa SF7": { preset: "DR5" }, "LoRa SF10": { preset: "DR2" }, "LoRa SF12": { preset: "DR0" } },
-  },
-  ways: [
-    {
-      name: "LoRaWAN",
-      board: "rak4631",
-      gateway: "a LoRaWAN gateway",
-      carries: ({ usesLorawan }) => usesLorawan === true,
-      devices: { path: "radio.adaptive", value: true, words: "let the network server choose data rates" },
+  advice: {
+    // Senders never wait for a neighbour to wake up.
+    influentialSettings: [],
+    // A LoRaWAN deployment could also switch to a mesh.
+    rangeHint: ({ preset, adaptive }) => {
+      if (!isLorawan(preset)) return preset === "LongSlow" ? undefined : "take a slower radio.preset (LongSlow)";
+      const isSlowest = adaptive || preset === "DR0";
+      return isSlowest
+        ? "use a mesh (radio.preset: LongFast)"
+        : "take a slower radio.preset (DR0) or a mesh's (LongFast)";
     },
-  ],
+    remedies: (values) => {
+      const { network, maxDbm } = resolveLoraConfig(values);
+      const isMesh = network === "mesh";
+      const lorawanPreset = FASTEST[values.region === "us915" ? "us915" : "eu868"];
+      // ShortTurbo is too wide for Europe's band. In us915, DR4 is above the fastest rate of the narrow channels.
+      const faster = isMesh ? "ShortFast" : lorawanPreset;
+      const isFastest = isMesh ? ["ShortFast", "ShortTurbo"].includes(values.preset) : values.preset >= lorawanPreset;
+      return {
+        receiversOn: { setting: "radio.listening", value: "always-on" },
+        isAtFullPower: (values.txPower ?? (isMesh ? maxDbm : LORAWAN_DBM)) >= maxDbm,
+        fasterPreset: isFastest ? undefined : faster,
+        lorawanPreset,
+        isAdaptive: isMesh || values.adaptive,
+      };
+    },
+    referenceDevice: {
+      title: "one LoRaWAN device on a RAK4631",
+      board: "rak4631",
+      // The fastest data rate, a middle one and the slowest.
+      settings: { "LoRa SF7": { preset: "DR5" }, "LoRa SF10": { preset: "DR2" }, "LoRa SF12": { preset: "DR0" } },
+    },
+    useCases: [
+      {
+        name: "LoRaWAN",
+        board: "rak4631",
+        gateway: "a LoRaWAN gateway",
+        carries: ({ usesLorawan }) => usesLorawan === true,
+        devices: { path: "radio.adaptive", value: true, words: "let the network server choose data rates" },
+      },
+    ],
+  },
 });

@@ -11,8 +11,8 @@ import { radioMediumBase } from "../../net/air/power-rows.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import type { Medium } from "../../net/medium.ts";
 import { radioReachability, withWeakLinks } from "../../net/reachability.ts";
+import { FEWER_FRAMES } from "../radio-advice.ts";
 import type { RadioModel } from "../radio-model.ts";
-import { FEWER_FRAMES } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
 import type { PacketFigures, PacketSpec, RadioDefinition } from "./definition.ts";
 import { FIXED_FIGURE_RULES, MIN_PAYLOAD_BYTES, PACKET_RADIO_SETTINGS, VARYING_FIGURE_RULES } from "./definition.ts";
@@ -80,9 +80,9 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
   const model: RadioModel<Settings, PacketSpec> = {
     ...part,
     build,
-    nameOf: ({ kind }) => kind,
-    usualHz: () => frequencyHz,
-    fitted(board, settings): Board {
+    displayName: ({ kind }) => kind,
+    defaultFrequencyHz: () => frequencyHz,
+    addToBoard(board, settings): Board {
       const { sleepA, receiveA } = figuresAt<PacketFigures>(settings);
       const awakeRule = is.rule(`more than sleepA, ${sleepA}`, (currentA) => currentA > sleepA);
       const totalA = (currentA: number, member: string) => board.sleepA + check(awakeRule, currentA, member);
@@ -104,14 +104,16 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
     },
     medium: packetMedium,
     carriesStreams: true,
-    decisive: [
-      { path: "radio.linger", change: "a longer one makes each leaf message cost more", favours: FEWER_FRAMES },
-      {
-        path: "radio.answerWait",
-        change: "a longer one makes lost replies cost more",
-        favours: "protocols that await none",
-      },
-    ],
+    advice: {
+      influentialSettings: [
+        { path: "radio.linger", change: "a longer one makes each leaf message cost more", favours: FEWER_FRAMES },
+        {
+          path: "radio.answerWait",
+          change: "a longer one makes lost replies cost more",
+          favours: "protocols that await none",
+        },
+      ],
+    },
   };
   return { ...part, ...model };
 }

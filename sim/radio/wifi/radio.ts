@@ -11,8 +11,9 @@ import { radioMediumBase } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import type { RadioField, Reachability } from "../../net/reachability.ts";
 import { radioReachability, withWeakLinks } from "../../net/reachability.ts";
-import type { DeviceSetting } from "../radio-model.ts";
-import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
+import type { DeviceSetting } from "../radio-advice.ts";
+import { FEWER_FRAMES } from "../radio-advice.ts";
+import { defineRadio } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
 import { RadioError } from "../radio-site.ts";
 import { WifiLinkLayer } from "./link-layer.ts";
@@ -263,9 +264,9 @@ export const wifi = defineRadio({
   source: "IEEE Std 802.11-2016, clauses 10.3, 15 and 19; ESP-IDF Programming Guide, ESP-NOW",
   parameters,
   build: ({ rate }) => wifiRates[rate].layer,
-  nameOf: () => "Wi-Fi",
-  usualHz: () => wifiRates["1 Mbit/s"].layer.frequencyHz,
-  besideLeaves: (raw) => raw,
+  displayName: () => "Wi-Fi",
+  defaultFrequencyHz: () => wifiRates["1 Mbit/s"].layer.frequencyHz,
+  withLeafDefaults: (raw) => raw,
   plan: planWifi,
   inactiveSettings: ({ sleep }, { traffic, usesTls }) => [
     [sleep !== "light", ["beacons"], "it applies with radio.sleep: light"],
@@ -283,38 +284,40 @@ export const wifi = defineRadio({
     const hasSleepers = isAlwaysOn.includes(false);
     return { forgetsConnections: hasSleepers && sleep === "deep", missesDatagrams: hasSleepers };
   },
-  decisive: [
-    {
-      path: "radio.sleep",
-      change: "in light sleep a device need not join again for each packet",
-      favours: "protocols over IP, such as MQTT",
-    },
-    {
-      path: "radio.address",
-      change: "a static address speeds up joining",
-      favours: "protocols over IP, such as MQTT",
-    },
-    { path: "radio.linger", change: "a shorter one makes each IP packet cheaper", favours: FEWER_FRAMES },
-  ],
-  moreReach: ({ rate }) => (rate === "1 Mbit/s" ? undefined : "take a slower radio.rate"),
-  remedies: ({ txPower }) => ({
-    receiversOn: { setting: "radio.sleep", value: "off" },
-    isAtFullPower: txPower === undefined || txPower >= parameters.txPower.maximum,
-  }),
-  ways: [
-    {
-      name: "Wi-Fi",
-      board: "esp32",
-      gateway: "a Wi-Fi router",
-      carries: usesIp,
-      devices: DEVICES,
-      others: [{ path: "radio.address", usual: "dhcp", value: "fixed", words: "with a fixed address" }],
-    },
-    {
-      name: "ESP-NOW",
-      board: "esp32",
-      carries: (protocol) => !usesIp(protocol),
-      devices: DEVICES,
-    },
-  ],
+  advice: {
+    influentialSettings: [
+      {
+        path: "radio.sleep",
+        change: "in light sleep a device need not join again for each packet",
+        favours: "protocols over IP, such as MQTT",
+      },
+      {
+        path: "radio.address",
+        change: "a static address speeds up joining",
+        favours: "protocols over IP, such as MQTT",
+      },
+      { path: "radio.linger", change: "a shorter one makes each IP packet cheaper", favours: FEWER_FRAMES },
+    ],
+    rangeHint: ({ rate }) => (rate === "1 Mbit/s" ? undefined : "take a slower radio.rate"),
+    remedies: ({ txPower }) => ({
+      receiversOn: { setting: "radio.sleep", value: "off" },
+      isAtFullPower: txPower === undefined || txPower >= parameters.txPower.maximum,
+    }),
+    useCases: [
+      {
+        name: "Wi-Fi",
+        board: "esp32",
+        gateway: "a Wi-Fi router",
+        carries: usesIp,
+        devices: DEVICES,
+        others: [{ path: "radio.address", usual: "dhcp", value: "fixed", words: "with a fixed address" }],
+      },
+      {
+        name: "ESP-NOW",
+        board: "esp32",
+        carries: (protocol) => !usesIp(protocol),
+        devices: DEVICES,
+      },
+    ],
+  },
 });

@@ -6,7 +6,8 @@ import type { Protocol } from "../../../host.ts";
 import type { StochasticLinkLayer } from "../../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../../net/medium.ts";
 import type { RadioField } from "../../../net/reachability.ts";
-import type { DecisiveSetting, InactiveRule, RadioProtocolHints } from "../../radio-model.ts";
+import type { InfluentialSetting } from "../../radio-advice.ts";
+import type { InactiveRule, RadioProtocolHints } from "../../radio-model.ts";
 import type { RadioSite } from "../../radio-site.ts";
 import type { Ieee802154Spec, ModeSpec } from "../spec.ts";
 
@@ -50,7 +51,7 @@ export interface MacMode<
     radio: { readonly leaves: object | undefined; readonly minBackoffExponent: number },
   ): readonly InactiveRule[];
   /** Its settings that can reverse a close comparison. */
-  readonly decisive?: readonly DecisiveSetting[];
+  readonly influentialSettings?: readonly InfluentialSetting[];
   /** Properties exposed to protocols, from the specs of its nodes. */
   protocolHints?(specs: readonly Spec[]): RadioProtocolHints;
   /** @throws RadioError if the protocol cannot run in this mode */

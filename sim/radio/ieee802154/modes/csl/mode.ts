@@ -1,7 +1,7 @@
 /** Coordinated sampled listening. The built-in MAC runs it in `csl-windows.ts`. */
 import { quantity } from "../../../../../models/base/parameters.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
-import { FEWER_FRAMES } from "../../../radio-model.ts";
+import { FEWER_FRAMES } from "../../../radio-advice.ts";
 import { RadioError } from "../../../radio-site.ts";
 import { driftUs, LONGEST_PERIOD_US, SHORTEST_WINDOW_US } from "../../csl-timing.ts";
 import type { BuiltInSpec } from "../../spec.ts";
@@ -47,7 +47,7 @@ export const csl = defineMacMode({
   assumptions: ({ periodUs, timeoutUs }) => [
     `Synchronised leaves (CSL) receive no broadcasts; every ${periodUs / 1000} ms they listen for their parent, the longer the older their last contact, and poll it before they have sent nothing for ${timeoutUs / 1e6} s; the initial synchronisation costs nothing.`,
   ],
-  decisive: [
+  influentialSettings: [
     {
       path: "radio.listening.period",
       change: "longer ones reduce idle listening, so frames matter more",

@@ -1,7 +1,7 @@
 /** Low-power listening as in ContikiMAC. The built-in MAC runs it in `strobing.ts`. */
 import { choice, quantity } from "../../../../../models/base/parameters.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
-import { FEWER_FRAMES } from "../../../radio-model.ts";
+import { FEWER_FRAMES } from "../../../radio-advice.ts";
 import { RadioError } from "../../../radio-site.ts";
 import { CCA_GAP_US, samplingFraction } from "../../lpl-timing.ts";
 import type { BuiltInSpec } from "../../spec.ts";
@@ -103,7 +103,7 @@ export const lpl = defineMacMode({
       [phase !== "locked", [`${role}.spread`], "it applies with phase: locked"],
     ];
   },
-  decisive: [
+  influentialSettings: [
     {
       path: "radio.listening.interval",
       change: "longer ones reduce idle listening, so strobes matter more",
@@ -113,7 +113,7 @@ export const lpl = defineMacMode({
       path: "radio.listening.check",
       change: "shorter ones reduce idle listening, so frames matter more",
       favours: FEWER_FRAMES,
-      boardsValue: (board, { listening }) =>
+      boardDefault: (board, { listening }) =>
         (listening as { readonly kind: string }).kind === "lpl"
           ? `${checkOnUs(board)} us (${board.source})`
           : undefined,

@@ -3,7 +3,7 @@
 import { CHANNEL_RANGE } from "../../../../../models/base/channel-numbers.ts";
 import { choice, integer, quantity, setting, variant } from "../../../../../models/base/parameters.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
-import { FEWER_FRAMES } from "../../../radio-model.ts";
+import { FEWER_FRAMES } from "../../../radio-advice.ts";
 import { RadioError } from "../../../radio-site.ts";
 import { MAX_PAYLOAD_BYTES } from "../../standard.ts";
 import { emptyWindowC, frameWakeC } from "../../wake-up-charge.ts";
@@ -103,7 +103,7 @@ export const tsch = defineMacMode({
       (name) => [true, [name], "tsch backs off by shared cells, with exponents of 1 to 5"] as const,
     ),
   ],
-  decisive: ["slotframe", "unicastSlotframe", "broadcastSlotframe"].map((name) => ({
+  influentialSettings: ["slotframe", "unicastSlotframe", "broadcastSlotframe"].map((name) => ({
     path: `radio.listening.schedule.${name}`,
     change: "longer ones reduce idle listening and capacity, so frames matter more",
     favours: FEWER_FRAMES,

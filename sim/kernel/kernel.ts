@@ -1,5 +1,9 @@
 /**
  * The discrete-event scheduler, with simulation time in integer microseconds.
+ *
+ * At set-up, a model registers a handler for each kind of event. It then schedules events: a time, a node, a kind and two integers.
+ * `runUntil` takes the earliest from the queue, sets `nowUs` to its time and calls its handler, which may schedule more.
+ *
  * Events fire in the order (time, node, scheduling order), so one node's events never reorder another's, and adding a node or observer
  * reorders nothing.
  */
@@ -14,7 +18,7 @@ const INITIAL_CAPACITY = 1024;
 export class Kernel {
   /** Current simulation time. */
   nowUs = 0.5; // fractional, so that V8 stores the field as a double from the start
-  /** Number of events fired, including those replaced by {@link advance}. */
+  /** Number of events fired, including those replaced by {@link pass}. */
   fired = 0;
   /** Called before the event that brings `fired` to `watchAt`; returns the next such count, or throws to end the run. */
   watchdog: ((node: number, kind: number) => number) | undefined = undefined;
@@ -114,7 +118,7 @@ export class Kernel {
 
   /**
    * Whether no other event is due and the run continues for `durationUs`. If so, the current handler may process its consequences inline,
-   * using {@link advance} instead of events.
+   * using {@link pass} instead of events.
    */
   isQuietFor(durationUs: number): boolean {
     const endUs = this.nowUs + durationUs;

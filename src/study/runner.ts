@@ -1,6 +1,10 @@
 /**
  * Runs a study: simulates what its store lacks, seed by seed, until the seeds run out or a stopping rule is met. Command line, library and
  * page differ only in store and executor.
+ *
+ * An arm is a protocol with its settings; a job is the arms that share a World and a seed. The runner gives each free worker a job from
+ * `job-queue.ts`, and saves the results as they arrive. Whenever the next seed in order is complete, `#advance` applies the stopping rule,
+ * if there is one, and drops clearly beaten arms. At the end, the study is read from the store, so a resumed sweep takes the same path.
  */
 import { ELIMINATION_MIN_SEEDS } from "../run/statistics/paired-comparison.ts";
 import type { FileHashes, Job, JobArm, JobResult, PreparedArm, RunMetadata, SweepJob } from "./job.ts";

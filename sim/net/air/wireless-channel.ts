@@ -1,8 +1,11 @@
 /**
  * One wireless channel: transmissions, cumulative interference and receiver locks.
- * A transmission is one begin and one end, each a single pass over its row of receivers. An idle, listening receiver locks on a frame's
- * first bit if the SINR exceeds the lock threshold, and stays locked until the frame ends, as in ns-3's lr-wpan. Each period of constant
- * interference ("chunk") adds bits · ln(1 − BER) to the log of the success probability; one draw at the end decides.
+ *
+ * A MAC calls `begin`, and `end` one airtime later; the channel schedules no events. `begin` adds the frame's power to the interference at
+ * the transmitter's row of receivers. Each idle, listening one locks on the frame if the SINR exceeds the lock threshold, and stays locked,
+ * as in ns-3's lr-wpan. Each period of constant interference ("chunk") adds bits · ln(1 − BER) to the log of the success probability. `end`
+ * removes the power, decides each reception by one draw, and passes the outcomes to the MAC's `ended`.
+ *
  * A node sends one frame at a time, so a transmission is identified by its transmitter.
  */
 

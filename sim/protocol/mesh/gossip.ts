@@ -1,5 +1,9 @@
 /**
  * Hop-limited gossip: flooding, probabilistic, fan-out and counter-based.
+ *
+ * The origin sends a message with `originate`. A receiver drops copies that it has seen (`duplicate-filter.ts`), delivers a new message and
+ * passes it to `onAccepted`. If hops remain and the strategy agrees, that forwards it once, after a random jitter.
+ *
  * As published, the origin sends TTL − 1, and a relay decrements and forwards if the received value is above 0, so a message travels at
  * most TTL hops. Copies are not sent back to the previous hop, except that a shared medium reaches it anyway.
  */

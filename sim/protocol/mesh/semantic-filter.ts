@@ -1,4 +1,10 @@
-/** The semantic filter, which transmits a state only when its embedding has moved by more than θ, and its threshold setting. */
+/**
+ * The semantic filter, which transmits a state only when its embedding has moved by more than θ, and its threshold setting.
+ *
+ * A node (`../resonance/resonance-node.ts`) keeps the last vector that it sent. `findFirstChange` encodes the coming samples and finds the
+ * first whose cosine distance from that vector exceeds θ; those before it are suppressed and need no event. When that sample is due, the
+ * node sends its vector, which becomes the new reference.
+ */
 
 import type { Codeword, Encoder } from "../../../models/base/encoder.ts";
 import { real } from "../../../models/base/parameters.ts";

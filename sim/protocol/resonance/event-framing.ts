@@ -1,4 +1,10 @@
-/** Wire framing of semantic events: bare protobuf, or the single I8 slice of a Think V-Frame. */
+/**
+ * Wire framing of semantic events: bare protobuf, or the single I8 slice of a Think V-Frame.
+ *
+ * With V-Frames, the sender's `wrap` puts a header with the hash of its embedding space before the event, and a CRC after it
+ * (`vframe/encode.ts`). A receiver's `decode` checks the frame (`vframe/decode.ts`) and returns the event with that hash, by which the node
+ * rejects unknown spaces. A relay wraps the event again with a lower TTL.
+ */
 
 import { DecodeCache } from "../mesh/decode-cache.ts";
 import { EventError } from "../mesh/event-error.ts";

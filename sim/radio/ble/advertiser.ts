@@ -1,6 +1,9 @@
 /**
- * Bluetooth LE advertising events: a node sends its message on each of the three channels and repeats this at intervals. There is no CCA
- * and no acknowledgement.
+ * The Bluetooth LE MAC: advertising, without CCA or acknowledgements.
+ *
+ * `push` queues a message, and an idle node starts an advertising event at once: one packet on each of the three channels (`begin`, `end`).
+ * The event repeats after the interval plus a random delay, up to the set number or until a newer message waits. A scanner listens on one
+ * channel at a time, and `link-layer.ts` delivers the first copy that it receives.
  */
 
 import type { RngKeyArray } from "../../../models/base/random.ts";

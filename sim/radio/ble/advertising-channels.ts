@@ -1,4 +1,4 @@
-/** The three Bluetooth LE advertising channels, each a separate `Air`, and the scanners' hopping between them. */
+/** The three Bluetooth LE advertising channels, each a separate `WirelessChannel`, and the scanners' hopping between them. */
 
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import { uniformBelow } from "../../../models/base/random.ts";

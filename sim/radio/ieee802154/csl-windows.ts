@@ -1,5 +1,9 @@
 /**
  * Coordinated sampled listening (CSL, timing in `csl-timing.ts`): a leaf sleeps except for one window per period, in which its parent may send.
+ *
+ * The parent keeps a frame queued until just before the next window (`untilCcaUs`). After a clear CCA, `open` turns the leaf's receiver on;
+ * the leaf acknowledges the frame and sleeps again. The leaf itself sends at any time, by CSMA-CA.
+ *
  * Empty windows have no events. The mean sampling current covers the shortest window; widening due to clock drift is charged whenever a
  * frame resynchronises leaf and parent. An idle leaf polls to resynchronise.
  * If the frame-pending bit is set, the leaf polls for the next frame at once, as in OpenThread (data_poll_sender.cpp, `ProcessRxFrame`).

@@ -1,7 +1,12 @@
 /**
  * IEEE 802.15.4 MAC without beacons: unslotted CSMA-CA, acknowledgements and retransmissions (IEEE Std 802.15.4-2006, 7.5).
- * Each node serves one frame at a time: channel access, turnaround, transmission and, for unicast, the wait for an ACK, which is a frame on
- * the air like any other. A frame that waits for its receiver to wake up may be overtaken. Idle nodes have no events.
+ *
+ * `send` queues a frame. The node backs off at random (`startCsmaCa`), finds the channel clear (`performCca`), turns its radio around and
+ * transmits. The destination delivers the frame and returns an ACK, a frame on the air like any other (`receiveUnicast`). `finish` then
+ * reports the outcome and starts the next frame. A busy channel or a missing ACK leads to `retry`; a broadcast needs no ACK.
+ *
+ * Each node serves one frame at a time, but one that waits for its receiver to wake up may be overtaken. Idle nodes have no events.
+ *
  * The MAC is independent of protocols and of `World`: frames go in with a token, and deliveries, outcomes and radio states go to a
  * {@link RadioListener}. The duty-cycling modes are in `strobing.ts` (LPL), `polling.ts` and `csl-windows.ts`.
  */

@@ -1,6 +1,10 @@
 /**
  * Data polling by sleepy leaves (IEEE Std 802.15.4-2006, 7.5.6.3), as in OpenThread (src/core/mac/data_poll_sender.cpp).
- * A poll is an ordinary frame. The parent acknowledges it and sends one buffered frame (`indirect-queue.ts`), for which the leaf stays awake.
+ *
+ * A leaf sends at any time, but its parent buffers frames for it (`indirect-queue.ts`). Once per poll interval, the leaf wakes and sends a
+ * poll, which is an ordinary frame (`sendPoll`). If nothing is buffered, it sleeps again after the ACK; otherwise it stays awake for one
+ * frame.
+ *
  * If an ACK or a frame has the frame-pending bit set, the leaf polls again at once. It polls fast while it expects a reply, and detaches
  * from a parent that stops answering (`parent-search.ts`).
  */

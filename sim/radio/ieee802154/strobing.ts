@@ -1,5 +1,10 @@
 /**
- * LPL strobes: repeating a frame until a sleeping receiver wakes up.
+ * Low-power listening (LPL): a receiver sleeps between periodic channel checks, so a sender repeats its frame in a strobe.
+ *
+ * `mac.ts` calls `begin` after a clear CCA. The destination's next check detects the strobe, and it receives the following copy
+ * (`catchCopy`). Its ACK ends the strobe and reveals its phase, so the next strobe starts just before it wakes (`wake-predictor.ts`). A
+ * broadcast is repeated for a whole check interval, unless phases are locked.
+ *
  * A strobe is modelled as *one* transmission that occupies the channel and interferes throughout. (Its 0.4 ms gaps are shorter than any
  * frame and than the pause between a check's two CCAs, so every frame overlaps a copy and every check detects the strobe.) The copy that
  * each receiver catches, the first to start after its check, is computed, and only that copy has events: one pair, which the receivers of a

@@ -1,5 +1,10 @@
 /**
  * LoRa MAC: sends each node's frames in order, subject to duty-cycle limits and, optionally, carrier sensing.
+ *
+ * `send` queues a frame, and `startNext` picks a channel with duty-cycle budget; without one, the frame waits or is dropped. `attempt`
+ * charges the budget and has `link-layer.ts` transmit. When the frame ends, that calls `finish`, or `awaitAck` if it needs an ACK. A class
+ * A device's next frame waits until its receive windows have closed (`resume`).
+ *
  * `aloha` sends at once, as LoRaWAN devices do. `cad` repeats a random back-off and channel activity detection until the channel is clear;
  * the back-off grows with channel utilisation (Meshtastic, RadioLibInterface.cpp: `onNotify`).
  */

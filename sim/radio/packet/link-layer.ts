@@ -1,6 +1,11 @@
 /**
- * Link layer and MAC of user-defined packet radios. Each node has one pending step: wake-up, back-off, CCA, transmission or a wait. Sending
- * an ACK cancels that step, and the node then restarts its own frame.
+ * Link layer and MAC of user-defined packet radios.
+ *
+ * `send` queues a frame, and `serveQueue` wakes the radio and transmits it, after a back-off and CCA if the radio listens before talking.
+ * If it has acknowledgements, a unicast frame is repeated until one arrives or the retries run out. `finish` reports the outcome; a leaf
+ * with nothing left to send lingers and then sleeps.
+ *
+ * Each node has one pending step. Sending an ACK cancels that step, and the node then restarts its own frame.
  */
 
 import type { RngKeyArray } from "../../../models/base/random.ts";

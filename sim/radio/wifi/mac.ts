@@ -1,5 +1,10 @@
 /**
  * Wi-Fi MAC (DCF): back-off, CCA, transmission and ACK, one frame at a time per node (IEEE Std 802.11-2016, 10.3).
+ *
+ * `link-layer.ts` queues a frame with `push`, and calls `proceed` once the radio is ready. The node draws a back-off, counts it down while
+ * the medium is idle (`contention.ts`) and transmits. The destination delivers the frame and acknowledges it after SIFS, and `finish`
+ * reports the outcome. Without an ACK, the node tries again with twice the contention window; a broadcast is sent once.
+ *
  * Simplifications: basic access only (no RTS/CTS), and every frame backs off, even if the medium has long been idle.
  */
 

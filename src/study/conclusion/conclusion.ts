@@ -1,9 +1,11 @@
 /**
  * The conclusion of a study, from which every headline, ranking and released verdict is derived.
  *
- * The scenario poses a question: an objective within limits (`question.ts`). For each combination of factors, every protocol enters with
- * its best setting that meets the limits (`tuning.ts`), and one rule tests the best entry against the others (`decision.ts`). With stated
- * limits, the entries' figures come from fresh seeds (`../added-runs.ts`). Without, filters are interpolated at one error
+ * `concludeStudy` starts from the scenario's question: an objective within limits (`question.ts`). For each combination of factors, every
+ * protocol enters with its best setting that meets the limits (`tuning.ts`). The best entry is then tested against the others, paired by
+ * seed (`decision.ts`). The outcome is a winner, a tie, undecided, or that no protocol is eligible.
+ *
+ * With stated limits, the entries' figures come from fresh seeds (`../added-runs.ts`). Without, filters are interpolated at one error
  * (`../matching.ts`), which serves as the limit.
  */
 

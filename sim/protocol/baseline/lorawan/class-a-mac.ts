@@ -1,6 +1,8 @@
 /**
- * The LoRaWAN class A MAC of a device. It sends and retransmits one uplink at a time, and can receive only in the two windows after each
- * transmission.
+ * The LoRaWAN class A MAC of a device, which can receive only in the two windows after each transmission.
+ *
+ * `publish` queues a payload. One at a time is framed and broadcast, and `onTransmitted` waits out the windows. A downlink completes the
+ * uplink, but must acknowledge a confirmed one. Otherwise `onTimer` repeats it until its transmissions are used up.
  */
 
 import { US_PER_S } from "../../../../models/base/units.ts";

@@ -1,4 +1,11 @@
-/** Settings, validation and node factory for Resonance's embedding-space alignment. */
+/**
+ * Settings, validation and node factory for Resonance's embedding-space alignment.
+ *
+ * Nodes' encoders differ, so their vectors are not comparable. By default (`neighbour-aligned-node.ts`), a node fetches the anchors'
+ * vectors in the common space from a neighbour, encodes the same anchors itself, and solves for the rotation between the two sets
+ * (`procrustes.ts`). From then on it maps the vectors that it sends and receives (`common-space-codec.ts`), and serves the anchors to
+ * others. In `gateway-aligned-node.ts`, sensors send their anchors to the gateway instead, which solves and rotates for them.
+ */
 
 import { choice, describe, integer, quantity, real, type Values } from "../../../../models/base/parameters.ts";
 import { deriveKey, type RngKey, streamKey } from "../../../../models/base/random.ts";

@@ -1,5 +1,10 @@
 /**
  * Distributed phase locking: nodes exchange cycle counts in beacons, and pass the locked phase to their radios.
+ *
+ * A node starts at a random phase. During a round, `onFrame` records how far each neighbour's beacon is ahead. At its end (`onTimer`), the
+ * node shifts its phase towards theirs, moves its radio's channel checks to match, and broadcasts a beacon. Once locked, neighbours wake
+ * together, so a strobe need only cover the guard time around that wake-up.
+ *
  * A node adopts the count of any neighbour ahead by more than the guard, so the oldest node's phase spreads like a flood. Coupling alone
  * would converge in time quadratic in the hop count and can lock into a twisted state on a ring (D. Wiley, S. Strogatz, M. Girvan, Chaos
  * 16, 2006). Within the guard, the coupling rule corrects the phase once per round (on each beacon for pulses). Clock rates are agreed

@@ -1,5 +1,10 @@
 /**
  * One node's TSCH MAC (IEEE Std 802.15.4-2015), with the behaviour and defaults of Contiki-NG (os/net/mac/tsch): no CCA and no bursts.
+ *
+ * `send` queues a frame by neighbour, and `plan` sets the timer to the next slot with a cell for it. `beginSlot` transmits on the channel
+ * to which that cell has hopped. The receiver acknowledges within the slot, and `finish` reports the outcome. Without an ACK, the sender
+ * skips a random number of cells and tries again (`backOff`).
+ *
  * A node scans until it receives an enhanced beacon, and then follows its schedule. It takes its time from one neighbour's frames and
  * acknowledgements, sends it a keep-alive if there are none, and scans again after two keep-alive timeouts.
  * Only slots in which the node sends are events. Those in which it listens are {@link RepeatedWindows}.

@@ -5,7 +5,7 @@ import { createRequire, findPackageJSON, isBuiltin, registerHooks } from "node:m
 import { basename, dirname, join, parse, resolve, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { isCustomKind, isModulePath } from "../../../../sim/protocol/custom/custom-kind.ts";
-import { bundledOrSource } from "../../../bundle/bundled.mjs";
+import { bundledOrSource, PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
 import { checkKindDescription } from "../../../scenario/check-custom-kind.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import type { InvalidValue } from "../../../scenario/value-error.ts";
@@ -14,6 +14,14 @@ import { systemReason } from "../system-reason.ts";
 import { compileTypeScript } from "./compile-typescript.ts";
 import { loadedUserFiles, locateUserError, MISSING_FILE_HINT, type SourceLocation } from "./error-location.ts";
 import { callbackLimitS, watchCall, watchMethods } from "./watchdog.ts";
+
+/** The names of this package's entry points by file, since a module may also import one by path or URL. */
+const ENTRY_NAMES = new Map([
+  [join(PACKAGE_ROOT, "src/index.mjs"), "resonance-sim"],
+  ...["formats", "models", "node", "protocol"].map(
+    (entry) => [join(PACKAGE_ROOT, `src/${entry}.mjs`), `resonance-sim/${entry}`] as const,
+  ),
+]);
 
 // Static scan of a user module: its files and the versions of the packages it imports.
 
@@ -53,6 +61,7 @@ export function scanModule(path: string): ModuleCode {
     for (const [, , name] of text.matchAll(IMPORT_PATTERN)) {
       if (isBuiltin(name!) || /^resonance-sim(\/|$)/.test(name!)) continue;
       const userFile = resolveUserFile(name!, file);
+      if (userFile !== undefined && ENTRY_NAMES.has(userFile)) continue;
       if (userFile !== undefined) visit(userFile);
       const { version, linked } = inspectPackage(name!, file);
       hash.update(`${version}\n`);
@@ -114,7 +123,7 @@ function findNondeterminism(file: string, text: string): string | undefined {
   return undefined;
 }
 
-const SELF_IMPORT = /^resonance-sim(?:\/(formats|models|protocol))?$/;
+const SELF_IMPORT = /^resonance-sim(?:\/(formats|models|node|protocol))?$/;
 /** User frames may be below many engine frames. */
 const STACK_DEPTH = 50;
 
@@ -218,6 +227,14 @@ function locateFailedImport(files: ModuleCode["files"], message: string): Omit<S
   return locations.find(({ line }) => line > 0);
 }
 
+/** Resolves the name of an entry point to the running installation. */
+function resolveEntry(name: string) {
+  const [, entry = "index"] = SELF_IMPORT.exec(name)!;
+  // As a module, its top-level code would open real sockets.
+  if (entry === "node") throw new Error(`it imports ${name}, so name it with program: instead of from:`);
+  return { url: bundledOrSource(`src/${entry}.ts`).href, shortCircuit: true };
+}
+
 /** Supports the import styles of TypeScript projects in user files, regardless of their package.json. */
 function installLoaderHooks(): void {
   Error.stackTraceLimit = Math.max(Error.stackTraceLimit, STACK_DEPTH);
@@ -228,14 +245,11 @@ function installLoaderHooks(): void {
     resolve(name, context, next) {
       const parent = pathOf(context.parentURL);
       if (!isUserFile(parent)) return next(name, context);
-      // As a module, its top-level code would open real sockets.
-      if (name === "resonance-sim/node")
-        throw new Error(`it imports ${name}, so name it with program: instead of from:`);
-      const entry = SELF_IMPORT.exec(name);
-      if (entry !== null) return { url: bundledOrSource(`src/${entry[1] ?? "index"}.ts`).href, shortCircuit: true };
+      if (SELF_IMPORT.test(name)) return resolveEntry(name);
       const file = name.startsWith(".") ? resolveUserFile(name, parent) : undefined;
       const found = file === undefined ? next(name, context) : { url: pathToFileURL(file).href, shortCircuit: true };
       const path = pathOf(found.url);
+      if (ENTRY_NAMES.has(path)) return resolveEntry(ENTRY_NAMES.get(path)!);
       // The file would be missing from the cache key of results.
       if (path !== "" && !isUserFile(path) && !isInstalled(path))
         throw new Error(`${displayPath(path)} is imported through a computed path: use a string literal`);

@@ -12,8 +12,8 @@ setFlagsFromString("--external-memory-accounted-in-global-limit");
 const END_TO_END = [
   /\.browser\.test\.ts$/,
   /^test\/(bench|bundle|cli|docs|platform|scale|validation)\//,
-  /^test\/features\/(calibrate|hunt|run|sweep|train)\//,
-  /^test\/addons\/(advise\/(logs|mesh)|debug\/explain|[\w-]+\/(cli|cluster|neural|page|transport|end-to-end))\//,
+  /^test\/features\/(calibrate|capture\/end-to-end|explain|hunt|run|sweep|train)\//,
+  /^test\/addons\/(advise\/(logs|mesh)|[\w-]+\/(cli|cluster|neural|page|transport|end-to-end))\//,
   /^test\/run\/(all-pairs|congestion|diagnoses|lorawan-beside-mesh|random-worlds|scenarios|studies)\.test\.ts$/,
   /\/(disturbed-links|inference\/questions|mqtt-js|old-and-wrong-frames|study-page)\.test\.ts$/,
 ];

@@ -9,7 +9,6 @@ export type { Diagnostic, DiagnosticCode } from "../models/base/diagnostics/diag
 export type { TableOptions } from "../reports/terminal-text.ts";
 export type { RadioComparison } from "./addons/advise/index.ts";
 export { type AdviceOn, type AdviseOptions, type AdviseProgress, advise } from "./addons/advise/index.ts";
-export { type Explained, type ExplainOptions, explain, type Finding, type Survey } from "./addons/debug/library.ts";
 export {
   type ChainQuestion,
   type ChainStudy,
@@ -24,6 +23,7 @@ export {
 } from "./addons/sockets/index.ts";
 export { type CalibrateOptions, type Calibration, calibrate } from "./features/calibrate/index.ts";
 export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/index.ts";
+export { type Explained, type ExplainOptions, explain, type Finding, type Survey } from "./features/explain/index.ts";
 export {
   type HuntCoverage,
   HuntError,

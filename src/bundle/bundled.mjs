@@ -13,6 +13,8 @@ import { fileURLToPath } from "url";
 export const PACKAGE_ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** Inputs of the bundle; the lock file stands for the dependencies. */
 const INPUTS = ["models", "package-lock.json", "reports", "sim", "src"];
+/** Programs for contributors, which no input imports. */
+const TOOLS = "src/tools";
 
 /** The bundle's folder. */
 export const BUNDLE = join(PACKAGE_ROOT, "dist", "program");
@@ -87,6 +89,7 @@ function sources() {
   const walk = (folder) => {
     for (const entry of readdirSync(`${PACKAGE_ROOT}/${folder}`, { withFileTypes: true })) {
       const path = `${folder}/${entry.name}`;
+      if (path === TOOLS) continue;
       if (entry.isDirectory()) walk(path);
       else visit(path);
     }

@@ -20,24 +20,24 @@ export const Threads = Context.Reference<(program: Program) => Thread>("resonanc
 type Jobs = typeof import("../features/run/run-job.ts") &
   typeof import("../features/run/page-job.ts") &
   typeof import("../features/replay/index.ts") &
-  typeof import("../features/train/train-job.ts");
+  typeof import("../features/train/train-job.ts") &
+  typeof import("../features/break-even/index.ts") &
+  typeof import("../features/diff/index.ts") &
+  typeof import("../features/explain/index.ts");
 
 const PROGRAMS = {
   runScenarioJob: "run",
   runPageJob: "page",
   replayRun: "rerun",
   trainModels: "rerun",
+  findBreakEven: "rerun",
+  diffRuns: "rerun",
+  explainPath: "rerun",
 } as const;
 
 /** Calls a feature's function in a worker, and shows its progress on stderr. An interruption ends the thread at once. */
 export function inThread<Name extends keyof typeof PROGRAMS>(name: Name, input: Parameters<Jobs[Name]>[0]) {
   return callJob<Awaited<ReturnType<Jobs[Name]>>>(PROGRAMS[name], name, input);
-}
-
-/** Returns the equivalent of {@link inThread} for the `jobs` of an add-on. */
-export function addonJobCaller<Own extends { readonly [name: string]: (...input: never[]) => unknown }>() {
-  return <Name extends keyof Own & string>(name: Name, input: Parameters<Own[Name]>[0]) =>
-    callJob<Awaited<ReturnType<Own[Name]>>>("rerun", name, input);
 }
 
 const callJob = Effect.fnUntraced(function* <Result>(program: Program, name: string, input: unknown) {

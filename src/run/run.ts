@@ -30,8 +30,8 @@ import type { ProtocolResult, RunResult } from "./result.ts";
 import { describeAssumptions, describeParts } from "./setup/assumptions.ts";
 import type { BuiltScenario } from "./setup/build.ts";
 import { attributeAssumptions, partOf } from "./setup/build.ts";
-import { decisiveSettings } from "./setup/decisive-settings.ts";
 import type { FileTexts } from "./setup/file-texts.ts";
+import { influentialSettings } from "./setup/influential-settings.ts";
 import { SetupError } from "./setup/setup-error.ts";
 import { mapYields, SLICES } from "./slices.ts";
 import { type TabulatedProtocol, Tabulation } from "./tables/run-tables.ts";
@@ -269,7 +269,7 @@ function networkAssumptions(part: BuiltScenario, whole: Scenario): readonly stri
   return [
     ...(own.length === 0 ? [] : [`Settings under protocols replace the scenario's ${own.join(", ")}.`]),
     ...describeAssumptions(part.world, protocols),
-    ...decisiveSettings(
+    ...influentialSettings(
       part.scenario,
       protocols.some(({ usesPhy }) => !usesPhy),
     ),

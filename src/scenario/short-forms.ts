@@ -140,12 +140,12 @@ const MESH_PROTOCOLS = ["meshtastic", "meshcore", "bluetooth-mesh"];
 function inferNetworkMode(root: MutableSettings): void {
   const { radio, protocols } = root;
   const settings = isSettings(radio) ? radio : { kind: radio };
-  const { server, besideMeshes } = findRadio(settings.kind) ?? {};
+  const { server, withMeshDefaults } = findRadio(settings.kind) ?? {};
   if (!isSettings(protocols)) return;
   const kinds = Object.entries(protocols).map(([name, one]) => kindOf(name, one));
   const isAmong = (known: readonly string[]) => known.some((kind) => kinds.includes(kind));
   const isMesh = isAmong(MESH_PROTOCOLS);
-  if (isMesh && besideMeshes !== undefined) root.radio = besideMeshes(settings);
+  if (isMesh && withMeshDefaults !== undefined) root.radio = withMeshDefaults(settings);
   if (!isMesh && server !== undefined && root.topology === undefined && isAmong(SERVER_PROTOCOLS))
     root.radio = server.settingsFor(settings);
 }
@@ -212,7 +212,8 @@ function inferListening(root: MutableSettings): void {
   const hasLeaves = relays === undefined ? (mains ?? "none") !== "none" : relays !== "all";
   const settings = isSettings(radio) ? radio : { kind: radio };
   const model = findRadio(settings.kind);
-  if (hasLeaves && model?.besideLeaves !== undefined) root.radio = model.besideLeaves(settings, relays !== undefined);
+  if (hasLeaves && model?.withLeafDefaults !== undefined)
+    root.radio = model.withLeafDefaults(settings, relays !== undefined);
 }
 
 function expandLoss(link: MutableSettings): void {
@@ -245,7 +246,7 @@ function parseLengthM(written: unknown): number | undefined {
 function radioFrequencyHz(radio: MutableSettings): number {
   const { kind, frequency } = radio;
   const parsed = typeof frequency === "string" ? parseQuantity("frequency", frequency) : undefined;
-  return parsed?.ok ? parsed.value : (findRadio(kind)?.usualHz(radio) ?? BAND_HZ);
+  return parsed?.ok ? parsed.value : (findRadio(kind)?.defaultFrequencyHz(radio) ?? BAND_HZ);
 }
 
 /** One gateway if the audience is the sink (the default), otherwise none. */

@@ -1,26 +1,20 @@
 import { CHOOSING_SEEDS } from "./added-runs.ts";
-import { type ConclusionOptions, concludeStudy, type Decision, needsAddedRuns } from "./conclusion/conclusion.ts";
+import { type ConclusionOptions, concludeStudy, needsAddedRuns } from "./conclusion/conclusion.ts";
 import { findBeatenArms } from "./conclusion/elimination.ts";
 import { areExpectationsDecided, evaluateExpectations } from "./conclusion/expectations.ts";
 import { isCertain } from "./conclusion/finding.ts";
 import { poseQuestion } from "./conclusion/question.ts";
 import { chooseMatchTarget } from "./matching.ts";
+import { isSensitivitySettled } from "./sensitivity-analysis.ts";
 import type { Study } from "./study.ts";
 
-export interface StoppingOptions extends Pick<ConclusionOptions, "at"> {
-  /** A further condition, such as that of a sensitivity analysis. */
-  readonly isAnalysisSettled?: ((decision: Decision) => boolean) | undefined;
-}
+type StoppingOptions = Pick<ConclusionOptions, "at">;
 
 /** Options of `runStudy`: stop once conclusion and expectations are settled, and eliminate beaten arms. */
 export const UNTIL_CERTAIN = {
-  isEnough(study: Study, { at, isAnalysisSettled }: StoppingOptions = {}): boolean {
+  isEnough(study: Study, { at }: StoppingOptions = {}): boolean {
     const decision = concludeStudy(study, { isSpent: false, isSequential: true, at });
-    return (
-      isCertain(decision) &&
-      (isAnalysisSettled?.(decision) ?? true) &&
-      areExpectationsDecided(evaluateExpectations(study))
-    );
+    return isCertain(decision) && isSensitivitySettled(decision) && areExpectationsDecided(evaluateExpectations(study));
   },
   // A fine filter costs far more than a coarse one, but its curve needs it.
   beatenIn: (study: Study, minSeeds: number): ReadonlySet<string> =>
@@ -34,6 +28,6 @@ export function isStageEnough(study: Study, options: StoppingOptions): boolean {
   return (
     study.seeds.length >= CHOOSING_SEEDS &&
     areExpectationsDecided(evaluateExpectations(study)) &&
-    (options.isAnalysisSettled?.(concludeStudy(study)) ?? true)
+    (study.flip === undefined || isSensitivitySettled(concludeStudy(study)))
   );
 }

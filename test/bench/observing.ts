@@ -6,8 +6,8 @@
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { World } from "../../sim/world.ts";
-import { RunInstruments } from "../../src/addons/debug/trace/instruments.ts";
-import { encodeParquetTrace } from "../../src/addons/debug/trace/write-trace.ts";
+import { RunInstruments } from "../../src/features/trace/instruments.ts";
+import { encodeParquetTrace } from "../../src/features/trace/write-trace.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { SHIPPED, scenarioOf } from "../support/scenarios.ts";
 import { cpuSeconds, memoryMb } from "./measure.ts";

@@ -134,10 +134,12 @@ describe("the identity of simulation code", () => {
     expect(await identityOf(clone("deep/er/small"))).toBe(original);
   });
 
-  it("covers every byte where there is no bundler", async () => {
+  it("covers every byte outside the tools where there is no bundler", async () => {
     const [one, other] = [clone("one", { bundler: false }), clone("other", { bundler: false })];
     const before = await identityOf(one);
     expect(before).toMatch(/^[0-9a-f]{32}$/);
+    expect(await identityOf(other)).toBe(before);
+    write(other, "src/tools/bench.ts", "console.log(1);");
     expect(await identityOf(other)).toBe(before);
     write(other, "models/loss.ts", `${LOSS}//`);
     expect(await identityOf(other)).not.toBe(before);

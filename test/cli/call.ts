@@ -9,7 +9,6 @@ import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import * as Exit from "effect/Exit";
 import { vi } from "vitest";
-import { addonJobs } from "../../src/addons/assembled.ts";
 import { runCommandLine } from "../../src/cli/command-line.ts";
 import { Failure } from "../../src/cli/failure.ts";
 import { doJob } from "../../src/cli/serve-job.ts";
@@ -64,7 +63,9 @@ export async function outcomeOf(line: Effect.Effect<void, Failure>): Promise<End
 const threadFor = (): Thread =>
   threadHere(async (job, post) => {
     const features = await Promise.all([
-      addonJobs(),
+      import("../../src/features/break-even/index.ts"),
+      import("../../src/features/diff/index.ts"),
+      import("../../src/features/explain/index.ts"),
       import("../../src/features/replay/index.ts"),
       import("../../src/features/run/page-job.ts"),
       import("../../src/features/run/run-job.ts"),

@@ -8,7 +8,6 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { QuestionError, train } from "../../src/index.ts";
-import { hasAddon } from "../support/kinds.ts";
 import { madeUpTable, SCENARIO } from "../support/made-up-models.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { called } from "./call.ts";
@@ -166,7 +165,7 @@ describe("a scenario with a trained encoder", () => {
     expect(read("run/inputs/model.json")).toBe(read("model.json"));
   });
 
-  it.runIf(hasAddon("studies"))("is the first encoder of break-even", async () => {
+  it("is the first encoder of break-even", async () => {
     const { encoders, messages } = JSON.parse((await called("break-even", file, "--json")).stdout);
     expect(encoders[0].operations).toBe(JSON.parse(firstTraining.stdout).models[0].scores.vector.operations);
     expect(messages[0].from).toBe("scenario");

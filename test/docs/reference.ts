@@ -2,11 +2,11 @@
 
 import type { CodeTable } from "../../models/base/diagnostics/definition.ts";
 import { CODE_TABLES } from "../../models/base/diagnostics/diagnostic.ts";
-import { TRACE_COLUMNS, TRACE_DETAILS } from "../../src/addons/debug/trace/trace-schema.ts";
 import { type CatalogueName, catalogueNames, sectionPath } from "../../src/features/list/catalogue-names.ts";
 import { CATALOGUES } from "../../src/features/list/catalogues.ts";
 import { type ListedKind, listKinds } from "../../src/features/list/listing.ts";
 import type { SettingRow } from "../../src/features/list/setting-rows.ts";
+import { TRACE_COLUMNS, TRACE_DETAILS } from "../../src/features/trace/trace-schema.ts";
 import { GUEST_KINDS } from "../../src/platform/node/guests/guest-kinds.ts";
 import { METRICS } from "../../src/run/metrics/catalogue.ts";
 import { describeMetric, METRIC_ENTRIES, MISSED_ALARMS } from "../../src/run/metrics/registry.ts";

@@ -64,10 +64,24 @@ describe("imports", () => {
     ["src/addons/text/cli/x.ts", `import { advise } from "../../advise/index.ts";`],
     ["src/addons/text/protocol/x.ts", `import { readFileSync } from "node:fs";`],
     ["src/features/hunt/x.ts", `import { runToEnd } from "../simulation/simulation.ts";`],
+    ["src/scenario/x.ts", `import "../addons/commands.ts";`],
+    ["src/run/x.ts", `import "../addons/report-simulator.ts";`],
+    ["src/features/run/x.ts", `import "../../addons/commands.ts";`],
+    ["src/addons/list.ts", `import "./text/cli/encoders.ts";`],
+    ["src/bundle/x.ts", `import "../tools/project.ts";`],
+    ["src/index.mjs", `await import("./tools/project.ts");`],
+    ["src/tools/x.ts", `import "../../test/support/kinds.ts";`],
     ["tools/x.ts", ""],
   ])("from %s are caught: %s", (path, source) => {
     expect(forbiddenImports(path, source)).toHaveLength(1);
   });
+
+  it.each(["../addons/advise/logs/library.ts", "../../sim/radio/lora/spec.ts", "./project.ts"])(
+    "from a tool may reach %s",
+    (specifier) => {
+      expect(forbiddenImports("src/tools/x.ts", `import "${specifier}";`)).toEqual([]);
+    },
+  );
 
   it("between features form no cycle", () => {
     expect(circular(featureGraph(sources))).toEqual([]);
@@ -133,7 +147,7 @@ describe("files", () => {
     "test/features/hunt/planted/first-finding.ts",
     "test/features/hunt/planted/preload.ts",
     "test/planted-bugs/plant.ts",
-    "test/core-only.ts",
+    "src/tools/core-only.ts",
     "test/findings/main.ts",
     ...ADDONS.flatMap(({ name, workers = [] }) => workers.map((path) => `src/addons/${name}/${path}`)),
     "test/determinism/run.ts",

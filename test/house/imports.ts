@@ -9,8 +9,6 @@ export interface Import {
   readonly line: number;
   /** `import type …`: nothing of it is left when the program runs. */
   readonly typeOnly: boolean;
-  /** `import(…)`. */
-  readonly isDynamic?: true;
 }
 
 /** By source text: several rules ask about every file, and tokenising is most of their time. */
@@ -39,7 +37,7 @@ function importsAmong(tokens: readonly Token[]): readonly Import[] {
     if (token.kind !== "string") return;
     const isDynamic = before === "(" && tokens[i - 2]?.text === "import";
     if (before === "from" || before === "import") found.push({ specifier: token.text, line: token.line, typeOnly });
-    else if (isDynamic) found.push({ specifier: token.text, line: token.line, typeOnly: false, isDynamic });
+    else if (isDynamic) found.push({ specifier: token.text, line: token.line, typeOnly: false });
   });
   return found;
 }
@@ -54,7 +52,15 @@ export const DETERMINISTIC = ["sim/", "models/", "src/addons/*/models/", "src/ad
 
 const addonOf = (path: string) => /^(?:src|test)\/addons\/([^/]+)\//.exec(path)?.[1];
 const featureOf = (path: string) => /^src\/features\/([^/]+)\//.exec(path)?.[1];
-const isDescriptor = (path: string) => /^src\/addons\/[^/]+\/index\.ts$/.test(path);
+const isToolOrTest = (path: string) => /^(src\/tools|test)\//.test(path);
+
+/** The files that join add-ons to the core, one for each layer, and what each may import of an add-on. */
+const ADDON_ENTRIES: { readonly [path: string]: string } = {
+  "src/addons/list.ts": "src/addons/*/index.ts",
+  "src/addons/report-simulator.ts": "src/addons/browser/embed/page-simulator.ts",
+  "src/addons/commands.ts": "src/addons/*/cli/",
+  "src/index.ts": "src/addons/*/index.ts",
+};
 
 /** Whether a path lies in a part, where `*` stands for any add-on. */
 const isIn = (path: string, part: string) => path.startsWith(part.replace("*", addonOf(path) ?? "*"));
@@ -71,25 +77,23 @@ const DECLARED = "src/run/metrics/declared/";
 const METRICS = ["src/run/metrics/catalogue.ts", "src/run/metrics/metric-columns.ts", "src/run/metrics/registry.ts"];
 
 /**
- * Whoever looks into a radio's folder from outside: its line in the catalogue, what is compared with published values, and the count of
+ * Whoever looks into a radio's folder from outside: its line in the catalogue, tools and tests, and the count of
  * strobes, which are IEEE 802.15.4's alone.
  */
-const OPEN_RADIOS = ["sim/radio/catalogue.ts", "test/validation/", "src/run/metrics/traffic-counters.ts", "test/"];
+const OPEN_RADIOS = ["sim/radio/catalogue.ts", "src/tools/", "src/run/metrics/traffic-counters.ts", "test/"];
 
 function isShut(path: string, target: string): boolean {
   const folder = /^sim\/radio\/[^/]+\//.exec(target)?.[0];
   return folder !== undefined && ![folder, ...OPEN_RADIOS].some((part) => path.startsWith(part));
 }
 
-/** Add-ons are open to their list and the library only, and features to each other, through their `index.ts`. */
+/** Add-ons are open to their lists and the library only, and features to each other through their `index.ts`. */
 function bypassesEntry(path: string, target: string): boolean {
   const [addon, feature] = [addonOf(target), featureOf(target)];
   if (feature !== undefined && (featureOf(path) ?? feature) !== feature)
     return target !== `src/features/${feature}/index.ts`;
-  if (addon === undefined || addon === addonOf(path) || path.startsWith("test/")) return false;
-  // Synchronous functions that build on the catalogues cannot come from a descriptor.
-  if (path === "src/index.ts" && target === `src/addons/${addon}/library.ts`) return false;
-  if (["src/addons/list.ts", "src/index.ts"].includes(path)) return !isDescriptor(target);
+  if (addon === undefined || addon === addonOf(path) || isToolOrTest(path)) return false;
+  if (path in ADDON_ENTRIES) return !isIn(target, ADDON_ENTRIES[path]);
   return !ADDON_NEEDS[addonOf(path) ?? ""]?.includes(target);
 }
 
@@ -128,6 +132,8 @@ export function forbiddenImports(path: string, source: string): readonly string[
       return [];
     }
     const target = resolveFrom(path, specifier);
+    if (target.startsWith("src/tools/") && !isToolOrTest(path))
+      return [`${where} only tools and tests may import ${target}`];
     // The engine, and pages, know no protocol.
     const isHidden = ["sim/", "src/addons/browser/page/"].includes(part) && target.startsWith("sim/protocol/");
     if (isHidden || !MAY_IMPORT[part]!.some((allowed) => isIn(target, allowed))) {
@@ -161,14 +167,11 @@ export function unreachable(files: ReadonlyMap<string, string>, entries: readonl
   return [...files.keys()].filter((path) => !reached.has(path));
 }
 
-/** Files in an import cycle. An add-on's descriptor may load on demand, or name the types of, code that uses the catalogues. */
+/** Files in an import cycle. Lazy imports and imports of types count. */
 export function circular(files: ReadonlyMap<string, string>): readonly string[] {
   const imports = new Map(
     Array.from(files, ([path, source]) => {
-      const named = importsOf(source).filter(
-        ({ specifier, typeOnly, isDynamic }) =>
-          specifier.startsWith(".") && !(isDescriptor(path) && (typeOnly || isDynamic)),
-      );
+      const named = importsOf(source).filter(({ specifier }) => specifier.startsWith("."));
       return [path, new Set(named.map(({ specifier }) => resolveFrom(path, specifier)))];
     }),
   );

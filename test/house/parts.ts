@@ -6,12 +6,12 @@ export const TOP_LEVEL = ["models/", "sim/", "reports/", "src/", "scenarios/", "
 const ENGINE = ["sim/", "models/"];
 const HOST = ["sim/host.ts", "sim/phy.ts", "sim/lorawan-host.ts", "sim/lorawan/", "models/base/"];
 const MESH = ["sim/protocol/mesh/", ...HOST];
-/** The list of add-ons, and what it assembles. */
+/** The list of add-ons with models and file readers, and what it assembles. */
 const LIST = ["src/addons/addon.ts", "src/addons/assembled.ts", "src/addons/list.ts"];
 const RUN = ["src/run/", "src/scenario/", "src/input/", ...LIST, ...ENGINE];
 const STUDY = ["src/study/", ...RUN];
 const PLATFORM = ["src/platform/node/", "src/bundle/", "reports/", ...STUDY];
-const FEATURES = ["src/features/", "src/views/", ...PLATFORM];
+const FEATURES = ["src/features/", "src/views/", "src/addons/report-simulator.ts", ...PLATFORM];
 const PAGE_UI = [
   "src/addons/browser/page/dom.ts",
   "src/addons/browser/page/messages.ts",
@@ -24,8 +24,8 @@ const RECORDINGS = "src/addons/recordings/models/api.ts";
 
 /** The entry files through which an add-on may import another one. */
 export const ADDON_NEEDS: { readonly [addon: string]: readonly string[] } = {
-  advise: [IMPORTERS, RECORDINGS, "src/addons/studies/advise-api.ts"],
-  browser: ["src/addons/advise/page-api.ts", "src/addons/debug/page-api.ts", IMPORTERS],
+  advise: [IMPORTERS, RECORDINGS],
+  browser: ["src/addons/advise/page-api.ts", IMPORTERS],
   importers: [RECORDINGS],
   text: [RECORDINGS],
   sockets: ["src/addons/language-models/index.ts"],
@@ -85,7 +85,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   ],
   "src/platform/node/": PLATFORM,
   "src/features/": FEATURES,
-  "src/cli/": ["src/cli/", ...FEATURES],
+  "src/cli/": ["src/cli/", "src/addons/commands.ts", ...FEATURES],
   "src/addons/": ["src/addons/", "src/cli/", ...FEATURES],
   "src/addons/*/models/": ["src/addons/*/models/", RECORDINGS, "models/"],
   "src/addons/*/net/": ["src/addons/*/net/", "src/addons/*/models/", "sim/net/", "sim/kernel/", ...HOST, "models/"],
@@ -110,6 +110,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "src/study/comparison-policies.ts",
     ...PAGE_UI,
   ],
+  // Only tests and other tools may import a tool, whatever else this table allows.
   "src/tools/": ["src/", "reports/", ...ENGINE],
   "src/bundle/": ["src/", "reports/page/"],
   "src/index.ts": ["src/addons/", ...FEATURES],

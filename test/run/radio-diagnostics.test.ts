@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { TschLinkLayer } from "../../sim/radio/ieee802154/modes/tsch/link-layer.ts";
-import { surveyRun } from "../../src/addons/debug/explain/incident-survey.ts";
+import { surveyRun } from "../../src/features/explain/incident-survey.ts";
 import { build as buildScenario } from "../../src/run/setup/build.ts";
 import { estimateSaturatedMessages } from "../../src/run/setup/saturated-messages.ts";
 import { SetupError } from "../../src/run/setup/setup-error.ts";

@@ -19,8 +19,8 @@ const ADDON_OF_KIND = {
 
 type AddonKind = keyof typeof ADDON_OF_KIND;
 
-/** Whether this build has an add-on whose commands or flags a test uses. */
-export function hasAddon(addon: "debug" | "importers" | "studies"): boolean {
+/** Whether this build has an add-on that supplies no kinds. */
+export function hasAddon(addon: "importers"): boolean {
   return ADDONS.some(({ name }) => name === addon);
 }
 

@@ -1,8 +1,8 @@
 /** The validation page. */
 import { tableHtml } from "../../reports/answer/html.ts";
 import { type Html, html, keepUnitsTogether } from "../../reports/page/html.ts";
-import { PICTURE_STYLE, renderStaticChart } from "../../src/addons/studies/break-even/static-chart.ts";
-import { renderStaticPage } from "../../src/addons/studies/break-even/static-page.ts";
+import { PICTURE_STYLE, renderStaticChart } from "../../src/features/break-even/static-chart.ts";
+import { renderStaticPage } from "../../src/features/break-even/static-page.ts";
 import { errorChart, phoneChart } from "./chart.ts";
 import { type Comparison, type KindSummary, MISSED_FROM, missesOf, summaries } from "./compare.ts";
 import type { Kind, PublishedModel } from "./published.ts";

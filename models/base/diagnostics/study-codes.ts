@@ -48,7 +48,7 @@ export const STUDY_CODES = {
   },
   "flip-not-shown": {
     level: "warning",
-    cause: "The variations of `--flip` repeat a grid that is too coarse, or the build cannot analyse them.",
+    cause: "The variations of `--flip` repeat a grid that is too coarse.",
     remedy: "Add the chosen values to the sweep.",
   },
   "seeds-exhausted": {

@@ -19,7 +19,6 @@ import { outlierCommands, type RunCommands } from "./outliers.ts";
 
 const COARSE_GRID =
   "The results of --flip are not shown: its variations repeat the grid, which is too coarse to give this conclusion. Add the chosen values to the sweep.";
-const NO_SENSITIVITY = "The results of --flip are not shown: they need the add-on studies, which this build lacks.";
 
 /**
  * Warnings about the chosen settings stand beside the conclusion. The others and the notes have sections.
@@ -34,9 +33,7 @@ export function sweepAnswer(study: Study, decision: Decision, view: StudyView, r
   const isOpen = study.isUntilCertain === true && !isCertain(decision) && study.missing === undefined;
   const filtering = silence?.words;
   const unanalysed =
-    study.flip && flip === undefined && decision.groups.length > 0
-      ? [diagnose("flip-not-shown", study.added?.refined.length ? COARSE_GRID : NO_SENSITIVITY)]
-      : [];
+    study.flip && flip === undefined && decision.groups.length > 0 ? [diagnose("flip-not-shown", COARSE_GRID)] : [];
   const { headline = "", turning = [], others = [], confidence = "" } = flip?.data ?? {};
   const sensitivity = [headline, ...turning, ...others, confidence].filter((line) => line !== "");
   const outlierLines = outliers.map(({ purpose, command }) => `${purpose}: ${command}`);

@@ -4,7 +4,7 @@ import { afterPrints } from "../../platform/node/stdout.ts";
 import { setLoading } from "../../platform/node/thread.ts";
 import { createTaskServer } from "./trial-tasks.ts";
 
-const serve = await createTaskServer();
+const serve = createTaskServer();
 
 parentPort?.on("message", (job) => {
   const answer = serve(job);

@@ -30,6 +30,7 @@ import type { RunnablePlan } from "../../study/runner.ts";
 import type { SensitivityPlan } from "../../study/sensitivity-plan.ts";
 import { computeCacheKeys, type KeyedSettings } from "../../study/store/cache-keys.ts";
 import type { PlannedCell } from "../../study/store/sweep-store.ts";
+import { planFlip } from "../sensitivity/index.ts";
 
 export interface StudyRequest extends Request, Pick<RunnablePlan, "simulatesOutOfRange"> {
   /** `path=value`, or several values: `path=v1,v2`. */
@@ -65,38 +66,21 @@ export interface StudyPlan extends RunnablePlan {
 }
 
 /**
- * Plans the cells that `--flip` adds to a study.
- * @param open opens the first cell with overrides
- */
-export type FlipPlanner = (
-  file: string,
-  axes: readonly SweptAxis[],
-  cells: number,
-  open: (changes: Parameters) => OpenResult,
-) => SensitivityPlan;
-
-/**
  * Reads and validates a study.
- * @param planFlip needed for `request.flip`
  * @throws {ScenarioError}
  */
-export function planStudy(request: StudyRequest, planFlip?: FlipPlanner): StudyPlan {
-  if (request.text !== undefined) return planStudyFromText(request.text, request, undefined, planFlip);
+export function planStudy(request: StudyRequest): StudyPlan {
+  if (request.text !== undefined) return planStudyFromText(request.text, request);
   const input = readScenario(request.file);
   if (!input.ok) throw new ScenarioError(input.problems);
-  return planStudyFromText(input.bytes, request, undefined, planFlip);
+  return planStudyFromText(input.bytes, request);
 }
 
 /**
  * Plans a study from scenario text; `request.file` names it in messages.
  * @param read reads an input file
  */
-export function planStudyFromText(
-  input: string | Uint8Array,
-  request: StudyRequest,
-  read?: ReadFile,
-  planFlip?: FlipPlanner,
-): StudyPlan {
+export function planStudyFromText(input: string | Uint8Array, request: StudyRequest, read?: ReadFile): StudyPlan {
   const { file, seed, set, seeds, simulatesOutOfRange } = request;
   const base = { file, seed, set: singleValueOverrides(set) };
   const options = { file, set, ...(seed !== undefined && { seed }), ...(seeds !== undefined && { seeds }) };
@@ -116,7 +100,7 @@ export function planStudyFromText(
   const opened = openCell(first!);
   const { scenario, files } = opened;
   const cells = countCells(axes, except);
-  const flip = request.flip ? planFlip!(file, axes, cells, openFirst) : undefined;
+  const flip = request.flip ? planFlip(file, axes, cells, openFirst) : undefined;
   const hashes = files.map(({ sha256 }) => sha256);
   const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);

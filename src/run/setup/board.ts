@@ -37,7 +37,7 @@ export function buildBoard(
   if (machine !== undefined && catalogued.radios.wired === undefined)
     throw new SetupError([...path, "machine"], `${name}, a board that is not a computer`, "the board of a computer");
   const base = machine === undefined ? catalogued : withComputerFigures(catalogued, machine);
-  const board = findRadio(radio?.kind)?.fitted?.(base, radio!) ?? base;
+  const board = findRadio(radio?.kind)?.addToBoard?.(base, radio!) ?? base;
   if (currents === undefined) return board;
   try {
     return withCurrents(board, currents);

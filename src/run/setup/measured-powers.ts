@@ -155,7 +155,7 @@ function bandwidthCorrection(
   const radioHz = Math.round(fromDecibel(layer.thermalNoiseDbm - THERMAL_DBM_PER_HZ));
   const usesRadioHz =
     ("bandwidth" in radio && radio.bandwidth !== undefined) ||
-    model.wayToGateway?.(radio) === "server" ||
+    model.uplinkMode?.(radio) === "server" ||
     radioHz < MESHTASTIC.leastHz;
   const bandwidthHz = configuredHz ?? (usesRadioHz ? radioHz : MESHTASTIC.usualHz);
   return {

@@ -44,14 +44,14 @@ export interface UnreachableAdvice {
 
 /** The changes that hints may offer for a radio. Abstract links never sleep, so theirs are not used. */
 export function radioRemedies(radio: Settings["radio"]): RadioRemedies {
-  const own = withSetupErrors(["radio"], () => findRadio(radio.kind)?.remedies?.(radio));
+  const own = withSetupErrors(["radio"], () => findRadio(radio.kind)?.advice.remedies?.(radio));
   return own ?? { receiversOn: { setting: "radio.leaves", value: "listen" } };
 }
 
 /** Advice for placed nodes, with the remedies that their radio has left, if it is given. */
 export function placementAdvice(radio?: RadioChoice): UnreachableAdvice {
   const remedies = [
-    radio && findRadio(radio.kind)?.moreReach?.(radio),
+    radio && findRadio(radio.kind)?.advice.rangeHint?.(radio),
     "place them closer",
     radio === undefined || radioRemedies(radio).isAtFullPower === true ? undefined : "raise radio.txPower",
     "lower channel.pathLoss.exponent, or add gateways",

@@ -18,12 +18,13 @@ import { formatSeeds } from "../protocols/metric-text.ts";
 import { type PrimaryMetric, primaryMetric } from "../protocols/primary-metric.ts";
 import { studyExpectationLines } from "../run/expectation-text.ts";
 import { orderByAdvice, type StudyAdvice, type StudyAnswer } from "./advice.ts";
-import type { AnalysisViews, SensitivityView, SuppressionView } from "./analysis-views.ts";
 import { costChart, selectChartGroups } from "./cost-chart.ts";
 import { type FactorGroup, factorGroups, withQuotedFigures } from "./factor-groups.ts";
 import { factorsCsv } from "./factors-csv.ts";
+import { type SensitivityView, sensitivityView } from "./sensitivity-view.ts";
 import { SettingNames } from "./setting-names.ts";
 import { SETTINGS_FILE, settingsCsv } from "./settings-csv.ts";
+import { type SuppressionView, suppressionView } from "./suppression-view.ts";
 
 export interface StudyView {
   readonly study: Study;
@@ -61,12 +62,7 @@ export interface StudyView {
  * Builds the view model.
  * @param advice a recommendation to present as the answer; the study must be restricted to its arms
  */
-export function buildStudyView(
-  fullStudy: Study,
-  decision: Decision,
-  advice?: StudyAdvice,
-  analyses?: AnalysisViews,
-): StudyView {
+export function buildStudyView(fullStudy: Study, decision: Decision, advice?: StudyAdvice): StudyView {
   const study = toComparableStudy(fullStudy);
   const metric = primaryMetric(study);
   const settingNames = new SettingNames(study);
@@ -74,14 +70,14 @@ export function buildStudyView(
   const groups = advice === undefined ? all : all.map((group) => orderByAdvice(group, advice));
   const resultText = describeTestResult(study, decision);
   const savings = advice === undefined ? attributeSavings(study, decision.rule.question) : [];
-  const suppression = advice === undefined ? analyses?.suppressionView(study, settingNames) : undefined;
+  const suppression = advice === undefined ? suppressionView(study, settingNames) : undefined;
   const answer = advice ?? { headline: resultText.headline, sentences: [] };
   const { drawn, leftOut } = selectChartGroups(groups.map((group) => withQuotedFigures(group, study, metric)));
   const settings = settingsCsv(study, groups);
   const costs = costChart(drawn, metric);
   const { confidence } = advice ?? resultText;
   const expectations = evaluateExpectations(fullStudy);
-  const sensitivity = advice === undefined ? analyses?.sensitivityView(decision) : undefined;
+  const sensitivity = advice === undefined ? sensitivityView(decision) : undefined;
   return {
     study,
     answer,

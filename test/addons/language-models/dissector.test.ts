@@ -1,8 +1,8 @@
 /** The Wireshark dissector, run by tshark. `sampleVFrames` gives binary frames, the fields to read from them, and their expected values. */
 import { expect, it } from "vitest";
 import { encodePacket } from "../../../src/addons/language-models/protocol/vstream/packets/packet-codec.ts";
+import { dissect, sampleVFrames } from "../../features/capture/dissect.ts";
 import { HAS_TSHARK } from "../../support/tshark.ts";
-import { dissect, sampleVFrames } from "../debug/capture/dissect.ts";
 
 it.runIf(HAS_TSHARK)("the dissector reads V-Frames in a transport packet", () => {
   const { frames, expected, fields } = sampleVFrames();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { computeBreakEven } from "../../../src/addons/studies/break-even/compute.ts";
-import { pricedProtocols } from "../../../src/addons/studies/break-even/message-cost.ts";
+import { computeBreakEven } from "../../../src/features/break-even/compute.ts";
+import { pricedProtocols } from "../../../src/features/break-even/message-cost.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

@@ -9,7 +9,6 @@ import { FolderError, QuestionError, ScenarioError, sweep } from "../../../src/i
 import { poolThreads } from "../../../src/platform/node/thread-pool.ts";
 import { called } from "../../cli/call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "../../cli/temporary.ts";
-import { hasAddon } from "../../support/kinds.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 let temporary: Temporary;
@@ -28,7 +27,7 @@ const asJson = (value: unknown) => JSON.parse(JSON.stringify(value));
 describe("the library's sweep()", () => {
   sweepHere();
 
-  it.runIf(hasAddon("studies"))("returns what the command prints, and writes the same files", async () => {
+  it("returns what the command prints, and writes the same files", async () => {
     const { stdout } = await called(
       "sweep",
       file,

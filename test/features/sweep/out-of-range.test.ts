@@ -9,7 +9,6 @@ import { loadStoredStudy } from "../../../src/features/stored-sweep/stored-study
 import { sweep } from "../../../src/features/sweep/index.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
-import { hasAddon } from "../../support/kinds.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 sweepHere();
@@ -72,15 +71,12 @@ describe("a sweep over distance", () => {
     expect((await called("report", at("refused"), "--metric", "pdr")).code).toBe(0);
   });
 
-  it.runIf(hasAddon("studies")).each(["--faults", "--flip"])(
-    "runs with %s although its first seed is out of range",
-    async (flag) => {
-      const far = ["--set", "nodes.placement.spacing=9 km", "--seeds=2"];
-      const { code, study } = await sweepJson(file, ...far, flag, "--out", at(flag));
-      expect(code).toBe(0);
-      expect(study.failures).toEqual([]);
-    },
-  );
+  it.each(["--faults", "--flip"])("runs with %s although its first seed is out of range", async (flag) => {
+    const far = ["--set", "nodes.placement.spacing=9 km", "--seeds=2"];
+    const { code, study } = await sweepJson(file, ...far, flag, "--out", at(flag));
+    expect(code).toBe(0);
+    expect(study.failures).toEqual([]);
+  });
 });
 
 const far = { count: 2, placement: { kind: "line", spacing: "200 km" } };

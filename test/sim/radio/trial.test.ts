@@ -3,7 +3,6 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
-import { hasAddon } from "../../support/kinds.ts";
 
 const [results] = await once(new Worker(new URL("./trial/worker.ts", import.meta.url)), "message");
 
@@ -31,14 +30,11 @@ describe("a new radio, added by one folder and one catalogue entry", () => {
     expect(deliveries).toBe(transmissions - losses["receiver-down"]);
   });
 
-  it.runIf(hasAddon("studies"))(
-    "appears by name in the break-even analysis, with the message forms that it supports",
-    () => {
-      expect(results.messages[0]).toMatchObject({ name: "Trial 5.8 GHz", from: "scenario" });
-      expect(results.messages.map(({ name }) => name)).toContain("Trial alone");
-      expect(results.forms).toEqual(["number", "number-kept", "mqtt", "mqtt-kept"]);
-    },
-  );
+  it("appears by name in the break-even analysis, with the message forms that it supports", () => {
+    expect(results.messages[0]).toMatchObject({ name: "Trial 5.8 GHz", from: "scenario" });
+    expect(results.messages.map(({ name }) => name)).toContain("Trial alone");
+    expect(results.forms).toEqual(["number", "number-kept", "mqtt", "mqtt-kept"]);
+  });
 
   it("contributes its assumptions, and its hint for nodes that are out of range", () => {
     const { assumptions } = results.small;

@@ -1,6 +1,6 @@
 /** The page of `npm run claims`. */
 import { type Html, html, keepUnitsTogether, renderInlineCode } from "../../../reports/page/html.ts";
-import { renderStaticPage } from "../../../src/addons/studies/break-even/static-page.ts";
+import { renderStaticPage } from "../../../src/features/break-even/static-page.ts";
 import type { Chapter } from "./claim.ts";
 import { type JudgedClaim, type TriedCase, type TriedTrial, VERDICTS } from "./judge.ts";
 import type { SystemChapter } from "./systems.ts";

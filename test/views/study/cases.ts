@@ -1,6 +1,6 @@
 /** Studies of every shape that the report page must handle. */
 
-import { loadPart } from "../../../src/features/optional-parts.ts";
+import { buildExplorer } from "../../../src/features/explorer/index.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView, type StudyView } from "../../../src/views/study/view.ts";
@@ -80,13 +80,11 @@ export const LARGE: Study = madeUp({
   worlds: 4,
 });
 
-const explorerPart = await loadPart("explorer");
-
 /** A view with the explorer of a results folder; each arm's cell number is its index. */
 export function exploredView(study: Study): StudyView {
   const cells = new Map(study.arms.map(({ id }, i) => [id, i]));
   return {
     ...buildStudyView(study, concludeStudy(study)),
-    explorer: explorerPart?.buildExplorer(study, { folder: "out", cells }),
+    explorer: buildExplorer(study, { folder: "out", cells }),
   };
 }

@@ -1,11 +1,5 @@
 /** Tests a recommendation's protocols under faults of the gateway, a relay and the channel. */
 
-import { openScenarioText } from "../../../platform/node/scenario-file.ts";
-import type { FaultImpactReport } from "../../../run/common-faults/fault-impact.ts";
-import { relayLoss } from "../../../run/common-faults/relay-loss.ts";
-import { buildWorld } from "../../../run/setup/world.ts";
-import type { FreeSettings } from "../../../scenario/description.ts";
-import type { Arm } from "../../../study/study.ts";
 import {
   type CommonFault,
   commonFaults,
@@ -13,7 +7,13 @@ import {
   MAX_FAULT_SEEDS,
   measureFaults,
   oneAtATime,
-} from "../../studies/advise-api.ts";
+} from "../../../features/variations/index.ts";
+import { openScenarioText } from "../../../platform/node/scenario-file.ts";
+import type { FaultImpactReport } from "../../../run/common-faults/fault-impact.ts";
+import { relayLoss } from "../../../run/common-faults/relay-loss.ts";
+import { buildWorld } from "../../../run/setup/world.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
+import type { Arm } from "../../../study/study.ts";
 import type { Evaluation } from "./evaluation.ts";
 import { topologyScenario } from "./power-plan.ts";
 import { tableColumns } from "./recommendation.ts";

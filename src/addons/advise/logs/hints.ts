@@ -3,6 +3,7 @@
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { count, duration } from "../../../../reports/number-format.ts";
+import { commonFaults } from "../../../features/variations/index.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { attributeSavings } from "../../../study/conclusion/attribution.ts";
 import { EQUIVALENCE_MARGIN } from "../../../study/conclusion/cost-metric.ts";
@@ -10,7 +11,6 @@ import { describeSavings } from "../../../views/conclusion/result-text.ts";
 import { faultSentences } from "../../../views/faults/fault-text.ts";
 import { formatSeeds, joinList } from "../../../views/protocols/metric-text.ts";
 import { describeSilentNodes } from "../../importers/api.ts";
-import { commonFaults } from "../../studies/advise-api.ts";
 import { boardCaveats } from "./assumptions.ts";
 import type { AdviceResult } from "./index.ts";
 import { isWithin, partsLengthUs, relativeActivity } from "./log-parts.ts";

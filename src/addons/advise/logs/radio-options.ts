@@ -1,8 +1,9 @@
 /** The network technologies that advice can compare, collected from all radios. Each runs on a commercial board. */
 import { radioCatalogue } from "../../../../sim/radio/catalogue.ts";
-import type { RadioModel, RadioUseCase } from "../../../../sim/radio/radio-model.ts";
+import type { RadioUseCase } from "../../../../sim/radio/radio-advice.ts";
+import type { RadioModel } from "../../../../sim/radio/radio-model.ts";
 
-export type { DeviceSetting } from "../../../../sim/radio/radio-model.ts";
+export type { DeviceSetting } from "../../../../sim/radio/radio-advice.ts";
 
 export interface RadioOption extends RadioUseCase {
   /** The radio's name in scenarios. */
@@ -10,5 +11,5 @@ export interface RadioOption extends RadioUseCase {
 }
 
 export const RADIO_OPTIONS: readonly RadioOption[] = Object.entries<RadioModel>(radioCatalogue).flatMap(
-  ([radio, { ways = [] }]) => ways.map((way) => ({ ...way, radio })),
+  ([radio, { advice }]) => (advice.useCases ?? []).map((useCase) => ({ ...useCase, radio })),
 );

@@ -1,5 +1,12 @@
 /** Sensitivity analysis: checks whether the recommendation holds when a default assumption changes. */
 
+import {
+  armsUnder,
+  type DescribedVariation,
+  doubleSpacing,
+  oneAtATime,
+  siteExponents,
+} from "../../../features/variations/index.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { compare, POLICIES } from "../../../study/comparison-policies.ts";
@@ -7,13 +14,6 @@ import { runCost } from "../../../study/conclusion/cost-metric.ts";
 import { completedRuns } from "../../../study/conclusion/quartiles.ts";
 import { findIneligibleArms } from "../../../study/conclusion/ranking.ts";
 import type { Arm } from "../../../study/study.ts";
-import {
-  armsUnder,
-  type DescribedVariation,
-  doubleSpacing,
-  oneAtATime,
-  siteExponents,
-} from "../../studies/advise-api.ts";
 import type { Deployment } from "./deployment.ts";
 import type { Evaluation } from "./evaluation.ts";
 import { selectParts } from "./log-parts.ts";

@@ -52,17 +52,11 @@ const PACKAGES: { readonly [name: string]: string } = {
   hysnappy: here("../platform/substitutes/hysnappy.ts"),
 };
 
-/** What a descriptor loads on demand, such as commands, has no use in a page. */
-const DESCRIPTOR = /[\\/]addons[\\/][^\\/]+[\\/]index\.ts$/;
-const OMITTED = "\0omitted";
-
 const substitutionPlugin = (page: PageKind): Plugin => {
   const sources = page === "own" ? SOURCE_SUBSTITUTES : { ...SOURCE_SUBSTITUTES, ...RESULTS_PAGE_SUBSTITUTES };
   return {
     name: "substitutes",
-    load: (id) => (id === OMITTED ? "" : undefined),
-    resolveId(id, importer = "", { kind }) {
-      if (kind === "dynamic-import" && DESCRIPTOR.test(importer)) return OMITTED;
+    resolveId(id, importer = "") {
       if (Object.hasOwn(NODE_SUBSTITUTES, id)) return NODE_SUBSTITUTES[id];
       if (id.startsWith("node:"))
         throw new Error(

@@ -1,7 +1,7 @@
 /** The simulator that report pages embed. */
 import type { PageSimulator } from "../../../../reports/page/embedded-simulator.ts";
 import type { ReportScenario } from "../../addon.ts";
-import { pageParts } from "../bundle/page-parts.ts";
+import { pagePartFiles, pageParts } from "../bundle/page-parts.ts";
 import { hasUserCode, pageScenario } from "./page-scenario.ts";
 
 /** Shown instead of the animation. */
@@ -22,3 +22,6 @@ export async function simulator(source: ReportScenario): Promise<PageSimulator |
 
 /** Loads the scripts that pages embed. */
 export const preload = pageParts;
+
+/** Builds those scripts for the bundle. */
+export const bundleFiles = pagePartFiles;

@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { planFaultRuns, runFaultStage } from "../../../../src/addons/advise/logs/fault-stage.ts";
 import { noFaultsNote } from "../../../../src/addons/advise/logs/hints.ts";
-import { commonFaults } from "../../../../src/addons/studies/faults/common-faults.ts";
 import { planStudyFromText } from "../../../../src/features/sweep/study-plan.ts";
+import { commonFaults } from "../../../../src/features/variations/common-faults.ts";
 
 /** The standard faults for a run of one day. The first two are a gateway outage ("gateway") and jamming ("jam"). */
 const FAULTS = commonFaults(86_400, { gateways: 1, hasRelays: true });

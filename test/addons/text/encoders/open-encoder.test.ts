@@ -6,8 +6,8 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../../src/addons/studies/break-even/compute.ts";
 import { openEncoder } from "../../../../src/addons/text/neural/open-encoder.ts";
+import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../../src/features/break-even/compute.ts";
 import { missingPackageError, TFJS_INSTALL_COMMAND } from "../../../../src/platform/node/tensorflow.ts";
 import { isInstalled } from "../../../support/installed.ts";
 import { TEXTS, VECTORS_DIGEST, vectorsDigest } from "../../../support/vectors-digest.ts";

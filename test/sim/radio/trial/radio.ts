@@ -174,8 +174,8 @@ export const trial = defineRadio({
     txPower: { type: "quantity", dimension: "power", doc: "Transmit power.", default: "0 dBm", source: "own choice" },
   }),
   build: () => layer,
-  nameOf: () => "Trial 5.8 GHz",
-  usualHz: () => layer.frequencyHz,
+  displayName: () => "Trial 5.8 GHz",
+  defaultFrequencyHz: () => layer.frequencyHz,
   plan({ txPower }, site): TrialSpec {
     const faint = { belowNoiseDb: 10, activity: 0.01 };
     const powers = { transmitPowerDbm: txPower, noiseDbm: () => NOISE_DBM, lockThresholdDb: LOCK_DB, faint };
@@ -185,7 +185,11 @@ export const trial = defineRadio({
   },
   medium,
   carriesStreams: true,
-  decisive: [{ path: "radio.txPower", change: "more reaches farther", favours: "protocols with few hops" }],
-  moreReach: () => "take the trial radio outside",
-  priced: { title: "one trial device", board: "trial-board", settings: { "Trial alone": {} } },
+  advice: {
+    influentialSettings: [
+      { path: "radio.txPower", change: "more reaches farther", favours: "protocols with few hops" },
+    ],
+    rangeHint: () => "take the trial radio outside",
+    referenceDevice: { title: "one trial device", board: "trial-board", settings: { "Trial alone": {} } },
+  },
 });

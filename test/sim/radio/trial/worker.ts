@@ -17,7 +17,6 @@ Object.assign(boardCatalogue, { "trial-board": { ...nrf52840, radios: { trial: {
 // These read the catalogues as they are loaded.
 const { runText, scenarioOf } = await import("../../../support/scenarios.ts");
 const { run } = await import("../../../../src/run/run.ts");
-const { hasAddon } = await import("../../../support/kinds.ts");
 
 const textOf = (protocols: string, more = "", spacing = "20 m") => `title: A trial
 seed: any
@@ -43,8 +42,8 @@ function refusalOf(text: string): object | undefined {
 const { settings, readable } = scenarioOf(textOf("{ mqtt: }"));
 
 async function breakEven() {
-  const { computeBreakEven: breakEvenOf } = await import("../../../../src/addons/studies/break-even/compute.ts");
-  const { pricedProtocols } = await import("../../../../src/addons/studies/break-even/message-cost.ts");
+  const { computeBreakEven: breakEvenOf } = await import("../../../../src/features/break-even/compute.ts");
+  const { pricedProtocols } = await import("../../../../src/features/break-even/message-cost.ts");
   const priced = scenarioOf(textOf(JSON.stringify(pricedProtocols(settings))));
   return {
     messages: breakEvenOf(run(priced, () => "").result, settings).messages,
@@ -62,7 +61,7 @@ parentPort!.postMessage({
       "encoder: { kind: level-hdc, dimensions: 256, range: [20 Hz, 80 Hz] }",
     ),
   ),
-  ...(hasAddon("studies") && (await breakEven())),
+  ...(await breakEven()),
   outOfReach: refusalOf(textOf("{ send-all: }", "", "9 km")),
   lorawan: refusalOf(textOf("{ lorawan: }")),
 });

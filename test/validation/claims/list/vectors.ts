@@ -5,8 +5,8 @@ import { anchor } from "../../../../sim/protocol/resonance/alignment/embedding-s
 import { applyAlignment, procrustes } from "../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
 import { packings } from "../../../../sim/protocol/resonance/vector/packings.ts";
-import { availableProcessors, decisionEnergyJ } from "../../../../src/addons/studies/break-even/compute.ts";
-import { MINI_LM, transformerWork } from "../../../../src/addons/studies/break-even/transformer-cost.ts";
+import { availableProcessors, decisionEnergyJ } from "../../../../src/features/break-even/compute.ts";
+import { MINI_LM, transformerWork } from "../../../../src/features/break-even/transformer-cost.ts";
 import { buildBoard } from "../../../../src/run/setup/board.ts";
 import { builtInScenario } from "../../../../src/scenario/load.ts";
 import type { Chapter, Claim } from "../claim.ts";

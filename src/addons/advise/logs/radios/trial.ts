@@ -1,17 +1,17 @@
 /** Evaluates one radio on a log: finds its best protocol, then varies one assumption at a time. */
 
-import { builtInCatalogues } from "../../../../scenario/built-in-catalogues.ts";
-import type { FreeSettings } from "../../../../scenario/description.ts";
-import type { Parameters } from "../../../../scenario/sweep/axis.ts";
-import type { Arm } from "../../../../study/study.ts";
-import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";
 import {
   armsUnder,
   type DescribedVariation,
   doubleSpacing,
   oneAtATime,
   siteExponents,
-} from "../../../studies/advise-api.ts";
+} from "../../../../features/variations/index.ts";
+import { builtInCatalogues } from "../../../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../../../scenario/description.ts";
+import type { Parameters } from "../../../../scenario/sweep/axis.ts";
+import type { Arm } from "../../../../study/study.ts";
+import type { ArmSummary } from "../../../../views/protocols/arm-summary.ts";
 import { boardName } from "../assumptions.ts";
 import { bestPerProtocol } from "../best-settings.ts";
 import { planConfirmation } from "../evaluation.ts";

@@ -1,10 +1,15 @@
 /** Tracks samples and alarm detection during a run, by the same rules as the final metrics. */
 import type { World } from "../../../../../sim/world.ts";
+import {
+  type Alarm,
+  createEstimateRecord,
+  evaluateAlarms,
+  findAlarmEvents,
+} from "../../../../features/explain/page-api.ts";
 import type { EventIntervals } from "../../../../run/estimates/detection.ts";
 import type { EstimateRecord } from "../../../../run/estimates/estimate-record.ts";
 import { GroundTruth } from "../../../../run/estimates/ground-truth.ts";
 import type { BuiltScenario } from "../../../../run/setup/build.ts";
-import { type Alarm, createEstimateRecord, evaluateAlarms, findAlarmEvents } from "../../../debug/page-api.ts";
 import type { EVENT_KINDS } from "../messages.ts";
 
 export type EmitEvent = (atUs: number, node: number, what: (typeof EVENT_KINDS)[number], value?: number) => void;

@@ -6,13 +6,13 @@ import { FRAME_KINDS } from "../../../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../../../sim/trace/message-trace.ts";
 import { NO_ROW, Trace } from "../../../../../sim/trace/trace.ts";
 import type { World } from "../../../../../sim/world.ts";
+import { drawSequence, explainAlarm, RunRecorder } from "../../../../features/explain/page-api.ts";
 import { nodeEnergyByState } from "../../../../run/metrics/node-energy.ts";
 import type { BuiltScenario } from "../../../../run/setup/build.ts";
 import type { TimedCallback } from "../../../../run/slices.ts";
 import { batteryShareLeft } from "../../../../run/tables/run-collector.ts";
 import { buildLogTime, createTimePhrases } from "../../../../run/text/run-dates.ts";
 import { isInference } from "../../../../study/conclusion/candidates.ts";
-import { drawSequence, explainAlarm, RunRecorder } from "../../../debug/page-api.ts";
 import { type AlarmExplanation, ENERGY_COLUMNS, EVENT_KINDS, OUTCOME_KINDS, type TraceChunk } from "../messages.ts";
 import { AlarmTracker } from "./alarm-tracker.ts";
 

@@ -16,7 +16,7 @@ import {
   type SiteNode,
   type TraceChunk,
 } from "../../../../../src/addons/browser/page/messages.ts";
-import type { AlarmExplanation } from "../../../../../src/addons/debug/explain/alarm-explanation.ts";
+import type { AlarmExplanation } from "../../../../../src/features/explain/alarm-explanation.ts";
 
 const READING_US = 10_000_000;
 const AIRTIME_US = 2000;

@@ -1,4 +1,0 @@
-/** The subcommands of this add-on. */
-import { page } from "./cli/page.ts";
-
-export const commands: readonly object[] = [page];

@@ -1,0 +1,84 @@
+/** Finds the alarms of a run and when the sink detected each. */
+
+import type { EventIntervals } from "../../run/estimates/detection.ts";
+import { EstimateRecord } from "../../run/estimates/estimate-record.ts";
+import { isSubscribed } from "../../run/estimates/evaluated-subscribers.ts";
+import type { EvaluationInput } from "../../run/estimates/evaluation-rules.ts";
+import { hasLimit, rulesFor } from "../../run/estimates/evaluation-rules.ts";
+import { matchAnyDelivery, matchEvents, subscriberView } from "../../run/estimates/event-matching.ts";
+import { EventFinder, GroundTruth } from "../../run/estimates/ground-truth.ts";
+import { isSubjectEvents } from "../../run/estimates/subject-events.ts";
+import type { BuiltWorld } from "../../run/setup/world.ts";
+
+/** Slot of the subscriber that is evaluated: the sink, or the first subscriber. */
+export const SINK_SLOT = 0;
+
+/** Times are simulation time, µs. */
+export interface Alarm {
+  readonly node: number;
+  readonly beginUs: number;
+  readonly endUs: number;
+  /** Detection time; `Infinity` if missed. */
+  readonly heardUs: number;
+  /** The new state, if the alarm is a change of state. */
+  readonly state?: string;
+}
+
+const NO_EVENTS: EventIntervals = { startUs: new Float64Array(), endUs: new Float64Array() };
+
+/** Finds the ground-truth alarms that a node must report to another, independent of the protocol. */
+export function findAlarmEvents({ world, audience }: BuiltWorld, node: number): EventIntervals {
+  const { evaluated: judged, rules, samplePeriodUs } = audience;
+  const spec = world.nodes[node]!;
+  if (spec.sensor === undefined || !isSubscribed(judged, SINK_SLOT, node)) return NO_EVENTS;
+  const truth = new GroundTruth(spec, world.durationUs, samplePeriodUs);
+  const finder = new EventFinder(truth, rulesFor(rules, node).alarm);
+  truth.eachStep((atUs, value) => finder.step(atUs, value));
+  return finder.events() ?? NO_EVENTS;
+}
+
+/** Creates the observer that records the subscribers' estimates. */
+export function createEstimateRecord({ world, audience }: BuiltWorld): EstimateRecord {
+  return new EstimateRecord(
+    world.nodes.map(({ name }) => name),
+    audience.evaluated,
+  );
+}
+
+/** Returns the nodes that must receive alarms. */
+export function findSinkNodes({ world, audience }: BuiltWorld): ReadonlySet<number> {
+  return new Set(world.nodes.flatMap((_, node) => (audience.evaluated.slotOf[node] === SINK_SLOT ? [node] : [])));
+}
+
+/**
+ * Builds the evaluation input, with the same rules as for the run's results.
+ * @param untilUs current simulation time
+ */
+export function buildEvaluationCase({ world, audience }: BuiltWorld, untilUs: number): EvaluationInput {
+  return { ...audience, nodes: world.nodes, durationUs: untilUs, heartbeats: [], diedUs: new Float64Array() };
+}
+
+/** Returns a node's alarms with their detection times, as of `untilUs`. */
+export function evaluateAlarms(
+  built: BuiltWorld,
+  record: EstimateRecord,
+  node: number,
+  events: EventIntervals,
+  untilUs: number,
+) {
+  const { audience, world } = built;
+  const view = subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, node);
+  const rules = rulesFor(audience.rules, node);
+  const heardUs = new Float64Array(events.startUs.length).fill(Number.POSITIVE_INFINITY);
+  const onDetected = (event: number, delayUs: number) => {
+    heardUs[event] = events.startUs[event]! + delayUs;
+  };
+  if (audience.rules.bySubject === true || hasLimit(audience.rules, "alarm"))
+    matchEvents(events, view, world.nodes[node]!, rules, untilUs, onDetected);
+  else matchAnyDelivery(events, view, rules, untilUs, onDetected);
+  const { signal, subjects } = world.nodes[node]!.sensor ?? {};
+  return Array.from(events.startUs, (beginUs, i): Alarm => {
+    const state = signal && isSubjectEvents(events) ? subjects!.nameOf(events.subjects[i]!) : undefined;
+    return { node, beginUs, endUs: events.endUs[i]!, heardUs: heardUs[i]!, ...(state !== undefined && { state }) };
+  });
+}

@@ -1,0 +1,57 @@
+/** Presents explanations: a table of incident counts, then each protocol's worst incidents and their causes. */
+import { shellCommand } from "../../../models/base/shell-command.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import { type Answer, createAnswer, diagramSection, listing, simpleTable } from "../../../reports/answer/answer.ts";
+import { alignedLines } from "../../../reports/terminal-text.ts";
+import { formatElapsedTime } from "../../run/text/run-dates.ts";
+import type { Explained } from "./explain-run.ts";
+import { FINDINGS } from "./incident-survey.ts";
+
+/** Findings shown per kind and protocol in an overview. Our choice. */
+const SHOWN = 3;
+
+/** The columns after the number of alarms, in the order of {@link FINDINGS}. */
+const COUNT_TITLES = ["missed", "late", "node outages", "nodes cut off", "falsely dead", "message bursts"] as const;
+/** Alarms, missed and late. */
+const ALARM_COLUMNS = 3;
+
+/** @param names node names by index */
+export function explainAnswer(protocols: readonly Explained[], names: readonly string[]): Answer {
+  const hasAlarms = protocols.some(({ survey }) => survey !== undefined && survey.alarms > 0);
+  const firstColumn = hasAlarms ? 0 : ALARM_COLUMNS;
+  const titles = ["alarms", ...COUNT_TITLES].slice(firstColumn);
+  const rows = protocols.flatMap(({ protocol, survey }) => {
+    if (survey === undefined) return [];
+    const counts = [survey.alarms, ...FINDINGS.map((kind) => survey.counts[kind])];
+    return [[protocol, ...counts.slice(firstColumn).map((value) => ({ value }))] as const];
+  });
+  const hasFindings = protocols.some(({ survey }) => survey && survey.findings.length + survey.slowest.length > 0);
+  return createAnswer({
+    tables: rows.length === 0 ? [] : [simpleTable("incidents", ["", ...titles], rows)],
+    method: hasFindings ? "For the causes, repeat the command with the options at the end of a line." : "",
+    sections: protocols.flatMap(({ diagram, ...one }) => {
+      const lines = protocolLines(one, names);
+      const story = lines.length === 0 ? [] : [listing(one.protocol, `${one.protocol}:`, lines)];
+      return diagram === undefined ? story : [...story, diagramSection(`${one.protocol}-sequence`, diagram)];
+    }),
+  });
+}
+
+function protocolLines({ survey, stories, remedies, protocol }: Explained, names: readonly string[]): string[] {
+  const line = (sentence: string, ...words: string[]) => [sentence, shellCommand("--protocol", protocol, ...words)];
+  const worst = FINDINGS.flatMap((kind) => survey?.findings.filter((one) => one.kind === kind).slice(0, SHOWN) ?? []);
+  const findings = worst.map(({ sentence, event, node, window }) => {
+    // Times are printed in whole seconds, rounded down.
+    const [from, until] = window ? [window.fromUs, window.untilUs + US_PER_S].map(formatElapsedTime) : [];
+    const time = window ? ["--from", from, "--until", until] : ["--event", event];
+    return line(sentence, ...(node === undefined ? [] : ["--node", names[node]]), ...time);
+  });
+  const slowest = survey?.slowest.slice(0, SHOWN).map((one) => line(one.sentence, "--message", one.message)) ?? [];
+  const paragraphs = [
+    findings.length === 0 ? [] : alignedLines(findings),
+    slowest.length === 0 ? [] : ["Slowest messages:", ...alignedLines(slowest)],
+    ...stories.map(({ sentences }) => sentences.map((sentence, i) => (i === 0 ? sentence : `  ${sentence}`))),
+    remedies,
+  ];
+  return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines])).slice(1);
+}

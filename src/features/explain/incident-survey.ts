@@ -1,0 +1,215 @@
+/** Finds the worst incidents in a protocol's run. */
+import { NO_PARENT } from "../../../sim/net/etx-tree.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import { World } from "../../../sim/world.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { routingTree } from "../../run/common-faults/relay-loss.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import type { BuiltProtocol } from "../../run/setup/protocol.ts";
+import { runInSlices, SLICES } from "../../run/slices.ts";
+import { formatElapsedTime } from "../../run/text/run-dates.ts";
+import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
+import { headline } from "./alarm-explanation.ts";
+import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
+import { BurstDetector } from "./bursts.ts";
+import { findFalseDeaths } from "./false-deaths.ts";
+import { describeOutage, findOutages } from "./node-outages.ts";
+import { RunRecorder } from "./run-recorder.ts";
+import { describeMessage, SlowestMessages, type TimedMessage } from "./slow-messages.ts";
+
+/** Messages in flight may arrive this long after the failure, µs. Our choice. */
+const IN_FLIGHT_US = 60e6;
+
+/** Records each node's last publication, its last delivery to a sink, and the destinations of its frames. */
+class ContactObserver implements Observer {
+  readonly publishedUs: Float64Array;
+  readonly deliveredUs: Float64Array;
+  /** Frame destinations per node; −1 is broadcast. */
+  readonly destinations: readonly Set<number>[];
+  readonly #indices: ReadonlyMap<string, number>;
+  readonly #sinks: ReadonlySet<number>;
+
+  constructor({ nodes }: Pick<WorldSpec, "nodes">, sinks: ReadonlySet<number>) {
+    this.publishedUs = new Float64Array(nodes.length).fill(Number.NEGATIVE_INFINITY);
+    this.deliveredUs = new Float64Array(nodes.length).fill(Number.NEGATIVE_INFINITY);
+    this.destinations = nodes.map(() => new Set());
+    this.#indices = new Map(nodes.map(({ name }, node) => [name, node]));
+    this.#sinks = sinks;
+  }
+
+  published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
+    this.publishedUs[node] = atUs;
+  }
+
+  frameOnAir(node: number, _startUs: number, _airtimeUs: number, _onAirBytes: number, to: number): void {
+    this.destinations[node]!.add(to);
+  }
+
+  delivered(node: number, origin: string, _stampMs: number, _value: number, _hops: number, atUs: number): void {
+    const from = this.#indices.get(origin);
+    if (from !== undefined && this.#sinks.has(node)) this.deliveredUs[from] = atUs;
+  }
+
+  packetArrived(node: number, from: number, atUs: number): void {
+    if (this.#sinks.has(node)) this.deliveredUs[from] = atUs;
+  }
+}
+
+/** Finds the nodes that are up at the end of a run but disconnected, because a node on their route is down for good. Earliest first. */
+function findDisconnections(world: World, { publishedUs, deliveredUs, destinations }: ContactObserver) {
+  const { spec, ledger } = world;
+  const failures = spec.nodes.flatMap((_, failedNode) => {
+    const last = findOutages(world, failedNode).at(-1);
+    return last?.toUs === Number.POSITIVE_INFINITY ? [{ failedNode, fromUs: last.fromUs }] : [];
+  });
+  if (failures.length === 0) return [];
+  const { parents, without } = routingTree(spec);
+  // Traffic that leaves the routing tree may take any path.
+  const isRouted = destinations.every((some, node) =>
+    [...some].every((to) => to >= 0 && (parents[node] === to || parents[to] === node)),
+  );
+  const reported = new Set<number>();
+  return failures
+    .sort((a, b) => a.fromUs - b.fromUs)
+    .map(({ failedNode, fromUs }) => {
+      const others = without(failedNode);
+      const nodes = spec.nodes.flatMap(({ sensor }, node) => {
+        if (sensor === undefined || !ledger.isUp(node) || reported.has(node)) return [];
+        if (!leadsThrough(parents, node, failedNode)) return [];
+        if (deliveredUs[node]! > fromUs + IN_FLIGHT_US) return [];
+        // A node that has not sent since may still be connected, if it has an alternative route.
+        const hasSent = publishedUs[node]! > fromUs;
+        const hasSingleRoute = others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl");
+        return hasSent || hasSingleRoute ? [node] : [];
+      });
+      for (const node of nodes) reported.add(node);
+      return { failedNode, fromUs, nodes };
+    });
+}
+
+/** Finds a node's longest scan, other than those that end within the warm-up or with its first join. */
+function findLongestScan({ linkLayer, spec }: World, node: number) {
+  const startUpUs = Math.max(spec.warmupUs ?? 0, linkLayer.joinedUs?.(node) ?? 0);
+  const scans = (linkLayer.slots?.scans[node] ?? [])
+    .filter(({ untilUs }) => untilUs > startUpUs)
+    .map(({ fromUs, untilUs }) => ({ fromUs, untilUs: Math.min(untilUs, spec.durationUs) }));
+  const [window] = worst(scans, ({ fromUs, untilUs }) => untilUs - fromUs);
+  return window === undefined ? [] : [{ node, window, count: scans.length }];
+}
+
+function leadsThrough(parents: Int32Array, node: number, failedNode: number): boolean {
+  let at = parents[node]!;
+  while (at !== NO_PARENT && at !== failedNode) at = parents[at]!;
+  return at === failedNode;
+}
+
+/** Incident kinds, in reporting order. */
+export const FINDINGS = ["missed", "late", "died", "cut off", "false death", "storm"] as const;
+
+/** One incident. */
+export interface Finding {
+  readonly kind: (typeof FINDINGS)[number];
+  /** Simulation time, µs. */
+  readonly atUs: number;
+  /** Absent: the whole network. */
+  readonly node?: number;
+  readonly sentence: string;
+  /** The time in the format of `resonance explain --event`. */
+  readonly event: string;
+  /** If present, `--from` and `--until` select it instead. */
+  readonly window?: { readonly fromUs: number; readonly untilUs: number };
+}
+
+export interface Survey {
+  readonly digest: string;
+  readonly alarms: number;
+  /** Total per kind. */
+  readonly counts: { readonly [kind in Finding["kind"]]: number };
+  /** Worst first; the number per kind is limited. */
+  readonly findings: readonly Finding[];
+  /** The slowest messages delivered, slowest first. */
+  readonly slowest: readonly (Required<TimedMessage> & { readonly sentence: string })[];
+}
+
+/** Per kind. Our choice. */
+const MAX_FINDINGS = 20;
+
+/**
+ * Runs a protocol to the end and collects incidents; yields progress from 0 to 1.
+ * @param onlyNode restrict to this node
+ */
+export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: number): Generator<number, Survey> {
+  const { world: spec, audience } = built;
+  const recorder = new RunRecorder(built);
+  const { record, names, timePhrases: when } = recorder;
+  const messages = new SlowestMessages(built, (origin) => onlyNode === undefined || origin === names[onlyNode]);
+  const traffic = new BurstDetector(spec.durationUs, onlyNode);
+  const contacts = new ContactObserver(spec, recorder.sinks);
+  const world = new World(spec, one.protocol, [record, traffic, contacts, messages], one.changes);
+  for (const slice of runInSlices(world, spec.durationUs)) yield slice / SLICES;
+  const nodes = onlyNode === undefined ? [...spec.nodes.keys()] : [onlyNode];
+  const alarms = nodes.flatMap((node) =>
+    evaluateAlarms(built, record, node, findAlarmEvents(built, node), spec.durationUs),
+  );
+  const missed = alarms.filter(({ heardUs }) => heardUs === Number.POSITIVE_INFINITY);
+  // Late means delayed by more than one sample period.
+  const late = alarms.filter(
+    ({ beginUs, heardUs }) => Number.isFinite(heardUs) && heardUs - beginUs > audience.samplePeriodUs,
+  );
+  const outages = nodes.flatMap((node) => findOutages(world, node).map((down) => ({ ...down, node })));
+  const cutOff = findDisconnections(world, contacts).flatMap((one) => {
+    const nodes = one.nodes.filter((node) => [undefined, node, one.failedNode].includes(onlyNode));
+    return nodes.length === 0 ? [] : [{ ...one, nodes }];
+  });
+  const scans = nodes.flatMap((node) => findLongestScan(world, node));
+  const deaths = nodes.flatMap((node) => findFalseDeaths(recorder, world, one, node));
+  const bursts = traffic.findBursts();
+  const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>
+    toFinding(kind, alarm.beginUs, alarm.node, headline(names[alarm.node]!, alarm, when), when.text(alarm.beginUs));
+  const findings = [
+    ...worst(missed, (alarm) => alarm.endUs - alarm.beginUs).map((alarm) => alarmFinding("missed", alarm)),
+    ...worst(late, (alarm) => alarm.heardUs - alarm.beginUs).map((alarm) => alarmFinding("late", alarm)),
+    ...worst(outages, (down) => -down.fromUs).map((down) =>
+      toFinding("died", down.fromUs, down.node, describeOutage(world, down.node, down, when)),
+    ),
+    ...worst(cutOff, (cut) => -cut.fromUs).map(({ failedNode, fromUs, nodes }) => {
+      const [are, their] = nodes.length === 1 ? ["is", "its"] : ["are", "their"];
+      const who = formatNameList(nodes.map((node) => names[node]!));
+      const sentence = `${who} ${are} cut off ${when.from(fromUs)}, since ${names[failedNode]} is down: ${their} alarms would be missed.`;
+      return toFinding("cut off", fromUs, failedNode, sentence);
+    }),
+    ...worst(scans, ({ window }) => window.untilUs - window.fromUs).map(({ node, window, count }) => {
+      const others = count > 1 ? ` (the longest of ${count} scans)` : "";
+      const sentence = `${names[node]} is cut off ${when.from(window.fromUs, window.untilUs)}, since it is not synchronised${others}.`;
+      return { ...toFinding("cut off", window.fromUs, node, sentence), window };
+    }),
+    ...worst(deaths, (death) => death.toUs - death.fromUs).map(({ node, silentUs, fromUs, toUs, text }) => ({
+      ...toFinding("false death", fromUs, node, text),
+      window: { fromUs: silentUs, untilUs: toUs + 1 },
+    })),
+    ...worst(bursts, ({ frames }) => frames).map(({ fromUs, toUs, frames }) => {
+      const whose = onlyNode === undefined ? "" : ` by ${names[onlyNode]}`;
+      const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${formatCountOf(frames, "frame")}${whose}, against a typical ${traffic.medianFrames.toLocaleString("en")} per minute.`;
+      return toFinding("storm", fromUs, onlyNode, sentence);
+    }),
+  ];
+  const counts = {
+    missed: missed.length,
+    late: late.length,
+    died: outages.length,
+    "cut off": new Set([...cutOff.flatMap(({ nodes }) => nodes), ...scans.map(({ node }) => node)]).size,
+    "false death": deaths.length,
+    storm: bursts.length,
+  };
+  const slowest = messages.list.map((message) => ({ ...message, sentence: describeMessage(message, names, when) }));
+  return { digest: world.digest.total(), alarms: alarms.length, counts, findings, slowest };
+}
+
+function toFinding(kind: Finding["kind"], atUs: number, node: number | undefined, sentence: string, event?: string) {
+  return { kind, atUs, ...(node !== undefined && { node }), sentence, event: event ?? formatElapsedTime(atUs) };
+}
+
+/** The worst items, worst first; ties keep their order. */
+function worst<Item>(items: readonly Item[], severity: (item: Item) => number): readonly Item[] {
+  return items.toSorted((a, b) => severity(b) - severity(a)).slice(0, MAX_FINDINGS);
+}

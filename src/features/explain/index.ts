@@ -1,0 +1,100 @@
+/** Explains what went wrong in a run, or why an event happened. */
+
+import { createAnswer, listing } from "../../../reports/answer/answer.ts";
+import { sequenceMermaid } from "../../../reports/sequence/mermaid.ts";
+import { type LoadedScenario, withSetupErrors } from "../../platform/node/load-scenario.ts";
+import { QuestionError } from "../../run/input-error.ts";
+import { versionSentence } from "../../run/result-changes.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import { partOf } from "../../run/setup/build.ts";
+import type { CommandResult, OnStage } from "../command-result.ts";
+import type { RunOptions } from "../run/index.ts";
+import { buildRun, prepareRun, runPart, storedVersion, toOpenedRun } from "../simulation/index.ts";
+import { explainAnswer } from "./explain-answer.ts";
+import { type Explained, explainRun, type Question } from "./explain-run.ts";
+
+export type { Explained } from "./explain-run.ts";
+export type { Finding, Survey } from "./incident-survey.ts";
+export { buildSequenceDiagram } from "./sequence.ts";
+
+/** Selects what to explain. */
+export interface ExplainOptions extends Pick<RunOptions, "onProgress"> {
+  /** A protocol of the scenario; default: all. */
+  readonly protocol?: string;
+  /** A node's name; default: all. */
+  readonly node?: string;
+  /** Explain the alarms that begin in this second of the run; default: the run's worst problems. */
+  readonly atS?: number;
+  /** Explain and draw this message, ORIGIN:TIMESTAMP; `node` is then its receiver. */
+  readonly message?: string;
+  /** Explain and draw this window, s; it lasts a minute if only one end is given. */
+  readonly fromS?: number;
+  readonly untilS?: number;
+}
+
+/**
+ * Simulates a scenario and explains what went wrong or why an event happened, as `resonance explain` does.
+ * @throws {ScenarioError} if the world cannot be built
+ * @throws {QuestionError} if the run has no such protocol, node, message or time
+ */
+export function explain(loaded: LoadedScenario, options: ExplainOptions = {}): readonly Explained[] {
+  const { protocol, node, message, atS, fromS, untilS, onProgress } = options;
+  const [atUs, fromUs, untilUs] = [atS, fromS, untilS].map((s) => (s === undefined ? undefined : s * 1e6));
+  const question: Question = { node, message, atUs, fromUs, untilUs };
+  const built = withSetupErrors(loaded.request, loaded.scenario, () => buildRun(toOpenedRun(loaded.request, loaded)));
+  return explainProtocols(
+    built,
+    protocol,
+    question,
+    (stage) => stage.name === "simulating" && onProgress?.(stage.done),
+  );
+}
+
+interface ExplainPathOptions extends Question {
+  /** A scenario file, a result folder or a checkpoint. */
+  readonly path: string;
+  /** Overrides: "path=value". */
+  readonly set: readonly string[];
+  /** `undefined`: all protocols. */
+  readonly protocol: string | undefined;
+  /** Answer with only the diagram, as Mermaid source. */
+  readonly isMermaid?: boolean;
+}
+
+/** Like {@link explain}, for any run on disk. Notes protocols that do not reproduce their stored digests. */
+export function explainPath(options: ExplainPathOptions, onStage: OnStage): CommandResult {
+  const { path, set, protocol, isMermaid, ...question } = options;
+  const { run, built } = prepareRun(path, set, onStage);
+  if (isMermaid && protocol === undefined && built.protocols.length > 1)
+    throw new QuestionError(`--mermaid draws one protocol: add one such as --protocol ${built.protocols[0]!.name}.`);
+  const protocols = explainProtocols(built, protocol, question, onStage);
+  const mermaid = isMermaid && listing("mermaid", "", sequenceMermaid(protocols[0]!.diagram!));
+  const stored = set.length > 0 ? undefined : run.manifest?.digests;
+  const drifted = protocols.flatMap(({ protocol: name, survey }) =>
+    stored === undefined || survey === undefined || survey.digest === stored[name] ? [] : [name],
+  );
+  const names = built.world.nodes.map(({ name }) => name);
+  const storedBy = storedVersion(run) ?? null;
+  const version = storedBy && versionSentence(path, storedBy);
+  const drift = [`${drifted.join(", ")}: the digest differs from the stored run's.`, ...(version ? [version] : [])];
+  return {
+    data: { protocols, names, storedBy, drifted },
+    answer: mermaid ? createAnswer({ sections: [mermaid] }) : explainAnswer(protocols, names),
+    notes: drifted.length === 0 ? [] : drift,
+  };
+}
+
+function explainProtocols(built: BuiltScenario, protocol: string | undefined, question: Question, onStage: OnStage) {
+  const selected = built.protocols.filter(({ name }) => protocol === undefined || name === protocol);
+  if (selected.length === 0) {
+    const names = built.protocols.map(({ name }) => name).join(", ");
+    throw new QuestionError(`found no protocol ${protocol}, expected one of ${names}.`);
+  }
+  const all = selected.map((one, i) =>
+    runPart(explainRun(partOf(built, one.name), one, question), i, selected.length, onStage),
+  );
+  if (question.message === undefined || all.some(({ stories }) => stories.length > 0)) return all;
+  throw new QuestionError(
+    `found no message ${question.message} in this run; \`explain --node NAME\` lists some of a node's.`,
+  );
+}

@@ -1,0 +1,75 @@
+/** Finds and describes node outages and their cause: an empty battery, a fault or a crash. */
+import type { Outage } from "../../../sim/energy/outages.ts";
+import { faultsOfKind } from "../../../sim/faults/fault.ts";
+import type { World } from "../../../sim/world.ts";
+import { nodeEnergyByState } from "../../run/metrics/node-energy.ts";
+import type { TimePhrases } from "../../run/text/run-dates.ts";
+
+const ENERGY_USE_LABELS = {
+  sleep: "sleep",
+  cpu: "the processor",
+  transmit: "sending",
+  receive: "receiving",
+  idleListening: "idle listening",
+  parts: "sensors and other parts",
+} as const;
+
+/** Returns a node's outages in chronological order. */
+export function findOutages(world: World, node: number): readonly Outage[] {
+  const outages = world.depletion.outages.of(node);
+  const diedUs = world.diedUs[node]!;
+  if (outages.length === 0 && diedUs === Number.POSITIVE_INFINITY && !world.ledger.isUp(node)) {
+    // A fault struck before its first boot.
+    const faults = faultsOfKind(world.spec.faults, "down").filter((one) => one.node === node);
+    return faults.slice(0, 1).map(({ atUs }) => ({ fromUs: atUs, toUs: Number.POSITIVE_INFINITY, isEmpty: false }));
+  }
+  const isListed = diedUs === Number.POSITIVE_INFINITY || outages.some(({ fromUs }) => fromUs === diedUs);
+  return isListed ? outages : [...outages, { fromUs: diedUs, toUs: Number.POSITIVE_INFINITY, isEmpty: true }];
+}
+
+/** "node-3 was down after 4 h, for 20 min: a fault." Its end is omitted if the world has not reached it. */
+export function describeOutage(
+  world: World,
+  node: number,
+  { fromUs, toUs, isEmpty }: Outage,
+  when: TimePhrases,
+): string {
+  const then = when.from(fromUs, toUs > world.kernel.nowUs ? undefined : toUs);
+  const isFault = faultsOfKind(world.spec.faults, "down").some((one) => one.node === node && one.atUs === fromUs);
+  const failure = isFault ? "a fault" : "a crash";
+  const cause = isEmpty ? `its battery was empty${describeMainEnergyUse(world, node)}` : failure;
+  return `${world.spec.nodes[node]!.name} was down ${then}: ${cause}.`;
+}
+
+/** Describes the outages of these nodes that overlap an interval. */
+export function describeOutagesIn(
+  world: World,
+  nodes: readonly number[],
+  span: readonly [number, number],
+  when: TimePhrases,
+): readonly string[] {
+  return nodes.flatMap((node) =>
+    findOutages(world, node).flatMap((down) =>
+      overlaps(down, ...span) ? describeOutage(world, node, down, when) : [],
+    ),
+  );
+}
+
+/** Returns the time of the node's last restart with loss of memory up to `atUs`, if any. */
+export function lastColdRestartUs({ depletion, spec }: World, node: number, atUs: number): number | undefined {
+  const keepsMemory = (upUs: number) =>
+    faultsOfKind(spec.faults, "up").some((one) => one.node === node && one.atUs === upUs && one.keepsMemory);
+  return depletion.outages.of(node).findLast(({ toUs }) => toUs <= atUs && !keepsMemory(toUs))?.toUs;
+}
+
+export function overlaps({ fromUs, toUs }: Outage, beginUs: number, endUs: number): boolean {
+  return fromUs < endUs && toUs > beginUs;
+}
+
+/** "; 61 % of its energy went into sending" */
+function describeMainEnergyUse(world: World, node: number): string {
+  const uses = Object.entries(nodeEnergyByState(world, node)) as [keyof typeof ENERGY_USE_LABELS, number][];
+  const total = uses.reduce((sum, [, joules]) => sum + joules, 0);
+  const [use, joules] = uses.reduce((most, one) => (one[1] > most[1] ? one : most));
+  return total > 0 ? `; ${Math.round((100 * joules) / total)} % of its energy went into ${ENERGY_USE_LABELS[use]}` : "";
+}

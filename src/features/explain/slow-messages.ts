@@ -1,0 +1,136 @@
+/** Finds the slowest messages of a run, and explains where a message's time went or why it never arrived. */
+import { formatInUnit } from "../../../models/base/durations.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
+import type { TracedMessage, TraceRow } from "../../../sim/trace/trace.ts";
+import type { World } from "../../../sim/world.ts";
+import { RunRecord } from "../../run/metrics/run-record.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import type { TimePhrases } from "../../run/text/run-dates.ts";
+import { formatNameList, formatTimes } from "../../run/text/text-format.ts";
+import { messageName } from "../message-name.ts";
+import { embedCause, findStalls, limitSentences, MAX_STALL_US } from "./frame-losses.ts";
+import { traceJourneys } from "./message-journeys.ts";
+import { findWaits, type Wait } from "./message-waits.ts";
+import type { Inquiry, RunRecorder } from "./run-recorder.ts";
+import { describeFailures } from "./undelivered-messages.ts";
+
+/** A published message. Times are simulation time, µs. */
+export interface TimedMessage {
+  /** ORIGIN:TIMESTAMP, as `explain --message` and `trace --message` take it. */
+  readonly message: string;
+  /** Its origin. */
+  readonly node: number;
+  readonly publishedUs: number;
+  /** At the last subscriber that it reached; the latency is that of the metrics, from the sample. Absent: it reached none. */
+  readonly delivery?: { readonly node: number; readonly atUs: number; readonly latencyUs: number };
+}
+
+/** Messages kept, and causes named per message. Our choice. */
+const MAX_LISTED = 10;
+/** A lost message is followed this long, µs: TCP gives up after 243 s if its RTO starts at 1 s. */
+const FOLLOWED_US = 300e6;
+
+type Selector = (origin: string, timestampMs: number, receiver?: number) => boolean;
+
+/** Keeps the slowest of the selected messages. */
+export class SlowestMessages implements Observer {
+  /** Slowest first. */
+  list: readonly Required<TimedMessage>[] = [];
+  /** The last publication selected. */
+  last: TimedMessage | undefined;
+  readonly #names: readonly string[];
+  readonly #record: RunRecord;
+  readonly #selects: Selector;
+
+  constructor({ world, members, audience }: BuiltScenario, selects: Selector) {
+    this.#names = world.nodes.map(({ name }) => name);
+    this.#record = new RunRecord(this.#names, members, undefined, undefined, 0, audience.rules.nearby);
+    this.#selects = selects;
+  }
+
+  published(node: number, ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
+    this.#record.published(node, ordinal, timestampMs, takenAtUs, atUs);
+    const origin = this.#names[node]!;
+    if (this.#selects(origin, timestampMs))
+      this.last = { message: messageName(origin, timestampMs), node, publishedUs: atUs };
+  }
+
+  delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, atUs: number): void {
+    const { latencyS, networkLatencyS } = this.#record;
+    const index = latencyS.length;
+    this.#record.delivered(node, origin, timestampMs, value, hops, atUs);
+    if (latencyS.length === index || !this.#selects(origin, timestampMs, node)) return;
+    const latencyUs = Math.round(latencyS.at(index) * US_PER_S);
+    if (latencyUs <= (this.list[MAX_LISTED - 1]?.delivery.latencyUs ?? -1)) return;
+    const message = messageName(origin, timestampMs);
+    const publishedUs = atUs - Math.round(networkLatencyS.at(index) * US_PER_S);
+    const added = { message, node: this.#names.indexOf(origin), publishedUs, delivery: { node, atUs, latencyUs } };
+    const all = [...this.list.filter((one) => one.message !== message), added];
+    this.list = all.sort((a, b) => b.delivery.latencyUs - a.delivery.latencyUs).slice(0, MAX_LISTED);
+  }
+}
+
+const formatTime = (us: number) => formatInUnit(us, 3, ["s", "ms"]);
+
+/** "Message node-47:1767225735026, sent after 2 min 15 s, took 138.2 s to gateway." */
+export function describeMessage(one: TimedMessage, names: readonly string[], when: TimePhrases): string {
+  const { message, publishedUs, delivery } = one;
+  const outcome = delivery ? `took ${formatTime(delivery.latencyUs)} to ${names[delivery.node]}` : "was not delivered";
+  return `Message ${message}, sent ${when.at(publishedUs)}, ${outcome}.`;
+}
+
+/**
+ * Asks what became of a message.
+ * @param receiver the subscriber to explain; default: the last one reached, or else the sink
+ */
+export function messageInquiry(built: BuiltScenario, one: TimedMessage, receiver?: number): Inquiry {
+  const { message, node, publishedUs, delivery } = one;
+  const untilUs = Math.min(built.world.durationUs, delivery ? delivery.atUs + 1 : publishedUs + FOLLOWED_US);
+  const explain = (recorder: RunRecorder, world: World) => {
+    const { trace, names, timePhrases: when } = recorder;
+    const context = recorder.lossContext(world, node, untilUs, receiver);
+    const story = { node, beginUs: publishedUs, message, sentences: [describeMessage(one, names, when)] };
+    if (delivery === undefined) {
+      const journeys = traceJourneys(trace, { ...context, node, fromUs: publishedUs }).slice(0, 1);
+      return { ...story, causes: describeFailures(journeys, context, when) };
+    }
+    const isIt = ({ origin, timestampMs }: TracedMessage) => messageName(origin, timestampMs) === message;
+    const isDelivery = ({ kind, node: at, about }: TraceRow) =>
+      trace.kinds[kind]!.name === NODE_KINDS.delivered && at === delivery.node && isIt(trace.messages[about]!);
+    let row = trace.firstFrom(delivery.atUs);
+    while (row < trace.length && !isDelivery(trace.row(row))) row++;
+    if (row === trace.length) return { ...story, causes: [] };
+    const waits = findWaits(trace, row, publishedUs);
+    const stages = sumStages(recorder, waits, delivery.latencyUs - (delivery.atUs - publishedUs));
+    // Losses before the first timer on its path was set did not delay it.
+    const sinceUs = waits.find(({ kind }) => kind === "event")?.causedUs ?? untilUs;
+    const stalls = findStalls(node, publishedUs, context).filter(({ atUs }) => atUs >= sinceUs);
+    const losses = Array.from(Map.groupBy(stalls, ({ text }) => text).values(), (same) =>
+      embedCause(`From ${when.text(same[0]!.atUs)}, `, same[0]!, ` (${formatTimes(same.length)}).`),
+    );
+    const times = stages.map(({ durationUs, stage }) => ({ text: `${formatTime(durationUs)}: ${stage}.` }));
+    return { ...story, stages, causes: [...times, ...limitSentences(losses, MAX_LISTED, "more links lost frames")] };
+  };
+  return { fromUs: publishedUs - MAX_STALL_US, untilUs, explain };
+}
+
+const STAGES = {
+  fault: "delayed by a fault",
+  queue: "link layer (queue, wake-up, access, retries)",
+  air: "on the air",
+};
+
+/** Adds up the waits of each stage, longest first, and names its nodes in the same order. */
+function sumStages({ trace, names }: RunRecorder, waits: readonly Wait[], unpublishedUs: number) {
+  const nameOf = (row: number) => trace.labelOf(row)?.text ?? `"${trace.kinds[trace.kindOf(row)]!.name}"`;
+  const stageOf = ({ kind, row }: Wait) => (kind === "event" ? `waiting for ${nameOf(row)}` : STAGES[kind]);
+  const longestFirst = waits.toSorted((a, b) => b.waitedUs - a.waitedUs);
+  const stages = Array.from(Map.groupBy(longestFirst, stageOf), ([stage, some]) => ({
+    stage: `${stage}, ${formatTimes(some.length)} at ${formatNameList([...new Set(some.map(({ node }) => names[node]!))])}`,
+    durationUs: some.reduce((sum, { waitedUs }) => sum + waitedUs, 0),
+  }));
+  if (unpublishedUs > 0) stages.push({ stage: "from the sample to its publication", durationUs: unpublishedUs });
+  return stages.sort((a, b) => b.durationUs - a.durationUs);
+}

@@ -1,0 +1,325 @@
+/** The data of a sweep page's explorer: estimates for each metric and arm, and layouts that place the arms. */
+
+import { shellQuote } from "../../../models/base/shell-command.ts";
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
+import {
+  cdfSpec,
+  type FigureStyle,
+  figureSpec,
+  heatMapSpec,
+  isLogarithmic,
+  tradeOffSpec,
+} from "../../../reports/figure/vega-specs.ts";
+import {
+  type Explorer,
+  type ExplorerMetric,
+  type ExplorerView,
+  type MarkPosition,
+  METRIC_TITLE,
+  PANELS_SHOWN,
+} from "../../../reports/page/explorer.ts";
+import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
+import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { compareStudy } from "../../study/comparison.ts";
+import { listedFactors } from "../../study/conclusion/factor-groups.ts";
+import { estimateMetric, intervalMethod, statisticOf, valuesBySeed } from "../../study/estimate.ts";
+import { buildSeries, joinProtocolAxes, parameterKey, type SeriesPoint } from "../../study/series.ts";
+import type { Parameters, Study, SweptAxis } from "../../study/study.ts";
+import { parametersOf } from "../../study/study.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { capital } from "../../views/protocols/metric-text.ts";
+import { SettingNames } from "../../views/study/setting-names.ts";
+import type { RunCommands } from "../compare/index.ts";
+import { columnFor } from "../compare/index.ts";
+import {
+  axisPaths,
+  buildPlot,
+  chooseLayout,
+  figureNote,
+  figurePositions,
+  LINES_MAX,
+  lineColours,
+  pickParameters,
+} from "../plot/index.ts";
+
+/** Limits that keep the explorer's data to about 1 MB. Our choices. */
+const MAX = { estimates: 20_000, seedValues: 30_000, positions: 12_000, views: 24 };
+
+const QUANTILES = [
+  ["latencyS.p50", 50],
+  ["latencyS.p90", 90],
+  ["latencyS.p99", 99],
+  ["latencyS.max", 100],
+] as const;
+
+/** A metric that every run has, so its series has every point. */
+const ANY_METRIC = "transmissions";
+
+/** Builds the explorer's data; `undefined` if the study has no results. */
+export function buildExplorer(fullStudy: Study, { cells }: RunCommands): Explorer | undefined {
+  const study = joinProtocolAxes(fullStudy);
+  const { arms, seeds } = study;
+  const isMeasured = (path: string) => arms.some((arm) => valuesBySeed(arm, path).some(Number.isFinite));
+  if (!isMeasured(ANY_METRIC)) return undefined;
+  const { metrics: tableMetrics, primary } = compareStudy(study);
+  const others = METRIC_COLUMNS.filter(({ isFlag }) => !isFlag).map(({ path }) => path);
+  const requiredPaths = [...new Set([...tableMetrics, ...QUANTILES.map(([path]) => path)])].filter(isMeasured);
+  const paths = [...requiredPaths, ...others.filter((path) => !requiredPaths.includes(path) && isMeasured(path))];
+  const metrics = paths
+    .slice(0, Math.max(requiredPaths.length, MAX.estimates / arms.length))
+    .map((path, i) => explorerMetric(study, path, (i + 1) * arms.length * seeds.length <= MAX.seedValues));
+  const find = (path: string) => metrics.find((one) => one.path === path);
+  const metric = find(primary) ?? metrics[0];
+  const cost = find(tableMetrics.includes("energyJ") ? "energyJ" : primary) ?? metric;
+
+  const views = new ViewBuilder(study);
+  const tradeOff = views.tradeOff(find(MISSED_ALARMS), cost);
+  const firstX = chooseLayout(study.axes, { metric: ANY_METRIC, facets: [] }).x?.axis;
+  const axes = study.axes.filter(({ steps }) => steps.length > 1);
+  axes.sort((a, b) => Number(b === firstX) - Number(a === firstX));
+  const pairs = axes
+    .flatMap((x) => axes.filter((y) => y !== x).map((y) => [x, y] as const))
+    .filter((pair) => arms.some((arm) => pair.every((axis) => has(parametersOf(arm), axis))));
+  // In the order of their importance: a large sweep gets the first ones only.
+  const viewFactories = [
+    () => views.lines(axes.at(0)),
+    () => tradeOff?.view,
+    () => views.cdf(QUANTILES.flatMap(([path]) => find(path) ?? [])),
+    ...axes.slice(1).map((x) => () => views.lines(x)),
+    ...pairs.map((pair) => () => views.heat(...pair)),
+    ...(axes.length < 3 ? [] : pairs.map((pair) => () => views.lines(...pair))),
+  ];
+  const maxViews = Math.min(MAX.views, Math.floor(MAX.positions / views.points.length));
+  const builtViews = viewFactories
+    .slice(0, metrics.length * arms.length > 2 * MAX.estimates ? 0 : maxViews)
+    .flatMap((make) => make() ?? []);
+  const isEmpty = builtViews.length === 0;
+  return {
+    seeds: seeds.map(shellQuote),
+    arms: (isEmpty ? [] : arms).map((arm) => ({
+      label: views.names.label({ protocol: arm.protocol, settings: parametersOf(arm) }),
+      cell: cells.get(arm.id),
+      gaps: arm.worlds.flatMap((one, i) => (one === undefined ? [i] : [])),
+    })),
+    metrics: isEmpty ? [] : metrics,
+    first: { metric: metric.path, cost: cost.path },
+    quantiles: QUANTILES,
+    axes: axes
+      .map((axis) => ({ path: axis.paths[0], title: views.settingNames.axis(axis).title }))
+      .filter(({ path }) => builtViews.some(({ by }) => by === path)),
+    views: builtViews,
+    isReduced: isEmpty || !fitsFullGrid(study) || maxViews < viewFactories.length || metrics.length < paths.length,
+    tradeOff: tradeOff?.spec,
+  };
+}
+
+/** Digits of a value on the page: enough for intervals that are a thousandth of their mean wide. */
+const DIGITS = 5;
+
+function explorerMetric(study: Study, path: string, withSeeds: boolean): ExplorerMetric {
+  const method = intervalMethod(study);
+  const estimates = study.arms.map((arm) => estimateMetric(arm, path, method));
+  const column = columnFor(
+    path,
+    estimates.flatMap((one) => one?.mean ?? []),
+  );
+  const toDisplay = (value: number) => Number((value * column.perBase).toPrecision(DIGITS));
+  const bySeed = (values: readonly (number | undefined)[]) =>
+    values.map((value) => (Number.isFinite(value) ? toDisplay(value!) : null));
+  return {
+    path,
+    title: columnTitle(column),
+    perBase: column.perBase,
+    estimates: estimates.map((one) =>
+      one === undefined || !Number.isFinite(one.mean)
+        ? []
+        : [one.mean, ...(one.interval === undefined ? [] : [one.interval.low, one.interval.high])].map(toDisplay),
+    ),
+    ...(withSeeds && { bySeed: study.arms.map((arm) => bySeed(valuesBySeed(arm, path))) }),
+  };
+}
+
+interface LabelledPoint {
+  readonly point: SeriesPoint;
+  readonly panel: string;
+  readonly line: string;
+  readonly x: MarkPosition[3];
+  readonly y?: string;
+}
+
+/** Whether each protocol can be placed at every combination, also of parameters that it does not read. */
+function fitsFullGrid({ axes, arms }: Study): boolean {
+  const protocols = new Set(arms.map(({ protocol }) => protocol)).size;
+  return axes.reduce((product, { steps }) => product * steps.length, protocols) <= MAX.positions / 3;
+}
+
+const has = (parameters: Parameters, { paths }: SweptAxis) => paths.some((path) => path in parameters);
+
+/** The arms that read a parameter, with the axes that they read. */
+function restrictToAxis(study: Study, x: SweptAxis): Study {
+  const arms = study.arms.filter((arm) => has(parametersOf(arm), x));
+  return { ...study, arms, axes: study.axes.filter((axis) => arms.some((arm) => has(parametersOf(arm), axis))) };
+}
+
+/** Makes the layouts of a study. */
+class ViewBuilder {
+  readonly names: ArmNames;
+  readonly settingNames: SettingNames;
+  readonly points: readonly SeriesPoint[];
+  readonly #study: Study;
+  readonly #arms: ReadonlyMap<string, number>;
+
+  constructor(study: Study) {
+    this.#study = study;
+    this.names = new ArmNames(study);
+    this.settingNames = new SettingNames(study);
+    this.points = fitsFullGrid(study)
+      ? buildSeries(study, ANY_METRIC).points
+      : study.arms.map((arm) => ({
+          ...arm,
+          parameters: parametersOf(arm),
+          read: parametersOf(arm),
+          estimate: undefined,
+        }));
+    this.#arms = new Map(study.arms.map((arm, i) => [this.#key({ ...arm, read: parametersOf(arm) }), i]));
+  }
+
+  /** The figure of `resonance report --by x --facet facet`; `undefined` where it has too many points or lines. */
+  lines(x: SweptAxis | undefined, facet?: SweptAxis): ExplorerView | undefined {
+    const by = x?.paths[0];
+    const study = x === undefined || fitsFullGrid(this.#study) ? this.#study : restrictToAxis(this.#study, x);
+    const isDrawn = study.axes.includes(facet ?? x!) && study.arms.some(({ worlds }) => worlds.some(Boolean));
+    if (x !== undefined && !(isDrawn && fitsFullGrid(study))) return undefined;
+    const plot = buildPlot(study, { metric: ANY_METRIC, by, facets: facet?.paths.slice(0, 1) ?? [] });
+    if (facet !== undefined && plot.lines.length > LINES_MAX) return undefined;
+    const { x: axis, positioned } = figurePositions(plot);
+    const layout = this.#layout(positioned.map((point) => ({ ...point, point })));
+    // One mark of each sort gives the figure its layers and its key.
+    const marks = [
+      ...new Map(
+        positioned.map(({ panel, line, x }) => [`${x === null}${line}`, { panel, line, x, mean: 0 }]),
+      ).values(),
+    ];
+    const note = figureNote(this.#study, ANY_METRIC);
+    const noteOfMissed = figureNote(this.#study, MISSED_ALARMS);
+    return {
+      ...layout,
+      ...(noteOfMissed !== note && { missedNote: "Missed alarms are pooled: Wilson's interval with design effect." }),
+      kind: "lines",
+      by,
+      variant: facet === undefined ? "all other parameters" : this.settingNames.axis(facet).title,
+      spec: figureSpec({ ...layout, x: axis, yTitle: METRIC_TITLE, marks, note }),
+    };
+  }
+
+  heat(x: SweptAxis, y: SweptAxis): ExplorerView {
+    const rest = this.#study.axes.filter((axis) => axis !== x && axis !== y);
+    const layout = this.#layout(
+      this.points
+        .filter(({ parameters }) => has(parameters, x) && has(parameters, y))
+        .map((point) => ({
+          point,
+          panel: this.names.label({ protocol: point.protocol, settings: pickParameters(point.read, rest) }),
+          line: "",
+          x: this.settingNames.step(x, point.parameters),
+          y: this.settingNames.step(y, point.parameters),
+        })),
+    );
+    const [xAxis, yAxis] = [this.settingNames.axis(x), this.settingNames.axis(y)];
+    const frame = {
+      ...layout,
+      marks: [],
+      note: `${capital(statisticOf(intervalMethod(this.#study)))}s over seeds; missed alarms are pooled.`,
+    };
+    const spec = heatMapSpec(frame, xAxis, yAxis, METRIC_TITLE);
+    return { ...layout, kind: "heat", by: x.paths[0], variant: yAxis.title, spec };
+  }
+
+  /** The latency CDF; `undefined` unless all quantiles are present. */
+  cdf(quantiles: readonly ExplorerMetric[]): ExplorerView | undefined {
+    if (quantiles.length < QUANTILES.length) return undefined;
+    const layout = this.#byProtocol(this.#study.axes, () => "");
+    const isLog = isLogarithmic(
+      quantiles.flatMap(({ estimates, perBase }) =>
+        estimates.flatMap(([mean]) => (mean === undefined ? [] : mean / perBase)),
+      ),
+    );
+    const note = `Marks: the ${statisticOf(intervalMethod(this.#study))} over the seeds of each run's median, 90th and 99th percentile and maximum. Only these are stored; the lines between them are interpolated.`;
+    const spec = cdfSpec({ ...layout, marks: [], note, xTitle: quantiles[0].title.replace(/^median /, "") }, isLog);
+    return { ...layout, kind: "cdf", variant: "", spec };
+  }
+
+  /** The view, and its first panels with their values; `undefined` where no alarm was missed. */
+  tradeOff(missed: ExplorerMetric | undefined, cost: ExplorerMetric) {
+    if (missed === undefined || !missed.estimates.some(([mean]) => mean > 0)) return undefined;
+    const { axes, arms } = this.#study;
+    const factors = listedFactors(this.#study);
+    const tuned = axes.filter((axis) => !factors.includes(axis));
+    const layout = this.#byProtocol(factors, ({ read }) =>
+      Object.entries(pickParameters(read, tuned))
+        .map(([path, value]) => this.settingNames.value(path, value))
+        .join(" / "),
+    );
+    const tunedIn = (arm: number) => tuned.filter((axis) => has(arms[arm].choices, axis));
+    const connectedLines = [
+      ...new Set(layout.places.flatMap(([arm, , line]) => (tunedIn(arm).length === 1 ? layout.lines[line] : []))),
+    ];
+    const labels =
+      tuned.length === 0
+        ? ""
+        : `Labels: ${[...new Set(tuned.map((axis) => this.settingNames.axis(axis).title))].join(", ")}. `;
+    const frame = { ...layout, xTitle: missed.title, note: labels + figureNote(this.#study, MISSED_ALARMS) };
+    const marks = layout.places.flatMap(([arm, panel, line, , y]) => {
+      const [[mean, low, high], [x, xLow, xHigh]] = [cost.estimates[arm], missed.estimates[arm]];
+      return panel < PANELS_SHOWN
+        ? { arm, panel: layout.panels[panel], line: layout.lines[line], mean, low, high, x, xLow, xHigh, y }
+        : [];
+    });
+    const spec = tradeOffSpec({ ...frame, marks: [] }, METRIC_TITLE, connectedLines);
+    const view: ExplorerView = { ...layout, kind: "trade-off", variant: "", spec };
+    return { view, spec: tradeOffSpec({ ...frame, marks }, cost.title, connectedLines) };
+  }
+
+  #byProtocol(panels: readonly SweptAxis[], labelOf: (point: SeriesPoint) => string) {
+    return this.#layout(
+      this.points.map((point) => ({
+        point,
+        panel: this.names.settings(pickParameters(point.parameters, panels)),
+        line: this.names.label({ protocol: point.protocol, settings: {} }),
+        x: null,
+        y: labelOf(point),
+      })),
+    );
+  }
+
+  /** Names become indices, and points that repeat an arm in the same place are dropped. */
+  #layout(points: readonly LabelledPoint[]): Pick<ExplorerView, "panels" | "lines" | "places"> & FigureStyle {
+    const indices = (names: readonly string[]) => new Map([...new Set(names)].map((name, i) => [name, i]));
+    const [panels, lines] = [indices(points.map(({ panel }) => panel)), indices(points.map(({ line }) => line))];
+    const positions = points.map(
+      ({ point, panel, line, x, y = "" }): MarkPosition => [
+        this.#arms.get(this.#key(point))!,
+        panels.get(panel)!,
+        lines.get(line)!,
+        x,
+        y,
+      ],
+    );
+    const distinct = new Map(positions.map((position) => [JSON.stringify(position), position]));
+    const colours = lineColours(
+      this.#study,
+      points.map(({ line, point }) => ({ line, protocol: point.protocol })),
+    );
+    return {
+      panels: [...panels.keys()],
+      lines: [...lines.keys()],
+      places: [...distinct.values()],
+      colours,
+      isWide: true,
+    };
+  }
+
+  #key({ protocol, read }: Pick<SeriesPoint, "protocol" | "read">): string {
+    return protocol + parameterKey(read, axisPaths(this.#study.axes));
+  }
+}

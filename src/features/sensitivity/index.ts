@@ -1,0 +1,86 @@
+/** Plans the cells of `--flip`, which repeats a study's cells for each value of each varied setting. */
+
+import { shellCommand } from "../../../models/base/shell-command.ts";
+import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
+import type { OpenResult } from "../../platform/node/scenario-file.ts";
+import { build } from "../../run/setup/build.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import { problemAt } from "../../scenario/problem.ts";
+import type { SweptAxis } from "../../scenario/sweep/axis.ts";
+import type { SensitivityPlan } from "../../study/sensitivity-plan.ts";
+import type { Parameters } from "../../study/study.ts";
+import { findSensitivityRanges, type SensitivityRange } from "./ranges.ts";
+
+/**
+ * Plans `--flip`.
+ * @param open opens the first cell with overrides
+ * @throws {ScenarioError} if factors are already swept, or nothing can be varied
+ */
+export function planFlip(
+  file: string,
+  axes: readonly SweptAxis[],
+  cells: number,
+  open: (changes: Parameters) => OpenResult,
+) {
+  const place = { file, line: undefined, column: undefined };
+  const factor = axes.find(({ isChoice }) => !isChoice);
+  if (factor !== undefined) {
+    const found = `several values of ${factor.paths.join(" with ")}`;
+    const expected = "a single combination of factors, whose conclusion --flip tests";
+    const hint = `give it one value, as in ${shellCommand("--set", `${factor.paths[0]}=${factor.steps[0]![0]}`)}; --flip varies the factors itself`;
+    throw new ScenarioError([problemAt(place, ["sweep"], { found, expected, hint }, "")]);
+  }
+  const ranges = findSensitivityRanges(requireOpened(open({})).scenario, new Set(axes.flatMap(({ paths }) => paths)));
+  // A variation that puts most nodes out of range says nothing about the protocols, unless the scenario has them too.
+  const isOutOfRange = findSetupProblem(open({})) !== undefined;
+  const plan = planSensitivity(ranges, cells, (changes) => {
+    const problem = findSetupProblem(open(isOutOfRange ? { ...changes, outOfRange: "simulate" } : changes));
+    return problem && `${problem.cause}.`;
+  });
+  if (plan.planned.ranges.length > 0) return plan;
+  const problem = { found: "none of them", expected: "a setting that --flip varies, such as a listening interval" };
+  throw new ScenarioError([problemAt(place, [], problem, "")]);
+}
+
+/** Why the world cannot be built; `undefined` if it can. */
+function findSetupProblem(opened: OpenResult) {
+  if (!opened.ok) return opened.problems[0];
+  try {
+    build(opened.scenario, opened.text);
+    return undefined;
+  } catch (error) {
+    if (error instanceof SetupError) return error;
+    throw error;
+  }
+}
+
+/**
+ * Plans the additional cells.
+ * @param cells number of cells without `--flip`
+ * @param whyInfeasible why the scenario cannot be simulated with some overrides; `undefined` if it can
+ */
+function planSensitivity(
+  ranges: readonly SensitivityRange[],
+  cells: number,
+  whyInfeasible: (changes: Parameters) => string | undefined,
+): SensitivityPlan {
+  const listed = Object.assign({}, ...ranges.map(({ steps, own }) => steps[own]!.parameters)) as Parameters;
+  const steps: SensitivityPlan["steps"][number][] = [{ changes: {}, listed }];
+  const notes: string[] = [];
+  const planned = ranges.flatMap((range) => {
+    const feasibleSteps = range.steps.flatMap((step, position) => {
+      if (position === range.own) return [{ value: step.value, from: 0 }];
+      const reason = whyInfeasible(step.parameters);
+      if (reason !== undefined) {
+        notes.push(`${range.name} ${step.value} cannot be tried here: ${reason}`);
+        return [];
+      }
+      steps.push({ changes: step.parameters, listed: { ...listed, ...step.parameters } });
+      return [{ value: step.value, from: cells * (steps.length - 1) }];
+    });
+    const own = feasibleSteps.findIndex(({ from }) => from === 0);
+    const { name, source, isOrdered } = range;
+    return feasibleSteps.length < 2 ? [] : [{ name, source, isOrdered, own, steps: feasibleSteps }];
+  });
+  return { planned: { cells, ranges: planned }, steps, notes };
+}

@@ -1,0 +1,22 @@
+// Counts the operations of a transformer by running its dot products, and compares them with the cost formula.
+import { expect, it } from "vitest";
+import { dotProduct, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
+import { transformerWork } from "../../../src/features/break-even/transformer-cost.ts";
+
+it("the cost of a small transformer equals the operations that it performs", () => {
+  const [layers, width, inner, tokens] = [2, 6, 10, 3];
+  const counter = new WorkCounter();
+  const multiplyMatrix = (outputs: number, inputs: number) => {
+    for (let i = 0; i < outputs; i++) dotProduct(new Int8Array(inputs), new Int8Array(inputs), counter);
+  };
+  for (let token = 0; token < layers * tokens; token++) {
+    multiplyMatrix(4 * width, width); // queries, keys, values, output
+    multiplyMatrix(inner, width);
+    multiplyMatrix(width, inner);
+    multiplyMatrix(tokens, width); // attention scores
+    multiplyMatrix(width, tokens); // weighted sum of the values
+  }
+  const work = transformerWork({ layers, width, inner, bitsPerWeight: 8 }, tokens);
+  expect(work.operations).toBe(counter.operations);
+  expect(work.modelBytes).toBe(layers * (4 * width * width + 2 * width * inner));
+});

@@ -44,7 +44,7 @@ class LongFirst extends BaseSequencer {
 export default defineConfig(({ mode }) => ({
   test: {
     include: mode === "quick" || mode === "slow" ? filesOfSuite(mode) : ["test/**/*.test.ts"],
-    globalSetup: ["test/node-version.ts"],
+    globalSetup: ["test/node-version.ts", "test/support/skip-notice.ts"],
     setupFiles: ["test/property-seed.ts"],
     testTimeout: 120_000,
     hookTimeout: 120_000,

@@ -2,4 +2,6 @@
 import { defineConfig } from "vitest/config";
 import usual from "../../vitest.config.ts";
 
-export default defineConfig({ test: { ...usual.test, include: ["test/bench/native-backend.ts"] } });
+export default defineConfig({
+  test: { ...usual({ mode: "test", command: "serve" }).test, include: ["test/bench/native-backend.ts"] },
+});

@@ -1,6 +1,5 @@
-import { readdirSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
-import { read } from "../../src/tools/project.ts";
+import { BENCHMARKS } from "../../src/tools/bench/catalogue.ts";
 
 class Exit extends Error {}
 
@@ -17,7 +16,8 @@ async function runRejected(name: string, args: readonly string[]) {
   ];
   try {
     // The query string forces a fresh evaluation, since a module is evaluated once per URL.
-    const address = new URL(`${name}.ts?${encodeURIComponent(args.join(" "))}`, import.meta.url).href;
+    const address = new URL(`../../src/tools/bench/${name}.ts?${encodeURIComponent(args.join(" "))}`, import.meta.url)
+      .href;
     await import(/* @vite-ignore */ address);
   } catch (error) {
     if (error instanceof Exit) return { code: Number(error.message), stderr: stderr.join("\n") };
@@ -56,6 +56,9 @@ const INVALID_OPTIONS: readonly (readonly [bench: string, args: readonly string[
   ["real-pairs", ["--seeds", "few"], "--seeds: found few, expected a whole number of at least 1."],
   ["sweep-results", ["--cells", "0"], "--cells: found 0, expected a whole number of at least 1."],
   ["firmware", ["--firmware", "rust"], "--firmware: found rust, expected example or "],
+  ["mobility", ["--pairs", "few"], "--pairs: found few"],
+  ["programs", ["--protocol", "ftp"], "--protocol: found ftp"],
+  ["sweep-soak", ["--kills", "0"], "--kills: found 0"],
   ["trials", ["--runs", "0"], "--runs: found 0, expected a whole number of at least 1."],
   ["vframe", ["--json"], "Unknown option '--json'"],
   ["vframe-compression", ["5"], "Unexpected argument '5'"],
@@ -73,11 +76,6 @@ describe("benchmark options", () => {
   );
 
   it("are tested for every benchmark", () => {
-    const benches = readdirSync(import.meta.dirname).filter((name) =>
-      / \* Usage: .*start\.ts /.test(read(`test/bench/${name}`)),
-    );
-    const tried = new Set(INVALID_OPTIONS.map(([name]) => `${name}.ts`));
-    expect(benches.filter((name) => name !== "start.ts" && !tried.has(name))).toEqual([]);
-    expect(benches.length).toBeGreaterThan(8);
+    expect(new Set(INVALID_OPTIONS.map(([name]) => name))).toEqual(new Set(Object.keys(BENCHMARKS)));
   });
 });

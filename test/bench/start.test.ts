@@ -3,9 +3,10 @@ import { spawn, spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { BENCHMARKS } from "../../src/tools/bench/catalogue.ts";
 import { root } from "../../src/tools/project.ts";
 
-const program = join(import.meta.dirname, "start.ts");
+const program = join(root, "src/tools/bench/start.ts");
 
 /** Runs a benchmark by name and waits for it to exit. */
 function start(...args: readonly string[]) {
@@ -54,15 +55,14 @@ describe("a benchmark started by name", () => {
     },
   );
 
-  it.each(["", "nope", "../bench/phold"])("is rejected if the name is unknown: %j", (name) => {
+  it.each(["", "nope", "options", "constructor", "../bench/phold"])("lists the names if it is unknown: %j", (name) => {
     const { code, stdout, stderr } = start(name);
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
-    expect(stderr).toBe(`There is no bench ${JSON.stringify(name)}: give the name of a file in test/bench.\n`);
+    expect(stderr.match(/(?<=^ {2})\S+/gm)).toEqual(Object.keys(BENCHMARKS));
   });
 });
 
 describe("the benchmarks that build their world without a scenario file", () => {
-  // The type checker does not read them, so nothing else notices when an interface that they use changes.
   it.each([
     ["scale", "--nodes 100 --minutes 1 --medium links"],
     ["scale", "--nodes 100 --minutes 1 --medium radio"],
@@ -73,4 +73,21 @@ describe("the benchmarks that build their world without a scenario file", () => 
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(JSON.parse(stdout).events).toBeGreaterThan(0);
   });
+});
+
+it.each([
+  ["campus", "--nodes 20 --duration 1min"],
+  ["errors", "--studies 2"],
+  ["lora-town", "--nodes 10 --hours 1"],
+  ["memory", "--nodes 100 --minutes 1"],
+  ["mobility", "--nodes 10 --pairs 1"],
+  ["observing", "--scenario line-of-ten --trace"],
+  ["programs", "--nodes 3 --minutes 1"],
+  ["sweep-results", "--cells 2 --seeds 2"],
+  ["trials", "--runs 1"],
+  ["vframe-soak", "--cases 100 --seed 1"],
+])("%s %s prints results", (name, options) => {
+  const { code, stdout, stderr } = start(name, ...options.split(" "));
+  expect(code, stderr).toBe(0);
+  expect(stdout).toMatch(/\d/);
 });

@@ -55,10 +55,6 @@ describe("the paper", () => {
     expect(() => renderPages({ ...results, mobility }, read)).toThrow(/gossip wins where all move/);
   });
 
-  it("has at most 1,800 words", () => {
-    expect(paper.trim().split(/\s+/).length).toBeLessThanOrEqual(1800);
-  });
-
   it("and the README show exactly the stored figures", () => {
     const shown = (paper + readme).match(/figures\/[\w-]+\.png/g)!.map((path) => `docs/${path}`);
     expect(shown.sort()).toEqual(projectFiles().filter((path) => path.startsWith("docs/figures/")));

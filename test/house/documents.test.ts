@@ -1,5 +1,6 @@
 import { dirname, join } from "node:path/posix";
 import { describe, expect, it } from "vitest";
+import { BENCHMARKS } from "../../src/tools/bench/catalogue.ts";
 import { has, projectFiles, read } from "../../src/tools/project.ts";
 
 const pages = projectFiles().filter((path) => path.endsWith(".md"));
@@ -36,6 +37,13 @@ describe("the manual", () => {
     const page =
       "# One, two\n[a](#one-two) [b](#three) [c](README.md) [d](nowhere.md) [e](README.md#nowhere) [f](https://x.org)";
     expect(deadLinks("README.md", page)).toEqual(["#three", "nowhere.md", "README.md#nowhere"]);
+  });
+
+  it("names only scripts and benchmarks that exist", () => {
+    const text = pages.map(read).join("\n");
+    const unknown = (pattern: RegExp, known: object) => text.match(pattern)!.filter((name) => !(name in known));
+    expect(unknown(/(?<=npm run )\w[\w:-]*/g, JSON.parse(read("package.json")).scripts)).toEqual([]);
+    expect(unknown(/(?<=npm run bench -- )[a-z][\w-]*/g, BENCHMARKS)).toEqual([]);
   });
 
   it("is reachable from the README", () => {

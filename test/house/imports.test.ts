@@ -125,19 +125,21 @@ describe("files", () => {
     "src/platform/node/guests/bundler.ts",
     "src/protocol.mjs",
     "src/bundle/prepare.mjs",
-    "test/validation/main.ts",
+    "src/tools/validation/main.ts",
     "vitest.config.ts",
     "test/node-version.ts",
+    "test/support/skip-notice.ts",
+    "src/tools/missing-packages.ts",
     "test/property-seed.ts",
     "test/support/pin-random-worlds.ts",
     "test/support/print-digests.ts",
-    ...code.filter((path) => path.endsWith(".test.ts") || path.startsWith("test/bench/")),
+    ...code.filter((path) => path.endsWith(".test.ts") || /^(test|src\/tools)\/bench\//.test(path)),
     ...code.filter((path) => path.endsWith(".d.ts")), // the compiler finds these by itself
     ...code.filter((path) => path.startsWith("scenarios/own/")), // `resonance new` copies these
     ...code.filter((path) =>
       /^(scenarios\/(classics|programs)|test\/(features\/hunt\/mqtt-js|run\/composition\/guests))\//.test(path),
     ), // scenarios name these
-    "test/addons/advise/answers/check.ts",
+    "src/tools/answers/check.ts",
     "test/fuzz/main.ts",
     "test/fuzz/child.ts",
     "test/fuzz/broken-targets.ts",
@@ -152,7 +154,7 @@ describe("files", () => {
     ...ADDONS.flatMap(({ name, workers = [] }) => workers.map((path) => `src/addons/${name}/${path}`)),
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",
-    "test/addons/browser/page/animation/moving-picture.ts",
+    "src/tools/animation-gif.ts",
   ];
 
   it("are all in use", () => {

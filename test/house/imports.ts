@@ -126,7 +126,7 @@ export function forbiddenImports(path: string, source: string): readonly string[
       if (isDeterministic(path) && REACHES_OUTSIDE.test(specifier)) {
         return [`${where} ${part} is simulated code and may not import ${specifier}`];
       }
-      if (specifier === "seedrandom" && !path.startsWith("test/") && path !== "models/base/random.ts") {
+      if (specifier === "seedrandom" && !/^(test|src\/tools)\//.test(path) && path !== "models/base/random.ts") {
         return [`${where} draws come from models/base/random.ts, not from ${specifier}`];
       }
       return [];

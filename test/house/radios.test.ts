@@ -22,9 +22,7 @@ function comparisons(path: string, source: string): readonly string[] {
 
 it("no code outside a radio's folder branches on the kind of radio", () => {
   // Validation code is exempt, because it compares specific radios with published values.
-  const code = projectFiles().filter(
-    (path) => isCode(path) && /^(sim|models|src(?!\/validation)|reports)\//.test(path),
-  );
+  const code = projectFiles().filter((path) => isCode(path) && /^(sim|models|src(?!\/tools)|reports)\//.test(path));
   expect(code.flatMap((path) => comparisons(path, read(path)))).toEqual([]);
 });
 

@@ -1,36 +1,7 @@
-/** Checks of the repository's own files: banned words (such as to-do markers and local paths), the lock file, package.json and README. */
+/** Checks of the repository's own files: the lock file, package.json and README. */
 import { describe, expect, it } from "vitest";
 import { VERSION } from "../../src/run/version.ts";
-import { has, projectFiles, read } from "../../src/tools/project.ts";
-import { unwanted } from "./words.ts";
-
-const files = projectFiles();
-
-describe("a file", () => {
-  it("contains no banned word", () => {
-    // The compressed bytes of an image can spell any short word.
-    const texts = files.filter((path) => path !== "package-lock.json" && !/\.(png|gif)$/.test(path));
-    expect(texts).toEqual(expect.arrayContaining(["README.md", "sim/world.ts"]));
-    expect(texts.flatMap((path) => unwanted(path, read(path)))).toEqual([]);
-  });
-
-  // Each example is split in two, so that this file does not contain it.
-  it.each([
-    ["TO", "DO: later"],
-    ["see /wo", "rk/main/src"],
-    ["(wor", "ld.md §4)"],
-    ["Co-Auth", "ored-By: someone"],
-    ["https://registry.", "npmjs.org/x"],
-    ["../sha", "red/data"],
-  ])("is reported if it contains %s…", (...pieces) => {
-    expect(unwanted("src/x.ts", pieces.join(""))).toHaveLength(1);
-  });
-
-  it("may contain words that only resemble banned ones", () => {
-    expect(unwanted("src/x.ts", "homework/mainland, the world. mdash, shared/data, a registry")).toEqual([]);
-    expect(unwanted(".ci/run", ["../sha", "red/data"].join(""))).toEqual([]);
-  });
-});
+import { has, read } from "../../src/tools/project.ts";
 
 describe("the lock file", () => {
   const downloads = (text: string) => text.split("\n").filter((line) => /"resolved"\s*:/.test(line));

@@ -8,7 +8,7 @@ import type { Protocol } from "../../sim/host.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
-import { alive as collectGarbage } from "../bench/measure.ts";
+import { alive as collectGarbage } from "../../src/tools/bench/measure.ts";
 import { violationsOf } from "../support/invariants.ts";
 import { PROTOCOLS } from "../support/protocols.ts";
 import { toyProtocol } from "../support/toy-protocols.ts";

@@ -3,16 +3,9 @@ import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { RunResult } from "../../src/run/result.ts";
 import { type RunOptions, type RunOutput, run } from "../../src/run/run.ts";
-import { parseScenario } from "../../src/scenario/load.ts";
-import { formatProblem } from "../../src/scenario/problem.ts";
-import type { Scenario } from "../../src/scenario/resolved.ts";
+import { fileOfShipped, SHIPPED, scenarioOf } from "../../src/tools/scenarios.ts";
 
-/** Parses and validates a scenario. @throws Error listing its problems */
-export function scenarioOf(text: string, set: readonly string[] = [], file = "test.yaml"): Scenario {
-  const loaded = parseScenario(text, { file, set });
-  if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
-  return loaded.scenario;
-}
+export { fileOfShipped, SHIPPED, scenarioOf };
 
 const BEARING_MODEL = resolve(import.meta.dirname, "../../scenarios/data/bearing-encoder.json");
 
@@ -27,33 +20,12 @@ export function runShipped(name: string, set: readonly string[] = [], options: R
   return outputOfShipped(name, set, options).result;
 }
 
-/** The file of a scenario that ships with the project. */
-export function fileOfShipped(name: string): string {
-  return resolve(import.meta.dirname, "../../scenarios", `${name}.yaml`);
-}
-
 /** Runs a shipped scenario and returns the run's full output. */
 export function outputOfShipped(name: string, set: readonly string[] = [], options: RunOptions = {}): RunOutput {
   const file = fileOfShipped(name);
   const scenario = scenarioOf(readFileSync(file, "utf8"), set, file);
   return run(scenario, (path) => readFileSync(resolve(dirname(file), path), "utf8"), options);
 }
-
-/** Names of the scenarios that ship with the project. */
-export const SHIPPED = [
-  "line-of-ten",
-  "published-benchmark",
-  "machine-temperature",
-  "factory-hall",
-  "battery-hall",
-  "por-locking",
-  "burst-parity",
-  "alignment",
-  "machine-messages",
-  "town-mesh",
-  "lorawan-field",
-  "bearing-faults",
-] as const;
 
 /** Overrides for the sensor `bearing` with its shipped model. */
 export const bearings = (every: string) => [

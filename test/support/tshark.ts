@@ -1,12 +1,8 @@
 /** Reads captures with Wireshark's command-line program, where it is installed. */
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { SYSTEM_TOOLS } from "../../src/tools/system-tools.ts";
 
-export const HAS_TSHARK = (process.env.PATH ?? "")
-  .split(delimiter)
-  .some((folder) => existsSync(join(folder, "tshark")));
-if (!HAS_TSHARK) console.warn("tshark is not installed: the tests that read captures are skipped.");
+export const HAS_TSHARK = SYSTEM_TOOLS.tshark.isInstalled();
 
 /** One object per packet, with the fields as texts; several values of a field are joined by "|". */
 export function readFields(file: string, fields: readonly string[], options: readonly string[] = []) {

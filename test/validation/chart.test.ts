@@ -1,8 +1,8 @@
 /** Charts of our models' errors against published values, with one row per value. */
 import { expect, it } from "vitest";
 import { renderSvg } from "../../reports/render/svg.ts";
-import { errorChart, phoneChart } from "./chart.ts";
-import { compare } from "./compare.ts";
+import { errorChart, phoneChart } from "../../src/tools/validation/chart.ts";
+import { compare } from "../../src/tools/validation/compare.ts";
 
 const LONG_ROW_NAME = "Zigbee thermometer with display (LYWSD03MMC), polls every 10 s: mean current";
 const compared = compare({

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { commandLine } from "../../src/tools/validation/command-line.ts";
 import { outcomeOf } from "../cli/call.ts";
-import { commandLine } from "./command-line.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "validation-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -17,7 +17,7 @@ interface ProcessResult {
 }
 
 function runAsProcess(...words: string[]): Promise<ProcessResult> {
-  const main = join(import.meta.dirname, "./main.ts");
+  const main = join(import.meta.dirname, "../../src/tools/validation/main.ts");
   return new Promise((resolve) => {
     execFile(process.execPath, [main, ...words], (error, stdout, stderr) => {
       resolve({ code: error === null ? 0 : Number(error.code), stdout, stderr });

@@ -1,8 +1,8 @@
 /** A row compares a published value (a string, whose last digit gives its precision) with ours. It is missed if they differ too much. */
 import { describe, expect, it } from "vitest";
-import { compare, jsonLine, lastDigit, MISSED_FROM, missesOf, summaries } from "./compare.ts";
-import type { PublishedModel, PublishedRow } from "./published.ts";
-import { errorText, missText, openingOf } from "./words.ts";
+import { compare, jsonLine, lastDigit, MISSED_FROM, missesOf, summaries } from "../../src/tools/validation/compare.ts";
+import type { PublishedModel, PublishedRow } from "../../src/tools/validation/published.ts";
+import { errorText, missText, openingOf } from "../../src/tools/validation/words.ts";
 
 const row = ({ name = "a", ours, ...fields }): PublishedRow =>
   ({ row: name, unit: "min", source: "nobody's table", ours: () => ours, ...fields }) as PublishedRow;

@@ -3,7 +3,7 @@
  * (`ours`) and a tolerance (`within`). `deploymentsWith` takes a predicate that tells which files exist.
  */
 import { expect, it } from "vitest";
-import { deployments, deploymentsWith } from "./models/deployments.ts";
+import { deployments, deploymentsWith } from "../../src/tools/validation/models/deployments.ts";
 
 // The other rows take several seconds, and are left to `npm run validation`.
 const grenobleRows = deployments.rows.filter(({ source }) => source.includes("mercator"));

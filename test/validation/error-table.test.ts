@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import { publishedModels } from "./catalogue.ts";
-import { errorTable } from "./error-table.ts";
-import { checkRanges, coverageOf, coverageText } from "./ranges.ts";
+import { publishedModels } from "../../src/tools/validation/catalogue.ts";
+import { errorTable } from "../../src/tools/validation/error-table.ts";
+import { checkRanges, coverageOf, coverageText } from "../../src/tools/validation/ranges.ts";
 
 const row = ({ ours, ...fields }) => ({ row: "", unit: "", source: "", kind: "measured", ours: () => ours, ...fields });
 const modelOf = (...rows) => [

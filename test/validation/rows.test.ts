@@ -1,11 +1,11 @@
 /** A row pairs a published value with our model's. A row of the kind "exact" is missed unless both agree to the last printed digit. */
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../models/battery/linear.ts";
-import { publishedModels } from "./catalogue.ts";
-import { compare, missesOf } from "./compare.ts";
-import { batteries } from "./models/batteries.ts";
-import { packets } from "./models/packets.ts";
-import type { PublishedModel } from "./published.ts";
+import { publishedModels } from "../../src/tools/validation/catalogue.ts";
+import { compare, missesOf } from "../../src/tools/validation/compare.ts";
+import { batteries } from "../../src/tools/validation/models/batteries.ts";
+import { packets } from "../../src/tools/validation/models/packets.ts";
+import type { PublishedModel } from "../../src/tools/validation/published.ts";
 
 const rows = publishedModels.flatMap((model) => model.rows.map((row) => ({ ...row, model: model.name })));
 

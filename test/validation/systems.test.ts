@@ -6,10 +6,10 @@ import { afterAll, describe, expect, it } from "vitest";
 import { runCommandLine } from "../../src/cli/command-line.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { root } from "../../src/tools/project.ts";
+import { systemChapters } from "../../src/tools/validation/claims/systems.ts";
 import { freePort } from "../addons/sockets/transport/tcp/mosquitto.ts";
 import { called, outcomeOf } from "../cli/call.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
-import { systemChapters } from "./claims/systems.ts";
 
 const systems = systemChapters.flatMap((chapter) => chapter.systems);
 const commands = [...new Set(systems.flatMap(({ command }) => command?.split(/ &&? /) ?? []))];

@@ -16,9 +16,9 @@ import { sweep } from "../../../src/features/sweep/run-sweep.ts";
 import { mergeResults } from "../../../src/study/store/merge-stores.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
 import { SweepStore } from "../../../src/study/store/sweep-store.ts";
+import { madeCells, madeResult, madeSeeds, PLANNED } from "../../../src/tools/bench/made-sweep.ts";
 import { called } from "../../cli/call.ts";
 import { hasKind } from "../../support/kinds.ts";
-import { madeCells, madeResult, madeSeeds, PLANNED } from "../../support/made-sweep.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 sweepHere();

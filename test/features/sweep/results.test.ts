@@ -16,9 +16,9 @@ import { formatJsonDocument } from "../../../src/run/store/result-json.ts";
 import { readStudy } from "../../../src/study/store/read-study.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
 import { SweepStore } from "../../../src/study/store/sweep-store.ts";
+import { madeCells, madeResult, madeSeeds, madeStore, PLANNED } from "../../../src/tools/bench/made-sweep.ts";
 import { called } from "../../cli/call.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
-import { madeCells, madeResult, madeSeeds, madeStore, PLANNED } from "../../support/made-sweep.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-results-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { answerLatex } from "../../../reports/answer/latex.ts";
 import { latexText } from "../../../reports/answer/latex-text.ts";
+import { SYSTEM_TOOLS } from "../../../src/tools/system-tools.ts";
 
 /** An answer with a text in its caption, headings and rows. */
 const latexOf = (title, labels = [title]) =>
@@ -38,7 +39,7 @@ it("a warning comment lists each character that pdfLaTeX cannot typeset", () => 
   expect(warningsOf(latexOf("工厂 Δ 工😀"))).toEqual([expect.stringContaining(" 工 厂 😀 ")]);
 });
 
-const hasLatex = spawnSync("kpsewhich", ["booktabs.sty"]).status === 0;
+const hasLatex = SYSTEM_TOOLS.LaTeX.isInstalled();
 
 describe.skipIf(!hasLatex)(`pdfLaTeX${hasLatex ? "" : " (skipped: not installed)"}`, () => {
   const folder = mkdtempSync(join(tmpdir(), "resonance-latex-"));

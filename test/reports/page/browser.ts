@@ -1,37 +1,9 @@
-/** A browser for tests of pages: the system's Chromium, without a network. */
-import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { rolldown } from "rolldown";
 
-/** The headless shell comes first: it draws no window, which saves a quarter of the time. */
-const CANDIDATE_PATHS = [
-  "/usr/bin/chromium-headless-shell",
-  "/usr/bin/chromium",
-  "/usr/bin/chromium-browser",
-  "/usr/bin/google-chrome",
-];
-
-/** Path of Chromium; `undefined` if it is not installed. */
-export const chromiumPath: string | undefined = [process.env.CHROMIUM ?? "", ...CANDIDATE_PATHS].find(
-  (path) => path !== "" && existsSync(path),
-);
-
-/** Launches Chromium with its background network traffic disabled. */
-export function launch(): Promise<Browser> {
-  return chromium.launch({
-    executablePath: chromiumPath!,
-    args: [
-      "--no-sandbox",
-      "--disable-gpu",
-      "--disable-quic",
-      "--no-first-run",
-      "--disable-background-networking",
-      "--disable-component-update",
-      "--disable-sync",
-    ],
-  });
-}
+export { launch } from "../../../src/tools/chromium.ts";
+export { chromiumPath } from "../../../src/tools/system-tools.ts";
 
 /** Scrolls through the page to trigger the lazy rendering of its charts, then back to the top. */
 export async function reachAllCharts(page: Page): Promise<void> {

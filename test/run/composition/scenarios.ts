@@ -11,8 +11,9 @@ import { macModes } from "../../../sim/radio/ieee802154/modes/catalogue.ts";
 import { validateScenario } from "../../../src/features/validate/index.ts";
 import { builtInCatalogues as catalogues } from "../../../src/scenario/built-in-catalogues.ts";
 import { scenarioDescription } from "../../../src/scenario/description.ts";
+import { build } from "../../../src/tools/build-firmware.ts";
 import { root } from "../../../src/tools/project.ts";
-import { build, hasClang } from "../../platform/node/guests/firmware/toolchain.ts";
+import { hasClang } from "../../platform/node/guests/firmware/toolchain.ts";
 
 const { settings } = scenarioDescription;
 const faultKinds = settings.faults.of.catalogue;

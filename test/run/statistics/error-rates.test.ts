@@ -15,7 +15,7 @@ import {
   worldsToSettle as seedsToDecide,
   tSequenceAlone,
   withStorms as withOutliers,
-} from "./error-rates.ts";
+} from "../../../src/tools/bench/error-rates.ts";
 
 const size = { worlds: 30, studies: 400 };
 const truths = [0, LOG_EQUIVALENCE_MARGIN];

@@ -15,7 +15,7 @@ import { resonance } from "../../../sim/protocol/resonance/resonance.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
-import { gossipProtocol, gossipWorld } from "../../bench/gossip-world.ts";
+import { gossipProtocol, gossipWorld } from "../../../src/tools/bench/gossip-world.ts";
 
 const NODES = 10;
 const MESSAGES = 6;

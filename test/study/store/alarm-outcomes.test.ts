@@ -9,7 +9,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { mergeResults } from "../../../src/study/store/merge-stores.ts";
 import { readStudy } from "../../../src/study/store/read-study.ts";
 import { SweepStore } from "../../../src/study/store/sweep-store.ts";
-import { madeCells, madeResult, madeSeeds, PLANNED } from "../../support/made-sweep.ts";
+import { madeCells, madeResult, madeSeeds, PLANNED } from "../../../src/tools/bench/made-sweep.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-alarms-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -13,7 +13,7 @@ import { mergeResults } from "../../../src/study/store/merge-stores.ts";
 import { readStudy } from "../../../src/study/store/read-study.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
 import { SweepStore, SweepStoreError } from "../../../src/study/store/sweep-store.ts";
-import { madeCells, madeSeeds, madeStore, PLANNED } from "../../support/made-sweep.ts";
+import { madeCells, madeSeeds, madeStore, PLANNED } from "../../../src/tools/bench/made-sweep.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-damage-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -6,8 +6,8 @@ import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import type { Answer, Claim } from "../../../../src/study/conclusion/claims.ts";
 import type { Measures } from "../../../../src/study/study.ts";
-import { checkClaims, goalsOf, isBetterNamed, isSlight, type Truth } from "./compare.ts";
-import { medianOf, type Runs } from "./fresh.ts";
+import { checkClaims, goalsOf, isBetterNamed, isSlight, type Truth } from "../../../../src/tools/answers/compare.ts";
+import { medianOf, type Runs } from "../../../../src/tools/answers/fresh.ts";
 
 const SEED_COUNT = 20;
 const ALARMS = 10;

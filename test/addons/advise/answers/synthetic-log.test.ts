@@ -1,8 +1,8 @@
 /** Logs that test the advice. A log covers one week; its continuation is the next week of the same random process. */
 import { expect, it } from "vitest";
-import { LOG_CASES } from "./log-cases.ts";
-import { SWEEP_CASES } from "./sweep-cases.ts";
-import { generateLogs } from "./synthetic-log.ts";
+import { LOG_CASES } from "../../../../src/tools/answers/log-cases.ts";
+import { SWEEP_CASES } from "../../../../src/tools/answers/sweep-cases.ts";
+import { generateLogs } from "../../../../src/tools/answers/synthetic-log.ts";
 
 const { process: signal, name: seed } = LOG_CASES.find(({ name }) => name === "few-alarms")!;
 // The "columns" layout has lines of "time,value", one every 10 minutes from 1 March 2026.

@@ -9,9 +9,10 @@ import { planNode, type RandomSource } from "../../../../src/addons/sockets/node
 import { WallClock } from "../../../../src/addons/sockets/transport/clock/wall-clock.ts";
 import { SocketHost } from "../../../../src/addons/sockets/transport/socket-host.ts";
 import { InputError } from "../../../../src/run/input-error.ts";
+import { findProgram } from "../../../../src/tools/system-tools.ts";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
-import { findMosquitto, type RunningBroker, startMosquitto } from "../transport/tcp/mosquitto.ts";
+import { type RunningBroker, startMosquitto } from "../transport/tcp/mosquitto.ts";
 
 const temporary = temporaryFolder();
 const file = temporary.write(
@@ -66,7 +67,7 @@ describe("a login", () => {
   });
 });
 
-const [BROKER, PASSWD] = [findMosquitto(), findMosquitto("mosquitto_passwd")];
+const [BROKER, PASSWD] = [findProgram("mosquitto"), findProgram("mosquitto_passwd")];
 
 describe.skipIf(BROKER === undefined || PASSWD === undefined)("with a Mosquitto broker that requires a login", () => {
   const PASSWORD = "sésame 1";

@@ -5,8 +5,9 @@ import { train } from "../../../../src/features/train/index.ts";
 import { loadScenario } from "../../../../src/platform/node/load-scenario.ts";
 import { runProtocol } from "../../../../src/run/protocol-run.ts";
 import { build } from "../../../../src/run/setup/build.ts";
+import { build as buildFirmware } from "../../../../src/tools/build-firmware.ts";
 import { read } from "../../../../src/tools/project.ts";
-import { build as buildFirmware, hasClang } from "../guests/firmware/toolchain.ts";
+import { hasClang } from "../guests/firmware/toolchain.ts";
 import { MANUAL_FILTER, projects } from "./project.ts";
 
 const PROGRAM = `import { createSocket } from "node:dgram";

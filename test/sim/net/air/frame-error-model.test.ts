@@ -10,7 +10,8 @@ import { FrameErrorModel } from "../../../../sim/net/air/frame-error-model.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { buildRows } from "../../../../sim/net/air/power-rows.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
-import { gridRows, radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
+import { gridRows } from "../../../../src/tools/bench/ns3-experiment.ts";
+import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 
 const NODES = 64;
 const NOISE_DBM = -100;

@@ -7,7 +7,7 @@ import { grid } from "../../../../models/topology/deterministic-topologies.ts";
 import { randomRegular } from "../../../../models/topology/random-regular.ts";
 import type { Graph, TopologyContext } from "../../../../models/topology/topology.ts";
 import { World } from "../../../../sim/world.ts";
-import { gossipWorld } from "../../../bench/gossip-world.ts";
+import { gossipWorld } from "../../../../src/tools/bench/gossip-world.ts";
 import { FakeNetwork } from "../../../support/fake-network.ts";
 import { protocolOf, type Settings } from "../resonance/support.ts";
 

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
 import type { ListeningSpec } from "../../../../sim/radio/ieee802154/spec.ts";
 import { World } from "../../../../sim/world.ts";
-import { chatter, gridWorld } from "./ns3-world.ts";
+import { chatter, gridWorld } from "../../../../src/tools/bench/ns3-world.ts";
 
 const NODES = 49;
 const LPL: ListeningSpec = {

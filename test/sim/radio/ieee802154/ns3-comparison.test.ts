@@ -1,6 +1,7 @@
 /** The experiment: a square grid, 30 m apart, in which each node broadcasts 100 bytes once a second. */
 import { describe, expect, test } from "vitest";
-import { type GridOptions, type GridResult, prepareGrid } from "./ns3-grid.ts";
+import type { GridOptions } from "../../../../src/tools/bench/ns3-experiment.ts";
+import { type GridResult, prepareGrid } from "./ns3-grid.ts";
 
 /** Frames received in 60 s by ns-3 3.37 (Debian), from the same start offsets. */
 const NS3_RECEIVED = { 100: 160_702, 400: 713_250 } as const;

@@ -10,8 +10,8 @@ import { languageModels } from "../../../../../src/addons/language-models/protoc
 import {
   clusterErrors,
   estimateTokensPerS,
-} from "../../../../validation/models/computing/clusters/prediction-errors.ts";
-import { simulatedTokensPerS } from "../../../../validation/models/computing/clusters/simulate-cluster.ts";
+} from "../../../../../src/tools/validation/models/computing/clusters/prediction-errors.ts";
+import { simulatedTokensPerS } from "../../../../../src/tools/validation/models/computing/clusters/simulate-cluster.ts";
 
 const singleUserRuns = publishedRuns.filter(({ cluster }) => (cluster.settings.users ?? 1) === 1);
 

@@ -3,7 +3,7 @@
  * Unless a test states otherwise, the model is Llama 3 8B and the network is gigabit Ethernet.
  */
 import { describe, expect, it } from "vitest";
-import { simulated } from "../../../../validation/simulated.ts";
+import { simulated } from "../../../../../src/tools/validation/simulated.ts";
 
 interface Options {
   readonly model?: string;

@@ -15,7 +15,7 @@ import {
   LINK_LIMITS,
   StreamLink,
 } from "../../../../../src/addons/language-models/protocol/vstream/stream-multiplexer.ts";
-import { frames } from "../../../../sim/protocol/resonance/vframe/support.ts";
+import { frames } from "../../../../../src/tools/bench/arbitrary-frames.ts";
 import { chunked } from "./chunked.ts";
 
 const limits = { ...LINK_LIMITS, bytesMax: 700, framesMax: 40, streamsMax: 3 };

@@ -8,13 +8,13 @@ import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { WallClock } from "../../../../../src/addons/sockets/transport/clock/wall-clock.ts";
 import { SocketHost } from "../../../../../src/addons/sockets/transport/socket-host.ts";
+import { findProgram } from "../../../../../src/tools/system-tools.ts";
 import { protocol } from "../../../../sim/protocol/baseline/mqtt/support.ts";
-import { findMosquitto } from "./mosquitto.ts";
 
-const SUB = findMosquitto("mosquitto_sub");
-const PUB = findMosquitto("mosquitto_pub");
+const SUB = findProgram("mosquitto_sub");
+const PUB = findProgram("mosquitto_pub");
 /** Without stdbuf, the subscriber would block-buffer its output into a pipe. */
-const BY_LINES = findMosquitto("stdbuf");
+const BY_LINES = findProgram("stdbuf");
 const LOOPBACK = "127.0.0.1";
 
 let gateway: SocketHost;

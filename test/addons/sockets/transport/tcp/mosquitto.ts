@@ -1,17 +1,9 @@
 /** A Mosquitto broker of our own on the loopback interface, for as long as a test needs it. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
-
-const EXTRA_FOLDERS = ["/usr/sbin", "/usr/local/sbin", "/opt/homebrew/sbin"];
-
-/** The path of Mosquitto's broker, or of another program, or `undefined` where it is not installed. */
-export function findMosquitto(program = "mosquitto"): string | undefined {
-  const folders = [...(process.env.PATH ?? "").split(delimiter), ...EXTRA_FOLDERS];
-  return folders.map((folder) => join(folder, program)).find((path) => existsSync(path));
-}
+import { join } from "node:path";
 
 export interface RunningBroker {
   readonly port: number;

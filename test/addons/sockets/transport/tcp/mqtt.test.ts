@@ -6,8 +6,9 @@ import type { Protocol } from "../../../../../sim/host.ts";
 import type { MqttClientNode } from "../../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { WallClock } from "../../../../../src/addons/sockets/transport/clock/wall-clock.ts";
 import { SocketHost } from "../../../../../src/addons/sockets/transport/socket-host.ts";
+import { findProgram } from "../../../../../src/tools/system-tools.ts";
 import { protocol, samples } from "../../../../sim/protocol/baseline/mqtt/support.ts";
-import { findMosquitto, startMosquitto } from "./mosquitto.ts";
+import { startMosquitto } from "./mosquitto.ts";
 
 /** With these settings and values of seven digits, every PUBLISH has the same length. */
 const SETTINGS = { topic: "sensors/{node}/val", payload: "compact", decimals: 5, queueMessages: 200 } as const;
@@ -78,7 +79,7 @@ describe("MQTT over the operating system's TCP", () => {
   it.for(BYTES)(
     "exchanges the same number of bytes with Mosquitto as in the simulation, QoS %i",
     async ([qos, sent, received], test) => {
-      const program = findMosquitto();
+      const program = findProgram("mosquitto");
       if (program === undefined) return test.skip("Mosquitto is not installed.");
       const broker = await startMosquitto(program);
       cleanUp.push(broker.stop);

@@ -5,8 +5,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { run } from "../../../../../src/features/run/index.ts";
 import { loadScenario } from "../../../../../src/platform/node/load-scenario.ts";
+import { build } from "../../../../../src/tools/build-firmware.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
-import { build, hasBinaryen, hasLibcxx, titled } from "./toolchain.ts";
+import { hasBinaryen, hasLibcxx, titled } from "./toolchain.ts";
 
 const { folder, remove } = temporaryFolder();
 afterAll(remove);

@@ -9,9 +9,10 @@ import { hunt } from "../../../../../src/features/hunt/index.ts";
 import { run } from "../../../../../src/features/run/index.ts";
 import { loadScenario } from "../../../../../src/platform/node/load-scenario.ts";
 import { run as runForked } from "../../../../../src/run/run.ts";
+import { build } from "../../../../../src/tools/build-firmware.ts";
 import { calledIn } from "../../../../cli/call.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
-import { build, hasBinaryen, hasClang, titled } from "./toolchain.ts";
+import { hasBinaryen, hasClang, titled } from "./toolchain.ts";
 
 const { folder, write, remove } = temporaryFolder();
 afterAll(remove);

@@ -9,9 +9,10 @@ import { loadScenario } from "../../../../../src/platform/node/load-scenario.ts"
 import { run as runForked } from "../../../../../src/run/run.ts";
 import { buildProtocol } from "../../../../../src/run/setup/protocol.ts";
 import { buildWorld } from "../../../../../src/run/setup/world.ts";
+import { build } from "../../../../../src/tools/build-firmware.ts";
 import { calledIn } from "../../../../cli/call.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
-import { build, hasClang, titled } from "./toolchain.ts";
+import { hasClang, titled } from "./toolchain.ts";
 
 const { folder, write, remove } = temporaryFolder();
 afterAll(remove);

@@ -8,8 +8,9 @@ import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { checkFirmware } from "../../../../../src/platform/node/guests/firmware/image.ts";
 import { instrument, NULL_BYTES, PAGE_BYTES } from "../../../../../src/platform/node/guests/firmware/instrument.ts";
+import { build } from "../../../../../src/tools/build-firmware.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
-import { build, hasClang, titled } from "./toolchain.ts";
+import { hasClang, titled } from "./toolchain.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
-import { type Decode, hostileBytes, verdict as violationBy } from "./hostile.ts";
+import { type Decode, hostileBytes, verdict as violationBy } from "../../../../../src/tools/bench/hostile-frames.ts";
 
 const RUNS = 3000;
 

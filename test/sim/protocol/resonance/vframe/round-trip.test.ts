@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
 import { Opener, Sealer } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
-import { frames } from "./support.ts";
+import { frames } from "../../../../../src/tools/bench/arbitrary-frames.ts";
 
 const session = { key: new Uint8Array(32).fill(9), salt: new Uint8Array(12).fill(2), direction: "responder" } as const;
 const forms = fc.record({

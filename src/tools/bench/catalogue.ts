@@ -1,0 +1,32 @@
+/** The programs of `npm run bench -- NAME`. Each is the file NAME.ts in this folder. */
+
+interface Benchmark {
+  readonly summary: string;
+  /** For programs that call the bundler themselves, and find its inputs relative to the sources. */
+  readonly runsFromSource?: true;
+}
+
+export const BENCHMARKS: { readonly [name: string]: Benchmark } = {
+  allocation: { summary: "bytes allocated in the steady state" },
+  "burst-parity": { summary: "parity frames against bursts of loss" },
+  campus: { summary: "time and memory of large scenarios" },
+  errors: { summary: "error rates of the statistics" },
+  firmware: { summary: "time per event of WebAssembly nodes" },
+  gossip: { summary: "floods over links, as compared with ns-3" },
+  ieee802154: { summary: "an IEEE 802.15.4 grid, as compared with ns-3" },
+  "lora-town": { summary: "a town of Meshtastic or MeshCore nodes" },
+  memory: { summary: "live memory per node" },
+  mobility: { summary: "walking against standing nodes" },
+  observing: { summary: "overhead of tracing and profiling" },
+  phold: { summary: "the event queue" },
+  "por-locking": { summary: "time and energy of phase locking" },
+  programs: { summary: "MQTT.js against the built-in MQTT", runsFromSource: true },
+  "real-pairs": { summary: "regenerates the paired results that errors resamples" },
+  scale: { summary: "the engine with up to a million nodes" },
+  "sweep-results": { summary: "planning, resuming and exporting a large sweep" },
+  "sweep-soak": { summary: "kills sweeps and checks their results", runsFromSource: true },
+  trials: { summary: "throughput of small checked runs" },
+  vframe: { summary: "encoding and decoding of V-Frames" },
+  "vframe-compression": { summary: "sizes of V-Frames with zstd" },
+  "vframe-soak": { summary: "decodes damaged V-Frames" },
+};

@@ -1,0 +1,78 @@
+/** Current draw and lifetime of real Thread and Zigbee end devices. */
+import { partCatalogue } from "../../../../models/part/catalogue.ts";
+import type { PublishedModel } from "../published.ts";
+import { currentRow, lifetimeRow, wholeNode } from "../whole-node.ts";
+
+const MICRO = 1e6;
+const DAYS_A_MONTH = 365.25 / 12;
+
+/** A leaf beside its parent. */
+const LEAF = `
+title: A leaf
+seed: validation
+duration: 2 h
+nodes: { count: 1, board: nrf52840, placement: { kind: line, spacing: 5 m } }
+radio: { kind: ieee802154, txPower: 0 dBm, listening: { kind: sleepy-leaf, pollInterval: 236 s } }
+channel: { pathLoss: { kind: log-distance } }
+security: link
+battery: cr2032
+sensor: { kind: vibration, every: 20 s }
+audience: sink
+protocols: { mqtt-sn: { qos: -1 } }
+`;
+
+const sensorTag = wholeNode(LEAF, ["nodes.draws=[{ sample: 54 uA, for: 1700 ms }]"]);
+const thermometer = wholeNode(LEAF, [
+  "nodes.draws=[segment-lcd, sht4x]",
+  "radio.listening.pollInterval=10 s",
+  "sensor.every=10 min",
+]);
+const button = wholeNode(LEAF, ["radio.listening.pollInterval=20 s", "sensor.every=1 d", "duration=6 h"]);
+
+const IN_ITS_PLACE = "an nRF52840 stands for its TLSR825x, which no board here has";
+
+export const leaves: PublishedModel = {
+  name: "leaves",
+  title: "Leaves of Thread and Zigbee: whole nodes",
+  about:
+    "Nodes that people built and measured, simulated with the settings that are published, and nothing fitted. What is not published is at its default, above all the time for which processors stay awake (`nodes.awake`): most of what is missing.",
+  rows: [
+    currentRow(sensorTag, MICRO, {
+      row: "Thread SensorTag, a report every 20 s: mean current",
+      published: "13.5",
+      unit: "µA",
+      source:
+        "cnx-software.com, Coin cell-powered OpenThread sensor board, 2021: 3.19 µA asleep, 125 µA for 1.7 s around each report, sensors 54 µA of it; the mean is calculated from them",
+      kind: "measured",
+      // The worst-case awake time was taken from this node.
+      setsRange: true,
+      reason: "its processor works for longer around each report, which we do not count unless nodes.awake says so",
+    }),
+    currentRow(thermometer, MICRO, {
+      row: "Zigbee thermometer with display (LYWSD03MMC), polls every 10 s: mean current",
+      published: "19.7",
+      unit: "µA",
+      source:
+        "github.com/devbis/z03mmc, issue 11, 2023-11-29: measured 35 ms at 3.9 mA around each poll and 6 µA asleep, from which the mean is calculated",
+      kind: "measured",
+      reason: `its processor is awake for 35 ms around each poll, ours for 1.4 ms; and ${IN_ITS_PLACE}`,
+    }),
+    lifetimeRow(button, 1 / DAYS_A_MONTH, {
+      row: "Zigbee button on a CR2032, polls every 20 s: life",
+      published: "6",
+      unit: "months",
+      source: "github.com/doctor64/tuyaZigbee, issue 4: reckoned from a measured current",
+      kind: "calculated",
+      reason: `six months of a CR2032 are 50 µA, far more than such polls take: its author had not yet looked for what else keeps it awake; and ${IN_ITS_PLACE}`,
+    }),
+    {
+      row: "two dividers of 20 kΩ at the battery",
+      published: "300",
+      unit: "µA",
+      source:
+        "tomasmcguinness.com, More adventures in nRF52840 power consumption, 2025: 300 µA without them, more than 600 µA with them",
+      kind: "restated",
+      ours: () => 2 * partCatalogue["battery-divider"].steadyA * MICRO,
+    },
+  ],
+};

@@ -1,4 +1,4 @@
-/** The configurations in which every shipped scenario must give the same digests. */
+/** The configurations in which every pinned run must give the same digests. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { firefoxPath } from "../addons/browser/page/engine/firefox.ts";

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { DIGESTS } from "../run/digests.ts";
-import { SHIPPED } from "../support/scenarios.ts";
 import { differencesFrom } from "./differences.ts";
+import { PINNED_RUNS } from "./pinned-runs.ts";
 
 describe("digest comparison", () => {
-  it("reports no differences between equal digests, and every shipped scenario has pinned digests", () => {
-    expect(differencesFrom(DIGESTS, structuredClone(DIGESTS), SHIPPED)).toEqual([]);
-    for (const name of SHIPPED) expect(Object.keys(DIGESTS[name] ?? {}).length).toBeGreaterThan(0);
+  it("reports no differences between equal digests, and every pinned run has digests", () => {
+    expect(differencesFrom(DIGESTS, structuredClone(DIGESTS), Object.keys(PINNED_RUNS))).toEqual([]);
+    for (const name of Object.keys(PINNED_RUNS)) expect(Object.keys(DIGESTS[name] ?? {}).length).toBeGreaterThan(0);
   });
 
   it("reports a changed digit, a missing protocol, an extra protocol and a missing scenario", () => {

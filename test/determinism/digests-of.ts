@@ -1,5 +1,5 @@
 /**
- * Runs all shipped scenarios in one configuration and prints their digests as JSON: a list of passes, each scenario → protocol →
+ * Repeats all pinned runs in one configuration and prints their digests as JSON: a list of passes, each scenario → protocol →
  * digest. The digest of the sentence encoder's vectors is included as if it were a scenario.
  * Command-line arguments select the configuration; see `configurations.ts`.
  */
@@ -12,8 +12,9 @@ import type { RunResult } from "../../src/run/result.ts";
 import type { RunOptions } from "../../src/run/run.ts";
 import { askedOfShipped, engineInChromium } from "../addons/browser/page/engine/engine-page.ts";
 import { engineInFirefox } from "../addons/browser/page/engine/firefox.ts";
-import { fileOfShipped, outputOfShipped, SHIPPED } from "../support/scenarios.ts";
+import { fileOfShipped, outputOfShipped } from "../support/scenarios.ts";
 import { vectorsDigest } from "../support/vectors-digest.ts";
+import { PINNED_RUNS, type PinnedRun } from "./pinned-runs.ts";
 
 /** An observer that implements every callback, to show that observing a run does not change it. */
 function fullObserver(): Required<Observer> {
@@ -37,20 +38,21 @@ function fullObserver(): Required<Observer> {
 
 const ALL_ON: RunOptions = { tables: true, observers: () => [fullObserver(), fullObserver()] };
 
-type Run = (name: string) => RunResult | Promise<RunResult>;
+type Run = (pinned: PinnedRun) => RunResult | Promise<RunResult>;
 
 /** Runs scenarios with the bundle that `npm ci` builds, which is what users run unless they edit the source. */
 async function bundled(): Promise<Run> {
   const library: typeof import("../../src/index.ts") = await import(pathToFileURL(join(BUNDLE, "index.js")).href);
-  return (name) => library.run(library.loadScenario(fileOfShipped(name))).result;
+  return ({ scenario, set }) => library.run(library.loadScenario(fileOfShipped(scenario), { set })).result;
 }
 
 /** One pass over all scenarios. */
 async function pass(args: readonly string[], run: Run): Promise<object> {
-  const names = args.includes("reverse") ? [...SHIPPED].reverse() : SHIPPED;
+  const names = Object.keys(PINNED_RUNS);
+  if (args.includes("reverse")) names.reverse();
   const found: [string, object][] = [];
   for (const name of names) {
-    const { protocols } = await run(name);
+    const { protocols } = await run(PINNED_RUNS[name]);
     const digests = Object.entries(protocols).map(([protocol, { digest }]) => [protocol, digest]);
     found.push([name, Object.fromEntries(digests)]);
   }
@@ -60,7 +62,7 @@ async function pass(args: readonly string[], run: Run): Promise<object> {
 /** Runs scenarios in a browser's workers, from a page on disk. */
 async function runInBrowser(browser: "chromium" | "firefox"): Promise<{ run: Run; close: () => Promise<void> }> {
   const { run, close } = browser === "chromium" ? await engineInChromium() : await engineInFirefox();
-  return { run: (name) => run(askedOfShipped(name)), close };
+  return { run: ({ scenario, set }) => run(askedOfShipped(scenario, set)), close };
 }
 
 const args = process.argv.slice(2);
@@ -73,7 +75,7 @@ if (args.includes("worker")) {
   const browser = inBrowser && (await runInBrowser(inBrowser));
   const runInNode: Run = args.includes("bundle")
     ? await bundled()
-    : (name) => outputOfShipped(name, [], options).result;
+    : ({ scenario, set }) => outputOfShipped(scenario, set, options).result;
   const passes: object[] = [];
   for (let i = 0; i < (args.includes("twice") ? 2 : 1); i++) passes.push(await pass(args, browser?.run ?? runInNode));
   await browser?.close();

@@ -1,5 +1,5 @@
 /** Parsers with one defect each, which the fuzzer must find. */
-import type { Target, Targets } from "./mutate.ts";
+import type { Target, Targets } from "../../src/tools/fuzz/mutate.ts";
 
 const target = (parse: Target["parse"]): Target => ({ examples: ['{"a":[1,2]}'], parse, typedError: RangeError });
 const kept: unknown[] = [];

@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseQuality } from "../../models/data/site/link-quality.ts";
 import { parseDecimal } from "../../models/data/table/number.ts";
+import { fuzz } from "../../src/tools/fuzz/fuzz.ts";
 import { hasAddon } from "../support/kinds.ts";
-import { fuzz } from "./fuzz.ts";
 
 const urlOf = (file: string) => new URL(file, import.meta.url).href;
 

@@ -1,8 +1,8 @@
 /** Usage: npm run fuzz -- [CASES per parser] [SEED] [PARSER…]. Saves the input of each finding in out/fuzz/. */
 import { randomInt } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { fuzz } from "./fuzz.ts";
-import { mutatedInput } from "./mutate.ts";
+import { fuzz } from "../../src/tools/fuzz/fuzz.ts";
+import { mutatedInput } from "../../src/tools/fuzz/mutate.ts";
 import { TARGETS } from "./targets.ts";
 
 const [casesText = "20000", seedText = String(randomInt(1e9)), ...names] = process.argv.slice(2);

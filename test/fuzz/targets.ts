@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { neighbourTable } from "../../models/data/site/neighbour-table.ts";
 import { parsePositions } from "../../models/data/site/position-table.ts";
-import type { Targets } from "./mutate.ts";
+import type { Targets } from "../../src/tools/fuzz/mutate.ts";
 import { sample, textTarget } from "./text-target.ts";
 
 const POSITIONS = [

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { SettingError } from "../../models/base/setting-error.ts";
-import type { Target } from "./mutate.ts";
+import type { Target } from "../../src/tools/fuzz/mutate.ts";
 
 export const sample = (name: string) =>
   readFileSync(new URL(`../../scenarios/data/${name}.csv`, import.meta.url), "utf8")

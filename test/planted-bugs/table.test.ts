@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { PLANTED_BUGS, type PlantedBug } from "../../src/tools/planted-bugs/table.ts";
 import { has, read } from "../../src/tools/project.ts";
-import { PLANTED_BUGS, type PlantedBug } from "./table.ts";
 
 const isOutdated = ({ file, text, test }: PlantedBug) =>
   !has(test) || !has(file) || read(file).split(text).length !== 2;

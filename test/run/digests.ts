@@ -1,5 +1,5 @@
 /**
- * The digests of the scenarios that ship: an optimisation changes none of them. A change of behaviour changes some, and
+ * The digests of `test/determinism/pinned-runs.ts`: an optimisation changes none of them. A change of behaviour changes some, and
  * says so in its commit; `node test/support/print-digests.ts` prints them anew.
  */
 export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: string]: string } } = {
@@ -88,5 +88,32 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
     "mqtt-sn": "08e870941f29822f",
     "label-on-change": "0ecc17f84222b423",
     resonance: "a0425a64c38c2182",
+  },
+  tsch: {
+    mqtt: "cc2e8f5e655661e9",
+    "mqtt-compact": "2ffe0ecb3d2d80d5",
+    "mqtt-deadband-compact": "6db9b4adcff71449",
+    "mqtt-deadband": "d8e9eacde337454a",
+    "mqtt-sn": "1518f5f43cd3b342",
+    coap: "f32f2a245ad6fa6a",
+    deadband: "a8f94be865d9d556",
+    resonance: "51fa7da796144957",
+    "resonance-tree": "8a54c349e6cb5d63",
+  },
+  moving: {
+    mqtt: "7ac0b0556bce937c",
+    "mqtt-compact": "26801b1dc767bfe0",
+    "mqtt-deadband-compact": "534b8688462fe6b0",
+    "mqtt-deadband": "340676f81b0d7f2f",
+    "mqtt-sn": "fbfaf968b579b150",
+    coap: "0d3615323d59963e",
+    deadband: "cd898fe695e17344",
+    resonance: "06b630e943cd4db2",
+    "resonance-tree": "e9905bb7e2e2e696",
+  },
+  "no-gateway": {
+    "shared-encoder": "1e66ce4acb1eaff0",
+    aligned: "2b1504a0629bd6a5",
+    "not-aligned": "3994a0b51c7ec3fc",
   },
 };

@@ -8,7 +8,7 @@ import { detectTextLog } from "../../../src/addons/importers/log/detect-text-log
 import { parseMesh } from "../../../src/addons/importers/mesh/parse-mesh.ts";
 import { TIME_FORMS, timeReader } from "../../../src/addons/recordings/models/table/time-format.ts";
 import { packedKind } from "../../../src/input/packed-signatures.ts";
-import type { Targets } from "../../fuzz/mutate.ts";
+import type { Targets } from "../../../src/tools/fuzz/mutate.ts";
 import { sample, textTarget } from "../../fuzz/text-target.ts";
 import { lines, READINGS, understood } from "./log/support.ts";
 import { EXAMPLES } from "./mesh/examples.ts";

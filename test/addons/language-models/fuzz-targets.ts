@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readGguf } from "../../../src/addons/language-models/cluster/gguf.ts";
 import { ModelFileError } from "../../../src/addons/language-models/cluster/model-config.ts";
-import type { Targets } from "../../fuzz/mutate.ts";
+import type { Targets } from "../../../src/tools/fuzz/mutate.ts";
 import { gguf, nestedGguf } from "./cluster/gguf-example.ts";
 
 export const TARGETS: Targets = {

@@ -22,20 +22,41 @@ function waypointStates(values, atUs) {
   return Array.from({ length: 10_000 }, (_, node) => stateAt(new TrackCursor(trackOf(mobility, node)), atUs));
 }
 
+/** Whether a point of the unit square lies in its central quarter. */
+const isCentral = (x, y) => Math.abs(x - 0.5) < 0.25 && Math.abs(y - 0.5) < 0.25;
+
+/** Integrates over all legs in the unit square by the midpoint rule: their mean length, and the share of it that is central. */
+function integrateLegs(steps = 16) {
+  const midpoints = Array.from({ length: steps }, (_, i) => (i + 0.5) / steps);
+  const points = midpoints.flatMap((x) => midpoints.map((y) => ({ x, y })));
+  let [total, central] = [0, 0];
+  for (const from of points)
+    for (const to of points) {
+      const [dx, dy] = [to.x - from.x, to.y - from.y];
+      const length = Math.hypot(dx, dy);
+      total += length;
+      central += length * mean(midpoints.map((t) => Number(isCentral(from.x + t * dx, from.y + t * dy))));
+    }
+  return { meanLength: total / points.length ** 2, centralShare: central / total };
+}
+
+const LEGS = integrateLegs();
+
+// The expected values follow from the model's definition: waypoints and speeds are uniform and independent.
 describe.each([0, 5e6, 200e6])("random waypoint after %i µs", (atUs) => {
-  // Yoon, Liu and Noble (2003): the harmonic mean, 3.91 m/s. A start that is not stationary has 5.5 m/s.
+  // A leg lasts in proportion to 1/v, so the time average is the harmonic mean, 3.91 m/s. A start that is not stationary has 5.5 m/s.
   const harmonicMps = (10 - 1) / Math.log(10 / 1);
 
   it("has the stationary mean speed", () => {
     expect(Math.abs(mean(waypointStates({}, atUs).map(({ speed }) => speed)) / harmonicMps - 1)).toBeLessThan(0.02);
   });
 
-  it("pauses for the share of time that the mean leg of 0.5214 sides gives", () => {
+  it("pauses for the share of time that the mean leg gives", () => {
     const paused = mean(waypointStates({ pause: 10e6 }, atUs).map(({ speed }) => Number(speed === 0)));
-    expect(Math.abs(paused - 10 / (10 + (0.5214 * SIDE_M) / harmonicMps))).toBeLessThan(0.015);
+    expect(Math.abs(paused - 10 / (10 + (LEGS.meanLength * SIDE_M) / harmonicMps))).toBeLessThan(0.015);
   });
 
-  // Bettstetter, Resta and Santi (2003): 6x(1 − x) on a line, and about the product of two of those in a square.
+  // A leg covers x if its ends lie on either side, with probability 2x(1 − x). So the density is 6x(1 − x), and this is its integral.
   const below = (x) => 3 * x ** 2 - 2 * x ** 3;
 
   it.each([0.1, 0.25, 0.5])("has the parabolic density on a line, up to %f of its length", (edge) => {
@@ -44,10 +65,8 @@ describe.each([0, 5e6, 200e6])("random waypoint after %i µs", (atUs) => {
   });
 
   it("has nearly half of the nodes in the central quarter of a square", () => {
-    const share = mean(
-      waypointStates({}, atUs).map(({ x, y }) => Number(Math.abs(x - 50) < 25 && Math.abs(y - 50) < 25)),
-    );
-    expect(Math.abs(share - (below(0.75) - below(0.25)) ** 2)).toBeLessThan(0.03);
+    const share = mean(waypointStates({}, atUs).map(({ x, y }) => Number(isCentral(x / SIDE_M, y / SIDE_M))));
+    expect(Math.abs(share - LEGS.centralShare)).toBeLessThan(0.015);
   });
 });
 

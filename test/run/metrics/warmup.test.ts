@@ -51,6 +51,18 @@ describe("a warm-up", () => {
     );
   });
 
+  it("leaves the normalised load and throughput of steady traffic as they are", () => {
+    const steady = `title: steady traffic
+duration: 100 s
+nodes: { count: 1, bootSpread: 0 s, placement: { kind: line, spacing: 5 m } }
+radio: { kind: ieee802154 }
+traffic: { kind: periodic, every: 1 s, size: 40 B }
+protocols: { p: { kind: send-all } }`;
+    const [all, half] = ["0 s", "50 s"].map((warmup) => runText(steady, [`warmup=${warmup}`]).protocols.p.metrics);
+    for (const key of ["normalisedLoad", "normalisedThroughput"] as const)
+      expect(half[key]! / all[key]!, key).toBeCloseTo(1, 1);
+  });
+
   it("of zero changes nothing", () => {
     expect(runText(FIELD, ["warmup=0 s"])).toEqual(whole);
   });

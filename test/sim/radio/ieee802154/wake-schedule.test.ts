@@ -197,46 +197,54 @@ describe("strobing to sleeping receivers", () => {
   });
 });
 
-describe("energy against Dunkels 2011 (TelosB, CC2420: receive 18.8 mA, transmit 17.4 mA at 3 V)", () => {
-  const RECEIVE_W = 18.8e-3 * 3;
-  const TRANSMIT_W = 17.4e-3 * 3;
-  const energyUj = (harness: Harness, node: number): number =>
-    harness.spentUs(node, "listen") * RECEIVE_W + harness.spentUs(node, "transmit") * TRANSMIT_W;
-  /** Mean energy per frame of the sender and the receiver, over all phases, excluding idle wake-ups. */
+// Expected times follow from the constants in contiki-os/contiki 01239c5, core/net/mac/contikimac/contikimac.c.
+describe("radio time against ContikiMAC's timing", () => {
+  /** CHECK_TIME: CCA_COUNT_MAX · (CCA_CHECK_TIME + CCA_SLEEP_TIME). */
+  const CHECK_TIME_US = 2 * (1e6 / 8192 + 1e6 / 2000);
+  /** 11 bytes of 32 µs. */
+  const ACK_US = 352;
+  const FRAMES = 201;
+  const RECEIVER = 1;
+  /** Mean times per frame of the sender and the receiver, over all phases, excluding idle wake-ups. */
   const exchange = (to: number, policy: ListeningPolicy = LPL) => {
     const harness = new Harness(strongSnrDb, [policy, policy]);
-    for (let i = 0; i <= 200; i++) send(harness, { atUs: i * 1_000_000 + 7919 * i, from: 0, to });
+    for (let i = 0; i < FRAMES; i++) send(harness, { atUs: i * 1_000_000 + 7919 * i, from: 0, to });
     harness.run(210_000_000);
-    return { senderUj: energyUj(harness, 0) / 201, receiverUj: energyUj(harness, 1) / 201 };
+    const timesOf = (node: number) => ({
+      listenUs: harness.spentUs(node, "listen") / FRAMES,
+      transmitUs: harness.spentUs(node, "transmit") / FRAMES,
+    });
+    return { sender: timesOf(0), receiver: timesOf(RECEIVER) };
   };
-  const RECEIVER = 1;
 
-  // The published figures are for an unknown frame length and are quoted from memory. The model has no start-up
-  // currents, so it only has to be within a factor of two.
-  test.each([
-    ["an idle wake-up", 12, () => 2 * CCA_ON_US * RECEIVE_W],
-    ["receiving a broadcast", 178, () => exchange(TO_ALL).receiverUj],
-    ["receiving a unicast", 222, () => exchange(RECEIVER).receiverUj],
-  ] as const)("%s: %f µJ within a factor of two", (_what, published, energy) => {
-    expect(energy() / published).toBeGreaterThan(0.5);
-    expect(energy() / published).toBeLessThan(2);
+  test("a broadcast's receiver waits half a period for the next copy, and receives it", () => {
+    const { listenUs, transmitUs } = exchange(TO_ALL).receiver;
+    expect(Math.abs(listenUs - (COPY_PERIOD_US / 2 + COPY_US))).toBeLessThan(CHECK_TIME_US / 2);
+    expect(transmitUs).toBe(0);
   });
 
-  test("a unicast to a known phase costs 1 to 4 times the published 120 µJ, for its guard time and back-off", () => {
-    const { senderUj } = exchange(RECEIVER);
-    expect(senderUj).toBeGreaterThan(120);
-    expect(senderUj).toBeLessThan(4 * 120);
+  test("a unicast's receiver listens for one to two copies, and sends one ACK", () => {
+    const { listenUs, transmitUs } = exchange(RECEIVER).receiver;
+    expect(listenUs).toBeGreaterThan(COPY_US);
+    expect(listenUs).toBeLessThan(2 * COPY_PERIOD_US);
+    expect(transmitUs).toBe(ACK_US);
   });
 
-  test("a broadcast costs the published 1,790 µJ at 32 checks a second, and over three times as much at 8", () => {
-    const atEight = exchange(TO_ALL).senderUj;
-    const atThirtyTwo = exchange(TO_ALL, { ...LPL, intervalUs: 31_250 }).senderUj;
-    expect(atThirtyTwo / 1790).toBeGreaterThan(0.8);
-    expect(atThirtyTwo / 1790).toBeLessThan(1.25);
-    expect(atEight / atThirtyTwo).toBeGreaterThan(3);
+  test("a unicast to a known phase takes a copy to wake the receiver, one to deliver, and less than one for the guard", () => {
+    const { listenUs, transmitUs } = exchange(RECEIVER).sender;
+    expect(transmitUs).toBeGreaterThan(COPY_US);
+    expect(transmitUs).toBeLessThan(3 * COPY_US);
+    // Six CCAs (CCA_COUNT_MAX_TX), the gaps and the ACK.
+    expect(listenUs).toBeLessThan(6 * CCA_ON_US + 3 * COPY_GAP_US + ACK_US);
   });
 
-  test("an idle radio is on 0.51 % of the time at 8 checks a second (0.4 to 0.8 % measured), without an event", () => {
+  test.each([125_000, 31_250])("a broadcast fills STROBE_TIME with copies, at an interval of %i µs", (intervalUs) => {
+    const copies = Math.ceil((intervalUs + 2 * CHECK_TIME_US) / COPY_PERIOD_US);
+    expect(exchange(TO_ALL, { ...LPL, intervalUs }).sender.transmitUs).toBe(copies * COPY_US);
+  });
+
+  // Contiki's commit log (core/net/mac at f8c804e) reports that the radio is off 99.2 to 99.6 % of the time.
+  test("an idle radio is on 0.51 % of the time at 8 checks a second, without an event", () => {
     // 640 µs per check, every 125 ms.
     expect(samplingFraction(INTERVAL_US, checkOnUs(telosb))).toBeCloseTo(0.00512, 5);
     const harness = new Harness(strongSnrDb, [LPL]).run(1_000_000);

@@ -38,7 +38,8 @@ function chargePerReadingMc(metrics: { readonly energyJ: number; readonly sample
 
 describe("a device in deep sleep", () => {
   const protocols = "{ mqtt: , send-all: , coap: }";
-  // The measurements were made with tuned firmware.
+  // Measured with tuned firmware: glenn20/upy-esp32-experiments 53240cb, ESPNowvsWifiEnergyUsage/README.md, "Summary of Results".
+  // The board's times were fitted to that table, so this guards the fit and is no independent validation.
   const dhcp = simulate({ protocols, radio: "{ kind: wifi, boot: tuned }" });
   const fixed = simulate({ protocols, radio: "{ kind: wifi, boot: tuned, address: fixed }" });
 
@@ -46,8 +47,8 @@ describe("a device in deep sleep", () => {
     const cases = [
       { metrics: dhcp["send-all"]!.metrics, measuredMc: 7.68 },
       { metrics: fixed.mqtt!.metrics, measuredMc: 108.6 },
-      // Association with DHCP, plus the MQTT exchange.
-      { metrics: dhcp.mqtt!.metrics, measuredMc: 204.3 + 8.4 },
+      // Association with DHCP, plus what MQTT adds with a fixed address.
+      { metrics: dhcp.mqtt!.metrics, measuredMc: 204.3 + (108.6 - 100.2) },
     ];
     for (const { metrics, measuredMc } of cases)
       expect(Math.abs(chargePerReadingMc(metrics) / measuredMc - 1)).toBeLessThan(0.2);
@@ -84,7 +85,7 @@ it("an access point outage costs MQTT the join timeout per reading, and ESP-NOW 
   expect(perFailedReadingMc).toBeLessThan(60 * 112 * 1.2);
   // The queued readings are delivered once the access point is back.
   expect(mqtt!.metrics.deliveries).toBe(mqtt!.metrics.samples);
-  // An ESP-NOW message is retried 7 times; that took 7.7 mC on a measured ESP32.
+  // An ESP-NOW message is retried 7 times; retries took 15.4 − 7.68 = 7.7 mC in the table cited above.
   const extraMc = chargePerReadingMc(espNow!.metrics) - chargePerReadingMc(withoutOutage["send-all"]!.metrics);
   expect(extraMc * 2).toBeGreaterThan(4);
   expect(extraMc * 2).toBeLessThan(9);

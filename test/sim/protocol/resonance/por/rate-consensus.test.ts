@@ -50,6 +50,14 @@ describe("clock rates", () => {
     );
   });
 
+  it.each([0, 2 ** 32 - 5e6])("follow a faster neighbour whose 32-bit clock starts at %i µs", (startUs) => {
+    const pairs = [];
+    updateRate(0, pairs, [1, startUs, 0], 0, 1e6);
+    // It gains 500 µs in 10 s, which is 50 ppm.
+    const laterUs = (startUs + 10e6 + 500) % 2 ** 32;
+    expect(updateRate(0, pairs, [1, laterUs, 10e6], 0, 1e6)).toBeCloseTo(-50e-6, 9);
+  });
+
   it("ignore a replayed beacon, and remember a bounded number of neighbours", () => {
     const pairs = [];
     // The same [neighbour, its clock, own clock] reading arrives again 10 s later by the own clock.

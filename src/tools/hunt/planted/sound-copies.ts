@@ -2,7 +2,7 @@
  * The test copies of our protocols before any bug is planted. They add `host.always` assertions, as an author would, for rules of
  * the specification that no general property covers. The copies must yield no finding.
  */
-import type { SourceEdit } from "../../../planted-bugs/patch-sources.ts";
+import type { SourceEdit } from "../../planted-bugs/patch-sources.ts";
 
 export const BASELINE = "sim/protocol/baseline";
 

@@ -1,5 +1,5 @@
 /** Bugs from the history of other projects, rewritten for the test copies of our protocols. */
-import type { SourceEdit } from "../../../planted-bugs/patch-sources.ts";
+import type { SourceEdit } from "../../planted-bugs/patch-sources.ts";
 import { BASELINE, editsOf, LOOP_DETECTION, SOUND_EDITS } from "./sound-copies.ts";
 
 export interface HistoricalBug {
@@ -130,7 +130,5 @@ export const BUGS: { readonly [name: string]: HistoricalBug } = {
 
 /** The edits that plant these bugs in the test copies. Without names, the copies are correct. */
 export function editsFor(names: readonly string[]): SourceEdit[] {
-  // The bundle has no module boundaries to patch at.
-  const fromSources = editsOf("src/bundle/bundled.mjs", ["export function isToRun(bundle) {", "$& return false;"]);
-  return [...fromSources, ...SOUND_EDITS, ...names.flatMap((name) => BUGS[name].edits)];
+  return [...SOUND_EDITS, ...names.flatMap((name) => BUGS[name].edits)];
 }

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import type { HuntFinding, HuntResult } from "../../../../src/features/hunt/index.ts";
+import type { HuntFinding, HuntResult } from "../../../features/hunt/index.ts";
 import { BUGS } from "./bugs.ts";
 import { CLI, runPlanted } from "./run-planted.ts";
 

@@ -10,4 +10,4 @@ declare module "vitest" {
 }
 
 const bug = inject("plantedBug");
-if (bug !== undefined) patchSources([bug]);
+patchSources(bug === undefined ? [] : [bug]);

@@ -7,7 +7,7 @@ import { readdirSync } from "node:fs";
 import { resolve } from "node:path";
 
 const INTERRUPTED = 130;
-const CLI = resolve(import.meta.dirname, "../../../src/cli/resonance.mjs");
+const CLI = resolve(import.meta.dirname, "../../cli/resonance.mjs");
 const FOLDER = resolve(import.meta.dirname, "../../../scenarios/hunt");
 
 for (const file of readdirSync(FOLDER)) {

@@ -1,6 +1,6 @@
 /** Hunts on one thread until the first finding is shrunk, and prints the result as JSON. Arguments: seed, limit of CPU time in s, folder. */
 import { join } from "node:path";
-import { hunt } from "../../../../src/features/hunt/index.ts";
+import { hunt } from "../../../features/hunt/index.ts";
 
 const [seed, limitS, out] = process.argv.slice(2);
 // CPU time of all threads, start-up included: unlike `timeS`, it does not depend on the machine's load.

@@ -6,18 +6,18 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import type { HuntResult } from "../../../../src/features/hunt/index.ts";
-import { read } from "../../../../src/tools/project.ts";
-import { applyEdits, type SourceEdit } from "../../../planted-bugs/patch-sources.ts";
-import { BUGS, editsFor } from "./bugs.ts";
-import { CLI, GENERAL_SCENARIO, runPlanted } from "./run-planted.ts";
+import type { HuntResult } from "../../../src/features/hunt/index.ts";
+import { BUGS, editsFor } from "../../../src/tools/hunt/planted/bugs.ts";
+import { CLI, GENERAL_SCENARIO, runPlanted } from "../../../src/tools/hunt/planted/run-planted.ts";
+import { applyEdits, type SourceEdit } from "../../../src/tools/planted-bugs/patch-sources.ts";
+import { read } from "../../../src/tools/project.ts";
 
 function applyAll(edits: readonly SourceEdit[]): void {
   for (const [file, own] of Map.groupBy(edits, (edit) => edit.file)) applyEdits(read(file), own);
 }
 
 it("each bug can be planted in the present sources, and has its row in the README", () => {
-  const readme = read("test/features/hunt/planted/README.md").replaceAll(/ +/g, " ");
+  const readme = read("src/tools/hunt/planted/README.md").replaceAll(/ +/g, " ");
   for (const [name, { title, source }] of Object.entries(BUGS)) {
     applyAll(editsFor([name]));
     expect(readme).toContain(`| ${title} | ${source} |`);

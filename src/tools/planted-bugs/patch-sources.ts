@@ -21,9 +21,19 @@ export function applyEdits(source: string, edits: readonly SourceEdit[]): string
   }, source);
 }
 
+/** The bundle has no module boundaries to patch at, so the launcher and users' modules must load the sources. */
+const WITHOUT_BUNDLE: SourceEdit = {
+  file: "src/bundle/bundled.mjs",
+  text: "export function isToRun(bundle) {",
+  replacement: "export function isToRun(bundle) { return false;",
+};
+
 /** Applies the edits to modules that are loaded from now on. */
 export function patchSources(edits: readonly SourceEdit[]): void {
-  const byUrl = Map.groupBy(edits, ({ file }) => new URL(`../../${file}`, import.meta.url).href);
+  const byUrl = Map.groupBy(
+    [WITHOUT_BUNDLE, ...edits],
+    ({ file }) => new URL(`../../../${file}`, import.meta.url).href,
+  );
   registerHooks({
     load(url, context, nextLoad) {
       const loaded = nextLoad(url, context);

@@ -34,6 +34,11 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     ["TSCH: the window never grows", "queue.exponent + 1)", "queue.exponent)"],
     ["TSCH: no macMaxBE", "MAX_BACKOFF_EXPONENT = 5", "MAX_BACKOFF_EXPONENT = 8"],
   ),
+  bugsIn("sim/radio/ieee802154/modes/tsch/mac.ts", "sim/radio/ieee802154/tsch/backoff", [
+    "TSCH: a loss resets the window, not an ACK",
+    '"acknowledged") queue.exponent',
+    '"lost") queue.exponent',
+  ]),
   bugsIn(
     "sim/radio/ieee802154/parent-search.ts",
     "sim/radio/ieee802154/parent-search",
@@ -212,10 +217,20 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     "this.#state.beacons % DISCOVERY_BEACONS === 0",
     "false",
   ]),
-  bugsIn("sim/protocol/resonance/por/rate-consensus.ts", "sim/protocol/resonance/por/rate-consensus", [
-    "clock rates: a faster one is not adopted",
-    "measured < rate - FASTER_BY ? 1",
-    "measured < rate - FASTER_BY ? SLOWER_WEIGHT",
+  bugsIn(
+    "sim/protocol/resonance/por/rate-consensus.ts",
+    "sim/protocol/resonance/por/rate-consensus",
+    [
+      "clock rates: a faster one is not adopted",
+      "measured < rate - FASTER_BY ? 1",
+      "measured < rate - FASTER_BY ? SLOWER_WEIGHT",
+    ],
+    ["clock rates: a neighbour's clock is not unwrapped", "elapsedUs) | 0)", "elapsedUs))"],
+  ),
+  bugsIn("sim/protocol/resonance/alignment/space-election.ts", "sim/protocol/resonance/alignment/space-election", [
+    "spaces: the wait for a candidate ignores its distance",
+    "this.#state.hops * PATIENCE",
+    "Math.min(1, this.#state.hops) * PATIENCE",
   ]),
   bugsIn(
     "sim/protocol/resonance/alignment/neighbour-aligned-node.ts",
@@ -236,4 +251,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     ["median: the lower rank is one too low", "sample.sorted[rank]", "sample.sorted[Math.max(0, rank - 1)]"],
     ["median: each side spends the whole α", ">= 2 / alpha", ">= 1 / alpha"],
   ),
+  bugsIn("src/run/metrics/throughput.ts", "run/metrics/warmup", [
+    "warm-up: its airtime counts",
+    " && startUs >= this.warmupUs",
+    "",
+  ]),
 ].flat();

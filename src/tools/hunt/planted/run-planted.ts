@@ -1,7 +1,7 @@
 /** Runs programs in processes of their own, on the test copies of the protocols. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { root } from "../../../../src/tools/project.ts";
+import { root } from "../../project.ts";
 
 export const CLI = join(root, "src/cli/resonance.mjs");
 export const GENERAL_SCENARIO = join(import.meta.dirname, "general.yaml");

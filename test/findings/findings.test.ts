@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { renderPages } from "../../src/tools/findings/paper.ts";
+import { STUDIES } from "../../src/tools/findings/studies.ts";
+import { findStale, readResults, SOURCES, SUMMARY_NAMES } from "../../src/tools/findings/summary.ts";
 import { projectFiles, read } from "../../src/tools/project.ts";
-import { renderPages } from "./paper.ts";
-import { STUDIES } from "./studies.ts";
-import { findStale, readResults, SOURCES, SUMMARY_NAMES } from "./summary.ts";
 
 describe("the summaries of the findings", () => {
   it("match the scenarios and the list of result changes", () => {
@@ -45,7 +45,7 @@ describe("the paper", () => {
   const [paper, readme] = [read("docs/findings.md"), read("README.md")];
 
   it("and the generated parts of other pages are what the summaries give", () => {
-    const remedy = "Edit test/findings/paper.ts, and run `npm run findings -- paper`";
+    const remedy = "Edit src/tools/findings/paper.ts, and run `npm run findings -- paper`";
     for (const [path, text] of Object.entries(renderPages(readResults(), read))) expect(read(path), remedy).toBe(text);
   });
 

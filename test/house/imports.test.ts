@@ -150,7 +150,7 @@ describe("files", () => {
     "src/tools/hunt/planted/preload.ts",
     "src/tools/planted-bugs/plant.ts",
     "src/tools/core-only.ts",
-    "test/findings/main.ts",
+    "src/tools/findings/main.ts",
     ...ADDONS.flatMap(({ name, workers = [] }) => workers.map((path) => `src/addons/${name}/${path}`)),
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",

@@ -1,6 +1,6 @@
 /** The published claims that the paper quotes, judged as by `npm run claims`. Their catalogue needs the add-ons. */
-import { chapters } from "../../src/tools/validation/claims/catalogue.ts";
-import { judged } from "../../src/tools/validation/claims/judge.ts";
+import { chapters } from "../validation/claims/catalogue.ts";
+import { judged } from "../validation/claims/judge.ts";
 import { type ClaimResult, computeHashes, type Summary } from "./summary.ts";
 
 /** Headline claims about each part of the stack. None depends on the speed of the machine. */

@@ -58,6 +58,6 @@ export function checkStatements(results: Results): void {
   const contradicted = Object.entries(statements).flatMap(([statement, holds]) => (holds ? [] : statement));
   if (contradicted.length > 0)
     throw new Error(
-      `The results contradict: ${contradicted.join("; ")}. Revise paper.ts and statements.ts in test/findings.`,
+      `The results contradict: ${contradicted.join("; ")}. Revise paper.ts and statements.ts in src/tools/findings.`,
     );
 }

@@ -1,12 +1,12 @@
 /** Which changes of the models can affect a study. In doubt, a part counts as used. */
 import assert from "node:assert/strict";
-import type { ModelPart, ResultChange } from "../../src/run/result-changes.ts";
-import { findMobility } from "../../src/run/setup/movement.ts";
-import { splitByNetwork } from "../../src/scenario/network-overrides.ts";
-import type { Settings } from "../../src/scenario/resolved.ts";
-import { sampleCells } from "../../src/scenario/sweep/cells.ts";
-import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
-import { read } from "../../src/tools/project.ts";
+import type { ModelPart, ResultChange } from "../../run/result-changes.ts";
+import { findMobility } from "../../run/setup/movement.ts";
+import { splitByNetwork } from "../../scenario/network-overrides.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import { sampleCells } from "../../scenario/sweep/cells.ts";
+import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
+import { read } from "../project.ts";
 
 const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = {
   radio: ({ radio }) => radio.kind !== "link",

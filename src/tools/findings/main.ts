@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { read, root } from "../../src/tools/project.ts";
+import { read, root } from "../project.ts";
 import { summariseClaims } from "./claims.ts";
 import { forestSpec, writeFigure } from "./figures.ts";
 import { forestPlots, renderPages } from "./paper.ts";

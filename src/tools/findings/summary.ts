@@ -1,9 +1,9 @@
 /** The stored summaries, from which the paper is written, and the hashes that show when one is stale. */
 import { join } from "node:path";
-import { loadScenario } from "../../src/platform/node/load-scenario.ts";
-import { type ResultChange, scopedChangesSince } from "../../src/run/result-changes.ts";
-import { hashData } from "../../src/study/store/canonical-json.ts";
-import { has, read, root } from "../../src/tools/project.ts";
+import { loadScenario } from "../../platform/node/load-scenario.ts";
+import { type ResultChange, scopedChangesSince } from "../../run/result-changes.ts";
+import { hashData } from "../../study/store/canonical-json.ts";
+import { has, read, root } from "../project.ts";
 import { changesAffecting, partsUsedBy } from "./affected.ts";
 import { findRecording } from "./recordings.ts";
 import { STUDIES, type StudyDefinition, type StudyName } from "./studies.ts";
@@ -50,7 +50,7 @@ export interface Sources {
 }
 export const SOURCES: Sources = { read, changes: scopedChangesSince("0"), findRecording };
 
-export const summaryPath = (name: SummaryName) => `test/findings/summaries/${name}.json`;
+export const summaryPath = (name: SummaryName) => `src/tools/findings/summaries/${name}.json`;
 const readSummary = (name: SummaryName): Summary => JSON.parse(read(summaryPath(name)));
 
 export function readResults(): Results {

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { sweepInFolder } from "../../src/features/sweep/index.ts";
-import { root } from "../../src/tools/project.ts";
+import { sweepInFolder } from "../../features/sweep/index.ts";
+import { root } from "../project.ts";
 import { writeFigure } from "./figures.ts";
 import { findRecording, trainInFolder } from "./recordings.ts";
 import { STUDIES, type StudyDefinition, type StudyName } from "./studies.ts";

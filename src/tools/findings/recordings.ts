@@ -3,10 +3,10 @@ import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { parse } from "yaml";
-import { type TrainedFile, train } from "../../src/features/train/index.ts";
-import { writeAtomically } from "../../src/platform/node/atomic-file.ts";
-import { scopedChangesSince } from "../../src/run/result-changes.ts";
-import { hashData } from "../../src/study/store/canonical-json.ts";
+import { type TrainedFile, train } from "../../features/train/index.ts";
+import { writeAtomically } from "../../platform/node/atomic-file.ts";
+import { scopedChangesSince } from "../../run/result-changes.ts";
+import { hashData } from "../../study/store/canonical-json.ts";
 import { changesAffecting } from "./affected.ts";
 
 /** The path of a recording under `RESONANCE_DATA`, if it is there. */

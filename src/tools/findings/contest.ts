@@ -1,11 +1,11 @@
 /** Paired comparisons of lifetime, with the winner of their conclusion. */
 import assert from "node:assert/strict";
-import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
-import type { Entry } from "../../src/study/conclusion/decision.ts";
-import { isEqualError } from "../../src/study/error-metric.ts";
-import { type Estimate, estimateMetric, estimateRatio, ratioEstimate, valuesBySeed } from "../../src/study/estimate.ts";
-import type { MatchTarget } from "../../src/study/matching.ts";
-import { type Arm, type Parameters, parametersOf, type Study } from "../../src/study/study.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import type { Entry } from "../../study/conclusion/decision.ts";
+import { isEqualError } from "../../study/error-metric.ts";
+import { type Estimate, estimateMetric, estimateRatio, ratioEstimate, valuesBySeed } from "../../study/estimate.ts";
+import type { MatchTarget } from "../../study/matching.ts";
+import { type Arm, type Parameters, parametersOf, type Study } from "../../study/study.ts";
 
 export const LIFETIME = "lifeDays.firstDead";
 /** Lifetimes within this factor count as equal, as in docs/statistics.md. */

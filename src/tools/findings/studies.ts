@@ -1,12 +1,12 @@
 /** The sweeps behind docs/findings.md, and the values and figure that each contributes. Cheap ones come first. */
 import type { TopLevelSpec } from "vega-lite";
-import { curveSpec } from "../../reports/figure/vega-specs.ts";
-import { buildCurvePlot, curveFigure } from "../../src/features/plot/curve-plot.ts";
-import { buildOutput } from "../../src/features/plot/index.ts";
-import type { TrainedFile } from "../../src/features/train/index.ts";
-import { compareAt } from "../../src/study/matched-comparison.ts";
-import { axisCombinations } from "../../src/study/series.ts";
-import type { Arm, Study } from "../../src/study/study.ts";
+import { curveSpec } from "../../../reports/figure/vega-specs.ts";
+import { buildCurvePlot, curveFigure } from "../../features/plot/curve-plot.ts";
+import { buildOutput } from "../../features/plot/index.ts";
+import type { TrainedFile } from "../../features/train/index.ts";
+import { compareAt } from "../../study/matched-comparison.ts";
+import { axisCombinations } from "../../study/series.ts";
+import type { Arm, Study } from "../../study/study.ts";
 import { compareCurves, compareFixed, findArm, LIFETIME, meanOf, ratioOf } from "./contest.ts";
 
 export interface StudyDefinition {
@@ -166,17 +166,17 @@ export const STUDIES = {
     },
   },
   skab: {
-    file: "test/findings/scenarios/skab.yaml",
+    file: "src/tools/findings/scenarios/skab.yaml",
     recording: "windows/skab.csv.gz",
     measure: measureRecording(0.78),
   },
   hapt: {
-    file: "test/findings/scenarios/hapt.yaml",
+    file: "src/tools/findings/scenarios/hapt.yaml",
     recording: "windows/hapt.csv.gz",
     measure: measureRecording(0.85),
   },
   "hapt-anchors": {
-    file: "test/findings/scenarios/hapt-anchors.yaml",
+    file: "src/tools/findings/scenarios/hapt-anchors.yaml",
     recording: "windows/hapt.csv.gz",
     measure(study) {
       const accuracyOf = (name: string) => meanOf(findArm(study, name), "accuracy");

@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TopLevelSpec } from "vega-lite";
-import { renderPng } from "../../reports/render/png.ts";
-import { renderSpec } from "../../reports/render/svg.ts";
-import { root } from "../../src/tools/project.ts";
+import { renderPng } from "../../../reports/render/png.ts";
+import { renderSpec } from "../../../reports/render/svg.ts";
+import { root } from "../project.ts";
 import type { Value } from "./contest.ts";
 
 /** Sharp at twice the width at which the pages show a figure. */

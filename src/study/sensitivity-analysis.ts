@@ -6,7 +6,7 @@
 import { compare, POLICIES } from "./comparison-policies.ts";
 import type { Side } from "./conclusion/candidates.ts";
 import { type Decision, decideWithin, STUDY_ALPHA } from "./conclusion/conclusion.ts";
-import { type Finding, toFinding } from "./conclusion/finding.ts";
+import { type GroupFinding, toFinding } from "./conclusion/finding.ts";
 import { poseQuestion } from "./conclusion/question.ts";
 import type { Arm, FlipRange, SweptValue } from "./study.ts";
 
@@ -23,7 +23,7 @@ export type RangeEffect = "turns" | "ends" | "may" | "open" | "holds";
 export interface StepResult {
   readonly value: SweptValue;
   readonly isOwn: boolean;
-  readonly finding: Finding;
+  readonly finding: GroupFinding;
   /** `undefined` while that is not certain. */
   readonly winner: Winner | undefined;
   /** The winner by the seeds so far, certain or not; `undefined` without any. */
@@ -129,13 +129,13 @@ function rangeEffect(steps: readonly StepResult[], reference: Winner | undefined
   return steps.every(({ winner }) => winner !== undefined) ? "holds" : "open";
 }
 
-function certainWinner({ outcome, rivals }: Finding): Winner | undefined {
+function certainWinner({ outcome, rivals }: GroupFinding): Winner | undefined {
   const isOneSided = outcome === "none" && rivals.length === 0;
   if (outcome === "open" || outcome === "undecided" || isOneSided) return undefined;
   return outcome === "alone" ? rivals.find(({ state }) => state !== "out")!.side : outcome;
 }
 
-function likelyWinner({ rivals, comparison }: Finding): Winner | undefined {
+function likelyWinner({ rivals, comparison }: GroupFinding): Winner | undefined {
   if (comparison === undefined || comparison.worlds === 0) return undefined;
   const eligible = rivals.filter(({ state }) => state === "counts");
   if (eligible.length < 2) return eligible[0]?.side ?? "none";
@@ -160,7 +160,7 @@ function maxSwing({ steps, own }: RangeResult): number {
 }
 
 /** ln(cost of MQTT / cost of the other side). */
-function logCostRatio({ rivals, comparison }: Finding): number {
+function logCostRatio({ rivals, comparison }: GroupFinding): number {
   const mean = comparison?.mean ?? Number.NaN;
   return rivals[0]?.side === "MQTT" || rivals[1]?.side === "Resonance" ? mean : -mean;
 }

@@ -35,7 +35,7 @@ const PROBE_GAIN = 4;
 /** Creates a world with the checked protocol and changes. */
 type WorldFactory = (spec: WorldSpec, observer: Observer, reseed?: WorldChange) => World;
 
-interface Finding {
+interface RecoveryViolation {
   readonly invariant: InvariantName;
   /** Identifies it across seeds. */
   readonly key: number;
@@ -118,7 +118,7 @@ export class RecoveryChecker {
     return window;
   }
 
-  #compare(world: World, run: RecoveryWindow, reseed?: WorldChange): readonly Finding[] {
+  #compare(world: World, run: RecoveryWindow, reseed?: WorldChange): readonly RecoveryViolation[] {
     const observe = (faults: readonly WorldFault[]) => this.#observe([...this.#given, ...faults], reseed);
     // From the start: a session that predates such a fault may outlive it, but a rebooted node cannot be expected to set one up.
     const lasting = [...this.#lasting.map((fault) => fromStart(fault, this.#spec)), ...this.#coldStarts];
@@ -174,7 +174,11 @@ export class RecoveryChecker {
       stuck(node) >= MIN_MESSAGES || (measuring.includes(node) && sent(node) === 0 && due(node) >= MIN_MESSAGES);
   }
 
-  #starved(run: RecoveryWindow, control: RecoveryWindow, isDue: (node: number) => boolean): readonly Finding[] {
+  #starved(
+    run: RecoveryWindow,
+    control: RecoveryWindow,
+    isDue: (node: number) => boolean,
+  ): readonly RecoveryViolation[] {
     const { nodes } = this.#spec;
     return [...control.arrivals].flatMap(([key, parts]) => {
       if (parts !== EVERY_PART || this.#isCorrupted) return [];
@@ -188,7 +192,11 @@ export class RecoveryChecker {
     });
   }
 
-  #excess({ spec: { nodes }, medium }: World, run: RecoveryWindow, controls: readonly RecoveryWindow[]): Finding[] {
+  #excess(
+    { spec: { nodes }, medium }: World,
+    run: RecoveryWindow,
+    controls: readonly RecoveryWindow[],
+  ): RecoveryViolation[] {
     const levelsA = nodes.map((_, node) => Math.max(...controls.map((control) => meanOf(control.currentsA(node)))));
     const factor = EXCESS.current * workload(run, controls);
     // If nothing of a node can arrive, a reboot rightly restarts a back-off that may last for hours.
@@ -213,7 +221,7 @@ export class RecoveryChecker {
     return [...currents, ...(backingOff.length > 0 ? [] : this.#traffic(run, controls, EXCESS.traffic))];
   }
 
-  #traffic(run: RecoveryWindow, controls: readonly RecoveryWindow[], factor: number): Finding[] {
+  #traffic(run: RecoveryWindow, controls: readonly RecoveryWindow[], factor: number): RecoveryViolation[] {
     const { nodes } = this.#spec;
     const level = Math.max(...controls.map((control) => meanOf(control.frames())));
     if (Math.min(...run.frames()) <= factor * workload(run, controls) * level + EXCESS.frames * nodes.length) return [];

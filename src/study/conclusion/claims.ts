@@ -43,7 +43,7 @@ export interface Claim {
 }
 
 /** A recommendation and its supporting claims. */
-export interface Answer {
+export interface SupportedChoice {
   /** Ids of the best arm or of equivalent ones; empty if none can be named. */
   readonly recommended: readonly string[];
   /** Whether more seeds are unlikely to change it. */
@@ -52,7 +52,7 @@ export interface Answer {
 }
 
 /** Builds the answer for one factor combination. */
-export function buildAnswer(group: GroupDecision): Answer {
+export function buildAnswer(group: GroupDecision): SupportedChoice {
   const { kind, at, rivals, third, comparison, judging } = toFinding(group);
   const arms = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
   const costClaim = (arm: Arm, against: Arm, { mean, interval, worlds }: Comparison): readonly Claim[] => {

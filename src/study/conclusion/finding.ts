@@ -28,7 +28,7 @@ export interface Rival extends Eligibility {
 }
 
 /** The conclusion for one factor combination. */
-export interface Finding {
+export interface GroupFinding {
   readonly circumstances: Parameters;
   /** The cost metric, and the objective that it stands for. */
   readonly kind: Objective["kind"];
@@ -54,11 +54,11 @@ export interface Finding {
   readonly third: { readonly arm: Arm; readonly comparison: Comparison } | undefined;
 }
 
-export interface Verdict {
+export interface StudyVerdict {
   /** The cost metric. */
   readonly kind: Objective["kind"];
   /** One per factor combination, in the order of the arms. */
-  readonly circumstances: readonly Finding[];
+  readonly circumstances: readonly GroupFinding[];
   /** Whether all findings are settled. */
   readonly isSettled: boolean;
   /** Describes results that are still missing and may change the answer. */
@@ -66,7 +66,7 @@ export interface Verdict {
 }
 
 /** Derives the verdict of a decision. */
-export function toVerdict({ study: { missing, added }, rule, groups }: Decision): Verdict {
+export function toVerdict({ study: { missing, added }, rule, groups }: Decision): StudyVerdict {
   const circumstances = groups.map((group) => ({
     ...toFinding(group),
     ...(added && { choosingWorlds: added.choosingSeeds }),
@@ -81,7 +81,7 @@ export function toVerdict({ study: { missing, added }, rule, groups }: Decision)
 }
 
 /** Whether more seeds are unlikely to change a finding or a ruling. */
-export function isSettled({ outcome }: Finding | Ruling): boolean {
+export function isSettled({ outcome }: GroupFinding | Ruling): boolean {
   return outcome !== "open" && outcome !== "undecided";
 }
 
@@ -91,7 +91,7 @@ export function isCertain(decision: Decision): boolean {
 }
 
 /** Derives the finding of one factor combination. */
-export function toFinding(group: GroupDecision): Finding {
+export function toFinding(group: GroupDecision): GroupFinding {
   const { objective, hasObjective, limits } = group.rule.question;
   const { kind, metric, isMoreBetter } = objective;
   const { judging, choosingSeeds } = group.tuning;

@@ -1,5 +1,5 @@
 /** Checks answers against fresh seeds: which claims are false, and whether the better protocol is named. */
-import type { Answer, Claim } from "../../study/conclusion/claims.ts";
+import type { Claim, SupportedChoice } from "../../study/conclusion/claims.ts";
 import { type Estimate, type EstimateQuery, estimateOf, type Need, type Runs } from "./fresh.ts";
 
 /** One set of reference runs, by arm id. */
@@ -51,7 +51,7 @@ export interface ClaimCheck {
  * Checks an answer's claims against all reference sets.
  * @param needs metrics for claims that name none; such a claim is false only if it is false for all of them
  */
-export function checkClaims({ claims }: Answer, truths: readonly Truth[], needs: readonly Need[]): ClaimCheck {
+export function checkClaims({ claims }: SupportedChoice, truths: readonly Truth[], needs: readonly Need[]): ClaimCheck {
   const wrong: FalseClaim[] = [];
   let checked = 0;
   for (const claim of claims) {
@@ -103,7 +103,7 @@ export interface Contender {
  * @param mayMiss share of the alarms
  */
 export function isBetterNamed(
-  { recommended }: Answer,
+  { recommended }: SupportedChoice,
   contenders: readonly Contender[],
   { truth, needs, mayMiss }: { truth: Truth; needs: readonly Need[]; mayMiss: number | undefined },
 ): boolean | undefined {

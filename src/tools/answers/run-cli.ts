@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadStoredStudy } from "../../features/stored-sweep/stored-study.ts";
-import type { Answer } from "../../study/conclusion/claims.ts";
+import type { SupportedChoice } from "../../study/conclusion/claims.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import type { Arm, Study } from "../../study/study.ts";
 import type { Need } from "./fresh.ts";
@@ -11,7 +11,7 @@ import type { Need } from "./fresh.ts";
 /** The answer for one combination of factors. */
 export interface GroupAnswer {
   readonly headline: string;
-  readonly answer: Answer;
+  readonly answer: SupportedChoice;
   /** The metrics of the comparison, in order: the first on which the arms differ decides. */
   readonly needs: readonly Need[];
   /** The arms with these factors, from which the answer chose. */
@@ -56,14 +56,14 @@ const RESULT_LOCATIONS = [
 ] as const;
 
 /** Ids of the arms that an answer refers to. */
-export function armsIn({ recommended, claims }: Answer): readonly string[] {
+export function armsIn({ recommended, claims }: SupportedChoice): readonly string[] {
   const claimed = claims.flatMap(({ arm, against }) => (against === undefined ? [arm] : [arm, against]));
   return [...new Set([...recommended, ...claimed])];
 }
 
 interface Advice {
   readonly headline: string;
-  readonly answer?: Answer;
+  readonly answer?: SupportedChoice;
 }
 
 /** Maximum number of seeds in a sweep, as in the first example of the manual. */
@@ -92,11 +92,11 @@ interface SweepDocument {
     }[];
   };
   readonly study: Study;
-  readonly answer?: Answer;
-  readonly answers?: readonly Answer[];
+  readonly answer?: SupportedChoice;
+  readonly answers?: readonly SupportedChoice[];
 }
 
-function requireAnswer(answer: Answer | undefined): Answer {
+function requireAnswer(answer: SupportedChoice | undefined): SupportedChoice {
   if (answer === undefined) throw new Error("The program's JSON output has no answer field.");
   return answer;
 }

@@ -5,7 +5,7 @@ import { formatMeasured, significant } from "../../../reports/answer/cell-text.t
 import { describeMetric } from "../../run/metrics/registry.ts";
 import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
 import { type CostMetric, EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
-import type { Finding } from "../../study/conclusion/finding.ts";
+import type { GroupFinding } from "../../study/conclusion/finding.ts";
 import type { Objective } from "../../study/conclusion/question.ts";
 import { chooseErrorMetric, isEqualError } from "../../study/error-metric.ts";
 import { estimateMetric } from "../../study/estimate.ts";
@@ -34,7 +34,8 @@ export function objectiveTerms({ kind, metric, isMoreBetter }: Objective): Quant
 }
 
 /** The wording for a finding's objective. */
-export const findingTerms = ({ kind, objective }: Finding): QuantityTerms => objectiveTerms({ ...objective, kind });
+export const findingTerms = ({ kind, objective }: GroupFinding): QuantityTerms =>
+  objectiveTerms({ ...objective, kind });
 
 /** "Resonance has 1.25 times the network lifetime of MQTT (95 % CI 1.21 to 1.29)". */
 export function ratioSentence(subject: string, baseline: string, ratio: Measured, terms: QuantityTerms): string {

@@ -18,7 +18,13 @@ import {
 import { chooseCostMetric, EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import { isEligible, testPair } from "../../study/conclusion/decision.ts";
 import { toComparableStudy } from "../../study/conclusion/factor-groups.ts";
-import { type Finding, isSettled, type Rival, toVerdict, type Verdict } from "../../study/conclusion/finding.ts";
+import {
+  type GroupFinding,
+  isSettled,
+  type Rival,
+  type StudyVerdict,
+  toVerdict,
+} from "../../study/conclusion/finding.ts";
 import { hasStatedLimits } from "../../study/conclusion/question.ts";
 import { isRunning } from "../../study/conclusion/tuning.ts";
 import type { Study } from "../../study/study.ts";
@@ -37,7 +43,7 @@ import {
 } from "./ratio-text.ts";
 
 /** A finding with its sentences. */
-export interface FindingText extends Finding {
+export interface FindingText extends GroupFinding {
   /** Each with the reason why it misses the reliability target; "" where it meets it. */
   readonly rivals: readonly (Rival & { readonly reason: string })[];
   /** Whether no more seeds are needed. */
@@ -46,7 +52,7 @@ export interface FindingText extends Finding {
   readonly remarks: readonly string[];
 }
 
-export interface ResultText extends Omit<Verdict, "circumstances"> {
+export interface ResultText extends Omit<StudyVerdict, "circumstances"> {
   readonly circumstances: readonly FindingText[];
   /** The result; over several combinations of factors, how often each outcome occurs. */
   readonly headline: string;
@@ -74,7 +80,7 @@ export function describeTestResult(study: Study, decision: Decision): ResultText
 }
 
 /** A finding as a sentence without its full stop. */
-export function findingSentence(finding: Finding, nameOf: ArmNamer): string {
+export function findingSentence(finding: GroupFinding, nameOf: ArmNamer): string {
   const { outcome, rivals, comparison, at } = finding;
   const terms = findingTerms(finding);
   if (outcome === "none" && rivals.length === 0) return "There is nothing to compare";
@@ -119,7 +125,7 @@ export function failureClause({ failure, arm, missedLimits, state }: Omit<Rival,
 const NOTABLE_SHIFT = 0.2 * EQUIVALENCE_MARGIN;
 
 /** What the ratio hides: a better third protocol, outliers, busy hours, and congestion in a minority of the seeds. */
-function findingRemarks(finding: Finding, nameOf: ArmNamer): readonly string[] {
+function findingRemarks(finding: GroupFinding, nameOf: ArmNamer): readonly string[] {
   const { rivals, third, comparison, ratios, quietRatios } = finding;
   const terms = findingTerms(finding);
   if (comparison === undefined) return [];
@@ -174,7 +180,7 @@ function overviewSentence(findings: readonly GroupDecision[], nameOf: ArmNamer):
 /** Events in a smaller share of the seeds than this are called rare. */
 const RARE_SHARE = 0.1;
 
-function methodNotes(decision: Decision, findings: readonly Finding[]): readonly string[] {
+function methodNotes(decision: Decision, findings: readonly GroupFinding[]): readonly string[] {
   const {
     study: { arms },
     rule,

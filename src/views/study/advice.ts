@@ -2,7 +2,7 @@
 
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { Validation } from "../../run/validation/statement.ts";
-import type { Answer } from "../../study/conclusion/claims.ts";
+import type { SupportedChoice } from "../../study/conclusion/claims.ts";
 import type { ConclusionOptions } from "../../study/conclusion/conclusion.ts";
 import type { LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
 import type { Study } from "../../study/study.ts";
@@ -23,7 +23,7 @@ export interface StudyAdvice {
   /** Each protocol at its best setting, the best first. */
   readonly arms: readonly AdvisedArm[];
   /** The claims as data; absent in older files. */
-  readonly answer?: Answer;
+  readonly answer?: SupportedChoice;
   /** The outcome of each logged alarm with the first protocol. */
   readonly alarms?: readonly LoggedAlarm[];
   /** The effect of common faults; left out where none was simulated. */

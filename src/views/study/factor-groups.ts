@@ -4,7 +4,7 @@ import { lifetimeInterval } from "../../study/conclusion/claims.ts";
 import type { Decision, GroupDecision } from "../../study/conclusion/conclusion.ts";
 import { chosenSettings } from "../../study/conclusion/conclusion-data.ts";
 import { isEligible } from "../../study/conclusion/decision.ts";
-import { type Finding, toFinding } from "../../study/conclusion/finding.ts";
+import { type GroupFinding, toFinding } from "../../study/conclusion/finding.ts";
 import { type Arm, armKey, type Parameters, type Study } from "../../study/study.ts";
 import { type ArmSummary, summariseArms } from "../protocols/arm-summary.ts";
 import type { PrimaryMetric } from "../protocols/primary-metric.ts";
@@ -15,7 +15,7 @@ export interface FactorGroup {
   readonly label: string;
   readonly circumstances: Parameters;
   readonly decision: GroupDecision;
-  readonly finding: Finding;
+  readonly finding: GroupFinding;
   /** In the order of the study. */
   readonly arms: readonly ArmSummary[];
   /** The best arm of each protocol with results (all arms if there is one protocol), best first. */

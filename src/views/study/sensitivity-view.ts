@@ -5,7 +5,7 @@ import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { dataLink } from "../../../reports/page/data-figure.ts";
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
 import { type Decision, STUDY_ALPHA } from "../../study/conclusion/conclusion.ts";
-import type { Finding } from "../../study/conclusion/finding.ts";
+import type { GroupFinding } from "../../study/conclusion/finding.ts";
 import { toCommonUnit } from "../../study/numeric-steps.ts";
 import type { RangeEffect, RangeResult, Sensitivity, StepResult, Winner } from "../../study/sensitivity-analysis.ts";
 import { analyseSensitivity, changesResult } from "../../study/sensitivity-analysis.ts";
@@ -35,11 +35,11 @@ export interface SensitivityData extends SensitivityText {
   readonly comparisons: number;
   readonly ranges: (Pick<FlipRange, "name" | "source" | "isOrdered" | "own"> & {
     readonly turn: RangeEffect;
-    readonly steps: (Pick<Finding, "outcome" | "kind" | "comparison"> & {
+    readonly steps: (Pick<GroupFinding, "outcome" | "kind" | "comparison"> & {
       readonly value: SweptValue;
       readonly isOwn: boolean;
       readonly winner: Winner | undefined;
-      readonly rivals: (Pick<Finding["rivals"][number], "side" | "state"> & { id: string; protocol: string })[];
+      readonly rivals: (Pick<GroupFinding["rivals"][number], "side" | "state"> & { id: string; protocol: string })[];
     })[];
   })[];
 }

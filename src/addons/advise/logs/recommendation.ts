@@ -2,7 +2,7 @@
 
 import type { Parameters } from "../../../scenario/sweep/axis.ts";
 import { sideOf } from "../../../study/conclusion/candidates.ts";
-import { type Answer, buildAnswer } from "../../../study/conclusion/claims.ts";
+import { buildAnswer, type SupportedChoice } from "../../../study/conclusion/claims.ts";
 import { concludeStudy } from "../../../study/conclusion/conclusion.ts";
 import { aggregateLoggedAlarms, type LoggedAlarm } from "../../../study/conclusion/missed-alarms.ts";
 import type { Arm, Study } from "../../../study/study.ts";
@@ -26,7 +26,7 @@ export interface Advice {
 
 export interface Recommendation extends Ranking {
   readonly study: Study;
-  readonly answer: Answer;
+  readonly answer: SupportedChoice;
   readonly adviceFor: (one: ArmSummary) => Advice;
   /** The recommended protocol; `undefined` if there are no results. */
   readonly selected: ArmSummary | undefined;

@@ -15,7 +15,7 @@ export const VERDICTS = [
   "not known",
   "open",
 ] as const;
-export type Verdict = (typeof VERDICTS)[number];
+export type ClaimVerdict = (typeof VERDICTS)[number];
 
 /** Whether the figure is met with certainty, missed with certainty, or neither. */
 export type Outcome = "met" | "missed" | "unclear";
@@ -33,7 +33,7 @@ export interface TriedTrial extends Trial {
 
 export interface JudgedClaim extends Claim {
   readonly trials: readonly TriedTrial[];
-  readonly verdict: Verdict;
+  readonly verdict: ClaimVerdict;
   /** The conditions under which it holds: one clause for each trial that depends on them. */
   readonly holdsIf: readonly string[];
   /** Adjacent cases with different outcomes. */
@@ -75,16 +75,16 @@ export async function judged(claim: Claim): Promise<JudgedClaim> {
   return { ...claim, trials, verdict, holdsIf, turns: decisive.flatMap(turnsOf) };
 }
 
-const holds = (verdict: Verdict): boolean => verdict === "holds" || verdict === "holds if";
+const holds = (verdict: ClaimVerdict): boolean => verdict === "holds" || verdict === "holds if";
 
 /** Qualifies a result for a claim that was tested with a stand-in or holds in part. */
-function qualified(worst: Verdict, { standIn, hasParts }: Claim, verdicts: readonly Verdict[]): Verdict {
+function qualified(worst: ClaimVerdict, { standIn, hasParts }: Claim, verdicts: readonly ClaimVerdict[]): ClaimVerdict {
   if (holds(worst)) return standIn === undefined ? worst : "holds for a stand-in";
   return hasParts === true && verdicts.some(holds) ? "holds in part" : worst;
 }
 
 /** A claim holds only if all its trials do, so its result is the worst of theirs. */
-const WORST_FIRST: readonly Verdict[] = [
+const WORST_FIRST: readonly ClaimVerdict[] = [
   "contradicted by arithmetic",
   "contradicted by simulation",
   "not known",
@@ -107,7 +107,7 @@ function clipped(found: Found, within: Trial["within"]): Found {
 }
 
 /** Judges one quantity. Cases outside the stated conditions are ignored. */
-export function verdictOf({ cases }: Pick<TriedTrial, "cases">): Verdict {
+export function verdictOf({ cases }: Pick<TriedTrial, "cases">): ClaimVerdict {
   const stated = cases.filter(({ isBeside }) => !isBeside);
   const some = (outcome: Outcome) => stated.filter((one) => one.outcome === outcome);
   if (some("met").length > 0) return some("met").length === stated.length ? "holds" : "holds if";

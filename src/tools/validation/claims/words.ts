@@ -4,16 +4,16 @@ import { joinList } from "../../../views/protocols/metric-text.ts";
 import { printedText } from "../words.ts";
 import type { Figure, Trial } from "./claim.ts";
 import {
+  type ClaimVerdict,
   clauseOf,
   type JudgedClaim,
   type TriedCase,
   type TriedTrial,
   VERDICTS,
-  type Verdict,
   verdictOf,
 } from "./judge.ts";
 
-export const VERDICT_MEANS: { readonly [V in Verdict]: string } = {
+export const VERDICT_MEANS: { readonly [V in ClaimVerdict]: string } = {
   holds: "the figure is met in all circumstances that were tried",
   "holds if": "it is met in some of the circumstances that the document leaves open, but not in all",
   "holds for a stand-in": "it is met by what was tried in place of its subject; for the subject itself it is not known",
@@ -52,7 +52,7 @@ export function countsText(claims: readonly JudgedClaim[]): string {
   return `Of ${claims.length} published ${claims.length === 1 ? "claim" : "claims"}, ${joinList(parts)}.`;
 }
 
-const COUNTED: { readonly [V in Verdict]: readonly [one: string, several: string] } = {
+const COUNTED: { readonly [V in ClaimVerdict]: readonly [one: string, several: string] } = {
   holds: ["holds", "hold"],
   "holds if": ["holds under a condition", "hold under a condition"],
   "holds for a stand-in": ["holds for a stand-in", "hold for a stand-in"],

@@ -4,7 +4,7 @@
  */
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import type { Answer, Claim } from "../../../../src/study/conclusion/claims.ts";
+import type { Claim, SupportedChoice } from "../../../../src/study/conclusion/claims.ts";
 import type { Measures } from "../../../../src/study/study.ts";
 import { checkClaims, goalsOf, isBetterNamed, isSlight, type Truth } from "../../../../src/tools/answers/compare.ts";
 import { medianOf, type Runs } from "../../../../src/tools/answers/fresh.ts";
@@ -46,7 +46,7 @@ const claimOf = (
   error: 0.05,
   worlds: 6,
 });
-const answerOf = (recommended: readonly string[], ...claims: readonly Claim[]): Answer => ({
+const answerOf = (recommended: readonly string[], ...claims: readonly Claim[]): SupportedChoice => ({
   recommended,
   isSettled: true,
   claims,

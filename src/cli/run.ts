@@ -226,9 +226,7 @@ async function loadResultPrinter(form: keyof typeof HINTS) {
   if (form === "json") {
     const { formatJsonDocument } = await import("../run/store/result-json.ts");
     const { withComparison } = await import("../study/comparison.ts");
-    const { runAnswer } = await import("../features/compare/index.ts");
-    return (result: RunResult) =>
-      print(formatJsonDocument({ ...withComparison(result), diagnostics: runAnswer(result).diagnostics }));
+    return (result: RunResult) => print(formatJsonDocument(withComparison(result)));
   }
   const { renderFaultTable } = await import("../views/faults/fault-table.ts");
   const { resultMarkdown, resultText } = await import("../features/compare/index.ts");

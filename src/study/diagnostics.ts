@@ -58,7 +58,7 @@ function idleListeningDiagnostics({ arms, radio }: Study): Diagnostic[] {
   if (affected.length === simulated.length) return warningsOf(affected);
   return warningsOf(affected).map((one) => ({
     ...one,
-    values: { ...one.values, swept, arms: affected.map(({ id }) => id) },
+    values: { ...one.values, swept, arms: affected.map(({ id }) => id).sort(compare) },
     text: `${one.text} This holds with ${listSome(swept)}.`,
   }));
 }

@@ -20,8 +20,6 @@ const SHORT = {
   "cluster-users": "15 s",
   "lost-packet": "15 s",
   precision: "1 min",
-  // Longer than its warm-up.
-  tsch: "12 min",
 };
 
 describe("a shipped study", () => {
@@ -30,7 +28,7 @@ describe("a shipped study", () => {
     const duration = SHORT[name] ?? (keepsOwnDuration ? undefined : "5 min");
     const { protocols } = runShipped(`studies/${name}`, [
       ...(duration === undefined ? [] : [`duration=${duration}`]),
-      ...(["ablation", "all-subscribe", "scale", "server-failure"].includes(name)
+      ...(["ablation", "all-subscribe", "mobility", "scale", "server-failure", "tsch"].includes(name)
         ? ["warmup=1 min", "nodes.count=4"]
         : []),
     ]);

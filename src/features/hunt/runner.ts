@@ -50,8 +50,8 @@ export async function runHunt(request: Request, plan: HuntPlan): Promise<HuntRes
   const job = { request, folder: out ?? dirname(request.file) };
   /** Resolves to an error if the thread dies, as it does at an abort. */
   const call = async <T extends keyof HuntTasks>(until: AbortSignal, task: T, ...input: Parameters<HuntTasks[T]>) => {
-    type Answer = { value: ReturnType<HuntTasks[T]>; problems?: readonly ScenarioProblem[] };
-    const answer = until.aborted ? new Error("aborted") : await pool.call<Answer>({ ...job, task, input }, until);
+    type Reply = { value: ReturnType<HuntTasks[T]>; problems?: readonly ScenarioProblem[] };
+    const answer = until.aborted ? new Error("aborted") : await pool.call<Reply>({ ...job, task, input }, until);
     if (answer instanceof Error) return answer;
     if (answer.problems !== undefined) throw new ScenarioError(answer.problems);
     return answer.value;

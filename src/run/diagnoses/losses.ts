@@ -52,6 +52,8 @@ export function diagnoseLosses(totals: RunTotals, radios: RadioActivity, earlier
 function fullQueues({ record: { transmissions, deliveries }, traffic: { losses } }: RunTotals): Diagnostic[] {
   const dropped = losses.get("queue-full") ?? 0;
   if (dropped <= (losses.get("cell-full") ?? 0) || deliveries >= LOW_PDR * transmissions) return [];
+  // Queues also fill behind a receiver that is down, where longer ones would not help.
+  if (dropped < (losses.get("receiver-down") ?? 0)) return [];
   const arrived = deliveries === 0 ? "none" : `only ${deliveries}`;
   const text = `${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue. If the overload lasts, send less often.`;
   return [diagnose("queue-full", text, { path: "radio.queue", values: { transmissions, deliveries, dropped } })];

@@ -40,9 +40,9 @@ describe("a sweep over distance", () => {
     expect(study.failures).toEqual([]);
     const meanPdrs = study.arms.map(({ worlds }) => worlds.reduce((sum, one) => sum + one.deliveryRatio, 0) / 30);
     expect(meanPdrs.map((mean) => mean.toFixed(2))).toEqual(["0.52", "0.18", "0.03"]);
-    const warnings = study.warnings.filter((one) => /out of range|cannot reach/.test(one));
+    const warnings = study.diagnostics.filter(({ level, code }) => level === "warning" && /range|reach/.test(code));
     // Seeds out of range at each of the three distances.
-    expect(warnings.map((one) => one.match(/\d+(?= of 30)/g))).toEqual([["13", "23", "28"]]);
+    expect(warnings.map(({ values }) => values.counts.map(Number.parseFloat))).toEqual([[13, 23, 28]]);
     expect((await loadStoredStudy(at("range"))).warnings).toEqual(study.warnings);
   });
 

@@ -138,7 +138,9 @@ function differenceLines({ atUs, node, here, next, before }: FirstDifference): r
 function metricLines(metrics: RunComparison["metrics"]): readonly string[] {
   if (metrics === null) return ["Metrics cover the whole run, and are not compared with --from."];
   if (metrics.length === 0) return [];
-  const isComplete = ({ values }: MetricDifference) => Number(!values.includes(null));
+  // The halves of a run serve the check that it has settled.
+  const isComplete = ({ metric, values }: MetricDifference) =>
+    Number(!values.includes(null) && !metric.startsWith("halves."));
   const sorted = [...metrics].sort(
     (x, y) => isComplete(y) - isComplete(x) || relativeDifference(y) - relativeDifference(x),
   );

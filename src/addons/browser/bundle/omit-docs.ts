@@ -13,13 +13,17 @@ const UNUSED: readonly { readonly markers: readonly string[]; readonly texts: re
   { markers: ["level", "cause", "remedy"], texts: ["cause", "remedy"] },
 ];
 
+/** A run's assumptions cite the sources of radios, channels and boards, but not those in these folders. */
+const UNCITED = /\/(models\/(accelerator|battery|part|board\/computer)|(language-models|lora-mesh)\/protocol)\//;
+
 export const omitDocsPlugin: Plugin = {
   name: "omit-docs",
   transform: {
-    filter: { id: /\.ts$/, code: /doc:|summary:|CodeTable/ },
-    handler(code) {
+    filter: { id: /\.ts$/, code: /doc:|summary:|source:|CodeTable/ },
+    handler(code, id) {
+      const unused = UNCITED.test(id.replaceAll("\\", "/")) ? [...UNUSED, { markers: [], texts: ["source"] }] : UNUSED;
       // Padding keeps the other offsets valid.
-      return findUnusedDocs(this.parse(code, { lang: "ts" })).reduce(
+      return findUnusedDocs(this.parse(code, { lang: "ts" }), unused).reduce(
         (text, { start, end }) => text.slice(0, start) + '""'.padEnd(end - start) + text.slice(end),
         code,
       );
@@ -27,13 +31,13 @@ export const omitDocsPlugin: Plugin = {
   },
 };
 
-function findUnusedDocs(node: ESTree.Node | null): readonly ESTree.Node[] {
+function findUnusedDocs(node: ESTree.Node | null, unused: typeof UNUSED): readonly ESTree.Node[] {
   if (typeof node !== "object" || node === null) return [];
-  const inner = Object.values(node).flatMap(findUnusedDocs);
+  const inner = Object.values(node).flatMap((child) => findUnusedDocs(child, unused));
   if (node.type !== "ObjectExpression") return inner;
   const properties = node.properties.filter((one) => one.type === "Property");
   const find = (name: string) => properties.find(({ key }) => key.type === "Identifier" && key.name === name)?.value;
-  const keys = UNUSED.flatMap(({ markers, texts }) => (markers.every(find) ? texts : []));
+  const keys = unused.flatMap(({ markers, texts }) => (markers.every(find) ? texts : []));
   const texts = keys.map(find).filter((value) => value?.type === "Literal" || value?.type === "TemplateLiteral");
   return [...inner, ...texts];
 }

@@ -1,3 +1,5 @@
 /** Stubs for report pages: only `sweep --flip` and the adviser vary assumptions. */
 export const planFlip = undefined;
-export const isSensitivitySettled = undefined;
+
+/** Without variations, there is nothing to settle. */
+export const isSensitivitySettled = (): boolean => true;

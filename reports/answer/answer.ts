@@ -27,6 +27,10 @@ export interface Column {
   readonly isText?: true;
   /** A terminal does not start a new block with it. */
   readonly staysWithPrevious?: true;
+  /** A terminal draws its values as bars too. */
+  readonly hasBars?: true;
+  /** A summary that is too wide loses the lowest priority first; bars have 0. Without one, the column stays. */
+  readonly priority?: number;
 }
 
 export interface Row {
@@ -56,6 +60,8 @@ export interface Table {
   readonly groups: readonly RowGroup[];
   /** Footnotes, one sentence each. */
   readonly notes: readonly string[];
+  /** It is its answer's main table, and a terminal gives each row one line. */
+  readonly isSummary?: true;
   /** Whether a terminal shows it only with `--full`. */
   readonly isDetail?: true;
 }
@@ -88,7 +94,9 @@ export interface Answer {
   readonly title: string;
   /** Short phrases that describe the scenario. */
   readonly facts: readonly string[];
-  /** The first is the main one, and comes before the headline. */
+  /** The objective and its limits: "Longest lifetime with NRMSE ≤ 0.06". */
+  readonly question?: string | undefined;
+  /** The main one is the summary, or else the first. */
   readonly tables: readonly Table[];
   /** The conclusion, in at most three sentences. */
   readonly headline: readonly string[];
@@ -102,6 +110,13 @@ export interface Answer {
   readonly next: readonly NextCommand[];
   /** The closing line of a simulated result: how far its models are from published measurements. */
   readonly validation?: string | undefined;
+  /** Stands for `method`, `next` and `validation` in the short form. */
+  readonly footer?: string | undefined;
+}
+
+/** An answer's tables, the main one first. */
+export function orderedTables({ tables }: Pick<Answer, "tables">): readonly Table[] {
+  return tables.toSorted((a, b) => Number(b.isSummary ?? false) - Number(a.isSummary ?? false));
 }
 
 /** "Factory hall: 50 nodes, 2 h, 10 seeds". */
@@ -120,11 +135,6 @@ export function showDiagnostics(
   diagnostics: readonly Diagnostic[],
 ): Required<Pick<Answer, "warnings" | "diagnostics">> {
   return { warnings: diagnosticLines(diagnostics, "warning"), diagnostics };
-}
-
-/** An answer without its closing line, and that line as an answer, so that other output can go between them. */
-export function splitClosing({ validation, ...body }: Answer): readonly [body: Answer, closing: Answer] {
-  return [body, createAnswer({ validation })];
 }
 
 /**

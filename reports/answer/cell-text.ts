@@ -51,7 +51,7 @@ function formatNumbers({ value, low, high }: Measured): MeasuredText {
   const halfDigit = 10 ** -decimals / 2;
   const margin =
     radius < halfDigit
-      ? `±<${side(halfDigit)}`
+      ? `±${side(halfDigit)}`
       : Math.abs(high + low - 2 * value) < halfDigit
         ? `±${side(radius)}`
         : toEnd(to) === toEnd(from)

@@ -1,11 +1,12 @@
 /** Renders an answer as HTML sections. */
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../page/html.ts";
 import { sequenceHtml } from "../sequence/html.ts";
-import type { Answer, Cell, Column, Section, Table } from "./answer.ts";
+import { type Answer, type Cell, type Column, orderedTables, type Section, type Table } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
 
 /** The top of a page: the main table, the conclusion and the method. */
-export function answerHtml({ tables: [main], headline, method, warnings, validation }: Answer): Html {
+export function answerHtml({ tables, headline, method, warnings, validation }: Answer): Html {
+  const [main] = orderedTables({ tables });
   return html`<section class="answer" aria-labelledby="verdict"><h2 id="verdict">Result</h2>
 ${main === undefined ? "" : tableHtml(main)}
 <div class="verdict"><p class="headline">${keepUnitsTogether(headline.join(" "))}</p>
@@ -23,10 +24,12 @@ export function answerDetailsHtml({ tables, sections }: Answer): Html {
   const part = (title: string, body: Html, isDetail?: true) =>
     isDetail ? html`<details><summary>${title}</summary>${body}</details>` : html`<h2>${title}</h2>${body}`;
   const parts = [
-    ...tables.slice(1).map((table) => ({
-      ...table,
-      markup: part(table.caption, tableHtml({ ...table, caption: "" }), table.isDetail),
-    })),
+    ...orderedTables({ tables })
+      .slice(1)
+      .map((table) => ({
+        ...table,
+        markup: part(table.caption, tableHtml({ ...table, caption: "" }), table.isDetail),
+      })),
     ...sections.map((one) => ({ ...one, markup: part(one.title, sectionHtml(one), one.isDetail) })),
   ].toSorted((a, b) => Number(a.isDetail ?? false) - Number(b.isDetail ?? false));
   return parts.length === 0 ? html`` : html`<section class="answer">${parts.map(({ markup }) => markup)}</section>`;

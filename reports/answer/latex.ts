@@ -1,13 +1,13 @@
 /** An answer's tables as LaTeX, to be `\input` into a paper that uses the packages booktabs and graphicx. */
 import { printable } from "../terminal-text.ts";
-import { type Answer, type Cell, type Table, titleLine } from "./answer.ts";
+import { type Answer, type Cell, orderedTables, type Table, titleLine } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
 import { latexText, substitutionComments } from "./latex-text.ts";
 
 /** One float for each table, ending with a newline. The first caption has the title, the method and the validation. */
 export function answerLatex(answer: Answer): string {
-  const tables = answer.tables.map((table, i) => {
-    const head = i === 0 ? [`${titleLine(answer)}.`] : [];
+  const tables = orderedTables(answer).map((table, i) => {
+    const head = i === 0 ? [titleLine(answer), answer.question].flatMap((line) => (line ? `${line}.` : [])) : [];
     const caption = [
       ...head,
       table.caption === "" ? "" : `${table.caption}.`,

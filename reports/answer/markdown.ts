@@ -1,7 +1,7 @@
 /** An answer as Markdown, with GitHub's tables. */
 import { sequenceMermaid } from "../sequence/mermaid.ts";
 import { printable } from "../terminal-text.ts";
-import type { Answer, Table } from "./answer.ts";
+import { type Answer, orderedTables, type Table } from "./answer.ts";
 import { cellText, columnTitle } from "./cell-text.ts";
 
 /** Escapes text for Markdown. */
@@ -11,11 +11,12 @@ export function markdownText(text: string): string {
 
 /** The whole answer, ending with a newline. */
 export function answerMarkdown(answer: Answer): string {
-  const [main, ...others] = answer.tables;
+  const [main, ...others] = orderedTables(answer);
   const list = (lines: readonly string[]) => lines.map((line) => `- ${markdownText(line)}`).join("\n");
   const blocks = [
     `# ${markdownText(answer.title)}`,
     markdownText(answer.facts.join(", ")),
+    markdownText(answer.question ?? ""),
     main === undefined ? "" : tableMarkdown(main),
     markdownText(answer.headline.join(" ")),
     markdownText(answer.method),

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { shellCommand } from "../../models/base/shell-command.ts";
 import type { Backend } from "../../models/encoder/text-encoder.ts";
 import { reportInvariants } from "../features/run/invariant-text.ts";
 import type { RunJob, RunOutcome } from "../features/run/run-job.ts";
@@ -178,7 +179,7 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
 
 /** What to suggest after a run without a folder, by output form. */
 const HINTS = {
-  short: ["All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`."],
+  short: ["Report: --out FOLDER    Details: --full    Intervals: resonance sweep"],
   full: ["Nothing was written: --out FOLDER adds a page with charts, and tables."],
   json: [],
   markdown: [],
@@ -214,7 +215,7 @@ const runIntoFolder = Effect.fnUntraced(function* (
         files instanceof Error ? Effect.fail(toFailure(files)) : attemptSync(() => publishFolder(staging, files!));
       // Print the results even if the disk is full: the run may have taken an hour.
       yield* Effect.tapError(publish, () => show(result));
-      const where = `The results are in ${folder}; the page is ${join(folder, REPORT_FILE)}.`;
+      const where = `Report: ${join(folder, REPORT_FILE)}    Details: ${shellCommand("npx resonance report", folder)} --full`;
       yield* Effect.ensuring(show(result), printToStderr(where));
       return outcome;
     }),

@@ -1,6 +1,5 @@
 /** Prints a study's conclusion and writes its page, for `sweep`, `merge` and `report`. */
 import * as Effect from "effect/Effect";
-import { splitClosing } from "../../reports/answer/answer.ts";
 import type { StudyOutput } from "../features/plot/index.ts";
 import type { StudyReport } from "../features/sweep/study-report.ts";
 import type { StudyPageOptions } from "../features/sweep/write-page.ts";
@@ -33,9 +32,8 @@ export const printConclusion = ({ answer, view }: StudyReport, { isFull = false 
   Effect.gen(function* () {
     const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
     const { renderFaultTable } = yield* Effect.promise(() => import("../views/faults/fault-table.ts"));
-    const [body, closing] = splitClosing(answer);
     const style = yield* terminalStyle;
-    yield* print(answerText(body, { ...style, isFull }) + renderFaultTable(view.broken) + answerText(closing, style));
+    yield* print(answerText(answer, { ...style, isFull, appendix: renderFaultTable(view.broken) }));
   });
 
 /** Prints a study's result as JSON. @param output of `--at`, which replaces the report and the comparison at equal error */

@@ -1,6 +1,6 @@
 /** What `sweep` shows on stderr while it runs: a status line, and in a terminal a provisional table below it. */
 import { MS_PER_S } from "../../models/base/units.ts";
-import { tableLines } from "../../reports/answer/terminal.ts";
+import { tableLines } from "../../reports/answer/terminal-table.ts";
 import { count } from "../../reports/number-format.ts";
 import { displayWidth, PLAIN, truncate } from "../../reports/terminal-text.ts";
 import type { ProvisionalTable } from "../features/sweep/index.ts";

@@ -151,7 +151,7 @@ export const sweep = Command.make(
         hasNewFaults: flags.faults,
       });
       yield* printToStderr(
-        `The page is ${join(folder, "report.html")}; all results: ${shellCommand("npx resonance results", folder)}`,
+        `Report: ${join(folder, "report.html")}    Details: ${shellCommand("npx resonance report", folder)} --full`,
       );
       if (output !== undefined && !flags.json) yield* printOutput(folder, output);
       if (failed === 0) yield* requireExpectationsMet(report.view.expectations.map(({ outcome }) => outcome));

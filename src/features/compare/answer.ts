@@ -23,12 +23,14 @@ import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
 import { encoderTables } from "../../views/run/encoder-tables.ts";
 import { expectationLines } from "../../views/run/expectation-text.ts";
 import { formatRunNotes } from "../../views/run/run-notes.ts";
-import { interpolationWarnings, withBestTable } from "./best-table.ts";
+import { withBestTable } from "./best-table.ts";
+import { interpolationWarnings } from "./chosen-settings.ts";
+import { causesSentence } from "./explanation.ts";
 import { groupTables } from "./group-table.ts";
-import { writeHeadline } from "./headline.ts";
+import { writeHeadline, writeQuestion } from "./headline.ts";
 import { type MatchedContext, matchedContext, matchedTable, unreachedWarnings } from "./matched-answer.ts";
 import { metricsTable } from "./metrics-table.ts";
-import { gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
+import { footerText, gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 
 /** Most logged alarms listed. */
@@ -52,19 +54,23 @@ export function comparisonAnswer(
   return {
     title: study.title,
     facts: studyFacts(study),
+    question: writeQuestion(decision),
     tables:
       groups.length === 0
         ? []
-        : [
-            ...withBestTable(decision, mainTables(context, atEqualError)),
+        : withBestTable(decision, columns, [
+            ...mainTables(context, atEqualError),
             ...referenceTables(context),
             ...explainingTables(context, decision),
-          ],
+          ]),
     headline: writeHeadline(decision),
     method:
       methodText(decision.rule.method, columns, hasRatios) +
       (columns.includes(LATENCY) && !hasStatedLimits(study) ? " Latency is the median." : ""),
-    sections: section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
+    sections: [
+      ...section("causes", "From MQTT to Resonance", [causesSentence(decision) ?? []].flat(), true),
+      ...section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
+    ],
     figures: [],
     ...showDiagnostics([
       ...gapWarnings(study),
@@ -87,6 +93,7 @@ export function comparisonAnswer(
     ]),
     next: [],
     validation: study.validation?.text,
+    footer: footerText(study),
   };
 }
 
@@ -123,7 +130,7 @@ export function runAnswer(result: RunResult): Answer {
     ...answer,
     tables: [...answer.tables, ...groupTables(result), ...encoderTables(result), metricsTable(result)],
     sections: [
-      ...section("batteries", "Batteries", [...firstBatteries(result), ...peripheralNotes(result)]),
+      ...section("batteries", "Batteries", [...firstBatteries(result), ...peripheralNotes(result)], true),
       ...section("energy", "Energy", dominantStates(result), true),
       ...section("caveats", "Caveats", runCaveats(result), true),
       ...section("notes", "Notes", formatRunDiagnostics(result, "note"), true),

@@ -1,4 +1,4 @@
-/** The sentences that explain a result: whether it reproduces reference values, and what causes the ratio of Resonance to MQTT. */
+/** The sentences that explain a result: whether it reproduces reference values, and what causes its differences. */
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
 import { meanOf, sumOf } from "../../run/statistics/averages.ts";
@@ -9,10 +9,13 @@ import {
   compareEntries,
   compareStudy,
 } from "../../study/comparison.ts";
-import type { Decision } from "../../study/conclusion/conclusion.ts";
-import { estimateMetric } from "../../study/estimate.ts";
-import type { Study } from "../../study/study.ts";
-import { objectiveTerms, ratioSentence } from "../../views/conclusion/ratio-text.ts";
+import type { Decision, GroupDecision } from "../../study/conclusion/conclusion.ts";
+import { EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
+import { type Entry, isEligible, testPair } from "../../study/conclusion/decision.ts";
+import { completedRuns } from "../../study/conclusion/quartiles.ts";
+import { estimateMetric, estimateRatio } from "../../study/estimate.ts";
+import { hasTraffic, type Study } from "../../study/study.ts";
+import { objectiveTerms, percentOf, ratioSentence } from "../../views/conclusion/ratio-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { simulatedReferences } from "./tables.ts";
@@ -43,6 +46,43 @@ export function referenceSentence(study: Study): string | undefined {
   }
   const where = names.settings(comparison.groups[matches.indexOf(highest)].factors);
   return `The reference values are reproduced ${within}${where === "" ? "" : ` with ${where}`}.`;
+}
+
+/** Traffic explains a difference in cost from this factor on. Our choice. */
+const TRAFFIC_FACTOR = 1.5;
+/** A protocol that sends this share of its samples does not filter; it may lose a few while it connects. Our choice. */
+const PERIODIC_SHARE = 0.9;
+
+/**
+ * Names the cause of the leader's advantage, where the results show one. If there is no winner, it explains the advantage over periodic
+ * reports instead.
+ */
+export function reasonSentence(group: GroupDecision, nameOf: (entry: Entry) => string): string | undefined {
+  const { objective } = group.rule.question;
+  const [first, ...others] = group.entries.filter(isEligible);
+  if (objective.kind === "other" || objective.kind === "tokenTime") return undefined;
+  const share = (rival: Entry, metric: string) => estimateRatio(first.quoted, rival.quoted, metric, "none")?.mean ?? 1;
+  const sendsLess = (rival: Entry, metric: string) => share(rival, metric) < 1 / TRAFFIC_FACTOR;
+  const isBeaten = (rival: Entry) => {
+    const { outcome, mean } = testPair(first, rival, group);
+    return group.rule.method === "none" ? mean < -EQUIVALENCE_MARGIN : outcome === "first";
+  };
+  const [rival] = others;
+  if (rival === undefined) return undefined;
+  if (isBeaten(rival)) {
+    const traffic = sendsLess(rival, "updates") ? "updates" : objective.kind !== "bytes" && "bytesOnAir";
+    if (traffic && sendsLess(rival, traffic) && share(rival, "bytesOnAir") < 1)
+      return `It sends ${percentOf(share(rival, traffic))} as many ${traffic === "updates" ? "updates" : "bytes on air"}.`;
+  }
+  const isPeriodic = ({ quoted }: Entry) =>
+    completedRuns(quoted).every(
+      (run) => !hasTraffic(run) && run.updates !== undefined && run.updates >= PERIODIC_SHARE * run.samples!,
+    );
+  const periodic = others.find((entry) => isPeriodic(entry) && isBeaten(entry) && sendsLess(entry, "updates"));
+  const ratio = periodic && testPair(first, periodic, group).ratio;
+  if (ratio === undefined) return undefined;
+  const advantage = ratioSentence(nameOf(first), nameOf(periodic!), { value: ratio.mean }, objectiveTerms(objective));
+  return `${advantage}, because it filters.`;
 }
 
 /** The log ratio that each cause, or inseparable set of causes, accounts for. A step that would name a cause again is left out. */

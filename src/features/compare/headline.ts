@@ -7,7 +7,7 @@ import type { Decision, GroupDecision } from "../../study/conclusion/conclusion.
 import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import { type Entry, isEligible, mayLeadByMargin, testPair } from "../../study/conclusion/decision.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
-import type { Objective } from "../../study/conclusion/question.ts";
+import { type Objective, toCost } from "../../study/conclusion/question.ts";
 import { isErrorMetric } from "../../study/error-metric.ts";
 import { metricValue } from "../../study/estimate.ts";
 import { objectiveTerms, rangeText, ratioSentence, unequalErrorClause } from "../../views/conclusion/ratio-text.ts";
@@ -15,16 +15,34 @@ import { failureClause } from "../../views/conclusion/result-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { endsAtShelfLife } from "../../views/protocols/arm-summary.ts";
 import { capital, joinList } from "../../views/protocols/metric-text.ts";
-import { causesSentence, referenceSentence } from "./explanation.ts";
+import { reasonSentence, referenceSentence } from "./explanation.ts";
 import { limitColumn, limitLabel, valueText } from "./metric-column.ts";
 
 /** Most protocols that a sentence names. */
 const MAX_LISTED = 4;
 
-/** Returns at most three sentences. */
+/** "Longest lifetime with NRMSE ≤ 0.06 and PDR ≥ 95 %"; `undefined` without an objective. */
+export function writeQuestion({ rule: { question } }: Decision): string | undefined {
+  const { hasObjective, objective, limits } = question;
+  if (!hasObjective) return undefined;
+  return capital(goalText(objective)) + (limits.length === 0 ? "" : ` with ${joinList(limits.map(limitLabel))}`);
+}
+
+const SUPERLATIVES: { readonly [unit: string]: readonly [less: string, more: string] | undefined } = {
+  s: ["shortest", "longest"],
+  d: ["shortest", "longest"],
+  B: ["fewest", "most"],
+};
+
+function goalText(objective: Objective): string {
+  const [less, more] = SUPERLATIVES[describeMetric(objective.metric).unit] ?? ["lowest", "highest"];
+  return `${objective.isMoreBetter ? more : less} ${objectiveTerms(objective).noun}`;
+}
+
+/** Answers the question in at most three sentences: the outcome, its cause, and who cannot win. */
 export function writeHeadline(decision: Decision): readonly string[] {
   const { study, rule, matching, isUnconfirmed } = decision;
-  const { hasObjective, objective, limits } = rule.question;
+  const { hasObjective, objective } = rule.question;
   const groups = decision.groups.filter(({ entries }) => entries.length > 0);
   if (groups.length === 0) return ["No simulation results yet."];
   if (!hasObjective)
@@ -38,16 +56,15 @@ export function writeHeadline(decision: Decision): readonly string[] {
   const nameOf: EntryNamer = (entry) =>
     names.name({ protocol: entry.arm.protocol, settings: rule.comparesSettings ? entry.arm.choices : {} });
   const outcome = groups.length === 1 ? outcomeClause(groups[0], nameOf) : overviewClause(groups, nameOf, names);
-  const start = limits.length === 0 ? "" : `With ${joinList(limits.map(limitLabel))}, `;
   const end = isUnconfirmed
     ? "; the chosen settings have yet to run on fresh seeds, which the same sweep adds to this folder"
     : "";
   // A protocol's name keeps its case.
-  const first = start === "" ? outcome.replace(/^(the|no|only) /u, capital) : start + outcome;
+  const first = outcome.replace(/^(the|no|only) /u, capital);
   return [
     `${first}${end}.`,
+    referenceSentence(study) ?? (groups.length === 1 ? reasonSentence(groups[0], nameOf) : undefined),
     missedSentence(groups, nameOf, names),
-    referenceSentence(study) ?? causesSentence(decision),
   ].filter((one) => one !== undefined);
 }
 
@@ -69,7 +86,7 @@ function outcomeClause(group: GroupDecision, nameOf: EntryNamer): string {
   const value = valueClause(nameOf(first), first, objective);
   const figures = rival === undefined ? value : pairClause(first, rival, group, nameOf);
   if (outcome === "tie")
-    return `${listSome(leaders.map(nameOf))} tie within ${wholePercent(EQUIVALENCE_MARGIN)}: ${figures}`;
+    return `${listSome(leaders.map(nameOf))} tie within ${wholePercent(EQUIVALENCE_MARGIN)}${caveatClause(first, rival!, group)}`;
   if (outcome === "winner") {
     if (rival !== undefined)
       return `${nameOf(first)} wins: ${pairClause(first, rival, group, (one) => (one === first ? "it" : nameOf(one)))}`;
@@ -98,21 +115,27 @@ function objectiveText({ value }: Entry, { metric }: Objective): string {
 }
 
 function pairClause(first: Entry, rival: Entry, group: GroupDecision, nameOf: EntryNamer): string {
-  const { objective, limits } = group.rule.question;
+  const { objective } = group.rule.question;
   const terms = objectiveTerms(objective);
   const { ratio } = testPair(first, rival, group);
   const figures =
     ratio === undefined
       ? `${valueClause(nameOf(first), first, objective)}, against ${objectiveText(rival, objective)} for ${nameOf(rival)}`
       : ratioSentence(nameOf(first), nameOf(rival), { value: ratio.mean, ...ratio.interval }, terms);
+  return figures + caveatClause(first, rival, group);
+}
+
+/** What qualifies the comparison of two entries. */
+function caveatClause(first: Entry, rival: Entry, { rule }: GroupDecision): string {
+  const { objective, limits } = rule.question;
   const isErrorLimited = limits.some(({ metric, isMatched }) => isErrorMetric(metric) && !isMatched);
   const errors = isErrorLimited ? "" : unequalErrorClause(first.quoted, rival.quoted);
   const failed = first.arm.hasFailed || rival.arm.hasFailed ? ", but some runs failed and are left out" : "";
   const near = first.limits.flatMap(({ limit, status }) =>
     status === "borderline" ? describeMetric(limit.metric).label : [],
   );
-  const borderline = near.length === 0 ? "" : `, and is borderline on ${joinList(near)}`;
-  return figures + borderline + errors + cappedClause([first, rival], objective) + failed;
+  const borderline = near.length === 0 ? "" : `, with a borderline ${joinList(near)}`;
+  return borderline + errors + cappedClause([first, rival], objective) + failed;
 }
 
 /** A ratio of two lifetimes that both end at a cap says nothing about the protocols. */
@@ -151,7 +174,7 @@ export function whereClause(some: readonly GroupDecision[], all: readonly GroupD
   return ` in ${some.length === all.length ? "all" : `${count(some.length)} of`} ${count(all.length)} combinations`;
 }
 
-/** Over several combinations of factors: each outcome, where it holds, and the range of its ratios. */
+/** Over several combinations of factors: each outcome, where it holds, and the range of its ratios if it is the only one. */
 function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, names: ArmNames): string {
   const claimOf = ({ outcome, leaders, entries }: GroupDecision): string => {
     const [first] = entries;
@@ -162,6 +185,13 @@ function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, na
   };
   const { objective } = groups[0].rule.question;
   const { noun } = objectiveTerms(objective);
+  const alone = groups.filter(({ entries }) => entries.length === 1 && isEligible(entries[0]));
+  if (alone.length === groups.length) {
+    const costOf = ({ entries }: GroupDecision) => toCost(entries[0].value, objective);
+    const best = groups.reduce((a, b) => (costOf(b) < costOf(a) ? b : a));
+    const [entry] = best.entries;
+    return `${nameOf(entry)} has its ${goalText(objective)}, ${objectiveText(entry, objective)}, with ${names.settings(best.factors)}`;
+  }
   const byClaim = [...Map.groupBy(groups, claimOf)].sort(
     ([a, some], [b, others]) => others.length - some.length || (a < b ? -1 : 1),
   );
@@ -174,7 +204,9 @@ function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, na
     const [name, ...others] = new Set(pairs.map((pair) => pair.name));
     const rival = others.length === 0 ? name : "its strongest rival";
     const ratios =
-      pairs.length === 0 ? "" : ` (${rangeText(pairs.map(({ ratio }) => ratio))} times the ${noun} of ${rival})`;
+      pairs.length === 0 || byClaim.length > 1
+        ? ""
+        : ` (${rangeText(pairs.map(({ ratio }) => ratio))} times the ${noun} of ${rival})`;
     const capped =
       some[0].outcome === "tie"
         ? cappedClause(

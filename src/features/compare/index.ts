@@ -1,5 +1,4 @@
 /** Compares protocols: the answer of a run or sweep, and a run's result as text, Markdown or data. */
-import { splitClosing } from "../../../reports/answer/answer.ts";
 import { answerMarkdown, markdownText } from "../../../reports/answer/markdown.ts";
 import { answerText, type TerminalOptions } from "../../../reports/answer/terminal.ts";
 import type { TableOptions } from "../../../reports/terminal-text.ts";
@@ -26,8 +25,7 @@ export { interimHeadline, pageAnswer, sweepAnswer } from "./sweep-answer.ts";
 
 /** A run's result as text, in full with all metrics. @param appendix goes before the closing line */
 export function resultText(result: RunResult, options: TerminalOptions, appendix = ""): string {
-  const [body, closing] = splitClosing(printedRunAnswer(result));
-  return answerText(body, options) + appendix + answerText(closing, options);
+  return answerText(printedRunAnswer(result), { ...options, appendix });
 }
 
 /** A run's whole result as Markdown. @param appendix goes before the closing line */

@@ -13,8 +13,9 @@ import type { Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { interpolationWarnings, withBestTable } from "./best-table.ts";
-import { writeHeadline } from "./headline.ts";
+import { withBestTable } from "./best-table.ts";
+import { interpolationWarnings } from "./chosen-settings.ts";
+import { writeHeadline, writeQuestion } from "./headline.ts";
 import { targetLabel, valueText } from "./metric-column.ts";
 import { gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 import { type ComparisonContext, comparisonTable } from "./tables.ts";
@@ -60,7 +61,8 @@ export function matchedAnswer(original: Study, result: MatchedStudy, decision: D
   return createAnswer({
     title: original.title,
     facts: studyFacts(original),
-    tables: concludes ? withBestTable(decision, tables) : tables,
+    question: concludes ? writeQuestion(decision) : undefined,
+    tables: concludes ? withBestTable(decision, columns, tables) : tables,
     headline: concludes ? writeHeadline(decision) : [],
     method: methodText(method, columns, hasRatios) + aside,
     ...showDiagnostics([

@@ -3,6 +3,7 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { summariseValidation } from "../../run/validation/statement.ts";
 import { findUninformedArms } from "../../study/error-metric.ts";
 import { estimateMetric, type IntervalMethod, metricMethod } from "../../study/estimate.ts";
 import type { Study } from "../../study/study.ts";
@@ -18,13 +19,22 @@ export function methodText(method: IntervalMethod, metrics: readonly string[], h
   if (method === "none") return "One seed gives no intervals, and a small difference may reverse with the next.";
   const name =
     method === "student"
-      ? "Means over seeds with Student's t intervals"
-      : "Medians over seeds with anytime-valid confidence sequences (Wang and Ramdas 2023, sign test)";
+      ? "Means over seeds with Student's t intervals (95 %)"
+      : "Medians over seeds with 95 % anytime-valid confidence sequences (Wang and Ramdas 2023, sign test)";
   const ratios = hasRatios ? `; ratios: ${method === "student" ? "geometric, " : ""}paired by seed` : "";
   const isCounted = metrics.some((metric) => metricMethod(metric, method) === "student-wilson");
   const shares = isCounted ? ", widened to Wilson's for shares" : "";
   const alarms = metrics.includes(MISSED_ALARMS) ? "; missed alarms: pooled, Wilson's interval with design effect" : "";
   return `${name}${shares}${ratios}${alarms}.`;
+}
+
+/** The two uncertainties of a summary: between seeds, and of the models. */
+export function footerText({ seeds, added, validation }: Study): string {
+  const intervals =
+    seeds.length < 2
+      ? "One seed gives no intervals."
+      : `± is the 95 % interval over ${added?.confirmed.length ? "fresh " : ""}seeds.`;
+  return validation === undefined ? intervals : `${intervals} ${summariseValidation(validation)}`;
 }
 
 const RADIO_NAMES: ReadonlyMap<string, string> = new Map([
@@ -47,10 +57,7 @@ export function studyFacts({ seeds, nodes, radio, durationS, warmupS, axes, arms
     ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),
     ...(seeds.length === 1
       ? [`seed ${seeds[0]}`]
-      : [
-          `${upTo}${count(seeds.length)}${added?.seeds.length ? ` + ${count(added.seeds.length)}` : ""} seeds`,
-          "95 % intervals",
-        ]),
+      : [`${upTo}${count(seeds.length)}${added?.seeds.length ? ` + ${count(added.seeds.length)}` : ""} seeds`]),
   ];
 }
 

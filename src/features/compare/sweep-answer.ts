@@ -13,7 +13,7 @@ import type { Study } from "../../study/study.ts";
 import { leaderText } from "../../views/conclusion/result-text.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import { comparisonAnswer, congestionWarnings } from "./answer.ts";
-import { bestSettingLines } from "./best-table.ts";
+import { bestSettingLines } from "./chosen-settings.ts";
 import { writeHeadline } from "./headline.ts";
 import { outlierCommands, type RunCommands } from "./outliers.ts";
 

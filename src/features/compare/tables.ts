@@ -57,6 +57,11 @@ function earlyStopNotes({ study, comparison, names }: ComparisonContext): readon
   ];
 }
 
+/** The title of the column of missed alarms, in the workload's words. */
+export function missedTitle(metrics: readonly string[], kind: string): string {
+  return `missed ${metrics.includes("accuracy") ? "changes" : eventNoun(kind)}`;
+}
+
 /** Explains the columns that replace or join the usual ones. */
 const COLUMN_NOTES: { readonly [metric: string]: string | undefined } = {
   updates: "Updates are messages without heartbeats and pings; bytes and energy include those.",
@@ -83,8 +88,7 @@ export function comparisonTable(context: ComparisonContext, scaledBy = context.c
     if (/^(settledD|d)eliveryRatio$/.test(metric) && metrics.length > 2)
       return { ...column, hasPlainRatios: true as const };
     if (metric === LATENCY && !hasStatedLimits(study)) return { ...column, title: "latency" };
-    const events = metrics.includes("accuracy") ? "changes" : eventNoun(arms[0].kind);
-    return metric === MISSED_ALARMS ? { ...column, title: `missed ${events}` } : column;
+    return metric === MISSED_ALARMS ? { ...column, title: missedTitle(metrics, arms[0].kind) } : column;
   });
   const hasCounts = arms.some(({ n }) => n !== study.seeds.length);
   const countCell = (n: number | undefined) => (hasCounts ? [n === undefined ? "" : { value: n }] : []);
@@ -183,8 +187,6 @@ export function explainingTables(context: ComparisonContext, decision: Decision)
     );
   const hasEnergy = comparison.metrics.includes("energyJ");
   const assumed = hasEnergy ? lifeAssumptions(study.leavesOpen ?? []) : undefined;
-  // With curves or added runs, these tables have a row for every setting.
-  const detail = (decision.matching ?? study.added) && { isDetail: true as const };
   const startUp = ["startupS", "startupBytes", "startupEnergyJ", "alignedShare", "lockedShare", "withinGuardShare"];
   const startUpCaption = "Start-up until 95 % of the nodes are aligned and locked, and their shares at the end";
   const isLocking = (arm: Arm) => completedRuns(arm).some((run) => typeof run.withinGuardShare === "number");
@@ -206,15 +208,20 @@ export function explainingTables(context: ComparisonContext, decision: Decision)
     ...metricTable(
       context,
       startUp,
-      { id: "start-up", caption: startUpCaption, notes: guardNotes, ...detail },
+      { id: "start-up", caption: startUpCaption, notes: guardNotes, isDetail: true },
       startsUp,
     ),
-    ...metricTable(context, stages, { id: "latency", caption: stagesCaption, notes: [], ...detail }, () => isCostly),
+    ...metricTable(
+      context,
+      stages,
+      { id: "latency", caption: stagesCaption, notes: [], isDetail: true },
+      () => isCostly,
+    ),
     ...metricTable(context, ["recoveryS", "unheardAfterFaults"], {
       id: "recovery",
       caption: "After the faults",
       notes: [],
-      ...detail,
+      isDetail: true,
     }),
     ...attributionTable(context, decision),
     ...metricTable(context, more, { id: "more", caption: "More metrics", notes, isDetail: true }),

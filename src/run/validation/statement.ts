@@ -63,6 +63,16 @@ export function validationOf(
   return { text: caveat + links + validationText(errors, unmeasured), errors, unmeasured, isChannelIdealised };
 }
 
+/** The largest error of the first quantity that was measured, and what qualifies it, in one sentence. */
+export function summariseValidation({ errors, unmeasured, isChannelIdealised }: Validation): string {
+  const channel = isChannelIdealised ? "; the channel is idealised" : "";
+  if (errors.length === 0) return `The model's error is not known${channel}.`;
+  const [{ quantity }] = errors;
+  const factors = errors.flatMap((one) => (one.quantity === quantity ? [one.highRatio, 1 / one.lowRatio] : []));
+  const other = unmeasured.some((name) => Object.hasOwn(boardCatalogue, name)) ? " of other boards" : "";
+  return `Real ${WORDS[quantity][0]}${other} have differed from the model by up to ${Math.max(...factors).toFixed(1)} times${channel}.`;
+}
+
 const HELD_BACK = {
   time: "on the held-back later half",
   nodes: "on held-back nodes",

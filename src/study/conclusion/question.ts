@@ -111,7 +111,8 @@ function chooseObjective(study: Pick<Study, "arms" | "verdict">, by: string | un
   return { ...cost, read: (run) => Math.min(metricValue(run, LIFETIME)!, LIFE_HORIZON_YEARS * DAYS_PER_YEAR) };
 }
 
-function toQuantity(metric: string): Quantity {
+/** A metric as a quantity, with the value that counts where a run has none. */
+export function toQuantity(metric: string): Quantity {
   // Leaving out the seeds in which a node never recovered would flatter a protocol.
   if (metric === "recoveryS")
     return { metric, read: (run) => run.recoveryS ?? (run.unheardAfterFaults ? Number.POSITIVE_INFINITY : undefined) };

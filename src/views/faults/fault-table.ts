@@ -2,7 +2,7 @@
 
 import type { Table } from "../../../reports/answer/answer.ts";
 import { tableHtml } from "../../../reports/answer/html.ts";
-import { tableLines } from "../../../reports/answer/terminal.ts";
+import { tableLines } from "../../../reports/answer/terminal-table.ts";
 import { count, duration } from "../../../reports/number-format.ts";
 import { type Html, html } from "../../../reports/page/html.ts";
 import { resolveTerminal } from "../../../reports/terminal-text.ts";

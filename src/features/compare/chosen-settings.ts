@@ -1,0 +1,122 @@
+/** The settings that a decision chose, and the caveats on that choice. */
+
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { significant } from "../../../reports/answer/cell-text.ts";
+import { wholePercent } from "../../../reports/number-format.ts";
+import { cellOverrides } from "../../scenario/sweep/cells.ts";
+import { type Decision, hasChoice } from "../../study/conclusion/conclusion.ts";
+import { chosenSettings, findRangeEnds } from "../../study/conclusion/conclusion-data.ts";
+import { type Entry, isEligible } from "../../study/conclusion/decision.ts";
+import { estimateQuantity } from "../../study/conclusion/question.ts";
+import { type Arm, type Parameters, parametersOf } from "../../study/study.ts";
+import { choiceText } from "../../views/conclusion/result-text.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
+import { whereClause } from "./headline.ts";
+import { valueText } from "./metric-column.ts";
+
+/** With more combinations of factors, the settings would take more room than their table. Our choice. */
+const MAX_LISTED_GROUPS = 4;
+
+/** An entry's settings, with ≈ before an interpolated one. */
+export function shownSettings(entry: Entry): Parameters {
+  const { between, setting } = entry.arm.match ?? {};
+  const near = between && setting && { [setting.path]: `≈ ${significant(setting.value)} ${setting.unit}`.trimEnd() };
+  return { ...chosenSettings(entry), ...near };
+}
+
+/** The notes on the chosen settings that stand below the summary. */
+export function chosenSettingNotes(decision: Decision): readonly string[] {
+  if (!hasChoice(decision)) return rangeNotes(decision);
+  const { study, groups } = decision;
+  const names = new ArmNames(study);
+  const lines = groups.flatMap(({ factors, entries }) => {
+    const chosen = entries
+      .map((entry) => ({ protocol: entry.arm.protocol, settings: shownSettings(entry) }))
+      .filter(({ settings }) => Object.keys(settings).length > 0)
+      .map((arm) => names.name(arm));
+    const where = groups.length > 1 ? ` with ${names.settings(factors)}` : "";
+    return chosen.length === 0 ? [] : `Chosen${where}: ${chosen.join("; ")}.`;
+  });
+  const isInterpolated = groups.some(({ entries }) => entries.some(({ arm }) => arm.match?.between));
+  return [
+    ...(lines.length > MAX_LISTED_GROUPS ? ["Each protocol is at its best setting; --full lists them."] : lines),
+    ...(isInterpolated ? ["Settings with ≈ are interpolated between two simulated ones."] : []),
+    ...rangeNotes(decision),
+  ];
+}
+
+/** The chosen settings as overrides, for each combination of factors; none if there was no choice. */
+export function bestSettingLines(decision: Decision): readonly string[] {
+  const names = new ArmNames(decision.study);
+  const lines = decision.groups.flatMap(({ factors, entries }) =>
+    (decision.rule.comparesSettings ? entries.slice(0, 1) : entries).flatMap((entry) => {
+      const settings = cellOverrides(chosenSettings(entry)).join(", ");
+      return settings === ""
+        ? []
+        : `${[names.settings(factors), entry.arm.protocol].filter(Boolean).join(", ")}: ${settings}`;
+    }),
+  );
+  return lines.length === 0 ? [] : [...lines, choiceText(decision)];
+}
+
+/** The swept ranges at whose end a protocol's best setting lies. */
+function rangeNotes({ study, rule, groups }: Decision): readonly string[] {
+  if (!rule.question.hasObjective) return [];
+  const names = new ArmNames(study);
+  const ends = groups.flatMap((group) =>
+    (rule.comparesSettings ? group.entries.slice(0, 1) : group.entries).flatMap((entry) =>
+      findRangeEnds(entry, group, study).map(({ path, direction }) => ({
+        group,
+        range: `${path} ${direction} ${entry.simulated.choices[path]}`,
+        name: names.name({ protocol: entry.arm.protocol, settings: {} }),
+      })),
+    ),
+  );
+  return Array.from(
+    Map.groupBy(ends, ({ range }) => range),
+    ([range, some]) => {
+      const where = whereClause([...new Set(some.map(({ group }) => group))], groups, names);
+      return `Extend ${range}: that end of the range is best for ${joinList([...new Set(some.map(({ name }) => name))])}${where}.`;
+    },
+  );
+}
+
+/** Warns of interpolation that may move a figure by more than this factor. */
+const INTERPOLATION_FACTOR = 1.1;
+
+/** Warns if the neighbours of an interpolated setting, between which its true objective lies, are far apart. */
+export function interpolationWarnings({ study, rule, groups }: Decision): Diagnostic[] {
+  const {
+    objective,
+    limits: [limit],
+  } = rule.question;
+  if (!limit?.isMatched || limit.comparison === "=" || limit.metric === objective.metric) return [];
+  const meanOfArm = (arm: Arm) => Math.abs(estimateQuantity(arm, objective, "none")?.mean ?? Number.NaN);
+  const slackOf = ({ arm }: Entry) => {
+    const ends = (arm.match?.between ?? []).map((one) => meanOfArm(one) / meanOfArm(arm) || 1);
+    return { arm, up: Math.max(1, ...ends), down: 1 / Math.min(1, ...ends) };
+  };
+  const risks = groups.flatMap(({ entries }) => {
+    const slacks = entries.filter(isEligible).map(slackOf);
+    const [first] = slacks;
+    return slacks.map((one) => ({
+      arm: (one.up * one.down > first.up * first.down ? one : first).arm,
+      factor: one === first ? Math.max(one.up, one.down) : Math.max(one.up * first.down, one.down * first.up),
+    }));
+  });
+  const [worst] = risks.filter(({ factor }) => factor > INTERPOLATION_FACTOR).sort((a, b) => b.factor - a.factor);
+  if (worst === undefined) return [];
+  const { between, setting } = worst.arm.match!;
+  const ends = between!.map(
+    (arm) => `${valueText(objective.metric, meanOfArm(arm))} at ${parametersOf(arm)[setting!.path]}`,
+  );
+  const name = new ArmNames(study).name({ protocol: worst.arm.protocol, settings: {} });
+  return [
+    diagnose(
+      "coarse-interpolation",
+      `Interpolation could move the result by over ${wholePercent(INTERPOLATION_FACTOR - 1)}: ${name} lies between ${joinList(ends)}. To simulate it, add to the scenario: verdict: { require: [${limit.text}] }`,
+      { path: "verdict.require", values: { factor: worst.factor, limit: limit.text } },
+    ),
+  ];
+}

@@ -43,6 +43,23 @@ export function buildRunCharts(result: RunResult, tables: RunTables): readonly C
   return [tradeOffChart(answer), ...details].filter((chart) => chart !== undefined);
 }
 
+const WHY_CHARTS: readonly Chart["id"][] = [
+  "energy",
+  "battery",
+  "map",
+  "belief",
+  "states",
+  "heard",
+  "latency",
+  "coherence",
+];
+
+/** The charts among {@link buildRunCharts} that explain a result, in reading order. */
+export function whyCharts(result: RunResult, tables: RunTables): readonly Chart[] {
+  const charts = buildRunCharts(result, tables);
+  return WHY_CHARTS.flatMap((id) => charts.filter((chart) => chart.id === id));
+}
+
 /**
  * Copies a result and its tables with the protocols' display names, order and colours.
  * @param named all protocols, in display order

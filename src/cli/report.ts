@@ -9,7 +9,13 @@ import type { Study } from "../study/study.ts";
 import { attempt, wrongInput } from "./failure.ts";
 import { argument, json, switchFlag, withLog } from "./flags.ts";
 import { outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
-import { analyseStudy, printConclusion, printStoredResults, writeReportPage } from "./study-output.ts";
+import {
+  analyseStudy,
+  printConclusion,
+  printStoredResults,
+  printSummaryAside,
+  writeReportPage,
+} from "./study-output.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
 
@@ -44,11 +50,17 @@ export const report = Command.make(
         const analysis = yield* analyseStudy(folder, study);
         const logsOf = withLog ? yield* locateLogs(folder, study) : undefined;
         yield* writeReportPage(folder, analysis, { logsOf }).pipe(Effect.tapError(() => printConclusion(analysis)));
+        if (!json) yield* printSummaryAside(analysis.answer);
       }
       return yield* showPage(folder, open, json);
     }
     const files = yield* inThread("runPageJob", { folder, withPng: png, withLog });
     yield* attempt(async () => (await import("../platform/node/result-folder.ts")).replacePage(folder, files));
+    if (!json) {
+      const { openResults } = yield* Effect.promise(() => import("../run/store/open-results.ts"));
+      const { runAnswer } = yield* Effect.promise(() => import("../features/compare/index.ts"));
+      yield* printSummaryAside(yield* attempt(async () => runAnswer((await openResults(folder)).result)));
+    }
     yield* showPage(folder, open, json);
   }),
 ).pipe(

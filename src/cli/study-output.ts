@@ -1,11 +1,12 @@
 /** Prints a study's conclusion and writes its page, for `sweep`, `merge` and `report`. */
 import * as Effect from "effect/Effect";
+import type { Answer } from "../../reports/answer/answer.ts";
 import type { StudyOutput } from "../features/plot/index.ts";
 import type { StudyReport } from "../features/sweep/study-report.ts";
 import type { StudyPageOptions } from "../features/sweep/write-page.ts";
 import type { Study } from "../study/study.ts";
 import { attempt, EXIT, Failure, toFailure } from "./failure.ts";
-import { jsonText, print, terminalStyle } from "./terminal.ts";
+import { jsonText, print, printToStderr, terminalStyle } from "./terminal.ts";
 
 /** Analyses a study's results. */
 export function analyseStudy(folder: string, study: Study): Effect.Effect<StudyReport, Failure> {
@@ -40,6 +41,13 @@ export const printConclusion = ({ answer, view }: StudyReport, { isFull = false 
 export const printStudyJson = Effect.fnUntraced(function* (report: StudyReport, study: Study, output?: StudyOutput) {
   const { toStudyResult } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
   yield* print(jsonText({ ...toStudyResult(report, study), ...(output && { at: output.at, report: output.answer }) }));
+});
+
+/** Prints the short form to stderr, where stdout has a path that scripts read. */
+export const printSummaryAside = Effect.fnUntraced(function* (answer: Answer) {
+  const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
+  const { width } = yield* terminalStyle;
+  yield* printToStderr(...answerText(answer, { width }).trimEnd().split("\n"));
 });
 
 /** Prints all tables and details of a sweep's or run's folder. */

@@ -58,7 +58,7 @@ export const RESULT_CODES = {
   },
   lost: {
     level: "warning",
-    cause: "Every message of some nodes was lost.",
+    cause: "Every message of some nodes was lost. It is a note if `verdict` asks only about PDR or throughput.",
     remedy: "`resonance explain --node` shows where.",
   },
   "duty-cycle-drops": {

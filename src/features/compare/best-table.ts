@@ -61,7 +61,7 @@ function listProtocols({ groups, rule }: Decision, names: ArmNames): readonly Co
   const outcomeOf = ({ outcome }: GroupDecision) =>
     outcome === "winner" || !rule.question.hasObjective ? "" : ` (${outcome === "none" ? "none eligible" : outcome})`;
   return groups.map((group) => ({
-    heading: groups.length === 1 ? "" : names.settings(group.factors) + outcomeOf(group),
+    heading: groups.length === 1 ? "" : names.factors(group.factors) + outcomeOf(group),
     contenders: group.entries.map((entry, i) => ({
       label: names.label({ protocol: entry.arm.protocol, settings: rule.comparesSettings ? entry.arm.choices : {} }),
       arm: entry.quoted,

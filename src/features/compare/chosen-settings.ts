@@ -35,7 +35,7 @@ export function chosenSettingNotes(decision: Decision): readonly string[] {
       .map((entry) => ({ protocol: entry.arm.protocol, settings: shownSettings(entry) }))
       .filter(({ settings }) => Object.keys(settings).length > 0)
       .map((arm) => names.name(arm));
-    const where = groups.length > 1 ? ` with ${names.settings(factors)}` : "";
+    const where = groups.length > 1 ? ` with ${names.factors(factors)}` : "";
     return chosen.length === 0 ? [] : `Chosen${where}: ${chosen.join("; ")}.`;
   });
   const isInterpolated = groups.some(({ entries }) => entries.some(({ arm }) => arm.match?.between));

@@ -169,7 +169,7 @@ function remedyClause(groups: readonly GroupDecision[], nameOf: EntryNamer): str
 /** " with topology line", or " in 3 of 4 combinations"; "" without factors. */
 export function whereClause(some: readonly GroupDecision[], all: readonly GroupDecision[], names: ArmNames): string {
   if (all.length === 1) return "";
-  if (some.length === 1) return ` with ${names.settings(some[0].factors)}`;
+  if (some.length === 1) return ` with ${names.factors(some[0].factors)}`;
   if (all.length === 2) return " in both combinations";
   return ` in ${some.length === all.length ? "all" : `${count(some.length)} of`} ${count(all.length)} combinations`;
 }
@@ -190,7 +190,7 @@ function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, na
     const costOf = ({ entries }: GroupDecision) => toCost(entries[0].value, objective);
     const best = groups.reduce((a, b) => (costOf(b) < costOf(a) ? b : a));
     const [entry] = best.entries;
-    return `${nameOf(entry)} has its ${goalText(objective)}, ${objectiveText(entry, objective)}, with ${names.settings(best.factors)}`;
+    return `${nameOf(entry)} has its ${goalText(objective)}, ${objectiveText(entry, objective)}, with ${names.factors(best.factors)}`;
   }
   const byClaim = [...Map.groupBy(groups, claimOf)].sort(
     ([a, some], [b, others]) => others.length - some.length || (a < b ? -1 : 1),

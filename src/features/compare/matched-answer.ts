@@ -92,7 +92,7 @@ export function unreachedWarnings(
     if (end === matched.value || targetLabel({ metric, value: end }) !== targetLabel(matched)) return text;
     return end < matched.value ? `just below ${text}` : `just above ${text}`;
   };
-  const explain = ({ path, reach, extend, ...curve }: UnreachedCurve) => {
+  const explain = ([{ path, reach, extend, ...curve }, ...alike]: readonly UnreachedCurve[]) => {
     const range = reach && `${endText(reach.low)} to ${endText(reach.high)}`;
     const reached = range
       ? `the range common to all seeds is ${range}`
@@ -107,13 +107,20 @@ export function unreachedWarnings(
     const limit = isAboveReach
       ? ", if there are any. No filter beats its model by much: otherwise lower the target, or train a better model"
       : "";
-    const text = `${names.name(curve)} does not reach ${targetLabel(matched)}: ${reached}. Sweep ${path} over ${values}${limit}.`;
+    const also = alike.length === 0 ? "" : ` This also holds for ${count(alike.length)} more of its curves.`;
+    const text = `${names.name(curve)} does not reach ${targetLabel(matched)}: ${reached}. Sweep ${path} over ${values}${limit}.${also}`;
     return diagnose("target-not-reached", text, { path, values: { protocols: [curve.protocol] } });
   };
-  const swept = unreached.filter(({ path }) => path !== null);
+  const curves = unreached.filter(({ path }) => path !== null);
+  const swept = [...Map.groupBy(curves, ({ protocol, path, extend }) => `${protocol} ${path} ${extend}`).values()];
   const more =
     swept.length > UNREACHED_MAX
-      ? [diagnose("target-not-reached", `${count(swept.length - UNREACHED_MAX)} more curves do not reach it.`)]
+      ? [
+          diagnose(
+            "target-not-reached",
+            `${count(swept.slice(UNREACHED_MAX).flat().length)} more curves do not reach it.`,
+          ),
+        ]
       : [];
   const fixed = new Set(unreached.flatMap(({ protocol, path }) => (path === null ? protocol : [])));
   const list = joinList([...fixed].map((protocol) => names.name({ protocol, settings: {} })));

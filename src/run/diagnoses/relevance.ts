@@ -6,8 +6,13 @@ import { parseObjective } from "../expect/parse-verdict.ts";
 import type { VerdictSettings } from "../result.ts";
 
 const DELIVERY_METRICS = ["deliveryRatio", "settledDeliveryRatio", "throughputBps", "normalisedThroughput"];
-/** Two doubt the lifetime, and one reports what a study of delivery measures anyway. */
-const NOTES_IN_DELIVERY_STUDIES: readonly Diagnostic["code"][] = ["idle-listening", "uneven-arrivals", "low-pdr"];
+/** Two doubt the lifetime, and two report what a study of delivery measures anyway. */
+const NOTES_IN_DELIVERY_STUDIES: readonly Diagnostic["code"][] = [
+  "idle-listening",
+  "uneven-arrivals",
+  "low-pdr",
+  "lost",
+];
 
 /** Sets the levels that depend on the question. Stored runs may have been made for another one. */
 export function withLevelsForQuestion(

@@ -22,10 +22,14 @@ export function armNames(study: Pick<Study, "arms" | "axes">): ArmNamer {
 export class ArmNames {
   readonly #protocols: ReturnType<typeof namedProtocols>;
   readonly #settingNames: SettingNames;
+  /** Paths that `together` ties to a first one, whose value already names the step. */
+  readonly #implied: ReadonlyMap<string, string>;
 
   constructor(study: Pick<Study, "arms" | "axes">) {
     this.#protocols = namedProtocols(study.arms);
     this.#settingNames = new SettingNames(study);
+    const named = study.axes.filter(({ steps }) => new Set(steps.map(([first]) => first)).size === steps.length);
+    this.#implied = new Map(named.flatMap(({ paths }) => paths.slice(1).map((path) => [path, paths[0]])));
   }
 
   /** For a row: "MQTT, deadband, delta 6 Hz". */
@@ -46,6 +50,14 @@ export class ArmNames {
   #own({ protocol, settings }: ArmKey): string {
     const own = Object.entries(settings).filter(([path]) => (ownerOf(path) ?? protocol) === protocol);
     return this.settings(Object.fromEntries(own));
+  }
+
+  /** The settings that tell one combination of factors from the others. */
+  factors(factors: Parameters): string {
+    const needed = Object.entries(factors).filter(
+      ([path]) => (factors[this.#implied.get(path) ?? ""] ?? null) === null,
+    );
+    return this.settings(Object.fromEntries(needed));
   }
 
   /** "topology ring, number of nodes 50"; "" where there are none. */

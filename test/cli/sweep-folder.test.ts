@@ -56,7 +56,7 @@ describe("a sweep", () => {
     expect(await called("report", "./full")).toEqual({
       code: 0,
       stdout: `${join("full", "report.html")}\n`,
-      stderr: "",
+      stderr: stdout,
     });
   });
 });

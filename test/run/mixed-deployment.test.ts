@@ -1,6 +1,6 @@
 /** A deployment whose relays and leaves have different hardware, from scenario to summary. */
 import { describe, expect, it } from "vitest";
-import { renderSummary } from "../../src/features/compare/index.ts";
+import { renderTable } from "../../src/features/compare/index.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
@@ -30,8 +30,8 @@ describe("a heterogeneous deployment", () => {
     const { metrics, firstBattery } = result.protocols.mqtt!;
     expect(firstBattery).toMatchObject({ among: "leaves" });
     expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
-    expect(renderSummary(result)).toMatch(/battery.* leaf\b/);
-    expect(renderSummary(result)).toContain("nodes.draws");
+    expect(renderTable(result)).toMatch(/battery.* leaf\b/);
+    expect(renderTable(result)).toContain("nodes.draws");
     expect(result.assumptions.join("\n")).toContain("2 relays (board, battery); 2 leaves (battery, draws)");
     expect(result.assumptions.join("\n")).toMatch(/\b2 of 4 .*parts/);
   });
@@ -41,8 +41,8 @@ describe("a heterogeneous deployment", () => {
       deployment(`[{ who: relays, battery: cr2032 }, { who: leaves, battery: { capacity: 19 Ah } }]`),
     );
     expect(result.protocols.mqtt!.firstBattery).toMatchObject({ among: "relays" });
-    expect(renderSummary(result)).toMatch(/battery.* relay\b/);
-    expect(renderSummary(result)).not.toContain("nodes.draws");
+    expect(renderTable(result)).toMatch(/battery.* relay\b/);
+    expect(renderTable(result)).not.toContain("nodes.draws");
   });
 
   it("uses each board's own sleep current", () => {

@@ -113,7 +113,9 @@ protocols: { mqtt: }
       MEASURED_ERRORS.filter((one) => one.board === "esp8266" && one.protocol === "mqtt"),
     );
     expect(validation!.errors).not.toEqual([]);
-    for (const render of [renderSummary, renderTable, renderMarkdown])
+    const worst = Math.max(...validation!.errors.map(({ highRatio }) => highRatio));
+    expect(renderSummary(result).split("\n\n").at(-1)).toContain(worst.toFixed(1));
+    for (const render of [renderTable, renderMarkdown])
       expect(squeezed(render(result))).toBe(`${squeezed(render(older))} ${validation!.text}`);
     expect(answerLatex(runAnswer(result))).toContain(validation!.text);
     expect(answerHtml(runAnswer(result)).markup).toContain(validation!.text);

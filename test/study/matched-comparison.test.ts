@@ -175,11 +175,11 @@ describe("a comparison at equal error", () => {
 });
 
 describe("the conclusion", () => {
-  // The decimal numbers in the first headline sentence.
-  const numbersIn = (subject) =>
-    comparisonAnswer(subject)
-      .headline[0].match(/\d+\.\d+/g)
-      .map(Number);
+  // The decimal numbers in the question and the first sentence of its answer.
+  const numbersIn = (subject) => {
+    const { question, headline } = comparisonAnswer(subject);
+    return `${question} ${headline[0]}`.match(/\d+\.\d+/g).map(Number);
+  };
 
   it("compares at a round error inside the common range of the curves", () => {
     expect(atDefault(study).value).toBe(0.03);

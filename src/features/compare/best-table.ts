@@ -134,6 +134,7 @@ function chooseColumns({ study, rule }: Decision, usual: readonly string[], arms
     MINOR_METRICS.includes(metric) ? MINOR_METRICS.indexOf(metric) - MINOR_METRICS.length : 1;
   for (const metric of metrics.toSorted((a, b) => rankOf(b) - rankOf(a))) {
     if ((TWIN_METRICS.find((pair) => pair.includes(metric)) ?? [metric]).some(isShown)) continue;
+    if (metric === LATENCY && columns.some((column) => column.metric.startsWith("latencyS."))) continue;
     // Among the major columns, the last goes first.
     const priority = rankOf(metric) < 0 ? rankOf(metric) : metrics.length - metrics.indexOf(metric);
     columns.push({ ...toColumn(toQuantity(metric)), priority });

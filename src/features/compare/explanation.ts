@@ -53,36 +53,43 @@ const TRAFFIC_FACTOR = 1.5;
 /** A protocol that sends this share of its samples does not filter; it may lose a few while it connects. Our choice. */
 const PERIODIC_SHARE = 0.9;
 
-/**
- * Names the cause of the leader's advantage, where the results show one. If there is no winner, it explains the advantage over periodic
- * reports instead.
- */
-export function reasonSentence(group: GroupDecision, nameOf: (entry: Entry) => string): string | undefined {
-  const { objective } = group.rule.question;
-  const [first, ...others] = group.entries.filter(isEligible);
-  if (objective.kind === "other" || objective.kind === "tokenTime") return undefined;
-  const share = (rival: Entry, metric: string) => estimateRatio(first.quoted, rival.quoted, metric, "none")?.mean ?? 1;
-  const sendsLess = (rival: Entry, metric: string) => share(rival, metric) < 1 / TRAFFIC_FACTOR;
-  const isBeaten = (rival: Entry) => {
-    const { outcome, mean } = testPair(first, rival, group);
-    return group.rule.method === "none" ? mean < -EQUIVALENCE_MARGIN : outcome === "first";
-  };
-  const [rival] = others;
-  if (rival === undefined) return undefined;
-  if (isBeaten(rival)) {
-    const traffic = sendsLess(rival, "updates") ? "updates" : objective.kind !== "bytes" && "bytesOnAir";
-    if (traffic && sendsLess(rival, traffic) && share(rival, "bytesOnAir") < 1)
-      return `It sends ${percentOf(share(rival, traffic))} as many ${traffic === "updates" ? "updates" : "bytes on air"}.`;
-  }
-  const isPeriodic = ({ quoted }: Entry) =>
-    completedRuns(quoted).every(
-      (run) => !hasTraffic(run) && run.updates !== undefined && run.updates >= PERIODIC_SHARE * run.samples!,
-    );
-  const periodic = others.find((entry) => isPeriodic(entry) && isBeaten(entry) && sendsLess(entry, "updates"));
+/** Names the cause of the leader's advantage where the results show one, or else that of its advantage over periodic reports. */
+export function reasonSentence(groups: readonly GroupDecision[], nameOf: (entry: Entry) => string): string | undefined {
+  const { objective } = groups[0].rule.question;
+  const leaders = new Set(groups.map(({ entries }) => nameOf(entries[0])));
+  if (objective.kind === "other" || objective.kind === "tokenTime" || leaders.size > 1) return undefined;
+  const sharesOf = (metric: string) => groups.map((group) => trafficShare(group, group.entries.at(1), metric));
+  const [updates, bytes] = ["updates", "bytesOnAir"].map(sharesOf);
+  const range = (shares: readonly number[]) =>
+    [...new Set([Math.min(...shares), Math.max(...shares)].map(percentOf))].join(" to ");
+  if (updates.every(isMuchLess) && bytes.every((share) => share < 1))
+    return `It sends ${range(updates)} as many updates.`;
+  if (bytes.every(isMuchLess) && objective.kind !== "bytes") return `It puts ${range(bytes)} as many bytes on air.`;
+  if (groups.length > 1) return undefined;
+  const [group] = groups;
+  const [first, ...others] = group.entries;
+  const periodic = others.find((entry) => isPeriodic(entry) && isMuchLess(trafficShare(group, entry, "updates")));
   const ratio = periodic && testPair(first, periodic, group).ratio;
   if (ratio === undefined) return undefined;
   const advantage = ratioSentence(nameOf(first), nameOf(periodic!), { value: ratio.mean }, objectiveTerms(objective));
   return `${advantage}, because it filters.`;
+}
+
+const isMuchLess = (share: number): boolean => share < 1 / TRAFFIC_FACTOR;
+
+/** The leader's traffic as a share of a rival's; 1 unless it has beaten that rival, so that there is something to explain. */
+function trafficShare(group: GroupDecision, rival: Entry | undefined, metric: string): number {
+  if (rival === undefined || !isEligible(rival)) return 1;
+  const [first] = group.entries;
+  const { outcome, mean } = testPair(first, rival, group);
+  const isBeaten = group.rule.method === "none" ? mean < -EQUIVALENCE_MARGIN : outcome === "first";
+  return isBeaten ? (estimateRatio(first.quoted, rival.quoted, metric, "none")?.mean ?? 1) : 1;
+}
+
+function isPeriodic({ quoted }: Entry): boolean {
+  return completedRuns(quoted).every(
+    (run) => !hasTraffic(run) && (run.updates ?? 0) >= PERIODIC_SHARE * (run.samples ?? Infinity),
+  );
 }
 
 /** The log ratio that each cause, or inseparable set of causes, accounts for. A step that would name a cause again is left out. */

@@ -63,7 +63,7 @@ export function writeHeadline(decision: Decision): readonly string[] {
   const first = outcome.replace(/^(the|no|only) /u, capital);
   return [
     `${first}${end}.`,
-    referenceSentence(study) ?? (groups.length === 1 ? reasonSentence(groups[0], nameOf) : undefined),
+    referenceSentence(study) ?? reasonSentence(groups, nameOf),
     missedSentence(groups, nameOf, names),
   ].filter((one) => one !== undefined);
 }

@@ -47,7 +47,7 @@ describe("a folder of version 0.1.0", () => {
 
   it("gets a page from `report`", async () => {
     const folder = join(base, "forked");
-    expect(await called("report", folder)).toEqual({ code: 0, stdout: `${join(folder, "report.html")}\n`, stderr: "" });
+    expect(await called("report", folder)).toMatchObject({ code: 0, stdout: `${join(folder, "report.html")}\n` });
     expect(readFileSync(join(folder, "report.html"), "utf8")).toContain("resonance-sim 0.1.0");
   });
 

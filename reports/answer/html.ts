@@ -1,7 +1,7 @@
 /** Renders an answer as HTML sections. */
-import { type Html, html, keepUnitsTogether, renderBulletList } from "../page/html.ts";
+import { folded, type Html, html, keepUnitsTogether, line, renderBulletList } from "../page/html.ts";
 import { sequenceHtml } from "../sequence/html.ts";
-import { type Answer, type Cell, type Column, orderedTables, type Section, type Table } from "./answer.ts";
+import { type Answer, type Cell, type Column, orderedTables, type Row, type Section, type Table } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
 
 /** The top of a page: the main table, the conclusion and the method. */
@@ -15,14 +15,14 @@ ${main === undefined ? "" : tableHtml(main)}
 }
 
 /** The line that closes a page's result. */
-export function validationHtml(validation: Answer["validation"]): Html {
+function validationHtml(validation: Answer["validation"]): Html {
   return validation === undefined ? html`` : html`<p class="confidence validation">${validation}</p>`;
 }
 
 /** The other tables and sections; details are folded. */
 export function answerDetailsHtml({ tables, sections }: Answer): Html {
   const part = (title: string, body: Html, isDetail?: true) =>
-    isDetail ? html`<details><summary>${title}</summary>${body}</details>` : html`<h2>${title}</h2>${body}`;
+    isDetail ? folded(title, body) : html`<h2>${title}</h2>${body}`;
   const parts = [
     ...orderedTables({ tables })
       .slice(1)
@@ -35,13 +35,23 @@ export function answerDetailsHtml({ tables, sections }: Answer): Html {
   return parts.length === 0 ? html`` : html`<section class="answer">${parts.map(({ markup }) => markup)}</section>`;
 }
 
-function sectionHtml({ lines, isPreformatted, diagram }: Section): Html {
+/** A section without its title. */
+export function sectionHtml({ lines, isPreformatted, diagram }: Section): Html {
   if (diagram) return sequenceHtml(diagram);
   return isPreformatted ? html`<pre>${lines.join("\n")}</pre>` : renderBulletList(lines);
 }
 
-/** A table with each interval below its value. */
-export function tableHtml({ id, caption, labelTitle = "", columns, groups, notes }: Table): Html {
+/** Palette positions by row ID. */
+export type RowColours = ReadonlyMap<Row["id"], number>;
+
+/** A table folded under its caption. */
+export function foldedTable(table: Table): Html {
+  return folded(table.caption || "Further results", tableHtml({ ...table, caption: "" }));
+}
+
+/** A table with each interval below its value. On a phone, each row of a summary becomes a block. */
+export function tableHtml(table: Table, colours?: RowColours): Html {
+  const { id, caption, labelTitle = "", columns, groups, notes, isSummary } = table;
   const head = columns.map(
     ({ title, unit, isText }) =>
       html`<th scope="col"${isText ? html` class="text"` : ""}>${title}${unit === "" ? "" : html`<small>${unit}</small>`}</th>`,
@@ -52,19 +62,26 @@ export function tableHtml({ id, caption, labelTitle = "", columns, groups, notes
         ? ""
         : html`<tr class="group"><th scope="rowgroup" colspan="${String(columns.length + 1)}">${heading}</th></tr>`;
     const lines = rows.map(
-      ({ label, cells, isRatio }) =>
-        html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${label}</th>${cells.map((cell, i) => cellHtml(cell, columns[i]))}</tr>\n`,
+      ({ id: rowId, label, cells, isRatio }) =>
+        html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${labelHtml(label, colours?.get(rowId))}</th>${cells.map((cell, i) => cellHtml(cell, columns[i], isSummary))}</tr>\n`,
     );
     return html`<tbody>${top}${lines}</tbody>`;
   });
-  return html`<div class="scroll estimates" tabindex="0" role="region" aria-label="${caption === "" ? id : caption}"><table data-table="${id}">${caption === "" ? "" : html`<caption>${caption}</caption>`}
+  return html`<div class="scroll estimates${isSummary ? " arms" : ""}" tabindex="0" role="region" aria-label="${caption === "" ? id : caption}"><table data-table="${id}">${caption === "" ? "" : html`<caption>${caption}</caption>`}
 <thead><tr>${labelTitle === "" ? html`<td></td>` : html`<th scope="col">${labelTitle}</th>`}${head}</tr></thead>${bodies}</table></div>
 ${notes.length === 0 ? "" : html`<p class="table-notes">${keepUnitsTogether(notes.join(" "))}</p>`}`;
 }
 
-function cellHtml(cell: Cell, column: Column | undefined): Html {
-  if (column?.isText) return html`<td class="text">${cellText(cell, "none")}</td>`;
-  if (cell === null || typeof cell === "string") return html`<td>${cellText(cell, "none")}</td>`;
+function labelHtml(label: string, colour: number | undefined): Html {
+  if (colour === undefined) return html`${label}`;
+  return html`<span class="name"><span class="swatch c${String(colour)}"></span><bdi>${line(label)}</bdi></span>`;
+}
+
+function cellHtml(cell: Cell, column: Column | undefined, isTitled = false): Html {
+  const title = isTitled ? html` data-title="${[column?.title, column?.unit].filter(Boolean).join(", ")}"` : "";
+  if (column?.isText) return html`<td class="text"${title}>${cellText(cell, "none")}</td>`;
+  if (cell === null || typeof cell === "string")
+    return html`<td${title}>${keepUnitsTogether(cellText(cell, "none"))}</td>`;
   const { value, low, high } = formatMeasured(cell);
-  return html`<td>${value}${low === undefined ? "" : html`<small>[${low}, ${high!}]</small>`}</td>`;
+  return html`<td${title}>${value}${low === undefined ? "" : html`<small>[${low}, ${high!}]</small>`}</td>`;
 }

@@ -1,13 +1,15 @@
 /** Form controls of a report page: visible protocols, selected node, theme and print mode. */
 import type { ChartSignals, PageChart } from "../charts/chart.ts";
-import type { NamedProtocol } from "../protocol-names.ts";
 import { type Html, html, line } from "./html.ts";
 
 /** Renders the chart controls, which stay hidden until scripts run. */
-export function renderChartControls(protocols: readonly NamedProtocol[], charts: readonly PageChart[]): Html {
+export function renderChartControls(
+  protocols: readonly { readonly name: string; readonly colour?: number }[],
+  charts: readonly PageChart[],
+): Html {
   const toggles = protocols.map(
     ({ name, colour }) =>
-      html`<label><input type="checkbox" name="protocol-shown" checked><span class="swatch c${String(colour)}"></span><bdi>${line(name)}</bdi></label>`,
+      html`<label><input type="checkbox" name="protocol-shown" checked>${colour === undefined ? "" : html`<span class="swatch c${String(colour)}"></span>`}<bdi>${line(name)}</bdi></label>`,
   );
   return html`<form class="controls" hidden aria-label="What the charts show">
 <fieldset><legend>Protocols</legend>${toggles}</fieldset>

@@ -43,7 +43,7 @@ export interface PageScenario {
 export function simulatorSection(simulator: PageSimulator | string | undefined): Html {
   if (simulator === undefined) return html``;
   if (typeof simulator === "string") return html`<p class="without-simulator">${simulator}</p>`;
-  return html`<section id="live" class="live" aria-labelledby="live-title" hidden><h2 id="live-title">Try it here</h2>
+  return html`<section id="live" class="live" aria-labelledby="live-title" hidden><h3 id="live-title">Try it here</h3>
 <p>This page holds the simulator. It runs in this browser, and nothing leaves this machine. ${describeEmbeddedFiles(simulator.data)}</p>
 <p class="live-choices"><button type="button" data-live="watch">Watch the network</button> <button type="button" data-live="ask">Ask “what if?”</button></p>
 <p class="live-said" role="status"></p><div class="live-place"></div></section>`;

@@ -7,18 +7,24 @@ import { Html, html, keepUnitsTogether } from "./html.ts";
 /** Total size limit of the no-script fallback SVGs, in characters. */
 const MAX_FALLBACK_SVG_LENGTH = 300_000;
 
+export interface PlacedChart extends PageChart {
+  /** Replaces the chart's ID, which another chart of the page may have too. */
+  readonly id?: string;
+}
+
 /** Renders a figure for each chart. */
-export function renderFigures(charts: readonly PageChart[]): Html {
+export function renderFigures(charts: readonly PlacedChart[]): Html {
+  if (charts.length === 0) return html``;
   let remaining = MAX_FALLBACK_SVG_LENGTH;
-  const figures = charts.map(({ chart, svg }) => {
+  const figures = charts.map(({ chart, svg, id = chart.id }) => {
     const fits = svg.length <= remaining;
     if (fits) remaining -= svg.length;
-    return figure(chart, fits ? svg : undefined);
+    return figure(id, chart, fits ? svg : undefined);
   });
   return html`<div class="figures">${figures}</div>`;
 }
 
-function figure({ id, title, description, isWide }: Chart, svg: string | undefined): Html {
+function figure(id: string, { title, description, isWide }: Chart, svg: string | undefined): Html {
   const picture =
     svg === undefined ? html`<p>This chart is in the file charts/${id}.svg.</p>` : new Html(inlineSvg(svg));
   return html`
@@ -30,10 +36,12 @@ function figure({ id, title, description, isWide }: Chart, svg: string | undefin
 </figure>`;
 }
 
-/** A section with a figure in the style for papers, which needs no script. */
+/** A figure in the style for papers, which needs no script. */
 export function paperFigure(id: string, title: string, svg: string): Html {
-  return html`<section aria-labelledby="paper-${id}"><h2 id="paper-${id}">${title}</h2>
-<div class="paper" role="img" aria-label="${title}; the tables have its values">${new Html(inlineSvg(svg))}</div></section>`;
+  // Every such figure numbers its clip paths from the start.
+  const picture = inlineSvg(svg).replace(/ id="|="url\(#/g, (start) => `${start}${id.replace(/\W/g, "-")}-`);
+  return html`<figure id="paper-${id}"><h3>${title}</h3>
+<div class="paper plot" tabindex="0" role="img" aria-label="${title}; the tables have its values">${new Html(picture)}</div></figure>`;
 }
 
 /** Strips the XML declaration, and the inline styles that the page's CSP would block. */
@@ -42,14 +50,14 @@ function inlineSvg(svg: string): string {
 }
 
 /** Returns the client script's input: unthemed specifications, the themes and the signals. */
-export function buildClientChartData(protocols: readonly string[], charts: readonly PageChart[]): object {
+export function buildClientChartData(protocols: readonly string[], charts: readonly PlacedChart[]): object {
   return {
     protocols,
     choices: selectorOptions(charts),
     themes: { light: vegaConfigForTheme("light"), dark: vegaConfigForTheme("dark") },
-    charts: charts.map(({ chart, svg }) => {
+    charts: charts.map(({ chart, svg, id = chart.id }) => {
       const { config: _theme, ...spec } = compileChart(chart, "light");
-      const { id, title, signals, isWide } = chart;
+      const { title, signals, isWide } = chart;
       return { id, title, spec, signals: Object.keys(signals), width: pictureWidthPx(isWide), height: svgHeight(svg) };
     }),
   };

@@ -93,3 +93,8 @@ export function pageStart(policy: string): Html {
 <meta name="color-scheme" content="light dark">
 <meta name="referrer" content="no-referrer">`;
 }
+
+/** Folds markup under a title; empty if the markup is. */
+export function folded(title: string, body: Html): Html {
+  return body.markup.trim() === "" ? html`` : html`<details><summary>${title}</summary>${body}</details>`;
+}

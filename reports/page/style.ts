@@ -31,7 +31,7 @@ ul{margin:.2rem 0 1.5rem;padding-left:1.1rem}
 li{margin:.35rem 0}
 .facts,.about,.confidence,caption,figcaption,small,.theme{color:var(--soft-ink)}
 .facts{margin:0;font-size:.9rem}
-.about{margin:0}
+.about{margin:0;max-width:none;font-size:.92rem;line-height:1.45}
 header{position:relative}
 .theme{position:absolute;top:0;right:0;font-size:.85rem;display:flex;gap:1rem}
 .skip{position:absolute;left:-100vw;background:var(--background);padding:.5rem 1rem;border-radius:.4rem;z-index:3}
@@ -43,7 +43,7 @@ header{position:relative}
 .estimates small{display:block;font-weight:400;color:var(--soft-ink)}
 .estimates .ratio th,.estimates .ratio td{font-weight:600}
 .estimates .text{text-align:left;white-space:normal;min-width:6rem}
-.table-notes{font-size:.9rem;color:var(--soft-ink)}
+.table-notes{max-width:none;font-size:.9rem;color:var(--soft-ink)}
 .answer .verdict{margin:1rem 0 1.2rem}
 .answer .headline{font-size:1.15rem;margin-top:0;max-width:none}
 .verdict h2{margin:0;font-size:.95rem;color:var(--soft-ink);font-weight:600}
@@ -62,6 +62,7 @@ tr>:last-child{padding-right:.9rem}
 th:first-child,td:first-child{text-align:left;position:sticky;left:0;background:var(--background);z-index:1}
 tbody th{font-weight:400;white-space:normal;overflow-wrap:anywhere;min-width:8.5rem}
 .estimates:has(thead th:nth-child(7)) th[scope=row]{width:15rem}
+.estimates.arms td:not(.text){min-width:0}
 td small{display:block;font-size:.8em;white-space:normal}
 .none{color:var(--soft-ink)}
 details{margin:.6rem 0}
@@ -108,7 +109,23 @@ code{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",m
 .verdict ul{margin-bottom:0}
 .asked dt{font-weight:600}
 .asked dd{margin:0 0 .8rem;max-width:70ch}
-.paper svg{width:auto;height:40rem;max-width:100%}
+.paper{overflow-x:auto}
+.paper svg{display:block;width:100%;height:auto;max-height:32rem}
+.lead{display:grid;grid-template-columns:minmax(0,1fr);gap:1rem 2rem;margin-top:1.2rem;padding:clamp(1rem,2vw,1.5rem)}
+.lead .headline span{display:block;margin-top:.5rem;font-size:1rem;font-weight:400}
+.split .headline{font-size:1.25rem}
+.question{margin:.1rem 0 .7rem;line-height:1.4}
+.lead .confidence{margin-top:.8rem;font-size:.85rem;line-height:1.45}
+.warnings{border-left:3px solid var(--c1);padding-left:.8rem;font-size:.88rem;line-height:1.4}
+.warnings ul{list-style:none;padding:0}
+.lead figure{border:0;padding:0}
+.lead .figures{display:block}
+.lead .save{top:0;right:0}
+.lead .paper svg{max-height:25rem}
+#paper-answer h3{display:none}
+.part>h2{margin-top:2.2rem}
+.part>h3,.part>section>h3,.part>figure{margin-top:1.5rem}
+details>figure,details>.figures{margin-top:.5rem}
 .verdict+.figures,.picture-part{margin-top:1.2rem}
 .explorer .controls{position:static;box-shadow:none}
 .explorer-cards{display:flex;flex-wrap:wrap;gap:1.2rem}
@@ -124,7 +141,7 @@ code{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",m
 @media screen{:root[data-theme=dark] figure:not([data-view=heat]) .plot svg{filter:invert(.91) hue-rotate(180deg)}}
 .ranges{padding-left:1.4rem}
 .ranges>li{margin:.8rem 0;break-inside:avoid}
-.ranges h3{margin:0;font-size:1rem}
+.ranges h4{margin:0;font-size:1rem}
 .ranges small{color:var(--soft-ink)}
 .steps{list-style:none;padding:0;margin:.3rem 0;display:flex;flex-wrap:wrap;gap:.4rem}
 .steps li{border:1px solid var(--grid);border-radius:.4rem;padding:.25rem .6rem;margin:0;font-size:.88rem}
@@ -137,20 +154,16 @@ code{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",m
 .name small,thead small{display:block;color:var(--soft-ink);font-weight:400}
 .arms td,.arms th{white-space:normal}
 .arms td{min-width:5.5rem}
-.arms .settings{text-align:left;min-width:9rem}
+.arms .settings,.arms .text{text-align:left;min-width:9rem}
 .arms tr.best th{font-weight:600}
 dl.glossary{display:grid;gap:.2rem 1.5rem;margin:0}
-.data+.glossary{margin-top:1.2rem;font-size:.92rem}
 .glossary dt{font-weight:600}
 .glossary dd{margin:0 0 .5rem;max-width:70ch}
 .rules dl{margin-bottom:1.5rem}
 .rules h3,.exact h3{margin-top:1.5rem}
 .exact{border-left:3px solid var(--grid);padding-left:1rem}
 .failed{border-left:3px solid var(--c1);padding-left:1rem}
-.repeat table{max-width:100%}
-.repeat td,.repeat th{text-align:left;white-space:normal;position:static;background:none}
-.repeat td{overflow-wrap:anywhere}
-.repeat td code{font-size:.85em}
+[data-table=digests] td,[data-table=files] td{overflow-wrap:anywhere}
 .command{display:grid;grid-template-columns:minmax(0,1fr) auto;gap:.6rem;align-items:start;margin-bottom:1rem}
 [hidden]{display:none}
 @media (min-width:60rem){
@@ -158,6 +171,7 @@ html{scroll-padding-top:7rem}
 .vega-bind:has([name=node],[name=protocol]){display:none}
 dl.glossary{grid-template-columns:max-content 1fr}
 .figures{grid-template-columns:repeat(2,minmax(0,1fr))}
+.split{grid-template-columns:minmax(0,2fr) minmax(0,3fr)}
 .wide{grid-column:1/-1}
 }
 @media (max-width:40rem){
@@ -169,7 +183,7 @@ th,td{padding:.45rem .6rem}
 .arms tbody tr{display:grid;grid-template-columns:repeat(auto-fill,minmax(6.2rem,1fr));gap:.5rem .8rem;border-top:1px solid var(--grid);padding:.7rem 1rem}
 .arms tbody th,.arms tbody td{border:0;padding:0;min-width:0;text-align:left}
 .arms tbody th{grid-column:1/-1;position:static}
-.arms td.settings{grid-column:1/-1;min-width:0}
+.arms td.settings,.arms td.text{grid-column:1/-1;min-width:0}
 .arms td::before{content:attr(data-title);display:block;font-size:.8rem;color:var(--soft-ink)}
 .command{grid-template-columns:minmax(0,1fr)}
 .command button{justify-self:start}
@@ -183,7 +197,7 @@ body{max-width:none;padding:0}
 p,li,.headline{max-width:none}
 dl.glossary{grid-template-columns:max-content 1fr}
 .controls,.theme,.save,.live,.skip,.tip,.vega-bindings,.data,.confidence a,button{display:none!important}
-:root:not([data-print=all]) .rest{display:none}
+:root:not([data-print=all]) :is(.rest,.part details:not([open]),.part:not(:has(>:not(h2,.rest,details)))){display:none}
 .vega-bindings:has(select){display:flex!important}
 .vega-bindings select{appearance:none;border:0;padding:0}
 .swatch{print-color-adjust:exact}

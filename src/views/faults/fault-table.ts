@@ -1,7 +1,7 @@
 /** Table of fault impact by fault and protocol, for pages and terminals. */
 
 import type { Table } from "../../../reports/answer/answer.ts";
-import { tableHtml } from "../../../reports/answer/html.ts";
+import { foldedTable } from "../../../reports/answer/html.ts";
 import { tableLines } from "../../../reports/answer/terminal-table.ts";
 import { count, duration } from "../../../reports/number-format.ts";
 import { type Html, html } from "../../../reports/page/html.ts";
@@ -59,10 +59,10 @@ export function renderFaultTable(report: FaultImpactReport | undefined): string 
   return report === undefined ? "" : `\n${tableLines(buildFaultTable(report), width, style).join("\n")}\n`;
 }
 
-/** Renders the table as a section of a page; empty if there are no results. */
+/** Renders the table folded, for a page; empty if there are no results. */
 export function faultsSection(report: FaultImpactReport | undefined): Html {
   if (report === undefined) return html``;
   const table = buildFaultTable(report);
   if (table.groups.length === 0 && relaySentences(report).length === 0) return html``;
-  return html`<section aria-labelledby="breaks"><h2 id="breaks">Faults</h2>${tableHtml(table)}</section>`;
+  return foldedTable({ ...table, caption: "Impact of faults" });
 }

@@ -1,6 +1,8 @@
 /** Column definitions for the protocol tables on HTML pages. */
 
+import type { Table } from "../../../reports/answer/answer.ts";
 import { duration } from "../../../reports/number-format.ts";
+import { matchesScenarioName } from "../../../reports/protocol-names.ts";
 import type { TextColumn } from "../../../reports/terminal-text.ts";
 import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { isInference } from "../../study/conclusion/candidates.ts";
@@ -10,9 +12,27 @@ import type { ArmSummary } from "./arm-summary.ts";
 import { formatAnswered, formatMedianCost, formatMissed, formatShare } from "./metric-text.ts";
 import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";
 
-export interface TableColumn extends TextColumn<ArmSummary> {
-  /** Stable, for the page's script. */
-  readonly id?: string;
+export type TableColumn = TextColumn<ArmSummary>;
+
+const SCENARIO_NAME: TableColumn = { title: "name in the scenario", isText: true, cell: ({ named }) => named.protocol };
+
+/** The columns and rows of a table of protocols, with their names in the scenario where the labels differ. */
+export function tabulate(
+  rows: readonly ArmSummary[],
+  given: readonly TableColumn[],
+): Pick<Table, "columns" | "groups"> {
+  const columns = rows.every(({ label, named }) => matchesScenarioName(label, named))
+    ? given
+    : [...given, SCENARIO_NAME];
+  const toRow = (one: ArmSummary) => ({
+    id: one.arm.protocol,
+    label: one.label,
+    cells: columns.map(({ cell }) => cell(one)),
+  });
+  return {
+    columns: columns.map(({ title, isText }) => ({ title, unit: "", ...(isText && { isText }) })),
+    groups: [{ heading: "", rows: rows.map(toRow) }],
+  };
 }
 
 const NOT_KNOWN = "not known";
@@ -27,7 +47,7 @@ export function primaryColumns(metric: PrimaryMetric, formatMissedCell = formatM
     { title: metric.name, cell: (one) => formatMedianCost(one, metric) },
     metric.events === "questions"
       ? { title: "answered correctly", cell: ({ missed }) => formatAnswered(missed) }
-      : { id: "missed", title: describeMetric(MISSED_ALARMS).label, cell: (one) => formatMissedCell(one.missed) },
+      : { title: describeMetric(MISSED_ALARMS).label, cell: (one) => formatMissedCell(one.missed) },
   ];
 }
 

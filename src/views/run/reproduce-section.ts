@@ -1,22 +1,27 @@
 /** The page section on reproducing a run and adding seeds: commands, digests and the resolved scenario. */
 
-import { type Html, html, line } from "../../../reports/page/html.ts";
+import { simpleTable, textColumn } from "../../../reports/answer/answer.ts";
+import { foldedTable } from "../../../reports/answer/html.ts";
+import { folded, type Html, html, line } from "../../../reports/page/html.ts";
 import type { RunResult } from "../../run/result.ts";
 
 /** Matches a command whose argument is a file in the page's folder. */
 const LOCAL_FILE_COMMAND = /^resonance (run|resume) ([\w.-]+)$/;
 
-/** Renders the section. */
+/** Renders its parts, folded. */
 export function reproduceSection(result: RunResult, provenance: Provenance): Html {
-  const digests = Object.entries(result.protocols).map(
-    ([name, { digest }]) => html`<tr><th scope="row">${line(name)}</th><td><code>${digest}</code></td></tr>`,
+  const digests = simpleTable(
+    "digests",
+    ["protocol", textColumn("digest")],
+    Object.entries(result.protocols).map(([name, { digest }]) => [line(name), digest]),
+    { caption: "Digests", notes: ["A digest covers all that could be observed of a protocol’s run."] },
   );
-  const files = [
-    { setting: "the scenario", path: "scenario.yaml", sha256: provenance.scenarioSha256 },
-    ...provenance.files,
-  ].map(
-    ({ setting, path, sha256 }) =>
-      html`<tr><th scope="row">${setting}</th><td>${path}<br><code>${sha256}</code></td></tr>`,
+  const scenario = { setting: "the scenario", path: "scenario.yaml", sha256: provenance.scenarioSha256 };
+  const files = simpleTable(
+    "files",
+    ["setting", textColumn("file"), textColumn("SHA-256")],
+    [scenario, ...provenance.files].map(({ setting, path, sha256 }) => [setting, path, sha256]),
+    { caption: "Files and versions", notes: [`resonance-sim ${line(result.version)} on Node ${provenance.node}.`] },
   );
   const [, verb, file] = LOCAL_FILE_COMMAND.exec(provenance.command) ?? [];
   const repeatCommand =
@@ -25,18 +30,17 @@ export function reproduceSection(result: RunResult, provenance: Provenance): Htm
     verb === "run"
       ? html`<h3>More seeds, for confidence intervals</h3>${copyableCommand("more", html`npx resonance sweep ${localFilePath(file!)} --until certain`)}`
       : "";
-  return html`<section class="rest repeat" aria-labelledby="repeat"><h2 id="repeat">Try it yourself</h2>
-<p>In a clone of resonance-sim<span data-without-folder>, with the path to this page’s folder before the file’s name</span>:</p>
+  const commands = html`<p>In a clone of resonance-sim<span data-without-folder>, with the path to this page’s folder before the file’s name</span>:</p>
 ${moreSeeds}
 <h3>The same run again</h3>${copyableCommand("command", repeatCommand)}
-<p>The same scenario, seed and version give the same digests on every machine.</p>
-<details><summary>Digests</summary><table><caption>A digest covers all that could be observed of a protocol’s run.</caption><tbody>${digests}</tbody></table></details>
-<details><summary>Files and versions</summary><table><caption>SHA-256 of every file read; resonance-sim ${line(result.version)} on Node ${provenance.node}.</caption><tbody>${files}</tbody></table></details>
-<details><summary>The scenario, every default filled in</summary><pre tabindex="0"><code>${provenance.resolved}</code></pre></details>
-</section>`;
+<p>The same scenario, seed and version give the same digests on every machine.</p>`;
+  return html`${folded("How to repeat it", commands)}
+${[digests, files].map(foldedTable)}
+${folded("The scenario, every default filled in", html`<pre tabindex="0"><code>${provenance.resolved}</code></pre>`)}`;
 }
 
-function copyableCommand(id: string, command: Html): Html {
+/** A command with a button that copies it. @param id unique on the page */
+export function copyableCommand(id: string, command: Html): Html {
   return html`<div class="command"><pre tabindex="0"><code id="${id}">${command}</code></pre><button type="button" data-copy="${id}" hidden>Copy</button></div>`;
 }
 

@@ -1,103 +1,105 @@
 /** HTML report of one run: the conclusion first, then the details needed to check it. */
 
-import type { Answer } from "../../../reports/answer/answer.ts";
-import { answerDetailsHtml, answerHtml } from "../../../reports/answer/html.ts";
+import type { Answer, Table } from "../../../reports/answer/answer.ts";
+import { foldedTable } from "../../../reports/answer/html.ts";
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import type { CsvCell, CsvTable } from "../../../reports/csv.ts";
 import { renderChartControls } from "../../../reports/page/controls.ts";
 import { dataLink } from "../../../reports/page/data-figure.ts";
-import { type PageSimulator, simulatorSection } from "../../../reports/page/embedded-simulator.ts";
-import { buildClientChartData, renderFigures } from "../../../reports/page/figures.ts";
-import { type Html, html, renderBulletList } from "../../../reports/page/html.ts";
-import { renderInteractivePage } from "../../../reports/page/page-template.ts";
+import type { PageSimulator } from "../../../reports/page/embedded-simulator.ts";
+import { buildClientChartData, paperFigure, renderFigures } from "../../../reports/page/figures.ts";
+import { folded, type Html, html, renderBulletList } from "../../../reports/page/html.ts";
+import { renderReport } from "../../../reports/page/report-layout.ts";
 import type { NamedProtocol } from "../../../reports/protocol-names.ts";
 import { groupPaths, METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
 import type { RunResult } from "../../run/result.ts";
 import { type RunRanking, rankRun } from "../conclusion/run-ranking.ts";
 import { faultsSection } from "../faults/fault-table.ts";
-import { costColumns, delayColumns, errorColumns, leadingColumns, loraColumns } from "../protocols/columns.ts";
+import {
+  costColumns,
+  delayColumns,
+  errorColumns,
+  leadingColumns,
+  loraColumns,
+  tabulate,
+} from "../protocols/columns.ts";
+import { glossary, missedAlarmList } from "../protocols/lists.ts";
 import { type Provenance, reproduceSection } from "./reproduce-section.ts";
 import { formatRunNotes, formatRunSummary } from "./run-notes.ts";
-import { glossary, protocolTable } from "./tables-and-lists.ts";
 
 export interface PageInput {
   readonly result: RunResult;
   readonly answer: Answer;
   /** In display order. */
   readonly charts: readonly PageChart[];
+  /** The IDs of the charts that explain the result, in order; the others are folded. */
+  readonly whyIds: readonly string[];
+  /** The figure beside the conclusion. */
+  readonly answerSvg?: string | undefined;
   readonly provenance: Provenance;
   /** The embedded simulator, or the reason for its absence. */
   readonly simulator?: PageSimulator | string | undefined;
 }
 
-/** The chart shown with the conclusion. */
-const MAIN_CHART_ID = "trade-off";
-
 /** Renders the complete page. */
-export function renderPage({ result, answer, charts, provenance, simulator }: PageInput): string {
+export function renderPage({ result, answer, charts, whyIds, answerSvg, provenance, simulator }: PageInput): string {
   const ranked = rankRun(result);
   const protocols = ranked.rows.map(({ named }) => named);
-  const mainChart = charts.filter(({ chart }) => chart.id === MAIN_CHART_ID);
-  const details = charts.filter(({ chart }) => chart.id !== MAIN_CHART_ID);
-  return renderInteractivePage({
+  const main = answerSvg === undefined ? charts.find(({ chart }) => chart.id === "trade-off") : undefined;
+  const details = charts.filter((one) => one !== main);
+  return renderReport({
     title: result.scenario,
     facts: formatRunSummary(result),
     about: provenance.description,
-    main: html`${answerHtml(answer)}
-${renderFigures(mainChart)}
-${answerDetailsHtml(answer)}
-${simulatorSection(simulator)}
-${faultsSection(result.broken)}
-${protocolSection(ranked, metricsCsv(result, protocols))}
-${chartSection(protocols, details)}
-${assumptionsSection(result)}
+    answer,
+    chart:
+      answerSvg === undefined
+        ? main && renderFigures([main])
+        : paperFigure("answer", answer.question ?? "Result", answerSvg),
+    colours: new Map(protocols.map(({ protocol, colour }) => [protocol, colour])),
+    tables: html`${foldedTable(costTable(ranked))}${faultsSection(result.broken)}
+<p class="data">${dataLink("figures.csv", metricsCsv(result, protocols))}</p>`,
+    why: chartSection(protocols, details, whyIds),
+    explore:
+      typeof simulator === "object" ? missedAlarmList([{ label: "", best: ranked.rows }], ranked.metric) : html``,
+    method: html`${glossary(ranked.rows.map(({ arm }) => arm))}
+${folded("What the settings mean", renderBulletList(formatRunNotes(result)))}
+${folded(`Assumptions (${result.assumptions.length})`, renderBulletList(result.assumptions))}
 ${reproduceSection(result, provenance)}`,
     chartData: buildClientChartData(
       protocols.map(({ name }) => name),
-      [...mainChart, ...details],
+      charts,
     ),
     simulator,
   });
 }
 
-function protocolSection({ rows, ineligible, hasObjective, metric }: RunRanking, data: CsvTable): Html {
-  const caption = [
-    hasObjective ? "Best first." : "",
-    ineligible.size === 0 ? "" : "Bold rows are eligible.",
-    metric.kind === "life" ? "Lifetime is the time to the first node death." : "",
-  ];
-  return html`<section aria-labelledby="figures"><h2 id="figures">Key figures</h2>
-${protocolTable({
-  caption: caption.filter((sentence) => sentence !== "").join(" "),
-  rows,
-  columns: [
-    ...leadingColumns(metric, rows),
-    ...errorColumns(rows),
-    ...loraColumns(rows),
-    ...delayColumns(rows),
-    ...costColumns(metric),
-  ],
-  emphasised: new Set(ineligible.size === 0 ? [] : rows.filter((one) => !ineligible.has(one))),
-})}
-<p class="data">${dataLink("figures.csv", data)}</p>
-${glossary(rows.flatMap(({ arm }) => [arm.kind, arm.of ?? []].flat()))}
-</section>`;
+/** Holds what the summary may lack: counts of missed alarms, detection delay, and names in the scenario. */
+function costTable({ rows, metric }: RunRanking): Table {
+  return {
+    id: "figures",
+    caption: "Costs and quality",
+    ...tabulate(rows, [
+      ...leadingColumns(metric, rows),
+      ...errorColumns(rows),
+      ...loraColumns(rows),
+      ...delayColumns(rows),
+      ...costColumns(metric),
+    ]),
+    notes: metric.kind === "life" ? ["Lifetime is the time to the first node death."] : [],
+  };
 }
 
-function chartSection(protocols: readonly NamedProtocol[], charts: readonly PageChart[]): Html {
+function chartSection(
+  protocols: readonly NamedProtocol[],
+  charts: readonly PageChart[],
+  whyIds: readonly string[],
+): Html {
   if (charts.length === 0) return html``;
-  return html`<section class="rest" aria-labelledby="charts"><h2 id="charts">Charts</h2>
-${renderChartControls(protocols, charts)}
-${renderFigures(charts)}
-</section>`;
-}
-
-function assumptionsSection(result: RunResult): Html {
-  const { assumptions } = result;
-  const notes = formatRunNotes(result);
-  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">Settings and assumptions</h2>${notes.length === 0 ? "" : html`<h3>What the settings mean</h3>${renderBulletList(notes)}`}
-${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(assumptions.length)})</summary>${renderBulletList(assumptions)}</details>`}
-</section>`;
+  const why = whyIds.flatMap((id) => charts.filter(({ chart }) => chart.id === id));
+  return html`<div class="rest">${renderChartControls(protocols, charts)}
+${renderFigures(why)}
+${folded("More charts", renderFigures(charts.filter((one) => !why.includes(one))))}</div>`;
 }
 
 /**

@@ -1,22 +1,24 @@
-/** Renders a study's HTML page (comparison, explorer, charts, assumptions) and the files beside it. */
+/** Renders a study's HTML page and the files beside it. */
 
 import { diagnosticLines, storedDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
-import { answerDetailsHtml, answerHtml, validationHtml } from "../../../reports/answer/html.ts";
+import { type Answer, createAnswer, section, type Table } from "../../../reports/answer/answer.ts";
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { formatCsv } from "../../../reports/csv.ts";
 import { count } from "../../../reports/number-format.ts";
+import { renderChartControls } from "../../../reports/page/controls.ts";
 import { dataFigure, dataLink } from "../../../reports/page/data-figure.ts";
-import { type PageSimulator, simulatorSection } from "../../../reports/page/embedded-simulator.ts";
+import type { PageSimulator } from "../../../reports/page/embedded-simulator.ts";
 import { explorerSection } from "../../../reports/page/explorer.ts";
-import { buildClientChartData, paperFigure } from "../../../reports/page/figures.ts";
-import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
-import { renderInteractivePage } from "../../../reports/page/page-template.ts";
+import { buildClientChartData, type PlacedChart, paperFigure, renderFigures } from "../../../reports/page/figures.ts";
+import { folded, type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
+import { renderReport } from "../../../reports/page/report-layout.ts";
 import { renderSpec, renderSvg } from "../../../reports/render/svg.ts";
 import type { Study } from "../../study/study.ts";
 import { faultsSection } from "../faults/fault-table.ts";
-import { answerColumns, costColumns, primaryColumns, settingsColumns } from "../protocols/columns.ts";
-import { formatMissedCi, joinList, missedLabel } from "../protocols/metric-text.ts";
-import { glossary, listSection, protocolTable } from "../run/tables-and-lists.ts";
+import { answerColumns, costColumns, primaryColumns, settingsColumns, tabulate } from "../protocols/columns.ts";
+import { glossary, missedAlarmList } from "../protocols/lists.ts";
+import { formatMissedCi, joinList } from "../protocols/metric-text.ts";
+import { copyableCommand } from "../run/reproduce-section.ts";
 import type { QuestionAndAnswer } from "./advice.ts";
 import { FACTORS_FILE } from "./factors-csv.ts";
 import { SETTINGS_FILE } from "./settings-csv.ts";
@@ -29,66 +31,90 @@ const ROWS_MAX = 200;
  * Renders the whole page.
  * @param rendered the view's rendered charts
  * @param simulator the embedded simulator, or the reason for its absence
- * @param paperSvgs the rendered `view.figures`, by name
+ * @param paperSvgs the rendered `view.figures` by name, and `view.answerFigure` as "answer"
+ * @param exampleCharts the rendered charts of `view.example`
  */
 export function renderStudyPage(
   view: StudyView,
   rendered: readonly PageChart[],
   simulator?: PageSimulator | string,
   paperSvgs: ReadonlyMap<string, string> = new Map(),
+  exampleCharts: readonly PlacedChart[] = [],
 ): string {
-  const { study, comparison } = view;
-  const errorSvg = paperSvgs.get("error");
-  const references = [...paperSvgs].filter(([name]) => name.startsWith("reference-"));
-  // The comparison table and the explorer already show the primary metric.
+  const { study, comparison, explorer } = view;
+  const answer = comparison ?? adviceAnswer(view);
+  // The answer's figure and the summary already show the primary metric.
   const shown = rendered.filter(({ chart }) => comparison === undefined || chart.id !== "battery");
-  const figures = shown.map(
-    (picture) =>
-      html`<section class="picture-part" aria-label="${picture.chart.title}">${dataFigure(picture, view.charts[rendered.indexOf(picture)])}</section>`,
-  );
-  const result = comparison === undefined ? resultSection(view) : answerHtml(comparison);
-  return renderInteractivePage({
+  const charts = shown.map((picture) => dataFigure(picture, view.charts[rendered.indexOf(picture)]));
+  const [chart, ...moreCharts] = orderFigures(view, charts, paperSvgs);
+  const protocols = view.sites.flatMap(({ best }) => best.map(({ named }) => named));
+  const exampleNames = [...new Set(exampleCharts.flatMap(({ chart }) => chart.signals.protocols ?? []))];
+  const toggles = exampleNames.map((name) => protocols.find((one) => one.name === name) ?? { name });
+  return renderReport({
     title: study.title,
     facts: studySubtitle(study),
     about: study.description ?? "",
-    main: html`${references.map(([name, svg]) => paperFigure(name, "Simulation and reference", svg))}
-${result}
-${errorSvg === undefined ? "" : paperFigure("error", view.study.arms.some(({ worlds }) => worlds.some((run) => run?.accuracy != null)) ? "Cost against accuracy" : "Cost against error", errorSvg)}
-${view.explorer === undefined ? "" : explorerSection(view.explorer, dataLink(SETTINGS_FILE, view.settings))}
-${listSection("expected", "Expectations", view.expected)}
-${figures}
-${comparison === undefined ? "" : answerDetailsHtml(comparison)}
-${simulatorSection(simulator)}
-${comparison !== undefined && typeof simulator === "object" ? missedAlarmList(view) : ""}
-${view.flip?.section ?? ""}
-${faultsSection(view.broken)}
-${comparison === undefined ? advisedSection(view) : ""}
-${methodSection(study, comparison === undefined || view.silence !== undefined ? view.confidence : [])}
-${repeatSection(study)}`,
-    chartData: buildClientChartData([], shown),
+    answer: { ...answer, sections: [...section("expected", "Expectations", view.expected), ...answer.sections] },
+    reasons: comparison === undefined ? adviceReasons(view) : undefined,
+    chart,
+    colours: new Map(protocols.map(({ protocol, colour }) => [protocol, colour])),
+    tables: html`${protocols.length === 0 ? html`<p>No run of this study has a result yet.</p>` : ""}${faultsSection(view.broken)}
+${folded("More charts", html`${moreCharts}`)}`,
+    why: html`${exampleSection(view, renderChartControls(toggles, exampleCharts), exampleCharts)}${view.flip?.section ?? ""}`,
+    explore: html`${typeof simulator === "object" ? missedAlarmList(view.sites, view.metric) : ""}
+${explorer === undefined ? "" : explorerSection(explorer, dataLink(SETTINGS_FILE, view.settings))}`,
+    method: methodParts(study, comparison === undefined || view.silence !== undefined ? view.confidence : []),
+    chartData: buildClientChartData(exampleNames, [...shown, ...exampleCharts]),
     simulator,
   });
 }
 
-function resultSection({ answer, study }: StudyView): Html {
-  const remarks = [
-    ...diagnosticLines(storedDiagnostics(study), "warning").map((one) => `Warning: ${one}`),
-    ...diagnosticLines(storedDiagnostics(study), "note"),
+/** The page's figures, first the one that the conclusion is about. */
+function orderFigures(
+  { study, comparison }: StudyView,
+  charts: readonly Html[],
+  svgs: ReadonlyMap<string, string>,
+): readonly Html[] {
+  const figures = (pattern: RegExp, title: string) =>
+    [...svgs].filter(([name]) => pattern.test(name)).map(([name, svg]) => paperFigure(name, title, svg));
+  const hasAccuracy = study.arms.some(({ worlds }) => worlds.some((run) => run?.accuracy != null));
+  return [
+    ...figures(/^reference-/, "Simulation and reference"),
+    ...charts,
+    ...figures(/^answer$/, comparison?.question ?? "Result"),
+    ...figures(/^error$/, hasAccuracy ? "Cost against accuracy" : "Cost against error"),
   ];
-  const { headline, sentences, asked = [] } = answer;
+}
+
+function exampleSection({ example }: StudyView, controls: Html, charts: readonly PlacedChart[]): Html {
+  if (example === undefined || charts.length === 0) return html``;
+  const { seed, factors, command } = example;
+  return html`<div class="rest"><p>These charts show seed ${line(seed)} of the chosen settings${factors === "" ? "" : `, with ${factors}`}:</p>
+${copyableCommand("example", html`${command}`)}
+${controls}${renderFigures(charts)}</div>`;
+}
+
+/** A recommendation, for a page without a comparison. */
+function adviceAnswer(view: StudyView): Answer {
+  return createAnswer({
+    headline: [view.answer.headline],
+    tables: adviceTables(view),
+    warnings: diagnosticLines(storedDiagnostics(view.study), "warning"),
+    sections: section("notes", "Notes", diagnosticLines(storedDiagnostics(view.study), "note"), true),
+    validation: view.study.validation?.text,
+  });
+}
+
+function adviceReasons({ answer: { sentences, asked = [] }, study }: StudyView): Html {
   const failures = study.failures.length;
   const list = sentences.map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
   if (failures > 0) {
     list.push(
-      html`<li>${count(failures)} ${failures === 1 ? "run" : "runs"} failed and ${failures === 1 ? "is" : "are"} missing here: <a href="#rules">see why</a>.</li>`,
+      html`<li>${count(failures)} ${failures === 1 ? "run" : "runs"} failed and ${failures === 1 ? "is" : "are"} missing here: <a href="#failed">see why</a>.</li>`,
     );
   }
-  return html`<section class="verdict" aria-labelledby="verdict"><h2 id="verdict">Result</h2>
-<p class="headline">${keepUnitsTogether(headline)}</p>
-${list.length === 0 ? "" : html`<ul>${list}</ul>`}
-${asked.length === 0 ? "" : html`<dl class="asked">${asked.map(questionMarkup)}</dl>`}
-${renderBulletList(remarks)}${validationHtml(study.validation?.text)}
-</section>`;
+  return html`${list.length === 0 ? "" : html`<ul>${list}</ul>`}
+${asked.length === 0 ? "" : html`<dl class="asked">${asked.map(questionMarkup)}</dl>`}`;
 }
 
 function questionMarkup({ question, answer, lines = [] }: QuestionAndAnswer): Html {
@@ -96,9 +122,9 @@ function questionMarkup({ question, answer, lines = [] }: QuestionAndAnswer): Ht
 }
 
 /** The arms of a recommendation, for a page without the comparison table. */
-function advisedSection({ study, sites: factorGroups, metric, answer }: StudyView): Html {
+function adviceTables({ study, sites: factorGroups, metric, answer }: StudyView): readonly Table[] {
   const rows = factorGroups.flatMap(({ best }) => best).slice(0, ROWS_MAX);
-  if (rows.length === 0) return html`<p>No run of this study has a result yet.</p>`;
+  if (rows.length === 0) return [];
   const seeds = study.seeds.length;
   // A page that answers several questions has no ranking.
   const caption = `${seeds === 1 ? "One seed" : "Medians over the seeds"}${answer.asked === undefined ? ", the best first" : ""}.`;
@@ -108,42 +134,27 @@ function advisedSection({ study, sites: factorGroups, metric, answer }: StudyVie
   columns.push(...costColumns(metric), ...answerColumns(metric, rows));
   if (rows.some(({ worlds }) => worlds !== seeds))
     columns.push({ title: "seeds", cell: ({ worlds }) => `${worlds} of ${seeds}` });
-  return html`<section aria-labelledby="best"><h2 id="best">What was compared</h2>
-${protocolTable({ caption, rows, emphasised: new Set(), columns })}
-</section>`;
+  return [{ id: "best", isSummary: true, caption, ...tabulate(rows, columns), notes: [] }];
 }
 
-/** The best settings that missed alarms. The page's simulator adds a button to each, which animates such a run. */
-function missedAlarmList({ sites: factorGroups }: StudyView): Html {
-  const items = factorGroups.flatMap(({ best, label: factors }) =>
-    best
-      .filter(({ missed }) => (missed?.missed ?? 0) > 0)
-      .map(({ arm, named, settings, missed }) => {
-        const name = [named.name, settings, factors].filter((part) => part !== "").join(", ");
-        return html`<li data-arm="${arm.id}"><bdi>${line(name)}</bdi>: <span data-title="missed alarms">${missedLabel(missed)}</span></li>`;
-      }),
+function methodParts(study: Study, confidence: readonly string[]): Html {
+  const { arms, failures, assumptions } = study;
+  const failed = folded(
+    `${count(failures.length)} failed ${failures.length === 1 ? "run" : "runs"}`,
+    html`<div class="failed" id="failed">${sentenceList(failures)}</div>`,
   );
-  if (items.length === 0) return html``;
-  return html`<section aria-labelledby="missed"><h2 id="missed">Runs with missed alarms</h2><ul>${items.slice(0, SENTENCES_MAX)}</ul></section>`;
-}
-
-function methodSection({ arms, failures, assumptions }: Study, confidence: readonly string[]): Html {
-  const failed =
-    failures.length === 0
-      ? ""
-      : html`<div class="failed"><h3>${count(failures.length)} failed ${failures.length === 1 ? "run" : "runs"}</h3>${sentenceList(failures)}</div>`;
-  const terms = glossary(arms.flatMap(({ kind, of }) => [kind, of ?? []].flat()));
-  return html`<section class="rules" aria-labelledby="rules"><h2 id="rules">Method and assumptions</h2>${failed}
-${confidence.length === 0 ? "" : html`<h3>Confidence</h3>${sentenceList(confidence)}`}
-<div class="rest">${terms.markup === "" ? "" : html`<h3>Protocols</h3>${terms}`}
-${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${count(assumptions.length)})</summary>${sentenceList(assumptions)}</details>`}</div>
-</section>`;
+  return html`${failures.length === 0 ? "" : failed}
+${folded("Confidence", sentenceList(confidence))}
+${glossary(arms)}
+${folded(`Assumptions (${count(assumptions.length)})`, sentenceList(assumptions))}
+${folded("How to repeat it", repeatSection(study))}`;
 }
 
 /** Most sentences shown per list. */
 const SENTENCES_MAX = 50;
 
 function sentenceList(list: readonly string[]): Html {
+  if (list.length === 0) return html``;
   const items = list.slice(0, SENTENCES_MAX).map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
   const left = list.length - items.length;
   return html`<ul>${items}${left > 0 ? html`<li>… and ${count(left)} more.</li>` : ""}</ul>`;
@@ -156,10 +167,8 @@ function repeatSection({ command, code, added, ...study }: Study): Html {
   const seeds = [...study.seeds, ...(added?.seeds ?? [])];
   const named = seeds.slice(0, SEEDS_MAX).map(line);
   const all = seeds.length > named.length ? [...named, `${count(seeds.length - named.length)} more`] : named;
-  return html`<section class="rest repeat" aria-labelledby="repeat"><h2 id="repeat">How to repeat it</h2>
-<div class="command"><pre tabindex="0"><code id="command">${command}</code></pre><button type="button" data-copy="command" hidden>Copy</button></div>
-<p>Seeds ${joinList(all)}; simulation code <code>${line(code)}</code>. The same seeds and code give the same results on every machine.</p>
-</section>`;
+  return html`${copyableCommand("command", html`${command}`)}
+<p>Seeds ${joinList(all)}; simulation code <code>${line(code)}</code>. The same seeds and code give the same results on every machine.</p>`;
 }
 
 /**
@@ -172,9 +181,16 @@ export async function renderStudyFiles(
 ): Promise<{ readonly [path: string]: string | Uint8Array }> {
   const rendered: PageChart[] = [];
   for (const { chart } of view.charts) rendered.push({ chart, svg: await renderSvg(chart, "light") });
+  const examples: PlacedChart[] = [];
+  for (const chart of view.example?.charts ?? [])
+    examples.push({ id: `example-${chart.id}`, chart, svg: await renderSvg(chart, "light") });
   const tradeOff = view.explorer?.tradeOff;
   const figures = new Map<string, string>();
-  for (const [name, spec] of Object.entries({ ...(tradeOff && { "trade-off": tradeOff }), ...view.figures }))
+  for (const [name, spec] of Object.entries({
+    ...(tradeOff && { "trade-off": tradeOff }),
+    ...(view.answerFigure && { answer: view.answerFigure }),
+    ...view.figures,
+  }))
     figures.set(name, await renderSpec(spec));
   return {
     [`data/${SETTINGS_FILE}`]: formatCsv(view.settings),
@@ -183,6 +199,7 @@ export async function renderStudyFiles(
     ...Object.fromEntries(view.charts.map(({ file, table }) => [`data/${file}`, formatCsv(table)])),
     ...(view.flip !== undefined && { [`data/${view.flip.file}`]: formatCsv(view.flip.table) }),
     ...Object.fromEntries(rendered.map(({ chart, svg }) => [`charts/${chart.id}.svg`, svg])),
-    "report.html": renderStudyPage(view, rendered, simulator, figures),
+    ...Object.fromEntries(examples.map(({ id, svg }) => [`charts/${id}.svg`, svg])),
+    "report.html": renderStudyPage(view, rendered, simulator, figures, examples),
   };
 }

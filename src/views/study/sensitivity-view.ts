@@ -146,7 +146,7 @@ const SENSITIVITY_FILE = "flip.csv";
 
 function sensitivitySection(verdict: Sensitivity, words: SensitivityText, table: CsvTable): Html {
   const items = verdict.ranges.map((range) => rangeItem(range, verdict));
-  return html`<section class="flip" aria-labelledby="flip"><h2 id="flip">Sensitivity</h2>
+  return html`<section class="flip" aria-labelledby="flip"><h3 id="flip">Sensitivity</h3>
 <p><strong>${keepUnitsTogether(words.headline)}</strong></p>
 ${renderBulletList([...words.turning, ...words.others])}
 <ol class="ranges">${items}</ol>
@@ -160,7 +160,7 @@ function rangeItem(range: RangeResult, verdict: Sensitivity): Html {
     const text = html`<span>${keepUnitsTogether(formatStepValue(step.value))}${step.isOwn && step.value !== null ? " (as in the scenario)" : ""}</span> ${keepUnitsTogether(stepText(step))}`;
     return changesResult(step, verdict.winner, true) ? html`<li><strong>${text}</strong></li>` : html`<li>${text}</li>`;
   });
-  return html`<li><h3>${capital(range.name)}</h3><ul class="steps">${steps}</ul><small>Why these values: ${keepUnitsTogether(range.source)}.</small></li>`;
+  return html`<li><h4>${capital(range.name)}</h4><ul class="steps">${steps}</ul><small>Why these values: ${keepUnitsTogether(range.source)}.</small></li>`;
 }
 
 /** "Resonance, 0.900× energy", with a question mark if not significant. */

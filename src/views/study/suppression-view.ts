@@ -1,5 +1,7 @@
 /** The lifetime gain from report by exception over two swept settings, as sentences, a heat map and a table. */
 
+import { simpleTable } from "../../../reports/answer/answer.ts";
+import { tableHtml } from "../../../reports/answer/html.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { tooltipEntries, vegaLiteSpec } from "../../../reports/charts/spec-helpers.ts";
@@ -7,7 +9,7 @@ import { COLOUR_RANGE, SOFT_INK } from "../../../reports/charts/theme.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
 import { count } from "../../../reports/number-format.ts";
 import type { StudyChart } from "../../../reports/page/data-figure.ts";
-import { type Html, html, line } from "../../../reports/page/html.ts";
+import { folded, type Html, line } from "../../../reports/page/html.ts";
 import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import type { SilenceCell, SilenceMap, SuppressionEffect } from "../../study/conclusion/suppression-map.ts";
 import { buildSuppressionMap } from "../../study/conclusion/suppression-map.ts";
@@ -246,10 +248,7 @@ function gainTable({ cells }: SilenceMap, [x, y]: Axes): Html {
   const caption = `Gain in network lifetime from send-on-delta, by ${x.title} and ${y.title}`;
   const rows = y.steps.map((step, up) => {
     const matching = x.steps.map((_, across) => cells.find((cell) => cell.across === across && cell.up === up));
-    return html`<tr><th scope="row">${line(step)}</th>${matching.map((cell) => html`<td>${cell === undefined ? "n/a" : formatGain(cell.factor)}</td>`)}</tr>`;
+    return [line(step), ...matching.map((cell) => (cell === undefined ? "n/a" : formatGain(cell.factor)))] as const;
   });
-  return html`<details><summary>The map as a table</summary><div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table>
-<caption><span>${caption}.</span></caption>
-<thead><tr><td></td>${x.steps.map((step) => html`<th scope="col">${line(step)}</th>`)}</tr></thead>
-<tbody>${rows}</tbody></table></div></details>`;
+  return folded("The map as a table", tableHtml(simpleTable("gain", ["", ...x.steps.map(line)], rows, { caption })));
 }

@@ -2,6 +2,7 @@
 
 import type { TopLevelSpec } from "vega-lite";
 import type { Answer } from "../../../reports/answer/answer.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
 import { count, duration } from "../../../reports/number-format.ts";
 import type { StudyChart } from "../../../reports/page/data-figure.ts";
@@ -35,6 +36,12 @@ export interface StudyView {
   readonly explorer?: Explorer | undefined;
   /** Figures that are written beside the page, by name. */
   readonly figures?: { readonly [name: string]: TopLevelSpec };
+  /** The figure beside the conclusion. */
+  readonly answerFigure?: TopLevelSpec | undefined;
+  /** One seed of the chosen settings, whose charts explain the result. */
+  readonly example?:
+    | { readonly seed: string; readonly factors: string; readonly command: string; readonly charts: readonly Chart[] }
+    | undefined;
   /** A row for each protocol and setting. */
   readonly settings: CsvTable;
   /** A row for each combination of factors, if there are several. */

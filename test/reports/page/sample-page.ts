@@ -3,7 +3,7 @@
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import type { RunResult } from "../../../src/run/result.ts";
-import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
+import { buildRunCharts, whyCharts } from "../../../src/views/charts/run-charts.ts";
 import { type PageInput, renderPage } from "../../../src/views/run/run-page.ts";
 import { madeResult, madeTables } from "../charts/synthetic.ts";
 
@@ -17,6 +17,8 @@ export const pageCharts: readonly PageChart[] = buildRunCharts(pageResult, madeT
   chart,
   svg: '<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg" style="x: y"><text>picture</text></svg>',
 }));
+
+export const whyIds = whyCharts(pageResult, madeTables(made)).map(({ id }) => id);
 
 export const provenance: PageInput["provenance"] = {
   description: "Made up.",
@@ -33,6 +35,7 @@ export function samplePage(changes: Partial<PageInput> = {}): string {
     result: pageResult,
     answer: runAnswer(changes.result ?? pageResult),
     charts: pageCharts,
+    whyIds,
     provenance,
     ...changes,
   });

@@ -5,8 +5,9 @@ import { rolldown } from "rolldown";
 export { launch } from "../../../src/tools/chromium.ts";
 export { chromiumPath } from "../../../src/tools/system-tools.ts";
 
-/** Scrolls through the page to trigger the lazy rendering of its charts, then back to the top. */
+/** Unfolds and scrolls through the page to trigger the lazy rendering of its charts, then back to the top. */
 export async function reachAllCharts(page: Page): Promise<void> {
+  for (const fold of await page.locator("details:has(.chart) > summary").all()) await fold.click();
   for (const chart of await page.locator(".chart").all()) {
     await chart.scrollIntoViewIfNeeded();
     await chart.locator("svg").waitFor();

@@ -67,7 +67,7 @@ describe.skipIf(!hasChromium)(
 
     it("fails the checks if it has an external image, an inline style or overflow (negative control)", async () => {
       const faultyFile = join(folder, "twin.html");
-      const extra = `<img src="https://example.org/x.png" alt=""><p style="width: 9px">${"w".repeat(9)}</p>`;
+      const extra = `<img src="x.png" alt=""><p style="width: 9px">${"w".repeat(9)}</p>`;
       const wide = `<table><tr><td>${"w".repeat(200)}</td></tr></table>`;
       writeFileSync(faultyFile, samplePage({ charts: [] }).replace("</main>", `${extra}${wide}</main>`));
       const { page: other, complaints: faultyComplaints } = await openPage(browser, faultyFile);
@@ -75,6 +75,14 @@ describe.skipIf(!hasChromium)(
       expect(faultyComplaints.join()).toMatch(/img-src/);
       expect(faultyComplaints.join()).toMatch(/style-src/);
       await other.close();
+    });
+
+    it("has the conclusion and one chart within 1,280 × 800, and then one table", async () => {
+      await page.evaluate("scrollTo(0, 0)");
+      const { y, height } = (await page.locator(".lead").boundingBox())!;
+      expect(y + height).toBeLessThanOrEqual(800);
+      expect(await page.locator(".lead svg").count()).toBe(1);
+      expect(await page.locator("table").filter({ visible: true }).count()).toBe(1);
     });
 
     it("renders charts lazily, as they scroll into view", async () => {
@@ -90,7 +98,7 @@ describe.skipIf(!hasChromium)(
       }
     });
 
-    it("shows key figures on a phone without scrolling sideways", async () => {
+    it("shows the summary on a phone without scrolling sideways", async () => {
       await page.setViewportSize({ width: 390, height: 900 });
       const boxes = await page
         .locator(".arms td")
@@ -125,7 +133,8 @@ describe.skipIf(!hasChromium)(
       const legend = () => drawing("latency").textContent();
       expect(await text()).toContain(name);
       expect(await legend()).toContain(name);
-      for (let tabs = 0; tabs < 20 && !(await box.evaluate((one) => one === one.ownerDocument.activeElement)); tabs++) {
+      await page.locator(".skip").focus();
+      for (let tabs = 0; tabs < 40 && !(await box.evaluate((one) => one === one.ownerDocument.activeElement)); tabs++) {
         await page.keyboard.press("Tab");
       }
       await page.keyboard.press("Space");
@@ -204,11 +213,11 @@ describe.skipIf(!hasChromium)(
       await page.emulateMedia({ media: "print" });
       await page.evaluate('dispatchEvent(new Event("beforeprint"))');
       expect(await page.locator("details:not([open])").count()).toBe(0);
-      expect(await page.locator(".rest").filter({ visible: true }).count()).toBeGreaterThan(2);
+      expect(await page.locator(".rest").filter({ visible: true }).count()).toBe(await page.locator(".rest").count());
       await page.evaluate('dispatchEvent(new Event("afterprint"))');
       await page.emulateMedia({ media: "screen" });
       await page.getByRole("combobox", { name: "Print" }).selectOption("answer");
-      expect(await page.locator("details[open]").count()).toBe(0);
+      expect(await page.locator("details[open]:not(:has(.chart))").count()).toBe(0);
     });
 
     it("keeps a chart's selection after a theme change and after printing", async () => {

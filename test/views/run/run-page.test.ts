@@ -9,7 +9,7 @@ import { embeddedJson, escapeHtml, html, keepUnitsTogether } from "../../../repo
 import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import { STYLE } from "../../../reports/page/style.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { pageCharts, pageResult, provenance, samplePage } from "../../reports/page/sample-page.ts";
+import { pageCharts, pageResult, provenance, samplePage, whyIds } from "../../reports/page/sample-page.ts";
 
 const page = samplePage();
 const pageWithoutCharts = samplePage({ charts: [] });
@@ -31,6 +31,15 @@ describe("the page of a run", () => {
       expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(chart.description)));
   });
 
+  it("has its parts in order, and every table of the answer and every chart once", () => {
+    const markup = markupOf(samplePage({ answerSvg: "<svg></svg>", simulator: "None." }));
+    const all = (pattern: RegExp) => [...markup.matchAll(pattern)].map(([, id]) => id);
+    expect(all(/<h2 id="(\w+)"/g)).toEqual(["verdict", "table", "why", "explore", "method"]);
+    const tables = [...runAnswer(pageResult).tables.map(({ id }) => id), "figures", "digests", "files"];
+    expect(all(/data-table="([^"]+)"/g).sort()).toEqual(tables.sort());
+    expect(all(/data-chart="([^"]+)"/g)).toEqual([...new Set([...whyIds, ...pageCharts.map(({ chart }) => chart.id)])]);
+  });
+
   it("is smaller than 1.5 MB", () => {
     expect(pageCharts.length).toBeGreaterThan(3);
     expect(Buffer.byteLength(page)).toBeLessThan(1_500_000);
@@ -42,20 +51,20 @@ describe("the page of a run", () => {
       pageCharts.length,
     );
     const heavy = pictures(`<svg>${"x".repeat(200_000)}</svg>`);
-    // The main chart and the first of the others.
-    expect(heavy.match(/<noscript><div class="picture"><svg>/g)).toHaveLength(2);
-    expect(heavy).toContain(`charts/${pageCharts[2]!.chart.id}.svg`);
+    // The main chart and the first of the open and of the folded ones.
+    expect(heavy.match(/<noscript><div class="picture"><svg>/g)).toHaveLength(3);
+    expect(heavy).toContain(`charts/${whyIds[1]}.svg`);
   });
 
-  it("skips no heading level, and gives each table a caption and headers", () => {
+  it("skips no heading level, and gives each table a name and headers", () => {
     const levels = [...markupOf(page).matchAll(/<h([1-6])/g)].map(([, level]) => Number(level));
     expect(levels[0]).toBe(1);
     levels.slice(1).forEach((level, i) => {
       expect(level).toBeGreaterThan(1);
       expect(level - levels[i]!).toBeLessThanOrEqual(1);
     });
-    const tables = markupOf(page).match(/<table>[\s\S]*?<\/table>/g)!;
-    for (const table of tables) expect(table).toMatch(/<caption>[\s\S]*<th scope="/);
+    const tables = markupOf(page).match(/<[^<]*<table[\s\S]*?<\/table>/g)!;
+    for (const table of tables) expect(table).toMatch(/aria-label="[^"][\s\S]*<th scope="/);
     expect(page).toContain('<html lang="en">');
   });
 

@@ -101,7 +101,7 @@ describe.skipIf(!hasChromium)(`the page of a study in Chromium${skipNote}`, () =
   it("has no overlapping table cells on a phone", async () => {
     const phone = await browser.newPage({ viewport: { width: 540, height: 800 }, javaScriptEnabled: false });
     await phone.goto(pathToFileURL(join(folder, "report.html")).href);
-    const cells = await phone.locator("#best ~ .arms tbody tr").first().locator("td").all();
+    const cells = await phone.locator("[data-table=best] tbody tr").first().locator("td").all();
     const boxes = await Promise.all(cells.map(async (cell) => (await cell.boundingBox())!));
     expect(boxes.length).toBeGreaterThan(3);
     for (const [i, one] of boxes.entries())

@@ -3,6 +3,7 @@
  * formula. An arm is one protocol with one combination of settings; its `worlds` are its runs, one per seed.
  * `exploredView` builds the report's model, including the data of its interactive plot.
  */
+
 import { createHash } from "node:crypto";
 import { parse as parseCsv } from "csv-parse/sync";
 import { describe, expect, it } from "vitest";
@@ -13,6 +14,7 @@ import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { renderStudyFiles, renderStudyPage } from "../../../src/views/study/page.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
+import { pageCharts } from "../../reports/page/sample-page.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf, studyByRuns } from "../../support/studies.ts";
 import { CASES, exploredView, LARGE, ODD_NAME } from "./cases.ts";
@@ -62,6 +64,18 @@ describe("the page of a study", () => {
     const page = renderStudyPage(exploredView({ ...Object.values(CASES)[0], warnings: ["node-4 is silent"] }), []);
     const resultSection = markupOf(page).split('id="verdict"')[1].split("</section>")[0];
     expect(resultSection).toContain("node-4 is silent");
+  });
+
+  it("explains the result with its example run, and has no such part without one", async () => {
+    const study = CASES["nothing missed"]!;
+    // The study has a chart with this ID too.
+    const charts = pageCharts.map(({ chart }) => chart).filter(({ id }) => id === "battery");
+    const example = { seed: "seed-7", factors: "", command: "npx resonance run out --cell 3", charts };
+    const files = await renderStudyFiles({ ...buildStudyView(study, concludeStudy(study)), example });
+    const [, why] = markupOf(fileIn(files, "report.html")).split('id="why"');
+    for (const text of [example.seed, example.command, 'data-chart="example-battery"']) expect(why).toContain(text);
+    expect(Object.keys(files)).toContain("charts/example-battery.svg");
+    expect(await pageOf(study)).not.toContain('id="why"');
   });
 
   it("would fail the nesting check with an unclosed tag", () => {

@@ -69,7 +69,7 @@ describe("the output of resonance cluster", () => {
   });
 
   it("has the same figures on the page as in the terminal", () => {
-    const rows = [...page.matchAll(/<tr role="row" data-arm=.*?<\/tr>/gs)].map(([row]) =>
+    const rows = [...page.matchAll(/<tr><th scope="row"><span class="name">.*?<\/tr>/gs)].map(([row]) =>
       NUMBERS.map((title) => new RegExp(`data-title="${title}">([^<]*)<`).exec(row)![1]!),
     );
     const printed = [...stdout.matchAll(/^.*? {2,}([\d.]+) +([\d.]+ s) +([\d.]+ s) +([\d.]+) .*$/gm)].map(

@@ -70,7 +70,7 @@ describe.skipIf(chromiumPath === undefined)("the report page", () => {
 
   it("links missed alarms to their animation, beside the what-if panel, at phone width", async () => {
     const { page, complaints } = opened;
-    const buttons = page.locator("[data-title='missed alarms'] button");
+    const buttons = page.locator("[data-column=missed] button");
     expect(await buttons.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel))).toEqual([
       "Watch an alarm that Raw UDP with deadband missed",
     ]);

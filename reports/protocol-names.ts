@@ -158,7 +158,7 @@ export interface NamedProtocol {
   readonly name: string;
   /** Form for table rows: "MQTT, deadband (compact)". */
   readonly label: string;
-  /** Index into the theme's protocol colours; every second protocol of a kind gets the darker variant. */
+  /** Index into the theme's protocol colours; the second protocol of a kind gets the darker variant, further ones a free colour. */
   readonly colour: number;
 }
 
@@ -196,8 +196,19 @@ export function namedProtocols(entries: readonly ProtocolEntry[]): ReadonlyMap<s
       colour: (info === undefined ? unusedColours.shift() : undefined) ?? colour,
     });
   }
-  const colours = spreadColours([...named.values()].map(({ colour }) => colour));
+  const colours = spreadColours(distinctColours([...named.values()].map(({ colour }) => colour)));
   return new Map([...named].map(([protocol, one], i) => [protocol, { ...one, colour: colours[i] }]));
+}
+
+/** The indices of the protocol colours that are not among `used`. */
+export function freeColours(used: readonly number[]): number[] {
+  return [...Array(2 * KIND_COLOURS).keys()].filter((colour) => !used.includes(colour));
+}
+
+/** Replaces each repeated colour by a free one, while there are any. */
+function distinctColours(preferred: readonly number[]): readonly number[] {
+  const free = freeColours(preferred);
+  return preferred.map((colour, i) => (preferred.indexOf(colour) === i ? colour : (free.shift() ?? colour)));
 }
 
 /** Capitalisation of computer and format names in language-model scenarios. */

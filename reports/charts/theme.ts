@@ -1,4 +1,4 @@
-/** Vega-Lite configuration of each theme. Specifications refer to colours by role. */
+/** Vega-Lite configuration of each theme, for charts and figures alike. Specifications refer to colours by role. */
 import type { Config } from "vega-lite";
 import type { Theme } from "./chart.ts";
 import { PALETTES } from "./palette.ts";
@@ -23,26 +23,55 @@ export function themeColourSignals(theme: Theme) {
   ];
 }
 
-/** Returns a theme's Vega-Lite configuration. */
-export function themeConfig(theme: Theme): Config {
-  const { background, ink, softInk, grid, protocols, states, parts, ramp } = PALETTES[theme];
+/** The font and colours that charts and figures share. Each adds its own spacing. */
+export function baseConfig(theme: Theme, fontSizePx: number) {
+  const { background, ink, softInk, grid } = PALETTES[theme];
   const text = {
     labelColor: ink,
-    labelFontSize: 11,
+    labelFontSize: fontSizePx,
     titleColor: softInk,
-    titleFontSize: 11,
+    titleFontSize: fontSizePx,
     titleFontWeight: "normal",
   };
-  const limits = { labelLimit: 320, titleLimit: 480, aria: false };
-  const config = {
-    // Screen readers get the chart's title and caption; individual marks would be useless or misleading.
-    mark: { aria: false },
+  return {
     background,
     font: FONT,
-    padding: 8,
     view: { stroke: null },
-    axis: { ...text, ...limits, gridColor: grid, domainColor: softInk, tickColor: softInk, labelOverlap: "parity" },
-    legend: { ...text, ...limits, orient: "top", direction: "horizontal", symbolStrokeWidth: 2 },
+    axis: { ...text, gridColor: grid, domainColor: softInk, tickColor: softInk },
+    legend: text,
+    header: text,
+  };
+}
+
+/**
+ * CSS that gives inline SVG, drawn in the light theme, the colours of the page's current theme.
+ * @param scope selects the elements around such pictures
+ */
+export function themedSvgStyle(scope: string): string {
+  const { background, ink, softInk, grid, protocols } = PALETTES.light;
+  const properties = [
+    ...Object.entries({ background, ink, "soft-ink": softInk, grid }),
+    ...protocols.map((colour, i) => [`c${i}`, colour]),
+  ];
+  return properties
+    .flatMap(([name, colour]) =>
+      ["fill", "stroke"].map((paint) => `${scope} [${paint}="${colour}"]{${paint}:var(--${name})}`),
+    )
+    .join("");
+}
+
+/** Returns a theme's Vega-Lite configuration for charts. */
+export function themeConfig(theme: Theme): Config {
+  const { ink, softInk, protocols, states, parts, ramp } = PALETTES[theme];
+  const base = baseConfig(theme, 11);
+  const limits = { labelLimit: 320, titleLimit: 480, aria: false };
+  const config = {
+    ...base,
+    // Screen readers get the chart's title and caption; individual marks would be useless or misleading.
+    mark: { aria: false },
+    padding: 8,
+    axis: { ...base.axis, ...limits, labelOverlap: "parity" },
+    legend: { ...base.legend, ...limits, orient: "top", direction: "horizontal", symbolStrokeWidth: 2 },
     title: { color: ink, subtitleColor: softInk, anchor: "start", frame: "group", fontSize: 14, offset: 10 },
     // For missing values, such as a gateway's battery.
     scale: { invalid: { fill: { value: "#8b9098" } } },

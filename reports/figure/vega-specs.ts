@@ -1,5 +1,8 @@
 /** Vega-Lite specifications of figures for papers. One px is one pt in print; dashes and shapes distinguish lines in greyscale. */
 import type { TopLevelSpec } from "vega-lite";
+import { PALETTES } from "../charts/palette.ts";
+import { SCHEMA } from "../charts/spec-helpers.ts";
+import { baseConfig } from "../charts/theme.ts";
 import { proseLines } from "../terminal-text.ts";
 import { lineStyles } from "./line-styles.ts";
 
@@ -22,6 +25,8 @@ export interface FigureStyle {
   readonly colours?: readonly number[] | undefined;
   /** Three panels in a row, for a screen. Default: as wide as one column of a paper. */
   readonly isWide?: boolean | undefined;
+  /** The size in px of a figure's only panel. */
+  readonly size?: { readonly width: number; readonly height: number };
 }
 
 export interface Figure extends FigureStyle {
@@ -41,10 +46,11 @@ export interface Figure extends FigureStyle {
   readonly note: string;
 }
 
+const { background, ink, softInk } = PALETTES.light;
 const FONT_SIZE = 8;
 const SMALL_FONT_SIZE = 7;
 /** Average character width, for wrapping text before it is measured. */
-const CHARACTER_WIDTH = 0.55 * FONT_SIZE;
+export const CHARACTER_WIDTH = 0.55 * FONT_SIZE;
 const NOTE_CHARACTER_WIDTH = 0.47 * SMALL_FONT_SIZE;
 const PANEL_GAP = 12;
 const KEY = { height: 11, sample: 26, gap: 5 };
@@ -70,7 +76,7 @@ const isSimulated = (line: string, marks: readonly Pick<FigureMark, "line" | "is
   marks.some((mark) => mark.line === line && !mark.isReference);
 
 /** A quantitative position whose scale fits the data. */
-function valueAxis(field: string, title: string, isLog = false) {
+export function valueAxis(field: string, title: string, isLog = false) {
   return {
     field,
     type: "quantitative",
@@ -81,8 +87,8 @@ function valueAxis(field: string, title: string, isLog = false) {
 }
 
 /** With its axis, a figure of up to eight panels fills a column of 3.5 in (252 pt); a larger or wide one fills the text width. */
-function panelGrid({ panels: { length }, isWide }: Pick<Frame, "panels" | "isWide">) {
-  if (length === 1) return { columns: 1, width: 200, height: 125 };
+function panelGrid({ panels: { length }, isWide, size }: Pick<Frame, "panels" | "isWide" | "size">) {
+  if (length === 1) return { columns: 1, width: 200, height: 125, ...size };
   if (isWide || length > 8) return { columns: length === 4 ? 2 : Math.min(3, length), width: 140, height: 125 };
   return length <= 3 ? { columns: 1, width: 200, height: 70 } : { columns: 2, width: 96, height: 70 };
 }
@@ -175,14 +181,14 @@ interface Frame extends FigureStyle {
 }
 
 /** The frame of every figure: legend, panels with common scales, note and style. */
-function framedSpec(frame: Frame): TopLevelSpec {
+export function framedSpec(frame: Frame): TopLevelSpec {
   const { panels, marks, note, entries, layer, transform } = frame;
   const { columns, width, height } = panelGrid(frame);
   const fullWidth = columns * width + (columns - 1) * PANEL_GAP;
   const lines = entries.map(({ line }) => line);
   const { color, strokeDash, shape } = lineStyles(lines, frame);
   const body = { width, height, layer };
-  const header = { title: null, labelExpr: "split(datum.value, ', ')", labelFontSize: FONT_SIZE, labelPadding: 3 };
+  const header = { title: null, labelExpr: "split(datum.value, ', ')", labelPadding: 3 };
   const chart =
     panels.length === 1
       ? body
@@ -211,7 +217,6 @@ function framedSpec(frame: Frame): TopLevelSpec {
     data: { values: keys },
     width: fullWidth,
     height: Math.ceil(lines.length / keysInRow) * KEY.height,
-    view: { stroke: null },
     layer: [
       {
         transform: [{ filter: "datum.hasDash" }],
@@ -226,10 +231,10 @@ function framedSpec(frame: Frame): TopLevelSpec {
     ],
   };
 
-  const text = { labelFontSize: FONT_SIZE, titleFontSize: FONT_SIZE, titleFontWeight: "normal" };
+  const base = baseConfig("light", FONT_SIZE);
   const values = marks.map((mark) => ({ ...mark, rank: panels.indexOf(mark.panel) }));
   const spec = {
-    $schema: "https://vega.github.io/schema/vega-lite/v6.json",
+    $schema: SCHEMA,
     title: { text: proseLines(note, "", Math.floor(fullWidth / NOTE_CHARACTER_WIDTH)), orient: "bottom" },
     spacing: 6,
     vconcat: [
@@ -237,15 +242,13 @@ function framedSpec(frame: Frame): TopLevelSpec {
       { data: { name: MARKS, values }, ...(transform && { transform }), ...chart },
     ],
     config: {
-      background: "white",
-      font: "Helvetica, Arial, sans-serif",
+      ...base,
       padding: 3,
-      view: { stroke: "#888888" },
-      axis: { ...text, domain: false, gridColor: "#e6e6e6", tickSize: 3, labelOverlap: "greedy", labelSeparation: 3 },
-      legend: text,
+      axis: { ...base.axis, tickSize: 3, labelOverlap: "greedy", labelSeparation: 3 },
+      text: { color: ink, fontSize: FONT_SIZE },
       line: { strokeWidth: 1.3 },
-      rule: { strokeWidth: 1.3 },
-      title: { fontSize: SMALL_FONT_SIZE, fontWeight: "normal", color: "#444444", anchor: "start", offset: 6 },
+      rule: { color: ink, strokeWidth: 1.3 },
+      title: { fontSize: SMALL_FONT_SIZE, fontWeight: "normal", color: softInk, anchor: "start", offset: 6 },
     },
   };
   // The compiler's types cannot follow encodings that are assembled from parts.
@@ -415,9 +418,9 @@ export function tradeOffSpec({ lines, xTitle, ...frame }: LineFrameData, yTitle:
     { mark: POINT, encoding: { ...position, shape } },
     {
       transform: MERGED_LABELS,
-      // A white halo keeps a label readable over error bars.
+      // A halo keeps a label readable over error bars.
       layer: [
-        { mark: { ...text, stroke: "white", strokeWidth: 2, strokeJoin: "round" }, encoding: label },
+        { mark: { ...text, stroke: background, strokeWidth: 2, strokeJoin: "round" }, encoding: label },
         { mark: text, encoding: { ...label, color } },
       ],
     },
@@ -433,18 +436,42 @@ export interface CurveMark extends Omit<FigureMark, "x"> {
   readonly xHigh?: number;
   /** Its position along the curve. */
   readonly order: number;
+  /** It gets a ring, and is not joined to its curve, since it may come from other seeds. */
+  readonly isChosen?: true;
 }
 
 export interface CurveFigure extends Omit<Figure, "x" | "marks"> {
   readonly xTitle: string;
   readonly marks: readonly CurveMark[];
+  readonly limit?: AxisLimit | undefined;
 }
 
+/** A limit on the x axis. */
+export interface AxisLimit {
+  readonly x: number;
+  readonly label: string;
+}
+
+/** A vertical line with its label above the panel. */
+function limitLayer(limit: AxisLimit, x: object) {
+  return {
+    data: { values: [limit] },
+    encoding: { x },
+    layer: [
+      { mark: { type: "rule", strokeWidth: 0.7, strokeDash: [3, 2] } },
+      { mark: { type: "text", y: -2, baseline: "bottom" }, encoding: { text: { field: "label" } } },
+    ],
+  };
+}
+
+const RING = { type: "point", filled: false, size: 120, strokeWidth: 1, opacity: 1 };
+
 /** One metric against another, with error bars in both directions. */
-export function curveSpec({ lines, xTitle, yTitle, ...frame }: CurveFigure): TopLevelSpec {
+export function curveSpec({ lines, xTitle, yTitle, limit, ...frame }: CurveFigure): TopLevelSpec {
   const { marks } = frame;
   const { color, strokeDash, shape } = lineStyles(lines, frame);
-  const isLogX = isLogarithmic(marks.map(({ x }) => x)) && marks.every(({ xLow = 1 }) => xLow > 0);
+  const isLogX =
+    isLogarithmic(marks.map(({ x }) => x)) && marks.every(({ xLow = 1 }) => xLow > 0) && (limit?.x ?? 1) > 0;
   const isLogY = isLogarithmic(marks.map(({ mean }) => mean)) && marks.every(({ low = 1 }) => low > 0);
   const x = (field: string) => valueAxis(field, xTitle, isLogX);
   const y = (field: string) => valueAxis(field, yTitle, isLogY);
@@ -458,7 +485,15 @@ export function curveSpec({ lines, xTitle, yTitle, ...frame }: CurveFigure): Top
     ...(marks.some(({ low }) => low !== undefined)
       ? [{ mark: bar, encoding: { ...position, y: y("low"), y2: { field: "high" }, color } }]
       : []),
-    { mark: "line", encoding: { ...position, color, strokeDash, order: { field: "order" } } },
+    ...(limit ? [limitLayer(limit, x("x"))] : []),
+    {
+      transform: [{ filter: "!datum.isChosen" }],
+      mark: "line",
+      encoding: { ...position, color, strokeDash, order: { field: "order" } },
+    },
+    ...(marks.some(({ isChosen }) => isChosen)
+      ? [{ transform: [{ filter: "datum.isChosen" }], mark: RING, encoding: { ...position, color } }]
+      : []),
     { mark: pointMark(marks), encoding: { ...position, color, shape } },
     ...(marks.some(({ mark }) => mark) ? [footnoteLayer(position)] : []),
   ];

@@ -10,6 +10,7 @@ import { loadStoredStudy } from "../stored-sweep/index.ts";
 import { PlotError } from "./layout.ts";
 import type { StudyOutput } from "./output.ts";
 
+export { answerFigure } from "./answer-figure.ts";
 export { chooseLayout, parseTarget } from "./layout.ts";
 export { buildOutput, checkOutputRequest, type OutputRequest, requestedMetrics, type StudyOutput } from "./output.ts";
 export { axisPaths, buildPlot, figureNote, figurePositions, LINES_MAX, lineColours, pickParameters } from "./plot.ts";

@@ -4,7 +4,7 @@ import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { type Answer, showDiagnostics, type Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
-import { KIND_COLOURS, namedProtocols } from "../../../reports/protocol-names.ts";
+import { freeColours, namedProtocols } from "../../../reports/protocol-names.ts";
 import { diagnosticsOfArms } from "../../study/diagnostics.ts";
 import { type Estimate, intervalMethod } from "../../study/estimate.ts";
 import { numericSteps } from "../../study/numeric-steps.ts";
@@ -212,13 +212,12 @@ export function lineColours(
   points: readonly Pick<PlacedPoint, "line" | "protocol">[],
 ): readonly number[] {
   const named = namedProtocols(arms);
-  const protocolColours = [
-    ...new Map(points.map(({ line, protocol }) => [line, named.get(protocol)!.colour])).values(),
-  ];
-  const free = [...Array(2 * KIND_COLOURS).keys()].filter((colour) => !protocolColours.includes(colour));
-  return protocolColours.map((colour, i) =>
-    protocolColours.indexOf(colour) === i ? colour : (free.shift() ?? colour),
-  );
+  const protocols = [...new Map(points.map(({ line, protocol }) => [line, protocol])).values()];
+  const free = freeColours(Array.from(named.values(), ({ colour }) => colour));
+  return protocols.map((protocol, i) => {
+    const { colour } = named.get(protocol)!;
+    return protocols.indexOf(protocol) === i ? colour : (free.shift() ?? colour);
+  });
 }
 
 /** The number of seeds and the method of the intervals. */

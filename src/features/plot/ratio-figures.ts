@@ -12,7 +12,7 @@ import type { Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { buildCurvePlot, curveFigure } from "./curve-plot.ts";
-import { figureNote, LINES_MAX, pickParameters } from "./plot.ts";
+import { figureNote, LINES_MAX, lineColours, pickParameters } from "./plot.ts";
 
 /** The figures by name; none if no factor was varied. */
 export function ratioFigures(decision: Decision): { readonly [name: string]: TopLevelSpec } {
@@ -31,13 +31,13 @@ export function ratioFigures(decision: Decision): { readonly [name: string]: Top
     const pair = compared?.pairs[0];
     const ratio = pair?.ratios[primary];
     if (pair === undefined || ratio === undefined) return [];
-    const label = (id: string) =>
-      names.label({ protocol: compared!.arms.find(({ arm }) => arm === id)!.protocol, settings: {} });
+    const protocolOf = (id: string) => compared!.arms.find(({ arm }) => arm === id)!.protocol;
+    const label = (id: string) => names.label({ protocol: protocolOf(id), settings: {} });
     const line = `${label(pair.arm)} ÷ ${label(pair.baseline)}`;
     const panel =
       y === undefined ? "" : [line, names.settings(pickParameters(circumstances, rest))].filter(Boolean).join(", ");
     const place = { x: settingNames.step(x, circumstances), y: y && settingNames.step(y, circumstances) };
-    return { ...place, panel, line, mean: ratio.mean, ...ratio.interval };
+    return { ...place, panel, line, protocol: protocolOf(pair.arm), mean: ratio.mean, ...ratio.interval };
   });
   const panels = allMarks.length === 0 ? [""] : [...new Set(allMarks.map(({ panel }) => panel))].slice(0, PANELS_SHOWN);
   const marks = allMarks.filter(({ panel }) => panels.includes(panel));
@@ -52,7 +52,8 @@ export function ratioFigures(decision: Decision): { readonly [name: string]: Top
   if (y !== undefined) return { map: heatMapSpec(frame, xAxis, settingNames.axis(y), title) };
   const lines = [...new Set(marks.map(({ line }) => line))];
   const axis = { title: xAxis.title, categories: xAxis.steps };
-  return marks.length === 0 ? {} : { ratio: figureSpec({ ...frame, x: axis, yTitle: title, lines }) };
+  const colours = lineColours(study, marks);
+  return marks.length === 0 ? {} : { ratio: figureSpec({ ...frame, x: axis, yTitle: title, lines, colours }) };
 }
 
 /** The figure `error`: the primary metric against the error, if the study has curves and they fit. */

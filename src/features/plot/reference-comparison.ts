@@ -38,7 +38,7 @@ interface Drawn {
 export function compareWithCurves(study: Study): ReferenceComparison {
   const [tables, headline, warnings]: [Table[], string[], string[]] = [[], [], []];
   const figures: { [name: string]: TopLevelSpec } = {};
-  for (const curves of Map.groupBy(study.curves ?? [], ({ metric, against }) => `${metric} ${against}`).values()) {
+  for (const curves of curvesByAxes(study)) {
     try {
       const id = `reference-${tables.length + 1}`;
       const drawn = draw(study, curves);
@@ -58,6 +58,22 @@ export function compareWithCurves(study: Study): ReferenceComparison {
     if (protocol !== undefined && !protocols.has(protocol))
       warnings.push(`The reference curve "${label}" is for the protocol ${protocol}, which was not simulated.`);
   return { tables, figures, headline, diagnostics: warnings.map((text) => diagnose("reference-not-shown", text)) };
+}
+
+function curvesByAxes({ curves = [] }: Study): Iterable<readonly ReferenceCurve[]> {
+  return Map.groupBy(curves, ({ metric, against }) => `${metric} ${against}`).values();
+}
+
+/** The first figure of {@link compareWithCurves}, which also reports why others cannot be drawn. */
+export function firstReferenceFigure(study: Study): Figure | CurveFigure | undefined {
+  for (const curves of curvesByAxes(study)) {
+    try {
+      return draw(study, curves).figure;
+    } catch (error) {
+      if (!(error instanceof PlotError)) throw error;
+    }
+  }
+  return undefined;
 }
 
 function largestDifferences({ groups, columns, labelTitle }: Table): string[] {

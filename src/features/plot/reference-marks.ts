@@ -1,6 +1,6 @@
 /** Adds a scenario's reference curves to a figure. */
 import type { CurveMark, Figure } from "../../../reports/figure/vega-specs.ts";
-import { KIND_COLOURS } from "../../../reports/protocol-names.ts";
+import { freeColours } from "../../../reports/protocol-names.ts";
 import { findMetric } from "../../run/metrics/registry.ts";
 import type { ReferenceCurve } from "../../run/result.ts";
 import type { Study } from "../../study/study.ts";
@@ -39,7 +39,7 @@ export function withReferences<F extends Pick<Figure, "panels" | "lines" | "mark
       ),
     );
   });
-  const free = [...Array(2 * KIND_COLOURS).keys()].filter((colour) => !colours.includes(colour));
+  const free = freeColours(colours);
   const sources = new Set(curves.map(({ label, source }) => `${label}: ${source.replace(/\.$/, "")}.`));
   return {
     ...figure,

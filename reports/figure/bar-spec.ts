@@ -1,0 +1,73 @@
+/** A figure of horizontal bars with their intervals and values. */
+import type { TopLevelSpec } from "vega-lite";
+import { cellText } from "../answer/cell-text.ts";
+import { lineStyles } from "./line-styles.ts";
+import { CHARACTER_WIDTH, type Figure, type FigureMark, framedSpec, valueAxis } from "./vega-specs.ts";
+
+/** A bar, coloured by its `line`. A mean that is infinite, or NaN for unknown, is shown as text only. */
+export interface BarMark extends Omit<FigureMark, "x"> {
+  readonly label: string;
+  /** The heading of its group; "" for none. */
+  readonly heading: string;
+  readonly isFaded: boolean;
+}
+
+export interface BarFigure extends Pick<Figure, "lines" | "colours" | "yTitle" | "note"> {
+  readonly marks: readonly BarMark[];
+}
+
+const WIDTH_PX = 290;
+const ROW_PX = { min: 12, max: 18 };
+/** Rows shrink to keep this height. */
+const HEIGHT_PX = 140;
+const GAP_PX = 4;
+/** Longer labels stand above their bars. */
+const LABEL_MAX_PX = 140;
+
+const widthOf = (texts: readonly string[]) =>
+  CHARACTER_WIDTH * Math.max(...texts.map(({ length }) => length)) + 2 * GAP_PX;
+
+/** The bars in the order given, from zero. */
+export function barSpec({ marks: bars, lines, yTitle, ...frame }: BarFigure): TopLevelSpec {
+  const labels = bars.map(({ label, mark = "" }) => `${label} ${mark}`.trimEnd());
+  const isStacked = widthOf(labels) > LABEL_MAX_PX;
+  let rows = 0;
+  const marks = bars.map((bar, i) => {
+    const { mean, high = mean } = bar;
+    const heading = bar.heading === bars[i - 1]?.heading ? "" : bar.heading;
+    const headingRow = heading === "" ? rows : rows++;
+    const labelRow = isStacked ? rows++ : rows;
+    const text = cellText(Number.isNaN(mean) ? null : { ...bar, value: mean, mark: "" }, "short");
+    const end = Number.isFinite(high) ? Math.max(0, high) : 0;
+    return { ...bar, heading, headingRow, label: labels[i], labelRow, row: rows++, text, end };
+  });
+  const rowPx = Math.max(ROW_PX.min, Math.min(ROW_PX.max, HEIGHT_PX / rows));
+  const range = [isStacked ? 0 : widthOf(labels), WIDTH_PX - widthOf(marks.map(({ text }) => text))];
+  const x = (field: string) => ({ ...valueAxis(field, yTitle), scale: { zero: true, nice: false, range } });
+  const y = (field: string) => ({ value: { expr: `(datum.${field} + 0.5) * ${rowPx}` } });
+  const text = { type: "text", align: "left", limit: WIDTH_PX };
+  const layer = [
+    {
+      mark: { type: "bar", orient: "horizontal", height: 0.65 * rowPx, opacity: { expr: "datum.isFaded ? 0.35 : 1" } },
+      encoding: {
+        x: { ...x("mean"), stack: null, axis: { ...x("mean").axis, grid: false } },
+        y: y("row"),
+        color: lineStyles(lines, frame).color,
+      },
+    },
+    ...(marks.some(({ low }) => low !== undefined)
+      ? [{ mark: { type: "rule", strokeWidth: 1 }, encoding: { x: x("low"), x2: { field: "high" }, y: y("row") } }]
+      : []),
+    { mark: { ...text, dx: GAP_PX }, encoding: { x: x("end"), y: y("row"), text: { field: "text" } } },
+    { mark: { ...text, x: 0 }, encoding: { y: y("labelRow"), text: { field: "label" } } },
+    { mark: { ...text, x: 0, fontWeight: "bold" }, encoding: { y: y("headingRow"), text: { field: "heading" } } },
+  ];
+  return framedSpec({
+    ...frame,
+    panels: [""],
+    size: { width: WIDTH_PX, height: rows * rowPx },
+    marks,
+    entries: [],
+    layer,
+  });
+}

@@ -1,0 +1,164 @@
+/** Chooses and builds the one figure that stands beside a conclusion. */
+import type { TopLevelSpec } from "vega-lite";
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
+import { type BarFigure, barSpec } from "../../../reports/figure/bar-spec.ts";
+import { type CurveFigure, curveSpec, type Figure, figureSpec } from "../../../reports/figure/vega-specs.ts";
+import type { Decision } from "../../study/conclusion/conclusion.ts";
+import { isEligible } from "../../study/conclusion/decision.ts";
+import { estimateQuantity } from "../../study/conclusion/question.ts";
+import { buildCurves } from "../../study/curves.ts";
+import { chooseErrorMetric } from "../../study/error-metric.ts";
+import { numericSteps } from "../../study/numeric-steps.ts";
+import { type Arm, type Parameters, parametersOf, type Study } from "../../study/study.ts";
+import { SettingNames } from "../../views/study/setting-names.ts";
+import { columnFor } from "../compare/index.ts";
+import { AnswerMarks, hasOneProtocol, scaleEstimate } from "./answer-marks.ts";
+import { firstReferenceFigure } from "./reference-comparison.ts";
+
+/** Our choices, so that the figure fits the first screen and a phone. */
+const PANEL_PX = { width: 260, height: 115 };
+const BARS_MAX = 12;
+const CURVES_MAX = 8;
+/** Fewer values of a parameter are clearer as bars. */
+const STEPS_MIN = 3;
+
+/**
+ * The figure of a conclusion, with the values of its summary table. It is the first of these that applies: the scenario's reference
+ * curves; the objective against the limited error; against the only factor; as a bar for each contender.
+ *
+ * For a page, draw it with `renderSpec` and inline the SVG. It is about 300 units wide with text of 8, so scale it:
+ * `width:100%;max-width:32rem;height:auto`. For dark mode, add `themedSvgStyle(selector)` of `reports/charts/theme.ts` to the style sheet.
+ * Use neither a white backdrop nor an inverting filter, which would change the protocols' colours.
+ * @returns `undefined` if there is no objective, or no finite value of it
+ */
+export function answerFigure(decision: Decision): TopLevelSpec | undefined {
+  const figure = chooseAnswerFigure(decision);
+  if (figure === undefined) return undefined;
+  if ("xTitle" in figure) return curveSpec({ ...figure, size: PANEL_PX });
+  return "x" in figure ? figureSpec({ ...figure, size: PANEL_PX }) : barSpec(figure);
+}
+
+/** The data of {@link answerFigure}. */
+export function chooseAnswerFigure(decision: Decision): Figure | CurveFigure | BarFigure | undefined {
+  const { study, rule, groups } = decision;
+  if (groups.length === 0) return undefined;
+  const reference = firstReferenceFigure(study);
+  if (reference !== undefined) return reference;
+  if (!rule.question.hasObjective) return undefined;
+  const marks = new AnswerMarks(decision);
+  const curves = againstError(decision, marks) ?? againstFactor(decision, marks);
+  // Only bars can show a contender whose value is infinite or unknown.
+  if (curves?.marks.every(isDrawable) && curves.lines.length <= CURVES_MAX) return curves;
+  const bars = asBars(decision, marks);
+  return bars.marks.some(({ mean }) => Number.isFinite(mean)) ? bars : undefined;
+}
+
+function isDrawable({ x, mean }: Figure["marks"][number]): boolean {
+  return Number.isFinite(mean) && Number.isFinite(x);
+}
+
+/** Each protocol's chosen point, and the curve on which its other settings are as chosen. */
+function againstError({ study, rule, groups }: Decision, marks: AnswerMarks): CurveFigure | undefined {
+  const { limits, objective } = rule.question;
+  const error = chooseErrorMetric(study);
+  const limit = limits.find(({ metric, isMatched }) => isMatched || metric === error);
+  if (groups.length > 1 || limit === undefined || limit.isShare || limit.metric === objective.metric) return undefined;
+  const column = columnFor(limit.metric, [limit.value]);
+  const place = (arm: Arm, order: number) => {
+    const { mean, low, high } = scaleEstimate(estimateQuantity(arm, limit, rule.method), column.perBase);
+    return { order, x: mean, ...(low !== undefined && { xLow: low, xHigh: high! }) };
+  };
+  const curves = buildCurves(study, limit.metric, []).filter(({ points }) => points.length > 1);
+  const points = groups[0].entries.flatMap((entry) => {
+    const chosen = parametersOf(entry.simulated);
+    const curve = curves.find(
+      ({ protocol, fixed }) =>
+        protocol === entry.arm.protocol && Object.keys(fixed).every((path) => fixed[path] === chosen[path]),
+    );
+    const swept = (curve?.points ?? []).map(({ arm }, i) => ({
+      ...marks.ofSetting(arm, limit.metric),
+      ...place(arm, i),
+    }));
+    return [
+      ...swept.filter(isDrawable),
+      { ...marks.ofEntry(entry), ...place(entry.quoted, 0), isChosen: true as const },
+    ];
+  });
+  if (points.every(({ order }) => order === 0)) return undefined;
+  const x = limit.value * column.perBase;
+  const sign = limit.comparison.replace("<=", "≤").replace(">=", "≥");
+  const label = `${column.title} ${sign} ${Number(x.toPrecision(6))} ${column.unit}`.trimEnd();
+  return { ...marks.frame(points), xTitle: columnTitle(column), limit: { x, label } };
+}
+
+/** The contenders against the only factor, or a single protocol against its only swept setting. */
+function againstFactor(decision: Decision, marks: AnswerMarks): Figure | CurveFigure | undefined {
+  const { study, groups, rule } = decision;
+  if (groups.length > 1) {
+    const axis = onlyNumericAxis(
+      study,
+      groups.map(({ factors }) => factors),
+    );
+    if (axis === undefined) return undefined;
+    const points = groups.flatMap(({ factors, entries }) =>
+      (rule.comparesSettings ? entries.slice(0, 1) : entries).map((entry) => ({
+        ...marks.ofEntry(entry),
+        x: axis.at(factors),
+      })),
+    );
+    const isTuned = groups.flatMap(({ arms }) => arms).length > points.length;
+    return { ...marks.frame(points, isTuned ? "Each point is at its best setting." : ""), x: axis };
+  }
+  const [{ entries }] = groups;
+  const axis =
+    hasOneProtocol(decision) &&
+    onlyNumericAxis(
+      study,
+      entries.map(({ arm }) => parametersOf(arm)),
+    );
+  if (!axis) return undefined;
+  const points = entries.map((entry) => {
+    const x = axis.at(parametersOf(entry.arm));
+    return { ...marks.ofEntry(entry), x, order: axis.values.filter((value) => value < x).length };
+  });
+  const best = isEligible(entries[0]) ? [{ ...points[0], isChosen: true as const }] : [];
+  return { ...marks.frame([...points, ...best]), xTitle: axis.title };
+}
+
+/** The swept parameter in which the combinations differ, if there is only one and it has enough numbers for a curve. */
+function onlyNumericAxis(study: Study, combinations: readonly Parameters[]) {
+  const varies = (path: string) => combinations.some((one) => one[path] !== combinations[0][path]);
+  const [axis, ...others] = study.axes.filter(({ paths }) => paths.some(varies));
+  if (axis === undefined || others.length > 0 || combinations.length < STEPS_MIN) return undefined;
+  const [path] = axis.paths;
+  const numbers = numericSteps(axis, path);
+  if (numbers === undefined) return undefined;
+  return {
+    title: columnTitle({ title: new SettingNames(study).title(path), unit: numbers.unit }),
+    values: numbers.values,
+    at: (parameters: Parameters) => numbers.values[axis.steps.findIndex(([value]) => value === parameters[path])],
+  };
+}
+
+/** A bar for each contender, the best first. Where they are too many, each combination of factors keeps its best two or more. */
+function asBars({ groups, rule }: Decision, marks: AnswerMarks): BarFigure {
+  const { names, otherSettings } = marks;
+  const chosen = groups.map(({ factors, entries }) =>
+    entries.map((entry) => {
+      const mark = marks.ofEntry(entry);
+      const settings = rule.comparesSettings ? names.settings(entry.arm.choices) : "";
+      const heading = groups.length > 1 ? names.settings(factors) : otherSettings.length > 0 ? "Chosen" : "";
+      return { ...mark, heading, label: settings || mark.line };
+    }),
+  );
+  const others = otherSettings.map((arm) => ({
+    ...marks.ofSetting(arm),
+    heading: "All simulated settings",
+    label: names.settings(parametersOf(arm)),
+  }));
+  const all = [...chosen.flat(), ...others];
+  if (all.length <= BARS_MAX) return marks.frame(all);
+  const perGroup = Math.max(2, Math.floor(BARS_MAX / groups.length));
+  const shown = chosen.slice(0, BARS_MAX / 2).flatMap((bars) => bars.slice(0, perGroup));
+  return marks.frame(shown, `${shown.length} of the table's ${all.length} rows are drawn.`);
+}

@@ -1,0 +1,102 @@
+/** The objective's values as marks of the answer's figure, in the unit and with the footnotes of the summary table. */
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
+import type { BarMark } from "../../../reports/figure/bar-spec.ts";
+import type { CurveMark } from "../../../reports/figure/vega-specs.ts";
+import { type Decision, hasChoice } from "../../study/conclusion/conclusion.ts";
+import { type Entry, isEligible } from "../../study/conclusion/decision.ts";
+import { checkLimit, estimateQuantity } from "../../study/conclusion/question.ts";
+import type { Estimate } from "../../study/estimate.ts";
+import type { Arm } from "../../study/study.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { columnFor, FAILED_MARK, type MetricColumn } from "../compare/index.ts";
+import { lineColours } from "./plot.ts";
+
+const INELIGIBLE = "†";
+const BORDERLINE = "~";
+const FOOTNOTES = { [INELIGIBLE]: "Not eligible.", [BORDERLINE]: "Borderline.", [FAILED_MARK]: "Some runs failed." };
+
+interface ObjectiveMark extends Omit<BarMark, "label" | "heading">, Pick<CurveMark, "isChosen"> {
+  readonly protocol: string;
+}
+
+/** An estimate in an axis's unit: NaN if it is unknown, and without an unbounded interval. */
+export function scaleEstimate(estimate: Estimate | undefined, perBase: number): Pick<BarMark, "mean" | "low" | "high"> {
+  const { mean = Number.NaN, interval } = estimate ?? {};
+  const isBounded = interval !== undefined && Number.isFinite(interval.high - interval.low);
+  return { mean: mean * perBase, ...(isBounded && { low: interval.low * perBase, high: interval.high * perBase }) };
+}
+
+export class AnswerMarks {
+  readonly names: ArmNames;
+  /** The settings that the summary lists besides the chosen ones, as it does for a single protocol. */
+  readonly otherSettings: readonly Arm[];
+  readonly #decision: Decision;
+  readonly #column: MetricColumn;
+
+  constructor(decision: Decision) {
+    const { study, groups, rule } = decision;
+    const { objective } = rule.question;
+    this.#decision = decision;
+    this.names = new ArmNames(study);
+    this.otherSettings = hasOneProtocol(decision) && hasChoice(decision) ? study.arms : [];
+    const listed = [...groups.flatMap(({ entries }) => entries.map(({ quoted }) => quoted)), ...this.otherSettings];
+    const means = listed.flatMap((arm) => estimateQuantity(arm, objective, "none")?.mean ?? []);
+    this.#column = columnFor(objective.metric, means);
+  }
+
+  /** The mark of a contender. */
+  ofEntry(entry: Entry): ObjectiveMark {
+    return this.#mark(entry.quoted, !isEligible(entry) ? INELIGIBLE : entry.target.failure ? BORDERLINE : "");
+  }
+
+  /** The mark of a simulated setting. @param shownMetric one whose limit the figure draws, so that it needs no footnote */
+  ofSetting(arm: Arm, shownMetric?: string): ObjectiveMark {
+    const { question, method } = this.#decision.rule;
+    const limits = question.limits.filter(({ metric }) => metric !== shownMetric);
+    return this.#mark(
+      arm,
+      limits.some((limit) => checkLimit(arm, limit, method).status === "missed") ? INELIGIBLE : "",
+    );
+  }
+
+  #mark(arm: Arm, status: string): ObjectiveMark {
+    const { question, method } = this.#decision.rule;
+    const { protocol, hasFailed } = arm;
+    const mark = [status, hasFailed && FAILED_MARK].filter(Boolean).join(" ");
+    return {
+      panel: "",
+      protocol,
+      line: this.names.label({ protocol, settings: {} }),
+      ...scaleEstimate(estimateQuantity(arm, question.objective, method), this.#column.perBase),
+      ...(mark !== "" && { mark }),
+      isFaded: status === INELIGIBLE,
+    };
+  }
+
+  /** The marks with their lines, colours, axis title and note. */
+  frame<M extends ObjectiveMark>(marks: readonly M[], remark = "") {
+    const { study, rule } = this.#decision;
+    const notes = [
+      `${rule.question.objective.isMoreBetter ? "More" : "Less"} is better.`,
+      marks.some(({ low }) => low !== undefined) && "95 % intervals.",
+      marks.some(({ isChosen }) => isChosen) && "Rings: chosen settings.",
+      ...Object.entries(FOOTNOTES).map(
+        ([sign, text]) => marks.some(({ mark }) => mark?.includes(sign)) && `${sign} ${text}`,
+      ),
+      remark,
+    ];
+    return {
+      panels: [""],
+      marks,
+      lines: [...new Set(marks.map(({ line }) => line))],
+      colours: lineColours(study, marks),
+      yTitle: columnTitle(this.#column),
+      note: notes.filter(Boolean).join(" "),
+    };
+  }
+}
+
+/** Whether a study compares only the settings of one protocol. */
+export function hasOneProtocol({ study: { arms } }: Decision): boolean {
+  return arms.every(({ protocol }) => protocol === arms[0].protocol);
+}

@@ -41,7 +41,7 @@ export function paperFigure(id: string, title: string, svg: string): Html {
   // Every such figure numbers its clip paths from the start.
   const picture = inlineSvg(svg).replace(/ id="|="url\(#/g, (start) => `${start}${id.replace(/\W/g, "-")}-`);
   return html`<figure id="paper-${id}"><h3>${title}</h3>
-<div class="paper plot" tabindex="0" role="img" aria-label="${title}; the tables have its values">${new Html(picture)}</div></figure>`;
+<div class="paper" role="img" aria-label="${title}; the tables have its values">${new Html(picture)}</div></figure>`;
 }
 
 /** Strips the XML declaration, and the inline styles that the page's CSP would block. */

@@ -50,14 +50,13 @@ ${part("method", "Method", method, "rest")}`,
 function answerPart({ answer, reasons, chart }: ReportContent): Html {
   const { question, headline, warnings, footer = answer.validation } = answer;
   const [first = "", ...more] = headline.map(keepUnitsTogether);
-  // A recommendation's reasons need the whole width.
-  const isSplit = chart !== undefined && reasons === undefined;
-  return html`<section class="verdict lead${isSplit ? " split" : ""}" aria-labelledby="verdict"><div><h2 id="verdict">Answer</h2>
+  return html`<section class="verdict lead${chart === undefined ? "" : " split"}" aria-labelledby="verdict"><div><h2 id="verdict">Answer</h2>
 ${question === undefined ? "" : html`<p class="question">${keepUnitsTogether(question)}</p>`}
-<p class="headline">${first}${more.length === 0 ? "" : html` <span>${more.join(" ")}</span>`}</p>${reasons ?? ""}
+<p class="headline">${first}${more.length === 0 ? "" : html` <span>${more.join(" ")}</span>`}</p>
 ${warnings.length === 0 ? "" : html`<div class="warnings">${renderBulletList(warnings.map((one) => `Warning: ${one}`))}</div>`}
 ${footer === undefined ? "" : html`<p class="confidence validation">${keepUnitsTogether(footer)}</p>`}</div>
-${chart === undefined ? "" : html`<div class="lead-chart">${chart}</div>`}</section>`;
+${chart === undefined ? "" : html`<div>${chart}</div>`}
+${reasons === undefined ? "" : html`<div class="reasons">${reasons}</div>`}</section>`;
 }
 
 /** @param kind "rest" is printed only on request */

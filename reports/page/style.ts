@@ -2,6 +2,7 @@
 
 import type { Theme } from "../charts/chart.ts";
 import { PALETTES } from "../charts/palette.ts";
+import { themedSvgStyle } from "../charts/theme.ts";
 
 /** A theme's colours as CSS custom properties. */
 function themeProperties(theme: Theme): string {
@@ -109,19 +110,22 @@ code{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",m
 .verdict ul{margin-bottom:0}
 .asked dt{font-weight:600}
 .asked dd{margin:0 0 .8rem;max-width:70ch}
-.paper{overflow-x:auto}
+${themedSvgStyle(".paper")}
 .paper svg{display:block;width:100%;height:auto;max-height:32rem}
 .lead{display:grid;grid-template-columns:minmax(0,1fr);gap:1rem 2rem;margin-top:1.2rem;padding:clamp(1rem,2vw,1.5rem)}
 .lead .headline span{display:block;margin-top:.5rem;font-size:1rem;font-weight:400}
-.split .headline{font-size:1.25rem}
+.split .headline{font-size:clamp(1.05rem,1rem + .4vw,1.25rem)}
 .question{margin:.1rem 0 .7rem;line-height:1.4}
 .lead .confidence{margin-top:.8rem;font-size:.85rem;line-height:1.45}
 .warnings{border-left:3px solid var(--c1);padding-left:.8rem;font-size:.88rem;line-height:1.4}
 .warnings ul{list-style:none;padding:0}
+.reasons{grid-column:1/-1}
+.reasons li{max-width:none}
+.part>details{margin:.1rem 0}
 .lead figure{border:0;padding:0}
 .lead .figures{display:block}
 .lead .save{top:0;right:0}
-.lead .paper svg{max-height:25rem}
+.lead .paper svg{max-width:36rem;max-height:28rem;margin:auto}
 #paper-answer h3{display:none}
 .part>h2{margin-top:2.2rem}
 .part>h3,.part>section>h3,.part>figure{margin-top:1.5rem}
@@ -171,7 +175,7 @@ html{scroll-padding-top:7rem}
 .vega-bind:has([name=node],[name=protocol]){display:none}
 dl.glossary{grid-template-columns:max-content 1fr}
 .figures{grid-template-columns:repeat(2,minmax(0,1fr))}
-.split{grid-template-columns:minmax(0,2fr) minmax(0,3fr)}
+.split{grid-template-columns:minmax(0,5fr) minmax(0,6fr)}
 .wide{grid-column:1/-1}
 }
 @media (max-width:40rem){

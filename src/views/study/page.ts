@@ -79,9 +79,9 @@ function orderFigures(
     [...svgs].filter(([name]) => pattern.test(name)).map(([name, svg]) => paperFigure(name, title, svg));
   const hasAccuracy = study.arms.some(({ worlds }) => worlds.some((run) => run?.accuracy != null));
   return [
-    ...figures(/^reference-/, "Simulation and reference"),
     ...charts,
     ...figures(/^answer$/, comparison?.question ?? "Result"),
+    ...figures(/^reference-/, "Simulation and reference"),
     ...figures(/^error$/, hasAccuracy ? "Cost against accuracy" : "Cost against error"),
   ];
 }

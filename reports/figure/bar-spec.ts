@@ -1,6 +1,7 @@
 /** A figure of horizontal bars with their intervals and values. */
 import type { TopLevelSpec } from "vega-lite";
 import { cellText } from "../answer/cell-text.ts";
+import { PALETTES } from "../charts/palette.ts";
 import { lineStyles } from "./line-styles.ts";
 import { CHARACTER_WIDTH, type Figure, type FigureMark, framedSpec, valueAxis } from "./vega-specs.ts";
 
@@ -17,15 +18,22 @@ export interface BarFigure extends Pick<Figure, "lines" | "colours" | "yTitle" |
 }
 
 const WIDTH_PX = 290;
-const ROW_PX = { min: 12, max: 18 };
+const ROW_PX = { min: 10.5, max: 18 };
 /** Rows shrink to keep this height. */
 const HEIGHT_PX = 140;
 const GAP_PX = 4;
 /** Longer labels stand above their bars. */
-const LABEL_MAX_PX = 140;
+const LABEL_MAX_PX = 160;
+/** Bold text is wider than the renderer estimates. */
+const HEADING_MAX_PX = 0.88 * WIDTH_PX;
+/** A halo keeps it visible on any bar. */
+const WHISKER = [
+  { type: "rule", strokeWidth: 2.2, color: PALETTES.light.background },
+  { type: "rule", strokeWidth: 1 },
+];
 
 const widthOf = (texts: readonly string[]) =>
-  CHARACTER_WIDTH * Math.max(...texts.map(({ length }) => length)) + 2 * GAP_PX;
+  CHARACTER_WIDTH * Math.max(...texts.map(({ length }) => length)) + 3 * GAP_PX;
 
 /** The bars in the order given, from zero. */
 export function barSpec({ marks: bars, lines, yTitle, ...frame }: BarFigure): TopLevelSpec {
@@ -56,11 +64,14 @@ export function barSpec({ marks: bars, lines, yTitle, ...frame }: BarFigure): To
       },
     },
     ...(marks.some(({ low }) => low !== undefined)
-      ? [{ mark: { type: "rule", strokeWidth: 1 }, encoding: { x: x("low"), x2: { field: "high" }, y: y("row") } }]
+      ? WHISKER.map((mark) => ({ mark, encoding: { x: x("low"), x2: { field: "high" }, y: y("row") } }))
       : []),
     { mark: { ...text, dx: GAP_PX }, encoding: { x: x("end"), y: y("row"), text: { field: "text" } } },
     { mark: { ...text, x: 0 }, encoding: { y: y("labelRow"), text: { field: "label" } } },
-    { mark: { ...text, x: 0, fontWeight: "bold" }, encoding: { y: y("headingRow"), text: { field: "heading" } } },
+    {
+      mark: { ...text, x: 0, fontWeight: "bold", limit: HEADING_MAX_PX },
+      encoding: { y: y("headingRow"), text: { field: "heading" } },
+    },
   ];
   return framedSpec({
     ...frame,

@@ -155,7 +155,7 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
     marks.some((mark) => (mark.x === null) === (transform === constant));
   const footnoteLayers = [varying, constant]
     .filter((transform) => marks.some(({ x, mark }) => mark && (x === null) === (transform === constant)))
-    .map((transform) => footnoteLayer({ ...(transform === varying && position), y: y("mean") }, transform));
+    .map((transform) => footnoteLayer({ ...(transform === varying && position), y: y("mean"), color }, transform));
   const entries = lines.map((line) => ({
     line,
     hasShape: varyingLines.has(line) && isSimulated(line, marks),
@@ -187,7 +187,8 @@ export function framedSpec(frame: Frame): TopLevelSpec {
   const fullWidth = columns * width + (columns - 1) * PANEL_GAP;
   const lines = entries.map(({ line }) => line);
   const { color, strokeDash, shape } = lineStyles(lines, frame);
-  const body = { width, height, layer };
+  // Panels share their axes, so each needs a border.
+  const body = { width, height, layer, ...(panels.length > 1 && { view: { stroke: softInk, strokeWidth: 0.5 } }) };
   const header = { title: null, labelExpr: "split(datum.value, ', ')", labelPadding: 3 };
   const chart =
     panels.length === 1
@@ -495,7 +496,7 @@ export function curveSpec({ lines, xTitle, yTitle, limit, ...frame }: CurveFigur
       ? [{ transform: [{ filter: "datum.isChosen" }], mark: RING, encoding: { ...position, color } }]
       : []),
     { mark: pointMark(marks), encoding: { ...position, color, shape } },
-    ...(marks.some(({ mark }) => mark) ? [footnoteLayer(position)] : []),
+    ...(marks.some(({ mark }) => mark) ? [footnoteLayer({ ...position, color })] : []),
   ];
   const hasDash = (line: string) => marks.some((mark) => mark.line === line && mark.order > 0);
   return framedSpec({

@@ -234,7 +234,7 @@ export function* runProtocol(
   const totals = collectRunTotals(world, record, members);
   const radios = measureRadios(world, warmupRadios);
   if (collector !== undefined)
-    tabulation?.add(one.name, world, { record, collector, evaluation, estimates, coherence });
+    tabulation?.add(one.name, world, { record, collector, evaluation, estimates, coherence, alignment });
   const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
   const credit = payload && computeCredit(world, record, payload);
   const found = diagnoseRun(built, one, world, record);

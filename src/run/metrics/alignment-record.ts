@@ -7,6 +7,14 @@ import { computeQuantiles } from "./number-column.ts";
 
 /** The network counts as aligned once this share of its living nodes is, as for phase locking. */
 const ALIGNED_SHARE = 0.95;
+/** The share is sampled from this time on, about 50 times per decade. Our choices. */
+const FIRST_SAMPLE_US = 100_000;
+const SAMPLE_GROWTH = 1.05;
+
+interface AlignmentSample {
+  readonly atS: number;
+  readonly alignedShare: number;
+}
 
 export class AlignmentRecord implements Observer {
   /** Whether the protocol aligns embedding spaces at all. */
@@ -26,6 +34,8 @@ export class AlignmentRecord implements Observer {
   /** Nodes yet to boot; they count as unaligned. */
   private unbooted: number;
   private readonly hasBooted: Uint8Array;
+  private readonly samples: AlignmentSample[] = [];
+  private nextSampleUs = FIRST_SAMPLE_US;
 
   /** @param gateways these define the common space and are not counted */
   constructor(nodes: number, gateways: ReadonlySet<number>) {
@@ -39,6 +49,7 @@ export class AlignmentRecord implements Observer {
   }
 
   noted(node: number, fact: Fact, atUs: number, error?: number, limit?: number): void {
+    this.sampleBefore(atUs);
     if (fact === "aligning") {
       this.isUsed = true;
       this.set(node, Number.NaN, false);
@@ -53,19 +64,39 @@ export class AlignmentRecord implements Observer {
     }
   }
 
-  died(node: number): void {
+  died(node: number, atUs: number): void {
+    this.sampleBefore(atUs);
     if (this.isUp[node] === 0) return;
     this.isUp[node] = 0;
     this.alive--;
     this.set(node, Number.NaN, false);
   }
 
-  booted(node: number): void {
+  booted(node: number, atUs: number): void {
+    this.sampleBefore(atUs);
     if (this.gateways.has(node) || this.isUp[node] === 1) return;
     this.isUp[node] = 1;
     this.alive++;
     this.unbooted -= 1 - this.hasBooted[node];
     this.hasBooted[node] = 1;
+  }
+
+  /** The share over a finished run; empty if alignment is unused. */
+  history(endUs: number): readonly AlignmentSample[] {
+    this.sampleBefore(endUs);
+    return this.isUsed ? [...this.samples, this.sampleAt(endUs)] : [];
+  }
+
+  /** Takes the samples that are due, before the share changes. */
+  private sampleBefore(atUs: number): void {
+    while (this.nextSampleUs < atUs) {
+      this.samples.push(this.sampleAt(this.nextSampleUs));
+      this.nextSampleUs = Math.round(this.nextSampleUs * SAMPLE_GROWTH);
+    }
+  }
+
+  private sampleAt(atUs: number): AlignmentSample {
+    return { atS: atUs / US_PER_S, alignedShare: this.aligned / Math.max(1, this.alive + this.unbooted) };
   }
 
   /** Nodes that are aligned with the most widely used space. */

@@ -35,6 +35,7 @@ export const OPTIONAL_TABLES: readonly TableName[] = [
   "recorded",
   "messages",
   "positions",
+  "alignment",
 ];
 
 /** Relative path of a table. */

@@ -7,6 +7,7 @@ import { EstimateRecord, type RecordedUpdates } from "../estimates/estimate-reco
 import { buildEstimateTrace } from "../estimates/estimate-trace.ts";
 import { SHOWN_SLOT } from "../estimates/evaluate.ts";
 import type { Evaluation } from "../estimates/evaluation-result.ts";
+import type { AlignmentRecord } from "../metrics/alignment-record.ts";
 import { nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
 import { samplesTaken } from "../metrics/missed-anomalies.ts";
 import { lifetimeInput, nodeEnergyByState } from "../metrics/node-energy.ts";
@@ -37,6 +38,7 @@ interface RunObservations {
   readonly evaluation: Evaluation;
   readonly estimates: EstimateRecord;
   readonly coherence: CoherenceRecord;
+  readonly alignment: AlignmentRecord;
 }
 
 /** The tables in which a protocol's rows do not depend on the other protocols. */
@@ -47,6 +49,7 @@ const INDEPENDENT_TABLES = [
   "losses",
   "coherence",
   "phases",
+  "alignment",
   "logs",
   "states",
   "sends",
@@ -71,6 +74,7 @@ export class Tabulation {
   private readonly losses = new TableBuilder("losses");
   private readonly coherence = new TableBuilder("coherence");
   private readonly phases = new TableBuilder("phases");
+  private readonly alignment = new TableBuilder("alignment");
   private readonly logs = new TableBuilder("logs");
   private readonly states = new TableBuilder("states");
   private readonly sends = new TableBuilder("sends");
@@ -96,11 +100,12 @@ export class Tabulation {
 
   /** Adds a finished run. */
   add(protocol: string, world: World, observations: RunObservations): void {
-    const { record, collector, evaluation, estimates, coherence } = observations;
+    const { record, collector, evaluation, estimates, coherence, alignment } = observations;
     this.links ??= buildLinksTable(world);
     this.evaluations.push({ protocol, evaluation, estimates });
     this.addNodes(protocol, world, observations);
     this.addCoherence(protocol, coherence);
+    for (const sample of alignment.history(world.spec.durationUs)) this.alignment.push({ protocol, ...sample });
     this.addTimeline(protocol, collector);
     this.addLatencies(protocol, record.latencyS.values());
     for (const [cause, frames] of record.traffic.losses) this.losses.push({ protocol, cause, frames });
@@ -149,6 +154,7 @@ export class Tabulation {
       recorded: this.recorded.table(),
       messages: this.messages.table(),
       positions: buildPositionsTable(this.built.world),
+      alignment: this.alignment.table(),
     };
   }
 

@@ -179,6 +179,13 @@ const losses = {
   frames: required("integer", "Number of frames."),
 } as const satisfies Columns;
 
+/** Per protocol that aligns embedding spaces: its convergence, at instants evenly spaced in log time. */
+const alignment = {
+  protocol,
+  atS: required("number", "From the start of the run.", "s"),
+  alignedShare: required("number", "Share of the living nodes that are aligned; those yet to boot count as unaligned."),
+} as const satisfies Columns;
+
 /** Per protocol with oscillators: phase coherence at 200 instants, and more often at first. */
 const coherence = {
   protocol,
@@ -263,6 +270,7 @@ export const TABLES = {
   recorded,
   messages,
   positions,
+  alignment,
 } as const;
 
 export type TableName = keyof typeof TABLES;

@@ -1,4 +1,4 @@
-/** Stacked-bar charts: bytes on air by layer, energy by hardware state and lost frames by cause. */
+/** Stacked-bar charts: bytes on air by layer, energy by hardware state, latency by stage and lost frames by cause. */
 
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { formatSiQuantity, joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
@@ -14,7 +14,7 @@ import {
 import { COLOUR_RANGE, INK } from "../../../reports/charts/theme.ts";
 import { count } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { ByLayer, EnergyByState, RunResult } from "../../run/result.ts";
+import type { ByLayer, EnergyByState, Metrics, RunResult } from "../../run/result.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
@@ -165,6 +165,36 @@ export function energyChart(result: RunResult): Chart | undefined {
       "Where the batteries' energy goes. The grey part of a bar is idle listening: it depends on the duty cycle, and hardly on the traffic.",
       hasParts ? "Energy for sensors and other parts is protocol-independent." : "",
     ),
+  });
+}
+
+/** In the order in which a reading passes them. Their means add up to the mean latency. */
+const STAGES: readonly (readonly [string, (metrics: Metrics) => number])[] = [
+  ["accelerator wake-up", ({ encodingWakeUpS }) => orZero(encodingWakeUpS)],
+  ["compute", ({ encodingComputeS }) => orZero(encodingComputeS)],
+  ["queueing at the source", ({ encodingQueueingS }) => orZero(encodingQueueingS)],
+  ["network", ({ networkLatencyS, latencyS }) => orZero((networkLatencyS ?? latencyS)?.mean)],
+];
+
+/** Charts mean latency by stage, one bar per protocol with deliveries; `undefined` if it has only one stage. */
+export function latencyPartsChart(result: RunResult): Chart | undefined {
+  const protocols = Object.entries(result.protocols).filter(([, { metrics }]) => metrics.deliveries > 0);
+  const stages = STAGES.filter(([, meanS]) => protocols.some(([, { metrics }]) => meanS(metrics) > 0));
+  if (stages.length < 2) return undefined;
+  const bars = protocols.map(([protocol, { metrics }]) => ({
+    protocol,
+    values: stages.map(([, meanS]) => meanS(metrics)),
+  }));
+  return stackedBarChart(bars, {
+    id: "latency-parts",
+    title: "Where the latency arises",
+    partTitle: "stage",
+    parts: stages.map(([name]) => name),
+    range: COLOUR_RANGE.parts,
+    valueTitle: "mean latency",
+    unit: "s",
+    description:
+      "Mean latency by stage: at the source, on its accelerator or processor, and then in the network, with medium access and relays.",
   });
 }
 

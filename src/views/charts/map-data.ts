@@ -17,7 +17,9 @@ export function buildMapData({ nodes, links }: RunTables) {
   const byProtocol = groupRowIndices(nodes.protocol);
   const first = [...byProtocol.values()][0];
   if (first === undefined) return undefined;
-  const drawn = subsampleNodes(first, (row) => nodes.isGateway[row] === 1);
+  const firstToDie = new Map([...byProtocol].map(([protocol, rows]) => [protocol, findFirstToDie(nodes, rows)]));
+  const marked = new Set(firstToDie.values());
+  const drawn = subsampleNodes(first, (row) => nodes.isGateway[row] === 1 || marked.has(nodes.node[row]));
   const hasPositions = drawn.every((row) => Number.isFinite(nodes.xM[row]) && Number.isFinite(nodes.yM[row]));
   const positions = hasPositions ? undefined : ringPositions(nodes, links, drawn);
   const mapNodes = drawn.map((row) => {
@@ -35,6 +37,10 @@ export function buildMapData({ nodes, links }: RunTables) {
   const areLinksLeftOut = routes.length + others.length > LINKS_MAX;
   return {
     nodes: mapNodes,
+    /** The node whose battery runs out first, for each protocol that has one. */
+    firstToDie: [...firstToDie].flatMap(([protocol, name]) =>
+      mapNodes.filter(({ node }) => node === name).map(({ node, x, y }) => ({ protocol, node, x, y })),
+    ),
     routes,
     others: areLinksLeftOut ? [] : others,
     shade: chooseColourMetric(nodes),
@@ -46,7 +52,15 @@ export function buildMapData({ nodes, links }: RunTables) {
   };
 }
 
-/** Keeps all gateways and an evenly spaced sample of the other rows. */
+/** The name of the node with the shortest lifetime; `undefined` if there is none, or a tie, as at the shelf life. */
+function findFirstToDie({ node, lifeDays }: RunTables["nodes"], rows: readonly number[]): string | undefined {
+  const [first, second] = rows
+    .filter((row) => Number.isFinite(lifeDays[row]))
+    .sort((a, b) => lifeDays[a] - lifeDays[b]);
+  return first === undefined || lifeDays[first] === lifeDays[second] ? undefined : node[first];
+}
+
+/** Keeps the required rows and an evenly spaced sample of the others. */
 function subsampleNodes(rows: readonly number[], isKept: (row: number) => boolean): readonly number[] {
   if (rows.length <= NODES_MAX) return rows;
   const others = rows.filter((row) => !isKept(row));

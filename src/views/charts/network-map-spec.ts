@@ -11,6 +11,8 @@ const HEIGHT_MAX = 440;
 /** Width from which the height is computed. */
 const NOMINAL_WIDTH_PX = 640;
 const MARGIN_PX = 16;
+/** Keeps a ring visible around the smallest nodes. */
+const RING_AREA_PX2 = 200;
 /** Maximum number of nodes for which hop counts are shown. */
 const NUMBERED_MAX = 150;
 /** Colours use a log scale if max ÷ min exceeds this. */
@@ -37,6 +39,12 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
     data: { values: nodes.filter(({ hops, isGateway }) => hops !== null && !isGateway) },
     mark: { type: "text", fontSize: 10, fontWeight: "bold", color: "#16181d", tooltip: null },
     encoding: { x, y, text: { field: "hops", type: "quantitative" } },
+  };
+  const firstToDie = {
+    data: { values: data.firstToDie },
+    transform: [{ filter: "datum.protocol === protocol" }],
+    mark: { type: "point", fill: null, size: 2 * size + RING_AREA_PX2, opacity: 1, strokeWidth: 2.5, stroke: INK },
+    encoding: { x, y, tooltip: [{ field: "node", type: "nominal", title: "first to die" }] },
   };
   return vegaLiteSpec({
     title,
@@ -70,6 +78,7 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
         },
       },
       ...(isMany ? [] : [hopCounts]),
+      ...(data.firstToDie.length === 0 ? [] : [firstToDie]),
     ],
   });
 }

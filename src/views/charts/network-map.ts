@@ -31,6 +31,7 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
       data.shade === undefined
         ? ""
         : `Colours show ${data.shade.title.split(",")[0]!}, for one protocol at a time: orange nodes fare worst.`,
+      data.firstToDie.length > 0 ? "The ring marks the first node to die." : "",
       data.shade !== undefined && hasNodesOnMains(tables.nodes)
         ? "Nodes without a colour are mains-powered, like the gateway."
         : "",

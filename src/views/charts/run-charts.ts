@@ -5,8 +5,9 @@ import type { NamedProtocol } from "../../../reports/protocol-names.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { rankRun } from "../conclusion/run-ranking.ts";
+import { alignmentChart } from "./alignment-chart.ts";
 import { aliveChart, batteryChart } from "./battery-charts.ts";
-import { bytesChart, energyChart, lossesChart } from "./breakdown-charts.ts";
+import { bytesChart, energyChart, latencyPartsChart, lossesChart } from "./breakdown-charts.ts";
 import { estimateChart } from "./estimate-chart.ts";
 import { latencyChart } from "./latency-chart.ts";
 import { mapChart } from "./network-map.ts";
@@ -25,12 +26,26 @@ const DETAIL_CHARTS: readonly ((result: RunResult, tables: RunTables) => Chart |
   textEventsChart,
   bytesChart,
   latencyChart,
+  latencyPartsChart,
   trafficChart,
   lossesChart,
   aliveChart,
+  alignmentChart,
   coherenceChart,
   phasesChart,
   mapChart,
+];
+
+const WHY_CHARTS: typeof DETAIL_CHARTS = [
+  energyChart,
+  batteryChart,
+  mapChart,
+  estimateChart,
+  statesChart,
+  textEventsChart,
+  (result, tables) => latencyPartsChart(result) ?? latencyChart(result, tables),
+  alignmentChart,
+  coherenceChart,
 ];
 
 /** Builds a run's charts, the trade-off chart first; charts without data are omitted. */
@@ -43,21 +58,15 @@ export function buildRunCharts(result: RunResult, tables: RunTables): readonly C
   return [tradeOffChart(answer), ...details].filter((chart) => chart !== undefined);
 }
 
-const WHY_CHARTS: readonly Chart["id"][] = [
-  "energy",
-  "battery",
-  "map",
-  "belief",
-  "states",
-  "heard",
-  "latency",
-  "coherence",
-];
-
 /** The charts among {@link buildRunCharts} that explain a result, in reading order. */
 export function whyCharts(result: RunResult, tables: RunTables): readonly Chart[] {
-  const charts = buildRunCharts(result, tables);
-  return WHY_CHARTS.flatMap((id) => charts.filter((chart) => chart.id === id));
+  if (Object.keys(result.protocols).length === 0) return [];
+  const readable = withReadableNames(
+    result,
+    tables,
+    rankRun(result).rows.map(({ named }) => named),
+  );
+  return WHY_CHARTS.flatMap((chart) => chart(readable.result, readable.tables) ?? []);
 }
 
 /**

@@ -103,6 +103,7 @@ export function madeTables(made: Made): RunTables {
       ]),
     ),
     links: tableOf("links", linkRows(made)),
+    alignment: tableOf("alignment", []),
     coherence: tableOf("coherence", made.keepsStep === true ? coherenceRows(made) : []),
     phases: tableOf("phases", made.keepsStep === true ? phaseRows(made) : []),
     logs: tableOf("logs", []),

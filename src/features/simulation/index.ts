@@ -26,4 +26,4 @@ export {
   toStage,
   withRunErrors,
 } from "./simulation.ts";
-export type { CodeSource } from "./stored-code.ts";
+export { type CodeSource, findCode } from "./stored-code.ts";

@@ -56,13 +56,18 @@ export function openResults(folder: string): Promise<SweepStore> {
 /** Extracts the possibly quoted scenario path from a study's command. */
 const SCENARIO_ARGUMENT = /^npx resonance sweep (?:'((?:[^']|'\\'')*)'|(\S+))/;
 
+/** The path of the scenario in a study's command. */
+export function scenarioArgument({ command }: Pick<Study, "command">): string | undefined {
+  const [, quoted, plain] = SCENARIO_ARGUMENT.exec(command) ?? [];
+  return quoted?.replaceAll("'\\''", "'") ?? plain;
+}
+
 /**
  * Finds a scenario path from which the study's input files, which are not copied into the results, resolve unchanged. Tries the original
  * path, the folder's parent, and the folder.
  */
 export async function locateOriginalScenario(folder: string, { command }: Pick<Study, "command">) {
-  const [, quoted, plain] = SCENARIO_ARGUMENT.exec(command) ?? [];
-  const scenarioPath = quoted?.replaceAll("'\\''", "'") ?? plain;
+  const scenarioPath = scenarioArgument({ command });
   const originals = scenarioPath === undefined ? [] : [scenarioPath, join(folder, "..", basename(scenarioPath))];
   const candidates = [...originals, join(folder, SCENARIO_FILE)];
   const store = await openResults(folder);

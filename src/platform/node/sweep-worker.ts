@@ -6,14 +6,23 @@ import { type CellCheckJob, checkCells } from "./check-cells.ts";
 import { type ProtocolJob, simulateProtocol } from "./protocol-job.ts";
 import { simulateJob } from "./simulate-job.ts";
 import { afterPrints } from "./stdout.ts";
+import { simulateTables, type TablesJob } from "./tables-job.ts";
 import { setLoading } from "./thread.ts";
 
 const identities = await currentIdentities();
 setLoading(false);
 
-parentPort?.on("message", (job: SweepJob | ProtocolJob | CellCheckJob) => {
+type Job = SweepJob | ProtocolJob | CellCheckJob | TablesJob;
+
+function answerJob(job: Job) {
+  if ("arms" in job) return simulateJob(job);
+  if ("tablesOf" in job) return simulateTables(job);
+  return "text" in job ? checkCells(job) : simulateProtocol(job);
+}
+
+parentPort?.on("message", (job: Job) => {
   if ("code" in job && !identities.has(job.code))
     throw new Error("the program has changed since the sweep began: restart the sweep");
-  const answer = "arms" in job ? simulateJob(job) : "text" in job ? checkCells(job) : simulateProtocol(job);
+  const answer = answerJob(job);
   afterPrints(() => parentPort?.postMessage(answer));
 });

@@ -20,7 +20,7 @@ export async function summariseStudy(name: StudyName, workers: number | undefine
       ? { file: join(root, file), models: [] }
       : await trainInFolder(join(root, file), findRecording(recording)!, `${folder}-inputs`);
   const request = { file: inputs.file, set: [], seed: undefined, seeds: undefined, ...flags };
-  const { study, failed } = await sweepInFolder(request, folder, { workers, onNote: console.error });
+  const { study, failed } = await sweepInFolder(request, folder, { workers, hasPage: false, onNote: console.error });
   assert.equal(failed, 0, `${failed} simulations of ${name} failed.`);
   const results = { file, nodes: study.nodes, seeds: study.seeds.length, ...measure(study, inputs.models) };
   if (figure !== undefined) await writeFigure(name, figure(study));

@@ -1,0 +1,52 @@
+/**
+ * Stores a sweep's example run as gzipped JSON, whose checksum reveals damage. It holds data, not chart specifications: a folder may be
+ * someone else's, and a specification can load URLs.
+ */
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { gunzipSync, gzipSync } from "node:zlib";
+import { writeManaged } from "../../platform/node/managed-files.ts";
+import type { TabulatedRun } from "../../platform/node/tables-job.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
+import { TableBuilder } from "../../run/tables/table-builder.ts";
+
+export const EXAMPLE_FILE = "example-run.json.gz";
+
+export interface StoredExample extends TabulatedRun {
+  /** Identifies the code, seed, settings and input files. */
+  readonly key: string;
+}
+
+/** Large, and in no chart. */
+const OMITTED_TABLES = ["logs", "messages", "recorded"] as const;
+
+/**
+ * Writes the file atomically.
+ * @throws if it cannot be written, or was changed by someone else
+ */
+export function writeExampleFile(folder: string, example: StoredExample): void {
+  const emptied = Object.fromEntries(OMITTED_TABLES.map((name) => [name, new TableBuilder(name).table()]));
+  const text = JSON.stringify({ ...example, tables: { ...example.tables, ...emptied } }, encodeValue);
+  writeManaged(folder, { [EXAMPLE_FILE]: gzipSync(text) });
+}
+
+/** Reads the file; `undefined` if it is absent, damaged or has another key. */
+export function readExampleFile(folder: string, key: string): StoredExample | undefined {
+  const stored: StoredExample | undefined = tryRead(() =>
+    JSON.parse(gunzipSync(readFileSync(join(folder, EXAMPLE_FILE))).toString(), decodeValue),
+  );
+  return stored?.key === key ? stored : undefined;
+}
+
+/** Tags what JSON lacks: typed arrays, NaN and the infinities. */
+function encodeValue(_key: string, value: unknown): unknown {
+  if (value instanceof Float64Array) return { $float64: value.join(" ") };
+  return typeof value === "number" && !Number.isFinite(value) ? { $number: String(value) } : value;
+}
+
+function decodeValue(_key: string, value: { readonly [tag: string]: string } | null): unknown {
+  const parseNumbers = (text: string) => (text === "" ? [] : text.split(" ").map(Number));
+  if (value?.$float64 !== undefined) return Float64Array.from(parseNumbers(value.$float64));
+  return value?.$number === undefined ? value : Number(value.$number);
+}

@@ -1,0 +1,123 @@
+/** Simulates a sweep's example run, and stores it if it repeats the sweep's results. */
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { shellCommand } from "../../../models/base/shell-command.ts";
+import { currentIdentities } from "../../bundle/code-identity.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { claimFiles } from "../../platform/node/managed-files.ts";
+import type { TablesJob, TabulatedRun } from "../../platform/node/tables-job.ts";
+import { ThreadPool } from "../../platform/node/thread-pool.ts";
+import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import type { MatchTarget } from "../../study/matching.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
+import { SweepStoreError } from "../../study/store/sweep-store.ts";
+import type { Arm, Study } from "../../study/study.ts";
+import { findCode } from "../simulation/index.ts";
+import { locateOriginalScenario, openResults } from "../stored-sweep/index.ts";
+import { EXAMPLE_FILE, readExampleFile, writeExampleFile } from "./example-file.ts";
+import { type ExamplePlan, planExampleRun } from "./example-run.ts";
+
+export interface ExampleOptions {
+  /** What the user swept. Without it the scenario comes from the folder, and none of its code is run. */
+  readonly request?: Request;
+  readonly at?: MatchTarget | undefined;
+  readonly onNote?: ((sentence: string) => void) | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** A longer wait is explained. Our choice. */
+const SILENT_WAIT_MS = 10_000;
+
+/**
+ * Gives the folder the example run of its study, unless it has it. A failure is only noted.
+ * @throws the signal's reason when aborted
+ */
+export async function ensureExampleRun(folder: string, study: Study, options: ExampleOptions): Promise<void> {
+  const { request, at, onNote, signal = new AbortController().signal } = options;
+  const pool = new ThreadPool();
+  const timer = setTimeout(() => onNote?.("Repeating one seed for the page's charts."), SILENT_WAIT_MS);
+  try {
+    const plan = planExampleRun(concludeStudy(study, { isSpent: true, at }));
+    if (plan === undefined || readExampleFile(folder, plan.key) !== undefined) return;
+    claimExampleFile(folder);
+    const swept = await readSweptRuns(folder, study, plan);
+    const job: TablesJob = {
+      code: study.code,
+      request: { ...(await buildRequest(folder, study, plan.set, request)), seed: plan.seed },
+      tablesOf: plan.arms.map(({ protocol }) => protocol),
+    };
+    signal.throwIfAborted();
+    const run = await pool.call<TabulatedRun>(job, signal);
+    if (run instanceof Error) throw run;
+    requireSameResults(run, swept);
+    writeExampleFile(folder, { ...run, key: plan.key });
+  } catch (error) {
+    signal.throwIfAborted();
+    onNote?.(`The page has no charts of a single run: ${error instanceof Error ? error.message : error}`);
+  } finally {
+    clearTimeout(timer);
+    await pool.end();
+  }
+}
+
+function claimExampleFile(folder: string): void {
+  try {
+    claimFiles(folder, [EXAMPLE_FILE]);
+  } catch (error) {
+    if (!(error instanceof SweepStoreError)) throw error;
+    throw new Error(`${join(folder, EXAMPLE_FILE)} is damaged or was changed. Move it away and repeat the command.`);
+  }
+}
+
+/** The scenario as it was swept, with further overrides. */
+async function buildRequest(folder: string, study: Study, chosen: readonly string[], request: Request | undefined) {
+  const copy = join(folder, SCENARIO_FILE);
+  const text = readFileSync(copy, "utf8");
+  // The study's overrides begin with the user's, but with paths shortened for display.
+  const given = singleValueOverrides(request?.set ?? []);
+  const set = [...given, ...(study.set ?? []).slice(given.length), ...chosen];
+  if (request !== undefined) return { file: request.file, text, set };
+  const remedy = `To add them: ${shellCommand(study.command, "--out", folder)}`;
+  if (!(await currentIdentities()).has(study.code))
+    throw new Error("another version simulated the shards. Merge them with that one.");
+  const file = await locateOriginalScenario(folder, study);
+  if (file === undefined) throw new Error(`an input file has changed or is not here. ${remedy}`);
+  if (findCode([{ file, text, set }]).length > 0) throw new Error(`merge does not run a scenario's modules. ${remedy}`);
+  return { file, text, set };
+}
+
+/** An arm's run on the example's seed, as the sweep stored it. */
+interface SweptRun {
+  readonly arm: Arm;
+  readonly digest: unknown;
+  readonly energyJ: number;
+}
+
+async function readSweptRuns(folder: string, { code, seeds }: Study, { arms, seed }: ExamplePlan): Promise<SweptRun[]> {
+  const store = await openResults(folder);
+  try {
+    const query = store.statement(`SELECT r.digest
+      FROM arms a JOIN results r ON r.arm = a.id JOIN seeds s ON s.id = r.seed JOIN codes c ON c.id = r.code
+      WHERE a.key = ? AND s.seed = ? AND c.code = ?`);
+    return arms.map((arm) => {
+      const { digest } = query.get(arm.sameAs ?? arm.id, seed, code)!;
+      const { energyJ } = arm.worlds[seeds.indexOf(seed)]!;
+      return { arm, digest, energyJ };
+    });
+  } finally {
+    store.close();
+  }
+}
+
+function requireSameResults({ result }: TabulatedRun, swept: readonly SweptRun[]): void {
+  for (const { arm, digest, energyJ } of swept) {
+    const repeated = result.protocols[arm.protocol];
+    // Digests do not cover energy.
+    if (repeated.digest === digest && repeated.metrics.energyJ === energyJ) continue;
+    throw new Error(
+      `beside the other protocols' chosen settings, ${arm.protocol} does not repeat its result. \`resonance run FOLDER --cell N --seed S --out OTHER\` draws any run of the sweep.`,
+    );
+  }
+}

@@ -1,0 +1,129 @@
+/** A sweep's example run, on three nodes in a line. */
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import { afterAll, beforeEach, expect, it, vi } from "vitest";
+import { loadStoredStudy } from "../../../src/features/stored-sweep/index.ts";
+import { EXAMPLE_FILE } from "../../../src/features/sweep/example-file.ts";
+import { loadExampleRun } from "../../../src/features/sweep/example-run.ts";
+import { type FolderSweepOptions, merge, sweep, sweepInFolder } from "../../../src/features/sweep/index.ts";
+import { ensureExampleRun } from "../../../src/features/sweep/simulate-example.ts";
+import { ThreadPool } from "../../../src/platform/node/thread-pool.ts";
+import { openResults } from "../../../src/run/store/open-results.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { whyCharts } from "../../../src/views/charts/run-charts.ts";
+import { called } from "../../cli/call.ts";
+import { SCENARIO, temporaryFolder } from "../../cli/temporary.ts";
+import { sweepHere } from "../../support/threads-here.ts";
+
+sweepHere();
+const temporary = temporaryFolder();
+const file = relative(".", temporary.write("three.yaml", SCENARIO));
+const request = { file, seed: undefined, set: [], seeds: 2 };
+const calls = vi.spyOn(ThreadPool.prototype, "call");
+beforeEach(() => void calls.mockClear());
+afterAll(() => {
+  calls.mockRestore();
+  temporary.remove();
+});
+
+const countExampleRuns = () => calls.mock.calls.filter(([job]) => "tablesOf" in job).length;
+const load = async (folder: string) => loadExampleRun(folder, concludeStudy(await loadStoredStudy(folder)));
+
+async function swept(name: string, set: string[] = [], options: FolderSweepOptions = {}) {
+  const folder = join(temporary.folder, name);
+  return { folder, ...(await sweepInFolder({ ...request, set }, folder, { workers: 1, ...options })) };
+}
+
+it.each([
+  ["factors", ["nodes.count=2,3", "duration=5 min"]],
+  ["one-protocol", ["protocols={deadband: {delta: 1 Hz}}"]],
+  ["limits", ['verdict.require=["nrmse <= 0.5"]']],
+])("its command gives the same charts: %s", async (name, set) => {
+  const { folder } = await swept(name, set);
+  const { command, charts, factors } = (await load(folder))!;
+  const words = execFileSync("sh", ["-c", `printf '%s\\n' ${command}`], { encoding: "utf8" })
+    .trim()
+    .split("\n");
+  expect(await called(...words.slice(2), "--workers", "1", "--out", `${folder}-run`)).toMatchObject({ code: 0 });
+  const { result, tables } = await openResults(`${folder}-run`);
+  expect(charts.length).toBeGreaterThan(2);
+  expect(charts).toEqual(whyCharts(result, tables));
+  expect(factors !== "").toBe(name === "factors");
+});
+
+it("gives each protocol the radio settings that it chose", async () => {
+  const path = "radio.listening.interval";
+  const set = [
+    "topology=null",
+    "nodes.placement={kind: grid, spacing: 10 m}",
+    "radio={kind: ieee802154, listening: {kind: lpl}}",
+    `${path}=50 ms,100 ms`,
+  ];
+  const { folder, study } = await swept("radios", set, { hasPage: false });
+  const arms = study.arms.filter(({ protocol, choices }) => (protocol === "deadband") === (choices[path] === "50 ms"));
+  await ensureExampleRun(folder, { ...study, arms }, { request: { ...request, set }, onNote: expect.unreachable });
+  expect(loadExampleRun(folder, concludeStudy({ ...study, arms }))!.command).toContain(`.${path}=`);
+});
+
+it("is reused until the settings change, and never simulated by report", async () => {
+  const { folder } = await swept("again");
+  await swept("again");
+  await swept("again", ["duration=5 min"], { hasPage: false });
+  expect(await called("report", folder)).toMatchObject({ code: 0 });
+  expect(await load(folder)).toBeUndefined();
+  expect(countExampleRuns()).toBe(1);
+  await swept("again", ["duration=5 min"]);
+  expect(await load(folder)).toBeDefined();
+});
+
+it("is omitted if damaged, until the file is removed", async () => {
+  const { folder } = await swept("damaged");
+  const path = join(folder, EXAMPLE_FILE);
+  writeFileSync(path, readFileSync(path).fill(0, 500, 504));
+  const onNote = vi.fn();
+  expect(await swept("damaged", [], { onNote })).toMatchObject({ failed: 0 });
+  expect(onNote).toHaveBeenCalledWith(expect.stringContaining(path));
+  expect(await load(folder)).toBeUndefined();
+  rmSync(path);
+  await swept("damaged");
+  expect(await load(folder)).toBeDefined();
+});
+
+it("is simulated by a complete merge, but not by shards or without a page", async () => {
+  await sweep(file, { workers: 1 });
+  const first = await swept("shard-1", [], { shard: { part: 1, of: 2 } });
+  const second = await swept("shard-2", [], { shard: { part: 2, of: 2 } });
+  expect(countExampleRuns()).toBe(0);
+  const out = join(temporary.folder, "merged");
+  await merge(out, [first.folder, second.folder]);
+  expect(await load(out)).toBeDefined();
+  expect(await load(out)).toEqual(await load((await swept("whole")).folder));
+});
+
+it("merge runs no module that a shard names", async () => {
+  const { folder } = await swept("foreign", [], { hasPage: false });
+  const module = temporary.write("own.mjs", "export default {};");
+  writeFileSync(join(folder, "scenario.yaml"), SCENARIO.replace("send-all:", `send-all: { kind: ${module} }`));
+  await merge(`${folder}-merged`, [folder]);
+  expect(countExampleRuns()).toBe(0);
+});
+
+it.each(["duration=5 min", "duration=never"])("a run that differs or fails is only noted: %s", async (change) => {
+  const { folder, study } = await swept("failing", [], { hasPage: false });
+  const onNote = vi.fn();
+  await ensureExampleRun(folder, study, { request: { ...request, set: [change] }, onNote });
+  expect(onNote).toHaveBeenCalledOnce();
+  expect(existsSync(join(folder, EXAMPLE_FILE))).toBe(false);
+});
+
+it("an abort ends it and leaves no file", async () => {
+  const { folder, study } = await swept("aborted", [], { hasPage: false });
+  const controller = new AbortController();
+  calls.mockImplementationOnce(function (this: ThreadPool, job, signal) {
+    queueMicrotask(() => controller.abort("stop"));
+    return this.call(job, signal);
+  });
+  await expect(ensureExampleRun(folder, study, { request, signal: controller.signal })).rejects.toBe("stop");
+  expect(existsSync(join(folder, EXAMPLE_FILE))).toBe(false);
+});

@@ -110,7 +110,7 @@ code{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",m
 .verdict ul{margin-bottom:0}
 .asked dt{font-weight:600}
 .asked dd{margin:0 0 .8rem;max-width:70ch}
-${themedSvgStyle(".paper")}
+${themedSvgStyle(":is(.paper,.plot)")}
 .paper svg{display:block;width:100%;height:auto;max-height:32rem}
 .lead{display:grid;grid-template-columns:minmax(0,1fr);gap:1rem 2rem;margin-top:1.2rem;padding:clamp(1rem,2vw,1.5rem)}
 .lead .headline span{display:block;margin-top:.5rem;font-size:1rem;font-weight:400}
@@ -141,8 +141,6 @@ details>figure,details>.figures{margin-top:.5rem}
 .explorer .plot .mark-symbol path{stroke:transparent;stroke-width:6;cursor:pointer}
 .explorer .runs,.explorer figcaption{contain:inline-size}
 .explorer .runs pre{max-height:14rem;font-size:.78rem;white-space:pre-wrap}
-@media screen and (prefers-color-scheme:dark){:root:not([data-theme=light]) figure:not([data-view=heat]) .plot svg{filter:invert(.91) hue-rotate(180deg)}}
-@media screen{:root[data-theme=dark] figure:not([data-view=heat]) .plot svg{filter:invert(.91) hue-rotate(180deg)}}
 .ranges{padding-left:1.4rem}
 .ranges>li{margin:.8rem 0;break-inside:avoid}
 .ranges h4{margin:0;font-size:1rem}

@@ -6,6 +6,8 @@ import { embeddedJson, type Html, html, line } from "./html.ts";
 
 /** In a specification, this stands for the title of the chosen metric. */
 export const METRIC_TITLE = "{metric}";
+/** Likewise for the metric on the x axis. */
+export const X_METRIC_TITLE = "{x metric}";
 
 /** Panels that a figure shows at a time. */
 export const PANELS_SHOWN = 9;
@@ -27,8 +29,9 @@ export type MarkPosition = readonly [arm: number, panel: number, line: number, x
 
 /** A figure's layout. It holds no values, so that its size does not grow with the number of metrics. */
 export interface ExplorerView {
+  /** A trade-off has a metric on each axis. */
   readonly kind: "lines" | "heat" | "trade-off" | "cdf";
-  /** Added to the caption while the metric is missed alarms. */
+  /** Added to the caption while a metric is missed alarms. */
   readonly missedNote?: string;
   /** The parameter on the x axis; left out where the view does not depend on that choice. */
   readonly by?: string | undefined;
@@ -63,33 +66,45 @@ export interface Explorer {
 }
 
 const CARDS = [
-  { kind: "lines", title: "Metric by parameter", variants: "Panels" },
+  { kind: "lines", title: "Chosen metric", variants: "Panels" },
   { kind: "heat", title: "Heat map", variants: "y axis" },
   { kind: "trade-off", title: "Trade-off against missed alarms", variants: "" },
   { kind: "cdf", title: "Latency CDF", variants: "" },
 ] as const;
 
 /** @param dataLink saves the results as CSV */
-export function explorerSection({ tradeOff: _, ...explorer }: Explorer, dataLink: Html): Html {
+export function explorerSection({ tradeOff, ...explorer }: Explorer, dataLink: Html): Html {
   const { metrics, axes, views, first } = explorer;
-  const select = (label: string, name: string, items: Explorer["axes"] = [], selected = "") =>
-    html`<label>${label} <select name="${name}">${items.map(
-      ({ path, title }) => html`<option${path === selected ? html` selected` : ""}>${line(title)}</option>`,
-    )}</select></label>`;
+  const options = (items: Explorer["axes"], selected = "") =>
+    items.map(({ path, title }) => html`<option${path === selected ? html` selected` : ""}>${line(title)}</option>`);
+  const select = (label: string, name: string, items: readonly Html[] = []) =>
+    html`<label>${label} <select name="${name}">${items}</select></label>`;
+  const hasView = (kind: ExplorerView["kind"]) => views.some((view) => view.kind === kind);
+  const xOptions = [
+    html`<optgroup label="Parameters">${options(axes.length === 0 ? [{ path: "", title: "protocol" }] : axes)}</optgroup>`,
+    ...(hasView("trade-off") ? [html`<optgroup label="Metrics">${options(metrics)}</optgroup>`] : []),
+  ];
   const log = html`<label><input type="checkbox" name="log"> Log scale</label>`;
-  const cards = CARDS.filter(({ kind }) => views.some((view) => view.kind === kind)).map(
+  const cards = CARDS.filter(({ kind }) => hasView(kind) && (kind !== "trade-off" || tradeOff !== undefined)).map(
     ({ kind, title, variants }) => html`<figure data-view="${kind}" aria-label="${title}" hidden><h3>${title}</h3>
-<form>${kind === "trade-off" ? html`${select("y axis", "metric", metrics, first.cost)}${log}` : ""}${select(variants, "variant")}${select("Show", "page")}</form>
+<form>${kind === "trade-off" ? html`${select("y axis", "metric", options(metrics, first.cost))}${log}` : ""}${select(variants, "variant")}${select("Show", "page")}</form>
 <div class="plot"></div><figcaption></figcaption><div class="runs" aria-live="polite"></div>
 <p class="save"><button type="button" value="svg">SVG</button><button type="button" value="png">PNG</button></p></figure>`,
   );
   const logger = createVegaLogger("");
   const compiled = views.map((view) => ({ ...view, spec: compile(view.spec, { logger }).spec }));
-  const data = { ...explorer, views: compiled, placeholder: METRIC_TITLE, dataName: MARKS, panelsShown: PANELS_SHOWN };
+  const data = {
+    ...explorer,
+    views: compiled,
+    placeholder: METRIC_TITLE,
+    xPlaceholder: X_METRIC_TITLE,
+    dataName: MARKS,
+    panelsShown: PANELS_SHOWN,
+  };
   const reducedNote = explorer.isReduced
     ? "This sweep is too large for the page to hold all metrics and layouts. "
     : "";
-  const controls = html`<form class="controls" name="explorer" hidden>${select("Metric", "metric", metrics, first.metric)}${axes.length === 0 ? "" : select("x axis", "by", axes)}${log}<span class="none">Click a point for the commands that repeat its runs.</span></form>`;
+  const controls = html`<form class="controls" name="explorer" hidden>${select("Metric", "metric", options(metrics, first.metric))}${select("x axis", "by", xOptions)}${log}<span class="none">Click a point for the commands that repeat its runs.</span></form>`;
   return html`<section class="explorer" aria-labelledby="explorer"><h2 id="explorer">Explorer</h2>
 ${views.length === 0 ? "" : controls}<noscript><p>The explorer needs JavaScript.</p></noscript>
 <div class="explorer-cards">${cards}</div>

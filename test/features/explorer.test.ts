@@ -14,6 +14,7 @@ import { sweepInFolder } from "../../src/features/sweep/index.ts";
 import { runCommandsIn } from "../../src/features/sweep/study-report.ts";
 import { studyOf } from "../study/conclusion/made-study.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
+import { axisOf } from "../support/studies.ts";
 import { exploredView, LARGE } from "../views/study/cases.ts";
 
 describe("the explorer", () => {
@@ -50,6 +51,43 @@ describe("the explorer", () => {
     expect(large.views.slice(0, 3).map(({ kind }) => kind)).toEqual(["lines", "trade-off", "cdf"]);
     expect(large.isReduced).toBe(true);
     expect(exploredView(study).explorer!.isReduced).toBe(false);
+  });
+});
+
+describe("the explorer of protocols with unrelated settings", () => {
+  /** Three protocols at two sizes, each with `count` values of a setting that only it has. */
+  function unrelated(count: number) {
+    const thresholds = Array.from({ length: count }, (_, i) => i / 100);
+    const circumstances = circumstancesOf({ "nodes.count": 2 });
+    const study = madeUp({ thresholds, circumstances, worlds: 2 });
+    const paths = {
+      mqtt: "protocols.mqtt.batch",
+      deadband: "protocols.deadband.delta",
+      resonance: "protocols.resonance.threshold",
+    };
+    return {
+      ...study,
+      axes: [...Object.values(paths).map((path) => axisOf(path, thresholds, true)), ...circumstances],
+      arms: study.arms.map((arm) => ({ ...arm, choices: { [paths[arm.protocol]]: Object.values(arm.choices)[0] } })),
+    };
+  }
+
+  it.each([4, 9])("repeats no arm in a view, and omits none from a common axis, with %i values", (count) => {
+    const { views, arms } = exploredView(unrelated(count)).explorer!;
+    for (const { places } of views) expect(new Set(places.map(([arm]) => arm)).size).toBe(places.length);
+    const bySize = views.filter(({ kind, by }) => kind === "lines" && by === "nodes.count");
+    expect(new Set(bySize.flatMap(({ places }) => places.map(([arm]) => arm))).size).toBe(arms.length);
+  });
+
+  it("opens with a panel for each factor value, where the full grid has 32", () => {
+    expect(exploredView(unrelated(4)).explorer!.views[0].panels).toHaveLength(2);
+    expect(buildPlot(unrelated(4), { metric: "energyJ", facets: [] }).panels).toHaveLength(32);
+  });
+
+  it("can draw one metric against another although no alarm was missed", () => {
+    const { views, tradeOff } = exploredView(unrelated(4)).explorer!;
+    expect(views.map(({ kind }) => kind)).toContain("trade-off");
+    expect(tradeOff).toBeUndefined();
   });
 });
 

@@ -17,7 +17,7 @@
 function startExplorer({ vega, showTip, download, element }) {
   const controls = document.forms.namedItem("explorer");
   if (controls === null) return;
-  /** @type {import("../explorer.ts").Explorer & { placeholder: string, dataName: string, panelsShown: number }} */
+  /** @type {import("../explorer.ts").Explorer & { placeholder: string, xPlaceholder: string, dataName: string, panelsShown: number }} */
   const data = JSON.parse(document.getElementById("explorer-data")?.textContent ?? "");
   /** Figures are laid out in points, for paper; a screen shows them larger. */
   const ZOOM = 1.8;
@@ -33,8 +33,8 @@ function startExplorer({ vega, showTip, download, element }) {
     return chosen;
   }
 
-  /** @param {Layout} layout @param {Metric} metric @param {number} page @returns {Mark[]} */
-  function marksOf({ kind, places, panels, lines }, metric, page) {
+  /** @param {Layout} layout @param {Metric} metric @param {Metric | undefined} xMetric @param {number} page @returns {Mark[]} */
+  function marksOf({ kind, places, panels, lines }, metric, xMetric, page) {
     return places.flatMap(([arm, rank, line, x, y]) => {
       if (Math.floor(rank / data.panelsShown) !== page) return [];
       const place = { arm, rank, panel: panels[rank], line: lines[line], x, y };
@@ -48,17 +48,18 @@ function startExplorer({ vega, showTip, download, element }) {
           return { ...valuesOf(quantile, metric.perBase / quantile.perBase), y: percent };
         });
       }
-      if (kind !== "trade-off") return /** @type {Mark[]} */ ([valuesOf(metric)]);
-      const [share, xLow, xHigh] = missed?.estimates[arm] ?? [];
-      return [{ ...valuesOf(metric), x: share, xLow, xHigh }];
+      if (xMetric === undefined) return /** @type {Mark[]} */ ([valuesOf(metric)]);
+      const [xMean, xLow, xHigh] = xMetric.estimates[arm];
+      return [{ ...valuesOf(metric), x: xMean, xLow, xHigh }];
     });
   }
 
-  /** The layout's specification with the metric's title, scale and values. @param {Layout} layout @param {Metric} metric @param {Mark[]} marks @param {boolean} isLog */
-  function specOf({ spec, kind }, metric, marks, isLog) {
+  /** The layout's specification with the metric's title, scale and values. @param {Layout} layout @param {Metric} metric @param {Metric | undefined} xMetric @param {Mark[]} marks @param {boolean} isLog */
+  function specOf({ spec, kind }, metric, xMetric, marks, isLog) {
     const scale = kind === "heat" ? /^fill$/ : /(^|_)y$/;
     return JSON.parse(JSON.stringify(spec), (_, value) => {
       if (value === data.placeholder) return isLog ? `${metric.title}, log scale` : metric.title;
+      if (value === data.xPlaceholder) return xMetric?.title;
       if (value?.name === data.dataName) return { ...value, values: marks };
       return isLog && value?.type === "linear" && scale.test(value.name) ? { ...value, type: "log" } : value;
     });
@@ -98,9 +99,19 @@ function startExplorer({ vega, showTip, download, element }) {
     let view;
     let name = "";
 
+    /** The metric on the card's x axis, if it has one. */
+    function chosenXMetric() {
+      if (kind === "trade-off") return missed;
+      // In the list, the metrics follow the parameters.
+      const index = shared.by.selectedIndex - shared.by.firstElementChild.childElementCount;
+      return kind === "lines" && index >= 0 ? data.metrics[index] : undefined;
+    }
+
     async function draw() {
-      const by = data.axes[shared.by?.selectedIndex]?.path;
-      const layouts = data.views.filter((one) => one.kind === kind && (one.by ?? by) === by);
+      const by = data.axes[shared.by.selectedIndex]?.path;
+      const xMetric = chosenXMetric();
+      const layoutKind = xMetric === undefined ? kind : "trade-off";
+      const layouts = data.views.filter((one) => one.kind === layoutKind && (one.by ?? by) === by);
       const variants = layouts.map(({ variant }) => variant);
       const layout = layouts[offer(own.variant, variants)];
       card.hidden = layout === undefined;
@@ -114,22 +125,22 @@ function startExplorer({ vega, showTip, download, element }) {
       const metric = /** @type {Metric} */ (
         isCdf ? metricAt(data.quantiles[0][0]) : data.metrics[chooser.metric.selectedIndex]
       );
-      const all = marksOf(layout, metric, offer(own.page, pages));
-      const known = all.filter(({ mean }) => mean !== undefined);
+      const all = marksOf(layout, metric, xMetric, offer(own.page, pages));
+      const known = all.filter(({ mean, x }) => mean !== undefined && x !== undefined);
       const wantsLog = !isCdf && chooser.log.checked;
       const isLog = wantsLog && known.every(({ mean }) => mean > 0);
       const isCut = (/** @type {Mark} */ { low }) => isLog && low <= 0;
       const marks = known.map((mark) => (isCut(mark) ? { ...mark, low: undefined, high: undefined } : mark));
       caption.textContent = [
-        metric === missed && layout.missedNote ? `${layout.missedNote} ` : "",
+        missed && [metric, xMetric].includes(missed) && layout.missedNote ? `${layout.missedNote} ` : "",
         known.length < all.length ? "Infinite and undefined values are not drawn. " : "",
         wantsLog && !isLog ? "The scale stays linear, because some values are zero." : "",
         known.some(isCut) ? "Intervals that reach zero are not drawn on a log scale." : "",
       ].join("");
       runs.replaceChildren();
-      name = `${kind}-${metric.path}`;
+      name = xMetric === undefined ? `${kind}-${metric.path}` : `${metric.path}-by-${xMetric.path}`;
       view?.finalize();
-      const runtime = vega.parse(specOf(layout, metric, marks, isLog), undefined, { ast: true });
+      const runtime = vega.parse(specOf(layout, metric, xMetric, marks, isLog), undefined, { ast: true });
       view = new vega.View(
         runtime,
         /** @type {any} */ ({ renderer: "svg", expr: vega.expressionInterpreter, container: plot }),
@@ -140,7 +151,7 @@ function startExplorer({ vega, showTip, download, element }) {
       view.addEventListener("click", (_, item) => markOf(item) && runs.replaceChildren(...runsOf(markOf(item))));
       view.addEventListener("pointermove", (event, item) => {
         const mark = markOf(item);
-        const values = [metricAt(mark?.metric), kind === "trade-off" ? missed : undefined].flatMap((one) =>
+        const values = [metricAt(mark?.metric), xMetric].flatMap((one) =>
           mark && one ? [[one.title, estimateText(one, mark.arm)]] : [],
         );
         showTip(null, event, null, mark && Object.fromEntries([["protocol", data.arms[mark.arm].label], ...values]));

@@ -17,6 +17,7 @@ import {
   type MarkPosition,
   METRIC_TITLE,
   PANELS_SHOWN,
+  X_METRIC_TITLE,
 } from "../../../reports/page/explorer.ts";
 import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
@@ -41,6 +42,7 @@ import {
   lineColours,
   pickParameters,
 } from "../plot/index.ts";
+import { has, panelAxes, restrictToArms, restrictToAxis } from "./related-axes.ts";
 
 /** Limits that keep the explorer's data to about 1 MB. Our choices. */
 const MAX = { estimates: 20_000, seedValues: 30_000, positions: 12_000, views: 24 };
@@ -83,16 +85,18 @@ export function buildExplorer(fullStudy: Study, { cells }: RunCommands): Explore
   // In the order of their importance: a large sweep gets the first ones only.
   const viewFactories = [
     () => views.lines(axes.at(0)),
-    () => tradeOff?.view,
+    () => tradeOff.view,
     () => views.cdf(QUANTILES.flatMap(([path]) => find(path) ?? [])),
     ...axes.slice(1).map((x) => () => views.lines(x)),
     ...pairs.map((pair) => () => views.heat(...pair)),
     ...(axes.length < 3 ? [] : pairs.map((pair) => () => views.lines(...pair))),
   ];
-  const maxViews = Math.min(MAX.views, Math.floor(MAX.positions / views.points.length));
-  const builtViews = viewFactories
+  const maxViews = Math.min(MAX.views, Math.floor(MAX.positions / views.positionsPerView));
+  const allViews = viewFactories
     .slice(0, metrics.length * arms.length > 2 * MAX.estimates ? 0 : maxViews)
     .flatMap((make) => make() ?? []);
+  const builtViews = allViews.slice(0, MAX.views);
+  const lacksViews = maxViews < viewFactories.length || builtViews.length < allViews.length;
   const isEmpty = builtViews.length === 0;
   return {
     seeds: seeds.map(shellQuote),
@@ -108,8 +112,8 @@ export function buildExplorer(fullStudy: Study, { cells }: RunCommands): Explore
       .map((axis) => ({ path: axis.paths[0], title: views.settingNames.axis(axis).title }))
       .filter(({ path }) => builtViews.some(({ by }) => by === path)),
     views: builtViews,
-    isReduced: isEmpty || !fitsFullGrid(study) || maxViews < viewFactories.length || metrics.length < paths.length,
-    tradeOff: tradeOff?.spec,
+    isReduced: isEmpty || !fitsFullGrid(study) || lacksViews || metrics.length < paths.length,
+    tradeOff: tradeOff.spec,
   };
 }
 
@@ -153,19 +157,13 @@ function fitsFullGrid({ axes, arms }: Study): boolean {
   return axes.reduce((product, { steps }) => product * steps.length, protocols) <= MAX.positions / 3;
 }
 
-const has = (parameters: Parameters, { paths }: SweptAxis) => paths.some((path) => path in parameters);
-
-/** The arms that read a parameter, with the axes that they read. */
-function restrictToAxis(study: Study, x: SweptAxis): Study {
-  const arms = study.arms.filter((arm) => has(parametersOf(arm), x));
-  return { ...study, arms, axes: study.axes.filter((axis) => arms.some((arm) => has(parametersOf(arm), axis))) };
-}
-
 /** Makes the layouts of a study. */
 class ViewBuilder {
   readonly names: ArmNames;
   readonly settingNames: SettingNames;
   readonly points: readonly SeriesPoint[];
+  /** About how many marks a view has at most. */
+  readonly positionsPerView: number;
   readonly #study: Study;
   readonly #arms: ReadonlyMap<string, number>;
 
@@ -181,18 +179,36 @@ class ViewBuilder {
           read: parametersOf(arm),
           estimate: undefined,
         }));
+    const isCrossed = panelAxes(study, study.axes).length === study.axes.length;
+    this.positionsPerView = isCrossed ? this.points.length : study.arms.length;
     this.#arms = new Map(study.arms.map((arm, i) => [this.#key({ ...arm, read: parametersOf(arm) }), i]));
   }
 
-  /** The figure of `resonance report --by x --facet facet`; `undefined` where it has too many points or lines. */
-  lines(x: SweptAxis | undefined, facet?: SweptAxis): ExplorerView | undefined {
+  /** A metric against `x`: one view, or one for each protocol if together they have too many points or lines. */
+  lines(x: SweptAxis | undefined, facet?: SweptAxis): readonly ExplorerView[] {
+    const study = [x, facet].filter((axis) => axis !== undefined).reduce(restrictToAxis, this.#study);
+    const joint = this.#linesOf(study, x, facet);
+    if (joint !== undefined) return [joint];
+    if (facet !== undefined) return [];
+    return [...Map.groupBy(study.arms, ({ protocol }) => protocol)].flatMap(([protocol, arms]) => {
+      const view = this.#linesOf(restrictToArms(study, arms), x);
+      return view === undefined ? [] : { ...view, variant: this.names.label({ protocol, settings: {} }) };
+    });
+  }
+
+  #linesOf(study: Study, x: SweptAxis | undefined, facet?: SweptAxis): ExplorerView | undefined {
     const by = x?.paths[0];
-    const study = x === undefined || fitsFullGrid(this.#study) ? this.#study : restrictToAxis(this.#study, x);
-    const isDrawn = study.axes.includes(facet ?? x!) && study.arms.some(({ worlds }) => worlds.some(Boolean));
+    const isDrawn =
+      [x!, facet ?? x!].every((axis) => study.axes.includes(axis)) &&
+      study.arms.some(({ worlds }) => worlds.some(Boolean));
     if (x !== undefined && !(isDrawn && fitsFullGrid(study))) return undefined;
-    const plot = buildPlot(study, { metric: ANY_METRIC, by, facets: facet?.paths.slice(0, 1) ?? [] });
-    if (facet !== undefined && plot.lines.length > LINES_MAX) return undefined;
-    const { x: axis, positioned } = figurePositions(plot);
+    const plot = buildPlot(study, { metric: ANY_METRIC, by, facets: [] });
+    const rest = plot.layout.panels;
+    const panels = facet === undefined ? panelAxes(study, rest) : [facet];
+    const points = plot.points.map((point) => ({ ...point, ...this.#place(point, rest, panels) }));
+    const lines = [...new Set(points.map(({ line }) => line))];
+    if (panels.length < rest.length && lines.length > LINES_MAX) return undefined;
+    const { x: axis, positioned } = figurePositions({ ...plot, points, lines });
     const layout = this.#layout(positioned.map((point) => ({ ...point, point })));
     // One mark of each sort gives the figure its layers and its key.
     const marks = [
@@ -201,13 +217,12 @@ class ViewBuilder {
       ).values(),
     ];
     const note = figureNote(this.#study, ANY_METRIC);
-    const noteOfMissed = figureNote(this.#study, MISSED_ALARMS);
     return {
       ...layout,
-      ...(noteOfMissed !== note && { missedNote: "Missed alarms are pooled: Wilson's interval with design effect." }),
+      ...this.#missedNote(),
       kind: "lines",
       by,
-      variant: facet === undefined ? "all other parameters" : this.settingNames.axis(facet).title,
+      variant: facet === undefined ? "other parameters" : this.settingNames.axis(facet).title,
       spec: figureSpec({ ...layout, x: axis, yTitle: METRIC_TITLE, marks, note }),
     };
   }
@@ -216,7 +231,7 @@ class ViewBuilder {
     const rest = this.#study.axes.filter((axis) => axis !== x && axis !== y);
     const layout = this.#layout(
       this.points
-        .filter(({ parameters }) => has(parameters, x) && has(parameters, y))
+        .filter(({ read }) => has(read, x) && has(read, y))
         .map((point) => ({
           point,
           panel: this.names.label({ protocol: point.protocol, settings: pickParameters(point.read, rest) }),
@@ -238,7 +253,16 @@ class ViewBuilder {
   /** The latency CDF; `undefined` unless all quantiles are present. */
   cdf(quantiles: readonly ExplorerMetric[]): ExplorerView | undefined {
     if (quantiles.length < QUANTILES.length) return undefined;
-    const layout = this.#byProtocol(this.#study.axes, () => "");
+    const { axes } = this.#study;
+    const panels = panelAxes(this.#study, axes);
+    const joint = this.#layout(this.points.map((point) => ({ point, ...this.#place(point, axes, panels), x: null })));
+    const layout =
+      joint.lines.length <= LINES_MAX
+        ? joint
+        : this.#byProtocol(
+            ({ read }) => read,
+            () => "",
+          );
     const isLog = isLogarithmic(
       quantiles.flatMap(({ estimates, perBase }) =>
         estimates.flatMap(([mean]) => (mean === undefined ? [] : mean / perBase)),
@@ -249,18 +273,19 @@ class ViewBuilder {
     return { ...layout, kind: "cdf", variant: "", spec };
   }
 
-  /** The view, and its first panels with their values; `undefined` where no alarm was missed. */
+  /** The view of one metric against another and, if alarms were missed, its first panels with the cost against those. */
   tradeOff(missed: ExplorerMetric | undefined, cost: ExplorerMetric) {
-    if (missed === undefined || !missed.estimates.some(([mean]) => mean > 0)) return undefined;
     const { axes, arms } = this.#study;
-    const factors = listedFactors(this.#study);
+    const factors = panelAxes(this.#study, listedFactors(this.#study));
     const tuned = axes.filter((axis) => !factors.includes(axis));
-    const layout = this.#byProtocol(factors, ({ read }) =>
-      Object.entries(pickParameters(read, tuned))
-        .map(([path, value]) => this.settingNames.value(path, value))
-        .join(" / "),
+    const layout = this.#byProtocol(
+      ({ parameters }) => pickParameters(parameters, factors),
+      ({ read }) =>
+        Object.entries(pickParameters(read, tuned))
+          .map(([path, value]) => this.settingNames.value(path, value))
+          .join(" / "),
     );
-    const tunedIn = (arm: number) => tuned.filter((axis) => has(arms[arm].choices, axis));
+    const tunedIn = (arm: number) => tuned.filter((axis) => has(parametersOf(arms[arm]), axis));
     const connectedLines = [
       ...new Set(layout.places.flatMap(([arm, , line]) => (tunedIn(arm).length === 1 ? layout.lines[line] : []))),
     ];
@@ -268,6 +293,15 @@ class ViewBuilder {
       tuned.length === 0
         ? ""
         : `Labels: ${[...new Set(tuned.map((axis) => this.settingNames.axis(axis).title))].join(", ")}. `;
+    // Labels of several settings hide the points, and the page has tooltips.
+    const isLabelled = layout.places.every(([arm]) => tunedIn(arm).length <= 1);
+    const places = isLabelled
+      ? layout.places
+      : layout.places.map(([arm, panel, line, x]): MarkPosition => [arm, panel, line, x, ""]);
+    const note = (isLabelled ? labels : "") + figureNote(this.#study, ANY_METRIC);
+    const spec = tradeOffSpec({ ...layout, xTitle: X_METRIC_TITLE, note, marks: [] }, METRIC_TITLE, connectedLines);
+    const view: ExplorerView = { ...layout, ...this.#missedNote(), places, kind: "trade-off", variant: "", spec };
+    if (missed === undefined || !missed.estimates.some(([mean]) => mean > 0)) return { view, spec: undefined };
     const frame = { ...layout, xTitle: missed.title, note: labels + figureNote(this.#study, MISSED_ALARMS) };
     const marks = layout.places.flatMap(([arm, panel, line, , y]) => {
       const [[mean, low, high], [x, xLow, xHigh]] = [cost.estimates[arm], missed.estimates[arm]];
@@ -275,16 +309,29 @@ class ViewBuilder {
         ? { arm, panel: layout.panels[panel], line: layout.lines[line], mean, low, high, x, xLow, xHigh, y }
         : [];
     });
-    const spec = tradeOffSpec({ ...frame, marks: [] }, METRIC_TITLE, connectedLines);
-    const view: ExplorerView = { ...layout, kind: "trade-off", variant: "", spec };
     return { view, spec: tradeOffSpec({ ...frame, marks }, cost.title, connectedLines) };
   }
 
-  #byProtocol(panels: readonly SweptAxis[], labelOf: (point: SeriesPoint) => string) {
+  #missedNote(): Pick<ExplorerView, "missedNote"> {
+    return figureNote(this.#study, MISSED_ALARMS) === figureNote(this.#study, ANY_METRIC)
+      ? {}
+      : { missedNote: "Missed alarms are pooled: Wilson's interval with design effect." };
+  }
+
+  /** A point's panel and line. Those of `axes` that give no panels give lines to the protocols that read them. */
+  #place({ protocol, parameters, read }: SeriesPoint, axes: readonly SweptAxis[], panels: readonly SweptAxis[]) {
+    const lines = axes.filter((axis) => !panels.includes(axis));
+    return {
+      panel: this.names.settings(pickParameters(parameters, panels)),
+      line: this.names.label({ protocol, settings: pickParameters(read, lines) }),
+    };
+  }
+
+  #byProtocol(panelOf: (point: SeriesPoint) => Parameters, labelOf: (point: SeriesPoint) => string) {
     return this.#layout(
       this.points.map((point) => ({
         point,
-        panel: this.names.settings(pickParameters(point.parameters, panels)),
+        panel: this.names.settings(panelOf(point)),
         line: this.names.label({ protocol: point.protocol, settings: {} }),
         x: null,
         y: labelOf(point),

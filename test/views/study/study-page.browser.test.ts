@@ -95,6 +95,18 @@ describe.skipIf(!hasChromium)(`the page of a study in Chromium${skipNote}`, () =
     expect(await page.evaluate<number>("document.documentElement.scrollWidth")).toBe(390);
     for (const kind of ["heat", "trade-off", "cdf"])
       expect(await page.locator(`[data-view="${kind}"] .plot svg`).isVisible()).toBe(true);
+
+    // With a metric on the x axis, each arm lies at its estimate of that metric.
+    await controls.locator("[name=metric]").selectOption({ index: 0 });
+    await controls.locator("[name=by]").selectOption({ label: "energy (J)" });
+    const marks = await points.evaluateAll((all) =>
+      all.map((one) => (one as unknown as { __data__: { datum: { arm?: number; x: number } } }).__data__.datum),
+    );
+    for (const [i, arm] of study.arms.entries())
+      expect(marks.find((mark) => mark.arm === i)!.x / estimateMetric(arm, "energyJ", "student")!.mean).toBeCloseTo(
+        1,
+        3,
+      );
     expect(consoleMessages).toEqual([]);
   });
 

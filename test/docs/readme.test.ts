@@ -39,9 +39,9 @@ describe("the README", () => {
   });
 
   it("has a first example, `npm start`, of at most five protocols: periodic MQTT once, MQTT-SN and Resonance among them", () => {
-    const [, file, only] = / sweep (\S+) --only (\S+)/.exec(JSON.parse(read("package.json")).scripts.start)!;
+    const [, file] = / sweep (\S+)/.exec(JSON.parse(read("package.json")).scripts.start)!;
     const { protocols } = loadScenario(join(root, file!)).scenario.settings;
-    const kinds = only!.split(",").map((name) => protocols[name]!.kind);
+    const kinds = Object.values(protocols).map(({ kind }) => kind);
     expect(kinds.length).toBeLessThanOrEqual(5);
     expect(kinds.filter((kind) => kind === "mqtt")).toHaveLength(1);
     expect(kinds).toEqual(expect.arrayContaining(["mqtt-sn", "resonance"]));

@@ -58,7 +58,6 @@ const forwardsPerMessage = (arm: Arm) => meanOf(arm, "forwards").mean / meanOf(a
 export const STUDIES = {
   "factory-hall": {
     file: "scenarios/factory-hall.yaml",
-    // Those of `npm start`.
     flags: { only: ["mqtt-compact", "mqtt-deadband-compact", "mqtt-sn", "resonance", "resonance-tree"], seeds: 5 },
     measure(study) {
       const [tree, periodic] = ["resonance-tree", "mqtt-compact"].map((name) => findArm(study, name));

@@ -24,7 +24,12 @@ export const merge = Command.make(
   "merge",
   { out, folders, json },
   Effect.fnUntraced(function* ({ out, folders, json }) {
-    const merged = yield* attempt(async () => (await import("../features/sweep/index.ts")).merge(out, folders));
+    const merged = yield* attempt(async (signal) =>
+      (await import("../features/sweep/index.ts")).merge(out, folders, {
+        signal,
+        onNote: (note) => Effect.runFork(printToStderr(note)),
+      }),
+    );
     const { study, report } = merged;
     yield* json ? printStudyJson(report, study) : printConclusion(report);
     yield* writeReportPage(out, report);

@@ -195,7 +195,7 @@ In a clone, \`npm run findings\` regenerates this page, and \`npm run findings -
 
 function renderMainFinding({ "factory-hall": hall, scale }: Results): string {
   const largest = scale.sizes.at(-1)!;
-  return `**Filtering saves the energy, and MQTT can filter too.** In the factory hall that \`npm start\` simulates, Resonance along a tree has ${ratio(hall.periodicRatio).replace("(", "(95 % CI ")} times the network lifetime of periodic MQTT, at a higher error,
+  return `**Filtering saves the energy, and MQTT can filter too.** In a factory hall with mains-powered relays, Resonance along a tree has ${ratio(hall.periodicRatio).replace("(", "(95 % CI ")} times the network lifetime of periodic MQTT, at a higher error,
 but ${ratio(hall.mqttSn.ratio)} times that of MQTT-SN with a deadband of equal error. On ${count(largest.nodes)} nodes, its full stack has ${ratio(largest.full.ratio)} times the lifetime of MQTT with a deadband.
 Gossip wins where all nodes subscribe or move. In the figure, every rival filters too: see [When does Resonance beat MQTT?](docs/findings.md)
 

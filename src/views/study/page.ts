@@ -89,7 +89,7 @@ function orderFigures(
 function exampleSection({ example }: StudyView, controls: Html, charts: readonly PlacedChart[]): Html {
   if (example === undefined || charts.length === 0) return html``;
   const { seed, factors, command } = example;
-  return html`<div class="rest"><p>These charts show seed ${line(seed)} of the chosen settings${factors === "" ? "" : `, with ${factors}`}:</p>
+  return html`<div class="rest"><p>These charts show the chosen settings at seed “${line(seed)}”${factors === "" ? "" : `, with ${factors}`}:</p>
 ${copyableCommand("example", html`${command}`)}
 ${controls}${renderFigures(charts)}</div>`;
 }

@@ -23,8 +23,8 @@ export function significant(value: number): string {
 }
 
 /** A value and the ends of its interval with the same decimals, the ends rounded outwards. */
-export function formatMeasured(measured: Measured): MeasuredText {
-  const text = formatNumbers(measured);
+export function formatMeasured(measured: Measured, extraDecimals = EXTRA_DECIMALS_MAX): MeasuredText {
+  const text = formatNumbers(measured, extraDecimals);
   return { ...text, value: text.value + (measured.mark ?? "") };
 }
 
@@ -36,13 +36,13 @@ interface MeasuredText {
   readonly margin?: string;
 }
 
-function formatNumbers({ value, low, high }: Measured): MeasuredText {
+function formatNumbers({ value, low, high }: Measured, extraDecimals: number): MeasuredText {
   if (low === undefined || high === undefined) return { value: significant(value) };
   const radius = Math.max(value - low, high - value);
   if (radius === 0) return { value: significant(value), low: significant(low), high: significant(high), margin: "±0" };
   const baseDecimals = decimalPlaces(value === 0 ? radius : value);
   const decimals =
-    Math.abs(value) < 10 ** DIGITS && radius < 10 ** -baseDecimals ? baseDecimals + EXTRA_DECIMALS_MAX : baseDecimals;
+    Math.abs(value) < 10 ** DIGITS && radius < 10 ** -baseDecimals ? baseDecimals + extraDecimals : baseDecimals;
   const [from, to] = roundOutward(low, high, decimals);
   const side = (length: number) => fixed(roundOutward(0, length, decimals)[1], decimals);
   // From the printed value, so that the sum is the printed end: a share never passes 100 %.
@@ -67,16 +67,17 @@ function formatNumbers({ value, low, high }: Measured): MeasuredText {
 
 /**
  * A cell as plain text.
- * @param intervals `none`; `short`: "3.71 ±0.05"; `full`: "3.71 [3.66, 3.76]"
+ * @param intervals `none`; `short`: "3.71 ±0.05"; `rounded`: the same, never with an extra decimal; `full`: "3.71 [3.66, 3.76]"
  */
-export function cellText(cell: Cell, intervals: "none" | "short" | "full"): string {
+export function cellText(cell: Cell, intervals: "none" | "short" | "rounded" | "full"): string {
   if (cell === null) return NOT_AVAILABLE;
   if (typeof cell === "string") return cell;
   const { value, low, high, margin } = formatMeasured(
     intervals === "none" ? { value: cell.value, mark: cell.mark ?? "" } : cell,
+    intervals === "rounded" ? 0 : EXTRA_DECIMALS_MAX,
   );
   if (low === undefined) return value;
-  return intervals === "short" ? `${value} ${margin}` : `${value} [${low}, ${high}]`;
+  return intervals !== "full" ? `${value} ${margin}` : `${value} [${low}, ${high}]`;
 }
 
 /** "latency (ms)". */

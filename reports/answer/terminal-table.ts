@@ -72,7 +72,7 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
 function printColumn(column: Column, rows: readonly Row[], index: number): PrintedColumn {
   const { title, unit, showsIntervals, hasPlainRatios, isText, hasBars } = column;
   const intervals = ({ isRatio }: Row) => (showsIntervals && !(isRatio && hasPlainRatios) ? "short" : "none");
-  const plain = rows.map((row) => printable(cellText(row.cells[index] ?? null, intervals(row))));
+  const plain = rows.map((row) => printable(cellText(row.cells[index] ?? null, hasBars ? "rounded" : intervals(row))));
   const texts = hasBars ? alignValues(plain) : plain;
   const cellWidth = widest(texts);
   const head = headLines(printable(title), printable(unit), cellWidth);

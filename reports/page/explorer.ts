@@ -105,7 +105,7 @@ export function explorerSection({ tradeOff, ...explorer }: Explorer, dataLink: H
     ? "This sweep is too large for the page to hold all metrics and layouts. "
     : "";
   const controls = html`<form class="controls" name="explorer" hidden>${select("Metric", "metric", options(metrics, first.metric))}${select("x axis", "by", xOptions)}${log}<span class="none">Click a point for the commands that repeat its runs.</span></form>`;
-  return html`<section class="explorer" aria-labelledby="explorer"><h2 id="explorer">Explorer</h2>
+  return html`<section class="explorer" aria-labelledby="explorer"><h3 id="explorer">Explorer</h3>
 ${views.length === 0 ? "" : controls}<noscript><p>The explorer needs JavaScript.</p></noscript>
 <div class="explorer-cards">${cards}</div>
 <p class="data">${reducedNote}<code>npx resonance report <span data-file="">DIR</span> --metric METRIC</code> gives any metric as a table or figure. ${dataLink}</p>

@@ -50,7 +50,8 @@ export const report = Command.make(
         const analysis = yield* analyseStudy(folder, study);
         const logsOf = withLog ? yield* locateLogs(folder, study) : undefined;
         yield* writeReportPage(folder, analysis, { logsOf }).pipe(Effect.tapError(() => printConclusion(analysis)));
-        if (!json) yield* printSummaryAside(analysis.answer);
+        // The page of `advise` leads with its recommendation instead.
+        if (!json && analysis.view.comparison !== undefined) yield* printSummaryAside(analysis.answer);
       }
       return yield* showPage(folder, open, json);
     }

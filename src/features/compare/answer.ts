@@ -197,12 +197,17 @@ const STATES: { readonly [state in Exclude<keyof EnergyByState, "parts">]: strin
 };
 
 /** The states that take at least half of a protocol's energy. */
-function dominantStates({ protocols }: RunResult): readonly string[] {
+function dominantStates(result: RunResult): readonly string[] {
+  const { protocols } = result;
+  const armNames = new ArmNames(runAsStudy(result));
   return (Object.keys(STATES) as (keyof typeof STATES)[]).flatMap((state) => {
     const group = Object.entries(protocols)
       .map(([name, { metrics }]) => ({ name, share: metrics.energyByStateJ[state] / metrics.energyJ }))
       .filter(({ share }) => share >= 0.5 && share <= 1);
-    const [range, names] = [shareRange(group.map(({ share }) => share)), group.map(({ name }) => name)];
+    const [range, names] = [
+      shareRange(group.map(({ share }) => share)),
+      group.map(({ name }) => armNames.name({ protocol: name, settings: {} })),
+    ];
     return group.length === 0 ? [] : [`${STATES[state]} takes ${range} of the energy with ${joinList(names)}.`];
   });
 }

@@ -22,6 +22,8 @@ import { type ExamplePlan, planExampleRun } from "./example-run.ts";
 export interface ExampleOptions {
   /** What the user swept. Without it the scenario comes from the folder, and none of its code is run. */
   readonly request?: Request;
+  /** The sweep's threads, whose code is already compiled. They are ended afterwards. */
+  readonly threads?: ThreadPool;
   readonly at?: MatchTarget | undefined;
   readonly onNote?: ((sentence: string) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -36,7 +38,7 @@ const SILENT_WAIT_MS = 10_000;
  */
 export async function ensureExampleRun(folder: string, study: Study, options: ExampleOptions): Promise<void> {
   const { request, at, onNote, signal = new AbortController().signal } = options;
-  const pool = new ThreadPool();
+  const pool = options.threads ?? new ThreadPool();
   const timer = setTimeout(() => onNote?.("Repeating one seed for the page's charts."), SILENT_WAIT_MS);
   try {
     const plan = planExampleRun(concludeStudy(study, { isSpent: true, at }));

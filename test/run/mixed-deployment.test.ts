@@ -31,7 +31,7 @@ describe("a heterogeneous deployment", () => {
     expect(firstBattery).toMatchObject({ among: "leaves" });
     expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
     expect(renderTable(result)).toMatch(/battery.* leaf\b/);
-    expect(renderTable(result)).toContain("nodes.draws");
+    expect(renderTable(result)).toMatch(/nodes\.draws.* \d+ %/);
     expect(result.assumptions.join("\n")).toContain("2 relays (board, battery); 2 leaves (battery, draws)");
     expect(result.assumptions.join("\n")).toMatch(/\b2 of 4 .*parts/);
   });
@@ -42,7 +42,7 @@ describe("a heterogeneous deployment", () => {
     );
     expect(result.protocols.mqtt!.firstBattery).toMatchObject({ among: "relays" });
     expect(renderTable(result)).toMatch(/battery.* relay\b/);
-    expect(renderTable(result)).not.toContain("nodes.draws");
+    expect(result.protocols.mqtt!.metrics.energyByStateJ.parts).toBeUndefined();
   });
 
   it("uses each board's own sleep current", () => {

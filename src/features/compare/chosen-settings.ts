@@ -68,6 +68,7 @@ function rangeNotes({ study, rule, groups }: Decision): readonly string[] {
     (rule.comparesSettings ? group.entries.slice(0, 1) : group.entries).flatMap((entry) =>
       findRangeEnds(entry, group, study).map(({ path, direction }) => ({
         group,
+        isEligible: isEligible(entry),
         range: `${path} ${direction} ${entry.simulated.choices[path]}`,
         name: names.name({ protocol: entry.arm.protocol, settings: {} }),
       })),
@@ -77,7 +78,8 @@ function rangeNotes({ study, rule, groups }: Decision): readonly string[] {
     Map.groupBy(ends, ({ range }) => range),
     ([range, some]) => {
       const where = whereClause([...new Set(some.map(({ group }) => group))], groups, names);
-      return `Extend ${range}: that end of the range is best for ${joinList([...new Set(some.map(({ name }) => name))])}${where}.`;
+      const merit = some.some((end) => end.isEligible) ? "is best" : "comes nearest to the limits";
+      return `Extend ${range}: that end of the range ${merit} for ${joinList([...new Set(some.map(({ name }) => name))])}${where}.`;
     },
   );
 }

@@ -58,13 +58,15 @@ export function reasonSentence(groups: readonly GroupDecision[], nameOf: (entry:
   const { objective } = groups[0].rule.question;
   const leaders = new Set(groups.map(({ entries }) => nameOf(entries[0])));
   if (objective.kind === "other" || objective.kind === "tokenTime" || leaders.size > 1) return undefined;
+  const [leader] = leaders;
   const sharesOf = (metric: string) => groups.map((group) => trafficShare(group, group.entries.at(1), metric));
   const [updates, bytes] = ["updates", "bytesOnAir"].map(sharesOf);
   const range = (shares: readonly number[]) =>
     [...new Set([Math.min(...shares), Math.max(...shares)].map(percentOf))].join(" to ");
   if (updates.every(isMuchLess) && bytes.every((share) => share < 1))
-    return `It sends ${range(updates)} as many updates.`;
-  if (bytes.every(isMuchLess) && objective.kind !== "bytes") return `It puts ${range(bytes)} as many bytes on air.`;
+    return `${leader} sends ${range(updates)} as many updates.`;
+  if (bytes.every(isMuchLess) && objective.kind !== "bytes")
+    return `${leader} puts ${range(bytes)} as many bytes on air.`;
   if (groups.length > 1) return undefined;
   const [group] = groups;
   const [first, ...others] = group.entries;

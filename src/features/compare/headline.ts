@@ -3,11 +3,13 @@
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { count, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
 import { describeMetric, LIFETIME } from "../../run/metrics/registry.ts";
+import { eventNoun } from "../../study/conclusion/candidates.ts";
 import type { Decision, GroupDecision } from "../../study/conclusion/conclusion.ts";
 import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import { type Entry, isEligible, mayLeadByMargin, testPair } from "../../study/conclusion/decision.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { type Objective, toCost } from "../../study/conclusion/question.ts";
+import { MIN_RELATIVE_PDR, sumReliability } from "../../study/conclusion/reliability-target.ts";
 import { isErrorMetric } from "../../study/error-metric.ts";
 import { metricValue } from "../../study/estimate.ts";
 import { objectiveTerms, rangeText, ratioSentence, unequalErrorClause } from "../../views/conclusion/ratio-text.ts";
@@ -22,10 +24,25 @@ import { limitColumn, limitLabel, valueText } from "./metric-column.ts";
 const MAX_LISTED = 4;
 
 /** "Longest lifetime with NRMSE ≤ 0.06 and PDR ≥ 95 %"; `undefined` without an objective. */
-export function writeQuestion({ rule: { question } }: Decision): string | undefined {
+export function writeQuestion({ rule: { question }, groups }: Decision): string | undefined {
   const { hasObjective, objective, limits } = question;
   if (!hasObjective) return undefined;
-  return capital(goalText(objective)) + (limits.length === 0 ? "" : ` with ${joinList(limits.map(limitLabel))}`);
+  // The default target is named only where it bars a protocol.
+  const barred = groups.flatMap(({ entries }) => entries.filter((entry) => !isEligible(entry)));
+  const conditions = [...limits.map(limitLabel), ...new Set(barred.flatMap(failedTargetLabel))];
+  return capital(goalText(objective)) + (conditions.length === 0 ? "" : ` with ${joinList(conditions)}`);
+}
+
+function failedTargetLabel({ arm, target: { failure }, limits }: Entry): readonly string[] {
+  if (failure === undefined || failure.failing === "silent" || limits.some(({ isMetByMean }) => !isMetByMean))
+    return [];
+  if (failure.failing === "undelivered") return [`PDR ≥ ${wholePercent(MIN_RELATIVE_PDR)} of the best`];
+  const missed = `missed ${sumReliability(arm).holdsStates ? "changes" : eventNoun(arm.kind)}`;
+  return [
+    failure.allowed === undefined
+      ? `${missed} near the best`
+      : `${missed} ≤ ${Number((100 * failure.allowed).toPrecision(3))} %`,
+  ];
 }
 
 const SUPERLATIVES: { readonly [unit: string]: readonly [less: string, more: string] | undefined } = {
@@ -174,14 +191,16 @@ export function whereClause(some: readonly GroupDecision[], all: readonly GroupD
   return ` in ${some.length === all.length ? "all" : `${count(some.length)} of`} ${count(all.length)} combinations`;
 }
 
-/** Over several combinations of factors: each outcome, where it holds, and the range of its ratios if it is the only one. */
+/** Over several combinations of factors: each outcome, where it holds, and one range of ratios. */
 function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, names: ArmNames): string {
+  const undecided = groups.filter(({ outcome }) => outcome === "undecided");
+  const hasOneOpenLeader = new Set(undecided.map(({ entries }) => nameOf(entries[0]))).size === 1;
   const claimOf = ({ outcome, leaders, entries }: GroupDecision): string => {
     const [first] = entries;
     if (outcome === "none") return "no protocol is eligible";
     if (outcome === "tie") return `${listSome(leaders.map(nameOf).sort())} tie`;
     if (outcome === "winner") return `${nameOf(first)} ${entries.length === 1 ? "is eligible" : "wins"}`;
-    return `the result is undecided, with ${nameOf(first)} first,`;
+    return hasOneOpenLeader ? `the result is undecided, with ${nameOf(first)} first,` : "the result is undecided";
   };
   const { objective } = groups[0].rule.question;
   const { noun } = objectiveTerms(objective);
@@ -195,6 +214,10 @@ function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, na
   const byClaim = [...Map.groupBy(groups, claimOf)].sort(
     ([a, some], [b, others]) => others.length - some.length || (a < b ? -1 : 1),
   );
+  // One claim gets its ratios, so that the sentence stays short.
+  const quoted =
+    byClaim.find(([, some]) => some.some((one) => one.outcome === "winner" && rivalOf(one))) ??
+    (byClaim.length === 1 && hasOneOpenLeader ? byClaim[0] : []);
   const parts = byClaim.slice(0, MAX_LISTED).map(([claim, some]) => {
     const pairs = some.flatMap((group) => {
       const rival = group.outcome === "tie" ? undefined : rivalOf(group);
@@ -204,7 +227,7 @@ function overviewClause(groups: readonly GroupDecision[], nameOf: EntryNamer, na
     const [name, ...others] = new Set(pairs.map((pair) => pair.name));
     const rival = others.length === 0 ? name : "its strongest rival";
     const ratios =
-      pairs.length === 0 || byClaim.length > 1
+      pairs.length === 0 || claim !== quoted[0]
         ? ""
         : ` (${rangeText(pairs.map(({ ratio }) => ratio))} times the ${noun} of ${rival})`;
     const capped =
@@ -234,7 +257,7 @@ function missedSentence(groups: readonly GroupDecision[], nameOf: EntryNamer, na
         groups,
         names,
       );
-      return `${name}${where}, which ${reasonClause(own[0].entry)}${own.length > 1 ? " in the first" : ""}`;
+      return `${name}${where}, which ${reasonClause(own[0].entry)}${own.length > 1 ? ` with ${names.factors(own[0].group.factors)}` : ""}`;
     },
   );
   const more = parts.length > MAX_LISTED ? `; and ${count(parts.length - MAX_LISTED)} more` : "";

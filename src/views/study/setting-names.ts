@@ -3,7 +3,7 @@
 import { printable } from "../../../reports/terminal-text.ts";
 import type { Parameters, Study, SweptAxis, SweptValue } from "../../study/study.ts";
 import { valuesByPath } from "../../study/swept-values.ts";
-import { keyWords, valueLabels } from "./value-labels.ts";
+import { faultLabels, keyWords, valueLabels } from "./value-labels.ts";
 
 /** Settings whose paths would read badly. */
 const NAME_OVERRIDES: ReadonlyMap<string, string> = new Map([
@@ -12,6 +12,8 @@ const NAME_OVERRIDES: ReadonlyMap<string, string> = new Map([
   ["radio.leaves.pollInterval", "polling interval"],
   ["radio.listening.pollInterval", "polling interval"],
 ]);
+
+const FAULTS = "faults";
 
 /** A swept axis with its display text. */
 export interface NamedAxis {
@@ -26,12 +28,15 @@ export class SettingNames {
   readonly #names: ReadonlyMap<string, string>;
   readonly #axes: readonly SweptAxis[];
   readonly #values: ReadonlyMap<string, readonly SweptValue[]>;
+  /** These need no name before them. */
+  readonly #faultLabels: readonly string[] | undefined;
   /** By path and value; filled on first use. */
   readonly #labels = new Map<string, ReadonlyMap<SweptValue, string>>();
 
   constructor({ axes, arms }: Pick<Study, "axes" | "arms">) {
     this.#axes = axes;
     this.#values = valuesByPath(axes, arms);
+    this.#faultLabels = faultLabels(this.#values.get(FAULTS) ?? []);
     const parts = [...this.#values.keys()].map((path) => [path, pathParts(path)] as const);
     const all = parts.map(([, segments]) => segments);
     this.#names = new Map(parts.map(([path, segments]) => [path, uniqueSuffix(segments, all)]));
@@ -46,7 +51,8 @@ export class SettingNames {
   value(path: string, value: SweptValue): string {
     if (!this.#labels.has(path)) {
       const values = this.#values.get(path) ?? [];
-      this.#labels.set(path, new Map(valueLabels(values).map((label, i) => [values[i], label])));
+      const labels = (path === FAULTS && this.#faultLabels) || valueLabels(values);
+      this.#labels.set(path, new Map(labels.map((label, i) => [values[i], label])));
     }
     return this.#labels.get(path)!.get(value) ?? settingText(value);
   }
@@ -77,7 +83,10 @@ export class SettingNames {
   list(parameters: Parameters): string {
     return Object.entries(parameters)
       .filter(([path]) => !this.#isOmitted(path, parameters))
-      .map(([path, value]) => `${this.name(path)} ${this.value(path, value)}`)
+      .map(
+        ([path, value]) =>
+          (path === FAULTS && this.#faultLabels ? "" : `${this.name(path)} `) + this.value(path, value),
+      )
       .join(", ");
   }
 

@@ -28,6 +28,18 @@ export function valueLabels(values: readonly SweptValue[]): readonly string[] {
   return new Set(labels).size === labels.length ? labels : labels.map((label, i) => `${label} (${i + 1})`);
 }
 
+/** Labels lists of faults that differ in kind or target: "no faults", "gateways down", "partition"; otherwise `undefined`. */
+export function faultLabels(values: readonly SweptValue[]): readonly string[] | undefined {
+  const lists = values.map((value) => [parseSweptValue(value) ?? []].flat());
+  if (!lists.every((faults) => faults.every(isMapping))) return undefined;
+  const labelOf = ({ kind = "down", who, pick }: Collection): string => {
+    const target = typeof who === "string" && pick === undefined ? who : undefined;
+    return printable(kind === "down" ? `${target ?? "nodes"} down` : `${kind}${target ? ` (${target})` : ""}`);
+  };
+  const labels = lists.map((faults) => faults.map(labelOf).join(" + ") || "no faults");
+  return new Set(labels).size === labels.length ? labels : undefined;
+}
+
 /** "poll interval" for "pollInterval". */
 export function keyWords(key: string): string {
   return printable(key.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase());

@@ -96,7 +96,7 @@ describe("the machine-readable outcome", () => {
   it("has a reason if one radio state dominates the energy, and a caveat if nodes died or no alarms are defined", () => {
     const usual = conclusionWithResonance({});
     const idle = { energyJ: 100, energyByStateJ: { sleep: 10, cpu: 0, transmit: 0, receive: 0, idleListening: 90 } };
-    expect(conclusionWithResonance(idle).reasons.join()).toMatch(/90 %.* r\b/);
+    expect(conclusionWithResonance(idle).reasons.join()).toMatch(/90 %.* Resonance/);
     expect(conclusionWithResonance({ deaths: 3 }).caveats).toHaveLength(usual.caveats.length + 1);
     const unknown = {
       events: null,

@@ -13,6 +13,7 @@ export const CHART_IDS = [
   "latency",
   "latency-parts",
   "traffic",
+  "deliveries",
   "losses",
   "battery",
   "alive",

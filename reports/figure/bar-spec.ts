@@ -17,13 +17,13 @@ export interface BarFigure extends Pick<Figure, "lines" | "colours" | "yTitle" |
   readonly marks: readonly BarMark[];
 }
 
-const WIDTH_PX = 290;
+const WIDTH_PX = 265;
 const ROW_PX = { min: 10.5, max: 18 };
 /** Rows shrink to keep this height. */
 const HEIGHT_PX = 140;
 const GAP_PX = 4;
 /** Longer labels stand above their bars. */
-const LABEL_MAX_PX = 160;
+const LABEL_MAX_PX = 145;
 /** Bold text is wider than the renderer estimates. */
 const HEADING_MAX_PX = 0.88 * WIDTH_PX;
 /** A halo keeps it visible on any bar. */

@@ -53,8 +53,8 @@ export interface Explorer {
     readonly gaps: readonly number[];
   }[];
   readonly metrics: readonly ExplorerMetric[];
-  /** The metrics shown at first: against the parameters, and against missed alarms. */
-  readonly first: { readonly metric: string; readonly cost: string };
+  /** Shown at first: `metric` against `x`, a parameter or a metric, and `cost` against missed alarms. */
+  readonly first: { readonly metric: string; readonly x: string | undefined; readonly cost: string };
   /** The stored quantiles of latency, each with its percentage. */
   readonly quantiles: readonly (readonly [path: string, percent: number])[];
   readonly axes: readonly { readonly path: string; readonly title: string }[];
@@ -81,8 +81,8 @@ export function explorerSection({ tradeOff, ...explorer }: Explorer, dataLink: H
     html`<label>${label} <select name="${name}">${items}</select></label>`;
   const hasView = (kind: ExplorerView["kind"]) => views.some((view) => view.kind === kind);
   const xOptions = [
-    html`<optgroup label="Parameters">${options(axes.length === 0 ? [{ path: "", title: "protocol" }] : axes)}</optgroup>`,
-    ...(hasView("trade-off") ? [html`<optgroup label="Metrics">${options(metrics)}</optgroup>`] : []),
+    html`<optgroup label="Parameters">${options(axes.length === 0 ? [{ path: "", title: "protocol" }] : axes, first.x)}</optgroup>`,
+    ...(hasView("trade-off") ? [html`<optgroup label="Metrics">${options(metrics, first.x)}</optgroup>`] : []),
   ];
   const log = html`<label><input type="checkbox" name="log"> Log scale</label>`;
   const cards = CARDS.filter(({ kind }) => hasView(kind) && (kind !== "trade-off" || tradeOff !== undefined)).map(

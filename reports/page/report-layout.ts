@@ -52,10 +52,10 @@ function answerPart({ answer, reasons, chart }: ReportContent): Html {
   const [first = "", ...more] = headline.map(keepUnitsTogether);
   return html`<section class="verdict lead${chart === undefined ? "" : " split"}" aria-labelledby="verdict"><div><h2 id="verdict">Answer</h2>
 ${question === undefined ? "" : html`<p class="question">${keepUnitsTogether(question)}</p>`}
-<p class="headline">${first}${more.length === 0 ? "" : html` <span>${more.join(" ")}</span>`}</p>
-${warnings.length === 0 ? "" : html`<div class="warnings">${renderBulletList(warnings.map((one) => `Warning: ${one}`))}</div>`}
+<p class="headline">${first}${more.length === 0 ? "" : html` <span>${more.join(" ")}</span>`}</p></div>
+${chart === undefined ? "" : html`<div class="lead-chart">${chart}</div>`}
+<div>${warnings.length === 0 ? "" : html`<div class="warnings">${renderBulletList(warnings.map((one) => `Warning: ${one}`))}</div>`}
 ${footer === undefined ? "" : html`<p class="confidence validation">${keepUnitsTogether(footer)}</p>`}</div>
-${chart === undefined ? "" : html`<div>${chart}</div>`}
 ${reasons === undefined ? "" : html`<div class="reasons">${reasons}</div>`}</section>`;
 }
 

@@ -112,20 +112,20 @@ code{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",m
 .asked dd{margin:0 0 .8rem;max-width:70ch}
 ${themedSvgStyle(":is(.paper,.plot)")}
 .paper svg{display:block;width:100%;height:auto;max-height:32rem}
-.lead{display:grid;grid-template-columns:minmax(0,1fr);gap:1rem 2rem;margin-top:1.2rem;padding:clamp(1rem,2vw,1.5rem)}
+.lead{display:grid;grid-template-columns:minmax(0,1fr);gap:.2rem 2rem;margin-top:1.2rem;padding:clamp(1rem,2vw,1.5rem)}
 .lead .headline span{display:block;margin-top:.5rem;font-size:1rem;font-weight:400}
 .split .headline{font-size:clamp(1.05rem,1rem + .4vw,1.25rem)}
 .question{margin:.1rem 0 .7rem;line-height:1.4}
 .lead .confidence{margin-top:.8rem;font-size:.85rem;line-height:1.45}
 .warnings{border-left:3px solid var(--c1);padding-left:.8rem;font-size:.88rem;line-height:1.4}
 .warnings ul{list-style:none;padding:0}
-.reasons{grid-column:1/-1}
+.reasons{grid-column:1/-1;margin-top:.8rem}
 .reasons li{max-width:none}
 .part>details{margin:.1rem 0}
 .lead figure{border:0;padding:0}
 .lead .figures{display:block}
 .lead .save{top:0;right:0}
-.lead .paper svg{max-width:36rem;max-height:28rem;margin:auto}
+.lead .paper svg{max-width:33rem;max-height:28rem;margin:auto}
 #paper-answer h3{display:none}
 .part>h2{margin-top:2.2rem}
 .part>h3,.part>section>h3,.part>figure{margin-top:1.5rem}
@@ -137,7 +137,7 @@ details>figure,details>.figures{margin-top:.5rem}
 .explorer figure form{display:flex;flex-wrap:wrap;gap:.3rem 1.2rem;font-size:.85rem;margin-bottom:.5rem}
 .explorer [hidden]{display:none!important}
 .explorer .plot{overflow-x:auto}
-.explorer .plot svg{display:block;max-width:100%;height:auto;margin:auto}
+.explorer .plot svg{background:none!important;display:block;max-width:100%;height:auto;margin:auto}
 .explorer .plot .mark-symbol path{stroke:transparent;stroke-width:6;cursor:pointer}
 .explorer .runs,.explorer figcaption{contain:inline-size}
 .explorer .runs pre{max-height:14rem;font-size:.78rem;white-space:pre-wrap}
@@ -173,11 +173,14 @@ html{scroll-padding-top:7rem}
 .vega-bind:has([name=node],[name=protocol]){display:none}
 dl.glossary{grid-template-columns:max-content 1fr}
 .figures{grid-template-columns:repeat(2,minmax(0,1fr))}
-.split{grid-template-columns:minmax(0,5fr) minmax(0,6fr)}
+.split{grid-template-columns:minmax(0,5fr) minmax(0,6fr);grid-template-rows:auto 1fr}
+.lead-chart{grid-area:1/2/3}
 .wide{grid-column:1/-1}
 }
 @media (max-width:40rem){
 .theme{position:static;margin-top:1rem}
+.lead{margin-inline:-1rem;border-inline:0;border-radius:0}
+.lead .paper{margin:0 -.7rem .5rem}
 .controls{position:static}
 th,td{padding:.45rem .6rem}
 .arms table,.arms caption,.arms tbody,.arms th{display:block}

@@ -43,7 +43,7 @@ describe("the answer's figure", () => {
       const svg = await renderSpec(answerFigure(concludeStudy(study))!, { warn: (text) => warnings.push(text) });
       expect(warnings).toEqual([]);
       const [width, height] = /viewBox="0 0 (\S+) (\S+)"/.exec(svg)!.slice(1).map(Number);
-      expect(width).toBeLessThan(320);
+      expect(width).toBeLessThan(295);
       expect(height).toBeLessThan(215);
       const paints = new Set(svg.match(/(fill|stroke)="(?!none|transparent)[^"]+"/g));
       expect([...paints].filter((paint) => !themedSvgStyle("svg").includes(paint))).toEqual([]);
@@ -70,6 +70,27 @@ describe("the answer's figure", () => {
     const linesWith = (against: string) => figureOf({ ...STUDIES.factor, curves: [{ ...curve, against }] }).lines;
     expect(linesWith("nodes.count")).toContain("theory");
     expect(linesWith("duration")).not.toContain("theory");
+  });
+
+  it("rings the chosen settings beside a reference curve", () => {
+    const curve = {
+      label: "theory",
+      source: "a book",
+      metric: "energyJ",
+      against: "nrmse",
+      points: [[0.02, 1]],
+    } as const;
+    const rings = figureOf({ ...STUDIES.limited, curves: [curve] }).marks.filter((mark) => "isChosen" in mark);
+    expect(rings.map(({ x }) => x)).toEqual([0.04, 0.04]);
+  });
+
+  it("shows the recorded metric if there is no objective", () => {
+    const withRecords = (recorded: object) => ({
+      ...studyOf([{ protocol: "own", energyJ: 1, world: () => ({ samples: 0, expectedDeliveries: 0, recorded }) }], 1),
+      verdict: {},
+    });
+    expect(figureOf(withRecords({ rounds: { mean: 7 } })).marks).toMatchObject([{ mean: 7 }]);
+    expect(figureOf(withRecords({}))).toBeUndefined();
   });
 
   it("survives missing runs and extreme values", async () => {

@@ -3,6 +3,7 @@
  * An arm is one protocol with one combination of settings. A view's `places` are [arm, panel, line, x], and an estimate is
  * [mean, low, high]. `madeUp` and `studyOf` build synthetic studies; `circumstances` are swept factors.
  */
+
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,6 +17,7 @@ import { studyOf } from "../study/conclusion/made-study.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { axisOf } from "../support/studies.ts";
 import { exploredView, LARGE } from "../views/study/cases.ts";
+import { STUDIES } from "./answer-studies.ts";
 
 describe("the explorer", () => {
   const study = madeUp({ thresholds: [0.1, 0.3], circumstances: circumstancesOf({ "nodes.count": 2 }) });
@@ -82,6 +84,15 @@ describe("the explorer of protocols with unrelated settings", () => {
   it("opens with a panel for each factor value, where the full grid has 32", () => {
     expect(exploredView(unrelated(4)).explorer!.views[0].panels).toHaveLength(2);
     expect(buildPlot(unrelated(4), { metric: "energyJ", facets: [] }).panels).toHaveLength(32);
+  });
+
+  it("opens on the error if the first parameter would hide a protocol", () => {
+    expect(exploredView(STUDIES.limited).explorer!.first.x).toBe("nrmse");
+    expect(exploredView(STUDIES.factor).explorer!.first.x).toBe("nodes.count");
+  });
+
+  it("draws all settings of a protocol in one style in the CDF", () => {
+    expect(exploredView(unrelated(4)).explorer!.views.find(({ kind }) => kind === "cdf")!.lines).toHaveLength(3);
   });
 
   it("can draw one metric against another although no alarm was missed", () => {

@@ -63,9 +63,11 @@ export function buildExplorer(fullStudy: Study, { cells }: RunCommands): Explore
   const { arms, seeds } = study;
   const isMeasured = (path: string) => arms.some((arm) => valuesBySeed(arm, path).some(Number.isFinite));
   if (!isMeasured(ANY_METRIC)) return undefined;
-  const { metrics: tableMetrics, primary } = compareStudy(study);
+  const { metrics: tableMetrics, primary, error } = compareStudy(study);
   const others = METRIC_COLUMNS.filter(({ isFlag }) => !isFlag).map(({ path }) => path);
-  const requiredPaths = [...new Set([...tableMetrics, ...QUANTILES.map(([path]) => path)])].filter(isMeasured);
+  const requiredPaths = [...new Set([...tableMetrics, error ?? primary, ...QUANTILES.map(([path]) => path)])].filter(
+    isMeasured,
+  );
   const paths = [...requiredPaths, ...others.filter((path) => !requiredPaths.includes(path) && isMeasured(path))];
   const metrics = paths
     .slice(0, Math.max(requiredPaths.length, MAX.estimates / arms.length))
@@ -98,6 +100,7 @@ export function buildExplorer(fullStudy: Study, { cells }: RunCommands): Explore
   const builtViews = allViews.slice(0, MAX.views);
   const lacksViews = maxViews < viewFactories.length || builtViews.length < allViews.length;
   const isEmpty = builtViews.length === 0;
+  const xMetric = [error, ...tableMetrics].find((path) => path && path !== metric.path && find(path));
   return {
     seeds: seeds.map(shellQuote),
     arms: (isEmpty ? [] : arms).map((arm) => ({
@@ -106,7 +109,7 @@ export function buildExplorer(fullStudy: Study, { cells }: RunCommands): Explore
       gaps: arm.worlds.flatMap((one, i) => (one === undefined ? [i] : [])),
     })),
     metrics: isEmpty ? [] : metrics,
-    first: { metric: metric.path, cost: cost.path },
+    first: { metric: metric.path, x: chooseFirstX(study, builtViews, xMetric), cost: cost.path },
     quantiles: QUANTILES,
     axes: axes
       .map((axis) => ({ path: axis.paths[0], title: views.settingNames.axis(axis).title }))
@@ -115,6 +118,13 @@ export function buildExplorer(fullStudy: Study, { cells }: RunCommands): Explore
     isReduced: isEmpty || !fitsFullGrid(study) || lacksViews || metrics.length < paths.length,
     tradeOff: tradeOff.spec,
   };
+}
+
+/** An x axis that shows every protocol: the first parameter if it does, otherwise the metric. */
+function chooseFirstX({ arms }: Study, views: readonly ExplorerView[], metric: string | undefined): string | undefined {
+  const first = views.find(({ kind }) => kind === "lines");
+  const shown = new Set(first?.places.map(([arm]) => arms[arm].protocol));
+  return arms.every(({ protocol }) => shown.has(protocol)) ? first?.by : metric;
 }
 
 /** Digits of a value on the page: enough for intervals that are a thousandth of their mean wide. */
@@ -255,20 +265,16 @@ class ViewBuilder {
     if (quantiles.length < QUANTILES.length) return undefined;
     const { axes } = this.#study;
     const panels = panelAxes(this.#study, axes);
-    const joint = this.#layout(this.points.map((point) => ({ point, ...this.#place(point, axes, panels), x: null })));
-    const layout =
-      joint.lines.length <= LINES_MAX
-        ? joint
-        : this.#byProtocol(
-            ({ read }) => read,
-            () => "",
-          );
+    const layout = this.#byProtocol(
+      ({ parameters }) => pickParameters(parameters, panels),
+      () => "",
+    );
     const isLog = isLogarithmic(
       quantiles.flatMap(({ estimates, perBase }) =>
         estimates.flatMap(([mean]) => (mean === undefined ? [] : mean / perBase)),
       ),
     );
-    const note = `Marks: the ${statisticOf(intervalMethod(this.#study))} over the seeds of each run's median, 90th and 99th percentile and maximum. Only these are stored; the lines between them are interpolated.`;
+    const note = `One line for each setting. Marks: the ${statisticOf(intervalMethod(this.#study))} over the seeds of each run's median, 90th and 99th percentile and maximum. Only these are stored; the lines between them are interpolated.`;
     const spec = cdfSpec({ ...layout, marks: [], note, xTitle: quantiles[0].title.replace(/^median /, "") }, isLog);
     return { ...layout, kind: "cdf", variant: "", spec };
   }

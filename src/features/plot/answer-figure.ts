@@ -1,8 +1,10 @@
 /** Chooses and builds the one figure that stands beside a conclusion. */
+
 import type { TopLevelSpec } from "vega-lite";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { type BarFigure, barSpec } from "../../../reports/figure/bar-spec.ts";
 import { type CurveFigure, curveSpec, type Figure, figureSpec } from "../../../reports/figure/vega-specs.ts";
+import { compareStudy } from "../../study/comparison.ts";
 import type { Decision } from "../../study/conclusion/conclusion.ts";
 import { isEligible } from "../../study/conclusion/decision.ts";
 import { estimateQuantity } from "../../study/conclusion/question.ts";
@@ -16,7 +18,7 @@ import { AnswerMarks, hasOneProtocol, scaleEstimate } from "./answer-marks.ts";
 import { firstReferenceFigure } from "./reference-comparison.ts";
 
 /** Our choices, so that the figure fits the first screen and a phone. */
-const PANEL_PX = { width: 260, height: 115 };
+const PANEL_PX = { width: 236, height: 115 };
 const BARS_MAX = 12;
 const CURVES_MAX = 8;
 /** Fewer values of a parameter are clearer as bars. */
@@ -24,12 +26,13 @@ const STEPS_MIN = 3;
 
 /**
  * The figure of a conclusion, with the values of its summary table. It is the first of these that applies: the scenario's reference
- * curves; the objective against the limited error; against the only factor; as a bar for each contender.
+ * curves; the objective against the limited error; against the only factor; as a bar for each contender. Without an objective, the first
+ * recorded metric takes its place.
  *
- * For a page, draw it with `renderSpec` and inline the SVG. It is about 300 units wide with text of 8, so scale it:
+ * For a page, draw it with `renderSpec` and inline the SVG. It is about 275 units wide with text of 8, so scale it:
  * `width:100%;max-width:32rem;height:auto`. For dark mode, add `themedSvgStyle(selector)` of `reports/charts/theme.ts` to the style sheet.
  * Use neither a white backdrop nor an inverting filter, which would change the protocols' colours.
- * @returns `undefined` if there is no objective, or no finite value of it
+ * @returns `undefined` if there is neither an objective nor a recorded metric, or no finite value of it
  */
 export function answerFigure(decision: Decision): TopLevelSpec | undefined {
   const figure = chooseAnswerFigure(decision);
@@ -42,9 +45,28 @@ export function answerFigure(decision: Decision): TopLevelSpec | undefined {
 export function chooseAnswerFigure(decision: Decision): Figure | CurveFigure | BarFigure | undefined {
   const { study, rule, groups } = decision;
   if (groups.length === 0) return undefined;
-  const reference = firstReferenceFigure(study);
+  const reference = firstReferenceFigure(study, chosenArms(decision));
   if (reference !== undefined) return reference;
-  if (!rule.question.hasObjective) return undefined;
+  if (rule.question.hasObjective) return objectiveFigure(decision);
+  const metric = compareStudy(study).columns.find((path) => path.startsWith("recorded."));
+  if (metric === undefined) return undefined;
+  const objective = { metric, kind: "other", isMoreBetter: false } as const;
+  return objectiveFigure({ ...decision, rule: { ...rule, question: { ...rule.question, objective } } });
+}
+
+/** The best eligible setting of each protocol that has several, for each combination of factors. */
+function chosenArms({ rule, groups }: Decision): readonly Arm[] {
+  if (!rule.question.hasObjective) return [];
+  return groups.flatMap(({ arms, entries }) =>
+    [...Map.groupBy(arms, ({ protocol }) => protocol)]
+      .filter(([, own]) => own.length > 1)
+      .flatMap(
+        ([protocol]) => entries.find((one) => one.arm.protocol === protocol && isEligible(one))?.simulated ?? [],
+      ),
+  );
+}
+
+function objectiveFigure(decision: Decision): Figure | CurveFigure | BarFigure | undefined {
   const marks = new AnswerMarks(decision);
   const curves = againstError(decision, marks) ?? againstFactor(decision, marks);
   // Only bars can show a contender whose value is infinite or unknown.
@@ -121,7 +143,7 @@ function againstFactor(decision: Decision, marks: AnswerMarks): Figure | CurveFi
     const x = axis.at(parametersOf(entry.arm));
     return { ...marks.ofEntry(entry), x, order: axis.values.filter((value) => value < x).length };
   });
-  const best = isEligible(entries[0]) ? [{ ...points[0], isChosen: true as const }] : [];
+  const best = rule.question.hasObjective && isEligible(entries[0]) ? [{ ...points[0], isChosen: true as const }] : [];
   return { ...marks.frame([...points, ...best]), xTitle: axis.title };
 }
 

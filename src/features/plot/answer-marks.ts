@@ -11,6 +11,7 @@ import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { columnFor, FAILED_MARK, type MetricColumn } from "../compare/index.ts";
 import { lineColours } from "./plot.ts";
 
+export const RINGS_NOTE = "Rings: chosen settings.";
 const INELIGIBLE = "†";
 const BORDERLINE = "~";
 const FOOTNOTES = { [INELIGIBLE]: "Not eligible.", [BORDERLINE]: "Borderline.", [FAILED_MARK]: "Some runs failed." };
@@ -77,9 +78,9 @@ export class AnswerMarks {
   frame<M extends ObjectiveMark>(marks: readonly M[], remark = "") {
     const { study, rule } = this.#decision;
     const notes = [
-      `${rule.question.objective.isMoreBetter ? "More" : "Less"} is better.`,
+      rule.question.hasObjective && `${rule.question.objective.isMoreBetter ? "More" : "Less"} is better.`,
       marks.some(({ low }) => low !== undefined) && "95 % intervals.",
-      marks.some(({ isChosen }) => isChosen) && "Rings: chosen settings.",
+      marks.some(({ isChosen }) => isChosen) && RINGS_NOTE,
       ...Object.entries(FOOTNOTES).map(
         ([sign, text]) => marks.some(({ mark }) => mark?.includes(sign)) && `${sign} ${text}`,
       ),

@@ -1,4 +1,5 @@
 /** Compares a sweep with its scenario's reference curves: a table and a figure for each pair of axes. */
+
 import type { TopLevelSpec } from "vega-lite";
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Measured, Table } from "../../../reports/answer/answer.ts";
@@ -7,10 +8,11 @@ import { type CurveFigure, curveSpec, type Figure, figureSpec } from "../../../r
 import { metricParts } from "../../run/metrics/registry.ts";
 import type { ReferenceCurve } from "../../run/result.ts";
 import { estimateMetric, intervalMethod } from "../../study/estimate.ts";
-import { parametersOf, type Study } from "../../study/study.ts";
+import { type Arm, armKey, parametersOf, type Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { columnFor, type MetricColumn } from "../compare/index.ts";
-import { buildCurvePlot, curveFigure } from "./curve-plot.ts";
+import { RINGS_NOTE } from "./answer-marks.ts";
+import { buildCurvePlot, type CurvePlot, curveFigure } from "./curve-plot.ts";
 import { metricOnXAxis, PlotError } from "./layout.ts";
 import { buildPlot, checkFigureSize, figureNote, lineColours, plotFigure, unmeasuredError } from "./plot.ts";
 import { withReferences } from "./reference-marks.ts";
@@ -64,11 +66,11 @@ function curvesByAxes({ curves = [] }: Study): Iterable<readonly ReferenceCurve[
   return Map.groupBy(curves, ({ metric, against }) => `${metric} ${against}`).values();
 }
 
-/** The first figure of {@link compareWithCurves}, which also reports why others cannot be drawn. */
-export function firstReferenceFigure(study: Study): Figure | CurveFigure | undefined {
+/** The first figure of {@link compareWithCurves}, which also reports why others cannot be drawn. @param chosen get rings if x is a metric */
+export function firstReferenceFigure(study: Study, chosen: readonly Arm[]): Figure | CurveFigure | undefined {
   for (const curves of curvesByAxes(study)) {
     try {
-      return draw(study, curves).figure;
+      return draw(study, curves, chosen).figure;
     } catch (error) {
       if (!(error instanceof PlotError)) throw error;
     }
@@ -93,14 +95,14 @@ function largestDifferences({ groups, columns, labelTitle }: Table): string[] {
 }
 
 /** @throws PlotError if the study lacks an axis */
-function draw(study: Study, curves: readonly ReferenceCurve[]): Drawn {
+function draw(study: Study, curves: readonly ReferenceCurve[], chosen: readonly Arm[] = []): Drawn {
   const [{ metric, against }] = curves;
   if (against === undefined) return drawDistribution(study, curves);
   const by = metricOnXAxis(study.axes, against);
   if (by !== undefined) {
     const plot = buildCurvePlot(study, metric, by);
     return {
-      figure: curveFigure(plot),
+      figure: ringedFigure(plot, chosen),
       xTitle: columnTitle(plot.x),
       xPerBase: plot.x.perBase,
       y: plot.y,
@@ -111,6 +113,20 @@ function draw(study: Study, curves: readonly ReferenceCurve[]): Drawn {
   const figure = plotFigure(plot);
   if (!("values" in figure.x)) throw new PlotError(`The values of ${against} are not numbers.`);
   return { figure, xTitle: figure.x.title, xPerBase: 1, y: plot.column, points: plot.points };
+}
+
+function ringedFigure(plot: CurvePlot, chosen: readonly Arm[]): CurveFigure {
+  const figure = curveFigure(plot);
+  const keys = new Set(chosen.map(armKey));
+  const points = plot.points.filter(({ arm }) => keys.has(armKey(arm)));
+  const rings = figure.marks
+    .filter((mark) =>
+      points.some(({ panel, line, order }) => mark.panel === panel && mark.line === line && mark.order === order),
+    )
+    .map((mark) => ({ ...mark, isChosen: true as const }));
+  return rings.length === 0
+    ? figure
+    : { ...figure, marks: [...figure.marks, ...rings], note: `${RINGS_NOTE} ${figure.note}` };
 }
 
 /** The cumulative distribution of a metric whose parts are `below10`, `below20` and so on, with a line for each arm. */

@@ -1,28 +1,20 @@
 /** A sweep's example run: one seed of the chosen settings, whose charts explain the result. */
 
-import { shellCommand } from "../../../models/base/shell-command.ts";
-import type { Chart } from "../../../reports/charts/chart.ts";
-import { formatCommand } from "../../platform/node/command.ts";
+import { shellCommand, shellQuote } from "../../../models/base/shell-command.ts";
+import { loadFileHashes } from "../../platform/node/sweep-inputs.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
-import type { Decision } from "../../study/conclusion/conclusion.ts";
+import { formatAssignment } from "../../scenario/sweep/format-value.ts";
+import type { Decision, GroupDecision } from "../../study/conclusion/conclusion.ts";
 import { OUT_OF_RANGE_COLUMN } from "../../study/job.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type Arm, armKey } from "../../study/study.ts";
 import { whyCharts } from "../../views/charts/run-charts.ts";
 import { primaryMetric } from "../../views/protocols/primary-metric.ts";
 import { factorGroups } from "../../views/study/factor-groups.ts";
+import type { ExampleRun } from "../../views/study/view.ts";
 import { bestSettingOverrides, ownNetworkOverrides } from "../compare/index.ts";
-import { scenarioArgument } from "../stored-sweep/index.ts";
+import { openResults, scenarioArgument } from "../stored-sweep/index.ts";
 import { readExampleFile } from "./example-file.ts";
-
-export interface ExampleRun {
-  readonly seed: string;
-  /** Its combination of factors, for display; "" if the sweep has none. */
-  readonly factors: string;
-  /** Repeats the run. */
-  readonly command: string;
-  readonly charts: readonly Chart[];
-}
 
 export interface ExamplePlan extends Pick<ExampleRun, "seed" | "factors"> {
   /** Identifies the code, seed, settings and input files. */
@@ -33,10 +25,16 @@ export interface ExamplePlan extends Pick<ExampleRun, "seed" | "factors"> {
   readonly set: readonly string[];
 }
 
-/** Picks the first combination of factors with results, each protocol's best simulated setting, and the first seed that all of them ran. */
+/** Whether a combination is the control of a sweep over faults, in which nothing happens. */
+function isFaultFree({ factors }: GroupDecision): boolean {
+  return "faults" in factors && ["faults=[]", "faults=null"].includes(formatAssignment("faults", factors.faults));
+}
+
+/** Picks the first combination of factors with results (and faults), each protocol's best simulated setting, and the first seed that all of them ran. */
 export function planExampleRun(decision: Decision): ExamplePlan | undefined {
   const { study } = decision;
-  const group = decision.groups.find(({ entries }) => entries.length > 0);
+  const groups = decision.groups.filter(({ entries }) => entries.length > 0);
+  const group = groups.find((one) => !isFaultFree(one)) ?? groups.at(0);
   if (group === undefined) return undefined;
   const [{ label, best }] = factorGroups(study, { ...decision, groups: [group] }, primaryMetric(study));
   const chosen = Array.from(Map.groupBy(best, ({ arm }) => arm.protocol).values(), ([first]) => first);
@@ -52,7 +50,7 @@ export function planExampleRun(decision: Decision): ExamplePlan | undefined {
 }
 
 /** Loads the folder's example run, without simulating; `undefined` if it is absent, damaged, or not of the settings now chosen. */
-export function loadExampleRun(folder: string, decision: Decision): ExampleRun | undefined {
+export async function loadExampleRun(folder: string, decision: Decision): Promise<ExampleRun | undefined> {
   const plan = planExampleRun(decision);
   const stored = plan && readExampleFile(folder, plan.key);
   if (plan === undefined || stored === undefined) return undefined;
@@ -60,15 +58,18 @@ export function loadExampleRun(folder: string, decision: Decision): ExampleRun |
   const { seed, factors } = plan;
   const protocols = plan.arms.map(({ protocol }) => protocol);
   const only = study.arms.every(({ protocol }) => protocols.includes(protocol)) ? [] : ["--only", protocols.join(",")];
+  const set = [...(study.set ?? []), ...plan.set].flatMap((change) => ["--set", change]);
+  const options = shellCommand("--seed", seed, ...set, ...only);
+  const original = (await readsFiles(folder)) ? shellQuote(scenarioArgument(study) ?? SCENARIO_FILE) : undefined;
   // Another version may have stored other tables.
-  return tryRead(() => {
-    const set = [...(study.set ?? []), ...plan.set];
-    const command = formatCommand({ file: scenarioArgument(study) ?? SCENARIO_FILE, seed, set });
-    return {
-      seed,
-      factors,
-      command: shellCommand(`npx ${command}`, ...only),
-      charts: whyCharts(stored.result, stored.tables),
-    };
-  });
+  return tryRead(() => ({ seed, factors, original, options, charts: whyCharts(stored.result, stored.tables) }));
+}
+
+async function readsFiles(folder: string): Promise<boolean> {
+  const store = await openResults(folder);
+  try {
+    return Object.keys(loadFileHashes(store) ?? {}).length > 0;
+  } finally {
+    store.close();
+  }
 }

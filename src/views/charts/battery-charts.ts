@@ -7,6 +7,7 @@ import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { chooseCostMetric, DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
+import { chooseLifetimeUnit } from "./lifetimes.ts";
 
 const DAY_S = 86_400;
 const YEAR_S = DAYS_PER_YEAR * DAY_S;
@@ -27,7 +28,8 @@ function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | und
   const ending = lives.flatMap(({ livesS }) => livesS).filter((life) => life <= LIFE_MAX_S);
   if (ending.length === 0) return undefined;
   const end = Math.min(LIFE_MAX_S, 1.05 * ending.reduce((a, b) => Math.max(a, b)));
-  const time = end >= 2 * YEAR_S ? { unit: "years", seconds: YEAR_S } : chooseTimeUnit(end);
+  const { unit, days } = chooseLifetimeUnit(nodes);
+  const time = end >= DAY_S ? { unit, seconds: days * DAY_S } : chooseTimeUnit(end);
   const lines = lives.map(({ protocol, livesS }) => survivalLine(protocol, livesS, end, time.seconds));
   return timeSeriesChart(lines, {
     id: "battery",

@@ -14,9 +14,13 @@ import {
 import { COLOUR_RANGE, INK } from "../../../reports/charts/theme.ts";
 import { count } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
+import { LIFETIME } from "../../run/metrics/registry.ts";
 import type { ByLayer, EnergyByState, Metrics, RunResult } from "../../run/result.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { poseQuestion } from "../../study/conclusion/question.ts";
+import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
+import { rowsByLifetime } from "./lifetimes.ts";
 
 // Generic stacked-bar chart with one bar per protocol. Name and total go above the bar, so long names get the full width.
 
@@ -144,8 +148,25 @@ const STATES: readonly (readonly [keyof EnergyByState, string])[] = [
   ["parts", "sensors and other parts"],
 ];
 
-/** Charts energy by hardware state, one bar per protocol. */
-export function energyChart(result: RunResult): Chart | undefined {
+/**
+ * The mean power by state of each protocol's first node to die; `undefined` unless all have one that outlives the warm-up. Energy would be
+ * the same for all nodes that empty their batteries.
+ */
+function firstToDieBars(result: RunResult, nodes: RunTables["nodes"], states: typeof STATES): Bar[] | undefined {
+  const rows = rowsByLifetime(nodes);
+  const bars: Bar[] = [];
+  for (const protocol of Object.keys(result.protocols)) {
+    const row = rows.get(protocol)?.[0];
+    if (row === undefined) return undefined;
+    const aliveS = (Number.isNaN(nodes.diedS[row]) ? result.durationS : nodes.diedS[row]) - (result.warmupS ?? 0);
+    if (aliveS <= 0) return undefined;
+    bars.push({ protocol, values: states.map(([state]) => orZero(nodes[`${state}J`][row]) / aliveS) });
+  }
+  return bars;
+}
+
+/** Charts energy by hardware state, one bar per protocol: of the first node to die if lifetime is the objective, otherwise of all. */
+export function energyChart(result: RunResult, { nodes }: RunTables): Chart | undefined {
   const hasParts = Object.values(result.protocols).some(({ metrics }) => orZero(metrics.energyByStateJ.parts) > 0);
   const states = STATES.filter(([state]) => state !== "parts" || hasParts);
   const bars = Object.entries(result.protocols).map(([protocol, { metrics }]) => ({
@@ -153,16 +174,21 @@ export function energyChart(result: RunResult): Chart | undefined {
     values: states.map(([state]) => orZero(metrics.energyByStateJ[state])),
   }));
   if (bars.every(({ values }) => values.every((value) => value === 0))) return undefined;
-  return stackedBarChart(bars, {
+  const isLifetime = poseQuestion(runAsStudy(result)).objective.metric === LIFETIME;
+  const firstToDie = isLifetime ? firstToDieBars(result, nodes, states) : undefined;
+  return stackedBarChart(firstToDie ?? bars, {
     id: "energy",
     title: "Where the energy goes",
     partTitle: "state",
     parts: states.map(([, name]) => name),
     range: COLOUR_RANGE.states,
-    valueTitle: "energy of all battery-powered nodes",
-    unit: "J",
+    valueTitle: firstToDie ? "mean power of the first node to die" : "energy of all battery-powered nodes",
+    unit: firstToDie ? "W" : "J",
     description: joinSentences(
-      "Where the batteries' energy goes. The grey part of a bar is idle listening: it depends on the duty cycle, and hardly on the traffic.",
+      firstToDie
+        ? "Each protocol's first node to die, which sets the network lifetime."
+        : "Where the batteries' energy goes.",
+      "The grey part of a bar is idle listening: it depends on the duty cycle, and hardly on the traffic.",
       hasParts ? "Energy for sensors and other parts is protocol-independent." : "",
     ),
   });
@@ -230,7 +256,7 @@ export function lossesChart(result: RunResult, { losses }: RunTables): Chart | u
     valueTitle: "frames lost",
     unit: "",
     description: joinSentences(
-      "Lost frames by cause. Many are retransmitted, so a lost frame need not mean a lost message.",
+      "Lost frames by cause. Where frames are retransmitted, a lost one need not mean a lost message.",
       rest.length > 0 ? `The ${count(rest.length)} rarest causes are combined.` : "",
     ),
   });

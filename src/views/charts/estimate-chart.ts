@@ -146,7 +146,7 @@ function estimateChartSpec(result: RunResult, data: EstimateData, node: string, 
     params: [
       protocolsParam(names),
       { name: "node", value: node, bind: { input: "select", options: [...data.nodes], name: "node " } },
-      ...windowParams(data, node, durationS, time, isDownsampled),
+      ...windowParams(data, node, result, time, isDownsampled),
     ],
     datasets: { beliefs: [...data.beliefs] },
     layer: [
@@ -209,7 +209,7 @@ const WINDOWS_PER_RUN_MAX = 150;
 export function estimateChart(result: RunResult, tables: RunTables): Chart | undefined {
   const data = buildEstimateData(tables, result.durationS, chooseTimeUnit(result.durationS));
   if (data.nodes.length === 0 || data.truth.every(({ value }) => value.every((one) => one === null))) return undefined;
-  const node = nodeWithMostMisses(data);
+  const node = mostEventfulNode(data);
   const isDownsampled = hasFewerThanSamples(data, tables.nodes, node);
   return {
     id: "belief",
@@ -228,11 +228,11 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
   };
 }
 
-/** Summed over all protocols; the first node on ties. */
-function nodeWithMostMisses({ nodes, missed }: EstimateData): string {
-  const missedOf = new Map<string, number>();
-  for (const one of missed) missedOf.set(one.node, (missedOf.get(one.node) ?? 0) + one.start.length);
-  return nodes.reduce((best, node) => ((missedOf.get(node) ?? 0) > (missedOf.get(best) ?? 0) ? node : best));
+/** The node with the most missed events over all protocols, and then with the most events; the first on ties. */
+function mostEventfulNode({ nodes, missed, events }: EstimateData): string {
+  const total = (spans: readonly EventSpans[], node: string) =>
+    spans.reduce((sum, one) => sum + (one.node === node ? one.start.length : 0), 0);
+  return nodes.toSorted((a, b) => total(missed, b) - total(missed, a) || total(events, b) - total(events, a))[0];
 }
 
 /** With fewer points per sample than this, the downsampling is visible. */
@@ -244,8 +244,9 @@ function hasFewerThanSamples({ truth }: EstimateData, nodes: RunTables["nodes"],
   return points < DOWNSAMPLED_BELOW * samples;
 }
 
-/** The controls of the time window, which at first is legible and starts shortly before the first missed event. */
-function windowParams(data: EstimateData, node: string, durationS: number, time: TimeUnit, isDownsampled: boolean) {
+/** The controls of the time window, which at first is legible and starts after the warm-up, shortly before the first (missed) event. */
+function windowParams(data: EstimateData, node: string, result: RunResult, time: TimeUnit, isDownsampled: boolean) {
+  const { durationS, warmupS = 0 } = result;
   const { truth, events, missed } = data;
   const changes = truth.find((line) => line.node === node)?.t.length ?? 0;
   const shorter = WINDOWS_S.filter((one) => 1.5 * one <= durationS && WINDOWS_PER_RUN_MAX * one >= durationS);
@@ -253,13 +254,14 @@ function windowParams(data: EstimateData, node: string, durationS: number, time:
   const max = isDownsampled ? DOWNSAMPLED_CHANGES_SHOWN : CHANGES_SHOWN;
   const spans = lengthsS.map((one) => one / time.seconds);
   const end = spans[0]!;
-  const span = spans.find((one) => (changes * one) / end <= max) ?? spans.at(-1)!;
+  const warmup = warmupS / time.seconds;
+  const span = spans.find((one) => one <= end - warmup && (changes * one) / end <= max) ?? spans.at(-1)!;
   const nodeEvents = [...missed, ...events].filter((one) => one.node === node);
   const firstOf = (list: readonly EventSpans[]) =>
     Math.min(...list.flatMap(({ start }) => start.filter((at) => at !== null)));
   const firstMiss = firstOf(nodeEvents.filter((one) => "protocol" in one));
   const first = Number.isFinite(firstMiss) ? firstMiss : firstOf(nodeEvents);
-  const from = Math.max(0, Math.min(end - span, Number.isFinite(first) ? first - span / 4 : 0));
+  const from = Math.max(warmup, Math.min(end - span, Number.isFinite(first) ? first - span / 4 : 0));
   // One significant digit keeps the slider's value readable.
   const step = roundSignificant(end / 512, 1) ?? 1;
   const begin = roundSignificant(Math.floor(from / step) * step) ?? 0;

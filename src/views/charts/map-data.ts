@@ -3,6 +3,7 @@
 import { groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { chooseLifetimeUnit, rowsByLifetime } from "./lifetimes.ts";
 
 /** More nodes cannot be distinguished on a map. */
 const NODES_MAX = 2_000;
@@ -17,7 +18,9 @@ export function buildMapData({ nodes, links }: RunTables) {
   const byProtocol = groupRowIndices(nodes.protocol);
   const first = [...byProtocol.values()][0];
   if (first === undefined) return undefined;
-  const firstToDie = new Map([...byProtocol].map(([protocol, rows]) => [protocol, findFirstToDie(nodes, rows)]));
+  const firstToDie = new Map(
+    [...rowsByLifetime(nodes)].map(([protocol, rows]) => [protocol, findFirstToDie(nodes, rows)]),
+  );
   const marked = new Set(firstToDie.values());
   const drawn = subsampleNodes(first, (row) => nodes.isGateway[row] === 1 || marked.has(nodes.node[row]));
   const hasPositions = drawn.every((row) => Number.isFinite(nodes.xM[row]) && Number.isFinite(nodes.yM[row]));
@@ -53,10 +56,10 @@ export function buildMapData({ nodes, links }: RunTables) {
 }
 
 /** The name of the node with the shortest lifetime; `undefined` if there is none, or a tie, as at the shelf life. */
-function findFirstToDie({ node, lifeDays }: RunTables["nodes"], rows: readonly number[]): string | undefined {
-  const [first, second] = rows
-    .filter((row) => Number.isFinite(lifeDays[row]))
-    .sort((a, b) => lifeDays[a] - lifeDays[b]);
+function findFirstToDie(
+  { node, lifeDays }: RunTables["nodes"],
+  [first, second]: readonly number[],
+): string | undefined {
   return first === undefined || lifeDays[first] === lifeDays[second] ? undefined : node[first];
 }
 
@@ -99,9 +102,6 @@ function uniqueLinks(links: RunTables["links"], indices: ReadonlyMap<string, num
 /** Smallest difference in charge, as a fraction of capacity, that is worth colouring. */
 const VISIBLE_SHARE = 0.02;
 
-/** Longer lifetimes are shown in years. */
-const DAYS_MAX = 100;
-
 /** The quantity that nodes are coloured by: remaining charge if it differs visibly, otherwise lifetime, otherwise energy used. */
 function chooseColourMetric(nodes: RunTables["nodes"]) {
   const left = [...nodes.batteryLeft].filter(Number.isFinite);
@@ -109,8 +109,8 @@ function chooseColourMetric(nodes: RunTables["nodes"]) {
   if (left.some((one) => max - one >= VISIBLE_SHARE))
     return { column: "batteryLeft", title: "battery left at the end" } as const;
   const longestDays = nodes.lifeDays.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
-  if (longestDays >= DAYS_MAX) return { column: "lifeDays", title: "lifetime, years" } as const;
-  if (longestDays > 0) return { column: "lifeDays", title: "lifetime, days", unitDays: 1 } as const;
+  const { unit, days } = chooseLifetimeUnit(nodes);
+  if (longestDays > 0) return { column: "lifeDays", title: `lifetime, ${unit}`, unitDays: days } as const;
   return nodes.sleepJ.some(Number.isFinite) ? ({ column: "energyJ", title: "energy, J" } as const) : undefined;
 }
 

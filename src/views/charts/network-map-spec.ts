@@ -22,7 +22,9 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
   const box = boundingBox(data.nodes);
   const { x, y } = squareAxes(data, box);
   const isMany = data.nodes.length > NUMBERED_MAX;
-  const size = isMany ? Math.max(12, 30_000 / data.nodes.length) : 260;
+  const size = isMany ? Math.max(70, 30_000 / data.nodes.length) : 260;
+  // A full outline would hide the colour of a small node.
+  const outlinePx = isMany ? 0.15 : 1;
   const nodes = data.nodes.map((node, index) => ({ index, ...node }));
   const protocols = shadings.map(({ protocol }) => protocol);
   const fields = ["node", "x", "y", "hops", "isGateway"];
@@ -54,7 +56,7 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
     params: [selectParam("protocol", "protocol ", protocols)],
     layer: [
       linkLayer(data.others, { strokeWidth: 0.75, strokeOpacity: 0.2 }),
-      linkLayer(data.routes, { strokeWidth: 2, strokeOpacity: 0.75 }),
+      linkLayer(data.routes, isMany ? { strokeWidth: 1, strokeOpacity: 0.3 } : { strokeWidth: 2, strokeOpacity: 0.75 }),
       {
         data: { values: [...shadings] },
         transform: [
@@ -63,7 +65,7 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
           { lookup: "index", from: { data: { values: nodes }, key: "index", fields } },
           { calculate: "datum.isGateway ? 'gateway' : 'node'", as: "role" },
         ],
-        mark: { type: "point", filled: true, size, opacity: 1, strokeWidth: 1, stroke: INK, invalid: "show" },
+        mark: { type: "point", filled: true, size, opacity: 1, strokeWidth: outlinePx, stroke: INK, invalid: "show" },
         encoding: {
           x,
           y,

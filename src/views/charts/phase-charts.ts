@@ -1,13 +1,7 @@
 /** Phase-locking charts: a heat map of each node's offset from the mean phase, and the order parameter over time. */
 
 import type { Chart } from "../../../reports/charts/chart.ts";
-import {
-  chooseTimeUnit,
-  groupRowIndices,
-  joinSentences,
-  orZero,
-  roundSignificant,
-} from "../../../reports/charts/chart-values.ts";
+import { groupRowIndices, joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { selectParam, vegaLiteSpec, wrappingLegend } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE } from "../../../reports/charts/theme.ts";
 import { LOG_TIME, timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
@@ -26,8 +20,7 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
   const rows = groupRowIndices(phases.protocol);
   const protocols = Object.keys(result.protocols).filter((protocol) => rows.has(protocol));
   if (protocols.length === 0) return undefined;
-  const time = chooseTimeUnit(result.durationS);
-  const maps = protocols.map((protocol) => buildCells(phases, protocol, rows.get(protocol)!, time.seconds));
+  const maps = protocols.map((protocol) => buildCells(phases, protocol, rows.get(protocol)!));
   const maxErrorMs = Math.max(2 * MIN_PHASE_ERROR_MS, ...maps.flatMap(({ off }) => off.map(orZero)));
   const title = "Phase locking: error by node";
   const nodes = [...new Set(maps[0]!.node)];
@@ -48,14 +41,14 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
         { filter: "datum.protocol === protocol" },
         { flatten: ["node", "from", "to", "off"] },
         { calculate: `datum.off === null ? null : max(${MIN_PHASE_ERROR_MS}, datum.off)`, as: "shade" },
-        { calculate: `format(datum.to, '.4~f') + ' ${time.unit}'`, as: "at" },
+        { calculate: "format(datum.to, '.4~f') + ' s'", as: "at" },
       ],
       mark: { type: "rect", invalid: "show" },
       encoding: {
         x: {
           field: "from",
           type: "quantitative",
-          title: `time of the run, ${time.unit}`,
+          title: "time of the run, s",
           axis: { grid: false, format: "~r", tickCount: { expr: "max(2, floor(width / 80))" } },
           scale: LOG_TIME,
         },
@@ -92,12 +85,12 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
 }
 
 /** One protocol's heat map as columns; `off` is the absolute offset from the mean phase, ms. Each cell extends back to the previous one. */
-function buildCells(phases: RunTables["phases"], protocol: string, rows: readonly number[], unitS: number) {
+function buildCells(phases: RunTables["phases"], protocol: string, rows: readonly number[]) {
   const instants = [...new Set(rows.map((row) => phases.atS[row]!))];
   const kept = thinLogarithmically(instants);
   const previous = new Map(kept.map((atS, i) => [atS, kept[i - 1] ?? atS / 2]));
   const drawn = rows.filter((row) => previous.has(phases.atS[row]!));
-  const at = (seconds: number) => roundSignificant(seconds / unitS) ?? 0;
+  const at = (seconds: number) => roundSignificant(seconds) ?? 0;
   return {
     protocol,
     node: drawn.map((row) => phases.node[row]!),
@@ -121,10 +114,9 @@ export function coherenceChart(result: RunResult, { coherence }: RunTables): Cha
   const protocols = Object.keys(result.protocols);
   const locking = protocols.filter((protocol) => rows.has(protocol));
   if (locking.length === 0) return undefined;
-  const time = chooseTimeUnit(result.durationS);
   const lines = locking.map((protocol) => ({
     protocol,
-    t: rows.get(protocol)!.map((row) => coherence.atS[row]! / time.seconds),
+    t: rows.get(protocol)!.map((row) => coherence.atS[row]!),
     value: rows.get(protocol)!.map((row) => roundSignificant(coherence.orderParameter[row])),
   }));
   return timeSeriesChart(lines, {
@@ -134,7 +126,7 @@ export function coherenceChart(result: RunResult, { coherence }: RunTables): Cha
       "Phase coherence: at 1, all nodes wake together; at 0, each at a different time. The time axis is stretched at the start, since nodes lock quickly.",
     valueTitle: "order parameter r",
     unit: "",
-    time,
+    time: { unit: "s", seconds: 1 },
     protocols: result.protocols,
     interpolate: "linear",
     domain: [0, 1],

@@ -8,6 +8,7 @@ import { rankRun } from "../conclusion/run-ranking.ts";
 import { alignmentChart } from "./alignment-chart.ts";
 import { aliveChart, batteryChart } from "./battery-charts.ts";
 import { bytesChart, energyChart, latencyPartsChart, lossesChart } from "./breakdown-charts.ts";
+import { deliveriesChart } from "./deliveries-chart.ts";
 import { estimateChart } from "./estimate-chart.ts";
 import { latencyChart } from "./latency-chart.ts";
 import { mapChart } from "./network-map.ts";
@@ -28,6 +29,7 @@ const DETAIL_CHARTS: readonly ((result: RunResult, tables: RunTables) => Chart |
   latencyChart,
   latencyPartsChart,
   trafficChart,
+  deliveriesChart,
   lossesChart,
   aliveChart,
   alignmentChart,
@@ -36,7 +38,18 @@ const DETAIL_CHARTS: readonly ((result: RunResult, tables: RunTables) => Chart |
   mapChart,
 ];
 
+/** Below this PDR, the causes of loss are part of the explanation. Our choice. */
+const LOSSY_PDR = 0.95;
+
+function isLossy({ protocols }: RunResult): boolean {
+  return Object.values(protocols).some(
+    ({ metrics }) => (metrics.settledDeliveryRatio ?? metrics.deliveryRatio ?? 1) < LOSSY_PDR,
+  );
+}
+
 const WHY_CHARTS: typeof DETAIL_CHARTS = [
+  deliveriesChart,
+  (result, tables) => (isLossy(result) ? lossesChart(result, tables) : undefined),
   energyChart,
   batteryChart,
   mapChart,

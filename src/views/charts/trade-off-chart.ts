@@ -19,7 +19,7 @@ import {
 } from "../protocols/metric-text.ts";
 
 /** Charts lifetime (bytes if no radio uses energy; tokens/s for language models) with missed alarms or accuracy, one row per protocol. */
-export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRanking): Chart | undefined {
+export function tradeOffChart({ rows: summaries, ineligible, metric, hasObjective }: RunRanking): Chart | undefined {
   const isLife = metric.kind === "life";
   const accuracyOf = ({ arm }: ArmSummary) => medianOverRuns(arm, ({ accuracy }) => accuracy);
   const hasAccuracy = summaries.some((summary) => accuracyOf(summary) !== undefined);
@@ -48,12 +48,14 @@ export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRankin
   });
   if (rows.length === 0) return undefined;
   const isSpeed = metric.kind === "speed";
+  // Without a workload there are no alarms to miss.
+  const isCostOnly = isSpeed || !hasObjective;
   const secondMetric = isTraffic
     ? "PDR"
     : metric.events === "questions"
       ? "questions answered correctly"
       : "missed alarms";
-  const title = `${capital(metric.name)}${isSpeed ? "" : ` and ${hasAccuracy ? "accuracy" : secondMetric}`}`;
+  const title = `${capital(metric.name)}${isCostOnly ? "" : ` and ${hasAccuracy ? "accuracy" : secondMetric}`}`;
   return {
     id: "trade-off",
     title,
@@ -73,7 +75,7 @@ export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRankin
       tooltip: tooltipEntries({
         protocol: "protocol",
         shownCost: metric.name,
-        ...(!isSpeed && { shownMissed: hasAccuracy ? "states" : isTraffic ? "delivery" : metric.events }),
+        ...(!isCostOnly && { shownMissed: hasAccuracy ? "states" : isTraffic ? "delivery" : metric.events }),
       }),
     }),
     signals: {},

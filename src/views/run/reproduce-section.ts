@@ -45,7 +45,7 @@ export function copyableCommand(id: string, command: Html): Html {
 }
 
 /** The page's script prepends the folder, which is known only in the browser. */
-function localFilePath(name: string): Html {
+export function localFilePath(name: string): Html {
   return html`<span data-file="${name}">${name}</span>`;
 }
 

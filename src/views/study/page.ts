@@ -13,12 +13,13 @@ import { buildClientChartData, type PlacedChart, paperFigure, renderFigures } fr
 import { folded, type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
 import { renderReport } from "../../../reports/page/report-layout.ts";
 import { renderSpec, renderSvg } from "../../../reports/render/svg.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { Study } from "../../study/study.ts";
 import { faultsSection } from "../faults/fault-table.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, tabulate } from "../protocols/columns.ts";
 import { glossary, missedAlarmList } from "../protocols/lists.ts";
 import { formatMissedCi, joinList } from "../protocols/metric-text.ts";
-import { copyableCommand } from "../run/reproduce-section.ts";
+import { copyableCommand, localFilePath } from "../run/reproduce-section.ts";
 import type { QuestionAndAnswer } from "./advice.ts";
 import { FACTORS_FILE } from "./factors-csv.ts";
 import { SETTINGS_FILE } from "./settings-csv.ts";
@@ -88,9 +89,11 @@ function orderFigures(
 
 function exampleSection({ example }: StudyView, controls: Html, charts: readonly PlacedChart[]): Html {
   if (example === undefined || charts.length === 0) return html``;
-  const { seed, factors, command } = example;
+  const { seed, factors, original, options } = example;
+  const file = original === undefined ? localFilePath(SCENARIO_FILE) : original;
   return html`<div class="rest"><p>These charts show the chosen settings at seed “${line(seed)}”${factors === "" ? "" : `, with ${factors}`}:</p>
-${copyableCommand("example", html`${command}`)}
+${copyableCommand("example", html`npx resonance run ${file} ${options}`)}
+${original === undefined ? "" : html`<p class="none">The scenario reads other files, so run this in the directory that holds <code>${line(original)}</code>.</p>`}
 ${controls}${renderFigures(charts)}</div>`;
 }
 

@@ -39,9 +39,7 @@ export interface StudyView {
   /** The figure beside the conclusion. */
   readonly answerFigure?: TopLevelSpec | undefined;
   /** One seed of the chosen settings, whose charts explain the result. */
-  readonly example?:
-    | { readonly seed: string; readonly factors: string; readonly command: string; readonly charts: readonly Chart[] }
-    | undefined;
+  readonly example?: ExampleRun | undefined;
   /** A row for each protocol and setting. */
   readonly settings: CsvTable;
   /** A row for each combination of factors, if there are several. */
@@ -118,4 +116,16 @@ export function studySubtitle({ seeds, nodes, durationS, warmupS, version, axes,
     ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),
     `resonance-sim ${version}`,
   ];
+}
+
+/** One seed of the chosen settings, whose charts explain the result. */
+export interface ExampleRun {
+  readonly seed: string;
+  /** Its combination of factors, for display; "" if the sweep has none. */
+  readonly factors: string;
+  /** The scenario as the sweep's command names it, if it reads other files. Otherwise the folder's copy repeats the run. */
+  readonly original: string | undefined;
+  /** What follows the scenario in the command that repeats the run. */
+  readonly options: string;
+  readonly charts: readonly Chart[];
 }

@@ -41,11 +41,13 @@ it.each([
   ["limits", ['verdict.require=["nrmse <= 0.5"]']],
 ])("its command gives the same charts: %s", async (name, set) => {
   const { folder } = await swept(name, set);
-  const { command, charts, factors } = (await load(folder))!;
-  const words = execFileSync("sh", ["-c", `printf '%s\\n' ${command}`], { encoding: "utf8" })
+  const { options, charts, factors } = (await load(folder))!;
+  const words = execFileSync("sh", ["-c", `printf '%s\\n' ${options}`], { encoding: "utf8" })
     .trim()
     .split("\n");
-  expect(await called(...words.slice(2), "--workers", "1", "--out", `${folder}-run`)).toMatchObject({ code: 0 });
+  expect(
+    await called("run", join(folder, "scenario.yaml"), ...words, "--workers", "1", "--out", `${folder}-run`),
+  ).toMatchObject({ code: 0 });
   const { result, tables } = await openResults(`${folder}-run`);
   expect(charts.length).toBeGreaterThan(2);
   expect(charts).toEqual(whyCharts(result, tables));
@@ -63,7 +65,7 @@ it("gives each protocol the radio settings that it chose", async () => {
   const { folder, study } = await swept("radios", set, { hasPage: false });
   const arms = study.arms.filter(({ protocol, choices }) => (protocol === "deadband") === (choices[path] === "50 ms"));
   await ensureExampleRun(folder, { ...study, arms }, { request: { ...request, set }, onNote: expect.unreachable });
-  expect(loadExampleRun(folder, concludeStudy({ ...study, arms }))!.command).toContain(`.${path}=`);
+  expect((await loadExampleRun(folder, concludeStudy({ ...study, arms })))!.options).toContain(`.${path}=`);
 });
 
 it("is reused until the settings change, and never simulated by report", async () => {
@@ -126,4 +128,23 @@ it("an abort ends it and leaves no file", async () => {
   });
   await expect(ensureExampleRun(folder, study, { request, signal: controller.signal })).rejects.toBe("stop");
   expect(existsSync(join(folder, EXAMPLE_FILE))).toBe(false);
+});
+
+it("shows the combination with faults, with its deliveries and losses first", async () => {
+  const { folder } = await swept("faults", ["sweep={faults: [[], [{who: gateways, at: 1 min}]]}", "duration=5 min"]);
+  const [deliveries, losses] = (await load(folder))!.charts;
+  expect([deliveries.id, losses.id]).toEqual(["deliveries", "losses"]);
+  for (const { t, value } of Reflect.get(deliveries.spec.data!, "values")) {
+    expect(value.at(-1)).toBeGreaterThan(0);
+    expect(value.at(-1)).toBe(value[t.findIndex((minutes: number) => minutes > 1)]);
+  }
+});
+
+it("its command names the folder's copy of a scenario from elsewhere, and no absolute path", async () => {
+  const folder = join(temporary.folder, "absolute");
+  await sweepInFolder({ ...request, file: join(temporary.folder, "three.yaml") }, folder, { workers: 1 });
+  await called("report", folder);
+  const page = readFileSync(join(folder, "report.html"), "utf8");
+  expect(/<code id="example">.*?<\/code>/.exec(page)![0]).toContain('data-file="scenario.yaml"');
+  expect(page.includes(temporary.folder)).toBe(false);
 });

@@ -16,9 +16,9 @@ async function textsOf(id: string, made: Made, sensorUnit: string | null = null)
 describe("numbers in charts", () => {
   it.each([
     // [chart, scale, one label that must appear]
-    ["energy", 1, "1 J"],
-    ["energy", 1e5, "200 kJ"],
-    ["energy", 1e-4, "100 µJ"],
+    ["energy", 1, "20 µW"],
+    ["energy", 1e8, "2 kW"],
+    ["energy", 1e5, "2 W"],
     ["bytes", 1, "400 kB"],
     ["bytes", 1e-5, "8 B"],
     ["latency", 1, "100 ms"],

@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import { renderSvg } from "../../../reports/render/svg.ts";
 import { loadScenario, run } from "../../../src/index.ts";
-import { latencyPartsChart } from "../../../src/views/charts/breakdown-charts.ts";
+import { energyChart, latencyPartsChart } from "../../../src/views/charts/breakdown-charts.ts";
+import { estimateChart } from "../../../src/views/charts/estimate-chart.ts";
+import { chooseLifetimeUnit } from "../../../src/views/charts/lifetimes.ts";
 import { buildMapData } from "../../../src/views/charts/map-data.ts";
 import { whyCharts } from "../../../src/views/charts/run-charts.ts";
 import { madeTables } from "../../reports/charts/synthetic.ts";
@@ -44,4 +46,36 @@ it("the map marks the first node to die, even among too many to draw, and none i
   const hidden = made.nodes.node.findIndex((name) => !drawn.has(name));
   made.nodes.lifeDays[hidden] = 99;
   expect(buildMapData(made)!.firstToDie).toMatchObject([{ node: made.nodes.node[hidden] }]);
+});
+
+it("the energy is that of the first node to die only if lifetime is the objective", () => {
+  const [[name, { metrics }]] = Object.entries(result.protocols);
+  const sleepBy = (by: string, nodes: typeof tables.nodes) =>
+    Reflect.get(energyChart({ ...result, warmupS: 200, verdict: { by } }, { ...tables, nodes })!.spec, "layer")[0].data
+      .values[0].value;
+  const nodes = structuredClone(tables.nodes);
+  const row = nodes.protocol.lastIndexOf(name);
+  nodes.lifeDays[row] = 0.001;
+  nodes.sleepJ[row] = 500;
+  expect(sleepBy("max lifetime", nodes)).toBe(0.5);
+  nodes.diedS[row] = 300;
+  expect(sleepBy("max lifetime", nodes)).toBe(5);
+  expect(sleepBy("energy", nodes) / metrics.energyByStateJ.sleep).toBeCloseTo(1, 2);
+});
+
+it("the signal opens after the warm-up, at a node's event", () => {
+  const node = tables.beliefs.node.toSorted().at(-1)!;
+  const [startS, endS, detected, delayS] = [660, 700, 1, 0].map((value) => Float64Array.of(value));
+  const events = { protocol: ["mqtt-deadband"], node: [node], startS, endS, detected, delayS };
+  const { params } = estimateChart({ ...result, warmupS: 600 }, { ...tables, events })!.spec;
+  expect(Object.fromEntries(params!.map(({ name, value }) => [name, value]))).toMatchObject({ node, from: 10 });
+});
+
+it.each([
+  [200, "days"],
+  [500, "years"],
+])("a network lifetime of %i days is drawn in %s", (days, unit) => {
+  const { nodes } = madeTables({ protocols: ["mqtt"], nodes: 5 });
+  nodes.lifeDays.fill(2000).fill(days, 4);
+  expect(chooseLifetimeUnit(nodes).unit).toBe(unit);
 });

@@ -96,6 +96,11 @@ describe.skipIf(!hasChromium)(`the page of a study in Chromium${skipNote}`, () =
     for (const kind of ["heat", "trade-off", "cdf"])
       expect(await page.locator(`[data-view="${kind}"] .plot svg`).isVisible()).toBe(true);
 
+    // The text follows the page's theme, so Vega's white backdrop must not show.
+    expect(await page.evaluate('getComputedStyle(document.querySelector(".plot svg")).backgroundColor')).toBe(
+      "rgba(0, 0, 0, 0)",
+    );
+
     // With a metric on the x axis, each arm lies at its estimate of that metric.
     await controls.locator("[name=metric]").selectOption({ index: 0 });
     await controls.locator("[name=by]").selectOption({ label: "energy (J)" });

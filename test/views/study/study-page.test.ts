@@ -70,10 +70,11 @@ describe("the page of a study", () => {
     const study = CASES["nothing missed"]!;
     // The study has a chart with this ID too.
     const charts = pageCharts.map(({ chart }) => chart).filter(({ id }) => id === "battery");
-    const example = { seed: "seed-7", factors: "", command: "npx resonance run out --cell 3", charts };
+    const example = { seed: "seed-7", factors: "", original: "own/hall.yaml", options: "--seed seed-7", charts };
     const files = await renderStudyFiles({ ...buildStudyView(study, concludeStudy(study)), example });
     const [, why] = markupOf(fileIn(files, "report.html")).split('id="why"');
-    for (const text of [example.seed, example.command, 'data-chart="example-battery"']) expect(why).toContain(text);
+    for (const text of [example.seed, "run own/hall.yaml --seed seed-7", 'data-chart="example-battery"'])
+      expect(why).toContain(text);
     expect(Object.keys(files)).toContain("charts/example-battery.svg");
     expect(await pageOf(study)).not.toContain('id="why"');
   });

@@ -1,0 +1,20 @@
+/** What the charts of lifetimes share: the order in which nodes die, and one unit. */
+
+import { groupRowIndices } from "../../../reports/charts/chart-values.ts";
+import { medianOf } from "../../run/statistics/averages.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
+
+/** For each protocol, the rows of the nodes with a finite lifetime, the shortest first. */
+export function rowsByLifetime({ protocol, lifeDays }: RunTables["nodes"]): ReadonlyMap<string, readonly number[]> {
+  const sort = (rows: readonly number[]) =>
+    rows.filter((row) => Number.isFinite(lifeDays[row])).sort((a, b) => lifeDays[a] - lifeDays[b]);
+  return new Map(Array.from(groupRowIndices(protocol), ([name, rows]) => [name, sort(rows)]));
+}
+
+/** The unit that suits the protocols' median network lifetime, as in the summary table. */
+export function chooseLifetimeUnit(nodes: RunTables["nodes"]): { readonly unit: string; readonly days: number } {
+  const rows = [...rowsByLifetime(nodes).values()].flatMap((own) => own.slice(0, 1));
+  const isLong = rows.length > 0 && medianOf(rows.map((row) => nodes.lifeDays[row])) >= DAYS_PER_YEAR;
+  return isLong ? { unit: "years", days: DAYS_PER_YEAR } : { unit: "days", days: 1 };
+}

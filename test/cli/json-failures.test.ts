@@ -103,12 +103,16 @@ describe("a module's prints go to stderr", () => {
   const printsOfTimer = [...Array.from({ length: 2000 }, (_, i) => `PRINT ${i}`), "PRINT last"];
 
   // The timer fires once on each of two nodes, and a module is run twice to check that it is deterministic.
-  const expected = Array(2 * 2)
-    .fill(printsOfTimer)
-    .flat()
-    .sort();
-
-  it.each(["run", "sweep", "hunt --runs 1"])("in %s --json, and none is lost", (line) => {
+  // A sweep runs it once more for its page's charts.
+  it.each([
+    ["run", 2],
+    ["sweep", 3],
+    ["hunt --runs 1", 2],
+  ])("in %s --json, and none is lost", (line, runs) => {
+    const expected = Array(2 * runs)
+      .fill(printsOfTimer)
+      .flat()
+      .sort();
     const { stdout, stderr } = launch(...line.split(" "), file, "--json");
     expect(JSON.parse(stdout)).not.toHaveProperty("error");
     expect(stderr).toContain("PRINT top");

@@ -37,6 +37,6 @@ it("quotes files and a log's node names in init and explain", async () => {
 it("quotes a sweep's scenario and folder", async () => {
   const [file, out] = [temporary.write(`${NAME} 2.yaml`, SCENARIO), inFolder(NAME)];
   const { stdout, stderr } = await called("sweep", file, "--workers", "1", "--out", out, "--json");
-  expect(wordsIn(stderr, /resonance results .*/)).toEqual(["resonance", "results", out]);
+  expect(wordsIn(stderr, /resonance report .*/)).toEqual(["resonance", "report", out, "--full"]);
   expect(wordsIn(JSON.parse(stdout).study.command, /sweep .*/)).toEqual(["sweep", `${NAME} 2.yaml`, "--seeds", "1"]);
 });

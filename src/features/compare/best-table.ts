@@ -13,6 +13,7 @@ import {
   toQuantity,
 } from "../../study/conclusion/question.ts";
 import { chooseErrorMetric } from "../../study/error-metric.ts";
+import { statisticOf } from "../../study/estimate.ts";
 import { type Arm, parametersOf } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
@@ -107,13 +108,19 @@ const TWIN_METRICS = [
   ["deliveryRatio", "settledDeliveryRatio"],
   [LIFETIME, "energyJ"],
 ];
+/** The columns that show why the reliability target bars a row, and so are never dropped. */
+const BARRING_METRICS = { silent: [], undelivered: ["deliveryRatio", "settledDeliveryRatio"], missed: [MISSED_ALARMS] };
 
 interface SummaryColumn extends MetricColumn {
   readonly quantity: Quantity;
 }
 
 /** The objective, the limited metrics, and then the usual metrics of the workload. */
-function chooseColumns({ study, rule }: Decision, usual: readonly string[], arms: readonly Arm[]): SummaryColumn[] {
+function chooseColumns(
+  { study, rule, groups }: Decision,
+  usual: readonly string[],
+  arms: readonly Arm[],
+): SummaryColumn[] {
   const { hasObjective, objective, limits } = rule.question;
   const meansOf = (quantity: Quantity) => arms.flatMap((arm) => estimateQuantity(arm, quantity, "none")?.mean ?? []);
   const toColumn = (quantity: Quantity, scaled = columnFor(quantity.metric, meansOf(quantity))): SummaryColumn => {
@@ -130,6 +137,9 @@ function chooseColumns({ study, rule }: Decision, usual: readonly string[], arms
     ...(meansOf({ metric: "deaths" }).some((mean) => mean > 0) ? ["deaths"] : []),
   ];
   const metrics = [chooseErrorMetric(study) ?? [], ofFaults, usual].flat();
+  const barring = groups
+    .flatMap(({ entries }) => entries.filter((entry) => !isEligible(entry)))
+    .flatMap(({ target: { failure } }) => (failure ? BARRING_METRICS[failure.failing] : []));
   const rankOf = (metric: string) =>
     MINOR_METRICS.includes(metric) ? MINOR_METRICS.indexOf(metric) - MINOR_METRICS.length : 1;
   for (const metric of metrics.toSorted((a, b) => rankOf(b) - rankOf(a))) {
@@ -137,7 +147,7 @@ function chooseColumns({ study, rule }: Decision, usual: readonly string[], arms
     if (metric === LATENCY && columns.some((column) => column.metric.startsWith("latencyS."))) continue;
     // Among the major columns, the last goes first.
     const priority = rankOf(metric) < 0 ? rankOf(metric) : metrics.length - metrics.indexOf(metric);
-    columns.push({ ...toColumn(toQuantity(metric)), priority });
+    columns.push({ ...toColumn(toQuantity(metric)), ...(!barring.includes(metric) && { priority }) });
   }
   return columns.map((one) =>
     one.metric === MISSED_ALARMS ? { ...one, title: missedTitle(usual, arms[0].kind) } : one,
@@ -183,8 +193,28 @@ function bestTable(decision: Decision, metrics: readonly string[]): Table {
     ...(isOneProtocol && { labelTitle: names.label({ protocol, settings: {} }) }),
     columns: withRatio(heads, { title: "÷ best", unit: "", priority: metrics.length }),
     groups: rows,
-    notes: [...footnotes(decision, usedMarks, names), ...chosenSettingNotes(decision)],
+    notes: [
+      ...footnotes(decision, usedMarks, names),
+      ...(hasRatios ? ratioNotes(decision) : []),
+      ...chosenSettingNotes(decision),
+    ],
   };
+}
+
+/** A ratio that is further than this share from the quotient of the shown values looks like a mistake. Our choice. */
+const RATIO_MISMATCH = 0.1;
+
+function ratioNotes({ groups, rule }: Decision): readonly string[] {
+  const shown = ({ quoted }: Entry) =>
+    estimateQuantity(quoted, rule.question.objective, rule.method)?.mean ?? Number.NaN;
+  const differs = (entry: Entry, group: GroupDecision) => {
+    const quotient = shown(entry) / shown(group.entries[0]);
+    return Math.abs((ratioToFirst(entry, group)?.mean ?? quotient) / quotient - 1) > RATIO_MISMATCH;
+  };
+  if (!groups.some((group) => group.entries.some((entry) => differs(entry, group)))) return [];
+  const statistic = statisticOf(rule.method);
+  const ofRatios = statistic === "mean" ? "geometric mean" : statistic;
+  return [`÷ best is the ${ofRatios} of the ratios on each seed, not the ratio of the ${statistic}s.`];
 }
 
 function footnotes({ groups }: Decision, usedMarks: ReadonlySet<string>, names: ArmNames): readonly string[] {

@@ -184,7 +184,7 @@ ${tableRows(claims.map(claimRow))}
 
 ## Limits and reproduction
 
-Each finding holds for its scenario and error only: curves can cross. Signals are synthetic, except under "Recordings". Except under "Moving nodes", routes cost nothing, which favours MQTT and the tree.
+Each finding holds for its scenario and error only: curves can cross. Only the filters are tuned, so whether a winner holds with each side at its best is not known. Signals are synthetic, except under "Recordings". Except under "Moving nodes", routes cost nothing, which favours MQTT and the tree.
 The study of size measures one cycle of heartbeats, and warns that its halves differ for the full stack from 300 nodes on.
 Intervals cover neither interpolation nor the [models' limits](models/limits.md), and are not corrected for the number of comparisons.
 

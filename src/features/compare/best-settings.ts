@@ -1,7 +1,7 @@
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { findTuning } from "../../scenario/tuning.ts";
-import { ownSettings } from "../../study/curves.ts";
+import { ownerOf, ownSettings } from "../../study/curves.ts";
 import { parametersOf } from "../../study/study.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 
@@ -11,7 +11,11 @@ import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
  */
 export function bestSettingOverrides(best: readonly ArmSummary[]): readonly string[] {
   const chosen = best.toReversed().map(({ arm }) => parametersOf(arm));
-  const settings: Parameters = Object.assign({}, ...chosen);
+  // An arm also has the settings of other protocols that `together` ties to its own.
+  const own = best
+    .toReversed()
+    .flatMap(({ arm }) => Object.entries(arm.choices).filter(([path]) => ownerOf(path) === arm.protocol));
+  const settings: Parameters = Object.assign({}, ...chosen, Object.fromEntries(own));
   const outerFirst = Object.keys(settings).toSorted((a, b) => a.length - b.length);
   return outerFirst.map((path) => formatAssignment(path, settings[path]!));
 }

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { afterAll, beforeEach, expect, it, vi } from "vitest";
+import { parse } from "yaml";
 import { loadStoredStudy } from "../../../src/features/stored-sweep/index.ts";
 import { EXAMPLE_FILE } from "../../../src/features/sweep/example-file.ts";
 import { loadExampleRun } from "../../../src/features/sweep/example-run.ts";
@@ -66,6 +67,19 @@ it("gives each protocol the radio settings that it chose", async () => {
   const arms = study.arms.filter(({ protocol, choices }) => (protocol === "deadband") === (choices[path] === "50 ms"));
   await ensureExampleRun(folder, { ...study, arms }, { request: { ...request, set }, onNote: expect.unreachable });
   expect((await loadExampleRun(folder, concludeStudy({ ...study, arms })))!.options).toContain(`.${path}=`);
+});
+
+it("gives each protocol its own best step of settings that are varied together", async () => {
+  const tied = {
+    ...parse(SCENARIO),
+    protocols: { a: { kind: "deadband", delta: "1 Hz" }, b: { kind: "deadband", delta: "1 Hz" } },
+    verdict: { require: ["pdr >= 50 %"] },
+    sweep: { together: { "protocols.a.delta": ["0.01 Hz", "4 Hz"], "protocols.b.delta": ["5 Hz", "0.02 Hz"] } },
+  };
+  const out = join(temporary.folder, "tied");
+  await sweepInFolder({ ...request, file: temporary.write("tied.yaml", JSON.stringify(tied)) }, out, { workers: 1 });
+  const example = await load(out);
+  expect(example?.options.match(/\w\.delta=[\d.]+/g).sort()).toEqual(["a.delta=4", "b.delta=5"]);
 });
 
 it("is reused until the settings change, and never simulated by report", async () => {

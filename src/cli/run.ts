@@ -179,7 +179,7 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
 
 /** What to suggest after a run without a folder, by output form. */
 const HINTS = {
-  short: ["Report: --out FOLDER    Details: --full    Intervals: resonance sweep"],
+  short: ["Details: --full    Report: --out FOLDER    Intervals: sweep FILE --seeds 10"],
   full: ["Nothing was written: --out FOLDER adds a page with charts, and tables."],
   json: [],
   markdown: [],

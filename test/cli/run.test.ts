@@ -39,7 +39,7 @@ describe("run", () => {
     const [ignored, hint, ...rest] = stderr.trimEnd().split("\n");
     expect(ignored).toContain("ignores sweep");
     expect(rest).toEqual([]);
-    expect(hint.match(/--\w+/g)).toEqual(["--out", "--full"]);
+    expect(hint.match(/--\w+/g)).toEqual(["--full", "--out", "--seeds"]);
     expect(stdout).toMatch(/^Three nodes in a line: 3 nodes, .*10 min, seed three\n/);
     expect(stdout).toMatch(/^Raw UDP, deadband .*\d/m);
     expect(stdout.split("\n").length).toBeLessThan(25);

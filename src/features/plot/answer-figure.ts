@@ -28,10 +28,6 @@ const STEPS_MIN = 3;
  * The figure of a conclusion, with the values of its summary table. It is the first of these that applies: the scenario's reference
  * curves; the objective against the limited error; against the only factor; as a bar for each contender. Without an objective, the first
  * recorded metric takes its place.
- *
- * For a page, draw it with `renderSpec` and inline the SVG. It is about 275 units wide with text of 8, so scale it:
- * `width:100%;max-width:32rem;height:auto`. For dark mode, add `themedSvgStyle(selector)` of `reports/charts/theme.ts` to the style sheet.
- * Use neither a white backdrop nor an inverting filter, which would change the protocols' colours.
  * @returns `undefined` if there is neither an objective nor a recorded metric, or no finite value of it
  */
 export function answerFigure(decision: Decision): TopLevelSpec | undefined {

@@ -119,7 +119,7 @@ function requireSameResults({ result }: TabulatedRun, swept: readonly SweptRun[]
     // Digests do not cover energy.
     if (repeated.digest === digest && repeated.metrics.energyJ === energyJ) continue;
     throw new Error(
-      `beside the other protocols' chosen settings, ${arm.protocol} does not repeat its result. \`resonance run FOLDER --cell N --seed S --out OTHER\` draws any run of the sweep.`,
+      `${arm.protocol} gave another result when all chosen settings ran together. \`resonance run FOLDER --cell N --seed S --out OTHER\` draws any run of the sweep.`,
     );
   }
 }

@@ -76,8 +76,8 @@ describe.skipIf([SUB, PUB, BY_LINES].includes(undefined))("Mosquitto's clients w
   it("receive the will of a killed client, but not of one that disconnects cleanly", async () => {
     const watcher = await subscriber("-t", "will/+", "-C", "1", "-F", "heard %t %p");
     const will = (name: string) => ["-t", "none", "--will-topic", `will/${name}`, "--will-payload", "gone"];
-    const polite = await subscriber(...will("polite"));
-    polite.program.kill("SIGINT");
+    // -E disconnects once subscribed. A SIGINT at that moment can hang the client.
+    const polite = await subscriber(...will("polite"), "-E");
     await polite.ended;
     const killed = await subscriber(...will("killed"));
     killed.program.kill("SIGKILL");

@@ -6,7 +6,6 @@ import { featureSet, isWaveform, normaliseInto, scaleInto } from "../../../model
 import type { ModelFile, ModelNetwork } from "../../../models/encoder/trained/model-file.ts";
 import {
   createInference,
-  INT8_MAX,
   type LayerShape,
   type NetworkShape,
   networkWork,
@@ -20,6 +19,7 @@ import {
 } from "../../../models/encoder/trained/settings.ts";
 import { ternarise } from "../../../models/encoder/trained/trained-model.ts";
 import type { TensorFlow } from "../../platform/node/tensorflow.ts";
+import { holdWithin, remount } from "./augment.ts";
 import { type Example, measureScalings, readExamples, sampleWindows } from "./examples.ts";
 import { fitLayers } from "./fit.ts";
 import type { ModelPlan } from "./plan.ts";
@@ -42,9 +42,6 @@ const HEAD_WIDTH = 32;
 const VECTOR_UNIT = 64;
 /** The receiver of samples also learns from windows that passed a deadband up to this wide, in standard deviations. */
 const MAX_DELTA = 0.5;
-/** All networks learn from waveforms whose amplitude changes by up to this share, and whose offset by up to so many standard deviations. */
-const MAX_GAIN_CHANGE = 0.3;
-const MAX_OFFSET = 0.3;
 /** Activations are scaled by the examples of this many batches. */
 const CALIBRATION_BATCHES = 16;
 
@@ -61,23 +58,60 @@ interface Lesson<T> {
   targetOf(example: NoInfer<T>): number | Int8Array;
 }
 
+/** The parts of a training that need nothing from each other, the longest first. `encoder` includes the networks that read its vectors. */
+export const JOBS = ["encoder", "channels", "features"] as const;
+export type JobName = (typeof JOBS)[number];
+
+/** All that the jobs read. Plain data, which can be sent to a thread. */
+export type TrainingSet = ReturnType<typeof readTrainingSet>;
+
+/** The networks of one job, and their steps. */
+export interface FittedNetworks {
+  readonly networks: Partial<ModelFile["networks"]>;
+  readonly steps: { readonly [name in NetworkName]?: number };
+}
+
+function readTrainingSet(plan: ModelPlan) {
+  const { settings } = plan;
+  const { channels, rateHz, length, states } = plan.signal;
+  const shape = resolveArchitecture(settings, plan.signal, settings.dimensions);
+  const scaling = measureScalings(plan);
+  return {
+    settings,
+    signal: { channels, rateHz, length, states },
+    known: knownStateIndices(settings, plan.signal),
+    shape,
+    receiverShape: samplesReceiver(plan, shape),
+    scaling,
+    examples: readExamples(plan, scaling.samples, sampleWindows(plan, "training", operationsOf(shape))),
+  };
+}
+
 /**
  * Fits a model. The result depends on the plan's settings and training groups alone.
+ * @param runJob calls {@link fitJob}, in any thread and order
+ */
+export async function fitModel(plan: ModelPlan, runJob: (set: TrainingSet, job: JobName) => Promise<FittedNetworks>) {
+  const set = readTrainingSet(plan);
+  const parts = await Promise.all(JOBS.map((job) => runJob(set, job)));
+  const networks: ModelFile["networks"] = Object.assign({}, ...parts.map((part) => part.networks));
+  const steps: Required<FittedNetworks["steps"]> = Object.assign({}, ...parts.map((part) => part.steps));
+  const file: ModelFile = { ...plan.provenance, scaling: set.scaling, networks };
+  return { file, windows: set.examples.length, steps };
+}
+
+/**
+ * Fits the networks of one job. Each has its own random stream.
  * @param onStep awaited before each step of each network
  */
-export async function fitModel(
+export async function fitJob(
   tf: TensorFlow,
-  plan: ModelPlan,
+  { settings, signal, known, shape, receiverShape, scaling, examples }: TrainingSet,
+  job: JobName,
   onStep: (network: NetworkName, done: number) => Promise<void>,
-) {
-  const { settings, signal } = plan;
+): Promise<FittedNetworks> {
   const { dimensions, objective, weights } = settings;
   const states = signal.states.length;
-  const known = knownStateIndices(settings, signal);
-  const shape = resolveArchitecture(settings, signal, dimensions);
-  const receiverShape = samplesReceiver(plan, shape);
-  const scaling = measureScalings(plan);
-  const examples = readExamples(plan, scaling.samples, sampleWindows(plan, "training", operationsOf(shape)));
   const steps: { [name in NetworkName]?: number } = {};
 
   async function teach<T>(name: NetworkName, lesson: Lesson<T>): Promise<ModelNetwork> {
@@ -134,34 +168,34 @@ export async function fitModel(
     },
   });
 
-  const encoder = await teach("encoder", {
-    shape,
-    format: weights,
-    head: denseLayers(objective === "labels" ? [known.length] : [HEAD_WIDTH, features.count]),
-    examples: examples.filter(isKnown),
-    ...windowInput(shape),
-    targetOf: objective === "labels" ? knownClass : ({ samples }) => featuresOf(samples),
-  });
-  const encode = createInference(encoder);
-  const encoded = examples.map(({ state, samples }) => ({
-    state,
-    vector: quantiseToInt8(encode(shape.reads === "waveform" ? samples : featuresOf(samples))),
-  }));
-  const classifier = await teach("classifier", {
-    // A vector that was trained on the labels separates them linearly.
-    shape: dense("vector", dimensions, objective === "labels" ? [known.length] : [HEAD_WIDTH, known.length]),
-    format: weights === "float" ? "float" : "int8",
-    examples: encoded.filter(isKnown),
-    unit: VECTOR_UNIT,
-    inputOf: ({ vector }) => vector,
-    targetOf: knownClass,
-  });
-
   // Half of a receiver's examples have the loss that its messages may have: ternary components, or samples held by a deadband.
-  const direction = new Float64Array(dimensions);
   const targetOf = ({ state }: Pick<Example, "state">) => state;
-  const receivers = {
-    vector: await teach("vector", {
+
+  async function encoderJob() {
+    const encoder = await teach("encoder", {
+      shape,
+      format: weights,
+      head: denseLayers(objective === "labels" ? [known.length] : [HEAD_WIDTH, features.count]),
+      examples: examples.filter(isKnown),
+      ...windowInput(shape),
+      targetOf: objective === "labels" ? knownClass : ({ samples }) => featuresOf(samples),
+    });
+    const encode = createInference(encoder);
+    const encoded = examples.map(({ state, samples }) => ({
+      state,
+      vector: quantiseToInt8(encode(shape.reads === "waveform" ? samples : featuresOf(samples))),
+    }));
+    const classifier = await teach("classifier", {
+      // A vector that was trained on the labels separates them linearly.
+      shape: dense("vector", dimensions, objective === "labels" ? [known.length] : [HEAD_WIDTH, known.length]),
+      format: weights === "float" ? "float" : "int8",
+      examples: encoded.filter(isKnown),
+      unit: VECTOR_UNIT,
+      inputOf: ({ vector }) => vector,
+      targetOf: knownClass,
+    });
+    const direction = new Float64Array(dimensions);
+    const vector = await teach("vector", {
       shape: dense("vector", dimensions, [HEAD_WIDTH, states]),
       examples: encoded,
       unit: 1,
@@ -170,13 +204,18 @@ export async function fitModel(
         return direction;
       },
       targetOf,
-    }),
+    });
+    return { encoder, classifier, vector };
+  }
+  const featuresJob = async () => ({
     features: await teach("features", {
       shape: dense("features", features.count, [HEAD_WIDTH, states]),
       examples,
       ...windowInput({ reads: "features" }),
       targetOf,
     }),
+  });
+  const channelsJob = async () => ({
     channels: await teach("channels", {
       shape: receiverShape,
       examples,
@@ -185,9 +224,9 @@ export async function fitModel(
       ),
       targetOf,
     }),
-  };
-  const file: ModelFile = { ...plan.provenance, scaling, networks: { encoder, classifier, ...receivers } };
-  return { file, windows: examples.length, steps: steps as { readonly [name in NetworkName]: number } };
+  });
+  const jobs = { encoder: encoderJob, channels: channelsJob, features: featuresJob };
+  return { networks: await jobs[job](), steps };
 }
 
 /** The operations of one inference. */
@@ -201,26 +240,4 @@ function samplesReceiver({ settings, signal }: ModelPlan, encoder: Architecture)
   const usual = resolveArchitecture(defaults, signal, trainedSettings.dimensions.default);
   const isLarger = encoder.reads === usual.reads && operationsOf(encoder) > operationsOf(usual);
   return resolveArchitecture(isLarger ? settings : defaults, signal, signal.states.length);
-}
-
-/** A waveform as another mounting might give it: each channel's amplitude and offset change a little. */
-function remount(samples: Int8Array, channels: number, unit: number, random: () => number): Int8Array {
-  const varied = new Int8Array(samples.length);
-  for (let channel = 0; channel < channels; channel++) {
-    let sum = 0;
-    for (let i = channel; i < samples.length; i += channels) sum += samples[i];
-    const gain = 1 + MAX_GAIN_CHANGE * (2 * random() - 1);
-    const offset = ((1 - gain) * sum * channels) / samples.length + MAX_OFFSET * unit * (2 * random() - 1);
-    for (let i = channel; i < samples.length; i += channels)
-      varied[i] = Math.max(-INT8_MAX, Math.min(INT8_MAX, Math.round(gain * samples[i] + offset)));
-  }
-  return varied;
-}
-
-/** What a receiver holds if a channel is sent only when it has moved by more than `delta`. */
-function holdWithin(samples: Int8Array, channels: number, delta: number): Int8Array {
-  const held = samples.slice();
-  for (let i = channels; i < held.length; i++)
-    if (Math.abs(held[i] - held[i - channels]) <= delta) held[i] = held[i - channels];
-  return held;
 }

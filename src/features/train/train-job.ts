@@ -10,7 +10,7 @@ import { onBackend } from "../../platform/node/tensorflow.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import { NETWORK_NAMES, type TrainedFile, type Training, trainingAnswer } from "./answer.ts";
 import { evaluateModel } from "./evaluate.ts";
-import { DEFAULT_STEPS, fitModel } from "./fit-model.ts";
+import { DEFAULT_STEPS, fitJob, fitModel } from "./fit-model.ts";
 import type { ModelText } from "./model-files.ts";
 import { planModels } from "./plan.ts";
 
@@ -36,13 +36,15 @@ export async function trainModels(
   for (const [path, plan] of plans) {
     const name = displayPath(path);
     const { file, windows, steps } = await onBackend(backend, (tf) =>
-      fitModel(tf, plan, async (network, done) => {
-        if (done > 0 && performance.now() - reportedMs < REPORT_INTERVAL_MS) return;
-        reportedMs = performance.now();
-        onStage({ name: "training", network: `${name}: ${NETWORK_NAMES[network]}`, done });
-        await setImmediate();
-        signal?.throwIfAborted();
-      }),
+      fitModel(plan, (set, job) =>
+        fitJob(tf, set, job, async (network, done) => {
+          if (done > 0 && performance.now() - reportedMs < REPORT_INTERVAL_MS) return;
+          reportedMs = performance.now();
+          onStage({ name: "training", network: `${name}: ${NETWORK_NAMES[network]}`, done });
+          await setImmediate();
+          signal?.throwIfAborted();
+        }),
+      ),
     );
     const text = formatModelFile(file);
     // Scored as it will be read.

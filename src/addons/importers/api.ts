@@ -21,3 +21,4 @@ export { zha, zigbee2mqtt } from "./mesh/kinds/zigbee.ts";
 export { applyNodeNames, type ParsedMesh, parseMesh } from "./mesh/parse-mesh.ts";
 export { PartError } from "./packed/select-part.ts";
 export { unpackFile } from "./packed/unpack.ts";
+export type { RecordingHints, RecordingSummary, RecordingsDescription } from "./sets/description.ts";

@@ -1,0 +1,43 @@
+/** What `init` and `inspect` learn about labelled recordings. */
+
+/** The flags that settle what the files leave open. */
+export interface RecordingHints {
+  /** A column, or a part of the path: `folder`, `folder:1`, `name`, `name:2`. */
+  readonly state?: string | undefined;
+  /** Like `state`, or `file`. */
+  readonly group?: string | undefined;
+  readonly channels?: readonly string[] | undefined;
+  readonly rateHz?: number | undefined;
+  /** The path of a table of labelled intervals. */
+  readonly labels?: string | undefined;
+}
+
+/** Settings of the sensor `windows`, without `file` and `window`. Those left out keep their defaults. */
+export interface InferredSettings {
+  readonly channels: readonly string[];
+  readonly rateHz: number;
+  readonly state?: string | undefined;
+  /** As given in the hints. */
+  readonly labels?: string | undefined;
+  readonly node?: string | undefined;
+  readonly group?: string | undefined;
+  readonly heldOut?: readonly string[] | undefined;
+}
+
+export interface RecordingSummary {
+  readonly name: string;
+  readonly group: string;
+  /** Empty if it is unlabelled, or labelled by a table of intervals. */
+  readonly states: readonly string[];
+  /** Its own rate, before any resampling. */
+  readonly rateHz: number;
+  readonly samples: number;
+  readonly durationS: number;
+}
+
+export interface RecordingsDescription {
+  readonly sensor: InferredSettings;
+  readonly recordings: readonly RecordingSummary[];
+  /** What was inferred or skipped, in whole sentences. */
+  readonly notes: readonly string[];
+}

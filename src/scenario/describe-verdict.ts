@@ -17,7 +17,10 @@ export const verdictSetting = setting({
     require: {
       type: "list",
       doc: "Limits on the means of other metrics: [nrmse <= 0.04, pdr >= 95 %]. A sweep chooses each protocol's best setting within them, and confirms it on fresh seeds. They change no exit code.",
-      of: { type: "text", doc: "A metric, a comparison and a value, as in expect." },
+      of: {
+        type: "text",
+        doc: "A metric, a comparison and a value, as in expect; or accuracy >= best - 2 %, in percentage points below the best setting.",
+      },
       maximumLength: MAX_LIMITS,
       optional: true,
     },

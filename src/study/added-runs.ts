@@ -35,7 +35,7 @@ export interface AddedRunner {
 
 /** Refines and confirms the choice in a complete grid. */
 export async function addRuns(grid: Study, choosingSeeds: number, runner: AddedRunner): Promise<void> {
-  const question = poseQuestion(grid);
+  const question = poseQuestion({ ...grid, added: { choosingSeeds } });
   const seeds = [...Array(choosingSeeds).keys()];
   const rankByProtocol = ({ arms, added }: Study) =>
     groupByFactors([...arms, ...(added?.refined ?? [])]).flatMap((group) => {

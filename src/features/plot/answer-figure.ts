@@ -105,7 +105,7 @@ function againstError({ study, rule, groups }: Decision, marks: AnswerMarks): Cu
   if (points.every(({ order }) => order === 0)) return undefined;
   const x = limit.value * column.perBase;
   const sign = limit.comparison.replace("<=", "≤").replace(">=", "≥");
-  const label = `${column.title} ${sign} ${Number(x.toPrecision(6))} ${column.unit}`.trimEnd();
+  const label = `${column.title} ${sign} ${Number(x.toPrecision(4))} ${column.unit}`.trimEnd();
   return { ...marks.frame(points), xTitle: columnTitle(column), limit: { x, label } };
 }
 

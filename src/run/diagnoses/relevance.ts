@@ -1,8 +1,7 @@
 /** Some diagnostics can mislead about one kind of result only, so their level depends on what the scenario asks. */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
-import { parseExpectations } from "../expect/parse-expectation.ts";
-import { parseObjective } from "../expect/parse-verdict.ts";
+import { parseLimits, parseObjective } from "../expect/parse-verdict.ts";
 import type { VerdictSettings } from "../result.ts";
 
 const DELIVERY_METRICS = ["deliveryRatio", "settledDeliveryRatio", "throughputBps", "normalisedThroughput"];
@@ -19,7 +18,7 @@ export function withLevelsForQuestion(
   diagnostics: readonly Diagnostic[],
   verdict: VerdictSettings | undefined,
 ): Diagnostic[] {
-  const limited = parseExpectations(verdict?.require).flatMap(({ metric }) => metric.paths);
+  const limited = parseLimits(verdict?.require).flatMap(({ metric }) => metric.paths);
   const asked = [parseObjective(verdict?.by)?.metric ?? "", ...limited];
   const level = asked.every((metric) => DELIVERY_METRICS.includes(metric)) ? "note" : "warning";
   return diagnostics.map((one) => (NOTES_IN_DELIVERY_STUDIES.includes(one.code) ? { ...one, level } : one));

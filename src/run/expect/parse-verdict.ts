@@ -4,7 +4,13 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { describeValue, formatAlternatives } from "../../scenario/value-error.ts";
 import { findMetric, metricParts, suggestMetric } from "../metrics/registry.ts";
 import type { VerdictSettings } from "../result.ts";
-import { type ExpectationError, groupError, readExpectation, SEED_SHARE_SUFFIX } from "./parse-expectation.ts";
+import {
+  type Expectation,
+  type ExpectationError,
+  groupError,
+  readExpectation,
+  SEED_SHARE_SUFFIX,
+} from "./parse-expectation.ts";
 
 /** The released objectives, which fall back on another metric where theirs has no meaning. */
 const COST_OBJECTIVES = ["battery-life", "energy"];
@@ -58,8 +64,32 @@ export function verdictErrors(
   return [...(objectiveError ? [{ ...objectiveError, path: ["by"] }] : []), ...limitErrors];
 }
 
+/** An entry of `require`. With `isBelowBest`, its `limit` is the distance from the best accuracy. */
+export type StatedLimit = Expectation & { readonly isBelowBest?: true };
+
+const BEST = /(?<=[\s<>=≤≥])best(?![\w.])\s?/iu;
+
+/** Parses limits that were validated earlier. */
+export function parseLimits(texts: readonly string[] = []): readonly StatedLimit[] {
+  return texts.map(readLimit).flatMap((parsed) => ("expected" in parsed ? [] : parsed));
+}
+
+function readLimit(text: string): StatedLimit | ExpectationError {
+  const absolute = readExpectation(text);
+  if (!("expected" in absolute) || !BEST.test(text)) return absolute;
+  const [start, ...rest] = text.split(BEST);
+  const distance = /^[-−–](.*)$/u.exec(rest.join().trim())?.[1] ?? "";
+  const parsed = readExpectation(`${start} ${distance}`);
+  if (!("expected" in parsed) && parsed.metric.paths[0] === "accuracy" && parsed.comparison.startsWith(">")) {
+    const share = (parsed.limit * parsed.unit.times) / parsed.unit.per;
+    if (share >= 0 && share < 1) return { ...parsed, text, isBelowBest: true };
+  }
+  const hint = "give other limits as values";
+  return { found: describeValue(text), expected: "a relative limit of the form accuracy >= best - 2 %", hint };
+}
+
 function limitError(text: string, groups: readonly string[]): ExpectationError | undefined {
-  const parsed = readExpectation(text);
+  const parsed = readLimit(text);
   if ("expected" in parsed) return parsed;
   const found = describeValue(text);
   if (parsed.about !== undefined)

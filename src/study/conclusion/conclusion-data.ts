@@ -33,6 +33,8 @@ export interface ConcludedProtocol {
   readonly ratio: ConcludedValue | null;
   /** One for each limit of the conclusion, and one more if it fails the default reliability target. */
   readonly limits: readonly (Pick<Limit, "text" | "metric"> & {
+    /** The value of a relative limit, where it differs between combinations of factors. */
+    readonly limit?: number;
     readonly status: LimitStatus;
     readonly value: ConcludedValue | null;
   })[];
@@ -104,9 +106,10 @@ const TARGET_METRICS = { silent: "transmissions", undelivered: "deliveryRatio", 
 function toProtocol(entry: Entry, group: GroupDecision, study: Study): ConcludedProtocol {
   const { arm, quoted, target } = entry;
   const { question, method } = group.rule;
-  const limits = entry.limits.map(({ limit: { text, metric }, status, estimate }) => ({
+  const limits = entry.limits.map(({ limit: { text, metric, value, valueAt }, status, estimate }) => ({
     text,
     metric,
+    ...(valueAt && { limit: value }),
     status,
     value: toValue(estimate),
   }));

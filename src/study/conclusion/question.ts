@@ -1,8 +1,8 @@
 /** The question of a study: one metric to optimise, within limits on others. */
 
 import { evaluateExpectation, HOLDS } from "../../run/expect/check.ts";
-import { type ComparisonOperator, type Expectation, parseExpectations } from "../../run/expect/parse-expectation.ts";
-import { parseObjective } from "../../run/expect/parse-verdict.ts";
+import type { ComparisonOperator, Expectation } from "../../run/expect/parse-expectation.ts";
+import { parseLimits, parseObjective } from "../../run/expect/parse-verdict.ts";
 import { isZeroIfAbsent } from "../../run/metrics/metric-columns.ts";
 import { LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import {
@@ -13,7 +13,7 @@ import {
   metricValue,
   valuesBySeed,
 } from "../estimate.ts";
-import { type Arm, hasTraffic, type Measures, type Study } from "../study.ts";
+import { type AddedRuns, type Arm, hasTraffic, type Measures, onSeeds, type Parameters, type Study } from "../study.ts";
 import { isInference } from "./candidates.ts";
 import { type CostMetric, chooseCostMetric, DAYS_PER_YEAR, LIFE_HORIZON_YEARS, runCost } from "./cost-metric.ts";
 import { completedRuns } from "./quartiles.ts";
@@ -41,6 +41,8 @@ export interface Limit extends Quantity {
   readonly value: number;
   /** The value with its unit, as it was written. */
   readonly amount?: string;
+  /** Set for a limit relative to the best setting, which differs between combinations of factors; `value` is then the highest. */
+  readonly valueAt?: (factors: Parameters) => number;
   /** Whether a count is limited as a share of its total. */
   readonly isShare?: boolean;
   /** Set for the value at which curves are interpolated, which is held against means instead of intervals. */
@@ -68,12 +70,16 @@ export function hasStatedLimits({ verdict }: Pick<Study, "verdict">): boolean {
   return (verdict?.require ?? []).length > 0;
 }
 
+type PosedStudy = Pick<Study, "arms" | "verdict"> & { readonly added?: Pick<AddedRuns, "choosingSeeds"> | undefined };
+
 /** Reads the question from a study's `verdict`, with defaults that suit its workload. */
-export function poseQuestion(study: Pick<Study, "arms" | "verdict">): Question {
+export function poseQuestion(study: PosedStudy): Question {
   const { arms, verdict } = study;
   const by = verdict?.isByDefault ? undefined : verdict?.by;
   const objective = chooseObjective(study, by);
-  const limits = parseExpectations(verdict?.require).map(toLimit);
+  const limits = parseLimits(verdict?.require).map((one) =>
+    one.isBelowBest ? belowBest(toLimit(one), study) : toLimit(one),
+  );
   const isLimited = (metrics: readonly string[]) => limits.some(({ metric }) => metrics.includes(metric));
   const hasWork = (run: Measures) => run.samples !== 0 || run.expectedDeliveries > 0 || hasTraffic(run);
   const runs = arms.flatMap(completedRuns);
@@ -133,6 +139,30 @@ function toLimit(expectation: Expectation): Limit {
   return { ...bound, metric: path, isShare, read };
 }
 
+/**
+ * Resolves a distance from the best mean. Only the grid on its choosing seeds counts, so that neither refinement nor fresh seeds move the
+ * limit.
+ */
+function belowBest(distance: Limit, { arms, added }: PosedStudy): Limit {
+  const seeds = added && [...Array(added.choosingSeeds).keys()];
+  const meanOfArm = (arm: Arm) => estimateQuantity(seeds ? onSeeds(arm, seeds) : arm, distance, "none")?.mean ?? 0;
+  // Rivals must face the same limit, so a factor that only some protocols read does not separate them.
+  const shared = Object.keys(arms[0]?.circumstances ?? {}).filter((path) =>
+    arms.every((arm) => path in arm.circumstances),
+  );
+  const keyOf = (factors: Parameters) => JSON.stringify(shared.map((path) => factors[path]));
+  const values = new Map<string, number>();
+  for (const arm of arms.filter(({ readsTruth }) => !readsTruth)) {
+    const key = keyOf(arm.circumstances);
+    values.set(key, Math.max(values.get(key) ?? 0, meanOfArm(arm) - distance.value));
+  }
+  const value = [...values.values()].reduce((a, b) => Math.max(a, b), 0);
+  const valueAt = (factors: Parameters) => values.get(keyOf(factors)) ?? value;
+  const relative = `best − ${Number((100 * distance.value).toPrecision(6))} points`;
+  if (values.size > 1) return { ...distance, value, valueAt, amount: relative };
+  return { ...distance, value, amount: `${(100 * value).toFixed(1)} % (${relative})` };
+}
+
 /** The limit that a comparison at one value stands for: an upper one on an error, a lower one on an accuracy, or else equality. */
 export function toMatchedLimit({ metric, value }: Pick<Limit, "metric" | "value">, isLimit: boolean): Limit {
   const comparison = !isLimit ? "=" : metric === "accuracy" ? ">=" : "<=";
@@ -167,7 +197,8 @@ export interface CheckedLimit {
 }
 
 /** Checks a limit by the arm's interval, or by its mean where it has none. A value that is not known misses it. */
-export function checkLimit(arm: Arm, limit: Limit, method: IntervalMethod): CheckedLimit {
+export function checkLimit(arm: Arm, stated: Limit, method: IntervalMethod): CheckedLimit {
+  const limit = stated.valueAt ? { ...stated, value: stated.valueAt(arm.circumstances) } : stated;
   const estimate = estimateQuantity(arm, limit, method);
   const checked = (status: LimitStatus, isMetByMean: boolean) => ({ limit, estimate, status, isMetByMean });
   if (estimate === undefined) return checked("missed", false);

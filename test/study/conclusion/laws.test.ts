@@ -7,6 +7,7 @@ import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { sweepAnswer } from "../../../src/features/compare/index.ts";
 import { toStudyResult } from "../../../src/features/sweep/study-report.ts";
+import { verdictErrors } from "../../../src/run/expect/parse-verdict.ts";
 import { addRuns, freshSeeds } from "../../../src/study/added-runs.ts";
 import { concludeStudy, needsAddedRuns } from "../../../src/study/conclusion/conclusion.ts";
 import { toConclusion } from "../../../src/study/conclusion/conclusion-data.ts";
@@ -290,5 +291,47 @@ describe("the sequential test", () => {
     expect(falseWinners([..."abcde"], true)).toBeLessThanOrEqual(0.05);
     expect(falseWinners([..."ab"], true)).toBeLessThanOrEqual(0.05);
     expect(falseWinners([..."ab"], false)).toBeGreaterThan(0.1);
+  });
+});
+
+describe("a limit relative to the best accuracy", () => {
+  const require = ["accuracy >= best - 2 %"];
+  const method = (kind, cost, top, onFresh = 0) => ({
+    ...{ name: kind, kind, cost, deltas: [1, 2, 8] },
+    change: (delta, seed) => ({ accuracy: top - (delta - 1) / 100 + (seed.includes("fresh") ? onFresh : 0) }),
+  });
+
+  it("lies that many points below the best setting, whatever the fresh seeds give", async () => {
+    const study = await sweepOf([method("mqtt-deadband", 10, 0.6, 0.1), method("resonance", 1, 0.55)], { require });
+    const { limits, groups } = toConclusion(concludeStudy(study));
+    expect(limits[0].value).toBeCloseTo(0.58, 9);
+    expect(groups[0].winner).toBe("mqtt-deadband");
+    expect(deltaOf(groups[0].protocols[0])).toBeCloseTo(3, 0);
+  });
+
+  it("follows each combination of factors", () => {
+    const seeds = ["a", "b"];
+    const arms = [0.9, 0.5].map((top) => ({
+      ...armOf(method("resonance", 1, top), 1, seeds),
+      ...{ id: `${top}`, circumstances: { "nodes.count": 10 * top } },
+    }));
+    const { groups } = toConclusion(concludeStudy(madeStudy({ seeds, arms, verdict: { by: "energy", require } })));
+    expect(groups.map(({ protocols }) => protocols[0].limits[0])).toMatchObject([
+      { limit: 0.88, status: "met" },
+      { limit: 0.48, status: "met" },
+    ]);
+  });
+
+  it.each([
+    ["accuracy ≥ best − 2%", 0],
+    ["accuracy at least best-0.02", 0],
+    ["pdr >= best - 2 %", 1],
+    ["accuracy <= best - 2 %", 1],
+    ["accuracy >= best + 2 %", 1],
+    ["accuracy >= best - 2", 1],
+    ["accuracy >= best - 200 %", 1],
+    ["resonance: accuracy >= best - 2 %", 1],
+  ])("written as %s has %i errors", (text, errors) => {
+    expect(verdictErrors({ require: [text] }, [])).toHaveLength(errors);
   });
 });

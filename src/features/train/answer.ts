@@ -31,15 +31,16 @@ export interface TrainedFile {
 
 /** What `resonance train --json` prints. */
 export interface Training {
-  readonly backend: "js" | "native";
+  readonly backend: "wasm" | "js" | "native";
   readonly models: readonly TrainedFile[];
   readonly warnings: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export const NETWORK_NAMES: { readonly [network in NetworkName]: string } = {
+export const NETWORK_NAMES = {
   encoder: "the encoder",
   classifier: "the node's classifier",
+  featureClassifier: "the classifier of features",
   vector: "the receiver of vectors",
   features: "the receiver of features",
   channels: "the receiver of samples",

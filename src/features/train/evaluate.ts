@@ -21,8 +21,7 @@ export interface Score {
 /** Classifies the labelled held-out windows, or a sample of them, by each method. */
 export function evaluateModel(model: TrainedModel, plan: ModelPlan) {
   const { signal, labels } = plan;
-  const { encoder, channels } = model.file.networks;
-  const windows = sampleWindows(plan, "held-out", Math.max(operationsOf(encoder), operationsOf(channels)));
+  const windows = sampleWindows(plan, "held-out", Math.max(...Object.values(model.file.networks).map(operationsOf)));
   const score = ({ operations }: { readonly operations: number }, classify: (window: number) => number): Score => {
     const confusion = signal.states.map(() => signal.states.map(() => 0));
     for (const window of windows) confusion[labels.stateOf(window)][classify(window)]++;

@@ -150,7 +150,10 @@ export function buildProtocol(
   ];
   const encoderRemarks = textEncoder ? [languageNotes(textEncoder, texts), backendNotes(textEncoder)] : [];
   const sendsSamples =
-    context.signal && "of" in model.parameters && ((entry as DeadbandSettings).of ?? "channels") === "channels";
+    context.signal &&
+    "of" in model.parameters &&
+    entry.kind !== "label-on-change" &&
+    ((entry as DeadbandSettings).of ?? "channels") === "channels";
   const range = usedEncoder?.encoder.range;
   const ofEncoder = [
     ...(range === undefined ? [] : rangeWarnings(built.sampled(), { range, path: [...path, "range"], unit })),

@@ -2,6 +2,7 @@
 
 import { type Diagnostic, distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { streamKey } from "../../../models/base/random.ts";
+import type { WindowLabels } from "../../../models/base/signal-windows.ts";
 import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import { trainingFingerprint } from "../../../models/encoder/trained/provenance.ts";
 import type { Position } from "../../../models/placement/placement.ts";
@@ -95,6 +96,8 @@ export interface BuiltWorld {
   readonly assumptions: readonly string[];
   /** The protocol build context; each protocol adds its encoder. */
   readonly context: Omit<ProtocolContext, "encoder"> & Required<Pick<ProtocolContext, "remedies">>;
+  /** The true states of the sensor's windows, for evaluation only. */
+  readonly signalLabels?: WindowLabels | undefined;
   /** The encoder build context. */
   readonly encoding: EncoderContext;
   /** The sampled values, or a subset; computed on first use. */
@@ -222,6 +225,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       reportTimes: { apartUs, silenceUs: silence === "off" ? undefined : silence },
       ...(limits && { alarmOf: (node: string) => limits.get(node) }),
     },
+    signalLabels: sensor.signalLabels,
     encoding: {
       key: streamKey(seed, "encoder"),
       earlyRange: sensor.earlyRange,

@@ -46,7 +46,11 @@ export function computeCacheKeys({ readable }: Pick<Scenario, "readable">, files
   const byContent = splitSettings(
     withFilePaths(
       readable,
-      files.map(({ path, sha256 }) => ({ path, place: sha256 })),
+      files.map(({ path, place, sha256 }) => {
+        // The names in a list of recordings give their states.
+        const isListed = path[0] === "sensor" && path[1] === "file" && path.length > 2;
+        return { path, place: isListed ? `${sha256} ${place}` : sha256 };
+      }),
     ),
   );
   const world = { key: hashData(byContent.world), settings: byPath.world };

@@ -32,7 +32,8 @@ export async function bundle(
     input,
     platform: "node",
     external: NOT_BUNDLED,
-    transform: { define },
+    // CommonJS packages find their files by `__dirname`, which a module lacks.
+    transform: { define: { ...define, __dirname: "import.meta.dirname" } },
     plugins: [{ name: "evaluated", load }],
   });
   const { output } = await build.write({ dir: folder, chunkFileNames: "[name]-[hash].js" });

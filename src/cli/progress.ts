@@ -165,7 +165,8 @@ export function progressLine(stream: Stream = process.stderr, now = () => perfor
  */
 export function createProgress(stream: Stream, now: () => number) {
   const line = progressLine(stream, now);
-  let eta = new EtaEstimator(now());
+  /** The networks in training, in the order of their start. Only the first is shown. */
+  const etas = new Map<string, EtaEstimator>();
   let runEta: RunEta | undefined;
   // A job may build its scenario several times.
   const logged = new Set<string>();
@@ -182,11 +183,15 @@ export function createProgress(stream: Stream, now: () => number) {
       else runEta.note(now(), stage);
       update("Simulating", () => stageText(stage, runEta?.leftMs));
     } else if (stage.name === "training") {
-      if (stage.done === 0) {
-        eta = new EtaEstimator(now());
-        logOnce(`Training ${stage.network}.`);
-      } else eta.note(now(), stage.done);
-      update("Training", () => stageText(stage, eta.roughLeftMs));
+      const { network, done } = stage;
+      logOnce(`Training ${network}.`);
+      if (done === 0) etas.set(network, new EtaEstimator(now()));
+      else if (done === 1) etas.delete(network);
+      else etas.get(network)?.note(now(), done);
+      const [first] = etas.keys();
+      if (network === first) update("Training", () => stageText(stage, etas.get(network)!.roughLeftMs));
+    } else if (stage.name === "trained") {
+      for (const note of stage.notes) line.log(note);
     } else if (stream.isTTY) line.replace(stageText(stage));
     else if (stage.name === "building" && (stage.nodes ?? 0) >= MANY_NODES) line.log(`Now ${stageText(stage)}.`);
   };
@@ -197,7 +202,7 @@ export function createProgress(stream: Stream, now: () => number) {
  * "42 %, about 7 s left".
  * @param remainingMs remaining time, if known
  */
-export function stageText(stage: JobStage, remainingMs?: number): string {
+export function stageText(stage: Exclude<JobStage, { name: "trained" }>, remainingMs?: number): string {
   if (stage.name === "building")
     return stage.nodes === undefined ? "building the network" : `building a network of ${count(stage.nodes)} nodes`;
   if (stage.name === "drawing") return "rendering the page";

@@ -4,7 +4,8 @@ import { findBreakEven } from "../features/break-even/index.ts";
 import { diffRuns } from "../features/diff/index.ts";
 import { explainPath } from "../features/explain/index.ts";
 import { replayRun } from "../features/replay/index.ts";
+import { trainMissingModels } from "../features/train/missing-models.ts";
 import { trainModels } from "../features/train/train-job.ts";
 import { serveJob } from "./serve-job.ts";
 
-await serveJob({ replayRun, trainModels, findBreakEven, diffRuns, explainPath });
+await serveJob({ replayRun, trainModels, trainMissingModels, findBreakEven, diffRuns, explainPath });

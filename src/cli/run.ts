@@ -150,6 +150,7 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
   const job: RunJob = {
     request: yield* buildRequest({ ...flags, ...cell?.request }),
     resume,
+    mayTrain: resume === undefined && !isCell,
     saveAtUs: yield* parseTimeFlag("--save-at", flags.saveAt),
     withLog: flags.withLog,
     withFaults: flags.faults,

@@ -29,6 +29,7 @@ import {
 import { checkOutput, isFigure, loadOutput, outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
 import { printConclusion, printStudyJson, writeReportPage } from "./study-output.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
+import { inThread } from "./worker-client.ts";
 
 const set = listFlag(
   "set",
@@ -117,6 +118,9 @@ export const sweep = Command.make(
       flip: flags.flip,
     };
     yield* attempt(async () => (await import("../features/run/backend.ts")).checkSweepBackend(request));
+    const need = { request, command: part === undefined ? "sweep" : "shard", workers: flags.workers } as const;
+    const missing = yield* attempt(async () => (await import("../features/train/index.ts")).findMissingModels(need));
+    if (missing.paths.length > 0) yield* inThread("trainMissingModels", need);
     if (output !== undefined) yield* checkOutput(request, output);
     const { sweepDisplay } = yield* Effect.promise(() => import("./sweep-progress.ts"));
     const progress = sweepDisplay();

@@ -4,25 +4,32 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { approveCode, codeFlags } from "./code-gate.ts";
-import { attempt } from "./failure.ts";
-import { file, json, set } from "./flags.ts";
+import { attempt, wrongInput } from "./failure.ts";
+import { file, intFlag, json, set } from "./flags.ts";
 import { printResult } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
 
-const backend = Flag.Literals("backend", ["js", "native"]).pipe(
+const backend = Flag.Literals("backend", ["wasm", "js", "native"]).pipe(
   Flag.withDescription(
-    "Back end of TensorFlow.js: js (default) or native (faster for large networks; needs @tensorflow/tfjs-node)",
+    "Back end of TensorFlow.js: wasm (default), js (slower) or native (faster for large networks; needs @tensorflow/tfjs-node)",
   ),
-  Flag.withDefault("js" as const),
+  Flag.withDefault("wasm" as const),
+);
+const workers = intFlag(
+  "workers",
+  "number",
+  "Most networks to train in parallel; the model is the same (default: one per core)",
 );
 
 export const train = Command.make(
   "train",
-  { file, set, backend, json, ...codeFlags },
+  { file, set, backend, workers, json, ...codeFlags },
   Effect.fnUntraced(function* (options) {
-    const { file, set, backend } = options;
+    const { file, set, backend, workers } = options;
+    if ((workers ?? 1) < 1) return yield* wrongInput("--workers must be at least 1.");
     yield* approveCode(options, [file]);
-    const { files, ...result } = yield* inThread("trainModels", { request: { file, set, seed: undefined }, backend });
+    const request = { file, set, seed: undefined };
+    const { files, ...result } = yield* inThread("trainModels", { request, backend, workers });
     // Not in the worker, which Ctrl-C ends at any point.
     const write = attempt(async () => (await import("../features/train/model-files.ts")).writeModelFiles(files));
     yield* Effect.uninterruptible(write);

@@ -21,6 +21,7 @@ type Jobs = typeof import("../features/run/run-job.ts") &
   typeof import("../features/run/page-job.ts") &
   typeof import("../features/replay/index.ts") &
   typeof import("../features/train/train-job.ts") &
+  typeof import("../features/train/missing-models.ts") &
   typeof import("../features/break-even/index.ts") &
   typeof import("../features/diff/index.ts") &
   typeof import("../features/explain/index.ts");
@@ -30,6 +31,7 @@ const PROGRAMS = {
   runPageJob: "page",
   replayRun: "rerun",
   trainModels: "rerun",
+  trainMissingModels: "rerun",
   findBreakEven: "rerun",
   diffRuns: "rerun",
   explainPath: "rerun",
@@ -44,8 +46,10 @@ const callJob = Effect.fnUntraced(function* <Result>(program: Program, name: str
   const worker = (yield* Threads)(program);
   const progress = createProgress(process.stderr, () => performance.now());
   progress.show(name === "runPageJob" ? { name: "drawing" } : { name: "building", nodes: undefined });
+  let hasTrained = false;
   return yield* Effect.callback<Result, Failure>((resume) => {
     worker.on("message", (message: WorkerMessage) => {
+      hasTrained ||= message.kind === "progress" && message.stage.name === "trained";
       if (message.kind === "progress") return progress.show(message.stage);
       worker.unref?.(); // timers in user code must not delay the exit
       if (message.kind === "done") return resume(Effect.succeed(message.result as Result));
@@ -59,6 +63,6 @@ const callJob = Effect.fnUntraced(function* <Result>(program: Program, name: str
     return Effect.promise(() => worker.terminate());
   }).pipe(
     Effect.ensuring(Effect.sync(progress.clear)),
-    Effect.onInterrupt(() => printToStderr("Interrupted; nothing was written.")),
+    Effect.onInterrupt(() => printToStderr(`Interrupted; nothing ${hasTrained ? "else " : ""}was written.`)),
   );
 });

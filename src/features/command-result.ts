@@ -17,6 +17,8 @@ export type JobStage =
   | { readonly name: "building"; readonly nodes: number | undefined; readonly warnings?: readonly string[] }
   | { readonly name: "simulating"; readonly done: number; readonly protocol?: ProtocolProgress }
   | { readonly name: "training"; readonly network: string; readonly done: number }
+  /** Missing models have been written. */
+  | { readonly name: "trained"; readonly notes: readonly string[] }
   | { readonly name: "drawing" };
 
 /** The protocol being simulated. */

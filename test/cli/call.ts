@@ -69,6 +69,7 @@ const threadFor = (): Thread =>
       import("../../src/features/replay/index.ts"),
       import("../../src/features/run/page-job.ts"),
       import("../../src/features/run/run-job.ts"),
+      import("../../src/features/train/missing-models.ts"),
       import("../../src/features/train/train-job.ts"),
     ]);
     const jobs = Object.assign({}, ...features);

@@ -132,12 +132,20 @@ describe("a scenario with a trained encoder", () => {
       expect(protocols[name].metrics.accuracy).toBeGreaterThanOrEqual(0.9);
   });
 
-  it.each([`encoder.model=${at("missing.json")}`, "encoder.dimensions=4"])(
-    "names the command that trains it, for %s",
-    async (change) => {
-      const { code, stderr } = await called("run", file, ...setting(change));
+  it.each(["run", "sweep"])(
+    "keeps a model that does not fit, and %s names the command that trains it",
+    async (verb) => {
+      const before = read("model.json");
+      const { code, stderr } = await called(
+        verb,
+        file,
+        "--out",
+        at(`unfit-${verb}`),
+        ...setting("encoder.dimensions=4"),
+      );
       expect(code).toBe(2);
       expect(stderr).toContain(`npx resonance train ${file} --set`);
+      expect(read("model.json")).toBe(before);
     },
   );
 

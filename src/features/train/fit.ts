@@ -29,7 +29,7 @@ const FULL_RATE_FAN_IN = 64;
 /**
  * Fits a network by AdamW (I. Loshchilov, F. Hutter, ICLR 2019). Each step computes with the quantised weights, and applies their gradient
  * to the real ones (the straight-through estimator).
- * @param onStep awaited before each step, with the fraction that is done
+ * @param onStep awaited before each step and after the last, with the fraction that is done
  */
 export async function fitLayers(
   tf: TensorFlow,
@@ -74,6 +74,7 @@ export async function fitLayers(
       },
     );
   }
+  await onStep(1);
   return layers.slice(0, kept);
 }
 

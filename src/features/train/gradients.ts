@@ -65,10 +65,23 @@ function multiply(
   aRows: number,
   b: Float32Array,
   bRows: number,
-  ...transposed: [boolean, boolean]
+  transposeA: boolean,
+  transposeB: boolean,
 ) {
-  const matrix = (values: Float32Array, rows: number) => tf.tensor(values, [rows, values.length / rows], "float32");
-  const product = tf.tidy(() => tf.matMul(matrix(a, aRows), matrix(b, bRows), ...transposed));
+  // WebAssembly has its fast product (XNNPACK) only for operands that it need not transpose.
+  const isEager = tf.getBackend() === "wasm";
+  const matrix = (values: Float32Array, rows: number, isTransposed: boolean) => {
+    const tensor = tf.tensor(values, [rows, values.length / rows], "float32");
+    return isEager && isTransposed ? tf.transpose(tensor) : tensor;
+  };
+  const product = tf.tidy(() =>
+    tf.matMul(
+      matrix(a, aRows, transposeA),
+      matrix(b, bRows, transposeB),
+      transposeA && !isEager,
+      transposeB && !isEager,
+    ),
+  );
   const values = product.dataSync();
   product.dispose();
   return values;

@@ -5,30 +5,37 @@ import { changesOf } from "../../platform/node/user-modules/protocol-objects.ts"
 import { inputErrorLines, QuestionError } from "../../run/input-error.ts";
 import type { Training } from "./answer.ts";
 import { writeModelFiles } from "./model-files.ts";
-import { trainModels } from "./train-job.ts";
+import type { FitOptions } from "./train-threads.ts";
 
 export type { TrainedFile, Training } from "./answer.ts";
+export { findMissingModels, trainMissingModels } from "./missing-models.ts";
 
 /** The options of `resonance train`. */
 export interface TrainOptions extends Omit<LoadOptions, "seed"> {
-  /** Default: `js`. `native` needs `@tensorflow/tfjs-node`. */
-  readonly backend?: Training["backend"] | undefined;
-  /** Called about ten times a second, with the network that is being trained and the fraction of its steps. */
+  /** Default: `wasm`. `native` needs `@tensorflow/tfjs-node`. */
+  readonly backend?: FitOptions["backend"] | undefined;
+  /** Most networks to train at a time, which does not change the models. Default: one per core. */
+  readonly workers?: number | undefined;
+  /** Called about ten times a second for each network that is being trained, with the fraction of its steps. */
   readonly onProgress?: ((progress: { readonly network: string; readonly done: number }) => void) | undefined;
   /** Ends the training with the signal's reason, and leaves all files as they were. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Trains each encoder of kind `trained` in this thread, and writes its `model`. Returns what `resonance train --json` prints.
+ * Trains each encoder of kind `trained` in worker threads, and writes its `model`. Returns what `resonance train --json` prints.
  * @throws {ScenarioError | QuestionError} for an invalid scenario; or a missing back end, or a `model` that cannot be written
  */
 export async function train(source: ScenarioSource, options: TrainOptions = {}): Promise<Training> {
-  const { directory, protocols, set = [], backend = "js", onProgress, signal } = options;
-  if (backend !== "js" && backend !== "native") throw new QuestionError("backend must be js or native.");
+  const { directory, protocols, set = [], backend = "wasm", workers, onProgress, signal } = options;
+  if (!["wasm", "js", "native"].includes(backend)) throw new QuestionError("backend must be wasm, js or native.");
+  if (workers !== undefined && !(Number.isInteger(workers) && workers >= 1))
+    throw new QuestionError("workers must be a whole number of at least 1.");
+  // Every run imports this file, and few train.
+  const { trainModels } = await import("./train-job.ts");
   const request = { ...resolveSource(source, directory), seed: undefined, set: [...changesOf(protocols), ...set] };
   try {
-    const { data, files } = await trainModels({ request, backend, signal }, (stage) => {
+    const { data, files } = await trainModels({ request, backend, workers, signal }, (stage) => {
       if (stage.name === "training") onProgress?.({ network: stage.network, done: stage.done });
     });
     signal?.throwIfAborted();

@@ -1,51 +1,43 @@
 /** Trains and scores every model of a scenario. It writes nothing, so that it can be ended at any point. */
-import { setImmediate } from "node:timers/promises";
 import { diagnose, diagnosticFields } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatModelFile, parseModelFile } from "../../../models/encoder/trained/model-file.ts";
 import { groupsOfSplit } from "../../../models/encoder/trained/provenance.ts";
 import { TrainedModel } from "../../../models/encoder/trained/trained-model.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { displayPath } from "../../platform/node/display-path.ts";
-import { onBackend } from "../../platform/node/tensorflow.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import { NETWORK_NAMES, type TrainedFile, type Training, trainingAnswer } from "./answer.ts";
 import { evaluateModel } from "./evaluate.ts";
-import { DEFAULT_STEPS, fitJob, fitModel } from "./fit-model.ts";
+import { DEFAULT_STEPS } from "./fit-model.ts";
 import type { ModelText } from "./model-files.ts";
 import { planModels } from "./plan.ts";
+import { type FitOptions, fitInThreads } from "./train-threads.ts";
 
-/** Between two reports of progress, at which a signal can abort. */
-const REPORT_INTERVAL_MS = 100;
+export interface TrainJob extends FitOptions {
+  readonly request: Request;
+  /** The models to train, and the scenarios that name them. Default: all of the scenario and its sweep. */
+  readonly only?: { readonly paths: readonly string[]; readonly scenarios: readonly Scenario[] };
+}
 
 /**
  * Trains the scenario's models, and returns their files for {@link writeModelFiles}.
- * @throws {ScenarioError | InputError | EncoderError} or the signal's reason
+ * @throws {ScenarioError | InputError} or the signal's reason
  */
 export async function trainModels(
-  {
-    request,
-    backend,
-    signal,
-  }: { readonly request: Request; readonly backend: Training["backend"]; readonly signal?: AbortSignal | undefined },
+  job: TrainJob,
   onStage: OnStage,
 ): Promise<CommandResult<Training> & { readonly files: readonly ModelText[] }> {
+  const { request, backend, only } = job;
   const { plans, diagnostics } = planModels(request);
+  for (const path of plans.keys()) if (only?.paths.includes(path) === false) plans.delete(path);
+  const fitted = await fitInThreads(plans, job, (path, { network, done }) =>
+    onStage({ name: "training", network: `${displayPath(path)}: ${NETWORK_NAMES[network]}`, done }),
+  );
   const files: ModelText[] = [];
   const models: TrainedFile[] = [];
-  let reportedMs = 0;
-  for (const [path, plan] of plans) {
+  for (const { path, plan, file, windows, steps } of fitted) {
     const name = displayPath(path);
-    const { file, windows, steps } = await onBackend(backend, (tf) =>
-      fitModel(plan, (set, job) =>
-        fitJob(tf, set, job, async (network, done) => {
-          if (done > 0 && performance.now() - reportedMs < REPORT_INTERVAL_MS) return;
-          reportedMs = performance.now();
-          onStage({ name: "training", network: `${name}: ${NETWORK_NAMES[network]}`, done });
-          await setImmediate();
-          signal?.throwIfAborted();
-        }),
-      ),
-    );
     const text = formatModelFile(file);
     // Scored as it will be read.
     const model = new TrainedModel(parseModelFile(text), plan.signal);

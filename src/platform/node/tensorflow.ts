@@ -1,5 +1,5 @@
 /**
- * Lazy loader and minimal types for TensorFlow.js, of which only the plain JavaScript back end is always installed.
+ * Lazy loader and minimal types for TensorFlow.js, of which only the JavaScript and WebAssembly back ends for training are always installed.
  * The WebAssembly back end of text encoders is bit-exact, so vectors are the same on every machine. The native back end is faster but chooses
  * kernels by processor, so its vectors vary.
  */
@@ -44,6 +44,7 @@ export interface TensorFlow {
   getBackend(): string;
   tensor(values: ArrayLike<number>, shape: readonly number[], type: string): Tensor;
   matMul(a: Tensor, b: Tensor, transposeA: boolean, transposeB: boolean): Tensor;
+  transpose(matrix: Tensor): Tensor;
   /** Disposes of the tensors that `run` creates, except its result. */
   tidy(run: () => Tensor): Tensor;
   loadGraphModel(source: { load(): Promise<object> }): Promise<GraphModel>;
@@ -61,10 +62,10 @@ const NATIVE_PACKAGE = "@tensorflow/tfjs-node";
 const NATIVE_HINT = `Install it: npm install --save-dev ${NATIVE_PACKAGE}@4.22.0, and allow its install script, which downloads libtensorflow. To build it against conda-forge's library instead, see docs/guides/text-encoders.md. Or use the default back end.`;
 
 /** The names under which the back ends register with TensorFlow.js. */
-const REGISTERED_AS = { js: "cpu", wasm: "wasm", native: "tensorflow" } as const;
+const REGISTERED_AS = { js: "cpu", "training-wasm": "wasm", wasm: "wasm", native: "tensorflow" } as const;
 
-/** `js`, in plain JavaScript, is always installed, and is for training. */
-type AnyBackend = Backend | "js";
+/** `js` and `training-wasm` are for training. The latter registers under the same name as `wasm`, so no thread may load both. */
+type AnyBackend = Backend | "js" | "training-wasm";
 
 const backends: { [backend in AnyBackend]?: Promise<TensorFlow> } = {};
 
@@ -89,7 +90,8 @@ export async function onBackend<T>(backend: AnyBackend, compute: (tf: TensorFlow
 async function open(backend: AnyBackend): Promise<TensorFlow> {
   try {
     return await withoutGlobalErrorHandlers(async () => {
-      const tf = backend === "native" ? loadNative() : await (backend === "js" ? loadJs() : loadWasm());
+      const tf =
+        backend === "native" ? loadNative() : await (backend === "wasm" ? loadWasm() : loadForTraining(backend));
       tf.env().set("IS_TEST", true); // suppresses the banner on stderr
       await tf.ready();
       if (!(await tf.setBackend(REGISTERED_AS[backend]))) throw new Error(`the ${backend} back end failed to start`);
@@ -97,14 +99,14 @@ async function open(backend: AnyBackend): Promise<TensorFlow> {
     });
   } catch (error) {
     if (backend === "native") throw missingPackageError(`The native back end ${NATIVE_PACKAGE}`, error, NATIVE_HINT);
-    throw missingPackageError("TensorFlow.js", error, backend === "js" ? "Install it: npm ci" : undefined);
+    throw missingPackageError("TensorFlow.js", error, backend === "wasm" ? undefined : "Install it: npm ci");
   }
 }
 
-async function loadJs(): Promise<TensorFlow> {
+async function loadForTraining(backend: "js" | "training-wasm"): Promise<TensorFlow> {
   const tf = await import("@tensorflow/tfjs-core");
   tf.env().set("IS_TEST", true); // or it warns of kernels that another copy has registered
-  await import("@tensorflow/tfjs-backend-cpu");
+  await (backend === "js" ? import("@tensorflow/tfjs-backend-cpu") : import("@tensorflow/tfjs-backend-wasm"));
   return tf as unknown as TensorFlow;
 }
 

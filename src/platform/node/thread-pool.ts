@@ -34,8 +34,15 @@ export class ThreadPool {
     return [failedJob(job, tookS, `the worker could not finish: ${answer.message}`)];
   }
 
-  /** Runs a job in an idle or new thread. Resolves to an error if the thread dies; an abort terminates it. */
-  call<Answer>(job: object, signal: AbortSignal): Promise<Answer | Error> {
+  /**
+   * Runs a job in an idle or new thread. Resolves to an error if the thread dies; an abort terminates it.
+   * @param onProgress receives what the thread posts as `{ progress }` before its answer
+   */
+  call<Answer, Progress = never>(
+    job: object,
+    signal: AbortSignal,
+    onProgress?: (progress: Progress) => void,
+  ): Promise<Answer | Error> {
     const thread = this.#idle.pop() ?? this.#begin();
     return new Promise((resolve) => {
       const terminate = (): void => void thread.terminate();
@@ -44,10 +51,13 @@ export class ThreadPool {
         signal.removeEventListener("abort", terminate);
         resolve(answer);
       };
-      const onMessage = (answer: Answer): void => {
+      const onMessage = (answer: Answer & { readonly progress?: Progress }): void => {
         if (signal.aborted) return; // the thread is about to exit
-        this.#idle.push(thread);
-        settle(answer);
+        if (onProgress !== undefined && answer.progress !== undefined) onProgress(answer.progress);
+        else {
+          this.#idle.push(thread);
+          settle(answer);
+        }
       };
       const onDeath = (cause: Error | number): void => settle(threadDeathError(cause));
       thread.on("message", onMessage).on("error", onDeath).on("exit", onDeath);

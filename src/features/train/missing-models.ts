@@ -1,0 +1,69 @@
+/** Trains the models whose files a run or a sweep lacks. */
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { formatCommand, type Request } from "../../platform/node/command.ts";
+import { displayPath } from "../../platform/node/display-path.ts";
+import { readScenario } from "../../platform/node/scenario-file.ts";
+import { InputError } from "../../run/input-error.ts";
+import { type LoadResult, parseScenario } from "../../scenario/load.ts";
+import { sampleCells } from "../../scenario/sweep/cells.ts";
+import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
+import { trainedEncoders } from "../../scenario/trained-encoders.ts";
+import { selectInSweep } from "../../study/protocol-selection.ts";
+import type { OnStage } from "../command-result.ts";
+import { writeModelFiles } from "./model-files.ts";
+import type { FitOptions } from "./train-threads.ts";
+
+/** A command that is about to simulate. */
+export interface ModelNeed extends Omit<FitOptions, "backend"> {
+  readonly request: Request & { readonly only?: readonly string[] | undefined };
+  readonly command: "run" | "sweep" | "shard";
+}
+
+/**
+ * The absolute paths of the missing models, and the scenarios that will be simulated. Invalid input is left for the command to report.
+ * @throws InputError if a shard lacks a model
+ */
+export function findMissingModels(need: ModelNeed) {
+  const { request, command } = need;
+  const loaded = loadSimulated(need);
+  const scenarios = loaded.every((one) => one.ok) ? loaded.map(({ scenario }) => scenario) : [];
+  const encoders = scenarios.flatMap(({ settings }) => trainedEncoders(settings));
+  const named = new Set(encoders.map(({ settings }) => resolve(dirname(request.file), settings.model)));
+  const paths = [...named].filter((path) => !existsSync(path));
+  if (command === "shard" && paths.length > 0)
+    throw new InputError(
+      `--shard does not train the missing ${paths.map((path) => displayPath(path)).join(", ")}: all shards must use the same model.`,
+      `Train it once, before the shards start: npx ${formatCommand({ ...request, seed: undefined }, "train")}`,
+    );
+  return { paths, scenarios };
+}
+
+function loadSimulated({ request: { file, text, set, only }, command }: ModelNeed): readonly LoadResult[] {
+  const read = text === undefined ? readScenario(file) : ({ ok: true, bytes: text } as const);
+  // Most scenarios need not be parsed twice.
+  if (!read.ok || ![read.bytes, ...set].some((one) => /\b(model|table)\b/.test(String(one)))) return [];
+  if (command === "run") return [parseScenario(read.bytes, { file, set })];
+  const whole = loadSweep(read.bytes, { file, set });
+  if (!whole.ok) return [];
+  const sweep = selectInSweep(whole, only);
+  return [...sampleCells(sweep.axes, sweep.except)].map(({ parameters }) => sweep.scenario(parameters));
+}
+
+/**
+ * Trains and writes the missing models. A file that exists stays as it is, even if it has appeared during the training.
+ * @throws {ScenarioError | InputError | FileError} or the signal's reason
+ */
+export async function trainMissingModels(need: ModelNeed, onStage: OnStage): Promise<void> {
+  const only = findMissingModels(need);
+  if (only.paths.length === 0) return;
+  const { trainModels } = await import("./train-job.ts");
+  const { data, files } = await trainModels({ ...need, backend: "wasm", only }, onStage);
+  need.signal?.throwIfAborted();
+  const absent = files.filter(({ path }) => !existsSync(path));
+  await writeModelFiles(absent);
+  const wrote = absent.map(({ path }) => `Wrote the missing model ${displayPath(path)}; later runs reuse it.`);
+  // The simulation raises the other diagnostics itself.
+  const cautions = data.diagnostics.filter(({ code }) => code === "few-training-steps").map(({ text }) => text);
+  if (absent.length > 0) onStage({ name: "trained", notes: [...wrote, ...cautions] });
+}

@@ -13,6 +13,8 @@ export interface Recording {
   /** Its windows are [first, first + count). */
   readonly first: number;
   readonly count: number;
+  /** Samples that precede its first window in the recording of this name, after a gap or in a later block of time. Default: 0. */
+  readonly offset?: number;
 }
 
 /** All windows of a sensor, without their labels. */
@@ -22,6 +24,8 @@ export interface SignalWindows {
   /** Samples of each channel in a window, and from the start of one window to that of the next. */
   readonly length: number;
   readonly hop: number;
+  /** Sampling periods between two windows at a node. Default: `hop`. */
+  readonly periodSamples?: number;
   readonly count: number;
   /** In the order of their windows. */
   readonly recordings: readonly Recording[];

@@ -92,6 +92,42 @@ export const INPUT_CODES = {
     cause: "Recordings shorter than a window are left out.",
     remedy: "Shorten `sensor.window`.",
   },
+  "recordings-resampled": {
+    level: "warning",
+    cause:
+      "Recordings with another or an uneven rate were resampled. A note if that was requested and none is slower than `sensor.rate`.",
+    remedy: "Set `sensor.rate` to the lowest rate, and `sensor.resample: true`.",
+  },
+  "samples-skipped": {
+    level: "note",
+    cause: "`sensor.every` exceeds the window, so part of each recording is unused.",
+    remedy: "Set `sensor.period` instead.",
+  },
+  "split-in-time": {
+    level: "warning",
+    cause: "The only group was split into blocks of time, so the accuracy covers no other machine or person.",
+    remedy: "Add recordings of others, and set `sensor.group`.",
+  },
+  "wild-cells": {
+    level: "warning",
+    cause: "A few cells lie far outside the rest of their channel.",
+    remedy: "Empty them if they are errors.",
+  },
+  "copied-recordings": {
+    level: "warning",
+    cause: "Held-out groups repeat rows of training groups, which inflates the accuracy.",
+    remedy: "Remove the copy, or put both groups on one side with `sensor.heldOut`.",
+  },
+  "unused-labels": {
+    level: "warning",
+    cause: "Labelled intervals name an unknown recording, or reach beyond theirs.",
+    remedy: "Check their names and units.",
+  },
+  "unlabelled-recordings": {
+    level: "warning",
+    cause: "No labelled interval covers some recordings.",
+    remedy: "Label or remove them.",
+  },
   "similar-names": {
     level: "warning",
     cause: "States or groups differ only in spelling.",
@@ -216,5 +252,15 @@ export const INPUT_CODES = {
     level: "warning",
     cause: "The fitted path loss rests on few links.",
     remedy: "Check its intervals, or measure more links.",
+  },
+  "recordings-skipped": {
+    level: "warning",
+    cause: "Some files of a set of recordings were not read.",
+    remedy: "Correct them, or leave them out of `sensor.file`.",
+  },
+  "unchecked-training-data": {
+    level: "note",
+    cause: "The vectors come from a model whose training data cannot be checked.",
+    remedy: "Hold out only groups that the model was not trained on.",
   },
 } as const satisfies CodeTable;

@@ -211,4 +211,9 @@ export const PROTOCOL_CODES = {
     cause: "A stream exceeds what a congestion window, which is not modelled, would allow.",
     remedy: "Send less.",
   },
+  "weights-reloaded": {
+    level: "warning",
+    cause: "The processor cannot hold the weights of a table's model, and loads them for every sample.",
+    remedy: "Use a smaller model, or an accelerator that `keeps` more.",
+  },
 } as const satisfies CodeTable;

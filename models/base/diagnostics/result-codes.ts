@@ -178,4 +178,19 @@ export const RESULT_CODES = {
     cause: "A version before 0.7.0 stored this warning as text only.",
     remedy: "Follow its text, or simulate again to get its code.",
   },
+  "few-held-out-groups": {
+    level: "warning",
+    cause: "The accuracy rests on fewer than five held-out groups, so another split may give a very different one.",
+    remedy: "Record more groups, or compare several choices of `sensor.heldOut`.",
+  },
+  "weak-encoder": {
+    level: "warning",
+    cause: "On held-out windows, the encoder is at least 5 points less accurate than the features.",
+    remedy: "Train it with `input: features`, or with more `steps` or `dimensions`.",
+  },
+  "no-better-than-commonest": {
+    level: "warning",
+    cause: "A model or a chosen setting is no more accurate than always answering the commonest state.",
+    remedy: "Filter less, or check the labels, channels and window length.",
+  },
 } as const satisfies CodeTable;

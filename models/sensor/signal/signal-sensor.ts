@@ -22,7 +22,7 @@ export const heldOutParameter = setting({
     ],
   },
   optional: true,
-  doc: "The groups that nodes replay; models are trained on the others. Default: the first, fourth, seventh … in natural order.",
+  doc: "The groups that nodes replay; models are trained on the others. A name that ends in / selects all groups that begin with it. Default: the first, fourth, seventh … in natural order.",
 });
 
 /**
@@ -36,7 +36,11 @@ export function selectHeldOut(
 ): ReadonlySet<string> {
   const sorted = groups.map((name) => ({ name, key: naturalKey(name) })).sort((a, b) => (a.key < b.key ? -1 : 1));
   const names = sorted.map(({ name }) => name);
-  const heldOut = new Set(requested?.map(String) ?? names.filter((_, at) => at % 3 === 0));
+  const expand = (entry: string) => {
+    const within = entry.endsWith("/") && !names.includes(entry) ? names.filter((name) => name.startsWith(entry)) : [];
+    return within.length > 0 ? within : [entry];
+  };
+  const heldOut = new Set(requested?.map(String).flatMap(expand) ?? names.filter((_, at) => at % 3 === 0));
   const known = new Set(names);
   const unknown = [...heldOut].find((name) => !known.has(name));
   if (unknown !== undefined)

@@ -22,13 +22,14 @@ const CACHE_MAX = 64;
  */
 export function detectSensorFormat(sensor: SensorSettings, open: Parameters<Importers["detectFormat"]>[1]) {
   if (!(hasKind(sensor, "csv") || hasKind(sensor, "windows")) || sensor.format !== undefined) return undefined;
-  const { log, sha256 } = open(sensor.file);
+  const file = [sensor.file].flat()[0]!;
+  const { log, sha256 } = open(file);
   const key = JSON.stringify([sha256, sensor.kind === "csv" ? [sensor.timestamp, sensor.value, sensor.node] : sensor]);
   if (!found.has(key)) {
     if (found.size >= CACHE_MAX) found.clear();
     found.set(
       key,
-      sensor.kind === "csv" ? { format: detectFormat(sensor, log) } : detectSignal(log, baseName(sensor.file), sensor),
+      sensor.kind === "csv" ? { format: detectFormat(sensor, log) } : detectSignal(log, baseName(file), sensor),
     );
   }
   const { format, ...columns } = found.get(key)!;

@@ -3,12 +3,24 @@ export { eventWindows, isNoEvent, isSeverity } from "./recording/event-column.ts
 export { NodeColumnSearch } from "./recording/node-column.ts";
 export { type Recording, type Recordings, toRecordings } from "./recording/recording.ts";
 export { type CellReader, isGoodQuality, MAX_COLUMNS, MAX_ROWS, type Rows, readRows } from "./recording/rows.ts";
-export { MAX_SIGNAL_ROWS, type SignalColumns, tooManyRowsError } from "./recording/signal-rows.ts";
+export { type MeasuredRate, measureRates } from "./recording/signal-rates.ts";
+export {
+  INCOMPLETE,
+  MAX_CHANNELS,
+  MAX_SIGNAL_ROWS,
+  MAX_STATES,
+  readSignalRows,
+  type SignalColumns,
+  type SignalRows,
+  tooManyRowsError,
+  UNLABELLED,
+} from "./recording/signal-rows.ts";
 export { TextCollector } from "./recording/text-log.ts";
 export { findValueRange, type ValueRange } from "./recording/value-range.ts";
 export { csvParameters } from "./sensor/csv/csv-sensor.ts";
 export { findGaps, traceWarnings } from "./sensor/csv/csv-warnings.ts";
 export { logSensor } from "./sensor/csv/log-sensor.ts";
+export type { SignalSource } from "./sensor/signal/windows-sensor.ts";
 export { type CsvSettings, hasKind } from "./sensor-settings.ts";
 export { type DateOrder, epochDays, isBeyondDay, parseTimeOfDay, splitDate } from "./table/calendar.ts";
 export {
@@ -21,6 +33,7 @@ export {
 } from "./table/columns.ts";
 export { defaultFormat, readTextPrefix } from "./table/default-format.ts";
 export { SEPARATORS, type SeparatorName, type TableFormat } from "./table/format.ts";
+export { LineTally } from "./table/line-tally.ts";
 export {
   FRACTIONS,
   type Fraction,

@@ -13,13 +13,15 @@ import { joinedTimeReader, timeReader } from "../table/time-format.ts";
 export const MAX_SIGNAL_ROWS = 16_000_000;
 export const MAX_CHANNELS = 64;
 /** A state is sent as one byte. */
-const MAX_STATES = 255;
+export const MAX_STATES = 255;
 
 /** Values of `SignalRows.states` that are no state. */
 export const UNLABELLED = -1;
 export const INCOMPLETE = -2;
 /** Narrower than the placeholders of readings: "fault" and "none" are states. */
-const NO_LABEL = /^(?:|-|\?|#?n\/?a|nan|null|\\n)$/i;
+export const NO_LABEL = /^(?:|-|\?|#?n\/?a|nan|null|\\n)$/i;
+
+const NO_COLUMN = -2;
 
 /** Samples are stored in blocks of 2^14 rows, so that they are never copied. */
 const BLOCK_BITS = 14;
@@ -28,8 +30,9 @@ const BLOCK_MASK = (1 << BLOCK_BITS) - 1;
 /** The names of the columns to read. */
 export interface SignalColumns {
   readonly channels: readonly string[];
-  readonly state: string;
-  /** Each of these two stands in for the other; one is required. */
+  /** Without it, all rows are unlabelled. */
+  readonly state: string | undefined;
+  /** Each of these two stands in for the other. Without both, the file is one recording. */
   readonly node: string | undefined;
   readonly group: string | undefined;
   readonly timestamp: string | undefined;
@@ -56,6 +59,10 @@ export interface SignalRows {
   readonly incomplete: LineTally;
   /** Describes the cell that makes the first row incomplete. */
   readonly firstIncomplete: string | undefined;
+  /** The number of channels. */
+  readonly width: number;
+  /** Whether each recording is a file, with its own line numbers. */
+  readonly isSet?: boolean;
   /** Copies a row's channels to `into`, from index `at`. */
   copyRow(row: number, into: Float32Array, at: number): void;
 }
@@ -109,12 +116,20 @@ class SignalRowReader {
   #recording = 0;
 
   constructor(names: readonly string[], columns: SignalColumns, format: TableFormat, fileName: string) {
-    const find = (setting: string, name: string) => columnIndex(setting, name, names, fileName);
+    const find = (setting: string, name: string | undefined) =>
+      name === undefined ? NO_COLUMN : columnIndex(setting, name, names, fileName);
     this.#names = names;
     this.#fileName = fileName;
     this.#channels = columns.channels.map((name) => find("channels", name));
+    if (/\.(?:csv|tsv|txt)$/i.test(columns.state ?? "") && !names.includes(columns.state!))
+      throw new SettingError({
+        path: "state",
+        found: `the file name ${quoted(columns.state!)}`,
+        expected: `a column of ${fileName}`,
+        hint: `For a table of labelled intervals, write labels: ${columns.state} instead.`,
+      });
     this.#state = find("state", columns.state);
-    this.#group = find(columns.group === undefined ? "node" : "group", columns.group ?? columns.node!);
+    this.#group = find(columns.group === undefined ? "node" : "group", columns.group ?? columns.node);
     this.#node = columns.node === undefined ? this.#group : find("node", columns.node);
     const timeNames = columns.timestamp === undefined ? [] : splitNames(columns.timestamp, names);
     this.#times = timeNames.map((name) => find("timestamp", name));
@@ -132,7 +147,8 @@ class SignalRowReader {
     let missing = this.#storeChannels(cells, row);
     // Spreadsheets save empty rows as separators only.
     if (missing >= 0 && cells.every((cell) => cell.trim() === "")) return;
-    const [name, group] = [cellAt(cells, this.#node), cellAt(cells, this.#group)];
+    const name = this.#node === NO_COLUMN ? this.#fileName : cellAt(cells, this.#node);
+    const group = this.#group === this.#node ? name : cellAt(cells, this.#group);
     if (name === "" || group === "") missing = name === "" ? this.#node : this.#group;
     else this.#recording = this.#recordingIndex(name, group, line);
     if (this.#times.length > 0) {
@@ -211,6 +227,7 @@ class SignalRowReader {
       timesUs: this.#times.length > 0 ? this.#timesUs.values() : undefined,
       incomplete,
       firstIncomplete: first?.text,
+      width,
       copyRow: rowCopier(blocks, width),
     };
   }
@@ -226,12 +243,22 @@ function rowCopier(blocks: readonly Float32Array[], width: number): SignalRows["
 }
 
 function cellAt(cells: readonly string[], column: number): string {
-  return (cells[column] ?? "").trim();
+  return column === NO_COLUMN ? "" : (cells[column] ?? "").trim();
 }
 
 /** A copy of a cell: V8's substrings keep their whole chunk of the file in memory. */
 function detached(cell: string): string {
   return [...cell].join("");
+}
+
+/** Names rows for a message: their lines, or in a set the first one's line and file. */
+export function locateRows({ lines, recordings, recordingNames, isSet }: SignalRows, rows: readonly number[]): string {
+  const [first = 0] = rows;
+  if (isSet)
+    return `line ${lines[first]} of ${recordingNames[recordings[first]!]!.name}${rows.length > 1 ? " and others" : ""}`;
+  const tally = new LineTally();
+  for (const row of rows) tally.add(lines[row]!);
+  return String(tally);
 }
 
 /** @param millions the number of rows, in words */

@@ -4,8 +4,7 @@ import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnos
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import type { Recording } from "../../../../../../models/base/signal-windows.ts";
 import { quoted, shortList } from "../../../../../../models/data/table/name-text.ts";
-import type { NameAtLine, SignalRows } from "../../recording/signal-rows.ts";
-import { LineTally } from "../../table/line-tally.ts";
+import { locateRows, type NameAtLine, type SignalRows } from "../../recording/signal-rows.ts";
 
 /**
  * Describes incomplete rows, jumps in time and, last, the stretches that are shorter than a window.
@@ -13,31 +12,30 @@ import { LineTally } from "../../table/line-tally.ts";
  */
 export function gapWarnings(
   rows: SignalRows,
-  jumps: LineTally,
+  jumpRows: readonly number[],
   shortStarts: readonly number[],
   fileName: string,
 ): Diagnostic[] {
-  const { incomplete, firstIncomplete, lines } = rows;
-  const short = new LineTally();
-  for (const row of shortStarts) short.add(lines[row]!);
+  const { incomplete, firstIncomplete } = rows;
+  const [jumps, short] = [locateRows(rows, jumpRows), locateRows(rows, shortStarts)];
   return [
     incomplete.count > 0 &&
       diagnose(
         "incomplete-rows",
-        `${fileName} has missing or unreadable cells on ${incomplete}, first ${firstIncomplete}. No window includes such a row (${incomplete.count} in all); fill the cells to keep those windows.`,
+        `${fileName} has missing or unreadable cells${rows.isSet ? "" : ` on ${incomplete}`}, first ${firstIncomplete}. No window includes such a row (${incomplete.count} in all); fill the cells to keep those windows.`,
         { values: { file: fileName, count: incomplete.count, lines: String(incomplete) } },
       ),
-    jumps.count > 0 &&
+    jumpRows.length > 0 &&
       diagnose(
         "time-jumps",
-        `The time in ${fileName} jumps ahead or back on ${jumps}. No window spans such a gap (${jumps.count} in all); if no samples are missing, set sensor.timestamp: none.`,
-        { path: "sensor.timestamp", values: { file: fileName, count: jumps.count, lines: String(jumps) } },
+        `The time in ${fileName} jumps ahead or back on ${jumps}. No window spans such a gap (${jumpRows.length} in all); if no samples are missing, set sensor.timestamp: none. sensor.resample: true bridges up to three lost samples.`,
+        { path: "sensor.timestamp", values: { file: fileName, count: jumpRows.length, lines: jumps } },
       ),
-    short.count > 0 &&
+    shortStarts.length > 0 &&
       diagnose(
         "short-recordings",
-        `Recordings of ${fileName}, or parts between gaps, that are shorter than a window are left out (${short.count} in all, beginning on ${short}); a shorter sensor.window would keep more of them.`,
-        { path: "sensor.window", values: { file: fileName, count: short.count, lines: String(short) } },
+        `Recordings of ${fileName}, or parts between gaps, that are shorter than a window are left out (${shortStarts.length} in all, beginning on ${short}); a shorter sensor.window would keep more of them.`,
+        { path: "sensor.window", values: { file: fileName, count: shortStarts.length, lines: short } },
       ),
   ].filter((warning) => warning !== false);
 }

@@ -194,8 +194,6 @@ describe("the windows sensor", () => {
     // [case, file, changed settings, setting named in the error, part of its message]
     ["a wrong rate", csv(timed(iso)), { rate: 4 }, "rate", "rate: 2 Hz"],
     ["a wrong rate with unitless times", csv(timed((at) => 500 * at)), { rate: 1 }, "rate", "rate: 2 Hz"],
-    ["one group", edited(() => ({ who: "p" })), {}, "group", '"p"'],
-    ["no group column", csv(ROWS), { node: undefined, group: undefined }, "group", ""],
     ["an unknown group", csv(ROWS), { heldOut: ["p11"] }, "heldOut", '"p11"'],
     ["no training group", csv(ROWS), { heldOut: ["p1", "p2", "p3", "p10"] }, "heldOut", ""],
     ["unlabelled held-out groups", edited(({ who }) => who.startsWith("p1") && { state: "" }), {}, "heldOut", ""],
@@ -250,17 +248,18 @@ describe.skipIf(folder === undefined)("public recordings (in windows/ under RESO
     ["hapt", "[x, y, z], rate: 25 Hz, window: 2 s, every: 1 s", 22_364, 6, "1,4,7,10,13,16,19,22,25,28"],
     ["skab", "[current, voltage], rate: 1 Hz, window: 16 s, every: 2 s", 18_453, 4, "0,3,6,9,12,15,18,21,24,27,30,33"],
     ["room", "[s5_co2], rate: 0.03333 Hz, window: 4 min, every: 30 s", 10_080, 4, "2017-12-22,2017-12-25,2018-01-11"],
-  ])("%s is read without a warning", (name, settings, windows, states, heldOut) => {
+  ])("%s is read without a false alarm", (name, settings, windows, states, heldOut) => {
     const sensor = `{ kind: windows, file: ${name}.csv.gz, channels: ${settings}, node: run, group: group, state: state }`;
     const source = { text: `title: t\ntopology: line\nsensor: ${sensor}\nprotocols: { send-all: }` };
     const { scenario, text } = loadScenario(source, { directory: join(folder, "windows") });
     const { signal, diagnostics } = buildSensor(scenario.settings.sensor, text);
     const groups = new Set(signal.recordings.filter((one) => one.isHeldOut).map(({ group }) => group));
-    expect([signal.count, signal.states.length, [...groups].join(), diagnostics]).toEqual([
+    expect([signal.count, signal.states.length, [...groups].join(), diagnostics]).toMatchObject([
       windows,
       states,
       heldOut,
-      [],
+      // Two of SKAB's published files overlap by two minutes.
+      name === "skab" ? [{ code: "copied-recordings", values: { rows: 120, heldOut: ["21"], training: ["22"] } }] : [],
     ]);
   });
 });

@@ -63,7 +63,8 @@ const KINDS: { readonly [kind: string]: KindInfo } = {
   },
   "label-on-change": {
     name: "Label on change",
-    meaning: "A node classifies each window of its signal, and sends the state in one byte when it changes.",
+    meaning:
+      "A node classifies each window of its signal, by its vector or from its features, and sends the state in one byte when it changes.",
     colour: 4,
   },
   prediction: {
@@ -139,6 +140,7 @@ interface ProtocolEntry {
 function infoOf({ kind, of = "" }: ProtocolEntry): KindInfo | undefined {
   const info = Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined;
   if (info === undefined || !Object.hasOwn(METHODS, of)) return info;
+  if (kind === "label-on-change") return { ...info, name: `Label from ${of}` };
   const transport = info.name.replace(" with deadband", "");
   return { ...METHODS[of]!, name: `${transport} with ${of}`, label: `${transport}, ${of}` };
 }

@@ -18,7 +18,7 @@ export interface WindowView {
 
 /** The classifier on a node. */
 export interface NodeClassifier {
-  /** A node's cost of encoding and classifying one window. */
+  /** A node's cost of classifying one window, from its samples on. */
   readonly work: Work;
   /** The probability of each state; 0 for those that the node does not know. The result must not be modified. */
   probabilities(window: number): Float32Array;
@@ -34,6 +34,8 @@ export interface WindowModel {
   /** Hand-made features of each channel. */
   features(smoothing: number): WindowView;
   classifier(smoothing: number): NodeClassifier;
+  /** A classifier that reads the features, and so needs no encoder; `undefined` if the model file has none. */
+  featureClassifier(smoothing: number): NodeClassifier | undefined;
   /** Its `encode` takes a window, and its `decode` gives a state's value. @param isTernary whether components are −1, 0 or 1 */
   encoder(smoothing: number, isTernary: boolean): SampleEncoder;
 }

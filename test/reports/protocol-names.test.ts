@@ -12,11 +12,12 @@ describe("protocols that carry windows", () => {
         { protocol: "b", kind: "deadband", of: "features" },
         { protocol: "c", kind: "mqtt-deadband", of: "label" },
         { protocol: "label-on-change", kind: "label-on-change" },
+        { protocol: "d", kind: "label-on-change", of: "features" },
       ]).values(),
     ];
-    const labels = ["Raw UDP, channels", "Raw UDP, features", "MQTT, label", "Label on change"];
+    const labels = ["Raw UDP, channels", "Raw UDP, features", "MQTT, label", "Label on change", "Label from features"];
     expect(named.map(({ label }) => label)).toEqual(labels);
-    expect(new Set(named.map(({ colour }) => colour)).size).toBe(4);
+    expect(new Set(named.map(({ colour }) => colour)).size).toBe(5);
     expect(glossaryEntries(["deadband", "features", "label"])).toHaveLength(3);
   });
 

@@ -1,6 +1,7 @@
 /** A small labelled signal in six groups, and models with random weights for it. */
 import { streamKey, uniform } from "../../models/base/random.ts";
-import { featureSet } from "../../models/encoder/trained/inputs.ts";
+import { resolveFeatures } from "../../models/encoder/trained/feature-settings.ts";
+import { featureSet } from "../../models/encoder/trained/features.ts";
 import { formatModelFile } from "../../models/encoder/trained/model-file.ts";
 import { layerExtents } from "../../models/encoder/trained/network.ts";
 import { provenanceOf, trainingFingerprint } from "../../models/encoder/trained/provenance.ts";
@@ -104,7 +105,8 @@ export function randomNetwork({ reads, input, layers }, format, seed = 0) {
 export function randomModel({ signal, signalLabels }, changes = {}) {
   const settings = { ...SETTINGS, ...changes };
   const { dimensions, weights, knownStates = signal.states } = settings;
-  const { count } = featureSet(signal);
+  const features = resolveFeatures(settings.features, signal);
+  const { count } = featureSet(signal, features);
   const dense = (reads, channels, outputs) => ({
     reads,
     input: { length: 1, channels },
@@ -117,6 +119,7 @@ export function randomModel({ signal, signalLabels }, changes = {}) {
   });
   return formatModelFile({
     ...provenanceOf(settings, signal, trainingFingerprint(signal, signalLabels)),
+    features,
     scaling: { samples: scaling(2, 5.5, 1.5), features: scaling(count, 5, 20) },
     networks: {
       encoder: randomNetwork(resolveArchitecture(settings, signal, dimensions), weights),
@@ -128,6 +131,7 @@ export function randomModel({ signal, signalLabels }, changes = {}) {
       vector: randomNetwork(dense("vector", dimensions, 3), "float", 2),
       features: randomNetwork(dense("features", count, 3), "float", 3),
       channels: randomNetwork(resolveArchitecture(settings, signal, 3), "float", 4),
+      featureClassifier: randomNetwork(dense("features", count, knownStates.length), "int8", 5),
     },
   });
 }

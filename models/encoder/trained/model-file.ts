@@ -1,22 +1,29 @@
 /** The model file of a trained encoder (docs/reference/results.md): writes it, and reads it without trusting it. */
 import { WEIGHT_FORMATS, type WeightFormat } from "../../base/work.ts";
-import { featureSet, type Scaling } from "./inputs.ts";
+import { type Band, type FeatureLayout, featureSet, MAX_BANDS, MIN_SEGMENT_LENGTH } from "./features.ts";
+import type { Scaling } from "./inputs.ts";
 import { type Extent, type Network, networkWork, outputExtent } from "./network.ts";
 import type { Provenance } from "./provenance.ts";
 import { MAX_OPERATIONS } from "./settings.ts";
+import { fftSize } from "./spectrum.ts";
 
 const FORMAT = "resonance-trained-encoder";
-const VERSION = 1;
+const VERSION = 2;
+/** Files of version 1 do not name their features, and lack `featureClassifier`. */
+const VERSION_1_FEATURES: FeatureLayout = { statistics: true, segments: 1, bands: [], envelope: [] };
 
 /** A network and its input: a window's scaled samples, their scaled features, or a vector. */
 export type ModelNetwork = Network & { readonly reads: "waveform" | "features" | "vector" };
 
 export interface ModelFile extends Provenance {
+  readonly features: FeatureLayout;
   readonly scaling: { readonly samples: Scaling; readonly features: Scaling };
   readonly networks: {
     /** On the node: window → vector, and int8 vector → the logits of the known states. */
     readonly encoder: ModelNetwork;
     readonly classifier: ModelNetwork;
+    /** On the node, instead of both: features → the same logits. */
+    readonly featureClassifier?: ModelNetwork;
     /** At the receiver, one for each kind of message: → the logits of all states. */
     readonly vector: ModelNetwork;
     readonly features: ModelNetwork;
@@ -76,7 +83,12 @@ const isText = (value: unknown) => typeof value === "string";
 const isPositive = (value: unknown) => Number.isFinite(value) && (value as number) > 0;
 const isInt32 = (value: unknown) => typeof value === "number" && value === (value | 0);
 const isCount = (value: unknown) => isInt32(value) && isPositive(value);
-const isFlat = (value: unknown) => [value].flat().every((item) => item === null || typeof item !== "object");
+/** The deepest setting is a frequency in `features.bands`. */
+const SETTINGS_DEPTH = 4;
+const isShallow = (value: unknown, depth: number): boolean =>
+  value === null ||
+  typeof value !== "object" ||
+  (depth > 0 && Object.values(value).every((item) => isShallow(item, depth - 1)));
 
 /**
  * Reads a model file. Every network of the result can be run on the inputs that the file's sensor gives.
@@ -90,11 +102,12 @@ export function parseModelFile(text: string): ModelFile {
   const channels = list(sensor.channels, "sensor.channels", isText).length;
   const states = list(sensor.states, "sensor.states", isText);
   check(isCount(sensor.length) && isPositive(sensor.rateHz) && channels > 0, "sensor");
-  check(Object.values(settings).every(isFlat) && isCount(settings.dimensions), "settings");
+  check(isShallow(settings, SETTINGS_DEPTH) && isCount(settings.dimensions), "settings");
   check(isText(fingerprint.starts) && isText(fingerprint.windows) && isCount(fingerprint.hop), "fingerprint");
   const known = list(settings.knownStates ?? states, "settings.knownStates", (name) => states.includes(name));
   const { dimensions, weights } = settings;
-  const { count } = featureSet(sensor);
+  const layout = file.version === 1 ? VERSION_1_FEATURES : readLayout(file.features, sensor.length);
+  const { count } = featureSet(sensor, layout);
   const scaling = record(file.scaling, "scaling");
   const stored = record(file.networks, "networks");
   const features = { features: { length: 1, channels: count } };
@@ -108,6 +121,7 @@ export function parseModelFile(text: string): ModelFile {
     settings,
     trainingGroups: list(file.trainingGroups, "trainingGroups", isText),
     fingerprint,
+    features: layout,
     scaling: {
       samples: readScaling(scaling.samples, "scaling.samples", channels),
       features: readScaling(scaling.features, "scaling.features", count),
@@ -118,6 +132,7 @@ export function parseModelFile(text: string): ModelFile {
       vector: network("vector", vector, "float", states.length),
       features: network("features", features, "float", states.length),
       channels: network("channels", window, "float", states.length),
+      ...(file.version !== 1 && { featureClassifier: network("featureClassifier", features, "int8", known.length) }),
     },
   };
 }
@@ -131,9 +146,21 @@ function parseVersioned(text: string): Json {
   }
   if (file?.format !== FORMAT) throw new ModelFileError("is not a model");
   check(isCount(file.version), "version");
-  if (file.version !== VERSION)
+  if ((file.version as number) > VERSION)
     throw new ModelFileError(`is of version ${file.version}, which this release cannot read`);
   return file;
+}
+
+function readLayout(value: unknown, windowLength: number): FeatureLayout {
+  const { statistics, segments, bands, envelope } = record(value, "features");
+  check(typeof statistics === "boolean" && isCount(segments), "features");
+  const length = Math.floor(windowLength / (segments as number));
+  const isBand = (band: unknown) => {
+    const [first, last] = list<number>(band, "features", isCount, 2);
+    return first <= last && last <= fftSize(length) / 2 && length >= MIN_SEGMENT_LENGTH;
+  };
+  for (const one of [bands, envelope]) check(list<Band>(one, "features", isBand).length <= MAX_BANDS, "features");
+  return { statistics, segments, bands, envelope } as FeatureLayout;
 }
 
 function readScaling(value: unknown, part: string, columns: number): Scaling {

@@ -76,11 +76,21 @@ export function groupsOfSplit({ recordings }: SignalWindows, split: "training" |
 /** The provenance of a model that is trained for these settings and this sensor. */
 export function provenanceOf(settings: TrainedSettings, signal: SignalWindows, fingerprint: Fingerprint): Provenance {
   const { channels, rateHz, length, states } = signal;
-  const { dimensions, weights, objective, seed, input, hidden, filters = null, steps = null } = settings;
+  const {
+    dimensions,
+    weights,
+    objective,
+    seed,
+    input,
+    hidden,
+    features = null,
+    filters = null,
+    steps = null,
+  } = settings;
   const knownStates = settings.knownStates === undefined ? null : [...new Set(settings.knownStates)].sort();
   return {
     sensor: { channels, rateHz, length, states },
-    settings: { dimensions, weights, objective, knownStates, seed, input, filters, hidden, steps },
+    settings: { dimensions, weights, objective, knownStates, seed, input, features, filters, hidden, steps },
     trainingGroups: groupsOfSplit(signal, "training"),
     fingerprint,
   };

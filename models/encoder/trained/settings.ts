@@ -3,7 +3,9 @@ import { choice, describe, integer, type Values } from "../../base/parameters.ts
 import { SettingError } from "../../base/setting-error.ts";
 import type { SignalWindows } from "../../base/signal-windows.ts";
 import { WEIGHT_FORMATS } from "../../base/work.ts";
-import { featureSet, isWaveform, type WindowFormat } from "./inputs.ts";
+import { featuresParameter, resolveFeatures } from "./feature-settings.ts";
+import { featureSet } from "./features.ts";
+import { isWaveform, type WindowFormat } from "./inputs.ts";
 import { type Extent, type LayerShape, type NetworkShape, networkWork, outputExtent } from "./network.ts";
 
 /** For hints. SCENARIO is replaced by the file's path when the error is shown. */
@@ -42,6 +44,7 @@ export const trainedSettings = describe({
     doc: "What the network reads. auto: the waveform if filters is given, or if a window has at least 32 samples at 10 Hz or more; otherwise hand-made features.",
     source: "own choice",
   }),
+  features: featuresParameter,
   filters: {
     type: "list",
     of: width,
@@ -67,7 +70,7 @@ export const trainedSettings = describe({
 });
 
 export type TrainedSettings = Values<typeof trainedSettings>;
-export type ArchitectureSettings = Pick<TrainedSettings, "input" | "filters" | "hidden">;
+export type ArchitectureSettings = Pick<TrainedSettings, "input" | "features" | "filters" | "hidden">;
 
 /** A network's shape, and whether it reads samples or features. */
 export interface Architecture extends NetworkShape {
@@ -107,9 +110,10 @@ export function resolveArchitecture(
   }
   if (input === "features" && filters !== undefined)
     throw new SettingError({ path: "filters", found: "filters", expected: "none, since input is features" });
+  const { count } = featureSet(format, resolveFeatures(settings.features, format));
   const dense = denseLayers([...hidden, outputs]);
   if (input === "features" || (input === "auto" && filters === undefined && !isWaveform(format)))
-    return { reads: "features", input: { length: 1, channels: featureSet(format).count }, layers: dense };
+    return { reads: "features", input: { length: 1, channels: count }, layers: dense };
   let extent = window;
   const convolutions = (filters ?? (window.length < LONG_WINDOW ? [16, 16] : [8, 16])).map((width, at, all) => {
     const unpooled = {

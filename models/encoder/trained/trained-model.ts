@@ -8,7 +8,8 @@ import type { NodeClassifier, WindowModel, WindowView } from "../../base/window-
 import type { Work } from "../../base/work.ts";
 import { comparisonWork } from "../kernels/counted-kernels.ts";
 import { quantiseByDeviation, quantiseToInt8 } from "../quantise.ts";
-import { featureSet, normaliseInto, SCALING_OPERATIONS, scaleInto } from "./inputs.ts";
+import { featureSet } from "./features.ts";
+import { normaliseInto, SCALING_OPERATIONS, scaleInto } from "./inputs.ts";
 import type { ModelFile, ModelNetwork } from "./model-file.ts";
 import { createInference, type Inference, networkWork } from "./network.ts";
 import { knownStateIndices } from "./settings.ts";
@@ -33,7 +34,7 @@ export class TrainedModel implements WindowModel {
   readonly file: ModelFile;
   readonly #signal: SignalWindows;
   readonly #views = new BoundedCache<WindowView>(2 * CACHED_FORMS);
-  readonly #classifiers = new BoundedCache<NodeClassifier>(CACHED_FORMS);
+  readonly #classifiers = new BoundedCache<NodeClassifier>(2 * CACHED_FORMS);
   readonly #encoders = new BoundedCache<Encoder>(2 * CACHED_FORMS);
   readonly #work: ReturnType<typeof stageWork>;
   readonly #scaleSamples: (window: number, into: Int8Array) => Int8Array;
@@ -47,7 +48,7 @@ export class TrainedModel implements WindowModel {
 
   constructor(file: ModelFile, signal: SignalWindows) {
     const { scaling, networks } = file;
-    const features = featureSet(signal);
+    const features = featureSet(signal, file.features);
     const values = signal.length * signal.channels.length;
     const dimensions = file.settings.dimensions!;
     const [raw, unscaled, direction] = [
@@ -137,22 +138,37 @@ export class TrainedModel implements WindowModel {
   }
 
   classifier(smoothing: number): NodeClassifier {
-    return this.#classifiers.get(`${smoothing}`, () => {
+    return this.#classifierOf(this.file.networks.classifier, smoothing);
+  }
+
+  featureClassifier(smoothing: number): NodeClassifier | undefined {
+    const network = this.file.networks.featureClassifier;
+    return network && this.#classifierOf(network, smoothing);
+  }
+
+  #classifierOf(network: ModelNetwork, smoothing: number): NodeClassifier {
+    return this.#classifiers.get(`${network.reads} ${smoothing}`, () => {
+      const readsVector = network.reads === "vector";
+      const inputOf = readsVector ? this.#vector : this.#features;
       const { states } = this.#signal;
       const known = knownStateIndices({ knownStates: this.file.settings.knownStates ?? undefined }, this.#signal);
-      const infer: Inference = createInference(this.file.networks.classifier);
-      const unsmoothed = smoothing === 0 ? undefined : this.classifier(0);
+      const infer: Inference = createInference(network);
+      const unsmoothed = smoothing === 0 ? undefined : this.#classifierOf(network, 0);
       const probabilities = byWindow(FLOAT_BYTES * states.length, (window, row) => {
         const result = new Float32Array(row.buffer, row.byteOffset, states.length);
         if (unsmoothed !== undefined) return filled(result, this.#average(window, smoothing, unsmoothed.probabilities));
-        const logits = infer(this.#vector(window));
+        const logits = infer(inputOf(window));
         const largest = logits[argmax(logits)];
         const odds = logits.map((logit) => exp(logit - largest));
         const sum = odds.reduce((a, b) => a + b);
         for (let at = 0; at < known.length; at++) result[known[at]] = odds[at] / sum;
         return result;
       });
-      return { work: totalWork(this.#work.classifier, smoothingWork(smoothing, known.length)), probabilities };
+      const own = networkWork(network, network.format);
+      // The first network decides the processor.
+      const logits = readsVector ? totalWork(this.#work.encoder, own) : totalWork(own, this.#work.features);
+      const softmax = elementwiseWork(EXPONENTIAL_PASSES * known.length);
+      return { work: totalWork(logits, softmax, smoothingWork(smoothing, known.length)), probabilities };
     });
   }
 
@@ -230,29 +246,22 @@ export function argmax(values: ArrayLike<number>): number {
 }
 
 /** The cost on a node of each form of a window, from the sensor's samples on. */
-function stageWork({ networks }: ModelFile, signal: SignalWindows) {
+function stageWork({ networks, features: layout }: ModelFile, signal: SignalWindows) {
   const channels = signal.channels.length;
-  const values = signal.length * channels;
-  const { count, operationsPerValue } = featureSet(signal);
+  const { count, operations, bytes } = featureSet(signal, layout);
   // Each sample is scaled once. Scaling constants count as a model, so processors run features no faster than they run networks.
   const scalingWork = (scaled: number, columns: number): Work => {
     const modelBytes = 2 * FLOAT_BYTES * columns;
     return { operations: SCALING_OPERATIONS * scaled, bytes: modelBytes + (FLOAT_BYTES + 1) * scaled, modelBytes };
   };
   const samples = scalingWork(Math.min(signal.hop, signal.length) * channels, channels);
-  const features = totalWork(
-    samples,
-    { operations: operationsPerValue * values, bytes: 2 * values },
-    scalingWork(count, count),
-  );
+  const features = totalWork(samples, { operations, bytes }, scalingWork(count, count));
   const encoder = totalWork(
     networkWork(networks.encoder, networks.encoder.format),
     networks.encoder.reads === "features" ? features : samples,
     elementwiseWork(networks.classifier.input.channels),
   );
-  const softmax = elementwiseWork(EXPONENTIAL_PASSES * networks.classifier.layers.at(-1)!.outputs);
-  const classifier = totalWork(encoder, networkWork(networks.classifier, networks.classifier.format), softmax);
-  return { samples, features, encoder, classifier };
+  return { samples, features, encoder };
 }
 
 /** A probability costs about fifteen operations: a polynomial of degree five, a sum and a division. Our estimate. */

@@ -1,6 +1,6 @@
 /** The `send-all`, `deadband` and `label-on-change` baselines, and the settings and builder of all protocols that send plain values. */
 
-import { describe, quantity, real, type Values } from "../../../models/base/parameters.ts";
+import { choice, describe, quantity, real, type Values } from "../../../models/base/parameters.ts";
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { PlainData, Protocol, Work } from "../../host.ts";
 import { FORWARDING_COUNTERS } from "../mesh/counters.ts";
@@ -199,6 +199,10 @@ export const sendAll = defineProtocol({
 });
 
 const labelParameters = describe({
+  of: choice(["vector", "features"], {
+    optional: true,
+    doc: "What the node's classifier reads: the encoder's vector (default), or hand-made features, so that the node runs no encoder.",
+  }),
   margin: real({
     doc: "Hysteresis: a state is sent when its probability exceeds that of the last state sent by more than this.",
     minimum: 0,
@@ -213,7 +217,7 @@ const labelParameters = describe({
 
 /** @throws ProtocolSettingError unless the sensor produces windows */
 function asDeadband(settings: Values<typeof labelParameters>, { signal }: ProtocolContext): ValueSettings {
-  if (signal !== undefined) return { ...settings, of: "label", delta: settings.margin };
+  if (signal !== undefined) return { ...settings, of: "label", labelOf: settings.of, delta: settings.margin };
   const hint = "use deadband, or the sensor windows or bearing";
   throw new ProtocolSettingError("label-on-change classifies windows of a signal, but the sensor has none", [], hint);
 }

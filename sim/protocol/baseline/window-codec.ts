@@ -1,7 +1,7 @@
 /** Windows of a signal in the baseline protocols: what a message holds (`of`), when it is due, and the state that a receiver infers. */
 import { choice, describe } from "../../../models/base/parameters.ts";
 import { type SignalWindows, stateValue } from "../../../models/base/signal-windows.ts";
-import type { NodeClassifier, WindowView } from "../../../models/base/window-model.ts";
+import type { NodeClassifier, WindowModel, WindowView } from "../../../models/base/window-model.ts";
 import type { Work } from "../../host.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
 import { CLASSIFICATION_NOTE, requireWindowModel } from "../mesh/semantic-filter.ts";
@@ -23,6 +23,8 @@ export interface DeadbandSettings extends FilterSettings {
   /** `undefined` for every sample. */
   readonly delta?: number | undefined;
   readonly of?: WindowMethod | undefined;
+  /** What the classifier of a label reads. Default: the vector. */
+  readonly labelOf?: "vector" | "features" | undefined;
 }
 
 /** A method's message and rule. */
@@ -167,11 +169,18 @@ export function resolveWindowCodec(settings: DeadbandSettings, context: Protocol
   const smoothing = smoothingOf(settings);
   const description =
     of === "label"
-      ? describeLabel(model.classifier(smoothing), signal.states.length)
+      ? describeLabel(selectClassifier(settings, model, smoothing), signal.states.length)
       : of === "features"
         ? describeFeatures(model.features(smoothing))
         : describeChannels(model.channels(smoothing), signal.channels.length);
   return new WindowCodec(of, description, delta === undefined ? 0 : description.length);
+}
+
+function selectClassifier({ labelOf }: DeadbandSettings, model: WindowModel, smoothing: number): NodeClassifier {
+  const classifier = labelOf === "features" ? model.featureClassifier(smoothing) : model.classifier(smoothing);
+  if (classifier !== undefined) return classifier;
+  const hint = "train it again: npx resonance train SCENARIO";
+  throw new ProtocolSettingError("the model file is of version 1, which has no classifier of features", ["of"], hint);
 }
 
 function checkDelta({ of, delta }: DeadbandSettings, { states }: SignalWindows, { sensorUnit }: ProtocolContext): void {
@@ -204,7 +213,7 @@ export function windowNotes(settings: DeadbandSettings, context: ProtocolContext
       `their RMS change since the last message exceeds ${delta} standard deviations`,
     ],
     label: [
-      "The node classifies each window, and sends the most likely state in one byte",
+      `The node classifies each window${settings.labelOf === "features" ? " by its features" : ""}, and sends the most likely state in one byte`,
       `its probability exceeds that of the last state sent by more than ${delta}`,
     ],
   }[codec.member];

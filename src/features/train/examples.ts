@@ -1,6 +1,7 @@
 /** A bounded sample of the labelled windows of one split, and the scaling that the training groups give. */
 import { streamKey, uniformBelow } from "../../../models/base/random.ts";
-import { featureSet, type Scaling, scaleInto } from "../../../models/encoder/trained/inputs.ts";
+import type { FeatureSet } from "../../../models/encoder/trained/features.ts";
+import { type Scaling, scaleInto } from "../../../models/encoder/trained/inputs.ts";
 import { INT8_MAX } from "../../../models/encoder/trained/network.ts";
 import { windowsOfSplit } from "../../../models/encoder/trained/provenance.ts";
 import type { ModelPlan } from "./plan.ts";
@@ -43,38 +44,83 @@ export function sampleWindows(
   });
 }
 
-/** The scaling of samples and features, from the training groups alone. It is the same for all encoders of a sensor. */
-export function measureScalings(plan: ModelPlan): { readonly samples: Scaling; readonly features: Scaling } {
+/** The scaling of samples and features, from the training groups alone. That of samples is the same for all encoders of a sensor. */
+export function measureScalings(
+  plan: ModelPlan,
+  { count, compute }: FeatureSet,
+): { readonly samples: Scaling; readonly features: Scaling } {
   const { signal } = plan;
+  const channels = signal.channels.length;
   const windows = sampleWindows(plan, "training", 0);
-  const raw = new Float32Array(signal.length * signal.channels.length);
-  const samples = measureScaling(signal.channels.length, windows, (window) => {
-    signal.read(window, raw);
-    return raw;
-  });
-  const { count, compute } = featureSet(signal);
+  const raw = new Float32Array(signal.length * channels);
+  const eachSample: ValueSource = (visit) => {
+    for (const window of windows) {
+      signal.read(window, raw);
+      for (let i = 0; i < raw.length; i++) visit(raw[i], i % channels);
+    }
+  };
+  const samples = measureScaling(channels, withoutWildValues(eachSample, channels, windows.length * signal.length));
   const [scaled, unscaled] = [new Int8Array(raw.length), new Float64Array(count)];
-  const features = measureScaling(count, windows, (window) => {
-    signal.read(window, raw);
-    scaleInto(samples, raw, scaled);
-    compute(scaled, unscaled);
-    return unscaled;
+  const features = measureScaling(count, (visit) => {
+    for (const window of windows) {
+      signal.read(window, raw);
+      scaleInto(samples, raw, scaled);
+      compute(scaled, unscaled);
+      unscaled.forEach(visit);
+    }
   });
   return { samples, features };
+}
+
+/** Visits the values of a table, row by row. */
+type ValueSource = (visit: (value: number, column: number) => void) => void;
+
+/**
+ * A value is wild if it lies so many `widths` beyond the range that leaves out a `share` at each end. Our choices: the first lets
+ * through nothing that more than triples a Gaussian's deviation; the second catches a logger's code for a missing value.
+ */
+const FENCES = [
+  { share: 0.001, widths: 10 },
+  { share: 0.02, widths: 1000 },
+];
+/** The ranges are those of about this many rows. */
+const QUANTILE_ROWS = 1 << 16;
+
+/** Leaves out values so far from all others that those would round to one byte value. On a node they saturate. */
+function withoutWildValues(each: ValueSource, columns: number, rows: number): ValueSource {
+  const key = streamKey("quantiles", "encoder");
+  const drawn = Array.from({ length: columns }, (): number[] => []);
+  let row = 0;
+  let isDrawn = false;
+  each((value, column) => {
+    if (column === 0) isDrawn = uniformBelow(key, row++, rows) < QUANTILE_ROWS;
+    if (isDrawn) drawn[column].push(value);
+  });
+  const limits = drawn.map((values) => fencesOf(Float64Array.from(values).sort()));
+  return (visit) =>
+    each((value, column) => {
+      if (value >= limits[column].lowest && value <= limits[column].highest) visit(value, column);
+    });
+}
+
+function fencesOf(sorted: Float64Array) {
+  let [lowest, highest] = [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY];
+  for (const { share, widths } of FENCES) {
+    const omitted = Math.ceil(share * sorted.length);
+    const [low, high] = [sorted[omitted], sorted[sorted.length - 1 - omitted]];
+    // In a channel that is otherwise constant, the rare values are the signal.
+    if (!(high > low)) continue;
+    lowest = Math.max(lowest, low - widths * (high - low));
+    highest = Math.min(highest, high + widths * (high - low));
+  }
+  return { lowest, highest };
 }
 
 /** Our choices: a byte spans at least ±4 standard deviations, and more if over one value in a thousand would be clamped. */
 const MAX_UNIT = 32;
 const CLAMPED_SHARE = 0.001;
 
-function measureScaling(
-  columns: number,
-  windows: readonly number[],
-  rowOf: (window: number) => ArrayLike<number>,
-): Scaling {
-  const each = (visit: (value: number, column: number) => void) => {
-    for (const window of windows) for (let i = 0, row = rowOf(window); i < row.length; i++) visit(row[i], i % columns);
-  };
+function measureScaling(columns: number, each: ValueSource): Scaling {
   const [counts, means, squares] = [0, 0, 0].map(() => new Float64Array(columns));
   // B. P. Welford, Technometrics 4(3), 1962.
   each((value, column) => {

@@ -1,8 +1,10 @@
-/** Fits the five networks of a model file on the training groups: the node's on the states that it knows, the receivers' on all. */
+/** Fits the six networks of a model file on the training groups: the node's on the states that it knows, the receivers' on all. */
 import { setupStream } from "../../../models/base/random.ts";
 import type { WeightFormat } from "../../../models/base/work.ts";
 import { quantiseToInt8 } from "../../../models/encoder/quantise.ts";
-import { featureSet, isWaveform, normaliseInto, scaleInto } from "../../../models/encoder/trained/inputs.ts";
+import { resolveFeatures } from "../../../models/encoder/trained/feature-settings.ts";
+import { featureSet } from "../../../models/encoder/trained/features.ts";
+import { isWaveform, normaliseInto, scaleInto } from "../../../models/encoder/trained/inputs.ts";
 import type { ModelFile, ModelNetwork } from "../../../models/encoder/trained/model-file.ts";
 import {
   createInference,
@@ -36,7 +38,7 @@ const MIN_BATCH = 8;
 /** Without `steps`, a network gets as many as fit this many operations of inference, two to three minutes; but no fewer than the minimum. */
 const OPERATIONS_BUDGET = 2.5e10;
 const MIN_STEPS = 200;
-/** The hidden layer of every receiver, and of the decoder that reconstructs features. */
+/** The hidden layer of every receiver, of the classifier of features, and of the decoder that reconstructs features. */
 const HEAD_WIDTH = 32;
 /** The value of a vector's typical component, whose largest is 127. */
 const VECTOR_UNIT = 64;
@@ -44,6 +46,11 @@ const VECTOR_UNIT = 64;
 const MAX_DELTA = 0.5;
 /** Activations are scaled by the examples of this many batches. */
 const CALIBRATION_BATCHES = 16;
+/** Varying one value of a window costs about as much as this many operations of inference. */
+const PREPARATION_OPERATIONS = 14;
+/** An FFT costs far more than a step of a small network, so the features of about this many varied waveforms are computed once. */
+const POOLED_WINDOWS = 30_000;
+const POOL_OPERATIONS = 2e9;
 
 /** One network's part of the training. */
 interface Lesson<T> {
@@ -75,13 +82,15 @@ function readTrainingSet(plan: ModelPlan) {
   const { settings } = plan;
   const { channels, rateHz, length, states } = plan.signal;
   const shape = resolveArchitecture(settings, plan.signal, settings.dimensions);
-  const scaling = measureScalings(plan);
+  const layout = resolveFeatures(settings.features, plan.signal);
+  const scaling = measureScalings(plan, featureSet(plan.signal, layout));
   return {
     settings,
     signal: { channels, rateHz, length, states },
     known: knownStateIndices(settings, plan.signal),
     shape,
     receiverShape: samplesReceiver(plan, shape),
+    layout,
     scaling,
     examples: readExamples(plan, scaling.samples, sampleWindows(plan, "training", operationsOf(shape))),
   };
@@ -96,7 +105,7 @@ export async function fitModel(plan: ModelPlan, runJob: (set: TrainingSet, job: 
   const parts = await Promise.all(JOBS.map((job) => runJob(set, job)));
   const networks: ModelFile["networks"] = Object.assign({}, ...parts.map((part) => part.networks));
   const steps: Required<FittedNetworks["steps"]> = Object.assign({}, ...parts.map((part) => part.steps));
-  const file: ModelFile = { ...plan.provenance, scaling: set.scaling, networks };
+  const file: ModelFile = { ...plan.provenance, features: set.layout, scaling: set.scaling, networks };
   return { file, windows: set.examples.length, steps };
 }
 
@@ -106,7 +115,7 @@ export async function fitModel(plan: ModelPlan, runJob: (set: TrainingSet, job: 
  */
 export async function fitJob(
   tf: TensorFlow,
-  { settings, signal, known, shape, receiverShape, scaling, examples }: TrainingSet,
+  { settings, signal, known, shape, receiverShape, layout, scaling, examples }: TrainingSet,
   job: JobName,
   onStep: (network: NetworkName, done: number) => Promise<void>,
 ): Promise<FittedNetworks> {
@@ -125,9 +134,8 @@ export async function fitJob(
       if (typeof goal === "number") target[goal] = 1;
       else for (let i = 0; i < target.length; i++) target[i] = goal[i] / scaling.features.unit;
     };
-    // Preparing a window costs about as much as its features.
-    const operations =
-      operationsOf(shape) + (shape.reads === "vector" ? 0 : features.operationsPerValue * signal.length * channels);
+    const isPrepared = shape.reads === "vector" || (shape.reads === "features" && isWaveform(signal));
+    const operations = operationsOf(shape) + (isPrepared ? 0 : PREPARATION_OPERATIONS * signal.length * channels);
     const batch = Math.max(MIN_BATCH, Math.min(BATCH, Math.floor(BATCH_OPERATIONS / operations)));
     const affordable = Math.floor(OPERATIONS_BUDGET / batch / operations);
     steps[name] = settings.steps ?? Math.max(MIN_STEPS, Math.min(DEFAULT_STEPS, affordable));
@@ -144,7 +152,7 @@ export async function fitJob(
     ({ reads, input: { length: 1, channels: inputs }, layers: denseLayers(widths) }) as const;
   const isKnown = ({ state }: Pick<Example, "state">) => known.includes(state);
   const knownClass = ({ state }: Pick<Example, "state">) => known.indexOf(state);
-  const features = featureSet(signal);
+  const features = featureSet(signal, layout);
   const unscaled = new Float64Array(features.count);
   const channels = signal.channels.length;
   const featuresOf = (samples: Int8Array): Int8Array => {
@@ -153,32 +161,34 @@ export async function fitJob(
     scaleInto(scaling.features, unscaled, scaled);
     return scaled;
   };
-  /** The input of a network that reads windows; `distort` changes their samples first. */
-  const windowInput = (
-    { reads }: Pick<ModelNetwork, "reads">,
-    distort = (samples: Int8Array, _random: () => number) => samples,
-  ) => ({
-    unit: scaling[reads === "waveform" ? "samples" : "features"].unit,
-    inputOf: (example: Example, random: () => number) => {
-      const varied = isWaveform(signal)
-        ? remount(example.samples, channels, scaling.samples.unit, random)
-        : example.samples;
-      const samples = distort(varied, random);
-      return reads === "waveform" ? samples : featuresOf(samples);
-    },
-  });
+  const vary = ({ samples }: Example, random: () => number) =>
+    isWaveform(signal) ? remount(samples, channels, scaling.samples.unit, random) : samples;
+  const pooled = Math.min(POOLED_WINDOWS, POOL_OPERATIONS / features.operations);
+  const variants = isWaveform(signal) ? Math.ceil(pooled / examples.length) : 1;
+  const pool = new Map(examples.map((example): [Example, Int8Array[]] => [example, []]));
+  const variedFeatures = (example: Example, random: () => number): Int8Array => {
+    const [rows, variant] = [pool.get(example)!, Math.floor(random() * variants)];
+    rows[variant] ??= featuresOf(vary(example, random));
+    return rows[variant];
+  };
+  /** The input of a network that reads windows. */
+  const windowInput = ({ reads }: Pick<ModelNetwork, "reads">) =>
+    reads === "waveform"
+      ? { unit: scaling.samples.unit, inputOf: vary }
+      : { unit: scaling.features.unit, inputOf: variedFeatures };
 
   // Half of a receiver's examples have the loss that its messages may have: ternary components, or samples held by a deadband.
   const targetOf = ({ state }: Pick<Example, "state">) => state;
 
   async function encoderJob() {
+    const goals = new Map(objective === "labels" ? [] : examples.map((one) => [one, featuresOf(one.samples)]));
     const encoder = await teach("encoder", {
       shape,
       format: weights,
       head: denseLayers(objective === "labels" ? [known.length] : [HEAD_WIDTH, features.count]),
       examples: examples.filter(isKnown),
       ...windowInput(shape),
-      targetOf: objective === "labels" ? knownClass : ({ samples }) => featuresOf(samples),
+      targetOf: objective === "labels" ? knownClass : (example) => goals.get(example)!,
     });
     const encode = createInference(encoder);
     const encoded = examples.map(({ state, samples }) => ({
@@ -208,6 +218,14 @@ export async function fitJob(
     return { encoder, classifier, vector };
   }
   const featuresJob = async () => ({
+    // It draws from the pool first, so that the states that the node does not know cannot affect it.
+    featureClassifier: await teach("featureClassifier", {
+      shape: dense("features", features.count, [HEAD_WIDTH, known.length]),
+      format: "int8",
+      examples: examples.filter(isKnown),
+      ...windowInput({ reads: "features" }),
+      targetOf: knownClass,
+    }),
     features: await teach("features", {
       shape: dense("features", features.count, [HEAD_WIDTH, states]),
       examples,
@@ -219,9 +237,12 @@ export async function fitJob(
     channels: await teach("channels", {
       shape: receiverShape,
       examples,
-      ...windowInput(receiverShape, (samples, random) =>
-        holdWithin(samples, channels, Math.max(0, 2 * random() - 1) * MAX_DELTA * scaling.samples.unit),
-      ),
+      unit: windowInput(receiverShape).unit,
+      inputOf: (example, random) => {
+        const varied = vary(example, random);
+        const held = holdWithin(varied, channels, Math.max(0, 2 * random() - 1) * MAX_DELTA * scaling.samples.unit);
+        return receiverShape.reads === "waveform" ? held : featuresOf(held);
+      },
       targetOf,
     }),
   });
@@ -236,7 +257,12 @@ export function operationsOf(shape: NetworkShape): number {
 
 /** The default network for the sensor, or the encoder's if that is a larger one of the same kind: a small encoder weakens no rival. */
 function samplesReceiver({ settings, signal }: ModelPlan, encoder: Architecture): Architecture {
-  const defaults = { input: "auto", filters: undefined, hidden: trainedSettings.hidden.default } as const;
+  const defaults = {
+    input: "auto",
+    features: settings.features,
+    filters: undefined,
+    hidden: trainedSettings.hidden.default,
+  } as const;
   const usual = resolveArchitecture(defaults, signal, trainedSettings.dimensions.default);
   const isLarger = encoder.reads === usual.reads && operationsOf(encoder) > operationsOf(usual);
   return resolveArchitecture(isLarger ? settings : defaults, signal, signal.states.length);

@@ -41,27 +41,29 @@ export interface ModelPlan {
 
 /**
  * The scenario's models by their absolute paths, and the warnings about their data.
+ * @param isWanted selects models by their paths
  * @throws {ScenarioError | InputError}
  */
-export function planModels(request: Request) {
+export function planModels(request: Request, scenarios = loadScenarios(request), isWanted = (_file: string) => true) {
   const plans = new Map<string, ModelPlan>();
   const sensors = new Map<string, Sensor>();
   const files = new Map<string, ReturnType<ReadFile>>();
-  for (const scenario of loadScenarios(request)) {
+  for (const scenario of scenarios) {
     const encoders = trainedEncoders(scenario.settings).map((one) => ({
       ...one,
       file: resolve(dirname(request.file), one.settings.model),
     }));
-    if (encoders.length === 0) continue;
+    const wanted = encoders.filter(({ file }) => isWanted(file));
+    if (wanted.length === 0) continue;
     const read: ReadFile = (file, guest) => {
       if (encoders.some((one) => one.file === file)) return { text: "", sha256: "" };
       return files.get(file) ?? files.set(file, readInputFile(file, guest)).get(file)!;
     };
-    for (const { file } of encoders) checkModelPath(file);
+    for (const { file } of wanted) checkModelPath(file);
     const key = JSON.stringify(scenario.settings.sensor);
     withSetupErrors(request, scenario, () => {
       if (!sensors.has(key)) sensors.set(key, openSensor(scenario, request, read));
-      for (const { path, settings, file } of encoders)
+      for (const { path, settings, file } of wanted)
         atSetting(path, () => {
           const plan = planModel(settings, sensors.get(key)!);
           const [difference] = provenanceDifferences(plan.provenance, (plans.get(file) ?? plan).provenance);

@@ -83,6 +83,7 @@ describe("training", () => {
       sampleOf(window, Math.floor(window / 10) % 3 === 2 ? 31 - time : time, channel);
     const { networks } = (await trainOn(madeUpSensor({ value }), changes)).file;
     expect(networks.encoder).toEqual(file.networks.encoder);
+    expect(file.networks.featureClassifier.layers.at(-1).outputs).toBe(2);
     expect(networks.classifier).toEqual(file.networks.classifier);
     expect(networks.channels).not.toEqual(file.networks.channels);
   });

@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { WorkCounter } from "../../../../models/encoder/kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../../../../models/encoder/kernels/ternary-matrix.ts";
-import { featureSet } from "../../../../models/encoder/trained/inputs.ts";
+import { featureSet } from "../../../../models/encoder/trained/features.ts";
 import { createInference, layerExtents, networkWork, OUTPUT_UNIT } from "../../../../models/encoder/trained/network.ts";
 import { denseLayers, resolveArchitecture } from "../../../../models/encoder/trained/settings.ts";
 import { randomNetwork } from "../../../support/made-up-models.ts";
@@ -121,7 +121,10 @@ describe("the work of a network", () => {
 
 describe("the hand-crafted features", () => {
   const featuresOf = (rateHz, sampleAt) => {
-    const { count, compute } = featureSet({ rateHz, length: 32, channels: ["x", "y"] });
+    const { count, compute } = featureSet(
+      { rateHz, length: 32, channels: ["x", "y"] },
+      { statistics: true, segments: 1, bands: [], envelope: [] },
+    );
     const features = new Float64Array(count);
     compute(
       Int8Array.from({ length: 64 }, (_, i) => sampleAt(i >> 1, i & 1)),

@@ -19,6 +19,14 @@ function encoderFor(changes = {}, sensor = madeUpSensor()) {
   return buildEncoder(sensor, randomModel(sensor, changes), changes);
 }
 
+/** The encoder of a file of version 1, in a scenario that does not mention features. */
+function version1Encoder(changes) {
+  const sensor = madeUpSensor();
+  const file = JSON.parse(randomModel(sensor, { ...changes, features: { bands: 0 } }));
+  file.features = file.settings.features = file.networks.featureClassifier = undefined;
+  return buildEncoder(sensor, JSON.stringify({ ...file, version: 1 }), changes);
+}
+
 /** Everything that protocols can see of a window. */
 function outputsOf({ windowModel: model }, window, smoothing) {
   const views = [model.channels(smoothing), model.features(smoothing)];
@@ -27,11 +35,12 @@ function outputsOf({ windowModel: model }, window, smoothing) {
     ...views.flatMap(({ describe, classify }) => [...describe(window), classify(describe(window))]),
     ...encoders.flatMap(({ encode, decode }) => [...encode(window).components, decode(encode(window).components)]),
     ...model.classifier(smoothing).probabilities(window),
+    ...(model.featureClassifier(smoothing)?.probabilities(window) ?? []),
   ];
 }
 
 describe("a trained encoder", () => {
-  it("gives the same bits on every machine", () => {
+  it("gives the same bits on every machine, from a file of version 1", () => {
     const cases = [
       { weights: "ternary" },
       { weights: "int8" },
@@ -39,7 +48,7 @@ describe("a trained encoder", () => {
       { input: "features", filters: undefined },
     ];
     const pinned = cases.map((changes) => {
-      const encoder = encoderFor(changes);
+      const encoder = version1Encoder(changes);
       const all = Float64Array.from(
         [0, 0.6].flatMap((smoothing) => WINDOWS.flatMap((window) => outputsOf(encoder, window, smoothing))),
       );
@@ -144,6 +153,13 @@ describe("a trained encoder", () => {
     expect(decode(new Int8Array(7))).toBeNaN();
   });
 
+  it("charges a label from features for the spectra, and not for the encoder", () => {
+    const operations = (changes) => encoderFor(changes).windowModel.featureClassifier(UNSMOOTHED).work.operations;
+    expect(operations({ filters: [32, 32] })).toBe(operations({}));
+    // Two real FFTs of 32 points.
+    expect(operations({}) - operations({ features: { bands: 0 } })).toBeGreaterThan(2 * 2.5 * 32 * 5);
+  });
+
   it("declares more operations for each further stage, and only the networks' work for an accelerator", () => {
     const { windowModel: model, work } = encoderFor({ input: "features", filters: undefined });
     const stages = [
@@ -182,6 +198,7 @@ describe("a model file", () => {
     { difference: "weights", settings: { weights: "int8" } },
     { difference: "knownStates", settings: { knownStates: ["fast", "slow"] } },
     { difference: "seed", settings: { seed: 2 } },
+    { difference: "features", settings: { features: { bands: 2 } } },
     { difference: "hidden", settings: { hidden: [13] } },
     { difference: "channels", sensor: { channels: ["y", "x"] } },
     { difference: "rate", sensor: { rateHz: 20 } },
@@ -214,7 +231,7 @@ describe("a model file", () => {
     "[]",
     '{"format":"layers-model"}',
     text.slice(0, 900),
-    text.replace('"version": 1', '"version": 2'),
+    text.replace('"version": 2', '"version": 3'),
   ])("is rejected if it is malformed, truncated or of a newer version: %#", (garbage) =>
     expect(refusalOf(madeUpSensor(), garbage)?.path).toBe("model"),
   );

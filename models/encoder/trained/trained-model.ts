@@ -254,7 +254,8 @@ function stageWork({ networks, features: layout }: ModelFile, signal: SignalWind
     const modelBytes = 2 * FLOAT_BYTES * columns;
     return { operations: SCALING_OPERATIONS * scaled, bytes: modelBytes + (FLOAT_BYTES + 1) * scaled, modelBytes };
   };
-  const samples = scalingWork(Math.min(signal.hop, signal.length) * channels, channels);
+  const fresh = Math.min(Math.max(signal.hop, signal.periodSamples ?? 0), signal.length);
+  const samples = scalingWork(fresh * channels, channels);
   const features = totalWork(samples, { operations, bytes }, scalingWork(count, count));
   const encoder = totalWork(
     networkWork(networks.encoder, networks.encoder.format),

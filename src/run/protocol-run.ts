@@ -6,6 +6,7 @@ import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { diagnoseRun } from "./diagnoses/after-run.ts";
 import { toDiagnosis } from "./diagnoses/diagnosis.ts";
+import { diagnoseHeldOut } from "./diagnoses/held-out.ts";
 import { diagnoseLosses } from "./diagnoses/losses.ts";
 import { diagnoseStartup } from "./diagnoses/startup.ts";
 import { EstimateRecord } from "./estimates/estimate-record.ts";
@@ -13,6 +14,7 @@ import { evaluateEstimates } from "./estimates/evaluate.ts";
 import { Invariants } from "./invariants/invariants.ts";
 import { AlignmentRecord } from "./metrics/alignment-record.ts";
 import { OBSERVED_METRICS } from "./metrics/catalogue.ts";
+import { CLASSIFICATION_METRICS } from "./metrics/declared/classification-metrics.ts";
 import { RECOVERY_METRICS, SETTLED_DELIVERY_METRICS } from "./metrics/declared/delivery-metrics.ts";
 import { GROUP_METRICS } from "./metrics/declared/group-metrics.ts";
 import { MOBILITY_METRICS } from "./metrics/declared/mobility-metrics.ts";
@@ -28,7 +30,12 @@ import {
   SPACE_METRICS,
   STARTUP_METRICS,
 } from "./metrics/declared/startup-metrics.ts";
-import { MESSAGE_PURPOSE_METRICS, SIZE_METRICS, THROUGHPUT_METRICS } from "./metrics/declared/traffic-metrics.ts";
+import {
+  MESSAGE_PURPOSE_METRICS,
+  MESSAGE_RATE_METRICS,
+  SIZE_METRICS,
+  THROUGHPUT_METRICS,
+} from "./metrics/declared/traffic-metrics.ts";
 import { totalBatteryEnergyJ } from "./metrics/energy-timeline.ts";
 import { NO_FAULTS, RecoveryRecord } from "./metrics/fault-recovery.ts";
 import { findFirstDepleted } from "./metrics/first-depleted-node.ts";
@@ -281,6 +288,8 @@ export function* runProtocol(
         ...computeMetricGroup(MOBILITY_METRICS, surveyLinks(world.spec)),
         ...computeMetricGroup(RADIO_METRICS, radios),
         ...computeMetricGroup(DRIFT_METRICS, { world, record, halfErrors: evaluation.halfErrors }),
+        ...computeMetricGroup(CLASSIFICATION_METRICS, evaluation.stateScores),
+        ...computeMetricGroup(MESSAGE_RATE_METRICS, totals),
       },
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
@@ -289,9 +298,12 @@ export function* runProtocol(
       ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
-    diagnostics: aboutProtocol(one.name, [
-      ...diagnostics,
-      ...diagnoseLosses(totals, radios, [...one.diagnostics, ...diagnostics]),
-    ]),
+    diagnostics: [
+      ...aboutProtocol(one.name, [
+        ...diagnostics,
+        ...diagnoseLosses(totals, radios, [...one.diagnostics, ...diagnostics]),
+      ]),
+      ...diagnoseHeldOut(built, one),
+    ],
   };
 }

@@ -5,6 +5,7 @@ import {
   type Diagnostic,
   diagnose,
   diagnosticFields,
+  distinctDiagnostics,
   storedDiagnostics,
 } from "../../models/base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../../models/base/units.ts";
@@ -247,7 +248,7 @@ function assembleResult(
         [
           ...built.diagnostics,
           ...userCodeWarnings(built, protocols),
-          ...found,
+          ...distinctDiagnostics(found),
           ...idleListeningWarnings(
             Object.values(protocols).map(({ metrics }) => metrics),
             radio.kind,

@@ -82,6 +82,12 @@ const OPTIONAL_METRICS = [
   "recorded",
   "routeHops",
   "halves",
+  "recall",
+  "lowestRecall",
+  "confusion",
+  "commonestStateShare",
+  "accuracyOverGroups",
+  "messagesPerNodeHour",
 ] as const;
 
 export const MEASURES: readonly string[] = [...CORE_METRICS, ...OPTIONAL_METRICS];

@@ -30,6 +30,7 @@ import { groupTables } from "./group-table.ts";
 import { writeHeadline, writeQuestion } from "./headline.ts";
 import { type MatchedContext, matchedContext, matchedTable, unreachedWarnings } from "./matched-answer.ts";
 import { metricsTable } from "./metrics-table.ts";
+import { baselineWarnings, stateTables, withHeldOutCaveats } from "./state-tables.ts";
 import { footerText, gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 
@@ -62,10 +63,11 @@ export function comparisonAnswer(
             ...mainTables(context, atEqualError),
             ...referenceTables(context),
             ...explainingTables(context, decision),
+            ...stateTables(context, decision),
           ]),
     headline: writeHeadline(decision),
     method:
-      methodText(decision.rule.method, columns, hasRatios) +
+      withHeldOutCaveats(methodText(decision.rule.method, columns, hasRatios), decision) +
       (columns.includes(LATENCY) && !hasStatedLimits(study) ? " Latency is the median." : ""),
     sections: [
       ...section("causes", "From MQTT to Resonance", [causesSentence(decision) ?? []].flat(), true),
@@ -76,6 +78,7 @@ export function comparisonAnswer(
       ...gapWarnings(study),
       ...uninformedWarnings(study),
       ...interpolationWarnings(decision),
+      ...baselineWarnings(decision),
       ...(equalError ? unreachedWarnings(study, equalError.matched).swept : []),
       ...(study.hasExampleAlarms === true
         ? [
@@ -93,7 +96,7 @@ export function comparisonAnswer(
     ]),
     next: [],
     validation: study.validation?.text,
-    footer: footerText(study),
+    footer: withHeldOutCaveats(footerText(study), decision),
   };
 }
 

@@ -19,6 +19,7 @@ import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { chosenSettingNotes, shownSettings } from "./chosen-settings.ts";
 import { columnFor, estimateCell, FAILED_MARK, FAILED_NOTE, limitColumn, type MetricColumn } from "./metric-column.ts";
+import { stateNotes } from "./state-tables.ts";
 import { missedTitle } from "./tables.ts";
 
 const MARKS: { readonly [status in LimitStatus]: string } = { met: "", borderline: "~", missed: "†" };
@@ -107,6 +108,7 @@ const TWIN_METRICS = [
   ["nrmse", "overallNrmse"],
   ["deliveryRatio", "settledDeliveryRatio"],
   [LIFETIME, "energyJ"],
+  ["messagesPerNodeHour", "transmissions"],
 ];
 /** The columns that show why the reliability target bars a row, and so are never dropped. */
 const BARRING_METRICS = { silent: [], undelivered: ["deliveryRatio", "settledDeliveryRatio"], missed: [MISSED_ALARMS] };
@@ -136,7 +138,8 @@ function chooseColumns(
     ...(meansOf(toQuantity("recoveryS")).length > 0 ? ["recoveryS"] : []),
     ...(meansOf({ metric: "deaths" }).some((mean) => mean > 0) ? ["deaths"] : []),
   ];
-  const metrics = [chooseErrorMetric(study) ?? [], ofFaults, usual].flat();
+  const ofStates = meansOf(toQuantity("lowestRecall")).length > 0 ? ["lowestRecall", "messagesPerNodeHour"] : [];
+  const metrics = [chooseErrorMetric(study) ?? [], ofStates, ofFaults, usual].flat();
   const barring = groups
     .flatMap(({ entries }) => entries.filter((entry) => !isEligible(entry)))
     .flatMap(({ target: { failure } }) => (failure ? BARRING_METRICS[failure.failing] : []));
@@ -197,6 +200,7 @@ function bestTable(decision: Decision, metrics: readonly string[]): Table {
       ...footnotes(decision, usedMarks, names),
       ...(hasRatios ? ratioNotes(decision) : []),
       ...chosenSettingNotes(decision),
+      ...stateNotes(decision, names),
     ],
   };
 }

@@ -17,6 +17,7 @@ import { withBestTable } from "./best-table.ts";
 import { interpolationWarnings } from "./chosen-settings.ts";
 import { writeHeadline, writeQuestion } from "./headline.ts";
 import { targetLabel, valueText } from "./metric-column.ts";
+import { baselineWarnings, withHeldOutCaveats } from "./state-tables.ts";
 import { gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 import { type ComparisonContext, comparisonTable } from "./tables.ts";
 
@@ -64,11 +65,12 @@ export function matchedAnswer(original: Study, result: MatchedStudy, decision: D
     question: concludes ? writeQuestion(decision) : undefined,
     tables: concludes ? withBestTable(decision, columns, tables) : tables,
     headline: concludes ? writeHeadline(decision) : [],
-    method: methodText(method, columns, hasRatios) + aside,
+    method: withHeldOutCaveats(methodText(method, columns, hasRatios), decision) + aside,
     ...showDiagnostics([
       ...gapWarnings(original),
       ...(columns.includes("nrmse") ? uninformedWarnings(original) : []),
       ...interpolationWarnings(decision),
+      ...baselineWarnings(decision),
       ...swept,
       ...diagnosticsOfArms(original, result.study.arms),
     ]),

@@ -142,7 +142,7 @@ export function comparisonTable(context: ComparisonContext, scaledBy = context.c
 }
 
 /** A table of further metrics, with the arms that have any of them; none where no arm has. */
-function metricTable(
+export function metricTable(
   { study, comparison, names }: ComparisonContext,
   metrics: readonly string[],
   head: Omit<Table, "columns" | "groups">,

@@ -1,9 +1,11 @@
 /** The result of training, as data and as an answer. */
 
-import { type Diagnostic, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnose, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { ModelFile } from "../../../models/encoder/trained/model-file.ts";
 import { type Answer, createAnswer, section, simpleTable, type Table } from "../../../reports/answer/answer.ts";
 import { count } from "../../../reports/number-format.ts";
+import { fewGroupsWarnings, weakEncoderWarnings } from "../../run/diagnoses/held-out.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
 import type { Method, Score } from "./evaluate.ts";
 import type { NetworkName } from "./fit-model.ts";
 
@@ -69,19 +71,38 @@ export function trainingAnswer({ models, diagnostics }: Training): Answer {
   });
 }
 
+/** Warns of too few held-out groups, of an encoder that the features beat, and of methods that a constant answer matches. */
+export function scoreWarnings({ file, input, heldOut: { groups, windows }, scores }: TrainedFile): Diagnostic[] {
+  if (windows === 0) return [];
+  const baseline = Math.max(...scores.vector.confusion.map(sumOf)) / windows;
+  const methods = (Object.keys(scores) as Method[]).filter((method) => scores[method].accuracy! <= baseline);
+  const list = methods.map((method) => METHOD_NAMES[method]).join("; ");
+  const text = `Always answering the commonest state (${percent(baseline)}) is at least as accurate as: ${list}. Check the labels, channels and window length, or train with more steps.`;
+  const ofModel = [
+    ...weakEncoderWarnings({ encoder: scores.vector.accuracy!, features: scores.features.accuracy!, windows, input }),
+    ...(methods.length > 0 ? [diagnose("no-better-than-commonest", text, { values: { methods, baseline } })] : []),
+  ];
+  return [
+    ...fewGroupsWarnings(groups.length),
+    ...ofModel.map((one) => ({ ...one, values: { ...one.values, file }, text: `${file}: ${one.text}` })),
+  ];
+}
+
 function modelTables({ file, settings, input, modelBytes, states, training, heldOut, scores }: TrainedFile): Table[] {
   const split = ({ windows, groups }: Split) =>
     `${count(windows)} windows of ${count(groups.length)} ${groups.length === 1 ? "group" : "groups"}`;
-  const perState = scores.vector.confusion.map((row) => row.reduce((sum, windows) => sum + windows, 0));
+  const perState = scores.vector.confusion.map(sumOf);
   const commonest = Math.max(...perState);
   const baseline = `Always answering ${states[perState.indexOf(commonest)]} would give ${percent(commonest / heldOut.windows)}.`;
   const named = heldOut.groups.slice(0, GROUPS_MAX).join(", ") + (heldOut.groups.length > GROUPS_MAX ? " …" : "");
   const accuracy = simpleTable(
     "accuracy",
-    ["Message", "Held-out accuracy", "Node's operations"],
-    Object.entries(scores).map(([method, { accuracy, operations }]) => [
+    ["Message", "Held-out accuracy", "95 % CI over groups", "Lowest recall", "Node's operations"],
+    Object.entries(scores).map(([method, { accuracy, interval, recall, operations }]) => [
       METHOD_NAMES[method as Method],
       accuracy === null ? null : percent(accuracy),
+      interval && `${Math.floor(100 * interval.low)} to ${Math.ceil(100 * interval.high)} %`,
+      accuracy === null ? null : percent(Math.min(...Object.values(recall))),
       count(operations),
     ]),
     {

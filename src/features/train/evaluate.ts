@@ -1,6 +1,8 @@
 /** Scores a model on the held-out groups, by the functions that a run uses. */
 import { stateOfValue } from "../../../models/base/signal-windows.ts";
 import { argmax, type TrainedModel } from "../../../models/encoder/trained/trained-model.ts";
+import { groupOfWindow, StateTally } from "../../run/estimates/state-tally.ts";
+import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { sampleWindows } from "./examples.ts";
 import { operationsOf } from "./fit-model.ts";
 import type { ModelPlan } from "./plan.ts";
@@ -12,6 +14,10 @@ export type Method = "label" | "vector" | "ternaryVector" | "features" | "channe
 export interface Score {
   /** `null` if no held-out window is labelled. */
   readonly accuracy: number | null;
+  /** Its 95 % confidence interval over the held-out groups. */
+  readonly interval: Interval | null;
+  /** The accuracy in each state that has held-out windows. */
+  readonly recall: { readonly [state: string]: number };
   /** Windows by true state, then by classified state. */
   readonly confusion: readonly (readonly number[])[];
   /** A node's operations for each window. */
@@ -23,10 +29,13 @@ export function evaluateModel(model: TrainedModel, plan: ModelPlan) {
   const { signal, labels } = plan;
   const windows = sampleWindows(plan, "held-out", Math.max(...Object.values(model.file.networks).map(operationsOf)));
   const score = ({ operations }: { readonly operations: number }, classify: (window: number) => number): Score => {
-    const confusion = signal.states.map(() => signal.states.map(() => 0));
-    for (const window of windows) confusion[labels.stateOf(window)][classify(window)]++;
-    const right = confusion.reduce((sum, row, state) => sum + row[state], 0);
-    return { accuracy: windows.length === 0 ? null : right / windows.length, confusion, operations };
+    const tally = new StateTally(signal.states);
+    for (const window of windows) {
+      tally.group = groupOfWindow(signal, window);
+      tally.add(labels.stateOf(window), classify(window), 1);
+    }
+    const { accuracy = null, interval = null, recall = {} } = tally.scores() ?? {};
+    return { accuracy, interval, recall, confusion: tally.matrix.map((row) => row.slice(0, -1)), operations };
   };
   const [vector, ternaryVector] = [false, true].map((isTernary) => {
     const { work, encode, decode } = model.encoder(0, isTernary);

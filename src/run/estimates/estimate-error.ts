@@ -4,6 +4,7 @@ import type { TimeQuantiles } from "../metrics/metric-types.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import type { UpdateSeries } from "./estimate-record.ts";
 import type { ReadingErrors } from "./reading-errors.ts";
+import type { StateTally } from "./state-tally.ts";
 
 /** Exact time-weighted distribution of a sawtooth quantity such as AoI, from its zero stretches and unit-slope ramps. */
 export class TimeDistribution {
@@ -78,6 +79,8 @@ export class ErrorTotals {
   uninformed = 0;
   /** Receives the errors over the time with an estimate; unset where values are subjects. */
   readings: ReadingErrors | undefined;
+  /** Set where values are states, numbered from 1. */
+  states: StateTally | undefined;
   /** How often an estimate left the tolerance. */
   changes = 0;
   /** Time until an update corrected each; the others ended without an update or not at all. */
@@ -176,6 +179,7 @@ export class ErrorIntegrator {
     this.evaluatedUs += elapsedUs;
     this.#totals.evaluatedUs += elapsedUs;
     if (this.#tolerance !== undefined && Number.isNaN(this.#wrongSinceUs)) this.#totals.aoiiUs.addZero(elapsedUs);
+    this.#totals.states?.add(this.#truth - 1, this.#estimate - 1, elapsedUs);
     if (Number.isNaN(this.#estimate)) return;
     this.#totals.estimatedUs += elapsedUs;
     early.estimatedUs += earlyUs;

@@ -27,7 +27,7 @@ import {
   subscriberView,
 } from "./event-matching.ts";
 import { heartbeatGuarantee } from "./failure-detection.ts";
-import { EventFinder, GroundTruth } from "./ground-truth.ts";
+import { EventFinder, GroundTruth, type TruthStep } from "./ground-truth.ts";
 import { SharedEvents } from "./shared-events.ts";
 
 /** Evaluates every recorded subscriber's estimates of the nodes that it subscribes to. Pure. */
@@ -49,6 +49,7 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
     metrics: computeMetricGroup(ESTIMATION_METRICS, totals),
     overallMetrics: computeMetricGroup(OVERALL_ESTIMATION_METRICS, totals),
     stateMetrics: computeMetricGroup(STATE_METRICS, totals),
+    stateScores: totals.isCompared ? totals.errors.states?.scores() : undefined,
     halfErrors: [errorInHalf(totals, 0), errorInHalf(totals, 1)],
     firstEstimates: assessFirstEstimates(totals, input),
     events: totals.events,
@@ -84,11 +85,17 @@ function evaluateNode(
     ({ estimates }) => new ErrorIntegrator(estimates, truth.startUs, rules.tolerance, totals.errors, warmupUs),
   );
   const finder = new EventFinder(truth, rules.alarm);
-  truth.eachStep((atUs, value) => {
+  const onStep: TruthStep = (atUs, value) => {
     if (!truth.isOfSubjects && atUs >= warmupUs) totals.errors.readings?.observeTruth(value);
     finder.step(atUs, value);
     for (const integrator of integrators) integrator.setTruth(atUs, value);
-  });
+  };
+  const { states } = totals.errors;
+  if (states === undefined) truth.eachStep(onStep);
+  else
+    truth.eachState(onStep, (group) => {
+      states.group = group;
+    });
   for (const integrator of integrators) integrator.end(truth.endUs);
   for (const [i, { slot }] of pairs.entries()) totals.byEncoders?.add(node, nodeOfSlot[slot], integrators[i]);
   if (totals.readingErrors !== totals.errors) integrateQuantities(truth, pairs, totals.readingErrors, warmupUs);

@@ -3,6 +3,7 @@ import type { OVERALL_ESTIMATION_METRICS, STATE_METRICS } from "../metrics/decla
 import type { MetricsOf } from "../metrics/metric-types.ts";
 import type { AlarmOutcome, BeliefMetrics } from "../result.ts";
 import type { FirstEstimates } from "./error-settling.ts";
+import type { StateScores } from "./state-tally.ts";
 
 /** One step of a piecewise constant series; the value holds until the node's next row. */
 export interface StepRow {
@@ -41,6 +42,7 @@ export interface Evaluation {
   readonly metrics: BeliefMetrics;
   readonly overallMetrics: MetricsOf<typeof OVERALL_ESTIMATION_METRICS>;
   readonly stateMetrics: MetricsOf<typeof STATE_METRICS>;
+  readonly stateScores: StateScores;
   /** The error in each half of the measured time. */
   readonly halfErrors: readonly [number | null, number | null];
   readonly firstEstimates: FirstEstimates | undefined;

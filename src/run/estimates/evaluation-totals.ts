@@ -7,6 +7,7 @@ import type { EvaluationRules } from "./evaluation-rules.ts";
 import { hasLimit, rulesFor } from "./evaluation-rules.ts";
 import { FailureDetections } from "./failure-detection.ts";
 import { ReadingErrors } from "./reading-errors.ts";
+import { StateTally } from "./state-tally.ts";
 
 export class EvaluationTotals {
   private readonly rules: EvaluationRules;
@@ -42,6 +43,7 @@ export class EvaluationTotals {
   constructor(nodes: number, rules: EvaluationRules, warmupUs = 0, { texts, quantities, signal }: SampleSymbols = {}) {
     this.readingErrors = quantities === undefined ? this.errors : new ErrorTotals();
     this.isOfStates = signal !== undefined;
+    this.errors.states = signal && new StateTally(signal.states);
     if (texts === undefined && !this.isOfStates) this.readingErrors.readings = new ReadingErrors(quantities);
     this.failures = new FailureDetections(warmupUs);
     this.rules = rules;

@@ -1,7 +1,6 @@
 /** Ground truth: a sensor's true reading over time and the events in it, the same for every protocol. */
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
-import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
@@ -9,6 +8,7 @@ import type { AlarmRule } from "./alarm-intervals.ts";
 import { AlarmIntervals } from "./alarm-intervals.ts";
 import type { EventIntervals } from "./detection.ts";
 import { stateChanges } from "./state-changes.ts";
+import { groupOfWindow } from "./state-tally.ts";
 import { subjectEvents } from "./subject-events.ts";
 
 const BLOCK_SAMPLES = 4096;
@@ -84,7 +84,7 @@ export class GroundTruth {
     const end = this.#first + this.samples;
     if (sensor === undefined) return;
     if (sensor.signal !== undefined) {
-      this.#eachState(sensor, onStep);
+      this.eachState(onStep);
       return;
     }
     const values = new Float64Array(Math.min(BLOCK_SAMPLES, this.samples));
@@ -103,13 +103,24 @@ export class GroundTruth {
     this.#emitGap(lastUs, this.endUs, onStep);
   }
 
-  /** Windows are periodic, so only changes of their label matter. An unlabelled window is a data gap. */
-  #eachState({ subjects, timeUs }: SensorSeries, onStep: TruthStep): void {
+  /**
+   * The steps of a sensor of windows. These are periodic, so only changes of their label matter. An unlabelled window is a data gap.
+   * @param onGroup if given, a change of the replayed group is a step too, and this is called after each step
+   */
+  eachState(onStep: TruthStep, onGroup?: (group: string) => void): void {
+    const sensor = this.#node.sensor!;
+    const [window, flag] = [new Float64Array(1), new Uint8Array(1)];
     let last = -1;
+    let lastGroup = "";
     for (let ordinal = this.#first; ordinal < this.#first + this.samples; ordinal++) {
-      const state = subjects!.at(ordinal);
-      if (state !== last) onStep(timeUs(ordinal), state === 0 ? Number.NaN : state);
+      const state = sensor.subjects!.at(ordinal);
+      sensor.read(ordinal, ordinal + 1, window, flag);
+      const group = onGroup ? groupOfWindow(sensor.signal!, window[0]) : "";
+      if (state === last && group === lastGroup) continue;
+      onStep(sensor.timeUs(ordinal), state === 0 ? Number.NaN : state);
+      onGroup?.(group);
       last = state;
+      lastGroup = group;
     }
   }
 

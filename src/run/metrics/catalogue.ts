@@ -1,5 +1,6 @@
 /** Catalogue of all metrics, in result order. Add new ones at the end, so that released CSV columns keep their positions. */
 
+import { CLASSIFICATION_METRICS } from "./declared/classification-metrics.ts";
 import { ENCODING_METRICS, INFERENCE_METRICS } from "./declared/compute-metrics.ts";
 import {
   DELIVERY_METRICS,
@@ -30,6 +31,7 @@ import {
 } from "./declared/startup-metrics.ts";
 import {
   MESSAGE_PURPOSE_METRICS,
+  MESSAGE_RATE_METRICS,
   SIZE_METRICS,
   THROUGHPUT_METRICS,
   TRAFFIC_METRICS,
@@ -70,6 +72,8 @@ export const DECLARED_METRICS = {
   ...MOBILITY_METRICS,
   ...RADIO_METRICS,
   ...DRIFT_METRICS,
+  ...CLASSIFICATION_METRICS,
+  ...MESSAGE_RATE_METRICS,
 };
 
 export type MetricName = keyof typeof DECLARED_METRICS;

@@ -73,6 +73,7 @@ const PARTS: {
   tenths: Object.fromEntries(
     TENTHS.map((percent) => [`below${percent}`, { doc: `below ${percent} %`, label: `* CDF at ${percent} %` }]),
   ) as { readonly [part in keyof MetricValueTypes["tenths"]]: Part },
+  interval: { low: { doc: "lower limit", label: "*, low" }, high: { doc: "upper limit", label: "*, high" } },
   onAir: {
     frames: { doc: "frames", label: "* frames" },
     bytes: { doc: "bytes", label: "* bytes", unit: "B" },

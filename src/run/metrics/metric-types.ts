@@ -119,6 +119,7 @@ export interface MetricValueTypes {
   readonly load: Pick<Quantiles, "mean" | "max">;
   /** A cumulative distribution of shares, at each tenth. */
   readonly tenths: { readonly [part in `below${(typeof TENTHS)[number]}`]: number };
+  readonly interval: { readonly low: number; readonly high: number };
   readonly onAir: { readonly frames: number; readonly bytes: number; readonly airtimeS: number };
 }
 

@@ -15,6 +15,8 @@ export function visitNumbers(metrics: object, visit: (path: string, value: numbe
 }
 
 const FLAGS = new Set(["projected", "atShelfLife"]);
+/** Users name the states, and may use dots: "recall.0.007 inch". */
+const BY_STATE = /^(recall|confusion)\.(.*)$/s;
 
 type Tree = { [name: string]: unknown };
 
@@ -22,7 +24,8 @@ type Tree = { [name: string]: unknown };
 export function unflattenMetrics(columns: readonly string[], numberAt: (index: number) => number): Tree {
   const root: Tree = {};
   columns.forEach((path, index) => {
-    const steps = path.split(".");
+    const ofState = BY_STATE.exec(path);
+    const steps = ofState?.slice(1) ?? path.split(".");
     const last = steps.pop()!;
     const value = numberAt(index);
     let owner = root;
@@ -31,7 +34,7 @@ export function unflattenMetrics(columns: readonly string[], numberAt: (index: n
       owner = owner[step] as Tree;
     }
     if (typeof owner[last] === "object" && owner[last] !== null && Number.isNaN(value)) return;
-    owner[last] = Number.isNaN(value) ? null : FLAGS.has(last) ? value === 1 : value;
+    owner[last] = Number.isNaN(value) ? null : FLAGS.has(last) && !ofState ? value === 1 : value;
   });
   return collapseNullGroups(root) ?? {};
 }

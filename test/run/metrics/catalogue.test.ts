@@ -107,6 +107,12 @@ const NEWER = [
   "reach",
   "groups",
   "halves",
+  "recall",
+  "lowestRecall",
+  "confusion",
+  "commonestStateShare",
+  "accuracyOverGroups",
+  "messagesPerNodeHour",
 ];
 
 describe("the declared metrics", () => {

@@ -121,6 +121,20 @@ export const SIZE_METRICS = {
   }),
 } satisfies MetricDeclarations<RunTotals>;
 
+/** Traffic in terms that do not depend on the size and length of a run. */
+export const MESSAGE_RATE_METRICS = {
+  messagesPerNodeHour: optionalMetric("number", "", {
+    label: "messages per node-hour",
+    better: "less",
+    doc: "`transmissions`, divided by `nodes` and by the hours after the warm-up",
+    compute: (totals) => {
+      const { durationUs, warmupUs = 0 } = totals.world.spec;
+      const nodeHours = (SIZE_METRICS.nodes.compute(totals) * (durationUs - warmupUs)) / (3600 * US_PER_S);
+      return nodeHours > 0 ? totals.record.transmissions / nodeHours : null;
+    },
+  }),
+} satisfies MetricDeclarations<RunTotals>;
+
 /** Metrics of scenarios without sensors: those with generated traffic, or whose protocols make their own messages. */
 export const THROUGHPUT_METRICS = {
   offeredLoadBps: optionalMetric("number", "bit/s", {

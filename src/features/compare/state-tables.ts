@@ -1,0 +1,123 @@
+/** What a comparison shows of a signal's states: recall, confusion, the commonest state, and the limits of a held-out trial. */
+import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import type { Table } from "../../../reports/answer/answer.ts";
+import { confusionKey } from "../../run/estimates/state-tally.ts";
+import { meanOf, sumOf } from "../../run/statistics/averages.ts";
+import { type Decision, hasChoice } from "../../study/conclusion/conclusion.ts";
+import { isEligible } from "../../study/conclusion/decision.ts";
+import { completedRuns } from "../../study/conclusion/quartiles.ts";
+import { estimateMetric } from "../../study/estimate.ts";
+import type { Arm } from "../../study/study.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
+import { valueText } from "./metric-column.ts";
+import { type ComparisonContext, metricTable } from "./tables.ts";
+
+const BASELINE = "commonestStateShare";
+const meanMetric = (arm: Arm, metric: string) => estimateMetric(arm, metric, "none")?.mean;
+
+/** The true states in these arms' runs; none in results that lack the metric. */
+function statesOf(arms: readonly Arm[]): string[] {
+  return [...new Set(arms.flatMap(completedRuns).flatMap(({ recall }) => Object.keys(recall ?? {})))].sort();
+}
+
+/** The recall of every setting, and the confusion matrices of the chosen ones. */
+export function stateTables(context: ComparisonContext, decision: Decision): readonly Table[] {
+  const states = statesOf(context.study.arms);
+  if (states.length === 0) return [];
+  const metrics = [
+    "accuracy",
+    ...states.map((state) => `recall.${state}`),
+    "accuracyOverGroups.low",
+    "accuracyOverGroups.high",
+    "messagesPerNodeHour",
+  ];
+  const notes = [
+    ...baselineNotes(context.study.arms),
+    "The group CI is the 95 % interval of the mean accuracy over all groups like the held-out ones.",
+  ];
+  return [
+    ...metricTable(context, metrics, { id: "recall", caption: "Recall of each state", notes, isDetail: true }),
+    confusionTable(decision, states, context.names),
+  ];
+}
+
+function confusionTable({ groups }: Decision, states: readonly string[], names: ArmNames): Table {
+  const chosen = groups.flatMap(({ factors, entries }) =>
+    entries.map(({ arm, quoted, simulated }) => ({
+      heading: [names.settings(factors), names.label({ protocol: arm.protocol, settings: simulated.choices })],
+      // Interpolated shares would not add up.
+      runs: completedRuns(arm.match?.between ? simulated : quoted),
+    })),
+  );
+  // A state may be estimated without ever being true.
+  const pairs = new Set(chosen.flatMap(({ runs }) => runs.flatMap(({ confusion }) => Object.keys(confusion ?? {}))));
+  const prefixes = states.map((state) => confusionKey(state, ""));
+  const estimated = [...pairs].map((pair) => pair.slice(prefixes.findLast((one) => pair.startsWith(one))?.length));
+  const estimates = [...new Set([...states, ...estimated.sort()])];
+  const matrices = chosen.map(({ heading, runs }) => ({
+    heading: heading.filter(Boolean).join(", "),
+    rows: states.flatMap((state) => {
+      const shares = estimates.map((one) => sumOf(runs.map((run) => run.confusion?.[confusionKey(state, one)] ?? 0)));
+      const total = sumOf(shares);
+      return total === 0 ? [] : { label: state, cells: shares.map((share) => ((100 * share) / total).toFixed(1)) };
+    }),
+  }));
+  const isInterpolated = groups.some(({ entries }) => entries.some(({ arm }) => arm.match?.between));
+  return {
+    id: "confusion",
+    caption: "Confusion matrices",
+    labelTitle: "True state",
+    columns: estimates.map((state) => ({ title: state || "no estimate", unit: "%" })),
+    groups: matrices.filter(({ rows }) => rows.length > 0),
+    notes: [
+      "Each row splits the time in a true state by the subscribers' estimate.",
+      ...(isInterpolated ? ["An interpolated setting is shown by its simulated neighbour."] : []),
+    ],
+    isDetail: true,
+  };
+}
+
+function baselineNotes(arms: readonly Arm[]): string[] {
+  const byFactors = Map.groupBy(arms, ({ circumstances }) => JSON.stringify(circumstances));
+  const shares = [...byFactors.values()]
+    .map((some) => meanOf(some.flatMap((arm) => meanMetric(arm, BASELINE) ?? [])))
+    .filter(Number.isFinite);
+  if (shares.length === 0) return [];
+  const ends = new Set([Math.min(...shares), Math.max(...shares)].map((share) => valueText(BASELINE, share)));
+  return [`Always answering the commonest state gives ${[...ends].join(" to ")}.`];
+}
+
+/** The notes below the summary: the baseline, and the first row's interval over groups. */
+export function stateNotes({ groups }: Decision, names: ArmNames): string[] {
+  const arms = groups.flatMap(({ entries }) => entries.map(({ quoted }) => quoted));
+  const [low, high] = ["low", "high"].map((end) => arms[0] && meanMetric(arms[0], `accuracyOverGroups.${end}`));
+  if (groups.length > 1 || low === undefined || high === undefined) return baselineNotes(arms);
+  const name = names.name({ protocol: arms[0].protocol, settings: {} });
+  const range = `${Math.floor(100 * low)} to ${Math.ceil(100 * high)} %`;
+  return [...baselineNotes(arms), `Over groups, the accuracy of ${name} is ${range} (95 % CI).`];
+}
+
+/** Appends to a text on intervals what those of a held-out trial leave out. */
+export function withHeldOutCaveats(text: string, decision: Decision): string {
+  const { arms, seeds } = decision.study;
+  if (arms.every((arm) => meanMetric(arm, "accuracy") === undefined)) return text;
+  return [
+    text,
+    ...(hasChoice(decision) ? ["Thresholds were chosen on the held-out recordings."] : []),
+    ...(seeds.length > 1 ? ["Intervals over seeds do not cover other recordings."] : []),
+  ].join(" ");
+}
+
+/** Warns of protocols that a constant answer would match. Those that are not eligible matter only if none is. */
+export function baselineWarnings({ study, groups }: Decision): Diagnostic[] {
+  const useless = groups
+    .flatMap(({ entries }) => (entries.some(isEligible) ? entries.filter(isEligible) : entries))
+    .filter(({ quoted }) => (meanMetric(quoted, "accuracy") ?? 1) <= (meanMetric(quoted, BASELINE) ?? -1));
+  if (useless.length === 0) return [];
+  const protocols = [...new Set(useless.map(({ arm }) => arm.protocol))];
+  const names = new ArmNames(study);
+  const list = joinList(protocols.map((protocol) => names.name({ protocol, settings: {} })));
+  const text = `Always answering the commonest state is at least as accurate as ${list}${groups.length > 1 ? ", in some rows" : ""}. Filter less, train a better model, or limit the lowest recall in verdict.require.`;
+  return [diagnose("no-better-than-commonest", text, { values: { protocols } })];
+}

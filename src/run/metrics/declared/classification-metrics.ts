@@ -1,0 +1,40 @@
+/** What `accuracy` alone hides: rare states, and the differences between groups. */
+import type { StateScores } from "../../estimates/state-tally.ts";
+import type { MetricDeclarations } from "../metric-types.ts";
+import { metric, optionalMetric } from "./constructors.ts";
+
+export const CLASSIFICATION_METRICS = {
+  recall: metric("byName", "", {
+    label: "recall",
+    better: "more",
+    isShare: true,
+    doc: "`accuracy` during each true state that occurred",
+    compute: (scores) => scores?.recall ?? {},
+  }),
+  lowestRecall: optionalMetric("number", "", {
+    label: "lowest recall",
+    better: "more",
+    isShare: true,
+    doc: "the lowest `recall` of any state",
+    compute: (scores) => (scores ? Math.min(...Object.values(scores.recall)) : null),
+  }),
+  confusion: metric("counts", "", {
+    label: "confusion",
+    isShare: true,
+    doc: "share of the labelled time by true state and estimate, such as `bad→ok`; `bad→` has no estimate",
+    compute: (scores) => scores?.confusion ?? {},
+  }),
+  commonestStateShare: optionalMetric("number", "", {
+    label: "commonest state",
+    isShare: true,
+    doc: "the `accuracy` of always answering the commonest state",
+    compute: (scores) => scores?.commonestShare ?? null,
+  }),
+  accuracyOverGroups: optionalMetric("interval", "", {
+    label: "group CI",
+    better: "more",
+    isShare: true,
+    doc: "95 % confidence interval of `accuracy` over the held-out groups that were replayed",
+    compute: (scores) => scores?.interval ?? null,
+  }),
+} satisfies MetricDeclarations<StateScores>;

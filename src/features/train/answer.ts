@@ -50,6 +50,7 @@ export const NETWORK_NAMES = {
 
 const METHOD_NAMES: { readonly [method in Method]: string } = {
   label: "label from the node",
+  featureLabel: "label from features",
   vector: "vector, int8",
   ternaryVector: "vector, ternary",
   features: "features",

@@ -7,8 +7,8 @@ import { sampleWindows } from "./examples.ts";
 import { operationsOf } from "./fit-model.ts";
 import type { ModelPlan } from "./plan.ts";
 
-/** The node's classifier, and the receiver of each kind of message. */
-export type Method = "label" | "vector" | "ternaryVector" | "features" | "channels";
+/** The node's classifiers, and the receiver of each kind of message. */
+export type Method = "label" | "featureLabel" | "vector" | "ternaryVector" | "features" | "channels";
 
 /** A method's results on held-out windows, each of which arrives. */
 export interface Score {
@@ -44,8 +44,17 @@ export function evaluateModel(model: TrainedModel, plan: ModelPlan) {
   const [features, samples] = [model.features(0), model.channels(0)].map(({ work, describe, classify }) =>
     score(work, (window) => classify(describe(window))),
   );
-  const { work, probabilities } = model.classifier(0);
-  const label = score(work, (window) => argmax(probabilities(window)));
-  const scores: { readonly [method in Method]: Score } = { label, vector, ternaryVector, features, channels: samples };
+  // A newly trained model has both.
+  const [label, featureLabel] = [model.classifier(0), model.featureClassifier(0)!].map(({ work, probabilities }) =>
+    score(work, (window) => argmax(probabilities(window))),
+  );
+  const scores: { readonly [method in Method]: Score } = {
+    label,
+    featureLabel,
+    vector,
+    ternaryVector,
+    features,
+    channels: samples,
+  };
   return { windows: windows.length, scores };
 }

@@ -6,6 +6,7 @@ import { groupsOfSplit, windowsOfSplit } from "../../../models/encoder/trained/p
 import { TrainedModel } from "../../../models/encoder/trained/trained-model.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
 import type { BuiltWorld } from "../setup/world.ts";
+import { formatCountOf } from "../text/text-format.ts";
 
 /** Our choice: with fewer, the interval of a perfect score reaches down to about a half. */
 const MIN_GROUPS = 5;
@@ -13,7 +14,7 @@ const MIN_GROUPS = 5;
 /** Warns if so few groups are held out that the split may decide the accuracy. */
 export function fewGroupsWarnings(groups: number): Diagnostic[] {
   if (groups >= MIN_GROUPS) return [];
-  const text = `The accuracy rests on ${groups} held-out group${groups === 1 ? "" : "s"}, and may be very different on others. Hold out at least ${MIN_GROUPS}, or compare several choices of sensor.heldOut.`;
+  const text = `The accuracy rests on ${formatCountOf(groups, "held-out group")}, and may be very different on others. Hold out at least ${MIN_GROUPS}, or compare several choices of sensor.heldOut.`;
   return [diagnose("few-held-out-groups", text, { path: "sensor.heldOut", values: { groups } })];
 }
 

@@ -21,7 +21,7 @@ export function resampleStretch(
   const positions = stretch.positions!;
   const values = new Float32Array(count * width);
   for (let row = 0; row < count; row++) copyRow(order[first + row]!, values, row * width);
-  if (count < 2) return values;
+  if (count < 2) return changeRate(values, width, 1, sampleCount(stretch));
   const span = positions[count - 1]! - positions[0]!;
   let shortest = span;
   for (let row = 1; row < count; row++) shortest = Math.min(shortest, positions[row]! - positions[row - 1]!);

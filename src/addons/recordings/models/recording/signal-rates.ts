@@ -94,7 +94,7 @@ function measureRate(stretchesUs: readonly Float64Array[], usualUs: number, peri
   const hasRepeats = stretchesUs.some((times) => times.some((us, at) => at > 0 && us === times[at - 1]));
   // Times that are coarser than the samples hide up to one step of each stretch.
   const slackUs = hasRepeats ? stretchesUs.length * usualUs : END_JITTER * periodUs;
-  const hz = (steps * US_PER_S) / elapsedUs;
+  const hz = (steps * US_PER_S) / stretchesUs.reduce((sum, times) => sum + (times.length - 1) * meanStepUs(times), 0);
   const spanUs = (UNEVEN_STEPS * elapsedUs) / steps;
   const isOff = (us: number) => Math.abs(us - spanUs) > UNEVEN_SHARE * spanUs + usualUs;
   return {
@@ -104,6 +104,14 @@ function measureRate(stretchesUs: readonly Float64Array[], usualUs: number, peri
       times.some((us, at) => at >= UNEVEN_STEPS && isOff(us - times[at - UNEVEN_STEPS]!)),
     ),
   };
+}
+
+/** A clock that is coarser than the samples is exact only where it ticks. */
+function meanStepUs(timesUs: Float64Array): number {
+  const endUs = timesUs.at(-1)!;
+  const [first, last] = [timesUs.lastIndexOf(0) + 1, timesUs.indexOf(endUs)];
+  const isCoarse = first < last && (first > 1 || last < timesUs.length - 1);
+  return isCoarse ? (endUs - timesUs[first]!) / (last - first) : endUs / Math.max(1, timesUs.length - 1);
 }
 
 /** @param rates slowest first */
@@ -131,7 +139,7 @@ function refuseRates(rates: readonly MeasuredRate[], { rateHz, resample }: Timin
 
 /** The rows' times in periods; `undefined` if they lie on the grid already. */
 function findPositions(timesUs: Float64Array, periodUs: number): Float64Array | undefined {
-  const meanUs = timesUs.at(-1)! / (timesUs.length - 1);
+  const meanUs = meanStepUs(timesUs);
   if (!(meanUs > 0)) return undefined;
   // What the rounding of the times explains is no jitter. A tick of about one step cannot be told from a lost sample.
   let tickUs = US_PER_S;

@@ -9,6 +9,8 @@ export interface Stretch {
   count: number;
   /** If it is to be resampled: each row's time in sampling periods, increasing. */
   readonly positions?: Float64Array | undefined;
+  /** If it was cut from a longer one: its part of the samples. */
+  readonly samples?: number;
 }
 
 export interface Stretches {
@@ -88,7 +90,8 @@ function findUsualSteps(sampledUs: readonly (readonly number[])[], periodUs: num
 }
 
 /** The number of samples that a stretch yields. Its last row lasts one mean step. */
-export function sampleCount({ count, positions }: Stretch): number {
+export function sampleCount({ count, positions, samples }: Stretch): number {
+  if (samples !== undefined) return samples;
   if (positions === undefined || count < 2) return count;
   return Math.round(((positions[count - 1]! - positions[0]!) * count) / (count - 1));
 }

@@ -59,18 +59,27 @@ function cutBlocks({ states }: SignalRows, order: Uint32Array, stretches: readon
   const blocks = assignBlocks(Array.from(byRecording.values(), (own) => own.flat().filter((state) => state >= 0)));
   let [seen, block] = [0, 0];
   return stretches.flatMap((stretch, index) => {
-    const starts: { readonly first: number; readonly block: number }[] = [];
+    const starts: { readonly first: number; readonly sample: number; readonly block: number }[] = [];
     windowStates[index]!.forEach((state, at) => {
       if (state >= 0) block = blocks[seen++]!;
-      if (block !== starts.at(-1)?.block) starts.push({ first: rowOfSample(stretch, at * length), block });
+      if (block !== starts.at(-1)?.block)
+        starts.push({ first: rowOfSample(stretch, at * length), sample: at * length, block });
     });
     return starts
-      .map(({ first, block }, at) => {
+      .map(({ first, sample, block }, at) => {
         const end = starts[at + 1]?.first ?? stretch.first + stretch.count;
         const positions = stretch.positions?.subarray(first - stretch.first, end - stretch.first);
-        return { recording: stretch.recording, first, count: end - first, positions, group: `block-${block + 1}` };
+        const samples = (starts[at + 1]?.sample ?? sampleCount(stretch)) - sample;
+        return {
+          recording: stretch.recording,
+          first,
+          count: end - first,
+          positions,
+          samples,
+          group: `block-${block + 1}`,
+        };
       })
-      .filter((one) => sampleCount(one) >= length);
+      .filter(({ count }) => count > 0);
   });
 }
 

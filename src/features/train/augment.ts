@@ -13,8 +13,9 @@ export function remount(samples: Int8Array, channels: number, unit: number, rand
     for (let i = channel; i < samples.length; i += channels) sum += samples[i];
     const gain = 1 + MAX_GAIN_CHANGE * (2 * random() - 1);
     const offset = ((1 - gain) * sum * channels) / samples.length + MAX_OFFSET * unit * (2 * random() - 1);
+    // `Math.round` branches on the fraction, which the processor cannot predict.
     for (let i = channel; i < samples.length; i += channels)
-      varied[i] = Math.max(-INT8_MAX, Math.min(INT8_MAX, Math.round(gain * samples[i] + offset)));
+      varied[i] = Math.max(-INT8_MAX, Math.min(INT8_MAX, Math.floor(gain * samples[i] + offset + 0.5) | 0));
   }
   return varied;
 }

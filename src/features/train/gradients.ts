@@ -44,15 +44,16 @@ export function lossAndGradients(tf: TensorFlow, network: TrainingNetwork, { siz
     const positions = extents[at + 1].length * layer.pool;
     const rows = size * positions;
     const [patches, fromPatches] = toPatches(values, extents[at], layer, positions, rows);
-    const biases = new Float32Array(outputs);
+    // Holds the sums, then their slopes, then their gradient.
+    const sums = multiply(tf, patches, rows, weights, outputs, false, true);
     apply([
-      multiply(tf, patches, rows, weights, outputs, false, true),
-      (gradient) => {
-        gradients[at] = { weights: multiply(tf, gradient, rows, patches, rows, true, false), biases };
-        return at === 0 ? gradient : fromPatches(multiply(tf, gradient, rows, weights, outputs, false, false));
+      activateAndPool(sums, layer, at !== kept - 1 && at !== layers.length - 1),
+      (outer) => {
+        const biases = unpool(sums, layer, outer);
+        gradients[at] = { weights: multiply(tf, sums, rows, patches, rows, true, false), biases };
+        return at === 0 ? sums : fromPatches(multiply(tf, sums, rows, weights, outputs, false, false));
       },
     ]);
-    apply(activateAndPool(values, layer, at !== kept - 1 && at !== layers.length - 1, biases));
   }
   const { loss, gradient } = (network.loss === "softmax" ? crossEntropy : huber)(values, targets, size);
   backs.reduceRight<Float32Array>((outer, back) => back(outer), gradient);
@@ -97,44 +98,60 @@ function toPatches(
 ): Step {
   if (length === 1) return [values, (gradient) => gradient];
   const width = layer.kernel * channels;
-  const startOf = (row: number) => (Math.floor(row / positions) * length + (row % positions) * layer.stride) * channels;
-  const patches = new Float32Array(rows * width);
-  for (let row = 0; row < rows; row++)
-    for (let i = 0, start = startOf(row); i < width; i++) patches[row * width + i] = values[start + i];
-  const back = (outer: Float32Array) => {
-    const gradient = new Float32Array(values.length);
-    for (let row = 0; row < rows; row++)
-      for (let i = 0, start = startOf(row); i < width; i++) gradient[start + i] += outer[row * width + i];
-    return gradient;
-  };
-  return [patches, back];
+  const starts = new Int32Array(rows);
+  for (let row = 0, first = 0; row < rows; first += length)
+    for (let position = 0; position < positions; position++)
+      starts[row++] = (first + position * layer.stride) * channels;
+  return [gather(values, starts, width), (outer) => scatter(outer, starts, width, values.length)];
 }
 
-/** Adds the biases, applies ReLU, and takes the mean of every `pool` rows. On the way back it fills `biasGradient`. */
-function activateAndPool(
-  sums: Float32Array,
-  { outputs, pool, biases }: RealLayer,
-  hasRelu: boolean,
-  biasGradient: Float32Array,
-): Step {
-  const rows = sums.length / outputs;
+// The inner loops have functions of their own: V8 reloads and checks a variable at every use if a closure shares it.
+
+function gather(values: Float32Array, starts: Int32Array, width: number): Float32Array {
+  const patches = new Float32Array(starts.length * width);
+  for (let row = 0, at = 0; row < starts.length; row++)
+    for (let i = starts[row], end = i + width; i < end; i++) patches[at++] = values[i];
+  return patches;
+}
+
+function scatter(patches: Float32Array, starts: Int32Array, width: number, length: number): Float32Array {
+  const sums = new Float32Array(length);
+  for (let row = 0, at = 0; row < starts.length; row++)
+    for (let i = starts[row], end = i + width; i < end; i++) sums[i] += patches[at++];
+  return sums;
+}
+
+/** Adds the biases, applies ReLU, and takes the mean of every `pool` rows. Each of `sums` is replaced by the result's slope for it. */
+function activateAndPool(sums: Float32Array, { outputs, pool, biases }: RealLayer, hasRelu: boolean): Float32Array {
   const pooled = new Float32Array(sums.length / pool);
-  const slopes = new Float32Array(sums.length);
-  for (let row = 0, at = 0; row < rows; row++)
-    for (let i = 0, to = Math.floor(row / pool) * outputs; i < outputs; i++, at++) {
-      const sum = sums[at] + biases[i];
-      slopes[at] = (hasRelu ? Number(sum > 0) : 1) / pool;
-      pooled[to + i] += slopes[at] * sum;
-    }
-  const back = (outer: Float32Array) => {
-    for (let row = 0, at = 0; row < rows; row++)
-      for (let i = 0, to = Math.floor(row / pool) * outputs; i < outputs; i++, at++) {
-        slopes[at] *= outer[to + i];
-        biasGradient[i] += slopes[at];
+  const share = Math.fround(1 / pool);
+  const threshold = hasRelu ? 0 : Number.NEGATIVE_INFINITY;
+  for (let to = 0; to < pooled.length; to += outputs)
+    for (let i = 0, end = (to + outputs) * pool; i < outputs; i++) {
+      const bias = biases[i];
+      let mean = 0;
+      for (let at = to * pool + i; at < end; at += outputs) {
+        const sum = sums[at] + bias;
+        const slope = +(sum > threshold) * share;
+        sums[at] = slope;
+        mean = Math.fround(mean + slope * sum);
       }
-    return slopes;
-  };
-  return [pooled, back];
+      pooled[to + i] = mean;
+    }
+  return pooled;
+}
+
+/** The way back through {@link activateAndPool}: turns `slopes` into the gradient of the sums, and returns that of the biases. */
+function unpool(slopes: Float32Array, { outputs, pool }: RealLayer, outer: Float32Array): Float32Array {
+  const biases = new Float32Array(outputs);
+  for (let to = 0, at = 0; to < outer.length; to += outputs)
+    for (let row = 0; row < pool; row++)
+      for (let i = 0; i < outputs; i++, at++) {
+        const gradient = Math.fround(slopes[at] * outer[to + i]);
+        slopes[at] = gradient;
+        biases[i] += gradient;
+      }
+  return biases;
 }
 
 /** Keeps a zero vector from dividing by zero. */

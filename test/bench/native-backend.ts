@@ -9,9 +9,10 @@ import { RESOLVED_FILE } from "../../src/run/store/result-folder.ts";
 import { writeScenario } from "../addons/text/neural/small-network.ts";
 import { resonance } from "../cli/launch.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
+import { madeUpTable, SCENARIO } from "../support/made-up-models.ts";
 import { VECTORS_DIGEST, vectorsDigest } from "../support/vectors-digest.ts";
 
-const { folder, remove } = temporaryFolder();
+const { folder, remove, write } = temporaryFolder();
 afterAll(remove);
 const scenario = writeScenario(folder);
 const TEXTS = [...new Set(MESSAGE_PAIRS.flatMap(({ first, second }) => [first, second]))];
@@ -82,4 +83,21 @@ it("does not reuse a sweep's results of the other back end", () => {
   command("native-cache", ...words, "--backend", "native");
   // Only a simulation fills the cache.
   expect(readdirSync(join(folder, "native-cache", "vectors"))).toEqual([expect.stringMatching(/-native$/)]);
+});
+
+it("trains as accurately as WebAssembly, and the same model in any number of threads", () => {
+  write("signal.csv", madeUpTable());
+  write("waves.yaml", SCENARIO);
+  const trainOn = (backend: Backend, workers: string) => {
+    const flags = ["--backend", backend, "--workers", workers, "--json"];
+    const training = JSON.parse(command("train-cache", "train", join(folder, "waves.yaml"), ...flags));
+    expect(training.backend).toBe(backend);
+    for (const { accuracy } of Object.values<{ accuracy: number }>(training.models[0].scores))
+      expect(accuracy).toBeGreaterThan(0.95);
+    return readFileSync(join(folder, "model.json"), "utf8");
+  };
+  const native = trainOn("native", "1");
+  expect(trainOn("native", "3")).toBe(native);
+  // The same bits would mean a fallback.
+  expect(trainOn("wasm", "1")).not.toBe(native);
 });

@@ -102,6 +102,21 @@ describe("progress", () => {
     expect(written.at(-1)).toMatch(/46 %, about 34 s left/);
   });
 
+  it("follows one of the networks that train in parallel, and then the next", () => {
+    const { stream, written } = fakeStderr({ isTTY: true });
+    let nowMs = 0;
+    const progress = createProgress(stream, () => (nowMs += 500));
+    const show = (network: string, done: number) => progress.show({ name: "training", network, done });
+    show("a", 0);
+    show("b", 0);
+    show("a", 0.5);
+    show("b", 0.25);
+    expect(written.at(-1)).toContain("50 %");
+    show("a", 1);
+    show("b", 0.75);
+    expect(written.at(-1)).toContain("75 %");
+  });
+
   it("shows the remaining time once there is an estimate", () => {
     expect(stageText(simulating(0.5))).toMatch(/^50 %\D*$/);
     expect(stageText(simulating(0.5), 9001)).toBe("50 %, about 10 s left");

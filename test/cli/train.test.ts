@@ -86,6 +86,11 @@ describe("resonance train", () => {
     expect(stderr).toContain(named);
   });
 
+  it("refuses zero workers", async () => {
+    expect((await called("train", file, "--workers", "0")).code).toBe(2);
+    await expect(train(file, { workers: 0 })).rejects.toBeInstanceOf(QuestionError);
+  });
+
   it("throws a QuestionError in the library for a file that is not a model", async () => {
     await expect(train(file, { set: [`encoder.model=${file}`] })).rejects.toBeInstanceOf(QuestionError);
   });

@@ -35,6 +35,8 @@ export interface Processor {
   readonly models?: ModelMemory;
   /** It cannot run a trained network with other weights. */
   readonly isTernaryOnly?: true;
+  /** If `activeA` follows from a measured energy: the processor that this one stands for. */
+  readonly original?: Processor;
 }
 
 /** A node's board and optional accelerator. */
@@ -52,13 +54,14 @@ export function workDurationUs(work: Work, processor: Processor, samples = 1): n
   const movedBytes = modelBytes + samples * (bytes - modelBytes);
   const utilisation = modelBytes > 0 ? (processor.models?.reachedShare ?? 1) : 1;
   const layersS = (layers * (processor.layerUs ?? 0)) / US_PER_S;
-  const seconds =
-    layersS +
-    Math.max((samples * operations) / (utilisation * processor.operationsPerS), movedBytes / processor.bytesPerS);
+  const countedS = (samples * operations) / (utilisation * processor.operationsPerS);
+  const measuredS = (samples * (work.measured?.timeUs ?? 0)) / US_PER_S;
+  const seconds = layersS + Math.max(countedS + measuredS, movedBytes / processor.bytesPerS);
   return seconds === 0 ? 0 : processor.wakeUs + Math.ceil((modelLoadTimeS(modelBytes, processor) + seconds) * US_PER_S);
 }
 
-function modelLoadTimeS(modelBytes: number, { models }: Processor): number {
+/** The time that each call spends on loading a model; 0 if the processor keeps it. */
+export function modelLoadTimeS(modelBytes: number, { models }: Processor): number {
   return models === undefined || modelBytes <= models.keptBytes ? 0 : modelBytes / models.loadBytesPerS;
 }
 
@@ -85,6 +88,16 @@ export function canRun({ isTernaryOnly }: Processor, { weights = "ternary" }: Wo
  * its sleep current.
  */
 export function selectProcessor(work: Work, { board, accelerator }: ComputingParts): Processor {
-  if (accelerator !== undefined && work.forAccelerator === true && canRun(accelerator, work)) return accelerator;
-  return { ...boardProcessor(board), sleepA: accelerator?.sleepA ?? 0 };
+  const isAccelerated = accelerator !== undefined && work.forAccelerator === true && canRun(accelerator, work);
+  const processor = isAccelerated ? accelerator : { ...boardProcessor(board), sleepA: accelerator?.sleepA ?? 0 };
+  return withMeasuredCurrent(processor, work, board);
+}
+
+/** A processor has one current: the mean at which `work` takes its measured energy, and the usual one for the rest of its time. */
+function withMeasuredCurrent(processor: Processor, work: Work, { supplyV }: Board): Processor {
+  const { measured } = work;
+  if (measured?.energyJ === undefined) return processor;
+  const measuredA = (measured.energyJ / supplyV / measured.timeUs) * US_PER_S;
+  const share = measured.timeUs / workDurationUs(work, processor);
+  return { ...processor, activeA: share * measuredA + (1 - share) * processor.activeA, original: processor };
 }

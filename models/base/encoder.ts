@@ -8,8 +8,21 @@ export type { Codeword } from "./sample-encoder.ts";
 export interface Encoder extends SampleEncoder {
   /** For a trained encoder: the models in its file, which its rivals use too. */
   readonly windowModel?: WindowModel | undefined;
-  /** Where nodes have different trained encoders: all of them. This one is the first. */
+  /** Where nodes have different trained encoders or tables: all of them. This one is the first. */
   readonly list?: readonly Encoder[] | undefined;
   /** With a {@link list}, in a protocol's context: a node's index in it. */
   readonly indexOf?: ((node: string) => number) | undefined;
+}
+
+/** A copy with more members. Unlike a spread, it keeps the methods of an encoder that is an instance of a class. */
+export function extendEncoder(encoder: Encoder, more: Pick<Encoder, "list" | "indexOf">): Encoder {
+  return {
+    ...encoder,
+    encode: encoder.encode.bind(encoder),
+    distance: encoder.distance.bind(encoder),
+    decode: encoder.decode.bind(encoder),
+    recognise: encoder.recognise.bind(encoder),
+    distanceInSensorUnits: encoder.distanceInSensorUnits.bind(encoder),
+    ...more,
+  };
 }

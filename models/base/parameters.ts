@@ -9,7 +9,7 @@
 /**
  * What a quantity measures, and the unit in which a model receives it:
  * time µs (integer) · age d · frequency Hz · length, coordinate (signed) m · speed m/s · power dBm · decibel dB · current A · charge C · voltage V ·
- * fraction 0…1 · data-rate bit/s · size bytes · drift ppm · watts W · temperature °C · sensor the unit of the scenario's sensor.
+ * fraction 0…1 · data-rate bit/s · size bytes · drift ppm · watts W · energy J · temperature °C · sensor the unit of the scenario's sensor.
  */
 export type Dimension =
   | "time"
@@ -28,6 +28,7 @@ export type Dimension =
   | "size"
   | "drift"
   | "watts"
+  | "energy"
   | "temperature"
   | "sensor";
 

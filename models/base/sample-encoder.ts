@@ -22,6 +22,8 @@ export interface SampleEncoder {
   readonly backend?: string | undefined;
   /** Whether it reads the ground truth, which no real node can. */
   readonly readsTruth?: boolean;
+  /** Whether it looks up the vectors of a user's model, and so can encode only the sensor's own samples. */
+  readonly isTable?: boolean;
   /** Cost of encoding one sample and comparing it with the previous one. */
   readonly work: Work;
   /**
@@ -31,7 +33,7 @@ export interface SampleEncoder {
   encode(value: number, label: number): Codeword;
   /** For a trained encoder: encodes any window, given in the form of `windowModel.channels(0)`, without smoothing. */
   encodeSamples?(samples: Int8Array): Codeword;
-  /** For a trained encoder: the codeword for any vector of its space. */
+  /** For a trained encoder or a table: the codeword for any vector of its space. */
   quantise?(vector: ArrayLike<number>): Codeword;
   /** Cosine distance 1 − a·b/(‖a‖‖b‖) in [0, 2] (two zero vectors 0, one zero vector 1). */
   distance(a: Codeword, b: Codeword): number;

@@ -15,4 +15,15 @@ export interface Work {
   readonly forAccelerator?: true;
   /** The weights of a trained network, which decide whether an accelerator can run it. If omitted, every accelerator can. */
   readonly weights?: WeightFormat;
+  /** A part that was measured, in addition to `operations`. Without `energyJ`, it draws the processor's current. */
+  readonly measured?: { readonly timeUs: number; readonly energyJ: number | undefined };
+}
+
+/** The same computation several times in one call. */
+export function repeatWork(work: Work, times: number): Work {
+  const { operations, bytes, measured } = work;
+  const repeated = { ...work, operations: times * operations, bytes: times * bytes };
+  if (measured === undefined) return repeated;
+  const { timeUs, energyJ } = measured;
+  return { ...repeated, measured: { timeUs: times * timeUs, energyJ: energyJ && times * energyJ } };
 }

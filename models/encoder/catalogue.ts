@@ -3,6 +3,7 @@
 import { levelBundle } from "./level-bundle.ts";
 import { levelHdc } from "./level-hdc.ts";
 import { oracleLabel } from "./oracle-label.ts";
+import { table } from "./table/table.ts";
 import { encoderList } from "./trained/encoder-list.ts";
 import { trained } from "./trained/trained.ts";
 
@@ -10,6 +11,7 @@ export const encoders = {
   "level-hdc": levelHdc,
   "level-bundle": levelBundle,
   trained,
+  table,
   list: encoderList,
   "oracle-label": oracleLabel,
 } as const;

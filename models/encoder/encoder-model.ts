@@ -16,6 +16,10 @@ export interface EncoderContext extends SampleSymbols {
   readonly earlyRange: readonly [number, number] | undefined;
   /** Returns the preloaded text of a file that a setting names. */
   readonly text?: ((path: string) => string) | undefined;
+  /** Returns a file in chunks, with its hash, if it is not held as one string. */
+  readonly long?:
+    | ((path: string) => (Iterable<string> & { readonly sha256?: string | undefined }) | undefined)
+    | undefined;
   /** Supplies precomputed vectors for encoders that load asynchronously, since a run is synchronous. */
   readonly encoded?: EncodeTexts | undefined;
   /** Hashes the training groups of `signal`, with their labels. */
@@ -46,7 +50,7 @@ export function requireTexts({ texts, signal }: EncoderContext): TextTable {
     throw new EncoderError(
       "This encoder takes text, but the sensor produces windows of a signal.",
       ["kind"],
-      "Use trained.",
+      "Use trained or table.",
     );
   throw new EncoderError(
     "This encoder takes text, but the sensor produces readings.",
@@ -63,7 +67,7 @@ export function requireReadings(context: EncoderContext): void {
   if (!isSymbolic(context)) return;
   const [inputKind, remedy] =
     context.signal !== undefined
-      ? ["windows of a signal", "trained"]
+      ? ["windows of a signal", "trained or table"]
       : context.texts === undefined
         ? ["several quantities", "level-bundle"]
         : ["texts", "letter-grams, use-lite or network"];

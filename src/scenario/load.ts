@@ -25,8 +25,8 @@ import { MAXIMUM_PROBLEMS, parseYaml } from "./parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "./problem.ts";
 import { deepFreeze, type Scenario, type Settings, type TopologySettings } from "./resolved.ts";
 import { isSettings } from "./shape.ts";
-import { expandScenario } from "./short-forms.ts";
-import { shortEncoderPath } from "./trained-encoders.ts";
+import { expandScenario, hasWindows } from "./short-forms.ts";
+import { nameTableModels, shortEncoderPath } from "./trained-encoders.ts";
 import { describeValue, formatAlternatives, type InvalidSetting, type SettingPath } from "./value-error.ts";
 import { YamlLocator } from "./yaml-locator.ts";
 
@@ -116,6 +116,7 @@ export class ScenarioLoader {
     if (all.length > 0) return failure(all);
 
     rebaseFiles(decoded, overrides, { workingDirectory, directory });
+    if (hasWindows(root)) nameTableModels(decoded);
     const replacesProtocols = overrides.some(({ path }) => path.length === 1 && path[0] === "protocols");
     const { sensorUnit } = decoder;
     const readable = encodeScenario(decoded, sensorUnit);
@@ -181,7 +182,7 @@ function applyOverrides(root: object, overrides: readonly Override[]) {
   return { root: copy, blocked: overrides.flatMap(apply) };
 }
 
-function valueAt(root: object, path: SettingPath): unknown {
+export function valueAt(root: object, path: SettingPath): unknown {
   return path.reduce<unknown>((at, key) => (at as { [key: string]: unknown } | null)?.[key], root);
 }
 

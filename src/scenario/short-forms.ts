@@ -180,7 +180,7 @@ function inferPayloads(root: MutableSettings): void {
   root.protocols = Object.fromEntries(entries);
 }
 
-function hasWindows({ sensor }: MutableSettings): boolean {
+export function hasWindows({ sensor }: MutableSettings): boolean {
   const kind = isSettings(sensor) ? sensor.kind : sensor;
   return kind === "windows" || kind === "bearing";
 }
@@ -188,16 +188,19 @@ function hasWindows({ sensor }: MutableSettings): boolean {
 /** Trained encoders leave a large residual even where they lose no accuracy, do not drift, and have anchors that are costly to send. */
 function inferAlignment(root: MutableSettings): void {
   const { protocols } = root;
-  if (!isSettings(protocols) || !hasWindows(root)) return;
+  if (!isSettings(protocols)) return;
+  const isTrained = ({ encoder = root.encoder }: FreeSettings) =>
+    hasWindows(root) || (isSettings(encoder) && Array.isArray(encoder.of) && encoder.of.length > 1);
   // This preset aligns even if the scenario has no such setting.
   const entries = Object.entries(protocols).map(([name, written]) => {
     const entry = typeof written === "string" ? { kind: written } : (written ?? {});
     const isPreset = isSettings(entry) && (entry.kind ?? name) === "resonance-aligned";
-    return [name, isPreset ? { alignment: {}, ...entry } : written];
+    return [name, isPreset && isTrained(entry) ? { alignment: {}, ...entry } : written];
   });
   root.protocols = Object.fromEntries(entries);
-  changeProtocols(root, ({ alignment }) => {
-    if (!isSettings(alignment)) return false;
+  changeProtocols(root, (entry) => {
+    const { alignment } = entry;
+    if (!isSettings(alignment) || !isTrained(entry)) return false;
     const { from = "recordings" } = alignment;
     return {
       alignment: { from, ...(from === "recordings" && { anchors: 64 }), residual: 1.2, probe: "off", ...alignment },

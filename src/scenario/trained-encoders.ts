@@ -2,9 +2,15 @@
 import type { Settings } from "./resolved.ts";
 import type { SettingPath } from "./value-error.ts";
 
-/** Whether an encoder's kind stands for one or several trained encoders. */
+/** Whether an encoder's kind stands for one or several encoders that were trained, here or elsewhere. */
 export function isTrainedKind(kind: unknown): boolean {
-  return kind === "trained" || kind === "list";
+  return kind === "trained" || kind === "table" || kind === "list";
+}
+
+/** Whether an encoder has a model file, whose receivers all protocols use. */
+export function hasReceivers(encoder: unknown): boolean {
+  const { kind, model, of } = (encoder ?? {}) as { kind?: unknown; model?: unknown; of?: readonly unknown[] };
+  return kind === "list" ? hasReceivers(of?.[0]) : isTrainedKind(kind) && model !== undefined;
 }
 
 /** A path into a list of encoders as the short form `encoder: [a, b]` has it; other paths are unchanged. */
@@ -12,14 +18,29 @@ export function shortEncoderPath(path: SettingPath): SettingPath {
   return path.filter((step, at) => step !== "of" || path[at - 1] !== "encoder" || at === 2);
 }
 
-/** The settings of each with their path, the shared encoder first. */
-export function trainedEncoders({ encoder, protocols }: Settings) {
+type EncoderOwners = Pick<Settings, "encoder" | "protocols">;
+
+/** The settings of each encoder of kind `trained` or `table` with their path, the shared encoder first. */
+export function ownEncoders({ encoder, protocols }: EncoderOwners) {
   const own = Object.entries(protocols).map(([name, one]) => ({
     path: ["protocols", name, "encoder"] as SettingPath,
     settings: one.encoder,
   }));
   return [{ path: ["encoder"], settings: encoder }, ...own].flatMap(({ path, settings }) => {
     if (settings?.kind === "list") return settings.of.map((one, at) => ({ path: [...path, "of", at], settings: one }));
-    return settings?.kind === "trained" ? [{ path, settings }] : [];
+    return settings?.kind === "trained" || settings?.kind === "table" ? [{ path, settings }] : [];
   });
+}
+
+/** Those of {@link ownEncoders} that have a model file: all but tables of texts. */
+export function trainedEncoders(owners: EncoderOwners) {
+  return ownEncoders(owners).flatMap(({ path, settings }) =>
+    settings.model === undefined ? [] : [{ path, settings: { ...settings, model: settings.model } }],
+  );
+}
+
+/** Gives each table without a model file one beside it, in place. */
+export function nameTableModels(owners: EncoderOwners): void {
+  for (const { settings } of ownEncoders(owners))
+    if (settings.kind === "table") Object.assign(settings, { model: settings.model ?? `${settings.file}.model.json` });
 }

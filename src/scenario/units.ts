@@ -159,6 +159,13 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
     factors: { mW: "0.001", W: "1", Wp: "1", kW: "1000" },
     printed: ["kW", "W", "mW"],
   },
+  energy: {
+    ...DEFAULTS,
+    noun: "an energy",
+    example: "0.3 mJ",
+    factors: { nJ: "1e-9", uJ: "1e-6", µJ: "1e-6", μJ: "1e-6", mJ: "0.001", J: "1" },
+    printed: ["J", "mJ", "uJ", "nJ"],
+  },
   temperature: {
     ...DEFAULTS,
     noun: "a temperature",

@@ -73,7 +73,12 @@ describe("independently trained encoders", () => {
     const requested = [];
     const watched = { ...view, describe: (window) => requested.push(window) && view.describe(window) };
     const local = { ...first, windowModel: { channels: () => watched } };
-    const settings = { encoders: [{ local }], indexOf: () => 0, signal, networkKey: streamKey("a", "encoder") };
+    const settings = {
+      encoders: [{ local }],
+      indexOf: () => 0,
+      samples: signal,
+      networkKey: streamKey("a", "encoder"),
+    };
     new TrainedSpaces({ ...settings, anchors: 300, from: "recordings" }).anchorBytes("node-1");
     const recordings = requested.map((window) => signal.recordings.findLast((one) => one.first <= window));
     expect(recordings.length).toBe(300);

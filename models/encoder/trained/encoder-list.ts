@@ -1,20 +1,22 @@
-/** Catalogue entry of the encoder `list`: several trained encoders, which are dealt to the nodes in turn. */
-import type { Encoder } from "../../base/encoder.ts";
+/** Catalogue entry of the encoder `list`: several trained encoders or tables, which are dealt to the nodes in turn. */
+import { type Encoder, extendEncoder } from "../../base/encoder.ts";
 import { defineModel, describe, variant } from "../../base/parameters.ts";
 import { pathKeys, SettingError } from "../../base/setting-error.ts";
 import type { EncoderContext } from "../encoder-model.ts";
+import { table } from "../table/table.ts";
 import { trained } from "./trained.ts";
 
 /** Our limit: each takes minutes to train, and results have an entry for each pair. */
 const MAX_ENCODERS = 16;
 
 export const encoderList = defineModel({
-  summary: "Deals independently trained encoders to the nodes in turn; written as encoder: [{ kind: trained, … }, …]",
+  summary:
+    "Deals independently trained encoders or tables to the nodes in turn; written as encoder: [{ kind: trained, … }, …]",
   source: "own definition",
   parameters: describe({
     of: {
       type: "list",
-      of: variant({ trained }, { doc: "A trained encoder." }),
+      of: variant({ trained, table }, { doc: "A trained encoder, or a table of vectors." }),
       minimumLength: 1,
       maximumLength: MAX_ENCODERS,
       doc: "The encoders. Gateways, and protocols that send no vectors, use the first.",
@@ -23,12 +25,12 @@ export const encoderList = defineModel({
   build({ of }, context: EncoderContext): Encoder {
     const list = of.map((settings, index) => {
       try {
-        return trained.build(settings, context);
+        return settings.kind === "table" ? table.build(settings, context) : trained.build(settings, context);
       } catch (error) {
         if (!(error instanceof SettingError)) throw error;
         throw new SettingError({ ...error, path: ["of", index, ...pathKeys(error.path)].join(".") });
       }
     });
-    return list.length === 1 ? list[0] : { ...list[0], list };
+    return list.length === 1 ? list[0] : extendEncoder(list[0], { list });
   },
 });

@@ -19,8 +19,8 @@ export interface ModelFile extends Provenance {
   readonly features: FeatureLayout;
   readonly scaling: { readonly samples: Scaling; readonly features: Scaling };
   readonly networks: {
-    /** On the node: window → vector, and int8 vector → the logits of the known states. */
-    readonly encoder: ModelNetwork;
+    /** On the node: window → vector, and int8 vector → the logits of the known states. A table replaces the first. */
+    readonly encoder?: ModelNetwork;
     readonly classifier: ModelNetwork;
     /** On the node, instead of both: features → the same logits. */
     readonly featureClassifier?: ModelNetwork;
@@ -127,7 +127,7 @@ export function parseModelFile(text: string): ModelFile {
       features: readScaling(scaling.features, "scaling.features", count),
     },
     networks: {
-      encoder: network("encoder", window, weights!, dimensions!),
+      ...(fingerprint.vectors === undefined && { encoder: network("encoder", window, weights!, dimensions!) }),
       classifier: network("classifier", vector, weights === "float" ? "float" : "int8", known.length),
       vector: network("vector", vector, "float", states.length),
       features: network("features", features, "float", states.length),

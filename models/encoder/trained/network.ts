@@ -71,7 +71,7 @@ const WORD_BYTES = 4;
  * The cost of one inference. Every weight counts as a multiply-accumulate, zeros too: the rates of processors and accelerators were
  * derived that way, and the kernel that skips zeros needs three operations for each of the other two thirds. Weights are read once.
  */
-export function networkWork(shape: NetworkShape, format: WeightFormat): Required<Omit<Work, "layers">> {
+export function networkWork(shape: NetworkShape, format: WeightFormat): Required<Omit<Work, "layers" | "measured">> {
   const extents = layerExtents(shape);
   const isFloat = format === "float";
   let operations = 0;

@@ -1,5 +1,6 @@
 /** What a model was trained on and with which settings, and the check that a scenario still agrees with it. */
 import type { SignalWindows, WindowLabels } from "../../base/signal-windows.ts";
+import type { Work } from "../../base/work.ts";
 import type { TrainedSettings } from "./settings.ts";
 
 /** Hashes of the training groups' data. */
@@ -9,6 +10,17 @@ export interface Fingerprint {
   /** Of all labels and evenly spaced windows, with this hop. */
   readonly windows: string;
   readonly hop: number;
+  /** Of their vectors, if these come from a table. */
+  readonly vectors?: string | undefined;
+}
+
+/** The outputs of a user's model, which take the place of the encoder's network. */
+export interface GivenVectors {
+  /** By window. */
+  readonly vectors: readonly Int8Array[];
+  readonly fingerprint: string;
+  /** A node's cost of computing one. */
+  readonly work: Work;
 }
 
 /** Plain JSON; `null` stands for a setting that was left out. */
@@ -52,6 +64,12 @@ export function trainingFingerprint(signal: SignalWindows, labels: WindowLabels)
   return fingerprint;
 }
 
+/** Hashes the vectors of the training groups. */
+export function vectorsFingerprint(signal: SignalWindows, vectors: readonly Int8Array[]): string {
+  const hash = windowsOfSplit(signal, "training").reduce((sum, window) => vectors[window].reduce(mixWord, sum), 1);
+  return (hash >>> 0).toString(16);
+}
+
 /** A round of xxHash32: enough to notice an edit, and as fast in a page, which has no WebAssembly. */
 function mixWord(hash: number, word: number): number {
   const sum = (hash + Math.imul(word, 0x85ebca77)) | 0;
@@ -74,7 +92,12 @@ export function groupsOfSplit({ recordings }: SignalWindows, split: "training" |
 }
 
 /** The provenance of a model that is trained for these settings and this sensor. */
-export function provenanceOf(settings: TrainedSettings, signal: SignalWindows, fingerprint: Fingerprint): Provenance {
+export function provenanceOf(
+  settings: TrainedSettings,
+  signal: SignalWindows,
+  fingerprint: Fingerprint,
+  table?: GivenVectors,
+): Provenance {
   const { channels, rateHz, length, states } = signal;
   const {
     dimensions,
@@ -92,7 +115,7 @@ export function provenanceOf(settings: TrainedSettings, signal: SignalWindows, f
     sensor: { channels, rateHz, length, states },
     settings: { dimensions, weights, objective, knownStates, seed, input, features, filters, hidden, steps },
     trainingGroups: groupsOfSplit(signal, "training"),
-    fingerprint,
+    fingerprint: { ...fingerprint, ...(table && { vectors: table.fingerprint }) },
   };
 }
 
@@ -117,5 +140,8 @@ export function provenanceDifferences(model: Provenance, needed: Provenance): re
   const isSameData =
     found.starts === expected.starts && (found.hop !== expected.hop || found.windows === expected.windows);
   if (data.length === 0 && !isSameData) data.push("other samples or labels in the training groups");
+  if (found.vectors !== undefined && expected.vectors === undefined) return ["a table of vectors"];
+  if (found.vectors === undefined && expected.vectors !== undefined) return ["an encoder of its own, not a table"];
+  if (data.length === 0 && found.vectors !== expected.vectors) data.push("other vectors");
   return [...compare(model.settings, needed.settings), ...data];
 }

@@ -12,6 +12,7 @@ import { featureSet } from "./features.ts";
 import { normaliseInto, SCALING_OPERATIONS, scaleInto } from "./inputs.ts";
 import type { ModelFile, ModelNetwork } from "./model-file.ts";
 import { createInference, type Inference, networkWork } from "./network.ts";
+import type { GivenVectors } from "./provenance.ts";
 import { knownStateIndices } from "./settings.ts";
 import { byContent, byWindow } from "./window-table.ts";
 
@@ -46,7 +47,8 @@ export class TrainedModel implements WindowModel {
   readonly #vector: (window: number) => Int8Array;
   readonly #receivers: { readonly [Form in "vector" | "features" | "channels"]: (components: Int8Array) => number };
 
-  constructor(file: ModelFile, signal: SignalWindows) {
+  /** @param table required if the file has no encoder */
+  constructor(file: ModelFile, signal: SignalWindows, table?: GivenVectors) {
     const { scaling, networks } = file;
     const features = featureSet(signal, file.features);
     const values = signal.length * signal.channels.length;
@@ -59,7 +61,7 @@ export class TrainedModel implements WindowModel {
     const [samples, scaled] = [new Int8Array(values), new Int8Array(features.count)];
     this.file = file;
     this.#signal = signal;
-    this.#work = stageWork(file, signal);
+    this.#work = stageWork(file, signal, table);
     this.#scaleSamples = (window, into) => {
       signal.read(window, raw);
       scaleInto(scaling.samples, raw, into);
@@ -74,16 +76,16 @@ export class TrainedModel implements WindowModel {
       const infer = createInference(network);
       return network.reads === "features" ? (from) => infer(this.#computeFeatures(from, scaled)) : infer;
     };
-    const [encode, ofChannels] = [networks.encoder, networks.channels].map(ofSamples);
+    const [encode, ofChannels] = [networks.encoder && ofSamples(networks.encoder), ofSamples(networks.channels)];
     const [ofVector, ofFeatures] = [networks.vector, networks.features].map((one) => createInference(one));
-    this.#encodeSamples = (from) => quantiseToInt8(encode(from));
+    this.#encodeSamples = (from) => quantiseToInt8(encode!(from));
     this.#samples = byWindow(values, this.#scaleSamples);
     this.#features = byWindow(features.count, (window, row) =>
       this.#computeFeatures(this.#scaleSamples(window, samples), row),
     );
-    this.#vector = byWindow(dimensions, (window, row) =>
-      filled(row, this.#encodeSamples(this.#scaleSamples(window, samples))),
-    );
+    this.#vector = table
+      ? (window) => table.vectors[window]
+      : byWindow(dimensions, (window, row) => filled(row, this.#encodeSamples(this.#scaleSamples(window, samples))));
     this.#receivers = {
       channels: byContent(values, (components) => argmax(ofChannels(fitted(components, values)))),
       features: byContent(features.count, (components) => argmax(ofFeatures(fitted(components, features.count)))),
@@ -194,7 +196,9 @@ export class TrainedModel implements WindowModel {
         work: totalWork(this.#work.encoder, elementwiseWork(passes * dimensions), comparisonWork(dimensions)),
         encode,
         quantise,
-        encodeSamples: (samples) => quantise(this.#encodeSamples(samples)),
+        ...(this.file.networks.encoder
+          ? { encodeSamples: (samples) => quantise(this.#encodeSamples(samples)) }
+          : { isTable: true }),
         distance: (a, b) => (a === b ? 0 : cosineDistance(a.components, b.components)),
         decode: (components) =>
           components.length === dimensions ? stateValue(this.#receivers.vector(components)) : Number.NaN,
@@ -246,7 +250,7 @@ export function argmax(values: ArrayLike<number>): number {
 }
 
 /** The cost on a node of each form of a window, from the sensor's samples on. */
-function stageWork({ networks, features: layout }: ModelFile, signal: SignalWindows) {
+function stageWork({ networks, features: layout }: ModelFile, signal: SignalWindows, table?: GivenVectors) {
   const channels = signal.channels.length;
   const { count, operations, bytes } = featureSet(signal, layout);
   // Each sample is scaled once. Scaling constants count as a model, so processors run features no faster than they run networks.
@@ -257,9 +261,10 @@ function stageWork({ networks, features: layout }: ModelFile, signal: SignalWind
   const fresh = Math.min(Math.max(signal.hop, signal.periodSamples ?? 0), signal.length);
   const samples = scalingWork(fresh * channels, channels);
   const features = totalWork(samples, { operations, bytes }, scalingWork(count, count));
+  const ofNetwork = (network: ModelNetwork) =>
+    totalWork(networkWork(network, network.format), network.reads === "features" ? features : samples);
   const encoder = totalWork(
-    networkWork(networks.encoder, networks.encoder.format),
-    networks.encoder.reads === "features" ? features : samples,
+    table?.work ?? ofNetwork(networks.encoder!),
     elementwiseWork(networks.classifier.input.channels),
   );
   return { samples, features, encoder };

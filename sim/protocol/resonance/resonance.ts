@@ -130,7 +130,7 @@ function effectivePacking(settings: Settings): Settings["vector"] {
  * @throws ProtocolSettingError if there is none, or it is trained and the settings do not suit it
  */
 function resolveEncoders(settings: Settings, context: ProtocolContext): readonly Encoder[] {
-  if (context.signal === undefined) return [requireEncoder("Resonance", context)];
+  if (context.signal === undefined) return context.encoder?.list ?? [requireEncoder("Resonance", context)];
   const first = requireWindowModel(context);
   if (settings.vector === "binary")
     throw new ProtocolSettingError(

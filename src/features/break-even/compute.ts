@@ -6,11 +6,11 @@ import { boardProcessor, selectProcessor, workDurationUs } from "../../../models
 import { bits32, streamKey } from "../../../models/base/random.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
+import { encoders } from "../../../models/encoder/catalogue.ts";
 import { comparisonWork, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { LetterGrams } from "../../../models/encoder/letter-grams.ts";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
-import { trained } from "../../../models/encoder/trained/trained.ts";
 import type { Work } from "../../../sim/host.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
@@ -24,7 +24,7 @@ import { withSetupErrors } from "../../run/setup/setup-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { builtInScenario } from "../../scenario/load.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { trainedEncoders } from "../../scenario/trained-encoders.ts";
+import { ownEncoders } from "../../scenario/trained-encoders.ts";
 import type { BreakEven, MessageCost } from "./break-even-result.ts";
 import { measuredCosts, pricedProtocols, simulatedCost } from "./message-cost.ts";
 import { MINI_LM, transformerWork } from "./transformer-cost.ts";
@@ -78,17 +78,20 @@ interface CountedEncoder {
 }
 
 /**
- * The scenario's trained encoders, one for each model file.
+ * The scenario's trained encoders and tables, one for each file.
  * @throws SetupError
  */
 export function countTrainedEncoders(scenario: Scenario, text: FileTexts): readonly CountedEncoder[] {
   const { encoding } = buildWorld(scenario, text);
-  const counted = trainedEncoders(scenario.settings).map(({ path, settings }) => {
-    const { work } = withSetupErrors(path, () => trained.build(settings, encoding));
+  const counted = ownEncoders(scenario.settings).map(({ path, settings }) => {
+    const { work, dimensions } = withSetupErrors(path, () =>
+      encoders[settings.kind].build(settings as never, encoding),
+    );
     const fallback =
       settings.weights === "ternary" ? "" : "; beside an accelerator for ternary weights, the board runs it";
-    const about = `a window of the sensor as ${settings.dimensions} dimensions, with ${settings.weights} weights${fallback}`;
-    return { name: `trained (${settings.model})`, about, work };
+    const measured = work.measured ? "; its measured cost is applied to every processor, but holds for one only" : "";
+    const about = `a ${encoding.texts ? "text" : "window"} of the sensor as ${dimensions} dimensions, with ${settings.weights} weights${fallback}${measured}`;
+    return { name: `${settings.kind} (${settings.kind === "table" ? settings.file : settings.model})`, about, work };
   });
   return [...new Map(counted.map((one) => [one.name, one])).values()];
 }

@@ -1,9 +1,11 @@
 /** Finds the energy per message above which encoding and comparing each sample saves energy. */
-import { dirname, resolve } from "node:path";
+import { dirname } from "node:path";
 import type { Request } from "../../platform/node/command.ts";
 import { withSetupErrors } from "../../platform/node/load-scenario.ts";
 import { InputError } from "../../run/input-error.ts";
-import { trainedEncoders } from "../../scenario/trained-encoders.ts";
+import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
+import { valueAt } from "../../scenario/load.ts";
+import { ownEncoders } from "../../scenario/trained-encoders.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import { scenarioRun, simulateWithProgress, withRunErrors } from "../simulation/index.ts";
 import { breakEvenAnswer } from "./break-even-answer.ts";
@@ -23,13 +25,16 @@ export function findBreakEven(
 ): CommandResult<BreakEven> {
   const { scenario, text } = scenarioRun(request).parts[0].opened;
   const { settings } = scenario;
-  const trained = trainedEncoders(settings);
+  const trained = ownEncoders(settings);
   const own =
     trained.length === 0 ? [] : withSetupErrors(request, scenario, () => countTrainedEncoders(scenario, text));
   // The priced protocols replace the scenario's, and need a model too. A path in an override is relative to the working directory.
-  const shared = trained
-    .slice(0, 1)
-    .map(({ settings }) => ({ ...settings, model: resolve(dirname(request.file), settings.model) }));
+  const files = collectFiles(settings, dirname(request.file)).filter(({ path }) => path.includes("encoder"));
+  const readable = withFilePaths(
+    scenario.readable,
+    files.map(({ path, absolute }) => ({ path, place: absolute })),
+  );
+  const shared = trained.slice(0, 1).map(({ path }) => valueAt(readable, path));
   const run = scenarioRun({
     ...request,
     set: [

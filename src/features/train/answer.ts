@@ -1,6 +1,7 @@
 /** The result of training, as data and as an answer. */
 
 import { type Diagnostic, diagnose, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
+import { US_PER_MS } from "../../../models/base/units.ts";
 import type { ModelFile } from "../../../models/encoder/trained/model-file.ts";
 import { type Answer, createAnswer, section, simpleTable, type Table } from "../../../reports/answer/answer.ts";
 import { count } from "../../../reports/number-format.ts";
@@ -20,10 +21,12 @@ export interface TrainedFile {
   readonly file: string;
   readonly bytes: number;
   readonly settings: ModelFile["settings"];
-  /** What the encoder reads: `waveform` or `features`. */
+  /** What the encoder reads: `waveform` or `features`; `table` if a table replaces it. */
   readonly input: string;
   /** The encoder's size on a node. */
   readonly modelBytes: number;
+  /** A table's measured time for one vector, which the scores' operations leave out. */
+  readonly measuredUs?: number;
   readonly states: readonly string[];
   readonly steps: { readonly [network in NetworkName]: number };
   readonly training: Split;
@@ -89,7 +92,17 @@ export function scoreWarnings({ file, input, heldOut: { groups, windows }, score
   ];
 }
 
-function modelTables({ file, settings, input, modelBytes, states, training, heldOut, scores }: TrainedFile): Table[] {
+function modelTables({
+  file,
+  settings,
+  input,
+  modelBytes,
+  measuredUs,
+  states,
+  training,
+  heldOut,
+  scores,
+}: TrainedFile): Table[] {
   const split = ({ windows, groups }: Split) =>
     `${count(windows)} windows of ${count(groups.length)} ${groups.length === 1 ? "group" : "groups"}`;
   const perState = scores.vector.confusion.map(sumOf);
@@ -107,11 +120,15 @@ function modelTables({ file, settings, input, modelBytes, states, training, held
       count(operations),
     ]),
     {
-      caption: `${file}: ${settings.weights} weights (${count(modelBytes)} bytes), ${input} to ${settings.dimensions} dimensions`,
+      caption:
+        input === "table"
+          ? `${file}: for a table of vectors of ${settings.dimensions} dimensions`
+          : `${file}: ${settings.weights} weights (${count(modelBytes)} bytes), ${input} to ${settings.dimensions} dimensions`,
       notes: [
         `Trained on ${split(training)}; scored on ${split(heldOut)}, with one message for each window.`,
         `Held out: ${named}. All seeds replay these; to test other groups, set sensor.heldOut and train again.`,
         ...(commonest > 0 ? [baseline] : []),
+        ...(measuredUs ? [`Each vector also takes the measured ${measuredUs / US_PER_MS} ms.`] : []),
       ],
     },
   );

@@ -79,9 +79,12 @@ export interface FittedNetworks {
 }
 
 function readTrainingSet(plan: ModelPlan) {
-  const { settings } = plan;
+  const { settings, table } = plan;
   const { channels, rateHz, length, states } = plan.signal;
-  const shape = resolveArchitecture(settings, plan.signal, settings.dimensions);
+  // A table's rivals are those of the default encoder.
+  const outputs = table ? trainedSettings.dimensions.default : settings.dimensions;
+  const shape = resolveArchitecture(settings, plan.signal, outputs);
+  const windows = sampleWindows(plan, "training", operationsOf(shape));
   const layout = resolveFeatures(settings.features, plan.signal);
   const scaling = measureScalings(plan, featureSet(plan.signal, layout));
   return {
@@ -92,7 +95,9 @@ function readTrainingSet(plan: ModelPlan) {
     receiverShape: samplesReceiver(plan, shape),
     layout,
     scaling,
-    examples: readExamples(plan, scaling.samples, sampleWindows(plan, "training", operationsOf(shape))),
+    examples: readExamples(plan, scaling.samples, windows),
+    /** Those of the examples, if a table gives them. */
+    givenVectors: table && windows.map((window) => table.vectors[window]),
   };
 }
 
@@ -115,7 +120,7 @@ export async function fitModel(plan: ModelPlan, runJob: (set: TrainingSet, job: 
  */
 export async function fitJob(
   tf: TensorFlow,
-  { settings, signal, known, shape, receiverShape, layout, scaling, examples }: TrainingSet,
+  { settings, signal, known, shape, receiverShape, layout, scaling, examples, givenVectors }: TrainingSet,
   job: JobName,
   onStep: (network: NetworkName, done: number) => Promise<void>,
 ): Promise<FittedNetworks> {
@@ -191,13 +196,16 @@ export async function fitJob(
       targetOf: objective === "labels" ? knownClass : (example) => goals.get(example)!,
     });
     const encode = createInference(encoder);
-    const encoded = examples.map(({ state, samples }) => ({
-      state,
-      vector: quantiseToInt8(encode(shape.reads === "waveform" ? samples : featuresOf(samples))),
-    }));
+    const vectors = examples.map(({ samples }) =>
+      quantiseToInt8(encode(shape.reads === "waveform" ? samples : featuresOf(samples))),
+    );
+    // A vector that was trained on the labels separates them linearly.
+    return { encoder, ...(await vectorsJob(vectors, objective === "labels")) };
+  }
+  async function vectorsJob(vectors: readonly Int8Array[], isLinear: boolean) {
+    const encoded = examples.map(({ state }, at) => ({ state, vector: vectors[at] }));
     const classifier = await teach("classifier", {
-      // A vector that was trained on the labels separates them linearly.
-      shape: dense("vector", dimensions, objective === "labels" ? [known.length] : [HEAD_WIDTH, known.length]),
+      shape: dense("vector", dimensions, isLinear ? [known.length] : [HEAD_WIDTH, known.length]),
       format: weights === "float" ? "float" : "int8",
       examples: encoded.filter(isKnown),
       unit: VECTOR_UNIT,
@@ -215,7 +223,7 @@ export async function fitJob(
       },
       targetOf,
     });
-    return { encoder, classifier, vector };
+    return { classifier, vector };
   }
   const featuresJob = async () => ({
     // It draws from the pool first, so that the states that the node does not know cannot affect it.
@@ -246,7 +254,11 @@ export async function fitJob(
       targetOf,
     }),
   });
-  const jobs = { encoder: encoderJob, channels: channelsJob, features: featuresJob };
+  const jobs = {
+    encoder: givenVectors ? () => vectorsJob(givenVectors, false) : encoderJob,
+    channels: channelsJob,
+    features: featuresJob,
+  };
   return { networks: await jobs[job](), steps };
 }
 

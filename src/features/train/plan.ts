@@ -3,7 +3,10 @@ import { dirname, resolve } from "node:path";
 import { distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import type { SignalWindows, WindowLabels } from "../../../models/base/signal-windows.ts";
+import type { TableSettings } from "../../../models/encoder/table/settings.ts";
+import { openWindowTable } from "../../../models/encoder/table/window-vectors.ts";
 import {
+  type GivenVectors,
   type Provenance,
   provenanceDifferences,
   provenanceOf,
@@ -20,7 +23,13 @@ import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { displayPath } from "../../platform/node/display-path.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
-import { openLoaded, type ReadFile, readInputFile, readScenario } from "../../platform/node/scenario-file.ts";
+import {
+  type OpenedScenario,
+  openLoaded,
+  type ReadFile,
+  readInputFile,
+  readScenario,
+} from "../../platform/node/scenario-file.ts";
 import { InputError } from "../../run/input-error.ts";
 import { buildSensor } from "../../run/setup/sensor.ts";
 import { withSetupErrors as atSetting } from "../../run/setup/setup-error.ts";
@@ -37,6 +46,7 @@ export interface ModelPlan {
   readonly signal: SignalWindows;
   readonly labels: WindowLabels;
   readonly provenance: Provenance;
+  readonly table?: GivenVectors | undefined;
 }
 
 /**
@@ -62,10 +72,12 @@ export function planModels(request: Request, scenarios = loadScenarios(request),
     for (const { file } of wanted) checkModelPath(file);
     const key = JSON.stringify(scenario.settings.sensor);
     withSetupErrors(request, scenario, () => {
-      if (!sensors.has(key)) sensors.set(key, openSensor(scenario, request, read));
+      const open = () => requireOpened(openLoaded({ ok: true, scenario }, request, read));
+      if (!sensors.has(key)) sensors.set(key, sensorOf(open()));
+      const sensor = sensors.get(key)!;
       for (const { path, settings, file } of wanted)
         atSetting(path, () => {
-          const plan = planModel(settings, sensors.get(key)!);
+          const plan = settings.kind === "table" ? planTable(settings, sensor, open()) : planModel(settings, sensor);
           const [difference] = provenanceDifferences(plan.provenance, (plans.get(file) ?? plan).provenance);
           if (difference !== undefined) throw sharedFileError(file, difference);
           if (!plans.has(file)) plans.set(file, plan);
@@ -75,7 +87,7 @@ export function planModels(request: Request, scenarios = loadScenarios(request),
   if (plans.size === 0)
     throw new InputError(
       `${request.file} has no encoder to train.`,
-      "Add encoder: { kind: trained, model: ./encoder.json }, with a sensor of kind windows or bearing.",
+      "Add encoder: { kind: trained, model: ./encoder.json }, with a sensor of kind windows or bearing. A table of texts needs no training.",
     );
   return { plans, diagnostics: distinctDiagnostics([...sensors.values()].flatMap(({ diagnostics }) => diagnostics)) };
 }
@@ -92,16 +104,26 @@ function loadScenarios({ file, text, set }: Request): readonly Scenario[] {
   return [...asWritten, ...cells].flatMap((loaded) => (loaded.ok ? [loaded.scenario] : []));
 }
 
-function openSensor(scenario: Scenario, request: Request, read: ReadFile): Sensor {
-  const opened = requireOpened(openLoaded({ ok: true, scenario }, request, read));
-  return buildSensor(opened.scenario.settings.sensor, opened.text);
+function sensorOf({ scenario, text }: OpenedScenario): Sensor {
+  return buildSensor(scenario.settings.sensor, text);
+}
+
+function planTable(written: TableSettings, sensor: Sensor, { text }: OpenedScenario): ModelPlan {
+  if (sensor.signal === undefined)
+    throw new SettingError({ path: "model", found: "model", expected: "no such setting: the sensor has no windows" });
+  const { settings, table } = openWindowTable(written, sensor.signal, { text, long: text.long });
+  return planModel(settings, sensor, table);
 }
 
 /**
  * Plans one model.
  * @throws SettingError if it cannot be trained
  */
-export function planModel(settings: TrainedSettings, sensor: Pick<Sensor, "signal" | "signalLabels">): ModelPlan {
+export function planModel(
+  settings: TrainedSettings,
+  sensor: Pick<Sensor, "signal" | "signalLabels">,
+  table?: GivenVectors,
+): ModelPlan {
   const { signal, signalLabels: labels } = sensor;
   if (signal === undefined || labels === undefined) throw noWindowsError();
   resolveArchitecture(settings, signal, settings.dimensions);
@@ -115,7 +137,13 @@ export function planModel(settings: TrainedSettings, sensor: Pick<Sensor, "signa
       expected: `at least ${needed}`,
       hint: "objective: labels needs two states to distinguish, and reconstruction needs one",
     });
-  return { settings, signal, labels, provenance: provenanceOf(settings, signal, trainingFingerprint(signal, labels)) };
+  return {
+    settings,
+    signal,
+    labels,
+    table,
+    provenance: provenanceOf(settings, signal, trainingFingerprint(signal, labels), table),
+  };
 }
 
 function sharedFileError(file: string, difference: string): SettingError {

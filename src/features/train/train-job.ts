@@ -1,5 +1,6 @@
 /** Trains and scores every model of a scenario. It writes nothing, so that it can be ended at any point. */
 import { diagnose, diagnosticFields } from "../../../models/base/diagnostics/diagnostic.ts";
+import { UNCHECKED_TRAINING_DATA } from "../../../models/encoder/table/table.ts";
 import { formatModelFile, parseModelFile } from "../../../models/encoder/trained/model-file.ts";
 import { groupsOfSplit } from "../../../models/encoder/trained/provenance.ts";
 import { TrainedModel } from "../../../models/encoder/trained/trained-model.ts";
@@ -7,7 +8,7 @@ import type { Request } from "../../platform/node/command.ts";
 import { displayPath } from "../../platform/node/display-path.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
-import { NETWORK_NAMES, type TrainedFile, type Training, trainingAnswer } from "./answer.ts";
+import { NETWORK_NAMES, scoreWarnings, type TrainedFile, type Training, trainingAnswer } from "./answer.ts";
 import { evaluateModel } from "./evaluate.ts";
 import { DEFAULT_STEPS } from "./fit-model.ts";
 import type { ModelText } from "./model-files.ts";
@@ -29,8 +30,8 @@ export async function trainModels(
   onStage: OnStage,
 ): Promise<CommandResult<Training> & { readonly files: readonly ModelText[] }> {
   const { request, backend, only } = job;
-  const { plans, diagnostics } = planModels(request);
-  for (const path of plans.keys()) if (only?.paths.includes(path) === false) plans.delete(path);
+  const { plans, diagnostics } = planModels(request, only?.scenarios, (path) => only?.paths.includes(path) ?? true);
+  if ([...plans.values()].some(({ table }) => table)) diagnostics.push(UNCHECKED_TRAINING_DATA);
   const fitted = await fitInThreads(plans, job, (path, { network, done }) =>
     onStage({ name: "training", network: `${displayPath(path)}: ${NETWORK_NAMES[network]}`, done }),
   );
@@ -40,7 +41,7 @@ export async function trainModels(
     const name = displayPath(path);
     const text = formatModelFile(file);
     // Scored as it will be read.
-    const model = new TrainedModel(parseModelFile(text), plan.signal);
+    const model = new TrainedModel(parseModelFile(text), plan.signal, plan.table);
     const { scores, windows: scored } = evaluateModel(model, plan);
     const fewest = Math.min(...Object.values(steps));
     if (plan.settings.steps === undefined && fewest < DEFAULT_STEPS)
@@ -56,8 +57,9 @@ export async function trainModels(
       file: name,
       bytes: Buffer.byteLength(text),
       settings: file.settings,
-      input: file.networks.encoder.reads,
+      input: file.networks.encoder?.reads ?? "table",
       modelBytes: model.encoder(0, false).work.modelBytes ?? 0,
+      ...(plan.table?.work.measured && { measuredUs: plan.table.work.measured.timeUs }),
       states: plan.signal.states,
       steps,
       training: { groups: file.trainingGroups, windows },
@@ -65,6 +67,7 @@ export async function trainModels(
       scores,
     });
   }
+  diagnostics.push(...models.flatMap(scoreWarnings));
   const data = { backend, models, ...diagnosticFields(diagnostics) };
   return { data, answer: trainingAnswer(data), files };
 }

@@ -6,7 +6,7 @@ import type { InactiveRule } from "../../../sim/radio/radio-model.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { findCustomKind } from "../../scenario/custom-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { isTrainedKind } from "../../scenario/trained-encoders.ts";
+import { hasReceivers } from "../../scenario/trained-encoders.ts";
 import { findMobility } from "./movement.ts";
 
 /** A setting that cannot affect the run. */
@@ -56,8 +56,7 @@ const drivesRadio = (one: Entry, settings: Settings) => isMeshFirmware(one) || u
 const encodes = (one: Entry) =>
   isCustom(one) || isFilteredByMeaning(one) || one.kind === "asking" || one.report?.kind === "semantic";
 /** With windows of a signal, every protocol's receivers use the trained encoder's models. */
-const usesEncoder = (one: Entry, { encoder }: Settings) =>
-  encodes(one) || isTrainedKind((one.encoder ?? encoder)?.kind);
+const usesEncoder = (one: Entry, { encoder }: Settings) => encodes(one) || hasReceivers(one.encoder ?? encoder);
 const classifies = (one: Entry) => one.kind === "label-on-change" || one.of === "label";
 const usesAccelerator = (one: Entry) =>
   isCustom(one) || ((encodes(one) || classifies(one) || one.kind === "inference") && one.accelerator === undefined);
@@ -155,7 +154,8 @@ function protocolRules(entry: Entry, settings: Settings): InactiveRule[] {
   if (isCustom(entry)) return [];
   const { radio, audience, sensor, nodes } = settings;
   const { forward, route = audience.who === "sink" ? "tree" : "flood" } = entry;
-  const hasWindows = isTrainedKind((entry.encoder ?? settings.encoder)?.kind);
+  const encoder = entry.encoder ?? settings.encoder;
+  const hasWindows = hasReceivers(encoder);
   const hasTraffic = [settings, ...(nodes.groups ?? [])].some(({ traffic }) => traffic !== undefined);
   const loraPayload = hasWindows ? "binary" : "code";
   return [
@@ -181,7 +181,11 @@ function protocolRules(entry: Entry, settings: Settings): InactiveRule[] {
     [hasTraffic, ["unit", "decimals", "of", "filter"], "generated traffic carries no readings"],
     [hasTraffic, ["report.interval"], "the traffic generator times the messages"],
     [hasWindows, ["unit", "decimals"], "the description of a window consists of whole numbers without a unit"],
-    [hasWindows, ["alignment.noise"], "trained encoders differ by themselves, so no noise is added"],
+    [
+      hasWindows || encoder?.kind === "list",
+      ["alignment.noise"],
+      "trained encoders differ by themselves, so no noise is added",
+    ],
     [entry.alignment?.preloaded === true, ["alignment.frame"], "no anchors are sent (preloaded: true)"],
     [entry.semanticDedup === 0, ["semanticDedupFor"], "nothing is deduplicated (semanticDedup: 0)"],
     [entry.joins === false, ["deviceStack"], "devices never join (joins: false)"],

@@ -1,11 +1,12 @@
 /** Builds a protocol from its settings for a built network. */
 
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
-import { type ComputingParts, canRun } from "../../../models/accelerator/processor.ts";
+import { canRun, modelLoadTimeS, selectProcessor } from "../../../models/accelerator/processor.ts";
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import type { Encoder } from "../../../models/base/encoder.ts";
+import { type Encoder, extendEncoder } from "../../../models/base/encoder.ts";
 import { isSymbolic, type SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
+import { UNCHECKED_TRAINING_DATA } from "../../../models/encoder/table/table.ts";
 import type { GuestLimits } from "../../../sim/guest/guest-record.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { DeadbandSettings } from "../../../sim/protocol/baseline/window-codec.ts";
@@ -129,7 +130,8 @@ export function buildProtocol(
   checkMessagesFit(name, protocol, built.world);
   withSetupErrors([], () => (unsmoothed as GuestLimits).checkWorld?.(adaptWorldToProtocol(built.world, protocol)));
   // A protocol that does not encode does not do the encoder's work, but all that carry windows use a trained encoder's models.
-  const isUsed = unsmoothed.sampleWork === encoder?.work || encoder?.windowModel !== undefined;
+  const encoders = encoder?.list ?? (encoder ? [encoder] : []);
+  const isUsed = encoders.some(({ work }) => work === unsmoothed.sampleWork) || encoder?.windowModel !== undefined;
   const usedEncoder = encoder !== undefined && isUsed ? { encoder, path } : undefined;
   const { texts, sensorUnit: unit } = built.context;
   const textEncoder = texts && usedEncoder?.encoder;
@@ -155,7 +157,10 @@ export function buildProtocol(
     entry.kind !== "label-on-change" &&
     ((entry as DeadbandSettings).of ?? "channels") === "channels";
   const range = usedEncoder?.encoder.range;
+  const hasTable = isUsed && encoders.some(({ isTable }) => isTable);
+  const workOf = (node: NodeSpec) => protocol.sampleWorkOf?.(node.name) ?? protocol.sampleWork;
   const ofEncoder = [
+    ...(hasTable ? [UNCHECKED_TRAINING_DATA] : []),
     ...(range === undefined ? [] : rangeWarnings(built.sampled(), { range, path: [...path, "range"], unit })),
     ...encoderRemarks.flatMap((one) => one.diagnostics),
   ];
@@ -167,7 +172,7 @@ export function buildProtocol(
     protocol: { ...protocol, acceleratorOn, routes },
     notes: [
       ...notes,
-      ...(encoder?.list && !protocol.sampleWorkOf ? [FIRST_ENCODER_NOTE] : []),
+      ...(isUsed && encoder?.list && !protocol.sampleWorkOf ? [FIRST_ENCODER_NOTE] : []),
       ...smoothingNotes(smoothing),
       ...[...remarks, ...encoderRemarks].flatMap((one) => one.notes),
     ],
@@ -175,7 +180,8 @@ export function buildProtocol(
       ...aboutProtocol(name, [
         ...diagnoses,
         ...diagnostics,
-        ...unusedAcceleratorWarnings(protocol.sampleWork, nodes),
+        ...unusedAcceleratorWarnings(workOf, nodes),
+        ...(hasTable ? reloadWarnings(workOf, nodes) : []),
         ...(smoothing > 0 && sendsSamples ? [SMOOTHED_SAMPLES] : []),
         ...droppedWindowWarnings(protocol, nodes),
         ...thresholdWarning,
@@ -204,7 +210,7 @@ const FIRST_ENCODER_NOTE = "It sends no vectors, so all its nodes use the models
 function dealEncoders(encoder: Encoder, nodes: readonly NodeSpec[]): Encoder {
   const sensing = nodes.filter(({ isGateway }) => !isGateway);
   const indices = new Map(sensing.map(({ name }, turn) => [name, turn % encoder.list!.length]));
-  return { ...encoder, indexOf: (node) => indices.get(node) ?? 0 };
+  return extendEncoder(encoder, { indexOf: (node) => indices.get(node) ?? 0 });
 }
 
 /** `drivesRadio` has no effect on some radios. That gets a warning only in users' protocols, whose authors can change it. */
@@ -231,10 +237,25 @@ function acceleratorNotes(kind: string, { forAccelerator }: Work) {
   return { notes: [`Its nodes have the accelerator ${kind}, in place of nodes.accelerator.${use}`], diagnostics: [] };
 }
 
-function unusedAcceleratorWarnings(work: Work, nodes: readonly ComputingParts[]): Diagnostic[] {
-  if (nodes.every(({ accelerator }) => accelerator === undefined || canRun(accelerator, work))) return [];
-  const text = `the accelerator runs only ternary weights, so the board's processor runs these ${work.weights} ones. Use weights: ternary, or another accelerator.`;
+function unusedAcceleratorWarnings(workOf: (node: NodeSpec) => Work, nodes: readonly NodeSpec[]): Diagnostic[] {
+  const unfit = nodes.find((node) => node.accelerator !== undefined && !canRun(node.accelerator, workOf(node)));
+  if (unfit === undefined) return [];
+  const text = `the accelerator runs only ternary weights, so the board's processor runs these ${workOf(unfit).weights} ones. Use weights: ternary, or another accelerator.`;
   return [diagnose("accelerator-unfit", text, { path: "nodes.accelerator" })];
+}
+
+/** Warns where a model is too large for a processor that would keep a smaller one. */
+function reloadWarnings(workOf: (node: NodeSpec) => Work, nodes: readonly NodeSpec[]): Diagnostic[] {
+  for (const node of nodes) {
+    const work = workOf(node);
+    const processor = selectProcessor(work, node);
+    const [modelBytes, keptBytes] = [work.modelBytes ?? 0, processor.models?.keptBytes ?? 0];
+    const loadS = modelLoadTimeS(modelBytes, processor);
+    if (node.isGateway || keptBytes === 0 || loadS === 0) continue;
+    const text = `the processor holds only ${keptBytes} of the model's ${modelBytes} bytes, so it needs external memory, and ${Number(loadS.toPrecision(3))} s for each sample to load them. Use a smaller model, or another accelerator.`;
+    return [diagnose("weights-reloaded", text, { path: "encoder.size", values: { modelBytes, keptBytes, loadS } })];
+  }
+  return [];
 }
 
 /** @throws SetupError if the protocol's messages cannot carry the sensor's samples */

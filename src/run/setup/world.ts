@@ -233,6 +233,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       quantities: sensor.quantities,
       signal: sensor.signal,
       text,
+      long: text.long,
       encoded: text.encoded,
       fingerprint: sensor.signalLabels && (() => trainingFingerprint(sensor.signal!, sensor.signalLabels!)),
     },

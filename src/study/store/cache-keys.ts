@@ -8,7 +8,7 @@ import type { FreeSettings } from "../../scenario/description.ts";
 import { withoutExampleMarks } from "../../scenario/example-alarms.ts";
 import { withFilePaths } from "../../scenario/file-references.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { isTrainedKind } from "../../scenario/trained-encoders.ts";
+import { hasReceivers } from "../../scenario/trained-encoders.ts";
 import { hashData } from "./canonical-json.ts";
 
 /** An input file: path of the setting that names it, stored location and content hash. */
@@ -76,7 +76,7 @@ function splitSettings(readable: FreeSettings): SplitSettings {
     const { encoder: protocolEncoder, ...rest } = entry;
     const used = protocolEncoder ?? encoder;
     // The receivers of every protocol use a trained encoder's models.
-    const isUsed = encodes(entry) || isTrainedKind((used as FreeSettings | undefined)?.kind);
+    const isUsed = encodes(entry) || hasReceivers(used);
     return [name, isUsed && used !== undefined ? { ...rest, encoder: used } : rest] as const;
   });
   return { world, protocols: Object.fromEntries(entries) };

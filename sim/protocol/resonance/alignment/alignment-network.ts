@@ -1,6 +1,7 @@
 /** State shared by all nodes of a network with rotated encoders: anchors, solutions and true errors. */
 import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
+import { repeatWork } from "../../../../models/base/work.ts";
 import type { Host, Work } from "../../../host.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import { PLAIN_CAPABILITIES } from "../handshake/capabilities.ts";
@@ -123,8 +124,7 @@ export class AlignmentNetwork {
 
   /** Cost of encoding anchors; by default the whole set. */
   encodingWork(anchors = this.settings.plan.count): Work {
-    const { work } = this.settings.spaces.settings.encoder;
-    return { ...work, operations: anchors * work.operations, bytes: anchors * work.bytes };
+    return repeatWork(this.settings.spaces.settings.encoder.work, anchors);
   }
 
   /** A node's handshake capabilities. */

@@ -28,7 +28,7 @@ import {
 } from "./neighbour-aligned-node.ts";
 import { RotatedSpaces } from "./rotated-spaces.ts";
 import { isEnvelope } from "./session-routes.ts";
-import { TrainedSpaces } from "./trained-spaces.ts";
+import { anchorInputBytes, TrainedSpaces } from "./trained-spaces.ts";
 
 /** Our choice: the largest healthy residual relative to the noise. Both sides add noise (√2), and single anchors vary around the mean. */
 const RESIDUAL_NOISE_FACTOR = 2;
@@ -57,7 +57,7 @@ export const alignmentParameters = describe({
     optional: true,
   }),
   from: choice(["vectors", "noise", "recordings"], {
-    doc: "The anchors: random vectors or random inputs from a shared seed, or windows of the training groups, which travel with their vectors. Default: `recordings` for trained encoders; others take only `vectors`.",
+    doc: "The anchors: random vectors or random inputs from a shared seed, or windows of the training groups, which travel with their vectors. Default: `recordings` for trained encoders, tables of windows and lists of tables; others take only `vectors`.",
     optional: true,
   }),
   map: choice(["procrustes", "linear"], {
@@ -143,19 +143,26 @@ function checkReaders(settings: AlignmentValues, resonance: ResonanceNetwork, co
     );
 }
 
+/** The samples of encoders that differ by their training; `undefined` where nodes have rotations of one encoder. */
+function trainedSamples({ signal, texts, encoder }: ProtocolContext) {
+  return signal ?? (encoder?.list && texts);
+}
+
 /** Refuses the settings that do not apply to the kind of encoder or of exchange. */
-function checkKind(settings: AlignmentValues, { signal }: ProtocolContext): void {
+function checkKind(settings: AlignmentValues, context: ProtocolContext): void {
   const refuse = (key: keyof AlignmentValues, message: string, hint: string): never => {
     throw new ProtocolSettingError(message, ["alignment", key], hint);
   };
   const withNeighbour = "write alignment: { with: neighbour }";
   if (settings.with === "gateway" && settings.preloaded)
     refuse("preloaded", "With the gateway, each sensor sends its own anchors.", withNeighbour);
-  if (signal === undefined) {
+  if (trainedSamples(context) === undefined) {
     if ((settings.from ?? "vectors") !== "vectors")
       refuse("from", "Only trained encoders take inputs as anchors.", "write from: vectors, or leave it out");
     return;
   }
+  if (settings.from === "noise" && (context.encoder!.list ?? [context.encoder!]).some(({ isTable }) => isTable))
+    refuse("from", "A table has no vectors for random inputs.", "write from: recordings, or leave it out");
   const asList = "leave it out; different trained encoders are written as encoder: [{ kind: trained, … }, …]";
   if (settings.with === "gateway") refuse("with", "Trained encoders align with their neighbours only.", withNeighbour);
   if (settings.encoders !== undefined)
@@ -247,10 +254,10 @@ function buildTrainedSpaces(settings: AlignmentValues, stack: AlignedStack, cont
   return new TrainedSpaces({
     encoders: stack.networks.map(({ encoder }) => ({
       local: encoder,
-      sent: encoder.windowModel!.encoder(0, stack.isTernary),
+      sent: encoder.windowModel?.encoder(0, stack.isTernary) ?? encoder,
     })),
     indexOf: context.encoder!.indexOf ?? (() => 0),
-    signal: context.signal!,
+    samples: trainedSamples(context)!,
     networkKey: keyOf(context),
     anchors,
     from,
@@ -287,7 +294,7 @@ export function alignedNodeFactory(
   }
   const spaces = new CommonSpaces({
     encoders:
-      context.signal === undefined
+      trainedSamples(context) === undefined
         ? new RotatedSpaces(buildRotatedNetwork(settings, stack, context))
         : buildTrainedSpaces(settings, stack, context),
     planFor: (anchorBytes) => chooseAnchorPlan(settings, anchorBytes, context),
@@ -314,12 +321,13 @@ export function alignedNodeFactory(
  * @param dimensions the largest of the encoders'
  */
 export function alignmentNotes(settings: AlignmentValues, dimensions: number, context: ProtocolContext): string[] {
-  const { signal } = context;
-  const isRecorded = signal !== undefined && (settings.from ?? "recordings") === "recordings";
-  const inputBytes = isRecorded ? signal.length * signal.channels.length : 0;
+  const samples = trainedSamples(context);
+  const isRecorded = samples !== undefined && (settings.from ?? "recordings") === "recordings";
+  const inputBytes = isRecorded ? anchorInputBytes(samples) : 0;
+  const input = context.signal ? "a training window" : "a text (drawn from those that nodes send, which is optimistic)";
   const plan = chooseAnchorPlan(settings, dimensions + inputBytes, context);
   const width = `${context.encoder?.list ? "up to " : ""}${dimensions} dimensions`;
-  const anchors = `${plan.count} anchors of ${width}${isRecorded ? `, each with a training window of ${inputBytes} bytes,` : ""}`;
+  const anchors = `${plan.count} anchors of ${width}${isRecorded ? `, each with ${input} of ${inputBytes} bytes,` : ""}`;
   const set = `${anchors} are sent in ${plan.chunks} frames totalling ${planBytes(plan)} bytes`;
   if (settings.with === "gateway") return [`A sensor's ${set}, before the gateway can read its events.`];
   const memory = `needs ${solvingMemoryBytes(dimensions)} bytes of RAM to solve; neither is checked against the board.`;

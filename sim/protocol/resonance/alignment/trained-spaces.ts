@@ -1,12 +1,13 @@
 /**
  * Alignment between neighbours for independently trained encoders. An anchor is the introducer's vector, as signed bytes, followed by its
- * input if that is a recorded window.
+ * input if that is a recorded window or text.
  */
 import type { Codeword, Encoder } from "../../../../models/base/encoder.ts";
 import { deriveKey, normals, type RngKey, uniformBelow } from "../../../../models/base/random.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { SignalWindows } from "../../../../models/base/signal-windows.ts";
-import type { Work } from "../../../host.ts";
+import { TextTable } from "../../../../models/base/text-table.ts";
+import { repeatWork, type Work } from "../../../../models/base/work.ts";
 import type { DecodedState } from "../state-codec.ts";
 import type { CommonSpace, EncoderSpaces, NodeAlignment } from "./common-space.ts";
 import { applyAlignment, type PointSet } from "./procrustes.ts";
@@ -18,7 +19,7 @@ export interface TrainedSpaceSettings {
   readonly encoders: readonly { readonly local: Encoder; readonly sent: Encoder }[];
   /** A node's index in `encoders`. */
   readonly indexOf: (node: string) => number;
-  readonly signal: SignalWindows;
+  readonly samples: SignalWindows | TextTable;
   readonly networkKey: RngKey;
   readonly anchors: number;
   readonly from: "vectors" | "noise" | "recordings";
@@ -40,9 +41,9 @@ export class TrainedSpaces implements EncoderSpaces {
   readonly #settings: TrainedSpaceSettings;
 
   constructor(settings: TrainedSpaceSettings) {
-    const { from, signal } = settings;
+    const { from, samples } = settings;
     this.#settings = settings;
-    this.inputBytes = from === "recordings" ? signal.length * signal.channels.length : 0;
+    this.inputBytes = from === "recordings" ? anchorInputBytes(samples) : 0;
     this.signature = from;
   }
 
@@ -50,26 +51,24 @@ export class TrainedSpaces implements EncoderSpaces {
     return this.#formsOf(introducer).sent;
   }
 
-  /** Each introducer brings its own selection of training windows. */
   anchorBytes(introducer: string | undefined): Uint8Array {
-    const { anchors, signal, networkKey } = this.#settings;
+    const { anchors } = this.#settings;
     const { local } = this.#formsOf(introducer);
     const width = local.dimensions + this.inputBytes;
     const bytes = new Uint8Array(anchors * width);
-    const key = deriveKey(networkKey, `windows/${introducer ?? ""}`);
-    const windows = this.inputBytes === 0 ? [] : drawWindows(signal, false, key, anchors);
+    const drawn = this.#anchorSamples(introducer);
+    // A text takes its room in an anchor, but is looked up by its index.
+    const channels = this.inputBytes === 0 ? undefined : local.windowModel?.channels(0);
     for (let row = 0; row < anchors; row++) {
-      const input = this.inputBytes === 0 ? new Int8Array(0) : local.windowModel!.channels(0).describe(windows[row]);
-      bytes.set(this.#anchorVector(local, row, input), row * width);
+      const input = channels?.describe(drawn[row]) ?? new Int8Array(0);
+      bytes.set(this.#anchorVector(local, row, input, drawn[row]), row * width);
       bytes.set(input, row * width + local.dimensions);
     }
     return bytes;
   }
 
   encodingWork(node: string, anchors: number): Work {
-    const { work } = this.localSpace(node);
-    const encoded = this.#settings.from === "vectors" ? 0 : anchors;
-    return { ...work, operations: encoded * work.operations, bytes: encoded * work.bytes };
+    return repeatWork(this.localSpace(node).work, this.#settings.from === "vectors" ? 0 : anchors);
   }
 
   generationOf(): number {
@@ -85,7 +84,8 @@ export class TrainedSpaces implements EncoderSpaces {
     const [own, common] = [this.localSpace(node), space.encoder];
     const width = common.dimensions + this.inputBytes;
     const rowOf = (row: number) => new Int8Array(bytes.subarray(row * width, (row + 1) * width));
-    const ownVector = (row: number) => this.#anchorVector(own, row, rowOf(row).subarray(common.dimensions));
+    const drawn = this.#anchorSamples(space.id?.introducer);
+    const ownVector = (row: number) => this.#anchorVector(own, row, rowOf(row).subarray(common.dimensions), drawn[row]);
     const source = unitRows(anchors, own.dimensions, ownVector);
     const alignment = fitSpaceMap(map, source, unitRows(anchors, common.dimensions, rowOf));
     const { residual, dimensions } = alignment;
@@ -118,9 +118,20 @@ export class TrainedSpaces implements EncoderSpaces {
     return encoders[node === undefined ? 0 : indexOf(node)];
   }
 
+  /** Each introducer brings its own selection of training windows, or of texts. */
+  #anchorSamples(introducer: string | undefined): readonly number[] {
+    const { anchors, samples, networkKey } = this.#settings;
+    const key = deriveKey(networkKey, `windows/${introducer ?? ""}`);
+    return this.inputBytes === 0 ? [] : drawSamples(samples, false, key, anchors);
+  }
+
   /** An encoder's vector for an anchor. Shared random vectors do not pass through it, since it takes only windows. */
-  #anchorVector(encoder: Encoder, row: number, recorded: Int8Array): Int8Array {
+  #anchorVector(encoder: Encoder, row: number, recorded: Int8Array, sample: number): Int8Array {
     const { from, networkKey } = this.#settings;
+    if (from === "recordings" && encoder.isTable) {
+      const unsmoothed = encoder.windowModel?.encoder(0, false) ?? encoder;
+      return unsmoothed.encode(sample, 0).components;
+    }
     if (from === "recordings") return encoder.encodeSamples!(recorded).components;
     const length = from === "vectors" ? encoder.dimensions : encoder.windowModel!.channels(0).length;
     const drawn = normals(deriveKey(networkKey, `anchor/${row}`), 0, length);
@@ -132,9 +143,9 @@ export class TrainedSpaces implements EncoderSpaces {
 
   /** For metrics only: the mean cosine error on held-out windows, and the share on which both receivers infer the same state. */
   #judge(own: Encoder, common: Encoder, toCommon: (state: Codeword) => Codeword): { error: number; agreement: number } {
-    const { signal, networkKey } = this.#settings;
+    const { samples, networkKey } = this.#settings;
     let [error, agreeing] = [0, 0];
-    for (const window of drawWindows(signal, true, deriveKey(networkKey, "checked"), CHECKED_WINDOWS)) {
+    for (const window of drawSamples(samples, true, deriveKey(networkKey, "checked"), CHECKED_WINDOWS)) {
       const state = own.encode(window, 0);
       const mapped = toCommon(state);
       error += common.distance(mapped, common.encode(window, 0));
@@ -144,9 +155,16 @@ export class TrainedSpaces implements EncoderSpaces {
   }
 }
 
-/** Draws windows of the held-out or of the training groups, with replacement and regardless of their states. */
-function drawWindows(signal: SignalWindows, isHeldOut: boolean, key: RngKey, count: number): number[] {
-  const recordings = signal.recordings.filter((one) => one.isHeldOut === isHeldOut);
+/** The bytes of a recorded anchor's input: a window, or a text of the mean length. */
+export function anchorInputBytes(samples: SignalWindows | TextTable): number {
+  return samples instanceof TextTable ? Math.ceil(samples.meanBytes) : samples.length * samples.channels.length;
+}
+
+/** Draws texts, or windows of the held-out or of the training groups, with replacement and regardless of their states. */
+function drawSamples(samples: SignalWindows | TextTable, isHeldOut: boolean, key: RngKey, count: number): number[] {
+  if (samples instanceof TextTable)
+    return Array.from({ length: count }, (_, ordinal) => uniformBelow(key, ordinal, samples.texts.length));
+  const recordings = samples.recordings.filter((one) => one.isHeldOut === isHeldOut);
   const total = recordings.reduce((sum, one) => sum + one.count, 0);
   return Array.from({ length: count }, (_, ordinal) => {
     let [at, offset] = [0, uniformBelow(key, ordinal, total)];

@@ -1,0 +1,88 @@
+/** Settings of the encoder `table`, and the cost that they give its model. */
+import { choice, describe, integer, quantity, type Values } from "../../base/parameters.ts";
+import { SettingError } from "../../base/setting-error.ts";
+import { WEIGHT_FORMATS, type Work } from "../../base/work.ts";
+import { form } from "../text-codebook.ts";
+import { TRAIN_COMMAND, trainedSettings } from "../trained/settings.ts";
+
+export const INPUTS_HINT = `run your model on each row that this writes: ${TRAIN_COMMAND} --inputs inputs.csv`;
+
+export const tableSettings = describe({
+  file: {
+    type: "file",
+    doc: "CSV or Parquet file: the columns group (optional), recording, start (s) and end (s) (optional), or text; then one for each component, or one with lists.",
+    remedy: INPUTS_HINT,
+  },
+  operations: integer({
+    minimum: 1,
+    optional: true,
+    doc: "Operations for one vector, with preprocessing; a multiply-accumulate is two. Required unless time is given.",
+  }),
+  time: quantity("time", {
+    minimum: 1,
+    optional: true,
+    doc: "Measured time for one vector on the node's processor, in place of operations.",
+  }),
+  energy: quantity("energy", {
+    exclusiveMinimum: 0,
+    optional: true,
+    doc: "Measured energy in that time, above that of the sleeping node. Default: from the processor's current.",
+  }),
+  weights: choice(WEIGHT_FORMATS, {
+    default: "int8",
+    doc: "Format of the model's weights. Accelerators for ternary weights run only the first.",
+    source: "own choice: that of the networks from which the microcontrollers' rates were derived",
+  }),
+  size: quantity("size", {
+    minimum: 1,
+    optional: true,
+    doc: "Size of the weights. A processor that cannot keep them loads them for every vector. Default: negligible.",
+  }),
+  model: {
+    ...trainedSettings.model,
+    optional: true,
+    doc: "For windows: the file to which resonance train writes the node's classifier and the receivers. Default: the table's path plus .model.json.",
+  },
+  features: { ...trainedSettings.features, doc: "For windows: the rivals' features, as for the encoder trained." },
+  knownStates: {
+    ...trainedSettings.knownStates,
+    doc: "For windows: the states on which the node's classifier is trained. Default: all.",
+  },
+  seed: integer({ minimum: 0, optional: true, doc: "For windows: seed of the training. Default: 1." }),
+  steps: { ...trainedSettings.steps, doc: "For windows: training steps, as for the encoder trained." },
+  form: choice(form.options, {
+    optional: true,
+    doc: "For texts: quantisation of components, as for letter-grams. Default: ternary.",
+  }),
+});
+
+export type TableSettings = Values<typeof tableSettings>;
+
+/**
+ * A node's cost of computing one vector.
+ * @throws SettingError unless it is either counted or measured
+ */
+export function tableWork({ operations, time, energy, weights, size }: TableSettings): Work {
+  if (energy !== undefined && time === undefined)
+    throw new SettingError({ path: "energy", found: "energy without time", expected: "both, in place of operations" });
+  if ((operations === undefined) === (time === undefined))
+    throw new SettingError({
+      path: "operations",
+      found: time === undefined ? "no cost of a vector" : "both operations and time",
+      expected: "either operations, or a measured time and energy",
+      hint: "for example, operations: 528384, or time: 6.9 ms, energy: 0.29 mJ",
+    });
+  // Work without any model would run at the processor's peak rate, which networks do not reach.
+  const modelBytes = size ?? 1;
+  const measured = time !== undefined && { measured: { timeUs: time, energyJ: energy } };
+  return { operations: operations ?? 0, bytes: modelBytes, modelBytes, forAccelerator: true, weights, ...measured };
+}
+
+/** @throws SettingError for a setting that applies only to the other kind of sample */
+export function checkSettingsApply(settings: TableSettings, samples: "windows" | "texts"): void {
+  const others =
+    samples === "texts" ? (["model", "features", "knownStates", "seed", "steps"] as const) : (["form"] as const);
+  const path = others.find((name) => settings[name] !== undefined);
+  if (path !== undefined)
+    throw new SettingError({ path, found: path, expected: `no such setting, since the sensor produces ${samples}` });
+}

@@ -1,0 +1,42 @@
+/** Catalogue entry of the encoder `table`: the outputs of a user's model, which was run beforehand. */
+import { diagnose } from "../../base/diagnostics/diagnostic.ts";
+import type { Encoder } from "../../base/encoder.ts";
+import { defineModel } from "../../base/parameters.ts";
+import { type EncoderContext, EncoderError } from "../encoder-model.ts";
+import { FORMS, form, TextCodebook } from "../text-codebook.ts";
+import { loadTrainedEncoder } from "../trained/trained.ts";
+import { checkSettingsApply, tableSettings, tableWork } from "./settings.ts";
+import { readTextVectors } from "./text-vectors.ts";
+import { openWindowTable } from "./window-vectors.ts";
+
+/** Accompanies every result that rests on a table. */
+export const UNCHECKED_TRAINING_DATA = diagnose(
+  "unchecked-training-data",
+  "The vectors come from your own model, whose training data could not be checked. If it has seen what the nodes replay, its results are too good.",
+  { path: "encoder.file" },
+);
+
+export const table = defineModel({
+  summary: "Reads your own model's vector for each window or text from a table, and charges the cost that you state",
+  source: "own definition",
+  parameters: tableSettings,
+  build(written, context: EncoderContext): Encoder {
+    const { signal, texts } = context;
+    if (signal !== undefined) {
+      const { settings, table } = openWindowTable(written, signal, context);
+      return loadTrainedEncoder(settings, context, table);
+    }
+    if (texts === undefined)
+      throw new EncoderError(
+        "This encoder takes windows or texts, but the sensor produces readings.",
+        ["kind"],
+        "Use a sensor of kind windows, bearing or text.",
+      );
+    checkSettingsApply(written, "texts");
+    const work = tableWork(written);
+    const reduce = FORMS[written.form ?? form.default];
+    const codebook = new TextCodebook(readTextVectors(texts, written.file, context).map(reduce), [work]);
+    const quantise = (vector: ArrayLike<number>) => ({ components: reduce(vector) });
+    return Object.assign(codebook, { isTable: true, quantise });
+  },
+});

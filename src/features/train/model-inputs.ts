@@ -1,0 +1,76 @@
+/** Writes the windows or texts for which the encoder `table` needs vectors. */
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { diagnosticFields, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
+import type { SignalWindows, WindowLabels } from "../../../models/base/signal-windows.ts";
+import { windowStarts } from "../../../models/encoder/table/window-vectors.ts";
+import type { Sensor } from "../../../models/sensor/sensor.ts";
+import { createAnswer } from "../../../reports/answer/answer.ts";
+import { count } from "../../../reports/number-format.ts";
+import { writeAtomically } from "../../platform/node/atomic-file.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
+import { openLoaded, type ReadFile, readInputFile, readScenario } from "../../platform/node/scenario-file.ts";
+import { InputError } from "../../run/input-error.ts";
+import { buildSensor } from "../../run/setup/sensor.ts";
+import { collectFiles } from "../../scenario/file-references.ts";
+import { parseScenario } from "../../scenario/load.ts";
+import type { CommandResult } from "../command-result.ts";
+
+/**
+ * Writes a CSV file with one row for each window or distinct text of the scenario's sensor.
+ * @throws {ScenarioError | InputError | FileError}
+ */
+export async function writeModelInputs(request: Request, file: string, abort?: AbortSignal): Promise<CommandResult> {
+  if (existsSync(file)) throw new InputError(`${file} exists already.`, "Delete it, or give --inputs another path.");
+  if (!/\.csv$/i.test(file)) throw new InputError(`--inputs writes CSV, not ${file}.`, "End the name with .csv.");
+  const { signal, signalLabels, texts, diagnostics } = openSensor(request);
+  if (signal === undefined && texts === undefined)
+    throw new InputError(`${request.file} has no windows or texts.`, "Use a sensor of kind windows, bearing or text.");
+  const lines = signal ? windowLines(signal, signalLabels!) : [`text\n${texts!.texts.map(quote).join("\n")}\n`];
+  await writeAtomically(file, lines, abort);
+  const rows = signal?.count ?? texts!.texts.length;
+  const noun = signal ? `windows of ${count(signal.length)} samples of ${signal.channels.join(", ")}` : "texts";
+  const title = `Wrote ${count(rows)} ${noun} to ${file}`;
+  return {
+    data: { file, rows, ...diagnosticFields(diagnostics) },
+    answer: createAnswer({ title, warnings: diagnosticLines(diagnostics, "warning") }),
+  };
+}
+
+/** The encoders' files need not exist yet. */
+function openSensor(request: Request): Sensor {
+  const source = readScenario(request.file);
+  const loaded = source.ok ? parseScenario(source.bytes, { file: request.file, set: request.set }) : source;
+  if (!loaded.ok) throw new ScenarioError(loaded.problems);
+  const files = collectFiles(loaded.scenario.settings, resolve(dirname(request.file)));
+  const skipped = files.filter(({ path }) => path.includes("encoder")).map(({ absolute }) => absolute);
+  const read: ReadFile = (file, ...rest) =>
+    skipped.includes(file) ? { text: "", sha256: "" } : readInputFile(file, ...rest);
+  const { scenario, text } = requireOpened(openLoaded(loaded, request, read));
+  return withSetupErrors(request, scenario, () => buildSensor(scenario.settings.sensor, text));
+}
+
+function* windowLines(signal: SignalWindows, labels: WindowLabels): Generator<string> {
+  const { length, channels, rateHz, states } = signal;
+  const columns = Array.from({ length }, (_, sample) => channels.map((name) => quote(`${name}[${sample}]`))).flat();
+  yield `group,recording,start (s),end (s),split,state,${columns.join()}\n`;
+  const values = new Float32Array(columns.length);
+  for (const [window, { recording, sample }] of windowStarts(signal).entries()) {
+    signal.read(window, values);
+    const keys = [quote(recording.group), quote(recording.name), sample / rateHz, (sample + length) / rateHz];
+    const truth = [recording.isHeldOut ? "held-out" : "training", quote(states[labels.stateOf(window)] ?? "")];
+    yield `${[...keys, ...truth].join()},${Array.from(values, shortenFloat32).join()}\n`;
+  }
+}
+
+/** Not `formatCsvCell`, which alters texts that look like formulas: the model must get them as they are. */
+function quote(text: string): string {
+  return `"${text.replaceAll('"', '""')}"`;
+}
+
+/** Nine digits identify any float32, and seven restore most that were read from text. */
+function shortenFloat32(value: number): number {
+  const short = Number(value.toPrecision(7));
+  return Math.fround(short) === value ? short : Number(value.toPrecision(9));
+}

@@ -8,6 +8,9 @@ import type { Settings } from "./resolved.ts";
 import type { SettingPath } from "./value-error.ts";
 import { type SettingsContainer, visitSettings } from "./visit-settings.ts";
 
+/** A file that is not simply read as text: code, or what may be a set of recordings. */
+export type FileKind = GuestKind | "recordings";
+
 export interface FileReference {
   /** The setting's path: ["sensor", "file"]. */
   readonly path: SettingPath;
@@ -15,6 +18,8 @@ export interface FileReference {
   readonly written: string;
   readonly absolute: string;
   readonly guest?: GuestKind;
+  /** It may be a folder, an archive of several files, or a pattern. */
+  readonly isRecordings?: true;
   /** What to do if it is missing. */
   readonly remedy?: string;
 }
@@ -25,12 +30,14 @@ export interface FileReference {
  */
 export function collectFiles(settings: Settings, directory: string): FileReference[] {
   const files: FileReference[] = [];
+  const hasWindows = (settings.sensor?.kind as string) === "windows";
   visitFiles(settings, (path, written, { guest, remedy }) => {
     files.push({
       path,
       written,
       absolute: resolve(directory, written),
       ...(guest && { guest }),
+      ...(hasWindows && path[0] === "sensor" && path[1] === "file" && { isRecordings: true }),
       ...(remedy && { remedy }),
     });
     return written;

@@ -21,4 +21,5 @@ export { zha, zigbee2mqtt } from "./mesh/kinds/zigbee.ts";
 export { applyNodeNames, type ParsedMesh, parseMesh } from "./mesh/parse-mesh.ts";
 export { PartError } from "./packed/select-part.ts";
 export { unpackFile } from "./packed/unpack.ts";
+export { describeRecordings } from "./sets/describe-recordings.ts";
 export type { RecordingHints, RecordingSummary, RecordingsDescription } from "./sets/description.ts";

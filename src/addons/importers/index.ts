@@ -5,11 +5,13 @@ import { detectSensorFormat } from "./log/sensor-format.ts";
 import { summariseCsvSensor } from "./log/sensor-summary.ts";
 import { normalizeMeshes } from "./mesh/normalize-meshes.ts";
 import { readPackedTextSync } from "./packed/unpack-sync.ts";
+import { recordingSets } from "./sets/open-set.ts";
 
 export const importersAddon = {
   name: "importers",
   importers: {
     unpack: readPackedTextSync,
+    sets: recordingSets,
     convertMeshes: normalizeMeshes,
     linkLog: readLinkLog,
     detectFormat: detectSensorFormat,

@@ -7,8 +7,53 @@ const AS_CSV = "Open it in the program that created it, and save or export it as
 export const ACCEPTED_FORMS =
   "Save it as CSV with a header row: time,value for a log (times as 2026-03-14 13:00:00), node,neighbour,snr for links, or name,x,y or name,latitude,longitude for positions";
 
+const saveArray = (array: string) =>
+  `Save each recording as CSV, in Python: numpy.savetxt("out.csv", ${array}, delimiter=",")`;
+
+/** Formats of recordings that are not read. */
+const BINARY_RECORDINGS = [
+  {
+    endings: "mat",
+    magic: /^MATLAB \d\.\d MAT-file/,
+    what: "a MATLAB file (MAT)",
+    remedy: saveArray("scipy.io.loadmat(FILE)[VARIABLE]"),
+  },
+  { endings: "h5|hdf5", magic: /^.HDF\r\n/, what: "an HDF5 file", remedy: saveArray("h5py.File(FILE)[DATASET]") },
+  { endings: "npy|npz", magic: /^[^ -~]NUMPY/, what: "a NumPy file", remedy: saveArray("numpy.load(FILE)") },
+  { endings: "tdms", magic: /^TDSm/, what: "a LabVIEW file (TDMS)", remedy: AS_CSV },
+  {
+    endings: "cbor",
+    magic: /^[^ -~]iprotected/,
+    what: "a CBOR file",
+    remedy: "Save each recording as JSON, in Python: json.dump(cbor2.load(FILE), OUT)",
+  },
+  {
+    endings: "flac|ogg|opus|mp3|m4a",
+    magic: /^(?:fLaC|OggS\0|ID3.\0|\0.{3}ftyp)/s,
+    what: "compressed audio (FLAC, Ogg, MP3 or M4A)",
+    remedy: "Convert it to WAV: ffmpeg -i FILE out.wav",
+  },
+];
+
+/** Matches the names of such files. */
+export const BINARY_RECORDING = new RegExp(`\\.(?:${BINARY_RECORDINGS.map(({ endings }) => endings).join("|")})$`, "i");
+
+/** The error for a file whose name matches {@link BINARY_RECORDING}. */
+export function binaryRecordingError(fileName: string): LogError {
+  const { what, remedy } = BINARY_RECORDINGS.find(({ endings }) =>
+    new RegExp(`\\.(?:${endings})$`, "i").test(fileName),
+  )!;
+  return new LogError({ path: "file", cause: `${fileName} is ${what}, which cannot be read`, cure: remedy });
+}
+
 /** Magic bytes, from the formats' specifications. */
 const UNSUPPORTED_FORMATS = [
+  ...BINARY_RECORDINGS,
+  {
+    magic: /^RIFF.{1,4}WAVE/s,
+    what: "a WAV file",
+    remedy: "Give its folder to resonance init, which uses the sensor windows",
+  },
   { magic: "PK\u0003\u0004", what: "a spreadsheet or other compressed file", remedy: AS_CSV },
   { magic: "\u00d0\u00cf\u0011\u00e0", what: "an old spreadsheet (.xls)", remedy: AS_CSV },
   { magic: "\u001f\u008b", what: "packed (gzip)", remedy: "Unpack it first: gunzip FILE" },

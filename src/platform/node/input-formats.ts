@@ -18,8 +18,10 @@ export function missingImporterReason(bytes: Uint8Array): string | undefined {
 export function resolveLogFormat(
   scenario: Scenario,
   texts: ReadonlyMap<string, string | LogText>,
-  files: readonly (FileReference & { readonly sha256: string })[],
+  files: readonly (FileReference & { readonly sha256: string; readonly isSet?: true })[],
 ): Scenario {
+  // Each file of a set has its own format.
+  if (files.some(({ isSet }) => isSet)) return scenario;
   const { settings, readable } = scenario;
   const detected = importers?.detectFormat(settings.sensor, (path) => {
     const content = texts.get(path)!;

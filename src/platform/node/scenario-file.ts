@@ -4,7 +4,6 @@ import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
-import type { GuestKind } from "../../../models/base/parameters.ts";
 import { pathKeys, SettingError, type SettingProblem } from "../../../models/base/setting-error.ts";
 import type { LogText } from "../../../models/data/table/sample.ts";
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
@@ -21,7 +20,7 @@ import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { summariseSite } from "../../run/setup/site-summary.ts";
 import { findCustomKindUses, setModuleLoader } from "../../scenario/custom-modules.ts";
-import { collectFiles, type FileReference } from "../../scenario/file-references.ts";
+import { collectFiles, type FileKind, type FileReference } from "../../scenario/file-references.ts";
 import { inlineFragment } from "../../scenario/fragment.ts";
 import { type LoadResult, parseScenario } from "../../scenario/load.ts";
 import { findOverrideOf, readOverrides } from "../../scenario/overrides.ts";
@@ -48,6 +47,8 @@ const networks = ADDONS.find((addon) => addon.networks)?.networks;
 export interface OpenedFile extends FileReference {
   /** Hexadecimal hash of its bytes. */
   readonly sha256: string;
+  /** It is a set of recordings, or listed as part of one, and so has no text of its own. */
+  readonly isSet?: true;
 }
 
 /** A scenario with its referenced files. */
@@ -110,14 +111,15 @@ export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile 
     problems.push(locateProblem(request, scenario, ["verdict", ...path], error));
   const files: OpenedFile[] = [];
   for (const reference of collectFiles(scenario.settings, resolve(dirname(request.file)))) {
-    const content = read(reference.absolute, reference.guest);
+    const content = read(reference.absolute, reference.isRecordings ? "recordings" : reference.guest);
     if ("reason" in content) {
       const { reason, expected = "a readable file", hint = reference.remedy } = content;
       const found = `${reference.absolute} (${reason})`;
       problems.push(locateProblem(request, scenario, reference.path, { found, expected, hint }));
     } else {
       texts.set(reference.written, content.text);
-      files.push({ ...reference, sha256: content.sha256 });
+      const isListed = reference.isRecordings && typeof reference.path.at(-1) === "number" && importers?.sets;
+      files.push({ ...reference, sha256: content.sha256, ...((content.isSet || isListed) && { isSet: true }) });
     }
   }
   if (problems.length > 0) return { ok: false, problems };
@@ -146,7 +148,15 @@ function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly
       expected: "a log, or a shorter file",
     });
   };
+  const set = files.filter(({ isSet }) => isSet);
+  const readSignal = (settings: object) =>
+    importers!.sets!.read(
+      set.map(({ absolute }) => absolute),
+      settings,
+    );
   const long = (path: string) => {
+    const entry = set.find(({ written }) => written === path);
+    if (entry !== undefined) return Object.assign([text(path)], { sha256: entry.sha256, readSignal });
     const content = texts.get(path);
     if (typeof content !== "object") return undefined;
     const sha256 = files.find(({ written }) => written === path)?.sha256;
@@ -162,13 +172,15 @@ function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly
 /** Returns a file's text and hash, or a failure. */
 export type ReadFile = (
   absolute: string,
-  guest?: GuestKind,
-) => { readonly text: string | LogText; readonly sha256: string } | ReadFailure;
+  kind?: FileKind,
+) => { readonly text: string | LogText; readonly sha256: string; readonly isSet?: true } | ReadFailure;
 
 /** Reads a file from the disk. */
-export const readInputFile: ReadFile = (absolute, guest) => {
-  if (guest !== undefined) return readGuest(absolute, guest);
+export const readInputFile: ReadFile = (absolute, kind) => {
+  if (kind !== undefined && kind !== "recordings") return readGuest(absolute, kind);
   try {
+    const sha256 = kind && importers?.sets?.hash(absolute);
+    if (sha256 !== undefined) return { text: "", sha256, isSet: true };
     const packed = importers?.unpack(absolute);
     if (packed !== undefined) return packed;
   } catch (error) {

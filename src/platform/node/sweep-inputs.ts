@@ -3,7 +3,7 @@
  * Names are relative to the scenario's folder, so that results are portable.
  */
 import { dirname, relative, resolve, sep } from "node:path";
-import type { GuestKind } from "../../../models/base/parameters.ts";
+import type { FileKind } from "../../scenario/file-references.ts";
 import type { FileHashes } from "../../study/job.ts";
 import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
 import { type ReadFile, readInputFile } from "./scenario-file.ts";
@@ -15,15 +15,15 @@ interface StoredFileList {
   /** Base of the names: "" for the scenario's folder. Early versions stored absolute paths. */
   readonly directory: string;
   readonly hashes: FileHashes;
-  /** The files that are guests, whose hash is that of their whole code. */
-  readonly guests?: { readonly [name: string]: GuestKind };
+  /** The files that are guests or recordings, whose hash may cover several files. */
+  readonly guests?: { readonly [name: string]: FileKind };
 }
 
 export class InputFiles {
   /** The scenario's folder, absolute. */
   readonly directory: string;
   private readonly cache = new Map<string, ReturnType<ReadFile>>();
-  private readonly guests = new Map<string, GuestKind>();
+  private readonly guests = new Map<string, FileKind>();
   private readonly readUncached: ReadFile;
 
   /** @param scenario the scenario file */

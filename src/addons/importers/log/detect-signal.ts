@@ -35,23 +35,28 @@ export function detectSignal(
     rejectUnsupportedFormat(text.slice(0, 256), fileName);
     readTextPrefix(text.pieces(), fileName);
     const table = findTable(text, fileName, settings);
-    return table === undefined ? { format: undefined } : describeTable(table, fileName, settings);
+    return table === undefined ? { format: undefined } : describeSignalTable(table, fileName, settings);
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
     const [path, expected] = [error.path === "timestamp" ? error.path : "file", "a table with one row per sample"];
-    // The remedy for a column of times names flags of `init`, which does not read signals.
+    // The remedy for a column of times names flags of `init` that do not apply to signals.
     const hint = path === "timestamp" ? error.sentences[0] : error.message;
     throw new SettingError({ path, found: "a file that cannot be read as is", expected, hint });
   }
 }
 
+/** @throws SettingError for a table far beyond the limit of rows, without reading it all */
+export function rejectLongSignal(text: LogText, fileName: string): void {
+  const sampled = sampleLog(text).chunks.join("");
+  const rows = (text.length * (sampled.split("\n").length - 1)) / sampled.length;
+  if (rows > 1.2 * MAX_SIGNAL_ROWS) throw tooManyRowsError(`about ${Math.round(rows / 1e6)}`, fileName);
+}
+
 /** The separator that yields most of the named columns wins. */
 function findTable(text: LogText, fileName: string, { channels, state }: SignalSettings): Table | undefined {
   const sample = sampleLog(text);
-  const sampled = sample.chunks.join("");
-  const rows = (text.length * (sampled.split("\n").length - 1)) / sampled.length;
   const isJson = JSON_OBJECT.test(sample.head);
-  if (!isJson && rows > 1.2 * MAX_SIGNAL_ROWS) throw tooManyRowsError(`about ${Math.round(rows / 1e6)}`, fileName);
+  if (!isJson) rejectLongSignal(text, fileName);
   let best: { readonly table: Table; readonly matches: number } | undefined;
   for (const separator of isJson ? (["json"] as const) : CANDIDATES) {
     const table = detectTable(sample, separator);
@@ -63,7 +68,8 @@ function findTable(text: LogText, fileName: string, { channels, state }: SignalS
   return best?.table;
 }
 
-function describeTable(table: Table, fileName: string, settings: SignalSettings) {
+/** Detects the settings `format` and `timestamp` for the named columns of a table. */
+export function describeSignalTable(table: Table, fileName: string, settings: SignalSettings) {
   const { separator, names, data, columns } = table;
   const headings = columns.map(({ name }) => name);
   const channels = settings.channels.map((name) => columns[columnIndex("channels", name, headings, fileName)]!);
@@ -111,7 +117,11 @@ function findTime(table: Table, recording: Column | undefined, fileName: string,
 }
 
 /** Only steps in time matter, so an ambiguous order of day and month is no error: a wrong guess adds a gap at midnight. */
-function findTimeOfAnyDate(table: Table, timestamp: string | undefined, fileName: string): TimeColumn | undefined {
+export function findTimeOfAnyDate(
+  table: Table,
+  timestamp: string | undefined,
+  fileName: string,
+): TimeColumn | undefined {
   try {
     return findTimeColumn(table, { timestamp }, fileName);
   } catch (error) {

@@ -16,7 +16,7 @@ import type { SizeLimit } from "./size-limit.ts";
 /** Leading bytes examined to detect a table. */
 const SAMPLE_BYTES = 16_384;
 /** System files and directories. */
-const HIDDEN = /^__MACOSX\/|(?:^|\/)\.|\/$/;
+export const HIDDEN = /^__MACOSX\/|(?:^|\/)\.|\/$/;
 
 const END_RECORD = 0x0605_4b50;
 const ZIP64_LOCATOR = 0x0706_4b50;
@@ -116,7 +116,7 @@ export function extractZip(entries: readonly ZipEntry[]): readonly Part<Uint8Arr
 }
 
 /** Accepts text tables, JSON, maps and nested packed files. */
-function holdsTable(content: Uint8Array): boolean {
+export function holdsTable(content: Uint8Array): boolean {
   if (packedKind(content) !== undefined) return true;
   const head = new TextDecoder().decode(content.subarray(0, SAMPLE_BYTES)).replaceAll("\0", "");
   if (/^\s*(?:[[{]|<(?:\?xml|kml|gpx))/i.test(head)) return true;

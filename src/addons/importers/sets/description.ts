@@ -16,6 +16,7 @@ export interface RecordingHints {
 export interface InferredSettings {
   readonly channels: readonly string[];
   readonly rateHz: number;
+  readonly resample?: boolean | undefined;
   readonly state?: string | undefined;
   /** As given in the hints. */
   readonly labels?: string | undefined;
@@ -38,6 +39,6 @@ export interface RecordingSummary {
 export interface RecordingsDescription {
   readonly sensor: InferredSettings;
   readonly recordings: readonly RecordingSummary[];
-  /** What was inferred or skipped, in whole sentences. */
+  /** What was inferred, in whole sentences. Skipped files are among the diagnostics of the sensor. */
   readonly notes: readonly string[];
 }

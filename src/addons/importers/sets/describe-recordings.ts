@@ -1,0 +1,210 @@
+/** Infers the settings of the sensor `windows` from recordings, for `init` and `inspect`. */
+import { existsSync, statSync } from "node:fs";
+import { resolve } from "node:path";
+import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
+import { SettingError } from "../../../../models/base/setting-error.ts";
+import { quoted, quotedList, shortList } from "../../../../models/data/table/name-text.ts";
+import { LogError } from "../../../input/log/log-error.ts";
+import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
+import { openLog } from "../../../platform/node/open-log.ts";
+import { MAX_CHANNELS, type SignalRows } from "../../recordings/models/api.ts";
+import { rejectLongSignal } from "../log/detect-signal.ts";
+import type { RecordingHints, RecordingSummary, RecordingsDescription } from "./description.ts";
+import { NO_STATE } from "./edge-impulse.ts";
+import { type ColumnRoles, inferColumns } from "./infer-columns.ts";
+import { findTestFolder, groupsByState, inferGroupPart, inferHeldOut, inferStatePart } from "./infer-labels.ts";
+import { inferRate } from "./infer-rate.ts";
+import { joinSet, withChannels } from "./join-set.ts";
+import { LABEL, type Member } from "./members.ts";
+import { isSet, nameSet, openSet } from "./open-set.ts";
+import { pathPart } from "./path-parts.ts";
+import type { ReadSettings } from "./sample-table.ts";
+import { ZIP } from "./set-files.ts";
+import { openTextTable } from "./text-table.ts";
+
+/**
+ * Describes a set of recordings, or one labelled table. Without hints, any other single file gives `undefined`.
+ * @param sources files, folders, archives or patterns
+ * @throws SettingError if they are unreadable, or ambiguous without a flag, which it names
+ */
+export function describeRecordings(
+  sources: readonly string[],
+  hints: RecordingHints = {},
+): RecordingsDescription | undefined {
+  if (hints.state !== undefined && hints.labels !== undefined)
+    throw new LogError({ path: "state", cause: "--state and --labels both give the states", cure: "Omit one" });
+  const paths = sources.map((source) => resolve(source));
+  if (paths.length === 1 && !isSet(paths[0]!)) return describeTable(sources[0]!, hints);
+  try {
+    return describeSet(paths, hints);
+  } catch (error) {
+    if (!(error instanceof LogError) || paths.length > 1 || !ZIP.test(paths[0]!) || error.path === "file") throw error;
+    const cure = `${error.expected}; or select one log, as in "${sources[0]}#${openSet(paths).members[0]!.name}"`;
+    throw new LogError({ path: error.path, cause: error.found, cure });
+  }
+}
+
+function describeTable(path: string, hints: RecordingHints): RecordingsDescription | undefined {
+  const name = nameSet([path]);
+  const opened = Object.values(hints).some((hint) => hint !== undefined) ? openTable(path, hints) : openIfSignal(path);
+  if (opened === undefined) return undefined;
+  const { text, table, roles } = opened;
+  rejectLongSignal(text, name);
+  const state = hints.state ?? findStateColumn(roles, hints, name);
+  if (state === undefined && hints.labels === undefined) {
+    const cure = `Name one of ${quotedList(table.columns)} with --state, or give --labels FILE`;
+    throw new LogError({ path: "state", cause: `No column of ${name} is named like a state`, cure });
+  }
+  const settings = readSettings(roles, state, hints, name);
+  const described = describeRows(table.read(settings), settings, roles, hints, name);
+  return withSplit(described, roles.group, inferHeldOut(described.recordings));
+}
+
+function openTable(path: string, hints: RecordingHints) {
+  const [name, text] = [nameSet([path]), openLog(path, "recordings")];
+  rejectUnsupportedFormat(text.slice(0, 256), name);
+  const table = openTextTable(name, text, () => text, new BoundedCache(1));
+  if (table !== undefined) return { text, table, roles: inferColumns(table, hints, name) };
+  throw new LogError({
+    path: "file",
+    cause: `${name} holds no table of numbers`,
+    cure: "Save it as CSV, with a row per sample",
+  });
+}
+
+function openIfSignal(path: string): ReturnType<typeof openTable> | undefined {
+  // A pipe can be read only once.
+  if (existsSync(path) && !statSync(path).isFile()) return undefined;
+  try {
+    const opened = openTable(path, {});
+    return opened.roles.isLabelledSignal ? opened : undefined;
+  } catch (error) {
+    // The readers of logs and meshes have their own messages.
+    if (error instanceof SettingError) return undefined;
+    throw error;
+  }
+}
+
+function describeSet(paths: readonly string[], hints: RecordingHints): RecordingsDescription {
+  const name = nameSet(paths);
+  const set = openSet(paths, hints.labels);
+  const typical = findTypical(set.members, hints);
+  const roles = inferColumns(typical, hints, typical.name);
+  const fitting = withChannels(set.members, roles.channels);
+  const files = fitting.map((member) => member.name);
+  let state = hints.state ?? findStateColumn(roles, hints, name);
+  // Without files, reading names the missing channel.
+  if (hints.labels === undefined && files.length > 0)
+    state ??= fitting.some(({ labels }) => labels) ? LABEL : inferStatePart(files, hints.group, name);
+  const settings = readSettings(roles, state, hints, name);
+  const {
+    sensor,
+    recordings,
+    notes: found,
+  } = describeRows(joinSet(set, settings, name).rows, settings, roles, hints, name);
+
+  const notes = [...found];
+  const others = set.members.filter((member) => member.name === typical.name && member !== typical);
+  if (others.length > 0)
+    notes.push(
+      `Each trial has further tables; --channels reads one of them instead: ${quotedList(others.map(({ columns }) => columns.at(-1)!))} …`,
+    );
+  if (state === LABEL && set.members.some(({ labels }) => labels?.some(({ label }) => label === NO_STATE)))
+    notes.push(`Recordings labelled ${quoted(NO_STATE)} have no known state, and are not scored.`);
+  const described = { sensor, recordings, notes };
+  if ((roles.group ?? roles.node) !== undefined) return withSplit(described, roles.group, inferHeldOut(recordings));
+  const testFolder = findTestFolder(recordings.map((one) => one.name));
+  if (testFolder !== undefined) return withSplit(described, "file", [testFolder]);
+  const fileCounts = Array.from(groupsByState(recordings).values(), ({ size }) => size);
+  const isOneEach = 2 * fileCounts.filter((count) => count === 1).length >= Math.max(1, fileCounts.length);
+  const group = isOneEach ? "none" : (inferGroupPart(recordings) ?? "file");
+  const grouped = recordings.map((one) => ({ ...one, group: pathPart(one.name, group)! }));
+  return withSplit({ ...described, recordings: grouped }, group, inferHeldOut(grouped));
+}
+
+/** The first file with the commonest columns, among those that have the columns which the flags name. */
+function findTypical(members: readonly Member[], { channels = [] }: RecordingHints): Member {
+  const fitting = members.filter(({ columns }) => channels.every((name) => columns.includes(name)));
+  const kinds = [...Map.groupBy(fitting.length > 0 ? fitting : members, ({ columns }) => columns.join()).values()];
+  // Among equally common ones the first counts, unless it is as short as a table of results.
+  const outranks = (a: readonly Member[], b: readonly Member[]) =>
+    a.length === b.length ? a[0]!.maxRows > 10 * b[0]!.maxRows : a.length > b.length;
+  return kinds.reduce((best, kind) => (outranks(kind, best) ? kind : best))[0]!;
+}
+
+function findStateColumn({ states }: ColumnRoles, { labels }: RecordingHints, name: string): string | undefined {
+  if (labels !== undefined) return undefined;
+  if (states.length < 2) return states[0];
+  throw new LogError({
+    path: "state",
+    cause: `The columns ${quotedList(states)} of ${name} may each hold the states`,
+    cure: "Choose one with --state",
+  });
+}
+
+function readSettings(
+  { channels, node, group, time }: ColumnRoles,
+  state: string | undefined,
+  { rateHz }: RecordingHints,
+  name: string,
+): ReadSettings {
+  if (channels.length === 0 || channels.length > MAX_CHANNELS)
+    throw new LogError({
+      path: "channels",
+      cause: `${name} has ${channels.length} columns that look like a signal`,
+      cure: `Name 1 to ${MAX_CHANNELS} with --channels; each row must be one sample`,
+    });
+  if (time === "none" && rateHz === undefined)
+    throw new LogError({
+      path: "rate",
+      cause: `${name} has no times, so its rate is unknown`,
+      cure: 'Give the samples per second, as in --rate "100 Hz"',
+    });
+  return { channels, state, node, group, timestamp: undefined, rate: rateHz ?? Number.NaN };
+}
+
+function describeRows(
+  rows: SignalRows,
+  { channels, state, node }: ReadSettings,
+  roles: ColumnRoles,
+  hints: RecordingHints,
+  name: string,
+): RecordingsDescription {
+  const { rateHz, resample, ratesHz, note } = inferRate(rows, hints.rateHz, roles.time === "unitless", name);
+  const counts = new Uint32Array(rows.recordingNames.length);
+  const seen = rows.recordingNames.map(() => new Set<number>());
+  rows.recordings.forEach((recording, row) => {
+    counts[recording]!++;
+    if (recording !== rows.recordings[row - 1] || rows.states[row] !== rows.states[row - 1])
+      seen[recording]!.add(rows.states[row]!);
+  });
+  const recordings = rows.recordingNames.map(({ name, group }, at): RecordingSummary => {
+    const states = [...seen[at]!].flatMap((index) => rows.stateNames[index]?.name ?? []).sort();
+    return { name, group, states, rateHz: ratesHz[at]!, samples: counts[at]!, durationS: counts[at]! / ratesHz[at]! };
+  });
+  const notes = [
+    `Channels (--channels): ${quotedList(channels)}${roles.unused.length > 0 ? `; not used: ${quotedList(roles.unused)}` : ""}.`,
+    note,
+    state === undefined
+      ? `States come from ${hints.labels}.`
+      : `States (--state ${state}): ${shortList(rows.stateNames.map((one) => one.name).sort())}.`,
+  ];
+  return { sensor: { channels, rateHz, resample, state, labels: hints.labels, node }, recordings, notes };
+}
+
+function withSplit(
+  { sensor, recordings, notes }: RecordingsDescription,
+  group: string | undefined,
+  heldOut: readonly string[] | undefined,
+): RecordingsDescription {
+  const groups = [...new Set(recordings.map((one) => one.group))];
+  const source =
+    group === "file"
+      ? "Each file is a group; if several share a person or machine, name that with --group."
+      : `Groups (--group ${group ?? sensor.node}): ${shortList(groups)}.`;
+  const note =
+    groups.length === 1
+      ? "With one group only (--group), training and test data are blocks of time."
+      : `${source} Held out: ${heldOut ? shortList(heldOut, 5) : "every third"}.`;
+  return { sensor: { ...sensor, group, heldOut }, recordings, notes: [...notes, note] };
+}

@@ -1,0 +1,90 @@
+/** Infers the roles of a table's columns from their names and sampled cells. */
+import { findTimeOfAnyDate } from "../log/detect-signal.ts";
+import type { Column } from "../log/table-layout.ts";
+import { findUnitlessTime, isMonotonic, parseRowTimes } from "../log/time-column.ts";
+import type { RecordingHints } from "./description.ts";
+import type { SampleTable } from "./sample-table.ts";
+
+const STATE =
+  /^(?:state|label|class|activity|gesture|condition|fault|anomaly|target)(?:[ _]?(?:id|name|label|type))?$/i;
+const GROUP = /^(?:group|subject|person|user|participant|speaker|machine|device|node|sensor)(?:[ _]?(?:id|name))?$/i;
+const RECORDING = /^(?:run|recording|trial|experiment|session|series|file)(?:[ _]?(?:id|name))?$/i;
+const BOOKKEEPING = /^(?:id|index|unnamed: 0|change_?point|seconds_elapsed|time|timestamp)$/i;
+/** Our choice: a signal does not rise in so many consecutive rows by chance, but a counter does. */
+const COUNTER_ROWS = 20;
+/** Our choices: a table with rarer rows is a log of readings, unless a flag says otherwise. */
+const MAX_STEP_US = { oneChannel: 0.11e6, several: 1.1e6 };
+/** Our choice: states that last fewer rows fill no window. */
+const MIN_STATE_ROWS = 16;
+
+export interface ColumnRoles {
+  readonly channels: readonly string[];
+  /** The columns that are named like states. */
+  readonly states: readonly string[];
+  readonly node: string | undefined;
+  readonly group: string | undefined;
+  readonly time: "known" | "unitless" | "none";
+  /** Whether it has lasting states and frequent rows, unlike a log of readings or a mesh. */
+  readonly isLabelledSignal: boolean;
+  /** Columns without a role. */
+  readonly unused: readonly string[];
+}
+
+/** Hints take precedence. */
+export function inferColumns(
+  { columns: names, sample }: SampleTable,
+  hints: RecordingHints,
+  fileName: string,
+): ColumnRoles {
+  const table = sample?.();
+  if (table === undefined)
+    return {
+      channels: hints.channels ?? names,
+      states: [],
+      node: undefined,
+      group: hints.group,
+      time: "known",
+      unused: [],
+      isLabelledSignal: false,
+    };
+  const free = names.filter((name) => name !== hints.state && name !== hints.group && !hints.channels?.includes(name));
+  const columns = table.columns.filter(({ index }) => free.includes(names[index]!));
+  const isLabel = ({ cells }: Column) =>
+    !cells.some((cell) => /^-?\d*[.,]\d*[1-9]/.test(cell)) && 2 * new Set(cells).size <= cells.length;
+  const named = (pattern: RegExp) =>
+    columns.filter((one) => pattern.test(one.name) && isLabel(one)).map(({ name }) => name);
+  const [states, groups, nodes] = [named(STATE), named(GROUP), named(RECORDING)];
+  const ordered = { ...table, columns: columns.filter(({ kind, cells }) => kind !== "number" || isMonotonic(cells)) };
+  const known = findTimeOfAnyDate(ordered, undefined, fileName);
+  const unitless = known ? undefined : findUnitlessTime(ordered);
+  const rest = columns.filter(
+    (one) => one !== unitless && !known?.columns.includes(one) && ![...states, ...groups, ...nodes].includes(one.name),
+  );
+  const numeric = rest.filter((one) => one.kind === "number" && !BOOKKEEPING.test(one.name) && !isCounter(one));
+  const channels = hints.channels ?? numeric.map(({ index }) => names[index]!);
+  const stepUs = known ? medianStepUs(parseRowTimes(table.columns, known)) : 0;
+  const isFrequent = channels.length > 0 && stepUs <= MAX_STEP_US[channels.length > 1 ? "several" : "oneChannel"];
+  return {
+    isLabelledSignal: isFrequent && columns.some((one) => states.includes(one.name) && hasLastingStates(one)),
+    channels,
+    states,
+    node: nodes[0],
+    group: hints.group ?? groups[0],
+    time: known ? "known" : unitless ? "unitless" : "none",
+    unused: rest.map(({ index }) => names[index]!).filter((name) => !channels.includes(name)),
+  };
+}
+
+function medianStepUs(timesUs: readonly number[]): number {
+  const stepsUs = timesUs.map((us, row) => Math.abs(us - timesUs[row - 1]!)).filter((us) => us > 0);
+  return stepsUs.sort((a, b) => a - b)[stepsUs.length >> 1] ?? Number.POSITIVE_INFINITY;
+}
+
+function hasLastingStates({ cells }: Column): boolean {
+  const runs = cells.filter((cell, row) => cell !== cells[row - 1]).length;
+  return new Set(cells.filter((cell) => cell !== "")).size > 1 && cells.length >= MIN_STATE_ROWS * runs;
+}
+
+function isCounter({ cells }: Column): boolean {
+  return cells.length >= COUNTER_ROWS && cells.every((cell, row) => row === 0 || Number(cell) > Number(cells[row - 1]));
+}

@@ -1,0 +1,106 @@
+/** Infers states and groups from the paths of recordings, and a split that has each state on both sides. */
+import { shortList } from "../../../../models/data/table/name-text.ts";
+import { selectHeldOut } from "../../../../models/sensor/signal/signal-sensor.ts";
+import { LogError } from "../../../input/log/log-error.ts";
+import type { RecordingSummary } from "./description.ts";
+import { pathPart, varyingPathParts } from "./path-parts.ts";
+
+/** Names of the sides of a split, and of repetitions. */
+const NEITHER = /^(?:train(?:ing)?|test(?:ing)?|val(?:id|idation)?|(?:trial|take|run|rec|recording|sample)[ _-]?\d+)$/i;
+const NUMBERED_GROUP = /^(?:s|p|u|sub|subject|user|person|participant|machine|id|day|session)[ _-]?\d+$/i;
+const hasLetter = (value: string) => /\p{L}/u.test(value);
+const countDistinct = (values: readonly unknown[]) => new Set(values).size;
+const countPairs = (a: readonly string[], b: readonly string[]) => countDistinct(a.map((one, at) => `${one}/${b[at]}`));
+
+/** The parts of the paths that may be labels. Of those that divide the files alike, the first is kept. */
+function labelParts(paths: readonly string[]): readonly (readonly [part: string, values: readonly string[]])[] {
+  const parts: [string, readonly string[]][] = [];
+  for (const [part, values] of varyingPathParts(paths)) {
+    // A number in a name counts trials, unless it comes first and more follows.
+    const mayBeNumber = part.startsWith("folder") || (part === "name:1" && pathPart(paths[0]!, "name:2") !== undefined);
+    if (values.every((one) => NEITHER.test(one)) || !(mayBeNumber || values.every(hasLetter))) continue;
+    if (!parts.some(([, other]) => isSameDivision(values, other))) parts.push([part, values]);
+  }
+  return parts;
+}
+
+/**
+ * Chooses the part of the paths that gives the states.
+ * @param group the part that gives the groups, if known
+ * @throws LogError unless exactly one is plausible
+ */
+export function inferStatePart(paths: readonly string[], group: string | undefined, setName: string): string {
+  const groups = paths.map((path) => (group !== undefined && group !== "file" && pathPart(path, group)) || "");
+  // A state that occurs in one group only cannot be on both sides.
+  const fixesGroup = (values: readonly string[]) =>
+    countDistinct(groups) > 1 && countPairs(values, groups) === countDistinct(values);
+  const parts = labelParts(paths).filter(
+    ([, values]) => !values.every((one) => NUMBERED_GROUP.test(one)) && !fixesGroup(values),
+  );
+  const repeated = parts.filter(
+    ([part, values]) => countDistinct(values) <= (part.startsWith("folder") ? paths.length - 1 : paths.length / 2),
+  );
+  // Otherwise each state may have one file.
+  const candidates =
+    repeated.length > 0 ? repeated : parts.filter(([, values]) => values.every((one) => /\p{L}$/u.test(one)));
+  if (candidates.length === 1) return candidates[0]![0];
+  const options = [...(candidates.length > 0 ? candidates : varyingPathParts(paths))].map(
+    ([part, values]) => `--state ${part} (${shortList([...new Set(values)], 3)})`,
+  );
+  throw new LogError({
+    path: "state",
+    cause: `The paths in ${setName} give ${candidates.length > 0 ? "several possible sets of" : "no obvious"} states`,
+    cure: `Choose ${[...options, "--state COLUMN"].join(", ")} or --labels FILE`,
+  });
+}
+
+function isSameDivision(a: readonly string[], b: readonly string[]): boolean {
+  return countDistinct(a) === countDistinct(b) && countPairs(a, b) === countDistinct(a);
+}
+
+/** Finds a part of the paths that occurs with most states, as a person or machine does. */
+export function inferGroupPart(recordings: readonly RecordingSummary[]): string | undefined {
+  const states = recordings.map((one) => one.states.join());
+  return labelParts(recordings.map(({ name }) => name)).find(([, values]) => {
+    if (values.every((one) => NUMBERED_GROUP.test(one))) return true;
+    return (
+      countDistinct(states) > 1 && 4 * countPairs(values, states) >= 3 * countDistinct(values) * countDistinct(states)
+    );
+  })?.[0];
+}
+
+/** The folder of test data, if the set comes with a split. */
+export function findTestFolder(paths: readonly string[]): string | undefined {
+  const folders = paths.map((path) => /^(?:.*\/)?test(?:ing)?\//i.exec(path)?.[0]);
+  return countDistinct(folders) === 2 && folders.includes(undefined)
+    ? folders.find((one) => one !== undefined)
+    : undefined;
+}
+
+/** The groups in which each state occurs. */
+export function groupsByState(recordings: readonly RecordingSummary[]): ReadonlyMap<string, ReadonlySet<string>> {
+  const groups = new Map<string, Set<string>>();
+  for (const { states, group } of recordings)
+    for (const state of states) groups.set(state, (groups.get(state) ?? new Set()).add(group));
+  return groups;
+}
+
+/** Returns the groups to hold out, or `undefined` if the sensor's default already has as many states on both sides. */
+export function inferHeldOut(recordings: readonly RecordingSummary[]): readonly string[] | undefined {
+  const names = [...new Set(recordings.map(({ group }) => group))];
+  if (names.length < 2) return undefined;
+  const states = Array.from(groupsByState(recordings).values(), (groups) => [...groups]);
+  const isSplit = (groups: readonly string[], heldOut: ReadonlySet<string>) =>
+    groups.some((one) => heldOut.has(one)) && groups.some((one) => !heldOut.has(one));
+  const countSplit = (heldOut: ReadonlySet<string>) => states.filter((groups) => isSplit(groups, heldOut)).length;
+  const usual = selectHeldOut(names, undefined);
+  let best = usual;
+  for (const groups of states)
+    for (const group of groups) {
+      if (isSplit(groups, best)) break;
+      const moved = new Set(best);
+      if (!moved.delete(group)) moved.add(group);
+      if (countSplit(moved) > countSplit(best)) best = moved;
+    }
+  return best === usual ? undefined : names.filter((name) => best.has(name));
+}

@@ -1,0 +1,146 @@
+/** Opens the files of a set, whatever their format, as tables of samples. */
+import { posix } from "node:path";
+import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
+import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
+import { LogError, wrapAsLogError } from "../../../input/log/log-error.ts";
+import { BINARY_RECORDING, binaryRecordingError } from "../../../input/log/unsupported-formats.ts";
+import { packedKind } from "../../../input/packed-signatures.ts";
+import { decodeText } from "../../../platform/node/file-text.ts";
+import { LONGEST_TEXT } from "../../../platform/node/text-file.ts";
+import { MAX_SIGNAL_ROWS, tooManyRowsError } from "../../recordings/models/api.ts";
+import { readPackedTextSync } from "../packed/unpack-sync.ts";
+import {
+  isEdgeImpulse,
+  LABELS_FILE,
+  type LabelledSpan,
+  readEdgeImpulse,
+  readLabelsFile,
+  wholeSpan,
+} from "./edge-impulse.ts";
+import type { SampleTable } from "./sample-table.ts";
+import { HEAD_BYTES, type SetFile, ZIP } from "./set-files.ts";
+import { type Layouts, openTextTable } from "./text-table.ts";
+import { isWav, readWav, waveformTable } from "./waveform.ts";
+
+export interface Member extends SampleTable {
+  /** The file's path in the set, or that of the trial to which it belongs. */
+  readonly name: string;
+  /** At least the number of its samples. */
+  readonly maxRows: number;
+  /** From Edge Impulse; they act as the column {@link LABEL}. */
+  readonly labels: readonly LabelledSpan[] | undefined;
+}
+
+export interface OpenedSet {
+  readonly members: readonly Member[];
+  /** Names of the files without samples, or in a format that is not read. */
+  readonly unread: readonly string[];
+}
+
+export const LABEL = "label";
+/** Sensor Logger and phyphox put these beside the tables of one trial. */
+const TRIAL_MARK = /(?:^|\/)(?:Metadata|meta\/(?:device|time))\.csv$/;
+const CACHED_LAYOUTS = 16;
+
+/**
+ * Finds the columns and size of each file.
+ * @throws SettingError for a damaged file, too many samples, or if no file can be read
+ */
+export function openMembers(files: readonly SetFile[], setName: string): OpenedSet {
+  const isLabels = ({ name }: SetFile) => posix.basename(name) === LABELS_FILE;
+  const labels = new Map(
+    files.filter(isLabels).flatMap(({ name, read }) => orRefuse(name, () => readLabelsFile(name, read()))),
+  );
+  const findTrial = trialFinder(files);
+  const layouts: Layouts = new BoundedCache(CACHED_LAYOUTS);
+  const rowsByColumns = new Map<string, number>();
+  const members: Member[] = [];
+  const unread: string[] = [];
+  for (const file of files.filter((one) => !isLabels(one) && !TRIAL_MARK.test(one.name))) {
+    const member = BINARY_RECORDING.test(file.name) ? undefined : openMember(file, layouts);
+    const trial = findTrial(file, member?.columns);
+    if (member === undefined) {
+      // Sensor Logger leaves the files of unused sensors empty.
+      if (trial === undefined || file.size > 0) unread.push(file.name);
+      continue;
+    }
+    members.push({
+      ...member,
+      name: trial ?? file.name,
+      labels: labels.get(file.name) ?? member.labels,
+    });
+    const rows = (rowsByColumns.get(member.columns.join()) ?? 0) + member.maxRows;
+    if (rows > MAX_SIGNAL_ROWS) throw tooManyRowsError(`more than ${MAX_SIGNAL_ROWS / 1e6}`, setName);
+    rowsByColumns.set(member.columns.join(), rows);
+  }
+  const binaries = unread.filter((name) => BINARY_RECORDING.test(name));
+  if (binaries.length > members.length) throw binaryRecordingError(binaries[0]!);
+  if (members.length > 0) return { members, unread };
+  const cause = `${setName} holds no recordings${unread.length > 0 ? `: no table of samples was found in ${unread[0]}` : ""}`;
+  throw new LogError({
+    path: "file",
+    cause,
+    cure: "Give CSV files with a row per sample, WAV files or Edge Impulse's JSON",
+  });
+}
+
+/** Returns a function that finds the folder or archive which names a file's recording, if the file's own name only gives the sensor. */
+function trialFinder(files: readonly SetFile[]) {
+  const names = new Set(files.map(({ name }) => name));
+  const byFolder = Map.groupBy(files, ({ name }) => posix.dirname(name));
+  return ({ name }: SetFile, columns: readonly string[] | undefined): string | undefined => {
+    const folder = posix.dirname(name);
+    const isSensorLogger = names.has(`${folder}/Metadata.csv`) && (columns?.includes("seconds_elapsed") ?? true);
+    const isAlone = ZIP.test(folder) && byFolder.get(folder)!.length === 1;
+    return isSensorLogger || isAlone || names.has(`${folder}/meta/device.csv`) ? folder : undefined;
+  };
+}
+
+function openMember(file: SetFile, layouts: Layouts): Omit<Member, "name"> | undefined {
+  const { name, size } = file;
+  if (size > LONGEST_TEXT)
+    throw new LogError({
+      path: "file",
+      cause: `${name} is longer than ${LONGEST_TEXT / 2 ** 20} MiB`,
+      cure: "Split or shorten it",
+    });
+  const bytes = orRefuse(name, file.read);
+  const isJson = isEdgeImpulse(bytes.subarray(0, HEAD_BYTES));
+  if (isJson || isWav(bytes) || /\.wav$/i.test(name)) {
+    const waveform = orRefuse(name, () => (isJson ? readEdgeImpulse : readWav)(bytes));
+    const maxRows = waveform.samples[0]?.length ?? 0;
+    // Exports name their files LABEL.ID.json.
+    const label = isJson ? /^([^.]+)\..+\./.exec(posix.basename(name))?.[1] : undefined;
+    const labels = label === undefined ? undefined : wholeSpan(label);
+    return maxRows === 0 ? undefined : { ...waveformTable(waveform, name), maxRows, labels };
+  }
+  const text = textOf(file, bytes);
+  const table = openTextTable(name, text, reopener(file), layouts);
+  return table && { ...table, maxRows: countLines(text), labels: undefined };
+}
+
+/** Outside `openMember`, so that the closure does not retain the file's content. */
+function reopener(file: SetFile): () => LogText {
+  return () => textOf(file, file.read());
+}
+
+function textOf({ disk }: SetFile, bytes: Buffer): LogText {
+  const text = disk && packedKind(bytes) ? readPackedTextSync(disk.path)!.text : decodeText(bytes);
+  return typeof text === "string" ? toLogText(text) : text;
+}
+
+function countLines(text: LogText): number {
+  const lineEnd = /\r\n?|\n/g;
+  let count = 1;
+  for (const piece of text.pieces()) while (lineEnd.test(piece)) count++;
+  return count;
+}
+
+function orRefuse<Result>(name: string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    const remedy = /\.wav$/i.test(name) ? "Convert it to PCM (ffmpeg -i FILE out.wav)" : "Export it again";
+    throw wrapAsLogError(error, `${name} cannot be read`, `${remedy}, or leave it out`);
+  }
+}

@@ -1,0 +1,110 @@
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { describeRecordings, type RecordingHints } from "../../../../src/addons/importers/api.ts";
+import { inferHeldOut } from "../../../../src/addons/importers/sets/infer-labels.ts";
+import { csv, edgeImpulse, type Files, filesOf, noise, readSet, TRIALS, writeFolder, zip } from "./examples.ts";
+
+const infer = (files: Files, hints: RecordingHints = {}, path = ".") =>
+  describeRecordings([join(writeFolder(files), path)], hints);
+const named = (names: string) => filesOf(names.split(" "), ".csv", csv);
+const CROSSED = "ann/walk_1 ann/sit_1 bob/walk_1 bob/sit_1";
+
+describe("describing recordings", () => {
+  it.each([
+    [TRIALS.join(" "), {}, { state: "folder", group: "file", rateHz: 50, channels: ["x"], resample: undefined }],
+    ["Walk1-2025 Walk2-2025 Sit1-2025 Sit_2-2025", {}, { state: "name", group: "file" }],
+    ["s1/walk s1/sit s2/walk s2/sit", {}, { state: "name:1", group: "folder" }],
+    ["idle wave", {}, { state: "name:1", group: "none" }],
+    ["train/a/1 train/b/2 test/a/3 test/b/4", {}, { state: "folder", heldOut: ["test/"] }],
+    [CROSSED, { state: "name" }, { state: "name", group: "folder" }],
+    [CROSSED, { group: "folder" }, { state: "name:1", group: "folder" }],
+  ])("infers settings that load for %s %j", (names, hints, expected) => {
+    const { sensor } = infer(named(names), hints)!;
+    expect(sensor).toMatchObject(expected);
+    expect(readSet(writeFolder(named(names)), { ...sensor, rateHz: undefined }).states).toHaveLength(2);
+  });
+
+  it.each([
+    ["--state", named(CROSSED)],
+    ["--state", named("1 2 3")],
+    ["--state", named("a1/data a2/data b1/data b2/data")],
+    ["--rate", filesOf(TRIALS, ".csv", (values) => values.join("\n"))],
+    ["--rate", filesOf(TRIALS, ".csv", (values) => csv(values, 0.05).replace("time (s)", "timestamp"))],
+  ])("asks for %s rather than guess", (flag, files) => {
+    expect(() => infer(files)).toThrow(flag);
+  });
+
+  it("measures each recording's rate", () => {
+    const { sensor, recordings } = infer({ ...named(TRIALS.join(" ")), "ok/fast.csv": csv(noise(9), 200) })!;
+    expect(sensor).toMatchObject({ rateHz: 50, resample: true });
+    expect(recordings[0]).toMatchObject({ name: "ok/fast.csv", states: ["ok"], rateHz: 200, durationS: 0.2 });
+  });
+
+  it("follows Edge Impulse's labels and split", () => {
+    const spans = [
+      { startIndex: 0, endIndex: 38, label: "a" },
+      { startIndex: 39, endIndex: 39, label: "b" },
+    ];
+    const files = [
+      { path: "testing/old.1.json", label: { type: "multi-label", labels: spans } },
+      { path: "training/old.3.json", label: { type: "label", label: "a" } },
+    ];
+    const names = ["testing/old.1", "testing/testing.2", "training/b.4", "training/old.3"];
+    const archive = zip({ ...filesOf(names, ".json", edgeImpulse), "info.labels": JSON.stringify({ files }) });
+    const { sensor, recordings } = infer({ "a.zip": archive }, {}, "a.zip")!;
+    expect(sensor).toMatchObject({ state: "label", heldOut: ["testing/"], rateHz: 50 });
+    expect(recordings.map(({ states }) => states)).toEqual([["a", "b"], [], ["b"], ["a"]]);
+  });
+
+  it("keeps Sensor Logger's sensors apart", () => {
+    const table = (values: number[]) =>
+      `time,seconds_elapsed,x\n${values.map((x, at) => `${1761486425000 + 20 * at}000000,${at / 50},${x}\n`).join("")}`;
+    const files = filesOf(TRIALS, ".zip", (values) =>
+      zip({
+        "Accelerometer.csv": table(noise(9)),
+        "Gyroscope.csv": table(values),
+        "Metadata.csv": "",
+        "Annotation.csv": "",
+      }),
+    );
+    expect(infer(files)!.sensor).toMatchObject({ channels: ["Accelerometer.x"], state: "folder", rateHz: 50 });
+    expect(readSet(writeFolder(files), { channels: ["Gyroscope.x"] })).toMatchObject({
+      samples: TRIALS.flatMap((_, at) => noise(at)),
+      skipped: undefined,
+    });
+  });
+
+  it("tells one labelled signal from other files", () => {
+    const log = (stepS: number) =>
+      `time (s),x,y,state\n${noise(1)
+        .map((x, at) => `${at * stepS},${x},${-x},${at < 20 ? "ok" : "worn"}\n`)
+        .join("")}`;
+    const files = {
+      "signal.csv": log(1),
+      "slow.csv": log(60),
+      "plain.csv": csv(noise(1)),
+      "mesh.json": "{}",
+      "log.zip": zip({ "a.csv": log(60), "notes.txt": "none" }),
+    };
+    expect(infer(files, {}, "signal.csv")!.sensor).toMatchObject({ channels: ["x", "y"], state: "state", rateHz: 1 });
+    expect(infer(files, { state: "state" }, "slow.csv")).toBeDefined();
+    for (const name of ["slow.csv", "plain.csv", "mesh.json", "log.zip", "missing.csv", "plain.csv/a"])
+      expect(infer(files, {}, name)).toBeUndefined();
+  });
+
+  it("holds out other groups only if the default misses a state", () => {
+    const split = (states: string) =>
+      inferHeldOut(
+        [...states].map((state, at) => ({
+          name: "",
+          group: `g${at}`,
+          states: [state],
+          rateHz: 1,
+          samples: 1,
+          durationS: 1,
+        })),
+      );
+    expect(split("aaabbb")).toBeUndefined();
+    expect(split("abcabc")).toEqual(["g1", "g2", "g3"]);
+  });
+});

@@ -40,7 +40,9 @@ export function detectSignal(
     if (!(error instanceof LogError)) throw error;
     const [path, expected] = [error.path === "timestamp" ? error.path : "file", "a table with one row per sample"];
     // The remedy for a column of times names flags of `init` that do not apply to signals.
-    const hint = path === "timestamp" ? error.sentences[0] : error.message;
+    const advice = path === "timestamp" ? error.sentences[0] : error.message;
+    // A hint's first letter is capitalised.
+    const hint = advice.startsWith(fileName) ? `The file ${advice}` : advice;
     throw new SettingError({ path, found: "a file that cannot be read as is", expected, hint });
   }
 }

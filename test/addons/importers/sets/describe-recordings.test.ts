@@ -35,9 +35,9 @@ describe("describing recordings", () => {
   });
 
   it("measures each recording's rate", () => {
-    const { sensor, recordings } = infer({ ...named(TRIALS.join(" ")), "ok/fast.csv": csv(noise(9), 200) })!;
+    const { sensor, recordings } = infer({ ...named(TRIALS.join(" ")), "ok/trial-0.csv": csv(noise(9), 200) })!;
     expect(sensor).toMatchObject({ rateHz: 50, resample: true });
-    expect(recordings[0]).toMatchObject({ name: "ok/fast.csv", states: ["ok"], rateHz: 200, durationS: 0.2 });
+    expect(recordings[0]).toMatchObject({ name: "ok/trial-0.csv", states: ["ok"], rateHz: 200, durationS: 0.2 });
   });
 
   it("follows Edge Impulse's labels and split", () => {

@@ -25,6 +25,7 @@ const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
   [here("../../../platform/node/guests/guest-kinds.ts")]: here("../platform/substitutes/user-modules.ts"),
   [here("../../../platform/node/text-file.ts")]: here("../platform/substitutes/text-file.ts"),
   [here("../../importers/packed/unpack-sync.ts")]: here("../platform/substitutes/unpack-sync.ts"),
+  [here("../../importers/sets/open-set.ts")]: here("../platform/substitutes/open-set.ts"),
   [here("../../importers/links/link-log.ts")]: here("../platform/substitutes/link-log.ts"),
   [here("../../importers/log/sensor-summary.ts")]: here("../platform/substitutes/sensor-summary.ts"),
   [here("../../../run/tables/run-tables.ts")]: here("../platform/substitutes/run-tables.ts"),

@@ -1,4 +1,5 @@
 import { exp, ln } from "../../models/base/maths.ts";
+import { confusionKey } from "../run/estimates/state-tally.ts";
 import { splitGroupPath } from "../run/metrics/metric-columns.ts";
 import { describeMetric, MISSED_ALARMS } from "../run/metrics/registry.ts";
 import { meanOf, medianOf, sumOf } from "../run/statistics/averages.ts";
@@ -106,11 +107,20 @@ const messages = ({ expectedDeliveries, transmissions }: Measures): number =>
 /** Results of earlier releases lack the count, so each seed is one trial. */
 const nodes = (measures: Measures): number => measures.nodes ?? 1;
 
+function windowsOfWorstState({ recall, confusion, samples = 1 }: Measures): number {
+  const [worst] = Object.entries(recall ?? {})
+    .filter(([, share]) => typeof share === "number")
+    .sort((a, b) => a[1] - b[1]);
+  const row = Object.entries(confusion ?? {}).filter(([pair]) => worst && pair.startsWith(confusionKey(worst[0], "")));
+  return samples * sumOf(row.map(([, share]) => share ?? 0));
+}
+
 /** The trials in one run behind each share that is counted. Such a share is often 0 or 1 in every seed, without being certain. */
 const TRIALS: { readonly [metric: string]: ((measures: Measures) => number) | undefined } = {
   deliveryRatio: messages,
   settledDeliveryRatio: messages,
   accuracy: ({ samples = 1 }) => samples,
+  lowestRecall: windowsOfWorstState,
   unknownShare: nodes,
   alignedShare: nodes,
   lockedShare: nodes,

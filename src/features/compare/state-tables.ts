@@ -36,8 +36,10 @@ export function stateTables(context: ComparisonContext, decision: Decision): rea
     ...baselineNotes(context.study.arms),
     "The group CI is the 95 % interval of the mean accuracy over all groups like the held-out ones.",
   ];
+  // Intervals over seeds, which share their recordings, would suggest a precision that the group CI denies.
+  const ofMeans = { ...context, comparison: { ...context.comparison, method: "none" as const } };
   return [
-    ...metricTable(context, metrics, { id: "recall", caption: "Recall of each state", notes, isDetail: true }),
+    ...metricTable(ofMeans, metrics, { id: "recall", caption: "Recall of each state", notes, isDetail: true }),
     confusionTable(decision, states, context.names),
   ];
 }

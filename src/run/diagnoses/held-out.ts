@@ -48,13 +48,12 @@ export function weakEncoderWarnings(trial: EncoderTrial): Diagnostic[] {
 export function diagnoseHeldOut({ context: { signal }, signalLabels }: BuiltWorld, one: BuiltProtocol): Diagnostic[] {
   const model = one.encoder?.encoder.windowModel;
   if (signal === undefined || signalLabels === undefined || !(model instanceof TrainedModel)) return [];
+  const ofSplit = fewGroupsWarnings(groupsOfSplit(signal, "held-out").length);
+  if (one.of === "features" || one.of === "channels") return ofSplit;
   if (!trials.has(model)) trials.set(model, tryEncoder(model, signal, signalLabels));
   // Unless a protocol has an encoder of its own, the warning concerns the whole comparison.
   const protocol = one.encoder!.path.length > 1 ? one.name : null;
-  return [
-    ...fewGroupsWarnings(groupsOfSplit(signal, "held-out").length),
-    ...weakEncoderWarnings(trials.get(model)!).map((warning) => ({ ...warning, protocol })),
-  ];
+  return [...ofSplit, ...weakEncoderWarnings(trials.get(model)!).map((warning) => ({ ...warning, protocol }))];
 }
 
 const trials = new WeakMap<TrainedModel, EncoderTrial>();

@@ -10,6 +10,7 @@ import { GroundTruth } from "../../../src/run/estimates/ground-truth.ts";
 import { StateTally } from "../../../src/run/estimates/state-tally.ts";
 import { CLASSIFICATION_METRICS } from "../../../src/run/metrics/declared/classification-metrics.ts";
 import { run } from "../../../src/run/run.ts";
+import { estimateMetric } from "../../../src/study/estimate.ts";
 import { unflattenMetrics, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
 import { madeUpSensor } from "../../support/made-up-models.ts";
 import { fileOfShipped, scenarioOf } from "../../support/scenarios.ts";
@@ -30,6 +31,16 @@ describe("the tally of states", () => {
       recall: { bad: 0, ok: 94 / 95 },
       confusion: { "bad→ok": 0.05, "ok→ok": 0.94, "ok→": 0.01 },
     });
+  });
+
+  it("leaves a rare state's recall uncertain, even if all seeds agree", () => {
+    const confusion = { "bad→bad": 0.01, "bad→ok": 0.01, "ok→ok": 0.98 };
+    const one = { samples: 1000, lowestRecall: 0.5, recall: { ok: 1, bad: 0.5, unseen: null }, confusion };
+    // Wilson's limit for 50 of 100 windows.
+    expect(estimateMetric({ worlds: Array(5).fill(one) }, "lowestRecall", "student").interval.low).toBeCloseTo(
+      0.404,
+      3,
+    );
   });
 
   it("follows a change of group within one state", () => {
@@ -100,7 +111,8 @@ verdict: { require: [accuracy >= 1 %], mayMiss: 100 % }
     const ruined = resultOf([], (json) => {
       const model = parseModelFile(json);
       model.networks.encoder.layers[0].weights.fill(0);
-      return formatModelFile(model);
+      const { networks } = JSON.parse(formatModelFile(model));
+      return JSON.stringify({ ...JSON.parse(json), networks });
     });
     expect(withCode(ruined, "weak-encoder")).toMatchObject([{ values: { input: "waveform" } }]);
     expect(withCode(resultOf(["protocols.resonance.threshold=1.9"]), "weak-encoder")).toEqual([]);

@@ -135,6 +135,17 @@ export function resolveArchitecture(
   throw new SettingError({ path: "filters", found, expected: `at most ${MAX_OPERATIONS}`, hint });
 }
 
+/** @throws SettingError if `model` names a file of another framework */
+export function refuseForeignModel(model: string): void {
+  if (/\.(tflite|onnx|keras|h5|pth?|safetensors)$/i.test(model))
+    throw new SettingError({
+      path: "model",
+      found: `${model}, a model of another framework`,
+      expected: "a file that resonance train writes",
+      hint: "save its outputs, and write encoder: { kind: table, file: vectors.csv, operations: … }; see docs/guides/own-model.md",
+    });
+}
+
 /**
  * The indices of the states that the node knows, ascending.
  * @throws SettingError for a name that the sensor lacks

@@ -10,6 +10,7 @@ import { type ModelFile, ModelFileError, parseModelFile } from "./model-file.ts"
 import { type GivenVectors, groupsOfSplit, provenanceDifferences, provenanceOf } from "./provenance.ts";
 import {
   knownStateIndices,
+  refuseForeignModel,
   resolveArchitecture,
   TRAIN_COMMAND,
   type TrainedSettings,
@@ -73,6 +74,7 @@ export function loadTrainedEncoder(
     try {
       return { file: parseModelFile(content), models: new WeakMap() };
     } catch (error) {
+      refuseForeignModel(settings.model);
       throw error instanceof ModelFileError ? refusal(error.message) : error;
     }
   });

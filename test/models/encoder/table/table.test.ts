@@ -7,7 +7,7 @@ import { repeatWork } from "../../../../models/base/work.ts";
 import { tableWork } from "../../../../models/encoder/table/settings.ts";
 import { table } from "../../../../models/encoder/table/table.ts";
 import { openWindowTable } from "../../../../models/encoder/table/window-vectors.ts";
-import { madeUpSensor } from "../../../support/made-up-models.ts";
+import { buildEncoder, madeUpSensor } from "../../../support/made-up-models.ts";
 
 const SETTINGS = { file: "vectors.csv", operations: 1000, weights: "int8" };
 const { signal } = madeUpSensor();
@@ -132,4 +132,9 @@ describe("a measured cost", () => {
       }),
     );
   });
+});
+
+it("is the remedy for a model file of another framework", () => {
+  const remedy = expect.objectContaining({ path: "model", hint: expect.stringContaining("kind: table") });
+  expect(() => buildEncoder(madeUpSensor(), "\0TFL3", { model: "own.tflite" })).toThrow(remedy);
 });

@@ -56,7 +56,8 @@ export function withFilePaths(readable: FreeSettings, files: readonly FileReloca
   const copy = structuredClone(readable);
   for (const { path, place } of files) {
     const owner = path.slice(0, -1).reduce<unknown>((at, key) => (at as SettingsContainer)[key], copy);
-    (owner as SettingsContainer)[path.at(-1)!] = place;
+    // The relative path of a folder to itself is empty.
+    (owner as SettingsContainer)[path.at(-1)!] = place || ".";
   }
   return copy;
 }
@@ -70,7 +71,7 @@ export function rebaseFiles(
   visitFiles(settings, (path, written) => {
     const override = findOverrideOf(overrides, path);
     if (override === undefined || override.isInFile) return written;
-    return relative(directory, resolve(workingDirectory, written)).split(sep).join("/");
+    return relative(directory, resolve(workingDirectory, written)).split(sep).join("/") || ".";
   });
 }
 

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { InputFiles } from "../../../../src/platform/node/sweep-inputs.ts";
 import { csv, edgeImpulse, filesOf, noise, openSet, readSet, TRIALS, wav, writeFolder, zip } from "./examples.ts";
 
 const FILES = filesOf(TRIALS, ".csv", csv);
@@ -114,6 +115,13 @@ describe("a set of recordings", () => {
     expect(() => readSet(folder, { file: "*.wav" })).toThrow("*.wav");
     truncateSync(join(folder, "ok/trial-1.csv"), 2.1e9);
     expect(() => openSet(folder)).toThrow("2 GB");
+  });
+
+  it("may be the folder of a sweep's scenario", () => {
+    const folder = writeFolder(FILES);
+    const inputs = new InputFiles(join(folder, "study.yaml"));
+    inputs.read(folder, "recordings");
+    expect(inputs.hashes).toEqual({ ".": openSet(folder).files[0]!.sha256 });
   });
 
   it("is hashed by names and content, but not by its place or a study's files", () => {

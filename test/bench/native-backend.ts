@@ -87,14 +87,14 @@ it("does not reuse a sweep's results of the other back end", () => {
 
 it("trains as accurately as WebAssembly, and the same model in any number of threads", () => {
   write("signal.csv", madeUpTable());
-  write("waves.yaml", SCENARIO);
+  write("waves.yaml", SCENARIO.replace("model.json", "waves.json"));
   const trainOn = (backend: Backend, workers: string) => {
     const flags = ["--backend", backend, "--workers", workers, "--json"];
     const training = JSON.parse(command("train-cache", "train", join(folder, "waves.yaml"), ...flags));
     expect(training.backend).toBe(backend);
     for (const { accuracy } of Object.values<{ accuracy: number }>(training.models[0].scores))
       expect(accuracy).toBeGreaterThan(0.95);
-    return readFileSync(join(folder, "model.json"), "utf8");
+    return readFileSync(join(folder, "waves.json"), "utf8");
   };
   const native = trainOn("native", "1");
   expect(trainOn("native", "3")).toBe(native);

@@ -2,7 +2,7 @@
  * `resonance train` fits the neural encoder that `SCENARIO` names (model.json). The synthetic recording has 540 windows (segments of a
  * signal) in three states and six groups, a to f. `called` runs the command line; exit code 2 means bad input.
  */
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -46,6 +46,13 @@ describe("resonance train", () => {
     const { models } = await train(file, { set: [`encoder.model=${at("again.json")}`] });
     expect(models[0].scores).toEqual(JSON.parse(firstTraining.stdout).models[0].scores);
     expect(read("again.json")).toBe(read("model.json"));
+  });
+
+  it("trains from a program on Node's command line", () => {
+    const library = new URL("../../src/features/train/index.ts", import.meta.url);
+    const program = `await (await import("${library}")).train("waves.yaml", { set: ["encoder.model=inline.json"] })`;
+    execFileSync(process.execPath, ["--input-type=module", "--eval", program], { cwd: temporary.folder });
+    expect(read("inline.json")).toBe(read("model.json"));
   });
 
   it("trains each encoder of the protocols and of the sweep once", async () => {

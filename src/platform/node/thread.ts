@@ -55,7 +55,10 @@ function spawnThread(program: URL): Worker {
   const parentState = shared.state;
   if (parentState !== undefined) Atomics.add(parentState, CHILDREN_LOADING, 1);
   const userCall = createCallRecord();
-  const worker = new Worker(program, { workerData: { state, parentState, userCall } });
+  // Threads inherit `--input-type`, with which Node refuses to start from a file.
+  const isInline = process.execArgv.some((option) => option.startsWith("--input-type"));
+  const entry = isInline ? `import(${JSON.stringify(program.href)})` : program;
+  const worker = new Worker(entry, { eval: isInline, workerData: { state, parentState, userCall } });
   const end = worker.terminate.bind(worker);
   running.add(worker);
   worker.once("exit", () => {

@@ -10,10 +10,19 @@ radio: ieee802154
 channel: { environment: factory }
 battery: cr2032
 sensor: { kind: bearing, every: 20 s }
-encoder: { kind: trained, dimensions: 16, weights: ternary, model: ../data/bearing-encoder.json }
+encoder:
+  kind: trained
+  dimensions: 16
+  weights: ternary
+  model: ../data/bearing-envelope.json
+  features: # envelope analysis for shafts at 23 to 30 Hz
+    statistics: false
+    bands: [[16 Hz, 39 Hz]] # the shaft's tone, and a bin on each side
+    envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] # shaft rate, BPFO, BPFI
 protocols:
   features: { kind: deadband, of: features, delta: 0.5 }
   label-on-change: { margin: 0.8 }
+  feature-labels: { kind: label-on-change, of: features, margin: 0.8 }
   resonance: { threshold: 0.15 }
 sweep:
   together:
@@ -24,7 +33,8 @@ sweep:
       - { kind: lora, preset: DR5, region: eu868 }
     nodes.board: [nrf52840, nrf52840, esp32, rak4631]
     battery: [cr2032, cr2032, li-ion-18650, ls14500]
-  protocols.features.delta: [0.4, 0.7, 0.85, 1, 1.2]
-  protocols.label-on-change.margin: [0, 0.8, 0.99, 0.999]
-  protocols.resonance.threshold: [0.1, 0.3, 0.6, 0.9, 1.1]
+  protocols.features.delta: [0.4, 0.5, 0.6, 0.7, 0.77, 0.85, 1, 1.2]
+  protocols.label-on-change.margin: [0, 0.8, 0.95, 0.99, 0.997, 0.999]
+  protocols.feature-labels.margin: [0, 0.8, 0.95, 0.99, 0.997, 0.999]
+  protocols.resonance.threshold: [0.1, 0.3, 0.45, 0.6, 0.9, 1.1]
 repeat: { seeds: 5 }

@@ -173,6 +173,11 @@ const SCENARIOS: readonly string[][] = [
     ...["mqtt-deadband", "deadband", "prediction"].map((kind) => `{ kind: ${kind}, delta: 1 }`),
   ]),
   [...bearings("5 s").map((one) => one.replace(/^encoder=(.*)/, "encoder=[$1]")), "protocols.p=label-on-change"],
+  [
+    ...bearings("5 s").map((one) => one.replace("bearing-encoder", "bearing-envelope")),
+    "encoder.features={ statistics: false, bands: [[16 Hz, 39 Hz]], envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] }",
+    "protocols.p={ kind: label-on-change, of: features }",
+  ],
   ["protocols.p={ kind: mqtt, phase: {} }"],
   ["routing=rpl", "rpl={}"],
   ...each(

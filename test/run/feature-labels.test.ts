@@ -1,0 +1,31 @@
+// Labels from features in the shipped bearing scenario, and that scenario with a model file of version 1, as users have it.
+import { describe, expect, it } from "vitest";
+import { bearings, runShipped } from "../support/scenarios.ts";
+
+const SHORT = ["duration=10 min", "nodes.count=2"];
+const VERSION_1 = bearings("5 s");
+
+describe("labels from features", () => {
+  it("are accurate, and cost less than labels from the vector", () => {
+    const protocols =
+      "protocols={ a: { kind: label-on-change, of: features }, b: { kind: label-on-change, of: vector } }";
+    const { a, b } = runShipped("bearing-faults", [...SHORT, protocols]).protocols;
+    expect(a.metrics.accuracy).toBeGreaterThan(0.9);
+    expect(a.metrics.lifeDays.firstDead).toBeGreaterThan(b.metrics.lifeDays.firstDead);
+  });
+
+  it("are refused with a model file of version 1", () => {
+    expect(() => runShipped("bearing-faults", [...SHORT, ...VERSION_1])).toThrow(
+      expect.objectContaining({ path: ["protocols", "feature-labels", "of"] }),
+    );
+  });
+});
+
+describe("a model file of version 1", () => {
+  it("keeps the digests of its release", () => {
+    const protocols =
+      "protocols={ features: { kind: deadband, of: features, delta: 0.5 }, label-on-change: { margin: 0.8 }, resonance: { threshold: 0.15, vector: i8 } }";
+    const results = Object.values(runShipped("bearing-faults", [...SHORT, ...VERSION_1, protocols]).protocols);
+    expect(results.map(({ digest }) => digest)).toEqual(["93674da53eb1b793", "b536d94a5bec4e3c", "c7125e30d783a8f6"]);
+  });
+});

@@ -1,4 +1,4 @@
-/** `resonance init`: drafts a scenario for a user's log. */
+/** `resonance init`: drafts a scenario for a user's log or recordings. */
 
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
@@ -9,8 +9,12 @@ import { attemptRead } from "../../../cli/interruption.ts";
 import { writeNewFile } from "../../../cli/new-file.ts";
 import { jsonText, print, printToStderr, programName } from "../../../cli/terminal.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
+import { moreFiles, recordingOptions, toRecordingHints } from "./recording-options.ts";
 
-const file = argument("file", "A log of readings, such as a CSV file");
+const file = argument(
+  "file",
+  "A log of readings, such as a CSV file; or labelled recordings: a file, folder, zip or pattern",
+);
 const unit = textFlag("unit", "unit", 'The unit of the readings, e.g. "°C"');
 const alarm = textFlag(
   "alarm",
@@ -21,24 +25,30 @@ const out = textFlag("out", "file", "Write the scenario to this file, which must
 
 export const init = Command.make(
   "init",
-  { file, alarm, unit, out, json, ...logOptions },
-  Effect.fnUntraced(function* ({ file, alarm, unit, out, json, ...logFlags }) {
-    const { draftForLog } = yield* Effect.promise(() => import("../draft/index.ts"));
+  { file, moreFiles, alarm, unit, out, json, ...logOptions, recordingOptions },
+  Effect.fnUntraced(function* ({ file, moreFiles, alarm, unit, out, json, recordingOptions, ...logFlags }) {
+    const { draftForLog, draftForRecordings } = yield* Effect.promise(() => import("../draft/index.ts"));
     const { parseAlarmOption } = yield* Effect.promise(() => import("../logs/advice-options.ts"));
     const { readMeshFile } = yield* Effect.promise(() => import("../mesh/mesh-file.ts"));
-    const mesh = yield* attemptRead(() => readMeshFile(file));
+    const study = yield* attemptRead(() => {
+      const sources = [file, ...moreFiles];
+      const hints = toRecordingHints(sources, recordingOptions, { alarm, unit, ...logFlags });
+      return hints && draftForRecordings(sources, out, hints);
+    });
+    const mesh = study ? undefined : yield* attemptRead(() => readMeshFile(file));
     if (mesh !== undefined) {
       const cause = `${file} contains no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;
       return yield* wrongInput(cause, `${shellCommand(programName(), "advise", file)} answers questions about a mesh.`);
     }
     const hints = toLogReadOptions(logFlags);
-    const draft = yield* attemptRead(() => draftForLog(file, out, { alarm: parseAlarmOption(alarm), hints, unit }));
+    const draft =
+      study ?? (yield* attemptRead(() => draftForLog(file, out, { alarm: parseAlarmOption(alarm), hints, unit })));
     if (out !== undefined) yield* writeNewFile(out, draft.scenario);
     if (json) return yield* print(jsonText(draft));
     yield* printToStderr(...draft.notes);
     if (out === undefined) return yield* print(draft.scenario);
     yield* printToStderr(
-      `Wrote ${out}. Review its comments, then: ${shellCommand(programName(), "run", out, "--out", "FOLDER")}`,
+      `Wrote ${out}. Review its comments, then: ${shellCommand(programName(), ...(study ? ["sweep", out] : ["run", out, "--out", "FOLDER"]))}`,
     );
   }),
-).pipe(Command.withDescription("Write a first scenario for a log of readings: columns, range, alarm, protocols"));
+).pipe(Command.withDescription("Write a first scenario for a log of readings, or a study of labelled recordings"));

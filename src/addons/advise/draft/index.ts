@@ -1,11 +1,18 @@
-/** `resonance init`: drafts a scenario for a log file, and checks that it loads. */
-import { dirname, resolve } from "node:path";
+/** `resonance init`: drafts a scenario for a log file or for labelled recordings, and checks that it loads. */
+import { existsSync } from "node:fs";
+import { dirname, join, parse, resolve } from "node:path";
+import { diagnosticLines } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { printable } from "../../../../reports/terminal-text.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
 import { parseScenario } from "../../../scenario/load.ts";
 import { formatProblem } from "../../../scenario/problem.ts";
+import type { RecordingHints } from "../../importers/api.ts";
 import { OptionError } from "../logs/advice-options.ts";
 import { checkAlarmReached } from "./alarm-coverage.ts";
 import { type DraftOptions, draftScenario } from "./draft-scenario.ts";
+import { openRecordings, summariseRecordings, summariseSplit, windowsOn } from "./open-recordings.ts";
+import { suggestRunLength } from "./signal-settings.ts";
+import { renderSignalStudy } from "./signal-template.ts";
 
 /** What `resonance init --json` prints. */
 export interface DraftResult {
@@ -22,13 +29,56 @@ export interface DraftResult {
  * @throws {SettingError | OptionError} if the log cannot be replayed
  */
 export function draftForLog(log: string, out: string | undefined, options: Omit<DraftOptions, "folder">): DraftResult {
-  const folder = out === undefined ? process.cwd() : dirname(resolve(out));
+  const folder = folderOf(out);
   const { text, sentences, extremes, alike } = draftScenario(log, openLog(log), { ...options, folder });
-  const loaded = parseScenario(text, { file: out ?? "scenario.yaml" });
-  if (!loaded.ok)
-    throw new OptionError(["No scenario could be generated:", ...loaded.problems.map(formatProblem)].join("\n"));
+  checkDraft(text, out);
   const unreached = extremes && checkAlarmReached(options.alarm?.rule, extremes);
   const remedy = alike.length > 1 ? "Read all columns with --value all, or give" : "Give";
   const warning = `Warning: The readings never reach your alarm limit: ${unreached?.words}. So no run shows whether it would be missed. ${remedy} a limit that they cross.`;
   return { scenario: text, file: out ?? null, notes: unreached === undefined ? sentences : [...sentences, warning] };
+}
+
+/**
+ * Like {@link draftForLog}, for labelled recordings; `undefined` if the source is a log of single readings.
+ * @throws {SettingError | InputError} if they are unreadable or ambiguous
+ */
+export function draftForRecordings(
+  sources: readonly string[],
+  out: string | undefined,
+  hints: RecordingHints,
+): DraftResult | undefined {
+  const opened = openRecordings(sources, hints, folderOf(out));
+  if (opened === undefined) return undefined;
+  const summary = summariseRecordings(opened);
+  const length = suggestRunLength(windowsOn("heldOut", opened), opened.window.periodS);
+  const scenario = renderSignalStudy({
+    name: opened.name,
+    summary,
+    sensor: opened.yaml,
+    model: newModelName(out),
+    ...length,
+  });
+  checkDraft(scenario, out);
+  const warnings = diagnosticLines(opened.diagnostics).map((line) => `Note: ${line}`);
+  return {
+    scenario,
+    file: out ?? null,
+    notes: [summary, ...opened.notes, summariseSplit(opened), ...warnings].map(printable),
+  };
+}
+
+const folderOf = (out: string | undefined): string => (out === undefined ? process.cwd() : dirname(resolve(out)));
+
+/** An existing model may belong to other recordings, and a sweep does not replace it. */
+function newModelName(out: string | undefined): string {
+  const stem = `${parse(out ?? "study").name}-model`;
+  let name = `${stem}.json`;
+  for (let number = 2; existsSync(join(folderOf(out), name)); number++) name = `${stem}-${number}.json`;
+  return name;
+}
+
+function checkDraft(text: string, out: string | undefined): void {
+  const loaded = parseScenario(text, { file: out ?? "scenario.yaml" });
+  if (!loaded.ok)
+    throw new OptionError(["No scenario could be generated:", ...loaded.problems.map(formatProblem)].join("\n"));
 }

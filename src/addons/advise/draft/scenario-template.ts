@@ -6,6 +6,7 @@ import type { FreeSettings } from "../../../scenario/description.ts";
 import { type DetectedLog, type DetectedTextLog, formatPriorityPrompt, inspectTextLog } from "../../importers/api.ts";
 import type { TableFormat } from "../../recordings/models/api.ts";
 import type { SuggestedLimits, SuggestedSettings } from "./suggest-settings.ts";
+import { formatYamlString, printable } from "./yaml-text.ts";
 
 /** Total over all nodes: about half a minute of computing on a typical machine. */
 const MAX_FIRST_RUN_SAMPLES = 250_000;
@@ -178,17 +179,6 @@ function formatTableSettings(format: TableFormat): string {
 /** Formats a period in scenario syntax. */
 function formatPeriodSetting(periodS: number): string {
   return Number.isInteger(periodS) && periodS % 60 === 0 ? `${periodS / 60} min` : `${periodS} s`;
-}
-
-/** Formats a YAML string, quoted only if necessary. */
-function formatYamlString(text: string): string {
-  const isPlain = /^[A-Za-z][\w./-]*$/.test(text) && !/^(true|false|null|yes|no|on|off|y|n)$/i.test(text);
-  return isPlain ? text : JSON.stringify(text);
-}
-
-/** Replaces control characters and lone surrogates. */
-function printable(text: string): string {
-  return text.replace(/\p{Cc}/gu, " ").toWellFormed();
 }
 
 /** Number of nodes that replay a log without a node column. */

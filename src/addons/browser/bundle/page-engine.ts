@@ -26,6 +26,7 @@ const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
   [here("../../../platform/node/text-file.ts")]: here("../platform/substitutes/text-file.ts"),
   [here("../../importers/packed/unpack-sync.ts")]: here("../platform/substitutes/unpack-sync.ts"),
   [here("../../importers/sets/open-set.ts")]: here("../platform/substitutes/open-set.ts"),
+  [here("../../importers/sets/describe-recordings.ts")]: here("../platform/substitutes/open-set.ts"),
   [here("../../importers/links/link-log.ts")]: here("../platform/substitutes/link-log.ts"),
   [here("../../importers/log/sensor-summary.ts")]: here("../platform/substitutes/sensor-summary.ts"),
   [here("../../../run/tables/run-tables.ts")]: here("../platform/substitutes/run-tables.ts"),

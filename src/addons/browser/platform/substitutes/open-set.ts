@@ -1,2 +1,3 @@
-/** Browser stub for the importers' `sets/open-set.ts`: pages have no folders. */
+/** Browser stub for the importers' `sets/`: pages have no folders. */
 export const recordingSets = undefined;
+export const describeRecordings = undefined;

@@ -1,0 +1,79 @@
+/** Lists labelled recordings with their groups and states, for `resonance inspect`. */
+import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { shortList } from "../../../../models/data/table/name-text.ts";
+import { type Column, createAnswer, type Row, type Table } from "../../../../reports/answer/answer.ts";
+import { count } from "../../../../reports/number-format.ts";
+import { openLog } from "../../../platform/node/open-log.ts";
+import { inputErrorLines } from "../../../run/input-error.ts";
+import type { LogHints, RecordingHints } from "../../importers/api.ts";
+import { type Inspection, inspectFile, inspectLogText } from "./inspect-log.ts";
+import {
+  type OpenedRecordings,
+  openRecordings,
+  summariseRecordings,
+  summariseSplit,
+  type WindowCount,
+} from "./open-recordings.ts";
+
+/** Our choice: the three tables then fit a screen. */
+const MAX_ROWS = 12;
+
+/**
+ * Summarises labelled recordings, or else a log or mesh file.
+ * @param recordingHints `undefined` if the source must be read as a log
+ */
+export function inspectFiles(
+  sources: readonly string[],
+  hints: LogHints,
+  recordingHints: RecordingHints | undefined,
+): Inspection<unknown> {
+  const opened = recordingHints && openRecordings(sources, recordingHints, process.cwd());
+  if (opened === undefined) return inspectFile(sources[0], hints);
+  const inspection = inspectRecordings(opened);
+  if (sources.length > 1) return inspection;
+  try {
+    // Programs read these fields of any table that is also a log.
+    return {
+      ...inspection,
+      data: { ...inspectLogText(openLog(sources[0]), opened.name, hints).data, ...inspection.data },
+    };
+  } catch (error) {
+    if (inputErrorLines(error) === undefined) throw error;
+    return inspection;
+  }
+}
+
+/** Summarises recordings. The data has all of them, and the tables the first few. */
+function inspectRecordings(opened: OpenedRecordings): Inspection<object> {
+  const { sensor, window, recordings, states, groups, notes, diagnostics } = opened;
+  const columns: readonly Column[] = [
+    { title: "group", unit: "", isText: true },
+    { title: "states", unit: "", isText: true },
+    { title: "rate", unit: "Hz" },
+    { title: "duration", unit: "s" },
+  ];
+  const rows = recordings.map(({ name, group, states, rateHz, durationS }) => ({
+    label: name,
+    cells: [group === name ? "its own" : group, shortList(states) || null, { value: rateHz }, { value: durationS }],
+  }));
+  const tables = [
+    table("recording", columns, rows),
+    ...(groups.every(({ name }, at) => name === recordings[at]?.name) ? [] : [windowTable("group", groups)]),
+    windowTable("state", states),
+  ];
+  const headline = [summariseRecordings(opened), summariseSplit(opened), ...notes];
+  const data = { sensor, window, recordings, groups, states, inferred: notes, ...diagnosticFields(diagnostics) };
+  return { data, answer: createAnswer({ headline, tables }), warnings: data.warnings };
+}
+
+function windowTable(noun: string, counts: readonly WindowCount[]): Table {
+  const columns = ["training", "held out"].map((title) => ({ title, unit: "windows" }));
+  const rows = counts.map(({ name, training, heldOut }) => ({ label: name, cells: [count(training), count(heldOut)] }));
+  return table(noun, columns, rows);
+}
+
+function table(noun: string, columns: readonly Column[], rows: readonly Row[]): Table {
+  const notes = rows.length > MAX_ROWS ? [`--json lists all ${count(rows.length)} ${noun}s.`] : [];
+  const groups = [{ heading: "", rows: rows.slice(0, MAX_ROWS) }];
+  return { id: `${noun}s`, caption: "", labelTitle: noun, columns, groups, notes };
+}

@@ -57,7 +57,7 @@ export function openRecordings(
 
 function openSensor(yaml: string, folder: string): Sensor {
   const request = { file: join(folder, "scenario.yaml"), set: [], seed: undefined };
-  const opened = openScenarioText(`title: draft\nnodes: { count: 1 }\nprotocols: { send-all: }\n${yaml}`, request);
+  const opened = openScenarioText(`title: draft\nnodes: { count: 1 }\ntopology: { kind: line }\nprotocols: { send-all: }\n${yaml}`, request);
   // The user has no scenario yet, so a line number in it would mislead.
   const refusal = ({ found, expected, hint }: { found: string; expected: string; hint?: string | undefined }) =>
     new InputError(`Found ${found}; expected ${expected}.`, ...(hint === undefined ? [] : [hint]));

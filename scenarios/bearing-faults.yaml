@@ -29,10 +29,10 @@ protocols:
   feature-labels: { kind: label-on-change, of: features, margin: 0.8 }
   resonance: { threshold: 0.15, vector: i8 }
 sweep:
-  protocols.channels.delta: [1.4, 1.8, 2, 2.2, 2.6]
-  protocols.features.delta: [0.4, 0.5, 0.6, 0.7, 0.77, 0.85, 1, 1.2]
-  protocols.mqtt-sn.delta: [0.4, 0.5, 0.6, 0.7, 0.77, 0.85, 1, 1.2]
-  protocols.label-on-change.margin: [0, 0.8, 0.95, 0.99, 0.997, 0.999]
-  protocols.feature-labels.margin: [0, 0.8, 0.95, 0.99, 0.997, 0.999]
-  protocols.resonance.threshold: [0.05, 0.2, 0.35, 0.5, 0.8, 1.1, 1.25]
+  protocols.channels.delta: [1.4, 1.8, 2.2]
+  protocols.features.delta: [0.5, 0.7, 0.77, 0.85, 1]
+  protocols.mqtt-sn.delta: [0.5, 0.7, 0.77, 0.85, 1]
+  protocols.label-on-change.margin: [0.8, 0.99, 0.999]
+  protocols.feature-labels.margin: [0.8, 0.99, 0.999]
+  protocols.resonance.threshold: [0.2, 0.35, 0.5, 0.8, 1.1]
 repeat: { seeds: 4 }

@@ -61,13 +61,14 @@ function inspectRecordings(opened: OpenedRecordings): Inspection<object> {
     ...(groups.every(({ name }, at) => name === recordings[at]?.name) ? [] : [windowTable("group", groups)]),
     windowTable("state", states),
   ];
-  const headline = [summariseRecordings(opened), summariseSplit(opened), ...notes];
+  const headline = [summariseRecordings(opened), summariseSplit(opened)];
+  const sections = [{ id: "inferred", title: "Inferred", lines: notes }];
   const data = { sensor, window, recordings, groups, states, inferred: notes, ...diagnosticFields(diagnostics) };
-  return { data, answer: createAnswer({ headline, tables }), warnings: data.warnings };
+  return { data, answer: createAnswer({ headline, tables, sections }), warnings: data.warnings };
 }
 
 function windowTable(noun: string, counts: readonly WindowCount[]): Table {
-  const columns = ["training", "held out"].map((title) => ({ title, unit: "windows" }));
+  const columns = ["training", "held-out"].map((title) => ({ title, unit: "windows" }));
   const rows = counts.map(({ name, training, heldOut }) => ({ label: name, cells: [count(training), count(heldOut)] }));
   return table(noun, columns, rows);
 }

@@ -67,7 +67,7 @@ protocols:
   features: { kind: deadband, of: features, delta: 0.5 } # the sink classifies hand-made features
   mqtt-sn: { of: features, delta: 0.5 } # the same through a broker
   feature-labels: { kind: label-on-change, of: features } # the node classifies features, as is usual in TinyML
-  encoder-labels: { kind: label-on-change } # the node classifies the encoder's vector
+  label-on-change: { of: vector } # the node classifies the encoder's vector
   resonance: { threshold: 0.15, vector: i8 } # the sink classifies the encoder's vector
 
 # Each method competes with its longest-lived setting that is nearly as accurate as the best of all.
@@ -76,12 +76,12 @@ verdict: { by: lifetime, require: [accuracy >= best - 2 %] }
 
 # From sending nearly every window to sending almost none. The sweep refines each filter near the limit.
 sweep:
-  protocols.samples.delta: [0, 0.3, 1, 3]
-  protocols.features.delta: [0, 0.2, 0.4, 0.7, 1, 1.5, 3]
-  protocols.mqtt-sn.delta: [0, 0.2, 0.4, 0.7, 1, 1.5, 3]
-  protocols.feature-labels.margin: [0, 0.5, 0.9, 0.99, 0.999, 0.9999]
-  protocols.encoder-labels.margin: [0, 0.5, 0.9, 0.99, 0.999, 0.9999]
-  protocols.resonance.threshold: [0, 0.05, 0.2, 0.5, 1, 1.6]
+  protocols.samples.delta: [0, 0.5, 3]
+  protocols.features.delta: [0, 0.4, 0.8, 1.6]
+  protocols.mqtt-sn.delta: [0, 0.4, 0.8, 1.6]
+  protocols.feature-labels.margin: [0, 0.9, 0.999]
+  protocols.label-on-change.margin: [0, 0.9, 0.999]
+  protocols.resonance.threshold: [0, 0.2, 0.6, 1.3]
 repeat: { seeds: 5 }
 `;
 }

@@ -12,7 +12,9 @@ export type ModelPart =
   | "tcp"
   | "gateways"
   | "mobility"
-  | "traffic";
+  | "traffic"
+  | "windows"
+  | "tables";
 
 /** A change that can affect any scenario, or only those that use all of some parts. */
 export type ResultChange = string | { readonly text: string; readonly onlyWith: readonly ModelPart[] };
@@ -212,6 +214,14 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     {
       onlyWith: ["traffic"],
       text: "Throughput and fairness count no more bytes than a node sent and its subscribers received.",
+    },
+    {
+      onlyWith: ["windows"],
+      text: "A signal's rate and gaps are judged for each recording. Those at another or a changing rate are resampled, or refused below a quarter of `rate`.",
+    },
+    {
+      onlyWith: ["windows"],
+      text: "A newly trained model has other weights, band energies among a waveform's features, and a scaling that ignores wild values. Existing model files keep their results.",
     },
   ],
 };

@@ -76,6 +76,8 @@ export function wholeSamples(path: string, timeUs: number, rateHz: number): numb
   const exact = (timeUs * rateHz) / US_PER_S;
   const samples = Math.round(exact);
   if (Math.abs(exact - samples) <= Math.min(MAX_ROUNDING_SAMPLES, ROUNDING * exact)) return samples;
+  // Above 100 kHz, the nearest microsecond may be further off.
+  if (Math.round((samples * US_PER_S) / rateHz) === timeUs) return samples;
   const nearest = [Math.floor(exact), Math.ceil(exact)].filter((count) => count > 0);
   throw new SettingError({
     path,

@@ -147,7 +147,7 @@ export function droppedWindowWarnings({ sampleWork }: Protocol, nodes: readonly 
   const workMs = workDurationUs(sampleWork, selectProcessor(sampleWork, nodes[node])) / US_PER_MS;
   const periodMs = (sensor!.timeUs(1) - sensor!.timeUs(0)) / US_PER_MS;
   const count = `${strides.length} of ${nodes.filter((one) => one.sensor !== undefined).length} nodes`;
-  const text = `${count} cannot keep up and drop windows (counter window-dropped). ${slowest} drops ${Number((100 - 100 / stride).toPrecision(3))} %: it needs ${Number(workMs.toPrecision(3))} ms for each, and gets one every ${periodMs} ms. Raise sensor.every, or use a smaller model, another board or ${nodes[node].accelerator ? "another" : "a"} nodes.accelerator.`;
+  const text = `${count} cannot keep up and drop windows (counter window-dropped). ${slowest} drops ${Number((100 - 100 / stride).toPrecision(3))} %: it needs ${Number(workMs.toPrecision(3))} ms for each, and gets one every ${periodMs} ms. Raise sensor.every (or sensor.period, if it is set), or use a smaller model, another board or ${nodes[node].accelerator ? "another" : "a"} nodes.accelerator.`;
   return [
     diagnose("windows-dropped", text, {
       path: "sensor.every",

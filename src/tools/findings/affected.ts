@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import type { ModelPart, ResultChange } from "../../run/result-changes.ts";
 import { findMobility } from "../../run/setup/movement.ts";
+import { collectFiles } from "../../scenario/file-references.ts";
 import { splitByNetwork } from "../../scenario/network-overrides.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { sampleCells } from "../../scenario/sweep/cells.ts";
@@ -23,6 +24,12 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
   gateways: ({ nodes }) => nodes.gateways > 1,
   mobility: ({ nodes }) => findMobility(nodes) !== undefined,
   traffic: ({ traffic, nodes }) => [{ traffic }, ...(nodes.groups ?? [])].some((one) => one.traffic !== undefined),
+  windows: ({ sensor }) => sensor.kind === "windows",
+  // Logs of readings or texts, and files of positions, links or tracks.
+  tables: (settings) =>
+    collectFiles(settings, "/").some(
+      ({ path }) => !path.includes("encoder") && !(path[0] === "sensor" && USES.windows(settings)),
+    ),
 };
 
 /** The parts that any protocol uses with any swept value of a scenario file. Its protocols must be built in. */

@@ -3,11 +3,10 @@ import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { type Column, createAnswer, type Row, type Table } from "../../../../reports/answer/answer.ts";
 import { count } from "../../../../reports/number-format.ts";
-import { openLog } from "../../../platform/node/open-log.ts";
-import { inputErrorLines } from "../../../run/input-error.ts";
 import type { LogHints, RecordingHints } from "../../importers/api.ts";
-import { type Inspection, inspectFile, inspectLogText } from "./inspect-log.ts";
+import { type Inspection, inspectFile } from "./inspect-log.ts";
 import {
+  inspectIfLog,
   type OpenedRecordings,
   openRecordings,
   summariseRecordings,
@@ -30,17 +29,9 @@ export function inspectFiles(
   const opened = recordingHints && openRecordings(sources, recordingHints, process.cwd());
   if (opened === undefined) return inspectFile(sources[0], hints);
   const inspection = inspectRecordings(opened);
-  if (sources.length > 1) return inspection;
-  try {
-    // Programs read these fields of any table that is also a log.
-    return {
-      ...inspection,
-      data: { ...inspectLogText(openLog(sources[0]), opened.name, hints).data, ...inspection.data },
-    };
-  } catch (error) {
-    if (inputErrorLines(error) === undefined) throw error;
-    return inspection;
-  }
+  // Programs read these fields of any table that is also a log.
+  const asLog = sources.length === 1 ? inspectIfLog(sources[0]) : undefined;
+  return { ...inspection, data: { ...asLog?.data, ...inspection.data } };
 }
 
 /** Summarises recordings. The data has all of them, and the tables the first few. */

@@ -4,12 +4,14 @@ import type { Diagnostic } from "../../../../models/base/diagnostics/diagnostic.
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import type { Sensor } from "../../../../models/sensor/sensor.ts";
 import { count, duration, formatCountWithNoun } from "../../../../reports/number-format.ts";
+import { openLog } from "../../../platform/node/open-log.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
-import { InputError } from "../../../run/input-error.ts";
+import { InputError, inputErrorLines } from "../../../run/input-error.ts";
 import { buildSensor } from "../../../run/setup/sensor.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
 import { describeRecordings, type RecordingHints, type RecordingsDescription } from "../../importers/api.ts";
 import { scenarioPath } from "./draft-scenario.ts";
+import { type Inspection, inspectLogText } from "./inspect-log.ts";
 import { suggestWindow, type WindowSettings } from "./signal-settings.ts";
 import { renderSignalSensor } from "./signal-template.ts";
 
@@ -50,14 +52,35 @@ export function openRecordings(
     { ...described.sensor, labels: labels && toPath(labels) },
     window,
   );
-  const sensor = openSensor(yaml, folder);
+  let sensor: Sensor;
+  try {
+    sensor = openSensor(yaml, folder);
+  } catch (error) {
+    // A log that merely has a column of states stays a log.
+    const isGuess = sources.length === 1 && Object.values(hints).every((hint) => hint === undefined);
+    if (isGuess && error instanceof InputError && inspectIfLog(sources[0]) !== undefined) return undefined;
+    throw error;
+  }
   const name = `${basename(resolve(sources[0]))}${sources.length > 1 ? ` and ${sources.length - 1} more` : ""}`;
   return { ...described, name, window, ...countWindows(sensor), diagnostics: sensor.diagnostics, yaml };
 }
 
+/** What `inspect` finds in a source as a log of single readings; `undefined` if it is none. */
+export function inspectIfLog(source: string): Inspection | undefined {
+  try {
+    return inspectLogText(openLog(source), basename(source), {});
+  } catch (error) {
+    if (inputErrorLines(error) === undefined) throw error;
+    return undefined;
+  }
+}
+
 function openSensor(yaml: string, folder: string): Sensor {
   const request = { file: join(folder, "scenario.yaml"), set: [], seed: undefined };
-  const opened = openScenarioText(`title: draft\nnodes: { count: 1 }\ntopology: { kind: line }\nprotocols: { send-all: }\n${yaml}`, request);
+  const opened = openScenarioText(
+    `title: draft\nnodes: { count: 1 }\ntopology: { kind: line }\nprotocols: { send-all: }\n${yaml}`,
+    request,
+  );
   // The user has no scenario yet, so a line number in it would mislead.
   const refusal = ({ found, expected, hint }: { found: string; expected: string; hint?: string | undefined }) =>
     new InputError(`Found ${found}; expected ${expected}.`, ...(hint === undefined ? [] : [hint]));

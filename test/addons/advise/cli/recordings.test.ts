@@ -1,0 +1,90 @@
+/** `inspect`, `init` and `sweep` on labelled recordings. `called` runs the command line. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import fc from "fast-check";
+import seedrandom from "seedrandom";
+import { afterAll, expect, it } from "vitest";
+import { parse } from "yaml";
+import { wholeSamples } from "../../../../models/sensor/signal/signal-sensor.ts";
+import { suggestWindow } from "../../../../src/addons/advise/draft/signal-settings.ts";
+import { called } from "../../../cli/call.ts";
+
+const root = mkdtempSync(join(tmpdir(), "resonance-recordings-"));
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+function write(name, lines) {
+  mkdirSync(dirname(join(root, name)), { recursive: true });
+  writeFileSync(join(root, name), lines.join("\n"));
+  return join(root, name);
+}
+const random = seedrandom("recordings");
+const row = (i, amplitude) => `${i / 20},${(amplitude * (random() - 0.5)).toFixed(4)}`;
+const CHANNEL = "x: [g] #1";
+for (const [state, amplitude] of Object.entries({ calm: 1, rough: 9 }))
+  for (const trial of [1, 2, 3])
+    write(`set/${state}/${trial}.csv`, [
+      `time (s),${CHANNEL}`,
+      ...Array.from({ length: 200 }, (_, i) => row(i, amplitude)),
+    ]);
+const set = join(root, "set");
+const json = async (...words) => JSON.parse((await called(...words, "--json")).stdout);
+
+it("lists recordings, groups and states", async () => {
+  const { recordings, groups, states } = await json("inspect", set);
+  expect(recordings).toMatchObject(Array(6).fill({ rateHz: 20, durationS: 10 }));
+  expect(groups).toHaveLength(6);
+  expect(states).toEqual(["calm", "rough"].map((name) => ({ name, training: 18, heldOut: 9 })));
+});
+
+it("goes from a folder to a conclusion in two commands, and leaves another model alone", async () => {
+  write("study-model.json", ["of other recordings"]);
+  const study = join(root, "study.yaml");
+  const { sensor, protocols } = parse((await json("init", set, "--out", study)).scenario);
+  expect(sensor.channels).toEqual([CHANNEL]);
+  const { conclusion } = await json(
+    "sweep",
+    study,
+    "--set",
+    "encoder.steps=60",
+    "--seeds",
+    "2",
+    "--out",
+    join(root, "out"),
+  );
+  const [group] = conclusion.groups;
+  expect(group.protocols.map(({ protocol }) => protocol).sort()).toEqual(Object.keys(protocols).sort());
+  expect(conclusion.limits[0].value).toBeGreaterThan(0.9);
+  expect(group.protocols[0].isEligible).toBe(true);
+});
+
+it("still reads one column of a labelled table", async () => {
+  const rows = Array.from({ length: 2000 }, (_, i) => `${row(i, 1)},${i % 400 < 200 ? "on" : "off"}`);
+  const file = write("one.csv", ["time (s),x,state", ...rows]);
+  const kindWith = async (...flags) => parse((await json("init", file, ...flags)).scenario).sensor.kind;
+  expect([await kindWith(), await kindWith("--value", "x")]).toEqual(["windows", "csv"]);
+  const fields = Object.keys(await json("inspect", file, "--value", "x"));
+  expect(Object.keys(await json("inspect", file))).toEqual(expect.arrayContaining([...fields, "states"]));
+});
+
+it.each([
+  ["--alarm", ">3"],
+  ["--rate", "fast"],
+  ["--rate", "0"],
+])("refuses %s %s for a folder", async (flag, value) => {
+  expect(await called("init", set, flag, value)).toMatchObject({ code: 2, stderr: expect.stringContaining(flag) });
+});
+
+it("suggests whole samples that fit the recordings", () => {
+  const rates = fc.constantFrom(0.03333, 1, 62.5, 99.4, 421, 8000, 44_100, 96_000, 192_000, 250_000, 384_000);
+  fc.assert(
+    fc.property(rates, fc.integer({ min: 200, max: 5000 }), (rateHz, samples) => {
+      const { windowS, everyS } = suggestWindow({
+        sensor: { rateHz, channels: ["x"] },
+        recordings: [{ rateHz, samples }],
+      });
+      for (const timeS of [windowS, everyS])
+        expect(wholeSamples("window", Math.round(timeS * 1e6), rateHz)).toBeLessThanOrEqual(samples);
+    }),
+  );
+});

@@ -34,7 +34,7 @@ sweep:
     nodes.board: [nrf52840, nrf52840, esp32, rak4631]
     battery: [cr2032, cr2032, li-ion-18650, ls14500]
   protocols.features.delta: [0.4, 0.5, 0.6, 0.7, 0.77, 0.85, 1, 1.2]
-  protocols.label-on-change.margin: [0, 0.8, 0.95, 0.99, 0.997, 0.999]
-  protocols.feature-labels.margin: [0, 0.8, 0.95, 0.99, 0.997, 0.999]
+  protocols.label-on-change.margin: [0.8, 0.99, 0.997, 0.999]
+  protocols.feature-labels.margin: [0.8, 0.99, 0.997, 0.999]
   protocols.resonance.threshold: [0.1, 0.3, 0.45, 0.6, 0.9, 1.1]
 repeat: { seeds: 5 }

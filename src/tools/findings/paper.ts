@@ -173,6 +173,7 @@ The pump's encoder has float weights, chosen after ternary ones [missed the feat
 **A rotation does not align unlike encoders**: between one trained on the activities' labels and one trained without, it gives ${percent(haptAnchors.recordings)} accuracy with recorded anchors, and ${percent(haptAnchors.noise)} with noise. A linear map gives ${percent(haptAnchors.linear)}.
 
 The activities are HAPT (doi:10.24432/C54G7M), labelled by J. Reyes-Ortiz, D. Anguita, L. Oneto, X. Parra and colleagues. The pump is SKAB (doi:10.34740/KAGGLE/DSV/1693952), labelled by I. Katser and V. Kozitsin. Neither is included.
+Two of SKAB's files overlap, so 0.9 % of its held-out rows are also trained on, by every method.
 
 ## Published claims
 

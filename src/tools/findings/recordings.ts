@@ -32,7 +32,7 @@ export async function trainInFolder(
   const encoders = Object.values<{ encoder?: object } | null>(protocols).flatMap((one) => one?.encoder ?? []);
   const data = createHash("sha256").update(readFileSync(recording)).digest("hex");
   // Training uses no part of the network.
-  const changes = changesAffecting(scopedChangesSince("0"), new Set());
+  const changes = changesAffecting(scopedChangesSince("0"), new Set(["windows"]));
   const key = hashData([data, sensor, encoder, encoders, changes]);
 
   const record = join(folder, "training.json");

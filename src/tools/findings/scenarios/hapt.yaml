@@ -18,7 +18,7 @@ sensor:
     group: group,
     state: state,
   }
-encoder: { kind: trained, model: encoder.json }
+encoder: { kind: trained, model: encoder.json, features: { bands: 0 } } # here bands would add bytes to the rival, and no accuracy
 protocols:
   features: { kind: deadband, of: features, delta: 0.5 }
   label-on-change: { margin: 0.8 }

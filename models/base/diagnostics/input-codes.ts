@@ -19,8 +19,13 @@ export const INPUT_CODES = {
   },
   "rows-skipped": {
     level: "warning",
-    cause: "Rows of a log are unreadable. Rows that are only empty get a note.",
+    cause: "Rows of a table are unreadable or commented out. Missing readings get a note.",
     remedy: "Correct them, or check `sensor.format`.",
+  },
+  "rows-repeated": {
+    level: "note",
+    cause: "A stretch of a log repeats earlier rows exactly, and is read once.",
+    remedy: "Remove the overlap of the exports.",
   },
   "time-resets": {
     level: "note",

@@ -2,7 +2,8 @@
 
 import { SettingError } from "../../base/setting-error.ts";
 import { quoted } from "../table/name-text.ts";
-import { forEachRecord, type Separator } from "../table/records.ts";
+import { forEachRecord, type Separator, splitCells } from "../table/records.ts";
+import { looksLikeRow, SKIP_REASONS, skippedNotes, startsWithNumber } from "../table/skipped-rows.ts";
 
 /** Accepted headings per column, most likely first: lower-case letters and digits, without a bracketed unit, or a pattern for those. */
 export type ColumnAliases<Column extends string> = { readonly [column in Column]: readonly (string | RegExp)[] };
@@ -26,7 +27,11 @@ export interface NamedTable<Column extends string> {
   /** Whether other records precede the header. */
   readonly hasPreamble: boolean;
   readonly rows: readonly NamedRow<Column>[];
+  /** Sentences about the lines that look like rows but are not among them. */
+  readonly notes: readonly string[];
 }
+
+const HASH_LINES = /^[^\S\r\n]*#.*$/gmu;
 
 const SEPARATORS: readonly Separator[] = [",", ";", "\t", "|"];
 
@@ -42,7 +47,7 @@ interface Header<Column extends string> {
 }
 
 /**
- * Reads a table. Lines starting with # are comments.
+ * Reads a table. Lines starting with # are comments, except the rows of names such as #7.
  * @returns `undefined` if no header is found
  * @throws SettingError for unclosed quotes or a duplicate column
  */
@@ -51,7 +56,7 @@ export function readNamedTable<Column extends string>(
   file: string,
   aliases: ColumnAliases<Column>,
 ): NamedTable<Column> | undefined {
-  const content = text.replace(/^\uFEFF/u, "").replace(/^[^\S\r\n]*#.*$/gmu, "");
+  const content = text.replace(/^\uFEFF/u, "").replace(HASH_LINES, "");
   const header = findHeader(content, file, aliases);
   if (header === undefined) return undefined;
   const duplicate = header.columns.find((column, i) => column !== undefined && header.columns.indexOf(column) !== i);
@@ -64,16 +69,19 @@ export function readNamedTable<Column extends string>(
       hint: "remove or rename the unwanted one",
     });
   }
-  const rows: NamedRow<Column>[] = [];
+  const records: TableRecord[] = [];
   forEachRecord([content], header.separator, file, (cells, line) => {
-    if (line <= header.line) return;
+    records.push({ cells, line });
+  });
+  const { data, notes } = selectRows(records, hashRecords(text, header.separator), header);
+  const rows = data.map(({ cells, line }) => {
     const row = Object.fromEntries(Object.keys(aliases).map((column) => [column, ""])) as {
       [column in Column]: string;
     };
     header.columns.forEach((column, i) => {
       if (column !== undefined) row[column] = (cells[i] ?? "").trim();
     });
-    rows.push({ line, width: cells.length, cells: row });
+    return { line, width: cells.length, cells: row };
   });
   return {
     headings: header.headings,
@@ -83,6 +91,34 @@ export function readNamedTable<Column extends string>(
       header.columns.flatMap((column, i) => (column === undefined ? [] : [[column, header.headings[i]!]])),
     ),
     rows,
+    notes,
+  };
+}
+
+interface TableRecord {
+  readonly cells: readonly string[];
+  readonly line: number;
+}
+
+/** Each line that starts with # is split on its own, since a comment need not close its quotes. */
+function hashRecords(text: string, separator: Separator): readonly TableRecord[] {
+  return text
+    .split(/\r\n?|\n/u)
+    .flatMap((one, at) => (/^\s*#/u.test(one) ? { cells: splitCells(one, separator) ?? [], line: at + 1 } : []));
+}
+
+function selectRows(records: readonly TableRecord[], hashed: readonly TableRecord[], header: Header<string>) {
+  const body = records.filter(({ line }) => line > header.line);
+  const widths = new Set(body.map(({ cells }) => cells.length).filter((width) => width > 1)).add(header.columns.length);
+  const doubtful = hashed.filter(({ cells, line }) => line > header.line && looksLikeRow(cells, widths));
+  // Among numbers or times, #7 is a 7 that was commented out.
+  const hasNames = !body.some(({ cells }) => startsWithNumber(cells[0]!));
+  const isData = ({ cells }: TableRecord) => hasNames && /^#\d+$/u.test(cells[0]!.trim());
+  const comments = doubtful.filter((record) => !isData(record));
+  const above = records.filter(({ cells, line }) => line < header.line && looksLikeRow(cells, widths));
+  return {
+    data: [...body, ...doubtful.filter(isData)].sort((a, b) => a.line - b.line),
+    notes: [...skippedNotes(SKIP_REASONS.preamble, above), ...skippedNotes(SKIP_REASONS.comment, comments)],
   };
 }
 
@@ -95,7 +131,7 @@ export function namedColumns<Column extends string>(
   aliases: ColumnAliases<Column>,
 ): ReadonlySet<Column | undefined> {
   const beginning = text.length <= PREFIX_LENGTH ? text : text.slice(0, text.lastIndexOf("\n", PREFIX_LENGTH) + 1);
-  const content = beginning.replace(/^\uFEFF/u, "").replace(/^[^\S\r\n]*#.*$/gmu, "");
+  const content = beginning.replace(/^\uFEFF/u, "").replace(HASH_LINES, "");
   return new Set(findHeader(content, "", aliases)?.columns);
 }
 

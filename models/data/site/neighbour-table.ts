@@ -5,6 +5,7 @@ import { SettingError } from "../../base/setting-error.ts";
 import { shortList } from "../table/name-text.ts";
 import { nameKey } from "../table/node-names.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
+import { SKIP_REASONS, skippedNotes, startsWithNumber } from "../table/skipped-rows.ts";
 import { isUnknownSnr, LQI_NOTE, MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
 import type { MeshLink } from "./mesh.ts";
 import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
@@ -49,7 +50,20 @@ const BROADCAST = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)
  */
 export function neighbourTable(text: string, path: string, notes: string[] = []): readonly MeshLink[] | undefined {
   const table = readNamedTable(text, path, ALIASES);
-  return table && linksOfTable(table, path, notes);
+  const links = table && linksOfTable(table, path, notes);
+  notes.push(...(table && links ? table.notes : commentedLinkNotes(text)));
+  return links;
+}
+
+/** Notes the comments in a list without a header that may be links: `#7 pump`, if another line has `pump` too. */
+export function commentedLinkNotes(text: string): readonly string[] {
+  const rows = text.split(/\r\n?|\n/u).map((one, at) => ({ words: one.trim().split(/[\s,]+/u), line: at + 1 }));
+  const names = new Set(rows.flatMap(({ words }) => (words[0].startsWith("#") ? [] : words.slice(0, 2))));
+  const links = rows.filter(
+    ({ words: [first, second, quality = "0"] }) =>
+      /^#[^#]/u.test(first) && names.has(second) && startsWithNumber(quality),
+  );
+  return skippedNotes(SKIP_REASONS.comment, links);
 }
 
 /** Like {@link neighbourTable}, for a table that is already read. */
@@ -84,6 +98,9 @@ export function linksOfTable(
   const loops = new Set(direct.every(isLoop) ? [] : direct.filter(isLoop));
   const looped = [...new Set([...loops].map(({ cells }) => cells.receiver))];
   if (looped.length > 0) notes.push(`Links from a node to itself are left out: ${shortList(looped, 5)}.`);
+  // A row without either end holds a position.
+  const halves = direct.filter(({ cells }) => (cells.receiver === "") !== (cells.heard === ""));
+  notes.push(...skippedNotes(SKIP_REASONS.incomplete, halves));
   const links = direct.flatMap((row): MeshLink[] => {
     if (loops.has(row)) return [];
     const { line, cells } = row;

@@ -110,7 +110,7 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
     const heightM = isGap(cells.height) ? undefined : read("height");
     return [{ name: cells.name, where, x: read(xColumn), y: read(yColumn), isGeographic, heightM }];
   });
-  notes.push(...unplacedNotes(unplaced));
+  notes.push(...table.notes, ...unplacedNotes(unplaced));
   const unit = unitOf("x") ?? unitOf("y") ?? /[°m]$/u.exec(table.rows[0]?.cells.x ?? "")?.[0];
   if (isGeographic || (unit === undefined ? !looksLikeDegrees(positions) : unit in LENGTH_UNITS)) return positions;
   if (unit === undefined)

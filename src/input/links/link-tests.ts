@@ -5,6 +5,7 @@ import { parseMeasure } from "../../../models/data/site/link-quality.ts";
 import { type NamedTable, namedColumns, readNamedTable } from "../../../models/data/site/named-columns.ts";
 import { linksOfTable } from "../../../models/data/site/neighbour-table.ts";
 import { isGap, parseDecimal } from "../../../models/data/table/number.ts";
+import { skippedWarnings } from "../../../models/data/table/skipped-rows.ts";
 import { LogError } from "../log/log-error.ts";
 import { type Column, columnsOf, namesGateways } from "./link-columns.ts";
 import { DEFAULT_NAMES, RATIOS, readLinkRows } from "./link-rows.ts";
@@ -134,7 +135,7 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const arrows = unheard.map(({ from, to }) => `${from} → ${to}`);
   const diagnostics = warningAbout("assumed", "Pairs without a row count as not heard", arrows);
   diagnostics.push(...notes.map((text) => diagnose("left-out", text)));
-  diagnostics.push(...read.diagnostics);
+  diagnostics.push(...skippedWarnings(file, table.notes), ...read.diagnostics);
   const gateways = namesGateways(table) && ![...receivers].some((to) => senders.has(to)) ? [...receivers] : [];
   return {
     kind: "link-table",

@@ -1,5 +1,6 @@
 /** Reports how a log or mesh file is parsed, for `resonance inspect`. */
 
+import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
@@ -41,8 +42,10 @@ export interface Inspection<Summary = LogSummary | TextLogInspection> {
 export function inspectLogText(log: LogText, fileName: string, hints: LogHints): Inspection {
   const texts = detectTextLog(log, fileName, hints);
   if (texts !== undefined) {
-    const data = { ...inspectTextLog(texts), diagnostics: [] };
-    return { data, answer: textLogAnswer(data), warnings: [] };
+    const gaps = findGaps(texts.recordings, Number.POSITIVE_INFINITY);
+    const warnings = traceWarnings({ ...texts, gaps, traces: [], noun: "message" });
+    const data = { ...inspectTextLog(texts), ...diagnosticFields(warnings) };
+    return { data, answer: textLogAnswer(data), warnings: data.warnings };
   }
   const detected = detectLog(log, fileName, hints);
   const { rows, recordings } = detected;

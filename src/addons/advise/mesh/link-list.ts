@@ -3,6 +3,7 @@
 import { parseQuality } from "../../../../models/data/site/link-quality.ts";
 import type { MeshLink } from "../../../../models/data/site/mesh.ts";
 import { completeMesh } from "../../../../models/data/site/mesh-table.ts";
+import { commentedLinkNotes } from "../../../../models/data/site/neighbour-table.ts";
 import type { ParsedMesh } from "../../importers/api.ts";
 
 const LINK = /^([\p{L}\p{N}_!.:-]+)(?:\s*,\s*|\s+)([\p{L}\p{N}_!.:-]+)(?:[\s,]+(.+))?$/u;
@@ -26,5 +27,8 @@ export function parseLinkList(text: string): ParsedMesh | undefined {
   );
   const hasNumbers = links.some(({ heard }) => !Number.isNaN(Number(heard)));
   if (hasNumbers || nodes.size === 2 * links.length) return undefined;
-  return { kind: "a list of links", ...completeMesh({ nodes: [...nodes.values()], links }) };
+  return {
+    kind: "a list of links",
+    ...completeMesh({ nodes: [...nodes.values()], links, linkNotes: commentedLinkNotes(text) }),
+  };
 }

@@ -1,7 +1,9 @@
 /** Turns K7 traces and logs with frame counters into samples of links. */
 
+import { diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { parseMeasure } from "../../../../models/data/site/link-quality.ts";
 import { namedColumns, readNamedTable } from "../../../../models/data/site/named-columns.ts";
+import { skippedNotes, skippedWarnings } from "../../../../models/data/table/skipped-rows.ts";
 import { parseTimestampUs } from "../../../../models/data/table/timestamp.ts";
 import { columnsOf, namesGateways } from "../../../input/links/link-columns.ts";
 import { finite, type LinkCells, RATIOS, readLinkRows } from "../../../input/links/link-rows.ts";
@@ -14,7 +16,7 @@ import { uplinkLog } from "./uplink-losses.ts";
 
 /** Returns `undefined` if the text is of neither kind. */
 export function readLinkLog(text: string, file: string): LinkLog | undefined {
-  if (k7.matches(new MeshText(text))) return k7Log(text);
+  if (k7.matches(new MeshText(text))) return k7Log(text, file);
   const events = readServerEvents(text, file);
   if (events) return frameLog(events, file, true, events.diagnostics);
   const columns = columnsOf(text);
@@ -28,18 +30,23 @@ export function readLinkLog(text: string, file: string): LinkLog | undefined {
     table,
     file,
     isUplink || namesGateways(table) || !(table.columns.has("receiver") || /seq/iu.test(counter)),
+    skippedWarnings(file, table.notes),
   );
 }
 
-function frameLog(table: LinkCells, file: string, isLorawan: boolean, earlier: LinkLog["diagnostics"] = []) {
+function frameLog(table: LinkCells, file: string, isLorawan: boolean, earlier: LinkLog["diagnostics"]) {
   // Joins and status reports have no counter.
   const frames = table.rows.filter(({ cells }) => cells.counter);
   const { rows, diagnostics } = readLinkRows({ ...table, rows: frames }, file, ["counter"]);
-  return rows.length > 0 ? uplinkLog(rows, isLorawan, [...earlier, ...diagnostics]) : undefined;
+  const others = table.rows.filter(({ cells }) => !cells.counter && Object.values(cells).some(Boolean));
+  const leftOut = skippedNotes("Rows without a frame counter are left out", others).map((note) =>
+    diagnose("left-out", note),
+  );
+  return rows.length > 0 ? uplinkLog(rows, isLorawan, [...earlier, ...leftOut, ...diagnostics]) : undefined;
 }
 
-function k7Log(text: string): LinkLog {
-  const { rows, sent: bursts, frameBytes, header, isUnicast } = readK7(text);
+function k7Log(text: string, file: string): LinkLog {
+  const { rows, sent: bursts, frameBytes, header, isUnicast, notes } = readK7(text);
   const txPowerDbm = finite(header.txpower as number);
   const names = [...new Set(rows.flatMap(({ heard, receiver }) => [heard, receiver]))];
   checkSize(isUnicast ? 0 : names.length * [...bursts.values()].reduce((a, b) => a + b, 0), names.length ** 2);
@@ -64,5 +71,5 @@ function k7Log(text: string): LinkLog {
       return to === from || all.length === 0 ? [] : { from, to, samples: all };
     });
   });
-  return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, diagnostics: [] };
+  return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, diagnostics: skippedWarnings(file, notes) };
 }

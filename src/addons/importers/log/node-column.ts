@@ -2,7 +2,7 @@
 
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
-import { NodeColumnSearch } from "../../recordings/models/api.ts";
+import { hashCells, markRepeatedRows, NodeColumnSearch } from "../../recordings/models/api.ts";
 import type { Column } from "./table-layout.ts";
 
 /** Names of quantity columns. */
@@ -84,11 +84,17 @@ export function findNodeColumn(
 ): Column | undefined {
   const candidates = columns.filter(({ isReceiverField }) => !isReceiverField);
   const search = new NodeColumnSearch(candidates.map(({ name }, index) => ({ name, index })));
-  for (const [row, timeUs] of timesUs.entries()) {
-    if (Number.isNaN(timeUs)) continue;
-    const cells = candidates.map(({ cells }) => cells[row]!);
-    search.addRow(cells, timeUs);
-  }
+  const rows = timesUs.flatMap((us, row) =>
+    Number.isNaN(us) ? [] : { us, cells: candidates.map(({ cells }) => cells[row]!) },
+  );
+  // No column explains why the rows of an overlap are late.
+  const hashes = Uint32Array.from(rows, ({ cells }) => hashCells(cells, []));
+  const isCopy = markRepeatedRows(
+    { timesUs: Float64Array.from(rows, ({ us }) => us), nodes: undefined, hashes },
+    false,
+  );
+  const merged = isCopy && rows.filter((_, row) => isCopy[row] === 0).sort((a, b) => a.us - b.us);
+  for (const { cells, us } of merged ?? rows) search.addRow(cells, us);
   const found = search.bestColumn();
   if (found !== undefined) return candidates.find(({ name }) => name === found.name);
   const isConstant = ({ cells }: Column) => cells.every((cell) => cell === cells[0] && cell !== "");

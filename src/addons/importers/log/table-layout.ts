@@ -169,15 +169,47 @@ interface Header {
 function findHeader(preamble: readonly Row[], kinds: readonly CellKind[]): Header {
   let units: readonly (string | undefined)[] = [];
   let firstDataRow: Row | undefined;
+  const nameRows = preamble.filter(
+    ({ cells }) => cells.length >= kinds.length && isNameRow(cells, kinds) && !hasReading(cells, kinds),
+  );
+  const namesAbove = (at: number) => nameRows.findLast(({ line }) => line < preamble[at]!.line)?.cells;
   for (const [at, record] of [...preamble.entries()].reverse()) {
     if (hasTime(record.cells, kinds)) firstDataRow = record;
     else if (at > 0 && isUnitRow(record.cells) && isNameRow(preamble[at - 1]!.cells, kinds)) {
       const unitCells = record.cells.map((cell) => cell.replace(/^[[(]|[\])]$/g, ""));
       if (unitCells.some((cell) => cell !== "" && !/^(avg|smp|min|max|std|tot)$/i.test(cell))) units = unitCells;
-    } else if (isNameRow(record.cells, kinds)) return { names: record, units, top: firstDataRow };
+    } else if (isDamagedRow(record.cells, kinds, namesAbove(at))) firstDataRow = record;
+    else if (isNameRow(record.cells, kinds)) return { names: record, units, top: firstDataRow };
     else if (!record.cells[0]!.startsWith("#")) break;
   }
   return { names: undefined, units: [], top: firstDataRow };
+}
+
+const TIME_HEADING = /^#?\s*(?:date|time|date.?time|timestamp|datum|zeit)$/i;
+/** Not a spreadsheet's error, such as #REF! or #NAME?. */
+const WORD = /^[^\p{L}\d]*\p{L}[^!?]*$/u;
+
+function hasReading(cells: readonly string[], kinds: readonly CellKind[]): boolean {
+  return kinds.some((kind, at) => kind !== "text" && kind !== "gap" && cellKind(cells[at] ?? "") === kind);
+}
+
+/**
+ * Whether a row is data that is cut short, or whose time is missing, garbled or commented out. It is then counted as unreadable.
+ * @param names a row above that has only names; even so, `time,1,2` may be the header of numbered nodes
+ */
+function isDamagedRow(
+  cells: readonly string[],
+  kinds: readonly CellKind[],
+  names: readonly string[] | undefined,
+): boolean {
+  const wordColumns = [...cells.keys()].filter(
+    (at) => kinds[at] !== "text" && WORD.test(cells[at]!) && cellKind(cells[at]!) === "text",
+  );
+  const timeAt = names?.findIndex((name) => TIME_HEADING.test(name)) ?? -1;
+  if (cells.length <= timeAt) return !cells[0]!.startsWith("#");
+  const isFull = cells.length === kinds.length;
+  if (timeAt >= 0 && isFull && !TIME_HEADING.test(cells[timeAt] ?? "")) return wordColumns.every((at) => at === timeAt);
+  return wordColumns.length === 0 && hasReading(cells, kinds) && (names !== undefined || isFull);
 }
 
 /** Kinds of the cells that identify a data row: its dates, or else its first number. */
@@ -199,7 +231,7 @@ function hasTime(cells: readonly string[], kinds: readonly CellKind[]): boolean 
 }
 
 function isUnitRow(cells: readonly string[]): boolean {
-  return cells.every((cell) => cell === "" || isUnit(cell.replace(/^[[(]|[\])]$/g, "")));
+  return cells.length > 1 && cells.every((cell) => cell === "" || isUnit(cell.replace(/^[[(]|[\])]$/g, "")));
 }
 
 /** A name row has text in the time columns, and fills at least half of all columns. */

@@ -49,8 +49,17 @@ export function rankValueColumns(
   series: Series = [],
 ): readonly Column[] {
   const free = columns.filter((column) => column.kind === "number" && !taken.includes(column));
-  const ranked = free.map((column) => ({ column, rank: rankInSeries(column, series) }));
+  const hasLevels = free.some(({ name }) => /rssi|snr/i.test(name));
+  const rankOf = (column: Column) => (hasLevels && isNumberedPayload(column) ? 0.5 : rankInSeries(column, series));
+  const ranked = free.map((column) => ({ column, rank: rankOf(column) }));
   return ranked.sort((a, b) => b.rank - a.rank || a.column.index - b.column.index).map(({ column }) => column);
+}
+
+/** A range test sends the numbers of its packets, some of which are lost. */
+function isNumberedPayload({ name, cells }: Column): boolean {
+  if (!/^(?:payload|data|message|msg|text)$/i.test(name)) return false;
+  const steps = cells.slice(1).map((cell, at) => Number(cell) - Number(cells[at]));
+  return steps.includes(1) && steps.filter((step) => Number.isInteger(step) && step > 0).length >= 0.8 * steps.length;
 }
 
 /** Row indices by node, oldest first. */
@@ -58,6 +67,11 @@ export type Series = readonly (readonly number[])[];
 
 /** Fewer steps may rise or stay constant by chance. Our choice. */
 const MIN_STEPS = 8;
+
+/** Symbols of temperature and humidity: T, T_air, Tamb, RH. */
+const SYMBOL = /^(?:t|rh)(?:$|[ _-]|air|amb|ext|int)/i;
+/** A column T that rises further, or from 0, is an elapsed time. Our choice. */
+const MAX_RISE = 100;
 
 /** Ranks a node's constant, such as its distance, and an unknown column that only rises, below the columns that fluctuate. */
 function rankInSeries(column: Column, series: Series): number {
@@ -69,6 +83,8 @@ function rankInSeries(column: Column, series: Series): number {
   });
   if (steps.length < MIN_STEPS) return rank;
   if (series.length > 1 && steps.every((step) => step === 0)) return 3;
+  const rise = steps.reduce((sum, step) => sum + step) / series.length;
+  if (SYMBOL.test(column.name) && rise < MAX_RISE && Number(column.cells[series[0]![0]!]) !== 0) return rank;
   const isUnknown = rank === 4 && !column.unit && unitInName(column.name) === undefined;
   return isUnknown && steps.every((step) => step >= 0) && steps.filter(Boolean).length * 2 > steps.length ? 3.5 : rank;
 }
@@ -130,7 +146,11 @@ export function sameQuantityColumns(readings: readonly Column[], first: Column):
     .filter(
       (column) =>
         column === first ||
-        (isSensor(column) && !column.isReceiverField && !isTimeOrCount(column) && quantity(column) === quantity(first)),
+        (isSensor(column) &&
+          !column.isReceiverField &&
+          !isTimeOrCount(column) &&
+          !isNumberedPayload(column) &&
+          quantity(column) === quantity(first)),
     )
     .sort((a, b) => a.index - b.index);
 }

@@ -35,7 +35,7 @@ const INCOMPLETE = [
   "MeshCore's contacts or map",
   "an OpenThread neighbour or router table",
 ];
-const POSITIONS_ONLY = ["KML", "GPX"];
+const POSITIONS_ONLY = ["KML", "GPX", "a list of positions"];
 
 describe("analyzeMesh", () => {
   it.each(Object.keys(EXAMPLES).filter((kind) => !INCOMPLETE.includes(kind)))("analyses %s", (kind) => {

@@ -82,3 +82,17 @@ it.each(["device_id", "Sensor Name", "dev_eui", "station"])("positions are named
   const text = `${heading},platform,lat,lng\nroof-a,indoor,46.51,6.62\nroof-b,NA,46.52,6.63\n`;
   expect(parsePositions(text, "places.csv").map(({ name }) => name)).toEqual(["roof-a", "roof-b"]);
 });
+
+describe("a rising column", () => {
+  it.each<[string, (i: number) => number, string]>([
+    ["T,p", (i) => 11 + i / 4, "T"],
+    ["RH,p", (i) => 40 + i / 2, "RH"],
+    ["T,p", (i) => 600 * i, "p"],
+    ["payload,rx snr", (i) => (i < 5 ? i + 1 : i + 3), "rx snr"],
+    ["payload,rx snr", (i) => 11 + i / 4, "payload"],
+  ])("is the reading unless it counts time or packets: %s", (names, rising, value) => {
+    expect(understood(`date,${names}\n${lines(({ iso, i, other }) => `${iso},${rising(i)},${other}`)}`).value).toBe(
+      value,
+    );
+  });
+});

@@ -94,3 +94,10 @@ describe("a mesh file", () => {
     );
   });
 });
+
+it.each([1, 1e7])("takes JSON for positions only if each node occurs once (%d units per degree)", (units) => {
+  const entry = (id: number, at: number) => ({ node_id: id, latitude: (48 + at) * units, longitude: 16 * units });
+  const parse = (ids: number[]) => parseMesh(JSON.stringify({ nodes: ids.map(entry) }));
+  expect(parse([7, 8])?.nodes.map(({ place }) => place?.y)).toEqual([48, 49]);
+  expect(parse([7, 8, 7])).toBeUndefined();
+});

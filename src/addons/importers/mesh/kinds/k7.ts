@@ -4,6 +4,7 @@ import { isChannel } from "../../../../../models/base/channel-numbers.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import type { MeasuredLink } from "../../../../../models/data/site/mesh.ts";
 import { tryParseJson } from "../../../../../models/data/table/json-records.ts";
+import { SKIP_REASONS, skippedNotes } from "../../../../../models/data/table/skipped-rows.ts";
 import { directedLinks, type JsonObject, type MeshFormat } from "../mesh-format.ts";
 
 const COLUMNS = /^datetime,src,dst,channels?,mean_rssi,pdr\b/u;
@@ -12,7 +13,7 @@ export const k7: MeshFormat = {
   name: "a K7 trace of links",
   matches: ({ text }) => text.startsWith("{") && COLUMNS.test(secondLine(text)),
   read({ text }) {
-    const { rows, sent, frameBytes, isUnicast } = readK7(text);
+    const { rows, sent, frameBytes, isUnicast, notes } = readK7(text);
     // The mean PDR over all channels and times equals the PDR with channel hopping.
     const links = Array.from(Map.groupBy(rows, linkKey).values(), (own): MeasuredLink => {
       const { receiver, heard } = own[0]!;
@@ -28,6 +29,7 @@ export const k7: MeshFormat = {
       links: [...directedLinks(links), ...channelLinks],
       frameBytes,
       linkNotes: [
+        ...notes,
         `Each link has its mean loss${frames} over all times and channels${unless}${isUnicast ? "" : "; a burst without a row counts as lost"}.`,
       ],
     };
@@ -58,7 +60,12 @@ function linksByChannel(rows: Rows, links: readonly MeasuredLink[], isUnicast: b
 /** Reads a trace's rows, and the number of bursts that each transmitter sent. */
 export function readK7(text: string) {
   const [first, , ...lines] = text.split(/\r\n|\r|\n/u);
-  const rows = lines.flatMap(parseRow);
+  const parsed = lines.map(parseRow);
+  const rows = parsed.flat();
+  const short = lines.flatMap((one, at) =>
+    parsed[at].length === 0 && /^\s*[^\s#]/u.test(one) ? { line: at + 3 } : [],
+  );
+  const notes = skippedNotes(SKIP_REASONS.incomplete, short);
   const channels = new Set(rows.map(({ channel }) => channel)).size;
   const bySender = Map.groupBy(rows, ({ heard }) => heard);
   const sent = new Map(Array.from(bySender, ([name, own]) => [name, countBursts(own, channels)]));
@@ -66,7 +73,8 @@ export function readK7(text: string) {
   const length = Number(header.tx_length);
   // SmartMesh's neighbour reports count unicasts on the links in use: a missing row was not measured.
   const isUnicast = header.type === "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS";
-  return { header, rows, sent, isUnicast, frameBytes: Number.isInteger(length) && length > 0 ? length : undefined };
+  const frameBytes = Number.isInteger(length) && length > 0 ? length : undefined;
+  return { header, rows, sent, isUnicast, frameBytes, notes };
 }
 
 /** Parses one burst at one receiver. `cells` stay unparsed, since only calibration needs them. */

@@ -105,7 +105,11 @@ function findMapNodes({ json }: MeshText): readonly (readonly [id: string, node:
     ? listed.map((one) => [nodeId(one.node_id), one] as const)
     : Object.entries(json).flatMap(([number, one]) => (isObject(one) ? [[nodeId(number), one] as const] : []));
   const isMapNode = ([, one]: (typeof nodes)[number]) => "hwModel" in one || "hardware_model" in one;
-  return nodes.length > 0 && nodes.every(isMapNode) ? nodes : [];
+  // An excerpt without the hardware still has each node once, and coordinates that are too large for degrees.
+  const isExcerpt =
+    new Set(listed?.map((one) => one.node_id).filter(Boolean)).size === nodes.length &&
+    nodes.some(([, one]) => Math.abs(Number(one.latitude)) > 90);
+  return isExcerpt || nodes.every(isMapNode) ? nodes : [];
 }
 
 function mapNode(id: string, entry: JsonObject): MeshNode {

@@ -52,7 +52,9 @@ export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings
     const restartLines = parts.flatMap(({ timesUs, lines }) => joinRestarts(timesUs).map((row) => lines[row]!));
     for (const line of restartLines.sort((a, b) => a - b)) restarts.add(line);
   }
-  const unordered = parts.filter(({ timesUs }) => isUnordered(timesUs));
+  // Overlapping exports may have been joined in any order.
+  const isMisjoined = (timesUs: Float64Array) => rows.repeated.count > 0 && timesUs.some((us) => us < timesUs[0]!);
+  const unordered = parts.filter(({ timesUs }) => isUnordered(timesUs) || isMisjoined(timesUs));
   for (const part of unordered) sortByTime(part);
   const sortedCount = unordered.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
   const originUs = parts.reduce((earliest, { timesUs }) => Math.min(earliest, timesUs[0]!), Number.POSITIVE_INFINITY);

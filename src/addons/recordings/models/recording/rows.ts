@@ -5,6 +5,7 @@ import { quoted } from "../../../../../models/data/table/name-text.ts";
 import { nameKey } from "../../../../../models/data/table/node-names.ts";
 import { isGap, numberReader } from "../../../../../models/data/table/number.ts";
 import { forEachRecord, isLoggerRecord, type TextChunks } from "../../../../../models/data/table/records.ts";
+import { startsWithNumber } from "../../../../../models/data/table/skipped-rows.ts";
 import { TIMESTAMP_FORMS } from "../../../../../models/data/table/timestamp.ts";
 import {
   type ColumnLayout,
@@ -19,6 +20,7 @@ import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { joinedTimeReader, timeReader } from "../table/time-format.ts";
 import { type NodeColumn, NodeColumnSearch } from "./node-column.ts";
+import { hashCells, markRepeatedRows } from "./repeated-rows.ts";
 
 // Quality flags, as written next to each reading by historians and OPC servers.
 
@@ -55,6 +57,8 @@ export interface Rows {
   readonly skipped: LineTally;
   /** Number of skipped rows that mark a missing reading. */
   readonly emptyCount: number;
+  /** Rows left out because they repeat an earlier stretch exactly. */
+  readonly repeated: LineTally;
 }
 
 /**
@@ -112,6 +116,7 @@ class RowReader {
   readonly #parseTime: (cells: readonly string[]) => number;
   readonly #parseValue: CellReader;
   readonly #isClock: boolean;
+  readonly #isElapsed: boolean;
   readonly #gaps: readonly number[];
   readonly #metricIndex: number;
   readonly #metric: string | undefined;
@@ -120,6 +125,7 @@ class RowReader {
   readonly #values = new GrowingArray((length) => new Float64Array(length));
   readonly #lines = new GrowingArray((length) => new Uint32Array(length));
   readonly #nodes = new GrowingArray((length) => new Uint32Array(length));
+  readonly #hashes = new GrowingArray((length) => new Uint32Array(length));
   readonly #nodeIndices = new Map<string, number>();
   readonly #nodeNames: string[] = [];
   readonly #skipped = new LineTally();
@@ -140,6 +146,7 @@ class RowReader {
     }
     this.#parseValue = readCell ?? valueReader(format);
     this.#isClock = format.time === "clock";
+    this.#isElapsed = format.time.startsWith("elapsed");
     this.#gaps = readCell === undefined ? (format.gaps ?? []) : [];
     this.#metric = format.metric;
     this.#qualityIndex = format.quality === undefined ? -1 : names.indexOf(format.quality);
@@ -153,7 +160,11 @@ class RowReader {
 
   addRow(cells: readonly string[], line: number): void {
     const { times, values, node } = this.#layout;
-    if (this.#metricIndex >= 0 && cells[this.#metricIndex]?.trim() !== this.#metric) return;
+    if (this.#metricIndex >= 0 && cells[this.#metricIndex]?.trim() !== this.#metric) {
+      // Another metric's row is not selected; one without a metric is damaged.
+      if (!cells[this.#metricIndex]?.trim() && cells.some(startsWithNumber)) this.#skipped.add(line);
+      return;
+    }
     const isBad = this.#qualityIndex >= 0 && isGoodQuality((cells[this.#qualityIndex] ?? "").trim()) === false;
     if (isBad || isLoggerRecord(cells)) {
       this.#emptyCount++;
@@ -166,6 +177,8 @@ class RowReader {
       const name = node === undefined ? undefined : (cells[node] ?? "").trim();
       if (this.#addReading(cells, values[0]!.index, timeUs, name, line)) this.#search?.addRow(cells, timeUs);
     } else for (const { name, index } of values) this.#addReading(cells, index, timeUs, name, line);
+    const hash = hashCells(cells, times);
+    while (this.#hashes.length < this.count) this.#hashes.push(hash);
   }
 
   /** Stores a reading; returns false if its value or node is missing. */
@@ -196,11 +209,21 @@ class RowReader {
     if (this.#firstUnreadable !== undefined && unreadable * 2 > total)
       throw unreadableError(this.#firstUnreadable, this.#skipped, total, fileName);
     const hasNodes = this.#layout.node !== undefined || this.#layout.values.length > 1;
+    const timesUs = this.#isClock ? fromFirstDay(this.#timesUs.values()) : this.#timesUs.values();
+    const [lines, nodes] = [this.#lines.values(), hasNodes ? this.#nodes.values() : undefined];
+    const isCopy = markRepeatedRows({ timesUs, nodes, hashes: this.#hashes.values() }, this.#isElapsed);
+    const repeated = new LineTally();
+    isCopy?.forEach((mark, row) => {
+      if (mark === 1 && lines[row] !== lines[row - 1]) repeated.add(lines[row]!);
+    });
+    const once = <A extends Float64Array | Uint32Array>(column: A) =>
+      isCopy === undefined ? column : (column.filter((_, row) => isCopy[row] === 0) as A);
     return {
-      timesUs: this.#isClock ? fromFirstDay(this.#timesUs.values()) : this.#timesUs.values(),
-      values: this.#values.values(),
-      lines: this.#lines.values(),
-      nodes: hasNodes ? this.#nodes.values() : undefined,
+      timesUs: once(timesUs),
+      values: once(this.#values.values()),
+      lines: once(lines),
+      nodes: nodes && once(nodes),
+      repeated,
       nodeNames: hasNodes ? this.#nodeNames : undefined,
       likelyNodeColumn: this.#search?.bestColumn(),
       skipped: this.#skipped,

@@ -5,6 +5,7 @@ import type { TimeWindow } from "../../../../../models/base/time-window.ts";
 import { US_PER_DAY } from "../../../../../models/base/units.ts";
 import { baseName, didYouMean, quoted, quotedList } from "../../../../../models/data/table/name-text.ts";
 import { forEachRecord } from "../../../../../models/data/table/records.ts";
+import { skippedNotes, startsWithNumber } from "../../../../../models/data/table/skipped-rows.ts";
 import {
   epochUs,
   localToUtcUs,
@@ -20,6 +21,7 @@ import { SEPARATORS, type TableFormat } from "../table/format.ts";
  * an end per line, or JSON: a list of `[start, end]`, or a map from file name to such a list (as in the Numenta Anomaly Benchmark's
  * `combined_windows.json`; directories are optional and may differ).
  * @param format the CSV file's time format
+ * @param notes receives the rows that are left out
  * @throws SettingError if the text is malformed or has no entry for this file
  */
 export function readWindows(
@@ -27,8 +29,9 @@ export function readWindows(
   windowsName: string,
   fileName: string,
   format?: Pick<TableFormat, "time" | "zone">,
+  notes: string[] = [],
 ): TimeWindow[] {
-  const list = selectWindows(contentOf(text, windowsName), windowsName, fileName);
+  const list = selectWindows(contentOf(text, windowsName, notes), windowsName, fileName);
   const read = timeParser(list.flat(), format);
   return list.map((entry: unknown, index) => {
     const windowError = (found: string, expected: string, hint?: string) =>
@@ -65,9 +68,9 @@ function isAmbiguousDate(instant: unknown): boolean {
   return date !== undefined && date.order === undefined;
 }
 
-function contentOf(text: string, windowsName: string): unknown {
+function contentOf(text: string, windowsName: string, notes: string[]): unknown {
   try {
-    return parseWindows(text);
+    return parseWindows(text, notes);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     throw new SettingError({
@@ -144,33 +147,39 @@ const FENCE = /^[ \t]*(?:```|~~~).*$/m;
  * Parses lenient JSON, or a table with a start and an end per line.
  * @throws SyntaxError if it is neither
  */
-function parseWindows(text: string): unknown {
+function parseWindows(text: string, notes: string[]): unknown {
   const parts = text.replace(/^\uFEFF/, "").split(FENCE);
-  const inner = parts.length === 2 || parts.length === 3 ? parts[1]! : parts.join("\n");
+  // The text above a fence becomes empty lines, which keeps the line numbers.
+  const inner = parts.length === 2 || parts.length === 3 ? parts[0]!.replace(/.+/g, "") + parts[1]! : parts.join("\n");
   const keepTexts = (found: string) => (found.startsWith('"') ? found : "");
   try {
     return JSON.parse(inner.replace(COMMENT, keepTexts).replace(TRAILING_COMMA, keepTexts));
   } catch (error) {
-    const table = parseTable(inner);
+    const table = parseTable(inner, notes);
     if (table === undefined) throw error;
     return table;
   }
 }
 
 /** The first two cells of each data line; `undefined` if the text is not such a table. */
-function parseTable(text: string): readonly (readonly string[])[] | undefined {
+function parseTable(text: string, notes: string[]): readonly (readonly string[])[] | undefined {
   if (/^\s*[[{]/.test(text)) return undefined;
   for (const separator of [SEPARATORS.semicolon, SEPARATORS.tab, SEPARATORS.comma]) {
-    const rows: (readonly string[])[] = [];
-    forEachRecord([text], separator, "", (cells) => {
-      if (cells.some((cell) => cell.trim() !== "") && !cells[0]!.startsWith("#")) rows.push(cells.slice(0, 2));
+    const records: { readonly cells: readonly string[]; readonly line: number }[] = [];
+    forEachRecord([text], separator, "", (cells, line) => {
+      if (cells.some((cell) => cell.trim() !== "")) records.push({ cells: cells.slice(0, 2), line });
     });
+    const rows = records.filter(({ cells }) => !cells[0]!.startsWith("#"));
     const first = rows.findIndex(isWindow);
-    if (first >= 0 && rows.slice(first).every(isWindow)) return rows.slice(first);
+    if (first < 0 || !rows.slice(first).every(isWindow)) continue;
+    const used = new Set(rows.slice(first));
+    const skipped = records.filter((record) => !used.has(record) && record.cells.some(startsWithNumber));
+    notes.push(...skippedNotes("Rows that are incomplete or start with # are left out", skipped));
+    return Array.from(used, ({ cells }) => cells);
   }
   return undefined;
 }
 
-function isWindow(cells: readonly string[]): boolean {
+function isWindow({ cells }: { readonly cells: readonly string[] }): boolean {
   return cells.length === 2 && cells.every((cell) => /\d/.test(cell));
 }

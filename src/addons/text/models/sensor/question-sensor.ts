@@ -5,6 +5,7 @@ import { deriveKey, type RngKey, uniformBelow } from "../../../../../models/base
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { TextTable } from "../../../../../models/base/text-table.ts";
 import { type ColumnAliases, readNamedTable } from "../../../../../models/data/site/named-columns.ts";
+import { skippedNotes, skippedWarnings } from "../../../../../models/data/table/skipped-rows.ts";
 import { periodicTimes } from "../../../../../models/sensor/periodic-times.ts";
 import type { Sensor, SensorContext, SensorSeries, Subjects } from "../../../../../models/sensor/sensor.ts";
 
@@ -77,9 +78,10 @@ const COLUMN_ALIASES: ColumnAliases<"text" | "topic" | "answer"> = {
 /**
  * Reads a table of user-supplied questions and groups them by answer (or by topic, without an answer column), in order of appearance. Texts
  * alternate between the training and the test set.
+ * @param notes receives the rows that are left out
  * @throws SettingError if columns are missing or no test texts remain
  */
-function readIntents(content: string, path: string): readonly QuestionIntent[] {
+function readIntents(content: string, path: string, notes: string[]): readonly QuestionIntent[] {
   const table = readNamedTable(content, path, COLUMN_ALIASES);
   if (table === undefined || !table.columns.has("text") || !table.columns.has("topic"))
     throw new SettingError({
@@ -87,16 +89,20 @@ function readIntents(content: string, path: string): readonly QuestionIntent[] {
       found: `no columns for texts and topics in ${path}`,
       expected: "a table whose first line names text and topic, and maybe answer",
     });
-  const rows = table.rows.map(({ cells }) => cells).filter(({ text, topic }) => text !== "" && topic !== "");
+  const rows = table.rows
+    .map(({ cells, line }) => ({ ...cells, line }))
+    .filter(({ text, topic }) => text !== "" && topic !== "");
   const topics = [...new Set(rows.map(({ topic }) => topic))];
   const textsOf = new Map<string, Set<string>>();
-  const seen = new Set<string>();
-  for (const { text, topic, answer } of rows) {
-    if (seen.has(text)) continue;
-    seen.add(text);
+  const lineOf = new Map<string, number>();
+  for (const { text, topic, answer, line } of rows) {
+    if (lineOf.has(text)) continue;
+    lineOf.set(text, line);
     const intentKey = JSON.stringify([topic, answer]);
     textsOf.set(intentKey, (textsOf.get(intentKey) ?? new Set()).add(text));
   }
+  const unused = table.rows.filter(({ cells, line }) => (cells.text || cells.topic) && lineOf.get(cells.text) !== line);
+  notes.push(...table.notes, ...skippedNotes("Rows that are incomplete or repeat a text are left out", unused));
   const intents = [...textsOf].map(([matter, texts]) => {
     const [topic, answer] = JSON.parse(matter) as readonly [string, string];
     const every = (rest: number) => [...texts].filter((_, i) => i % 2 === rest);
@@ -159,11 +165,13 @@ const builtInQuestions = buildQuestionSet(builtInIntents);
 
 export function createQuestionSensor(settings: QuestionSettings, context: SensorContext): Sensor {
   const { file, every } = settings;
-  const questionSet = file === undefined ? builtInQuestions : buildQuestionSet(readIntents(context.text(file), file));
+  const notes: string[] = [];
+  const questionSet =
+    file === undefined ? builtInQuestions : buildQuestionSet(readIntents(context.text(file), file, notes));
   return {
     periodUs: every,
     texts: questionSet.texts,
-    diagnostics: [],
+    diagnostics: skippedWarnings(file ?? "", notes),
     assumptions: () => [
       ...describeQuestionSet(questionSet),
       ...(file === undefined ? ["The questions are made up: a language model wrote them."] : []),

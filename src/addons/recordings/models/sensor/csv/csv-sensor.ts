@@ -126,9 +126,10 @@ export const csv = defineModel({
     const recordings = toRecordings(rows, fileName, format);
     const { originUs, periodUs } = recordings;
     const readListed = (path: string) => {
-      const dated = readWindows(context.text(path), baseName(path), fileName, format);
+      const notes: string[] = [];
+      const dated = readWindows(context.text(path), baseName(path), fileName, format, notes);
       const inLogTime = dated.map(([start, end]): TimeWindow => [start - originUs, end - originUs + 1]);
-      return { fileName: baseName(path), windows: mergeWindows(inLogTime) };
+      return { fileName: baseName(path), windows: mergeWindows(inLogTime), notes };
     };
     const listed = windows === undefined ? undefined : readListed(windows);
     if (listed !== undefined && truth !== undefined) {

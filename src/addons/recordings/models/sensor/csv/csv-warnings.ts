@@ -4,6 +4,7 @@ import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnos
 import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
 import { quoted, quotedList } from "../../../../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../../../../models/data/table/number.ts";
+import { skippedWarnings } from "../../../../../../models/data/table/skipped-rows.ts";
 import { timestampText } from "../../../../../../models/data/table/timestamp.ts";
 import type { Recordings } from "../../recording/recording.ts";
 import type { Rows } from "../../recording/rows.ts";
@@ -37,6 +38,8 @@ export interface ListedWindows {
   readonly fileName: string;
   /** In the recordings' time, [startUs, endUs), sorted and disjoint. */
   readonly windows: readonly TimeWindow[];
+  /** About the rows that were left out. */
+  readonly notes: readonly string[];
 }
 
 export interface TraceWarningInput {
@@ -83,10 +86,18 @@ export function headingUnitWarnings(value: string, sensorUnit: string | undefine
   return [];
 }
 
-function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningInput): Diagnostic[] {
+function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: TraceWarningInput): Diagnostic[] {
   const { outOfOrder, duplicates, restarts, sortedCount } = recordings;
-  const diagnostics: Diagnostic[] = [];
-  const { skipped, emptyCount } = rows;
+  const diagnostics = listed === undefined ? [] : skippedWarnings(listed.fileName, listed.notes);
+  const { skipped, emptyCount, repeated } = rows;
+  if (repeated.count > 0)
+    diagnostics.push(
+      diagnose(
+        "rows-repeated",
+        `${fileName}: ${counted(repeated.count, "row")} repeat earlier ones exactly (${repeated}), as in overlapping exports; read once.`,
+        { values: { file: fileName, count: repeated.count, lines: String(repeated) } },
+      ),
+    );
   if (skipped.count > 0) {
     const isDamaged = emptyCount < skipped.count;
     const what = isDamaged ? "unreadable row" : `missing ${noun}`;

@@ -8,7 +8,7 @@ export const WAYPOINTS_MAX = 1_000_000;
 /** Own choice: beyond any map projection of the earth. */
 const COORDINATE_MAX_M = 1e8;
 /** Own choice: a step this short is rounding, and has no meaningful speed. */
-const ROUNDING_M = 1e-6;
+export const ROUNDING_M = 1e-6;
 
 /** Throws an error that names the place in the user's input. */
 export type Refuse = (found: string, expected: string, hint?: string) => never;

@@ -1,10 +1,12 @@
 /** Mobility models that draw tracks within a rectangle. */
+import { diagnose } from "../base/diagnostics/diagnostic.ts";
 import { cos, ln, pow, sin, TWO_PI } from "../base/maths.ts";
 import { defineModel, describe, quantity, real, type Values } from "../base/parameters.ts";
 import { deriveKey, normal, type RngKey, uniform } from "../base/random.ts";
 import { SettingError } from "../base/setting-error.ts";
 import { US_PER_S } from "../base/units.ts";
 import { type Area, distanceM } from "../placement/placement.ts";
+import { ROUNDING_M } from "./listed-track.ts";
 import {
   type Mobility,
   type MobilityContext,
@@ -145,7 +147,16 @@ export const gaussMarkov = defineModel({
     const { speed, speedDeviation = speed / SPEED_DEVIATIONS_MAX } = values;
     const speedMaxMps = speed + SPEED_DEVIATIONS_MAX * speedDeviation;
     const area = resolveArea(values, context.area, speed);
-    return (node) => ({ speedMaxMps, waypoints: () => markovWaypoints(node, area, { ...values, speedDeviation }) });
+    let hasWarned = false;
+    return (node) => {
+      const waypoints = () => markovWaypoints(node, area, { ...values, speedDeviation });
+      if (!hasWarned && distanceM(waypoints().next().value, { ...node.position, z: 0 }) > ROUNDING_M) {
+        hasWarned = true;
+        const text = `Nodes such as ${node.name} are placed outside the mobility's area, and start folded into it, possibly onto each other. Omit or enlarge its width and height.`;
+        context.warn(diagnose("placement-folded", text, { values: { node: node.name } }));
+      }
+      return { speedMaxMps, waypoints };
+    };
   },
 });
 

@@ -34,8 +34,8 @@ export interface MobilityContext {
   /** The rectangle around the placement. */
   readonly area: Area;
   readonly durationUs: number;
-  /** Reads a file named in the settings. */
-  text(path: string): string;
+  /** The tracks in a file that the settings name, by node. */
+  tracksIn(path: string): ReadonlyMap<string, Track>;
   warn(diagnostic: Diagnostic): void;
 }
 

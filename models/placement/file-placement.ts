@@ -99,9 +99,18 @@ const OUTLIER_FACTOR = 10;
 /** Equirectangular projection around the median position, with x pointing east. The distance error over 100 km is below 1 %. */
 export function projectToPlane(positions: readonly MeshPosition[]): readonly Position[] {
   if (positions.some(({ isGeographic }) => !isGeographic)) return positions.map(({ x, y }) => ({ x, y }));
-  const [x0, y0] = [highMedianOf(positions.map(({ x }) => x)), highMedianOf(positions.map(({ y }) => y))];
+  return positions.map(projectAround(medianPosition(positions)));
+}
+
+/** The median of each coordinate. */
+export function medianPosition(positions: readonly Position[]): Position {
+  return { x: highMedianOf(positions.map(({ x }) => x)), y: highMedianOf(positions.map(({ y }) => y)) };
+}
+
+/** Creates the projection from degrees to metres east and north of an origin. */
+export function projectAround({ x: x0, y: y0 }: Position): (degrees: Position) => Position {
   const eastM = EARTH_RADIUS_M * RADIANS * cos(y0 * RADIANS);
-  return positions.map(({ x, y }) => ({ x: wrapLongitude(x - x0) * eastM, y: (y - y0) * EARTH_RADIUS_M * RADIANS }));
+  return ({ x, y }) => ({ x: wrapLongitude(x - x0) * eastM, y: (y - y0) * EARTH_RADIUS_M * RADIANS });
 }
 
 /** @throws SettingError if a coordinate is out of range or an outlier */

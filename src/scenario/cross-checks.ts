@@ -5,6 +5,7 @@ import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
 import type { DecodedScenario, FreeSettings } from "./description.ts";
 import { isSettings } from "./shape.ts";
+import { hasTrackFile } from "./short-forms.ts";
 import { describeValue, formatAlternatives, type InvalidSetting, type SettingPath } from "./value-error.ts";
 
 /** Protocol names are used as keys, columns and file names. */
@@ -93,6 +94,7 @@ function checkTopologyOrPlacement(root: FreeSettings): InvalidSetting[] {
     return [{ path: ["nodes", "placement"], about: "key", found: "both a topology and a placement", expected }];
   }
   if (!hasTopology && !hasPlacement) {
+    if (hasTrackFile(root)) return checkPlacedRadio(root);
     if (isSettings(nodes) && [nodes, nodes.groups].flat().some((one) => isSettings(one) && one.mobility)) {
       const hint = "for example placement: { kind: random, width: 100 m, height: 100 m }";
       const needed = "nodes.placement, for the area and for the nodes and gateways that stand";

@@ -158,7 +158,7 @@ export const nodesSetting = setting({
   doc: "The sensing nodes and the gateways.",
   members: {
     count: integer({
-      doc: "Sensing nodes, gateways not counted. Left out: as many as the sensor's file names, or one. Above that number, nodes of the file are copied, each copy from a different offset in the log.",
+      doc: "Sensing nodes, gateways not counted. Left out: as many as the file of the sensor, the placement or the tracks names, or one. Above a sensor's number, nodes of its file are copied, each copy from a different offset in the log.",
       minimum: 1,
       maximum: MAXIMUM_NODES,
       optional: true,
@@ -232,7 +232,7 @@ export const nodesSetting = setting({
       source: "RFC 9293, 3.7.1: the IPv6 MTU of 1280 B less headers of 60 B; so does Contiki-NG, UIP_TCP_MSS",
     }),
     placement: variant(placements, {
-      doc: "Node positions, from which the radio model derives connectivity (instead of a topology).",
+      doc: "Node positions, from which the radio model derives connectivity (instead of a topology). Optional with a track file: gateways then stand about the centre of its tracks.",
       optional: true,
     }),
     mobility: variant(mobilities, {

@@ -111,11 +111,17 @@ function changeProtocols(root: MutableSettings, changesOf: (entry: FreeSettings)
   );
 }
 
-/** A placement implies a radio and a channel. */
+/** Whether the nodes or a group follow a track file, which can stand in for a placement. */
+export function hasTrackFile({ nodes }: FreeSettings): boolean {
+  const owners = isSettings(nodes) ? [nodes, nodes.groups].flat() : [];
+  return owners.some((one) => isSettings(one) && isSettings(one.mobility) && one.mobility.kind === "file");
+}
+
+/** Positions imply a radio and a channel. */
 function inferRadio(root: MutableSettings): void {
   const { nodes } = root;
   const hasPlacement = isSettings(nodes) && nodes.placement !== undefined && nodes.placement !== null;
-  if (!hasPlacement || root.topology !== undefined) return;
+  if (!(hasPlacement || hasTrackFile(root)) || root.topology !== undefined) return;
   const radio = root.radio ?? {};
   if (isSettings(radio)) root.radio = { ...radio, kind: radio.kind ?? DEFAULT_RADIO };
   root.channel ??= {};

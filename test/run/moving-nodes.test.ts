@@ -44,8 +44,10 @@ describe("the nodes that move", () => {
   });
 
   it("are only those of its group for a track file, with a warning that names the others", () => {
-    const tracks = "time,node,x,y\n0,node-4,0,0\n9,node-4,9,0\n0,node-5,0,0\n9,node-5,9,0\n";
-    const set = ["nodes.mobility=", "nodes.groups.0.mobility={ kind: file, path: tracks.csv }"];
+    const tracks = [3, 4]
+      .map((n) => `$node_(${n}) set X_ 0\n$node_(${n}) set Y_ 0\n$ns_ at 0 "$node_(${n}) setdest 10 0 1"\n`)
+      .join("");
+    const set = ["nodes.mobility=", "nodes.groups.0.mobility={ kind: file, path: tracks.tcl }"];
     const { world, diagnostics } = build(scenarioOf(CORRIDOR, set), () => tracks);
     expect(world.movement.tracks.map(Boolean)).toEqual([false, false, false, false, true, false]);
     expect(diagnostics.filter(({ values }) => values.nodes?.includes("node-4"))).toHaveLength(1);

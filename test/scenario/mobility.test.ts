@@ -1,6 +1,7 @@
 /** Mobility as a setting: users' modules, files, sweeps and hunts. */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { importers } from "../../src/addons/assembled.ts";
 import { SearchSpace, type Trial } from "../../src/features/hunt/search-space.ts";
 import { shrinkTrial } from "../../src/features/hunt/shrink.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
@@ -70,7 +71,7 @@ describe("mobility", () => {
     expect(trial.nodes).toMatchObject({ count: 2, ...halved, groups: [halved] });
   });
 
-  it.each([{ mobility: FILE }, { groups: [{ who: ["node-3"], mobility: FILE }] }])(
+  it.runIf(importers).each([{ mobility: FILE }, { groups: [{ who: ["node-3"], mobility: FILE }] }])(
     "%j is an input, hunted at full size and shrunk to the file's nodes",
     (nodes) => {
       const loaded = load(nodes);

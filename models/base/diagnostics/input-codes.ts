@@ -160,13 +160,28 @@ export const INPUT_CODES = {
   },
   "track-numbering": {
     level: "warning",
-    cause: "A table of waypoints numbers its nodes, but does not begin with 0.",
+    cause: "A track file numbers its nodes, but has no number 0.",
     remedy: "Count from 0, or use the nodes' names.",
   },
   "tracks-after-run": {
     level: "warning",
-    cause: "The tracks begin after the run.",
+    cause: "Some or all tracks begin after the run.",
     remedy: "Count their times from the start of the run.",
+  },
+  "tracks-end-early": {
+    level: "warning",
+    cause: "All tracks of a file end long before the run does.",
+    remedy: "Shorten `duration`, or use longer tracks.",
+  },
+  "track-degrees": {
+    level: "warning",
+    cause: "Coordinates that look like degrees are read as metres.",
+    remedy: "Name the columns `longitude` and `latitude`, or `x (m)` and `y (m)`.",
+  },
+  "track-reading": {
+    level: "note",
+    cause: "The reader of a track file assumed or converted something.",
+    remedy: "Check it against the file.",
   },
   "site-reading": {
     level: "note",

@@ -66,6 +66,21 @@ export const SETUP_CODES = {
     cause: "A mobility model has tracks for nodes that it does not move.",
     remedy: "Give those nodes a group with that mobility.",
   },
+  "gateway-moves": {
+    level: "warning",
+    cause: "A number in a track file is beyond the nodes, and so moves a gateway.",
+    remedy: "Omit or raise `nodes.count`, or name the gateway in the file or in a group.",
+  },
+  "gateway-far": {
+    level: "warning",
+    cause: "For most of the run, all tracks are out of range of the gateways and standing nodes.",
+    remedy: "Omit `nodes.placement`, or place gateways near the tracks.",
+  },
+  "placement-folded": {
+    level: "warning",
+    cause: "Nodes are placed outside the area of their mobility, and start elsewhere.",
+    remedy: "Omit or enlarge the mobility's `width` and `height`.",
+  },
   "moving-relays": {
     level: "warning",
     cause: "Relays move, so there are no precomputed routes.",

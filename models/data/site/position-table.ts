@@ -31,7 +31,7 @@ const withUnits = (...names: readonly string[]) =>
   ["", "deg", ...Object.keys(LENGTH_UNITS)].flatMap((unit) => names.map((name) => name + unit));
 
 /** Headings used by mesh maps, Meshtastic tools and spreadsheets. Our collection. */
-const ALIASES: ColumnAliases<Column> = {
+export const POSITION_ALIASES: ColumnAliases<Column> = {
   name: [
     ...["name", "node", "nodeid", "id", "user", "userid", "nodename", "shortname", "longname", "callsign", "label"],
     ...["knoten", "bezeichnung", "nom", "nombre", "naam"],
@@ -58,19 +58,19 @@ export function parsePositions(text: string, path: string, notes: string[] = [])
 
 /** Whether a table has name and position columns. */
 export function hasPositions(text: string): boolean {
-  const columns = namedColumns(text, ALIASES);
+  const columns = namedColumns(text, POSITION_ALIASES);
   const has = (...names: readonly Column[]) => names.every((name) => columns.has(name));
   return has("name", "latitude", "longitude") || has("name", "x", "y");
 }
 
 /** Whether a table has no columns besides names and positions. */
 export function hasOnlyPositions(text: string, path: string): boolean {
-  const table = readNamedTable(text, path, ALIASES);
+  const table = readNamedTable(text, path, POSITION_ALIASES);
   return table !== undefined && table.width === table.columns.size;
 }
 
 function fromTable(text: string, path: string, notes: string[]): readonly NamedPosition[] {
-  const table = readNamedTable(text, path, ALIASES);
+  const table = readNamedTable(text, path, POSITION_ALIASES);
   const columns = table?.columns ?? new Map<Column, string>();
   const isGeographic = columns.has("latitude") && columns.has("longitude");
   if (table === undefined || !columns.has("name") || !(isGeographic || (columns.has("x") && columns.has("y")))) {
@@ -121,7 +121,7 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
 }
 
 /** GIS programs write degrees under X and Y. A layout on a desk is as small, but starts near the origin. */
-function looksLikeDegrees([first, ...others]: readonly MeshPosition[]): boolean {
+export function looksLikeDegrees([first, ...others]: readonly Pick<MeshPosition, "x" | "y">[]): boolean {
   if (first === undefined || Math.abs(first.x) > 180 || Math.abs(first.y) > 90) return false;
   const spread = others.reduce((max, { x, y }) => Math.max(max, Math.abs(x - first.x), Math.abs(y - first.y)), 0);
   return spread > 0 && spread < 1 && Math.abs(first.x) + Math.abs(first.y) > 2;

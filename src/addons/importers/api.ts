@@ -23,3 +23,4 @@ export { PartError } from "./packed/select-part.ts";
 export { unpackFile } from "./packed/unpack.ts";
 export { describeRecordings } from "./sets/describe-recordings.ts";
 export type { RecordingHints, RecordingSummary, RecordingsDescription } from "./sets/description.ts";
+export { importTracks } from "./tracks/import-tracks.ts";

@@ -6,6 +6,7 @@ import { summariseCsvSensor } from "./log/sensor-summary.ts";
 import { normalizeMeshes } from "./mesh/normalize-meshes.ts";
 import { readPackedTextSync } from "./packed/unpack-sync.ts";
 import { recordingSets } from "./sets/open-set.ts";
+import { importTracks } from "./tracks/import-tracks.ts";
 
 export const importersAddon = {
   name: "importers",
@@ -13,6 +14,7 @@ export const importersAddon = {
     unpack: readPackedTextSync,
     sets: recordingSets,
     convertMeshes: normalizeMeshes,
+    tracks: importTracks,
     linkLog: readLinkLog,
     detectFormat: detectSensorFormat,
     summariseLog: summariseCsvSensor,

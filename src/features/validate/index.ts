@@ -6,6 +6,7 @@ import { formatCountWithNoun } from "../../../reports/number-format.ts";
 import { importers } from "../../addons/assembled.ts";
 import { checkCells } from "../../platform/node/check-cells.ts";
 import { checkScenario, problemLines, sweepOnlyKeys } from "../../platform/node/scenario-file.ts";
+import { formatTrackSummary } from "../../run/text/track-summary.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { countCells } from "../../scenario/sweep/cells.ts";
 import { type LoadSweepOptions, loadSweep } from "../../scenario/sweep/load-sweep.ts";
@@ -33,7 +34,7 @@ export function validateScenario(
       notes: problemLines(problems),
     };
   }
-  const { scenario, text, diagnostics, site } = checked;
+  const { scenario, text, diagnostics, site, tracks } = checked;
   const readings = importers?.summariseLog(scenario.settings.sensor, scenario.sensorUnit, text);
   const messages = summariseMessageSensor(scenario, text);
   const signal = summariseSignalSensor(scenario, text);
@@ -43,6 +44,7 @@ export function validateScenario(
   const isValid = problems.length === 0;
   const lines = [
     site,
+    ...tracks.map(formatTrackSummary),
     readings?.line,
     messages && formatMessageSummary(messages),
     signal && formatSignalSummary(signal),
@@ -59,6 +61,7 @@ export function validateScenario(
       ...diagnosticFields(diagnostics),
       leftAside: sweepOnlyKeys(scenario),
       site,
+      ...(tracks.length > 0 && { tracks }),
       readings: readings?.data,
       messages,
       signal,

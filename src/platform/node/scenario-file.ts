@@ -19,6 +19,7 @@ import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { summariseSite } from "../../run/setup/site-summary.ts";
+import { summariseTracks, type TrackSummary } from "../../run/text/track-summary.ts";
 import { findCustomKindUses, setModuleLoader } from "../../scenario/custom-modules.ts";
 import { collectFiles, type FileKind, type FileReference } from "../../scenario/file-references.ts";
 import { inlineFragment } from "../../scenario/fragment.ts";
@@ -205,6 +206,7 @@ export type CheckResult =
       readonly diagnostics: readonly Diagnostic[];
       /** Summary of the site's nodes, if they come from a file. */
       readonly site: string | undefined;
+      readonly tracks: readonly TrackSummary[];
     })
   | Failure;
 
@@ -225,7 +227,8 @@ export function checkScenario(request: Request, warnEarly?: (warning: string) =>
   try {
     const built = build(opened.scenario, opened.text);
     const diagnostics = [...(warnEarly ? [] : workload), ...built.diagnostics];
-    return { ...opened, diagnostics, site: summariseSite(opened.scenario.settings, built) };
+    const tracks = built.trackFiles.map((one) => summariseTracks(one.file, one.tracks));
+    return { ...opened, diagnostics, tracks, site: summariseSite(opened.scenario.settings, built) };
   } catch (error) {
     return failure(setupProblem(request, opened.scenario, error));
   }

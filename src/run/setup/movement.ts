@@ -14,6 +14,7 @@ import { POSITION_ERROR_M } from "../../scenario/describe-channel.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { NetworkPlan } from "./link-network.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
+import { mobilityPath } from "./track-site.ts";
 
 export interface MovementSettings extends Partial<Pick<Settings["nodes"], "mobility" | "groups">> {
   readonly seed: string;
@@ -28,11 +29,8 @@ export function findMobility({
   const index = [mobility, ...groups.map((group) => group.mobility)].findIndex(
     (one) => one !== undefined && one.kind !== "none",
   );
-  return index < 0 ? undefined : pathOf(index - 1);
+  return index < 0 ? undefined : mobilityPath(index - 1);
 }
-
-/** @param group −1 for the scenario's own setting */
-const pathOf = (group: number) => (group < 0 ? ["nodes", "mobility"] : ["nodes", "groups", group, "mobility"]);
 
 /**
  * Builds the tracks; `undefined` if no node has one. Gateways and mains-powered nodes move only where a group or a file names them.
@@ -63,12 +61,12 @@ export function buildMovement(
         : free.sort((a, b) => ranks[a] - ranks[b]).slice(0, Math.round(share * free.length));
     if (chosen.length > 0 && vertices.length > MOVING_NODES_MAX)
       throw new SetupError(
-        pathOf(group),
+        mobilityPath(group),
         `mobility among ${vertices.length} nodes`,
         `at most ${MOVING_NODES_MAX}, with gateways`,
         "lower nodes.count",
       );
-    withSetupErrors(pathOf(group), () => {
+    withSetupErrors(mobilityPath(group), () => {
       const trackOf = mobilityCatalogue[own.kind].build(own as never, { ...context, nodes });
       for (const node of chosen) tracks[node] = trackOf(nodes[node]);
       if (own.kind !== "file") return;
@@ -77,8 +75,8 @@ export function buildMovement(
         context.warn(
           diagnose(
             "tracks-unused",
-            `${pathOf(group).join(".")} does not apply to ${shortList(unused)}, whose tracks are not used (nodes.groups).`,
-            { path: pathOf(group).join("."), values: { nodes: unused } },
+            `${mobilityPath(group).join(".")} does not apply to ${shortList(unused)}, whose tracks are not used (nodes.groups).`,
+            { path: mobilityPath(group).join("."), values: { nodes: unused } },
           ),
         );
     });
@@ -86,8 +84,8 @@ export function buildMovement(
       context.warn(
         diagnose(
           "no-movement",
-          `${pathOf(group).join(".")} moves none of its ${free.length} nodes. Check its settings, or remove it.`,
-          { path: pathOf(group).join("."), values: { count: free.length } },
+          `${mobilityPath(group).join(".")} moves none of its ${free.length} nodes. Check its settings, or remove it.`,
+          { path: mobilityPath(group).join("."), values: { count: free.length } },
         ),
       );
   }

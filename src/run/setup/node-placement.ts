@@ -13,6 +13,7 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { checkedGatewayNames } from "./gateways.ts";
 import type { NetworkPlan } from "./link-network.ts";
 import { PartitionError, withSetupErrors } from "./setup-error.ts";
+import { type AssignedTracks, placeOnTracks } from "./track-site.ts";
 
 /** Maximum names listed in a warning. */
 const NAMES_SHOWN = 5;
@@ -26,8 +27,9 @@ export interface PlacementOptions {
   readonly gatewayNames?: readonly string[] | undefined;
   /** Reads a file that the placement names. */
   readonly text: (path: string) => string;
-  /** A placement's kind together with its settings. */
-  readonly placement: { readonly kind: keyof typeof placements };
+  /** A placement's kind together with its settings. Without one, the tracks place the nodes. */
+  readonly placement: { readonly kind: keyof typeof placements } | undefined;
+  readonly trackFiles?: readonly AssignedTracks[];
   /** A path loss model's kind together with its settings. */
   readonly pathLoss: { readonly kind: keyof typeof pathLosses };
 }
@@ -91,7 +93,9 @@ export function placeNodes({ seed, names, gateways, placement, text, ...options 
   ];
   const context = { count: names.length, gateways, names, gatewayNames, text, random: setupStream(seed, "placement") };
   const placed = withSetupErrors(["nodes", "placement"], () =>
-    placements[placement.kind].build(placement as never, context),
+    placement
+      ? placements[placement.kind].build(placement as never, context)
+      : placeOnTracks(options.trackFiles!, names, gatewayNames),
   );
   const shadowingKey = streamKey(seed, "shadowing");
   const pathLoss = pathLosses[options.pathLoss.kind].build(options.pathLoss as never, {

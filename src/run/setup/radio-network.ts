@@ -63,7 +63,7 @@ export function buildRadioNetwork(settings: PlacedSettings & { readonly duration
   const context = {
     area: placed.area,
     durationUs: settings.durationUs,
-    text: settings.text,
+    tracksIn: (path: string) => settings.trackFiles!.find(({ file }) => file.path === path)!.tracks,
     warn: (one: Diagnostic) => diagnostics.push(one),
   };
   const movement = buildMovement(settings, vertices, placed.positions, context);

@@ -66,6 +66,8 @@ import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { SiteNames } from "./site-names.ts";
 import { readSiteNames, siteAssumptions, withSiteNotes } from "./site-names.ts";
 import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
+import { trackWarnings } from "./track-checks.ts";
+import { type AssignedTracks, assignTracks, namesInTracks, readTrackFiles } from "./track-site.ts";
 
 function toAlarmLimits(alarm: AlarmRule | undefined): AlarmLimits | undefined {
   if (alarm === undefined) return undefined;
@@ -91,6 +93,7 @@ export interface BuiltWorld {
   readonly groups: NamedGroups;
   /** `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
+  readonly trackFiles: readonly AssignedTracks[];
   readonly diagnostics: readonly Diagnostic[];
   /** Modelling assumptions of the sensor and nodes. */
   readonly assumptions: readonly string[];
@@ -116,13 +119,18 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const sensor = sources.main;
   const isNamed = settings.nodes.count !== undefined || sensor.nodeNames !== undefined;
   const site = readSiteNames(settings, text, isNamed);
-  const sensing = nameSensingNodes(settings.nodes, sensor, site.names);
+  const trackSources = readTrackFiles(settings, text);
+  const hasNames = sensor.nodeNames !== undefined || settings.nodes.placement?.kind === "file";
+  const trackNames = hasNames ? undefined : namesInTracks(trackSources, settings.nodes);
+  const sensing = nameSensingNodes(settings.nodes, sensor, site.names ?? trackNames);
   const { names } = sensing;
   const durationUs = resolveDuration(settings, sources);
   checkBoards(settings);
   checkAddressCount(names.length, settings.nodes.gateways, settings.routing);
-  checkNodeNames(settings, () => [...names, ...(site.gatewayNames ?? defaultGatewayNames(settings.nodes.gateways))]);
-  const plan = withSiteNotes(site, () => planNetwork(settings, { ...site, ...sensing }, text, durationUs));
+  const allNames = () => [...names, ...(site.gatewayNames ?? defaultGatewayNames(settings.nodes.gateways))];
+  checkNodeNames(settings, allNames);
+  const trackFiles = trackSources.map((source) => assignTracks(source, allNames(), trackNames !== undefined));
+  const plan = withSiteNotes(site, () => planNetwork(settings, { ...site, ...sensing, trackFiles }, text, durationUs));
   const groupWarnings = checkGroups(settings.nodes, plan.vertices);
   checkGroupPowers(settings, plan.vertices);
   checkAddresses(plan.medium, plan.vertices);
@@ -189,8 +197,10 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     roles: rolesInGroups(settings.nodes, plan.vertices),
     groups: namedGroups(settings.nodes, plan.vertices),
     positions: plan.positions,
+    trackFiles,
     diagnostics: [
       ...(site.diagnostics ?? []),
+      ...trackWarnings(trackFiles, plan, settings.nodes, durationUs),
       ...plan.diagnostics,
       ...terrainWarnings(settings),
       ...groupWarnings,
@@ -322,7 +332,7 @@ function radioHints(medium: MediumSpec): RadioProtocolHints | undefined {
 /** Links or radios over a topology, or radios at positions. */
 function planNetwork(
   settings: Settings,
-  site: SiteNames & SensingNodes,
+  site: SiteNames & SensingNodes & Pick<BuiltWorld, "trackFiles">,
   text: FileTexts,
   durationUs: number,
 ): NetworkPlan {
@@ -348,8 +358,8 @@ function planNetwork(
       );
     return buildRadioTopology({ ...common, topology, placement, radio, ...radioNodes });
   }
-  if (placement === undefined || channel === undefined || radio.kind === "link") {
-    throw new Error("A scenario without a topology has a placement, a channel and radios: the loader ensures this.");
+  if (channel === undefined || radio.kind === "link") {
+    throw new Error("A scenario without a topology has a channel and radios: the loader ensures this.");
   }
   const { mobility } = settings.nodes;
   return buildRadioNetwork({

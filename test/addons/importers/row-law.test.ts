@@ -7,8 +7,11 @@ import { SettingError } from "../../../models/base/setting-error.ts";
 import { parseMeshTable } from "../../../models/data/site/mesh-table.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { readVectors } from "../../../models/encoder/table/vector-file.ts";
+import { TrackFile } from "../../../models/mobility/track-file.ts";
+import { readTracks } from "../../../models/mobility/track-formats.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { inspectLogText } from "../../../src/addons/advise/draft/inspect-log.ts";
+import { importTracks } from "../../../src/addons/importers/api.ts";
 import { readLinkLog } from "../../../src/addons/importers/links/link-log.ts";
 import { detectSignal } from "../../../src/addons/importers/log/detect-signal.ts";
 import { readK7 } from "../../../src/addons/importers/mesh/kinds/k7.ts";
@@ -53,7 +56,19 @@ function readLinks(text: string): Outcome {
   return { count: heard.length, messages: textsOf(log) };
 }
 
+function readWaypoints(text: string): Outcome {
+  const file = readTracks(text, new TrackFile("a.csv"), importTracks);
+  return { count: file.rows.length, messages: textsOf(file) };
+}
+
 const READERS = {
+  tracks: { header: "time,node,x,y", row: (i) => `${i},a,${i},5`, read: readWaypoints },
+  "GPS tracks": { header: "node,time,lat,lon", row: (i) => `a,${time(i)},47,8`, read: readWaypoints },
+  "four columns": {
+    header: "#node,time,x,y",
+    row: (i) => `0,${i},${i},5`,
+    read: (text) => readWaypoints(text.replaceAll(",", " ")),
+  },
   logs: { header: "time,temp", row: (i) => `${time(i)},${20 + (i % 7)}`, read: readLog },
   "logs of nodes": { header: "node,time,temp", row: (i) => `${"ab"[i % 2]},${time(i)},${i % 7}`, read: readLog },
   "logs of elapsed times": { header: "time (s),temp,rh", row: (i) => `${10 * i},${i % 7},${i % 5}`, read: readLog },
@@ -193,7 +208,7 @@ describe("no row is dropped silently", () => {
 
   it.each<[string, Reader]>(Object.entries(READERS))("from %s", (_, reader) => fc.assert(law(reader), runs));
 
-  it.each(["logs", "signals", "positions", "event windows", "labels", "pairs"] as const)(
+  it.each(["logs", "signals", "positions", "event windows", "labels", "pairs", "tracks"] as const)(
     "broken twin: %s without the lines that start with #",
     (name) => {
       const read = (text: string) => READERS[name].read(text.replace(/^#.*/gm, ""));

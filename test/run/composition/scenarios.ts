@@ -87,7 +87,7 @@ export function periods({ radio, workload }: Row, count: number): string {
 function requiredSettings({ parameters }, row: Row) {
   const examples = {
     ...{ every: periods(row, 1), onTime: periods(row, 3), offTime: periods(row, 2), size: "12 B" },
-    ...{ speed: "1 m/s", path: "./tracks.csv", file: "./readings.csv", noise: 1 },
+    ...{ speed: "1 m/s", path: "./tracks.txt", file: "./readings.csv", noise: 1 },
     delta: { quantities: 0.1, bearing: 0.2, text: 0, questions: 0 }[row.workload] ?? 2,
     quantities: ["t", "h"].map((name) => ({ name, range: [0, 100] })),
   };
@@ -198,7 +198,7 @@ function createInputs(): string {
     (_, i) => `${new Date(1.7e12 + i * 600_000).toISOString()},${20 + ((i * 7) % 30)}`,
   );
   writeFileSync(join(made, "readings.csv"), ["timestamp,value", ...readings].join("\n"));
-  writeFileSync(join(made, "tracks.csv"), "time,node,x,y\n0,node-1,1,1\n600,node-1,20,5\n");
+  writeFileSync(join(made, "tracks.txt"), "0 1 1 600 20 5");
   if (hasClang) build(join(made, "firmware"), (example) => example);
   return made;
 }

@@ -48,8 +48,8 @@ describe("link changes and time out of range", () => {
   );
 
   it.each([10, 600])("count one short trip exactly in a run of %i min", (durationMin) => {
-    const trip = "time,node,x,y\n200,node-1,0,0\n220,node-1,1000,0\n380,node-1,1000,0\n400,node-1,0,0\n";
-    const set = [`duration=${durationMin} min`, "nodes.mobility={ kind: file, path: trip.csv }"];
+    const trip = "200 0 0 220 1000 0 380 1000 0 400 0 0";
+    const set = [`duration=${durationMin} min`, "nodes.mobility={ kind: file, path: trip.txt }"];
     const { metrics } = run(scenarioOf(SHUTTLE, set), () => trip).result.protocols.udp;
     expect(metrics.linkChangesPerMin * durationMin).toBeCloseTo(2, 9);
     expect(metrics.outOfRangeShare * durationMin * 60).toBeCloseTo(200 - (2 * standingRangeM()) / 50, 1);

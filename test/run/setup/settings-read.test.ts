@@ -24,7 +24,7 @@ const FILES: { readonly [name: string]: string } = {
   "links.txt": "a b 5 dB\nb gateway 5 dB\n",
   "links.csv": "from,to,snr\nnode-1,gateway,9\n",
   "places.csv": "name,x,y\na,0,10\nb,0,20\ngateway,0,0\n",
-  "tracks.csv": "time,node,x,y\n0,node-1,0,0\n9,node-1,9,0\n",
+  "tracks.txt": "0 0 0 9 9 0",
   "signal.csv": "who,x,state\na,1,on\na,2,off\nb,1,on\nb,2,off\n",
   "log.csv": "timestamp,value,a,text,event\n2026-01-01T00:00:00Z,1,1,on,no\n2026-01-01T00:00:05Z,2,2,off,stop\n",
 };
@@ -185,7 +185,7 @@ const SCENARIOS: readonly string[][] = [
     [
       "{ kind: random-waypoint, speed: 1 m/s }",
       "{ kind: gauss-markov, speed: 1 m/s }",
-      "{ kind: file, path: tracks.csv }",
+      "{ kind: file, path: tracks.txt }",
     ],
     "routing=rpl",
   ),

@@ -22,17 +22,17 @@ interface Site {
 /** A scenario and its files. */
 function inputsOf(yaml: string, { track, gatewaysM = [0], fading = "none", set }: Site) {
   const places = ["name,x,y", `walker,${track[0][1]},0`, ...gatewaysM.map((xM, i) => `g${i},${xM},0`)];
-  const tracks = ["time,node,x,y", ...track.map(([timeS, xM]) => `${timeS},walker,${xM},0`)];
+  const tracks = [track.map(([timeS, xM]) => `${timeS} ${xM} 0`).join(" ")];
   const text = `
 title: walker
 outOfRange: simulate
 nodes:
   bootSpread: 0 s
   placement: { kind: file, path: places.csv, gatewayNodes: [${gatewaysM.map((_, i) => `g${i}`)}] }
-  ${track.length > 1 ? "mobility: { kind: file, path: tracks.csv }" : ""}
+  ${track.length > 1 ? "mobility: { kind: file, path: tracks.txt }" : ""}
 channel: { environment: office, pathLoss: { shadowing: 0 dB, asymmetry: 0 dB }, fading: ${fading}, slowFading: { deviation: 0 dB } }
 ${yaml}`;
-  return [scenarioOf(text, set), (path: string) => (path.endsWith("tracks.csv") ? tracks : places).join("\n")] as const;
+  return [scenarioOf(text, set), (path: string) => (path.endsWith("tracks.txt") ? tracks : places).join("\n")] as const;
 }
 
 function simulate(yaml: string, site: Site, observer: Observer = {}) {

@@ -10,7 +10,7 @@ import { moreFiles, recordingOptions, toRecordingHints } from "./recording-optio
 
 const log = argument(
   "log",
-  "A table of readings, such as CSV; recordings in a file, folder, zip or pattern; or a file that describes a mesh",
+  "A table of readings, such as CSV; recordings in a file, folder, zip or pattern; or a file that describes a mesh or tracks",
 );
 
 export const inspect = Command.make(
@@ -28,6 +28,6 @@ export const inspect = Command.make(
   }),
 ).pipe(
   Command.withDescription(
-    "Show how a log is parsed (columns, times, unit, nodes, gaps), recordings (groups, states, rates), or a mesh (nodes, links, positions)",
+    "Show how a log is parsed (columns, times, unit, nodes, gaps), recordings (groups, states, rates), a mesh (nodes, links, positions), or tracks (extent, speeds)",
   ),
 );

@@ -9,6 +9,7 @@ import { count, formatCountWithNoun } from "../../../../reports/number-format.ts
 import { printable } from "../../../../reports/terminal-text.ts";
 import { formatMessageSummary } from "../../../features/log-summary/index.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
+import { inputErrorLines } from "../../../run/input-error.ts";
 import { formatFigure } from "../../../run/text/text-format.ts";
 import {
   detectLog,
@@ -26,6 +27,7 @@ import {
 } from "../../importers/api.ts";
 import { findGaps, traceWarnings } from "../../recordings/models/api.ts";
 import { type MeshSummary, readMeshFile, summarizeMesh } from "../mesh/mesh-file.ts";
+import { inspectTracks } from "./inspect-tracks.ts";
 
 export interface Inspection<Summary = LogSummary | TextLogInspection> {
   /** What `--json` prints. */
@@ -56,10 +58,28 @@ export function inspectLogText(log: LogText, fileName: string, hints: LogHints):
 }
 
 /**
- * Summarises a log or mesh file.
+ * Summarises a log, mesh or track file. A log with positions gets both summaries.
  * @throws {SettingError} if it is unreadable or ambiguous
  */
 export function inspectFile(file: string, hints: LogHints): Inspection<unknown> {
+  // The flags ask for a log.
+  if (Object.values(hints).some((hint) => hint !== undefined)) return inspectLogOrMesh(file, hints);
+  let other: Inspection<object>;
+  try {
+    other = inspectLogOrMesh(file, hints);
+  } catch (error) {
+    const tracks = inputErrorLines(error) && inspectTracks(file, false);
+    if (tracks === undefined) throw error;
+    return tracks;
+  }
+  const tracks = inspectTracks(file, true);
+  if (tracks === undefined) return other;
+  const data = { ...other.data, tracks: tracks.data.tracks };
+  const headline = [...tracks.answer.headline, ...other.answer.headline];
+  return { ...other, data, answer: { ...other.answer, headline }, warnings: [...other.warnings, ...tracks.warnings] };
+}
+
+function inspectLogOrMesh(file: string, hints: LogHints): Inspection<object> {
   const mesh = readMeshFile(file);
   if (mesh === undefined) return inspectLogText(openLog(file), baseName(file), hints);
   const data = summarizeMesh(mesh, baseName(file));

@@ -74,7 +74,11 @@ const PLAUSIBLE_US = [(1990 - 1970) * YEAR_US, (2100 - 1970) * YEAR_US] as const
  * Chooses the time column; `undefined` if there is no candidate.
  * @throws LogError if the named column is missing or invalid, or the date order is ambiguous
  */
-export function findTimeColumn({ columns }: Table, hints: LogHints, fileName: string): TimeColumn | undefined {
+export function findTimeColumn(
+  { columns }: Pick<Table, "columns">,
+  hints: LogHints,
+  fileName: string,
+): TimeColumn | undefined {
   if (hints.timestamp !== undefined) return resolveNamed(columns, hints.timestamp, hints, fileName);
   const candidates = columns.flatMap((column): Candidate[] => {
     const candidate = rankColumn(column, columns, hints, fileName);

@@ -1,19 +1,20 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { streamKey } from "../../../models/base/random.ts";
-import { SettingError } from "../../../models/base/setting-error.ts";
-import { file } from "../../../models/mobility/file-tracks.ts";
-import { WAYPOINTS_MAX } from "../../../models/mobility/listed-track.ts";
-import { TrackCursor } from "../../../models/mobility/track.ts";
+import { SettingError } from "../../../../models/base/setting-error.ts";
+import { WAYPOINTS_MAX } from "../../../../models/mobility/listed-track.ts";
+import { TrackCursor } from "../../../../models/mobility/track.ts";
+import { TrackFile } from "../../../../models/mobility/track-file.ts";
+import { projectTracks, readTracks } from "../../../../models/mobility/track-formats.ts";
+import { importTracks } from "../../../../src/addons/importers/api.ts";
+import { assignTracks } from "../../../../src/run/setup/track-site.ts";
 
-const key = streamKey("any", "mobility");
-const nodes = ["a", "b", "gateway"].map((name) => ({ name, key, position: { x: 0, y: 0 } }));
-const area = { left: 0, right: 1, bottom: 0, top: 1 };
+const names = ["a", "b", "gateway"];
 
 function read(text: string) {
-  const warnings: string[] = [];
-  const context = { nodes, area, durationUs: 1e9, text: () => text, warn: (one: string) => warnings.push(one) };
-  const tracks = nodes.map(file.build({ path: "f" }, context));
+  const file = readTracks(text, new TrackFile("f"), importTracks);
+  projectTracks([file]);
+  const assigned = assignTracks({ setting: [], file }, names, false);
+  const [tracks, warnings] = [names.map((name) => assigned.tracks.get(name)), file.diagnostics];
   const at = (atS: number, node = 0) => {
     const { x, y } = new TrackCursor(tracks[node]!).seek(atS * 1e6);
     return [x, y];
@@ -32,6 +33,13 @@ const SAMPLES = [
   ["#3D\n0 0 0 2 10 30 40 2\n", 1],
   [`# nodes: 1\n${START}$node_(0) set Z_ 0\n$god_ set-dist 0 1 1\n${setdest(0, "30 40 5")}`, 0],
   [`${START}$node_(0) set Z_ 2\n${setdest(0, "30 40 5")}`, 1],
+  ["node time x y\n0 0 0 0\n0 10 30 40", 0],
+  ["# Time [s]: 600.0\n#node time(s) x y\n0 0 0 0\n0 10 30 40", 1],
+  ["0 0.0 0 0\n#0 5.0 9 9\n0 10.0 30 40", 2],
+  ["0 a 0 0\n10 a 30 40", 1],
+  ["100 110 5 35 7 47\n100 a 5 7\n110 a 35 47", 0],
+  [`${HEAD}1770000000,a,0,0\n1770000005,a,NA,NA\n1770000010,a,30,40`, 2],
+  ["Date;Time;Name;x;y\n14.03.2026;00:00:05;a;30;40\n13.03.2026;23:59:55;a;0;0", 1],
 ] as const;
 
 describe("a track file", () => {
@@ -56,7 +64,12 @@ describe("a track file", () => {
     [`${HEAD}0,a,1,5,2,5`, 2, "6"],
     [`${HEAD}0,a,,0`, 2, '""'],
     [`${HEAD}12:30,a,0,0`, 2, "12:30"],
-    ["time,node,x (deg),y\n0,a,1,1", 2, "deg"],
+    ["time,node,x (yd),y\n0,a,1,1", 2, "yd"],
+    ["time,node,lat,lon\n0,a,120,1", 2, "120"],
+    ["0 0 1 1\n0 1 2 2\n1 0 3 3\n1 1 4 4", 1, "order"],
+    ["#node time x y\n\n0 0 1 1\n0 1 oops 2", 4, "oops"],
+    ["0 9 0 9 0 9\n0 a 1 1\n1 a oops 2", 3, "oops"],
+    ["<fcd-export></fcd-export>", 1, "SUMO"],
     ["0 0 0\n".repeat(4), 4, "3"],
     ["0 0 0\n0 0 0 1 1", 2, ""],
     [START + setdest(5, "9 9 1") + setdest(4, "0 0 1"), 4, "4 s"],
@@ -65,6 +78,19 @@ describe("a track file", () => {
     [setdest(0, "1 1 1"), 1, ""],
   ])("%j is refused at line %i", (text, line, value) => {
     expect(() => read(text)).toThrow(new RegExp(`${value}.*\\(f, line ${line}\\)`));
+  });
+
+  it("reads the same fixes from GPX and from Movebank, without its outliers and repeats", () => {
+    const point = (lat: number, s: number) => `<trkpt lat="${lat}" lon="8"><time>2026-01-01T00:00:${s}Z</time></trkpt>`;
+    const gpx = read(`<gpx><trk><name>a</name><trkseg>${point(47, 10)}${point(47.001, 20)}</trkseg></trk></gpx>`);
+    const movebank = read(`visible,timestamp,location-long,location-lat,individual-local-identifier
+true,2026-01-01 00:00:10.000,8,47,a
+true,2026-01-01 00:00:10.000,8,47.0001,a
+false,2026-01-01 00:00:15.000,9,48,a
+true,2026-01-01 00:00:20.000,8,47.001,a`);
+    expect(gpx.tracks[0]!.speedMaxMps).toBeCloseTo(11.12, 2);
+    expect(movebank.tracks).toEqual(gpx.tracks);
+    expect(movebank.warnings.filter(({ code }) => code === "rows-skipped")).toHaveLength(2);
   });
 
   it("has a size limit", () => expect(() => read("\n".repeat(WAYPOINTS_MAX + 1))).toThrow(`${WAYPOINTS_MAX}`));

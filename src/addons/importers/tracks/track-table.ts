@@ -1,0 +1,187 @@
+/** Reads a table of waypoints, with the headings of positions and the times of logs. */
+import { diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
+import {
+  type NamedRow,
+  type NamedTable,
+  namedColumns,
+  readNamedTable,
+} from "../../../../models/data/site/named-columns.ts";
+import { LENGTH_UNITS, POSITION_ALIASES } from "../../../../models/data/site/position-table.ts";
+import { quoted, quotedList, shortList } from "../../../../models/data/table/name-text.ts";
+import { NODE_HEADINGS, withIdSuffixes } from "../../../../models/data/table/node-names.ts";
+import { isGap, splitUnit } from "../../../../models/data/table/number.ts";
+import { skippedWarnings } from "../../../../models/data/table/skipped-rows.ts";
+import { timestampText } from "../../../../models/data/table/timestamp.ts";
+import type { TrackFile } from "../../../../models/mobility/track-file.ts";
+import { readNumber } from "../../../../models/mobility/track-formats.ts";
+import { LogError } from "../../../input/log/log-error.ts";
+import { columnKind } from "../log/table-layout.ts";
+import { findTimeColumn, parseRowTimes } from "../log/time-column.ts";
+
+/** Factors by unit. The first is the default. */
+type Units = { readonly [unit: string]: number };
+const TIMES_US: Units = { s: 1e6, ms: 1e3, us: 1, µs: 1, min: 60e6, h: 3600e6 };
+const DEGREES: Units = { deg: 1, degrees: 1, "°": 1 };
+const NO_FIX = "no position";
+
+/** The identifiers, `location-…` and `visible` are Movebank's. */
+const ALIASES = {
+  time: [
+    "time",
+    ...Object.keys(TIMES_US).map((unit) => `time${unit}`),
+    "t",
+    "timestamp",
+    /^(?:date|gps|utc)?time(?:stamp)?(?:utc|ms)?$/u,
+    "zeit",
+  ],
+  date: ["date", "datum"],
+  node: [
+    ...["node", "name", "id", "individuallocalidentifier", "individualid", "taglocalidentifier"],
+    ...[...NODE_HEADINGS, ...POSITION_ALIASES.name, ...withIdSuffixes("animal", "collar", "vehicle", "track")],
+  ],
+  x: POSITION_ALIASES.x,
+  y: POSITION_ALIASES.y,
+  longitude: [...POSITION_ALIASES.longitude, "locationlong"],
+  latitude: [...POSITION_ALIASES.latitude, "locationlat"],
+  visible: ["visible"],
+};
+type Column = keyof typeof ALIASES;
+type Table = NamedTable<Column>;
+
+/** Whether a header names times and positions. Without nodes, x and y are more likely a sensor's axes. */
+export function isTrackTable(text: string): boolean {
+  const columns = namedColumns(text, ALIASES);
+  const has = (...names: readonly Column[]) => names.every((name) => columns.has(name));
+  return (has("time") || has("date")) && (has("node", "x", "y") || has("longitude", "latitude"));
+}
+
+/**
+ * Adds the rows of a text that {@link isTrackTable} to the file.
+ * @param lineOffset turns the text's line numbers into the file's
+ * @throws SettingError for a malformed row
+ */
+export function readTrackTable(text: string, file: TrackFile, lineOffset = 0): void {
+  const table = readNamedTable(text, file.path, ALIASES)!;
+  const { columns } = table;
+  file.diagnostics.push(...skippedWarnings(file.path, table.notes));
+  const isPlanar = columns.has("node") && columns.has("x") && columns.has("y");
+  const axes = isPlanar ? (["x", "y"] as const) : (["longitude", "latitude"] as const);
+  const units = axes.map((axis) => (isPlanar ? unitOf(columns.get(axis)!) : "deg"));
+  const isGeographic = Object.hasOwn(DEGREES, units[0]);
+  if (units[0] !== "") file.unit = isGeographic ? "deg" : "m";
+  const [readX, readY] = units.map((unit) => cellReader(isGeographic ? DEGREES : LENGTH_UNITS, unit, file));
+  const reasonToSkip = ({ cells }: NamedRow<Column>) => {
+    if (axes.every((axis) => isGap(cells[axis]) || (isGeographic && Number(cells[axis]) === 0))) return NO_FIX;
+    if (!isGeographic) return "";
+    if (/^false$/iu.test(cells.visible)) return "marked as not visible";
+    if (columns.has("node") && cells.node === "") return "no node";
+    return isGap(cells.time) && isGap(cells.date) ? "no time" : "";
+  };
+  const filled = table.rows.filter(({ cells }) => Object.values(cells).some(Boolean));
+  const byReason = Map.groupBy(
+    filled.map((row) => ({ ...row, line: row.line + lineOffset })),
+    reasonToSkip,
+  );
+  for (const [reason, skipped] of byReason) if (reason !== "") reportSkipped(file, reason, skipped);
+  const rows = byReason.get("") ?? [];
+  const dates = readDates({ ...table, rows }, file);
+  const readUs = cellReader(TIMES_US, unitOf(columns.get("time") ?? ""), file);
+  for (const [index, { line, width, cells }] of rows.entries()) {
+    file.line = line;
+    if (width > table.width)
+      file.refuse(`${width} cells`, `${table.width}, as in the header`, "name every column, and quote decimal commas");
+    const [atUs, x, y] = [dates?.[index] ?? readUs(cells.time), readX(cells[axes[0]]), readY(cells[axes[1]])];
+    if (Number.isNaN(atUs)) file.refuse(quoted(`${cells.date} ${cells.time}`.trim()), "a time as in the other rows");
+    if (isGeographic && (Math.abs(x) > 180 || Math.abs(y) > 90))
+      file.refuse(`latitude ${y} and longitude ${x}`, "degrees within ±90 and ±180", "check whether they are swapped");
+    if (columns.has("node") && cells.node === "") file.refuse("no node", "a name or number in each row");
+    file.add(columns.has("node") ? cells.node : "track-1", { atUs, x, y });
+  }
+  if (dates !== undefined) startAtFirstFix(file);
+  const used = (["time", "node", ...axes, dates && "date", isGeographic && "visible"] as const).map(
+    (one) => one && columns.get(one),
+  );
+  const others = table.headings.filter((heading) => heading !== "" && !used.includes(heading));
+  if (others.length > 0)
+    file.warn(
+      diagnose("unused-columns", `only time, node and position are used, not ${quotedList(others)}.`, {
+        values: { columns: others },
+      }),
+    );
+}
+
+/** "Time (ms)" → "ms", "y_km" → "km". */
+function unitOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\p{L}°]/gu, "")
+    .replace(/^(?:.*time(?:stamp)?|zeit|.)/u, "");
+}
+
+/** A cell's own unit overrides that of its column. */
+function cellReader(units: Units, columnUnit: string, file: TrackFile): (cell: string) => number {
+  const names = Object.keys(units);
+  const expected = `a number, in one of ${names.join(", ")}`;
+  return (cell) => {
+    const { number, unit } = splitUnit(cell) ?? { number: cell, unit: columnUnit || names[0] };
+    if (!names.includes(unit)) file.refuse(`${quoted(cell)} with the unit ${quoted(unit)}`, expected);
+    return readNumber(number, file, expected) * units[unit];
+  };
+}
+
+/** The rows' dates or Unix times in µs; `undefined` if their times count from the start of the run. */
+function readDates({ columns: headings, rows }: Table, file: TrackFile): readonly number[] | undefined {
+  const present = (["time", "date"] as const).filter((column) => headings.has(column));
+  const columns = present.map((column, index) => {
+    const cells = rows.map((row) => row.cells[column]);
+    return {
+      name: headings.get(column)!,
+      index,
+      cells,
+      kind: columnKind(cells),
+      unit: undefined,
+      isReceiverField: false,
+    };
+  });
+  const isNumeric = columns[0].kind === "number" && present[0] === "time";
+  if (rows.length === 0 || file.format === "The ONE") return undefined;
+  try {
+    const time = findTimeColumn({ columns: isNumeric ? [columns[0]] : columns }, {}, file.path);
+    // Seconds since the start may look like a spreadsheet's days, and microseconds like compact dates.
+    if (time === undefined || (isNumeric && !time.form.startsWith("unix"))) return undefined;
+    // Without dates, the first row of the next node cannot be told from the next day.
+    return time.columns[0].kind === "clock" ? undefined : parseRowTimes(columns, time);
+  } catch (error) {
+    if (!(error instanceof LogError)) throw error;
+    return file.refuse("dates that may begin with the day or the month", "dates such as 2026-03-14 13:00:00");
+  }
+}
+
+/** Exports of GPS receivers may be in any order, and have several fixes for one instant. */
+function startAtFirstFix(file: TrackFile): void {
+  const sorted = file.rows.toSorted((a, b) => a.atUs - b.atUs);
+  const startUs = sorted[0].atUs;
+  const lastUs = new Map<string | number, number>();
+  const { kept = [], repeated } = Object.groupBy(sorted, ({ node, atUs }) => {
+    const isRepeated = lastUs.get(node) === atUs;
+    lastUs.set(node, atUs);
+    return isRepeated ? "repeated" : "kept";
+  });
+  if (repeated !== undefined) reportSkipped(file, "same node and time as another", repeated);
+  file.rows = kept.map((row) => ({ ...row, atUs: row.atUs - startUs }));
+  file.warn(
+    diagnose("track-reading", `the run starts at the first fix, ${timestampText(startUs)}.`, { values: { startUs } }),
+  );
+}
+
+function reportSkipped(file: TrackFile, reason: string, rows: readonly { readonly line: number }[]): void {
+  const places = rows.map(({ line }) => `${file.format === "GPX" ? "point" : "line"} ${line}`);
+  // Missed fixes are normal.
+  const level = reason === NO_FIX ? "note" : "warning";
+  file.warn(
+    diagnose("rows-skipped", `left out (${reason}): ${shortList(places, 5)}.`, {
+      level,
+      values: { count: rows.length },
+    }),
+  );
+}

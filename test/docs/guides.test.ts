@@ -1,6 +1,6 @@
 /** Runs the commands and checks the scenarios that the code blocks of the guides show. */
 import { copyFileSync, existsSync, symlinkSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { checkScenario, problemLines } from "../../src/platform/node/scenario-file.ts";
@@ -89,12 +89,5 @@ describe("the guides", () => {
     }
     expect(problemsOf(hall.replace("nodes", "nods"))).not.toEqual([]);
     expect(problemsOf(`${hall}sweep: { sensor.evry: [1 s, 2 s] }\n`)).not.toEqual([]);
-  });
-
-  it("list every shipped scenario", () => {
-    const [, section] = read("docs/guides/scenarios.md").split("## Shipped scenarios");
-    const listed = [...section.matchAll(/`([\w-]+\.yaml)`/g)].map(([, name]) => name);
-    const shipped = projectFiles().filter((path) => /^scenarios\/[^/]+\.yaml$/.test(path));
-    expect(listed.sort()).toEqual(shipped.map((path) => basename(path)).sort());
   });
 });

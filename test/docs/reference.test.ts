@@ -1,7 +1,10 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { projectFiles, read, root } from "../../src/tools/project.ts";
+import { sweepHere } from "../support/threads-here.ts";
 import { commandHelp, referencePages } from "./reference.ts";
+
+sweepHere();
 
 describe("the reference", () => {
   it("is up to date (if not: npm run docs)", async () => {

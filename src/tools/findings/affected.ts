@@ -4,7 +4,7 @@ import type { ModelPart, ResultChange } from "../../run/result-changes.ts";
 import { findMobility } from "../../run/setup/movement.ts";
 import { collectFiles } from "../../scenario/file-references.ts";
 import { splitByNetwork } from "../../scenario/network-overrides.ts";
-import type { Settings } from "../../scenario/resolved.ts";
+import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { sampleCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { read } from "../project.ts";
@@ -36,11 +36,17 @@ const USES: { readonly [part in ModelPart]: (settings: Settings) => boolean } = 
 export function partsUsedBy(file: string): ReadonlySet<string> {
   const sweep = loadSweep(read(file), { file });
   assert.ok(sweep.ok, `${file} does not load.`);
-  const networks = [...sampleCells(sweep.axes, sweep.except)].flatMap(({ parameters }) => {
+  const scenarios = [...sampleCells(sweep.axes, sweep.except)].map(({ parameters }) => {
     const cell = sweep.scenario(parameters);
     assert.ok(cell.ok, `A cell of ${file} does not load.`);
-    return splitByNetwork(cell.scenario).map(({ settings }) => settings);
+    return cell.scenario;
   });
+  return partsUsedIn(scenarios);
+}
+
+/** The parts that any protocol of these scenarios uses. */
+export function partsUsedIn(scenarios: readonly Scenario[]): ReadonlySet<string> {
+  const networks = scenarios.flatMap(splitByNetwork).map(({ settings }) => settings);
   return new Set(Object.entries(USES).flatMap(([part, isUsed]) => (networks.some(isUsed) ? [part] : [])));
 }
 

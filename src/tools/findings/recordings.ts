@@ -7,7 +7,9 @@ import { type TrainedFile, train } from "../../features/train/index.ts";
 import { writeAtomically } from "../../platform/node/atomic-file.ts";
 import { scopedChangesSince } from "../../run/result-changes.ts";
 import { hashData } from "../../study/store/canonical-json.ts";
+import { root } from "../project.ts";
 import { changesAffecting } from "./affected.ts";
+import type { Experiment } from "./definition.ts";
 
 /** The path of a recording under `RESONANCE_DATA`, if it is there. */
 export function findRecording(recording: string): string | undefined {
@@ -15,8 +17,14 @@ export function findRecording(recording: string): string | undefined {
   return folder !== undefined && existsSync(resolve(folder, recording)) ? resolve(folder, recording) : undefined;
 }
 
+/** The path of an experiment's scenario beside its inputs, and the encoders that were trained for it. */
+export async function prepareInputs(name: string, { file, recording }: Experiment): ReturnType<typeof trainInFolder> {
+  if (recording === undefined) return { file: join(root, file), models: [] };
+  return await trainInFolder(join(root, file), findRecording(recording)!, join(root, `out/findings/${name}-inputs`));
+}
+
 /** Copies a scenario and its recording to a folder, and trains its encoders there, unless an earlier call has. */
-export async function trainInFolder(
+async function trainInFolder(
   scenario: string,
   recording: string,
   folder: string,

@@ -4,21 +4,19 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { sweepInFolder } from "../../features/sweep/index.ts";
 import { root } from "../project.ts";
+import type { StudyDefinition } from "./definition.ts";
 import { writeFigure } from "./figures.ts";
-import { findRecording, trainInFolder } from "./recordings.ts";
-import { STUDIES, type StudyDefinition, type StudyName } from "./studies.ts";
+import { prepareInputs } from "./recordings.ts";
+import { STUDIES, type StudyName } from "./studies.ts";
 import { computeHashes, type Summary } from "./summary.ts";
 
 /** Simulates what `out/findings/NAME` lacks, and draws the study's figure. */
 export async function summariseStudy(name: StudyName, workers: number | undefined): Promise<Summary> {
-  const { file, recording, flags, figure, measure }: StudyDefinition = STUDIES[name];
+  const { file, flags, figure, measure }: StudyDefinition = STUDIES[name];
   const hashes = computeHashes(name, [file]);
   const folder = join(root, "out/findings", name);
   mkdirSync(folder, { recursive: true });
-  const inputs =
-    recording === undefined
-      ? { file: join(root, file), models: [] }
-      : await trainInFolder(join(root, file), findRecording(recording)!, `${folder}-inputs`);
+  const inputs = await prepareInputs(name, STUDIES[name]);
   const request = { file: inputs.file, set: [], seed: undefined, seeds: undefined, ...flags };
   const { study, failed } = await sweepInFolder(request, folder, { workers, hasPage: false, onNote: console.error });
   assert.equal(failed, 0, `${failed} simulations of ${name} failed.`);

@@ -8,16 +8,12 @@ import { compareAt } from "../../study/matched-comparison.ts";
 import { axisCombinations } from "../../study/series.ts";
 import type { Arm, Study } from "../../study/study.ts";
 import { compareCurves, compareFixed, findArm, LIFETIME, meanOf, ratioOf } from "./contest.ts";
+import type { Questions, Studies } from "./definition.ts";
+import { ENCODER_QUESTIONS, ENCODER_STUDIES } from "./definitions/encoders.ts";
+import { MESH_QUESTIONS, MESH_STUDIES } from "./definitions/mesh.ts";
+import { STATIC_QUESTIONS, STATIC_STUDIES } from "./definitions/static.ts";
 
-export interface StudyDefinition {
-  readonly file: string;
-  /** A public recording under `RESONANCE_DATA`, on which the encoders are trained first. */
-  readonly recording?: string;
-  /** As the flags of `sweep`. */
-  readonly flags?: { readonly only: readonly string[]; readonly seeds: number };
-  readonly figure?: (study: Study) => TopLevelSpec;
-  readonly measure: (study: Study, models: readonly TrainedFile[]) => object;
-}
+export const QUESTIONS: Questions = { ...ENCODER_QUESTIONS, ...MESH_QUESTIONS, ...STATIC_QUESTIONS };
 
 /** Every combination of the values of some swept settings, in the order of the sweep. */
 const cellsOf = ({ axes }: Study, ...paths: string[]) =>
@@ -174,14 +170,9 @@ export const STUDIES = {
     recording: "windows/hapt.csv.gz",
     measure: measureRecording(0.85),
   },
-  "hapt-anchors": {
-    file: "src/tools/findings/scenarios/hapt-anchors.yaml",
-    recording: "windows/hapt.csv.gz",
-    measure(study) {
-      const accuracyOf = (name: string) => meanOf(findArm(study, name), "accuracy");
-      return { noise: accuracyOf("noise"), recordings: accuracyOf("recordings"), linear: accuracyOf("linear") };
-    },
-  },
+  ...ENCODER_STUDIES,
+  ...MESH_STUDIES,
+  ...STATIC_STUDIES,
   scale: {
     file: "scenarios/studies/scale.yaml",
     measure: (study) => ({
@@ -194,6 +185,6 @@ export const STUDIES = {
       })),
     }),
   },
-} satisfies { readonly [name: string]: StudyDefinition };
+} satisfies Studies;
 
 export type StudyName = keyof typeof STUDIES;

@@ -1,12 +1,16 @@
 /** The stored summaries, from which the paper is written, and the hashes that show when one is stale. */
-import { join } from "node:path";
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { type ResultChange, scopedChangesSince } from "../../run/result-changes.ts";
 import { hashData } from "../../study/store/canonical-json.ts";
 import { has, read, root } from "../project.ts";
 import { changesAffecting, partsUsedBy } from "./affected.ts";
+import type { StudyDefinition } from "./definition.ts";
+import type { Hashes } from "./question-summary.ts";
 import { findRecording } from "./recordings.ts";
-import { STUDIES, type StudyDefinition, type StudyName } from "./studies.ts";
+import { parseContent } from "./scenario-content.ts";
+import { STUDIES, type StudyName } from "./studies.ts";
 
 export interface ClaimResult {
   readonly number: number;
@@ -28,13 +32,6 @@ export type Results = { readonly [N in StudyName]: StudyFacts & ReturnType<(type
 export type SummaryName = keyof Results;
 export const SUMMARY_NAMES = ["claims", ...Object.keys(STUDIES)] as readonly SummaryName[];
 
-export interface Hashes {
-  /** Of the scenarios' texts, their shipped input files and the flags of the sweep. */
-  readonly scenario: string;
-  /** Of the changes that can affect the study. */
-  readonly resultChanges: string;
-}
-
 export interface Summary {
   readonly hashes: Hashes;
   /** The scenario files that were simulated. */
@@ -53,6 +50,23 @@ export const SOURCES: Sources = { read, changes: scopedChangesSince("0"), findRe
 export const summaryPath = (name: SummaryName) => `src/tools/findings/summaries/${name}.json`;
 const readSummary = (name: SummaryName): Summary => JSON.parse(read(summaryPath(name)));
 
+/** Writes a summary with each list of numbers on one line. Results lose the digits that only add noise to a diff. */
+export function writeSummary(path: string, summary: object): void {
+  const round = (key: string, value: unknown) =>
+    typeof value === "number" && !key.startsWith("protocols.") ? Number(value.toPrecision(6)) : value;
+  const text = JSON.stringify(summary, round, 2).replace(/\[\n[-+\d\s.,enul]+\]/g, (list) => list.replace(/\s/g, ""));
+  const file = join(root, path);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(`${file}.${process.pid}`, `${text}\n`);
+  renameSync(`${file}.${process.pid}`, file);
+}
+
+/** The CPU time of this process and its threads so far. */
+export function cpuTimeS(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
+
 export function readResults(): Results {
   return Object.fromEntries(SUMMARY_NAMES.map((name) => [name, readSummary(name).results])) as Results;
 }
@@ -68,7 +82,7 @@ export function missingRecording(name: SummaryName, sources = SOURCES): string |
 export function computeHashes(name: SummaryName, files: readonly string[], sources = SOURCES): Hashes {
   const study = studyOf(name);
   const contents = files.map((file) => [
-    sources.read(file),
+    parseContent(sources.read(file)),
     study?.recording ?? loadScenario(join(root, file)).files.map(({ sha256 }) => sha256),
   ]);
   // The claims' trials change their scenarios in code, so any change can affect them.

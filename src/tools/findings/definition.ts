@@ -1,0 +1,53 @@
+/** How the paper's experiments are declared. A question is tuned, confirmed and varied; a study is one sweep of fixed settings. */
+import type { TopLevelSpec } from "vega-lite";
+import type { TrainedFile } from "../../features/train/index.ts";
+import type { Study } from "../../study/study.ts";
+
+export interface Experiment {
+  readonly file: string;
+  /** A public recording under `RESONANCE_DATA`, on which the encoders are trained first. */
+  readonly recording?: string;
+}
+
+export interface StudyDefinition extends Experiment {
+  /** As the flags of `sweep`. */
+  readonly flags?: { readonly only: readonly string[]; readonly seeds: number };
+  readonly figure?: (study: Study) => TopLevelSpec;
+  readonly measure: (study: Study, models: readonly TrainedFile[]) => object;
+}
+
+/** The scenario's `sweep` is the tuning grid, its `repeat` the seeds that choose, and its `verdict` has absolute limits. */
+export interface QuestionDefinition extends Experiment {
+  readonly rows: { readonly [name: string]: Row };
+  /** Paths of metrics to store beside the usual ones. */
+  readonly metrics?: readonly string[];
+}
+
+/** One condition under which the protocols are compared. */
+export interface Row {
+  /** As `sweep --set`: one value fixes a setting, and several replace its grid. */
+  readonly set?: readonly string[];
+  /** Default: all protocols. */
+  readonly only?: readonly string[];
+  /** The number of fresh seeds. */
+  readonly seeds: number;
+  /** An earlier row whose chosen settings are carried over, instead of tuning this one. */
+  readonly settingsOf?: string;
+  /** By a name that completes "with …". */
+  readonly variations?: { readonly [name: string]: Variation };
+}
+
+/** A changed assumption. Protocols and seeds default to the row's. */
+export interface Variation extends Partial<Pick<Row, "only" | "seeds">> {
+  /** Applied after the chosen settings, which are not tuned again. */
+  readonly set?: readonly string[];
+  /** Replaces the limit on the same metric. The settings are chosen again, from the runs of the tuning. */
+  readonly limit?: string;
+}
+
+export type Questions = { readonly [name: string]: QuestionDefinition };
+export type Studies = { readonly [name: string]: StudyDefinition };
+
+/** A tighter and a looser limit than the usual 3 s. Tuning always stores the choices for them. */
+export const TIGHT_LATENCY = "p90 latency <= 1 s";
+export const LOOSE_LATENCY = "p90 latency <= 10 s";

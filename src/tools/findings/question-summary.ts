@@ -1,0 +1,69 @@
+/** The stored results of a question: by row and protocol, the chosen settings and their runs on fresh seeds. */
+import type { LimitStatus } from "../../study/conclusion/question.ts";
+import type { Parameters } from "../../study/study.ts";
+import { has, read } from "../project.ts";
+
+export interface Hashes {
+  /** Of the scenario's content, its shipped input files and the flags of the sweep. */
+  readonly scenario: string;
+  /** Of the changes of the models that can affect it. */
+  readonly resultChanges: string;
+}
+
+export interface Choice {
+  readonly settings: Parameters;
+  /** Whether its means met the limits while tuning. If not, it is the setting that came nearest. */
+  readonly qualifies: boolean;
+}
+
+export interface Tuning {
+  /** Of the scenario and the grid. A change of the models calls for a new confirmation, but keeps the choice. */
+  readonly hash: string;
+  readonly cpuS: number;
+  readonly seeds: number;
+  /** The number of simulated settings. */
+  readonly tried: number;
+  readonly chosen: Choice;
+  /** The choices under other limits. */
+  readonly byLimit: { readonly [limit: string]: Choice };
+}
+
+export interface LimitResult {
+  readonly text: string;
+  readonly metric: string;
+  readonly mean: number | null;
+  readonly status: LimitStatus;
+  readonly isMetByMean: boolean;
+}
+
+/** One protocol at one setting, on the fresh seeds. */
+export interface Measurement {
+  readonly hashes: Hashes;
+  readonly cpuS: number;
+  readonly nodes: number;
+  readonly warmupS: number;
+  readonly durationS: number;
+  readonly limits: readonly LimitResult[];
+  /** The codes of its warnings. */
+  readonly warnings: readonly string[];
+  readonly bySeed: { readonly [metric: string]: readonly (number | null)[] };
+}
+
+export interface ProtocolSummary {
+  tuning?: Tuning;
+  confirmed?: Measurement;
+  varied?: { [variation: string]: Measurement };
+}
+
+export interface QuestionSummary {
+  /** Held-out accuracies of the encoders that were trained on a recording. */
+  encoders?: readonly { readonly weights: string; readonly accuracy: { readonly [input: string]: number | null } }[];
+  rows: { [row: string]: { [protocol: string]: ProtocolSummary } };
+}
+
+export const questionPath = (name: string) => `src/tools/findings/summaries/questions/${name}.json`;
+
+/** A question's summary; empty if it has never run. */
+export function readQuestion(name: string): QuestionSummary {
+  return has(questionPath(name)) ? JSON.parse(read(questionPath(name))) : { rows: {} };
+}

@@ -11,6 +11,7 @@ import { applyOverride, readOverrides } from "../../scenario/overrides.ts";
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { expandSeeds } from "../../scenario/sweep/seeds.ts";
+import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { freshSeeds } from "../../study/added-runs.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";
 import { hashData } from "../../study/store/canonical-json.ts";
@@ -63,9 +64,16 @@ function withOverrides(content: ScenarioContent, assignments: readonly string[])
 }
 
 /** The scenario without a grid. Axes that the settings leave open take their first value, since it may be required. */
-function fixSettings({ content, grid }: RowPlan, settings: Parameters): ScenarioContent {
+function fixSettings({ content, grid, row }: RowPlan, settings: Parameters): ScenarioContent {
   const first = grid.axes.flatMap(({ paths, steps }) => paths.map((path, i) => [path, steps[0][i]]));
-  return withOverrides(content, cellOverrides({ ...Object.fromEntries(first), ...settings, ...grid.fixed }));
+  const ofRow = singleValueOverrides(row.set ?? []);
+  // Carried settings give way to those that the row fixes.
+  const fixedPaths = ofRow.map((text) => text.split("=")[0].trim());
+  const chosen = Object.entries(settings).filter(([path]) => !fixedPaths.includes(path));
+  return withOverrides(content, [
+    ...ofRow,
+    ...cellOverrides({ ...grid.fixed, ...Object.fromEntries([...first, ...chosen]) }),
+  ]);
 }
 
 /** Leaves out the rivals, so that editing one of them reruns no other. */

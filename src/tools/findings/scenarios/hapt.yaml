@@ -1,5 +1,5 @@
 title: Features, vectors or labels on recorded activities
-description: The radio and protocols of bearing-radios.yaml. Each node plays all held-out people once.
+description: The radio and protocols of scenarios/findings/bearings.yaml. Each node plays all held-out people once.
 seed: hapt
 warmup: 1 min
 nodes: { count: 2, gateways: 1, placement: { kind: grid, spacing: 5 m } }
@@ -19,12 +19,23 @@ sensor:
     state: state,
   }
 encoder: { kind: trained, model: encoder.json, features: { bands: 0 } } # here bands would add bytes to the rival, and no accuracy
+verdict: # accuracy takes the place of the limits on error and missed alarms
+  by: lifetime
+  require: [accuracy >= 85 %, pdr >= 95 %, p90 latency <= 3 s]
 protocols:
+  resonance: { threshold: 0.5 }
   features: { kind: deadband, of: features, delta: 0.5 }
-  label-on-change: { margin: 0.8 }
-  resonance: { threshold: 0.15, vector: i8 }
+  labels: { kind: label-on-change, margin: 0.8 } # the classifier reads the encoder's vector
+  feature-labels: { kind: label-on-change, of: features, margin: 0.8 } # the node runs no encoder
 sweep:
-  protocols.features.delta: [0.3, 0.5, 0.7, 0.85, 1, 1.3]
-  protocols.label-on-change.margin: [0, 0.8, 0.95, 0.99, 0.999]
-  protocols.resonance.threshold: [0.1, 0.2, 0.35, 0.5, 0.65, 0.8]
-repeat: { seeds: 5 }
+  protocols.resonance.threshold: [0.05, 0.3, 0.9]
+  protocols.resonance.vector: [trit5, i8]
+  protocols.features.delta: [0.15, 0.3, 0.5, 0.7, 1, 1.4]
+  protocols.labels.margin: [0.2, 0.6, 0.9, 0.99, 0.999]
+  protocols.feature-labels.margin: [0.2, 0.6, 0.9, 0.99, 0.999]
+  together:
+    protocols.resonance.filter.smoothing: [0, 0.4, 0.7]
+    protocols.features.filter.smoothing: [0, 0.4, 0.7]
+    protocols.labels.filter.smoothing: [0, 0.4, 0.7]
+    protocols.feature-labels.filter.smoothing: [0, 0.4, 0.7]
+repeat: { seeds: 3 }

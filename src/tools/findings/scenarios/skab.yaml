@@ -17,14 +17,28 @@ sensor:
   node: run
   group: group
   state: state
+  # Groups 21 to 23, 29 and 30, and 31 and 32 share rows, so each set stays on one side. Otherwise this is the default, every third group.
+  heldOut: [0, 3, 6, 9, 12, 15, 18, 20, 24, 27, 29, 30, 33]
 encoder: { kind: trained, weights: float, model: float.json }
+verdict: # accuracy takes the place of the limits on error and missed alarms
+  by: lifetime
+  # Two points below what vectors and features reach without a filter.
+  require: [accuracy >= 73 %, pdr >= 95 %, p90 latency <= 3 s]
 protocols:
+  resonance: { threshold: 0.5 }
   features: { kind: deadband, of: features, delta: 0.5 }
-  label-on-change: { margin: 0.8 }
-  resonance: { threshold: 0.15, vector: i8 }
+  labels: { kind: label-on-change, margin: 0.8 } # the classifier reads the encoder's vector
+  feature-labels: { kind: label-on-change, of: features, margin: 0.8 } # the node runs no encoder
   ternary: { kind: resonance, threshold: 0.05, vector: i8, encoder: { kind: trained, model: ternary.json } }
 sweep:
-  protocols.features.delta: [0.3, 0.5, 0.7, 0.85, 1, 1.3]
-  protocols.label-on-change.margin: [0, 0.8, 0.95, 0.99, 0.999]
-  protocols.resonance.threshold: [0.1, 0.2, 0.35, 0.5, 0.8, 1.1]
-repeat: { seeds: 5 }
+  protocols.resonance.threshold: [0.05, 0.3, 0.9]
+  protocols.resonance.vector: [trit5, i8]
+  protocols.features.delta: [0.15, 0.3, 0.5, 0.7, 1, 1.4]
+  protocols.labels.margin: [0.2, 0.6, 0.9, 0.99, 0.999]
+  protocols.feature-labels.margin: [0.2, 0.6, 0.9, 0.99, 0.999]
+  together:
+    protocols.resonance.filter.smoothing: [0, 0.4, 0.7, 0.85]
+    protocols.features.filter.smoothing: [0, 0.4, 0.7, 0.85]
+    protocols.labels.filter.smoothing: [0, 0.4, 0.7, 0.85]
+    protocols.feature-labels.filter.smoothing: [0, 0.4, 0.7, 0.85]
+repeat: { seeds: 3 }

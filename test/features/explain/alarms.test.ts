@@ -165,7 +165,7 @@ describe("for a minute without an alarm, explains", () => {
       "It sent its reading taken at 2026-01-01 00:05 UTC, 58 °C, since it exceeded the threshold (8 > 5).",
     );
     expect(minute([], "node-2", "mqtt").slice(1, 2)).toEqual([
-      "It sent 6 readings without comparing them with earlier ones.",
+      "It sent 6 readings without a comparison with earlier ones.",
     ]);
     expect(minute(["reporting={ apart: 0 s, silence: 5 min }"], "node-2")[1]).toBe(
       "It sent 1 reading on a timer: as a heartbeat, or in a batch.",

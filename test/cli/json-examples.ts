@@ -1,9 +1,12 @@
-/** Quick command lines that print JSON, for its test and its reference page. */
+/** Command lines that print JSON, for its test and its reference page. */
+import { madeUpTable, SCENARIO as SIGNAL_SCENARIO } from "../support/made-up-models.ts";
 import { SCENARIO, type Temporary } from "./temporary.ts";
 
-/** Writes the files that {@link LINES} read. */
+/** Writes the files that {@link LINES} and {@link SLOW_LINES} read. */
 export function writeInputs(temporary: Temporary): void {
   temporary.write("a.yaml", SCENARIO.replace("10 min", "1 min"));
+  temporary.write("waves.yaml", SIGNAL_SCENARIO);
+  temporary.write("signal.csv", madeUpTable());
   temporary.write("links.csv", "from,to,pdr\na,b,0.9\nb,a,0.4\n");
   temporary.write("frame.json", '{"slices": [{"values": [1]}]}');
   temporary.write("solo.jsonl", '{"task_id": "t", "task_score": 1}');
@@ -44,5 +47,12 @@ export const LINES = [
   "frame decode ./frame.bin",
   "frame inspect ./frame.bin",
 ];
-/** Run in their own tests: four take seconds, and `node` prints a document per event. */
-export const RUN_ELSEWHERE = ["advise", "cluster", "hunt", "node", "train"];
+/** These take seconds, so only the reference page runs them. */
+export const SLOW_LINES = [
+  "advise ./log.csv --alarm >5 --nodes 2 --sockets yes --out ./advice",
+  "cluster --model llama-3-8b --machines mac-mini-m4 --out ./cluster",
+  "hunt ./a.yaml --runs 2 --workers 1 --out ./found",
+  "train ./waves.yaml",
+];
+/** `node` prints a document per event, and has tests of its own. */
+export const RUN_ELSEWHERE = [...SLOW_LINES, "node"];

@@ -1,6 +1,6 @@
 /** Collects the keys of the JSON that commands print for small examples. */
 import { calledIn } from "../cli/call.ts";
-import { LINES, writeInputs } from "../cli/json-examples.ts";
+import { LINES, SLOW_LINES, writeInputs } from "../cli/json-examples.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
 
 /** A top-level key, with the keys of its object or of its array's objects. */
@@ -33,7 +33,7 @@ export async function jsonKeys(commands: readonly string[]): Promise<ReadonlyMap
   const keys = new Map<string, readonly JsonKey[]>();
   try {
     writeInputs(temporary);
-    for (const line of LINES) {
+    for (const line of [...LINES, ...SLOW_LINES]) {
       const command = commands.find((name) => `${line} `.startsWith(`${name} `))! + (VARIANT.exec(line)?.[0] ?? "");
       if (DESCRIBED_ELSEWHERE.includes(command)) continue;
       const { code, stdout, stderr } = await calledIn(temporary.folder, ...line.split(" "), "--json");

@@ -2,7 +2,7 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { setting } from "../../base/parameters.ts";
-import { deriveKey, uniformBelow } from "../../base/random.ts";
+import { deriveKey, streamKey, uniform, uniformBelow } from "../../base/random.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { type SignalWindows, stateOfValue, type WindowLabels } from "../../base/signal-windows.ts";
 import { US_PER_S } from "../../base/units.ts";
@@ -96,17 +96,23 @@ export interface LabelledSignal {
   readonly diagnostics: readonly Diagnostic[];
   /** The origin of the data, in sentences. */
   readonly origin: readonly string[];
+  /** Whether the recordings are replayed in a random order, which is the same for all seeds. */
+  readonly isShuffled?: boolean;
 }
 
 /**
  * Creates a sensor whose nodes replay the held-out windows in a loop, one per period, each node from its own random window on. The default
  * duration is one loop. A sample's subject is its state plus one.
  */
-export function signalSensor({ signal, labels, periodUs, diagnostics, origin }: LabelledSignal): Sensor {
+export function signalSensor({ signal, labels, periodUs, diagnostics, origin, isShuffled }: LabelledSignal): Sensor {
   const heldOut = signal.recordings.filter(({ isHeldOut }) => isHeldOut);
   const loop = new Uint32Array(heldOut.reduce((sum, { count }) => sum + count, 0));
+  const orderKey = streamKey("order", "sensor");
+  const ordered = isShuffled
+    ? heldOut.toSorted((a, b) => uniform(orderKey, a.first) - uniform(orderKey, b.first))
+    : heldOut;
   let filled = 0;
-  for (const { first, count } of heldOut) for (let i = 0; i < count; i++) loop[filled++] = first + i;
+  for (const { first, count } of ordered) for (let i = 0; i < count; i++) loop[filled++] = first + i;
   const signalLabels: WindowLabels = { stateOf: (window) => labels[window]! };
   const groups = [...new Set(heldOut.map(({ group }) => group))];
   const groupCount = new Set(signal.recordings.map(({ group }) => group)).size;
@@ -118,7 +124,7 @@ export function signalSensor({ signal, labels, periodUs, diagnostics, origin }: 
     diagnostics,
     assumptions: () => [
       ...origin,
-      `Nodes replay ${loop.length} windows of ${groups.length} held-out group${groups.length === 1 ? "" : "s"} out of ${groupCount} (${shortList(groups)}), one recording after another in a loop, each node from a random start. Seeds share these recordings, so intervals over seeds do not cover other groups.`,
+      `Nodes replay ${loop.length} windows of ${groups.length} held-out group${groups.length === 1 ? "" : "s"} out of ${groupCount} (${shortList(groups)}), one recording after another in a ${isShuffled ? "shuffled " : ""}loop, each node from a random start. Seeds share these recordings, so intervals over seeds do not cover other groups.`,
     ],
     series(_nodeName, _nodeIndex, key, phaseUs, durationUs) {
       const offset = uniformBelow(deriveKey(key, "start"), 0, loop.length);

@@ -62,7 +62,14 @@ export function openRecordings(
     throw error;
   }
   const name = `${basename(resolve(sources[0]))}${sources.length > 1 ? ` and ${sources.length - 1} more` : ""}`;
-  return { ...described, name, window, ...countWindows(sensor), diagnostics: sensor.diagnostics, yaml };
+  const notes = [...described.notes];
+  if (window.isShortened) {
+    const shortest = described.recordings.reduce((best, one) => (one.durationS < best.durationS ? one : best));
+    notes.push(
+      `Short recordings limit the window to ${count(window.samples)} samples; the shortest is ${shortest.name} (${duration(shortest.durationS)}).`,
+    );
+  }
+  return { ...described, notes, name, window, ...countWindows(sensor), diagnostics: sensor.diagnostics, yaml };
 }
 
 /** What `inspect` finds in a source as a log of single readings; `undefined` if it is none. */

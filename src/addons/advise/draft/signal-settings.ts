@@ -1,5 +1,6 @@
 /** Suggests how labelled recordings are cut into windows and replayed. All constants are our choices. */
 import { US_PER_S } from "../../../../models/base/units.ts";
+import { MTU_BYTES } from "../../../../sim/net/sixlowpan/fragmentation.ts";
 import type { RecordingsDescription } from "../../importers/api.ts";
 
 /** A few steps of a walk, or many turns of a shaft. */
@@ -9,6 +10,8 @@ const MIN_SAMPLES = 16;
 const MAX_SAMPLES = 2048;
 /** This share of the recordings may be too short for a window. */
 const SHORT_SHARE = 0.05;
+/** A window shrinks down to this share if it then fits them too. */
+const MIN_SHRUNK_SHARE = 0.75;
 /** With fewer windows, they overlap by half, which doubles the examples. */
 const FEW_WINDOWS = 2000;
 /** A node that sends all its samples, a byte each, then leaves the channel nearly idle. */
@@ -20,6 +23,8 @@ export interface WindowSettings {
   readonly windowS: number;
   readonly everyS: number;
   readonly periodS: number;
+  /** Whether short recordings limit the window. */
+  readonly isShortened: boolean;
 }
 
 /** Chooses a window that suits the rate and fits nearly all recordings. */
@@ -30,12 +35,24 @@ export function suggestWindow({ sensor, recordings }: RecordingsDescription): Wi
     .map((one) => (one.rateHz === rateHz ? one.samples : Math.floor(one.durationS * rateHz) - 1))
     .sort((a, b) => a - b);
   const wanted = Math.max(MIN_SAMPLES, Math.min(MAX_SAMPLES, Math.round(USUAL_WINDOW_S * rateHz)));
-  const samples = Math.max(1, Math.min(wanted, lengths[Math.floor(SHORT_SHARE * lengths.length)]));
+  const fitsMost = Math.min(wanted, lengths[Math.floor(SHORT_SHARE * lengths.length)]);
+  const samples = Math.max(1, lengths[0] >= MIN_SHRUNK_SHARE * fitsMost ? Math.min(wanted, lengths[0]) : fitsMost);
   const windows = lengths.reduce((sum, length) => sum + Math.floor(length / samples), 0);
   const toSeconds = (count: number) => Math.round((count * US_PER_S) / rateHz) / US_PER_S;
   const everyS = toSeconds(windows < FEW_WINDOWS ? Math.ceil(samples / 2) : samples);
   const periodS = Math.max(everyS, Math.ceil((samples * channels.length) / MAX_VALUES_PER_S));
-  return { samples, windowS: toSeconds(samples), everyS, periodS };
+  return { samples, windowS: toSeconds(samples), everyS, periodS, isShortened: samples < wanted };
+}
+
+/** IPv6 and UDP take 48 bytes; the rest is for the message's own header. */
+const HEADER_BYTES = 80;
+/** What an IEEE 802.15.4 frame carries of a fragmented packet, with room for link security. */
+const FRAGMENT_BYTES = 80;
+
+/** The `radio.queue` that holds a message with a window's samples, a byte each; `undefined` if it fits no IPv6 packet. */
+export function sampleMessageFrames({ samples }: WindowSettings, channelCount: number): number | undefined {
+  const packetBytes = HEADER_BYTES + samples * channelCount;
+  return packetBytes > MTU_BYTES ? undefined : Math.ceil(packetBytes / FRAGMENT_BYTES);
 }
 
 /** The windows that each node replays: enough for steady means, and few enough for a sweep of minutes. */

@@ -1,7 +1,7 @@
 /** Sensor that cuts labelled recordings of several channels into windows. */
 
 import { type Diagnostic, diagnose, diagnosticText } from "../../../../../../models/base/diagnostics/diagnostic.ts";
-import { defineModel, describe, quantity, type Values } from "../../../../../../models/base/parameters.ts";
+import { choice, defineModel, describe, quantity, type Values } from "../../../../../../models/base/parameters.ts";
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import type { Recording, SignalWindows } from "../../../../../../models/base/signal-windows.ts";
 import { US_PER_S } from "../../../../../../models/base/units.ts";
@@ -74,6 +74,10 @@ const parameters = describe({
     doc: "Table of labelled intervals, instead of state. Its columns are recording, state, and either first and last (rows, from 1) or start and end (times).",
   },
   heldOut: heldOutParameter,
+  order: choice(["listed", "shuffled"], {
+    optional: true,
+    doc: "Order in which the held-out recordings are replayed, and so how often the state changes. All seeds share one shuffle. Default: listed, as in the table or by path.",
+  }),
   timestamp: {
     type: "text",
     optional: true,
@@ -149,7 +153,14 @@ export const windows = defineModel({
       ...spellingWarnings("groups", groups, fileName),
       ...checkStates(recordings, labels, stateNames, stateFile),
     ];
-    return signalSensor({ signal, labels, periodUs: period, diagnostics, origin: [] });
+    return signalSensor({
+      signal,
+      labels,
+      periodUs: period,
+      diagnostics,
+      origin: [],
+      isShuffled: settings.order === "shuffled",
+    });
   },
 });
 

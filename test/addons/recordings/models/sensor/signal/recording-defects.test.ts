@@ -301,3 +301,18 @@ describe("copies", () => {
     expect(codesOf(sensorOf(withX(xOf)))).toEqual([]);
   });
 });
+
+it("shuffles whole recordings on request", () => {
+  const rows = ROWS.map((row, at) => ({ ...row, trial: Math.floor(at / 64) }));
+  const [usual, listed, shuffled] = [undefined, "listed", "shuffled"].map((order) => {
+    const windows = new Float64Array(12);
+    sensorOf(rows, { node: "trial", order })
+      .series("n", 0, KEY, 0, 12 * SECOND)
+      .read(0, 12, windows, new Uint8Array(12));
+    return [...windows];
+  });
+  expect(listed).toEqual(usual);
+  expect(shuffled).not.toEqual(listed);
+  expect(shuffled.toSorted()).toEqual(listed.toSorted());
+  expect(shuffled.every((window, at) => window % 2 === 0 || shuffled.at(at - 1) === window - 1)).toBe(true);
+});

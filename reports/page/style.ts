@@ -165,6 +165,8 @@ dl.glossary{display:grid;gap:.2rem 1.5rem;margin:0}
 .rules h3,.exact h3{margin-top:1.5rem}
 .exact{border-left:3px solid var(--grid);padding-left:1rem}
 .failed{border-left:3px solid var(--c1);padding-left:1rem}
+[data-table=confusion] thead th{overflow-wrap:anywhere}
+[data-table=confusion] th[scope=row]{overflow-wrap:normal}
 [data-table=digests] td,[data-table=files] td{overflow-wrap:anywhere}
 .command{display:grid;grid-template-columns:minmax(0,1fr) auto;gap:.6rem;align-items:start;margin-bottom:1rem}
 [hidden]{display:none}

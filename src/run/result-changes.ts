@@ -223,6 +223,18 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["windows"],
       text: "A newly trained model has other weights, band energies among a waveform's features, and a scaling that ignores wild values. Existing model files keep their results.",
     },
+    {
+      onlyWith: ["tables"],
+      text: "Rows that repeat an earlier stretch of a table exactly are read once. A row of a node such as `#7` is data, and a damaged first row no longer hides the header.",
+    },
+    {
+      onlyWith: ["tables"],
+      text: "A rising column `T` can be a log's default reading, and a range test's packet number cannot.",
+    },
+    {
+      onlyWith: ["tables", "mobility"],
+      text: "In a table of tracks, Unix times count from the first fix, and coordinates headed as degrees are projected to metres.",
+    },
   ],
 };
 

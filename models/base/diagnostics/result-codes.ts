@@ -188,6 +188,11 @@ export const RESULT_CODES = {
     cause: "On held-out windows, the encoder is at least 5 points less accurate than the features.",
     remedy: "Train it with `input: features`, or with more `steps` or `dimensions`.",
   },
+  "state-not-recognised": {
+    level: "warning",
+    cause: "The leading protocol has a recall below 5 % for some state.",
+    remedy: "Limit `lowest recall` in `verdict.require`.",
+  },
   "no-better-than-commonest": {
     level: "warning",
     cause: "A model or a chosen setting is no more accurate than always answering the commonest state.",

@@ -30,7 +30,7 @@ import { groupTables } from "./group-table.ts";
 import { writeHeadline, writeQuestion } from "./headline.ts";
 import { type MatchedContext, matchedContext, matchedTable, unreachedWarnings } from "./matched-answer.ts";
 import { metricsTable } from "./metrics-table.ts";
-import { baselineWarnings, stateTables, withHeldOutCaveats } from "./state-tables.ts";
+import { stateTables, stateWarnings, withHeldOutCaveats } from "./state-tables.ts";
 import { footerText, gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 
@@ -78,7 +78,7 @@ export function comparisonAnswer(
       ...gapWarnings(study),
       ...uninformedWarnings(study),
       ...interpolationWarnings(decision),
-      ...baselineWarnings(decision),
+      ...stateWarnings(decision),
       ...(equalError ? unreachedWarnings(study, equalError.matched).swept : []),
       ...(study.hasExampleAlarms === true
         ? [

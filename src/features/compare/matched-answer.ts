@@ -17,7 +17,7 @@ import { withBestTable } from "./best-table.ts";
 import { interpolationWarnings } from "./chosen-settings.ts";
 import { writeHeadline, writeQuestion } from "./headline.ts";
 import { targetLabel, valueText } from "./metric-column.ts";
-import { baselineWarnings, withHeldOutCaveats } from "./state-tables.ts";
+import { stateWarnings, withHeldOutCaveats } from "./state-tables.ts";
 import { gapWarnings, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 import { type ComparisonContext, comparisonTable } from "./tables.ts";
 
@@ -70,7 +70,7 @@ export function matchedAnswer(original: Study, result: MatchedStudy, decision: D
       ...gapWarnings(original),
       ...(columns.includes("nrmse") ? uninformedWarnings(original) : []),
       ...interpolationWarnings(decision),
-      ...baselineWarnings(decision),
+      ...stateWarnings(decision),
       ...swept,
       ...diagnosticsOfArms(original, result.study.arms),
     ]),

@@ -1,5 +1,6 @@
 /** What a comparison shows of a signal's states: recall, confusion, the commonest state, and the limits of a held-out trial. */
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { quotedList } from "../../../models/data/table/name-text.ts";
 import type { Table } from "../../../reports/answer/answer.ts";
 import { confusionKey } from "../../run/estimates/state-tally.ts";
 import { meanOf, sumOf } from "../../run/statistics/averages.ts";
@@ -90,14 +91,31 @@ function baselineNotes(arms: readonly Arm[]): string[] {
   return [`Always answering the commonest state gives ${[...ends].join(" to ")}.`];
 }
 
-/** The notes below the summary: the baseline, and the first row's interval over groups. */
+/** Every method that sends on change depends on this rate, which recordings of separate trials do not reveal. */
+function changeRateNotes(arms: readonly Arm[]): string[] {
+  const rates = arms
+    .flatMap(completedRuns)
+    .flatMap(({ accuracy, trueEvents, messagesPerNodeHour, transmissions }) =>
+      typeof accuracy === "number" && trueEvents && messagesPerNodeHour
+        ? (trueEvents * messagesPerNodeHour) / transmissions
+        : [],
+    );
+  if (rates.length === 0) return [];
+  return [
+    `The replayed state changes ${valueText("messagesPerNodeHour", meanOf(rates))} times per node-hour; lifetimes depend on that.`,
+  ];
+}
+
+/** The notes below the summary: the baseline, the rate of changes, and the first row's interval over groups. */
 export function stateNotes({ groups }: Decision, names: ArmNames): string[] {
   const arms = groups.flatMap(({ entries }) => entries.map(({ quoted }) => quoted));
   const [low, high] = ["low", "high"].map((end) => arms[0] && meanMetric(arms[0], `accuracyOverGroups.${end}`));
-  if (groups.length > 1 || low === undefined || high === undefined) return baselineNotes(arms);
+  if (groups.length > 1) return baselineNotes(arms);
+  const notes = [...baselineNotes(arms), ...changeRateNotes(arms)];
+  if (low === undefined || high === undefined) return notes;
   const name = names.name({ protocol: arms[0].protocol, settings: {} });
   const range = `${Math.floor(100 * low)} to ${Math.ceil(100 * high)} %`;
-  return [...baselineNotes(arms), `Over groups, the accuracy of ${name} is ${range} (95 % CI).`];
+  return [...notes, `Over groups, the accuracy of ${name} is ${range} (95 % CI).`];
 }
 
 /** Appends to a text on intervals what those of a held-out trial leave out. */
@@ -111,8 +129,29 @@ export function withHeldOutCaveats(text: string, decision: Decision): string {
   ].join(" ");
 }
 
+/** Warns where accuracy flatters a protocol. */
+export function stateWarnings(decision: Decision): Diagnostic[] {
+  return [...baselineWarnings(decision), ...unrecognisedStateWarnings(decision)];
+}
+
+/** Below this recall, a state counts as not recognised. Our choice. */
+const MIN_RECALL = 0.05;
+
+function unrecognisedStateWarnings({ study, groups }: Decision): Diagnostic[] {
+  const leaders = groups.flatMap(({ entries }) => entries.slice(0, 1).filter(isEligible)).map(({ quoted }) => quoted);
+  return [...Map.groupBy(leaders, ({ protocol }) => protocol)].flatMap(([protocol, arms]) => {
+    const states = statesOf(arms).filter((state) =>
+      arms.some((arm) => (meanMetric(arm, `recall.${state}`) ?? 1) < MIN_RECALL),
+    );
+    if (states.length === 0) return [];
+    const name = new ArmNames(study).name({ protocol, settings: {} });
+    const text = `${name} comes first, but almost never recognises ${quotedList(states)}. If that matters, limit the lowest recall in verdict.require.`;
+    return diagnose("state-not-recognised", text, { values: { protocol, states } });
+  });
+}
+
 /** Warns of protocols that a constant answer would match. Those that are not eligible matter only if none is. */
-export function baselineWarnings({ study, groups }: Decision): Diagnostic[] {
+function baselineWarnings({ study, groups }: Decision): Diagnostic[] {
   const useless = groups
     .flatMap(({ entries }) => (entries.some(isEligible) ? entries.filter(isEligible) : entries))
     .filter(({ quoted }) => (meanMetric(quoted, "accuracy") ?? 1) <= (meanMetric(quoted, BASELINE) ?? -1));

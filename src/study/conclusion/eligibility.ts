@@ -4,7 +4,7 @@ import { summarizeSample } from "../../run/statistics/confidence-sequence.ts";
 import { isExcessive } from "../../run/statistics/excess-test.ts";
 import { studentInterval } from "../../run/statistics/paired-comparison.ts";
 import type { Arm, Measures } from "../study.ts";
-import { checkTarget } from "./ranking.ts";
+import { checkTarget } from "./question.ts";
 import {
   absoluteMissLimit,
   bestReliability,

@@ -17,7 +17,15 @@ import { type AddedRuns, type Arm, hasTraffic, type Measures, onSeeds, type Para
 import { isInference } from "./candidates.ts";
 import { type CostMetric, chooseCostMetric, DAYS_PER_YEAR, LIFE_HORIZON_YEARS, runCost } from "./cost-metric.ts";
 import { completedRuns } from "./quartiles.ts";
-import type { MayMiss } from "./reliability-target.ts";
+import {
+  type BestReliability,
+  bestReliability,
+  checkReliabilityTarget,
+  type MayMiss,
+  type ReliabilityTotals,
+  sumReliability,
+  type TargetFailure,
+} from "./reliability-target.ts";
 
 /** A number that each run has. */
 export interface Quantity {
@@ -77,20 +85,32 @@ export function poseQuestion(study: PosedStudy): Question {
   const { arms, verdict } = study;
   const by = verdict?.isByDefault ? undefined : verdict?.by;
   const objective = chooseObjective(study, by);
-  const limits = parseLimits(verdict?.require).map((one) =>
-    one.isBelowBest ? belowBest(toLimit(one), study) : toLimit(one),
-  );
+  const stated = parseLimits(verdict?.require);
+  const limits = stated.map(toLimit);
   const isLimited = (metrics: readonly string[]) => limits.some(({ metric }) => metrics.includes(metric));
   const hasWork = (run: Measures) => run.samples !== 0 || run.expectedDeliveries > 0 || hasTraffic(run);
   const runs = arms.flatMap(completedRuns);
-  return {
+  const absolute: Question = {
     objective,
     hasObjective: by !== undefined || runs.length === 0 || runs.some(hasWork) || arms.some(isInference),
-    limits,
+    limits: limits.filter((_, at) => !stated[at].isBelowBest),
     mayMiss: verdict?.mayMiss ?? (isLimited(MISS_METRICS) ? 1 : undefined),
     // Such an objective already counts what was lost.
     checksPdr: !isLimited(PDR_METRICS) && ![THROUGHPUT, ...PDR_METRICS].includes(objective.metric),
   };
+  return {
+    ...absolute,
+    limits: limits.map((one, at) => (stated[at].isBelowBest ? belowBest(one, study, absolute) : one)),
+  };
+}
+
+/** Why pooled totals fail what a question keeps of the reliability target. */
+export function checkTarget(
+  totals: ReliabilityTotals,
+  best: BestReliability,
+  { mayMiss, checksPdr }: Pick<Question, "mayMiss" | "checksPdr">,
+): TargetFailure | undefined {
+  return checkReliabilityTarget(totals, checksPdr ? best : { ...best, pdr: 0 }, mayMiss);
 }
 
 const COSTS: readonly Objective[] = [
@@ -142,19 +162,31 @@ function toLimit(expectation: Expectation): Limit {
 /**
  * Resolves a distance from the best mean. Only the grid on its choosing seeds counts, so that neither refinement nor fresh seeds move the
  * limit.
+ * @param rest a setting that it rules out is not the best, or else no setting might be eligible
  */
-function belowBest(distance: Limit, { arms, added }: PosedStudy): Limit {
+function belowBest(distance: Limit, { arms, added }: PosedStudy, rest: Question): Limit {
   const seeds = added && [...Array(added.choosingSeeds).keys()];
-  const meanOfArm = (arm: Arm) => estimateQuantity(seeds ? onSeeds(arm, seeds) : arm, distance, "none")?.mean ?? 0;
+  const meanOfArm = (arm: Arm) => estimateQuantity(arm, distance, "none")?.mean ?? 0;
   // Rivals must face the same limit, so a factor that only some protocols read does not separate them.
   const shared = Object.keys(arms[0]?.circumstances ?? {}).filter((path) =>
     arms.every((arm) => path in arm.circumstances),
   );
   const keyOf = (factors: Parameters) => JSON.stringify(shared.map((path) => factors[path]));
   const values = new Map<string, number>();
-  for (const arm of arms.filter(({ readsTruth }) => !readsTruth)) {
-    const key = keyOf(arm.circumstances);
-    values.set(key, Math.max(values.get(key) ?? 0, meanOfArm(arm) - distance.value));
+  const counted = arms.filter(({ readsTruth }) => !readsTruth).map((arm) => (seeds ? onSeeds(arm, seeds) : arm));
+  for (const [key, rivals] of Map.groupBy(counted, (arm) => keyOf(arm.circumstances))) {
+    const totals = rivals.map((arm) => sumReliability(arm));
+    const best = bestReliability(totals);
+    const eligible = rivals.filter(
+      (arm, at) =>
+        checkTarget(totals[at], best, rest) === undefined &&
+        rest.limits.every((limit) => checkLimit(arm, limit, "none").isMetByMean),
+    );
+    const contenders = eligible.length > 0 ? eligible : rivals;
+    values.set(
+      key,
+      contenders.reduce((most, arm) => Math.max(most, meanOfArm(arm) - distance.value), 0),
+    );
   }
   const value = [...values.values()].reduce((a, b) => Math.max(a, b), 0);
   const valueAt = (factors: Parameters) => values.get(keyOf(factors)) ?? value;

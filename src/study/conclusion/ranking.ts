@@ -3,9 +3,8 @@
 import { sumOf } from "../../run/statistics/averages.ts";
 import { ownSettings } from "../curves.ts";
 import { type Arm, onSeeds, parametersKey } from "../study.ts";
-import { type CheckedLimit, checkLimit, estimateQuantity, type Question, toCost } from "./question.ts";
+import { type CheckedLimit, checkLimit, checkTarget, estimateQuantity, type Question, toCost } from "./question.ts";
 import {
-  type BestReliability,
   bestReliability,
   checkReliabilityTarget,
   type MayMiss,
@@ -31,15 +30,6 @@ export interface RankedArm {
 
 /** `limit`: a mean is beyond a limit. */
 export type IneligibleReason = TargetFailure | "reads truth" | "limit";
-
-/** Why pooled totals fail what a question keeps of the reliability target. */
-export function checkTarget(
-  totals: ReliabilityTotals,
-  best: BestReliability,
-  { mayMiss, checksPdr }: Pick<Question, "mayMiss" | "checksPdr">,
-): TargetFailure | undefined {
-  return checkReliabilityTarget(totals, checksPdr ? best : { ...best, pdr: 0 }, mayMiss);
-}
 
 /**
  * Ranks the arms that meet the limits by the objective, and then the others by how near they come: an arm that delivers less also spends

@@ -26,6 +26,7 @@ import {
   toVerdict,
 } from "../../study/conclusion/finding.ts";
 import { hasStatedLimits } from "../../study/conclusion/question.ts";
+import { sumReliability } from "../../study/conclusion/reliability-target.ts";
 import { isRunning } from "../../study/conclusion/tuning.ts";
 import type { Study } from "../../study/study.ts";
 import { type ArmNamer, armNames } from "../protocols/arm-names.ts";
@@ -118,7 +119,8 @@ export function failureClause({ failure, arm, missedLimits, state }: Omit<Rival,
   if (failing === "silent") return isInference(arm) ? "generates no token" : "reports no messages";
   if (failing === "undelivered") return `has a PDR of ${percentOf(share)} (best: ${percentOf(best!)})`;
   const limit = allowed === undefined ? `best: ${percentOf(best!)}` : `allowed: ${percentOf(allowed)}`;
-  return `misses ${percentOf(share)} of the ${eventNoun(arm.kind)} (${limit})`;
+  const events = sumReliability(arm).holdsStates ? "changes" : eventNoun(arm.kind);
+  return `misses ${percentOf(share)} of the ${events} (${limit})`;
 }
 
 /** Outliers and busy hours are mentioned if they move the log ratio by this much. Our choice. */

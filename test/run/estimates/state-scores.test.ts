@@ -99,6 +99,16 @@ verdict: { require: [accuracy >= 1 %], mayMiss: 100 % }
     for (const { cells } of groups.flatMap(({ rows }) => rows)) expect(sum(cells.map(Number))).toBeCloseTo(100, 0);
   });
 
+  it("warns of a state that the leader does not recognise", () => {
+    const blind = structuredClone(result);
+    const [state] = Object.keys(blind.protocols.resonance.metrics.recall);
+    const warnedAt = (recall) => {
+      for (const { metrics } of Object.values(blind.protocols)) metrics.recall = { [state]: recall };
+      return withCode(runAnswer(structuredClone(blind)), "state-not-recognised").map(({ values }) => values.states);
+    };
+    expect([warnedAt(0), warnedAt(0.5)]).toEqual([[[state]], []]);
+  });
+
   it("warns of the protocol that a constant answer matches, and of no other", () => {
     // A protocol that sends only in the warm-up is not eligible.
     const stuck = resultOf(["nodes.count=12", "duration=2 h", "warmup=0 s"]);

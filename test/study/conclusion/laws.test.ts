@@ -309,6 +309,17 @@ describe("a limit relative to the best accuracy", () => {
     expect(deltaOf(groups[0].protocols[0])).toBeCloseTo(3, 0);
   });
 
+  it.each([
+    ["another limit", { bytesOnAir: 1e12 }, ["bytesOnAir <= 1000000000"]],
+    ["the reliability target", { transmissions: 0 }, []],
+  ])("ignores a setting that %s rules out", async (_, flaw, others) => {
+    const barred = { ...method("mqtt-deadband", 10, 0.9), change: () => ({ accuracy: 0.9, ...flaw }) };
+    const study = await sweepOf([barred, method("resonance", 1, 0.55)], { require: [...require, ...others] });
+    const { limits, groups } = toConclusion(concludeStudy(study));
+    expect(limits[0].value).toBeCloseTo(0.53, 9);
+    expect(groups[0].winner).toBe("resonance");
+  });
+
   it("follows each combination of factors", () => {
     const seeds = ["a", "b"];
     const arms = [0.9, 0.5].map((top) => ({

@@ -76,12 +76,12 @@ verdict: { by: lifetime, require: [accuracy >= best - 2 %] }
 
 # From sending nearly every window to sending almost none. The sweep refines each filter near the limit.
 sweep:
-  protocols.samples.delta: [0, 0.5, 3]
-  protocols.features.delta: [0, 0.4, 0.8, 1.6]
-  protocols.mqtt-sn.delta: [0, 0.4, 0.8, 1.6]
-  protocols.feature-labels.margin: [0, 0.9, 0.999]
-  protocols.label-on-change.margin: [0, 0.9, 0.999]
-  protocols.resonance.threshold: [0, 0.2, 0.6, 1.3]
+  protocols.samples.delta: [0, 1.5, 10]
+  protocols.features.delta: [0, 0.5, 1.2, 5]
+  protocols.mqtt-sn.delta: [0, 0.5, 1.2, 5]
+  protocols.feature-labels.margin: [0, 0.99, 1]
+  protocols.label-on-change.margin: [0, 0.99, 1]
+  protocols.resonance.threshold: [0, 0.2, 0.6, 1.6]
 repeat: { seeds: 5 }
 `;
 }

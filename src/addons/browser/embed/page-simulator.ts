@@ -1,17 +1,31 @@
 /** The simulator that report pages embed. */
 import type { PageSimulator } from "../../../../reports/page/embedded-simulator.ts";
+import type { FileReference } from "../../../scenario/file-references.ts";
 import type { ReportScenario } from "../../addon.ts";
 import { pagePartFiles, pageParts } from "../bundle/page-parts.ts";
 import { hasUserCode, pageScenario } from "./page-scenario.ts";
 
 /** Shown instead of the animation. */
 export const USER_CODE_NOTICE = "This page has no animation: its scenario uses custom code, which pages do not run.";
+export const SET_NOTICE = "This page has no animation: pages cannot read a set of recordings.";
+
+/** Goes by the name, since the files of a stored result may be gone. */
+function isInSet({ written, path, isRecordings }: FileReference): boolean {
+  const isTableName = /^[^*?]*\.(?!zip$|wav$)[a-z]+$/i.test(written);
+  return isRecordings === true && (typeof path.at(-1) === "number" || !isTableName);
+}
 
 /** The simulator with its scenario, or the reason why there is none; `undefined` if this version cannot read the scenario. */
 export async function simulator(source: ReportScenario): Promise<PageSimulator | string | undefined> {
   const { text, request, textOf, protocols = [], scenes } = source;
   if (hasUserCode(text, request.set)) return USER_CODE_NOTICE;
-  const scenario = pageScenario(text, request, textOf);
+  let hasSet = false;
+  const scenario = pageScenario(text, request, (file) => {
+    const content = textOf(file);
+    hasSet ||= content === undefined && isInSet(file);
+    return content;
+  });
+  if (hasSet) return SET_NOTICE;
   if (scenario === undefined) return undefined;
   const parts = await pageParts();
   if (typeof parts === "string") return parts;

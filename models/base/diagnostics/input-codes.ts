@@ -113,6 +113,11 @@ export const INPUT_CODES = {
     cause: "The only group was split into blocks of time, so the accuracy covers no other machine or person.",
     remedy: "Add recordings of others, and set `sensor.group`.",
   },
+  "mixed-units": {
+    level: "warning",
+    cause: "Some recordings have far larger or smaller values than others of the same states.",
+    remedy: "Convert them to one unit, or leave them out.",
+  },
   "wild-cells": {
     level: "warning",
     cause: "A few cells lie far outside the rest of their channel.",

@@ -22,5 +22,10 @@ export { applyNodeNames, type ParsedMesh, parseMesh } from "./mesh/parse-mesh.ts
 export { PartError } from "./packed/select-part.ts";
 export { unpackFile } from "./packed/unpack.ts";
 export { describeRecordings } from "./sets/describe-recordings.ts";
-export type { RecordingHints, RecordingSummary, RecordingsDescription } from "./sets/description.ts";
+export {
+  AmbiguousSetError,
+  type RecordingHints,
+  type RecordingSummary,
+  type RecordingsDescription,
+} from "./sets/description.ts";
 export { importTracks } from "./tracks/import-tracks.ts";

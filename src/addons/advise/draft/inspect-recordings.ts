@@ -1,9 +1,10 @@
 /** Lists labelled recordings with their groups and states, for `resonance inspect`. */
+import { posix } from "node:path";
 import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { type Column, createAnswer, type Row, type Table } from "../../../../reports/answer/answer.ts";
-import { count } from "../../../../reports/number-format.ts";
-import type { LogHints, RecordingHints } from "../../importers/api.ts";
+import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
+import { AmbiguousSetError, type LogHints, type RecordingHints } from "../../importers/api.ts";
 import { type Inspection, inspectFile } from "./inspect-log.ts";
 import {
   inspectIfLog,
@@ -26,12 +27,39 @@ export function inspectFiles(
   hints: LogHints,
   recordingHints: RecordingHints | undefined,
 ): Inspection<unknown> {
-  const opened = recordingHints && openRecordings(sources, recordingHints, process.cwd());
+  let opened: OpenedRecordings | undefined;
+  try {
+    opened = recordingHints && openRecordings(sources, recordingHints, process.cwd());
+  } catch (error) {
+    if (error instanceof AmbiguousSetError) return inspectAmbiguousSet(error);
+    throw error;
+  }
   if (opened === undefined) return inspectFile(sources[0], hints);
   const inspection = inspectRecordings(opened);
   // Programs read these fields of any table that is also a log.
   const asLog = sources.length === 1 ? inspectIfLog(sources[0]) : undefined;
   return { ...inspection, data: { ...asLog?.data, ...inspection.data } };
+}
+
+/** Lists what is known without the missing flags. */
+function inspectAmbiguousSet({ files, questions }: AmbiguousSetError): Inspection<object> {
+  const columns: readonly Column[] = [
+    { title: "files", unit: "" },
+    { title: "first", unit: "", isText: true },
+  ];
+  const rows = Array.from(
+    Map.groupBy(files, ({ name }) => posix.dirname(name)),
+    ([label, own]) => ({
+      label,
+      cells: [count(own.length), posix.basename(own[0].name)],
+    }),
+  );
+  const names = [...new Set(files.flatMap((file) => file.columns))];
+  const headline = [`${formatCountWithNoun(files.length, "file")} with the columns ${shortList(names, MAX_ROWS)}.`];
+  const undecided = questions.map(({ path, message }) => ({ flag: `--${path}`, message }));
+  const sections = [{ id: "undecided", title: "Needed to read them", lines: undecided.map(({ message }) => message) }];
+  const answer = createAnswer({ headline, tables: [table("folder", columns, rows)], sections });
+  return { data: { files, undecided, ...diagnosticFields([]) }, answer, warnings: [] };
 }
 
 /** Summarises recordings. The data has all of them, and the tables the first few. */

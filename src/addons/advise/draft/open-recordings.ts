@@ -128,11 +128,12 @@ export function windowsOn(side: "training" | "heldOut", { groups }: OpenedRecord
   return groups.reduce((sum, group) => sum + group[side], 0);
 }
 
-/** "Windows of 2 s: 64 in 4 groups for training, and 32 in 2 groups held out." */
+/** "Windows of 2 s: 64 in 4 groups for training, and 32 in 2 groups held out (ann, dan)." */
 export function summariseSplit(opened: OpenedRecordings): string {
   const [training, heldOut] = (["training", "heldOut"] as const).map((side) => {
     const groups = opened.groups.filter((group) => group[side] > 0);
     return `${count(windowsOn(side, opened))} in ${formatCountWithNoun(groups.length, "group")}`;
   });
-  return `Windows of ${duration(opened.window.windowS)}: ${training} for training, and ${heldOut} held out.`;
+  const names = opened.groups.filter((group) => group.heldOut > 0).map(({ name }) => name);
+  return `Windows of ${duration(opened.window.windowS)}: ${training} for training, and ${heldOut} held out (${shortList(names, 4)}).`;
 }

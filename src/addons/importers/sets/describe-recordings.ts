@@ -2,6 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
+import { diagnosticText } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { quoted, quotedList, shortList } from "../../../../models/data/table/name-text.ts";
 import { LogError } from "../../../input/log/log-error.ts";
@@ -9,16 +10,23 @@ import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.
 import { openLog } from "../../../platform/node/open-log.ts";
 import { MAX_CHANNELS, type SignalRows } from "../../recordings/models/api.ts";
 import { rejectLongSignal } from "../log/detect-signal.ts";
-import type { RecordingHints, RecordingSummary, RecordingsDescription } from "./description.ts";
+import {
+  AmbiguousSetError,
+  type RecordingHints,
+  type RecordingSummary,
+  type RecordingsDescription,
+} from "./description.ts";
 import { NO_STATE } from "./edge-impulse.ts";
+import { findFalseChannels } from "./false-channels.ts";
 import { type ColumnRoles, inferColumns } from "./infer-columns.ts";
 import { findTestFolder, groupsByState, inferGroupPart, inferHeldOut, inferStatePart } from "./infer-labels.ts";
 import { inferRate } from "./infer-rate.ts";
 import { joinSet, withChannels } from "./join-set.ts";
 import { LABEL, type Member } from "./members.ts";
+import { mixedUnitWarnings } from "./mixed-units.ts";
 import { isSet, nameSet, openSet } from "./open-set.ts";
 import { pathPart } from "./path-parts.ts";
-import type { ReadSettings } from "./sample-table.ts";
+import type { ReadSettings, SampleTable } from "./sample-table.ts";
 import { ZIP } from "./set-files.ts";
 import { openTextTable } from "./text-table.ts";
 
@@ -56,8 +64,9 @@ function describeTable(path: string, hints: RecordingHints): RecordingsDescripti
     throw new LogError({ path: "state", cause: `No column of ${name} is named like a state`, cure });
   }
   const settings = readSettings(roles, state, hints, name);
-  const described = describeRows(table.read(settings), settings, roles, hints, name);
-  return withSplit(described, roles.group, inferHeldOut(described.recordings));
+  const { rows, ...described } = describeRows(table.read, settings, roles, hints, name);
+  const notes = [...described.notes, ...mixedUnitWarnings(rows, name).map(diagnosticText)];
+  return withSplit({ ...described, notes }, roles.group, inferHeldOut(described.recordings));
 }
 
 function openTable(path: string, hints: RecordingHints) {
@@ -92,18 +101,31 @@ function describeSet(paths: readonly string[], hints: RecordingHints): Recording
   const roles = inferColumns(typical, hints, typical.name);
   const fitting = withChannels(set.members, roles.channels);
   const files = fitting.map((member) => member.name);
-  let state = hints.state ?? findStateColumn(roles, hints, name);
-  // Without files, reading names the missing channel.
-  if (hints.labels === undefined && files.length > 0)
-    state ??= fitting.some(({ labels }) => labels) ? LABEL : inferStatePart(files, hints.group, name);
-  const settings = readSettings(roles, state, hints, name);
-  const {
-    sensor,
-    recordings,
-    notes: found,
-  } = describeRows(joinSet(set, settings, name).rows, settings, roles, hints, name);
+  const questions: LogError[] = [];
+  const orAsk = <Result>(setting: string, infer: () => Result): Result | undefined => {
+    try {
+      return infer();
+    } catch (error) {
+      if (!(error instanceof LogError) || error.path !== setting) throw error;
+      questions.push(error);
+      return undefined;
+    }
+  };
+  const state = orAsk("state", () => {
+    const named = hints.state ?? findStateColumn(roles, hints, name);
+    // Without files, reading names the missing channel.
+    if (hints.labels !== undefined || files.length === 0) return named;
+    return named ?? (fitting.some(({ labels }) => labels) ? LABEL : inferStatePart(files, hints.group, name));
+  });
+  // Reading takes long, and raises no further question if the rate is known.
+  if (questions.length > 0 && (roles.time === "known" || hints.rateHz !== undefined))
+    throw new AmbiguousSetError(questions, fitting);
+  const read = (settings: ReadSettings) => joinSet(set, settings, name).rows;
+  const found = orAsk("rate", () => describeRows(read, readSettings(roles, state, hints, name), roles, hints, name));
+  if (found === undefined || questions.length > 0) throw new AmbiguousSetError(questions, fitting);
 
-  const notes = [...found];
+  const { sensor, recordings } = found;
+  const notes = [...found.notes];
   const others = set.members.filter((member) => member.name === typical.name && member !== typical);
   if (others.length > 0)
     notes.push(
@@ -117,6 +139,8 @@ function describeSet(paths: readonly string[], hints: RecordingHints): Recording
   if (testFolder !== undefined) return withSplit(described, "file", [testFolder]);
   const fileCounts = Array.from(groupsByState(recordings).values(), ({ size }) => size);
   const isOneEach = 2 * fileCounts.filter((count) => count === 1).length >= Math.max(1, fileCounts.length);
+  if (isOneEach && recordings.length > 1)
+    notes.push("At least half of the states have only one file, so all files form one group.");
   const group = isOneEach ? "none" : (inferGroupPart(recordings) ?? "file");
   const grouped = recordings.map((one) => ({ ...one, group: pathPart(one.name, group)! }));
   return withSplit({ ...described, recordings: grouped }, group, inferHeldOut(grouped));
@@ -143,7 +167,7 @@ function findStateColumn({ states }: ColumnRoles, { labels }: RecordingHints, na
 }
 
 function readSettings(
-  { channels, node, group, time }: ColumnRoles,
+  { channels, node, group, time, rising }: ColumnRoles,
   state: string | undefined,
   { rateHz }: RecordingHints,
   name: string,
@@ -157,19 +181,49 @@ function readSettings(
   if (time === "none" && rateHz === undefined)
     throw new LogError({
       path: "rate",
-      cause: `${name} has no times, so its rate is unknown`,
-      cure: 'Give the samples per second, as in --rate "100 Hz"',
+      cause: `No column of ${name} is named like a time, so its rate is unknown`,
+      cure: rising ? suggestRate(rising) : 'Give the samples per second, as in --rate "100 Hz"',
     });
   return { channels, state, node, group, timestamp: undefined, rate: rateHz ?? Number.NaN };
 }
 
+function suggestRate({ name, step }: NonNullable<ColumnRoles["rising"]>): string {
+  const [unit, perS] = step < 1 ? ["seconds", 1] : ["milliseconds", 1000];
+  return `Give --rate "${Number((perS / step).toPrecision(3))} Hz" if ${quoted(name)} holds ${unit}, or else the true rate`;
+}
+
+/** Reads without the columns that are no signal, unless the user chose them or no other is left. */
+function readChannels(read: SampleTable["read"], settings: ReadSettings, hints: RecordingHints) {
+  const rows = read(settings);
+  const reasons = findFalseChannels(rows);
+  const channels = settings.channels.filter((_, at) => reasons[at] === undefined);
+  const listed = settings.channels
+    .flatMap((name, at) => (reasons[at] ? [`${quoted(name)} is ${reasons[at]}`] : []))
+    .join("; ");
+  if (listed === "") return { rows, channels, channelNotes: [] };
+  if (hints.channels !== undefined || channels.length === 0)
+    return {
+      rows,
+      channels: settings.channels,
+      channelNotes: [`Check that a node can measure these channels: ${listed}.`],
+    };
+  // More files and rows may be complete now.
+  return {
+    rows: read({ ...settings, channels }),
+    channels,
+    channelNotes: [`Left out, unless --channels names them: ${listed}.`],
+  };
+}
+
 function describeRows(
-  rows: SignalRows,
-  { channels, state, node }: ReadSettings,
+  read: SampleTable["read"],
+  settings: ReadSettings,
   roles: ColumnRoles,
   hints: RecordingHints,
   name: string,
-): RecordingsDescription {
+): RecordingsDescription & { readonly rows: SignalRows } {
+  const { state, node } = settings;
+  const { rows, channels, channelNotes } = readChannels(read, settings, hints);
   const { rateHz, resample, ratesHz, note } = inferRate(rows, hints.rateHz, roles.time === "unitless", name);
   const counts = new Uint32Array(rows.recordingNames.length);
   const seen = rows.recordingNames.map(() => new Set<number>());
@@ -184,12 +238,13 @@ function describeRows(
   });
   const notes = [
     `Channels (--channels): ${quotedList(channels)}${roles.unused.length > 0 ? `; not used: ${quotedList(roles.unused)}` : ""}.`,
+    ...channelNotes,
     note,
     state === undefined
       ? `States come from ${hints.labels}.`
       : `States (--state ${state}): ${shortList(rows.stateNames.map((one) => one.name).sort())}.`,
   ];
-  return { sensor: { channels, rateHz, resample, state, labels: hints.labels, node }, recordings, notes };
+  return { sensor: { channels, rateHz, resample, state, labels: hints.labels, node }, recordings, notes, rows };
 }
 
 function withSplit(
@@ -203,8 +258,6 @@ function withSplit(
       ? "Each file is a group; if several share a person or machine, name that with --group."
       : `Groups (--group ${group ?? sensor.node}): ${shortList(groups)}.`;
   const note =
-    groups.length === 1
-      ? "With one group only (--group), training and test data are blocks of time."
-      : `${source} Held out: ${heldOut ? shortList(heldOut, 5) : "every third"}.`;
+    groups.length === 1 ? "With one group only (--group), training and test data are blocks of time." : source;
   return { sensor: { ...sensor, group, heldOut }, recordings, notes: [...notes, note] };
 }

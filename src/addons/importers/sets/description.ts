@@ -1,4 +1,5 @@
 /** What `init` and `inspect` learn about labelled recordings. */
+import { LogError } from "../../../input/log/log-error.ts";
 
 /** The flags that settle what the files leave open. */
 export interface RecordingHints {
@@ -41,4 +42,17 @@ export interface RecordingsDescription {
   readonly recordings: readonly RecordingSummary[];
   /** What was inferred, in whole sentences. Skipped files are among the diagnostics of the sensor. */
   readonly notes: readonly string[];
+}
+
+/** All that a readable set leaves open, with its files, which `inspect` can still list. */
+export class AmbiguousSetError extends LogError {
+  readonly questions: readonly LogError[];
+  readonly files: readonly { readonly name: string; readonly columns: readonly string[] }[];
+
+  constructor(questions: readonly LogError[], files: AmbiguousSetError["files"]) {
+    const cause = questions.map(({ found }) => found).join(". ");
+    super({ path: questions[0]!.path, cause, cure: questions.map(({ expected }) => expected).join(". ") });
+    this.questions = questions;
+    this.files = files.map(({ name, columns }) => ({ name, columns }));
+  }
 }

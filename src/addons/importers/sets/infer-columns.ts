@@ -24,6 +24,8 @@ export interface ColumnRoles {
   readonly node: string | undefined;
   readonly group: string | undefined;
   readonly time: "known" | "unitless" | "none";
+  /** A column that may hold times under another name, with its usual step. */
+  readonly rising?: { readonly name: string; readonly step: number } | undefined;
   /** Whether it has lasting states and frequent rows, unlike a log of readings or a mesh. */
   readonly isLabelledSignal: boolean;
   /** Columns without a role. */
@@ -62,9 +64,11 @@ export function inferColumns(
   );
   const numeric = rest.filter((one) => one.kind === "number" && !BOOKKEEPING.test(one.name) && !isCounter(one));
   const channels = hints.channels ?? numeric.map(({ index }) => names[index]!);
-  const stepUs = known ? medianStepUs(parseRowTimes(table.columns, known)) : 0;
+  const stepUs = known ? medianStep(parseRowTimes(table.columns, known)) : 0;
   const isFrequent = channels.length > 0 && stepUs <= MAX_STEP_US[channels.length > 1 ? "several" : "oneChannel"];
+  const counters = rest.filter(isCounter).map(({ name, cells }) => ({ name, step: medianStep(cells.map(Number)) }));
   return {
+    rising: counters.find(({ step }) => step !== 1),
     isLabelledSignal: isFrequent && columns.some((one) => states.includes(one.name) && hasLastingStates(one)),
     channels,
     states,
@@ -75,9 +79,9 @@ export function inferColumns(
   };
 }
 
-function medianStepUs(timesUs: readonly number[]): number {
-  const stepsUs = timesUs.map((us, row) => Math.abs(us - timesUs[row - 1]!)).filter((us) => us > 0);
-  return stepsUs.sort((a, b) => a - b)[stepsUs.length >> 1] ?? Number.POSITIVE_INFINITY;
+function medianStep(values: readonly number[]): number {
+  const steps = values.map((value, row) => Math.abs(value - values[row - 1]!)).filter((step) => step > 0);
+  return steps.sort((a, b) => a - b)[steps.length >> 1] ?? Number.POSITIVE_INFINITY;
 }
 
 function hasLastingStates({ cells }: Column): boolean {

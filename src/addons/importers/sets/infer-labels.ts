@@ -1,12 +1,13 @@
 /** Infers states and groups from the paths of recordings, and a split that has each state on both sides. */
-import { shortList } from "../../../../models/data/table/name-text.ts";
+import { quoted, shortList } from "../../../../models/data/table/name-text.ts";
 import { selectHeldOut } from "../../../../models/sensor/signal/signal-sensor.ts";
 import { LogError } from "../../../input/log/log-error.ts";
 import type { RecordingSummary } from "./description.ts";
 import { pathPart, varyingPathParts } from "./path-parts.ts";
 
 /** Names of the sides of a split, and of repetitions. */
-const NEITHER = /^(?:train(?:ing)?|test(?:ing)?|val(?:id|idation)?|(?:trial|take|run|rec|recording|sample)[ _-]?\d+)$/i;
+const NEITHER =
+  /^(?:train(?:ing)?|test(?:ing)?|val(?:id|idation)?|(?:t|trial|rep|take|run|rec|recording|sample)[ _-]?\d+)$/i;
 const NUMBERED_GROUP = /^(?:s|p|u|sub|subject|user|person|participant|machine|id|day|session)[ _-]?\d+$/i;
 const hasLetter = (value: string) => /\p{L}/u.test(value);
 const countDistinct = (values: readonly unknown[]) => new Set(values).size;
@@ -44,7 +45,17 @@ export function inferStatePart(paths: readonly string[], group: string | undefin
   const candidates =
     repeated.length > 0 ? repeated : parts.filter(([, values]) => values.every((one) => /\p{L}$/u.test(one)));
   if (candidates.length === 1) return candidates[0]![0];
-  const options = [...(candidates.length > 0 ? candidates : varyingPathParts(paths))].map(
+  // Long numbers that never repeat are times or serial numbers.
+  const varying = [...varyingPathParts(paths)].filter(
+    ([, values]) => countDistinct(values) < paths.length || !values.every((one) => /^\d{6,}$/.test(one)),
+  );
+  if (varying.length === 0)
+    throw new LogError({
+      path: "state",
+      cause: `The paths in ${setName} give only one state, as in ${quoted(paths[0]!)}`,
+      cure: "Add recordings of another, or choose --state COLUMN or --labels FILE",
+    });
+  const options = (candidates.length > 0 ? candidates : varying).map(
     ([part, values]) => `--state ${part} (${shortList([...new Set(values)], 3)})`,
   );
   throw new LogError({
@@ -85,7 +96,7 @@ export function groupsByState(recordings: readonly RecordingSummary[]): Readonly
   return groups;
 }
 
-/** Returns the groups to hold out, or `undefined` if the sensor's default already has as many states on both sides. */
+/** Returns the groups to hold out, or `undefined` if the sensor's default already trains on each state, and has as many on both sides. */
 export function inferHeldOut(recordings: readonly RecordingSummary[]): readonly string[] | undefined {
   const names = [...new Set(recordings.map(({ group }) => group))];
   if (names.length < 2) return undefined;
@@ -94,10 +105,17 @@ export function inferHeldOut(recordings: readonly RecordingSummary[]): readonly 
     groups.some((one) => heldOut.has(one)) && groups.some((one) => !heldOut.has(one));
   const countSplit = (heldOut: ReadonlySet<string>) => states.filter((groups) => isSplit(groups, heldOut)).length;
   const usual = selectHeldOut(names, undefined);
+  // A state's only group must be trained on.
+  const needed = new Set(states.filter((groups) => groups.length === 1).flat());
+  const spare = names.filter((name) => !needed.has(name));
+  const canSpare = states.flat().some((name) => !needed.has(name));
   let best = usual;
+  if (canSpare && [...usual].some((name) => needed.has(name)))
+    best = spare.length > 1 ? selectHeldOut(spare, undefined) : new Set(spare);
   for (const groups of states)
     for (const group of groups) {
       if (isSplit(groups, best)) break;
+      if (canSpare && needed.has(group)) continue;
       const moved = new Set(best);
       if (!moved.delete(group)) moved.add(group);
       if (countSplit(moved) > countSplit(best)) best = moved;

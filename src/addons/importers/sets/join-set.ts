@@ -10,11 +10,10 @@ import {
   MAX_SIGNAL_ROWS,
   MAX_STATES,
   type SignalRows,
-  tooManyRowsError,
   UNLABELLED,
 } from "../../recordings/models/api.ts";
 import { type LabelledSpan, NO_STATE, wholeSpan } from "./edge-impulse.ts";
-import { LABEL, type Member, type OpenedSet } from "./members.ts";
+import { LABEL, largeSetError, type Member, type OpenedSet } from "./members.ts";
 import { isPathPart, pathPart } from "./path-parts.ts";
 import { type ReadSettings, runsBackwards } from "./sample-table.ts";
 
@@ -35,7 +34,7 @@ export function joinSet(
   );
   if (usable.length === 0) throw missingColumnError(members, settings, setName);
   const maxRows = usable.reduce((sum, member) => sum + member.maxRows, 0);
-  if (maxRows > MAX_SIGNAL_ROWS) throw tooManyRowsError(`more than ${MAX_SIGNAL_ROWS / 1e6}`, setName);
+  if (maxRows > MAX_SIGNAL_ROWS) throw largeSetError(maxRows, usable.length, setName);
   const joiner = new RowJoiner(maxRows, settings);
   for (const member of usable) joiner.add(member);
 
@@ -128,15 +127,14 @@ class RowJoiner {
       const name = rows.recordingNames.length > 1 ? `${member.name}#${own.name}` : member.name;
       const part = this.#settings.group ?? this.#settings.node ?? "file";
       this.#recordingNames.push({
-        ...own,
         name,
         group: member.columns.includes(part) ? own.group : pathPart(member.name, part)!,
       });
     }
-    const indices = rows.stateNames.map(({ name, line }) => this.#stateIndex(name, line));
+    const indices = rows.stateNames.map(({ name }) => this.#stateIndex(name));
     const spanStates = new Int16Array(length).fill(UNLABELLED);
     for (const { startIndex, endIndex, label } of state === undefined ? this.#spans(member) : [])
-      spanStates.fill(this.#stateIndex(label, rows.lines[startIndex] ?? 1), startIndex, endIndex + 1);
+      spanStates.fill(this.#stateIndex(label), startIndex, endIndex + 1);
     const isReversed = format === undefined ? runsBackwards(rows) : format.order === "newest-first";
     for (let step = 0; step < length; step++) {
       const row = isReversed ? length - 1 - step : step;
@@ -159,10 +157,10 @@ class RowJoiner {
     return state === LABEL ? labels!.filter(({ label }) => label !== NO_STATE) : wholeSpan(pathPart(name, state)!);
   }
 
-  #stateIndex(name: string, line: number): number {
+  #stateIndex(name: string): number {
     const known = this.#stateNames.findIndex((one) => one.name === name);
     if (known >= 0) return known;
-    if (this.#stateNames.length < MAX_STATES) return this.#stateNames.push({ name, line }) - 1;
+    if (this.#stateNames.length < MAX_STATES) return this.#stateNames.push({ name }) - 1;
     const cause = `${quoted(this.#settings.state!)} gives more than ${MAX_STATES} states, such as ${quoted(name)}`;
     throw new LogError({ path: "state", cause, cure: "Name the column or the part of the path with the ground truth" });
   }

@@ -7,7 +7,7 @@ import { BINARY_RECORDING, binaryRecordingError } from "../../../input/log/unsup
 import { packedKind } from "../../../input/packed-signatures.ts";
 import { decodeText } from "../../../platform/node/file-text.ts";
 import { LONGEST_TEXT } from "../../../platform/node/text-file.ts";
-import { MAX_SIGNAL_ROWS, tooManyRowsError } from "../../recordings/models/api.ts";
+import { MAX_SIGNAL_ROWS } from "../../recordings/models/api.ts";
 import { readPackedTextSync } from "../packed/unpack-sync.ts";
 import {
   isEdgeImpulse,
@@ -70,7 +70,10 @@ export function openMembers(files: readonly SetFile[], setName: string): OpenedS
       labels: labels.get(file.name) ?? member.labels,
     });
     const rows = (rowsByColumns.get(member.columns.join()) ?? 0) + member.maxRows;
-    if (rows > MAX_SIGNAL_ROWS) throw tooManyRowsError(`more than ${MAX_SIGNAL_ROWS / 1e6}`, setName);
+    if (rows > MAX_SIGNAL_ROWS) {
+      const readShare = totalBytes(files.slice(0, files.indexOf(file) + 1)) / totalBytes(files);
+      throw largeSetError(rows / readShare, files.length, setName);
+    }
     rowsByColumns.set(member.columns.join(), rows);
   }
   const binaries = unread.filter((name) => BINARY_RECORDING.test(name));
@@ -81,6 +84,19 @@ export function openMembers(files: readonly SetFile[], setName: string): OpenedS
     path: "file",
     cause,
     cure: "Give CSV files with a row per sample, WAV files or Edge Impulse's JSON",
+  });
+}
+
+const totalBytes = (files: readonly SetFile[]) => files.reduce((sum, { size }) => sum + size, 0);
+
+/** The error for a set with too many samples per channel. */
+export function largeSetError(samples: number, fileCount: number, setName: string): LogError {
+  const fitting = Math.floor((fileCount * MAX_SIGNAL_ROWS) / samples);
+  const select = `Select at most about ${fitting} of its ${fileCount} files with a list or a pattern, such as "FOLDER/*/[0-4]*"`;
+  return new LogError({
+    path: "file",
+    cause: `${setName} has about ${Math.ceil(samples / 1e6)} million samples per channel, and the limit is ${MAX_SIGNAL_ROWS / 1e6} million`,
+    cure: `${fitting > 1 ? select : "Shorten the recordings"}, or convert them to a lower rate`,
   });
 }
 

@@ -11,6 +11,7 @@ import { holdsTable } from "../packed/zip.ts";
 import { isEdgeImpulse } from "./edge-impulse.ts";
 import { joinSet } from "./join-set.ts";
 import { type OpenedSet, openMembers } from "./members.ts";
+import { mixedUnitWarnings } from "./mixed-units.ts";
 import type { ReadSettings } from "./sample-table.ts";
 import { expandArchives, HEAD_BYTES, isPattern, listDiskFiles, type SetFile, ZIP } from "./set-files.ts";
 import { isWav } from "./waveform.ts";
@@ -21,7 +22,10 @@ const archives = new BoundedCache<boolean>(256);
 
 export const recordingSets: RecordingSets = {
   hash: (path) => orUnreadable([path], () => (isSet(path) ? hashFiles(listDiskFiles([path])) : undefined)),
-  read: (paths, settings: ReadSettings) => joinSet(openSet(paths, settings.labels), settings, nameSet(paths)),
+  read(paths, settings: ReadSettings) {
+    const { rows, diagnostics } = joinSet(openSet(paths, settings.labels), settings, nameSet(paths));
+    return { rows, diagnostics: [...diagnostics, ...mixedUnitWarnings(rows, nameSet(paths))] };
+  },
 };
 
 /** Whether a path needs the reader of sets: all but a single table, packed or not. */

@@ -1,8 +1,21 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { inspectFiles } from "../../../../src/addons/advise/draft/inspect-recordings.ts";
 import { describeRecordings, type RecordingHints } from "../../../../src/addons/importers/api.ts";
 import { inferHeldOut } from "../../../../src/addons/importers/sets/infer-labels.ts";
-import { csv, edgeImpulse, type Files, filesOf, noise, readSet, TRIALS, writeFolder, zip } from "./examples.ts";
+import { buildSensor } from "../../../../src/run/setup/sensor.ts";
+import {
+  csv,
+  edgeImpulse,
+  type Files,
+  filesOf,
+  noise,
+  openSet,
+  readSet,
+  TRIALS,
+  writeFolder,
+  zip,
+} from "./examples.ts";
 
 const infer = (files: Files, hints: RecordingHints = {}, path = ".") =>
   describeRecordings([join(writeFolder(files), path)], hints);
@@ -14,6 +27,7 @@ describe("describing recordings", () => {
     [TRIALS.join(" "), {}, { state: "folder", group: "file", rateHz: 50, channels: ["x"], resample: undefined }],
     ["Walk1-2025 Walk2-2025 Sit1-2025 Sit_2-2025", {}, { state: "name", group: "file" }],
     ["s1/walk s1/sit s2/walk s2/sit", {}, { state: "name:1", group: "folder" }],
+    ["a/t1 a/t2 b/t1 b/t2", {}, { state: "folder", group: "file" }],
     ["idle wave", {}, { state: "name:1", group: "none" }],
     ["train/a/1 train/b/2 test/a/3 test/b/4", {}, { state: "folder", heldOut: ["test/"] }],
     [CROSSED, { state: "name" }, { state: "name", group: "folder" }],
@@ -27,11 +41,52 @@ describe("describing recordings", () => {
   it.each([
     ["--state", named(CROSSED)],
     ["--state", named("1 2 3")],
+    [/^(?!.*--state name).*--state COLUMN/, named("idle.1657588654 idle.1657588655")],
+    ['--rate "50 Hz"', filesOf(TRIALS, ".csv", (values) => values.map((x, at) => `${4000 + 20 * at},${x}`).join("\n"))],
     ["--state", named("a1/data a2/data b1/data b2/data")],
     ["--rate", filesOf(TRIALS, ".csv", (values) => values.join("\n"))],
     ["--rate", filesOf(TRIALS, ".csv", (values) => csv(values, 0.05).replace("time (s)", "timestamp"))],
   ])("asks for %s rather than guess", (flag, files) => {
     expect(() => infer(files)).toThrow(flag);
+  });
+
+  it("asks all questions at once, while inspect lists the files", () => {
+    const folder = writeFolder(filesOf(CROSSED.split(" "), ".csv", (values) => values.join("\n")));
+    expect(() => describeRecordings([folder])).toThrow(/--state.*--rate/);
+    expect(inspectFiles([folder], {}, {}).data).toMatchObject({
+      files: Array(4).fill({ columns: ["column 1"] }),
+      undecided: [{ flag: "--state" }, { flag: "--rate" }],
+    });
+  });
+
+  it("leaves out a copy of the label, a counter and a constant, but neither a switch nor what the user names", () => {
+    const row = (x: number, at: number) => [at / 50, x, Number(x > 20), at % 16, 3.7, at < 20 ? "0,ok" : "1,worn"];
+    const files = filesOf(TRIALS, ".csv", (values) =>
+      ["time (s),x,door,seq,battery,code,state", ...values.map(row)].join("\n"),
+    );
+    for (const path of [".", "ok/trial-1.csv"]) {
+      const { sensor, notes } = infer(files, {}, path)!;
+      expect(sensor.channels).toEqual(["x", "door"]);
+      expect(notes.join()).toMatch(/seq.*battery.*code/);
+    }
+    expect(infer(files, { channels: ["x", "code"] })!.sensor.channels).toEqual(["x", "code"]);
+  });
+
+  it.each([
+    [[1, 102, 1, 1, 1, 1], ["ok/trial-2.csv"]],
+    [[1, 1, 1, 1 / 9.8, 1, 1], ["worn/trial-1.csv"]],
+    [[1, 3, 9, 100, 100, 100], undefined],
+  ])("names recordings in other units, but no loud state: %j", (gains, expected) => {
+    const files = TRIALS.map((name, at) => [`${name}.csv`, csv(noise(at).map((x) => x * gains[at]!))]);
+    const { scenario, text } = openSet(writeFolder(Object.fromEntries(files)));
+    const { diagnostics } = buildSensor(scenario.settings.sensor, text);
+    expect(diagnostics.find(({ code }) => code === "mixed-units")?.values.recordings).toEqual(expected);
+  });
+
+  it("trains on the only group of a state", () => {
+    const heldOut = (rare: string) =>
+      infer(named(`s1/walk s1/sit s2/walk s2/sit s3/walk s3/sit ${rare}/fall`))!.sensor.heldOut;
+    expect([heldOut("s1"), heldOut("s2")]).toEqual([["s2"], undefined]);
   });
 
   it("measures each recording's rate", () => {

@@ -125,15 +125,15 @@ function refuseRates(rates: readonly MeasuredRate[], { rateHz, resample }: Timin
   if (refused.length === 0) return;
   const isEven = isMistaken && !refused.some(({ isUneven }) => isUneven);
   const remedy = mayResample
-    ? `Remove those recordings, or set rate: ${rates[0]!.hz} Hz`
-    : `Set ${isEven ? `rate: ${rates[rates.length >> 1]!.hz} Hz, or ` : ""}resample: true`;
+    ? `Check the unit of their times, such as ms written for s. If it is right, leave them out, or lower the rate to ${rates[0]!.hz} Hz.`
+    : `Set ${isEven ? `rate: ${rates[rates.length >> 1]!.hz} Hz, or ` : ""}resample: true. If the rows of several recordings alternate, name their column under node; to ignore the times, set timestamp: none.`;
   throw new SettingError({
     path: "rate",
     found: `${rateHz} Hz, but the times in ${fileName} give ${listRates(refused)}`,
     expected: mayResample
-      ? `at most ${MAX_UPSAMPLING} times each recording's rate`
+      ? `at least ${rateHz / MAX_UPSAMPLING} Hz in each recording`
       : `each recording's rate, within ${RATE_TOLERANCE * 100} %`,
-    hint: `${remedy}. If the rows of several recordings alternate, name their column under node; to ignore the times, set timestamp: none.`,
+    hint: remedy,
   });
 }
 
@@ -171,7 +171,8 @@ function describeResampling(
     ? ` Slower ones lack the high frequencies, which a model may take for a state; set sensor.rate: ${slow.hz} Hz.`
     : "";
   const farthestFirst = rates.toSorted((a, b) => Math.abs(b.hz - rateHz) - Math.abs(a.hz - rateHz));
-  const text = `Recordings of ${fileName} were resampled to ${rateHz} Hz, from ${listRates(farthestFirst)}.${risk}${resample ? "" : " If their times are right, confirm with sensor.resample: true."}`;
+  const listed = listRates(farthestFirst.map((one) => ({ ...one, isUneven: one.isUneven || one.hz === rateHz })));
+  const text = `Recordings in "${fileName}" were resampled to ${rateHz} Hz, from ${listed}.${risk}${resample ? "" : " If their times are right, confirm with sensor.resample: true."}`;
   return diagnose("recordings-resampled", text, {
     level: resample && !slow ? "note" : "warning",
     path: "sensor.rate",

@@ -41,7 +41,8 @@ export interface SignalColumns {
 /** A name from a column, and the first line that has it. */
 export interface NameAtLine {
   readonly name: string;
-  readonly line: number;
+  /** Absent in a set of files. */
+  readonly line?: number | undefined;
 }
 
 /** All rows in file order. */
@@ -215,7 +216,7 @@ class SignalRowReader {
         found: `${incomplete.count} of ${this.#lines.length} rows of ${this.#fileName} incomplete (${incomplete}), the first due to ${first!.text}`,
         expected:
           "a number in each channel, and a value in the other columns except state, in at least half of the rows",
-        hint: "Leave that column out, fill its cells, or correct sensor.format.",
+        hint: "Fill its cells, or leave that column or file out. If they are misread, a scenario can set sensor.format.",
       });
     }
     return {
@@ -254,8 +255,10 @@ function detached(cell: string): string {
 /** Names rows for a message: their lines, or in a set the first one's line and file. */
 export function locateRows({ lines, recordings, recordingNames, isSet }: SignalRows, rows: readonly number[]): string {
   const [first = 0] = rows;
-  if (isSet)
-    return `line ${lines[first]} of ${recordingNames[recordings[first]!]!.name}${rows.length > 1 ? " and others" : ""}`;
+  if (isSet) {
+    const { name } = recordingNames[recordings[first]!]!;
+    return `${/\.(?:wav|json)$/i.test(name) ? "sample" : "line"} ${lines[first]} of ${name}${rows.length > 1 ? " and others" : ""}`;
+  }
   const tally = new LineTally();
   for (const row of rows) tally.add(lines[row]!);
   return String(tally);

@@ -34,7 +34,7 @@ export function gapWarnings(
     shortStarts.length > 0 &&
       diagnose(
         "short-recordings",
-        `Recordings of ${fileName}, or parts between gaps, that are shorter than a window are left out (${shortStarts.length} in all, beginning on ${short}); a shorter sensor.window would keep more of them.`,
+        `Recordings in "${fileName}", or parts between gaps, that are shorter than a window are left out (${shortStarts.length} in all, beginning on ${short}); a shorter sensor.window would keep more of them.`,
         { path: "sensor.window", values: { file: fileName, count: shortStarts.length, lines: short } },
       ),
   ].filter((warning) => warning !== false);
@@ -108,5 +108,5 @@ export function checkStates(
 }
 
 function located({ name, line }: NameAtLine): string {
-  return `${quoted(name)} (line ${line})`;
+  return line === undefined ? quoted(name) : `${quoted(name)} (line ${line})`;
 }

@@ -42,7 +42,7 @@ export function splitStretches(
   const heldOut = selectHeldOut(groups, requested);
   const parts = pieces.map((one) => ({ ...one, isHeldOut: heldOut.has(one.group) }));
   if (!isSingle) return { parts, splitWarnings: [] };
-  const text = `${fileName} has one group only, so it was split into ${groups.length} blocks of time that share no sample. The accuracy does not cover other machines, people or days; for that, record several and name their column under sensor.group.`;
+  const text = `${fileName} is read as one group, so it was split into ${groups.length} blocks of time that share no sample. The accuracy does not cover other machines, people or days; for that, record several and name them under sensor.group.`;
   const values = { file: fileName, blocks: groups.length };
   return { parts, splitWarnings: [diagnose("split-in-time", text, { path: "sensor.group", values })] };
 }
